@@ -10,6 +10,7 @@
 
 #include <stdbool.h>
 
+#include "base/mem.h"
 #include "base/strbuf.h"
 
 struct replacement {
@@ -29,5 +30,11 @@ bool replacement_prepare(struct replacement *r, const char *path, const char *te
 bool replacement_commit(struct replacement *r);
 /* Deletes the new file unless it was committed. Keeps errno. */
 void replacement_release(struct replacement *r);
+
+/* The same for several files. replacements_commit() returns the path that has failed, or NULL. */
+typedef VEC(struct replacement) replacements;
+bool replacements_add(replacements *all, const char *path, const char *text, size_t len);
+const char *replacements_commit(replacements *all);
+void replacements_release(replacements *all);
 
 #endif

@@ -82,6 +82,15 @@ static inline domain_id advice_parent_of_new_machine(const struct advice *a, siz
  * `lacking.service`.
  */
 uint32_t advice_service(const struct advice *advice);
+typedef VEC(struct advice) advice_parts;
+/* Returns a copy for each edited service with only its edits. Dependencies come first. */
+advice_parts advice_split_by_service(struct arena *arena, const struct advice *a);
+/* Returns a copy without the edits that `n` other changes have. */
+struct advice advice_without(struct arena *arena, const struct advice *a,
+                             const struct model_change *others, size_t n);
+/* Returns the edits of `n` pieces that have none in common. */
+struct model_change advice_join_changes(struct arena *arena, const struct advice *all, size_t n);
+bool advice_needs_new_machine(const struct advice *a);
 /* Returns whether a problem remains after following the advice alone. */
 bool advice_is_partial(const struct advice *a);
 

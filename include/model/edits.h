@@ -29,9 +29,17 @@ typedef VEC(struct replica_edit) edit_list;
 
 enum { MAX_SETTING_KEY = 64, MAX_SETTING_VALUE = 1020 };
 
+enum setting_kind {
+	SETTING_VALUE,
+	SETTING_REMOVAL, /* `value` is empty, or the domain of the replica that has the key */
+	/* one that `service` needs: `key` is its name. It comes after all others */
+	SETTING_NEW_SERVICE,
+};
+
 /* A key of a service, such as `system`, and its new value in YAML. It can be copied by value. */
 struct setting_edit {
 	uint32_t service;
+	enum setting_kind kind;
 	char key[MAX_SETTING_KEY], value[MAX_SETTING_VALUE];
 	char replaces[MAX_SETTING_KEY]; /* another name of the key that the file uses, or "" */
 };
@@ -83,6 +91,9 @@ bool model_change_touches(const struct model *m, const struct model_change *chan
 /* Fills `ret`. Returns false if a text is too long for it. `replaces` can be NULL. */
 bool setting_edit_of(uint32_t service, const char *key, const char *value, const char *replaces,
                      struct setting_edit *ret);
+/* Returns whether both give a value to the same key. */
+bool setting_is_replaced_by(const struct setting_edit *setting, const struct setting_edit *later);
+uint32_t model_change_count_new_services(const struct model_change *change);
 /* Returns the edit that gives a shard one more replica, with the role that the file implies. */
 struct replica_edit edit_that_adds(const struct model *m, uint32_t shard, domain_id to);
 

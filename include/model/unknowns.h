@@ -16,6 +16,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/intern.h"
 #include "model/ids.h"
 #include "model/need.h"
 
@@ -61,6 +62,7 @@ struct suspected_need {
 	uint32_t service; /* a service of the file that `needs` doesn't list; otherwise NO_SERVICE */
 	uint32_t members; /* its usual number of members; 0 if it usually runs on other machines */
 	enum need_mode mode;
+	str_id name, system; /* that such a service usually has, or 0 */
 };
 
 #define UNKNOWN_LEVELS "levels" /* the ID of all unknowns about guessed levels */

@@ -19,6 +19,8 @@ const struct trial *try_key(struct adviser *adviser, const struct trial *base,
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 	struct setting_edit edit;
 
+	if (!strcmp(value, "[]")) /* requiring nothing is no way to accept one risk */
+		return NULL;
 	if (!setting_edit_of(problem->service, key, value, NULL, &edit))
 		return NULL;
 	draft_append(&draft, &base->draft);
@@ -348,6 +350,20 @@ const struct trial *accept_any_loss(struct adviser *adviser, const struct trial 
 	return try_key(adviser, base, problem, "may_lose", "all", condition);
 }
 
+/* Raises the limit that a problem exceeds, and the others of its block unless a fix meets them. */
+static const struct trial *accept_limits(struct adviser *adviser, struct covered_problems covered,
+                                         const struct open_problem *problem)
+{
+	const struct trial *t = (problem->fault->limit == LIMIT_RTO ? accept_time : accept_loss)(
+		adviser, adviser->unchanged, covered, problem);
+	const struct open_problem *related = t ? find_related_limit(t, problem) : NULL;
+	const struct trial *all = related && is_covered(covered, related) ?
+	                              accept_the_rest(adviser, t, problem) :
+	                              NULL;
+
+	return all ? all : t;
+}
+
 const struct trial *find_acceptance(struct adviser *adviser, const struct open_problem *problem,
                                     const struct trial *after, bool replaces_fixes)
 {
@@ -356,10 +372,8 @@ const struct trial *find_acceptance(struct adviser *adviser, const struct open_p
 
 	if (adviser->origin->is_imported) /* there is no file to write it in */
 		return NULL;
-	if (fault->limit == LIMIT_RTO)
-		return accept_time(adviser, adviser->unchanged, covered, problem);
 	if (fault->limit)
-		return accept_loss(adviser, adviser->unchanged, covered, problem);
+		return accept_limits(adviser, covered, problem);
 	if (fault->ailment != AILMENT_OUTAGE)
 		return NULL;
 	const struct trial *by_hand = accept_manual_recovery(adviser, problem);

@@ -84,6 +84,7 @@ struct trial_costs {
 	regression_list all;
 	const char *lesser; /* from name_lesser_cost(), unless one of `all` is a level's worst */
 	bool is_refused;    /* by `diff`, although it relaxes no requirement */
+	bool accepts_risk;  /* `diff` refuses it, because it relaxes a requirement */
 	bool is_known, is_complete;
 };
 
@@ -227,6 +228,8 @@ void adviser_rewind(struct adviser *adviser);
 struct engine *adviser_engine(const struct adviser *adviser);
 /* Returns the engine with a trial's edits until the next trial, or NULL for lack of allowance. */
 struct engine *engine_of_trial(struct adviser *adviser, const struct trial *t);
+/* The same for a draft that isn't checked. Also returns NULL if it doesn't load. */
+struct engine *engine_of_draft(struct adviser *adviser, const struct advice_draft *draft);
 /* Returns [nservices], to be freed: the edited services, and all that need or avoid them. */
 bool *find_concerned_services(const struct model *m, const struct advice_draft *draft);
 
@@ -384,6 +387,47 @@ const struct trial *find_distant_fix(struct adviser *adviser, const struct fix_q
 /* Like find_fix(), with a setting that trades safety for availability. */
 const struct trial *find_weaker_setting(struct adviser *adviser, const struct fix_question *q);
 
+/* ---- fix_rank.c ---- */
+
+/* How good a fix is. Less is better, and earlier members decide. */
+struct fix_rank {
+	bool is_refused; /* by `diff` */
+	size_t left;     /* errors of the service that remain, and new doubts */
+	size_t harms;    /* new outages and losses */
+	size_t effort;   /* its position among the candidates */
+};
+/* Returns the rank that a trial has if it costs nothing. Costs take much longer to find. */
+struct fix_rank fix_rank_at_best(const struct trial *t, const struct fix_question *q,
+                                 size_t effort);
+void fix_rank_add_costs(struct fix_rank *rank, const struct trial_costs *costs);
+int fix_rank_compare(struct fix_rank a, struct fix_rank b);
+static inline bool fix_rank_is_clean(struct fix_rank rank)
+{
+	return !rank.is_refused && !rank.left && !rank.harms;
+}
+
+/* ---- stale_lags.c ---- */
+
+/* Drafts a trial again without the service's `lag`. Returns false if that still has a use. */
+bool draft_without_service_lag(struct adviser *adviser, const struct trial *t, uint32_t service,
+                               struct advice_draft *ret);
+/* Extends a draft to remove `lag` from each replica that it makes synchronous. */
+void draft_remove_member_lags(struct adviser *adviser, uint32_t service,
+                              struct advice_draft *draft);
+
+/* ---- coordinators.c ---- */
+
+enum coordinator_origin { COORDINATOR_IS_LISTED, COORDINATOR_IS_NEW, COORDINATOR_ORIGINS };
+/*
+ * Drafts a trial again with what its new system needs. Returns false if nothing is missing, or
+ * there is no such one.
+ */
+bool draft_with_coordinator(struct adviser *adviser, const struct trial *t,
+                            const struct layout_plan *plan, enum coordinator_origin origin,
+                            struct advice_draft *ret);
+/* Returns whether the file lacks a service of adviser.m, so that no edit can refer to it. */
+bool is_added_by_advice(const struct adviser *adviser, uint32_t service);
+
 /* ---- fix_questions.c ---- */
 
 /* Asks for a change of a cause. If that misses the requirement by itself, sets `*ret_demand`. */
@@ -411,11 +455,18 @@ bool may_leave_region(const struct adviser *adviser, const struct fix_question *
 /* Returns whether other places for its voters could only keep the data by splitting them evenly. */
 bool would_split_votes(const struct model *m, uint32_t service, const struct fault *fault);
 /*
+ * Returns whether a trial leaves the outage at the level of a problem, and adds another one, or
+ * trades a loss for what `diff` refuses.
+ */
+bool is_bad_trade(struct adviser *adviser, const struct trial *t,
+                  const struct open_problem *problem);
+/*
  * Returns whether a member moves to where another one leaves, and the product assigns their roles.
  */
 bool trades_assigned_roles(const struct model *m, const edit_list *edits);
 /*
- * Returns whether a move leaves a stateless instance alone in its region, where a new one would do.
+ * Returns whether a move leaves a primary or an instance alone in its region, where a new member
+ * would do.
  */
 bool takes_last_spare(const struct model *m, const edit_list *edits, const struct fault *fault);
 /*
@@ -426,6 +477,8 @@ uint32_t share_of_lone_machine(const struct adviser *adviser, const edit_list *e
                                uint8_t level);
 /* Returns whether a service is one plain majority quorum with an even number of voters above 2. */
 bool has_voter_to_spare(const struct model *m, uint32_t service);
+/* Returns whether a draft adds several voters, and ends with an even number. */
+bool grows_to_even_votes(const struct model *m, uint32_t service, const struct advice_draft *draft);
 /* Returns whether voters of two domains move into one rack, where a new one could break the tie. */
 bool crowds_third_domain(const struct adviser *adviser, const edit_list *moves, uint8_t level);
 /*
@@ -446,8 +499,10 @@ struct new_failover describe_new_failover(const struct model *before, const stru
 
 /* ---- backups.c ---- */
 
-/* Returns whether a backup is the way to fix a problem of a service, if anything is. */
-bool is_case_for_backup(const struct adviser *adviser, const struct fix_question *q);
+/* Returns whether the limits of a service could be met by restoring a backup. */
+bool do_objectives_allow_backup(const struct adviser *adviser, const struct fix_question *q);
+/* Returns whether they could, and no move within a region would avoid an outage instead. */
+bool is_backup_better_than_moves(const struct adviser *adviser, const struct fix_question *q);
 /*
  * Returns the least that makes a backup fix a loss, or NULL: a shorter interval, another place, or
  * a new backup. If the service has no `may_lose`, it gets one.

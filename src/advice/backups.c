@@ -3,6 +3,7 @@
 
 #include "model/objectives.h"
 
+#include "model/offers.h"
 #include "model/recovery_limits.h"
 #include "output/words/phrases.h"
 
@@ -36,6 +37,20 @@ static duration needed_interval(const struct service *sv, duration limit)
 	return limit >= SHORTEST_INTERVAL ? limit : DURATION_NONE;
 }
 
+static bool has_outage(const struct adviser *adviser, const struct fix_question *q)
+{
+	return q->problem->fault->ailment == AILMENT_OUTAGE ||
+	       has_error_at_level(adviser, q->problem, AILMENT_OUTAGE);
+}
+
+/* Returns whether the service has a backup, and the file doesn't say how often it is taken. */
+static bool has_unstated_interval(const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	return has_backup(m, sv) && !offers_of(sv)->states_interval;
+}
+
 /* Returns whether one domain of the level has all members, including the backups. */
 static bool is_in_one_domain(const struct model *m, const struct service *sv, uint8_t level)
 {
@@ -47,20 +62,30 @@ static bool is_in_one_domain(const struct model *m, const struct service *sv, ui
 	return true;
 }
 
-bool is_case_for_backup(const struct adviser *adviser, const struct fix_question *q)
+bool do_objectives_allow_backup(const struct adviser *adviser, const struct fix_question *q)
 {
 	const struct model *m = adviser->m;
 	const struct service *sv = &m->services[q->service];
 	const struct fault *fault = q->problem->fault;
 	const duration limit = stated_limit(m, fault->service);
 
-	if (fault->ailment != AILMENT_LOSS || q->problem->is_objection || q->problem->is_by_lag ||
-	    !sv->nshards || adviser->origin->is_imported ||
-	    has_error_at_level(adviser, q->problem, AILMENT_OUTAGE))
+	if ((fault->ailment != AILMENT_LOSS && fault->ailment != AILMENT_OUTAGE) ||
+	    q->problem->is_objection || q->problem->is_by_lag || !sv->nshards ||
+	    !sv->sem.min_fragments || adviser->origin->is_imported)
+		return false;
+	if (has_outage(adviser, q) && (!m->services[fault->service].rto.set || limit == DURATION_NONE ||
+	                               q->problem->severity == SEVERITY_NOTE))
 		return false;
 	if (limit == DURATION_NONE)
 		return has_backup(m, sv) && is_in_one_domain(m, sv, fault->level);
 	return needed_interval(sv, limit) != DURATION_NONE;
+}
+
+bool is_backup_better_than_moves(const struct adviser *adviser, const struct fix_question *q)
+{
+	const bool is_of_region = q->problem->fault->level <= level_of_regions(adviser->m);
+
+	return do_objectives_allow_backup(adviser, q) && (is_of_region || !has_outage(adviser, q));
 }
 
 static void draft_time(struct adviser *adviser, uint32_t service, const char *key, duration time,
@@ -90,8 +115,11 @@ static bool draft_times(struct adviser *adviser, const struct fix_question *q,
 
 	if (interval == DURATION_NONE)
 		return false;
-	if (interval != sv->sem.backup_interval)
+	if (interval != sv->sem.backup_interval ||
+	    (!has_backup(adviser->m, sv) && !offers_of(sv)->states_interval))
 		draft_time(adviser, q->service, "every", interval, ret);
+	if (interval != sv->sem.backup_interval && has_unstated_interval(adviser->m, q->service))
+		add_advice_note(&ret->notes, NOTE_IF, "its backup is really taken that often");
 	if (asking->may_lose_pos.line || !requires_data(asking) || asking->survive->rpo_allows_loss ||
 	    service_has_limits_by_failure(asking))
 		return true;

@@ -107,6 +107,7 @@ static void judge_trial(struct adviser *adviser, const struct trial *t, struct d
 	}
 	if (needs_lesser && !t->costs->lesser)
 		t->costs->lesser = name_lesser_cost(adviser, d);
+	t->costs->accepts_risk = accepts_a_risk(d);
 	t->costs->is_refused = diff_senses(d) & DIFF_WORSE && !accepts_a_risk(d) &&
 	                       !adviser_ran_out(adviser);
 }

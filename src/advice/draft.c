@@ -149,7 +149,7 @@ static struct setting_edit *find_revised_setting(const setting_edits *settings,
                                                  const struct setting_edit *later)
 {
 	VEC_EACH(setting, settings)
-		if (setting->service == later->service && !strcmp(setting->key, later->key))
+		if (setting_is_replaced_by(setting, later))
 			return setting;
 	return NULL;
 }

@@ -1,9 +1,8 @@
 /*
  * fix_search - tries real changes of one service until a problem is gone
  *
- * The lightest change comes first: a backup, moves or a rule that spreads the copies, the product's
- * settings, more or fewer replicas, another system, and combinations. restraint.c has what is no
- * fix, even if it passes.
+ * It tries `candidate_kinds` in the order of effort, keeps the best by fix_rank_compare(), and
+ * stops at the first clean one. restraint.c has what is no fix, even if it passes.
  */
 #include "advice/adviser_p.h"
 
@@ -26,15 +25,14 @@ struct fix_search {
 	struct layout_plan layout;
 	trial_list tried;
 	const struct trial *best;
-	size_t left; /* problems of the service in `best` */
+	struct fix_rank rank; /* of `best` */
 };
 
 static bool can_places_help(const struct fix_search *s)
 {
 	ailment_set others = s->ailments & ~(1u << AILMENT_OVERLAP | 1u << AILMENT_RESTART);
 
-	if (is_loss_by_lag(s->sv, s->q->problem->fault) ||
-	    would_split_votes(s->adviser->m, s->q->service, s->q->problem->fault))
+	if (is_loss_by_lag(s->sv, s->q->problem->fault))
 		others &= ~(1u << AILMENT_LOSS);
 	return others != 0;
 }
@@ -70,7 +68,7 @@ static bool is_fixed_in(const struct fix_search *s, const struct trial *t)
 
 static bool is_done(const struct fix_search *s)
 {
-	return s->best && (!s->left || s->q->problem->severity == SEVERITY_NOTE);
+	return s->best && (fix_rank_is_clean(s->rank) || s->q->problem->severity == SEVERITY_NOTE);
 }
 
 static bool goes_too_far(const struct fix_search *s, const struct advice_draft *draft)
@@ -80,6 +78,8 @@ static bool goes_too_far(const struct fix_search *s, const struct advice_draft *
 	                            (draft->edits.len > 1 || model_sets_rtt(s->adviser->m));
 
 	if (draft->settings.len && draft->edits.len > MAX_COMBINED_EDITS)
+		return true;
+	if (s->best && !s->rank.left && grows_to_even_votes(s->adviser->m, s->q->service, draft))
 		return true;
 	if (!(s->ailments & 1u << AILMENT_LAYOUT) &&
 	    takes_last_spare(s->adviser->m, &draft->edits, s->q->problem->fault))
@@ -122,7 +122,7 @@ static bool rules_out_layouts(const struct fix_search *s, const struct trial *t)
 			return true;
 		lasting += p->is_by_lag && is_own_error(p, s->q);
 	}
-	return s->best && s->left <= lasting;
+	return s->best && !s->rank.is_refused && s->rank.left <= lasting && (lasting || !s->rank.harms);
 }
 
 static bool is_ruled_out(const struct fix_search *s, const struct advice_draft *with)
@@ -153,14 +153,53 @@ static bool restate_for_file(struct fix_search *s, struct advice_draft *draft)
 
 static void keep_if_better(struct fix_search *s, const struct trial *t)
 {
-	size_t left = 0;
+	struct fix_rank rank = fix_rank_at_best(t, s->q, s->tried.len);
 
-	VEC_EACH(p, &t->problems)
-		left += is_own_error(p, s->q);
-	if (s->best && left >= s->left)
+	if (s->best && fix_rank_compare(rank, s->rank) >= 0)
+		return;
+	if (!s->q->vacated) /* nobody commits the steps before a maintenance */
+		fix_rank_add_costs(&rank, costs_of(s->adviser, t));
+	if ((s->best && fix_rank_compare(rank, s->rank) >= 0) ||
+	    is_bad_trade(s->adviser, t, s->q->problem))
 		return;
 	s->best = t;
-	s->left = left;
+	s->rank = rank;
+}
+
+/* Returns the trial without a `lag` that its draft has made wrong, or else the same one. */
+static const struct trial *without_stale_lag(struct fix_search *s, const struct trial *t)
+{
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	const struct model_change change = change_of_draft(&t->draft);
+
+	if (change_keeps_replication(&change) ||
+	    !draft_without_service_lag(s->adviser, t, s->q->service, &draft))
+		return t;
+	const struct trial *without = try_draft(s->adviser, &draft, s->q->demand);
+
+	return without && is_fixed_in(s, without) ? without : t;
+}
+
+/* Ranks a fix with the coordinator that it needs: one of the file, or else a new one. */
+static void keep_whole_fix(struct fix_search *s, const struct trial *t)
+{
+	bool has_coordinator = false;
+
+	for (enum coordinator_origin origin = 0; origin < COORDINATOR_ORIGINS && !is_done(s);
+	     origin++) {
+		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+		if (!draft_with_coordinator(s->adviser, t, &s->layout, origin, &draft))
+			continue;
+		const struct trial *whole = try_draft(s->adviser, &draft, s->q->demand);
+
+		if (!whole || !is_fixed_in(s, whole))
+			continue;
+		keep_if_better(s, whole);
+		has_coordinator = true;
+	}
+	if (!has_coordinator)
+		keep_if_better(s, t);
 }
 
 /*
@@ -178,6 +217,10 @@ static bool consider(struct fix_search *s, const struct advice_draft *draft)
 		return false;
 	if (share_of_lone_machine(s->adviser, &all.edits, s->layout.level) > 1)
 		add_advice_note(&all.notes, NOTE_COST, "that machine alone gets a copy of all data");
+	const struct model_change change = change_of_draft(&all);
+
+	if (!change_keeps_replication(&change))
+		draft_remove_member_lags(s->adviser, s->q->service, &all);
 	const struct trial *t = try_draft(s->adviser, &all, s->q->demand);
 
 	if (!t || is_futile(s, &all, t))
@@ -186,7 +229,7 @@ static bool consider(struct fix_search *s, const struct advice_draft *draft)
 	if (lacks_third_domain(s->adviser->m, t, s->layout.level))
 		return t->failover.takes_arbiter;
 	if (is_fixed_in(s, t))
-		keep_if_better(s, t);
+		keep_whole_fix(s, without_stale_lag(s, t));
 	return false;
 }
 
@@ -343,14 +386,14 @@ static void consider_removing(struct fix_search *s)
 static void prefer_layout(struct fix_search *s, uint32_t adds, uint32_t moves)
 {
 	const struct trial *found = s->best;
-	const size_t left = s->left;
+	const struct fix_rank rank = s->rank;
 
 	s->best = NULL;
 	consider_layout(s, &(struct advice_draft){0}, adds, moves, ROLES);
-	if (s->best && !s->left)
+	if (s->best && !s->rank.left && s->rank.is_refused <= rank.is_refused)
 		return;
 	s->best = found;
-	s->left = left;
+	s->rank = rank;
 }
 
 /* Prefers even domains to one machine that holds everything, and a new voter to a crowded rack. */
@@ -523,6 +566,8 @@ static bool is_plain_setting(const struct offered_change *change)
 
 static void consider_pairs_of_settings(struct fix_search *s)
 {
+	if (needs_other_places(s))
+		return;
 	ARRAY_EACH(second, s->offers->changes, s->offers->nchanges)
 		for (const struct offered_change *first = s->offers->changes; first < second; first++) {
 			CLEANUP(advice_draft_release) struct advice_draft draft = {0};
@@ -540,8 +585,7 @@ static void consider_pairs_of_settings(struct fix_search *s)
 
 static bool can_places_help_settings(const struct fix_search *s)
 {
-	return s->ailments & ~(1u << AILMENT_PAUSE | 1u << AILMENT_RESTART) &&
-	       !would_split_votes(s->adviser->m, s->q->service, s->q->problem->fault);
+	return s->ailments & ~(1u << AILMENT_PAUSE | 1u << AILMENT_RESTART);
 }
 
 /* Returns how many new replicas may come with a change: two, or one for each further copy. */
@@ -579,6 +623,51 @@ static void consider_combinations(struct fix_search *s)
 	}
 }
 
+/* ---- the other rows of the table ---- */
+
+static void consider_backup(struct fix_search *s)
+{
+	const struct trial *t = do_objectives_allow_backup(s->adviser, s->q) ?
+	                            find_backup_fix(s->adviser, s->q) :
+	                            NULL;
+
+	if (t)
+		keep_if_better(s, t);
+}
+
+/* For unwritten shards, an empty draft stands for a better spread. */
+static void consider_same_machines(struct fix_search *s)
+{
+	if (has_unwritten_shards(s))
+		consider(s, &(struct advice_draft){0});
+}
+
+static void consider_zone_options(struct fix_search *s)
+{
+	ARRAY_EACH(change, s->offers->changes, s->offers->nchanges)
+		if (change->spans_zones)
+			consider_zone_option(s, change);
+}
+
+static void consider_safe_settings(struct fix_search *s)
+{
+	consider_settings(s, false);
+}
+
+static void consider_all_moves(struct fix_search *s)
+{
+	consider_spreading_leaders(s, true, 0); /* that copies no data */
+	consider_fewest_moves(s, false);
+	if (has_other_misses(s->adviser, s->q))
+		consider_fewest_moves(s, true);
+	consider_moves(s, &(struct advice_draft){0});
+	consider_moving_masters(s);
+	consider_spreading_leaders(s, false, 1);
+	consider_spreading_leaders(s, true, 1);
+	if (!s->layout.apart.level)
+		improve_on_moves(s);
+}
+
 /* ---- the search ---- */
 
 static struct fix_search begin_fix(struct adviser *adviser, const struct fix_question *q)
@@ -612,56 +701,64 @@ static const struct trial *end_fix(struct fix_search *s)
 	return s->best;
 }
 
-static void consider_all(struct fix_search *s)
-{
-	const bool is_about_places = can_places_help(s);
+/* What must hold for a kind of candidate to be tried. */
+enum {
+	IF_PLACES_HELP = 1,
+	IF_MOVABLE = 2,
+	IF_NOT_APART = 4, /* only a move ends a broken `apart_from` */
+	IF_DRAINING = 8,
+	IF_NOT_DRAINING = 16,
+	IF_BACKUP_FIRST = 32, /* see is_backup_better_than_moves() */
+};
 
-	if (is_about_places && has_unwritten_shards(s))
-		consider(s, &(struct advice_draft){0});
-	ARRAY_EACH(change, s->offers->changes, s->offers->nchanges)
-		if (change->spans_zones)
-			consider_zone_option(s, change);
-	if (is_about_places && !s->layout.apart.level)
-		consider_spreading_copies(s);
-	if (s->q->vacated) { /* these also help with the next drain, which a move may not */
-		consider_settings(s, false);
-		consider_tiebreaker(s);
-	}
-	if (is_about_places && !s->offers->never_moves) {
-		consider_spreading_leaders(s, true, 0); /* that copies no data */
-		consider_fewest_moves(s, false);
-		if (has_other_misses(s->adviser, s->q))
-			consider_fewest_moves(s, true);
-		consider_moves(s, &(struct advice_draft){0});
-		consider_moving_masters(s);
-		consider_spreading_leaders(s, false, 1);
-		consider_spreading_leaders(s, true, 1);
-	}
-	if (s->layout.apart.level) /* only a move ends that */
-		return;
-	improve_on_moves(s);
-	if (is_about_places)
-		consider_spreading_further(s);
-	consider_another_voter(s);
-	consider_settings(s, false);
-	if (is_about_places)
-		consider_more_replicas(s);
-	if (!s->q->vacated)
-		consider_combinations(s);
-	if (!needs_other_places(s))
-		consider_pairs_of_settings(s);
+/* In the order of effort. */
+static const struct candidate_kind {
+	void (*consider)(struct fix_search *s);
+	unsigned conditions;
+} candidate_kinds[] = {
+	{consider_backup, IF_BACKUP_FIRST},
+	{consider_same_machines, IF_PLACES_HELP},
+	{consider_zone_options, 0},
+	{consider_spreading_copies, IF_PLACES_HELP | IF_NOT_APART},
+	/* these two also help with the next drain, which a move may not */
+	{consider_safe_settings, IF_DRAINING},
+	{consider_tiebreaker, IF_DRAINING},
+	{consider_all_moves, IF_PLACES_HELP | IF_MOVABLE},
+	{consider_spreading_further, IF_PLACES_HELP | IF_NOT_APART},
+	{consider_another_voter, IF_NOT_APART},
+	{consider_safe_settings, IF_NOT_APART},
+	{consider_backup, IF_NOT_APART},
+	{consider_more_replicas, IF_PLACES_HELP | IF_NOT_APART},
+	{consider_combinations, IF_NOT_APART | IF_NOT_DRAINING},
+	{consider_pairs_of_settings, IF_NOT_APART},
+};
+
+static unsigned find_conditions(const struct fix_search *s)
+{
+	unsigned holding = s->q->vacated ? IF_DRAINING : IF_NOT_DRAINING;
+
+	if (can_places_help(s))
+		holding |= IF_PLACES_HELP;
+	if (!s->offers->never_moves)
+		holding |= IF_MOVABLE;
+	if (!s->layout.apart.level)
+		holding |= IF_NOT_APART;
+	if (is_backup_better_than_moves(s->adviser, s->q))
+		holding |= IF_BACKUP_FIRST;
+	return holding;
 }
 
 const struct trial *find_fix(struct adviser *adviser, const struct fix_question *q)
 {
 	struct fix_search s = begin_fix(adviser, q);
 
-	if (s.sv->outside)
+	if (s.sv->outside || is_added_by_advice(adviser, q->service))
 		return NULL;
-	if (is_case_for_backup(adviser, q))
-		s.best = find_backup_fix(adviser, q);
-	if (!s.best)
-		consider_all(&s);
+	const unsigned holding = find_conditions(&s);
+
+	ARRAY_EACH(kind, candidate_kinds, COUNT_OF(candidate_kinds))
+		if (!is_done(&s) && (kind->conditions & holding) == kind->conditions)
+			kind->consider(&s);
 	return end_fix(&s);
 }
 

@@ -73,6 +73,21 @@ static bool fits_plan(struct check_advice *c, const struct trial *t)
 	return try_draft(c->adviser, &all, NULL) != NULL;
 }
 
+/* An acceptance that is the only `fix` says what the hook makes of it. */
+static void note_refusal_of_risk(struct adviser *adviser, const struct trial *t,
+                                 struct advice *piece)
+{
+	CLEANUP(vec_release) advice_notes notes = {0};
+
+	if (!adviser->origin->nfiles || !costs_of(adviser, t)->accepts_risk)
+		return;
+	ARRAY_EACH(note, piece->notes, piece->nnotes)
+		vec_push(&notes, *note);
+	add_advice_note(&notes, NOTE_COST, "the hook faultline-no-worse refuses a lower requirement");
+	piece->notes = ARENA_COPY(adviser->results, &notes);
+	piece->nnotes = notes.len;
+}
+
 /* `t` can be NULL. The first piece for a problem becomes a part of the plan. */
 static void add_last_resort(struct check_advice *c, const struct goal *goal, const struct trial *t,
                             enum advice_kind kind, advice_list *ret)
@@ -87,7 +102,11 @@ static void add_last_resort(struct check_advice *c, const struct goal *goal, con
 		if (!ret->len)
 			draft_append(&c->advised, &t->draft);
 	}
-	add_piece(ret, advice_of_trial(c->adviser, t, kind, goal->problem));
+	struct advice piece = advice_of_trial(c->adviser, t, kind, goal->problem);
+
+	if (!ret->len && kind == ADVICE_ACCEPTS && goal->problem->severity == SEVERITY_ERROR)
+		note_refusal_of_risk(c->adviser, t, &piece);
+	add_piece(ret, piece);
 }
 
 /* Adds what a problem without a fix lacks, unless a limit for lagging replicas is all it needs. */

@@ -60,7 +60,7 @@ static void add_lack_of_system(struct strbuf *sb, const struct model *m, uint32_
 		sb_add_phrase(sb, m, "a setting with which {service %u} writes to its disk sooner",
 		              service);
 	else if (service_only_adds_backups(sv) && !sv->regional)
-		sb_add_phrase(sb, m, "a replicated system for {service %u}, which is a single server",
+		sb_add_phrase(sb, m, "a replicated system for {service %u}, such as sync-standby or raft",
 		              service);
 	else if (fault->ailment == AILMENT_LOSS && is_bound)
 		sb_add_phrase(sb, m,

@@ -120,27 +120,12 @@ struct plan_search {
 	VEC(struct lacking_domains) lacking;
 };
 
-/*
- * Returns whether a trial only ends a loss, does other harm, and leaves the outage in that failure.
- */
-static bool is_poor_trade(struct adviser *adviser, const struct trial *t,
-                          const struct open_problem *problem)
-{
-	if (problem->severity != SEVERITY_ERROR || problem->fault->ailment != AILMENT_LOSS)
-		return false;
-	VEC_EACH(left, &t->problems)
-		if (left->requirement == problem->requirement && left->fault &&
-		    left->fault->ailment == AILMENT_OUTAGE)
-			return costs_of(adviser, t)->is_refused;
-	return false;
-}
-
 /* Returns whether the plan has got a step. */
 static bool change_service(struct plan_search *s, struct goal *goal, const struct fix_question *q)
 {
 	const struct trial *t = find_fix(s->adviser, q);
 
-	if (!t || is_poor_trade(s->adviser, t, q->problem))
+	if (!t)
 		return false;
 	const struct model_change change = change_of_draft(&t->draft);
 
@@ -298,6 +283,8 @@ static void find_lack(struct plan_search *s, struct goal *goal, const struct ope
 	if (!problem->fault->ncauses)
 		goal->lacking = find_lacking_domains(s->adviser, &q);
 	ARRAY_EACH(cause, problem->fault->causes, problem->fault->ncauses) {
+		if (is_added_by_advice(s->adviser, cause->service))
+			continue;
 		q = question_for_cause(s->adviser, problem, cause, &demand);
 		if (q.demand && !goal->lacking.count)
 			goal->lacking = lacking_for_demand(s, &q);
@@ -357,7 +344,8 @@ void planning_search(struct planning *p, const edit_list *moves)
 	struct adviser *adviser = p->adviser;
 	struct plan_search s = {.p = p, .adviser = adviser};
 
-	s.nchanges = xcalloc(adviser->m->nservices + 1ul, sizeof(*s.nchanges));
+	s.nchanges = xcalloc(2ul * adviser->m->nservices + 1,
+	                     sizeof(*s.nchanges)); /* with coordinators */
 	adopt_earlier_steps(p);
 	adopt_first_moves(p, moves);
 	adviser_begin_stage(adviser);

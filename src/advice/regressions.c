@@ -267,7 +267,7 @@ void regressions_list(struct diff *d, const struct model_change *change, regress
 		vec_clear(&s.moved);
 		list_harm(&s, v, &failures, &failure);
 		list_harm(&s, v, &d->tried_partitions, &partition);
-		if (!d->is_edited[v])
+		if (!d->is_edited[v] || d->services[DIFF_NEW][v] == NO_MATCH)
 			continue;
 		list_lower_tolerances(d, v, ret);
 		find_slower_writes(d, v, &failures, ret);

@@ -18,10 +18,42 @@ static bool has_third_domain(const struct model *m, uint8_t level)
 	return !level || level == LEVEL_SHARED || m->level_count[level] >= DOMAINS_FOR_MAJORITY;
 }
 
+static bool leaves_outage(const struct trial *t, const struct open_problem *problem)
+{
+	VEC_EACH(left, &t->problems)
+		if (left->service == problem->service && left->severity == SEVERITY_ERROR && left->fault &&
+		    left->fault->ailment == AILMENT_OUTAGE && left->fault->level == problem->fault->level)
+			return true;
+	return false;
+}
+
 bool would_split_votes(const struct model *m, uint32_t service, const struct fault *fault)
 {
 	return fault->ailment == AILMENT_LOSS && semantics_elect_leader(&m->services[service].sem) &&
 	       !has_third_domain(m, fault->level);
+}
+
+static bool adds_outage(const struct trial_costs *costs, uint32_t service)
+{
+	VEC_EACH(r, &costs->all)
+		if (r->service == service && r->kind == REGRESSION_STOPS && !r->is_partition &&
+		    r->novelty != NOVELTY_MOVED)
+			return true;
+	return false;
+}
+
+bool is_bad_trade(struct adviser *adviser, const struct trial *t,
+                  const struct open_problem *problem)
+{
+	if (problem->severity != SEVERITY_ERROR || problem->is_objection)
+		return false;
+	if (!leaves_outage(t, problem))
+		return would_split_votes(adviser->m, problem->service, problem->fault) &&
+		       adds_outage(costs_of(adviser, t), problem->service);
+	const struct trial_costs *costs = costs_of(adviser, t);
+
+	return adds_outage(costs, problem->service) ||
+	       (problem->fault->ailment == AILMENT_LOSS && costs->is_refused);
 }
 
 bool trades_assigned_roles(const struct model *m, const edit_list *edits)
@@ -44,8 +76,9 @@ static uint32_t count_left_behind(const struct model *m, const edit_list *edits,
 	const domain_id home = domain_at_level(m, move->from, level_of_regions(m));
 	uint32_t left = 0;
 
-	ARRAY_EACH(place, shard_places(m, move->shard), shard_size(m, move->shard))
-		left += domain_contains(m, home, *place);
+	for (uint32_t i = 0; i < shard_size(m, move->shard); i++)
+		left += shard_roles(m, move->shard)[i] != ROLE_BACKUP &&
+		        domain_contains(m, home, shard_places(m, move->shard)[i]);
 	VEC_EACH(edit, edits)
 		left -= edit->shard == move->shard && edit_is_move(edit) &&
 		        domain_contains(m, home, edit->from) && leaves_region(m, edit);
@@ -57,8 +90,9 @@ bool takes_last_spare(const struct model *m, const edit_list *edits, const struc
 	VEC_EACH(edit, edits) {
 		const struct service *sv = &m->services[model_service_of(m, edit->shard)];
 
-		if (fault->ailment != AILMENT_OUTAGE || sv->sem.min_fragments || sv->nshards > 1 ||
-		    semantics_need_majority(&sv->sem) || offers_of(sv)->never_adds)
+		if (fault->ailment == AILMENT_LAYOUT || sv->sem.min_fragments > 1 || sv->nshards > 1 ||
+		    edit->role == ROLE_BACKUP || semantics_need_majority(&sv->sem) ||
+		    offers_of(sv)->never_adds)
 			continue;
 		if (edit_is_move(edit) && leaves_region(m, edit) && count_left_behind(m, edits, edit) == 1)
 			return true;
@@ -78,6 +112,22 @@ bool has_voter_to_spare(const struct model *m, uint32_t service)
 	ARRAY_EACH(role, shard_roles(m, sv->first_shard), shard_size(m, sv->first_shard))
 		voters += role_info[*role].votes;
 	return voters > 3 && voters % 2 == 0;
+}
+
+bool grows_to_even_votes(const struct model *m, uint32_t service, const struct advice_draft *draft)
+{
+	const struct service *sv = &m->services[service];
+	uint32_t added = 0, voters = 0;
+
+	if (draft->settings.len || sv->nshards > 1 || sv->sem.copies.n)
+		return false;
+	if (!semantics_elect_leader(&sv->sem) && !semantics_need_majority(&sv->sem))
+		return false;
+	VEC_EACH(edit, &draft->edits)
+		added += edit->from == NO_DOMAIN;
+	ARRAY_EACH(role, shard_roles(m, sv->first_shard), shard_size(m, sv->first_shard))
+		voters += role_info[*role].votes;
+	return added > 1 && (voters + added) % 2 == 0;
 }
 
 bool crowds_third_domain(const struct adviser *adviser, const edit_list *moves, uint8_t level)

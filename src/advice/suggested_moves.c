@@ -67,7 +67,7 @@ static bool breaks_layout_rule(const struct adviser *adviser, uint32_t service)
 	return false;
 }
 
-static bool are_moves_unwise(const struct adviser *adviser, uint32_t service,
+static bool are_moves_unwise(struct adviser *adviser, const struct trial *t, uint32_t service,
                              const edit_list *moves)
 {
 	const struct model *m = adviser->m;
@@ -84,8 +84,8 @@ static bool are_moves_unwise(const struct adviser *adviser, uint32_t service,
 
 		if (!moves_replica || !is_due_to(p, service))
 			continue;
-		if (is_case_for_backup(adviser, &q) || would_split_votes(m, service, p->fault) ||
-		    takes_last_spare(m, moves, p->fault) ||
+		if (is_backup_better_than_moves(adviser, &q) || (t && is_bad_trade(adviser, t, p)) ||
+		    (takes_last_spare(m, moves, p->fault) && !breaks_layout_rule(adviser, service)) ||
 		    (crowds_third_domain(adviser, moves, p->fault->level) &&
 		     !breaks_layout_rule(adviser, service)))
 			return true;
@@ -105,8 +105,7 @@ static bool misses_with_other_roles(const struct model *m, const struct trial *t
 }
 
 /* `t` is the trial of all moves, or NULL. */
-static void drop_unwise_moves(const struct adviser *adviser, const struct trial *t,
-                              struct suggestions *s)
+static void drop_unwise_moves(struct adviser *adviser, const struct trial *t, struct suggestions *s)
 {
 	const struct model *m = adviser->m;
 	CLEANUP(free_pointer) bool *is_unwise = xcalloc(m->nservices + 1ul, sizeof(*is_unwise));
@@ -115,7 +114,7 @@ static void drop_unwise_moves(const struct adviser *adviser, const struct trial 
 		CLEANUP(vec_release) edit_list moves = {0};
 
 		suggest_list_edits(m, s, v, &moves);
-		is_unwise[v] = moves.len && (are_moves_unwise(adviser, v, &moves) ||
+		is_unwise[v] = moves.len && (are_moves_unwise(adviser, t, v, &moves) ||
 		                             (t && misses_with_other_roles(m, t, v)));
 	}
 	drop_moves_of(m, is_unwise, s);

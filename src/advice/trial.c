@@ -87,6 +87,14 @@ struct engine *engine_of_trial(struct adviser *adviser, const struct trial *t)
 	return adviser->latest ? adviser->latest->engine : NULL;
 }
 
+struct engine *engine_of_draft(struct adviser *adviser, const struct advice_draft *draft)
+{
+	struct trial *t = unchecked_trial(adviser, draft);
+
+	t->is_cut_short = true; /* so that try_draft() doesn't take it for a result */
+	return engine_of_trial(adviser, t);
+}
+
 bool *find_concerned_services(const struct model *m, const struct advice_draft *draft)
 {
 	bool *concerned = xcalloc(m->nservices + 1ul, sizeof(*concerned));

@@ -85,6 +85,21 @@ static bool is_part_of_question(const struct open_problem *p, const struct open_
 	return p->severity == SEVERITY_ERROR && p->is_objection;
 }
 
+/*
+ * Returns whether `check` prints an error in one block with `asked`: the same failure of the same
+ * service.
+ */
+static bool is_in_block_of(const struct open_problem *p, const struct open_problem *asked)
+{
+	if (!asked || asked->severity != SEVERITY_ERROR || p->severity != SEVERITY_ERROR || !p->fault ||
+	    p->fault->level != asked->fault->level)
+		return false;
+	ARRAY_EACH(cause, p->fault->causes, p->fault->ncauses)
+		if (cause->service == asked->service)
+			return true;
+	return p->service == asked->service;
+}
+
 /* A service that stayed down may now pause too long, which the outage had hidden. */
 static bool is_news(const struct adviser *adviser, const struct open_problem *p)
 {
@@ -100,7 +115,10 @@ static void note_problems(struct adviser *adviser, const struct trial *t,
 {
 	work_count(WORK_ITEM, t->problems.len);
 	VEC_EACH(p, &t->problems) {
-		if (!is_part_of_question(p, asked) && !is_news(adviser, p))
+		const bool is_unaccepted = draft_only_sets_requirements(&t->draft) &&
+		                           is_in_block_of(p, asked);
+
+		if (!is_part_of_question(p, asked) && !is_news(adviser, p) && !is_unaccepted)
 			continue;
 		const bool stays = !all || find_problem(all->together, p->key);
 		const char *text = stays ? p->text :

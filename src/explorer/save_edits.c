@@ -15,6 +15,7 @@
 #include "base/prose.h"
 #include "explorer/apply_edits_p.h"
 #include "input/lessons.h"
+#include "input/source_files.h"
 #include "io/file_replacement.h"
 #include "io/input_file.h"
 #include "io/output_file.h"
@@ -179,15 +180,6 @@ static bool prepare_save(struct pending_save *p, const struct explorer_model *w,
 
 /* ---- the files on disk ---- */
 
-static bool has_text(const char *path, const struct source *text)
-{
-	CLEANUP(source_release) struct source now = {0};
-	const char *why;
-
-	return input_file_has_type(path, S_IFREG) && input_file_read(&now, path, &why) &&
-	       now.len == text->len && !memcmp(now.text, text->text, now.len);
-}
-
 bool do_files_have_edits(const struct explorer_model *w, const struct edit_log *edits)
 {
 	const struct explorer_model *unedited = without_edits(w);
@@ -199,7 +191,7 @@ bool do_files_have_edits(const struct explorer_model *w, const struct edit_log *
 		return false;
 	rewritten_source(&r, &unedited->subject.source, "", &text);
 	for (size_t i = 0; i < source_nfiles(&text); i++)
-		if (!has_text(name_of_file(unedited, i), source_file(&text, i)))
+		if (!source_is_on_disk(name_of_file(unedited, i), source_file(&text, i)))
 			return false;
 	return true;
 }
@@ -220,8 +212,8 @@ static bool is_as_expected(const struct pending_save *p, size_t file)
 
 	if (!file && opened && *opened && !path_leads_to(name, opened)) /* a link was changed */
 		return false;
-	return has_text(name, source_file(&p->before, file)) ||
-	       has_text(name, source_file(&p->after, file));
+	return source_is_on_disk(name, source_file(&p->before, file)) ||
+	       source_is_on_disk(name, source_file(&p->after, file));
 }
 
 /* Returns false with the reason if the files can't be replaced safely. */
@@ -371,34 +363,20 @@ void explorer_offer(void *with, const struct ui *ui, struct save_offer *ret)
 
 /* ---- writing ---- */
 
-struct replaced_file { const char *path; struct replacement replacement; };
-typedef VEC(struct replaced_file) replaced_files;
-
-static void replaced_files_release(replaced_files *files)
-{
-	VEC_EACH(file, files)
-		replacement_release(&file->replacement);
-	vec_free(files);
-}
-
 static bool report_unwritten(const char *path, struct strbuf *why)
 {
 	sb_addf(why, "can't write %s: %s. Your edits are kept.", path, strerror(errno));
 	return false;
 }
 
-static bool prepare_files(const struct pending_save *p, replaced_files *ret, struct strbuf *why)
+static bool prepare_files(const struct pending_save *p, replacements *ret, struct strbuf *why)
 {
 	VEC_EACH(changed, &p->changes.files) {
-		if (!is_replaced(p, changed->file))
-			continue;
-		struct replaced_file file = {.path = name_of_file(p->unedited, changed->file)};
-		bool ok = replacement_prepare(&file.replacement, file.path, sb_text(&changed->text),
-		                              changed->text.len) || report_unwritten(file.path, why);
+		const char *path = name_of_file(p->unedited, changed->file);
 
-		vec_push(ret, file);
-		if (!ok)
-			return false;
+		if (is_replaced(p, changed->file) &&
+		    !replacements_add(ret, path, sb_text(&changed->text), changed->text.len))
+			return report_unwritten(path, why);
 	}
 	return true;
 }
@@ -407,17 +385,16 @@ static bool prepare_files(const struct pending_save *p, replaced_files *ret, str
 static bool write_files(const struct pending_save *p, const struct ui *ui, struct strbuf *why)
 {
 	const struct strbuf whole = {p->after.text, p->after.len, 0};
-	CLEANUP(replaced_files_release) replaced_files files = {0};
+	CLEANUP(replacements_release) replacements files = {0};
 
 	if (!prepare_files(p, &files, why) || !check_files(p, ui, why))
 		return false;
 	if (p->new_name.len &&
 	    !output_file_write_new(sb_text(&p->new_name), p->plan.len ? &p->plan : &whole))
 		return report_unwritten(sb_text(&p->new_name), why);
-	VEC_EACH(file, &files)
-		if (!replacement_commit(&file->replacement))
-			return report_unwritten(file->path, why);
-	return true;
+	const char *failed = replacements_commit(&files);
+
+	return !failed || report_unwritten(failed, why);
 }
 
 enum save_result save_edits(const struct explorer_model *w, struct strbuf *said,

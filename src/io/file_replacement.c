@@ -127,3 +127,26 @@ void replacement_release(struct replacement *r)
 	free_all(r->path, r->temporary.text);
 	errno = error;
 }
+
+/* ---- several files ---- */
+
+bool replacements_add(replacements *all, const char *path, const char *text, size_t len)
+{
+	vec_push(all, (struct replacement){.path = NULL});
+	return replacement_prepare(&all->at[all->len - 1], path, text, len);
+}
+
+const char *replacements_commit(replacements *all)
+{
+	VEC_EACH(r, all)
+		if (!replacement_commit(r))
+			return r->path;
+	return NULL;
+}
+
+void replacements_release(replacements *all)
+{
+	VEC_EACH(r, all)
+		replacement_release(r);
+	vec_free(all);
+}

@@ -2,8 +2,9 @@
  * edit_text - writes edits as the actions `add` and `remove`, and reads them back
  *
  * The settings of a group come first, each as "set SERVICE KEY VALUE", or with the key that it
- * replaces as "rename SERVICE KEY VALUE OLD". An `add` and the `remove` after it are a move.
- * Where actions would be ambiguous, remarks follow them:
+ * replaces as "rename SERVICE KEY VALUE OLD". "unset" and "declare" have the same words as "set",
+ * for the other kinds of struct setting_edit. An `add` and the `remove` after it are a move. Where
+ * actions would be ambiguous, remarks follow them:
  *
  *	(default)  the role is the one that the file implies; 0.5.0 wrote "(null)"
  *	(new)      this `add` isn't the first half of a move
@@ -16,6 +17,9 @@
 #include "model/actions_p.h"
 #include "model/names.h"
 #include "model/shard.h"
+
+static const char *const setting_verbs[] = {
+	[SETTING_VALUE] = "set", [SETTING_REMOVAL] = "unset", [SETTING_NEW_SERVICE] = "declare"};
 
 static void add_member_action(struct strbuf *sb, const struct model *m, enum verb verb,
                               const struct replica_edit *edit)
@@ -35,7 +39,7 @@ static void add_setting_words(struct strbuf *sb, const struct model *m,
 	const char *const words[] = {str_text(m->strings, m->services[s->service].name), s->key,
 	                             s->value, s->replaces};
 
-	sb_add(sb, *s->replaces ? "rename" : "set");
+	sb_add(sb, *s->replaces ? "rename" : setting_verbs[s->kind]);
 	ARRAY_EACH(word, words, COUNT_OF(words) - !*s->replaces) {
 		sb_addc(sb, ' ');
 		sb_add_word(sb, *word);
@@ -127,7 +131,10 @@ static bool is_word_at(const struct edit_reader *r, size_t at, const char *word)
 
 static bool is_setting_at(const struct edit_reader *r, size_t at)
 {
-	return is_word_at(r, at, "set") || is_word_at(r, at, "rename");
+	ARRAY_EACH(verb, setting_verbs, COUNT_OF(setting_verbs))
+		if (is_word_at(r, at, *verb))
+			return true;
+	return is_word_at(r, at, "rename");
 }
 
 static bool read_setting(struct edit_reader *r, setting_edits *ret)
@@ -144,6 +151,8 @@ static bool read_setting(struct edit_reader *r, setting_edits *ret)
 	if (service >= model_count_own_services(r->m) ||
 	    !setting_edit_of(service, word[2], word[3], renames ? word[4] : NULL, &setting))
 		return false;
+	while (!renames && strcmp(word[0], setting_verbs[setting.kind]) != 0)
+		setting.kind++;
 	vec_push(ret, setting);
 	r->at += is_word_at(r, r->at, "and");
 	return true;

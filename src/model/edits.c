@@ -7,6 +7,21 @@
 #include "model/names.h"
 #include "model/topology.h"
 
+bool setting_is_replaced_by(const struct setting_edit *setting, const struct setting_edit *later)
+{
+	return setting->kind == SETTING_VALUE && later->kind == SETTING_VALUE &&
+	       setting->service == later->service && !strcmp(setting->key, later->key);
+}
+
+uint32_t model_change_count_new_services(const struct model_change *change)
+{
+	uint32_t n = 0;
+
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		n += setting->kind == SETTING_NEW_SERVICE;
+	return n;
+}
+
 bool setting_edit_of(uint32_t service, const char *key, const char *value, const char *replaces,
                      struct setting_edit *ret)
 {

@@ -13,6 +13,20 @@ static const char *verb_of_edit(const struct replica_edit *edit)
 	return edit->from == edit->to ? "role" : "move";
 }
 
+static void json_setting(struct json *j, const struct setting_edit *s)
+{
+	const struct service *sv = &j->model->services[s->service];
+
+	if (s->kind == SETTING_NEW_SERVICE)
+		json_add(j, "{do: 'add-service', service: %s, value: %s}", s->key, s->value);
+	else if (s->kind == SETTING_REMOVAL)
+		json_add(j, "{do: 'unset', service: name %u, key: %s, from: ?%s}", sv->name, s->key,
+		         *s->value ? s->value : NULL);
+	else
+		json_add(j, "{do: 'set', service: name %u, key: %s, value: %s, replaces: ?%s}", sv->name,
+		         service_key_as_written(sv, s->key), s->value, *s->replaces ? s->replaces : NULL);
+}
+
 static void json_edit(struct json *j, const struct advice *a, size_t i)
 {
 	const struct model *m = j->model;
@@ -34,10 +48,7 @@ static void json_change(struct json *j, const struct advice *a)
 		return;
 	json_open_array(j, "edits");
 	ARRAY_EACH(setting, change->settings, change->nsettings)
-		json_add(j, "{do: 'set', service: name %u, key: %s, value: %s, replaces: ?%s}",
-		         j->model->services[setting->service].name,
-		         service_key_as_written(&j->model->services[setting->service], setting->key),
-		         setting->value, *setting->replaces ? setting->replaces : NULL);
+		json_setting(j, setting);
 	for (size_t i = 0; i < change->nedits; i++)
 		json_edit(j, a, i);
 	json_close(j);

@@ -104,7 +104,7 @@ offers:
     - set: {system: postgres-patroni-strict}
       against: [outage, pause]
       how: run it under Patroni, with synchronous_mode and its strict option
-      cost: needs a store such as etcd
+      cost: Patroni and its store have to be run
     - set: {method: any}
       against: [pause]
       how: use ANY instead of FIRST in synchronous_standby_names on each server, and reload

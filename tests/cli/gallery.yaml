@@ -15,6 +15,7 @@
            = fix: to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
            = how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
            = cost: more disk writes
+           = cost: the hook faultline-no-worse refuses a lower requirement
 
         aws-startup.yaml:10:15: warning[FL430] can't tell whether 'alb' survives 'az'
            = why: cache needs a majority of sentinels, which the file lacks
@@ -149,20 +150,17 @@
     - run: suggest aws-startup.yaml
       exit: 0
       stdout: |
-        no move helps: 2 services need another change.
+        partly fixable: 1 edit helps, but 1 service needs more.
 
           unknown:  cache needs a majority of sentinels, which the file lacks
-
-          Service  Misses       Why
-          nat      survive: az  it has only 1 instance
-          worker   survive: az  it needs nat
-          cache    survive: az  'cache' loses up to 1 s of writes if us-east-1a fails
-
-          why:  worker needs nat for 'survive: az'
-          fix:  to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
-                  how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
-                  cost: more disk writes
-                add an instance of nat in us-east-1c
+          fix:      to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
+                      why: 'cache' loses up to 1 s of writes if us-east-1a fails
+                      how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
+                      cost: more disk writes
+                      cost: the hook faultline-no-worse refuses a lower requirement
+                    add an instance of nat in us-east-1c
+                      why: 'worker' stops if us-east-1a fails
+          more:     --write saves the plan
 
 - name: gallery-azure-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -180,10 +178,9 @@
                   redis has all its replicas there
                   blobs has all its replicas there
                   keyvault has too few copies left inside westeurope
-           = fix: move redis from zone westeurope/2 to zone northeurope/2
-           = how: start a replica there, wait until it has caught up, stop the old one, then SENTINEL RESET
+           = fix: add a replica of redis in zone northeurope/2
+           = how: start a server there with replicaof
            = cost: redis replicates to another region
-           = cost: redis then has a split brain, which can lose writes, if westeurope is cut off
            = after this fix: 'front-door' stops if westeurope fails
            = would need: a system for keyvault that fails over between regions automatically
 
@@ -307,6 +304,8 @@
            = fix: add an arbiter of core-db on a new machine in rack muc-r2
            = how: add a file share witness; on Linux, a configuration-only replica
            = or: to accept the risk, set 'survive: {data: [datacenter]}' for core-db
+           = after this fix: 'online-banking' stops if fra fails
+           = after this fix: 'online-banking' stays down if fra fails
 
         bank.yaml:29:15: error[FL201] 'payments-queue' stops if fra fails
         bank.yaml:29:15: error[FL202] 'payments-queue' may lose writes if fra fails
@@ -315,10 +314,12 @@
            = also stops: online-banking
            = would need: one more datacenter for payments-queue, to move 1 replica
            = or: to accept the risk, set 'survive: [rack]' for payments-queue
+           = after this fix: 'online-banking' stops if fra fails
 
         bank.yaml:25:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
            = why: the replica there can acknowledge a write before the others have it
            = fix: to accept the risk, set 'may_lose: 1s' for active-directory
+           = cost: the hook faultline-no-worse refuses a lower requirement
 
             Service           Requirement             Worst case
           ✕ core-db           datacenter, rpo 0       down
@@ -430,20 +431,23 @@
     - run: suggest bank.yaml
       exit: 0
       stdout: |
-        no move helps: 3 services need another change.
+        partly fixable: 1 edit helps, but 3 services need more.
 
-          Service           Misses               Why
-          core-db           survive: datacenter  in 3 datacenters, a failure can leave 2 of 4, and it needs 3
-          active-directory  survive: datacenter  recent writes are on too few replicas
-          payments-queue    survive: datacenter  in 2 datacenters, a failure can leave 1 of 3, and it needs 2
-          online-banking    survive: datacenter  it needs core-db and payments-queue
-
-          fix:  add an arbiter of core-db on a new machine in rack muc-r2
-                  how: add a file share witness; on Linux, a configuration-only replica
-                or to accept the risk, set 'survive: {data: [datacenter]}' for core-db
-                to accept the risk, set 'may_lose: 1s' for active-directory
-                get one more datacenter for payments-queue, to move 1 replica
-                or to accept the risk, set 'survive: [rack]' for payments-queue
+          fix:   add an arbiter of core-db on a new machine in rack muc-r2
+                   why: 'core-db' stops if fra fails
+                   how: add a file share witness; on Linux, a configuration-only replica
+                 or to accept the risk, set 'survive: {data: [datacenter]}' for core-db
+                   after this fix: 'online-banking' stops if fra fails
+                   after this fix: 'online-banking' stays down if fra fails
+                 to accept the risk, set 'may_lose: 1s' for active-directory
+                   why: 'active-directory' may lose up to 1 s of writes if fra fails
+                   cost: the hook faultline-no-worse refuses a lower requirement
+                 get one more datacenter for payments-queue, to move 1 replica
+                   why: 'payments-queue' stops if fra fails
+                 or to accept the risk, set 'survive: [rack]' for payments-queue
+                   after this fix: 'online-banking' stops if fra fails
+                   after this fix: 'online-banking' stays down if fra fails
+          more:  --write saves the plan
 
 - name: gallery-gke-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -516,8 +520,8 @@
           sessions       primary + 1         running
 
           why:      frontend  it also waits for catalog
-          first:    move checkout from gke-c-2 to a new machine in zone europe-west1-c
-                    move search from gke-c-2 to gke-c-1
+          first:    move search from gke-c-2 to gke-c-1
+                    move checkout from gke-c-2 to a new machine in zone europe-west1-c
                     and more, because this remains:
                       the file doesn't say where sessions runs in its zone
           instead:  gke-c-2 alone can be drained
@@ -601,9 +605,9 @@
            = why: it needs redis
                   redis runs only on app1
            = fix: add a replica of redis on app2
+           = and: add a replica of redis on a new machine in location hel1
            = how: start a server there with replicaof
            = cost: redis then has a split brain, which can lose writes, if app1 is cut off
-           = after this fix: can't tell whether 'rails' survives 'location'
 
         hetzner.yaml:16:15: error[FL202] 'postgres' loses up to 30 s of writes if fsn1 fails
            |
@@ -625,8 +629,9 @@
             redis       no 'survive'  down, may lose all, loses up to 1 h if one server fails
             grafana     no 'survive'  down if one server fails
 
-          more:  faultline suggest hetzner.yaml
-                 --verbose shows all failures and details
+          terms:  'a new machine' means that the listed ones there are in use
+          more:   faultline suggest hetzner.yaml
+                  --verbose shows all failures and details
 
         failed: 2 of 4 requirements are missed
     - run: can hetzner.yaml drain db1
@@ -734,23 +739,20 @@
     - run: suggest hetzner.yaml
       exit: 0
       stdout: |
-        no move helps: 2 services need another change.
+        fixable: 3 edits meet all requirements.
 
-          Service   Misses             Why
-          redis     survive: location  it has only 1 replica
-          postgres  survive: location  'postgres' loses up to 30 s of writes if fsn1 fails
-          rails     survive: location  it needs redis
-
-          why:  rails needs redis for 'survive: location'
-          fix:  set 'synchronous_mode: true' for postgres
-                  how: patronictl edit-config --set synchronous_mode=true
-                  cost: commits wait for a standby
-                  cost: postgres then takes 80 ms for a write
-                or to accept the risk, set 'may_lose: 30s' for postgres
-                add a replica of redis on app2
-                  how: start a server there with replicaof
-                  cost: redis then has a split brain, which can lose writes, if app1 is cut off
-                  after this fix: can't tell whether 'rails' survives 'location'
+          fix:   set 'synchronous_mode: true' for postgres
+                   why: 'postgres' loses up to 30 s of writes if fsn1 fails
+                   how: patronictl edit-config --set synchronous_mode=true
+                   cost: commits wait for a standby
+                   cost: postgres then takes 80 ms for a write
+                 or to accept the risk, set 'may_lose: 30s' for postgres
+                 add a replica of redis on app2
+                   and add a replica of redis on a new machine in location hel1
+                   why: 'rails' stops if fsn1 fails
+                   how: start a server there with replicaof
+                   cost: redis then has a split brain, which can lose writes, if app1 is cut off
+          more:  --write saves the plan
 
 - name: gallery-homelab
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -918,12 +920,12 @@
         saas.yaml:34:15: error[FL202] 'billing-db' may lose up to 1 s of writes if us-east-1 fails
            = why: its primary is there, and the other copies can lag by 1 s
            = fix: to accept the risk, set 'rpo: 1s' for billing-db
+           = cost: the hook faultline-no-worse refuses a lower requirement
 
         saas.yaml:39:15: error[FL204] 'billing' stops if stripe-api fails
            = why: it needs stripe
                   stripe runs only on internet
            = would need: a new zone in internet for stripe
-           = or: to accept the risk, set 'survive: []' for billing
 
         saas.yaml:26:15: error[FL202] 'sessions' may lose up to 1 s of writes if us-east-1 fails
            = why: the replica there can acknowledge a write before the others have it
@@ -1092,8 +1094,7 @@
         university.yaml:14:15: error[FL202] 'slurmctld' may lose up to 1 s of writes if rack1 fails
            = why: it loses its primary, and failover is manual
                   its primary is there, and the other copies can lag by 1 s
-           = fix: set 'ack: insync', 'failover: auto' and 'fencing: quorum' for slurmctld
-           = and: set 'role: voter' for slurmctld on head2
+           = fix: set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for slurmctld
            = and: add an arbiter of slurmctld on ldap2
            = how: use a synchronous standby that is dropped when it fails, and a failover manager with a quorum
            = cost: commits wait for a standby
@@ -1109,6 +1110,7 @@
         university.yaml:21:15: error[FL202] 'ldap' may lose up to 1 s of writes if basement fails
            = why: the replica there can acknowledge a write before the others have it
            = fix: to accept the risk, set 'may_lose: 1s' for ldap
+           = cost: the hook faultline-no-worse refuses a lower requirement
 
             Service    Requirement   Worst case
           ✕ slurmctld  rack          down, may lose up to 1 s

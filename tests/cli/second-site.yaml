@@ -492,12 +492,12 @@
     files: file=case.yaml
       diagnostics: code=FL202 severity=error line=6 column=137 service=db group=db domains=/east
         advice: kind=change
-          edits: do=move service=db shard=db from=/east/e2 to=/west/w2 role=voter
+          edits: do=add service=db shard=db to=/west/w2
         advice: kind=accept
           edits: do=set service=db key=rpo value=24h
       diagnostics: code=FL301 severity=error line=6 column=152 service=db group=db domains=/east
         advice: kind=change
-          edits: do=move service=db shard=db from=/east/e2 to=/west/w2 role=voter
+          edits: do=add service=db shard=db to=/west/w2
         advice: kind=accept
           edits: do=set service=db key=rpo value=24h
       services: name=etcd groups=1 tolerance={writes={region=0 zone=1} reads={region=0 zone=1} data={region=0 zone=1}}

@@ -66,7 +66,7 @@
           batches     plan maintenance: which domains can be drained together
           worst       rank single or simultaneous failures by impact
           revive      plan a recovery, with or without the failed domains
-          suggest     suggest replica moves that meet all requirements
+          suggest     plan the changes that meet all requirements, and save them
           diff        compare two placements: does the change make things worse?
           connect     explore your own running cluster (Kafka, Kubernetes, Ceph, ...)
           import      create a placement file from cluster exports (Kafka, Ceph, ...)
@@ -92,7 +92,7 @@
           batches     plan maintenance: which domains can be drained together
           worst       rank single or simultaneous failures by impact
           revive      plan a recovery, with or without the failed domains
-          suggest     suggest replica moves that meet all requirements
+          suggest     plan the changes that meet all requirements, and save them
           diff        compare two placements: does the change make things worse?
           connect     explore your own running cluster (Kafka, Kubernetes, Ceph, ...)
           import      create a placement file from cluster exports (Kafka, Ceph, ...)
@@ -118,7 +118,7 @@
           batches     plan maintenance: which domains can be drained together
           worst       rank single or simultaneous failures by impact
           revive      plan a recovery, with or without the failed domains
-          suggest     suggest replica moves that meet all requirements
+          suggest     plan the changes that meet all requirements, and save them
           diff        compare two placements: does the change make things worse?
           connect     explore your own running cluster (Kafka, Kubernetes, Ceph, ...)
           import      create a placement file from cluster exports (Kafka, Ceph, ...)

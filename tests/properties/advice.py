@@ -8,6 +8,7 @@ import functools
 import json
 import os
 import random
+import re
 from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
@@ -64,6 +65,15 @@ class Placement:
 
     def apply(self, edit: Json, moved: set[int]) -> None:
         """`moved` has the IDs of the members that earlier edits have moved, perhaps to where this one starts."""
+        if edit["do"] == "add-service":
+            system, names = re.fullmatch(r"\{system: (.*), replicas: \[(.*)\]\}", edit["value"]).groups()
+            paths = {path.rsplit("/", 1)[1]: path for level in LEVELS for path in self.domains(level)}
+            self.settings[edit["service"]] = {"system": system}
+            self.shards[edit["service"]] = {edit["service"]: [{"at": paths[name]} for name in names.split(", ")]}
+            return
+        if edit["do"] == "unset":
+            del self.settings[edit["service"]][edit["key"]]
+            return
         if edit["do"] == "set":
             self.settings[edit["service"]].pop(edit.get("replaces", ""), None)
             self.settings[edit["service"]][edit["key"]] = edit["value"]

@@ -56,7 +56,7 @@ def edits_of(pieces: list[Json]) -> list[Json]:
 
 
 def require_agreement(edits: list[Json]) -> None:
-    subjects = [(edit["do"], edit["service"], edit.get("key") or edit["from"]) for edit in edits if edit["do"] != "add"]
+    subjects = [(edit["do"], edit["service"], edit.get("key") or edit.get("from")) for edit in edits if edit["do"] != "add"]
     require(len(subjects) == len(set(subjects)), "two fixes contradict each other", edits)
 
 
@@ -109,10 +109,10 @@ def names_zone(cost: str, verb: str, zone: str) -> bool:
 def require_costs(program: Program, before: Placement, after: Placement, plan: list[Json], zone: str) -> None:
     costs = [cost for piece in plan for cost in piece.get("costs", []) if not cost.startswith("without")]
     changed = {edit["service"] for edit in edits_of([piece for piece in plan if piece["kind"] == "change"])}
-    concerned = changed | {name for name, settings in after.settings.items() if changed & set(json.loads(settings.get("needs", "[]")))}
+    concerned = changed | {name for name, settings in after.settings.items() if changed & set(re.findall(r"[\w-]+", settings.get("needs", "")))}
     for verb, has_harm, harms in HARMS:
         new = harmed_services(program, after, (verb, zone), has_harm) - harmed_services(program, before, (verb, zone), has_harm)
-        for service in new & concerned:
+        for service in new & concerned & before.settings.keys():
             is_named = any(names_harm(cost, service, harms) and names_zone(cost, verb, zone) for cost in costs)
             require(is_named, f"no cost names what '{verb} {zone}' does to {service}", costs)
 

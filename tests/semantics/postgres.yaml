@@ -108,7 +108,7 @@
 
 - name: synchronous-postgres-with-a-standby
   why: >-
-    Synchronous replication, and the other member is never the synchronous one. What helps is to make it a voter;
+    Synchronous replication, and the other member is never the synchronous one. What helps is a synchronous member;
     'failover: auto' only makes the loss automatic.
   yaml: |
     faultline: 1
@@ -119,7 +119,7 @@
       pg: {system: postgres-patroni-sync, survive: az, replicas: [n1, {at: n2, role: nosync}]}
   run: check FILE --quiet
   exit: 1
-  text: [voter]
+  text: [add a replica]
 
 - name: can-tells-that-the-only-standby-goes
   why: "Without db2 the loss of db1 leaves a backup, a day old: no shard 'keeps its spare' (about.gitlab.com, 2017-02-10)."

@@ -199,6 +199,34 @@ static void a_session_with_moves__has_the_file_and_the_moves(void **state)
 	quit(h);
 }
 
+static void a_new_coordinator_and_a_removed_lag__are_undone_resumed_and_saved(void **state)
+{
+	struct fixture *f = *state;
+
+	write_file(f->file, "faultline: 1\nlevels: [zone]\ntopology: [a, b, c]\nservices:\n"
+	                    "  db: {system: postgres-streaming, replicas: [a, b], lag: 5s,\n"
+	                    "       survive: [zone], rpo: 0s, rto: 5m}\n");
+	struct harness *h = START(f, f->file);
+	assert_true(harness_wait(h, "? help", PATIENCE));
+	try_moves(h, "All requirements are met");
+	harness_send(h, "u");
+	assert_true(harness_wait(h, "requirements are missed", PATIENCE));
+	try_moves(h, "All requirements are met");
+	harness_send(h, ":kill a\r");
+	assert_true(harness_wait(h, "a failed", PATIENCE));
+	harness_send(h, "qy");
+	assert_int_equal(harness_stop(h), 0);
+	harness_free(h);
+	PRINTS(f, "unset db lag", "log", "1", "--format", "json");
+
+	h = START(f, "replay", "1");
+	assert_true(harness_wait(h, "etcd", PATIENCE));
+	harness_send(h, "Ey");
+	assert_true(harness_wait(h, "Wrote ", PATIENCE));
+	quit(h);
+	PRINTS(f, "passed", "check", f->file);
+}
+
 static void a_session_of_an_export__is_not_compared_with_it(void **state)
 {
 	struct fixture *f = *state;
@@ -581,6 +609,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_killed_session__is_listed_and_told),
 		TEST(a_session_with_moves__has_the_file_and_the_moves),
+		TEST(a_new_coordinator_and_a_removed_lag__are_undone_resumed_and_saved),
 		TEST(a_session_of_an_export__is_not_compared_with_it),
 		TEST(a_session_of_exports__has_their_placement),
 		TEST(a_session__keeps_the_load),

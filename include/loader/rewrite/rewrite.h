@@ -18,6 +18,7 @@
 #ifndef LOADER_REWRITE_REWRITE_H
 #define LOADER_REWRITE_REWRITE_H
 
+#include "base/diag.h"
 #include "model/changed_model.h"
 #include "model/moves.h"
 #include "yaml/source.h"
@@ -69,6 +70,14 @@ struct model_text rewrite_text_of_model(const struct source *source);
  */
 void rewrite_moves(const struct source *source, const struct model *m,
                    const struct replica_move *moves, size_t nmoves, struct rewritten *ret);
+struct line_comment {
+	struct src_pos above;
+	const char *text;
+};
+typedef VEC(struct line_comment) line_comments;
+/* Adds each comment as a line of its own, and sorts the list. JSON files get none. */
+void rewrite_with_comments(const struct source *source, line_comments *comments,
+                           struct rewritten *ret);
 /*
  * Creates a source with the changed texts and all included files, without reading from disk.
  * Borrows `name`. The caller releases `ret`.

@@ -57,15 +57,16 @@ enum document_label {
 	LABEL_OTHER_RISKS,
 	LABEL_BY_HAND, /* where the time of a recovery goes */
 	LABEL_WHY,
-	LABEL_UNKNOWN,  /* what could change the answer */
-	LABEL_RISK,     /* what could happen */
-	LABEL_FIND_OUT, /* how to settle what is unknown */
-	LABEL_WAY_OUT,  /* what ends an outage */
-	LABEL_FIX,      /* a change to the file or to the cluster */
-	LABEL_FIRST,    /* what to do before the step */
-	LABEL_HOW,      /* the procedure of a product */
-	LABEL_MANUAL,   /* where its vendor describes that */
-	LABEL_OPTIONAL, /* what makes the step smoother */
+	LABEL_UNKNOWN,   /* what could change the answer */
+	LABEL_RISK,      /* what could happen */
+	LABEL_FIND_OUT,  /* how to settle what is unknown */
+	LABEL_WAY_OUT,   /* what ends an outage */
+	LABEL_FIX,       /* a change to the file or to the cluster */
+	LABEL_NOT_SAVED, /* why a fix is left to a person */
+	LABEL_FIRST,     /* what to do before the step */
+	LABEL_HOW,       /* the procedure of a product */
+	LABEL_MANUAL,    /* where its vendor describes that */
+	LABEL_OPTIONAL,  /* what makes the step smoother */
 	LABEL_INSTEAD,
 	LABEL_NEVER,   /* what can't be done at all */
 	LABEL_RUN,     /* the command that takes the step */

@@ -25,6 +25,9 @@ struct suggest_report {
 
 /* Prints the suggestions. CSV has only the moves or leader changes. */
 void suggest_print(FILE *out, enum format format, const struct suggest_report *r);
+/* Prints the answer of --write. `rest` is about the saved file. */
+void suggest_print_saved(FILE *out, const struct suggest_report *rest,
+                         const struct saved_steps *steps);
 /* Adds a line for each limit or side effect of the moves, for formats that have only the moves. */
 void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r);
 

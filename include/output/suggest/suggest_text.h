@@ -6,6 +6,7 @@
 #include "output/document/document.h"
 
 struct suggest_facts {
+	bool can_write;                  /* --write would work for this input */
 	const struct analysis *analysis; /* starts from the state before the moves */
 	const struct suggestions *suggestions;
 	/* what `check` reports until the domains that are shut down are back */
@@ -13,20 +14,22 @@ struct suggest_facts {
 	size_t nmissed;
 };
 
-/*
- * Fills `moves` with the headline, the moves and their side effects. `obstacles` gets a row for
- * each service that moves can't fix, and the changes that help. For a result of suggest_leaders(),
- * `obstacles` stays empty.
- */
-void suggest_describe(const struct suggest_facts *f, struct document *moves,
-                      struct document *obstacles);
+/* Adds the headline and the plan: the moves with their side effects, and then the other fixes. */
+void suggest_describe(const struct suggest_facts *f, struct document *doc);
 /* Adds only the lines that every format has. They have no subjects. */
 void suggest_describe_warnings(const struct suggest_facts *f, struct document *doc);
 
 /* ---- suggest_obstacles.c ---- */
 
-/* Fills `obstacles` of suggest_describe(). Returns how many services need a change of their own. */
-uint32_t suggest_describe_obstacles(const struct suggest_facts *f, struct document *doc);
+struct plan_extent {
+	uint32_t nsteps;   /* besides the moves */
+	uint32_t nunfixed; /* services that still need a change of their own */
+};
+/* Adds the fixes for what the moves leave. */
+struct plan_extent suggest_describe_fixes(const struct suggest_facts *f, struct document *doc);
+/* Returns the finding that a piece is for, a cause if possible; or NULL. */
+const struct diag *suggest_finding_of_advice(const struct suggestions *s,
+                                             const struct advice *advice);
 
 typedef VEC(struct advice) suggested_advice;
 /*
@@ -40,5 +43,14 @@ uint32_t suggest_service_of_finding(const struct model *m, const struct diag *d)
 void sb_add_unmet_requirement(struct strbuf *sb, const struct diag *d);
 /* Returns the reason for such a finding. The text belongs to the finding. */
 const char *suggest_why_still_missed(const struct diag *d);
+
+/* What --write has saved, what that costs, and why it has left other fixes alone. */
+struct service_remark {
+	uint32_t service;
+	const char *text;
+};
+struct saved_steps {
+	VEC(struct service_remark) saved, costs, unsaved;
+};
 
 #endif

@@ -242,6 +242,9 @@ static struct unknown describe_service(struct loader *l, const struct service *s
 	d.interpretation = INTERPRET_SERVICE;
 	d.need.mode = p->is_of_clients ? NEED_DOWN : mode_of_coordinator(s, premise_mode(p));
 	d.need.service = find_unneeded(l, s, p);
+	d.need.name = str_intern(m->strings, p->service.text, strlen(p->service.text));
+	if (p->system.text)
+		d.need.system = str_intern(m->strings, p->system.text, strlen(p->system.text));
 	d.need.members = p->members.text ? (uint32_t)strtoul(p->members.text, NULL, 10) : 0;
 	d.is_plausible = d.need.members || d.need.service != NO_SERVICE;
 	d.run = p->run.text ? arena_strdup(&m->arena, p->run.text) : NULL;

@@ -118,8 +118,32 @@ static size_t column_of(const struct source *s, size_t at)
 	return utf8_count(s->text + line, at - line) - (!line && source_has_mark(s));
 }
 
-/* Returns the line break that the first line of a file has. */
-static const char *line_end_of(const struct source *source)
+static size_t skip_blanks(const char *text, size_t at)
+{
+	return at + strspn(text + at, " \t");
+}
+
+void find_bytes_of_key(const struct source *s, const struct text_node *mapping,
+                       const struct text_node *key, text_changes *ret)
+{
+	size_t start = key->start, end = skip_blanks(s->text, key->next->end);
+
+	if (mapping->flow && s->text[end] == ',')
+		end = skip_blanks(s->text, end + 1);
+	if (key == mapping->first && strchr("\r\n", s->text[end])) {
+		end += strspn(s->text + end, " \t\r\n"); /* the next key takes its place */
+	} else if (strchr("\r\n}", s->text[end])) {
+		while (strchr(" \t", s->text[start - 1]))
+			start--;
+		if (s->text[end] == '}')
+			start -= s->text[start - 1] == ',';
+		else if (s->text[end] && strchr("\r\n", s->text[start - 1]))
+			end += strncmp(s->text + end, "\r\n", 2) ? 1 : 2;
+	}
+	vec_push(ret, (struct text_change){start, end, ""});
+}
+
+const char *line_end_of(const struct source *source)
 {
 	const char *end = source->text + strcspn(source->text, "\r\n");
 

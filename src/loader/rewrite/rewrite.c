@@ -17,130 +17,6 @@
 #include "model/implied.h"
 #include "model/service.h"
 
-/* ---- keys of services ---- */
-
-struct key_writer {
-	const struct source *source; /* the file of the service */
-	const struct text_node *fields;
-	text_changes changes;
-	struct rewritten *ret;
-};
-
-/* Settings read best between the system and the replicas. */
-static const struct text_node *key_after_settings(const struct text_node *mapping)
-{
-	static const char *const names[] = {"replicas", "shards", "groups"};
-
-	ARRAY_EACH(name, names, COUNT_OF(names))
-		if (find_own_key(mapping, *name))
-			return find_own_key(mapping, *name);
-	return mapping->first;
-}
-
-static void write_key(struct key_writer *w, const struct setting_edit *setting)
-{
-	const struct text_node *old = find_own_key(w->fields, key_to_write(w->fields, setting));
-	struct strbuf text = {0};
-	struct text_change change;
-
-	if (!old && *setting->replaces)
-		old = find_own_key(w->fields, setting->replaces);
-	sb_addf(&text, "%s: %s", key_to_write(w->fields, setting), setting->value);
-	if (old) {
-		change.start = old->start;
-		change.end = old->next->end;
-	} else {
-		change.start = change.end = key_after_settings(w->fields)->start;
-		sb_add_separator(&text, w->source, w->fields->flow, change.start, "");
-	}
-	change.text = sb_to_arena(&text, &w->ret->arena);
-	vec_push(&w->changes, change);
-}
-
-static bool is_set_again(const struct model_change *change, const struct setting_edit *setting)
-{
-	ARRAY_EACH(later, change->settings, change->nsettings)
-		if (later > setting && later->service == setting->service &&
-		    !strcmp(later->key, setting->key))
-			return true;
-	return false;
-}
-
-/* Returns whether a range in the key of a service also declares others. */
-static bool shares_entry(const struct model *m, uint32_t service)
-{
-	const struct service *own = &m->services[service];
-
-	ARRAY_EACH(sv, m->services, m->nservices)
-		if (sv != own && !sv->implied && !memcmp(&sv->pos, &own->pos, sizeof(sv->pos)))
-			return true;
-	return false;
-}
-
-/* Lists the services of a file that get settings, as nodes_read() expects them. */
-static void list_entries(const struct model *m, const struct model_change *change, uint16_t file,
-                         text_entries *ret)
-{
-	CLEANUP(table_release) struct table listed = {0};
-
-	ARRAY_EACH(setting, change->settings, change->nsettings) {
-		const struct src_pos pos = m->services[setting->service].pos;
-		const uint32_t next = (uint32_t)ret->len;
-
-		if (pos.file == file &&
-		    table_find_or_add(&listed, hash_pair(pos.line, pos.col), next) == next)
-			vec_push(ret, (struct text_entry){.key_pos = pos});
-	}
-	vec_sort(ret, by_key_position);
-}
-
-/* Returns false if the service isn't a mapping with keys. */
-static bool write_setting(struct key_writer *w, const struct model *m, const text_entries *entries,
-                          const struct setting_edit *setting)
-{
-	const struct text_entry key = {.key_pos = m->services[setting->service].pos};
-	const struct text_entry *entry = bsearch(&key, entries->at, entries->len, sizeof(key),
-	                                         by_key_position);
-
-	w->fields = entry->value;
-	if (!w->fields || w->fields->kind != EVENT_MAPPING || !w->fields->first)
-		return false;
-	w->ret->is_shared |= w->fields->aliases || shares_entry(m, setting->service);
-	write_key(w, setting);
-	return true;
-}
-
-/* Parses the file once for all of its services. */
-static bool rewrite_keys_in(const struct source *file, const struct model *m,
-                            const struct model_change *change, struct rewritten *ret)
-{
-	struct key_writer w = {.source = file, .ret = ret};
-	CLEANUP(vec_release) text_entries entries = {0};
-	CLEANUP(nodes_release) struct text_nodes nodes = {0};
-	bool ok = true;
-
-	list_entries(m, change, file->file, &entries);
-	if (!entries.len)
-		return true;
-	nodes_read(&nodes, file, entries.at, entries.len);
-	ARRAY_EACH(setting, change->settings, change->nsettings)
-		if (m->services[setting->service].pos.file == file->file && !is_set_again(change, setting))
-			ok = ok && write_setting(&w, m, &entries, setting);
-	ok = ok && add_text_changes(ret, file, &w.changes);
-	vec_free(&w.changes);
-	return ok;
-}
-
-/* Adds the settings of a change to `ret`. Returns false if one can't be written. */
-static bool rewrite_keys(const struct source *source, const struct model *m,
-                         const struct model_change *change, struct rewritten *ret)
-{
-	for (size_t i = 0; i < source_nfiles(source); i++)
-		if (!rewrite_keys_in(source_file(source, i), m, change, ret))
-			return false;
-	return true;
-}
-
 /* ---- the changed text ---- */
 
 static void current_text(const struct source *source, const struct rewritten *r, uint16_t file,
@@ -237,14 +113,18 @@ static void find_changes(const struct member_rewrite *w, const struct new_member
 		if (member_is_new(member))
 			replica = keeps_any || i ? (next > n ? next : n) : 0;
 		for (; next < replica; next++)
-			vec_push(ret, (struct list_change){shard_id, next, NO_DOMAIN, ROLES});
+			vec_push(ret, (struct list_change){shard_id, next, NO_DOMAIN, ROLES, false});
 		if (replica >= n || is_stated || member->place != shard_places(w->model, shard_id)[replica])
-			vec_push(ret, (struct list_change){shard_id, replica, member->place,
-			                                             is_stated ? member->role : ROLES});
+			vec_push(ret,
+			         (struct list_change){
+						 shard_id, replica, member->place, is_stated ? member->role : ROLES,
+						 is_stated && change_removes_lag_on(w->model, w->change,
+			                                                model_service_of(w->model, shard_id),
+			                                                member->place)});
 		next = replica + 1;
 	}
 	for (; next < n; next++)
-		vec_push(ret, (struct list_change){shard_id, next, NO_DOMAIN, ROLES});
+		vec_push(ret, (struct list_change){shard_id, next, NO_DOMAIN, ROLES, false});
 }
 
 /* ---- checking the result ---- */
@@ -316,7 +196,8 @@ static bool is_result_correct(struct member_rewrite *w, const struct model *now)
 	size_t changed = 0, skipped = 0;
 	bool correct = true;
 
-	if (model_count_own_shards(now) != model_count_own_shards(old) ||
+	if (model_count_own_shards(now) !=
+	        model_count_own_shards(old) + model_change_count_new_services(w->change) ||
 	    now->ndomains != old->ndomains)
 		return false;
 	for (uint32_t shard = 0, n = model_count_own_shards(old); shard < n; shard++) {
@@ -372,12 +253,14 @@ static const char *write_members(struct member_rewrite *w)
 	return w->ret->files.len ? check_result(w) : NULL;
 }
 
-/* Returns whether a member is an arbiter, and no position in its list would make it one. */
-static bool is_unusual_arbiter(const struct model *m, uint32_t shard,
-                               const struct listed_member *member)
+/* Returns whether a member is a backup, or an arbiter that no position in its list implies. */
+static bool needs_stated_role(const struct model *m, uint32_t shard,
+                              const struct listed_member *member)
 {
 	const struct default_roles *usual = &m->services[model_service_of(m, shard)].default_roles;
 
+	if (member->role == ROLE_BACKUP)
+		return true;
 	return member->role == ROLE_ARBITER &&
 	       (!usual->n || !memchr(usual->in_order, ROLE_ARBITER, usual->n));
 }
@@ -390,7 +273,7 @@ static void state_new_roles(struct member_rewrite *w)
 			const struct listed_member *member = &shard->members.at[i];
 			const uint32_t shard_id = shard->shard;
 
-			if (member_is_new(member) && is_unusual_arbiter(w->model, shard_id, member))
+			if (member_is_new(member) && needs_stated_role(w->model, shard_id, member))
 				table_add(&w->stated_roles, hash_pair(shard_id, i), 0);
 			if (member_is_new(member) ||
 			    member->role == shard_roles(w->model, shard_id)[member->was])
@@ -436,6 +319,11 @@ bool rewrite_change(const struct source *source, const struct model *m,
 	CLEANUP(changed_shards_release) changed_shards changed = {0};
 
 	*ret = (struct rewritten){0};
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		if (setting->service >= model_count_own_services(m)) {
+			sb_add(why, "the file doesn't list that service yet");
+			return false;
+		}
 	if (!members_after_change(m, change, &changed, why))
 		return false;
 	const char *problem = rewrite_members(source, m, change, &changed, ret);

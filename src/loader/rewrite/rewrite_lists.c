@@ -226,7 +226,7 @@ struct item_writer {
 	const char *role; /* as written, or NULL */
 	struct text_node *item; /* the one that is replaced, or NULL */
 	const struct model *model; /* set with `item` */
-	bool has_new_role;
+	bool has_new_role, drops_lag;
 	bool any;
 };
 
@@ -252,6 +252,7 @@ static void add_member_settings(struct strbuf *sb, const struct item_writer *w)
 		if (key->kind == EVENT_SCALAR && value->kind == EVENT_SCALAR &&
 		    strcmp(key->text, "at") != 0 && strcmp(key->text, "role") != 0 &&
 		    !level_of_key(w->model, item, key) &&
+		    !(w->has_new_role && w->drops_lag && !strcmp(key->text, "lag")) &&
 		    !(w->has_new_role && is_flag_for_role(key->text, value->text)))
 			sb_addf(sb, ", %s: %s", key->text, value->text);
 	}
@@ -304,6 +305,7 @@ static void add_moved_item(struct item_writer *w, const struct model *m, domain_
 	const char *written_role = w->role;
 
 	w->has_new_role = move->role != ROLES;
+	w->drops_lag = move->drops_lag;
 	if (w->has_new_role)
 		w->role = role_info[move->role].name;
 	sb_add_moved(&moved, m, from, move->to, w->old);

@@ -17,6 +17,7 @@ struct list_change {
 	uint32_t replica; /* new replicas have the numbers after the existing ones */
 	domain_id to;     /* NO_DOMAIN: it is removed */
 	uint8_t role;     /* to be written; ROLES: the file implies it */
+	bool drops_lag;   /* with a new role */
 };
 
 extern const char not_editable[]; /* a reason for struct unwritten_moves */
@@ -31,6 +32,15 @@ bool rewrite_lists(const struct source *source, const struct model *m,
 /* Adds changes of one file to `r`, and updates its text. Returns false if any overlap. */
 bool add_text_changes(struct rewritten *r, const struct source *source,
                       const text_changes *changes);
+
+/* ---- rewrite_keys.c ---- */
+
+/* Adds the settings of a change to `ret`. Returns false if one can't be written. */
+bool rewrite_keys(const struct source *source, const struct model *m,
+                  const struct model_change *change, struct rewritten *ret);
+/* Returns whether a change removes `lag` from the replica of a service on a domain. */
+bool change_removes_lag_on(const struct model *m, const struct model_change *change,
+                           uint32_t service, domain_id d);
 
 /* ---- inheritance.c ---- */
 
@@ -64,6 +74,11 @@ void find_heirs_of_change(const struct source *source, const struct model *m,
  */
 void sb_add_separator(struct strbuf *sb, const struct source *s, bool flow, size_t first,
                       const char *dash);
+/* Returns the line break that the first line of a file has. */
+const char *line_end_of(const struct source *source);
+/* Adds what has to be erased with a key of a mapping and its value. Comments stay. */
+void find_bytes_of_key(const struct source *s, const struct text_node *mapping,
+                       const struct text_node *key, text_changes *ret);
 /* Appends what stands between the items of this list. */
 void sb_add_item_separator(struct strbuf *sb, const struct source *s, const struct text_node *list);
 

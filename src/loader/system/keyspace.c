@@ -260,6 +260,28 @@ static bool has_simple_strategy(const struct service_draft *draft)
 	return class && setting_value_fits("*SimpleStrategy", setting_text(class), NULL);
 }
 
+/* Writes the mapping again with three copies wherever it has one or two, for advice. */
+static void offer_more_copies(struct loader *l, const struct parameter *mapping,
+                              struct keyspace_gaps *ret)
+{
+	CLEANUP(sb_release) struct strbuf entries = {0};
+	bool has_few = false;
+
+	YAML_EACH(key, mapping->tree) {
+		const bool is_few = text_is_any_of(key->value->text, "1", "2");
+
+		if (!key->value->text)
+			return;
+		sb_addf(&entries, "%s%s: %s", entries.len ? ", " : "", key->text,
+		        is_few ? "3" : key->value->text);
+		has_few |= is_few;
+	}
+	if (!has_few)
+		return;
+	ret->more_copies_key = name_as_written(mapping);
+	ret->more_copies = arena_printf(&l->arena, "{%s}", sb_text(&entries));
+}
+
 static void take_mapping(struct loader *l, struct service_draft *draft, const struct system *system,
                          struct parameter key)
 {
@@ -268,6 +290,7 @@ static void take_mapping(struct loader *l, struct service_draft *draft, const st
 	draft->keyspace.pos = key.key;
 	if (!read_keyspace(l, draft, &k) || !draft->service.nshards || l->errors.count)
 		return;
+	offer_more_copies(l, &key, &draft->keyspace);
 	if (!k.datacenters.len) {
 		set_factor(l, draft, k.factor);
 	} else if (has_simple_strategy(draft)) {

@@ -335,6 +335,33 @@ static void add_usual_timeouts(const struct system_use *u, offered_changes *ret)
 	}
 }
 
+static void add_larger_keyspace(const struct system_use *u, const struct keyspace_gaps *keyspace,
+                                offered_changes *ret)
+{
+	const struct offered_setting setting = {kept(u, keyspace->more_copies_key),
+	                                        kept(u, keyspace->more_copies), NULL};
+
+	if (setting.value)
+		vec_push(ret,
+		         (struct offered_change){
+					 .settings = arena_copy(&u->l->builder.model->arena, &setting, sizeof(setting)),
+					 .nsettings = 1,
+					 .against = LOSS | OUTAGE,
+					 .how = "ALTER KEYSPACE to 3 replicas, then nodetool repair --full"});
+}
+
+/* With `like`, `system` is only a label, so another pattern goes into `like`. */
+static void change_like_instead(const struct system_use *u, struct offered_change *change)
+{
+	struct offered_setting *all = arena_copy(&u->l->builder.model->arena, change->settings,
+	                                         change->nsettings * sizeof(*all));
+
+	ARRAY_EACH(setting, all, change->nsettings)
+		if (!strcmp(setting->key, "system"))
+			setting->key = "like";
+	change->settings = all;
+}
+
 /* A factor that only repeats the length of the list has to grow with it. */
 static void add_higher_factors(const struct system_use *u, const struct service_draft *draft,
                                offered_changes *ret)
@@ -436,6 +463,7 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 		if (is_for_either_name(change->names, name, listed))
 			vec_push(&changes, keep_change_for(u, variant, *change));
 	add_higher_factors(u, draft, &changes);
+	add_larger_keyspace(u, &draft->keyspace, &changes);
 	if (!u->l->source->is_imported)
 		add_own_changes(u, has_rule_of_product(u->l, written, draft->system.text), &changes);
 	VEC_EACH(change, &changes) {
@@ -445,6 +473,8 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 			change->then = resolve_change(u, draft, written, change);
 		if (changes_key(change, "system") && !has_written_standby(u, draft))
 			change->voters = VOTERS_SAME; /* the new system gives out its own roles */
+		if (draft->like.text && changes_key(change, "system"))
+			change_like_instead(u, change);
 		if (change->voters)
 			change->how = with_flags_to_drop(u, change->how);
 	}
@@ -452,6 +482,7 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	offers->nnodes = draft->nnodes;
 	offers->generate = draft->generate;
 	offers->has_local_factors = draft->keyspace.pos.line;
+	offers->states_interval = u->layer.fields[SYSTEM_EVERY].pos.line != 0;
 	offers->variants = NULL;
 	offers->changes = ARENA_COPY(arena, &changes);
 	offers->nchanges = (uint32_t)changes.len;

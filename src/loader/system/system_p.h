@@ -505,6 +505,8 @@ struct member_list {
 struct keyspace_gaps {
 	struct fewer_copies fewer;
 	bool has_too_many_factors; /* for `fewer` */
+	const char *more_copies_key,
+		*more_copies;         /* its mapping with at least three copies, if it has fewer */
 	bool ignores_datacenters; /* it has SimpleStrategy, and there are several */
 	struct src_pos pos;
 };

@@ -490,12 +490,11 @@ static bool is_other_finding(const struct diag_list *all, const struct finding_e
 /* ---- a fix that builds on earlier ones ---- */
 
 /*
- * Lists the findings above whose whole fix is a part of this one's, because its service needs
- * theirs.
+ * Lists the findings above whose whole fix is a part of this one's.
  */
 static void list_earlier_parts(const struct printer *p, const struct diag *d, finding_refs *ret)
 {
-	if (!has_tried_advice(d) || !d->fault || !d->fault->ncauses || find_same_fix(p, d))
+	if (!has_tried_advice(d) || !d->fault || p->repeats_fixes || find_same_fix(p, d))
 		return;
 	VEC_EACH(earlier, &p->fixed) {
 		const struct advice *fix = (*earlier)->advice->at;

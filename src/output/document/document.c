@@ -30,6 +30,7 @@ const char *const document_labels[DOCUMENT_LABELS] = {
 	[LABEL_FIND_OUT] = "find out",
 	[LABEL_WAY_OUT] = "way out",
 	[LABEL_FIX] = "fix",
+	[LABEL_NOT_SAVED] = "not saved",
 	[LABEL_FIRST] = "first",
 	[LABEL_HOW] = "how",
 	[LABEL_MANUAL] = "source",

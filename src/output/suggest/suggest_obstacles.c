@@ -2,6 +2,7 @@
 #include "analysis/fault.h"
 #include "base/table.h"
 #include "model/names.h"
+#include "model/offers.h"
 #include "output/suggest/suggest_text.h"
 #include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
@@ -115,30 +116,86 @@ void suggest_list_advice(const struct suggestions *s, uint32_t service, suggeste
 				add_advice_of_finding(s, d, ret);
 }
 
-/* Removes the steps that an earlier fix has, and adds the others to `shown`. */
-static void keep_new_steps(struct table *shown, advice_lines *steps)
-{
-	const uint32_t fix = (uint32_t)shown->len;
-	const size_t n = steps->len;
+/* The fixes that are printed so far. */
+struct printed_fixes {
+	VEC(struct model_change) changes;
+	word_list notes;
+	uint32_t nsteps;
+};
 
-	VEC_KEEP(step, steps, table_find_or_add(shown, hash_text(0, step->text), fix) == fix);
-	if (!steps->len) /* the new ones are among those that are only counted */
-		steps->len = n;
+/* In a fix for several services, a note begins with "for db, ". */
+static bool is_note_printed(const struct printed_fixes *printed, const char *text)
+{
+	const char *rest = strncmp(text, "for ", strlen("for ")) ? NULL : strstr(text, ", ");
+
+	return rest && (word_list_has(&printed->notes, text) ||
+	                word_list_has(&printed->notes, rest + strlen(", ")));
 }
 
-static void add_fix(struct document *doc, const struct advice *advice, struct table *shown)
+static void add_new_notes(struct document *doc, const struct advice *advice,
+                          struct printed_fixes *printed)
+{
+	CLEANUP(vec_release) advice_lines notes = {0};
+
+	advice_list_notes(&doc->arena, advice, &notes);
+	VEC_EACH(note, &notes) {
+		if (!is_note_printed(printed, note->text))
+			document_detail(doc, "%s: %s", note->label, note->text);
+		vec_push(&printed->notes, note->text);
+	}
+}
+
+const struct diag *suggest_finding_of_advice(const struct suggestions *s,
+                                             const struct advice *advice)
+{
+	for (int of_effects = 0; of_effects < 2; of_effects++)
+		VEC_EACH(d, &s->missed.all)
+			for (size_t i = 0; d->advice && has_causes(d) == of_effects && i < d->advice->n; i++)
+				if (is_same_piece(&d->advice->at[i], advice))
+					return d;
+	return NULL;
+}
+
+/*
+ * Returns the message of a finding, with the service in place of a shard that the file doesn't
+ * name.
+ */
+static const char *name_reason(struct document *doc, const struct diag *d)
+{
+	const char *rest = *d->message == '\'' ? strchr(d->message + 1, '\'') : NULL;
+
+	if (!rest || !d->fault || !service_has_unwritten_shards(doc->model, d->fault->service))
+		return d->message;
+	return document_text(doc, "'{service %u}%s", d->fault->service, rest);
+}
+
+static void add_fix(struct document *doc, const struct suggestions *s, const struct advice *whole,
+                    struct printed_fixes *printed)
 {
 	enum { STEPS_SHOWN = 6 };
-	CLEANUP(vec_release) advice_lines steps = {0};
+	const bool is_planned = whole->kind == ADVICE_CHANGES && !whole->is_alternative;
+	const struct advice advice = is_planned ?
+	                                 advice_without(&doc->arena, whole, printed->changes.at,
+	                                                printed->changes.len) :
+	                                 *whole;
+	const struct diag *reason = whole->is_alternative ? NULL : suggest_finding_of_advice(s, whole);
+	CLEANUP(vec_release) advice_lines steps = {0}, all = {0};
 
-	advice_list_steps(&doc->arena, advice, STEPS_SHOWN, &steps);
-	if (!advice->is_alternative)
-		keep_new_steps(shown, &steps);
-	document_line(doc, LABEL_FIX, "%s%s%s", advice->is_alternative ? "or " : "",
-	              advice->kind == ADVICE_LACKS ? "get " : "", steps.at->text);
+	advice_list_steps(&doc->arena, &advice, STEPS_SHOWN, &steps);
+	if (!steps.len)
+		return;
+	document_line(doc, LABEL_FIX, "%s%s%s", advice.is_alternative ? "or " : "",
+	              advice.kind == ADVICE_LACKS ? "get " : "", steps.at->text);
 	ARRAY_EACH(step, steps.at + 1, steps.len - 1)
 		document_detail(doc, "and %s", step->text);
-	document_add_advice_notes(doc, advice);
+	if (reason)
+		document_detail(doc, "why: %s", name_reason(doc, reason));
+	add_new_notes(doc, &advice, printed);
+	if (!is_planned)
+		return;
+	advice_list_steps(&doc->arena, &advice, SIZE_MAX, &all);
+	printed->nsteps += (uint32_t)all.len;
+	vec_push(&printed->changes, advice.change);
 }
 
 static bool is_advised(const suggested_advice *all, const struct diag *d)
@@ -151,12 +208,13 @@ static bool is_advised(const suggested_advice *all, const struct diag *d)
 	return false;
 }
 
-static void add_fixes(const struct suggest_facts *f, struct document *doc)
+/* Returns the number of steps in the plan. */
+static uint32_t add_fixes(const struct suggest_facts *f, struct document *doc)
 {
 	const struct suggestions *s = f->suggestions;
 	const struct state *start = analysis_start(f->analysis);
 	CLEANUP(vec_release) suggested_advice all = {0};
-	CLEANUP(table_release) struct table shown = {0};
+	struct printed_fixes printed = {.nsteps = 0};
 
 	VEC_EACH(u, &s->unsolved) {
 		if (u->why->can_wait)
@@ -166,8 +224,11 @@ static void add_fixes(const struct suggest_facts *f, struct document *doc)
 	}
 	suggest_list_advice(s, NO_SERVICE, &all);
 	VEC_EACH(advice, &all)
-		add_fix(doc, advice, &shown);
+		add_fix(doc, s, advice, &printed);
+	free_all(printed.changes.at, printed.notes.at);
 	VEC_EACH(d, &s->missed.all) {
+		if (!d->advice || !d->advice->n)
+			document_line(doc, LABEL_MISSED, "%s", name_reason(doc, d));
 		if (d->advice && d->advice->ran_out)
 			document_line(doc, LABEL_NOT_CHECKED,
 			              "further fixes; --service tries more for one service");
@@ -178,6 +239,7 @@ static void add_fixes(const struct suggest_facts *f, struct document *doc)
 		else if (!d->advice && d->hint)
 			document_line(doc, LABEL_FIX, "%s", d->hint);
 	}
+	return printed.nsteps;
 }
 
 /* ---- shards without a solution ---- */
@@ -201,33 +263,8 @@ static bool has_same_reason(const struct infeasibility *a, const struct infeasib
 	return a == b || (!a->proven && !b->proven && !a->crowded_out && !b->crowded_out);
 }
 
-static bool states_requirement(const struct service *sv, const char *text)
-{
-	ARRAY_EACH(own, sv->survive, sv->nsurvive)
-		if (!strcmp(own->text, text))
-			return true;
-	return false;
-}
-
-/* A row can have a requirement that the file only states for another service. */
-static void explain_inherited(struct document *doc, const struct suggestions *s, uint32_t service,
-                              const struct requirement_list *missed)
-{
-	ARRAY_EACH(requirement, missed->survive, missed->nsurvive) {
-		if (states_requirement(&doc->model->services[service], (*requirement)->text))
-			continue;
-		VEC_EACH(need, &s->broken_needs)
-			if (need->needed == service && !strcmp(need->requirement, (*requirement)->text)) {
-				document_line(doc, LABEL_WHY,
-				              "{service %u} needs {service %u} for 'survive: {text %s}'",
-				              need->service, service, need->requirement);
-				break;
-			}
-	}
-}
-
-/* Adds a row for each reason among `n` shards of a service. */
-static void add_unsolved_rows(struct document *doc, const struct unsolved_shard *all, size_t n)
+/* Adds a line for each reason among `n` shards of a service. */
+static void add_unsolved_lines(struct document *doc, const struct unsolved_shard *all, size_t n)
 {
 	CLEANUP(free_pointer) bool *is_counted = xcalloc(n + 1, sizeof(*is_counted));
 
@@ -241,11 +278,8 @@ static void add_unsolved_rows(struct document *doc, const struct unsolved_shard 
 				is_counted[k] = true;
 				alike++;
 			}
-		document_row(doc);
-		document_cell(doc, TONE_PLAIN, "%s", name_shards(doc, all[i].shard, alike));
-		document_cell(doc, TONE_BAD, "%s",
-		              suggest_list_requirements(doc, all[i].why->shard, &all[i].why->requirements));
-		document_cell(doc, TONE_PLAIN, "%s", suggest_why_moves_fail(doc, all[i].why));
+		document_line(doc, LABEL_WHY, "%s", suggest_why_moves_fail(doc, all[i].why));
+		document_subject(doc, "%s", name_shards(doc, all[i].shard, alike));
 	}
 }
 
@@ -267,53 +301,44 @@ const char *suggest_why_still_missed(const struct diag *d)
 	return has_reason ? d->details[0] : d->message;
 }
 
-static void add_finding_row(struct document *doc, const struct diag *d)
+static bool has_finding(const struct suggestions *s, uint32_t service)
 {
-	document_row(doc);
-	document_cell(doc, TONE_PLAIN, "{text %s}", d->service ? d->service : "-");
-	document_cell(doc, TONE_BAD, "%s", TEXT(&doc->arena, sb_add_unmet_requirement, d));
-	document_cell(doc, TONE_PLAIN, "%s", suggest_why_still_missed(d));
-}
-
-/* A search that gave up knows less than the finding of its service, and none knows about lag. */
-static bool has_better_finding(const struct suggestions *s, const struct unsolved_shard *u,
-                               uint32_t service)
-{
-	if (u->why->crowded_out || u->why->shortage.found)
-		return false;
 	VEC_EACH(d, &s->missed.all)
-		if (d->fault && d->fault->service == service)
-			return !u->why->proven || d->fault->limit == LIMIT_MAY_LOSE;
+		if (d->fault && is_about(d, service))
+			return true;
 	return false;
 }
 
-uint32_t suggest_describe_obstacles(const struct suggest_facts *f, struct document *doc)
+static bool is_fixed_by_plan(const struct diag *d)
+{
+	if (!d->advice || !d->advice->n || d->advice->at->kind != ADVICE_CHANGES)
+		return false;
+	ARRAY_EACH(note, d->advice->at->notes, d->advice->at->nnotes)
+		if (note->kind == NOTE_REMAINS)
+			return false;
+	return true;
+}
+
+struct plan_extent suggest_describe_fixes(const struct suggest_facts *f, struct document *doc)
 {
 	const struct model *m = doc->model;
 	const struct suggestions *s = f->suggestions;
-	CLEANUP(table_release) struct table with_row = {0}, causes = {0};
+	CLEANUP(table_release) struct table unfixed = {0};
 
-	document_headings(doc, "Service", "Misses", "Why");
 	for (size_t first = 0, end = 0; first < s->unsolved.len; first = end) {
 		const uint32_t service = model_service_of(m, s->unsolved.at[first].shard);
 
 		while (end < s->unsolved.len && model_service_of(m, s->unsolved.at[end].shard) == service)
 			end++;
-		if (has_better_finding(s, &s->unsolved.at[first], service))
+		if (has_finding(s, service)) /* `check` knows nothing of domains to evacuate */
 			continue;
-		add_unsolved_rows(doc, &s->unsolved.at[first], end - first);
-		explain_inherited(doc, s, service, &s->unsolved.at[first].why->requirements);
-		table_add(&with_row, service, 0);
-		table_add(&causes, service, 0);
+		add_unsolved_lines(doc, &s->unsolved.at[first], end - first);
+		table_add(&unfixed, service, 0);
 	}
-	VEC_EACH(d, &s->missed.all) {
-		const uint32_t service = suggest_service_of_finding(m, d);
-
-		if (table_first(&with_row, service) == TABLE_END)
-			add_finding_row(doc, d);
-		table_find_or_add(&with_row, service, 0);
-		table_find_or_add(&causes, has_causes(d) ? d->fault->causes->service : service, 0);
-	}
-	add_fixes(f, doc);
-	return (uint32_t)causes.len;
+	VEC_EACH(d, &s->missed.all)
+		if (!is_fixed_by_plan(d))
+			table_find_or_add(
+				&unfixed,
+				has_causes(d) ? d->fault->causes->service : suggest_service_of_finding(m, d), 0);
+	return (struct plan_extent){add_fixes(f, doc), (uint32_t)unfixed.len};
 }

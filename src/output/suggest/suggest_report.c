@@ -20,16 +20,11 @@ static const struct model *model_of(const struct suggest_report *r)
 
 static void suggest_text(FILE *out, const struct suggest_report *r)
 {
-	CLEANUP(document_release) struct document moves = document_for(model_of(r), r->look);
-	CLEANUP(document_release) struct document obstacles = document_for(model_of(r), r->look);
+	CLEANUP(document_release) struct document doc = document_for(model_of(r), r->look);
 
-	suggest_describe(&r->facts, &moves, &obstacles);
-	add_already_down(&moves, r->now);
-	document_print(out, &moves, r->look);
-	if (!obstacles.rows.len)
-		return;
-	fputc('\n', out);
-	document_print(out, &obstacles, r->look);
+	suggest_describe(&r->facts, &doc);
+	add_already_down(&doc, r->now);
+	document_print(out, &doc, r->look);
 }
 
 /* ---- notes for formats that have only the moves ---- */
@@ -41,6 +36,25 @@ static void add_warnings(struct strbuf *sb, const struct suggest_report *r)
 	suggest_describe_warnings(&r->facts, &doc);
 	VEC_EACH(line, &doc.lines)
 		sb_addf(sb, line->label == LABEL_NOT_CHECKED ? "not checked: %s\n" : "%s\n", line->text);
+}
+
+/* Names each step of the plan that isn't one of the moves. */
+static void add_omitted_steps(struct strbuf *sb, const struct suggestions *s)
+{
+	enum { STEPS_NAMED = 6 };
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) suggested_advice all = {0};
+	CLEANUP(vec_release) advice_lines steps = {0};
+	CLEANUP(vec_release) word_list texts = {0};
+
+	suggest_list_advice(s, NO_SERVICE, &all);
+	VEC_EACH(advice, &all)
+		if (advice->kind == ADVICE_CHANGES && !advice->is_alternative)
+			advice_list_steps(&arena, advice, STEPS_NAMED, &steps);
+	VEC_EACH(step, &steps)
+		word_list_add_once(&texts, step->text);
+	VEC_EACH(text, &texts)
+		sb_addf(sb, "this format omits: %s\n", *text);
 }
 
 void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
@@ -57,6 +71,7 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 		              (uint64_t)s->unsolved.len);
 	if (s->missed.all.len && !s->unsolved.len)
 		sb_addf(sb, "%s, even after the moves; see --format text\n", s->missed.all.at->message);
+	add_omitted_steps(sb, s);
 	VEC_EACH(shard, &s->shards)
 		fewest &= shard->fewest;
 	sb_add(sb, fewest ? "" : "fewer moves may be enough: the search limit was reached\n");

@@ -284,66 +284,27 @@ static uint64_t count_moves(const struct suggestions *s)
 	return n;
 }
 
-/* Returns whether a fix moves replicas, but to new machines or together with other changes. */
-static bool has_moves_in_fixes(const struct model *m, const struct suggestions *s)
+static void headline_with_fixes(const struct suggestions *s, struct plan_extent plan,
+                                struct document *doc)
 {
-	VEC_EACH(d, &s->missed.all) {
-		if (!d->advice || !d->advice->n || d->advice->at->kind != ADVICE_CHANGES)
-			continue;
-		if (service_has_unwritten_shards(m, advice_service(d->advice->at)))
-			return true;
-		ARRAY_EACH(edit, d->advice->at->change.edits, d->advice->at->change.nedits)
-			if (edit_is_move(edit))
-				return true;
-	}
-	return false;
-}
+	const uint64_t edits = count_moves(s) + plan.nsteps;
 
-/* Returns whether a fix writes the list of replicas anew, as it takes to move dedicated masters. */
-static bool has_new_list_in_fixes(const struct suggestions *s)
-{
-	VEC_EACH(d, &s->missed.all) {
-		if (!d->advice || !d->advice->n || d->advice->at->kind != ADVICE_CHANGES)
-			continue;
-		ARRAY_EACH(setting, d->advice->at->change.settings, d->advice->at->change.nsettings)
-			if (!strcmp(setting->key, "replicas"))
-				return true;
-	}
-	return false;
-}
-
-/* Returns whether it is certain that moves can't fix what is left. */
-static bool is_all_proven(const struct suggestions *s)
-{
-	VEC_EACH(u, &s->unsolved)
-		if (!u->why->proven)
-			return false;
-	return true;
-}
-
-static void headline_with_obstacles(const struct suggestions *s, uint32_t ncauses,
-                                    struct document *doc)
-{
-	const uint64_t moves = count_moves(s);
-
-	if (moves)
+	if (!plan.nunfixed && s->nunknowns)
 		document_headline(doc, "partly fixable", TONE_WARNING,
-		                  "moving {count %ju} [replica|replicas] helps, but "
-		                  "{count %u} [service needs|services need] more.", moves, ncauses);
-	else if (has_moves_in_fixes(doc->model, s))
+		                  "{count %ju} [edit helps|edits help], but requirements stay in doubt.",
+		                  edits);
+	else if (!plan.nunfixed)
+		document_headline(doc, "fixable", TONE_STRONG,
+		                  "{count %ju} [edit meets|edits meet] all requirements.", edits);
+	else if (edits)
 		document_headline(
-			doc, "changes needed", TONE_BAD,
-			"{count %u} [service needs|services need] more than a move to a free machine.",
-			ncauses);
-	else if (has_new_list_in_fixes(s))
-		document_headline(doc, "changes needed", TONE_BAD,
-		                  "{count %u} [service needs|services need] the edits below.", ncauses);
-	else if (is_all_proven(s))
-		document_headline(doc, "no move helps", TONE_BAD,
-		                  "{count %u} [service needs|services need] another change.", ncauses);
+			doc, "partly fixable", TONE_WARNING,
+			"{count %ju} [edit helps|edits help], but {count %u} [service needs|services need] more.",
+			edits, plan.nunfixed);
 	else
-		document_headline(doc, "no move found", TONE_BAD,
-		                  "{count %u} [service still misses|services still miss] requirements.", ncauses);
+		document_headline(doc, "no fix found", TONE_BAD,
+		                  "{count %u} [service still misses|services still miss] requirements.",
+		                  plan.nunfixed);
 }
 
 static void headline_without_obstacles(const struct suggest_facts *f, struct document *doc)
@@ -496,32 +457,34 @@ static void add_way_to_empty(const struct suggest_facts *f, struct document *doc
 	}
 }
 
-void suggest_describe(const struct suggest_facts *f, struct document *moves,
-                      struct document *obstacles)
+void suggest_describe(const struct suggest_facts *f, struct document *doc)
 {
 	const struct suggestions *s = f->suggestions;
 
-	add_move_rows(moves, s);
-	suggest_describe_warnings(f, moves);
-	add_latencies(moves, s);
-	add_search_limits(moves, s);
+	add_move_rows(doc, s);
+	suggest_describe_warnings(f, doc);
+	add_latencies(doc, s);
+	add_search_limits(doc, s);
 	if (s->of_leaders) {
-		describe_leaders(f, moves);
+		describe_leaders(f, doc);
 		return;
 	}
-	const uint32_t ncauses = suggest_describe_obstacles(f, obstacles);
-	if (ncauses)
-		headline_with_obstacles(s, ncauses, moves);
-	else
-		headline_without_obstacles(f, moves);
-	add_inherited_requirements(moves, s);
-	ARRAY_EACH(cost, s->costs, s->ncosts)
-		document_line(moves, LABEL_COST, "%s", cost->text);
-	add_bytes_to_copy(moves, s);
-	add_missed(f, moves);
-	add_how_to_move(f, moves);
-	add_way_to_empty(f, moves);
-	CLEANUP(free_pointer) bool *required = services_behind_requirements(moves->model);
+	const struct plan_extent plan = suggest_describe_fixes(f, doc);
 
-	document_add_other_guesses(moves, required, &(unknown_list){0});
+	if (f->can_write && (s->shards.len || plan.nsteps))
+		document_line(doc, LABEL_MORE, "--write saves the plan");
+	if (plan.nsteps || plan.nunfixed)
+		headline_with_fixes(s, plan, doc);
+	else
+		headline_without_obstacles(f, doc);
+	add_inherited_requirements(doc, s);
+	ARRAY_EACH(cost, s->costs, s->ncosts)
+		document_line(doc, LABEL_COST, "%s", cost->text);
+	add_bytes_to_copy(doc, s);
+	add_missed(f, doc);
+	add_how_to_move(f, doc);
+	add_way_to_empty(f, doc);
+	CLEANUP(free_pointer) bool *required = services_behind_requirements(doc->model);
+
+	document_add_other_guesses(doc, required, &(unknown_list){0});
 }

@@ -11,10 +11,26 @@ enum { STEPS_SHOWN = 4, NOTES_SHOWN = 2 /* of each kind */ };
 
 /* ---- edits ---- */
 
-/* Adds `n` settings of one service. */
+static void add_other_setting(struct strbuf *sb, const struct model *m,
+                              const struct setting_edit *s)
+{
+	if (s->kind == SETTING_NEW_SERVICE)
+		sb_add_phrase(sb, m, "add the service '{text %s}: {text %s}'", s->key, s->value);
+	else if (*s->value)
+		sb_add_phrase(sb, m, "remove '{text %s}' from {service %u} on {text %s}", s->key,
+		              s->service, s->value);
+	else
+		sb_add_phrase(sb, m, "remove '{text %s}' from {service %u}", s->key, s->service);
+}
+
+/* Adds `n` values of one service, or one setting of another kind. */
 static void add_settings(struct strbuf *sb, const struct model *m, const struct setting_edit *all,
                          size_t n)
 {
+	if (all->kind != SETTING_VALUE) {
+		add_other_setting(sb, m, all);
+		return;
+	}
 	sb_add(sb, "set ");
 	for (size_t i = 0; i < n; i++) {
 		if (i)
@@ -222,28 +238,36 @@ static void push_line(advice_lines *lines, const char *label, const char *text)
 	vec_push(lines, (struct diag_line){label, text});
 }
 
+/* The values of a service are one step. Each other setting is its own. */
 static void list_settings(struct arena *arena, const struct advice *a, advice_lines *ret)
 {
-	const struct setting_edit *all = a->change.settings;
+	CLEANUP(vec_release) setting_edits values = {0};
 
-	for (size_t first = 0, end = 0; first < a->change.nsettings; first = end) {
-		while (end < a->change.nsettings && all[end].service == all[first].service)
-			end++;
-		const char *text = TEXT(arena, add_settings, a->model, all + first, end - first);
-		if (a->kind == ADVICE_ACCEPTS)
-			text = arena_printf(arena, "to accept the risk, %s", text);
-		push_line(ret, NULL, text);
-	}
+	ARRAY_EACH(setting, a->change.settings, a->change.nsettings)
+		if (setting->kind == SETTING_VALUE)
+			vec_push(&values, *setting);
+	if (values.len)
+		push_line(
+			ret, NULL,
+			arena_printf(arena, "%s%s", a->kind == ADVICE_ACCEPTS ? "to accept the risk, " : "",
+		                 TEXT(arena, add_settings, a->model, values.at, values.len)));
+	ARRAY_EACH(setting, a->change.settings, a->change.nsettings)
+		if (setting->kind != SETTING_VALUE)
+			push_line(ret, NULL, TEXT(arena, add_other_setting, a->model, setting));
 }
 
 void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
 {
+	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(arena, a);
+
 	if (a->kind == ADVICE_LACKS)
 		push_line(ret, NULL, TEXT(arena, add_lacking, a));
 	if (a->nsteps)
 		push_line(ret, NULL, TEXT(arena, add_actions, a));
-	list_settings(arena, a, ret);
-	list_edits(arena, a, most, ret);
+	VEC_EACH(part, &parts) {
+		list_settings(arena, part, ret);
+		list_edits(arena, part, most, ret);
+	}
 }
 
 void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret)

@@ -110,8 +110,11 @@ static const char resuming[] = "ALTER TABLE explorations ADD COLUMN saved_edits 
 							   "ALTER TABLE explorations ADD COLUMN selection TEXT;"
 							   "ALTER TABLE explorations ADD COLUMN level INTEGER;";
 
+/* Edits can have "unset" and "declare", which older versions can't read. No table changes. */
+static const char whole_fixes[] = "";
+
 const char *const journal_schema[] = {
 	sessions,        checks, tokens,         inclusions, member_actions,
-	loads_and_moves, causes, wiping_replace, resuming,
+	loads_and_moves, causes, wiping_replace, resuming,   whole_fixes,
 };
 const int journal_version = COUNT_OF(journal_schema);

@@ -85,6 +85,14 @@ static bool has_implied_need(const struct model *m, uint32_t shard)
 	return false;
 }
 
+static bool is_added_by_edits(const struct ui *ui, uint32_t service)
+{
+	const struct model_change all = edit_log_change(ui_edits(ui), 0, ui_edits(ui)->made);
+
+	return !ui->m->services[service].implied &&
+	       service >= model_count_own_services(ui->m) - model_change_count_new_services(&all);
+}
+
 bool edits_check_shard(struct ui *ui, uint32_t shard)
 {
 	CLEANUP(sb_release) struct strbuf name = {0};
@@ -93,6 +101,9 @@ bool edits_check_shard(struct ui *ui, uint32_t shard)
 	sb_add_phrase(&name, ui->m, "{name %u}", ui->m->shards[shard].name);
 	if (why)
 		ui_say(ui, "Can't edit %s: it is %s.", sb_text(&name), why);
+	else if (is_added_by_edits(ui, model_service_of(ui->m, shard)))
+		ui_say(ui, "Can't edit %s yet, because it is new. Save the file, and open it again.",
+		       sb_text(&name));
 	else if (ui->edits.are_aside)
 		ui_say(ui, "The slides don't have your edits. %s %s first.", ui_press_word(ui, "Press"),
 		       ui_key(ui, "try"));

@@ -110,12 +110,10 @@ static void write_moves(FILE *out, const struct state *real, const struct sugges
 static void add_reason(struct document *doc, const struct suggestions *s,
                        const struct advice *advice)
 {
-	VEC_EACH(d, &s->missed.all)
-		for (size_t i = 0; d->advice && i < d->advice->n; i++)
-			if (model_change_equals(&d->advice->at[i].change, &advice->change)) {
-				document_line(doc, LABEL_WHY, "%s", d->message);
-				return;
-			}
+	const struct diag *d = suggest_finding_of_advice(s, advice);
+
+	if (d)
+		document_line(doc, LABEL_WHY, "%s", d->message);
 }
 
 /* Names the other services that a change reaches through the file's anchors, or returns NULL. */
@@ -158,9 +156,9 @@ typedef VEC(struct model_change) planned_changes;
 static struct advice without_planned_steps(struct arena *arena, struct advice advice,
                                            const planned_changes *plan)
 {
-	if (role_of_advice(&advice) == CHANGE_PLANNED)
-		advice.change = model_change_without(arena, &advice.change, plan->at, plan->len);
-	return advice;
+	return role_of_advice(&advice) == CHANGE_PLANNED ?
+	           advice_without(arena, &advice, plan->at, plan->len) :
+	           advice;
 }
 
 static void write_advice(FILE *out, const struct ui *ui, const struct suggestions *s,
@@ -169,8 +167,7 @@ static void write_advice(FILE *out, const struct ui *ui, const struct suggestion
 	enum { STEPS_SHOWN = 6 };
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) advice_lines steps = {0};
-	const struct advice advice = without_planned_steps(
-		&arena, advice_on_listed_machines(&arena, tried), plan);
+	const struct advice advice = without_planned_steps(&arena, *tried, plan);
 	struct document doc = {.model = advice.model};
 	const char *heirs = name_heirs(&doc, ui, &advice.change);
 
@@ -197,7 +194,16 @@ static void write_advice(FILE *out, const struct ui *ui, const struct suggestion
 	VEC_EACH(step, &steps)
 		document_line(&doc, LABEL_FIX, "%s", step->text);
 	document_add_advice_notes(&doc, &advice);
-	write_change_row(out, &doc, &advice.change, role_of_advice(&advice));
+	if (!advice_needs_new_machine(&advice)) {
+		write_change_row(out, &doc, &advice.change, role_of_advice(&advice));
+		return;
+	}
+	document_headline(&doc, NULL, TONE_PLAIN, "Add that machine to the file, or use the next row.");
+	overlay_write_row(out, &doc, NULL, 0);
+	struct advice on_listed = advice_on_listed_machines(&arena, tried);
+
+	on_listed.is_alternative = true;
+	write_advice(out, ui, s, &on_listed, plan);
 }
 
 /* Each piece is followed by its alternatives, which can be of any kind. */
@@ -214,7 +220,7 @@ static void write_advice_of_kind(FILE *out, const struct ui *ui, const struct su
 			is_of_kind = advice->kind == kind;
 		if (is_of_kind)
 			write_advice(out, ui, s, advice, &plan);
-		if (role_of_advice(advice) == CHANGE_PLANNED)
+		if (role_of_advice(advice) == CHANGE_PLANNED && !advice_needs_new_machine(advice))
 			vec_push(&plan, advice->change);
 	}
 }

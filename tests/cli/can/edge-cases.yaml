@@ -309,7 +309,6 @@
   says: |
     no: b can't be drained. Too little headroom would be left.
     rare and backend would not survive 1 more failure
-    set 'ack: insync', 'failover: auto' and 'fencing: quorum' for backend
 
 - name: can-kill-with-headroom-lists-each-shard
   why: After a kill, the answer has all shards that lack headroom.

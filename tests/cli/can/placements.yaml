@@ -607,6 +607,7 @@
         first: do=edit
         advice: kind=change
           edits: do=set service=l key=size value=4 replaces=replication_factor
+          edits: do=set service=m key=anti_affinity value=rack
           edits: do=move service=k shard=k from=/r1/b to=/r3/e role=voter
           edits: do=move service=m shard=m from=/r1/b to=/r3/f role=voter
         doubts: id=kafka-controllers service=k reading=service

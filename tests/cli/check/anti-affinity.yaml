@@ -413,10 +413,10 @@
     - run: render FILE --panel map --ascii
       exit: 0
       text:
-        - 'n1&'
-        - 'n2&'
+        - 'n1!'
+        - 'n2!'
       not_text:
-        - 'n[3-7]&'
+        - 'n[3-7]!'
     - run: render FILE --panel replicas --keys jM
       exit: 0
       text:

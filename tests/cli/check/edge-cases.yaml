@@ -527,7 +527,7 @@
   exit: 1
   says: |
     failed: 1 requirement is missed
-    db then stops if a2 or c2 fails
+    'db' loses up to 1 s of writes if zone a fails
 
 - name: idle-rule-for-a-single-replica
   why: One replica can't break a rule that allows two.

@@ -314,7 +314,6 @@
            = why: it has 1 of 3 replicas left, and needs 2 to write
                   the 2 replicas there can acknowledge a write before the others have it
            = would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas
-           = or: to accept the risk, set 'survive: []' for ::add-mask::s
 
             Service        Requirement       Worst case
           ✕ :\x3aadd-mask::s  2 ::debug::level  down, may lose writes
@@ -334,14 +333,10 @@
       stdout: |
         {"faultline": 1, "files": [
           {"file": "input.yaml", "diagnostics": [
-            {"code": "FL201", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' stops if ::error::a and ::error::b fail", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "alternative": "to accept the risk, set 'survive: []' for ::add-mask::s", "advice": [
-              {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}},
-              {"kind": "accept", "is_alternative": true, "edits": [
-                {"do": "set", "service": "::add-mask::s", "key": "survive", "value": "[]"}]}]},
-            {"code": "FL202", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' may lose writes if ::error::a and ::error::b fail", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "alternative": "to accept the risk, set 'survive: []' for ::add-mask::s", "advice": [
-              {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}},
-              {"kind": "accept", "is_alternative": true, "edits": [
-                {"do": "set", "service": "::add-mask::s", "key": "survive", "value": "[]"}]}]}], "services": [
+            {"code": "FL201", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' stops if ::error::a and ::error::b fail", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
+              {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}}]},
+            {"code": "FL202", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' may lose writes if ::error::a and ::error::b fail", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
+              {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}}]}], "services": [
             {"name": "::add-mask::s", "groups": 1, "tolerance": {"writes": {"::debug::level": 1}, "reads": {"::debug::level": 1}, "data": {"::debug::level": 1}}}], "assumes": [
             {"id": "system", "service": "::add-mask::s", "text": "Raft for '::add-mask::s', since no 'system' is set; an app needs 'system: stateless'", "fix": "set 'system'"}]}], "summary": {"errors": 2, "warnings": 0, "notes": 0}}
     - run: check --format junit input.yaml
@@ -354,14 +349,12 @@
             <testcase classname="check-names-like-commands/input" name="FL201 ::add-mask::s: survive 2 ::debug::level" file="check-names-like-commands/input.yaml" line="10">
               <failure message="&apos;::add-mask::s&apos; stops if ::error::a and ::error::b fail" type="FL201">check-names-like-commands/input.yaml:10:15: error: &apos;::add-mask::s&apos; stops if ::error::a and ::error::b fail
         it has 1 of 3 replicas left, and needs 2 to write
-        would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas
-        or: to accept the risk, set &apos;survive: []&apos; for ::add-mask::s</failure>
+        would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
             </testcase>
             <testcase classname="check-names-like-commands/input" name="FL202 ::add-mask::s: survive 2 ::debug::level" file="check-names-like-commands/input.yaml" line="10">
               <failure message="&apos;::add-mask::s&apos; may lose writes if ::error::a and ::error::b fail" type="FL202">check-names-like-commands/input.yaml:10:15: error: &apos;::add-mask::s&apos; may lose writes if ::error::a and ::error::b fail
         the 2 replicas there can acknowledge a write before the others have it
-        would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas
-        or: to accept the risk, set &apos;survive: []&apos; for ::add-mask::s</failure>
+        would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
             </testcase>
           </testsuite>
         </testsuites>

@@ -334,7 +334,8 @@
     input.yaml:13:14: error[FL202] 'synchronous' may lose up to 30 s of writes if eu-a fails
        = why: the primary is unavailable
               its primary is there, and the other copies can lag by 30 s
-       = fix: set 'role: voter' for synchronous on b1
+       = fix: add a replica of synchronous on c3
+       = how: start Patroni there with the same scope
        = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
        = if: a recovery by hand is good enough
        = after this fix: can't tell whether 'synchronous' survives 'az'
@@ -352,7 +353,7 @@
 
     input.yaml:25:22: error[FL404] 'files' can never satisfy 'write: 3'
        = why: it has 2 voting replicas
-       = fix: add a replica of files on c3
+       = fix: add a replica of files on c2
        = how: start a datanode there; dfs.replication sets the copies
 
     input.yaml:9:14: error[FL202] 'asynchronous' loses up to 30 s of writes if eu-a fails
@@ -360,7 +361,6 @@
       = fix: set 'synchronous_mode: true' for asynchronous
       = how: patronictl edit-config --set synchronous_mode=true
       = cost: commits wait for a standby
-      = after this fix: can't tell whether 'asynchronous' survives 'az'
       = or: to accept the risk, set 'may_lose: 30s' for asynchronous
       = after this fix: can't tell whether 'asynchronous' survives 'az'
 
@@ -382,24 +382,22 @@
     files: file=input.yaml
       diagnostics: code=FL202 severity=error line=5 column=60 service=k group=k domains=/a
         advice: kind=change
-          edits: do=set service=k key=ack value=insync
+          edits: do=set service=k key=system value=sync-standby
           edits: do=set service=k key=failover value=auto
           edits: do=set service=k key=fencing value=quorum
-          edits: do=role service=k shard=k from=/b/n2 to=/b/n2 role=voter
           edits: do=add service=k shard=k to=/c/n3 role=arbiter
         advice: kind=accept
           edits: do=set service=k key=rpo value=1s
       diagnostics: code=FL202 severity=error line=6 column=60 service=l group=l domains=/a
         advice: kind=change
-          edits: do=set service=l key=ack value=insync
+          edits: do=set service=l key=system value=sync-standby
           edits: do=set service=l key=failover value=auto
           edits: do=set service=l key=fencing value=quorum
-          edits: do=role service=l shard=l from=/b/n2 to=/b/n2 role=voter
         advice: kind=accept
           edits: do=set service=l key=rpo value=1s
       services: name=k,l groups=1 tolerance={writes={rack=0 node=0} reads={rack=0 node=0} data={rack=0 node=0}}
   mentions: |
-    k 1s | 1s | k | k n2 | k n3 | 1s k | k | l 1s | 1s | l | l n2 | 1s l | l
+    k 1s | 1s | k | k n3 | 1s k | k | l 1s | 1s | l | 1s l | l
   says: |
     'k' may lose up to 1 s of writes if rack a fails
 
@@ -846,10 +844,10 @@
         advice: kind=change
           edits: do=move service=pg shard=pg from=/a/pg-4 new_machine_in=/c role=voter
       mentions: |
-        1 | pg 1 | pg pg-4 c
+        1 | pg pg-4 c | pg 2
       says: |
-        spread: {zone: 1}
-        other services have the machines it needs
+        why: 'pg' breaks anti-affinity: 2 replicas in zone a
+        move pg from pg-4 to a new machine in zone c
     - run: can input.yaml kill pg-1
       exit: 1
       facts: |
@@ -1005,8 +1003,8 @@
           edits: do=set service=in-two-zones key=survive value=[rack]
         write_latency: service=racks median_ms={old=0.1 new=1.5} worst_ms={old=0.1 new=1.5}
       mentions: |
-        partly-known u1 b2 unknown hill | spread u1 b2 unknown hill | racks u2 a2 unknown lake | unknown u1 unknown | u1 unknown
-        racks 1.5ms 100us | in-two-zones 2 1 3 2 | in-two-zones 1
+        3 1 | partly-known u1 b2 unknown hill | spread u1 b2 unknown hill | racks u2 a2 unknown lake | unknown u1 unknown | u1 unknown
+        in-two-zones 1 | in-two-zones lake | in-two-zones | racks 1.5ms 100us
       says: |
         the az of u1 and other machines is unknown
     - run: render input.yaml --size 80x12

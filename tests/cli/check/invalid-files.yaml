@@ -574,7 +574,7 @@
         advice: kind=change
           edits: do=add service=mongo shard=mongo to=/d/k4
       mentions: |
-        3 | kafka-too-many | ceph | mongo | 2 kafka-too-many | 2 | ceph | ceph b | ceph | mongo k4
+        4 1 | 2 kafka-too-many | kafka-too-many | 9092 2 | ceph | ceph b | ceph | ceph | mongo k4 | mongo
       says: |
         how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
         cost: new writes may have only two copies

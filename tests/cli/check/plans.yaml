@@ -94,7 +94,7 @@
       db: {system: cnpg, replicas: [a1, b1, c1], survive: [zone]}
   run: suggest FILE
   exit: 0
-  text: ['(?m)^no move helps:']
+  text: ['(?m)^fixable: 1 edit']
   not_text:
     - '(?m)^ +to accept the risk'
 
@@ -394,11 +394,11 @@
       text: ["would need: nodes for web that db doesn't use"]
     - run: suggest both.yaml
       exit: 0
-      text: ['(?m)^no move helps:']
+      text: ['(?m)^no fix found:']
       not_text: ['more zones']
 
 - name: cost-of-a-partition-beyond-the-failure
-  why: A primary that is cut off goes on writing, so it loses more than one that fails. Whoever needs it pauses with it.
+  why: A primary that is cut off goes on writing, so it loses more than one that fails.
   yaml: |
     faultline: 1
     levels: [region, az]
@@ -409,11 +409,11 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ['cache then loses up to 51 s of writes if us-a, us-b or us-c is cut off']
+      text: ['cache then loses up to 51 s of writes if us-b is cut off']
       not_text: ['then pauses']
     - run: check FILE --format json
       exit: 1
-      text: ['cache then pauses 60 s if us-a or us-c fails, and so does api']
+      text: ['cache then loses up to 1 s of writes if us-b fails']
 
 - name: cost-names-each-failure-that-slows-writes
   why: Without either near member, a write waits for the far one.

@@ -72,7 +72,7 @@
       not_text: ['anti_affinity']
     - run: suggest both.yaml
       exit: 0
-      text: ['kv +anti_affinity: \{zone: 1\}']
+      text: ['set .anti_affinity: \{zone: 2\}']
 
 - name: fix-names-the-member-that-moves
   why: Moving a backup or an arbiter is another job than moving the database.
@@ -116,7 +116,7 @@
       db: {system: primary-standby, replicas: [a1, b1], survive: {writes: zone}, rto: 20s}
   run: check FILE
   exit: 1
-  text: ["fix: set 'failover: auto' and 'fencing: quorum' for db", "after this fix: 'db' pauses 90 s"]
+  text: ["fix: set .*'failover: auto' and 'fencing: quorum' for db", "after this fix: 'db' pauses 90 s"]
   not_text: ['fix: to accept']
 
 - name: no-fix-that-leaves-the-finding-as-it-is

@@ -1242,7 +1242,7 @@
         doubts: id=ceph-monitors service=three reading=service run="ceph mon dump --format json"
       mentions: |
         ec22 3 8 2 3 | 2.e 1 2 | 2.3 2 2 | 3.f 0 1 | 4 16 1 1 | ec21 4.3 2 2 | osd.0 osd.1 | 5.4 ec22 osd.2 osd.3 | 5.6 ec22 osd.2 osd.3
-        5.7 ec22 osd.2 osd.3 | 2
+        5.7 ec22 osd.2 osd.3 | 2.e osd.2 osd.3 | 3.f osd.2 osd.3
     - run: whatif --verbose tree.json dump.json pgs.json --fail-on outage
       exit: 0
       facts: |

@@ -507,14 +507,15 @@
           diagnostics: code=FL093 severity=note file=postgres-n1.txt
           diagnostics: code=FL201 severity=error file=postgres-n1.txt line=1 column=1 service=postgres group=postgres domains=/n1
             advice: kind=change
-              edits: do=set service=postgres key=system value=postgres-patroni
+              edits: do=set service=postgres key=system value=postgres-patroni-sync
+              edits: do=role service=postgres shard=postgres from=/n2 to=/n2 role=voter
           diagnostics: code=FL098 severity=note file=postgres-n3.txt
           services: name=postgres groups=1 tolerance={writes={server=0} reads={server=0} data={server=0}}
       mentions: |
         n3 | 1 n1 | postgres n1 | postgres | postgres-n1.txt | postgres-n3.txt n3 | postgres
       says: |
-        needs a store such as etcd; a failover loses the last writes
-        set 'system: postgres-patroni' for postgres
+        --verbose shows all failures and details
+        set 'system: postgres-patroni-sync' for postgres
     # a server without streams
     - run: import jsz-n1.json idle.json
       exit: 0

@@ -84,7 +84,7 @@
       text: ['K kill (iad1-r1|iad1|use-a|us-east) ']
     - run: render placement.yaml --panel replicas --size 80x24 --keys 'S<Enter>'
       exit: 0
-      text: ['2 edits', '(?m)^ zk  ', '(?m)^ sessions  ']
+      text: ['1 edit', '(?m)^ zk  ', '(?m)^ sessions !']
     - run: render placement.yaml --panel replicas --size 80x24 --keys '<S-Tab>'
       exit: 0
       text: ['eu-west', 'ap-south']

@@ -204,7 +204,7 @@
     - run: render FILE --panel lesson --size 100x30 --keys ""
       text: ['db +1 s ┆ *█+┃░+▄+┆▄+█+ 31 min 30 s', 'app +nothing ┃·+░ *┆ 31 min 36 s', 'one +all data <█', 'rpo 60 s, rto 5 min']
       exit: 0
-      not_text: [no outage, RPO]
+      not_text: [no outage]
     - run: lesson FILE --notes
       text: ['db: 31 min 30 s']
 

@@ -66,7 +66,7 @@
         <path d="M9 171.5h9" fill="none" stroke="#8a8a8a"/>
         <text x="27" y="175" textLength="27" fill="#005faf" font-weight="bold">Now</text>
         <path d="M63 171.5h207" fill="none" stroke="#8a8a8a"/>
-        <text x="279" y="175" textLength="54" fill="#626262">9 more</text>
+        <text x="279" y="175" textLength="54" fill="#626262">7 more</text>
         <path d="M342 171.5h9" fill="none" stroke="#8a8a8a"/>
         <path d="M9 189.5h9" fill="none" stroke="#8a8a8a"/>
         <text x="27" y="193" textLength="45">start</text>
@@ -272,7 +272,7 @@
          region>az>rack>node    |  R replica  S learner  X dead  % some are down
          - Now ------------------------------------- 1 more line: press 3 for details -
          may lose: archive: acknowledged writes
-         why:      may lose acknowledged writes that hadn't reached d1, usually few
+         why:      not yet copied to d1
          outage:   ledger and events lost quorum
                    archive lost the primary
          way out:  bring back feed-9
@@ -478,22 +478,22 @@
 
         |            ╭───── virginia ──────╮ ireland
           12-17 frame, 19-26 strong, 28-34 frame, 36-42 strong
-        |           >zone-a  zone-b  zone-c  zone-d  Quorum         If zone-a fails
-          11-11 focus, 12-18 chosen, 20-25 strong, 28-33 strong, 36-41 strong, 44-49 faint, 59-73 focus
-        | config     ★       ●       ●       ·       3 up, needs 2  no spare, pauses 2 s
-          1-6 strong, 12-12 ok selected, 13-18 plain selected, 20-20 ok, 28-28 ok, 36-36 frame
-        | sessions ! ★! ●!   ●       ·       ·       3 up, needs 2  down, may lose writes
-          1-8 strong, 9-10 at-risk, 12-13 at-risk selected, 14-14 plain selected, 15-16 at-risk selected, 17-18 plain selected, 20-20 ok, 28-28 frame, 36-36 frame, 59-79 at-risk
-        | orders (6) ●       ●       ●       ·       3 up, needs 2  no spare, pauses 9 s
-          1-6 strong, 7-10 faint, 12-12 ok selected, 13-18 plain selected, 20-20 ok, 28-28 ok, 36-36 frame
-        | carts      ●       ●       ●       ·       3 up, needs 2  no spare, pauses 2 s
-          1-5 strong, 12-12 ok selected, 13-18 plain selected, 20-20 ok, 28-28 ok, 36-36 frame
-        | billing    ★       ·       ◇       ○       primary + 1    read-only, risks 1 s
-          1-7 strong, 12-12 ok selected, 13-18 plain selected, 20-20 frame, 28-28 ok, 36-36 ok, 59-78 at-risk
-        | would stop 2       0       0       0       services if that AZ fails
-          1-10 faint, 12-12 at-risk, 20-20 faint, 28-28 faint, 36-36 faint, 44-68 faint
-        | may lose   2       0       0       0
-          1-8 faint, 12-12 at-risk, 20-20 faint, 28-28 faint, 36-36 faint
+        |           >zone-a    zone-b zone-c zone-d  Quorum         If zone-a fails
+          11-11 focus, 12-20 chosen, 22-27 strong, 29-34 strong, 36-41 strong, 44-49 faint, 59-73 focus
+        | config     ★ a1      ● b1   ● c1   ·       3 up, needs 2  no spare, pauses 2 s
+          1-6 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame
+        | sessions ! ★!a2 ●!a4 ● b2   ·      ·       3 up, needs 2  down, may lose writes
+          1-8 strong, 9-10 at-risk, 12-15 at-risk selected, 16-16 plain selected, 17-20 at-risk selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 59-79 at-risk
+        | orders (6) ● 4 nodes ●      ●      ·       3 up, needs 2  no spare, pauses 9 s
+          1-6 strong, 7-10 faint, 12-12 ok selected, 13-20 faint selected, 22-22 ok, 29-29 ok, 36-36 frame
+        | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  no spare, pauses 2 s
+          1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame
+        | billing    ★ a3      ·      ◇ c4   ○ d1    primary + 1    read-only, risks 1 s
+          1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 59-78 at-risk
+        | would stop 2         0      0      0       services if that AZ fails
+          1-10 faint, 12-12 at-risk, 22-22 faint, 29-29 faint, 36-36 faint, 44-68 faint
+        | may lose   2         0      0      0
+          1-8 faint, 12-12 at-risk, 22-22 faint, 29-29 faint, 36-36 faint
         | ★ leader  ● replica  ○ standby  ◇ backup  (6) = 6 shards  ! weak spot
           1-1 ok, 2-8 faint, 11-11 ok, 12-19 faint, 22-22 ok, 23-30 faint, 33-33 ok, 34-40 faint, 46-56 faint, 59-59 at-risk, 60-69 faint
         |
@@ -529,40 +529,40 @@
 
         |            ╭───── virginia ──────╮ ireland
           12-17 frame, 19-26 strong, 28-34 frame, 36-42 strong
-        |           >zone-a✕ zone-b  zone-c  zone-d  Quorum         Now
-          11-11 focus, 12-18 killed, 20-25 strong, 28-33 strong, 36-41 strong, 44-49 faint, 59-61 faint
-        | config     ✕       ●       ●       ·       2 up, needs 2  no spare
-          1-6 strong, 12-18 killed-body selected, 20-20 ok, 28-28 ok, 36-36 frame, 59-66 at-risk
-        | sessions ! ✕! ✕!   ●       ·       ·       1 up, needs 2  DOWN, may lose writes
-          1-8 strong, 9-10 at-risk, 12-18 killed-body selected, 20-20 ok, 28-28 frame, 36-36 frame, 44-56 stops, 59-62 stopped, 63-79 at-risk
-        | orders (6) ✕       ●       ●       ·       2 up, needs 2  no spare
-          1-6 strong, 7-10 faint, 12-18 killed-body selected, 20-20 ok, 28-28 ok, 36-36 frame, 59-66 at-risk
-        | carts      ✕       ●       ●       ·       2 up, needs 2  no spare
-          1-5 strong, 12-18 killed-body selected, 20-20 ok, 28-28 ok, 36-36 frame, 59-66 at-risk
-        | billing    ✕       ·       ◇       ○       primary down   READ-ONLY, risks 1 s
-          1-7 strong, 12-18 killed-body selected, 20-20 frame, 28-28 ok, 36-36 ok, 44-55 stops, 59-67 stopped, 68-78 at-risk
-        | also stop          3       3       0       services if that AZ fails too
-          1-9 faint, 20-20 at-risk, 28-28 at-risk, 36-36 faint, 44-72 faint
-        | may lose           1       0       1
-          1-8 faint, 20-20 at-risk, 28-28 faint, 36-36 at-risk
+        |           >zone-a ✕  zone-b zone-c zone-d  Quorum         Now
+          11-11 focus, 12-20 killed, 22-27 strong, 29-34 strong, 36-41 strong, 44-49 faint, 59-61 faint
+        | config     ✕ a1      ● b1   ● c1   ·       2 up, needs 2  no spare
+          1-6 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
+        | sessions ! ✕!a2 ✕!a4 ● b2   ·      ·       1 up, needs 2  DOWN, may lose writes
+          1-8 strong, 9-10 at-risk, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 44-56 stops, 59-62 stopped, 63-79 at-risk
+        | orders (6) ✕ 4 nodes ●      ●      ·       2 up, needs 2  no spare
+          1-6 strong, 7-10 faint, 12-20 killed-body selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-66 at-risk
+        | carts      ✕ a3      ● b4   ● c3   ·       2 up, needs 2  no spare
+          1-5 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
+        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   READ-ONLY, risks 1 s
+          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-55 stops, 59-67 stopped, 68-78 at-risk
+        | also stop            3      3      0       services if that AZ fails too
+          1-9 faint, 22-22 at-risk, 29-29 at-risk, 36-36 faint, 44-72 faint
+        | may lose             1      0      1
+          1-8 faint, 22-22 at-risk, 29-29 faint, 36-36 at-risk
         | ● replica  ○ standby  ◇ backup  ✕ dead  (6) = 6 shards  ! weak spot
           1-1 ok, 2-9 faint, 12-12 ok, 13-20 faint, 23-23 ok, 24-30 faint, 33-33 stops, 34-38 faint, 44-54 faint, 57-57 at-risk, 58-67 faint
         |
 
-        | ─ Now ──────────────────────────────────── 4 more lines: press 3 for details ─
+        | ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
           1-1 frame, 2-6 focus, 7-42 frame, 43-77 faint, 78-78 frame
         | may lose: sessions: acknowledged writes; billing: the last 1 s of writes
           1-10 faint, 11-72 at-risk
-        | why:      sessions: may lose acknowledged writes that hadn't reached b2,
+        | why:      sessions: not yet copied to b2; billing: not yet copied to d1
           1-10 faint
-        |             usually few
-
         | outage:   sessions lost quorum
           1-10 faint
         |           billing lost the primary
 
         | way out:  bring back zone-a
           1-10 faint
+        |           or press W for a plan with 2 steps
+
         | ─ start › kill zone-a ────────────────────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-21 strong, 23-78 frame
         | K heal zone-a   W recover   u undo   A promote d1   S fix   ? help   q quit
@@ -604,16 +604,16 @@
           1-22 faint, 24-24 frame, 25-25 focus, 26-35 faint, 38-38 at-risk, 39-48 faint
         | ─ If zone-a fails ──────────────────────── 2 more lines: press 3 for details ─
           1-1 frame, 2-18 focus, 19-42 frame, 43-77 faint, 78-78 frame
-        | holds:      config (leader), sessions ! (2 replicas) and 3 more
+        | holds:      config (leader), sessions ! (2 replicas), orders (6 replicas),
           1-12 faint
+        |             carts, billing (leader)
+
         | would stop: sessions, billing
           1-12 faint, 13-29 at-risk
         | may lose:   sessions: acknowledged writes; billing: the last 1 s of writes
           1-12 faint, 13-74 at-risk
         | weak spot:  'sessions' breaks anti-affinity: 2 replicas in zone-a
           1-12 faint
-        |             sessions must survive any one AZ, but 2 of its 3 replicas are in …
-
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
           1-1 frame, 3-61 faint, 63-78 frame
         | ↑↓ choose   K kill zone-a   → services   S fix   / search   ? help   q quit

@@ -203,7 +203,7 @@
 
          ─ Now ────────────────────────────────────────────────────────────────────────
          lost:     cache: the last 1 s of writes
-         why:      lost acknowledged writes that hadn't reached r3 yet
+         why:      not yet copied to r3
          in doubt: cache needs a majority of sentinels, which the file lacks
          risk:     if r1 restarts before the failover, cache loses up to 1 h of writes
          pauses:   32 s
@@ -231,7 +231,7 @@
 
          ─ Now ────────────────────────────────────────────────────────────────────────
          lost:   cache: the last 1 s of writes
-         why:    lost acknowledged writes that hadn't reached r2 yet
+         why:    not yet copied to r2
          risk:   if r1 restarts before the failover, cache loses up to 1 h of writes
          pauses: 32 s
 

@@ -22,10 +22,10 @@
   steps:
     - run: render FILE --keys '/kleyer<Enter>'
       exit: 0
-      text: ['> +▾ fra-kleyer +7  all', 'Quorum +Now', 'builds: all data', '! configuration-etcd']
+      text: ['> +▾ fra-kleyer +7  all', 'Quorum +Now', 'builds: all data', 'configuration-etcd breaks']
       not_text: [DOWN, LOST]
     - run: render FILE --size 120x36 --keys '/a1<Enter>'
-      text: ['orders pauses 40 s', 'loses: +orders \(30 s\)']
+      text: ['orders pauses 40 s', 'loses: +orders: the last 30 s']
     - run: render FILE --keys '/kleyer<Enter>K/hanauer<Enter>'
       text: ['would stop: configuration-etcd', 'builds .* DOWN +may lose all']
     - run: render FILE --keys ':kill frankfurt<Enter>/kleyer<Enter>'

@@ -60,14 +60,14 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-                     ╭─────── eu ───────╮ ╭ us ╮
-                    >eu-1   eu-2   eu-3   us-1   Quorum         If eu-1 fails
-         orders (3)  ★      ●      ●      ·      3 up, needs 2  no spare, pauses 7 s
-         carts !     ★ ● ●  ·      ·      ·      3 up, needs 2  down, may lose all data
-         archive     ·      ·      ★      ○ ◇    primary only   running
-         would stop  1      0      1      0      services if that AZ fails
-         may lose    1      0      1      0
-         shared      feed-7 (power) would stop 2
+                    ╭──────── eu ─────────╮ ╭ us ─╮
+                   >eu-1    eu-2    eu-3    us-1    Quorum         If eu-1 fails
+         orders (3) ★       ● n4,n5 ● n6    ·       3 up, needs 2  no spare, pauses 7 s
+         carts !    ★ ● ●   ·       ·       ·       3 up, needs 2  down, may lose all
+         archive    ·       ·       ★ n6    ○ ◇     primary only   running
+         would stop 1       0       1       0       services if that AZ fails
+         may lose   1       0       1       0
+         shared     feed-7 (power) would stop 2
          ★ leader  ● replica  ○ learner  ◇ backup  (3) = 3 shards  ! weak spot
 
          ─ If eu-1 fails ──────────────────────────────────────────────────────────────
@@ -99,7 +99,7 @@
 
          - Now ----------------------------------------------------------------------------------------------------------------
          may lose: carts: all data
-         why:      no copy of the data is up, and there is no backup
+         why:      no copy is up, and it has no backup
          outage:   carts lost quorum
          way out:  carts: bring back eu-1
          pauses:   orders: 7 s
@@ -556,10 +556,10 @@
            feed-9      +1  some │  events (2) ✕ a1,a3     ★ b1,b2   ● c1,c2   ·
            kernel-6.1  +1  all  │  archive    ✕ a2        ·         ·         ○ d1
          region›az›rack›node    │  ★ leader  ● replica  ○ learner  ✕ dead
-         ─ Now ──────────────────────────────────── 7 more lines: press 3 for details ─
+         ─ Now ──────────────────────────────────── 4 more lines: press 3 for details ─
          may lose: ledger: acknowledged writes in ledger-2;
                    archive: acknowledged writes
-         why:      ledger-2: may lose acknowledged writes that hadn't reached b1, usua…
+         why:      ledger-2: not yet copied to b1; archive: not yet copied to d1
          outage:   ledger lost quorum
          way out:  bring back eu-west-a
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
@@ -597,14 +597,14 @@
                                             │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          may lose: ledger: acknowledged writes in ledger-2; archive: acknowledged writes
-         why:      ledger-2: may lose acknowledged writes that hadn't reached b1, usually few
-                   archive: may lose acknowledged writes that hadn't reached d1, usually few
+         why:      ledger-2: not yet copied to b1; archive: not yet copied to d1
          outage:   ledger lost quorum
                    archive lost the primary
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
          pauses:   events: 9 s
                    ledger, 2 of 3 shards: 2 s
+
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal eu-west-a   W recover   u undo   → services   Enter zoom in   Tab next view   ? help   q quit
     - run: render --panel domains --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -640,14 +640,14 @@
                                                                      │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          may lose: ledger: acknowledged writes in ledger-2; archive: acknowledged writes
-         why:      ledger-2: may lose acknowledged writes that hadn't reached b1, usually few
-                   archive: may lose acknowledged writes that hadn't reached d1, usually few
+         why:      ledger-2: not yet copied to b1; archive: not yet copied to d1
          outage:   ledger lost quorum
                    archive lost the primary
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
          pauses:   events: 9 s
                    ledger, 2 of 3 shards: 2 s
+
 
 
 

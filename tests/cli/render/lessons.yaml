@@ -356,12 +356,12 @@
 
 
 
-         region         ╭ us-east-1 ─╮ eu-west-1
-         az             1a   1b   1c   1a         Quorum         Now
-         catalogue (4)  ◒    ◒    ●    ·          2 up, needs 2  no spare
-         orders (6)     ◒    ◒    ●    ·          1 up, needs 2  READ-ONLY in 1 of 6
-         carts (3)      ◒    ◒    ●    ·          1 up, needs 2  SOME STOP, may lose
-         billing        ★    ·    ◇    ○          primary + 1    running
+         region         ╭── us-east-1 ──╮ eu-west-1
+         az             1a    1b    1c    1a        Quorum         Now
+         catalogue (4)  ◒     ◒     ●     ·         2 up, needs 2  no spare
+         orders (6)     ◒     ◒     ●     ·         1 up, needs 2  READ-ONLY in 1 of 6
+         carts (3)      ◒     ◒     ●     ·         1 up, needs 2  SOME STOP, may lose
+         billing        ★ a3  ·     ◇ c4  ○ d1      primary + 1    running
          shared         feed-7 (power)  DEAD
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
 

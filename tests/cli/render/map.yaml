@@ -377,7 +377,7 @@
          region›az›dc›rack›node  │• in feed-7  ! weak spot
          ─ Now ──────────────────────────────────── 3 more lines: press 3 for details ─
          may lose: carts: acknowledged writes in carts-0
-         why:      may lose acknowledged writes that hadn't reached c2, usually few
+         why:      not yet copied to c2
          outage:   catalogue, orders and carts lost quorum
          way out:  carts and orders: bring back feed-7
                    catalogue: bring back us-east-1c or feed-7
@@ -404,7 +404,7 @@
          [1] side                   |o in feed-7  ! weak spot
          - Now ------------------------------------ 5 more lines: press 3 for details -
          may lose: carts: acknowledged writes in carts-0
-         why:      may lose acknowledged writes that hadn't reached c2, usually few
+         why:      not yet copied to c2
          sides:    1: us-east-1a, us-east-1b and eu-west-1: clients can write to bill..
          outage:   catalogue, orders and carts lost quorum
          way out:  bring back feed-7
@@ -422,11 +422,11 @@
            ▾ us-east1-b     az         -  -    │• ledger     5 up, needs 3  running    safe             no spare, pauses 9 s
                e1           node       -  -    │• catalog    3 up, needs 2  running    safe             down, may lose writes
                e2           node       -  -    │
-           ▾ us-east1-c     az         -  -    │                   us-east1            us-central1         us-west1
-               e3           node       -  -    │  system           ★ e1 ● e3           ● c1 ● c3           ● w1
-               e4           node       -  -    │  ledger (2)       ● ● 4 nodes         ● ● 4 nodes         ● w3,w5
-           ▾ us-east1-d     az         -  -    │  ledger/range-12  ● e4 ● e6           ● c6                ★ w1 ● w3
-               e5           node       -  -    │  catalog (2)      ★ ● ● 6 nodes       ○ c2,c4             ○ w2,w6
+           ▾ us-east1-c     az         -  -    │                   us-east1         us-central1         us-west1
+               e3           node       -  -    │  system           ★ e1 ● e3        ● c1 ● c3           ● w1
+               e4           node       -  -    │  ledger (2)       ● ● 4 nodes      ● ● 4 nodes         ● w3,w5
+           ▾ us-east1-d     az         -  -    │  ledger/range-12  ● e4 ● e6        ● c6                ★ w1 ● w3
+               e5           node       -  -    │  catalog (2)      ★ ● ● 6 nodes    ○ c2,c4             ○ w2,w6
                e6           node       -  -    │  ★ leader  ● replica  ○ learner  (2) = 2 shards  • in selection
          ▾ us-central1      region     -  -    │
            ▾ us-central1-a  az         -  -    │

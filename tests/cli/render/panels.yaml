@@ -310,8 +310,8 @@
          holds:      orders ! (61 replicas)
          would stop: orders
          overloads:  orders
+         load:       b09 is the busiest: 60% before, at least 132% afterward
          weak spot:  'orders-37' breaks anti-affinity: 2 replicas in us-east-1b
-                     orders-37 must survive any one AZ, but 2 of its 3 replicas are in…
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ↑↓ choose   K kill us-east-1b   → services   S fix   Tab view   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40

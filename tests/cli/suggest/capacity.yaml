@@ -68,7 +68,7 @@
         write_latency: service=kv median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
         write_latency: service=db median_ms={old=1.5 new=1} worst_ms={old=1.5 new=1}
       mentions: |
-        3 2 | kv a1d1 c1d1 a2d1 b1d2 c b 1 | db a3d1 b2d2 b 1 | kv 1.5ms 1ms | kv 1 3 2 | db 1 | kv 2 | c db 1
+        3 2 | kv a1d1 c1d1 a2d1 b1d2 c b 1 | db a3d1 b2d2 b 1 | kv 3 2 | db | kv 2 | c db 1 | kv | db | kv 1.5ms 1ms | kv b1 | db b2
       says: |
         it has 3 replicas, and can use only 2 zones
         other services move to the machines it needs

@@ -65,7 +65,7 @@
       facts: |
         impossible: service=orders name=orders-37 proven=true
       mentions: |
-        1 | orders orders-37 1 3 2
+        1 | orders orders-37 3 2 | us-east-1a us-east-1a
     - run: suggest ../../../topologies/kafka-like.yaml --after "drain us-east-1a" --format json
       exit: 0
       facts: |
@@ -145,7 +145,7 @@
         impossible: service=db name=db
         write_latency: service=kv median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
       mentions: |
-        1 2 | kv a1 c1 c 1 | kv 1.5ms 1ms | kv 1 3 2 | db 1 | kv 2 | c db 1
+        1 2 | kv a1 c1 c 1 | kv 3 2 | db | kv 2 | c db 1 | kv | kv 1.5ms 1ms
     # the second service needs the empty machine that is nearest for the first one
     - run: suggest second-first.yaml
       exit: 0
@@ -185,10 +185,10 @@
   mentions: |
     5 2 | sets set-1 minio-1 d1 minio-2 d3 minio-1 d2 minio-3 d3 rack-1 rack-2 rack-1 rack-3
     sets set-2 minio-1 d3 minio-2 d1 minio-1 d4 minio-3 d1 rack-1 rack-2 rack-1 rack-3 | s3 s3 minio-1 minio-2 rack-1 rack-2
-    objects 4 16 3 | archive 4 12 10 16 12 | objects 4
+    objects 16 3 | archive 12 10 16 12 | objects 4
   says: |
     it has 16 replicas, and can use only 3 nodes
-    survive: 4 drive
+    archive
     in 12 drives, a failure can leave 10 of 16, and it needs 12
     get one more rack for objects, to move 4 replicas
 
@@ -272,7 +272,7 @@
       facts: |
         impossible: service=controllers name=controllers proven=true
       mentions: |
-        1 | controllers 1 | eu-west-1a controllers 1
+        1 | controllers | eu-west-1a controllers 1
       says: |
         get a new broker in eu-west-1a for controllers, to move 1 replica
     # too few machines are left for all replicas
@@ -304,9 +304,10 @@
         advice: kind=accept
           edits: do=set service=async key=may_lose value=30s
       mentions: |
-        2 | async | sync az | async az async 30s az | sync b1 | sync az | 30s sync | sync az | async | 30s async | async az
+        2 1 | async | sync b1 | sync az | sync az | 35m 30s sync | sync az | 30s sync | sync az | async | async 30s az | 30s async
+        async az
       says: |
-        it stops without its primary
+        cost: commits wait for a standby
 
 - name: suggest-needs
   files:
@@ -405,7 +406,7 @@
           edits: do=add service=web shard=web to=/b/b1
         write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
       mentions: |
-        1 1 | db a2 c1 c | web db | db 1.5ms 1ms | web 0 2 1 | web b1
+        2 | db a2 c1 c | web db | web b1 | web | db 1.5ms 1ms
     - run: suggest apart.yaml --format json
       exit: 0
       facts: |
@@ -440,7 +441,7 @@
           edits: do=set service=web key=survive value=[rack]
         write_latency: service=db median_ms={old=0.1 new=1} worst_ms={old=0.1 new=1}
       mentions: |
-        1 1 | db n2 n3 a1 a2 | web db | db 1ms 100us | db 2 1 3 2 | web db | db 1
+        1 1 | db n2 n3 a1 a2 | web db | db 1 | web | web | db 1ms 100us
 
 - name: suggest-outside
   why: git refuses paths with ".."
@@ -496,6 +497,7 @@
         +      events-0: [b2, b3, b4] # in a file of its own
       stderr: |
         faultline: 'placed-0' breaks anti-affinity: 2 replicas in az a, even after the moves; see --format text
+        faultline: this format omits: set 'groups: {generate: {count: 1, method: round-robin, replicas: 3, in: [a, b, c], spread: {az: 1}}}' for placed
         faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: 1 shard skipped, 'found-0': imported from an export; move the replicas in the cluster and export again
         faultline: the patch changes files outside this directory; apply it with: git -C ../suggest-files apply
@@ -604,9 +606,9 @@
           edits: do=set service=c key=spread value=az
         write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
       mentions: |
-        c | 1 1 | db n2 n3 b | db 1.5ms 1ms | c 1 3 2 | c
+        c | 2 | db n2 n3 b | c | c | db 1.5ms 1ms
       says: |
-        it has 1 of 3 copies of some data left, and needs 2 to write
+        faultline: 'c' is left out: its system chooses the machines of each shard
         how: make sure that each node's --locality has its AZ
         set 'spread: az' for c
 
@@ -622,7 +624,7 @@
       b: {survive: [rack], replicas: [n1, n2, n3]}
   run: suggest FILE
   exit: 0
-  text: [needs 2 of its 3 replicas, moving 2 replicas]
+  text: [to add 2 replicas, 2 edits]
   not_text: [vote, shard]
 
 - name: suggest-moves-and-a-broken-dependency
@@ -636,9 +638,9 @@
   run: suggest FILE
   exit: 0
   text:
-    - helps, but 1 service needs more
+    - move r0 of redis from a1 to c1
     - 'redis +r\d +\w+ to '
-    - 'redis +survive: dc +it loses the quorum of its masters\s+fix: +move r\d of redis from a\d to c1'
+    - 'fix: +move r\d of redis from a\d to c1\s+why: .redis. stops if dc1 fails'
   not_text: [no move helps, '\(masters\)']
 
 - name: suggest-many-swaps

@@ -39,6 +39,7 @@
               from: {file: plan.json, kind: kafka, names: "b{}"}
       stderr: |
         faultline: 'placed-0' breaks anti-affinity: 2 replicas in az a, even after the moves; see --format text
+        faultline: this format omits: set 'groups: {generate: {count: 1, method: round-robin, replicas: 3, in: [a, b, c], spread: {az: 1}}}' for placed
         faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: 1 shard skipped, 'found-0': imported from an export; move the replicas in the cluster and export again
         faultline: groups/topics.yaml also changes; use --format patch to get all files
@@ -79,6 +80,7 @@
         +      events-0: [b2, b3, b4] # in a file of its own
       stderr: |
         faultline: 'placed-0' breaks anti-affinity: 2 replicas in az a, even after the moves; see --format text
+        faultline: this format omits: set 'groups: {generate: {count: 1, method: round-robin, replicas: 3, in: [a, b, c], spread: {az: 1}}}' for placed
         faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: 1 shard skipped, 'found-0': imported from an export; move the replicas in the cluster and export again
     - run: suggest cluster.yaml --format kafka
@@ -93,6 +95,7 @@
           {"topic": "orders", "partition": 5, "replicas": [1, 4, 3]}]}
       stderr: |
         faultline: 'placed-0' breaks anti-affinity: 2 replicas in az a, even after the moves; see --format text
+        faultline: this format omits: set 'groups: {generate: {count: 1, method: round-robin, replicas: 3, in: [a, b, c], spread: {az: 1}}}' for placed
         faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: 1 shard skipped, 'found-0': not in a Kafka service
     - run: suggest same-ids.yaml --format kafka
@@ -193,7 +196,7 @@
         impossible: service=kafka-min2 name=orders-0,orders-1,orders-2 proven=true
       mentions: |
         3 1 | kafka-min2 orders-0 broker-2 broker-6 broker-5 broker-3 eu-west-3b eu-west-3c eu-west-3b eu-west-3c 1
-        kafka-min2 orders-1 broker-1 broker-6 eu-west-3a eu-west-3c 1 | orders-0 | kafka-min2 1 3 1 | 2 kafka-min2
+        kafka-min2 orders-1 broker-1 broker-6 eu-west-3a eu-west-3c 1 | kafka-min2 3 1 | orders-0 | 2 kafka-min2 | kafka-min2
     - run: suggest ranges.yaml
       exit: 0
       facts: |
@@ -251,34 +254,20 @@
     # formats that have only the moves say the rest in notes
     - run: suggest near.yaml -f patch
       exit: 0
-      stdout: |
-        --- a/near.yaml
-        +++ b/near.yaml
-        @@ -3,4 +3,4 @@
-         topology: {a: [a1, a2, d1], b: [b1, d2], c: [c1]}
-         services:
-           db: {system: load-balancer, replicas: [d1, d2]}
-        -  app: {system: raft, survive: [az], needs: {db: {in: az}}, replicas: [a1, a2, b1]}
-        +  app: {system: raft, survive: [az], needs: {db: {in: az}}, replicas: [a1, c1, b1]}
+      stdout: ""
       stderr: |
         faultline: 'app' stops if az a fails, even after the moves; see --format text
-        faultline: app: writes take 1.5 ms instead of 1 ms (estimated)
-        faultline: cost: app then stops if a1 or b1 fails
-        faultline: cost: app then stops if az a is cut off
     - run: suggest near.yaml -f csv
       exit: 0
       stdout: |
         service,group,from,to
-        app,app,/a/a2,/c/c1
       stderr: |
         faultline: 'app' stops if az a fails, even after the moves; see --format text
-        faultline: app: writes take 1.5 ms instead of 1 ms (estimated)
-        faultline: cost: app then stops if a1 or b1 fails
-        faultline: cost: app then stops if az a is cut off
     - run: suggest needs.yaml -s app -f patch
       exit: 0
       stderr: |
         faultline: 'app' stops if r1 fails, even after the moves; see --format text
+        faultline: this format omits: move db from n2 to n4
     - run: suggest needs.yaml -s app -f yaml
       exit: 0
       stdout: |
@@ -290,6 +279,7 @@
           app: {system: load-balancer, needs: [db], survive: [rack], replicas: [n1, n3]}
       stderr: |
         faultline: 'app' stops if r1 fails, even after the moves; see --format text
+        faultline: this format omits: move db from n2 to n4
     - run: suggest busy.yaml --leaders --load 80% -f kafka
       exit: 0
       stdout: |
@@ -370,6 +360,7 @@
           slower:   orders  writes take 1.5 ms instead of 1 ms (estimated)
                     kv      writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
+          more:     --write saves the plan
     - run: suggest cluster.yaml --format json
       exit: 0
       stdout: |
@@ -395,6 +386,7 @@
 
           slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
+          more:     --write saves the plan
     - run: suggest cluster.yaml --level rack --service kv
       exit: 0
       stdout: |
@@ -405,6 +397,7 @@
 
           slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
+          more:     --write saves the plan
     # what is dead is left, and is no destination
     - run: suggest cluster.yaml --after "kill ra" --service orders
       exit: 0
@@ -422,26 +415,23 @@
     - run: suggest cluster.yaml --after "kill a and kill b" --service kv
       exit: 0
       stdout: |
-        partly fixable: moving 4 replicas helps, but 1 service needs more.
+        partly fixable: 4 edits help, but 1 service needs more.
 
           Service  Move                                    Across                          Still misses
           kv       a1 to c2, a2 to c3, a3 to c1, b1 to c4  a to c, a to c, a to c, b to c  survive: az, survive: rack
 
+          why:      kv  it can use only 1 AZ
           risk:     too few replicas are left to copy the data of kv-0
+          fix:      get 2 more AZs for kv, to move 5 replicas
           first:    kv  bring back its quorum, or nothing can move: see 'faultline revive'
           cost:     kv then stops if az c fails
                     kv then may lose writes if az c fails
           assumes:  Raft for orders and kv, since no 'system' is set
-
-          Service  Misses       Why
-          kv       survive: az  it can use only 1 AZ
-
-          fix:  get 2 more AZs for kv, to move 5 replicas
     # as much as can be had
     - run: suggest cluster.yaml --after "kill a" --service orders
       exit: 0
       stdout: |
-        partly fixable: moving 6 replicas helps, but 1 service needs more.
+        partly fixable: 6 edits help, but 1 service needs more.
 
           Service  Shard     Move                Across          Still misses
           orders   orders-0  a1 to b4            a to b          spread: {az: 1}, survive: az
@@ -449,15 +439,12 @@
           orders   orders-2  b2 to c2            b to c          spread: {az: 1}, survive: az
           orders   orders-3  a2 to b2, a4 to c4  a to b, a to c  spread: {az: 1}, survive: az
 
+          why:      orders  it has 3 replicas, and can use only 2 AZs
+          fix:      get one more AZ for orders
           first:    orders  bring back its quorum, or nothing can move: see 'faultline revive'
           cost:     orders then stops if az c fails
                     orders then may lose writes if az c fails
           assumes:  Raft for orders and kv, since no 'system' is set
-
-          Service  Misses           Why
-          orders   spread: {az: 1}  it has 3 replicas, and can use only 2 AZs
-
-          fix:  get one more AZ for orders
     - run: suggest cluster.yaml --after "kill a" --service orders --format json
       exit: 0
       stdout: |
@@ -503,116 +490,112 @@
     - run: suggest no-way.yaml
       exit: 0
       stdout: |
-        no move helps: 4 services need another change.
+        partly fixable: 2 edits help, but 3 services need more.
 
+          fix:      get a third AZ for kv
+                      why: 'kv-0' stops if az b fails
+                    get a third AZ for s, to move 1 replica
+                      why: 's0' breaks anti-affinity: 2 replicas in az a
+                    or to accept the risk, set 'spread: {az: 2}' for s
+                    set 'write: majority' for t
+                      and add a replica of s0 of t on b2
+                      why: 's0' stops if a1 fails
+                      cost: t then also stops reads if az b fails
+                      cost: t then also stops reads if az a is cut off
+                    get a third AZ for e, to move 1 replica
+                      why: 's0' breaks anti-affinity: spans 2 AZs
+                    or to accept the risk, set 'spread: {az: 2}' for e
           assumes:  Raft for kv, s and e, since no 'system' is set
-
-          Service   Misses                    Why
-          kv, kv-0  survive: az               in 2 AZs, a failure can leave 2 of 5, and it needs 3
-          kv, kv-1  survive: az               it needs all of its replicas
-          s         spread: {az: 1}           it has 3 replicas, and can use only 2 AZs
-          t         survive: node             it needs all of its replicas
-          e         spread: {az: at least 3}  it can use only 2 AZs
-
-          fix:  get a third AZ for kv
-                or to accept the risk, set 'survive: []' for kv
-                get a third AZ for s, to move 1 replica
-                or to accept the risk, set 'spread: {az: 2}' for s
-                set 'write: majority' for t
-                  cost: t then may lose writes if az a fails
-                  cost: the hook faultline-no-worse will refuse this fix
-                get a third AZ for e, to move 1 replica
-                or to accept the risk, set 'spread: {az: 2}' for e
+          more:     --write saves the plan
     - run: suggest no-way.yaml --format json
       exit: 0
       stdout: |
         {"faultline": 1, "file": "no-way.yaml", "moves": [], "groups": [], "impossible": [
-          {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv", "to accept the risk, set 'survive: []' for kv"], "proven": true},
-          {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv", "to accept the risk, set 'survive: []' for kv"], "proven": true},
+          {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv"], "proven": true},
+          {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for s"], "proven": true},
-          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["set 'write: majority' for t; cost: t then may lose writes if az a fails; cost: the hook faultline-no-worse will refuse this fix"], "proven": true},
+          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["set 'write: majority' for t; add a replica of s0 of t on b2; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off"], "proven": true},
           {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for e"], "proven": true}], "advice": [
           {"kind": "lacks", "lacks": {"service": "kv", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
-          {"kind": "accept", "is_alternative": true, "edits": [
-            {"do": "set", "service": "kv", "key": "survive", "value": "[]"}]},
           {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "accept", "is_alternative": true, "edits": [
             {"do": "set", "service": "s", "key": "spread", "value": "{az: 2}"}]},
           {"kind": "change", "edits": [
-            {"do": "set", "service": "t", "key": "write", "value": "majority"}], "costs": ["t then may lose writes if az a fails", "the hook faultline-no-worse will refuse this fix"]},
+            {"do": "set", "service": "t", "key": "write", "value": "majority"},
+            {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "costs": ["t then also stops reads if az b fails", "t then also stops reads if az a is cut off"]},
           {"kind": "lacks", "lacks": {"service": "e", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "accept", "is_alternative": true, "edits": [
             {"do": "set", "service": "e", "key": "spread", "value": "{az: 2}"}]}]}
     - run: suggest one-roof.yaml
       exit: 0
       stdout: |
-        no move helps: 1 service needs another change.
+        no fix found: 1 service still misses requirements.
 
+          fix:      get one more AZ for s, to move 2 replicas
+                      why: 's' stops if roof fails
           assumes:  Raft for s, since no 'system' is set
-
-          Service  Misses           Why
-          s        survive: shared  3 of its 3 replicas can't leave all
-
-          fix:  get one more AZ for s, to move 2 replicas
-                or to accept the risk, set 'survive: []' for s
     # the moves that what would help needs: of all groups of a line
     - run: suggest moves-then.yaml
       exit: 0
       stdout: |
-        partly fixable: moving 2 replicas helps, but 2 services need more.
+        fixable: 11 edits meet all requirements.
 
           Service  Shard  Move                Across
           helped   g1     a1 to d1, b1 to e1  a to d, b to e
 
-          Service     Misses              Why
-          unlike, g0  survive: dc + node  no placement meets it
-          unlike, g1  survive: dc + node  no placement meets it
-          alike       survive: dc + node  'g0' loses up to 1 s of writes if dc a fails
-
-          fix:  add a replica of g0 of unlike on d1
-                  how: add a node; for another copy, ALTER KEYSPACE and repair
-                  cost: without the other fixes, unlike then fails some requests if d1 fails
-                  cost: the hook faultline-no-worse will refuse this fix
-                set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
-                  and add a replica of g0 of unlike on e1
-                  and add a replica of g0 of unlike on c1
-                  and add a replica of g1 of unlike on d1
-                  and add a replica of g1 of unlike on e1
-                  how: read and write with QUORUM
-                  how: add a node; for another copy, ALTER KEYSPACE and repair
-                  cost: requests wait for a majority of all replicas
-                  cost: unlike then takes 80 ms for a write
-                  cost: the hook faultline-no-worse will refuse this fix
-                set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
-                  and move g1 of alike from b2 to d1
-                  and move g1 of alike from a2 to e1
-                  how: read and write with QUORUM
-                  how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
-                  cost: requests wait for a majority of all replicas
-                  cost: alike then takes 80 ms for a write
-                or to accept the risk, set 'may_lose: 1s' for alike
+          fix:   add a replica of g0 of unlike on d1
+                   why: 'g0' stops if dc a and b1 fail
+                   how: add a node; for another copy, ALTER KEYSPACE and repair
+                   cost: without the other fixes, unlike then fails some requests if d1 fails
+                   cost: the hook faultline-no-worse will refuse this fix
+                 set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
+                   and add a replica of g0 of unlike on e1
+                   and add a replica of g0 of unlike on c1
+                   and add a replica of g1 of unlike on d1
+                   and add a replica of g1 of unlike on e1
+                   why: 'g0' loses up to 1 s of writes if a1 fails
+                   how: read and write with QUORUM
+                   how: add a node; for another copy, ALTER KEYSPACE and repair
+                   cost: requests wait for a majority of all replicas
+                   cost: unlike then takes 80 ms for a write
+                   cost: the hook faultline-no-worse will refuse this fix
+                 set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
+                   and move g1 of alike from b2 to d1
+                   and move g1 of alike from a2 to e1
+                   why: 'g0' loses up to 1 s of writes if dc a fails
+                   how: read and write with QUORUM
+                   how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
+                   cost: requests wait for a majority of all replicas
+                   cost: alike then takes 80 ms for a write
+                 or to accept the risk, set 'may_lose: 1s' for alike
+          more:  --write saves the plan
     - run: suggest many-ways.yaml
       exit: 0
       stdout: |
-        changes needed: 1 service needs more than a move to a free machine.
+        fixable: 24 edits meet all requirements.
 
-          Service  Misses              Why
-          s        survive: dc + node  no placement meets it
-
-          fix:  move g1 of s from a1 to c2
-                  and move g2 of s from a1 to b3
-                  and move g3 of s from a1 to b2
-                  and move g4 of s from a1 to c2
-                  and move g7 of s from a1 to b3
-                  how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
-                  cost: without the other fixes, s then fails some requests if a2, a3 or b3 fails
-                  cost: the hook faultline-no-worse will refuse this fix
-                set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
-                  and 18 more edits, which --format json lists
-                  how: read and write with QUORUM
-                  how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
-                  cost: requests wait for a majority of all replicas
-                  cost: s then takes 80 ms for a write
+          fix:   move g1 of s from a1 to c2
+                   and move g2 of s from a1 to b3
+                   and move g3 of s from a1 to b2
+                   and move g4 of s from a1 to c2
+                   and move g7 of s from a1 to b3
+                   why: 'g1' stops if dc a and b1 fail
+                   how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
+                   cost: without the other fixes, s then fails some requests if a2, a3 or b3 fails
+                   cost: the hook faultline-no-worse will refuse this fix
+                 set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
+                   and move g1 of s from a4 to e1
+                   and move g1 of s from a3 to d1
+                   and move g2 of s from a4 to e1
+                   and move g2 of s from a3 to d1
+                   and move g3 of s from a4 to c2
+                   and 13 more edits, which --format json lists
+                   why: 'g0' loses up to 1 s of writes if dc a fails
+                   how: read and write with QUORUM
+                   how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
+                   cost: requests wait for a majority of all replicas
+                   cost: s then takes 80 ms for a write
+          more:  --write saves the plan
     # what is wrong
     - run: suggest
       exit: 2
@@ -651,14 +634,12 @@
     - run: suggest dependency.yaml --service app
       exit: 0
       stdout: |
-        changes needed: 1 service needs more than a move to a free machine.
+        fixable: 1 edit meets all requirements.
 
+          fix:      move db from n3 to n7
+                      why: 'app' stops if az-1 fails
           assumes:  Raft for db, since no 'system' is set
-
-          Service  Misses       Why
-          app      survive: az  it needs db
-
-          fix:  move db from n3 to n7
+          more:     --write saves the plan
     - run: suggest dependency.yaml --service app --format json
       exit: 0
       stdout: |
@@ -669,39 +650,32 @@
     - run: suggest untested.yaml
       exit: 0
       stdout: |
-        no move helps: 1 service needs another change.
+        no fix found: 1 service still misses requirements.
 
+          missed:   's' is not tested against 'shared'
+          fix:      list what its replicas share, such as a power feed, under 'shared'
           assumes:  Raft for s, since no 'system' is set
-
-          Service  Misses  Why
-          s        shared  's' is not tested against 'shared'
-
-          fix:  list what its replicas share, such as a power feed, under 'shared'
     # a machine that would be overloaded is no met requirement
     - run: suggest overload.yaml
       exit: 0
       stdout: |
-        no move helps: 1 service needs another change.
+        no fix found: 1 service still misses requirements.
 
-          Service  Misses  Why
-          kv       -       n3 would run at 120% of capacity if az-1 fails
-
-          fix:  choose other followers, which copies no data: 'faultline suggest FILE --leaders'
+          missed:  n3 would run at 120% of capacity if az-1 fails
+          fix:     choose other followers, which copies no data: 'faultline suggest FILE --leaders'
     - run: suggest targets.yaml
       exit: 0
       stdout: |
-        partly fixable: moving 1 replica helps, but 1 service needs more.
+        partly fixable: 1 edit helps, but 1 service needs more.
 
           Service  Move      Across
           g        n2 to x2  a to c
 
+          fix:     get a faster failover for e
+                     why: 'e' pauses 2 s if az a fails
+                   or to accept the risk, set 'rto: 2s' for e
           slower:  g  writes take 1.5 ms instead of 1 ms (estimated)
-
-          Service  Misses  Why
-          e        rto     'e' pauses 2 s if az a fails
-
-          fix:  get a faster failover for e
-                or to accept the risk, set 'rto: 2s' for e
+          more:    --write saves the plan
     - run: suggest quotes.yaml --after "kill 'srv 1'" --format patch
       exit: 0
       stdout: |
@@ -718,13 +692,12 @@
     - run: suggest no-witness.yaml
       exit: 0
       stdout: |
-        no move helps: 1 service needs another change.
+        fixable: 1 edit meets all requirements.
 
-          Service  Misses       Why
-          config   survive: az  it needs all of its replicas
-
-          fix:  add a replica of config on c1
-                  how: one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds
+          fix:   add a replica of config on c1
+                   why: 'config' stops if az a fails
+                   how: one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds
+          more:  --write saves the plan
 
 - name: suggest-words
   files:
@@ -815,10 +788,9 @@
         advice: kind=change
           edits: do=add service=cache shard=cache new_machine_in=/b
       mentions: |
-        2 | db | cache 1 | web cache | db 1 | cache b
+        1 1 | db 1 | db | db | cache b | web
       says: |
         Raft for db and locks, since no 'system' is set
-        survive: site
-        the only place that would help is for witnesses
+        assumes:
         get one more site for db, to move 1 replica
         add an instance of cache on a new machine in site b

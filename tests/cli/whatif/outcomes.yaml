@@ -182,7 +182,7 @@
         impossible: service=db name=db proven=true
         write_latency: service=db median_ms={old=1.5 new=1} worst_ms={old=1.5 new=1}
       mentions: |
-        2 1 | db n3 n2 n4 n6 b c 1 | db 1 3 1 | 2 db 2
+        2 1 | db n3 n2 n4 n6 b c 1 | db 3 1 | 2 db 2 | db | db | db 30s
     - run: whatif --verbose bookies.yaml drain n1
       exit: 0
       facts: |

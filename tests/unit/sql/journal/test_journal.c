@@ -803,6 +803,23 @@ static void a_journal_of_version_9__has_saved_edits_and_a_selection(void **state
 	journal_close(j);
 }
 
+static void a_journal_of_version_10__has_a_new_service_and_a_removed_key(void **state)
+{
+	struct fixture *f = *state;
+	CLEANUP(arena_release) struct arena arena = {0};
+	const char *path = arena_printf(&arena, "%s/new.db", f->folder);
+	struct saved_session e;
+
+	unpack(path, 10);
+	struct journal *j = opened(path);
+
+	assert_steps(j, 1, "kill a");
+	assert_int_equal(journal_read(j, 1, &arena, &e), JOURNAL_FOUND);
+	assert_non_null(strstr(e.tried, "unset db lag"));
+	assert_non_null(strstr(e.tried, "declare db etcd"));
+	journal_close(j);
+}
+
 static void hash_file(const char *path, char ret[SHA256_HEX])
 {
 	FILE *in = fopen(path, "rb");
@@ -1033,6 +1050,7 @@ int main(void)
 		TEST(released_journals__open_whole_and_unchanged),
 		TEST(a_journal_of_version_8__has_nothing_to_resume_with),
 		TEST(a_journal_of_version_9__has_saved_edits_and_a_selection),
+		TEST(a_journal_of_version_10__has_a_new_service_and_a_removed_key),
 		TEST(a_journal_with_member_actions__is_left_alone_by_older_programs),
 		TEST(an_older_journal_that_can_t_be_written__is_read),
 		TEST(a_migrated_journal__has_the_schema_of_a_new_one),

@@ -1,0 +1,199 @@
+/* coordinators - gives a new system the service that decides its failovers, such as etcd */
+#include "advice/adviser_p.h"
+
+#include "model/names.h"
+#include "model/unknowns.h"
+#include "output/words/phrases.h"
+
+static const struct suspected_need *find_missing_coordinator(const struct model *m,
+                                                             uint32_t service)
+{
+	UNKNOWNS_EACH(u, m, service)
+	if (u->interpretation == INTERPRET_SERVICE && unknown_is_open(u))
+		return &u->need;
+	return NULL;
+}
+
+/* ---- `needs` ---- */
+
+static bool has_only_plain_needs(const struct model *m, const struct service *sv)
+{
+	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
+		if (!service_listed_need(sv, i)->is_plain &&
+		    !m->services[service_listed_need(sv, i)->service].implied)
+			return false;
+	return true;
+}
+
+static void add_terms_of_need(struct strbuf *sb, const struct model *m, const struct need *need)
+{
+	const bool has_options = need->all || need->says_any || need->level;
+
+	sb_addf(sb, has_options ? ": {mode: %s" : ": %s", need_mode_names[need->mode]);
+	if (need->all || need->says_any)
+		sb_addf(sb, ", of: %s", need->all ? "all" : "any");
+	if (need->level)
+		sb_addf(sb, ", in: %s", m->levels[need->level - 1]);
+	if (has_options)
+		sb_addc(sb, '}');
+}
+
+/* Adds a value of `needs` with one more service. Returns false if it is too long. */
+static bool draft_further_need(const struct model *m, uint32_t service, const char *name,
+                               enum need_mode mode, struct advice_draft *ret)
+{
+	const struct service *sv = &m->services[service];
+	const bool is_list = has_only_plain_needs(m, sv);
+	CLEANUP(sb_release) struct strbuf value = {0};
+	struct setting_edit edit;
+
+	sb_addc(&value, is_list ? '[' : '{');
+	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++) {
+		const struct need *need = service_listed_need(sv, i);
+
+		if (m->services[need->service].implied)
+			continue;
+		sb_add(&value, str_text(m->strings, m->services[need->service].name));
+		if (!is_list)
+			add_terms_of_need(&value, m, need);
+		sb_add(&value, ", ");
+	}
+	if (is_list)
+		sb_addf(&value, "%s]", name);
+	else
+		sb_addf(&value, "%s: %s}", name, need_mode_names[mode]);
+	if (!setting_edit_of(service, "needs", sb_text(&value), NULL, &edit))
+		return false;
+	vec_push(&ret->settings, edit);
+	return true;
+}
+
+/* ---- the members of a new one ---- */
+
+struct member_choice {
+	const struct model *m;
+	uint32_t shard;       /* of the service that needs it */
+	uint8_t level;        /* each member gets its own domain of this level */
+	const uint32_t *load; /* [domain] */
+	place_list chosen;
+};
+
+static bool is_free_for_member(const struct member_choice *c, domain_id d)
+{
+	if (c->m->domains[d].level != c->m->domains[*shard_places(c->m, c->shard)].level ||
+	    place_written(c->m, d) != d)
+		return false;
+	VEC_EACH(other, &c->chosen)
+		if (domain_at_level(c->m, *other, c->level) == domain_at_level(c->m, d, c->level))
+			return false;
+	return true;
+}
+
+/* Returns less for a better place: near the primary, then beside the service, then the emptiest. */
+static uint64_t cost_of_member(const struct member_choice *c, domain_id d)
+{
+	const domain_id *places = shard_places(c->m, c->shard);
+	uint64_t distance = 0;
+	bool is_foreign = true;
+
+	for (domain_id around = *places; !domain_contains(c->m, around, d);
+	     around = c->m->domains[around].parent)
+		distance++;
+	for (uint32_t i = 0; i < shard_size(c->m, c->shard); i++)
+		is_foreign &= places[i] != d || shard_roles(c->m, c->shard)[i] == ROLE_BACKUP;
+	return (distance * 2 + is_foreign) << 32 | c->load[d];
+}
+
+static domain_id choose_member(const struct member_choice *c)
+{
+	domain_id best = NO_DOMAIN;
+
+	work_count(WORK_ITEM, c->m->ndomains);
+	for (domain_id d = 1; d < c->m->ndomains; d++)
+		if (is_free_for_member(c, d) &&
+		    (best == NO_DOMAIN || cost_of_member(c, d) < cost_of_member(c, best)))
+			best = d;
+	return best;
+}
+
+/* Returns three places in different domains of a level, or fewer if the file lacks them. */
+static place_list choose_members(const struct model *m, uint32_t service, uint8_t level)
+{
+	CLEANUP(free_pointer) uint32_t *load = xcalloc(m->ndomains, sizeof(*load));
+	struct member_choice c = {m, m->services[service].first_shard, .load = load};
+	const uint8_t own_level = m->domains[*shard_places(m, c.shard)].level;
+
+	c.level = level ? MIN(level, own_level) : own_level;
+	ARRAY_EACH(place, m->replicas, m->nreplicas)
+		load[*place]++;
+	while (c.chosen.len < DOMAINS_FOR_MAJORITY) {
+		const domain_id next = choose_member(&c);
+
+		if (next == NO_DOMAIN)
+			break;
+		vec_push(&c.chosen, next);
+	}
+	return c.chosen;
+}
+
+/* Returns "etcd", or "db-etcd" if that is taken. */
+static const char *name_coordinator(struct arena *arena, const struct model *m, uint32_t service,
+                                    const struct suspected_need *need)
+{
+	const char *usual = str_text(m->strings, need->name);
+
+	if (service_named(m, usual, strlen(usual)) == NO_SERVICE)
+		return arena_strdup(arena, usual);
+	return arena_printf(arena, "%s-%s", str_text(m->strings, m->services[service].name), usual);
+}
+
+static bool draft_new_coordinator(struct adviser *adviser, const struct model *m,
+                                  const struct layout_plan *plan, const struct suspected_need *need,
+                                  struct advice_draft *ret)
+{
+	CLEANUP(vec_release) place_list members = choose_members(m, plan->service, plan->level);
+	CLEANUP(advice_draft_release) struct advice_draft list = {0};
+	const char *name = name_coordinator(&adviser->arena, m, plan->service, need);
+	struct setting_edit edit;
+
+	if (members.len < DOMAINS_FOR_MAJORITY ||
+	    !draft_replica_list(m, plan->service, &members, &list))
+		return false;
+	const char *keys = arena_printf(&adviser->arena, "{system: %s, replicas: %s}",
+	                                str_text(m->strings, need->system), list.settings.at->value);
+
+	if (!setting_edit_of(plan->service, name, keys, NULL, &edit))
+		return false;
+	edit.kind = SETTING_NEW_SERVICE;
+	if (!draft_further_need(m, plan->service, name, need->mode, ret))
+		return false;
+	vec_push(&ret->settings, edit);
+	return true;
+}
+
+bool draft_with_coordinator(struct adviser *adviser, const struct trial *t,
+                            const struct layout_plan *plan, enum coordinator_origin origin,
+                            struct advice_draft *ret)
+{
+	if (!draft_changes_system(&t->draft, plan->service) || adviser->origin->is_imported ||
+	    !engine_of_trial(adviser, t))
+		return false;
+	const struct model *m = engine_model(engine_of_trial(adviser, t));
+	const struct suspected_need *need = find_missing_coordinator(m, plan->service);
+
+	if (!need)
+		return false;
+	draft_append(ret, &t->draft);
+	if (origin == COORDINATOR_IS_NEW)
+		return need->system && draft_new_coordinator(adviser, m, plan, need, ret);
+	return need->service != NO_SERVICE &&
+	       draft_further_need(m, plan->service,
+	                          str_text(m->strings, m->services[need->service].name), need->mode,
+	                          ret);
+}
+
+bool is_added_by_advice(const struct adviser *adviser, uint32_t service)
+{
+	return service >= model_count_own_services(adviser->origin) &&
+	       !adviser->m->services[service].implied;
+}

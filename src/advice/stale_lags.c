@@ -1,0 +1,93 @@
+/* stale_lags - removes `lag` from the copies that a draft makes synchronous */
+#include "advice/adviser_p.h"
+
+#include "model/delays.h"
+#include "model/names.h"
+#include "model/unknowns.h"
+
+enum { MAX_MEMBERS_WITH_LAG = 8 };
+
+static bool has_lag_in_doubt(const struct model *m, uint32_t service)
+{
+	UNKNOWNS_EACH(u, m, service)
+	if (unknown_is_open(u) && strstr(u->id, UNKNOWN_STATED "lag"))
+		return true;
+	return false;
+}
+
+static void draft_removal_of_lag(uint32_t service, const char *member, setting_edits *ret)
+{
+	struct setting_edit edit;
+
+	if (!setting_edit_of(service, "lag", member, NULL, &edit))
+		return;
+	edit.kind = SETTING_REMOVAL;
+	if (!model_change_is_among(&(struct model_change){.settings = &edit, .nsettings = 1},
+	                           &(struct model_change){.settings = ret->at, .nsettings = ret->len},
+	                           1))
+		vec_push(ret, edit);
+}
+
+bool draft_without_service_lag(struct adviser *adviser, const struct trial *t, uint32_t service,
+                               struct advice_draft *ret)
+{
+	const struct engine *after = engine_of_trial(adviser, t);
+
+	if (!after || !has_lag_in_doubt(engine_model(after), service) ||
+	    has_lag_in_doubt(adviser->m, service))
+		return false;
+	draft_append(ret, &t->draft);
+	draft_removal_of_lag(service, "", &ret->settings);
+	return true;
+}
+
+/* ---- replicas with a lag of their own ---- */
+
+static void draft_removals_of_own_lags(struct adviser *adviser, uint32_t service,
+                                       setting_edits *ret)
+{
+	const struct model *m = adviser->m;
+
+	ARRAY_EACH(own, m->delays, m->ndelays) {
+		if (model_service_of(m, own->shard) != service || ret->len > MAX_MEMBERS_WITH_LAG)
+			continue;
+		for (uint32_t i = 0; i < shard_size(m, own->shard); i++)
+			if (own_delay(own, i) != USUAL_DELAY && shard_roles(m, own->shard)[i] != ROLE_BACKUP)
+				draft_removal_of_lag(
+					service, TEXT(&adviser->arena, sb_add_place, m, shard_places(m, own->shard)[i]),
+					ret);
+	}
+}
+
+/*
+ * Returns whether a draft loads with all removals but `skipped`, and writes then wait for a copy.
+ */
+static bool loads_as_synchronous(struct adviser *adviser, const struct advice_draft *draft,
+                                 const setting_edits *removals, const struct setting_edit *skipped)
+{
+	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+
+	draft_append(&all, draft);
+	VEC_EACH(removal, removals)
+		if (removal != skipped)
+			vec_push(&all.settings, *removal);
+	const struct engine *after = engine_of_draft(adviser, &all);
+
+	return after &&
+	       engine_model(after)->services[removals->at->service].sem.quorums.ack_rule != ACK_LEADER;
+}
+
+/* The loader refuses a lag on a synchronous copy, so those with which the file loads can stay. */
+void draft_remove_member_lags(struct adviser *adviser, uint32_t service, struct advice_draft *draft)
+{
+	CLEANUP(vec_release) setting_edits removals = {0};
+
+	draft_removals_of_own_lags(adviser, service, &removals);
+	if (!removals.len || !loads_as_synchronous(adviser, draft, &removals, NULL))
+		return;
+	for (size_t i = removals.len; i-- > 0;)
+		if (loads_as_synchronous(adviser, draft, &removals, &removals.at[i]))
+			removals.at[i] = removals.at[--removals.len];
+	VEC_EACH(removal, &removals)
+		vec_push(&draft->settings, *removal);
+}
