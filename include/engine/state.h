@@ -80,6 +80,7 @@ enum effect {
 	EFFECT_NO_MARK,    /* heal of a domain that was not killed or drained itself */
 	EFFECT_NOT_NEEDED, /* accept, but the shard accepts writes */
 	EFFECT_NOT_ENOUGH, /* accept, but too few replicas are up */
+	EFFECT_STILL_LED,  /* promote on a replica whose primary still runs */
 	EFFECT_NO_CUT,     /* join without such a partition */
 	EFFECT_TOO_MANY,   /* more partitions than MAX_SEGMENTS allows */
 	EFFECT_NO_DRAIN,   /* drain of a network, which has nothing to move elsewhere */

@@ -427,15 +427,17 @@ KEY(START_EMPTY, "start_empty", BEHAVIOR_WORD, MEMBER(starts_empty), .preset = "
 		{"auto", EMPTY_START_AUTO, "It starts empty as soon as members are back."}))
 
 KEY(LOWER_QUORUM, "lower_quorum", BEHAVIOR_WORD, MEMBER(lowering), .preset = "never",
-	.help = "Whether an operator can lower the number of replicas that writes need ('accept'). The "
-	        "usual number applies again once enough replicas are back.",
+	.help = "Whether an operator can lower the number of replicas that writes need ('accept'). "
+	        "Answers assume that it is raised again once enough replicas are back, and say so.",
 	CHOICES(
 		{"never", LOWERING_NEVER, "No."},
 		{"accept", LOWERING_EMERGENCY,
 		 "As an emergency step, as with min.insync.replicas. A 'fallback' takes its place."},
 		{"planned", LOWERING_PLANNED,
 		 "As a step that can meet an 'rto': a primary runs without its synchronous standbys. An "
-		 "elected leader still needs its majority."}))
+		 "elected leader still needs its majority."},
+		{"on-leader", LOWERING_ON_LEADER,
+		 "The same, as a setting of one server, which a new leader doesn't inherit."}))
 
 KEY(FORCE_KEEPS, "force_keeps", BEHAVIOR_WORD, MEMBER(force_keeps_data), .preset = "roles",
 	.help = "What is left when an operator removes the failed members ('accept').",

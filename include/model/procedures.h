@@ -17,6 +17,8 @@ enum procedure {
 	PROCEDURE_PREPARE,   /* saves what a restart of a survivor would discard */
 	PROCEDURE_FRESHEST,  /* finds the survivor with the latest writes */
 	PROCEDURE_REJOIN,    /* what must happen before the old members return */
+	PROCEDURE_ABSENT,    /* says which standbys of a primary that ran alone need that */
+	PROCEDURE_FULL_START, /* starts the members after all of them have stopped */
 	PROCEDURE_RAISE,     /* restores the quorum once they are back */
 	PROCEDURE_RECONNECT, /* continues with a new, empty coordinator */
 	PROCEDURE_CATCH_UP,  /* lets a standby get all writes before the leader is shut down */

@@ -256,7 +256,7 @@ struct quorums {
 /* Which quorums apply: the system enters its fallback mode itself, and a person lowers them. */
 enum quorum_mode { MODE_USUAL, MODE_FALLBACK, MODE_LOWERED };
 /* Whether a person can lower the quorums, and whether an `rto` may count on that. */
-enum lowering { LOWERING_NEVER, LOWERING_EMERGENCY, LOWERING_PLANNED };
+enum lowering { LOWERING_NEVER, LOWERING_EMERGENCY, LOWERING_PLANNED, LOWERING_ON_LEADER };
 
 /* Where the data of a service is: on its replicas, in its dependencies, or nowhere. */
 enum data_in { DATA_IN_MEMBERS, DATA_IN_NEEDS, DATA_IN_NONE };
@@ -376,10 +376,15 @@ struct semantics {
 	duration recreate;      /* until a provider has replaced the last member; or DURATION_NONE */
 };
 
+/* Returns whether letting the leader run without its standbys can meet an `rto`. */
+static inline bool semantics_plan_to_run_alone(const struct semantics *sem)
+{
+	return sem->lowering == LOWERING_PLANNED || sem->lowering == LOWERING_ON_LEADER;
+}
 /* Returns whether a person can lower the quorums. A fallback mode replaces the emergency step. */
 static inline bool semantics_can_lower_quorum(const struct semantics *sem)
 {
-	return sem->lowering == LOWERING_PLANNED || (sem->lowering && !sem->has_fallback);
+	return semantics_plan_to_run_alone(sem) || (sem->lowering && !sem->has_fallback);
 }
 static inline const struct quorums *semantics_quorums_in(const struct semantics *sem,
                                                          enum quorum_mode mode)
@@ -489,6 +494,11 @@ static inline bool semantics_scatter_writes(const struct semantics *sem)
 	return sem->writes_elsewhere && !sem->copies.n;
 }
 
+/* Returns whether a new instance can lead at once, because its provider keeps the data elsewhere. */
+static inline bool semantics_recreate_leader(const struct semantics *sem)
+{
+	return sem->has_leader && !sem->min_fragments && sem->recreate != DURATION_NONE;
+}
 /* Returns whether a replaced leader accepts writes again, until a person has rebuilt it. */
 static inline bool semantics_rebuild_unfenced_leader(const struct semantics *sem)
 {

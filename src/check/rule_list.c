@@ -225,7 +225,8 @@ const struct rule rules[] = {
 	{"FL408", SEVERITY_NOTE, "data that is safe only while every replica is in sync",
      "With 'ack: insync', a write is stored on every in-sync replica. The data survives the "
      "failure while all replicas are in sync, but not when only the minimum number required for a "
-     "write is in sync. Reported only if the system has a setting that prevents this.",
+     "write is in sync. The same goes for a primary that commits alone after a timeout. "
+     "Reported only if the system has a setting that prevents this.",
      "ack: insync\n"
      "write: 2   # of three: two failures are safe only while all three are in sync",
      "Require more in-sync replicas for writes. For "

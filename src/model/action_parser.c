@@ -86,6 +86,8 @@ static enum verb verb_meant_by(const char *word)
 		{"recover", VERB_HEAL},        {"start", VERB_HEAL},     {"up", VERB_HEAL},
 		{"partition", VERB_ISOLATE},   {"leave", VERB_REMOVE},   {"force-leave", VERB_REMOVE},
 		{"decommission", VERB_REMOVE},
+		/* as in the steps of a recovery plan */
+		{"lower", VERB_ACCEPT}, {"make", VERB_ACCEPT}, {"force", VERB_ACCEPT}, {"redeploy", VERB_ADD},
 	};
 
 	for (size_t i = 0; i < COUNT_OF(usual); i++)

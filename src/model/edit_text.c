@@ -42,7 +42,10 @@ static void add_setting_words(struct strbuf *sb, const struct model *m,
 	sb_add(sb, *s->replaces ? "rename" : setting_verbs[s->kind]);
 	ARRAY_EACH(word, words, COUNT_OF(words) - !*s->replaces) {
 		sb_addc(sb, ' ');
-		sb_add_word(sb, *word);
+		if (**word)
+			sb_add_word(sb, *word);
+		else
+			sb_add(sb, "''");
 	}
 }
 

@@ -111,9 +111,13 @@ static void resolve_lowered(struct resolver *r, struct semantics *sem)
 
 	sem->lowered = sem->quorums;
 	read_expr(r, QUORUM_REBUILD, fewest, &sem->lowered.ack);
-	if (sem->lowering != LOWERING_PLANNED || !semantics_need_majority(sem))
+	if (!semantics_plan_to_run_alone(sem) || !semantics_need_majority(sem))
 		sem->lowered.write = sem->lowered.ack;
 	sem->lowered.read = sem->lowered.write;
+	/* the person lets commits wait for the synchronous standbys that are left */
+	if (sem->lowering == LOWERING_ON_LEADER && sem->quorums.ack_rule == ACK_EXPR &&
+	    sem->quorums.ack.nterms == 1 && term_votes(sem->quorums.ack.terms, 1) > 2)
+		sem->lowered.ack_rule = ACK_INSYNC;
 }
 
 /* Returns whether the write quorum is a plain number of several members that have the data. */

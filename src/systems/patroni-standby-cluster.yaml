@@ -11,6 +11,7 @@ params:
 notes:
   - List the members of both clusters, the primary first. Those outside its site are the standby cluster, which is asynchronous.
   - Within a site, Patroni fails over by itself. A person promotes the standby cluster, and must first fence the whole other site.
+  - After a failover within the first site, the standby cluster can receive nothing for about a minute. Losing that site meanwhile loses more than `lag`.
   - The notes on postgres-patroni also apply.
 assumes:
   - {text: "", service: etcd, system: etcd, also: [consul, zookeeper, control-plane], mode: read-only}

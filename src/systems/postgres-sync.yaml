@@ -50,7 +50,7 @@ role_names: {sync: voter, quorum: voter, potential: voter, async: standby}
 write: $copies
 read: any
 ack: $copies
-lower_quorum: planned   # synchronous_standby_names
+lower_quorum: on-leader # synchronous_standby_names
 stale: serve
 switches: leader                  # as in any failover
 failover: operator
@@ -85,10 +85,14 @@ recovery:
       as PostgreSQL's user, copy the primary, with the member's own application_name in CONNINFO: `pg_basebackup -d 'CONNINFO' -D DATA -R -c fast`
       drop the slot and the delay that came with the copy: `printf "primary_slot_name = ''\nrecovery_min_apply_delay = 0\n" >>DATA/postgresql.auto.conf`
       start it, and wait until the primary lists it as streaming: `psql -Atc 'SELECT application_name, state FROM pg_stat_replication'`
+    absent: |-
+      [if unpromoted] start each absent standby; if it logs that WAL was removed, stop it: it is an old member, like any former primary
     enlist: |-
+      on the primary, keep at least this much WAL for the absent standbys: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET wal_keep_size = '1GB'" -c 'SELECT pg_reload_conf()'`
       on the primary, list the standbys, and repeat that until they are just the survivors: `psql -Atc 'SELECT quote_ident(application_name) FROM pg_stat_replication'`
       let commits wait for as many as before: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET synchronous_standby_names = 'ANY COUNT (NAMES)'" -c 'SELECT pg_reload_conf()'`
     lower: |-
+      [if unpromoted] on the primary, keep at least this much WAL for the absent standbys: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET wal_keep_size = '1GB'" -c 'SELECT pg_reload_conf()'`
       [if several] on the primary, list the standbys, and repeat that until they are just the survivors: `psql -Atc 'SELECT quote_ident(application_name) FROM pg_stat_replication'`
       [if several] let commits wait for that many; with none, leave the value empty: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET synchronous_standby_names = 'ANY COUNT (NAMES)'" -c 'SELECT pg_reload_conf()'`
       [if alone] on the primary, stop waiting for standbys: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET synchronous_standby_names = ''" -c 'SELECT pg_reload_conf()'`

@@ -31,6 +31,8 @@ static void read_procedure(struct product_reader *r, const struct yaml_node *key
 		[PROCEDURE_PREPARE] = "prepare",
 		[PROCEDURE_FRESHEST] = "freshest",
 		[PROCEDURE_REJOIN] = "rejoin",
+		[PROCEDURE_ABSENT] = "absent",
+		[PROCEDURE_FULL_START] = "full_start",
 		[PROCEDURE_RAISE] = "raise",
 		[PROCEDURE_RECONNECT] = "reconnect",
 		[PROCEDURE_CATCH_UP] = "catch_up",

@@ -16,7 +16,8 @@ import drills
 import fix_records
 from drill import FullStop, service
 from drill_records import Record, builtin_systems, entries_with_steps, steps_of, texts_of
-from full_stop import printed_order
+from full_stop import printed_start
+from instructions import letters
 
 REFERENCE = f'{drill_records.HERE}/../../docs/reference/custom-systems.md'
 # Other spellings of the names in the drills. An operator, a fork or a managed service needs its own drill.
@@ -84,11 +85,8 @@ def join_versions(versions: set[str]) -> str:
 
 def check_printed_drills(program: str, records: Records) -> Iterator[str]:
     """The plan of each drill must still have the recorded texts, and show the lines that were followed."""
-    def letters(text: str) -> str:
-        return ''.join(character for character in text if character not in ' \n`:')
-
     for product, operator in drills.OPERATORS.items():
-        for drill in operator.drills:
+        for drill in (drill for drill in operator.drills if drill.plans()):
             placement, record = drill.placement(), records[product]
             followed = record['drills'].get(drill.name, {}).get('followed', {})
             printed = {f'{system} {key}': texts_of(system)[key].splitlines() for actions in drill.plans()
@@ -103,11 +101,11 @@ def check_printed_drills(program: str, records: Records) -> Iterator[str]:
                     yield f'{product}/{drill.name}: the answer lacks a part of {title}'
 
 
-def check_orders(program: str, records: Records) -> Iterator[str]:
+def check_full_stops(program: str, records: Records) -> Iterator[str]:
     for product, operator in drills.OPERATORS.items():
         for drill in operator.drills:
-            if isinstance(drill, FullStop) and records[product]['drills'].get(drill.name, {}).get('order') != printed_order(program, drill):
-                yield f'{product}/{drill.name}: the order differs from the recorded one'
+            if isinstance(drill, FullStop) and printed_start(program, drill).printed not in records[product]['texts'].values():
+                yield f'{product}/{drill.name}: the printed start differs from the recorded one'
 
 
 def names_with_recovery() -> set[str]:
@@ -167,7 +165,7 @@ def check_the_check(records: Records) -> Iterator[str]:
 def main(program: str) -> None:
     records = {product: drill_records.load(product) for product in drills.OPERATORS}
     wrong = [*check_drills(records), *(text for entry in entries_with_steps() for text in check_entry(records, entry)),
-             *check_printed_drills(program, records), *check_inheritance(program), *check_moves(), *check_orders(program, records),
+             *check_printed_drills(program, records), *check_inheritance(program), *check_moves(), *check_full_stops(program, records),
              *check_reference(records), *check_the_check(records), *fix_records.check_drills(program),
              *fix_records.check_coverage()]
     if wrong:

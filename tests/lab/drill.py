@@ -52,8 +52,8 @@ class Drill:
         """Hosts that need a machine, although no service lists them."""
         return []
 
-    def three_times(self) -> list['Drill']:
-        return [self.but(f'{self.name}-{number}') for number in (1, 2, 3)]
+    def times(self, count: int) -> list['Drill']:
+        return [self.but(f'{self.name}-{number + 1}') for number in range(count)]
 
 
 @dataclass
@@ -75,10 +75,10 @@ class RoundTrip(Drill):
 
 
 class FullStop(Drill):
-    """The members in `lost` are shut down and started in the printed order: see full_stop.py."""
+    """The members in `lost` are shut down one by one, and started as printed: see full_stop.py."""
 
     def actions(self) -> str:
-        return f'drain {self.lost} then heal'
+        return ' then '.join([*(f'drain {member}' for member in self.lost.split()), 'heal'])
 
     def plans(self) -> list[str]:
         return []
@@ -184,6 +184,10 @@ class Operator:
 
     def primaries(self) -> list[str]:
         return [member for member in self.old + self.survivors if self.accepts_write(member, 1)]
+
+    def follow_full_start(self, text: Instructions) -> None:
+        """Starts the members in `old`, which have all stopped."""
+        raise NotImplementedError
 
     # ---- clients ----
 

@@ -57,7 +57,7 @@ def printed_lines(system: str, step: dict[str, Any]) -> dict[str, list[str]]:
     how = step.get('how', [])
     how_key = next((key for key in [step['do'], *own] if set(how) <= set(own.get(key, []))), 'how')
     prepare, freshest, afterward = (step.get(key, '').splitlines() for key in ('prepare', 'freshest', 'rejoin'))
-    printed = {'prepare': prepare, 'freshest': freshest, how_key: how, 'rejoin': afterward, 'raise': afterward,
+    printed = {'prepare': prepare, 'freshest': freshest, how_key: how, 'absent': afterward, 'rejoin': afterward, 'raise': afterward,
                **{key: step.get(key, '').splitlines() for key in ('catch_up', 'failback')}}
     found = {key: [line for line in lines if line in own.get(key, [])] for key, lines in printed.items()}
     return {key: lines for key, lines in found.items() if lines}
@@ -80,7 +80,7 @@ def save(product: str, name: str, version: str, result: dict[str, Any]) -> None:
         numbers = {*map(int, followed.get(title, '').split()), *(number + 1 for number in text['followed'])}
         followed[title] = ' '.join(map(str, sorted(numbers)))
     record['drills'][name] = {'version': version, 'writes': result.get('writes'), 'missing': result.get('missing'), 'followed': followed}
-    record['drills'][name].update({key: result[key] for key in ('then_lost', 'failover', 'primaries', 'order') if result.get(key)})
+    record['drills'][name].update({key: result[key] for key in ('then_lost', 'failover', 'primaries') if result.get(key)})
     os.makedirs(RECORDS, exist_ok=True)
     with open(f'{RECORDS}/{product}.yaml', 'w') as file:
         file.write('# Written by `lab.py --save recover`. For each drill, `followed` has the numbers of the lines in `texts`.\n')

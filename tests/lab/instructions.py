@@ -2,6 +2,11 @@
 import re
 
 
+def letters(text: str) -> str:
+    """What is left of a line however it is laid out."""
+    return ''.join(character for character in text if character not in ' \n`:')
+
+
 class Instructions:
     def __init__(self, text: str, printed: list[str]) -> None:
         """Of the whole procedure, only the lines that the plan has printed can be followed."""

@@ -161,6 +161,7 @@ class Recovery:
         for member in self.operator.drill.lost.split():
             self.operator.cluster.machines[member].turn_on()
         time.sleep(5)       # until the survivors can reach them again
+        self.follow('absent')
         self.follow('rejoin')
         self.follow('raise')
         return True

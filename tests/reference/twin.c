@@ -635,7 +635,7 @@ static enum way_back way_with_survivors(const struct work *k, uint32_t shard,
 	const bool may_promote = sem->failover != FAILOVER_NONE && is->now.live & successors &&
 	                         (semantics_fail_over_by_hand(sem) || has_learner ||
 	                          (semantics_have_manager(sem) && !is->is_frozen));
-	const bool may_run_alone = sem->lowering == LOWERING_PLANNED && sem->min_fragments;
+	const bool may_run_alone = semantics_plan_to_run_alone(sem) && sem->min_fragments;
 
 	if (!may_promote && !may_run_alone)
 		return WAY_NONE;

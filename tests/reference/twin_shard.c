@@ -1702,6 +1702,16 @@ static bool has_detected(const struct judging *h, const struct basis *settled)
 
 /* ---- fallback mode in the memory of the leader ---- */
 
+/* The other servers don't have the lowered quorum. Returns whether the one that has it is down. */
+static bool suspend_lowering(const struct shard_facts *s, struct basis *b, set live)
+{
+	if (s->sem->lowering != LOWERING_ON_LEADER || !s->sem->has_leader || b->mode != MODE_LOWERED ||
+	    has(live, b->leader))
+		return false;
+	b->mode = MODE_USUAL;
+	return true;
+}
+
 /* Ends the mode if the leader is down or was restarted. Returns whether that is so. */
 static bool end_fallback_of_leader(const struct shard_facts *s, struct basis *b, set live, set restarted)
 {
@@ -1800,6 +1810,7 @@ static struct outcome served_in(const struct shard_step_input *t, const struct s
 	if (g.nrivals)
 		end_split(t, &g, sc);
 	(void)end_fallback_of_leader(t->s, &g.now, sc->live, 0);
+	(void)suspend_lowering(t->s, &g.now, sc->live);
 	v = view_of(t->s, sc, &g.now, g.stuck);
 	if (replaced_would_wait(t->s, &g, sc))
 		sc->fillable = 0;
@@ -3028,6 +3039,7 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	h.before = then[0] = g->now;
 	/* a leader that leads on with an empty disk has restarted, too */
 	h.fallback_ended = end_fallback_of_leader(s, &g->now, h.sc.live & ~h.sc.blank, t->rebooted);
+	const bool is_suspended = suspend_lowering(s, &g->now, h.sc.live & ~h.sc.blank);
 	memcpy(then + 1, g->rivals, sizeof(g->rivals));
 	h.restored = t->restore && restore_backup(t, g, &h.sc);
 	if (h.restored) {
@@ -3051,6 +3063,8 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 		h.decided.leader = h.before.leader;
 	g->stuck = h.v.r.stuck && !h.restored; /* a restore overrides the freeze */
 	evaluate_and_elect(&h, g);
+	if (is_suspended && h.answers.writes == AVAILABLE_NO && g->now.leader == then[0].leader)
+		g->now.mode = MODE_LOWERED;
 	h.verdict = g->now;
 	h.sc.leaving = h.sc.drained & h.served;
 	if (!h.restored && !h.accepted)

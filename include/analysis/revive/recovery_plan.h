@@ -82,6 +82,7 @@ struct recovery_step {
 	bool keeps_leader; /* it promotes a standby to a synchronous replica, and not to the leader */
 	bool is_switchover; /* a standby takes over from a leader that was shut down */
 	bool has_choice;   /* several survivors have data */
+	bool may_be_stale; /* the survivors were away or lag, so the backup may be newer */
 	bool ends_outage;  /* false: a further step is needed */
 	place_list outsiders; /* members that still run outside the new cluster, so they must stop */
 	/* if it or its alternative is a restore: the members that still have data */

@@ -21,6 +21,8 @@ enum condition_kind {
 	CONDITION_REBUILT,        /* the old leader was made a standby before it returned */
 	CONDITION_RETIRED,        /* the members that a restore has replaced stay off */
 	CONDITION_CAUGHT_UP,      /* the standby had all writes when the old leader was shut down */
+	CONDITION_RAISED,         /* a person has undone a lowered quorum */
+	CONDITION_LEADER_FIRST,   /* after a full stop, the last leader leads before the others start */
 	CONDITION_KINDS
 };
 extern const char *const condition_names[CONDITION_KINDS];
@@ -41,6 +43,11 @@ struct data_conditions {
 	VEC(struct data_condition) all; /* by shard, and then by step */
 	bool is_cut_short;              /* the limit on work has left some untried */
 };
+
+/* Returns whether the last leader has to lead before the others start, after a full stop. */
+bool has_start_rule(const struct service *sv);
+/* Returns whether a shard has several members that can take the lead, and all of them are down. */
+bool is_fully_stopped(const struct state *s, uint32_t shard);
 
 /* Returns the conditions of the steps that are in force. The caller releases them. */
 struct data_conditions data_conditions_find(const struct state *s);

@@ -118,6 +118,8 @@ static void set_instructions(struct planner *x, struct recovery_step *step,
 	ARRAY_EACH(group, own->groups, own->ngroups)
 		if (is_same_recovery_action(&group->next, p))
 			met |= group->next.conditions;
+	if (!own->has_steps && (p->keeps_leader || p->recovery_action == RECOVERY_LOWER))
+		met |= IF_UNPROMOTED;
 	step->how = select_instructions(&x->plan->arena, p->how, met);
 	for (enum procedure which = 0; which < PROCEDURES && !p->lacks_procedures; which++)
 		step->procedures[which] = select_instructions(&x->plan->arena, stated->of[which], met);
@@ -191,6 +193,7 @@ static void add_alternative(struct planner *x, struct recovery_step *step,
 {
 	if (!step->alternative)
 		step->alternative = new_alternative(x, step, group);
+	step->may_be_stale |= group->next.may_be_stale;
 	step->alternative->nshards += group->nshards;
 	step->alternative->loss = greater_loss(step->alternative->loss, loss_of_other_way(x, group));
 }

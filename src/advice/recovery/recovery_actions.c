@@ -208,9 +208,11 @@ static enum fate objection_to(const struct remnant *left, enum recovery_action r
 /* The hosts of virtual machines and the members of a quorum aren't simply started elsewhere. */
 static bool can_be_deployed(const struct remnant *left)
 {
-	return !left->sem->min_fragments && !semantics_need_majority(left->sem) && !left->sv->implied &&
-	       !left->sem->has_leader && left->sem->data_in != DATA_IN_NEEDS &&
-	       !offers_of(left->sv)->never_adds && !left->why->outcome.held;
+	if (left->sem->min_fragments || semantics_need_majority(left->sem) || left->sv->implied ||
+	    offers_of(left->sv)->never_adds || left->why->outcome.held)
+		return false;
+	return semantics_recreate_leader(left->sem) ||
+	       (!left->sem->has_leader && left->sem->data_in != DATA_IN_NEEDS);
 }
 
 /* Returns whether a leader copies its data to a new member even while it accepts no writes. */
@@ -563,6 +565,8 @@ void set_step_time(struct recovery_step *step, const struct semantics *sem, enum
 		return;
 	}
 	step->takes = time_of_way_back(sem, way);
+	if (step->recovery_action == RECOVERY_DEPLOY && semantics_recreate_leader(sem))
+		step->takes = duration_add(step->takes, sem->recreate);
 	step->parts = parts_of_way_back(sem, way);
 	step->assumed_parts = assumed_parts_of_way_back(sem, way);
 }

@@ -4,13 +4,14 @@
 #include "base/table.h"
 #include "engine/evaluate.h"
 #include "engine/sweep.h"
+#include "model/recovery_limits.h"
 
 /* In a service with more shards, one stands for all to which the steps do the same. */
 #define MAX_SEPARATE_SHARDS 64u
 
 const char *const condition_names[CONDITION_KINDS] = {
 	"drain-last",   "start-first", "start-together", "drain-first", "drain-together",
-	"late-restart", "rebuilt",     "retired",        "caught-up",
+	"late-restart", "rebuilt",     "retired",        "caught-up", "raised", "start-first",
 };
 
 /* ---- which systems can have a condition ---- */
@@ -54,6 +55,8 @@ static struct useful_trials select_trials(const struct service *sv, unsigned ver
 		.orders = verbs & ordered && (verbs & forced || !waits_for_newest_data(&sv->sem)),
 		.restores = verbs & 1u << VERB_RESTORE,
 		.leaders = can_restart_with_less(&sv->sem) ||
+	               (has_start_rule(sv) && verbs & ordered) ||
+	               (verbs & 1u << VERB_ACCEPT && verbs & (returns | 1u << VERB_REPLACE)) ||
 	               (semantics_rebuild_unfenced_leader(&sv->sem) && verbs & returns) ||
 	               (semantics_fail_over_by_hand(&sv->sem) && (verbs & switches) == switches),
 	};
@@ -88,7 +91,17 @@ static bool awaits_switchover(const struct shard_replay *r, domain_id leader)
 	return why.outcome.way == WAY_PROMOTE && !why.holders_live;
 }
 
-/* Takes the step. If that replaces the leader, appends it, and compares a quick restart. */
+/* Returns whether the leader that the last step has replaced would lead again when it returns. */
+static bool needs_rebuild(const struct shard_replay *r)
+{
+	const struct service *sv = &replay_model(r)->services[model_service_of(replay_model(r), r->shard)];
+
+	return semantics_rebuild_unfenced_leader(&sv->sem) ||
+	       (service_has_second_cluster(sv) && sv->sem.fencing == FENCING_OPERATOR &&
+	        state_outcome(r->state, r->shard)->accepted);
+}
+
+/* Takes the step. Appends a replaced leader that needs a rebuild, and compares a quick restart. */
 static void advance_and_watch_leader(struct shard_replay *r, place_list *replaced)
 {
 	const domain_id leader = replay_leader(r);
@@ -100,7 +113,8 @@ static void advance_and_watch_leader(struct shard_replay *r, place_list *replace
 	replay_advance(r);
 	if (leader == NO_DOMAIN || leader == replay_leader(r))
 		return;
-	vec_push(replaced, leader);
+	if (needs_rebuild(r))
+		vec_push(replaced, leader);
 	if (is_switchover && state_outcome(r->state, r->shard)->loss.step_verdict == DATA_SAFE)
 		replay_report(r, (struct data_condition){CONDITION_CAUGHT_UP, .step = r->step}, &leader, 1);
 	if (is_larger_amount(found.loss, lost_amount(r->actual, r->shard)))
@@ -130,17 +144,48 @@ static void report_returned_leaders(struct shard_replay *r, place_list *replaced
 
 /* ---- shards ---- */
 
+/* Tries the orders of a step, or reports the one rule that replaces them after a full stop. */
+static void try_orders(struct shard_replay *r, bool *is_starting)
+{
+	const domain_id leader = replay_leader(r);
+
+	*is_starting &= state_outcome(r->state, r->shard)->writes == AVAILABLE_NO;
+	if (*is_starting)
+		return;
+	*is_starting = step_stops_racing_members(r);
+	if (*is_starting) {
+		replay_report(r, (struct data_condition){.kind = CONDITION_LEADER_FIRST}, &leader,
+		              leader != NO_DOMAIN);
+		return;
+	}
+	try_start_orders(r);
+	try_drain_order(r);
+}
+
+/* Reports that the last step has ended a lowered quorum, which takes a person. */
+static void report_raised_quorum(struct shard_replay *r, const struct outcome *before)
+{
+	const struct outcome *now = state_outcome(r->state, r->shard);
+	const bool ends_with_leader = now->leader != before->leader &&
+	                              shard_semantics(replay_model(r), r->shard)->lowering == LOWERING_ON_LEADER;
+
+	if (before->is_lowered && !now->is_lowered && !now->restored && !ends_with_leader)
+		replay_report(r, (struct data_condition){CONDITION_RAISED, .step = r->step}, NULL, 0);
+}
+
 static void try_shard(struct shard_replay *r, uint32_t shard)
 {
 	CLEANUP(vec_release) place_list replaced = {0};
+	bool is_starting = false;
 
 	replay_restart(r, shard);
 	while (r->step < r->nsteps && !replay_must_stop(r)) {
-		try_start_orders(r);
-		try_drain_order(r);
+		const struct outcome before = *state_outcome(r->state, shard);
+
+		try_orders(r, &is_starting);
 		advance_and_watch_leader(r, &replaced);
-		if (replaced.len &&
-		    semantics_rebuild_unfenced_leader(shard_semantics(replay_model(r), shard)))
+		report_raised_quorum(r, &before);
+		if (replaced.len)
 			report_returned_leaders(r, &replaced);
 	}
 }

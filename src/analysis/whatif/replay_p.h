@@ -52,6 +52,11 @@ static inline bool is_larger_amount(struct data_amount a, struct data_amount b)
 	return data_amount_compare(a, b) < 0;
 }
 
+/* ---- full_stop.c ---- */
+
+/* Returns whether the step stops the last of several members that will race when they start. */
+bool step_stops_racing_members(const struct shard_replay *r);
+
 /* ---- step_order.c: both leave r->state as it was ---- */
 
 /* Lets each member that returns in the step come last. */

@@ -4,8 +4,23 @@
 #include "model/members.h"
 #include "output/words/phrases.h"
 
-static void shrink_in_sync_set(struct quorums *q)
+static bool falls_back_to_leader(const struct semantics *sem)
 {
+	return sem->has_fallback && sem->fallback.ack_rule == ACK_LEADER;
+}
+
+static bool drops_lagging_replicas(const struct semantics *sem)
+{
+	return sem->quorums.ack_rule == ACK_INSYNC || falls_back_to_leader(sem);
+}
+
+/* Lets as few replicas acknowledge a write as do when the others lag. */
+static void shrink_in_sync_set(struct semantics *sem)
+{
+	struct quorums *q = &sem->quorums;
+
+	if (falls_back_to_leader(sem))
+		q->ack_rule = ACK_LEADER;
 	if (q->ack_rule != ACK_INSYNC)
 		return;
 	q->ack_rule = ACK_EXPR;
@@ -24,8 +39,8 @@ static struct analysis *lagging_analysis(const struct check *c)
 	ARRAY_EACH(sv, m->services, m->nservices) {
 		sv->by_roles = arena_copy(&m->arena, sv->by_roles, sv->nby_roles * sizeof(*sv->by_roles));
 		ARRAY_EACH(own, sv->by_roles, sv->nby_roles)
-			shrink_in_sync_set(&own->sem.quorums);
-		shrink_in_sync_set(&sv->sem.quorums);
+			shrink_in_sync_set(&own->sem);
+		shrink_in_sync_set(&sv->sem);
 	}
 	lagging->model = m;
 	lagging->engine = engine_new(m);
@@ -111,7 +126,7 @@ void evaluate_lagging(const struct check *c, const struct survive_requirement *r
 	struct lagging_results r = {.requirement = requirement, .in_sync = of};
 	struct survive_requirement data_only = *requirement;
 
-	if (!has_setting_against_lag(c->sv) || c->has_other_roles)
+	if (!drops_lagging_replicas(&c->sv->sem) || !has_setting_against_lag(c->sv) || c->has_other_roles)
 		return;
 	struct analysis *a = lagging_analysis(c);
 	const uint32_t end = analysis_end_of_classes(a, c->service, &r.first);

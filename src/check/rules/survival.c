@@ -353,7 +353,7 @@ void evaluate_survival(const struct check *c)
 		                                    .describe = describe_undecided, .context = &v,
 		                                    .is_undecided = true});
 		evaluate_needs(c, v.requirement);
-		if (v.requirement->targets[TARGET_DATA] && c->sv->sem.quorums.ack_rule == ACK_INSYNC)
+		if (v.requirement->targets[TARGET_DATA])
 			evaluate_lagging(c, requirement, v.of);
 		times_add(c, &times, v.requirement, v.of);
 	}

@@ -54,6 +54,7 @@ static bool can_continue_with(const struct state *s, uint32_t shard, const membe
 		unsigned role = same ? member_role(c->config.members[m->was]) : m->role;
 
 		leads |= role == ROLE_VOTER && (stores ? member_has_data(c, m) : member_is_ready(c, m));
+		leads |= role == ROLE_VOTER && member_is_new(m) && semantics_recreate_leader(c->class->sem);
 		keeps |= member_has_data(c, m);
 	}
 	return leads && keeps;

@@ -30,7 +30,20 @@ static enum effect effect_of_restore(const struct state *s, uint32_t shard)
 	return is_backup_there(s, shard) ? EFFECT_NO_ROOM : EFFECT_NO_BACKUP;
 }
 
-static enum effect effect_of_accept(const struct state *s, uint32_t shard)
+/* Returns whether `promote SERVICE on DOMAIN` names a domain that is up, and the leader is elsewhere. */
+static bool is_led_from_elsewhere(const struct state *s, const struct action *a, uint32_t shard)
+{
+	const uint16_t leader = state_outcome(s, shard)->leader;
+
+	if (!action_names_successor(a) || !shard_semantics(s->model, shard)->has_leader ||
+	    leader >= shard_size(s->model, shard) || state_gone(s, a->place))
+		return false;
+	const domain_id place = shard_places(s->model, shard)[leader];
+
+	return !state_gone(s, place) && !domain_contains(s->model, a->place, place);
+}
+
+static enum effect effect_of_accept(const struct state *s, const struct action *a, uint32_t shard)
 {
 	const struct outcome *o = state_outcome(s, shard);
 	struct shard_why why = {.replicas = NULL};
@@ -40,7 +53,9 @@ static enum effect effect_of_accept(const struct state *s, uint32_t shard)
 	if (availability_serves(o->writes))
 		return EFFECT_NOT_NEEDED;
 	state_why(s, shard, &why);
-	return why.need_stops_writes ? EFFECT_NEED_HOLDS : EFFECT_NOT_ENOUGH;
+	if (why.need_stops_writes)
+		return EFFECT_NEED_HOLDS;
+	return is_led_from_elsewhere(s, a, shard) ? EFFECT_STILL_LED : EFFECT_NOT_ENOUGH;
 }
 
 static enum effect effect_of_stop(const struct state *s, const struct action *a, uint32_t shard)
@@ -58,7 +73,7 @@ static enum effect effect_of_command(const struct state *s, const struct action 
 	enum effect effect = EFFECT_NOT_NEEDED;
 
 	for (uint32_t shard = shards.first; shard < shards.end; shard++) {
-		enum effect here = a->verb == VERB_ACCEPT  ? effect_of_accept(s, shard) :
+		enum effect here = a->verb == VERB_ACCEPT  ? effect_of_accept(s, a, shard) :
 		                   a->verb == VERB_RESTORE ? effect_of_restore(s, shard) :
 		                                             effect_of_stop(s, a, shard);
 

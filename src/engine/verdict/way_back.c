@@ -46,7 +46,7 @@ static bool is_held_up(const struct serving *sv)
 static enum way_back way_with_survivors(const struct eval *ev, struct serving *trial)
 {
 	const struct serving *sv = &ev->serving;
-	const bool may_run_alone = sv->class->sem->lowering == LOWERING_PLANNED &&
+	const bool may_run_alone = semantics_plan_to_run_alone(sv->class->sem) &&
 	                           sv->class->sem->min_fragments;
 	const bool may_promote = is_promotion_planned(sv);
 

@@ -13,9 +13,7 @@ static void json_begin(struct report *r)
 static void json_assumption(struct json *j, const struct model *m,
                             const struct stated_assumption *a, struct arena *arena)
 {
-	const char *text = a->unknown ? a->unknown->assumes :
-	                                arena_printf(arena, "%s%s%s", a->before, a->name, a->after);
-
+	const char *text = text_of_assumption(arena, a);
 	const char *service = a->service == NO_SERVICE ?
 	                          NULL :
 	                          str_text(m->strings, m->services[a->service].name);

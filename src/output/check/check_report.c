@@ -144,6 +144,7 @@ void report_end(struct report *r)
 	arena_release(&state->paths.arena);
 	document_release(&state->closing);
 	vec_free(&state->printed_codes);
+	sb_release(&state->assumed);
 	free_all(r->skipped.at, r->unread.at, r->codes.at, state->results.text.text,
 	         state->suggest_command.text, state->results.all.at, state->paths.index.slots,
 	         state->paths.all.at, state->repeats.slots, state->reported.slots, state);

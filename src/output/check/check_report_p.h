@@ -105,6 +105,7 @@ struct report_state {
 	/* by severity; formats without an order use only the first */
 	struct strbuf lines[SEVERITY_ERROR + 1];
 	struct pending_results results;
+	struct strbuf assumed; /* for SARIF: see sb_add_unlisted_assumptions() */
 	struct path_list paths;
 	struct table repeats;  /* for count_repeats() */
 	struct table reported; /* hashes of reported findings with their positions */
@@ -303,5 +304,12 @@ struct fixes {
 void add_manual_recoveries(struct report *r, const struct requirement_results *results);
 void manual_recoveries_json(struct json *j, const struct model *m,
                             const struct requirement_results *results);
+
+/* ---- unlisted_assumptions.c ---- */
+
+struct stated_assumption;
+const char *text_of_assumption(struct arena *arena, const struct stated_assumption *a);
+/* Adds a line for each assumption of a file that no finding states. */
+void sb_add_unlisted_assumptions(struct strbuf *sb, const struct checked_file *file, const char *path);
 
 #endif

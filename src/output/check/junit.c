@@ -235,6 +235,18 @@ static void end_suite(struct suite *s)
 	free(s->stem);
 }
 
+static void add_assumptions_of_suite(struct suite *s, const struct checked_file *file)
+{
+	CLEANUP(sb_release) struct strbuf lines = {0};
+
+	sb_add_unlisted_assumptions(&lines, file, s->path);
+	if (!lines.len)
+		return;
+	sb_add(&s->cases, "    <system-out>");
+	add_text_lines(&s->cases, sb_text(&lines));
+	sb_add(&s->cases, "</system-out>\n");
+}
+
 static void junit_file(struct report *r, const struct checked_file *file)
 {
 	struct suite s = begin_suite(r, path_at_position(r, file, (struct src_pos){0}));
@@ -250,6 +262,7 @@ static void junit_file(struct report *r, const struct checked_file *file)
 		add_finding_test(&s, file, &requirements, d);
 	for (size_t i = 0; file->suppressed && i < file->suppressed->len; i++)
 		add_suppressed_test(&s, file, &file->suppressed->at[i]);
+	add_assumptions_of_suite(&s, file);
 	end_suite(&s);
 }
 

@@ -328,6 +328,7 @@ static void sarif_file(struct report *r, const struct checked_file *file)
 		keep_result(r, file, d, NULL, &fixes);
 	for (size_t i = 0; r->set.suppressed && file->suppressed && i < file->suppressed->len; i++)
 		keep_result(r, file, &file->suppressed->at[i].diag, file->suppressed->at[i].reason, NULL);
+	sb_add_unlisted_assumptions(&r->state->assumed, file, path_at_position(r, file, (struct src_pos){0}));
 }
 
 /* Writes the results in their original order. If there are too many, omits the least severe. */
@@ -378,6 +379,11 @@ static void sarif_end(struct report *r)
 		sb_addf(&text, "%zu least severe results omitted: code scanning accepts at most %d",
 		        r->omitted, MAX_RESULTS);
 		json_add(j, "{level: 'warning', message: {text: %s}}", sb_text(&text));
+	}
+	if (r->state->assumed.len) {
+		json_add(j, "{level: 'note'");
+		add_message(j, sb_text(&r->state->assumed));
+		json_close(j);
 	}
 	VEC_EACH(u, &r->unread)
 		add_notification(j, u);

@@ -5,6 +5,7 @@
 
 #include "model/procedures.h"
 #include "output/words/outcome_text.h"
+#include "output/words/step_lines.h"
 
 static bool has_data(const struct recovery_step *step)
 {
@@ -124,11 +125,18 @@ static const char *caution_about_setup(const struct recovery_step *step)
 	           NULL;
 }
 
+static const char *absent_of(const struct recovery_step *step)
+{
+	const bool keeps_leader = step->keeps_leader || step->recovery_action == RECOVERY_LOWER;
+
+	return keeps_leader ? step->procedures[PROCEDURE_ABSENT] : NULL;
+}
+
 static const char *rejoin_of(const struct recovery_step *step)
 {
 	const char *own = step->procedures[PROCEDURE_REJOIN];
 
-	if (own && (uses_survivors(step) || restores_on_new_members(step)))
+	if (own && (uses_survivors(step) || restores_on_new_members(step) || absent_of(step)))
 		return own;
 	if (!recovery_needs_fencing(step->recovery_action) || step->keeps_leader)
 		return NULL;
@@ -146,43 +154,12 @@ static const char *raise_of(const struct recovery_step *step)
 
 void sb_add_follow_ups(struct strbuf *sb, const struct recovery_step *step)
 {
-	if (rejoin_of(step))
-		sb_add(sb, rejoin_of(step));
-	if (raise_of(step))
-		sb_addf(sb, "%s%s", rejoin_of(step) ? "\n" : "", raise_of(step));
-}
+	const char *const texts[] = {absent_of(step), rejoin_of(step), raise_of(step)};
+	const size_t start = sb->len;
 
-/* Adds the words up to a newline, or up to a command in backticks and it. Returns the rest. */
-static const char *add_instruction(struct document *doc, enum document_label label,
-                                   const char *text)
-{
-	const char *end = text + strcspn(text, "`\n");
-	size_t len = (size_t)(end - text);
-
-	while (*end == '`' && len && strchr(": ", text[len - 1]))
-		len--;
-	document_line(doc, label, "{text %s}", arena_strndup(&doc->arena, text, len));
-	doc->lines.at[doc->lines.len - 1].is_instruction = true;
-	if (*end == '`') {
-		const char *command = end + 1;
-
-		len = strcspn(command, "`");
-		document_command(doc, "{text %s}", arena_strndup(&doc->arena, command, len));
-		end = command + len + (command[len] == '`');
-		end += strspn(end, ";,. ");
-	}
-	return end + strspn(end, "\n ");
-}
-
-/* `subject` and `text` can be NULL. */
-static void add_instructions(struct document *doc, enum document_label label, const char *subject,
-                             const char *text)
-{
-	while (text && *text) {
-		text = add_instruction(doc, label, text);
-		if (subject)
-			document_subject(doc, "%s", subject);
-	}
+	ARRAY_EACH(text, texts, COUNT_OF(texts))
+		if (*text)
+			sb_addf(sb, "%s%s", sb->len > start ? "\n" : "", *text);
 }
 
 /* Adds each text once, with the services that it is for. */
@@ -211,7 +188,7 @@ static void add_shared_texts(struct document *doc, enum document_label label,
 		const char *names = document_list(doc, services.at, services.len, MAX_SERVICES,
 		                                  sb_add_row_name);
 
-		add_instructions(doc, label, names, text);
+		document_add_instructions(doc, label, names, text);
 	}
 }
 
@@ -290,30 +267,35 @@ static void add_alternative(struct document *doc, const struct recovery_step *st
 		document_line(doc, LABEL_INSTEAD, "'faultline revive --verbose' has those commands");
 		return;
 	}
-	add_instructions(doc, LABEL_INSTEAD, NULL, preparation_for(other));
-	add_instructions(doc, LABEL_INSTEAD, NULL, freshest_of(other));
-	add_instructions(doc, LABEL_INSTEAD, NULL, other->how);
+	document_add_instructions(doc, LABEL_INSTEAD, NULL, preparation_for(other));
+	document_add_instructions(doc, LABEL_INSTEAD, NULL, freshest_of(other));
+	document_add_instructions(doc, LABEL_INSTEAD, NULL, other->how);
 }
 
 void document_add_procedure(struct document *doc, const struct recovery_step *step)
 {
 	VEC_EACH(breach, &step->breaches)
 		document_line(doc, LABEL_COST, "%s", TEXT(&doc->arena, sb_add_breach, doc->model, breach));
-	add_instructions(doc, LABEL_RISK, NULL, risk_of(step));
-	add_instructions(doc, LABEL_FIND_OUT, NULL, freshest_of(step));
+	document_add_instructions(doc, LABEL_RISK, NULL, risk_of(step));
+	document_add_instructions(doc, LABEL_FIND_OUT, NULL, freshest_of(step));
 	if (names_one_of_several(step) && step->procedures[PROCEDURE_FRESHEST])
 		document_line(doc, LABEL_FIND_OUT, "if another survivor is fresher than {place %u}, use it",
 		              *step->places.at);
+	if (step->may_be_stale)
+		document_line(doc, LABEL_FIND_OUT,
+		              "compare the last write on %s with the backup's; if the backup is newer, restore it instead",
+		              name_places(doc, &step->copies));
 	if (step->recovery_action == RECOVERY_RESTORE && step->backup != NO_DOMAIN)
 		document_line(doc, LABEL_HOW, "use the backup on {place %u}", step->backup);
-	add_instructions(doc, LABEL_HOW, NULL, how_of(step));
-	add_instructions(doc, LABEL_MANUAL, NULL, step->manual);
+	document_add_instructions(doc, LABEL_HOW, NULL, how_of(step));
+	document_add_instructions(doc, LABEL_MANUAL, NULL, step->manual);
 	if (step->alternative)
 		add_alternative(doc, step);
 }
 
 void document_add_follow_ups(struct document *doc, const struct recovery_step *steps, size_t n)
 {
+	add_shared_texts(doc, LABEL_THEN, steps, n, absent_of);
 	add_shared_texts(doc, LABEL_THEN, steps, n, rejoin_of);
 	add_shared_texts(doc, LABEL_THEN, steps, n, raise_of);
 	add_shared_texts(doc, LABEL_THEN, steps, n, how_to_fail_back);

@@ -58,6 +58,7 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 	json_places_if_any(j, "fence", &step->outsiders);
 	json_loss_and_time(j, step->loss, step->done_after);
 	json_add(j, "time_assumed: ?!%d", step->assumed_parts != 0);
+	json_add(j, "compare_with_backup: ?!%d", step->may_be_stale);
 	json_advice_members(j, &step->advice);
 	json_add(j, "prepare: ?%s, freshest: ?%s, rejoin: ?%s", preparation_for(step),
 	         how_to_find_freshest(step), follow_ups.len ? sb_text(&follow_ups) : NULL);

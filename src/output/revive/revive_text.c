@@ -6,6 +6,7 @@
 #include "output/words/phrases.h"
 #include "output/words/recovery_words.h"
 #include "output/words/shard_counts.h"
+#include "output/words/step_lines.h"
 #include "output/words/vocabulary.h"
 
 #define SETS_SHOWN 5u
@@ -186,6 +187,7 @@ static void add_recovery(struct document *doc, const struct state *s, const stru
 	else
 		add_steps_and_costs(doc, r, ways);
 	add_other_sets(doc, r);
+	document_add_start_rule(doc, s);
 	add_waiting(doc, s, r, ways);
 	if (!r->smallest)
 		document_line(doc, LABEL_NOT_CHECKED, "whether fewer steps are enough");

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/whatif/conditions.h"
+#include "model/procedures.h"
 #include "model/service.h"
 #include "output/words/phrases.h"
 
@@ -146,6 +147,64 @@ static const char *name_places_of(struct document *doc, const struct condition_g
 	                     sb_add_place);
 }
 
+/* Adds a procedure of the products of a group, each text once. Returns whether there is any. */
+static bool add_procedures(struct document *doc, enum document_label label,
+                           const struct condition_group *group, enum procedure which)
+{
+	CLEANUP(vec_release) VEC(const char *) said = {0};
+
+	VEC_EACH(v, &group->services) {
+		const char *text = procedures_of(&doc->model->services[*v])->of[which];
+		bool is_new = text;
+
+		VEC_EACH(earlier, &said)
+			is_new = is_new && strcmp(*earlier, text) != 0;
+		if (!is_new)
+			continue;
+		vec_push(&said, text);
+		document_add_instructions(doc, label, NULL, text);
+	}
+	return said.len;
+}
+
+static void add_raised_quorum(struct document *doc, const struct condition_group *group)
+{
+	document_line(doc, LABEL_ASSUMES,
+	              "a person raised the quorum of %s again; otherwise a failover can lose writes",
+	              name_services_of(doc, group));
+	add_procedures(doc, LABEL_THEN, group, PROCEDURE_RAISE);
+}
+
+static void add_start_rule(struct document *doc, const struct condition_group *group)
+{
+	document_line(doc, LABEL_RISK,
+	              "start a majority of the store, then the last leader, and the others only once it "
+	              "leads, or %s can lose writes", name_services_of(doc, group));
+	if (!add_procedures(doc, LABEL_HOW, group, PROCEDURE_FULL_START))
+		document_line(doc, LABEL_FIND_OUT, "the members' logs say who led last");
+}
+
+static bool has_stopped_shard(const struct state *s, const struct service *sv)
+{
+	for (uint32_t i = 0; i < sv->nshards; i++)
+		if (is_fully_stopped(s, sv->first_shard + i))
+			return true;
+	return false;
+}
+
+void document_add_start_rule(struct document *doc, const struct state *s)
+{
+	const struct model *m = engine_model(state_engine(s));
+	struct condition_group stopped = {0};
+
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (has_start_rule(&m->services[v]) && has_stopped_shard(s, &m->services[v]))
+			vec_push(&stopped.services, v);
+	if (stopped.services.len)
+		add_start_rule(doc, &stopped);
+	vec_free(&stopped.services);
+}
+
 static void add_condition_groups(struct document *doc, const condition_groups *groups,
                                  size_t nsteps)
 {
@@ -164,6 +223,10 @@ static void add_condition_groups(struct document *doc, const condition_groups *g
 			document_line(doc, LABEL_ASSUMES,
 			              "the standby of %s had all writes before %s shut down",
 			              name_services_of(doc, group), name_places_of(doc, group));
+		else if (group->first->kind == CONDITION_RAISED)
+			add_raised_quorum(doc, group);
+		else if (group->first->kind == CONDITION_LEADER_FIRST)
+			add_start_rule(doc, group);
 		else if (group->first->kind == CONDITION_LATE_RESTART)
 			add_late_restart(doc, group);
 		else

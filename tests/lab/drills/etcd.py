@@ -24,7 +24,8 @@ class EtcdOperator(Operator):
               TWO, TWO.but('two-restarted', restarted=True), TWO.but('two-unapplied', unapplied='n5', crashed=True, setup='same-urls'),
               ONE.but('control-other-urls', unapplied='n3', crashed=True, is_control=True),
               TWO.but('control', is_control=True), Drill('learner', service('etcd', 3, 'learner'), 'n1 n2', lagging='n3'), BACKUP,
-              *ROUND_TRIP.three_times()]
+              *Drill('survivor-before-backup', service('etcd', 3, 'backup', every='24h', rpo='24h'), 'n1 n2').times(2),
+              *ROUND_TRIP.times(3)]
 
     def variables(self, member: str) -> dict[str, str]:
         return {'ETCDCTL_ENDPOINTS': f'{self.cluster.address(member)}:2379'}

@@ -29,6 +29,7 @@ rpl-semi-sync-source-timeout=1000000000
 FOLLOW = ("CHANGE REPLICATION SOURCE TO SOURCE_HOST='n1', SOURCE_USER='replicator', SOURCE_PASSWORD='lab', "
           'SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1')
 NO_FALLBACK = {'timeout': 'never', 'failover': 'operator'}
+OWN_TIMEOUT = '77'      # a persisted setting that a rebuild must keep
 ROUND_TRIP = RoundTrip('round-trip', service('mysql-async', 3), 'n1')
 
 
@@ -57,6 +58,7 @@ class Replication(GroupReplication):
             with open(f'{disk}/my.cnf', 'w') as file:
                 file.write(SETTINGS.format(disk=disk, number=member[1:]) + SEMISYNC * is_semisync)
             self.start(member, f'--init-file={DISK}/first.sql')
+            self.ask(member, f'SET PERSIST net_read_timeout={OWN_TIMEOUT}')
             if is_semisync and role == 'voter':
                 self.ask(member, f'SET PERSIST rpl_semi_sync_{"source" if member == "n1" else "replica"}_enabled=ON, '
                                  f'rpl_semi_sync_source_wait_for_replica_count={settings.get("copies", 2) - 1}')
@@ -83,10 +85,10 @@ class MysqlOperator(Operator):
     going_on = 1.0
     drills = [*drills_of('async', 'mysql-async'), *drills_of('semisync', 'mysql-semisync', **NO_FALLBACK),
               Drill('control', service('mysql-async', 3), 'n1', lagging='n2', is_control=True),
-              Drill('semisync-source-alone', service('mysql-semisync', 2, **NO_FALLBACK), 'n2'),
+              *Drill('semisync-source-alone', service('mysql-semisync', 2, **NO_FALLBACK), 'n2').times(2),
               Drill('semisync-fewer', service('mysql-semisync', 3, copies=3, **NO_FALLBACK), 'n3'),
               Drill('semisync-enlist', service('mysql-semisync', 2, 'standby', **NO_FALLBACK), 'n2', lagging='n3'),
-              *ROUND_TRIP.three_times(), ROUND_TRIP.but('round-trip-control', is_control=True)]
+              *ROUND_TRIP.times(3), ROUND_TRIP.but('round-trip-control', is_control=True)]
 
     def set_up(self) -> None:
         for tool in 'mysql', 'mysqldump':
@@ -165,9 +167,13 @@ class MysqlOperator(Operator):
 
     def follow_rejoin(self, text: Instructions) -> None:
         for member in self.old:
+            with open(f'{self.disk(member)}/data/mysqld-auto.cnf') as file:
+                [timeout] = re.findall(r'"net_read_timeout":\s*\{\s*"Value":\s*"(\d+)"', file.read())
             self.move_aside(member, 'data')
             self.cluster.start(member, text.command('aside'))
             self.run(member, text, 'load the source', HOST=self.chosen)
+            text.follow('your own SET PERSIST')
+            self.shell(member, f'mysql -e "SET PERSIST net_read_timeout={timeout}"')
             if text.says('acknowledge'):
                 self.sql(member, text, 'acknowledge')
             self.sql(member, text, 'make it a replica', USER='replicator', PASSWORD='lab')
@@ -177,6 +183,20 @@ class MysqlOperator(Operator):
             self.start(member)
             self.wait_for_replication(member, text, 'restart it without')
             must(self.accepts_clients(member))
-        if text.says('acknowledge'):
-            self.sql(self.chosen, text, 'wait for a replica')
-            self.wait_for_semisync(text, len(self.other_survivors() + self.old))
+            must(self.shell(member, 'mysql -N -e "SELECT @@net_read_timeout"') == OWN_TIMEOUT)
+
+    def check_quorum(self) -> None:
+        """A semi-synchronous source must not commit without its replicas."""
+        if self.drill.service['system'] != 'mysql-semisync':
+            return
+        for member in set(self.roles) - {self.chosen}:
+            self.stop(member)
+        if self.accepts_write(self.chosen, 5):
+            raise RuntimeError('the source commits alone')
+
+    def follow_raise(self, text: Instructions) -> None:
+        for member in self.old:
+            if not self.accepts_clients(member):        # no promotion, so nothing has rebuilt and started it
+                self.start(member)
+        self.sql(self.chosen, text, 'the original COUNT', COUNT=self.drill.service.get('copies', 2) - 1)
+        self.wait_for_semisync(text, len(self.other_survivors() + self.old))

@@ -13,6 +13,7 @@ from drills.postgres import DatabaseOperator
 from instructions import Instructions
 from network import Machine
 from systems.patroni import Patroni
+from systems.postgres import PROGRAMS
 
 
 def drill_of(name: str, system: str, members: int, lost: str) -> Drill:
@@ -27,7 +28,7 @@ STORE = {'etcd': {'system': 'etcd', 'replicas': ['e1']}}
 PAIR = service('postgres-patroni', 2, needs={'etcd': 'read-only'})
 NOFAILOVER = RoundTrip('round-trip', {**PAIR, 'replicas': ['n1', {'at': 'n2', 'nofailover': True}]}, 'n1', others=STORE, west='n2',
                        promotes_again=False)
-FULL_STOP = FullStop('full-stop', PAIR, 'n1 n2', others=STORE)
+FULL_STOP = FullStop('full-stop', ASYNC.service, 'n1 n2 n3', others={'etcd': service('etcd', 3)})
 
 
 def change_configuration(machine: Machine, change: Callable[[dict[str, Any]], object]) -> None:
@@ -49,7 +50,9 @@ class PatroniOperator(DatabaseOperator):
               # the standbys are beyond maximum_lag_on_failover, so Patroni promotes none
               ASYNC.but('async', service={**ASYNC.service, 'unclean': 'manual'}, lagging='n2', setup='far',
                         after='isolate n2 and isolate n3 then kill n1 then join n2 and join n3'),
-              *NOFAILOVER.three_times(), *FULL_STOP.three_times(), FULL_STOP.but('full-stop-control', is_control=True)]
+              *NOFAILOVER.times(3), *FULL_STOP.times(6), FULL_STOP.but('full-stop-control', is_control=True),
+              FULL_STOP.but('full-stop-sync', service=ONE.service),
+              *FULL_STOP.but('full-stop-gone', lost='n2 n3 n1', others=STORE, setup='gone').times(2)]
 
     def set_up(self) -> None:
         self.etcd = EtcdOperator(self.cluster.etcd, self.drill, 'etcd')
@@ -104,6 +107,46 @@ class PatroniOperator(DatabaseOperator):
         self.start_and_wait(self.chosen, text.command('only on the freshest', CONFIG='patroni.yaml'), 'Leader.*running')
         for member in self.other_survivors():
             self.start_and_wait(member, text.command('on any others', CONFIG='patroni.yaml'), r'running.* 0 \|')
+
+    def find_last_leader(self, text: Instructions) -> str:
+        command = text.command('names the last leader')
+        lines = {self.cluster.machines[member].run('sh', '-c', command.replace('LOG', self.cluster.machines[member].log)): member
+                 for member in self.old}
+        latest = max(lines)     # each begins with its time
+        followed = re.search(r'following a leader \((\w+)\)', latest)
+        return followed[1] if followed else lines[latest]
+
+    def find_freshest_standby(self, text: Instructions) -> str:
+        for member in self.old:
+            self.shell(member, f'PATH={PROGRAMS[0]}:$PATH; ' + text.command('start only PostgreSQL', DATA='data.postgres'))
+        self.position_command = text.command('stops growing')
+        return max(self.old, key=self.position)
+
+    def lags_too_much(self, member: str) -> bool:
+        with open(self.cluster.machines[member].log) as log:
+            return 'exceeds maximum replication lag' in log.read()
+
+    def follow_full_start(self, text: Instructions) -> None:
+        """A control starts the member that led first."""
+        text.follow('a majority of its store')
+        for member in set(self.old) & set(self.cluster.stores):
+            self.cluster.etcd.start(member)
+        leader = 'n1' if self.drill.is_control else self.find_last_leader(text)
+        if leader not in self.old:
+            leader = self.find_freshest_standby(text)
+        members = text.command('only there', CONFIG='patroni.yaml')
+
+        def leads() -> bool:
+            return bool(re.search(f'{leader} .*Leader.*running', self.shell(leader, members)))
+
+        self.start(leader)
+        wait_until(lambda: self.lags_too_much(leader) or leads(), f'{leader} starts')
+        if not leads():
+            self.run(leader, text, 'promote it', CONFIG='patroni.yaml', CLUSTER='lab', NAME=leader)
+            wait_until(leads, f'{leader} leads')
+        text.follow('on the others')
+        for member in set(self.old) - {leader}:
+            self.start(member)
 
     def start_and_wait(self, member: str, command: str, state: str) -> None:
         self.start(member)

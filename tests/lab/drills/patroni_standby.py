@@ -46,7 +46,7 @@ class TwoClusters(Patroni):
 
 class StandbyClusterOperator(DatabaseOperator):
     cluster_type = TwoClusters
-    drills = RoundTrip('round-trip', service('patroni-standby-cluster', 3), 'n1').three_times()
+    drills = RoundTrip('round-trip', service('patroni-standby-cluster', 3), 'n1').times(3)
 
     def after_loss(self) -> None:
         self.cluster.machines['east'].turn_off()

@@ -7,6 +7,8 @@ from drill_records import texts_of
 from instructions import Instructions
 from systems.postgres import PROGRAMS, Postgres
 
+WRITES_ALONE = {'busy': 8, 'overrun': 72}     # how often a primary without slots writes 16 MB while its standby is away
+
 
 def drills_of(prefix: str, system: str, **settings: object) -> list[Drill]:
     two = Drill(f'{prefix}-two', service(system, 3, **settings), 'n1', lagging='n2')
@@ -73,13 +75,18 @@ class DatabaseOperator(Operator):
 class PostgresOperator(DatabaseOperator):
     cluster_type = Servers
     next_plan = 'kill n1'
+    caught_up: tuple[str, ...] = ()     # absent standbys that need no rebuild
     drills = [*drills_of('async', 'postgres-streaming'), *drills_of('sync', 'postgres-sync', method='any'),
               Drill('sync-first', service('postgres-sync', 2, 'standby'), 'n1', lagging='n3'),
               Drill('sync-primary-alone', service('postgres-sync', 2), 'n2'),
+              *Drill('sync-alone-busy', service('postgres-sync', 2), 'n2', setup='busy').times(2),
+              *Drill('sync-after-alone', service('postgres-sync', 2), 'n1', setup='ran-alone',
+                     after='kill n2 then promote db then kill n1 then heal n2').times(2),
+              *Drill('sync-alone-too-long', service('postgres-sync', 2), 'n2', setup='overrun').times(2),
               Drill('sync-fewer', service('postgres-sync', 3, copies=3), 'n3', restarted=True),
               Drill('sync-promote-fewer', service('postgres-sync', 3, copies=3), 'n1'),
               Drill('sync-enlist', service('postgres-sync', 2, 'standby'), 'n2', lagging='n3'),
-              *RoundTrip('round-trip', service('postgres-streaming', 3), 'n1').three_times()]
+              *RoundTrip('round-trip', service('postgres-streaming', 3), 'n1').times(3)]
 
     def configure(self, member: str, setting: str) -> None:
         self.shell(member, f'psql -c "ALTER SYSTEM SET {setting}" -c "SELECT pg_reload_conf()"')
@@ -88,7 +95,7 @@ class PostgresOperator(DatabaseOperator):
         for member in self.roles:
             self.wait_for_server(member)
             self.configure(member, 'wal_keep_size = 0')       # the default
-            if member != 'n1':
+            if member != 'n1' and self.drill.setup not in WRITES_ALONE:
                 self.cluster.ask('n1', f"SELECT pg_create_physical_replication_slot('{member}', true)")
                 self.configure(member, f'primary_slot_name = {member}')
 
@@ -96,11 +103,18 @@ class PostgresOperator(DatabaseOperator):
         self.configure(member, "recovery_min_apply_delay = '1h'")
 
     def before_loss(self) -> None:
-        """In the setup 'far', n3 removes the WAL that n2 lacks."""
+        """In the setup 'far', n3 removes the WAL that n2 lacks. In 'ran-alone', n1 has gone on without n2."""
+        if self.drill.setup == 'ran-alone':
+            self.stop('n2')
+            self.configure('n1', "synchronous_standby_names = ''")
         for _ in range(4 if self.drill.setup == 'far' else 0):
             self.shell('n1', 'psql -c "SELECT pg_switch_wal()" -c CHECKPOINT')
             time.sleep(2)
             self.shell('n3', 'psql -c CHECKPOINT')
+
+    def after_loss(self) -> None:
+        if self.drill.setup == 'ran-alone':
+            self.start('n2')
 
     def start(self, member: str) -> None:
         self.cluster.machines[member].start(f'{PROGRAMS[0]}/postgres', '-D', 'data', '-k', self.disk(member), user='postgres')
@@ -135,16 +149,33 @@ class PostgresOperator(DatabaseOperator):
             self.shell(self.chosen, text.command('leave the value empty').replace('ANY COUNT (NAMES)', ''))
 
     def follow_enlist(self, text: Instructions) -> None:
+        self.run(self.chosen, text, 'this much WAL')
         self.choose_standbys(text, 1)
 
     def follow_lower(self, text: Instructions) -> None:
+        if text.says('this much WAL'):
+            self.run(self.chosen, text, 'this much WAL')
         if text.says('list the standbys'):
             self.choose_standbys(text, len(self.other_survivors()))
         else:
             self.run(self.chosen, text, 'stop waiting')
 
-    def follow_rejoin(self, text: Instructions) -> None:
+    def follow_absent(self, text: Instructions) -> None:
+        for _ in range(WRITES_ALONE.get(self.drill.setup, 0)):
+            self.shell(self.chosen, '''psql -c "SELECT pg_logical_emit_message(true, '', repeat('x', 1 << 24))" -c CHECKPOINT''')
         for member in self.old:
+            text.follow('start each absent standby')
+            self.start(member)
+            wait_until(lambda: self.lacks_wal(member) or member in self.cluster.standbys(), f'{member} connects')
+            if self.lacks_wal(member) != (self.drill.setup == 'overrun'):
+                raise RuntimeError('the primary has not kept the WAL that the plan promises')
+            if self.lacks_wal(member):
+                self.stop(member)
+            else:
+                self.caught_up += (member,)
+
+    def follow_rejoin(self, text: Instructions) -> None:
+        for member in sorted(set(self.old) - set(self.caught_up)):
             text.follow('move the data directory aside')
             self.move_aside(member, 'data')
             self.shell(member, copy_command(text, self.chosen, member))
@@ -163,9 +194,6 @@ class PostgresOperator(DatabaseOperator):
         wait_until(lambda: self.cluster.standbys() == set(self.roles) - {self.chosen}, 'all standbys stream')
 
     def follow_raise(self, text: Instructions) -> None:
-        if 'n1' not in self.old:        # no promotion, so nothing has rebuilt and started them
-            for member in self.old:
-                self.start(member)
         self.wait_for_standbys()
         for member in self.roles:
             self.run(member, text, 'restore the original', METHOD=self.drill.service.get('method', 'first').upper(),

@@ -20,7 +20,7 @@ class Replicas(Redis):
 
 class RedisReplicationOperator(Operator):
     cluster_type = Replicas
-    drills = [*ROUND_TRIP.three_times(), ROUND_TRIP.but('round-trip-control', is_control=True)]
+    drills = [*ROUND_TRIP.times(3), ROUND_TRIP.but('round-trip-control', is_control=True)]
 
     def write(self, member: str, key: str) -> None:
         self.cluster.ask(member, 'SADD', 'keys', key)

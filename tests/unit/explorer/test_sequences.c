@@ -127,7 +127,7 @@ static void a_plan__shows_each_service_that_it_edits(void **state)
 	              "  app: {system: stateless, replicas: [a1, b1, c1], needs: [db, cache],\n"
 	              "        survive: [az]}\n",
 	              false);
-	assert_shows(after(&j, "S"), "set 'system: redis-sentinel' for cache");
+	assert_shows(after(&j, "S"), "set 'system: redis-sentinel' and 'needs: [sentinels]' for cache");
 	assert_shows(journey_screen(&j), "move the backup from a2");
 	assert_hides(journey_screen(&j), "no fix was found");
 	journey_type(&j, "<Enter>"); /* a move changes no system */

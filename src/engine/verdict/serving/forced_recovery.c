@@ -190,12 +190,12 @@ bool only_minority_is_left(const struct serving *sv)
 	       !sv->class->is_managed && !has_votes(&scope, &criteria) && candidates;
 }
 
-/* Returns the first member with data that the operator has named and that is up, or NO_PEER. */
-static uint16_t find_chosen_member(const struct serving *sv)
+uint16_t find_chosen_member(const struct serving *sv)
 {
-	for (uint16_t i = 0; sv->replicas.events && i < sv->class->n; i++)
-		if ((sv->replicas.events[i] & REPLICA_CHOSEN) && is_live(sv->view.faults, i) &&
-		    member_info(sv->members[i])->holds_live_copy)
+	if (sv->class->sem->has_leader && is_chosen(sv, sv->leader))
+		return sv->leader;
+	for (uint16_t i = 0; i < sv->class->n; i++)
+		if (is_chosen(sv, i) && member_info(sv->members[i])->holds_live_copy)
 			return i;
 	return NO_PEER;
 }
@@ -204,15 +204,42 @@ static uint16_t find_chosen_member(const struct serving *sv)
 static void continue_under_chosen(struct serving *sv)
 {
 	const uint16_t chosen = find_chosen_member(sv);
-	const bool replaces_leader = !is_live(sv->view.faults, sv->leader);
 
 	if (chosen != NO_PEER)
 		seat_chosen_member(sv->class, sv->members, sv->members_before, sv->view.faults, chosen);
 	continue_with_live(sv, true);
-	if (chosen == NO_PEER || !replaces_leader || member_role(sv->members[chosen]) != ROLE_VOTER)
+	if (chosen == NO_PEER || member_role(sv->members[chosen]) != ROLE_VOTER)
 		return;
 	sv->leader = chosen;
 	viewpoint_choose(sv, sv->members, sv->leader);
+}
+
+/* Returns whether the operator has named another member than the leader. */
+static bool names_successor(const struct serving *sv)
+{
+	const uint16_t chosen = find_chosen_member(sv);
+
+	return sv->class->sem->has_leader && chosen != NO_PEER && chosen != sv->leader;
+}
+
+/*
+ * Reports the side of the named member, or else one that can recover. Returns false if that member
+ * doesn't run, or still follows a primary.
+ */
+static bool choose_side_to_continue(struct serving *sv)
+{
+	const uint16_t chosen = find_chosen_member(sv);
+
+	if (chosen == NO_PEER) {
+		choose_recovered_side(sv);
+		return true;
+	}
+	if (!is_live(sv->replicas.faults, chosen))
+		return false;
+	if (sv->replicas.partition)
+		viewpoint_set(sv, chosen);
+	return !names_successor(sv) || semantics_elect_leader(sv->class->sem) ||
+	       !is_live(sv->view.faults, sv->leader);
 }
 
 /* Goes on with the replicas that have data and are up or paused. For serving_attempt(). */
@@ -225,8 +252,7 @@ static bool continue_with_survivors(struct serving *sv)
 		sv->blocked_by_freeze = false;
 		viewpoint_choose(sv, sv->members, sv->leader);
 	}
-	choose_recovered_side(sv);
-	if (!has_copies_to_run(sv, &sv->view))
+	if (!choose_side_to_continue(sv) || !has_copies_to_run(sv, &sv->view))
 		return false;
 	sv->how.forced_minority = only_minority_is_left(sv);
 	recover(sv, &sv->view, sv->members);
@@ -255,7 +281,7 @@ void force_recovery(struct serving *sv)
 {
 	if (!needs_forced_recovery(sv))
 		sv->how.accept_is_for_other_side = !(sv->view.limits & LIMIT_NO_WRITES);
-	else if (!lower_quorum(sv) && !serving_attempt(sv, overrule_witness) &&
+	else if ((names_successor(sv) || !lower_quorum(sv)) && !serving_attempt(sv, overrule_witness) &&
 	         !serving_attempt(sv, continue_with_survivors))
 		serving_attempt(sv, restart_empty);
 }

@@ -141,6 +141,9 @@ static bool has_lost_quorum(const struct serving *sv)
 void serving_choose_leader(struct serving *sv)
 {
 	transfer_leadership(sv);
+	if (sv->writes == AVAILABLE_NO && sv->leader == sv->config.leader &&
+	    is_lowered_on_failed_leader(sv))
+		sv->mode = MODE_LOWERED;
 	sv->election = ELECTION_NONE;
 	if (sv->writes == AVAILABLE_NO && has_lost_quorum(sv))
 		sv->election = ELECTION_AFTER_QUORUM_LOSS;

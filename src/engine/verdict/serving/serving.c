@@ -77,7 +77,9 @@ static bool is_blocked(const struct serving *sv)
 static void begin_reported_side(struct serving *sv)
 {
 	sv->leader = sv->config.leader;
-	sv->mode = fallback_ends_with_leader(sv) ? MODE_USUAL : sv->config.mode;
+	sv->mode = sv->config.mode;
+	if (fallback_ends_with_leader(sv) || is_lowered_on_failed_leader(sv))
+		sv->mode = MODE_USUAL;
 	memcpy(sv->members, sv->members_before, sv->class->n);
 	lead_with_empty_disk(sv);
 	viewpoint_choose(sv, sv->members_before, sv->leader);

@@ -99,6 +99,19 @@ static inline const struct quorums *quorums_in_force(const struct serving *sv)
 {
 	return quorums_of(sv->class, sv->mode);
 }
+/* Returns whether the only server with the lowered quorum is down. It keeps that setting. */
+static inline bool is_lowered_on_failed_leader(const struct serving *sv)
+{
+	const struct semantics *sem = sv->class->sem;
+
+	return sv->config.mode == MODE_LOWERED && sem->lowering == LOWERING_ON_LEADER &&
+	       sem->has_leader && !is_live(sv->replicas.faults, sv->config.leader);
+}
+/* Returns whether `promote SERVICE on DOMAIN` names this replica. */
+static inline bool is_chosen(const struct serving *sv, uint16_t i)
+{
+	return sv->replicas.events && sv->replicas.events[i] & REPLICA_CHOSEN;
+}
 static inline struct vote_scope scope_of(const struct serving *sv)
 {
 	return (struct vote_scope){sv->class, sv->quorum_levels, sv->members};
@@ -147,6 +160,8 @@ static inline bool cut_off(const struct serving *sv, uint16_t i)
 bool is_slow(const struct serving *sv, uint16_t i);
 /* forced_recovery.c: counts the replicas with data that are up in `faults`, without backups. */
 uint32_t live_copies(const struct serving *sv, const uint8_t *faults);
+/* The same file: returns the member that the operator has named, if it is up, or NO_PEER. */
+uint16_t find_chosen_member(const struct serving *sv);
 /* The same file: returns whether it would accept writes if a person lowered its quorums now. */
 bool runs_if_lowered(const struct serving *sv);
 /* The same file: returns whether voters with data are up, but not the majority that writes need. */

@@ -196,7 +196,11 @@ static bool recovers_apart(const struct serving *sv, const struct split_brain *s
 
 		faults[k] = follows ? GONE_DOWN : view.faults[k];
 	}
-	return recover_members(&scope, &criteria, ret_members);
+	if (!recover_members(&scope, &criteria, ret_members))
+		return false;
+	if (is_chosen(sv, i))
+		seat_chosen_member(sv->class, ret_members, sv->members_before, faults, i);
+	return true;
 }
 
 /*
@@ -209,6 +213,8 @@ static void promote_elsewhere(const struct serving *sv, struct split_brain *spli
 	for (uint16_t i = 0; i < sv->class->n && split->nsides < MAX_OTHER_SIDES; i++) {
 		const struct writing_quorum quorum = {members, quorums_of(sv->class, sv->config.mode), i};
 
+		if (find_chosen_member(sv) != NO_PEER && !is_chosen(sv, i))
+			continue;
 		if (!is_live_copy(sv, sv->members_before, i) || reached_by_a_side(sv, split, i) ||
 		    is_with_deposed_leader(sv, i) || !recovers_apart(sv, split, i, members) ||
 		    !is_disjoint_from_all(sv, split, quorum))

@@ -99,6 +99,24 @@ drills:
     primaries: n1
     version: etcd 3.4.23
     writes: 400
+  survivor-before-backup-1:
+    followed:
+      etcd force: 1 2 4
+      etcd freshest: ''
+      etcd prepare: 1 2
+      etcd rejoin: 1 2 3 4
+    missing: 0
+    version: etcd 3.4.23
+    writes: 40
+  survivor-before-backup-2:
+    followed:
+      etcd force: 1 2 4
+      etcd freshest: ''
+      etcd prepare: 1 2
+      etcd rejoin: 1 2 3 4
+    missing: 0
+    version: etcd 3.4.23
+    writes: 40
   two:
     followed:
       etcd force: 1 2 4

@@ -5,7 +5,7 @@ drills:
       mysql-async freshest: ''
       mysql-async prepare: ''
       mysql-async promote: 1 2 3 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -14,7 +14,7 @@ drills:
       mysql-async freshest: ''
       mysql-async prepare: '1'
       mysql-async promote: 1 2 3 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -23,7 +23,7 @@ drills:
       mysql-async freshest: ''
       mysql-async prepare: ''
       mysql-async promote: 1 2 3 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -32,7 +32,7 @@ drills:
       mysql-async freshest: '1'
       mysql-async prepare: ''
       mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -41,7 +41,7 @@ drills:
       mysql-async freshest: '1'
       mysql-async prepare: '1'
       mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -50,7 +50,7 @@ drills:
       mysql-async freshest: '1'
       mysql-async prepare: ''
       mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -59,7 +59,7 @@ drills:
       mysql-async freshest: '1'
       mysql-async prepare: '1'
       mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -76,71 +76,58 @@ drills:
     failover:
       forecast_s: 1
       lost: 5
-      lost_s: 0.6
+      lost_s: 0.5
     followed:
       mysql-async catch_up: 1 2 3
       mysql-async freshest: '1'
       mysql-async prepare: ''
       mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     primaries: n1
     version: MySQL 9.6.0
-    writes: 570
+    writes: 553
   round-trip-2:
     failover:
       forecast_s: 1
-      lost: 5
-      lost_s: 0.8
+      lost: 4
+      lost_s: 0.5
     followed:
       mysql-async catch_up: 1 2 3
       mysql-async freshest: '1'
       mysql-async prepare: ''
       mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     primaries: n1
     version: MySQL 9.6.0
-    writes: 489
+    writes: 563
   round-trip-3:
     failover:
       forecast_s: 1
-      lost: 4
-      lost_s: 0.7
+      lost: 5
+      lost_s: 0.5
     followed:
       mysql-async catch_up: 1 2 3
       mysql-async freshest: '1'
       mysql-async prepare: ''
       mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3 4 5 6
     missing: 0
     primaries: n1
     version: MySQL 9.6.0
-    writes: 463
-  round-trip-control:
-    failover:
-      forecast_s: 1
-      lost: 4
-      lost_s: 0.8
-    followed:
-      mysql-async catch_up: ''
-      mysql-async freshest: '1'
-      mysql-async prepare: ''
-      mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5
-    missing: 32
-    primaries: n1
-    version: MySQL 9.6.0
-    writes: 458
+    writes: 563
   semisync-enlist:
     followed:
       mysql-semisync enlist: 1 2
+      mysql-semisync raise: 1 2
     missing: 0
     version: MySQL 9.6.0
     writes: 40
   semisync-fewer:
     followed:
       mysql-semisync lower: '1'
+      mysql-semisync raise: 1 2
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -150,7 +137,8 @@ drills:
       mysql-semisync lower: '2'
       mysql-semisync prepare: ''
       mysql-semisync promote: 1 2 3 4 10
-      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
+      mysql-semisync raise: 1 2
+      mysql-semisync rejoin: 1 2 3 4 5 6 7
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -160,7 +148,8 @@ drills:
       mysql-semisync lower: '2'
       mysql-semisync prepare: '1'
       mysql-semisync promote: 1 2 3 4 10
-      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
+      mysql-semisync raise: 1 2
+      mysql-semisync rejoin: 1 2 3 4 5 6 7
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -170,7 +159,8 @@ drills:
       mysql-semisync lower: '2'
       mysql-semisync prepare: ''
       mysql-semisync promote: 1 2 3 4 10
-      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
+      mysql-semisync raise: 1 2
+      mysql-semisync rejoin: 1 2 3 4 5 6 7
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -180,12 +170,27 @@ drills:
     missing: 0
     version: MySQL 9.6.0
     writes: 40
+  semisync-source-alone-1:
+    followed:
+      mysql-semisync lower: '2'
+      mysql-semisync raise: 1 2
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-source-alone-2:
+    followed:
+      mysql-semisync lower: '2'
+      mysql-semisync raise: 1 2
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
   semisync-two:
     followed:
       mysql-semisync freshest: '1'
       mysql-semisync prepare: ''
       mysql-semisync promote: 1 2 3 4 5 6 7 8 9 10
-      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
+      mysql-semisync raise: 1 2
+      mysql-semisync rejoin: 1 2 3 4 5 6 7
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -194,7 +199,8 @@ drills:
       mysql-semisync freshest: '1'
       mysql-semisync prepare: '1'
       mysql-semisync promote: 1 2 3 4 5 6 7 8 9 10
-      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
+      mysql-semisync raise: 1 2
+      mysql-semisync rejoin: 1 2 3 4 5 6 7
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -203,7 +209,8 @@ drills:
       mysql-semisync freshest: '1'
       mysql-semisync prepare: ''
       mysql-semisync promote: 1 2 3 4 5 6 7 8 9 10
-      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
+      mysql-semisync raise: 1 2
+      mysql-semisync rejoin: 1 2 3 4 5 6 7
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -212,7 +219,8 @@ drills:
       mysql-semisync freshest: '1'
       mysql-semisync prepare: '1'
       mysql-semisync promote: 1 2 3 4 5 6 7 8 9 10
-      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
+      mysql-semisync raise: 1 2
+      mysql-semisync rejoin: 1 2 3 4 5 6 7
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -235,6 +243,7 @@ texts:
   mysql-async rejoin:
   - 'on each old member, move the data directory aside, and start a new, empty server with this option, which keeps remote clients out: `--skip-networking`'
   - 'load the source''s data into it: `mysqldump -h HOST --all-databases --single-transaction --routines --events --flush-privileges | mysql`'
+  - repeat your own SET PERSIST settings, such as timeouts; mysqld-auto.cnf in the old data directory lists them
   - 'make it a replica: `SET PERSIST super_read_only=ON; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_USER=''USER'', SOURCE_PASSWORD=''PASSWORD'', SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1; START REPLICA;`'
   - 'wait until Replica_IO_Running and Replica_SQL_Running are Yes, and Seconds_Behind_Source is 0: `SHOW REPLICA STATUS;`'
   - 'restart it without --skip-networking, and wait for the same values: `SHOW REPLICA STATUS;`'
@@ -259,12 +268,14 @@ texts:
   - 'if there are any, let the new source wait for them: `SET PERSIST rpl_semi_sync_source_enabled=ON;`'
   - 'in that case, wait until its status is ON, with each of them as a client: `SHOW GLOBAL STATUS LIKE ''Rpl_semi_sync_source_%'';`'
   - 'let the new source accept writes, and send clients to it: `SET PERSIST super_read_only=OFF, read_only=OFF;`'
+  mysql-semisync raise:
+  - 'once the replicas are back, let the source wait for the original COUNT of them: `SET PERSIST rpl_semi_sync_source_wait_for_replica_count=COUNT, rpl_semi_sync_source_enabled=ON;`'
+  - 'wait until its status is ON, with each semi-synchronous replica as a client: `SHOW GLOBAL STATUS LIKE ''Rpl_semi_sync_source_%'';`'
   mysql-semisync rejoin:
   - 'on each old member, move the data directory aside, and start a new, empty server with both semi-synchronous plugins and this option, which keeps remote clients out: `--skip-networking`'
   - 'load the source''s data into it: `mysqldump -h HOST --all-databases --single-transaction --routines --events --flush-privileges | mysql`'
+  - repeat your own SET PERSIST settings, such as timeouts; mysqld-auto.cnf in the old data directory lists them
   - 'let it acknowledge commits: `SET PERSIST rpl_semi_sync_source_enabled=OFF, rpl_semi_sync_replica_enabled=ON;`'
   - 'make it a replica: `SET PERSIST super_read_only=ON; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_USER=''USER'', SOURCE_PASSWORD=''PASSWORD'', SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1; START REPLICA;`'
   - 'wait until Replica_IO_Running and Replica_SQL_Running are Yes, and Seconds_Behind_Source is 0: `SHOW REPLICA STATUS;`'
   - 'restart it without --skip-networking, and wait for the same values: `SHOW REPLICA STATUS;`'
-  - 'on the source, let commits wait for a replica, if they don''t yet: `SET PERSIST rpl_semi_sync_source_enabled=ON;`'
-  - 'wait until its status is ON, with each semi-synchronous replica as a client: `SHOW GLOBAL STATUS LIKE ''Rpl_semi_sync_source_%'';`'

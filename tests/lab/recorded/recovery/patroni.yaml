@@ -9,41 +9,75 @@ drills:
     version: Patroni 3.0.2
     writes: 40
   full-stop-1:
-    followed: {}
+    followed:
+      postgres-patroni full_start: 1 2 5 7
     missing: 0
-    order:
-    - drain n1 last
-    - start n1 first
-    primaries: n1
+    primaries: n3
     version: Patroni 3.0.2
-    writes: 324
+    writes: 285
   full-stop-2:
-    followed: {}
+    followed:
+      postgres-patroni full_start: 1 2 5 7
     missing: 0
-    order:
-    - drain n1 last
-    - start n1 first
-    primaries: n1
+    primaries: n3
     version: Patroni 3.0.2
-    writes: 327
+    writes: 285
   full-stop-3:
-    followed: {}
+    followed:
+      postgres-patroni full_start: 1 2 5 7
     missing: 0
-    order:
-    - drain n1 last
-    - start n1 first
-    primaries: n1
+    primaries: n3
     version: Patroni 3.0.2
-    writes: 328
+    writes: 263
+  full-stop-4:
+    followed:
+      postgres-patroni full_start: 1 2 5 7
+    missing: 0
+    primaries: n3
+    version: Patroni 3.0.2
+    writes: 284
+  full-stop-5:
+    followed:
+      postgres-patroni full_start: 1 2 5 7
+    missing: 0
+    primaries: n3
+    version: Patroni 3.0.2
+    writes: 352
+  full-stop-6:
+    followed:
+      postgres-patroni full_start: 1 2 5 7
+    missing: 0
+    primaries: n3
+    version: Patroni 3.0.2
+    writes: 284
   full-stop-control:
-    followed: {}
-    missing: 87
-    order:
-    - drain n1 last
-    - start n1 first
+    followed:
+      postgres-patroni full_start: 1 5 7
+    missing: 269
     primaries: n1
     version: Patroni 3.0.2
-    writes: 301
+    writes: 362
+  full-stop-gone-1:
+    followed:
+      postgres-patroni full_start: 1 2 3 4 5 6 7
+    missing: 0
+    primaries: n3
+    version: Patroni 3.0.2
+    writes: 160
+  full-stop-gone-2:
+    followed:
+      postgres-patroni full_start: 1 2 3 4 5 6 7
+    missing: 0
+    primaries: n3
+    version: Patroni 3.0.2
+    writes: 161
+  full-stop-sync:
+    followed:
+      postgres-patroni-sync full_start: 1 2 5 7
+    missing: 0
+    primaries: n2
+    version: Patroni 3.0.2
+    writes: 186
   new-etcd:
     followed:
       postgres-patroni reconnect: 1 2 3 4 5
@@ -214,6 +248,14 @@ texts:
   postgres-patroni freshest:
   - 'if a survivor has a recovery_min_apply_delay, remove it from Patroni''s configuration, send Patroni a SIGHUP, and wait until this is 0: `psql -Atc ''SHOW recovery_min_apply_delay''`'
   - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
+  postgres-patroni full_start:
+  - keep Patroni from starting with its host, and start a majority of its store
+  - 'on each member, search Patroni''s LOG; the latest of these lines names the last leader: `grep -E ''the leader with the lock|promoted self|following a leader'' LOG | tail -n 1`'
+  - 'if that one is gone, fence it; what only it had is lost. On each standby, start only PostgreSQL: `touch DATA/standby.signal && pg_ctl start -D DATA -l /dev/null`'
+  - 'in that case, take the synchronous standby, or else the highest once this stops growing: `psql -Atc "SELECT pg_last_wal_replay_lsn() - ''0/0''"`'
+  - 'start Patroni only there, and wait until it is the Leader: `patronictl -c CONFIG list`'
+  - 'if a standby logs that it exceeds the maximum lag, promote it: `patronictl -c CONFIG failover CLUSTER --candidate NAME --force`'
+  - start Patroni on the others
   postgres-patroni promote:
   - 'if the freshest has the tag nofailover, remove it from its CONFIG, and apply that: `patronictl -c CONFIG reload CLUSTER NAME --force`'
   - 'wait until this lists each survivor as running or streaming, the freshest without that tag, and no lost leader: `patronictl -c CONFIG list`'
@@ -242,6 +284,14 @@ texts:
   postgres-patroni-sync freshest:
   - 'if a survivor has a recovery_min_apply_delay, remove it from Patroni''s configuration, send Patroni a SIGHUP, and wait until this is 0: `psql -Atc ''SHOW recovery_min_apply_delay''`'
   - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
+  postgres-patroni-sync full_start:
+  - keep Patroni from starting with its host, and start a majority of its store
+  - 'on each member, search Patroni''s LOG; the latest of these lines names the last leader: `grep -E ''the leader with the lock|promoted self|following a leader'' LOG | tail -n 1`'
+  - 'if that one is gone, fence it; what only it had is lost. On each standby, start only PostgreSQL: `touch DATA/standby.signal && pg_ctl start -D DATA -l /dev/null`'
+  - 'in that case, take the synchronous standby, or else the highest once this stops growing: `psql -Atc "SELECT pg_last_wal_replay_lsn() - ''0/0''"`'
+  - 'start Patroni only there, and wait until it is the Leader: `patronictl -c CONFIG list`'
+  - 'if a standby logs that it exceeds the maximum lag, promote it: `patronictl -c CONFIG failover CLUSTER --candidate NAME --force`'
+  - start Patroni on the others
   postgres-patroni-sync promote:
   - 'if the freshest has the tag nofailover, remove it from its CONFIG, and apply that: `patronictl -c CONFIG reload CLUSTER NAME --force`'
   - 'wait until this lists each survivor as running or streaming, the freshest without that tag, and no lost leader: `patronictl -c CONFIG list`'

@@ -82,59 +82,98 @@ drills:
     version: PostgreSQL 15
     writes: 40
   round-trip-1:
-    failover:
-      forecast_s: 1
-      lost: 4
-      lost_s: 0.6
-    followed:
-      postgres-streaming catch_up: 1 2
-      postgres-streaming freshest: 1 2
-      postgres-streaming promote: 1 2 3 4 5 6
-      postgres-streaming rejoin: 1 2 3 4
-    missing: 0
-    primaries: n1
+    followed: {}
+    missing: null
     version: PostgreSQL 15
-    writes: 336
+    writes: null
   round-trip-2:
-    failover:
-      forecast_s: 1
-      lost: 4
-      lost_s: 0.5
-    followed:
-      postgres-streaming catch_up: 1 2
-      postgres-streaming freshest: 1 2
-      postgres-streaming promote: 1 2 3 4 5 6
-      postgres-streaming rejoin: 1 2 3 4
-    missing: 0
-    primaries: n1
+    followed: {}
+    missing: null
     version: PostgreSQL 15
-    writes: 370
+    writes: null
   round-trip-3:
-    failover:
-      forecast_s: 1
-      lost: 4
-      lost_s: 0.5
-    followed:
-      postgres-streaming catch_up: 1 2
-      postgres-streaming freshest: 1 2
-      postgres-streaming promote: 1 2 3 4 5 6
-      postgres-streaming rejoin: 1 2 3 4
-    missing: 0
-    primaries: n1
+    followed: {}
+    missing: null
     version: PostgreSQL 15
-    writes: 353
+    writes: null
+  sync-after-alone-1:
+    followed:
+      postgres-sync freshest: ''
+      postgres-sync lower: '4'
+      postgres-sync promote: 1 5 8
+      postgres-sync raise: 1 2
+      postgres-sync rejoin: 1 2 3 4
+    missing: 0
+    then_lost: n2
+    version: PostgreSQL 15
+    writes: 40
+  sync-after-alone-2:
+    followed:
+      postgres-sync freshest: ''
+      postgres-sync lower: '4'
+      postgres-sync promote: 1 5 8
+      postgres-sync raise: 1 2
+      postgres-sync rejoin: 1 2 3 4
+    missing: 0
+    then_lost: n2
+    version: PostgreSQL 15
+    writes: 40
+  sync-alone-busy-1:
+    followed:
+      postgres-sync absent: '1'
+      postgres-sync lower: 1 4
+      postgres-sync raise: 1 2
+      postgres-sync rejoin: ''
+    missing: 0
+    then_lost: n1
+    version: PostgreSQL 15
+    writes: 40
+  sync-alone-busy-2:
+    followed:
+      postgres-sync absent: '1'
+      postgres-sync lower: 1 4
+      postgres-sync raise: 1 2
+      postgres-sync rejoin: ''
+    missing: 0
+    then_lost: n1
+    version: PostgreSQL 15
+    writes: 40
+  sync-alone-too-long-1:
+    followed:
+      postgres-sync absent: '1'
+      postgres-sync lower: 1 4
+      postgres-sync raise: 1 2
+      postgres-sync rejoin: 1 2 3 4
+    missing: 0
+    then_lost: n1
+    version: PostgreSQL 15
+    writes: 40
+  sync-alone-too-long-2:
+    followed:
+      postgres-sync absent: '1'
+      postgres-sync lower: 1 4
+      postgres-sync raise: 1 2
+      postgres-sync rejoin: 1 2 3 4
+    missing: 0
+    then_lost: n1
+    version: PostgreSQL 15
+    writes: 40
   sync-enlist:
     followed:
-      postgres-sync enlist: 1 2
+      postgres-sync absent: '1'
+      postgres-sync enlist: 1 2 3
       postgres-sync raise: 1 2
+      postgres-sync rejoin: ''
     missing: 0
     then_lost: n1
     version: PostgreSQL 15
     writes: 40
   sync-fewer:
     followed:
-      postgres-sync lower: 1 2
+      postgres-sync absent: '1'
+      postgres-sync lower: 1 2 3
       postgres-sync raise: 1 2
+      postgres-sync rejoin: ''
     missing: 0
     then_lost: n1
     version: PostgreSQL 15
@@ -152,7 +191,7 @@ drills:
   sync-one:
     followed:
       postgres-sync freshest: ''
-      postgres-sync lower: '3'
+      postgres-sync lower: '4'
       postgres-sync promote: 1 5 8
       postgres-sync raise: 1 2
       postgres-sync rejoin: 1 2 3 4
@@ -163,7 +202,7 @@ drills:
   sync-one-restarted:
     followed:
       postgres-sync freshest: ''
-      postgres-sync lower: '3'
+      postgres-sync lower: '4'
       postgres-sync promote: 1 5 8
       postgres-sync raise: 1 2
       postgres-sync rejoin: 1 2 3 4
@@ -174,7 +213,7 @@ drills:
   sync-one-unapplied:
     followed:
       postgres-sync freshest: ''
-      postgres-sync lower: '3'
+      postgres-sync lower: '4'
       postgres-sync promote: 1 5 8
       postgres-sync raise: 1 2
       postgres-sync rejoin: 1 2 3 4
@@ -184,8 +223,10 @@ drills:
     writes: 40
   sync-primary-alone:
     followed:
-      postgres-sync lower: '3'
+      postgres-sync absent: '1'
+      postgres-sync lower: 1 4
       postgres-sync raise: 1 2
+      postgres-sync rejoin: ''
     missing: 0
     then_lost: n1
     version: PostgreSQL 15
@@ -193,7 +234,7 @@ drills:
   sync-promote-fewer:
     followed:
       postgres-sync freshest: 1 2
-      postgres-sync lower: 1 2
+      postgres-sync lower: 2 3
       postgres-sync promote: 1 2 3 4 5 8
       postgres-sync raise: 1 2
       postgres-sync rejoin: 1 2 3 4
@@ -280,13 +321,17 @@ texts:
   - 'as PostgreSQL''s user, copy the primary, with the member''s own application_name in CONNINFO: `pg_basebackup -d ''CONNINFO'' -D DATA -R -c fast`'
   - 'drop the slot and the delay that came with the copy: `printf "primary_slot_name = ''''\nrecovery_min_apply_delay = 0\n" >>DATA/postgresql.auto.conf`'
   - 'start it, and wait until the primary lists it as streaming: `psql -Atc ''SELECT application_name, state FROM pg_stat_replication''`'
+  postgres-sync absent:
+  - 'start each absent standby; if it logs that WAL was removed, stop it: it is an old member, like any former primary'
   postgres-sync enlist:
+  - 'on the primary, keep at least this much WAL for the absent standbys: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET wal_keep_size = ''1GB''" -c ''SELECT pg_reload_conf()''`'
   - 'on the primary, list the standbys, and repeat that until they are just the survivors: `psql -Atc ''SELECT quote_ident(application_name) FROM pg_stat_replication''`'
   - 'let commits wait for as many as before: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET synchronous_standby_names = ''ANY COUNT (NAMES)''" -c ''SELECT pg_reload_conf()''`'
   postgres-sync freshest:
   - 'let each survivor replay all that it has: `psql -v ON_ERROR_STOP=1 -c ''ALTER SYSTEM SET recovery_min_apply_delay = 0'' -c ''SELECT pg_reload_conf()'' -c ''SELECT pg_wal_replay_resume()''`'
   - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
   postgres-sync lower:
+  - 'on the primary, keep at least this much WAL for the absent standbys: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET wal_keep_size = ''1GB''" -c ''SELECT pg_reload_conf()''`'
   - 'on the primary, list the standbys, and repeat that until they are just the survivors: `psql -Atc ''SELECT quote_ident(application_name) FROM pg_stat_replication''`'
   - 'let commits wait for that many; with none, leave the value empty: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET synchronous_standby_names = ''ANY COUNT (NAMES)''" -c ''SELECT pg_reload_conf()''`'
   - 'on the primary, stop waiting for standbys: `psql -v ON_ERROR_STOP=1 -c "ALTER SYSTEM SET synchronous_standby_names = ''''" -c ''SELECT pg_reload_conf()''`'

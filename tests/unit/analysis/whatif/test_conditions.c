@@ -143,6 +143,20 @@ static bool must_stop_last(struct told t, unsigned members)
 	return loses_more_with_first(t, members) && !loses_more_with_first(t, ~members);
 }
 
+/* Returns the last leader as a set, if the rule for a full stop replaces the orders. Otherwise 0. */
+static unsigned find_leader_of_full_stop(struct told t)
+{
+	struct state *s = state_with_first(t, 0);
+	CLEANUP(data_conditions_release) struct data_conditions found = data_conditions_find(s);
+	unsigned leader = 0;
+
+	VEC_EACH(c, &found.all)
+		if (c->shard == 0 && c->kind == CONDITION_LEADER_FIRST)
+			leader = set_of_places(engine_model(t.engine), &c->places);
+	state_free(s);
+	return leader;
+}
+
 static bool names_right_order(struct told t, unsigned *norders)
 {
 	struct state *before = state_after_text(t.engine, t.story->before);
@@ -151,7 +165,12 @@ static bool names_right_order(struct told t, unsigned *norders)
 	const unsigned last = find_named(t, state_position(before) + 1, true);
 	unsigned candidates = set_of_members(t.story);
 
+	const unsigned last_leader = find_leader_of_full_stop(t);
+
 	state_free(before);
+	if (last_leader) /* the rule is the only advice, and following it loses no more */
+		return !named && !last &&
+		       (!strcmp(t.story->verb, "drain") || !loses_more_with_first(t, last_leader));
 	if (last && !must_stop_last(t, last))
 		return false;
 	if (!strcmp(t.story->verb, "drain"))
