@@ -16,7 +16,7 @@ from placement import Placement, Story
 HERE = os.path.dirname(os.path.abspath(__file__))
 FITTED = f'{HERE}/recorded'     # the rules were corrected against these
 UNSEEN = f'{HERE}/unseen'       # each of these has the forecast that was made before it was played
-MEASURED = '0.6.0'              # the label of new forecasts, and of those that the published figures count
+MEASURED = '0.10.0'             # the label of new forecasts, and of those that the published figures count
 
 FILES = tempfile.TemporaryDirectory()
 

@@ -8,3 +8,4 @@ services:
 scenarios:
   leaders are drained and killed: [drain n1, kill n2, kill n3, heal n1, heal]
   successor is isolated after a crash: [kill n1, isolate n2, kill n2, join n2 and heal]
+  leader crashes while a follower is drained: [drain n2, kill n1, heal n2, kill n3, heal]

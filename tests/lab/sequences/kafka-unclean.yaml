@@ -8,3 +8,4 @@ services:
 scenarios:
   isolated broker is the last one: [isolate n3, kill n1, kill n2, join n3, heal]
   stale brokers take turns: [kill n2, kill n1 n3, heal n2, kill n2 and heal n3, heal]
+  drained broker returns after both others crash: [drain n3, kill n2, kill n1, heal n3, heal]

@@ -11,3 +11,4 @@ scenarios:
   lagging standby is forced to lead: [kill n1 n2, accept db, kill n3, heal n2, heal]
   lone primary is wiped: [kill n2, isolate n3, kill n1 and replace n1, join n3, heal]
   stale standby is forced to follow a lone primary: [kill n2, isolate n3, kill n1, join n3 and heal n2, accept db, heal]
+  drained standby is forced to lead: [drain n3, kill n1 n2, heal n3, accept db, heal]

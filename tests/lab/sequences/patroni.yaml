@@ -12,3 +12,6 @@ scenarios:
   isolated primary and its successor fail: [isolate n1, kill n2, kill n1, join n1 and heal]
   drained standby follows two crashes: [drain n3, kill n1, kill n2 and heal n3, heal]
   primary crashes while the store is down: [kill e1, kill n1, heal e1, kill n2, heal]
+  crashed primary is wiped before the next crash: [kill n1, replace n1, kill n2, heal]
+  successor of a drained primary is isolated: [drain n1, isolate n2, join n2, heal]
+  standby returns after a staggered stop: [kill n2, kill n3, kill n1, heal n2, heal]

@@ -9,3 +9,5 @@ scenarios:
   nobody is promoted: [isolate n3, kill n1, kill n2, join n3 and heal]
   two crashes and two promotions: [kill n1, accept db, kill n2, accept db, heal]
   isolated standby is promoted after a drain: [isolate n2, drain n1, kill n3, join n2 and accept db, heal]
+  old primary returns before the second promotion: [kill n1, accept db, heal n1, kill n2, accept db, heal]
+  crashed standby returns and is promoted: [kill n3, kill n1 n2, heal n3, accept db, heal]

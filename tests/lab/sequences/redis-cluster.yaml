@@ -26,3 +26,5 @@ scenarios:
   old master returns without its successor: [kill n1, kill n5, heal n1, heal]
   both masters are isolated in turn: [isolate n1, join n1, isolate n5, kill n5, join n5 and heal]
   isolated replica outlives the master: [isolate n5, kill n1, join n5, kill n5, heal]
+  successor of a drained master crashes: [drain n1, heal n1, kill n5, heal]
+  crashed master is wiped and its successor is isolated: [kill n1, replace n1, isolate n5, join n5 and heal]

@@ -16,3 +16,4 @@ services:
 scenarios:
   successor is isolated and killed: [drain n1, heal n1, isolate n2, kill n2, join n2 and heal]
   isolated primary meets the last replica: [isolate n1, kill n2, join n1, kill n3, heal]
+  primary returns between two crashes: [kill n1, heal n1, kill n2, heal]

@@ -19,3 +19,6 @@ scenarios:
   old primary returns after two failovers: [kill n1, kill n2, kill n3, heal n1, heal]
   successor is wiped while a replica is isolated: [isolate n3, kill n1, kill n2 and replace n2, join n3, heal]
   crash follows a partition: [isolate n1, join n1, kill n2, drain n3, heal]
+  two primaries are isolated in turn: [isolate n1, isolate n2, join n1, join n2 and heal]
+  primary crashes without a quorum of sentinels: [kill s1 s2, kill n1, heal s1, heal]
+  drained replica follows two crashes: [drain n2, kill n1, heal n2, kill n3, heal]
