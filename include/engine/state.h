@@ -243,8 +243,8 @@ bool state_connected(const struct state *s, domain_id a, domain_id b);
 uint32_t state_need_of_members(const struct state *s, uint32_t shard);
 
 /*
- * Returns the outcome of a shard, with the effects of its dependencies. Copy it to keep it across a
- * step or any other evaluation in the same engine.
+ * Returns the outcome of a shard, with the effects of its dependencies. It stays valid until this
+ * state changes, whatever else the engine evaluates.
  */
 const struct outcome *state_outcome(const struct state *s, uint32_t shard);
 /*

@@ -1,14 +1,13 @@
 /*
- * file_replacement - replaces a file that the user has asked to change, by renaming a complete new
- * one
+ * file_replacement - replaces a file by renaming a complete new one
  *
- * Unlike an output file, it is never overwritten in place. It takes two steps, so that several
- * files can be prepared before any of them changes.
+ * Writing and renaming are separate, so that several files can be ready before any of them changes.
  */
 #ifndef IO_FILE_REPLACEMENT_H
 #define IO_FILE_REPLACEMENT_H
 
 #include <stdbool.h>
+#include <stdio.h>
 
 #include "base/mem.h"
 #include "base/strbuf.h"
@@ -16,16 +15,19 @@
 struct replacement {
 	char *path;              /* with symbolic links resolved, so that they aren't replaced */
 	struct strbuf temporary; /* path of the new file; empty if there is none */
+	FILE *out;               /* the new file, until it is finished */
 };
 
 /* Returns what replacing a file would lose, such as "its owner", or NULL. */
 const char *replacement_would_lose(const char *path);
 
 /*
- * Writes the text to disk beside an existing file, with its owner and permissions. Returns false
- * with errno. The caller releases `r` in any case.
+ * Opens `out` beside a file, with its owner, permissions and extended attributes if it exists.
+ * Returns false with errno. The caller releases `r` in any case.
  */
-bool replacement_prepare(struct replacement *r, const char *path, const char *text, size_t len);
+bool replacement_begin(struct replacement *r, const char *path);
+/* Writes `out` to disk, and closes it. Returns false with errno. */
+bool replacement_finish(struct replacement *r);
 /* Renames the new file to the old one's name. Returns false with errno. */
 bool replacement_commit(struct replacement *r);
 /* Deletes the new file unless it was committed. Keeps errno. */

@@ -23,7 +23,6 @@ struct output_file {
 	FILE *out;
 	/* private: the final path without links; NULL for a pipe or device, written directly */
 	char *path;
-	mode_t mode; /* private */
 };
 
 /* A value of errno: the file is one that the program has read. */

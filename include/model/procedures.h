@@ -8,25 +8,25 @@
 #include "model/service.h"
 
 enum procedure {
-	PROCEDURE_PROMOTE,   /* makes another replica the leader */
-	PROCEDURE_ENLIST,    /* lets a standby acknowledge for a leader that still runs */
-	PROCEDURE_START,     /* starts members that wait for an operator */
-	PROCEDURE_FORCE,     /* continues without the majority */
-	PROCEDURE_LOWER,     /* accepts writes with fewer replicas */
-	PROCEDURE_RESTORE,   /* from a backup */
-	PROCEDURE_PREPARE,   /* saves what a restart of a survivor would discard */
-	PROCEDURE_FRESHEST,  /* finds the survivor with the latest writes */
-	PROCEDURE_REJOIN,    /* what must happen before the old members return */
-	PROCEDURE_ABSENT,    /* says which standbys of a primary that ran alone need that */
+	PROCEDURE_PROMOTE,    /* makes another replica the leader */
+	PROCEDURE_ENLIST,     /* lets a standby acknowledge for a leader that still runs */
+	PROCEDURE_START,      /* starts members that wait for an operator */
+	PROCEDURE_FORCE,      /* continues without the majority */
+	PROCEDURE_LOWER,      /* accepts writes with fewer replicas */
+	PROCEDURE_RESTORE,    /* from a backup */
+	PROCEDURE_PREPARE,    /* saves what a restart of a survivor would discard */
+	PROCEDURE_FRESHEST,   /* finds the survivor with the latest writes */
+	PROCEDURE_REJOIN,     /* what must happen before the old members return */
+	PROCEDURE_ABSENT,     /* says which standbys of a primary that ran alone need that */
 	PROCEDURE_FULL_START, /* starts the members after all of them have stopped */
-	PROCEDURE_RAISE,     /* restores the quorum once they are back */
-	PROCEDURE_RECONNECT, /* continues with a new, empty coordinator */
-	PROCEDURE_CATCH_UP,  /* lets a standby get all writes before the leader is shut down */
-	PROCEDURE_FAILBACK,  /* moves back to the old members, if that is no second promotion */
-	PROCEDURE_FOLLOWER,  /* where the manual says how to promote a cluster that follows another */
-	PROCEDURE_HINT,      /* how to get a plan with commands */
-	PROCEDURE_SOURCE,    /* where the manual says all this */
-	PROCEDURE_TESTED,    /* which steps were tested on a real cluster (tests/lab) */
+	PROCEDURE_RAISE,      /* restores the quorum once they are back */
+	PROCEDURE_RECONNECT,  /* continues with a new, empty coordinator */
+	PROCEDURE_CATCH_UP,   /* lets a standby get all writes before the leader is shut down */
+	PROCEDURE_FAILBACK,   /* moves back to the old members, if that is no second promotion */
+	PROCEDURE_FOLLOWER,   /* where the manual says how to promote a cluster that follows another */
+	PROCEDURE_HINT,       /* how to get a plan with commands */
+	PROCEDURE_SOURCE,     /* where the manual says all this */
+	PROCEDURE_TESTED,     /* which steps were tested on a real cluster (tests/lab) */
 	PROCEDURES
 };
 

@@ -352,6 +352,7 @@ struct semantics {
 	/* the file sets these times; otherwise we assume them */
 	bool states_operator, states_restore, states_promote;
 	bool states_lag, states_every;        /* the same, or they follow from the product's settings */
+	bool derives_lag; /* it follows from a setting, which may have its default */
 	struct copies copies;
 	duration elect_after_cut; /* instead of `elect`, after a partition without a quorum */
 	/* `next_leader: first`: the first listed voter that is up leads; else nobody knows which */
@@ -494,7 +495,9 @@ static inline bool semantics_scatter_writes(const struct semantics *sem)
 	return sem->writes_elsewhere && !sem->copies.n;
 }
 
-/* Returns whether a new instance can lead at once, because its provider keeps the data elsewhere. */
+/*
+ * Returns whether a new instance can lead at once, because its provider keeps the data elsewhere.
+ */
 static inline bool semantics_recreate_leader(const struct semantics *sem)
 {
 	return sem->has_leader && !sem->min_fragments && sem->recreate != DURATION_NONE;

@@ -80,7 +80,7 @@ struct member_choice {
 
 static bool is_free_for_member(const struct member_choice *c, domain_id d)
 {
-	if (c->m->domains[d].level != c->m->domains[*shard_places(c->m, c->shard)].level ||
+	if (c->m->domains[d].level != c->m->domains[place_of_first_voter(c->m, c->shard)].level ||
 	    place_written(c->m, d) != d)
 		return false;
 	VEC_EACH(other, &c->chosen)
@@ -96,7 +96,7 @@ static uint64_t cost_of_member(const struct member_choice *c, domain_id d)
 	uint64_t distance = 0;
 	bool is_foreign = true;
 
-	for (domain_id around = *places; !domain_contains(c->m, around, d);
+	for (domain_id around = place_of_first_voter(c->m, c->shard); !domain_contains(c->m, around, d);
 	     around = c->m->domains[around].parent)
 		distance++;
 	for (uint32_t i = 0; i < shard_size(c->m, c->shard); i++)
@@ -121,7 +121,7 @@ static place_list choose_members(const struct model *m, uint32_t service, uint8_
 {
 	CLEANUP(free_pointer) uint32_t *load = xcalloc(m->ndomains, sizeof(*load));
 	struct member_choice c = {m, m->services[service].first_shard, .load = load};
-	const uint8_t own_level = m->domains[*shard_places(m, c.shard)].level;
+	const uint8_t own_level = m->domains[place_of_first_voter(m, c.shard)].level;
 
 	c.level = level ? MIN(level, own_level) : own_level;
 	ARRAY_EACH(place, m->replicas, m->nreplicas)

@@ -1,6 +1,7 @@
 /* cost_lines - puts regressions into words, with one line for those that only differ in places */
 #include "advice/adviser_p.h"
 
+#include "analysis/latency/latency.h"
 #include "base/extent.h"
 #include "model/implied.h"
 #include "output/words/name_words.h"
@@ -34,7 +35,8 @@ static void add_harm_of_regression(struct strbuf *sb, const struct model *m,
 	else if (r->kind == REGRESSION_RISKS_WRITES)
 		sb_add_phrase(sb, m, "may lose up to {time %jd} of writes", (intmax_t)r->after);
 	else if (r->kind == REGRESSION_SLOWER)
-		sb_add_phrase(sb, m, "takes {time %jd} for a write", (intmax_t)r->after);
+		sb_add_phrase(sb, m, "takes {time %jd} for a write%s", (intmax_t)r->after,
+		              model_sets_rtt(m) ? "" : " (estimated)");
 	else
 		sb_add_phrase(sb, m, "pauses {time %jd}", (intmax_t)r->after);
 }
@@ -245,6 +247,13 @@ static void add_worse_event(struct strbuf *sb, const struct diff *d)
 				sb_add_phrase(sb, diff_model(d, DIFF_NEW), costs[event], c->service);
 }
 
+static void add_worse_measure(struct strbuf *sb, const struct setting_change *c)
+{
+	if (c->sense == DIFF_WORSE && c->measure != MEASURES_SETTING)
+		sb_add_phrase(sb, NULL, "{text %s}: {text %s}: %s instead of %s", c->service, c->what,
+		              c->at[DIFF_NEW], c->at[DIFF_OLD]);
+}
+
 const char *name_lesser_cost(struct adviser *adviser, const struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
@@ -259,5 +268,7 @@ const char *name_lesser_cost(struct adviser *adviser, const struct diff *d)
 		add_grown_finding(&text, &d->extents[DIFF_NEW].at[i]);
 	for (size_t i = 0; i < d->breakages.len && !text.len; i++)
 		add_grown_breakage(&text, m, &d->breakages.at[i]);
+	for (size_t i = 0; i < d->requirements.len && !text.len; i++)
+		add_worse_measure(&text, &d->requirements.at[i]);
 	return text.len ? arena_strdup(adviser->results, sb_text(&text)) : NULL;
 }

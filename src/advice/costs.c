@@ -73,7 +73,7 @@ static bool leaves_concerned_findings(const struct trial *t, const bool *concern
 static bool accepts_a_risk(const struct diff *d)
 {
 	VEC_EACH(c, &d->requirements)
-		if (c->sense == DIFF_WORSE && !c->in_sync)
+		if (c->sense == DIFF_WORSE && c->measure == MEASURES_SETTING && !c->in_sync)
 			return true;
 	return false;
 }

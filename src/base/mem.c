@@ -11,6 +11,17 @@
 
 #include "base/platform.h"
 
+/*
+ * AddressSanitizer only sees what malloc() does. Under it, a small vector has no spare room, so
+ * that each new element moves it, and each object of an arena is a block of its own.
+ */
+#ifdef __SANITIZE_ADDRESS__
+enum { IS_SANITIZED = true };
+#else
+enum { IS_SANITIZED = false };
+#endif
+enum { SMALL_VECTOR = 256 }; /* elements; copying more each time would take too long */
+
 static memory_hook *hook;
 
 memory_hook *on_out_of_memory(memory_hook *new_hook)
@@ -103,7 +114,7 @@ void *vec_grown(void *at, size_t *cap, size_t want, size_t size)
 
 	if (grown < 8)
 		grown = 8;
-	if (grown < want)
+	if (grown < want || (IS_SANITIZED && want <= SMALL_VECTOR))
 		grown = want;
 	if (__builtin_mul_overflow(grown, size, &bytes))
 		out_of_memory(SIZE_MAX);
@@ -138,6 +149,8 @@ static struct arena_block *block_for(struct arena *a, size_t size)
 	struct arena_block *newest = a->blocks, *b;
 	size_t usual = newest ? newest->size * 2 : FIRST_BLOCK;
 
+	if (IS_SANITIZED)
+		usual = 0;
 	if (usual > LARGEST_BLOCK)
 		usual = LARGEST_BLOCK;
 	if (newest && size > usual / 4) {
@@ -157,7 +170,7 @@ static void *arena_take(struct arena *a, size_t size, size_t align)
 	struct arena_block *b = a->blocks;
 	size_t start = b ? (b->used + align - 1) & ~(align - 1) : 0;
 
-	if (!b || start > b->size || size > b->size - start) {
+	if (IS_SANITIZED || !b || start > b->size || size > b->size - start) {
 		b = block_for(a, size);
 		start = 0;
 	}

@@ -161,6 +161,19 @@ static void run_pass(struct check c, const struct check_pass *pass, struct analy
 	state_free(trial);
 }
 
+/* Returns a hash of what a finding is about, whatever its words are. */
+static uint64_t hash_facts_of_finding(const struct diag *d)
+{
+	const char *const names[] = {d->code, d->service, d->shard, d->requirement, d->unknown};
+	uint64_t hash = hash_mix(hash_pair(d->pos.line, d->pos.col)) ^ d->severity;
+
+	ARRAY_EACH(name, names, COUNT_OF(names))
+		hash = hash_text(hash, *name);
+	for (const char **domain = d->domains; domain && *domain; domain++)
+		hash = hash_text(hash, *domain);
+	return hash;
+}
+
 /* Removes the findings from `first` on that an earlier pass has reported already. */
 static void drop_repeated_findings(struct diag_list *diags, size_t first)
 {
@@ -169,8 +182,7 @@ static void drop_repeated_findings(struct diag_list *diags, size_t first)
 
 	for (size_t i = 0; i < diags->all.len; i++) {
 		const struct diag *d = &diags->all.at[i];
-		const uint64_t place = (uint64_t)d->pos.line << 32 | d->pos.col;
-		const uint64_t hash = hash_text(hash_text(place, d->code), d->message);
+		const uint64_t hash = hash_facts_of_finding(d);
 
 		if (i < first)
 			table_add(&known, hash, 0);

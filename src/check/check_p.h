@@ -15,6 +15,7 @@
 
 #include "analysis/fault.h"
 #include "analysis/latency/latency.h"
+#include "analysis/quorum_overlap.h"
 #include "analysis/survive/fatal_failures.h"
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
@@ -224,8 +225,6 @@ static inline const char *members_of(const struct check *c)
 {
 	return c->sv->sem.min_fragments ? "replicas" : "instances";
 }
-/* Returns how many replicas of each shard in the class have a vote. */
-uint32_t count_voters(const struct placement_class *f);
 /* Returns whether shards meet the target before any failure. */
 static inline bool is_met_when_healthy(const struct check *c, uint32_t class, enum target target)
 {
@@ -262,10 +261,6 @@ const struct quorums *quorums_with(const struct check *c, const struct placement
                                    int expression);
 
 /* ---- pitfalls.c ---- */
-
-/* Returns whether two separate sets of voters can satisfy the two expressions. */
-bool quorums_can_be_disjoint(const struct check *c, const struct placement_class *f,
-                             enum evaluated_expr one, enum evaluated_expr other);
 
 /* ---- quorum_key.c ---- */
 

@@ -1,15 +1,6 @@
 /* class_queries - facts about placement classes and requirements that several rules need */
 #include "check/check_p.h"
 
-uint32_t count_voters(const struct placement_class *f)
-{
-	uint32_t n = 0;
-
-	for (uint16_t i = 0; i < f->n && !f->copies; i++)
-		n += role_info[f->roles[i]].votes;
-	return n + f->copies;
-}
-
 uint8_t widest_level(const struct survive_requirement *requirement)
 {
 	uint8_t level = LEVEL_SHARED;

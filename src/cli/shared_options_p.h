@@ -139,7 +139,8 @@ extern const char *const outage_words[]; /* by enum fail_on_outage */
 /* A paragraph for the help of commands that take actions. */
 #define ABOUT_ACTIONS \
 	"Actions: kill D..., drain D..., heal [D...], replace D..., cut A B, isolate A, join A [B],\n" \
-	"accept SERVICE[/SHARD], restore SERVICE[/SHARD], add SERVICE[/SHARD] D [ROLE],\n" \
+	"promote SERVICE[/SHARD] [on D], accept SERVICE[/SHARD], restore SERVICE[/SHARD],\n" \
+	"add SERVICE[/SHARD] D [ROLE], " \
 	"remove SERVICE[/SHARD] D, stop SERVICE[/SHARD] [D], repair, slow D... TIME [disk].\n" \
 	"'drain' is a clean shutdown: the last writes are saved, and no replica moves elsewhere.\n" \
 	"'repair' lets time pass, so that systems replace lost replicas automatically. 'slow' adds\n" \

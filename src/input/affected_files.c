@@ -423,6 +423,9 @@ static void take_affected(struct affected_search *s, word_list *paths, word_list
 static void read_scope_of_hook(struct affected_search *s)
 {
 	hook_scope_find(s->in, s->set->command, &s->scope);
+	if (s->scope.has_unread_pattern)
+		print_note(
+			"can't read the hook's 'files' or 'exclude', so this checks every affected file: use a simpler pattern");
 	if (strcmp(s->set->command, "check") != 0 || !is_changed_file(s, PRE_COMMIT_CONFIG) ||
 	    !hook_has_changed_since(s->range.base))
 		return;

@@ -108,9 +108,26 @@ static bool hook_mentions(const struct yaml_node *hook, const char *word)
 /* Returns whether a hook may be silent about an error. */
 static bool is_restricted_hook(const struct yaml_node *hook)
 {
-	return yaml_get(hook, "stages") || yaml_get(hook, "files") || yaml_get(hook, "exclude") ||
-	       hook_mentions(hook, "--select") || hook_mentions(hook, "--ignore") ||
-	       hook_mentions(hook, "never");
+	return yaml_get(hook, "stages") || hook_mentions(hook, "--select") ||
+	       hook_mentions(hook, "--ignore") || hook_mentions(hook, "never");
+}
+
+/* Returns whether only `check` has this `files` or `exclude`, so that `diff` may see more. */
+static bool has_own_pattern(const struct hook_config *config, const struct yaml_node *check,
+                            const char *key)
+{
+	const char *pattern = yaml_text(yaml_get(check, key));
+
+	VEC_EACH(hook, &config->hooks)
+		if (pattern && hook_runs(*hook, "diff") && !yaml_is(yaml_get(*hook, key), pattern))
+			return true;
+	return false;
+}
+
+static bool reports_all_errors(const struct hook_config *config, const struct yaml_node *check)
+{
+	return !is_restricted_hook(check) && !has_own_pattern(config, check, "files") &&
+	       !has_own_pattern(config, check, "exclude");
 }
 
 struct check_hook hook_config_find_check(void)
@@ -127,7 +144,7 @@ struct check_hook hook_config_find_check(void)
 		if (hook_runs(*hook, "check") && !is_skipped_hook(*hook))
 			return (struct check_hook){
 				.may_run = true,
-				.has_run = is_first && hook_is_git() && !is_restricted_hook(*hook),
+				.has_run = is_first && hook_is_git() && reports_all_errors(&config, *hook),
 				.fails_on_warnings = hook_mentions(*hook, "warning"),
 			};
 	}

@@ -28,11 +28,15 @@ static bool add_python_escape(struct strbuf *sb, char c, bool is_in_brackets)
 	return class || (c && !ascii_is_letter(c) && !ascii_is_digit(c));
 }
 
-/* Translates the usual subset into POSIX's extended syntax. Returns false for anything else. */
-static bool add_python_pattern(struct strbuf *sb, const char *pattern)
+/*
+ * Translates the usual subset into POSIX's extended syntax. Returns false for anything else. A
+ * leading ^(?!...) becomes a plain group, and sets *ret_lookahead to the length up to its end.
+ */
+static bool add_python_pattern(struct strbuf *sb, const char *pattern, size_t *ret_lookahead)
 {
 	const bool is_verbose = !strncmp(pattern, "(?x)", strlen("(?x)"));
-	bool is_in_brackets = false;
+	bool is_in_brackets = false, looks_ahead = false;
+	int depth = 0;
 
 	for (const char *at = pattern + (is_verbose ? strlen("(?x)") : 0); *at; at++) {
 		if (*at == '\\') {
@@ -41,18 +45,52 @@ static bool add_python_pattern(struct strbuf *sb, const char *pattern)
 		} else if (is_in_brackets || *at == '[') {
 			is_in_brackets = *at != ']';
 			sb_addc(sb, *at);
-		} else if (!strncmp(at, "(?:", strlen("(?:"))) {
-			sb_addc(sb, '(');
-			at += strlen("?:");
 		} else if (!strncmp(at, "(?", strlen("(?"))) {
-			return false;
+			at += strlen("(?");
+			if (*at == '!' && !strcmp(sb_text(sb), "^"))
+				looks_ahead = true;
+			else if (*at != ':')
+				return false;
+			sb_addc(sb, '(');
+			depth++;
+		} else if (*at == '|' && looks_ahead && !depth) {
+			return false; /* the lookahead wouldn't apply to this alternative */
 		} else if (is_verbose && *at == '#') {
 			at += strcspn(at, "\n") - 1;
 		} else if (!is_verbose || !strchr(" \t\n", *at)) {
 			sb_addc(sb, *at);
+			depth += (*at == '(') - (*at == ')');
+			if (looks_ahead && !depth && !*ret_lookahead)
+				*ret_lookahead = sb->len;
 		}
 	}
 	return true;
+}
+
+static bool compile_python_pattern(struct file_pattern *ret, const char *written)
+{
+	CLEANUP(sb_release) struct strbuf posix = {0}, rest = {0};
+	size_t lookahead = 0;
+
+	if (!add_python_pattern(&posix, written, &lookahead))
+		return false;
+	sb_addf(&rest, "%s%s", lookahead ? "^" : "", sb_text(&posix) + lookahead);
+	if (regcomp(&ret->regex, sb_text(&rest), REG_EXTENDED | REG_NOSUB) != 0)
+		return false;
+	ret->has_lookahead = lookahead > 0;
+	CLEANUP(free_pointer) char *ruled_out = xstrndup(sb_text(&posix), lookahead);
+
+	if (!lookahead || regcomp(&ret->lookahead, ruled_out, REG_EXTENDED | REG_NOSUB) == 0)
+		return true;
+	regfree(&ret->regex);
+	return false;
+}
+
+static bool file_pattern_matches(const struct file_pattern *pattern, const char *path)
+{
+	if (pattern->has_lookahead && regexec(&pattern->lookahead, path, 0, NULL, 0) == 0)
+		return false;
+	return regexec(&pattern->regex, path, 0, NULL, 0) == 0;
 }
 
 /* Returns false if the mapping has a pattern under this key that can't be read. */
@@ -61,12 +99,10 @@ static bool add_file_pattern(struct hook_patterns *all, const struct yaml_node *
 {
 	const char *written = yaml_text(yaml_get(mapping, key));
 	struct file_pattern *pattern = &all->at[all->len];
-	CLEANUP(sb_release) struct strbuf posix = {0};
 
 	if (!written)
 		return true;
-	if (!add_python_pattern(&posix, written) ||
-	    regcomp(&pattern->regex, sb_text(&posix), REG_EXTENDED | REG_NOSUB) != 0)
+	if (!compile_python_pattern(pattern, written))
 		return false;
 	pattern->excludes = !strcmp(key, "exclude");
 	all->len++;
@@ -119,10 +155,10 @@ static void add_patterns_of_hook(struct hook_scope *scope, const struct yaml_nod
 	vec_push(&scope->hooks, (struct hook_patterns){.len = 0});
 	struct hook_patterns *all = &scope->hooks.at[scope->hooks.len - 1];
 
-	scope->is_unknown |= !add_file_pattern(all, root, "files") ||
-	                     !add_file_pattern(all, root, "exclude") ||
-	                     !add_file_pattern(all, hook, "files") ||
-	                     !add_file_pattern(all, hook, "exclude");
+	scope->has_unread_pattern |= !add_file_pattern(all, root, "files") ||
+	                             !add_file_pattern(all, root, "exclude") ||
+	                             !add_file_pattern(all, hook, "files") ||
+	                             !add_file_pattern(all, hook, "exclude");
 }
 
 /* pre-commit doesn't say which hook it runs, so this takes those whose options fit best. */
@@ -148,13 +184,13 @@ void hook_scope_find(const struct input_request *in, const char *command, struct
 		YAML_EACH(hook, yaml_get(repo, "hooks"))
 			if (best && match_hook(hook, command, typed.text) == best)
 				add_patterns_of_hook(ret, root, hook);
-	ret->is_unknown |= !best || (best == 1 && ret->hooks.len > 1);
+	ret->is_unknown = ret->has_unread_pattern || !best || (best == 1 && ret->hooks.len > 1);
 }
 
 static bool patterns_admit(const struct hook_patterns *all, const char *path)
 {
 	VEC_EACH(pattern, all)
-		if ((regexec(&pattern->regex, path, 0, NULL, 0) == 0) == pattern->excludes)
+		if (file_pattern_matches(pattern, path) == pattern->excludes)
 			return false;
 	return true;
 }
@@ -170,8 +206,11 @@ bool hook_scope_admits(const struct hook_scope *scope, const char *path)
 void hook_scope_release(struct hook_scope *scope)
 {
 	VEC_EACH(all, &scope->hooks)
-		VEC_EACH(pattern, all)
+		VEC_EACH(pattern, all) {
 			regfree(&pattern->regex);
+			if (pattern->has_lookahead)
+				regfree(&pattern->lookahead);
+		}
 	vec_free(&scope->hooks);
 }
 

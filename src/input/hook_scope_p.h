@@ -12,7 +12,8 @@
 struct hook_patterns {
 	struct file_pattern {
 		regex_t regex;
-		bool excludes;
+		regex_t lookahead; /* what a leading ^(?!...) rules out */
+		bool has_lookahead, excludes;
 	} at[4];
 	size_t len;
 };
@@ -20,6 +21,7 @@ struct hook_patterns {
 struct hook_scope {
 	/* of the hooks with the options of this run. They all give the same answer for a file */
 	VEC(struct hook_patterns) hooks;
+	bool has_unread_pattern;
 	bool is_unknown; /* no hook fits, or a pattern can't be read */
 };
 

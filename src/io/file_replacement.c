@@ -60,41 +60,48 @@ static bool copy_attributes(int fd, const struct stat *old)
 	       fchmod(fd, old->st_mode & 07777) == 0;
 }
 
-static bool write_to_disk(int fd, const char *text, size_t len)
+static bool set_usual_mode(int fd)
 {
-	while (len) {
-		ssize_t n = write(fd, text, len);
+	const mode_t mask = umask(0);
 
-		if (n < 0)
-			return false;
-		text += n;
-		len -= (size_t)n;
-	}
-	return fsync(fd) == 0;
+	umask(mask);
+	return fchmod(fd, 0666 & ~mask) == 0;
 }
 
-bool replacement_prepare(struct replacement *r, const char *path, const char *text, size_t len)
+bool replacement_begin(struct replacement *r, const char *path)
 {
 	struct stat old;
+	const bool exists = stat(path, &old) == 0;
 
-	*r = (struct replacement){.path = path_real(path)};
-	if (!r->path || stat(r->path, &old) != 0 || access(r->path, W_OK) != 0)
+	*r = (struct replacement){.path = exists ? path_real(path) : xstrdup(path)};
+	if (!r->path)
 		return false;
 	sb_addf(&r->temporary, "%s.XXXXXX", r->path);
-	int fd = mkstemp(r->temporary.text);
+	const int fd = mkstemp(r->temporary.text);
 
 	if (fd < 0) {
 		sb_clear(&r->temporary);
 		return false;
 	}
+	r->out = fdopen(fd, "w");
+	if (!r->out) {
+		unlink(r->temporary.text);
+		out_of_memory(0);
+	}
+	if (!exists)
+		return set_usual_mode(fd);
 	platform_copy_extended_attributes(r->path, fd);
-	if (copy_attributes(fd, &old) && write_to_disk(fd, text, len))
-		return close(fd) == 0;
-	int error = errno;
+	return copy_attributes(fd, &old);
+}
 
-	close(fd);
-	errno = error;
-	return false;
+bool replacement_finish(struct replacement *r)
+{
+	FILE *out = r->out;
+
+	if (fflush(out) != 0 || fsync(fileno(out)) != 0)
+		return false;
+	r->out = NULL;
+	return fclose(out) == 0;
 }
 
 /* Makes a file's new name outlast a power failure. Some file systems can't, which is no error. */
@@ -122,6 +129,8 @@ void replacement_release(struct replacement *r)
 {
 	int error = errno;
 
+	if (r->out)
+		fclose(r->out);
 	if (r->temporary.len)
 		unlink(r->temporary.text);
 	free_all(r->path, r->temporary.text);
@@ -133,7 +142,11 @@ void replacement_release(struct replacement *r)
 bool replacements_add(replacements *all, const char *path, const char *text, size_t len)
 {
 	vec_push(all, (struct replacement){.path = NULL});
-	return replacement_prepare(&all->at[all->len - 1], path, text, len);
+	struct replacement *r = &all->at[all->len - 1];
+
+	if (access(path, W_OK) != 0 || !replacement_begin(r, path))
+		return false;
+	return fwrite(text, 1, len, r->out) == len && replacement_finish(r);
 }
 
 const char *replacements_commit(replacements *all)

@@ -5,7 +5,7 @@
  * the end, it is copied to a temporary name in the target directory and renamed.
  *
  * Some files can't be replaced: those mounted into a container, those in a read-only directory, and
- * those that would get another owner. They are overwritten.
+ * those that would lose their owner or their hard links. They are overwritten.
  */
 #include "io/output_file.h"
 
@@ -21,6 +21,7 @@
 #include "base/path.h"
 #include "base/platform.h"
 #include "base/table.h"
+#include "io/file_replacement.h"
 
 #define ROOM ((off_t)1 << 20) /* bytes by which a file must be able to grow */
 
@@ -80,22 +81,20 @@ int output_file_write_error(FILE *file)
 	return error == ENOSPC || error == EDQUOT || error == EFBIG ? error : 0;
 }
 
-/*
- * Creates a file next to `path` for reading and writing. The caller frees `ret_name`. Returns NULL
- * with errno.
- */
-static FILE *open_next_to(const char *path, char **ret_name)
+/* Opens an unnamed file next to `path` for reading and writing. Returns NULL with errno. */
+static FILE *open_next_to(const char *path)
 {
-	struct strbuf name = {0};
+	CLEANUP(sb_release) struct strbuf name = {0};
 	FILE *file = NULL;
 
 	sb_addf(&name, "%s.XXXXXX", path);
 	int fd = mkstemp(name.text);
-	if (fd >= 0)
+	if (fd >= 0) {
+		unlink(name.text);
 		file = fdopen(fd, "w+");
+	}
 	if (!file)
 		check_memory();
-	*ret_name = name.text;
 	return file;
 }
 
@@ -119,10 +118,8 @@ bool output_file_begin(struct output_file *w, const char *path)
 {
 	struct stat st;
 	bool is_there = stat(path, &st) == 0;
-	mode_t mask = umask(0);
 
-	umask(mask);
-	*w = (struct output_file){.mode = is_there ? st.st_mode & 0777 : 0666 & ~mask};
+	*w = (struct output_file){0};
 	if (is_there && (!S_ISREG(st.st_mode) || names_open_descriptor(path))) {
 		w->out = fopen(path, "a");
 		return w->out != NULL;
@@ -132,10 +129,7 @@ bool output_file_begin(struct output_file *w, const char *path)
 	w->path = path_real(path);
 	if (!w->path)
 		w->path = xstrdup(path);
-	CLEANUP(free_pointer) char *name = NULL;
-	w->out = open_next_to(w->path, &name);
-	if (w->out)
-		unlink(name);
+	w->out = open_next_to(w->path);
 	if (!w->out && is_there)
 		w->out = open_elsewhere();
 	if (!w->out) {
@@ -157,36 +151,14 @@ static bool copy(FILE *from, FILE *to)
 	return !ferror(from);
 }
 
-/* Copies the owner and mode of the file that will be replaced. */
-static bool keep_attributes(const struct output_file *w, int fd)
-{
-	struct stat old, new;
-
-	if (stat(w->path, &old) == 0 && fstat(fd, &new) == 0 &&
-	    (old.st_uid != new.st_uid || old.st_gid != new.st_gid) &&
-	    fchown(fd, old.st_uid, old.st_gid) != 0)
-		return false;
-	return fchmod(fd, w->mode) == 0;
-}
-
 /* Replaces the file after the new one is complete and on disk. */
 static bool replace(struct output_file *w)
 {
-	CLEANUP(free_pointer) char *name = NULL;
-	FILE *file = open_next_to(w->path, &name);
-	bool ok = file && keep_attributes(w, fileno(file)) && copy(w->out, file) &&
-	          fflush(file) == 0 && fsync(fileno(file)) == 0;
+	CLEANUP(replacement_release) struct replacement r = {0};
 
-	if (file)
-		ok = fclose(file) == 0 && ok;
-	ok = ok && rename(name, w->path) == 0;
-	if (file && !ok) {
-		int error = errno;
-
-		unlink(name);
-		errno = error;
-	}
-	return ok;
+	if (!replacement_begin(&r, w->path) || !copy(w->out, r.out))
+		return false;
+	return replacement_finish(&r) && replacement_commit(&r);
 }
 
 /* Allocates the space before overwriting, so that a full disk doesn't destroy the old content. */
@@ -215,6 +187,8 @@ static bool overwrite(struct output_file *w)
 
 static bool replace_or_overwrite(struct output_file *w)
 {
+	if (replacement_would_lose(w->path))
+		return overwrite(w);
 	if (replace(w))
 		return true;
 	int error = errno;

@@ -80,14 +80,27 @@ static enum verb verb_meant_by(const char *word)
 		const char *word;
 		enum verb verb;
 	} usual[] = {
-		{"crash", VERB_KILL},          {"down", VERB_KILL},      {"fail", VERB_KILL},
-		{"lose", VERB_KILL},           {"poweroff", VERB_KILL},  {"reboot", VERB_DRAIN},
-		{"restart", VERB_DRAIN},       {"shutdown", VERB_DRAIN}, {"upgrade", VERB_DRAIN},
-		{"recover", VERB_HEAL},        {"start", VERB_HEAL},     {"up", VERB_HEAL},
-		{"partition", VERB_ISOLATE},   {"leave", VERB_REMOVE},   {"force-leave", VERB_REMOVE},
+		{"crash", VERB_KILL},
+		{"down", VERB_KILL},
+		{"fail", VERB_KILL},
+		{"lose", VERB_KILL},
+		{"poweroff", VERB_KILL},
+		{"reboot", VERB_DRAIN},
+		{"restart", VERB_DRAIN},
+		{"shutdown", VERB_DRAIN},
+		{"upgrade", VERB_DRAIN},
+		{"recover", VERB_HEAL},
+		{"start", VERB_HEAL},
+		{"up", VERB_HEAL},
+		{"partition", VERB_ISOLATE},
+		{"leave", VERB_REMOVE},
+		{"force-leave", VERB_REMOVE},
 		{"decommission", VERB_REMOVE},
 		/* as in the steps of a recovery plan */
-		{"lower", VERB_ACCEPT}, {"make", VERB_ACCEPT}, {"force", VERB_ACCEPT}, {"redeploy", VERB_ADD},
+		{"lower", VERB_ACCEPT},
+		{"make", VERB_ACCEPT},
+		{"force", VERB_ACCEPT},
+		{"redeploy", VERB_ADD},
 	};
 
 	for (size_t i = 0; i < COUNT_OF(usual); i++)

@@ -423,11 +423,20 @@ static void await_background(struct terminal_session *s)
 	}
 }
 
+/* Stops a background job, with the SIGTTOU that it gets for this call, until `fg` or its end. */
+static void wait_for_foreground(void)
+{
+	while (!end_signal_has_arrived() && tcdrain(STDOUT_FILENO) != 0 && errno == EINTR)
+		continue;
+}
+
 /* Suspends the program if that was requested, and paints the screen again when it continues. */
 static void follow_job_control(struct terminal_session *s)
 {
 	if (suspend_requested)
 		suspend();
+	if (continued)
+		wait_for_foreground();
 	if (continued && !end_signal_has_arrived()) {
 		continued = 0;
 		restore_enable_modes(s->input.mouse);

@@ -214,9 +214,14 @@ static void begin_node(struct events *es)
 		end_recordings_of_node(es);
 }
 
+/* Accepts further documents only if they are empty, as after a trailing `---`. */
 static void begin_document(struct events *es)
 {
 	if (!es->documents++)
+		return;
+	const struct node_event *content = yaml_reader_next(es->reader);
+
+	if (content && content->kind == EVENT_SCALAR && content->plain && !content->len)
 		return;
 	load_error(es->errors, SEVERAL_DOCUMENTS, es->now.pos, MSG_SECOND_DOCUMENT);
 	events_stop(es);

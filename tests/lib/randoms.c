@@ -364,10 +364,10 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_addf(sb, "    empty: %s\n", PICK(r, empties));
 	if (plays(p, PLAY_EMPTY) && rng_percent(r, 40))
 		sb_addf(sb, "    start_empty: %s\n    lower_quorum: %s\n", sb->len % 3 ? "accept" : "auto",
-		        sb->len % 2 ? "accept" :
+		        sb->len % 2      ? "accept" :
 		        sb->len % 8 == 2 ? "planned" :
-		        sb->len % 4 ? "on-leader" :
-		                      "never");
+		        sb->len % 4      ? "on-leader" :
+		                           "never");
 	if (plays(p, PLAY_SEATS) && r->state % 5 < 2)
 		sb_add(sb, "    promoted_by: manager\n");
 	if (plays(p, PLAY_FOLLOWERS) && r->state % 3 == 0)

@@ -241,7 +241,7 @@ static const struct eval *evaluation_of(struct engine *e, transition_id t, size_
 		return transition_eval(e, t);
 	const struct step_input input = transition_input(e, t);
 
-	e->eval.serving.replicas.before = &e->shard_states.at[e->transitions.at[t].before];
+	e->eval.serving.replicas.before = &e->shard_states.at[e->transitions.at[t]->before];
 	e->eval.serving.replicas.faults_marked = input.faults;
 	e->eval.serving.replicas.events = input.events;
 	e->eval.serving.replicas.partition = input.partition;
@@ -312,7 +312,8 @@ static uint64_t hash_members(const struct model *m)
 
 uint64_t shard_view_hash_state(const struct state *s)
 {
-	const struct state_key *key = &s->engine->shard_state_keys.at[s->engine->transitions.at[s->at[0]].after];
+	const struct state_key *key =
+		&s->engine->shard_state_keys.at[s->engine->transitions.at[s->at[0]]->after];
 	uint64_t hash = hash_mix(hash_bytes(key->bytes, key->len)) + hash_members(s->model);
 
 	hash = hash_mix(hash) + hash_bytes(s->mark, s->model->ndomains);

@@ -52,6 +52,8 @@ def is_in_line(entry: dict[str, str], line: str) -> bool:
         return "a pattern fits" in line
     if entry["id"].endswith("copies") and "has a copy" in line:
         return True
+    if "service" not in entry:
+        return entry["text"] in line
     return all(part in line for part in entry["text"].split(entry["service"]))
 
 

@@ -104,7 +104,8 @@ static bool is_enough(const struct shard_facts *s, const struct shard_condition 
 
 		leads |=
 			(same ? g->now.config.roles[r->was[i]] : r->roles[i]) == ROLE_VOTER && (s->sem->min_fragments ? keeps : ready);
-		leads |= r->was[i] == NOBODY && r->roles[i] == ROLE_VOTER && semantics_recreate_leader(s->sem);
+		leads |= r->was[i] == NOBODY && r->roles[i] == ROLE_VOTER &&
+		         semantics_recreate_leader(s->sem);
 		has_data |= keeps;
 	}
 	return lists_leader(s, r) && leads && has_data;

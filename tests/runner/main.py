@@ -5,7 +5,7 @@
   tests/run 'kafka-*'              by a pattern for names
   tests/run tests/cli/whatif       by file or directory
 
-FAULTLINE_CASES=10% plays fewer random cases, and FAULTLINE_EVERY=5 runs every fifth test.
+FAULTLINE_CASES=10% plays fewer random cases, and FAULTLINE_EVERY=5 runs every fifth test. With 5+2, it skips two first.
 """
 import argparse
 import collections
@@ -27,7 +27,7 @@ from .mock_tools import was_sampled_anew
 from .program import TESTS, TOP, Miss, Skip
 from .recordings import visible
 from .silence import report_passing_tests
-from .suite import Entry, find_tests, in_parallel, sandbox
+from .suite import Entry, find_tests, in_parallel, sandbox, take_sample
 from .yaml_files import apply_updates
 
 USUAL_PROGRAM = str(TOP / "build/release/faultline")
@@ -134,7 +134,7 @@ def run_tests(entries: list[Entry], options: argparse.Namespace) -> int:
     for entry, outcome in in_parallel(functools.partial(play, options), entries, options.jobs):
         report(entry, outcome, options.program)
         outcomes.append((entry, outcome))
-        if len(outcomes) % 500 == 0:
+        if len(outcomes) % max(100, len(entries) // 12) == 0:
             print(f"cases: {len(outcomes)} of {len(entries)}", flush=True)
         if options.fail_fast and outcome.state == "failed":
             break
@@ -166,7 +166,7 @@ def parse_options() -> argparse.Namespace:
 
 def main() -> int:
     options = parse_options()
-    entries = find_tests(options.tests)[::int(os.environ.get("FAULTLINE_EVERY") or 1)]
+    entries = take_sample(find_tests(options.tests), os.environ.get("FAULTLINE_EVERY") or "1")
     if options.list:
         print("\n".join(f"{test.name}\t{os.path.relpath(path)}" for path, test in entries))
         return 0

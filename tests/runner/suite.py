@@ -48,14 +48,19 @@ def _read(path: Path) -> Sequence[Test]:
     return list(getattr(importlib.import_module(path.stem), "CASES", []))
 
 
+def _named(files: list[Path], pattern: str) -> list[Entry]:
+    return [Entry(path, test) for path in files for test in _read(path) if fnmatch.fnmatchcase(test.name, pattern)]
+
+
 def _select(files: list[Path], word: str) -> list[Entry]:
     place = Path(word).resolve()
     if "/" in word or place.suffix in (".yaml", ".py"):
         chosen = [place] if place.is_file() else [path for path in files if place in path.parents]
         return [Entry(path, test) for path in chosen for test in _read(path)]
     if not set("*?[") & set(word):  # parsing all files takes longer than most tests
-        files = [path for path in files if path.suffix == ".py" or word.encode() in path.read_bytes()]
-    return [Entry(path, test) for path in files for test in _read(path) if fnmatch.fnmatchcase(test.name, word)]
+        mentioning = [path for path in files if word.encode() in path.read_bytes()]
+        return _named(mentioning, word) or _named([path for path in files if path.suffix == ".py"], word)
+    return _named(files, word)
 
 
 def find_tests(words: Sequence[str]) -> list[Entry]:
@@ -74,6 +79,12 @@ def find_tests(words: Sequence[str]) -> list[Entry]:
     gc.freeze()
     gc.enable()
     return list(found.values())
+
+
+def take_sample(entries: list[Entry], every: str) -> list[Entry]:
+    """Returns every Nth test for "N", and skips K first for "N+K"."""
+    step, _, skipped = every.partition("+")
+    return entries[int(skipped or 0)::int(step)]
 
 
 @functools.cache

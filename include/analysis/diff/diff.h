@@ -53,6 +53,11 @@ struct diff *diff_new(const struct diff_file files[DIFF_SIDES]);
  */
 bool diff_align_standbys(struct model *old, const struct model *now);
 /*
+ * The same for an `rpo` or `rto` that is equal for all failures, and a mapping in only one of the
+ * models. `check` has a finding for each entry of a mapping, but only one for a single value.
+ */
+bool diff_align_limits(struct model *old, const struct model *now);
+/*
  * Returns whether a finding makes the only side that has it worse. Of the notes, FL402 and FL449
  * do.
  */

@@ -29,7 +29,9 @@ void document_add_repairs(struct document *doc, const struct state *s);
 void document_add_data_conditions(struct document *doc, const struct state *s);
 /* Adds how to start the services whose members are all down, and race for the lead. */
 void document_add_start_rule(struct document *doc, const struct state *s);
-/* Adds each line of a procedure, with its command in backticks. `subject` and `text` can be NULL. */
+/*
+ * Adds each line of a procedure, with its command in backticks. `subject` and `text` can be NULL.
+ */
 void document_add_instructions(struct document *doc, enum document_label label, const char *subject,
                                const char *text);
 

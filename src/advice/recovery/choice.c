@@ -76,7 +76,8 @@ struct recovery_choice choose_recovery(const struct state *s, uint32_t shard,
 		return choose_without_copy(s, shard, &mildest, &restore);
 	if (now.loss.verdict == DATA_BACKUP && !keeps_every_write(&now, &mildest) &&
 	    shard_has_chosen_machines(model_of_state(s), shard))
-		return (struct recovery_choice){.first = restore, .other = mildest}; /* only a part is left */
+		return (struct recovery_choice){.first = restore,
+		                                .other = mildest}; /* only a part is left */
 	mildest.may_be_stale = !keeps_every_write(&now, &mildest) &&
 	                       !has_fresh_survivor(s, shard, &mildest);
 	if (now.way == WAY_RESTORE || mildest.may_be_stale || may_backup_be_newer(&now, &mildest))

@@ -10,8 +10,9 @@ static condition_set read_condition(const char **line)
 		const char *text;
 		enum line_condition condition;
 	} tags[] = {
-		{"[if alone] ", IF_ALONE},     {"[if several] ", IF_SEVERAL}, {"[if enough] ", IF_ENOUGH},
-		{"[if learner] ", IF_LEARNER}, {"[if arbiter] ", IF_ARBITER}, {"[if unpromoted] ", IF_UNPROMOTED},
+		{"[if alone] ", IF_ALONE},     {"[if several] ", IF_SEVERAL},
+		{"[if enough] ", IF_ENOUGH},   {"[if learner] ", IF_LEARNER},
+		{"[if arbiter] ", IF_ARBITER}, {"[if unpromoted] ", IF_UNPROMOTED},
 	};
 
 	ARRAY_EACH(tag, tags, COUNT_OF(tags)) {

@@ -48,11 +48,11 @@ void add_step_notes(struct arena *arena, struct recovery_step *step);
 
 /* What a line of a procedure can require, with a prefix such as "[if several] ". */
 enum line_condition {
-	IF_ALONE = 1 << 0,   /* at most one member with data survives */
-	IF_SEVERAL = 1 << 1, /* more do */
-	IF_ENOUGH = 1 << 2,  /* they accept writes after this step */
-	IF_LEARNER = 1 << 3, /* one of them is a learner */
-	IF_ARBITER = 1 << 4, /* the shard has an arbiter, up or not */
+	IF_ALONE = 1 << 0,      /* at most one member with data survives */
+	IF_SEVERAL = 1 << 1,    /* more do */
+	IF_ENOUGH = 1 << 2,     /* they accept writes after this step */
+	IF_LEARNER = 1 << 3,    /* one of them is a learner */
+	IF_ARBITER = 1 << 4,    /* the shard has an arbiter, up or not */
 	IF_UNPROMOTED = 1 << 5, /* the primary stays, and the plan has promoted nobody */
 };
 typedef unsigned condition_set;
@@ -89,7 +89,7 @@ struct prescription {
 	bool reacts_to_accept;    /* `accept` affects the shard, even if another action is chosen */
 	bool has_choice, keeps_leader, is_switchover; /* as in struct recovery_step */
 	bool has_surviving_copy;                      /* a member with data is up */
-	bool may_be_stale;     /* as in struct recovery_step */
+	bool may_be_stale;                            /* as in struct recovery_step */
 	bool leaves_cluster;   /* a second cluster takes over, without any member of the first */
 	bool lacks_procedures; /* none of the product's fit this design */
 	struct outcome accepted;       /* the outcome after `accept`, the forced recovery */

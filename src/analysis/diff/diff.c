@@ -5,14 +5,13 @@
 #include "analysis/diff/diff_p.h"
 #include "base/extent.h"
 #include "base/mem.h"
-#include "model/delays.h"
 
 static uint32_t *make_unmatched_map(struct arena *a, size_t n)
 {
 	return memset(arena_alloc(a, (n + 1) * sizeof(uint32_t)), 0xff, n * sizeof(uint32_t));
 }
 
-static struct diff *diff_begin(const struct diff_file files[DIFF_SIDES])
+struct diff *diff_begin(const struct diff_file files[DIFF_SIDES])
 {
 	struct diff *d = xcalloc(1, sizeof(*d));
 
@@ -90,6 +89,7 @@ struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bo
 	diff_drop_harmless_shared(d);
 	diff_excuse_stated_delays(d);
 	diff_withdraw_doubtful_gains(d);
+	diff_find_total_losses(d);
 	conclude_diff(d);
 	return d;
 }
@@ -114,53 +114,6 @@ struct diff_overlap diff_find_overlap(const struct model *old, const struct mode
 		common.domains += *match != NO_MATCH;
 	diff_free(d);
 	return common;
-}
-
-/* Returns whether a shard has the same members, and only its voters and standbys swap places. */
-static bool only_reorders_standbys(const struct diff *d, uint32_t former, uint32_t shard)
-{
-	const struct model *old = diff_model(d, DIFF_OLD), *now = diff_model(d, DIFF_NEW);
-	const uint32_t n = shard_size(now, shard);
-	const uint8_t *roles = shard_roles(now, shard);
-	uint64_t balance = 0;
-
-	if (shard_size(old, former) != n || memcmp(shard_roles(old, former), roles, n) != 0 ||
-	    shard_own_delays(old, former))
-		return false;
-	for (uint32_t i = 0; i < n; i++) {
-		const domain_id was = shard_places(old, former)[i];
-		const domain_id is = d->places[DIFF_NEW][shard_places(now, shard)[i]];
-
-		if (was != is && (!i || (roles[i] != ROLE_VOTER && roles[i] != ROLE_STANDBY)))
-			return false;
-		balance += hash_mix(was) - hash_mix(is);
-	}
-	return !balance;
-}
-
-bool diff_align_standbys(struct model *old, const struct model *now)
-{
-	struct diff *d = NULL;
-	bool has_any = false;
-
-	ARRAY_EACH(sv, now->services, now->nservices) {
-		if (sv->sem.failover != FAILOVER_REFILL)
-			continue;
-		d = d ? d : diff_begin((struct diff_file[]){{.model = old}, {.model = now}});
-		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-			const uint32_t former = d->shards[DIFF_NEW][shard];
-
-			if (former == NO_MATCH || shard_semantics(old, former)->failover != FAILOVER_REFILL ||
-			    !only_reorders_standbys(d, former, shard))
-				continue;
-			has_any = true;
-			for (uint32_t i = 0; i < shard_size(now, shard); i++)
-				old->replicas[old->first_replica[former] + i] =
-					d->places[DIFF_NEW][shard_places(now, shard)[i]];
-		}
-	}
-	diff_free(d);
-	return has_any;
 }
 
 void diff_keep_new_findings(const struct diff_file *old, const struct model *now,

@@ -10,6 +10,11 @@
 #include "analysis/diff/diff_result.h"
 #include "base/table.h"
 
+/* ---- diff.c ---- */
+
+/* Matches the items of two files, and compares nothing yet. The caller frees the result. */
+struct diff *diff_begin(const struct diff_file files[DIFF_SIDES]);
+
 /* ---- pair_shards.c ---- */
 
 /* Matches services and shards, also renamed ones, and sets `shards_only` and `same_shards`. */
@@ -49,6 +54,12 @@ bool diff_level_covers(const struct diff *d, struct file_level outer, struct fil
 bool diff_failure_includes(const struct diff *d, enum diff_side side,
                            const struct survive_requirement *more,
                            const struct survive_requirement *less);
+/*
+ * Returns the smallest failure in the `survive` of a side's service that includes one domain at a
+ * level of the new file, or NULL.
+ */
+const struct survive_requirement *diff_required_failure(const struct diff *d, enum diff_side side,
+                                                        const struct service *sv, uint8_t level);
 
 /* ---- limit_changes.c ---- */
 
@@ -69,6 +80,10 @@ void diff_pair_places(struct diff *d);
 duration diff_accepted_pause(const struct diff *d, uint32_t service);
 /* Makes a pause a kind of harm if it is longer than accepted. Beyond that, it is up to `rto`. */
 void diff_rank_pause(struct level_harm *r, duration accepted);
+/* Returns a service's result at a level, both with the numbers of the new file. */
+const struct level_harm *diff_result_on_side(const struct diff *d, enum diff_side side,
+                                             const struct service_results *all, uint32_t service,
+                                             uint8_t level);
 /* Returns `marks`, which are for the new file, for the compared services of a side. */
 const bool *diff_marks_on_side(struct diff *d, enum diff_side side, const bool *marks);
 /* Returns the change from one loss to another, without a level. */
@@ -79,6 +94,13 @@ void diff_find_results(struct diff *d);
 void diff_find_data_results(struct diff *d);
 /* ... and for partitions, from `tried_partitions` and `worst`. */
 void diff_find_partitions(struct diff *d);
+
+/* ---- recovery_changes.c and total_loss.c, which add to `requirements` ---- */
+
+/* Compares how a person brings back a service of the new file. It needs `worst`. */
+void diff_compare_recoveries(struct diff *d, uint32_t service);
+/* Compares how many failures lose all copies. It needs the other changes of shards. */
+void diff_find_total_losses(struct diff *d);
 
 /* ---- shared_domains.c ---- */
 

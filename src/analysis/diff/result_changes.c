@@ -40,10 +40,9 @@ duration diff_accepted_pause(const struct diff *d, uint32_t service)
 	return duration_max(before, now) == now ? before : now;
 }
 
-/* Returns a service's result at a level, both with the numbers of the new file. */
-static const struct level_harm *result_on_side(const struct diff *d, enum diff_side side,
-                                               const struct service_results *all, uint32_t service,
-                                               uint8_t level)
+const struct level_harm *diff_result_on_side(const struct diff *d, enum diff_side side,
+                                             const struct service_results *all, uint32_t service,
+                                             uint8_t level)
 {
 	if (side == DIFF_NEW)
 		return &all[service].at[level_index(level)];
@@ -53,7 +52,7 @@ static const struct level_harm *result_on_side(const struct diff *d, enum diff_s
 static const struct level_harm *worst_failure_on(const struct diff *d, enum diff_side side,
                                                  const struct result_change *c)
 {
-	return result_on_side(d, side, d->worst[side], c->service, c->level);
+	return diff_result_on_side(d, side, d->worst[side], c->service, c->level);
 }
 
 /* Raises both sides of a change to these results, and judges it. */
@@ -62,7 +61,7 @@ static void raise_result_change(const struct diff *d, struct result_change *c,
 {
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 		level_harm_merge(&c->at[side],
-		                 result_on_side(d, side, results[side], c->service, c->level));
+		                 diff_result_on_side(d, side, results[side], c->service, c->level));
 		diff_rank_pause(&c->at[side], diff_accepted_pause(d, c->service));
 	}
 	c->requests_sense = sense_of_part(c, RESULT_REQUESTS);
@@ -84,40 +83,6 @@ static void compare_failures(struct diff *d, uint32_t service, uint8_t level)
 		vec_push(&d->results[ON_FAILURE], listed);
 	if (any.requests_sense || any.loss_sense)
 		vec_push(&d->results[ON_OTHER_ROLES], any);
-}
-
-static bool has_recovery_doubled(duration before, duration now)
-{
-	return before > 0 && before != DURATION_NONE && now != DURATION_NONE && now - before > before;
-}
-
-/* Adds the first recovery by hand that takes more than twice as long on a side without an `rto`. */
-static void find_slow_recovery(struct diff *d, uint32_t service, enum diff_side slow)
-{
-	const struct model *m = diff_model(d, DIFF_NEW);
-	const uint32_t own = slow == DIFF_NEW ? service : d->services[DIFF_NEW][service];
-
-	if (diff_model(d, slow)->services[own].rto.set)
-		return;
-	for (uint8_t i = (uint8_t)(m->nlevels + 1); i-- > 0;) {
-		const uint8_t level = i ? i : LEVEL_SHARED;
-		duration times[DIFF_SIDES];
-
-		if (i && !d->old_level[level])
-			continue;
-		for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-			times[side] = result_on_side(d, side, d->worst[side], service, level)->by_hand;
-		if (!has_recovery_doubled(times[!slow], times[slow]))
-			continue;
-		const struct setting_change change = {
-			.service = diff_name_in(m, m->services[service].name),
-			.what = "recovery by hand, without an rto",
-			.at = {diff_time_words(d, times[DIFF_OLD]), diff_time_words(d, times[DIFF_NEW])},
-			.sense = slow == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER};
-
-		vec_push(&d->requirements, change);
-		return;
-	}
 }
 
 const bool *diff_marks_on_side(struct diff *d, enum diff_side side, const bool *marks)
@@ -168,8 +133,7 @@ void diff_find_results(struct diff *d)
 				compare_failures(d, v, level);
 		if (old->nshared || new->nshared)
 			compare_failures(d, v, LEVEL_SHARED);
-		find_slow_recovery(d, v, DIFF_NEW);
-		find_slow_recovery(d, v, DIFF_OLD);
+		diff_compare_recoveries(d, v);
 	}
 }
 

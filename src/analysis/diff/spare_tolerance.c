@@ -84,10 +84,10 @@ static void unmark_missed(const struct diff *d, const struct diag_list *findings
 			set_for_owner(d, diff_service_named(d, findings->all.at[i].service), false, ret);
 }
 
-/* In-sync replicas beyond the second only protect writes from several failures. */
+/* Copies and in-sync replicas beyond the second only protect writes from several failures. */
 static bool gives_up_spare_copies(const struct setting_change *c)
 {
-	return c->sense == DIFF_WORSE && c->in_sync >= 2;
+	return c->sense == DIFF_WORSE && (c->in_sync >= 2 || c->measure == MEASURES_TOTAL_LOSS);
 }
 
 /* Marks the services that have lost a finding, meet their `survive`, and are no worse otherwise. */

@@ -1,11 +1,12 @@
 /*
- * stated_delays - excuses a loss that only grows because the file now states what we had assumed
+ * stated_delays - excuses a loss that only differs from one that we had assumed
  *
  * `check` asks for `lag` and `every`. The answer changes nothing in the cluster.
  */
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
+#include "analysis/survive/survive.h"
 #include "model/delays.h"
 #include "model/recovery_limits.h"
 
@@ -23,6 +24,13 @@ static bool states_delay(const struct model *m, const struct service *sv, bool o
 	return false;
 }
 
+static bool keeps_system(const struct diff *d, uint32_t service)
+{
+	const struct service *old = &diff_model(d, DIFF_OLD)->services[d->services[DIFF_NEW][service]];
+
+	return !strcmp(old->sem.system, diff_model(d, DIFF_NEW)->services[service].sem.system);
+}
+
 /* Returns whether the old loss is a time that we assumed, and the new one the stated time. */
 static bool replaces_assumed_delay(const struct diff *d, uint32_t service,
                                    const struct result_change *c)
@@ -35,7 +43,7 @@ static bool replaces_assumed_delay(const struct diff *d, uint32_t service,
 		return false;
 	const struct service *was = &old->services[d->services[DIFF_NEW][service]];
 
-	if (strcmp(was->sem.system, new->services[service].sem.system) != 0)
+	if (!keeps_system(d, service))
 		return false; /* that does change the cluster */
 	for (int of_backup = 0; of_backup < 2; of_backup++)
 		if (before == (of_backup ? was->sem.backup_interval : was->sem.lag) &&
@@ -61,10 +69,38 @@ static bool is_stated_within_limit(const struct diff *d, const struct result_cha
 	return false;
 }
 
+/* Returns whether the loss on a side is the lag that we assume, and its failure may lose that. */
+static bool is_assumed_within_limit(const struct diff *d, enum diff_side side,
+                                    const struct result_change *c)
+{
+	const struct model *m = diff_model(d, side);
+	const uint32_t service = side == DIFF_NEW ? c->service : d->services[DIFF_NEW][c->service];
+	const struct service *sv = &m->services[service];
+	const struct survive_requirement *failure = diff_required_failure(d, side, sv, c->level);
+	const duration loss = harm_loss(&c->at[side]).limit;
+
+	if (loss <= 0 || loss == DURATION_NONE || loss != sv->sem.lag)
+		return false;
+	/* within one system, a derived lag only differs if the file has changed its setting */
+	if (sv->sem.derives_lag ? keeps_system(d, c->service) : states_delay(m, sv, false, loss))
+		return false;
+	if (failure && failure->targets[TARGET_DATA] &&
+	    duration_exceeds(loss, survive_accepts_loss(m, service, failure)))
+		return false;
+	return !duration_exceeds(loss, service_strictest_loss(m, service));
+}
+
+static bool is_excused_delay(const struct diff *d, const struct result_change *c)
+{
+	if (c->loss_sense == DIFF_WORSE && is_stated_within_limit(d, c))
+		return true;
+	return is_assumed_within_limit(d, DIFF_OLD, c) && is_assumed_within_limit(d, DIFF_NEW, c);
+}
+
 void diff_excuse_stated_delays(struct diff *d)
 {
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		VEC_EACH(c, results)
-			if (c->loss_sense == DIFF_WORSE && is_stated_within_limit(d, c))
+			if (c->loss_sense && is_excused_delay(d, c))
 				c->loss_sense = DIFF_CHANGED;
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
+#include "analysis/quorum_overlap.h"
 #include "model/names.h"
 
 static void count_senses(struct diff *d, uint32_t service, unsigned senses)
@@ -55,10 +56,29 @@ static bool is_only_larger(const struct diff *d, enum diff_side side, uint32_t s
 	       hash_text(0, a->write.text) == hash_text(0, b->write.text) && a->ack_rule == b->ack_rule;
 }
 
+/* Returns whether reads can miss a write in every shard that a service has on a side. */
+static bool can_all_reads_miss(const struct diff *d, enum diff_side side, uint32_t service)
+{
+	struct analysis *a = d->files[side].analysis;
+	const uint32_t own = side == DIFF_NEW ? service : d->services[DIFF_NEW][service];
+
+	CLASSES_EACH(i, a, own) {
+		const struct placement_class *f = analysis_placement_class(a, i);
+
+		if (!semantics_rely_on_overlap(placement_class_semantics(diff_model(d, side), f)) ||
+		    !quorums_can_be_disjoint(a, f, EXPR_READ, EXPR_ACK))
+			return false;
+	}
+	return true;
+}
+
 bool diff_finding_counts(const struct diff *d, enum diff_side side, const struct diag *f)
 {
-	if (!strcmp(f->code, "FL402") && f->severity == SEVERITY_NOTE)
-		return !is_only_larger(d, side, diff_service_of_finding(d, side, f));
+	if (!strcmp(f->code, "FL402") && f->severity == SEVERITY_NOTE) {
+		const uint32_t service = diff_service_of_finding(d, side, f);
+
+		return !is_only_larger(d, side, service) && !can_all_reads_miss(d, !side, service);
+	}
 	return f->severity > SEVERITY_NOTE || !strcmp(f->code, "FL449");
 }
 

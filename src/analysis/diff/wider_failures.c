@@ -49,3 +49,25 @@ bool diff_failure_includes(const struct diff *d, enum diff_side side,
 		}
 	return more->nsteps == less->nsteps && more->min_replicas <= less->min_replicas;
 }
+
+const struct survive_requirement *diff_required_failure(const struct diff *d, enum diff_side side,
+                                                        const struct service *sv, uint8_t level)
+{
+	const uint8_t own = side == DIFF_OLD && level != LEVEL_SHARED ? d->old_level[level] : level;
+	const struct survive_requirement *closest = NULL;
+	uint8_t closest_level = 0;
+
+	ARRAY_EACH(failure, sv->survive, sv->nsurvive)
+		ARRAY_EACH(term, failure->steps->terms, failure->steps->nterms) {
+			const bool covers = own == LEVEL_SHARED ? term->level == own : term->level <= own;
+			const bool is_single = failure->nsteps == 1 && failure->steps->nterms == 1 &&
+			                       term->count == 1;
+
+			if (covers &&
+			    (term->level > closest_level || (term->level == closest_level && is_single))) {
+				closest = failure;
+				closest_level = term->level;
+			}
+		}
+	return closest;
+}

@@ -10,8 +10,8 @@
 #define MAX_SEPARATE_SHARDS 64u
 
 const char *const condition_names[CONDITION_KINDS] = {
-	"drain-last",   "start-first", "start-together", "drain-first", "drain-together",
-	"late-restart", "rebuilt",     "retired",        "caught-up", "raised", "start-first",
+	"drain-last", "start-first", "start-together", "drain-first", "drain-together", "late-restart",
+	"rebuilt",    "retired",     "caught-up",      "raised",      "start-first",
 };
 
 /* ---- which systems can have a condition ---- */
@@ -54,8 +54,7 @@ static struct useful_trials select_trials(const struct service *sv, unsigned ver
 	return (struct useful_trials){
 		.orders = verbs & ordered && (verbs & forced || !waits_for_newest_data(&sv->sem)),
 		.restores = verbs & 1u << VERB_RESTORE,
-		.leaders = can_restart_with_less(&sv->sem) ||
-	               (has_start_rule(sv) && verbs & ordered) ||
+		.leaders = can_restart_with_less(&sv->sem) || (has_start_rule(sv) && verbs & ordered) ||
 	               (verbs & 1u << VERB_ACCEPT && verbs & (returns | 1u << VERB_REPLACE)) ||
 	               (semantics_rebuild_unfenced_leader(&sv->sem) && verbs & returns) ||
 	               (semantics_fail_over_by_hand(&sv->sem) && (verbs & switches) == switches),
@@ -94,7 +93,8 @@ static bool awaits_switchover(const struct shard_replay *r, domain_id leader)
 /* Returns whether the leader that the last step has replaced would lead again when it returns. */
 static bool needs_rebuild(const struct shard_replay *r)
 {
-	const struct service *sv = &replay_model(r)->services[model_service_of(replay_model(r), r->shard)];
+	const struct service *sv =
+		&replay_model(r)->services[model_service_of(replay_model(r), r->shard)];
 
 	return semantics_rebuild_unfenced_leader(&sv->sem) ||
 	       (service_has_second_cluster(sv) && sv->sem.fencing == FENCING_OPERATOR &&
@@ -167,7 +167,8 @@ static void report_raised_quorum(struct shard_replay *r, const struct outcome *b
 {
 	const struct outcome *now = state_outcome(r->state, r->shard);
 	const bool ends_with_leader = now->leader != before->leader &&
-	                              shard_semantics(replay_model(r), r->shard)->lowering == LOWERING_ON_LEADER;
+	                              shard_semantics(replay_model(r), r->shard)->lowering ==
+	                                  LOWERING_ON_LEADER;
 
 	if (before->is_lowered && !now->is_lowered && !now->restored && !ends_with_leader)
 		replay_report(r, (struct data_condition){CONDITION_RAISED, .step = r->step}, NULL, 0);

@@ -35,7 +35,8 @@ static place_list list_candidates(const struct model *m, uint32_t shard)
 
 bool is_fully_stopped(const struct state *s, uint32_t shard)
 {
-	CLEANUP(vec_release) place_list candidates = list_candidates(engine_model(state_engine(s)), shard);
+	CLEANUP(vec_release)
+	place_list candidates = list_candidates(engine_model(state_engine(s)), shard);
 
 	VEC_EACH(p, &candidates)
 		if (!state_gone(s, *p))

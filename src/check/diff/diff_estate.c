@@ -200,16 +200,25 @@ static void set_aside_moved_services(struct compared_estate *e, struct reported_
 		diff_print_moved(e->c, &(struct former_file){path_of_version(old), old->model, fates});
 }
 
+static void align_old_version(struct file_version *old, const struct model *now)
+{
+	bool has_changed = diff_align_standbys(old->model, now);
+
+	has_changed |= diff_align_limits(old->model, now);
+	if (has_changed) {
+		engine_free(old->engine);
+		old->engine = NULL;
+	}
+}
+
 static int compare_with_old_version(struct compared_estate *e, struct file_version *old)
 {
 	struct file_version *const versions[] = {old, e->new};
 	struct diff_file files[DIFF_SIDES];
 	bool *unchanged[DIFF_SIDES] = {NULL, NULL};
 
-	if (!old->start && diff_align_standbys(old->model, e->new->model)) {
-		engine_free(old->engine);
-		old->engine = NULL;
-	}
+	if (!old->start)
+		align_old_version(old, e->new->model);
 	if (!old->start && !(e->c->parent && e->c->parent->excuses.len))
 		diff_unchanged_shards((const struct source *[]){&old->source, &e->new->source},
 		                      (const struct model *[]){old->model, e->new->model}, unchanged);

@@ -126,7 +126,8 @@ void evaluate_lagging(const struct check *c, const struct survive_requirement *r
 	struct lagging_results r = {.requirement = requirement, .in_sync = of};
 	struct survive_requirement data_only = *requirement;
 
-	if (!drops_lagging_replicas(&c->sv->sem) || !has_setting_against_lag(c->sv) || c->has_other_roles)
+	if (!drops_lagging_replicas(&c->sv->sem) || !has_setting_against_lag(c->sv) ||
+	    c->has_other_roles)
 		return;
 	struct analysis *a = lagging_analysis(c);
 	const uint32_t end = analysis_end_of_classes(a, c->service, &r.first);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/spread.h"
+#include "analysis/quorum_overlap.h"
 #include "analysis/survive/survive.h"
 #include "base/messages.h"
 #include "check/check_p.h"
@@ -9,12 +10,6 @@
 #include "model/names.h"
 #include "output/words/phrases.h"
 #include "output/words/setting_words.h"
-
-/* Returns the number of votes if the expression is one count over the whole shard, else 0. */
-static uint32_t single_count_votes(const struct expr *e, uint32_t n)
-{
-	return e->nterms == 1 && e->terms[0].scope == SCOPE_WHOLE ? term_votes(&e->terms[0], n) : 0;
-}
 
 /* ---- expressions that can't be satisfied ---- */
 
@@ -150,57 +145,6 @@ static void describe_even(const struct check *c, uint32_t shard, struct finding_
 
 /* ---- quorums that don't overlap ---- */
 
-/* limit for trying all sets of voters; larger shards compare only plain counts */
-#define MAX_VOTERS_FOR_SETS 14
-
-/*
- * Returns whether two separate sets of replicas can satisfy the expressions. It is enough to try
- * each set with its complement, because more replicas never satisfy less.
- */
-static bool disjoint_sets(const struct check *c, const struct placement_class *f,
-                          enum evaluated_expr one, enum evaluated_expr other)
-{
-	uint8_t in[MAX_REPLICAS], out[MAX_REPLICAS];
-	uint16_t voter[MAX_VOTERS_FOR_SETS];
-	uint32_t n = 0;
-
-	for (uint16_t i = 0; i < (f->copies ? f->copies : f->n); i++)
-		if (role_info[f->roles[i]].votes)
-			voter[n++] = i;
-	for (uint32_t set = 0; set < 1u << n; set++) {
-		memset(in, 0, f->n);
-		memset(out, 0, f->n);
-		for (uint32_t i = 0; i < n; i++)
-			(set >> i & 1 ? in : out)[voter[i]] = 1;
-		if (evaluate_expression(c->engine, f->first_shard, one, in) != AVAILABLE_NO &&
-		    evaluate_expression(c->engine, f->first_shard, other, out) != AVAILABLE_NO)
-			return true;
-	}
-	return false;
-}
-
-static const struct expr *expr_of(const struct check *c, const struct placement_class *f,
-                                  enum evaluated_expr e)
-{
-	const struct quorums *q = &placement_class_semantics(c->m, f)->quorums;
-
-	return e == EXPR_READ                           ? &q->read :
-	       e == EXPR_ACK && q->ack_rule == ACK_EXPR ? &q->ack :
-	                                                  &q->write;
-}
-
-bool quorums_can_be_disjoint(const struct check *c, const struct placement_class *f,
-                             enum evaluated_expr one, enum evaluated_expr other)
-{
-	const uint32_t n = count_voters(f);
-	const uint32_t a = single_count_votes(expr_of(c, f, one), n);
-	const uint32_t b = single_count_votes(expr_of(c, f, other), n);
-
-	if (a && b)
-		return a + b <= n;
-	return n <= MAX_VOTERS_FOR_SETS && disjoint_sets(c, f, one, other);
-}
-
 /*
  * Returns whether the quorums are those of the system, such as a multi-master, which reads from the
  * replicas that it writes to. What that means is in its description, and no advice about the file.
@@ -208,28 +152,24 @@ bool quorums_can_be_disjoint(const struct check *c, const struct placement_class
 static bool has_quorums_of_system(const struct check *c, const struct placement_class *f)
 {
 	const struct src_pos *set = &c->sv->quorum_pos, *name = &c->sv->pos;
-	const char *write = expr_of(c, f, EXPR_WRITE)->text;
+	const char *write = placement_class_quorum(c->a, f, EXPR_WRITE)->text;
 
 	return set->line == name->line && set->col == name->col &&
-	       !strcmp(expr_of(c, f, EXPR_READ)->text, write) &&
-	       !strcmp(expr_of(c, f, EXPR_ACK)->text, write);
+	       !strcmp(placement_class_quorum(c->a, f, EXPR_READ)->text, write) &&
+	       !strcmp(placement_class_quorum(c->a, f, EXPR_ACK)->text, write);
 }
 
-/*
- * Returns whether two quorums may not overlap. That is only a problem without a leader, which has
- * every write and orders them. Erasure coding is excluded because its reads need several replicas
- * anyway.
- */
+/* Returns whether two quorums that the file has chosen may not overlap, and that matters. */
 static bool may_not_overlap(const struct check *c, uint32_t class, enum evaluated_expr one,
                             enum evaluated_expr other)
 {
 	const struct placement_class *f = analysis_placement_class(c->a, class);
 	const struct semantics *sem = placement_class_semantics(c->m, f);
 
-	if (sem->has_leader || sem->quorums.ack_rule != ACK_EXPR || sem->min_fragments != 1 ||
-	    has_impossible_expression(c, class) || has_quorums_of_system(c, f))
+	if (!semantics_rely_on_overlap(sem) || has_impossible_expression(c, class) ||
+	    has_quorums_of_system(c, f))
 		return false;
-	return quorums_can_be_disjoint(c, f, one, other);
+	return quorums_can_be_disjoint(c->a, f, one, other);
 }
 
 static bool reads_may_miss_writes(const struct check *c, uint32_t class)
@@ -245,8 +185,8 @@ static bool writes_may_conflict(const struct check *c, uint32_t class)
 
 static void describe_missed_reads(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
-	const char *read = expr_of(c, class_of(c, shard), EXPR_READ)->text;
-	const char *ack = expr_of(c, class_of(c, shard), EXPR_ACK)->text;
+	const char *read = placement_class_quorum(c->a, class_of(c, shard), EXPR_READ)->text;
+	const char *ack = placement_class_quorum(c->a, class_of(c, shard), EXPR_ACK)->text;
 
 	sb_add_phrase(&ret->message, c->m, "reads of '{shard %u}' can miss the latest write", shard);
 	sb_add_phrase(&ret->why, NULL,
@@ -259,7 +199,7 @@ static void describe_missed_reads(const struct check *c, uint32_t shard, struct 
 
 static void describe_missed_writes(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
-	const char *ack = expr_of(c, class_of(c, shard), EXPR_ACK)->text;
+	const char *ack = placement_class_quorum(c->a, class_of(c, shard), EXPR_ACK)->text;
 
 	sb_add_phrase(&ret->message, c->m, "concurrent writes to '{shard %u}' can conflict", shard);
 	sb_add_phrase(&ret->why, NULL, "the quorums of two writes ({text %s}) may not overlap", ack);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "analysis/quorum_overlap.h"
 #include "check/check_p.h"
 #include "output/words/phrases.h"
 
@@ -13,7 +14,7 @@ static bool has_disjoint_quorums(const struct check *c, uint32_t class)
 	const struct placement_class *f = analysis_placement_class(c->a, class);
 
 	return c->sv->overrides_majority && !has_impossible_expression(c, class) &&
-	       quorums_can_be_disjoint(c, f, EXPR_WRITE, EXPR_ACK);
+	       quorums_can_be_disjoint(c->a, f, EXPR_WRITE, EXPR_ACK);
 }
 
 static void describe_disjoint_quorums(const struct check *c, uint32_t shard,

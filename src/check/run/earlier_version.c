@@ -13,9 +13,14 @@ static int load_old_file(struct check_run *c, const struct loaded_file *now,
 	if (answer == GIT_FAILED)
 		return report_read_error(old->name, sb_text(&why));
 	old->source.usual_load = now->source.usual_load;
-	if (answer == GIT_FOUND && file_version_load(old) == LOAD_OK)
-		diff_unchanged_shards((const struct source *[]){&old->source, &now->source},
-		                      (const struct model *[]){old->model, now->model}, ret->unchanged);
+	if (answer != GIT_FOUND || file_version_load(old) != LOAD_OK)
+		return EXIT_OK;
+	if (diff_align_limits(old->model, now->model)) {
+		engine_free(old->engine);
+		old->engine = NULL;
+	}
+	diff_unchanged_shards((const struct source *[]){&old->source, &now->source},
+	                      (const struct model *[]){old->model, now->model}, ret->unchanged);
 	return EXIT_OK;
 }
 

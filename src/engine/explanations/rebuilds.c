@@ -38,7 +38,7 @@ static uint16_t find_member(const struct model *m, uint32_t shard, domain_id pla
 
 static uint8_t fate_in_step(const struct engine *e, transition_id t, uint16_t member)
 {
-	const uint8_t *events = e->transitions.at[t].events;
+	const uint8_t *events = e->transitions.at[t]->events;
 	const struct shard_state *after = state_after(e, t);
 
 	if (member == NO_PEER || (events && (events[member] & REPLICA_REPLACED)) ||

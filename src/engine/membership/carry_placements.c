@@ -57,9 +57,9 @@ static uint32_t place_anew(struct conversion *c, struct engine *to, uint32_t num
 	struct placements placements;
 
 	failures.code = faults_code(failures.faults, c->class->n);
-	vec_push(&to->transitions, (struct transition){.before = number, .after = number});
+	store_transition(to, &(struct transition){.before = number, .after = number});
 	transition_id t = transition_after(to, (transition_id)to->transitions.len - 1, failures);
-	number = to->transitions.at[t].after;
+	number = to->transitions.at[t]->after;
 	struct shard_state is = to->shard_states.at[number];
 	uint32_t *states = own_placement_states(&is, &placements, &c->arena);
 	if (c->outcome.writes != AVAILABLE_NO || !states || !c->class->sem->has_leader)

@@ -31,7 +31,7 @@ static uint32_t carry_state(const struct engine *from, struct engine *to, uint32
 static struct transition carry_same(const struct engine *from, struct engine *to, transition_id s,
                                     const struct shard_class *class)
 {
-	struct transition is = from->transitions.at[s];
+	struct transition is = *from->transitions.at[s];
 
 	is.events = copy_to_engine(to, is.events, class->n);
 	is.before = carry_state(from, to, is.before, class);
@@ -79,11 +79,11 @@ static struct transition carry_changed(struct engine *from, struct engine *to, u
 		.from = state_after(from, s),
 		.class = &to->shard_classes.all.at[to->shard_classes.of_shard[shard]],
 		.members = members,
-		.outcome = from->transitions.at[s].outcome,
+		.outcome = from->transitions.at[s]->outcome,
 		.quorum_levels = quorum_levels_of_class(from, transition_class(from, s)),
 	};
-	uint32_t healthy = to->transitions.at[evaluate_healthy(to, shard)].after;
-	struct transition is = {.outcome = from->transitions.at[s].outcome};
+	uint32_t healthy = to->transitions.at[evaluate_healthy(to, shard)]->after;
+	struct transition is = {.outcome = from->transitions.at[s]->outcome};
 	const bool is_restored = members_are_restored(members);
 
 	if (is_restored || c.class->placement || c.from->placements) {
@@ -123,7 +123,7 @@ transition_id carry_transition(struct engine *from, struct engine *to, uint32_t 
 	                                 carry_same(from, to, s, k);
 	is.steadiness = STEADINESS_UNKNOWN;
 	is.needs_met = 0;
-	vec_push(&to->transitions, is);
+	store_transition(to, &is);
 	new.is = (transition_id)to->transitions.len - 1;
 	if (members) {
 		uint16_t *was_at = arena_alloc(&to->arena, members->len * sizeof(*was_at));

@@ -328,7 +328,7 @@ static struct outcome combine_outcomes(const struct outcome *first, const struct
 static transition_id combine_transitions(struct engine *e, struct table *joined,
                                          transition_id first, transition_id second)
 {
-	struct transition is = e->transitions.at[second];
+	struct transition is = *e->transitions.at[second];
 	struct outcome o = combine_outcomes(transition_outcome(e, first), &is.outcome);
 	uint64_t pair = (uint64_t)first << 32 | second;
 	uint32_t known = table_first(joined, pair);
@@ -339,7 +339,7 @@ static transition_id combine_transitions(struct engine *e, struct table *joined,
 		is.outcome = o;
 		is.steadiness = STEADINESS_UNKNOWN;
 		is.needs_met = 0;
-		vec_push(&e->transitions, is);
+		store_transition(e, &is);
 		second = (transition_id)e->transitions.len - 1;
 	}
 	table_add(joined, pair, second);
@@ -390,12 +390,12 @@ static void note_restore(struct state *s, struct step_record *r, struct table *n
 	const transition_id to = table_find_or_add(noted, s->at[shard], (uint32_t)e->transitions.len);
 
 	if (to == e->transitions.len) {
-		struct transition is = e->transitions.at[s->at[shard]];
+		struct transition is = *e->transitions.at[s->at[shard]];
 
 		mark_new_start(&is.outcome, sem, has_intact_backup(shard_state_of(s, shard)));
 		is.steadiness = STEADINESS_UNKNOWN;
 		is.needs_met = 0;
-		vec_push(&e->transitions, is);
+		store_transition(e, &is);
 	}
 	if (transition_settled(e, s->at[shard]))
 		vec_push(&r->unsettled, shard);

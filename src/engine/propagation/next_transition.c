@@ -184,7 +184,7 @@ static transition_id healthy_transition_of(struct state *s, uint32_t service, ui
 /* Returns whether the shard is settled, and this step has the same input as the last one. */
 static bool stays(const struct state *s, transition_id from, const struct step_input *input)
 {
-	const struct transition *last = &s->engine->transitions.at[from];
+	const struct transition *last = s->engine->transitions.at[from];
 
 	return last->code == input->code && last->limits == input->limits && !last->partitioned &&
 	       transition_settled(s->engine, from);

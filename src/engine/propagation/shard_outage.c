@@ -58,9 +58,9 @@ void stop_availability(struct service_availability *availability, uint32_t n,
 static bool went_silent(const struct engine *e, transition_id t)
 {
 	const struct outcome *o = transition_outcome(e, t);
-	const struct shard_state *before = &e->shard_states.at[e->transitions.at[t].before];
+	const struct shard_state *before = &e->shard_states.at[e->transitions.at[t]->before];
 	const struct shard_state *after = state_after(e, t);
-	const uint8_t *events = e->transitions.at[t].events;
+	const uint8_t *events = e->transitions.at[t]->events;
 
 	if (o->writes != AVAILABLE_NO)
 		return o->rto_parts >> RTO_DETECT & 1;

@@ -33,7 +33,8 @@ const char *effect_why(enum effect e)
 		[EFFECT_KILLED] = "it is already killed, so shutting it down has no effect",
 		[EFFECT_NO_MARK] = "it was not killed, drained or slowed down itself",
 		[EFFECT_NOT_NEEDED] = "writes already work",
-		[EFFECT_STILL_LED] = "its primary still runs; drain that first, or leave out 'on' to keep it",
+		[EFFECT_STILL_LED] =
+			"its primary still runs; drain that first, or leave out 'on' to keep it",
 		[EFFECT_NOT_ENOUGH] = "too few replicas are up to recover from, or none of them may lead",
 		[EFFECT_NO_CUT] = "there is no such partition to undo",
 		[EFFECT_TOO_MANY] = "too many network partitions",

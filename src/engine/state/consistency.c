@@ -153,7 +153,7 @@ const char *state_check(const struct state *s)
 
 static const char *check_transition(struct engine *e, transition_id s)
 {
-	const struct transition *at = &e->transitions.at[s];
+	const struct transition *at = e->transitions.at[s];
 
 	if (at->before >= e->shard_states.len || at->after >= e->shard_states.len)
 		return "a transition leads from or to an unknown state";

@@ -12,7 +12,7 @@ static bool is_calm(const struct engine *e, transition_id at)
 {
 	const struct outcome *o = transition_outcome(e, at);
 
-	return e->transitions.at[at].steadiness == STEADY && availability_serves(o->writes) &&
+	return e->transitions.at[at]->steadiness == STEADY && availability_serves(o->writes) &&
 	       availability_serves(o->reads) && !o->rto && !o->rto_parts &&
 	       !state_after(e, at)->unready;
 }

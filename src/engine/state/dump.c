@@ -103,7 +103,7 @@ static void add_shard_state(struct strbuf *sb, const struct engine *e, uint32_t 
 
 static void add_transition(struct strbuf *sb, const struct engine *e, transition_id s)
 {
-	const struct transition *at = &e->transitions.at[s];
+	const struct transition *at = e->transitions.at[s];
 	const struct step_input input = transition_input(e, s);
 	const struct outcome *o = &at->outcome;
 

@@ -30,7 +30,10 @@ static enum effect effect_of_restore(const struct state *s, uint32_t shard)
 	return is_backup_there(s, shard) ? EFFECT_NO_ROOM : EFFECT_NO_BACKUP;
 }
 
-/* Returns whether `promote SERVICE on DOMAIN` names a domain that is up, and the leader is elsewhere. */
+/*
+ * Returns whether `promote SERVICE on DOMAIN` names a domain that is up, and the leader is
+ * elsewhere.
+ */
 static bool is_led_from_elsewhere(const struct state *s, const struct action *a, uint32_t shard)
 {
 	const uint16_t leader = state_outcome(s, shard)->leader;

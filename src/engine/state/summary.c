@@ -93,7 +93,7 @@ static void summarize(const struct state *s)
 		const uint32_t service = transition_class(e, (transition_id)i)->service;
 		const struct shard_loss *storage = s->availability_counts ? state_storage_loss(s, service) :
 		                                                            NULL;
-		struct outcome o = e->transitions.at[i].outcome;
+		struct outcome o = e->transitions.at[i]->outcome;
 
 		if (storage)
 			shard_loss_merge(&o.loss, storage);

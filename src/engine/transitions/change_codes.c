@@ -215,7 +215,7 @@ uint64_t code_of_changes(struct engine *e, transition_id before, const fault_cha
 
 	if (needs_next_leader(c, changes))
 		return code_by_name(changes);
-	const struct shard_symmetry *s = symmetry_of(e, e->transitions.at[before].after);
+	const struct shard_symmetry *s = symmetry_of(e, e->transitions.at[before]->after);
 
 	return s->kind_of ? code_by_shape(c->class, s, changes) : code_by_name(changes);
 }

@@ -168,7 +168,7 @@ struct engine {
 	VEC(struct shard_state) shard_states;
 	VEC(struct state_key) shard_state_keys;
 	struct table shard_state_index;
-	VEC(struct transition) transitions;
+	VEC(struct transition *) transitions; /* they never move, so callers can keep their outcomes */
 	struct table transition_index;
 	struct table healthy_index;    /* from the transition of an empty step to the healthy one */
 	VEC(const uint8_t *) contacts[CALLERS]; /* cache for transition_contacts(), by transition */
@@ -246,10 +246,15 @@ uint64_t faults_code(const uint8_t *faults, uint16_t n);
 /* The same for a shard whose replicas can't all reach each other. Always returns a hash. */
 uint64_t partition_code(const uint8_t *faults, const struct partition *p, uint16_t n);
 
+/* Appends a copy of a transition to those of the engine. */
+static inline void store_transition(struct engine *e, const struct transition *t)
+{
+	vec_push(&e->transitions, arena_copy(&e->arena, t, sizeof(*t)));
+}
 /* Returns the state of a shard after a transition. */
 static inline const struct shard_state *state_after(const struct engine *e, transition_id s)
 {
-	return &e->shard_states.at[e->transitions.at[s].after];
+	return &e->shard_states.at[e->transitions.at[s]->after];
 }
 static inline const struct shard_class *transition_class(const struct engine *e, transition_id s)
 {
@@ -257,7 +262,7 @@ static inline const struct shard_class *transition_class(const struct engine *e,
 }
 static inline const struct outcome *transition_outcome(const struct engine *e, transition_id s)
 {
-	return &e->transitions.at[s].outcome;
+	return &e->transitions.at[s]->outcome;
 }
 static inline const struct quorum_levels *quorum_levels_of_class(const struct engine *e,
                                                                  const struct shard_class *k)
@@ -400,7 +405,7 @@ bool transition_compute_steadiness(struct engine *e, transition_id s);
 /* Returns whether an empty step would leave the outcome as it is. */
 static inline bool transition_settled(struct engine *e, transition_id s)
 {
-	uint8_t steadiness = e->transitions.at[s].steadiness;
+	uint8_t steadiness = e->transitions.at[s]->steadiness;
 
 	return steadiness == STEADINESS_UNKNOWN ? transition_compute_steadiness(e, s) :
 	                                          steadiness == STEADY;

@@ -61,7 +61,7 @@ static struct step_input input_with_failures(const struct engine *e, transition_
 	add_failures(c, failures, faults);
 	return (struct step_input){.code = faults_code(faults, c->class->n),
 	                           .faults = faults,
-	                           .limits = e->transitions.at[before].limits,
+	                           .limits = e->transitions.at[before]->limits,
 	                           .partition = c->partition};
 }
 
@@ -121,7 +121,7 @@ static void enlarge_known_outcomes(struct engine *e)
 static struct known_outcome *find_known_outcome(struct engine *e, transition_id before,
                                                 uint64_t code, uint32_t dependency_limits)
 {
-	const struct transition *t = &e->transitions.at[before];
+	const struct transition *t = e->transitions.at[before];
 	const uint8_t limits = dependency_limits == LIMITS_AS_BEFORE ? t->limits :
 	                                                               (uint8_t)dependency_limits;
 	const uint64_t hash = hash_mix(hash_mix(code) + hash_pair(t->after, limits));
@@ -140,7 +140,7 @@ static struct known_outcome *find_known_outcome(struct engine *e, transition_id 
 static void evaluate_known_outcome(struct engine *e, transition_id before, const uint8_t *failures,
                                    struct known_outcome *known)
 {
-	const uint32_t from = e->transitions.at[before].after;
+	const uint32_t from = e->transitions.at[before]->after;
 	const struct shard_state *c = &e->shard_states.at[from];
 	uint8_t faults[c->class->n];
 	const struct step_input now = {
@@ -208,7 +208,7 @@ struct outcome outcome_after_changes(struct engine *e, transition_id before,
 
 const struct outcome *evaluate_outcome(const struct engine *e, transition_id s)
 {
-	return &e->transitions.at[s].outcome;
+	return &e->transitions.at[s]->outcome;
 }
 
 enum availability evaluate_expression(const struct engine *e, uint32_t shard,

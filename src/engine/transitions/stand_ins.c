@@ -106,7 +106,7 @@ static void list_changes_of_step(const struct state *s, uint32_t shard, fault_ch
 /* Returns whether a step that changes no replica leaves the shard as it is. */
 static bool is_at_rest(const struct state *s, uint32_t shard, transition_id from)
 {
-	const struct transition *last = &s->engine->transitions.at[from];
+	const struct transition *last = s->engine->transitions.at[from];
 
 	return last->limits == state_limits(s, state_service_of(s, shard), 0) && !last->partitioned &&
 	       transition_settled(s->engine, from);
@@ -133,8 +133,8 @@ bool state_is_like(const struct state *s, const struct state *other)
 	if (e != other->engine || s->repairs || other->repairs)
 		return false;
 	for (uint32_t shard = 0; shard < s->model->nshards; shard++) {
-		const struct transition *a = &e->transitions.at[s->at[shard]];
-		const struct transition *b = &e->transitions.at[other->at[shard]];
+		const struct transition *a = e->transitions.at[s->at[shard]];
+		const struct transition *b = e->transitions.at[other->at[shard]];
 
 		if (a->after != b->after || a->limits != b->limits ||
 		    !same_outcomes(&a->outcome, &b->outcome))

@@ -18,7 +18,7 @@ bool same_outcomes(const struct outcome *a, const struct outcome *b)
 /* Returns the transition of an empty step. */
 static transition_id after_empty_step(struct engine *e, transition_id s)
 {
-	const struct transition now = e->transitions.at[s];
+	const struct transition now = *e->transitions.at[s];
 	const struct shard_state *after = &e->shard_states.at[now.after];
 
 	return transition_after(e, s,
@@ -44,7 +44,7 @@ transition_id transition_steady(struct engine *e, transition_id s)
 
 static bool was_stuck(const struct engine *e, transition_id s)
 {
-	return e->shard_states.at[e->transitions.at[s].before].blocked_by_freeze;
+	return e->shard_states.at[e->transitions.at[s]->before].blocked_by_freeze;
 }
 
 /*
@@ -54,7 +54,7 @@ static bool was_stuck(const struct engine *e, transition_id s)
  */
 static bool same_with_needs_met(struct engine *e, transition_id a, transition_id b)
 {
-	if (!e->needs.any || e->transitions.at[a].outcome.writes != AVAILABLE_NO)
+	if (!e->needs.any || e->transitions.at[a]->outcome.writes != AVAILABLE_NO)
 		return true;
 	if (was_stuck(e, a) != was_stuck(e, b))
 		return false;
@@ -70,7 +70,7 @@ static bool same_with_needs_met(struct engine *e, transition_id a, transition_id
  */
 static bool same_client_availability(struct engine *e, transition_id a, transition_id b)
 {
-	return !e->needs.any || !e->transitions.at[a].partitioned ||
+	return !e->needs.any || !e->transitions.at[a]->partitioned ||
 	       !memcmp(transition_contacts(e, a, CALLER_DEPENDENT),
 	               transition_contacts(e, b, CALLER_DEPENDENT), transition_class(e, a)->n);
 }
@@ -78,11 +78,12 @@ static bool same_client_availability(struct engine *e, transition_id a, transiti
 bool transition_compute_steadiness(struct engine *e, transition_id s)
 {
 	transition_id next = after_empty_step(e, s);
-	bool settled = e->transitions.at[next].after == e->transitions.at[s].after &&
-	               same_outcomes(&e->transitions.at[next].outcome, &e->transitions.at[s].outcome) &&
+	bool settled = e->transitions.at[next]->after == e->transitions.at[s]->after &&
+	               same_outcomes(&e->transitions.at[next]->outcome,
+	                             &e->transitions.at[s]->outcome) &&
 	               same_with_needs_met(e, s, next) && same_client_availability(e, s, next) &&
 	               transition_stalls_pools(e, s) == transition_stalls_pools(e, next);
 
-	e->transitions.at[s].steadiness = settled ? STEADY : UNSTEADY;
+	e->transitions.at[s]->steadiness = settled ? STEADY : UNSTEADY;
 	return settled;
 }

@@ -86,7 +86,7 @@ static transition_id transition_from(struct engine *e, uint32_t before,
 	TABLE_EACH(at, &e->transition_index, hash) {
 		transition_id s = table_value(&e->transition_index, at);
 
-		if (leads_to(e, &e->transitions.at[s], before, input))
+		if (leads_to(e, e->transitions.at[s], before, input))
 			return s;
 	}
 
@@ -117,7 +117,7 @@ static transition_id transition_from(struct engine *e, uint32_t before,
 		struct shard_state after = step_after(ev);
 		s.after = shard_state_number(e, &after);
 	}
-	vec_push(&e->transitions, s);
+	store_transition(e, &s);
 	table_add(&e->transition_index, hash, (uint32_t)e->transitions.len - 1);
 	return (transition_id)e->transitions.len - 1;
 }
@@ -137,7 +137,7 @@ static uint32_t state_after_total_stop(struct engine *e, uint32_t before,
 	failure.code = input->partition ? partition_code(faults, input->partition, n) :
 	                                  faults_code(faults, n);
 	transition_id stop = transition_from(e, before, &failure);
-	return e->transitions.at[stop].after;
+	return e->transitions.at[stop]->after;
 }
 
 static transition_id transition_after_state(struct engine *e, uint32_t from,
@@ -157,7 +157,7 @@ static transition_id transition_after_state(struct engine *e, uint32_t from,
 
 transition_id transition_after(struct engine *e, transition_id before, struct step_input input)
 {
-	return transition_after_state(e, e->transitions.at[before].after, &input);
+	return transition_after_state(e, e->transitions.at[before]->after, &input);
 }
 
 /* ---- shards with fewer copies than machines: see copies_p.h ---- */
@@ -214,7 +214,7 @@ struct combined_outcome {
 static void combine_placement(const struct engine *e, transition_id t, struct combined_outcome *all)
 {
 	const struct outcome *o = transition_outcome(e, t);
-	const struct shard_state *before = &e->shard_states.at[e->transitions.at[t].before];
+	const struct shard_state *before = &e->shard_states.at[e->transitions.at[t]->before];
 	const struct shard_state *after = state_after(e, t);
 	bool was_whole = !before->partition, is_silent = after->partition != NULL;
 
@@ -331,7 +331,7 @@ static void evaluate_placements(struct engine *e, const struct shard_state *befo
 		if (!i)
 			all.worst = *transition_outcome(e, t);
 		combine_placement(e, t, &all);
-		s.states.at[i] = with_first_leader(e, e->transitions.at[t].after);
+		s.states.at[i] = with_first_leader(e, e->transitions.at[t]->after);
 		const struct shard_state *after = state_after(e, t);
 		for (uint16_t copy = 0; copy < s.ncopies; copy++) {
 			struct kind_state *k = &kinds[s.kinds.at[(size_t)i * s.ncopies + copy]];
@@ -347,7 +347,7 @@ static void evaluate_placements(struct engine *e, const struct shard_state *befo
 
 void split_kinds_of_transition(struct engine *e, transition_id s, struct kind_split *ret)
 {
-	const struct shard_state before = e->shard_states.at[e->transitions.at[s].before];
+	const struct shard_state before = e->shard_states.at[e->transitions.at[s]->before];
 	struct step_input now = transition_input(e, s);
 
 	kinds_begin_step(ret, before.class, quorum_levels_of_class(e, before.class), before.placements,
@@ -397,7 +397,7 @@ static const struct eval *worst_placement_eval(struct engine *e, const struct sh
 
 struct step_input transition_input(const struct engine *e, transition_id s)
 {
-	const struct transition *at = &e->transitions.at[s];
+	const struct transition *at = e->transitions.at[s];
 	const struct shard_state *after = &e->shard_states.at[at->after];
 
 	return (struct step_input){.code = at->code,
@@ -411,13 +411,13 @@ struct step_input transition_input(const struct engine *e, transition_id s)
 
 transition_id transition_with_input(struct engine *e, transition_id s, struct step_input input)
 {
-	return transition_from(e, e->transitions.at[s].before, &input);
+	return transition_from(e, e->transitions.at[s]->before, &input);
 }
 
 void keep_completed_commands(const struct engine *e, transition_id s, struct step_input *input)
 {
-	input->accept = e->transitions.at[s].outcome.accepted && e->transitions.at[s].accept;
-	input->restore = e->transitions.at[s].outcome.restored;
+	input->accept = e->transitions.at[s]->outcome.accepted && e->transitions.at[s]->accept;
+	input->restore = e->transitions.at[s]->outcome.restored;
 }
 
 static transition_id evaluate_with_needs_met(struct engine *e, transition_id s)
@@ -445,17 +445,17 @@ static transition_id evaluate_with_needs_met(struct engine *e, transition_id s)
 
 transition_id transition_with_needs_met(struct engine *e, transition_id s)
 {
-	if (!e->transitions.at[s].needs_met) {
+	if (!e->transitions.at[s]->needs_met) {
 		const transition_id met = evaluate_with_needs_met(e, s); /* can move the transitions */
 
-		e->transitions.at[s].needs_met = met + 1;
+		e->transitions.at[s]->needs_met = met + 1;
 	}
-	return e->transitions.at[s].needs_met - 1;
+	return e->transitions.at[s]->needs_met - 1;
 }
 
 const struct eval *transition_eval(struct engine *e, transition_id s)
 {
-	const struct shard_state *before = &e->shard_states.at[e->transitions.at[s].before];
+	const struct shard_state *before = &e->shard_states.at[e->transitions.at[s]->before];
 	struct step_input input = transition_input(e, s);
 
 	if (before->placements) {
@@ -469,7 +469,7 @@ const struct eval *transition_eval(struct engine *e, transition_id s)
 
 const uint8_t *transition_unready(struct engine *e, transition_id s)
 {
-	if (!e->transitions.at[s].outcome.starting && !e->transitions.at[s].outcome.empty)
+	if (!e->transitions.at[s]->outcome.starting && !e->transitions.at[s]->outcome.empty)
 		return NULL;
 	if (state_after(e, s)->placements)
 		return state_after(e, s)->unready;
@@ -492,7 +492,7 @@ static struct placements healthy_placements(struct engine *e, const struct shard
 
 		kinds_input(&s, i, now, &one);
 		transition_id t = transition_healthy(e, k->placement, one.faults, now->limits);
-		s.states.at[i] = e->transitions.at[t].after;
+		s.states.at[i] = e->transitions.at[t]->after;
 	}
 	return kinds_end_step(&s, e->shard_states.at, arena);
 }
@@ -533,12 +533,12 @@ transition_id transition_healthy(struct engine *e, const struct shard_class *k,
 	uint32_t next = (uint32_t)e->transitions.len;
 	uint32_t healthy = table_find_or_add(&e->healthy_index, evaluated, next);
 	if (healthy == next) {
-		struct transition s = e->transitions.at[evaluated];
+		struct transition s = *e->transitions.at[evaluated];
 
 		s.after = first_state;
 		s.steadiness = STEADINESS_UNKNOWN;
 		s.needs_met = 0;
-		vec_push(&e->transitions, s);
+		store_transition(e, &s);
 	}
 	return healthy;
 }

@@ -119,6 +119,7 @@ static void reconcile_keys(struct semantics *sem, const struct layer *layer)
 	sem->states_operator = layer->fields[SYSTEM_OPERATOR].pos.line;
 	sem->states_restore = layer->fields[SYSTEM_RESTORE].pos.line;
 	sem->states_lag = is_stated_or_derived(layer->fields[SYSTEM_LAG]);
+	sem->derives_lag = sem->states_lag && !layer->fields[SYSTEM_LAG].pos.line;
 	sem->states_promote = layer->fields[SYSTEM_PROMOTE].pos.line;
 	sem->states_every = is_stated_or_derived(layer->fields[SYSTEM_EVERY]);
 	sem->discards_side |= sem->has_leader;

@@ -58,6 +58,12 @@ static void add_choice_lines(struct loader *l, struct diag *d, const char *prefi
 
 /* ---- typos ---- */
 
+/* Returns whether two names only differ in the order of their letters. */
+static bool has_same_letters(const char *a, const char *b)
+{
+	return strlen(a) == strlen(b) && !a[strspn(a, b)] && !b[strspn(b, a)];
+}
+
 /*
  * Returns whether a name is probably a typo of the suggested one. Short names of different products
  * are often similar, such as ecs and efs.
@@ -67,8 +73,10 @@ static bool is_typo(const char *name, const char *suggested)
 	const size_t len = strlen(name);
 	const unsigned most = len < 9 ? 1 : 2;
 
-	return suggested && (len > 4 || system_is_pattern(suggested)) &&
-	       edit_distance(name, suggested, most) <= most;
+	if (!suggested || edit_distance(name, suggested, most) > most)
+		return false;
+	return len > 4 || system_is_pattern(suggested) ||
+	       (len == 4 && has_same_letters(name, suggested));
 }
 
 static struct did_you_mean find_similar_system(struct loader *l, const char *name)

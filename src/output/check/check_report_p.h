@@ -112,6 +112,7 @@ struct report_state {
 	/* for text */
 	bool has_text;               /* something is printed already */
 	size_t without_requirements; /* number of files without any */
+	size_t without_services;     /* the same */
 	size_t requirements[REQUIREMENT_STATUSES], workloads;
 	size_t left_out;             /* services that weren't checked, because of errors */
 	size_t by_hand;              /* services that need a person to meet their `rto` */
@@ -310,6 +311,7 @@ void manual_recoveries_json(struct json *j, const struct model *m,
 struct stated_assumption;
 const char *text_of_assumption(struct arena *arena, const struct stated_assumption *a);
 /* Adds a line for each assumption of a file that no finding states. */
-void sb_add_unlisted_assumptions(struct strbuf *sb, const struct checked_file *file, const char *path);
+void sb_add_unlisted_assumptions(struct strbuf *sb, const struct checked_file *file,
+                                 const char *path);
 
 #endif

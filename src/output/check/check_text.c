@@ -188,6 +188,8 @@ static void count_file(struct report *r, const struct checked_file *file,
 	}
 	state->workloads += file->workloads ? file->workloads->n : 0;
 	state->without_requirements += lacks_requirements(file);
+	state->without_services += file->model && !file->model->nservices && !file->workloads &&
+	                           !file->imported;
 	if (!file->results)
 		return;
 	state->lacks_shards |= file->results->unseen.len > 0;

@@ -82,6 +82,8 @@ static void list_counts(struct document *doc, const struct report *r, count_list
 	} else {
 		if (s->without_requirements == r->files && !r->failed)
 			vec_push(ret, "no requirements are set");
+		if (r->files && s->without_services == r->files && !r->failed)
+			vec_push(ret, "there are no services to check");
 		add_count(doc, s->printed[SEVERITY_ERROR], "error", "errors", ret);
 	}
 	add_count(doc, s->printed[SEVERITY_WARNING], "warning", "warnings", ret);

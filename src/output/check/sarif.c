@@ -328,7 +328,8 @@ static void sarif_file(struct report *r, const struct checked_file *file)
 		keep_result(r, file, d, NULL, &fixes);
 	for (size_t i = 0; r->set.suppressed && file->suppressed && i < file->suppressed->len; i++)
 		keep_result(r, file, &file->suppressed->at[i].diag, file->suppressed->at[i].reason, NULL);
-	sb_add_unlisted_assumptions(&r->state->assumed, file, path_at_position(r, file, (struct src_pos){0}));
+	sb_add_unlisted_assumptions(&r->state->assumed, file,
+	                            path_at_position(r, file, (struct src_pos){0}));
 }
 
 /* Writes the results in their original order. If there are too many, omits the least severe. */

@@ -282,9 +282,10 @@ void document_add_procedure(struct document *doc, const struct recovery_step *st
 		document_line(doc, LABEL_FIND_OUT, "if another survivor is fresher than {place %u}, use it",
 		              *step->places.at);
 	if (step->may_be_stale)
-		document_line(doc, LABEL_FIND_OUT,
-		              "compare the last write on %s with the backup's; if the backup is newer, restore it instead",
-		              name_places(doc, &step->copies));
+		document_line(
+			doc, LABEL_FIND_OUT,
+			"compare the last write on %s with the backup's; if the backup is newer, restore it instead",
+			name_places(doc, &step->copies));
 	if (step->recovery_action == RECOVERY_RESTORE && step->backup != NO_DOMAIN)
 		document_line(doc, LABEL_HOW, "use the backup on {place %u}", step->backup);
 	document_add_instructions(doc, LABEL_HOW, NULL, how_of(step));

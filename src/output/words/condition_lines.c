@@ -177,9 +177,11 @@ static void add_raised_quorum(struct document *doc, const struct condition_group
 
 static void add_start_rule(struct document *doc, const struct condition_group *group)
 {
-	document_line(doc, LABEL_RISK,
-	              "start a majority of the store, then the last leader, and the others only once it "
-	              "leads, or %s can lose writes", name_services_of(doc, group));
+	document_line(
+		doc, LABEL_RISK,
+		"start a majority of the store, then the last leader, and the others only once it "
+		"leads, or %s can lose writes",
+		name_services_of(doc, group));
 	if (!add_procedures(doc, LABEL_HOW, group, PROCEDURE_FULL_START))
 		document_line(doc, LABEL_FIND_OUT, "the members' logs say who led last");
 }

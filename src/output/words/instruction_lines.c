@@ -26,7 +26,7 @@ static const char *add_instruction(struct document *doc, enum document_label lab
 }
 
 void document_add_instructions(struct document *doc, enum document_label label, const char *subject,
-                             const char *text)
+                               const char *text)
 {
 	while (text && *text) {
 		text = add_instruction(doc, label, text);

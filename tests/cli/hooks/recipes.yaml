@@ -156,4 +156,11 @@
     lacks old/
     config 2 '^(?!prod)' 1
     hook 0 check
+    lacks 'all-files'
+    config 2 '^(?!(?:examples|tests)/).*yaml' 1
+    hook 1 check
+    says prod/db-1.yaml
+    config 2 '(?<!prod)/' 1
+    hook 0 check
+    says "can't read the hook's"
     says 'all-files'

@@ -106,7 +106,7 @@ static void engine__is_looked_through(void **state)
 	struct engine *e = ((struct sound *)*state)->e;
 
 	FINDS(engine_check(e), e->shard_states.at[1], e->shard_states.at[0]);
-	FINDS(engine_check(e), e->transitions.at[0].after, UINT32_MAX);
+	FINDS(engine_check(e), e->transitions.at[0]->after, UINT32_MAX);
 }
 
 static void analysis__is_looked_through(void **state)

@@ -19,6 +19,7 @@
 #include <cmocka.h>
 
 #include "io/output_file.h"
+#include "base/mem.h"
 
 static char dir[64], path[128];
 
@@ -65,6 +66,20 @@ static mode_t mode_of(const char *name)
 
 	assert_int_equal(stat(name, &st), 0);
 	return st.st_mode & 0777;
+}
+
+static void a_hard_link__gets_the_new_text(void **state)
+{
+	CLEANUP(sb_release) struct strbuf other = {0};
+
+	(void)state;
+	sb_addf(&other, "%s.link", path);
+	write_text("old");
+	assert_int_equal(link(path, other.text), 0);
+	write_text("new");
+	assert_int_equal(unlink(path), 0);
+	assert_int_equal(rename(other.text, path), 0);
+	assert_has("new");
 }
 
 static void what_was_there__stays_until_the_end(void **state)
@@ -234,6 +249,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(what_was_there__stays_until_the_end),
 		TEST(a_link__stays_one),
+		TEST(a_hard_link__gets_the_new_text),
 		TEST(what_can_not_be_written__leaves_the_old),
 		TEST(what_is_no_place_for_a_file__is_told_at_once),
 		TEST(a_device__is_written_as_it_is),

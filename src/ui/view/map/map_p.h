@@ -130,9 +130,5 @@ void put_marks_out_of_view(const struct ui *ui, struct pen *p);
 /* Counts all replicas that the tree marks, or none while that is still under way. */
 struct replica_tally tally_of_marks(const struct ui *ui);
 uint32_t count_tally(const struct replica_tally *tally);
-/* Returns one sign for all replicas of a tally that isn't empty. */
-const char *sign_of_tally(const struct ui *ui, const struct replica_tally *tally);
-/* Adds "●" or "3●". */
-void sb_add_counted_sign(struct strbuf *sb, uint32_t n, const char *sign);
 
 #endif

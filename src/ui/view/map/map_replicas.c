@@ -117,14 +117,16 @@ uint32_t count_tally(const struct replica_tally *tally)
 
 /* ---- marks ---- */
 
-void sb_add_counted_sign(struct strbuf *sb, uint32_t n, const char *sign)
+/* Adds "●" or "3●". */
+static void sb_add_counted_sign(struct strbuf *sb, uint32_t n, const char *sign)
 {
 	char number[16];
 
 	sb_addf(sb, "%s%s", n > 1 ? short_number(n, number) : "", sign);
 }
 
-const char *sign_of_tally(const struct ui *ui, const struct replica_tally *tally)
+/* Returns one sign for all replicas of a tally that isn't empty. */
+static const char *sign_of_tally(const struct ui *ui, const struct replica_tally *tally)
 {
 	const uint32_t all = count_tally(tally);
 	enum replica_state worst = REPLICA_UP;

@@ -75,21 +75,6 @@ drills:
   round-trip-1:
     failover:
       forecast_s: 1
-      lost: 5
-      lost_s: 0.5
-    followed:
-      mysql-async catch_up: 1 2 3
-      mysql-async freshest: '1'
-      mysql-async prepare: ''
-      mysql-async promote: 1 2 3 4 5 6
-      mysql-async rejoin: 1 2 3 4 5 6
-    missing: 0
-    primaries: n1
-    version: MySQL 9.6.0
-    writes: 553
-  round-trip-2:
-    failover:
-      forecast_s: 1
       lost: 4
       lost_s: 0.5
     followed:
@@ -101,12 +86,12 @@ drills:
     missing: 0
     primaries: n1
     version: MySQL 9.6.0
-    writes: 563
-  round-trip-3:
+    writes: 523
+  round-trip-2:
     failover:
       forecast_s: 1
       lost: 5
-      lost_s: 0.5
+      lost_s: 0.7
     followed:
       mysql-async catch_up: 1 2 3
       mysql-async freshest: '1'
@@ -116,7 +101,37 @@ drills:
     missing: 0
     primaries: n1
     version: MySQL 9.6.0
-    writes: 563
+    writes: 539
+  round-trip-3:
+    failover:
+      forecast_s: 1
+      lost: 5
+      lost_s: 0.6
+    followed:
+      mysql-async catch_up: 1 2 3
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5 6
+    missing: 0
+    primaries: n1
+    version: MySQL 9.6.0
+    writes: 515
+  round-trip-control:
+    failover:
+      forecast_s: 1
+      lost: 5
+      lost_s: 0.8
+    followed:
+      mysql-async catch_up: ''
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5 6
+    missing: 34
+    primaries: n1
+    version: MySQL 9.6.0
+    writes: 479
   semisync-enlist:
     followed:
       mysql-semisync enlist: 1 2

@@ -82,20 +82,47 @@ drills:
     version: PostgreSQL 15
     writes: 40
   round-trip-1:
-    followed: {}
-    missing: null
+    failover:
+      forecast_s: 1
+      lost: 4
+      lost_s: 0.6
+    followed:
+      postgres-streaming catch_up: 1 2
+      postgres-streaming freshest: 1 2
+      postgres-streaming promote: 1 2 3 4 5 6
+      postgres-streaming rejoin: 1 2 3 4
+    missing: 0
+    primaries: n1
     version: PostgreSQL 15
-    writes: null
+    writes: 287
   round-trip-2:
-    followed: {}
-    missing: null
+    failover:
+      forecast_s: 1
+      lost: 3
+      lost_s: 0.4
+    followed:
+      postgres-streaming catch_up: 1 2
+      postgres-streaming freshest: 1 2
+      postgres-streaming promote: 1 2 3 4 5 6
+      postgres-streaming rejoin: 1 2 3 4
+    missing: 0
+    primaries: n1
     version: PostgreSQL 15
-    writes: null
+    writes: 287
   round-trip-3:
-    followed: {}
-    missing: null
+    failover:
+      forecast_s: 1
+      lost: 4
+      lost_s: 0.4
+    followed:
+      postgres-streaming catch_up: 1 2
+      postgres-streaming freshest: 1 2
+      postgres-streaming promote: 1 2 3 4 5 6
+      postgres-streaming rejoin: 1 2 3 4
+    missing: 0
+    primaries: n1
     version: PostgreSQL 15
-    writes: null
+    writes: 292
   sync-after-alone-1:
     followed:
       postgres-sync freshest: ''

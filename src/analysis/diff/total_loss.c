@@ -1,0 +1,97 @@
+/*
+ * total_loss - finds the shards that two failures wipe out in only one of the files
+ *
+ * Tolerances miss that for asynchronous replication: one failure already loses writes, so they are
+ * 0 with any number of copies. diff_find_copies() covers a single failure.
+ */
+#include "analysis/diff/diff_p.h"
+#include "engine/harm.h"
+
+enum { NOT_COUNTED, TWO_DOMAINS = 2, MORE_DOMAINS };
+
+/*
+ * Counts the domains of a level with a copy, up to MORE_DOMAINS. An unknown one may be any other.
+ */
+static uint32_t count_domains_with_copies(const struct model *m, uint32_t shard, uint8_t level)
+{
+	domain_id found[MORE_DOMAINS] = {NO_DOMAIN, NO_DOMAIN, NO_DOMAIN};
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		if (!role_info[shard_roles(m, shard)[i]].holds_data)
+			continue;
+		const domain_id at = domain_at_level(m, shard_places(m, shard)[i], level);
+
+		if (at == NO_DOMAIN)
+			return NOT_COUNTED;
+		if (n < MORE_DOMAINS && at != found[0] && at != found[1] && !domain_is_unknown(m, at))
+			found[n++] = at;
+	}
+	return n;
+}
+
+/* Returns whether each member with data has all of it, and the data matters. */
+static bool has_whole_copies(const struct model *m, uint32_t service)
+{
+	const struct semantics *sem = &m->services[service].sem;
+
+	return sem->min_fragments == 1 && !sem->copies.n && !m->services[service].implied &&
+	       !service_is_disposable(m, service);
+}
+
+/* Returns the outermost level at which two failures wipe out a shard only on this side, or 0. */
+static uint8_t find_fragile_level(const struct diff *d, uint32_t shard, enum diff_side fragile)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+	const uint32_t former = d->shards[DIFF_NEW][shard];
+
+	for (uint8_t level = 1; level <= new->nlevels &&former != NO_MATCH; level++) {
+		if (!d->old_level[level])
+			continue;
+		const uint32_t n[DIFF_SIDES] = {count_domains_with_copies(old, former, d->old_level[level]),
+		                                count_domains_with_copies(new, shard, level)};
+
+		if (n[fragile] == TWO_DOMAINS && n[!fragile] == MORE_DOMAINS)
+			return level;
+	}
+	return 0;
+}
+
+/* Adds a change for the first such shard of a service that no other change accounts for. */
+static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side fragile)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	const struct service *sv = &m->services[service];
+	struct setting_change c = {
+		.service = diff_name_in(m, sv->name),
+		.sense = fragile == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER,
+		.measure = MEASURES_TOTAL_LOSS,
+	};
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const uint8_t level = find_fragile_level(d, shard, fragile);
+
+		if (!level || diff_senses_of_shard(d, shard) & c.sense)
+			continue;
+		c.what = arena_printf(&d->arena, "%s failures that lose %s", m->levels[level - 1],
+		                      sv->nshards > 1 ? "a whole shard" : "all data");
+		c.at[fragile] = "2";
+		c.at[!fragile] = "3 or more";
+		vec_push(&d->requirements, c);
+		return;
+	}
+}
+
+void diff_find_total_losses(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	for (uint32_t v = 0; v < new->nservices; v++) {
+		if (!d->is_compared[v] || !has_whole_copies(new, v) ||
+		    !has_whole_copies(old, d->services[DIFF_NEW][v]))
+			continue;
+		find_fragile_shard(d, v, DIFF_NEW);
+		if (!d->is_more_doubtful[v])
+			find_fragile_shard(d, v, DIFF_OLD);
+	}
+}

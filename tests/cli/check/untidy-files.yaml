@@ -1,0 +1,88 @@
+# Files as people write them: pasted settings, repeated members and leftovers.
+
+- name: nested-replication-setting
+  why: "A setting can change the replication at any depth."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: mystore, like: raft, options: {replication_mode: other}, replicas: [a1, b1, c1], survive: [zone]}
+  run: check --fail-on=warning FILE
+  exit: 1
+  text: ["FL430"]
+
+- name: master-in-several-shards
+  why: "One of two masters is no majority, however often it is listed."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: yugabytedb, shards: {x: [a1, b1, c1, {at: a2, role: master}, {at: b2, role: master}], y: [a1, b1, c1, {at: a2, role: master}]}}
+  run: can FILE drain b2
+  exit: 1
+  text: ["can't tell"]
+
+- name: tag-of-a-foreign-image
+  why: "The tag of another image isn't the version of Kafka."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: kafka, image: "acme/broker:1.4", replicas: [a1, b1, c1], survive: [zone]}
+  run: check --fail-on=warning FILE
+  exit: 0
+  text: ["passed"]
+
+- name: trailing-document-marker
+  why: "Templates often end with one."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {replicas: [a1, b1, c1], survive: [zone]}
+    ---
+    # the end
+    ---
+  run: check FILE
+  exit: 0
+  text: ["passed: 1"]
+
+- name: document-after-an-empty-one
+  why: "Its services must not be dropped silently."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {replicas: [a1, b1, c1]}
+    ---
+    ---
+    services: {}
+  run: check FILE
+  exit: 1
+  text: ["7:1: error.FL007"]
+
+- name: swapped-letters-in-a-system
+  why: "A typo needs no list of patterns."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: ectd, replicas: [a1, b1, c1]}
+  run: check FILE
+  exit: 1
+  text: ["(help|fix): did you mean 'etcd'"]
+
+- name: file-without-services
+  why: A pass must not suggest that something was checked.
+  yaml: |
+    faultline: 1
+    topology: [a]
+  run: check FILE
+  exit: 0
+  text: [there are no services]

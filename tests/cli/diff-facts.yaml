@@ -1,0 +1,248 @@
+# `diff` compares what files mean, not the findings that their words lead to.
+
+- name: diff-limit-as-mapping
+  why: "The same limit for each failure is the same requirement."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: patroni, replicas: [a1, b1], survive: [node, zone], rpo: 1m, rto: {node: 5m, zone: 5m}}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: patroni, replicas: [a1, b1], survive: [node, zone], rpo: 1m, rto: 5m}
+  run: diff old.yaml FILE
+  exit: 0
+  text: [no relevant differences]
+
+- name: diff-limit-as-one-value
+  why: "Fewer findings about the same facts are no gain."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: patroni, replicas: [a1, b1], survive: [node, zone], rpo: 1m, rto: 5m}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: patroni, replicas: [a1, b1], survive: [node, zone], rpo: 1m, rto: {node: 5m, zone: 5m}}
+  run: diff old.yaml FILE
+  exit: 0
+  text: [no relevant differences]
+
+- name: diff-mapping-raises-a-limit
+  why: "Another spelling must not hide a higher limit."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: patroni, replicas: [a1, b1], survive: [node, zone], rpo: 1m, rto: {node: 5m, zone: 1h}}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: patroni, replicas: [a1, b1], survive: [node, zone], rpo: 1m, rto: 5m}
+  run: diff old.yaml FILE
+  exit: 1
+  text: ["1 h for zone"]
+
+- name: diff-recovery-outside-the-rto
+  why: "This rto only limits the failure of a node."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: etcd, replicas: [a1, a2, a3, {at: b1, role: backup, every: 1h}], survive: [node], rto: 5m, restore: 3d}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: etcd, replicas: [a1, a2, a3, {at: b1, role: backup, every: 1h}], survive: [node], rto: 5m, restore: 1h}
+  run: diff old.yaml FILE
+  exit: 1
+  text: ["recovery by hand"]
+
+- name: diff-recovery-within-the-rto
+  why: "The rto decides about a failure that it limits."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: etcd, replicas: [a1, a2, a3, {at: b1, role: backup, every: 1h}], survive: [zone], rpo: 1h, rto: 8h, restore: 6h}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: etcd, replicas: [a1, a2, a3, {at: b1, role: backup, every: 1h}], survive: [zone], rpo: 1h, rto: 8h, restore: 1h}
+  run: diff old.yaml FILE
+  exit: 0
+  text: ["restore +1 h +6 h"]
+
+- name: diff-third-copy-dropped
+  why: "An asynchronous database has a tolerance of 0 with any number of copies."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: postgres-streaming, survive: [zone], rpo: 1m, rto: 1h, replicas: [a1, b1]}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: postgres-streaming, survive: [zone], rpo: 1m, rto: 1h, replicas: [a1, b1, c1]}
+  run: diff old.yaml FILE
+  exit: 1
+  text: ["Worse"]
+
+- name: diff-backup-dropped-to-two-zones
+  why: "Two zones now hold every copy, although reads survive as much as before."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: single, replicas: [a1, {at: b1, role: backup}]}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: single, replicas: [a1, {at: b1, role: backup}, {at: c1, role: backup}]}
+  run: diff old.yaml FILE
+  exit: 1
+  text: ["zone failures that lose all data +3 or more +2"]
+
+- name: diff-fourth-copy-dropped
+  why: "It still takes three failures to lose everything."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: postgres-streaming, survive: [zone], rpo: 1m, rto: 1h, replicas: [a1, b1, c1]}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: postgres-streaming, survive: [zone], rpo: 1m, rto: 1h, replicas: [a1, b1, c1, c2]}
+  run: diff old.yaml FILE
+  exit: 0
+  text: ["c2"]
+
+- name: diff-failover-becomes-none
+  why: "Nobody promotes the standby any longer."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: primary-standby, replicas: [a1, b1], failover: none}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: primary-standby, replicas: [a1, b1], failover: manual}
+  run: diff old.yaml FILE
+  exit: 1
+  text: ["can fail over +yes +no"]
+
+- name: diff-reads-missed-writes-before
+  why: "With one copy written and one read, reads already missed writes."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: clickhouse-replicated, replicas: [a1, b1, c1], survive: [zone], insert_quorum: 2}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {system: clickhouse-replicated, replicas: [a1, b1, c1], survive: [zone]}
+  run: diff old.yaml FILE
+  exit: 0
+  text: ["is better"]
+
+- name: diff-two-assumed-lags
+  why: "Both lags are our own defaults, and within the rpo."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {replicas: [a1, b1, c1], survive: [zone], rto: 1h, rpo: 1m, system: patroni}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {replicas: [a1, b1, c1], survive: [zone], rto: 1h, rpo: 1m, system: postgres-streaming}
+  run: diff old.yaml FILE
+  exit: 0
+  text: ["is better"]
+
+- name: diff-assumed-lag-over-the-rpo
+  why: "The new default exceeds the limit."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {replicas: [a1, b1, c1], survive: [zone], rto: 1h, rpo: 10s, system: patroni}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {replicas: [a1, b1, c1], survive: [zone], rto: 1h, rpo: 10s, system: postgres-streaming}
+  run: diff old.yaml FILE
+  exit: 1
+  text: ["up to 30 s"]
+
+- name: diff-lag-from-a-raised-setting
+  why: "A longer ttl is a change of the cluster."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {replicas: [a1, b1, c1], survive: [zone], rto: 1h, rpo: 5m, system: patroni, ttl: 60}
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+      services:
+        s: {replicas: [a1, b1, c1], survive: [zone], rto: 1h, rpo: 5m, system: patroni}
+  run: diff old.yaml FILE
+  exit: 1
+  text: ["up to 60 s"]
