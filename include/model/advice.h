@@ -74,7 +74,7 @@ static inline domain_id advice_parent_of_new_machine(const struct advice *a, siz
 {
 	if (!a->needs_new_machine || !a->needs_new_machine[edit])
 		return NO_DOMAIN;
-	return a->model->domains[domain_machine(a->model, a->change.edits[edit].to)].parent;
+	return domain_written_parent(a->model, domain_machine(a->model, a->change.edits[edit].to));
 }
 
 /*

@@ -35,8 +35,8 @@ static void add_harm_of_regression(struct strbuf *sb, const struct model *m,
 	else if (r->kind == REGRESSION_RISKS_WRITES)
 		sb_add_phrase(sb, m, "may lose up to {time %jd} of writes", (intmax_t)r->after);
 	else if (r->kind == REGRESSION_SLOWER)
-		sb_add_phrase(sb, m, "takes {time %jd} for a write%s", (intmax_t)r->after,
-		              model_sets_rtt(m) ? "" : " (estimated)");
+		sb_add_phrase(sb, m, "takes %s{time %jd} for a write",
+		              model_sets_rtt(m) ? "" : "an assumed ", (intmax_t)r->after);
 	else
 		sb_add_phrase(sb, m, "pauses {time %jd}", (intmax_t)r->after);
 }

@@ -66,7 +66,7 @@
       $(patroni new 'c1, c3')"
     lacks 'is better\|b3'
     design "$(patroni s 'b1, a1, a3')" >old.yaml
-    edited 0 's/, a1, a3/, a1/'
+    edited 1 's/, a1, a3/, a1/'
     says 'a3  *-'
     differs() { sed "$1" old.yaml >new.yaml; run 1 diff old.yaml new.yaml --fail-on any; }
     differs 's/a1, a3/a3, {at: a1, role: backup}/'

@@ -617,7 +617,7 @@
            = fix: set 'synchronous_mode: true' for postgres
            = how: patronictl edit-config --set synchronous_mode=true
            = cost: commits wait for a standby
-           = cost: postgres then takes 80 ms for a write
+           = cost: postgres then takes an assumed 80 ms for a write
            = or: to accept the risk, set 'may_lose: 30s' for postgres
 
             Service     Requirement   Worst case
@@ -745,7 +745,7 @@
                    why: 'postgres' loses up to 30 s of writes if fsn1 fails
                    how: patronictl edit-config --set synchronous_mode=true
                    cost: commits wait for a standby
-                   cost: postgres then takes 80 ms for a write
+                   cost: postgres then takes an assumed 80 ms for a write
                  or to accept the risk, set 'may_lose: 30s' for postgres
                  add a replica of redis on app2
                    and add a replica of redis on a new machine in location hel1
@@ -908,7 +908,7 @@
            = and: move vault from use1c to euw1c
            = how: join and unseal a new server, wait until it is a voter and has caught up, then remove the old one
            = cost: vault replicates to another region
-           = cost: vault then takes 80 ms for a write
+           = cost: vault then takes an assumed 80 ms for a write
            = after this fix: can't tell whether 'dns' survives 'region'
 
         saas.yaml:34:15: error[FL201] 'billing-db' stops if us-east-1 fails
@@ -932,7 +932,7 @@
            = fix: set 'system: dynamodb-mrsc' for sessions
            = how: copy the data to a new global table with strong consistency
            = cost: exactly three regions; no transactions or TTL; slower writes
-           = cost: sessions then takes 80 ms for a write
+           = cost: sessions then takes an assumed 80 ms for a write
            = cost: sessions then survives only 1 of its regions failing, instead of 2
            = or: to accept the risk, set 'may_lose: 1s' for sessions
 

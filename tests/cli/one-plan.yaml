@@ -101,7 +101,7 @@
     - {run: diff FILE new.yaml, exit: 1, text: [only backups are left]}
 
 - name: plan-follows-limits-of-users
-  why: The pass rests on a restore, so the plan forces no quorum.
+  why: The pass rests on a restore, so the plan shows that way, too.
   yaml: |
     faultline: 1
     levels: [region, zone]
@@ -110,7 +110,7 @@
       vol: {system: etcd, replicas: [e1, e2, n1, {at: w1, role: backup, every: 1h}]}
       app: {system: stateless, data_in: needs, replicas: [e3, w2], needs: [vol], survive: [region], rpo: 2h, rto: 8h}
   steps:
-    - {run: revive FILE kill east, exit: 0, text: [restore vol], not_text: ["missed:"]}
+    - {run: revive FILE kill east, exit: 0, text: [force a quorum of vol, "instead: +restore the backup .loses up to 1 h"]}
 
 - name: plan-keeps-complete-data
   why: Nobody restores over a primary that only lacks its standby.

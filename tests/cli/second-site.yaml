@@ -1,7 +1,7 @@
 # A second site: RPO, RTO, backups and clusters that follow another
 
 - name: second-site-revive-rpo
-  why: "Check says that the rpo is met, because of the backup. The plan must meet it, or say there that the restore does."
+  why: "Check says that the rpo is met, because of the backup. The plan must meet it, or say that the restore does."
   yaml: |
     faultline: 1
     levels: [az, node]
@@ -10,15 +10,15 @@
       s: {system: etcd, every: 6h, replicas: [a1, a2, b1, {at: c1, role: backup}], survive: {data: [az]}, may_lose: 6h, rpo: 6h}
   run: revive FILE kill a
   exit: 0
-  not_text: ["missed:(?![^\\n]*(restor|backup))[^\\n]*rpo"]
+  text: ["instead: +restore the backup .loses up to 6 h"]
   facts: |
     smallest=true stay_down=0
     revive: domains=/a restores=s unsafe=0
       steps: action="heal a" restores=1
-    plan: actions="restore s on c2" done_after_s=16201
-      steps: step=1 do=restore service=s shards=1 on=/c/c2 loses=since-backup rpo_s=21600 done_after_s=16201 time_assumed=true
-          kind=change actions="restore s on c2"
-      services: name=s result=recovers loses=since-backup rpo_s=21600 done_after_s=16201
+    plan: actions="accept s" done_after_s=1801
+      steps: step=1 do=force service=s shards=1 on=/b/b1 loses=recent rpo_s=null done_after_s=1801 time_assumed=true kind=change
+          actions="accept s"
+      services: name=s result=recovers loses=recent rpo_s=null done_after_s=1801 misses_rpo=true
 
 - name: second-site-restore-time
   why: "A backup elsewhere can be restored: pass with an assumed time, or ask for 'restore'."
@@ -976,7 +976,7 @@
     - {run: check other.yaml --fail-on=warning, exit: 0, text: ["by hand"]}
 
 - name: second-site-one-way-for-storage
-  why: The limits of a service also choose how its storage recovers.
+  why: The limits of a service also choose which recovery of its storage counts.
   yaml: |
     faultline: 1
     levels: [region, zone]
@@ -986,7 +986,7 @@
       vm: {system: stateless, replicas: [e1, w1], needs: [disk], data_in: needs, survive: [region], rpo: 15m, rto: 1h}
   steps:
     - {run: check FILE, exit: 1, text: ["'vm' stops for 4 h 3"]}
-    - {run: revive FILE kill east, text: [restore disk]}
+    - {run: revive FILE kill east, text: [compare the last write, "instead: +restore the backup .loses up to 15 min"]}
 
 - name: second-site-names-default-lag-and-interval
   why: A limit on data loss must not pass silently on a time that the file never gave.

@@ -15,7 +15,7 @@
       not_text: ['restore s']
 
 - name: restore-names-the-survivor
-  why: The objectives put the restore first, but hide no way.
+  why: The survivor comes first, and the restore that the objectives count is the alternative.
   yaml: |
     faultline: 1
     levels: [zone, node]
@@ -25,13 +25,13 @@
   steps:
     - run: revive FILE kill a
       exit: 0
-      text: ['save the data on b1', 'fence it on b1', 'instead: +force a quorum on b1 \(can lose']
+      text: ['save the data on b1', 'force a quorum of s on b1', 'instead: +restore the backup']
     - run: revive FILE kill a --format json
       exit: 0
-      text: ['(?s)"save": \["/b/b1"\].*"alternatives".*"force"']
+      text: ['(?s)"save": \["/b/b1"\].*"alternatives".*"restore"']
     - run: whatif FILE kill a
       exit: 0
-      text: ['force a quorum on b1', 'save the data on b1']
+      text: ['(?s)force a quorum on b1.*restore the backup']
 
 - name: complete-minority-before-backup
   why: Both voters had each write. The restore that check counts is still shown.
@@ -108,8 +108,9 @@
     faultline: 1
     levels: [zone, node]
     topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    systems: {own: {like: postgres-patroni, coordinator: leaders, recovery: {source: its manual}}}  # Patroni's failover, without its rule for starting
     services:
-      db: {system: patroni, replicas: [a1, b1, c1], needs: [etcd]}
+      db: {system: own, replicas: [a1, b1, c1], needs: [etcd]}
       etcd: {system: etcd, replicas: [a1, b1, c1]}
   steps:
     - run: whatif FILE drain a1 b1 c1 then heal

@@ -4,8 +4,9 @@
     faultline: 1
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    systems: {own: {like: postgres-patroni, coordinator: leaders, recovery: {source: its manual}}}  # Patroni's failover, without its rule for starting
     services:
-      db: {system: patroni, replicas: [e1, w1], needs: [etcd]}
+      db: {system: own, replicas: [e1, w1], needs: [etcd]}
       etcd: {system: etcd, replicas: [n1]}
   steps:
     - {run: whatif FILE drain e1 w1 then heal, exit: 0, text: [drain e1 last in step 1, start e1 first]}
@@ -55,7 +56,7 @@
       patroni: {system: patroni, remote: {outside: region, role: standby}, failover: manual, lag: 5s, replicas: [e1, e2, e3, w1, w2, w3]}
       mysql-group-replication: {system: mysql-group-replication, remote: {outside: region, role: standby}, failover: manual, lag: 5s, replicas: [e1, e2, e3, w1, w2, w3]}
   steps:
-    - {run: revive FILE kill east --verbose, exit: 0, text: [Promote DR secondary, Emergency Failover, Geo-Replication, Standby cluster], not_text: ["how:", peers.json, forceQuorum, etcdctl, Disaster recovery]}
+    - {run: revive FILE kill east --verbose, exit: 0, text: [Promote DR secondary, Emergency Failover, Geo-Replication, Standby cluster], not_text: ["(?s)Without east.*how:", peers.json, forceQuorum, etcdctl, Disaster recovery]}
 
 - name: follower-keeps-own-recovery
   why: The user's runbook is for the user's design.

@@ -279,16 +279,16 @@
         start from another scenario, use --scenario.
 
         Actions: kill D..., drain D..., heal [D...], replace D..., cut A B, isolate A,
-        join A [B], accept SERVICE[/SHARD], restore SERVICE[/SHARD], add SERVICE[/SHARD]
-        D [ROLE], remove SERVICE[/SHARD] D, stop SERVICE[/SHARD] [D], repair, slow D...
-        TIME [disk]. 'drain' is a clean shutdown: the last writes are saved, and no
-        replica moves elsewhere. 'repair' lets time pass, so that systems replace lost
-        replicas automatically. 'slow' adds latency to domains, or only to their disks:
-        slow n1 200ms disk. Use 'and' for actions in the same step and 'then' to start
-        the next step. Refer to a domain by name, by the end of its path (dc-b/rack-1)
-        or by its full path (/us/us-1). Ranges expand as in files: kill 'n(1..3)'. Use
-        the full path for names that start with '-' and for domains called 'and' or
-        'then'.
+        join A [B], promote SERVICE[/SHARD] [on D], accept SERVICE[/SHARD], restore
+        SERVICE[/SHARD], add SERVICE[/SHARD] D [ROLE], remove SERVICE[/SHARD] D, stop
+        SERVICE[/SHARD] [D], repair, slow D... TIME [disk]. 'drain' is a clean shutdown:
+        the last writes are saved, and no replica moves elsewhere. 'repair' lets time
+        pass, so that systems replace lost replicas automatically. 'slow' adds latency
+        to domains, or only to their disks: slow n1 200ms disk. Use 'and' for actions in
+        the same step and 'then' to start the next step. Refer to a domain by name, by
+        the end of its path (dc-b/rack-1) or by its full path (/us/us-1). Ranges expand
+        as in files: kill 'n(1..3)'. Use the full path for names that start with '-' and
+        for domains called 'and' or 'then'.
 
         options:
           -f, --format text|json      output format
@@ -433,16 +433,16 @@
         asciinema).
 
         Actions: kill D..., drain D..., heal [D...], replace D..., cut A B, isolate A,
-        join A [B], accept SERVICE[/SHARD], restore SERVICE[/SHARD], add SERVICE[/SHARD]
-        D [ROLE], remove SERVICE[/SHARD] D, stop SERVICE[/SHARD] [D], repair, slow D...
-        TIME [disk]. 'drain' is a clean shutdown: the last writes are saved, and no
-        replica moves elsewhere. 'repair' lets time pass, so that systems replace lost
-        replicas automatically. 'slow' adds latency to domains, or only to their disks:
-        slow n1 200ms disk. Use 'and' for actions in the same step and 'then' to start
-        the next step. Refer to a domain by name, by the end of its path (dc-b/rack-1)
-        or by its full path (/us/us-1). Ranges expand as in files: kill 'n(1..3)'. Use
-        the full path for names that start with '-' and for domains called 'and' or
-        'then'.
+        join A [B], promote SERVICE[/SHARD] [on D], accept SERVICE[/SHARD], restore
+        SERVICE[/SHARD], add SERVICE[/SHARD] D [ROLE], remove SERVICE[/SHARD] D, stop
+        SERVICE[/SHARD] [D], repair, slow D... TIME [disk]. 'drain' is a clean shutdown:
+        the last writes are saved, and no replica moves elsewhere. 'repair' lets time
+        pass, so that systems replace lost replicas automatically. 'slow' adds latency
+        to domains, or only to their disks: slow n1 200ms disk. Use 'and' for actions in
+        the same step and 'then' to start the next step. Refer to a domain by name, by
+        the end of its path (dc-b/rack-1) or by its full path (/us/us-1). Ranges expand
+        as in files: kill 'n(1..3)'. Use the full path for names that start with '-' and
+        for domains called 'and' or 'then'.
 
         options:
               --size WxH              screen size in columns and rows (default: 80x24)

@@ -153,6 +153,16 @@
   differs: pause
   reason: After an outage, a partition can need 30 s until a crashed broker leads again.
   remains: &starting Pauses don't include process startup time.
+- system: consul
+  actions: [isolate c1 then drain c2 c3 then heal c3]
+  differs: reads data
+  reason: An isolated server still answers stale reads, so clients that reach it miss the newer writes.
+  remains: faultline reports that reads stop, and the other servers keep every write.
+- system: mongodb
+  actions: [kill n1 then isolate n3 then drain n2 then heal n1 n2]
+  differs: pause
+  reason: If a bare majority starts at once, it can take two elections and over 30 s to get a primary.
+  remains: Election timeouts are random, and faultline counts one election.
 - system: mongodb
   sign: chained
   differs: pause
@@ -441,7 +451,7 @@
     If the active controller loses power, a broker can miss its session, and another one takes over
     its partitions.
 - system: kafka
-  actions: [drain n3 then drain n2 n4 n5, drain n1 n2]
+  actions: [drain n3 then drain n2 n4 n5, drain n1 n2, drain n1 n3]
   differs: writes reads
   reason: >-
     If brokers are shut down together with most controllers, the first ones still hand over their
@@ -566,14 +576,14 @@
     A server that kept running can win an election as soon as a second one is unsealed. faultline
     forecasts 10 s, the longest time between two elections.
 - system: vault
-  actions: [isolate v1]
+  actions: [isolate v1, kill v1]
   differs: pause
   reason: Followers notice a silent leader after 5 to 15 s, and faultline forecasts the longest time.
 - system: vault
-  actions: [drain v1 then isolate v3, drain v1 then isolate v3 then heal v1]
+  actions: [drain v1 then isolate v3, drain v1 then isolate v3 then heal v1, kill v1 then kill v3 and heal v1]
   differs: reads
   reason: >-
-    After Vault has lost its majority in a partition, a server can still answer reads for a while.
+    After Vault has lost its majority, a server can still answer reads for a while.
     faultline reports that reads stop.
 - system: kafka
   actions: [kill n1 then kill n2 then kill n3 and heal n1 n2 then heal n3]
@@ -584,6 +594,8 @@
     - isolate n2 then kill n1 then heal n1
     - kill n2 n3 then heal n3
     - kill n1 n2 n3 then heal n3 then heal n1
+    - kill n1 n2 n3 then heal n1 n2 n3
+    - kill n2 then heal n2 then kill n1 n2 n3 then heal n1 n2 n3
     - kill n3 then kill n1 n2 and heal n3 then accept db
   differs: pause
   reason: *resume

@@ -31,7 +31,7 @@ uint32_t random_cases(uint32_t usual);
 uint64_t first_seed(uint64_t usual);
 /*
  * Returns whether to test item `i` of a fixed list. These are all items, or 10% of them with
- * FAULTLINE_SAMPLE=10%, as in `make test`.
+ * FAULTLINE_SAMPLE=10%.
  */
 bool is_sampled(size_t i);
 uint32_t sampled_percent(void);

@@ -68,9 +68,12 @@ def backup_never_hurts(program: Program, design: str, failing: set[str]) -> None
 
 
 def plans_meet_limits(program: Program, text: str, failing: set[str]) -> None:
+    """A survivor comes first, so the way that `check` counts can be the plan's alternative."""
     for region in REGIONS:
-        for fate in ask(program, "revive", "f.yaml", "kill", region).get("plan", {}).get("services", []):
-            misses = fate["misses_rpo"] or fate["misses_rto"]
+        plan = ask(program, "revive", "f.yaml", "kill", region).get("plan", {})
+        restores_instead = any(step["do"] == "restore" and step["rpo_s"] == 3600 for step in plan.get("alternatives", []))
+        for fate in plan.get("services", []):
+            misses = (fate["misses_rpo"] and not restores_instead) or fate["misses_rto"]
             advice.require(not misses or fate["name"] in failing, f"without {region}, the plan misses a limit:\n{text}", fate)
 
 

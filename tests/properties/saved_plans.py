@@ -50,7 +50,7 @@ class AnyDesign:
         answer = program.run("suggest", "--write", "f.yaml")
         new = read(program)
         program.transcript += old + new
-        require(answer.status == 0, "it fails")
+        require(answer.status == 0 and answer.out, "it fails")
         require(set(re.findall("#.*", old)) <= set(re.findall("#.*", new)), "a comment is lost")
         require((new != old) == ("# planned: " in new) == ("describe the plan" in answer.out), "an edit isn't marked")
         require(new.count("\r") in (0, new.count("\n")), "line ends are mixed")

@@ -29,7 +29,7 @@ Without --accept, fails if a part is outdated. The parts:
     keys NAME [but NAME]  the keys of a mapping, from the JSON Schemas          (Markdown)
     patterns NAME...      how each of them replicates                           (Markdown)
     choices NAME KEY      the values of a key, from the JSON Schemas            (Markdown)
-    other-service-keys    the keys of a service that have no row above          (Markdown)
+    other-service-keys    the keys of a service that service-keys.md lacks      (Markdown)
     limits                what a file can have, from constants of the code      (Markdown)
     file PATH             a placement file of the project                       (Markdown)
     takes ARGUMENT        the commands that take an argument                    (Markdown)
@@ -451,7 +451,7 @@ LAB_ROWS = {
     "pauses": "How long writes pause | random | steps with a predicted or real pause",
     "loss": "How much data is lost | random | steps with a real loss, or one predicted as certain",
     "amount": "How much data is lost | data loss | steps with a predicted or real loss",
-    "permanence": "Whether a loss is permanent | data loss | scenarios that lack writes before the last step",
+    "permanence": "Whether a loss is permanent | data loss | scenarios with missing writes just before everything came back",
     "sequences": "Amount and permanence, throughout a scenario | data loss | scenarios that went wrong, or whose data could be checked to the end",
 }
 
@@ -639,9 +639,12 @@ def choices_of(schema: Node, node: Node) -> Dict[str, str]:
     return {word: meaning[0].lower() + meaning[1:] for word, meaning in zip(listed["enum"], listed["enumDescriptions"])} if listed else {}
 
 
+def description_of(schema: Node, node: Node) -> str:
+    return str(next(n["description"] for n in nodes(schema, node) if "description" in n))
+
+
 def meaning_of(schema: Node, node: Node) -> str:
-    about: str = next(n["description"] for n in nodes(schema, node) if "description" in n)
-    about = " ".join([about] + ["%s: %s" % (code(word), meaning) for word, meaning in choices_of(schema, node).items()])
+    about = " ".join([description_of(schema, node)] + ["%s: %s" % (code(word), meaning) for word, meaning in choices_of(schema, node).items()])
     return re.sub(r"(?<!\\)\|", r"\\|", about) if "`" not in about else about
 
 
@@ -668,9 +671,9 @@ def part_other_service_keys() -> Iterator[str]:
     schema = schema_of("file")
     fields = mapping(schema, "system")  # unlike a service's, their descriptions have the defaults
     described = {name: fields.get(name, node) for name, node in mapping(schema, "service").items()}
-    keys = [service_keys.Key(name, meaning_of(schema, node), list(choices_of(schema, node))) for name, node in described.items()]
+    keys = [service_keys.Key(name, description_of(schema, node), choices_of(schema, node)) for name, node in described.items()]
     with open(os.path.join(root, "docs/reference/service-keys.md")) as file:
-        by_hand = file.read().partition("<!-- generated:")[0]
+        by_hand = file.read()
     rows = list(service_keys.other_keys(keys, by_hand))
     for complaint in service_keys.wrong_examples(program, by_hand + "\n".join(rows)):
         print("docs/reference/service-keys.md: " + complaint, file=sys.stderr)

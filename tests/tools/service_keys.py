@@ -10,7 +10,7 @@ from typing import Dict, Iterator, List, NamedTuple, Optional
 class Key(NamedTuple):
     name: str
     meaning: str  # may contain "(default: ...)"
-    choices: List[str]
+    choices: Dict[str, str]  # with their meanings
 
 
 # For keys whose values aren't words from a list.
@@ -43,24 +43,29 @@ services:
 
 
 def examples_on(page: str) -> Dict[str, str]:
-    """Returns the example of each key, from the first column of the tables."""
-    return {key: "%s: %s" % (key, value) for key, value in re.findall(r"^\| `([\w.-]+): ([^`]+)` \|", page, flags=re.M)}
+    """Returns the example of each key, from the first column of a table or the beginning of a paragraph."""
+    return {key: "%s: %s" % (key, value) for key, value in re.findall(r"^(?:\| )?`([\w.-]+): ([^`]+)`(?: \||\. )", page, flags=re.M)}
 
 
-def row(key: Key) -> str:
+def description(key: Key) -> Iterator[str]:
+    """Yields a paragraph about a key, and a list of its values."""
     stated = re.search(r" \(default: (.+?)\)\.", key.meaning)
     default = stated[1] if stated else "not set"
     meaning = key.meaning.replace(stated[0], ".") if stated else key.meaning
     example = EXAMPLES.get(key.name) or next((choice for choice in key.choices if choice != default), None)
     if not example:
         sys.exit("tests/tools/service_keys.py: add an example of '%s'" % key.name)
-    return "| `%s: %s` | %s | %s |" % (key.name, example, meaning, "`%s`" % default if default in key.choices else default)
+    shown = f"`{default}`" if default in key.choices else default
+    yield f"`{key.name}: {example}`. {meaning}" + (f" Default: {shown}." if stated else "") + "\n"
+    if key.choices:
+        yield "".join(f"- `{word}`: {about}\n" for word, about in key.choices.items())
 
 
 def other_keys(keys: List[Key], written_by_hand: str) -> Iterator[str]:
     described = set(examples_on(written_by_hand))
-    yield from ["| Example | Meaning | Default |", "|---|---|---|"]
-    yield from (row(key) for key in keys if key.name not in described)
+    for key in keys:
+        if key.name not in described:
+            yield from description(key)
 
 
 def load_error(program: str, key: str, example: str) -> Optional[str]:

@@ -1001,7 +1001,7 @@
   exit: 1
   says: |
     failed: 1 requirement is missed
-    kv then takes 80 ms for a write if zone a or zone b fails
+    kv then takes an assumed 80 ms for a write if zone a or zone b fails
 
 - name: doubt-about-a-state-is-no-assumption
   why: Only assumptions are tried for the line that lists them.

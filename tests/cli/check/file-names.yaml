@@ -356,6 +356,7 @@
         the 2 replicas there can acknowledge a write before the others have it
         would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
             </testcase>
+            <system-out>check-names-like-commands/input.yaml assumes: Raft for &apos;::add-mask::s&apos;, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;</system-out>
           </testsuite>
         </testsuites>
     - run: whatif --verbose input.yaml kill ::error::a

@@ -167,7 +167,7 @@
       text: ["may lose up to 6 h"]
     - run: revive FILE kill a
       exit: 0
-      text: ["restore db on c2 +up to 6 h"]
+      text: ["force a quorum of db", "instead: +restore the backup .loses up to 6 h"]
     - shell: "sed 's/, may_lose: 24h//' case.yaml >no-limit.yaml"
     - run: revive no-limit.yaml kill a
       exit: 0

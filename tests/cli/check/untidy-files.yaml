@@ -86,3 +86,16 @@
   run: check FILE
   exit: 0
   text: [there are no services]
+
+- name: new-machine-in-a-branch-without-racks
+  why: The new machine belongs in the cloud, not in one of its machines.
+  yaml: |
+    faultline: 1
+    levels: [site, rack, node]
+    topology: {fra: {r1: [f1, f2], r2: [f3]}, ams: {r3: [a1, a2]}, cloud: [vm1]}
+    services:
+      kv: {system: etcd, replicas: [f1, a1, vm1]}
+      app: {system: stateless, quorum: 2, replicas: [f2, f3, a2], survive: [site]}
+  run: check FILE
+  exit: 1
+  text: [a new machine in site cloud]

@@ -557,7 +557,7 @@
                    how: read and write with QUORUM
                    how: add a node; for another copy, ALTER KEYSPACE and repair
                    cost: requests wait for a majority of all replicas
-                   cost: unlike then takes 80 ms for a write
+                   cost: unlike then takes an assumed 80 ms for a write
                    cost: the hook faultline-no-worse will refuse this fix
                  set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
                    and move g1 of alike from b2 to d1
@@ -566,7 +566,7 @@
                    how: read and write with QUORUM
                    how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
                    cost: requests wait for a majority of all replicas
-                   cost: alike then takes 80 ms for a write
+                   cost: alike then takes an assumed 80 ms for a write
                  or to accept the risk, set 'may_lose: 1s' for alike
           more:  --write saves the plan
     - run: suggest many-ways.yaml
@@ -594,7 +594,7 @@
                    how: read and write with QUORUM
                    how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
                    cost: requests wait for a majority of all replicas
-                   cost: s then takes 80 ms for a write
+                   cost: s then takes an assumed 80 ms for a write
           more:  --write saves the plan
     # what is wrong
     - run: suggest

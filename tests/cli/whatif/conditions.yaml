@@ -4,8 +4,9 @@
     faultline: 1
     levels: [site, host]
     topology: {a: [n1, n2], b: [n3], c: [n4]}
+    systems: {own: {like: postgres-patroni, coordinator: leaders, recovery: {source: its manual}}}  # Patroni's failover, without its rule for starting
     services:
-      db: {system: patroni, replicas: [n1, n2]}
+      db: {system: own, replicas: [n1, n2]}
   steps:
     - run: whatif FILE kill n2 then kill n1 then heal
       exit: 0
@@ -36,8 +37,9 @@
     faultline: 1
     levels: [site, host]
     topology: {a: [n1, n2], b: [n3], c: [n4]}
+    systems: {own: {like: postgres-patroni, coordinator: leaders, recovery: {source: its manual}}}  # Patroni's failover, without its rule for starting
     services:
-      db: {system: patroni, shards: {x: [n1, n2], y: [n2, n1]}}
+      db: {system: own, shards: {x: [n1, n2], y: [n2, n1]}}
   steps:
     - run: whatif FILE kill a then heal
       exit: 0
@@ -49,8 +51,9 @@
     faultline: 1
     levels: [site, host]
     topology: {a: [n1, n2], b: [n3], c: [n4]}
+    systems: {own: {like: postgres-patroni, coordinator: leaders, recovery: {source: its manual}}}  # Patroni's failover, without its rule for starting
     services:
-      db: {system: patroni, shards: {generate: {count: 5000, replicas: 2}}}
+      db: {system: own, shards: {generate: {count: 5000, replicas: 2}}}
   steps:
     - run: whatif FILE kill a b c then heal
       exit: 0
@@ -63,12 +66,13 @@
     faultline: 1
     levels: [site, host]
     topology: {a: [n1, n2], b: [n3], c: [n4]}
+    systems: {own: {like: postgres-patroni-sync, recovery: {source: its manual}}}  # without Patroni's rule for starting
     services:
       kv: {system: etcd, replicas: [n1, n2, n3]}
       log: {system: kafka, replicas: [n1, n2, n3]}
       docs: {system: mongodb, replicas: [n1, n2, n3]}
       pg: {system: postgres-streaming, replicas: [n1, n2, n3]}
-      ha: {system: postgres-patroni-sync, replicas: [n1, n2, n3]}
+      ha: {system: own, replicas: [n1, n2, n3]}
   steps:
     - run: whatif FILE kill n2 n3 then kill n1 then heal
       exit: 0

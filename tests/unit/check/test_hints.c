@@ -215,7 +215,7 @@ static const struct row {
 	{"FL202",
      S("survive: az, write: any, read: any, ack: insync, failover: manual, lag: 30s, "
        "replicas: [a1, {at: b1, role: standby}]"),
-     "set 'role: voter' for s on b1"},
+     "add a replica of s on c1"},
 	{"FL203",
      AZS
      "services: {s: {needs: [db], replicas: [a1, b1, c1]}, db: {write: 4, read: 1, replicas: [a2, b2, c2]}}",

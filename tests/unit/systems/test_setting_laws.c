@@ -237,7 +237,8 @@ static void write_assumed_values_out(const struct yaml_node *row, const char *na
 			const char *value = example_for(values->text);
 			const char *keys = with(conditions, setting->text, value);
 			const bool chooses_setup = !builtin_system(name) &&
-			                           text_is_any_of(setting->text, "sentinel.enabled");
+			                           text_is_any_of(setting->text, "sentinel.enabled",
+			                                          "routing_method", "traffic_routing_method");
 
 			if (yaml_is(values->value, "assumed") && !chooses_setup &&
 			    !yaml_first(product_setting_meaning(first, value)))

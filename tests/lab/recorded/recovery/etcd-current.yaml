@@ -66,6 +66,24 @@ drills:
     missing: 0
     version: etcd 3.7.4
     writes: 40
+  survivor-before-backup-1:
+    followed:
+      etcd force: 1 2 4
+      etcd freshest: ''
+      etcd prepare: 1 2
+      etcd rejoin: 1 2 3 4
+    missing: 0
+    version: etcd 3.7.4
+    writes: 40
+  survivor-before-backup-2:
+    followed:
+      etcd force: 1 2 4
+      etcd freshest: ''
+      etcd prepare: 1 2
+      etcd rejoin: 1 2 3 4
+    missing: 0
+    version: etcd 3.7.4
+    writes: 40
   two:
     followed:
       etcd force: 1 2 4

@@ -400,7 +400,8 @@ static void sarif__is_what_code_scanning_takes(void **state)
 		assert_result(result, rows);
 	invocation = json_array_get(json_object_get(run, "invocations"), 0);
 	assert_true(json_is_false(json_object_get(invocation, "executionSuccessful")));
-	assert_int_equal(json_array_size(json_object_get(invocation, "toolExecutionNotifications")), 2);
+	/* two errors, and the assumptions */
+	assert_int_equal(json_array_size(json_object_get(invocation, "toolExecutionNotifications")), 3);
 	json_decref(root);
 }
 
