@@ -164,14 +164,14 @@ static void run_pass(struct check c, const struct check_pass *pass, struct analy
 /* Returns a hash of what a finding is about, whatever its words are. */
 static uint64_t hash_facts_of_finding(const struct diag *d)
 {
-	const char *const names[] = {d->code, d->service, d->shard, d->requirement, d->unknown};
+	const char *const names[] = {d->code, d->service, d->shard, d->unknown};
 	uint64_t hash = hash_mix(hash_pair(d->pos.line, d->pos.col)) ^ d->severity;
 
 	ARRAY_EACH(name, names, COUNT_OF(names))
 		hash = hash_text(hash, *name);
 	for (const char **domain = d->domains; domain && *domain; domain++)
 		hash = hash_text(hash, *domain);
-	return hash;
+	return d->fault ? hash_mix(hash ^ (uint64_t)d->fault->time) : hash;
 }
 
 /* Removes the findings from `first` on that an earlier pass has reported already. */

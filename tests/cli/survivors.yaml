@@ -108,17 +108,16 @@
     faultline: 1
     levels: [zone, node]
     topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
-    systems: {own: {like: postgres-patroni, coordinator: leaders, recovery: {source: its manual}}}  # Patroni's failover, without its rule for starting
     services:
-      db: {system: own, replicas: [a1, b1, c1], needs: [etcd]}
+      db: {system: patroni, replicas: [a1, b1, c1], needs: [etcd]}
       etcd: {system: etcd, replicas: [a1, b1, c1]}
   steps:
     - run: whatif FILE drain a1 b1 c1 then heal
       exit: 0
-      text: ['drain a1 last', 'start a1 first']
+      text: ['the store, then the last leader']
     - run: whatif FILE drain a1 then drain b1 then drain c1 then heal a1 then heal b1
       exit: 0
-      text: ['start b1 first']
+      text: ['the store, then the last leader']
 
 - name: moves-need-a-quorum
   why: etcd changes its members only with a majority.

@@ -51,7 +51,10 @@ class Estate:
                            "services": {"db": {"system": "raft", "shards": self.shards, **keys}}})
         self.program.write("f.yaml", text)
         self.program.transcript = text + "\n"
-        return self.program.run(command, "f.yaml", *arguments, "--format", "json")
+        result = self.program.run(command, "f.yaml", *arguments, "--format", "json")
+        if not result.out:
+            raise Miss(f"{command} has no answer")
+        return result
 
     def ask(self, command, *arguments, **keys):
         return json.loads(self.run(command, *arguments, **keys).out)
@@ -73,6 +76,8 @@ def whatif(e):
 
 
 def can(e):
+    for name in SHARED:
+        same(e.run("can", "drain", name).status, bool(e.stopped([name])), "the refusal")
     for first, second in itertools.permutations(SHARED, 2):
         if not e.stopped([first]):
             same(e.run("can", "--after", f"kill {first}", "drain", second).status, bool(e.stopped([first, second])), "the refusal")

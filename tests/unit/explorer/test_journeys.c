@@ -589,7 +589,7 @@ static void travel(uint64_t seed)
 
 static void random_journeys__keep_screen_files_and_journal_in_agreement(void **state)
 {
-	const uint32_t cases = MAX(random_cases(150), 10);
+	const uint32_t cases = MAX(random_cases(150), sampled_percent() < 5 ? 4 : 10);
 
 	(void)state;
 	for (uint64_t seed = first_seed(1), end = seed + cases; seed < end; seed++)

@@ -15,6 +15,7 @@
 #include "input/lessons.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
+#include "lib/randoms.h"
 #include "loader/builtin_systems.h"
 #include "output/lesson/step_words.h"
 #include "ui/view/lesson/lesson_p.h"
@@ -133,12 +134,19 @@ static unsigned check_question(struct fixture *f)
 	return 1;
 }
 
+static const int widths[] = {80, 44, 60, 99, 100, 120, 200};
+
+/* The smallest sample only has the usual terminal. */
+static size_t count_widths(void)
+{
+	return sampled_percent() < 5 ? 1 : COUNT_OF(widths);
+}
+
 static unsigned try_questions(const char *name)
 {
-	static const int widths[] = {44, 60, 80, 99, 100, 120, 200};
 	unsigned n = 0;
 
-	ARRAY_EACH(w, widths, COUNT_OF(widths))
+	ARRAY_EACH(w, widths, count_widths())
 		n += visit_slides(name, *w, 50, "t", check_question) +
 		     visit_slides(name, *w, 50, "tP", check_question);
 	return n;
@@ -147,7 +155,7 @@ static unsigned try_questions(const char *name)
 static void questions__show_no_verdict_at_any_width(void **state)
 {
 	(void)state;
-	assert_true(try_files("topologies/lessons/*.yaml", try_questions) >= 14 * 41);
+	assert_true(try_files("topologies/lessons/*.yaml", try_questions) >= 2 * count_widths() * 41);
 }
 
 static unsigned check_hint(struct fixture *f)
