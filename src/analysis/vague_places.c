@@ -168,7 +168,7 @@ static void draft_shared_rows(struct analysis *a, uint32_t shard, struct vague_c
 			if (!v->unknown)
 				v->unknown = u;
 		}
-		if (memchr(row, true, n))
+		if (memchr(row, 1, n))
 			add_row(a->vague, row, n);
 	}
 }

@@ -63,7 +63,7 @@ static unsigned senses_of(const struct judged_file *old, const struct judged_fil
 static bool has_doubtful_gain(const struct judged_file *old, const struct judged_file *new)
 {
 	struct diff *d = diff_of(old, new);
-	const bool has_one = memchr(d->is_more_doubtful, true, diff_model(d, DIFF_NEW)->nservices);
+	const bool has_one = memchr(d->is_more_doubtful, 1, diff_model(d, DIFF_NEW)->nservices);
 
 	diff_free(d);
 	return has_one;
