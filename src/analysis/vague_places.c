@@ -6,6 +6,7 @@
 #include "analysis/analysis_p.h"
 #include "analysis/spread.h"
 #include "model/level_names.h"
+#include "model/names.h"
 
 static struct vague_places *vague_places_of(struct analysis *a)
 {

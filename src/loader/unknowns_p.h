@@ -39,4 +39,9 @@ void withdraw_exported_unknown(struct loader *l, const char *id);
 /* Adds the unknowns about locations, and moves all to the model. Call it last. */
 void collect_unknowns(struct loader *l);
 
+/* ---- unknown_locations.c ---- */
+
+/* Adds the unknowns about domains called `unknown`, and about siblings that skip a level. */
+void add_unknown_locations(struct loader *l);
+
 #endif

@@ -25,7 +25,6 @@ const struct role_info role_info[ROLES] = {
 	[ROLE_BACKUP]   = {"backup",   false, false,       true,      false, false},
 };
 
-
 const char *const need_mode_names[NEED_MODES + 1] = {
 	[NEED_PASS] = "pass", [NEED_DOWN] = "down", [NEED_READ_ONLY] = "read-only",
 	[NEED_FREEZE] = "freeze", [NEED_START] = "start",
@@ -115,15 +114,6 @@ domain_id domain_at_level(const struct model *m, domain_id d, unsigned level)
 	while (m->domains[d].level > level)
 		d = m->domains[d].parent;
 	return d;
-}
-
-unsigned domain_written_depth(const struct model *m, domain_id d)
-{
-	unsigned depth = 0;
-
-	for (; d != ROOT; d = domain_written_parent(m, d))
-		depth++;
-	return depth;
 }
 
 uint32_t level_count_written(const struct model *m, unsigned level)

@@ -4,6 +4,7 @@
 
 #include "analysis/unknowns/answer_basis.h"
 #include "analysis/unknowns/unknowns.h"
+#include "analysis/worst/uncertain_failures.h"
 #include "output/json.h"
 
 /* Writes the members about the setting of an unknown, which must have one. */
@@ -18,5 +19,8 @@ void json_unknowns(struct json *j, const struct model *m, const unknown_list *de
  * unknown decides it.
  */
 void json_unknowns_of_steps(struct json *j, const struct state *s);
+
+/* Adds the member `in_doubt`, if there is any doubt. */
+void json_uncertain_failures(struct json *j, const struct uncertain_failures *found);
 
 #endif

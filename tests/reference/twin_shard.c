@@ -1931,7 +1931,7 @@ void twin_store_availability(const struct search *f, struct shard_condition *g, 
 			.reads = can_read(f->s, &r, c, f->b->write_set, promoted)};
 		enum availability reads = limited_by_returns(f->s, g, c, r.sight.live, a);
 
-		struct outcome seen = {.writes = a.writes, .reads = reads};
+		struct outcome seen = {.writes = (uint8_t)a.writes, .reads = (uint8_t)reads};
 
 		twin_find_unserved(f->s, r.q, c, r.sight.live, &seen);
 		if (a.writes != AVAILABLE_NO)

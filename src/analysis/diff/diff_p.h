@@ -81,9 +81,15 @@ duration diff_accepted_pause(const struct diff *d, uint32_t service);
 /* Makes a pause a kind of harm if it is longer than accepted. Beyond that, it is up to `rto`. */
 void diff_rank_pause(struct level_harm *r, duration accepted);
 /* Returns a service's result at a level, both with the numbers of the new file. */
-const struct level_harm *diff_result_on_side(const struct diff *d, enum diff_side side,
-                                             const struct service_results *all, uint32_t service,
-                                             uint8_t level);
+static inline const struct level_harm *diff_result_on_side(const struct diff *d,
+                                                           enum diff_side side,
+                                                           const struct service_results *all,
+                                                           uint32_t service, uint8_t level)
+{
+	if (side == DIFF_NEW)
+		return &all[service].at[level_index(level)];
+	return &all[d->services[DIFF_NEW][service]].at[level == LEVEL_SHARED ? 0 : d->old_level[level]];
+}
 /* Returns `marks`, which are for the new file, for the compared services of a side. */
 const bool *diff_marks_on_side(struct diff *d, enum diff_side side, const bool *marks);
 /* Returns the change from one loss to another, without a level. */

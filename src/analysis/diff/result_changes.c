@@ -40,15 +40,6 @@ duration diff_accepted_pause(const struct diff *d, uint32_t service)
 	return duration_max(before, now) == now ? before : now;
 }
 
-const struct level_harm *diff_result_on_side(const struct diff *d, enum diff_side side,
-                                             const struct service_results *all, uint32_t service,
-                                             uint8_t level)
-{
-	if (side == DIFF_NEW)
-		return &all[service].at[level_index(level)];
-	return &all[d->services[DIFF_NEW][service]].at[level == LEVEL_SHARED ? 0 : d->old_level[level]];
-}
-
 static const struct level_harm *worst_failure_on(const struct diff *d, enum diff_side side,
                                                  const struct result_change *c)
 {

@@ -6,6 +6,7 @@
  */
 #include "analysis/diff/diff_p.h"
 #include "engine/harm.h"
+#include "model/names.h"
 
 enum { NOT_COUNTED, TWO_DOMAINS = 2, MORE_DOMAINS };
 

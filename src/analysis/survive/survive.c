@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
+#include "analysis/survive/survive_p.h"
 #include "base/work_meter.h"
 
 /*

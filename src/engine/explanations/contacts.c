@@ -108,8 +108,8 @@ static struct view_availability availability_in_view(const struct serving *sv,
 	struct criteria criteria = criteria_of_side(sv, &p->side, &view);
 	enum availability reads = evaluate_reads(&scope, &criteria, p->side.leader, p->allows_stale);
 	enum availability writes = evaluate_writes(&scope, &criteria, p->allows_stale);
-	struct outcome o = {.writes = writes,
-	                    .reads = reads_after_returns(sv, view.faults, writes, reads)};
+	struct outcome o = {.writes = (uint8_t)writes,
+	                    .reads = (uint8_t)reads_after_returns(sv, view.faults, writes, reads)};
 
 	find_unserved(&scope, &criteria, &o);
 	return (struct view_availability){o.writes, o.reads, o.unserved_writes, o.unserved_reads};

@@ -101,9 +101,4 @@ void doubt_missing_tiebreakers(struct loader *l);
 /* Makes a doubt of an unlisted control plane if it has only two domains of some level to run in. */
 void doubt_control_plane(struct loader *l, const struct service *s, struct unknown *u);
 
-/* ---- unknown_locations.c ---- */
-
-/* Adds the unknowns about domains called `unknown`, and about siblings that skip a level. */
-void add_unknown_locations(struct loader *l);
-
 #endif

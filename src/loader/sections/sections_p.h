@@ -67,4 +67,9 @@ void read_exercise(struct loader *l);
  */
 void check_loads(struct loader *l);
 
+/* ---- short_branches.c ---- */
+
+/* Sets `evidence` of the domains in the sealed model. Returns whether there is any. */
+bool review_short_branches(const struct loader *l);
+
 #endif

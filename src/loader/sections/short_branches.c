@@ -2,6 +2,7 @@
 #include "loader/sections/short_branches_p.h"
 
 #include "base/messages.h"
+#include "loader/sections/sections_p.h"
 #include "loader/sections/shared_domains_p.h"
 #include "loader/unknowns_p.h"
 #include "model/level_names.h"

@@ -25,7 +25,5 @@ uint8_t *decide_domain_levels(struct loader *l);
 
 /* Inserts the hidden parents. Call it just before the domains are sealed. */
 void pad_short_branches(struct loader *l);
-/* Sets `evidence` of the domains in the sealed model. Returns whether there is any. */
-bool review_short_branches(const struct loader *l);
 
 #endif

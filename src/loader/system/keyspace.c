@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
 #include "model/assumed_setting.h"

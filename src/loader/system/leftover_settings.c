@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/prose.h"
+#include "base/shell_words.h"
 #include "base/text.h"
 #include "loader/hints_p.h"
 #include "loader/references_p.h"

@@ -7,6 +7,7 @@
 #include "output/cuts/cuts_report.h"
 #include "output/design_text_p.h"
 #include "output/output_p.h"
+#include "output/unknowns_json_p.h"
 #include "output/words/name_words.h"
 #include "output/words/uncertain_failure_lines.h"
 

@@ -1,5 +1,6 @@
 /* suggest_obstacles - the services that moves can't fix, and the changes that would */
 #include "analysis/fault.h"
+#include "base/shell_words.h"
 #include "base/table.h"
 #include "model/names.h"
 #include "model/offers.h"

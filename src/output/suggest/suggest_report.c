@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/table.h"
+#include "base/shell_words.h"
 #include "output/advice_json.h"
 #include "output/already_down_p.h"
 #include "output/columns.h"

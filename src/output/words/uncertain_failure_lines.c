@@ -1,4 +1,4 @@
-/* uncertain_failure_lines - the failures whose result depends on an unknown, as text and JSON */
+/* uncertain_failure_lines - the failures whose result depends on an unknown */
 #include "output/words/uncertain_failure_lines.h"
 
 #include "base/prose.h"
@@ -43,18 +43,4 @@ void document_add_uncertain_failures(struct document *doc, const struct uncertai
 	document_line(doc, LABEL_NOT_CHECKED,
 	              "whether an unknown makes a failure worse; 'whatif' tries that for one");
 	document_add_other_guesses(doc, NULL, &named);
-}
-
-void json_uncertain_failures(struct json *j, const struct uncertain_failures *found)
-{
-	if (!found->all.len && !found->is_incomplete)
-		return;
-	json_add(j, "in_doubt: {complete: !%d, failures: [", !found->is_incomplete);
-	VEC_EACH(failure, &found->all) {
-		json_add(j, "{doubt: %s, domains: [", failure->unknown->id);
-		ARRAY_EACH(place, failure->domains, failure->size)
-			json_add(j, "place %u", *place);
-		json_add(j, "]}");
-	}
-	json_add(j, "]}");
 }

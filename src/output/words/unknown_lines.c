@@ -3,6 +3,7 @@
 
 #include "analysis/unknowns/interpretations.h"
 #include "base/prose.h"
+#include "base/shell_words.h"
 #include "base/text.h"
 #include "model/assumed_setting.h"
 #include "output/words/unknown_words.h"

@@ -2,6 +2,7 @@
 #include "output/worst/worst_levels.h"
 
 #include "output/json.h"
+#include "output/unknowns_json_p.h"
 #include "output/words/uncertain_failure_lines.h"
 #include "output/worst/worst_report.h"
 

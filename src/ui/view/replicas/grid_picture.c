@@ -5,6 +5,7 @@
  * takes the place of the explorer's state while it is drawn.
  */
 #include "ui/view/replicas/replicas_p.h"
+#include "ui/view/edit/edit_p.h"
 
 #include <stdlib.h>
 

@@ -368,8 +368,6 @@ void write_flagged_lines(struct pane *p, const struct ui *ui, const struct docum
 
 /* Makes the lines for a page of `room` lines. */
 void choose_lines(struct ui *ui, int room);
-/* Returns whether row `a` of the table has worse health than `b`, or fewer replicas to spare. */
-bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b);
 void release_lines(struct replicas *v);
 /* Returns the line with this index, after computing the fields that drawing needs. */
 const struct shown_line *prepare_line(struct ui *ui, size_t line);
@@ -424,6 +422,8 @@ void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line
 
 /* Returns the flags of a row's snapshot, and whether it is cut off. */
 shard_flags flags_of_row(const struct ui *ui, const struct replica_row *row);
+/* Returns whether row `a` of the table has worse health than `b`, or fewer replicas to spare. */
+bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b);
 /* Returns the health of a row's shards, with what their snapshot doesn't show. */
 struct service_health health_of_row(const struct ui *ui, const struct replica_row *row,
                                     shard_flags strains, duration slower);
@@ -617,9 +617,6 @@ void lay_out_grid(struct ui *ui, struct rect r);
 
 /* The stops and losses that the grid has no room for. The Map has them below its table. */
 void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width, bool has_losses);
-/* Adds the lines of a document with one label as a topic. */
-void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
-                 enum topic_kind kind);
 /* These two are in data_topics.c. They add what is lost and at risk, and for the present, why. */
 void brief_present_losses(struct briefing *b, const struct ui *ui);
 void brief_future_losses(struct briefing *b, const struct ui *ui, const service_losses *losses);
@@ -700,5 +697,11 @@ void put_held_line(const struct ui *ui, struct grid *g, int y);
 /* ---- grid_draw.c ---- */
 
 void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused);
+
+/* ---- document_topics.c ---- */
+
+/* Adds the lines of a document with one label as a topic. */
+void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
+                 enum topic_kind kind);
 
 #endif

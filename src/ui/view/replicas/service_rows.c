@@ -129,3 +129,13 @@ struct service_change change_of_service_row(const struct service_row *row,
 		service_change_merge(&sum, change);
 	return sum;
 }
+
+bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b)
+{
+	const struct shard_snapshot *x = replica_row_snapshot(&v->table, &v->table.rows.at[a]);
+	const struct shard_snapshot *y = replica_row_snapshot(&v->table, &v->table.rows.at[b]);
+
+	if (health_of_snapshot(x) != health_of_snapshot(y))
+		return health_of_snapshot(x) > health_of_snapshot(y);
+	return (int64_t)x->quorum.up - x->quorum.needed < (int64_t)y->quorum.up - y->quorum.needed;
+}

@@ -255,16 +255,6 @@ static int compare_sorted_rows(const void *a, const void *b)
 
 /* ---- lines ---- */
 
-bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b)
-{
-	const struct shard_snapshot *x = replica_row_snapshot(&v->table, &v->table.rows.at[a]);
-	const struct shard_snapshot *y = replica_row_snapshot(&v->table, &v->table.rows.at[b]);
-
-	if (health_of_snapshot(x) != health_of_snapshot(y))
-		return health_of_snapshot(x) > health_of_snapshot(y);
-	return (int64_t)x->quorum.up - x->quorum.needed < (int64_t)y->quorum.up - y->quorum.needed;
-}
-
 /* The worst row comes first, because the line shows its verdicts. */
 static void add_row_to_last_line(struct ui *ui, uint32_t row)
 {

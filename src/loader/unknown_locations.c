@@ -1,8 +1,10 @@
 /* unknown_locations - raises the unknowns about `unknown` domains, and about skipped levels */
-#include "loader/inference/inference_p.h"
+#include "loader/unknowns_p.h"
+#include "loader/loader_p.h"
 #include "model/level_names.h"
 #include "model/names.h"
 #include "model/short_branches.h"
+#include "model/unknowns.h"
 
 static struct unknown location_of_domains(struct model *m, const domain_id *domains, size_t n)
 {
