@@ -60,6 +60,15 @@ static const char *check_marks(const struct state *s)
 
 /* ---- shards ---- */
 
+/* Returns whether a replica on a site can be lost with machines that only a dependency lists. */
+static bool is_held_by_machines(const struct service *sv)
+{
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (need->holds_replica)
+			return true;
+	return false;
+}
+
 /*
  * Returns whether the last input of a shard matches the current state of its domains. Stand-ins
  * fail in place of other replicas, so only their number must match.
@@ -67,14 +76,17 @@ static const char *check_marks(const struct state *s)
 static bool is_up_to_date(const struct state *s, uint32_t shard)
 {
 	const uint8_t *faults = transition_input(s->engine, s->at[shard]).faults;
-	const place_id outside = s->model->services[model_service_of(s->model, shard)].outside;
+	const struct service *sv = &s->model->services[model_service_of(s->model, shard)];
+	const place_id outside = sv->outside;
 	uint32_t ngone = 0, ntold = 0, nstopped = 0;
 	bool is_exact = true;
 
 	for (uint32_t i = 0; i < shard_size(s->model, shard); i++) {
 		uint8_t gone = outside ? mark_gone_bits[s->mark[outside]] :
 		                         s->gone[shard_places(s->model, shard)[i]];
-		const bool is_stopped = faults[i] == (GONE_DOWN | GONE_LOCAL_DEPENDENCY);
+		const bool lacks_machines = !gone && faults[i] == (GONE_DOWN | GONE_LOST) &&
+		                            is_held_by_machines(sv);
+		const bool is_stopped = lacks_machines || faults[i] == (GONE_DOWN | GONE_LOCAL_DEPENDENCY);
 		const uint8_t told = faults[i] & (uint8_t)~GONE_LOCAL_DEPENDENCY;
 
 		is_exact &= is_stopped || told == gone;

@@ -298,7 +298,6 @@ static bool skip_misplaced_field(struct loader *l, const struct entry *entry)
 	const char *name = str_text(l->builder.model->strings, last->name);
 	if (fields) {
 		d = error_at(l, WRONG_TYPE, entry->pos, MSG_FIELD_AS_SERVICE, shown(l, entry->name));
-		events_skip(l->events);
 	} else {
 		struct src_pos pos = current_event(l)->pos;
 
@@ -307,6 +306,8 @@ static bool skip_misplaced_field(struct loader *l, const struct entry *entry)
 	}
 	if (d)
 		add_hint(l, d, "if it belongs to '%s', indent it like the other fields", shown(l, name));
+	if (fields) /* last, because a further error moves `d` */
+		events_skip(l->events);
 	return true;
 }
 

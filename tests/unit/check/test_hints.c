@@ -453,8 +453,8 @@ static const struct row {
      "topology: [a, b]\n"
      "services: {s: {system: primary-standby, replicas: [a, {at: b, role: voter}], quorum: all}}"},
 	{"FL447", "topology: [a, b, c]\nshared: {x: {members: [a, b]}, y: {members: [b, c]}}",
-     "confirm that either one is enough, then add 'paired_with: x' to y",
-     "topology: [a, b, c]\nshared: {x: {members: [a, b]}, y: {members: [b, c], paired_with: x}}"},
+     "confirm that either one is enough, then add 'paired_with: y' to x",
+     "topology: [a, b, c]\nshared: {x: {members: [a, b], paired_with: y}, y: {members: [b, c]}}"},
 	{"FL448",
      "topology: [a, b, c]\nshared: {x: {members: [a]}}\n"
      "services: {s: {system: stateless, replicas: [b, c], survive: [shared]}}",

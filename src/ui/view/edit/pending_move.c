@@ -116,6 +116,20 @@ static void move_in_column(struct ui *ui, int by)
 
 /* ---- picking up and putting down ---- */
 
+/* Returns false after a message if a simulated step has added the replica, or shifted it. */
+static bool check_listed_replica(struct ui *ui, const struct replica_edit *edit)
+{
+	const struct model *listed = engine_model(state_first_engine(ui->state));
+
+	if (edit->from == NO_DOMAIN)
+		return true;
+	if (edit->replica < shard_size(listed, edit->shard) &&
+	    shard_places(listed, edit->shard)[edit->replica] == edit->from)
+		return true;
+	ui_say(ui, "A step has changed the members, so the file differs here. Undo that step first.");
+	return false;
+}
+
 /* Holds one of the choices over a column. Ends the pending move after a message if it can't. */
 static void hold_choice(struct ui *ui, size_t choice, uint32_t column)
 {
@@ -123,7 +137,7 @@ static void hold_choice(struct ui *ui, size_t choice, uint32_t column)
 
 	forget_held_replica(ui);
 	move->choice = choice;
-	if (!edits_check_shard(ui, held(ui)->shard)) {
+	if (!edits_check_shard(ui, held(ui)->shard) || !check_listed_replica(ui, held(ui))) {
 		move_release(ui);
 		return;
 	}
