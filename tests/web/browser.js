@@ -160,7 +160,7 @@ const tests = {
   async 'a screen reader hears the result and the headline'(open) {
     const page = await open(KAFKA, LAPTOP);
     await expect(page, headline + '.split("\\n")[0]',
-      'OUTAGE: orders stops. b-rack-1 failed.');
+      'OUTAGE: orders stops in 1 of 60 partitions. b-rack-1 failed.');
     await page.key('u');
     await expect(page, headline + '.includes("ALL SERVICES UP")', true);
   },

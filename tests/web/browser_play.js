@@ -35,7 +35,7 @@ const TOPICS = `Topic: pay\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: mi
 `;
 const BROKERS = [1, 2, 3, 4, 5, 6].map((id) =>
   `k${id}:9092 (id: ${id} rack: ${'aabbcc'[id - 1]} isFenced: false) -> (\n)\n`).join('');
-const ANSWER = 'If rack a fails, kafka-min2 stops.';
+const ANSWER = 'If rack a fails, kafka-min2 stops in 1 of 3 partitions.';
 
 /* Drops files onto the page. */
 const drop = (page, files) => page.evaluate(`(() => {
