@@ -152,6 +152,15 @@ static bool states_assumed_delay(const struct edited_estate *c, uint32_t service
 	       is == new->backup_interval;
 }
 
+/* Returns whether a loss is a lag that the file doesn't write, and that the service accepts. */
+static bool is_accepted_default_lag(const struct loaded_estate *l, uint32_t service, duration loss)
+{
+	const struct semantics *sem = &l->m->services[service].sem;
+
+	return loss > 0 && loss == sem->lag && (!sem->states_lag || sem->derives_lag) &&
+	       !is_longer_than(loss, service_strictest_loss(l->m, service));
+}
+
 static unsigned compare_worst_results(const struct edited_estate *c, uint32_t service, uint8_t level)
 {
 	const struct service *old = &c->l[DIFF_OLD].m->services[service],
@@ -176,6 +185,9 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 		senses |= sense_of(was.kind, is.kind, DIFF_WORSE);
 	else if (states_assumed_delay(c, service, was.limit, is.limit))
 		senses |= DIFF_CHANGED;
+	else if (is_accepted_default_lag(&c->l[DIFF_OLD], service, was.limit) &&
+	         is_accepted_default_lag(&c->l[DIFF_NEW], service, is.limit))
+		senses |= was.limit == is.limit ? 0 : DIFF_CHANGED;
 	else
 		senses |= sense_of(was.limit, is.limit, DIFF_WORSE);
 	const unsigned found = diff_senses_at(&c->files.diff->results[ON_FAILURE], service, level);
