@@ -1,6 +1,5 @@
 /* draft - collects and merges edits that haven't been tried yet */
 #include "advice/adviser_p.h"
-#include "model/level_names.h"
 
 void add_advice_note(advice_notes *notes, enum advice_note_kind kind, const char *text)
 {
@@ -228,18 +227,6 @@ static bool is_remote_replica(const struct model *m, uint32_t shard, domain_id p
 	                    domain_at_level(m, place_of_first_voter(m, shard), level);
 }
 
-/*
- * Returns whether a vote would make a member in another region the first voter, and so the leader.
- */
-static bool would_lead_from_afar(const struct model *m, uint32_t shard, uint32_t member)
-{
-	const unsigned region = level_of_regions(m);
-
-	return !memchr(shard_roles(m, shard), ROLE_VOTER, member) &&
-	       domain_at_level(m, shard_places(m, shard)[member], region) !=
-	           domain_at_level(m, place_of_first_voter(m, shard), region);
-}
-
 static void draft_voters(const struct model *m, uint32_t shard, enum new_voters voters,
                          edit_list *ret)
 {
@@ -247,7 +234,7 @@ static void draft_voters(const struct model *m, uint32_t shard, enum new_voters 
 		const uint8_t role = shard_roles(m, shard)[i];
 		const domain_id place = shard_places(m, shard)[i];
 
-		if (is_remote_replica(m, shard, place) || would_lead_from_afar(m, shard, i))
+		if (is_remote_replica(m, shard, place))
 			continue;
 		if (voters == VOTERS_ARBITERS ? role != ROLE_ARBITER :
 		                                role != ROLE_STANDBY && role != ROLE_LEARNER)

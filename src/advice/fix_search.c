@@ -71,6 +71,21 @@ static bool is_done(const struct fix_search *s)
 	return s->best && (fix_rank_is_clean(s->rank) || s->q->problem->severity == SEVERITY_NOTE);
 }
 
+/* Returns whether a draft gives a vote to another region, although no region has to fail. */
+static bool has_distant_vote(const struct fix_search *s, const struct advice_draft *draft)
+{
+	const struct model *m = s->adviser->m;
+	const unsigned region = level_of_regions(m);
+
+	VEC_EACH(edit, &draft->edits) {
+		const domain_id home = place_of_first_voter(m, edit->shard);
+
+		if (domain_at_level(m, edit->to, region) != domain_at_level(m, home, region))
+			return !s->layout.may_leave_region;
+	}
+	return false;
+}
+
 static bool goes_too_far(const struct fix_search *s, const struct advice_draft *draft)
 {
 	/* for a drain; if distances are only estimates, a single member may go far */
@@ -496,7 +511,7 @@ static bool has_room_for_voter(const struct model *m, const struct service *sv)
 }
 
 /* A product whose members usually vote can also let one vote that the file keeps from it. */
-static void consider_another_voter(struct fix_search *s)
+static void consider_another_voter(struct fix_search *s, bool is_distant)
 {
 	struct offered_change change = {.voters = VOTERS_ONE_MORE,
 	                                .against = 1u << AILMENT_OUTAGE | 1u << AILMENT_LOSS};
@@ -508,8 +523,18 @@ static void consider_another_voter(struct fix_search *s)
 		if (own->voters && own->voters != VOTERS_ARBITERS && !own->nsettings)
 			change = (struct offered_change){
 				.voters = own->voters, .against = change.against, .how = own->how};
-	if (draft_offer(s, &change, &draft))
+	if (draft_offer(s, &change, &draft) && has_distant_vote(s, &draft) == is_distant)
 		consider(s, &draft);
+}
+
+static void consider_near_voter(struct fix_search *s)
+{
+	consider_another_voter(s, false);
+}
+
+static void consider_distant_voter(struct fix_search *s)
+{
+	consider_another_voter(s, true);
 }
 
 /* A setting that only keeps more writes ends no outage, unless replicas change as well. */
@@ -526,7 +551,12 @@ static void consider_settings(struct fix_search *s, bool weakens)
 
 		if (change->weakens != weakens || sets_system(change) || !can_help_alone(s, change))
 			continue;
-		if (draft_offer(s, change, &draft))
+		if (!draft_offer(s, change, &draft))
+			continue;
+		const bool only_adds_vote = change->voters != VOTERS_ARBITERS && !change->nsettings &&
+		                            has_room_for_voter(s->adviser->m, s->sv);
+
+		if (!only_adds_vote || !has_distant_vote(s, &draft)) /* that is tried later */
 			consider_plan(s, &draft, s->layout);
 	}
 }
@@ -725,10 +755,11 @@ static const struct candidate_kind {
 	{consider_tiebreaker, IF_DRAINING},
 	{consider_all_moves, IF_PLACES_HELP | IF_MOVABLE},
 	{consider_spreading_further, IF_PLACES_HELP | IF_NOT_APART},
-	{consider_another_voter, IF_NOT_APART},
+	{consider_near_voter, IF_NOT_APART},
 	{consider_safe_settings, IF_NOT_APART},
 	{consider_backup, IF_NOT_APART},
 	{consider_more_replicas, IF_PLACES_HELP | IF_NOT_APART},
+	{consider_distant_voter, IF_NOT_APART},
 	{consider_combinations, IF_NOT_APART | IF_NOT_DRAINING},
 	{consider_pairs_of_settings, IF_NOT_APART},
 };
