@@ -26,7 +26,7 @@ WRITERS = {
     "batches": "batches/batches_report.c returns_json.c",
     "can": "can/can_json.c print_document.c returns_json.c",
     "compare": "compare/compare_report.c",
-    "cuts": "cuts/cuts_report.c words/uncertain_failure_lines.c",
+    "cuts": "cuts/cuts_report.c uncertain_failures_json.c",
     "check": "check/check_json.c check/tolerances.c check/diagnostics.c",
     "diff": "diff/diff_json.c common_parts.c",
     "import": "../import/placement/write_placement.c",
@@ -42,7 +42,7 @@ WRITERS = {
     "traffic": "traffic/traffic_report.c common_parts.c",
     "trend": "trend/trend_report.c",
     "whatif": "whatif/whatif_json.c whatif/against.c",
-    "worst": "words/uncertain_failure_lines.c worst/worst_report.c",
+    "worst": "uncertain_failures_json.c worst/worst_report.c",
 }
 
 # Commands whose documents are not in tests/cli, because they contain times, or because no case needed them.
