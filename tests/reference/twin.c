@@ -421,7 +421,7 @@ static set members_starting(const struct work *k, const struct shard_facts *s, u
 {
 	set starting = 0;
 
-	for (uint32_t i = 0; i < s->n && needs_to_start(s->service); i++)
+	for (uint32_t i = 0; i < s->n && needs_to_start(s->m, s->service); i++)
 		if (has((k->waits[shard] | k->restarted[shard]) & ~k->started[shard] & ~k->found[shard].stopped, i)
 		    && !is_down(k->m, k->w->marks, s->places[i], DRAINED))
 			starting |= only(i);
@@ -758,7 +758,7 @@ static bool some_need_to_start(const struct model *m)
 	bool some = false;
 
 	for (uint32_t v = 0; v < m->nservices; v++)
-		some |= needs_to_start(&m->services[v]);
+		some |= needs_to_start(m, &m->services[v]);
 	return some;
 }
 

@@ -252,7 +252,7 @@ bool may_start_by(const struct shard_facts *s, const struct snapshot *w, uint32_
 bool may_start(const struct shard_facts *s, const struct snapshot *w, uint32_t replica);
 bool need_lets_start(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
                      uint32_t need);
-bool needs_to_start(const struct service *service);
+bool needs_to_start(const struct model *m, const struct service *service);
 /*
  * Returns the members that are up, but can't serve yet: new voters, and members that left while
  * others lacked writes, and reach only these. See `blame`.

@@ -463,10 +463,18 @@ static bool lets_start(const struct asker *a, const struct need *need)
 	return need->mode == NEED_DOWN ? availability_serves(service_for(a, need, true)) : service_for(a, need, false) != AVAILABLE_NO;
 }
 
-bool needs_to_start(const struct service *service)
+/* Such a replica also waits while its coordinator has no local quorum for writes. */
+static bool needs_local_writes_to_start(const struct model *m, const struct service *service,
+                                        const struct need *need)
+{
+	return service->sem.coordinator >= COORDINATOR_BOTH && need_local_write_level(m, need);
+}
+
+bool needs_to_start(const struct model *m, const struct service *service)
 {
 	for (uint32_t k = 0; k < service->nneeds; k++)
-		if (is_needed_to_start(service, &service->needs[k]))
+		if (is_needed_to_start(service, &service->needs[k]) ||
+		    needs_local_writes_to_start(m, service, &service->needs[k]))
 			return true;
 	return false;
 }
@@ -479,7 +487,13 @@ bool may_start_by(const struct shard_facts *s, const struct snapshot *w, uint32_
 	for (uint32_t k = 0; k < s->service->nneeds; k++)
 		if (is_needed_to_start(s->service, &s->service->needs[k]) && is_evaluated(how, k) && !lets_start(&a, &s->service->needs[k]))
 			return false;
-	return true;
+	struct dependency_limits local = {0};
+
+	for (uint32_t k = 0; k < s->service->nneeds; k++)
+		if (needs_local_writes_to_start(s->m, s->service, &s->service->needs[k]) &&
+		    is_evaluated(how, k))
+			add_refused_writes(&a, s->service, &s->service->needs[k], &local);
+	return !local.no_writes;
 }
 
 bool may_start(const struct shard_facts *s, const struct snapshot *w, uint32_t replica)

@@ -2831,7 +2831,7 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	then.behind = 0; /* status_of() finds them again */
 	settled = scene_of(h->s, h->t->w, &then, h->t->how);
 	/* in the next step, empty replicas wait to start, even if an accept started them in this one */
-	for (uint32_t i = 0; i < h->s->n && needs_to_start(h->s->service); i++)
+	for (uint32_t i = 0; i < h->s->n && needs_to_start(h->s->m, h->s->service); i++)
 		if (has(g->empty, i) && !may_start(h->s, h->t->w, i)) {
 			settled.fillable &= ~only(i);
 			settled.standing &= ~only(i);
