@@ -160,6 +160,20 @@ static inline const struct model *diff_model(const struct diff *d, enum diff_sid
 	return d->files[side].model;
 }
 
+/* Returns the number that a service of the new file has on a side. */
+static inline uint32_t diff_service_number(const struct diff *d, enum diff_side side,
+                                           uint32_t service)
+{
+	return side == DIFF_NEW ? service : d->services[DIFF_NEW][service];
+}
+
+/* Returns a side's version of a service of the new file. Both files must have it. */
+static inline const struct service *diff_service_on(const struct diff *d, enum diff_side side,
+                                                    uint32_t service)
+{
+	return &diff_model(d, side)->services[diff_service_number(d, side, service)];
+}
+
 static inline const char *diff_name_in(const struct model *m, str_id name)
 {
 	return str_text(m->strings, name);

@@ -5,20 +5,12 @@
 #include "model/objectives.h"
 
 /* `service` is one of the new file, here and below. */
-static const struct service *matched_service(const struct diff *d, enum diff_side side,
-                                             uint32_t service)
-{
-	const uint32_t own = side == DIFF_NEW ? service : d->services[DIFF_NEW][service];
-
-	return &diff_model(d, side)->services[own];
-}
-
 static struct setting_change begin_recovery_change(const struct diff *d, uint32_t service,
                                                    enum diff_side worse, const char *what)
 {
 	return (struct setting_change){
 		.service = diff_name_in(diff_model(d, DIFF_NEW),
-	                            matched_service(d, DIFF_NEW, service)->name),
+	                            diff_service_on(d, DIFF_NEW, service)->name),
 		.what = what,
 		.sense = worse == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER,
 		.measure = MEASURES_RECOVERY,
@@ -41,7 +33,7 @@ static bool has_recovery_doubled(duration before, duration now)
 /* Returns whether the `rto` of a side applies to one failure at a level of the new file. */
 static bool has_rto_at(const struct diff *d, enum diff_side side, uint32_t service, uint8_t level)
 {
-	const struct service *sv = matched_service(d, side, service);
+	const struct service *sv = diff_service_on(d, side, service);
 
 	if (!sv->rto.set)
 		return false;
@@ -86,8 +78,8 @@ static void find_slow_recovery(struct diff *d, uint32_t service, enum diff_side 
 
 		if (!has_recovery_doubled(shorter, longer) || is_recovery_limited(d, slow, service, level))
 			continue;
-		if (states_time_within_rto(matched_service(d, slow, service),
-		                           matched_service(d, !slow, service), longer))
+		if (states_time_within_rto(diff_service_on(d, slow, service),
+		                           diff_service_on(d, !slow, service), longer))
 			continue;
 		c.at[slow] = diff_time_words(d, longer);
 		c.at[!slow] = diff_time_words(d, shorter);
@@ -109,8 +101,8 @@ static bool lists_any_standby(const struct model *m, const struct service *sv)
 /* Adds a change if only this side has `failover: none`. Another system may have no use for one. */
 static void find_missing_failover(struct diff *d, uint32_t service, enum diff_side side)
 {
-	const struct service *own = matched_service(d, side, service);
-	const struct service *other = matched_service(d, !side, service);
+	const struct service *own = diff_service_on(d, side, service);
+	const struct service *other = diff_service_on(d, !side, service);
 	struct setting_change c = begin_recovery_change(d, service, side, "can fail over");
 
 	if (own->sem.failover != FAILOVER_NONE || other->sem.failover == FAILOVER_NONE)

@@ -83,7 +83,7 @@ const bool *diff_marks_on_side(struct diff *d, enum diff_side side, const bool *
 
 	for (uint32_t v = 0; v < nnew; v++)
 		if (marks[v] && d->is_compared[v])
-			ret[side == DIFF_NEW ? v : d->services[DIFF_NEW][v]] = true;
+			ret[diff_service_number(d, side, v)] = true;
 	return ret;
 }
 

@@ -49,22 +49,10 @@ static void end_event_trials(struct event_trials *t)
 
 /* ---- what is tried ---- */
 
-/* Returns the number that a service of the new file has on a side. */
-static uint32_t service_on_side(const struct diff *d, enum diff_side side, uint32_t service)
-{
-	return side == DIFF_NEW ? service : d->services[DIFF_NEW][service];
-}
-
-static const struct service *find_on_side(const struct diff *d, enum diff_side side,
-                                          uint32_t service)
-{
-	return &diff_model(d, side)->services[service_on_side(d, side, service)];
-}
-
 static bool has_few_shards(const struct diff *d, uint32_t service)
 {
-	return find_on_side(d, DIFF_OLD, service)->nshards <= FEW_SHARDS &&
-	       find_on_side(d, DIFF_NEW, service)->nshards <= FEW_SHARDS;
+	return diff_service_on(d, DIFF_OLD, service)->nshards <= FEW_SHARDS &&
+	       diff_service_on(d, DIFF_NEW, service)->nshards <= FEW_SHARDS;
 }
 
 static void add_shard_pair(const struct diff *d, enum diff_side side, uint32_t shard,
@@ -86,9 +74,9 @@ static void list_example_shards(const struct diff *d, uint32_t service, shard_pa
 
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 		const struct analysis *a = d->files[side].analysis;
-		const struct service *sv = find_on_side(d, side, service);
+		const struct service *sv = diff_service_on(d, side, service);
 
-		CLASSES_EACH(i, a, service_on_side(d, side, service))
+		CLASSES_EACH(i, a, diff_service_number(d, side, service))
 			add_shard_pair(d, side, a->classes.at[i].first_shard, &listed, ret);
 		for (uint32_t i = 0; i < sv->nshards && has_few_shards(d, service); i++)
 			add_shard_pair(d, side, sv->first_shard + i, &listed, ret);
@@ -223,10 +211,10 @@ static void try_partitions_on_side(struct event_trials *t, enum diff_side side,
 static struct followed_shards follow_on_side(struct event_trials *t, enum diff_side side,
                                              uint32_t service, const struct shard_pair *shard)
 {
-	const struct service *sv = find_on_side(t->d, side, service);
+	const struct service *sv = diff_service_on(t->d, side, service);
 
 	if (!shard) {
-		sweep_follow(&t->sweep[side], service_on_side(t->d, side, service));
+		sweep_follow(&t->sweep[side], diff_service_number(t->d, side, service));
 		return (struct followed_shards){sv->first_shard, sv->nshards};
 	}
 	state_follow_shard(t->sweep[side].state, shard->at[side]);
@@ -252,7 +240,7 @@ static void try_listed_partitions(struct event_trials *t, uint32_t service,
 
 static void try_partitions_of_service(struct event_trials *t, uint32_t service)
 {
-	const struct service *sv = find_on_side(t->d, DIFF_NEW, service);
+	const struct service *sv = diff_service_on(t->d, DIFF_NEW, service);
 	CLEANUP(vec_release) shard_pairs shards = {0};
 
 	if (has_few_shards(t->d, service)) {
@@ -273,7 +261,7 @@ static void try_partitions_of_service(struct event_trials *t, uint32_t service)
 /* Without data, a service can't split, and only stops with a dependency that is tried itself. */
 static bool may_partition_differently(const struct diff *d, uint32_t service)
 {
-	const struct service *sv = find_on_side(d, DIFF_NEW, service);
+	const struct service *sv = diff_service_on(d, DIFF_NEW, service);
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
 		if (d->is_edited[need->service] && sv->sem.min_fragments)
@@ -286,7 +274,7 @@ void diff_try_partitions(struct diff *d)
 	CLEANUP(vec_release) service_list services = {0};
 
 	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++)
-		if (d->is_compared[v] && !find_on_side(d, DIFF_OLD, v)->implied &&
+		if (d->is_compared[v] && !diff_service_on(d, DIFF_OLD, v)->implied &&
 		    may_partition_differently(d, v))
 			vec_push(&services, v);
 	if (!services.len)
@@ -334,7 +322,7 @@ static void try_failure_on(struct event_trials *t, const service_list *services,
 		event.service = *service;
 		for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 			event.at[side] = result_of_service(t->sweep[side].state,
-			                                   find_on_side(t->d, side, *service));
+			                                   diff_service_on(t->d, side, *service));
 		vec_push(ret, event);
 	}
 }

@@ -74,7 +74,7 @@ static bool is_assumed_within_limit(const struct diff *d, enum diff_side side,
                                     const struct result_change *c)
 {
 	const struct model *m = diff_model(d, side);
-	const uint32_t service = side == DIFF_NEW ? c->service : d->services[DIFF_NEW][c->service];
+	const uint32_t service = diff_service_number(d, side, c->service);
 	const struct service *sv = &m->services[service];
 	const struct survive_requirement *failure = diff_required_failure(d, side, sv, c->level);
 	const duration loss = harm_loss(&c->at[side]).limit;

@@ -60,7 +60,7 @@ static bool is_only_larger(const struct diff *d, enum diff_side side, uint32_t s
 static bool can_all_reads_miss(const struct diff *d, enum diff_side side, uint32_t service)
 {
 	struct analysis *a = d->files[side].analysis;
-	const uint32_t own = side == DIFF_NEW ? service : d->services[DIFF_NEW][service];
+	const uint32_t own = diff_service_number(d, side, service);
 
 	CLASSES_EACH(i, a, own) {
 		const struct placement_class *f = analysis_placement_class(a, i);
