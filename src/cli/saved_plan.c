@@ -13,6 +13,7 @@
 #include "loader/load_quietly.h"
 #include "loader/rewrite/rewrite.h"
 #include "model/offers.h"
+#include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
 
 enum { MAX_PLAN_ROUNDS = 8 };
@@ -215,6 +216,45 @@ static void describe_fix(struct plan_round *r, const struct advice *fix, line_co
 	}
 }
 
+/* Returns whether the round saves the moves of a service. */
+static bool saves_moves_of(const struct plan_round *r, uint32_t service)
+{
+	CLEANUP(vec_release) edit_list moves = {0};
+
+	suggest_list_edits(r->plan->current->model, &r->plan->rest, service, &moves);
+	VEC_EACH(fix, &r->taken)
+		if (moves.len && fix->change.nedits && advice_service(fix) == service)
+			return true;
+	return false;
+}
+
+static bool saves_any_move(const struct plan_round *r)
+{
+	for (uint32_t service = 0; service < r->plan->current->model->nservices; service++)
+		if (saves_moves_of(r, service))
+			return true;
+	return false;
+}
+
+/* Lists what the moves make worse. Unlike other fixes, they are priced together. */
+static void describe_costs_of_moves(struct plan_round *r)
+{
+	struct saved_plan *p = r->plan;
+
+	if (!saves_any_move(r))
+		return;
+	VEC_EACH(c, &p->rest.latencies) {
+		if (!latency_gets_worse(c) || !saves_moves_of(r, c->service))
+			continue;
+		const char *text = TEXT(&p->arena, sb_add_latency_change, p->current->model, c);
+
+		vec_push(&p->steps.slower, (struct service_remark){c->service, text});
+	}
+	ARRAY_EACH(cost, p->rest.costs, p->rest.ncosts)
+		vec_push(&p->steps.costs,
+		         (struct service_remark){NO_SERVICE, arena_strdup(&p->arena, cost->text)});
+}
+
 /* Replaces r->result with the same text and its `# planned:` comments. */
 static void add_planned_comments(struct plan_round *r)
 {
@@ -250,8 +290,10 @@ static bool apply_rest(struct saved_plan *p)
 	struct plan_round r = {.plan = p};
 
 	take_savable_fixes(&r);
-	if (r.result)
+	if (r.result) {
+		describe_costs_of_moves(&r);
 		add_planned_comments(&r);
+	}
 	vec_free(&r.taken);
 	if (!r.result)
 		return false;
@@ -281,6 +323,6 @@ void saved_plan_release(struct saved_plan *p)
 	if (p->current != p->original)
 		plan_version_free(p->current);
 	plan_version_free(p->original);
-	free_all(p->steps.saved.at, p->steps.unsaved.at, p->steps.costs.at);
+	free_all(p->steps.saved.at, p->steps.unsaved.at, p->steps.slower.at, p->steps.costs.at);
 	arena_release(&p->arena);
 }

@@ -76,6 +76,25 @@ class Example:
             require(read(program) == self.text and answer.status == 0 and "not saved:" in answer.out, "it isn't left to do")
 
 
+class CostsOfMoves:
+    why = "Saving moves reports the same costs as suggesting them."
+    name = "saved-moves-have-costs"
+
+    def check(self, program: Program) -> None:
+        program.write("f.yaml", """faultline: 1
+levels: [region, node]
+topology: {e: [e1, e2, e3, e4], w: [w1, w2], n: [n1]}
+services:
+  etcd: {system: etcd, replicas: [e1, e2, w1], survive: [region]}
+  db: {system: patroni, replicas: [e3, e4], needs: [etcd], survive: [region], rpo: 1m, rto: 5m}
+""")
+        suggested = program.run("suggest", "f.yaml").out
+        saved = program.run("suggest", "--write", "f.yaml").out
+        for label in "slower", "cost":
+            lines = re.findall(f"(?m)^  {label}: +(.*)", suggested)
+            require(lines and all(line in saved for line in lines), f"the line '{label}' is missing")
+
+
 class Includes:
     name = "includes-change-together"
     why = "If one file can't be replaced, none is."
@@ -113,6 +132,7 @@ CASES = [
     Example("unstated-interval", "Nobody has said how often the backup is taken.",
             "db: {system: single, replicas: [a, {at: x, role: backup}], survive: [region], rpo: 4h, rto: 8h}", None),
     Example("accepted-risk", "A requirement is never lowered.", "db: {system: multi-master, replicas: [a, b], survive: [zone]}", None),
+    CostsOfMoves(),
     Includes(),
 ]
 CASES += [AnyDesign(seed) for seed in range(number_of_cases(200))]

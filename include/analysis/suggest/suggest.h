@@ -115,6 +115,12 @@ struct unsolved_shard { uint32_t shard; const struct infeasibility *why; };
 struct write_latency { duration typical, worst; };
 struct latency_change { uint32_t service; struct write_latency before, after; };
 
+static inline bool latency_gets_worse(const struct latency_change *c)
+{
+	return duration_max(c->before.worst, c->after.worst) != c->before.worst ||
+	       duration_max(c->before.typical, c->after.typical) != c->before.typical;
+}
+
 /*
  * A service that doesn't survive what it requires before the moves, because a dependency doesn't.
  */

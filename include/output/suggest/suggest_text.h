@@ -46,11 +46,11 @@ const char *suggest_why_still_missed(const struct diag *d);
 
 /* What --write has saved, what that costs, and why it has left other fixes alone. */
 struct service_remark {
-	uint32_t service;
+	uint32_t service; /* NO_SERVICE if the text names it */
 	const char *text;
 };
 struct saved_steps {
-	VEC(struct service_remark) saved, costs, unsaved;
+	VEC(struct service_remark) saved, slower, costs, unsaved;
 };
 
 #endif

@@ -1,14 +1,29 @@
 /* saved_text - the answer of `suggest --write`: what was saved, and what is left to do */
 #include "output/suggest/suggest_report.h"
 
+#include <string.h>
+
 enum { SAVED_STEPS_SHOWN = 40 };
+
+/* Returns the text of a remark, without the service's name at its start. */
+static const char *text_after_subject(const struct model *m, const struct service_remark *remark)
+{
+	if (remark->service == NO_SERVICE)
+		return remark->text;
+	const char *name = str_text(m->strings, m->services[remark->service].name);
+	const size_t len = strlen(name);
+	const bool has_name = !strncmp(remark->text, name, len) && remark->text[len] == ' ';
+
+	return has_name ? remark->text + len + 1 : remark->text;
+}
 
 static void add_lines_about_services(struct document *doc, enum document_label label,
                                      const struct service_remark *steps, size_t n)
 {
 	ARRAY_EACH(step, steps, n) {
-		document_line(doc, label, "{text %s}", step->text);
-		document_subject(doc, "{service %u}", step->service);
+		document_line(doc, label, "{text %s}", text_after_subject(doc->model, step));
+		if (step->service != NO_SERVICE)
+			document_subject(doc, "{service %u}", step->service);
 	}
 }
 
@@ -36,6 +51,7 @@ static void describe_saved(struct document *doc, const struct saved_steps *steps
 		document_row(doc);
 		document_cell(doc, TONE_FAINT, "and %zu more", n - shown);
 	}
+	add_lines_about_services(doc, LABEL_SLOWER, steps->slower.at, steps->slower.len);
 	add_lines_about_services(doc, LABEL_COST, steps->costs.at, steps->costs.len);
 }
 

@@ -240,8 +240,7 @@ static void add_latencies(struct document *doc, const struct suggestions *s)
 	VEC_EACH(c, &s->latencies) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		if (duration_max(c->before.worst, c->after.worst) == c->before.worst &&
-		    duration_max(c->before.typical, c->after.typical) == c->before.typical)
+		if (!latency_gets_worse(c))
 			continue;
 		sb_add_latency_change(&text, doc->model, c);
 		document_line(doc, LABEL_SLOWER, "%s", sb_text(&text));
