@@ -224,6 +224,38 @@ static bool shows_uncertain_spare(const struct state *after,
 	return (sum.flags & RESERVE_FLAGS) == SHARD_REPLICA_SHORT;
 }
 
+static bool is_among_harmed(const harmed_list *harmed, uint32_t shard)
+{
+	VEC_EACH(h, harmed)
+		if (h->shard == shard)
+			return true;
+	return false;
+}
+
+static bool has_skipped_level(const deciding_list *unknowns)
+{
+	VEC_EACH(deciding, unknowns)
+		if (deciding->unknown->is_skipped_level)
+			return true;
+	return false;
+}
+
+/* Removes the skipped levels whose shard has no headroom even if its machines share nothing. */
+static void drop_blameless_levels(const struct maintenance *x, struct maintenance_result *ret)
+{
+	struct maintenance_question with_headroom = *x->q;
+	CLEANUP(vec_release) harmed_list as_stated = {0};
+	struct maintenance stricter;
+
+	with_headroom.headroom = 1;
+	maintenance_begin(&stricter, &with_headroom, x->q->start);
+	list_harmed_shards(&stricter, x->q->step, ret->after, false, &as_stated);
+	maintenance_end(&stricter);
+	VEC_KEEP(
+		deciding, &ret->spare_unknowns,
+		!deciding->unknown->is_skipped_level || !is_among_harmed(&as_stated, deciding->harm.shard));
+}
+
 /* A spare is what --headroom 1 asks for, so this asks the same. */
 static void find_uncertain_spares(const struct maintenance *x, struct maintenance_result *ret)
 {
@@ -237,6 +269,8 @@ static void find_uncertain_spares(const struct maintenance *x, struct maintenanc
 	unknown_check_explain(check, x->q->step, &ret->spare_unknowns);
 	unknown_check_free(check);
 	VEC_KEEP(deciding, &ret->spare_unknowns, shows_uncertain_spare(ret->after, deciding));
+	if (has_skipped_level(&ret->spare_unknowns))
+		drop_blameless_levels(x, ret);
 }
 
 static void list_restarted(const struct maintenance *x, struct maintenance_result *ret)

@@ -881,3 +881,20 @@
   run: connect kubernetes --once --via 'sh play.sh'
   exit: 3
   text: [Forbidden]
+
+- name: unknown-rack-is-not-blamed-for-stated-headroom
+  why: db has no headroom wherever the virtual machines are.
+  yaml: |
+    faultline: 1
+    levels: [site, rack, node]
+    topology: {fra: {fra-1: [f1, f2], fra-2: [old1]}, ams: {ams-1: [a1, a2]}, cloud: [vm1, vm2]}
+    shared:
+      fra-a: {kind: power, members: [fra-1, fra-2], paired_with: fra-b}
+      fra-b: {kind: power, members: [fra-1]}
+    services:
+      etcd: {system: etcd, replicas: [f1, vm1, a1]}
+      db: {system: patroni, replicas: [f2, a2, {at: vm2, role: backup}], needs: [etcd], survive: [site], rpo: 1m, rto: 5m}
+  run: can FILE isolate fra-a
+  exit: 0
+  text: ['^yes']
+  not_text: [share one rack]
