@@ -1,4 +1,4 @@
-/* for_can - the edits and the options that turn a no of `can` into a yes */
+/* for_can - the edits, returns and options that turn a no of `can` into a yes */
 #include "advice/plan_p.h"
 
 #include "advice/adviser.h"
@@ -272,6 +272,108 @@ static void advise_edits(const struct maintenance_question *q, const struct mode
 	adviser_end(&adviser);
 }
 
+/* ---- a return that isn't enough ---- */
+
+enum { MAX_RETURNS_TRIED = 8 };
+
+static bool last_step_loses_data(const struct state *s)
+{
+	size_t n;
+	const uint32_t *touched = state_touched(s, &n);
+
+	ARRAY_EACH(shard, touched, n)
+		if (state_outcome(s, *shard)->loss.step_verdict != DATA_SAFE)
+			return true;
+	return false;
+}
+
+/* Lists the objections once a place is back. Returns false if the return itself loses data. */
+static bool ask_after_return(struct arena *arena, struct maintenance_question q, place_id place,
+                             open_problems *ret)
+{
+	struct state *back = state_clone(q.start);
+
+	state_bring_back(back, &place, 1);
+	const bool is_harmless = !last_step_loses_data(back);
+
+	q.start = back;
+	if (is_harmless)
+		ask_engine(arena, q, state_first_engine(back), ret);
+	state_free(back);
+	return is_harmless;
+}
+
+static bool can_return_first(const struct maintenance_question *q, place_id place)
+{
+	const struct model *m = engine_model(state_engine(q->start));
+
+	if (state_mark(q->start, place) == MARK_NONE)
+		return false;
+	ARRAY_EACH(a, q->step->actions, q->step->nactions)
+		if (a->place == place || (place < m->ndomains && place_covers(m, a->place, place)))
+			return false;
+	return true;
+}
+
+static size_t count_harmed_services(const struct model *m, const open_problems *objections)
+{
+	CLEANUP(free_pointer) bool *is_counted = xcalloc(m->nservices + 1ul, sizeof(*is_counted));
+	size_t n = 0;
+
+	VEC_EACH(p, objections) {
+		if (p->service == NO_SERVICE || is_counted[p->service])
+			continue;
+		is_counted[p->service] = true;
+		n++;
+	}
+	return n;
+}
+
+/* Makes the return of a place the first step, instead of any edits. */
+static void adopt_return(const struct model *m, place_id place, const open_problems *left,
+                         struct maintenance_result *result)
+{
+	CLEANUP(vec_release) advice_notes notes = {0};
+
+	VEC_EACH(p, left)
+		add_advice_note(&notes, NOTE_REMAINS, p->text);
+	const struct advice rest = {m, .notes = ARENA_COPY(&result->arena, &notes),
+	                            .nnotes = notes.len};
+
+	vec_clear(&result->returns);
+	vec_push(&result->returns, action_on(VERB_HEAL, place, NO_PLACE));
+	result->after_return = arena_copy(&result->arena, &rest, sizeof(rest));
+	result->edits = NULL;
+}
+
+/* Advises bringing back the place that spares the most services, if any does. */
+static void advise_partial_return(const struct maintenance_question *q,
+                                  struct maintenance_result *result)
+{
+	const struct model *m = engine_model(state_first_engine(q->start));
+	CLEANUP(vec_release) open_problems now = {0};
+	uint32_t tried = 0;
+
+	list_objections(&result->arena, q, result, &now);
+	size_t fewest = count_harmed_services(m, &now);
+
+	for (place_id p = 1; fewest && p < m->ndomains + m->nshared && tried < MAX_RETURNS_TRIED; p++) {
+		CLEANUP(vec_release) open_problems left = {0};
+
+		if (!can_return_first(q, p) || work_ended(q->work_limit))
+			continue;
+		tried++;
+		if (!ask_after_return(&result->arena, *q, p, &left))
+			continue;
+		const size_t harmed = count_harmed_services(m, &left);
+
+		if (harmed < fewest) {
+			fewest = harmed;
+			adopt_return(m, p, &left, result);
+		}
+	}
+}
+
 /* ---- options ---- */
 
 static void advise_options(struct maintenance_question q, struct maintenance_result *result)
@@ -319,7 +421,10 @@ void advise_maintenance(const struct maintenance_question *q, const struct model
 		return;
 	/* members mustn't change while one of them is missing or behind */
 	if (!result->incomplete.len && !result->absent.behind.len && !result->catching_up.len &&
-	    !result->returns.len)
+	    !result->returns.len) {
 		advise_edits(q, text, result);
+		if (!result->edits || advice_is_partial(result->edits))
+			advise_partial_return(q, result);
+	}
 	advise_options(*q, result);
 }

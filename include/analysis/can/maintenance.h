@@ -137,6 +137,7 @@ struct maintenance_result {
 	VEC(domain_id) catching_up;          /* members that must catch up before the step */
 	/* from advise_maintenance(), in `arena`; NULL if there are none */
 	const struct advice *edits, *options;
+	const struct advice *after_return; /* only notes: what remains if `returns` isn't enough */
 	bool advice_ran_out; /* advise_maintenance() reached its work limit */
 	struct arena arena;
 	/* domains that can be taken down now instead */

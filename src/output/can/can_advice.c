@@ -38,11 +38,22 @@ static void add_suggest_command(struct can_parts *c, const char *options)
 
 /* ---- what the adviser has tried ---- */
 
+static void add_remaining_objections(struct can_parts *c, const struct advice *advice)
+{
+	CLEANUP(vec_release) advice_lines notes = {0};
+
+	advice_list_notes(&c->form.arena, advice, &notes);
+	VEC_KEEP(note, &notes, !strcmp(note->label, ADVICE_REMAINS));
+	if (notes.len)
+		document_line(&c->form, LABEL_FIRST, "and more, because this remains:");
+	VEC_EACH(note, &notes)
+		document_detail(&c->form, "%s", note->text);
+}
+
 static void add_edits(struct can_parts *c)
 {
 	const struct advice *edits = c->result->edits;
 	CLEANUP(vec_release) advice_lines lines = {0};
-	bool is_partial = false;
 
 	if (c->result->advice_ran_out)
 		document_line(&c->form, LABEL_NOT_CHECKED,
@@ -56,17 +67,13 @@ static void add_edits(struct can_parts *c)
 	vec_clear(&lines);
 	advice_list_notes(&c->form.arena, edits, &lines);
 	VEC_EACH(note, &lines) {
-		const bool remains = !strcmp(note->label, ADVICE_REMAINS);
-
-		if (remains && !is_partial)
-			document_line(&c->form, LABEL_FIRST, "and more, because this remains:");
-		is_partial |= remains;
-		if (remains)
-			document_detail(&c->form, "%s", note->text);
-		else if (c->report->detail == DETAIL_ALL || edits->change.nsettings ||
-		         edits->change.nedits == 1 || !strcmp(note->label, "cost"))
+		if (!strcmp(note->label, ADVICE_REMAINS))
+			continue;
+		if (c->report->detail == DETAIL_ALL || edits->change.nsettings ||
+		    edits->change.nedits == 1 || !strcmp(note->label, "cost"))
 			document_detail(&c->form, "%s: %s", note->label, note->text);
 	}
+	add_remaining_objections(c, edits);
 }
 
 static void add_options(struct can_parts *c)
@@ -94,6 +101,8 @@ static void add_return(struct can_parts *c, place_id place)
 {
 	document_line(&c->form, LABEL_FIRST, "bring back {place %u}", place);
 	document_add_completions(&c->form, LABEL_FIRST, &place, 1);
+	if (c->result->after_return)
+		add_remaining_objections(c, c->result->after_return);
 }
 
 /* Names the command that orders the followers, if that keeps all machines within their capacity. */

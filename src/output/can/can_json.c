@@ -99,7 +99,8 @@ static void json_first(struct json *j, const struct can_parts *c)
 	VEC_EACH(machine, &a->catching_up)
 		json_add(j, "{do: 'wait', domain: place %u}", *machine);
 	VEC_EACH(back, &a->returns)
-		json_add(j, "{do: 'heal', domain: place %u}", back->place);
+		json_add(j, "{do: 'heal', domain: place %u, is_partial: ?!%d}", back->place,
+		         a->after_return && advice_is_partial(a->after_return));
 	if (a->edits)
 		json_first_edits(j, a->edits);
 	json_close(j);
