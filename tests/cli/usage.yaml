@@ -528,11 +528,10 @@
         usage: faultline systems [OPTIONS] [SYSTEM]...
 
         Lists the replication systems that a file can name, patterns first, or prints
-        one of them. That begins with how it replicates and the keys to set, and ends
-        with how it compared with real clusters. In between is its definition, which a
-        file's own 'systems' can copy. A system is lab-tested if it was compared with
-        real clusters, and docs-only otherwise. For a word such as postgres or redis,
-        lists the systems to choose from.
+        how one replicates and which keys to set. A pipe or a file also gets its
+        definition, which a file's own 'systems' can copy, and how it compared with real
+        clusters. A system is lab-tested if it was compared, and docs-only otherwise.
+        For a word such as postgres or redis, lists the systems to choose from.
 
         options:
               --format text           output format

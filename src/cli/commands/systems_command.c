@@ -49,11 +49,11 @@ const struct command systems_command = {
 	.examples = "  faultline systems\n"
 				"  faultline systems postgres\n",
 	.about =
-		"Lists the replication systems that a file can name, patterns first, or prints one of\n"
-		"them. That begins with how it replicates and the keys to set, and ends with how it\n"
-		"compared with real clusters. In between is its definition, which a file's own 'systems'\n"
-		"can copy. A system is lab-tested if it was compared with real clusters, and docs-only\n"
-		"otherwise. For a word such as postgres or redis, lists the systems to choose from.\n",
+		"Lists the replication systems that a file can name, patterns first, or prints how one\n"
+		"replicates and which keys to set. A pipe or a file also gets its definition, which a\n"
+		"file's own 'systems' can copy, and how it compared with real clusters. A system is\n"
+		"lab-tested if it was compared, and docs-only otherwise. For a word such as postgres or\n"
+		"redis, lists the systems to choose from.\n",
 	.options = systems_option_rows,
 	.run = run_systems,
 };

@@ -177,5 +177,4 @@ void print_system_summary(FILE *out, const struct embedded *system)
 	print_comment(out, "Keys to set:", pattern ? pattern->keys : "replicas, survive");
 	if (*own_keys && !pattern)
 		print_comment(out, "Its own keys:", own_keys);
-	fputs("#\n# The rest is its definition, which a file's own 'systems' can copy.\n", out);
 }

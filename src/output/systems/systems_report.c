@@ -118,15 +118,27 @@ bool systems_know_word(const char *word)
 	return system_meant_by(word) || system_choices_for(word, &arena) || count_with_keyword(word);
 }
 
-/* Prints a system between comments: its summary, and its comparison with real clusters. */
-static void print_system(FILE *out, const struct embedded *system)
+/* Prints the file of a system, and then its comparison with real clusters as comments. */
+static void print_definition(FILE *out, const struct embedded *system)
 {
 	CLEANUP(sb_release) struct strbuf comments = {0};
 
 	sb_add_comparison(&comments, &embedded_comparisons, system->name);
-	print_system_summary(out, system);
+	fputs("#\n# The rest is its definition, which a file's own 'systems' can copy.\n", out);
 	fwrite(system->text, 1, system->len, out);
 	fputs(sb_text(&comments), out);
+}
+
+/* Prints the summary, and for a pipe also the definition. On a terminal, that would bury it. */
+static void print_system(FILE *out, const struct embedded *system, bool is_terminal)
+{
+	print_system_summary(out, system);
+	if (!is_terminal) {
+		print_definition(out, system);
+		return;
+	}
+	fputs("#\n# For all parameters and roles, sources, and how real clusters differ:\n", out);
+	fprintf(out, "#   faultline systems %s | more\n", system->name);
 }
 
 void systems_print_meaning(FILE *out, const char *word, int width)
@@ -136,10 +148,10 @@ void systems_print_meaning(FILE *out, const char *word, int width)
 	const char *const *choices = system_choices_for(word, &arena);
 
 	if (exact) {
-		print_system(out, exact);
+		print_system(out, exact, width > 0);
 	} else if (meant && count_with_keyword(word) < 2) {
 		fprintf(out, "# This name means %s.\n", meant->name);
-		print_system(out, meant);
+		print_system(out, meant, width > 0);
 	} else if (choices && count_with_keyword(word) < 2) {
 		for (; *choices; choices++)
 			fprintf(out, "%s\n", *choices);
