@@ -282,6 +282,9 @@ static void suspend__leaves_and_comes_back(void **state)
 	assert_true(harness_wait(h, "ready>", ENOUGH_MS));
 	assert_false(harness_on_alternate_screen(h));
 	assert_int_equal(times_written(h, PASTE_OFF), times_written(h, PASTE_ON));
+	harness_send(h, "bg; sleep 1; echo still-$((1 + 1))\n");
+	assert_true(harness_wait(h, "still-2", ENOUGH_MS));
+	assert_false(harness_on_alternate_screen(h));
 	harness_resize(h, 40, 120);
 	harness_send(h, "fg\n");
 	assert_true(harness_wait(h, " Shards ", ENOUGH_MS));

@@ -24,6 +24,23 @@
     change p.yaml 's/a9]/a1]/'
     refused '{}'; says edit:
 
+- name: hook-repeats-an-edit-if-check-may-see-fewer-files
+  needs: [git]
+  shell: |
+    repository
+    design 's: {system: etcd, replicas: [a1, b1, c1], survive: [node]}' >p.yaml
+    commit
+    change p.yaml 's/, b1, c1//'
+    export GIT_INDEX_FILE=.git/index
+    refused() {
+      echo "repos: [{hooks: [{id: faultline, $1}, {id: faultline-no-worse, $2}]}]" >.pre-commit-config.yaml
+      hook 1 diff --git HEAD
+    }
+    refused 'files: yaml' 'files: yaml'; lacks edit:
+    refused 'files: prod' 'files: yaml'; says edit:
+    refused 'exclude: old' 'exclude: old'; lacks edit:
+    refused 'exclude: old' ''; says edit:
+
 - name: hook-is-quiet-unless-asked
   needs: [git]
   shell: |

@@ -1004,3 +1004,14 @@
   exit: 0
   text: [' orders ']
   not_text: ['zone-b✕zone-c', 'o…rs']
+
+- name: move-of-a-replica-that-a-step-has-shifted
+  why: The first replica on the screen is the second one in the file.
+  yaml: |
+    faultline: 1
+    topology: [a, b, c, d]
+    services: {db: {system: raft, replicas: [a, b, c]}}
+  run: render FILE --panel replicas --size 100x24 --keys '<Down>M' remove db a
+  exit: 0
+  text: [A step has changed the members]
+  not_text: [MOVING]
