@@ -12,7 +12,7 @@ from sequence_judge import OPTIMISTIC, Forecast, Observation, judge_amount
 TITLES = {'0.3.0': ('first data-loss trial', '0.3.0'), 'first': ('first data-loss trial', 'between 0.3.0 and 0.4.0'),
           '0.6.0': ('second data-loss trial', '0.6.0')}
 WITHOUT_DATA = 'keepalived', 'pacemaker'
-HEADINGS = 'Trial', 'Version', '"safe" held', '"LOST": writes were missing', '"LOST": no more than forecast'
+HEADINGS = 'Trial', 'Version', '"safe" held', '"LOST" came true', 'Loss within the forecast'
 
 
 class Held(NamedTuple):
