@@ -83,6 +83,8 @@ struct offers {
 	const struct product_variant *variants; /* a linked list in a system; NULL in a service */
 	struct offered_change *changes;
 	uint32_t nchanges;
+	const char *const *set_parameters; /* the system's own keys that the service sets, as written */
+	uint32_t nset_parameters;
 	bool never_moves, never_adds; /* advice must not move replicas, or add any */
 	/* for an ordinary member, and for one that only votes; each can be NULL */
 	const char *how_to_move, *how_to_add, *how_to_remove;

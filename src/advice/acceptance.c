@@ -148,7 +148,7 @@ static const struct trial *make_durable(struct adviser *adviser, const struct tr
 
 		draft_append(&draft, &t->draft);
 		if (!(change->against & 1u << AILMENT_RESTART) ||
-		    !draft_offered_change(adviser->m, service, change, &draft))
+		    !draft_offered_change(adviser->m, service, change, 0, &draft))
 			continue;
 		const struct trial *durable = try_draft(adviser, &draft, NULL);
 

@@ -188,9 +188,13 @@ bool draft_changes_service(const struct model *m, const struct advice_draft *dra
 bool draft_changes_system(const struct advice_draft *draft, uint32_t service);
 /* Returns whether a new replica of the service is a backup by default, after the draft. */
 bool draft_adds_backups(const struct model *m, const struct advice_draft *draft, uint32_t service);
-/* Appends a change that the service's product offers. Returns false if it doesn't apply. */
+/*
+ * Appends a change that the service's product offers, against a failure at `level`, or 0 for any.
+ * Returns false if it doesn't apply.
+ */
 bool draft_offered_change(const struct model *m, uint32_t service,
-                          const struct offered_change *change, struct advice_draft *ret);
+                          const struct offered_change *change, uint8_t level,
+                          struct advice_draft *ret);
 void advice_draft_release(struct advice_draft *draft);
 
 /* ---- trial.c ---- */
@@ -406,8 +410,11 @@ static inline bool fix_rank_is_clean(struct fix_rank rank)
 	return !rank.is_refused && !rank.left && !rank.harms;
 }
 
-/* ---- stale_lags.c ---- */
+/* ---- stale_keys.c ---- */
 
+/* Extends a draft to remove the keys that its new system refuses. Returns whether there are any. */
+bool draft_remove_old_parameters(struct adviser *adviser, uint32_t service,
+                                 struct advice_draft *draft);
 /* Drafts a trial again without the service's `lag`. Returns false if that still has a use. */
 bool draft_without_service_lag(struct adviser *adviser, const struct trial *t, uint32_t service,
                                struct advice_draft *ret);

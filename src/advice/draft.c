@@ -1,6 +1,8 @@
 /* draft - collects and merges edits that haven't been tried yet */
 #include "advice/adviser_p.h"
 
+#include "model/level_names.h"
+
 void add_advice_note(advice_notes *notes, enum advice_note_kind kind, const char *text)
 {
 	if (!text)
@@ -227,26 +229,52 @@ static bool is_remote_replica(const struct model *m, uint32_t shard, domain_id p
 	                    domain_at_level(m, place_of_first_voter(m, shard), level);
 }
 
-static void draft_voters(const struct model *m, uint32_t shard, enum new_voters voters,
-                         edit_list *ret)
+static bool is_beside_primary(const struct model *m, const struct replica_edit *edit,
+                              unsigned level)
 {
+	return domain_at_level(m, edit->to, level) ==
+	       domain_at_level(m, place_of_first_voter(m, edit->shard), level);
+}
+
+/*
+ * Returns more for a better new voter. Above all, it survives the primary's domain at `level`.
+ * Next, it is in the same region, and last, it is a standby rather than a learner.
+ */
+static unsigned fitness_as_voter(const struct model *m, const struct replica_edit *edit,
+                                 uint8_t level)
+{
+	const bool survives = level == LEVEL_SHARED || !is_beside_primary(m, edit, level);
+	const bool is_near = is_beside_primary(m, edit, level_of_regions(m));
+	const bool is_standby = shard_roles(m, edit->shard)[edit->replica] == ROLE_STANDBY;
+
+	return 4u * survives + 2u * is_near + is_standby;
+}
+
+static void draft_voters(const struct model *m, uint32_t shard, enum new_voters voters,
+                         uint8_t level, edit_list *ret)
+{
+	const size_t first = ret->len;
+
 	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 		const uint8_t role = shard_roles(m, shard)[i];
 		const domain_id place = shard_places(m, shard)[i];
+		const struct replica_edit vote = {shard, i, place, place, ROLE_VOTER};
 
 		if (is_remote_replica(m, shard, place))
 			continue;
 		if (voters == VOTERS_ARBITERS ? role != ROLE_ARBITER :
 		                                role != ROLE_STANDBY && role != ROLE_LEARNER)
 			continue;
-		vec_push(ret, (struct replica_edit){shard, i, place, place, ROLE_VOTER});
-		if (voters == VOTERS_ONE_MORE)
-			return;
+		if (voters != VOTERS_ONE_MORE || ret->len == first)
+			vec_push(ret, vote);
+		else if (fitness_as_voter(m, &vote, level) > fitness_as_voter(m, &ret->at[first], level))
+			ret->at[first] = vote;
 	}
 }
 
 bool draft_offered_change(const struct model *m, uint32_t service,
-                          const struct offered_change *change, struct advice_draft *ret)
+                          const struct offered_change *change, uint8_t level,
+                          struct advice_draft *ret)
 {
 	const struct service *sv = &m->services[service];
 
@@ -258,7 +286,7 @@ bool draft_offered_change(const struct model *m, uint32_t service,
 		vec_push(&ret->settings, edit);
 	}
 	for (uint32_t i = 0; change->voters && i < sv->nshards; i++)
-		draft_voters(m, sv->first_shard + i, change->voters, &ret->edits);
+		draft_voters(m, sv->first_shard + i, change->voters, level, &ret->edits);
 	if (change->voters == VOTERS_ARBITERS && !ret->edits.len)
 		return false;
 	add_advice_note(&ret->notes, NOTE_HOW, change->how);

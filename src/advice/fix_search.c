@@ -238,6 +238,8 @@ static bool consider(struct fix_search *s, const struct advice_draft *draft)
 		draft_remove_member_lags(s->adviser, s->q->service, &all);
 	const struct trial *t = try_draft(s->adviser, &all, s->q->demand);
 
+	if (!t && draft_remove_old_parameters(s->adviser, s->q->service, &all))
+		t = try_draft(s->adviser, &all, s->q->demand);
 	if (!t || is_futile(s, &all, t))
 		return false;
 	vec_push(&s->tried, t);
@@ -497,7 +499,7 @@ static bool draft_offer(const struct fix_search *s, const struct offered_change 
 	    change->against & 1u << AILMENT_LOSS)
 		return false;
 	return !is_done(s) && change->against & s->ailments &&
-	       draft_offered_change(s->adviser->m, s->q->service, change, ret);
+	       draft_offered_change(s->adviser->m, s->q->service, change, s->layout.level, ret);
 }
 
 static bool has_room_for_voter(const struct model *m, const struct service *sv)

@@ -109,7 +109,7 @@ def first_fix(found):
 def fix_outline(found):
     """Leaves out settings and places: a fix may follow the file's spelling, and choose among equal moves."""
     fix = first_fix(found)[1]
-    return fix.get("kind"), sorted(e["do"] for e in fix.get("edits", []) if e["do"] != "set")
+    return fix.get("kind"), sorted(e["do"] for e in fix.get("edits", []) if e["do"] not in ("set", "unset"))
 
 
 def outcome(answer, names=None):
@@ -378,9 +378,15 @@ def apply_edits(doc, edits):
     """Edits the file as its author would. Returns None if an edit names something that the file doesn't list."""
     doc = copy.deepcopy(doc)
     for edit in edits:
+        if edit["do"] == "add-service":
+            doc["services"][edit["service"]] = parse(edit["value"])
+            continue
         service = doc["services"].get(edit["service"])
         if service is None:
             return None
+        if edit["do"] == "unset" and "from" not in edit:
+            del service[edit["key"]]
+            continue
         if edit["do"] == "set":
             service.pop(edit.get("replaces"), None)
             service[edit["key"]] = parse(edit["value"])

@@ -445,6 +445,17 @@ static bool has_settings_for_rules(const struct system_use *u)
 	return u->s->nspread && !u->awareness->contradiction.id;
 }
 
+static void keep_set_parameters(const struct system_use *u, struct offers *offers)
+{
+	CLEANUP(vec_release) VEC(const char *) keys = {0};
+
+	VEC_EACH(p, &u->params)
+		if (p->is_set && !p->is_in_section && !p->is_of_replica)
+			vec_push(&keys, kept(u, p->written ? p->written : p->name));
+	offers->set_parameters = ARENA_COPY(&u->l->builder.model->arena, &keys);
+	offers->nset_parameters = (uint32_t)keys.len;
+}
+
 void find_offers(const struct system_use *u, const struct service_draft *draft,
                  struct system *written)
 {
@@ -478,6 +489,7 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 		if (change->voters)
 			change->how = with_flags_to_drop(u, change->how);
 	}
+	keep_set_parameters(u, offers);
 	offers->nodes = draft->nodes;
 	offers->nnodes = draft->nnodes;
 	offers->generate = draft->generate;
