@@ -22,6 +22,11 @@ static bool is_repeated(struct load_errors *f, enum load_code code, struct src_p
 	return false;
 }
 
+static bool is_reported_at(const struct diag *d, struct src_pos pos)
+{
+	return d->pos.file == pos.file && d->pos.line == pos.line && d->pos.col == pos.col;
+}
+
 static bool is_full(const struct load_errors *f)
 {
 	return f->diags->cap && f->diags->errors > f->diags->cap;
@@ -63,6 +68,14 @@ struct diag *load_error(struct load_errors *f, enum load_code code, struct src_p
 	return d;
 }
 
+struct diag *load_error_again(struct load_errors *f, enum load_code code, struct src_pos pos)
+{
+	VEC_EACH(d, &f->diags->all)
+		if (is_reported_at(d, pos) && !strcmp(d->code, load_codes[code].code))
+			return d;
+	return &f->diags->scratch;
+}
+
 void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_you_mean *s)
 {
 	CLEANUP(sb_release) struct strbuf close = {0};
@@ -75,7 +88,7 @@ void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_
 struct diag *load_error_at(const struct load_errors *f, struct src_pos pos)
 {
 	VEC_EACH(d, &f->diags->all)
-		if (d->pos.file == pos.file && d->pos.line == pos.line && d->pos.col == pos.col)
+		if (is_reported_at(d, pos))
 			return d;
 	return NULL;
 }

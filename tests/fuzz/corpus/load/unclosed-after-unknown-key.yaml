@@ -1,0 +1,2 @@
+faultline: 1
+whatever: "open

@@ -1,0 +1,2 @@
+faultline: 1
+levels: {[az,pology: [a]
