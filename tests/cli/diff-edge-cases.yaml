@@ -1498,3 +1498,22 @@
   says: |
     new.yaml is worse than old.yaml
   not_text: ['note FL412']
+
+- name: diff-doubtful-gain-in-a-shared-domain
+  why: The lag leaves it open whether the standby is synchronous, for a feed as much as for a zone.
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [zone]
+      topology: [a, b, c]
+      shared: {feed: {members: [a]}}
+      services: {db: {system: patroni, replicas: [a, b], lag: 1s, synchronous_mode: false}}
+    new.yaml: |
+      faultline: 1
+      levels: [zone]
+      topology: [a, b, c]
+      shared: {feed: {members: [a]}}
+      services: {db: {system: patroni, replicas: [a, b], lag: 1s, synchronous_mode: true}}
+  run: diff old.yaml new.yaml
+  exit: 0
+  text: [neither worse nor better]

@@ -156,10 +156,19 @@ def check_text_agrees(program: Program, answer: Json) -> None:
     advice.require(status == answer["worse"], "the exit status is wrong", status)
 
 
+def is_in_doubt(program: Program, service: str) -> bool:
+    """Returns whether `whatif` can't tell what some failure does to a service of the new file, or to its database."""
+    return any(doubt["decides"] and doubt["service"] == service.replace("app", "db") for zone in ZONES
+               for doubt in ask(program, "whatif", "new.yaml", "kill", zone).get("doubts", []))
+
+
 def check_diff(program: Program, expected: dict[tuple[str, str], tuple[Result, Result]]) -> None:
     answer = ask(program, "diff", "old.yaml", "new.yaml")
     found = {(one["service"], one["level"]): (result_of(**one["old"]), result_of(**one["new"]))
              for one in answer["worst_results"]}
+    # A gain that rests on a doubt doesn't count. A loss always does.
+    expected = {key: (before, now) for key, (before, now) in expected.items()
+                if key in found or is_worse(now, before) or not is_in_doubt(program, key[0])}
     advice.require(found == expected, "whatif has other changes", list(expected.items()))
     if any(is_worse(now, before) for before, now in expected.values()):
         advice.require(answer["worse"], "a worse result passes", list(expected))

@@ -97,6 +97,8 @@ static void limit_gain(const struct gain_review *r, struct tolerance_change *c,
 			continue;
 		c->at[DIFF_NEW][t] = MAX(sure, c->at[DIFF_OLD][t]);
 		r->doubted[c->service].has[c->level] |= sure < 1;
+		/* a shared domain has no tolerance of its own, and can take the same machines */
+		r->doubted[c->service].has[level_index(LEVEL_SHARED)] |= sure < 1;
 		r->d->is_more_doubtful[c->service] = true;
 	}
 }
