@@ -67,8 +67,9 @@ static void count_in_service(struct fleet_failure *f, uint32_t service, uint8_t 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		const struct placement_class *fp = placement_class_of(a, shard);
 		uint8_t broken = fp->broken;
+		const bool may_catch_up = broken && a->start;
 
-		if (whole || has_failed_replica(f, shard)) {
+		if (whole || may_catch_up || has_failed_replica(f, shard)) {
 			struct outcome o = trial_outcome(&f->trial, shard, limits);
 
 			broken = broken_targets(&o);

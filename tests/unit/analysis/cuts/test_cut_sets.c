@@ -455,6 +455,21 @@ static void assert_tolerance_is_one_less(const struct analysed *f, uint32_t serv
 		}
 }
 
+/* A shard that waits for a dependency doesn't resume, and so doesn't discard writes by resuming. */
+static bool waits_instead_of_losing(const struct brute *b, const place_id *set, uint32_t size)
+{
+	struct state *fewer = analysed_after_failures(b->f, set, size - 1);
+	struct state *more = analysed_after_failures(b->f, set, size);
+	const struct outcome *resumed = state_outcome(fewer, b->shard);
+	const struct outcome *waiting = state_outcome(more, b->shard);
+	const bool waits = resumed->writes != AVAILABLE_NO && waiting->writes == AVAILABLE_NO &&
+	                   waiting->held;
+
+	state_free(fewer);
+	state_free(more);
+	return waits;
+}
+
 /* Expects that each cut set still breaks the shard with any additional domain. */
 static void assert_supersets_break(const struct analysed *f, uint32_t shard, uint64_t seed)
 {
@@ -469,7 +484,8 @@ static void assert_supersets_break(const struct analysed *f, uint32_t shard, uin
 
 			memcpy(set, cuts.sets[i].domains, cuts.sets[i].size * sizeof(*set));
 			set[cuts.sets[i].size] = p;
-			if (!breaks(&b, set, cuts.sets[i].size + 1u))
+			if (!breaks(&b, set, cuts.sets[i].size + 1u) &&
+			    !waits_instead_of_losing(&b, set, cuts.sets[i].size + 1u))
 				analysed_fail(f, seed, "a superset of a cut set holds");
 		}
 	cut_finder_free(finder);
