@@ -1247,10 +1247,18 @@ static bool vote_without_data(const struct shard_facts *s, struct shard_conditio
 	if (twin_can_write(s, &seen.r, &next.now.config, next.now.write_set) == AVAILABLE_NO
 	    && !elect_stale(s, &next.now, &then, &seen, step))
 		return false;
+	const set copies = members_with(&next.now.config, HOLDS_DATA) &
+	                   members_with(&next.now.config, IS_COPY);
+	const bool starts_over = !s->sem->has_leader && s->sem->min_fragments &&
+	                         !semantics_wait_for_data(s->sem) &&
+	                         !(seen.r.sight.live & copies & ~blank);
+
+	if (starts_over)
+		keep_live_members(s, &next.now, seen.r.sight.live);
 	*g = next;
 	*sc = then;
 	*v = seen;
-	return false;
+	return starts_over;
 }
 
 /* Returns the level of the smallest domain that contains both. */

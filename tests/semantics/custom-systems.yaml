@@ -108,3 +108,19 @@
   run: whatif FILE kill e2 m1 m2 then repair then kill e1 then heal m1 m2 --format json
   exit: 0
   groups: [{service: s, name: s, reads: 'no', data: lost}]
+
+- name: empty-quorum-without-a-leader
+  why: Empty members that go on alone have nobody to copy from, so the data isn't safe.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c]
+    services:
+      s: {leader: none, ack: insync, empty: votes, fencing: none, replicas: [a, b, c]}
+  steps:
+    - run: whatif FILE drain a and replace b c --format json
+      exit: 0
+      groups: [{service: s, name: s, writes: 'yes', data: lost}]
+    - run: whatif FILE replace b c --format json
+      exit: 0
+      groups: [{service: s, name: s, writes: 'yes', data: safe}]

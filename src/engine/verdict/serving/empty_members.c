@@ -80,13 +80,19 @@ static bool is_elected_without_data(const struct serving *sv, uint16_t i)
 	return evaluate_writes(&scope, &criteria, true) != AVAILABLE_NO;
 }
 
+/* Goes on with only the members of the reported side. */
+static void keep_members_in_view(struct serving *sv)
+{
+	update_electorate(sv->class, sv->members, sv->view.faults, 0);
+	update_in_sync_members(sv->class, sv->members, sv->view.faults);
+}
+
 /* Makes the members that the new leader reaches copy it. */
 static void follow_leader(struct serving *sv, uint16_t leader)
 {
 	sv->leader = leader;
 	viewpoint_set(sv, sv->replicas.partition ? leader : NO_VIEWPOINT);
-	update_electorate(sv->class, sv->members, sv->view.faults, 0);
-	update_in_sync_members(sv->class, sv->members, sv->view.faults);
+	keep_members_in_view(sv);
 }
 
 /* Starts again under a leader without data, if one is elected. Returns whether that is so. */
@@ -101,6 +107,24 @@ static bool elect_empty_leader(struct serving *sv)
 		return true;
 	}
 	return false;
+}
+
+/* Starts again without data if empty members need no leader, and have a quorum but no copy. */
+static bool start_over_without_leader(struct serving *sv)
+{
+	const struct semantics *sem = sv->class->sem;
+
+	if (sem->has_leader || !sem->min_fragments || semantics_wait_for_data(sem))
+		return false;
+	for (uint16_t i = 0; i < sv->class->n; i++)
+		if (is_live(sv->view.faults, i) && !sv->empty_voter[i] &&
+		    member_info(sv->members[i])->holds_live_copy)
+			return false;
+	if (!accepts_writes(sv))
+		return false;
+	sv->how.overwritten = true;
+	keep_members_in_view(sv);
+	return true;
 }
 
 /* Returns whether replica i has data, and a quorum in which nobody is in sync elects it. */
@@ -161,7 +185,9 @@ static bool go_on_with_empty_members(struct serving *sv)
 	if (only_added && !(semantics_elect_leader(k->sem) && has_empty_voter(sv, true)))
 		return false;
 	let_them_vote(sv, only_added);
-	return (leads && elect_empty_leader(sv)) || accepts_writes(sv) || elect_stale_leader(sv);
+	if ((leads && elect_empty_leader(sv)) || start_over_without_leader(sv))
+		return true;
+	return accepts_writes(sv) || elect_stale_leader(sv);
 }
 
 void let_empty_members_vote(struct serving *sv)
