@@ -101,7 +101,7 @@ static void expectations__are_what_one_more_death_shows(void **state)
 
 	(void)state;
 	print_message("seed %llu\n", (unsigned long long)first_seed(SEED));
-	for (uint32_t round = 0, rounds = random_cases(1500); round < rounds; round++) {
+	for (uint32_t round = 0, rounds = random_cases(2500); round < rounds; round++) {
 		struct plan plan;
 		struct strbuf text = {0};
 
