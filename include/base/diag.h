@@ -16,6 +16,8 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 
+struct table;
+
 enum severity { SEVERITY_NOTE, SEVERITY_WARNING, SEVERITY_ERROR };
 
 /* A position in a file. Lines and columns start at 1. Columns are code points. */
@@ -95,7 +97,7 @@ struct diag {
 
 struct diag_list {
 	struct arena arena;
-	VEC(struct diag) all;
+	VEC(struct diag *) all;         /* each keeps its address, also after it is removed */
 	size_t errors, warnings, notes; /* number of reported messages, including dropped ones */
 	size_t cap;                     /* maximum number of stored messages; 0 for no maximum */
 	size_t dropped;                 /* messages beyond the cap */
@@ -103,9 +105,16 @@ struct diag_list {
 	struct strbuf raw, clean;       /* private buffers for formatting */
 };
 
+/* Iterates over the messages of a list. Don't add any. */
+#define DIAG_EACH(d, dl) \
+	for (struct diag *const *d##_slot = (dl)->all.at, *d; \
+	     DIAG_INDEX(d, dl) < (dl)->all.len && ((d) = *d##_slot, (void)(d), true); d##_slot++)
+/* The position of the current message in DIAG_EACH(), DIAG_KEEP() or DIAG_REMOVE(). */
+#define DIAG_INDEX(d, dl) ((size_t)(d##_slot - (dl)->all.at))
+
 /*
- * Adds a message, removes control characters from it, and returns it. The result is valid until the
- * next call, so that the caller can set more fields. It is never NULL: beyond the cap, the least
+ * Adds a message, removes control characters from it, and returns it. The result lives as long as
+ * the list, so that the caller can set more fields. It is never NULL: beyond the cap, the least
  * severe message is only counted. If that is the new one, the result is a scratch entry.
  */
 __attribute__((format(printf, 5, 6)))
@@ -151,18 +160,34 @@ static inline void diag_count(struct diag_list *dl, enum severity severity)
 }
 /* Removes the messages for which the condition, which can use `d`, holds. */
 #define DIAG_REMOVE(d, dl, condition) \
-	VEC_KEEP(d, &(dl)->all, !(condition) || (diag_discount(dl, d->severity), false))
+	DIAG_KEEP(d, dl, !(condition) || (diag_discount(dl, d->severity), false))
+/* Keeps only the messages for which the condition holds, and leaves the counts as they are. */
+#define DIAG_KEEP(d, dl, condition) \
+	do { \
+		size_t kept_ = 0; \
+		DIAG_EACH(d, dl) \
+		if (condition) \
+			(dl)->all.at[kept_++] = d; \
+		(dl)->all.len = kept_; \
+	} while (0)
+/* Appends and counts a copy of a message, which shares its texts. The cap doesn't apply. */
+void diag_add_copy(struct diag_list *dl, const struct diag *d);
 /*
  * Appends the messages of another list from index `first` on. Their texts stay in that list. The
  * cap doesn't apply.
  */
 void diag_append(struct diag_list *dl, const struct diag_list *from, size_t first);
-/* Sorts by file, line, column and code. The sort is stable. */
+/* Compares by file, line, column and code. */
+int diag_compare(const struct diag *x, const struct diag *y);
+/* Sorts in that order. The sort is stable. */
 void diag_sort(struct diag_list *dl);
 /* Sets the cap, and drops messages beyond it, the least severe ones first. 0 means no cap. */
 void diag_limit(struct diag_list *dl, size_t cap);
 void diag_release(struct diag_list *dl);
 
 const char *severity_name(enum severity s);
+/* A set of messages, by their addresses. Release it with table_release(). */
+void diag_set_add(struct table *set, const struct diag *d);
+bool diag_set_has(const struct table *set, const struct diag *d);
 
 #endif

@@ -46,11 +46,6 @@ void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_
 
 /* Returns the first stored message at this position, of any severity, or NULL. */
 struct diag *load_error_at(const struct load_errors *f, struct src_pos pos);
-/*
- * Finds an error again. Reading on can report a syntax error, which moves or removes earlier ones.
- * Like load_error(), it never returns NULL.
- */
-struct diag *load_error_again(struct load_errors *f, enum load_code code, struct src_pos pos);
 /* Removes an error that is a consequence of another one. */
 void load_error_remove(struct load_errors *f, const struct diag *d);
 /* Makes an error the only one of its file: removes earlier ones, and ignores later ones. */

@@ -47,9 +47,9 @@ static void try_healing(struct check_advice *c)
 
 static bool is_fixed_by_healing(const struct check_advice *c, uint64_t key)
 {
-	VEC_EACH(d, &c->healed.all)
-		if (key_of_finding(d) == key)
-			return false;
+	DIAG_EACH(d, &c->healed)
+	if (key_of_finding(d) == key)
+		return false;
 	return c->heal != NULL;
 }
 
@@ -294,7 +294,8 @@ static void advise_urgency(struct check_advice *c, enum urgency urgency, struct 
 	const struct advised_problem *p = NULL;
 	const struct fault *last = NULL; /* the findings for the shards of a service share it */
 
-	VEC_EACH(d, &findings->all) {
+	DIAG_EACH(d, findings)
+	{
 		if (!is_for_adviser(c->adviser, d) || urgency_of(d) != urgency)
 			continue;
 		if (!p || d->fault != last)
@@ -315,7 +316,8 @@ static void want_goals(struct check_advice *c, const struct diag_list *findings)
 {
 	const struct fault *last = NULL;
 
-	VEC_EACH(d, &findings->all) {
+	DIAG_EACH(d, findings)
+	{
 		if (!is_for_adviser(c->adviser, d) || d->fault == last)
 			continue;
 		last = d->fault;
@@ -352,8 +354,8 @@ void advise_with(struct adviser adviser, struct fix_plan *plan, const edit_list 
 	struct check_advice c = {.adviser = &adviser};
 	bool has_work = false;
 
-	VEC_EACH(d, &findings->all)
-		has_work |= is_for_adviser(&adviser, d);
+	DIAG_EACH(d, findings)
+	has_work |= is_for_adviser(&adviser, d);
 	if (!has_work)
 		return;
 	adviser.planned_machines = &plan->new_machines;

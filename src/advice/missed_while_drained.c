@@ -19,7 +19,8 @@ void advise_missed_while_drained(struct analysis *a, const char *service,
 	if (filter.apply)
 		filter.apply(filter.with, diags);
 	diag_sort(diags);
-	VEC_EACH(d, &diags->all) {
+	DIAG_EACH(d, diags)
+	{
 		bool other = service && d->service && strcmp(d->service, service) != 0;
 
 		if (strstr("FL201 FL202 FL203", d->code) && !other)

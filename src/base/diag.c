@@ -7,6 +7,7 @@
 
 #include "base/messages.h"
 #include "base/sort.h"
+#include "base/table.h"
 #include "base/text.h"
 
 static const char *const severity_names[] = {
@@ -18,12 +19,24 @@ const char *severity_name(enum severity s)
 	return severity_names[s];
 }
 
+static struct diag *store_diag(struct diag_list *dl, const struct diag *d)
+{
+	struct diag *stored = arena_copy(&dl->arena, d, sizeof(*d));
+
+	vec_push(&dl->all, stored);
+	return stored;
+}
+
+void diag_add_copy(struct diag_list *dl, const struct diag *d)
+{
+	store_diag(dl, d);
+	diag_count(dl, d->severity);
+}
+
 void diag_append(struct diag_list *dl, const struct diag_list *from, size_t first)
 {
-	for (size_t i = first; i < from->all.len; i++) {
-		vec_push(&dl->all, from->all.at[i]);
-		diag_count(dl, from->all.at[i].severity);
-	}
+	for (size_t i = first; i < from->all.len; i++)
+		diag_add_copy(dl, from->all.at[i]);
 }
 
 static const char *clean_copy(struct diag_list *dl, const struct strbuf *text)
@@ -47,7 +60,7 @@ static bool drop_less_severe(struct diag_list *dl, enum severity severity)
 {
 	size_t i = dl->all.len;
 
-	while (i && dl->all.at[i - 1].severity >= severity)
+	while (i && dl->all.at[i - 1]->severity >= severity)
 		i--;
 	if (!i)
 		return false;
@@ -67,9 +80,9 @@ struct diag *diag_add_text(struct diag_list *dl, const char *code, enum severity
 		                            .message = ""};
 		return &dl->scratch;
 	}
-	vec_push(&dl->all, (struct diag){.code = code, .severity = severity, .pos = pos,
-	                                 .message = clean_copy(dl, text)});
-	return &dl->all.at[dl->all.len - 1];
+	return store_diag(
+		dl, &(struct diag){
+				.code = code, .severity = severity, .pos = pos, .message = clean_copy(dl, text)});
 }
 
 struct diag *diag_vadd(struct diag_list *dl, const char *code, enum severity severity,
@@ -123,10 +136,8 @@ void diag_identity(struct diag_list *dl, struct diag *d, const char *fmt, ...)
 	va_end(ap);
 }
 
-/* Compares pointers into an array, so that equal messages keep their order. */
-static int compare_diags(const void *a, const void *b)
+int diag_compare(const struct diag *x, const struct diag *y)
 {
-	const struct diag *x = *(const struct diag *const *)a, *y = *(const struct diag *const *)b;
 	uint64_t x_line = (uint64_t)x->pos.file << 32 | x->pos.line;
 	uint64_t y_line = (uint64_t)y->pos.file << 32 | y->pos.line;
 
@@ -134,30 +145,17 @@ static int compare_diags(const void *a, const void *b)
 		return x_line < y_line ? -1 : 1;
 	if (x->pos.col != y->pos.col)
 		return x->pos.col < y->pos.col ? -1 : 1;
-	int order = x->code == y->code ? 0 : strcmp(x->code, y->code);
-	return order ? order : (x > y) - (x < y);
+	return x->code == y->code ? 0 : strcmp(x->code, y->code);
+}
+
+static int compare_diags(const void *a, const void *b)
+{
+	return diag_compare(*(struct diag *const *)a, *(struct diag *const *)b);
 }
 
 void diag_sort(struct diag_list *dl)
 {
-	struct diag *all = dl->all.at;
-	CLEANUP(free_pointer) const struct diag **order = xcalloc(dl->all.len + 1, sizeof(*order));
-
-	for (size_t i = 0; i < dl->all.len; i++)
-		order[i] = &all[i];
-	sort_stable(order, dl->all.len, sizeof(*order), compare_diags);
-	/* messages are large, so each moves to its place, along the cycles of the permutation */
-	for (size_t i = 0; i < dl->all.len; i++) {
-		struct diag first = all[i];
-		size_t to = i;
-
-		for (const struct diag *from; (from = order[to]) != &all[i]; to = (size_t)(from - all)) {
-			all[to] = *from;
-			order[to] = &all[to];
-		}
-		all[to] = first;
-		order[to] = &all[to];
-	}
+	vec_sort(&dl->all, compare_diags);
 }
 
 void diag_limit(struct diag_list *dl, size_t cap)
@@ -167,14 +165,14 @@ void diag_limit(struct diag_list *dl, size_t cap)
 		return;
 	size_t left[SEVERITY_ERROR + 1] = {0}, room = cap, kept = 0;
 	for (size_t i = 0; i < dl->all.len; i++)
-		left[dl->all.at[i].severity]++;
+		left[dl->all.at[i]->severity]++;
 	for (int severity = SEVERITY_ERROR; severity >= 0; severity--) {
 		left[severity] = left[severity] < room ? left[severity] : room;
 		room -= left[severity];
 	}
 	for (size_t i = 0; i < dl->all.len; i++)
-		if (left[dl->all.at[i].severity]) {
-			left[dl->all.at[i].severity]--;
+		if (left[dl->all.at[i]->severity]) {
+			left[dl->all.at[i]->severity]--;
 			dl->all.at[kept++] = dl->all.at[i];
 		}
 	dl->dropped += dl->all.len - cap;
@@ -186,4 +184,14 @@ void diag_release(struct diag_list *dl)
 	arena_release(&dl->arena);
 	free_all(dl->all.at, dl->raw.text, dl->clean.text);
 	*dl = (struct diag_list){.cap = dl->cap};
+}
+
+void diag_set_add(struct table *set, const struct diag *d)
+{
+	table_find_or_add(set, (uintptr_t)d, 0);
+}
+
+bool diag_set_has(const struct table *set, const struct diag *d)
+{
+	return table_first(set, (uintptr_t)d) != TABLE_END;
 }

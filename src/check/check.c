@@ -181,7 +181,7 @@ static void drop_repeated_findings(struct diag_list *diags, size_t first)
 	size_t kept = 0;
 
 	for (size_t i = 0; i < diags->all.len; i++) {
-		const struct diag *d = &diags->all.at[i];
+		struct diag *d = diags->all.at[i];
 		const uint64_t hash = hash_facts_of_finding(d);
 
 		if (i < first)
@@ -189,7 +189,7 @@ static void drop_repeated_findings(struct diag_list *diags, size_t first)
 		if (i >= first && table_first(&known, hash) != TABLE_END)
 			diag_discount(diags, d->severity);
 		else
-			diags->all.at[kept++] = *d;
+			diags->all.at[kept++] = d;
 	}
 	diags->all.len = kept;
 }

@@ -13,7 +13,6 @@
 
 #define EXAMPLES 5
 #define RELEASED_PLACES 8 /* named in the text that identifies a finding */
-#define MANY 10000u /* findings with one cause */
 
 /*
  * Returns a list with a copy of the text, or an earlier one. Details and hints are often the same
@@ -238,22 +237,6 @@ struct diag *report_text(const struct check *c, const char *code, struct src_pos
 	return d;
 }
 
-/*
- * Also reserves room for later findings, which often concern the same shards. Copying a large list
- * takes longer than filling it.
- */
-static void reserve_findings(struct diag_list *diags, size_t n)
-{
-	size_t most = diags->all.len + 8 * n;
-
-	if (diags->cap && most > diags->cap)
-		most = diags->cap;
-	if (n >= MANY && !diags->all.at)
-		vec_reserve_large(&diags->all, most);
-	else if (diags->all.len + n > diags->all.cap)
-		vec_reserve(&diags->all, most);
-}
-
 /* Returns the shards that a finding concerns, in the arena of the findings. */
 static const uint32_t *concerned_shards(const struct check *c, const struct finding *f,
                                         size_t *ret_n)
@@ -286,8 +269,6 @@ void report_finding(const struct check *c, const struct finding *f)
 
 	if (n && f->measure && c->detail == CHECK_MEASURED)
 		extents = xcalloc(c->end - c->first, sizeof(*extents));
-	if (!is_merged)
-		reserve_findings(c->diags, n);
 	for (size_t i = 0; i < (is_merged && n ? 1 : n); i++) {
 		const bool is_left_out = c->left_out && c->left_out[shards[i]];
 
@@ -329,9 +310,9 @@ static bool has_same_cause(const struct diag *a, const struct diag *b)
 void check_merge_findings(const struct diag_list *each, struct diag_list *ret)
 {
 	for (size_t i = 0, end; i < each->all.len; i = end) {
-		struct diag d = each->all.at[i];
+		struct diag d = *each->all.at[i];
 
-		for (end = i + 1; end < each->all.len && has_same_cause(&d, &each->all.at[end]); end++)
+		for (end = i + 1; end < each->all.len && has_same_cause(&d, each->all.at[end]); end++)
 			continue;
 		if (end - i > 1) {
 			uint32_t *shards = arena_alloc(&ret->arena, (end - i) * sizeof(*shards));
@@ -339,12 +320,11 @@ void check_merge_findings(const struct diag_list *each, struct diag_list *ret)
 			d.count = (uint32_t)(end - i);
 			d.examples = arena_alloc(&ret->arena, (EXAMPLES + 1) * sizeof(*d.examples));
 			for (size_t k = i; k < end; k++)
-				shards[k - i] = *each->all.at[k].shards;
+				shards[k - i] = *each->all.at[k]->shards;
 			for (size_t k = i; k < end && k - i < EXAMPLES; k++)
-				d.examples[k - i] = each->all.at[k].shard;
+				d.examples[k - i] = each->all.at[k]->shard;
 			d.shards = shards;
 		}
-		vec_push(&ret->all, d);
-		diag_count(ret, d.severity);
+		diag_add_copy(ret, &d);
 	}
 }

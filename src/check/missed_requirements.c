@@ -18,6 +18,6 @@ void check_missed_requirements(struct engine *e, void (*suppress)(void *with, st
 	check_only_requirements(a, ret);
 	suppress(with, ret);
 	diag_sort(ret);
-	VEC_KEEP(d, &ret->all, finding_is_missed_requirement(d));
+	DIAG_KEEP(d, ret, finding_is_missed_requirement(d));
 	analysis_free(a);
 }

@@ -58,10 +58,10 @@ static bool apply_policy(const policy *p, const struct selection *selection,
 void policy_apply(const policy *p, const struct selection *selection, const char *const *paths,
                   struct diag_list *diags, suppressed_list *suppressed)
 {
-	VEC_EACH(d, &diags->all)
-		diag_discount(diags, d->severity);
-	VEC_KEEP(d, &diags->all, apply_policy(p, selection, paths, d));
-	VEC_EACH(d, &diags->all)
-		diag_count(diags, d->severity);
+	DIAG_EACH(d, diags)
+	diag_discount(diags, d->severity);
+	DIAG_KEEP(d, diags, apply_policy(p, selection, paths, d));
+	DIAG_EACH(d, diags)
+	diag_count(diags, d->severity);
 	VEC_KEEP(s, suppressed, apply_policy(p, selection, paths, &s->diag));
 }

@@ -25,9 +25,9 @@ struct assumption_search {
 
 static bool has_finding(const struct diag_list *findings, const char *code, const char *service)
 {
-	VEC_EACH(d, &findings->all)
-		if (d->service && !strcmp(d->code, code) && !strcmp(d->service, service))
-			return true;
+	DIAG_EACH(d, findings)
+	if (d->service && !strcmp(d->code, code) && !strcmp(d->service, service))
+		return true;
 	return false;
 }
 
@@ -147,10 +147,10 @@ bool is_implied_by_error(const struct diag_list *all, const struct diag *d)
 {
 	if (!d->requirement || !d->service || d->severity == SEVERITY_ERROR)
 		return false;
-	VEC_EACH(other, &all->all)
-		if (other->severity == SEVERITY_ERROR && other->requirement && other->service &&
-		    !strcmp(other->requirement, d->requirement) && !strcmp(other->service, d->service))
-			return true;
+	DIAG_EACH(other, all)
+	if (other->severity == SEVERITY_ERROR && other->requirement && other->service &&
+	    !strcmp(other->requirement, d->requirement) && !strcmp(other->service, d->service))
+		return true;
 	return false;
 }
 
@@ -187,7 +187,8 @@ static bool is_doubted_instead(const struct assumption_search *s, const struct d
 
 static void assume_notes(struct assumption_search *s)
 {
-	VEC_EACH(d, &s->check->findings->all) {
+	DIAG_EACH(d, s->check->findings)
+	{
 		if (!d->assumption || !d->service)
 			continue;
 		const uint32_t service = service_named(s->m, d->service, strlen(d->service));

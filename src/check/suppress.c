@@ -240,16 +240,15 @@ static void remove_findings(struct ignore_entries *o, const struct selection *se
 {
 	size_t kept = 0;
 
-	VEC_EACH(d, &o->diags->all) {
+	DIAG_EACH(d, o->diags)
+	{
 		struct ignore_entry *entry = o->all.len ? entry_for(o, d) : NULL;
 		bool wanted = selection_has(selection, d->code);
 
 		if (entry)
 			entry->used = true;
 		if (!entry && wanted) {
-			if (d > &o->diags->all.at[kept])
-				o->diags->all.at[kept] = *d;
-			kept++;
+			o->diags->all.at[kept++] = d;
 			continue;
 		}
 		diag_discount(o->diags, d->severity);

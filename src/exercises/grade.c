@@ -76,7 +76,8 @@ static const char *actions_of_finding(const struct graded_model *t, const struct
 static void test_requirement(const struct graded_model *t, const struct criterion *c,
                              struct graded_criterion *ret)
 {
-	VEC_EACH(d, &t->findings.all) {
+	DIAG_EACH(d, &t->findings)
+	{
 		struct service_requirement r;
 
 		if (!disproves(d) || !requirement_at(t->m, c->service, d->pos, &r) || r.item != c->item)
@@ -234,7 +235,8 @@ static void grade_model(struct grade *g, const struct assignment *a, const struc
 
 	check_model(analysis, CHECK_MERGED, NULL, &t.findings);
 	diag_sort(&t.findings);
-	VEC_EACH(d, &t.findings.all) {
+	DIAG_EACH(d, &t.findings)
+	{
 		struct service_requirement unused;
 
 		if (disproves(d) && !find_requirement(m, d, &unused))
@@ -268,15 +270,15 @@ static struct model *load_choices(struct grade *g, const struct assignment *a,
 	struct model *m = load_submission(text, a, submission, &diags);
 
 	if (!m) {
-		VEC_EACH(d, &diags.all)
-			if (d->severity == SEVERITY_ERROR)
-				report_load_error(g, text, d);
+		DIAG_EACH(d, &diags)
+		if (d->severity == SEVERITY_ERROR)
+			report_load_error(g, text, d);
 		return NULL;
 	}
-	VEC_EACH(d, &diags.all)
-		if (!strcmp(d->code, "FL423"))
-			check_idle_setting(a, submission, d->message, position_in_submission(text, d->pos),
-			                   &g->errors);
+	DIAG_EACH(d, &diags)
+	if (!strcmp(d->code, "FL423"))
+		check_idle_setting(a, submission, d->message, position_in_submission(text, d->pos),
+		                   &g->errors);
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
 		if (strstr(u->id, UNKNOWN_STATED))
 			check_idle_setting(a, submission, u->text, position_in_submission(text, u->pos),

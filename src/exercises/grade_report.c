@@ -22,7 +22,8 @@ static void add_error(struct strbuf *sb, const struct diag *d)
 
 static void add_errors(struct strbuf *sb, const struct grade *g)
 {
-	VEC_EACH(d, &g->errors.all) {
+	DIAG_EACH(d, &g->errors)
+	{
 		sb_add_file_name(sb, g->file);
 		if (d->pos.line)
 			sb_addf(sb, ":%u:%u", d->pos.line, d->pos.col);
@@ -147,7 +148,8 @@ static void add_problems(struct strbuf *sb, const struct grade *g, size_t most)
 {
 	size_t n = 0;
 
-	VEC_EACH(d, &g->errors.all) {
+	DIAG_EACH(d, &g->errors)
+	{
 		if (n++ >= most)
 			continue;
 		sb_add(sb, sb->len ? "; " : "");
@@ -245,9 +247,9 @@ static void write_grade(struct json *j, const struct grade *g)
 		         c->service, c->is_met, c->reason, c->actions);
 	json_close(j);
 	json_open_array(j, "errors");
-	VEC_EACH(d, &g->errors.all)
-		json_add(j, "{line: ?%u, column: ?%u, message: %s, hint: ?%s}", d->pos.line, d->pos.col,
-		         d->message, d->hint);
+	DIAG_EACH(d, &g->errors)
+	json_add(j, "{line: ?%u, column: ?%u, message: %s, hint: ?%s}", d->pos.line, d->pos.col,
+	         d->message, d->hint);
 	json_close(j);
 	json_open_array(j, "ignored");
 	VEC_EACH(key, &g->ignored)

@@ -92,7 +92,8 @@ static bool try_offer(const struct offer *o, const char *system, struct diag_lis
 
 	if (m)
 		model_free(m);
-	VEC_EACH(d, &diags.all) {
+	DIAG_EACH(d, &diags)
+	{
 		if (d->severity != SEVERITY_ERROR ||
 		    !is_same_position(position_in_submission(&text, d->pos), o->value.pos))
 			continue;

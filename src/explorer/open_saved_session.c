@@ -57,7 +57,7 @@ static bool load_saved_text(struct explorer_model *w, const struct saved_session
 		sb_addf(why, "the saved file is not available: %s", problem);
 	else if (load_model(source, &diags, &w->subject.model) != LOAD_OK)
 		sb_addf(why, "the saved file no longer loads: %s",
-		        diags.all.len ? diags.all.at[0].message : "not a faultline file");
+		        diags.all.len ? diags.all.at[0]->message : "not a faultline file");
 	else if (!saved_file_has_inclusions(source, e))
 		sb_add(why, "a saved include file is not available");
 	else

@@ -406,7 +406,7 @@ static void report_refused_output(struct exporting *x, struct known_format f)
 	report_refused(inv, f.kind, text_of_kind(f.kind->name, "refused", f.shape->name),
 	               skipped_pos(x));
 	if (index < inv->diags->all.len && !inv->options.in_file)
-		diag_add_sketch(inv->diags, &inv->diags->all.at[index], x->clean->text, x->clean->len);
+		diag_add_sketch(inv->diags, inv->diags->all.at[index], x->clean->text, x->clean->len);
 }
 
 static void report_unread(struct exporting *x)

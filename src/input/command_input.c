@@ -89,7 +89,7 @@ static void allow_stops(struct model *m, const word_list *names)
 static void print_load_warnings(const struct source *source, const struct input_request *in,
                                 struct diag_list *diags)
 {
-	VEC_KEEP(d, &diags->all, d->severity != SEVERITY_NOTE);
+	DIAG_KEEP(d, diags, d->severity != SEVERITY_NOTE);
 	diags->notes = 0;
 	diag_sort(diags);
 	if (diags->all.len)

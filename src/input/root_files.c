@@ -176,9 +176,9 @@ static bool is_about_unknown_name(const struct diag *d)
 /* Returns whether all errors are about domains, levels, systems or services that are missing. */
 static bool lacks_only_names(const struct diag_list *diags)
 {
-	VEC_EACH(d, &diags->all)
-		if (d->severity == SEVERITY_ERROR && !is_about_unknown_name(d))
-			return false;
+	DIAG_EACH(d, diags)
+	if (d->severity == SEVERITY_ERROR && !is_about_unknown_name(d))
+		return false;
 	return diags->errors;
 }
 
@@ -186,7 +186,7 @@ static bool lacks_only_names(const struct diag_list *diags)
 static struct diag *keep_one_error(struct diag_list *diags, const char *message)
 {
 	DIAG_REMOVE(d, diags, d->severity != SEVERITY_ERROR);
-	struct diag *d = diags->all.at;
+	struct diag *d = diags->all.at[0];
 
 	diags->all.len = diags->errors = 1;
 	diags->dropped = 0;

@@ -137,7 +137,7 @@ static const struct yaml_node *find_expression(const struct yaml_node *node)
 /* Adds a hint to the last error if the file has one object after another, as `jq -c` prints. */
 static void hint_at_json_objects(const struct source *source, struct diag_list *diags)
 {
-	struct diag *last = diags->all.len ? &diags->all.at[diags->all.len - 1] : NULL;
+	struct diag *last = diags->all.len ? diags->all.at[diags->all.len - 1] : NULL;
 	size_t len = 0;
 	const char *line = last && last->pos.line > 1 ? source_line(source, last->pos.line, &len) : "";
 
@@ -303,7 +303,7 @@ static void store_results(struct manifests *m, size_t checked)
 static void set_causes(struct manifests *m)
 {
 	VEC_EACH(file, &m->files)
-		VEC_EACH(d, &file->diags->all)
+		DIAG_EACH(d, file->diags)
 			if (!d->cause && d->service && d->severity != SEVERITY_ERROR)
 				d->cause = d->hint;
 }

@@ -643,7 +643,7 @@ static enum load_result load_with_levels(struct source *source, const char *cons
 	struct model *misread = *ret_model;
 
 	*ret_model = NULL;
-	DIAG_REMOVE(d, diags, (size_t)(d - diags->all.at) >= earlier);
+	DIAG_REMOVE(d, diags, DIAG_INDEX(d, diags) >= earlier);
 	how.reviewed = misread;
 	result = load_once(source, how, diags, ret_model);
 	model_free(misread);

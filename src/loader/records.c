@@ -245,7 +245,7 @@ static void read_unknown(struct loader *l, const struct record *record, void *ta
 
 	events_next(l->events);
 	if (record == l->top_level && !s.best && !half)
-		explain_guessed_section(l, key, load_error_again(&l->errors, UNKNOWN_KEY, pos));
+		explain_guessed_section(l, key, d);
 	if (!meant && !half && record == l->top_level && (meant = find_misnamed_services(l)))
 		suggest_key(l, pos, meant->name);
 	else if (HAS_PART(key.text, "affinity") && find_field(record, "spread", strlen("spread")))

@@ -98,7 +98,9 @@ static enum file_part part_of(const struct loader *l, const struct diag *d)
 
 static bool repeats_error(const struct diag *d, const struct diag *first)
 {
-	return d > first && d->pos.file == first->pos.file && !strcmp(d->message, first->message) &&
+	if (d == first || diag_compare(d, first) < 0)
+		return false;
+	return d->pos.file == first->pos.file && !strcmp(d->message, first->message) &&
 	       !strcmp(d->hint ? d->hint : "", first->hint ? first->hint : "");
 }
 
@@ -110,7 +112,8 @@ static void join_repetitions(struct loader *l, struct diag *first)
 	uint32_t last = first->pos.line;
 	size_t n = 0;
 
-	VEC_EACH(d, &diags->all) {
+	DIAG_EACH(d, diags)
+	{
 		if (d->pos.line == last || !repeats_error(d, first))
 			continue;
 		last = d->pos.line;
@@ -133,7 +136,7 @@ void explain_wrong_shapes(struct loader *l)
 		return;
 	diag_sort(diags);
 	for (size_t i = 0; i < MIN(diags->all.len, (size_t)MAX_MARKS); i++) {
-		struct diag *d = &diags->all.at[i];
+		struct diag *d = diags->all.at[i];
 		const enum file_part part = part_of(l, d);
 
 		if (part == FILE_PARTS)

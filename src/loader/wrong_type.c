@@ -207,9 +207,8 @@ static void hint_value_type(struct loader *l, struct diag *d, unsigned shapes)
  * Reads a mapping where a list of names is expected, and adds the hint to write its keys as a list.
  * If the keys are numbers, the values are the names.
  */
-static void hint_keys_as_list(struct loader *l)
+static void hint_keys_as_list(struct loader *l, struct diag *d)
 {
-	const struct src_pos pos = current_event(l)->pos;
 	CLEANUP(sb_release) struct strbuf names = {0};
 
 	events_next(l->events);
@@ -228,8 +227,6 @@ static void hint_keys_as_list(struct loader *l)
 		events_skip(l->events);
 	}
 	events_next(l->events);
-	struct diag *d = load_error_again(&l->errors, WRONG_TYPE, pos);
-
 	add_hint(l, d, "write a list: [%s]", names.len ? shown(l, sb_text(&names)) : "a, b");
 }
 
@@ -262,7 +259,7 @@ void report_wrong_type(struct loader *l, const char *expected, unsigned shapes)
 	if (shapes & SHAPE_OF_REPLICAS && (number || is_at(l, EVENT_MAPPING)))
 		mark_wrong_shape(l, current_event(l)->pos, PART_REPLICA);
 	if (is_at(l, EVENT_MAPPING) && shapes & SHAPE_OF_NAMES) {
-		hint_keys_as_list(l);
+		hint_keys_as_list(l, d);
 		return;
 	}
 	if (!hint_other_section(l, d, expected))

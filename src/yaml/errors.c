@@ -68,14 +68,6 @@ struct diag *load_error(struct load_errors *f, enum load_code code, struct src_p
 	return d;
 }
 
-struct diag *load_error_again(struct load_errors *f, enum load_code code, struct src_pos pos)
-{
-	VEC_EACH(d, &f->diags->all)
-		if (is_reported_at(d, pos) && !strcmp(d->code, load_codes[code].code))
-			return d;
-	return &f->diags->scratch;
-}
-
 void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_you_mean *s)
 {
 	CLEANUP(sb_release) struct strbuf close = {0};
@@ -87,9 +79,9 @@ void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_
 
 struct diag *load_error_at(const struct load_errors *f, struct src_pos pos)
 {
-	VEC_EACH(d, &f->diags->all)
-		if (is_reported_at(d, pos))
-			return d;
+	DIAG_EACH(d, f->diags)
+	if (is_reported_at(d, pos))
+		return d;
 	return NULL;
 }
 
@@ -98,17 +90,20 @@ void load_error_remove(struct load_errors *f, const struct diag *d)
 	DIAG_REMOVE(other, f->diags, other == d);
 }
 
+static bool is_in_list(const struct diag_list *dl, const struct diag *wanted)
+{
+	DIAG_EACH(d, dl)
+	if (d == wanted)
+		return true;
+	return false;
+}
+
 void load_error_only(struct load_errors *f, const struct diag *only)
 {
-	struct diag_list *dl = f->diags;
-	struct diag kept = *only;
-
-	if (only < dl->all.at || only >= dl->all.at + dl->all.len)
+	if (!is_in_list(f->diags, only))
 		return; /* it wasn't stored because of the limit */
-	f->broken = kept.pos;
-	DIAG_REMOVE(d, dl, d->pos.file == kept.pos.file);
-	vec_push(&dl->all, kept);
-	diag_count(dl, kept.severity);
+	f->broken = only->pos;
+	DIAG_REMOVE(d, f->diags, d != only && d->pos.file == only->pos.file);
 }
 
 const char *load_shown_name(struct load_errors *f, const char *text, size_t len)
@@ -133,7 +128,8 @@ void load_errors_finish(struct load_errors *f)
 {
 	if (f->diags->errors > f->errors_before)
 		return;
-	VEC_EACH(from, &f->hidden.all) {
+	DIAG_EACH(from, &f->hidden)
+	{
 		struct diag *d = diag_error(f->diags, from->code, from->pos, "%s", from->message);
 
 		if (from->identity)

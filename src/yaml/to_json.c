@@ -166,8 +166,8 @@ void yaml_to_json(const char *text, size_t len, struct yaml_meaning *ret)
 	CLEANUP(diag_release) struct diag_list diags = {0};
 	CLEANUP(load_errors_release) struct load_errors errors = {.diags = &diags};
 	if (!encoding_check(&errors, &source)) {
-		ret->fault = xstrdup(diags.all.at[0].message);
-		ret->pos = diags.all.at[0].pos;
+		ret->fault = xstrdup(diags.all.at[0]->message);
+		ret->pos = diags.all.at[0]->pos;
 	}
 	if (!ret->fault)
 		write_events(&w, &source, ret);

@@ -20,7 +20,8 @@ static void print_findings(const struct diag_list *findings)
 {
 	unsigned advised = 0, ran_out = 0;
 
-	VEC_EACH(d, &findings->all) {
+	DIAG_EACH(d, findings)
+	{
 		if (!d->advice || d->severity == SEVERITY_NOTE)
 			continue;
 		advised++;

@@ -126,7 +126,8 @@ static struct model *load(const struct bench *b, struct source *source)
 
 	read_source(b, source);
 	if (load_model(source, &diags, &m) != LOAD_OK) {
-		fprintf(stderr, "bench: %s does not load: %s\n", b->file, diags.errors ? diags.all.at[0].message : "not ours");
+		fprintf(stderr, "bench: %s does not load: %s\n", b->file,
+		        diags.errors ? diags.all.at[0]->message : "not ours");
 		_exit(1);
 	}
 	diag_release(&diags);
@@ -464,7 +465,7 @@ static double load_export(const struct model *m, size_t shape)
 	keep_exports(&source, m, shape);
 	double start = now();
 	if (load_model(&source, &diags, &taken) != LOAD_OK || taken->nshards != m->nshards)
-		give_up(diags.all.len ? diags.all.at[0].message : "groups are missing");
+		give_up(diags.all.len ? diags.all.at[0]->message : "groups are missing");
 	check_model(analysis_new(engine_new(taken)), CHECK_MERGED, NULL, &diags);
 	return now() - start;
 }

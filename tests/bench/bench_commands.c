@@ -165,7 +165,7 @@ static void write_file(int fd, const char *name, void (*write)(struct strbuf *sb
 	write(&text);
 	source_from_text(&source, name, sb_text(&text), text.len);
 	if (load_model(&source, &diags, &m) == LOAD_FAILED)
-		give_up(diags.all.at[0].message);
+		give_up(diags.all.at[0]->message);
 	model_free(m);
 	diag_release(&diags);
 	source_release(&source);

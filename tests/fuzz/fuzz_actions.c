@@ -36,7 +36,8 @@ static struct engine *shared_engine(void)
 
 		source_from_text(&source, "place", place, strlen(place));
 		if (load_model(&source, &diags, &m) != LOAD_OK) {
-			fprintf(stderr, "the place does not load: %s\n", diags.all.len ? diags.all.at[0].message : "");
+			fprintf(stderr, "the place does not load: %s\n",
+			        diags.all.len ? diags.all.at[0]->message : "");
 			abort();
 		}
 		source_release(&source);

@@ -28,7 +28,7 @@ static void check_loads(const char *yaml, size_t len, bool own_words)
 	source_from_text(&source, "written", yaml, len);
 	enum load_result result = load_model(&source, &diags, &model);
 	if (result == LOAD_FOREIGN || (result == LOAD_FAILED && !own_words))
-		fail(diags.all.len ? diags.all.at[0].message : "it is none of our files", yaml, len);
+		fail(diags.all.len ? diags.all.at[0]->message : "it is none of our files", yaml, len);
 	model_free(model);
 	diag_release(&diags);
 	source_release(&source);

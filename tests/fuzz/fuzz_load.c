@@ -21,7 +21,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	diag_sort(&dl);
 	for (size_t i = 0; i < dl.all.len; i++) {
 		size_t len;
-		source_line(&source, dl.all.at[i].pos.line, &len);
+		source_line(&source, dl.all.at[i]->pos.line, &len);
 	}
 	model_free(m);
 	diag_release(&dl);

@@ -17,7 +17,7 @@ static void check_with(const struct cluster *c, const struct source *source, str
 		abort();
 	manifests_check(m);
 	for (size_t i = 0; i < diags->all.len; i++)
-		source_line(source, diags->all.at[i].pos.line, &len);
+		source_line(source, diags->all.at[i]->pos.line, &len);
 	manifests_results(m, &n);
 	const struct room_report *room = manifests_room(m, 0);
 	if (room && !room_worst_result(room, FAILURE_OF_NOTHING))

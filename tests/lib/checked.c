@@ -94,7 +94,7 @@ void check_text(const char *yaml, struct diag_list *ret)
 const struct diag *diag_with_code(const struct diag_list *diags, const char *code)
 {
 	for (size_t i = 0; i < diags->all.len; i++)
-		if (!strcmp(diags->all.at[i].code, code))
-			return &diags->all.at[i];
+		if (!strcmp(diags->all.at[i]->code, code))
+			return diags->all.at[i];
 	return NULL;
 }

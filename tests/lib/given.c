@@ -28,8 +28,8 @@ struct model *given_model(const char *yaml)
 
 	if (load_text(yaml, &diags, &m) != LOAD_OK) {
 		for (size_t i = 0; i < diags.all.len; i++)
-			print_error("given.yaml:%u:%u: %s\n", diags.all.at[i].pos.line, diags.all.at[i].pos.col,
-			            diags.all.at[i].message);
+			print_error("given.yaml:%u:%u: %s\n", diags.all.at[i]->pos.line,
+			            diags.all.at[i]->pos.col, diags.all.at[i]->message);
 		fputs(yaml, stderr); /* cmocka truncates long messages */
 		fail_msg("the given model can't be loaded");
 	}

@@ -66,10 +66,10 @@ void load_invalid(struct strbuf *text, const char *code)
 
 	load_as(sb_text(text), text->len, &dl, LOAD_FAILED, &m);
 	assert_null(m);
-	if (strcmp(dl.all.at[0].code, code))
-		print_error("expected %s, got %s: %s\n", code, dl.all.at[0].code, dl.all.at[0].message);
-	assert_string_equal(dl.all.at[0].code, code);
-	assert_true(dl.all.at[0].pos.line > 0);
+	if (strcmp(dl.all.at[0]->code, code))
+		print_error("expected %s, got %s: %s\n", code, dl.all.at[0]->code, dl.all.at[0]->message);
+	assert_string_equal(dl.all.at[0]->code, code);
+	assert_true(dl.all.at[0]->pos.line > 0);
 	diag_release(&dl);
 	sb_release(text);
 }
@@ -83,7 +83,8 @@ struct model *load_valid(const char *text)
 	source_from_text(&source, "test", text, strlen(text));
 	load_model(&source, &dl, &m);
 	for (size_t i = 0; i < dl.all.len; i++)
-		print_error("%u:%u: %s\n", dl.all.at[i].pos.line, dl.all.at[i].pos.col, dl.all.at[i].message);
+		print_error("%u:%u: %s\n", dl.all.at[i]->pos.line, dl.all.at[i]->pos.col,
+		            dl.all.at[i]->message);
 	assert_int_equal(dl.all.len, 0);
 	assert_non_null(m);
 	diag_release(&dl);

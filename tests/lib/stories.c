@@ -132,8 +132,8 @@ void topology_keeps_what_it_promises(void **state)
 	assert_true(requirements > 0);
 	check_model(a, CHECK_MERGED, NULL, &diags);
 	for (size_t i = 0; i < diags.all.len; i++)
-		if (diags.all.at[i].severity == SEVERITY_ERROR)
-			fail_msg("%s:%u: %s", name, diags.all.at[i].pos.line, diags.all.at[i].message);
+		if (diags.all.at[i]->severity == SEVERITY_ERROR)
+			fail_msg("%s:%u: %s", name, diags.all.at[i]->pos.line, diags.all.at[i]->message);
 	diag_release(&diags);
 	analysis_free(a);
 	engine_free(e);

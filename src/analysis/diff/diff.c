@@ -120,18 +120,18 @@ void diff_keep_new_findings(const struct diff_file *old, const struct model *now
                             struct diag_list *findings)
 {
 	struct diff *d = diff_begin((struct diff_file[]){*old, {.model = now, .findings = findings}});
-	CLEANUP(free_pointer) bool *stays = xcalloc(findings->all.len + 1, sizeof(*stays));
-	struct diag *all = findings->all.at;
+	CLEANUP(table_release) struct table staying = {0};
 
 	diff_find_findings(d);
 	diff_find_extents(d);
 	VEC_EACH(f, &d->own_findings[DIFF_NEW])
-		stays[*f - all] = true;
+		diag_set_add(&staying, *f);
 	VEC_EACH(change, &d->extents[DIFF_NEW]) {
-		stays[change->finding - all] = true;
-		extent_explain(findings, &all[change->finding - all], change->better, old->name);
+		diag_set_add(&staying, change->finding);
+		/* the diff has only borrowed the findings */
+		extent_explain(findings, (struct diag *)change->finding, change->better, old->name);
 	}
-	DIAG_REMOVE(f, findings, !stays[f - all]);
+	DIAG_REMOVE(f, findings, !diag_set_has(&staying, f));
 	diff_free(d);
 }
 

@@ -151,7 +151,7 @@ static void add_improved_finding(const struct diff *own_work, const struct diag 
 }
 
 /* Marks the findings of the new file whose like the old file had resolved, or made smaller. */
-static void mark_returned_findings(const struct excusing *x, bool *ret)
+static void mark_returned_findings(const struct excusing *x, struct table *ret)
 {
 	const struct diag_list *findings = x->d->files[DIFF_NEW].findings;
 	CLEANUP(table_release) struct table improved = {0};
@@ -160,26 +160,24 @@ static void mark_returned_findings(const struct excusing *x, bool *ret)
 		add_improved_finding(x->by->own_work, *f, &improved);
 	VEC_EACH(c, &x->by->own_work->extents[DIFF_OLD])
 		add_improved_finding(x->by->own_work, c->finding, &improved);
-	VEC_EACH(f, &findings->all)
-		ret[f - findings->all.at] = table_first(&improved, key_of_finding_type(
-															   f->code, f->service)) != TABLE_END;
+	DIAG_EACH(f, findings)
+	if (table_first(&improved, key_of_finding_type(f->code, f->service)) != TABLE_END)
+		diag_set_add(ret, f);
 }
 
 static void excuse_findings(const struct excusing *x)
 {
-	const struct diag *all = x->d->files[DIFF_NEW].findings->all.at;
-	CLEANUP(free_pointer)
-	bool *stays = xcalloc(x->d->files[DIFF_NEW].findings->all.len + 1, sizeof(bool));
+	CLEANUP(table_release) struct table staying = {0};
 
-	mark_returned_findings(x, stays);
+	mark_returned_findings(x, &staying);
 	ARRAY_EACH(since, x->by->accepted, COUNT_OF(x->by->accepted)) {
 		VEC_EACH(f, &(*since)->own_findings[DIFF_NEW])
-			stays[*f - all] = true;
+			diag_set_add(&staying, *f);
 		VEC_EACH(c, &(*since)->extents[DIFF_NEW])
-			stays[c->finding - all] = true;
+			diag_set_add(&staying, c->finding);
 	}
-	VEC_KEEP(f, &x->d->own_findings[DIFF_NEW], stays[*f - all]);
-	VEC_KEEP(c, &x->d->extents[DIFF_NEW], stays[c->finding - all]);
+	VEC_KEEP(f, &x->d->own_findings[DIFF_NEW], diag_set_has(&staying, *f));
+	VEC_KEEP(c, &x->d->extents[DIFF_NEW], diag_set_has(&staying, c->finding));
 }
 
 /* ---- requirements ---- */

@@ -68,7 +68,8 @@ static void list_measured(struct diff *d, enum diff_side side, compared_findings
 {
 	CLEANUP(table_release) struct table first_with = {0}; /* many shards share an extent */
 
-	VEC_EACH(f, &d->files[side].findings->all) {
+	DIAG_EACH(f, d->files[side].findings)
+	{
 		struct compared_finding one = {.requirement = f->requirement};
 
 		if (f->extent) {
@@ -95,7 +96,7 @@ static void find_worse_on_side(struct diff *d, enum diff_side side, compared_fin
 	}
 	known_findings_match(&known, own);
 	VEC_EACH(one, own) {
-		const struct diag *f = &d->files[side].findings->all.at[one - own->at];
+		const struct diag *f = d->files[side].findings->all.at[one - own->at];
 
 		if (one->match != FINDING_WORSE)
 			continue;

@@ -107,7 +107,7 @@ static int compare_keys(const void *a, const void *b)
 	const struct keyed_finding *x = a, *y = b;
 
 	return order_by(strcmp(x->key, y->key),
-	                order_by(ORDER(x->side, y->side), ORDER(x->diag, y->diag)));
+	                order_by(ORDER(x->side, y->side), diag_compare(x->diag, y->diag)));
 }
 
 /* Keeps only findings without a counterpart in the other file that is at least as severe. */
@@ -143,7 +143,7 @@ static int compare_types(const void *a, const void *b)
 	const struct finding_type *x = a, *y = b;
 
 	return order_by(ORDER(y->first->severity, x->first->severity),
-	                order_by(ORDER(y->count, x->count), ORDER(x->first, y->first)));
+	                order_by(ORDER(y->count, x->count), diag_compare(x->first, y->first)));
 }
 
 /*
@@ -202,7 +202,7 @@ void diff_find_findings(struct diff *d)
 	CLEANUP(vec_release) keyed_list only = {0};
 
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-		VEC_EACH(f, &d->files[side].findings->all)
+		DIAG_EACH(f, d->files[side].findings)
 			vec_push(&only, (struct keyed_finding){.diag = f, .side = side});
 	remove_matched(d, &only, KEY_WITH_BOTH, &keys);
 	remove_matched(d, &only, KEY_WITH_DOMAINS, &keys);
@@ -270,7 +270,7 @@ static void list_missed_requirements(const struct diff *d, enum diff_side side,
                                      const struct diag_list *findings, struct table *ret)
 {
 	for (size_t i = 0; findings && i < findings->all.len; i++) {
-		const struct diag *f = &findings->all.at[i];
+		const struct diag *f = findings->all.at[i];
 
 		if (f->severity == SEVERITY_ERROR && f->requirement)
 			table_find_or_add(ret, key_of_requirement(d, side, f), 0);

@@ -49,8 +49,8 @@ static bool is_only_hidden(const struct diff *d, const struct diag *old)
 	const uint32_t service = diff_service_of_finding(d, DIFF_OLD, old);
 
 	for (size_t i = 0; hidden && i < hidden->all.len; i++)
-		if (!strcmp(hidden->all.at[i].code, old->code) &&
-		    diff_service_named(d, hidden->all.at[i].service) == service)
+		if (!strcmp(hidden->all.at[i]->code, old->code) &&
+		    diff_service_named(d, hidden->all.at[i]->service) == service)
 			return true;
 	return false;
 }
@@ -80,8 +80,8 @@ static void mark_resolved(const struct diff *d, bool *ret)
 static void unmark_missed(const struct diff *d, const struct diag_list *findings, bool *ret)
 {
 	for (size_t i = 0; findings && i < findings->all.len; i++)
-		if (text_is_any_of(findings->all.at[i].code, "FL201", "FL202", "FL203", "FL204"))
-			set_for_owner(d, diff_service_named(d, findings->all.at[i].service), false, ret);
+		if (text_is_any_of(findings->all.at[i]->code, "FL201", "FL202", "FL203", "FL204"))
+			set_for_owner(d, diff_service_named(d, findings->all.at[i]->service), false, ret);
 }
 
 /* Copies and in-sync replicas beyond the second only protect writes from several failures. */

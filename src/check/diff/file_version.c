@@ -128,8 +128,8 @@ static void add_manifest_findings(struct file_version *v)
 	CLEANUP(source_release) struct source manifest = {0}; /* comments in exports don't count */
 
 	source_from_text(&manifest, kept->name, kept->text, kept->len);
-	VEC_EACH(d, &v->imported.findings.all)
-		d->pos.file = 0;
+	DIAG_EACH(d, &v->imported.findings)
+	d->pos.file = 0;
 	suppressed_findings_remove(&manifest, v->prefix, !v->no_settings, &v->imported.findings);
 	diag_append(&v->diags, &v->imported.findings, 0);
 }

@@ -174,8 +174,8 @@ static bool misses_survival(const struct check *c)
 {
 	const char *name = str_text(c->m->strings, c->sv->name);
 
-	for (size_t i = c->diags->all.len; i-- > 0 && c->diags->all.at[i].service == name;)
-		if (text_is_any_of(c->diags->all.at[i].code, "FL201", "FL202"))
+	for (size_t i = c->diags->all.len; i-- > 0 && c->diags->all.at[i]->service == name;)
+		if (text_is_any_of(c->diags->all.at[i]->code, "FL201", "FL202"))
 			return true;
 	return false;
 }

@@ -44,9 +44,9 @@ static bool guess_decides_apart(const struct check *c, level_reading other,
 /* One line settles the guess, so one finding is enough for the file. */
 static bool is_guess_reported(const struct check *c, const struct unknown *guess)
 {
-	VEC_EACH(d, &c->diags->all)
-		if (text_is_any_of(d->hint, guess->fix))
-			return true;
+	DIAG_EACH(d, c->diags)
+	if (text_is_any_of(d->hint, guess->fix))
+		return true;
 	return false;
 }
 

@@ -91,14 +91,14 @@ static void check_service(struct role_check *r, const struct check *c)
 
 	evaluate_survival(c);
 	for (size_t i = first; i < c->diags->all.len; i++) {
-		struct diag *d = &c->diags->all.at[i];
+		struct diag *d = c->diags->all.at[i];
 
 		if (d->severity == SEVERITY_NOTE || !add_miss(r, d)) {
 			diag_discount(c->diags, d->severity);
 			continue;
 		}
 		explain_choice(r->listed->m, c, d);
-		c->diags->all.at[kept++] = *d;
+		c->diags->all.at[kept++] = d;
 	}
 	c->diags->all.len = kept;
 }
@@ -115,7 +115,7 @@ static void check_choice(const struct role_choice *choice, void *context)
 	c.trial = &trial;
 	c.has_other_roles = true;
 	for (size_t i = 0, n = r->reported.len ? 0 : c.diags->all.len; i < n; i++)
-		add_miss(r, &c.diags->all.at[i]);
+		add_miss(r, c.diags->all.at[i]);
 	for (uint32_t v = 0; v < c.m->nservices; v++) {
 		select_service(&c, v);
 		if (choice->is_affected[v])

@@ -122,9 +122,9 @@ static void report_unseen_shards(const struct check *c, const struct unknown *u)
 /* Returns whether reading the exports has already given a warning about the unknown. */
 static bool has_warning_from_exports(const struct check *c, const struct unknown *u)
 {
-	VEC_EACH(d, &c->diags->all)
-		if (d->severity == SEVERITY_WARNING && d->unknown && !strcmp(d->unknown, u->id))
-			return true;
+	DIAG_EACH(d, c->diags)
+	if (d->severity == SEVERITY_WARNING && d->unknown && !strcmp(d->unknown, u->id))
+		return true;
 	return false;
 }
 

@@ -233,15 +233,15 @@ bool baseline_read(const struct source *source, struct yaml_tree *tree, struct d
 	if (yaml_tree_read(tree, source, diags) && read_entries(tree, diags, ret))
 		return true;
 	vec_clear(ret);
-	VEC_EACH(d, &diags->all)
-		if (merge_conflict_find(source->text, source->len))
-			diag_hint(diags, d,
-			          "keep the entries of both sides: remove only the lines with '<<<<<<<', "
-			          "'=======' and '>>>>>>>', then check with --tighten-baseline");
-		else if (!d->hint)
-			diag_hint(diags, d,
-			          "restore the baseline from git, or record a new one with "
-			          "--write-baseline and a file that doesn't exist");
+	DIAG_EACH(d, diags)
+	if (merge_conflict_find(source->text, source->len))
+		diag_hint(diags, d,
+		          "keep the entries of both sides: remove only the lines with '<<<<<<<', "
+		          "'=======' and '>>>>>>>', then check with --tighten-baseline");
+	else if (!d->hint)
+		diag_hint(diags, d,
+		          "restore the baseline from git, or record a new one with "
+		          "--write-baseline and a file that doesn't exist");
 	return false;
 }
 

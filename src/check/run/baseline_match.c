@@ -129,7 +129,7 @@ static void match_under_name(struct file_match *m, struct gone_input *former, bo
 		if (m->compared.at[i].match != FINDING_UNMATCHED)
 			continue;
 		if (is_version_1)
-			e.id = id_in_version_1(&ids, &m->diags->all.at[i]);
+			e.id = id_in_version_1(&ids, m->diags->all.at[i]);
 		m->compared.at[i].key = key_under_name(m->b, &e, former);
 	}
 	known_findings_match(&m->b->known, &m->compared);
@@ -205,7 +205,7 @@ static void match_under_includer(struct file_match *m, const char *path)
 
 	for (size_t i = 0; i < m->entries.len; i++) {
 		vec_push(&other.entries, m->entries.at[i]);
-		vec_push(&other.compared, compared_finding_of(&m->diags->all.at[i], 0));
+		vec_push(&other.compared, compared_finding_of(m->diags->all.at[i], 0));
 		other.entries.at[i].file = path;
 		if (m->entries.at[i].file == path) /* that was tried first */
 			other.compared.at[i].match = FINDING_ACCEPTED;
@@ -301,7 +301,7 @@ static bool accept_other_form(struct file_match *m, size_t i)
 			return true;
 		exceeded = e->extent;
 	}
-	extent_explain(m->diags, &m->diags->all.at[i], exceeded, "in the baseline");
+	extent_explain(m->diags, m->diags->all.at[i], exceeded, "in the baseline");
 	return false;
 }
 
@@ -318,7 +318,7 @@ static bool is_entry_of_note(const struct baseline_entry *e, const struct former
 /* Accepts a doubt if the baseline has the note that it replaces. */
 static bool accept_former_note(struct file_match *m, size_t i)
 {
-	const struct former_note *note = &m->diags->all.at[i].former;
+	const struct former_note *note = &m->diags->all.at[i]->former;
 
 	if (!note->code)
 		return false;
@@ -363,8 +363,8 @@ static bool accept_if_no_worse(const struct check_run *c, struct file_match *m, 
 		return accept_former_note(m, i) || accept_other_form(m, i);
 	const struct baseline_entry *e = &m->b->entries.at[found->partner];
 
-	if (found->match == FINDING_WORSE && !is_same_doubt(e, &m->diags->all.at[i])) {
-		extent_explain(m->diags, &m->diags->all.at[i], e->extent, "in the baseline");
+	if (found->match == FINDING_WORSE && !is_same_doubt(e, m->diags->all.at[i])) {
+		extent_explain(m->diags, m->diags->all.at[i], e->extent, "in the baseline");
 		return false;
 	}
 	m->b->has_slack |= extent_is_worse(e->extent, found->extent) ||
@@ -376,7 +376,7 @@ static bool accept_if_no_worse(const struct check_run *c, struct file_match *m, 
 
 static bool accept_finding(const struct check_run *c, struct file_match *m, size_t i)
 {
-	const struct diag *d = &m->diags->all.at[i];
+	const struct diag *d = m->diags->all.at[i];
 	const struct reported_workloads *workloads = m->file->workloads;
 	const bool is_gap = workloads && d->units;
 
@@ -425,17 +425,19 @@ void apply_baseline(struct check_run *c, const struct checked_file *checked, str
 	struct file_match m = {.b = b, .file = checked, .diags = &f->diags};
 
 	list_whole_files(&m, file);
-	VEC_EACH(d, &f->diags.all) {
+	DIAG_EACH(d, &f->diags)
+	{
 		vec_push(&m.entries, entry_of(b, path_of_finding(&m, d), d));
 		vec_push(&m.compared, compared_finding_of(d, 0));
 	}
 	match_in_all_files(&m);
-	VEC_EACH(d, &f->diags.all) {
-		if (accept_finding(c, &m, (size_t)(d - f->diags.all.at))) {
+	DIAG_EACH(d, &f->diags)
+	{
+		if (accept_finding(c, &m, DIAG_INDEX(d, &f->diags))) {
 			vec_push(&f->suppressed, (struct suppressed){*d, reason});
 			diag_discount(&f->diags, d->severity);
 		} else {
-			f->diags.all.at[kept++] = *d;
+			f->diags.all.at[kept++] = d;
 		}
 	}
 	f->diags.all.len = kept;

@@ -114,8 +114,8 @@ static void report_stale(struct check_run *c, struct open_baseline *b)
 	suppress_findings(&diags, &(ignore_comment_list){0}, &c->selection, &suppressed);
 	if (c->nearest)
 		settings_apply(c->nearest, &b->source, 0, &c->selection, &diags, &suppressed);
-	VEC_EACH(d, &diags.all)
-		c->fails_by_stale_entry |= (int)d->severity >= file.fail_severity;
+	DIAG_EACH(d, &diags)
+	c->fails_by_stale_entry |= (int)d->severity >= file.fail_severity;
 	if (diags.all.len)
 		findings_file(&c->findings, &file, &file);
 }

@@ -58,9 +58,9 @@ static bool is_miss(const struct diag *d)
 
 static void list_services_with_misses(const struct diag_list *diags, struct table *ret)
 {
-	VEC_EACH(d, &diags->all)
-		if (is_miss(d))
-			table_find_or_add(ret, hash_text(0, d->service), 0);
+	DIAG_EACH(d, diags)
+	if (is_miss(d))
+		table_find_or_add(ret, hash_text(0, d->service), 0);
 }
 
 /* Returns whether a finding is a doubt about a service that isn't in `missed` anyway. */
@@ -84,28 +84,28 @@ static void merge_degraded_findings(struct diag_list *diags, size_t first, uint3
 
 	list_services_with_misses(diags, &missed);
 	for (size_t i = 0; i < first; i++)
-		table_add(&healthy, hash_requirement(&diags->all.at[i]), 0);
+		table_add(&healthy, hash_requirement(diags->all.at[i]), 0);
 	for (size_t i = first; i < diags->all.len; i++) {
-		const struct diag *d = &diags->all.at[i];
+		const struct diag *d = diags->all.at[i];
 		uint32_t n = d->shards && !strcmp(d->code, BROKEN_NOW) ? d->count > 1 ? d->count : 1 : 0;
 
 		for (uint32_t k = 0; k < n; k++)
 			broken[d->shards[k]] = true;
 	}
 	for (size_t i = first; i < diags->all.len; i++) {
-		struct diag d = diags->all.at[i];
-		bool next = strcmp(d.code, BROKEN_NOW) != 0;
-		bool of_state = is_miss(&d) || is_deciding_doubt(&missed, &d);
+		struct diag *d = diags->all.at[i];
+		bool next = strcmp(d->code, BROKEN_NOW) != 0;
+		bool of_state = is_miss(d) || is_deciding_doubt(&missed, d);
 
-		diag_discount(diags, d.severity);
-		if (!of_state || table_first(&healthy, hash_requirement(&d)) != TABLE_END ||
-		    (next && has_only_marked(broken, &d)))
+		diag_discount(diags, d->severity);
+		if (!of_state || table_first(&healthy, hash_requirement(d)) != TABLE_END ||
+		    (next && has_only_marked(broken, d)))
 			continue;
 		if (next) {
-			d.severity = SEVERITY_WARNING;
-			add_reason(diags, &d, reason);
+			d->severity = SEVERITY_WARNING;
+			add_reason(diags, d, reason);
 		}
-		diag_count(diags, d.severity);
+		diag_count(diags, d->severity);
 		diags->all.at[kept++] = d;
 	}
 	diags->all.len = kept;

@@ -79,7 +79,8 @@ void filter_placement(struct check_run *c, const struct checked_file *file,
 static void note_gaps(struct check_run *c, const struct checked_manifest *m,
                       const struct diag_list *diags)
 {
-	VEC_EACH(d, &diags->all) {
+	DIAG_EACH(d, diags)
+	{
 		const bool is_shown_anyway = d->severity != SEVERITY_NOTE && !has_baseline(c);
 
 		if (d->units && !is_shown_anyway && !(m->is_unchanged && d->overlay && d->resource))
@@ -92,17 +93,17 @@ static void keep_new_in_manifest(struct check_run *c, const struct checked_manif
 {
 	CLEANUP(vec_release) compared_findings current = {0};
 
-	VEC_EACH(d, &diags->all)
-		vec_push(&current, manifest_compared_finding(m, d));
+	DIAG_EACH(d, diags)
+	vec_push(&current, manifest_compared_finding(m, d));
 	known_findings_match(m->earlier, &current);
 	for (size_t i = 0; i < current.len; i++) /* the others can have moved here */
-		current.at[i].key = manifest_compared_finding(NULL, &diags->all.at[i]).key;
+		current.at[i].key = manifest_compared_finding(NULL, diags->all.at[i]).key;
 	known_findings_match(m->earlier, &current);
 	for (size_t i = 0; i < current.len; i++)
 		if (current.at[i].match == FINDING_WORSE)
-			extent_explain(diags, &diags->all.at[i],
+			extent_explain(diags, diags->all.at[i],
 			               m->earlier->all.at[current.at[i].partner].extent, at_revision(c));
-	DIAG_REMOVE(d, diags, current.at[d - diags->all.at].match == FINDING_ACCEPTED);
+	DIAG_REMOVE(d, diags, current.at[DIAG_INDEX(d, diags)].match == FINDING_ACCEPTED);
 }
 
 void filter_manifest(struct check_run *c, const struct checked_file *file,

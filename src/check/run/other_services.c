@@ -4,9 +4,9 @@
 
 static bool has_unknown_word(const struct diag_list *diags)
 {
-	VEC_EACH(d, &diags->all)
-		if (text_is_any_of(d->code, "FL020", "FL050"))
-			return true;
+	DIAG_EACH(d, diags)
+	if (text_is_any_of(d->code, "FL020", "FL050"))
+		return true;
 	return false;
 }
 
@@ -32,9 +32,9 @@ void add_errors_of_left_out(const struct loaded_file *file, struct file_findings
 	ARRAY_EACH(list, f->forms, FINDING_FORMS) {
 		/* the comment may be about a service that was skipped */
 		DIAG_REMOVE(d, &list->diags, !strcmp(d->code, "FL414"));
-		VEC_EACH(d, &file->diags.all)
-			if (d->severity == SEVERITY_ERROR)
-				vec_push(&list->diags.all, *d);
+		DIAG_EACH(d, &file->diags)
+		if (d->severity == SEVERITY_ERROR)
+			vec_push(&list->diags.all, arena_copy(&list->diags.arena, d, sizeof(*d)));
 		list->diags.errors += file->diags.errors;
 		diag_sort(&list->diags);
 	}

@@ -21,10 +21,8 @@ void suppressed_findings_move(const struct source *source, size_t prefix, bool s
 		suppress_findings(diags, &ignore_comments, &all, &suppressed);
 	if (nearest)
 		settings_apply(nearest, source, prefix, &all, diags, &suppressed);
-	for (size_t i = 0; ret && i < suppressed.len; i++) {
-		vec_push(&ret->all, suppressed.at[i].diag);
-		diag_count(ret, suppressed.at[i].diag.severity);
-	}
+	for (size_t i = 0; ret && i < suppressed.len; i++)
+		diag_add_copy(ret, &suppressed.at[i].diag);
 }
 
 void suppressed_findings_remove(const struct source *source, size_t prefix, bool settings,

@@ -73,7 +73,7 @@ static void keep_positions(const struct manifests *m, struct imported *ret)
 static void keep_findings(size_t first, struct imported *ret)
 {
 	for (size_t i = first; i < ret->diags.all.len; i++) {
-		const struct diag *d = &ret->diags.all.at[i];
+		const struct diag *d = ret->diags.all.at[i];
 		struct diag *kept = diag_add(&ret->findings, d->code, d->severity, d->pos, "%s", d->message);
 
 		kept->service = d->service ? arena_strdup(&ret->arena, d->service) : NULL;

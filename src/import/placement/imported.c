@@ -23,7 +23,7 @@ void imported_set_positions(const struct imported *i, const struct model *m,
                             struct diag_list *diags)
 {
 	for (size_t k = 0; i->any && k < diags->all.len; k++) {
-		struct diag *d = &diags->all.at[k];
+		struct diag *d = diags->all.at[k];
 
 		if (d->pos.file)
 			continue;

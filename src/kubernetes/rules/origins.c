@@ -72,7 +72,8 @@ void set_origins(struct manifests *m)
 			continue;
 		struct diag_list *diags = m->files.at[file].diags;
 
-		VEC_EACH(d, &diags->all) {
+		DIAG_EACH(d, diags)
+		{
 			const struct resource_origin *o = d->resource ? NULL : origin_at(m, file, d->pos);
 
 			/* an error in the syntax is in a resource that wasn't read */

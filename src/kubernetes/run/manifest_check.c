@@ -131,9 +131,10 @@ static void remember_findings(struct manifest_check *m, struct manifest_group *g
 	if (!old->diags.all.len)
 		return;
 	for (size_t i = 0; now && i < now->diags.all.len; i++)
-		table_find_or_add(&stayed, manifest_compared_finding(now, &now->diags.all.at[i]).key, 0);
+		table_find_or_add(&stayed, manifest_compared_finding(now, now->diags.all.at[i]).key, 0);
 	suppressed_findings_remove(&old->source, old->prefix, m->settings != NULL, &old->diags);
-	VEC_EACH(d, &old->diags.all) {
+	DIAG_EACH(d, &old->diags)
+	{
 		const bool has_stayed = table_first(&stayed, manifest_compared_finding(now, d).key) !=
 		                        TABLE_END;
 		struct compared_finding known = manifest_compared_finding(has_stayed ? now : NULL, d);
@@ -263,7 +264,7 @@ static int check_group(struct manifest_check *m, struct manifest_group *g)
 		if (file->is_template)
 			diag_release(&file->diags);
 		else
-			diag_hint(&file->diags, &file->diags.all.at[file->diags.all.len - 1],
+			diag_hint(&file->diags, file->diags.all.at[file->diags.all.len - 1],
 			          "a template must be rendered first: helm template CHART | faultline check -");
 	}
 	VEC_EACH(source, &m->former)

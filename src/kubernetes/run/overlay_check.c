@@ -177,10 +177,10 @@ static struct checked_manifest *file_for_findings(struct manifest_check *m, cons
 
 static bool has_finding(const struct diag_list *diags, const struct diag *d)
 {
-	VEC_EACH(known, &diags->all)
-		if (known->pos.line == d->pos.line && known->severity == d->severity &&
-		    !strcmp(known->code, d->code) && !strcmp(known->message, d->message))
-			return true;
+	DIAG_EACH(known, diags)
+	if (known->pos.line == d->pos.line && known->severity == d->severity &&
+	    !strcmp(known->code, d->code) && !strcmp(known->message, d->message))
+		return true;
 	return false;
 }
 
@@ -206,12 +206,11 @@ static bool is_ignored_at(const struct manifest_check *m, struct value_origin pl
 	CLEANUP(diag_release) struct diag_list trial = {0};
 
 	d.pos = place.pos;
-	vec_push(&trial.all, d);
-	diag_count(&trial, d.severity);
+	diag_add_copy(&trial, &d);
 	suppressed_findings_remove(&place.file->source, 0, m->settings != NULL, &trial);
-	VEC_EACH(left, &trial.all)
-		if (!strcmp(left->code, d.code))
-			return false;
+	DIAG_EACH(left, &trial)
+	if (!strcmp(left->code, d.code))
+		return false;
 	return true;
 }
 
@@ -245,8 +244,7 @@ static int move_finding(struct manifest_check *m, const struct kustomization *ov
 	if (!m->has_baseline && has_finding(&f->diags, &d))
 		return EXIT_OK;
 	add_reason(&m->arena, &d, arena_printf(&m->arena, "as built by %s", overlay->name));
-	vec_push(&f->diags.all, d);
-	diag_count(&f->diags, d.severity);
+	diag_add_copy(&f->diags, &d);
 	return EXIT_OK;
 }
 
@@ -293,8 +291,8 @@ static int check_output(struct manifest_check *m, const struct kustomization *ov
 		return EXIT_IO;
 	own->workloads = output->workloads;
 	own->room = output->room;
-	VEC_EACH(d, &output->diags.all)
-		status = worse_status(status, move_finding(m, overlay, &origins, *d));
+	DIAG_EACH(d, &output->diags)
+	status = worse_status(status, move_finding(m, overlay, &origins, *d));
 	return status;
 }
 

@@ -229,9 +229,9 @@ static const char *check_result(struct member_rewrite *w)
 	r->checked_source.edited_from = NULL;
 	if (result == LOAD_OK)
 		return is_result_correct(w, r->checked_model) ? NULL : not_editable;
-	VEC_EACH(d, &diags.all)
-		if (d->severity == SEVERITY_ERROR)
-			return arena_printf(&r->arena, "not valid afterwards: %s", d->message);
+	DIAG_EACH(d, &diags)
+	if (d->severity == SEVERITY_ERROR)
+		return arena_printf(&r->arena, "not valid afterwards: %s", d->message);
 	return not_editable;
 }
 

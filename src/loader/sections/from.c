@@ -158,7 +158,7 @@ static bool read_export(struct loader *l, struct export_contents *r, const char 
 	bool ok = inventory_read(&r->inv, &e);
 	/* messages about an unrecognized file must not quote it */
 	for (size_t i = before; i < r->diags.all.len && !e.title; i++)
-		r->diags.all.at[i].pos = written.pos;
+		r->diags.all.at[i]->pos = written.pos;
 	return ok;
 }
 
@@ -291,7 +291,7 @@ static bool find_contents(struct loader *l, struct imported_export *t, const str
 			withdraw_settled_unknowns(l, &t->contents->inv, from);
 	}
 	for (size_t i = 0; i < t->contents->diags.all.len; i++)
-		forward_diag(l, t, &t->contents->diags.all.at[i]);
+		forward_diag(l, t, t->contents->diags.all.at[i]);
 	return ok;
 }
 
@@ -308,8 +308,8 @@ static void check_states(struct loader *l, const struct imported_export *t)
 		if (*contents == t->contents || (*contents)->has_topology)
 			vec_push(&all, &(*contents)->inv);
 	inventory_report_unknown_states(&t->contents->inv, all.at, all.len, &diags);
-	VEC_EACH(d, &diags.all)
-		forward_diag(l, t, d);
+	DIAG_EACH(d, &diags)
+	forward_diag(l, t, d);
 }
 
 /* ---- filters and parameters ---- */

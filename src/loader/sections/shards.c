@@ -124,7 +124,7 @@ static void remove_unknown_keys(struct loader *l, size_t first)
 	struct diag_list *diags = l->errors.diags;
 
 	while (diags->all.len > first &&
-	       !strcmp(diags->all.at[diags->all.len - 1].code, load_codes[UNKNOWN_KEY].code)) {
+	       !strcmp(diags->all.at[diags->all.len - 1]->code, load_codes[UNKNOWN_KEY].code)) {
 		diags->all.len--;
 		diag_discount(diags, SEVERITY_ERROR);
 	}
@@ -135,7 +135,7 @@ static bool has_single_fix(const struct loader *l, size_t first)
 {
 	const struct diag_list *diags = l->errors.diags;
 
-	return diags->all.len == first + 1 && diags->all.at[first].hint;
+	return diags->all.len == first + 1 && diags->all.at[first]->hint;
 }
 
 /* A replica such as {name: a, kind: b} is one mistake, whatever its keys are. */
@@ -153,8 +153,8 @@ static void offer_to_remove_keys(struct loader *l, size_t first_message)
 	struct diag_list *diags = l->errors.diags;
 
 	for (size_t i = first_message; i < diags->all.len; i++)
-		if (!strcmp(diags->all.at[i].code, "FL020"))
-			diags->all.at[i].alternative = "if it names no domain, remove it";
+		if (!strcmp(diags->all.at[i]->code, "FL020"))
+			diags->all.at[i]->alternative = "if it names no domain, remove it";
 }
 
 static void read_replica_mapping(struct loader *l)
@@ -473,8 +473,8 @@ static void read_mapping_of_replicas(struct loader *l)
 	if (from.line || diags->all.len <= first || is_at(l, EVENT_STOP) || has_single_fix(l, first))
 		return;
 	remove_unknown_keys(l, first + 1);
-	add_hint(l, &diags->all.at[first], LIST_REPLICAS);
-	mark_wrong_shape(l, diags->all.at[first].pos, PART_REPLICA);
+	add_hint(l, diags->all.at[first], LIST_REPLICAS);
+	mark_wrong_shape(l, diags->all.at[first]->pos, PART_REPLICA);
 }
 
 void read_replicas(struct loader *l, const char *shard, struct src_pos pos)

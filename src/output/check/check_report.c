@@ -62,11 +62,12 @@ static void skip_reported(struct report *r, const struct checked_file *file, str
 	*ret = *file->diags;
 	ret->all.at = NULL;
 	ret->all.len = ret->all.cap = 0;
-	VEC_EACH(d, &file->diags->all) {
+	DIAG_EACH(d, file->diags)
+	{
 		uint64_t key = hash_finding(file_at_position(file, d->pos)->name, d);
 
 		if (table_find_or_add(reported, key, (uint32_t)r->files) == r->files)
-			vec_push(&ret->all, *d);
+			vec_push(&ret->all, d);
 		else
 			diag_discount(ret, d->severity);
 	}
@@ -81,7 +82,7 @@ static void write_file(struct report *r, const struct checked_file *file)
 		return;
 	}
 	for (size_t i = 0; i < file->diags->all.len; i++)
-		r->format->finding(r, file, &file->diags->all.at[i]);
+		r->format->finding(r, file, file->diags->all.at[i]);
 }
 
 static void add_file(struct report *r, const struct checked_file *file)
@@ -92,7 +93,7 @@ static void add_file(struct report *r, const struct checked_file *file)
 	r->notes += file->diags->notes;
 	r->suppressed += file->suppressed ? file->suppressed->len : 0;
 	for (size_t i = 0; i < file->diags->all.len; i++)
-		add_code(r, file->diags->all.at[i].code);
+		add_code(r, file->diags->all.at[i]->code);
 	write_file(r, file);
 }
 

@@ -477,7 +477,8 @@ static bool is_other_finding(const struct diag_list *all, const struct finding_e
 {
 	bool is_other = false;
 
-	VEC_EACH(d, &all->all) {
+	DIAG_EACH(d, all)
+	{
 		if (strcmp(d->message, text) != 0)
 			continue;
 		if (entry_has_finding(entry, d))
@@ -692,7 +693,7 @@ void diagnostics_text(FILE *out, const struct source *source, const struct diag_
 	struct printer p = {.source = source, .color = color, .repeats_fixes = true};
 
 	for (size_t i = 0; i < diags->all.len; i++) {
-		const struct diag *d = &diags->all.at[i];
+		const struct diag *d = diags->all.at[i];
 
 		add_entry(&p, &d, 1);
 		sb_flush(&p.text, out, FLUSH_SIZE);
@@ -812,7 +813,8 @@ void diagnostics_first_error(FILE *out, const struct source *source, const struc
 {
 	struct printer p = {.source = source, .gutter = 1};
 
-	VEC_EACH(d, &diags->all) {
+	DIAG_EACH(d, diags)
+	{
 		if (d->severity != SEVERITY_ERROR)
 			continue;
 		add_head(&p, d);

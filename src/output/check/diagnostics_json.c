@@ -37,7 +37,7 @@ void diagnostics_json(struct json *j, const char *key, const struct source *sour
 {
 	json_open_array(j, key);
 	for (size_t i = 0; i < diags->all.len; i++)
-		json_diagnostic(j, source, &diags->all.at[i], NULL);
+		json_diagnostic(j, source, diags->all.at[i], NULL);
 	json_close(j);
 }
 

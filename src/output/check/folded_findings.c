@@ -56,14 +56,14 @@ void fold_file(struct report *r, const struct checked_file *file, struct diag_li
 {
 	enum severity worst = SEVERITY_NOTE;
 
-	VEC_EACH(d, &printed->all)
-		worst = MAX(worst, d->severity);
+	DIAG_EACH(d, printed)
+	worst = MAX(worst, d->severity);
 	if (has_room_for_entry(r, worst)) {
 		r->state->entries[worst] += MIN(printed->all.len, ENTRIES_OF_FILE);
 		return;
 	}
-	VEC_EACH(d, &printed->all)
-		fold_findings(r, d->code, d->severity, lay_out_headline(r, file, d), 1);
+	DIAG_EACH(d, printed)
+	fold_findings(r, d->code, d->severity, lay_out_headline(r, file, d), 1);
 	vec_clear(&printed->all);
 }
 

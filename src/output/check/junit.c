@@ -258,8 +258,8 @@ static void junit_file(struct report *r, const struct checked_file *file)
 		sb_add(&s.cases, "/>\n");
 	}
 	add_requirement_tests(&s, file, &requirements);
-	VEC_EACH(d, &file->diags->all)
-		add_finding_test(&s, file, &requirements, d);
+	DIAG_EACH(d, file->diags)
+	add_finding_test(&s, file, &requirements, d);
 	for (size_t i = 0; file->suppressed && i < file->suppressed->len; i++)
 		add_suppressed_test(&s, file, &file->suppressed->at[i]);
 	add_assumptions_of_suite(&s, file);

@@ -21,9 +21,9 @@ static bool is_note_with_fix_of_error(const struct diag_list *all, const struct 
 	if (d->severity != SEVERITY_NOTE || !has_tried_advice(d) ||
 	    d->advice->at->kind != ADVICE_CHANGES)
 		return false;
-	VEC_EACH(other, &all->all)
-		if (other->severity == SEVERITY_ERROR && have_same_fix(other, d))
-			return true;
+	DIAG_EACH(other, all)
+	if (other->severity == SEVERITY_ERROR && have_same_fix(other, d))
+		return true;
 	return false;
 }
 
@@ -43,9 +43,9 @@ void select_printed_findings(const struct report *r, const struct checked_file *
 {
 	*ret = *file->diags;
 	memset(&ret->all, 0, sizeof(ret->all));
-	VEC_EACH(d, &file->diags->all)
-		if (is_printed(r, file, d))
-			vec_push(&ret->all, *d);
-		else
-			diag_discount(ret, d->severity);
+	DIAG_EACH(d, file->diags)
+	if (is_printed(r, file, d))
+		vec_push(&ret->all, d);
+	else
+		diag_discount(ret, d->severity);
 }

@@ -196,7 +196,7 @@ static int compare_harm(const struct diag *a, const struct diag *b)
 		return ORDER(b->severity, a->severity);
 	if (rank_of_harm(a) != rank_of_harm(b))
 		return ORDER(rank_of_harm(a), rank_of_harm(b));
-	return ORDER(a, b);
+	return diag_compare(a, b);
 }
 
 static bool is_passed_on(const struct diag *d)
@@ -258,8 +258,8 @@ void finding_entries_arrange(const struct diag_list *diags, bool folds, finding_
 {
 	CLEANUP(vec_release) VEC(const struct diag *) order = {0};
 
-	VEC_EACH(d, &diags->all)
-		vec_push(&order, d);
+	DIAG_EACH(d, diags)
+	vec_push(&order, d);
 	vec_sort(&order, compare_causes_first);
 	VEC_EACH(d, &order) {
 		struct finding_entry entry = {0};

@@ -579,8 +579,8 @@ void diff_describe_without_old(struct document *doc, const char *name, const cha
 	document_headline(doc, NULL, TONE_PLAIN, "{file %s} %s", name, is);
 	document_headings(doc, "Code", "Finding");
 	for (size_t i = 0; diags && i < diags->all.len; i++)
-		if (diags->all.at[i].severity != SEVERITY_NOTE)
-			add_finding_row(&r, &diags->all.at[i], 1);
+		if (diags->all.at[i]->severity != SEVERITY_NOTE)
+			add_finding_row(&r, diags->all.at[i], 1);
 	end_topic(&r);
 }
 

@@ -136,8 +136,8 @@ static void add_file_to_report(struct report *r, const struct checked_file *file
 		return;
 	}
 	memset(&first.all, 0, sizeof first.all);
-	VEC_EACH(d, &file->diags->all)
-		vec_push(&first.all, *d);
+	DIAG_EACH(d, file->diags)
+	vec_push(&first.all, d);
 	diag_limit(&first, TEXT_CAP);
 	shown.diags = &first;
 	report_file(r, &shown);

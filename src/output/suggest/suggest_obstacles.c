@@ -84,7 +84,8 @@ static bool is_about(const struct diag *d, uint32_t service)
 /* Returns whether another finding with the same requirement has a change that meets all of it. */
 static bool has_full_fix(const struct suggestions *s, const struct diag *d)
 {
-	VEC_EACH(other, &s->missed.all) {
+	DIAG_EACH(other, &s->missed)
+	{
 		if (!other->advice || !other->advice->n || other->fault->service != d->fault->service)
 			continue;
 		if (!d->requirement || !other->requirement || strcmp(d->requirement, other->requirement))
@@ -112,7 +113,7 @@ static void add_advice_of_finding(const struct suggestions *s, const struct diag
 void suggest_list_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret)
 {
 	for (int of_effects = 0; of_effects < 2; of_effects++)
-		VEC_EACH(d, &s->missed.all)
+		DIAG_EACH(d, &s->missed)
 			if (d->advice && has_causes(d) == of_effects && is_about(d, service))
 				add_advice_of_finding(s, d, ret);
 }
@@ -150,7 +151,7 @@ const struct diag *suggest_finding_of_advice(const struct suggestions *s,
                                              const struct advice *advice)
 {
 	for (int of_effects = 0; of_effects < 2; of_effects++)
-		VEC_EACH(d, &s->missed.all)
+		DIAG_EACH(d, &s->missed)
 			for (size_t i = 0; d->advice && has_causes(d) == of_effects && i < d->advice->n; i++)
 				if (is_same_piece(&d->advice->at[i], advice))
 					return d;
@@ -227,7 +228,8 @@ static uint32_t add_fixes(const struct suggest_facts *f, struct document *doc)
 	VEC_EACH(advice, &all)
 		add_fix(doc, s, advice, &printed);
 	free_all(printed.changes.at, printed.notes.at);
-	VEC_EACH(d, &s->missed.all) {
+	DIAG_EACH(d, &s->missed)
+	{
 		if (!d->advice || !d->advice->n)
 			document_line(doc, LABEL_MISSED, "%s", name_reason(doc, d));
 		if (d->advice && d->advice->ran_out)
@@ -304,9 +306,9 @@ const char *suggest_why_still_missed(const struct diag *d)
 
 static bool has_finding(const struct suggestions *s, uint32_t service)
 {
-	VEC_EACH(d, &s->missed.all)
-		if (d->fault && is_about(d, service))
-			return true;
+	DIAG_EACH(d, &s->missed)
+	if (d->fault && is_about(d, service))
+		return true;
 	return false;
 }
 
@@ -336,10 +338,10 @@ struct plan_extent suggest_describe_fixes(const struct suggest_facts *f, struct 
 		add_unsolved_lines(doc, &s->unsolved.at[first], end - first);
 		table_add(&unfixed, service, 0);
 	}
-	VEC_EACH(d, &s->missed.all)
-		if (!is_fixed_by_plan(d))
-			table_find_or_add(
-				&unfixed,
-				has_causes(d) ? d->fault->causes->service : suggest_service_of_finding(m, d), 0);
+	DIAG_EACH(d, &s->missed)
+	if (!is_fixed_by_plan(d))
+		table_find_or_add(
+			&unfixed, has_causes(d) ? d->fault->causes->service : suggest_service_of_finding(m, d),
+			0);
 	return (struct plan_extent){add_fixes(f, doc), (uint32_t)unfixed.len};
 }

@@ -71,7 +71,7 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 		              proven ? "no set of moves fixes" : "no moves were found for",
 		              (uint64_t)s->unsolved.len);
 	if (s->missed.all.len && !s->unsolved.len)
-		sb_addf(sb, "%s, even after the moves; see --format text\n", s->missed.all.at->message);
+		sb_addf(sb, "%s, even after the moves; see --format text\n", s->missed.all.at[0]->message);
 	add_omitted_steps(sb, s);
 	VEC_EACH(shard, &s->shards)
 		fewest &= shard->fewest;
@@ -254,7 +254,8 @@ static void add_impossible(struct rows_out *rows, const struct suggest_report *r
 		add_instead(&row[UNSOLVED_INSTEAD], &advice);
 		value_bool(&row[UNSOLVED_PROVEN], u->why->proven);
 	}
-	VEC_EACH(d, &s->missed.all) {
+	DIAG_EACH(d, &s->missed)
+	{
 		const uint32_t service = suggest_service_of_finding(m, d);
 
 		if (!begin_service_rows(s, service, &seen, &advice))
@@ -278,8 +279,8 @@ static void json_further_advice(struct json *j, const struct suggestions *s)
 	bool ran_out = false;
 
 	suggest_list_advice(s, NO_SERVICE, &all);
-	VEC_EACH(d, &s->missed.all)
-		ran_out |= d->advice && d->advice->ran_out;
+	DIAG_EACH(d, &s->missed)
+	ran_out |= d->advice && d->advice->ran_out;
 	if (s->missed.all.len)
 		json_advice_set(j, &(struct advice_set){all.at, all.len, .ran_out = ran_out});
 }

@@ -38,8 +38,8 @@ static bool is_valid(const char *path, struct strbuf *ret_why)
 		return true;
 	}
 	for (size_t i = diags.all.len; i--;)
-		if (diags.all.at[i].severity == SEVERITY_ERROR)
-			why = diags.all.at[i].message;
+		if (diags.all.at[i]->severity == SEVERITY_ERROR)
+			why = diags.all.at[i]->message;
 	sb_add(ret_why, why);
 	return false;
 }

@@ -118,13 +118,13 @@ static const struct diag *finding_with_texts(struct query *q, uint64_t row)
 {
 	if (!q->has_texts)
 		find_findings(q, CHECK_UNIDENTIFIED);
-	return &q->findings.all.at[row];
+	return q->findings.all.at[row];
 }
 
 static void finding_value(struct sql_cursor *c, uint32_t column, struct sql_out *out)
 {
 	struct query *q = c->context;
-	const struct diag *d = &q->findings.all.at[c->row];
+	const struct diag *d = q->findings.all.at[c->row];
 	uint32_t service = NO_SERVICE, shard = NO_SHARD;
 
 	if ((column == FINDING_SERVICE || column == FINDING_SHARD) && d->service)

@@ -150,8 +150,8 @@ static int run_check(void *context, FILE *out)
 	uint32_t last = 0;
 
 	checker->find(checker->with, e, &found);
-	VEC_EACH(d, &found.all)
-		write_finding(out, &close, d, find_service(ui, d->service, &last));
+	DIAG_EACH(d, &found)
+	write_finding(out, &close, d, find_service(ui, d->service, &last));
 	query_write_row(out, close.is_close, close.is_close ? engine_model(e)->nreplicas : 0, NULL, 0);
 	struct unchecked_requirements unchecked = {0};
 	if (!found.all.len)
@@ -174,7 +174,8 @@ static int run_adviser(void *context, FILE *out)
 	checker->find(checker->with, e, &found);
 	if (!checker->is_grader)
 		advise_findings(a, &checker->text, &found);
-	VEC_EACH(d, &found.all) {
+	DIAG_EACH(d, &found)
+	{
 		struct strbuf fix = {0};
 
 		sb_add(&fix, d->hint ? d->hint : "");

@@ -72,7 +72,7 @@ void add_findings(struct json *j, const struct source *source, struct diag_list 
 	diag_sort(diags);
 	json_open_array(j, "findings");
 	for (size_t i = 0; i < diags->all.len && i < MAX_FINDINGS; i++)
-		add_finding(j, source, &diags->all.at[i]);
+		add_finding(j, source, diags->all.at[i]);
 	json_close(j);
 	json_add(j, "errors: %zu, warnings: %zu", diags->errors, diags->warnings);
 }

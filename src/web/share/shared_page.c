@@ -109,8 +109,8 @@ static void add_ignored_files(const struct source *source, ignore_comment_list *
 			diag_add(&findings, r->code, r->severity, (struct src_pos){.file = file}, "-");
 	suppressed_findings_remove(source, 0, *source->name != '<', &findings);
 	for (size_t i = 0; i < findings.all.len; i++)
-		if (!findings.all.at[i].pos.line) /* others are about comments */
-			table_add(&kept, code_key(findings.all.at[i].pos.file, findings.all.at[i].code), 0);
+		if (!findings.all.at[i]->pos.line) /* others are about comments */
+			table_add(&kept, code_key(findings.all.at[i]->pos.file, findings.all.at[i]->code), 0);
 	for (uint16_t file = 0; file < source_nfiles(source); file++)
 		for (const struct rule *r = rules; r->code; r++)
 			if (table_first(&kept, code_key(file, r->code)) == TABLE_END)

@@ -45,10 +45,10 @@ static void message__keeps_its_place_and_is_counted(void **state)
 	assert_int_equal(dl->errors, 1);
 	assert_int_equal(dl->warnings, 1);
 	assert_int_equal(dl->notes, 1);
-	assert_string_equal(dl->all.at[0].message, "no domain is named 'x'");
-	assert_string_equal(dl->all.at[0].hint, "did you mean 'y'?");
-	assert_int_equal(dl->all.at[0].pos.col, 7);
-	assert_null(dl->all.at[1].hint);
+	assert_string_equal(dl->all.at[0]->message, "no domain is named 'x'");
+	assert_string_equal(dl->all.at[0]->hint, "did you mean 'y'?");
+	assert_int_equal(dl->all.at[0]->pos.col, 7);
+	assert_null(dl->all.at[1]->hint);
 }
 
 static void message__is_cleaned(void **state)
@@ -58,8 +58,8 @@ static void message__is_cleaned(void **state)
 
 	diag_hint(dl, d, "%s", "\n::error::");
 
-	assert_string_equal(dl->all.at[0].message, "'a\\x1b[2J<U+202E>'");
-	assert_string_equal(dl->all.at[0].hint, "\\x0a::error::");
+	assert_string_equal(dl->all.at[0]->message, "'a\\x1b[2J<U+202E>'");
+	assert_string_equal(dl->all.at[0]->hint, "\\x0a::error::");
 }
 
 static void sorting__goes_by_place_then_code_then_order(void **state)
@@ -77,7 +77,7 @@ static void sorting__goes_by_place_then_code_then_order(void **state)
 	diag_sort(dl);
 
 	for (size_t i = 0; i < 7; i++)
-		assert_string_equal(dl->all.at[i].message, expected[i]);
+		assert_string_equal(dl->all.at[i]->message, expected[i]);
 }
 
 /* Compares with a simple sort. There are few positions, so that many are equal. */
@@ -96,7 +96,7 @@ static void sorting__keeps_the_order_of_equals(void **state)
 			         "%u", i);
 		diag_sort(&dl);
 		for (uint32_t i = 1; i < n; i++) {
-			const struct diag *a = &dl.all.at[i - 1], *b = &dl.all.at[i];
+			const struct diag *a = dl.all.at[i - 1], *b = dl.all.at[i];
 			int order = a->pos.file != b->pos.file ? a->pos.file - b->pos.file :
 			            a->pos.line != b->pos.line ? (int)a->pos.line - (int)b->pos.line : strcmp(a->code, b->code);
 
@@ -135,8 +135,8 @@ static void cap__counts_but_does_not_keep(void **state)
 	assert_int_equal(dl->errors, 1002);
 	assert_int_equal(dl->dropped, 1000);
 	assert_int_equal(dl->arena.used, used);
-	assert_string_equal(dl->all.at[1].message, "b");
-	assert_int_equal(dl->all.at[1].also.line, 0);
+	assert_string_equal(dl->all.at[1]->message, "b");
+	assert_int_equal(dl->all.at[1]->also.line, 0);
 }
 
 static void cap__drops_the_least_severe_messages(void **state)
@@ -151,12 +151,12 @@ static void cap__drops_the_least_severe_messages(void **state)
 
 	assert_int_equal(dl->all.len, 3);
 	assert_int_equal(dl->dropped, 4);
-	assert_string_equal(dl->all.at[0].message, "note 0");
-	assert_string_equal(dl->all.at[1].message, "error");
+	assert_string_equal(dl->all.at[0]->message, "note 0");
+	assert_string_equal(dl->all.at[1]->message, "error");
 	diag_limit(dl, 2);
 	assert_int_equal(dl->dropped, 5);
-	assert_string_equal(dl->all.at[0].message, "error");
-	assert_string_equal(dl->all.at[1].message, "warning");
+	assert_string_equal(dl->all.at[0]->message, "error");
+	assert_string_equal(dl->all.at[1]->message, "warning");
 }
 
 static void severity__has_a_name(void **state)
@@ -174,10 +174,10 @@ static void rewording__identifies_a_message_by_its_first_wording(void **state)
 	diag_error(dl, "FL001", at(1, 1), "duplicate member '%s'", "n1");
 	diag_error(dl, "FL001", at(1, 1), "%s", "at least one level is required");
 	diag_error(dl, "FL001", at(1, 1), "a message that never changed");
-	assert_string_equal(dl->all.at[0].message, "duplicate member 'n1'");
-	assert_string_equal(dl->all.at[0].identity, "'n1' is a member twice");
-	assert_string_equal(dl->all.at[1].identity, "at least one level is needed");
-	assert_null(dl->all.at[2].identity);
+	assert_string_equal(dl->all.at[0]->message, "duplicate member 'n1'");
+	assert_string_equal(dl->all.at[0]->identity, "'n1' is a member twice");
+	assert_string_equal(dl->all.at[1]->identity, "at least one level is needed");
+	assert_null(dl->all.at[2]->identity);
 }
 
 /* Appends the conversions of a format, such as "%s%u". */
@@ -231,9 +231,27 @@ static void identities__are_the_recorded_ones(void **state)
 	}
 }
 
+static void message__keeps_its_address(void **state)
+{
+	struct diag_list *dl = *state;
+	struct diag *removed = diag_error(dl, "FL001", at(1, 1), "removed");
+	struct diag *last = diag_error(dl, "FL001", at(5000, 1), "last");
+
+	for (uint32_t line = 2; line < 1000; line++)
+		diag_error(dl, "FL002", at(line, 1), "another");
+	DIAG_REMOVE(d, dl, d == removed);
+	diag_sort(dl);
+	diag_hint(dl, removed, "this reaches no other message");
+	assert_ptr_equal(dl->all.at[dl->all.len - 1], last);
+	assert_string_equal(removed->message, "removed");
+	DIAG_EACH(d, dl)
+	assert_null(d->hint);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(message__keeps_its_address, start, end),
 		cmocka_unit_test_setup_teardown(message__keeps_its_place_and_is_counted, start, end),
 		cmocka_unit_test_setup_teardown(message__is_cleaned, start, end),
 		cmocka_unit_test_setup_teardown(sorting__goes_by_place_then_code_then_order, start, end),

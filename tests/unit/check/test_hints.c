@@ -497,8 +497,8 @@ static void show(const char *piece, const struct diag_list *diags)
 {
 	print_error("%s\n", piece);
 	for (size_t i = 0; i < diags->all.len; i++)
-		print_error("%u:%u: [%s] %s\n", diags->all.at[i].pos.line, diags->all.at[i].pos.col,
-		            diags->all.at[i].code, diags->all.at[i].message);
+		print_error("%u:%u: [%s] %s\n", diags->all.at[i]->pos.line, diags->all.at[i]->pos.col,
+		            diags->all.at[i]->code, diags->all.at[i]->message);
 }
 
 static bool is_of_file(const char *code)
@@ -543,7 +543,7 @@ static void must_be_gone(const struct row *r)
 
 	check_piece(r->right, &diags);
 	for (size_t i = 0; i < diags.all.len; i++)
-		if (is_of_file(diags.all.at[i].code) || !strcmp(diags.all.at[i].code, r->code)) {
+		if (is_of_file(diags.all.at[i]->code) || !strcmp(diags.all.at[i]->code, r->code)) {
 			show(r->right, &diags);
 			fail_msg("%s: the help '%s' does not help", r->code, r->help ? r->help : rule_by_code(r->code)->fix);
 		}

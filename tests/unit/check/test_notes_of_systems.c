@@ -49,9 +49,9 @@ static const char *layout_for(const char *system)
 
 static const struct diag *first_note(const struct diag_list *diags)
 {
-	VEC_EACH(d, &diags->all)
-		if (d->severity == SEVERITY_NOTE && !d->assumption)
-			return d;
+	DIAG_EACH(d, diags)
+	if (d->severity == SEVERITY_NOTE && !d->assumption)
+		return d;
 	return NULL;
 }
 

@@ -91,14 +91,14 @@ static void findings__change_in_both_lists_and_are_counted(void **state)
 	diag_add(&diags, "FL406", SEVERITY_NOTE, (struct src_pos){ .line = 2 }, "b");
 	diag_add(&diags, "FL406", SEVERITY_NOTE, (struct src_pos){ .line = 2, .file = 1 }, "c");
 	diag_add(&diags, "FL201", SEVERITY_ERROR, (struct src_pos){ .line = 3 }, "d");
-	vec_push(&suppressed, (struct suppressed){ .diag = diags.all.at[2], .reason = "r" });
-	vec_push(&suppressed, (struct suppressed){ .diag = diags.all.at[1], .reason = "r" });
+	vec_push(&suppressed, (struct suppressed){.diag = *diags.all.at[2], .reason = "r"});
+	vec_push(&suppressed, (struct suppressed){.diag = *diags.all.at[1], .reason = "r"});
 	policy_apply(&p, &(struct selection){0}, paths, &diags, &suppressed);
 	assert_int_equal(diags.all.len, 3); /* FL020 doesn't change */
 	assert_int_equal(diags.errors, 3);
 	assert_int_equal(diags.notes, 0);
-	assert_string_equal(diags.all.at[1].code, "FL406");
-	assert_int_equal(diags.all.at[1].severity, SEVERITY_ERROR);
+	assert_string_equal(diags.all.at[1]->code, "FL406");
+	assert_int_equal(diags.all.at[1]->severity, SEVERITY_ERROR);
 	assert_int_equal(suppressed.len, 1);
 	assert_int_equal(suppressed.at[0].diag.severity, SEVERITY_ERROR);
 	diag_release(&diags);
@@ -127,7 +127,7 @@ static void codes_and_files_in_turn__get_their_own_rules(void **state)
 	policy_apply(&p, &(struct selection){0}, paths, &diags, &suppressed);
 	assert_int_equal(diags.all.len, 30);
 	for (size_t i = 0; i < diags.all.len; i++)
-		assert_false(diags.all.at[i].pos.file && !strcmp(diags.all.at[i].code, "FL201"));
+		assert_false(diags.all.at[i]->pos.file && !strcmp(diags.all.at[i]->code, "FL201"));
 	selection_release(&selection);
 	diag_release(&diags);
 	vec_free(&p);

@@ -174,8 +174,8 @@ static void show(const struct checked *c)
 {
 	print_error("%s\n", sb_text(&c->yaml));
 	for (size_t i = 0; i < c->diags.all.len; i++)
-		print_error("%u:%u: [%s] %s\n", c->diags.all.at[i].pos.line, c->diags.all.at[i].pos.col,
-		            c->diags.all.at[i].code, c->diags.all.at[i].message);
+		print_error("%u:%u: [%s] %s\n", c->diags.all.at[i]->pos.line, c->diags.all.at[i]->pos.col,
+		            c->diags.all.at[i]->code, c->diags.all.at[i]->message);
 }
 
 static void must_equal(const struct checked *c, const char *what, const char *found, const char *expected)
@@ -189,11 +189,11 @@ static void must_equal(const struct checked *c, const char *what, const char *fo
 /* Returns the only finding, which must have this code. */
 static const struct diag *only_finding(const struct checked *c, const char *code)
 {
-	if (c->diags.all.len != 1 || strcmp(c->diags.all.at[0].code, code)) {
+	if (c->diags.all.len != 1 || strcmp(c->diags.all.at[0]->code, code)) {
 		show(c);
 		fail_msg("expected %s alone", code);
 	}
-	return &c->diags.all.at[0];
+	return c->diags.all.at[0];
 }
 
 static void must_be_clean(const struct checked *c)
@@ -297,7 +297,8 @@ static void compare_details(const char *service)
 	assert_int_equal(unidentified.diags.all.len, full.diags.all.len);
 	assert_int_equal(bare.diags.all.len, full.diags.all.len);
 	for (size_t i = 0; i < full.diags.all.len; i++) {
-		const struct diag *a = &full.diags.all.at[i], *b = &unidentified.diags.all.at[i], *c = &bare.diags.all.at[i];
+		const struct diag *a = full.diags.all.at[i], *b = unidentified.diags.all.at[i],
+						  *c = bare.diags.all.at[i];
 
 		assert_string_equal(a->message, b->message);
 		assert_true(is_same_text(a->hint, b->hint));
@@ -468,8 +469,8 @@ static void a_requirement_that_tests_nothing__is_an_error(void **state)
 		sb_add_whole_file(&c.yaml, u->file);
 		check_yaml(&c, CHECK_MERGED);
 		for (size_t i = 0; i < c.diags.all.len; i++)
-			if (!strcmp(c.diags.all.at[i].code, "FL205")) {
-				found = &c.diags.all.at[i];
+			if (!strcmp(c.diags.all.at[i]->code, "FL205")) {
+				found = c.diags.all.at[i];
 				n++;
 			}
 		CLEANUP(sb_release) struct strbuf said = {0};
@@ -779,9 +780,10 @@ static void a_needed_service_that_never_works__is_not_blamed_on_deaths(void **st
 	check_services(&c, "{app: {needs: {db: read-only}, survive: {writes: az}, replicas: [a1, b1, c1]}, "
 	                   "db: {write: 4, replicas: [a1, b1, c1]}}", CHECK_MERGED);
 	assert_int_equal(c.diags.all.len, 2);
-	must_equal(&c, "code", c.diags.all.at[0].code, "FL203");
-	must_equal(&c, "message", c.diags.all.at[0].message, "'app' accepts no writes, even with everything up");
-	must_equal(&c, "code", c.diags.all.at[1].code, "FL404");
+	must_equal(&c, "code", c.diags.all.at[0]->code, "FL203");
+	must_equal(&c, "message", c.diags.all.at[0]->message,
+	           "'app' accepts no writes, even with everything up");
+	must_equal(&c, "code", c.diags.all.at[1]->code, "FL404");
 	release(&c);
 }
 
@@ -835,9 +837,10 @@ static void rpo_and_rto__are_the_worst_over_all_failures(void **state)
 	check_service(&c, "write: 1, lag: 1s, every: 1h, rpo: 2s, survive: {reads: [2 node then node, node]}, "
 	                  "replicas: [a1, {at: b1, role: standby}, {at: c1, role: standby}]");
 	for (size_t i = 0; i < c.diags.all.len; i++)
-		if (!strcmp(c.diags.all.at[i].code, "FL301"))
-			must_equal(&c, "message", c.diags.all.at[i].message,
-			           "'s' may lose all data and loses up to 1 s of writes if a1 and b1 fail and then c1 fails");
+		if (!strcmp(c.diags.all.at[i]->code, "FL301"))
+			must_equal(
+				&c, "message", c.diags.all.at[i]->message,
+				"'s' may lose all data and loses up to 1 s of writes if a1 and b1 fail and then c1 fails");
 	assert_int_equal(c.diags.all.len, 2);
 	release(&c);
 }
@@ -901,7 +904,7 @@ static void assert_finds_in_racks(const char *replicas, const char *first, const
 	        "services: {s: {spread: {rack: even}, replicas: %s}}\n", replicas);
 	check_yaml(&c, CHECK_MERGED);
 	for (size_t i = 0; i < 2; i++)
-		must_equal(&c, "code", i < c.diags.all.len ? c.diags.all.at[i].code : NULL, expected[i]);
+		must_equal(&c, "code", i < c.diags.all.len ? c.diags.all.at[i]->code : NULL, expected[i]);
 	release(&c);
 }
 
@@ -949,10 +952,10 @@ static void for_machines__each_shard_has_a_finding_of_its_own(void **state)
 	for (unsigned i = 0; i < 1000; i++) {
 		sb_clear(&name);
 		sb_addf(&name, "g-%u", i + 1);
-		assert_string_equal(c.diags.all.at[i].code, "FL101");
-		assert_string_equal(c.diags.all.at[i].shard, sb_text(&name));
-		assert_true(c.diags.all.at[i].count <= 1);
-		assert_null(c.diags.all.at[i].examples);
+		assert_string_equal(c.diags.all.at[i]->code, "FL101");
+		assert_string_equal(c.diags.all.at[i]->shard, sb_text(&name));
+		assert_true(c.diags.all.at[i]->count <= 1);
+		assert_null(c.diags.all.at[i]->examples);
 	}
 	sb_release(&name);
 	release(&c);
@@ -966,7 +969,7 @@ static void each_shard__is_shown_with_its_own_domains(void **state)
 	check_services(&c, "{s: {survive: {writes: az}, groups: {g: [a1, a2, a3, b1, c1], h: [b1, b2, b1, a1, c1]}, "
 	                   "spread: {az: 3}}, t: {survive: {writes: az}, replicas: [a1, a2, a3, b1, c1]}}", CHECK_EACH_SHARD);
 	for (size_t i = 0; i < c.diags.all.len; i++) {
-		const struct diag *d = &c.diags.all.at[i];
+		const struct diag *d = c.diags.all.at[i];
 
 		if (!strcmp(d->code, "FL201"))
 			must_name(&c, d, *d->shard == 'h' ? "/b" : "/a");
@@ -982,8 +985,8 @@ static void one_flaw_in_two_services__is_two_findings(void **state)
 	(void)state;
 	check_services(&c, "{s: {spread: [az], replicas: [b1, {at: b2, role: learner}]}, t: {spread: [az], replicas: [a1, {at: a2, role: learner}]}}", CHECK_MERGED);
 	assert_int_equal(c.diags.all.len, 2);
-	assert_string_equal(c.diags.all.at[0].service, "s");
-	assert_string_equal(c.diags.all.at[1].service, "t");
+	assert_string_equal(c.diags.all.at[0]->service, "s");
+	assert_string_equal(c.diags.all.at[1]->service, "t");
 	release(&c);
 }
 

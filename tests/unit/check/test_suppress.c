@@ -39,7 +39,7 @@ static void assert_told(struct told *t, const char *select, const char *ignore, 
 	assert_true(selection_parse(&s, select, ignore, &why));
 	suppress_findings(&t->diags, &t->remarks, &s, &t->suppressed);
 	for (size_t i = 0; i < t->diags.all.len; i++)
-		sb_addf(&t->text, "%s@%u ", t->diags.all.at[i].code, t->diags.all.at[i].pos.line);
+		sb_addf(&t->text, "%s@%u ", t->diags.all.at[i]->code, t->diags.all.at[i]->pos.line);
 	for (size_t i = 0; i < t->suppressed.len; i++)
 		sb_addf(&t->text, "!%s@%u %s ", t->suppressed.at[i].diag.code, t->suppressed.at[i].diag.pos.line,
 		        t->suppressed.at[i].reason);
@@ -74,7 +74,7 @@ static void an_unused_remark__keeps_its_identity_on_another_line(void **state)
 	remark(&t, 9, "FL201", "why");
 	suppress_findings(&t.diags, &t.remarks, &(struct selection){0}, &t.suppressed);
 	assert_int_equal(t.diags.all.len, 2);
-	assert_string_equal(t.diags.all.at[0].identity, t.diags.all.at[1].identity);
+	assert_string_equal(t.diags.all.at[0]->identity, t.diags.all.at[1]->identity);
 	diag_release(&t.diags);
 	vec_free(&t.remarks);
 }
@@ -88,7 +88,7 @@ static void a_remark_on_a_whole_file__silences_its_codes_everywhere_in_it(void *
 	found(&t, "FL401", SEVERITY_NOTE, 0);
 	found(&t, "FL201", SEVERITY_ERROR, 9);
 	found(&t, "FL201", SEVERITY_ERROR, 9);
-	t.diags.all.at[3].pos.file = 1;
+	t.diags.all.at[3]->pos.file = 1;
 	remark(&t, 2, "FL201, FL401, FL402", "why");
 	t.remarks.at[0].whole_file = true;
 	remark(&t, 8, "FL201", "here");

@@ -250,11 +250,11 @@ static bool has_finding(const struct checked_estate *c, uint32_t service, const 
 {
 	const struct model *m = c->l.m;
 
-	VEC_EACH(d, &c->findings.all)
-		if (strstr(codes, d->code) &&
-		    (service == NO_SERVICE ||
-		     (d->service && !strcmp(d->service, str_text(m->strings, m->services[service].name)))))
-			return true;
+	DIAG_EACH(d, &c->findings)
+	if (strstr(codes, d->code) &&
+	    (service == NO_SERVICE ||
+	     (d->service && !strcmp(d->service, str_text(m->strings, m->services[service].name)))))
+		return true;
 	return false;
 }
 
@@ -371,10 +371,10 @@ static uint32_t compare_with_worse(const struct checked_estate *c, const struct 
 
 static bool names_own_doubt(const struct checked_estate *c)
 {
-	VEC_EACH(d, &c->findings.all)
-		for (const char **why = d->details; why && *why; why++)
-			if (!strcmp(d->code, "FL430") && strstr(*why, "nobody has looked"))
-				return true;
+	DIAG_EACH(d, &c->findings)
+	for (const char **why = d->details; why && *why; why++)
+		if (!strcmp(d->code, "FL430") && strstr(*why, "nobody has looked"))
+			return true;
 	return false;
 }
 

@@ -278,7 +278,7 @@ static void assert_loads(const char *yaml, size_t len)
 
 	source_from_text(&source, "written", yaml, len);
 	if (load_model(&source, &diags, &model) != LOAD_OK)
-		fail_msg("%s\n%.*s", diags.all.len ? diags.all.at[0].message : "foreign", (int)len, yaml);
+		fail_msg("%s\n%.*s", diags.all.len ? diags.all.at[0]->message : "foreign", (int)len, yaml);
 	model_free(model);
 	diag_release(&diags);
 	source_release(&source);
@@ -311,7 +311,7 @@ static char *made_of(const char *text, size_t len, bool loads, const struct refe
 			assert_loads(yaml, size);
 	} else {
 		assert_true(diags.errors > 0);
-		if (!strncmp(diags.all.at[diags.all.len - 1].message, no_machines, strlen(no_machines)))
+		if (!strncmp(diags.all.at[diags.all.len - 1]->message, no_machines, strlen(no_machines)))
 			yaml = xstrdup(no_machines);
 	}
 	inventory_release(&inv);
@@ -824,10 +824,10 @@ static void assert_encoding_error(const char *text, const char *expected, struct
 	inventory_init(&inv, &(struct import_options){0}, &diags);
 	assert_false(inventory_read(&inv, &e));
 	assert_int_equal(diags.errors, 1);
-	assert_int_equal(diags.all.at[0].pos.line, pos.line);
-	assert_int_equal(diags.all.at[0].pos.col, pos.col);
-	if (!strstr(diags.all.at[0].hint, expected))
-		fail_msg("%s", diags.all.at[0].hint);
+	assert_int_equal(diags.all.at[0]->pos.line, pos.line);
+	assert_int_equal(diags.all.at[0]->pos.col, pos.col);
+	if (!strstr(diags.all.at[0]->hint, expected))
+		fail_msg("%s", diags.all.at[0]->hint);
 	inventory_release(&inv);
 	diag_release(&diags);
 }
@@ -861,7 +861,7 @@ static void positions__are_those_of_the_file(void **state)
 
 		inventory_init(&inv, &(struct import_options){0}, &diags);
 		assert_false(inventory_read(&inv, &e));
-		struct src_pos pos = diags.all.at[0].pos;
+		struct src_pos pos = diags.all.at[0]->pos;
 		if (pos.line != cases[i].pos.line || pos.col != cases[i].pos.col || pos.width != cases[i].pos.width)
 			fail_msg("case %zu: %u:%u, %u wide", i, pos.line, pos.col, pos.width);
 		inventory_release(&inv);
@@ -929,7 +929,7 @@ static void too_many_machines__are_refused_at_the_first_one_beyond_the_limit(voi
 	assert_int_equal(inv.machines.len, MAX_DOMAINS + 1);
 	assert_false(inventory_finish(&inv));
 	assert_int_equal(diags.errors, 1);
-	assert_int_equal(diags.all.at[0].pos.line, MAX_DOMAINS + 2);
+	assert_int_equal(diags.all.at[0]->pos.line, MAX_DOMAINS + 2);
 	inventory_release(&inv);
 	diag_release(&diags);
 }
@@ -1064,7 +1064,7 @@ static double load_takings(unsigned exports, const struct strbuf *export)
 	}
 	clock_t start = clock();
 	if (load_model(&source, &diags, &m) != LOAD_OK)
-		fail_msg("%s", diags.all.at[0].message);
+		fail_msg("%s", diags.all.at[0]->message);
 	double seconds = (double)(clock() - start) / CLOCKS_PER_SEC;
 	assert_int_equal(m->nshards, SERVICES);
 	for (uint32_t shard = 0; shard < m->nshards; shard++) {
@@ -1201,7 +1201,7 @@ static struct model *load_from(const char *yaml, const struct source *export)
 	if (export)
 		assert_true(source_add_included(&source, &(struct inclusion){0, 1, "x"}, "x", export->text, export->len));
 	if (load_model(&source, &diags, &model) != LOAD_OK)
-		fail_msg("%s\n%s", diags.all.len ? diags.all.at[0].message : "foreign", yaml);
+		fail_msg("%s\n%s", diags.all.len ? diags.all.at[0]->message : "foreign", yaml);
 	diag_release(&diags);
 	source_release(&source);
 	return model;

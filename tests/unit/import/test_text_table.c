@@ -89,7 +89,7 @@ static char *rows_of(const char *text)
 		sb_add(&sb, ";");
 	}
 	if (g.diags.errors)
-		sb_addf(&sb, "%u: %s", g.diags.all.at[0].pos.line, g.diags.all.at[0].message);
+		sb_addf(&sb, "%u: %s", g.diags.all.at[0]->pos.line, g.diags.all.at[0]->message);
 	end(&g);
 	char *rows = xstrdup(sb_text(&sb));
 	sb_release(&sb);

@@ -204,8 +204,8 @@ static void assert_finding(const char *text, const char *size, const char *code,
 
 	check_text(&c, text, size, NULL);
 	for (size_t i = 0; i < c.diags.all.len && !found; i++)
-		if (!strcmp(c.diags.all.at[i].code, code))
-			found = &c.diags.all.at[i];
+		if (!strcmp(c.diags.all.at[i]->code, code))
+			found = c.diags.all.at[i];
 	if (!found)
 		fail_msg("no %s in:\n%s", code, text);
 	assert_says(found, part);
@@ -219,7 +219,7 @@ static void assert_silent(const char *text, const char *size)
 
 	check_text(&c, text, size, NULL);
 	for (size_t i = 0; i < c.diags.all.len; i++)
-		fail_msg("%s: %s", c.diags.all.at[i].code, c.diags.all.at[i].message);
+		fail_msg("%s: %s", c.diags.all.at[i]->code, c.diags.all.at[i]->message);
 	end_check(&c);
 }
 
@@ -289,8 +289,8 @@ static void follow_advice(const char *text, const char *labels)
 	add_with_rules(&changed, text, "unset: []");
 	check_text(&c, sb_text(&changed), "3x3", NULL);
 	for (size_t i = 0; i < c.diags.all.len; i++)
-		if (!strcmp(c.diags.all.at[i].code, "FL601"))
-			hint = c.diags.all.at[i].hint;
+		if (!strcmp(c.diags.all.at[i]->code, "FL601"))
+			hint = c.diags.all.at[i]->hint;
 	if (!hint || !strstr(hint, labels))
 		fail_msg("not '%s', but: %s", labels, hint ? hint : "no advice");
 	add_recommended_lines(&lines, hint);
@@ -299,8 +299,10 @@ static void follow_advice(const char *text, const char *labels)
 	end_check(&c);
 	check_text(&c, sb_text(&changed), "3x3", NULL);
 	for (size_t i = 0; i < c.diags.all.len; i++)
-		if (c.diags.all.at[i].severity != SEVERITY_NOTE || !strcmp(c.diags.all.at[i].code, "FL608"))
-			fail_msg("%s: %s\n%s", c.diags.all.at[i].code, c.diags.all.at[i].message, sb_text(&changed));
+		if (c.diags.all.at[i]->severity != SEVERITY_NOTE ||
+		    !strcmp(c.diags.all.at[i]->code, "FL608"))
+			fail_msg("%s: %s\n%s", c.diags.all.at[i]->code, c.diags.all.at[i]->message,
+			         sb_text(&changed));
 	end_check(&c);
 }
 
@@ -403,10 +405,10 @@ static void failed_domains__still_count(void **state)
 		check_text(&c, found[i].text, found[i].size, NULL);
 		DIAG_REMOVE(d, &c.diags, !strcmp(d->code, "FL601")); /* two nodes are too few */
 		assert_int_equal(c.diags.all.len, 1);
-		assert_string_equal(c.diags.all.at->code, "FL608");
-		assert_int_equal(c.diags.all.at->pos.line, 12);
-		assert_says(c.diags.all.at, found[i].message);
-		assert_string_equal(c.diags.all.at->hint, found[i].hint);
+		assert_string_equal(c.diags.all.at[0]->code, "FL608");
+		assert_int_equal(c.diags.all.at[0]->pos.line, 12);
+		assert_says(c.diags.all.at[0], found[i].message);
+		assert_string_equal(c.diags.all.at[0]->hint, found[i].hint);
 		end_check(&c);
 	}
 	for (size_t i = 0; i < sizeof(silent) / sizeof(*silent); i++)
@@ -471,7 +473,7 @@ static void racks__are_recommended_for_cassandra(void **state)
 	assert_finding(CASSANDRA("", ""), "3x3", "FL601", "nodeAffinityLabels: {topology.kubernetes.io/zone: ZONE}");
 	check_text(&c, CASSANDRA(", racks: [" RACK("1") ", " RACK("2") ", " RACK("3") "]", ""), "3x3", NULL);
 	for (size_t i = 0; i < c.diags.all.len; i++)
-		assert_int_equal(c.diags.all.at[i].severity, SEVERITY_NOTE);
+		assert_int_equal(c.diags.all.at[i]->severity, SEVERITY_NOTE);
 	end_check(&c);
 }
 
@@ -727,7 +729,7 @@ static void zones__have_the_names_of_the_manifests(void **state)
 	check_text(&c, STATEFUL_SET("", "3", "containers: [{image: etcd}], nodeSelector: {topology.kubernetes.io/zone: eu-b}"), "3x3",
 	           NULL);
 	assert_int_equal(c.diags.all.len, 1);
-	assert_says(c.diags.all.at, "all in eu-b");
+	assert_says(c.diags.all.at[0], "all in eu-b");
 	end_check(&c);
 	assert_silent("apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {name: a}\nspec: {cephVersion: {}, mon: {count: 5, "
 	              "zones: [{name: a}, {name: zone-1}, {name: c}]}}\n", "3x3");
@@ -788,7 +790,7 @@ static bool check_limit(const char *image, uint32_t replicas, const char *limit,
 	               "{app: db}}, ", limit);
 	check_text(&c, sb_text(&text), "3x3", NULL);
 	for (size_t i = 0; i < c.diags.all.len; i++) {
-		const struct diag *d = &c.diags.all.at[i];
+		const struct diag *d = c.diags.all.at[i];
 		const char *advice = d->hint ? strstr(d->hint, "maxUnavailable: ") : NULL;
 
 		if (strcmp(d->code, "FL602") != 0 && strcmp(d->code, "FL606") != 0)
@@ -978,7 +980,7 @@ static void assert_only_lone_pod(const char *text, const char *size)
 
 	check_text(&c, text, size, NULL);
 	assert_int_equal(c.diags.all.len, 1);
-	assert_string_equal(c.diags.all.at->code, "FL612");
+	assert_string_equal(c.diags.all.at[0]->code, "FL612");
 	end_check(&c);
 }
 
@@ -1088,8 +1090,8 @@ static void failures_of_deployments__are_warnings(void **state)
 		sb_addf(&text, "%s%s", apps, all[i].text);
 		check_text(&c, sb_text(&text), "3x3", NULL);
 		assert_int_equal(c.diags.all.len, 1);
-		assert_string_equal(c.diags.all.at->code, "FL601");
-		assert_int_equal(c.diags.all.at->severity, all[i].severity);
+		assert_string_equal(c.diags.all.at[0]->code, "FL601");
+		assert_int_equal(c.diags.all.at[0]->severity, all[i].severity);
 		end_check(&c);
 	}
 }
@@ -1198,7 +1200,8 @@ static void failed_domains__count_beside_a_canary(void **state)
 	              POD("q", "db", OWNER("ReplicaSet", "db"), "nodeName: b, " SPREAD)
 	              POD("r", "db", OWNER("ReplicaSet", "canary"), "nodeName: b"));
 	assert_int_equal(c.diags.all.len, 1);
-	assert_non_null(strstr(c.diags.all.at->message, "at least 1 of 2 pods of 'db' can't restart"));
+	assert_non_null(
+		strstr(c.diags.all.at[0]->message, "at least 1 of 2 pods of 'db' can't restart"));
 	end_check(&c);
 }
 
@@ -1329,8 +1332,8 @@ static void incomplete_resources_of_operators__get_a_note(void **state)
 
 		check_text(&c, texts[i], "3x3", NULL);
 		assert_int_equal(c.diags.all.len, 1);
-		assert_string_equal(c.diags.all.at->code, "FL605");
-		assert_non_null(strstr(c.diags.all.at->message, "it counts as a patch"));
+		assert_string_equal(c.diags.all.at[0]->code, "FL605");
+		assert_non_null(strstr(c.diags.all.at[0]->message, "it counts as a patch"));
 		end_check(&c);
 	}
 	assert_silent("apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {name: a}\nspec: {external: {enable: true}}\n", "3x3");

@@ -110,7 +110,7 @@ static void assert_found(const struct folder *f, const char *expected)
 	struct strbuf sb = {0};
 
 	for (size_t i = 0; i < f->diags.all.len; i++) {
-		const struct diag *d = &f->diags.all.at[i];
+		const struct diag *d = f->diags.all.at[i];
 		const char *name = source_file(&f->source, d->pos.file)->name;
 
 		if (!strncmp(name, f->path, strlen(f->path)))
@@ -264,8 +264,8 @@ static void syntax_errors__stand_in_their_own_file(void **state)
 	put(f, "a.yaml", "faultline: 1\ninclude: b.yaml\nservices: {t: {replicas: [n9]}}\n");
 	load(f, "a.yaml");
 	assert_int_equal(f->diags.all.len, 1);
-	assert_string_equal(f->diags.all.at[0].code, "FL001");
-	assert_string_equal(name_of(f, f->diags.all.at[0].pos), "b.yaml");
+	assert_string_equal(f->diags.all.at[0]->code, "FL001");
+	assert_string_equal(name_of(f, f->diags.all.at[0]->pos), "b.yaml");
 }
 
 static void a_name__is_one_in_all_files(void **state)
@@ -280,8 +280,8 @@ static void a_name__is_one_in_all_files(void **state)
 	assert_found(f, "a.yaml:3:12 FL026 duplicate key 'us'\na.yaml:4:12 FL026 duplicate key 's'\na.yaml:5:10 FL026 "
 	                "duplicate key 'feed'\na.yaml:6:11 FL026 duplicate key 'az'\na.yaml:7:11 FL026 duplicate key "
 	                "'mine'\n");
-	assert_string_equal(name_of(f, f->diags.all.at[0].also), "topology.yaml");
-	assert_string_equal(name_of(f, f->diags.all.at[1].also), "b.yaml");
+	assert_string_equal(name_of(f, f->diags.all.at[0]->also), "topology.yaml");
+	assert_string_equal(name_of(f, f->diags.all.at[1]->also), "b.yaml");
 }
 
 static void keys_that_one_says_for_all__agree(void **state)
@@ -293,7 +293,7 @@ static void keys_that_one_says_for_all__agree(void **state)
 	put(f, "a.yaml", "faultline: 1\ninclude: topology.yaml\nlevels: [region, node]\n");
 	load(f, "a.yaml");
 	assert_found(f, "a.yaml:3:9 FL082 'levels' differs from the other included files\n");
-	assert_string_equal(name_of(f, f->diags.all.at[0].also), "topology.yaml");
+	assert_string_equal(name_of(f, f->diags.all.at[0]->also), "topology.yaml");
 }
 
 static void circles__are_refused(void **state)
@@ -394,8 +394,9 @@ static void a_text_that_is_no_file__includes_only_what_was_kept(void **state)
 
 	source_from_text(&f->source, "a.yaml", text, strlen(text));
 	assert_int_equal(load_model(&f->source, &f->diags, &f->model), LOAD_FAILED);
-	assert_string_equal(f->diags.all.at[0].message,
-	                    "'b.yaml' can't be included: standard input has no directory to include files from");
+	assert_string_equal(
+		f->diags.all.at[0]->message,
+		"'b.yaml' can't be included: standard input has no directory to include files from");
 	forget(f);
 	source_from_text(&f->source, "a.yaml", text, strlen(text));
 	assert_true(source_add_included(&f->source, &(struct inclusion){ 0, 1, "b.yaml" }, "b.yaml", b, strlen(b)));
@@ -467,8 +468,8 @@ static void too_many_files__are_reported_once_with_the_limit(void **state)
 	source.provider = &any;
 	assert_int_equal(load_model(&source, &diags, &m), LOAD_FAILED);
 	assert_int_equal(diags.all.len, 1);
-	assert_int_equal(diags.all.at[0].pos.line, 2 + 4096);
-	assert_non_null(strstr(diags.all.at[0].message, "more than 4096 files"));
+	assert_int_equal(diags.all.at[0]->pos.line, 2 + 4096);
+	assert_non_null(strstr(diags.all.at[0]->message, "more than 4096 files"));
 	source_release(&source);
 	diag_release(&diags);
 	sb_release(&text);

@@ -600,7 +600,7 @@ static void explain(const struct wrong *w, const struct diag *d)
 
 static bool is_as_expected(const struct wrong *w, const struct diag_list *dl)
 {
-	const struct diag *d = dl->all.at;
+	const struct diag *d = dl->all.at[0];
 
 	return dl->all.len == 1 && !strcmp(d->code, w->code) && d->pos.line == w->line && d->pos.col == w->col &&
 	       strstr(d->message, w->message) && (!w->hint ||
@@ -618,10 +618,10 @@ static void wrong_files__are_refused_with_code_place_and_message(void **state)
 		load_as(w->text, strlen(w->text), &dl, LOAD_FAILED, &m);
 		assert_null(m);
 		if (!is_as_expected(w, &dl)) {
-			explain(w, dl.all.len ? &dl.all.at[0] : NULL);
+			explain(w, dl.all.len ? dl.all.at[0] : NULL);
 			for (size_t i = 1; i < dl.all.len; i++)
-				print_error("and %s at %u:%u: %s\n", dl.all.at[i].code, dl.all.at[i].pos.line,
-				            dl.all.at[i].pos.col, dl.all.at[i].message);
+				print_error("and %s at %u:%u: %s\n", dl.all.at[i]->code, dl.all.at[i]->pos.line,
+				            dl.all.at[i]->pos.col, dl.all.at[i]->message);
 			bad++;
 		}
 		diag_release(&dl);
@@ -706,7 +706,7 @@ static void one_wrong_line__gives_one_error_beside_it(void **state)
 				continue;
 			source_from_text(&source, "test", sb_text(&text), text.len);
 			if (load_model(&source, &dl, &m) == LOAD_FAILED) {
-				const struct diag *d = dl.all.at;
+				const struct diag *d = dl.all.at[0];
 
 				if (dl.all.len != 1 || d->pos.line > line + 1 || d->pos.line + 1 < line ||
 				    strstr(d->message, "not valid YAML")) {
@@ -739,7 +739,7 @@ static void several_mistakes__are_all_reported_in_one_run(void **state)
 	diag_sort(&dl);
 	assert_int_equal(dl.all.len, sizeof(codes) / sizeof(*codes));
 	for (size_t i = 0; i < dl.all.len; i++)
-		assert_string_equal(dl.all.at[i].code, codes[i]);
+		assert_string_equal(dl.all.at[i]->code, codes[i]);
 	diag_release(&dl);
 }
 
@@ -755,9 +755,9 @@ static void names_around_a_rule__are_compared(void **state)
 	load_as(text, sizeof(text) - 1, &dl, LOAD_FAILED, &m);
 	diag_sort(&dl);
 	assert_int_equal(dl.all.len, 2);
-	assert_string_equal(dl.all.at[0].message, "'generate' can't be combined with listed shards");
-	assert_string_equal(dl.all.at[1].message, "duplicate key 'b'");
-	assert_int_equal(dl.all.at[1].pos.line, dl.all.at[1].also.line + 4);
+	assert_string_equal(dl.all.at[0]->message, "'generate' can't be combined with listed shards");
+	assert_string_equal(dl.all.at[1]->message, "duplicate key 'b'");
+	assert_int_equal(dl.all.at[1]->pos.line, dl.all.at[1]->also.line + 4);
 	diag_release(&dl);
 }
 
@@ -841,10 +841,11 @@ static void a_foreign_file_named_by_hand__is_explained(void **state)
 		source_from_text(&source, "a.yaml", files[i].text, strlen(files[i].text));
 		load_report_foreign_file(&source, &dl);
 		assert_int_equal(dl.errors, 1 + files[i].others);
-		assert_string_equal(dl.all.at[0].code, "FL004");
-		assert_string_equal(dl.all.at[0].message, files[i].message);
-		assert_non_null(strstr(dl.all.at[0].hint, files[i].hint));
-		assert_string_equal(dl.all.at[0].identity, "the file has no key 'faultline' at its top level");
+		assert_string_equal(dl.all.at[0]->code, "FL004");
+		assert_string_equal(dl.all.at[0]->message, files[i].message);
+		assert_non_null(strstr(dl.all.at[0]->hint, files[i].hint));
+		assert_string_equal(dl.all.at[0]->identity,
+		                    "the file has no key 'faultline' at its top level");
 		source_release(&source);
 		diag_release(&dl);
 	}

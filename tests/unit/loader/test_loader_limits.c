@@ -236,7 +236,7 @@ static void assert_only_error(struct strbuf *text, const char *code)
 
 	load_as(sb_text(text), text->len, &diags, LOAD_FAILED, &m);
 	assert_int_equal(diags.all.len, 1);
-	assert_string_equal(diags.all.at[0].code, code);
+	assert_string_equal(diags.all.at[0]->code, code);
 	sb_release(text);
 }
 

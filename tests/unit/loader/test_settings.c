@@ -59,8 +59,8 @@ static void assert_said(const char *text, const char *expected)
 		add(&r.text, " is", &r.said.codes.at[i].severity);
 	}
 	for (size_t i = 0; i < r.diags.all.len; i++)
-		sb_addf(&r.text, "%s@%u:%u %s\n", r.diags.all.at[i].code, r.diags.all.at[i].pos.line,
-		        r.diags.all.at[i].pos.col, r.diags.all.at[i].message);
+		sb_addf(&r.text, "%s@%u:%u %s\n", r.diags.all.at[i]->code, r.diags.all.at[i]->pos.line,
+		        r.diags.all.at[i]->pos.col, r.diags.all.at[i]->message);
 	assert_string_equal(sb_text(&r.text), expected);
 	forget(&r);
 }
@@ -111,9 +111,11 @@ static void what_a_repository_may_not_say__is_said_where_it_can_be(void **state)
 	(void)state;
 	read_text(&r, "rules-time: 1h\nrules-memory: 9000\nfaultline: 1\nfail-on: note\n");
 	assert_int_equal(r.diags.errors, 3);
-	assert_string_equal(r.diags.all.at[0].code, "FL020");
-	assert_string_equal(r.diags.all.at[0].message, ".faultline.yaml can't set the time limit of custom rules");
-	assert_string_equal(r.diags.all.at[0].hint, "use --rules-time on the command line or in FAULTLINE_OPTIONS");
+	assert_string_equal(r.diags.all.at[0]->code, "FL020");
+	assert_string_equal(r.diags.all.at[0]->message,
+	                    ".faultline.yaml can't set the time limit of custom rules");
+	assert_string_equal(r.diags.all.at[0]->hint,
+	                    "use --rules-time on the command line or in FAULTLINE_OPTIONS");
 	assert_string_equal(r.said.fail_on.text, "note");
 	forget(&r);
 }

@@ -254,8 +254,9 @@ static void topologies__keep_what_they_promise(void **state)
 
 		check_model(a, CHECK_MERGED, NULL, &diags);
 		for (size_t d = 0; d < diags.all.len; d++)
-			if (diags.all.at[d].severity == SEVERITY_ERROR)
-				fail_msg("%s:%u: %s", topologies[i], diags.all.at[d].pos.line, diags.all.at[d].message);
+			if (diags.all.at[d]->severity == SEVERITY_ERROR)
+				fail_msg("%s:%u: %s", topologies[i], diags.all.at[d]->pos.line,
+				         diags.all.at[d]->message);
 		diag_release(&diags);
 		analysis_free(a);
 		engine_free(e);

@@ -46,9 +46,10 @@ static void assert_wrong(const char *text, const char *expected)
 	struct strbuf got = {0};
 
 	assert_int_equal(m.diags.all.len, 1);
-	sb_addf(&got, "%u:%u: %s", m.diags.all.at[0].pos.line, m.diags.all.at[0].pos.col, m.diags.all.at[0].message);
-	if (m.diags.all.at[0].hint)
-		sb_addf(&got, " (%s)", m.diags.all.at[0].hint);
+	sb_addf(&got, "%u:%u: %s", m.diags.all.at[0]->pos.line, m.diags.all.at[0]->pos.col,
+	        m.diags.all.at[0]->message);
+	if (m.diags.all.at[0]->hint)
+		sb_addf(&got, " (%s)", m.diags.all.at[0]->hint);
 	assert_string_equal(sb_text(&got), expected);
 	sb_release(&got);
 	forget(&m);
@@ -145,7 +146,7 @@ static void each_default_key__gives_way_to_an_own_one(void **state)
 			sb_addf(&text, "\", name: J}\n");
 			m = make(sb_text(&text));
 			if (m.diags.errors)
-				fail_msg("%s%s", sb_text(&text), m.diags.all.at[0].message);
+				fail_msg("%s%s", sb_text(&text), m.diags.all.at[0]->message);
 			assert_int_equal(command_in(&m.p, own)->keys[0], c->keys[i]);
 			assert_int_equal(command_in(&m.p, "name")->keys[0], 'J');
 			for (const struct ui_command *other = m.p.commands; other->name; other++)

@@ -74,7 +74,7 @@ static void find_missed(struct opened *o, bool *shards, uint32_t *ret_findings)
 	check_model(a, CHECK_EACH_SHARD, NULL, &diags);
 	suppress_findings(&diags, &remarks, &all, &suppressed);
 	for (size_t i = 0; i < diags.all.len; i++) {
-		const struct diag *d = &diags.all.at[i];
+		const struct diag *d = diags.all.at[i];
 
 		if (d->severity != SEVERITY_ERROR || !strchr("123", d->code[2]))
 			continue;

@@ -252,8 +252,8 @@ static void assert_loads_alike(struct source *a, struct source *b)
 	assert_int_equal(load_model(a, &of_a, &m), load_model(b, &of_b, &n));
 	assert_int_equal(of_a.all.len, of_b.all.len);
 	for (size_t i = 0; i < of_a.all.len; i++) {
-		assert_string_equal(of_a.all.at[i].message, of_b.all.at[i].message);
-		assert_memory_equal(&of_a.all.at[i].pos, &of_b.all.at[i].pos, sizeof(struct src_pos));
+		assert_string_equal(of_a.all.at[i]->message, of_b.all.at[i]->message);
+		assert_memory_equal(&of_a.all.at[i]->pos, &of_b.all.at[i]->pos, sizeof(struct src_pos));
 	}
 	assert_int_equal(m != NULL, n != NULL);
 	if (m) {

@@ -304,9 +304,9 @@ static bool misses_required_failure(const struct loaded_estate *l, uint32_t serv
 
 static bool is_broken_anyway(const struct compared_side *side)
 {
-	VEC_EACH(d, &side->findings.all)
-		if (!strcmp(d->code, "FL203") || !strcmp(d->code, "FL404"))
-			return true;
+	DIAG_EACH(d, &side->findings)
+	if (!strcmp(d->code, "FL203") || !strcmp(d->code, "FL404"))
+		return true;
 	return false;
 }
 

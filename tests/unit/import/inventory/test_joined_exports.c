@@ -87,7 +87,8 @@ static char *imported(const struct choice *chosen, size_t n)
 		fclose(out);
 	}
 	if (!yaml)
-		fail_msg("%s: %s", chosen->file, diags.all.len ? diags.all.at[diags.all.len - 1].message : "refused");
+		fail_msg("%s: %s", chosen->file,
+		         diags.all.len ? diags.all.at[diags.all.len - 1]->message : "refused");
 	inventory_release(&inv);
 	diag_release(&diags);
 	for (size_t i = 0; i < n; i++)

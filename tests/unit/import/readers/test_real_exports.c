@@ -222,7 +222,8 @@ static struct result import_files(const char *state, const char *files)
 static bool has_message(const struct diag_list *diags, const char *part)
 {
 	for (size_t i = 0; i < diags->all.len; i++)
-		if (strstr(diags->all.at[i].message, part) || (diags->all.at[i].hint && strstr(diags->all.at[i].hint, part)))
+		if (strstr(diags->all.at[i]->message, part) ||
+		    (diags->all.at[i]->hint && strstr(diags->all.at[i]->hint, part)))
 			return true;
 	return false;
 }
@@ -248,7 +249,7 @@ static void each_format__gives_what_was_so(void **state)
 				print_error("%s, %s:\n%s\nnot\n%s\n", samples[i].state, sb_text(&files), r.text.len ? sb_text(&r.text) : "(refused)",
 				            samples[i].expected ? samples[i].expected : "(refused)");
 				for (size_t k = 0; k < r.diags.all.len; k++)
-					print_error("  %s: %s\n", r.diags.all.at[k].code, r.diags.all.at[k].message);
+					print_error("  %s: %s\n", r.diags.all.at[k]->code, r.diags.all.at[k]->message);
 				wrong++;
 			}
 			sb_release(&r.text);

@@ -69,7 +69,7 @@ static void quantities__are_read_as_kubernetes_does(void **state)
 		if (!r.failed)
 			fail_msg("'%s' is accepted", wrong[i]);
 		assert_int_equal(amount_of(found, "cpu"), 1000);
-		assert_int_equal(r.diags.all.at->pos.line, 2);
+		assert_int_equal(r.diags.all.at[0]->pos.line, 2);
 		end_read(&r);
 	}
 	struct read r = {0};

@@ -196,8 +196,9 @@ static bool follow(struct scheduler_plan *p, const struct diag *d, const char *t
 static const struct diag *find_failure(const struct planned *p)
 {
 	for (size_t i = 0; i < p->diags.all.len; i++)
-		if (!strcmp(p->diags.all.at[i].code, "FL601") && !strcmp(p->diags.all.at[i].service, "db"))
-			return &p->diags.all.at[i];
+		if (!strcmp(p->diags.all.at[i]->code, "FL601") &&
+		    !strcmp(p->diags.all.at[i]->service, "db"))
+			return p->diags.all.at[i];
 	return NULL;
 }
 

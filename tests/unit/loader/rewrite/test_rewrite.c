@@ -36,8 +36,9 @@ static struct model *loaded(struct source *source)
 	struct model *m = NULL;
 
 	if (load_model(source, &diags, &m) != LOAD_OK)
-		fail_msg("%u:%u: %s\n%s", diags.all.len ? diags.all.at[0].pos.line : 0, diags.all.len ? diags.all.at[0].pos.col : 0,
-		         diags.all.len ? diags.all.at[0].message : "not ours", source->text);
+		fail_msg("%u:%u: %s\n%s", diags.all.len ? diags.all.at[0]->pos.line : 0,
+		         diags.all.len ? diags.all.at[0]->pos.col : 0,
+		         diags.all.len ? diags.all.at[0]->message : "not ours", source->text);
 	diag_release(&diags);
 	return m;
 }

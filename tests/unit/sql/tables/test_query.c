@@ -505,7 +505,7 @@ static void evaluate_within(const char *yaml, const struct sql_limits *limits, s
 	engine_free(e);
 	diags->cap = 0;
 	for (size_t i = 0; i < diags->all.len; i++) { /* findings remain valid after the model was freed */
-		struct diag *d = &diags->all.at[i];
+		struct diag *d = diags->all.at[i];
 
 		d->service = d->service ? arena_strdup(&diags->arena, d->service) : NULL;
 		d->shard = d->shard ? arena_strdup(&diags->arena, d->shard) : NULL;
@@ -546,7 +546,7 @@ static void a_rule__has_a_finding_for_each_row_at_its_place(void **state)
 		sb_addf(&yaml, SOME_PLACE "  r: {%s}\n", rows[i].rule);
 		judge(sb_text(&yaml), &diags);
 		assert_int_equal(diags.all.len, 1);
-		d = &diags.all.at[0];
+		d = diags.all.at[0];
 		assert_string_equal(d->code, "FL501");
 		assert_string_equal(d->rule, "r");
 		assert_string_equal(d->message, rows[i].message);
@@ -586,10 +586,10 @@ static void a_rule_that_is_wrong_or_has_no_end__is_told_at_its_line(void **state
 		sb_addf(&yaml, SOME_PLACE "  r: {%s}\n", rows[i].rule);
 		judge(sb_text(&yaml), &diags);
 		assert_int_equal(diags.all.len, 1);
-		assert_string_equal(diags.all.at[0].message, rows[i].message);
-		assert_string_equal(diags.all.at[0].code, rows[i].code);
-		assert_int_equal(diags.all.at[0].pos.line, 11);
-		assert_int_equal(diags.all.at[0].severity, SEVERITY_ERROR);
+		assert_string_equal(diags.all.at[0]->message, rows[i].message);
+		assert_string_equal(diags.all.at[0]->code, rows[i].code);
+		assert_int_equal(diags.all.at[0]->pos.line, 11);
+		assert_int_equal(diags.all.at[0]->severity, SEVERITY_ERROR);
 		diag_release(&diags);
 		sb_release(&yaml);
 	}
@@ -603,9 +603,10 @@ static void a_rule_with_too_many_rows__says_so(void **state)
 	judge(SOME_PLACE "  r: {severity: note, sql: WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t) SELECT n FROM t}\n",
 	      &diags);
 	assert_int_equal(diags.notes, 1001);
-	assert_string_equal(diags.all.at[1000].code, "FL502");
-	assert_string_equal(diags.all.at[1000].message, "custom rule 'r' returned more than 1000 rows; the rest are "
-	                                                "omitted");
+	assert_string_equal(diags.all.at[1000]->code, "FL502");
+	assert_string_equal(diags.all.at[1000]->message,
+	                    "custom rule 'r' returned more than 1000 rows; the rest are "
+	                    "omitted");
 	diag_release(&diags);
 }
 
@@ -616,8 +617,9 @@ static void must_say(const char *yaml, const struct sql_limits *limits, const ch
 
 	evaluate_within(yaml, limits, &diags);
 	for (; messages[n]; n++)
-		if (n >= diags.all.len || strcmp(diags.all.at[n].message, messages[n]) != 0)
-			fail_msg("%s\nsays\n%s\nnot\n%s", yaml, n < diags.all.len ? diags.all.at[n].message : "nothing", messages[n]);
+		if (n >= diags.all.len || strcmp(diags.all.at[n]->message, messages[n]) != 0)
+			fail_msg("%s\nsays\n%s\nnot\n%s", yaml,
+			         n < diags.all.len ? diags.all.at[n]->message : "nothing", messages[n]);
 	assert_int_equal(diags.all.len, n);
 	diag_release(&diags);
 }
@@ -680,10 +682,11 @@ static void findings_without_number__are_ended(void **state)
 	evaluate_within(SOME_PLACE "  a: {sql: WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t) SELECT n FROM t}\n"
 	             "  b: {sql: SELECT 1}\n", &limits, &diags);
 	assert_between(diags.all.len, 1000, 20000);
-	assert_string_equal(diags.all.at[diags.all.len - 2].message,
+	assert_string_equal(diags.all.at[diags.all.len - 2]->message,
 	                    "custom rule 'a' was stopped: the findings take too much memory");
-	assert_string_equal(diags.all.at[diags.all.len - 1].message,
-	                    "custom rule 'b' was not run: the rules before it used up the limit for the file");
+	assert_string_equal(
+		diags.all.at[diags.all.len - 1]->message,
+		"custom rule 'b' was not run: the rules before it used up the limit for the file");
 	diag_release(&diags);
 }
 
