@@ -54,7 +54,7 @@ struct domain {
 	str_id name;
 	domain_id parent; /* the root is its own parent */
 	domain_id end;    /* one past the last descendant */
-	uint8_t level;    /* 0 for the root; level n has the name m->levels[n - 1] */
+	uint8_t level;    /* 0 for the root */
 	bool has_managed; /* a provider runs a replica here, on none of the machines that are listed */
 	bool is_hidden;   /* it fills a level that its only child skips */
 	uint8_t evidence; /* what the services say about its level; private to the loader */

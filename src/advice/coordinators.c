@@ -33,7 +33,7 @@ static void add_terms_of_need(struct strbuf *sb, const struct model *m, const st
 	if (need->all || need->says_any)
 		sb_addf(sb, ", of: %s", need->all ? "all" : "any");
 	if (need->level)
-		sb_addf(sb, ", in: %s", m->levels[need->level - 1]);
+		sb_addf(sb, ", in: %s", level_label(m, need->level));
 	if (has_options)
 		sb_addc(sb, '}');
 }

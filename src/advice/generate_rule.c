@@ -166,8 +166,8 @@ static void add_spread(struct strbuf *sb, const struct new_rule *r)
 
 	for (uint32_t level = 1; level <= r->m->nlevels; level++)
 		if (r->placement.most[level])
-			sb_addf(sb, "%s%s: %u", sb->len > start ? ", " : ", spread: {", r->m->levels[level - 1],
-			        (unsigned)r->placement.most[level]);
+			sb_addf(sb, "%s%s: %u", sb->len > start ? ", " : ", spread: {",
+			        level_label(r->m, level), (unsigned)r->placement.most[level]);
 	if (sb->len > start)
 		sb_addc(sb, '}');
 }

@@ -162,7 +162,7 @@ static const struct trial *find_smaller_failure(struct adviser *adviser,
 
 	for (unsigned level = problem->fault->level; has_spare && level && level <= m->nlevels;
 	     level++) {
-		lower.instead = m->levels[level - 1];
+		lower.instead = level_label(m, level);
 		const struct trial *t = strcmp(lower.instead, lower.missed) != 0 ?
 		                            try_survive(adviser, problem, &lower) :
 		                            NULL;

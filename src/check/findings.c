@@ -165,7 +165,7 @@ static void add_released_place(struct strbuf *sb, const struct model *m, place_i
 	const char *level = p < m->ndomains ? "root" : "shared domain";
 
 	if (p != ROOT && p < m->ndomains)
-		level = m->levels[domain_written_depth(m, p) - 1];
+		level = level_label(m, domain_written_depth(m, p));
 	sb_add_phrase(sb, m, "{text %s} {place %u}", level, p);
 }
 

@@ -47,9 +47,9 @@ static int report_empty_levels(const struct model *m, const struct level_set *le
 
 	for (uint32_t level = 1; level <= m->nlevels; level++) {
 		if (m->level_count[level])
-			sb_addf(&used, "%s%s", used.len ? ", " : "", m->levels[level - 1]);
+			sb_addf(&used, "%s%s", used.len ? ", " : "", level_label(m, level));
 		else if (levels->has[level])
-			sb_addf(&empty, "%s'%s'", empty.len ? " or " : "", m->levels[level - 1]);
+			sb_addf(&empty, "%s'%s'", empty.len ? " or " : "", level_label(m, level));
 		any |= levels->has[level] && !level_is_unused(m, level);
 	}
 	if (!any)

@@ -276,7 +276,7 @@ uint8_t find_level(struct loader *l, const char *text, size_t len, struct src_po
 	if (of_domain)
 		add_note(l, d, "it is a domain; a requirement is about every domain of a level");
 	if (meant)
-		add_hint(l, d, "did you mean '%s'?", m->levels[meant - 1]);
+		add_hint(l, d, "did you mean '%s'?", level_label(m, meant));
 	else if (is_kind_of_shared_domain(m, text, len))
 		add_hint(l, d, "write 'shared', which stands for each shared domain of any kind");
 	else if (s.best)

@@ -91,7 +91,7 @@ static const char *name_of_level(const struct translation *t, uint8_t level)
 {
 	if (t->level_words[level])
 		return t->level_words[level];
-	return level == LEVEL_SHARED ? "shared" : t->m->levels[level - 1];
+	return level_label(t->m, level);
 }
 
 static void add_level(struct meant_term *term, uint8_t level)

@@ -25,7 +25,7 @@ static void add_unknown_location(struct loader *l, const domain_id *domains, siz
 {
 	struct model *m = l->builder.model;
 	struct unknown u = location_of_domains(m, domains, n);
-	const char *level = m->levels[u.level - 1];
+	const char *level = level_label(m, u.level);
 	domain_id first = *domains;
 
 	while (domain_has_children(m, first))
@@ -45,7 +45,7 @@ static void add_skipped_level(struct loader *l, const domain_list *hidden)
 {
 	struct model *m = l->builder.model;
 	struct unknown u = location_of_domains(m, hidden->at, hidden->len);
-	const char *level = m->levels[u.level - 1];
+	const char *level = level_label(m, u.level);
 	const char *apart = TEXT(&l->arena, sb_add_level_written_out, m, hidden);
 	const char *as_places = TEXT(&l->arena, sb_add_spelling_as_places, m, hidden);
 

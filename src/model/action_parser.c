@@ -366,7 +366,7 @@ static bool check_member(struct parser *p, const struct action *a)
 	if (m->domains[a->place].level >= deepest)
 		return true;
 	return complain_of(p, p->words[p->at], " is above the level '%s' that the service counts by",
-	                   m->levels[deepest - 1]);
+	                   level_label(m, deepest));
 }
 
 /* ---- slow ---- */

@@ -33,7 +33,7 @@ void sb_add_copy_limits(struct strbuf *sb, const struct model *m, const struct c
 {
 	sb_addc(sb, '{');
 	for (uint8_t i = c->nlimits; i-- > 0;)
-		sb_addf(sb, "%s: %u%s", m->levels[c->limits[i].level - 1], (unsigned)c->limits[i].most,
+		sb_addf(sb, "%s: %u%s", level_label(m, c->limits[i].level), (unsigned)c->limits[i].most,
 		        i ? ", " : "");
 	sb_addc(sb, '}');
 }

@@ -85,7 +85,7 @@ void levels_find_right(const struct model *m, uint8_t ret[MAX_LEVELS + 1])
 
 	memset(ret, 0, MAX_LEVELS + 1);
 	for (uint32_t level = 1; level <= depth && depth < m->nlevels; level++) {
-		const char *called = m->levels[level - 1];
+		const char *called = level_label(m, level);
 
 		for (uint8_t other = 1; other <= depth; other++)
 			if (domain_is_named_for_level(m, path[other], called))
@@ -96,7 +96,7 @@ void levels_find_right(const struct model *m, uint8_t ret[MAX_LEVELS + 1])
 	/* without 'levels', machines can be where zones are looked for */
 	for (uint32_t level = 2; level <= depth && m->default_levels; level++)
 		if (!ret[level] && domain_is_named_as_machine(m, path[level]) &&
-		    strcmp(m->levels[level - 1], "node") != 0)
+		    strcmp(level_label(m, level), "node") != 0)
 			ret[level] = (uint8_t)(level - 1);
 }
 
@@ -122,7 +122,7 @@ static struct level_choice all_levels(const struct model *m)
 
 static bool names_level(const struct model *m, domain_id d, uint8_t level)
 {
-	const char *called = m->levels[level - 1];
+	const char *called = level_label(m, level);
 
 	return domain_is_named_for_level(m, d, called) ||
 	       (!strcmp(called, "node") && domain_is_named_as_machine(m, d));
@@ -131,7 +131,7 @@ static bool names_level(const struct model *m, domain_id d, uint8_t level)
 /* Returns whether a domain inside another is named as usual for a level: rack r1, or az eu-a. */
 static bool suggests_level(const struct model *m, domain_id d, uint8_t level)
 {
-	const char *name = place_name(m, d), *called = m->levels[level - 1];
+	const char *name = place_name(m, d), *called = level_label(m, level);
 	const char *suffix = strrchr(name, '-');
 
 	if (m->domains[d].level == 1)
@@ -171,7 +171,7 @@ static uint32_t rate_levels(const struct model *m, const domain_id *path, const 
 
 	for (uint32_t i = 0; i < x->n; i++) {
 		for (size_t k = 0; k < USUAL_LEVELS && m->default_levels; k++)
-			if (!strcmp(m->levels[x->at[i] - 1], usual_levels[k]))
+			if (!strcmp(level_label(m, x->at[i]), usual_levels[k]))
 				score += level_scores[k];
 		score += names_level(m, path[i + 1], x->at[i]) ? 100 : 0;
 	}
@@ -234,12 +234,12 @@ const char **levels_guess(const struct model *m, struct arena *arena)
 		return NULL;
 	const char **names = arena_alloc(arena, m->nlevels * sizeof(*names));
 	for (uint32_t i = 0; i < n; i++) {
-		names[i] = arena_strdup(arena, m->levels[chosen[i] - 1]);
+		names[i] = arena_strdup(arena, level_label(m, chosen[i]));
 		taken[chosen[i]] = true;
 	}
 	for (uint32_t level = 1; level <= m->nlevels; level++)
 		if (!taken[level])
-			names[n++] = arena_strdup(arena, m->levels[level - 1]);
+			names[n++] = arena_strdup(arena, level_label(m, level));
 	return names;
 }
 
@@ -252,7 +252,7 @@ bool level_is_guessed(const struct model *m, unsigned level)
 
 	if (level > depth || depth == USUAL_LEVELS || names_level(m, path[level], (uint8_t)level))
 		return false;
-	return strcmp(m->levels[level - 1], "region") ||
+	return strcmp(level_label(m, level), "region") ||
 	       !name_is_cloud_region(place_name(m, path[level]));
 }
 
@@ -275,7 +275,7 @@ bool reading_fits_topology(const struct model *m, level_reading reading)
 		return false;
 	reading_list_names(reading, names);
 	for (unsigned level = 1; level <= depth; level++) {
-		if (!strcmp(names[level - 1], m->levels[level - 1]))
+		if (!strcmp(names[level - 1], level_label(m, level)))
 			continue;
 		if (!level_is_guessed(m, level))
 			return false;
@@ -300,7 +300,7 @@ uint8_t level_in_reading(const struct model *m, level_reading reading, uint8_t l
 {
 	if (level == LEVEL_SHARED || !m->level_count[level])
 		return level;
-	const uint8_t other = find_in_reading(reading, m->levels[level - 1]);
+	const uint8_t other = find_in_reading(reading, level_label(m, level));
 
 	return other ? other : level;
 }
@@ -313,7 +313,8 @@ bool reading_fits_file(const struct model *m, level_reading reading)
 		return false;
 	find_used_levels(m, used);
 	for (unsigned level = 1; level <= m->nlevels; level++)
-		if (used[level] && m->level_count[level] && !find_in_reading(reading, m->levels[level - 1]))
+		if (used[level] && m->level_count[level] &&
+		    !find_in_reading(reading, level_label(m, level)))
 			return false;
 	return true;
 }

@@ -122,12 +122,12 @@ static bool names_machine(const char *name)
 
 static bool level_means(const struct model *m, unsigned level, const char *usual)
 {
-	return level && level <= m->nlevels && !strcmp(level_usual_name(m->levels[level - 1]), usual);
+	return level && level <= m->nlevels && !strcmp(level_usual_name(level_label(m, level)), usual);
 }
 
 bool level_has_unknown_kind(const struct model *m, unsigned level)
 {
-	const char *name = m->levels[level - 1];
+	const char *name = level_label(m, level);
 
 	return !has_usual_name(name) && !names_room(name) && !names_machine(name);
 }
@@ -146,7 +146,7 @@ unsigned level_of_all_machines(const struct model *m)
 	const unsigned last = m->nlevels;
 
 	for (unsigned level = 1; level <= last; level++)
-		if (level_means(m, level, "node") || names_machine(m->levels[level - 1]))
+		if (level_means(m, level, "node") || names_machine(level_label(m, level)))
 			return level;
 	return last > 1 && level_has_unknown_kind(m, last) && !level_means(m, last - 1, "region") ?
 	           last :
@@ -166,11 +166,11 @@ bool domain_is_machine_or_part(const struct model *m, domain_id d)
 
 	if (!level || machines)
 		return level && level >= machines;
-	if (names_machine(m->levels[level - 1]))
+	if (names_machine(level_label(m, level)))
 		return true;
 	if (level < m->nlevels && m->level_count[level + 1])
 		return false;
-	return level > 1 && !domain_has_children(m, d) && !has_usual_name(m->levels[level - 1]) &&
+	return level > 1 && !domain_has_children(m, d) && !has_usual_name(level_label(m, level)) &&
 	       !level_means(m, level - 1, "region");
 }
 
@@ -188,7 +188,7 @@ bool domain_is_disk(const struct model *m, domain_id d)
 	static const char *const disks[] = {"drive", "disk", "osd", "device", "ssd", "hdd", "nvme", NULL};
 	const unsigned level = m->domains[d].level;
 
-	return level && (domain_machine(m, d) != d || is_one_of(m->levels[level - 1], disks));
+	return level && (domain_machine(m, d) != d || is_one_of(level_label(m, level), disks));
 }
 
 const char *level_name_for_network(const struct model *m, uint8_t level)

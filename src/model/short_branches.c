@@ -38,7 +38,7 @@ static uint8_t common_written_level(const struct model *m, const domain_list *hi
 
 static void add_one_of_level(struct strbuf *sb, const struct model *m, uint8_t level)
 {
-	const char *noun = level_noun(m->levels[level - 1]);
+	const char *noun = level_noun(level_label(m, level));
 
 	sb_addf(sb, "%s %s", strchr("aeioAEIO", *noun) ? "an" : "a", noun);
 }
@@ -57,7 +57,7 @@ void sb_add_levels_as_read(struct strbuf *sb, const struct model *m, const domai
 	if (domains->len == 1)
 		add_one_of_level(sb, m, level);
 	else
-		sb_add_plural(sb, level ? level_noun(m->levels[level - 1]) : "domain");
+		sb_add_plural(sb, level ? level_noun(level_label(m, level)) : "domain");
 }
 
 void sb_add_skipped_level(struct strbuf *sb, const struct model *m, const domain_list *hidden)
@@ -85,7 +85,7 @@ static void close_parent(struct strbuf *sb, const struct model *m, domain_id par
 void sb_add_level_written_out(struct strbuf *sb, const struct model *m, const domain_list *hidden)
 {
 	const domain_id parent = domain_written_parent(m, *hidden->at);
-	const char *level = m->levels[m->domains[*hidden->at].level - 1];
+	const char *level = level_label(m, m->domains[*hidden->at].level);
 	const size_t spelled = MIN(hidden->len, MAX_SPELLED);
 
 	open_parent(sb, m, parent);

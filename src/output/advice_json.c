@@ -79,7 +79,7 @@ static void json_lacking(struct json *j, const struct lacking_domains *x)
 	if (!x->count)
 		return;
 	json_add(j, "lacks: {service: name %u, level: %s, count: %u, inside: place %u",
-	         j->model->services[x->service].name, j->model->levels[x->level - 1], x->count,
+	         j->model->services[x->service].name, level_label(j->model, x->level), x->count,
 	         x->inside == ROOT ? NO_PLACE : x->inside);
 	json_add(j, "replicas: %u, moves: %u}", x->new_replicas, x->moves);
 }

@@ -13,11 +13,6 @@ void sb_add_name_of_service(struct strbuf *sb, const struct model *m, uint32_t s
 void sb_add_name_of_shard(struct strbuf *sb, const struct model *m, uint32_t shard);
 /* Returns whether the name of a shard alone could be taken for another service, or its shard. */
 bool shard_name_is_ambiguous(const struct model *m, uint32_t shard);
-/* Returns the name of a level, or "shared". It isn't sanitized. */
-static inline const char *level_label(const struct model *m, uint8_t level)
-{
-	return level == LEVEL_SHARED ? "shared" : m->levels[level - 1];
-}
 void sb_add_level(struct strbuf *sb, const struct model *m, uint8_t level);
 /* Adds the level as used in a sentence: "rack", "shared domain", or with `many` "AZs". */
 void sb_add_level_word(struct strbuf *sb, const struct model *m, uint8_t level, bool many);

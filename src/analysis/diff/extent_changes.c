@@ -9,11 +9,11 @@ static const char *word_in_new_file(const struct diff *d, enum diff_side side, c
 	const struct model *own = diff_model(d, side), *new = diff_model(d, DIFF_NEW);
 
 	for (uint32_t level = 1; level <= own->nlevels; level++) {
-		if (strcmp(own->levels[level - 1], word) != 0)
+		if (strcmp(level_label(own, level), word) != 0)
 			continue;
 		if (side == DIFF_NEW)
 			return d->old_level[level] ? word : NULL;
-		return d->new_level[level] ? new->levels[d->new_level[level] - 1] : NULL;
+		return d->new_level[level] ? level_label(new, d->new_level[level]) : NULL;
 	}
 	VEC_EACH(pair, &d->service_renames)
 		if (!strcmp(diff_name_in(own, own->services[pair->at[side]].name), word))

@@ -137,7 +137,7 @@ static uint64_t hash_with_level(const struct diff *d, enum diff_side side, domai
 {
 	const struct model *m = diff_model(d, side);
 	uint8_t was = side == DIFF_NEW ? d->old_level[m->domains[domain].level] : 0;
-	const char *level = was ? diff_model(d, DIFF_OLD)->levels[was - 1] :
+	const char *level = was ? level_label(diff_model(d, DIFF_OLD), was) :
 	                          place_level_name(m, domain);
 
 	return hash_mix(hash_name(m, m->domains[domain].name) + hash_bytes(level, strlen(level)));

@@ -100,7 +100,7 @@ static void pair_by_name(struct diff *d, const struct level_shares *names, bool 
 
 	for (uint8_t is = 1; is <= new->nlevels; is++)
 		for (uint8_t was = 1; was <= old->nlevels; was++) {
-			const char *before = old->levels[was - 1], *now = new->levels[is - 1];
+			const char *before = level_label(old, was), *now = level_label(new, is);
 			bool same = synonyms ? !strcmp(level_usual_name(before), level_usual_name(now)) :
 			                       !strcmp(before, now);
 

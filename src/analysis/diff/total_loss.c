@@ -74,7 +74,7 @@ static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side 
 
 		if (!level || diff_senses_of_shard(d, shard) & c.sense)
 			continue;
-		c.what = arena_printf(&d->arena, "%s failures that lose %s", m->levels[level - 1],
+		c.what = arena_printf(&d->arena, "%s failures that lose %s", level_label(m, level),
 		                      sv->nshards > 1 ? "a whole shard" : "all data");
 		c.at[fragile] = "2";
 		c.at[!fragile] = "3 or more";

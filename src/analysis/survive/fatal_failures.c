@@ -271,7 +271,7 @@ static void add_pattern_name(struct strbuf *sb, const struct fatal_search *s)
 	ARRAY_EACH(slot, s->slots, s->size) {
 		if (slot > s->slots)
 			sb_add(sb, slot->step == slot[-1].step ? " + " : " then ");
-		sb_add(sb, slot->level == LEVEL_SHARED ? "shared" : s->a->model->levels[slot->level - 1]);
+		sb_add(sb, level_label(s->a->model, slot->level));
 	}
 }
 

@@ -45,7 +45,7 @@ static const struct extent *measure_apart(const struct check *c, uint32_t shard)
 	struct extent *extent = extent_new(a);
 
 	do {
-		const char *level = rule.level == LEVEL_SHARED ? "shared" : c->m->levels[rule.level - 1];
+		const char *level = level_label(c->m, rule.level);
 		struct measure together = {MEASURE_TOGETHER, arena_printf(a, "%s with %s", level, other), 0,
 		                           NULL};
 

@@ -128,7 +128,7 @@ static void evaluate_unused_levels(const struct check *c)
 	if (m->default_levels && used == m->nlevels - 1) /* region, az, dc and rack */
 		return;
 	if (used < 2 || used == m->nlevels ||
-	    strcmp(level_usual_name(m->levels[m->nlevels - 1]), "node") != 0)
+	    strcmp(level_usual_name(level_label(m, m->nlevels)), "node") != 0)
 		return;
 	while (m->domains[d].level != used)
 		d++;

@@ -307,7 +307,7 @@ static uint32_t find_wide_replica(const struct check *c, uint32_t shard)
 
 		if (d->end - shard_places(m, shard)[i] > 2 && shard_roles(m, shard)[i] != ROLE_BACKUP &&
 		    !is_above_spread(c->sv, d->level) && !only_requires_whole(c->sv, d->level) &&
-		    (!d->level || strcmp(level_usual_name(m->levels[d->level - 1]), "node") != 0))
+		    (!d->level || strcmp(level_usual_name(level_label(m, d->level)), "node") != 0))
 			break;
 	}
 	return i;
@@ -411,7 +411,7 @@ static bool has_known_domains(const struct check *c, uint32_t shard)
 static void describe_stretch(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
 	uint8_t level = stretched_over_two(c, class_of(c, shard));
-	const char *called = c->m->levels[level - 1], *parameter = c->sv->root_parameter;
+	const char *called = level_label(c->m, level), *parameter = c->sv->root_parameter;
 
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' spans only two {kinds %u}", shard, level);
 	sb_add(&ret->why, "losing one of them stops writes");

@@ -241,7 +241,7 @@ static void measure_level(const struct check *c, const struct placement_class *f
 {
 	const struct spread_requirement *rule = c->context;
 	const struct domain_load load = spread_fullest_domain(f, level);
-	const char *where = level == LEVEL_SHARED ? "shared" : c->m->levels[level - 1];
+	const char *where = level_label(c->m, level);
 	struct arena *a = &c->diags->arena;
 
 	if (rule->kind == SPREAD_AT_LEAST) {

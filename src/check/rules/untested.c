@@ -59,7 +59,7 @@ bool hint_levels(const struct check *c, uint8_t wanted, struct finding_text *w)
 	}
 	sb_add(hint, m->default_levels ? "add 'levels: [" : "change it to 'levels: [");
 	for (uint32_t i = 0; i < n; i++)
-		sb_addf(hint, "%s%s", i ? ", " : "", m->levels[fitting[i] - 1]);
+		sb_addf(hint, "%s%s", i ? ", " : "", level_label(m, fitting[i]));
 	sb_add(hint, "]'");
 	return true;
 }

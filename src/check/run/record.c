@@ -25,11 +25,11 @@ static void add_tolerances(struct saved_check *c, const struct checked_file *fil
 		for (int target = 0; target < TARGETS; target++)
 			for (uint32_t level = 1; level <= m->nlevels; level++)
 				vec_push(&c->tolerances, (struct saved_tolerance){
-					.service = str_text(m->strings, m->services[i].name),
-					.target = target_names[target],
-					.level = m->levels[level - 1],
-					.value = t.at[target][level],
-				});
+											 .service = str_text(m->strings, m->services[i].name),
+											 .target = target_names[target],
+											 .level = level_label(m, level),
+											 .value = t.at[target][level],
+										 });
 	}
 }
 

@@ -125,7 +125,7 @@ static void suspect_local_agent(const struct coordination *c)
 	u->assumes = arena_printf(c->arena, "it can use any server of %s", c->coordinator);
 	u->fix = arena_printf(
 		c->arena, "if it uses its own machine's, write 'needs: {%s: {mode: read-only, in: %s}}'",
-		c->coordinator, b->model->levels[u->level - 1]);
+		c->coordinator, level_label(b->model, u->level));
 }
 
 void suspect_coordinators(struct loader *l, uint32_t service, const struct system *system)

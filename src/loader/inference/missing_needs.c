@@ -324,7 +324,7 @@ static struct unknown describe_spread(struct loader *l, const struct service *s,
 	struct model *m = l->builder.model;
 	const struct copies *c = &s->sem.copies;
 	const struct copy_limit widest = *copies_unconfirmed_limit(c);
-	const char *level = m->levels[widest.level - 1];
+	const char *level = level_label(m, widest.level);
 	const bool has_setting = offers_of(s)->spreads_if;
 	const struct service_facts *facts = facts_of(l, number_of(l, s));
 	struct unknown d = system_unknown(l, system, number_of(l, s), "spread");
@@ -332,7 +332,7 @@ static struct unknown describe_spread(struct loader *l, const struct service *s,
 
 	for (uint8_t i = c->nlimits; i-- > 0;)
 		sb_addf(&text, "%sno %s has more than %u cop%s", text.len ? " and " : "",
-		        m->levels[c->limits[i].level - 1], c->limits[i].most,
+		        level_label(m, c->limits[i].level), c->limits[i].most,
 		        c->limits[i].most > 1 ? "ies" : "y");
 	d.interpretation = INTERPRET_SPREAD;
 	d.is_plausible = true;

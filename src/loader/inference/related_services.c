@@ -47,7 +47,7 @@ static void suspect_routes(struct loader *l, uint32_t service, const struct need
 	if (!level || !count_zones(&l->builder, s, level) ||
 	    count_zones(&l->builder, gateways, level) < 2)
 		return;
-	const char *name = str_text(m->strings, gateways->name), *zone = m->levels[level - 1];
+	const char *name = str_text(m->strings, gateways->name), *zone = level_label(m, level);
 
 	vec_push(&l->unknowns,
 	         (struct unknown){

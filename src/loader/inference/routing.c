@@ -137,7 +137,7 @@ static void assume_routing(struct loader *l, uint32_t service)
 				 .level = (uint8_t)level,
 				 .assumes = arena_printf(&m->arena,
 	                                     "clients are routed to another %s at once; set 'reroute'",
-	                                     m->levels[level - 1]),
+	                                     level_label(m, level)),
 				 .service = service,
 				 .need.service = NO_SERVICE,
 				 .pos = s->pos,

@@ -68,7 +68,7 @@ static void report_apart_from_itself(struct loader *l, const struct raw_apart *r
 	                          shown(l, raw->other.text));
 
 	add_hint(l, d, "to keep its own replicas apart, write 'anti_affinity: %s'",
-	         raw->level == LEVEL_SHARED ? "shared" : m->levels[raw->level - 1]);
+	         level_label(m, raw->level));
 }
 
 void resolve_apart_rules(struct loader *l)

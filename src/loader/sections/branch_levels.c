@@ -118,7 +118,7 @@ static uint8_t level_in_name(const struct level_decision *x, domain_id d, uint8_
 	const struct model *m = &x->written;
 
 	for (uint8_t level = first; level <= x->machines; level++)
-		if (domain_is_named_for_level(m, d, m->levels[level - 1]))
+		if (domain_is_named_for_level(m, d, level_label(m, level)))
 			return level;
 	return 0;
 }

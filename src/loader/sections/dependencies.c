@@ -119,7 +119,7 @@ void check_needs(struct loader *l, uint32_t service)
 			continue;
 		struct diag *d = error_at(l, ABOVE_NEED, r->pos, MSG_REPLICA_ABOVE_NEED,
 		                          shown(l, place_name(m, r->domain)),
-		                          shown(l, m->levels[deepest->level - 1]));
+		                          shown(l, level_label(m, deepest->level)));
 		load_error_also(d, deepest->name.pos, "the dependency");
 	}
 }

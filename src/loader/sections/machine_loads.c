@@ -226,7 +226,7 @@ static void check_entry(struct loader *l, const struct load_entry *entry)
 	struct diag *d = error_at(l, UNKNOWN_WORD, value->pos, MSG_LOAD_NOT_ON_MACHINE,
 	                          outer == ROOT ? "root" : shown(l, place_name(m, outer)));
 	add_hint(l, d, "set the load of machines: '%s', or the level '%s'",
-	         shown(l, place_name(m, machine)), shown(l, m->levels[m->domains[machine].level - 1]));
+	         shown(l, place_name(m, machine)), shown(l, level_label(m, m->domains[machine].level)));
 }
 
 /* All amounts are of one kind. Percentages of machines fit to each. */
@@ -260,7 +260,7 @@ static void report_missing(struct loader *l, domain_id d, const char *key, const
 	                             why);
 
 	add_hint(l, diag, "set it under 'domains', for '%s' or for the level '%s'", name,
-	         shown(l, m->levels[m->domains[d].level - 1]));
+	         shown(l, level_label(m, m->domains[d].level)));
 }
 
 /* What is known about a machine. */
@@ -308,7 +308,8 @@ static void check_service(struct loader *l, const struct service *sv,
 		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 			domain_id d = shard_places(m, shard)[i];
 
-			if (!role_info[shard_roles(m, shard)[i]].holds_live_copy)
+			/* the root stands in for the replicas of a service that has no machine */
+			if (d == ROOT || !role_info[shard_roles(m, shard)[i]].holds_live_copy)
 				continue;
 			add_to_mixture(&most, d, known[d].most);
 			if (sv->load < 0 && known[d].serves)

@@ -220,7 +220,7 @@ static void check_voters(struct loader *l, const struct service *s)
 			level++;
 		if (level > MAX_LEVELS || !role_info[v->role].votes)
 			continue;
-		const char *name = place_name(m, v->domain), *counted = m->levels[level - 1];
+		const char *name = place_name(m, v->domain), *counted = level_label(m, level);
 		struct diag *d = error_at(l, VOTER_ABOVE_LEVEL, v->pos, MSG_VOTER_ABOVE_LEVEL,
 		                          shown(l, name), shown(l, counted));
 		load_error_also(d, s->quorum_pos, "the quorum expressions of this service");

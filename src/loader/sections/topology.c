@@ -494,7 +494,7 @@ static bool report_headings(struct loader *l)
 	                          "the topology is too deep, because headings count as domains");
 
 	load_error_identity(&l->errors, d, message_identity(MSG_BELOW_LAST_LEVEL),
-	                    shown(l, m->levels[m->nlevels - 1]));
+	                    shown(l, level_label(m, m->nlevels)));
 	add_hint(l, d, "remove %s, and keep the domains inside",
 	         TEXT(&l->arena, sb_add_list, headings.at, headings.len, "and"));
 	mark_wrong_shape(l, first, PART_TOPOLOGY);
@@ -519,7 +519,7 @@ static void check_depth(struct loader *l)
 	const char *listed = m->nlevels == 1 ? names_with_commas(l, m->levels[0]) : NULL;
 	struct src_pos pos = listed ? l->levels_pos : l->first_at_level[m->nlevels + 1];
 	struct diag *d = error_at(l, BELOW_LEVELS, pos, MSG_BELOW_LAST_LEVEL,
-	                          shown(l, m->levels[m->nlevels - 1]));
+	                          shown(l, level_label(m, m->nlevels)));
 	if (listed)
 		add_hint(l, d, "separate the levels with ',': [%s]", listed);
 	else if (repeats_upper_name(&l->builder))

@@ -171,7 +171,7 @@ static void check_counted_levels(struct loader *l, const parameter_list *params,
 			return;
 		}
 		struct diag *d = error_at(l, CLASHING_KEYS, p->value.pos, MSG_COPIES_WITH_SCOPED_QUORUM,
-		                          shown(l, p->written), l->builder.model->levels[level - 1]);
+		                          shown(l, p->written), level_label(l->builder.model, level));
 		add_hint(l, d, "list the replicas of each shard under 'shards'");
 		return;
 	}

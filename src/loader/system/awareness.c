@@ -145,7 +145,7 @@ static struct unknown describe_contradiction(struct loader *l, const struct serv
 	return (struct unknown){
 		.id = arena_printf(&m->arena, "%s-anti-affinity", draft->entry.name),
 		.text = arena_printf(&m->arena, "%s has %s, which lets copies share one %s",
-	                         draft->entry.name, quote_setting(l, p), m->levels[level - 1]),
+	                         draft->entry.name, quote_setting(l, p), level_label(m, level)),
 		.assumes = draft->service.nspread ? "it follows its anti-affinity rule" :
 	                                        "it spreads its copies",
 		.worse = "they do",

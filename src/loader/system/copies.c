@@ -140,7 +140,7 @@ static bool set_number(const struct system_use *u, const struct factor *f,
 	count_machines(x, ret->within);
 	if (over && f->n % x->ndomains) {
 		error_at(l, BAD_NUMBER, f->pos, MSG_COPIES_UNEVEN, f->name, f->value, x->ndomains,
-		         l->builder.model->levels[over - 1]);
+		         level_label(l->builder.model, over));
 		return false;
 	}
 	ret->n = over ? f->n / x->ndomains : f->n;
@@ -152,7 +152,7 @@ static bool set_number(const struct system_use *u, const struct factor *f,
 	struct diag *d = ret->within && !over ?
 	                     error_at(l, BAD_NUMBER, f->pos, MSG_COPIES_EXCEED_DOMAIN, f->name,
 	                              f->value, sb_text(&copies),
-	                              l->builder.model->levels[ret->within - 1], x->most,
+	                              level_label(l->builder.model, ret->within), x->most,
 	                              x->most == 1 ? "" : "s") :
 	                     error_at(l, BAD_NUMBER, f->pos, MSG_COPIES_EXCEED_MACHINES, f->name,
 	                              f->value, sb_text(&copies), x->n, x->n == 1 ? "" : "s");

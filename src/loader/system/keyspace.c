@@ -132,7 +132,7 @@ static const char *level_by_count(const struct loader *l, const struct service *
 
 		if (level &&
 		    count_domains_above(&l->builder, s, level, UINT32_MAX, false) == k->datacenters.len)
-			return l->builder.model->levels[level - 1];
+			return level_label(l->builder.model, level);
 	}
 	return NULL;
 }
@@ -146,7 +146,7 @@ static void find_domains(struct loader *l, struct service_draft *draft, const st
 		dc->domain = find_above_replicas(&l->builder, &draft->service, dc->name.text);
 	const unsigned named = level_of_names(m, k);
 	const struct parameter *p = find_parameter(&system->params, level_key);
-	const char *meant = named ? m->levels[named - 1] : level_by_count(l, &draft->service, p, k);
+	const char *meant = named ? level_label(m, named) : level_by_count(l, &draft->service, p, k);
 
 	if (meant)
 		set_key(draft, level_key, (struct scalar){meant, k->key.key});

@@ -125,7 +125,7 @@ static void hint_level(const struct system_use *u, struct diag *d)
 		for (uint32_t level = 1; level <= model->nlevels; level++)
 			if (count_domains_above(&u->l->builder, u->s, level, 2, true) == 2) {
 				add_hint(u->l, d, "set the level that separates the sites: '%s: %s'", p->name,
-				         model->levels[level - 1]);
+				         level_label(model, level));
 				return;
 			}
 	}

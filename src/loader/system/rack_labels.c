@@ -28,6 +28,6 @@ void sb_add_labeled_levels(struct strbuf *sb, const struct model *m, const rack_
 {
 	for (unsigned level = 1; level < m->nlevels; level++)
 		if (labels_follow_level(m, labels, level))
-			sb_addf(sb, "%s,", m->levels[level - 1]);
-	sb_add(sb, m->levels[m->nlevels - 1]);
+			sb_addf(sb, "%s,", level_label(m, level));
+	sb_add(sb, level_label(m, m->nlevels));
 }

@@ -131,7 +131,7 @@ static const char *level_of_parts(const struct system_use *u, uint8_t level)
 	const struct model *m = u->l->builder.model;
 	const uint8_t of_parts = u->site_machines ? m->domains[*u->site_machines->at].level : level + 1;
 
-	return of_parts <= m->nlevels ? m->levels[of_parts - 1] : "part";
+	return of_parts <= m->nlevels ? level_label(m, of_parts) : "part";
 }
 
 void add_replica_system_need(const struct system_use *u)

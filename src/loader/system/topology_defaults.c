@@ -147,7 +147,7 @@ static bool separates_remote_replicas(const struct system *system, const struct 
 
 const char *level_or_root(const struct model *m, unsigned level)
 {
-	return level ? m->levels[level - 1] : "root";
+	return level_label(m, level);
 }
 
 /*
@@ -169,7 +169,7 @@ static const char *level_above(const struct loader *l, const struct system *syst
 	level = level_meant(m, p->value.text, strlen(p->value.text));
 	if (has_remote && has_mere_buildings(l, p, level, s))
 		return level_or_root(m, level_of_system(m, "region"));
-	return level ? m->levels[level - 1] : p->value.text;
+	return level ? level_label(m, level) : p->value.text;
 }
 
 /* ---- all defaults ---- */

@@ -251,7 +251,7 @@ static void add_possible_level(const struct system_use *u, const struct service_
 	if (!level || count_domains_above(&l->builder, u->s, level, 3, false) * 2 >
 	                  l->builder.rolesets.at[l->builder.shards.at[u->s->first_shard].roles].len)
 		return;
-	const char *name = m->levels[level - 1];
+	const char *name = level_label(m, level);
 	struct unknown d = system_unknown(l, u->system, NO_SERVICE, p->name);
 	d.text = arena_printf(&m->arena, "the file doesn't say whether each %s is a %s of %s", name,
 	                      p->name, draft->entry.name);

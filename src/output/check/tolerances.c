@@ -215,7 +215,7 @@ void tolerances_json(struct json *j, const char *key, const struct model *m, str
 		for (enum target target = 0; target < TARGETS; target++) {
 			json_open_object(j, target_names[target]);
 			for (uint32_t level = 1; level <= m->nlevels; level++)
-				json_tolerance(j, m->levels[level - 1], t.at[target][level]);
+				json_tolerance(j, level_label(m, level), t.at[target][level]);
 			json_close(j);
 		}
 		json_close(j);

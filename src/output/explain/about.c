@@ -16,7 +16,7 @@ static void add_default_roles(struct strbuf *sb, const struct model *m, const st
 		        role_info[d->in_order[i]].name);
 	if (d->outside)
 		sb_addf(sb, "%s%s outside the first one's %s", sb->len ? "; " : "",
-		        role_info[d->remote].name, m->levels[d->outside - 1]);
+		        role_info[d->remote].name, level_label(m, d->outside));
 }
 
 /* Adds "3 copies on 5 machines, at most 1 in each rack". */
@@ -29,10 +29,10 @@ static void add_copies(struct strbuf *sb, const struct model *m, const struct se
 	sb_add_phrase(sb, m, "{count %u} [copy|copies] on %u machines", c->all,
 	              shard_size(m, sv->first_shard));
 	if (c->within)
-		sb_addf(sb, ", %u in each %s", c->n, m->levels[c->within - 1]);
+		sb_addf(sb, ", %u in each %s", c->n, level_label(m, c->within));
 	for (uint8_t i = c->nlimits; i-- > 0;)
 		sb_addf(sb, ", at most %u in each %s", c->limits[i].most,
-		        m->levels[c->limits[i].level - 1]);
+		        level_label(m, c->limits[i].level));
 }
 
 static void add_levels(struct strbuf *sb, const struct model *m, const struct service *sv)

@@ -47,7 +47,9 @@ static void tolerance_value(struct sql_cursor *c, uint32_t column, struct sql_ou
 
 	switch (column) {
 	case TOLERANCE_SERVICE: sql_give_int(out, service); break;
-	case TOLERANCE_LEVEL: sql_give_word(out, q->m->levels[level - 1]); break;
+	case TOLERANCE_LEVEL:
+		sql_give_word(out, level_label(q->m, level));
+		break;
 	case TOLERANCE_TARGET: sql_give_word(out, target_names[target]); break;
 	case TOLERANCE_TOLERANCE:
 		if (tolerance_of(q, service)->at[target][level] == TOLERANCE_UNBREAKABLE)

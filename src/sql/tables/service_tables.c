@@ -175,7 +175,9 @@ static void need_value(struct sql_cursor *c, uint32_t column, struct sql_out *ou
 	case NEED_NEEDED: sql_give_int(out, need->service); break;
 	case NEED_MODE: sql_give_word(out, need_mode_names[need->mode]); break;
 	case NEED_OF: sql_give_word(out, need->all ? "all" : "any"); break;
-	case NEED_LEVEL: sql_give_word(out, need->level ? q->m->levels[need->level - 1] : NULL); break;
+	case NEED_LEVEL:
+		sql_give_word(out, need->level ? level_label(q->m, need->level) : NULL);
+		break;
 	}
 }
 

@@ -12,7 +12,7 @@ enum { SIDE_LABEL_W = 4, STOPS_W = 4, SHORTEST_LEVEL_W = 4, MEASURED_TREE_ROWS =
 static const char *level_of_place(const struct model *m, place_id p)
 {
 	if (p < m->ndomains)
-		return m->levels[m->domains[p].level - 1];
+		return level_label(m, m->domains[p].level);
 	return str_text(m->strings, m->shared[p - m->ndomains].kind);
 }
 
@@ -276,7 +276,7 @@ static void add_shown_levels(struct strbuf *sb, const struct ui *ui, const char 
 		if (map->rows.at[i].place < ui->m->ndomains)
 			is_shown[ui->m->domains[map->rows.at[i].place].level] = true;
 	for (unsigned level = 1; level <= ui->m->nlevels; level++) {
-		const char *name = ui->m->levels[level - 1];
+		const char *name = level_label(ui->m, level);
 
 		if (!is_shown[level] && !(sb->len && ui->m->level_count[level]))
 			continue;

@@ -164,7 +164,7 @@ static void put_level_names(const struct ui *ui, struct grid *g)
 	for (int band = 0; band < v->nbands && v->nbands > 1; band++)
 		if (are_cells_blank(g, l->r.x, l->r.y + band, l->plan.names_w - 1))
 			grid_put(g, l->r.x, l->r.y + band, l->plan.names_w - 1, STYLE_FAINT,
-			         ui->m->levels[v->bands[band] - 1]);
+			         level_label(ui->m, v->bands[band]));
 }
 
 void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused)
