@@ -49,7 +49,7 @@ struct outcome_table {
 	uint16_t *sides;                /* see engine/network/partition_sides.h; may be NULL */
 	struct replica_columns columns;
 	struct replica_table replicas;
-	const bool *only;               /* as in the source */
+	bool *only;                     /* a copy of the source's, or NULL */
 	uint32_t *line_of_row;          /* see outcome_line_of */
 	/* used instead of `replicas` by outcome_table_of_shard() */
 	struct shard_snapshot only_snapshot;

@@ -244,7 +244,10 @@ static void complete_table(struct outcome_table *t, const struct outcome_source 
 void outcome_table_init(struct outcome_table *t, const struct outcome_source *source)
 {
 	begin_table(t, source->state);
-	t->only = source->only;
+	if (source->only) {
+		t->only = xcalloc(t->model->nshards + 1ul, sizeof(*t->only));
+		memcpy(t->only, source->only, t->model->nshards * sizeof(*t->only));
+	}
 	fill_replica_table(t);
 	t->line_of_row = merge_rows(t);
 	count_shards(t, source, t->line_of_row);
@@ -281,7 +284,7 @@ void outcome_table_release(struct outcome_table *t)
 {
 	replica_table_release(&t->replicas);
 	replica_columns_release(&t->columns);
-	free_all(t->lines.at, t->flags, t->sides, t->line_of_row);
+	free_all(t->lines.at, t->flags, t->sides, t->line_of_row, t->only);
 }
 
 int outcome_lines_compare(const struct outcome_line *a, const struct outcome_line *b,

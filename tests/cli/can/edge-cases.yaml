@@ -524,3 +524,13 @@
   run: can FILE drain c
   exit: 0
   text: ['^yes']
+
+- name: can-lists-some-shards-of-a-service
+  why: The list of concerned shards is read after the table is built.
+  yaml: |
+    faultline: 1
+    topology: [n1, n2, n3]
+    services: {db: {shards: {p(1..20): [n1], q: [n2]}}}
+  run: can FILE drain n1 --verbose
+  exit: 1
+  text: ['p1, p2, .* p19 and p20']
