@@ -65,6 +65,10 @@ struct suspected_need {
 	str_id name, system; /* that such a service usually has, or 0 */
 };
 
+/* for `verbs` of a gap that any absence of a machine opens */
+#define VERBS_THAT_TAKE_DOWN \
+	(1u << VERB_DRAIN | 1u << VERB_KILL | 1u << VERB_ISOLATE | 1u << VERB_CUT)
+
 #define UNKNOWN_LEVELS "levels" /* the ID of all unknowns about guessed levels */
 /* joins a service and its key in the ID of an unknown about a fact without an effect */
 #define UNKNOWN_STATED "-stated-"

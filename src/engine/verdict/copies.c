@@ -316,6 +316,7 @@ void kinds_begin_step(struct kind_split *s, const struct shard_class *k,
 	s->ncopies = before->ncopies;
 	split_kinds(s, before->kind_of, now);
 	split_placements(s, before, now->partition ? NULL : states);
+	s->incomplete |= k->has_too_many_copies;
 	if (s->states.len)
 		return;
 	/* explanations need some placement */

@@ -1,6 +1,7 @@
 /* apply_system - combines what a service sets with the fields and parameters of its system */
 #include <string.h>
 
+#include "base/bisect.h"
 #include "base/messages.h"
 #include "base/text.h"
 #include "base/work_meter.h"
@@ -197,6 +198,28 @@ static bool sets_copies(const struct system_use *u)
 	return factor && factor->is_set;
 }
 
+/* Puts each failure of the service's machines in doubt, because the model has too many copies. */
+static void suspect_unsimulated_copies(const struct system_use *u)
+{
+	struct loader *l = u->l;
+	struct model *m = l->builder.model;
+	const struct listed_members listed = listed_members_of(&l->builder, u->s->first_shard);
+	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, "copies");
+
+	d.interpretation = INTERPRET_MORE;
+	d.is_plausible = true;
+	d.verbs = VERBS_THAT_TAKE_DOWN;
+	d.text = arena_printf(&m->arena, "a shard of %s has too many copies to simulate (over %u)",
+	                      str_text(m->strings, u->s->name), MAX_COPIES);
+	d.worse = "too many of them are there";
+	d.fix = "list the machines of each shard under 'shards'";
+	d.pos = u->s->pos;
+	d.nmachines = listed.n;
+	d.machines = arena_copy(&m->arena, listed.places, listed.n * sizeof(*d.machines));
+	sort_stable(d.machines, d.nmachines, sizeof(*d.machines), bisect_compare);
+	vec_push(&l->unknowns, d);
+}
+
 /* Sets the roles of the replicas, and the shards or copies if they are a whole cluster. */
 static void place_replicas(struct system_use *u, bool is_list)
 {
@@ -208,8 +231,10 @@ static void place_replicas(struct system_use *u, bool is_list)
 	if (is_list)
 		name_masters(u);
 	set_default_roles(u);
-	if (!is_list || !split_cluster(u, has_roles))
-		set_copies(u, is_list);
+	const bool is_split = is_list && split_cluster(u, has_roles);
+
+	if (!is_split && !set_copies(u, is_list))
+		suspect_unsimulated_copies(u);
 	if (in_zones.n && !sets_copies(u)) {
 		u->s->sem.copies = in_zones;
 		u->s->usual_copies = (struct copies){0};

@@ -49,7 +49,7 @@ void note_chosen_level(const struct system_use *u, const struct service_draft *d
 	d.interpretation = INTERPRET_VALUE;
 	d.is_choice = true;
 	d.assumes = arena_printf(&m->arena, "'%s: %s', from the topology; if not, set '%s: %s'",
-	                         p->name, level_or_root(m, chosen), p->name, other.value.text);
+	                         p->name, level_label(m, chosen), p->name, other.value.text);
 	d.fix = arena_printf(&m->arena, "set '%s' to the level that %s is configured with", p->name,
 	                     u->system->name);
 	d.pos = u->s->pos;

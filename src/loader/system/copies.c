@@ -499,8 +499,10 @@ static struct copies usual_copies(const struct system_use *u, uint32_t usual,
 	bool in_sets = forms_sets(u);
 
 	count_machines(x, c.within);
-	if (x->most <= usual || usual > MAX_COPIES)
+	if (x->most <= usual)
 		return (struct copies){0};
+	if (usual > MAX_COPIES)
+		return (struct copies){.n = usual, .all = usual};
 	if (!all_vote(x, u->s))
 		return c; /* the roles of fewer copies aren't known */
 	if (in_sets)
@@ -601,7 +603,7 @@ static void fix_for_first_shard(const struct system_use *u, const char *name)
 		p->value.text = parameter_text(u, p);
 }
 
-void set_copies(const struct system_use *u, bool is_list)
+static void choose_copies(const struct system_use *u, bool is_list)
 {
 	struct service *s = u->s;
 	const struct builder *b = &u->l->builder;
@@ -634,4 +636,28 @@ void set_copies(const struct system_use *u, bool is_list)
 		set_implied_copies(u, &x);
 	}
 	free(x.in_domain);
+}
+
+/* Returns whether the engine can place these copies, together with the service's backups. */
+static bool can_simulate_copies(const struct system_use *u, const struct copies *copies)
+{
+	const struct builder *b = &u->l->builder;
+
+	if (!copies->all)
+		return true;
+	const uint32_t listed = listed_members_of(b, u->s->first_shard).n;
+	const size_t backups = listed - count_listed_machines(b, u->s) + u->l->backups.len;
+
+	return copies->all + backups <= MAX_COPIES;
+}
+
+bool set_copies(const struct system_use *u, bool is_list)
+{
+	struct service *s = u->s;
+
+	choose_copies(u, is_list);
+	if (can_simulate_copies(u, &s->sem.copies) && can_simulate_copies(u, &s->usual_copies))
+		return true;
+	s->sem.copies = s->usual_copies = (struct copies){0};
+	return false;
 }

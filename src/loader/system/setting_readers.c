@@ -54,7 +54,7 @@ static const char *read_replica_range(struct setting_reader *r, struct parameter
 		copies += *role != ROLE_BACKUP && is_data_node(role_word_of(r->l, *role), r->system);
 	if (is_whole_number(dash + 1) && strtoul(dash + 1, NULL, 10) < copies)
 		copies = strtoul(dash + 1, NULL, 10) + 1;
-	draft->factor.text = arena_printf(&r->l->arena, "%lu", MIN(copies, (unsigned long)MAX_COPIES));
+	draft->factor.text = arena_printf(&r->l->arena, "%lu", copies);
 	draft->factor.pos = p->value.pos;
 	return NULL;
 }

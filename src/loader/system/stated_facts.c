@@ -245,7 +245,7 @@ static void read_lag(const struct stating_service *x, struct fact_reading *ret)
 	ret->fix = arena_printf(&m->arena,
 	                        "if they only follow, add 'remote: {outside: %s, role: standby}'; if "
 	                        "writes wait for them, remove 'lag'",
-	                        level_or_root(m, x->members.site_level));
+	                        level_label(m, x->members.site_level));
 }
 
 /* ---- all keys ---- */

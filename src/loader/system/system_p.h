@@ -405,8 +405,9 @@ struct assumed_setting *add_unused_setting(struct loader *l, const struct system
 /*
  * Sets s->sem.copies and s->usual_copies. Its shards and their roles must be complete. `is_list`:
  * the service lists its machines under `replicas`.
+ * Returns false if there are more than MAX_COPIES. Each machine then counts as having a copy.
  */
-void set_copies(const struct system_use *u, bool is_list);
+bool set_copies(const struct system_use *u, bool is_list);
 /* Returns whether a value of `copies_apart` is three digits, as in SeaweedFS. */
 static inline bool is_replication_code(const char *text)
 {
@@ -1056,7 +1057,6 @@ void take_defaults_from_topology(struct loader *l, const struct system *system,
                                  parameter_list *params, struct service *s);
 /* Returns the name of another level that the file may mean for `p`, or NULL. */
 const char *other_likely_level(const struct system_use *u, const struct parameter *p);
-const char *level_or_root(const struct model *m, unsigned level);
 /* Returns whether the whole value of a field is this parameter. */
 bool is_field_set_by(const struct system *system, enum system_field field,
                      const struct parameter *p);

@@ -145,11 +145,6 @@ static bool separates_remote_replicas(const struct system *system, const struct 
 	       is_field_set_by(system, SYSTEM_OUTSIDE, p);
 }
 
-const char *level_or_root(const struct model *m, unsigned level)
-{
-	return level_label(m, level);
-}
-
 /*
  * Returns the first level of p->above that fits, as the file calls it. Remote replicas are
  * otherwise those in other domains of a level with another name. If there is none, returns "root"
@@ -165,10 +160,10 @@ static const char *level_above(const struct loader *l, const struct system *syst
 	if (!level && has_remote)
 		level = possible_level_above(l, p, s);
 	if (level || p->sites <= 1)
-		return level_or_root(m, level);
+		return level_label(m, level);
 	level = level_meant(m, p->value.text, strlen(p->value.text));
 	if (has_remote && has_mere_buildings(l, p, level, s))
-		return level_or_root(m, level_of_system(m, "region"));
+		return level_label(m, level_of_system(m, "region"));
 	return level ? level_label(m, level) : p->value.text;
 }
 
@@ -284,5 +279,5 @@ const char *other_likely_level(const struct system_use *u, const struct paramete
 	if (rival == chosen || exported_datacenters(l) ||
 	    count_sites(l, u->s, rival) == count_sites(l, u->s, chosen))
 		return NULL;
-	return level_or_root(m, rival);
+	return level_label(m, rival);
 }

@@ -64,7 +64,7 @@ static void make_doubt(struct unknown *d, const struct yaml_node *vital)
 	d->interpretation = INTERPRET_MORE;
 	d->is_plausible = true;
 	d->is_about_members = true;
-	d->verbs = 1u << VERB_DRAIN | 1u << VERB_KILL | 1u << VERB_ISOLATE | 1u << VERB_CUT;
+	d->verbs = VERBS_THAT_TAKE_DOWN;
 	d->spare = count_spare_members(yaml_get(vital, "needs"), d->nmachines);
 	d->worse = yaml_text(yaml_get(vital, "if"));
 	d->fix = yaml_text(yaml_get(vital, "fix"));

@@ -321,6 +321,7 @@ static uint16_t group_copies(const struct model *m, struct shard_class *k,
 			machines += on[i] = class_copy_group(k, sc, i) == group && k->roles[i] == ROLE_VOTER;
 		here = MIN(machines, factor_of_group(m, k, on));
 		enough &= class_copy_room(k, sc, on) >= here;
+		k->has_too_many_copies |= n + here > MAX_COPIES;
 		for (uint32_t i = 0; i < here && n < MAX_COPIES; i++)
 			ret_group[n++] = group;
 	}
@@ -345,7 +346,7 @@ uint16_t class_number_of_interval(const struct shard_class *k, uint16_t backup)
 }
 
 /* Sets the roles and delays of a placement, whose copies are counted, and appends the backups. */
-static void add_backups_to_placement(struct arena *arena, const struct shard_class *k,
+static void add_backups_to_placement(struct arena *arena, struct shard_class *k,
                                      struct shard_class *placed)
 {
 	uint8_t roles[MAX_COPIES] = {ROLE_VOTER};
@@ -353,9 +354,13 @@ static void add_backups_to_placement(struct arena *arena, const struct shard_cla
 
 	for (uint16_t i = 0; i < placed->n; i++)
 		delays[i] = USUAL_DELAY;
-	for (uint16_t i = 0; i < k->n && placed->n < MAX_COPIES; i++) {
+	for (uint16_t i = 0; i < k->n; i++) {
 		if (k->roles[i] != ROLE_BACKUP)
 			continue;
+		if (placed->n == MAX_COPIES) {
+			k->has_too_many_copies = true;
+			break;
+		}
 		delays[placed->n] = own_delay(k->delays, i);
 		roles[placed->n++] = ROLE_BACKUP;
 	}

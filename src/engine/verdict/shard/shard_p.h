@@ -50,6 +50,7 @@ struct shard_class {
 	const uint16_t *nesting; /* [nnesting][n] domains of each level, starting with level 1 */
 	/* class of a single placement if there are fewer copies than replicas: copies_p.h; or NULL */
 	const struct shard_class *placement;
+	bool has_too_many_copies; /* added members have taken it past MAX_COPIES */
 	/* how many of sem->copies.limits apply; 0 if they leave too little room */
 	uint8_t ncopy_limits;
 	/* with `failover: shard`: `own_shard` and `position` are set */
