@@ -490,7 +490,8 @@ static bool wait_for_answers(struct ui *ui, bool idle)
 	bool more = move_work(ui, idle ? QUERY_WAIT_MS : 0);
 
 	for (int i = 0; i < VIEWS; i++)
-		more = background_query_wait(&ui->queries[i], idle && !more ? QUERY_WAIT_MS : 0) || more;
+		more = background_query_wait(ui, &ui->queries[i], idle && !more ? QUERY_WAIT_MS : 0) ||
+		       more;
 	if (idle)
 		requirements_begin(ui);
 	more = fixes_work(ui, idle && shows_fixes(ui), idle && !more ? QUERY_WAIT_MS : 0) || more;

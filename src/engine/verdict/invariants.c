@@ -183,6 +183,11 @@ void engine_assert_invariants(void)
 	asserts_invariants = true;
 }
 
+bool engine_asserts_invariants(void)
+{
+	return asserts_invariants;
+}
+
 void step_assert_invariants(const struct eval *ev)
 {
 	if (!asserts_invariants)

@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "engine/invariants.h"
+
 /* ---- rows ---- */
 
 /* The record and the texts follow, each padded to a multiple of ALIGNMENT bytes. */
@@ -100,19 +102,41 @@ void background_query_start(struct ui *ui, struct background_query *q,
 	q->working = sandbox_start(limits ? limits : &usual, work, ui, &q->why);
 }
 
-bool background_query_wait(struct background_query *q, int ms)
+/* Tells the user that a query has crashed. In a test, this ends the process. */
+static void report_crash(struct ui *ui)
+{
+	static const char message[] = "A background calculation crashed. This is a bug in faultline.";
+
+	ui_say(ui, "%s", message);
+	if (!engine_asserts_invariants())
+		return;
+	fprintf(stderr, "faultline: %s\n", message);
+	abort();
+}
+
+static void finish_query(struct ui *ui, struct background_query *q)
 {
 	static const char *const why[] = {
-		[SANDBOX_LATE] = "it takes too long", [SANDBOX_LARGE] = "it takes too much memory",
+		[SANDBOX_LATE] = "it takes too long",
+		[SANDBOX_LARGE] = "it takes too much memory",
 		[SANDBOX_CRASHED] = "it was ended by a mistake in the program",
 	};
+	struct sandbox_end end = sandbox_finish(q->working);
 
+	if (end.how == SANDBOX_DONE && end.status) /* a sanitizer exits without a signal */
+		end.how = SANDBOX_CRASHED;
+	q->why = why[end.how];
+	q->working = NULL;
+	if (end.how == SANDBOX_CRASHED)
+		report_crash(ui);
+}
+
+bool background_query_wait(struct ui *ui, struct background_query *q, int ms)
+{
 	if (!q->working)
 		return false;
-	if (!sandbox_read(q->working, ms, &q->arrived)) {
-		q->why = why[sandbox_finish(q->working).how];
-		q->working = NULL;
-	}
+	if (!sandbox_read(q->working, ms, &q->arrived))
+		finish_query(ui, q);
 	while (take_row(q))
 		continue;
 	return q->working;

@@ -31,12 +31,12 @@ const char *query_text(const struct background_query *q, size_t row, uint32_t i)
 
 /*
  * Starts `work` in a child process, with the ui as its context. It may modify all memory, because
- * the child has a copy. `limits`: NULL for the usual ones.
+ * the child has a copy, and must return 0. `limits`: NULL for the usual ones.
  */
 void background_query_start(struct ui *ui, struct background_query *q,
                             const struct sandbox_limits *limits, sandbox_work *work);
 /* Waits up to `ms` milliseconds for rows. Returns false when the query has ended. */
-bool background_query_wait(struct background_query *q, int ms);
+bool background_query_wait(struct ui *ui, struct background_query *q, int ms);
 /* Ends the child process, frees the rows, and zeroes `q`. */
 void background_query_end(struct background_query *q);
 

@@ -210,7 +210,7 @@ static void ask_child(struct ui *ui, const forecast_requests *missing)
 		cache->ntaken = 0;
 		background_query_start(ui, &cache->query, NULL, write_forecasts);
 	}
-	const bool has_ended = !background_query_wait(&cache->query, CHILD_WAIT_MS);
+	const bool has_ended = !background_query_wait(ui, &cache->query, CHILD_WAIT_MS);
 
 	for (; cache->ntaken < cache->query.rows.len; cache->ntaken++)
 		vec_push(&cache->known, unpack_forecast(ui, query_record(&cache->query, cache->ntaken)));

@@ -151,7 +151,7 @@ static int run_check(void *context, FILE *out)
 
 	checker->find(checker->with, e, &found);
 	DIAG_EACH(d, &found)
-	write_finding(out, &close, d, find_service(ui, d->service, &last));
+		write_finding(out, &close, d, find_service(ui, d->service, &last));
 	query_write_row(out, close.is_close, close.is_close ? engine_model(e)->nreplicas : 0, NULL, 0);
 	struct unchecked_requirements unchecked = {0};
 	if (!found.all.len)
@@ -174,8 +174,7 @@ static int run_adviser(void *context, FILE *out)
 	checker->find(checker->with, e, &found);
 	if (!checker->is_grader)
 		advise_findings(a, &checker->text, &found);
-	DIAG_EACH(d, &found)
-	{
+	DIAG_EACH(d, &found) {
 		struct strbuf fix = {0};
 
 		sb_add(&fix, d->hint ? d->hint : "");
@@ -293,7 +292,7 @@ bool requirements_wait(struct ui *ui, int ms)
 
 	if (rs->progress != CHECK_RUNS)
 		return rs->progress == CHECK_WANTED;
-	if (background_query_wait(&rs->query, ms))
+	if (background_query_wait(ui, &rs->query, ms))
 		return true;
 	rs->progress = rs->query.why ? CHECK_FAILED : CHECK_DONE;
 	if (rs->progress == CHECK_DONE) {
@@ -327,7 +326,7 @@ bool fixes_work(struct ui *ui, bool are_shown, int ms)
 		background_query_start(ui, &rs->fixes, NULL, run_adviser);
 	if (!rs->fixes.working)
 		return false;
-	if (background_query_wait(&rs->fixes, ms) || rs->fixes.rows.len != rs->all.len)
+	if (background_query_wait(ui, &rs->fixes, ms) || rs->fixes.rows.len != rs->all.len)
 		return true;
 	for (size_t i = 0; i < rs->all.len; i++) {
 		const char *fix = query_text(&rs->fixes, i, 0);

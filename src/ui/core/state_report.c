@@ -231,7 +231,7 @@ bool state_report_work(struct ui *ui, uint32_t budget)
 		return false;
 	if (!r->query.started)
 		background_query_start(ui, &r->query, NULL, write_report);
-	if (background_query_wait(&r->query, CHILD_WAIT_MS))
+	if (background_query_wait(ui, &r->query, CHILD_WAIT_MS))
 		return true;
 	if (r->query.rows.len) {
 		unpack_report(ui, query_record(&r->query, 0));

@@ -57,8 +57,8 @@ static void write_change_row(FILE *out, struct document *doc, const struct model
 static const struct diag *first_miss_of(const struct suggestions *s, uint32_t service)
 {
 	DIAG_EACH(d, &s->missed)
-	if (d->fault && d->fault->service == service)
-		return d;
+		if (d->fault && d->fault->service == service)
+			return d;
 	return NULL;
 }
 
@@ -254,8 +254,7 @@ static bool has_real_advice(const struct suggestions *s, uint32_t service)
 /* Returns whether the fix of any finding edits the service, such as that of one that needs it. */
 static bool is_edited_by_plan(const struct suggestions *s, uint32_t service)
 {
-	DIAG_EACH(d, &s->missed)
-	{
+	DIAG_EACH(d, &s->missed) {
 		const struct advice *first = d->advice && d->advice->n ? d->advice->at : NULL;
 
 		if (first && role_of_advice(first) == CHANGE_PLANNED &&
@@ -270,8 +269,7 @@ static void write_dead_ends(FILE *out, const struct model *m, const struct sugge
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 
-	DIAG_EACH(d, &s->missed)
-	{
+	DIAG_EACH(d, &s->missed) {
 		const char *lacks = d->advice ? d->advice->lacks : NULL;
 
 		if (lacks || !d->fault || !has_real_advice(s, d->fault->service))

@@ -62,7 +62,7 @@ static uint32_t *count_findings(const struct model *m, const struct diag_list *f
 	uint32_t *counts = xcalloc(m->nservices + 1ul, sizeof(*counts));
 
 	DIAG_EACH(d, found)
-	counts[service_of_finding(m, d)] += count_shards_of_finding(d);
+		counts[service_of_finding(m, d)] += count_shards_of_finding(d);
 	return counts;
 }
 
@@ -181,8 +181,7 @@ static void judge_requirements(struct edit_comparison *c, const struct compared_
 	c->record.verdict = is_required ? EDIT_MEETS : EDIT_UNREQUIRED;
 	CLEANUP(free_pointer) uint32_t *missed = count_findings(m, &found);
 
-	DIAG_EACH(d, &found)
-	{
+	DIAG_EACH(d, &found) {
 		uint32_t s = service_of_finding(m, d);
 
 		if (is_about_shard(m, d, c->edit->shard) || stands_for[s] ||

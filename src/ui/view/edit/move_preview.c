@@ -67,7 +67,7 @@ static struct edit_preview read_preview(struct pending_move *move, size_t row)
 bool previews_collect(struct ui *ui, int wait_ms)
 {
 	struct pending_move *move = &ui->pending_move;
-	bool is_running = background_query_wait(&move->query, wait_ms);
+	bool is_running = background_query_wait(ui, &move->query, wait_ms);
 
 	for (; move->nread < move->query.rows.len; move->nread++)
 		vec_push(&move->previews, read_preview(move, move->nread));
