@@ -29,6 +29,18 @@ static bool add_python_escape(struct strbuf *sb, char c, bool is_in_brackets)
 }
 
 /*
+ * Adds a quantifier's last character, and skips the `?` that makes it lazy, which matches the same
+ * names. Returns false for a possessive one.
+ */
+static bool add_python_quantifier(struct strbuf *sb, const char **at)
+{
+	sb_addc(sb, **at);
+	if ((*at)[1] == '?')
+		++*at;
+	return (*at)[1] != '+';
+}
+
+/*
  * Translates the usual subset into POSIX's extended syntax. Returns false for anything else. A
  * leading ^(?!...) becomes a plain group, and sets *ret_lookahead to the length up to its end.
  */
@@ -53,6 +65,9 @@ static bool add_python_pattern(struct strbuf *sb, const char *pattern, size_t *r
 				return false;
 			sb_addc(sb, '(');
 			depth++;
+		} else if (strchr("*+?}", *at)) {
+			if (!add_python_quantifier(sb, &at))
+				return false;
 		} else if (*at == '|' && looks_ahead && !depth) {
 			return false; /* the lookahead wouldn't apply to this alternative */
 		} else if (is_verbose && *at == '#') {

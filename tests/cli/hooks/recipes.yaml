@@ -160,6 +160,16 @@
     config 2 '^(?!(?:examples|tests)/).*yaml' 1
     hook 1 check
     says prod/db-1.yaml
+    for lazy in '^.+?prod/' '^.{1,}?prod/'; do
+      config 2 "$lazy" 1
+      hook 0 check
+      lacks 'all-files'
+    done
+    config 2 '^p.*?d??/' 1
+    hook 1 check
+    config 2 '^.*+/' 1
+    hook 0 check
+    says "can't read the hook's"
     config 2 '(?<!prod)/' 1
     hook 0 check
     says "can't read the hook's"
