@@ -10,6 +10,11 @@ const char *path_file_name(const char *path);
 /* Returns the path without symbolic links, or NULL with errno. The caller frees it. */
 char *path_real(const char *path);
 /*
+ * Returns the file that a write to `path` changes or creates, also through a link whose target
+ * doesn't exist yet. Returns NULL with errno for a loop of links. The caller frees the path.
+ */
+char *path_written_to(const char *path);
+/*
  * Returns the real path of a file's directory, or NULL with errno. The file doesn't have to exist.
  * The caller frees the path.
  */

@@ -2,6 +2,7 @@
 #include "base/path.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -16,6 +17,23 @@ char *path_real(const char *path)
 	if (!real)
 		check_memory();
 	return real;
+}
+
+char *path_written_to(const char *path)
+{
+	char *real = path_real(path), target[PATH_MAX];
+
+	if (real || errno == ELOOP)
+		return real;
+	const ssize_t len = errno == ENOENT ? readlink(path, target, sizeof(target)) : -1;
+	CLEANUP(sb_release) struct strbuf next = {0};
+
+	if (len <= 0)
+		return xstrdup(path);
+	if (*target != '/')
+		sb_addn(&next, path, (size_t)(path_file_name(path) - path));
+	sb_addn(&next, target, (size_t)len);
+	return path_written_to(sb_text(&next));
 }
 
 char *path_directory(const char *path)

@@ -73,7 +73,7 @@ bool replacement_begin(struct replacement *r, const char *path)
 	struct stat old;
 	const bool exists = stat(path, &old) == 0;
 
-	*r = (struct replacement){.path = exists ? path_real(path) : xstrdup(path)};
+	*r = (struct replacement){.path = path_written_to(path)};
 	if (!r->path)
 		return false;
 	sb_addf(&r->temporary, "%s.XXXXXX", r->path);

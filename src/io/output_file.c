@@ -126,9 +126,9 @@ bool output_file_begin(struct output_file *w, const char *path)
 	}
 	if (is_there && access(path, W_OK) != 0)
 		return false;
-	w->path = path_real(path);
+	w->path = path_written_to(path);
 	if (!w->path)
-		w->path = xstrdup(path);
+		return false;
 	w->out = open_next_to(w->path);
 	if (!w->out && is_there)
 		w->out = open_elsewhere();

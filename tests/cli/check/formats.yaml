@@ -771,3 +771,20 @@
   run: check FILE -f json
   exit: 1
   codes: [FL201, FL420]
+
+- name: report-through-a-dangling-link
+  why: A link stays a link, even if its target doesn't exist yet.
+  yaml: |
+    faultline: 1
+    topology: [a, b, c]
+    services: {db: {system: etcd, replicas: [a, b, c]}}
+  shell: |
+    mkdir reports
+    ln -s reports/latest link
+    ln -s report reports/latest
+    faultline check case.yaml -f json=link
+    test -L link -a -L reports/latest
+    grep -q diagnostics reports/report
+    ln -s loop loop
+    faultline check case.yaml -f json=loop || test $? = 3
+    test -L loop
