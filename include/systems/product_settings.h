@@ -7,6 +7,14 @@
 
 #define MAX_SETTING_ROWS 256
 
+/* What the build knows about a row of settings.yaml without parsing it: see setting_rows.awk. */
+struct setting_row {
+	uint32_t start, len;         /* its bytes in the file */
+	const char *const *products; /* its `systems` and `names`, followed by NULL */
+	const int *anchor_rows;      /* the rows that its aliases refer to, followed by -1 */
+};
+extern const struct setting_row setting_rows[]; /* ends with an empty one */
+
 /* Rows of settings.yaml, which live as long as the program. */
 struct product_settings {
 	const struct yaml_node *rows[MAX_SETTING_ROWS];
@@ -15,6 +23,7 @@ struct product_settings {
 
 /* Returns the rows for a product as a file names it, and for its system. Either can be NULL. */
 struct product_settings product_settings_of(const char *name, const struct embedded *system);
+/* Returns all rows. Parsing them takes several times as long as checking a small file. */
 struct product_settings product_settings_of_all(void);
 
 /*

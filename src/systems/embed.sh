@@ -48,7 +48,7 @@ numbered() {
 }
 
 {
-	printf '/* Made by embed.sh: do not edit. */\n#include "import/kind_texts_p.h"\n#include "loader/builtin_systems.h"\n\n'
+	printf '/* Made by embed.sh: do not edit. */\n#include "import/kind_texts_p.h"\n#include "loader/builtin_systems.h"\n#include "systems/product_settings.h"\n\n'
 	n=0
 	rows=
 	for file in "$here"/*.yaml; do
@@ -71,6 +71,9 @@ numbered() {
 	printf 'const struct embedded embedded_awareness = %s;\n\n' "$(entry awareness.yaml awareness)"
 	array product_settings "$settings"
 	printf 'const struct embedded embedded_product_settings = %s;\n\n' "$(entry settings.yaml product_settings)"
+	printf 'const struct setting_row setting_rows[] = {\n'
+	awk -f "$here/setting_rows.awk" "$settings"
+	printf '\t{ 0 },\n};\n\n'
 	array demo "$here/../../topologies/demo.yaml"
 	printf 'const struct embedded embedded_demo = %s;\n\n' "$(entry '<demo>' demo)"
 	array shop "$here/../../topologies/shop.yaml"

@@ -1,4 +1,4 @@
-/* product_settings - reads settings.yaml when it is first needed */
+/* product_settings - parses each row of settings.yaml when it is first needed */
 #include "systems/product_settings.h"
 
 #include <assert.h>
@@ -7,12 +7,58 @@
 #include "base/ascii.h"
 #include "base/strbuf.h"
 #include "base/text.h"
+#include "base/work_meter.h"
 #include "model/assumed_setting.h"
 #include "systems/values_p.h"
 
 static const char *const parts_with_keys[] = {
 	"effects", "tuning", "same", "lists", "detects", "waits", "sections", "keyspaces", "ordinary",
 	"parsed"};
+
+static const char *text_of_row(int row)
+{
+	return embedded_product_settings.text + setting_rows[row].start;
+}
+
+/* Adds the text of a row, after the rows with its anchors. `is_added` is by row. */
+static void add_row_text(struct strbuf *sb, int row, bool *is_added)
+{
+	if (is_added[row])
+		return;
+	is_added[row] = true;
+	for (const int *other = setting_rows[row].anchor_rows; *other >= 0; other++)
+		add_row_text(sb, *other, is_added);
+	sb_addn(sb, text_of_row(row), setting_rows[row].len);
+}
+
+/* Parses rows. This doesn't count as work, or a search would depend on what was loaded before. */
+static const struct yaml_node *parse_rows(struct yaml_tree *tree, const char *text, size_t len)
+{
+	const struct work_meter before = work_done;
+	const struct yaml_node *rows = read_embedded_yaml(tree, embedded_product_settings.name, text,
+	                                                  len);
+
+	work_done = before;
+	return rows;
+}
+
+static const struct yaml_node *parsed_rows[MAX_SETTING_ROWS];
+
+static const struct yaml_node *parse_row(int row)
+{
+	static struct yaml_tree trees[MAX_SETTING_ROWS];
+
+	assert(row < MAX_SETTING_ROWS);
+	if (parsed_rows[row])
+		return parsed_rows[row];
+	CLEANUP(sb_release) struct strbuf text = {0};
+	bool is_added[MAX_SETTING_ROWS] = {false};
+
+	add_row_text(&text, row, is_added);
+	YAML_EACH(last, parse_rows(&trees[row], text.text, text.len))
+		parsed_rows[row] = last;
+	return parsed_rows[row];
+}
 
 struct product_settings product_settings_of_all(void)
 {
@@ -22,11 +68,25 @@ struct product_settings product_settings_of_all(void)
 
 	if (all.nrows)
 		return all;
-	YAML_EACH(row, read_embedded_yaml(&tree, file->name, file->text, file->len)) {
+	YAML_EACH(row, parse_rows(&tree, file->text, file->len)) {
 		assert(all.nrows < MAX_SETTING_ROWS);
-		all.rows[all.nrows++] = row;
+		if (!parsed_rows[all.nrows])
+			parsed_rows[all.nrows] = row;
+		all.rows[all.nrows] = parsed_rows[all.nrows];
+		all.nrows++;
 	}
 	return all;
+}
+
+/* Returns the rows that belong to no product. */
+static struct product_settings general_rows(void)
+{
+	struct product_settings general = {.nrows = 0};
+
+	for (int row = 0; setting_rows[row].len; row++)
+		if (!*setting_rows[row].products)
+			general.rows[general.nrows++] = parse_row(row);
+	return general;
 }
 
 static const struct yaml_node *find_in_row(const struct yaml_node *row, const char *part,
@@ -46,15 +106,31 @@ static bool is_row_of(const struct yaml_node *row, const char *name, const struc
 	return name && find_in_row(row, "names", name);
 }
 
+/* Sets is_named[row] for the rows that have this system or name. It can be NULL. */
+static void mark_rows_naming(const char *name, bool *is_named)
+{
+	for (int row = 0; name && setting_rows[row].len; row++)
+		for (const char *const *product = setting_rows[row].products; *product; product++)
+			is_named[row] |= text_is_same_word(*product, name);
+}
+
 struct product_settings product_settings_of(const char *name, const struct embedded *system)
 {
-	const struct product_settings all = product_settings_of_all();
 	const char *plain = name ? without_vendor(name) : NULL;
 	struct product_settings own = {.nrows = 0};
+	bool is_named[MAX_SETTING_ROWS] = {false};
 
-	ARRAY_EACH(row, all.rows, all.nrows)
-		if (is_row_of(*row, plain, system) || is_row_of(*row, name, NULL))
-			own.rows[own.nrows++] = *row;
+	mark_rows_naming(name, is_named);
+	if (plain != name)
+		mark_rows_naming(plain, is_named);
+	for (const struct embedded *base = system; base; base = system_base(base))
+		mark_rows_naming(base->name, is_named);
+	for (int i = 0; setting_rows[i].len; i++) {
+		const struct yaml_node *row = is_named[i] ? parse_row(i) : NULL;
+
+		if (row && (is_row_of(row, plain, system) || is_row_of(row, name, NULL)))
+			own.rows[own.nrows++] = row;
+	}
 	return own;
 }
 
@@ -146,9 +222,9 @@ const struct yaml_node *product_setting_meaning(const struct yaml_node *setting,
 
 const struct yaml_node *unlisted_setting_meaning(const char *table, const char *key)
 {
-	const struct product_settings all = product_settings_of_all();
+	const struct product_settings general = general_rows();
 	const struct yaml_node *meaning = product_setting_meaning(
-		product_settings_find(&all, "unlisted", table), key);
+		product_settings_find(&general, "unlisted", table), key);
 
 	return yaml_first(meaning) || yaml_is(meaning, "note") ? meaning : NULL;
 }
