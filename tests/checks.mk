@@ -113,10 +113,10 @@ circles: $(LIB)
 # with the lab's recordings run without sanitizers.
 asan: ## run all tests under the address and undefined behavior sanitizers
 	@ASAN_OPTIONS=exitcode=99:$$ASAN_OPTIONS FAULTLINE_CASES=$${FAULTLINE_CASES:-5%} FAULTLINE_SAMPLE=$${FAULTLINE_SAMPLE:-5%} \
-		FAULTLINE_EVERY=$${FAULTLINE_EVERY:-1} $(MAKE) --no-print-directory MODE=asan check
+		$(MAKE) --no-print-directory MODE=asan check
 cov: ## run all tests and print the lines covered
 	@rm -rf build/cov
-	@FAULTLINE_CASES=$${FAULTLINE_CASES:-100%} FAULTLINE_SAMPLE=$${FAULTLINE_SAMPLE:-100%} FAULTLINE_EVERY=1 \
+	@FAULTLINE_CASES=$${FAULTLINE_CASES:-100%} FAULTLINE_SAMPLE=$${FAULTLINE_SAMPLE:-100%} \
 		$(MAKE) --no-print-directory MODE=cov check
 	@sh tests/tools/coverage build/cov
 lint: ## check code, scripts and manuals with the linters that are installed

@@ -20,8 +20,7 @@ static void print_findings(const struct diag_list *findings)
 {
 	unsigned advised = 0, ran_out = 0;
 
-	DIAG_EACH(d, findings)
-	{
+	DIAG_EACH(d, findings) {
 		if (!d->advice || d->severity == SEVERITY_NOTE)
 			continue;
 		advised++;

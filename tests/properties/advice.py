@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from runner.program import Miss, Program, plays_all_cases
+from runner.program import Miss, Program
 
 FILE = "random.yaml"
 SYSTEMS = sorted(path.stem for path in (Path(__file__).parents[2] / "src/systems").glob("*.yaml")
@@ -294,7 +294,5 @@ class Trial:
             follow_can(program, placement, findings, [rng.choice(["drain", "drain", "kill"]), domain])
 
 
-USUAL_SEEDS = "0-1" if plays_all_cases() else "0-0"
-FIRST, LAST = map(int, os.environ.get("ADVICE_SEEDS", USUAL_SEEDS).split("-"))
-STRIDE = 1 if plays_all_cases() or "ADVICE_SEEDS" in os.environ else 3
-CASES = [Trial(system, seed) for seed in range(FIRST, LAST + 1) for system in SYSTEMS[::STRIDE]]
+FIRST, LAST = map(int, os.environ.get("ADVICE_SEEDS", "0-1").split("-"))
+GENERATED = [Trial(system, seed) for seed in range(FIRST, LAST + 1) for system in SYSTEMS]

@@ -11,7 +11,7 @@ import re
 from dataclasses import dataclass
 from typing import Any, Iterator
 
-from runner.program import Miss, Program, plays_all_cases
+from runner.program import Miss, Program, seeds
 
 REGIONS = {region: [region[0] + str(i) for i in (1, 2, 3)] for region in ("east", "west")}
 ZONES = [zone for zones in REGIONS.values() for zone in zones]
@@ -261,4 +261,4 @@ class Trial:
 
 
 ALL_TRIALS = 200
-CASES = [Trial(seed) for seed in range(ALL_TRIALS if plays_all_cases() else 40)]
+GENERATED = [Trial(seed) for seed in seeds(ALL_TRIALS)]

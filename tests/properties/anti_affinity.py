@@ -11,7 +11,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 
 FILE = "random.yaml"
 LEVELS = ["az", "rack", "node"]
@@ -255,4 +255,4 @@ class Trial:
             after_edits(p, ask(program, "suggest")["moves"])
 
 
-CASES = [Trial(seed) for seed in range(number_of_cases(40))]
+GENERATED = [Trial(seed) for seed in seeds(40)]

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Union
 
 from manifest_repositories import HOST, ZONE, resource, workload
-from runner.program import Miss, Program, Skip, number_of_cases
+from runner.program import Miss, Program, Skip, seeds
 
 FILE, BASELINE = "random.yaml", "known.yaml"
 NODES = [zone + number for zone in "abc" for number in "123"]
@@ -176,4 +176,4 @@ class Trial:
             require_verdict(program, now, accepted, "--baseline", BASELINE)
 
 
-CASES = [Trial(seed) for seed in range(number_of_cases(30))]
+GENERATED = [Trial(seed) for seed in seeds(30)]

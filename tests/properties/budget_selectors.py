@@ -73,4 +73,4 @@ def random_case(seed):
 
 
 # Some seeds draw the same selector and labels.
-CASES = list({case.why: case for case in map(random_case, range(40))}.values())
+GENERATED = list({case.why: case for case in map(random_case, range(40))}.values())

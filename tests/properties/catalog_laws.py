@@ -57,15 +57,15 @@ def write_services(program: Program, services: dict[str, Keys]) -> None:
     program.write("f.yaml", HEAD + "".join(lines))
 
 
-def findings_of(program: Program) -> list[Keys]:
-    return list(json.loads(program.run("check", "f.yaml", "--format", "json").out)["files"][0]["diagnostics"])
+def findings_of(program: Program, *options: str) -> list[Keys]:
+    return list(json.loads(program.run("check", "f.yaml", "--format", "json", *options).out)["files"][0]["diagnostics"])
 
 
 def keep_valid(program: Program, services: dict[str, Keys]) -> dict[str, Keys]:
     """Drops the services that don't load, and leaves the file with the others."""
     while services:
         write_services(program, services)
-        lines = {found["line"] for found in findings_of(program) if found["code"] < "FL100" and found["severity"] == "error"}
+        lines = {found["line"] for found in findings_of(program, "--select", "FL0") if found["severity"] == "error"}
         valid = {name: keys for line, (name, keys) in enumerate(services.items(), HEAD.count("\n") + 1) if line not in lines}
         if len(valid) == len(services):
             break
@@ -121,16 +121,19 @@ class OrderOfKeys:
 
 
 class SpellingOfTimes:
-    name, why = "catalog-spelling-of-times", "5m and 300s are the same time, in a setting and in the condition of a row."
+    why = "5m and 300s are the same time, in a setting and in the condition of a row."
+
+    def __init__(self, spellings: list[str]) -> None:
+        self.spellings, self.name = spellings, f"catalog-spelling-of-{spellings[0]}"
 
     def check(self, program: Program) -> None:
         variants = []
         for row in ROWS:
             keys = set(row.get("units", {})) | {"lag", "every"} & set(row.get("with", {}))
-            for key, spellings in itertools.product(sorted(keys), SPELLINGS):
+            for key in sorted(keys):
                 replicas = [*ZONES, {"at": "w1", "role": "backup"}] if key == "every" else ZONES
-                variants.append([design(product_of(row), conditions_of(row) | {key: time}, replicas) for time in spellings])
-        require_same_answers(program, variants, 100)
+                variants.append([design(product_of(row), conditions_of(row) | {key: time}, replicas) for time in self.spellings])
+        require_same_answers(program, variants, 100 // len(SPELLINGS))
 
 
 class NoUnusedMember:
@@ -174,4 +177,4 @@ class DoubtsOnARegion:
             raise Miss(f"only {tried} settings were tried")
 
 
-CASES = [OrderOfKeys(), SpellingOfTimes(), NoUnusedMember(), DoubtsOnARegion()]
+SWEEP = [OrderOfKeys(), *map(SpellingOfTimes, SPELLINGS), NoUnusedMember(), DoubtsOnARegion()]

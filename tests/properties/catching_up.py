@@ -125,4 +125,4 @@ def random_case(s: Source, seed: int) -> CommandTest:
                         "run": s.run() + " --settled", "exit": int(lags), "text": ["(?m)^(no|can't tell):" if lags else "(?m)^yes:"]})
 
 
-CASES = [random_case(source, seed) for source in (REDIS, GALERA, ZOOKEEPER, CONSUL, PATRONI, MONGODB, MYSQL, POSTGRES) for seed in range(4)]
+GENERATED = [random_case(source, seed) for source in (REDIS, GALERA, ZOOKEEPER, CONSUL, PATRONI, MONGODB, MYSQL, POSTGRES) for seed in range(4)]

@@ -111,4 +111,5 @@ class EightyColumns:
             check_text(table, [], [r".{81}", r"(?m)^ {3,8}\S"])
 
 
-CASES = [*map(CommonOptions, all_commands()), SameAnswers(), *map(EightyColumns, sorted(HERE.parent.glob("fixtures/companies/*.yaml")))]
+CASES = [SameAnswers()]
+SWEEP = [*map(CommonOptions, all_commands()), *map(EightyColumns, sorted(HERE.parent.glob("fixtures/companies/*.yaml")))]

@@ -6,7 +6,7 @@ import re
 from typing import Any
 
 import advice
-from runner.program import Program, plays_all_cases
+from runner.program import Program
 
 Json = dict[str, Any]
 REGIONS = {"east": "abc", "west": "w"}
@@ -112,5 +112,5 @@ class Roles:
         advice.require(cells and cells == self.summary(program, {"survive": "[az]"}), "survive changes the summary", cells)
 
 
-SYSTEMS = advice.SYSTEMS[::1 if plays_all_cases() else 10]
-CASES = [*map(Fixes, SYSTEMS), *map(Data, SYSTEMS), *map(Roles, ["a2 b1 c1", "a1 b1 a2", "a1 a2 b1", "a1 b1 b2"])]
+CASES = [*map(Roles, ["a2 b1 c1", "a1 b1 a2", "a1 a2 b1", "a1 b1 b2"])]
+GENERATED = [*map(Fixes, advice.SYSTEMS), *map(Data, advice.SYSTEMS)]

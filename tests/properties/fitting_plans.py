@@ -79,4 +79,4 @@ class OneSystem:
         advice.require(plans > 0, "no failure had a plan", [])
 
 
-CASES = [OneSystem(system) for system in SYSTEMS]
+SWEEP = [OneSystem(system) for system in SYSTEMS]

@@ -6,7 +6,7 @@ from typing import Any
 import yaml
 
 from properties.advice import SYSTEMS, Json, Placement, ask, findings_of, is_invalid, require
-from runner.program import Program, sample_of
+from runner.program import Program
 
 FILES = {path.stem: yaml.load(path.read_text(encoding="utf-8"), getattr(yaml, "CBaseLoader", yaml.BaseLoader))
          for path in (Path(__file__).parents[2] / "src/systems").glob("*.yaml")}
@@ -131,10 +131,10 @@ class Rule:
         self.test(program, self.system)
 
 
-CASES = [Rule(test, system) for test, systems in [
+SWEEP = [Rule(test, system) for test, systems in [
     (daily_copy_is_a_backup, WITH_BACKUPS),
     (notes_do_no_harm, SYSTEMS),
     (own_settings, PRODUCTS),
     (same_for_aliases, [system for system in SYSTEMS if any(spellings_of(system))]),
     (how_fits_role, [system for system in SYSTEMS if "offers" in FILES[system]]),
-] for system in sample_of(systems)]
+] for system in systems]

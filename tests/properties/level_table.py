@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 from typing import Any
 
-from runner.program import Miss, Program, check_text, plays_all_cases
+from runner.program import Miss, Program, check_text, seeds
 
 HERE = Path(__file__).parent
 FILE = "table.yaml"
@@ -216,5 +216,6 @@ class ZoneOptions:
                     check_text(program.run("check", FILE)[1], [rf"\n  [{mark}] db "], [])
 
 
-SEEDS = 100 if plays_all_cases() else 20
-CASES = [*map(Cells, range(SEEDS)), *map(Company, sorted(HERE.parent.glob("fixtures/companies/*.yaml"))), ZoneOptions()]
+CASES = [ZoneOptions()]
+GENERATED = [*map(Cells, seeds(100))]
+SWEEP = [*map(Company, sorted(HERE.parent.glob("fixtures/companies/*.yaml")))]

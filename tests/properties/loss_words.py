@@ -6,7 +6,7 @@ import re
 from typing import Any
 
 from level_table import SYSTEMS, TIME, in_capitals, read_table, seconds_after, without_limit
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 from runner.terminal import run_on_terminal
 
 FILE = "losses.yaml"
@@ -187,5 +187,5 @@ class EachLossHasAReason:
                     raise Miss(f"'{loss}' has no reason")
 
 
-CASES = [*map(AllOrPart, range(number_of_cases(100))), *map(EachLossHasAReason, range(number_of_cases(100))),
-         *map(SameWords, range(number_of_cases(60))), *map(AnyWidth, range(number_of_cases(10)))]
+GENERATED = [*map(AllOrPart, seeds(100)), *map(EachLossHasAReason, seeds(100)),
+             *map(SameWords, seeds(60)), *map(AnyWidth, seeds(10))]

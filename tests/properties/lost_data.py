@@ -3,7 +3,7 @@ import json
 import random
 import re
 
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 
 RACKS = {zone: [f"{zone}{n}" for n in (1, 2, 3)] for zone in "abc"}
 MACHINES = [machine for machines in RACKS.values() for machine in machines]
@@ -54,4 +54,4 @@ class AfterKill:
             raise Miss("the pane doesn't begin with the data, or doesn't say why")
 
 
-CASES = [AfterKill(seed) for seed in range(number_of_cases(100))]
+GENERATED = [AfterKill(seed) for seed in seeds(100)]

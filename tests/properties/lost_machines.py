@@ -32,4 +32,4 @@ class Trial:
                 raise Miss(f"its data is safe without {machines}")
 
 
-CASES = [Trial(name) for name, system in CATALOG.items() if "about" in system and name != "external" and not is_managed(name)]
+SWEEP = [Trial(name) for name, system in CATALOG.items() if "about" in system and name != "external" and not is_managed(name)]

@@ -4,7 +4,7 @@ import random
 import re
 from typing import Any
 
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 
 TOPOLOGY = {"east": {"a": ["a1", "a2"], "b": ["b1", "b2"], "c": ["c1"]}, "west": {"d": ["d1", "d2"], "e": ["e1"]}}
 NODES = [node for zones in TOPOLOGY.values() for nodes in zones.values() for node in nodes]
@@ -70,4 +70,4 @@ class Estate:
             raise Miss(f"the marks are {marks}, and one by one {[found for _, found in each]}")
 
 
-CASES = list(map(Estate, range(number_of_cases(300))))
+GENERATED = list(map(Estate, seeds(300)))

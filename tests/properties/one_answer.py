@@ -536,5 +536,5 @@ class Law:
             raise Miss("\n".join(broken) or "no case applies")
 
 
-CASES = [Law("defaults", law_a), Law("aliases", law_b), Law("surroundings", law_c), Law("positions", law_d),
+SWEEP = [Law("defaults", law_a), Law("aliases", law_b), Law("surroundings", law_c), Law("positions", law_d),
          Law("copies", law_e), Law("exports", law_f), Law("fixes", law_g), Law("summaries", law_h)]

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from advice import require
-from runner.program import Program, plays_all_cases
+from runner.program import Program, seeds
 
 FILE = "estate.yaml"
 STOPPED = r"DOWN|READ-ONLY|NO READS|WAITS"
@@ -199,4 +199,5 @@ class Random:
 
 TESTS = Path(__file__).parents[1]
 FILES = [*sorted(TESTS.glob("fixtures/companies/*.yaml")), *sorted(TESTS.glob("fixtures/estates/*.yaml")), TESTS.parent / "topologies/demo.yaml"]
-CASES = [*map(OfFile, FILES), *map(Random, range(100 if plays_all_cases() else 12))]
+GENERATED = [*map(Random, seeds(100))]
+SWEEP = [*map(OfFile, FILES)]

@@ -8,7 +8,7 @@ import shlex
 from typing import Any
 
 import advice
-from runner.program import Program, number_of_cases, plays_all_cases
+from runner.program import Program, seeds
 
 HEAD = "faultline: 1\nlevels: [region, zone]\ntopology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}\nservices:\n"
 REGIONS = ("east", "west", "north")
@@ -71,9 +71,9 @@ def plans_meet_limits(program: Program, text: str, failing: set[str]) -> None:
     """A survivor comes first, so the way that `check` counts can be the plan's alternative."""
     for region in REGIONS:
         plan = ask(program, "revive", "f.yaml", "kill", region).get("plan", {})
-        restores_instead = any(step["do"] == "restore" and step["rpo_s"] == 3600 for step in plan.get("alternatives", []))
+        restored = {step["service"] for step in plan.get("alternatives", []) if step["do"] == "restore" and step["rpo_s"] == 3600}
         for fate in plan.get("services", []):
-            misses = (fate["misses_rpo"] and not restores_instead) or fate["misses_rto"]
+            misses = (fate["misses_rpo"] and fate["name"] not in restored) or fate["misses_rto"]
             advice.require(not misses or fate["name"] in failing, f"without {region}, the plan misses a limit:\n{text}", fate)
 
 
@@ -147,5 +147,5 @@ class RandomEstate:
         check_laws(program, "".join(random_service(rng, number) for number in range(rng.randint(2, 4))))
 
 
-CASES = [*(OneSystem(system) for system in advice.SYSTEMS[::1 if plays_all_cases() else 8]),
-         *(RandomEstate(seed) for seed in range(number_of_cases(200)))]
+GENERATED = [*(OneSystem(system) for system in advice.SYSTEMS),
+             *(RandomEstate(seed) for seed in seeds(200))]

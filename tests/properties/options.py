@@ -16,7 +16,7 @@ import termios
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from runner.program import LIMIT, Miss, Program, Skip, sample_of
+from runner.program import LIMIT, Miss, Program, Skip
 
 TESTS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..")
 COPIES = {"kafka.yaml": "../topologies/kafka-like.yaml", "shop.yaml": "../topologies/shop.yaml",
@@ -261,4 +261,4 @@ def all_commands() -> list[str]:
         return re.findall(r"\bDO\((\w+)\)", file.read().partition("#define COMMANDS(DO)")[2])
 
 
-CASES = [OptionsCase(f"options-{command}", "an option that is accepted must be read", command) for command in sample_of(all_commands())]
+SWEEP = [OptionsCase(f"options-{command}", "an option that is accepted must be read", command) for command in all_commands()]

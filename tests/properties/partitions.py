@@ -5,7 +5,7 @@ import re
 from typing import Any
 
 import advice
-from runner.program import Program, plays_all_cases
+from runner.program import Program
 
 SITES = {"a": ["a1", "a2"], "b": ["b1", "b2"], "c": ["c1", "c2"]}
 NODES = [node for nodes in SITES.values() for node in nodes]
@@ -97,5 +97,6 @@ class Overlaps:
                 advice.require(named <= partners and bool(named) == bool(partners), "the pair is wrong", shared)
 
 
-SYSTEMS = sorted({*advice.SYSTEMS[::1 if plays_all_cases() else 10], "keepalived", "drbd", "multi-master", "single", "stateless"})
-CASES = [*map(Permission, SYSTEMS), *map(Leaders, SYSTEMS), Overlaps()]
+UNUSUAL = ["drbd", "keepalived", "multi-master", "single", "stateless"]
+CASES = [*map(Permission, UNUSUAL), *map(Leaders, UNUSUAL), Overlaps()]
+GENERATED = [law(system) for law in (Permission, Leaders) for system in advice.SYSTEMS if system not in UNUSUAL]

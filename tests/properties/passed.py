@@ -12,7 +12,7 @@ from typing import Any
 from xml.etree import ElementTree
 
 import yaml
-from runner.program import TOP, Miss, Program, check_text, number_of_cases
+from runner.program import TOP, Miss, Program, check_text, number_of_cases, seeds
 
 FILE = "passed.yaml"
 ZONES = {zone: [f"{zone}{i}" for i in (1, 2, 3)] for zone in "abc"}
@@ -258,6 +258,6 @@ class MetInEachFailure:
                     raise Miss(f"'{key}' of {services[name]} is met, but after {places}: {shard}")
 
 
-CASES = [EmptyKeys(), LimitsWithoutFailures(), TrustedRules(), ContradictedRules(), ContradictedSpread(), Namesakes(),
-         *(NeverSurer(i, 4) for i in range(4)),
-         *map(MetInEachFailure, range(number_of_cases(40)))]
+CASES = [EmptyKeys(), LimitsWithoutFailures(), TrustedRules(), ContradictedRules(), ContradictedSpread(), Namesakes()]
+SWEEP = [NeverSurer(i, 4) for i in range(4)]
+GENERATED = [*map(MetInEachFailure, seeds(40))]

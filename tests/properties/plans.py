@@ -10,7 +10,7 @@ from typing import Any, Callable
 
 from properties.advice import (Json, Placement, ask, findings_of, follow_sarif, is_invalid, random_requirements, require,
                                require_no_harm)
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 
 # each system with its usual numbers of replicas
 ON_NODES = {"etcd": [2, 3, 3, 5], "zookeeper": [3], "stateless": [1, 2, 3], "keepalived": [2], "patroni": [2, 3], "cnpg": [2, 3],
@@ -154,6 +154,5 @@ class Rounds:
             require(finding["severity"] != "error" or says_what_is_lacking(finding), "it stays after two rounds", finding)
 
 
-CASES = [Rounds(seed) for seed in range(number_of_cases(16))]
-if len(CASES) < 40:
-    CASES.append(Rounds(39))  # a fix brings out a problem that one of the first moves prevents
+CASES = [Rounds(39)]  # a fix brings out a problem that one of the first moves prevents
+GENERATED = [Rounds(seed) for seed in seeds(16) if seed != 39]

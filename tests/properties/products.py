@@ -6,7 +6,7 @@ from typing import Any
 
 import yaml
 
-from runner.program import Miss, Program, sample_of
+from runner.program import Miss, Program
 
 FILE = "product.yaml"
 FOLDER = Path(__file__).parents[2] / "src/systems"
@@ -122,6 +122,6 @@ class AmbiguousName:
                 raise Miss(f"{machine} of {size}: the choices say {each}")
 
 
-CASES = [*map(SameAssumptions, sample_of(SYSTEMS)), AnyVersion(),
+SWEEP = [*map(SameAssumptions, SYSTEMS), AnyVersion(),
          *(RealSettings(number, row) for number, row in enumerate(rows("settings.yaml")) if "effects" in row),
          *(AmbiguousName(row) for row in rows("ambiguous.yaml") if {"plain", "likely"} & set(row) and "unreplicated" not in row)]

@@ -6,7 +6,7 @@ import re
 from xml.etree import ElementTree
 
 from properties.passed import FILE, NINE, THREE, Service, catalog_file, expect, findings, loadable, systems, write
-from runner.program import Program, number_of_cases, sample_of
+from runner.program import Program, seeds
 
 LAYOUTS = [THREE, ["a1", "b1"], ["a1", "b1", "a2", "b2"], NINE[:5], NINE[:6], ["a1", "b1", "c1", "b2", "c2", "a2"]]
 
@@ -151,6 +151,6 @@ class Backups:
         expect("s-etcd" in forced - unbounded, "a backup limits what a forced quorum has discarded")
 
 
-CASES = [Restarts(0), *map(Restarts, sample_of(range(1, len(LAYOUTS)))),
-         QuickRestarts(0, 0), QuickRestarts(0, 5), QuickRestarts(5, 5),
-         *map(PatroniChoices, range(number_of_cases(60))), SayingLess(), LimitsOfOthers(), Backups()]
+CASES = [QuickRestarts(0, 0), QuickRestarts(0, 5), QuickRestarts(5, 5), SayingLess(), LimitsOfOthers(), Backups()]
+GENERATED = [*map(PatroniChoices, seeds(60))]
+SWEEP = [*map(Restarts, range(len(LAYOUTS)))]

@@ -3,7 +3,7 @@ import json
 import random
 import shlex
 
-from runner.program import Miss, plays_all_cases
+from runner.program import Miss, seeds
 
 FILE = "random.yaml"
 SITES = {site: [site[0] + str(i) for i in (1, 2, 3)] for site in ("east", "west", "north")}
@@ -139,4 +139,4 @@ class Trial:
         require(steps, "no plan had any step")
 
 
-CASES = [Trial(seed) for seed in range(30 if plays_all_cases() else 6)]
+GENERATED = [Trial(seed) for seed in seeds(30)]

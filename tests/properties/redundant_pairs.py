@@ -4,7 +4,7 @@ import json
 import math
 import random
 
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 
 RACKS = {f"r{r}": [f"n{r}{n}" for n in "ab"] for r in range(1, 5)}
 NODES = [node for nodes in RACKS.values() for node in nodes]
@@ -154,5 +154,5 @@ class Search:
         self.compare(Estate(program, self.seed))
 
 
-CASES = [Search(compare, seed) for compare in (whatif, can, check, anti_affinity, cuts, worst, odds, batches, switches)
-         for seed in range(number_of_cases(40))]
+GENERATED = [Search(compare, seed) for compare in (whatif, can, check, anti_affinity, cuts, worst, odds, batches, switches)
+             for seed in seeds(40)]

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from level_table import FILE, NODES, SITES, random_placement
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 from runner.terminal import run_on_terminal
 
 JOURNALS = Path(__file__).parent.parent / "compat/journals"
@@ -80,6 +80,5 @@ class SavedSession:
             raise Miss("the replay has other results")
 
 
-CASES = [*map(SameAsKill, range(number_of_cases(40))),
-         *(SavedSession(journal, number + 1) for journal in ("version-7-replace", "version-8")
-           for number in range(SavedSession.SESSIONS))]
+CASES = [SavedSession(journal, number + 1) for journal in ("version-7-replace", "version-8") for number in range(SavedSession.SESSIONS)]
+GENERATED = [*map(SameAsKill, seeds(40))]

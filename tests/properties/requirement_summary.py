@@ -4,7 +4,7 @@ import random
 import re
 
 from level_table import FILE, in_capitals, random_placement, read_table, without_limit
-from runner.program import Miss, Program
+from runner.program import Miss, Program, seeds
 
 
 def expect(holds, what):
@@ -75,4 +75,5 @@ class OneScreen:
             expect(("up to 1 s" in read_rows(text)[-1][3]) == (n == 40), "the folded line has the wrong loss")
 
 
-CASES = [*map(Summary, range(30)), OneScreen()]
+CASES = [OneScreen()]
+GENERATED = [*map(Summary, seeds(30))]

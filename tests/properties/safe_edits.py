@@ -7,7 +7,7 @@ import json
 from typing import Any
 
 import advice
-from runner.program import Program, plays_all_cases
+from runner.program import Program
 
 ZONES = {zone: [f"{zone}{i}" for i in (1, 2, 3)] for zone in "abc"}
 SPREAD = ["a1", "b1", "c1"]
@@ -47,4 +47,4 @@ class Improvements:
             advice.require(is_listed == is_new, "whatif disagrees about a new split brain", [old, new, changes])
 
 
-CASES = [Improvements(system) for system in advice.SYSTEMS[::1 if plays_all_cases() else 8]]
+GENERATED = [Improvements(system) for system in advice.SYSTEMS]

@@ -5,7 +5,7 @@ import random
 import re
 
 from level_table import FILE, NODES, SITES, SYSTEMS, seconds_after
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 from single_failures import read_worst_table
 
 
@@ -118,4 +118,4 @@ class Revive(Seeded):
         expect(not is_plain or "way out" not in text, "it is said twice")
 
 
-CASES = [kind(seed) for kind in (Check, Whatif, Worst, Revive) for seed in range(number_of_cases(60))]
+GENERATED = [kind(seed) for kind in (Check, Whatif, Worst, Revive) for seed in seeds(60)]

@@ -2,7 +2,7 @@
 import json
 import re
 
-from runner.program import TOP, Miss, Program, sample_of
+from runner.program import TOP, Miss, Program
 
 BY_HAND = """faultline: 1
 levels: [zone]
@@ -59,5 +59,5 @@ def is_in_line(entry: dict[str, str], line: str) -> bool:
 
 EXAMPLES = [path for path in sorted(TOP.glob("topologies/**/*.yaml"))
             if re.search(r"(?m)^ .*\bsurvive:", text := path.read_text(encoding="utf-8")) and not re.search("include:|from:", text)]
-CASES = [File("by-hand", BY_HAND, 6),
-         *(File(f"{path.parent.name}-{path.stem}", path.read_text(encoding="utf-8")) for path in sample_of(EXAMPLES))]
+CASES = [File("by-hand", BY_HAND, 6)]
+SWEEP = [File(f"{path.parent.name}-{path.stem}", path.read_text(encoding="utf-8")) for path in EXAMPLES]

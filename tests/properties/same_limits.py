@@ -2,7 +2,7 @@
 import json
 import random
 
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 
 TOPOLOGY = {zone: [f"{zone}{n}" for n in (1, 2, 3)] for zone in "abc"}
 SYSTEMS = ["patroni", "etcd", "postgres-streaming", "redis-sentinel", "kafka", "mongodb", "cassandra", "sync-standby"]
@@ -36,4 +36,4 @@ class Rewrite:
                 raise Miss(f"it sees a change in\n{mapped}")
 
 
-CASES = [Rewrite(seed) for seed in range(number_of_cases(150))]
+GENERATED = [Rewrite(seed) for seed in seeds(150)]

@@ -4,7 +4,7 @@ import random
 import re
 from pathlib import Path
 
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 
 HEAD = "faultline: 1\nlevels: [region, zone]\ntopology: {east: [a, b, c], west: [x, y, z]}  # two sites\n"
 SYSTEMS = ["postgres-streaming", "primary-standby", "etcd", "single", "stateless", "redis", "mysql", "mongodb", "postgres-sync", "kafka"]
@@ -143,4 +143,4 @@ CASES = [
     CostsOfMoves(),
     Includes(),
 ]
-CASES += [AnyDesign(seed) for seed in range(number_of_cases(200))]
+GENERATED = [AnyDesign(seed) for seed in seeds(200)]

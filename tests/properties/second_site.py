@@ -4,7 +4,7 @@ import json
 from typing import Any
 
 import advice
-from runner.program import Program, plays_all_cases
+from runner.program import Program
 
 TOPOLOGY = {"east": {zone: [f"{zone}1", f"{zone}2"] for zone in "abc"}, "west": {zone: [f"{zone}1"] for zone in "xyz"}}
 MEMBERS = ["a1", "b1", "c1"]
@@ -92,4 +92,4 @@ class BackupIsNoMember:
                 advice.require(found == expected, "a backup changes the verdict", [design, replicas, expected, found])
 
 
-CASES = [rule(system) for rule in (OneTime, NamesDefaults, BackupIsNoMember) for system in advice.SYSTEMS[::1 if plays_all_cases() else 8]]
+GENERATED = [rule(system) for rule in (OneTime, NamesDefaults, BackupIsNoMember) for system in advice.SYSTEMS]

@@ -8,7 +8,7 @@ from typing import Any
 
 from properties.advice import SYSTEMS, Json, Placement, findings_of, is_invalid, require
 from properties.plans import edits_of, plan_of, random_estate
-from runner.program import Miss, Program, plays_all_cases
+from runner.program import Miss, Program
 
 SLOW_SYSTEMS = ["primary-standby", "postgres", "postgres-sync", "patroni", "nfs", "single", "redis", "mongodb", "etcd", "stateless"]
 
@@ -182,8 +182,6 @@ class TooLarge:
         require({one["service"] for one in left if one["severity"] == "error"} == untried, "other services remain", [])
 
 
-FIRST, LAST = map(int, os.environ.get("SENSIBLE_SEEDS", "0-39" if plays_all_cases() else "0-3").split("-"))
-CASES: list[Any] = [Needless(seed) for seed in range(FIRST, LAST + 1)]
-CASES += [Choices(system) for system in SYSTEMS[::1 if plays_all_cases() else 5]]
-CASES += [Steady(services) for services in ([45, 47, 49, 50, 51, 60, 80, 120] if plays_all_cases() else [50, 80])]
-CASES.append(TooLarge())
+FIRST, LAST = map(int, os.environ.get("SENSIBLE_SEEDS", "0-39").split("-"))
+CASES = [Steady(50), TooLarge()]
+GENERATED = [*map(Needless, range(FIRST, LAST + 1)), *map(Choices, SYSTEMS), *map(Steady, [45, 47, 49, 51, 60, 80, 120])]

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from agreement import FAILS_SOME, STOPS
-from runner.program import Miss, Program, plays_all_cases
+from runner.program import Miss, Program, seeds
 
 FILE = "random.yaml"
 SITES = {site: [site[0] + str(i) for i in (1, 2, 3)] for site in ("east", "west")}
@@ -190,4 +190,4 @@ class Trial:
             compare_grid(screen, place, then)
 
 
-CASES = [Trial(seed) for seed in range(40 if plays_all_cases() else 12)]
+GENERATED = [Trial(seed) for seed in seeds(40)]

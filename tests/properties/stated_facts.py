@@ -5,7 +5,7 @@ import re
 from typing import NamedTuple
 
 import advice
-from runner.program import Program, plays_all_cases
+from runner.program import Program
 
 HEAD = "faultline: 1\nlevels: [region, zone]\ntopology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}\n"
 SPREAD = "replicas: [e1, w1, n1]"
@@ -139,5 +139,5 @@ class LimitsAndRolesCount:
         advice.require(not faults, "\n".join(["", *faults]), [])
 
 
-CASES = [EveryKeyIsProbed(),
-         *(rule(system) for rule in (TimesCount, LimitsAndRolesCount) for system in advice.SYSTEMS[::1 if plays_all_cases() else 8])]
+CASES = [EveryKeyIsProbed()]
+GENERATED = [rule(system) for rule in (TimesCount, LimitsAndRolesCount) for system in advice.SYSTEMS]

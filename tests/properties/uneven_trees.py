@@ -3,7 +3,7 @@ import itertools
 import json
 import random
 
-from runner.program import Miss, Program, number_of_cases
+from runner.program import Miss, Program, seeds
 
 LEVELS = ["site", "room", "rack", "node"]
 SYSTEMS = ["raft", "etcd", "stateless", "sync-standby"]
@@ -127,5 +127,5 @@ class VaguePlaces:
         require("is better than" not in program.run("diff", "old.yaml", "f.yaml").out, "the vague file is better")
 
 
-CASES = [ShortBranches(seed) for seed in range(number_of_cases(150))]
-CASES += [VaguePlaces(kind, seed) for kind in ("unknown", "inner", "bare") for seed in range(number_of_cases(60))]
+GENERATED = [ShortBranches(seed) for seed in seeds(150)]
+GENERATED += [VaguePlaces(kind, seed) for kind in ("unknown", "inner", "bare") for seed in seeds(60)]

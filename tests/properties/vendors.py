@@ -139,5 +139,6 @@ class Hints:
             raise Miss("hardly any hint was followed")
 
 
-CASES = [*map(Layouts, LAYOUTS), *map(Hints, range(4)),
+CASES = [*map(Layouts, LAYOUTS),
          *(UnevenCopies(a, b, level) for a, b in ((3, 1), (1, 2), (2, 3)) for level in ("LOCAL_ONE", "QUORUM", "EACH_QUORUM"))]
+SWEEP = [*map(Hints, range(4))]

@@ -4,7 +4,7 @@ import math
 import re
 from typing import Any
 
-from runner.program import Miss, Program, plays_all_cases
+from runner.program import Miss, Program
 
 FILE = "all.yaml"
 NODES = ["n1", "n2", "n3"]
@@ -114,4 +114,4 @@ class Disaster:
         self.check_hazards(program)
 
 
-CASES = [Disaster(actions) for actions in list(DISASTERS)[:None if plays_all_cases() else 1]]
+GENERATED = [*map(Disaster, DISASTERS)]

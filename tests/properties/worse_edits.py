@@ -12,7 +12,7 @@ import re
 from typing import Any, NamedTuple
 
 import advice
-from runner.program import Miss, Program, plays_all_cases
+from runner.program import Miss, Program
 
 ZONES = {zone: [f"{zone}{i}" for i in (1, 2)] for zone in "abc"}
 NODES = [node for nodes in ZONES.values() for node in nodes]
@@ -156,10 +156,10 @@ def check_text_agrees(program: Program, answer: Json) -> None:
     advice.require(status == answer["worse"], "the exit status is wrong", status)
 
 
-def is_in_doubt(program: Program, service: str) -> bool:
-    """Returns whether `whatif` can't tell what some failure does to a service of the new file, or to its database."""
-    return any(doubt["decides"] and doubt["service"] == service.replace("app", "db") for zone in ZONES
-               for doubt in ask(program, "whatif", "new.yaml", "kill", zone).get("doubts", []))
+def is_in_doubt(program: Program, service: str, level: str) -> bool:
+    """Returns whether `whatif` can't tell what a failure at this level does to a service of the new file, or to its database."""
+    return any(doubt["decides"] and doubt["service"] == service.replace("app", "db") for place in LEVELS[level]
+               for doubt in ask(program, "whatif", "new.yaml", "kill", place).get("doubts", []))
 
 
 def check_diff(program: Program, expected: dict[tuple[str, str], tuple[Result, Result]]) -> None:
@@ -168,7 +168,7 @@ def check_diff(program: Program, expected: dict[tuple[str, str], tuple[Result, R
              for one in answer["worst_results"]}
     # A gain that rests on a doubt doesn't count. A loss always does.
     expected = {key: (before, now) for key, (before, now) in expected.items()
-                if key in found or is_worse(now, before) or not is_in_doubt(program, key[0])}
+                if key in found or is_worse(now, before) or not is_in_doubt(program, *key)}
     advice.require(found == expected, "whatif has other changes", list(expected.items()))
     if any(is_worse(now, before) for before, now in expected.values()):
         advice.require(answer["worse"], "a worse result passes", list(expected))
@@ -220,5 +220,5 @@ class Fixes(advice.Trial):
             advice.require(text and status == (piece["kind"] == "accept" or announces_refusal(piece)), f"diff exits with {status}", piece)
 
 
-FIRST, LAST = map(int, os.environ.get("WORSE_SEEDS", "0-19" if plays_all_cases() else "0-1").split("-"))
-CASES = [kind(seed) for kind in (Edits, Fixes) for seed in range(FIRST, LAST + 1)]
+FIRST, LAST = map(int, os.environ.get("WORSE_SEEDS", "0-19").split("-"))
+GENERATED = [kind(seed) for kind in (Edits, Fixes) for seed in range(FIRST, LAST + 1)]

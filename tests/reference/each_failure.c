@@ -177,6 +177,8 @@ static void keep_worst_of_shard(struct worst_case_search *x, struct outcome was,
 		                    (t == TARGET_DATA && gets_second_leader);
 
 		x->worst.misses[t] |= misses || misses_target(&was, t, may_lose);
+		x->worst.misses_with_person[t] |= misses &&
+		                                  (t == TARGET_DATA || !outcome_is_back_by_hand(&is));
 		x->worst.strands[t] |= !misses && !is_excused && unserved[t] && spares_clients(x, t);
 	}
 	if (!misses_target(&was, TARGET_DATA, may_lose) &&

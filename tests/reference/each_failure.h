@@ -29,6 +29,7 @@ struct worst_case {
 	bool
 		person_waits_forever; /* for a dependency: that misses the `rto`, and maybe `survive`, too */
 	bool misses[TARGETS];
+	bool misses_with_person[TARGETS]; /* even after a recovery by hand, however long it takes */
 	/* clients lose their local quorum, although their own domain is up */
 	bool strands[TARGETS];
 	duration rpo, rto; /* of the shards that have their data, or accept writes, at the start */

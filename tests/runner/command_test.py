@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any, NamedTuple, Union
 
 from . import assertions, mock_tools, recordings
-from .program import FIXTURES, INHERITED, TESTS, TOP, Miss, Program, Result, Skip, plays_all_cases
+from .program import FIXTURES, INHERITED, TESTS, TOP, Miss, Program, Result, Skip
 
 Keys = dict[str, Any]
 
@@ -92,9 +92,6 @@ class CommandTest:
             raise Skip("git is missing")
         if "page" in needs and "built without the page" in program.spawn([program.path, "share", "1"]).err:
             raise Skip("this build has no page: run make page")
-        hangs = any(reply.get("hangs") for reply in self.keys.get("tools", []))
-        if hangs and "--timeout" not in str(self.steps) and not plays_all_cases():
-            raise Skip("it waits for a minute; FAULTLINE_CASES=100% runs it")
 
     def set_up(self, program: Program) -> None:
         """Mirrors the project's directories, so that a command also works in the real fixture."""

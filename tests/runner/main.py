@@ -5,7 +5,8 @@
   tests/run 'kafka-*'              by a pattern for names
   tests/run tests/cli/whatif       by file or directory
 
-FAULTLINE_CASES=10% plays fewer random cases, and FAULTLINE_EVERY=5 runs every fifth test. With 5+2, it skips two first.
+FAULTLINE_CASES=10% runs a sample of the generated cases, and FAULTLINE_SAMPLE=10% of the sweeps.
+FAULTLINE_EVERY=5 runs a fifth of all tests, and 5+1 to 5+4 the other fifths.
 """
 import argparse
 import collections
@@ -26,12 +27,14 @@ from .compare import compare
 from .mock_tools import was_sampled_anew
 from .program import TESTS, TOP, Miss, Skip
 from .recordings import visible
+from .sampling import take_sample
 from .silence import report_passing_tests
-from .suite import Entry, find_tests, in_parallel, sandbox, take_sample
+from .suite import WRITTEN, Entry, find_tests, in_parallel, sandbox
 from .yaml_files import apply_updates
 
 USUAL_PROGRAM = str(TOP / "build/release/faultline")
 ATTEMPTS = 3  # if a stalled machine has spoiled the samples of a mock
+SLOWEST = 40  # tests and files that --times lists
 SHOWN_LINES = 40  # of the last command of a test that fails
 
 
@@ -119,14 +122,17 @@ def print_times(outcomes: list[tuple[Entry, Outcome]]) -> None:
     seconds: dict[Path, float] = collections.defaultdict(float)
     for entry, outcome in outcomes:
         seconds[entry.path] += outcome.seconds
-    for path in sorted(seconds, key=seconds.__getitem__)[-20:]:
+    for entry, outcome in sorted(outcomes, key=lambda pair: pair[1].seconds)[-SLOWEST:]:
+        print(f"{outcome.seconds:6.1f} s  {entry.test.name}")
+    for path in sorted(seconds, key=seconds.__getitem__)[-SLOWEST:]:
         print(f"{seconds[path]:6.1f} s  {os.path.relpath(path)}")
     print(f"{sum(seconds.values()):6.1f} s  of processor time in all")
 
 
 def print_inputs(entries: list[Entry]) -> None:
+    tests = [entry.test for entry in entries if isinstance(entry.test, CommandTest)]
     json.dump([{"name": test.name, "fixture": test.keys.get("fixture"), "files": test.keys.get("files", {}),
-                "commands": list(map(arguments_of, test.steps))} for _, test in entries if isinstance(test, CommandTest)], sys.stdout)
+                "commands": list(map(arguments_of, test.steps))} for test in tests], sys.stdout)
 
 
 def run_tests(entries: list[Entry], options: argparse.Namespace) -> int:
@@ -147,6 +153,12 @@ def run_tests(entries: list[Entry], options: argparse.Namespace) -> int:
     return int(counts["failed"] > 0)
 
 
+def record_sample(chosen: list[Entry], found: list[Entry]) -> None:
+    for is_written, words in (True, "written examples"), (False, "generated cases"):
+        ran, exist = (sum((entry.listed_in == WRITTEN) == is_written for entry in entries) for entries in (chosen, found))
+        tally("ran", f"{ran} of {exist} {words}")
+
+
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser("tests/run", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tests", nargs="*", metavar="TEST", help="a name, a pattern, a file or a directory")
@@ -158,7 +170,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--keep", type=Path, metavar="DIRECTORY", help="copy the files of each test there")
     parser.add_argument("--list", action="store_true", help="only print the names and files")
     parser.add_argument("--inputs", action="store_true", help="only print the inputs and commands, as JSON")
-    parser.add_argument("--times", action="store_true", help="print the files that take the most processor time")
+    parser.add_argument("--times", action="store_true", help="print the tests and files that take the most processor time")
     parser.add_argument("-x", "--fail-fast", action="store_true", help="stop at the first failure")
     parser.add_argument("-j", "--jobs", type=int, default=os.cpu_count() or 1, help="(default: one for each processor)")
     return parser.parse_intermixed_args()
@@ -166,9 +178,10 @@ def parse_options() -> argparse.Namespace:
 
 def main() -> int:
     options = parse_options()
-    entries = take_sample(find_tests(options.tests), os.environ.get("FAULTLINE_EVERY") or "1")
+    found = find_tests(options.tests)
+    entries = take_sample(found, os.environ)
     if options.list:
-        print("\n".join(f"{test.name}\t{os.path.relpath(path)}" for path, test in entries))
+        print("\n".join(f"{entry.test.name}\t{os.path.relpath(entry.path)}" for entry in entries))
         return 0
     if options.inputs:
         print_inputs(entries)
@@ -177,4 +190,7 @@ def main() -> int:
         return report_passing_tests(entries, options.jobs)
     if not os.access(options.program, os.X_OK):
         raise SystemExit(f"there is no program {options.program}; run 'make' first")
-    return compare(entries, options) if options.compare else run_tests(entries, options)
+    if options.compare:
+        return compare(entries, options)
+    record_sample(entries, found)
+    return run_tests(entries, options)

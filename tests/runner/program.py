@@ -6,7 +6,7 @@ import signal
 import subprocess
 from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import NamedTuple, Optional, TypeVar
+from typing import NamedTuple, Optional
 
 TESTS = Path(__file__).resolve().parents[1]
 TOP = TESTS.parent
@@ -15,8 +15,6 @@ LIMIT = 300  # seconds for each command
 STOPPED_EARLY = 4  # the highest exit status of the program
 INHERITED = {name: value for name, value in os.environ.items()
              if re.match(r"PATH$|(DY)?LD_|.*SAN_OPTIONS$|GCOV_|LLVM_PROFILE_FILE$", name)}
-
-T = TypeVar("T")
 
 
 class Miss(Exception):
@@ -44,10 +42,9 @@ def number_of_cases(usual: int) -> int:
     return max(1, usual * int(text[:-1]) // 100) if text.endswith("%") else int(text)
 
 
-def sample_of(items: Sequence[T]) -> list[T]:
-    """Returns the fixed part of a long sweep that FAULTLINE_SAMPLE, a percentage, asks for."""
-    percent = int((os.environ.get("FAULTLINE_SAMPLE") or "100%").rstrip("%"))
-    return [item for i, item in enumerate(items) if (i + 1) * percent // 100 > i * percent // 100]
+def seeds(usual: int) -> range:
+    """Returns the seeds of generated cases, of which the runner takes a sample. FAULTLINE_CASES can ask for more."""
+    return range(max(usual, number_of_cases(usual)))
 
 
 def _raise_timeout(*_: object) -> None:

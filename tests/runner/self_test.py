@@ -8,7 +8,8 @@ from typing import Any, NamedTuple
 from . import compare, silence
 from .command_test import CommandTest
 from .program import Miss, Program
-from .suite import Entry, sandbox
+from .sampling import take_sample
+from .suite import LISTS, Entry, sandbox
 from .yaml_files import apply_updates, read_tests
 
 TEXT = "outage: db stops.\n  db  1 up, needs 2\n  way out:  bring back n1\n"
@@ -109,6 +110,19 @@ def comparing(program: Program) -> None:
     assert kinds(stand_in(program, status=99)) == [["exit status"]] * 3
 
 
+def sampling(_: Program) -> None:
+    def names(entries: list[Entry], **variables: str) -> set[str]:
+        return {entry.test.name for entry in take_sample(entries, variables)}
+
+    written, generated, sweep = ([Entry(Path(), Case(f"{name}-{i}", sampling), name) for i in range(500)] for name in LISTS)
+    tenth = names(generated, FAULTLINE_CASES="10%")
+    assert 30 < len(tenth) < 70
+    assert names(written + generated + sweep, FAULTLINE_CASES="10%") == names(written + sweep) | tenth
+    assert names(generated[7:], FAULTLINE_CASES="10%") == tenth - names(generated[:7])
+    assert len(names(generated + sweep, FAULTLINE_CASES="0%", FAULTLINE_SAMPLE="0%")) == 2
+    assert sorted(name for part in ("3", "3+1", "3+2") for name in names(written, FAULTLINE_EVERY=part)) == sorted(names(written))
+
+
 class Case(NamedTuple):
     name: str
     check: Callable[[Program], None]
@@ -117,4 +131,4 @@ class Case(NamedTuple):
     allows_silence: bool = True  # they never run the program
 
 
-CASES = [Case(f"runner-{check.__name__}", check) for check in (expectations, weak_expectations, finding_silence, scripts, rewording, accepting, comparing)]
+CASES = [Case(f"runner-{check.__name__}", check) for check in (expectations, weak_expectations, finding_silence, scripts, rewording, accepting, comparing, sampling)]

@@ -10,14 +10,18 @@ import sys
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor, as_completed
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, NamedTuple, Protocol, TypeVar
+from types import ModuleType
+from typing import Any, Protocol, TypeVar
 
 from .program import TESTS, Program
 from .yaml_files import read_tests
 
 # The slowest come first, so that no processor waits for another at the end.
 PATTERNS = "properties/*.py", "compat/*.py", "runner/self_test.py", "cli/**/*.yaml", "semantics/**/*.yaml"
+# Written examples always run. The others are sampled: cases from a generator, and those for each entry of a catalog.
+WRITTEN, GENERATED, SWEEP = LISTS = "CASES", "GENERATED", "SWEEP"
 WAITING_JOBS = 6  # for each processor
 MEMORY = "/dev/shm"
 
@@ -25,7 +29,7 @@ T = TypeVar("T")
 
 
 class Test(Protocol):
-    """A Python file lists its tests in CASES. One that mostly sleeps also sets `waits`."""
+    """A Python file lists its tests under the names in LISTS. One that mostly sleeps also sets `waits`."""
     name: str
     why: str
 
@@ -33,30 +37,36 @@ class Test(Protocol):
         """Raises Miss or Skip."""
 
 
-class Entry(NamedTuple):
+@dataclass(frozen=True)
+class Entry:
     path: Path
     test: Test
+    listed_in: str = WRITTEN
 
 
-def _read(path: Path) -> Sequence[Test]:
-    if path.suffix == ".yaml":
-        return read_tests(path)
+def _import(path: Path) -> ModuleType:
     if path.parent.name == __package__:
-        return list(importlib.import_module(f"{__package__}.{path.stem}").CASES)
+        return importlib.import_module(f"{__package__}.{path.stem}")
     if str(path.parent) not in sys.path:
         sys.path.append(str(path.parent))
-    return list(getattr(importlib.import_module(path.stem), "CASES", []))
+    return importlib.import_module(path.stem)
+
+
+def _read(path: Path) -> list[Entry]:
+    if path.suffix == ".yaml":
+        return [Entry(path, test) for test in read_tests(path)]
+    return [Entry(path, test, name) for name in LISTS for test in getattr(_import(path), name, [])]
 
 
 def _named(files: list[Path], pattern: str) -> list[Entry]:
-    return [Entry(path, test) for path in files for test in _read(path) if fnmatch.fnmatchcase(test.name, pattern)]
+    return [entry for path in files for entry in _read(path) if fnmatch.fnmatchcase(entry.test.name, pattern)]
 
 
 def _select(files: list[Path], word: str) -> list[Entry]:
     place = Path(word).resolve()
     if "/" in word or place.suffix in (".yaml", ".py"):
         chosen = [place] if place.is_file() else [path for path in files if place in path.parents]
-        return [Entry(path, test) for path in chosen for test in _read(path)]
+        return [entry for path in chosen for entry in _read(path)]
     if not set("*?[") & set(word):  # parsing all files takes longer than most tests
         mentioning = [path for path in files if word.encode() in path.read_bytes()]
         return _named(mentioning, word) or _named([path for path in files if path.suffix == ".py"], word)
@@ -79,12 +89,6 @@ def find_tests(words: Sequence[str]) -> list[Entry]:
     gc.freeze()
     gc.enable()
     return list(found.values())
-
-
-def take_sample(entries: list[Entry], every: str) -> list[Entry]:
-    """Returns every Nth test for "N", and skips K first for "N+K"."""
-    step, _, skipped = every.partition("+")
-    return entries[int(skipped or 0)::int(step)]
 
 
 @functools.cache

@@ -1024,3 +1024,19 @@
   run: check FILE
   exit: 1
   text: [':5:\d+: error']
+
+- name: loads-of-services-without-machines
+  why: Each mistake gets its own message, and none about the load of a machine that doesn't exist.
+  yaml: |
+    faultline: 1
+    levels: [rack, node]
+    topology: {r1: [n1], r2: [n2]}
+    domains: {node: {max_load: 100/s, load: 60%}}
+    services:
+      counted: {load: 10/s, replicas: 3}
+      misspelled: {load: 10/s, replicas: [n7]}
+      empty: {shards: {p: [n1], q: []}}
+  run: check FILE
+  exit: 1
+  text: ['yaml:6:', 'yaml:7:', 'yaml:8:']
+  not_text: [max_load]

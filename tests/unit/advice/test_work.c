@@ -81,8 +81,7 @@ static void forty_broken_services__all_get_advice(void **state)
 		sb_add(&file, "]}\n");
 	}
 	check_text(sb_text(&file), &findings);
-	DIAG_EACH(d, &findings)
-	{
+	DIAG_EACH(d, &findings) {
 		if (d->severity != SEVERITY_ERROR)
 			continue;
 		assert_non_null(d->advice);

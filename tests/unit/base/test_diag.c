@@ -245,7 +245,7 @@ static void message__keeps_its_address(void **state)
 	assert_ptr_equal(dl->all.at[dl->all.len - 1], last);
 	assert_string_equal(removed->message, "removed");
 	DIAG_EACH(d, dl)
-	assert_null(d->hint);
+		assert_null(d->hint);
 }
 
 int main(void)

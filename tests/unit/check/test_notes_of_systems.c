@@ -50,8 +50,8 @@ static const char *layout_for(const char *system)
 static const struct diag *first_note(const struct diag_list *diags)
 {
 	DIAG_EACH(d, diags)
-	if (d->severity == SEVERITY_NOTE && !d->assumption)
-		return d;
+		if (d->severity == SEVERITY_NOTE && !d->assumption)
+			return d;
 	return NULL;
 }
 

@@ -147,6 +147,7 @@ static enum counted_answer count_apart(const struct model *m, const struct servi
 
 struct expected_service {
 	enum counted_answer of[MAX_ITEMS]; /* by item, as in struct requirement_result */
+	bool only_needs_person[MAX_ITEMS]; /* it is met if a recovery by hand can take any time */
 	uint32_t n;
 	duration rpo, rto; /* in all required failures */
 	bool has_error;    /* it misses a requirement for more than some clients */
@@ -162,13 +163,15 @@ static void expect_survival(struct state *s, uint32_t service,
                             const struct survive_requirement *requirement, struct expected_service *x)
 {
 	const struct worst_case worst = worst_case_of(s, service, requirement);
-	bool misses = false, strands = false;
+	bool misses = false, strands = false, misses_with_person = false;
 
 	for (enum target t = 0; t < TARGETS; t++) {
 		misses |= requirement->targets[t] && worst.misses[t];
+		misses_with_person |= requirement->targets[t] && worst.misses_with_person[t];
 		strands |= requirement->targets[t] && worst.strands[t];
 	}
 	expect(x, misses ? ANSWER_MISSED : ANSWER_MET);
+	x->only_needs_person[x->n - 1] = misses && !misses_with_person;
 	if (!misses && worst.person_waits_forever)
 		x->of[x->n - 1] = ANSWER_OPEN;
 	if (strands)
@@ -251,10 +254,10 @@ static bool has_finding(const struct checked_estate *c, uint32_t service, const 
 	const struct model *m = c->l.m;
 
 	DIAG_EACH(d, &c->findings)
-	if (strstr(codes, d->code) &&
-	    (service == NO_SERVICE ||
-	     (d->service && !strcmp(d->service, str_text(m->strings, m->services[service].name)))))
-		return true;
+		if (strstr(codes, d->code) &&
+		    (service == NO_SERVICE ||
+		     (d->service && !strcmp(d->service, str_text(m->strings, m->services[service].name)))))
+			return true;
 	return false;
 }
 
@@ -355,11 +358,13 @@ static uint32_t compare_with_worse(const struct checked_estate *c, const struct 
 
 	for (uint32_t service = 0; service < c->estate.nservices; service++) {
 		const struct expected_service x = judge_slowly(worse, service);
-		/* a recovery by hand is judged with the `rto`, which is the last item */
-		const bool is_too_slow_anyway = worse->m->services[service].rto.set &&
-		                                status_of(c, service, x.n - 1) == REQUIREMENT_MISSED;
+		/* the `rto` is the last item */
+		const bool misses_rto = worse->m->services[service].rto.set &&
+		                        status_of(c, service, x.n - 1) == REQUIREMENT_MISSED;
 
 		for (uint32_t item = service_count_anti_affinity(&worse->m->services[service]); item < x.n; item++) {
+			const bool is_too_slow_anyway = misses_rto && x.only_needs_person[item];
+
 			if (x.of[item] == ANSWER_MISSED &&
 			    status_of(c, service, item) < REQUIREMENT_UNCERTAIN && !is_too_slow_anyway)
 				fail_item(c, service, item, "it is missed if the doubt comes true");
@@ -372,9 +377,9 @@ static uint32_t compare_with_worse(const struct checked_estate *c, const struct 
 static bool names_own_doubt(const struct checked_estate *c)
 {
 	DIAG_EACH(d, &c->findings)
-	for (const char **why = d->details; why && *why; why++)
-		if (!strcmp(d->code, "FL430") && strstr(*why, "nobody has looked"))
-			return true;
+		for (const char **why = d->details; why && *why; why++)
+			if (!strcmp(d->code, "FL430") && strstr(*why, "nobody has looked"))
+				return true;
 	return false;
 }
 

@@ -305,8 +305,8 @@ static bool misses_required_failure(const struct loaded_estate *l, uint32_t serv
 static bool is_broken_anyway(const struct compared_side *side)
 {
 	DIAG_EACH(d, &side->findings)
-	if (!strcmp(d->code, "FL203") || !strcmp(d->code, "FL404"))
-		return true;
+		if (!strcmp(d->code, "FL203") || !strcmp(d->code, "FL404"))
+			return true;
 	return false;
 }
 
