@@ -4,11 +4,13 @@
 
 logs=$(mktemp -d)
 preparing='' # the process group that compiles for later parts
+failed_parts=()
 trap 'stop_preparing; rm -rf "$logs"' EXIT
 
-# Runs a command, and ends the run if it fails. Exit status 77 means that this machine can't run it.
+# Runs a command, and skips the rest of the part if it fails. Exit status 77 means that this machine can't run it.
 step() { # NAME COMMAND...
 	local status result TIMEFORMAT='%R %U %S'
+	if has_failed "$part"; then return; fi
 	printf '\n==== %s: %s\n' "$part" "$1"
 	set +e # before ||, the shell would ignore the set -e below
 	(time { (set -e; "${@:2}") 2>&1; }) 2>"$logs/time"
@@ -20,11 +22,11 @@ step() { # NAME COMMAND...
 	*) result=" FAILED with exit status $status" ;;
 	esac
 	printf '%s\t%s\t%s\n' "$part" "$1$result" "$(tail -n 1 "$logs/time" | tr ' ' '\t')" >>"$logs/steps"
-	if [ "$status" != 0 ] && [ "$status" != 77 ]; then
-		print_times
-		echo "==== FAILED. To repeat this part, run: $command_to_repeat $part"
-		exit 1
-	fi
+	if [ "$status" != 0 ] && [ "$status" != 77 ]; then failed_parts+=("$part"); fi
+}
+
+has_failed() { # PART
+	[[ " ${failed_parts[*]} " = *" $1 "* ]]
 }
 
 skip() { # REASON
@@ -79,23 +81,29 @@ print_test_results() {
 	for log in "$logs"/*.tests; do
 		[ -e "$log" ] || continue
 		printf '\n==== results of %s\n' "$(basename "$log" .tests)"
-		grep -E '^((unit|term)/|\[(==========|  PASSED  |  FAILED  )\]|[a-z]+: .* passed|skipped: |[0-9]+ passed, )' "$log"
+		grep -E '^((unit|term)/|\[(==========|  PASSED  |  FAILED  )\]|[a-z]+: .* passed|(skipped|ran|FAILED): |[0-9]+ passed, )' "$log" || true
 	done
 }
 
-# Runs the part `setup`, and then these.
-run_parts() { # COMMAND-TO-REPEAT PART...
-	local command_to_repeat=$1 part=setup
-	shift
+# Runs the part `setup`, and then these. After a failed part, AFTER-FAILURE is `stop` or `continue`.
+run_parts() { # COMMAND-TO-REPEAT AFTER-FAILURE PART...
+	local command_to_repeat=$1 after_failure=$2 part=setup
+	shift 2
 	part_setup
 	for part; do
 		shift
+		if has_failed setup; then break; fi
 		[ "$part" != setup ] || continue
 		if declare -F "prepare_$part" >/dev/null; then stop_preparing; fi
 		[ -n "$preparing" ] || start_preparing "$@"
 		"part_$part"
+		if has_failed "$part" && [ "$after_failure" = stop ]; then break; fi
 	done
 	print_test_results
 	print_times
+	if [ "${#failed_parts[@]}" != 0 ]; then
+		echo "==== FAILED ($SECONDS s). To repeat the failed parts, run: $command_to_repeat ${failed_parts[*]}"
+		exit 1
+	fi
 	echo "==== all steps passed ($SECONDS s)"
 }
