@@ -166,8 +166,8 @@ static inline void diag_count(struct diag_list *dl, enum severity severity)
 	do { \
 		size_t kept_ = 0; \
 		DIAG_EACH(d, dl) \
-		if (condition) \
-			(dl)->all.at[kept_++] = d; \
+			if (condition) \
+				(dl)->all.at[kept_++] = d; \
 		(dl)->all.len = kept_; \
 	} while (0)
 /* Appends and counts a copy of a message, which shares its texts. The cap doesn't apply. */

@@ -48,8 +48,8 @@ static void try_healing(struct check_advice *c)
 static bool is_fixed_by_healing(const struct check_advice *c, uint64_t key)
 {
 	DIAG_EACH(d, &c->healed)
-	if (key_of_finding(d) == key)
-		return false;
+		if (key_of_finding(d) == key)
+			return false;
 	return c->heal != NULL;
 }
 
@@ -294,8 +294,7 @@ static void advise_urgency(struct check_advice *c, enum urgency urgency, struct 
 	const struct advised_problem *p = NULL;
 	const struct fault *last = NULL; /* the findings for the shards of a service share it */
 
-	DIAG_EACH(d, findings)
-	{
+	DIAG_EACH(d, findings) {
 		if (!is_for_adviser(c->adviser, d) || urgency_of(d) != urgency)
 			continue;
 		if (!p || d->fault != last)
@@ -316,8 +315,7 @@ static void want_goals(struct check_advice *c, const struct diag_list *findings)
 {
 	const struct fault *last = NULL;
 
-	DIAG_EACH(d, findings)
-	{
+	DIAG_EACH(d, findings) {
 		if (!is_for_adviser(c->adviser, d) || d->fault == last)
 			continue;
 		last = d->fault;
@@ -355,7 +353,7 @@ void advise_with(struct adviser adviser, struct fix_plan *plan, const edit_list 
 	bool has_work = false;
 
 	DIAG_EACH(d, findings)
-	has_work |= is_for_adviser(&adviser, d);
+		has_work |= is_for_adviser(&adviser, d);
 	if (!has_work)
 		return;
 	adviser.planned_machines = &plan->new_machines;

@@ -53,8 +53,7 @@ static void list_missed(const struct model *m, struct work_limit *limit, struct 
 	analysis_set_work_limit(a, limit);
 	check_and_count(a, s);
 	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d) && !is_unknown(d));
-	DIAG_EACH(d, &s->missed)
-	{
+	DIAG_EACH(d, &s->missed) {
 		d->service = kept_name(arena, d->service);
 		d->shard = kept_name(arena, d->shard);
 		d->requirement = kept_name(arena, d->requirement);
@@ -102,8 +101,8 @@ static void select_missed(const struct model *m, const struct suggest_question *
 		DIAG_REMOVE(d, &s->missed, !is_about_shard(d, *q->shard));
 	diag_sort(&s->missed);
 	DIAG_EACH(d, &s->missed)
-	if (is_unknown(d))
-		vec_push(&uncertain, d->details ? d->details[0] : d->message);
+		if (is_unknown(d))
+			vec_push(&uncertain, d->details ? d->details[0] : d->message);
 	s->unknowns = ARENA_COPY(&s->missed.arena, &uncertain);
 	s->nunknowns = uncertain.len;
 	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d));

@@ -19,8 +19,7 @@ void advise_missed_while_drained(struct analysis *a, const char *service,
 	if (filter.apply)
 		filter.apply(filter.with, diags);
 	diag_sort(diags);
-	DIAG_EACH(d, diags)
-	{
+	DIAG_EACH(d, diags) {
 		bool other = service && d->service && strcmp(d->service, service) != 0;
 
 		if (strstr("FL201 FL202 FL203", d->code) && !other)

@@ -225,8 +225,7 @@ static void list_problems(struct adviser *adviser, const struct subject_of_trial
 
 	check_services(s->analysis, concerned, &findings);
 	t->meets_demand = t->demand.requirement && meets_demand(s->analysis, &t->demand);
-	DIAG_EACH(d, &findings)
-	{
+	DIAG_EACH(d, &findings) {
 		const struct open_problem p = problem_of_finding(&adviser->arena, s->changed.model, d);
 
 		if (is_concerned(concerned, &p) || !find_problem(adviser->unchanged, p.key))

@@ -59,9 +59,9 @@ void policy_apply(const policy *p, const struct selection *selection, const char
                   struct diag_list *diags, suppressed_list *suppressed)
 {
 	DIAG_EACH(d, diags)
-	diag_discount(diags, d->severity);
+		diag_discount(diags, d->severity);
 	DIAG_KEEP(d, diags, apply_policy(p, selection, paths, d));
 	DIAG_EACH(d, diags)
-	diag_count(diags, d->severity);
+		diag_count(diags, d->severity);
 	VEC_KEEP(s, suppressed, apply_policy(p, selection, paths, &s->diag));
 }

@@ -26,8 +26,8 @@ struct assumption_search {
 static bool has_finding(const struct diag_list *findings, const char *code, const char *service)
 {
 	DIAG_EACH(d, findings)
-	if (d->service && !strcmp(d->code, code) && !strcmp(d->service, service))
-		return true;
+		if (d->service && !strcmp(d->code, code) && !strcmp(d->service, service))
+			return true;
 	return false;
 }
 
@@ -148,9 +148,9 @@ bool is_implied_by_error(const struct diag_list *all, const struct diag *d)
 	if (!d->requirement || !d->service || d->severity == SEVERITY_ERROR)
 		return false;
 	DIAG_EACH(other, all)
-	if (other->severity == SEVERITY_ERROR && other->requirement && other->service &&
-	    !strcmp(other->requirement, d->requirement) && !strcmp(other->service, d->service))
-		return true;
+		if (other->severity == SEVERITY_ERROR && other->requirement && other->service &&
+		    !strcmp(other->requirement, d->requirement) && !strcmp(other->service, d->service))
+			return true;
 	return false;
 }
 
@@ -187,8 +187,7 @@ static bool is_doubted_instead(const struct assumption_search *s, const struct d
 
 static void assume_notes(struct assumption_search *s)
 {
-	DIAG_EACH(d, s->check->findings)
-	{
+	DIAG_EACH(d, s->check->findings) {
 		if (!d->assumption || !d->service)
 			continue;
 		const uint32_t service = service_named(s->m, d->service, strlen(d->service));

@@ -240,8 +240,7 @@ static void remove_findings(struct ignore_entries *o, const struct selection *se
 {
 	size_t kept = 0;
 
-	DIAG_EACH(d, o->diags)
-	{
+	DIAG_EACH(d, o->diags) {
 		struct ignore_entry *entry = o->all.len ? entry_for(o, d) : NULL;
 		bool wanted = selection_has(selection, d->code);
 

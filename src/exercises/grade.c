@@ -76,8 +76,7 @@ static const char *actions_of_finding(const struct graded_model *t, const struct
 static void test_requirement(const struct graded_model *t, const struct criterion *c,
                              struct graded_criterion *ret)
 {
-	DIAG_EACH(d, &t->findings)
-	{
+	DIAG_EACH(d, &t->findings) {
 		struct service_requirement r;
 
 		if (!disproves(d) || !requirement_at(t->m, c->service, d->pos, &r) || r.item != c->item)
@@ -235,8 +234,7 @@ static void grade_model(struct grade *g, const struct assignment *a, const struc
 
 	check_model(analysis, CHECK_MERGED, NULL, &t.findings);
 	diag_sort(&t.findings);
-	DIAG_EACH(d, &t.findings)
-	{
+	DIAG_EACH(d, &t.findings) {
 		struct service_requirement unused;
 
 		if (disproves(d) && !find_requirement(m, d, &unused))
@@ -271,14 +269,14 @@ static struct model *load_choices(struct grade *g, const struct assignment *a,
 
 	if (!m) {
 		DIAG_EACH(d, &diags)
-		if (d->severity == SEVERITY_ERROR)
-			report_load_error(g, text, d);
+			if (d->severity == SEVERITY_ERROR)
+				report_load_error(g, text, d);
 		return NULL;
 	}
 	DIAG_EACH(d, &diags)
-	if (!strcmp(d->code, "FL423"))
-		check_idle_setting(a, submission, d->message, position_in_submission(text, d->pos),
-		                   &g->errors);
+		if (!strcmp(d->code, "FL423"))
+			check_idle_setting(a, submission, d->message, position_in_submission(text, d->pos),
+			                   &g->errors);
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
 		if (strstr(u->id, UNKNOWN_STATED))
 			check_idle_setting(a, submission, u->text, position_in_submission(text, u->pos),

@@ -22,8 +22,7 @@ static void add_error(struct strbuf *sb, const struct diag *d)
 
 static void add_errors(struct strbuf *sb, const struct grade *g)
 {
-	DIAG_EACH(d, &g->errors)
-	{
+	DIAG_EACH(d, &g->errors) {
 		sb_add_file_name(sb, g->file);
 		if (d->pos.line)
 			sb_addf(sb, ":%u:%u", d->pos.line, d->pos.col);
@@ -148,8 +147,7 @@ static void add_problems(struct strbuf *sb, const struct grade *g, size_t most)
 {
 	size_t n = 0;
 
-	DIAG_EACH(d, &g->errors)
-	{
+	DIAG_EACH(d, &g->errors) {
 		if (n++ >= most)
 			continue;
 		sb_add(sb, sb->len ? "; " : "");
@@ -248,8 +246,8 @@ static void write_grade(struct json *j, const struct grade *g)
 	json_close(j);
 	json_open_array(j, "errors");
 	DIAG_EACH(d, &g->errors)
-	json_add(j, "{line: ?%u, column: ?%u, message: %s, hint: ?%s}", d->pos.line, d->pos.col,
-	         d->message, d->hint);
+		json_add(j, "{line: ?%u, column: ?%u, message: %s, hint: ?%s}", d->pos.line, d->pos.col,
+		         d->message, d->hint);
 	json_close(j);
 	json_open_array(j, "ignored");
 	VEC_EACH(key, &g->ignored)

@@ -92,8 +92,7 @@ static bool try_offer(const struct offer *o, const char *system, struct diag_lis
 
 	if (m)
 		model_free(m);
-	DIAG_EACH(d, &diags)
-	{
+	DIAG_EACH(d, &diags) {
 		if (d->severity != SEVERITY_ERROR ||
 		    !is_same_position(position_in_submission(&text, d->pos), o->value.pos))
 			continue;

@@ -29,8 +29,7 @@ bool explorer_model_load(struct explorer_model *w, const double *load, struct st
 	s->source.usual_load = load ? arena_copy(&s->arena, load, sizeof(*load)) : NULL;
 	if (files_load(&s->source, &s->imported, &diags, &s->model) == LOAD_OK)
 		return true;
-	DIAG_EACH(d, &diags)
-	{
+	DIAG_EACH(d, &diags) {
 		if (d->severity != SEVERITY_ERROR)
 			continue;
 		if (d->pos.file && source_nfiles(&s->source) > 2)

@@ -119,9 +119,9 @@ static void report_grade(const struct assignment *a, const struct source *submis
 	CLEANUP(vec_release) criterion_list criteria = {0};
 
 	DIAG_EACH(d, &g.errors)
-	if (d->severity == SEVERITY_ERROR)
-		diag_error(ret, GRADE_CODE, next_free_position(ret), "the answer is invalid: %s",
-		           d->message);
+		if (d->severity == SEVERITY_ERROR)
+			diag_error(ret, GRADE_CODE, next_free_position(ret), "the answer is invalid: %s",
+			           d->message);
 	assignment_list_criteria(a->model, &criteria);
 	for (size_t i = 0; i < criteria.len && g.result == GRADE_FAILED; i++)
 		if (!g.criteria.at[i].is_met)

@@ -116,12 +116,12 @@ static void explain_patches(const struct manifest_settings *files, size_t n,
                             const struct source *source, struct diag_list *diags)
 {
 	DIAG_EACH(d, diags)
-	for (size_t i = 0; i < n && i + 1 < source_nfiles(source); i++)
-		if (files[i].is_patch && !d->hint && !strcmp(d->code, "FL092"))
-			diag_hint(diags, d,
-			          "a kustomization lists '%s' as a patch; use the output of "
-			          "'kustomize build'",
-			          source_file(source, i + 1)->name);
+		for (size_t i = 0; i < n && i + 1 < source_nfiles(source); i++)
+			if (files[i].is_patch && !d->hint && !strcmp(d->code, "FL092"))
+				diag_hint(diags, d,
+				          "a kustomization lists '%s' as a patch; use the output of "
+				          "'kustomize build'",
+				          source_file(source, i + 1)->name);
 }
 
 /* Moves the errors of a settings file, and its text, to the result of manifest_nodes_place. */
@@ -139,7 +139,7 @@ static int take_settings_errors(struct settings_file *f, struct source *ret,
 	source_add_export(ret, &f->source);
 	f->source = (struct source){0};
 	DIAG_EACH(d, &ret_imported->diags)
-	d->pos.file = d->also.file = 1;
+		d->pos.file = d->also.file = 1;
 	return EXIT_FINDINGS;
 }
 

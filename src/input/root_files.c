@@ -177,8 +177,8 @@ static bool is_about_unknown_name(const struct diag *d)
 static bool lacks_only_names(const struct diag_list *diags)
 {
 	DIAG_EACH(d, diags)
-	if (d->severity == SEVERITY_ERROR && !is_about_unknown_name(d))
-		return false;
+		if (d->severity == SEVERITY_ERROR && !is_about_unknown_name(d))
+			return false;
 	return diags->errors;
 }
 

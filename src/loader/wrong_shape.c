@@ -112,8 +112,7 @@ static void join_repetitions(struct loader *l, struct diag *first)
 	uint32_t last = first->pos.line;
 	size_t n = 0;
 
-	DIAG_EACH(d, diags)
-	{
+	DIAG_EACH(d, diags) {
 		if (d->pos.line == last || !repeats_error(d, first))
 			continue;
 		last = d->pos.line;

@@ -80,8 +80,8 @@ void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_
 struct diag *load_error_at(const struct load_errors *f, struct src_pos pos)
 {
 	DIAG_EACH(d, f->diags)
-	if (is_reported_at(d, pos))
-		return d;
+		if (is_reported_at(d, pos))
+			return d;
 	return NULL;
 }
 
@@ -93,8 +93,8 @@ void load_error_remove(struct load_errors *f, const struct diag *d)
 static bool is_in_list(const struct diag_list *dl, const struct diag *wanted)
 {
 	DIAG_EACH(d, dl)
-	if (d == wanted)
-		return true;
+		if (d == wanted)
+			return true;
 	return false;
 }
 
@@ -128,8 +128,7 @@ void load_errors_finish(struct load_errors *f)
 {
 	if (f->diags->errors > f->errors_before)
 		return;
-	DIAG_EACH(from, &f->hidden)
-	{
+	DIAG_EACH(from, &f->hidden) {
 		struct diag *d = diag_error(f->diags, from->code, from->pos, "%s", from->message);
 
 		if (from->identity)

@@ -161,8 +161,8 @@ static void mark_returned_findings(const struct excusing *x, struct table *ret)
 	VEC_EACH(c, &x->by->own_work->extents[DIFF_OLD])
 		add_improved_finding(x->by->own_work, c->finding, &improved);
 	DIAG_EACH(f, findings)
-	if (table_first(&improved, key_of_finding_type(f->code, f->service)) != TABLE_END)
-		diag_set_add(ret, f);
+		if (table_first(&improved, key_of_finding_type(f->code, f->service)) != TABLE_END)
+			diag_set_add(ret, f);
 }
 
 static void excuse_findings(const struct excusing *x)

@@ -68,8 +68,7 @@ static void list_measured(struct diff *d, enum diff_side side, compared_findings
 {
 	CLEANUP(table_release) struct table first_with = {0}; /* many shards share an extent */
 
-	DIAG_EACH(f, d->files[side].findings)
-	{
+	DIAG_EACH(f, d->files[side].findings) {
 		struct compared_finding one = {.requirement = f->requirement};
 
 		if (f->extent) {

@@ -129,7 +129,7 @@ static void add_manifest_findings(struct file_version *v)
 
 	source_from_text(&manifest, kept->name, kept->text, kept->len);
 	DIAG_EACH(d, &v->imported.findings)
-	d->pos.file = 0;
+		d->pos.file = 0;
 	suppressed_findings_remove(&manifest, v->prefix, !v->no_settings, &v->imported.findings);
 	diag_append(&v->diags, &v->imported.findings, 0);
 }

@@ -45,8 +45,8 @@ static bool guess_decides_apart(const struct check *c, level_reading other,
 static bool is_guess_reported(const struct check *c, const struct unknown *guess)
 {
 	DIAG_EACH(d, c->diags)
-	if (text_is_any_of(d->hint, guess->fix))
-		return true;
+		if (text_is_any_of(d->hint, guess->fix))
+			return true;
 	return false;
 }
 

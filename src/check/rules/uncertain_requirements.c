@@ -123,8 +123,8 @@ static void report_unseen_shards(const struct check *c, const struct unknown *u)
 static bool has_warning_from_exports(const struct check *c, const struct unknown *u)
 {
 	DIAG_EACH(d, c->diags)
-	if (d->severity == SEVERITY_WARNING && d->unknown && !strcmp(d->unknown, u->id))
-		return true;
+		if (d->severity == SEVERITY_WARNING && d->unknown && !strcmp(d->unknown, u->id))
+			return true;
 	return false;
 }
 

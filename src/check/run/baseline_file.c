@@ -234,14 +234,14 @@ bool baseline_read(const struct source *source, struct yaml_tree *tree, struct d
 		return true;
 	vec_clear(ret);
 	DIAG_EACH(d, diags)
-	if (merge_conflict_find(source->text, source->len))
-		diag_hint(diags, d,
-		          "keep the entries of both sides: remove only the lines with '<<<<<<<', "
-		          "'=======' and '>>>>>>>', then check with --tighten-baseline");
-	else if (!d->hint)
-		diag_hint(diags, d,
-		          "restore the baseline from git, or record a new one with "
-		          "--write-baseline and a file that doesn't exist");
+		if (merge_conflict_find(source->text, source->len))
+			diag_hint(diags, d,
+			          "keep the entries of both sides: remove only the lines with '<<<<<<<', "
+			          "'=======' and '>>>>>>>', then check with --tighten-baseline");
+		else if (!d->hint)
+			diag_hint(diags, d,
+			          "restore the baseline from git, or record a new one with "
+			          "--write-baseline and a file that doesn't exist");
 	return false;
 }
 

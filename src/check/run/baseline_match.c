@@ -425,14 +425,12 @@ void apply_baseline(struct check_run *c, const struct checked_file *checked, str
 	struct file_match m = {.b = b, .file = checked, .diags = &f->diags};
 
 	list_whole_files(&m, file);
-	DIAG_EACH(d, &f->diags)
-	{
+	DIAG_EACH(d, &f->diags) {
 		vec_push(&m.entries, entry_of(b, path_of_finding(&m, d), d));
 		vec_push(&m.compared, compared_finding_of(d, 0));
 	}
 	match_in_all_files(&m);
-	DIAG_EACH(d, &f->diags)
-	{
+	DIAG_EACH(d, &f->diags) {
 		if (accept_finding(c, &m, DIAG_INDEX(d, &f->diags))) {
 			vec_push(&f->suppressed, (struct suppressed){*d, reason});
 			diag_discount(&f->diags, d->severity);

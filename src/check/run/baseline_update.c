@@ -115,7 +115,7 @@ static void report_stale(struct check_run *c, struct open_baseline *b)
 	if (c->nearest)
 		settings_apply(c->nearest, &b->source, 0, &c->selection, &diags, &suppressed);
 	DIAG_EACH(d, &diags)
-	c->fails_by_stale_entry |= (int)d->severity >= file.fail_severity;
+		c->fails_by_stale_entry |= (int)d->severity >= file.fail_severity;
 	if (diags.all.len)
 		findings_file(&c->findings, &file, &file);
 }

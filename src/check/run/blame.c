@@ -21,9 +21,8 @@ static bool keep_edits_behind_findings(struct check_run *c, const struct checked
 
 	file_version_check(old, NULL, &c->task.work_limit);
 	DIAG_EACH(d, &old->diags)
-	table_find_or_add(&known, key_of_blamed(d), 0);
-	DIAG_EACH(d, file->diags)
-	{
+		table_find_or_add(&known, key_of_blamed(d), 0);
+	DIAG_EACH(d, file->diags) {
 		const bool is_old = table_first(&known, key_of_blamed(d)) != TABLE_END;
 		const uint32_t service = d->service ?
 		                             service_named(file->model, d->service, strlen(d->service)) :
@@ -55,8 +54,7 @@ static void keep_edits_behind_errors(const struct checked_file *file, const stru
 	bool *has_error = xcalloc(source_nfiles(file->source), sizeof(*has_error));
 	CLEANUP(table_release) struct table removed = {0};
 
-	DIAG_EACH(d, errors)
-	{
+	DIAG_EACH(d, errors) {
 		has_error[source_file(file->source, d->pos.file)->file] |= d->severity == SEVERITY_ERROR;
 		if (explain_removed_name(old, errors, d))
 			table_find_or_add(&removed, hash_text(0, d->missing_name), 0);

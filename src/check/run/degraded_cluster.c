@@ -59,8 +59,8 @@ static bool is_miss(const struct diag *d)
 static void list_services_with_misses(const struct diag_list *diags, struct table *ret)
 {
 	DIAG_EACH(d, diags)
-	if (is_miss(d))
-		table_find_or_add(ret, hash_text(0, d->service), 0);
+		if (is_miss(d))
+			table_find_or_add(ret, hash_text(0, d->service), 0);
 }
 
 /* Returns whether a finding is a doubt about a service that isn't in `missed` anyway. */

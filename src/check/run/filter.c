@@ -79,8 +79,7 @@ void filter_placement(struct check_run *c, const struct checked_file *file,
 static void note_gaps(struct check_run *c, const struct checked_manifest *m,
                       const struct diag_list *diags)
 {
-	DIAG_EACH(d, diags)
-	{
+	DIAG_EACH(d, diags) {
 		const bool is_shown_anyway = d->severity != SEVERITY_NOTE && !has_baseline(c);
 
 		if (d->units && !is_shown_anyway && !(m->is_unchanged && d->overlay && d->resource))
@@ -94,7 +93,7 @@ static void keep_new_in_manifest(struct check_run *c, const struct checked_manif
 	CLEANUP(vec_release) compared_findings current = {0};
 
 	DIAG_EACH(d, diags)
-	vec_push(&current, manifest_compared_finding(m, d));
+		vec_push(&current, manifest_compared_finding(m, d));
 	known_findings_match(m->earlier, &current);
 	for (size_t i = 0; i < current.len; i++) /* the others can have moved here */
 		current.at[i].key = manifest_compared_finding(NULL, diags->all.at[i]).key;

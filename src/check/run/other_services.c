@@ -5,8 +5,8 @@
 static bool has_unknown_word(const struct diag_list *diags)
 {
 	DIAG_EACH(d, diags)
-	if (text_is_any_of(d->code, "FL020", "FL050"))
-		return true;
+		if (text_is_any_of(d->code, "FL020", "FL050"))
+			return true;
 	return false;
 }
 
@@ -33,8 +33,8 @@ void add_errors_of_left_out(const struct loaded_file *file, struct file_findings
 		/* the comment may be about a service that was skipped */
 		DIAG_REMOVE(d, &list->diags, !strcmp(d->code, "FL414"));
 		DIAG_EACH(d, &file->diags)
-		if (d->severity == SEVERITY_ERROR)
-			vec_push(&list->diags.all, arena_copy(&list->diags.arena, d, sizeof(*d)));
+			if (d->severity == SEVERITY_ERROR)
+				vec_push(&list->diags.all, arena_copy(&list->diags.arena, d, sizeof(*d)));
 		list->diags.errors += file->diags.errors;
 		diag_sort(&list->diags);
 	}

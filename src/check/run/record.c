@@ -92,8 +92,7 @@ void record_check(struct check_run *run, const struct checked_file *file)
 
 	saved_file_set_hash(&c.file);
 	c.commit = *c.file.path ? repository_commit(c.file.path, &arena) : "";
-	DIAG_EACH(d, file->diags)
-	{
+	DIAG_EACH(d, file->diags) {
 		const char *service = d->service ? d->service : "", *severity = severity_name(d->severity);
 		uint64_t shards = d->count > 1 ? d->count : 1;
 		struct saved_finding *same = NULL;

@@ -54,9 +54,9 @@ void render_file(struct check_run *c, const struct checked_file *file,
 	const struct checked_file by_shard = with_findings(*file, each, merged);
 
 	DIAG_EACH(d, by_cause.diags)
-	if (d->severity == SEVERITY_WARNING && file->fail_severity <= SEVERITY_WARNING &&
-	    !file->imported)
-		c->failing_warning = arena_strdup(&c->arena, d->code);
+		if (d->severity == SEVERITY_WARNING && file->fail_severity <= SEVERITY_WARNING &&
+		    !file->imported)
+			c->failing_warning = arena_strdup(&c->arena, d->code);
 	c->has_failing_error |= by_cause.diags->errors && checked_file_fails(&by_cause);
 	c->failed_files += checked_file_fails(&by_cause);
 	findings_file(&c->findings, &by_cause, &by_shard);

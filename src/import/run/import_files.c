@@ -208,8 +208,7 @@ static int write_result(struct import_run *im)
 	int status = EXIT_OK;
 	bool guessed = false; /* or skipped; missing locations (FL093) don't count */
 
-	DIAG_EACH(d, &im->exports.diags)
-	{
+	DIAG_EACH(d, &im->exports.diags) {
 		CLEANUP(sb_release) struct strbuf sb = {0};
 
 		guessed |= strcmp(d->code, "FL093") != 0;

@@ -214,8 +214,8 @@ static bool is_at_expression(const struct source *s, const struct diag *d)
 bool manifest_is_template(const struct source *source, const struct diag_list *diags)
 {
 	DIAG_EACH(d, diags)
-	if (d->severity == SEVERITY_ERROR && is_at_expression(source, d))
-		return true;
+		if (d->severity == SEVERITY_ERROR && is_at_expression(source, d))
+			return true;
 	return diags->errors && has_bare_expression(source);
 }
 

@@ -72,8 +72,7 @@ void set_origins(struct manifests *m)
 			continue;
 		struct diag_list *diags = m->files.at[file].diags;
 
-		DIAG_EACH(d, diags)
-		{
+		DIAG_EACH(d, diags) {
 			const struct resource_origin *o = d->resource ? NULL : origin_at(m, file, d->pos);
 
 			/* an error in the syntax is in a resource that wasn't read */

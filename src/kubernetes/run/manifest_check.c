@@ -133,8 +133,7 @@ static void remember_findings(struct manifest_check *m, struct manifest_group *g
 	for (size_t i = 0; now && i < now->diags.all.len; i++)
 		table_find_or_add(&stayed, manifest_compared_finding(now, now->diags.all.at[i]).key, 0);
 	suppressed_findings_remove(&old->source, old->prefix, m->settings != NULL, &old->diags);
-	DIAG_EACH(d, &old->diags)
-	{
+	DIAG_EACH(d, &old->diags) {
 		const bool has_stayed = table_first(&stayed, manifest_compared_finding(now, d).key) !=
 		                        TABLE_END;
 		struct compared_finding known = manifest_compared_finding(has_stayed ? now : NULL, d);

@@ -178,9 +178,9 @@ static struct checked_manifest *file_for_findings(struct manifest_check *m, cons
 static bool has_finding(const struct diag_list *diags, const struct diag *d)
 {
 	DIAG_EACH(known, diags)
-	if (known->pos.line == d->pos.line && known->severity == d->severity &&
-	    !strcmp(known->code, d->code) && !strcmp(known->message, d->message))
-		return true;
+		if (known->pos.line == d->pos.line && known->severity == d->severity &&
+		    !strcmp(known->code, d->code) && !strcmp(known->message, d->message))
+			return true;
 	return false;
 }
 
@@ -209,8 +209,8 @@ static bool is_ignored_at(const struct manifest_check *m, struct value_origin pl
 	diag_add_copy(&trial, &d);
 	suppressed_findings_remove(&place.file->source, 0, m->settings != NULL, &trial);
 	DIAG_EACH(left, &trial)
-	if (!strcmp(left->code, d.code))
-		return false;
+		if (!strcmp(left->code, d.code))
+			return false;
 	return true;
 }
 
@@ -292,7 +292,7 @@ static int check_output(struct manifest_check *m, const struct kustomization *ov
 	own->workloads = output->workloads;
 	own->room = output->room;
 	DIAG_EACH(d, &output->diags)
-	status = worse_status(status, move_finding(m, overlay, &origins, *d));
+		status = worse_status(status, move_finding(m, overlay, &origins, *d));
 	return status;
 }
 

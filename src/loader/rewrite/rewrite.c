@@ -230,8 +230,8 @@ static const char *check_result(struct member_rewrite *w)
 	if (result == LOAD_OK)
 		return is_result_correct(w, r->checked_model) ? NULL : not_editable;
 	DIAG_EACH(d, &diags)
-	if (d->severity == SEVERITY_ERROR)
-		return arena_printf(&r->arena, "not valid afterwards: %s", d->message);
+		if (d->severity == SEVERITY_ERROR)
+			return arena_printf(&r->arena, "not valid afterwards: %s", d->message);
 	return not_editable;
 }
 

@@ -309,7 +309,7 @@ static void check_states(struct loader *l, const struct imported_export *t)
 			vec_push(&all, &(*contents)->inv);
 	inventory_report_unknown_states(&t->contents->inv, all.at, all.len, &diags);
 	DIAG_EACH(d, &diags)
-	forward_diag(l, t, d);
+		forward_diag(l, t, d);
 }
 
 /* ---- filters and parameters ---- */

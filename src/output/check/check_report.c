@@ -62,8 +62,7 @@ static void skip_reported(struct report *r, const struct checked_file *file, str
 	*ret = *file->diags;
 	ret->all.at = NULL;
 	ret->all.len = ret->all.cap = 0;
-	DIAG_EACH(d, file->diags)
-	{
+	DIAG_EACH(d, file->diags) {
 		uint64_t key = hash_finding(file_at_position(file, d->pos)->name, d);
 
 		if (table_find_or_add(reported, key, (uint32_t)r->files) == r->files)

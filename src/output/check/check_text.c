@@ -123,7 +123,7 @@ static void set_suggest_command(struct report *r, const struct checked_file *fil
 	CLEANUP(sb_release) struct strbuf after = {0};
 
 	DIAG_EACH(d, file->diags)
-	movable |= d->is_about_placement;
+		movable |= d->is_about_placement;
 	if (!movable)
 		return;
 	sb_add(&after, file->after ? file->after : "");
@@ -181,8 +181,7 @@ static void count_file(struct report *r, const struct checked_file *file,
 	state->printed[SEVERITY_ERROR] += printed->errors;
 	state->printed[SEVERITY_WARNING] += printed->warnings;
 	state->printed[SEVERITY_NOTE] += printed->notes;
-	DIAG_EACH(d, printed)
-	{
+	DIAG_EACH(d, printed) {
 		state->other_errors += d->severity == SEVERITY_ERROR && !d->requirement;
 		if (!d->advice_lines) /* which says more than the manual */
 			remember_code(state, d->code);

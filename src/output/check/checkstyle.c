@@ -28,8 +28,7 @@ static void checkstyle_file(struct report *r, const struct checked_file *file)
 
 	sb_add(&text, "  <file");
 	sb_add_attribute(&text, "name", path_at_position(r, file, (struct src_pos){0}));
-	DIAG_EACH(d, file->diags)
-	{
+	DIAG_EACH(d, file->diags) {
 		if (d->pos.file != open_file) {
 			sb_add(&text, ">\n  </file>\n  <file");
 			sb_add_attribute(&text, "name", path_at_position(r, file, d->pos));

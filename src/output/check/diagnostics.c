@@ -477,8 +477,7 @@ static bool is_other_finding(const struct diag_list *all, const struct finding_e
 {
 	bool is_other = false;
 
-	DIAG_EACH(d, all)
-	{
+	DIAG_EACH(d, all) {
 		if (strcmp(d->message, text) != 0)
 			continue;
 		if (entry_has_finding(entry, d))
@@ -813,8 +812,7 @@ void diagnostics_first_error(FILE *out, const struct source *source, const struc
 {
 	struct printer p = {.source = source, .gutter = 1};
 
-	DIAG_EACH(d, diags)
-	{
+	DIAG_EACH(d, diags) {
 		if (d->severity != SEVERITY_ERROR)
 			continue;
 		add_head(&p, d);

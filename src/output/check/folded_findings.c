@@ -57,13 +57,13 @@ void fold_file(struct report *r, const struct checked_file *file, struct diag_li
 	enum severity worst = SEVERITY_NOTE;
 
 	DIAG_EACH(d, printed)
-	worst = MAX(worst, d->severity);
+		worst = MAX(worst, d->severity);
 	if (has_room_for_entry(r, worst)) {
 		r->state->entries[worst] += MIN(printed->all.len, ENTRIES_OF_FILE);
 		return;
 	}
 	DIAG_EACH(d, printed)
-	fold_findings(r, d->code, d->severity, lay_out_headline(r, file, d), 1);
+		fold_findings(r, d->code, d->severity, lay_out_headline(r, file, d), 1);
 	vec_clear(&printed->all);
 }
 

@@ -259,7 +259,7 @@ static void junit_file(struct report *r, const struct checked_file *file)
 	}
 	add_requirement_tests(&s, file, &requirements);
 	DIAG_EACH(d, file->diags)
-	add_finding_test(&s, file, &requirements, d);
+		add_finding_test(&s, file, &requirements, d);
 	for (size_t i = 0; file->suppressed && i < file->suppressed->len; i++)
 		add_suppressed_test(&s, file, &file->suppressed->at[i]);
 	add_assumptions_of_suite(&s, file);

@@ -22,8 +22,8 @@ static bool is_note_with_fix_of_error(const struct diag_list *all, const struct 
 	    d->advice->at->kind != ADVICE_CHANGES)
 		return false;
 	DIAG_EACH(other, all)
-	if (other->severity == SEVERITY_ERROR && have_same_fix(other, d))
-		return true;
+		if (other->severity == SEVERITY_ERROR && have_same_fix(other, d))
+			return true;
 	return false;
 }
 
@@ -44,8 +44,8 @@ void select_printed_findings(const struct report *r, const struct checked_file *
 	*ret = *file->diags;
 	memset(&ret->all, 0, sizeof(ret->all));
 	DIAG_EACH(d, file->diags)
-	if (is_printed(r, file, d))
-		vec_push(&ret->all, d);
-	else
-		diag_discount(ret, d->severity);
+		if (is_printed(r, file, d))
+			vec_push(&ret->all, d);
+		else
+			diag_discount(ret, d->severity);
 }

@@ -259,7 +259,7 @@ void finding_entries_arrange(const struct diag_list *diags, bool folds, finding_
 	CLEANUP(vec_release) VEC(const struct diag *) order = {0};
 
 	DIAG_EACH(d, diags)
-	vec_push(&order, d);
+		vec_push(&order, d);
 	vec_sort(&order, compare_causes_first);
 	VEC_EACH(d, &order) {
 		struct finding_entry entry = {0};

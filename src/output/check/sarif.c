@@ -325,7 +325,7 @@ static void sarif_file(struct report *r, const struct checked_file *file)
 	struct fixes fixes = {.file = file};
 
 	DIAG_EACH(d, file->diags)
-	keep_result(r, file, d, NULL, &fixes);
+		keep_result(r, file, d, NULL, &fixes);
 	for (size_t i = 0; r->set.suppressed && file->suppressed && i < file->suppressed->len; i++)
 		keep_result(r, file, &file->suppressed->at[i].diag, file->suppressed->at[i].reason, NULL);
 	sb_add_unlisted_assumptions(&r->state->assumed, file,

@@ -87,8 +87,7 @@ static bool has_topic_with_several_causes(const struct diag_list *diags)
 {
 	const char *first = NULL;
 
-	DIAG_EACH(d, diags)
-	{
+	DIAG_EACH(d, diags) {
 		if (!d->topic)
 			continue;
 		if (first && strcmp(first, cause_of(d)) != 0)
@@ -114,8 +113,7 @@ void hold_shared_causes(struct report *r, const struct checked_file *file,
 
 	if (file->model || r->set.verbose)
 		return;
-	DIAG_EACH(d, printed)
-	{
+	DIAG_EACH(d, printed) {
 		if (is_long || (file->show_tables ? joins_topics && d->topic : may_share_entry(file, d)))
 			add_to_cause(r, file, d);
 		else

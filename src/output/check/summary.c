@@ -97,9 +97,9 @@ static void add_results(struct report *r, const struct checked_file *file,
 static bool asks_for_new_machine(const struct diag_list *printed)
 {
 	DIAG_EACH(d, printed)
-	for (size_t i = 0; has_tried_advice(d) && i < d->advice->at->change.nedits; i++)
-		if (advice_parent_of_new_machine(d->advice->at, i) != NO_DOMAIN)
-			return true;
+		for (size_t i = 0; has_tried_advice(d) && i < d->advice->at->change.nedits; i++)
+			if (advice_parent_of_new_machine(d->advice->at, i) != NO_DOMAIN)
+				return true;
 	return false;
 }
 

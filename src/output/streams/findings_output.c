@@ -137,7 +137,7 @@ static void add_file_to_report(struct report *r, const struct checked_file *file
 	}
 	memset(&first.all, 0, sizeof first.all);
 	DIAG_EACH(d, file->diags)
-	vec_push(&first.all, d);
+		vec_push(&first.all, d);
 	diag_limit(&first, TEXT_CAP);
 	shown.diags = &first;
 	report_file(r, &shown);

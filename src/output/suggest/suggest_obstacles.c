@@ -84,8 +84,7 @@ static bool is_about(const struct diag *d, uint32_t service)
 /* Returns whether another finding with the same requirement has a change that meets all of it. */
 static bool has_full_fix(const struct suggestions *s, const struct diag *d)
 {
-	DIAG_EACH(other, &s->missed)
-	{
+	DIAG_EACH(other, &s->missed) {
 		if (!other->advice || !other->advice->n || other->fault->service != d->fault->service)
 			continue;
 		if (!d->requirement || !other->requirement || strcmp(d->requirement, other->requirement))
@@ -228,8 +227,7 @@ static uint32_t add_fixes(const struct suggest_facts *f, struct document *doc)
 	VEC_EACH(advice, &all)
 		add_fix(doc, s, advice, &printed);
 	free_all(printed.changes.at, printed.notes.at);
-	DIAG_EACH(d, &s->missed)
-	{
+	DIAG_EACH(d, &s->missed) {
 		if (!d->advice || !d->advice->n)
 			document_line(doc, LABEL_MISSED, "%s", name_reason(doc, d));
 		if (d->advice && d->advice->ran_out)
@@ -307,8 +305,8 @@ const char *suggest_why_still_missed(const struct diag *d)
 static bool has_finding(const struct suggestions *s, uint32_t service)
 {
 	DIAG_EACH(d, &s->missed)
-	if (d->fault && is_about(d, service))
-		return true;
+		if (d->fault && is_about(d, service))
+			return true;
 	return false;
 }
 
@@ -339,9 +337,9 @@ struct plan_extent suggest_describe_fixes(const struct suggest_facts *f, struct 
 		table_add(&unfixed, service, 0);
 	}
 	DIAG_EACH(d, &s->missed)
-	if (!is_fixed_by_plan(d))
-		table_find_or_add(
-			&unfixed, has_causes(d) ? d->fault->causes->service : suggest_service_of_finding(m, d),
-			0);
+		if (!is_fixed_by_plan(d))
+			table_find_or_add(
+				&unfixed,
+				has_causes(d) ? d->fault->causes->service : suggest_service_of_finding(m, d), 0);
 	return (struct plan_extent){add_fixes(f, doc), (uint32_t)unfixed.len};
 }

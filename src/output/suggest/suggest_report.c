@@ -254,8 +254,7 @@ static void add_impossible(struct rows_out *rows, const struct suggest_report *r
 		add_instead(&row[UNSOLVED_INSTEAD], &advice);
 		value_bool(&row[UNSOLVED_PROVEN], u->why->proven);
 	}
-	DIAG_EACH(d, &s->missed)
-	{
+	DIAG_EACH(d, &s->missed) {
 		const uint32_t service = suggest_service_of_finding(m, d);
 
 		if (!begin_service_rows(s, service, &seen, &advice))
@@ -280,7 +279,7 @@ static void json_further_advice(struct json *j, const struct suggestions *s)
 
 	suggest_list_advice(s, NO_SERVICE, &all);
 	DIAG_EACH(d, &s->missed)
-	ran_out |= d->advice && d->advice->ran_out;
+		ran_out |= d->advice && d->advice->ran_out;
 	if (s->missed.all.len)
 		json_advice_set(j, &(struct advice_set){all.at, all.len, .ran_out = ran_out});
 }
