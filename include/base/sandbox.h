@@ -35,6 +35,7 @@ struct sandbox_end {
 	enum sandbox_how how;
 	int status;       /* for SANDBOX_DONE: the return value of the function, 0 to 99 */
 	int signal;       /* for SANDBOX_CRASHED */
+	bool is_by_system; /* that signal comes from a limit on memory or time, and not from a bug */
 };
 
 /* Writes its results to `out` and returns a status. */

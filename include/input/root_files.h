@@ -20,6 +20,9 @@ struct root_files {
 void root_files_explain(struct root_files *r, const struct source *part, struct diag_list *diags);
 /* Returns whether some placement includes another file in the directory of this one. */
 bool root_files_include_neighbor(struct root_files *r, const char *path);
+/* Adds the real path of each root file that includes this one once, in the arena. */
+void root_files_list_includers(struct root_files *r, const char *path, struct arena *arena,
+                               word_list *ret);
 void root_files_release(struct root_files *r);
 
 #endif

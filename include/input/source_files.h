@@ -15,5 +15,8 @@ bool source_is_on_disk(const char *path, const struct source *text);
  */
 bool source_files_replace(const struct source *before, const struct source *after,
                           struct strbuf *why);
+/* Appends the names of the files whose texts differ. They belong to `before`. */
+void source_files_list_changed(const struct source *before, const struct source *after,
+                               word_list *ret);
 
 #endif

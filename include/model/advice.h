@@ -22,7 +22,7 @@ enum advice_kind {
 
 /* A fact about following a piece of advice. */
 enum advice_note_kind {
-	NOTE_HOW,     /* what to do in the real system */
+	NOTE_HOW,     /* what to do in the real system, if that is no edit */
 	NOTE_IF,      /* what must be true of the real system */
 	NOTE_COST,    /* what gets worse, or is lost */
 	NOTE_REMAINS, /* what is still wrong afterward */
@@ -31,7 +31,19 @@ enum advice_note_kind {
 	NOTE_MINOR_REMAINS,
 	ADVICE_NOTE_KINDS
 };
-struct advice_note { enum advice_note_kind kind; const char *text; };
+/* Begins a note that only applies to someone who makes one fix of a plan. */
+#define ADVICE_IF_ALONE "without the other fixes, "
+
+struct advice_note {
+	enum advice_note_kind kind;
+	const char *text;
+};
+
+/* What a change of a service's settings takes in the real system. */
+struct service_how {
+	uint32_t service;
+	const char *text;
+};
 
 /* New domains that a service needs. No edit can refer to them, because the file lacks them. */
 struct lacking_domains {
@@ -57,6 +69,9 @@ struct advice {
 	 * stands for a new machine beside it
 	 */
 	const bool *needs_new_machine;
+	const bool *is_down; /* [domain] or NULL: it has failed, so its members can't take part */
+	const struct service_how *hows; /* for changed settings; model/fix_steps.h knows the others */
+	size_t nhows;
 	const struct step *steps;
 	size_t nsteps;
 	const char *const *options; /* words of the command line, without quotes */
@@ -64,6 +79,7 @@ struct advice {
 	struct lacking_domains lacking;
 	const struct advice_note *notes;
 	size_t nnotes;
+	size_t nstated; /* the first notes follow from the edits, so no other fix can make them wrong */
 };
 
 /*

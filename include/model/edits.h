@@ -88,6 +88,9 @@ struct model_change model_change_without(struct arena *arena, const struct model
 /* Returns whether it changes a setting or a replica of the service. */
 bool model_change_touches(const struct model *m, const struct model_change *change,
                           uint32_t service);
+bool change_sets_system(const struct model_change *change, uint32_t service);
+/* Returns whether the real system stays as it is. */
+bool change_only_sets_requirements(const struct model_change *change);
 /* Fills `ret`. Returns false if a text is too long for it. `replaces` can be NULL. */
 bool setting_edit_of(uint32_t service, const char *key, const char *value, const char *replaces,
                      struct setting_edit *ret);
@@ -104,6 +107,7 @@ struct edit_group {
 	size_t end;   /* one past its last edit in edit_log.all; the next group begins there */
 	size_t steps; /* number of simulated steps that were taken before it */
 	size_t settings_end; /* the same in edit_log.settings */
+	bool is_fix;         /* advice has proposed it, so a file gets it as a plan */
 };
 
 /* The edits of a session, with undo and redo. A zeroed log is empty. */

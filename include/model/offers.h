@@ -38,6 +38,7 @@ struct offered_change {
 	bool is_in_clients;       /* only requests change, so it also works during an outage */
 	const struct changed_semantics
 		*then;                /* in a service, if `is_in_clients`: the result, or NULL */
+	bool follows_members; /* it changes the system, but to one that only waits for more members */
 	bool spans_zones;         /* it is the vendor's option for several zones */
 	/* the instruction for the real system, and what gets worse; each can be NULL */
 	const char *how, *cost;
@@ -75,6 +76,11 @@ struct written_node {
 	bool votes;       /* in the cluster's own quorum */
 };
 
+struct written_key {
+	const char *name; /* without its sections */
+	struct src_pos pos;
+};
+
 struct offers {
 	/* if only some nodes vote or hold data, and they have no other keys: all of them */
 	const struct written_node *nodes;
@@ -85,10 +91,24 @@ struct offers {
 	uint32_t nchanges;
 	const char *const *set_parameters; /* the system's own keys that the service sets, as written */
 	uint32_t nset_parameters;
+	const struct written_key *written_keys; /* the same with their positions, also in sections */
+	uint32_t nwritten_keys;
 	bool never_moves, never_adds; /* advice must not move replicas, or add any */
 	/* for an ordinary member, and for one that only votes; each can be NULL */
 	const char *how_to_move, *how_to_add, *how_to_remove;
 	const char *how_to_move_tiebreaker, *how_to_add_tiebreaker;
+	const char *how_to_retire;    /* the rest of a move, once the new member has caught up */
+	const char *how_to_replace;   /* the whole move, if the old member has failed */
+	const char *how_to_grow;      /* what a single server needs before others can join it */
+	const char *how_to_hand_over; /* before the leader is retired */
+	const char *how_to_reconnect; /* when its coordinator has a new member; or "never" */
+	/* only in built-in systems: how running servers come under it, ending with NULL */
+	const char *const *how_to_adopt;
+	bool is_operated; /* an operator or a provider directs clients and moves leaders */
+	/* the setting that names its members, such as synchronous_standby_names; or NULL */
+	const char *member_key;
+	/* Returns the offers of a built-in system that the service could change to. Can be NULL. */
+	struct offers (*of_system)(const char *name);
 	/* the configuration with which it spreads copies, with LEVEL for the kind of domain; or NULL */
 	const char *spreads_if;
 	bool has_local_factors; /* the file has a number of copies for each datacenter */

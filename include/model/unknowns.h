@@ -52,6 +52,7 @@ enum interpretation {
 	INTERPRET_SHARDS,
 	/* the topology has other levels than were guessed. Only requirements are tried with that */
 	INTERPRET_LEVELS,
+	INTERPRET_PLAN, /* the cluster isn't yet what the file says, so no step is known to be safe */
 	INTERPRETATIONS
 };
 #define STATED_INTERPRETATIONS (INTERPRET_LEADER + 1)
@@ -180,6 +181,8 @@ bool unknown_is_split_brain(const struct unknown *u);
 /* Returns the first such unknown that is open, or NULL. */
 const struct unknown *model_find_split_brain(const struct model *m);
 
+/* Returns the unknown with INTERPRET_PLAN, or NULL if there is none or it is settled. */
+const struct unknown *model_find_saved_plan(const struct model *m);
 /* Returns the unknown with INTERPRET_LEVELS, or NULL if there is none or it is settled. */
 const struct unknown *model_find_guessed_levels(const struct model *m);
 

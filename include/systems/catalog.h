@@ -15,6 +15,7 @@
 #ifndef SYSTEMS_CATALOG_H
 #define SYSTEMS_CATALOG_H
 
+#include "model/offers.h"
 #include "systems/product.h"
 
 struct embedded { const char *name; const char *text; size_t len; };
@@ -27,6 +28,7 @@ extern const struct embedded embedded_product_settings, embedded_awareness;
 struct catalog_entry {
 	const char *about;
 	const struct embedded *base; /* the system in `like`, or NULL */
+	const char *handover;        /* its own `handover_command` or `move_command`, or NULL */
 	struct text_array keywords;
 	bool sets_roles;             /* it has `roles` or `remote` itself */
 	struct product product;
@@ -47,6 +49,9 @@ static inline const struct embedded *system_base(const struct embedded *system)
 {
 	return catalog_entry(system)->base;
 }
+
+/* Returns the offers of the system that a name means, with those that it inherits. */
+struct offers system_offers(const char *name);
 
 /* Returns the systems that have the key `kubernetes`. It reads all files. */
 struct pod_products builtin_pod_products(void);

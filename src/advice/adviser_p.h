@@ -70,6 +70,7 @@ struct advice_draft {
 	edit_list edits;
 	setting_edits settings;
 	advice_notes notes;
+	VEC(struct service_how) hows;
 };
 
 /* What a service has to survive by itself, because another one needs it. */
@@ -157,6 +158,7 @@ struct adviser {
 	struct apart_index *apart;        /* of `m` */
 	VEC(struct trial *) trials;
 	struct machine_room room;
+	bool *has_failed; /* see adviser_find_failed() */
 };
 
 /* ---- draft.c ---- */
@@ -181,6 +183,10 @@ void draft_merge(struct advice_draft *draft, const struct advice_draft *later);
 /* Drops the edits of unwritten shards that a new list of nodes or a new `generate` replaces. */
 void draft_drop_replaced_edits(const struct model *m, struct advice_draft *draft);
 void draft_append(struct advice_draft *draft, const struct advice_draft *more);
+/* Adds an instruction for the settings of a service once. Does nothing for NULL. */
+void draft_add_how(struct advice_draft *draft, uint32_t service, const char *text);
+/* Adds the product's whole instruction for a move, which a new list of members hides. */
+void draft_add_how_to_move(struct adviser *adviser, struct advice_draft *draft, uint32_t service);
 /* Adds a note once. Does nothing for NULL. */
 void add_advice_note(advice_notes *notes, enum advice_note_kind kind, const char *text);
 bool draft_changes_service(const struct model *m, const struct advice_draft *draft,
@@ -530,8 +536,6 @@ const char *describe_lack(struct adviser *adviser, uint32_t service, const struc
 
 /* ---- costs.c ---- */
 
-/* Begins a note that only applies to someone who makes one fix of a plan. */
-#define ADVICE_IF_ALONE "without the other fixes, "
 #define UNKNOWN_COST "not computed for a file this large; 'faultline diff' compares both versions"
 
 /*
@@ -547,8 +551,12 @@ const struct trial_costs *costs_of(struct adviser *adviser, const struct trial *
  */
 void note_costs(struct adviser *adviser, const struct trial *t, const struct joint_fixes *all,
                 advice_notes *ret);
-/* The same for the moves of `suggest`, which reports the usual time of a write itself. */
-void note_costs_of_moves(struct adviser *adviser, const edit_list *moves, advice_notes *ret);
+/*
+ * The same for the moves of `suggest`, which reports the usual time of a write itself. Leaves out
+ * what the whole `plan` doesn't make worse, unless that is NULL.
+ */
+void note_costs_of_moves(struct adviser *adviser, const struct advice_draft *moves,
+                         const struct advice_draft *plan, advice_notes *ret);
 
 /* ---- cost_lines.c ---- */
 
@@ -587,6 +595,22 @@ const struct trial *accept_the_rest(struct adviser *adviser, const struct trial 
 /* Returns `base` with a service that may lose all its data, or NULL if the problem stays. */
 const struct trial *accept_any_loss(struct adviser *adviser, const struct trial *base,
                                     const struct open_problem *problem);
+
+/* ---- whole_acceptance.c ---- */
+
+struct acceptance_scope {
+	uint32_t service;
+	const struct trial *before, *after; /* the plan */
+	const struct trial *replaced;       /* the fix that it is an alternative to, or NULL */
+};
+
+/*
+ * Returns an acceptance with all further edits that its service needs to pass, or NULL if there are
+ * none such. `t` can be NULL. The adviser must not have advanced.
+ */
+const struct trial *complete_acceptance(struct adviser *adviser,
+                                        const struct acceptance_scope *scope,
+                                        const struct trial *t);
 
 /* ---- limit_edits.c ---- */
 
@@ -642,5 +666,7 @@ struct advice advice_of_share(struct adviser *adviser, const struct trial *t,
 struct advice advice_of_lack(struct adviser *adviser, const struct lacking_domains *lacking);
 /* Returns a note with the name of its service, for advice about several. NULL stays NULL. */
 const char *note_about(struct adviser *adviser, uint32_t service, const char *text);
+/* Returns advice.is_down, in adviser->results. */
+const bool *adviser_find_failed(struct adviser *adviser);
 
 #endif

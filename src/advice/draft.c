@@ -3,6 +3,28 @@
 
 #include "model/level_names.h"
 
+void draft_add_how(struct advice_draft *draft, uint32_t service, const char *text)
+{
+	if (!text)
+		return;
+	VEC_EACH(how, &draft->hows)
+		if (how->service == service && !strcmp(how->text, text))
+			return;
+	vec_push(&draft->hows, (struct service_how){service, text});
+}
+
+void draft_add_how_to_move(struct adviser *adviser, struct advice_draft *draft, uint32_t service)
+{
+	const struct offers *offers = offers_of(&adviser->m->services[service]);
+
+	draft_add_how(draft, service, offers->how_to_move);
+	if (offers->how_to_retire && offers->how_to_hand_over)
+		draft_add_how(draft, service,
+		              arena_printf(&adviser->arena, "if the old one leads, hand over: %s",
+		                           offers->how_to_hand_over));
+	draft_add_how(draft, service, offers->how_to_retire);
+}
+
 void add_advice_note(advice_notes *notes, enum advice_note_kind kind, const char *text)
 {
 	if (!text)
@@ -32,6 +54,8 @@ void draft_append(struct advice_draft *draft, const struct advice_draft *more)
 	const struct model_change change = change_of_draft(more);
 
 	draft_append_change(draft, &change);
+	VEC_EACH(how, &more->hows)
+		draft_add_how(draft, how->service, how->text);
 	VEC_EACH(note, &more->notes)
 		add_advice_note(&draft->notes, note->kind, note->text);
 }
@@ -83,7 +107,7 @@ bool draft_adds_backups(const struct model *m, const struct advice_draft *draft,
 
 void advice_draft_release(struct advice_draft *draft)
 {
-	free_all(draft->edits.at, draft->settings.at, draft->notes.at);
+	free_all(draft->edits.at, draft->settings.at, draft->notes.at, draft->hows.at);
 }
 
 bool draft_is_empty(const struct advice_draft *draft)
@@ -101,13 +125,9 @@ bool drafts_have_same_settings(const struct advice_draft *a, const struct advice
 
 bool draft_only_sets_requirements(const struct advice_draft *draft)
 {
-	static const char *const keys[] = {"survive", "may_lose", "rpo", "rto", "needs"};
-	size_t n = 0;
+	const struct model_change change = change_of_draft(draft);
 
-	VEC_EACH(setting, &draft->settings)
-		ARRAY_EACH(key, keys, COUNT_OF(keys))
-			n += !strcmp(setting->key, *key);
-	return !draft->edits.len && n == draft->settings.len;
+	return change_only_sets_requirements(&change);
 }
 
 bool change_keeps_replication(const struct model_change *change)
@@ -204,8 +224,13 @@ void draft_merge(struct advice_draft *draft, const struct advice_draft *later)
 			vec_push(&draft->settings, *setting);
 		nreplaced += old != NULL;
 	}
-	if (nreplaced && nreplaced == nsettings) /* the notes were about the old values */
+	if (nreplaced && nreplaced == nsettings) {
+		/* these were about the old values, but the way to a third system leads through the second */
 		vec_clear(&draft->notes);
+		VEC_KEEP(how, &draft->hows, draft_changes_system(draft, how->service));
+	}
+	VEC_EACH(how, &later->hows)
+		draft_add_how(draft, how->service, how->text);
 	VEC_EACH(note, &later->notes)
 		add_advice_note(&draft->notes, note->kind, note->text);
 }
@@ -289,7 +314,7 @@ bool draft_offered_change(const struct model *m, uint32_t service,
 		draft_voters(m, sv->first_shard + i, change->voters, level, &ret->edits);
 	if (change->voters == VOTERS_ARBITERS && !ret->edits.len)
 		return false;
-	add_advice_note(&ret->notes, NOTE_HOW, change->how);
+	draft_add_how(ret, service, change->how);
 	add_advice_note(&ret->notes, NOTE_COST, change->cost);
 	return ret->settings.len || ret->edits.len;
 }

@@ -11,6 +11,11 @@ struct advised_problem {
 	struct table first_edits;
 };
 
+struct accepted_risk {
+	uint32_t service;
+	const struct trial *edit;
+};
+
 struct check_advice {
 	struct adviser *adviser;
 	struct planning planning;    /* without goals if nothing can be tried */
@@ -18,6 +23,7 @@ struct check_advice {
 	struct advice_draft advised; /* the same, and the risks that can only be accepted */
 	struct table index; /* from the key of a problem to `problems` */
 	VEC(struct advised_problem) problems;
+	VEC(struct accepted_risk) accepted; /* where no fix exists */
 	struct diag_list healed; /* the findings once everything is back */
 	const struct step *heal; /* NULL if nothing is down */
 };
@@ -155,6 +161,26 @@ static const struct trial *find_way_to_accept(struct check_advice *c, const stru
 	return find_lower_requirement(c->adviser, problem);
 }
 
+/* Returns one edit with which the service of an error passes, or NULL. Its errors share that edit. */
+static const struct trial *accept_for_service(struct check_advice *c, const struct goal *goal,
+                                              const struct fix_question *q, bool has_lack)
+{
+	const struct acceptance_scope scope = {q->service, c->adviser->unchanged, c->planning.after,
+	                                       goal->fix};
+
+	if (goal->problem->severity != SEVERITY_ERROR || c->adviser->start)
+		return find_way_to_accept(c, goal, q, has_lack);
+	VEC_EACH(known, &c->accepted)
+		if (!goal->fix && known->service == q->service && !find_problem(known->edit, goal->key))
+			return known->edit;
+	const struct trial *t = complete_acceptance(c->adviser, &scope,
+	                                            find_way_to_accept(c, goal, q, has_lack));
+
+	if (t && !goal->fix)
+		vec_push(&c->accepted, (struct accepted_risk){q->service, t});
+	return t;
+}
+
 static void list_advice(struct check_advice *c, const struct goal *goal, advice_list *ret)
 {
 	struct adviser *adviser = c->adviser;
@@ -172,7 +198,7 @@ static void list_advice(struct check_advice *c, const struct goal *goal, advice_
 		return; /* nobody gives up a dependency that can be repaired */
 	if (!goal->fix)
 		add_last_resort(c, goal, find_distant_fix(adviser, &q), ADVICE_CHANGES, ret);
-	add_last_resort(c, goal, find_way_to_accept(c, goal, &q, ret->len > 0), ADVICE_ACCEPTS, ret);
+	add_last_resort(c, goal, accept_for_service(c, goal, &q, ret->len > 0), ADVICE_ACCEPTS, ret);
 }
 
 /* Shards are independent if nothing but their own replicas change. */
@@ -363,7 +389,7 @@ void advise_with(struct adviser adviser, struct fix_plan *plan, const edit_list 
 		advise_urgency(&c, urgency, findings);
 	VEC_EACH(p, &c.problems)
 		table_release(&p->first_edits);
-	free_all(c.problems.at, c.fixes.parts.at);
+	free_all(c.problems.at, c.fixes.parts.at, c.accepted.at);
 	table_release(&c.index);
 	diag_release(&c.healed);
 	advice_draft_release(&c.advised);

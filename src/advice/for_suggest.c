@@ -138,25 +138,52 @@ static int by_kind(const void *a, const void *b)
 	return ORDER(x->kind, y->kind);
 }
 
-static void find_costs_of_moves(struct adviser adviser, const edit_list *moves,
-                                struct suggestions *s)
+/* Lists what a change makes worse, the minor costs last. `rest` is what follows it, or NULL. */
+static advice_notes list_costs(struct adviser adviser, const struct model_change *change,
+                               const struct fix_plan *rest)
 {
-	CLEANUP(vec_release) advice_notes costs = {0};
 	CLEANUP(table_release) struct table real_machines = {0};
+	CLEANUP(advice_draft_release) struct advice_draft own = {0}, whole = {0};
+	advice_notes costs = {0};
 
-	VEC_EACH(move, moves)
-		table_find_or_add(&real_machines, hash_pair(move->shard, move->to), false);
+	ARRAY_EACH(edit, change->edits, change->nedits)
+		table_find_or_add(&real_machines, hash_pair(edit->shard, edit->to), false);
 	adviser.planned_machines = &real_machines;
-	if (adviser_begin(&adviser))
-		note_costs_of_moves(&adviser, moves, &costs);
-	else
+	draft_append_change(&own, change);
+	draft_append_change(&whole, change);
+	if (!adviser_begin(&adviser)) {
 		add_advice_note(&costs, NOTE_COST, UNKNOWN_COST);
+	} else if (rest) {
+		plan_draft(rest, &adviser, NULL, &whole);
+		note_costs_of_moves(&adviser, &own, rest->steps.len ? &whole : NULL, &costs);
+	} else {
+		note_costs(&adviser, unchecked_trial(&adviser, &own), NULL, &costs);
+	}
+	adviser_end(&adviser);
 	vec_sort(&costs, by_kind);
+	return costs;
+}
+
+static void find_costs_of_moves(struct adviser adviser, const edit_list *moves,
+                                const struct fix_plan *rest, struct suggestions *s)
+{
+	const struct model_change change = {.edits = moves->at, .nedits = moves->len};
+	CLEANUP(vec_release) advice_notes costs = list_costs(adviser, &change, rest);
+
 	s->costs = ARENA_COPY(adviser.results, &costs);
 	VEC_EACH(cost, &costs)
 		s->ncosts += cost->kind == NOTE_COST;
 	s->nminor_costs = costs.len - s->ncosts;
-	adviser_end(&adviser);
+}
+
+void advise_costs(const struct model_text *text, struct arena *arena, struct advice *a)
+{
+	const struct adviser adviser = {
+		.origin = a->model, .text = text, .allowance = THOROUGH_ALLOWANCE, .results = arena};
+	CLEANUP(vec_release) advice_notes costs = list_costs(adviser, &a->change, NULL);
+
+	a->notes = ARENA_COPY(arena, &costs);
+	a->nnotes = costs.len;
 }
 
 struct move_advice {
@@ -245,6 +272,49 @@ static void find_moves(struct analysis *a, struct suggest_question q, struct sug
 	analysis_suggest(a, &q, ret);
 }
 
+/* Returns whether a finding asks for a change of a shard, or of a service that depends on it. */
+static bool asks_to_change(const struct model *m, const struct diag *d, uint32_t shard)
+{
+	const uint32_t service = model_service_of(m, shard);
+
+	if (!d->fault || !is_about_requirement(d))
+		return false;
+	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
+		if (cause->service == service)
+			return true;
+	if (fault_is_apart(d->fault) && d->fault->apart.other == service)
+		return true;
+	return d->fault->service == service && is_about_shard(d, shard);
+}
+
+static bool has_finding_for(const struct model *m, const struct diag_list *findings, uint32_t shard)
+{
+	DIAG_EACH(d, findings)
+		if (asks_to_change(m, d, shard))
+			return true;
+	return false;
+}
+
+/* Drops the moves that only fix what the user has chosen to ignore. */
+static void drop_ignored_moves(struct analysis *a, struct finding_filter filter,
+                               struct suggestions *s)
+{
+	const struct model *m = engine_model(analysis_engine(a));
+	CLEANUP(diag_release) struct diag_list all = {0}, reported = {0};
+
+	if (!s->shards.len || !filter.apply || has_failures(analysis_start(a)))
+		return;
+	check_services(a, NULL, &all);
+	diag_append(&reported, &all, 0);
+	filter.apply(filter.with, &reported);
+	if (reported.errors == all.errors && reported.warnings == all.warnings)
+		return;
+	VEC_KEEP(
+		moves, &s->shards,
+		has_finding_for(m, &reported, moves->shard) || !has_finding_for(m, &all, moves->shard));
+	VEC_KEEP(change, &s->latencies, suggest_moves_service(m, s, change->service));
+}
+
 static void complete_moves(struct move_advice *a, struct suggestions *s)
 {
 	/* leaving a failed domain is worth a missed requirement */
@@ -261,7 +331,7 @@ static void complete_moves(struct move_advice *a, struct suggestions *s)
 		advise_rest(a, s);
 	}
 	if (a->moves.len)
-		find_costs_of_moves(a->adviser, &a->moves, s);
+		find_costs_of_moves(a->adviser, &a->moves, &a->plan, s);
 }
 
 void advise_moves(struct analysis *a, const struct model_text *text,
@@ -274,7 +344,7 @@ void advise_moves(struct analysis *a, const struct model_text *text,
 	struct adviser adviser = {
 		.origin = m,
 		.text = text,
-		.down = start,
+		.down = q->down ? q->down : start,
 		.allowance = THOROUGH_ALLOWANCE,
 		.work_limit = analysis_work_limit(a),
 		.results = &ret->missed.arena,
@@ -282,11 +352,15 @@ void advise_moves(struct analysis *a, const struct model_text *text,
 
 	if (start && state_first_engine(start) != analysis_engine(a))
 		adviser.text = &no_text; /* steps have changed the members that it lists */
-	find_moves(a, *q, ret);
+	*ret = (struct suggestions){0};
+	if (!q->down) /* this search would take failed machines; that for other fixes moves, too */
+		find_moves(a, *q, ret);
+	drop_ignored_moves(a, filter, ret);
 	if (work_ended(adviser.work_limit))
 		return;
 	struct move_advice advice = {.adviser = adviser, .q = q, .filter = filter};
 	complete_moves(&advice, ret);
+	ret->is_down = adviser_find_failed(&adviser);
 	plan_release(&advice.plan);
 	free_all(advice.moves.at, advice.withdrawn.at);
 }

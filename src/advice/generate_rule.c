@@ -201,9 +201,10 @@ static void note_edits_of_rule(struct adviser *adviser, const struct new_rule *r
 	const struct service *sv = &r->m->services[service];
 	const uint32_t before = r->old->placement.replicas, after = r->placement.replicas;
 
-	if (!draft_changes_system(draft, service))
-		add_advice_note(&draft->notes, NOTE_HOW,
-		                after > before ? offers_of(sv)->how_to_add : offers_of(sv)->how_to_move);
+	if (!draft_changes_system(draft, service) && after > before)
+		draft_add_how(draft, service, offers_of(sv)->how_to_add);
+	else if (!draft_changes_system(draft, service))
+		draft_add_how_to_move(adviser, draft, service);
 	if (after > before)
 		add_advice_note(&draft->notes, NOTE_COST,
 		                arena_printf(&adviser->arena, "each shard has %u replicas instead of %u",

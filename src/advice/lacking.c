@@ -2,6 +2,7 @@
 #include "advice/adviser_p.h"
 
 #include "base/text.h"
+#include "output/words/advice_words.h"
 
 /* ---- domains for the service as it is, from the search of `suggest` ---- */
 
@@ -56,12 +57,16 @@ static struct lacking_domains lacking_for_moves(struct adviser *adviser,
 
 /* ---- domains for any fix ---- */
 
-/* Adds "'consistency: QUORUM'" for each setting of a fix. */
-static void add_settings_of_fix(struct strbuf *sb, const struct trial *fix)
+/* Adds the product's settings in a fix. Its other edits can name domains that don't exist yet. */
+static void add_settings_of_fix(struct strbuf *sb, const struct model *m, const struct trial *fix)
 {
+	CLEANUP(vec_release) setting_edits values = {0};
+
 	VEC_EACH(setting, &fix->draft.settings)
-		if (!text_is_any_of(setting->key, "replicas", "generate"))
-			sb_addf(sb, "%s'%s: %s'", sb->len ? " and " : "", setting->key, setting->value);
+		if (setting->kind == SETTING_VALUE &&
+		    !text_is_any_of(setting->key, "replicas", "shards", "groups", "generate", "needs"))
+			vec_push(&values, *setting);
+	sb_add_setting_values(sb, m, values.at, values.len);
 	VEC_EACH(edit, &fix->draft.edits)
 		if (sb->len && edit->role == ROLE_ARBITER && edit->from == NO_DOMAIN) {
 			sb_add(sb, ", and an arbiter there");
@@ -83,7 +88,7 @@ static bool has_fix(struct adviser *grown, struct fix_question q, struct strbuf 
 	const struct trial *fix = find_fix(grown, &q);
 
 	if (fix)
-		add_settings_of_fix(ret, fix);
+		add_settings_of_fix(ret, grown->m, fix);
 	return fix != NULL;
 }
 

@@ -123,7 +123,7 @@ static bool draft_cluster(struct adviser *adviser, uint32_t service, const clust
 	    setting_edit_of(service, "replication_factor", arena_printf(&adviser->arena, "%zu", copies),
 	                    NULL, &factor))
 		vec_push(&ret->settings, factor);
-	add_advice_note(&ret->notes, NOTE_HOW, TEXT(&adviser->arena, add_masters, m, shards));
+	draft_add_how(ret, service, TEXT(&adviser->arena, add_masters, m, shards));
 	return true;
 }
 

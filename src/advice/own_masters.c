@@ -60,12 +60,12 @@ bool draft_moves_of_masters(struct adviser *adviser, struct layout_plan plan,
 
 	VEC_EACH(move, &moves) {
 		apply_move_of_master(nodes, offers->nnodes, move);
-		add_advice_note(&ret->notes, NOTE_HOW,
-		                TEXT(&adviser->arena, sb_add_phrase, m,
-		                     "one of its {text %s} moves from {place %u} to {place %u}",
-		                     masters->quorum_name, move->from, move->to));
+		draft_add_how(ret, plan.service,
+		              TEXT(&adviser->arena, sb_add_phrase, m,
+		                   "one of its {text %s} moves from {place %u} to {place %u}",
+		                   masters->quorum_name, move->from, move->to));
 	}
-	add_advice_note(&ret->notes, NOTE_HOW, offers->how_to_move);
+	draft_add_how_to_move(adviser, ret, plan.service);
 	if (!setting_edit_of(plan.service, "replicas",
 	                     TEXT(&adviser->arena, add_listed_nodes, m, nodes, offers->nnodes), NULL,
 	                     &list))

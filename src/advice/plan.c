@@ -71,6 +71,9 @@ void plan_add_steps(struct fix_plan *plan, const struct model *m, const struct a
 	VEC_EACH(note, &draft->notes)
 		add_advice_note(&plan->steps.at[first].draft.notes, note->kind,
 		                arena_strdup(&plan->arena, note->text));
+	VEC_EACH(how, &draft->hows)
+		draft_add_how(&plan->steps.at[first].draft, how->service,
+		              arena_strdup(&plan->arena, how->text));
 	if (revises)
 		merge_steps(plan, plan->steps.at[first].service);
 }

@@ -58,17 +58,16 @@ static void add_rules(struct strbuf *sb, const struct model *m, const spread_rul
 }
 
 static void note_product_setting(struct adviser *adviser, uint32_t service, uint8_t level,
-                                 advice_notes *ret)
+                                 struct advice_draft *ret)
 {
 	const struct model *m = adviser->m;
 	const char *condition = TEXT(&adviser->arena, sb_add_spread_condition, m, service, level);
 
 	if (*condition)
-		add_advice_note(ret, NOTE_HOW,
-		                arena_printf(&adviser->arena, "make sure that %s", condition));
+		draft_add_how(ret, service, arena_printf(&adviser->arena, "make sure that %s", condition));
 	else
 		add_advice_note(
-			ret, NOTE_IF,
+			&ret->notes, NOTE_IF,
 			TEXT(&adviser->arena, sb_add_phrase, m,
 		         "{service %u} can be told to spread its copies over {kinds %u}", service, level));
 }
@@ -91,7 +90,7 @@ bool draft_spread_rule(struct adviser *adviser, uint32_t service, uint8_t level,
 	if (!setting_edit_of(service, service_spread_key(sv), value, NULL, &setting))
 		return false;
 	vec_push(&ret->settings, setting);
-	note_product_setting(adviser, service, level, &ret->notes);
+	note_product_setting(adviser, service, level, ret);
 	return true;
 }
 

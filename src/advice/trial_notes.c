@@ -7,8 +7,6 @@
 #include "model/level_names.h"
 #include "output/words/phrases.h"
 
-#define HOW_TO_SWAP "fail over to the replica, which copies no data"
-
 const char *note_about(struct adviser *adviser, uint32_t service, const char *text)
 {
 	if (!text)
@@ -16,59 +14,17 @@ const char *note_about(struct adviser *adviser, uint32_t service, const char *te
 	return TEXT(&adviser->arena, sb_add_phrase, adviser->m, "for {service %u}, %s", service, text);
 }
 
-/* Returns whether a role is one that the product's ordinary members have. */
-static bool is_usual_role(const struct service *sv, uint8_t role)
-{
-	const struct default_roles *usual = &sv->default_roles;
-
-	if (role == ROLES)
-		return !service_only_adds_backups(sv);
-	if (role == ROLE_BACKUP || !usual->n)
-		return role == ROLE_VOTER || (role == ROLE_STANDBY && sv->sem.failover == FAILOVER_AUTO &&
-		                              !semantics_need_majority(&sv->sem));
-	return memchr(usual->in_order, role, usual->n) != NULL;
-}
-
-/* Returns the product's steps for an edit, or NULL if it has none for a member with that role. */
-static const char *how_to_edit(const struct model *m, const struct replica_edit *edit)
-{
-	const struct service *sv = &m->services[model_service_of(m, edit->shard)];
-	const struct offers *offers = offers_of(sv);
-
-	if (edit->role == ROLE_WITNESS || edit->role == ROLE_ARBITER) {
-		if (edit->from == NO_DOMAIN)
-			return offers->how_to_add_tiebreaker;
-		return edit_is_move(edit) ? offers->how_to_move_tiebreaker : NULL;
-	}
-	if (edit->from == edit->to || !is_usual_role(sv, edit->role))
-		return NULL;
-	if (edit->from == NO_DOMAIN)
-		return offers->how_to_add;
-	if (edit->to == NO_DOMAIN)
-		return offers->how_to_remove;
-	/* nothing would take over from a primary that is retired like a standby */
-	return !edit->replica && is_promoted_by_hand(m, sv) ? NULL : offers->how_to_move;
-}
-
-static void note_edits(struct adviser *adviser, const struct advice_draft *draft, advice_notes *ret)
+static void note_new_regions(struct adviser *adviser, const struct advice_draft *draft,
+                             advice_notes *ret)
 {
 	const struct model *m = adviser->m;
-	const bool has_several = draft_has_several_services(m, draft);
 	uint32_t distant = NO_SERVICE;
 
-	for (size_t i = 0; i < draft->edits.len; i++) {
-		const struct replica_edit *edit = &draft->edits.at[i];
-		const bool is_swap = edits_begin_with_swap(edit, draft->edits.len - i);
+	VEC_EACH(edit, &draft->edits) {
 		const uint32_t service = model_service_of(m, edit->shard);
-		const struct service *sv = &m->services[service];
-		const bool is_replaced = i && edits_begin_with_replacement(edit - 1, 2);
-		const char *how = is_swap ? HOW_TO_SWAP : is_replaced ? NULL : how_to_edit(m, edit);
 
-		i += is_swap;
-		if (!draft_changes_system(draft, service))
-			add_advice_note(ret, NOTE_HOW, has_several ? note_about(adviser, service, how) : how);
-		if (service == distant || !sv->sem.min_fragments || edit->role == ROLE_BACKUP ||
-		    !enters_new_region(m, edit))
+		if (service == distant || !m->services[service].sem.min_fragments ||
+		    edit->role == ROLE_BACKUP || !enters_new_region(m, edit))
 			continue;
 		distant = service;
 		add_advice_note(
@@ -76,6 +32,18 @@ static void note_edits(struct adviser *adviser, const struct advice_draft *draft
 			TEXT(&adviser->arena, sb_add_phrase, m, "{service %u} replicates to another {kind %u}",
 		         service, level_of_regions(m)));
 	}
+}
+
+const bool *adviser_find_failed(struct adviser *adviser)
+{
+	if (!adviser->down || !state_count_marks(adviser->down, MARK_KILLED))
+		return NULL;
+	if (!adviser->has_failed) {
+		adviser->has_failed = arena_alloc(adviser->results, adviser->origin->ndomains);
+		for (domain_id d = 1; d < adviser->origin->ndomains; d++)
+			adviser->has_failed[d] = state_gone(adviser->down, d);
+	}
+	return adviser->has_failed;
 }
 
 static bool is_part_of_question(const struct open_problem *p, const struct open_problem *asked)
@@ -142,7 +110,12 @@ struct advice advice_of_share(struct adviser *adviser, const struct trial *t,
 		is_new[i] = needs_new_machine(adviser, draft, &draft->edits.at[i]);
 	VEC_EACH(note, &draft->notes)
 		vec_push(&notes, *note);
-	note_edits(adviser, draft, &notes);
+	note_new_regions(adviser, draft, &notes);
+	const size_t nstated = notes.len;
+	struct service_how *hows = ARENA_COPY(arena, &draft->hows);
+
+	ARRAY_EACH(how, hows, draft->hows.len)
+		how->text = arena_strdup(arena, how->text);
 	if (!draft_only_sets_requirements(draft))
 		note_costs(adviser, t, all, &notes);
 	note_problems(adviser, t, asked, all, &notes);
@@ -154,6 +127,10 @@ struct advice advice_of_share(struct adviser *adviser, const struct trial *t,
 		.change = {ARENA_COPY(arena, &draft->edits), draft->edits.len,
 	               ARENA_COPY(arena, &draft->settings), draft->settings.len},
 		.needs_new_machine = is_new,
+		.is_down = adviser_find_failed(adviser),
+		.hows = hows,
+		.nhows = draft->hows.len,
+		.nstated = nstated,
 		.notes = ARENA_COPY(arena, &notes),
 		.nnotes = notes.len,
 	};

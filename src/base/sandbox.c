@@ -175,6 +175,7 @@ struct sandbox_end sandbox_finish(struct sandboxed_child *c)
 		end.how = end.status == STATUS_OVER_LIMIT ? SANDBOX_LARGE : SANDBOX_DONE;
 	} else {
 		end.signal = WTERMSIG(status);
+		end.is_by_system = end.signal == SIGKILL || end.signal == SIGXCPU;
 		end.how = end.signal == SIGPROF ? SANDBOX_LATE : SANDBOX_CRASHED;
 	}
 	if (c->large)

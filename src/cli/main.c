@@ -119,6 +119,7 @@ int main(int argc, char **argv)
 		engine_assert_invariants();
 	/* `faultline check | head` must end quietly, even if SIGPIPE was ignored */
 	signal(SIGPIPE, SIG_DFL);
+	signal(SIGXFSZ, SIG_IGN); /* a write beyond the limit then fails, which is reported */
 	if (command)
 		status = run_command(command, true, argc - 1, argv + 1);
 	else if (word && !strcmp(word, "complete")) /* called by shells; the other words are no options */

@@ -12,6 +12,7 @@
 #include "check/settings/suppressed_findings.h"
 #include "loader/load_quietly.h"
 #include "loader/rewrite/rewrite.h"
+#include "model/implied.h"
 #include "model/offers.h"
 #include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
@@ -69,27 +70,10 @@ static bool is_refused_by_diff(const struct plan_version *old, const struct plan
 
 struct plan_round {
 	struct saved_plan *plan;
+	const struct suggestions *found;
 	suggested_advice taken;      /* each without the edits of those before it */
 	struct plan_version *result; /* with these edits, or NULL */
 };
-
-/* Adds the moves of each service as one fix. */
-static void list_moves_as_fixes(struct saved_plan *p, suggested_advice *ret)
-{
-	const struct model *m = p->current->model;
-
-	for (uint32_t service = 0; service < m->nservices; service++) {
-		const struct advice_note how = {NOTE_HOW, offers_of(&m->services[service])->how_to_move};
-		CLEANUP(vec_release) edit_list moves = {0};
-
-		suggest_list_edits(m, &p->rest, service, &moves);
-		if (moves.len)
-			vec_push(ret, (struct advice){
-							  m, .change = {ARENA_COPY(&p->arena, &moves), .nedits = moves.len},
-							  .notes = arena_copy(&p->arena, &how, sizeof(how)),
-							  .nnotes = how.text && moves.at->role != ROLE_BACKUP});
-	}
-}
 
 static void note_unsaved(struct saved_plan *p, const struct advice *fix, const char *why)
 {
@@ -106,13 +90,17 @@ static const char *why_left_to_person(const struct advice *fix)
 	                                       NULL;
 }
 
-static suggested_advice list_savable_fixes(struct saved_plan *p)
+static suggested_advice list_savable_fixes(struct saved_plan *p, const struct model *m,
+                                           const struct suggestions *found)
 {
+	const struct advice moves = suggest_advice_of_moves(&p->arena, m, found);
+	CLEANUP(vec_release) advice_parts of_services = advice_split_by_service(&p->arena, &moves);
 	CLEANUP(vec_release) suggested_advice all = {0};
 	suggested_advice savable = {0};
 
-	list_moves_as_fixes(p, &savable);
-	suggest_list_advice(&p->rest, NO_SERVICE, &all);
+	VEC_EACH(part, &of_services)
+		vec_push(&savable, *part);
+	suggest_list_advice(found, NO_SERVICE, &all);
 	VEC_EACH(fix, &all) {
 		if (fix->is_alternative || fix->kind == ADVICE_LACKS || fix->nsteps)
 			continue;
@@ -133,9 +121,17 @@ static const char *try_taken(struct plan_round *r)
 	const struct model_change all = advice_join_changes(&p->arena, r->taken.at, r->taken.len);
 	CLEANUP(rewritten_release) struct rewritten changes = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
+	CLEANUP(vec_release) planned_lines lines = {0};
 
 	if (!rewrite_change(&p->current->source, p->current->model, &all, &changes, &why))
 		return arena_strdup(&p->arena, sb_text(&why));
+	VEC_EACH(fix, &r->taken)
+		advice_list_planned_lines(&p->arena, fix, &lines);
+	const char *unmarked = rewritten_mark_plan(&changes, &p->current->source, p->current->model,
+	                                           &lines);
+
+	if (unmarked)
+		return unmarked;
 	struct plan_version *next = plan_version_new(&p->current->source, &changes, p->work_limit);
 
 	if (!next || is_refused_by_diff(p->current, next) ||
@@ -168,7 +164,8 @@ static const char *take_fixes(struct plan_round *r, const struct advice *fixes, 
 
 static void take_savable_fixes(struct plan_round *r)
 {
-	CLEANUP(vec_release) suggested_advice fixes = list_savable_fixes(r->plan);
+	CLEANUP(vec_release)
+	suggested_advice fixes = list_savable_fixes(r->plan, r->plan->current->model, r->found);
 
 	if (!fixes.len || !take_fixes(r, fixes.at, fixes.len))
 		return;
@@ -182,95 +179,48 @@ static void take_savable_fixes(struct plan_round *r)
 
 /* ---- what is said about them ---- */
 
-/* Lists the steps of one service, and comments on them. Returns where its entry is. */
-static struct src_pos describe_part(struct plan_round *r, const struct advice *part,
-                                    line_comments *ret)
+static void record_saved_fix(struct saved_plan *p, const struct advice *fix)
 {
-	struct arena *arena = &r->plan->arena;
-	const uint32_t service = advice_service(part);
-	const struct src_pos pos = r->result->model->services[service].pos;
-	CLEANUP(vec_release) advice_lines steps = {0};
+	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(&p->arena, fix);
 
-	advice_list_steps(arena, part, SIZE_MAX, &steps);
-	VEC_EACH(step, &steps) {
-		vec_push(&r->plan->steps.saved, (struct service_remark){service, step->text});
-		vec_push(ret, (struct line_comment){pos, arena_printf(arena, "planned: %s", step->text)});
+	VEC_EACH(part, &parts) {
+		CLEANUP(vec_release) advice_lines lines = {0};
+
+		advice_list_steps(&p->arena, part, SIZE_MAX, &lines);
+		VEC_EACH(line, &lines)
+			vec_push(&p->steps.saved, (struct planned_line){advice_service(part), line->label,
+			                                                arena_strdup(&p->arena, line->text)});
 	}
-	return pos;
-}
-
-static void describe_fix(struct plan_round *r, const struct advice *fix, line_comments *ret)
-{
-	struct arena *arena = &r->plan->arena;
-	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(arena, fix);
-	struct src_pos pos = {0};
-
-	VEC_EACH(part, &parts)
-		pos = describe_part(r, part, ret);
-	ARRAY_EACH(note, fix->notes, parts.len ? fix->nnotes : 0) {
-		if (note->kind == NOTE_HOW)
-			vec_push(ret, (struct line_comment){pos, arena_printf(arena, "  how: %s", note->text)});
+	ARRAY_EACH(note, fix->notes, fix->nstated)
 		if (note->kind == NOTE_COST)
-			vec_push(&r->plan->steps.costs,
-			         (struct service_remark){advice_service(fix), arena_strdup(arena, note->text)});
-	}
+			vec_push(&p->steps.costs,
+			         (struct service_remark){parts.len == 1 ? advice_service(fix) : NO_SERVICE,
+			                                 arena_strdup(&p->arena, note->text)});
+	edit_log_add_change(&p->edits, &fix->change, 0);
 }
 
-/* Returns whether the round saves the moves of a service. */
-static bool saves_moves_of(const struct plan_round *r, uint32_t service)
+/* Compares the final text with the original, because a later fix can end the cost of a first one. */
+static void record_final_costs(struct saved_plan *p)
 {
-	CLEANUP(vec_release) edit_list moves = {0};
+	const struct model_text text = rewrite_text_of_model(&p->original->source);
+	struct advice whole = {p->original->model,
+	                       .change = edit_log_change(&p->edits, 0, p->edits.made)};
+	const uint32_t nshards = model_count_own_shards(whole.model);
+	CLEANUP(vec_release) edit_list edits = {0};
+	CLEANUP(vec_release) setting_edits settings = {0};
 
-	suggest_list_edits(r->plan->current->model, &r->plan->rest, service, &moves);
-	VEC_EACH(fix, &r->taken)
-		if (moves.len && fix->change.nedits && advice_service(fix) == service)
-			return true;
-	return false;
-}
-
-static bool saves_any_move(const struct plan_round *r)
-{
-	for (uint32_t service = 0; service < r->plan->current->model->nservices; service++)
-		if (saves_moves_of(r, service))
-			return true;
-	return false;
-}
-
-/* Lists what the moves make worse. Unlike other fixes, they are priced together. */
-static void describe_costs_of_moves(struct plan_round *r)
-{
-	struct saved_plan *p = r->plan;
-
-	if (!saves_any_move(r))
-		return;
-	VEC_EACH(c, &p->rest.latencies) {
-		if (!latency_gets_worse(c) || !saves_moves_of(r, c->service))
-			continue;
-		const char *text = TEXT(&p->arena, sb_add_latency_change, p->current->model, c);
-
-		vec_push(&p->steps.slower, (struct service_remark){c->service, text});
-	}
-	ARRAY_EACH(cost, p->rest.costs, p->rest.ncosts)
-		vec_push(&p->steps.costs,
-		         (struct service_remark){NO_SERVICE, arena_strdup(&p->arena, cost->text)});
-}
-
-/* Replaces r->result with the same text and its `# planned:` comments. */
-static void add_planned_comments(struct plan_round *r)
-{
-	CLEANUP(vec_release) line_comments comments = {0};
-	CLEANUP(rewritten_release) struct rewritten changes = {0};
-
-	VEC_EACH(fix, &r->taken)
-		describe_fix(r, fix, &comments);
-	rewrite_with_comments(&r->result->source, &comments, &changes);
-	struct plan_version *commented = plan_version_new(&r->result->source, &changes,
-	                                                  r->plan->work_limit);
-
-	if (!commented)
-		return;
-	plan_version_free(r->result);
-	r->result = commented;
+	/* a service that the plan has added can't be worse than before */
+	ARRAY_EACH(edit, whole.change.edits, whole.change.nedits)
+		if (edit->shard < nshards)
+			vec_push(&edits, *edit);
+	ARRAY_EACH(setting, whole.change.settings, whole.change.nsettings)
+		if (setting->service < model_count_own_services(whole.model))
+			vec_push(&settings, *setting);
+	whole.change = (struct model_change){edits.at, edits.len, settings.at, settings.len};
+	advise_costs(&text, &p->arena, &whole);
+	ARRAY_EACH(note, whole.notes, whole.nnotes)
+		if (note->kind == NOTE_COST)
+			vec_push(&p->steps.costs, (struct service_remark){NO_SERVICE, note->text});
 }
 
 /* ---- all rounds ---- */
@@ -287,13 +237,11 @@ static void ask_for_rest(struct saved_plan *p, const struct suggest_question *q)
 /* Returns whether some fix of p->rest is now in p->current. */
 static bool apply_rest(struct saved_plan *p)
 {
-	struct plan_round r = {.plan = p};
+	struct plan_round r = {p, .found = &p->rest};
 
 	take_savable_fixes(&r);
-	if (r.result) {
-		describe_costs_of_moves(&r);
-		add_planned_comments(&r);
-	}
+	VEC_EACH(fix, &r.taken)
+		record_saved_fix(p, fix);
 	vec_free(&r.taken);
 	if (!r.result)
 		return false;
@@ -308,13 +256,38 @@ static bool apply_rest(struct saved_plan *p)
 void saved_plan_find(const struct source *source, const struct suggest_question *q,
                      struct work_limit *limit, struct saved_plan *ret)
 {
-	*ret = (struct saved_plan){.work_limit = limit};
+	*ret = (struct saved_plan){.work_limit = limit, .steps.service = q->service};
 	ret->original = ret->current = plan_version_new(source, &(struct rewritten){0}, limit);
 	if (!ret->original)
 		return;
 	ask_for_rest(ret, q);
 	for (int round = 0; round < MAX_PLAN_ROUNDS && !work_ended(limit) && apply_rest(ret); round++)
 		ask_for_rest(ret, q);
+	if (ret->edits.made && !work_ended(limit))
+		record_final_costs(ret);
+}
+
+bool saved_plan_would_save(const struct source *source, struct analysis *a,
+                           const struct suggestions *found)
+{
+	enum { MAX_TRIED_REPLICAS = 20000 }; /* with more, trying would take longer than the answer */
+	const struct model *m = engine_model(analysis_engine(a));
+	CLEANUP(saved_plan_release) struct saved_plan p = {.work_limit = analysis_work_limit(a)};
+	CLEANUP(vec_release) suggested_advice fixes = list_savable_fixes(&p, m, found);
+	struct plan_round r = {&p, .found = found};
+
+	if (!fixes.len || source->encoding)
+		return false;
+	if (m->nreplicas > MAX_TRIED_REPLICAS)
+		return true;
+	p.original = p.current = plan_version_new(source, &(struct rewritten){0}, p.work_limit);
+	if (p.original)
+		take_savable_fixes(&r);
+	const bool saves = r.result != NULL;
+
+	plan_version_free(r.result);
+	vec_free(&r.taken);
+	return saves;
 }
 
 void saved_plan_release(struct saved_plan *p)
@@ -323,6 +296,8 @@ void saved_plan_release(struct saved_plan *p)
 	if (p->current != p->original)
 		plan_version_free(p->current);
 	plan_version_free(p->original);
-	free_all(p->steps.saved.at, p->steps.unsaved.at, p->steps.slower.at, p->steps.costs.at);
+	free_all(p->steps.saved.at, p->steps.unsaved.at, p->steps.costs.at, p->steps.files.at,
+	         p->steps.broken_roots.at);
+	edit_log_release(&p->edits);
 	arena_release(&p->arena);
 }

@@ -18,6 +18,7 @@ struct plan_version {
 struct saved_plan {
 	struct plan_version *original, *current;
 	struct suggestions rest; /* for `current` */
+	struct edit_log edits;   /* from `original` to `current` */
 	struct saved_steps steps;
 	struct work_limit *work_limit;
 	struct arena arena;
@@ -30,5 +31,8 @@ struct saved_plan {
 void saved_plan_find(const struct source *source, const struct suggest_question *q,
                      struct work_limit *limit, struct saved_plan *ret);
 void saved_plan_release(struct saved_plan *p);
+/* Returns whether any of the fixes that advise_moves() has found can be saved. */
+bool saved_plan_would_save(const struct source *source, struct analysis *a,
+                           const struct suggestions *found);
 
 #endif

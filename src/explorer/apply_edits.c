@@ -3,11 +3,12 @@
 
 #include "explorer/submission_checker_p.h"
 #include "model/machine_names.h"
+#include "output/suggest/marked_edits.h"
 
 bool rewrite_edits(const struct explorer_model *unedited, const struct edit_log *edits,
                    struct rewritten *ret, struct strbuf *why)
 {
-	return rewrite_edited(&unedited->subject.source, unedited->subject.model, edits, ret, why);
+	return marked_edits_write(&unedited->subject.source, unedited->subject.model, edits, ret, why);
 }
 
 /* The model of an import has no file, and its machines can have several names. */
@@ -24,7 +25,7 @@ bool load_with_edits(struct explorer_model *w, const struct explorer_model *uned
 	const struct command_input *from = &unedited->subject;
 	CLEANUP(rewritten_release) struct rewritten r = {0};
 
-	if (!rewrite_edits(unedited, edits, &r, why))
+	if (!rewrite_edited(&from->source, from->model, edits, &r, why))
 		return false;
 	w->subject.model = rewritten_take_model(&r, &from->source, &w->subject.source);
 	if (!w->subject.model) {

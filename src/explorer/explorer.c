@@ -212,7 +212,6 @@ static int run_screen(struct explorer_session *s)
 		.with = s,
 	};
 	progress_end();
-	signal(SIGXFSZ, SIG_IGN); /* a write beyond the limit then fails, which is reported */
 	if (s->set.plain)
 		status = plain_run(s->current->ui, &options);
 	else if (open_projector(s, &options.projector))

@@ -144,6 +144,19 @@ static bool includes_neighbor(const struct nearby_placement *p, const char *real
 	return false;
 }
 
+void root_files_list_includers(struct root_files *r, const char *path, struct arena *arena,
+                               word_list *ret)
+{
+	CLEANUP(free_pointer) char *real = path_real(path);
+
+	if (!real)
+		return;
+	find_nearby_placements(r, real);
+	VEC_EACH(p, &r->all)
+		if (word_list_has(&p->parts, real) && is_root_file(r, p))
+			word_list_add_once(ret, arena_strdup(arena, p->path));
+}
+
 bool root_files_include_neighbor(struct root_files *r, const char *path)
 {
 	CLEANUP(free_pointer) char *real = path_real(path);

@@ -59,5 +59,15 @@ bool source_files_replace(const struct source *before, const struct source *afte
 
 	if (failed)
 		sb_addf(why, "can't replace %s: %s", failed, strerror(errno));
+	for (size_t i = 0; failed && all.at[i].path != failed; i++)
+		sb_addf(why, "; %s was already changed", all.at[i].path);
 	return !failed;
+}
+
+void source_files_list_changed(const struct source *before, const struct source *after,
+                               word_list *ret)
+{
+	for (size_t i = 0; i < source_nfiles(before); i++)
+		if (!have_same_text(source_file(before, i), source_file(after, i)))
+			vec_push(ret, source_file(before, i)->name);
 }

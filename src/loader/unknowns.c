@@ -6,6 +6,7 @@
 #include "base/bisect.h"
 #include "base/messages.h"
 #include "loader/loader_p.h"
+#include "loader/plan_marks.h"
 #include "loader/references_p.h"
 
 /* ---- stated unknowns ---- */
@@ -179,6 +180,34 @@ static int by_service(const void *a, const void *b)
 	return order_by(ORDER(x->service, y->service), ORDER(x->setting != NULL, y->setting != NULL));
 }
 
+/* A plan also vacates machines that no service lists anymore, so the doubt is about all. */
+static void suspect_saved_plan(struct loader *l)
+{
+	struct model *m = l->builder.model;
+	const struct plan_marks marks = plan_marks_find(l->source, m);
+
+	if (!marks.n)
+		return;
+	const char *file = source_file(l->source, marks.next.file)->name;
+	const char *text = arena_printf(
+		&m->arena, "the file shows a plan, not the cluster: %u %s still marked '# planned:'",
+		marks.n, marks.n == 1 ? "step is" : "steps are");
+	const char *fix = arena_printf(
+		&m->arena,
+		"delete the comment at %s:%u when that step is done, or revert the edit if it is canceled",
+		file, marks.next.line);
+
+	vec_push(&l->unknowns, (struct unknown){.id = "planned",
+	                                        .text = text,
+	                                        .worse = "the cluster hasn't changed yet",
+	                                        .fix = fix,
+	                                        .interpretation = INTERPRET_PLAN,
+	                                        .is_plausible = true,
+	                                        .service = NO_SERVICE,
+	                                        .need.service = NO_SERVICE,
+	                                        .pos = marks.next});
+}
+
 void collect_unknowns(struct loader *l)
 {
 	struct model *m = l->builder.model;
@@ -186,6 +215,7 @@ void collect_unknowns(struct loader *l)
 	VEC_EACH(stated, &l->stated_unknowns)
 		if (!stated->is_withdrawn || stated->is_repeated)
 			list_stated(l, stated);
+	suspect_saved_plan(l);
 	vec_sort(&l->unknowns, by_service);
 	m->nunknowns = (uint32_t)l->unknowns.len;
 	m->unknowns = ARENA_COPY(&m->arena, &l->unknowns);

@@ -27,7 +27,7 @@ static bool has_plain_members(const struct model *m, uint32_t service)
 	const struct service *sv = &m->services[service];
 
 	if (sv->regional || sv->sem.copies.n || sv->usual_copies.n || *sv->assumed ||
-	    sv->default_roles.outside || offers_of(sv)->has_local_factors)
+	    sv->default_roles.outside || offers_of(sv)->has_local_factors || offers_of(sv)->member_key)
 		return false;
 	return !has_implied_service(m, service);
 }

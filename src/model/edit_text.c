@@ -1,6 +1,8 @@
 /*
  * edit_text - writes edits as the actions `add` and `remove`, and reads them back
  *
+ * A group that is a fix begins with "planned".
+ *
  * The settings of a group come first, each as "set SERVICE KEY VALUE", or with the key that it
  * replaces as "rename SERVICE KEY VALUE OLD". "unset" and "declare" have the same words as "set",
  * for the other kinds of struct setting_edit. An `add` and the `remove` after it are a move. Where
@@ -84,6 +86,9 @@ void sb_add_edit_group(struct strbuf *sb, const struct model *m, const struct ed
                        size_t group)
 {
 	const struct model_change change = edit_log_change(log, group, group + 1);
+
+	if (log->groups.at[group].is_fix)
+		sb_add(sb, "planned ");
 	const size_t start = sb->len;
 
 	ARRAY_EACH(setting, change.settings, change.nsettings) {
@@ -165,6 +170,7 @@ static bool is_end_of_group(const struct edit_reader *r, size_t at)
 {
 	if (!is_word_at(r, at, "then"))
 		return at >= r->words.len;
+	at += is_word_at(r, at + 1, "planned");
 	return is_setting_at(r, at + 1) || is_word_at(r, at + 1, "add") ||
 	       is_word_at(r, at + 1, "remove");
 }
@@ -243,7 +249,9 @@ static bool read_next_group(struct edit_reader *r, struct edit_log *log, size_t 
 {
 	CLEANUP(vec_release) setting_edits settings = {0};
 	CLEANUP(vec_release) edit_list edits = {0};
+	const bool is_fix = is_word_at(r, r->at, "planned");
 
+	r->at += is_fix;
 	while (is_setting_at(r, r->at))
 		if (!read_setting(r, &settings))
 			return false;
@@ -253,6 +261,7 @@ static bool read_next_group(struct edit_reader *r, struct edit_log *log, size_t 
 	r->at++;
 	edit_log_add_change(log, &(struct model_change){edits.at, edits.len, settings.at, settings.len},
 	                    steps);
+	log->groups.at[log->made - 1].is_fix = is_fix;
 	return true;
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/bisect.h"
 #include "base/table.h"
+#include "base/text.h"
 #include "model/model_p.h"
 #include "model/names.h"
 #include "model/topology.h"
@@ -108,7 +109,7 @@ void edit_log_add_change(struct edit_log *log, const struct model_change *change
 		vec_push(&log->all, *edit);
 	ARRAY_EACH(setting, change->settings, change->nsettings)
 		vec_push(&log->settings, *setting);
-	vec_push(&log->groups, (struct edit_group){log->all.len, steps, log->settings.len});
+	vec_push(&log->groups, (struct edit_group){log->all.len, steps, log->settings.len, false});
 }
 
 void edit_log_add(struct edit_log *log, const struct replica_edit *edits, size_t n, size_t steps)
@@ -405,4 +406,20 @@ bool edits_have_same_result(const struct model *m, const struct edit_log *a,
 		same = one.at[i].shard == other.at[i].shard &&
 		       are_same_members(&one.at[i].members, &other.at[i].members);
 	return same;
+}
+
+bool change_sets_system(const struct model_change *change, uint32_t service)
+{
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		if (setting->service == service && text_is_any_of(setting->key, "system", "like"))
+			return true;
+	return false;
+}
+
+bool change_only_sets_requirements(const struct model_change *change)
+{
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		if (!text_is_any_of(setting->key, "survive", "may_lose", "rpo", "rto", "needs"))
+			return false;
+	return !change->nedits;
 }

@@ -24,6 +24,7 @@ const char *const interpretation_names[INTERPRETATIONS] = {
 	[INTERPRET_METADATA] = "metadata", [INTERPRET_VITAL] = "vital",
 	[INTERPRET_SHARDS] = "shards",     [INTERPRET_RESTART] = "restart",
 	[INTERPRET_UNDONE] = "undone",     [INTERPRET_LEVELS] = "levels",
+	[INTERPRET_PLAN] = "plan",
 };
 
 const struct unknown *unknowns_first_from(const struct model *m, uint32_t service)
@@ -149,6 +150,14 @@ bool unknown_is_split_brain(const struct unknown *u)
 {
 	return u->interpretation == INTERPRET_MORE && u->is_listed && u->text &&
 	       (!strcmp(u->id, "postgres-primaries") || strstr(u->id, "-split-brain"));
+}
+
+const struct unknown *model_find_saved_plan(const struct model *m)
+{
+	UNKNOWNS_EACH(u, m, NO_SERVICE)
+		if (u->interpretation == INTERPRET_PLAN && unknown_is_open(u))
+			return u;
+	return NULL;
 }
 
 const struct unknown *model_find_split_brain(const struct model *m)

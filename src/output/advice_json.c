@@ -1,8 +1,11 @@
 /* advice_json - advice as JSON */
 #include "output/advice_json.h"
 
+#include "base/shell_words.h"
 #include "model/service.h"
 #include "model/shard.h"
+#include "output/words/advice_words.h"
+#include "output/words/fix_instructions.h"
 
 static const char *verb_of_edit(const struct replica_edit *edit)
 {
@@ -105,6 +108,64 @@ static void json_notes(struct json *j, const struct advice *a, const char *key,
 	json_texts(j, key, texts.at);
 }
 
+/* Lists the product's own instructions once each, and a move as one text. */
+static void list_product_instructions(struct arena *arena, const struct fix_step *step,
+                                      word_list *ret)
+{
+	CLEANUP(vec_release) fix_instructions all = fix_instructions_of(arena, step);
+
+	VEC_KEEP(one, &all, one->kind <= INSTRUCTION_RETIRE);
+	for (size_t i = 0; i < all.len; i++) {
+		const char *text = all.at[i].text;
+
+		if (i + 1 < all.len && all.at[i + 1].kind == INSTRUCTION_RETIRE)
+			text = arena_printf(arena, "%s%c then %s", text, strchr(text, ';') ? ';' : ',',
+			                    all.at[++i].text);
+		word_list_add_once(ret, text);
+	}
+}
+
+static void json_fix_step(struct json *j, const struct fix_step *step)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) advice_lines lines = {0};
+	bool has_downtime = false;
+
+	json_open_object(j, NULL);
+	json_change(j, &step->part);
+	fix_step_list_instructions(&arena, step, &lines);
+	json_open_array(j, "how");
+	VEC_EACH(line, &lines) {
+		json_text(j, NULL, line->text);
+		has_downtime |= !strcmp(line->label, ADVICE_DOWNTIME);
+	}
+	json_close(j);
+	json_add(j, "has_downtime: ?!%d", has_downtime);
+	json_close(j);
+}
+
+static void json_instructions(struct json *j, const struct advice *a)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) fix_steps steps = fix_steps_of(&arena, a);
+	CLEANUP(vec_release) word_list how = {0};
+
+	VEC_EACH(step, &steps)
+		list_product_instructions(&arena, step, &how);
+	ARRAY_EACH(note, a->notes, a->nnotes)
+		if (note->kind == NOTE_HOW)
+			vec_push(&how, note->text);
+	vec_push(&how, NULL);
+	if (*how.at)
+		json_texts(j, "how", how.at);
+	if (change_only_sets_requirements(&a->change))
+		return;
+	json_open_array(j, "in_order");
+	VEC_EACH(step, &steps)
+		json_fix_step(j, step);
+	json_close(j);
+}
+
 void json_advice_members(struct json *j, const struct advice *a)
 {
 	static const char *const kinds[] = {
@@ -120,7 +181,7 @@ void json_advice_members(struct json *j, const struct advice *a)
 	json_options(j, a);
 	json_lacking(j, &a->lacking);
 	json_add(j, "needs: ?%s", a->lacking.other);
-	json_notes(j, a, "how", NOTE_HOW);
+	json_instructions(j, a);
 	json_notes(j, a, "if", NOTE_IF);
 	json_notes(j, a, "costs", NOTE_COST);
 	json_notes(j, a, "remains", NOTE_REMAINS);

@@ -89,6 +89,7 @@ void json_unknowns_of_steps(struct json *j, const struct state *s)
 	CLEANUP(answer_basis_release) struct answer_basis basis;
 
 	answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
+	json_add(j, "planned: ?!%d", model_find_saved_plan(m) != NULL);
 	json_assumes(j, m, &basis);
 	if (basis.doubts.about.len)
 		json_unknowns(j, m, &basis.doubts.about);

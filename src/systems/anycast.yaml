@@ -17,5 +17,6 @@ detect: 10s                       # until the site withdraws its route; assumed
 reroute: 30s                      # BGP convergence: seconds to minutes
 offers:
   source: "a pattern, not a product"
-  move: announce the address there, wait until it gets traffic, then withdraw the old route
+  move: announce the address there, wait until it gets traffic
+  retire: withdraw the old route
   add: announce the address from there, too

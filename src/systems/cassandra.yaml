@@ -112,7 +112,8 @@ recovery:
   force: manual
 offers:
   source: "apache/cassandra topo_changes.adoc, dynamo.adoc, cassandra.yaml and DatabaseDescriptor.java; DataStax, Modifying the replication factor"
-  move: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
+  move: add a node there, wait until nodetool status shows it as UN
+  retire: nodetool decommission the old one
   add: add a node; for another copy, ALTER KEYSPACE and repair
   changes:
     - set: {write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM}

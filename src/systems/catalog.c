@@ -58,6 +58,8 @@ static void read_key(struct product_reader *r, struct catalog_entry *e, const st
 		e->about = product_text(r, key->value);
 	else if (yaml_is(key, "like"))
 		e->base = builtin_system(key->value->text);
+	else if (yaml_is(key, "handover_command") || yaml_is(key, "move_command"))
+		e->handover = product_text(r, key->value);
 	else if (yaml_is(key, "keywords"))
 		e->keywords = product_texts(r, key->value);
 	else if (yaml_is(key, "roles") || yaml_is(key, "remote"))

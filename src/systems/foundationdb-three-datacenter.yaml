@@ -38,5 +38,6 @@ repair:
   spread: must                    # assumed
 offers:
   source: "apple/foundationdb documentation, Moving a Cluster to New Machines, and configuration"
-  move: add a machine; in fdbcli, exclude the old one, wait until that returns, then coordinators auto
+  move: add a machine; in fdbcli, exclude the old one, wait until that returns
+  retire: coordinators auto
   add: start fdbserver there, with the cluster file and its locality

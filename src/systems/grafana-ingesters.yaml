@@ -29,7 +29,8 @@ failover: none
 repair: none
 offers:
   source: "Grafana Mimir documentation, Scaling out, and -ingester.ring.replication-factor"
-  move: start an ingester there, wait until it is ACTIVE in the ring, then flush and stop the old one
+  move: start an ingester there, wait until it is ACTIVE in the ring
+  retire: flush and stop the old one
   add: start an ingester there
   changes:
     - set: {replication_factor: 3}

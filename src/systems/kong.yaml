@@ -22,5 +22,6 @@ coordinator: members              # a new data plane needs the control plane
 detect: 10s                       # the load balancer in front of them; assumed
 offers:
   source: "Kong Gateway documentation, hybrid mode"
-  move: start a data plane there, wait until it has its configuration, then stop the old one
+  move: start a data plane there, wait until it has its configuration
+  retire: stop the old one
   add: start another data plane there

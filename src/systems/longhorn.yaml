@@ -51,7 +51,8 @@ repair:
   fill: 75%                       # storage-minimal-available-percentage is 25
 offers:
   source: "Longhorn documentation, Replica Rebuilding; longhorn-manager, the update of a volume's replica count"
-  move: add a replica, wait until it is rebuilt, then delete the old one
+  move: add a replica, wait until it is rebuilt
+  retire: delete the old one
   add: raise the volume's numberOfReplicas
   changes:
     - set: {numberOfReplicas: 3}

@@ -39,5 +39,6 @@ recovery:
   force: manual
 offers:
   source: "HashiCorp Nomad documentation, server join and server force-leave"
-  move: join a new server, wait until it is a voter and has caught up, then remove the old one
+  move: join a new server, wait until it is a voter and has caught up
+  retire: remove the old one
   add: start a server there, and run nomad server join

@@ -38,11 +38,12 @@ static ailment_set read_ailments(struct product_reader *r, const struct yaml_nod
 static void read_change_key(struct product_reader *r, const struct yaml_node *key,
                             struct offered_change *ret)
 {
-	enum { SET, AGAINST, HOW, COST, VOTERS, FOR, WEAKENS, IN_CLIENTS };
+	enum { SET, AGAINST, HOW, COST, VOTERS, FOR, WEAKENS, IN_CLIENTS, MEMBERS_FIRST };
 	const struct yaml_node *value = key->value;
 
-	switch (index_of_key(
-		r, key, WORDS("set", "against", "how", "cost", "voters", "for", "weakens", "in_clients"))) {
+	switch (index_of_key(r, key,
+	                     WORDS("set", "against", "how", "cost", "voters", "for", "weakens",
+	                           "in_clients", "members_first"))) {
 	case SET:
 		ret->nsettings = read_settings(r, value, &ret->settings);
 		break;
@@ -64,6 +65,9 @@ static void read_change_key(struct product_reader *r, const struct yaml_node *ke
 		break;
 	case IN_CLIENTS:
 		ret->is_in_clients = product_flag(r, "in_clients", value);
+		break;
+	case MEMBERS_FIRST:
+		ret->follows_members = product_flag(r, "members_first", value);
 		break;
 	case WEAKENS:
 		ret->weakens = product_flag(r, "weakens", value);
@@ -167,11 +171,17 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		WITHIN,
 		VARIANTS,
 		REMOVE,
-		MOVE_TIEBREAKER
+		MOVE_TIEBREAKER,
+		RETIRE,
+		REPLACE,
+		GROW,
+		RECONNECT,
+		ADOPT
 	};
 	static const char *const keys[] = {
-		"changes", "move",     "add",    "add_tiebreaker",  "tiebreaker", "most_voters",
-		"within",  "variants", "remove", "move_tiebreaker", "source",     NULL};
+		"changes", "move",      "add",    "add_tiebreaker",  "tiebreaker", "most_voters",
+		"within",  "variants",  "remove", "move_tiebreaker", "retire",     "replace",
+		"grow",    "reconnect", "adopt",  "source",          NULL};
 	const struct yaml_node *value = key->value;
 
 	switch (index_of_key(r, key, keys)) {
@@ -191,6 +201,21 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		break;
 	case MOVE_TIEBREAKER:
 		ret->how_to_move_tiebreaker = product_text(r, value);
+		break;
+	case RETIRE:
+		ret->how_to_retire = product_text(r, value);
+		break;
+	case REPLACE:
+		ret->how_to_replace = product_text(r, value);
+		break;
+	case GROW:
+		ret->how_to_grow = product_text(r, value);
+		break;
+	case RECONNECT:
+		ret->how_to_reconnect = product_text(r, value);
+		break;
+	case ADOPT:
+		ret->how_to_adopt = product_texts(r, value).at;
 		break;
 	case REMOVE:
 		ret->how_to_remove = product_text(r, value);

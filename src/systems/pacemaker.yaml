@@ -41,7 +41,8 @@ recovery:
   source: "pcs(8), quorum; votequorum(5), wait_for_all"
 offers:
   source: "ClusterLabs/pcs, the usage of cluster node and quorum device, and its allowed algorithms"
-  move: pcs cluster node add, start it, wait until it is online, then pcs cluster node remove
+  move: pcs cluster node add, start it, wait until it is online
+  retire: pcs cluster node remove
   add: pcs cluster node add
   tiebreaker: arbiter
   add_tiebreaker: pcs quorum device add model net host=HOST algorithm=ffsplit

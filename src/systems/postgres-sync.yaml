@@ -102,7 +102,8 @@ recovery:
   - source: "PostgreSQL documentation, Log-Shipping Standby Servers, and Failover"
 offers:
   source: "PostgreSQL documentation, synchronous_standby_names; pg_basebackup --help; patroni/patroni docs/dynamic_configuration.rst"
-  move: set up a standby there with its own application_name, and wait until it has caught up; on each server, put it in the old one's place in synchronous_standby_names, and reload; then retire the old one
+  move: set up a standby there with its own application_name, and wait until it has caught up; on each server, put it in the old one's place in synchronous_standby_names, and reload
+  retire: retire the old one
   add: pg_basebackup -R with its own application_name, and start it; then, on each server, list it in synchronous_standby_names, and reload
   changes:
     - set: {system: postgres-patroni-strict}

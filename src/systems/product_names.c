@@ -246,3 +246,24 @@ const char *system_of_settings(const char *system, setting_test *has, const void
 	}
 	return NULL;
 }
+
+static struct offers inherited_offers(const struct embedded *system)
+{
+	if (!system)
+		return (struct offers){0};
+	const struct catalog_entry *own = catalog_entry(system);
+	const struct offers base = inherited_offers(own->base);
+	struct offers offers = own->product.offers ? *own->product.offers : base;
+
+	offers.how_to_hand_over = own->handover ? own->handover : base.how_to_hand_over;
+	if (own->handover && !strcmp(own->handover, "none"))
+		offers.how_to_hand_over = NULL;
+	if (!offers.how_to_adopt)
+		offers.how_to_adopt = base.how_to_adopt;
+	return offers;
+}
+
+struct offers system_offers(const char *name)
+{
+	return inherited_offers(builtin_system(name) ? builtin_system(name) : system_meant_by(name));
+}

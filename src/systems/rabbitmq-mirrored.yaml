@@ -67,7 +67,8 @@ elect: 1s                         # assumed
 repair: none
 offers:
   source: "RabbitMQ documentation, classic queue mirroring and quorum queues"
-  move: add the node to the mirroring policy, wait until its mirrors are synchronized, then remove the old one
+  move: add the node to the mirroring policy, wait until its mirrors are synchronized
+  retire: remove the old one
   add: join a node, and include it in the mirroring policy
   changes:
     - set: {system: rabbitmq-quorum, version: "3.13"}

@@ -55,7 +55,8 @@ recovery:
     force: manual
 offers:
   source: "Redis documentation, High availability with Redis Sentinel"
-  move: start a sentinel there, wait until the others list it, stop the old one, then SENTINEL RESET MASTER-NAME on each, 30 s apart
+  move: start a sentinel there, wait until the others list it
+  retire: stop the old one, then SENTINEL RESET MASTER-NAME on each, 30 s apart
   add: start a sentinel there that monitors the same primary
   changes:
     - set: {quorum: 3}

@@ -43,7 +43,8 @@ repair: none
 recovery: {}            # the base system's procedures are for another product
 offers:
   source: "ScyllaDB documentation, Consistency Levels, nodetool decommission and How to Safely Increase the Replication Factor; scylladb/scylladb conf/scylla.yaml and issue 16129"
-  move: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
+  move: add a node there, wait until nodetool status shows it as UN
+  retire: nodetool decommission the old one
   add: add a node; for another copy, ALTER KEYSPACE and repair
   changes:
     - set: {write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM}

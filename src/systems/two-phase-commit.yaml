@@ -16,5 +16,6 @@ confirm: two-phase
 repair: none
 offers:
   source: "a pattern, not a product"
-  move: copy the data there, wait until it has caught up, then let the coordinator use it instead of the old participant
+  move: copy the data there, wait until it has caught up
+  retire: let the coordinator use it instead of the old participant
   add: copy the data there, and add it as a participant

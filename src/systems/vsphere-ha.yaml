@@ -14,5 +14,6 @@ read: 1
 detect: 15s
 offers:
   source: "a pattern, not a product: as vm-cluster, without a tiebreaker"
-  move: add a host there, wait until it has joined, move the guests, then remove the old one
+  move: add a host there, wait until it has joined
+  retire: move the guests, then remove the old one
   add: add a host there that reaches the shared storage

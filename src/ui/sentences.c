@@ -197,12 +197,14 @@ static void shorten_count_for_rules(struct strbuf *count, struct strbuf *rules, 
 
 static void write_design(struct ui *ui, int room)
 {
-	CLEANUP(sb_release) struct strbuf split = {0}, requirements = {0}, rules = {0};
+	CLEANUP(sb_release) struct strbuf warning = {0}, requirements = {0}, rules = {0};
 	const enum text_style style = add_requirements(&requirements, ui);
 
 	if (model_find_split_brain(ui->m))
-		sb_add(&split, "Exported in a split brain.");
-	write_sentence(ui, STYLE_STOPS, &split, &room);
+		sb_add(&warning, "Exported in a split brain.");
+	else if (model_find_saved_plan(ui->m))
+		sb_add(&warning, "This is a plan, not the cluster.");
+	write_sentence(ui, STYLE_STOPS, &warning, &room);
 	add_broken_rules(&rules, ui, room - text_cells(sb_text(&requirements)) - GAP);
 	if (!rules.len && !ui->requirements.checker.is_grader)
 		shorten_count_for_rules(&requirements, &rules, ui, room);

@@ -1,24 +1,13 @@
-/*
- * ignore_comments - finds the comments that suppress findings
- *
- * libyaml drops comments. But its tokens show where they can be: between two of them.
- */
+/* ignore_comments - finds the comments that suppress findings */
 #include "yaml/ignore_comments.h"
 
 #include <string.h>
-#include <yaml.h>
 
 #include "base/mem.h"
 #include "base/text.h"
 #include "yaml/blanks.h"
+#include "yaml/comments.h"
 #include "yaml/source.h"
-#include "yaml/surrogates_p.h"
-
-/* An ignore comment. Lines start at 0. */
-struct found_comment {
-	size_t line;
-	const char *text, *at, *end; /* start of the line, the '#', and end of the line */
-};
 
 /* ---- finding comments ---- */
 
@@ -68,71 +57,6 @@ static const char *after_marker(const char *at, const char *end, bool *ret_whole
 	if (at < end && !strchr(" \t:\r\n", *at))
 		return NULL;
 	return at + (at < end && *at == ':');
-}
-
-/* Goes through a text together with libyaml, which counts characters. */
-struct comment_search {
-	const char *at, *end, *start; /* start of the line */
-	size_t index, line;
-	VEC(struct found_comment) found;
-};
-
-/* Goes to a character. Between two tokens, each '#' starts a comment to the end of its line. */
-static void go_to(struct comment_search *s, size_t index, bool between_tokens)
-{
-	bool in_comment = !between_tokens, whole_file;
-	int32_t cp;
-
-	for (; s->index < index && s->at < s->end; s->index++) {
-		bool line_ends = *s->at == '\n' || (*s->at == '\r' && s->at[1] != '\n');
-
-		if (*s->at == '#' && !in_comment) {
-			in_comment = true;
-			if (after_marker(s->at, s->end, &whole_file))
-				vec_push(&s->found, (struct found_comment){
-					s->line, s->start, s->at, s->at + strcspn(s->at, "\r\n"),
-				});
-		}
-		s->at += utf8_next(s->at, (size_t)(s->end - s->at), &cp);
-		if (line_ends) {
-			s->start = s->at;
-			s->line++;
-			in_comment = !between_tokens;
-		}
-	}
-}
-
-static void find_comments(struct comment_search *s)
-{
-	const char *next = ignore_comments_find_marker(s->at, (size_t)(s->end - s->at));
-	yaml_parser_t parser;
-	yaml_token_t token;
-
-	if (!next)
-		return;
-	const size_t len = (size_t)(s->end - s->at);
-	CLEANUP(free_pointer) char *masked = surrogates_mask(s->at, len);
-
-	if (!yaml_parser_initialize(&parser))
-		out_of_memory(0);
-	yaml_parser_set_input_string(&parser, (const unsigned char *)(masked ? masked : s->at), len);
-	while (next && yaml_parser_scan(&parser, &token)) {
-		bool last = token.type == YAML_STREAM_END_TOKEN;
-
-		go_to(s, last ? SIZE_MAX : token.start_mark.index, true);
-		/* a comment after "|" or ">" of a block scalar belongs to the scalar's token */
-		if (token.type == YAML_SCALAR_TOKEN && strchr("|>", *s->at)) {
-			go_to(s, s->index + strspn(s->at, "|>+-0123456789"), false);
-			go_to(s, s->index + utf8_count(s->at, strcspn(s->at, "\r\n")), true);
-		}
-		go_to(s, token.end_mark.index, false);
-		if (next < s->at)
-			next = ignore_comments_find_marker(s->at, (size_t)(s->end - s->at));
-		yaml_token_delete(&token);
-	}
-	if (parser.error == YAML_MEMORY_ERROR)
-		out_of_memory(0);
-	yaml_parser_delete(&parser);
 }
 
 /* ---- parsing comments ---- */
@@ -205,18 +129,17 @@ void ignore_comments_find(const struct source *source, struct arena *arena,
 {
 	for (size_t f = 0; f < source_nfiles(source); f++) {
 		const struct source *file = source_file(source, f);
-		const char *text = file->text + (source_has_mark(file) ? 3 : 0);
-		struct comment_search s = {.at = text, .start = text, .end = file->text + file->len};
+		CLEANUP(vec_release) found_comments found = {0};
 		size_t before = ret->len;
 
-		if (file->is_export)
+		if (!ignore_comments_find_marker(file->text, file->len))
 			continue;
-		find_comments(&s);
-		vec_reserve(ret, before + s.found.len);
-		ret->len = before + s.found.len;
-		for (size_t i = s.found.len; i--;)
+		comments_find(file, "faultline:", &found);
+		VEC_KEEP(c, &found, after_marker(c->at, c->end, &(bool){false}));
+		vec_reserve(ret, before + found.len);
+		ret->len = before + found.len;
+		for (size_t i = found.len; i--;)
 			ret->at[before + i] = parse_comment(
-				file, &s.found.at[i], i + 1 < s.found.len ? &ret->at[before + i + 1] : NULL, arena);
-		vec_free(&s.found);
+				file, &found.at[i], i + 1 < found.len ? &ret->at[before + i + 1] : NULL, arena);
 	}
 }

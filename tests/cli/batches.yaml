@@ -235,7 +235,7 @@
                      or add them with the system kraft, and needs: {controllers: freeze}
                      or, if you know better, add: --assume kafka-controllers
           first:     batch 4  hand over billing:
-                                stop writes, wait until a standby has them all, promote it, and let all others follow it
+                                stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
           then:      let the replicas of each batch catch up before the next one
           assumes:   for orders, producers wait for all in-sync replicas, with acks=all
     - run: batches ../../../topologies/shop.yaml --format json
@@ -258,7 +258,7 @@
             {"service": "config", "name": "config", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
             {"service": "sessions", "name": "sessions", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
             {"service": "orders", "name": "orders-0", "left": 2, "needed": 2, "why": "2 of 3 in-sync replicas are available, 2 are needed to write"}], "first": [
-            {"service": "billing", "command": "stop writes, wait until a standby has them all, promote it, and let all others follow it"}]}], "cannot": [], "doubts": [
+            {"service": "billing", "command": "stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it"}]}], "cannot": [], "doubts": [
           {"id": "kafka-controllers", "service": "orders", "text": "orders needs a majority of controllers, which the file lacks", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "add them with the system kraft, and needs: {controllers: freeze}", "decides": true}]}
     - run: batches ../../../topologies/example.yaml --pause 2m
       exit: 0
@@ -703,9 +703,9 @@
 
          ─ orders-0 ───────────────────────────────────────────────────────────────────
          orders-0 then meets its requirements.
-
-
-
+         fix:  move orders-0 of kafka-min2 from broker-13 to broker-14
+                 how: kafka-reassign-partitions.sh --execute, including
+                 __consumer_offsets, then wait until --verify reports it as completed
 
 
 

@@ -9,6 +9,7 @@
            = why: it needs nat
                   nat runs only on us-east-1a
            = fix: add an instance of nat in us-east-1c
+           = how: give clients such as worker the new address, with a rolling restart if they need one
 
         aws-startup.yaml:28:15: error[FL202] 'cache' loses up to 1 s of writes if us-east-1a fails
            = why: its primary is there, and the other copies can lag by 1 s
@@ -58,6 +59,9 @@
           first:    hand over cache:
                       stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow
                     move nat from us-east-1a to us-east-1c
+                      how: start the new one, and wait until it is ready
+                      how: give clients such as worker the new address, with a rolling restart if they need one
+                      how: then retire the old one
                     and more, because this remains:
                       db would pause
           instead:  us-east-1c can be drained
@@ -154,11 +158,12 @@
 
           unknown:  cache needs a majority of sentinels, which the file lacks
           fix:      to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
-                      why: 'cache' loses up to 1 s of writes if us-east-1a fails
                       how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
+                      why: 'cache' loses up to 1 s of writes if us-east-1a fails
                       cost: more disk writes
                       cost: the hook faultline-no-worse refuses a lower requirement
                     add an instance of nat in us-east-1c
+                      how: give clients such as worker the new address, with a rolling restart if they need one
                       why: 'worker' stops if us-east-1a fails
           more:     --write saves the plan
 
@@ -180,6 +185,7 @@
                   keyvault has too few copies left inside westeurope
            = fix: add a replica of redis in zone northeurope/2
            = how: start a server there with replicaof
+           = how: give clients such as web the new address, with a rolling restart if they need one
            = cost: redis replicates to another region
            = after this fix: 'front-door' stops if westeurope fails
            = would need: a system for keyvault that fails over between regions automatically
@@ -433,21 +439,21 @@
       stdout: |
         partly fixable: 1 edit helps, but 3 services need more.
 
-          fix:   add an arbiter of core-db on a new machine in rack muc-r2
-                   why: 'core-db' stops if fra fails
-                   how: add a file share witness; on Linux, a configuration-only replica
-                 or to accept the risk, set 'survive: {data: [datacenter]}' for core-db
-                   after this fix: 'online-banking' stops if fra fails
-                   after this fix: 'online-banking' stays down if fra fails
-                 to accept the risk, set 'may_lose: 1s' for active-directory
-                   why: 'active-directory' may lose up to 1 s of writes if fra fails
-                   cost: the hook faultline-no-worse refuses a lower requirement
-                 get one more datacenter for payments-queue, to move 1 replica
-                   why: 'payments-queue' stops if fra fails
-                 or to accept the risk, set 'survive: [rack]' for payments-queue
-                   after this fix: 'online-banking' stops if fra fails
-                   after this fix: 'online-banking' stays down if fra fails
-          more:  --write saves the plan
+          missed:  'payments-queue' may lose writes if fra fails
+          fix:     add an arbiter of core-db on a new machine in rack muc-r2
+                     how: add a file share witness; on Linux, a configuration-only replica
+                     why: 'core-db' stops if fra fails
+                   or to accept the risk, set 'survive: {data: [datacenter]}' for core-db
+                     after this fix: 'online-banking' stops if fra fails
+                     after this fix: 'online-banking' stays down if fra fails
+                   to accept the risk, set 'may_lose: 1s' for active-directory
+                     why: 'active-directory' may lose up to 1 s of writes if fra fails
+                     cost: the hook faultline-no-worse refuses a lower requirement
+                   get one more datacenter for payments-queue, to move 1 replica
+                     why: 'payments-queue' stops if fra fails
+                   or to accept the risk, set 'survive: [rack]' for payments-queue
+                     after this fix: 'online-banking' stops if fra fails
+                     after this fix: 'online-banking' stays down if fra fails
 
 - name: gallery-gke-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -606,7 +612,8 @@
                   redis runs only on app1
            = fix: add a replica of redis on app2
            = and: add a replica of redis on a new machine in location hel1
-           = how: start a server there with replicaof
+           = how: one at a time: start a server there with replicaof
+           = how: give clients such as rails the new address, with a rolling restart if they need one
            = cost: redis then has a split brain, which can lose writes, if app1 is cut off
 
         hetzner.yaml:16:15: error[FL202] 'postgres' loses up to 30 s of writes if fsn1 fails
@@ -674,6 +681,9 @@
           etcd     2 up, needs 2  no spare
 
           first:    move grafana from mon1 to a new machine in location nbg1
+                      how: start the new one, and wait until it is ready
+                      how: give clients the new address, with a rolling restart if they need one
+                      how: then retire the old one
           instead:  db1, lb1 or nbg1 can be drained
                     if the outage is acceptable, add: --may-stop grafana
     - run: whatif hetzner.yaml kill fsn1
@@ -742,15 +752,16 @@
         fixable: 3 edits meet all requirements.
 
           fix:   set 'synchronous_mode: true' for postgres
-                   why: 'postgres' loses up to 30 s of writes if fsn1 fails
                    how: patronictl edit-config --set synchronous_mode=true
+                   why: 'postgres' loses up to 30 s of writes if fsn1 fails
                    cost: commits wait for a standby
                    cost: postgres then takes an assumed 80 ms for a write
                  or to accept the risk, set 'may_lose: 30s' for postgres
                  add a replica of redis on app2
                    and add a replica of redis on a new machine in location hel1
+                   how: one at a time: start a server there with replicaof
+                   how: give clients such as rails the new address, with a rolling restart if they need one
                    why: 'rails' stops if fsn1 fails
-                   how: start a server there with replicaof
                    cost: redis then has a split brain, which can lose writes, if app1 is cut off
           more:  --write saves the plan
 
@@ -798,6 +809,8 @@
           └ jellyfin  2 of 2 up      WAITS FOR media
 
           first:    move media from nas to pve1
+                      downtime: it is a single server, so it stops while its data moves
+                      how: give clients such as jellyfin the new address, with a rolling restart if they need one
           instead:  if the outage is acceptable, add:
                       --may-stop media --may-stop jellyfin
     - run: whatif homelab.yaml kill pve1 then kill pve2
@@ -906,7 +919,10 @@
            = also stops: api
            = fix: move vault from use1b to usw2c
            = and: move vault from use1c to euw1c
-           = how: join and unseal a new server, wait until it is a voter and has caught up, then remove the old one
+           = how: one at a time: join and unseal a new server, wait until it is a voter and has caught up
+           = how: give clients such as api the new address, with a rolling restart if they need one
+           = how: if the old one leads, hand over: vault operator step-down
+           = how: then remove the old one
            = cost: vault replicates to another region
            = cost: vault then takes an assumed 80 ms for a write
            = after this fix: can't tell whether 'dns' survives 'region'
@@ -919,7 +935,8 @@
 
         saas.yaml:34:15: error[FL202] 'billing-db' may lose up to 1 s of writes if us-east-1 fails
            = why: its primary is there, and the other copies can lag by 1 s
-           = fix: to accept the risk, set 'rpo: 1s' for billing-db
+           = fix: to accept the risk, set 'rto: 40m' and 'rpo: 1s' for billing-db
+           = if: a recovery by hand is good enough
            = cost: the hook faultline-no-worse refuses a lower requirement
 
         saas.yaml:39:15: error[FL204] 'billing' stops if stripe-api fails
@@ -931,6 +948,7 @@
            = why: the replica there can acknowledge a write before the others have it
            = fix: set 'system: dynamodb-mrsc' for sessions
            = how: copy the data to a new global table with strong consistency
+           = downtime: it may not accept writes until its last step is done, so plan a maintenance window
            = cost: exactly three regions; no transactions or TTL; slower writes
            = cost: sessions then takes an assumed 80 ms for a write
            = cost: sessions then survives only 1 of its regions failing, instead of 2
@@ -1094,8 +1112,8 @@
         university.yaml:14:15: error[FL202] 'slurmctld' may lose up to 1 s of writes if rack1 fails
            = why: it loses its primary, and failover is manual
                   its primary is there, and the other copies can lag by 1 s
-           = fix: set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for slurmctld
-           = and: add an arbiter of slurmctld on ldap2
+           = fix: add an arbiter of slurmctld on ldap2
+           = and: set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for slurmctld
            = how: use a synchronous standby that is dropped when it fails, and a failover manager with a quorum
            = cost: commits wait for a standby
            = or: to accept the risk, set 'rto: 35m' and 'rpo: 1s' for slurmctld
@@ -1144,6 +1162,8 @@
           login      1 of 2 up         no spare
 
           first:  move scratch from osd6 to a new machine in rack1
+                    how: before the old one is retired, give clients such as compute the new address, with a rolling restart if they need one
+                    how: before the old one is retired, if the old one leads, hand over to a member that has caught up
                     how: change the CRUSH map or rule, and wait until all placement groups are active+clean
                     cost: scratch then stops and may lose all data if rack1 fails
                   and more, because this remains:
@@ -1172,8 +1192,12 @@
           ldap       1 up, needs 1       no spare
 
           first:    hand over slurmctld:
-                      stop writes, wait until a standby has them all, promote it, and let all others follow it
+                      stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
                     move slurmdb from head1 to head2
+                      how: set up a standby there, wait until it has caught up
+                      how: give clients the new address, with a rolling restart if they need one
+                      how: if the old one leads, hand over: stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
+                      how: then retire the old server
                     and more, because this remains:
                       home would pause
           instead:  login1, osd1, osd2 or cn01 can be drained

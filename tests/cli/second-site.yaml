@@ -666,8 +666,6 @@
     files: file=case.yaml
       diagnostics: code=FL204 severity=error line=6 column=74 service=pg domains=/east
         advice: kind=lacks lacks={service=etcd level=region count=1 replicas=0 moves=2}
-        advice: kind=accept
-          edits: do=set service=pg key=survive value="{writes: [zone], reads: [zone], data: [region]}"
       diagnostics: code=FL302 severity=error line=6 column=102 service=pg group=pg domains=/east
         advice: kind=lacks lacks={service=etcd level=region count=1 replicas=0 moves=2}
       services: name=etcd groups=1 tolerance={writes={region=0 zone=1} reads={region=0 zone=1} data={region=0 zone=1}}

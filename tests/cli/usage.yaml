@@ -47,6 +47,9 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
+           = how: one at a time: start the new one, and wait until it has caught up
+           = how: give clients the new address, with a rolling restart if they need one
+           = how: then retire the old one
 
 - name: cli-help
   steps:
@@ -694,6 +697,9 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
+           = how: one at a time: start the new one, and wait until it has caught up
+           = how: give clients the new address, with a rolling restart if they need one
+           = how: then retire the old one
     - run: check ../shop/input.yaml --quiet
       exit: 1
       stdout: |
@@ -705,6 +711,9 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
+           = how: one at a time: start the new one, and wait until it has caught up
+           = how: give clients the new address, with a rolling restart if they need one
+           = how: then retire the old one
     - run: whatif --format json ../one-group/input.yaml kill --steps a
       exit: 0
       stdout: |
@@ -729,6 +738,9 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
+           = how: one at a time: start the new one, and wait until it has caught up
+           = how: give clients the new address, with a rolling restart if they need one
+           = how: then retire the old one
     - run: check -q -- --quiet
       exit: 3
       stderr: |
@@ -747,6 +759,9 @@
        = why: it has all its replicas there
        = fix: move carts-0 from n2 to n5
        = and: move carts-0 from n3 to n6
+       = how: one at a time: start the new one, and wait until it has caught up
+       = how: give clients the new address, with a rolling restart if they need one
+       = how: then retire the old one
 
 - name: cli-other-words
   why: what other programs call a command, and actions

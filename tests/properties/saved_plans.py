@@ -52,7 +52,7 @@ class AnyDesign:
         program.transcript += old + new
         require(answer.status == 0 and answer.out, "it fails")
         require(set(re.findall("#.*", old)) <= set(re.findall("#.*", new)), "a comment is lost")
-        require((new != old) == ("# planned: " in new) == ("describe the plan" in answer.out), "an edit isn't marked")
+        require((new != old) == ("# planned: " in new) == ("approve nothing" in answer.out), "an edit isn't marked")
         require(new.count("\r") in (0, new.count("\n")), "line ends are mixed")
         require(not program.run("diff", "old.yaml", "f.yaml").status, "diff refuses it")
         if answer.out.startswith("saved:"):
@@ -77,7 +77,7 @@ class Example:
 
 
 class CostsOfMoves:
-    why = "Saving moves reports the same costs as suggesting them."
+    why = "Costs are those of the final plan. The new standby ends the outage that moving etcd alone would bring."
     name = "saved-moves-have-costs"
 
     def check(self, program: Program) -> None:
@@ -90,9 +90,9 @@ services:
 """)
         suggested = program.run("suggest", "f.yaml").out
         saved = program.run("suggest", "--write", "f.yaml").out
-        for label in "slower", "cost":
-            lines = re.findall(f"(?m)^  {label}: +(.*)", suggested)
-            require(lines and all(line in saved for line in lines), f"the line '{label}' is missing")
+        for answer in suggested, saved:
+            require("80 ms" in answer and "replicates to another region" in answer, "a cost is missing")
+            require("db then stops" not in answer, "it has a cost that the plan ends")
 
 
 class Includes:

@@ -488,7 +488,7 @@
       db: {system: primary-standby, replicas: [pg-1, pg-2]}
   run: can FILE drain pg-1
   exit: 1
-  text: ['^no: ', '(?s)first: .*has them all, promote it']
+  text: ['^no: ', '(?s)first: .*has them all, shut down the primary, promote']
 
 - name: replacing-a-drained-primary-loses-nothing
   why: The standby got the last writes when the primary stopped.

@@ -106,7 +106,8 @@ def outputs_of_tests(program: str) -> Iterator[Tuple[str, str]]:
     def is_example(step: Dict[str, Any]) -> bool:
         return bool({"stdout", "facts"} & set(step) and re.search(r"(--format|-f)[ =]json", str(step.get("run"))))
 
-    for _, test in sorted(find_tests([root + "/tests/cli"]), key=lambda entry: entry.test.name + "/"):
+    tests = (entry.test for entry in find_tests([root + "/tests/cli"]))
+    for test in sorted(tests, key=lambda test: test.name + "/"):
         if isinstance(test, CommandTest) and any(map(is_example, test.steps)):
             with sandbox(os.path.abspath(program)) as tested, contextlib.suppress(Skip):
                 test.set_up(tested)

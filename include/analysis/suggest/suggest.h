@@ -33,6 +33,8 @@ struct suggest_question {
 	const bool *among;  /* [nservices] only these services move; or NULL */
 	/* a service whose requirements replace the ones of `service`, or NULL */
 	const struct service *requirements;
+	/* for advise_moves() from the healthy state: no replica goes to what is down in it; or NULL */
+	const struct state *down;
 	struct machine_survey *earlier; /* as in struct machine_survey, or NULL */
 };
 
@@ -142,6 +144,7 @@ struct suggestions {
 	size_t nrequirements, ntrusted, nuncertain; /* from advise_moves(): as `check` counts them */
 	const struct advice_note *costs; /* from advise_moves(): what the moves make worse */
 	size_t ncosts, nminor_costs;     /* the minor ones follow the others */
+	const bool *is_down;             /* from advise_moves(): as in struct advice */
 	bool of_leaders;                  /* the result is from suggest_leaders() */
 	/* the rest is only from suggest_leaders() */
 	bool unpriced;                    /* the file lacks prices, or traffic */
@@ -163,6 +166,10 @@ void analysis_suggest(struct analysis *a, const struct suggest_question *q,
 /* Appends the moves of a service as edits. NO_SERVICE selects all services. */
 void suggest_list_edits(const struct model *m, const struct suggestions *s, uint32_t service,
                         edit_list *ret);
+bool suggest_moves_service(const struct model *m, const struct suggestions *s, uint32_t service);
+/* Returns all moves as one fix, in the arena. */
+struct advice suggest_advice_of_moves(struct arena *arena, const struct model *m,
+                                      const struct suggestions *s);
 /*
  * Finds cheaper leaders for all services, or for one. If another leader reduces the cost of a
  * shard's writes by more than 10%, the two replicas swap places. The requirements stay met as

@@ -20,6 +20,7 @@
 
 #include "base/diag.h"
 #include "model/changed_model.h"
+#include "model/fix_steps.h"
 #include "model/moves.h"
 #include "yaml/source.h"
 
@@ -70,14 +71,12 @@ struct model_text rewrite_text_of_model(const struct source *source);
  */
 void rewrite_moves(const struct source *source, const struct model *m,
                    const struct replica_move *moves, size_t nmoves, struct rewritten *ret);
-struct line_comment {
-	struct src_pos above;
-	const char *text;
-};
-typedef VEC(struct line_comment) line_comments;
-/* Adds each comment as a line of its own, and sorts the list. JSON files get none. */
-void rewrite_with_comments(const struct source *source, line_comments *comments,
-                           struct rewritten *ret);
+/*
+ * Adds the lines of a plan as comments (loader/plan_marks.h) to the changes of a text, from which
+ * `m` was loaded. Returns NULL, or why they can't be written.
+ */
+const char *rewritten_mark_plan(struct rewritten *r, const struct source *source,
+                                const struct model *m, const planned_lines *lines);
 /*
  * Creates a source with the changed texts and all included files, without reading from disk.
  * Borrows `name`. The caller releases `ret`.
@@ -90,6 +89,7 @@ void rewritten_source(const struct rewritten *r, const struct source *source, co
  */
 struct model *rewritten_take_model(struct rewritten *r, const struct source *source,
                                    struct source *ret_source);
+bool rewritten_skips_shard(const struct rewritten *r, uint32_t shard);
 void rewritten_release(struct rewritten *r);
 
 /*

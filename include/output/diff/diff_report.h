@@ -62,5 +62,7 @@ void diff_markdown_moved(FILE *out, const struct former_file *file);
 /* These list the services and requirements that went with a file. */
 void diff_text_deleted(FILE *out, const struct former_file *file, struct text_look look);
 void diff_markdown_deleted(FILE *out, const struct former_file *file);
+/* Says how to cancel a saved plan, if the new version is worse than one. */
+void diff_print_way_to_cancel(FILE *out, const struct diff *d, struct text_look look);
 
 #endif

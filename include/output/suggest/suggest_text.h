@@ -3,6 +3,8 @@
 #define OUTPUT_SUGGEST_SUGGEST_TEXT_H
 
 #include "analysis/suggest/suggest.h"
+#include "base/shell_words.h"
+#include "model/fix_steps.h"
 #include "output/document/document.h"
 
 struct suggest_facts {
@@ -50,7 +52,12 @@ struct service_remark {
 	const char *text;
 };
 struct saved_steps {
-	VEC(struct service_remark) saved, slower, costs, unsaved;
+	planned_lines saved;
+	VEC(struct service_remark) costs, unsaved;
+	word_list files; /* that have changed */
+	word_list
+		broken_roots; /* other placements that include one of them, and now have more errors */
+	uint32_t service; /* the only one that was fixed, or NO_SERVICE */
 };
 
 #endif

@@ -3,13 +3,17 @@
 #define OUTPUT_WORDS_ADVICE_WORDS_H
 
 #include "model/advice.h"
+#include "model/fix_steps.h"
 #include "output/document/document.h"
 
 /* Labels of lines. */
+#define ADVICE_HOW "how"
+#define ADVICE_DOWNTIME "downtime"
 #define ADVICE_LACKING "would need"
 #define ADVICE_REMAINS "after this fix"
 
 typedef VEC(struct diag_line) advice_lines;
+bool advice_lines_equal(const advice_lines *a, const advice_lines *b);
 
 /*
  * Returns "backup", "witness" or "arbiter" for a role that serves no clients, and otherwise NULL.
@@ -17,17 +21,28 @@ typedef VEC(struct diag_line) advice_lines;
 const char *name_special_member(uint8_t role);
 
 /*
- * Appends what to do, without labels: "move db from a1 to b1". Edits of replicas get up to `most`
- * lines, at least 1, and the last one counts any that are left. The texts are in `arena`.
+ * Appends what to do, in a safe order. A step has no label: "move db from a1 to b1". Its
+ * instructions follow it, with labels. Steps that share them get up to `most` lines, at least 1, and
+ * the last one counts any that are left. The texts are in `arena`.
  */
 void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
+/* The same without the instructions. */
+void advice_list_edits(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
+/* The same for a saved plan, without the steps that change nothing on any server. */
+void advice_list_planned_lines(struct arena *arena, const struct advice *a, planned_lines *ret);
+/* Appends the instructions for one step. */
+void fix_step_list_instructions(struct arena *arena, const struct fix_step *step,
+                                advice_lines *ret);
 /*
- * Lists labeled lines that say how the advice is carried out, what it costs and what remains. The
+ * Lists labeled lines that say what the advice assumes, what it costs and what remains. The
  * texts belong to `a` or to `arena`.
  */
 void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret);
 /* Adds the steps and the notes on one line, for formats that have a single text. */
 void sb_add_advice(struct strbuf *sb, const struct advice *a);
+/* Adds `n` values of one service: "'k: 4' and 'm: 2'". */
+void sb_add_setting_values(struct strbuf *sb, const struct model *m, const struct setting_edit *all,
+                           size_t n);
 /* Adds "set 'w: majority' for db". */
 void sb_add_setting_edit(struct strbuf *sb, const struct model *m,
                          const struct setting_edit *setting);

@@ -50,5 +50,7 @@ void document_add_leader_moves(struct document *doc, const struct leader_moves *
                                const struct machine_load *machines);
 /* Names the busiest machine, and counts other overloads, if any load has changed. */
 void document_add_load(struct document *doc, const struct machine_load *machines);
+/* Says that a quorum which a person has lowered doesn't follow further failures by itself. */
+void document_add_lowered_quorums(struct document *doc, const struct state *s);
 
 #endif

@@ -50,5 +50,7 @@ void document_add_worst_cases(struct document *doc, const struct state *s, enum 
 
 /* Adds an `assumes` line with the command or the key that settles an assumption, if any. */
 void document_add_way_to_check(struct document *doc, const struct unknown *u, enum detail detail);
+/* Says that the file has a plan whose steps aren't all taken, if it does. */
+void document_add_saved_plan(struct document *doc);
 
 #endif

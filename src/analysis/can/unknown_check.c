@@ -293,7 +293,7 @@ struct unknown_check *unknown_check_new(const struct state *start,
 
 	unknowns_list_open(m, &open);
 	VEC_KEEP(d, &open, can_matter(m, *d, rules->service));
-	if (!open.len) {
+	if (!open.len && !model_find_saved_plan(m)) {
 		vec_free(&open);
 		return NULL;
 	}
@@ -332,6 +332,8 @@ bool unknown_check_allows(struct unknown_check *c, const struct step *step)
 {
 	struct possible_harm unused;
 
+	if (c && model_find_saved_plan(c->m))
+		return false;
 	return !c || !set_harms(c, all_unknowns(c), step, &unused);
 }
 
@@ -417,9 +419,12 @@ static void list_deciding_together(struct unknown_check *c, const struct step *s
 
 void unknown_check_explain(struct unknown_check *c, const struct step *step, deciding_list *ret)
 {
-	struct possible_harm harm;
+	const struct unknown *plan = c ? model_find_saved_plan(c->m) : NULL;
+	struct possible_harm harm = {HARM_WRITES, 1, NO_SHARD, NO_DOMAIN};
 
-	if (!c || !set_harms(c, all_unknowns(c), step, &harm))
+	if (plan)
+		vec_push(ret, (struct deciding_unknown){plan, harm, true});
+	if (!c || plan || !set_harms(c, all_unknowns(c), step, &harm))
 		return;
 	list_deciding_alone(c, step, ret);
 	if (!ret->len)

@@ -40,6 +40,26 @@ void make_suggested_moves(const struct model *m, const struct suggestions *s,
 	             &(struct model_change){.edits = edits.at, .nedits = edits.len}, ret);
 }
 
+bool suggest_moves_service(const struct model *m, const struct suggestions *s, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	VEC_EACH(shard, &s->shards)
+		if (shard->shard - sv->first_shard < sv->nshards)
+			return true;
+	return false;
+}
+
+struct advice suggest_advice_of_moves(struct arena *arena, const struct model *m,
+                                      const struct suggestions *s)
+{
+	CLEANUP(vec_release) edit_list moves = {0};
+
+	suggest_list_edits(m, s, NO_SERVICE, &moves);
+	return (struct advice){m, .change = {ARENA_COPY(arena, &moves), .nedits = moves.len},
+	                       .is_down = s->is_down};
+}
+
 void find_latency_changes(struct engine *e, struct suggestions *s)
 {
 	const struct model *m = engine_model(e);

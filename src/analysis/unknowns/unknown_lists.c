@@ -10,7 +10,7 @@ void unknowns_list_open(const struct model *m, unknown_list *ret)
 {
 	vec_clear(ret);
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (unknown_is_open(u))
+		if (unknown_is_open(u) && u->interpretation != INTERPRET_PLAN) /* it can't be simulated */
 			vec_push(ret, u);
 }
 

@@ -96,8 +96,9 @@ static void report_stale(struct check_run *c, struct open_baseline *b)
 			continue;
 		}
 		const char *input = e->overlay ? e->overlay : e->template ? e->template : e->file;
-		struct diag *d = diag_add(&diags, "FL450", SEVERITY_WARNING, e->pos, MSG_BASELINE_STALE,
-		                          e->code, strcmp(input, PIPED_FILE) ? input : "standard input");
+		struct diag *d = diag_add(&diags, "FL450", MIN(e->severity, SEVERITY_WARNING), e->pos,
+		                          MSG_BASELINE_STALE, e->code,
+		                          strcmp(input, PIPED_FILE) ? input : "standard input");
 
 		diag_hint(
 			&diags, d,

@@ -67,6 +67,12 @@ struct model *rewritten_take_model(struct rewritten *r, const struct source *sou
 	return m;
 }
 
+bool rewritten_skips_shard(const struct rewritten *r, uint32_t shard)
+{
+	return r->skipped.len &&
+	       bsearch(&shard, r->skipped.at, r->skipped.len, sizeof(*r->skipped.at), bisect_compare);
+}
+
 static void release_files(struct rewritten *r)
 {
 	model_free(r->checked_model);
@@ -250,6 +256,11 @@ static const char *write_members(struct member_rewrite *w)
 	if (!rewrite_keys(w->source, w->model, w->change, w->ret))
 		return not_editable;
 	vec_sort(&w->ret->skipped, bisect_compare);
+	VEC_EACH(shard, w->changed)
+		if (!rewritten_skips_shard(w->ret, shard->shard) &&
+		    !change_sets_system(w->change, model_service_of(w->model, shard->shard)) &&
+		    !rewrite_member_names(w->source, w->model, shard, w->ret))
+			return not_editable;
 	return w->ret->files.len ? check_result(w) : NULL;
 }
 

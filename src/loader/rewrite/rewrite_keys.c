@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/table.h"
+#include "base/text.h"
 #include "model/names.h"
 #include "model/service.h"
 
@@ -23,6 +24,52 @@ static const struct text_node *key_after_settings(const struct text_node *mappin
 		if (find_own_key(mapping, *name))
 			return find_own_key(mapping, *name);
 	return mapping->first;
+}
+
+/* Returns the key that begins at an offset, at any depth of a mapping; or NULL. */
+static const struct text_node *find_key_at(const struct text_node *mapping, size_t offset)
+{
+	for (const struct text_node *key = mapping->first; key; key = key->next->next) {
+		if (key->start == offset)
+			return key;
+		if (key->next->kind == EVENT_MAPPING && offset < key->next->end)
+			return find_key_at(key->next, offset);
+	}
+	return NULL;
+}
+
+static size_t offset_of_position(const struct source *file, struct src_pos pos)
+{
+	size_t len, at = 0;
+	const char *line = source_line(file, pos.line, &len);
+	int32_t unused;
+
+	for (uint32_t col = 1; col < pos.col && at < len; col++)
+		at += utf8_next(line + at, len - at, &unused);
+	return (size_t)(line - file->text) + at;
+}
+
+/* Replaces the value of a setting in a section, or with its prefix. Returns false if it has none. */
+static bool write_in_section(struct key_writer *w, const struct offers *offers,
+                             const struct setting_edit *setting)
+{
+	ARRAY_EACH(set, offers->written_keys, offers->nwritten_keys) {
+		if (!text_is_any_of(set->name, setting->key, setting->replaces) || !set->pos.line ||
+		    set->pos.file != w->source->file)
+			continue;
+		const struct text_node *key = find_key_at(w->fields,
+		                                          offset_of_position(w->source, set->pos));
+
+		if (!key || !strstr(key->text, set->name) || key == find_own_key(w->fields, set->name))
+			continue;
+		const int prefix = (int)(key->len - strlen(set->name));
+		const char *text = arena_printf(&w->ret->arena, "%.*s%s: %s", prefix, key->text,
+		                                setting->key, setting->value);
+
+		vec_push(&w->changes, (struct text_change){key->start, key->next->end, text});
+		return true;
+	}
+	return false;
 }
 
 static void write_key(struct key_writer *w, const struct setting_edit *setting)
@@ -185,7 +232,8 @@ static bool write_setting(struct key_writer *w, const struct model *m, const tex
 	w->ret->is_shared |= w->fields->aliases || shares_entry(m, setting->service);
 	if (setting->kind == SETTING_REMOVAL)
 		return remove_key(w, m, setting);
-	write_key(w, setting);
+	if (!write_in_section(w, offers_of(&m->services[setting->service]), setting))
+		write_key(w, setting);
 	return true;
 }
 

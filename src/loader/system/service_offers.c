@@ -448,12 +448,39 @@ static bool has_settings_for_rules(const struct system_use *u)
 static void keep_set_parameters(const struct system_use *u, struct offers *offers)
 {
 	CLEANUP(vec_release) VEC(const char *) keys = {0};
+	CLEANUP(vec_release) VEC(struct written_key) written = {0};
 
 	VEC_EACH(p, &u->params)
 		if (p->is_set && !p->is_in_section && !p->is_of_replica)
 			vec_push(&keys, kept(u, p->written ? p->written : p->name));
+	VEC_EACH(p, &u->params)
+		if (p->is_set && p->written && !p->is_of_replica)
+			vec_push(&written, (struct written_key){kept(u, p->written), p->key});
+	offers->written_keys = ARENA_COPY(&u->l->builder.model->arena, &written);
+	offers->nwritten_keys = (uint32_t)written.len;
 	offers->set_parameters = ARENA_COPY(&u->l->builder.model->arena, &keys);
 	offers->nset_parameters = (uint32_t)keys.len;
+}
+
+static void keep_member_instructions(const struct system_use *u,
+                                     const struct product_variant *variant, struct offers *offers)
+{
+	const struct semantics *sem = &u->s->sem;
+	/* an operator or a provider that has its own way to move members does these itself */
+	const char **by_hand[] = {&offers->how_to_remove, &offers->how_to_move_tiebreaker,
+	                          &offers->how_to_retire, &offers->how_to_replace,
+	                          &offers->how_to_grow,   &offers->how_to_reconnect};
+
+	offers->is_operated = variant->how_to_move != NULL;
+	ARRAY_EACH(how, by_hand, COUNT_OF(by_hand))
+		**how = offers->is_operated ? NULL : kept(u, **how);
+	offers->how_to_move = kept(u,
+	                           variant->how_to_move ? variant->how_to_move : offers->how_to_move);
+	offers->how_to_add = kept(u, variant->how_to_add ? variant->how_to_add : offers->how_to_add);
+	offers->how_to_add_tiebreaker = kept(u, offers->how_to_add_tiebreaker);
+	offers->how_to_hand_over = kept(
+		u, sem->handover_command ? sem->handover_command : sem->move_command);
+	offers->how_to_adopt = NULL;
 }
 
 void find_offers(const struct system_use *u, const struct service_draft *draft,
@@ -498,18 +525,14 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	offers->variants = NULL;
 	offers->changes = ARENA_COPY(arena, &changes);
 	offers->nchanges = (uint32_t)changes.len;
-	offers->how_to_move = kept(u,
-	                           variant->how_to_move ? variant->how_to_move : offers->how_to_move);
-	offers->how_to_add = kept(u, variant->how_to_add ? variant->how_to_add : offers->how_to_add);
-	offers->how_to_add_tiebreaker = kept(u, offers->how_to_add_tiebreaker);
-	/* an operator or a provider that has its own way to move members also removes them itself */
-	offers->how_to_remove = variant->how_to_move ? NULL : kept(u, offers->how_to_remove);
-	offers->how_to_move_tiebreaker = variant->how_to_move ? NULL :
-	                                                        kept(u, offers->how_to_move_tiebreaker);
 	if ((u->s->sem.copies.n || u->s->usual_copies.n) && !has_settings_for_rules(u))
 		offers->spreads_if = yaml_text(yaml_get(awareness_of_system(u->system), "spreads_if"));
 	u->s->offers = offers;
 	u->s->procedures = keep_procedures(u, u->system, name);
 	if (variant->program)
 		use_program_of_fork(u, variant->program);
+	keep_member_instructions(u, variant, offers);
+	if (draft->named_members.key.name)
+		offers->member_key = kept(u, name_as_written(&draft->named_members.key));
+	offers->of_system = system_offers;
 }

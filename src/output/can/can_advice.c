@@ -60,17 +60,22 @@ static void add_edits(struct can_parts *c)
 		              "whether moves help, because that takes too long");
 	if (!edits)
 		return;
+	const bool has_details = c->report->detail == DETAIL_ALL || edits->change.nsettings ||
+	                         edits->change.nedits == 1;
+
 	advice_list_steps(&c->form.arena, edits,
 	                  c->report->detail == DETAIL_ALL ? SIZE_MAX : MAX_MOVES, &lines);
 	VEC_EACH(line, &lines)
-		document_line(&c->form, LABEL_FIRST, "%s", line->text);
+		if (!line->label)
+			document_line(&c->form, LABEL_FIRST, "%s", line->text);
+		else if (has_details || !strcmp(line->label, ADVICE_DOWNTIME))
+			document_detail(&c->form, "%s: %s", line->label, line->text);
 	vec_clear(&lines);
 	advice_list_notes(&c->form.arena, edits, &lines);
 	VEC_EACH(note, &lines) {
 		if (!strcmp(note->label, ADVICE_REMAINS))
 			continue;
-		if (c->report->detail == DETAIL_ALL || edits->change.nsettings ||
-		    edits->change.nedits == 1 || !strcmp(note->label, "cost"))
+		if (has_details || !strcmp(note->label, "cost"))
 			document_detail(&c->form, "%s: %s", note->label, note->text);
 	}
 	add_remaining_objections(c, edits);
@@ -83,7 +88,7 @@ static void add_options(struct can_parts *c)
 
 	if (!options)
 		return;
-	advice_list_steps(&c->form.arena, options, SIZE_MAX, &settings);
+	advice_list_edits(&c->form.arena, options, SIZE_MAX, &settings);
 	VEC_EACH(line, &settings)
 		document_line(&c->form, LABEL_INSTEAD, "%s", line->text);
 	if (options->noptions) {

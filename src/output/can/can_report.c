@@ -74,6 +74,8 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 	} else {
 		add_can_objections(c);
 		add_can_advice(c);
+		if (!a->unknowns.len)
+			document_add_saved_plan(&c->form);
 	}
 	if (detail == DETAIL_ALL)
 		document_add_leader_moves(&c->form, &a->leader_moves, a->machines);
@@ -81,6 +83,7 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 		document_add_pauses(&c->form, t, detail);
 	document_add_data_conditions(&c->form, a->after);
 	document_add_assumptions(&c->form, &c->basis.assumptions, detail);
+	document_add_lowered_quorums(&c->form, a->after);
 	document_add_assumed_unknowns(&c->form);
 	document_add_ignored_settings(&c->form, a->after);
 	document_add_shared_assumptions(&c->form, a->after);

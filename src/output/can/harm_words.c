@@ -110,6 +110,8 @@ static const char *harm_to_unlisted(const struct unknown *u, enum shard_harm har
 {
 	if (unknown_is_split_brain(u))
 		return "each has writes that the others lack";
+	if (u->interpretation == INTERPRET_PLAN)
+		return "any service could stop";
 	if (u->interpretation == INTERPRET_MORE)
 		return u->verbs ? "the real cluster can do worse than the simulation" : "it would stop";
 	if (u->interpretation == INTERPRET_BUDGET)

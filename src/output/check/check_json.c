@@ -52,6 +52,7 @@ static void json_file(struct report *r, const struct checked_file *file)
 	struct json *j = &r->state->json;
 
 	json_add(j, "{file: %s, after: ?%s", file->source->name, file->after);
+	json_add(j, "planned: ?!%d", file->model && model_find_saved_plan(file->model));
 	if (file->now)
 		export_status_json(j, file->now);
 	diagnostics_json(j, "diagnostics", file->source, file->diags);

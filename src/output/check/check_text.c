@@ -10,6 +10,7 @@
 #include "output/check/summary_p.h"
 #include "output/export_status.h"
 #include "output/log/log_report.h"
+#include "output/plan_notice.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
@@ -201,6 +202,10 @@ static void count_file(struct report *r, const struct checked_file *file,
 
 static void print_start(struct report *r, const struct checked_file *file, bool is_brief)
 {
+	if (file->model && !r->set.quiet && model_find_saved_plan(file->model)) {
+		begin_part(r);
+		plan_notice_print(r->set.out, file->model);
+	}
 	if (file->now && !is_brief && file->model->nservices) {
 		begin_part(r);
 		export_status_text(r->set.out, file->now);

@@ -523,15 +523,20 @@ static void add_fix_after_parts(struct printer *p, const struct diag *d, const f
 {
 	CLEANUP(vec_release) word_list services = {0};
 	CLEANUP(sb_release) struct strbuf reference = {0};
+	bool is_new = false;
 
 	VEC_EACH(part, parts)
 		word_list_add_once(&services, (*part)->service);
 	sb_add(&reference, "as above for ");
 	sb_add_names(&reference, services.at, services.len, services.len);
 	add_note_line(p, "fix", false, sb_text(&reference));
-	for (const struct diag_line *line = d->advice_lines; line->label; line++)
-		if (!is_line_of_parts(parts, line))
+	for (const struct diag_line *line = d->advice_lines; line->label; line++) {
+		/* an instruction goes with its step, even if another step has the same one */
+		if (!text_is_any_of(line->label, ADVICE_HOW, ADVICE_DOWNTIME))
+			is_new = !is_line_of_parts(parts, line);
+		if (is_new)
 			add_note_line(p, line == d->advice_lines ? "and" : line->label, false, line->text);
+	}
 	vec_push(&p->fixed, d);
 }
 

@@ -18,6 +18,7 @@ void diff_text(FILE *out, const struct diff *d, struct text_look look)
 			fputc('\n', out);
 		document_print(out, part, look);
 	}
+	diff_print_way_to_cancel(out, d, look);
 }
 
 void diff_text_for_passing_hook(FILE *out, const struct diff *d, struct text_look look)

@@ -1,6 +1,7 @@
 /* refusal_text - the short form of a change for the worse, for hooks */
 #include "analysis/diff/diff_result.h"
 #include "base/prose.h"
+#include "model/unknowns.h"
 #include "output/diff/diff_text_p.h"
 #include "output/words/phrases.h"
 
@@ -139,6 +140,19 @@ static void print_pause_advice(FILE *out, const struct diff *d, struct text_look
 	document_print(out, &doc, look);
 }
 
+void diff_print_way_to_cancel(FILE *out, const struct diff *d, struct text_look look)
+{
+	CLEANUP(document_release) struct document doc = {.model = NULL};
+
+	if (!(diff_senses(d) & DIFF_WORSE) || !model_find_saved_plan(diff_model(d, DIFF_OLD)))
+		return;
+	document_line(
+		&doc, LABEL_INSTEAD,
+		"to cancel the plan in the old version, revert its edits, and skip the hooks once");
+	document_command(&doc, "git commit --no-verify");
+	document_print(out, &doc, look);
+}
+
 void diff_text_refusal(FILE *out, const struct diff *d, const struct refusal_form *form,
                        struct text_look look)
 {
@@ -165,4 +179,5 @@ void diff_text_refusal(FILE *out, const struct diff *d, const struct refusal_for
 	document_print(out, &changed, look);
 	document_print(out, &worse, look);
 	print_pause_advice(out, d, look);
+	diff_print_way_to_cancel(out, d, look);
 }

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "output/plan_notice.h"
 #include "output/revive/recovery_json.h"
 #include "output/revive/revive_report.h"
 #include "output/revive/revive_text.h"
@@ -75,6 +76,7 @@ static void revive_text(FILE *out, const struct revive_report *r)
 		document_headline(&returns, "unknown", TONE_WARNING,
 		                  "can't tell whether every service runs.");
 	add_basis(is_plan_first ? &plan : &returns, plan.headline ? &plan : &returns, r, &basis);
+	plan_notice_print(out, m);
 	document_print(out, is_plan_first ? &plan : &returns, r->look);
 	if (!second->headline && !second->lines.len)
 		return;

@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "base/prose.h"
+#include "model/unknowns.h"
+
 enum { SAVED_STEPS_SHOWN = 40 };
 
 /* Returns the text of a remark, without the service's name at its start. */
@@ -27,31 +30,52 @@ static void add_lines_about_services(struct document *doc, enum document_label l
 	}
 }
 
-static void describe_saved(struct document *doc, const struct saved_steps *steps, const char *file,
-                           bool is_complete)
+static size_t count_saved_edits(const struct saved_steps *steps)
 {
-	const size_t n = steps->saved.len, shown = document_limit(doc, n, SAVED_STEPS_SHOWN);
+	size_t n = 0;
 
-	if (!n) {
-		document_headline(doc, "nothing saved", TONE_WARNING, "no fix can be written to {file %s}.",
-		                  file);
-		return;
+	VEC_EACH(line, &steps->saved)
+		n += !line->label;
+	return n;
+}
+
+static void set_saved_headline(struct document *doc, const struct saved_steps *steps,
+                               bool is_complete)
+{
+	const char *files = TEXT(&doc->arena, sb_add_names, steps->files.at, steps->files.len,
+	                         steps->files.len);
+	const char *edits = document_text(doc, "{count %zu} [edit|edits] in {text %s}",
+	                                  count_saved_edits(steps), files);
+
+	if (!is_complete)
+		document_headline(doc, "partly saved", TONE_WARNING, "%s.", edits);
+	else if (steps->service != NO_SERVICE)
+		document_headline(doc, "saved", TONE_STRONG,
+		                  "%s. The plan meets the requirements of {service %u}.", edits,
+		                  steps->service);
+	else
+		document_headline(doc, "saved", TONE_STRONG, "%s. The plan meets all requirements.", edits);
+}
+
+static void describe_saved(struct document *doc, const struct saved_steps *steps)
+{
+	const size_t n = count_saved_edits(steps), shown = document_limit(doc, n, SAVED_STEPS_SHOWN);
+	size_t edit = 0;
+
+	VEC_EACH(line, &steps->saved) {
+		edit += !line->label;
+		if (edit > shown)
+			break;
+		if (line->label)
+			document_detail(doc, "%s: %s", line->label, line->text);
+		else
+			document_line(doc, LABEL_STEPS, "%s", line->text);
 	}
-	document_headline(doc, is_complete ? "saved" : "partly saved",
-	                  is_complete ? TONE_STRONG : TONE_WARNING,
-	                  "{count %zu} [edit|edits] in {file %s}%s.", n, file,
-	                  is_complete ? ", which now meets all requirements" : "");
-	document_headings(doc, "Service", "Planned");
-	ARRAY_EACH(step, steps->saved.at, shown) {
-		document_row(doc);
-		document_cell(doc, TONE_PLAIN, "{service %u}", step->service);
-		document_cell(doc, TONE_STRONG, "%s", step->text);
-	}
-	if (shown < n) {
-		document_row(doc);
-		document_cell(doc, TONE_FAINT, "and %zu more", n - shown);
-	}
-	add_lines_about_services(doc, LABEL_SLOWER, steps->slower.at, steps->slower.len);
+	if (shown < n)
+		document_line(doc, LABEL_STEPS, "and %zu more, which the comments list", n - shown);
+	VEC_EACH(root, &steps->broken_roots)
+		document_line(doc, LABEL_RISK, "{file %s} includes a changed file, and now has new errors",
+		              *root);
 	add_lines_about_services(doc, LABEL_COST, steps->costs.at, steps->costs.len);
 }
 
@@ -80,15 +104,20 @@ void suggest_print_saved(FILE *out, const struct suggest_report *rest,
 		suggest_print(out, FORMAT_TEXT, rest);
 		return;
 	}
-	describe_saved(&saved, steps, rest->file, is_complete);
+	if (steps->saved.len)
+		set_saved_headline(&saved, steps, is_complete);
+	else
+		document_headline(&saved, "nothing saved", TONE_WARNING,
+		                  "no fix can be written to {file %s}.", rest->file);
+	describe_saved(&saved, steps);
 	document_print(out, &saved, rest->look);
 	if (!is_complete)
 		print_work_left(out, rest, steps, m);
-	if (!steps->saved.len)
+	if (!steps->saved.len || !model_find_saved_plan(m))
 		return;
 	document_headline(
 		&warning, NULL, TONE_WARNING,
-		"Your cluster hasn't changed. Until you take the steps marked '# planned:', 'can' and 'revive' describe the plan.");
+		"Your cluster hasn't changed. Take the steps in this order, and delete each '# planned:' comment when its step is done. Until then, 'can' and 'batches' approve nothing.");
 	fputc('\n', out);
 	document_print(out, &warning, rest->look);
 }

@@ -9,6 +9,7 @@
 #include "output/suggest/patch.h"
 #include "output/suggest/reassignment.h"
 #include "output/suggest/suggest_report.h"
+#include "output/words/advice_words.h"
 
 /* Prints each reason once, with the number of shards and the name of the first one. */
 static void report_skipped_shards(const struct suggest_output *s,
@@ -51,6 +52,24 @@ static void list_moves(const struct suggest_output *s, const struct suggest_repo
 	print_notes(s, r);
 }
 
+static void mark_written_moves(const struct suggest_output *s, const struct suggestions *found,
+                               struct rewritten *ret)
+{
+	CLEANUP(vec_release) edit_list written = {0};
+	CLEANUP(vec_release) planned_lines lines = {0};
+
+	suggest_list_edits(s->model, found, NO_SERVICE, &written);
+	VEC_KEEP(edit, &written, !rewritten_skips_shard(ret, edit->shard));
+	const struct advice moves = {s->model, .change = {written.at, .nedits = written.len},
+	                             .is_down = found->is_down};
+
+	advice_list_planned_lines(&ret->arena, &moves, &lines);
+	const char *why_not = rewritten_mark_plan(ret, s->source, s->model, &lines);
+
+	if (why_not)
+		s->note("nothing marks these moves as a plan: %s", why_not);
+}
+
 static void rewrite_suggested(const struct suggest_output *s, const struct suggest_report *r,
                               struct rewritten *ret)
 {
@@ -59,6 +78,8 @@ static void rewrite_suggested(const struct suggest_output *s, const struct sugge
 	list_moves(s, r, &moves);
 	rewrite_moves(s->source, s->model, moves.at, moves.len, ret);
 	report_skipped_shards(s, ret->skipped.at, ret->skipped.len);
+	if (!r->facts.suggestions->of_leaders) /* no replica moves then */
+		mark_written_moves(s, r->facts.suggestions, ret);
 }
 
 static void print_moved_file(const struct suggest_output *s, const struct suggest_report *r)

@@ -22,12 +22,19 @@ static bool has_causes(const struct diag *d)
 	return d->fault && d->fault->ncauses;
 }
 
+static bool is_same_lack(const struct lacking_domains *a, const struct lacking_domains *b)
+{
+	if (a->service != b->service || !a->other != !b->other)
+		return false;
+	return a->other ? !strcmp(a->other, b->other) : a->level == b->level;
+}
+
 static bool is_same_piece(const struct advice *a, const struct advice *b)
 {
 	if (a->kind != b->kind)
 		return false;
 	if (a->kind == ADVICE_LACKS)
-		return a->lacking.service == b->lacking.service;
+		return is_same_lack(&a->lacking, &b->lacking);
 	return model_change_equals(&a->change, &b->change);
 }
 
@@ -140,7 +147,7 @@ static void add_new_notes(struct document *doc, const struct advice *advice,
 
 	advice_list_notes(&doc->arena, advice, &notes);
 	VEC_EACH(note, &notes) {
-		if (!is_note_printed(printed, note->text))
+		if (!is_note_printed(printed, note->text) && !strstr(note->text, ADVICE_IF_ALONE))
 			document_detail(doc, "%s: %s", note->label, note->text);
 		vec_push(&printed->notes, note->text);
 	}
@@ -188,13 +195,16 @@ static void add_fix(struct document *doc, const struct suggestions *s, const str
 	document_line(doc, LABEL_FIX, "%s%s%s", advice.is_alternative ? "or " : "",
 	              advice.kind == ADVICE_LACKS ? "get " : "", steps.at->text);
 	ARRAY_EACH(step, steps.at + 1, steps.len - 1)
-		document_detail(doc, "and %s", step->text);
+		if (step->label)
+			document_detail(doc, "%s: %s", step->label, step->text);
+		else
+			document_detail(doc, "and %s", step->text);
 	if (reason)
 		document_detail(doc, "why: %s", name_reason(doc, reason));
 	add_new_notes(doc, &advice, printed);
 	if (!is_planned)
 		return;
-	advice_list_steps(&doc->arena, &advice, SIZE_MAX, &all);
+	advice_list_edits(&doc->arena, &advice, SIZE_MAX, &all);
 	printed->nsteps += (uint32_t)all.len;
 	vec_push(&printed->changes, advice.change);
 }
@@ -205,6 +215,27 @@ static bool is_advised(const suggested_advice *all, const struct diag *d)
 		return true;
 	VEC_EACH(a, all)
 		if (advice_service(a) == d->fault->service)
+			return true;
+	return false;
+}
+
+static bool is_fixed_by_plan(const struct diag *d)
+{
+	if (!d->advice || !d->advice->n || d->advice->at->kind != ADVICE_CHANGES)
+		return false;
+	ARRAY_EACH(note, d->advice->at->notes, d->advice->at->nnotes)
+		if (note->kind == NOTE_REMAINS)
+			return false;
+	return true;
+}
+
+/* Returns whether a line of the document quotes a finding. */
+static bool is_miss_named(struct document *doc, const struct diag *d)
+{
+	const char *reason = name_reason(doc, d);
+
+	VEC_EACH(line, &doc->lines)
+		if (strstr(line->text, reason))
 			return true;
 	return false;
 }
@@ -228,7 +259,7 @@ static uint32_t add_fixes(const struct suggest_facts *f, struct document *doc)
 		add_fix(doc, s, advice, &printed);
 	free_all(printed.changes.at, printed.notes.at);
 	DIAG_EACH(d, &s->missed) {
-		if (!d->advice || !d->advice->n)
+		if (!is_fixed_by_plan(d) && !is_miss_named(doc, d))
 			document_line(doc, LABEL_MISSED, "%s", name_reason(doc, d));
 		if (d->advice && d->advice->ran_out)
 			document_line(doc, LABEL_NOT_CHECKED,
@@ -310,16 +341,6 @@ static bool has_finding(const struct suggestions *s, uint32_t service)
 	return false;
 }
 
-static bool is_fixed_by_plan(const struct diag *d)
-{
-	if (!d->advice || !d->advice->n || d->advice->at->kind != ADVICE_CHANGES)
-		return false;
-	ARRAY_EACH(note, d->advice->at->notes, d->advice->at->nnotes)
-		if (note->kind == NOTE_REMAINS)
-			return false;
-	return true;
-}
-
 struct plan_extent suggest_describe_fixes(const struct suggest_facts *f, struct document *doc)
 {
 	const struct model *m = doc->model;
@@ -338,8 +359,6 @@ struct plan_extent suggest_describe_fixes(const struct suggest_facts *f, struct 
 	}
 	DIAG_EACH(d, &s->missed)
 		if (!is_fixed_by_plan(d))
-			table_find_or_add(
-				&unfixed,
-				has_causes(d) ? d->fault->causes->service : suggest_service_of_finding(m, d), 0);
+			table_find_or_add(&unfixed, suggest_service_of_finding(m, d), 0);
 	return (struct plan_extent){add_fixes(f, doc), (uint32_t)unfixed.len};
 }

@@ -51,7 +51,7 @@ static void add_omitted_steps(struct strbuf *sb, const struct suggestions *s)
 	suggest_list_advice(s, NO_SERVICE, &all);
 	VEC_EACH(advice, &all)
 		if (advice->kind == ADVICE_CHANGES && !advice->is_alternative)
-			advice_list_steps(&arena, advice, STEPS_NAMED, &steps);
+			advice_list_edits(&arena, advice, STEPS_NAMED, &steps);
 	VEC_EACH(step, &steps)
 		word_list_add_once(&texts, step->text);
 	VEC_EACH(text, &texts)

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "model/offers.h"
 #include "output/suggest/suggest_words.h"
+#include "output/words/advice_words.h"
 #include "output/words/load_words.h"
 #include "output/words/phrases.h"
 #include "output/words/unknown_lines.h"
@@ -174,47 +175,95 @@ static void add_move_row(struct document *doc, const struct shard_moves *moves,
 	}
 }
 
+static void add_rows_of_service(struct document *doc, const struct suggestions *s, uint32_t service,
+                                struct move_columns has)
+{
+	const struct service *sv = &doc->model->services[service];
+	CLEANUP(vec_release) VEC(const struct shard_moves *) own = {0};
+
+	VEC_EACH(moves, &s->shards)
+		if (moves->shard - sv->first_shard < sv->nshards)
+			vec_push(&own, moves);
+	const size_t shown = document_limit(doc, own.len, SHARDS_SHOWN);
+
+	ARRAY_EACH(moves, own.at, shown)
+		add_move_row(doc, *moves, has);
+	if (own.len == shown)
+		return;
+	document_row(doc);
+	document_cell(doc, TONE_FAINT, "and %zu more of {service %u}", own.len - shown, service);
+	document_line(doc, LABEL_MORE, "--format csv lists every shard");
+}
+
+/* The services whose moves have the same instructions. */
+struct shared_instructions {
+	advice_lines lines;
+	VEC(uint32_t) services;
+};
+typedef VEC(struct shared_instructions) instruction_groups;
+
+static void group_instructions(struct arena *arena, const struct fix_step *step,
+                               instruction_groups *all)
+{
+	struct shared_instructions own = {0};
+
+	fix_step_list_instructions(arena, step, &own.lines);
+	VEC_EACH(known, all) {
+		if (!advice_lines_equal(&known->lines, &own.lines))
+			continue;
+		if (known->services.at[known->services.len - 1] != step->service)
+			vec_push(&known->services, step->service);
+		vec_free(&own.lines);
+		return;
+	}
+	vec_push(&own.services, step->service);
+	vec_push(all, own);
+}
+
+static void add_how_to_move(struct document *doc, const fix_steps *steps)
+{
+	CLEANUP(vec_release) instruction_groups groups = {0};
+
+	VEC_EACH(step, steps)
+		group_instructions(&doc->arena, step, &groups);
+	VEC_EACH(group, &groups) {
+		if (group->lines.len)
+			document_line(doc, LABEL_TO_MOVE, "%s%s",
+			              document_list(doc, group->services.at, group->services.len, SHARDS_SHOWN,
+			                            sb_add_name_of_service),
+			              steps->len > groups.len ? ", one replica at a time" : "");
+		VEC_EACH(line, &group->lines)
+			document_detail(doc, "%s: %s", line->label, line->text);
+		free_all(group->lines.at, group->services.at);
+	}
+}
+
 static void add_move_rows(struct document *doc, const struct suggestions *s)
 {
 	const struct move_columns has = choose_columns(doc->model, s);
 
 	add_headings(doc, s, has);
-	for (size_t first = 0, end = 0; first < s->shards.len; first = end) {
-		const uint32_t service = model_service_of(doc->model, s->shards.at[first].shard);
-
-		while (end < s->shards.len &&
-		       model_service_of(doc->model, s->shards.at[end].shard) == service)
-			end++;
-		const size_t shown = document_limit(doc, end - first, SHARDS_SHOWN);
-
-		for (size_t i = first; i < first + shown; i++)
-			add_move_row(doc, &s->shards.at[i], has);
-		if (end - first == shown)
-			continue;
-		document_row(doc);
-		document_cell(doc, TONE_FAINT, "and %zu more of {service %u}", end - first - shown,
-		              service);
-		document_line(doc, LABEL_MORE, "--format csv lists every shard");
+	if (s->of_leaders) {
+		for (uint32_t service = 0; service < doc->model->nservices; service++)
+			add_rows_of_service(doc, s, service, has);
+		return;
 	}
+	const struct advice moves = suggest_advice_of_moves(&doc->arena, doc->model, s);
+	CLEANUP(vec_release) fix_steps steps = fix_steps_of(&doc->arena, &moves);
+
+	VEC_EACH(step, &steps)
+		if (step == steps.at || step->service != step[-1].service)
+			add_rows_of_service(doc, s, step->service, has);
+	add_how_to_move(doc, &steps);
 }
 
 /* ---- lines about the moves ---- */
-
-static bool moves_service(const struct model *m, const struct suggestions *s, uint32_t service)
-{
-	const struct service *sv = &m->services[service];
-
-	VEC_EACH(shard, &s->shards)
-		if (shard->shard - sv->first_shard < sv->nshards)
-			return true;
-	return false;
-}
 
 /* Explains the moves of services that may not have the requirement themselves. */
 static void add_inherited_requirements(struct document *doc, const struct suggestions *s)
 {
 	VEC_EACH(need, &s->broken_needs)
-		if (moves_service(doc->model, s, need->needed))
+		if (suggest_moves_service(doc->model, s, need->needed))
 			document_line(doc, LABEL_WHY,
 			              "{service %u} needs {service %u} for 'survive: {text %s}'", need->service,
 			              need->needed, need->requirement);
@@ -262,8 +311,7 @@ static void add_search_limits(struct document *doc, const struct suggestions *s)
 
 static void add_missed(const struct suggest_facts *f, struct document *doc)
 {
-	ARRAY_EACH(unknown, f->suggestions->unknowns,
-	           MIN(f->suggestions->nunknowns, (size_t)MISSED_SHOWN))
+	ARRAY_EACH(unknown, f->suggestions->unknowns, f->suggestions->nunknowns)
 		document_line(doc, LABEL_UNKNOWN, "%s", *unknown);
 	for (size_t i = 0; i < f->nmissed && i < MISSED_SHOWN; i++)
 		document_line(doc, LABEL_RISK, "%s", f->missed[i]);
@@ -413,8 +461,8 @@ static bool has_replicas_in(const struct model *m, place_id p)
 	return false;
 }
 
-/* Says how each service's replicas are moved, and which services first need their quorum back. */
-static void add_how_to_move(const struct suggest_facts *f, struct document *doc)
+/* Says which services first need their quorum back. */
+static void add_missing_quorums(const struct suggest_facts *f, struct document *doc)
 {
 	const struct state *start = analysis_start(f->analysis);
 
@@ -422,17 +470,13 @@ static void add_how_to_move(const struct suggest_facts *f, struct document *doc)
 		const struct service *sv = &doc->model->services[v];
 		struct summary sum = {0};
 
-		if (!moves_service(doc->model, f->suggestions, v))
+		if (!suggest_moves_service(doc->model, f->suggestions, v))
 			continue;
 		if (start)
 			state_service_summary(start, v, &sum);
 		if (sum.stopped && sv->sem.min_fragments) {
 			document_line(doc, LABEL_FIRST,
 			              "bring back its quorum, or nothing can move: see 'faultline revive'");
-			document_subject(doc, "{service %u}", v);
-		}
-		if (doc->is_verbose && offers_of(sv)->how_to_move) {
-			document_line(doc, LABEL_HOW, "{text %s}", offers_of(sv)->how_to_move);
 			document_subject(doc, "{service %u}", v);
 		}
 	}
@@ -470,7 +514,7 @@ void suggest_describe(const struct suggest_facts *f, struct document *doc)
 	}
 	const struct plan_extent plan = suggest_describe_fixes(f, doc);
 
-	if (f->can_write && (s->shards.len || plan.nsteps))
+	if (f->can_write)
 		document_line(doc, LABEL_MORE, "--write saves the plan");
 	if (plan.nsteps || plan.nunfixed)
 		headline_with_fixes(s, plan, doc);
@@ -481,7 +525,7 @@ void suggest_describe(const struct suggest_facts *f, struct document *doc)
 		document_line(doc, LABEL_COST, "%s", cost->text);
 	add_bytes_to_copy(doc, s);
 	add_missed(f, doc);
-	add_how_to_move(f, doc);
+	add_missing_quorums(f, doc);
 	add_way_to_empty(f, doc);
 	CLEANUP(free_pointer) bool *required = services_behind_requirements(doc->model);
 

@@ -3,6 +3,7 @@
 #include "analysis/can/network_steps.h"
 #include "analysis/whatif/partial_return.h"
 #include "model/unknowns.h"
+#include "output/plan_notice.h"
 #include "output/whatif/whatif_p.h"
 #include "output/whatif/whatif_report.h"
 #include "output/words/shared_lines.h"
@@ -196,6 +197,7 @@ static void add_unknowns(struct played_steps *p, const struct answer_basis *basi
 	add_former_members(&p->form);
 	document_add_data_conditions(&p->form, p->state);
 	document_add_assumed_rebuilds(&p->form, p->state);
+	document_add_lowered_quorums(&p->form, p->state);
 	document_add_assumed_unknowns(&p->form);
 	document_add_ignored_settings(&p->form, p->state);
 	document_add_shared_assumptions(&p->form, p->state);
@@ -234,6 +236,7 @@ void whatif_text(FILE *out, struct state *s, const struct whatif_question *q)
 	CLEANUP(answer_basis_release) struct answer_basis basis;
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
+	plan_notice_print(out, p.form.model);
 	load_report_begin(&p.load, s);
 	while (p.ntaken < q->nsteps) {
 		take_step(&p);

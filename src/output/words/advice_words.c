@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "model/level_names.h"
 #include "model/offers.h"
+#include "output/words/fix_instructions.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
@@ -23,6 +24,19 @@ static void add_other_setting(struct strbuf *sb, const struct model *m,
 		sb_add_phrase(sb, m, "remove '{text %s}' from {service %u}", s->key, s->service);
 }
 
+void sb_add_setting_values(struct strbuf *sb, const struct model *m, const struct setting_edit *all,
+                           size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		if (i)
+			sb_add(sb, i + 1 < n ? ", " : " and ");
+		sb_add_phrase(sb, m, "'{text %s}: {text %s}'",
+		              service_key_as_written(&m->services[all->service], all[i].key), all[i].value);
+		if (*all[i].replaces)
+			sb_add_phrase(sb, m, " in place of '{text %s}'", all[i].replaces);
+	}
+}
+
 /* Adds `n` values of one service, or one setting of another kind. */
 static void add_settings(struct strbuf *sb, const struct model *m, const struct setting_edit *all,
                          size_t n)
@@ -32,14 +46,7 @@ static void add_settings(struct strbuf *sb, const struct model *m, const struct 
 		return;
 	}
 	sb_add(sb, "set ");
-	for (size_t i = 0; i < n; i++) {
-		if (i)
-			sb_add(sb, i + 1 < n ? ", " : " and ");
-		sb_add_phrase(sb, m, "'{text %s}: {text %s}'",
-		              service_key_as_written(&m->services[all->service], all[i].key), all[i].value);
-		if (*all[i].replaces)
-			sb_add_phrase(sb, m, " in place of '{text %s}'", all[i].replaces);
-	}
+	sb_add_setting_values(sb, m, all, n);
 	sb_add_phrase(sb, m, " for {service %u}", all->service);
 }
 
@@ -49,14 +56,6 @@ void sb_add_setting_edit(struct strbuf *sb, const struct model *m,
 	add_settings(sb, m, setting, 1);
 }
 
-static bool has_new_system(const struct advice *a, uint32_t service)
-{
-	ARRAY_EACH(setting, a->change.settings, a->change.nsettings)
-		if (setting->service == service && !strcmp(setting->key, "system"))
-			return true;
-	return false;
-}
-
 const char *name_special_member(uint8_t role)
 {
 	const bool is_special = role == ROLE_BACKUP || role == ROLE_WITNESS || role == ROLE_ARBITER;
@@ -64,35 +63,33 @@ const char *name_special_member(uint8_t role)
 	return is_special ? role_info[role].name : NULL;
 }
 
-static const char *name_new_member(const struct advice *a, uint32_t service, uint8_t role)
+static const char *name_new_member(const struct service *sv, uint8_t role, bool is_converted)
 {
-	const struct service *sv = &a->model->services[service];
-
 	if (role == ROLE_WITNESS)
 		return "a witness";
 	if (role == ROLE_ARBITER)
 		return "an arbiter";
-	if (role == ROLE_BACKUP || (service_only_adds_backups(sv) && !has_new_system(a, service)))
+	if (role == ROLE_BACKUP || (service_only_adds_backups(sv) && !is_converted))
 		return "a backup";
 	return sv->sem.min_fragments ? "a replica" : "an instance";
 }
 
-static void add_destination(struct strbuf *sb, const struct advice *a, size_t edit)
+static void add_destination(struct strbuf *sb, const struct fix_step *step, size_t edit)
 {
+	const struct advice *a = &step->part;
 	const domain_id around = advice_parent_of_new_machine(a, edit);
-	const bool is_further = edit && advice_parent_of_new_machine(a, edit - 1) == around &&
-	                        a->change.edits[edit - 1].to != a->change.edits[edit].to;
 
 	if (around == NO_DOMAIN)
 		sb_add_plain_place(sb, a->model, a->change.edits[edit].to);
 	else
-		sb_add(sb, is_further ? "another new machine" : "a new machine");
+		sb_add(sb, step->needs_further_machine ? "another new machine" : "a new machine");
 	if (around != NO_DOMAIN && around != ROOT)
 		sb_add_phrase(sb, a->model, " in {domain %u}", around);
 }
 
-static void add_edit(struct strbuf *sb, const struct advice *a, size_t i)
+static void add_edit(struct strbuf *sb, const struct fix_step *step, size_t i)
 {
+	const struct advice *a = &step->part;
 	const struct model *m = a->model;
 	const struct replica_edit *edit = &a->change.edits[i];
 
@@ -107,8 +104,8 @@ static void add_edit(struct strbuf *sb, const struct advice *a, size_t i)
 		              edit->shard);
 	} else if (edit->from == NO_DOMAIN) {
 		sb_add_phrase(sb, m, "add %s of {whose %u} %s ",
-		              name_new_member(a, model_service_of(m, edit->shard), edit->role), edit->shard,
-		              domain_is_machine_or_part(m, edit->to) ? "on" : "in");
+		              name_new_member(&m->services[step->service], edit->role, step->is_converted),
+		              edit->shard, domain_is_machine_or_part(m, edit->to) ? "on" : "in");
 	} else {
 		const char *member = name_special_member(edit->role);
 
@@ -119,7 +116,7 @@ static void add_edit(struct strbuf *sb, const struct advice *a, size_t i)
 		sb_add_plain_place(sb, m, edit->from);
 		sb_add(sb, " to ");
 	}
-	add_destination(sb, a, i);
+	add_destination(sb, step, i);
 }
 
 static void add_swap(struct strbuf *sb, const struct model *m, const struct replica_edit *first)
@@ -128,47 +125,26 @@ static void add_swap(struct strbuf *sb, const struct model *m, const struct repl
 	              first->to, first->from, first->shard, first->from);
 }
 
-static void add_new_voter(struct strbuf *sb, const struct advice *a, size_t i)
+static void add_new_voter(struct strbuf *sb, const struct fix_step *step)
 {
-	const struct replica_edit *edit = &a->change.edits[i];
+	const struct replica_edit *edit = step->part.change.edits;
 
-	sb_add_phrase(sb, a->model, "replace the %s of {whose %u} on {place %u} with a %s on ",
+	sb_add_phrase(sb, step->part.model, "replace the %s of {whose %u} on {place %u} with a %s on ",
 	              role_info[edit[1].role].name, edit->shard, edit->from,
 	              role_info[edit->role].name);
-	add_destination(sb, a, i + 1);
+	add_destination(sb, step, 1);
 }
 
-/* Adds the step that begins with edit `i`. Returns how many edits it has. */
-static size_t list_edit(struct arena *arena, const struct advice *a, size_t i, advice_lines *ret)
+static void add_member_change(struct strbuf *sb, const struct fix_step *step)
 {
-	const struct replica_edit *edits = a->change.edits + i;
-	const size_t n = a->change.nedits - i;
+	const struct model_change *change = &step->part.change;
 
-	if (edits_begin_with_swap(edits, n)) {
-		vec_push(ret, (struct diag_line){NULL, TEXT(arena, add_swap, a->model, edits)});
-		return 2;
-	}
-	if (edits_begin_with_replacement(edits, n)) {
-		vec_push(ret, (struct diag_line){NULL, TEXT(arena, add_new_voter, a, i)});
-		return 2;
-	}
-	vec_push(ret, (struct diag_line){NULL, TEXT(arena, add_edit, a, i)});
-	return 1;
-}
-
-static void list_edits(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
-{
-	const size_t n = a->change.nedits, shown = n > most ? most - 1 : n;
-	size_t i = 0;
-
-	while (i < shown)
-		i += list_edit(arena, a, i, ret);
-	if (i + 1 == n)
-		vec_push(ret, (struct diag_line){NULL, TEXT(arena, add_edit, a, i)});
-	else if (i < n)
-		vec_push(ret, (struct diag_line){
-						  NULL,
-						  arena_printf(arena, "%zu more edits, which --format json lists", n - i)});
+	if (edits_begin_with_swap(change->edits, change->nedits))
+		add_swap(sb, step->part.model, change->edits);
+	else if (edits_begin_with_replacement(change->edits, change->nedits))
+		add_new_voter(sb, step);
+	else
+		add_edit(sb, step, 0);
 }
 
 /* ---- what is lacking ---- */
@@ -192,7 +168,8 @@ static void add_lacking_domains(struct strbuf *sb, const struct advice *a)
 	if (x->new_replicas > 1)
 		sb_addf(sb, ", to add %u replicas", x->new_replicas);
 	else if (x->new_replicas)
-		sb_addf(sb, ", to add %s", name_new_member(a, x->service, x->role));
+		sb_addf(sb, ", to add %s",
+		        name_new_member(&a->model->services[x->service], x->role, false));
 	if (x->moves)
 		sb_add_phrase(sb, NULL, "%s move {count %u} [replica|replicas]",
 		              x->new_replicas ? " and" : ", to", x->moves);
@@ -238,41 +215,122 @@ static void push_line(advice_lines *lines, const char *label, const char *text)
 	vec_push(lines, (struct diag_line){label, text});
 }
 
-/* The values of a service are one step. Each other setting is its own. */
-static void list_settings(struct arena *arena, const struct advice *a, advice_lines *ret)
+/* The values of a service are one line. Each other setting and each role has its own. */
+static void fix_step_list_edits(struct arena *arena, const struct fix_step *step, advice_lines *ret)
 {
+	const struct advice *a = &step->part;
 	CLEANUP(vec_release) setting_edits values = {0};
 
+	if (step->kind == FIX_MEMBER) {
+		push_line(ret, NULL, TEXT(arena, add_member_change, step));
+		return;
+	}
 	ARRAY_EACH(setting, a->change.settings, a->change.nsettings)
 		if (setting->kind == SETTING_VALUE)
 			vec_push(&values, *setting);
 	if (values.len)
-		push_line(
-			ret, NULL,
-			arena_printf(arena, "%s%s", a->kind == ADVICE_ACCEPTS ? "to accept the risk, " : "",
-		                 TEXT(arena, add_settings, a->model, values.at, values.len)));
+		push_line(ret, NULL, TEXT(arena, add_settings, a->model, values.at, values.len));
 	ARRAY_EACH(setting, a->change.settings, a->change.nsettings)
 		if (setting->kind != SETTING_VALUE)
 			push_line(ret, NULL, TEXT(arena, add_other_setting, a->model, setting));
+	for (size_t i = 0; i < a->change.nedits; i++)
+		push_line(ret, NULL, TEXT(arena, add_edit, step, i));
+}
+
+void fix_step_list_instructions(struct arena *arena, const struct fix_step *step, advice_lines *ret)
+{
+	CLEANUP(vec_release) fix_instructions all = fix_instructions_of(arena, step);
+
+	VEC_EACH(one, &all)
+		push_line(ret, one->kind == INSTRUCTION_DOWNTIME ? ADVICE_DOWNTIME : ADVICE_HOW,
+		          one->kind == INSTRUCTION_RETIRE ? arena_printf(arena, "then %s", one->text) :
+		                                            one->text);
+}
+
+bool advice_lines_equal(const advice_lines *a, const advice_lines *b)
+{
+	for (size_t i = 0; a->len == b->len && i < a->len; i++)
+		if (strcmp(a->at[i].text, b->at[i].text) != 0)
+			return false;
+	return a->len == b->len;
+}
+
+/* Returns how many of `n` steps, from the first on, change members with these instructions. */
+static size_t count_like_steps(const struct fix_step *steps, size_t n, const advice_lines *how)
+{
+	size_t like = 1;
+
+	for (; like < n && steps->kind == FIX_MEMBER; like++) {
+		CLEANUP(arena_release) struct arena arena = {0};
+		CLEANUP(vec_release) advice_lines own = {0};
+
+		if (steps[like].kind != FIX_MEMBER || steps[like].service != steps->service)
+			break;
+		fix_step_list_instructions(&arena, &steps[like], &own);
+		if (!advice_lines_equal(how, &own))
+			break;
+	}
+	return like;
+}
+
+static void keep_first_edits(struct arena *arena, size_t first, size_t most, advice_lines *lines)
+{
+	const size_t n = lines->len - first;
+
+	if (n <= most)
+		return;
+	lines->len = first + most - 1;
+	push_line(lines, NULL,
+	          arena_printf(arena, "%zu more edits, which --format json lists", n - most + 1));
+}
+
+/* Lists the first steps that share their instructions, and then these. Returns how many. */
+static size_t fix_steps_list_next(struct arena *arena, const struct fix_step *steps, size_t n,
+                                  size_t most, advice_lines *ret)
+{
+	static const char in_turn[] = "one at a time";
+	CLEANUP(vec_release) advice_lines how = {0};
+	const size_t first = ret->len;
+
+	fix_step_list_instructions(arena, steps, &how);
+	const size_t like = count_like_steps(steps, n, &how);
+
+	ARRAY_EACH(step, steps, like)
+		fix_step_list_edits(arena, step, ret);
+	keep_first_edits(arena, first, most, ret);
+	if (like > 1 && how.len && !strstr(how.at->text, in_turn) &&
+	    steps->part.model->services[steps->service].nshards == 1)
+		how.at->text = arena_printf(arena, "%s: %s", in_turn, how.at->text);
+	VEC_EACH(line, &how)
+		vec_push(ret, *line);
+	return like;
 }
 
 void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
 {
-	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(arena, a);
+	CLEANUP(vec_release) fix_steps steps = fix_steps_of(arena, a);
 
 	if (a->kind == ADVICE_LACKS)
 		push_line(ret, NULL, TEXT(arena, add_lacking, a));
 	if (a->nsteps)
 		push_line(ret, NULL, TEXT(arena, add_actions, a));
-	VEC_EACH(part, &parts) {
-		list_settings(arena, part, ret);
-		list_edits(arena, part, most, ret);
-	}
+	const size_t first = ret->len;
+
+	for (size_t i = 0; i < steps.len;)
+		i += fix_steps_list_next(arena, &steps.at[i], steps.len - i, most, ret);
+	if (a->kind == ADVICE_ACCEPTS && a->change.nsettings)
+		ret->at[first].text = arena_printf(arena, "to accept the risk, %s", ret->at[first].text);
+}
+
+void advice_list_edits(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
+{
+	advice_list_steps(arena, a, most, ret);
+	VEC_KEEP(line, ret, !line->label);
 }
 
 void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret)
 {
-	static const char *const labels[] = {"how", "if", "cost", ADVICE_REMAINS};
+	static const char *const labels[] = {ADVICE_HOW, "if", "cost", ADVICE_REMAINS};
 
 	for (enum advice_note_kind kind = 0; kind < COUNT_OF(labels); kind++) {
 		size_t n = 0;
@@ -342,7 +400,8 @@ static void list_piece(struct arena *arena, const struct advice *a, advice_lines
 
 	advice_list_steps(arena, a, STEPS_SHOWN, ret);
 	for (size_t i = first; i < ret->len; i++)
-		ret->at[i].label = "and";
+		if (!ret->at[i].label)
+			ret->at[i].label = "and";
 	ret->at[first].label = a->is_alternative ? "or" : "fix";
 	if (a->kind == ADVICE_LACKS && a->is_alternative)
 		ret->at[first].text = arena_printf(arena, "get %s", ret->at[first].text);
@@ -374,4 +433,22 @@ void advice_attach_to_finding(struct arena *arena, const struct advice_set *set,
 	push_line(&lines, NULL, NULL);
 	d->advice = arena_copy(arena, set, sizeof(*set));
 	d->advice_lines = ARENA_COPY(arena, &lines);
+}
+
+/* ---- the marks of a saved plan ---- */
+
+void advice_list_planned_lines(struct arena *arena, const struct advice *a, planned_lines *ret)
+{
+	CLEANUP(vec_release) fix_steps steps = fix_steps_of(arena, a);
+
+	VEC_KEEP(step, &steps, !change_only_sets_requirements(&step->part.change));
+	for (size_t i = 0; i < steps.len;) {
+		CLEANUP(vec_release) advice_lines lines = {0};
+		const uint32_t service = steps.at[i].service;
+
+		i += fix_steps_list_next(arena, &steps.at[i], steps.len - i, SIZE_MAX, &lines);
+		VEC_EACH(line, &lines)
+			vec_push(ret,
+			         (struct planned_line){service, line->label, arena_strdup(arena, line->text)});
+	}
 }

@@ -78,3 +78,25 @@ void document_add_assumed_rebuilds(struct document *doc, const struct state *s)
 		              document_list(doc, services.at, services.len, MAX_SERVICES_PER_STEP,
 		                            sb_add_name_of_service));
 }
+
+/* Returns whether a shard runs on a lowered quorum, and has lost more than one member. */
+static bool relies_on_lower_quorum(const struct state *s, uint32_t shard)
+{
+	const struct outcome *o = state_outcome(s, shard);
+
+	return o->is_lowered && outcome_is_running(o) &&
+	       o->live + 1u < shard_size(engine_model(state_engine(s)), shard);
+}
+
+void document_add_lowered_quorums(struct document *doc, const struct state *s)
+{
+	size_t n;
+	const uint32_t *touched = state_touched(s, &n);
+
+	ARRAY_EACH(shard, touched, n)
+		if (relies_on_lower_quorum(s, *shard))
+			document_line(
+				doc, LABEL_ASSUMES,
+				"you lower the quorum of {service %u} for each absent member; until then, writes wait",
+				model_service_of(doc->model, *shard));
+}

@@ -90,6 +90,16 @@ static const char *document_assumption(struct document *doc, const unknown_list 
 	return document_take_assumption(doc, &same);
 }
 
+void document_add_saved_plan(struct document *doc)
+{
+	const struct unknown *plan = model_find_saved_plan(doc->model);
+
+	if (!plan)
+		return;
+	document_line(doc, LABEL_UNKNOWN, "{text %s}", plan->text);
+	document_line(doc, LABEL_FIND_OUT, "{text %s}", plan->fix);
+}
+
 static void add_assumption(struct document *doc, const unknown_list *about)
 {
 	document_line(doc, LABEL_ASSUMES, "%s", document_assumption(doc, about));

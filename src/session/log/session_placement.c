@@ -5,6 +5,7 @@
 #include "loader/loader.h"
 #include "loader/rewrite/rewrite.h"
 #include "model/model.h"
+#include "output/suggest/marked_edits.h"
 #include "output/words/edit_words.h"
 #include "output/words/phrases.h"
 #include "sql/journal/saved_file.h"
@@ -48,7 +49,7 @@ static bool apply_saved_edits(const struct saved_session *e, struct arena *arena
 	source_from_text(&saved, e->about.file, e->text, e->len);
 	struct model *m = saved_file_add_inclusions(&saved, e, &problem) ? load_quietly(&saved) : NULL;
 	const bool ok = m && edit_log_parse(&edits, m, e->tried, 0, &why) &&
-	                rewrite_edited(&saved, m, &edits, &rewritten, &why);
+	                marked_edits_write(&saved, m, &edits, &rewritten, &why);
 
 	if (ok) {
 		rewritten_source(&rewritten, &saved, e->about.file, ret_edited);

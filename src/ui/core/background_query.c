@@ -125,9 +125,11 @@ static void finish_query(struct ui *ui, struct background_query *q)
 
 	if (end.how == SANDBOX_DONE && end.status) /* a sanitizer exits without a signal */
 		end.how = SANDBOX_CRASHED;
-	q->why = why[end.how];
+	const bool was_killed = end.how == SANDBOX_CRASHED && end.is_by_system;
+
+	q->why = was_killed ? "the system has ended it" : why[end.how];
 	q->working = NULL;
-	if (end.how == SANDBOX_CRASHED)
+	if (end.how == SANDBOX_CRASHED && !was_killed)
 		report_crash(ui);
 }
 

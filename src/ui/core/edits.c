@@ -140,17 +140,23 @@ static void limit_steps_before(struct edit_log *log, size_t steps)
 			group->steps = steps;
 }
 
-void edits_make_change(struct ui *ui, const struct model_change *change)
+static void request_change(struct ui *ui, const struct model_change *change, bool is_fix)
 {
 	struct edit_log *log = request_edits(ui);
 
 	limit_steps_before(log, state_position(ui->state));
 	edit_log_add_change(log, change, state_position(ui->state));
+	log->groups.at[log->made - 1].is_fix = is_fix;
+}
+
+void edits_make_fix(struct ui *ui, const struct model_change *change)
+{
+	request_change(ui, change, true);
 }
 
 void edits_make(struct ui *ui, const struct replica_edit *edits, size_t n)
 {
-	edits_make_change(ui, &(struct model_change){.edits = edits, .nedits = n});
+	request_change(ui, &(struct model_change){.edits = edits, .nedits = n}, false);
 }
 
 /* Slides take steps past undone edits. If such a step is undone, it is redone before them. */

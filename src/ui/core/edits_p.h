@@ -21,7 +21,7 @@ bool edits_check_shard(struct ui *ui, uint32_t shard);
 /* Asks the program for the placement with one more group of edits. */
 void edits_make(struct ui *ui, const struct replica_edit *edits, size_t n);
 /* Like edits_make(), for any change of the model, such as a suggested one. */
-void edits_make_change(struct ui *ui, const struct model_change *change);
+void edits_make_fix(struct ui *ui, const struct model_change *change);
 /*
  * Request that the last edit is undone, or the next one redone. They return false if there is no
  * such edit, or if a step has to be undone or redone first.

@@ -10,12 +10,14 @@
 #include "advice/adviser.h"
 #include "analysis/fault.h"
 #include "analysis/whatif/lookahead.h"
+#include "base/table.h"
 #include "output/suggest/suggest_text.h"
 #include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
 #include "output/words/phrases.h"
 #include "ui/view/suggest_scope_p.h"
 
+#define FIX_STEPS_SHOWN 6
 #define MAX_SECONDS 20.0 /* time limit for the whole file */
 
 struct proposal {
@@ -85,25 +87,42 @@ static void explain_moves(struct document *doc, const struct state *real,
 		document_line(doc, LABEL_NOT_CHECKED, "fewer moves: the search limit was reached");
 }
 
-static void write_moves(FILE *out, const struct state *real, const struct suggestions *s,
-                        const struct shard_moves *moves)
+static void add_fix_steps(struct document *doc, const struct advice *advice)
+{
+	CLEANUP(vec_release) advice_lines lines = {0};
+
+	advice_list_steps(&doc->arena, advice, FIX_STEPS_SHOWN, &lines);
+	VEC_EACH(line, &lines)
+		if (line->label)
+			document_detail(doc, "%s: %s", line->label, line->text);
+		else
+			document_line(doc, LABEL_FIX, "%s", line->text);
+}
+
+static void write_moves(FILE *out, const struct state *real, const struct suggestions *s)
 {
 	const struct model *m = engine_model(state_engine(real));
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(table_release) struct table of_shard = {0};
+	const struct advice all = suggest_advice_of_moves(&arena, m, s);
+	CLEANUP(vec_release) fix_steps steps = fix_steps_of(&arena, &all);
 	struct document doc = {.model = m};
 
-	ARRAY_EACH(move, moves->moves, moves->nmoves) {
-		const struct replica_edit edit = {move->shard, move->replica, move->from, move->to,
-		                                  shard_roles(m, move->shard)[move->replica]};
-		const char *member = name_special_member(edit.role);
+	for (uint32_t i = 0; i < s->shards.len; i++)
+		table_add(&of_shard, s->shards.at[i].shard, i);
+	VEC_EACH(step, &steps) {
+		const struct replica_edit *move = step->part.change.edits;
+		const uint32_t found = table_value(&of_shard, table_first(&of_shard, move->shard));
+		const char *member = name_special_member(move->role);
 
 		document_row(&doc);
-		document_cell(&doc, TONE_STRONG, "{name %u}", m->shards[moves->shard].name);
+		document_cell(&doc, TONE_STRONG, "{name %u}", m->shards[move->shard].name);
 		document_cell(&doc, TONE_PLAIN, "%s from {place %u} to {place %u}",
 		              member ? document_text(&doc, "move the %s", member) : "move", move->from,
 		              move->to);
-		explain_moves(&doc, real, s, moves);
-		write_change_row(out, &doc, &(struct model_change){.edits = &edit, .nedits = 1},
-		                 CHANGE_MOVE);
+		explain_moves(&doc, real, s, &s->shards.at[found]);
+		add_fix_steps(&doc, &step->part);
+		write_change_row(out, &doc, &step->part.change, CHANGE_MOVE);
 	}
 }
 
@@ -164,14 +183,13 @@ static struct advice without_planned_steps(struct arena *arena, struct advice ad
 static void write_advice(FILE *out, const struct ui *ui, const struct suggestions *s,
                          const struct advice *tried, const planned_changes *plan)
 {
-	enum { STEPS_SHOWN = 6 };
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) advice_lines steps = {0};
 	const struct advice advice = without_planned_steps(&arena, *tried, plan);
 	struct document doc = {.model = advice.model};
 	const char *heirs = name_heirs(&doc, ui, &advice.change);
 
-	advice_list_steps(&arena, &advice, STEPS_SHOWN, &steps);
+	advice_list_edits(&arena, &advice, FIX_STEPS_SHOWN, &steps);
 	document_row(&doc);
 	if (heirs)
 		document_cell(&doc, TONE_STRONG, "%s, %s", name_edited_services(&doc, &advice), heirs);
@@ -184,15 +202,17 @@ static void write_advice(FILE *out, const struct ui *ui, const struct suggestion
 		overlay_write_row(out, &doc, NULL, 0);
 		return;
 	}
+	/* a new coordinator comes first, but the step after it says what it is for */
+	const size_t title = steps.len > 1 && model_change_count_new_services(&advice.change);
+
 	document_cell(&doc, advice.kind == ADVICE_ACCEPTS ? TONE_WARNING : TONE_PLAIN,
 	              steps.len > 1 ? "%s%s, and more" : "%s%s", advice.is_alternative ? "or, " : "",
-	              steps.at->text);
+	              steps.at[title].text);
 	if (heirs)
 		document_headline(&doc, NULL, TONE_WARNING,
 		                  "This also changes %s: the file shares the setting.", heirs);
 	add_reason(&doc, s, tried);
-	VEC_EACH(step, &steps)
-		document_line(&doc, LABEL_FIX, "%s", step->text);
+	add_fix_steps(&doc, &advice);
 	document_add_advice_notes(&doc, &advice);
 	if (!advice_needs_new_machine(&advice)) {
 		write_change_row(out, &doc, &advice.change, role_of_advice(&advice));
@@ -352,8 +372,7 @@ static int write_suggestions(void *context, FILE *out)
 	CLEANUP(suggestions_release) struct suggestions s = {0};
 
 	find_suggestions(ui, real, PROPOSAL(ui)->shard, &work_limit, &s);
-	VEC_EACH(found, &s.shards)
-		write_moves(out, real, &s, found);
+	write_moves(out, real, &s);
 	write_advice_of_kind(out, ui, &s, ADVICE_CHANGES);
 	write_advice_of_kind(out, ui, &s, ADVICE_LACKS);
 	write_dead_ends(out, ui->m, &s);
@@ -495,14 +514,14 @@ static bool add_edits(struct ui *ui, edit_list *edits, const struct change_recor
 	return true;
 }
 
-static void make_change(struct ui *ui, const struct model_change *change)
+static void make_fix(struct ui *ui, const struct model_change *change)
 {
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
 	const char *heirs = name_heirs(&doc, ui, change);
 
 	if (heirs)
 		ui_say(ui, "That also changes %s.", heirs);
-	edits_make_change(ui, change);
+	edits_make_fix(ui, change);
 }
 
 /* Applies the chosen rows as one edit, since they were tried together. Skips impossible moves. */
@@ -528,7 +547,7 @@ static void apply_selected(struct ui *ui)
 			vec_push(&settings, *setting);
 	}
 	if (edits.len || settings.len)
-		make_change(ui, &(struct model_change){edits.at, edits.len, settings.at, settings.len});
+		make_fix(ui, &(struct model_change){edits.at, edits.len, settings.at, settings.len});
 }
 
 static void label_enter(const struct ui *ui, const char *command, struct strbuf *sb)

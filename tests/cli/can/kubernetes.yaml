@@ -442,7 +442,7 @@
       mentions: |
         etcd.shop 1 2 | etcd.shop w2 w4 | w1
       says: |
-        how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove
+        how: etcdctl member add --learner, start it, wait until member promote succeeds
     - run: can nodes.json agent.json drain w1
       exit: 1
       facts: |
@@ -490,7 +490,7 @@
       mentions: |
         zk.shop 1 2 | db.shop 1 1 | pg.shop 1 1 | db.shop | zk.shop w3 w4 | w2
       says: |
-        how: start the new server, wait until it follows, then reconfig -add NEW -remove OLD (needs reconfigEnabled and credentials)
+        how: then reconfig -add NEW -remove OLD (needs reconfigEnabled and credentials)
     # a claim that all pods share says nothing about their other data
     - run: can nodes.json two-claims.json drain w1
       exit: 1

@@ -461,7 +461,7 @@
       mentions: |
         archive | archive 2 | archive b6 b-1
       says: |
-        how: start Patroni there, wait until it has caught up, then stop the old member
+        how: start Patroni there, wait until it has caught up
     - run: can all-up.yaml drain b1 b2 b4
       exit: 1
       facts: |
@@ -1114,7 +1114,7 @@
         instead=/b settled=true answer=no
         stops: service=s name=g harm=writes
         first: do=hand-over service=s name=g shards=1
-            command="stop writes, wait until a standby has them all, promote it, and let all others follow it"
+            command="stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it"
       mentions: |
         s | g | b
 

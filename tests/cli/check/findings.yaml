@@ -336,6 +336,7 @@
               its primary is there, and the other copies can lag by 30 s
        = fix: add a replica of synchronous on c3
        = how: start Patroni there with the same scope
+       = how: give clients the new address, with a rolling restart if they need one
        = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
        = if: a recovery by hand is good enough
        = after this fix: can't tell whether 'synchronous' survives 'az'
@@ -355,6 +356,7 @@
        = why: it has 2 voting replicas
        = fix: add a replica of files on c2
        = how: start a datanode there; dfs.replication sets the copies
+       = how: give clients the new address, with a rolling restart if they need one
 
     input.yaml:9:14: error[FL202] 'asynchronous' loses up to 30 s of writes if eu-a fails
       = why: its primary is there, and the other copies can lag by 30 s
@@ -388,6 +390,7 @@
           edits: do=add service=k shard=k to=/c/n3 role=arbiter
         advice: kind=accept
           edits: do=set service=k key=rpo value=1s
+          edits: do=set service=k key=rto value=35m
       diagnostics: code=FL202 severity=error line=6 column=60 service=l group=l domains=/a
         advice: kind=change
           edits: do=set service=l key=system value=sync-standby
@@ -395,9 +398,10 @@
           edits: do=set service=l key=fencing value=quorum
         advice: kind=accept
           edits: do=set service=l key=rpo value=1s
+          edits: do=set service=l key=rto value=35m
       services: name=k,l groups=1 tolerance={writes={rack=0 node=0} reads={rack=0 node=0} data={rack=0 node=0}}
   mentions: |
-    k 1s | 1s | k | k n3 | 1s k | k | l 1s | 1s | l | 1s l | l
+    k 1s | 1s | k n3 | k | 1s 35m k | l 1s | 1s | l | 1s 35m l
   says: |
     'k' may lose up to 1 s of writes if rack a fails
 
@@ -462,11 +466,11 @@
       diagnostics: code=FL204 severity=error line=14 column=19 service=web domains=/a/a1,/b
         advice: kind=lacks lacks={service=pd level=az count=2 replicas=2 moves=0}
         advice: kind=accept
-          edits: do=set service=web key=survive value="[az, node then node then node]"
+          edits: do=set service=web key=survive value="[az, node]"
       diagnostics: code=FL204 severity=error line=14 column=33 service=web domains=/a/a1,/b/b1
         advice: kind=lacks needs="more nodes for pd, or a system that can lose more of its replicas"
         advice: kind=accept
-          edits: do=set service=web key=survive value="[az, node then az, node]"
+          edits: do=set service=web key=survive value="[az, node]"
       services: name=pd groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
       services: name=web groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=null node=null}}
   mentions: |
@@ -617,19 +621,19 @@
           diagnostics: code=FL201 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[rack, node then az]"
+              edits: do=set service=sessions key=survive value=[rack]
           diagnostics: code=FL202 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[rack, node then az]"
+              edits: do=set service=sessions key=survive value=[rack]
           diagnostics: code=FL201 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[az + node, rack]"
+              edits: do=set service=sessions key=survive value=[rack]
           diagnostics: code=FL202 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[az + node, rack]"
+              edits: do=set service=sessions key=survive value=[rack]
           services: name=cache groups=1
               tolerance={writes={region=0 az=0 dc=0 rack=0 node=null} reads={region=0 az=0 dc=0 rack=0 node=null} data={region=0 az=0 dc=0 rack=0 node=null}}
           services: name=sessions groups=1
@@ -653,19 +657,19 @@
           diagnostics: code=FL201 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[rack, node then az]"
+              edits: do=set service=sessions key=survive value=[rack]
           diagnostics: code=FL202 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[rack, node then az]"
+              edits: do=set service=sessions key=survive value=[rack]
           diagnostics: code=FL201 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[az + node, rack]"
+              edits: do=set service=sessions key=survive value=[rack]
           diagnostics: code=FL202 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[az + node, rack]"
+              edits: do=set service=sessions key=survive value=[rack]
           services: name=cache groups=1
               tolerance={writes={region=0 az=0 dc=0 rack=0 node=null} reads={region=0 az=0 dc=0 rack=0 node=null} data={region=0 az=0 dc=0 rack=0 node=null}}
           services: name=sessions groups=1

@@ -111,18 +111,30 @@
   stdout: |
     {"faultline": 1, "files": [
       {"file": "../shop/input.yaml", "diagnostics": [
-        {"code": "FL407", "severity": "note", "line": 29, "column": 3, "service": "carts", "group": "carts-0", "message": "'carts-0' spans only two racks", "details": ["losing one of them stops writes"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6", "advice": [
+        {"code": "FL407", "severity": "note", "line": 29, "column": 3, "service": "carts", "group": "carts-0", "message": "'carts-0' spans only two racks", "details": ["losing one of them stops writes"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6; how: one at a time: start the new one, and wait until it has caught up; how: give clients the new address, with a rolling restart if they need one; how: then retire the old one", "advice": [
           {"kind": "change", "edits": [
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"},
-            {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}]}]},
-        {"code": "FL201", "severity": "error", "line": 32, "column": 15, "service": "carts", "group": "carts-0", "domains": ["/eu/eu-1"], "message": "'carts-0' stops if eu-1 fails", "details": ["it has all its replicas there"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6", "advice": [
+            {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}], "in_order": [
+            {"edits": [
+              {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"}], "how": ["start the new one, and wait until it has caught up", "give clients the new address, with a rolling restart if they need one", "then retire the old one"]},
+            {"edits": [
+              {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}], "how": ["start the new one, and wait until it has caught up", "give clients the new address, with a rolling restart if they need one", "then retire the old one"]}]}]},
+        {"code": "FL201", "severity": "error", "line": 32, "column": 15, "service": "carts", "group": "carts-0", "domains": ["/eu/eu-1"], "message": "'carts-0' stops if eu-1 fails", "details": ["it has all its replicas there"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6; how: one at a time: start the new one, and wait until it has caught up; how: give clients the new address, with a rolling restart if they need one; how: then retire the old one", "advice": [
           {"kind": "change", "edits": [
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"},
-            {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}]}]},
-        {"code": "FL202", "severity": "error", "line": 32, "column": 15, "service": "carts", "group": "carts-0", "domains": ["/eu/eu-1"], "message": "'carts-0' may lose all data if eu-1 fails", "details": ["it has all its replicas there"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6", "advice": [
+            {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}], "in_order": [
+            {"edits": [
+              {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"}], "how": ["start the new one, and wait until it has caught up", "give clients the new address, with a rolling restart if they need one", "then retire the old one"]},
+            {"edits": [
+              {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}], "how": ["start the new one, and wait until it has caught up", "give clients the new address, with a rolling restart if they need one", "then retire the old one"]}]}]},
+        {"code": "FL202", "severity": "error", "line": 32, "column": 15, "service": "carts", "group": "carts-0", "domains": ["/eu/eu-1"], "message": "'carts-0' may lose all data if eu-1 fails", "details": ["it has all its replicas there"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6; how: one at a time: start the new one, and wait until it has caught up; how: give clients the new address, with a rolling restart if they need one; how: then retire the old one", "advice": [
           {"kind": "change", "edits": [
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"},
-            {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}]}]}], "services": [
+            {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}], "in_order": [
+            {"edits": [
+              {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"}], "how": ["start the new one, and wait until it has caught up", "give clients the new address, with a rolling restart if they need one", "then retire the old one"]},
+            {"edits": [
+              {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}], "how": ["start the new one, and wait until it has caught up", "give clients the new address, with a rolling restart if they need one", "then retire the old one"]}]}]}], "services": [
         {"name": "orders", "groups": 3, "tolerance": {"writes": {"region": 0, "az": 1, "dc": 1, "rack": 1, "node": 1}, "reads": {"region": 0, "az": 1, "dc": 1, "rack": 1, "node": 1}, "data": {"region": 0, "az": 1, "dc": 1, "rack": 1, "node": 1}}},
         {"name": "carts", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": 1}, "reads": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": 1}, "data": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": 1}}},
         {"name": "archive", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": 0}, "reads": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": 0}, "data": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": 0}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 1}}
@@ -140,6 +152,9 @@
     ‹1b›[2m   = ‹1b›[0m‹1b›[1mwhy: ‹1b›[0mit has all its replicas there
     ‹1b›[2m   = ‹1b›[0m‹1b›[1mfix: ‹1b›[0mmove carts-0 from n2 to n5
     ‹1b›[2m   = ‹1b›[0m‹1b›[1mand: ‹1b›[0mmove carts-0 from n3 to n6
+    ‹1b›[2m   = ‹1b›[0m‹1b›[1mhow: ‹1b›[0mone at a time: start the new one, and wait until it has caught up
+    ‹1b›[2m   = ‹1b›[0m‹1b›[1mhow: ‹1b›[0mgive clients the new address, with a rolling restart if they need one
+    ‹1b›[2m   = ‹1b›[0m‹1b›[1mhow: ‹1b›[0mthen retire the old one
 
 - name: check-formats
   fixture: check-formats
@@ -161,9 +176,9 @@
     - run: check --format github ./input.yaml broken.yaml more nosuch.yaml
       exit: 3
       stdout: |
-        ::error file=check-formats/input.yaml,line=7,endLine=7,col=21,endColumn=23,title=FL201 a service does not survive a required failure::check-formats/input.yaml:7:21: FL201 'o-1' stops if z1 fails%0A3 shards: o-1, o-2 and o-3%0Ait has 1 of 3 replicas left, and needs 2 to write%0Awould need: a third AZ for orders%0Aor: to accept the risk, set 'survive: [node]' for orders%0Aafter this fix: 'o-1' pauses 41 s if node a fails
-        ::error file=check-formats/input.yaml,line=7,endLine=7,col=21,endColumn=23,title=FL202 acknowledged writes can be lost in a required failure::check-formats/input.yaml:7:21: FL202 'o-1' may lose writes if z1 fails%0A3 shards: o-1, o-2 and o-3%0Athe 2 replicas there can acknowledge a write before the others have it%0Awould need: a third AZ for orders%0Aor: to accept the risk, set 'survive: [node]' for orders%0Aafter this fix: 'o-1' pauses 41 s if node a fails
-        ::error file=check-formats/input.yaml,line=8,endLine=8,col=10,endColumn=13,title=FL302 recovery takes longer than the RTO target::check-formats/input.yaml:8:10: FL302 'o-1' stays down if z1 fails%0A3 shards: o-1, o-2 and o-3%0A'rto' allows 30 s%0Aemergency steps, such as a forced quorum, don't count%0Awould need: a third AZ for orders
+        ::error file=check-formats/input.yaml,line=7,endLine=7,col=21,endColumn=23,title=FL201 a service does not survive a required failure::check-formats/input.yaml:7:21: FL201 'o-1' stops if z1 fails%0A3 shards: o-1, o-2 and o-3%0Ait has 1 of 3 replicas left, and needs 2 to write%0Awould need: a third AZ for orders%0Aor: to accept the risk, set 'survive: [node]' and 'rto: 45s' for orders
+        ::error file=check-formats/input.yaml,line=7,endLine=7,col=21,endColumn=23,title=FL202 acknowledged writes can be lost in a required failure::check-formats/input.yaml:7:21: FL202 'o-1' may lose writes if z1 fails%0A3 shards: o-1, o-2 and o-3%0Athe 2 replicas there can acknowledge a write before the others have it%0Awould need: a third AZ for orders%0Aor: to accept the risk, set 'survive: [node]' and 'rto: 45s' for orders
+        ::error file=check-formats/input.yaml,line=8,endLine=8,col=10,endColumn=13,title=FL302 recovery takes longer than the RTO target::check-formats/input.yaml:8:10: FL302 'o-1' stays down if z1 fails%0A3 shards: o-1, o-2 and o-3%0A'rto' allows 30 s%0Aemergency steps, such as a forced quorum, don't count%0Awould need: a third AZ for orders%0Aor: to accept the risk, set 'survive: [node]' and 'rto: 45s' for orders
         ::error file=check-formats/input.yaml,line=16,endLine=16,col=15,endColumn=17,title=FL201 a service does not survive a required failure::check-formats/input.yaml:16:15: FL201 '50%25, <b>&"it's": []]>::' stops if z1 fails%0Ait has 1 of 3 replicas left, and needs 2 to write%0Awould need: a third AZ for 50%25, <b>&"it's": []]>::, to move 1 replica%0Aor: to accept the risk, set 'survive: [node]' for 50%25, <b>&"it's": []]>::
         ::error file=check-formats/input.yaml,line=16,endLine=16,col=15,endColumn=17,title=FL202 acknowledged writes can be lost in a required failure::check-formats/input.yaml:16:15: FL202 '50%25, <b>&"it's": []]>::' may lose writes if z1 fails%0Athe 2 replicas there can acknowledge a write before the others have it%0Awould need: a third AZ for 50%25, <b>&"it's": []]>::, to move 1 replica%0Aor: to accept the risk, set 'survive: [node]' for 50%25, <b>&"it's": []]>::
         ::error file=check-formats/broken.yaml,line=2,endLine=2,col=11,endColumn=12,title=FL001 invalid YAML::check-formats/broken.yaml:2:11: FL001 '[' is not closed%0Afix: add the closing ']'
@@ -191,11 +206,11 @@
       stdout: |
         {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [
           {"columnKind": "unicodeCodePoints", "results": [
-            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'o-1' stops if z1 fails\n3 shards: o-1, o-2 and o-3\nit has 1 of 3 replicas left, and needs 2 to write\nwould need: a third AZ for orders\nor: to accept the risk, set 'survive: [node]' for orders\nafter this fix: 'o-1' pauses 41 s if node a fails"}, "locations": [
+            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'o-1' stops if z1 fails\n3 shards: o-1, o-2 and o-3\nit has 1 of 3 replicas left, and needs 2 to write\nwould need: a third AZ for orders\nor: to accept the risk, set 'survive: [node]' and 'rto: 45s' for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 7, "startColumn": 21, "endLine": 7, "endColumn": 23}}}], "partialFingerprints": {"faultlineFinding/v1": "f64022b100a7cb815b19bbdac96b66af20e67e9d88f7891172d57ba9e4da7422"}, "properties": {"service": "orders", "group": "o-1", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'o-1' may lose writes if z1 fails\n3 shards: o-1, o-2 and o-3\nthe 2 replicas there can acknowledge a write before the others have it\nwould need: a third AZ for orders\nor: to accept the risk, set 'survive: [node]' for orders\nafter this fix: 'o-1' pauses 41 s if node a fails"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'o-1' may lose writes if z1 fails\n3 shards: o-1, o-2 and o-3\nthe 2 replicas there can acknowledge a write before the others have it\nwould need: a third AZ for orders\nor: to accept the risk, set 'survive: [node]' and 'rto: 45s' for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 7, "startColumn": 21, "endLine": 7, "endColumn": 23}}}], "partialFingerprints": {"faultlineFinding/v1": "3ed2994b621611467a7e8b979c50468454bae3b5ab8481f5882ac0ed0513afda"}, "properties": {"service": "orders", "group": "o-1", "domains": ["/r/z1"]}},
-            {"ruleId": "FL302", "ruleIndex": 2, "level": "error", "message": {"text": "'o-1' stays down if z1 fails\n3 shards: o-1, o-2 and o-3\n'rto' allows 30 s\nemergency steps, such as a forced quorum, don't count\nwould need: a third AZ for orders"}, "locations": [
+            {"ruleId": "FL302", "ruleIndex": 2, "level": "error", "message": {"text": "'o-1' stays down if z1 fails\n3 shards: o-1, o-2 and o-3\n'rto' allows 30 s\nemergency steps, such as a forced quorum, don't count\nwould need: a third AZ for orders\nor: to accept the risk, set 'survive: [node]' and 'rto: 45s' for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 8, "startColumn": 10, "endLine": 8, "endColumn": 13}}}], "partialFingerprints": {"faultlineFinding/v1": "a1cf7d4fa66332370860d93ed8dfcefd2bdeea28a3f5a8902b38bfbe09d684bd"}, "properties": {"service": "orders", "group": "o-1", "domains": ["/r/z1"]}},
             {"ruleId": "FL401", "ruleIndex": 3, "level": "note", "message": {"text": "'carts' has an even number of voters\n2 voters tolerate no more failures than 1\nit has no 'system', so it counts as a Raft group\nfix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 11, "startColumn": 3, "endLine": 11, "endColumn": 8}}}], "partialFingerprints": {"faultlineFinding/v1": "1d637bda46f5926611022670b2bfd10f7d52f7f0f6ff60f9d61a83239c73f453"}, "properties": {"service": "carts", "group": "carts"}},
@@ -236,23 +251,22 @@
         3 shards: o-1, o-2 and o-3
         it has 1 of 3 replicas left, and needs 2 to write
         would need: a third AZ for orders
-        or: to accept the risk, set &apos;survive: [node]&apos; for orders
-        after this fix: &apos;o-1&apos; pauses 41 s if node a fails</failure>
+        or: to accept the risk, set &apos;survive: [node]&apos; and &apos;rto: 45s&apos; for orders</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL202 orders: survive az" file="check-formats/input.yaml" line="7">
               <failure message="&apos;o-1&apos; may lose writes if z1 fails" type="FL202">check-formats/input.yaml:7:21: error: &apos;o-1&apos; may lose writes if z1 fails
         3 shards: o-1, o-2 and o-3
         the 2 replicas there can acknowledge a write before the others have it
         would need: a third AZ for orders
-        or: to accept the risk, set &apos;survive: [node]&apos; for orders
-        after this fix: &apos;o-1&apos; pauses 41 s if node a fails</failure>
+        or: to accept the risk, set &apos;survive: [node]&apos; and &apos;rto: 45s&apos; for orders</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL302 orders: rto 30 s" file="check-formats/input.yaml" line="8">
               <failure message="&apos;o-1&apos; stays down if z1 fails" type="FL302">check-formats/input.yaml:8:10: error: &apos;o-1&apos; stays down if z1 fails
         3 shards: o-1, o-2 and o-3
         &apos;rto&apos; allows 30 s
         emergency steps, such as a forced quorum, don&apos;t count
-        would need: a third AZ for orders</failure>
+        would need: a third AZ for orders
+        or: to accept the risk, set &apos;survive: [node]&apos; and &apos;rto: 45s&apos; for orders</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL401 carts" file="check-formats/input.yaml" line="11">
               <system-out>check-formats/input.yaml:11:3: note: &apos;carts&apos; has an even number of voters
@@ -312,23 +326,22 @@
         3 shards: o-1, o-2 and o-3
         it has 1 of 3 replicas left, and needs 2 to write
         would need: a third AZ for orders
-        or: to accept the risk, set &apos;survive: [node]&apos; for orders
-        after this fix: &apos;o-1&apos; pauses 41 s if node a fails</failure>
+        or: to accept the risk, set &apos;survive: [node]&apos; and &apos;rto: 45s&apos; for orders</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL202 orders: survive az" file="check-formats/input.yaml" line="7">
               <failure message="&apos;o-1&apos; may lose writes if z1 fails" type="FL202">check-formats/input.yaml:7:21: error: &apos;o-1&apos; may lose writes if z1 fails
         3 shards: o-1, o-2 and o-3
         the 2 replicas there can acknowledge a write before the others have it
         would need: a third AZ for orders
-        or: to accept the risk, set &apos;survive: [node]&apos; for orders
-        after this fix: &apos;o-1&apos; pauses 41 s if node a fails</failure>
+        or: to accept the risk, set &apos;survive: [node]&apos; and &apos;rto: 45s&apos; for orders</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL302 orders: rto 30 s" file="check-formats/input.yaml" line="8">
               <failure message="&apos;o-1&apos; stays down if z1 fails" type="FL302">check-formats/input.yaml:8:10: error: &apos;o-1&apos; stays down if z1 fails
         3 shards: o-1, o-2 and o-3
         &apos;rto&apos; allows 30 s
         emergency steps, such as a forced quorum, don&apos;t count
-        would need: a third AZ for orders</failure>
+        would need: a third AZ for orders
+        or: to accept the risk, set &apos;survive: [node]&apos; and &apos;rto: 45s&apos; for orders</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL401 carts" file="check-formats/input.yaml" line="11">
               <failure message="&apos;carts&apos; has an even number of voters" type="FL401">check-formats/input.yaml:11:3: note: &apos;carts&apos; has an even number of voters
@@ -605,15 +618,15 @@
   stdout: |
     {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [
       {"columnKind": "unicodeCodePoints", "results": [
-        {"ruleId": "FL407", "ruleIndex": 0, "level": "note", "message": {"text": "'moved' spans only two AZs\n2 shards: moved and also\nlosing one of them stops writes\nfix: move moved of kv from n2 to n4\nand: move also of kv from n2 to n4"}, "locations": [
+        {"ruleId": "FL407", "ruleIndex": 0, "level": "note", "message": {"text": "'moved' spans only two AZs\n2 shards: moved and also\nlosing one of them stops writes\nfix: move moved of kv from n2 to n4\nand: move also of kv from n2 to n4\nhow: start the new one, and wait until it has caught up\nhow: then retire the old one"}, "locations": [
           {"physicalLocation": {"artifactLocation": {"uri": "check-sarif-fixes/input.yaml"}, "region": {"startLine": 5, "startColumn": 3, "endLine": 5, "endColumn": 5}}}], "partialFingerprints": {"faultlineFinding/v1": "f5a19e48d2946b74130e44a0fa6d4dacdb8c9023126071623700493af64a0af7"}, "fixes": [
-          {"description": {"text": "Change the real system first: move moved of kv from n2 to n4; move also of kv from n2 to n4"}, "artifactChanges": [
+          {"description": {"text": "Change the real system first: move moved of kv from n2 to n4; move also of kv from n2 to n4; how: start the new one, and wait until it has caught up; how: then retire the old one"}, "artifactChanges": [
             {"artifactLocation": {"uri": "check-sarif-fixes/input.yaml"}, "replacements": [
               {"deletedRegion": {"startLine": 10, "startColumn": 9, "endLine": 10, "endColumn": 13}, "insertedContent": {"text": "\"n4\""}},
               {"deletedRegion": {"startLine": 12, "startColumn": 19, "endLine": 12, "endColumn": 21}, "insertedContent": {"text": "n4"}}]}]}], "properties": {"service": "kv", "group": "moved"}},
-        {"ruleId": "FL101", "ruleIndex": 1, "level": "error", "message": {"text": "'moved' breaks anti-affinity: 2 replicas in az a\n2 shards: moved and also\nthe rule is 1 per AZ\nthe replicas there are on node n1 and node n2\nfix: move moved of kv from n2 to n4\nand: move also of kv from n2 to n4"}, "locations": [
+        {"ruleId": "FL101", "ruleIndex": 1, "level": "error", "message": {"text": "'moved' breaks anti-affinity: 2 replicas in az a\n2 shards: moved and also\nthe rule is 1 per AZ\nthe replicas there are on node n1 and node n2\nfix: move moved of kv from n2 to n4\nand: move also of kv from n2 to n4\nhow: start the new one, and wait until it has caught up\nhow: then retire the old one"}, "locations": [
           {"physicalLocation": {"artifactLocation": {"uri": "check-sarif-fixes/input.yaml"}, "region": {"startLine": 6, "startColumn": 18, "endLine": 6, "endColumn": 19}}}], "partialFingerprints": {"faultlineFinding/v1": "db2ea5b54300dfacf7b6f6ee5c2400c06ad37446f701263fb79fed55feb8474d"}, "fixes": [
-          {"description": {"text": "Change the real system first: move moved of kv from n2 to n4; move also of kv from n2 to n4"}, "artifactChanges": [
+          {"description": {"text": "Change the real system first: move moved of kv from n2 to n4; move also of kv from n2 to n4; how: start the new one, and wait until it has caught up; how: then retire the old one"}, "artifactChanges": [
             {"artifactLocation": {"uri": "check-sarif-fixes/input.yaml"}, "replacements": [
               {"deletedRegion": {"startLine": 10, "startColumn": 9, "endLine": 10, "endColumn": 13}, "insertedContent": {"text": "\"n4\""}},
               {"deletedRegion": {"startLine": 12, "startColumn": 19, "endLine": 12, "endColumn": 21}, "insertedContent": {"text": "n4"}}]}]}], "properties": {"service": "kv", "group": "moved", "domains": ["/a"]}}], "tool": {"driver": {"name": "faultline", "version": "0.10.0", "semanticVersion": "0.10.0", "rules": [

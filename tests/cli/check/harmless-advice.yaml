@@ -15,7 +15,7 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ["fix: remove the voter of zk in r2", "fix: set 'min.insync.replicas: 2' for log", "fix: set 'may_lose: 24h' for files\n += and: move the backup of files from r2 to r3", "would need: a faster failover for db\n += or: to accept the risk, set 'rto: 2m' for db", "would need: a system for db that fails over between regions automatically\n += or: to accept the risk, set 'survive: \\[zone\\]' for web"]
+      text: ["fix: remove the voter of zk in r2", "fix: set 'min.insync.replicas: 2' for log", "fix: move the backup of files from r2 to r3", "and: set 'may_lose: 24h' for files", "would need: a faster failover for db\n += or: to accept the risk, set 'rto: 2m' for db", "would need: a system for db that fails over between regions automatically\n += or: to accept the risk, set 'survive: \\[zone\\]' for web"]
       not_text: ["set 'system", "to r5", "third region", "remains"]
 
 - name: cures-for-the-readme

@@ -283,13 +283,16 @@
             advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
             advice: kind=accept
               edits: do=set service=db key=survive value=[node]
+              edits: do=set service=db key=spread value="{rack: 2}"
           diagnostics: code=FL202 severity=error line=8 column=32 service=db group=db domains=/eu-west/eu-a/Rack-a1
             advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
             advice: kind=accept
               edits: do=set service=db key=survive value=[node]
+              edits: do=set service=db key=spread value="{rack: 2}"
           diagnostics: code=FL101 severity=error line=8 column=47 service=db group=db domains=/eu-west/eu-a/Rack-a1
             advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
             advice: kind=accept
+              edits: do=set service=db key=survive value=[node]
               edits: do=set service=db key=spread value="{rack: 2}"
           diagnostics: code=FL201 severity=error line=9 column=37 service=tracker group=tracker domains=/eu-west/eu-a/Rack-a2
             advice: kind=lacks lacks={service=tracker level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
@@ -667,8 +670,15 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -5,5 +5,5 @@
-           orders:
+        @@ -2,8 +2,11 @@
+         levels: [region, az, node]
+         topology: {r: {a: [n1, n2], b: [n3], c: [n4]}}
+         services:
+        -  orders:
+        +  # planned: move orders-0 from n2 to n4 (step 1)
+        +  #   how: start the new one, and wait until it has caught up
+        +  #   how: then retire the old one
+        +  orders:
              survive: [az]
              shards:
         -      orders-0: [n1, n2, n3]

@@ -12,6 +12,9 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
+           = how: one at a time: start the new one, and wait until it has caught up
+           = how: give clients the new address, with a rolling restart if they need one
+           = how: then retire the old one
     - run: check --record --format json ../one-group/input.yaml
       exit: 0
       stdout: |
@@ -69,6 +72,9 @@
            = why: losing one of them stops writes
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
+           = how: one at a time: start the new one, and wait until it has caught up
+           = how: give clients the new address, with a rolling restart if they need one
+           = how: then retire the old one
     - run: check --record -q --format gcc ../manifests-redis/redis.yaml
       exit: 1
       stdout: |
@@ -199,18 +205,26 @@
       stdout: |
         {"faultline": 1, "files": [
           {"file": "input.yaml", "diagnostics": [
-            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "one", "message": "'one' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
+            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "one", "message": "'one' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds; how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID; how: then member remove", "advice": [
               {"kind": "change", "edits": [
-                {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]},
-            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "two", "message": "'two' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
+                {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"], "in_order": [
+                {"edits": [
+                  {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds", "if the old one leads, hand over: etcdctl move-leader MEMBER-ID", "then member remove"]}]}]},
+            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "two", "message": "'two' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds; how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID; how: then member remove", "advice": [
               {"kind": "change", "edits": [
-                {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]},
-            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "one", "domains": ["/a"], "message": "'one' breaks anti-affinity: 2 replicas in az a", "details": ["the rule is 1 per AZ", "the replicas there are on node a1 and node a2"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
+                {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"], "in_order": [
+                {"edits": [
+                  {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds", "if the old one leads, hand over: etcdctl move-leader MEMBER-ID", "then member remove"]}]}]},
+            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "one", "domains": ["/a"], "message": "'one' breaks anti-affinity: 2 replicas in az a", "details": ["the rule is 1 per AZ", "the replicas there are on node a1 and node a2"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds; how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID; how: then member remove", "advice": [
               {"kind": "change", "edits": [
-                {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]},
-            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "two", "domains": ["/a"], "message": "'two' breaks anti-affinity: 2 replicas in az a", "details": ["the rule is 1 per AZ", "the replicas there are on node a1 and node a2"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
+                {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"], "in_order": [
+                {"edits": [
+                  {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds", "if the old one leads, hand over: etcdctl move-leader MEMBER-ID", "then member remove"]}]}]},
+            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "two", "domains": ["/a"], "message": "'two' breaks anti-affinity: 2 replicas in az a", "details": ["the rule is 1 per AZ", "the replicas there are on node a1 and node a2"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds; how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID; how: then member remove", "advice": [
               {"kind": "change", "edits": [
-                {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]}], "services": [
+                {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"], "in_order": [
+                {"edits": [
+                  {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds", "if the old one leads, hand over: etcdctl move-leader MEMBER-ID", "then member remove"]}]}]}], "services": [
             {"name": "kv", "groups": 2, "tolerance": {"writes": {"az": 0, "node": 1}, "reads": {"az": 0, "node": 1}, "data": {"az": 0, "node": 1}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 2}}
     - run: trend input.yaml
       exit: 0

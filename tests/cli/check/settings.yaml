@@ -901,6 +901,7 @@
             advice: kind=lacks lacks={service=orders level=az count=1 inside=/r replicas=0 moves=1}
             advice: kind=accept
               edits: do=set service=orders key=survive value=[node]
+              edits: do=set service=orders key=rto value=45s
           diagnostics: code=FL202 severity=error line=16 column=15 service="50%, <b>&\"it's\": []]>::" group="50%, <b>&\"it's\": []]>::"
               domains=/r/z1
             advice: kind=lacks lacks={service="50%, <b>&\"it's\": []]>::" level=az count=1 inside=/r replicas=0 moves=1}

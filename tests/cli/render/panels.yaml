@@ -489,12 +489,12 @@
          Shard     Change
         >orders-1  move from a3 to b4
 
-         ─ orders-1 ───────────────────────────────────────────────
+         ─ orders-1 ──────────────────── 1 more line: press Space ─
          orders-1 then meets its requirements.
-         then:  writes take 1.5 ms instead of 1 ms (estimated)
-
-
-
+         fix:   move orders-1 from a3 to b4
+                  how: start the new one, and wait until it has
+                  caught up
+                  how: then retire the old one
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply 1 move   ? help   Esc back
     - run: render --keys 2jjS --size 60x14 cluster.yaml
@@ -508,10 +508,10 @@
 
          ─ orders-3 ───────────────────────────────────────────────
          orders-3 then meets its requirements.
-
-
-
-
+         fix:  move orders-3 from a2 to b4
+                 how: start the new one, and wait until it has
+                 caught up
+                 how: then retire the old one
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply 1 move   ? help   Esc back
     - run: render --keys 2S --size 60x14 cluster.yaml kill a
@@ -523,12 +523,12 @@
          Shard     Change
         >orders-1  move from a3 to b4
 
-         ─ orders-1 ───────────────────────────────────────────────
+         ─ orders-1 ─────────────────── 3 more lines: press Space ─
          orders-1 then meets its requirements.
-         then:  writes take 1.5 ms instead of 1 ms (estimated)
-         more:  to evacuate what you killed, run:
-                  faultline suggest cluster.yaml --after 'kill a'
-
+         fix:   move orders-1 from a3 to b4
+                  how: start the new one, and wait until it has
+                  caught up
+                  how: then retire the old one
          ─ start › kill a ─────────────────────────────────────────
          Enter apply 1 move   ? help   Esc back
     - run: render --keys 2S --size 40x12 cluster.yaml kill a and kill b
@@ -558,9 +558,9 @@
          orders-2  move from b2 to c2
          orders-2  move from b3 to a3
          ↓ 2 more
-         ─ orders-1 ───────────────────────────────────────────────
+         ─ orders-1 ─────────────────── 4 more lines: press Space ─
          orders-1 then meets its requirements.
-         then:  writes take 1.5 ms instead of 1 ms (estimated)
+         fix:   move orders-1 from a3 to b4
 
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply 5 moves   ? help   Esc back

@@ -299,6 +299,7 @@
           edits: do=set service=sync key=rpo value=30s
         advice: kind=accept
           edits: do=set service=sync key=may_lose value=30s
+          edits: do=set service=sync key=rto value=35m
         advice: kind=change
           edits: do=set service=async key=synchronous_mode value=true
         advice: kind=accept
@@ -452,11 +453,15 @@
       stdout: |
         --- a/sites/shop.yaml
         +++ b/sites/shop.yaml
-        @@ -2,4 +2,4 @@
+        @@ -2,4 +2,8 @@
          levels: [az, node]
          topology: {a: [n1, n2], b: [n3], c: [n4]}
          services:
         -  kv: {survive: [az], replicas: [n1, n2, n3]}
+        +  # planned: move kv from n2 to n4 (step 1)
+        +  #   how: start the new one, and wait until it has caught up
+        +  #   how: give clients the new address, with a rolling restart if they need one
+        +  #   how: then retire the old one
         +  kv: {survive: [az], replicas: [n1, n4, n3]}
       stderr: |
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
@@ -465,7 +470,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -8,7 +8,7 @@
+        @@ -8,20 +8,27 @@
            c: [b4]
          
          x-sets:
@@ -473,8 +478,18 @@
         +  - &both [b1, b4, b3]
          
          services:
-           orders:
-        @@ -18,10 +18,10 @@
+        -  orders:
+        +  # planned: move orders-0 from b2 to b4 (step 2)
+        +  # planned: move orders-2 from b2 to b4 (step 3)
+        +  # planned: move orders-3 from b2 to b4 (step 4)
+        +  # planned: move orders-4 from b2 to b4 (step 5)
+        +  # planned: move orders-5 from b2 to b4 (step 6)
+        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
+        +  #     then wait until --verify reports it as completed
+        +  orders:
+             system: kafka
+             min_insync: 2
+             spread: {az: 1}
              groups:
                orders-0:          # the first leads
                  - b1
@@ -489,7 +504,18 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -4,4 +4,4 @@
+        @@ -1,7 +1,14 @@
+         faultline: 1
+         services:
+        -  events:
+        +  # planned: move events-0 from b1 to b3 (step 1)
+        +  #   how: before the old one is retired, give clients the new address,
+        +  #     with a rolling restart if they need one
+        +  #   how: before the old one is retired, if the old one leads,
+        +  #     hand over to a member that has caught up
+        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
+        +  #     then wait until --verify reports it as completed
+        +  events:
              system: kafka
              spread: {az: 1}
              groups:
@@ -640,7 +666,7 @@
   text:
     - move r0 of redis from a1 to c1
     - 'redis +r\d +\w+ to '
-    - 'fix: +move r\d of redis from a\d to c1\s+why: .redis. stops if dc1 fails'
+    - 'fix: +move r\d of redis from a\d to c1\s+(how: .*\s+)+why: .redis. stops if dc1 fails'
   not_text: [no move helps, '\(masters\)']
 
 - name: suggest-many-swaps

@@ -17,6 +17,13 @@
           - &both [b1, b4, b3]
 
         services:
+          # planned: move orders-0 from b2 to b4 (step 2)
+          # planned: move orders-2 from b2 to b4 (step 3)
+          # planned: move orders-3 from b2 to b4 (step 4)
+          # planned: move orders-4 from b2 to b4 (step 5)
+          # planned: move orders-5 from b2 to b4 (step 6)
+          #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
+          #     then wait until --verify reports it as completed
           orders:
             system: kafka
             min_insync: 2
@@ -48,7 +55,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -8,7 +8,7 @@
+        @@ -8,20 +8,27 @@
            c: [b4]
          
          x-sets:
@@ -56,8 +63,18 @@
         +  - &both [b1, b4, b3]
          
          services:
-           orders:
-        @@ -18,10 +18,10 @@
+        -  orders:
+        +  # planned: move orders-0 from b2 to b4 (step 2)
+        +  # planned: move orders-2 from b2 to b4 (step 3)
+        +  # planned: move orders-3 from b2 to b4 (step 4)
+        +  # planned: move orders-4 from b2 to b4 (step 5)
+        +  # planned: move orders-5 from b2 to b4 (step 6)
+        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
+        +  #     then wait until --verify reports it as completed
+        +  orders:
+             system: kafka
+             min_insync: 2
+             spread: {az: 1}
              groups:
                orders-0:          # the first leads
                  - b1
@@ -72,7 +89,18 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -4,4 +4,4 @@
+        @@ -1,7 +1,14 @@
+         faultline: 1
+         services:
+        -  events:
+        +  # planned: move events-0 from b1 to b3 (step 1)
+        +  #   how: before the old one is retired, give clients the new address,
+        +  #     with a rolling restart if they need one
+        +  #   how: before the old one is retired, if the old one leads,
+        +  #     hand over to a member that has caught up
+        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
+        +  #     then wait until --verify reports it as completed
+        +  events:
              system: kafka
              spread: {az: 1}
              groups:
@@ -117,6 +145,10 @@
         faultline: 1‹0d›
         levels: [az, broker]‹0d›
         topology: {a: [b1, b2], b: [b3], c: [b4]}‹0d›
+        # planned: move kv from b2 to b4 (step 1)‹0d›
+        #   how: start the new one, and wait until it has caught up‹0d›
+        #   how: give clients the new address, with a rolling restart if they need one‹0d›
+        #   how: then retire the old one‹0d›
         services: {kv: {spread: {az: 1}, replicas: [b1, b4, b3]}} # no end of line
       stderr: |
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
@@ -125,7 +157,17 @@
       stdout: |
         --- a/question-mark.yaml
         +++ b/question-mark.yaml
-        @@ -7,4 +7,5 @@
+        @@ -2,9 +2,14 @@
+         levels: [rack, node]
+         topology: {a: [n1, n2], b: [n3], c: [n4], d: [n5,n6]}
+         services:
+        -  p:
+        +  # planned: move q-1 of p from n2 to n6 (step 1)
+        +  # planned: move q-2 of p from n2 to n5 (step 2)
+        +  #   how: start the new one, and wait until it has caught up
+        +  #   how: then retire the old one
+        +  p:
+             spread: {rack: 1}
              shards:
                ? p-(1..3)
                : [n1, n2, n3]
@@ -168,7 +210,18 @@
       stdout: |
         --- a/kafka.yaml
         +++ b/kafka.yaml
-        @@ -16,6 +16,6 @@
+        @@ -10,12 +10,16 @@
+             eu-west-3c: [broker-3, broker-6]
+         
+         services:
+        -  kafka-min2:                         # topics with min.insync.replicas=2
+        +  # planned: move orders-0 of kafka-min2 from broker-5 to broker-6 (step 1)
+        +  # planned: move orders-2 of kafka-min2 from broker-6 to broker-5 (step 2)
+        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
+        +  #     then wait until --verify reports it as completed
+        +  kafka-min2:                         # topics with min.insync.replicas=2
+             spread: {az: 1}
+             survive: [az]
              system: kafka
              min_insync: 2
              groups:
@@ -357,6 +410,13 @@
           orders   orders-3  a2 to b2            a to b
           kv       kv-0      a2 to c3            a to c
 
+          to move:  orders, one replica at a time
+                      how: start the new one, and wait until it has caught up
+                      how: then retire the old one
+                    kv, one replica at a time
+                      how: start the new one, and wait until it has caught up
+                      how: give clients the new address, with a rolling restart if they need one
+                      how: then retire the old one
           slower:   orders  writes take 1.5 ms instead of 1 ms (estimated)
                     kv      writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
@@ -384,6 +444,10 @@
           Service  Move      Across
           kv       a2 to c2  a to c
 
+          to move:  kv
+                      how: start the new one, and wait until it has caught up
+                      how: give clients the new address, with a rolling restart if they need one
+                      how: then retire the old one
           slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
           more:     --write saves the plan
@@ -395,6 +459,10 @@
           Service  Move      Across
           kv       a2 to re  a to c
 
+          to move:  kv
+                      how: start the new one, and wait until it has caught up
+                      how: give clients the new address, with a rolling restart if they need one
+                      how: then retire the old one
           slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
           more:     --write saves the plan
@@ -410,6 +478,9 @@
           orders   orders-2  b2 to c2, b3 to a3  b to c, b to a
           orders   orders-3  a2 to b2            a to b
 
+          to move:  orders, one replica at a time
+                      how: start the new one, and wait until it has caught up
+                      how: then retire the old one
           slower:   orders  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
     - run: suggest cluster.yaml --after "kill a and kill b" --service kv
@@ -422,6 +493,10 @@
 
           why:      kv  it can use only 1 AZ
           risk:     too few replicas are left to copy the data of kv-0
+          to move:  kv, one replica at a time
+                      how: start the new one, and wait until it has caught up
+                      how: give clients the new address, with a rolling restart if they need one
+                      how: then retire the old one
           fix:      get 2 more AZs for kv, to move 5 replicas
           first:    kv  bring back its quorum, or nothing can move: see 'faultline revive'
           cost:     kv then stops if az c fails
@@ -440,6 +515,9 @@
           orders   orders-3  a2 to b2, a4 to c4  a to b, a to c  spread: {az: 1}, survive: az
 
           why:      orders  it has 3 replicas, and can use only 2 AZs
+          to move:  orders, one replica at a time
+                      how: start the new one, and wait until it has caught up
+                      how: then retire the old one
           fix:      get one more AZ for orders
           first:    orders  bring back its quorum, or nothing can move: see 'faultline revive'
           cost:     orders then stops if az c fails
@@ -468,7 +546,20 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -9,10 +9,10 @@
+        @@ -5,14 +5,22 @@
+           b: {rc: [b1, b2], rd: [b3, b4]}
+           c: {re: [c1, c2], rf: [c3, c4]}
+         services:
+        -  orders:
+        +  # planned: move orders-0 from a1 to b4 (step 1)
+        +  # planned: move orders-1 from a1 to b2 (step 2)
+        +  # planned: move orders-1 from a3 to c3 (step 3)
+        +  # planned: move orders-3 from a2 to b2 (step 4)
+        +  # planned: move orders-3 from a4 to c4 (step 5)
+        +  # planned: move orders-2 from b2 to c2 (step 6)
+        +  #   how: start the new one, and wait until it has caught up
+        +  #   how: then retire the old one
+        +  orders:
              spread: {az: 1}
              survive: [az]
              groups:
@@ -492,13 +583,15 @@
       stdout: |
         partly fixable: 2 edits help, but 3 services need more.
 
+          missed:   'kv-0' can lose writes if az b fails
           fix:      get a third AZ for kv
                       why: 'kv-0' stops if az b fails
                     get a third AZ for s, to move 1 replica
                       why: 's0' breaks anti-affinity: 2 replicas in az a
                     or to accept the risk, set 'spread: {az: 2}' for s
-                    set 'write: majority' for t
-                      and add a replica of s0 of t on b2
+                    add a replica of s0 of t on b2
+                      how: give clients the new address, with a rolling restart if they need one
+                      and set 'write: majority' for t
                       why: 's0' stops if a1 fails
                       cost: t then also stops reads if az b fails
                       cost: t then also stops reads if az a is cut off
@@ -514,23 +607,32 @@
           {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for s"], "proven": true},
-          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["set 'write: majority' for t; add a replica of s0 of t on b2; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off"], "proven": true},
+          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["add a replica of s0 of t on b2; how: give clients the new address, with a rolling restart if they need one; set 'write: majority' for t; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off"], "proven": true},
           {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for e"], "proven": true}], "advice": [
           {"kind": "lacks", "lacks": {"service": "kv", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "accept", "is_alternative": true, "edits": [
-            {"do": "set", "service": "s", "key": "spread", "value": "{az: 2}"}]},
+            {"do": "set", "service": "s", "key": "spread", "value": "{az: 2}"}], "in_order": [
+            {"edits": [
+              {"do": "set", "service": "s", "key": "spread", "value": "{az: 2}"}], "how": []}]},
           {"kind": "change", "edits": [
             {"do": "set", "service": "t", "key": "write", "value": "majority"},
-            {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "costs": ["t then also stops reads if az b fails", "t then also stops reads if az a is cut off"]},
+            {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "in_order": [
+            {"edits": [
+              {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "how": ["give clients the new address, with a rolling restart if they need one"]},
+            {"edits": [
+              {"do": "set", "service": "t", "key": "write", "value": "majority"}], "how": []}], "costs": ["t then also stops reads if az b fails", "t then also stops reads if az a is cut off"]},
           {"kind": "lacks", "lacks": {"service": "e", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "accept", "is_alternative": true, "edits": [
-            {"do": "set", "service": "e", "key": "spread", "value": "{az: 2}"}]}]}
+            {"do": "set", "service": "e", "key": "spread", "value": "{az: 2}"}], "in_order": [
+            {"edits": [
+              {"do": "set", "service": "e", "key": "spread", "value": "{az: 2}"}], "how": []}]}]}
     - run: suggest one-roof.yaml
       exit: 0
       stdout: |
         no fix found: 1 service still misses requirements.
 
+          missed:   's' may lose all data if roof fails
           fix:      get one more AZ for s, to move 2 replicas
                       why: 's' stops if roof fails
           assumes:  Raft for s, since no 'system' is set
@@ -543,32 +645,35 @@
           Service  Shard  Move                Across
           helped   g1     a1 to d1, b1 to e1  a to d, b to e
 
-          fix:   add a replica of g0 of unlike on d1
-                   why: 'g0' stops if dc a and b1 fail
-                   how: add a node; for another copy, ALTER KEYSPACE and repair
-                   cost: without the other fixes, unlike then fails some requests if d1 fails
-                   cost: the hook faultline-no-worse will refuse this fix
-                 set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
-                   and add a replica of g0 of unlike on e1
-                   and add a replica of g0 of unlike on c1
-                   and add a replica of g1 of unlike on d1
-                   and add a replica of g1 of unlike on e1
-                   why: 'g0' loses up to 1 s of writes if a1 fails
-                   how: read and write with QUORUM
-                   how: add a node; for another copy, ALTER KEYSPACE and repair
-                   cost: requests wait for a majority of all replicas
-                   cost: unlike then takes an assumed 80 ms for a write
-                   cost: the hook faultline-no-worse will refuse this fix
-                 set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
-                   and move g1 of alike from b2 to d1
-                   and move g1 of alike from a2 to e1
-                   why: 'g0' loses up to 1 s of writes if dc a fails
-                   how: read and write with QUORUM
-                   how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
-                   cost: requests wait for a majority of all replicas
-                   cost: alike then takes an assumed 80 ms for a write
-                 or to accept the risk, set 'may_lose: 1s' for alike
-          more:  --write saves the plan
+          to move:  helped, one replica at a time
+                      how: add a node there, wait until nodetool status shows it as UN
+                      how: then nodetool decommission the old one
+          fix:      add a replica of g0 of unlike on d1
+                      how: add a node; for another copy, ALTER KEYSPACE and repair
+                      why: 'g0' stops if dc a and b1 fail
+                      cost: the hook faultline-no-worse will refuse this fix
+                    add a replica of g0 of unlike on e1
+                      and add a replica of g0 of unlike on c1
+                      and add a replica of g1 of unlike on d1
+                      and add a replica of g1 of unlike on e1
+                      how: add a node; for another copy, ALTER KEYSPACE and repair
+                      and set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
+                      how: read and write with QUORUM
+                      why: 'g0' loses up to 1 s of writes if a1 fails
+                      cost: requests wait for a majority of all replicas
+                      cost: unlike then takes an assumed 80 ms for a write
+                      cost: the hook faultline-no-worse will refuse this fix
+                    move g1 of alike from b2 to d1
+                      and move g1 of alike from a2 to e1
+                      how: add a node there, wait until nodetool status shows it as UN
+                      how: then nodetool decommission the old one
+                      and set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
+                      how: read and write with QUORUM
+                      why: 'g0' loses up to 1 s of writes if dc a fails
+                      cost: requests wait for a majority of all replicas
+                      cost: alike then takes an assumed 80 ms for a write
+                    or to accept the risk, set 'may_lose: 1s' for alike
+          more:     --write saves the plan
     - run: suggest many-ways.yaml
       exit: 0
       stdout: |
@@ -579,20 +684,21 @@
                    and move g3 of s from a1 to b2
                    and move g4 of s from a1 to c2
                    and move g7 of s from a1 to b3
+                   how: add a node there, wait until nodetool status shows it as UN
+                   how: then nodetool decommission the old one
                    why: 'g1' stops if dc a and b1 fail
-                   how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
-                   cost: without the other fixes, s then fails some requests if a2, a3 or b3 fails
                    cost: the hook faultline-no-worse will refuse this fix
-                 set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
-                   and move g1 of s from a4 to e1
+                 move g1 of s from a4 to e1
                    and move g1 of s from a3 to d1
                    and move g2 of s from a4 to e1
                    and move g2 of s from a3 to d1
                    and move g3 of s from a4 to c2
                    and 13 more edits, which --format json lists
-                   why: 'g0' loses up to 1 s of writes if dc a fails
+                   how: add a node there, wait until nodetool status shows it as UN
+                   how: then nodetool decommission the old one
+                   and set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
                    how: read and write with QUORUM
-                   how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
+                   why: 'g0' loses up to 1 s of writes if dc a fails
                    cost: requests wait for a majority of all replicas
                    cost: s then takes an assumed 80 ms for a write
           more:  --write saves the plan
@@ -637,6 +743,9 @@
         fixable: 1 edit meets all requirements.
 
           fix:      move db from n3 to n7
+                      how: start the new one, and wait until it has caught up
+                      how: give clients such as app the new address, with a rolling restart if they need one
+                      how: then retire the old one
                       why: 'app' stops if az-1 fails
           assumes:  Raft for db, since no 'system' is set
           more:     --write saves the plan
@@ -644,9 +753,11 @@
       exit: 0
       stdout: |
         {"faultline": 1, "file": "dependency.yaml", "moves": [], "groups": [], "impossible": [
-          {"service": "app", "name": "app", "why": "'survive: az': it needs db", "instead": ["move db from n3 to n7"], "proven": false}], "advice": [
+          {"service": "app", "name": "app", "why": "'survive: az': it needs db", "instead": ["move db from n3 to n7; how: start the new one, and wait until it has caught up; how: give clients such as app the new address, with a rolling restart if they need one; how: then retire the old one"], "proven": false}], "advice": [
           {"kind": "change", "edits": [
-            {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}]}]}
+            {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "in_order": [
+            {"edits": [
+              {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["start the new one, and wait until it has caught up", "give clients such as app the new address, with a rolling restart if they need one", "then retire the old one"]}]}]}
     - run: suggest untested.yaml
       exit: 0
       stdout: |
@@ -671,21 +782,30 @@
           Service  Move      Across
           g        n2 to x2  a to c
 
-          fix:     get a faster failover for e
-                     why: 'e' pauses 2 s if az a fails
-                   or to accept the risk, set 'rto: 2s' for e
-          slower:  g  writes take 1.5 ms instead of 1 ms (estimated)
-          more:    --write saves the plan
+          to move:  g
+                      how: start the new one, and wait until it has caught up
+                      how: give clients the new address, with a rolling restart if they need one
+                      how: then retire the old one
+          fix:      get a faster failover for e
+                      why: 'e' pauses 2 s if az a fails
+                    or to accept the risk, set 'rto: 2s' for e
+          slower:   g  writes take 1.5 ms instead of 1 ms (estimated)
+          more:     --write saves the plan
     - run: suggest quotes.yaml --after "kill 'srv 1'" --format patch
       exit: 0
       stdout: |
         --- a/quotes.yaml
         +++ b/quotes.yaml
-        @@ -2,4 +2,4 @@
+        @@ -2,4 +2,9 @@
          levels: [az, node]
          topology: {a: ['srv 1', 'srv 2'], b: [n1], c: [n2]}
          services:
         -  s: {system: etcd, survive: [az], replicas: ['srv 1', n1, n2]}
+        +  # planned: move s from srv 1 to srv 2 (step 1)
+        +  #   how: etcdctl member remove the failed member first;
+        +  #     then member add --learner, start it, and wait until member promote
+        +  #     succeeds
+        +  #   how: give clients the new address, with a rolling restart if they need one
         +  s: {system: etcd, survive: [az], replicas: ['srv 2', n1, n2]}
       stderr: ""
     # each member of etcd has data
@@ -695,8 +815,9 @@
         fixable: 1 edit meets all requirements.
 
           fix:   add a replica of config on c1
-                   why: 'config' stops if az a fails
                    how: one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds
+                   how: give clients the new address, with a rolling restart if they need one
+                   why: 'config' stops if az a fails
           more:  --write saves the plan
 
 - name: suggest-words
@@ -729,7 +850,20 @@
       stdout: |
         --- a/shop.yaml
         +++ b/shop.yaml
-        @@ -6,6 +6,6 @@
+        @@ -2,10 +2,18 @@
+         levels: [zone, host]
+         topology: {a: [a1, a2], b: [b1, b2], c: [c1]}
+         services:
+        -  users:
+        +  # planned: move users from a1 to c1 (step 1)
+        +  #   how: before the old one is retired, give clients the new address,
+        +  #     with a rolling restart if they need one
+        +  #   how: before the old one is retired, if the old one leads, hand over:
+        +  #     rs.stepDown()
+        +  #   how: rs.add(), wait until rs.status() shows it as SECONDARY and caught up,
+        +  #     then rs.remove(); with an arbiter, first setDefaultRWConcern with
+        +  #     today's w
+        +  users:
              system: mongodb
              survive: [zone]
              replicas:

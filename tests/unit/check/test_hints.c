@@ -186,13 +186,13 @@ static const struct row {
      "set 'write: majority' and 'read: majority' for s"},
 	{"FL201",
      S("survive: {writes: az}, system: primary-standby, failover: manual, replicas: [a1, {at: b1, role: standby}]"),
-     "set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for s"},
+     "add an arbiter of s on c1; set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for s"},
 	{"FL201",
      S("survive: az, failover: manual, write: 2, read: 1, replicas: [a1, b1, {at: c1, role: standby}]"),
      "or: to accept the risk, set 'rto: 35m' for s"},
 	{"FL201",
      S("survive: {writes: az}, system: primary-standby, failover: none, replicas: [a1, {at: b1, role: standby}]"),
-     "set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for s"},
+     "add a replica of s on c1; set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for s"},
 	{"FL201", S("survive: shared, replicas: [a1, b1, c1]"), "move s from b1 to b2"},
 	{"FL201", S("survive: node then az, replicas: [a1, b1, b2]"),
      "get 2 more AZs for s, to add 2 replicas"}, /* the fix for FL202 has the move */
@@ -204,14 +204,14 @@ static const struct row {
 	{"FL202", S("survive: {data: az}, ack: leader, replicas: [a1, b1, c1]"),
      "set 'ack: majority' for s"},
 	{"FL202", S("survive: {data: az}, write: 1, replicas: [a1, {at: b1, role: standby}]"),
-     "set 'write: majority' for s; add a replica of s on c1"},
+     "add a replica of s on c1; set 'write: majority' for s"},
 	{"FL202",
      S("survive: az, write: 1, read: 1, lag: 90s, replicas: [a1, {at: b1, role: standby}]"),
      "to accept the risk, set 'may_lose: 2m' for s"},
 	{"FL202",
      S("survive: {writes: node, reads: node, data: [az, shared]}, write: 1, read: 1, lag: 1h, rpo: 2h, "
        "replicas: [a2, {at: b1, role: standby}]"),
-     "set 'every: 2h' and 'may_lose: 2h' for s; add a backup of s on c1"},
+     "add a backup of s on c1; set 'every: 2h' and 'may_lose: 2h' for s"},
 	{"FL202",
      S("survive: az, write: any, read: any, ack: insync, failover: manual, lag: 30s, "
        "replicas: [a1, {at: b1, role: standby}]"),
@@ -223,7 +223,7 @@ static const struct row {
      AZS
      "services: {s: {needs: [db], replicas: [a1, b1, c1]}, db: {write: 3, read: 1, replicas: [a2, b2, c2]}}"},
 	{"FL203", S("rebuild: 3, ack: 2, replicas: [a1, b1, c1]"),
-     "set 'ack: majority' for s; add a replica of s on a2"},
+     "add a replica of s on a2; set 'ack: majority' for s"},
 
 	{"FL206",
      AZS
@@ -268,7 +268,7 @@ static const struct row {
 
 	{"FL301",
      S("write: 1, lag: 1s, rpo: 0, survive: {writes: node}, replicas: [a1, {at: b1, role: standby}]"),
-     "set 'write: majority' for s; add a replica of s on c1"},
+     "add a replica of s on c1; add a replica of s on a2; set 'write: majority' for s"},
 	{"FL301",
      S("write: 1, rpo: 5m, survive: {writes: node}, replicas: [a1, {at: b1, role: standby}]"),
      "set 'lag' to the maximum replication lag",
@@ -506,6 +506,24 @@ static bool is_of_file(const char *code)
 	return !strncmp(code, "FL0", 3);
 }
 
+/* Returns whether `found` begins with the parts of `wanted`. Instructions may stand between them. */
+static bool begins_with_edits(const char *found, const char *wanted)
+{
+	const size_t n = strcspn(wanted, ";");
+
+	if (strncmp(found, wanted, n) != 0 || (found[n] && found[n] != ';'))
+		return false;
+	if (!wanted[n])
+		return true;
+	found += n;
+	while (*found && !begins_with_edits(found + 2, wanted + n + 2)) {
+		if (strncmp(found, "; how: ", 7) != 0)
+			return false;
+		found += 2 + strcspn(found + 2, ";");
+	}
+	return *found;
+}
+
 static bool has_help(const struct diag *d, const char *help)
 {
 	const bool is_alternative = !strncmp(help, "or: ", 4);
@@ -514,9 +532,7 @@ static bool has_help(const struct diag *d, const char *help)
 
 	if (!found)
 		return !*wanted;
-	/* how advice is done, and what it costs, follow its edits */
-	const size_t n = strlen(wanted);
-	return !strncmp(found, wanted, n) && (!found[n] || (d->advice && found[n] == ';'));
+	return d->advice ? begins_with_edits(found, wanted) : !strcmp(found, wanted);
 }
 
 static void must_be_there(const struct row *r, const char *wrong)

@@ -248,6 +248,19 @@ static void a_reload__drops_undone_steps_that_no_longer_fit(void **state)
 	assert_shows(after(&j, "ur"), "Reloaded p.yaml. Dropped: 1 undone step");
 }
 
+static void a_saved_fix__is_marked_until_it_is_undone(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	journey_type(&j, "S<Enter>Ey");
+	assert_shows(journey_read(&j, j.placement), "# planned: move db from a2 to c2 (step 1)");
+	assert_shows(journey_run(&j, "faultline can p.yaml drain a2"), "--assume planned");
+	journey_type(&j, "uEy");
+	assert_string_equal(journey_read(&j, j.placement), CROWDED);
+}
+
 static void a_reload__keeps_a_saved_edit_undone(void **state)
 {
 	CLEANUP(journey_end) struct journey j;
@@ -257,7 +270,8 @@ static void a_reload__keeps_a_saved_edit_undone(void **state)
 	journey_type(&j, "S<Enter>Eyu");
 	after_change(&j, arena_printf(&j.arena, "%s# more\n", journey_read(&j, j.placement)));
 	journey_type(&j, "rEy");
-	assert_string_equal(journey_read(&j, j.placement), CROWDED "# more\n");
+	/* the mark is part of the reloaded file, so only a person deletes it */
+	assert_shows(journey_read(&j, j.placement), strstr(CROWDED "# more\n", "  db:"));
 }
 
 static void a_reload__keeps_the_name_the_branches_and_the_prompt(void **state)
@@ -480,6 +494,7 @@ int main(void)
 		cmocka_unit_test(slides__set_edits_aside_and_ask_before_quitting),
 		cmocka_unit_test(a_changed_lesson__stays_on_its_slide),
 		cmocka_unit_test(a_reload__drops_undone_steps_that_no_longer_fit),
+		cmocka_unit_test(a_saved_fix__is_marked_until_it_is_undone),
 		cmocka_unit_test(a_reload__keeps_a_saved_edit_undone),
 		cmocka_unit_test(a_reload__keeps_the_name_the_branches_and_the_prompt),
 		cmocka_unit_test(a_write_during_loading__is_noticed),

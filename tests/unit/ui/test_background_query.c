@@ -29,6 +29,12 @@ static int exit_like_a_sanitizer(void *ui, FILE *out)
 static int die_of_a_signal(void *ui, FILE *out)
 {
 	(void)ui, (void)out;
+	return raise(SIGUSR1);
+}
+
+static int die_of_a_limit(void *ui, FILE *out)
+{
+	(void)ui, (void)out;
 	return raise(SIGKILL);
 }
 
@@ -63,6 +69,7 @@ static void crash__fails_a_test(void **state)
 {
 	(void)state;
 	assert_false(aborts_with_message(succeed));
+	assert_false(aborts_with_message(die_of_a_limit));
 	assert_true(aborts_with_message(exit_like_a_sanitizer));
 	assert_true(aborts_with_message(die_of_a_signal));
 }

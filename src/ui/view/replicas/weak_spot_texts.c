@@ -7,6 +7,7 @@
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 #include "output/words/role_lines.h"
+#include "output/words/unknown_lines.h"
 #include "output/words/vocabulary.h"
 
 #define MAX_WRITTEN 100
@@ -241,6 +242,7 @@ void document_add_weak_spots(struct document *doc, const struct ui *ui, place_id
 
 	if (ui->lasting.forecasts_hidden || add_missed_criteria(doc, ui))
 		return;
+	document_add_saved_plan(doc);
 	if (split)
 		document_line(doc, LABEL_RISK, "{text %s}", split->text);
 	VEC_EACH(line, &REPLICAS(ui)->lines)

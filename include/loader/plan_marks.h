@@ -1,0 +1,25 @@
+/*
+ * plan_marks - the comments that say which steps of a saved plan nobody has taken yet
+ *
+ *	# planned: move db from a2 to c1 (step 1)
+ *
+ * Other comments that begin with "planned:" are a person's own.
+ */
+#ifndef LOADER_PLAN_MARKS_H
+#define LOADER_PLAN_MARKS_H
+
+#include "model/model.h"
+#include "yaml/source.h"
+
+#define PLAN_MARK "planned:"
+
+struct plan_marks {
+	uint32_t n;
+	uint32_t last_number; /* the highest number of a step, or 0 */
+	struct src_pos next;  /* the mark of the step that comes first */
+};
+
+/* Finds the marks in a file and its includes. `m` only needs its topology. */
+struct plan_marks plan_marks_find(const struct source *source, const struct model *m);
+
+#endif

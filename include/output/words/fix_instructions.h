@@ -1,0 +1,23 @@
+/* fix_instructions - what a step of a fix takes on real servers */
+#ifndef OUTPUT_WORDS_FIX_INSTRUCTIONS_H
+#define OUTPUT_WORDS_FIX_INSTRUCTIONS_H
+
+#include "model/fix_steps.h"
+
+enum instruction_kind {
+	INSTRUCTION_PRODUCT,    /* from the product's `offers` */
+	INSTRUCTION_RETIRE,     /* the rest of its last such text */
+	INSTRUCTION_PRECAUTION, /* about clients, leaders and settings that name members */
+	INSTRUCTION_DOWNTIME,
+};
+
+struct fix_instruction {
+	enum instruction_kind kind;
+	const char *text; /* sanitized */
+};
+typedef VEC(struct fix_instruction) fix_instructions;
+
+/* Returns the instructions in their order, for the caller to release. New texts are in `arena`. */
+fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step *step);
+
+#endif

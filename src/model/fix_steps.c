@@ -1,0 +1,279 @@
+/* fix_steps - turns the edits of a fix into ordered steps */
+#include "model/fix_steps.h"
+
+#include "base/table.h"
+#include "base/text.h"
+#include "model/shard.h"
+
+/* The edits of one service that no step has yet. */
+struct step_builder {
+	struct arena *arena;
+	const struct advice *fix; /* with only this service's edits */
+	struct fix_step usual;    /* what the following steps have in common */
+	setting_edits settings;
+	edit_list roles;
+	VEC(struct service_how) hows;
+	fix_steps *ret;
+};
+
+static struct fix_step *add_fix_step(struct step_builder *b, enum fix_step_kind kind,
+                                     struct model_change change)
+{
+	struct fix_step step = b->usual;
+
+	step.kind = kind;
+	step.part = (struct advice){b->fix->model, b->fix->kind, .change = change,
+	                            .is_down = b->fix->is_down};
+	vec_push(b->ret, step);
+	return &b->ret->at[b->ret->len - 1];
+}
+
+static void add_new_services(struct step_builder *b)
+{
+	ARRAY_EACH(setting, b->fix->change.settings, b->fix->change.nsettings)
+		if (setting->kind == SETTING_NEW_SERVICE)
+			add_fix_step(b, FIX_NEW_SERVICE,
+			             (struct model_change){.settings = setting, .nsettings = 1});
+		else
+			vec_push(&b->settings, *setting);
+}
+
+/* ---- the product's offers behind the settings ---- */
+
+static bool is_offered_by(const struct offered_change *offer, const struct setting_edit *edit)
+{
+	ARRAY_EACH(setting, offer->settings, offer->nsettings)
+		if (!strcmp(setting->key, edit->key) && !strcmp(setting->value, edit->value))
+			return true;
+	return false;
+}
+
+/* Returns whether the settings that are left include all of an offer. */
+static bool has_whole_offer(const struct step_builder *b, const struct offered_change *offer)
+{
+	uint32_t n = 0;
+
+	VEC_EACH(edit, &b->settings)
+		n += is_offered_by(offer, edit);
+	return offer->nsettings ? n >= offer->nsettings : b->roles.len && !b->settings.len;
+}
+
+/* Returns the system that an offer changes to, or NULL. */
+static const char *new_system_of(const struct offered_change *offer)
+{
+	ARRAY_EACH(setting, offer->settings, offer->nsettings)
+		if (text_is_any_of(setting->key, "system", "like"))
+			return setting->value;
+	return NULL;
+}
+
+/* Returns the largest offer that the settings make, or NULL. */
+static const struct offered_change *find_whole_offer(const struct step_builder *b, bool of_system)
+{
+	const struct offered_change *best = NULL;
+
+	ARRAY_EACH(offer, b->usual.offers->changes, b->usual.offers->nchanges)
+		if ((!of_system || new_system_of(offer)) && has_whole_offer(b, offer) &&
+		    (!best || offer->nsettings > best->nsettings))
+			best = offer;
+	return best;
+}
+
+/* Returns the offer that changes the system, or NULL. A later fix may have changed that again. */
+static const struct offered_change *find_offer_of_system(const struct step_builder *b)
+{
+	const struct offered_change *whole = find_whole_offer(b, true);
+
+	if (whole || !change_sets_system(&b->fix->change, b->usual.service))
+		return whole;
+	ARRAY_EACH(offer, b->usual.offers->changes, b->usual.offers->nchanges)
+		VEC_EACH(how, &b->hows)
+			if (new_system_of(offer) && offer->how && !strcmp(offer->how, how->text))
+				return offer;
+	return NULL;
+}
+
+/* ---- a new system ---- */
+
+static bool belongs_to_conversion(const struct setting_edit *edit)
+{
+	return edit->kind == SETTING_REMOVAL || !strcmp(edit->key, "needs");
+}
+
+static struct model_change take_conversion(struct step_builder *b,
+                                           const struct offered_change *offer)
+{
+	CLEANUP(vec_release) setting_edits own = {0};
+	struct setting_edit offered;
+
+	ARRAY_EACH(s, offer->settings, offer->nsettings)
+		if (setting_edit_of(b->usual.service, s->key, s->value, s->replaces, &offered))
+			vec_push(&own, offered);
+	VEC_EACH(edit, &b->settings)
+		if (belongs_to_conversion(edit))
+			vec_push(&own, *edit);
+	VEC_KEEP(edit, &b->settings, !belongs_to_conversion(edit) && !is_offered_by(offer, edit));
+	return (struct model_change){.settings = ARENA_COPY(b->arena, &own), .nsettings = own.len};
+}
+
+static void add_conversion(struct step_builder *b)
+{
+	const struct offered_change *offer = find_offer_of_system(b);
+
+	if (!offer || offer->follows_members || !b->usual.offers->of_system)
+		return;
+	const struct offers then = b->usual.offers->of_system(new_system_of(offer));
+	const struct service_how own = {b->usual.service, offer->how};
+
+	b->usual.offers = arena_copy(b->arena, &then, sizeof(then));
+	b->usual.is_converted = true;
+	struct fix_step *step = add_fix_step(b, FIX_CONVERSION, take_conversion(b, offer));
+
+	step->part.hows = arena_copy(b->arena, &own, sizeof(own));
+	step->part.nhows = offer->how != NULL;
+	VEC_KEEP(how, &b->hows, !offer->how || strcmp(how->text, offer->how) != 0);
+}
+
+/* ---- members ---- */
+
+enum member_turn { TURN_REPLACE, TURN_ADD, TURN_MOVE, TURN_REMOVE, TURN_REFILL, MEMBER_TURNS };
+
+/* Returns how many edits from number `i` on are one step. */
+static size_t count_edits_of_step(const struct model_change *change, size_t i)
+{
+	const struct replica_edit *edits = change->edits + i;
+	const size_t left = change->nedits - i;
+
+	return 1u + (edits_begin_with_swap(edits, left) || edits_begin_with_replacement(edits, left));
+}
+
+/* `vacated` has the pairs of a shard and a place that one of its members leaves. */
+static enum member_turn turn_of_edit(const struct advice *a, const struct replica_edit *edit,
+                                     const struct table *vacated)
+{
+	if (table_first(vacated, hash_pair(edit->shard, edit->to)) != TABLE_END)
+		return TURN_REFILL;
+	if (edit->from == NO_DOMAIN)
+		return TURN_ADD;
+	if (a->is_down && a->is_down[edit->from])
+		return TURN_REPLACE;
+	return edit->to == NO_DOMAIN ? TURN_REMOVE : TURN_MOVE;
+}
+
+static bool only_changes_role(const struct model_change *change, size_t i)
+{
+	return change->edits[i].from == change->edits[i].to && count_edits_of_step(change, i) == 1;
+}
+
+static void add_member_step(struct step_builder *b, size_t edit, size_t n, bool is_first)
+{
+	const struct replica_edit *edits = b->fix->change.edits + edit;
+	struct fix_step *step = add_fix_step(b, FIX_MEMBER,
+	                                     (struct model_change){.edits = edits, .nedits = n});
+
+	step->part.needs_new_machine = b->fix->needs_new_machine + edit;
+	step->is_second_member = is_first && shard_count_members(b->fix->model, edits->shard) == 1;
+	step->needs_further_machine = !is_first && step[-1].part.change.edits->to != edits->to &&
+	                              advice_parent_of_new_machine(&step[-1].part, 0) ==
+	                                  advice_parent_of_new_machine(&step->part, 0);
+}
+
+static void add_member_steps(struct step_builder *b)
+{
+	const struct model_change *change = &b->fix->change;
+	CLEANUP(table_release) struct table vacated = {0};
+	const size_t first = b->ret->len;
+
+	ARRAY_EACH(edit, change->edits, change->nedits)
+		if (edit->from != NO_DOMAIN && edit->from != edit->to)
+			table_add(&vacated, hash_pair(edit->shard, edit->from), 0);
+	for (enum member_turn turn = 0; turn < MEMBER_TURNS; turn++)
+		for (size_t i = 0, n; i < change->nedits; i += n) {
+			n = count_edits_of_step(change, i);
+			const enum member_turn own = n > 1 ? TURN_MOVE :
+			                                     turn_of_edit(b->fix, &change->edits[i], &vacated);
+
+			if (own == turn && !only_changes_role(change, i))
+				add_member_step(b, i, n, b->ret->len == first);
+		}
+}
+
+/* ---- roles and the other settings ---- */
+
+/* Lists the new roles, each at the place where its member ends up. */
+static void list_new_roles(struct step_builder *b)
+{
+	const struct model_change *change = &b->fix->change;
+	CLEANUP(table_release) struct table index = {0};
+
+	for (size_t i = 0; i < change->nedits; i++) {
+		const struct replica_edit *edit = &change->edits[i];
+		const uint64_t member = hash_pair(edit->shard, edit->from);
+
+		if (only_changes_role(change, i)) {
+			table_add(&index, member, (uint32_t)vec_push(&b->roles, *edit));
+		} else if (edit_is_move(edit) && table_first(&index, member) != TABLE_END) {
+			struct replica_edit *role =
+				&b->roles.at[table_value(&index, table_first(&index, member))];
+
+			role->from = role->to = edit->to;
+		}
+	}
+}
+
+/* Finds the instructions for edits that come without any, such as those of a saved session. */
+static void find_hows_of_settings(struct step_builder *b)
+{
+	for (const struct offered_change *offer; (offer = find_whole_offer(b, false));) {
+		if (offer->how)
+			vec_push(&b->hows, (struct service_how){b->usual.service, offer->how});
+		VEC_KEEP(edit, &b->settings, !is_offered_by(offer, edit));
+		vec_clear(&b->roles);
+	}
+}
+
+/* An instruction without a setting is that of the last member, as when an arbiter gets data. */
+static void add_last_settings(struct step_builder *b)
+{
+	const struct model_change rest = {ARENA_COPY(b->arena, &b->roles), b->roles.len,
+	                                  ARENA_COPY(b->arena, &b->settings), b->settings.len};
+	struct fix_step *step = rest.nedits || rest.nsettings ? add_fix_step(b, FIX_SETTINGS, rest) :
+	                                                        &b->ret->at[b->ret->len - 1];
+
+	if (!b->hows.len)
+		find_hows_of_settings(b);
+	if (step->part.nhows)
+		return;
+	step->part.hows = ARENA_COPY(b->arena, &b->hows);
+	step->part.nhows = b->hows.len;
+}
+
+static void add_steps_of_service(struct arena *arena, const struct advice *fix, fix_steps *ret)
+{
+	const uint32_t service = advice_service(fix);
+	struct step_builder b = {
+		arena,
+		fix,
+		{.service = service, .offers = offers_of(&fix->model->services[service])},
+		.ret = ret};
+
+	ARRAY_EACH(how, fix->hows, fix->nhows)
+		if (how->service == service)
+			vec_push(&b.hows, *how);
+	list_new_roles(&b);
+	add_new_services(&b);
+	add_conversion(&b);
+	add_member_steps(&b);
+	add_last_settings(&b);
+	free_all(b.settings.at, b.roles.at, b.hows.at);
+}
+
+fix_steps fix_steps_of(struct arena *arena, const struct advice *a)
+{
+	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(arena, a);
+	fix_steps steps = {0};
+
+	VEC_EACH(part, &parts)
+		add_steps_of_service(arena, part, &steps);
+	return steps;
+}
