@@ -853,6 +853,7 @@ MESSAGE(MSG_COPIES_EXCEED_DOMAIN,
         "'%s: %s'%s in each %s, but none of them has more than %u machine%s")
 MESSAGE(MSG_COPIES_EXCEED_MACHINES, "'%s: %s'%s, but 'replicas' lists only %u machine%s")
 MESSAGE(MSG_UNEQUAL_SETS, "%u replicas can't be divided into equal sets of 2 to %u")
+MESSAGE(MSG_SETS_DONT_FIT, "the drives don't form equal erasure sets of %lu data and %lu parity")
 MESSAGE(MSG_SETS_UNKNOWN, "'%s: %s' doesn't say which machines are in the same shard")
 MESSAGE(MSG_COPIES_WITH_ROLE, "'%s: %s', but the replica on '%s' has the role '%s'")
 MESSAGE(MSG_TOO_MANY_COPIES, "'%s: %s' is more than %u copies of a shard")

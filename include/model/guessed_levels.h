@@ -45,6 +45,8 @@ typedef uint8_t level_reading;
 
 /* Returns whether neither the file, an export, the depth of the tree nor a name reveals a level. */
 bool level_is_guessed(const struct model *m, unsigned level);
+/* Returns whether the file has no `levels`, and a reading has as many as its topology. */
+bool reading_fits_depth(const struct model *m, level_reading reading);
 /* Returns whether a reading differs from the model's levels, and only in those that are guessed. */
 bool reading_fits_topology(const struct model *m, level_reading reading);
 /* The same, and it has each level that the file refers to. The model must have its services. */
@@ -58,5 +60,12 @@ uint8_t level_in_reading(const struct model *m, level_reading reading, uint8_t l
 level_reading levels_widest_reading(const struct model *m);
 /* Lists the levels of a reading from the top, and then the other usual ones. */
 void reading_list_names(level_reading reading, const char *ret[USUAL_LEVELS]);
+/* Returns whether only names rule out a reading that makes the file's requirements harder. */
+bool levels_rest_on_names(const struct model *m);
+
+/* Appends a domain of each level with the name of that level: "dc fra > rack r1". */
+void sb_add_level_examples(struct strbuf *sb, const struct model *m, const char *const *names);
+/* The same for the model's own levels, as a clause. */
+void sb_add_guessed_levels(struct strbuf *sb, const struct model *m);
 
 #endif

@@ -38,12 +38,17 @@ bool level_is_heading(const struct model *m, const char *key);
 /* Returns whether the name of a level doesn't tell how large its domains are, as with "cell". */
 bool level_has_unknown_kind(const struct model *m, unsigned level);
 
-/* Returns the widest level whose domains are machines, or 0 if none seems to be. */
-unsigned level_of_all_machines(const struct model *m);
-/*
- * Returns the ancestor of `d` at the level that means "node", as for a disk. Returns `d` itself if
- * it isn't below that level, or there is no such level.
- */
+/* The levels whose names mean machines. All are 0 if there is none, and equal in most files. */
+struct machine_levels {
+	uint8_t host;    /* physical machines */
+	uint8_t machine; /* those with an operating system of their own: VMs, or else the hosts */
+	uint8_t last;    /* the narrowest one above disks, such as pods or processes */
+};
+
+struct machine_levels levels_of_machines(const struct model *m);
+/* Returns the level that an item of a list has in a short branch, or 0 if there are no machines. */
+unsigned level_of_list_items(const struct model *m);
+/* Returns the machine that a disk or a process is in. Returns any other domain as it is. */
 domain_id domain_machine(const struct model *m, domain_id d);
 /*
  * Returns whether a domain is a machine or inside one. If no level's name means machines, the

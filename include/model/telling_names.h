@@ -9,6 +9,8 @@
 
 /* Returns whether a name looks like a region of a cloud provider: us-east-1, europe-west1. */
 bool name_is_cloud_region(const char *name);
+/* Returns whether a name looks like one of their zones: us-east-1a, europe-west1-b. */
+bool name_is_cloud_zone(const char *name);
 /* Returns whether a name begins like r7. */
 bool name_is_numbered_rack(const char *name);
 /* Returns whether a name is `stem` and a number: pg2 or PG-02 for "pg". */

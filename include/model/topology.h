@@ -156,6 +156,8 @@ static inline bool place_is_external(const struct model *m, place_id p)
 const domain_id *place_domains(const struct model *m, const place_id *p, uint32_t *ret_n);
 /* Returns whether p is d, an ancestor of d, or a shared domain with such a member. */
 bool place_covers(const struct model *m, place_id p, domain_id d);
+/* Returns whether a place has all that is inside a domain, which then fails with it. */
+bool place_covers_all_leaves(const struct model *m, place_id p, domain_id d);
 
 /*
  * Returns the other shared domain of a redundant pair, or ROOT. `p` can be any place or NO_PLACE.

@@ -71,6 +71,7 @@ struct suspected_need {
 	(1u << VERB_DRAIN | 1u << VERB_KILL | 1u << VERB_ISOLATE | 1u << VERB_CUT)
 
 #define UNKNOWN_LEVELS "levels" /* the ID of all unknowns about guessed levels */
+#define UNKNOWN_NAMED_LEVELS "named-levels" /* the same where names support the guess */
 /* joins a service and its key in the ID of an unknown about a fact without an effect */
 #define UNKNOWN_STATED "-stated-"
 /* these follow the name of a service in the IDs about its deciding vote, and its unread settings */

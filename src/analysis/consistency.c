@@ -37,12 +37,12 @@ static bool shared_domains_match(const struct analysis *a, const struct placemen
 		for (uint16_t i = 0; i < f->n; i++) {
 			bool covered = f->coverage[(size_t)c * f->n + i];
 
-			agrees &= covered == place_covers(m, shared[c], places[i]);
+			agrees &= covered == place_covers_all_leaves(m, shared[c], places[i]);
 			cells += covered;
 		}
 	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
 		for (uint16_t i = 0; !is_network(m, p) && i < f->n; i++)
-			cells -= place_covers(m, p, places[i]);
+			cells -= place_covers_all_leaves(m, p, places[i]);
 	return agrees && !cells;
 }
 

@@ -9,8 +9,8 @@
 #include "check/check_p.h"
 #include "model/level_names.h"
 #include "model/names.h"
-#include "model/short_branches.h"
 #include "output/words/phrases.h"
+#include "output/words/topology_assumptions.h"
 
 struct assumption_search {
 	const struct assuming_check *check;
@@ -282,47 +282,6 @@ static void mark_minor_assumptions(const struct assumption_search *s, size_t fir
 	}
 }
 
-/* ---- the topology ---- */
-
-/* Says how the branches that skip a level were read. */
-static void assume_skipped_level(struct assumption_search *s, uint8_t level)
-{
-	CLEANUP(vec_release) domain_list hidden = {0};
-
-	for (domain_id d = 1; d < s->m->ndomains; d++)
-		if (s->m->domains[d].level == level && place_written(s->m, d) == d + 1)
-			vec_push(&hidden, d);
-	if (!hidden.len)
-		return;
-	const char *text = TEXT(s->arena, sb_add_skipped_level, s->m, &hidden);
-	const char *as_places = TEXT(s->arena, sb_add_spelling_as_places, s->m, &hidden);
-
-	vec_push(s->all,
-	         (struct stated_assumption){
-				 "short-branch", NO_SERVICE,
-				 .before = TEXT(s->arena, sb_add_clean, text, strlen(text)), .name = "",
-				 .after = "", .fix = *as_places ? as_places : NULL, .shows_fix = *as_places});
-}
-
-/* Says at which level the items of a short branch stayed, if their names don't tell it. */
-static void assume_unmoved_items(struct assumption_search *s, uint8_t level)
-{
-	CLEANUP(vec_release) domain_list items = {0};
-
-	for (domain_id d = 1; d < s->m->ndomains; d++)
-		if (s->m->domains[d].level == level && s->m->domains[d].has_guessed_level &&
-		    domain_is_bare(s->m, d))
-			vec_push(&items, d);
-	if (!items.len)
-		return;
-	const char *text = TEXT(s->arena, sb_add_levels_as_read, s->m, &items);
-
-	vec_push(s->all,
-	         (struct stated_assumption){"short-branch", NO_SERVICE,
-	                                    .before = TEXT(s->arena, sb_add_clean, text, strlen(text)),
-	                                    .name = "", .after = ""});
-}
-
 void assumptions_of_results(const struct assuming_check *check, struct arena *arena,
                             assumption_list *ret)
 {
@@ -331,10 +290,7 @@ void assumptions_of_results(const struct assuming_check *check, struct arena *ar
 	struct assumption_search s = {check, m, matters, .arena = arena, .all = ret};
 
 	list_relied_on(check->results, check->a, check->counts_any_pause, &s.relied_on);
-	for (uint8_t level = 1; level < m->nlevels; level++) {
-		assume_skipped_level(&s, level);
-		assume_unmoved_items(&s, level);
-	}
+	assumptions_add_topology(m, NULL, arena, ret);
 	assume_recoveries(&s);
 	const size_t first = ret->len;
 

@@ -524,7 +524,7 @@ static void release_loader(struct loader *l)
 	include_root_free(l->include_root);
 	release_systems(l);
 	free_all(l->apart_rules.at, l->rule_attempts.at, l->wrong_shapes.at, l->unknown_services.at,
-	         l->unknown_keys.at, l->leftovers.at, l->named_as_places.at);
+	         l->unknown_keys.at, l->leftovers.at, l->stated_levels.at);
 	table_release(&l->referrers);
 	release_cached_exports(l);
 	arena_release(&l->arena);

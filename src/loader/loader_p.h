@@ -137,7 +137,12 @@ struct loader {
 	struct src_pos first_at_level[MAX_LEVELS + 2];
 	const struct model
 		*reviewed;               /* an earlier load, with the `evidence` for each domain; or NULL */
-	domain_list named_as_places; /* domains to which a replica gives a wider level: {zone: fra} */
+	/* domains to which a replica gives another level than they got: {zone: fra} */
+	VEC(struct stated_level {
+		domain_id domain;
+		uint8_t level;
+	})
+	stated_levels;
 	VEC(struct shared_draft) shared;
 	VEC(struct load_entry) load_entries;
 	struct load_entry load_entry; /* for the attributes that are being read */

@@ -62,7 +62,7 @@ static uint8_t level_of_word(const struct model *m, const char *word, size_t len
 		return 0;
 	if (level || len != strlen("hostname") || ascii_ncasecmp(word, "hostname", len))
 		return (uint8_t)level;
-	const unsigned machines = level_meant(m, "node", strlen("node"));
+	const unsigned machines = levels_of_machines(m).machine;
 
 	return machines && m->level_count[machines] ? (uint8_t)machines : lowest_named_level(m);
 }

@@ -264,14 +264,19 @@ void reading_list_names(level_reading reading, const char *ret[USUAL_LEVELS])
 		ret[reading >> i & 1 ? used++ : unused++] = usual_levels[i];
 }
 
+bool reading_fits_depth(const struct model *m, level_reading reading)
+{
+	return m->default_levels && m->ndomains > 1 &&
+	       __builtin_popcount(reading) == model_lowest_level(m);
+}
+
 bool reading_fits_topology(const struct model *m, level_reading reading)
 {
-	domain_id path[MAX_LEVELS + 1];
 	const uint32_t depth = (uint32_t)__builtin_popcount(reading);
 	const char *names[USUAL_LEVELS];
 	bool differs = false;
 
-	if (!m->default_levels || depth != levels_deepest_path(m, path))
+	if (!reading_fits_depth(m, reading))
 		return false;
 	reading_list_names(reading, names);
 	for (unsigned level = 1; level <= depth; level++) {
@@ -305,18 +310,21 @@ uint8_t level_in_reading(const struct model *m, level_reading reading, uint8_t l
 	return other ? other : level;
 }
 
-bool reading_fits_file(const struct model *m, level_reading reading)
+static bool reading_has_used_levels(const struct model *m, level_reading reading)
 {
 	bool used[MAX_LEVELS + 1] = {false};
 
-	if (!reading_fits_topology(m, reading))
-		return false;
 	find_used_levels(m, used);
 	for (unsigned level = 1; level <= m->nlevels; level++)
 		if (used[level] && m->level_count[level] &&
 		    !find_in_reading(reading, level_label(m, level)))
 			return false;
 	return true;
+}
+
+bool reading_fits_file(const struct model *m, level_reading reading)
+{
+	return reading_fits_topology(m, reading) && reading_has_used_levels(m, reading);
 }
 
 /* Returns by how many steps a reading widens the levels that the file refers to, in all. */
@@ -347,4 +355,28 @@ level_reading levels_widest_reading(const struct model *m)
 		most = steps;
 	}
 	return widest;
+}
+
+bool levels_rest_on_names(const struct model *m)
+{
+	for (level_reading reading = 1; reading < LEVEL_READINGS; reading++)
+		if (reading_fits_depth(m, reading) && !reading_fits_topology(m, reading) &&
+		    reading_has_used_levels(m, reading) && count_widening(m, reading) > 0)
+			return true;
+	return false;
+}
+
+void sb_add_level_examples(struct strbuf *sb, const struct model *m, const char *const *names)
+{
+	domain_id path[MAX_LEVELS + 1];
+	const uint32_t depth = levels_deepest_path(m, path);
+
+	for (uint32_t i = 0; i < depth; i++)
+		sb_addf(sb, "%s%s %s", i ? " > " : "", names[i], place_name(m, path[i + 1]));
+}
+
+void sb_add_guessed_levels(struct strbuf *sb, const struct model *m)
+{
+	sb_add(sb, "the levels are ");
+	sb_add_level_examples(sb, m, m->levels);
 }

@@ -141,13 +141,51 @@ unsigned level_of_system(const struct model *m, const char *name)
 	return zones > 1 && level_has_unknown_kind(m, zones - 1) ? zones - 1 : 0;
 }
 
-unsigned level_of_all_machines(const struct model *m)
-{
-	const unsigned last = m->nlevels;
+/* ---- machines ---- */
 
-	for (unsigned level = 1; level <= last; level++)
-		if (level_means(m, level, "node") || names_machine(level_label(m, level)))
-			return level;
+static bool names_disk(const char *name)
+{
+	static const char *const disks[] = {"drive", "disk",  "osd",    "device", "ssd",   "hdd",
+	                                    "nvme",  "store", "volume", "lun",    "brick", NULL};
+
+	return is_one_of(name, disks);
+}
+
+/* Returns whether the domains of a level below that of hosts are machines of their own. */
+static bool is_level_of_guests(const struct model *m, unsigned level)
+{
+	static const char *const guests[] = {"guest", "virtual-machine", "container", "lxc", NULL};
+	static const char *const hypervisors[] = {"hypervisor", "esxi", NULL};
+
+	return level_means(m, level, "node") || is_one_of(level_label(m, level), guests) ||
+	       is_one_of(level_label(m, level - 1), hypervisors);
+}
+
+struct machine_levels levels_of_machines(const struct model *m)
+{
+	uint8_t level = 1;
+
+	while (level <= m->nlevels && !level_means(m, level, "node") &&
+	       !names_machine(level_label(m, level)))
+		level++;
+	if (level > m->nlevels)
+		return (struct machine_levels){0};
+	struct machine_levels ret = {level, level, level};
+
+	while (!m->default_levels && ++level <= m->nlevels && !names_disk(level_label(m, level))) {
+		ret.last = level;
+		if (is_level_of_guests(m, level))
+			ret.machine = level;
+	}
+	return ret;
+}
+
+unsigned level_of_list_items(const struct model *m)
+{
+	const unsigned named = levels_of_machines(m).last, last = m->nlevels;
+
+	if (named)
+		return named;
 	return last > 1 && level_has_unknown_kind(m, last) && !level_means(m, last - 1, "region") ?
 	           last :
 	           0;
@@ -155,19 +193,17 @@ unsigned level_of_all_machines(const struct model *m)
 
 domain_id domain_machine(const struct model *m, domain_id d)
 {
-	const unsigned machines = level_meant(m, "node", 4);
+	const unsigned machines = levels_of_machines(m).machine;
 
 	return machines && m->domains[d].level > machines ? domain_at_level(m, d, machines) : d;
 }
 
 bool domain_is_machine_or_part(const struct model *m, domain_id d)
 {
-	const unsigned level = m->domains[d].level, machines = level_meant(m, "node", 4);
+	const unsigned level = m->domains[d].level, machines = levels_of_machines(m).host;
 
 	if (!level || machines)
 		return level && level >= machines;
-	if (names_machine(level_label(m, level)))
-		return true;
 	if (level < m->nlevels && m->level_count[level + 1])
 		return false;
 	return level > 1 && !domain_has_children(m, d) && !has_usual_name(level_label(m, level)) &&
@@ -185,11 +221,12 @@ bool domain_is_bare(const struct model *m, domain_id d)
 
 bool domain_is_disk(const struct model *m, domain_id d)
 {
-	static const char *const disks[] = {"drive", "disk", "osd", "device", "ssd", "hdd", "nvme", NULL};
 	const unsigned level = m->domains[d].level;
 
-	return level && (domain_machine(m, d) != d || is_one_of(level_label(m, level), disks));
+	return level && (domain_machine(m, d) != d || names_disk(level_label(m, level)));
 }
+
+/* ---- other uses of the names ---- */
 
 const char *level_name_for_network(const struct model *m, uint8_t level)
 {

@@ -77,9 +77,9 @@ static domain_id find_similar_name(const struct model *m, const char *name, size
 	domain_id found = NO_DOMAIN;
 
 	for (domain_id d = 1; d < m->ndomains && found != ROOT; d++)
-		if (m->domains[d].level == m->nlevels &&
-		    (number ? has_number(name, len, place_name(m, d)) :
-		              !address && is_same_host(name, len, place_name(m, d))))
+		if (number ?
+		        m->domains[d].level == m->nlevels && has_number(name, len, place_name(m, d)) :
+		        !address && !m->domains[d].is_hidden && is_same_host(name, len, place_name(m, d)))
 			found = add_found(found, d);
 	return found;
 }

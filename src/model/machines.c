@@ -186,7 +186,7 @@ void machines_claim(struct machines *k, uint32_t service, domain_id domain)
 
 void machines_count_disks(struct machines *k)
 {
-	unsigned level = level_meant(k->m, "node", 4);
+	unsigned level = levels_of_machines(k->m).machine;
 
 	for (domain_id d = 1; level && d < k->m->ndomains; d++)
 		CSR_EACH(i, &k->systems_on, d)
@@ -254,7 +254,7 @@ enum machine_use *machine_uses(const struct machines *k, uint32_t service)
 		                                                MACHINE_OF_OTHERS;
 	if (!k->added.len)
 		return uses;
-	unsigned level = level_meant(k->m, "node", 4);
+	unsigned level = levels_of_machines(k->m).machine;
 	CLEANUP(free_pointer) bool *on_machines = find_neighbors(k, service, level);
 	VEC_EACH(a, &k->added) {
 		domain_id machine = machine_around(k->m, a->domain, level);

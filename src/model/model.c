@@ -217,3 +217,13 @@ uint32_t model_count_own_services(const struct model *m)
 		n--;
 	return n;
 }
+
+bool place_covers_all_leaves(const struct model *m, place_id p, domain_id d)
+{
+	if (d == ROOT) /* where only an external service is */
+		return place_covers(m, p, d);
+	for (domain_id leaf = d; leaf < m->domains[d].end; leaf++)
+		if (!domain_has_children(m, leaf) && !place_covers(m, p, leaf))
+			return false;
+	return true;
+}

@@ -7,6 +7,14 @@
 #include "model/names.h"
 #include "model/topology.h"
 
+/* Returns whether another word follows a number at once. One letter is part of the number: az1a. */
+static bool continues_after_number(const char *number)
+{
+	const char *rest = number + strspn(number, "0123456789");
+
+	return ascii_is_letter(rest[0]) && ascii_is_letter(rest[1]);
+}
+
 /* Returns whether a name contains a word: "rack" is in eu-rack-7 and Rack7, but not in tracker. */
 static bool has_word(const char *name, const char *word)
 {
@@ -14,7 +22,7 @@ static bool has_word(const char *name, const char *word)
 
 	for (const char *at = name; len && *at; at++)
 		if (!ascii_ncasecmp(at, word, len) && (at == name || !ascii_is_letter(at[-1])) &&
-		    !ascii_is_letter(at[len]))
+		    !ascii_is_letter(at[len]) && !continues_after_number(at + len))
 			return true;
 	return false;
 }
@@ -29,7 +37,7 @@ static bool is_cloud_zone(const char *name)
 	       ascii_is_letter(name[len - 1]) && ascii_is_digit(name[digit]);
 }
 
-bool name_is_cloud_region(const char *name)
+static bool has_direction(const char *name)
 {
 	static const char *const directions[] = {"east",      "west",      "north",
 	                                         "south",     "central",   "northeast",
@@ -38,8 +46,19 @@ bool name_is_cloud_region(const char *name)
 
 	ARRAY_EACH(direction, directions, rest ? COUNT_OF(directions) : 0)
 		if (has_word(rest, *direction))
-			return ascii_is_digit(name[strlen(name) - 1]);
+			return true;
 	return false;
+}
+
+bool name_is_cloud_region(const char *name)
+{
+	return has_direction(name) && ascii_is_digit(name[strlen(name) - 1]);
+}
+
+bool name_is_cloud_zone(const char *name)
+{
+	return has_direction(name) && is_cloud_zone(name) &&
+	       strcspn(name, "0123456789") + 3 >= strlen(name);
 }
 
 bool name_is_numbered_rack(const char *name)

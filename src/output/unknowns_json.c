@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "model/assumed_setting.h"
+#include "output/words/topology_assumptions.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
@@ -24,18 +25,25 @@ void json_assumed_setting(struct json *j, const struct unknown *u)
 	json_add(j, "]");
 }
 
-void json_assumes(struct json *j, const struct model *m, const struct answer_basis *basis)
+void json_assumes(struct json *j, const struct model *m, const struct answer_basis *basis,
+                  const struct step *approved)
 {
 	CLEANUP(vec_release) unknown_list assumed = {0};
+	CLEANUP(vec_release) assumption_list readings = {0};
+	CLEANUP(arena_release) struct arena arena = {0};
 
 	VEC_EACH(d, &basis->doubts.about)
 		if ((*d)->assumes)
 			vec_push(&assumed, *d);
 	VEC_EACH(d, &basis->assumptions)
 		vec_push(&assumed, *d);
-	if (!assumed.len)
+	if (approved)
+		assumptions_add_topology(m, approved, &arena, &readings);
+	if (!assumed.len && !readings.len)
 		return;
 	json_open_array(j, "assumes");
+	VEC_EACH(reading, &readings)
+		json_add(j, "{text: %s}", reading->before);
 	VEC_EACH(d, &assumed) {
 		json_add(j, "{service: %s, text: %s, fix: ?%s", service_name(m, *d), (*d)->assumes,
 		         (*d)->fix);
@@ -90,7 +98,7 @@ void json_unknowns_of_steps(struct json *j, const struct state *s)
 
 	answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
 	json_add(j, "planned: ?!%d", model_find_saved_plan(m) != NULL);
-	json_assumes(j, m, &basis);
+	json_assumes(j, m, &basis, NULL);
 	if (basis.doubts.about.len)
 		json_unknowns(j, m, &basis.doubts.about);
 }

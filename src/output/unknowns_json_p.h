@@ -10,7 +10,8 @@
 /* Writes the members about the setting of an unknown, which must have one. */
 void json_assumed_setting(struct json *j, const struct unknown *u);
 /* Writes the member `assumes`, if the unknown is about what a system assumes. */
-void json_assumes(struct json *j, const struct model *m, const struct answer_basis *basis);
+void json_assumes(struct json *j, const struct model *m, const struct answer_basis *basis,
+                  const struct step *approved);
 /* Writes the member `doubts`: the `deciding` unknowns, one for each ID, and then the others. */
 void json_unknowns(struct json *j, const struct model *m, const unknown_list *deciding);
 

@@ -22,6 +22,7 @@ params:
     least: 1
   readers:                        # replicas that a read needs: all but the parity, and at least half
     default: $((max(voters * $drives_in_set - $set_size + $data, (voters * $drives_in_set + 1) / 2) + $drives_in_set - 1) / $drives_in_set)
+    least: $((max(voters * $drives_in_set - $set_size + $data, (voters * $drives_in_set + 1) / 2) + $drives_in_set - 1) / $drives_in_set)
   replication_factor: "$(voters > 16 ? 16 : voters)" # with more drives, they are divided into the largest equal sets of up to 16
   optimize:                       # MINIO_STORAGE_CLASS_OPTIMIZE: is parity raised if drives are offline?
     default: availability

@@ -55,7 +55,7 @@ assumes:
     setting: pause
     expect: ["false", absent]
     other: ["true"]
-    else: {failover: operator}
+    else: {failover: operator, frozen: failsafe}
     effect: nothing replaces a failed primary until somebody runs 'patronictl resume'
     source: "patroni/patroni docs/pause.rst"
 role_names: {sync: voter, quorum: voter, potential: voter, async: standby}

@@ -306,6 +306,9 @@
 - systems: [mysql-group-replication]
   source: "MySQL 8.4 manual, Exit Action; read 2026-12"
   with: {group_replication_unreachable_majority_timeout: "[1-9]*"}
+  doubts:
+    group_replication_unreachable_majority_timeout: {says: makes members without a majority leave the group,
+      if: the partition outlasted it on every side, during: [join], fix: "bootstrap the group again if no member is ONLINE"}
   effects:
     group_replication_exit_state_action: {READ_ONLY: {}, ABORT_SERVER OFFLINE_MODE: {stale: none}}
 - systems: [mysql-group-replication]

@@ -160,13 +160,15 @@
           3      all of minio-3  objects and archive
           4      all of minio-4  objects and archive
 
-          then:     each batch  copy the missed writes of objects:
-                                  mc admin heal -r ALIAS
-                                copy the missed writes of archive:
-                                  mc admin heal -r ALIAS
-                                copy the missed writes of sets: mc admin heal -r ALIAS
-                    let the replicas of each batch catch up before the next one
-          assumes:  for objects and archive, all its servers are in one pool; --verbose has 1 more
+          then:         each batch  copy the missed writes of objects:
+                                      mc admin heal -r ALIAS
+                                    copy the missed writes of archive:
+                                      mc admin heal -r ALIAS
+                                    copy the missed writes of sets:
+                                      mc admin heal -r ALIAS
+                        let the replicas of each batch catch up before the next one
+          not checked:  the replicas on minio-1, minio-2, minio-3 and minio-4, which are in no drive; add --level node
+          assumes:      for objects and archive, all its servers are in one pool; --verbose has 1 more
     - run: batches ../shop/input.yaml --level shared
       exit: 0
       stdout: |

@@ -95,6 +95,9 @@ struct batches {
 	uint32_t nundrainable;
 	const place_id *untried; /* if `undecided`: domains without a result */
 	uint32_t nuntried;
+	/* domains with a replica that are wider than the level, so that no batch has them */
+	const place_id *too_wide;
+	uint32_t ntoo_wide;
 	uint32_t domains;         /* number of domains of the level */
 	const place_id *down;     /* [down_at_start] domains that were down or drained at the start */
 	uint32_t down_at_start;

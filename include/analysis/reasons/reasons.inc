@@ -122,6 +122,7 @@ REASON(WAIT_FOR_IN_SYNC, "{have} [replica waits|replicas wait] to start until ev
        "in sync is back, {or operator} starts {the shard} with 'accept'")
 REASON(STOPPED, "{have} [replica is|replicas are] out of sync or stopped, although the "
        "[machine is|machines are] up")
+REASON(LAST_GUEST, "its replica on {place} may be in any {level} there, and none is up")
 REASON(PAUSED, "{have} member[|s] paused because [it sees|they see] too few of the others")
 REASON(EMPTY_FOR_NEED,
        "{have} [replica is|replicas are] new and empty while {dependency} is {not writable}")

@@ -153,6 +153,7 @@ struct shard_cursor {
 
 /* Sets `places`, `nplaces` and `index_of`. */
 void list_level_places(struct batch_planner *p);
+void list_too_wide_places(const struct batch_planner *p, struct batches *ret);
 /* Sets `leaders`. Needs `traits` and `containing`. */
 void count_leaders(struct batch_planner *p);
 /*

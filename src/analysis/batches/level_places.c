@@ -1,6 +1,7 @@
 /* level_places - lists the places of a level that batches consist of, and their shards */
 #include "analysis/analysis_p.h"
 #include "analysis/batches/batches_p.h"
+#include "model/level_names.h"
 
 void list_level_places(struct batch_planner *p)
 {
@@ -19,6 +20,32 @@ void list_level_places(struct batch_planner *p)
 		p->index_of[d] = p->nplaces;
 		p->places[p->nplaces++] = d;
 	}
+}
+
+/* Returns whether a domain has a replica whose machine isn't left to a provider. */
+static bool has_self_hosted_replica(const struct model *m, domain_id d)
+{
+	const struct shards_on *on = model_shards_on(m);
+
+	for (uint32_t i = on->first[d]; i < on->first[d + 1]; i++)
+		if (!m->services[service_owner(m, model_service_of(m, on->shards[i]))].regional)
+			return true;
+	return false;
+}
+
+void list_too_wide_places(const struct batch_planner *p, struct batches *ret)
+{
+	const struct model *m = p->m;
+	CLEANUP(vec_release) place_list found = {0};
+
+	for (domain_id d = 1; d < m->ndomains && p->q->level != LEVEL_SHARED; d++) {
+		const bool is_exact = !domain_has_children(m, d) || domain_is_machine_or_part(m, d);
+
+		if (m->domains[d].level < p->q->level && is_exact && has_self_hosted_replica(m, d))
+			vec_push(&found, d);
+	}
+	ret->too_wide = ARENA_COPY(&ret->arena, &found);
+	ret->ntoo_wide = (uint32_t)found.len;
 }
 
 uint32_t list_containing_places(const struct batch_planner *p, domain_id d, uint32_t *ret)

@@ -2,6 +2,7 @@
 #include "analysis/reasons/reasons_p.h"
 
 #include "model/assumed_setting.h"
+#include "model/level_names.h"
 #include "model/unknowns.h"
 
 /* ---- requests ---- */
@@ -136,6 +137,30 @@ static void list_stop_of_reads(struct reason_list *list, const struct shard_snap
 		add_reason(list, REASON_WRITES_CONTINUE);
 }
 
+/* Returns whether a host only counts as down because all of its guests are. */
+static bool has_failed_with_guests(const struct model *m, const struct state *s, domain_id host)
+{
+	if (!domain_has_children(m, host) || !state_gone(s, host) ||
+	    !domain_is_machine_or_part(m, host))
+		return false;
+	for (domain_id d = host; d != ROOT; d = m->domains[d].parent)
+		if (state_mark(s, d) != MARK_NONE)
+			return false;
+	return state_mark(s, host + 1) != MARK_NONE;
+}
+
+static void list_last_guest(struct reason_list *list, const struct state *s)
+{
+	const struct model *m = list->why->model;
+
+	ARRAY_EACH(place, shard_places(m, list->why->shard), shard_size(m, list->why->shard))
+		if (has_failed_with_guests(m, s, *place)) {
+			add_reason(list, REASON_LAST_GUEST, .place = *place,
+			           .level = m->domains[*place + 1].level);
+			return;
+		}
+}
+
 void reasons_for_problem(struct reason_list *list, const struct state *s,
                          const struct shard_snapshot *now)
 {
@@ -161,6 +186,7 @@ void reasons_for_problem(struct reason_list *list, const struct state *s,
 		list_worst_placement(list, s, &now->quorum);
 	if (has_waiting_replicas(list->why))
 		list_waiting_replicas(list);
+	list_last_guest(list, s);
 	list_former_members(list);
 	list_empty_replicas(list);
 	list_paused_members(list);

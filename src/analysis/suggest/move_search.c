@@ -556,7 +556,7 @@ void find_moves(const struct move_question *q, struct move_result *ret)
 	                        .m = &q->destinations->topology->model,
 	                        .n = q->checkers->full->n,
 	                        .max_placements = q->max_placements};
-	s.machines = (uint8_t)level_meant(s.m, "node", 4);
+	s.machines = levels_of_machines(s.m).machine;
 	size_t levels = s.m->nlevels + 1ul;
 	uint16_t nmust_leave = 0;
 

@@ -279,6 +279,74 @@ static void try_unknown_machines(struct analysis *a, uint32_t service, uncertain
 	}
 }
 
+/* The dependencies of a service that can be on any machine in their domains. */
+struct vague_needs {
+	unknown_list unknowns;
+	enum target missed; /* or TARGETS */
+};
+
+/* Replays a failure with these replicas where it hurts most. Returns true if a target is missed. */
+static bool try_with_needs_at_worst(struct failure_sequence *q)
+{
+	struct vague_needs *x = q->context;
+	CLEANUP(vec_release) read_actions kills = {0};
+	struct interpreter r;
+
+	VEC_EACH(failure, &q->failed)
+		vec_push(&kills, action_on(VERB_KILL, failure->place, NO_PLACE));
+	interpreter_begin_for(&r, q->state, &(struct step){kills.at, (uint32_t)kills.len}, &x->unknowns,
+	                      READ_PLAUSIBLY);
+	struct state *then = interpreter_replay(&r, q->state, state_position(q->state), NULL);
+
+	x->missed = find_missed_target(q, then);
+	state_free(then);
+	interpreter_end(&r);
+	return x->missed != TARGETS;
+}
+
+/* Returns whether a shared domain of the requirement has part of the domain of a replica. */
+static bool may_hit_vague_replica(struct analysis *a, uint32_t service,
+                                  const struct survive_requirement *requirement)
+{
+	CLEANUP(vec_release) vague_class_list classes = {0};
+
+	SURVIVE_TERMS_EACH(term, requirement) {
+		if (term->level == LEVEL_SHARED)
+			list_vague_classes(a, service, term->level, &classes);
+		if (classes.len)
+			return true;
+	}
+	return may_lose_vague_supply(a, &a->model->services[service], requirement);
+}
+
+/* Adds a requirement if the replicas of a dependency on wider domains can make it fail. */
+static void try_vague_needs(struct analysis *a, uint32_t service, const service_list *needed,
+                            const struct survive_requirement *requirement,
+                            uncertain_requirements *ret)
+{
+	struct vague_needs x = {.missed = TARGETS};
+	struct failure_sequence q = {.a = a,
+	                             .service = service,
+	                             .requirement = requirement,
+	                             .visit = try_with_needs_at_worst,
+	                             .context = &x};
+
+	VEC_EACH(other, needed) {
+		const struct unknown *u = service_unknown_machines(a->model, *other);
+
+		if (u && *other != service && may_hit_vague_replica(a, *other, requirement))
+			vec_push(&x.unknowns, u);
+	}
+	if (x.unknowns.len)
+		simulate_sequence(&q);
+	if (q.gave_up && x.missed == TARGETS)
+		x.missed = first_target(requirement);
+	if (x.missed != TARGETS)
+		vec_push(ret, (struct uncertain_requirement){*x.unknowns.at, service, requirement,
+		                                             .target = x.missed});
+	vec_free(&x.unknowns);
+}
+
 static void try_vague_places(struct unlocated_trial *x, struct analysis *a, uint32_t service,
                              uncertain_requirements *ret)
 {
@@ -287,6 +355,9 @@ static void try_vague_places(struct unlocated_trial *x, struct analysis *a, uint
 	x->bare = NULL;
 	try_service(x, a, service, ret);
 	try_unknown_machines(a, service, ret);
+	ARRAY_EACH(requirement, a->model->services[service].survive,
+	           a->model->services[service].nsurvive)
+		try_vague_needs(a, service, &x->needed, requirement, ret);
 	VEC_EACH(other, &x->needed)
 		if (!x->bare)
 			x->bare = find_bare_replica(a->model, *other);

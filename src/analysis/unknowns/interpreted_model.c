@@ -48,7 +48,7 @@ static void add_machines_of_shard(const struct model *m, uint32_t shard, unsigne
 static void add_machines_of(const struct model *m, uint32_t service, bool *seen, member_places *ret)
 {
 	const struct service *sv = &m->services[service];
-	const unsigned machine_level = level_meant(m, "node", 4);
+	const unsigned machine_level = levels_of_machines(m).machine;
 
 	for (uint32_t i = 0; i < sv->nshards && ret->len < MAX_REPLICAS; i++)
 		add_machines_of_shard(m, sv->first_shard + i, machine_level, seen, ret);

@@ -96,14 +96,36 @@ static bool is_identified_as(struct loader *l, const struct service *dependent, 
 	       (text_is_same_word(name, p->service.text) || text_is_same_word(name, qualified));
 }
 
+/* Says that only its name makes a dependency the optional part of a product. */
+static void assume_part_by_name(struct loader *l, const struct service *s,
+                                const struct system *system, const struct need *need)
+{
+	struct model *m = l->builder.model;
+	const char *name = str_text(m->strings, l->services.at[need->service].name);
+	struct unknown d = system_unknown(l, system, (uint32_t)(s - l->services.at), "named-part");
+
+	d.interpretation = INTERPRET_VITAL;
+	d.assumes = arena_printf(&m->arena, "it keeps running without %s, judging by that name", name);
+	d.fix = arena_printf(&m->arena, "write 'needs: {%s: %s}', or 'down' if it stops", name,
+	                     need_mode_names[need->mode]);
+	d.need.service = need->service;
+	d.pos = s->pos;
+	vec_push(&l->unknowns, d);
+}
+
 /* Gives plain dependencies that are the optional part of a product the mode of its premise. */
-static void set_modes_of_parts(struct loader *l, struct service *s, const struct system_premise *p)
+static void set_modes_of_parts(struct loader *l, struct service *s, const struct system *system,
+                               const struct system_premise *p)
 {
 	if (!p->service.text || *p->text.text || !has_system_of(l, s, p))
 		return;
-	ARRAY_EACH(need, s->needs, s->nneeds)
-		if (need->is_plain && need->mode == NEED_PASS && is_identified_as(l, s, need->service, p))
-			need->mode = need->advised = premise_mode(p);
+	ARRAY_EACH(need, s->needs, s->nneeds) {
+		if (!need->is_plain || need->mode != NEED_PASS || !is_identified_as(l, s, need->service, p))
+			continue;
+		need->mode = need->advised = premise_mode(p);
+		if (!facts_of(l, need->service)->serves_as)
+			assume_part_by_name(l, s, system, need);
+	}
 }
 
 /*
@@ -165,7 +187,7 @@ static void set_modes(struct loader *l, struct service *s, const struct system *
 
 		if (need && need->is_plain && is_whole_dependency(need) && premise_mode(p) != NEED_DOWN)
 			need->mode = need->advised = premise_mode(p);
-		set_modes_of_parts(l, s, p);
+		set_modes_of_parts(l, s, system, p);
 		if (p->is_of_readers)
 			need_only_reads(l, s);
 	}

@@ -1,10 +1,15 @@
-/* branch_levels - decides the level of each domain in a branch that is shorter than `levels` */
+/*
+ * branch_levels - decides the level of each domain in a branch that is shorter than `levels`
+ *
+ * What a replica states comes first. Then the shape decides: an item of a list is a machine, and a
+ * key is one level below its parent. Only a whole name holds an item up. Part of a name can only
+ * move a domain down, which passes less.
+ */
 #include <string.h>
 
 #include "base/ascii.h"
 #include "base/text.h"
 #include "loader/sections/short_branches_p.h"
-#include "model/guessed_levels.h"
 #include "model/level_names.h"
 #include "model/names.h"
 #include "model/telling_names.h"
@@ -13,6 +18,7 @@ struct level_decision {
 	struct model written; /* a view of the builder, in which depth is level */
 	uint8_t *heights;     /* [domain] the number of levels inside it */
 	uint8_t *levels;      /* [domain] the result */
+	uint8_t *numbered;    /* [domain] see level_of_numbered_children() */
 	uint8_t last;         /* the narrowest level that a domain can get */
 	uint8_t machines;     /* the level of machines; `last` if the file doesn't name one */
 	bool has_machine_level;
@@ -90,14 +96,6 @@ static uint8_t level_of_scheme(const struct level_decision *x, uint64_t hash)
 	return found;
 }
 
-/* Returns the only level at which other domains are named in the same way, or 0. */
-static uint8_t level_of_namesakes(struct level_decision *x, domain_id d)
-{
-	const uint8_t level = level_of_scheme(x, hash_scheme(x, d, false));
-
-	return level ? level : level_of_scheme(x, hash_scheme(x, d, true));
-}
-
 static bool is_named_as_rack(const struct model *m, domain_id d)
 {
 	return name_is_numbered(place_name(m, d), "r") || domain_is_named_for_level(m, d, "cab") ||
@@ -123,53 +121,104 @@ static uint8_t level_in_name(const struct level_decision *x, domain_id d, uint8_
 	return 0;
 }
 
-/* Returns whether a name stands for a place with machines, whichever levels the file has. */
-static bool is_named_as_place(const struct model *m, domain_id d)
+/* Returns the level of a domain whose name says that it is a machine, or 0. */
+static uint8_t level_as_machine(const struct level_decision *x, domain_id d, uint8_t next)
 {
-	const char *name = place_name(m, d);
+	const uint8_t hosts = levels_of_machines(&x->written).host;
 
-	for (size_t i = 0; i < USUAL_LEVELS - 1; i++)
-		if (domain_is_named_for_level(m, d, usual_levels[i]))
-			return true;
-	return name_is_cloud_region(name);
+	if (!domain_is_named_as_machine(&x->written, d))
+		return 0;
+	if (!hosts || x->written.domains[d].is_list_item)
+		return x->machines;
+	return MIN(MAX(next, hosts), x->machines);
 }
 
-/* Returns whether a name such as server-room stands for several machines. */
-static bool is_named_as_group(const struct model *m, domain_id d)
+/* Returns the length of a name without the number at its end. */
+static size_t length_before_number(const char *name)
 {
-	static const char *const groups[] = {"room",    "hall", "closet", "farm",
-	                                     "cluster", "pool", "group"};
+	size_t len = strlen(name);
 
-	ARRAY_EACH(group, groups, COUNT_OF(groups))
-		if (domain_is_named_for_level(m, d, *group))
-			return true;
-	return false;
+	while (len && ascii_is_digit(name[len - 1]))
+		len--;
+	return len;
+}
+
+/* Returns the level whose word comes right before the final number of a name, or 0. */
+static uint8_t level_before_number(const struct model *m, const char *name)
+{
+	size_t end = length_before_number(name);
+
+	if (!end || !name[end])
+		return 0;
+	end -= name[end - 1] == '-' || name[end - 1] == '_';
+	size_t start = end;
+
+	while (start && ascii_is_letter(name[start - 1]))
+		start--;
+	return (uint8_t)level_meant(m, name + start, end - start);
+}
+
+/* Returns the level of a domain's children if they count its places, as euw1-az1 does, or 0. */
+static uint8_t level_of_numbered_children(const struct model *m, domain_id parent)
+{
+	const char *first = place_name(m, parent + 1);
+	const size_t len = length_before_number(first);
+
+	for (domain_id d = parent + 1; d < m->domains[parent].end; d = m->domains[d].end)
+		if (length_before_number(place_name(m, d)) != len || strncmp(place_name(m, d), first, len))
+			return 0;
+	return m->domains[parent].end > parent + 2 ? level_before_number(m, first) : 0;
+}
+
+/* Returns the level that a name tells as a whole, or 0: rack-9 is a rack, but web1-rack9 isn't. */
+static uint8_t level_of_whole_name(struct level_decision *x, domain_id d, uint8_t next)
+{
+	const struct model *m = &x->written;
+	const uint8_t of_namesakes = level_of_scheme(x, hash_scheme(x, d, false));
+
+	if (of_namesakes)
+		return of_namesakes;
+	if (name_is_cloud_zone(place_name(m, d)))
+		return next;
+	if (next == level_meant(m, "az", strlen("az")) && is_lettered(x, d))
+		return next;
+	const char *word = sb_text(&x->scheme) + strspn(sb_text(&x->scheme), "^-");
+	const size_t len = strcspn(word, "-_#@");
+
+	if (word[len + strspn(word + len, "-_#@")])
+		return 0;
+	if (is_named_as_rack(m, d))
+		return (uint8_t)level_meant(m, "rack", strlen("rack"));
+	const uint8_t named = (uint8_t)level_named(m, word, len);
+	const uint8_t of_machine = level_as_machine(x, d, next);
+
+	return of_machine && !named ? of_machine : (uint8_t)level_meant(m, word, len);
 }
 
 /* Returns the level that the name of a domain tells, or 0. `next` is the one below its parent. */
 static uint8_t level_told_by_name(struct level_decision *x, domain_id d, uint8_t next)
 {
 	const struct model *m = &x->written;
-	const uint8_t of_namesakes = level_of_namesakes(x, d);
-	const bool is_machine = of_namesakes == x->machines || domain_is_named_as_machine(m, d);
 
 	if (!strcmp(place_name(m, d), "unknown"))
 		return next;
-	if (is_machine && m->domains[d].is_list_item)
-		return x->machines;
-	const uint8_t stated = level_in_name(x, d, next);
+	const uint8_t numbered = x->numbered[m->domains[d].parent];
+	const uint8_t whole = level_of_whole_name(x, d, next);
+	const uint8_t of_machine = level_as_machine(x, d, next);
 
-	if (stated && (stated < x->machines || !x->has_machine_level))
-		return stated;
-	if (of_namesakes)
-		return of_namesakes;
-	if (next == level_meant(m, "az", strlen("az")) && is_lettered(x, d))
-		return next;
-	if (is_named_as_rack(m, d))
-		return MAX(next, (uint8_t)level_meant(m, "rack", strlen("rack")));
-	if (is_named_as_place(m, d) || is_named_as_group(m, d))
-		return next;
-	return is_machine || stated ? x->machines : 0;
+	if (whole >= next && whole + x->heights[d] <= x->last)
+		return whole;
+	if (numbered >= next && m->domains[d].is_list_item &&
+	    strcmp(level_usual_name(level_label(m, numbered)), "node") != 0)
+		return numbered;
+	if (m->domains[d].is_list_item && x->has_machine_level)
+		return of_machine;
+	const uint8_t stated = level_in_name(x, d, next);
+	const uint8_t alike = level_of_scheme(x, hash_scheme(x, d, true));
+
+	if (stated || alike)
+		return stated ? stated : alike;
+	return is_named_as_rack(m, d) ? (uint8_t)level_meant(m, "rack", strlen("rack")) : of_machine;
 }
 
 /* ---- all domains ---- */
@@ -182,6 +231,12 @@ static void place_by_names(struct level_decision *x)
 		const enum level_evidence evidence = x->written.domains[d].evidence;
 
 		x->levels[d] = next;
+		if (evidence >= EVIDENCE_OF_LEVEL) {
+			const uint8_t stated = (uint8_t)(evidence - EVIDENCE_OF_LEVEL);
+
+			x->levels[d] = MAX(next, MIN(stated, (uint8_t)(x->last - x->heights[d])));
+			continue;
+		}
 		if (!is_short(x, d) || next >= x->machines || evidence == EVIDENCE_OF_PLACE)
 			continue;
 		const uint8_t told = evidence == EVIDENCE_OF_MACHINE ? x->machines :
@@ -272,7 +327,7 @@ uint8_t *decide_domain_levels(struct loader *l)
 	x.written.domains = l->builder.domains.at;
 	x.written.ndomains = (uint32_t)l->builder.domains.len;
 	CLEANUP(free_pointer) uint8_t *heights = measure_heights(&x.written);
-	const uint8_t machines = (uint8_t)level_of_all_machines(&x.written);
+	const uint8_t machines = (uint8_t)level_of_list_items(&x.written);
 
 	x.heights = heights;
 	x.last = x.written.default_levels ? heights[ROOT] : (uint8_t)x.written.nlevels;
@@ -282,6 +337,10 @@ uint8_t *decide_domain_levels(struct loader *l)
 	x.has_machine_level = machines && machines <= x.last;
 	x.levels = xcalloc(x.written.ndomains, sizeof(*x.levels));
 	x.is_untold = xcalloc(x.written.ndomains, sizeof(*x.is_untold));
+	x.numbered = xcalloc(x.written.ndomains, sizeof(*x.numbered));
+	for (domain_id d = ROOT; d < x.written.ndomains; d++)
+		if (heights[d] == 1)
+			x.numbered[d] = level_of_numbered_children(&x.written, d);
 	learn_schemes(&x);
 	place_by_names(&x);
 	if (x.has_machine_level && find_used_levels(&x, x.levels) >> machines)
@@ -291,7 +350,7 @@ uint8_t *decide_domain_levels(struct loader *l)
 		domain->has_guessed_level = domain->is_list_item && x.is_untold[domain - x.written.domains];
 	table_release(&x.schemes);
 	sb_release(&x.scheme);
-	free(x.is_untold);
+	free_all(x.is_untold, x.numbered);
 	if (moves_any_domain(&x) && !only_shifts_levels(&x))
 		return x.levels;
 	free(x.levels);

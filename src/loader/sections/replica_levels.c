@@ -54,7 +54,7 @@ void add_replica_by_levels(struct loader *l, const struct scalar names[MAX_LEVEL
 			fitting++;
 		}
 	if (fitting == 1 && m->domains[found].level != level)
-		vec_push(&l->named_as_places, found);
+		vec_push(&l->stated_levels, (struct stated_level){found, (uint8_t)level});
 	if (fitting == 1)
 		vec_push(&l->places, found);
 	else if (n == 1)

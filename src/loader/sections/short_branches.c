@@ -129,16 +129,6 @@ static bool has_leaves_to_review(const struct model *m, unsigned machines)
 	return false;
 }
 
-/* Returns whether a domain is named like db-2 or db-zone-a, for a service db. */
-static bool is_named_for_service(const struct model *m, domain_id d, const struct service *sv)
-{
-	const char *service = str_text(m->strings, sv->name);
-
-	if (m->domains[d].is_list_item && domain_is_named_for_level(m, d, service))
-		return true;
-	return name_is_numbered(place_name(m, d), service);
-}
-
 static enum domain_use use_by_replica(const struct model *m, const struct service *sv,
                                       uint32_t shard, uint32_t replica)
 {
@@ -149,7 +139,7 @@ static enum domain_use use_by_replica(const struct model *m, const struct servic
 
 static void mark_uses_by_service(const struct model *m, const struct service *sv, uint8_t *uses)
 {
-	const unsigned machines = level_of_all_machines(m);
+	const unsigned machines = level_of_list_items(m);
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
@@ -158,7 +148,7 @@ static void mark_uses_by_service(const struct model *m, const struct service *sv
 
 			uses[d] |= (uint8_t)use;
 			if (use == USED_BY_SERVER && is_short_leaf(m, d, machines) &&
-			    is_named_for_service(m, d, sv))
+			    name_is_numbered(place_name(m, d), str_text(m->strings, sv->name)))
 				uses[d] |= NAMED_FOR_SERVICE;
 		}
 }
@@ -171,8 +161,8 @@ static uint8_t *find_domain_uses(const struct loader *l)
 
 	ARRAY_EACH(sv, m->services, model_count_own_services(m))
 		mark_uses_by_service(m, sv, uses);
-	VEC_EACH(d, &l->named_as_places)
-		uses[*d] |= USED_AS_PLACE;
+	VEC_EACH(stated, &l->stated_levels)
+		uses[stated->domain] |= USED_AS_PLACE;
 	ARRAY_EACH(own, m->own_attributes, m->nown_attributes)
 		if (own->attributes.rtt != DURATION_NONE)
 			uses[own->domain] |= USED_AS_PLACE;
@@ -196,9 +186,9 @@ static enum level_evidence weigh_uses(const struct model *m, domain_id d, const 
 bool review_short_branches(const struct loader *l)
 {
 	struct model *m = l->model;
-	bool has_evidence = false;
+	bool has_evidence = l->stated_levels.len;
 
-	if (!has_leaves_to_review(m, level_of_all_machines(m)))
+	if (!has_evidence && !has_leaves_to_review(m, level_of_list_items(m)))
 		return false;
 	CLEANUP(free_pointer) uint8_t *uses = find_domain_uses(l);
 
@@ -206,5 +196,7 @@ bool review_short_branches(const struct loader *l)
 		m->domains[d].evidence = (uint8_t)weigh_uses(m, d, uses);
 		has_evidence |= m->domains[d].evidence != EVIDENCE_NONE;
 	}
+	VEC_EACH(stated, &l->stated_levels)
+		m->domains[stated->domain].evidence = (uint8_t)(EVIDENCE_OF_LEVEL + stated->level);
 	return has_evidence;
 }

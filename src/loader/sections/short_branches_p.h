@@ -11,7 +11,12 @@
 #include "loader/loader_p.h"
 
 /* What the services say about a leaf of a short branch. */
-enum level_evidence { EVIDENCE_NONE, EVIDENCE_OF_PLACE, EVIDENCE_OF_MACHINE };
+enum level_evidence {
+	EVIDENCE_NONE,
+	EVIDENCE_OF_PLACE,
+	EVIDENCE_OF_MACHINE,
+	EVIDENCE_OF_LEVEL, /* plus the level that a replica states */
+};
 
 /* ---- branch_levels.c ---- */
 

@@ -404,6 +404,15 @@ static void report_service_without_system(struct loader *l, struct service_draft
 	report_unknown_keys(l, any);
 }
 
+/* Returns whether `like` replaces the pattern that a known product has with these settings. */
+static bool is_like_other_pattern(const struct service_draft *draft, const struct system *pattern)
+{
+	const struct embedded *usual = draft->label ? system_meant_by(draft->label) : NULL;
+	const char *configured = usual ? system_of_settings(draft->label, has_setting, draft) : NULL;
+
+	return usual && strcmp(configured ? configured : usual->name, pattern->name) != 0;
+}
+
 /* Returns NULL after an error. */
 static struct system *find_named_system(struct loader *l, struct service_draft *draft,
                                         struct src_pos pos)
@@ -456,6 +465,8 @@ void apply_system(struct loader *l, struct service_draft *draft)
 		return;
 	place_outside(l, draft, named);
 	const struct zone_choice zones = take_zone_choice(l, draft, named);
+	if (is_like_other_pattern(draft, named))
+		suspect_values_of_usual_pattern(l, draft);
 	take_product_settings(l, draft, named);
 	struct system *written = choose_system(l, draft, named);
 	const bool adds_volume = lacks_volume(l, draft, named, written);
@@ -476,6 +487,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 		draft->written_roles = l->builder.shards.at[s->first_shard].roles;
 	suspect_unsimulated_members(&u, draft);
 	place_replicas(&u, draft->seen[SERVICE_REPLICAS].line);
+	check_erasure_sets(&u);
 	match_named_members(l, draft);
 	put_backups_back(l, draft);
 	use_delay_as_lag(&u, draft);

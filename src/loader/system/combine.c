@@ -31,6 +31,7 @@ struct system_use combine_system(struct loader *l, const struct service_draft *d
 	u.layer = u.system->layer;
 	override_layer(&u.layer, &draft->by_settings);
 	u.params = set_parameters(l, &u.own, u.system, &draft->settings, s);
+	size_erasure_sets(&u, draft);
 	apply_settings(l, &u.params, &u.layer);
 	for (int i = 0; i < NSYSTEM_FIELDS; i++)
 		if (draft->by_settings.fields[i].text)

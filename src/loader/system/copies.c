@@ -366,7 +366,7 @@ static bool forms_sets(const struct system_use *u)
 /* Counts the nodes of drives. Returns false if they are unknown: then, each drive counts as one. */
 static bool count_nodes(struct listed_machines *x, uint8_t *ret_level, uint32_t *ret_nodes)
 {
-	*ret_level = (uint8_t)level_meant(x->builder->model, "node", 4);
+	*ret_level = levels_of_machines(x->builder->model).machine;
 	count_machines(x, *ret_level);
 	bool known = x->most > 1 && !x->in_domain[ROOT] && x->most * x->ndomains == x->n;
 	*ret_nodes = known ? x->ndomains : x->n;

@@ -118,6 +118,16 @@ void keep_members_in(struct loader *l, struct service *s, const domain_list *dom
 
 /* ---- machines in sites ---- */
 
+/* Returns the role of a domain whose machines have two, whichever is listed first. */
+static uint8_t role_of_both(uint8_t a, uint8_t b)
+{
+	if (a == ROLE_UNSET || b == ROLE_UNSET)
+		return ROLE_UNSET;
+	if (role_info[a].holds_data != role_info[b].holds_data)
+		return role_info[a].holds_data ? a : b;
+	return MIN(a, b);
+}
+
 static void keep_distinct_domains(const struct system_use *u, struct listed_members listed,
                                   struct draft_members *ret)
 {
@@ -125,9 +135,12 @@ static void keep_distinct_domains(const struct system_use *u, struct listed_memb
 
 	for (uint32_t i = 0; i < listed.n; i++) {
 		const domain_id d = domain_at_level(u->l->builder.model, listed.places[i], u->member_level);
+		const uint32_t at = table_find_or_add(&seen, d, (uint32_t)ret->places.len);
 
-		if (table_find_or_add(&seen, d, i) == i)
+		if (at == ret->places.len)
 			add_member(ret, d, listed.roles[i]);
+		else
+			ret->roles.at[at] = role_of_both(ret->roles.at[at], listed.roles[i]);
 	}
 }
 

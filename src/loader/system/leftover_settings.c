@@ -23,6 +23,7 @@ struct leftover_setting {
 	const struct yaml_node *tree;  /* otherwise, its list or mapping, or NULL */
 	struct src_pos unknown_system; /* the error, if the service has no `like` yet; or line 0 */
 	bool is_read;                  /* but for the product's usual pattern, and not for this one */
+	bool means_usual_pattern;      /* the catalog lists the value as `assumed` by that pattern */
 };
 
 /* Why a setting may matter. Both are NULL if nothing suggests that. */
@@ -60,6 +61,31 @@ void keep_values_of_known_product(struct loader *l, const struct service_draft *
 			                                                  .key = {name_as_written(p), p->key},
 			                                                  .text = p->value.text,
 			                                                  .is_read = true});
+}
+
+/* Rows with `systems` are about the pattern in `like`, so what they assume still holds. */
+static bool is_assumed_by_name(const struct service_draft *draft, const struct parameter *p)
+{
+	ARRAY_EACH(row, draft->settings.rows, draft->settings.nrows) {
+		const struct product_settings one = {.rows = {*row}, .nrows = 1};
+		const struct yaml_node *setting = product_settings_find(&one, "effects", p->name);
+
+		if (setting)
+			return !yaml_get(*row, "systems") &&
+			       yaml_is(changes_of_setting(draft, setting, p), "assumed");
+	}
+	return false;
+}
+
+void suspect_values_of_usual_pattern(struct loader *l, const struct service_draft *draft)
+{
+	VEC_EACH(p, &draft->params)
+		if (p->value.text && is_assumed_by_name(draft, p))
+			vec_push(&l->leftovers, (struct leftover_setting){.service = (uint32_t)l->services.len,
+			                                                  .key = {name_as_written(p), p->key},
+			                                                  .text = p->value.text,
+			                                                  .is_read = true,
+			                                                  .means_usual_pattern = true});
 }
 
 /* ---- why a setting may matter ---- */
@@ -177,7 +203,10 @@ static struct suspicion suspect_leftover(struct loader *l, const struct leftover
 {
 	struct suspicion found = {0};
 
-	if (setting->text)
+	if (setting->means_usual_pattern)
+		found.why = arena_printf(&l->arena, "says '%s', unlike its pattern",
+		                         shown(l, setting->text));
+	else if (setting->text)
 		found = suspect_text(l, setting, setting->text);
 	else if (setting->tree)
 		found = suspect_tree(l, setting, setting->tree);

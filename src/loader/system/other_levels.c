@@ -17,17 +17,6 @@ static void sb_add_level_list(struct strbuf *sb, const char *const *names, uint3
 	sb_add(sb, "]'");
 }
 
-/* Appends a domain of each level with the name of that level: "dc fra > rack r1". */
-static void sb_add_level_examples(struct strbuf *sb, const struct model *m,
-                                  const char *const *names)
-{
-	domain_id path[MAX_LEVELS + 1];
-	const uint32_t depth = levels_deepest_path(m, path);
-
-	for (uint32_t i = 0; i < depth; i++)
-		sb_addf(sb, "%s%s %s", i ? " > " : "", names[i], place_name(m, path[i + 1]));
-}
-
 static struct unknown unknown_about_levels(struct loader *l, level_reading reading)
 {
 	struct model *m = l->builder.model;
@@ -47,6 +36,17 @@ static struct unknown unknown_about_levels(struct loader *l, level_reading readi
 		.interpretation = INTERPRET_LEVELS,
 		.levels = reading,
 		.service = NO_SERVICE,
+		.need.service = NO_SERVICE,
+		.pos = model_topology_pos(m),
+	};
+}
+
+static struct unknown assume_named_levels(struct model *m)
+{
+	return (struct unknown){
+		.id = UNKNOWN_NAMED_LEVELS,
+		.assumes = TEXT(&m->arena, sb_add_guessed_levels, m),
+		.fix = "set 'levels'",
 		.need.service = NO_SERVICE,
 		.pos = model_topology_pos(m),
 	};
@@ -80,10 +80,11 @@ static void suspect_reading(struct loader *l, const struct service_draft *draft,
 	m->levels = guessed;
 	if (!other || (roles == stated_roles && behavior_equals(&other->sem, &s->sem)))
 		return;
-	struct unknown d = unknown_about_levels(l, reading);
+	const bool is_plausible = reading_fits_topology(m, reading);
+	struct unknown d = is_plausible ? unknown_about_levels(l, reading) : assume_named_levels(m);
 
 	d.interpretation = INTERPRET_VALUE;
-	d.is_plausible = true;
+	d.is_plausible = is_plausible;
 	d.service = (uint32_t)l->services.len;
 	d.otherwise = other;
 	d.roles = roles;
@@ -91,13 +92,59 @@ static void suspect_reading(struct loader *l, const struct service_draft *draft,
 	vec_push(&l->unknowns, d);
 }
 
+/* Returns the level that may be regions or datacenters under a name that we don't know, or 0. */
+static unsigned find_wide_level_of_unknown_kind(const struct model *m)
+{
+	const unsigned regions = level_of_system(m, "region");
+
+	for (unsigned level = regions + 1; level <= m->nlevels; level++) {
+		if (!level_has_unknown_kind(m, level) || level == level_of_list_items(m))
+			return 0;
+		if (m->level_count[level] > 1)
+			return regions && level_of_system(m, "dc") ? 0 : level;
+	}
+	return 0;
+}
+
+static bool spans_level(const struct builder *b, const struct service *s, unsigned level)
+{
+	const uint32_t first = b->first_replica.at[s->first_shard];
+
+	for (size_t i = first + 1; i < b->replicas.len; i++)
+		if (domain_at_level(b->model, b->replicas.at[i], level) !=
+		    domain_at_level(b->model, b->replicas.at[first], level))
+			return true;
+	return false;
+}
+
+/* Says that a level such as `geo` has none of the system's rules for regions and datacenters. */
+static void assume_kind_of_level(const struct system_use *u)
+{
+	struct loader *l = u->l;
+	struct model *m = l->builder.model;
+	const unsigned level = find_wide_level_of_unknown_kind(m);
+
+	if (!level || !spans_level(&l->builder, u->s, level))
+		return;
+	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, "kind-of-level");
+
+	d.is_premise = true;
+	d.assumes = arena_printf(&m->arena, "'%s' means neither a region nor a datacenter",
+	                         level_label(m, level));
+	d.fix = "if it does, rename it to 'region' or 'dc'";
+	d.pos = u->s->pos;
+	vec_push(&l->unknowns, d);
+}
+
 void suspect_other_levels(const struct system_use *u, const struct service_draft *draft,
                           struct system *written)
 {
-	if (u->l->errors.count || !u->s->nshards || !depends_on_level_names(u))
+	if (u->l->errors.count || !u->s->nshards)
 		return;
+	if (depends_on_level_names(u) || u->s->regional || offers_of(u->s)->is_in_one_region)
+		assume_kind_of_level(u);
 	for (level_reading reading = 1; reading < LEVEL_READINGS; reading++)
-		if (reading_fits_topology(u->l->builder.model, reading))
+		if (reading_fits_depth(u->l->builder.model, reading) && depends_on_level_names(u))
 			suspect_reading(u->l, draft, written, reading);
 }
 

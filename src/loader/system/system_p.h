@@ -798,6 +798,13 @@ void copy_version_numbers(char *ret_numbers, size_t size, const char *text);
 /* Returns the latest listed version that isn't later than this one, or NULL. */
 const struct choice *version_choice(const struct parameter *p, const char *version);
 
+/* ---- erasure_sets.c ---- */
+
+/* Makes sets of `data` and `parity` the default, if the service states both. */
+void size_erasure_sets(struct system_use *u, const struct service_draft *draft);
+/* Reports if the replicas were divided into other sets. */
+void check_erasure_sets(const struct system_use *u);
+
 /* ---- version_defaults.c ---- */
 
 bool is_version_key(const char *key);
@@ -955,6 +962,8 @@ void keep_values_of_known_product(struct loader *l, const struct service_draft *
  * Makes doubts of the default `lag`, `every` and `m` of services whose unread settings may differ.
  */
 void doubt_defaults_beside_leftovers(struct loader *l);
+/* Raises a doubt for each value that stands for the pattern which `like` has replaced. */
+void suspect_values_of_usual_pattern(struct loader *l, const struct service_draft *draft);
 
 /* ---- ambiguous_setup.c ---- */
 

@@ -174,6 +174,12 @@ static void batches_csv(FILE *out, const struct batches_report *r)
 		value_place(&row[COL_DOMAIN], model_of(r), *domain);
 		value_bool(&row[COL_DOWN], true);
 	}
+	ARRAY_EACH(domain, b->too_wide, b->ntoo_wide) {
+		struct value *row = rows_next(&rows);
+
+		value_place(&row[COL_DOMAIN], model_of(r), *domain);
+		value_text(&row[COL_WHY], "it has a replica, but is wider than --level");
+	}
 	add_undrainable(&rows, r);
 }
 
@@ -198,6 +204,8 @@ static void batches_json(FILE *out, const struct batches_report *r)
 	         b->broken_already, b->at_least, is_proven(b), b->undecided);
 	if (b->nuntried)
 		json_places(&j, "untried", model_of(r), b->untried, b->nuntried);
+	if (b->ntoo_wide)
+		json_places(&j, "too_wide", model_of(r), b->too_wide, b->ntoo_wide);
 	if (b->headroom_undecided)
 		json_add(&j, "needs_undecided: true, needs_headroom: 0");
 	json_open_array(&j, "batches");

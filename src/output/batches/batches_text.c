@@ -342,6 +342,23 @@ static void add_unknowns(struct document *doc, const struct batches *b)
 	document_add_assumed_unknowns(doc);
 }
 
+static void add_too_wide(struct document *doc, const struct batches_facts *f)
+{
+	CLEANUP(vec_release) place_list places = {0};
+
+	for (uint8_t level = 1; level < doc->model->nlevels; level++) {
+		vec_clear(&places);
+		ARRAY_EACH(p, f->batches->too_wide, f->batches->ntoo_wide)
+			if (place_level(doc->model, *p) == level)
+				vec_push(&places, *p);
+		if (places.len)
+			document_line(doc, LABEL_NOT_CHECKED,
+			              "the replicas on %s, which are in no {kind %u}; add --level {text %s}",
+			              document_list(doc, places.at, places.len, NAMES_IN_SUBJECT, sb_add_place),
+			              f->question->level, level_label(doc->model, level));
+	}
+}
+
 static void add_limits(struct document *doc, const struct batches_facts *f)
 {
 	const struct batches *b = f->batches;
@@ -373,6 +390,7 @@ void batches_describe(struct document *doc, const struct batches_facts *f)
 		document_line(doc, LABEL_THEN,
 		              "let the replicas of each batch catch up before the next one");
 	add_refusals(doc, f);
+	add_too_wide(doc, f);
 	add_limits(doc, f);
 	add_unknowns(doc, b);
 	add_assumptions(doc, f);

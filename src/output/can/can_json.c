@@ -135,7 +135,7 @@ static void json_all_unknowns(struct json *j, const struct can_parts *c)
 	const struct can_report *r = c->report;
 	CLEANUP(vec_release) unknown_list deciding = {0};
 
-	json_assumes(j, j->model, &c->basis);
+	json_assumes(j, j->model, &c->basis, c->result->allowed ? c->question->step : NULL);
 	VEC_EACH(u, &r->result->unknowns)
 		vec_push(&deciding, u->unknown);
 	VEC_EACH(budget, &r->result->blocking)

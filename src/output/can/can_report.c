@@ -5,6 +5,7 @@
 #include "output/words/outcome_text.h"
 #include "output/words/shared_lines.h"
 #include "output/words/step_lines.h"
+#include "output/words/topology_assumptions.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
@@ -71,6 +72,7 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 	if (a->allowed) {
 		add_can_precautions(c, t);
 		add_unchecked(c);
+		document_add_topology_assumptions(&c->form, c->question->step);
 	} else {
 		add_can_objections(c);
 		add_can_advice(c);

@@ -18,9 +18,9 @@
   run: sql FILE "SELECT level, group_concat(name, ' ') FROM domains WHERE parent GROUP BY 1" --format csv
   exit: 0
   text:
-    - 'node,s1 vm1 alpha e1 s2 db-2\s'
+    - 'node,s1 vm1 alpha e1 s2 db-2 server-room\s'
     - 'rack,row1 r9 rack-9 row2\s'
-    - 'zone,us-a eu-a eu-west-1b server-room spare gru gig vault cpt jnb\s'
+    - 'zone,us-a eu-a eu-west-1b spare gru gig vault cpt jnb\s'
 
 - name: no-branch-has-all-levels
   why: The cloud has the zones, and the colo has the datacenters and racks.
