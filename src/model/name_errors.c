@@ -185,6 +185,24 @@ static void add_examples(struct strbuf *sb, const struct model *m)
 		sb_addf(sb, " and %u more", (unsigned)(written - listed));
 }
 
+/* Suggests the hosts whose first DNS labels are a reference. Returns whether there are any. */
+static bool suggest_whole_names(const struct model *m, const char *ref, size_t len,
+                                struct did_you_mean *ret)
+{
+	VEC_EACH(id, &m->names->names) {
+		const char *name = str_text(m->strings, *id);
+
+		if (!len || strncmp(name, ref, len) != 0 || str_len(m->strings, *id) <= len ||
+		    name[len] != '.')
+			continue;
+		if (ret->nclose < COUNT_OF(ret->close))
+			ret->close[ret->nclose] = name;
+		ret->nclose++;
+	}
+	ret->best = ret->close[0];
+	return ret->nclose;
+}
+
 struct name_error place_resolve_why(const struct model *m, const char *ref, size_t len,
                                     struct arena *arena)
 {
@@ -202,8 +220,10 @@ struct name_error place_resolve_why(const struct model *m, const char *ref, size
 		sb_add(&sb, "no domain is named ");
 		sb_add_quoted(&sb, ref, len);
 		sb_add(&identity, sb_text(&sb));
-		sb_add_suggestion(&sb, &s);
-		if (!s.nclose)
+		struct did_you_mean whole = {0};
+
+		sb_add_suggestion(&sb, suggest_whole_names(m, ref, len, &whole) ? &whole : &s);
+		if (!s.nclose && !whole.nclose)
 			add_examples(&examples, m);
 		/* identities keep the wording of earlier releases */
 		if (memchr(ref, '/', len))

@@ -17,7 +17,10 @@ struct model_names {
 	struct table shared;    /* from str_id to the index of the shared domain */
 	struct table other_index; /* from the hash of a name to its index in `others` */
 	VEC(struct other_name) others;
+	struct model_labels *labels; /* NULL until a view asks: see model/labels.h */
 };
+
+void model_labels_free(struct model_labels *all);
 
 /* The domains that have one name. */
 struct name_owners {

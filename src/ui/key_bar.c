@@ -3,6 +3,7 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
+#include "model/labels.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
 #include "ui/core/ui_actions_p.h"
@@ -215,13 +216,9 @@ static const char *const enter_labels[VIEWS] = {
 static void add_target(struct strbuf *sb, const struct ui *ui, place_id p, bool brief)
 {
 	enum { BRIEF_NAME_W = 18 };
-	CLEANUP(sb_release) struct strbuf name = {0};
 
-	sb_add_place(&name, ui->m, p);
-	CLEANUP(free_pointer)
-	char *fitted = name_fit(sb_text(&name), brief ? BRIEF_NAME_W : UI_MAX_W, ui->ascii);
-
-	sb_addf(sb, " %s", fitted);
+	sb_addc(sb, ' ');
+	sb_add_fitted_place(sb, ui->m, p, brief ? BRIEF_NAME_W : UI_MAX_W, ui->ascii);
 }
 
 /* Killing a domain that is dead through another one keeps it dead when that one is healed. */
@@ -250,7 +247,7 @@ static void add_restore_label(struct strbuf *sb, const struct ui *ui)
 	place_id missing[2];
 
 	if (find_places_to_restore(ui, ui_shard_in(ui, VIEW_SHARDS), 2, missing) == 1)
-		sb_addf(sb, "heal %s", place_name(ui->m, missing[0]));
+		sb_addf(sb, "heal %s", place_label(ui->m, missing[0]));
 	else
 		sb_add(sb, "heal what it lacks");
 }
@@ -345,7 +342,7 @@ static bool put_button(const struct ui *ui, struct pen *p, const char *command, 
 {
 	place_id at = ui_place(ui);
 	bool names_it = !strcmp(command, "toggle-kill") && !ui->marked.len && at != NO_PLACE;
-	bool is_long = names_it && text_cells(place_name(ui->m, at)) > LONG_NAME_ON_BUTTON;
+	bool is_long = names_it && text_cells(place_label(ui->m, at)) > LONG_NAME_ON_BUTTON;
 	CLEANUP(sb_release) struct strbuf label = {0};
 	int x = p->x;
 

@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "model/implied.h"
+#include "model/labels.h"
 #include "model/unknowns.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
@@ -139,8 +140,11 @@ static void write_sentence(struct ui *ui, enum text_style style, const struct st
 {
 	if (!text->len)
 		return;
-	lines_addf(&ui->sentences, style, "  %s", sb_text(text));
-	*room -= text_cells(sb_text(text)) + GAP;
+	CLEANUP(sb_release) struct strbuf fitted = {0};
+
+	sb_add_fitted_text(&fitted, ui->m, sb_text(text), *room, ui->ascii);
+	lines_addf(&ui->sentences, style, "  %s", sb_text(&fitted));
+	*room -= text_cells(sb_text(&fitted)) + GAP;
 }
 
 /* If room is short, a doubt matters most, because the badge has the worst that is known. */

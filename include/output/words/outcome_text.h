@@ -7,6 +7,7 @@
 
 #include "analysis/revive/recovery_plan.h"
 #include "analysis/whatif/outcome_table.h"
+#include "analysis/whatif/service_losses.h"
 #include "output/document/document.h"
 
 /* DETAIL_ALL is --verbose: nothing is folded, and there are more columns and lines. */
@@ -65,8 +66,9 @@ void document_remove_subjects(struct document *doc);
 
 /* Adds `why` for the problems that their rows don't explain. */
 void document_add_causes(struct document *doc, const struct outcome_table *t, enum detail detail);
-/* The same, but only for missing data. */
-void document_add_causes_of_losses(struct document *doc, const struct outcome_table *t);
+/* Adds the reasons for the first losses in service_losses_of_kind(), as `lost` or `may lose`. */
+void document_add_causes_of_losses(struct document *doc, const struct outcome_table *t,
+                                   const service_losses *all);
 /* The same for a forecast, which leaves it to the step itself to say which writes are missing. */
 void document_add_causes_of_stops(struct document *doc, const struct outcome_table *t);
 /*

@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
+#include "model/labels.h"
 #include "output/can/harm_words.h"
 #include "output/document/document_columns.h"
 #include "output/words/advice_words.h"
@@ -66,6 +67,8 @@ static const char *name_domains(struct document *doc, uint8_t level, const struc
 		const char *name = document_text(doc, whole.n > 1 ? "%sall of {place %u}" : "%s{place %u}",
 		                                 named ? ", " : "", whole.place);
 
+		if (!doc->is_verbose)
+			name = TEXT(&doc->arena, sb_add_labeled_text, doc->model, name);
 		cells -= text_cells(name);
 		if (named && cells < 0 && !doc->is_verbose)
 			break;

@@ -1,6 +1,7 @@
 /* cause_lines - the lines `why` and `pauses`: what the rows of an answer don't explain */
 #include "output/words/outcome_text.h"
 
+#include "analysis/whatif/service_losses.h"
 #include "output/words/reason_words.h"
 #include "output/words/why_words.h"
 
@@ -78,26 +79,43 @@ void document_add_causes(struct document *doc, const struct outcome_table *t, en
 	                       detail);
 }
 
+/* Adds one line with the reason for a loss of a kind, which is empty if none is known. */
 static void explain_loss(struct document *doc, const struct outcome_table *t,
-                         const struct outcome_line *line, const void *pasts)
+                         const shard_pasts *pasts, const struct service_loss *loss,
+                         shard_flags kind)
 {
-	if (!(line->flags & LOSS_FLAGS))
-		return;
+	const struct outcome_line *line = outcome_line_of(t, *loss->examples);
+	CLEANUP(document_release) struct document own = {.model = doc->model};
 	CLEANUP(shard_why_release)
 	struct shard_why why = state_explain_shard(t->state, *line->examples);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 
 	reasons_for_missing_data(&reasons, pasts, line);
+	if (line->flags & PERMANENT_LOSS_FLAGS && line->flags & PENDING_LOSS_FLAGS)
+		VEC_KEEP(r, &reasons.all, r->is_permanent == (kind == PERMANENT_LOSS_FLAGS));
 	reasons_shorten_losses(&reasons);
-	document_add_reasons(doc, &reasons);
+	document_add_reasons(&own, &reasons);
+	vec_push(&doc->lines,
+	         (struct document_line){
+				 kind == PERMANENT_LOSS_FLAGS ? LABEL_LOST : LABEL_MAY_LOSE,
+				 .text = arena_strdup(&doc->arena, own.lines.len ? own.lines.at->text : ""),
+				 .is_instruction = true /* so that equal reasons stay */});
 }
 
-void document_add_causes_of_losses(struct document *doc, const struct outcome_table *t)
+void document_add_causes_of_losses(struct document *doc, const struct outcome_table *t,
+                                   const service_losses *all)
 {
+	enum { MAX_EXPLAINED = 32 };
+	static const shard_flags kinds[] = {PERMANENT_LOSS_FLAGS, PENDING_LOSS_FLAGS};
 	CLEANUP(shard_pasts_release) shard_pasts pasts = {0};
 
 	shard_pasts_of_losses(t, &pasts);
-	document_explain_lines(doc, t, explain_loss, &pasts, DETAIL_DECISIVE);
+	ARRAY_EACH(kind, kinds, COUNT_OF(kinds)) {
+		CLEANUP(vec_release) service_losses losses = service_losses_of_kind(all, *kind);
+
+		ARRAY_EACH(loss, losses.at, MIN(losses.len, (size_t)MAX_EXPLAINED))
+			explain_loss(doc, t, &pasts, loss, *kind);
+	}
 }
 
 void document_add_causes_of_stops(struct document *doc, const struct outcome_table *t)

@@ -4,6 +4,7 @@
  * Where the plan has none, as on one side of a partition, the user can still force a recovery.
  */
 #include "analysis/revive/recovery_plan.h"
+#include "model/labels.h"
 #include "model/names.h"
 #include "output/words/phrases.h"
 #include "output/words/recovery_words.h"
@@ -55,7 +56,7 @@ void sb_add_accept_verb(struct strbuf *sb, const struct ui *ui, uint32_t shard)
 	}
 	sb_add(sb, verbs[step->recovery_action]);
 	if (step->recovery_action == RECOVERY_PROMOTE && step->places.len == 1)
-		sb_addf(sb, " %s", place_name(ui->m, *step->places.at));
+		sb_addf(sb, " %s", place_label(ui->m, *step->places.at));
 }
 
 /* Adds "billing: ". The rows of the grid and the map stand for whole services. */

@@ -117,9 +117,7 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	document_add_root_causes(&doc, &t);
 	pack_document(sb, &doc);
 	document_release(&doc);
-	document_add_causes_of_losses(&doc, &t);
-	if (losses.len == 1 && doc.lines.len == 1) /* the line above it in the pane has the subject */
-		document_remove_subjects(&doc);
+	document_add_causes_of_losses(&doc, &t, &losses);
 	pack_document(sb, &doc);
 	document_release(&doc);
 	document_add_data_conditions(&doc, ui->state);

@@ -5,6 +5,7 @@
 #include "analysis/whatif/service_counts.h"
 #include "base/prose.h"
 #include "base/text.h"
+#include "model/labels.h"
 #include "model/names.h"
 #include "output/words/forecast_words.h"
 #include "output/words/no_effect.h"
@@ -14,10 +15,7 @@
 
 static void add_place_name(struct strbuf *sb, const struct ui *ui, place_id p)
 {
-	CLEANUP(sb_release) struct strbuf name = {0};
-
-	sb_add_short(&name, ui->m, p);
-	sb_add_clean(sb, sb_text(&name), name.len);
+	sb_add_fitted_place(sb, ui->m, p, UI_MAX_W, ui->ascii);
 }
 
 /* ---- result of a step ---- */

@@ -124,6 +124,14 @@ static void add_present_causes(struct document *doc, struct pane *p, const struc
 	document_add_doubts(doc, ui);
 }
 
+static void write_whole_losses(struct pane *p, const struct ui *ui)
+{
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+
+	brief_present_losses(&b, ui, UINT16_MAX);
+	pane_add_briefing(p, &b, UINT16_MAX);
+}
+
 void write_damage(struct pane *p, const struct ui *ui, const struct told_of_service *told, int rows)
 {
 	const struct document *all = &ui->report.answer;
@@ -135,8 +143,11 @@ void write_damage(struct pane *p, const struct ui *ui, const struct told_of_serv
 		if (!told || !row->service || !told[row->service - 1].state)
 			vec_push(&causes.rows, *row);
 	add_present_causes(&causes, p, ui, rows);
-	write_aligned_losses(p, ui, told, rows,
-	                     larger(end_of_first_column(&causes), end_of_labels(&causes)));
+	if (rows == WHOLE_PANE)
+		write_whole_losses(p, ui);
+	else
+		write_aligned_losses(p, ui, told, rows,
+		                     larger(end_of_first_column(&causes), end_of_labels(&causes)));
 	pane_add_document(p, &causes);
 	p->tab = 0;
 }

@@ -3,6 +3,7 @@
 #define UI_VIEW_DAMAGE_P_H
 
 #include "ui/view/loss_rows_p.h"
+#include "ui/widget/briefing_p.h"
 
 /* What the screen above a pane says about a service. An array of these may be NULL for nothing. */
 struct told_of_service {
@@ -29,5 +30,11 @@ void add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_
 
 /* Writes only what the data after the steps depends on, such as the order of starts. */
 void write_conditions(struct pane *p, const struct ui *ui);
+/* ---- data_topics.c ---- */
+
+/* These add the topics for data that is lost, or may be. `width` is that of the pane. */
+void brief_present_losses(struct briefing *b, const struct ui *ui, int width);
+void brief_future_losses(struct briefing *b, const struct ui *ui, const service_losses *losses,
+                         int width);
 
 #endif

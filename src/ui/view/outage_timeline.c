@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "model/labels.h"
 #include "output/words/phrases.h"
 
 enum {
@@ -252,8 +253,8 @@ static void write_down_time(struct timeline_writer *w, const struct outage_span 
 
 static void write_outage_span(struct timeline_writer *w, const struct outage_span *span)
 {
-	CLEANUP(free_pointer)
-	char *name = name_fit(service_name(w->ui, span->service), w->start - 1, w->ui->ascii);
+	const char *name = service_label_in(w->ui->m, span->service, larger(w->start - 1, 0),
+	                                    w->ui->ascii);
 
 	lines_start(w->ls, STYLE_STRONG, name);
 	if (w->has_lost_side)

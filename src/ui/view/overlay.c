@@ -1,6 +1,9 @@
 /* overlay - carries the rows of an answer from a child process to a table. */
 #include "ui/view/overlay_p.h"
 
+#include "base/shell_words.h"
+#include "model/labels.h"
+
 /* The record of the command follows it, and then the packed answer. */
 struct overlay_header { uint32_t record_bytes, is_summary; };
 
@@ -78,6 +81,24 @@ struct overlay_record overlay_selected_record(const struct ui *ui)
 	return overlay_record(ui, rows->cur);
 }
 
+/* Fits a cell that is only a name, such as that of a shard, so that it differs from those nearby. */
+static const char *fit_among_rows(struct arena *arena, const struct ui *ui, size_t row,
+                                  const char *name, int cells)
+{
+	const size_t reach = (size_t)ui->h;
+	CLEANUP(vec_release) word_list others = {0};
+
+	for (size_t i = row - MIN(row, reach); i < MIN(row + reach, overlay_count_rows(ui)); i++) {
+		CLEANUP(document_release) struct document doc = {0};
+
+		unpack_entry(ui, i, &doc);
+		if (doc.rows.len && doc.rows.at->ncells)
+			vec_push(&others, arena_strdup(arena, doc.rows.at->cells->text));
+	}
+	return TEXT(arena, sb_add_fitted_name, name, (struct rival_names){others.at, others.len}, cells,
+	            ui->ascii);
+}
+
 void overlay_draw_cell(const struct ui *ui, size_t row, int column, struct pen *p)
 {
 	CLEANUP(document_release) struct document doc = {0};
@@ -87,7 +108,12 @@ void overlay_draw_cell(const struct ui *ui, size_t row, int column, struct pen *
 		return;
 	const struct document_cell *cell = &doc.rows.at[0].cells[column];
 
-	pen_put(p, style_of_tone(cell->tone), cell->text);
+	const int cells = larger(pen_room(p), 0);
+	const char *text = TEXT(&doc.arena, sb_add_fitted_text, ui->m, cell->text, cells, ui->ascii);
+
+	if (!column && text_cells(text) > cells && !strchr(text, ' '))
+		text = fit_among_rows(&doc.arena, ui, row, cell->text, cells);
+	pen_put(p, style_of_tone(cell->tone), text);
 }
 
 static void explain_progress(const struct ui *ui, struct document *doc)

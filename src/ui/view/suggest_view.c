@@ -390,7 +390,7 @@ static uint64_t subject_of_moves(const struct ui *ui)
 /* ---- the table ---- */
 
 static const struct ui_table_column move_columns[SUGGESTION_COLUMNS] = {
-	[COL_SHARD] = {"Shard", "Service", .max_cells = 40},
+	[COL_SHARD] = {"Shard", "Service", .max_cells = 24},
 	[COL_MOVE] = {"Change", .max_cells = 0},
 };
 

@@ -469,19 +469,33 @@ static void put_table_figure(const struct ui *ui, struct grid *g, struct rect r,
 		lines_put(&figure, 0, g, (struct rect){r.x, r.y + r.h - h, r.w, h});
 }
 
+/* Makes the title the first fact, if the pane's rule would cut off its end. */
+static void wrap_long_title(struct pane *p)
+{
+	if (text_cells(sb_text(&p->title)) + text_cells("─  ─ 10 more ─") <= p->width)
+		return;
+	pane_fact(p, STYLE_FOCUS, "%s", sb_text(&p->title));
+	sb_clear(&p->title);
+}
+
 void ui_table_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
 	const struct ui_table *s = open_table(ui);
 	const struct list *l = open_list(ui);
 	struct ui_table_parts parts = lay_out_table(ui, s, l->n, r);
 	struct rect text = parts.text;
-	CLEANUP(pane_release) struct pane about = {.width = text.w, .page = ui->table_pane.page};
+	CLEANUP(pane_release)
+	struct pane about = {.width = text.w, .page = ui->table_pane.page, .labels = ui->m};
 	CLEANUP(sb_release) struct strbuf how = {0};
 
 	(void)focused;
 	put_lines_around_rows(&parts, g);
 	lines_release(&parts.question);
 	ui_table_draw_rows(ui, s, l, g, parts.rows, parts.table);
+	if (l->n) {
+		add_pane_title(&about, ui);
+		wrap_long_title(&about);
+	}
 	write_table_pane(&about, ui);
 	text.y = parts.rows.y + (l->n ? parts.rows.h + parts.later_lines : 0);
 	text.h = r.y + r.h - text.y;
@@ -491,7 +505,6 @@ void ui_table_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool
 	}
 	if (!about.lines.all.len)
 		return;
-	add_pane_title(&about, ui);
 	sb_addf(&how, "press %s", ui_key(ui, "more"));
 	pane_draw(&about, g, text, ui->touch ? NULL : sb_text(&how), link_to_command(ui, "more"));
 	if (s->figure)

@@ -82,13 +82,6 @@ void sb_add_spoken_offer(struct strbuf *sb, const struct ui *ui);
 
 /* names of all domains and shared domains, by place */
 extern const struct view_names domain_names;
-/*
- * Returns how many leading bytes of a domain's name its siblings share, up to a separator. Returns
- * 0 if that is too short to be worth omitting.
- */
-size_t shared_prefix_length(const struct model *m, domain_id d);
-/* Adds the part of a name that tells a domain from its neighbors: "fr5" for fra-equinix-fr5. */
-void add_telling_part(struct strbuf *sb, const struct model *m, domain_id d);
 
 /* ---- the map: map.c. map_p.h has what only its files use ---- */
 

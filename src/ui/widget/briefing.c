@@ -4,12 +4,14 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "model/labels.h"
 
-enum { MAX_ITEMS_WRITTEN = 200, NARROW_BRIEFING_W = 60 };
+enum { MAX_ITEMS_WRITTEN = 200 };
 
 /* Where the items are. */
 struct item_room {
 	int tab, width;
+	const struct pane *pane;
 };
 
 void briefing_release(struct briefing *b)
@@ -33,17 +35,6 @@ void briefing_item(struct briefing *b, const char *text)
 
 /* ---- one topic ---- */
 
-/* Adds the words of a text that fit before "...", and at least one. */
-static void add_first_words(struct strbuf *sb, const char *text, int cells)
-{
-	size_t len = strcspn(text, " ");
-
-	for (size_t i = len; text[i] && (int)(i + strlen(" ...")) <= cells; i++)
-		if (text[i] == ' ')
-			len = i;
-	sb_addf(sb, "%.*s ...", (int)len, text);
-}
-
 static void write_topic_label(struct lines *ls, const struct briefing_topic *topic, int tab)
 {
 	lines_begin(ls, NO_PLACE);
@@ -52,8 +43,7 @@ static void write_topic_label(struct lines *ls, const struct briefing_topic *top
 
 static bool is_list_of_names(const struct briefing_topic *topic)
 {
-	return topic->kind == TOPIC_NAMES || topic->kind == TOPIC_LOSSES ||
-	       topic->kind == TOPIC_INVENTORY;
+	return topic->kind == TOPIC_NAMES || topic->kind == TOPIC_INVENTORY;
 }
 
 /* Adds what follows item `i` of the first `n`: a separator, or the number of the others. */
@@ -63,25 +53,29 @@ static void add_end_of_item(struct strbuf *sb, const struct briefing_topic *topi
 	const size_t others = topic->items.len - n;
 
 	if (i + 1 < n)
-		sb_add(sb, topic->kind == TOPIC_LOSSES ? ";" : ",");
+		sb_add(sb, is_list_of_names(topic) ? "," : "");
 	else if (others && topic->kind == TOPIC_LOSSES)
 		sb_addf(sb, "; %zu more", others);
 	else if (others && is_list_of_names(topic))
 		sb_addf(sb, " and %zu more", others);
 }
 
-/* Adds the first item, and counts the others. To keep that count, a loss is shortened. */
-static void add_cut_item(struct strbuf *sb, const struct briefing_topic *topic, int cells)
+/* Adds the first item in one row, and counts the others. A loss goes without its reason. */
+static void add_cut_item(struct strbuf *sb, const struct briefing_topic *topic,
+                         struct item_room room)
 {
-	CLEANUP(sb_release) struct strbuf end = {0};
+	CLEANUP(arena_release) struct arena arena = {0};
+	const char *end = TEXT(&arena, add_end_of_item, topic, 0, 1);
+	const int cells = room.width - room.tab - text_cells(end);
 	const char *item = topic->items.at[0];
 
-	add_end_of_item(&end, topic, 0, 1);
-	if (topic->kind == TOPIC_LOSSES && end.len && text_cells(item) + (int)end.len > cells)
-		add_first_words(sb, item, cells - (int)end.len);
-	else
-		sb_add(sb, item);
-	sb_add(sb, sb_text(&end));
+	if (topic->kind == TOPIC_LOSSES)
+		item = arena_strndup(&arena, item, strcspn(item, ";"));
+	if (room.pane->labels)
+		item = TEXT(&arena, sb_add_fitted_text, room.pane->labels, item, cells, room.pane->ascii);
+	if (topic->kind == TOPIC_LOSSES && *end && text_cells(item) > cells)
+		item = arena_printf(&arena, "%.*s...", (int)text_fit(item, larger(cells - 3, 0)), item);
+	sb_addf(sb, "%s%s", item, end);
 }
 
 static void begin_item_row(struct lines *ls, int tab)
@@ -121,10 +115,14 @@ static void write_first_items(struct lines *ls, const struct briefing_topic *top
 		write_names(ls, topic, n, room);
 		return;
 	}
-	ARRAY_EACH(item, topic->items.at, n) {
-		if (item > topic->items.at)
+	for (size_t i = 0; i < n; i++) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		if (i)
 			begin_item_row(ls, room.tab);
-		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width, *item);
+		sb_add(&text, topic->items.at[i]);
+		add_end_of_item(&text, topic, i, n);
+		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width, sb_text(&text));
 	}
 }
 
@@ -165,7 +163,7 @@ static bool write_topic(struct lines *ls, const struct briefing_topic *topic, st
 	} else if (topic->rows) { /* the screen cuts it off */
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		add_cut_item(&text, topic, room.width - room.tab);
+		add_cut_item(&text, topic, room);
 		write_topic_label(ls, topic, room.tab);
 		lines_add(ls, topic->style, sb_text(&text));
 	}
@@ -196,12 +194,12 @@ static void measure_topic(struct briefing_topic *topic, struct item_room room)
 	topic->wanted_rows = (int)whole.all.len;
 }
 
-/* Gives the first loss all rows that it needs, which are several on a narrow screen. */
+/* Gives the first loss all rows that it needs with its reason. */
 static void complete_first_loss(struct briefing *b, struct item_room room, int *left)
 {
 	CLEANUP(lines_release) struct lines first = {0};
 
-	if (!b->topics.len || b->topics.at->kind != TOPIC_LOSSES || room.width >= NARROW_BRIEFING_W)
+	if (!b->topics.len || b->topics.at->kind != TOPIC_LOSSES)
 		return;
 	write_first_items(&first, b->topics.at, 1, room);
 	b->topics.at->rows = larger(least((int)first.all.len, *left) - 1, 0); /* it gets one more */
@@ -234,15 +232,53 @@ static int pass_on_unused_rows(struct briefing *b, struct item_room room, int un
 	return unused;
 }
 
+/* Cuts the names in an item if that saves a row, and the pane is short of them. */
+static const char *shorten_item(struct briefing *b, const struct pane *p, const char *item,
+                                int cells)
+{
+	const char *shortest = TEXT(&b->arena, sb_add_fitted_text, p->labels, item, cells, p->ascii);
+	const int rows = (text_cells(shortest) + cells - 1) / cells;
+	const int lost_to_wrapping = (rows - 1) * cells / 4;
+
+	return TEXT(&b->arena, sb_add_fitted_text, p->labels, item, rows * cells - lost_to_wrapping,
+	            p->ascii);
+}
+
+/* Gives the items their labels, and sets the rows that each topic wants. */
+static void label_and_measure(struct briefing *b, const struct pane *p, struct item_room room,
+                              int rows)
+{
+	int wanted = 0;
+
+	VEC_EACH(topic, &b->topics) {
+		measure_topic(topic, room);
+		wanted += topic->wanted_rows;
+	}
+	const int cells = wanted > rows ? larger(room.width - room.tab, 1) : UINT16_MAX;
+
+	VEC_EACH(topic, &b->topics) {
+		bool is_shorter = false;
+
+		ARRAY_EACH(item, topic->items.at,
+		           p->labels ? MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN) : 0) {
+			const char *whole = *item;
+
+			*item = shorten_item(b, p, whole, cells);
+			is_shorter |= strcmp(whole, *item) != 0;
+		}
+		if (is_shorter)
+			measure_topic(topic, room);
+	}
+}
+
 void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
 {
-	struct item_room room = {.width = p->width};
+	struct item_room room = {.width = p->width, .pane = p};
 
 	VEC_KEEP(topic, &b->topics, topic->items.len > 0);
 	VEC_EACH(topic, &b->topics)
 		room.tab = larger(room.tab, text_cells(topic->label) + text_cells(": "));
-	VEC_EACH(topic, &b->topics)
-		measure_topic(topic, room);
+	label_and_measure(b, p, room, rows - (int)p->lines.all.len);
 	share_rows(b, room, rows - (int)p->lines.all.len);
 	const int unused = pass_on_unused_rows(b, room, 0);
 

@@ -14,7 +14,7 @@
 
 enum topic_kind {
 	TOPIC_NAMES,     /* essential, and separated by commas */
-	TOPIC_LOSSES,    /* essential, and separated by semicolons */
+	TOPIC_LOSSES,    /* essential, each on its own line, and those without room are counted */
 	TOPIC_SENTENCES, /* essential, and each on its own line */
 	TOPIC_REMINDER,  /* like that, but only its first row is essential */
 	TOPIC_INVENTORY, /* separated by commas; its first row comes after those of the above */

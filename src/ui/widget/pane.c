@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "model/labels.h"
 
 enum { GAP = 2 };
 
@@ -37,12 +38,38 @@ void pane_fact(struct pane *p, enum text_style style, const char *fmt, ...)
 	lines_wrap(&p->lines, NO_PLACE, style, GAP, p->width, sb_text(&text));
 }
 
+static const char *with_labels(struct document *doc, const char *text)
+{
+	return text ? TEXT(&doc->arena, sb_add_labeled_text, doc->model, text) : NULL;
+}
+
+/* Copies rows and lines with short names. Commands and procedures keep the whole ones. */
+static void copy_with_labels(const struct document *doc, struct document *ret)
+{
+	VEC_EACH(row, &doc->rows)
+		vec_push(&ret->rows, *row);
+	VEC_EACH(row, &ret->rows)
+		ARRAY_EACH(cell, row->cells, row->ncells)
+			cell->text = with_labels(ret, cell->text);
+	VEC_EACH(line, &doc->lines)
+		vec_push(&ret->lines, *line);
+	VEC_EACH(line, &ret->lines)
+		if (!line->is_instruction)
+			line->text = with_labels(ret, line->text);
+}
+
 void pane_add_document(struct pane *p, const struct document *doc)
 {
 	const struct document_frame frame = {
 		.width = p->width, .tab = p->tab, .is_dense = true, .has_sections = true};
 	struct document body = *doc;
+	CLEANUP(document_release) struct document labeled = {.model = p->labels};
 
+	if (p->labels) {
+		copy_with_labels(doc, &labeled);
+		body.rows = labeled.rows;
+		body.lines = labeled.lines;
+	}
 	body.headline = NULL;
 	body.headings.ncells = 0;
 	lines_add_document(&p->lines, &body, frame);

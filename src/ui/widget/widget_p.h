@@ -106,19 +106,8 @@ void list_put_rest(const struct list *l, struct grid *g, struct rect r);
 
 /* ---- names that have to fit ---- */
 
-/* `text` is clean and owned by the row. `cells`: width available for it. */
-struct row_name { char *text; int cells; };
-/*
- * Shortens names that are too long, but keeps different names distinguishable. Removes a common
- * prefix first, then the middle. Frees and replaces each `text`, which must be on the heap.
- */
-void names_fit(struct row_name *names, size_t n, bool ascii);
-/* The same for names whose start says the most, such as "billing-postgres". */
-void names_fit_by_start(struct row_name *names, size_t n, bool ascii);
 /* Draws a name, shortened if it is too long. */
 void names_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *name);
-/* Frees the texts and the array. */
-void names_free(struct row_name *names, size_t n);
 /* Returns a clean copy of a single name, shortened if it is too long. The caller frees it. */
 char *name_fit(const char *name, int cells, bool ascii);
 
@@ -197,6 +186,8 @@ struct pane {
 	struct strbuf title;
 	struct lines lines;
 	int width;
+	const struct model *labels; /* shortens the names in it, or NULL */
+	bool ascii;
 	int tab;         /* aligns its documents: see struct document_output */
 	bool cuts_facts; /* it uses its last rows even for the start of a longer fact */
 	size_t withheld; /* further lines that only the details have */

@@ -270,12 +270,12 @@
         >  feed-9     DEAD      |  events (2) % a1,a3     X b1,b2   R c1,c2   .
            kernel-6.1more  all  |  archive    X a2        .         .         S d1
          region>az>rack>node    |  R replica  S learner  X dead  % some are down
-         - Now ------------------------------------- 1 more line: press 3 for details -
-         may lose: archive: acknowledged writes
-         why:      not yet copied to d1
+         - Now ------------------------------------------------------------------------
+         may lose: archive: acknowledged writes; not yet copied to d1
          outage:   ledger and events lost quorum
                    archive lost the primary
          way out:  bring back feed-9
+                   or press W for a plan with 3 steps
          - start > drain rack-3 > kill feed-9 -----------------------------------------
          K heal feed-9   W recover   u undo   -> services   Tab view   ? help   q quit
     - run: render --panel domains --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
@@ -551,10 +551,10 @@
 
         | ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
           1-1 frame, 2-6 focus, 7-42 frame, 43-77 faint, 78-78 frame
-        | may lose: sessions: acknowledged writes; billing: the last 1 s of writes
-          1-10 faint, 11-72 at-risk
-        | why:      sessions: not yet copied to b2; billing: not yet copied to d1
-          1-10 faint
+        | may lose: sessions: acknowledged writes; not yet copied to b2
+          1-10 faint, 11-61 at-risk
+        |           billing: the last 1 s of writes; not yet copied to d1
+          11-63 at-risk
         | outage:   sessions lost quorum
           1-10 faint
         |           billing lost the primary

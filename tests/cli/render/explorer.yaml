@@ -202,11 +202,11 @@
          ★ leader  ✕ dead  ? in doubt
 
          ─ Now ────────────────────────────────────────────────────────────────────────
-         lost:     cache: the last 1 s of writes
-         why:      not yet copied to r3
+         lost:     cache: the last 1 s of writes; not yet copied to r3
          in doubt: cache needs a majority of sentinels, which the file lacks
          risk:     if r1 restarts before the failover, cache loses up to 1 h of writes
          pauses:   32 s
+
 
 
 
@@ -230,10 +230,10 @@
          ★ leader  ○ standby  ✕ dead  ? in doubt
 
          ─ Now ────────────────────────────────────────────────────────────────────────
-         lost:   cache: the last 1 s of writes
-         why:    not yet copied to r2
+         lost:   cache: the last 1 s of writes; not yet copied to r2
          risk:   if r1 restarts before the failover, cache loses up to 1 h of writes
          pauses: 32 s
+
 
 
 

@@ -98,11 +98,11 @@
          L leader  R replica  S learner  B backup  X dead  (3) = 3 shards  ! weak spot
 
          - Now ----------------------------------------------------------------------------------------------------------------
-         may lose: carts: all data
-         why:      no copy is up, and it has no backup
+         may lose: carts: all data; no copy is up, and it has no backup
          outage:   carts lost quorum
          way out:  carts: bring back eu-1
          pauses:   orders: 7 s
+
 
 
 
@@ -556,11 +556,11 @@
            feed-9      +1  some │  events (2) ✕ a1,a3     ★ b1,b2   ● c1,c2   ·
            kernel-6.1  +1  all  │  archive    ✕ a2        ·         ·         ○ d1
          region›az›rack›node    │  ★ leader  ● replica  ○ learner  ✕ dead
-         ─ Now ──────────────────────────────────── 4 more lines: press 3 for details ─
-         may lose: ledger: acknowledged writes in ledger-2;
-                   archive: acknowledged writes
-         why:      ledger-2: not yet copied to b1; archive: not yet copied to d1
+         ─ Now ──────────────────────────────────── 3 more lines: press 3 for details ─
+         may lose: ledger: acknowledged writes in ledger-2; not yet copied to b1
+                   archive: acknowledged writes; not yet copied to d1
          outage:   ledger lost quorum
+                   archive lost the primary
          way out:  bring back eu-west-a
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
          K heal eu-west-a   W recover   u undo   → open   Tab view   ? help   q quit
@@ -596,8 +596,8 @@
            kernel-6.1   release    +1  all  │
                                             │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         may lose: ledger: acknowledged writes in ledger-2; archive: acknowledged writes
-         why:      ledger-2: not yet copied to b1; archive: not yet copied to d1
+         may lose: ledger: acknowledged writes in ledger-2; not yet copied to b1
+                   archive: acknowledged writes; not yet copied to d1
          outage:   ledger lost quorum
                    archive lost the primary
          way out:  bring back eu-west-a
@@ -639,8 +639,8 @@
            kernel-6.1   release    +1  all   ledger, events, archive │
                                                                      │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         may lose: ledger: acknowledged writes in ledger-2; archive: acknowledged writes
-         why:      ledger-2: not yet copied to b1; archive: not yet copied to d1
+         may lose: ledger: acknowledged writes in ledger-2; not yet copied to b1
+                   archive: acknowledged writes; not yet copied to d1
          outage:   ledger lost quorum
                    archive lost the primary
          way out:  bring back eu-west-a
@@ -830,7 +830,7 @@
         >1   kill eu-1               carts stops and has no copy left
          2   heal eu-1               all 3 services keep running
          3   kill feed-7             2 of 3 services stop, carts has no copy left
-         1b  dra…eu-1  after step 0  carts stops
+         1b  drain…1  after step 0   carts stops
          2b  kill eu-2  here         2 of 3 services stop
          ─ Details ───────────────────────────────────── lines 1 to 10 of 12: press 3 ─
           Step 1, kill eu-1: carts stops and has no copy left.

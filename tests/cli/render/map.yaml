@@ -18,20 +18,20 @@
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
          If killed     Stops Loses │  Service     Quorum         Now         Data
-        >▾ east [1]      CUT OFF   │• orchestr…or has 2, needs 2 no spare    -
+        >▾ east [1]      CUT OFF   │• orchestrat… has 2, needs 2 no spare    -
           ▾ east-dc        -  some │• mysql       on both sides  SPLIT BRAIN LOST writes
              mysql-e1      -  some │
              mysql-e2      -  -    │               >east ⊘    ┊west       cloud
              orch-e1       -  -    │  orchestrator  ⊖         ┊●          ●
-         ▾ west [2]        1  some │  mysql…uster-1 ★ ○       ┊★ ○        ·
-          ▸ west-dc        1  some │  mysql…uster-2 ★ ○       ┊★ ○        ·
-         ▾ cloud [2]       1  -    │  mysql…uster-3 ★ ○       ┊★ ○        ·
-          ▾ public-cloud   1  -    │  mysql…uster-4 ★ ○       ┊★ ○        ·
+         ▾ west [2]        1  some │  …cluster-1    ★ ○       ┊★ ○        ·
+          ▸ west-dc        1  some │  …cluster-2    ★ ○       ┊★ ○        ·
+         ▾ cloud [2]       1  -    │  …cluster-3    ★ ○       ┊★ ○        ·
+          ▾ public-cloud   1  -    │  …cluster-4    ★ ○       ┊★ ○        ·
              orch-c1       1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving
          [1] side  coast›site›node │  ⊘ ┊ link cut  • in selection
          ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
-         lost:    mysql: acknowledged writes
-         why:     lost all writes since step 1 on the losing side
+         lost:    mysql: acknowledged writes; lost all writes since step 1 on the
+                    losing side
          sides:   1: east: clients can write only to mysql
          way out: mysql: end the partition
          risk:    mysql: when the partition ends, only one side keeps its writes
@@ -71,15 +71,16 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 30 ─
-        > LOST writes  mysql
+         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 31 ─
+        > lost: mysql: acknowledged writes; lost all writes since step 1 on the losing
+                  side
           SPLIT BRAIN  mysql, 4 shards  on both sides
-          sides:       1: east            clients can write only to mysql
-                       2: west and cloud  clients can write
-          why:         mysql  lost all writes since step 1 on the losing side
-          risk:        mysql  when the partition ends, only one side keeps its writes
-          way out:     mysql  end the partition
-          pauses:      orchestrator  10 s
+          sides:    1: east            clients can write only to mysql
+                    2: west and cloud  clients can write
+          why:      mysql  lost all writes since step 1 on the losing side
+          risk:     mysql  when the partition ends, only one side keeps its writes
+          way out:  mysql  end the partition
+          pauses:   orchestrator  10 s
 
           Quorum         Now          Data         RPO        RTO
           on both sides  SPLIT BRAIN  LOST writes  unbounded  0
@@ -88,7 +89,6 @@
           mysql-w1  up  leader, in west-dc, accepts writes on side 2
           mysql-w2  up  standby, in west-dc, follows side 2
           why:      split brain: the sides of mysql-e1 and mysql-w1 each accept writes
-                    when the partition heals, only one side's writes are kept
          ─ start › isolate east ───────────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X3 --size 40x12
@@ -96,14 +96,14 @@
       stdout: |2
          GitHub, October 2018 (simulation) Map
           SPLIT BRAIN   mysql accepts writes o…
-         ─ Problems ────── lines 1 to 7 of 38 ─
-        > LOST writes  mysql
+         ─ Problems ────── lines 1 to 7 of 39 ─
+        > lost: mysql: acknowledged writes;
+                  lost all writes since step 1
+                  on the losing side
           SPLIT BRAIN  mysql, 4 shards
             on both sides
-          sides:      1: east
-                        clients can write only
-                        to mysql
-                      2: west and cloud
+          sides:    1: east
+                      clients can write only to
          ─ start › isolate east ───────────────
          X reconnect   Esc back   ? help
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys ':kill east<Enter>2g3'
@@ -114,11 +114,11 @@
           DATA LOSS   mysql loses writes.  east failed.
 
          ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 24 ─
-        > LOST up to 1 s  mysql
-          why:            mysql  lost acknowledged writes that hadn't reached the other
-                                 replicas yet
-          pauses:         mysql         35 s
-                          orchestrator  10 s
+        > lost: mysql: the last 1 s of writes; not yet copied to the other replicas
+          why:     mysql  lost acknowledged writes that hadn't reached the other
+                          replicas yet
+          pauses:  mysql         35 s
+                   orchestrator  10 s
 
           Quorum       Now       Data            RPO  RTO
           primary + 1  degraded  LOST up to 1 s  1 s  35 s
@@ -140,17 +140,15 @@
 
           OUTAGE   All 5 services stop.  etcd-a and etcd-b failed.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 28 ─
-        > may lose writes  etcd
-          DOWN             etcd  1 up, needs 2
-          why:             etcd lost quorum, so database, application, gateway and dns
-                           wait
-                           etcd  may lose acknowledged writes that hadn't reached
-                                 etcd-c, usually few
-          way out:         etcd  bring back etcd-a or etcd-b
-                                 or force a quorum on etcd-c (loses what survivors
-                                 lack)
-          terms:           'may lose' means lost if what failed never returns
+         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 26 ─
+        > may lose: etcd: acknowledged writes; not yet copied to etcd-c
+          DOWN  etcd  1 up, needs 2
+          why:      etcd lost quorum, so database, application, gateway and dns wait
+                    etcd  may lose acknowledged writes that hadn't reached etcd-c,
+                          usually few
+          way out:  etcd  bring back etcd-a or etcd-b
+                          or force a quorum on etcd-c (loses what survivors lack)
+          terms:    'may lose' means lost if what failed never returns
 
           Quorum     Now                 Data  RPO  RTO
           4 of 4 up  WAITS FOR database  -     0    unbounded
@@ -158,6 +156,8 @@
           app-b1  up  replica, in zone-b
           app-a2  up  replica, in zone-a
           app-b2  up  replica, in zone-b
+          why:      its dependency database is not accepting writes
+                    reads continue
          ─ start › kill etcd-a etcd-b ─────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/tidb-dr-auto-sync.yaml --keys ':cut primary dr<Enter>2'
@@ -238,13 +238,13 @@
                orch-c1     node      1  -    │
          [1] side                            │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         lost:    mysql: acknowledged writes
-         why:     lost all writes since step 1 on the losing side
+         lost:    mysql: acknowledged writes; lost all writes since step 1 on the losing side
          sides:   1: east: clients can write only to mysql
                   2: west and cloud: clients can write
          way out: mysql: end the partition
          risk:    mysql: when the partition ends, only one side keeps its writes
          pauses:  orchestrator: 10 s
+
 
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
@@ -271,13 +271,13 @@
                orch-c1     node      1  -    │
          [1] side                            │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         lost:    mysql: acknowledged writes
-         why:     lost all writes since step 1 on the losing side
+         lost:    mysql: acknowledged writes; lost all writes since step 1 on the losing side
          sides:   1: east: clients can write only to mysql
                   2: west and cloud: clients can write
          way out: mysql: end the partition
          risk:    mysql: when the partition ends, only one side keeps its writes
          pauses:  orchestrator: 10 s
+
 
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
@@ -310,7 +310,7 @@
          Shared                           │  cache      ★ n1         ★ n3         ○ n5
         >  sw          switch   DEAD      │  ★ leader  ○ standby  ⊘ link cut  • in selection
          [1] side                         │
-         ─ Now ──────────────────────────────────────────────────────── 8 more lines: press 3 for details ─
+         ─ Now ──────────────────────────────────────────────────────── 7 more lines: press 3 for details ─
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal sw   W recover   u undo   → services   Enter its shards   ? help   q quit
 
@@ -375,12 +375,12 @@
          Shared                  │
         >  feed-7      DEAD      │
          region›az›dc›rack›node  │• in feed-7  ! weak spot
-         ─ Now ──────────────────────────────────── 3 more lines: press 3 for details ─
-         may lose: carts: acknowledged writes in carts-0
-         why:      not yet copied to c2
+         ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
+         may lose: carts: acknowledged writes in carts-0; not yet copied to c2
          outage:   catalogue, orders and carts lost quorum
          way out:  carts and orders: bring back feed-7
                    catalogue: bring back us-east-1c or feed-7
+                   orders, 3 of 6 shards: bring back feed-7
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K heal feed-7   W recover   u undo   → services   S fix   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -392,20 +392,20 @@
 
          If killed      Stops Loses |  Service         Now, and data
          - us-east-1     more  all  |o catalogue       DOWN
-          - ..1a [1]     more  some |  has 1, needs 2  safe
+          - ..east-1a [1]more  some |  has 1, needs 2  safe
            + dc-a         1 DEAD    |o orders !        READ-ONLY in 4 of 6
-          - ..1b [1]     more  some |  has 1, needs 2  safe
+          - ..east-1b [1]more  some |  has 1, needs 2  safe
            + dc-b         1 DEAD    |o carts           DOWN in 1 of 3
-          + ..1c [2]      CUT OFF   |  has 1, needs 2  may lose writes in 1 of 3
+          + ..east-1c [2] CUT OFF   |  has 1, needs 2  may lose writes in 1 of 3
          - eu-west-1 [1]    -  -    |  billing         degraded
           + eu-west-1a      -  -    |  primary + 1     safe
          Shared                     |
         >  feed-7         DEAD      |
          [1] side                   |o in feed-7  ! weak spot
-         - Now ------------------------------------ 5 more lines: press 3 for details -
-         may lose: carts: acknowledged writes in carts-0
-         why:      not yet copied to c2
-         sides:    1: us-east-1a, us-east-1b and eu-west-1: clients can write to bill..
+         - Now ------------------------------------ 4 more lines: press 3 for details -
+         may lose: carts: acknowledged writes in carts-0; not yet copied to c2
+         sides:    1: us-east-1a, us-east-1b and eu-west-1: clients can write to
+                     billing
          outage:   catalogue, orders and carts lost quorum
          way out:  bring back feed-7
          - start > kill feed-7 and isolate us-east-1c ---------------------------------

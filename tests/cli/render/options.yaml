@@ -144,11 +144,11 @@
      Shared                 |  archive    .              .      L n6   S n7 B n8
        feed-7       -  -    |  L leader  S learner  B backup  X dead
      region>az>dc>rack>node |  (3) = 3 shards  o in selection  ! weak spot
-     - Now ------------------------------------ 2 more lines: press 3 for details -
-     may lose: carts: all data; orders: acknowledged writes
-     why:      carts: no copy is up, and it has no backup;
-               orders: not yet copied to the other replicas
+     - Now ------------------------------------- 1 more line: press 3 for details -
+     may lose: carts: all data; no copy is up, and it has no backup
+               orders: acknowledged writes; not yet copied to the other replicas
      outage:   orders and carts lost quorum
      way out:  carts: bring back eu-1
+               orders: bring back eu-1 or eu-2
      - start > kill eu-1 eu-2 -----------------------------------------------------
      K heal eu-1   P present   W recover   u undo   -> services   ? help   q quit

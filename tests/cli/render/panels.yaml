@@ -32,18 +32,18 @@
       stdout: |2
          Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
-         - Problems ------------------------- lines 1 to 11 of 13 -
-        > may lose all  carts
-          DOWN          carts  0 up, needs 2
-          why:          carts  no copy of the data is up, and there
-                               is no backup
-          way out:      carts  bring back eu-1
-          pauses:       orders  7 s
-          terms:        'may lose' means lost if eu-1 never returns
+         - Problems ------------------------- lines 1 to 11 of 14 -
+        > may lose: carts: all data; no copy is up, and it has no
+                      backup
+          DOWN  carts  0 up, needs 2
+          why:      carts  no copy of the data is up, and there is
+                           no backup
+          way out:  carts  bring back eu-1
+          pauses:   orders  7 s
+          terms:    'may lose' means lost if eu-1 never returns
           ! carts must survive any one AZ, but all 3 replicas are
             in eu-1.
 
-          eu-1 (AZ)
          - start > kill eu-1 --------------------------------------
          Esc back   W recover   u undo   S fix   w worst   ? help
     - run: render ../shop/input.yaml kill eu-1 --panel timeline --ascii --size 60x16
@@ -155,7 +155,7 @@
           ▾ use1-a       -  -    │
            ▸ dc-use1-a   -  -    │                 us-east-1   us-east-2   us-west-2
           ▸ use1-b       -  -    │  accounts (3)   ★ ● 4 nodes ● ● 4 nodes ● w1,w2
-         ▾ us-east-2     -  -    │  accoun…range-3 ● e2 ★ e4   ● o2 ● o4   ● w1 ○ w3
+         ▾ us-east-2     -  -    │  …range-3       ● e2 ★ e4   ● o2 ● o4   ● w1 ○ w3
           ▸ use2-a       -  -    │  ★ leader  ● replica  ○ learner  (3) = 3 shards
           ▸ use2-b       -  -    │  • in selection
          ▾ us-west-2     -  -    │
@@ -487,11 +487,11 @@
           ALL SERVICES UP   3 requirements are missed.
           Moves
          Shard     Change
-        >orders-1  move from a3 to b4
+        >orders-1  move from a3 to b2
 
          ─ orders-1 ──────────────────── 1 more line: press Space ─
          orders-1 then meets its requirements.
-         fix:   move orders-1 from a3 to b4
+         fix:   move orders-1 from a3 to b2
                   how: start the new one, and wait until it has
                   caught up
                   how: then retire the old one
@@ -504,11 +504,11 @@
           ALL SERVICES UP   3 requirements are missed.
           Moves
          Shard     Change
-        >orders-3  move from a2 to b4
+        >orders-3  move from a2 to b2
 
          ─ orders-3 ───────────────────────────────────────────────
          orders-3 then meets its requirements.
-         fix:  move orders-3 from a2 to b4
+         fix:  move orders-3 from a2 to b2
                  how: start the new one, and wait until it has
                  caught up
                  how: then retire the old one
@@ -521,11 +521,11 @@
           OUTAGE   Both services stop (1 partly).  a failed.
           Moves
          Shard     Change
-        >orders-1  move from a3 to b4
+        >orders-1  move from a3 to b2
 
          ─ orders-1 ─────────────────── 3 more lines: press Space ─
          orders-1 then meets its requirements.
-         fix:   move orders-1 from a3 to b4
+         fix:   move orders-1 from a3 to b2
                   how: start the new one, and wait until it has
                   caught up
                   how: then retire the old one
@@ -554,13 +554,13 @@
           ALL SERVICES UP   3 requirements are missed.
           Moves
          Shard     Change
-        >orders-1  move from a3 to b4
-         orders-2  move from b2 to c2
-         orders-2  move from b3 to a3
+        >orders-1  move from a3 to b2
+         orders-2  move from b2 to a3
+         orders-2  move from b3 to c1
          ↓ 2 more
          ─ orders-1 ─────────────────── 4 more lines: press Space ─
          orders-1 then meets its requirements.
-         fix:   move orders-1 from a3 to b4
+         fix:   move orders-1 from a3 to b2
 
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply 5 moves   ? help   Esc back
@@ -1149,8 +1149,8 @@
          - If z1 fails ----------------------------------------------------------------
          holds:      db (leader), kv (2 replicas)
          would stop: kv
-         loses:      db: the last 30 s of writes
          may lose:   kv: acknowledged writes
+         loses:      db: the last 30 s of writes
          also:       db pauses 40 s
          weak spot:  kv must survive any one AZ, but 2 of its 3 replicas are in z1
          - Nothing real is touched. ---------------------------------------------------

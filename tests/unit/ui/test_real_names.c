@@ -10,6 +10,7 @@
 #include "base/shell_words.h"
 #include "lib/explorer.h"
 #include "lib/randoms.h"
+#include "model/name_parts.h"
 #include "model/names.h"
 #include "ui/view/map/map_p.h"
 #include "ui/view/replicas/replicas_p.h"
@@ -186,7 +187,7 @@ static void check_columns(struct fixture *f, struct rng *r)
 
 			add_header_name(&one, f->ui, *a, HEADER_PART);
 			add_header_name(&other, f->ui, *b, HEADER_PART);
-			assert_non_null(strstr(place_name(f->m, *a), sb_text(&one)));
+			assert_true(place_has_part(f->m, *a, sb_text(&one), false));
 			if (f->m->domains[*a].parent == f->m->domains[*b].parent)
 				assert_string_not_equal(sb_text(&one), sb_text(&other));
 		}

@@ -15,6 +15,7 @@
 #include "base/mem.h"
 #include "lib/explorer.h"
 #include "lib/stories.h"
+#include "model/names.h"
 
 /* Keys that open all panels and views, in the healthy state and with failures. */
 static const char *const looks[] = {
@@ -23,8 +24,8 @@ static const char *const looks[] = {
 };
 
 /*
- * Returns whether the text at an ellipsis was truncated at its end. Names are shortened in the
- * middle instead, and the second part can start with a space: "paym… (azs)".
+ * Returns whether the text at an ellipsis was truncated at its end. A name can be cut in the
+ * middle, and the second part can start with a space: "paym… (azs)".
  */
 static bool is_cut_off(const struct grid *g, int x, int y)
 {
@@ -51,6 +52,28 @@ static bool ends_prefix(const struct grid *g, int x, int y)
 	return x && grid_at(g, x - 1, y)->cp == '-' && grid_is_blank(g, 0, y, start);
 }
 
+/* Returns whether the ellipsis ends the label of a service or a domain. */
+static bool ends_label(const struct fixture *f, int x, int y)
+{
+	CLEANUP(sb_release) struct strbuf start = {0};
+	int first = x;
+
+	while (first && grid_at(&f->grid, first - 1, y)->cp > ' ' &&
+	       grid_at(&f->grid, first - 1, y)->cp < 0x7f)
+		first--;
+	for (; first < x; first++)
+		sb_addc(&start, (char)grid_at(&f->grid, first, y)->cp);
+	for (uint32_t i = 0; start.len > 2 && i < f->m->nservices + f->m->ndomains; i++) {
+		const char *name = i < f->m->nservices ? str_text(f->m->strings, f->m->services[i].name) :
+		                                         place_name(f->m, i - f->m->nservices);
+		const char *at = strstr(name, start.text);
+
+		if (at && at[start.len])
+			return true;
+	}
+	return false;
+}
+
 /* Prints each row with truncated text and returns their number. */
 static int count_cuts(struct fixture *f, const char *file, const char *keys)
 {
@@ -63,7 +86,7 @@ static int count_cuts(struct fixture *f, const char *file, const char *keys)
 
 		for (int x = 0; x < f->grid.w; x++)
 			cuts += is_cut_off(&f->grid, x, y) && !leads_on(&f->grid, x, y) &&
-			        !ends_prefix(&f->grid, x, y);
+			        !ends_prefix(&f->grid, x, y) && !ends_label(f, x, y);
 		sb_add_row(&row, &f->grid, y);
 		if (cuts)
 			print_message("%s '%s':%s\n", file, keys, sb_text(&row));

@@ -6,6 +6,7 @@
 #include "analysis/latency/latency.h"
 #include "base/ascii.h"
 #include "base/text.h"
+#include "model/labels.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
@@ -225,7 +226,7 @@ static void add_options(struct strbuf *sb, const struct ui *ui, int cells)
 	sb_add_place_level(sb, ui->m, edited_machine(&move->edit), false);
 	for (size_t i = 0; i < move->options.len && text_cells(sb_text(&names)) <= cells; i++)
 		sb_add_phrase(&names, ui->m, i == aimed ? " [{text %s}]" : " {text %s}",
-		              place_name(ui->m, edited_machine(&move->options.at[i])));
+		              place_label(ui->m, edited_machine(&move->options.at[i])));
 	if (text_cells(sb_text(sb)) + 1 + text_cells(sb_text(&names)) <= cells)
 		sb_addf(sb, ":%s", sb_text(&names));
 	else

@@ -3,6 +3,7 @@
 
 #include "advice/recovery/recovery.h"
 #include "base/text.h"
+#include "model/labels.h"
 #include "output/words/outcome_text.h"
 
 enum { SHORTEST_BAR = 16, MAX_ANSWERED_ROWS = 200 };
@@ -162,8 +163,8 @@ static void write_table(const struct ui *ui, struct lines *ls, const struct answ
 	for (uint32_t i = 0; i < t->n; i++)
 		write_heading(ui, ls, t->questions[i], t->x[i]);
 	ARRAY_EACH(row, l->rows.at, count_shown_rows(l)) {
-		CLEANUP(free_pointer)
-		char *name = name_fit(service_name(ui, row->service), t->x[0] - COLUMN_GAP, ui->ascii);
+		const char *name = service_label_in(ui->m, row->service, larger(t->x[0] - COLUMN_GAP, 0),
+		                                    ui->ascii);
 
 		lines_start(ls, STYLE_STRONG, name);
 		for (uint32_t i = 0; i < t->n; i++)

@@ -73,8 +73,8 @@ static void write_election(const struct ui *ui, const struct shard_ledger *sl, s
 {
 	const int x = least(longest_service_name(ui) + COLUMN_GAP, width / 3);
 	CLEANUP(sb_release) struct strbuf text = {0};
-	CLEANUP(free_pointer)
-	char *name = name_fit(service_name(ui, model_service_of(ui->m, sl->shard)), x - 1, ui->ascii);
+	const char *name = service_label_in(ui->m, model_service_of(ui->m, sl->shard), larger(x - 1, 0),
+	                                    ui->ascii);
 
 	sb_add_outvoted(&text, ui->m, sl);
 	lines_start(ls, STYLE_STRONG, name);

@@ -4,6 +4,7 @@
 #include "base/bisect.h"
 #include "base/text.h"
 #include "engine/repair/repair.h"
+#include "model/labels.h"
 #include "model/names.h"
 #include "output/words/forecast_words.h"
 
@@ -83,7 +84,7 @@ static enum text_style add_inner_status(struct strbuf *sb, const struct ui *ui, 
 	}
 	if (!n)
 		return worst;
-	const char *name = place_name(ui->m, first);
+	const char *name = place_label(ui->m, first);
 
 	add_own_status(&word, ui, first, 0);
 	if ((worst == STYLE_AT_RISK || n == 1) && text_cells(name) + 1 + (int)word.len <= cells)

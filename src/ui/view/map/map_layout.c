@@ -48,8 +48,8 @@ static int plan_hosted_column(struct ui *ui, int room, bool expects_grid)
 	return expects_grid ? 0 : room;
 }
 
-/* Sets the columns of the tree for about `room` cells. Returns their width. */
-static int plan_tree_columns(struct ui *ui, int room, bool expects_grid)
+/* Sets the columns of the tree for `room` cells, or `most` for long names. Returns their width. */
+static int plan_tree_columns(struct ui *ui, int room, int most, bool expects_grid)
 {
 	struct tree_columns *c = &MAP(ui)->tree_columns;
 	const int tight_w = larger(measure_tree_names(ui, 1), LEAST_NAMES_W);
@@ -62,7 +62,8 @@ static int plan_tree_columns(struct ui *ui, int room, bool expects_grid)
 	if (keeps_indent)
 		room = larger(room, roomy_w + TREE_HARM_W);
 	*c = (struct tree_columns){.indent = 1, .harm_w = TREE_HARM_W};
-	c->names_w = least(tight_w, larger(room - c->harm_w, larger(USUAL_NAMES_W, ui->w / 6)));
+	c->names_w = least(tight_w,
+	                   larger(larger(room, most) - c->harm_w, larger(USUAL_NAMES_W, ui->w / 6)));
 	int left = room - c->harm_w - c->names_w;
 
 	if (roomy_w - c->names_w <= larger(left, 0)) {
@@ -108,8 +109,6 @@ static int fill_table(struct ui *ui, int w, int h)
 {
 	struct map *map = MAP(ui);
 
-	vec_clear(&map->services);
-	list_service_rows(ui, &map->services);
 	plan_service_columns(ui, w);
 	if (height_of_table(ui, map->service_columns.pitch) <= h)
 		return height_of_table(ui, map->service_columns.pitch);
@@ -154,7 +153,8 @@ static void place_side_by_side(struct ui *ui, struct rect r)
 	const int usual_h = least(most_h, larger(r.h - usual_pane_height(ui, r), table_h));
 	const int tree_h = fill_tree(ui, usual_h);
 	const int width = r.w + 1 - DIVIDER_W; /* the last text may use the margin of the screen */
-	const int tree_w = plan_tree_columns(ui, width - usual_table_width(ui), 2 * table_h < most_h);
+	const int tree_w = plan_tree_columns(ui, width - usual_table_width(ui),
+	                                     width - least_table_width(ui), 2 * table_h < most_h);
 
 	map->table = (struct rect){r.x + tree_w + DIVIDER_W, r.y, width - tree_w, 0};
 	map->table.h = fill_table(ui, map->table.w, most_h);
@@ -173,7 +173,7 @@ static void place_stacked(struct ui *ui, struct rect r)
 
 	map->tree = r;
 	map->tree.h = fill_tree(ui, larger(room / 2, room - height_of_table(ui, pitch)));
-	map->tree.w = plan_tree_columns(ui, r.w - 1, false);
+	map->tree.w = plan_tree_columns(ui, r.w - 1, 0, false);
 	map->table = (struct rect){r.x, r.y + map->tree.h, r.w + 1, 0};
 	map->table.h = fill_table(ui, map->table.w, room - map->tree.h);
 }
@@ -183,7 +183,7 @@ static void place_one_list(struct ui *ui, struct rect r)
 	struct map *map = MAP(ui);
 	const int tree_h = fill_tree(ui, r.h), table_h = fill_table(ui, r.w + 1, r.h);
 
-	map->tree = (struct rect){r.x, r.y, plan_tree_columns(ui, r.w - 1, false),
+	map->tree = (struct rect){r.x, r.y, plan_tree_columns(ui, r.w - 1, 0, false),
 	                          map->is_on_services ? 0 : tree_h};
 	map->table = (struct rect){r.x, r.y, r.w + 1, map->is_on_services ? table_h : 0};
 }
@@ -220,6 +220,8 @@ static void place_parts(struct ui *ui, struct rect r)
 	struct map *map = MAP(ui);
 
 	map->grid.room.h = 0;
+	vec_clear(&map->services);
+	list_service_rows(ui, &map->services);
 	if (!ui_is_narrow(ui))
 		place_side_by_side(ui, r);
 	else if (r.h >= STACKED_H)

@@ -82,6 +82,8 @@ void draw_tree(const struct ui *ui, struct grid *g);
 
 /* Sets the columns of the table for this width. */
 void plan_service_columns(struct ui *ui, int width);
+/* Returns the cells that the table needs now for one row of each service. */
+int least_table_width(const struct ui *ui);
 void draw_service_table(const struct ui *ui, struct grid *g);
 
 /* ---- map_labels.c ---- */

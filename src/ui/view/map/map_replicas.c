@@ -204,7 +204,7 @@ bool put_replica_marks(const struct ui *ui, struct pen p, const struct tree_row 
 
 	put_fitting_tally(ui, &p, &tally);
 	if (host != NO_DOMAIN)
-		pen_hint(&p, "%s", place_name(ui->m, host));
+		pen_hint(&p, "%s", place_label(ui->m, host));
 	return true;
 }
 

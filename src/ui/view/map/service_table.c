@@ -2,6 +2,7 @@
 #include "ui/view/map/map_p.h"
 
 #include "base/text.h"
+#include "model/labels.h"
 #include "output/words/name_words.h"
 #include "ui/view/damage_p.h"
 
@@ -28,17 +29,21 @@ static int width_of_service_signs(const struct ui *ui, const struct service_row 
 	return n ? 1 + n : 0;
 }
 
-/* Returns its name, or " its masters" directly below its owner. The caller frees it. */
-static char *name_service_row(const struct ui *ui, const struct service_row *row, bool is_first)
+/* Returns its label, or " its masters" directly below its owner. The caller frees it. */
+static char *name_service_row(const struct ui *ui, const struct service_row *row, bool is_first,
+                              int cells)
 {
 	const struct service *sv = &ui->m->services[row->service];
 	CLEANUP(sb_release) struct strbuf name = {0};
 
-	if (sv->quorum_name && !is_first && service_owner(ui->m, row[-1].service) == sv->owner)
-		sb_addf(&name, " its %s", sv->quorum_name);
-	else
-		sb_add(&name, service_name(ui, row->service));
-	return ui_clean(sb_text(&name));
+	if (!sv->quorum_name || is_first || service_owner(ui->m, row[-1].service) != sv->owner)
+		return xstrdup(service_label_in(ui->m, row->service, larger(cells, 1), ui->ascii));
+	sb_addf(&name, " its %s", sv->quorum_name);
+	if (text_cells(sb_text(&name)) > cells) {
+		sb_clear(&name);
+		sb_addf(&name, " %s", sv->quorum_name);
+	}
+	return name_fit(sb_text(&name), cells, ui->ascii);
 }
 
 static int measure_service_names(const struct ui *ui, const service_rows *rows)
@@ -46,7 +51,7 @@ static int measure_service_names(const struct ui *ui, const service_rows *rows)
 	int cells = text_cells("Service");
 
 	ARRAY_EACH(row, rows->at, MIN(rows->len, (size_t)MEASURED_SERVICES)) {
-		CLEANUP(free_pointer) char *name = name_service_row(ui, row, row == rows->at);
+		CLEANUP(free_pointer) char *name = name_service_row(ui, row, row == rows->at, UI_MAX_W);
 
 		cells = larger(cells, text_cells(name) + larger(width_of_service_signs(ui, row), 2));
 	}
@@ -113,6 +118,15 @@ static void share_spare_cells(const struct ui *ui, struct service_columns *c, in
 		             &left);
 	if (c->w[VERDICT_FORECAST])
 		c->w[VERDICT_FORECAST] += left;
+}
+
+int least_table_width(const struct ui *ui)
+{
+	int width = SERVICE_SIGN_W + least(measure_service_names(ui, &MAP(ui)->services), ui->w / 4);
+
+	for (enum verdict_column column = 0; column < VERDICT_FORECAST; column++)
+		width += 1 + measure_service_column(ui, column, 0);
+	return width;
 }
 
 void plan_service_columns(struct ui *ui, int width)
@@ -224,20 +238,15 @@ static void put_service_rows(const struct ui *ui, struct grid *g, struct rect r,
 	const struct list *l = &MAP(ui)->service_list;
 	const struct service_row *rows = MAP(ui)->services.at + l->top;
 	const size_t n = list_end(l) - l->top;
-	struct row_name *names = xcalloc(n + 1, sizeof(*names));
 
 	for (size_t i = 0; i < n; i++) {
-		names[i].text = name_service_row(ui, &rows[i], i == 0);
-		names[i].cells = MAP(ui)->service_columns.names_w - width_of_service_signs(ui, &rows[i]);
-	}
-	names_fit_by_start(names, n, ui->ascii);
-	for (size_t i = 0; i < n; i++) {
+		const int cells = MAP(ui)->service_columns.names_w - width_of_service_signs(ui, &rows[i]);
+		CLEANUP(free_pointer) char *name = name_service_row(ui, &rows[i], i == 0, cells);
 		const int y = list_row_y(l, r, l->top + i);
 
-		put_service_label(ui, pen_at(g, r.x, y, r.w), &rows[i], names[i].text);
+		put_service_label(ui, pen_at(g, r.x, y, r.w), &rows[i], name);
 		told[rows[i].service] = put_service_verdicts(ui, g, &rows[i], y);
 	}
-	names_free(names, n);
 }
 
 static void put_legend_of_hosting(const struct ui *ui, struct pen *p)
@@ -249,7 +258,7 @@ static void put_legend_of_hosting(const struct ui *ui, struct pen *p)
 		if (!is_hosted_in(ui, map->services.at[i].service, map->selected))
 			continue;
 		sb_add(&where, pen_room(p) >= ROOMY_LEGEND_W ? "has a replica in " : "in ");
-		sb_add_place(&where, ui->m, map->selected);
+		sb_add_fitted_place(&where, ui->m, map->selected, UI_MAX_W, ui->ascii);
 		put_sign_and_meaning(p, STYLE_FOCUS, glyph(ui->ascii, GLYPH_HOSTED), sb_text(&where));
 		return;
 	}

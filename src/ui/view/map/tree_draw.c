@@ -2,6 +2,7 @@
 #include "ui/view/map/map_p.h"
 
 #include "base/text.h"
+#include "model/labels.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
 
@@ -39,7 +40,7 @@ int measure_tree_names(const struct ui *ui, int indent)
 
 	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS))
 		if (row->place != NO_PLACE)
-			cells = larger(cells, row->depth * indent + text_cells(place_name(ui->m, row->place)) +
+			cells = larger(cells, row->depth * indent + text_cells(place_label(ui->m, row->place)) +
 			                          width_of_side_label(ui, row->place));
 	return FOLD_SIGN_W + cells;
 }
@@ -55,23 +56,13 @@ int measure_tree_levels(const struct ui *ui)
 }
 
 /* A long name loses the start that it shares with its neighbors, or all but its telling part. */
-static struct row_name name_of_tree_row(const struct ui *ui, const struct tree_row *row)
+static const char *name_of_tree_row(const struct ui *ui, const struct tree_row *row)
 {
 	const struct tree_columns *c = &MAP(ui)->tree_columns;
-	const int cells = larger(
-		c->names_w - FOLD_SIGN_W - row->depth * c->indent - width_of_side_label(ui, row->place), 3);
-	const char *name = row->place == NO_PLACE ? "" : place_name(ui->m, row->place);
-	CLEANUP(sb_release) struct strbuf part = {0};
+	const int cells = c->names_w - FOLD_SIGN_W - row->depth * c->indent -
+	                  width_of_side_label(ui, row->place);
 
-	if (text_cells(name) <= cells || row->place >= ui->m->ndomains)
-		return (struct row_name){ui_clean(name), cells};
-	name += shared_prefix_length(ui->m, row->place);
-	sb_addf(&part, "%s%s", glyph(ui->ascii, GLYPH_PENDING), name);
-	if (text_cells(sb_text(&part)) > cells) {
-		sb_clear(&part);
-		add_telling_part(&part, ui->m, row->place);
-	}
-	return (struct row_name){ui_clean(sb_text(&part)), cells};
+	return place_label_in(ui->m, row->place, larger(cells, 3), ui->ascii);
 }
 
 static const char *sign_before_name(const struct ui *ui, const struct tree_row *row)
@@ -200,7 +191,7 @@ static void add_zoom_path(struct strbuf *sb, const struct ui *ui, domain_id d, i
 		return;
 	}
 	add_zoom_path(sb, ui, domain_written_parent(ui->m, d), names - 1);
-	sb_addf(sb, " %s %s", glyph(ui->ascii, GLYPH_THEN), place_name(ui->m, d));
+	sb_addf(sb, " %s %s", glyph(ui->ascii, GLYPH_THEN), place_label(ui->m, d));
 }
 
 static void put_zoom_path(const struct ui *ui, struct pen p)
@@ -221,16 +212,12 @@ static void put_tree_rows(const struct ui *ui, struct grid *g, struct rect r)
 	const struct list *l = &MAP(ui)->list;
 	const struct tree_row *rows = MAP(ui)->rows.at + l->top;
 	const size_t n = list_end(l) - l->top;
-	struct row_name *names = xcalloc(n + 1, sizeof(*names));
 
-	for (size_t i = 0; i < n; i++)
-		names[i] = name_of_tree_row(ui, &rows[i]);
-	names_fit(names, n, ui->ascii);
 	for (size_t i = 0; i < n; i++) {
 		struct pen p = pen_at(g, r.x, list_row_y(l, r, l->top + i) + l->item_rows / 2, r.w);
 
 		if (rows[i].place != NO_PLACE)
-			put_tree_row(ui, p, &rows[i], names[i].text);
+			put_tree_row(ui, p, &rows[i], name_of_tree_row(ui, &rows[i]));
 		else if (l->top + i == 0 && MAP(ui)->shown_domain != ROOT)
 			put_zoom_path(ui, p);
 		else
@@ -238,7 +225,6 @@ static void put_tree_rows(const struct ui *ui, struct grid *g, struct rect r)
 		if (l->top + i == l->cur && !MAP(ui)->is_on_services)
 			put_pointer(ui, p);
 	}
-	names_free(names, n);
 }
 
 /* ---- the headings and the foot ---- */

@@ -2,20 +2,8 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "base/text.h"
+#include "model/labels.h"
 #include "output/words/name_words.h"
-
-/* Adds "fr5", or "fr5/rack-02" if the name of the domain alone is ambiguous. */
-static void add_brief_place(struct strbuf *sb, const struct model *m, domain_id d,
-                            bool is_ambiguous)
-{
-	if (!is_ambiguous || domain_written_parent(m, d) == ROOT) {
-		add_telling_part(sb, m, d);
-		return;
-	}
-	add_telling_part(sb, m, domain_written_parent(m, d));
-	sb_addc(sb, '/');
-	sb_add_name(sb, m, m->domains[d].name);
-}
 
 /* Adds "zone-a", "zone-a and zone-b" or "these 3". */
 static void add_subject_of_step(struct strbuf *sb, const struct ui *ui, int cells)
@@ -23,24 +11,17 @@ static void add_subject_of_step(struct strbuf *sb, const struct ui *ui, int cell
 	const size_t n = ui->step.actions.len;
 	CLEANUP(sb_release) struct strbuf names = {0};
 
-	sb_add_place(&names, ui->m, ui->step.actions.at[0].place);
-	if (n == 2) {
-		sb_add(&names, " and ");
-		sb_add_place(&names, ui->m, ui->step.actions.at[1].place);
-	}
-	if (n > 2 || (n == 2 && text_cells(sb_text(&names)) > cells)) {
-		sb_addf(sb, "these %zu", n);
+	if (n == 1) {
+		sb_add_fitted_place(sb, ui->m, ui->step.actions.at->place, larger(cells, 4), ui->ascii);
 		return;
 	}
-	if (text_cells(sb_text(&names)) > cells && ui->step.actions.at->place < ui->m->ndomains) {
-		const bool is_ambiguous = strchr(sb_text(&names), '/');
-
-		sb_clear(&names);
-		add_brief_place(&names, ui->m, ui->step.actions.at->place, is_ambiguous);
-	}
-	CLEANUP(free_pointer) char *fitted = name_fit(sb_text(&names), larger(cells, 4), ui->ascii);
-
-	sb_add(sb, fitted);
+	sb_add_fitted_place(&names, ui->m, ui->step.actions.at[0].place, UI_MAX_W, ui->ascii);
+	sb_add(&names, " and ");
+	sb_add_fitted_place(&names, ui->m, ui->step.actions.at[1].place, UI_MAX_W, ui->ascii);
+	if (n > 2 || text_cells(sb_text(&names)) > cells)
+		sb_addf(sb, "these %zu", n);
+	else
+		sb_add(sb, sb_text(&names));
 }
 
 /* Returns the last words of the title, which can go on a second row. */

@@ -420,33 +420,12 @@ static void spend_free_cells(struct grid_plan *p, const struct ui *ui,
 	widen(quorum, LONGEST_QUORUM_W, &left);
 }
 
-/* Returns whether the headers can be told apart in columns of this width. */
-static bool do_cut_headers_differ(const struct ui *ui, int column_w, bool keep_start)
-{
-	CLEANUP(table_release) struct table seen = {0};
-
-	VEC_EACH(d, &REPLICAS(ui)->columns.all) {
-		CLEANUP(sb_release) struct strbuf name = {0};
-
-		add_header_name(&name, ui, *d, HEADER_PART);
-		CLEANUP(free_pointer) char *cut = cut_header(ui, sb_text(&name), column_w - 1, keep_start);
-
-		if (table_first(&seen, hash_text(0, cut)) != TABLE_END)
-			return false;
-		table_add(&seen, hash_text(0, cut), 0);
-	}
-	return true;
-}
-
 /* Cuts long headers if all columns then fit. Returns false if they don't. */
-static bool cut_headers(struct grid_plan *p, const struct ui *ui, int cells_w, int width)
+static bool cut_headers(struct grid_plan *p, int cells_w, int width)
 {
 	const int column_w = (count_free_cells(p, width) + width_of_columns(p, 0)) / p->ncolumns;
 
 	if (column_w < SHORTEST_CUT_W || column_w <= cells_w)
-		return false;
-	p->keeps_header_starts = do_cut_headers_differ(ui, column_w, true);
-	if (!p->keeps_header_starts && !do_cut_headers_differ(ui, column_w, false))
 		return false;
 	p->column_w = column_w;
 	return true;
@@ -485,7 +464,7 @@ static struct grid_plan make_plan(struct ui *ui, int width)
 
 	if (form)
 		make_room_for_headers(&p, &n, width);
-	else if (shows_matrix(ui) || !cut_headers(&p, ui, n.cells[CELL_DENSE], width))
+	else if (shows_matrix(ui) || !cut_headers(&p, n.cells[CELL_DENSE], width))
 		drop_columns(&p, ui, width);
 	if (form && form->cells < CELL_MARKS_ONLY)
 		make_room_for_names(&p, &n, form, count_free_cells(&p, width));

@@ -387,7 +387,7 @@ static void describe_selection(struct pane *p, const struct ui *ui, int rows)
 	const bool is_present = !is_service && is_about_present(ui);
 
 	if (is_present)
-		brief_present_losses(&b, ui);
+		brief_present_losses(&b, ui, p->width);
 	if (wants_holdings(ui))
 		brief_holdings(&b, ui);
 	if (!is_all_healthy(ui))
@@ -490,6 +490,8 @@ void write_grid_pane(struct ui *ui, int width, int rows)
 
 	pane_begin(p, width);
 	p->cuts_facts = !is_detour(ui);
+	p->labels = rows == WHOLE_PANE ? NULL : ui->m;
+	p->ascii = ui->ascii;
 	if (move_is_pending(ui))
 		write_move_pane(p, ui);
 	else if (rows == WHOLE_PANE)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "model/labels.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
 
@@ -59,20 +60,25 @@ static void list_headers(const struct ui *ui, int band, header_spans *ret)
 
 /* ---- names ---- */
 
+/* Returns what the corner or the header above says already. A machine must be clear without that. */
+static size_t shared_prefix_length(const struct model *m, domain_id d)
+{
+	return label_shared_start(m, d,
+	                          domain_is_machine_or_part(m, d) ? ROOT : domain_written_parent(m, d));
+}
+
 void add_header_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum header_form form)
 {
 	if (d == NO_DOMAIN) {
 		sb_add(sb, form == HEADER_FULL ? "elsewhere" : "rest");
 		return;
 	}
-	const char *name = place_name(ui->m, d);
+	const char *name = place_label(ui->m, d) +
+	                   (form == HEADER_FULL ? 0 : shared_prefix_length(ui->m, d));
+	const char *part = form == HEADER_PART ? place_label_in(ui->m, d, FEWEST_WORDS, ui->ascii) :
+	                                         name;
 
-	if (form == HEADER_SHORT)
-		name += shared_prefix_length(ui->m, d);
-	if (form == HEADER_PART)
-		add_telling_part(sb, ui->m, d);
-	else
-		sb_add_clean(sb, name, strlen(name));
+	sb_add(sb, text_cells(part) < text_cells(name) ? part : name);
 }
 
 int header_width(const struct ui *ui, domain_id d, enum header_form form)
@@ -81,17 +87,6 @@ int header_width(const struct ui *ui, domain_id d, enum header_form form)
 
 	add_header_name(&name, ui, d, form);
 	return text_cells(sb_text(&name));
-}
-
-char *cut_header(const struct ui *ui, const char *name, int cells, bool keep_start)
-{
-	struct strbuf cut = {0};
-
-	if (!keep_start || cells < 2 || text_cells(name) <= cells)
-		return name_fit(name, larger(cells, 1), ui->ascii);
-	sb_addn(&cut, name, text_fit(name, cells - 1));
-	sb_add(&cut, ui->ascii ? "." : "…");
-	return cut.text;
 }
 
 /* ---- drawing ---- */
@@ -124,28 +119,19 @@ static void put_bracket(struct grid *g, int x, int y, int cells)
 	grid_put(g, x + cells - 1, y, 1, STYLE_FRAME, g->ascii ? "+" : "╮");
 }
 
-/*
- * Adds the name and its sign. A long name of a column
- * keeps its end, where its neighbors differ from it, unless the plan says that its start does.
- */
+/* Adds the name and its sign. */
 static void add_header_text(struct strbuf *sb, const struct ui *ui, const struct header_span *h,
                             enum header_form form, const char *sign)
 {
-	const struct replicas *v = REPLICAS(ui);
-	const bool is_upper = h->d != v->columns.all.at[h->first];
-	CLEANUP(sb_release) struct strbuf name = {0};
+	if (h->d == NO_DOMAIN || header_width(ui, h->d, form) < h->w)
+		add_header_name(sb, ui, h->d, header_width(ui, h->d, form) < h->w ? form : HEADER_SHORT);
+	else
+		sb_add(sb, place_label_in(ui->m, h->d, larger(h->w - 1, 1), ui->ascii));
+	const int cells = text_cells(sb_text(sb));
 
-	add_header_name(&name, ui, h->d, form);
-	CLEANUP(free_pointer)
-	char *cut = cut_header(ui, sb_text(&name), h->w - 1,
-	                       is_upper || v->layout.plan.keeps_header_starts);
-
-	sb_add(sb, cut);
 	/* the marks below it have to do if the sign would touch the next header */
-	const bool is_crowded = text_cells(cut) + 1 >= h->w;
-
-	if (*sign && !is_crowded)
-		sb_addf(sb, "%s%s", text_cells(sb_text(sb)) + 2 < h->w ? " " : "", sign);
+	if (*sign && cells + 1 < h->w)
+		sb_addf(sb, "%s%s", cells + 2 < h->w ? " " : "", sign);
 }
 
 /* Without colors, a dead header looks like a selected one, so signs show the cursor. */
@@ -160,7 +146,7 @@ static enum header_form fullest_fitting_form(const struct ui *ui, const struct h
 {
 	enum header_form form = HEADER_FULL;
 
-	while (form < HEADER_PART && header_width(ui, h->d, form) >= h->w)
+	while (form < HEADER_SHORT && header_width(ui, h->d, form) >= h->w)
 		form++;
 	return form;
 }
@@ -216,7 +202,7 @@ static void put_dropped_prefix(const struct ui *ui, struct grid *g)
 
 	if (l->plan.header_form == HEADER_FULL || first == NO_DOMAIN)
 		return;
-	const char *name = place_name(ui->m, first);
+	const char *name = place_label(ui->m, first);
 	size_t len = shared_prefix_length(ui->m, first);
 
 	if (header_width(ui, first, l->plan.header_form) != header_width(ui, first, HEADER_SHORT))
@@ -225,12 +211,11 @@ static void put_dropped_prefix(const struct ui *ui, struct grid *g)
 	for (uint32_t i = 1; i < l->columns.len; i++) {
 		domain_id d = v->columns.all.at[l->first_column + i];
 
-		if (d != NO_DOMAIN &&
-		    (shared_prefix_length(ui->m, d) != len ||
-		     strncmp(place_name(ui->m, d), name, len) != 0))
+		if (d != NO_DOMAIN && (shared_prefix_length(ui->m, d) != len ||
+		                       strncmp(place_label(ui->m, d), name, len) != 0))
 			return;
 	}
-	sb_add_clean(&prefix, name, len);
+	sb_addn(&prefix, name, len);
 	sb_add(&prefix, len ? glyph(ui->ascii, GLYPH_PENDING) : "");
 	const int cells = text_cells(sb_text(&prefix));
 
@@ -245,7 +230,7 @@ static void put_selection_in_corner(const struct ui *ui, struct grid *g)
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	CLEANUP(sb_release) struct strbuf name = {0};
 
-	sb_add_place(&name, ui->m, REPLICAS(ui)->cursor.place);
+	sb_add_fitted_place(&name, ui->m, REPLICAS(ui)->cursor.place, l->plan.names_w - 1, ui->ascii);
 	grid_fill(g, l->r.x, l->r.y, l->plan.names_w - 1, STYLE_PLAIN, " ");
 	grid_put(g, l->r.x - 1, l->r.y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
 	names_put(g, l->r.x, l->r.y, l->plan.names_w - 1, STYLE_CHOSEN, sb_text(&name));

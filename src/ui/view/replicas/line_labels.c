@@ -1,6 +1,8 @@
 /* line_labels - the label of a line of the grid: its name, its shards, and its signs. */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "base/name_fitting.h"
+#include "base/shell_words.h"
 #include "base/text.h"
 #include "output/words/phrases.h"
 
@@ -106,6 +108,21 @@ static void put_fold_label(const struct ui *ui, struct grid *g, const struct sho
 	pen_put(&p, STYLE_PLAIN, sb_text(&name));
 }
 
+/* Fits the name of a line, so that it differs from the others on the screen. */
+static const char *fit_line_name(struct arena *arena, const struct ui *ui, const char *name,
+                                 int cells)
+{
+	const struct replicas *v = REPLICAS(ui);
+	CLEANUP(vec_release) word_list others = {0};
+
+	if (text_cells(name) <= cells)
+		return name;
+	for (size_t i = v->list.top; i < MIN(list_end(&v->list), v->lines.len); i++)
+		vec_push(&others, TEXT(arena, add_line_name, ui, &v->lines.at[i]));
+	return TEXT(arena, sb_add_fitted_name, name, (struct rival_names){others.at, others.len}, cells,
+	            ui->ascii);
+}
+
 static void put_name_label(const struct ui *ui, struct grid *g, const struct shown_line *line,
                            int y)
 {
@@ -119,7 +136,11 @@ static void put_name_label(const struct ui *ui, struct grid *g, const struct sho
 	add_label_prefix(&prefix, ui, line);
 	int room = pen_room(&p) - text_cells(sb_text(&shards)) - text_cells(flags_of_line(ui, line));
 
-	if (text_cells(sb_text(&name)) > room && !line->has_namesake) { /* the name matters more */
+	const bool is_whole_service = line->nshards ==
+	                              ui->m->services[row_of_line(REPLICAS(ui), line)->service].nshards;
+
+	if (text_cells(sb_text(&name)) > room && !line->has_namesake &&
+	    (is_whole_service || room < 6)) { /* the name matters more */
 		room += text_cells(sb_text(&shards));
 		sb_clear(&shards);
 	}
@@ -127,7 +148,8 @@ static void put_name_label(const struct ui *ui, struct grid *g, const struct sho
 
 	pen_skip(&p, grid_put(g, p.x, y, prefix_w, STYLE_FAINT, sb_text(&prefix)));
 	room -= p.x - l->r.x;
-	CLEANUP(free_pointer) char *fitted = name_fit(sb_text(&name), larger(room, 4), ui->ascii);
+	CLEANUP(arena_release) struct arena arena = {0};
+	const char *fitted = fit_line_name(&arena, ui, sb_text(&name), larger(room, 4));
 
 	pen_put(&p, is_heading ? STYLE_FAINT : STYLE_STRONG, fitted);
 	pen_put(&p, STYLE_FAINT, is_heading ? "/" : sb_text(&shards));

@@ -101,9 +101,7 @@ struct grid_cursor {
 
 /* From the most detailed form to the densest. */
 enum cell_form { CELL_NAMES, CELL_SHORT_NAMES, CELL_MARKS_ONLY, CELL_DENSE };
-/*
- * "iad-equinix-dc2", without the start that its siblings share, or only what tells it from others
- */
+/* "iad-equinix-dc2", without the start that its siblings share, or with the fewest words */
 enum header_form { HEADER_FULL, HEADER_SHORT, HEADER_PART, HEADER_FORMS };
 
 struct shown_column { int x, w; }; /* `w` includes the gap after it */
@@ -125,7 +123,6 @@ struct grid_plan {
 	int verdict_w[VERDICT_COLUMNS];   /* 0 if it isn't shown */
 	enum cell_form cell_form;
 	enum header_form header_form;
-	bool keeps_header_starts;         /* see cut_header() */
 	bool is_stacked;                  /* the verdicts of a line are below its cells */
 };
 
@@ -200,8 +197,6 @@ struct replicas {
 	uint64_t fitted_for;      /* the size and the finding that the level was chosen for */
 	uint8_t bands[MAX_BANDS]; /* the level of each band; the last one has the columns */
 	int nbands;
-
-	struct table name_ends; /* see count_name_ends() */
 
 	struct replica_table table;
 	uint64_t version;               /* version of the state that the table is for; 0: none */
@@ -520,14 +515,9 @@ enum text_style add_beat_of_line(struct strbuf *sb, const struct ui *ui,
 /* Draws what has become of the writes, below the verdicts of each line. */
 void put_write_news(const struct ui *ui, struct grid *g);
 
-/* ---- short_names.c ---- */
+/* ---- machine_labels.c ---- */
 
-/* Counts how often each end of a name occurs, which add_machine_name() needs. */
-void count_name_ends(struct table *ret, const struct model *m);
-/*
- * Adds "ip-10-0-12-34.ec2.internal", or for CELL_SHORT_NAMES the shortest end that no other domain
- * has: "…34".
- */
+/* Adds "ip-10-0-12-34", for CELL_SHORT_NAMES "…34", or "rack-1/n1" if the column has another n1. */
 void add_machine_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum cell_form form);
 /* Adds "a1,a3" or "3 nodes". The machines are ascending. */
 void add_machine_range(struct strbuf *sb, const struct ui *ui, const domain_id *machines, size_t n,
@@ -544,8 +534,6 @@ domain_id header_above(const struct ui *ui, int band, uint32_t column);
 /* Adds the name in a header. NO_DOMAIN is "elsewhere", or "rest" in shorter forms. */
 void add_header_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum header_form form);
 int header_width(const struct ui *ui, domain_id d, enum header_form form);
-/* Returns a name that has lost its end or its middle, if it doesn't fit. The caller frees it. */
-char *cut_header(const struct ui *ui, const char *name, int cells, bool keep_start);
 void put_headers(const struct ui *ui, struct grid *g);
 /* Draws a line between columns that a partition separates. */
 void put_partition_lines(const struct ui *ui, struct grid *g);
@@ -617,9 +605,6 @@ void lay_out_grid(struct ui *ui, struct rect r);
 
 /* The stops and losses that the grid has no room for. The Map has them below its table. */
 void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width, bool has_losses);
-/* These two are in data_topics.c. They add what is lost and at risk, and for the present, why. */
-void brief_present_losses(struct briefing *b, const struct ui *ui);
-void brief_future_losses(struct briefing *b, const struct ui *ui, const service_losses *losses);
 /* What the data after the steps depends on, such as the order of starts. */
 void brief_conditions(struct briefing *b, const struct ui *ui);
 /* What a failure would stop and lose. */

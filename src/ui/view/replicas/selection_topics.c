@@ -136,7 +136,7 @@ static void brief_unknowns(struct briefing *b, const struct cached_forecast *f)
 void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f)
 {
 	brief_impact(b, ui, f, IMPACT_STOP, "would stop");
-	brief_future_losses(b, ui, &f->losses);
+	brief_future_losses(b, ui, &f->losses, REPLICAS(ui)->pane.width);
 	brief_impact(b, ui, f, IMPACT_SPLIT, "would split");
 	brief_impact(b, ui, f, IMPACT_SOME_REQUESTS, "impairs");
 	brief_impact(b, ui, f, IMPACT_OVERLOAD, "overloads");
@@ -202,7 +202,7 @@ void brief_present(struct briefing *b, const struct ui *ui)
 	brief_lines(b, answer, LABEL_STATUS, TOPIC_SENTENCES);
 	brief_lines(b, answer, LABEL_SIDES, TOPIC_SENTENCES);
 	brief_lines(b, &ui->report.stops, LABEL_WHY, TOPIC_SENTENCES);
-	if (ui->report.loss_causes.lines.len) /* they have the label `why` */
+	if (ui->report.loss_causes.lines.len) /* `why` would seem to be about the losses */
 		b->topics.at[b->topics.len - 1].label = health_is_outage(ui->report.worst) ? "outage" :
 		                                                                             "also";
 	if (!ui->lasting.forecasts_hidden)

@@ -54,7 +54,6 @@ void release_grid_state(struct replicas *v)
 	pane_release(&v->pane);
 	ledger_release(&v->lesson.ledger);
 	forget_kept_lines(v);
-	table_release(&v->name_ends);
 	free_all(v->zooms.at, v->layout.columns.at, v->steps.views.at);
 }
 
@@ -66,8 +65,6 @@ void set_grid_columns(struct ui *ui, domain_id within, uint8_t level)
 	replica_columns_release(&v->columns);
 	replica_columns_init(&v->columns, ui->m, within, level);
 	find_bands(v, ui->m);
-	if (!v->name_ends.len)
-		count_name_ends(&v->name_ends, ui->m);
 	forget_kept_lines(v);
 	v->layout.plan.is_final = v->layout.earlier_plan.is_final = false;
 	v->layout.first_column = 0;

@@ -4,6 +4,7 @@
 #include "analysis/reasons/reasons.h"
 #include "base/text.h"
 #include "model/implied.h"
+#include "model/labels.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
@@ -44,8 +45,9 @@ static void add_leader_name(struct strbuf *sb, const struct ui *ui, const struct
 	if (!shard_semantics(ui->m, row->shard)->has_leader || leader >= row->why.nreplicas)
 		return;
 	CLEANUP(arena_release) struct arena arena = {0};
-	const char *name = TEXT(&arena, sb_add_place, ui->m, row->why.replicas[leader].place);
-	CLEANUP(free_pointer) char *fitted = name_fit(name, cells, ui->ascii);
+	const domain_id place = row->why.replicas[leader].place;
+	const char *name = TEXT(&arena, sb_add_fitted_place, ui->m, place, UI_MAX_W, ui->ascii);
+	const char *fitted = TEXT(&arena, sb_add_fitted_place, ui->m, place, cells, ui->ascii);
 
 	if (row->leaders.nknown && cells >= least(text_cells(name), MIN_LEADER_W))
 		sb_add(sb, fitted);

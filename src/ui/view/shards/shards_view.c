@@ -7,6 +7,7 @@
 #include "analysis/reasons/reasons.h"
 #include "analysis/traffic/traffic.h"
 #include "base/amount.h"
+#include "base/name_fitting.h"
 #include "base/prose.h"
 #include "base/sort.h"
 #include "base/text.h"
@@ -595,17 +596,17 @@ static void put_shard_name(const struct ui *ui, size_t at, struct pen *p)
 	const int cells = least(pen_room(p), ui->w - 2);
 	const bool fits = width_of_shard_name(ui, gs->shown[at]) <= cells;
 	const size_t first = fits ? at : gs->list.top, n = fits ? 1 : list_end(&gs->list) - first;
-	struct row_name *names = xcalloc(n, sizeof(*names));
+	CLEANUP(arena_release) struct arena arena = {0};
+	const char **names = arena_alloc(&arena, n * sizeof(*names));
 
 	for (size_t i = 0; i < n; i++) {
-		CLEANUP(sb_release) struct strbuf name = {0};
+		const char *name = TEXT(&arena, sb_add_shard_brief, ui, gs->shown[first + i]);
 
-		sb_add_shard_brief(&name, ui, gs->shown[first + i]);
-		names[i] = (struct row_name){ui_clean(sb_text(&name)), cells};
+		names[i] = TEXT(&arena, sb_add_clean, name, strlen(name));
 	}
-	names_fit(names, n, ui->ascii);
-	pen_put(p, STYLE_STRONG, names[at - first].text);
-	names_free(names, n);
+	pen_put(p, STYLE_STRONG,
+	        TEXT(&arena, sb_add_fitted_name, names[at - first], (struct rival_names){names, n},
+	             larger(cells, 0), ui->ascii));
 }
 
 static void draw_shard_cell(const struct ui *ui, size_t at, int column, struct pen *p)

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/name_fitting.h"
 #include "base/text.h"
 #include "lib/between.h"
 #include "lib/explorer.h"
@@ -42,54 +43,53 @@ static void names__fit_and_stay_different(void **state)
 	uint32_t cut = 0;
 
 	(void)state;
-	for (uint32_t round = 0, rounds = random_cases(400); round < rounds; round++) {
-		size_t n = 1 + rng_below(&r, 20);
-		int cells = 14 + (int)rng_below(&r, 20);
-		struct row_name *names = calloc(n, sizeof(*names));
-		char **whole = calloc(n, sizeof(*whole));
+	for (uint32_t round = 0, rounds = random_cases(2000); round < rounds; round++) {
+		CLEANUP(arena_release) struct arena arena = {0};
+		const char *whole[20], *shown[20];
+		const struct rival_names all = {whole, 1 + rng_below(&r, COUNT_OF(whole))};
+		const bool ascii = rng_percent(&r, 30);
 
-		for (size_t i = 0; i < n; i++) {
-			whole[i] = random_name(&r);
-			names[i] = (struct row_name){xstrdup(whole[i]), cells};
+		for (size_t i = 0; i < all.n; i++) {
+			CLEANUP(free_pointer) char *name = random_name(&r);
+
+			whole[i] = arena_strdup(&arena, name);
 		}
-		names_fit(names, n, rng_percent(&r, 30));
-		for (size_t i = 0; i < n; i++) {
-			assert_between(text_cells(names[i].text), 1, cells);
+		for (size_t i = 0; i < all.n; i++) {
+			const int cells = 3 + (int)rng_below(&r, 30);
+
+			shown[i] = TEXT(&arena, sb_add_fitted_name, whole[i], all, cells, ascii);
+			assert_between(text_cells(shown[i]), 1, cells);
+			const bool is_marked = strstr(shown[i], ascii ? ".." : "…") || strchr(shown[i], '~');
+
 			if (text_cells(whole[i]) <= cells)
-				assert_string_equal(names[i].text, whole[i]);
+				assert_string_equal(shown[i], whole[i]);
 			else
-				cut++;
+				assert_true(is_marked || cells < 4);
+			cut += is_marked;
 			for (size_t k = 0; k < i; k++)
 				if (strcmp(whole[i], whole[k]) != 0)
-					assert_string_not_equal(names[i].text, names[k].text);
+					assert_string_not_equal(shown[i], shown[k]);
 		}
-		for (size_t i = 0; i < n; i++)
-			free(whole[i]);
-		free(whole);
-		names_free(names, n);
 	}
 	assert_true(cases_are_overridden() || cut > 100);
 }
 
-static void assert_cut(const char *a, const char *b, int cells, const char *shown_a, const char *shown_b)
+static void assert_cut(const char *name, const char *rival, int cells, const char *shown)
 {
-	struct row_name *names = calloc(2, sizeof(*names));
+	CLEANUP(sb_release) struct strbuf label = {0};
 
-	names[0] = (struct row_name){xstrdup(a), cells};
-	names[1] = (struct row_name){xstrdup(b), cells};
-	names_fit(names, 2, false);
-	assert_string_equal(names[0].text, shown_a);
-	assert_string_equal(names[1].text, shown_b);
-	names_free(names, 2);
+	sb_add_fitted_name(&label, name, (struct rival_names){&rival, 1}, cells, false);
+	assert_string_equal(sb_text(&label), shown);
 }
 
 static void names__leave_out_what_they_share(void **state)
 {
 	(void)state;
-	assert_cut("us-east-1a-rack-05", "us-east-1a-rack-06", 12, "…-1a-rack-05", "…-1a-rack-06");
-	assert_cut("payments-europe/partition-0", "payments-america/partition-0", 16, "…ope/partition-0",
-	           "…ica/partition-0");
-	assert_cut("a", "us-east-1a-rack-06", 9, "a", "us-e…k-06");
+	assert_cut("us-east-1a-rack-05", "us-east-1a-rack-06", 12, "…1a-rack-05");
+	assert_cut("prod-eu-orders-postgres", "prod-eu-billing-postgres", 16, "…orders-postgres");
+	assert_cut("pg-prod-01", "web-prod-01", 8, "pg…01");
+	assert_cut("rabbitmq01.stg", "rabbitmq01.phx2", 12, "rabbi…01.stg");
+	assert_cut("us-east-1a", "us-east-1b", FEWEST_WORDS, "…1a");
 }
 
 /* ---- complete lists ---- */

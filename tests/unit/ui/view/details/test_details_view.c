@@ -117,7 +117,7 @@ static void what_is_down__is_found_among_many_services(void **state)
 		sb_addf(&text, "  s%d: {system: raft, replicas: [a-%d, b-%d, c-%d]}\n", i, i, i, i);
 	f = open_text(sb_text(&text), 80, 24, true);
 	press(&f, ":kill r1 b-300<Enter>");
-	assert_shows(press(&f, "3"), "> " SAYS_MAY_LOSE "  s300");
+	assert_shows(press(&f, "3"), "> may lose: s300");
 	release(&f);
 }
 

@@ -1,0 +1,25 @@
+/*
+ * name_fitting - the one rule that cuts a name to a width
+ *
+ * It drops the words that most rivals share, and marks each cut. Letters go last. What is left fits
+ * no rival, so different names never get the same label.
+ */
+#ifndef BASE_NAME_FITTING_H
+#define BASE_NAME_FITTING_H
+
+#include "base/strbuf.h"
+
+/* The names that a label must not be taken for. They may include the name itself. */
+struct rival_names {
+	const char *const *at;
+	size_t n;
+};
+
+/* As `cells`: leaves out as many whole words as it can, if that saves room. */
+#define FEWEST_WORDS (-1)
+
+/* Appends a name without control characters in at most `cells`. */
+void sb_add_fitted_name(struct strbuf *sb, const char *name, struct rival_names rivals, int cells,
+                        bool ascii);
+
+#endif
