@@ -16,6 +16,8 @@
 #ifndef ANALYSIS_DESTINATION_RANK_H
 #define ANALYSIS_DESTINATION_RANK_H
 
+#include "model/advice.h"
+#include "model/host_families.h"
 #include "model/machines.h"
 #include "model/topology.h"
 
@@ -23,14 +25,25 @@
 enum machine_fit {
 	FIT_GOOD,
 	FIT_LAST_CHOICE, /* it belongs to another cluster of the same system, or to a provider */
-	FIT_DEDICATED,   /* from here on, advice asks for a new machine if it can */
+	/* From here on, advice asks for a new machine if it can. */
+	FIT_OTHER_JOB, /* its name says so. That doesn't count for a backup or a witness */
+	FIT_DEDICATED,
 	FIT_OF_OTHERS,
 	FIT_BACKUP_SERVER,
+	FIT_UNLISTED, /* `may_use` lacks it, but would allow a new machine beside it */
+	FIT_CLOSED,   /* `may_use` rules out all of its place */
+};
+
+/* How likely a machine is meant for a service, from most to least. */
+enum kinship {
+	KIN_OWN,   /* it has other shards of the cluster */
+	KIN_ALIKE, /* it is named like the members, or `may_use` lists it */
+	KIN_UNRELATED,
 };
 
 static inline bool fit_is_offered(enum machine_fit fit)
 {
-	return fit < FIT_DEDICATED;
+	return fit < FIT_OTHER_JOB;
 }
 
 /* What makes a destination worse, the most important first. */
@@ -42,9 +55,11 @@ enum rank_criterion {
 	RANK_REMOTE,   /* it is in another region than the replica that it should be near */
 	RANK_UNEVEN,   /* like RANK_CROWDED, for the other levels that the shard is spread over */
 	RANK_FIT,      /* enum machine_fit */
+	RANK_KINSHIP,  /* enum kinship */
 	RANK_DISTANCE,
 	RANK_ROUND_TRIP,
-	RANK_LOAD, /* replicas of all services */
+	RANK_REGION_NAME, /* see machine_survey.region_unlikeness */
+	RANK_LOAD,        /* replicas of all services */
 	RANK_CRITERIA
 };
 
@@ -66,6 +81,9 @@ struct machine_survey {
 	const struct model *m;
 	uint32_t *load; /* [domain] replicas of all services, with the planned ones */
 	uint8_t *fit;   /* [domain] enum machine_fit for the selected service */
+	uint8_t *kinship; /* [domain] enum kinship, likewise */
+	/* [domain] 0 in its first region, and more where the region's name shares a shorter prefix */
+	uint8_t *region_unlikeness;
 	/*
 	 * The placement before some moves, or NULL. No machine suits a service better than it did then,
 	 * because a fix mustn't wait for another one, and a destination may stand for a new machine.
@@ -74,6 +92,8 @@ struct machine_survey {
 	/* private */
 	struct rtts *rtts; /* NULL without links, because equal distances then take equally long */
 	struct machines machines;
+	struct host_families families;
+	uint8_t *family_use; /* [family] which kinds of the service's members are on such hosts */
 	uint32_t service;
 	uint32_t *backups; /* [domain] */
 	bool *is_provided; /* [domain] it is inside a domain that only has replicas as a whole */
@@ -84,13 +104,20 @@ struct machine_survey survey_begin(const struct model *m);
 void survey_end(struct machine_survey *s);
 /* Begins again with a model in which replicas have moved. Backup servers stay what they are. */
 void survey_renew(struct machine_survey *s, const struct model *moved);
-/* Sets `fit` for a service. Does nothing if it is selected already. */
+/* Sets `fit` and the arrays after it for a service. Does nothing if it is selected already. */
 void survey_select(struct machine_survey *s, uint32_t service);
 /*
  * Counts a planned replica of the selected service. `from` is NO_DOMAIN for a new one. With
  * `claims`, an empty machine then belongs to the service, and not only to its system.
  */
 void survey_plan(struct machine_survey *s, domain_id from, domain_id to, bool claims);
+
+/* These adjust the arrays of the survey for a replica with an enum role, or ROLES. */
+enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, domain_id d);
+enum kinship survey_kinship_for(const struct machine_survey *s, uint8_t role, domain_id d);
+
+/* Returns what a person should know about a destination. */
+enum host_guess survey_guess_about(const struct machine_survey *s, uint8_t role, domain_id d);
 
 /* Counts the levels up from `from` to a domain that has both. */
 uint32_t rank_distance(const struct model *m, domain_id from, domain_id to);

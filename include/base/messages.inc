@@ -749,6 +749,8 @@ REWORDED(MSG_NOT_TOPOLOGY_DOMAIN,
 MESSAGE(MSG_UNKNOWN_LEVEL, "'%s' is not a level")
 REWORDED(MSG_BAD_SPREAD, "'%s' is not an anti-affinity rule", "'%s' is not a spread")
 MESSAGE(MSG_SPREAD_TWICE, "'%s' is another name for '%s'")
+MESSAGE(MSG_MAY_USE_NO_MATCH, "'%s' in 'may_use' matches no domain")
+MESSAGE(MSG_MAY_USE_TOO_LONG, "'may_use' has more than %d globs")
 MESSAGE(MSG_APART_FROM_ITSELF, "'%s' can't be apart from itself")
 MESSAGE(MSG_APART_WITHOUT_LEVEL, "'apart_from' has no level for '%s'")
 IDENTITY(ID_IN_REQUIREMENT, "in '%s': %s")

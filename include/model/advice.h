@@ -11,7 +11,9 @@
 #include "base/duration.h"
 #include "model/edits.h"
 #include "model/level_names.h"
+#include "model/machines.h"
 #include "model/model.h"
+#include "model/shard.h"
 #include "model/topology.h"
 
 enum advice_kind {
@@ -58,6 +60,13 @@ struct lacking_domains {
 	const char *other;            /* if no domains help: what the service needs instead, or NULL */
 };
 
+/* What advice has only guessed about a destination. */
+enum host_guess {
+	HOST_IS_KNOWN,
+	HOST_IS_FREE,       /* it isn't named like the members, and the file lists nothing on it */
+	HOST_HAS_OTHER_JOB, /* by its name, so the advice asks for a new machine */
+};
+
 /* One proposal: edits, steps to take, options to pass, or domains to add. Each can be empty. */
 struct advice {
 	const struct model *model; /* the model that its domains, services and shards refer to */
@@ -70,6 +79,7 @@ struct advice {
 	 */
 	const bool *needs_new_machine;
 	const bool *is_down; /* [domain] or NULL: it has failed, so its members can't take part */
+	const uint8_t *host_guesses;    /* [domain] enum host_guess, or NULL */
 	const struct service_how *hows; /* for changed settings; model/fix_steps.h knows the others */
 	size_t nhows;
 	const struct step *steps;
@@ -84,13 +94,18 @@ struct advice {
 
 /*
  * Returns the domain in which edit number `edit` needs a new machine, or NO_DOMAIN if the edit uses
- * its destination itself.
+ * its destination itself. If it only needs a new process, returns the host.
  */
 static inline domain_id advice_parent_of_new_machine(const struct advice *a, size_t edit)
 {
 	if (!a->needs_new_machine || !a->needs_new_machine[edit])
 		return NO_DOMAIN;
-	return domain_written_parent(a->model, domain_machine(a->model, a->change.edits[edit].to));
+	const struct replica_edit *e = &a->change.edits[edit];
+	const domain_id machine = domain_machine(a->model, e->to);
+
+	if (service_has_process_per_replica(a->model, model_service_of(a->model, e->shard)))
+		return machine;
+	return domain_written_parent(a->model, machine);
 }
 
 /*

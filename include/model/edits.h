@@ -59,13 +59,17 @@ static inline bool edit_is_move(const struct replica_edit *edit)
 }
 
 /*
- * Returns whether the first two of `n` edits let a follower and the first replica change places.
+ * Returns whether the first two of `n` edits let a follower and a leader change places.
  * The follower moves first, so that the edits also apply in turn without their indexes.
  */
 static inline bool edits_begin_with_swap(const struct replica_edit *edits, size_t n)
 {
-	return n > 1 && edit_is_move(edits) && edits[1].shard == edits->shard && !edits[1].replica &&
-	       edits[1].from == edits->to && edits[1].to == edits->from;
+	if (n < 2 || !edit_is_move(edits) || edits[1].shard != edits->shard)
+		return false;
+	const bool leads = !edits[1].replica ||
+	                   (edits[1].role == ROLE_VOTER && edits->role == ROLE_STANDBY);
+
+	return leads && edits[1].from == edits->to && edits[1].to == edits->from;
 }
 
 /* Returns whether the first two of `n` edits give a tiebreaker the data, and move it. */

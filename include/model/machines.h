@@ -63,6 +63,8 @@ void machines_count_disks(struct machines *k);
 void machines_add(struct machines *k, uint32_t service, domain_id domain);
 /* Gives an empty machine to the cluster of a service, for later calls of machine_uses(). */
 void machines_claim(struct machines *k, uint32_t service, domain_id domain);
+/* Returns whether a domain has a replica of the service's cluster. */
+bool machines_has_peer_on(const struct machines *k, uint32_t service, domain_id d);
 /* Returns how the service can use each domain, [ndomains]. The caller frees the array. */
 enum machine_use *machine_uses(const struct machines *k, uint32_t service);
 
@@ -71,5 +73,7 @@ enum machine_use *machine_uses(const struct machines *k, uint32_t service);
  * domains inside them. `ret` has ndomains entries, and ret[ROOT] must be false.
  */
 void machines_find_witness_sites(const struct model *m, bool *ret);
+/* Returns whether each replica is a process that serves one shard, as in a Redis Cluster's export. */
+bool service_has_process_per_replica(const struct model *m, uint32_t service);
 
 #endif

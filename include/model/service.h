@@ -66,6 +66,10 @@ struct service {
 	const char *spread_key; /* see service_spread_key() */
 	struct apart_requirement *apart;
 	uint32_t napart;
+	/* where fixes may put its replicas, if `has_may_use`: see model/may_use.h */
+	const char *const *may_use;
+	uint32_t nmay_use;
+	bool has_may_use;
 	struct survive_requirement *survive;
 	uint32_t nsurvive;
 	struct time_requirement rpo, rto;

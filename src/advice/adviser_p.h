@@ -301,6 +301,13 @@ struct machine_survey *survey_of_file(struct adviser *adviser);
 /* Returns whether an edit goes to a machine of other services, and so needs a new one beside it. */
 bool needs_new_machine(struct adviser *adviser, const struct advice_draft *draft,
                        const struct replica_edit *edit);
+/* Returns advice.host_guesses, in adviser->results. */
+const uint8_t *find_host_guesses(struct adviser *adviser, const struct advice_draft *draft);
+/* Says to check a host that a setting names, if nothing shows that it is meant for the service. */
+void draft_check_host(struct adviser *adviser, uint32_t service, domain_id host,
+                      struct advice_draft *ret);
+/* Returns the machines of the adviser's model, as they suit a service. */
+const struct machine_room *room_for(struct adviser *adviser, uint32_t service);
 bool has_repeated_node(const domain_id *nodes, size_t n);
 /* Returns whether a service is split from a list that names no machine twice. */
 bool has_one_node_per_machine(const struct model *m, const struct service *sv);

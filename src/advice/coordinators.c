@@ -76,12 +76,14 @@ struct member_choice {
 	uint8_t level;        /* each member gets its own domain of this level */
 	const uint32_t *load; /* [domain] */
 	place_list chosen;
+	const struct machine_room *room;
 };
 
 static bool is_free_for_member(const struct member_choice *c, domain_id d)
 {
 	if (c->m->domains[d].level != c->m->domains[place_of_first_voter(c->m, c->shard)].level ||
-	    place_written(c->m, d) != d)
+	    place_written(c->m, d) != d || c->room->is_closed[d] ||
+	    c->room->survey.fit[d] >= FIT_UNLISTED)
 		return false;
 	VEC_EACH(other, &c->chosen)
 		if (domain_at_level(c->m, *other, c->level) == domain_at_level(c->m, d, c->level))
@@ -89,7 +91,7 @@ static bool is_free_for_member(const struct member_choice *c, domain_id d)
 	return true;
 }
 
-/* Returns less for a better place: near the primary, then beside the service, then the emptiest. */
+/* Returns less for a better place: near the primary, then like its machines, then the emptiest. */
 static uint64_t cost_of_member(const struct member_choice *c, domain_id d)
 {
 	const domain_id *places = shard_places(c->m, c->shard);
@@ -101,7 +103,9 @@ static uint64_t cost_of_member(const struct member_choice *c, domain_id d)
 		distance++;
 	for (uint32_t i = 0; i < shard_size(c->m, c->shard); i++)
 		is_foreign &= places[i] != d || shard_roles(c->m, c->shard)[i] == ROLE_BACKUP;
-	return (distance * 2 + is_foreign) << 32 | c->load[d];
+	const uint64_t strangeness = is_foreign ? 1u + c->room->survey.kinship[d] : 0;
+
+	return (distance << 8 | strangeness) << 32 | c->load[d];
 }
 
 static domain_id choose_member(const struct member_choice *c)
@@ -117,10 +121,11 @@ static domain_id choose_member(const struct member_choice *c)
 }
 
 /* Returns three places in different domains of a level, or fewer if the file lacks them. */
-static place_list choose_members(const struct model *m, uint32_t service, uint8_t level)
+static place_list choose_members(const struct model *m, const struct machine_room *room,
+                                 uint32_t service, uint8_t level)
 {
 	CLEANUP(free_pointer) uint32_t *load = xcalloc(m->ndomains, sizeof(*load));
-	struct member_choice c = {m, m->services[service].first_shard, .load = load};
+	struct member_choice c = {m, m->services[service].first_shard, .load = load, .room = room};
 	const uint8_t own_level = m->domains[place_of_first_voter(m, c.shard)].level;
 
 	c.level = level ? MIN(level, own_level) : own_level;
@@ -151,7 +156,9 @@ static bool draft_new_coordinator(struct adviser *adviser, const struct model *m
                                   const struct layout_plan *plan, const struct suspected_need *need,
                                   struct advice_draft *ret)
 {
-	CLEANUP(vec_release) place_list members = choose_members(m, plan->service, plan->level);
+	CLEANUP(vec_release)
+	place_list members = choose_members(m, room_for(adviser, plan->service), plan->service,
+	                                    plan->level);
 	CLEANUP(advice_draft_release) struct advice_draft list = {0};
 	const char *name = name_coordinator(&adviser->arena, m, plan->service, need);
 	struct setting_edit edit;
@@ -168,6 +175,8 @@ static bool draft_new_coordinator(struct adviser *adviser, const struct model *m
 	if (!draft_further_need(m, plan->service, name, need->mode, ret))
 		return false;
 	vec_push(&ret->settings, edit);
+	VEC_EACH(host, &members)
+		draft_check_host(adviser, plan->service, *host, ret);
 	return true;
 }
 

@@ -337,6 +337,39 @@ static void consider_spreading_leaders(struct fix_search *s, bool swaps, uint32_
 		consider(s, &draft);
 }
 
+/* Returns the service whose leaders are the voters of these masters, or NO_SERVICE. */
+static uint32_t find_shards_of_masters(const struct model *m, uint32_t masters)
+{
+	for (uint32_t v = 0; v < m->nservices; v++)
+		ARRAY_EACH(need, m->services[v].needs, m->services[v].nneeds)
+			if (need->service == masters && m->services[v].nshards > 1)
+				return v;
+	return NO_SERVICE;
+}
+
+/* Masters that are listed as processes only move when a shard fails over to its own replica. */
+static void consider_failovers_of_shards(struct fix_search *s)
+{
+	const struct model *m = s->adviser->m;
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	CLEANUP(vec_release) edit_list swaps = {0};
+	struct layout_plan plan = {.service = find_shards_of_masters(m, s->q->service),
+	                           .level = s->layout.level,
+	                           .swaps = true};
+	const uint32_t masters = s->sv->first_shard;
+
+	if (plan.service == NO_SERVICE || !plan_leader_moves(s->adviser, &plan, &swaps))
+		return;
+	VEC_EACH(swap, &swaps)
+		for (uint32_t i = 0; i < shard_size(m, masters); i++)
+			if (shard_places(m, masters)[i] == swap->from)
+				vec_push(&draft.edits, (struct replica_edit){masters, i, swap->from, swap->to,
+				                                             shard_roles(m, masters)[i]});
+	VEC_EACH(swap, &swaps)
+		vec_push(&draft.edits, *swap);
+	consider(s, &draft);
+}
+
 static void consider_moving_masters(struct fix_search *s)
 {
 	struct layout_plan plan = s->layout;
@@ -787,6 +820,11 @@ const struct trial *find_fix(struct adviser *adviser, const struct fix_question 
 
 	if (s.sv->outside || is_added_by_advice(adviser, q->service))
 		return NULL;
+	if (s.sv->sem.failover == FAILOVER_SHARD &&
+	    service_has_process_per_replica(adviser->m, q->service)) {
+		consider_failovers_of_shards(&s);
+		return end_fix(&s);
+	}
 	const unsigned holding = find_conditions(&s);
 
 	ARRAY_EACH(kind, candidate_kinds, COUNT_OF(candidate_kinds))

@@ -132,10 +132,15 @@ void note_foreign_machines(struct adviser *adviser, struct advice_draft *draft)
 	CLEANUP(vec_release) place_list foreign = {0};
 	CLEANUP(table_release) struct table seen = {0};
 
-	VEC_EACH(edit, &draft->edits)
-		if (needs_new_machine(adviser, draft, edit) &&
-		    table_find_or_add(&seen, edit->to, (uint32_t)foreign.len) == foreign.len)
+	VEC_EACH(edit, &draft->edits) {
+		const uint32_t service = model_service_of(adviser->m, edit->shard);
+
+		if (edit->to != NO_DOMAIN && !room_for(adviser, service)->survey.load[edit->to])
+			draft_check_host(adviser, service, edit->to, draft);
+		else if (needs_new_machine(adviser, draft, edit) &&
+		         table_find_or_add(&seen, edit->to, (uint32_t)foreign.len) == foreign.len)
 			vec_push(&foreign, edit->to);
+	}
 	if (!foreign.len)
 		return;
 	vec_sort(&foreign, bisect_compare);

@@ -60,6 +60,7 @@ bool draft_moves_of_masters(struct adviser *adviser, struct layout_plan plan,
 
 	VEC_EACH(move, &moves) {
 		apply_move_of_master(nodes, offers->nnodes, move);
+		draft_check_host(adviser, plan.service, move->to, ret);
 		draft_add_how(ret, plan.service,
 		              TEXT(&adviser->arena, sb_add_phrase, m,
 		                   "one of its {text %s} moves from {place %u} to {place %u}",

@@ -34,7 +34,7 @@ static void survey_machines(struct adviser *adviser)
 	room->rtts = rtts_new(m, NULL);
 }
 
-static const struct machine_room *room_for(struct adviser *adviser, uint32_t service)
+const struct machine_room *room_for(struct adviser *adviser, uint32_t service)
 {
 	struct machine_room *room = &adviser->room;
 
@@ -49,6 +49,23 @@ struct machine_survey *survey_of_file(struct adviser *adviser)
 	if (!adviser->room.survey.m)
 		survey_machines(adviser);
 	return adviser->room.survey.earlier;
+}
+
+static uint8_t role_in_draft(const struct model *m, const struct advice_draft *draft,
+                             const struct replica_edit *edit)
+{
+	const bool adds_backup = edit->role == ROLES &&
+	                         draft_adds_backups(m, draft, model_service_of(m, edit->shard));
+
+	return adds_backup ? ROLE_BACKUP : edit->role;
+}
+
+static bool is_member_already(const struct model *m, const struct replica_edit *edit)
+{
+	ARRAY_EACH(place, shard_places(m, edit->shard), shard_size(m, edit->shard))
+		if (*place == edit->to)
+			return true;
+	return false;
 }
 
 bool needs_new_machine(struct adviser *adviser, const struct advice_draft *draft,
@@ -67,14 +84,46 @@ bool needs_new_machine(struct adviser *adviser, const struct advice_draft *draft
 	}
 	const uint32_t service = model_service_of(m, edit->shard);
 	const struct machine_survey *survey = &room_for(adviser, service)->survey;
-	if (survey->fit[edit->to] == FIT_BACKUP_SERVER)
-		return edit->role == ROLES ? !draft_adds_backups(m, draft, service) :
-		                             edit->role != ROLE_BACKUP;
+	const enum machine_fit fit = survey_fit_for(survey, role_in_draft(m, draft, edit), edit->to);
+
+	if (is_member_already(m, edit) && service_has_process_per_replica(m, service))
+		return false;
 	/* in a file of only a few hosts, one that runs several services takes another */
 	const bool runs_anything = m->nlevels == 1 && survey->load[edit->to] > 1 &&
 	                           !model_is_sharded(m) && !m->is_imported;
 
-	return !runs_anything && !fit_is_offered(survey->fit[edit->to]);
+	return fit >= FIT_BACKUP_SERVER || (!runs_anything && !fit_is_offered(fit));
+}
+
+const uint8_t *find_host_guesses(struct adviser *adviser, const struct advice_draft *draft)
+{
+	const struct model *m = adviser->m;
+	uint8_t *guesses = NULL;
+
+	VEC_EACH(edit, &draft->edits) {
+		if (edit->to == NO_DOMAIN || edit->to == edit->from)
+			continue;
+		const struct machine_room *room = room_for(adviser, model_service_of(m, edit->shard));
+		const enum host_guess guess = survey_guess_about(&room->survey,
+		                                                 role_in_draft(m, draft, edit), edit->to);
+
+		if (guess == HOST_IS_KNOWN)
+			continue;
+		if (!guesses)
+			guesses = arena_alloc(adviser->results, m->ndomains);
+		guesses[edit->to] = (uint8_t)guess;
+	}
+	return guesses;
+}
+
+void draft_check_host(struct adviser *adviser, uint32_t service, domain_id host,
+                      struct advice_draft *ret)
+{
+	if (survey_guess_about(&room_for(adviser, service)->survey, ROLES, host) != HOST_IS_KNOWN)
+		add_advice_note(
+			&ret->notes, NOTE_COST,
+			TEXT(&adviser->arena, sb_add_phrase, adviser->m,
+		         "it uses {place %u}, which may have another job; check that it is free", host));
 }
 
 bool has_repeated_node(const domain_id *nodes, size_t n)
@@ -285,13 +334,21 @@ static bool can_have_several(const struct shard_layout *l, const struct replica_
 	       !domain_is_machine_or_part(l->m, edit->to);
 }
 
+/* A fix that writes a whole list of nodes has no way to ask for a new machine. */
+static bool is_ruled_out_by_may_use(const struct shard_layout *l, domain_id d)
+{
+	const bool writes_list = l->plan->spreads_quorum || shard_is_split_from_list(l->m, l->shard);
+
+	return l->room->survey.fit[d] >= (writes_list ? FIT_UNLISTED : FIT_CLOSED);
+}
+
 static bool can_take(const struct shard_layout *l, const struct replica_edit *edit)
 {
 	const bool has_data = edit->role == ROLES || role_info[edit->role].holds_data;
 
 	if (l->room->is_closed[edit->to] || (has_data && l->room->only_witnesses[edit->to]))
 		return false;
-	if (place_is_hidden(l->m, edit->to))
+	if (place_is_hidden(l->m, edit->to) || is_ruled_out_by_may_use(l, edit->to))
 		return false;
 	if (!domain_contains(l->m, l->within, edit->to) || takes_voter_abroad(l, edit))
 		return false;
@@ -492,6 +549,18 @@ static void end_layout(struct shard_layout *l)
 	free_all(l->arrivals, l->counts, l->members.at);
 }
 
+/* Returns how many replicas a shard can have, and still get more from a plan. */
+static uint32_t largest_growing_shard(const struct model *m, const struct layout_plan *plan)
+{
+	const struct service *sv = &m->services[plan->service];
+	uint32_t size = UINT32_MAX;
+
+	if (plan->adds && !plan->moves && service_has_process_per_replica(m, plan->service))
+		for (uint32_t i = 0; i < sv->nshards && !plan->nshards; i++)
+			size = MIN(size, shard_size(m, sv->first_shard + i));
+	return size;
+}
+
 bool plan_layout(struct adviser *adviser, const struct layout_plan *plan, edit_list *ret)
 {
 	const struct model *m = adviser->m;
@@ -499,11 +568,13 @@ bool plan_layout(struct adviser *adviser, const struct layout_plan *plan, edit_l
 	const uint32_t nshards = plan->nshards ? plan->nshards : sv->nshards;
 	const size_t before = ret->len;
 	CLEANUP(end_layout) struct shard_layout l = begin_layout(adviser, plan);
+	const uint32_t largest = largest_growing_shard(m, plan);
 	bool fits = true;
 
 	for (uint32_t i = 0; fits && i < nshards; i++) {
 		l.shard = plan->nshards ? plan->shards[i] : sv->first_shard + i;
-		fits = !adviser_must_stop(adviser) && lay_out_shard(&l, ret);
+		if (shard_size(m, l.shard) <= largest)
+			fits = !adviser_must_stop(adviser) && lay_out_shard(&l, ret);
 	}
 	return fits && ret->len > before && !adviser_ran_out(adviser);
 }

@@ -63,8 +63,12 @@ void plan_add_steps(struct fix_plan *plan, const struct model *m, const struct a
 		vec_push(&own->settings, *setting);
 	}
 	VEC_EACH(edit, &draft->edits) {
-		struct advice_draft *own = draft_for(plan, first, model_service_of(m, edit->shard),
-		                                     problem);
+		uint32_t service = model_service_of(m, edit->shard);
+
+		/* one failover changes a shard and its masters, so neither edit stands alone */
+		if (problem != NO_PROBLEM && service_has_process_per_replica(m, service))
+			service = model_service_of(m, draft->edits.at->shard);
+		struct advice_draft *own = draft_for(plan, first, service, problem);
 
 		vec_push(&own->edits, *edit);
 	}

@@ -7,6 +7,10 @@
 #include "analysis/latency/round_trips.h"
 #include "base/work_meter.h"
 #include "model/implied.h"
+#include "model/level_names.h"
+#include "model/may_use.h"
+#include "model/names.h"
+#include "model/offers.h"
 #include "model/service.h"
 
 static void count_replicas(struct machine_survey *s)
@@ -43,6 +47,10 @@ struct machine_survey survey_begin(const struct model *m)
 		.m = m,
 		.load = xcalloc(m->ndomains, sizeof(*s.load)),
 		.fit = xcalloc(m->ndomains, sizeof(*s.fit)),
+		.kinship = xcalloc(m->ndomains, sizeof(*s.kinship)),
+		.region_unlikeness = xcalloc(m->ndomains, sizeof(*s.region_unlikeness)),
+		.families = host_families_find(m),
+		.family_use = xcalloc(m->ndomains, sizeof(*s.family_use)),
 		.service = NO_SERVICE,
 		.rtts = m->nlinks ? rtts_new(m, NULL) : NULL,
 		.backups = xcalloc(m->ndomains, sizeof(*s.backups)),
@@ -61,7 +69,9 @@ void survey_end(struct machine_survey *s)
 {
 	machines_end(&s->machines);
 	rtts_free(s->rtts);
-	free_all(s->load, s->fit, s->backups, s->is_provided);
+	host_families_release(&s->families);
+	free_all(s->load, s->fit, s->kinship, s->region_unlikeness, s->family_use, s->backups,
+	         s->is_provided);
 	*s = (struct machine_survey){0};
 }
 
@@ -97,6 +107,151 @@ static enum machine_fit fit_of(const struct machine_survey *s, domain_id d, enum
 	return use == MACHINE_USABLE && s->is_provided[d] ? FIT_LAST_CHOICE : fits[use];
 }
 
+/* ---- what the names of hosts and `may_use` say ---- */
+
+enum { FOR_DATA = 1, FOR_HELPERS = 2 }; /* helpers are backups and witnesses */
+
+static bool is_helper(uint8_t role)
+{
+	return role < ROLES && !role_info[role].holds_live_copy;
+}
+
+/* Sets `family_use`, and lists each machine with live data once. Returns the number of copies. */
+static size_t find_member_families(struct machine_survey *s, domain_list *ret)
+{
+	const struct model *m = s->m;
+	const struct service *sv = &m->services[s->service];
+	CLEANUP(free_pointer) bool *is_listed = xcalloc(m->ndomains, sizeof(*is_listed));
+	size_t ncopies = 0;
+
+	memset(s->family_use, 0, m->ndomains);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const uint8_t *role = shard_roles(m, shard);
+
+		ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard)) {
+			const uint8_t use = is_helper(*role++) ? FOR_HELPERS : FOR_DATA;
+
+			s->family_use[s->families.of[*d]] |= use;
+			ncopies += use == FOR_DATA;
+			if (use == FOR_HELPERS || is_listed[*d])
+				continue;
+			is_listed[*d] = true;
+			vec_push(ret, *d);
+		}
+	}
+	return ncopies;
+}
+
+/* Returns whether a host is alone at its site, and only has a vote of a coordinator. */
+static bool is_lone_tiebreaker(const struct machine_survey *s, domain_id d)
+{
+	const struct model *m = s->m;
+	const domain_id site = domain_at_level(m, d, 1);
+	const uint32_t other = s->machines.any_on[d];
+
+	return s->load[d] == 1 && other != NO_SERVICE &&
+	       m->services[other].purpose == PURPOSE_CONTROL && site != d &&
+	       m->domains[site].end - site == m->domains[d].level;
+}
+
+static void weigh_names(struct machine_survey *s)
+{
+	const struct service *sv = &s->m->services[s->service];
+	const uint8_t alike = service_only_adds_backups(sv) ? FOR_DATA | FOR_HELPERS : FOR_DATA;
+	CLEANUP(vec_release) domain_list members = {0};
+
+	const size_t ncopies = find_member_families(s, &members);
+	/* where each machine has one shard, a free one is better than doubling up */
+	const bool is_pool = s->m->is_imported || (sv->nshards > 1 && ncopies > members.len);
+	const bool tell_jobs = host_families_tell_jobs(&s->families, &members);
+
+	for (domain_id d = 1; d < s->m->ndomains; d++) {
+		s->kinship[d] = KIN_ALIKE;
+		if (!s->machines.is_machine[d])
+			continue;
+		if (machines_has_peer_on(&s->machines, s->service, d))
+			s->kinship[d] = is_pool ? KIN_OWN : KIN_ALIKE;
+		else if (!sv->has_may_use && !(s->family_use[s->families.of[d]] & alike))
+			s->kinship[d] = KIN_UNRELATED;
+		if (s->kinship[d] == KIN_UNRELATED && fit_is_offered(s->fit[d]) &&
+		    (tell_jobs || is_lone_tiebreaker(s, d)))
+			s->fit[d] = FIT_OTHER_JOB;
+	}
+}
+
+/* Marks what `may_use` lists. Returns whether it only has whole places, and no names of hosts. */
+static bool mark_listed(const struct machine_survey *s, bool *ret)
+{
+	const struct service *sv = &s->m->services[s->service];
+	CLEANUP(vec_release) domain_list matches = {0};
+	bool has_only_places = sv->nmay_use;
+
+	ARRAY_EACH(entry, sv->may_use, sv->nmay_use) {
+		vec_clear(&matches);
+		may_use_list_matches(s->m, *entry, &matches);
+		has_only_places &= matches.len > 0;
+		VEC_EACH(d, &matches) {
+			ret[*d] = true;
+			has_only_places &= !s->machines.is_machine[*d];
+		}
+	}
+	for (domain_id d = 1; d < s->m->ndomains; d++)
+		ret[d] |= ret[s->m->domains[d].parent];
+	return has_only_places;
+}
+
+static void apply_may_use(struct machine_survey *s)
+{
+	const struct model *m = s->m;
+	const struct service *sv = &m->services[s->service];
+	CLEANUP(free_pointer) bool *is_open = xcalloc(m->ndomains, sizeof(*is_open));
+	const bool has_only_places = mark_listed(s, is_open);
+	const uint32_t *first = &m->first_replica[sv->first_shard];
+
+	for (uint32_t i = *first; i < first[sv->nshards]; i++)
+		is_open[m->replicas[i]] = true;
+	for (domain_id d = 1; d < m->ndomains; d++)
+		if (!is_open[d])
+			s->fit[d] = has_only_places || !s->machines.is_machine[d] ? FIT_CLOSED : FIT_UNLISTED;
+		else if (s->fit[d] != FIT_BACKUP_SERVER)
+			s->fit[d] = MIN(s->fit[d], FIT_LAST_CHOICE);
+}
+
+static uint8_t unlikeness_of_names(const char *a, const char *b)
+{
+	uint8_t common = 0;
+
+	while (common < UINT8_MAX - 1 && a[common] && a[common] == b[common])
+		common++;
+	return UINT8_MAX - common;
+}
+
+static void compare_regions(struct machine_survey *s)
+{
+	const struct model *m = s->m;
+	const struct service *sv = &m->services[s->service];
+	const unsigned level = sv->nshards ? level_of_regions(m) : 0;
+	const domain_id home = level ? domain_at_level(m, *shard_places(m, sv->first_shard), level) :
+	                               NO_DOMAIN;
+
+	memset(s->region_unlikeness, 0, m->ndomains);
+	for (domain_id d = 1; d < m->ndomains && home != NO_DOMAIN; d++)
+		if (m->domains[d].level == level && d != home)
+			memset(s->region_unlikeness + d,
+			       unlikeness_of_names(place_name(m, home), place_name(m, d)),
+			       m->domains[d].end - d);
+}
+
+/* A process that serves one shard can't take another, but its host can run a new one. */
+static void reserve_processes(struct machine_survey *s)
+{
+	for (domain_id d = 1; d < s->m->ndomains; d++)
+		if (s->load[d] && s->fit[d] < FIT_DEDICATED)
+			s->fit[d] = FIT_DEDICATED;
+}
+
+/* ---- one service ---- */
+
 void survey_select(struct machine_survey *s, uint32_t service)
 {
 	if (s->service == service)
@@ -107,11 +262,19 @@ void survey_select(struct machine_survey *s, uint32_t service)
 	s->service = service;
 	for (domain_id d = 1; d < s->m->ndomains; d++)
 		s->fit[d] = (uint8_t)fit_of(s, d, uses[d]);
+	weigh_names(s);
+	if (s->m->services[service].has_may_use)
+		apply_may_use(s);
+	if (service_has_process_per_replica(s->m, service))
+		reserve_processes(s);
+	compare_regions(s);
 	if (!s->earlier)
 		return;
 	survey_select(s->earlier, service);
-	for (domain_id d = 1; d < s->m->ndomains; d++)
+	for (domain_id d = 1; d < s->m->ndomains; d++) {
 		s->fit[d] = MAX(s->fit[d], s->earlier->fit[d]);
+		s->kinship[d] = s->earlier->kinship[d];
+	}
 }
 
 void survey_plan(struct machine_survey *s, domain_id from, domain_id to, bool claims)
@@ -122,6 +285,33 @@ void survey_plan(struct machine_survey *s, domain_id from, domain_id to, bool cl
 	machines_add(&s->machines, s->service, to);
 	if (claims)
 		machines_claim(&s->machines, s->service, to);
+}
+
+enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, domain_id d)
+{
+	if (role == ROLE_BACKUP && s->fit[d] == FIT_BACKUP_SERVER)
+		return FIT_GOOD;
+	return is_helper(role) && s->fit[d] == FIT_OTHER_JOB ? FIT_GOOD : s->fit[d];
+}
+
+enum kinship survey_kinship_for(const struct machine_survey *s, uint8_t role, domain_id d)
+{
+	const uint32_t family = s->families.of[d];
+
+	return is_helper(role) && family && s->family_use[family] & FOR_HELPERS ? KIN_OWN :
+	                                                                          s->kinship[d];
+}
+
+enum host_guess survey_guess_about(const struct machine_survey *s, uint8_t role, domain_id d)
+{
+	const enum machine_fit fit = survey_fit_for(s, role, d);
+	const bool is_empty = !(s->earlier ? s->earlier : s)->load[d];
+
+	if (fit == FIT_OTHER_JOB)
+		return HOST_HAS_OTHER_JOB;
+	if (fit_is_offered(fit) && is_empty && survey_kinship_for(s, role, d) == KIN_UNRELATED)
+		return HOST_IS_FREE;
+	return HOST_IS_KNOWN;
 }
 
 uint32_t rank_distance(const struct model *m, domain_id from, domain_id to)
@@ -145,12 +335,12 @@ uint32_t rank_round_trip(const struct machine_survey *s, domain_id from, domain_
 struct destination_rank rank_destination(const struct machine_survey *s, uint8_t role,
                                          domain_id near, domain_id to)
 {
-	const bool joins_backups = role == ROLE_BACKUP && s->fit[to] == FIT_BACKUP_SERVER;
-
 	return (struct destination_rank){{
-		[RANK_FIT] = joins_backups ? FIT_GOOD : s->fit[to],
+		[RANK_FIT] = survey_fit_for(s, role, to),
+		[RANK_KINSHIP] = survey_kinship_for(s, role, to),
 		[RANK_DISTANCE] = rank_distance(s->m, near, to),
 		[RANK_ROUND_TRIP] = rank_round_trip(s, near, to),
+		[RANK_REGION_NAME] = s->region_unlikeness[to],
 		[RANK_LOAD] = s->load[to],
 	}};
 }

@@ -20,22 +20,35 @@ static struct unknown location_of_domains(struct model *m, const domain_id *doma
 	};
 }
 
+/* Returns the one machine with replicas in some sorted siblings, or NO_DOMAIN. */
+static domain_id find_only_used_machine(const struct builder *b, const domain_id *domains, size_t n)
+{
+	const struct model *m = b->model;
+	const uint8_t level = m->domains[*domains].level;
+	domain_id only = NO_DOMAIN;
+
+	VEC_EACH(place, &b->replicas) {
+		if (*place < *domains || *place >= m->domains[domains[n - 1]].end ||
+		    !domain_is_unknown(m, domain_at_level(m, *place, level)))
+			continue;
+		if (m->domains[*place].level == level || (only != NO_DOMAIN && only != *place))
+			return NO_DOMAIN;
+		only = *place;
+	}
+	return only;
+}
+
 /* Adds that some siblings can be any other domain of their level, inside their known parent. */
 static void add_unknown_location(struct loader *l, const domain_id *domains, size_t n)
 {
 	struct model *m = l->builder.model;
 	struct unknown u = location_of_domains(m, domains, n);
 	const char *level = level_label(m, u.level);
-	domain_id first = *domains;
-
-	while (domain_has_children(m, first))
-		first++;
-	const bool has_one = n == 1 && m->domains[*domains].end == first + 1;
+	const domain_id only = find_only_used_machine(&l->builder, domains, n);
 
 	u.id = arena_printf(&m->arena, "unknown-%s", level);
-	u.text = arena_printf(&m->arena, "the %s of %s%s is unknown", level,
-	                      first == *domains ? "some replicas" : place_name(m, first),
-	                      has_one ? "" : " and other machines");
+	u.text = arena_printf(&m->arena, "the %s of %s is unknown", level,
+	                      only == NO_DOMAIN ? "some replicas" : place_name(m, only));
 	u.fix = "add their locations to the topology, or import them with --topology";
 	vec_push(&l->unknowns, u);
 }

@@ -23,7 +23,7 @@ static struct fix_step *add_fix_step(struct step_builder *b, enum fix_step_kind 
 
 	step.kind = kind;
 	step.part = (struct advice){b->fix->model, b->fix->kind, .change = change,
-	                            .is_down = b->fix->is_down};
+	                            .is_down = b->fix->is_down, .host_guesses = b->fix->host_guesses};
 	vec_push(b->ret, step);
 	return &b->ret->at[b->ret->len - 1];
 }

@@ -135,6 +135,15 @@ static uint32_t find_other_cluster(const struct machines *k, uint32_t service, d
 	return k->own_cluster_of[peer] != k->own_cluster_of[service] ? peer : NO_SERVICE;
 }
 
+bool machines_has_peer_on(const struct machines *k, uint32_t service, domain_id d)
+{
+	if (k->any_on[d] == NO_SERVICE)
+		return false;
+	const uint32_t peer = find_first_of_system(k, k->system_of[service], d);
+
+	return peer != NO_SERVICE && k->own_cluster_of[peer] == k->own_cluster_of[service];
+}
+
 /* Zones and regions have room for any number of clusters. */
 static enum machine_use use_among_clusters(const struct machines *k, uint32_t service, domain_id d)
 {
@@ -284,4 +293,18 @@ void machines_find_witness_sites(const struct model *m, bool *ret)
 		has[m->domains[d].parent] |= has[d];
 	for (domain_id d = 1; d < m->ndomains; d++)
 		ret[d] = ret[m->domains[d].parent] || has[d] == HAS_WITNESS;
+}
+
+bool service_has_process_per_replica(const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+	bool has_masters = sv->sem.failover == FAILOVER_SHARD;
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		has_masters |= m->services[need->service].sem.failover == FAILOVER_SHARD;
+	if (!has_masters || !sv->nshards)
+		return false;
+	const domain_id first = *shard_places(m, sv->first_shard);
+
+	return domain_machine(m, first) != first;
 }

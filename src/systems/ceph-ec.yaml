@@ -8,7 +8,7 @@ kubernetes:
 params:
   m:                              # coding shards; if it is not set, k counts
     default: 0
-    least: "$($m ? max(voters, $k) - $k : 0)"
+    least: "$($m ? max($replication_factor, $k) - $k : 0)"
     most: $(max(voters, $k) - $k)
   k: "$($m ? $(voters - $m) : 4)"    # data shards: any k are enough to reconstruct
   replication_factor: "$($m ? min(voters, $k + $m) : voters)" # with both k and m, each object is on that many of the listed OSDs

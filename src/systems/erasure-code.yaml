@@ -5,7 +5,7 @@ keywords: [erasure, erasure-coding, reed-solomon, parity, fragments]
 params:
   m:                    # parity fragments (default: all replicas beyond k)
     default: 0
-    least: $(max(voters, $k) - $k) # each fragment is data or parity
+    least: $(max($replication_factor, $k) - $k) # each fragment is data or parity
     most: $(max(voters, $k) - $k)
   k:                    # data fragments (default: all replicas but m, or but one)
     default: "$(max(voters - max($m, 1), 1))"

@@ -677,7 +677,7 @@
       stdout: |2
          Kafka, from topics.txt and…         Map  Replicas  Shards  Timeline
           NO SPARE   kafka-min2 has no spare.  broker-13 failed.
-        >broker-13           h…-1 h…-2 h…-3 u…wn Quorum        Now
+        >broker-13           ha…1 ha…2 ha…3 unk… Quorum        Now
          kafka-min2/orders-0 ★    ●    ·    ✕    2 up, needs 2 no spare
          kafka-min2/orders-1 ·    ★    ●    ✕    2 up, needs 2 no spare
          kafka-min2/orders-2 ●    ●    ★    ·    3 up, needs 2 running

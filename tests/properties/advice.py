@@ -9,6 +9,7 @@ import json
 import os
 import random
 import re
+import zlib
 from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
@@ -83,6 +84,9 @@ class Placement:
         if edit["do"] == "remove":
             members.remove(next(member for member in members if member["at"] == edit["from"]))
             return
+        require("/mail-" not in (edit.get("to") or "") or edit.get("role") in ("backup", "arbiter", "witness")
+                or any("orders-db" not in member["at"] for shard in self.shards[edit["service"]].values() for member in shard),
+                "that host has another job", edit)
         to = edit.get("to") or self.add_domain(edit["new_machine_in"])
         if edit["do"] == "add":
             require(all(member["at"] != to for member in members), "that replica is there already", edit)
@@ -110,6 +114,17 @@ def random_requirements(rng: random.Random) -> dict[str, str]:
     return found
 
 
+def give_hosts_jobs(placement: Placement) -> None:
+    """Gives the machines long names. One in each zone has another job, and comes first."""
+    for region, zones in placement.topology.items():
+        for zone in (zone for zone in zones if "-vm" not in zone):
+            names = {old: f"orders-db-prod-{old[-1]}.{zone}.example.net" for old in zones[zone]}
+            zones[zone] = {name: {} for name in (f"mail-relay-1.{zone}.example.net", *names.values())}
+            paths = {f"/{region}/{zone}/{old}": f"/{region}/{zone}/{new}" for old, new in names.items()}
+            for member in (member for shards in placement.shards.values() for members in shards.values() for member in members):
+                member["at"] = paths.get(member["at"], member["at"])
+
+
 def random_placement(rng: random.Random, system: str) -> Placement:
     topology: Json = {region: {region + az: {f"{region}{az}{i}": {} for i in (1, 2, 3)} for az in "abc"[:rng.choice([2, 3, 3])]}
                       for region in ["us", "eu", "ap"][:rng.randint(1, 3)]}
@@ -127,6 +142,8 @@ def random_placement(rng: random.Random, system: str) -> Placement:
     if rng.random() < 0.4:
         placement.shards["app"] = {"app": members("node", 3)}
         placement.settings["app"] = {"system": "stateless", "needs": "[db]"} | random_requirements(rng)
+    if zlib.crc32(placement.text().encode()) % 4 == 0:
+        give_hosts_jobs(placement)
     return placement
 
 

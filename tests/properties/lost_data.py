@@ -50,7 +50,7 @@ class AfterKill:
         counted = sum(map(int, re.findall(r";\s+(\d+)\s+more", lines)))
         if named - losers or len(losers - named) > counted:
             raise Miss(f"the pane should name or count exactly {sorted(losers)}")
-        if losers and not (pane.startswith(lines) and "\n why:" in pane):
+        if losers and not (pane.startswith(lines) and re.search(r";\s+[a-z]", lines)):
             raise Miss("the pane doesn't begin with the data, or doesn't say why")
 
 

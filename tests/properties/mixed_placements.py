@@ -19,6 +19,7 @@ postgres-sync powerdns proxmox-ha rabbitmq-quorum rds-multi-az redis-cluster red
 seaweedfs serverless spanner sqlserver-ag tidb-dr-auto-sync tikv two-phase-commit vault vsphere-ha yugabytedb zookeeper
 zookeeper-hierarchical external""".split()
 POOLED = "kafka ceph cassandra hdfs elasticsearch cockroachdb tikv longhorn garage rabbitmq-quorum redis-cluster".split()
+JOBS = "orders-db-prod orders-db-prod mail-relay k8s-worker-prod".split()
 ROLES = "backup backup standby standby witness arbiter learner follower".split()
 MODES = "pass pass down down read-only freeze start no-new-members optional".split()
 TIMES = "0s 5s 30s 5m 1h 8h 24h".split()
@@ -34,6 +35,7 @@ class Placement:
         self.r, self.levels = r, r.choice(LEVELS)
         self.named = collections.defaultdict(list)
         self.is_uneven, self.is_large = self.chance(.5), self.chance(.12)
+        self.has_long_names = self.chance(.3)
         self.doc = {"faultline": 1, "levels": self.levels, "topology": self.branch(0)}
         self.domains = [d for level in self.levels for d in self.named[level]]
         self.machines = self.named[self.levels[-1]] or self.domains
@@ -61,7 +63,11 @@ class Placement:
         return self.r.choice(self.used_levels + ["shared"] * bool(self.shared))
 
     def name(self, level):
-        self.named[level].append(f"{level}-{len(self.named[level]) + 1}")
+        number = len(self.named[level]) + 1
+        if self.has_long_names and level == self.levels[-1]:
+            self.named[level].append(f"{JOBS[number % len(JOBS)]}-{number:02}.example.net")
+        else:
+            self.named[level].append(f"{level}-{number}")
         return self.named[level][-1]
 
     def branch(self, depth):

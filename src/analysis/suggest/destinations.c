@@ -180,6 +180,16 @@ static void find_link_ends(struct destinations *h, const struct machine_survey *
 	}
 }
 
+/* Lets the best kinship count as 0, so that the cost of some moves bounds that of more. */
+static void copy_kinship(struct destinations *h, const struct machine_survey *survey)
+{
+	const uint32_t n = h->topology->model.ndomains;
+	const uint8_t best = memchr(survey->kinship + 1, KIN_OWN, n - 1) ? KIN_OWN : KIN_ALIKE;
+
+	for (domain_id d = 1; d < n; d++)
+		h->kinship[d] = (uint8_t)(survey->kinship[d] - best);
+}
+
 struct destinations *destinations_new(struct bare_topology *t, const struct service *sv,
                                       const bool *at_level, const struct service_machines *machines)
 {
@@ -191,6 +201,8 @@ struct destinations *destinations_new(struct bare_topology *t, const struct serv
 	h->load = machines ? machines->load : arena_alloc(&h->arena, n * sizeof(*h->load));
 	h->excluded = arena_alloc(&h->arena, n * sizeof(*h->excluded));
 	h->fit = arena_alloc(&h->arena, n * sizeof(*h->fit));
+	h->kinship = arena_alloc(&h->arena, n);
+	h->region_unlikeness = arena_alloc(&h->arena, n);
 	h->replicas_inside = arena_alloc(&h->arena, n * sizeof(*h->replicas_inside));
 	h->replicas_leaving = arena_alloc(&h->arena, n * sizeof(*h->replicas_leaving));
 	memcpy(h->at_level, at_level, sizeof(h->at_level));
@@ -203,6 +215,8 @@ struct destinations *destinations_new(struct bare_topology *t, const struct serv
 		survey_select(machines->survey, machines->service);
 		find_link_ends(h, machines->survey);
 		memcpy(h->fit, machines->survey->fit, n);
+		copy_kinship(h, machines->survey);
+		memcpy(h->region_unlikeness, machines->survey->region_unlikeness, n);
 		for (domain_id d = 1; d < n; d++)
 			h->excluded[d] |= !fit_is_offered(h->fit[d]);
 		exclude_unused_domains(h, sv, home_level(&t->model, sv));

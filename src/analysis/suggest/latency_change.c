@@ -50,6 +50,21 @@ bool suggest_moves_service(const struct model *m, const struct suggestions *s, u
 	return false;
 }
 
+static const uint8_t *guess_about_hosts(struct arena *arena, const struct model *m,
+                                        const edit_list *moves)
+{
+	if (!moves->len)
+		return NULL;
+	CLEANUP(survey_end) struct machine_survey survey = survey_begin(m);
+	uint8_t *guesses = arena_alloc(arena, m->ndomains);
+
+	VEC_EACH(move, moves) {
+		survey_select(&survey, model_service_of(m, move->shard));
+		guesses[move->to] = (uint8_t)survey_guess_about(&survey, move->role, move->to);
+	}
+	return guesses;
+}
+
 struct advice suggest_advice_of_moves(struct arena *arena, const struct model *m,
                                       const struct suggestions *s)
 {
@@ -57,7 +72,8 @@ struct advice suggest_advice_of_moves(struct arena *arena, const struct model *m
 
 	suggest_list_edits(m, s, NO_SERVICE, &moves);
 	return (struct advice){m, .change = {ARENA_COPY(arena, &moves), .nedits = moves.len},
-	                       .is_down = s->is_down};
+	                       .is_down = s->is_down,
+	                       .host_guesses = guess_about_hosts(arena, m, &moves)};
 }
 
 void find_latency_changes(struct engine *e, struct suggestions *s)

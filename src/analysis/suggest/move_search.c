@@ -43,11 +43,13 @@ static inline domain_id spare_domain(const struct placement_checker *c, uint16_t
 struct move_cost {
 	/* destinations on a machine with another replica of the shard, or that are the last choice */
 	uint32_t avoided;
+	uint32_t kinship; /* sum of enum kinship */
 	/* [level] moves whose old and new domains have their closest common domain at this level */
 	uint32_t *crossing;
 	uint32_t copies; /* moves of members that have data, and aren't witnesses or backups */
 	uint32_t leader; /* 1 if the leader moves */
 	uint64_t round_trips; /* sum of rank_round_trip() */
+	uint32_t region_unlikeness;
 	uint64_t load;   /* number of replicas at the destinations */
 };
 
@@ -105,6 +107,8 @@ static bool is_cheaper(const struct move_search *s)
 		return true;
 	if (a->avoided != b->avoided)
 		return a->avoided < b->avoided;
+	if (a->kinship != b->kinship)
+		return a->kinship < b->kinship;
 	for (uint32_t level = 0; level <= s->m->nlevels; level++)
 		if (a->crossing[level] != b->crossing[level])
 			return a->crossing[level] < b->crossing[level];
@@ -112,7 +116,11 @@ static bool is_cheaper(const struct move_search *s)
 		return a->copies < b->copies;
 	if (a->leader != b->leader)
 		return a->leader < b->leader;
-	return a->round_trips != b->round_trips ? a->round_trips < b->round_trips : a->load < b->load;
+	if (a->round_trips != b->round_trips)
+		return a->round_trips < b->round_trips;
+	if (a->region_unlikeness != b->region_unlikeness)
+		return a->region_unlikeness < b->region_unlikeness;
+	return a->load < b->load;
 }
 
 /* Keeps the current placement as the best solution if it meets all requirements. */
@@ -243,6 +251,8 @@ static void try_destination(struct destination_search *p, domain_id destination,
 		return;
 	work_count(WORK_DESTINATION, 1);
 	c->avoided += avoided;
+	c->kinship += h->kinship[destination];
+	c->region_unlikeness += h->region_unlikeness[destination];
 	c->copies += is_copy;
 	c->leader += leader;
 	c->round_trips += round_trip;
@@ -259,6 +269,8 @@ static void try_destination(struct destination_search *p, domain_id destination,
 		s->at[p->replica] = before;
 	}
 	c->avoided -= avoided;
+	c->kinship -= h->kinship[destination];
+	c->region_unlikeness -= h->region_unlikeness[destination];
 	c->copies -= is_copy;
 	c->leader -= leader;
 	c->round_trips -= round_trip;
@@ -269,13 +281,10 @@ static void try_destination(struct destination_search *p, domain_id destination,
 
 static struct destination_rank rank_option(const struct destination_search *p, domain_id d)
 {
-	const struct destinations *h = p->s->q->destinations;
+	struct destination_rank rank = rank_in_itself(p->s->q->destinations, d);
 
-	return (struct destination_rank){{
-		[RANK_FIT] = h->fit[d],
-		[RANK_ROUND_TRIP] = round_trip_to(p, d),
-		[RANK_LOAD] = h->load[d],
-	}};
+	rank.of[RANK_ROUND_TRIP] = round_trip_to(p, d);
+	return rank;
 }
 
 static bool is_better_option(const struct destination_search *p, domain_id a, domain_id b)

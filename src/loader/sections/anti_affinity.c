@@ -10,6 +10,7 @@
 #include "loader/records_p.h"
 #include "loader/references_p.h"
 #include "loader/rule_attempts_p.h"
+#include "loader/sections/sections_p.h"
 #include "loader/sections/service_keys_p.h"
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
@@ -163,6 +164,9 @@ void read_anti_affinity(struct loader *l, struct service_draft *draft, const str
 	VEC_EACH(rule, &draft->rules) {
 		if (is_parameter(rule, system)) {
 			read_as_parameter(l, draft, rule);
+		} else if (!strcmp(rule->name, "may_use")) {
+			events_replay(l->events, rule->value);
+			read_may_use(l, draft);
 		} else if (is_apart_from(rule)) {
 			read_rule(l, draft, rule);
 		} else if (!spread) {

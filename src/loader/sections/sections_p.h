@@ -71,5 +71,9 @@ void check_loads(struct loader *l);
 
 /* Sets `evidence` of the domains in the sealed model. Returns whether there is any. */
 bool review_short_branches(const struct loader *l);
+/* ---- usable_places.c ---- */
+
+struct service_draft;
+void read_may_use(struct loader *l, struct service_draft *draft);
 
 #endif

@@ -111,6 +111,7 @@ static const struct field service_fields[] = {
 	{"antiAffinity", store_anti_affinity, 0},
 	{"antiaffinity", store_anti_affinity, 0},
 	{"apart_from", store_anti_affinity, 0},
+	{"may_use", store_anti_affinity, 0},
 	{"survive", read_survive, offsetof(struct service_draft, service)},
 	{"needs", read_needs, 0},
 	{"rpo", read_objective, 0},

@@ -98,7 +98,10 @@ static bool asks_for_new_machine(const struct diag_list *printed)
 {
 	DIAG_EACH(d, printed)
 		for (size_t i = 0; has_tried_advice(d) && i < d->advice->at->change.nedits; i++)
-			if (advice_parent_of_new_machine(d->advice->at, i) != NO_DOMAIN)
+			if (advice_parent_of_new_machine(d->advice->at, i) != NO_DOMAIN &&
+			    !d->advice->at->host_guesses &&
+			    !service_has_process_per_replica(d->advice->at->model,
+			                                     advice_service(d->advice->at)))
 				return true;
 	return false;
 }

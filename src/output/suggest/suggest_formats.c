@@ -60,9 +60,9 @@ static void mark_written_moves(const struct suggest_output *s, const struct sugg
 
 	suggest_list_edits(s->model, found, NO_SERVICE, &written);
 	VEC_KEEP(edit, &written, !rewritten_skips_shard(ret, edit->shard));
-	const struct advice moves = {s->model, .change = {written.at, .nedits = written.len},
-	                             .is_down = found->is_down};
+	struct advice moves = suggest_advice_of_moves(&ret->arena, s->model, found);
 
+	moves.change = (struct model_change){written.at, .nedits = written.len};
 	advice_list_planned_lines(&ret->arena, &moves, &lines);
 	const char *why_not = rewritten_mark_plan(ret, s->source, s->model, &lines);
 

@@ -79,6 +79,10 @@ static void add_destination(struct strbuf *sb, const struct fix_step *step, size
 	const struct advice *a = &step->part;
 	const domain_id around = advice_parent_of_new_machine(a, edit);
 
+	if (around == domain_machine(a->model, a->change.edits[edit].to)) {
+		sb_add_phrase(sb, a->model, "{place %u}, as a new process", around);
+		return;
+	}
 	if (around == NO_DOMAIN)
 		sb_add_plain_place(sb, a->model, a->change.edits[edit].to);
 	else

@@ -170,11 +170,26 @@ static void wait_for_failed_members(struct instruction_writer *w, const struct r
 			CAUTION(w, "first, the failed member on {place %u} must be back or removed", *place);
 }
 
+static void disclose_host_guess(struct instruction_writer *w, const struct replica_edit *edit)
+{
+	const uint8_t *guesses = w->step->part.host_guesses;
+
+	if (!guesses || edit->to == NO_DOMAIN || guesses[edit->to] == HOST_IS_KNOWN)
+		return;
+	if (advice_needs_new_machine(&w->step->part))
+		instruct(
+			w, INSTRUCTION_PRECAUTION,
+			"by their names, the hosts there have other jobs; to use one, list it in 'may_use'");
+	else
+		CAUTION(w, "check that {place %u} is free: the file lists nothing on it", edit->to);
+}
+
 static void instruct_for_member(struct instruction_writer *w, const struct replica_edit *edit)
 {
 	const struct offers *offers = w->step->offers;
 	const bool is_usual = w->step->is_converted || is_usual_role(w->sv, edit->role);
 
+	disclose_host_guess(w, edit);
 	if (is_usual)
 		wait_for_failed_members(w, edit);
 	if (edit->role == ROLE_BACKUP || (edit->role == ROLES && !is_usual)) {
@@ -211,6 +226,15 @@ static void instruct_to_convert(struct instruction_writer *w)
 		instruct(w, INSTRUCTION_PRODUCT, *line);
 }
 
+static const char *how_to_swap(const struct instruction_writer *w)
+{
+	if (w->sv->sem.failover == FAILOVER_SHARD)
+		return w->step->offers->how_to_move;
+	if (service_has_process_per_replica(w->m, w->step->service))
+		return "this is the same failover as for its masters";
+	return "fail over to the replica, which copies no data";
+}
+
 fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step *step)
 {
 	const struct advice *part = &step->part;
@@ -220,7 +244,7 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 	if (step->kind == FIX_MEMBER && part->change.nedits == 1)
 		instruct_for_member(&w, part->change.edits);
 	else if (edits_begin_with_swap(part->change.edits, part->change.nedits))
-		instruct(&w, INSTRUCTION_PRODUCT, "fail over to the replica, which copies no data");
+		instruct(&w, INSTRUCTION_PRODUCT, how_to_swap(&w));
 	ARRAY_EACH(how, part->hows, part->nhows)
 		instruct(&w, INSTRUCTION_PRODUCT, how->text);
 	if (step->kind == FIX_CONVERSION)

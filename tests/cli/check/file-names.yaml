@@ -428,10 +428,10 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-                        >::error::a<::error::b ##\x5berror]c Quorum     If ::error::a fails
-         :\x3aadd-mask::s ! L          R          R          3 up, needs 2 no spare
-         would stop      0          0          0          services
-         may lose data   0          0          0
+                         >:..:a< :..:b  ##\x5berror]c  Quorum         If ::error::a fails
+         :\x3aadd-mask::s !  L      R      R           3 up, needs 2  no spare, pauses 2 s
+         would stop       0      0      0           services
+         may lose data    0      0      0
          L leader  R replica  ! weak spot
 
          - If ::error::a fails --------------------------------------------------------

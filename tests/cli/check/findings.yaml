@@ -870,18 +870,19 @@
         files: file=with-spare.yaml
           diagnostics: code=FL101 severity=error line=6 column=56 service=pg group=pg domains=/a
             advice: kind=change
-              edits: do=move service=pg shard=pg from=/a/pg-4 to=/c/spare role=voter
+              edits: do=move service=pg shard=pg from=/a/pg-4 new_machine_in=/c role=voter
           services: name=etcd groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
           services: name=pg groups=1 tolerance={writes={zone=0 node=1} reads={zone=1 node=2} data={zone=0 node=1}}
       mentions: |
-        pg 2 | 1 | pg-1 pg-4 | pg pg-4 spare
+        pg 2 | 1 | pg-1 pg-4 | pg pg-4 c | may_use
     - run: suggest with-spare.yaml
       exit: 0
       facts: |
-        moves: service=pg group=pg from=/a/pg-4 to=/c/spare
-        groups: service=pg name=pg moves=1 fewest=true
+        impossible: service=pg name=pg proven=true
+        advice: kind=change
+          edits: do=move service=pg shard=pg from=/a/pg-4 new_machine_in=/c role=voter
       mentions: |
-        1 | pg pg-4 spare c
+        1 | pg pg-4 c | may_use | pg 2
     - run: can with-spare.yaml kill pg-1
       exit: 1
       facts: |
@@ -1007,10 +1008,10 @@
           edits: do=set service=in-two-zones key=survive value=[rack]
         write_latency: service=racks median_ms={old=0.1 new=1.5} worst_ms={old=0.1 new=1.5}
       mentions: |
-        3 1 | partly-known u1 b2 unknown hill | spread u1 b2 unknown hill | racks u2 a2 unknown lake | unknown u1 unknown | u1 unknown
-        in-two-zones 1 | in-two-zones lake | in-two-zones | racks 1.5ms 100us
+        3 1 | partly-known u1 b2 unknown hill | spread u1 b2 unknown hill | racks u2 a2 unknown lake | in-two-zones lake | unknown unknown
+        unknown | partly-known spread racks | in-two-zones 1 | in-two-zones lake | in-two-zones | racks 1.5ms 100us
       says: |
-        the az of u1 and other machines is unknown
+        the az of some replicas is unknown
     - run: render input.yaml --size 80x12
       exit: 0
       not_text: [DOWN, LOST]

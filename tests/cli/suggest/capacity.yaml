@@ -28,32 +28,32 @@
     - run: suggest input.yaml
       exit: 0
       facts: |
-        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o6
+        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o5
         groups: service=pg name=double moves=1 fewest=true
         write_latency: service=pg median_ms={old=0.1 new=0.5} worst_ms={old=0.5 new=0.5}
       mentions: |
-        1 | pg double o1 o6 r1 r2 | pg 500us 100us
+        1 | pg double o1 o5 r1 r2 | pg | pg 500us 100us
     - run: suggest input.yaml --after "kill o1"
       exit: 0
       facts: |
         moves: service=pg group=near,double from=/r1/h1/o1 to=/r1/h1/o2
-        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o6
+        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o5
         groups: service=pg name=near moves=1 fewest=true
         groups: service=pg name=double moves=2 fewest=true
         write_latency: service=pg median_ms={old=0.1 new=0.5} worst_ms={old=0.5 new=0.5}
       mentions: |
-        3 | pg near o1 o2 o1 o2 | pg double o1 o2 o1 o6 o1 o2 r1 r2 | pg 500us 100us
+        3 | pg near o1 o2 o1 o2 | pg double o1 o2 o1 o5 o1 o2 r1 r2 | pg | pg | pg 500us 100us
     - run: suggest input.yaml --after "kill h1"
       exit: 0
       facts: |
         moves: service=pg group=near from=/r1/h1/o1 to=/r2/h4/o7
-        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o6
+        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o5
         moves: service=pg group=double from=/r1/h1/o1 to=/r2/h4/o8
         groups: service=pg name=near moves=1 fewest=true
         groups: service=pg name=double moves=2 fewest=true
         write_latency: service=pg median_ms={old=0.1 new=0.5} worst_ms={old=0.5 new=0.5}
       mentions: |
-        3 | pg near o1 o7 r1 r2 | pg double o1 o6 o1 o8 r1 r2 r1 r2 | pg 500us 100us
+        3 | pg near o1 o7 r1 r2 | pg double o1 o5 o1 o8 r1 r2 r1 r2 | pg | pg | pg 500us 100us | pg r2
     # two systems that share no machine take no two disks of one
     - run: suggest --after "kill a" two-systems.yaml
       exit: 0

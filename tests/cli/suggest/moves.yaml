@@ -582,16 +582,14 @@
     - run: suggest sides.yaml --after 'kill a1 b1 and isolate a'
       exit: 0
       facts: |
-        moves: service=kv group=kv-0 from=/b/b1 to=/b/b4
-        moves: service=kv group=kv-0 from=/a/a1 to=/b/b3
-        moves: service=kv group=kv-1 from=/a/a1 to=/a/a4
-        moves: service=kv group=kv-1 from=/b/b1 to=/a/a3
-        moves: service=kv group=kv-2 from=/a/a1 to=/b/b4
-        moves: service=kv group=kv-3 from=/b/b1 to=/a/a4
+        moves: service=kv group=kv-0 from=/b/b1 to=/b/b3
+        moves: service=kv group=kv-0,kv-2 from=/a/a1 to=/b/b4
+        moves: service=kv group=kv-1 from=/a/a1 to=/a/a3
+        moves: service=kv group=kv-1,kv-3 from=/b/b1 to=/a/a4
         groups: service=kv name=kv-0,kv-1 moves=2 fewest=true
         groups: service=kv name=kv-2,kv-3 moves=1 fewest=true
       mentions: |
-        6 | kv kv-0 b1 b4 a1 b3 b1 b4 b | kv kv-1 a1 a4 b1 a3 a1 a4 b | kv kv-2 a1 b4 b | kv kv-3 b1 a4 b
+        6 | kv kv-0 b1 b3 a1 b4 b1 b3 b | kv kv-1 a1 a3 b1 a4 a1 a3 b | kv kv-2 a1 b4 b | kv kv-3 b1 a4 b | kv | a1 | b1 | kv | kv b
 
 - name: suggest-what-remains
   why: requirements that are still missed after the moves

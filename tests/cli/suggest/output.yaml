@@ -157,26 +157,28 @@
       stdout: |
         --- a/question-mark.yaml
         +++ b/question-mark.yaml
-        @@ -2,9 +2,14 @@
+        @@ -2,9 +2,16 @@
          levels: [rack, node]
          topology: {a: [n1, n2], b: [n3], c: [n4], d: [n5,n6]}
          services:
         -  p:
-        +  # planned: move q-1 of p from n2 to n6 (step 1)
-        +  # planned: move q-2 of p from n2 to n5 (step 2)
+        +  # planned: move p-1 from n2 to n4 (step 1)
+        +  # planned: move p-2 from n2 to n4 (step 2)
+        +  # planned: move p-3 from n2 to n4 (step 3)
+        +  # planned: move q-1 of p from n2 to n3 (step 4)
+        +  # planned: move q-2 of p from n2 to n3 (step 5)
         +  #   how: start the new one, and wait until it has caught up
         +  #   how: then retire the old one
         +  p:
              spread: {rack: 1}
              shards:
                ? p-(1..3)
-               : [n1, n2, n3]
+        -      : [n1, n2, n3]
         -      "q-(1..2)": [n1, n2, n4]
-        +      "q-1": [n1, n6, n4]
-        +      "q-2": [n1, n5, n4]
+        +      : [n1, n4, n3]
+        +      "q-(1..2)": [n1, n3, n4]
       stderr: |
         faultline: p: writes take 500 us instead of 100 us (estimated)
-        faultline: 3 shards skipped, first 'p-1': written in a form that can't be edited automatically; edit it by hand
     # only systems with the interface of Kafka get a plan
     - run: suggest systems.yaml --format kafka
       exit: 0
@@ -405,10 +407,10 @@
         fixable: moving 5 replicas meets all requirements.
 
           Service  Shard     Move                Across
-          orders   orders-1  a3 to b4            a to b
-          orders   orders-2  b2 to c2, b3 to a3  b to c, b to a
+          orders   orders-1  a3 to b2            a to b
+          orders   orders-2  b2 to a3, b3 to c1  b to a, b to c
           orders   orders-3  a2 to b2            a to b
-          kv       kv-0      a2 to c3            a to c
+          kv       kv-0      a2 to c2            a to c
 
           to move:  orders, one replica at a time
                       how: start the new one, and wait until it has caught up
@@ -425,11 +427,11 @@
       exit: 0
       stdout: |
         {"faultline": 1, "file": "cluster.yaml", "moves": [
-          {"service": "orders", "group": "orders-1", "from": "/a/rb/a3", "to": "/b/rd/b4"},
-          {"service": "orders", "group": "orders-2", "from": "/b/rc/b2", "to": "/c/re/c2"},
-          {"service": "orders", "group": "orders-2", "from": "/b/rd/b3", "to": "/a/rb/a3"},
+          {"service": "orders", "group": "orders-1", "from": "/a/rb/a3", "to": "/b/rc/b2"},
+          {"service": "orders", "group": "orders-2", "from": "/b/rc/b2", "to": "/a/rb/a3"},
+          {"service": "orders", "group": "orders-2", "from": "/b/rd/b3", "to": "/c/re/c1"},
           {"service": "orders", "group": "orders-3", "from": "/a/ra/a2", "to": "/b/rc/b2"},
-          {"service": "kv", "group": "kv-0", "from": "/a/ra/a2", "to": "/c/rf/c3"}], "groups": [
+          {"service": "kv", "group": "kv-0", "from": "/a/ra/a2", "to": "/c/re/c2"}], "groups": [
           {"service": "orders", "name": "orders-1", "moves": 1, "fewest": true},
           {"service": "orders", "name": "orders-2", "moves": 2, "fewest": true},
           {"service": "orders", "name": "orders-3", "moves": 1, "fewest": true},
@@ -474,8 +476,8 @@
 
           Service  Shard     Move                Across
           orders   orders-0  a1 to a4            ra to rb
-          orders   orders-1  a1 to b4            a to b
-          orders   orders-2  b2 to c2, b3 to a3  b to c, b to a
+          orders   orders-1  a1 to b2            a to b
+          orders   orders-2  b2 to a3, b3 to c1  b to a, b to c
           orders   orders-3  a2 to b2            a to b
 
           to move:  orders, one replica at a time
@@ -509,10 +511,10 @@
         partly fixable: 6 edits help, but 1 service needs more.
 
           Service  Shard     Move                Across          Still misses
-          orders   orders-0  a1 to b4            a to b          spread: {az: 1}, survive: az
-          orders   orders-1  a1 to b2, a3 to c3  a to b, a to c  spread: {az: 1}, survive: az
-          orders   orders-2  b2 to c2            b to c          spread: {az: 1}, survive: az
-          orders   orders-3  a2 to b2, a4 to c4  a to b, a to c  spread: {az: 1}, survive: az
+          orders   orders-0  a1 to b2            a to b          spread: {az: 1}, survive: az
+          orders   orders-1  a1 to b2, a3 to b3  a to b, a to b  spread: {az: 1}, survive: az
+          orders   orders-2  b2 to c1            b to c          spread: {az: 1}, survive: az
+          orders   orders-3  a2 to b2, a4 to b3  a to b, a to b  spread: {az: 1}, survive: az
 
           why:      orders  it has 3 replicas, and can use only 2 AZs
           to move:  orders, one replica at a time
@@ -520,19 +522,17 @@
                       how: then retire the old one
           fix:      get one more AZ for orders
           first:    orders  bring back its quorum, or nothing can move: see 'faultline revive'
-          cost:     orders then stops if az c fails
-                    orders then may lose writes if az c fails
           assumes:  Raft for orders and kv, since no 'system' is set
     - run: suggest cluster.yaml --after "kill a" --service orders --format json
       exit: 0
       stdout: |
         {"faultline": 1, "file": "cluster.yaml", "moves": [
-          {"service": "orders", "group": "orders-0", "from": "/a/ra/a1", "to": "/b/rd/b4"},
+          {"service": "orders", "group": "orders-0", "from": "/a/ra/a1", "to": "/b/rc/b2"},
           {"service": "orders", "group": "orders-1", "from": "/a/ra/a1", "to": "/b/rc/b2"},
-          {"service": "orders", "group": "orders-1", "from": "/a/rb/a3", "to": "/c/rf/c3"},
-          {"service": "orders", "group": "orders-2", "from": "/b/rc/b2", "to": "/c/re/c2"},
+          {"service": "orders", "group": "orders-1", "from": "/a/rb/a3", "to": "/b/rd/b3"},
+          {"service": "orders", "group": "orders-2", "from": "/b/rc/b2", "to": "/c/re/c1"},
           {"service": "orders", "group": "orders-3", "from": "/a/ra/a2", "to": "/b/rc/b2"},
-          {"service": "orders", "group": "orders-3", "from": "/a/rb/a4", "to": "/c/rf/c4"}], "groups": [
+          {"service": "orders", "group": "orders-3", "from": "/a/rb/a4", "to": "/b/rd/b3"}], "groups": [
           {"service": "orders", "name": "orders-0", "moves": 1, "fewest": true, "missed": ["spread: {az: 1}", "survive: az"]},
           {"service": "orders", "name": "orders-1", "moves": 2, "fewest": true, "missed": ["spread: {az: 1}", "survive: az"]},
           {"service": "orders", "name": "orders-2", "moves": 1, "fewest": true, "missed": ["spread: {az: 1}", "survive: az"]},
@@ -540,7 +540,7 @@
           {"service": "orders", "name": "orders-0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true},
           {"service": "orders", "name": "orders-1", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true},
           {"service": "orders", "name": "orders-2", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true},
-          {"service": "orders", "name": "orders-3", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true}], "costs": ["orders then stops if az c fails", "orders then may lose writes if az c fails", "orders then pauses 2 s if rd or b2 fails"]}
+          {"service": "orders", "name": "orders-3", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true}], "costs": ["orders then pauses 2 s if b2 fails"]}
     - run: suggest cluster.yaml --after "kill a" --service orders --format patch
       exit: 0
       stdout: |
@@ -551,12 +551,12 @@
            c: {re: [c1, c2], rf: [c3, c4]}
          services:
         -  orders:
-        +  # planned: move orders-0 from a1 to b4 (step 1)
+        +  # planned: move orders-0 from a1 to b2 (step 1)
         +  # planned: move orders-1 from a1 to b2 (step 2)
-        +  # planned: move orders-1 from a3 to c3 (step 3)
+        +  # planned: move orders-1 from a3 to b3 (step 3)
         +  # planned: move orders-3 from a2 to b2 (step 4)
-        +  # planned: move orders-3 from a4 to c4 (step 5)
-        +  # planned: move orders-2 from b2 to c2 (step 6)
+        +  # planned: move orders-3 from a4 to b3 (step 5)
+        +  # planned: move orders-2 from b2 to c1 (step 6)
         +  #   how: start the new one, and wait until it has caught up
         +  #   how: then retire the old one
         +  orders:
@@ -567,17 +567,15 @@
         -      orders-1: [a1, a3, c1]        # the leader stays
         -      orders-2: [b1, b2, b3]
         -      orders-3: [c1, a2, a4]
-        +      orders-0: [b4, b1, c1]
-        +      orders-1: [b2, c3, c1]        # the leader stays
-        +      orders-2: [b1, c2, b3]
-        +      orders-3: [c1, b2, c4]
+        +      orders-0: [b2, b1, c1]
+        +      orders-1: [b2, b3, c1]        # the leader stays
+        +      orders-2: [b1, c1, b3]
+        +      orders-3: [c1, b2, b3]
            kv:
              survive: [az, rack]
              groups:
       stderr: |
         faultline: no set of moves fixes 4 shards; see --format text
-        faultline: cost: orders then stops if az c fails
-        faultline: cost: orders then may lose writes if az c fails
     - run: suggest no-way.yaml
       exit: 0
       stdout: |
@@ -680,10 +678,10 @@
         fixable: 24 edits meet all requirements.
 
           fix:   move g1 of s from a1 to c2
-                   and move g2 of s from a1 to b3
+                   and move g2 of s from a1 to b2
                    and move g3 of s from a1 to b2
                    and move g4 of s from a1 to c2
-                   and move g7 of s from a1 to b3
+                   and move g7 of s from a1 to e1
                    how: add a node there, wait until nodetool status shows it as UN
                    how: then nodetool decommission the old one
                    why: 'g1' stops if dc a and b1 fail
@@ -728,11 +726,11 @@
       exit: 0
       stdout: |
         service,group,from,to
-        orders,orders-1,/a/rb/a3,/b/rd/b4
-        orders,orders-2,/b/rc/b2,/c/re/c2
-        orders,orders-2,/b/rd/b3,/a/rb/a3
+        orders,orders-1,/a/rb/a3,/b/rc/b2
+        orders,orders-2,/b/rc/b2,/a/rb/a3
+        orders,orders-2,/b/rd/b3,/c/re/c1
         orders,orders-3,/a/ra/a2,/b/rc/b2
-        kv,kv-0,/a/ra/a2,/c/rf/c3
+        kv,kv-0,/a/ra/a2,/c/re/c2
       stderr: |
         faultline: orders: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)

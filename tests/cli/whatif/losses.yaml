@@ -74,7 +74,7 @@
       text: ['db +may lose all, LOST up to 1 s', 'cost. +db loses up to 1 s']
     - run: render input.yaml kill n1 then accept db then kill n2
       exit: 0
-      text: ['lost. +db. the last 1 s of writes\s+may lose. db. the last 24 h']
+      text: ['may lose. db. the last 24 h.*backup\s+lost. +db. the last 1 s of writes']
 
 - name: whatif-names-a-loss-once
   why: The writes that the mirror lacks were never flushed, so nothing more depends on the region's return.

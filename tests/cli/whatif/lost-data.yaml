@@ -42,7 +42,7 @@
       db: {system: patroni, replicas: [a, b, c]}
   run: render FILE --size 120x36 --keys ':kill a<Enter>'
   exit: 0
-  text: ['lost: +db: the last 30 s of writes\n why:']
+  text: ['lost: +db: the last 30 s of writes; \w']
 
 - name: whole-shard
   why: The row of a shard without a copy may lose all.

@@ -580,6 +580,7 @@ static void travel(uint64_t seed)
 	                                    "topologies/lessons/*.yaml",
 	                                    "topologies/demo.yaml",
 	                                    "tests/fixtures/uneven/*.yaml",
+	                                    "tests/fixtures/inventories/*.yaml",
 	                                    "topologies/hybrid.yaml"};
 	struct traveler t = {.r = rng_seeded(seed), .compared = ""};
 	CLEANUP(source_release) struct source file = {0};

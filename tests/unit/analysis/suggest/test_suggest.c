@@ -83,15 +83,17 @@ static void what_holds__is_left_alone(void **state)
 static void one_too_many__moves_to_the_emptiest_domain(void **state)
 {
 	(void)state;
-	assert_suggested("services: {s: {survive: az, groups: {g: [a1, a2, b1], h: [c1, a1, b1]}}}", NULL, &all,
-	                 "g a2 > c2");
+	assert_suggested(
+		"services: {s: {survive: az, groups: {g: [a1, a2, b1], h: [c1, a1, b1], i: [c1, a1, b1], j: [c2, a1, b1]}}}",
+		NULL, &all, "g a2 > c2");
 }
 
 static void the_leader__is_kept(void **state)
 {
 	(void)state;
-	assert_suggested("services: {s: {spread: {az: 1}, groups: {g: [a1, a2, b1], h: [a1, b2, c1], i: [a1, b1, c1]}}}",
-	                 NULL, &all, "g a2 > c2");
+	assert_suggested(
+		"services: {s: {spread: {az: 1}, groups: {g: [a1, a2, b1], h: [a1, b2, c1], i: [a1, b1, c1]}}}",
+		NULL, &all, "g a2 > c1");
 }
 
 static void what_is_dead__is_left_and_no_destination(void **state)
