@@ -83,7 +83,6 @@ enum effect {
 	EFFECT_STILL_LED,  /* promote on a replica whose primary still runs */
 	EFFECT_NO_CUT,     /* join without such a partition */
 	EFFECT_TOO_MANY,   /* more partitions than MAX_SEGMENTS allows */
-	EFFECT_NO_DRAIN,   /* drain of a network, which has nothing to move elsewhere */
 	EFFECT_NEED_HOLDS, /* accept, but a dependency blocks writes */
 	EFFECT_NO_BACKUP,  /* restore without an available backup */
 	EFFECT_NO_ROOM,    /* restore, but too few replicas are up to hold the data */
@@ -203,6 +202,8 @@ uint8_t state_gone(const struct state *s, domain_id d);
 uint8_t state_gone_by_marks(const struct state *s, domain_id d);
 /* Returns whether a place has a mark, or is isolated. */
 bool state_is_out_of_service(const struct state *s, place_id p);
+/* Returns whether a shared domain can fail unnoticed, because its partner supplies every member. */
+bool state_partner_covers(const struct state *s, place_id p);
 /*
  * Returns whether `d` depends on `p` now: it is a member, and no partner of `p` still supplies it.
  */

@@ -21,6 +21,9 @@ static void add_domain(const struct analysis *a, const struct level_set *levels,
 	add_place(a, levels, d, ret);
 	CSR_EACH(i, &a->shared_of, d)
 		add_place(a, levels, a->model->ndomains + a->shared_of.at[i], ret);
+	if (a->simulates_shared)
+		CSR_EACH(i, &a->simulated_of, d)
+			add_place(a, levels, a->simulated_of.at[i], ret);
 }
 
 void places_around(const struct analysis *a, const struct level_set *levels, domain_id at,
@@ -32,9 +35,6 @@ void places_around(const struct analysis *a, const struct level_set *levels, dom
 		add_domain(a, levels, d, ret);
 	for (domain_id d = at + 1; d < m->domains[at].end; d++)
 		add_domain(a, levels, d, ret);
-	for (place_id p = m->ndomains; a->simulates_shared && p < m->ndomains + m->nshared; p++)
-		if (is_simulated_place(m, p))
-			add_place(a, levels, p, ret);
 }
 
 /* Removes duplicates if there may be many. Returns whether it did. */
@@ -156,10 +156,9 @@ static bool shared_reaches(const struct analysis *a, uint32_t service)
 	CLASSES_EACH(i, a, service)
 		if (a->classes.at[i].nshared || a->classes.at[i].closing)
 			return m->nshared > 0;
-	for (place_id p = m->ndomains; a->simulates_shared && p < m->ndomains + m->nshared; p++)
-		for (uint32_t i = m->first_replica[sv->first_shard];
-		     i < m->first_replica[sv->first_shard + sv->nshards]; i++)
-			if (place_supplies(m, p, m->replicas[i]))
+	for (uint32_t i = m->first_replica[sv->first_shard]; a->simulates_shared && i < m->first_replica[sv->first_shard + sv->nshards]; i++)
+		for (domain_id d = m->replicas[i]; d != ROOT; d = m->domains[d].parent)
+			if (a->simulated_of.first[d] < a->simulated_of.first[d + 1])
 				return true;
 	return false;
 }

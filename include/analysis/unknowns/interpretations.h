@@ -42,6 +42,7 @@ struct interpreter {
 	unknown_list unknowns;
 	/* for each unknown: the quorum that its machines of unknown location form, or NO_SHARD */
 	VEC(uint32_t) quorums;
+	const place_list *relevant; /* if set, steps take no other machines of unknown location */
 	struct model *model;   /* NULL if the unknowns change only steps */
 	struct engine *engine; /* for `model`, or else the stated engine */
 };

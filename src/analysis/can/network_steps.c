@@ -6,7 +6,7 @@
 
 static bool action_cuts_network(const struct model *m, const struct action *a)
 {
-	if (a->verb == VERB_KILL)
+	if (a->verb == VERB_KILL || a->verb == VERB_DRAIN)
 		return a->place >= m->ndomains && m->shared[a->place - m->ndomains].apart;
 	return a->verb == VERB_CUT || a->verb == VERB_ISOLATE;
 }

@@ -272,6 +272,7 @@ static void simulate_levels(struct analysis *a, uint32_t service, const service_
 	sweep_follow(&sweep, service);
 	sweep_limit(&sweep, a->work_limit, SWEEP_UNLIMITED);
 	places_around_services(a, NULL, needed, &places);
+	VEC_KEEP(p, &places, !state_partner_covers(a->scratch, *p));
 	const struct level_harm idle = harm_without_failure(&sweep, sv);
 
 	for (size_t i = 0; i < nlevels; i++) {

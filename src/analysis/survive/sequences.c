@@ -59,6 +59,25 @@ static void begin_with_all_services(struct failure_sequence *q)
 	state_follow(q->state, NULL, 0);
 }
 
+/* Drops the halves of pairs whose failure nobody notices, if only one shared domain fails. */
+static void drop_covered_candidates(struct failure_sequence *q)
+{
+	uint64_t failures = 0;
+
+	SURVIVE_TERMS_EACH(term, q->requirement)
+		failures += term->level == LEVEL_SHARED ? term->count : 0;
+	if (failures == 1 && !q->prepare)
+		VEC_KEEP(p, &q->candidates, !state_partner_covers(q->state, *p));
+}
+
+static bool may_fail_network(const struct failure_sequence *q)
+{
+	VEC_EACH(p, &q->candidates)
+		if (is_network(q->a->model, *p))
+			return requires_shared(q->requirement);
+	return false;
+}
+
 /* Only the service and its dependencies matter, and the places that take down their replicas. */
 static void begin_with_dependencies(struct failure_sequence *q)
 {
@@ -68,6 +87,7 @@ static void begin_with_dependencies(struct failure_sequence *q)
 
 	list_needed(q->a, q->service, &services);
 	places_around_services(q->a, NULL, &services, &q->candidates);
+	drop_covered_candidates(q);
 	state_follow(q->state, &q->service, 1);
 	size_t n;
 	const uint32_t *followed = state_followed(q->state, &n);
@@ -78,7 +98,7 @@ static void begin_with_dependencies(struct failure_sequence *q)
 		            m->first_replica[sv->first_shard];
 	}
 	/* a partition has an effect on the counts of all services */
-	if (q->a->partitioned || (q->a->simulates_shared && requires_shared(q->requirement)))
+	if (q->a->partitioned || may_fail_network(q))
 		q->step_cost = q->a->step_cost;
 	else
 		q->step_cost = cost_of_step(replicas, n > 1 ? n : 0);

@@ -209,7 +209,9 @@ static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t 
 			continue;
 		x->missed = TARGETS;
 		x->rpo = x->rto = 0;
+		x->interpreter.relevant = &q.candidates;
 		simulate_sequence(&q);
+		x->interpreter.relevant = NULL;
 		if (q.gave_up && x->missed == TARGETS)
 			x->missed = first_target(requirement); /* an untried failure may miss it */
 		if (x->missed != TARGETS)

@@ -7,6 +7,7 @@
 
 #include "analysis/analysis.h"
 #include "analysis/unknowns/interpreted_model_p.h"
+#include "base/bisect.h"
 #include "model/members.h"
 #include "model/scenario.h"
 
@@ -102,16 +103,21 @@ static bool takes_down(const struct action *a)
 
 /* ---- machines of unknown location ---- */
 
-static void add_unlocated(const struct model *m, const struct unknown *u, const struct action *a,
+static void add_unlocated(const struct interpreter *r, const struct unknown *u, const struct action *a,
                           read_actions *ret)
 {
 	/* machines in an isolated domain would still reach each other, which a step can't express */
 	enum verb verb = a->verb == VERB_ISOLATE || a->verb == VERB_CUT ? VERB_KILL : a->verb;
+	const struct model *m = r->stated;
+	const bool is_narrowed = r->relevant && r->relevant->len < u->nmachines;
 
-	ARRAY_EACH(machine, u->machines, u->nmachines)
+	ARRAY_EACH(machine, is_narrowed ? r->relevant->at : u->machines, is_narrowed ? r->relevant->len : u->nmachines) {
+		if (is_narrowed && !bsearch(machine, u->machines, u->nmachines, sizeof(*machine), bisect_compare))
+			continue;
 		if (unknown_can_be_in(m, u, *machine, a->place) ||
 		    (a->verb == VERB_CUT && unknown_can_be_in(m, u, *machine, a->other)))
 			vec_push(ret, action_on(verb, *machine, NO_PLACE));
+	}
 }
 
 static bool has_marked_member(const struct model *m, const struct state *s, uint32_t shard)
@@ -183,7 +189,7 @@ struct step interpreter_actions_for_step(const struct interpreter *r, const stru
 		VEC_EACH(a, &whole)
 			if (takes_down(a) || a->verb == VERB_CUT ||
 			    (a->verb == VERB_HEAL && a->place != NO_PLACE))
-				add_unlocated(r->stated, *u, a, ret);
+				add_unlocated(r, *u, a, ret);
 	}
 	return (struct step){ret->at, (uint32_t)ret->len};
 }

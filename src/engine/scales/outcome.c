@@ -38,7 +38,6 @@ const char *effect_why(enum effect e)
 		[EFFECT_NOT_ENOUGH] = "too few replicas are up to recover from, or none of them may lead",
 		[EFFECT_NO_CUT] = "there is no such partition to undo",
 		[EFFECT_TOO_MANY] = "too many network partitions",
-		[EFFECT_NO_DRAIN] = "nothing runs on it; it only connects other domains",
 		[EFFECT_NEED_HOLDS] = "one of its dependencies is blocking writes",
 		[EFFECT_NO_BACKUP] = "no backup is available",
 		[EFFECT_NO_ROOM] = "too few replicas to restore to are up, or they are stopped",

@@ -47,6 +47,12 @@ bool state_has_stopped_in(const struct state *s, place_id p)
 	return false;
 }
 
+/* A network has nothing to hand over, so draining it equals killing it. */
+static enum mark mark_of_action(const struct state *s, const struct action *a)
+{
+	return a->verb == VERB_KILL || place_is_apart(s->model, a->place) ? MARK_KILLED : MARK_DRAINED;
+}
+
 /* Returns what an action would do to the mark of a place. */
 static enum effect predict_mark(const struct state *s, const struct action *a)
 {
@@ -55,10 +61,8 @@ static enum effect predict_mark(const struct state *s, const struct action *a)
 	if (a->verb == VERB_HEAL)
 		return mark != MARK_NONE || state_has_stopped_in(s, a->place) ? EFFECT_DONE :
 		                                                                EFFECT_NO_MARK;
-	if (a->verb == VERB_KILL)
+	if (mark_of_action(s, a) == MARK_KILLED)
 		return mark == MARK_KILLED ? EFFECT_ALREADY : EFFECT_DONE;
-	if (place_is_apart(s->model, a->place))
-		return EFFECT_NO_DRAIN;
 	return mark == MARK_NONE ? EFFECT_DONE : mark == MARK_KILLED ? EFFECT_KILLED : EFFECT_ALREADY;
 }
 
@@ -250,12 +254,12 @@ static enum effect predict_repair(const struct state *s, const struct action *a)
 
 static enum effect do_mark(struct state *s, struct step_record *r, const struct action *a)
 {
-	if (place_is_apart(s->model, a->place)) { /* these can't be drained */
+	if (place_is_apart(s->model, a->place)) {
 		if (!add_cut_to_segments(s, a->place, NO_PLACE))
 			return EFFECT_TOO_MANY;
 		r->segments_changed = true;
 	}
-	change_mark(s, r, a->place, a->verb == VERB_KILL ? MARK_KILLED : MARK_DRAINED);
+	change_mark(s, r, a->place, mark_of_action(s, a));
 	return EFFECT_DONE;
 }
 

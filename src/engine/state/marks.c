@@ -381,3 +381,11 @@ void state_marked_places(const struct state *s, place_list *ret)
 		if (s->mark[p] != MARK_NONE)
 			vec_push(ret, p);
 }
+
+bool state_partner_covers(const struct state *s, place_id p)
+{
+	const struct model *m = s->model;
+	const place_id partner = place_partner(m, p);
+
+	return partner && !m->shared[p - m->ndomains].nmembers && !state_is_out_of_service(s, partner);
+}

@@ -251,14 +251,16 @@ static void choose_kinds(struct kind_split *s, const kind_set *allowed, uint32_t
 
 /*
  * Returns whether one order of two neighboring copies is enough. No fragment has more of the data
- * than another, so with erasure coding it doesn't matter which one leads next.
+ * than another, so with erasure coding it doesn't matter which one leads next. In a partition, its
+ * side does, so the first follower can be anywhere.
  */
-static bool is_like_next(const struct shard_state *c, uint16_t i)
+static bool is_like_next(const struct shard_state *c, uint16_t i, bool has_partition)
 {
-	const bool are_other_fragments = c->class->sem->min_fragments > 1 && !c->nother_sides &&
-	                                 !c->partition && i > c->config.leader;
+	const bool has_sides = has_partition || c->partition;
+	const unsigned leader = has_sides && c->config.leader == NO_PEER ? 0 : c->config.leader;
+	const bool are_other_fragments = c->class->sem->min_fragments > 1 && !c->nother_sides && i > leader + has_sides;
 
-	return (!is_ordered(c) || are_other_fragments) && is_like(c, i, (uint16_t)(i + 1));
+	return ((!is_ordered(c) && !has_partition) || are_other_fragments) && is_like(c, i, (uint16_t)(i + 1));
 }
 
 void kinds_add_placements(struct kind_split *s, const kind_set *allowed, uint32_t state,
@@ -268,7 +270,7 @@ void kinds_add_placements(struct kind_split *s, const kind_set *allowed, uint32_
 	uint8_t kinds[MAX_COPIES];
 
 	for (uint16_t i = 0; i + 1 < s->ncopies; i++)
-		like_next[i] = states && allowed[i] == allowed[i + 1] && is_like_next(&states[state], i);
+		like_next[i] = states && allowed[i] == allowed[i + 1] && is_like_next(&states[state], i, s->has_partition);
 	choose_kinds(s, allowed, state, like_next, 0, kinds);
 }
 
@@ -315,7 +317,8 @@ void kinds_begin_step(struct kind_split *s, const struct shard_class *k,
 	s->quorum_levels = quorum_levels;
 	s->ncopies = before->ncopies;
 	split_kinds(s, before->kind_of, now);
-	split_placements(s, before, now->partition ? NULL : states);
+	s->has_partition = now->partition;
+	split_placements(s, before, states);
 	s->incomplete |= k->has_too_many_copies;
 	if (s->states.len)
 		return;

@@ -34,6 +34,7 @@ struct copy_room { uint16_t n, machines[MAX_COPIES]; };
 
 /* The placements during a step, which splits kinds of machines that it treats differently. */
 struct kind_split {
+	bool has_partition; /* after the step */
 	const struct shard_class *class;
 	const struct quorum_levels *quorum_levels;
 	uint16_t ncopies;

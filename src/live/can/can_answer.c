@@ -67,7 +67,6 @@ static int read_step(const struct input_request *in, struct command_input *s, st
 		                          "\"drain B --after 'drain A'\" if A goes down first");
 	*ret = steps.at[0];
 	for (uint32_t i = 0; i < ret->nactions; i++) {
-		place_id p = ret->actions[i].place;
 		const enum verb verb = ret->actions[i].verb;
 
 		if (verb == VERB_CUT || verb == VERB_ISOLATE)
@@ -76,9 +75,6 @@ static int read_step(const struct input_request *in, struct command_input *s, st
 			return report_usage_error("can't ask about '%s', only about 'drain', 'kill', 'cut' "
 			                          "and 'isolate'; 'faultline whatif' takes every action",
 			                          verb_names[verb]);
-		/* without a network, its members are cut off, however it is shut down */
-		if (p >= s->model->ndomains && s->model->shared[p - s->model->ndomains].apart)
-			ret->actions[i].verb = VERB_KILL;
 	}
 	return EXIT_OK;
 }

@@ -180,7 +180,7 @@ void sb_add_effect_why(struct strbuf *sb, const struct state *s, const struct ac
 	struct step step = {actions, 0};
 
 	if (effect == EFFECT_NO_MARK && a->verb == VERB_REPLACE)
-		sb_add(sb, effect_why(EFFECT_NO_DRAIN));
+		sb_add(sb, "nothing runs on it; it only connects other domains");
 	else if (effect == EFFECT_NO_MARK)
 		add_why_not_healed(sb, s, a->place);
 	else

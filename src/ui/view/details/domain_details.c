@@ -202,7 +202,7 @@ static bool can_take(const struct ui *ui, place_id p, enum verb verb)
 
 	if (ui->marked.len)
 		return changes_marked(ui, verb);
-	return verb == VERB_KILL ? mark != MARK_KILLED : mark == MARK_NONE && !is_network(ui->m, p);
+	return verb == VERB_KILL ? mark != MARK_KILLED : mark == MARK_NONE;
 }
 
 static const char *name_premise(struct document *doc, size_t nmarked, enum verb verb)
