@@ -22,7 +22,7 @@ topology:
     use1-az(1..3): [hcp]
 
 shared:
-  hvn-peering: {kind: network, members: [use1-az1, use1-az2, use1-az3]}
+  hvn-peering: {kind: network, effect: down, members: [use1-az1, use1-az2, use1-az3]}
 
 services:
   catalogue:

@@ -31,7 +31,7 @@ enum machine_fit {
 	FIT_OF_OTHERS,
 	FIT_BACKUP_SERVER,
 	FIT_UNLISTED, /* `may_use` lacks it, but would allow a new machine beside it */
-	FIT_CLOSED,   /* `may_use` rules out all of its place */
+	FIT_CLOSED,   /* `may_use` rules out all of its place, or it is on no power feed */
 };
 
 /* How likely a machine is meant for a service, from most to least. */

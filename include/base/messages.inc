@@ -1063,6 +1063,7 @@ IDENTITY(ID_SHARED_RTT, "the 'rtt' of a shared domain has no effect")
 IDENTITY(ID_REQUIREMENT_IN_DOUBT, "'{text %s}' depends on the doubt {text %s}")
 IDENTITY(ID_LONG_PAUSE, "'{text %s}' is survived after a long pause")
 IDENTITY(ID_RPO_WITHOUT_DATA, "'rpo' is about data that isn't modeled")
+IDENTITY(ID_UNFED_REPLICA, "a replica is on no power feed")
 IDENTITY(ID_UNSEEN_SHARDS, "shards are unseen because of the doubt {text %s}")
 IDENTITY(ID_LOCATION_IN_DOUBT,
          "'{shard %u}' may not survive '{text %s}': the {level %u} of some replicas is unknown, "

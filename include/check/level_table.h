@@ -35,6 +35,7 @@ struct level_cell {
 	uint8_t required;              /* the targets that `survive` asks for at this level, as bits */
 	const struct survive_requirement *failure; /* the first that asks for them, or NULL */
 	const struct unknown *unknown; /* an unknown that could make the harm worse, or NULL */
+	bool is_overloaded, is_cut_off;
 };
 
 struct level_row {
@@ -64,11 +65,8 @@ void level_table_release(struct level_table *t);
 const struct level_row *level_table_add_row(struct level_table *t, uint32_t service);
 /* Moves the row of each service below the dependency that it waits for, and sets `depth`. */
 void level_table_nest(struct level_table *t);
-/*
- * Marks the cells of all rows that stop or lose data only under an open unknown. That takes an
- * analysis for each kind of unknown, so large models, and those after steps, are left as they are.
- */
-void level_table_mark_unknowns(struct level_table *t);
+/* Adds doubts, overloads and dead networks to the cells of all rows: see failure_caveats.h. */
+void level_table_add_caveats(struct level_table *t);
 /* Returns the worst that the failures of a requirement do to the service of a row. */
 struct level_harm level_table_harm_of(struct level_table *t, const struct level_row *row,
                                       const struct survive_requirement *requirement);
@@ -81,7 +79,7 @@ struct level_phrases {
 	struct level_phrase {
 		const char *text;
 		place_id place; /* the failure that it is about, or NO_PLACE */
-	} at[HARM_PARTS + 2];
+	} at[HARM_PARTS + 4];
 	bool names_what_passed; /* the first phrase says what the check mark stands for */
 	size_t len;
 };

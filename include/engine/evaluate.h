@@ -138,8 +138,6 @@ void responders_find(struct engine *e, transition_id s, struct responders *ret);
 #define RESPONDS_NEVER UINT32_MAX
 uint32_t responders_needed(const struct responders *a, enum evaluated_expr which,
                            const uint16_t *order, uint32_t n);
-/* Returns the transition of a shard if `p` failed now, and no other service changed. */
-transition_id evaluate_if_killed(const struct state *s, uint32_t shard, place_id p);
 
 /* Explains the outcome of a transition, like state_why(). */
 void evaluate_why(struct engine *e, uint32_t shard, transition_id s, struct shard_why *ret);

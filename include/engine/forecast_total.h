@@ -55,6 +55,7 @@ struct forecast_total {
 	/* only in counts of services: those with data offline, but not all of it, and none lost */
 	uint32_t partly_offline;
 	uint32_t partly_stopped; /* the same: those that stop, and had stopped shards before */
+	uint32_t in_doubt;       /* the same: those that run, but are harmed under an open unknown */
 };
 
 /* Adds `n` to the count of each of these impacts. */
@@ -72,6 +73,12 @@ static inline bool is_partly_offline(impact_mask impacts, struct missing_data mi
 
 /* Returns the worst problem, or HEALTH_RUNNING. Every way to stop is HEALTH_DOWN. */
 enum health health_of_total(const struct forecast_total *total);
+
+/* Returns whether it has a problem or a doubt. */
+static inline bool forecast_has_news(const struct forecast_total *total)
+{
+	return total->in_doubt || health_is_problem(health_of_total(total));
+}
 
 /* Returns whether all shards with a replica in the place have an outage already. */
 static inline bool forecast_are_all_out(const struct forecast_total *total)

@@ -139,8 +139,8 @@ void state_bring_back(struct state *s, const place_id *places, uint32_t n);
  * must not change members or repair, and have to be undone before the next call.
  */
 void state_follow(struct state *s, const uint32_t *services, size_t n);
-/* The same for one shard. The other shards of its service may stay as they are. */
-void state_follow_shard(struct state *s, uint32_t shard);
+/* The same for `n` ascending shards. The other shards of their services may stay as they are. */
+void state_follow_shards(struct state *s, const uint32_t *shards, size_t n);
 /* Returns the services given to state_follow() and their dependencies; none without a limit. */
 const uint32_t *state_followed(const struct state *s, size_t *ret_n);
 

@@ -85,5 +85,9 @@ static inline uint8_t survive_only_level(const struct survive_requirement *r)
 {
 	return r->nsteps == 1 && r->steps->nterms == 1 ? r->steps->terms->level : 0;
 }
+/* Iterates over the terms of all steps of a requirement. */
+#define SURVIVE_TERMS_EACH(term, requirement) \
+	ARRAY_EACH(term##_step, (requirement)->steps, (requirement)->nsteps) \
+		ARRAY_EACH(term, term##_step->terms, term##_step->nterms)
 
 #endif

@@ -266,5 +266,13 @@ static inline struct src_pos shard_position(const struct model *m, uint32_t shar
 	return (struct src_pos){.line = m->shards[shard].line, .col = m->shards[shard].col,
 	                       .file = m->services[model_service_of(m, shard)].pos.file};
 }
+/* Returns whether its replicas need some other service in their own domain. */
+static inline bool service_has_local_need(const struct service *sv)
+{
+	for (uint32_t i = 0; i < sv->nneeds; i++)
+		if (sv->needs[i].level)
+			return true;
+	return false;
+}
 
 #endif

@@ -77,6 +77,7 @@ struct shared {
 	 * that member, but no domain fails
 	 */
 	bool apart;
+	bool may_be_apart; /* its `kind` is a network device, and it has no `effect` */
 	/*
 	 * It has no members, and only stands for an external service, so that actions can name the
 	 * service.

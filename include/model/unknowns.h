@@ -52,7 +52,9 @@ enum interpretation {
 	INTERPRET_SHARDS,
 	/* the topology has other levels than were guessed. Only requirements are tried with that */
 	INTERPRET_LEVELS,
-	INTERPRET_PLAN, /* the cluster isn't yet what the file says, so no step is known to be safe */
+	INTERPRET_PLAN,  /* the cluster isn't yet what the file says, so no step is known to be safe */
+	INTERPRET_APART, /* the shared domains with `may_be_apart` have `effect: apart` */
+	INTERPRET_CUT_OFF, /* its clients are outside the network whose failure cuts it off */
 	INTERPRETATIONS
 };
 #define STATED_INTERPRETATIONS (INTERPRET_LEADER + 1)
@@ -77,6 +79,7 @@ struct suspected_need {
 /* these follow the name of a service in the IDs about its deciding vote, and its unread settings */
 #define UNKNOWN_TIEBREAKER "-tiebreaker"
 #define UNKNOWN_UNREAD "-unread-settings"
+#define UNKNOWN_CUT_OFF "-local-clients" /* the same for INTERPRET_CUT_OFF */
 
 struct unknown {
 	const char *id;      /* for --assume: "kafka-controllers" */
@@ -213,5 +216,9 @@ const struct assumed_setting *service_setting_that_limits_reads(const struct mod
 struct changed_semantics service_changeable_semantics(const struct service *sv);
 /* Makes a service behave as it does under another value. */
 void service_use_semantics(struct service *sv, const struct changed_semantics *otherwise);
+/* Returns whether --assume says that the clients of a service are cut off together with it. */
+bool service_may_be_cut_off(const struct model *m, uint32_t service);
+/* Returns what FL420 reports for a service, or NULL. Exports have no key to add, and get none. */
+const struct unknown *first_missing_need(const struct model *m, uint32_t service);
 
 #endif

@@ -3,15 +3,8 @@
 
 #include "model/level_names.h"
 #include "model/shard.h"
+#include "model/supplies.h"
 #include "output/words/phrases.h"
-
-static bool needs_neighbor(const struct service *sv)
-{
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (need->level)
-			return true;
-	return false;
-}
 
 /* Returns what a service calls a quorum in its own cluster that can't lose a member, or NULL. */
 static const char *find_small_quorum(const struct model *m, const struct service *sv)
@@ -39,6 +32,12 @@ static void add_lack_of_room(struct strbuf *sb, const struct model *m, uint32_t 
 	if (fault_is_apart(fault))
 		sb_add_phrase(sb, m, "{kinds %u} for {service %u} that {service %u} doesn't use",
 		              fault->apart.level, service, fault->apart.other);
+	else if (fault->level == LEVEL_SHARED &&
+	         site_has_feeds(m, *shard_places(m, m->services[service].first_shard)))
+		sb_add_phrase(
+			sb, m,
+			"one more power feed for {service %u} in 'shared', or two feeds for each machine ('paired_with')",
+			service);
 	else if (fault->level == LEVEL_SHARED)
 		sb_add_phrase(sb, m, "machines for {service %u} that have no shared domain in common",
 		              service);
@@ -96,7 +95,7 @@ static void add_lack(struct strbuf *sb, const struct model *m, uint32_t service,
 		              service);
 	else if (fault->ailment == AILMENT_LAYOUT)
 		add_lack_of_room(sb, m, service, fault);
-	else if (service != fault->service && needs_neighbor(&m->services[fault->service]) &&
+	else if (service != fault->service && service_has_local_need(&m->services[fault->service]) &&
 	         !service_only_adds_backups(&m->services[service]))
 		sb_add_phrase(sb, m, "a working replica of {service %u} beside each one of {service %u}",
 		              service, fault->service);

@@ -12,6 +12,7 @@
 #include "model/names.h"
 #include "model/offers.h"
 #include "model/service.h"
+#include "model/supplies.h"
 
 static void count_replicas(struct machine_survey *s)
 {
@@ -242,6 +243,16 @@ static void compare_regions(struct machine_survey *s)
 			       m->domains[d].end - d);
 }
 
+/* A machine on no feed only seems to survive every power cut. */
+static void close_unfed_domains(struct machine_survey *s)
+{
+	CLEANUP(free_pointer) bool *is_unfed = find_unfed_domains(s->m);
+
+	for (domain_id d = 1; d < s->m->ndomains; d++)
+		if (is_unfed[d])
+			s->fit[d] = FIT_CLOSED;
+}
+
 /* A process that serves one shard can't take another, but its host can run a new one. */
 static void reserve_processes(struct machine_survey *s)
 {
@@ -267,6 +278,8 @@ void survey_select(struct machine_survey *s, uint32_t service)
 		apply_may_use(s);
 	if (service_has_process_per_replica(s->m, service))
 		reserve_processes(s);
+	if (service_requires_shared(&s->m->services[service]))
+		close_unfed_domains(s);
 	compare_regions(s);
 	if (!s->earlier)
 		return;

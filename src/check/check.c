@@ -26,6 +26,7 @@ static rule_fn *const file_functions[] = {
 	evaluate_guessed_rules,          /* FL430 */
 	evaluate_long_pauses,            /* FL435 */
 	evaluate_redundant_pairs,        /* FL447 */
+	evaluate_unfed_replicas,         /* FL451 */
 };
 static rule_fn *const service_functions[] = {
 	evaluate_spread,          /* FL101 to FL103, FL105, FL106, FL409, FL422, FL430 */

@@ -344,6 +344,7 @@ rule_fn evaluate_generated, evaluate_need_modes, evaluate_missing_needs,
         evaluate_assumptions, evaluate_assumed_spread, evaluate_unused_settings, evaluate_nesting;
 rule_fn evaluate_apart, evaluate_product_limits, evaluate_locations, evaluate_unmodeled_data;
 rule_fn evaluate_cut_off;
+rule_fn evaluate_unfed_replicas;
 /* guessed_data.c: returns whether it has reported that the service may have data after all. */
 bool doubt_guessed_data(const struct check *c);
 rule_fn evaluate_loss_limit, evaluate_exemption, evaluate_namesake, evaluate_quick_restart;
@@ -439,8 +440,6 @@ void explain_root_causes(const struct check *c, const struct survive_requirement
 
 /* Returns whether a dependency has mode 'pass', and neither `all` nor a level. */
 bool is_plain_need(const struct need *need);
-/* Returns what FL420 reports for a service, or NULL. Exports have no key to add, and get none. */
-const struct unknown *first_missing_need(const struct model *m, uint32_t service);
 /*
  * Reports the first target of a requirement that is missed because a dependency fails, or for any
  * cause if analysis_needs_simulation() is true. Also reports searches that reached their limit.

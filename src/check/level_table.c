@@ -2,9 +2,7 @@
 #include "check/level_table.h"
 
 #include "analysis/survive/survive.h"
-#include "analysis/unknowns/uncertain_requirements.h"
-
-#define MAX_UNCERTAIN_REPLICAS 5000u
+#include "analysis/whatif/failure_caveats.h"
 
 /* ---- columns ---- */
 
@@ -120,13 +118,6 @@ static enum level_mark find_mark(const struct level_table *t, uint32_t service, 
 
 /* ---- rows ---- */
 
-static bool is_clearly_worse(const struct level_harm *read, const struct level_harm *stated)
-{
-	if (health_is_outage(stated->requests))
-		return false;
-	return read->requests > stated->requests || (read->missing.flags && !stated->missing.flags);
-}
-
 static void include_other_roles(struct level_table *t, uint32_t service, struct level_harm *harms)
 {
 	if (!t->other_roles.of)
@@ -187,51 +178,30 @@ struct level_harm level_table_harm_of(struct level_table *t, const struct level_
 	return harm;
 }
 
-/* ---- unknowns ---- */
+/* ---- caveats ---- */
 
 /* A cell can meet its requirement either way, and still show a result that is too good. */
-static bool is_understated(const struct service *sv, const struct level_harm *read,
-                           const struct level_harm *stated)
+static void add_caveats_to_cell(struct analysis *a, uint32_t service, uint8_t level,
+                                struct level_cell *cell)
 {
-	const duration accepted = service_accepted_pause(sv);
-
-	return is_clearly_worse(read, stated) || (read->pause > accepted && stated->pause <= accepted);
-}
-
-static void mark_unknown(const struct interpreted_analysis *under, void *context)
-{
-	struct level_table *t = context;
-	struct harm_search search = {.a = under->read};
-
-	VEC_EACH(row, &t->rows) {
-		struct level_harm harms[MAX_LEVEL_COLUMNS];
-
-		if (!under->behind[row->service])
-			continue;
-		level_harms_find(&search, row->service, t->levels, t->nlevels, harms);
-		for (unsigned i = 0; i < t->nlevels; i++) {
-			struct level_cell *cell = &row->cells[i];
-
-			if (cell->mark == LEVEL_MET &&
-			    is_understated(&t->model->services[row->service], &harms[i], &cell->harm))
-				cell->unknown = under->behind[row->service];
-			if (cell->mark != LEVEL_UNMARKED || !is_clearly_worse(&harms[i], &cell->harm))
-				continue;
-			cell->mark = LEVEL_UNCERTAIN;
-			cell->unknown = under->behind[row->service];
-		}
-	}
-}
-
-void level_table_mark_unknowns(struct level_table *t)
-{
-	if (t->model->nreplicas > MAX_UNCERTAIN_REPLICAS || analysis_start(t->search.a))
+	if (health_is_outage(cell->harm.requests))
 		return;
-	CLEANUP(free_pointer) bool *has_row = xcalloc(t->model->nservices + 1ul, sizeof(*has_row));
+	const struct failure_caveat *doubt = caveat_at_level(a, service, level, CAVEAT_DOUBT);
 
+	cell->is_overloaded = caveat_at_level(a, service, level, CAVEAT_OVERLOAD);
+	cell->is_cut_off = caveat_at_level(a, service, level, CAVEAT_CUT_OFF);
+	if (!doubt || cell->mark > LEVEL_MET)
+		return;
+	cell->unknown = doubt->unknown;
+	if (cell->mark == LEVEL_UNMARKED)
+		cell->mark = LEVEL_UNCERTAIN;
+}
+
+void level_table_add_caveats(struct level_table *t)
+{
 	VEC_EACH(row, &t->rows)
-		has_row[row->service] = true;
-	unknowns_analyze(t->search.a, has_row, mark_unknown, t);
+		for (unsigned i = 0; i < t->nlevels; i++)
+			add_caveats_to_cell(t->search.a, row->service, t->levels[i], &row->cells[i]);
 }
 
 /* ---- the order of rows ---- */

@@ -102,6 +102,10 @@ struct level_phrases level_cell_phrases(struct document *doc, const struct level
 		add_phrase(&phrases, name_health(doc, harm, harm->requests, form), places[PART_REQUESTS]);
 	VEC_EACH(loss, &losses)
 		add_phrase(&phrases, name_health(doc, harm, *loss, form), places[part_of_loss(*loss)]);
+	if (row->cells[column].is_cut_off)
+		add_phrase(&phrases, "cut off", NO_PLACE);
+	if (row->cells[column].is_overloaded)
+		add_phrase(&phrases, "overloaded", NO_PLACE);
 	if (harm->pause && !harm->requests)
 		add_phrase(&phrases, name_health(doc, harm, HEALTH_PAUSE, form), places[PART_PAUSE]);
 

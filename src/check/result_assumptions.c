@@ -159,15 +159,7 @@ static bool is_relied_on(const struct assumption_search *s, const struct diag *d
 {
 	if (!model_requires_survival(s->m) || !strcmp(d->code, "FL423"))
 		return true;
-	const bool is_about_storage =
-		!strcmp(d->code, "FL420") && s->m->services[service].sem.data_in == DATA_IN_NEEDS;
-
-	const struct unknown *lacking = first_missing_need(s->m, service);
-	/* nothing says where it runs, and the service stops with it */
-	const bool is_vital = !strcmp(d->code, "FL420") && lacking &&
-	                      lacking->need.mode <= NEED_READ_ONLY;
-
-	if (is_about_storage || is_vital || !text_is_any_of(d->code, "FL420", "FL426"))
+	if (!text_is_any_of(d->code, "FL420", "FL426"))
 		return s->matters[service];
 	const enum interpretation kind = strcmp(d->code, "FL420") ? INTERPRET_COPIES :
 	                                                            INTERPRET_SERVICE;

@@ -490,6 +490,15 @@ const struct rule rules[] = {
      "findings:\n"
      "  - file: k8s/deleted.yaml",
      "Delete the entry, or run the check again with --tighten-baseline."},
+	{"FL451", SEVERITY_NOTE, "a replica on no power feed",
+     "The service must survive the failure of a shared domain. One of its machines is on no power "
+     "feed, although others at its site are, so no simulated power cut reaches it.",
+     "shared:\n"
+     "  pdu-a: {kind: power, members: [n1]}\n"
+     "  pdu-b: {kind: power, members: [n2]}   # n3 is missing\n"
+     "services:\n"
+     "  db: {survive: [shared], replicas: [n1, n2, n3]}",
+     "Add the machine to the 'members' of its feed."},
 	{"FL501", SEVERITY_ERROR, "a custom rule matched",
      "A query under 'rules' returned a row. The finding starts with the rule's name, and has the "
      "rule's severity. See docs/sql.md#custom-rules.",

@@ -509,6 +509,7 @@ static void read_other_sections(struct loader *l)
 	read_domains(l);
 	settle_guessed_levels(l);
 	add_unknown_locations(l);
+	add_network_doubts(l);
 	collect_unknowns(l);
 	read_links(l);
 	if (!l->source->left_out)

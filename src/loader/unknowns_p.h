@@ -43,5 +43,8 @@ void collect_unknowns(struct loader *l);
 
 /* Adds the unknowns about domains called `unknown`, and about siblings that skip a level. */
 void add_unknown_locations(struct loader *l);
+/* ---- network_doubts.c ---- */
+
+void add_network_doubts(struct loader *l);
 
 #endif

@@ -24,7 +24,8 @@ const char *const interpretation_names[INTERPRETATIONS] = {
 	[INTERPRET_METADATA] = "metadata", [INTERPRET_VITAL] = "vital",
 	[INTERPRET_SHARDS] = "shards",     [INTERPRET_RESTART] = "restart",
 	[INTERPRET_UNDONE] = "undone",     [INTERPRET_LEVELS] = "levels",
-	[INTERPRET_PLAN] = "plan",
+	[INTERPRET_PLAN] = "plan",         [INTERPRET_APART] = "apart",
+	[INTERPRET_CUT_OFF] = "cut-off",
 };
 
 const struct unknown *unknowns_first_from(const struct model *m, uint32_t service)
@@ -175,5 +176,21 @@ const struct unknown *model_find_guessed_levels(const struct model *m)
 	UNKNOWNS_EACH(u, m, NO_SERVICE)
 	if (u->interpretation == INTERPRET_LEVELS && !u->is_assumed)
 		return u;
+	return NULL;
+}
+
+bool service_may_be_cut_off(const struct model *m, uint32_t service)
+{
+	UNKNOWNS_EACH(u, m, service_owner(m, service))
+		if (u->interpretation == INTERPRET_CUT_OFF)
+			return u->is_assumed;
+	return false;
+}
+
+const struct unknown *first_missing_need(const struct model *m, uint32_t service)
+{
+	UNKNOWNS_EACH(u, m, service)
+		if (u->interpretation == INTERPRET_SERVICE && !u->is_of_exports)
+			return u;
 	return NULL;
 }

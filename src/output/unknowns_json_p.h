@@ -4,6 +4,7 @@
 
 #include "analysis/unknowns/answer_basis.h"
 #include "analysis/unknowns/unknowns.h"
+#include "analysis/whatif/failure_caveats.h"
 #include "analysis/worst/uncertain_failures.h"
 #include "output/json.h"
 
@@ -23,5 +24,10 @@ void json_unknowns_of_steps(struct json *j, const struct state *s);
 
 /* Adds the member `in_doubt`, if there is any doubt. */
 void json_uncertain_failures(struct json *j, const struct uncertain_failures *found);
+/* Adds the member `failure_caveats`, unless the list is empty and complete. */
+void json_caveat_list(struct json *j, const struct model *m, const caveat_list *all,
+                      bool is_complete);
+/* The same for the single failures of an analysis. */
+void json_failure_caveats(struct json *j, struct analysis *a, struct caveat_filter only);
 
 #endif

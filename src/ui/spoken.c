@@ -18,12 +18,15 @@ enum { SPOKEN_W = 200 }; /* width of a view that is read row by row */
 
 static void add_forecast(struct strbuf *sb, const struct ui *ui, place_id p)
 {
-	struct state *copy = state_clone(ui->state);
-	const struct forecast_total harm = service_counts_if_failed(copy, &p, 1, ALL_EFFECTS);
+	struct action kill = action_on(VERB_KILL, p, NO_PLACE);
+	CLEANUP(forecast_release) struct forecast f;
+
+	forecast_init(&f, ui->state, ui->current.loads);
+	forecast_steps(&f, &(struct step){&kill, 1}, 1);
+	const struct forecast_total harm = forecast_count_services(&f).all;
 
 	sb_add(sb, ". If it fails: ");
 	sb_add_next_harm(sb, ui, &harm, UI_MAX_W);
-	state_free(copy);
 }
 
 /* Adds "us-east-1a (AZ): up. If it fails: 1 pauses for 2 min 30 s." */

@@ -10,8 +10,8 @@ shared:                         # the members of a feed fail together
   feed-1: {kind: power, members: [a1, b1, b3]}
   feed-2: {kind: power, members: [a2, b2, c1]}
   feed-3: {kind: power, members: [a3, c2]}
-  switch-1: {kind: switch, members: [a1, a3, b1, c1]}
-  switch-2: {kind: switch, members: [a2, b2]}
+  switch-1: {kind: switch, effect: down, members: [a1, a3, b1, c1]}
+  switch-2: {kind: switch, effect: down, members: [a2, b2]}
 
 services:
   db:

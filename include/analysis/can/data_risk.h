@@ -7,6 +7,7 @@
 #ifndef ANALYSIS_CAN_DATA_RISK_H
 #define ANALYSIS_CAN_DATA_RISK_H
 
+#include "base/work_limit.h"
 #include "engine/outcome.h"
 #include "engine/state.h"
 
@@ -19,14 +20,17 @@ struct data_risk {
 	uint32_t affected;      /* number of shards with that verdict */
 	uint32_t first;         /* the first of them */
 	duration rpo;           /* for DATA_RECENT_LOST: the span of writes that this shard loses */
+	bool is_incomplete;     /* the work limit ended before all failures were tried */
 };
 
-/*
- * Compares the state before a maintenance with the one after its step. The next failure is at
- * `level`. Of equally bad domains, `preferred` is chosen if it is one of them. It can be NO_PLACE.
- */
-void data_risk_find(const struct state *before, const struct state *after, uint8_t level,
-                    place_id preferred, struct data_risk *ret);
+struct risk_question {
+	const struct state *before, *after; /* the last step of `after` is the maintenance */
+	uint8_t level;                      /* of the next failure; shared domains are tried, too */
+	place_id preferred;                 /* is chosen among equally bad domains; can be NO_PLACE */
+	struct work_limit *work_limit;      /* can be NULL */
+};
+
+void data_risk_find(const struct risk_question *q, struct data_risk *ret);
 void data_risk_release(struct data_risk *r);
 
 #endif

@@ -16,6 +16,8 @@ struct profile {
 	duration rpo, rto; /* worst times after the failure of one domain; DURATION_NONE: unlimited */
 	duration write, read;       /* median latencies; DURATION_NONE: unknown */
 	struct service_traffic traffic;
+	bool is_in_doubt;   /* one failure does more harm under an open unknown */
+	bool is_overloaded; /* one failure overloads its machines */
 	bool undecided; /* search limit reached: the tolerance may be higher, or the times longer */
 };
 

@@ -6,6 +6,7 @@
 #define ANALYSIS_REVIVE_RECOVERY_PLAN_H
 
 #include "analysis/apart.h"
+#include "analysis/unknowns/unknown_lists.h"
 #include "engine/evaluate.h"
 #include "model/advice.h"
 #include "model/procedures.h"
@@ -182,6 +183,7 @@ struct ways_out {
 	uint32_t nservices;
 	comeback_list *comebacks; /* [nservices] alternatives, from the smallest loss to the largest */
 	hazard_list hazards;      /* by service */
+	unknown_list unconfirmed; /* doubts about whether what counts as down really is */
 	bool has_untried_returns; /* the work limit ended the search for hazards */
 	struct recovery_plan plan;
 };

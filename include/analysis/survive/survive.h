@@ -45,11 +45,6 @@ struct survival {
 	bool undecided; /* search limit reached: `holds` may be wrongly true */
 };
 
-/* Iterates over the terms of all steps of a requirement. */
-#define SURVIVE_TERMS_EACH(term, requirement) \
-	ARRAY_EACH(term##_step, (requirement)->steps, (requirement)->nsteps) \
-		ARRAY_EACH(term, term##_step->terms, term##_step->nterms)
-
 /* Returns whether clients lose their local quorum for a target although their domain is up. */
 bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
                               const struct survive_requirement *requirement, enum target t);

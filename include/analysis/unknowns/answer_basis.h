@@ -48,5 +48,10 @@ static inline struct printed_failures printed_failures_of(const struct analysis 
 /* Adds the assumptions of killing or draining some places, until a limit of work is reached. */
 void printed_failures_add(struct printed_failures *f, enum verb verb, const place_id *places,
                           uint32_t n);
+/*
+ * Lists the open unknowns about machines that an export reports as down. They may be the side that
+ * works, so each comes before any step that fences, forces or restores.
+ */
+void list_doubts_about_down(const struct state *s, unknown_list *ret);
 
 #endif

@@ -61,6 +61,8 @@ void interpreter_begin_for(struct interpreter *r, const struct state *s, const s
                            const unknown_list *unknowns, enum interpretation_strength strength);
 /* Returns whether any unknown is about where replicas are, and so needs interpreter_begin_for(). */
 bool unknowns_have_unplaced_replicas(const unknown_list *unknowns);
+/* Returns the first of its unknowns that is about a service or about none, or NULL. */
+const struct unknown *interpreter_unknown_about(const struct interpreter *r, uint32_t service);
 /* Free the states from interpreter_replay() before you call this. */
 void interpreter_end(struct interpreter *r);
 

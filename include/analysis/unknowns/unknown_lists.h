@@ -12,6 +12,8 @@ typedef VEC(const struct unknown *) unknown_list;
 
 /* Lists the unknowns under whose interpretations a yes must hold. */
 void unknowns_list_open(const struct model *m, unknown_list *ret);
+/* Lists one open unknown for each ID that can change what some failures do. */
+void unknowns_list_about_failures(const struct model *m, unknown_list *ret);
 /* Lists one unknown for each ID. Those about the input come before those about systems. */
 void unknowns_list_first_of_each_id(const unknown_list *all, unknown_list *ret);
 void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret);

@@ -38,10 +38,11 @@ struct service_change {
 	shard_flags added;       /* new or worse; a shard that has stopped doesn't stop again */
 	impact_mask impacts;     /* the kinds of impact that `added` amounts to */
 	enum health_trend trend; /* only for a whole service */
+	bool is_in_doubt;        /* it runs, but the steps harm it under an open unknown */
 };
 
 struct forecast {
-	/* [nservices] the caller can limit the next forecasts to these services; NULL for all */
+	/* [nservices] the caller can limit the next forecasts to these services, without doubts */
 	const bool *only;
 	/* the results, which are valid until the next forecast */
 	struct state *then;              /* the state after the steps */
@@ -61,6 +62,13 @@ void forecast_steps(struct forecast *f, const struct step *steps, size_t n);
 
 /* Returns the last forecast for a shard, or NULL if its service is a part or not in `only`. */
 const struct service_change *service_change_of_shard(const struct forecast *f, uint32_t shard);
+/* Returns whether a doubt is the worst that the steps add. It ranks below a stop and a loss. */
+static inline bool service_change_is_only_doubt(const struct service_change *change)
+{
+	return change->is_in_doubt && !change->then.stopped &&
+	       !(change->added &
+	         (LOSS_FLAGS | SHARD_SPLIT | SHARD_SOME_CLIENTS | SHARD_CUT_OFF | SHARD_OVERLOAD));
+}
 /* Adds `part` to `sum`, which starts as all zeros. */
 void service_change_merge(struct service_change *sum, const struct service_change *part);
 

@@ -59,5 +59,9 @@ struct forced_recoveries lookahead_forced_recoveries(const struct state *s,
 
 /* Returns a new state with only the first `n` steps of `s`. The caller frees it. */
 struct state *state_after_first_steps(const struct state *s, size_t n);
+/* Returns a copy of `s` in which a place has failed. The caller frees it. */
+struct state *state_after_failure(const struct state *s, place_id p);
+/* Returns whether a shard would accept writes with only its first replica, its needs aside. */
+bool lookahead_runs_on_one_replica(struct engine *e, uint32_t shard);
 
 #endif

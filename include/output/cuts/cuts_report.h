@@ -12,6 +12,7 @@
 
 #include "analysis/analysis.h"
 #include "analysis/unknowns/unknowns.h"
+#include "analysis/whatif/failure_caveats.h"
 #include "output/format.h"
 #include "output/print_document.h"
 
@@ -37,5 +38,13 @@ static inline struct harm_filter cuts_harm_filter(const struct cuts_report *r)
 
 /* Searches for cut sets from the start state of the analysis, and prints them. */
 void cuts_print(FILE *out, enum format format, struct analysis *a, const struct cuts_report *r);
+/* Selects the dead networks that cut a service off. No data is at risk there. */
+static inline struct caveat_filter cuts_caveat_filter(const struct cuts_report *r)
+{
+	const struct harm_filter harm = cuts_harm_filter(r);
+
+	return (struct caveat_filter){harm.targets == 1u << TARGET_DATA ? 0 : 1u << CAVEAT_CUT_OFF,
+	                              &r->levels, harm.service};
+}
 
 #endif

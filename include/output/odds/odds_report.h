@@ -25,5 +25,8 @@ struct odds_report {
 
 /* Computes and prints the odds. CSV has the probabilities of each shard. */
 void odds_print(FILE *out, enum format format, struct analysis *a, const struct odds_report *r);
+/* Doubts are left out, because the report lists all that are open. */
+#define CAVEATS_OF_ODDS \
+	((struct caveat_filter){ALL_CAVEATS & ~(1u << CAVEAT_DOUBT), NULL, NO_SERVICE})
 
 #endif

@@ -79,5 +79,4 @@ void document_add_follow_ups(struct document *doc, const struct recovery_step *s
 
 /* Appends an alternative to a step: "restore the backup (loses up to 1 h, takes 4 h 30 min)". */
 void sb_add_other_way(struct strbuf *sb, const struct recovery_step *other);
-
 #endif

@@ -3,6 +3,7 @@
 #define OUTPUT_WORST_WORST_TEXT_H
 
 #include "analysis/latency/latency.h"
+#include "analysis/whatif/failure_caveats.h"
 #include "analysis/worst/uncertain_failures.h"
 #include "analysis/worst/worst.h"
 #include "output/document/document.h"
@@ -21,6 +22,7 @@ struct worst_facts {
 	size_t top;                          /* outages to name */
 	const struct write_outages *outages; /* `of` can be NULL */
 	struct uncertain_failures uncertain; /* borrowed */
+	struct caveat_filter caveats;
 	busiest_list busiest;
 	/* from worst_facts_add(), in the same order */
 	VEC(struct searched_level) levels;

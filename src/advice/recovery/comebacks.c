@@ -2,6 +2,7 @@
 #include "advice/recovery/recovery_p.h"
 
 #include "advice/recovery/recovery.h"
+#include "analysis/unknowns/answer_basis.h"
 #include "base/sort.h"
 #include "engine/sweep.h"
 #include "model/service.h"
@@ -404,6 +405,8 @@ static struct ways_out *find_ways(const struct state *s, bool may_sample)
 		.start = s, .needs_repair = needs_repair, .m = m, .unwanted = unwanted, .ways = ways};
 
 	make_plan(s, may_sample, &ways->plan);
+	if (ways->plan.steps.len)
+		list_doubts_about_down(s, &ways->unconfirmed);
 	ways->nservices = m->nservices;
 	ways->comebacks = xcalloc(m->nservices + 1ul, sizeof(*ways->comebacks));
 	x.is_held = xcalloc(m->nservices + 1ul, sizeof(*x.is_held));
@@ -440,6 +443,6 @@ void ways_out_release(struct ways_out **ways)
 	ARRAY_EACH(own, (*ways)->comebacks, (*ways)->nservices)
 		vec_free(own);
 	recovery_plan_release(&(*ways)->plan);
-	free_all((*ways)->comebacks, (*ways)->hazards.at, *ways);
+	free_all((*ways)->comebacks, (*ways)->hazards.at, (*ways)->unconfirmed.at, *ways);
 	*ways = NULL;
 }

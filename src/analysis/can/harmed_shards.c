@@ -9,6 +9,7 @@
 #include "analysis/can/maintenance.h"
 #include "analysis/can/maintenance_p.h"
 #include "analysis/can/network_steps.h"
+#include "analysis/can/weakened_shards.h"
 #include "analysis/drain_harm_p.h"
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
@@ -28,8 +29,10 @@ void maintenance_begin(struct maintenance *x, const struct maintenance_question 
 	state_step(x->settled, &(struct step){NULL, 0}, NULL);
 	ARRAY_EACH(u, x->m->unknowns, x->m->nunknowns)
 		x->has_unknown_leaders |= u->interpretation == INTERPRET_LEADER;
-	ARRAY_EACH(sv, x->m->services, x->m->nservices)
+	ARRAY_EACH(sv, x->m->services, x->m->nservices) {
 		x->some_may_stop |= sv->may_stop;
+		x->has_local_needs |= service_has_local_need(sv);
+	}
 }
 
 void maintenance_end(struct maintenance *x)
@@ -154,66 +157,68 @@ static const uint32_t *list_candidates(struct maintenance *x, const struct step 
 
 /* ---- headroom ---- */
 
-/* The failure of a domain, and the position in a list of a shard that has a replica there. */
-struct next_domain_failure { domain_id domain; uint32_t at; };
-
-static int compare_failures(const void *a, const void *b)
-{
-	const struct next_domain_failure *x = a, *y = b;
-
-	return x->domain != y->domain ? (x->domain > y->domain) - (x->domain < y->domain) :
-	                                (x->at > y->at) - (x->at < y->at);
-}
-
 /*
  * Sets `lost` for shards that survive the failure of a domain now, but not during the maintenance,
  * if that depends on more than their own replicas.
  */
-static void find_lost_to_one_failure(const struct maintenance *x, const struct state *after,
-                                     struct analysis *a, uint8_t level, const uint32_t *shards,
-                                     size_t n, bool *lost)
+static bool is_all_harm_counted(const struct maintenance *x)
 {
-	struct failure_trial was = {.a = x->before}, is = {.a = a};
-	CLEANUP(vec_release) VEC(struct next_domain_failure) failures = {0};
+	const struct protection *only = x->q->only;
 
-	for (uint32_t i = 0; i < n; i++) {
-		const struct placement_class *f = placement_class_of(a, shards[i]);
-
-		if (!f->closing && !trial_must_simulate(&is, f->service))
-			continue;
-		ARRAY_EACH(replica, shard_places(a->model, shards[i]), f->n) {
-			domain_id d = domain_at_level(x->m, *replica, level);
-
-			if (d != NO_DOMAIN && !state_gone(after, d))
-				vec_push(&failures, (struct next_domain_failure){d, i});
-		}
-	}
-	/* a trial simulates each domain once if its calls are in this order */
-	vec_sort(&failures, compare_failures);
-	VEC_EACH(f, &failures) {
-		vec_clear(&was.failed);
-		vec_clear(&is.failed);
-		vec_push(&was.failed, f->domain);
-		vec_push(&is.failed, f->domain);
-		struct outcome now = trial_outcome(&was, shards[f->at], LIMITS_AS_BEFORE);
-		struct outcome then = trial_outcome(&is, shards[f->at], LIMITS_AS_BEFORE);
-		const duration may_lose = service_accepted_loss(x->m,
-		                                                model_service_of(x->m, shards[f->at]));
-
-		lost[f->at] |= loses_protected(x->q->only, may_lose, &now, &then);
-	}
-	failure_trial_release(&was);
-	failure_trial_release(&is);
+	if (x->some_may_stop)
+		return false;
+	return !only || (only->keep == TARGETS && only->service == NO_SERVICE);
 }
 
-/* Returns whether dependencies let a service survive some number of failures only now. */
+/* Returns whether a failure takes something from a shard only together with the maintenance. */
+static bool is_lost_only_together(const struct maintenance *x, const struct next_failures *f,
+                                  const struct state *alone, uint32_t shard)
+{
+	const uint32_t service = model_service_of(x->m, shard);
+
+	if (!counts_harm_to(x->q->only, x->m, service) || may_stop(x->m, service))
+		return false;
+	return loses_protected(x->q->only, service_accepted_loss(x->m, service),
+	                       state_outcome(alone, shard), state_outcome(f->then, shard));
+}
+
+/* Adds the shards that survive the failure of some domain now, but not during the maintenance. */
+static void add_lost_to_one_failure(struct maintenance *x, const struct state *after, uint8_t level,
+                                    bool first_only, harmed_list *ret)
+{
+	struct work_limit *limit = x->refuses_undecided ? x->q->work_limit : NULL;
+	CLEANUP(free_pointer) bool *is_listed = xcalloc(x->m->nshards + 1ul, sizeof(*is_listed));
+	CLEANUP(vec_release) watched_shards weakened = {0};
+	CLEANUP(next_failures_end) struct next_failures f;
+	struct level_set levels = {{false}};
+
+	levels.has[level] = true;
+	list_weakened_shards(x->settled, after, !is_all_harm_counted(x), &weakened);
+	next_failures_begin(&f, after, &weakened, &levels);
+	while (!work_ended(limit) && next_failures_advance(&f)) {
+		const struct state *alone = next_failures_repeat_in(&f, x->settled);
+
+		VEC_EACH(shard, &f.changed) {
+			if (is_listed[*shard] || !is_lost_only_together(x, &f, alone, *shard))
+				continue;
+			is_listed[*shard] = true;
+			vec_push(ret, (struct harmed_shard){*shard, .harm = HARM_HEADROOM});
+			if (first_only)
+				return;
+		}
+		work_spend(limit, next_failures_work(&f));
+	}
+	x->is_undecided |= work_ended(limit);
+}
+
+/* Returns whether dependencies let a service survive two or more failures only now. */
 static bool dependencies_lose_headroom(struct maintenance *x, struct analysis *after, uint8_t level,
                                        uint32_t service)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct level_requirement any;
 
-	for (uint32_t failures = 1; failures <= x->q->headroom; failures++)
+	for (uint32_t failures = 2; failures <= x->q->headroom; failures++)
 		for (enum target t = 0; t < TARGETS; t++) {
 			const struct survive_requirement *requirement = survive_require_any(&any, failures,
 			                                                                    level);
@@ -290,21 +295,6 @@ uint8_t further_failure_level(const struct model *m, place_id p)
 	return p < m->ndomains && p != ROOT ? m->domains[p].level : model_lowest_level(m);
 }
 
-void add_further_failure_levels(const struct model *m, place_id p, struct level_set *ret)
-{
-	ret->has[further_failure_level(m, p)] = true;
-	ret->has[level_index(LEVEL_SHARED)] |= p >= m->ndomains;
-}
-
-static bool is_all_harm_counted(const struct maintenance *x)
-{
-	const struct protection *only = x->q->only;
-
-	if (x->some_may_stop)
-		return false;
-	return !only || (only->keep == TARGETS && only->service == NO_SERVICE);
-}
-
 /*
  * Adds services that the step doesn't touch. They only matter if the harm to their dependencies
  * doesn't count itself. `is_evaluated` is [nservices].
@@ -328,9 +318,11 @@ static void add_without_headroom(struct maintenance *x, const struct state *afte
                                  harmed_list *ret)
 {
 	CLEANUP(free_pointer) bool *evaluated = xcalloc(x->m->nservices + 1ul, sizeof(*evaluated));
-	CLEANUP(free_pointer) bool *lost_to_one = xcalloc(n + 1, sizeof(*lost_to_one));
 	CLEANUP(table_release) struct table known = {0}, known_vague = {0};
 
+	add_lost_to_one_failure(x, after, level, first_only, ret);
+	if (ret->len || (x->q->headroom == 1 && !reads_vague_places(x)))
+		return;
 	x->before = x->before ? x->before : analysis_after(x->settled);
 	struct analysis *a = analysis_after_step(x->before, after);
 
@@ -338,7 +330,6 @@ static void add_without_headroom(struct maintenance *x, const struct state *afte
 		analysis_set_work_limit(x->before, x->q->work_limit);
 		analysis_set_work_limit(a, x->q->work_limit);
 	}
-	find_lost_to_one_failure(x, after, a, level, touched, n, lost_to_one);
 	for (size_t i = 0; i < n && !(first_only && ret->len); i++) {
 		const uint32_t service = model_service_of(x->m, touched[i]);
 		const bool asks_needs = !evaluated[service] && x->m->services[service].nneeds;
@@ -346,7 +337,7 @@ static void add_without_headroom(struct maintenance *x, const struct state *afte
 		if (!counts_harm_to(x->q->only, x->m, service) || may_stop(x->m, service))
 			continue;
 		evaluated[service] = true;
-		if (lost_to_one[i] || loses_headroom(x, a, level, touched[i], &known) ||
+		if (loses_headroom(x, a, level, touched[i], &known) ||
 		    may_lose_headroom(x, a, level, touched[i], &known_vague) ||
 		    (asks_needs && dependencies_lose_headroom(x, a, level, service)))
 			vec_push(ret, (struct harmed_shard){touched[i], .harm = HARM_HEADROOM});
@@ -377,6 +368,8 @@ static bool is_headroom_local(struct maintenance *x, const struct step *step,
 
 	if (a->simulates_shared || state_partitioned(x->settled) ||
 	    a->engine != state_engine(x->settled))
+		return false;
+	if (x->has_local_needs) /* such a dependent can stop while its dependency runs */
 		return false;
 	ARRAY_EACH(action, step->actions, step->nactions)
 		if (action->verb != VERB_DRAIN)
@@ -495,14 +488,12 @@ void list_harmed_shards(struct maintenance *x, const struct step *step, const st
 			vec_push(ret, h);
 	}
 	ARRAY_EACH(a, step->actions, x->q->headroom ? step->nactions : 0) {
-		add_further_failure_levels(x->m, a->place, &named);
+		named.has[further_failure_level(x->m, a->place)] = true;
 		if (a->verb == VERB_CUT)
-			add_further_failure_levels(x->m, a->other, &named);
+			named.has[further_failure_level(x->m, a->other)] = true;
 	}
-	for (uint8_t i = 0; i <= x->m->nlevels && !ret->len; i++) {
-		const uint8_t level = i ? i : LEVEL_SHARED;
-
-		if (!named.has[i])
+	for (uint8_t level = 1; level <= x->m->nlevels && !ret->len; level++) {
+		if (!named.has[level])
 			continue;
 		if (!reads_vague_places(x) && is_headroom_local(x, step, candidates, n))
 			add_without_own_headroom(x, after, level, candidates, n, first_only, ret);

@@ -288,7 +288,9 @@ static void list_restarted(const struct maintenance *x, struct maintenance_resul
 static void describe_risk(const struct maintenance *x, struct maintenance_result *ret)
 {
 	find_worst_next_failure(x, ret);
-	data_risk_find(x->settled, ret->after, x->level, ret->next.worst, &ret->risk);
+	data_risk_find(&(struct risk_question){x->settled, ret->after, x->level, ret->next.worst,
+	                                       x->q->work_limit},
+	               &ret->risk);
 	list_without_spare(x, ret);
 	find_repaired(x, ret);
 	find_uncertain_spares(x, ret);

@@ -21,6 +21,7 @@ struct maintenance {
 	struct analysis *like;
 	uint32_t *all_shards;     /* 0 to nshards - 1, created on demand */
 	bool some_may_stop;       /* some service has `may_stop` */
+	bool has_local_needs;     /* some service needs another in its own domain */
 	bool has_unknown_leaders; /* some unknown is about who leads */
 	struct state *healthy;   /* the state with everything up, created on demand */
 	struct loads *loads;
@@ -70,8 +71,6 @@ domain_id first_overloaded_machine(struct maintenance *x, const struct step *ste
  * the lowest one for the root and for a shared domain.
  */
 uint8_t further_failure_level(const struct model *m, place_id p);
-/* Adds further_failure_level() to `ret`, and for a shared domain also LEVEL_SHARED. */
-void add_further_failure_levels(const struct model *m, place_id p, struct level_set *ret);
 /*
  * Lists the shards that the last step of `after` harmed, with the worst harm first. `first_only`
  * lists at most one. `ret` must be empty. Headroom is only checked if there is no other harm.

@@ -6,6 +6,7 @@
 #include "analysis/analysis_p.h"
 #include "analysis/latency/inner_latency.h"
 #include "analysis/survive/needs.h"
+#include "analysis/whatif/failure_caveats.h"
 
 /* Finds the longest times over all shards, after the failure of any domain of the level. */
 static void find_times(struct analysis *a, uint32_t service, uint8_t level, struct profile *ret)
@@ -67,6 +68,8 @@ struct profile *profile_services(struct analysis *a, uint8_t level, bool *ret_pr
 		for (enum target target = 0; target < TARGETS; target++)
 			all[s].tolerance[target] = t.at[target][level];
 		all[s].undecided = t.undecided;
+		all[s].is_in_doubt = caveat_at_level(a, s, level, CAVEAT_DOUBT);
+		all[s].is_overloaded = caveat_at_level(a, s, level, CAVEAT_OVERLOAD);
 		find_times(a, s, level, &all[s]);
 		latency_summarize(&m->services[s], latencies, REQUEST_WRITE, &write);
 		latency_summarize(&m->services[s], latencies, REQUEST_READ, &read);

@@ -84,9 +84,10 @@ void diff_find_failures(struct diff *d)
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		counts[side] = count_all_levels(d, side);
 	for (place_id p = 0; p < new->ndomains + new->nshared; p++)
-		add_failure(d, counts, d->places[DIFF_NEW][p], p);
+		if (!place_is_hidden(new, p))
+			add_failure(d, counts, d->places[DIFF_NEW][p], p);
 	for (place_id p = 0; p < old->ndomains + old->nshared; p++)
-		if (d->places[DIFF_OLD][p] == NO_MATCH)
+		if (d->places[DIFF_OLD][p] == NO_MATCH && !place_is_hidden(old, p))
 			add_failure(d, counts, p, NO_MATCH);
 	vec_sort(&d->failures, compare_increases);
 }

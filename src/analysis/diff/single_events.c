@@ -217,7 +217,7 @@ static struct followed_shards follow_on_side(struct event_trials *t, enum diff_s
 		sweep_follow(&t->sweep[side], diff_service_number(t->d, side, service));
 		return (struct followed_shards){sv->first_shard, sv->nshards};
 	}
-	state_follow_shard(t->sweep[side].state, shard->at[side]);
+	state_follow_shards(t->sweep[side].state, &shard->at[side], 1);
 	return (struct followed_shards){shard->at[side], 1};
 }
 

@@ -34,7 +34,8 @@ place_id find_network_that_cuts_off(struct analysis *a, uint32_t service,
 	const bool needs_clients = requirement->targets[TARGET_WRITES] ||
 	                           requirement->targets[TARGET_READS];
 
-	if (a->simulates_shared && needs_clients && requires_shared(requirement))
+	if (a->simulates_shared && needs_clients && requires_shared(requirement) &&
+	    !service_may_be_cut_off(a->model, service))
 		simulate_sequence(&q);
 	return found;
 }

@@ -30,13 +30,6 @@ static bool is_assumption(const struct unknown *u)
 	return u->assumes && !u->is_assumed && u->service != NO_SERVICE && unknown_changes_service(u);
 }
 
-/* Returns whether it is about where things run, so that no single trial can rule it out. */
-static bool is_guessed_layout(const struct unknown *u)
-{
-	return (u->interpretation == INTERPRET_NONE || unknown_is_unlisted_quorum(u)) && u->assumes &&
-	       !u->is_assumed;
-}
-
 static void begin_rounds(struct reliance *x, struct analysis *a)
 {
 	CLEANUP(vec_release) unknown_list all = {0}, chosen = {0};
@@ -123,14 +116,14 @@ static void try_failure(struct reliance *x, struct analysis *a, const struct req
 
 	VEC_EACH(service, &x->services)
 		UNKNOWNS_EACH(u, x->m, *service)
-	x->is_relied_on[u - x->m->unknowns] |= is_guessed_layout(u) ||
-	                                       (!has_tried_all && is_assumption(u));
+			x->is_relied_on[u - x->m->unknowns] |= unknown_is_premise(x->m, u) ||
+			                                       (!has_tried_all && is_assumption(u));
 }
 
 static bool has_any_assumption(const struct model *m)
 {
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (is_assumption(u) || is_guessed_layout(u))
+		if (is_assumption(u) || (u->service != NO_SERVICE && unknown_is_premise(m, u)))
 			return true;
 	return false;
 }

@@ -30,7 +30,7 @@ static uint8_t try_partitions_of_shard(struct split_search *search, uint32_t sha
 	ARRAY_EACH(at, shard_places(m, shard), shard_size(m, shard))
 		places_around(search->a, NULL, *at, &places);
 	place_list_unique(&places);
-	state_follow_shard(search->sweep.state, shard);
+	state_follow_shards(search->sweep.state, &shard, 1);
 	VEC_EACH(p, &places) {
 		const uint8_t level = place_level(m, *p);
 

@@ -61,28 +61,44 @@ static bool explains_service(const struct state *s, const struct unknown *u)
 
 /* ---- assumptions that no simulation can try ---- */
 
-static bool runs_without_some_members(const struct state *s, const struct service *sv)
+/* Returns whether a shard has lost a member, and still accepts writes or has all of its data. */
+static bool survives_without_some_members(const struct state *s, const struct unknown *u)
 {
 	const struct model *m = engine_model(state_engine(s));
+	const struct service *sv = &m->services[u->service];
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		const struct outcome *o = state_outcome(s, shard);
+		const bool keeps_data = u->is_premise && o->live && target_holds(TARGET_DATA, o);
 
-		if (availability_serves(o->writes) && o->live < shard_size(m, shard))
+		if (o->live < shard_size(m, shard) && (availability_serves(o->writes) || keeps_data))
 			return true;
 	}
 	return false;
 }
 
 /* Returns whether it is about how a service is set up that has just survived a failure. */
+bool unknown_is_premise(const struct model *m, const struct unknown *u)
+{
+	const struct service *sv = &m->services[u->service];
+
+	if (!u->assumes || u->is_assumed)
+		return false;
+	if (u == first_missing_need(m, u->service) &&
+	    (sv->sem.data_in == DATA_IN_NEEDS || u->need.mode <= NEED_READ_ONLY))
+		return true; /* nothing says where it runs, and the service stops with it */
+	return u->interpretation == INTERPRET_NONE || u->is_premise || unknown_is_unlisted_quorum(u);
+}
+
+/* Returns whether it is about how a service is set up that has just survived a failure. */
 static bool is_premise_of_survival(const struct state *s, const struct unknown *u)
 {
-	const struct service *sv = &engine_model(state_engine(s))->services[u->service];
+	const struct model *m = engine_model(state_first_engine(s));
 	const bool is_unset_key = u->interpretation == INTERPRET_STATED &&
-	                          u->need.service == NO_SERVICE && !sv->without_system;
+	                          u->need.service == NO_SERVICE &&
+	                          !m->services[u->service].without_system;
 
-	return (u->is_premise || is_unset_key || unknown_is_unlisted_quorum(u)) &&
-	       runs_without_some_members(s, sv);
+	return (is_unset_key || unknown_is_premise(m, u)) && survives_without_some_members(s, u);
 }
 
 /* ---- all assumptions ---- */
@@ -172,4 +188,36 @@ void printed_failures_add(struct printed_failures *f, enum verb verb, const plac
 	state_step(s, &(struct step){actions.at, n}, NULL);
 	add_assumptions(s, BASIS_OF_ALL(WHOLE_BASIS), &(unknown_list){0}, &f->assumptions);
 	state_free(s);
+}
+
+/* ---- doubts about what is down ---- */
+
+static uint32_t count_found_down(const struct state *s, const struct unknown *u)
+{
+	const size_t nfound = state_as_found_steps(s);
+	uint32_t n = 0;
+
+	ARRAY_EACH(machine, u->machines, u->nmachines) {
+		bool was_down = false;
+
+		for (size_t i = 0; i < nfound; i++)
+			was_down |= step_takes_machine(engine_model(state_engine(s)), state_step_at(s, i),
+			                               *machine);
+		n += was_down && state_gone(s, *machine);
+	}
+	return n;
+}
+
+static bool doubts_what_is_down(const struct state *s, const struct unknown *u)
+{
+	if (u->interpretation == INTERPRET_STATE)
+		return count_found_down(s, u);
+	return u->interpretation == INTERPRET_MORE && u->nmachines && !u->verbs && !u->workload &&
+	       count_found_down(s, u) == u->nmachines;
+}
+
+void list_doubts_about_down(const struct state *s, unknown_list *ret)
+{
+	unknowns_list_open(engine_model(state_first_engine(s)), ret);
+	VEC_KEEP(u, ret, doubts_what_is_down(s, *u));
 }

@@ -96,6 +96,24 @@ void interpreter_end(struct interpreter *r)
 	vec_free(&r->quorums);
 }
 
+const struct unknown *interpreter_unknown_about(const struct interpreter *r, uint32_t service)
+{
+	size_t low = 0, high = r->unknowns.len;
+
+	while (low < high) {
+		size_t middle = low + (high - low) / 2;
+
+		if (r->unknowns.at[middle]->service < service)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	if (low < r->unknowns.len && r->unknowns.at[low]->service == service)
+		return r->unknowns.at[low];
+	const struct unknown *last = r->unknowns.at[r->unknowns.len - 1];
+	return last->service == NO_SERVICE ? last : NULL;
+}
+
 static bool takes_down(const struct action *a)
 {
 	return a->verb == VERB_KILL || a->verb == VERB_DRAIN || a->verb == VERB_ISOLATE;

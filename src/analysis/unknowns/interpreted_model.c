@@ -237,6 +237,14 @@ bool unknown_changes_service(const struct unknown *u)
 	       is_about_need(u);
 }
 
+static void read_switches_as_networks(struct model *m)
+{
+	m->shared = arena_copy(&m->arena, m->shared, m->nshared * sizeof(*m->shared));
+	ARRAY_EACH(s, m->shared, m->nshared)
+		s->apart |= s->may_be_apart ||
+		            (s->partner && m->shared[s->partner - m->ndomains].may_be_apart);
+}
+
 struct model *interpreted_model(const struct model *m, const unknown_list *unknowns,
                                 enum interpretation_strength strength)
 {
@@ -244,7 +252,7 @@ struct model *interpreted_model(const struct model *m, const unknown_list *unkno
 	bool changes = false;
 
 	VEC_EACH(u, unknowns)
-		changes |= unknown_changes_service(*u);
+		changes |= unknown_changes_model(*u);
 	if (!changes)
 		return NULL;
 	if (strength != READ_OTHER_SIDE)
@@ -263,6 +271,8 @@ struct model *interpreted_model(const struct model *m, const unknown_list *unkno
 	VEC_EACH(u, unknowns)
 		if (unknown_changes_service(*u))
 			change_service(ret, *u, strength);
+		else if ((*u)->interpretation == INTERPRET_APART)
+			read_switches_as_networks(ret);
 	free_all(x.services.at, x.needs.at);
 	arena_release(&x.arena);
 	return ret;

@@ -83,6 +83,8 @@ int unknown_worsens(const struct unknown *u, const struct model *m, uint32_t ser
 		return leaves_loss_limit(m, service, is, then);
 	if (u->is_choice)
 		return compare_availability(is, then) + compare_availability(then, is);
+	if (u->interpretation == INTERPRET_APART && then->split && !is->split)
+		return 1;
 	const bool can_pause = u->otherwise || u->interpretation == INTERPRET_PLACE;
 	const int worse = can_pause ? compare_harm(sv, is, then, pause) :
 	                              compare_availability(is, then);
@@ -103,25 +105,6 @@ static bool loses_any_target(uint8_t targets, const struct outcome *is, const st
 
 /* ---- the same steps under an interpretation ---- */
 
-/* Returns the first unknown of an interpretation that is about a service or about none, or NULL. */
-static const struct unknown *unknown_about(const struct interpreter *r, uint32_t service)
-{
-	size_t low = 0, high = r->unknowns.len;
-
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-
-		if (r->unknowns.at[middle]->service < service)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	if (low < r->unknowns.len && r->unknowns.at[low]->service == service)
-		return r->unknowns.at[low];
-	const struct unknown *last = r->unknowns.at[r->unknowns.len - 1];
-	return last->service == NO_SERVICE ? last : NULL;
-}
-
 /* Returns the unknown location that has a replica of a shard, or NULL. */
 static const struct unknown *location_of_shard(const struct interpreter *r, uint32_t shard)
 {
@@ -137,7 +120,7 @@ static void compare_shard(struct unknown_search *c, const struct interpreter *r,
 {
 	const uint32_t service = model_service_of(c->m, shard);
 	const struct service *sv = &c->m->services[service];
-	const struct unknown *u = unknown_about(r, service);
+	const struct unknown *u = interpreter_unknown_about(r, service);
 	const struct unknown *cause = u ? u : r->unknowns.at[0];
 
 	if (c->service != NO_SERVICE && service != c->service)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/analysis_p.h"
+#include "analysis/survive/cut_off_services.h"
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/interpreted_model_p.h"
@@ -75,6 +76,16 @@ static void compare_targets(const struct interpreted_analysis *under,
 		}
 }
 
+/* Adds a requirement that is met, but leaves the service cut off under the interpretation. */
+static void compare_reachability(const struct interpreted_analysis *under,
+                                 struct uncertain_requirement r, uncertain_requirements *ret)
+{
+	r.target = r.requirement->targets[TARGET_WRITES] ? TARGET_WRITES : TARGET_READS;
+	if (find_network_that_cuts_off(under->read, r.service, r.requirement) != NO_PLACE &&
+	    is_met(under->stated, r.service, r.requirement, r.target))
+		vec_push(ret, r);
+}
+
 /* Returns the `rto`, or for TARGET_DATA the `rpo`. */
 static const struct time_requirement *limit_of(struct analysis *a,
                                                const struct uncertain_requirement *r)
@@ -138,8 +149,12 @@ static bool find_unknown_of_services(struct engine *e, const unknown_list *unkno
 	const struct model *m = engine_model(e);
 	bool any = false;
 
-	VEC_EACH(u, unknowns)
-		ret[(*u)->service] = *u;
+	VEC_EACH(u, unknowns) {
+		if ((*u)->service != NO_SERVICE)
+			ret[(*u)->service] = *u;
+		for (uint32_t v = 0; (*u)->service == NO_SERVICE && v < m->nservices; v++)
+			ret[v] = *u;
+	}
 	ARRAY_EACH(service, engine_service_order(e), m->nservices) {
 		const struct service *sv = &m->services[*service];
 
@@ -197,7 +212,7 @@ void unknowns_analyze(struct analysis *a, const bool *wanted, interpreted_analys
 	CLEANUP(vec_release) unknown_list open = {0};
 
 	unknowns_list_open(engine_model(analysis_engine(a)), &open);
-	VEC_KEEP(d, &open, unknown_changes_service(*d));
+	VEC_KEEP(d, &open, unknown_changes_model(*d));
 	analyze_each_id(a, &open, wanted, visit, context);
 }
 
@@ -228,6 +243,8 @@ static void compare_service(const struct interpreted_analysis *under, const stru
 			u->levels ? with_other_levels(m, u->levels, *requirement, &arena) : *requirement;
 
 		compare_targets(under, &as_read, r, ret);
+		if (u->interpretation == INTERPRET_APART)
+			compare_reachability(under, r, ret);
 		if (u->interpretation == INTERPRET_SHARDS) /* which changes no pause */
 			continue;
 		compare_times(under, &as_read, r, TARGET_WRITES, ret);

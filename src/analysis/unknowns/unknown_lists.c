@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "analysis/unknowns/unknown_effects.h"
 #include "base/table.h"
 #include "model/model.h"
 
@@ -36,6 +37,23 @@ void unknowns_list_first_of_each_id(const unknown_list *all, unknown_list *ret)
 	vec_clear(ret);
 	add_new_ids(all, true, &seen, ret);
 	add_new_ids(all, false, &seen, ret);
+}
+
+static bool is_about_failures(const struct unknown *u)
+{
+	if (u->interpretation == INTERPRET_MORE)
+		return !u->verbs || u->verbs >> VERB_KILL & 1;
+	return unknown_changes_model(u) || u->interpretation == INTERPRET_STATE ||
+	       u->interpretation == INTERPRET_LOCATION;
+}
+
+void unknowns_list_about_failures(const struct model *m, unknown_list *ret)
+{
+	CLEANUP(vec_release) unknown_list open = {0};
+
+	unknowns_list_open(m, &open);
+	VEC_KEEP(u, &open, is_about_failures(*u));
+	unknowns_list_first_of_each_id(&open, ret);
 }
 
 void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret)

@@ -2,6 +2,7 @@
 #include "analysis/whatif/forecast.h"
 
 #include "analysis/latency/latency.h"
+#include "analysis/unknowns/doubt_trials.h"
 #include "analysis/whatif/outcome_table.h"
 #include "base/table.h"
 #include "engine/harm.h"
@@ -139,6 +140,8 @@ struct equal_changes {
 struct forecaster {
 	struct sweep sweep; /* undoes the steps of the last forecast */
 	struct loads *loads;
+	struct doubt_trials *trials;
+	service_doubts doubts; /* of the last forecast */
 	struct point_in_time now, then;
 	struct state *idle; /* after a step in which nothing happens */
 	VEC(struct equal_changes) changes;
@@ -200,6 +203,7 @@ void service_change_merge(struct service_change *sum, const struct service_chang
 	service_health_merge(&sum->then, &part->then);
 	sum->added |= part->added;
 	sum->impacts |= part->impacts;
+	sum->is_in_doubt |= part->is_in_doubt;
 }
 
 static struct service_health repeat_shard(struct service_health c, uint32_t n)
@@ -240,7 +244,9 @@ static void forecast_service(struct forecast *f, uint32_t service, struct earlie
 	for (uint32_t i = 0; i < sv->nshards; i++)
 		add_shard_to_forecast(work, service, sv->first_shard + i);
 	for (size_t i = first; i < work->changes.len; i++) {
-		const struct equal_changes *equal = &work->changes.at[i];
+		struct equal_changes *equal = &work->changes.at[i];
+
+		equal->change.is_in_doubt = sum->is_in_doubt && !equal->change.then.stopped;
 		const struct service_health before = repeat_shard(equal->now, equal->nshards);
 		struct service_change change = equal->change;
 
@@ -279,6 +285,7 @@ void forecast_init(struct forecast *f, const struct state *now, struct loads *lo
 	struct forecaster *work = xcalloc(1, sizeof(*work));
 
 	work->loads = loads;
+	work->trials = doubt_trials_new(now, NO_SERVICE);
 	point_init(&work->now, now, loads);
 	work->idle = state_clone(now);
 	state_step(work->idle, &(struct step){NULL, 0}, NULL);
@@ -293,7 +300,8 @@ void forecast_release(struct forecast *f)
 	point_release(&f->work->now);
 	state_free(f->work->idle);
 	state_free(f->then);
-	free_all(f->work->changes.at, f->work->changes_of, f->work, f->services);
+	doubt_trials_free(f->work->trials);
+	free_all(f->work->doubts.at, f->work->changes.at, f->work->changes_of, f->work, f->services);
 }
 
 static void forget_last_forecast(struct forecast *f)
@@ -319,6 +327,14 @@ static void add_harm_of_last_step(const struct state *s, struct earlier_harm *re
 	}
 }
 
+static void mark_services_in_doubt(struct forecast *f)
+{
+	doubt_trials_find(f->work->trials, f->then, &f->work->doubts);
+	VEC_EACH(doubt, &f->work->doubts)
+		if (doubt->service != NO_SERVICE)
+			f->services[service_owner(f->work->now.model, doubt->service)].is_in_doubt = true;
+}
+
 void forecast_steps(struct forecast *f, const struct step *steps, size_t n)
 {
 	const struct model *m = f->work->now.model;
@@ -331,6 +347,8 @@ void forecast_steps(struct forecast *f, const struct step *steps, size_t n)
 			add_harm_of_last_step(f->then, earlier);
 		state_step(f->then, &steps[i], NULL);
 	}
+	if (!f->only)
+		mark_services_in_doubt(f);
 	point_init(&f->work->then, f->then, f->work->loads);
 	for (uint32_t service = 0; service < m->nservices; service++) {
 		if (f->only && !f->only[service])
@@ -370,6 +388,11 @@ struct impacted_services forecast_count_services(const struct forecast *f)
 			totals.all.partly_stopped++;
 		if (!service_has_one_replica(m, service))
 			forecast_total_add(&totals.replicated, impacts, 1);
+		totals.all.in_doubt += f->services[service].is_in_doubt && !(impacts & 1u << IMPACT_STOP);
 	}
+	VEC_EACH(doubt, &f->work->doubts)
+		totals.all.in_doubt += doubt->service == NO_SERVICE;
+	totals.all.pause = f->total.pause;
+	totals.all.rpo = f->total.rpo;
 	return totals;
 }

@@ -1,7 +1,10 @@
 /* lookahead - single facts about steps that haven't been taken, for views and reports. */
 #include "analysis/whatif/lookahead.h"
 
+#include <string.h>
+
 #include "analysis/survive/survive.h"
+#include "engine/evaluate.h"
 #include "engine/sweep.h"
 
 /* ---- failures ---- */
@@ -149,4 +152,24 @@ struct state *state_after_first_steps(const struct state *s, size_t n)
 	for (size_t i = 0; i < n; i++)
 		state_step(then, state_step_at(s, i), NULL);
 	return then;
+}
+
+struct state *state_after_failure(const struct state *s, place_id p)
+{
+	struct state *copy = state_clone(s);
+
+	state_step_on(copy, VERB_KILL, &p, 1);
+	return copy;
+}
+
+bool lookahead_runs_on_one_replica(struct engine *e, uint32_t shard)
+{
+	const uint32_t n = shard_size(engine_model(e), shard);
+	CLEANUP(free_pointer) uint8_t *failures = xcalloc(n, 1);
+
+	memset(failures + 1, GONE_DOWN, n - 1);
+	const struct outcome alone = outcome_after(e, evaluate_healthy(e, shard), failures,
+	                                           LIMITS_AS_BEFORE);
+
+	return !(shard_flags_of(&alone) & SHARD_NO_WRITES);
 }

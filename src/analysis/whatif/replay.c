@@ -9,7 +9,7 @@
 
 /* ---- what the steps do to each domain ---- */
 
-static void mark_place(const struct model *m, place_id p, uint8_t change, uint8_t *changes)
+static void mark_replayed_place(const struct model *m, place_id p, uint8_t change, uint8_t *changes)
 {
 	if (p < m->ndomains) {
 		for (domain_id d = p; d < m->domains[p].end; d++)
@@ -19,7 +19,7 @@ static void mark_place(const struct model *m, place_id p, uint8_t change, uint8_
 	const struct shared *shared = &m->shared[p - m->ndomains];
 
 	for (uint32_t i = 0; !shared->apart && i < shared->nmembers; i++)
-		mark_place(m, shared->members[i], change, changes);
+		mark_replayed_place(m, shared->members[i], change, changes);
 }
 
 /* Takes the step, and fills in its changes. */
@@ -33,7 +33,7 @@ static void record_changes(struct shard_replay *r)
 
 	ARRAY_EACH(a, step->actions, step->nactions)
 		if (by_verb[a->verb])
-			mark_place(m, a->place, by_verb[a->verb], changes);
+			mark_replayed_place(m, a->place, by_verb[a->verb], changes);
 	for (domain_id d = 0; d < m->ndomains; d++)
 		if (state_gone(r->state, d))
 			changes[d] = (changes[d] & DOMAIN_WIPED) | DOMAIN_RETURNS;
@@ -96,7 +96,7 @@ void replay_restart(struct shard_replay *r, uint32_t shard)
 		state_undo(r->state);
 	r->shard = shard;
 	if (r->keeps_members)
-		state_follow_shard(r->state, shard);
+		state_follow_shards(r->state, &shard, 1);
 }
 
 void replay_advance(struct shard_replay *r)

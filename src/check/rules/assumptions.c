@@ -42,14 +42,6 @@ static uint32_t service_number(const struct check *c)
 	return (uint32_t)(c->sv - c->m->services);
 }
 
-const struct unknown *first_missing_need(const struct model *m, uint32_t service)
-{
-	UNKNOWNS_EACH(u, m, service)
-	if (u->interpretation == INTERPRET_SERVICE && !u->is_of_exports)
-		return u;
-	return NULL;
-}
-
 /* Reports the first one. What it needs itself can be missing, too, but is only known then. */
 void evaluate_missing_needs(const struct check *c)
 {

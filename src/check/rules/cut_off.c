@@ -14,7 +14,11 @@ static void report_cut_off(const struct check *c, const struct survive_requireme
 	sb_add_phrase(&w.why, c->m, "if {place %u} fails, {name %u} keeps running, but is cut off",
 	              network, c->sv->name);
 	sb_add(&w.further_why, "the file doesn't say where its clients are");
-	sb_add_phrase(&w.hint, c->m, "let replicas outside {place %u} take over", network);
+	sb_add_phrase(
+		&w.hint, c->m,
+		"let replicas outside {place %u} take over; if its clients are inside, add '--assume {name %u}" UNKNOWN_CUT_OFF
+		"'",
+		network, c->sv->name);
 	if (!place_partner(c->m, network))
 		sb_add_phrase(&w.alternative, c->m,
 		              "if {place %u} has a redundant partner, name it in 'paired_with'", network);

@@ -332,52 +332,6 @@ struct forecast_total forecast_total_if_marked(const struct state *s, place_id p
 
 /* ---- single shards ---- */
 
-/* Kills a place in a copy of the state, for one that does more than take its members down. */
-static transition_id transition_in_trial(const struct state *s, uint32_t shard, place_id p)
-{
-	struct forecast_jobs *jobs = forecast_jobs_of(s);
-	struct forecast_job job = {0};
-
-	begin_trial_step(s, jobs, &job, p, MARK_KILLED);
-	move_affected_shards(job.shadow, NULL);
-	state_end(job.shadow, NULL);
-	transition_id then = job.shadow->at[shard];
-	state_undo(job.shadow);
-	state_free(jobs->spare);
-	jobs->spare = job.shadow;
-	return then;
-}
-
-transition_id evaluate_if_killed(const struct state *s, uint32_t shard, place_id p)
-{
-	struct step_input input;
-
-	if (place_is_apart(s->model, p) || place_partner(s->model, p))
-		return transition_in_trial(s, shard, p);
-	struct assumed_mark failure = assume_mark(s, p, MARK_KILLED);
-	input = state_input(s, state_service_of(s, shard), shard,
-	                    (struct input_assumptions){.assumed = &failure, .needs = ALL_NEEDS});
-	transition_id then = transition_after(s->engine, s->at[shard], input);
-	assumed_mark_release(&failure);
-	return then;
-}
-
-shard_flags shard_flags_if_killed(const struct state *s, uint32_t shard, place_id p,
-                                  struct outcome *ret_then)
-{
-	struct engine *e = s->engine;
-	const struct service *sv = &s->model->services[state_service_of(s, shard)];
-	const struct outcome now = *state_outcome(s, shard);
-	const struct outcome idle = *transition_outcome(e, transition_steady(e, s->at[shard]));
-
-	*ret_then = *transition_outcome(e, evaluate_if_killed(s, shard, p));
-	shard_flags added = shard_flags_between(&now, &idle, ret_then, service_accepted_pause(sv));
-
-	if (added & STOP_FLAGS) /* a read-only shard that loses its reads is down */
-		added |= shard_flags_of(ret_then) & STOP_FLAGS;
-	return added;
-}
-
 struct outcome state_outcome_if_accepted(const struct state *s, uint32_t shard)
 {
 	struct step_input input = state_input(s, state_service_of(s, shard), shard, no_assumptions);

@@ -55,6 +55,16 @@ static void visit_shard(struct state *s, uint32_t shard)
 	schedule_service(s, service);
 }
 
+static void visit_chosen_shards(struct state *s, const struct service *sv)
+{
+	const uint32_t *chosen = s->chosen_shards.at;
+	const size_t n = s->chosen_shards.len;
+
+	for (size_t i = bisect_first_from(chosen, n, sizeof(*chosen), sv->first_shard);
+	     i < n && chosen[i] < sv->first_shard + sv->nshards; i++)
+		visit_shard(s, chosen[i]);
+}
+
 void visit_all_shards(struct state *s, uint32_t service)
 {
 	const struct service *sv = &s->model->services[service];
@@ -62,8 +72,8 @@ void visit_all_shards(struct state *s, uint32_t service)
 
 	if (!is_followed(s, service))
 		return;
-	if (has_followed_shard(s, service)) {
-		visit_shard(s, s->followed_shard);
+	if (is_partly_followed(s, service)) {
+		visit_chosen_shards(s, sv);
 		return;
 	}
 	for (uint32_t shard = sv->first_shard, end = shard + sv->nshards; shard < end;
@@ -191,7 +201,7 @@ void find_affected_shards(struct state *s, struct step_record *r)
 	p->moving = p->starting = p->members_changed = false;
 	p->transition_cache = (struct transition_cache){0};
 	list_stops(s, &r->step);
-	if (r->segments_changed || (s->follows_shard && s->followed.len == 1) ||
+	if (r->segments_changed || (s->chosen_shards.len == 1 && s->followed.len == 1) ||
 	    is_pass_cheaper(s, entries_on(s, s->changed.at, s->changed.len) +
 	                           entries_on(s, s->eventful.at, s->eventful.len))) {
 		visit_all_services(s);

@@ -180,12 +180,21 @@ static void follow_service(struct state *s, uint32_t service)
 	vec_push(&s->followed, service);
 }
 
+static void forget_chosen_shards(struct state *s)
+{
+	VEC_EACH(shard, &s->chosen_shards) {
+		s->is_chosen[*shard / 64] = 0;
+		s->is_partly_followed[state_service_of(s, *shard)] = false;
+	}
+	vec_clear(&s->chosen_shards);
+}
+
 void state_follow(struct state *s, const uint32_t *services, size_t n)
 {
 	VEC_EACH(service, &s->followed)
 		s->is_followed[*service] = false;
 	vec_clear(&s->followed);
-	s->follows_shard = false;
+	forget_chosen_shards(s);
 	if (n && !s->is_followed)
 		s->is_followed = xcalloc(s->model->nservices, sizeof(*s->is_followed));
 	ARRAY_EACH(service, services, n)
@@ -199,13 +208,30 @@ void state_follow(struct state *s, const uint32_t *services, size_t n)
 	state_changed(s);
 }
 
-void state_follow_shard(struct state *s, uint32_t shard)
+void state_follow_shards(struct state *s, const uint32_t *shards, size_t n)
 {
-	const uint32_t service = state_service_of(s, shard);
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
-	state_follow(s, &service, 1);
-	s->follows_shard = s->engine->needs.cycle_of[service] == NO_CYCLE;
-	s->followed_shard = shard;
+	ARRAY_EACH(shard, shards, n)
+		if (!services.len || services.at[services.len - 1] != state_service_of(s, *shard))
+			vec_push(&services, state_service_of(s, *shard));
+	state_follow(s, services.at, services.len);
+	if (!s->is_chosen) {
+		s->is_chosen = xcalloc(s->model->nshards / 64 + 1, sizeof(*s->is_chosen));
+		s->is_partly_followed = xcalloc(s->model->nservices + 1ul, sizeof(*s->is_partly_followed));
+	}
+	ARRAY_EACH(shard, shards, n) {
+		vec_push(&s->chosen_shards, *shard);
+		s->is_chosen[*shard / 64] |= (uint64_t)1 << *shard % 64;
+	}
+	VEC_EACH(service, &services)
+		s->is_partly_followed[*service] = true;
+	VEC_EACH(service, &s->followed) { /* any shard of a dependency can matter */
+		const struct service *sv = &s->model->services[*service];
+
+		ARRAY_EACH(need, sv->needs, sv->nneeds)
+			s->is_partly_followed[need->service] = false;
+	}
 }
 
 const uint32_t *state_followed(const struct state *s, size_t *ret_n)
@@ -262,11 +288,13 @@ void state_free(struct state *s)
 	repairs_release(s->repairs);
 	state_changed(s); /* frees the caches */
 	population_release(&s->population);
-	free_all(s->history.at, s->followed.at, s->is_followed, s->unsettled_at_start.at, s->changed.at,
-	         s->touched.at, s->affected.at, s->mark, s->gone_by_marks, s->gone, s->counts,
-	         s->events, s->eventful.at, s->at, s->cuts.at, s->slow.at, s->all_cuts.at,
-	         s->availability_counts, s->service_availability, s->limits,
-	         s->shard_scratch->unreachable.at, s->down_at_cut.at, s->shard_scratch, s);
+	free_all(s->followed.at, s->is_followed, s->chosen_shards.at, s->is_chosen,
+	         s->is_partly_followed);
+	free_all(s->history.at, s->unsettled_at_start.at, s->changed.at, s->touched.at, s->affected.at,
+	         s->mark, s->gone_by_marks, s->gone, s->counts, s->events, s->eventful.at, s->at,
+	         s->cuts.at, s->slow.at, s->all_cuts.at, s->availability_counts,
+	         s->service_availability, s->limits, s->shard_scratch->unreachable.at,
+	         s->down_at_cut.at, s->shard_scratch, s);
 }
 
 const struct cut *state_cuts(const struct state *s, size_t *ret_n)

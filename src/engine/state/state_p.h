@@ -192,8 +192,9 @@ struct state {
 	struct propagation *propagation; /* the remaining work of the current step */
 	VEC(uint32_t) followed; /* services whose shards move; empty for all: see state_follow() */
 	bool *is_followed;      /* [nservices] the same as flags; NULL before the first list */
-	bool follows_shard;     /* of the first followed service, only `followed_shard` moves */
-	uint32_t followed_shard;
+	VEC(uint32_t) chosen_shards; /* see state_follow_shards() */
+	uint64_t *is_chosen;         /* the same as a bitmap; NULL before the first list */
+	bool *is_partly_followed;    /* [nservices] only its chosen shards move */
 	bool uses_stand_ins;    /* see state_use_stand_ins() */
 	size_t real_steps; /* with stand-ins: the number of steps before the first that used them */
 
@@ -231,14 +232,16 @@ static inline bool is_followed(const struct state *s, uint32_t service)
 }
 
 /* Returns whether state_follow_shard() has chosen one shard of this service. */
-static inline bool has_followed_shard(const struct state *s, uint32_t service)
+static inline bool is_partly_followed(const struct state *s, uint32_t service)
 {
-	return s->follows_shard && s->followed.at[0] == service;
+	return s->chosen_shards.len && s->is_partly_followed[service];
 }
 
 static inline bool is_followed_shard(const struct state *s, uint32_t service, uint32_t shard)
 {
-	return has_followed_shard(s, service) ? shard == s->followed_shard : is_followed(s, service);
+	if (is_partly_followed(s, service))
+		return s->is_chosen[shard / 64] >> shard % 64 & 1;
+	return is_followed(s, service);
 }
 
 /* Returns a new healthy state. Evaluates the services in the order of their dependencies. */

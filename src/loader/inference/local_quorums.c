@@ -5,6 +5,8 @@
  */
 #include "loader/inference/inference_p.h"
 
+#include <string.h>
+
 /* Returns [services], to be freed: those whose instances are needed in their own domain. */
 static bool *find_locally_needed(const struct loader *l)
 {
@@ -46,6 +48,19 @@ static struct need implied_by(const struct loader *l, const struct need *need, b
 	return implied;
 }
 
+/* Returns whether an instance elsewhere may not be enough: it is a standby, or several must run. */
+static bool counts_its_writers(const struct loader *l, const struct service *s)
+{
+	if (s->sem.min_fragments || !s->nshards)
+		return false;
+	const struct listed_members listed = listed_members_of(&l->builder, s->first_shard);
+
+	ARRAY_EACH(term, s->sem.quorums.write.terms, s->sem.quorums.write.nterms)
+		if (term_votes(term, listed.n) > 1)
+			return true;
+	return memchr(listed.roles, ROLE_STANDBY, listed.n);
+}
+
 static void add_implied_needs(struct loader *l, struct service *s, bool must_write)
 {
 	CLEANUP(vec_release) VEC(struct need) all = {0};
@@ -71,5 +86,7 @@ void tie_instances_to_local_quorums(struct loader *l)
 	CLEANUP(free_pointer) bool *is_needed_locally = find_locally_needed(l);
 
 	for (uint32_t service = 0; service < l->services.len; service++)
-		add_implied_needs(l, &l->services.at[service], is_needed_locally[service]);
+		add_implied_needs(
+			l, &l->services.at[service],
+			is_needed_locally[service] || counts_its_writers(l, &l->services.at[service]));
 }

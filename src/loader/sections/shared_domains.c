@@ -12,6 +12,7 @@
 #include "loader/sections/shared_domains_p.h"
 #include "loader/values_p.h"
 #include "model/names.h"
+#include "model/supplies.h"
 
 struct shared_text {
 	struct scalar kind, effect, paired_with;
@@ -44,16 +45,18 @@ static void add_shared(struct loader *l, struct table *seen, const struct shared
 		return;
 	}
 	table_add(seen, id, (uint32_t)l->shared.len);
-	vec_push(&l->shared, (struct shared_draft){
-							 {.name = id,
-	                          .kind = kind,
-	                          .apart = apart,
-	                          .attributes = text->attributes,
-	                          .pos = entry->pos},
-							 text->members,
-							 l->events,
-							 text->paired_with,
-						 });
+	vec_push(&l->shared,
+	         (struct shared_draft){
+				 {.name = id,
+	              .kind = kind,
+	              .apart = apart,
+	              .may_be_apart = !text->effect.text && kind_name && kind_is_network(kind_name),
+	              .attributes = text->attributes,
+	              .pos = entry->pos},
+				 text->members,
+				 l->events,
+				 text->paired_with,
+			 });
 }
 
 static void read_one_shared(struct loader *l, struct table *seen, const struct entry *entry)
@@ -62,8 +65,8 @@ static void read_one_shared(struct loader *l, struct table *seen, const struct e
 	struct range range;
 
 	record_read(l, &shared_record, &text, NULL);
-	/* With 'effect: apart', a failure isolates the members. Without it, they fail too. */
-	static const char *const effects[] = {"apart", NULL};
+	/* With 'effect: apart', a failure isolates the members. By default, they go down with it. */
+	static const char *const effects[] = {"apart", "down", NULL};
 	bool apart = text.effect.text &&
 	             parse_word(l, UNKNOWN_WORD, "effect of a shared domain", text.effect, effects) == 0;
 	if (!parse_range_name(l, &range, entry->name, entry->len, entry->pos) ||

@@ -238,6 +238,8 @@ void can_json(FILE *out, struct can_parts *c)
 		         data_names[a->risk.data], a->risk.affected);
 	if (a->allowed)
 		json_places(&j, "keep_up", m, a->risk.keep_up.at, (uint32_t)a->risk.keep_up.len);
+	if (a->risk.is_incomplete)
+		json_bool(&j, "keep_up_incomplete", true);
 	json_members(&j, c);
 	json_drain(&j, c);
 	json_caveats(&j, &c->caveats);

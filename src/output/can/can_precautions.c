@@ -19,6 +19,9 @@ static void add_keep_up(struct can_parts *c)
 	if (all->len)
 		document_line(&c->form, LABEL_KEEP_UP, "%s",
 		              document_list(&c->form, all->at, all->len, most, sb_add_place));
+	if (c->result->risk.is_incomplete)
+		document_line(&c->form, LABEL_NOT_CHECKED,
+		              "what else must stay up; allow more time with --budget");
 }
 
 /* Any quorum without a spare may lose recent writes. It is news if it has the last current copy. */

@@ -11,6 +11,7 @@
 #include "output/export_status.h"
 #include "output/log/log_report.h"
 #include "output/plan_notice.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
@@ -47,15 +48,36 @@ static void add_point(struct strbuf *sb, const struct model *m, const struct sin
 	sb_add(sb, point->needs_other_roles ? " (with the worst choice of roles)\n" : "\n");
 }
 
+static bool has_stopped_service(struct analysis *a)
+{
+	for (uint32_t service = 0; service < engine_model(analysis_engine(a))->nservices; service++)
+		CLASSES_EACH(class, a, service)
+			if (!placement_class_holds(analysis_placement_class(a, class), TARGET_WRITES))
+				return true;
+	return false;
+}
+
+/* Adds the sentence for a file in which no single failure is known to stop a service. */
+static void add_lack_of_points(struct strbuf *sb, struct analysis *a, bool is_complete)
+{
+	CLEANUP(document_release) struct document doc = {.model = engine_model(analysis_engine(a))};
+	CLEANUP(vec_release) caveat_list caveats = {0};
+
+	is_complete &= list_caveats(a, (struct caveat_filter){ALL_CAVEATS, NULL, NO_SERVICE}, &caveats);
+	if (caveats.len)
+		sb_addf(sb, "Risk: %s.\n", document_caveat(&doc, caveats.at));
+	else if (has_stopped_service(a))
+		sb_add(sb, "A service is down before anything else fails.\n");
+	else if (is_complete)
+		sb_add(sb, "No single failure stops a service.\n");
+	else
+		sb_add(sb, "No tested failure stops a service.\n");
+}
+
 static void add_points(struct strbuf *sb, const struct model *m, const struct single_points *points)
 {
 	size_t shown = points->all.len <= POINTS_SHOWN + 1 ? points->all.len : POINTS_SHOWN;
 
-	if (!shown) {
-		sb_add(sb, points->incomplete ? "No single failure stops the tested shards.\n" :
-		                                "No single failure stops a service.\n");
-		return;
-	}
 	sb_add(sb, "Single points of failure:\n");
 	ARRAY_EACH(point, points->all.at, shown)
 		add_point(sb, m, point);
@@ -100,7 +122,10 @@ static void no_requirements_text(FILE *out, const struct checked_file *file, boo
 
 	single_points_find(file->analysis, MAX_SHARDS, &points);
 	sb_add_phrase(&text, NULL, "{file %s}: no requirements are set. ", file->source->name);
-	add_points(&text, m, &points);
+	if (points.all.len)
+		add_points(&text, m, &points);
+	else
+		add_lack_of_points(&text, file->analysis, !points.incomplete);
 	const uint8_t level = level_to_require(m, &points);
 
 	if (with_help && !file->imported && level && !may_all_stop(m))

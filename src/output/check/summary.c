@@ -4,6 +4,7 @@
 #include "model/advice.h"
 #include "model/service.h"
 #include "output/check/summary_p.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/loss_lines.h"
 #include "output/words/unknown_words.h"
 
@@ -27,7 +28,9 @@ static void search_failures(struct report *r, const struct checked_file *file,
 	level_table_begin(ret, file->analysis, file->results);
 	for (uint32_t service = 0; service < searched; service++)
 		level_table_add_row(ret, service);
-	level_table_mark_unknowns(ret);
+	level_table_add_caveats(ret);
+	if (r->set.verbose && analysis_caveats(file->analysis)->is_incomplete)
+		document_line(&r->state->closing, LABEL_NOT_CHECKED, CAVEATS_NOT_CHECKED);
 	if (searched < all)
 		document_line(&r->state->closing, LABEL_NOT_CHECKED,
 		              "what else can happen to {count %u} more [service|services]; add --verbose",

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/survive/survive.h"
+#include "analysis/whatif/failure_caveats.h"
 #include "base/prose.h"
 #include "base/shell_words.h"
 #include "base/text.h"
@@ -54,7 +55,7 @@ struct tolerance_table {
 	struct arena arena;
 	VEC(struct tolerance_line) lines;
 	struct table by_cells;
-	bool has_split_cell, has_all, has_untested, has_broken, is_undecided;
+	bool has_split_cell, has_all, has_untested, has_broken, is_undecided, has_doubt;
 };
 
 /*
@@ -116,7 +117,12 @@ static void add_service(struct tolerance_table *table, const struct model *m, st
 	for (uint32_t level = 1; level <= m->nlevels; level++) {
 		if (level_is_unused(m, level))
 			continue;
-		vec_push(&cells, TEXT(&table->arena, add_cell, table, sv, &t, level));
+		const char *cell = TEXT(&table->arena, add_cell, table, sv, &t, level);
+		const bool is_in_doubt = t.at[TARGET_WRITES][level] > 0 &&
+		                         caveat_at_level(a, service, (uint8_t)level, CAVEAT_DOUBT);
+
+		table->has_doubt |= is_in_doubt;
+		vec_push(&cells, is_in_doubt ? arena_printf(&table->arena, "%s?", cell) : cell);
 	}
 	struct tolerance_line *line = line_for(table, &cells, m->nservices > OWN_LINES);
 	if (line->nservices < NAMES_OF_LINE)
@@ -155,6 +161,8 @@ static void print_legend(FILE *out, const struct analysis *a, const struct toler
 		fputs("  (-: not tested, because failures at that level can't affect the service)\n", out);
 	if (table->has_broken)
 		fprintf(out, "  (broken: not met even %s)\n", analysis_start_words(a));
+	if (table->has_doubt)
+		fputs("  (?: may be lower, because the result of one failure is in doubt)\n", out);
 	if (table->is_undecided)
 		fputs("  (+: may be higher, because there are too many combinations to check)\n", out);
 }
@@ -203,6 +211,22 @@ static void json_limits_by_failure(struct json *j, const struct service *sv, boo
 	json_close(j);
 }
 
+static void json_levels_in_doubt(struct json *j, const struct model *m, struct analysis *a,
+                                 uint32_t service)
+{
+	CLEANUP(vec_release) word_list levels = {0};
+
+	for (uint8_t level = 1; level <= m->nlevels; level++)
+		if (caveat_at_level(a, service, level, CAVEAT_DOUBT))
+			vec_push(&levels, level_label(m, level));
+	if (!levels.len)
+		return;
+	json_open_array(j, "tolerance_in_doubt");
+	VEC_EACH(level, &levels)
+		json_text(j, NULL, *level);
+	json_close(j);
+}
+
 void tolerances_json(struct json *j, const char *key, const struct model *m, struct analysis *a)
 {
 	json_open_array(j, key);
@@ -219,6 +243,7 @@ void tolerances_json(struct json *j, const char *key, const struct model *m, str
 			json_close(j);
 		}
 		json_close(j);
+		json_levels_in_doubt(j, m, a, i);
 		json_limits_by_failure(j, &m->services[i], true);
 		json_limits_by_failure(j, &m->services[i], false);
 		json_close(j);

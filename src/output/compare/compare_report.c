@@ -10,8 +10,23 @@
 #include "output/words/phrases.h"
 
 enum {
-	COL_FILE, COL_LEVEL, COL_SERVICE, COL_REPLICAS, COL_DOMAINS, COL_WRITES, COL_READS, COL_DATA,
-	COL_RPO, COL_RTO, COL_WRITE_TIME, COL_READ_TIME, COL_TRAFFIC, COL_PRICE, COL_UNDECIDED,
+	COL_FILE,
+	COL_LEVEL,
+	COL_SERVICE,
+	COL_REPLICAS,
+	COL_DOMAINS,
+	COL_WRITES,
+	COL_READS,
+	COL_DATA,
+	COL_RPO,
+	COL_RTO,
+	COL_WRITE_TIME,
+	COL_READ_TIME,
+	COL_TRAFFIC,
+	COL_PRICE,
+	COL_UNDECIDED,
+	COL_IN_DOUBT,
+	COL_OVERLOADED,
 };
 static const struct report_column columns[] = {
 	[COL_FILE] = {.key = "file", .outer = true},
@@ -29,6 +44,8 @@ static const struct report_column columns[] = {
 	[COL_TRAFFIC] = {.key = "bytes_per_s"},
 	[COL_PRICE] = {.key = "price_month"},
 	[COL_UNDECIDED] = {.key = "undecided"},
+	[COL_IN_DOUBT] = {.key = "in_doubt"},
+	[COL_OVERLOADED] = {.key = "overloaded"},
 };
 
 static void set_tolerance(struct value *v, int32_t tolerance)
@@ -64,6 +81,8 @@ static void add_profile_rows(struct rows_out *out, const struct file_profiles *c
 		if (known && c->priced)
 			value_known_real(&row[COL_PRICE], p->traffic.price_month);
 		value_flag(&row[COL_UNDECIDED], p->undecided);
+		value_flag(&row[COL_IN_DOUBT], p->is_in_doubt);
+		value_flag(&row[COL_OVERLOADED], p->is_overloaded);
 	}
 }
 

@@ -5,6 +5,7 @@
 #include "model/shown_services.h"
 #include "output/design_text_p.h"
 #include "output/document/document_columns.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/rough_time.h"
 #include "output/words/unknown_lines.h"
 
@@ -48,6 +49,8 @@ static void add_tolerance_cell(struct document *doc, const struct profile *p, en
 		document_cell(doc, TONE_PLAIN, "all");
 	else if (n == TOLERANCE_NOT_EVEN_HEALTHY)
 		document_cell(doc, TONE_BAD, "broken");
+	else if (n && p->is_in_doubt)
+		document_cell(doc, TONE_WARNING, "%s?", count_level(doc, (uint32_t)n, level));
 	else if (n)
 		document_cell(doc, TONE_PLAIN, "%s", count_level(doc, (uint32_t)n, level));
 	else
@@ -261,7 +264,7 @@ static void add_latency_origins(struct document *doc, const struct file_profiles
 /* External services are in no domain, so they don't count. */
 static void add_compare_headline(struct document *doc, const struct file_profiles *c)
 {
-	CLEANUP(vec_release) named_ids undecided = {0};
+	CLEANUP(vec_release) named_ids undecided = {0}, doubted = {0}, overloaded = {0};
 	uint32_t all = 0, surviving = 0;
 
 	for (uint32_t s = 0; s < c->model->nservices; s++) {
@@ -271,6 +274,10 @@ static void add_compare_headline(struct document *doc, const struct file_profile
 		surviving += c->all[s].tolerance[TARGET_WRITES] > 0;
 		if (c->all[s].undecided)
 			vec_push(&undecided, s);
+		if (c->all[s].tolerance[TARGET_WRITES] > 0 && c->all[s].is_in_doubt)
+			vec_push(&doubted, s);
+		if (c->all[s].is_overloaded)
+			vec_push(&overloaded, s);
 	}
 	if (undecided.len)
 		document_line(doc, LABEL_NOT_CHECKED, "some failures of %s: search limit reached",
@@ -281,13 +288,36 @@ static void add_compare_headline(struct document *doc, const struct file_profile
 	else if (!surviving)
 		document_headline(doc, NULL, TONE_PLAIN,
 		                  "None of your services survives every {kind %u} failure.", c->level);
+	else if (surviving == all && doubted.len)
+		document_headline(doc, "unknown", TONE_WARNING,
+		                  "can't tell whether %s can survive every {kind %u} failure.",
+		                  design_service_names(doc, &doubted), c->level);
+	else if (surviving == all && overloaded.len)
+		document_headline(doc, "overload", TONE_WARNING,
+		                  "the failure of one {kind %u} can overload %s.", c->level,
+		                  design_service_names(doc, &overloaded));
 	else if (surviving == all)
 		document_headline(doc, NULL, TONE_PLAIN,
 		                  "Every service survives the failure of any one {kind %u}.", c->level);
 	else
 		document_headline(doc, NULL, TONE_PLAIN,
-		                  "%u of your %u services can survive the failure of any one {kind %u}.",
-		                  surviving, all, c->level);
+		                  "%s%u of your %u services can survive the failure of any one {kind %u}.",
+		                  doubted.len ? "At most " : "", surviving, all, c->level);
+}
+
+static void add_caveats_of_level(struct document *doc, const struct file_profiles *c)
+{
+	struct level_set levels = {{false}};
+	const struct caveat_filter only = {ALL_CAVEATS, &levels, NO_SERVICE};
+	CLEANUP(vec_release) caveat_list caveats = {0};
+	CLEANUP(vec_release) unknown_list named = {0};
+
+	levels.has[level_index(c->level)] = true;
+	document_add_caveats(doc, c->analysis, only);
+	list_caveats(c->analysis, only, &caveats);
+	VEC_EACH(caveat, &caveats)
+		vec_push(&named, caveat->unknown);
+	document_add_other_guesses(doc, NULL, &named);
 }
 
 static void add_next_level(struct document *doc, uint8_t level)
@@ -330,7 +360,7 @@ void print_compare_text(FILE *out, const struct file_profiles *c, struct text_lo
 	document_line(&doc, LABEL_TERMS, "latency is what replication adds to a write");
 	add_next_level(&doc, c->level);
 	add_external_services(&doc);
-	document_add_guesses(&doc);
+	add_caveats_of_level(&doc, c);
 	add_latency_origins(&doc, c, services, shown);
 	if (c->priced && model_sets_traffic(c->model))
 		document_line(&doc, LABEL_SOURCE,

@@ -168,6 +168,7 @@ static void json_doubts_of_cuts(struct json *j, struct analysis *a, const struct
 	find_uncertain_failures(a, &r->levels, r->max, &uncertain);
 	j->model = engine_model(analysis_engine(a));
 	json_uncertain_failures(j, &uncertain);
+	json_failure_caveats(j, a, cuts_caveat_filter(r));
 }
 
 void cuts_print(FILE *out, enum format format, struct analysis *a, const struct cuts_report *r)

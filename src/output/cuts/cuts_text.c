@@ -4,6 +4,7 @@
 #include "output/cuts/cut_tally_p.h"
 #include "output/design_text_p.h"
 #include "output/document/document_columns.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/role_lines.h"
 #include "output/words/uncertain_failure_lines.h"
 #include "output/words/unit_words.h"
@@ -296,7 +297,8 @@ static const char *name_weakest(struct document *doc, const service_cuts_list *a
 
 static void add_cuts_headline(struct document *doc, const struct cuts_report *r,
                               const service_cuts_list *all,
-                              const struct uncertain_failures *uncertain)
+                              const struct uncertain_failures *uncertain,
+                              const caveat_list *cut_off)
 {
 	const uint32_t fewest = all->len ? fewest_failures(all->at) : UINT32_MAX;
 	const char *effect = effects[r->target];
@@ -314,6 +316,8 @@ static void add_cuts_headline(struct document *doc, const struct cuts_report *r,
 	else if (broken)
 		document_headline(doc, "already broken", TONE_BAD, "it takes no failure to %s in %s.",
 		                  effect, TEXT(&doc->arena, sb_add_shards, doc->model, broken));
+	else if (cut_off->len)
+		document_headline(doc, "cut off", TONE_WARNING, "%s.", document_caveat(doc, cut_off->at));
 	else if (!complete || (uncertain->all.len && uncertain->all.at->size == 1))
 		document_headline(doc, "unknown", TONE_WARNING, "can't tell whether one failure can %s.",
 		                  effect);
@@ -376,9 +380,11 @@ void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_rep
 	cut_finder_free(finder);
 	vec_sort(&all, weakest_first);
 	CLEANUP(vec_release) struct uncertain_failures uncertain = {.only = cuts_harm_filter(r)};
+	CLEANUP(vec_release) caveat_list cut_off = {0};
 
 	find_uncertain_failures(analysis, &r->levels, r->max, &uncertain);
-	add_cuts_headline(&doc, r, &all, &uncertain);
+	list_caveats(analysis, cuts_caveat_filter(r), &cut_off);
+	add_cuts_headline(&doc, r, &all, &uncertain, &cut_off);
 	add_cuts_table(&doc, analysis, r, &all);
 	add_cuts_lines(&doc, r, &all);
 	CLEANUP(vec_release) struct printed_failures printed = printed_failures_of(analysis);
@@ -386,6 +392,7 @@ void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_rep
 	VEC_EACH(c, &all)
 		if (c->top.len)
 			printed_failures_add(&printed, VERB_KILL, c->top.at->set.domains, c->top.at->set.size);
+	document_add_caveats(&doc, analysis, cuts_caveat_filter(r));
 	document_add_uncertain_failures(&doc, &uncertain, &printed.assumptions);
 	document_add_worse_roles(&doc, analysis, r->max);
 	document_print(out, &doc, r->look);

@@ -175,7 +175,7 @@ static void add_point_row(struct document *doc, const struct point *p)
 }
 
 static void describe_points(struct document *doc, const struct cuts_report *r,
-                            const struct points *all, bool is_in_doubt)
+                            const struct points *all, bool is_in_doubt, const caveat_list *cut_off)
 {
 	const size_t shown = document_limit(doc, all->n, POINTS_SHOWN);
 
@@ -190,6 +190,8 @@ static void describe_points(struct document *doc, const struct cuts_report *r,
 			doc, document_text(doc, "{count %zu} [single point|single points] of failure", all->n),
 			TONE_BAD, "the failure of {domain %u} harms {count %zu} [service|services].",
 			all->of->place, all->of->any.len);
+	else if (cut_off->len)
+		document_headline(doc, "cut off", TONE_WARNING, "%s.", document_caveat(doc, cut_off->at));
 	else if (all->is_incomplete || is_in_doubt)
 		document_headline(doc, "unknown", TONE_WARNING,
 		                  "can't tell whether one failure does harm.");
@@ -273,9 +275,11 @@ void print_single_points(FILE *out, enum format format, struct analysis *analysi
 		return;
 	}
 	CLEANUP(vec_release) struct uncertain_failures uncertain = {.only = cuts_harm_filter(r)};
+	CLEANUP(vec_release) caveat_list cut_off = {0};
 
 	find_uncertain_failures(analysis, &r->levels, 1, &uncertain);
-	describe_points(&doc, r, &all, uncertain.all.len);
+	list_caveats(analysis, cuts_caveat_filter(r), &cut_off);
+	describe_points(&doc, r, &all, uncertain.all.len, &cut_off);
 	add_point_reasons(&doc, analysis, r, &all);
 	add_external_services(&doc);
 	document_add_worse_roles(&doc, analysis, 1);
@@ -283,6 +287,7 @@ void print_single_points(FILE *out, enum format format, struct analysis *analysi
 
 	ARRAY_EACH(p, all.of, document_limit(&doc, all.n, POINTS_SHOWN))
 		printed_failures_add(&printed, VERB_KILL, &p->place, 1);
+	document_add_caveats(&doc, analysis, cuts_caveat_filter(r));
 	document_add_uncertain_failures(&doc, &uncertain, &printed.assumptions);
 	document_print(out, &doc, r->look);
 }

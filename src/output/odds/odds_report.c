@@ -7,6 +7,7 @@
 #include "output/design_text_p.h"
 #include "output/odds/odds_report.h"
 #include "output/output_p.h"
+#include "output/unknowns_json_p.h"
 
 enum { IMPORTANCE_DOMAIN, IMPORTANCE_DOWN, IMPORTANCE_BIRNBAUM, IMPORTANCE_SHARE };
 static const struct report_column importance_columns[] = {
@@ -178,6 +179,17 @@ static void odds_rows(FILE *out, struct json *j, struct analysis *a, const struc
 	odds_free(o);
 }
 
+static void json_odds_basis(struct json *j, struct analysis *a)
+{
+	const struct model *m = engine_model(analysis_engine(a));
+	CLEANUP(vec_release) unknown_list doubts = {0};
+
+	unknowns_list_about_failures(m, &doubts);
+	if (doubts.len)
+		json_unknowns(j, m, &doubts);
+	json_failure_caveats(j, a, CAVEATS_OF_ODDS);
+}
+
 void odds_print(FILE *out, enum format format, struct analysis *a, const struct odds_report *r)
 {
 	if (format == FORMAT_TEXT) {
@@ -189,6 +201,7 @@ void odds_print(FILE *out, enum format format, struct analysis *a, const struct 
 
 		json_bool(&j, "has_rates", model_has_failure_rates(engine_model(analysis_engine(a))));
 		odds_rows(out, &j, a, r);
+		json_odds_basis(&j, a);
 		json_stopped_early(&j, a);
 		json_end(&j);
 	}

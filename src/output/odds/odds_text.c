@@ -9,6 +9,7 @@
 #include "output/design_text_p.h"
 #include "output/document/document_columns.h"
 #include "output/odds/odds_reasons_p.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/unit_words.h"
 #include "output/words/unknown_lines.h"
 
@@ -222,7 +223,9 @@ static void add_odds_headline(struct document *doc, const struct odds_facts *f)
 	const char *name = design_service_name(doc, d->service);
 
 	if (d->most <= 0 && !lacks_failovers(f, d))
-		document_headline(doc, NULL, TONE_PLAIN, "No domain with a failure rate affects %s.",
+		document_headline(doc, NULL, TONE_PLAIN,
+		                  f->target == TARGET_DATA ? "No domain with a failure rate affects %s." :
+		                                             "No domain with a failure rate stops %s.",
 		                  target_names[f->target]);
 	else if (f->target == TARGET_DATA)
 		document_headline(doc, "data at risk", TONE_STRONG, "%s a year for %s.", time, name);
@@ -354,7 +357,7 @@ static void add_places_without_rates(struct document *doc)
 	for (place_id p = ROOT + 1; p < m->ndomains + m->nshared; p++)
 		if (place_down_probability(m, p) > 0 || place_attributes(m, p).down >= 0)
 			rated.has[level_index(place_level(m, p))] = true;
-		else if (!place_is_external(m, p))
+		else if (!place_is_external(m, p) && !place_is_hidden(m, p))
 			vec_push(&places, p);
 	add_skipped_levels(doc, &rated);
 	VEC_KEEP(p, &places, level_set_has(&rated, m, *p));
@@ -419,7 +422,23 @@ static void add_odds_lines(struct document *doc, const struct odds_facts *f)
 		document_line(doc, LABEL_TERMS, "a service is down while it accepts no writes");
 	if (f->target == TARGET_DATA)
 		document_line(doc, LABEL_TERMS, "data at risk is lost if the failed domains never return");
-	document_add_guesses(doc);
+}
+
+/* Adds what the figures leave out. Every combination of failures counts, so every doubt does. */
+static void add_odds_basis(struct document *doc, struct analysis *a)
+{
+	CLEANUP(named_unknown_release) struct named_unknown doubts = {0};
+
+	unknowns_list_about_failures(doc->model, &doubts.about);
+	if (doubts.about.len)
+		document_line(doc, LABEL_UNCERTAIN, "these figures may be too good");
+	document_add_open_unknowns(doc, &doubts, doc->is_verbose ? DETAIL_ALL : DETAIL_DECISIVE);
+	const size_t nlines = doc->lines.len;
+
+	document_add_caveats(doc, a, CAVEATS_OF_ODDS);
+	if (doc->lines.len > nlines)
+		document_line(doc, LABEL_TERMS, "a service that is cut off or overloaded counts as up");
+	document_add_other_guesses(doc, NULL, &doubts.about);
 	document_line(doc, LABEL_ASSUMES, "domains fail independently, and nobody fails over by hand");
 }
 
@@ -449,6 +468,7 @@ void print_odds_text(FILE *out, struct analysis *analysis, const struct odds_rep
 
 		find_odds_facts(analysis, r, &f);
 		add_odds_lines(&doc, &f);
+		add_odds_basis(&doc, analysis);
 		add_odds_headline(&doc, &f);
 		add_downtime_table(&doc, &f);
 		document_print_table(out, &doc, r->look);

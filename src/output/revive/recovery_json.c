@@ -147,8 +147,19 @@ static void list_comebacks(const struct ways_out *ways, bool after_plan, service
 				vec_push(ret, (struct service_advice){v, &way->advice});
 }
 
+static void json_unconfirmed(struct json *j, const unknown_list *all)
+{
+	if (!all->len)
+		return;
+	json_open_array(j, "confirm_first");
+	VEC_EACH(u, all)
+		json_add(j, "{id: %s, text: ?%s, fix: ?%s}", (*u)->id, (*u)->text, (*u)->fix);
+	json_close(j);
+}
+
 void json_hazards(struct json *j, const struct ways_out *ways)
 {
+	json_unconfirmed(j, &ways->unconfirmed);
 	if (!ways->hazards.len)
 		return;
 	j->model = ways->plan.advice.model;

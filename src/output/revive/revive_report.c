@@ -7,6 +7,7 @@
 #include "output/revive/revive_report.h"
 #include "output/revive/revive_text.h"
 #include "output/unknowns_json_p.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/name_words.h"
 #include "output/words/recovery_words.h"
 #include "output/words/unknown_lines.h"
@@ -72,6 +73,9 @@ static void revive_text(FILE *out, const struct revive_report *r)
 	if (is_plan_first || !repeats_revival(r))
 		describe_plan(&plan, r);
 	answer_basis_find(r->state, BASIS_OF_ALL(WHOLE_BASIS), &basis);
+	if (document_add_cut_off_services(&returns, r->state) && has_nothing_to_do(r))
+		document_headline(&returns, "cut off", TONE_WARNING,
+		                  "every service runs, but some can't be reached.");
 	if (basis.doubts.about.len && has_nothing_to_do(r))
 		document_headline(&returns, "unknown", TONE_WARNING,
 		                  "can't tell whether every service runs.");
@@ -85,6 +89,14 @@ static void revive_text(FILE *out, const struct revive_report *r)
 }
 
 /* ---- JSON ---- */
+
+static void json_cut_off_services(struct json *j, const struct state *s)
+{
+	CLEANUP(vec_release) caveat_list all = {0};
+
+	list_cut_off_services(s, &all);
+	json_caveat_list(j, engine_model(state_engine(s)), &all, true);
+}
 
 static void json_set(struct json *j, const struct model *m, const struct revivals *r,
                      const struct revival *set)
@@ -129,6 +141,7 @@ static void revive_json(FILE *out, const char *file, const struct state *s,
 	json_add(&j, "smallest: !%d, stay_down: %u", r->smallest, r->stay_down);
 	json_add(&j, "plan_first: ?!%d", plan_comes_first(&ways->plan, r));
 	json_hazards(&j, ways);
+	json_cut_off_services(&j, s);
 	json_recovery_plan(&j, &ways->plan);
 	json_unknowns_of_steps(&j, s);
 	json_end(&j);

@@ -141,6 +141,7 @@ static void list_impact_counts(const struct model *m, const struct forecast_tota
 	const uint32_t *n = total->count;
 	const struct impact_count others[] = {
 		{n[IMPACT_SPLIT], "has a split brain", .many = "have a split brain"},
+		{total->in_doubt, "is in doubt", .many = "are in doubt"},
 		{n[IMPACT_SOME_REQUESTS], "fails some requests", "fail some requests", .is_minor = true},
 		{n[IMPACT_OVERLOAD], "is overloaded", "are overloaded", .is_minor = true},
 		{n[IMPACT_PAUSE], "pauses", "pause", rough_time(m, total->pause), .is_minor = true},
@@ -317,6 +318,10 @@ void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t se
 	const struct service_health then = service_change_news(change);
 	const size_t start = sb->len;
 
+	if (service_change_is_only_doubt(change)) {
+		sb_add(sb, "in doubt");
+		return;
+	}
 	if (change->trend == TREND_SAME) {
 		sb_add(sb, NO_CHANGE);
 		return;

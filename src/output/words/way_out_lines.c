@@ -56,11 +56,29 @@ void document_add_completions(struct document *doc, enum document_label label,
 
 /* ---- what comes back ---- */
 
+static void add_unconfirmed(struct document *doc, enum document_label label,
+                            const struct ways_out *ways)
+{
+	if (ways->unconfirmed.len)
+		document_line(doc, label,
+		              "confirm what is down before you fence, force or restore anything");
+	VEC_EACH(u, &ways->unconfirmed) {
+		const char *doubt = TEXT(&doc->arena, sb_add_unknown, doc->model, *u);
+		const char *fix = (*u)->fix ? (*u)->fix : (*u)->run;
+
+		if (fix)
+			document_line(doc, label, "%s: {text %s}", doubt, fix);
+		else
+			document_line(doc, label, "%s", doubt);
+	}
+}
+
 void document_add_hazards(struct document *doc, enum document_label label,
                           const struct ways_out *ways)
 {
 	const struct return_hazard *all = ways->hazards.at;
 
+	add_unconfirmed(doc, label, ways);
 	for (size_t next = 0; next < ways->hazards.len;) {
 		const uint32_t service = all[next].service;
 		CLEANUP(vec_release) place_list places = {0};

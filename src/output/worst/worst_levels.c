@@ -11,6 +11,7 @@ struct worst_output {
 	bool has_outages; /* for single failures, if services need others */
 	struct write_outages outages;
 	struct uncertain_failures uncertain;
+	struct level_set levels; /* those printed so far */
 	/* the results of all levels go to one of these, by format */
 	struct worst_facts text;
 	struct rows_out rows;
@@ -26,6 +27,7 @@ static void print_level(const struct worst_question *q, struct worst_output *o, 
 
 	const size_t top = q->format == FORMAT_TEXT ? MAX((size_t)q->top, MAX_RANKED) : (size_t)q->top;
 
+	o->levels.has[level_index(level)] = true;
 	analysis_worst(q->analysis, level, (uint32_t)q->size, top, &w);
 	if (o->has_outages)
 		worst_add_write_outages(q->analysis, level, &o->outages);
@@ -43,6 +45,12 @@ static void print_level(const struct worst_question *q, struct worst_output *o, 
 	worst_level_json(&o->json, level, &w, !o->outages.incomplete);
 	if (!q->level)
 		json_close(&o->json);
+}
+
+/* The doubts are in `uncertain`, which also has sets of failures. */
+static struct caveat_filter caveats_of_worst(const struct worst_output *o)
+{
+	return (struct caveat_filter){ALL_CAVEATS & ~(1u << CAVEAT_DOUBT), &o->levels, NO_SERVICE};
 }
 
 static void print_levels(const struct worst_question *q, struct worst_output *o)
@@ -73,6 +81,7 @@ static void print_json(const struct worst_question *q, struct worst_output *o)
 	if (o->has_outages)
 		worst_write_outages_json(&o->json, &o->outages);
 	json_uncertain_failures(&o->json, &o->uncertain);
+	json_failure_caveats(&o->json, q->analysis, caveats_of_worst(o));
 	json_end(&o->json);
 }
 
@@ -95,6 +104,7 @@ static void print_text(const struct worst_question *q, struct worst_output *o)
 	                               .outages = &o->outages};
 	print_levels(q, o);
 	o->text.uncertain = o->uncertain;
+	o->text.caveats = caveats_of_worst(o);
 	worst_facts_finish(&o->text);
 	if (q->size == 1)
 		worst_find_busiest_failures(q->analysis, q->level, &o->text.busiest);

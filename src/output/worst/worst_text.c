@@ -2,6 +2,7 @@
 #include "output/worst/worst_text.h"
 
 #include "model/implied.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/load_words.h"
 #include "output/words/role_lines.h"
 #include "output/words/shard_counts.h"
@@ -153,7 +154,9 @@ static void headline_without_impact(struct document *doc, const struct worst_fac
 	const char *verdict = analysis_start(f->analysis) ? "no further outage" : "no outage";
 	const struct worst_pause pause = longest_pause(doc->model, f);
 	bool has_sets = false, proven = true;
+	CLEANUP(vec_release) caveat_list caveats = {0};
 
+	list_caveats(f->analysis, f->caveats, &caveats);
 	VEC_EACH(l, &f->levels) {
 		has_sets |= l->domains >= f->size;
 		proven &= l->proven || l->domains < f->size;
@@ -165,6 +168,9 @@ static void headline_without_impact(struct document *doc, const struct worst_fac
 	else if (f->uncertain.all.len)
 		document_headline(doc, "can't tell", TONE_WARNING, "%s, the result is in doubt.",
 		                  document_uncertain_condition(doc, f->uncertain.all.at));
+	else if (caveats.len)
+		document_headline(doc, caveats.at->kind == CAVEAT_OVERLOAD ? "overload" : "cut off",
+		                  TONE_WARNING, "%s.", document_caveat(doc, caveats.at));
 	else if (pause.length)
 		document_headline(doc, health_terms[HEALTH_PAUSE].verdict, TONE_WARNING,
 		                  "%s, {service %u} pauses %s. Nothing worse happens.",
@@ -435,6 +441,7 @@ static void add_basis(struct document *doc, const struct worst_facts *f)
 	VEC_EACH(set, &f->impact)
 		if (set->is_among_top)
 			printed_failures_add(&printed, VERB_KILL, set->domains, f->size);
+	document_add_caveats(doc, f->analysis, f->caveats);
 	document_add_uncertain_failures(doc, &f->uncertain, &printed.assumptions);
 }
 

@@ -4,22 +4,32 @@
 #include <string.h>
 
 #include "advice/adviser.h"
+#include "analysis/whatif/failure_caveats.h"
 #include "check/rule_list.h"
 #include "model/names.h"
 #include "sql/tables/query_p.h"
 
 /* ---- tolerances ---- */
 
-enum { TOLERANCE_SERVICE, TOLERANCE_LEVEL, TOLERANCE_TARGET, TOLERANCE_TOLERANCE,
-       TOLERANCE_UNDECIDED };
+enum {
+	TOLERANCE_SERVICE,
+	TOLERANCE_LEVEL,
+	TOLERANCE_TARGET,
+	TOLERANCE_TOLERANCE,
+	TOLERANCE_UNDECIDED,
+	TOLERANCE_IN_DOUBT
+};
 static const struct sql_column tolerance_columns[] = {
 	{"service", SQL_INT, "the service", false},
 	{"level", SQL_TEXT, "the level of the failing domains", false},
 	{"target", SQL_TEXT, "writes, reads or data", false},
 	{"tolerance", SQL_INT,
-	 "number of simultaneous failures tolerated; -1 if broken with everything up; infinite if no "
-	 "number of failures breaks it", false},
+     "number of simultaneous failures tolerated; -1 if broken with everything up; infinite if no "
+     "number of failures breaks it",
+     false},
 	{"undecided", SQL_INT, "1 if the search was stopped; the real value may be higher", false},
+	{"in_doubt", SQL_INT, "1 if an unknown makes one failure worse; NULL if not all were tried",
+     false},
 };
 
 static uint64_t rows_each(const struct model *m)
@@ -58,6 +68,12 @@ static void tolerance_value(struct sql_cursor *c, uint32_t column, struct sql_ou
 			sql_give_int(out, tolerance_of(q, service)->at[target][level]);
 		break;
 	case TOLERANCE_UNDECIDED: sql_give_int(out, tolerance_of(q, service)->undecided); break;
+	case TOLERANCE_IN_DOUBT:
+		if (caveat_at_level(query_analysis(q), service, (uint8_t)level, CAVEAT_DOUBT))
+			sql_give_int(out, true);
+		else if (!analysis_caveats(query_analysis(q))->is_incomplete)
+			sql_give_int(out, false);
+		break;
 	}
 }
 

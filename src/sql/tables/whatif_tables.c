@@ -5,6 +5,7 @@
  */
 #include <stdlib.h>
 
+#include "analysis/unknowns/answer_basis.h"
 #include "sql/tables/query_p.h"
 
 #include "engine/sweep.h"
@@ -82,8 +83,18 @@ static void trial_close(struct sql_cursor *c)
 /* ---- verdict: one row for all shards ---- */
 
 enum {
-	VERDICT_SHARDS, VERDICT_STATUS, VERDICT_NO_WRITES, VERDICT_NO_READS, VERDICT_UNSAFE,
-	VERDICT_LOST, VERDICT_SPLIT, VERDICT_AT_RISK, VERDICT_RPO, VERDICT_RTO, VERDICT_ACTIONS
+	VERDICT_SHARDS,
+	VERDICT_STATUS,
+	VERDICT_NO_WRITES,
+	VERDICT_NO_READS,
+	VERDICT_UNSAFE,
+	VERDICT_LOST,
+	VERDICT_SPLIT,
+	VERDICT_AT_RISK,
+	VERDICT_RPO,
+	VERDICT_RTO,
+	VERDICT_IN_DOUBT,
+	VERDICT_ACTIONS
 };
 static const struct sql_column verdict_columns[] = {
 	{"groups", SQL_INT, "number of shards", false},
@@ -96,8 +107,17 @@ static const struct sql_column verdict_columns[] = {
 	{"at_risk", SQL_INT, "shards with the status at-risk", false},
 	{"rpo", SQL_REAL, "seconds, the largest value; infinite if unbounded", false},
 	{"rto", SQL_REAL, "seconds, the largest value; infinite if unbounded", false},
+	{"in_doubt", SQL_INT, "1 if the result is worse under an open unknown", false},
 	{"actions", SQL_TEXT, "the argument: 'kill a then heal a', from the current state", true},
 };
+
+static bool has_doubts(const struct state *s)
+{
+	CLEANUP(answer_basis_release) struct answer_basis basis;
+
+	answer_basis_find(s, BASIS_OF_ALL(BASIS_DOUBTS), &basis);
+	return basis.doubts.about.len;
+}
 
 static void verdict_value(struct sql_cursor *c, uint32_t column, struct sql_out *out)
 {
@@ -117,6 +137,9 @@ static void verdict_value(struct sql_cursor *c, uint32_t column, struct sql_out 
 	case VERDICT_AT_RISK: sql_give_int(out, s.status[STATUS_AT_RISK]); break;
 	case VERDICT_RPO: give_bounded_time(out, s.rpo); break;
 	case VERDICT_RTO: give_bounded_time(out, s.rto); break;
+	case VERDICT_IN_DOUBT:
+		sql_give_int(out, has_doubts(trial_state(c)));
+		break;
 	}
 }
 

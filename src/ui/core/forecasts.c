@@ -135,8 +135,6 @@ static struct cached_forecast answer_request(const struct ui *ui, struct forecas
 		.answer.model = engine_model(state_engine(f->then)),
 	};
 
-	result.impacted.all.pause = f->total.pause;
-	result.impacted.all.rpo = f->total.rpo;
 	result.changes = xcalloc(result.nchanges + 1, sizeof(*result.changes));
 	if (request->rows)
 		merge_rows(f, request->rows, result.changes);

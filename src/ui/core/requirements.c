@@ -90,7 +90,7 @@ static void find_uncertain_services(struct engine *e, bool *ret)
 	level_table_begin(&t, a, NULL);
 	for (uint32_t service = 0; service < model_count_own_services(t.model); service++)
 		level_table_add_row(&t, service);
-	level_table_mark_unknowns(&t);
+	level_table_add_caveats(&t);
 	VEC_EACH(row, &t.rows)
 		ARRAY_EACH(cell, row->cells, t.nlevels)
 			ret[row->service] |= cell->mark == LEVEL_UNCERTAIN;

@@ -75,7 +75,7 @@ void put_effects_setting(struct pen *p, unsigned shown)
 void sb_add_next_harm(struct strbuf *sb, const struct ui *ui, const struct forecast_total *harm,
                       int cells)
 {
-	if (health_is_outage(ui->report.worst) && !health_is_problem(health_of_total(harm)))
+	if (health_is_outage(ui->report.worst) && !forecast_has_news(harm))
 		sb_add(sb, harm->count[IMPACT_ANY] ? "damage, but no further service stops" :
 		                                     "no further outage");
 	else

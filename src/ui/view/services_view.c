@@ -171,7 +171,7 @@ static int write_services(void *context, FILE *out)
 	level_table_begin(&t, a, is_at_start ? &results : NULL);
 	for (uint32_t service = 0; service < model_count_own_services(ui->m); service++)
 		level_table_add_row(&t, service);
-	level_table_mark_unknowns(&t);
+	level_table_add_caveats(&t);
 	VEC_EACH(row, &t.rows)
 		write_service(out, ui, &t, row, &results);
 	document_headline(&summary, NULL, TONE_PLAIN, "The file has no services.");

@@ -13,6 +13,7 @@
 #define UI_VIEW_P_H
 
 #include "analysis/lesson/beats.h"
+#include "analysis/whatif/failure_caveats.h"
 #include "base/completions.h"
 #include "ui/core/core_p.h"
 #include "ui/view/service_rows_p.h"
@@ -513,6 +514,7 @@ struct ranked {
 	uint32_t last_shard;    /* last shard that was counted */
 	struct forecast_total total;    /* in shards, which decide the rank */
 	struct forecast_total services, shards; /* the same, counted in those of the file */
+	struct caveat_counts caveats;           /* only for a single failure */
 	bool counts_shards;                     /* its row shows `shards` instead of `services` */
 };
 

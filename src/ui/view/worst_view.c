@@ -65,11 +65,28 @@ static bool is_candidate(const struct ui *ui, place_id p)
 /* The failures that have no rows. */
 struct unranked {
 	uint32_t lesser, harmless;
+	bool lacks_caveats;
 };
+
+/* Returns [places], for the caller to free: the number of services with each kind of caveat. */
+static struct caveat_counts *count_caveats(const struct ui *ui, bool *ret_incomplete)
+{
+	struct caveat_counts *counts = xcalloc((size_t)ui->m->ndomains + ui->m->nshared,
+	                                       sizeof(*counts));
+	CLEANUP(vec_release) struct failure_caveats caveats;
+
+	failure_caveats_find(ui->state, NO_SERVICE, &caveats);
+	VEC_EACH(caveat, &caveats.all)
+		if (RANKING(ui)->effects != TARGET_DATA || caveat->kind == CAVEAT_DOUBT)
+			counts[caveat->place].of[caveat->kind]++;
+	*ret_incomplete = caveats.is_incomplete;
+	return counts;
+}
 
 static struct unranked rank_singles(const struct ui *ui, ranked_list *ret)
 {
 	struct unranked rest = {0};
+	CLEANUP(free_pointer) struct caveat_counts *caveats = count_caveats(ui, &rest.lacks_caveats);
 
 	for (place_id p = ROOT + 1; p < ui->m->ndomains + ui->m->nshared; p++) {
 		struct quick_forecast f = {.is_complete = false};
@@ -78,9 +95,11 @@ static struct unranked rank_singles(const struct ui *ui, ranked_list *ret)
 			continue;
 		while (!f.is_complete)
 			forecast_place(ui->state, p, MARK_KILLED, ui->m->nshards + 1, &f);
-		const struct ranked new = {{p, NO_PLACE},
-		                           .total = forecast_effects_on(&f.total, RANKING(ui)->effects)};
+		struct ranked new = {{p, NO_PLACE},
+		                     .caveats = caveats[p],
+		                     .total = forecast_effects_on(&f.total, RANKING(ui)->effects)};
 
+		forecast_total_add_caveats(&new.total, &new.caveats);
 		if (!new.total.count[IMPACT_ANY]) {
 			rest.harmless++;
 			continue;
@@ -217,6 +236,7 @@ static void count_harm(const struct ui *ui, const ranked_list *all)
 
 		one->services = counts.harm;
 		one->shards = counts.shards;
+		forecast_total_add_caveats(&one->services, &one->caveats);
 		is_out_of_order |= one > all->at &&
 		                   forecast_compare(&one->services, &one[-1].services, first_counts) > 0;
 	}
@@ -317,7 +337,8 @@ static void write_singles(FILE *out, const struct ui *ui, struct document *summa
 
 	write_failures(out, ui, &all);
 	write_rest(out, rest.lesser, true, "damage, but no more than these");
-	write_rest(out, rest.harmless, all.len > 0, NO_OUTAGE);
+	write_rest(out, rest.harmless, all.len > 0,
+	           rest.lacks_caveats ? NO_OUTAGE "; doubts and load not checked" : NO_OUTAGE);
 	document_headline(summary, NULL, TONE_PLAIN, "Nothing is up that could fail.");
 }
 
@@ -389,7 +410,7 @@ static void draw_ranking_cell(const struct ui *ui, size_t row, int column, struc
 	}
 	if (one->counts_shards)
 		sb_add_hurt_shards(&impact, ui->m, &one->shards, pen_room(p));
-	else if (health_is_problem(health_of_total(&one->services)))
+	else if (forecast_has_news(&one->services))
 		sb_add_hurt_services(&impact, ui->m, &one->services, pen_room(p));
 	else
 		sb_add(&impact, "damage, but no further service stops");
@@ -453,6 +474,22 @@ static void add_harmed_services(struct document *doc, const struct ui *ui)
 	}
 }
 
+static void add_services_in_doubt(struct document *doc, const struct ui *ui)
+{
+	const struct service_change *changes = known_changes(ui);
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+	for (uint32_t s = 0; changes && s < ui->m->nservices; s++)
+		if (changes[s].is_in_doubt)
+			vec_push(&services, s);
+	if (!services.len)
+		return;
+	document_row(doc);
+	document_cell(doc, TONE_WARNING, "in doubt");
+	document_cell(doc, TONE_PLAIN, "%s",
+	              document_list(doc, services.at, services.len, MAX_NAMED, sb_add_name_of_service));
+}
+
 /* Returns the first requirement that a single failure violates, or NULL. */
 static const struct missed *requirement_violated_by(const struct ui *ui, const struct ranked *one)
 {
@@ -467,7 +504,7 @@ static const struct missed *requirement_violated_by(const struct ui *ui, const s
 
 static void add_service_counts(struct document *doc, const struct ranked *one)
 {
-	if (!health_is_problem(health_of_total(&one->services)))
+	if (!forecast_has_news(&one->services))
 		return;
 	document_row(doc);
 	document_cell(doc, TONE_PLAIN, "%s.",
@@ -495,6 +532,7 @@ static void explain_failure(const struct ui *ui, size_t row, struct document *re
 		if (RANKING(ui)->effects == ALL_EFFECTS || RANKING(ui)->effects == TARGET_DATA)
 			add_missing_data(ret, ui);
 		add_harmed_services(ret, ui);
+		add_services_in_doubt(ret, ui);
 	}
 	if (missed)
 		document_line(ret, LABEL_MISSED, "%s", TEXT(&ret->arena, sb_add_missed_by_service, ui, missed));

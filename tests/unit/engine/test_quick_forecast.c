@@ -245,15 +245,6 @@ static void check_total(struct random_state *w)
 		services_must_be(&f, after);
 		if (!unsettled)
 			total_must_be(w, p, MARK_KILLED, &expected);
-		for (uint32_t shard = 0; shard < w->t.m->nshards; shard++) {
-			struct outcome then =
-				*evaluate_outcome(state_engine(w->s), evaluate_if_killed(w->s, shard, p));
-
-			/* forecasts for one shard use the current state of its dependencies */
-			if (!w->t.m->services[model_service_of(w->t.m, shard)].nneeds)
-				outcomes_must_equal(&w->t, place_name(w->t.m, p), shard, "foretold", then,
-				                    "happened", *state_outcome(after, shard));
-		}
 		state_free(after);
 	}
 }

@@ -188,15 +188,17 @@ static void check_forecasts(const struct analysed *f, const struct state *start,
 {
 	const place_id place = random_domain(f->model, r);
 	struct assumed_mark failure = assume_mark(start, place, MARK_KILLED);
+	struct state *killed = state_after_failure(start, place);
 
 	for (uint32_t shard = 0; shard < f->model->nshards && !f->engine->needs.any; shard++) {
 		const transition_id quick = transition_of_assumed_mark(start, shard, &failure);
-		const transition_id real = evaluate_if_killed(start, shard, place);
+		const transition_id real = state_transition(killed, shard);
 
 		if (!are_same(f->model, shard, *evaluate_outcome(f->engine, quick),
 		              *evaluate_outcome(f->engine, real)))
 			analysed_fail(f, seed, "the forecast with stand-ins has another outcome");
 	}
+	state_free(killed);
 	assumed_mark_release(&failure);
 }
 

@@ -11,6 +11,7 @@
 
 #include "analysis/unknowns/answer_basis.h"
 #include "analysis/unknowns/unknowns.h"
+#include "analysis/whatif/next_failures.h"
 #include "ui/core/core_p.h"
 
 /* ---- the state of the panel ---- */
@@ -20,7 +21,9 @@ struct shard_failure {
 	place_id place;
 	int64_t severity;  /* higher is worse */
 	shard_flags flags; /* the new flags, and all flags that make it an outage */
-	struct outcome outcome;
+	bool is_in_doubt;
+	struct missing_data missing;
+	duration pause;
 	duration before, after; /* write latency without and with the failure */
 };
 typedef VEC(struct shard_failure) shard_failures;
@@ -69,7 +72,8 @@ struct why {
 	/* failures that would hurt the selected shard */
 	uint32_t shard;
 	uint64_t version;
-	place_id next_place;     /* next place whose failure is tried */
+	struct next_failures failures; /* all zeros once `knows_failures` is set */
+	bool knows_failures, lacks_caveats;
 	shard_failures harmful;
 	shard_failures delays;        /* failures that only change its write latency */
 	struct answer_basis basis;    /* of its service's state */
@@ -78,6 +82,7 @@ struct why {
 	uint64_t place_version;
 	uint32_t next_shard;     /* progress through the order of shards, for `sides` and `slowest` */
 	struct side_tally { uint32_t n, first; } sides[SIDES];
+	struct state *if_failed; /* NULL until a shard with a known latency needs it */
 	uint32_t ndelayed;       /* number of shards whose write latency changes if the domain fails */
 	struct shard_failure slowest; /* for the shard with the highest latency */
 	uint32_t slowest_shard;
@@ -137,7 +142,8 @@ uint32_t recovery_count_writing(const struct model *m, const struct recovery_tim
  * Computes the latency of a shard if the place fails. Returns false if writes are stopped or the
  * latency doesn't change.
  */
-bool details_find_delay(struct ui *ui, uint32_t shard, place_id p, struct shard_failure *ret);
+bool details_find_delay(struct ui *ui, uint32_t shard, place_id p, const struct state *then,
+                        struct shard_failure *ret);
 void details_add_delays_of_shard(struct document *doc, const struct ui *ui);
 /* Adds the slowest shard once all shards of the place are evaluated. */
 void details_add_delays_of_place(struct document *doc, const struct ui *ui);

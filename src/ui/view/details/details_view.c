@@ -271,6 +271,8 @@ static void release_details(struct ui *ui)
 	details_release_step(ui);
 	details_release_traffic(ui);
 	answer_basis_release(&w->basis);
+	next_failures_end(&w->failures);
+	state_free(w->if_failed);
 	free_all(w->harmful.at, w->delays.at, w->title.text);
 }
 

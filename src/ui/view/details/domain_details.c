@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "analysis/whatif/lookahead.h"
 #include "output/words/loss_lines.h"
 #include "output/words/outcome_text.h"
 #include "output/words/state_words.h"
@@ -86,7 +87,10 @@ static uint32_t visit_shard(struct ui *ui, uint32_t shard)
 		if (!side->n++)
 			side->first = shard;
 	}
-	if (details_find_delay(ui, shard, w->place, &delay) &&
+	if (!w->if_failed &&
+	    current_write_time(ui, shard, state_transition(ui->state, shard)) != DURATION_NONE)
+		w->if_failed = state_after_failure(ui->state, w->place);
+	if (w->if_failed && details_find_delay(ui, shard, w->place, w->if_failed, &delay) &&
 	    (!w->ndelayed++ || delay.after > w->slowest.after)) {
 		w->slowest = delay;
 		w->slowest_shard = shard;
@@ -109,6 +113,8 @@ bool details_work_place(struct ui *ui, place_id p, uint32_t *budget)
 		w->place = p;
 		w->place_version = state_version(ui->state);
 		w->next_shard = w->ndelayed = 0;
+		state_free(w->if_failed);
+		w->if_failed = NULL;
 		memset(w->sides, 0, sizeof(w->sides));
 	}
 	if (forecasts_work(ui, both, COUNT_OF(both), budget))
@@ -225,7 +231,7 @@ static void write_forecast(struct ui *ui, place_id p, enum verb verb)
 
 	if (ui->lasting.forecasts_hidden || !can_take(ui, p, verb))
 		return;
-	if (f && f->total.count[IMPACT_STOP] && !health_is_problem(health_of_total(&f->impacted.all)))
+	if (f && f->total.count[IMPACT_STOP] && !forecast_has_news(&f->impacted.all))
 		harm = "damage, but no further service stops";
 	document_headline(&doc, name_premise(&doc, ui->marked.len, verb), TONE_STRONG, "%s", harm);
 	details_write(ui, DETAILS_FAILURES, &doc);

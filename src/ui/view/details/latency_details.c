@@ -3,13 +3,14 @@
 
 #include "output/words/name_words.h"
 
-bool details_find_delay(struct ui *ui, uint32_t shard, place_id p, struct shard_failure *ret)
+bool details_find_delay(struct ui *ui, uint32_t shard, place_id p, const struct state *then,
+                        struct shard_failure *ret)
 {
 	*ret = (struct shard_failure){.place = p};
 	ret->before = current_write_time(ui, shard, state_transition(ui->state, shard));
 	if (ret->before == DURATION_NONE)
 		return false;
-	ret->after = current_write_time(ui, shard, evaluate_if_killed(ui->state, shard, p));
+	ret->after = current_write_time(ui, shard, state_transition(then, shard));
 	ret->severity = ret->after;
 	return ret->after != DURATION_NONE && ret->after != ret->before;
 }

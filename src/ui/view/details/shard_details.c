@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/whatif/leaders.h"
+#include "base/bisect.h"
 #include "base/text.h"
 #include "engine/harm.h"
 #include "model/names.h"
@@ -42,36 +43,66 @@ static bool is_failure_implied(const struct model *m, const shard_failures *all,
 	return false;
 }
 
-/* Needs the list in the order of the file, so that containing domains come first. */
 static void sort_failures(const struct model *m, shard_failures *all)
 {
+	vec_sort(all, bisect_compare); /* by place, so that containing domains come first */
 	VEC_KEEP(d, all, !is_failure_implied(m, all, d));
 	vec_sort(all, compare_failures);
 }
 
-static place_id end_of_places(const struct ui *ui)
+#define MAX_COMPARED 100000u /* shards of a file for which what an answer rests on is found */
+
+/* A doubt ranks just above the same failure without one. */
+static int64_t severity_of_failure(const struct shard_failure *f)
 {
-	return ui->m->ndomains + ui->m->nshared;
+	const enum health health = MAX(health_of(f->flags),
+	                               f->is_in_doubt ? HEALTH_PAUSE : HEALTH_RUNNING);
+
+	return 2 * (health * HEALTH_LEVELS + health_of_data(f->flags)) + f->is_in_doubt;
 }
 
-#define MAX_COMPARED 100000u /* shards of a file for which what an answer rests on is found */
-#define PLACES_PER_VISIT 16 /* places without a replica to skip for one visit of the budget */
-
-/* Records the failure of `p` if it adds a problem, or changes the latency. */
-static void try_failure(struct ui *ui, uint32_t shard, place_id p)
+/* Records the last failure if it adds a problem, or changes the latency. */
+static void record_failure(struct ui *ui, uint32_t shard)
 {
 	struct why *w = WHY(ui);
-	struct shard_failure harm = {.place = p}, delay;
+	const struct next_failures *f = &w->failures;
+	const struct shard_failure harm = {f->place, .flags = next_failures_harm(f, shard),
+	                                   .missing = state_missing_data(f->then, shard),
+	                                   .pause = state_outcome(f->then, shard)->rto};
+	struct shard_failure delay;
 
-	harm.flags = shard_flags_if_killed(ui->state, shard, p, &harm.outcome);
-	harm.severity = health_of(harm.flags) * HEALTH_LEVELS + health_of_data(harm.flags);
 	if (health_is_problem(health_of(harm.flags)))
 		vec_push(&w->harmful, harm);
-	if (details_find_delay(ui, shard, p, &delay))
+	if (details_find_delay(ui, shard, f->place, f->then, &delay))
 		vec_push(&w->delays, delay);
 }
 
-/* Tries the failure of each place that contains a replica. Others can't hurt the shard. */
+static struct shard_failure *find_or_add_failure(shard_failures *all, place_id p)
+{
+	VEC_EACH(failure, all)
+		if (failure->place == p)
+			return failure;
+	vec_push(all, (struct shard_failure){.place = p});
+	return &all->at[all->len - 1];
+}
+
+static void record_caveats(struct ui *ui, uint32_t shard)
+{
+	struct why *w = WHY(ui);
+	CLEANUP(vec_release) struct failure_caveats caveats;
+
+	failure_caveats_find(ui->state, model_service_of(ui->m, shard), &caveats);
+	w->lacks_caveats = caveats.is_incomplete;
+	VEC_EACH(caveat, &caveats.all) {
+		if (caveat->kind == CAVEAT_DOUBT)
+			find_or_add_failure(&w->harmful, caveat->place)->is_in_doubt = true;
+		else if (caveat->kind == CAVEAT_OVERLOAD)
+			find_or_add_failure(&w->harmful, caveat->place)->flags |= SHARD_OVERLOAD;
+	}
+	VEC_EACH(failure, &w->harmful)
+		failure->severity = severity_of_failure(failure);
+}
+
 /* The search replays all services, so a large file only pays for it if a result can be in doubt. */
 static bool can_afford_unknowns(const struct ui *ui)
 {
@@ -88,24 +119,24 @@ bool details_work_shard(struct ui *ui, uint32_t shard, uint32_t *budget)
 	if (w->shard != shard || w->version != state_version(ui->state)) {
 		w->shard = shard;
 		w->version = state_version(ui->state);
-		w->next_place = ROOT + 1;
+		w->knows_failures = false;
+		next_failures_end(&w->failures);
+		next_failures_begin(&w->failures, ui->state, &(watched_shards){.at = &shard, .len = 1},
+		                    NULL);
 		vec_clear(&w->harmful);
 		vec_clear(&w->delays);
 	}
-	if (w->next_place == end_of_places(ui))
+	if (w->knows_failures)
 		return false;
-	for (; w->next_place < end_of_places(ui) && *budget; w->next_place++) {
-		place_id p = w->next_place;
-		bool has_replica = shard_has_replica_in(ui->m, shard, p);
-		uint32_t cost = has_replica ? 1 + shard_size(ui->m, shard) / 8 : p % PLACES_PER_VISIT == 0;
-
-		*budget -= cost < *budget ? cost : *budget;
-		if (!has_replica || (p < ui->m->ndomains && state_gone(ui->state, p) & GONE_LOST))
-			continue;
-		try_failure(ui, shard, p);
+	while (*budget && next_failures_advance(&w->failures)) {
+		record_failure(ui, shard);
+		*budget -= (uint32_t)MIN(next_failures_work(&w->failures), (uint64_t)*budget);
 	}
-	if (w->next_place < end_of_places(ui))
+	if (!*budget)
 		return true;
+	next_failures_end(&w->failures);
+	w->knows_failures = true;
+	record_caveats(ui, shard);
 	sort_failures(ui->m, &w->harmful);
 	sort_failures(ui->m, &w->delays);
 	const struct basis_question own = {WHOLE_BASIS, DURATION_NONE, model_service_of(ui->m, shard),
@@ -121,19 +152,19 @@ static bool are_failures_known(const struct ui *ui, uint32_t shard)
 {
 	const struct why *w = WHY(ui);
 
-	return w->shard == shard && w->version == state_version(ui->state) &&
-	       w->next_place == end_of_places(ui);
+	return w->shard == shard && w->version == state_version(ui->state) && w->knows_failures;
 }
 
 /* Adds "no writes, may lose 1 s", as the forecast of a service with one shard. */
 static void add_harm(struct strbuf *sb, const struct ui *ui, uint32_t shard,
                      const struct shard_failure *d)
 {
-	struct service_change forecast = {
-		.then = service_health_of_equal_shards(d->flags, 1), .added = d->flags};
+	struct service_change forecast = {.then = service_health_of_equal_shards(d->flags, 1),
+	                                  .added = d->flags,
+	                                  .is_in_doubt = d->is_in_doubt};
 
-	forecast.then.missing = missing_data_of(&d->outcome);
-	forecast.then.pause = d->outcome.rto;
+	forecast.then.missing = d->missing;
+	forecast.then.pause = d->pause;
 	sb_add_service_change(sb, ui->m, model_service_of(ui->m, shard), &forecast, UI_MAX_W);
 }
 
@@ -155,9 +186,15 @@ static void describe_next_failures(struct document *doc, const struct ui *ui, ui
 		                  ui->lasting.forecasts_hidden ? "?" : glyph(ui->ascii, GLYPH_PENDING));
 		return;
 	}
-	if (harmful->len || outcome_is_running(state_outcome(ui->state, shard)))
-		document_headline(doc, title, TONE_FAINT, "%s",
-		                  harmful->len ? "" : "none, it survives any single one");
+	if (WHY(ui)->lacks_caveats)
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "doubts and overloads, because the file is too large");
+	if (harmful->len)
+		document_headline(doc, title, TONE_FAINT, "%s", "");
+	else if (outcome_is_running(state_outcome(ui->state, shard)))
+		document_headline(
+			doc, title, TONE_FAINT,
+			WHY(ui)->lacks_caveats ? "none found" : "none, it survives any single one");
 	VEC_EACH(d, harmful) {
 		begin_place_row(doc, d->place);
 		document_cell(doc, health_terms[health_of(d->flags)].tone, "%s",

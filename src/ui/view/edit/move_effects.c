@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "analysis/latency/latency.h"
+#include "analysis/unknowns/uncertain_requirements.h"
+#include "analysis/unknowns/unknown_lists.h"
 #include "analysis/whatif/lookahead.h"
 #include "base/bisect.h"
 #include "base/text.h"
@@ -16,6 +18,7 @@
 #include "model/names.h"
 #include "output/words/phrases.h"
 #include "output/words/quorum_words.h"
+#include "output/words/unknown_words.h"
 #include "output/words/vocabulary.h"
 
 /* One placement, before or after an edit. */
@@ -135,6 +138,25 @@ static bool must_avoid(const struct service *sv, uint32_t other)
 	return false;
 }
 
+/* Returns whether `check` would doubt a requirement of the `wanted` services, and adds why. */
+static bool describe_doubted_requirement(struct engine *e, const bool *wanted,
+                                         struct strbuf *reason)
+{
+	CLEANUP(vec_release) uncertain_requirements doubted = {0};
+	CLEANUP(vec_release) unknown_list open = {0};
+
+	unknowns_list_open(engine_model(e), &open);
+	if (!open.len)
+		return false;
+	struct analysis *a = analysis_new(e);
+
+	uncertain_requirements_find(a, wanted, &doubted);
+	if (doubted.len)
+		sb_add_unknown(reason, engine_model(e), doubted.at->unknown);
+	analysis_free(a);
+	return doubted.len;
+}
+
 /* An edit that misses nothing gets no yes while an `apart_from` rule about its service is open. */
 static void judge_doubts(struct edit_comparison *c, struct close_replicas *close, uint32_t own,
                          struct strbuf *reason)
@@ -194,6 +216,10 @@ static void judge_requirements(struct edit_comparison *c, const struct compared_
 		}
 	}
 	judge_doubts(c, &close, own, reason);
+	stands_for[own] = true;
+	if (c->record.verdict == EDIT_MEETS &&
+	    describe_doubted_requirement(after->engine, stands_for, reason))
+		c->record.verdict = EDIT_UNKNOWN;
 }
 
 /* ---- facts ---- */

@@ -5,6 +5,7 @@
 
 #include "base/bisect.h"
 #include "base/text.h"
+#include "output/words/phrases.h"
 
 /* ---- finding it ---- */
 
@@ -131,11 +132,31 @@ static void add_hosted_service(struct strbuf *sb, const struct ui *ui,
 			sb_addf(sb, " (%s)", replica_state_words[state]);
 }
 
+/* Names the partner of a paired feed or switch, and the domains that have only this one. */
+static void brief_pair(struct briefing *b, const struct ui *ui, const struct shared *shared)
+{
+	const bool is_partner_up = state_mark(ui->state, shared->partner) == MARK_NONE;
+
+	briefing_topic(b, "partner", TOPIC_INVENTORY, is_partner_up ? STYLE_PLAIN : STYLE_AT_RISK);
+	briefing_item(b, TEXT(&b->arena, sb_add_phrase, ui->m,
+	                      is_partner_up ? "{place %u}, which is up" : "{place %u}, which is down",
+	                      shared->partner));
+	briefing_topic(b, "only here", TOPIC_INVENTORY, STYLE_PLAIN);
+	ARRAY_EACH(d, shared->members, shared->nmembers)
+		briefing_item(b, TEXT(&b->arena, sb_add_place, ui->m, *d));
+	if (!shared->nmembers)
+		briefing_item(b, "nothing: every member has both");
+}
+
 void brief_holdings(struct briefing *b, const struct ui *ui)
 {
 	const place_id p = MAP(ui)->selected;
 	const struct hosted_services all = own_services_of(ui, (struct tree_row){.place = p});
 
+	if (place_partner(ui->m, p)) {
+		brief_pair(b, ui, &ui->m->shared[p - ui->m->ndomains]);
+		return;
+	}
 	if (!all.is_known || place_is_external(ui->m, p))
 		return;
 	briefing_topic(b, "holds", TOPIC_INVENTORY, STYLE_PLAIN);

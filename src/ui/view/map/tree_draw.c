@@ -89,6 +89,10 @@ static void put_harm(const struct ui *ui, struct pen *p, const struct forecast_t
 	CLEANUP(sb_release) struct strbuf count = {0};
 	char number[16];
 
+	if (!total->count[IMPACT_STOP] && !amount && total->in_doubt) {
+		pen_right(p, TREE_HARM_W - 1, STYLE_AT_RISK, "in doubt");
+		return;
+	}
 	if (!total->count[IMPACT_STOP] && !amount &&
 	    (total->count[IMPACT_SOME_REQUESTS] || total->count[IMPACT_OVERLOAD])) {
 		pen_right(p, TREE_HARM_W - 1, STYLE_AT_RISK, "impairs");
@@ -98,8 +102,10 @@ static void put_harm(const struct ui *ui, struct pen *p, const struct forecast_t
 		sb_addc(&count, '+');
 	if (stops)
 		sb_add(&count, short_number(stops, number));
+	else if (total->partly_stopped)
+		sb_add(&count, "more");
 	else
-		sb_add(&count, total->partly_stopped ? "more" : "-");
+		sb_add(&count, total->in_doubt ? "?" : "-");
 	pen_right(p, STOPS_W, total->count[IMPACT_STOP] ? STYLE_AT_RISK : STYLE_FAINT, sb_text(&count));
 	pen_skip(p, 2);
 	pen_put(p, amount ? STYLE_AT_RISK : STYLE_FAINT, amount ? amount : "-");

@@ -62,7 +62,10 @@ static void put_counts(const struct ui *ui, struct grid *g, const struct counted
 		const struct cached_forecast *f = forecast_of_place(ui, failing_domain(ui, i));
 		struct pen p = pen_at(g, l->columns.at[i].x, y, l->columns.at[i].w);
 
-		if (f)
+		if (f && harm->impact == IMPACT_STOP && !f->impacted.all.count[IMPACT_STOP] &&
+		    f->impacted.all.in_doubt)
+			pen_put(&p, STYLE_AT_RISK, "?");
+		else if (f)
 			put_count(&p, f->impacted.all.count[harm->impact]);
 		else if (failing_domain(ui, i) != NO_PLACE)
 			pen_put(&p, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));

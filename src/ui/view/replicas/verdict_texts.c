@@ -263,6 +263,10 @@ static struct verdict verdict_of_change(const struct ui *ui, const struct servic
 	const enum text_style style = style_of_change(then.requests, change->added);
 	struct strbuf text = {0};
 
+	if (service_change_is_only_doubt(change)) {
+		sb_add(&text, text_cells("in doubt") <= cells ? "in doubt" : "?");
+		return plain_verdict(text, STYLE_AT_RISK);
+	}
 	if (add_state_and_pause(&text, ui, then, cells))
 		return plain_verdict(text, style);
 	return (struct verdict){fit_line_health(ui, &then, MOOD_WOULD, cells), style,

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "analysis/whatif/lookahead.h"
 #include "model/shown_services.h"
 
 #define MAX_CROWDS_TRIED 1000 /* rows; each takes an evaluation */
@@ -76,14 +77,7 @@ bool needs_several_replicas(const struct ui *ui, uint32_t service)
 
 	if (!ui->m->services[service].nshards || shard_size(ui->m, shard) < 2)
 		return false;
-	struct engine *e = state_engine(ui->state);
-	CLEANUP(free_pointer) uint8_t *failures = xcalloc(shard_size(ui->m, shard), 1);
-
-	memset(failures + 1, GONE_DOWN, shard_size(ui->m, shard) - 1);
-	const struct outcome alone =
-		outcome_after(e, evaluate_healthy(e, shard), failures, LIMITS_AS_BEFORE);
-
-	return shard_flags_of(&alone) & SHARD_NO_WRITES;
+	return !lookahead_runs_on_one_replica(state_engine(ui->state), shard);
 }
 
 static bool has_one_copy(const struct model *m, uint32_t shard)

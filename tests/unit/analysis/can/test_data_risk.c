@@ -27,7 +27,7 @@ static void assert_risk(const char *services, const char *drained, const char *e
 	sb_addf(&actions, "drain %s", drained);
 	analysed_after(&f, sb_text(&yaml), sb_text(&actions));
 	struct state *before = state_new(f.engine);
-	data_risk_find(before, f.start, 1, NO_PLACE, &risk);
+	data_risk_find(&(struct risk_question){before, f.start, 1, NO_PLACE, NULL}, &risk);
 	if (risk.domain != NO_PLACE)
 		sb_addf(&found, "%s %s %u", place_name(f.model, risk.domain), data_names[risk.data],
 		        risk.affected);
@@ -186,7 +186,7 @@ static void compare(const struct analysed *f, domain_id drained, uint64_t seed, 
 	state_step(before, &(struct step){NULL, 0}, NULL);
 	after = state_clone(before);
 	state_step_on(after, VERB_DRAIN, &drained, 1);
-	data_risk_find(before, after, level, NO_PLACE, &found);
+	data_risk_find(&(struct risk_question){before, after, level, NO_PLACE, NULL}, &found);
 	const uint64_t shards = find_risk_slowly(before, after, level, &expected);
 	const char *difference = find_difference(&found, &expected, shards);
 

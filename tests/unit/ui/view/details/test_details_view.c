@@ -60,6 +60,7 @@ static bool place_has_domain(const struct model *m, uint32_t shard, place_id p)
 
 static void assert_delays_are_counted(struct fixture *f, place_id p)
 {
+	struct state *killed = state_after_failure(f->ui->state, p);
 	uint32_t slowed = 0;
 
 	press(f, "3");
@@ -68,8 +69,10 @@ static void assert_delays_are_counted(struct fixture *f, place_id p)
 	for (uint32_t shard = 0; shard < f->m->nshards; shard++) {
 		struct shard_failure delay;
 
-		slowed += place_has_domain(f->m, shard, p) && details_find_delay(f->ui, shard, p, &delay);
+		slowed += place_has_domain(f->m, shard, p) &&
+		          details_find_delay(f->ui, shard, p, killed, &delay);
 	}
+	state_free(killed);
 	assert_int_equal(WHY(f->ui)->ndelayed, slowed);
 }
 

@@ -51,9 +51,10 @@ static bool can_spare_any(const struct state *s, const struct model *m, uint32_t
 	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 		if (state_gone(s, shard_places(m, shard)[i]))
 			continue;
-		const struct outcome then = *evaluate_outcome(
-			state_engine(s), evaluate_if_killed(s, shard, shard_places(m, shard)[i]));
+		struct state *killed = state_after_failure(s, shard_places(m, shard)[i]);
+		const struct outcome then = *state_outcome(killed, shard);
 
+		state_free(killed);
 		if (!both_go_on(then) || outcome_loses_clients(TARGET_WRITES, &now, &then) ||
 		    outcome_loses_clients(TARGET_READS, &now, &then))
 			return false;

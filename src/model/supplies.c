@@ -1,0 +1,103 @@
+/* supplies - supplies - finds power feeds and network devices by their `kind` */
+#include "model/supplies.h"
+
+#include <ctype.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/text.h"
+#include "model/level_names.h"
+#include "model/names.h"
+
+/* Returns whether a run of letters in a text is one of the words, in any case. */
+static bool has_any_word(const char *text, const char *const *words)
+{
+	while (*text) {
+		size_t len = 0;
+
+		while (isalpha((unsigned char)text[len]))
+			len++;
+		for (const char *const *word = words; *word; word++)
+			if (strlen(*word) == len && !strncasecmp(text, *word, len))
+				return true;
+		text += MAX(len, (size_t)1);
+	}
+	return false;
+}
+
+static const char *const power_words[] = {"power",   "feed",     "pdu", "ups",
+                                          "circuit", "transfer", NULL};
+
+bool kind_is_network(const char *kind)
+{
+	static const char *const words[] = {"switch",   "switches",   "router", "routers", "network",
+	                                    "networks", "networking", "tor",    "uplink",  NULL};
+
+	return has_any_word(kind, words) && !has_any_word(kind, power_words);
+}
+
+static bool is_feed(const struct model *m, place_id p)
+{
+	const struct shared *s = &m->shared[p - m->ndomains];
+
+	return !s->apart && !s->is_external &&
+	       has_any_word(str_text(m->strings, s->kind ? s->kind : s->name), power_words);
+}
+
+/* Returns the narrowest level of regions, zones or datacenters, or 0. */
+static uint8_t level_of_fed_sites(const struct model *m)
+{
+	uint8_t level = (uint8_t)m->nlevels;
+
+	while (level && !text_is_any_of(level_name_for_network(m, level), "region", "az", "dc"))
+		level--;
+	return level;
+}
+
+/* Returns [ndomains], for the caller to free: whether a feed supplies all of it, or a part. */
+static bool *find_fed_domains(const struct model *m)
+{
+	bool *is_fed = xcalloc(m->ndomains, sizeof(*is_fed));
+
+	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++) {
+		uint32_t n;
+		const domain_id *members = place_listed_domains(m, &p, &n);
+
+		ARRAY_EACH(d, members, is_feed(m, p) ? n : 0)
+			is_fed[*d] = true;
+	}
+	for (domain_id d = 1; d < m->ndomains; d++)
+		is_fed[d] |= is_fed[m->domains[d].parent];
+	for (domain_id d = m->ndomains - 1; d > ROOT; d--)
+		is_fed[m->domains[d].parent] |= is_fed[d];
+	return is_fed;
+}
+
+bool *find_unfed_domains(const struct model *m)
+{
+	CLEANUP(free_pointer) bool *is_fed = find_fed_domains(m);
+	bool *is_unfed = xcalloc(m->ndomains, sizeof(*is_unfed));
+	const uint8_t sites = level_of_fed_sites(m);
+
+	for (domain_id d = 1; d < m->ndomains; d++)
+		is_unfed[d] = !is_fed[d] && m->domains[d].level > sites &&
+		              is_fed[domain_at_level(m, d, sites)];
+	return is_unfed;
+}
+
+bool site_has_feeds(const struct model *m, domain_id d)
+{
+	CLEANUP(free_pointer) bool *is_fed = find_fed_domains(m);
+	const uint8_t sites = level_of_fed_sites(m);
+
+	return m->domains[d].level > sites && is_fed[domain_at_level(m, d, sites)];
+}
+
+bool service_requires_shared(const struct service *sv)
+{
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		SURVIVE_TERMS_EACH(term, requirement)
+			if (term->level == LEVEL_SHARED)
+				return true;
+	return false;
+}
