@@ -12,8 +12,14 @@ bool kind_is_network(const char *kind);
  * at its site are. It would seem to survive every power cut.
  */
 bool *find_unfed_domains(const struct model *m);
-/* Returns whether the file lists a power feed at the site of a domain. */
-bool site_has_feeds(const struct model *m, domain_id d);
+/*
+ * Returns [ndomains], for the caller to free: whether the file describes the power of a domain's
+ * site, with several feeds, or one for most of it. One feed for a few racks only says what these
+ * have in common, so advice may still use the others.
+ */
+bool *find_domains_with_power_plan(const struct model *m);
+/* The same for one domain. */
+bool site_has_power_plan(const struct model *m, domain_id d);
 /* Returns whether the `survive` of a service names shared domains. */
 bool service_requires_shared(const struct service *sv);
 

@@ -33,7 +33,7 @@ static void add_lack_of_room(struct strbuf *sb, const struct model *m, uint32_t 
 		sb_add_phrase(sb, m, "{kinds %u} for {service %u} that {service %u} doesn't use",
 		              fault->apart.level, service, fault->apart.other);
 	else if (fault->level == LEVEL_SHARED &&
-	         site_has_feeds(m, *shard_places(m, m->services[service].first_shard)))
+	         site_has_power_plan(m, *shard_places(m, m->services[service].first_shard)))
 		sb_add_phrase(
 			sb, m,
 			"one more power feed for {service %u} in 'shared', or two feeds for each machine ('paired_with')",

@@ -247,9 +247,10 @@ static void compare_regions(struct machine_survey *s)
 static void close_unfed_domains(struct machine_survey *s)
 {
 	CLEANUP(free_pointer) bool *is_unfed = find_unfed_domains(s->m);
+	CLEANUP(free_pointer) bool *has_plan = find_domains_with_power_plan(s->m);
 
 	for (domain_id d = 1; d < s->m->ndomains; d++)
-		if (is_unfed[d])
+		if (is_unfed[d] && has_plan[d])
 			s->fit[d] = FIT_CLOSED;
 }
 

@@ -85,12 +85,59 @@ bool *find_unfed_domains(const struct model *m)
 	return is_unfed;
 }
 
-bool site_has_feeds(const struct model *m, domain_id d)
+/* What the file says about the power of a site. */
+struct site_power {
+	uint32_t feeds, leaves, fed_leaves;
+	place_id last_feed;
+};
+
+/* Returns [ndomains], for the caller to free. Only the sites are set. */
+static struct site_power *count_site_power(const struct model *m, uint8_t sites)
 {
 	CLEANUP(free_pointer) bool *is_fed = find_fed_domains(m);
-	const uint8_t sites = level_of_fed_sites(m);
+	struct site_power *all = xcalloc(m->ndomains, sizeof(*all));
 
-	return m->domains[d].level > sites && is_fed[domain_at_level(m, d, sites)];
+	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++) {
+		uint32_t n;
+		const domain_id *members = place_listed_domains(m, &p, &n);
+
+		ARRAY_EACH(d, members, is_feed(m, p) ? n : 0) {
+			struct site_power *site =
+				&all[domain_at_level(m, *d, MIN(sites, m->domains[*d].level))];
+
+			site->feeds += site->last_feed != p;
+			site->last_feed = p;
+		}
+	}
+	for (domain_id d = 1; d < m->ndomains; d++)
+		if (m->domains[d].level > sites && !domain_has_children(m, d)) {
+			all[domain_at_level(m, d, sites)].leaves++;
+			all[domain_at_level(m, d, sites)].fed_leaves += is_fed[d];
+		}
+	return all;
+}
+
+bool *find_domains_with_power_plan(const struct model *m)
+{
+	const uint8_t sites = level_of_fed_sites(m);
+	CLEANUP(free_pointer) struct site_power *all = count_site_power(m, sites);
+	bool *has_plan = xcalloc(m->ndomains, sizeof(*has_plan));
+
+	for (domain_id d = 1; d < m->ndomains; d++) {
+		if (m->domains[d].level <= sites)
+			continue;
+		const struct site_power *site = &all[domain_at_level(m, d, sites)];
+
+		has_plan[d] = site->feeds > 1 || 2 * site->fed_leaves > site->leaves;
+	}
+	return has_plan;
+}
+
+bool site_has_power_plan(const struct model *m, domain_id d)
+{
+	CLEANUP(free_pointer) bool *has_plan = find_domains_with_power_plan(m);
+
+	return has_plan[d];
 }
 
 bool service_requires_shared(const struct service *sv)

@@ -172,6 +172,32 @@ def ceph(size):
     write("pgs.json", dict(pg_ready=True, pg_stats=groups))
 
 
+def datacenter(racks, extra_site, shared, third_member, survive):
+    """writes racks of four nodes in four sites, with a database and an app for every four racks"""
+    lines = ["faultline: 1", "levels: [site, rack, node]", "topology:"]
+    for site in range(4):
+        lines += [f"  dc{site}:", *(f"    r{r}: [n{r}-(1..4)]" for r in range(site, racks, 4))]
+    lines += [*extra_site, *shared, "services:"]
+    for r in range(0, racks, 4):
+        lines += [f"  db{r}: {{system: etcd, replicas: [n{r}-1, n{r + 1}-1, {third_member(r)}], survive: {survive}}}",
+                  f"  app{r}: {{system: stateless, needs: [db{r}], replicas: [n{r}-2, n{r + 3}-1], survive: {survive}}}"]
+    write("main.yaml", "\n".join(lines) + "\n")
+
+
+def paired_racks(size):
+    """SIZE racks, each with two feeds and two switches"""
+    shared = ["shared:"]
+    for r in range(size):
+        for name, key in ("feed", "kind: power"), ("switch", "effect: apart"):
+            shared += [f"  {name}{r}a: {{{key}, members: [r{r}], paired_with: {name}{r}b}}", f"  {name}{r}b: {{{key}, members: [r{r}]}}"]
+    datacenter(size, [], shared, lambda r: f"n{r + 2}-1", "[rack, shared]")
+
+
+def rackless_vms(size):
+    """SIZE racks beside 4 * SIZE cloud machines without one"""
+    datacenter(size, [f"  cloud: [vm(0..{4 * size - 1})]"], [], lambda r: f"vm{r}", "[rack, node]")
+
+
 def kubernetes_nodes(count):
     status = dict(conditions=[dict(type="Ready", status="True")], allocatable=dict(cpu="32", memory="128Gi", pods="110"))
     write("nodes.json", dict(apiVersion="v1", kind="List", items=[

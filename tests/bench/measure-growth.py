@@ -33,6 +33,8 @@ AXES = [
     ("services that have lost a site", inputs.lost_site, 500, ["revive main.yaml", WHATIF]),
     ("power feeds, each with ten nodes and four databases", inputs.feeds, 50,
      [CHECK, WHATIF, DIFF, SUGGEST, ODDS, BATCHES, HEADROOM]),
+    ("racks with paired feeds and switches", inputs.paired_racks, 40, [CHECK]),
+    ("racks beside four times as many rackless VMs", inputs.rackless_vms, 40, [CHECK]),
     ("machines of ten services with replication_factor", inputs.factor, 100,
      [CHECK, CAN, SCREEN, KEYS, WORST, DIFF, ODDS, BATCHES]),
     ("the same with more machines", inputs.factor, 4000, FLEET),

@@ -14,7 +14,7 @@ from runner.program import STOPPED_EARLY, Miss, Program, Skip, seeds
 
 PROCESSOR_SECONDS = 20  # after which a command is given up, and its test counts as skipped
 CRASH = re.compile(r"Sanitizer|runtime error|internal error|is a bug|a mistake in the program")
-READ_NO_PLACEMENT = {"completion", "connect", "help", "import", "keys", "log", "rules", "schema", "systems", "trend", "watch"}
+READ_NO_PLACEMENT = {"completion", "connect", "help", "import", "keys", "log", "replay", "rules", "schema", "systems", "trend", "watch"}
 
 
 def arguments_by_command(p: Placement) -> dict[str, str]:

@@ -176,9 +176,9 @@ static void mark(const struct model *m, struct snapshot *w, const struct action 
 		w->marks[a->place] = KILLED;
 		break;
 	case VERB_DRAIN:
-		/* draining a network changes nothing */
-		if (w->marks[a->place] == UNMARKED && !is_network(m, a->place))
-			w->marks[a->place] = DRAINED;
+		/* draining a network equals killing it */
+		if (w->marks[a->place] == UNMARKED)
+			w->marks[a->place] = is_network(m, a->place) ? KILLED : DRAINED;
 		break;
 	case VERB_REPLACE:
 		empty_disks(m, w, a->place);

@@ -22,9 +22,15 @@ struct next_failures {
 	place_id place;           /* the one that has been killed */
 	const struct state *then; /* after that */
 	watched_shards changed;   /* the watched shards that the kill can have changed, in any order */
+	bool loses_drained;       /* the caller can set it: each kill also takes all that is drained */
 	/* private */
-	struct sweep sweep, other;
-	watched_shards followed;
+	struct kill_sweep {
+		struct sweep sweep;
+		place_list places; /* the one to kill, followed by those that are drained */
+	} own, other;
+	watched_shards followed;  /* in some kill */
+	watched_shards dependent; /* those of them that a kill can harm from afar */
+	watched_shards near;      /* those that the current kill can change; empty for all */
 	bool *is_watched; /* [nshards] */
 	place_list places;
 	size_t ntried;
@@ -49,5 +55,10 @@ const struct state *next_failures_repeat_in(struct next_failures *f, const struc
  * has all of them that then apply.
  */
 shard_flags next_failures_harm(const struct next_failures *f, uint32_t shard);
+/*
+ * Appends the shards with a replica in a place, or on a wider domain around it, in any order and
+ * with repeats. `only` is [nshards], or NULL for all.
+ */
+void list_shards_near(const struct model *m, place_id p, const bool *only, watched_shards *ret);
 
 #endif

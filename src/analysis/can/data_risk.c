@@ -11,21 +11,6 @@ struct risk {
 	duration rpo;
 };
 
-/* Returns a copy of a state in which all that is drained is killed. The caller frees it. */
-static struct state *state_without_drained_copies(const struct state *s)
-{
-	const struct model *m = engine_model(state_engine(s));
-	CLEANUP(vec_release) place_list drained = {0};
-	struct state *copy = state_clone(s);
-
-	for (place_id p = 0; p < m->ndomains + m->nshared; p++)
-		if (state_mark(s, p) == MARK_DRAINED)
-			vec_push(&drained, p);
-	if (drained.len)
-		state_step_on(copy, VERB_KILL, drained.at, (uint32_t)drained.len);
-	return copy;
-}
-
 static bool keeps_less_data(const struct state *was, const struct state *is, uint32_t shard)
 {
 	return state_outcome(is, shard)->loss.verdict_if_moved >
@@ -39,6 +24,24 @@ static bool serves_fewer_clients(const struct state *was, const struct state *is
 	return outcome_loses_clients(TARGET_WRITES, before, after) ||
 	       outcome_loses_clients(TARGET_READS, before, after) || (after->split && !before->split) ||
 	       (outcome_is_running(before) && shard_becomes_cut_off(was, is, shard));
+}
+
+static bool has_replica_up_in(const struct state *s, uint32_t shard, place_id p)
+{
+	const struct model *m = engine_model(state_engine(s));
+
+	ARRAY_EACH(at, shard_places(m, shard), shard_size(m, shard))
+		if (place_covers(m, p, *at) && !state_gone(s, *at))
+			return true;
+	return false;
+}
+
+/* Returns whether the failure takes a replica of the shard, or harms it in another way. */
+static bool failure_concerns(const struct next_failures *f, uint32_t shard)
+{
+	return has_replica_up_in(f->now, shard, f->place) ||
+	       state_outcome(f->then, shard)->live < state_outcome(f->now, shard)->live ||
+	       serves_fewer_clients(f->now, f->then, shard);
 }
 
 static void count_risk(const struct outcome *o, uint32_t shard, struct risk risks[DATA_VERDICTS])
@@ -75,24 +78,33 @@ static void compare_next_failure(struct next_failures *f, const struct state *be
 	bool must_stay_up = false;
 
 	VEC_EACH(shard, &f->changed) {
-		if (keeps_less_data(alone, f->then, *shard) && keeps_less_data(f->now, f->then, *shard)) {
+		const bool loses_data = keeps_less_data(alone, f->then, *shard);
+
+		if ((must_stay_up && !loses_data) || !failure_concerns(f, *shard))
+			continue;
+		if (loses_data) {
 			count_risk(state_outcome(f->then, *shard), *shard, risks);
 			is_at_risk[*shard] = must_stay_up = true;
-		} else if (!must_stay_up) {
-			must_stay_up = serves_fewer_clients(alone, f->then, *shard) &&
-			               serves_fewer_clients(f->now, f->then, *shard);
 		}
+		must_stay_up = must_stay_up || serves_fewer_clients(alone, f->then, *shard);
 	}
 	if (must_stay_up)
 		vec_push(&ret->keep_up, f->place);
 	keep_worse_risk(risks, f->place, f->place == preferred, ret);
 }
 
+static bool is_known_and_up(const struct state *s, place_id p)
+{
+	const struct model *m = engine_model(state_engine(s));
+
+	if (p >= m->ndomains)
+		return state_mark(s, p) == MARK_NONE;
+	return !domain_is_unknown(m, p) && !state_gone(s, p);
+}
+
 void data_risk_find(const struct risk_question *q, struct data_risk *ret)
 {
 	const struct model *m = engine_model(state_engine(q->after));
-	struct state *before = state_without_drained_copies(q->before);
-	struct state *after = state_without_drained_copies(q->after);
 	CLEANUP(free_pointer) bool *is_at_risk = xcalloc(m->nshards + 1ul, sizeof(*is_at_risk));
 	CLEANUP(vec_release) watched_shards weakened = {0};
 	struct level_set levels = {{false}};
@@ -101,18 +113,17 @@ void data_risk_find(const struct risk_question *q, struct data_risk *ret)
 	*ret = (struct data_risk){.domain = NO_PLACE, .data = DATA_SAFE};
 	levels.has[q->level] = levels.has[level_index(LEVEL_SHARED)] = true;
 	list_weakened_shards(q->before, q->after, false, &weakened);
-	next_failures_begin(&f, after, &weakened, &levels);
+	next_failures_begin(&f, q->after, &weakened, &levels);
+	f.loses_drained = true;
 	while (!ret->is_incomplete && next_failures_advance(&f)) {
-		if (f.place >= m->ndomains || !domain_is_unknown(m, f.place))
-			compare_next_failure(&f, before, q->preferred, is_at_risk, ret);
+		if (is_known_and_up(q->after, f.place))
+			compare_next_failure(&f, q->before, q->preferred, is_at_risk, ret);
 		ret->is_incomplete = work_spend(q->work_limit, next_failures_work(&f));
 	}
 	VEC_EACH(shard, &weakened)
 		if (is_at_risk[*shard])
 			vec_push(&ret->shards, *shard);
 	next_failures_end(&f);
-	state_free(before);
-	state_free(after);
 }
 
 void data_risk_release(struct data_risk *r)

@@ -3,23 +3,6 @@
 
 #include <string.h>
 
-static void mark_shards_inside(const struct model *m, place_id p, bool *is_weakened)
-{
-	const struct shards_on *on = model_shards_on(m);
-	uint32_t n;
-	const domain_id *domains = place_listed_domains(m, &p, &n);
-
-	ARRAY_EACH(d, domains, n) {
-		for (uint32_t i = on->first[*d]; i < on->first[m->domains[*d].end]; i++)
-			is_weakened[on->shards[i]] = true;
-		/* a replica on a wider domain has fewer machines left */
-		for (domain_id around = m->domains[*d].parent; around != ROOT;
-		     around = m->domains[around].parent)
-			for (uint32_t i = on->first[around]; i < on->first[around + 1]; i++)
-				is_weakened[on->shards[i]] = true;
-	}
-}
-
 static bool needs_any_of(const struct service *sv, const bool *services)
 {
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
@@ -47,6 +30,7 @@ void list_weakened_shards(const struct state *before, const struct state *after,
 	const struct model *m = engine_model(state_engine(after));
 	const struct step *step = state_step_at(after, state_position(after) - 1);
 	CLEANUP(free_pointer) bool *is_weakened = xcalloc(m->nshards + 1ul, sizeof(*is_weakened));
+	CLEANUP(vec_release) watched_shards near = {0};
 	bool has_networks = state_partitioned(after);
 	size_t n;
 	const uint32_t *touched = state_touched(after, &n);
@@ -55,7 +39,9 @@ void list_weakened_shards(const struct state *before, const struct state *after,
 		is_weakened[*shard] = state_transition(before, *shard) != state_transition(after, *shard);
 	ARRAY_EACH(a, step->actions, step->nactions)
 		if (a->place != NO_PLACE && !verb_is_command(a->verb))
-			mark_shards_inside(m, a->place, is_weakened);
+			list_shards_near(m, a->place, NULL, &near);
+	VEC_EACH(shard, &near)
+		is_weakened[*shard] = true;
 	ARRAY_EACH(shared, m->shared, m->nshared) /* a dependency can run on, but out of reach */
 		has_networks |= shared->apart;
 	mark_weakened_dependents(m, all_dependents || has_networks, is_weakened);

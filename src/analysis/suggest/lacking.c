@@ -215,7 +215,7 @@ static void try_levels(struct lacking_search *o)
 	const struct service *sv = o->p->service;
 	uint8_t level = widest_level_of_requirements(&o->ret->requirements), widest = level;
 
-	if (!level && site_has_feeds(&o->p->topology->model, o->p->places[0]))
+	if (!level && site_has_power_plan(&o->p->topology->model, o->p->places[0]))
 		return; /* a new domain would only help because it is on no feed */
 	if (!level) {
 		for (level = o->p->level; level && !try_more_domains(o, level);)

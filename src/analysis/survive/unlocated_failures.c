@@ -321,7 +321,7 @@ static bool may_hit_vague_replica(struct analysis *a, uint32_t service,
 	return may_lose_vague_supply(a, &a->model->services[service], requirement);
 }
 
-/* Adds a requirement if the replicas of a dependency on wider domains can make it fail. */
+/* Adds a requirement if replicas on wider domains, also those of dependencies, can make it fail. */
 static void try_vague_needs(struct analysis *a, uint32_t service, const service_list *needed,
                             const struct survive_requirement *requirement,
                             uncertain_requirements *ret)
@@ -336,7 +336,10 @@ static void try_vague_needs(struct analysis *a, uint32_t service, const service_
 	VEC_EACH(other, needed) {
 		const struct unknown *u = service_unknown_machines(a->model, *other);
 
-		if (u && *other != service && may_hit_vague_replica(a, *other, requirement))
+		/* try_unknown_machines() has the service's own replicas, but only for a single level */
+		const bool is_tried = *other == service && survive_only_level(requirement);
+
+		if (u && !is_tried && may_hit_vague_replica(a, *other, requirement))
 			vec_push(&x.unknowns, u);
 	}
 	if (x.unknowns.len)

@@ -6,7 +6,7 @@
 #include "engine/harm.h"
 #include "engine/sweep.h"
 
-#define WORK_OF_COPIED_SERVICE 20u
+enum { WORK_OF_COPIED_SERVICE = 20, WORK_OF_ACTION = 20 };
 
 /* Unknowns that are tried together: those with one ID, or one of each service. */
 struct doubt_round {
@@ -197,7 +197,9 @@ static void take_further_steps(struct doubt_trials *t, const struct doubt_round 
 		                                                      state_step_at(then, i), &actions);
 
 		state_step(round->state, &step, NULL);
-		t->work += step.nactions;
+		t->work += (uint64_t)step.nactions * WORK_OF_ACTION;
+		VEC_EACH(u, &round->unknowns)
+			t->work += (*u)->nmachines;
 	}
 }
 
@@ -258,6 +260,17 @@ static void keep_first_of_each_service(service_doubts *all)
 	all->len = n;
 }
 
+static bool stops_anyway(const struct doubt_trials *t, const struct state *then, uint32_t service)
+{
+	struct summary before, after;
+
+	if (service == NO_SERVICE)
+		return false;
+	state_service_summary(t->now, service, &before);
+	state_service_summary(then, service, &after);
+	return after.stopped > before.stopped;
+}
+
 uint64_t doubt_trials_find(struct doubt_trials *t, const struct state *then, service_doubts *ret)
 {
 	vec_clear(ret);
@@ -276,5 +289,9 @@ uint64_t doubt_trials_find(struct doubt_trials *t, const struct state *then, ser
 	}
 	add_doubts_of_gaps(t, then, ret);
 	keep_first_of_each_service(ret);
+	if (t->only == NO_SERVICE && ret->len) { /* for one service, each shard counts by itself */
+		VEC_KEEP(doubt, ret, !stops_anyway(t, then, doubt->service));
+		t->work += t->m->nservices;
+	}
 	return t->work;
 }

@@ -2,6 +2,7 @@
 #include "analysis/whatif/next_failures.h"
 
 #include "analysis/can/network_steps.h"
+#include "base/bisect.h"
 #include "engine/harm.h"
 
 /* ---- places that can matter ---- */
@@ -75,31 +76,90 @@ static void list_places_that_matter(struct next_failures *f, const struct level_
 	}
 }
 
+/* ---- shards that one kill can change ---- */
+
+static void list_shards_on(const struct shards_on *on, domain_id first, domain_id end,
+                           const bool *only, watched_shards *ret)
+{
+	for (uint32_t i = on->first[first]; i < on->first[end]; i++)
+		if (!only || only[on->shards[i]])
+			vec_push(ret, on->shards[i]);
+}
+
+void list_shards_near(const struct model *m, place_id p, const bool *only, watched_shards *ret)
+{
+	const struct shards_on *on = model_shards_on(m);
+	uint32_t n;
+	const domain_id *domains = place_listed_domains(m, &p, &n);
+
+	ARRAY_EACH(d, domains, n) {
+		list_shards_on(on, *d, m->domains[*d].end, only, ret);
+		for (domain_id around = m->domains[*d].parent; around != ROOT;
+		     around = m->domains[around].parent)
+			list_shards_on(on, around, around + 1, only, ret);
+	}
+}
+
+#define FEW_KILLS 8u /* for which sorting shards takes longer than following all */
+
+/* Sets `near`. Otherwise, each kill would evaluate all shards on the drained domains again. */
+static void narrow_to_place(struct next_failures *f)
+{
+	CLEANUP(vec_release) watched_shards all = {0};
+
+	vec_clear(&f->near);
+	if (!f->loses_drained || f->places.len <= FEW_KILLS || f->dependent.len == f->followed.len)
+		return;
+	VEC_EACH(shard, &f->dependent)
+		vec_push(&all, *shard);
+	list_shards_near(engine_model(state_engine(f->now)), f->place, f->is_watched, &all);
+	vec_sort(&all, bisect_compare);
+	VEC_EACH(shard, &all)
+		if (shard == all.at || shard[-1] != *shard)
+			vec_push(&f->near, *shard);
+}
+
 /* ---- the sweep ---- */
 
-/* Lists the watched shards, and all others of a service that stops with any of its shards. */
-static void list_followed_shards(const struct model *m, const watched_shards *watched,
-                                 watched_shards *ret)
+/* Follows the watched shards, and all others of a service that stops with any of its shards. */
+static void list_followed_shards(struct next_failures *f, const watched_shards *watched)
 {
-	const struct service *sv = m->services;
+	const struct service *sv = engine_model(state_engine(f->now))->services;
+	uint32_t next = 0;
 
 	VEC_EACH(shard, watched) {
 		while (*shard >= sv->first_shard + sv->nshards)
 			sv++;
-		if (!sv->vital_shards)
-			vec_push(ret, *shard);
-		else if (!ret->len || ret->at[ret->len - 1] < *shard)
-			for (uint32_t i = 0; i < sv->nshards; i++)
-				vec_push(ret, sv->first_shard + i);
+		const uint32_t end = sv->vital_shards ? sv->first_shard + sv->nshards : *shard + 1;
+
+		for (next = MAX(next, sv->vital_shards ? sv->first_shard : *shard); next < end; next++) {
+			vec_push(&f->followed, next);
+			if (sv->nneeds || sv->vital_shards)
+				vec_push(&f->dependent, next);
+		}
 	}
 }
 
-static struct sweep sweep_on_copy(const struct state *s, const watched_shards *followed)
+static struct kill_sweep sweep_on_copy(const struct state *s, const watched_shards *followed)
 {
-	struct state *copy = state_clone(s);
+	const struct model *m = engine_model(state_engine(s));
+	struct kill_sweep ret = {.sweep = sweep_begin(state_clone(s))};
 
-	state_follow_shards(copy, followed->at, followed->len);
-	return sweep_begin(copy);
+	state_follow_shards(ret.sweep.state, followed->at, followed->len);
+	vec_push(&ret.places, NO_PLACE);
+	for (place_id p = 0; p < m->ndomains + m->nshared; p++)
+		if (state_mark(s, p) == MARK_DRAINED)
+			vec_push(&ret.places, p);
+	return ret;
+}
+
+static const struct state *kill_current_place(const struct next_failures *f, struct kill_sweep *in)
+{
+	sweep_undo(&in->sweep);
+	if (f->near.len)
+		state_follow_shards(in->sweep.state, f->near.at, f->near.len);
+	in->places.at[0] = f->place;
+	return sweep_fail(&in->sweep, in->places.at, f->loses_drained ? (uint32_t)in->places.len : 1);
 }
 
 void next_failures_begin(struct next_failures *f, const struct state *now,
@@ -113,17 +173,18 @@ void next_failures_begin(struct next_failures *f, const struct state *now,
 	f->is_watched = xcalloc(m->nshards, sizeof(*f->is_watched));
 	VEC_EACH(shard, watched)
 		f->is_watched[*shard] = true;
-	list_followed_shards(m, watched, &f->followed);
-	f->sweep = sweep_on_copy(now, &f->followed);
-	f->then = f->sweep.state;
+	list_followed_shards(f, watched);
+	f->own = sweep_on_copy(now, &f->followed);
+	f->then = f->own.sweep.state;
 	list_places_that_matter(f, levels);
 }
 
 void next_failures_end(struct next_failures *f)
 {
-	state_free(f->sweep.state);
-	state_free(f->other.state);
-	free_all(f->changed.at, f->followed.at, f->is_watched, f->places.at);
+	state_free(f->own.sweep.state);
+	state_free(f->other.sweep.state);
+	free_all(f->own.places.at, f->other.places.at, f->changed.at, f->followed.at, f->dependent.at,
+	         f->near.at, f->is_watched, f->places.at);
 	*f = (struct next_failures){.now = NULL};
 }
 
@@ -134,7 +195,8 @@ bool next_failures_advance(struct next_failures *f)
 	if (f->ntried == f->places.len)
 		return false;
 	f->place = f->places.at[f->ntried++];
-	const uint32_t *affected = state_affected(sweep_fail(&f->sweep, &f->place, 1), &n);
+	narrow_to_place(f);
+	const uint32_t *affected = state_affected(kill_current_place(f, &f->own), &n);
 
 	vec_clear(&f->changed);
 	ARRAY_EACH(shard, affected, n)
@@ -148,14 +210,14 @@ uint64_t next_failures_work(const struct next_failures *f)
 	size_t naffected;
 
 	state_affected(f->then, &naffected);
-	return 1 + naffected + sweep_evaluated(&f->sweep);
+	return 1 + naffected + sweep_evaluated(&f->own.sweep);
 }
 
 const struct state *next_failures_repeat_in(struct next_failures *f, const struct state *other)
 {
-	if (!f->other.state)
+	if (!f->other.sweep.state)
 		f->other = sweep_on_copy(other, &f->followed);
-	return sweep_fail(&f->other, &f->place, 1);
+	return kill_current_place(f, &f->other);
 }
 
 shard_flags next_failures_harm(const struct next_failures *f, uint32_t shard)

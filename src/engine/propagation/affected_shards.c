@@ -188,6 +188,17 @@ bool is_pass_cheaper(const struct state *s, uint64_t entries)
 	return entries > s->model->nreplicas / VISIT_COST;
 }
 
+/* Returns whether only chosen shards are followed, and fewer than the changed domains have. */
+static bool follows_fewer_shards(const struct state *s, uint64_t entries)
+{
+	if (!s->chosen_shards.len || s->chosen_shards.len > MAX(entries, (uint64_t)1))
+		return false;
+	VEC_EACH(service, &s->followed)
+		if (!is_partly_followed(s, *service))
+			return false;
+	return true;
+}
+
 void find_affected_shards(struct state *s, struct step_record *r)
 {
 	struct propagation *p = s->propagation;
@@ -201,9 +212,10 @@ void find_affected_shards(struct state *s, struct step_record *r)
 	p->moving = p->starting = p->members_changed = false;
 	p->transition_cache = (struct transition_cache){0};
 	list_stops(s, &r->step);
-	if (r->segments_changed || (s->chosen_shards.len == 1 && s->followed.len == 1) ||
-	    is_pass_cheaper(s, entries_on(s, s->changed.at, s->changed.len) +
-	                           entries_on(s, s->eventful.at, s->eventful.len))) {
+	const uint64_t entries = entries_on(s, s->changed.at, s->changed.len) +
+	                         entries_on(s, s->eventful.at, s->eventful.len);
+
+	if (r->segments_changed || follows_fewer_shards(s, entries) || is_pass_cheaper(s, entries)) {
 		visit_all_services(s);
 		return;
 	}

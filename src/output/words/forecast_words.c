@@ -141,7 +141,7 @@ static void list_impact_counts(const struct model *m, const struct forecast_tota
 	const uint32_t *n = total->count;
 	const struct impact_count others[] = {
 		{n[IMPACT_SPLIT], "has a split brain", .many = "have a split brain"},
-		{total->in_doubt, "is in doubt", .many = "are in doubt"},
+		{total->in_doubt, "is in doubt", "are in doubt", .is_minor = true},
 		{n[IMPACT_SOME_REQUESTS], "fails some requests", "fail some requests", .is_minor = true},
 		{n[IMPACT_OVERLOAD], "is overloaded", "are overloaded", .is_minor = true},
 		{n[IMPACT_PAUSE], "pauses", "pause", rough_time(m, total->pause), .is_minor = true},

@@ -303,7 +303,7 @@
     topology: [a, b, c]
     services:
       rare: {replicas: [a, b, c]}
-      backend: {system: primary-standby, replicas: [a, c, b], needs: {rare: no-new-members}}
+      backend: {system: stateless, replicas: [a, c, b], needs: [rare]}
   run: can FILE drain b --headroom 1
   exit: 1
   says: |

@@ -577,7 +577,7 @@
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
 
 - name: screen-network
-  why: "a network takes nothing down: its members are cut off by its death, and it can't be drained"
+  why: "a network takes nothing down: its members are cut off by its death"
   steps:
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24
       exit: 0

@@ -455,6 +455,13 @@ static const struct row {
 	{"FL447", "topology: [a, b, c]\nshared: {x: {members: [a, b]}, y: {members: [b, c]}}",
      "confirm that either one is enough, then add 'paired_with: y' to x",
      "topology: [a, b, c]\nshared: {x: {members: [a, b], paired_with: y}, y: {members: [b, c]}}"},
+	{"FL451",
+     "levels: [node]\ntopology: [a, b, c]\nshared: {pdu-a: {members: [a]}, pdu-b: {members: [b]}}\n"
+     "services: {s: {replicas: [a, b, c], survive: [shared]}}",
+     "add c to the 'members' of its feed in 'shared'",
+     "levels: [node]\ntopology: [a, b, c]\n"
+     "shared: {pdu-a: {members: [a]}, pdu-b: {members: [b]}, pdu-c: {members: [c]}}\n"
+     "services: {s: {replicas: [a, b, c], survive: [shared]}}"},
 	{"FL448",
      "topology: [a, b, c]\nshared: {x: {members: [a]}}\n"
      "services: {s: {system: stateless, replicas: [b, c], survive: [shared]}}",

@@ -51,8 +51,9 @@ static const struct sentence rows[] = {
      "isolate wan then heal wan", "live 1, writes no"},
 	{"join A undoes exactly these: each of the two for itself", TIMES "replicas: [a, x, p]",
      "isolate wan and kill wan then heal wan then join wan", "live 3, writes yes"},
-	{"A drain of it is no change", TIMES "replicas: [a, x, p]", "drain wan", "live 3, status ok"},
-	{"A drain of it is no change: not of one that is killed either", TIMES "replicas: [a, x, p]",
+	{"A drain of it equals a kill", TIMES "replicas: [a, x, p]", "drain wan",
+     "live 1, status down"},
+	{"A drain of it changes nothing if it is killed", TIMES "replicas: [a, x, p]",
      "kill wan then drain wan", "live 1"},
 
 	/* ---- replace and restore ---- */

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "analysis/analysis_p.h"
+#include "analysis/whatif/lookahead.h"
 #include "base/work_meter.h"
 #include "engine/stand_ins.h"
 #include "engine/state/state_p.h"

@@ -81,10 +81,12 @@ static struct outcome outcome_after_kill(const struct state *s, uint32_t shard, 
 	return o;
 }
 
-static bool has_replica_in(const struct model *m, uint32_t shard, domain_id d)
+static bool has_replica_up_in(const struct state *s, uint32_t shard, place_id p)
 {
+	const struct model *m = engine_model(state_engine(s));
+
 	ARRAY_EACH(at, shard_places(m, shard), shard_size(m, shard))
-		if (domain_contains(m, d, *at))
+		if (place_covers(m, p, *at) && !state_gone(s, *at))
 			return true;
 	return false;
 }
@@ -98,13 +100,12 @@ struct added_cost {
 static struct added_cost find_added_cost(const struct state *before, const struct state *after,
                                          domain_id d)
 {
-	const struct model *m = engine_model(state_engine(after));
 	struct added_cost cost = {.is_any = false};
 	size_t n;
 	const uint32_t *touched = state_touched(after, &n);
 
 	ARRAY_EACH(shard, touched, n) {
-		if (!has_replica_in(m, *shard, d))
+		if (!has_replica_up_in(after, *shard, d))
 			continue;
 		const struct outcome was = outcome_after_kill(before, *shard, d);
 		const struct outcome is = outcome_after_kill(after, *shard, d);
@@ -141,8 +142,8 @@ static uint64_t find_risk_slowly(const struct state *before, const struct state 
 	uint64_t shards = 0;
 
 	*ret = (struct data_risk){.domain = NO_PLACE, .data = DATA_SAFE};
-	for (domain_id d = 1; d < m->ndomains; d++) {
-		if (m->domains[d].level != level || state_gone(after, d))
+	for (place_id d = 1; d < m->ndomains + m->nshared; d++) {
+		if (d < m->ndomains && m->domains[d].level != level)
 			continue;
 		const struct added_cost cost = find_added_cost(before, after, d);
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "analysis/latency/latency.h"
+#include "analysis/whatif/lookahead.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "analysis/lesson/expect.h"
+#include "analysis/whatif/lookahead.h"
 #include "lib/between.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
