@@ -118,13 +118,13 @@
     - run: compare --format csv ../../../topologies/what-it-costs.yaml ../../../topologies/raft-three-azs.yaml
       exit: 0
       stdout: |
-        file,level,name,replicas,domains,tolerance_writes,tolerance_reads,tolerance_data,rpo_s,rto_s,write_s,read_s,bytes_per_s,price_month,undecided
-        ../../../topologies/what-it-costs.yaml,region,three-zones,3,1,0,0,0,,,0.0015,0.0015,40000000,2073.6,
-        ../../../topologies/what-it-costs.yaml,region,three-regions,3,3,1,1,1,0,2,0.065,0.065,40000000,3628.8,
-        ../../../topologies/what-it-costs.yaml,region,standby,2,2,1,1,0,30,40,0,0,20000000,1036.8,
-        ../../../topologies/what-it-costs.yaml,region,read-copies,6,2,0,0,0,,,0.0015,0.0015,100000000,4147.2,
-        ../../../topologies/raft-three-azs.yaml,az,kv,3,3,1,1,1,0,2,0.0015,0.0015,,,
-        ../../../topologies/raft-three-azs.yaml,az,meta,5,3,1,1,1,0,2,0.0015,0.0015,,,
+        file,level,name,replicas,domains,tolerance_writes,tolerance_reads,tolerance_data,rpo_s,rto_s,write_s,read_s,bytes_per_s,price_month,undecided,in_doubt,overloaded
+        ../../../topologies/what-it-costs.yaml,region,three-zones,3,1,0,0,0,,,0.0015,0.0015,40000000,2073.6,,,
+        ../../../topologies/what-it-costs.yaml,region,three-regions,3,3,1,1,1,0,2,0.065,0.065,40000000,3628.8,,,
+        ../../../topologies/what-it-costs.yaml,region,standby,2,2,1,1,0,30,40,0,0,20000000,1036.8,,,
+        ../../../topologies/what-it-costs.yaml,region,read-copies,6,2,0,0,0,,,0.0015,0.0015,100000000,4147.2,,,
+        ../../../topologies/raft-three-azs.yaml,az,kv,3,3,1,1,1,0,2,0.0015,0.0015,,,,,
+        ../../../topologies/raft-three-azs.yaml,az,meta,5,3,1,1,1,0,2,0.0015,0.0015,,,,,
 
 - name: compare-starts-from-the-exports
   why: With a broker down, no further one can fail.

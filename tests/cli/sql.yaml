@@ -208,8 +208,8 @@
     - run: sql ../../../topologies/two-azs.yaml "SELECT * FROM verdict(NULL)"
       exit: 0
       stdout: |
-        groups  status  no_writes  no_reads  unsafe  lost  split  at_risk  rpo  rto
-        ------  ------  ---------  --------  ------  ----  -----  -------  ---  ---
+        groups  status  no_writes  no_reads  unsafe  lost  split  at_risk  rpo  rto  in_doubt
+        ------  ------  ---------  --------  ------  ----  -----  -------  ---  ---  --------
     - run: sql ../../../topologies/two-azs.yaml --after 'kill nowhere' "SELECT 1"
       exit: 2
       stderr: |
@@ -555,6 +555,7 @@
           at_risk    INTEGER  shards with the status at-risk
           rpo        REAL     seconds, the largest value; infinite if unbounded
           rto        REAL     seconds, the largest value; infinite if unbounded
+          in_doubt   INTEGER  1 if the result is worse under an open unknown
           actions    TEXT     the argument: 'kill a then heal a', from the current state
 
         tolerances: failure tolerance of services, from the healthy state
@@ -563,6 +564,7 @@
           target     TEXT     writes, reads or data
           tolerance  INTEGER  number of simultaneous failures tolerated; -1 if broken with everything up; infinite if no number of failures breaks it
           undecided  INTEGER  1 if the search was stopped; the real value may be higher
+          in_doubt   INTEGER  1 if an unknown makes one failure worse; NULL if not all were tried
 
         findings: most findings of `check`, in the healthy state, one row per shard
           id        INTEGER  from 0, in the order of `check`
@@ -745,13 +747,15 @@
             {"name": "at_risk", "type": "INTEGER", "about": "shards with the status at-risk", "argument": false},
             {"name": "rpo", "type": "REAL", "about": "seconds, the largest value; infinite if unbounded", "argument": false},
             {"name": "rto", "type": "REAL", "about": "seconds, the largest value; infinite if unbounded", "argument": false},
+            {"name": "in_doubt", "type": "INTEGER", "about": "1 if the result is worse under an open unknown", "argument": false},
             {"name": "actions", "type": "TEXT", "about": "the argument: 'kill a then heal a', from the current state", "argument": true}]},
           {"name": "tolerances", "about": "failure tolerance of services, from the healthy state", "columns": [
             {"name": "service", "type": "INTEGER", "about": "the service", "argument": false},
             {"name": "level", "type": "TEXT", "about": "the level of the failing domains", "argument": false},
             {"name": "target", "type": "TEXT", "about": "writes, reads or data", "argument": false},
             {"name": "tolerance", "type": "INTEGER", "about": "number of simultaneous failures tolerated; -1 if broken with everything up; infinite if no number of failures breaks it", "argument": false},
-            {"name": "undecided", "type": "INTEGER", "about": "1 if the search was stopped; the real value may be higher", "argument": false}]},
+            {"name": "undecided", "type": "INTEGER", "about": "1 if the search was stopped; the real value may be higher", "argument": false},
+            {"name": "in_doubt", "type": "INTEGER", "about": "1 if an unknown makes one failure worse; NULL if not all were tried", "argument": false}]},
           {"name": "findings", "about": "most findings of `check`, in the healthy state, one row per shard", "columns": [
             {"name": "id", "type": "INTEGER", "about": "from 0, in the order of `check`", "argument": false},
             {"name": "code", "type": "TEXT", "about": "FL and three digits", "argument": false},

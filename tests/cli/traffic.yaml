@@ -96,7 +96,7 @@
       mentions: |
         s 3 1 2s 0 500us 10MB s | t 3 1 20s 0 | s r1 1s 1s | t r1 10s 10s
       says: |
-        Every service survives the failure of any one rack.
+        a service survives if its writes resume automatically
     - run: whatif --verbose machines.yaml isolate r1
       exit: 0
       facts: |

@@ -460,7 +460,7 @@
           = why: it has 1 of 3 replicas left, and needs 2 to write
           = fix: bring back node a and node b
 
-        imported.yaml: no requirements are set. No single failure stops a service.
+        imported.yaml: no requirements are set. A service is down before anything else fails.
           = next: add 'survive: [node]' to each service that must outlive the failure of one node
 
           If one fails  node

@@ -671,7 +671,7 @@
       mentions: |
         db 1 2 | app 1 1 1 db | web 1 2 1
       says: |
-        no: wan can't be killed. 2 services would stop.
+        no: wan can't be drained. 2 services would stop.
     # the longest of several pauses
     - run: can pauses.yaml drain n1
       exit: 1
@@ -694,7 +694,7 @@
       mentions: |
         db 1 2
       says: |
-        yes: wan can be killed. No service stops because of it.
+        yes: wan can be drained. No service stops because of it.
 
 - name: can-caveats
   fixture: can-caveats

@@ -26,7 +26,7 @@
   exit: 0
   says: |
     passed: no requirements are set
-    the file doesn't say how many copies db keeps on its 4 machines
+    down, may lose all, loses up to 30 s
 
 - name: fix-leaves-a-replica-on-a-zone-in-doubt
   why: A replica on a whole zone may be on the same machine as another one, also after the fix.
@@ -611,7 +611,7 @@
   exit: 0
   says: |
     passed: no requirements are set
-    store pauses 9 s
+    ? pauses 9 s
 
 - name: guessed-shards-cant-share-a-machine
   why: With each node on its own machine, the rule holds however the shards are grouped.
@@ -725,7 +725,7 @@
   exit: 0
   says: |
     passed: no requirements are set
-    some requests fail, loses up to 1 s
+    some requests fail
 
 - name: one-untested-failure-leaves-the-others-met
   why: Only the requirement without any domain to fail is in doubt.

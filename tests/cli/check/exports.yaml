@@ -193,7 +193,7 @@
       text: [READ-ONLY]
       not_text: [DOWN, LOST]
       mentions: |
-        b2 b3 | b2 | 2 b1 b2 b5 b3 b6 1 2 1 2 | 0 0 0 | 1 0 0 | 2 2 | 3 3 | b2 b3 | b2
+        1 2 b2 b3 | b2 | 2 b1 b2 b5 b3 b6 1 2 1 2 | 1 0 0 | 2 2 | 3 3 | b2 b3 | b2
       says: |
         READ-ONLY in 1 of 2
     - run: whatif --verbose input.yaml heal then drain b1 --fail-on outage

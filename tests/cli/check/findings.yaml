@@ -1016,7 +1016,7 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        4 | b1 3 2 | a1 3 2 2s | a1 3 2 2s | a1 3 2 2s | 1 1 2 | 4 3
+        4 | b1 3 2 | a1 3 2 | a1 3 2 | a1 3 2 | 1 1 2 | 4 3
       says: |
         in-two-zones !
         partly-known !

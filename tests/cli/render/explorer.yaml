@@ -225,7 +225,7 @@
                      ╭──── dc1 ────╮ ╭ dc2 ╮
                     >r1 ✕    r2      r3      Quorum         Now
          cache ?     ✕       ★       ○       primary + 1    degraded, LOST up to 1 s
-         would stop          0       0       services if that host fails too
+         would stop          ?       0       services if that host fails too
          may lose            1       0
          ★ leader  ○ standby  ✕ dead  ? in doubt
 

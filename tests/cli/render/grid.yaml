@@ -350,10 +350,10 @@
           n5  up  replica, in rack-3
           n6  up  replica, in rack-3
 
-          Next failures that would hurt: none, it survives any single one
-
-
-
+          Next failures that would hurt:
+          rack rack-1  in doubt
+          rack rack-2  in doubt
+          rack rack-3  in doubt
 
 
 

@@ -632,7 +632,7 @@
 
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
-         ↑↓ choose   K kill backbone   → services   Enter its shards   Tab next view   w worst   ? help   q quit
+         ↑↓ choose   K kill backbone   → services   Enter its shards   Tab next view   D shut down   ? help   q quit
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys GK
       exit: 0
       stdout: |2

@@ -258,10 +258,10 @@
          If killed     Level Stops Loses │  Service  Quorum              Now         Data
          ▾ a           az      DEAD      │• o        2 in sync, needs 1  OVERLOADED  safe
         >    b1        node    DEAD      │
-         ▾ b           az        -  -    │              a ✕        b          c
+         ▾ b           az      in doubt  │              a ✕        b          c
              b2        node    120%      │  o (3)       ✕ b1       ●^b2       ● b3
-         ▾ c           az        -  -    │  ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  • in selection
-             b3        node      -  -    │
+         ▾ c           az      in doubt  │  ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  • in selection
+             b3        node    in doubt  │
                                          │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          load: b2 is the busiest: 60% before, at least 120% afterward
@@ -365,8 +365,8 @@
           ALL SERVICES UP   2 requirements are missed.  orders breaks anti-affinity.
 
           Services   What is the worst if one fails?
-         Service  broker      rack       AZ           region
-        >orders   pauses 9 s  read-only  ✕ read-only  down, may lose all, loses ≤30 s
+         Service  broker                  rack       AZ           region
+        >orders   overloaded, pauses 9 s  read-only  ✕ read-only  down, may lose
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -1173,7 +1173,7 @@
 
           Next failures that would hurt:
           node k1  loses up to 30 s, pauses 40 s
-
+          node k2  in doubt
 
 
          - start > kill z3 ------------------------------------------------------------
@@ -1187,9 +1187,9 @@
         >- z1         DEAD      |o db       primary + 1    degraded   LOST up to 30 s
              k1       DEAD      |o kv !     1 up, needs 2  DOWN       may lose writes
              k4       DEAD      |
-         - z2           -  all  |            >z1 X<           z2         z3
-             k2         -  all  |  db         X k1            L k2       S k3
-         + z3           -  -    |  kv !       X k1 X k4       R k2       .
+         - z2           ?  all  |            >z1 X<           z2         z3
+             k2         ?  all  |  db         X k1            L k2       S k3
+         + z3         in doubt  |  kv !       X k1 X k4       R k2       .
          az > node              |  L leader  R replica  S standby  X dead
          - start > kill z1 ------------------------------------------------------------
          K heal z1   W recover   u undo   -> services   S fix   ? help   q quit
@@ -1653,7 +1653,7 @@
              n2         -  -    │• log      2 up, needs 2  no spare   safe
          ▾ b            3  -    │• pg       2 up, needs 1  degraded   safe
              n3         3  -    │
-             n4         -  -    │             a             b             c
+             n4       in doubt  │             a             b             c
          ▸ c            3  -    │  db         ✕ n1          ● n3          ● n5
          Shared                 │  app        ● n2          ● n4          ·
            switch       2  -    │  log (3)    ◒ n1,n2       ● n3,n4       ● n5,n6
