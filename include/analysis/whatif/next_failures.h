@@ -1,14 +1,16 @@
-/* next_failures - next_failures - kills each place that can matter to some shards, one after the other.
-
-The kills are real steps, with dependencies, pairs and networks. Only the watched shards and the
-services that they need are evaluated. The details of a shard, and "must stay up" and --headroom of
-`can`, all come from here.
-
-	CLEANUP(next_failures_end) struct next_failures f;
-
-	next_failures_begin(&f, state, &watched, NULL);
-	while (next_failures_advance(&f))
-		look_at(f.place, f.then); */
+/*
+ * next_failures - kills each place that can matter to some shards, one after the other.
+ *
+ * The kills are real steps, with dependencies, pairs and networks. Only the watched shards and the
+ * services that they need are evaluated. The details of a shard, and "must stay up" and --headroom of
+ * `can`, all come from here.
+ *
+ *	CLEANUP(next_failures_end) struct next_failures f;
+ *
+ *	next_failures_begin(&f, state, &watched, NULL);
+ *	while (next_failures_advance(&f))
+ *		look_at(f.place, f.then);
+ */
 #ifndef ANALYSIS_WHATIF_NEXT_FAILURES_H
 #define ANALYSIS_WHATIF_NEXT_FAILURES_H
 
@@ -22,7 +24,9 @@ struct next_failures {
 	place_id place;           /* the one that has been killed */
 	const struct state *then; /* after that */
 	watched_shards changed;   /* the watched shards that the kill can have changed, in any order */
-	bool loses_drained;       /* the caller can set it: each kill also takes all that is drained */
+	/* the caller can set these before the first kill */
+	bool loses_drained;  /* each kill also takes all that is drained */
+	bool uses_stand_ins; /* only outcomes are exact: see engine/stand_ins.h */
 	/* private */
 	struct kill_sweep {
 		struct sweep sweep;
@@ -31,7 +35,7 @@ struct next_failures {
 	watched_shards followed;  /* in some kill */
 	watched_shards dependent; /* those of them that a kill can harm from afar */
 	watched_shards near;      /* those that the current kill can change; empty for all */
-	bool *is_watched; /* [nshards] */
+	bool *is_watched;         /* [nshards] */
 	place_list places;
 	size_t ntried;
 };

@@ -1,4 +1,4 @@
-/* data_risk - data_risk - compares each next failure with and without a maintenance */
+/* data_risk - compares each next failure with and without a maintenance */
 #include "analysis/can/data_risk.h"
 
 #include "analysis/can/weakened_shards.h"
@@ -26,12 +26,12 @@ static bool serves_fewer_clients(const struct state *was, const struct state *is
 	       (outcome_is_running(before) && shard_becomes_cut_off(was, is, shard));
 }
 
-static bool has_replica_up_in(const struct state *s, uint32_t shard, place_id p)
+static bool failure_takes_replica(const struct next_failures *f, uint32_t shard)
 {
-	const struct model *m = engine_model(state_engine(s));
+	const struct model *m = engine_model(state_engine(f->now));
 
 	ARRAY_EACH(at, shard_places(m, shard), shard_size(m, shard))
-		if (place_covers(m, p, *at) && !state_gone(s, *at))
+		if (state_gone(f->then, *at) && !state_gone(f->now, *at))
 			return true;
 	return false;
 }
@@ -39,9 +39,15 @@ static bool has_replica_up_in(const struct state *s, uint32_t shard, place_id p)
 /* Returns whether the failure takes a replica of the shard, or harms it in another way. */
 static bool failure_concerns(const struct next_failures *f, uint32_t shard)
 {
-	return has_replica_up_in(f->now, shard, f->place) ||
-	       state_outcome(f->then, shard)->live < state_outcome(f->now, shard)->live ||
-	       serves_fewer_clients(f->now, f->then, shard);
+	const struct model *m = engine_model(state_engine(f->now));
+	const struct service *sv = &m->services[model_service_of(m, shard)];
+	const bool can_fail_from_afar = sv->nneeds || sv->vital_shards || state_partitioned(f->then);
+	const bool has_fewer_up = state_outcome(f->then, shard)->live <
+	                          state_outcome(f->now, shard)->live;
+
+	if (can_fail_from_afar && (has_fewer_up || serves_fewer_clients(f->now, f->then, shard)))
+		return true;
+	return failure_takes_replica(f, shard);
 }
 
 static void count_risk(const struct outcome *o, uint32_t shard, struct risk risks[DATA_VERDICTS])
@@ -80,13 +86,15 @@ static void compare_next_failure(struct next_failures *f, const struct state *be
 	VEC_EACH(shard, &f->changed) {
 		const bool loses_data = keeps_less_data(alone, f->then, *shard);
 
-		if ((must_stay_up && !loses_data) || !failure_concerns(f, *shard))
+		if (!loses_data && (must_stay_up || !serves_fewer_clients(alone, f->then, *shard)))
+			continue;
+		if (!failure_concerns(f, *shard))
 			continue;
 		if (loses_data) {
 			count_risk(state_outcome(f->then, *shard), *shard, risks);
-			is_at_risk[*shard] = must_stay_up = true;
+			is_at_risk[*shard] = true;
 		}
-		must_stay_up = must_stay_up || serves_fewer_clients(alone, f->then, *shard);
+		must_stay_up = true;
 	}
 	if (must_stay_up)
 		vec_push(&ret->keep_up, f->place);
@@ -115,6 +123,7 @@ void data_risk_find(const struct risk_question *q, struct data_risk *ret)
 	list_weakened_shards(q->before, q->after, false, &weakened);
 	next_failures_begin(&f, q->after, &weakened, &levels);
 	f.loses_drained = true;
+	f.uses_stand_ins = true;
 	while (!ret->is_incomplete && next_failures_advance(&f)) {
 		if (is_known_and_up(q->after, f.place))
 			compare_next_failure(&f, q->before, q->preferred, is_at_risk, ret);

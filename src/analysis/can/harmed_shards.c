@@ -157,10 +157,6 @@ static const uint32_t *list_candidates(struct maintenance *x, const struct step 
 
 /* ---- headroom ---- */
 
-/*
- * Sets `lost` for shards that survive the failure of a domain now, but not during the maintenance,
- * if that depends on more than their own replicas.
- */
 static bool is_all_harm_counted(const struct maintenance *x)
 {
 	const struct protection *only = x->q->only;
@@ -195,6 +191,7 @@ static void add_lost_to_one_failure(struct maintenance *x, const struct state *a
 	levels.has[level] = true;
 	list_weakened_shards(x->settled, after, !is_all_harm_counted(x), &weakened);
 	next_failures_begin(&f, after, &weakened, &levels);
+	f.uses_stand_ins = true;
 	while (!work_ended(limit) && next_failures_advance(&f)) {
 		const struct state *alone = next_failures_repeat_in(&f, x->settled);
 

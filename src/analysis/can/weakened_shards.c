@@ -1,4 +1,4 @@
-/* weakened_shards - weakened_shards - lists the shards that a maintenance touches, and their dependents */
+/* weakened_shards - lists the shards that a maintenance touches, and their dependents */
 #include "analysis/can/weakened_shards.h"
 
 #include <string.h>

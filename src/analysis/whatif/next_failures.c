@@ -1,4 +1,4 @@
-/* next_failures - next_failures - kills the places around some shards and their dependencies */
+/* next_failures - kills the places around some shards and their dependencies */
 #include "analysis/whatif/next_failures.h"
 
 #include "analysis/can/network_steps.h"
@@ -156,6 +156,7 @@ static struct kill_sweep sweep_on_copy(const struct state *s, const watched_shar
 static const struct state *kill_current_place(const struct next_failures *f, struct kill_sweep *in)
 {
 	sweep_undo(&in->sweep);
+	sweep_use_stand_ins(&in->sweep, f->uses_stand_ins);
 	if (f->near.len)
 		state_follow_shards(in->sweep.state, f->near.at, f->near.len);
 	in->places.at[0] = f->place;
