@@ -448,3 +448,16 @@
   run: check FILE --fail-on warning
   exit: 1
   text: [can't tell]
+
+- name: vague-dependency-joins-the-fullest-rack
+  why: The replica in dc1 may be in r2, which has two others, although the first one is in r1.
+  yaml: |
+    faultline: 1
+    levels: [site, rack, node]
+    topology: {dc1: {r1: [n1], r2: [n2, n3]}, dc2: {r3: [n4]}}
+    services:
+      db: {system: etcd, replicas: [n1, n4, n2, n3, dc1]}
+      app: {system: stateless, replicas: [n1, n4], needs: [db], survive: [rack]}
+  run: check FILE --fail-on warning
+  exit: 1
+  text: [can't tell]

@@ -1,6 +1,8 @@
 /* unlocated_failures - plays the required failures together with machines of unknown location */
 #include "analysis/survive/unlocated_failures.h"
 
+#include <string.h>
+
 #include "analysis/survive/survive_p.h"
 #include "analysis/unknowns/interpretations.h"
 #include "engine/sweep.h"
@@ -306,17 +308,20 @@ static bool try_with_needs_at_worst(struct failure_sequence *q)
 	return x->missed != TARGETS;
 }
 
-/* Returns whether a shared domain of the requirement has part of the domain of a replica. */
+/* Returns whether it matters to a requirement where in their domains a service's replicas are. */
 static bool may_hit_vague_replica(struct analysis *a, uint32_t service,
                                   const struct survive_requirement *requirement)
 {
 	CLEANUP(vec_release) vague_class_list classes = {0};
+	struct survive_requirement strict = survive_by_hand_within(requirement, 0);
 
+	memset(strict.targets, true, sizeof(strict.targets));
 	SURVIVE_TERMS_EACH(term, requirement) {
-		if (term->level == LEVEL_SHARED)
-			list_vague_classes(a, service, term->level, &classes);
-		if (classes.len)
-			return true;
+		list_vague_classes(a, service, term->level, &classes);
+		VEC_EACH(v, &classes)
+			if (term->level == LEVEL_SHARED || !survive_only_level(requirement) ||
+			    vague_class_missed_target(a, *v, &strict) != TARGETS)
+				return true;
 	}
 	return may_lose_vague_supply(a, &a->model->services[service], requirement);
 }
