@@ -256,6 +256,24 @@ static struct verdict faint_sign(const struct ui *ui, enum glyph sign)
 	return plain_verdict(text, STYLE_FAINT);
 }
 
+/* Returns "in doubt", followed by the pause if there is one and it fits. */
+static struct verdict verdict_of_doubt(const struct ui *ui, struct service_health then, int cells)
+{
+	struct strbuf text = {0};
+
+	sb_add(&text, text_cells("in doubt") <= cells ? "in doubt" : "?");
+	if (then.pause) {
+		CLEANUP(sb_release) struct strbuf pause = {0};
+
+		then.worst = HEALTH_PAUSE;
+		sb_add(&pause, ", ");
+		sb_add_service_word(&pause, ui->m, &then, MOOD_WOULD);
+		if (text_cells(sb_text(&text)) + text_cells(sb_text(&pause)) <= cells)
+			sb_add(&text, sb_text(&pause));
+	}
+	return plain_verdict(text, STYLE_AT_RISK);
+}
+
 static struct verdict verdict_of_change(const struct ui *ui, const struct service_change *change,
                                         int cells)
 {
@@ -263,10 +281,8 @@ static struct verdict verdict_of_change(const struct ui *ui, const struct servic
 	const enum text_style style = style_of_change(then.requests, change->added);
 	struct strbuf text = {0};
 
-	if (service_change_is_only_doubt(change)) {
-		sb_add(&text, text_cells("in doubt") <= cells ? "in doubt" : "?");
-		return plain_verdict(text, STYLE_AT_RISK);
-	}
+	if (service_change_is_only_doubt(change))
+		return verdict_of_doubt(ui, then, cells);
 	if (add_state_and_pause(&text, ui, then, cells))
 		return plain_verdict(text, style);
 	return (struct verdict){fit_line_health(ui, &then, MOOD_WOULD, cells), style,
