@@ -41,13 +41,19 @@ def check_drills(program: str) -> Iterator[str]:
 
 def instructions_for(name: str) -> set[str]:
     offers = builtin_systems()[DRILLED[name]]['offers']
-    texts = {offers.get(key) for key in ('move', 'add', 'remove', 'move_tiebreaker', 'add_tiebreaker')}
+    texts = {offers.get(key) for key in ('move', 'retire', 'add', 'remove', 'move_tiebreaker', 'add_tiebreaker')}
     texts |= {change['how'] for change in offers['changes'] if name in change.get('for', [name])}
     return {text for text in texts if text and not any(words in text for words in EXEMPT)}
+
+
+def is_part_of(how: str, line: str) -> bool:
+    """Whether a line is this instruction, or joins it with the other half of a move."""
+    return line == how or line.startswith((f'{how}, then ', f'{how}; then ')) or line.endswith(f' then {how}')
 
 
 def check_coverage() -> Iterator[str]:
     followed = {how for product in fixes.FIXERS for run in load(product).values() if 'should_run' in run for how in run['how']}
     for name in DRILLED:
-        for how in sorted(instructions_for(name) - followed):
-            yield f'{name}: no fix drill has followed "{how}"'
+        for how in sorted(instructions_for(name)):
+            if not any(is_part_of(how, line) for line in followed):
+                yield f'{name}: no fix drill has followed "{how}"'

@@ -44,7 +44,9 @@ class Placement:
     def sure(self, replica: Path, level: str) -> set[Path]:
         """The domains of the level that have the replica."""
         if level == "shared":
-            return {(feed,) for feed, members in self.feeds.items() if any(is_in(replica, m) for m in members)}
+            machines = [node for node in self.nodes if is_in(node, replica)] or [replica]
+            return {(feed,) for feed, members in self.feeds.items()
+                    if all(any(is_in(machine, m) for m in members) for machine in machines)}
         depth = LEVELS.index(level) + 1
         return {replica[:depth]} if len(replica) >= depth else set()
 

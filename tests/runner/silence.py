@@ -28,9 +28,9 @@ def report_passing_tests(entries: Sequence[Entry], jobs: int) -> int:
     """Returns the exit status."""
     tried = [entry for entry in entries if not getattr(entry.test, "allows_silence", False)]
     passing = 0
-    for (path, test), status in in_parallel(status_that_passes, tried, jobs):
+    for entry, status in in_parallel(status_that_passes, tried, jobs):
         if status is not None:
-            print(f"{os.path.relpath(path)}: {test.name} passes if the program only exits with {status}")
+            print(f"{os.path.relpath(entry.path)}: {entry.test.name} passes if the program only exits with {status}")
             passing += 1
     print(f"silence: {len(tried) - passing} of {len(tried)} tests notice a program that prints nothing")
     return int(passing > 0)

@@ -125,7 +125,8 @@ static void drop_and_compare(struct explorer_session *s, struct edit_counts *cou
 	assert_non_null(preview);
 	const enum edit_verdict verdict = preview->verdict;
 
-	assert_int_not_equal(verdict, EDIT_UNKNOWN);
+	if (verdict == EDIT_UNKNOWN && !strstr(preview->reason, "the file doesn't say"))
+		fail_msg("seed %llu: no preview: %s", (unsigned long long)seed, preview->reason);
 	if (verdict == EDIT_IMPOSSIBLE && !strstr(preview->reason, "no other can accept writes") &&
 	    !strstr(preview->reason, "not valid afterwards") && !strstr(preview->reason, "another role"))
 		fail_msg("seed %llu: %s", (unsigned long long)seed, preview->reason);

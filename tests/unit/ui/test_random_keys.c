@@ -251,7 +251,7 @@ static bool says_safe(const struct random_state *w, bool *ret_told)
 	const bool safe = strstr(selected, "no outage") || strstr(selected, "no further outage");
 
 	*ret_told = strstr(selected, "If it fails") && !strstr(selected, "pause") &&
-	            !strstr(selected, "some requests");
+	            !strstr(selected, "some requests") && !strstr(selected, "in doubt");
 	free_all(spoken.view.text, spoken.said.text, spoken.totals.text);
 	return safe;
 }
