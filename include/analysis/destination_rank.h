@@ -112,9 +112,8 @@ void survey_select(struct machine_survey *s, uint32_t service);
  */
 void survey_plan(struct machine_survey *s, domain_id from, domain_id to, bool claims);
 
-/* These adjust the arrays of the survey for a replica with an enum role, or ROLES. */
+/* Adjusts `fit` of the survey for a replica with an enum role, or ROLES. */
 enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, domain_id d);
-enum kinship survey_kinship_for(const struct machine_survey *s, uint8_t role, domain_id d);
 
 /* Returns what a person should know about a destination. */
 enum host_guess survey_guess_about(const struct machine_survey *s, uint8_t role, domain_id d);

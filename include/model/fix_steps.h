@@ -31,7 +31,9 @@ typedef VEC(struct fix_step) fix_steps;
 /* Returns the steps of a fix, for the caller to release. Their parts are in the arena. */
 fix_steps fix_steps_of(struct arena *arena, const struct advice *a);
 
-/* A line of a saved plan. Without a label, it is a step, and otherwise about the steps before it. */
+/*
+ * A line of a saved plan. Without a label, it is a step, and otherwise about the steps before it.
+ */
 struct planned_line {
 	uint32_t service;
 	const char *label, *text;

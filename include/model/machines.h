@@ -73,7 +73,9 @@ enum machine_use *machine_uses(const struct machines *k, uint32_t service);
  * domains inside them. `ret` has ndomains entries, and ret[ROOT] must be false.
  */
 void machines_find_witness_sites(const struct model *m, bool *ret);
-/* Returns whether each replica is a process that serves one shard, as in a Redis Cluster's export. */
+/*
+ * Returns whether each replica is a process that serves one shard, as in a Redis Cluster's export.
+ */
 bool service_has_process_per_replica(const struct model *m, uint32_t service);
 
 #endif

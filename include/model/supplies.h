@@ -1,4 +1,4 @@
-/* supplies - supplies - tells power feeds and network devices from other shared domains */
+/* supplies - tells power feeds and network devices from other shared domains */
 #ifndef MODEL_SUPPLIES_H
 #define MODEL_SUPPLIES_H
 

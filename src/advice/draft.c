@@ -225,7 +225,9 @@ void draft_merge(struct advice_draft *draft, const struct advice_draft *later)
 		nreplaced += old != NULL;
 	}
 	if (nreplaced && nreplaced == nsettings) {
-		/* these were about the old values, but the way to a third system leads through the second */
+		/*
+		 * these were about the old values, but the way to a third system leads through the second
+		 */
 		vec_clear(&draft->notes);
 		VEC_KEEP(how, &draft->hows, draft_changes_system(draft, how->service));
 	}

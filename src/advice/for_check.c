@@ -161,7 +161,9 @@ static const struct trial *find_way_to_accept(struct check_advice *c, const stru
 	return find_lower_requirement(c->adviser, problem);
 }
 
-/* Returns one edit with which the service of an error passes, or NULL. Its errors share that edit. */
+/*
+ * Returns one edit with which the service of an error passes, or NULL. Its errors share that edit.
+ */
 static const struct trial *accept_for_service(struct check_advice *c, const struct goal *goal,
                                               const struct fix_question *q, bool has_lack)
 {

@@ -3,7 +3,9 @@
 
 enum { MAX_ACCEPTED_PROBLEMS = 6 };
 
-/* Returns whether somebody who accepts a risk still has a problem, once the other fixes are made. */
+/*
+ * Returns whether somebody who accepts a risk still has a problem, once the other fixes are made.
+ */
 static bool is_left_unaccepted(const struct acceptance_scope *scope, const struct open_problem *p)
 {
 	if (p->service != scope->service || p->severity != SEVERITY_ERROR || !p->fault)

@@ -308,7 +308,7 @@ enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, do
 	return is_helper(role) && s->fit[d] == FIT_OTHER_JOB ? FIT_GOOD : s->fit[d];
 }
 
-enum kinship survey_kinship_for(const struct machine_survey *s, uint8_t role, domain_id d)
+static enum kinship survey_kinship_for(const struct machine_survey *s, uint8_t role, domain_id d)
 {
 	const uint32_t family = s->families.of[d];
 

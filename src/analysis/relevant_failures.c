@@ -156,7 +156,8 @@ static bool shared_reaches(const struct analysis *a, uint32_t service)
 	CLASSES_EACH(i, a, service)
 		if (a->classes.at[i].nshared || a->classes.at[i].closing)
 			return m->nshared > 0;
-	for (uint32_t i = m->first_replica[sv->first_shard]; a->simulates_shared && i < m->first_replica[sv->first_shard + sv->nshards]; i++)
+	for (uint32_t i = m->first_replica[sv->first_shard];
+	     a->simulates_shared && i < m->first_replica[sv->first_shard + sv->nshards]; i++)
 		for (domain_id d = m->replicas[i]; d != ROOT; d = m->domains[d].parent)
 			if (a->simulated_of.first[d] < a->simulated_of.first[d + 1])
 				return true;

@@ -113,7 +113,9 @@ static size_t count_rivals_with(const struct name_cut *c, size_t start, size_t l
 	return n;
 }
 
-/* Shared words go from the start, and then a name's own words from the end. Numbers stay longest. */
+/*
+ * Shared words go from the start, and then a name's own words from the end. Numbers stay longest.
+ */
 static int first_to_go(const void *x, const void *y)
 {
 	const struct word_span *a = x, *b = y;

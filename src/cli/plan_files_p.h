@@ -5,8 +5,8 @@
 #include "cli/saved_plan_p.h"
 
 /*
- * Replaces the changed files, and sets `files` and `broken_roots` of the plan's steps. Returns false
- * with the reason.
+ * Replaces the changed files, and sets `files` and `broken_roots` of the plan's steps. Returns
+ * false with the reason.
  */
 bool plan_files_write(struct saved_plan *plan, const struct source *on_disk, struct strbuf *why);
 

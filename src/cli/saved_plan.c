@@ -199,7 +199,9 @@ static void record_saved_fix(struct saved_plan *p, const struct advice *fix)
 	edit_log_add_change(&p->edits, &fix->change, 0);
 }
 
-/* Compares the final text with the original, because a later fix can end the cost of a first one. */
+/*
+ * Compares the final text with the original, because a later fix can end the cost of a first one.
+ */
 static void record_final_costs(struct saved_plan *p)
 {
 	const struct model_text text = rewrite_text_of_model(&p->original->source);

@@ -1,4 +1,4 @@
-/* network_doubts - network_doubts - raises the unknowns about switches: what their failure does, and to whom */
+/* network_doubts - raises the unknowns about switches: what their failure does, and to whom */
 #include "loader/unknowns_p.h"
 
 #include "loader/loader_p.h"

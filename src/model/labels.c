@@ -241,7 +241,9 @@ static const char *label_of_word(const struct model *m, const char *word, size_t
 	return place_label_in(m, p, cells, ascii);
 }
 
-/* Returns the length of the word, the quoted text or the punctuation mark that a text begins with. */
+/*
+ * Returns the length of the word, the quoted text or the punctuation mark that a text begins with.
+ */
 static size_t length_of_token(const char *text)
 {
 	const char *quote = *text == '\'' ? strchr(text + 1, '\'') : NULL;

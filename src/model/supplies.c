@@ -1,10 +1,9 @@
-/* supplies - supplies - finds power feeds and network devices by their `kind` */
+/* supplies - finds power feeds and network devices by their `kind` */
 #include "model/supplies.h"
 
-#include <ctype.h>
 #include <string.h>
-#include <strings.h>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "model/level_names.h"
 #include "model/names.h"
@@ -15,10 +14,10 @@ static bool has_any_word(const char *text, const char *const *words)
 	while (*text) {
 		size_t len = 0;
 
-		while (isalpha((unsigned char)text[len]))
+		while (ascii_is_letter(text[len]))
 			len++;
 		for (const char *const *word = words; *word; word++)
-			if (strlen(*word) == len && !strncasecmp(text, *word, len))
+			if (strlen(*word) == len && !ascii_ncasecmp(text, *word, len))
 				return true;
 		text += MAX(len, (size_t)1);
 	}

@@ -1,4 +1,4 @@
-/* weakened_shards - weakened_shards - the shards for which a maintenance can make the next failure worse */
+/* weakened_shards - the shards for which a maintenance can make the next failure worse */
 #ifndef ANALYSIS_CAN_WEAKENED_SHARDS_H
 #define ANALYSIS_CAN_WEAKENED_SHARDS_H
 

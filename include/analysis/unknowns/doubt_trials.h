@@ -1,7 +1,10 @@
-/* doubt_trials - doubt_trials - finds the doubts that each of many possible steps would raise.
-
-answer_basis_find() replays all steps for one answer. Forecasts ask about hundreds of steps from the
-same state, so this keeps that state under each interpretation. Both judge with unknown_worsens(). */
+/*
+ * doubt_trials - finds the doubts that each of many possible steps would raise.
+ *
+ * answer_basis_find() replays all steps for one answer. Forecasts ask about hundreds of steps from
+ * the same state, so this keeps that state under each interpretation. Both judge with
+ * unknown_worsens().
+ */
 #ifndef ANALYSIS_UNKNOWNS_DOUBT_TRIALS_H
 #define ANALYSIS_UNKNOWNS_DOUBT_TRIALS_H
 

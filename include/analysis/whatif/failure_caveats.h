@@ -1,7 +1,9 @@
-/* failure_caveats - failure_caveats - what keeps a single failure from being harmless, although a service runs.
-
-Searches and tables only know stops, losses and pauses. A summary that would say "no outage" or
-"survives" asks here first. */
+/*
+ * failure_caveats - what keeps a single failure from being harmless, although a service runs.
+ *
+ * Searches and tables only know stops, losses and pauses. A summary that would say "no outage" or
+ * "survives" asks here first.
+ */
 #ifndef ANALYSIS_WHATIF_FAILURE_CAVEATS_H
 #define ANALYSIS_WHATIF_FAILURE_CAVEATS_H
 

@@ -1,4 +1,4 @@
-/* caveat_lines - caveat_lines - labeled lines for the doubts, overloads and dead networks that a summary lacks */
+/* caveat_lines - labeled lines for the doubts, overloads and dead networks that a summary lacks */
 #ifndef OUTPUT_WORDS_CAVEAT_LINES_H
 #define OUTPUT_WORDS_CAVEAT_LINES_H
 

@@ -1,4 +1,4 @@
-/* doubt_trials - doubt_trials - takes the same steps in states under the open unknowns */
+/* doubt_trials - takes the same steps in states under the open unknowns */
 #include "analysis/unknowns/doubt_trials.h"
 
 #include "analysis/unknowns/interpreted_model_p.h"

@@ -121,16 +121,18 @@ static bool takes_down(const struct action *a)
 
 /* ---- machines of unknown location ---- */
 
-static void add_unlocated(const struct interpreter *r, const struct unknown *u, const struct action *a,
-                          read_actions *ret)
+static void add_unlocated(const struct interpreter *r, const struct unknown *u,
+                          const struct action *a, read_actions *ret)
 {
 	/* machines in an isolated domain would still reach each other, which a step can't express */
 	enum verb verb = a->verb == VERB_ISOLATE || a->verb == VERB_CUT ? VERB_KILL : a->verb;
 	const struct model *m = r->stated;
 	const bool is_narrowed = r->relevant && r->relevant->len < u->nmachines;
 
-	ARRAY_EACH(machine, is_narrowed ? r->relevant->at : u->machines, is_narrowed ? r->relevant->len : u->nmachines) {
-		if (is_narrowed && !bsearch(machine, u->machines, u->nmachines, sizeof(*machine), bisect_compare))
+	ARRAY_EACH(machine, is_narrowed ? r->relevant->at : u->machines,
+	           is_narrowed ? r->relevant->len : u->nmachines) {
+		if (is_narrowed &&
+		    !bsearch(machine, u->machines, u->nmachines, sizeof(*machine), bisect_compare))
 			continue;
 		if (unknown_can_be_in(m, u, *machine, a->place) ||
 		    (a->verb == VERB_CUT && unknown_can_be_in(m, u, *machine, a->other)))

@@ -1,4 +1,6 @@
-/* failure_caveats - failure_caveats - kills each place, and records doubts, overloads and services that are cut off */
+/*
+ * failure_caveats - kills each place, and records doubts, overloads and services that are cut off
+ */
 #include "analysis/whatif/failure_caveats.h"
 
 #include <string.h>

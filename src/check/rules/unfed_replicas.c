@@ -1,4 +1,4 @@
-/* unfed_replicas - unfed_replicas - notes a replica that survives every power cut because it is on no feed, FL451 */
+/* unfed_replicas - notes a replica that survives every power cut because it is on no feed, FL451 */
 #include "check/check_p.h"
 
 #include "base/messages.h"

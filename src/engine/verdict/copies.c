@@ -258,9 +258,11 @@ static bool is_like_next(const struct shard_state *c, uint16_t i, bool has_parti
 {
 	const bool has_sides = has_partition || c->partition;
 	const unsigned leader = has_sides && c->config.leader == NO_PEER ? 0 : c->config.leader;
-	const bool are_other_fragments = c->class->sem->min_fragments > 1 && !c->nother_sides && i > leader + has_sides;
+	const bool are_other_fragments = c->class->sem->min_fragments > 1 && !c->nother_sides &&
+	                                 i > leader + has_sides;
 
-	return ((!is_ordered(c) && !has_partition) || are_other_fragments) && is_like(c, i, (uint16_t)(i + 1));
+	return ((!is_ordered(c) && !has_partition) || are_other_fragments) &&
+	       is_like(c, i, (uint16_t)(i + 1));
 }
 
 void kinds_add_placements(struct kind_split *s, const kind_set *allowed, uint32_t state,
@@ -270,7 +272,8 @@ void kinds_add_placements(struct kind_split *s, const kind_set *allowed, uint32_
 	uint8_t kinds[MAX_COPIES];
 
 	for (uint16_t i = 0; i + 1 < s->ncopies; i++)
-		like_next[i] = states && allowed[i] == allowed[i + 1] && is_like_next(&states[state], i, s->has_partition);
+		like_next[i] = states && allowed[i] == allowed[i + 1] &&
+		               is_like_next(&states[state], i, s->has_partition);
 	choose_kinds(s, allowed, state, like_next, 0, kinds);
 }
 

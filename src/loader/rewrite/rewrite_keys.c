@@ -49,7 +49,9 @@ static size_t offset_of_position(const struct source *file, struct src_pos pos)
 	return (size_t)(line - file->text) + at;
 }
 
-/* Replaces the value of a setting in a section, or with its prefix. Returns false if it has none. */
+/*
+ * Replaces the value of a setting in a section, or with its prefix. Returns false if it has none.
+ */
 static bool write_in_section(struct key_writer *w, const struct offers *offers,
                              const struct setting_edit *setting)
 {

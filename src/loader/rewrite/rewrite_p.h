@@ -101,7 +101,9 @@ size_t find_end_of_item(const struct source *s, const struct text_node *list,
  */
 void end_list(const struct source *s, const struct text_node *list, const struct text_node *last,
               const char *added, text_changes *ret);
-/* Renames the moved members of a shard in its service's settings. Returns like add_text_changes(). */
+/*
+ * Renames the moved members of a shard in its service's settings. Returns like add_text_changes().
+ */
 bool rewrite_member_names(const struct source *source, const struct model *m,
                           const struct new_members *shard, struct rewritten *ret);
 

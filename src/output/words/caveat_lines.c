@@ -1,4 +1,4 @@
-/* caveat_lines - caveat_lines - says what a failure does although no service stops */
+/* caveat_lines - says what a failure does although no service stops */
 #include "output/words/caveat_lines.h"
 
 #include "analysis/whatif/outcome_table.h"

@@ -81,7 +81,9 @@ struct overlay_record overlay_selected_record(const struct ui *ui)
 	return overlay_record(ui, rows->cur);
 }
 
-/* Fits a cell that is only a name, such as that of a shard, so that it differs from those nearby. */
+/*
+ * Fits a cell that is only a name, such as that of a shard, so that it differs from those nearby.
+ */
 static const char *fit_among_rows(struct arena *arena, const struct ui *ui, size_t row,
                                   const char *name, int cells)
 {

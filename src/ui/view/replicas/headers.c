@@ -60,7 +60,9 @@ static void list_headers(const struct ui *ui, int band, header_spans *ret)
 
 /* ---- names ---- */
 
-/* Returns what the corner or the header above says already. A machine must be clear without that. */
+/*
+ * Returns what the corner or the header above says already. A machine must be clear without that.
+ */
 static size_t shared_prefix_length(const struct model *m, domain_id d)
 {
 	return label_shared_start(m, d,
