@@ -2,6 +2,7 @@
 #include "advice/adviser_p.h"
 
 #include "analysis/latency/latency.h"
+#include "analysis/survive/survive.h"
 #include "base/extent.h"
 #include "model/implied.h"
 #include "output/words/name_words.h"
@@ -189,12 +190,20 @@ void note_regressions(struct adviser *adviser, const struct advice_draft *draft,
 static void add_lower_tolerance(struct strbuf *sb, const struct model *m, const char *subject,
                                 uint32_t number, const struct tolerance_change *c)
 {
+	static const char *const harms[TARGETS] = {[TARGET_WRITES] = "stop writing",
+	                                           [TARGET_READS] = "stop serving reads",
+	                                           [TARGET_DATA] = "lose data"};
+
 	for (enum target t = 0; t < TARGETS && !sb->len; t++) {
 		if (diff_sense_of_tolerance(c, t) != DIFF_WORSE)
 			continue;
 		sb_add_phrase(sb, m, subject, number);
-		sb_add_phrase(sb, m, " then survives fewer {kind %u} failures (%s)", c->level,
-		              target_names[t]);
+		const int32_t now = c->at[DIFF_OLD][t], then = c->at[DIFF_NEW][t];
+
+		sb_addf(sb, " can then %s if %d ", harms[t], MAX(then, 0) + 1);
+		sb_add_phrase(sb, m, then > 0 ? "{kinds %u} fail" : "{kind %u} fails", c->level);
+		if (now != TOLERANCE_UNBREAKABLE)
+			sb_addf(sb, "; today that takes %d", now + 1);
 	}
 }
 
@@ -209,7 +218,7 @@ static void add_weaker_shard(struct strbuf *sb, const struct diff *d, uint32_t s
 		sb_add_phrase(sb, m, "{shard %u} then has all its copies in one {kind %u}", shard,
 		              d->copies[shard].level);
 	else if (d->shared_senses[shard] & DIFF_WORSE)
-		sb_add_phrase(sb, m, "one shared domain then breaks {shard %u}", shard);
+		sb_add_phrase(sb, m, "the failure of one shared domain can then break {shard %u}", shard);
 }
 
 static void add_grown_finding(struct strbuf *sb, const struct extent_change *change)

@@ -20,7 +20,7 @@ assumes:
     instead: "write 'k' and 'm'"
     unless: [k, m, rebuild]
   - text: a write quorum of k fragments
-    instead: "set 'write' to the number that they need"
+    instead: "set 'write' to the number of fragments that a write needs"
     unless: [write, quorum]
 leader: none
 write: $($k + witnesses + arbiters) # their votes are no fragments

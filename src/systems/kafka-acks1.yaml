@@ -53,7 +53,7 @@ fencing: none
 lag: $replica_lag_time
 offers:
   source: "Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
-  move: kafka-reassign-partitions.sh --execute, including __consumer_offsets, then wait until --verify reports it as completed
+  move: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
   add: add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets
   changes:
     - set: {acks: all, min.insync.replicas: 2}

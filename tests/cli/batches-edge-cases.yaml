@@ -219,7 +219,7 @@
   exit: 0
   says: |
     4 of 6 nodes can be drained, in 1 batch.
-  not_text: ['after this fix: node b2 can''t']
+  not_text: ['(after this fix|even then): node b2 can''t']
 
 - name: batches-unknown-leader-of-a-single-replica
   why: A service that stops anyway isn't blocked by the doubt about its leader.

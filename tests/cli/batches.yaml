@@ -706,8 +706,8 @@
          ─ orders-0 ───────────────────────────────────────────────────────────────────
          orders-0 then meets its requirements.
          fix:  move orders-0 of kafka-min2 from broker-13 to broker-14
-                 how: kafka-reassign-partitions.sh --execute, including
-                 __consumer_offsets, then wait until --verify reports it as completed
+                 how: run kafka-reassign-partitions.sh --execute, and wait until
+                 --verify reports it as completed; do the same for __consumer_offsets
 
 
 

@@ -377,7 +377,7 @@
         orders
       says: |
         kafka-reassign-partitions.sh --execute
-        the replicas there are on broker b05 and broker b06
+        these replicas are on broker b05 and broker b06
     - run: whatif --verbose ../../../topologies/kafka-like.yaml --scenario az-outage
       exit: 0
       facts: |

@@ -9,6 +9,7 @@
            = why: it needs nat
                   nat runs only on us-east-1a
            = fix: add an instance of nat in us-east-1c
+           = how: start the new one, and wait until it is ready
            = how: give clients such as worker the new address, with a rolling restart if they need one
 
         aws-startup.yaml:28:15: error[FL202] 'cache' loses up to 1 s of writes if us-east-1a fails
@@ -62,12 +63,13 @@
                       how: start the new one, and wait until it is ready
                       how: give clients such as worker the new address, with a rolling restart if they need one
                       how: then retire the old one
-                    and more, because this remains:
+                    that isn't enough, because:
                       db would pause
           instead:  us-east-1c can be drained
-                    if the outage is acceptable, add: --may-stop nat --may-stop worker
-                      after this fix: db would pause
-                      after this fix: cache has to hand over first
+                    to accept the outage, ask again with:
+                      --may-stop nat --may-stop worker
+                      even then: db would pause
+                      even then: cache has to hand over first
           assumes:  us-east-1a leads db, because it is listed first
     - run: can aws-startup.yaml drain us-east-1c
       exit: 0
@@ -163,9 +165,10 @@
                       cost: more disk writes
                       cost: the hook faultline-no-worse refuses a lower requirement
                     add an instance of nat in us-east-1c
+                      how: start the new one, and wait until it is ready
                       how: give clients such as worker the new address, with a rolling restart if they need one
                       why: 'worker' stops if us-east-1a fails
-          more:     --write saves the plan
+          more:     --write saves the plan in your file
 
 - name: gallery-azure-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -310,8 +313,8 @@
            = fix: add an arbiter of core-db on a new machine in rack muc-r2
            = how: add a file share witness; on Linux, a configuration-only replica
            = or: to accept the risk, set 'survive: {data: [datacenter]}' for core-db
-           = after this fix: 'online-banking' stops if fra fails
-           = after this fix: 'online-banking' stays down if fra fails
+           = even then: 'online-banking' stops if fra fails
+           = even then: 'online-banking' stays down if fra fails
 
         bank.yaml:29:15: error[FL201] 'payments-queue' stops if fra fails
         bank.yaml:29:15: error[FL202] 'payments-queue' may lose writes if fra fails
@@ -320,7 +323,7 @@
            = also stops: online-banking
            = would need: one more datacenter for payments-queue, to move 1 replica
            = or: to accept the risk, set 'survive: [rack]' for payments-queue
-           = after this fix: 'online-banking' stops if fra fails
+           = even then: 'online-banking' stops if fra fails
 
         bank.yaml:25:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
            = why: the replica there can acknowledge a write before the others have it
@@ -354,7 +357,7 @@
           online-banking    2 of 4 up           degraded
 
           instead:  witness can be drained
-                    if the pause is acceptable, add: --pause 30s
+                    to accept the pause, ask again with: --pause 30s
     - run: can bank.yaml drain esx02
       exit: 0
       stdout: |
@@ -444,16 +447,16 @@
                      how: add a file share witness; on Linux, a configuration-only replica
                      why: 'core-db' stops if fra fails
                    or to accept the risk, set 'survive: {data: [datacenter]}' for core-db
-                     after this fix: 'online-banking' stops if fra fails
-                     after this fix: 'online-banking' stays down if fra fails
+                     even then: 'online-banking' stops if fra fails
+                     even then: 'online-banking' stays down if fra fails
                    to accept the risk, set 'may_lose: 1s' for active-directory
                      why: 'active-directory' may lose up to 1 s of writes if fra fails
                      cost: the hook faultline-no-worse refuses a lower requirement
                    get one more datacenter for payments-queue, to move 1 replica
                      why: 'payments-queue' stops if fra fails
                    or to accept the risk, set 'survive: [rack]' for payments-queue
-                     after this fix: 'online-banking' stops if fra fails
-                     after this fix: 'online-banking' stays down if fra fails
+                     even then: 'online-banking' stops if fra fails
+                     even then: 'online-banking' stays down if fra fails
 
 - name: gallery-gke-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -479,7 +482,7 @@
            = fix: set 'index.write.wait_for_active_shards: 2' for search
            = how: set index.write.wait_for_active_shards to 2
            = cost: writes stop with a single copy
-           = cost: search then survives fewer zone failures (writes)
+           = cost: search can then stop writing if 2 zones fail; today that takes 3
            = cost: the hook faultline-no-worse will refuse this fix
 
             Service    Requirement   Worst case
@@ -528,7 +531,7 @@
           why:      frontend  it also waits for catalog
           first:    move search from gke-c-2 to gke-c-1
                     move checkout from gke-c-2 to a new machine in zone europe-west1-c
-                    and more, because this remains:
+                    that isn't enough, because:
                       the file doesn't say where sessions runs in its zone
           instead:  gke-c-2 alone can be drained
           assumes:  for search, its masters are on the 3 nodes of its cluster, as by default
@@ -653,7 +656,7 @@
           rails       2 of 2 up      running
 
           risk:          if db2 fails meanwhile, no copy of postgres would be up
-          optional:      postgres  switch over first, to time the pause:
+          optional:      postgres  switch over first, to choose when it pauses:
                                      patronictl switchover
           must stay up:  db2 and mon1
           pauses:        postgres              8 s
@@ -685,7 +688,7 @@
                       how: give clients the new address, with a rolling restart if they need one
                       how: then retire the old one
           instead:  db1, lb1 or nbg1 can be drained
-                    if the outage is acceptable, add: --may-stop grafana
+                    to accept the outage, ask again with: --may-stop grafana
     - run: whatif hetzner.yaml kill fsn1
       exit: 0
       stdout: |
@@ -763,7 +766,7 @@
                    how: give clients such as rails the new address, with a rolling restart if they need one
                    why: 'rails' stops if fsn1 fails
                    cost: redis then has a split brain, which can lose writes, if app1 is cut off
-          more:  --write saves the plan
+          more:  --write saves the plan in your file
 
 - name: gallery-homelab
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -798,7 +801,7 @@
 
           first:    to avoid the pause of home-assistant:
                       ha-manager crm-command node-maintenance enable NODE
-          instead:  if the pause is acceptable, add: --pause 2m
+          instead:  to accept the pause, ask again with: --pause 2m
     - run: can homelab.yaml drain nas
       exit: 1
       stdout: |
@@ -811,7 +814,7 @@
           first:    move media from nas to pve1
                       downtime: it is a single server, so it stops while its data moves
                       how: give clients such as jellyfin the new address, with a rolling restart if they need one
-          instead:  if the outage is acceptable, add:
+          instead:  to accept the outage, ask again with:
                       --may-stop media --may-stop jellyfin
     - run: whatif homelab.yaml kill pve1 then kill pve2
       exit: 0
@@ -895,7 +898,7 @@
                                                          give it a vote, which is refused until it has caught up:
                                                            etcdctl member promote ID
                     ceph-pool                            raise the quorum again once there are enough replicas
-          assumes:  a person needs 30 min for ceph-mon, ceph-pool, k3s, home-assistant and pihole; set 'operator'
+          assumes:  a person needs 30 min to attend to ceph-mon, ceph-pool, k3s, home-assistant and pihole; set 'operator'
                     there is room for pihole where the plan puts it
     - run: batches homelab.yaml
       exit: 0
@@ -948,7 +951,7 @@
            = why: the replica there can acknowledge a write before the others have it
            = fix: set 'system: dynamodb-mrsc' for sessions
            = how: copy the data to a new global table with strong consistency
-           = downtime: it may not accept writes until its last step is done, so plan a maintenance window
+           = downtime: writes can fail from now until all of these steps are done, so plan a maintenance window
            = cost: exactly three regions; no transactions or TTL; slower writes
            = cost: sessions then takes an assumed 80 ms for a write
            = cost: sessions then survives only 1 of its regions failing, instead of 2
@@ -992,7 +995,7 @@
           main-db     4 up, needs 3       degraded
 
           instead:  use1b, use1c, usw2a or usw2b can be drained
-                    if the pause is acceptable, add: --pause 30s
+                    to accept the pause, ask again with: --pause 30s
           assumes:  use1a leads billing-db, because it is listed first
     - run: can saas.yaml drain use1a --pause 30s
       exit: 0
@@ -1030,7 +1033,7 @@
 
           first:    to avoid the pause of dns:
                       take the endpoint out of the records, and wait for the TTL
-          instead:  if the pause is acceptable, add: --pause 3m
+          instead:  to accept the pause, ask again with: --pause 3m
     - run: whatif saas.yaml kill us-east-1
       exit: 0
       stdout: |
@@ -1166,7 +1169,7 @@
                     how: before the old one is retired, if the old one leads, hand over to a member that has caught up
                     how: change the CRUSH map or rule, and wait until all placement groups are active+clean
                     cost: scratch then stops and may lose all data if rack1 fails
-                  and more, because this remains:
+                  that isn't enough, because:
                     'scratch' may lose all data if rack1 fails
     - run: can university.yaml drain osd3
       exit: 0
@@ -1198,12 +1201,12 @@
                       how: give clients the new address, with a rolling restart if they need one
                       how: if the old one leads, hand over: stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
                       how: then retire the old server
-                    and more, because this remains:
+                    that isn't enough, because:
                       home would pause
           instead:  login1, osd1, osd2 or cn01 can be drained
-                    if the outage is acceptable, add: --may-stop slurmdb
-                      after this fix: home would pause
-                      after this fix: slurmctld has to hand over first
+                    to accept the outage, ask again with: --may-stop slurmdb
+                      even then: home would pause
+                      even then: slurmctld has to hand over first
           assumes:  head1 leads home, because it is listed first
                     for slurmctld, a person who promotes the passive side
                     if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'

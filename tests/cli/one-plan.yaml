@@ -19,7 +19,7 @@
       db: {system: sqlserver-ag, replicas: [e1, e2, {at: w1, role: standby}], lag: 5s, survive: [region], rpo: 2h, rto: 8h}
       said: {system: rds-multi-az, replicas: [e1, e2, w1], promote: 0s, lag: 5s, survive: [region], rpo: 2h, rto: 8h}
   steps:
-    - {run: check FILE, exit: 0, text: ["promoting db takes no time", "a person needs 30 min for db and said"]}
+    - {run: check FILE, exit: 0, text: ["promoting db takes no time", "a person needs 30 min to attend to db and said"]}
     - {run: revive FILE kill east, exit: 0, text: ["promoting db takes no time"]}
 
 - name: plan-freshest-backup

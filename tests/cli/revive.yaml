@@ -33,7 +33,7 @@
         recoverable: 2 shards can run again if what failed returns.
         Without b1, b2, b7 and b8, 1 service can run again, in 30 min 9 s.
         Kafka documentation, Modifying topics, and Unclean leader election
-        a person needs 30 min for orders; set 'operator'
+        a person needs 30 min to attend to orders; set 'operator'
     - run: revive input.yaml --after 'kill b1 b2 b7' --format json
       exit: 0
       facts: |

@@ -61,7 +61,7 @@
       etcd: {system: etcd, replicas: [n1, n2, n3]}
   run: whatif FILE drain n1 then drain n2 then drain n3 then heal n2 then heal n1 then heal n3
   exit: 0
-  text: ['risk: +start a majority of the store, then the last leader, and the others only once it leads', names the last leader, 'if that one
+  text: ['risk: +start a majority of its coordinator, then the last leader, and the others only once it leads', names the last leader, 'if that one
       is gone, fence it']
   not_text: [start n\d first]
 

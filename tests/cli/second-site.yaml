@@ -866,7 +866,7 @@
     services:
       db: {system: primary-standby, replicas: [e1, w1], survive: [region], rpo: 1m, rto: 1h, promote: 2h}
   steps:
-    - {run: check FILE --fail-on=warning, exit: 1, text: ["FL302", "operator 30 min \\+ promote 2 h", "shorten is 'promote'"]}
+    - {run: check FILE --fail-on=warning, exit: 1, text: ["FL302", "operator 30 min \\+ promote 2 h", "longest part is 'promote'"]}
 
 - name: second-site-no-forced-quorum
   why: Emergency steps never count.

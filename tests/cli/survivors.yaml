@@ -114,10 +114,10 @@
   steps:
     - run: whatif FILE drain a1 b1 c1 then heal
       exit: 0
-      text: ['the store, then the last leader']
+      text: ['its coordinator, then the last leader']
     - run: whatif FILE drain a1 then drain b1 then drain c1 then heal a1 then heal b1
       exit: 0
-      text: ['the store, then the last leader']
+      text: ['its coordinator, then the last leader']
 
 - name: moves-need-a-quorum
   why: etcd changes its members only with a majority.

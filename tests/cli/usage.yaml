@@ -188,26 +188,28 @@
 
         usage: faultline check [OPTIONS] [FILE|DIR|-]...
 
-        Checks every service against the requirements set in its file. FILEs can also be
-        exports or Kubernetes manifests; '-' is standard input. Other files are an
-        error.
+        Checks every service against the requirements set in its file. Each finding has
+        its line, its reason and a fix. If a hook has refused your commit:
 
-        Directories are searched for *.yaml and *.yml files, except hidden ones and
-        links to directories. A file found there or passed by pre-commit is skipped with
-        a note if it has no 'faultline' key; add --kubernetes to check manifests as
-        well. In a hook or with --if-ours, faultline also checks the files in the
-        repository that depend on the ones you pass, such as a placement that includes
-        one of them.
+          faultline check FILE      shows the findings in full
+          faultline suggest FILE    plans their fixes
+          faultline explain FL201   explains a code
 
-        If Kustomize is installed, --kubernetes also checks what your overlays build.
-        With --kustomize, a failed build is an error. Both run 'kustomize build' or
-        'kubectl kustomize', and only on overlays that use no URL, plugin or Helm.
-
-        For a single file, a table shows each requirement as met, missed or in doubt. A
-        hook that passes prints only warnings, and what it didn't check.
+        To accept a finding, put '# faultline:ignore FL201 -- REASON' on its line.
 
         Exit status: 0 no findings at or above --fail-on; 1 findings; 2 usage error; 3
-        read or write error; 4 stopped by --budget or Ctrl-C.
+        read or write error; 4 stopped by --budget or Ctrl-C. Use --fail-on=warning in
+        hooks, so that a requirement in doubt fails.
+
+        A FILE is a placement, an export or a Kubernetes manifest; '-' is standard
+        input. Directories are searched for *.yaml and *.yml files, without hidden ones
+        or linked directories. A file found there or passed by pre-commit is skipped if
+        it has no 'faultline' key. A hook, or --if-ours, also checks the files that
+        include the ones you pass.
+
+        --kubernetes adds manifests, and what your overlays build if Kustomize is
+        installed. With --kustomize, a failed build is an error. Overlays that use a
+        URL, a plugin or Helm are never built.
 
         options:
           -f, --format FORMAT[=FILE]  output format; repeat with =FILE for additional

@@ -12,9 +12,9 @@ from .program import TESTS, Result
 
 WIDTH = 130
 VERDICT = re.compile(r"(?m)^(yes|no|can't tell|outage|no outage|passed|failed):.*")
-MESSAGE = re.compile(r"(?m)(?:^|: )((?:error|warning|note)(?:\[FL\d+\]|(?=:)))")
+MESSAGE = re.compile(r"(?m)(?:^|: )(error|warning|note)(?:\[(FL[FL\d, ]+)\]|(?=:))")
 # Quoted input, the positions of findings, and the lines that nearly every answer has
-ROUTINE = re.compile(r"(?m)^ *\d* \|.*|^\S+:\d+:\d+: |\[FL\d+\]|^  (?:more|assumes): .*(?:\n {5}.*)*|^# faultline .*")
+ROUTINE = re.compile(r"(?m)^ *\d* \|.*|^\S+:\d+:\d+: |\[FL[FL\d, ]+\]|^  (?:more|assumes): .*(?:\n {5}.*)*|^# faultline .*")
 PROSE_IN_PLACEMENT = re.compile(r"(?m)(?:^| +)# .*|^    (?:text|fix): .*")
 WORD = re.compile(r"\d[\d.,]*(?: (?:us|ms|s|min|h|[kMGTP]i?B)\b|%)|\w+(?:[-.]\w+|,\d{3})*")
 # Names in tests that the program's sentences also use as words
@@ -23,6 +23,12 @@ quorum rack region replica second server service shard site standby the three to
 
 
 @functools.cache
+def list_messages(text: str) -> list[str]:
+    """Returns "error[FL202]" for each code, also where several share a line."""
+    return [f"{severity}[{code}]" if code else severity
+            for severity, codes in MESSAGE.findall(text) for code in codes.split(", ")]
+
+
 def _members() -> dict[str, set[str]]:
     return {command: set(keys.split()) for command, keys in yaml.safe_load((TESTS / "runner/fact_keys.yaml").read_bytes()).items()}
 
@@ -101,7 +107,7 @@ def is_placement(output: str) -> bool:
 def facts_of(command: str, result: Result, document: Any) -> str:
     """`document` is the same answer as JSON, or None. The text adds its verdict, and which kinds of messages it has."""
     lines = [f"verdict: {verdict}" for verdict in VERDICT.findall(result.out)]
-    if messages := collections.Counter(MESSAGE.findall(result.out + result.err)):
+    if messages := collections.Counter(list_messages(result.out + result.err)):
         kinds = [kind + (f"*{count}" if count > 1 else "") for kind, count in sorted(messages.items())]
         lines += _wrapped(["printed:", *kinds], " ", "    ")
     if is_placement(result.out):

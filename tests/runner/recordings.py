@@ -47,7 +47,7 @@ def _document(program: Program, arguments: list[str], step: dict[str, Any], resu
 
 def phrases_of(result: Result) -> list[str]:
     """Returns the sentences and cells of a text, without labels and positions."""
-    text = re.sub(r"(?m)^ *\d* \|.*|^.*\[FL\d+\] |^ *= \w+: ", "", visible(facts.prose_of(result)))
+    text = re.sub(r"(?m)^ *\d* \|.*|^.*\[FL[FL\d, ]+\] |^ *= \w+: ", "", visible(facts.prose_of(result)))
     return [phrase.strip() for phrase in re.split(r"\n|  +", text) if phrase.strip()]
 
 

@@ -251,7 +251,7 @@ REASON(NEED_ACROSS_PARTITION, "it can't reach {needed} across the partition")
 REASON(TWO_LEADERS, "{sides} both lead")
 REASON(NO_LOCAL_QUORUM, "clients in {place} have no local quorum")
 REASON(NO_LOCAL_QUORUMS, "clients in {place} and {others} other[|s] have no local quorum")
-REASON(VOTERS_REMOVED, "it needs fewer votes now, because it has removed the missing voters")
+REASON(VOTERS_REMOVED, "the missing voters have left the cluster, so it needs fewer votes")
 
 /* ---- which writes are missing. {lost} is "lost" or "may lose"; {steps} go from `have` to `of` ---- */
 

@@ -11,6 +11,7 @@
 #define ADVICE_DOWNTIME "downtime"
 #define ADVICE_LACKING "would need"
 #define ADVICE_REMAINS "after this fix"
+#define ADVICE_EVEN_THEN "even then" /* the same after accepting a risk */
 
 typedef VEC(struct diag_line) advice_lines;
 bool advice_lines_equal(const advice_lines *a, const advice_lines *b);
@@ -22,8 +23,8 @@ const char *name_special_member(uint8_t role);
 
 /*
  * Appends what to do, in a safe order. A step has no label: "move db from a1 to b1". Its
- * instructions follow it, with labels. Steps that share them get up to `most` lines, at least 1, and
- * the last one counts any that are left. The texts are in `arena`.
+ * instructions follow it, with labels. Steps that share them get up to `most` lines, at least 1,
+ * and the last one counts any that are left. The texts are in `arena`.
  */
 void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
 /* The same without the instructions. */

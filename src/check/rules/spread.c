@@ -100,9 +100,9 @@ static void add_replicas_there(const struct check *c, const struct placement_cla
 		places[k] = p;
 		n += k == n;
 	}
-	sb_add(sb, n == 1 && replicas_there == 2 ? "both replicas there are on " :
-	           n == 1                        ? "all replicas there are on " :
-	                                           "the replicas there are on ");
+	sb_add(sb, n > 1               ? "these replicas are on " :
+	           replicas_there == 2 ? "both are on " :
+	                                 "all of them are on ");
 	sb_add_places(sb, c->m, places, n);
 }
 

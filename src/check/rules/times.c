@@ -149,21 +149,20 @@ static void set_time_fault(const struct check *c, const struct time_finding *t, 
 	fault->ncauses = 1;
 }
 
-/* Says which part of a recovery by hand to shorten: the longest. */
-static void add_part_to_shorten(const struct check *c, const struct outcome *o,
-                                struct finding_text *w)
+/* Names the longest part of a recovery by hand. */
+static void add_longest_part(const struct check *c, const struct outcome *o, struct finding_text *w)
 {
 	const struct recovery_part longest = find_longest_part(c, w, o);
 	const struct semantics *sem = &c->m->services[longest.service].sem;
 
 	if (!longest.length)
 		return;
-	sb_addf(&w->further_why, "the part to shorten is '%s'", rto_part_names[longest.part]);
+	sb_addf(&w->further_why, "the longest part is '%s'", rto_part_names[longest.part]);
 	if (longest.service != c->service)
 		sb_add_phrase(&w->further_why, c->m, " of {service %u} ({exact %jd})", longest.service,
 		              longest.length);
 	if (assumed_parts_of_way_back(sem, WAY_RESTORE) >> longest.part & 1)
-		sb_add(&w->further_why, ", which is only assumed");
+		sb_add(&w->further_why, ", which is a default; set your measured time");
 }
 
 /* Returns whether a person recovers this service only after another one has taken one, too. */
@@ -189,7 +188,7 @@ static void explain_time(const struct check *c, const struct time_finding *t, ui
 		sb_add(&ret->hint, missing);
 	set_time_fault(c, t, seen, o, ret);
 	if (seen == DURATION_NONE && t->rpo)
-		sb_add(&ret->further_why, "the loss has no bound");
+		sb_add(&ret->further_why, "nothing limits how much it can lose");
 	if (seen == DURATION_NONE && !t->rpo && o->live && !o->held && !o->wait.length)
 		sb_add(&ret->further_why, "emergency steps, such as a forced quorum, don't count");
 	if (seen == DURATION_NONE)
@@ -197,11 +196,11 @@ static void explain_time(const struct check *c, const struct time_finding *t, ui
 	if (!t->rpo)
 		why_rto(&parts, c->m, shard, o, 0);
 	if (parts.len && outcome_is_back_by_hand(o)) {
-		sb_addf(&ret->why, ", but it takes %s", sb_text(&parts));
+		sb_addf(&ret->why, ", but the recovery takes: %s", sb_text(&parts));
 		if (takes_second_person(c, o))
 			vec_push(&ret->causes,
 			         "'operator' counts for each tier; lower it if one person does both");
-		add_part_to_shorten(c, o, ret);
+		add_longest_part(c, o, ret);
 	} else if (parts.len) {
 		sb_addf(&ret->further_why, "the pause is %s", sb_text(&parts));
 	}

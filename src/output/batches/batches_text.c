@@ -374,8 +374,8 @@ static void add_limits(struct document *doc, const struct batches_facts *f)
 	if (b->headroom_undecided)
 		document_line(doc, LABEL_NOT_CHECKED, "some further failures, because there are too many");
 	if (b->networks)
-		document_line(doc, LABEL_NOT_CHECKED, "{count %u} [network|networks]; ask 'faultline can' about each",
-		              b->networks);
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "{count %u} [network|networks]; ask 'faultline can' about each", b->networks);
 }
 
 void batches_describe(struct document *doc, const struct batches_facts *f)

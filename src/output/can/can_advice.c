@@ -45,7 +45,7 @@ static void add_remaining_objections(struct can_parts *c, const struct advice *a
 	advice_list_notes(&c->form.arena, advice, &notes);
 	VEC_KEEP(note, &notes, !strcmp(note->label, ADVICE_REMAINS));
 	if (notes.len)
-		document_line(&c->form, LABEL_FIRST, "and more, because this remains:");
+		document_line(&c->form, LABEL_FIRST, "that isn't enough, because:");
 	VEC_EACH(note, &notes)
 		document_detail(&c->form, "%s", note->text);
 }
@@ -75,7 +75,9 @@ static void add_edits(struct can_parts *c)
 	VEC_EACH(note, &lines) {
 		if (!strcmp(note->label, ADVICE_REMAINS))
 			continue;
-		if (has_details || !strcmp(note->label, "cost"))
+		if (!strcmp(note->label, "cost") && edits->change.nedits + edits->change.nsettings > 1)
+			document_line(&c->form, LABEL_COST, "%s", note->text); /* not only of the last step */
+		else if (has_details || !strcmp(note->label, "cost"))
 			document_detail(&c->form, "%s: %s", note->label, note->text);
 	}
 	add_remaining_objections(c, edits);
@@ -92,7 +94,7 @@ static void add_options(struct can_parts *c)
 	VEC_EACH(line, &settings)
 		document_line(&c->form, LABEL_INSTEAD, "%s", line->text);
 	if (options->noptions) {
-		document_line(&c->form, LABEL_INSTEAD, "if the %s is acceptable, add",
+		document_line(&c->form, LABEL_INSTEAD, "to accept the %s, ask again with",
 		              is_only_harm(c->result, HARM_PAUSE) ? "pause" : "outage");
 		document_command(&c->form, "{text %s}",
 		                 TEXT(&c->form.arena, sb_add_advice_options, options));

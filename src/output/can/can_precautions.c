@@ -149,7 +149,7 @@ static void explain_optional_handover(struct document *doc, const struct outcome
 
 	if (!command)
 		return;
-	document_line(doc, LABEL_OPTIONAL, "switch over first, to time the pause");
+	document_line(doc, LABEL_OPTIONAL, "switch over first, to choose when it pauses");
 	document_command(doc, "{text %s}", command);
 }
 

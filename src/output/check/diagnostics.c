@@ -181,7 +181,7 @@ static void add_excerpt(struct printer *p, struct src_pos pos, bool second, enum
 
 /* Most texts are clean already. Cleaning them again changes nothing, and none is forgotten. */
 
-static void add_head(struct printer *p, const struct diag *d)
+static void add_head_with_codes(struct printer *p, const struct diag *d, const char *codes)
 {
 	const char *strong = style_code(p->color, STYLE_STRONG),
 			   *plain = style_code(p->color, STYLE_PLAIN);
@@ -191,7 +191,40 @@ static void add_head(struct printer *p, const struct diag *d)
 		sb_addf(&p->text, ":%u:%u", d->pos.line, d->pos.col);
 	sb_add_phrase(&p->text, NULL, ": %s%s[%s]%s %s{text %s}%s\n",
 	              style_code(p->color, severity_style[d->severity]), severity_name(d->severity),
-	              d->code, plain, strong, d->message, plain);
+	              codes, plain, strong, d->message, plain);
+}
+
+static void add_head(struct printer *p, const struct diag *d)
+{
+	add_head_with_codes(p, d, d->code);
+}
+
+static bool differ_only_in_code(const struct diag *a, const struct diag *b)
+{
+	return a->severity == b->severity && !strcmp(a->message, b->message) &&
+	       strcmp(a->code, b->code) != 0;
+}
+
+/* Prints the first line of each finding. Codes with the same sentence share a line. */
+static void add_heads(struct printer *p, const struct diag *const *findings, size_t n)
+{
+	CLEANUP(free_pointer) bool *is_printed = xcalloc(n + 1, sizeof(*is_printed));
+
+	for (size_t i = 0; i < n; i++) {
+		CLEANUP(sb_release) struct strbuf codes = {0};
+
+		if (is_printed[i])
+			continue;
+		sb_add(&codes, findings[i]->code);
+		for (size_t k = i + 1; k < n; k++) {
+			if (is_printed[k] || !differ_only_in_code(findings[i], findings[k]) ||
+			    strstr(sb_text(&codes), findings[k]->code))
+				continue;
+			sb_addf(&codes, ", %s", findings[k]->code);
+			is_printed[k] = true;
+		}
+		add_head_with_codes(p, findings[i], sb_text(&codes));
+	}
 }
 
 /* The text of a line below the excerpt, which wraps below its own start. */
@@ -397,8 +430,8 @@ static void add_entry(struct printer *p, const struct diag *const *findings, siz
 
 	p->gutter = snprintf(NULL, 0, "%u",
 	                     first->pos.line > first->also.line ? first->pos.line : first->also.line);
+	add_heads(p, findings, n);
 	ARRAY_EACH(d, findings, n) {
-		add_head(p, *d);
 		collect_shards(&shards, *d);
 		for (const char **detail = (*d)->details; detail && *detail; detail++)
 			collect_note(&details, *d, *detail);
@@ -629,14 +662,14 @@ static void add_root_cause(struct printer *p, const struct diag_list *all,
 {
 	CLEANUP(notes_release) struct entry_notes shards = {0}, details = {0};
 	const struct diag *first = *entry->findings.at;
-	CLEANUP(vec_release) finding_refs parts = {0};
+	CLEANUP(vec_release) finding_refs parts = {0}, heads = {0};
 	CLEANUP(arena_release) struct arena texts = {0};
 
 	list_earlier_parts(p, first, &parts);
 	p->gutter = snprintf(NULL, 0, "%u", MAX(first->pos.line, first->also.line));
 	VEC_EACH(d, &entry->findings) {
 		if (has_own_head(*d, first))
-			add_head(p, *d);
+			vec_push(&heads, *d);
 		else
 			p->hides_findings = true;
 		if ((*d)->fault->service != first->fault->service)
@@ -648,6 +681,7 @@ static void add_root_cause(struct printer *p, const struct diag_list *all,
 	}
 	if (parts.len)
 		collect_further_causes(&details, &texts, first, &parts);
+	add_heads(p, heads.at, heads.len);
 	add_excerpts(p, first);
 	add_notes(p, "for", &shards, 1);
 	add_notes(p, "why", &details, 1);
@@ -768,7 +802,7 @@ static void add_brief_advice(struct printer *p, const struct finding_entry *entr
 	for (const struct diag_line *line = d->advice_lines; line && line->label; line++) {
 		if (!strcmp(line->label, "or") && !strcmp(d->advice_lines->label, "fix"))
 			break;
-		if (!text_is_any_of(line->label, "how", "if", "cost", ADVICE_REMAINS))
+		if (!text_is_any_of(line->label, "how", "if", "cost", ADVICE_REMAINS, ADVICE_EVEN_THEN))
 			add_note_line(p, strcmp(line->label, "fix") ? line->label : fix, false, line->text);
 	}
 	if (d->hook_objection)
@@ -778,12 +812,14 @@ static void add_brief_advice(struct printer *p, const struct finding_entry *entr
 static void add_brief_entry(struct printer *p, const struct finding_entry *entry, bool has_excerpt)
 {
 	const struct diag *first = *entry->findings.at;
+	CLEANUP(vec_release) finding_refs heads = {0};
 
 	p->gutter = has_excerpt ? snprintf(NULL, 0, "%u", MAX(first->pos.line, first->also.line)) : 1;
 	VEC_EACH(d, &entry->findings)
 		if (*d == first || (is_about_failure(first) && has_own_head(*d, first) &&
 		                    (*d)->fault->ailment == AILMENT_LOSS))
-			add_head(p, *d);
+			vec_push(&heads, *d);
+	add_heads(p, heads.at, heads.len);
 	if (has_excerpt)
 		add_excerpts(p, first);
 	if (first->details && *first->details && !(is_about_syntax(first) && first->hint))

@@ -349,7 +349,7 @@ static void headline_with_fixes(const struct suggestions *s, struct plan_extent 
 			"{count %ju} [edit helps|edits help], but {count %u} [service needs|services need] more.",
 			edits, plan.nunfixed);
 	else
-		document_headline(doc, "no fix found", TONE_BAD,
+		document_headline(doc, "not fixable by edits", TONE_BAD,
 		                  "{count %u} [service still misses|services still miss] requirements.",
 		                  plan.nunfixed);
 }
@@ -515,7 +515,7 @@ void suggest_describe(const struct suggest_facts *f, struct document *doc)
 	const struct plan_extent plan = suggest_describe_fixes(f, doc);
 
 	if (f->can_write)
-		document_line(doc, LABEL_MORE, "--write saves the plan");
+		document_line(doc, LABEL_MORE, "--write saves the plan in your file");
 	if (plan.nsteps || plan.nunfixed)
 		headline_with_fixes(s, plan, doc);
 	else

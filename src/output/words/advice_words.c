@@ -334,7 +334,8 @@ void advice_list_edits(struct arena *arena, const struct advice *a, size_t most,
 
 void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret)
 {
-	static const char *const labels[] = {ADVICE_HOW, "if", "cost", ADVICE_REMAINS};
+	const char *const labels[] = {ADVICE_HOW, "if", "cost",
+	                              a->kind == ADVICE_ACCEPTS ? ADVICE_EVEN_THEN : ADVICE_REMAINS};
 
 	for (enum advice_note_kind kind = 0; kind < COUNT_OF(labels); kind++) {
 		size_t n = 0;
@@ -343,7 +344,8 @@ void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines
 			if (note->kind == kind && (kind != NOTE_REMAINS || ++n <= NOTES_SHOWN + 1))
 				push_line(ret, labels[kind], note->text);
 		if (n > NOTES_SHOWN + 1)
-			ret->at[ret->len - 1].text = arena_printf(arena, "%zu more", n - NOTES_SHOWN);
+			ret->at[ret->len - 1].text = arena_printf(arena, "%zu more problems remain",
+			                                          n - NOTES_SHOWN);
 	}
 }
 

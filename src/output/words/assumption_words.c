@@ -57,7 +57,7 @@ static struct stated_assumption assumption_of_time(const struct model *m, uint32
 	a.fix = arena_printf(arena, "set '%s'", a.id);
 	a.shows_fix = true;
 	if (part == RTO_OPERATOR) {
-		a.before = arena_printf(arena, "a person needs %s for ", length);
+		a.before = arena_printf(arena, "a person needs %s to attend to ", length);
 	} else if (part == RTO_RESTORE) {
 		a.before = "a restore of ";
 		a.after = arena_printf(arena, " takes %s", length);

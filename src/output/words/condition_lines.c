@@ -179,7 +179,7 @@ static void add_start_rule(struct document *doc, const struct condition_group *g
 {
 	document_line(
 		doc, LABEL_RISK,
-		"start a majority of the store, then the last leader, and the others only once it "
+		"start a majority of its coordinator, then the last leader, and the others only once it "
 		"leads, or %s can lose writes",
 		name_services_of(doc, group));
 	if (!add_procedures(doc, LABEL_HOW, group, PROCEDURE_FULL_START))

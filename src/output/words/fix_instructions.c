@@ -109,6 +109,13 @@ static void update_member_key(struct instruction_writer *w, const char *how)
 		CAUTION(w, "update '%s' on each server", key);
 }
 
+/* For a product without instructions of its own. */
+static void start_new_member(struct instruction_writer *w)
+{
+	CAUTION(w, "start the new one, and wait until it %s",
+	        w->sv->sem.min_fragments ? "has caught up" : "is ready");
+}
+
 static void instruct_to_add(struct instruction_writer *w, const char *how)
 {
 	if (w->step->is_second_member)
@@ -150,8 +157,7 @@ static void choose_way_to_move(struct instruction_writer *w, const struct replic
 	} else if (is_usual && offers->how_to_move) {
 		instruct_to_move(w, edit, offers->how_to_move, offers->how_to_retire);
 	} else {
-		CAUTION(w, "start the new one, and wait until it %s",
-		        w->sv->sem.min_fragments ? "has caught up" : "is ready");
+		start_new_member(w);
 		instruct_to_add(w, NULL);
 		hand_over_lead(w, edit, "");
 		CAUTION(w, "then retire the old one");
@@ -201,10 +207,19 @@ static void instruct_for_member(struct instruction_writer *w, const struct repli
 			         edit_is_move(edit) ? offers->how_to_move_tiebreaker :
 			                              offers->how_to_add_tiebreaker);
 	} else if (edit->from == NO_DOMAIN) {
-		instruct_to_add(w, is_usual ? offers->how_to_add : NULL);
+		const char *how = is_usual ? offers->how_to_add : NULL;
+
+		if (!how && has_addresses_of_members(w))
+			start_new_member(w);
+		instruct_to_add(w, how);
 	} else if (edit->to == NO_DOMAIN) {
 		hand_over_lead(w, edit, "");
 		instruct(w, INSTRUCTION_PRODUCT, is_usual ? offers->how_to_remove : NULL);
+		if (!offers->how_to_remove && edit->role == ROLE_VOTER &&
+		    semantics_need_majority(&w->sv->sem))
+			CAUTION(
+				w,
+				"remove it from the cluster's members; if you only stop it, its vote still counts");
 	} else {
 		choose_way_to_move(w, edit, is_usual);
 	}
@@ -219,11 +234,20 @@ static void instruct_to_convert(struct instruction_writer *w)
 	if (!line && w->sv->sem.min_fragments)
 		instruct(
 			w, INSTRUCTION_DOWNTIME,
-			"it may not accept writes until its last step is done, so plan a maintenance window");
+			"writes can fail from now until all of these steps are done, so plan a maintenance window");
 	if (line && w->all.len)
 		w->all.at->text = arena_printf(w->arena, "%s, as follows", w->all.at->text);
 	for (; line && *line; line++)
 		instruct(w, INSTRUCTION_PRODUCT, *line);
+}
+
+static void explain_backup_interval(struct instruction_writer *w)
+{
+	const struct model_change *change = &w->step->part.change;
+
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		if (setting->kind == SETTING_VALUE && !strcmp(setting->key, "every"))
+			CAUTION(w, "run its backup every {text %s}", setting->value);
 }
 
 static const char *how_to_swap(const struct instruction_writer *w)
@@ -247,6 +271,8 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 		instruct(&w, INSTRUCTION_PRODUCT, how_to_swap(&w));
 	ARRAY_EACH(how, part->hows, part->nhows)
 		instruct(&w, INSTRUCTION_PRODUCT, how->text);
+	if (!part->nhows)
+		explain_backup_interval(&w);
 	if (step->kind == FIX_CONVERSION)
 		instruct_to_convert(&w);
 	return w.all;

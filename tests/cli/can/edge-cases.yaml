@@ -264,7 +264,7 @@
   exit: 1
   says: |
     no: a can't be drained. api would stop.
-    instead: if the outage is acceptable, add: --may-stop api
+    to accept the outage, ask again with: --may-stop api
 
 - name: can-dependent-pauses-with-its-database
   why: The app has no replica on the machine, but waits for the election.

@@ -72,9 +72,8 @@
         etcd 2 2 | sync 2 sync 1 | minio 5 4 | sync | b2 c2 | minio | sync 8s
       says: |
         2 in sync
-        switch over first, to time the pause: patronictl switchover
+        switch over first, to choose when it pauses:
         copy the missed writes of minio: mc admin heal -r ALIAS
-        switch over first, to time the pause:
     - run: can input.yaml drain c1
       exit: 0
       facts: |
@@ -444,7 +443,7 @@
       says: |
         no: b2 can't be drained. Too little headroom would be left.
         orders would not survive 1 more failure
-        how: kafka-reassign-partitions.sh --execute
+        how: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
     # archive survives one further failure now, but not two: the answer is no, as with --headroom 1
     - run: can all-up.yaml drain b6 --headroom 2
       exit: 1
@@ -711,7 +710,6 @@
       mentions: |
         consul 2 2 | consul n2 n3 | n1 n5
       says: |
-        it needs fewer votes now, because it has removed the missing voters
         check that consul has removed n2 and n3 from its voters
         for consul, failed servers lose their vote
         for consul, failed servers lose their vote (CleanupDeadServers)

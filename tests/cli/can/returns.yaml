@@ -11,7 +11,7 @@
   steps:
     - run: can FILE --after 'kill l2 ams' drain fra
       exit: 1
-      text: ['first: +bring back ams\n +and more, because this remains:\n +wiki would stop\n']
+      text: ['first: +bring back ams\n +that isn''t enough, because:\n +wiki would stop\n']
       not_text: ['move etcd', 'bring back l2']
     - run: can FILE --after 'kill l2 ams' drain fra --format json
       exit: 1

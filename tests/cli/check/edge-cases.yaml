@@ -269,7 +269,7 @@
   says: |
     failed: 1 requirement is missed (1 note)
     'db' may lose up to 1 s of writes if zone a fails
-    db then survives fewer node failures (writes)
+    db can then stop writing if 2 nodes fail
     the quorums for reads (1) and writes (1) may not overlap
 
 - name: storage-on-one-of-the-hosts
@@ -342,7 +342,7 @@
   exit: 1
   says: |
     failed: 1 requirement is missed
-    the replicas there are on node a2 and node a1
+    these replicas are on node a2 and node a1
   not_text: ['''p1'' has two replicas']
 
 - name: idle-rule-that-could-use-both-regions
@@ -499,7 +499,7 @@
   says: |
     failed: 1 requirement is missed (1 note)
     'p1' has a replica on the whole of region r1
-    all replicas there are on region r1
+    all of them are on region r1
 
 - name: unbounded-loss-if-the-leader-has-moved
   why: The loss is named although the listed leader survives.
@@ -720,12 +720,10 @@
     levels: [region, zone, node]
     topology: {r1: {a: [a1, a2], b: [b1, b2], c: [c1]}, r2: {d: [d1, d2]}}
     services:
-      db: {system: cassandra, replicas: [a2, c1, d1, b1, d2, b2]}
+      db: {system: cassandra, replicas: [b1, d1, b2]}
   run: check FILE
   exit: 0
-  says: |
-    passed: no requirements are set
-    some requests fail
+  text: ['zone, region', 'some requests fail, loses up to 1 s']
 
 - name: one-untested-failure-leaves-the-others-met
   why: Only the requirement without any domain to fail is in doubt.
@@ -942,7 +940,7 @@
   exit: 1
   says: |
     failed: 1 requirement is missed
-  not_text: ['db then survives fewer']
+  not_text: ['db can then']
 
 - name: load-limit-without-shared-domains
   why: A limit for a level without domains is in doubt.

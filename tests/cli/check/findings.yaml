@@ -339,13 +339,13 @@
        = how: give clients the new address, with a rolling restart if they need one
        = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
        = if: a recovery by hand is good enough
-       = after this fix: can't tell whether 'synchronous' survives 'az'
+       = even then: can't tell whether 'synchronous' survives 'az'
 
     input.yaml:29:14: error[FL204] 'web' stops if eu-a fails
        = why: it needs shop
               shop has 2 of 3 replicas left, and needs 3 to write
        = fix: set 'write: majority' for shop
-       = cost: shop then survives fewer AZ failures (data)
+       = cost: shop can then lose data if 2 AZs fail; today that takes 3
 
     input.yaml:21:15: error[FL404] 'objects' can never satisfy 'write: 4'
        = why: it has 3 voting replicas
@@ -364,7 +364,7 @@
       = how: patronictl edit-config --set synchronous_mode=true
       = cost: commits wait for a standby
       = or: to accept the risk, set 'may_lose: 30s' for asynchronous
-      = after this fix: can't tell whether 'asynchronous' survives 'az'
+      = even then: can't tell whether 'asynchronous' survives 'az'
 
     input.yaml:15:3: note[FL401] 'sentinels' has an even number of voters
 

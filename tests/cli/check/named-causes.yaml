@@ -19,7 +19,7 @@
       design "db: {system: primary-standby, restore: 3h, every: 1h, shards: {$shards}}" \
         'web: {system: stateless, replicas: [a2, b2], needs: {db: {of: all}}, survive: [az], rto: 1h}' >p.yaml
       run 1 check p.yaml
-      says "shorten is 'restore' of db (3 h)$"
+      says "longest part is 'restore' of db (3 h)$"
     done
 
 - name: split-brain-of-a-later-shard

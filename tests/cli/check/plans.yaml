@@ -394,7 +394,7 @@
       text: ["would need: nodes for web that db doesn't use"]
     - run: suggest both.yaml
       exit: 0
-      text: ['(?m)^no fix found:']
+      text: ['(?m)^not fixable by edits:']
       not_text: ['more zones']
 
 - name: cost-of-a-partition-beyond-the-failure

@@ -131,7 +131,7 @@
   run: check FILE
   exit: 1
   text: ['fix: move kv from a2 to c1', 'would need: 2 more regions for kv']
-  not_text: ["after this fix: 'api' stops"]
+  not_text: ["(after this fix|even then): 'api' stops"]
 
 - name: outage-that-moves-with-its-replica
   why: A single server stops with its machine, wherever that is.

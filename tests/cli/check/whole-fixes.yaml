@@ -48,7 +48,7 @@
   run: check FILE
   exit: 1
   text: ['needs: \[etcd\]', 'add the service .etcd: \{system: etcd, replicas: \[a, b, c\]']
-  not_text: [after this fix]
+  not_text: [after this fix, even then]
 
 - name: wrong-why
   why: The rto allows the stop. Only the loss of writes is missed, as check says.
@@ -110,4 +110,4 @@
   run: check FILE
   exit: 1
   text: [remove 'lag' from db]
-  not_text: [after this fix]
+  not_text: [after this fix, even then]

@@ -348,7 +348,7 @@
                   how: etcdctl member add --learner, start it, wait until member promote succeeds
                   how: give clients the new address, with a rolling restart if they need one
                   how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID
-                  how: then member remove
+                  how: then run etcdctl member remove for the old one
          then:  writes take 1.5 ms instead of 1 ms (estimated)
 
 

@@ -470,7 +470,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -8,20 +8,27 @@
+        @@ -8,20 +8,28 @@
            c: [b4]
          
          x-sets:
@@ -484,8 +484,9 @@
         +  # planned: move orders-3 from b2 to b4 (step 4)
         +  # planned: move orders-4 from b2 to b4 (step 5)
         +  # planned: move orders-5 from b2 to b4 (step 6)
-        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
-        +  #     then wait until --verify reports it as completed
+        +  #   how: run kafka-reassign-partitions.sh --execute,
+        +  #     and wait until --verify reports it as completed;
+        +  #     do the same for __consumer_offsets
         +  orders:
              system: kafka
              min_insync: 2
@@ -504,7 +505,7 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -1,7 +1,14 @@
+        @@ -1,7 +1,15 @@
          faultline: 1
          services:
         -  events:
@@ -513,8 +514,9 @@
         +  #     with a rolling restart if they need one
         +  #   how: before the old one is retired, if the old one leads,
         +  #     hand over to a member that has caught up
-        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
-        +  #     then wait until --verify reports it as completed
+        +  #   how: run kafka-reassign-partitions.sh --execute,
+        +  #     and wait until --verify reports it as completed;
+        +  #     do the same for __consumer_offsets
         +  events:
              system: kafka
              spread: {az: 1}

@@ -22,8 +22,9 @@
           # planned: move orders-3 from b2 to b4 (step 4)
           # planned: move orders-4 from b2 to b4 (step 5)
           # planned: move orders-5 from b2 to b4 (step 6)
-          #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
-          #     then wait until --verify reports it as completed
+          #   how: run kafka-reassign-partitions.sh --execute,
+          #     and wait until --verify reports it as completed;
+          #     do the same for __consumer_offsets
           orders:
             system: kafka
             min_insync: 2
@@ -55,7 +56,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -8,20 +8,27 @@
+        @@ -8,20 +8,28 @@
            c: [b4]
          
          x-sets:
@@ -69,8 +70,9 @@
         +  # planned: move orders-3 from b2 to b4 (step 4)
         +  # planned: move orders-4 from b2 to b4 (step 5)
         +  # planned: move orders-5 from b2 to b4 (step 6)
-        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
-        +  #     then wait until --verify reports it as completed
+        +  #   how: run kafka-reassign-partitions.sh --execute,
+        +  #     and wait until --verify reports it as completed;
+        +  #     do the same for __consumer_offsets
         +  orders:
              system: kafka
              min_insync: 2
@@ -89,7 +91,7 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -1,7 +1,14 @@
+        @@ -1,7 +1,15 @@
          faultline: 1
          services:
         -  events:
@@ -98,8 +100,9 @@
         +  #     with a rolling restart if they need one
         +  #   how: before the old one is retired, if the old one leads,
         +  #     hand over to a member that has caught up
-        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
-        +  #     then wait until --verify reports it as completed
+        +  #   how: run kafka-reassign-partitions.sh --execute,
+        +  #     and wait until --verify reports it as completed;
+        +  #     do the same for __consumer_offsets
         +  events:
              system: kafka
              spread: {az: 1}
@@ -212,15 +215,16 @@
       stdout: |
         --- a/kafka.yaml
         +++ b/kafka.yaml
-        @@ -10,12 +10,16 @@
+        @@ -10,12 +10,17 @@
              eu-west-3c: [broker-3, broker-6]
          
          services:
         -  kafka-min2:                         # topics with min.insync.replicas=2
         +  # planned: move orders-0 of kafka-min2 from broker-5 to broker-6 (step 1)
         +  # planned: move orders-2 of kafka-min2 from broker-6 to broker-5 (step 2)
-        +  #   how: kafka-reassign-partitions.sh --execute, including __consumer_offsets,
-        +  #     then wait until --verify reports it as completed
+        +  #   how: run kafka-reassign-partitions.sh --execute,
+        +  #     and wait until --verify reports it as completed;
+        +  #     do the same for __consumer_offsets
         +  kafka-min2:                         # topics with min.insync.replicas=2
              spread: {az: 1}
              survive: [az]
@@ -422,7 +426,7 @@
           slower:   orders  writes take 1.5 ms instead of 1 ms (estimated)
                     kv      writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
-          more:     --write saves the plan
+          more:     --write saves the plan in your file
     - run: suggest cluster.yaml --format json
       exit: 0
       stdout: |
@@ -452,7 +456,7 @@
                       how: then retire the old one
           slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
-          more:     --write saves the plan
+          more:     --write saves the plan in your file
     - run: suggest cluster.yaml --level rack --service kv
       exit: 0
       stdout: |
@@ -467,7 +471,7 @@
                       how: then retire the old one
           slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
-          more:     --write saves the plan
+          more:     --write saves the plan in your file
     # what is dead is left, and is no destination
     - run: suggest cluster.yaml --after "kill ra" --service orders
       exit: 0
@@ -588,6 +592,7 @@
                       why: 's0' breaks anti-affinity: 2 replicas in az a
                     or to accept the risk, set 'spread: {az: 2}' for s
                     add a replica of s0 of t on b2
+                      how: start the new one, and wait until it has caught up
                       how: give clients the new address, with a rolling restart if they need one
                       and set 'write: majority' for t
                       why: 's0' stops if a1 fails
@@ -597,7 +602,7 @@
                       why: 's0' breaks anti-affinity: spans 2 AZs
                     or to accept the risk, set 'spread: {az: 2}' for e
           assumes:  Raft for kv, s and e, since no 'system' is set
-          more:     --write saves the plan
+          more:     --write saves the plan in your file
     - run: suggest no-way.yaml --format json
       exit: 0
       stdout: |
@@ -605,7 +610,7 @@
           {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for s"], "proven": true},
-          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["add a replica of s0 of t on b2; how: give clients the new address, with a rolling restart if they need one; set 'write: majority' for t; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off"], "proven": true},
+          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["add a replica of s0 of t on b2; how: start the new one, and wait until it has caught up; how: give clients the new address, with a rolling restart if they need one; set 'write: majority' for t; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off"], "proven": true},
           {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for e"], "proven": true}], "advice": [
           {"kind": "lacks", "lacks": {"service": "kv", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
@@ -617,7 +622,7 @@
             {"do": "set", "service": "t", "key": "write", "value": "majority"},
             {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "in_order": [
             {"edits": [
-              {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "how": ["give clients the new address, with a rolling restart if they need one"]},
+              {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "how": ["start the new one, and wait until it has caught up", "give clients the new address, with a rolling restart if they need one"]},
             {"edits": [
               {"do": "set", "service": "t", "key": "write", "value": "majority"}], "how": []}], "costs": ["t then also stops reads if az b fails", "t then also stops reads if az a is cut off"]},
           {"kind": "lacks", "lacks": {"service": "e", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
@@ -628,7 +633,7 @@
     - run: suggest one-roof.yaml
       exit: 0
       stdout: |
-        no fix found: 1 service still misses requirements.
+        not fixable by edits: 1 service still misses requirements.
 
           missed:   's' may lose all data if roof fails
           fix:      get one more AZ for s, to move 2 replicas
@@ -671,7 +676,7 @@
                       cost: requests wait for a majority of all replicas
                       cost: alike then takes an assumed 80 ms for a write
                     or to accept the risk, set 'may_lose: 1s' for alike
-          more:     --write saves the plan
+          more:     --write saves the plan in your file
     - run: suggest many-ways.yaml
       exit: 0
       stdout: |
@@ -699,7 +704,7 @@
                    why: 'g0' loses up to 1 s of writes if dc a fails
                    cost: requests wait for a majority of all replicas
                    cost: s then takes an assumed 80 ms for a write
-          more:  --write saves the plan
+          more:  --write saves the plan in your file
     # what is wrong
     - run: suggest
       exit: 2
@@ -746,7 +751,7 @@
                       how: then retire the old one
                       why: 'app' stops if az-1 fails
           assumes:  Raft for db, since no 'system' is set
-          more:     --write saves the plan
+          more:     --write saves the plan in your file
     - run: suggest dependency.yaml --service app --format json
       exit: 0
       stdout: |
@@ -759,7 +764,7 @@
     - run: suggest untested.yaml
       exit: 0
       stdout: |
-        no fix found: 1 service still misses requirements.
+        not fixable by edits: 1 service still misses requirements.
 
           missed:   's' is not tested against 'shared'
           fix:      list what its replicas share, such as a power feed, under 'shared'
@@ -768,7 +773,7 @@
     - run: suggest overload.yaml
       exit: 0
       stdout: |
-        no fix found: 1 service still misses requirements.
+        not fixable by edits: 1 service still misses requirements.
 
           missed:  n3 would run at 120% of capacity if az-1 fails
           fix:     choose other followers, which copies no data: 'faultline suggest FILE --leaders'
@@ -788,7 +793,7 @@
                       why: 'e' pauses 2 s if az a fails
                     or to accept the risk, set 'rto: 2s' for e
           slower:   g  writes take 1.5 ms instead of 1 ms (estimated)
-          more:     --write saves the plan
+          more:     --write saves the plan in your file
     - run: suggest quotes.yaml --after "kill 'srv 1'" --format patch
       exit: 0
       stdout: |
@@ -816,7 +821,7 @@
                    how: one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds
                    how: give clients the new address, with a rolling restart if they need one
                    why: 'config' stops if az a fails
-          more:  --write saves the plan
+          more:  --write saves the plan in your file
 
 - name: suggest-words
   files:

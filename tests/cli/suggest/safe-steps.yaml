@@ -25,7 +25,7 @@
   run: ["check", "FILE", "--quiet"]
   text: ['(?is)\A(?!.*move db from)|ca(ught|tch(es)?) up|retire|old (one|server|member|standby)']
   mentions: |
-    db | db | db | rto 1h | rpo 0 | db n2 n3 | db | 1 | db n3 | db n1
+    db | FL202 FL301 db | rto 1h | rpo 0 | db n2 n3 | db | 1 | db n3 | db n1
   exit: 1
 
 - name: old-addresses
@@ -110,7 +110,7 @@
       db: {system: single, replicas: [a, {at: b, role: backup}], survive: {writes: [region]}, rpo: 5s, rto: 2m}
   run: ["check", "FILE"]
   exit: 1
-  not_text: ['accept the risk[^\n]*\n(?:[^\n]*(?:cost|why):[^\n]*\n)*[^\n]*after this fix: ''db'' stops']
+  not_text: ['accept the risk[^\n]*\n(?:[^\n]*(?:cost|why):[^\n]*\n)*[^\n]*even then: ''db'' stops']
   mentions: |
     db | db 4h 35min | db 24h | 24h | rto 2min 5min 30min restore 4h | restore | rpo 5s | db | db rpo 5s rto 2min 24h
 

@@ -39,7 +39,7 @@ class KafkaFixer(Fixer):
         return placement
 
     def ways(self) -> dict[str, Callable[[str], None]]:
-        return {'kafka-reassign-partitions.sh': self.change_replicas, 'add the broker': self.change_replicas,
+        return {'run kafka-reassign-partitions.sh': self.change_replicas, 'add the broker': self.change_replicas,
                 'assign ': self.change_replicas, 'reassign to': self.change_replicas, 'reassign the partitions': self.spread_offsets,
                 'set acks=all': self.change_producers, 'kafka-configs.sh': self.run_command}
 

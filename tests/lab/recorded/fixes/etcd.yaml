@@ -12,7 +12,7 @@ grow:
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 117
+  writes: 116
 move:
   edits:
   - do: move
@@ -20,13 +20,13 @@ move:
     role: voter
     to: n4
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, then member remove
+  - etcdctl member add --learner, start it, wait until member promote succeeds, then run etcdctl member remove for the old one
   missing: 0
-  pause: 5.2
+  pause: 0.1
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 83
+  writes: 86
 move-control:
   edits:
   - do: move
@@ -34,7 +34,7 @@ move-control:
     role: voter
     to: n4
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, then member remove
+  - etcdctl member add --learner, start it, wait until member promote succeeds, then run etcdctl member remove for the old one
   missing: null
   runs: false
   version: etcd 3.4.23
@@ -65,4 +65,4 @@ remove:
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 77
+  writes: 79

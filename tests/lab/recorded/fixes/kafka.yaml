@@ -91,13 +91,13 @@ move:
     role: voter
     to: n4
   how:
-  - kafka-reassign-partitions.sh --execute, including __consumer_offsets, then wait until --verify reports it as completed
+  - run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
   missing: 0
-  pause: 0.2
+  pause: 0.3
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 123
+  writes: 112
 offsets:
   edits:
   - do: set
