@@ -165,7 +165,7 @@ const struct rule rules[] = {
      "'replication_factor', the shard's remaining machines share it. With 'next_leader: any', "
      "each voter gets an equal part, and at least the largest shard, and the load of a machine "
      "that leads nothing counts as reads that the other copies share. See "
-     "docs/suggest.md#how-load-is-computed.",
+     "docs/analysis.md#how-load-is-computed.",
      "domains: {node: {load: 60%}}\n"
      "services:\n"
      "  orders: {system: kafka, survive: [node], shards: {o-0: [n1, n2, n3], o-1: [n2, n3, "

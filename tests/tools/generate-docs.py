@@ -459,8 +459,8 @@ LAB_ROWS = {
 def part_lab_coverage() -> Iterator[str]:
     yield ("Of {saved} saved random scenarios, {played} have a result, and {cut_short} of those ended early with an error.\n"
            "Of {saved_sequences} saved data-loss scenarios, {played_sequences} have a result.\n"
-           "Programs waited for a processor more than half of the time in {busy_steps} of the random steps, "
-           "and in {busy_sequences} of the data-loss scenarios.").format(**lab_figures())
+           "The figures include those on an overloaded machine: {busy_steps} of the random steps, "
+           "and {busy_sequences} of the data-loss scenarios. Overloaded means a CPU pressure above 50%.").format(**lab_figures())
 
 
 def part_lab_verdicts() -> Iterator[str]:

@@ -11,7 +11,7 @@
  *
  * "Before" is always the file with everything up. There, the load of a machine belongs to the
  * shards that it serves, and after a failure it goes to those who serve these shards then. Without
- * `load` in the file, only shards are counted. docs/suggest.md has the rules.
+ * `load` in the file, only shards are counted. docs/analysis.md has the rules.
  *
  * Machines are domains with replicas. An array of them is indexed by domain, [ndomains].
  */

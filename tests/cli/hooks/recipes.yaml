@@ -37,7 +37,7 @@
     run 1 diff --git HEAD p.yaml
 
 - name: recipe-apply-a-suggestion
-  why: The tutorial and suggest.md apply a patch.
+  why: The tutorial applies a patch.
   needs: [git]
   shell: |
     repository
