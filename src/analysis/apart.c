@@ -201,10 +201,26 @@ static void trace_members(struct apart_index *x, domain_id first, domain_id end,
 		add_trace(x, all[i].shared, presence);
 }
 
+/* Adds the shared domains whose members fill a domain. One of them must have its first leaf. */
+static void trace_filling_members(struct apart_index *x, domain_id d)
+{
+	const struct shared_member *all = x->memberships.at;
+	const size_t n = x->memberships.len;
+	domain_id leaf = d;
+
+	while (x->m->domains[leaf].end > leaf + 1)
+		leaf++;
+	for (size_t i = bisect_first_from(all, n, sizeof(*all), d + 1); i < n && all[i].member <= leaf;
+	     i++)
+		if (place_covers_all_leaves(x->m, all[i].shared, d))
+			add_trace(x, all[i].shared, IS_IN);
+}
+
 static void trace_shared_domains(struct apart_index *x, domain_id d)
 {
 	for (domain_id around = d; around != ROOT; around = x->m->domains[around].parent)
 		trace_members(x, around, around + 1, IS_IN);
+	trace_filling_members(x, d);
 	trace_members(x, d + 1, x->m->domains[d].end, MAY_BE_IN);
 	add_trace(x, ROOT, is_unlocated(x, d, LEVEL_SHARED) ? MAY_BE_IN : IS_BELOW);
 }
