@@ -9,6 +9,7 @@ struct first_risk {
 	uint32_t service;
 	uint8_t level;          /* without any harm: the widest level that it survives */
 	struct level_harm harm; /* without pauses, and without what the file accepts */
+	const char *caveat;     /* without any harm: why that level isn't harmless either, or NULL */
 };
 typedef VEC(struct first_risk) first_risks;
 

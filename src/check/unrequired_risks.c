@@ -38,6 +38,18 @@ static struct level_harm without_accepted(const struct service *sv, struct level
 	return harm;
 }
 
+/* Returns what is wrong short of an outage or a loss, or NULL. */
+static const char *name_caveat_of_cell(const struct level_cell *cell)
+{
+	if (cell->harm.requests == HEALTH_SOME_REQUESTS_FAIL)
+		return "some requests fail";
+	if (cell->is_cut_off)
+		return "cut off";
+	if (cell->is_overloaded)
+		return "overloaded";
+	return cell->unknown ? "in doubt" : NULL;
+}
+
 static bool is_harmful(const struct level_harm *harm)
 {
 	return harm->requests || harm->missing.flags;
@@ -58,8 +70,10 @@ static uint32_t size_of_cause(const struct model *m, const struct level_harm *ha
 static bool is_smaller_risk(const struct model *m, const struct first_risk *risk,
                             const struct first_risk *known)
 {
+	if (!is_harmful(&known->harm) && known->caveat)
+		return is_harmful(&risk->harm);
 	if (!is_harmful(&known->harm))
-		return is_harmful(&risk->harm) || risk->level != LEVEL_SHARED;
+		return is_harmful(&risk->harm) || risk->caveat || risk->level != LEVEL_SHARED;
 	return is_harmful(&risk->harm) && risk->level == LEVEL_SHARED &&
 	       size_of_cause(m, &risk->harm) < size_of_cause(m, &known->harm);
 }
@@ -76,7 +90,8 @@ static bool first_risk_find(const struct level_table *t, const struct level_row 
 		return false;
 	for (unsigned i = 0; i < t->nlevels; i++) {
 		const struct level_harm *harm = &row->cells[i].harm;
-		const struct first_risk risk = {row->service, t->levels[i], without_accepted(sv, *harm)};
+		const struct first_risk risk = {row->service, t->levels[i], without_accepted(sv, *harm),
+		                                name_caveat_of_cell(&row->cells[i])};
 
 		if (is_everything(t->model, risk.level))
 			continue;
@@ -111,11 +126,11 @@ const char *first_risk_text(struct document *doc, const struct first_risk *risk)
 {
 	const struct level_cell cell = {.harm = risk->harm};
 	const bool is_harmless = !is_harmful(&risk->harm) && !risk->harm.is_incomplete;
+	const char *lesser = risk->caveat ? risk->caveat : "no outage or loss";
 
-	return document_text(
-		doc, "%s if one {kind %u} fails",
-		is_harmless ? "no outage or loss" : level_worst_case(doc, risk->service, &cell),
-		risk->level);
+	return document_text(doc, "%s if one {kind %u} fails",
+	                     is_harmless ? lesser : level_worst_case(doc, risk->service, &cell),
+	                     risk->level);
 }
 
 /* ---- total losses and split brains ---- */

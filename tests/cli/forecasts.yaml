@@ -461,3 +461,19 @@
   run: check FILE --fail-on warning
   exit: 1
   text: [can't tell]
+
+- name: row-without-survive-keeps-its-caveat
+  why: Failing requests and an overload aren't outages, but the row must not call them harmless.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2]}
+    domains: {a3: {load: 70%}, b3: {load: 70%}}
+    services:
+      db: {system: raft, survive: [host], shards: {x: [a1, a2, b1], y: [a1, b1, c1]}}
+      app: {system: stateless, replicas: [a2, b2], needs: {db: {of: any}}}
+      web: {system: stateless, replicas: [a3, b3]}
+  run: check FILE
+  exit: 0
+  text: ['app .*some requests fail if one site fails', 'web .*overloaded if one host fails']
+  not_text: [no outage]

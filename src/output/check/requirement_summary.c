@@ -164,6 +164,7 @@ static struct summary_line describe_risk(struct document *doc, const struct firs
 	                             .limits = "",
 	                             .worst = first_risk_text(doc, risk),
 	                             .harm = risk->harm,
+	                             .caveat = risk->caveat,
 	                             .is_failure = true};
 }
 

@@ -25,6 +25,7 @@ struct summary_line {
 	uint32_t count;       /* of requirements */
 	const char *requirements, *limits, *worst;
 	struct level_harm harm;
+	const char *caveat; /* see struct first_risk */
 	bool is_failure; /* and not a placement rule */
 	bool has_exemption; /* a rule is only met without some replica */
 	bool is_folded;

@@ -96,7 +96,8 @@ static void fold_lines(summary_lines *lines, size_t room)
 /* ---- rows ---- */
 
 static const char *name_folded_harm(struct document *doc, uint32_t service,
-                                    const struct level_cell *worst, enum level_mark mark)
+                                    const struct level_cell *worst, const char *caveat,
+                                    enum level_mark mark)
 {
 	const struct level_harm *harm = &worst->harm;
 	const bool is_by_hand = mark == LEVEL_MET && harm->by_hand && harm->by_hand != DURATION_NONE;
@@ -109,6 +110,8 @@ static const char *name_folded_harm(struct document *doc, uint32_t service,
 		return stop;
 	if (harm->missing.flags || harm->pause)
 		return level_worst_case(doc, service, worst);
+	if (caveat)
+		return caveat;
 	return mark == LEVEL_MET ? "met" : "no outage or loss";
 }
 
@@ -126,12 +129,14 @@ static void add_folded_row(struct document *doc, const summary_lines *lines, enu
 {
 	struct level_cell worst = {.mark = LEVEL_UNMARKED};
 	uint32_t count = 0, service = 0;
+	const char *caveat = NULL;
 
 	VEC_EACH(line, lines) {
 		if (!line->is_folded || line->mark != mark)
 			continue;
 		count += line->count;
 		service = line->service;
+		caveat = caveat ? caveat : line->caveat;
 		level_harm_merge(&worst.harm, &line->harm);
 	}
 	if (!count)
@@ -140,7 +145,7 @@ static void add_folded_row(struct document *doc, const summary_lines *lines, enu
 	document_row(doc);
 	document_cell(doc, TONE_PLAIN, "%s %u more", level_mark_text(mark, is_ascii), count);
 	document_cell(doc, TONE_PLAIN, "%s", mark == LEVEL_MET ? "..." : NO_SURVIVE);
-	document_cell(doc, TONE_PLAIN, "%s", name_folded_harm(doc, service, &worst, mark));
+	document_cell(doc, TONE_PLAIN, "%s", name_folded_harm(doc, service, &worst, caveat, mark));
 }
 
 static void add_summary_row(struct document *doc, const struct summary_line *line, bool is_ascii)
