@@ -112,6 +112,7 @@ recovery:
   force: manual
 offers:
   source: "apache/cassandra topo_changes.adoc, dynamo.adoc, cassandra.yaml and DatabaseDescriptor.java; DataStax, Modifying the replication factor"
+  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
   move: add a node there, wait until nodetool status shows it as UN
   retire: nodetool decommission the old one
   add: add a node; for another copy, ALTER KEYSPACE and repair

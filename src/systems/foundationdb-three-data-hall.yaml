@@ -39,5 +39,6 @@ repair:
   spread: must                    # assumed
 offers:
   source: "apple/foundationdb documentation, Moving a Cluster to New Machines, and configuration"
+  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
   move: add a machine; in fdbcli, exclude the old one, wait until that returns, then coordinators auto
   add: start fdbserver there, with the cluster file and its locality

@@ -42,5 +42,6 @@ repair:
   needs: data
 offers:
   source: "Apache Hadoop documentation, DataNode Admin Guide, and setrep (it ignores erasure-coded files)"
+  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
   move: start a datanode there, decommission the old one, and wait until that is Decommissioned
   add: never

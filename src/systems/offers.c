@@ -176,12 +176,13 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		REPLACE,
 		GROW,
 		RECONNECT,
-		ADOPT
+		ADOPT,
+		MOVE_SHARD
 	};
 	static const char *const keys[] = {
 		"changes", "move",      "add",    "add_tiebreaker",  "tiebreaker", "most_voters",
 		"within",  "variants",  "remove", "move_tiebreaker", "retire",     "replace",
-		"grow",    "reconnect", "adopt",  "source",          NULL};
+		"grow",    "reconnect", "adopt",  "move_shard",      "source",     NULL};
 	const struct yaml_node *value = key->value;
 
 	switch (index_of_key(r, key, keys)) {
@@ -201,6 +202,9 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		break;
 	case MOVE_TIEBREAKER:
 		ret->how_to_move_tiebreaker = product_text(r, value);
+		break;
+	case MOVE_SHARD:
+		ret->how_to_move_shard = product_text(r, value);
 		break;
 	case RETIRE:
 		ret->how_to_retire = product_text(r, value);

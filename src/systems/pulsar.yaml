@@ -42,6 +42,7 @@ assumes:
     source: "apache/bookkeeper conf/bk_server.conf (journalSyncData=true)"
 offers:
   source: "apache/pulsar, the options of set-persistence; Apache BookKeeper documentation, Decommission Bookies"
+  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
   move: start a bookie there, stop and decommission the old one, and wait until that has no ledgers
   add: start another bookie there
   changes:

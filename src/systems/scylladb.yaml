@@ -43,6 +43,7 @@ repair: none
 recovery: {}            # the base system's procedures are for another product
 offers:
   source: "ScyllaDB documentation, Consistency Levels, nodetool decommission and How to Safely Increase the Replication Factor; scylladb/scylladb conf/scylla.yaml and issue 16129"
+  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
   move: add a node there, wait until nodetool status shows it as UN
   retire: nodetool decommission the old one
   add: add a node; for another copy, ALTER KEYSPACE and repair

@@ -52,6 +52,7 @@ repair:
   speed: 256MB/s                  # remote_bootstrap_rate_limit_bytes_per_sec
 offers:
   source: "YugabyteDB documentation, Change cluster configuration, yb-admin and yb-tserver flags"
+  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
   move: add a yb-tserver, modify_placement_info, blacklist the old one, and wait until get_load_move_completion reports 100
   add: start a yb-tserver there, then yb-admin modify_placement_info
   changes:

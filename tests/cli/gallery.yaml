@@ -951,7 +951,7 @@
            = why: the replica there can acknowledge a write before the others have it
            = fix: set 'system: dynamodb-mrsc' for sessions
            = how: copy the data to a new global table with strong consistency
-           = downtime: writes can fail from now until all of these steps are done, so plan a maintenance window
+           = downtime: writes can fail from this step until the last one, so plan a maintenance window
            = cost: exactly three regions; no transactions or TTL; slower writes
            = cost: sessions then takes an assumed 80 ms for a write
            = cost: sessions then survives only 1 of its regions failing, instead of 2

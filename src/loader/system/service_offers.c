@@ -472,6 +472,7 @@ static void keep_member_instructions(const struct system_use *u,
 	                          &offers->how_to_grow,   &offers->how_to_reconnect};
 
 	offers->is_operated = variant->how_to_move != NULL;
+	offers->how_to_move_shard = kept(u, offers->how_to_move_shard);
 	ARRAY_EACH(how, by_hand, COUNT_OF(by_hand))
 		**how = offers->is_operated ? NULL : kept(u, **how);
 	offers->how_to_move = kept(u,

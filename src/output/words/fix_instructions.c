@@ -143,6 +143,12 @@ static void instruct_to_move(struct instruction_writer *w, const struct replica_
 	update_member_key(w, join);
 }
 
+/* Returns whether one of several shards leaves a running machine, which the others may need. */
+static bool moves_single_shard(const struct instruction_writer *w, const struct replica_edit *edit)
+{
+	return w->sv->nshards > 1 && !has_member_failed(w->step, edit);
+}
+
 static void choose_way_to_move(struct instruction_writer *w, const struct replica_edit *edit,
                                bool is_usual)
 {
@@ -154,6 +160,8 @@ static void choose_way_to_move(struct instruction_writer *w, const struct replic
 		tell_clients(w, "");
 	} else if (is_usual && offers->how_to_replace && has_member_failed(w->step, edit)) {
 		instruct_to_add(w, offers->how_to_replace);
+	} else if (is_usual && offers->how_to_move_shard && moves_single_shard(w, edit)) {
+		instruct(w, INSTRUCTION_PRODUCT, offers->how_to_move_shard);
 	} else if (is_usual && offers->how_to_move) {
 		instruct_to_move(w, edit, offers->how_to_move, offers->how_to_retire);
 	} else {
@@ -232,9 +240,8 @@ static void instruct_to_convert(struct instruction_writer *w)
 	const char *const *line = w->step->offers->how_to_adopt;
 
 	if (!line && w->sv->sem.min_fragments)
-		instruct(
-			w, INSTRUCTION_DOWNTIME,
-			"writes can fail from now until all of these steps are done, so plan a maintenance window");
+		instruct(w, INSTRUCTION_DOWNTIME,
+		         "writes can fail from this step until the last one, so plan a maintenance window");
 	if (line && w->all.len)
 		w->all.at->text = arena_printf(w->arena, "%s, as follows", w->all.at->text);
 	for (; line && *line; line++)

@@ -649,8 +649,7 @@
           helped   g1     a1 to d1, b1 to e1  a to d, b to e
 
           to move:  helped, one replica at a time
-                      how: add a node there, wait until nodetool status shows it as UN
-                      how: then nodetool decommission the old one
+                      how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
           fix:      add a replica of g0 of unlike on d1
                       how: add a node; for another copy, ALTER KEYSPACE and repair
                       why: 'g0' stops if dc a and b1 fail
@@ -668,8 +667,7 @@
                       cost: the hook faultline-no-worse will refuse this fix
                     move g1 of alike from b2 to d1
                       and move g1 of alike from a2 to e1
-                      how: add a node there, wait until nodetool status shows it as UN
-                      how: then nodetool decommission the old one
+                      how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
                       and set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
                       how: read and write with QUORUM
                       why: 'g0' loses up to 1 s of writes if dc a fails
@@ -687,8 +685,7 @@
                    and move g3 of s from a1 to b2
                    and move g4 of s from a1 to c2
                    and move g7 of s from a1 to e1
-                   how: add a node there, wait until nodetool status shows it as UN
-                   how: then nodetool decommission the old one
+                   how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
                    why: 'g1' stops if dc a and b1 fail
                    cost: the hook faultline-no-worse will refuse this fix
                  move g1 of s from a4 to e1
@@ -697,8 +694,7 @@
                    and move g2 of s from a3 to d1
                    and move g3 of s from a4 to c2
                    and 13 more edits, which --format json lists
-                   how: add a node there, wait until nodetool status shows it as UN
-                   how: then nodetool decommission the old one
+                   how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
                    and set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
                    how: read and write with QUORUM
                    why: 'g0' loses up to 1 s of writes if dc a fails

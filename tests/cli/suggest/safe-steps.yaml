@@ -25,7 +25,7 @@
   run: ["check", "FILE", "--quiet"]
   text: ['(?is)\A(?!.*move db from)|ca(ught|tch(es)?) up|retire|old (one|server|member|standby)']
   mentions: |
-    db | FL202 FL301 db | rto 1h | rpo 0 | db n2 n3 | db | 1 | db n3 | db n1
+    db | db | rto 1h | rpo 0 | db n2 n3 | db | 1 | db n3 | db n1
   exit: 1
 
 - name: old-addresses
@@ -158,3 +158,12 @@
   not_text: ['(?s)\A(?:(?!\b[bc][12]\b).)*(postgres-sync|synchronous_standby_names)']
   mentions: |
     2 | db b1 | db | 1 | db | db b1 | db a1
+
+- name: moving-one-shard-keeps-its-node
+  why: Retiring the old node would also move its other shards, which the plan leaves there.
+  shell: |
+    for system in elasticsearch cockroachdb hdfs tikv cassandra; do
+      design "db: {system: $system, anti_affinity: az, shards: {x: [a1, a2, b1], y: [a1, b1, c1], z: [a2, b1, c1]}}" >p.yaml
+      run 0 suggest p.yaml
+      says 'how: .*\(keep the old node\|_cluster/reroute\)'
+    done
