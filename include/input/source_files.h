@@ -4,6 +4,7 @@
 #ifndef INPUT_SOURCE_FILES_H
 #define INPUT_SOURCE_FILES_H
 
+#include "base/shell_words.h"
 #include "base/strbuf.h"
 #include "yaml/source.h"
 

@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include "base/strbuf.h"
 #include "model/ids.h"
 
 /* The levels of a file that names none, from the widest to the narrowest. */

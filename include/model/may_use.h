@@ -3,6 +3,7 @@
 #define MODEL_MAY_USE_H
 
 #include "model/model.h"
+#include "model/topology.h"
 
 /* Appends what a name, a path or a glob matches. Everything inside those domains is meant, too. */
 void may_use_list_matches(const struct model *m, const char *entry, domain_list *ret);

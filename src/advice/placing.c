@@ -10,6 +10,7 @@
 #include "model/level_names.h"
 #include "model/names.h"
 #include "model/short_branches.h"
+#include "output/words/phrases.h"
 
 #define LONGEST_NEAR_RTT ((duration)20000) /* 20 ms */
 

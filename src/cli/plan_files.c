@@ -8,6 +8,7 @@
 #include "input/root_files.h"
 #include "input/source_files.h"
 #include "io/input_file.h"
+#include "loader/load_quietly.h"
 #include "loader/loader.h"
 
 /* Returns SIZE_MAX if the file doesn't load. */

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/shell_words.h"
 #include "io/file_replacement.h"
 #include "io/input_file.h"
 

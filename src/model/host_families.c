@@ -2,6 +2,7 @@
 #include "model/host_families.h"
 
 #include "base/ascii.h"
+#include "base/table.h"
 #include "model/level_names.h"
 #include "model/names.h"
 

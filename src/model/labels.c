@@ -8,33 +8,13 @@
 #include "base/text.h"
 #include "model/names.h"
 #include "model/names_p.h"
+#include "model/topology.h"
 
 enum {
 	MAX_RIVALS = 2048, /* in a larger file, a label is only compared with those around it */
 	NEAR_RIVALS = 256,
 	SHORTEST_IN_TEXT = 12, /* cells */
 };
-
-struct model_labels {
-	struct arena arena;
-	struct table starts; /* counts the first DNS labels of the distinct names */
-	const char **places; /* [place], or NULL until it is needed */
-	word_list services;
-	struct table service_index; /* by the hash of a name */
-	word_list fitted;
-	struct table fitted_index; /* by the hash of a label and a width */
-};
-
-void model_labels_free(struct model_labels *all)
-{
-	if (!all)
-		return;
-	arena_release(&all->arena);
-	table_release(&all->starts);
-	table_release(&all->service_index);
-	table_release(&all->fitted_index);
-	free_all(all->places, all->services.at, all->fitted.at, all);
-}
 
 /* Host names ignore case. */
 static uint64_t hash_start(const char *name, size_t len)

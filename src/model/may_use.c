@@ -4,6 +4,7 @@
 #include "base/glob.h"
 #include "base/shell_words.h"
 #include "model/names.h"
+#include "model/topology.h"
 
 bool may_use_is_glob(const char *entry)
 {

@@ -4,6 +4,7 @@
 
 #include "base/csr.h"
 #include "base/intern.h"
+#include "base/shell_words.h"
 #include "base/table.h"
 #include "model/ids.h"
 
@@ -20,7 +21,16 @@ struct model_names {
 	struct model_labels *labels; /* NULL until a view asks: see model/labels.h */
 };
 
-void model_labels_free(struct model_labels *all);
+/* What labels.c remembers. */
+struct model_labels {
+	struct arena arena;
+	struct table starts; /* counts the first DNS labels of the distinct names */
+	const char **places; /* [place], or NULL until it is needed */
+	word_list services;
+	struct table service_index; /* by the hash of a name */
+	word_list fitted;
+	struct table fitted_index; /* by the hash of a label and a width */
+};
 
 /* The domains that have one name. */
 struct name_owners {

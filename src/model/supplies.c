@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "model/level_names.h"
 #include "model/names.h"
+#include "model/topology.h"
 
 /* Returns whether a run of letters in a text is one of the words, in any case. */
 static bool has_any_word(const char *text, const char *const *words)

@@ -30,8 +30,12 @@ T = TypeVar("T")
 
 class Test(Protocol):
     """A Python file lists its tests under the names in LISTS. One that mostly sleeps also sets `waits`."""
-    name: str
-    why: str
+
+    @property
+    def name(self) -> str: ...
+
+    @property
+    def why(self) -> str: ...
 
     def check(self, program: Program) -> None:
         """Raises Miss or Skip."""

@@ -1,6 +1,7 @@
 /* data_risk - compares each next failure with and without a maintenance */
 #include "analysis/can/data_risk.h"
 
+#include "analysis/can/network_steps.h"
 #include "analysis/can/weakened_shards.h"
 #include "base/bisect.h"
 #include "model/names.h"

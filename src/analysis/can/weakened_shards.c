@@ -16,8 +16,7 @@ static void mark_weakened_dependents(const struct model *m, bool all, bool *is_w
 	CLEANUP(free_pointer) bool *services = xcalloc(m->nservices + 1ul, sizeof(*services));
 
 	for (uint32_t v = 0; v < m->nservices; v++)
-		services[v] = memchr(is_weakened + m->services[v].first_shard, true,
-		                     m->services[v].nshards);
+		services[v] = memchr(is_weakened + m->services[v].first_shard, 1, m->services[v].nshards);
 	services_mark_dependents(m, services);
 	ARRAY_EACH(sv, m->services, m->nservices)
 		if ((all || service_has_local_need(sv)) && needs_any_of(sv, services))

@@ -156,10 +156,9 @@ static void print_json_with_placement(const struct import_run *im)
 	size_t len;
 	FILE *out = open_memstream(&text, &len);
 
-	if (!out)
-		out_of_memory(0);
-	write_yaml(im, out);
-	if (fclose(out) != 0 || !text)
+	if (out)
+		write_yaml(im, out);
+	if (!out || fclose(out) != 0 || !text)
 		out_of_memory(0);
 	print_json_result(im, NULL, text);
 	free(text);

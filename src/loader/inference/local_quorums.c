@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+#include "loader/system/system_p.h"
+
 /* Returns [services], to be freed: those whose instances are needed in their own domain. */
 static bool *find_locally_needed(const struct loader *l)
 {

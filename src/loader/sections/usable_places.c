@@ -1,7 +1,11 @@
 /* usable_places - reads `may_use` of a service */
 #include "base/messages.h"
+#include "base/shell_words.h"
+#include "loader/hints_p.h"
 #include "loader/sections/sections_p.h"
+#include "loader/sections/service_keys_p.h"
 #include "loader/system/system_p.h"
+#include "loader/values_p.h"
 #include "model/may_use.h"
 #include "model/names.h"
 

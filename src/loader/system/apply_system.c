@@ -13,6 +13,7 @@
 #include "loader/system/stated_quorum_p.h"
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
+#include "model/actions.h"
 #include "model/assumed_setting.h"
 #include "model/level_names.h"
 

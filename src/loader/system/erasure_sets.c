@@ -6,6 +6,7 @@
  */
 #include "base/messages.h"
 #include "loader/system/system_p.h"
+#include "loader/values_p.h"
 
 enum { MAX_SET_DRIVES = 16 };
 

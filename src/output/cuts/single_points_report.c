@@ -6,6 +6,7 @@
 #include "output/columns.h"
 #include "output/design_text_p.h"
 #include "output/document/document_columns.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/role_lines.h"
 #include "output/words/uncertain_failure_lines.h"
 #include "output/words/unknown_lines.h"

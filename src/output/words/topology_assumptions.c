@@ -1,9 +1,11 @@
 /* topology_assumptions - says how levels were read where the file leaves them open */
 #include "output/words/topology_assumptions.h"
 
+#include "base/text.h"
 #include "model/guessed_levels.h"
 #include "model/level_names.h"
 #include "model/short_branches.h"
+#include "output/document/document.h"
 
 static struct stated_assumption assumption_of_text(const char *id, const char *text,
                                                    const char *fix, struct arena *arena)

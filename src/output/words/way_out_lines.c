@@ -8,6 +8,7 @@
 #include "model/offers.h"
 #include "output/words/recovery_words.h"
 #include "output/words/loss_lines.h"
+#include "output/words/unknown_words.h"
 
 enum { MAX_PLACES = 4, MAX_COSTS = 12 };
 

@@ -2,6 +2,7 @@
 #include "ui/view/overlay_p.h"
 
 #include "base/shell_words.h"
+#include "base/text.h"
 #include "model/labels.h"
 
 /* The record of the command follows it, and then the packed answer. */

@@ -66,7 +66,7 @@ static uint32_t even_share(const struct model *m, uint32_t shard, uint8_t level)
 			around = d;
 	for (domain_id d = around + 1; d < m->domains[around].end; d++)
 		domains += m->domains[d].level == level;
-	return (replicas + domains - 1) / domains;
+	return domains ? (replicas + domains - 1) / domains : replicas;
 }
 
 /* Returns whether one learner beside a voter is all that exceeds a limit, as during a migration. */

@@ -2,6 +2,7 @@
 #include "ui/view/lesson/lesson_p.h"
 
 #include "base/text.h"
+#include "model/labels.h"
 #include "output/lesson/beat_words.h"
 #include "output/lesson/ledger_words.h"
 

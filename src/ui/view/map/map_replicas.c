@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "model/labels.h"
 #include "model/names.h"
 
 /* ---- whose replicas ---- */
