@@ -1,7 +1,39 @@
 /* marked_edits - writes a session's edits, with the steps of its fixes as comments */
 #include "output/suggest/marked_edits.h"
 
+#include "model/shard.h"
 #include "output/words/advice_words.h"
+
+/* Returns the role of the member that an edit of the log removes. */
+static uint8_t role_of_removed(const struct model *m, const struct edit_log *log,
+                               const struct replica_edit *removal)
+{
+	domain_id at = removal->from;
+
+	for (const struct replica_edit *edit = removal; edit != log->all.at;) {
+		edit--;
+		if (edit->shard != removal->shard || edit->to != at)
+			continue;
+		if (edit->role != ROLES)
+			return edit->role;
+		at = edit->from;
+	}
+	for (uint32_t i = 0; i < shard_size(m, removal->shard); i++)
+		if (shard_places(m, removal->shard)[i] == at)
+			return shard_roles(m, removal->shard)[i];
+	return ROLE_VOTER;
+}
+
+/* Returns a copy of a log with the roles of removed members, which the journal doesn't keep. */
+static struct edit_log with_removed_roles(const struct model *m, const struct edit_log *log)
+{
+	struct edit_log copy = edit_log_copy(log);
+
+	ARRAY_EACH(edit, copy.all.at, edit_group_start(log, log->made))
+		if (edit->to == NO_DOMAIN && edit->role == ROLES)
+			edit->role = role_of_removed(m, &copy, edit);
+	return copy;
+}
 
 /* Returns the fixes among the edits as one. */
 static struct advice join_fixes(struct arena *arena, const struct model *m,
@@ -22,7 +54,8 @@ bool marked_edits_write(const struct source *source, const struct model *m,
 
 	if (!rewrite_edited(source, m, edits, ret, why))
 		return false;
-	const struct advice plan = join_fixes(&ret->arena, m, edits);
+	CLEANUP(edit_log_release) struct edit_log complete = with_removed_roles(m, edits);
+	const struct advice plan = join_fixes(&ret->arena, m, &complete);
 
 	advice_list_planned_lines(&ret->arena, &plan, &lines);
 	const char *why_not = rewritten_mark_plan(ret, source, m, &lines);

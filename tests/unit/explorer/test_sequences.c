@@ -261,6 +261,21 @@ static void a_saved_fix__is_marked_until_it_is_undone(void **state)
 	assert_string_equal(journey_read(&j, j.placement), CROWDED);
 }
 
+static void a_resumed_fix__names_the_member_that_it_removes(void **state)
+{
+	static const char four_voters[] =
+		"faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2], b: [b1], c: [c1]}\n"
+		"services:\n  db: {system: etcd, replicas: [a1, a2, b1, c1], survive: [zone]}\n";
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, four_voters, false);
+	journey_type(&j, "S<Enter>");
+	journey_restart(&j, "prod");
+	journey_type(&j, "o<Enter>Ey");
+	assert_shows(journey_read(&j, j.placement), "# planned: remove the voter of db on a2");
+}
+
 static void a_reload__keeps_a_saved_edit_undone(void **state)
 {
 	CLEANUP(journey_end) struct journey j;
@@ -495,6 +510,7 @@ int main(void)
 		cmocka_unit_test(a_changed_lesson__stays_on_its_slide),
 		cmocka_unit_test(a_reload__drops_undone_steps_that_no_longer_fit),
 		cmocka_unit_test(a_saved_fix__is_marked_until_it_is_undone),
+		cmocka_unit_test(a_resumed_fix__names_the_member_that_it_removes),
 		cmocka_unit_test(a_reload__keeps_a_saved_edit_undone),
 		cmocka_unit_test(a_reload__keeps_the_name_the_branches_and_the_prompt),
 		cmocka_unit_test(a_write_during_loading__is_noticed),
