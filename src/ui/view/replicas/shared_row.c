@@ -113,6 +113,19 @@ static void flow_shared(const struct ui *ui, place_id first, int reserved, share
 	}
 }
 
+/* Lists an entry after as many of those before it as fit. */
+static void flow_shared_up_to(const struct ui *ui, place_id last, shared_entries *ret)
+{
+	place_id first = last;
+
+	for (; first > ui->m->ndomains; first--) {
+		flow_shared(ui, first - 1, MORE_W + SHARED_GAP, ret);
+		if (first - 1 + ret->len <= last)
+			break;
+	}
+	flow_shared(ui, first, MORE_W + SHARED_GAP, ret);
+}
+
 /* Lists the shared domains on the screen. They scroll so that the selected one is among them. */
 static void find_shown_shared(const struct ui *ui, shared_entries *ret)
 {
@@ -125,10 +138,8 @@ static void find_shown_shared(const struct ui *ui, shared_entries *ret)
 	if (ret->len == ui->m->nshared)
 		return;
 	flow_shared(ui, first, MORE_W + SHARED_GAP, ret);
-	while (first + ret->len <= wanted) {
-		first = wanted + 1 - (place_id)ret->len;
-		flow_shared(ui, first, MORE_W + SHARED_GAP, ret);
-	}
+	if (first + ret->len <= wanted)
+		flow_shared_up_to(ui, wanted, ret);
 }
 
 static void put_shared_entry(const struct ui *ui, struct pen *pen, place_id p)
