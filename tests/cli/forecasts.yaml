@@ -477,3 +477,14 @@
   exit: 0
   text: ['app .*some requests fail if one site fails', 'web .*overloaded if one host fails']
   not_text: [no outage]
+
+- name: read-only-service-loses-its-reads
+  why: It has stopped already, so it isn't among those that would stop.
+  yaml: |
+    faultline: 1
+    topology: [a, b, c]
+    services:
+      db: {system: raft, write: 3, read: 2, leader: none, replicas: [a, b, c]}
+  run: render FILE kill c --panel map --keys '/b<Enter>'
+  exit: 0
+  text: ['also: +db down']

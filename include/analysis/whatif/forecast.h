@@ -38,6 +38,7 @@ struct service_change {
 	shard_flags added;       /* new or worse; a shard that has stopped doesn't stop again */
 	impact_mask impacts;     /* the kinds of impact that `added` amounts to */
 	enum health_trend trend; /* only for a whole service */
+	bool worsens_outage; /* it has stopped already, and loses the reads or writes that are left */
 	bool is_in_doubt;        /* it runs, but the steps harm it under an open unknown */
 };
 

@@ -171,9 +171,16 @@ static struct equal_changes compare_shard(const struct forecaster *work, uint32_
 	if (was.loss.verdict ==
 	    DATA_LOST) /* these writes were missing before, with the rest of the data */
 		added &= worse | ~SHARD_WRITES_AT_RISK;
+	const bool worsens_outage = now.stopped && worse & STOP_FLAGS;
+	const impact_mask impacts = impacts_of(added, then.flags) |
+	                            (worsens_outage ? 1u << IMPACT_ANY : 0);
+
 	return (struct equal_changes){
-		.first = shard, .now = now, .harm = worse & ~RESERVE_FLAGS,
-		.change = {.then = then, .added = added, .impacts = impacts_of(added, then.flags)}};
+		.first = shard,
+		.now = now,
+		.harm = worse & ~RESERVE_FLAGS,
+		.change = {
+			.then = then, .added = added, .impacts = impacts, .worsens_outage = worsens_outage}};
 }
 
 static void add_shard_to_forecast(struct forecaster *work, uint32_t service, uint32_t shard)
@@ -203,6 +210,7 @@ void service_change_merge(struct service_change *sum, const struct service_chang
 	service_health_merge(&sum->then, &part->then);
 	sum->added |= part->added;
 	sum->impacts |= part->impacts;
+	sum->worsens_outage |= part->worsens_outage;
 	sum->is_in_doubt |= part->is_in_doubt;
 }
 

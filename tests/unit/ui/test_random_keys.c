@@ -291,7 +291,15 @@ static void no_outage__means_that_nothing_happens(void **state)
 			if (!told ||
 			    (!safe && w.ui->current.summary.reads[AVAILABLE_STALE])) /* these can end, too */
 				continue;
-			assert_int_equal(safe, kill_does_nothing(&w, p));
+			if (safe != kill_does_nothing(&w, p)) {
+				struct plain_screen spoken;
+				struct strbuf yaml = {0};
+
+				sb_add_plan(&yaml, &w.plan, IN_ORDER);
+				fputs(sb_text(&yaml), stderr);
+				ui_read_out(w.ui, 200, &spoken);
+				fail_msg("round %u: the kill does something else:\n%s", round, spoken.view.text);
+			}
 			++*(kill_does_nothing(&w, p) ? &none : &some);
 		}
 		release(&w);

@@ -88,20 +88,21 @@ static void brief_impact(struct briefing *b, const struct ui *ui, const struct c
 	}
 }
 
-/* Names the pauses that are longer than their services accept. */
-static void brief_long_pauses(struct briefing *b, const struct ui *ui,
+/* Names the outages that get worse, and the pauses that are longer than their services accept. */
+static void brief_lesser_harm(struct briefing *b, const struct ui *ui,
                               const struct cached_forecast *f)
 {
 	CLEANUP(vec_release) service_rows rows = {0};
 
-	if (f->impacted.all.count[IMPACT_PAUSE])
+	if (f->impacted.all.count[IMPACT_ANY])
 		list_service_rows(ui, &rows);
 	briefing_topic(b, "also", TOPIC_EXTRA, STYLE_PLAIN);
 	VEC_EACH(row, &rows) {
 		const struct service_change change = change_of_service_row(row, f);
 		const struct service_health then = service_health_of_requests(&change.then);
 
-		if (then.worst == HEALTH_PAUSE)
+		if ((then.worst == HEALTH_PAUSE && f->impacted.all.count[IMPACT_PAUSE]) ||
+		    (change.worsens_outage && !(change.added & STOP_FLAGS)))
 			briefing_item(
 				b, arena_printf(&b->arena, "%s %s",
 			                    TEXT(&b->arena, sb_add_row_name, ui->m, row->service),
@@ -148,7 +149,7 @@ void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_
 	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_REMINDER);
 	brief_lines(b, &f->answer, LABEL_WHY, TOPIC_EXTRA);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
-	brief_long_pauses(b, ui, f);
+	brief_lesser_harm(b, ui, f);
 }
 
 /* ---- a failed domain ---- */
