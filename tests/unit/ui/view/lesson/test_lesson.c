@@ -92,6 +92,9 @@ static void assert_expected(const struct state *s, const struct model *m, uint32
 	seen->runs[choice_of(s, service, TOPIC_RUNS)]++;
 	if (!are_apart)
 		return;
+	if (!has_spare &&
+	    sv->nneeds) /* the question is about a replica, but a kill can hit these, too */
+		return;
 	assert_int_equal(choice_of(s, service, TOPIC_SPARE) == CHOICE_YES, has_spare);
 	seen->spare[has_spare]++;
 }
