@@ -69,7 +69,7 @@ static void level_value(struct sql_cursor *c, uint32_t column, struct sql_out *o
 	switch (column) {
 	case LEVEL_ID: sql_give_int(out, (int64_t)c->row); break;
 	case LEVEL_NAME:
-		sql_give_word(out, level_label(m, c->row));
+		sql_give_word(out, level_label(m, (size_t)c->row));
 		break;
 	case LEVEL_DOMAINS:
 		sql_give_int(out, level_count_written(m, (unsigned)c->row));
