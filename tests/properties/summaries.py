@@ -31,7 +31,9 @@ def doubts_agree(program: Program, system):
 
 def assumptions_agree(program: Program, system):
     write(program, ZONES, system=system, replicas=["a1", "b1", "c1"], survive=["zone"])
-    if program.run("check", "f.yaml", "--fail-on", "warning").status:
+    strict = program.run("check", "f.yaml", "--fail-on", "warning")
+    if strict.status:
+        assert "[FL" in strict.out, "check fails without a finding"
         return
     of_check = [one for one in answer(program, "check")["files"][0].get("assumes", []) if one["id"] == "FL420" or one["id"].startswith("s-")]
     for command in ["whatif"], ["can", "--pause", "1h"]:

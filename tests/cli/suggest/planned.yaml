@@ -81,13 +81,14 @@
       "add the service 'e: {system: etcd}'" 'remove the voter of db on n4' 'swap n1 and n2 in db, so that n2 leads' \
       'replace the arbiter of db on n4 with a voter on n3' 'move db from old\r\n#     to gone (step 3)'; do
       with "# planned: $step"
-      faultline can case.yaml drain n1 >answer || grep -q team.yaml:6 answer
-      not grep -q ^yes answer
+      run 1 can case.yaml drain n1
+      says team.yaml:6
     done
     for text in '# planned: migrate in May' '# planned: move everything from AWS to GCP' '# not planned: move db from n4 to n3' \
       '    about: |\n      # planned: move db from n4 to n3'; do
       with "$text"
-      faultline can case.yaml drain n1
+      run 0 can case.yaml drain n1
+      says ^yes
     done
 
 - name: patches-carry-the-marks
