@@ -488,3 +488,23 @@
   run: render FILE kill c --panel map --keys '/b<Enter>'
   exit: 0
   text: ['also: +db down']
+
+- name: check-says-that-it-skipped-the-caveats
+  why: The file is too large to search for overloads, so the row of web alone would look too good.
+  yaml: &too-large |
+    faultline: 1
+    levels: [host]
+    topology: [a, b, c, h1, h2]
+    domains: {h1: {load: 80%}, h2: {load: 80%}}
+    services:
+      db: {system: raft, survive: [host], shards: {generate: {count: 34000, replicas: 3, in: [a, b, c]}}}
+      web: {system: stateless, replicas: [h1, h2]}
+  run: check FILE
+  exit: 0
+  text: ['not checked: +doubts, overloads']
+
+- name: services-view-says-that-it-skipped-the-caveats
+  yaml: *too-large
+  run: render FILE --keys 6
+  exit: 0
+  text: ['not checked: +doubts, overloads']

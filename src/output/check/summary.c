@@ -19,6 +19,18 @@ enum {
 
 /* ---- the failures of each service ---- */
 
+/* Returns whether the report says how a service fares in failures that no requirement names. */
+static bool shows_unrequired_failures(const struct report *r, const struct level_table *t)
+{
+	VEC_EACH(row, &t->rows) {
+		const struct service *sv = &t->model->services[row->service];
+
+		if (!sv->nsurvive && !sv->outside)
+			return true;
+	}
+	return r->set.verbose;
+}
+
 static void search_failures(struct report *r, const struct checked_file *file,
                             struct level_table *ret)
 {
@@ -29,7 +41,7 @@ static void search_failures(struct report *r, const struct checked_file *file,
 	for (uint32_t service = 0; service < searched; service++)
 		level_table_add_row(ret, service);
 	level_table_add_caveats(ret);
-	if (r->set.verbose && analysis_caveats(file->analysis)->is_incomplete)
+	if (shows_unrequired_failures(r, ret) && analysis_caveats(file->analysis)->is_incomplete)
 		document_line(&r->state->closing, LABEL_NOT_CHECKED, CAVEATS_NOT_CHECKED);
 	if (searched < all)
 		document_line(&r->state->closing, LABEL_NOT_CHECKED,

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "check/level_table.h"
+#include "output/words/caveat_lines.h"
 #include "output/words/forecast_words.h"
 #include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
@@ -143,6 +144,8 @@ static void write_service(FILE *out, const struct ui *ui, const struct level_tab
 	for (unsigned column = 0; column < t->nlevels; column++)
 		add_level(&doc, ui, row, column, &record.brief[column]);
 	document_add_loss_condition(&doc, level_row_losses(t, row) & PENDING_LOSS_FLAGS, NULL);
+	if (analysis_caveats(t->search.a)->is_incomplete)
+		document_line(&doc, LABEL_NOT_CHECKED, CAVEATS_NOT_CHECKED);
 	overlay_write_row(out, &doc, &record, sizeof(record));
 }
 
