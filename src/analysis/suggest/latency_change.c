@@ -18,64 +18,6 @@ static struct write_latency latency_of_service(const struct service *sv,
 	return (struct write_latency){sum.median, sum.worst};
 }
 
-void suggest_list_edits(const struct model *m, const struct suggestions *s, uint32_t service,
-                        edit_list *ret)
-{
-	VEC_EACH(shard, &s->shards) {
-		if (service != NO_SERVICE && model_service_of(m, shard->shard) != service)
-			continue;
-		ARRAY_EACH(move, shard->moves, shard->nmoves)
-			vec_push(ret, (struct replica_edit){shard->shard, move->replica, move->from, move->to,
-			                                    shard_roles(m, shard->shard)[move->replica]});
-	}
-}
-
-void make_suggested_moves(const struct model *m, const struct suggestions *s,
-                          struct changed_model *ret)
-{
-	CLEANUP(vec_release) edit_list edits = {0};
-
-	suggest_list_edits(m, s, NO_SERVICE, &edits);
-	change_model(m, &(struct model_text){0},
-	             &(struct model_change){.edits = edits.at, .nedits = edits.len}, ret);
-}
-
-bool suggest_moves_service(const struct model *m, const struct suggestions *s, uint32_t service)
-{
-	const struct service *sv = &m->services[service];
-
-	VEC_EACH(shard, &s->shards)
-		if (shard->shard - sv->first_shard < sv->nshards)
-			return true;
-	return false;
-}
-
-static const uint8_t *guess_about_hosts(struct arena *arena, const struct model *m,
-                                        const edit_list *moves)
-{
-	if (!moves->len)
-		return NULL;
-	CLEANUP(survey_end) struct machine_survey survey = survey_begin(m);
-	uint8_t *guesses = arena_alloc(arena, m->ndomains);
-
-	VEC_EACH(move, moves) {
-		survey_select(&survey, model_service_of(m, move->shard));
-		guesses[move->to] = (uint8_t)survey_guess_about(&survey, move->role, move->to);
-	}
-	return guesses;
-}
-
-struct advice suggest_advice_of_moves(struct arena *arena, const struct model *m,
-                                      const struct suggestions *s)
-{
-	CLEANUP(vec_release) edit_list moves = {0};
-
-	suggest_list_edits(m, s, NO_SERVICE, &moves);
-	return (struct advice){m, .change = {ARENA_COPY(arena, &moves), .nedits = moves.len},
-	                       .is_down = s->is_down,
-	                       .host_guesses = guess_about_hosts(arena, m, &moves)};
-}
-
 void find_latency_changes(struct engine *e, struct suggestions *s)
 {
 	const struct model *m = engine_model(e);
