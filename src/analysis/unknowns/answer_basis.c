@@ -77,7 +77,6 @@ static bool survives_without_some_members(const struct state *s, const struct un
 	return false;
 }
 
-/* Returns whether it is about how a service is set up that has just survived a failure. */
 bool unknown_is_premise(const struct model *m, const struct unknown *u)
 {
 	const struct service *sv = &m->services[u->service];

@@ -283,8 +283,8 @@ uint64_t doubt_trials_find(struct doubt_trials *t, const struct state *then, ser
 		if (!round->state)
 			begin_round_state(t, round, then);
 		try_doubt_round(t, round, then, ret);
-		if (unknowns_have_unplaced_replicas(
-				&round->unknowns)) /* each step has other worst places */
+		/* each step has other worst places */
+		if (unknowns_have_unplaced_replicas(&round->unknowns))
 			end_round_state(round);
 	}
 	add_doubts_of_gaps(t, then, ret);

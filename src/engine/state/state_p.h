@@ -231,7 +231,7 @@ static inline bool is_followed(const struct state *s, uint32_t service)
 	return !s->followed.len || s->is_followed[service];
 }
 
-/* Returns whether state_follow_shard() has chosen one shard of this service. */
+/* Returns whether state_follow_shards() has chosen some shards of this service. */
 static inline bool is_partly_followed(const struct state *s, uint32_t service)
 {
 	return s->chosen_shards.len && s->is_partly_followed[service];

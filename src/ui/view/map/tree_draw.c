@@ -55,7 +55,6 @@ int measure_tree_levels(const struct ui *ui)
 	return larger(cells, text_cells("Level")) + 4;
 }
 
-/* A long name loses the start that it shares with its neighbors, or all but its telling part. */
 static const char *name_of_tree_row(const struct ui *ui, const struct tree_row *row)
 {
 	const struct tree_columns *c = &MAP(ui)->tree_columns;
