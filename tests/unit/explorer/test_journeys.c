@@ -545,6 +545,19 @@ static void reload_unchanged_file(struct traveler *t)
 
 /* ---- journeys ---- */
 
+/* Uses the open view's commands that no journey has used yet. Few journeys reach some views. */
+static void try_unused_commands(struct traveler *t)
+{
+	for (const struct ui_command *c = ui_commands; c->name; c++) {
+		if (t->j.has_quit || ui_of(t)->open == VIEW_NONE)
+			return;
+		if (c->modes != ui_mode(ui_of(t)) || drawn[c - ui_commands])
+			continue;
+		make_gesture(t, c);
+		check_screen_and_files(t);
+	}
+}
+
 static void take_turn(struct traveler *t)
 {
 	const uint32_t lot = rng_below(&t->r, 100);
@@ -595,8 +608,10 @@ static void travel(uint64_t seed)
 	t.original = t.on_disk = file.text;
 	journey_begin(&t.j, file.text, is_included);
 	sb_addf(&t.j.story, "seed %llu, %s: ", (unsigned long long)seed, file.name);
-	for (int i = 0; i < GESTURES; i++)
+	for (int i = 0; i < GESTURES; i++) {
 		take_turn(&t);
+		try_unused_commands(&t);
+	}
 	journey_end(&t.j);
 	globfree(&found);
 }
