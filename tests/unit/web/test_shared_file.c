@@ -73,17 +73,14 @@ static void add_screens(struct strbuf *sb, const struct model *m)
 	engine_free(e);
 }
 
-static void check_file(const char *path)
+static void check_round_trip(struct source *source)
 {
-	struct source source;
 	struct arena arena = {0};
 	struct strbuf first = {0}, second = {0}, want = {0}, got = {0};
-	struct shared_file file = {.name = path, .title = ""}, copy;
-	const char *why;
+	struct shared_file file = {.name = source->name, .title = ""}, copy;
 
-	assert_true(source_read(&source, path, &why));
-	file.model = load(&source);
-	ignore_comments_find(&source, &arena, &file.ignored);
+	file.model = load(source);
+	ignore_comments_find(source, &arena, &file.ignored);
 	write_file(&first, &file);
 	copy = read_file(&first, &arena);
 	write_file(&second, &copy);
@@ -95,12 +92,20 @@ static void check_file(const char *path)
 	model_free(file.model);
 	model_free(copy.model);
 	vec_free(&file.ignored);
-	source_release(&source);
 	arena_release(&arena);
 	sb_release(&first);
 	sb_release(&second);
 	sb_release(&want);
 	sb_release(&got);
+}
+
+static void check_file(const char *path)
+{
+	CLEANUP(source_release) struct source source = {0};
+	const char *why;
+
+	assert_true(source_read(&source, path, &why));
+	check_round_trip(&source);
 }
 
 static void placements__are_the_same_after_reading(void **state)
@@ -114,6 +119,21 @@ static void placements__are_the_same_after_reading(void **state)
 		if (is_sampled(i))
 			check_file(all.gl_pathv[i]);
 	globfree(&all);
+}
+
+/* Its model points to read-only memory, so writing it must not store anything. */
+static void a_service_with_its_own_quorum__is_the_same_after_reading(void **state)
+{
+	static const char text[] = "faultline: 1\n"
+							   "levels: [az]\n"
+							   "topology: {a: {}, b: {}, c: {}}\n"
+							   "services:\n"
+							   "  store: {quorum: {write: 2, read: 2}, replicas: [a, b, c]}\n";
+	CLEANUP(source_release) struct source source = {0};
+
+	(void)state;
+	source_from_text(&source, "x", text, strlen(text));
+	check_round_trip(&source);
 }
 
 /* ---- moves ---- */
@@ -152,6 +172,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(placements__are_the_same_after_reading),
+		cmocka_unit_test(a_service_with_its_own_quorum__is_the_same_after_reading),
 		cmocka_unit_test(moves_of_generated_shards__are_refused),
 	};
 
