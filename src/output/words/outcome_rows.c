@@ -80,6 +80,16 @@ static uint32_t find_parent(const struct outcome_table *t, const struct service_
 	return of_cause & (STOP_FLAGS | SHARD_SOME_CLIENTS | SHARD_PAUSE) ? cause : NO_SERVICE;
 }
 
+/* A quorum comes first: its row only says "its masters", so it must follow that of its owner. */
+static int quorums_first(const void *pa, const void *pb, void *context)
+{
+	const struct service *services = context;
+	const bool is_a = services[*(const uint32_t *)pa].quorum_name != NULL;
+	const bool is_b = services[*(const uint32_t *)pb].quorum_name != NULL;
+
+	return is_b - is_a;
+}
+
 /* Lists a service and all below it, without recursion: a chain can have thousands of links. */
 static void list_tree(struct service_node *nodes, uint32_t root, listed_lines *ret)
 {
@@ -121,6 +131,8 @@ static void list_by_cause(const struct outcome_table *t, const outcome_line_list
 		if (parent != NO_SERVICE)
 			vec_push(&nodes[parent].children, *service);
 	}
+	VEC_EACH(service, &services)
+		vec_sort_with(&nodes[*service].children, quorums_first, m->services);
 	VEC_EACH(service, &services) {
 		const uint32_t owner = service_owner(m, *service);
 

@@ -1203,3 +1203,19 @@
                      archive           the primary is unavailable
                                        too few copies of the data are up, and the backup is unavailable too
           way out:   orders, carts and archive  bring back eu
+
+- name: own-quorum-follows-its-owner
+  why: Below a service that only waits for the cache, "its masters" would seem to be that service's.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      cache: {system: redis-cluster, shards: {s0: [a1, b1], s1: [b2, c3], s2: [c1, c2]}}
+      api: {system: stateless, replicas: [a2, b3], needs: [cache]}
+  steps:
+    - run: whatif FILE kill c
+      text: ['cache, shard .*\n +its masters .*\n +└ api ']
+    - run: can FILE drain c
+      exit: 1
+      text: ['cache, shard .*\n +its masters .*\n +└ api ']
