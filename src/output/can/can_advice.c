@@ -76,7 +76,7 @@ static void add_edits(struct can_parts *c)
 		if (!strcmp(note->label, ADVICE_REMAINS))
 			continue;
 		if (!strcmp(note->label, "cost") && edits->change.nedits + edits->change.nsettings > 1)
-			document_line(&c->form, LABEL_COST, "%s", note->text); /* not only of the last step */
+			document_detail(&c->form, "cost of all these steps: %s", note->text);
 		else if (has_details || !strcmp(note->label, "cost"))
 			document_detail(&c->form, "%s: %s", note->label, note->text);
 	}

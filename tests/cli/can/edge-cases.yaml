@@ -534,3 +534,16 @@
   run: can FILE drain n1 --verbose
   exit: 1
   text: ['p1, p2, .* p19 and p20']
+
+- name: can-cost-follows-its-moves
+  why: Below `instead`, the cost of the moves would seem to be that of the alternative.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3], d: [d1]}
+    services:
+      cache: {system: redis-cluster, shards: {s0: [a1, b1], s1: [b2, c3], s2: [c1, c2]}, may_use: [a, b]}
+      web: {system: stateless, replicas: [a2, d1]}
+  run: can FILE drain c
+  exit: 1
+  text: ['move s2 .*\n +cost of all these steps: cache then stops .*\n +instead: ']

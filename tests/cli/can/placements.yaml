@@ -620,7 +620,7 @@
         l 1 2 | m 1 2 | k 1 2 | 4 replication_factor l | k b e | m b f | l 4 | k | m | l | l | r3 r4
       says: |
         move k from node b to node e
-        cost: for l, disk space for four copies
+        cost of all these steps: for l, disk space for four copies
         l needs a majority of monitors, which the file lacks
     # commands that can't be run, and output that says nothing about the cluster
     # a command that fails may have printed only a part
