@@ -97,7 +97,7 @@ struct offers {
 	/* for an ordinary member, and for one that only votes; each can be NULL */
 	const char *how_to_move, *how_to_add, *how_to_remove;
 	const char *how_to_move_tiebreaker, *how_to_add_tiebreaker;
-	const char *how_to_retire;    /* the rest of a move, once the new member has caught up */
+	const char *how_to_retire;    /* the rest of a move, once the new member has joined */
 	const char *how_to_move_shard; /* the whole move, for one of several shards */
 	const char *how_to_replace;   /* the whole move, if the old member has failed */
 	const char *how_to_grow;      /* what a single server needs before others can join it */

@@ -35,7 +35,8 @@ recovery:
     force: never
 offers:
   source: "Amazon Aurora User Guide, High availability for Amazon Aurora"
-  move: add a reader there, wait until it is available, fail over if needed, then delete the old one
+  move: add a reader there, wait until it is available
+  retire: fail over if needed, and delete the old one
   add: add a reader; in another region, that needs a global database
   most_voters: 16
   within: region

@@ -33,7 +33,8 @@ detect_member: 1m                 # until dynamic quorum leaves out a region tha
 relay: region
 offers:
   source: "Azure Cosmos DB documentation, consistency levels, managing consistency, and managing an account"
-  move: add the new region, wait until it is available, fail over if needed, then remove the old one
+  move: add the new region, wait until it is available
+  retire: fail over if needed, and remove the old one
   add: add the region to the account
   changes:
     - set: {consistency: Strong}

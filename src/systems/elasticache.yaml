@@ -40,7 +40,8 @@ elect: 10s              # assumed: the promotion takes "a few seconds", and then
 handover: before        # "planned node replacements complete while the cluster serves incoming write requests"
 offers:
   source: "Amazon ElastiCache User Guide, Changing the Number of Replicas, Deleting a Read Replica, Modifying a replication group, and Global Datastore"
-  move: add a replica there, wait until it has caught up, fail over if needed, then remove the old node
+  move: add a replica there, wait until it has caught up
+  retire: fail over if needed, and remove the old node
   add: add a replica, with Multi-AZ; across regions, a Global Datastore
   within: region
   changes:

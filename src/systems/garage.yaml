@@ -34,7 +34,8 @@ repair: none
 offers:
   source: "deuxfleurs-org/garage doc/book, configuration.md and layout.md"
   move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: garage layout assign, remove and apply; wait until the data has moved before you stop the old node
+  move: garage layout assign, remove and apply, and wait until the data has moved
+  retire: stop the old node
   add: garage layout assign and apply; changing the copies is unsupported
   changes:
     - set: {consistency_mode: consistent}

@@ -43,7 +43,8 @@ assumes:
 offers:
   source: "apache/pulsar, the options of set-persistence; Apache BookKeeper documentation, Decommission Bookies"
   move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: start a bookie there, stop and decommission the old one, and wait until that has no ledgers
+  move: start a bookie there
+  retire: stop and decommission the old one, and wait until that has no ledgers
   add: start another bookie there
   changes:
     - set: {ensemble: 3, write_quorum: 3, ack_quorum: 3}

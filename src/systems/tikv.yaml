@@ -74,7 +74,8 @@ recovery:
 offers:
   source: "TiDB documentation, tiup cluster scale-out and scale-in, and max-replicas"
   move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: tiup cluster scale-out, then scale-in, and wait until the old store is Tombstone
+  move: tiup cluster scale-out
+  retire: scale-in, and wait until the old store is Tombstone
   add: tiup cluster scale-out; max-replicas sets the copies
   changes:
     - set: {max-replicas: 3}

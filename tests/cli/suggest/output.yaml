@@ -849,19 +849,18 @@
       stdout: |
         --- a/shop.yaml
         +++ b/shop.yaml
-        @@ -2,10 +2,18 @@
+        @@ -2,10 +2,17 @@
          levels: [zone, host]
          topology: {a: [a1, a2], b: [b1, b2], c: [c1]}
          services:
         -  users:
         +  # planned: move users from a1 to c1 (step 1)
-        +  #   how: before the old one is retired, give clients the new address,
-        +  #     with a rolling restart if they need one
-        +  #   how: before the old one is retired, if the old one leads, hand over:
-        +  #     rs.stepDown()
-        +  #   how: rs.add(), wait until rs.status() shows it as SECONDARY and caught up,
-        +  #     then rs.remove(); with an arbiter, first setDefaultRWConcern with
-        +  #     today's w
+        +  #   how: if the set has an arbiter, first make its current write concern
+        +  #     explicit with setDefaultRWConcern; rs.add() the new member,
+        +  #     and wait until rs.status() shows it as SECONDARY and caught up
+        +  #   how: give clients the new address, with a rolling restart if they need one
+        +  #   how: if the old one leads, hand over: rs.stepDown()
+        +  #   how: then rs.remove() the old one
         +  users:
              system: mongodb
              survive: [zone]

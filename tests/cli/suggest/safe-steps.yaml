@@ -167,3 +167,32 @@
       run 0 suggest p.yaml
       says 'how: .*\(keep the old node\|_cluster/reroute\)'
     done
+
+- name: move-reads-from-top-to-bottom
+  why: Clients can't use a member before it has joined, and the old one hands over before it goes.
+  files:
+    mongodb.yaml: |
+      faultline: 1
+      levels: [zone, host]
+      topology: {a: [a1, a2], b: [b1], c: [c1]}
+      services: {db: {system: mongodb, replicas: [a1, a2, b1], anti_affinity: zone}}
+    redis.yaml: |
+      faultline: 1
+      levels: [zone, host]
+      topology: {a: [a1, a2], b: [b1], c: [c1]}
+      services: {db: {system: redis-cluster, replicas: [a1, a2, b1], anti_affinity: zone}}
+    cockroachdb.yaml: |
+      faultline: 1
+      levels: [zone, host]
+      topology: {a: [a1, a2], b: [b1], c: [c1]}
+      services: {db: {system: cockroachdb, replicas: [a1, a2, b1], anti_affinity: zone}}
+  steps:
+    - run: check mongodb.yaml --quiet
+      exit: 1
+      text: ['setDefaultRWConcern.*rs\.add\(\).*\n.*give clients.*\n.*rs\.stepDown\(\)\n.*then rs\.remove\(\)']
+    - run: check redis.yaml --quiet
+      exit: 1
+      text: ['add a replica.*\n.*give clients.*\n.*CLUSTER FAILOVER\n.*then remove the old node']
+    - run: check cockroachdb.yaml --quiet
+      exit: 1
+      text: ['start a node there\n.*give clients.*\n.*then cockroach node decommission']

@@ -25,8 +25,8 @@ class MongoFixer(Fixer):
               FixDrill('one', 'n1 | n2 | n3', service('mongodb', 3, w=3, survive=WRITES), 'kill b')]
 
     def ways(self) -> dict[str, Callable[[str], None]]:
-        return {'rs.add(), wait': self.change_members, 'rs.add(), one': self.change_members, 'rs.remove()': self.change_members,
-                "setDefaultRWConcern with today's w": self.move_arbiter, 'setDefaultRWConcern with w=majority': self.replace_arbiter,
+        return {'if the set has an arbiter': self.change_members, 'make the current write concern explicit': self.move_arbiter,
+                'setDefaultRWConcern with w=majority': self.replace_arbiter,
                 'give the member a vote': self.give_vote, 'write with w=': self.change_concern}
 
     def set_up(self) -> None:
@@ -53,7 +53,7 @@ class MongoFixer(Fixer):
         self.members = [member for member in self.members if member != host]
 
     def change_members(self, how: str) -> None:
-        if self.arbiters and "today's w" in how:
+        if self.arbiters and 'setDefaultRWConcern' in how:
             self.state_concern(1)
         for edit in self.fix.edits:
             if edit.get('to'):

@@ -6,13 +6,13 @@ grow:
   - do: add
     to: n3
   how:
-  - rs.add(), one at a time; with an arbiter, first setDefaultRWConcern with today's w
+  - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.add() one member at a time
   missing: 0
   pause: 0.1
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 207
+  writes: 149
 majority:
   edits:
   - do: set
@@ -25,7 +25,7 @@ majority:
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 89
+  writes: 98
 move:
   edits:
   - do: move
@@ -33,13 +33,13 @@ move:
     role: voter
     to: n4
   how:
-  - rs.add(), wait until rs.status() shows it as SECONDARY and caught up, then rs.remove(); with an arbiter, first setDefaultRWConcern with today's w
+  - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.add() the new member, and wait until rs.status() shows it as SECONDARY and caught up; then rs.remove() the old one
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 182
+  writes: 220
 move-arbiter:
   edits:
   - do: move
@@ -47,13 +47,13 @@ move-arbiter:
     role: arbiter
     to: n4
   how:
-  - setDefaultRWConcern with today's w, rs.remove(), then rs.addArb() for an empty member there
+  - make the current write concern explicit with setDefaultRWConcern, rs.remove() the arbiter, then rs.addArb() an empty member there
   missing: 0
   pause: 0.1
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 208
+  writes: 263
 move-beside-arbiter:
   edits:
   - do: move
@@ -61,13 +61,13 @@ move-beside-arbiter:
     role: voter
     to: n4
   how:
-  - rs.add(), wait until rs.status() shows it as SECONDARY and caught up, then rs.remove(); with an arbiter, first setDefaultRWConcern with today's w
+  - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.add() the new member, and wait until rs.status() shows it as SECONDARY and caught up; then rs.remove() the old one
   missing: 0
   pause: 0.1
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 226
+  writes: 282
 one:
   edits:
   - do: set
@@ -87,13 +87,13 @@ remove:
     from: n2
     role: voter
   how:
-  - rs.remove(), after rs.stepDown() if it is the primary; with an arbiter, first setDefaultRWConcern with today's w
+  - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.remove() the member, after rs.stepDown() if it is the primary
   missing: 0
-  pause: 0.1
+  pause: 0.5
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 99
+  writes: 104
 replace-arbiter:
   edits:
   - do: set
@@ -110,7 +110,7 @@ replace-arbiter:
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 203
+  writes: 166
 vote:
   edits:
   - do: role
