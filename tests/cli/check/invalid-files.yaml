@@ -582,7 +582,7 @@
         how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
         cost: new writes may have only two copies
         after this fix: can't tell whether 'ceph' survives 'zone'
-        how: rs.add()
+        rs.add() one member at a time
 
 - name: check-without-version
   why: the first line looks like headings of a table
