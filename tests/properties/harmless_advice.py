@@ -113,11 +113,13 @@ def same_for_aliases(program: Program, system: str) -> None:
 # ---- a `how` fits the member's role ----
 
 def how_fits_role(program: Program, system: str) -> None:
-    for_data = {FILES[system]["offers"].get(key) for key in ("move", "add")}
+    offers = FILES[system]["offers"]
+    for_data = tuple(offers[key] for key in ("move", "add") if key in offers)
     for members, survive in ("a1 b1 a2:arbiter", "{writes: az}"), ("a1 a2 a3:backup", "{data: az}"):
         for piece in advice_for(program, placement_of(system, members, survive=survive, every="1h", may_lose="1h")):
             if all(edit.get("role") in ("arbiter", "backup") for edit in piece.get("edits", [])):
-                require(not for_data & set(piece.get("how", [])), "these steps are for a replica with data", piece)
+                wrong = [how for how in piece.get("how", []) if how.startswith(for_data)]  # a move goes on with `retire`
+                require(not wrong, "these steps are for a replica with data", piece)
 
 
 class Rule:
