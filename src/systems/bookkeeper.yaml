@@ -53,7 +53,7 @@ repair:
 offers:
   source: "Apache BookKeeper documentation, the protocol, and Decommission Bookies"
   move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: start a bookie there
+  move: start a bookie there, wait until it has joined
   retire: stop and decommission the old one, and wait until that has no ledgers
   add: start another bookie there
   changes:

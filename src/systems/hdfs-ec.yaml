@@ -43,6 +43,6 @@ repair:
 offers:
   source: "Apache Hadoop documentation, DataNode Admin Guide, and setrep (it ignores erasure-coded files)"
   move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: start a datanode there
+  move: start a datanode there, wait until it has joined
   retire: decommission the old one, and wait until that is Decommissioned
   add: never

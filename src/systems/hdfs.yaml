@@ -65,7 +65,7 @@ repair:
 offers:
   source: "Apache Hadoop documentation, DataNode Admin Guide, BlockPlacementPolicies and setrep; Syncable.java and BlockManager.java"
   move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: start a datanode there
+  move: start a datanode there, wait until it has joined
   retire: decommission the old one, and wait until that is Decommissioned
   add: start a datanode there; dfs.replication sets the copies
   changes:

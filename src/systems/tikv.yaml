@@ -74,7 +74,7 @@ recovery:
 offers:
   source: "TiDB documentation, tiup cluster scale-out and scale-in, and max-replicas"
   move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: tiup cluster scale-out
+  move: tiup cluster scale-out, wait until the new store has joined
   retire: scale-in, and wait until the old store is Tombstone
   add: tiup cluster scale-out; max-replicas sets the copies
   changes:

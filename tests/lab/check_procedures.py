@@ -133,8 +133,8 @@ def check_inheritance(program: str) -> Iterator[str]:
 def check_moves() -> Iterator[str]:
     for name, system in builtin_systems().items():
         offers = system.get('offers', {})
-        for one in offers, *offers.get('variants', []):
-            if one.get('move', 'never') != 'never' and 'wait until' not in one['move'] + one.get('retire', ''):
+        for move in (one.get('move', 'never') for one in [offers, *offers.get('variants', [])]):
+            if move != 'never' and 'wait until' not in move:
                 yield f'{name}: a move must say what to wait for'
 
 

@@ -195,4 +195,4 @@
       text: ['add a replica.*\n.*give clients.*\n.*CLUSTER FAILOVER\n.*then remove the old node']
     - run: check cockroachdb.yaml --quiet
       exit: 1
-      text: ['start a node there\n.*give clients.*\n.*then cockroach node decommission']
+      text: ['start a node there, wait until it has joined\n.*give clients.*\n.*then cockroach node decommission']
