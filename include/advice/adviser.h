@@ -17,6 +17,9 @@
 #include "analysis/suggest/suggest.h"
 #include "model/changed_model.h"
 
+/* The note of a fix that `diff` refuses. */
+#define COST_OF_REFUSAL "the hook faultline-no-worse will refuse this fix"
+
 /*
  * Adds advice to each finding that has a struct fault, in the arena of `findings`. `a` is the
  * analysis that found them. `text` is the source from which its model was loaded.

@@ -5,6 +5,7 @@
  * that isn't minor, and one that announces the refusal.
  */
 #include "advice/adviser_p.h"
+#include "advice/adviser.h"
 #include "check/missed_requirements.h"
 
 /* ---- the costs of a trial ---- */
@@ -341,7 +342,7 @@ void note_costs(struct adviser *adviser, const struct trial *t, const struct joi
 		add_advice_note(ret, NOTE_COST, own->lesser);
 	/* nobody commits an export, or the steps before a maintenance */
 	if (own->is_refused && adviser->origin->nfiles && !adviser->ask)
-		add_advice_note(ret, NOTE_COST, "the hook faultline-no-worse will refuse this fix");
+		add_advice_note(ret, NOTE_COST, COST_OF_REFUSAL);
 	if (!own->is_complete)
 		add_advice_note(ret, NOTE_COST, UNKNOWN_COST);
 }

@@ -269,27 +269,40 @@ void saved_plan_find(const struct source *source, const struct suggest_question 
 		record_final_costs(ret);
 }
 
-bool saved_plan_would_save(const struct source *source, struct analysis *a,
-                           const struct suggestions *found)
+/* ---- without trying ---- */
+
+static bool announces_refusal(const struct advice_note *notes, size_t n)
 {
-	enum { MAX_TRIED_REPLICAS = 20000 }; /* with more, trying would take longer than the answer */
-	const struct model *m = engine_model(analysis_engine(a));
-	CLEANUP(saved_plan_release) struct saved_plan p = {.work_limit = analysis_work_limit(a)};
-	CLEANUP(vec_release) suggested_advice fixes = list_savable_fixes(&p, m, found);
-	struct plan_round r = {&p, .found = found};
+	ARRAY_EACH(note, notes, n)
+		if (!strcmp(note->text, COST_OF_REFUSAL))
+			return true;
+	return false;
+}
 
-	if (!fixes.len || source->encoding)
+/* What `diff` refuses alone can pass with another fix of the same service. */
+static bool is_refused_alone(const suggested_advice *all, const struct advice *fix)
+{
+	if (!announces_refusal(fix->notes, fix->nnotes))
 		return false;
-	if (m->nreplicas > MAX_TRIED_REPLICAS)
-		return true;
-	p.original = p.current = plan_version_new(source, &(struct rewritten){0}, p.work_limit);
-	if (p.original)
-		take_savable_fixes(&r);
-	const bool saves = r.result != NULL;
+	VEC_EACH(other, all)
+		if (other != fix && advice_service(other) == advice_service(fix))
+			return false;
+	return true;
+}
 
-	plan_version_free(r.result);
-	vec_free(&r.taken);
-	return saves;
+bool saved_plan_has_savable_fix(const struct source *source, const struct model *m,
+                                const struct suggestions *found)
+{
+	CLEANUP(saved_plan_release) struct saved_plan p = {0};
+	CLEANUP(vec_release) suggested_advice fixes = list_savable_fixes(&p, m, found);
+
+	if (source->encoding || (fixes.len == 1 && announces_refusal(found->costs, found->ncosts)))
+		return false;
+	VEC_EACH(fix, &fixes)
+		if (rewrite_can_mark_service(source, m, advice_service(fix)) &&
+		    !is_refused_alone(&fixes, fix))
+			return true;
+	return false;
 }
 
 void saved_plan_release(struct saved_plan *p)

@@ -31,8 +31,11 @@ struct saved_plan {
 void saved_plan_find(const struct source *source, const struct suggest_question *q,
                      struct work_limit *limit, struct saved_plan *ret);
 void saved_plan_release(struct saved_plan *p);
-/* Returns whether any of the fixes that advise_moves() has found can be saved. */
-bool saved_plan_would_save(const struct source *source, struct analysis *a,
-                           const struct suggestions *found);
+/*
+ * Returns whether advise_moves() has found a fix that --write may save. It doesn't try that, which
+ * would take longer than finding the fixes.
+ */
+bool saved_plan_has_savable_fix(const struct source *source, const struct model *m,
+                                const struct suggestions *found);
 
 #endif

@@ -77,6 +77,8 @@ void rewrite_moves(const struct source *source, const struct model *m,
  */
 const char *rewritten_mark_plan(struct rewritten *r, const struct source *source,
                                 const struct model *m, const planned_lines *lines);
+/* Returns whether the file that has a service is of a kind that can have such comments. */
+bool rewrite_can_mark_service(const struct source *source, const struct model *m, uint32_t service);
 /*
  * Creates a source with the changed texts and all included files, without reading from disk.
  * Borrows `name`. The caller releases `ret`.

@@ -69,6 +69,11 @@ static bool is_named_like_json(const struct source *file)
 	return dot && !ascii_casecmp(dot, ".json");
 }
 
+bool rewrite_can_mark_service(const struct source *source, const struct model *m, uint32_t service)
+{
+	return !is_named_like_json(source_file(source, m->services[service].pos.file));
+}
+
 /* `last_step` is the number of the step before these. */
 static bool mark_file(const struct source *file, const struct model *m, const planned_lines *lines,
                       uint32_t last_step, struct rewritten *r)
