@@ -10,11 +10,11 @@ OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),-Otarget)
 SAMPLED := $(subst 100%,,$(FAULTLINE_SAMPLE))
 SWEEPS := $(if $(SAMPLED),judged-sample,judged readme $(if $(filter release,$(MODE)),silence packaging) includes)
 CHECKS := cases units $(if $(filter asan,$(MODE)),readme,$(SWEEPS)) completion \
-	$(if $(filter release,$(MODE)),schema screens) replay names
+	$(if $(filter release,$(MODE)),schema screens vanished) replay names
 TALLY := sh tests/tools/tally
 
 .PHONY: build-and-check page-test play-test unit single-writes units cases answers knowledge readme judged room
-.PHONY: judged-sample silence
+.PHONY: judged-sample silence vanished
 .PHONY: completion schema packaging screens replay names includes layers circles asan cov lint format accept accept-docs fuzz bench screenshots
 # `packaging` installs the program, which would compile a quick build again while other parts use it.
 build-and-check:
@@ -75,6 +75,8 @@ judged-sample: $(PROGRAM)
 		&& $(TALLY) run procedures "$$python" tests/lab/check_procedures.py $(PROGRAM)
 silence:
 	@$(call needs_yaml,$@) $(TALLY) run silence tests/run --silence
+vanished:
+	@$(call needs_yaml,$@) $(TALLY) run vanished tests/run --vanished
 completion: $(PROGRAM)
 	@$(TALLY) run completion bash tests/tools/check-completion $(PROGRAM)
 schema: $(PROGRAM)

@@ -27,6 +27,7 @@ from .compare import compare
 from .mock_tools import was_sampled_anew
 from .program import TESTS, TOP, Miss, Skip
 from .recordings import visible
+from .released_tests import check_released_tests
 from .sampling import take_sample
 from .silence import report_passing_tests
 from .suite import WRITTEN, Entry, find_tests, in_parallel, sandbox
@@ -167,6 +168,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--accept", action="store_true", help="rewrite the recordings that differ")
     parser.add_argument("--compare", metavar="REV", help="list the differences from an older commit or program instead")
     parser.add_argument("--silence", action="store_true", help="list the tests that pass against a program that prints nothing instead")
+    parser.add_argument("--vanished", action="store_true", help="list the tests of the last release that are gone instead")
     parser.add_argument("--keep", type=Path, metavar="DIRECTORY", help="copy the files of each test there")
     parser.add_argument("--list", action="store_true", help="only print the names and files")
     parser.add_argument("--inputs", action="store_true", help="only print the inputs and commands, as JSON")
@@ -178,6 +180,8 @@ def parse_options() -> argparse.Namespace:
 
 def main() -> int:
     options = parse_options()
+    if options.vanished:
+        return check_released_tests(find_tests([]), records=options.accept)
     found = find_tests(options.tests)
     entries = take_sample(found, os.environ)
     if options.list:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from . import compare, silence
+from . import compare, released_tests, silence
 from .command_test import CommandTest
 from .program import Miss, Program
 from .sampling import take_sample
@@ -123,6 +123,16 @@ def sampling(_: Program) -> None:
     assert sorted(name for part in ("3", "3+1", "3+2") for name in names(written, FAULTLINE_EVERY=part)) == sorted(names(written))
 
 
+def vanishing(_: Program) -> None:
+    released = ["a", "b", "b", "c: d"]
+    for present, removed, gone in ((released + ["new"], "", []), (["b", "b", "c: d"], "", ["a"]), (["a", "b", "c: d"], "", ["b"]),
+                                   (["a", "b", "b"], "c: d # its subject is gone\n", []), (["b", "c: d"], "a #\nb # why\n", ["a"]),
+                                   (["b", "b", "c: d"], "# a # why\n", ["a"])):
+        assert released_tests.unexplained(released, present, removed) == gone, (present, removed)
+    source = '#define TEST(name) cmocka_unit_test_setup(name, up)\n\t{.name =\n "a: b"},\ncmocka_unit_test(c), TEST(d), .test_func'
+    assert released_tests.names_in_c(source) == ["c", "d", "a: b"]
+
+
 class Case(NamedTuple):
     name: str
     check: Callable[[Program], None]
@@ -131,4 +141,5 @@ class Case(NamedTuple):
     allows_silence: bool = True  # they never run the program
 
 
-CASES = [Case(f"runner-{check.__name__}", check) for check in (expectations, weak_expectations, finding_silence, scripts, rewording, accepting, comparing, sampling)]
+CASES = [Case(f"runner-{check.__name__}", check) for check in (
+    expectations, weak_expectations, finding_silence, scripts, rewording, accepting, comparing, sampling, vanishing)]
