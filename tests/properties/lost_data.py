@@ -8,6 +8,7 @@ from runner.program import Miss, Program, seeds
 RACKS = {zone: [f"{zone}{n}" for n in (1, 2, 3)] for zone in "abc"}
 MACHINES = [machine for machines in RACKS.values() for machine in machines]
 SYSTEMS = ["raft", "primary-standby", "sync-standby", "multi-master", "redis-sentinel", "kafka-acks1"]
+REASON = re.compile("; (not yet copied to|not yet flushed to disk|no copy is up)")
 
 
 def random_services(rng):
@@ -50,7 +51,7 @@ class AfterKill:
         counted = sum(map(int, re.findall(r";\s+(\d+)\s+more", lines)))
         if named - losers or len(losers - named) > counted:
             raise Miss(f"the pane should name or count exactly {sorted(losers)}")
-        if losers and not (pane.startswith(lines) and re.search(r";\s+[a-z]", lines)):
+        if losers and not (pane.startswith(lines) and REASON.search(" ".join(lines.split()))):
             raise Miss("the pane doesn't begin with the data, or doesn't say why")
 
 

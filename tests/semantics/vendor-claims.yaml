@@ -509,5 +509,5 @@
     spec: {failureDomain: host, erasureCoded: {dataChunks: 8, codingChunks: 3}}
   run: check FILE
   exit: 1
-  text: ["fix: if the cluster has more than 9 nodes, set them with --nodes"]
-  not_text: [smaller failureDomain]
+  text: ["fix: if the cluster has more than 9 nodes, set them with --nodes", "or: use fewer replicas or chunks, or add failure domains"]
+  not_text: ['= (fix|or|and): .*failureDomain']

@@ -243,7 +243,7 @@
       s: {system: postgres-sync, replicas: [a1, b1, c1, {at: b2, role: async}], survive: [zone]}
   run: check --fail-on=warning FILE
   exit: 1
-  text: ["= (fix|and).*patroni"]
+  text: ["fix: add the service 'etcd: .*\\n += and: set 'system: postgres-patroni-strict'"]
 
 - name: export-quorum
   why: "The file that import writes from this export does not allow the drain."
@@ -613,7 +613,7 @@
       s: {system: postgres-sync, method: any, replicas: [a, b, c], survive: [node]}
   run: check FILE
   exit: 1
-  text: ["(fix|and): set 'system: postgres-patroni-strict'"]
+  text: ["fix: add the service 'etcd: .*\\n += and: set 'system: postgres-patroni-strict'"]
 
 - name: unused-zones-are-no-copies-of-a-provider
   why: A provider promises to survive one zone. More zones in the file don't give it more copies.

@@ -35,7 +35,7 @@
       text: ["fix: set 'spread: \\{zone: 2, node: 1\\}' for db"]
     - run: check two-zones.yaml
       exit: 1
-      text: ["(fix|and): set 'anti-affinity: zone' for db", 'fix: move db from \w+ to c1']
+      text: ["(?s)fix: move db from \\w+ to c1.*and: set 'anti-affinity: zone' for db"]
       not_text: ['num_replicas']
 
 - name: advice-uses-the-key-of-the-file
@@ -116,7 +116,7 @@
       db: {system: primary-standby, replicas: [a1, b1], survive: {writes: zone}, rto: 20s}
   run: check FILE
   exit: 1
-  text: ["(fix|and): set .*'failover: auto' and 'fencing: quorum' for db", "after this fix: 'db' pauses 90 s"]
+  text: ["fix: add an arbiter of db on c1\\n += and: set .*'failover: auto' and 'fencing: quorum' for db", "after this fix: 'db' pauses 90 s"]
   not_text: ['fix: to accept']
 
 - name: no-fix-that-leaves-the-finding-as-it-is

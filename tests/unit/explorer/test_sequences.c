@@ -283,10 +283,16 @@ static void a_reload__keeps_a_saved_edit_undone(void **state)
 	(void)state;
 	journey_begin(&j, CROWDED, false);
 	journey_type(&j, "S<Enter>Eyu");
-	after_change(&j, arena_printf(&j.arena, "%s# more\n", journey_read(&j, j.placement)));
+	const char *saved = journey_read(&j, j.placement);
+	const char *marks = saved + strlen(HEAD);
+
+	after_change(&j, arena_printf(&j.arena, "%s# more\n", saved));
 	journey_type(&j, "rEy");
 	/* the mark is part of the reloaded file, so only a person deletes it */
-	assert_shows(journey_read(&j, j.placement), strstr(CROWDED "# more\n", "  db:"));
+	assert_string_equal(journey_read(&j, j.placement),
+	                    arena_printf(&j.arena, HEAD "%.*s%s# more\n",
+	                                 (int)(strstr(marks, "  db:") - marks), marks,
+	                                 strstr(CROWDED, "  db:")));
 }
 
 static void a_reload__keeps_the_name_the_branches_and_the_prompt(void **state)
