@@ -37,6 +37,7 @@ fix_steps fix_steps_of(struct arena *arena, const struct advice *a);
 struct planned_line {
 	uint32_t service;
 	const char *label, *text;
+	uint32_t number; /* of its step; 0: the step follows the last one */
 };
 typedef VEC(struct planned_line) planned_lines;
 

@@ -189,7 +189,7 @@ static void record_saved_fix(struct saved_plan *p, const struct advice *fix)
 		advice_list_steps(&p->arena, part, SIZE_MAX, &lines);
 		VEC_EACH(line, &lines)
 			vec_push(&p->steps.saved, (struct planned_line){advice_service(part), line->label,
-			                                                arena_strdup(&p->arena, line->text)});
+			                                                .text = arena_strdup(&p->arena, line->text)});
 	}
 	ARRAY_EACH(note, fix->notes, fix->nstated)
 		if (note->kind == NOTE_COST)

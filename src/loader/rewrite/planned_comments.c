@@ -83,7 +83,7 @@ static bool mark_file(const struct source *file, const struct model *m, const pl
 	VEC_EACH(line, lines) {
 		const struct src_pos pos = m->services[line->service].pos;
 
-		last_step += !line->label;
+		last_step = line->number ? line->number : last_step + !line->label;
 		if (pos.file == file->file)
 			vec_push(&changes, comment_above(file, pos.line, line, last_step, &r->arena));
 	}

@@ -455,6 +455,7 @@ void advice_list_planned_lines(struct arena *arena, const struct advice *a, plan
 		i += fix_steps_list_next(arena, &steps.at[i], steps.len - i, SIZE_MAX, &lines);
 		VEC_EACH(line, &lines)
 			vec_push(ret,
-			         (struct planned_line){service, line->label, arena_strdup(arena, line->text)});
+			         (struct planned_line){service, line->label,
+			                               .text = arena_strdup(arena, line->text)});
 	}
 }
