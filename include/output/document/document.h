@@ -52,6 +52,7 @@ enum document_label {
 	LABEL_STAYS_DOWN,
 	LABEL_SMALLEST, /* the least that causes an outage */
 	LABEL_MISSED,   /* requirements */
+	LABEL_MET,      /* requirements that need no row */
 	LABEL_WITHIN,   /* limits that are met */
 	LABEL_UNCERTAIN,
 	LABEL_OTHER_RISKS,

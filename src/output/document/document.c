@@ -19,6 +19,7 @@ const char *const document_labels[DOCUMENT_LABELS] = {
 	[LABEL_GONE] = "gone",
 	[LABEL_STAYS_DOWN] = "stays down",
 	[LABEL_MISSED] = "missed",
+	[LABEL_MET] = "met",
 	[LABEL_WITHIN] = "within",
 	[LABEL_UNCERTAIN] = "in doubt",
 	[LABEL_OTHER_RISKS] = "other risks",
