@@ -1035,7 +1035,7 @@
   run: whatif FILE replace n1 n2
   exit: 0
   text: [LOST writes, lost acknowledged writes that hadn't reached n3]
-  not_text: [went on]
+  not_text: [all writes]
 
 - name: whatif-some-keys-stop
   why: Two nodes are up, but the row counts one. Keys with copies on both still have a quorum, unlike with one node left.

@@ -80,7 +80,7 @@
         survive: [host]
   run: check FILE -q
   exit: 1
-  text: [it needs db and mq, db loses its primary, mq runs only on h1, "(fix|and): set.* 'failover: auto' and 'fencing: quorum' for db", add a replica of mq]
+  text: [it needs db and mq, db loses its primary, mq runs only on h1, "fix: add an arbiter of db on h3\\n += and: set.* 'failover: auto' and 'fencing: quorum' for db", add a replica of mq]
 
 - name: reasons-every-cause-of-a-row
   why: The row has room for one.
