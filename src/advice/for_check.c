@@ -161,8 +161,18 @@ static const struct trial *find_way_to_accept(struct check_advice *c, const stru
 	return find_lower_requirement(c->adviser, problem);
 }
 
+/* Returns whether new domains would solve a problem of a service. */
+static bool service_lacks_domains(const struct check_advice *c, uint32_t service)
+{
+	VEC_EACH(goal, &c->planning.goals)
+		if ((*goal)->problem && (*goal)->problem->service == service && (*goal)->lacking.count)
+			return true;
+	return false;
+}
+
 /*
  * Returns one edit with which the service of an error passes, or NULL. Its errors share that edit.
+ * As the only advice for an error, it doesn't also give up what new domains would solve.
  */
 static const struct trial *accept_for_service(struct check_advice *c, const struct goal *goal,
                                               const struct fix_question *q, bool has_lack)
@@ -170,7 +180,8 @@ static const struct trial *accept_for_service(struct check_advice *c, const stru
 	const struct acceptance_scope scope = {q->service, c->adviser->unchanged, c->planning.after,
 	                                       goal->fix};
 
-	if (goal->problem->severity != SEVERITY_ERROR || c->adviser->start)
+	if (goal->problem->severity != SEVERITY_ERROR || c->adviser->start ||
+	    (!has_lack && service_lacks_domains(c, q->service)))
 		return find_way_to_accept(c, goal, q, has_lack);
 	VEC_EACH(known, &c->accepted)
 		if (!goal->fix && known->service == q->service && !find_problem(known->edit, goal->key))
@@ -239,6 +250,7 @@ static struct advised_problem advise_problem(struct check_advice *c, const struc
 			.ran_out = !goal->fix && (goal->ran_out || (!all.len && adviser_ran_out(adviser)))};
 		if (!all.len || (goal->fix && !goal->problem->fault->limit))
 			set.lacks = goal->lacks;
+		set.lacks_service = goal->lacking.service;
 	}
 	if (all.len)
 		index_edits(all.at, d->fault->service, &ret.first_edits);
