@@ -134,6 +134,7 @@ struct advice_set {
 	size_t n;
 	bool ran_out; /* the search reached its work limit, so there may be more alternatives */
 	const char *lacks; /* what a full fix would take, if that is not a number of domains; or NULL */
+	uint32_t lacks_service; /* the one that needs that */
 };
 
 #endif

@@ -90,6 +90,7 @@ static void select_missed(const struct model *m, const struct suggest_question *
                           struct suggestions *s)
 {
 	CLEANUP(vec_release) VEC(const char *) uncertain = {0};
+	CLEANUP(vec_release) VEC(const struct diag *) doubts = {0};
 
 	if (q->service != NO_SERVICE) {
 		const char *name = str_text(m->strings, m->services[q->service].name);
@@ -100,9 +101,13 @@ static void select_missed(const struct model *m, const struct suggest_question *
 	if (q->shard)
 		DIAG_REMOVE(d, &s->missed, !is_about_shard(d, *q->shard));
 	diag_sort(&s->missed);
-	DIAG_EACH(d, &s->missed)
-		if (is_unknown(d))
-			vec_push(&uncertain, d->details ? d->details[0] : d->message);
+	DIAG_EACH(d, &s->missed) {
+		if (!is_unknown(d))
+			continue;
+		vec_push(&doubts, d);
+		vec_push(&uncertain, d->details ? d->details[0] : d->message);
+	}
+	s->doubts = ARENA_COPY(&s->missed.arena, &doubts);
 	s->unknowns = ARENA_COPY(&s->missed.arena, &uncertain);
 	s->nunknowns = uncertain.len;
 	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d));
@@ -295,24 +300,57 @@ static bool has_finding_for(const struct model *m, const struct diag_list *findi
 	return false;
 }
 
-/* Drops the moves that only fix what the user has chosen to ignore. */
-static void drop_ignored_moves(struct analysis *a, struct finding_filter filter,
-                               struct suggestions *s)
+/* Drops the moves that only fix those of `all` findings that the user has chosen to ignore. */
+static void drop_ignored_moves(const struct model *m, const struct diag_list *all,
+                               struct finding_filter filter, struct suggestions *s)
 {
-	const struct model *m = engine_model(analysis_engine(a));
-	CLEANUP(diag_release) struct diag_list all = {0}, reported = {0};
+	CLEANUP(diag_release) struct diag_list reported = {0};
 
-	if (!s->shards.len || !filter.apply || has_failures(analysis_start(a)))
-		return;
-	check_services(a, NULL, &all);
-	diag_append(&reported, &all, 0);
+	diag_append(&reported, all, 0);
 	filter.apply(filter.with, &reported);
-	if (reported.errors == all.errors && reported.warnings == all.warnings)
+	if (reported.errors == all->errors && reported.warnings == all->warnings)
 		return;
-	VEC_KEEP(
-		moves, &s->shards,
-		has_finding_for(m, &reported, moves->shard) || !has_finding_for(m, &all, moves->shard));
+	VEC_KEEP(moves, &s->shards,
+	         has_finding_for(m, &reported, moves->shard) || !has_finding_for(m, all, moves->shard));
 	VEC_KEEP(change, &s->latencies, suggest_moves_service(m, s, change->service));
+}
+
+static bool is_still_missed(const struct suggestions *s, const struct diag *before)
+{
+	DIAG_EACH(d, &s->missed)
+		if (d->fault && key_of_finding(d) == key_of_finding(before))
+			return true;
+	return false;
+}
+
+static void offer_reason(struct move_reason *reason, struct arena *arena, const struct diag *d)
+{
+	const bool is_outage = d->fault->ailment == AILMENT_OUTAGE;
+
+	if (!reason->text || is_outage > reason->is_outage)
+		*reason = (struct move_reason){arena_strdup(arena, d->message), is_outage};
+}
+
+/* Sets s->reasons from the findings before the moves. A service's own finding says the most. */
+static void find_reasons_of_moves(const struct model *m, const struct diag_list *before,
+                                  struct suggestions *s)
+{
+	struct move_reason *reasons = arena_alloc(&s->arena, (m->nservices + 1ul) * sizeof(*reasons));
+	CLEANUP(vec_release) VEC(const struct diag *) ended = {0};
+
+	DIAG_EACH(d, before)
+		if (d->fault && is_about_requirement(d) && !is_still_missed(s, d))
+			vec_push(&ended, d);
+	VEC_EACH(d, &ended)
+		if (!(*d)->fault->ncauses)
+			offer_reason(&reasons[(*d)->fault->service], &s->arena, *d);
+	VEC_EACH(d, &ended) {
+		ARRAY_EACH(cause, (*d)->fault->causes, (*d)->fault->ncauses)
+			offer_reason(&reasons[cause->service], &s->arena, *d);
+		if (fault_is_apart((*d)->fault))
+			offer_reason(&reasons[(*d)->fault->apart.other], &s->arena, *d);
+	}
+	s->reasons = reasons;
 }
 
 static void complete_moves(struct move_advice *a, struct suggestions *s)
@@ -355,11 +393,19 @@ void advise_moves(struct analysis *a, const struct model_text *text,
 	*ret = (struct suggestions){0};
 	if (!q->down) /* this search would take failed machines; that for other fixes moves, too */
 		find_moves(a, *q, ret);
-	drop_ignored_moves(a, filter, ret);
+	CLEANUP(diag_release) struct diag_list before = {0};
+	const bool explains_moves = ret->shards.len && filter.apply && !has_failures(start);
+
+	if (explains_moves) {
+		check_services(a, NULL, &before);
+		drop_ignored_moves(m, &before, filter, ret);
+	}
 	if (work_ended(adviser.work_limit))
 		return;
 	struct move_advice advice = {.adviser = adviser, .q = q, .filter = filter};
 	complete_moves(&advice, ret);
+	if (explains_moves)
+		find_reasons_of_moves(m, &before, ret);
 	ret->is_down = adviser_find_failed(&adviser);
 	plan_release(&advice.plan);
 	free_all(advice.moves.at, advice.withdrawn.at);

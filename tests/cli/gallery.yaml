@@ -158,17 +158,19 @@
       stdout: |
         partly fixable: 1 edit helps, but 1 service needs more.
 
-          unknown:  cache needs a majority of sentinels, which the file lacks
-          fix:      to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
-                      how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
-                      why: 'cache' loses up to 1 s of writes if us-east-1a fails
-                      cost: more disk writes
-                      cost: the hook faultline-no-worse refuses a lower requirement
-                    add an instance of nat in us-east-1c
-                      how: start the new one, and wait until it is ready
-                      how: give clients such as worker the new address, with a rolling restart if they need one
-                      why: 'worker' stops if us-east-1a fails
-          more:     --write saves the plan in your file
+          1  nat    add an instance of nat in us-east-1c
+                    how: start the new one, and wait until it is ready
+                    how: give clients such as worker the new address, with a rolling restart if they need one
+                    why: 'worker' stops if us-east-1a fails
+          2  cache  to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
+                    how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
+                    why: 'cache' loses up to 1 s of writes if us-east-1a fails
+                    cost: more disk writes
+                    cost: the hook faultline-no-worse refuses a lower requirement
+          3  alb    unknown: cache needs a majority of sentinels, which the file lacks
+                    fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
+
+          more:  --write saves the plan in your file
 
 - name: gallery-azure-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -442,21 +444,18 @@
       stdout: |
         partly fixable: 1 edit helps, but 3 services need more.
 
-          missed:  'payments-queue' may lose writes if fra fails
-          fix:     add an arbiter of core-db on a new machine in rack muc-r2
-                     how: add a file share witness; on Linux, a configuration-only replica
-                     why: 'core-db' stops if fra fails
-                   or to accept the risk, set 'survive: {data: [datacenter]}' for core-db
-                     even then: 'online-banking' stops if fra fails
-                     even then: 'online-banking' stays down if fra fails
-                   to accept the risk, set 'may_lose: 1s' for active-directory
-                     why: 'active-directory' may lose up to 1 s of writes if fra fails
-                     cost: the hook faultline-no-worse refuses a lower requirement
-                   get one more datacenter for payments-queue, to move 1 replica
-                     why: 'payments-queue' stops if fra fails
-                   or to accept the risk, set 'survive: [rack]' for payments-queue
-                     even then: 'online-banking' stops if fra fails
-                     even then: 'online-banking' stays down if fra fails
+          1  core-db           add an arbiter of core-db on a new machine in rack muc-r2
+                               how: add a file share witness; on Linux, a configuration-only replica
+                               why: 'core-db' stops if fra fails
+          2  payments-queue    get one more datacenter for payments-queue, to move 1 replica
+                               why: 'payments-queue' stops if fra fails
+                               why: 'payments-queue' may lose writes if fra fails
+                               or: to accept the risk, set 'survive: [rack]' for payments-queue
+                               even then: 'online-banking' stops if fra fails
+                               even then: 'online-banking' stays down if fra fails
+          3  active-directory  to accept the risk, set 'may_lose: 1s' for active-directory
+                               why: 'active-directory' may lose up to 1 s of writes if fra fails
+                               cost: the hook faultline-no-worse refuses a lower requirement
 
 - name: gallery-gke-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -754,18 +753,18 @@
       stdout: |
         fixable: 3 edits meet all requirements.
 
-          fix:   set 'synchronous_mode: true' for postgres
-                   how: patronictl edit-config --set synchronous_mode=true
-                   why: 'postgres' loses up to 30 s of writes if fsn1 fails
-                   cost: commits wait for a standby
-                   cost: postgres then takes an assumed 80 ms for a write
-                 or to accept the risk, set 'may_lose: 30s' for postgres
-                 add a replica of redis on app2
-                   and add a replica of redis on a new machine in location hel1
-                   how: one at a time: start a server there with replicaof
-                   how: give clients such as rails the new address, with a rolling restart if they need one
-                   why: 'rails' stops if fsn1 fails
-                   cost: redis then has a split brain, which can lose writes, if app1 is cut off
+          1  redis     add a replica of redis on app2
+          2  redis     add a replica of redis on a new machine in location hel1
+                       how: one at a time: start a server there with replicaof
+                       how: give clients such as rails the new address, with a rolling restart if they need one
+                       why: 'rails' stops if fsn1 fails
+                       cost: redis then has a split brain, which can lose writes, if app1 is cut off
+          3  postgres  set 'synchronous_mode: true' for postgres
+                       how: patronictl edit-config --set synchronous_mode=true
+                       why: 'postgres' loses up to 30 s of writes if fsn1 fails
+                       cost: commits wait for a standby
+                       cost: postgres then takes an assumed 80 ms for a write
+
           more:  --write saves the plan in your file
 
 - name: gallery-homelab

@@ -128,6 +128,12 @@ static inline bool latency_gets_worse(const struct latency_change *c)
  */
 struct broken_need { uint32_t service, needed; const char *requirement; };
 
+/* The gravest finding that the moves of a service end. */
+struct move_reason {
+	const char *text; /* or NULL */
+	bool is_outage;
+};
+
 struct suggestions {
 	struct arena arena;
 	VEC(struct broken_need) broken_needs;
@@ -140,7 +146,9 @@ struct suggestions {
 	VEC(struct latency_change) latencies; /* services whose write latency changes */
 	struct diag_list missed; /* from advise_moves(): what `check` finds afterward, with advice */
 	const char *const *unknowns; /* from advise_moves(): unknowns that decide a requirement */
+	const struct diag *const *doubts; /* their findings */
 	size_t nunknowns;
+	const struct move_reason *reasons; /* from advise_moves(): [nservices]; NULL after failures */
 	size_t nrequirements, ntrusted, nuncertain; /* from advise_moves(): as `check` counts them */
 	const struct advice_note *costs; /* from advise_moves(): what the moves make worse */
 	size_t ncosts, nminor_costs;     /* the minor ones follow the others */

@@ -21,13 +21,13 @@ struct suggest_report {
 	struct suggest_facts facts;
 	const struct export_status *now; /* what was down before the moves, or NULL */
 	struct text_look look;
+	uint32_t last_mark; /* the highest number of a step that the file has marked, or 0 */
 };
 
 /* Prints the suggestions. CSV has only the moves or leader changes. */
 void suggest_print(FILE *out, enum format format, const struct suggest_report *r);
 /* Prints the answer of --write. `rest` is about the saved file. */
-void suggest_print_saved(FILE *out, const struct suggest_report *rest,
-                         const struct saved_steps *steps);
+void suggest_print_saved(FILE *out, const struct suggest_report *rest, struct saved_steps *steps);
 /* Adds a line for each limit or side effect of the moves, for formats that have only the moves. */
 void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r);
 

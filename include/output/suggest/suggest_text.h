@@ -4,8 +4,7 @@
 
 #include "analysis/suggest/suggest.h"
 #include "base/shell_words.h"
-#include "model/fix_steps.h"
-#include "output/document/document.h"
+#include "output/suggest/numbered_steps.h"
 
 struct suggest_facts {
 	bool can_write;                  /* --write would work for this input */
@@ -16,19 +15,41 @@ struct suggest_facts {
 	size_t nmissed;
 };
 
-/* Adds the headline and the plan: the moves with their side effects, and then the other fixes. */
-void suggest_describe(const struct suggest_facts *f, struct document *doc);
+/*
+ * Adds the headline and the labeled lines, and lists the plan, whose texts belong to `doc`. Changes
+ * of leaders are a table instead.
+ */
+void suggest_describe(const struct suggest_facts *f, struct step_numbers *numbers,
+                      struct document *doc, planned_lines *ret);
+/* Prints these, with the plan below the headline. `where_else` is for numbered_steps_print(). */
+void suggest_print_with_plan(FILE *out, struct document *doc, const planned_lines *plan,
+                             const char *where_else, struct text_look look);
 /* Adds only the lines that every format has. They have no subjects. */
 void suggest_describe_warnings(const struct suggest_facts *f, struct document *doc);
 
-/* ---- suggest_obstacles.c ---- */
+/* ---- suggest_plan.c ---- */
 
 struct plan_extent {
-	uint32_t nsteps;   /* besides the moves */
+	uint32_t nsteps;   /* edits besides the moves */
 	uint32_t nunfixed; /* services that still need a change of their own */
 };
-/* Adds the fixes for what the moves leave. */
-struct plan_extent suggest_describe_fixes(const struct suggest_facts *f, struct document *doc);
+/*
+ * Lists the numbered steps, each with its labeled lines. What ends an outage comes first, as far as
+ * that is safe. The texts belong to `doc`, which gets a line for each problem without a step.
+ */
+struct plan_extent suggest_list_plan(const struct suggest_facts *f, struct step_numbers *numbers,
+                                     struct document *doc, planned_lines *ret);
+/* Only gives out the numbers, for the marks of some of these steps. */
+void suggest_number_plan(const struct suggest_facts *f, struct step_numbers *numbers);
+/* Returns whether the plan has a step or a finding for a service. */
+bool suggest_covers_service(const struct model *m, const struct suggestions *s, uint32_t service);
+
+/* ---- suggest_obstacles.c ---- */
+
+/* Returns whether two pieces ask for the same, in any order. */
+bool suggest_is_same_advice(const struct advice *a, const struct advice *b);
+/* Returns whether a finding that remains after the moves is about a service, or caused by it. */
+bool suggest_has_finding(const struct suggestions *s, uint32_t service);
 /* Returns the finding that a piece is for, a cause if possible; or NULL. */
 const struct diag *suggest_finding_of_advice(const struct suggestions *s,
                                              const struct advice *advice);
@@ -39,6 +60,8 @@ typedef VEC(struct advice) suggested_advice;
  * selects all services.
  */
 void suggest_list_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret);
+/* Appends a piece, unless the list has it or all of its edits. */
+void suggest_add_advice(suggested_advice *list, const struct advice *a);
 /* Returns the service of a finding in suggestions.missed, or NO_SERVICE. */
 uint32_t suggest_service_of_finding(const struct model *m, const struct diag *d);
 /* Adds the requirement that such a finding is about: "survive: az". */
@@ -53,6 +76,7 @@ struct service_remark {
 };
 struct saved_steps {
 	planned_lines saved;
+	struct step_numbers numbers; /* also of the steps that are left */
 	VEC(struct service_remark) costs, unsaved;
 	word_list files; /* that have changed */
 	word_list

@@ -6,8 +6,6 @@
 #include "base/prose.h"
 #include "model/unknowns.h"
 
-enum { SAVED_STEPS_SHOWN = 40 };
-
 /* Returns the text of a remark, without the service's name at its start. */
 static const char *text_after_subject(const struct model *m, const struct service_remark *remark)
 {
@@ -57,42 +55,35 @@ static void set_saved_headline(struct document *doc, const struct saved_steps *s
 		document_headline(doc, "saved", TONE_STRONG, "%s. The plan meets all requirements.", edits);
 }
 
-static void describe_saved(struct document *doc, const struct saved_steps *steps)
+static int by_step_number(const void *a, const void *b)
 {
-	const size_t n = count_saved_edits(steps), shown = document_limit(doc, n, SAVED_STEPS_SHOWN);
-	size_t edit = 0;
+	const struct planned_line *x = a, *y = b;
 
-	VEC_EACH(line, &steps->saved) {
-		edit += !line->label;
-		if (edit > shown)
-			break;
-		if (line->label)
-			document_detail(doc, "%s: %s", line->label, line->text);
-		else
-			document_line(doc, LABEL_STEPS, "%s", line->text);
-	}
-	if (shown < n)
-		document_line(doc, LABEL_STEPS, "and %zu more, which the comments list", n - shown);
+	return ORDER(x->number, y->number);
+}
+
+static void add_side_effects(struct document *doc, const struct saved_steps *steps)
+{
 	VEC_EACH(root, &steps->broken_roots)
 		document_line(doc, LABEL_RISK, "{file %s} includes a changed file, and now has new errors",
 		              *root);
 	add_lines_about_services(doc, LABEL_COST, steps->costs.at, steps->costs.len);
 }
 
-static void print_work_left(FILE *out, const struct suggest_report *rest,
-                            const struct saved_steps *steps, const struct model *m)
+static void print_work_left(FILE *out, const struct suggest_report *rest, struct saved_steps *steps,
+                            const struct model *m)
 {
 	CLEANUP(document_release) struct document doc = document_for(m, rest->look);
+	CLEANUP(vec_release) planned_lines plan = {0};
 
-	suggest_describe(&rest->facts, &doc);
+	suggest_describe(&rest->facts, &steps->numbers, &doc, &plan);
 	document_headline(&doc, NULL, TONE_STRONG, "Left to do:");
 	add_lines_about_services(&doc, LABEL_NOT_SAVED, steps->unsaved.at, steps->unsaved.len);
 	fputc('\n', out);
-	document_print(out, &doc, rest->look);
+	suggest_print_with_plan(out, &doc, &plan, "which --verbose lists", rest->look);
 }
 
-void suggest_print_saved(FILE *out, const struct suggest_report *rest,
-                         const struct saved_steps *steps)
+void suggest_print_saved(FILE *out, const struct suggest_report *rest, struct saved_steps *steps)
 {
 	const struct suggestions *s = rest->facts.suggestions;
 	const struct model *m = engine_model(analysis_engine(rest->facts.analysis));
@@ -109,15 +100,16 @@ void suggest_print_saved(FILE *out, const struct suggest_report *rest,
 	else
 		document_headline(&saved, "nothing saved", TONE_WARNING,
 		                  "no fix can be written to {file %s}.", rest->file);
-	describe_saved(&saved, steps);
-	document_print(out, &saved, rest->look);
+	add_side_effects(&saved, steps);
+	vec_sort(&steps->saved, by_step_number);
+	suggest_print_with_plan(out, &saved, &steps->saved, "which the comments list", rest->look);
 	if (!is_complete)
 		print_work_left(out, rest, steps, m);
 	if (!steps->saved.len || !model_find_saved_plan(m))
 		return;
 	document_headline(
 		&warning, NULL, TONE_WARNING,
-		"Your cluster hasn't changed. Take the steps in this order, and delete each '# planned:' comment when its step is done. Until then, 'can' and 'batches' approve nothing.");
+		"Your cluster hasn't changed. Take the steps by their numbers, and delete each '# planned:' comment when its step is done. Until then, 'can' and 'batches' approve nothing.");
 	fputc('\n', out);
 	document_print(out, &warning, rest->look);
 }

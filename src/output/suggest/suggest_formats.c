@@ -52,9 +52,11 @@ static void list_moves(const struct suggest_output *s, const struct suggest_repo
 	print_notes(s, r);
 }
 
-static void mark_written_moves(const struct suggest_output *s, const struct suggestions *found,
+static void mark_written_moves(const struct suggest_output *s, const struct suggest_report *r,
                                struct rewritten *ret)
 {
+	const struct suggestions *found = r->facts.suggestions;
+	CLEANUP(step_numbers_release) struct step_numbers numbers = {.last = r->last_mark};
 	CLEANUP(vec_release) edit_list written = {0};
 	CLEANUP(vec_release) planned_lines lines = {0};
 
@@ -64,6 +66,8 @@ static void mark_written_moves(const struct suggest_output *s, const struct sugg
 
 	moves.change = (struct model_change){written.at, .nedits = written.len};
 	advice_list_planned_lines(&ret->arena, &moves, &lines);
+	suggest_number_plan(&r->facts, &numbers);
+	step_numbers_assign(&numbers, lines.at, lines.len);
 	const char *why_not = rewritten_mark_plan(ret, s->source, s->model, &lines);
 
 	if (why_not)
@@ -79,7 +83,7 @@ static void rewrite_suggested(const struct suggest_output *s, const struct sugge
 	rewrite_moves(s->source, s->model, moves.at, moves.len, ret);
 	report_skipped_shards(s, ret->skipped.at, ret->skipped.len);
 	if (!r->facts.suggestions->of_leaders) /* no replica moves then */
-		mark_written_moves(s, r->facts.suggestions, ret);
+		mark_written_moves(s, r, ret);
 }
 
 static void print_moved_file(const struct suggest_output *s, const struct suggest_report *r)

@@ -22,10 +22,12 @@ static const struct model *model_of(const struct suggest_report *r)
 static void suggest_text(FILE *out, const struct suggest_report *r)
 {
 	CLEANUP(document_release) struct document doc = document_for(model_of(r), r->look);
+	CLEANUP(step_numbers_release) struct step_numbers numbers = {.last = r->last_mark};
+	CLEANUP(vec_release) planned_lines plan = {0};
 
-	suggest_describe(&r->facts, &doc);
+	suggest_describe(&r->facts, &numbers, &doc, &plan);
 	add_already_down(&doc, r->now);
-	document_print(out, &doc, r->look);
+	suggest_print_with_plan(out, &doc, &plan, "which --verbose lists", r->look);
 }
 
 /* ---- notes for formats that have only the moves ---- */

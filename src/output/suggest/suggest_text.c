@@ -1,10 +1,9 @@
-/* suggest_text - the headline of `faultline suggest`, its moves and their side effects */
+/* suggest_text - the headline and the labeled lines of `suggest`, and the table of --leaders */
 #include "output/suggest/suggest_text.h"
 
 #include "base/text.h"
 #include "model/offers.h"
 #include "output/suggest/suggest_words.h"
-#include "output/words/advice_words.h"
 #include "output/words/load_words.h"
 #include "output/words/phrases.h"
 #include "output/words/unknown_lines.h"
@@ -49,28 +48,12 @@ void suggest_describe_warnings(const struct suggest_facts *f, struct document *d
 	}
 }
 
-/* ---- the table ---- */
+/* ---- the table of new leaders ---- */
 
 /* Columns that only some tables have. */
-struct move_columns { bool shard, across, missed, cost; };
-
-/* Returns the widest domain around `place` that doesn't contain `other`. */
-static place_id widest_without(const struct model *m, place_id place, place_id other)
-{
-	if (place >= m->ndomains || other >= m->ndomains)
-		return place;
-	while (place != ROOT && !domain_contains(m, m->domains[place].parent, other))
-		place = m->domains[place].parent;
-	return place;
-}
-
-static bool moves_across_domains(const struct model *m, const struct shard_moves *moves)
-{
-	for (uint32_t i = 0; i < moves->nmoves; i++)
-		if (widest_without(m, moves->moves[i].from, moves->moves[i].to) != moves->moves[i].from)
-			return true;
-	return false;
-}
+struct move_columns {
+	bool shard, cost;
+};
 
 /* The machines of a move tell which node of a list is meant. */
 static bool is_shard_named(const struct model *m, uint32_t shard)
@@ -85,11 +68,7 @@ static struct move_columns choose_columns(const struct model *m, const struct su
 	struct move_columns has = {false};
 
 	VEC_EACH(shard, &s->shards) {
-		const struct infeasibility *left = shard->why_incomplete;
-
 		has.shard |= is_shard_named(m, shard->shard);
-		has.across |= !s->of_leaders && moves_across_domains(m, shard);
-		has.missed |= left && requirement_list_count(&left->missed);
 		has.cost |= shard->cost_before > 0;
 	}
 	return has;
@@ -103,11 +82,7 @@ static void add_headings(struct document *doc, const struct suggestions *s,
 
 	if (has.shard)
 		titles[n++] = "Shard";
-	titles[n++] = s->of_leaders ? "Change" : "Move";
-	if (has.across)
-		titles[n++] = "Across";
-	if (has.missed)
-		titles[n++] = "Still misses";
+	titles[n++] = "Change";
 	if (has.cost) {
 		titles[n++] = "Per month";
 		titles[n++] = "Now";
@@ -138,20 +113,6 @@ static void add_change_cell(struct document *doc, const struct shard_moves *move
 	document_cell(doc, TONE_STRONG, "reorder to %s", sb_text(&text));
 }
 
-static void add_across_cell(struct document *doc, const struct shard_moves *moves)
-{
-	const struct model *m = doc->model;
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	for (uint32_t i = 0; i < moves->nmoves; i++) {
-		const place_id from = moves->moves[i].from, to = moves->moves[i].to;
-
-		sb_add_phrase(&text, m, "%s{place %u} to {place %u}", i ? ", " : "",
-		              widest_without(m, from, to), widest_without(m, to, from));
-	}
-	document_cell(doc, TONE_PLAIN, "%s", sb_text(&text));
-}
-
 static void add_move_row(struct document *doc, const struct shard_moves *moves,
                          struct move_columns has)
 {
@@ -164,11 +125,6 @@ static void add_move_row(struct document *doc, const struct shard_moves *moves,
 	else if (has.shard)
 		document_cell(doc, TONE_PLAIN, "{shard %u}", moves->shard);
 	add_change_cell(doc, moves);
-	if (has.across)
-		add_across_cell(doc, moves);
-	if (has.missed && moves->why_incomplete)
-		document_cell(doc, TONE_BAD, "%s",
-		              suggest_list_requirements(doc, moves->shard, &moves->why_incomplete->missed));
 	if (moves->cost_before > 0) {
 		document_cell(doc, TONE_PLAIN, "{money %f}", moves->cost_after);
 		document_cell(doc, TONE_PLAIN, "{money %f}", moves->cost_before);
@@ -195,79 +151,16 @@ static void add_rows_of_service(struct document *doc, const struct suggestions *
 	document_line(doc, LABEL_MORE, "--format csv lists every shard");
 }
 
-/* The services whose moves have the same instructions. */
-struct shared_instructions {
-	advice_lines lines;
-	VEC(uint32_t) services;
-};
-typedef VEC(struct shared_instructions) instruction_groups;
-
-static void group_instructions(struct arena *arena, const struct fix_step *step,
-                               instruction_groups *all)
-{
-	struct shared_instructions own = {0};
-
-	fix_step_list_instructions(arena, step, &own.lines);
-	VEC_EACH(known, all) {
-		if (!advice_lines_equal(&known->lines, &own.lines))
-			continue;
-		if (known->services.at[known->services.len - 1] != step->service)
-			vec_push(&known->services, step->service);
-		vec_free(&own.lines);
-		return;
-	}
-	vec_push(&own.services, step->service);
-	vec_push(all, own);
-}
-
-static void add_how_to_move(struct document *doc, const fix_steps *steps)
-{
-	CLEANUP(vec_release) instruction_groups groups = {0};
-
-	VEC_EACH(step, steps)
-		group_instructions(&doc->arena, step, &groups);
-	VEC_EACH(group, &groups) {
-		if (group->lines.len)
-			document_line(doc, LABEL_TO_MOVE, "%s%s",
-			              document_list(doc, group->services.at, group->services.len, SHARDS_SHOWN,
-			                            sb_add_name_of_service),
-			              steps->len > groups.len ? ", one replica at a time" : "");
-		VEC_EACH(line, &group->lines)
-			document_detail(doc, "%s: %s", line->label, line->text);
-		free_all(group->lines.at, group->services.at);
-	}
-}
-
 static void add_move_rows(struct document *doc, const struct suggestions *s)
 {
 	const struct move_columns has = choose_columns(doc->model, s);
 
 	add_headings(doc, s, has);
-	if (s->of_leaders) {
-		for (uint32_t service = 0; service < doc->model->nservices; service++)
-			add_rows_of_service(doc, s, service, has);
-		return;
-	}
-	const struct advice moves = suggest_advice_of_moves(&doc->arena, doc->model, s);
-	CLEANUP(vec_release) fix_steps steps = fix_steps_of(&doc->arena, &moves);
-
-	VEC_EACH(step, &steps)
-		if (step == steps.at || step->service != step[-1].service)
-			add_rows_of_service(doc, s, step->service, has);
-	add_how_to_move(doc, &steps);
+	for (uint32_t service = 0; service < doc->model->nservices; service++)
+		add_rows_of_service(doc, s, service, has);
 }
 
 /* ---- lines about the moves ---- */
-
-/* Explains the moves of services that may not have the requirement themselves. */
-static void add_inherited_requirements(struct document *doc, const struct suggestions *s)
-{
-	VEC_EACH(need, &s->broken_needs)
-		if (suggest_moves_service(doc->model, s, need->needed))
-			document_line(doc, LABEL_WHY,
-			              "{service %u} needs {service %u} for 'survive: {text %s}'", need->service,
-			              need->needed, need->requirement);
-}
 
 static void add_bytes_to_copy(struct document *doc, const struct suggestions *s)
 {
@@ -311,8 +204,6 @@ static void add_search_limits(struct document *doc, const struct suggestions *s)
 
 static void add_missed(const struct suggest_facts *f, struct document *doc)
 {
-	ARRAY_EACH(unknown, f->suggestions->unknowns, f->suggestions->nunknowns)
-		document_line(doc, LABEL_UNKNOWN, "%s", *unknown);
 	for (size_t i = 0; i < f->nmissed && i < MISSED_SHOWN; i++)
 		document_line(doc, LABEL_RISK, "%s", f->missed[i]);
 	if (f->nmissed > MISSED_SHOWN)
@@ -461,27 +352,6 @@ static bool has_replicas_in(const struct model *m, place_id p)
 	return false;
 }
 
-/* Says which services first need their quorum back. */
-static void add_missing_quorums(const struct suggest_facts *f, struct document *doc)
-{
-	const struct state *start = analysis_start(f->analysis);
-
-	for (uint32_t v = 0; v < doc->model->nservices; v++) {
-		const struct service *sv = &doc->model->services[v];
-		struct summary sum = {0};
-
-		if (!suggest_moves_service(doc->model, f->suggestions, v))
-			continue;
-		if (start)
-			state_service_summary(start, v, &sum);
-		if (sum.stopped && sv->sem.min_fragments) {
-			document_line(doc, LABEL_FIRST,
-			              "bring back its quorum, or nothing can move: see 'faultline revive'");
-			document_subject(doc, "{service %u}", v);
-		}
-	}
-}
-
 /* A drained domain is expected back, so its replicas stay. */
 static void add_way_to_empty(const struct suggest_facts *f, struct document *doc)
 {
@@ -500,19 +370,20 @@ static void add_way_to_empty(const struct suggest_facts *f, struct document *doc
 	}
 }
 
-void suggest_describe(const struct suggest_facts *f, struct document *doc)
+void suggest_describe(const struct suggest_facts *f, struct step_numbers *numbers,
+                      struct document *doc, planned_lines *ret)
 {
 	const struct suggestions *s = f->suggestions;
 
-	add_move_rows(doc, s);
 	suggest_describe_warnings(f, doc);
-	add_latencies(doc, s);
 	add_search_limits(doc, s);
 	if (s->of_leaders) {
+		add_move_rows(doc, s);
+		add_latencies(doc, s);
 		describe_leaders(f, doc);
 		return;
 	}
-	const struct plan_extent plan = suggest_describe_fixes(f, doc);
+	const struct plan_extent plan = suggest_list_plan(f, numbers, doc, ret);
 
 	if (f->can_write)
 		document_line(doc, LABEL_MORE, "--write saves the plan in your file");
@@ -520,14 +391,24 @@ void suggest_describe(const struct suggest_facts *f, struct document *doc)
 		headline_with_fixes(s, plan, doc);
 	else
 		headline_without_obstacles(f, doc);
-	add_inherited_requirements(doc, s);
 	ARRAY_EACH(cost, s->costs, s->ncosts)
 		document_line(doc, LABEL_COST, "%s", cost->text);
 	add_bytes_to_copy(doc, s);
 	add_missed(f, doc);
-	add_missing_quorums(f, doc);
 	add_way_to_empty(f, doc);
 	CLEANUP(free_pointer) bool *required = services_behind_requirements(doc->model);
 
 	document_add_other_guesses(doc, required, &(unknown_list){0});
+}
+
+void suggest_print_with_plan(FILE *out, struct document *doc, const planned_lines *plan,
+                             const char *where_else, struct text_look look)
+{
+	if (plan->len) {
+		document_print_table(out, doc, look);
+		numbered_steps_print(out, doc->model, plan, where_else, look);
+	}
+	if (plan->len && doc->lines.len)
+		fputc('\n', out);
+	document_print(out, doc, look);
 }

@@ -1008,8 +1008,9 @@
           edits: do=set service=in-two-zones key=survive value=[rack]
         write_latency: service=racks median_ms={old=0.1 new=1.5} worst_ms={old=0.1 new=1.5}
       mentions: |
-        3 1 | partly-known u1 b2 unknown hill | spread u1 b2 unknown hill | racks u2 a2 unknown lake | in-two-zones lake | unknown unknown
-        unknown | partly-known spread racks | in-two-zones 1 | in-two-zones lake | in-two-zones | racks 1.5ms 100us
+        3 1 | 1 in-two-zones in-two-zones 1 | in-two-zones lake | in-two-zones | 2 partly-known partly-known u1 b2 unknown hill
+        3 spread spread u1 b2 unknown hill | 4 racks racks u2 a2 unknown lake | 1.5ms 100us | 5 partly-known unknown unknown
+        6 racks unknown unknown
       says: |
         the az of some replicas is unknown
     - run: render input.yaml --size 80x12

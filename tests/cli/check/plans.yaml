@@ -325,7 +325,7 @@
       not_text: ['db-\d']
     - run: suggest FILE --after 'kill a1'
       exit: 0
-      text: ['db +a1 to a3', "set 'replicas: "]
+      text: ['db +move db from a1 to a3', "set 'replicas: "]
       not_text: ['db-\d']
 
 - name: only-json-names-a-pause-that-moves

@@ -32,7 +32,7 @@
         groups: service=pg name=double moves=1 fewest=true
         write_latency: service=pg median_ms={old=0.1 new=0.5} worst_ms={old=0.5 new=0.5}
       mentions: |
-        1 | pg double o1 o5 r1 r2 | pg | pg 500us 100us
+        1 | 1 pg double pg o1 o5 r1 r2 | double o1 | 500us 100us
     - run: suggest input.yaml --after "kill o1"
       exit: 0
       facts: |
@@ -42,7 +42,7 @@
         groups: service=pg name=double moves=2 fewest=true
         write_latency: service=pg median_ms={old=0.1 new=0.5} worst_ms={old=0.5 new=0.5}
       mentions: |
-        3 | pg near o1 o2 o1 o2 | pg double o1 o2 o1 o5 o1 o2 r1 r2 | pg | pg | pg 500us 100us
+        3 | 1 pg | 2 pg near pg o1 o2 | 3 pg double pg o1 o2 | 4 pg double pg o1 o5 r1 r2 | 500us 100us
     - run: suggest input.yaml --after "kill h1"
       exit: 0
       facts: |

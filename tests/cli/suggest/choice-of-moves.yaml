@@ -29,7 +29,7 @@
           y: [a1, {at: a2, role: backup, every: 24h}, {at: a3, role: backup, every: 1h}]
   run: suggest FILE
   exit: 0
-  text: ['x +the backup from a2', 'y +the backup from a3']
+  text: ['the backup of x of s from a2', 'the backup of y of s from a3']
 
 - name: moves-rescue-a-dependent
   why: The move that s needs also keeps app running, but does nothing for lone.

@@ -305,8 +305,7 @@
         advice: kind=accept
           edits: do=set service=async key=may_lose value=30s
       mentions: |
-        2 1 | async | sync b1 | sync az | sync az | 35m 30s sync | sync az | 30s sync | sync az | async | async 30s az | 30s async
-        async az
+        2 1 | 1 sync sync b1 | sync az | sync az | 2 async async | async 30s az | 3 async async
       says: |
         cost: commits wait for a standby
 
@@ -591,7 +590,8 @@
         groups: service=kv name=kv-0,kv-1 moves=2 fewest=true
         groups: service=kv name=kv-2,kv-3 moves=1 fewest=true
       mentions: |
-        6 | kv kv-0 b1 b3 a1 b4 b1 b3 b | kv kv-1 a1 a3 b1 a4 a1 a3 b | kv kv-2 a1 b4 b | kv kv-3 b1 a4 b | kv | a1 | b1 | kv | kv b
+        6 | 1 kv | 2 kv kv-0 b1 b3 | a1 | 3 kv kv-0 a1 b4 b | 4 kv kv-1 a1 a3 | b1 | 5 kv kv-1 b1 a4 b | a1 | 6 kv kv-2 a1 b4 b
+        7 kv kv-3 b1 a4 b | kv b
 
 - name: suggest-what-remains
   why: requirements that are still missed after the moves
@@ -634,7 +634,7 @@
       mentions: |
         c | 2 | db n2 n3 b | c | c | db 1.5ms 1ms
       says: |
-        faultline: 'c' is left out: its system chooses the machines of each shard
+        slower: writes take 1.5 ms instead of 1 ms (estimated)
         how: make sure that each node's --locality has its AZ
         set 'spread: az' for c
 
@@ -665,8 +665,8 @@
   exit: 0
   text:
     - move r0 of redis from a1 to c1
-    - 'redis +r\d +\w+ to '
-    - 'fix: +move r\d of redis from a\d to c1\s+(how: .*\s+)+why: .redis. stops if dc1 fails'
+    - 'redis +move r\d of redis from \w+ to '
+    - '3  redis +move r\d of redis from a\d to c1\s+(how: .*\s+)+why: .redis. stops if dc1 fails'
   not_text: [no move helps, '\(masters\)']
 
 - name: suggest-many-swaps

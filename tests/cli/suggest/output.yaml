@@ -410,21 +410,21 @@
       stdout: |
         fixable: moving 5 replicas meets all requirements.
 
-          Service  Shard     Move                Across
-          orders   orders-1  a3 to b2            a to b
-          orders   orders-2  b2 to a3, b3 to c1  b to a, b to c
-          orders   orders-3  a2 to b2            a to b
-          kv       kv-0      a2 to c2            a to c
+          1  orders  move orders-1 from a3 to b2 (a to b)
+          2  orders  move orders-2 from b2 to a3 (b to a)
+          3  orders  move orders-2 from b3 to c1 (b to c)
+          4  orders  move orders-3 from a2 to b2 (a to b)
+                     how: start the new one, and wait until it has caught up
+                     how: then retire the old one
+                     why: 'orders-1' stops if az a fails
+                     slower: writes take 1.5 ms instead of 1 ms (estimated)
+          5  kv      move kv-0 from a2 to c2 (a to c)
+                     how: start the new one, and wait until it has caught up
+                     how: give clients the new address, with a rolling restart if they need one
+                     how: then retire the old one
+                     why: 'kv-0' stops if az a fails
+                     slower: writes take 1.5 ms instead of 1 ms (estimated)
 
-          to move:  orders, one replica at a time
-                      how: start the new one, and wait until it has caught up
-                      how: then retire the old one
-                    kv, one replica at a time
-                      how: start the new one, and wait until it has caught up
-                      how: give clients the new address, with a rolling restart if they need one
-                      how: then retire the old one
-          slower:   orders  writes take 1.5 ms instead of 1 ms (estimated)
-                    kv      writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
           more:     --write saves the plan in your file
     - run: suggest cluster.yaml --format json
@@ -447,14 +447,13 @@
       stdout: |
         fixable: moving 1 replica meets all requirements.
 
-          Service  Move      Across
-          kv       a2 to c2  a to c
+          1  kv  move kv-0 from a2 to c2 (a to c)
+                 how: start the new one, and wait until it has caught up
+                 how: give clients the new address, with a rolling restart if they need one
+                 how: then retire the old one
+                 why: 'kv-0' stops if az a fails
+                 slower: writes take 1.5 ms instead of 1 ms (estimated)
 
-          to move:  kv
-                      how: start the new one, and wait until it has caught up
-                      how: give clients the new address, with a rolling restart if they need one
-                      how: then retire the old one
-          slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
           more:     --write saves the plan in your file
     - run: suggest cluster.yaml --level rack --service kv
@@ -462,14 +461,13 @@
       stdout: |
         fixable: moving 1 replica meets all requirements.
 
-          Service  Move      Across
-          kv       a2 to re  a to c
+          1  kv  move kv-0 from a2 to re (a to c)
+                 how: start the new one, and wait until it has caught up
+                 how: give clients the new address, with a rolling restart if they need one
+                 how: then retire the old one
+                 why: 'kv-0' stops if az a fails
+                 slower: writes take 1.5 ms instead of 1 ms (estimated)
 
-          to move:  kv
-                      how: start the new one, and wait until it has caught up
-                      how: give clients the new address, with a rolling restart if they need one
-                      how: then retire the old one
-          slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
           more:     --write saves the plan in your file
     # what is dead is left, and is no destination
@@ -478,33 +476,34 @@
       stdout: |
         fixable: moving 5 replicas meets all requirements.
 
-          Service  Shard     Move                Across
-          orders   orders-0  a1 to a4            ra to rb
-          orders   orders-1  a1 to b2            a to b
-          orders   orders-2  b2 to a3, b3 to c1  b to a, b to c
-          orders   orders-3  a2 to b2            a to b
+          1  orders  move orders-0 from a1 to a4 (ra to rb)
+          2  orders  move orders-1 from a1 to b2 (a to b)
+          3  orders  move orders-3 from a2 to b2 (a to b)
+          4  orders  move orders-2 from b2 to a3 (b to a)
+          5  orders  move orders-2 from b3 to c1 (b to c)
+                     how: start the new one, and wait until it has caught up
+                     how: then retire the old one
+                     slower: writes take 1.5 ms instead of 1 ms (estimated)
 
-          to move:  orders, one replica at a time
-                      how: start the new one, and wait until it has caught up
-                      how: then retire the old one
-          slower:   orders  writes take 1.5 ms instead of 1 ms (estimated)
           assumes:  Raft for orders and kv, since no 'system' is set
     - run: suggest cluster.yaml --after "kill a and kill b" --service kv
       exit: 0
       stdout: |
         partly fixable: 4 edits help, but 1 service needs more.
 
-          Service  Move                                    Across                          Still misses
-          kv       a1 to c2, a2 to c3, a3 to c1, b1 to c4  a to c, a to c, a to c, b to c  survive: az, survive: rack
+          1  kv  bring back its quorum, or nothing can move: see 'faultline revive'
+          2  kv  move kv-0 from a1 to c2 (a to c)
+          3  kv  move kv-0 from a2 to c3 (a to c)
+          4  kv  move kv-0 from a3 to c1 (a to c)
+          5  kv  move kv-0 from b1 to c4 (b to c)
+                 how: one at a time: start the new one, and wait until it has caught up
+                 how: give clients the new address, with a rolling restart if they need one
+                 how: then retire the old one
+                 still misses: survive: az, survive: rack
+          6  kv  get 2 more AZs for kv, to move 5 replicas
+                 why: it can use only 1 AZ
 
-          why:      kv  it can use only 1 AZ
           risk:     too few replicas are left to copy the data of kv-0
-          to move:  kv, one replica at a time
-                      how: start the new one, and wait until it has caught up
-                      how: give clients the new address, with a rolling restart if they need one
-                      how: then retire the old one
-          fix:      get 2 more AZs for kv, to move 5 replicas
-          first:    kv  bring back its quorum, or nothing can move: see 'faultline revive'
           cost:     kv then stops if az c fails
                     kv then may lose writes if az c fails
           assumes:  Raft for orders and kv, since no 'system' is set
@@ -514,18 +513,19 @@
       stdout: |
         partly fixable: 6 edits help, but 1 service needs more.
 
-          Service  Shard     Move                Across          Still misses
-          orders   orders-0  a1 to b2            a to b          spread: {az: 1}, survive: az
-          orders   orders-1  a1 to b2, a3 to b3  a to b, a to b  spread: {az: 1}, survive: az
-          orders   orders-2  b2 to c1            b to c          spread: {az: 1}, survive: az
-          orders   orders-3  a2 to b2, a4 to b3  a to b, a to b  spread: {az: 1}, survive: az
+          1  orders  bring back its quorum, or nothing can move: see 'faultline revive'
+          2  orders  move orders-0 from a1 to b2 (a to b)
+          3  orders  move orders-1 from a1 to b2 (a to b)
+          4  orders  move orders-1 from a3 to b3 (a to b)
+          5  orders  move orders-3 from a2 to b2 (a to b)
+          6  orders  move orders-3 from a4 to b3 (a to b)
+          7  orders  move orders-2 from b2 to c1 (b to c)
+                     how: start the new one, and wait until it has caught up
+                     how: then retire the old one
+                     still misses: spread: {az: 1}, survive: az
+          8  orders  get one more AZ for orders
+                     why: it has 3 replicas, and can use only 2 AZs
 
-          why:      orders  it has 3 replicas, and can use only 2 AZs
-          to move:  orders, one replica at a time
-                      how: start the new one, and wait until it has caught up
-                      how: then retire the old one
-          fix:      get one more AZ for orders
-          first:    orders  bring back its quorum, or nothing can move: see 'faultline revive'
           assumes:  Raft for orders and kv, since no 'system' is set
     - run: suggest cluster.yaml --after "kill a" --service orders --format json
       exit: 0
@@ -555,12 +555,12 @@
            c: {re: [c1, c2], rf: [c3, c4]}
          services:
         -  orders:
-        +  # planned: move orders-0 from a1 to b2 (step 1)
-        +  # planned: move orders-1 from a1 to b2 (step 2)
-        +  # planned: move orders-1 from a3 to b3 (step 3)
-        +  # planned: move orders-3 from a2 to b2 (step 4)
-        +  # planned: move orders-3 from a4 to b3 (step 5)
-        +  # planned: move orders-2 from b2 to c1 (step 6)
+        +  # planned: move orders-0 from a1 to b2 (step 2)
+        +  # planned: move orders-1 from a1 to b2 (step 3)
+        +  # planned: move orders-1 from a3 to b3 (step 4)
+        +  # planned: move orders-3 from a2 to b2 (step 5)
+        +  # planned: move orders-3 from a4 to b3 (step 6)
+        +  # planned: move orders-2 from b2 to c1 (step 7)
         +  #   how: start the new one, and wait until it has caught up
         +  #   how: then retire the old one
         +  orders:
@@ -585,22 +585,23 @@
       stdout: |
         partly fixable: 2 edits help, but 3 services need more.
 
-          missed:   'kv-0' can lose writes if az b fails
-          fix:      get a third AZ for kv
-                      why: 'kv-0' stops if az b fails
-                    get a third AZ for s, to move 1 replica
-                      why: 's0' breaks anti-affinity: 2 replicas in az a
-                    or to accept the risk, set 'spread: {az: 2}' for s
-                    add a replica of s0 of t on b2
-                      how: start the new one, and wait until it has caught up
-                      how: give clients the new address, with a rolling restart if they need one
-                      and set 'write: majority' for t
-                      why: 's0' stops if a1 fails
-                      cost: t then also stops reads if az b fails
-                      cost: t then also stops reads if az a is cut off
-                    get a third AZ for e, to move 1 replica
-                      why: 's0' breaks anti-affinity: spans 2 AZs
-                    or to accept the risk, set 'spread: {az: 2}' for e
+          1  kv  get a third AZ for kv
+                 why: 'kv-0' stops if az b fails
+                 why: 'kv-0' can lose writes if az b fails
+          2  t   add a replica of s0 of t on b2
+                 how: start the new one, and wait until it has caught up
+                 how: give clients the new address, with a rolling restart if they need one
+          3  t   set 'write: majority' for t
+                 why: 's0' stops if a1 fails
+                 cost: t then also stops reads if az b fails
+                 cost: t then also stops reads if az a is cut off
+          4  s   get a third AZ for s, to move 1 replica
+                 why: 's0' breaks anti-affinity: 2 replicas in az a
+                 or: to accept the risk, set 'spread: {az: 2}' for s
+          5  e   get a third AZ for e, to move 1 replica
+                 why: 's0' breaks anti-affinity: spans 2 AZs
+                 or: to accept the risk, set 'spread: {az: 2}' for e
+
           assumes:  Raft for kv, s and e, since no 'system' is set
           more:     --write saves the plan in your file
     - run: suggest no-way.yaml --format json
@@ -635,9 +636,10 @@
       stdout: |
         not fixable by edits: 1 service still misses requirements.
 
-          missed:   's' may lose all data if roof fails
-          fix:      get one more AZ for s, to move 2 replicas
-                      why: 's' stops if roof fails
+          1  s  get one more AZ for s, to move 2 replicas
+                why: 's' stops if roof fails
+                why: 's' may lose all data if roof fails
+
           assumes:  Raft for s, since no 'system' is set
     # the moves that what would help needs: of all groups of a line
     - run: suggest moves-then.yaml
@@ -645,61 +647,73 @@
       stdout: |
         fixable: 11 edits meet all requirements.
 
-          Service  Shard  Move                Across
-          helped   g1     a1 to d1, b1 to e1  a to d, b to e
-
-          to move:  helped, one replica at a time
+           1  helped  move g1 of helped from a1 to d1 (a to d)
+           2  helped  move g1 of helped from b1 to e1 (b to e)
                       how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-          fix:      add a replica of g0 of unlike on d1
+                      why: 'g1' stops if dc a and b1 fail
+           3  unlike  add a replica of g0 of unlike on d1
                       how: add a node; for another copy, ALTER KEYSPACE and repair
                       why: 'g0' stops if dc a and b1 fail
                       cost: the hook faultline-no-worse will refuse this fix
-                    add a replica of g0 of unlike on e1
-                      and add a replica of g0 of unlike on c1
-                      and add a replica of g1 of unlike on d1
-                      and add a replica of g1 of unlike on e1
+           4  unlike  add a replica of g0 of unlike on e1
+           5  unlike  add a replica of g0 of unlike on c1
+           6  unlike  add a replica of g1 of unlike on d1
+           7  unlike  add a replica of g1 of unlike on e1
                       how: add a node; for another copy, ALTER KEYSPACE and repair
-                      and set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
+           8  unlike  set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
                       how: read and write with QUORUM
                       why: 'g0' loses up to 1 s of writes if a1 fails
                       cost: requests wait for a majority of all replicas
                       cost: unlike then takes an assumed 80 ms for a write
                       cost: the hook faultline-no-worse will refuse this fix
-                    move g1 of alike from b2 to d1
-                      and move g1 of alike from a2 to e1
+           9  alike   move g1 of alike from b2 to d1
+          10  alike   move g1 of alike from a2 to e1
                       how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-                      and set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
+          11  alike   set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
                       how: read and write with QUORUM
                       why: 'g0' loses up to 1 s of writes if dc a fails
                       cost: requests wait for a majority of all replicas
                       cost: alike then takes an assumed 80 ms for a write
-                    or to accept the risk, set 'may_lose: 1s' for alike
-          more:     --write saves the plan in your file
+
+          more:  --write saves the plan in your file
     - run: suggest many-ways.yaml
       exit: 0
       stdout: |
         fixable: 24 edits meet all requirements.
 
-          fix:   move g1 of s from a1 to c2
-                   and move g2 of s from a1 to b2
-                   and move g3 of s from a1 to b2
-                   and move g4 of s from a1 to c2
-                   and move g7 of s from a1 to e1
-                   how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-                   why: 'g1' stops if dc a and b1 fail
-                   cost: the hook faultline-no-worse will refuse this fix
-                 move g1 of s from a4 to e1
-                   and move g1 of s from a3 to d1
-                   and move g2 of s from a4 to e1
-                   and move g2 of s from a3 to d1
-                   and move g3 of s from a4 to c2
-                   and 13 more edits, which --format json lists
-                   how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-                   and set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
-                   how: read and write with QUORUM
-                   why: 'g0' loses up to 1 s of writes if dc a fails
-                   cost: requests wait for a majority of all replicas
-                   cost: s then takes an assumed 80 ms for a write
+           1  s  move g1 of s from a1 to c2
+           2  s  move g2 of s from a1 to b2
+           3  s  move g3 of s from a1 to b2
+           4  s  move g4 of s from a1 to c2
+           5  s  move g7 of s from a1 to e1
+                 how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
+                 why: 'g1' stops if dc a and b1 fail
+                 cost: the hook faultline-no-worse will refuse this fix
+           6  s  move g1 of s from a4 to e1
+           7  s  move g1 of s from a3 to d1
+           8  s  move g2 of s from a4 to e1
+           9  s  move g2 of s from a3 to d1
+          10  s  move g3 of s from a4 to c2
+          11  s  move g3 of s from a3 to e1
+          12  s  move g4 of s from b2 to e1
+          13  s  move g4 of s from a3 to d1
+          14  s  move g5 of s from a3 to e1
+          15  s  move g5 of s from a2 to d1
+          16  s  move g6 of s from a3 to c2
+          17  s  move g6 of s from a2 to e1
+          18  s  move g7 of s from c2 to b2
+          19  s  move g7 of s from a3 to d1
+          20  s  move g8 of s from a3 to b2
+          21  s  move g8 of s from a2 to e1
+          22  s  move g9 of s from a3 to b1
+          23  s  move g9 of s from a2 to c1
+                 how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
+          24  s  set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
+                 how: read and write with QUORUM
+                 why: 'g0' loses up to 1 s of writes if dc a fails
+                 cost: requests wait for a majority of all replicas
+                 cost: s then takes an assumed 80 ms for a write
+
           more:  --write saves the plan in your file
     # what is wrong
     - run: suggest
@@ -741,11 +755,12 @@
       stdout: |
         fixable: 1 edit meets all requirements.
 
-          fix:      move db from n3 to n7
-                      how: start the new one, and wait until it has caught up
-                      how: give clients such as app the new address, with a rolling restart if they need one
-                      how: then retire the old one
-                      why: 'app' stops if az-1 fails
+          1  db  move db from n3 to n7
+                 how: start the new one, and wait until it has caught up
+                 how: give clients such as app the new address, with a rolling restart if they need one
+                 how: then retire the old one
+                 why: 'app' stops if az-1 fails
+
           assumes:  Raft for db, since no 'system' is set
           more:     --write saves the plan in your file
     - run: suggest dependency.yaml --service app --format json
@@ -762,8 +777,9 @@
       stdout: |
         not fixable by edits: 1 service still misses requirements.
 
-          missed:   's' is not tested against 'shared'
-          fix:      list what its replicas share, such as a power feed, under 'shared'
+          1  s  list what its replicas share, such as a power feed, under 'shared'
+                why: 's' is not tested against 'shared'
+
           assumes:  Raft for s, since no 'system' is set
     # a machine that would be overloaded is no met requirement
     - run: suggest overload.yaml
@@ -771,25 +787,24 @@
       stdout: |
         not fixable by edits: 1 service still misses requirements.
 
-          missed:  n3 would run at 120% of capacity if az-1 fails
-          fix:     choose other followers, which copies no data: 'faultline suggest FILE --leaders'
+          1  kv  choose other followers, which copies no data: 'faultline suggest FILE --leaders'
+                 why: n3 would run at 120% of capacity if az-1 fails
     - run: suggest targets.yaml
       exit: 0
       stdout: |
         partly fixable: 1 edit helps, but 1 service needs more.
 
-          Service  Move      Across
-          g        n2 to x2  a to c
+          1  g  move g from n2 to x2 (a to c)
+                how: start the new one, and wait until it has caught up
+                how: give clients the new address, with a rolling restart if they need one
+                how: then retire the old one
+                why: 'g' stops if az a fails
+                slower: writes take 1.5 ms instead of 1 ms (estimated)
+          2  e  get a faster failover for e
+                why: 'e' pauses 2 s if az a fails
+                or: to accept the risk, set 'rto: 2s' for e
 
-          to move:  g
-                      how: start the new one, and wait until it has caught up
-                      how: give clients the new address, with a rolling restart if they need one
-                      how: then retire the old one
-          fix:      get a faster failover for e
-                      why: 'e' pauses 2 s if az a fails
-                    or to accept the risk, set 'rto: 2s' for e
-          slower:   g  writes take 1.5 ms instead of 1 ms (estimated)
-          more:     --write saves the plan in your file
+          more:  --write saves the plan in your file
     - run: suggest quotes.yaml --after "kill 'srv 1'" --format patch
       exit: 0
       stdout: |
@@ -813,10 +828,11 @@
       stdout: |
         fixable: 1 edit meets all requirements.
 
-          fix:   add a replica of config on c1
-                   how: one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds
-                   how: give clients the new address, with a rolling restart if they need one
-                   why: 'config' stops if az a fails
+          1  config  add a replica of config on c1
+                     how: one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds
+                     how: give clients the new address, with a rolling restart if they need one
+                     why: 'config' stops if az a fails
+
           more:  --write saves the plan in your file
 
 - name: suggest-words

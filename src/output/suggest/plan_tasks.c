@@ -1,0 +1,511 @@
+/* plan_tasks - turns the moves, the advice and the doubts of `suggest` into tasks */
+#include "output/suggest/plan_tasks_p.h"
+
+#include "analysis/fault.h"
+#include "output/suggest/suggest_words.h"
+#include "output/words/advice_words.h"
+#include "output/words/unit_words.h"
+
+typedef VEC(struct model_change) task_changes;
+
+struct task_writer {
+	struct document *doc;
+	const struct suggestions *found;
+	const struct state *start; /* or NULL */
+	plan_tasks *tasks;
+	task_changes fixes, accepted_risks; /* of the tasks so far */
+	word_list notes;                    /* the same */
+	struct table steps;                 /* the hashes of the steps that are no edits */
+	uint32_t nedits;
+};
+
+/* ---- the lines of the last task ---- */
+
+static struct plan_task *last_task(const struct task_writer *w)
+{
+	return &w->tasks->at[w->tasks->len - 1];
+}
+
+static void add_task_line(struct task_writer *w, uint32_t service, const char *label,
+                          const char *text)
+{
+	vec_push(&last_task(w)->lines, (struct planned_line){service, label, .text = text});
+}
+
+/* Adds a labeled line about the last step of a task, unless the task has that line. */
+static void explain_task(struct plan_task *task, const char *label, const char *text)
+{
+	const uint32_t service = task->lines.at[task->lines.len - 1].service;
+
+	for (size_t i = task->lines.len; task->lines.at[--i].label;)
+		if (!strcmp(task->lines.at[i].text, text))
+			return;
+	vec_push(&task->lines, (struct planned_line){service, label, .text = text});
+}
+
+/* Adds a task with one step that is no edit. Returns false if the plan has that step already. */
+static bool add_single_step(struct task_writer *w, enum task_rank rank, uint32_t service,
+                            const char *text)
+{
+	const uint32_t next = (uint32_t)w->tasks->len;
+
+	if (table_find_or_add(&w->steps, hash_text(0, text), next) != next)
+		return false;
+	vec_push(w->tasks, (struct plan_task){.rank = rank});
+	add_task_line(w, service, NULL, text);
+	return true;
+}
+
+/* Adds the steps of advice about one service, with their instructions. */
+static void add_steps_of_part(struct task_writer *w, const struct advice *part, uint32_t service)
+{
+	CLEANUP(vec_release) advice_lines lines = {0};
+
+	advice_list_steps(&w->doc->arena, part, SIZE_MAX, &lines);
+	if (part->kind == ADVICE_LACKS)
+		lines.at->text = document_text(w->doc, "get %s", lines.at->text);
+	VEC_EACH(line, &lines)
+		add_task_line(w, service, line->label, line->text);
+}
+
+/* ---- moves ---- */
+
+/* Says which services first need their quorum back. */
+static void add_missing_quorums(struct task_writer *w, const advice_parts *moves)
+{
+	VEC_EACH(part, moves) {
+		const uint32_t service = advice_service(part);
+		struct summary sum = {0};
+
+		state_service_summary(w->start, service, &sum);
+		if (!sum.stopped || !w->doc->model->services[service].sem.min_fragments)
+			continue;
+		vec_push(w->tasks, (struct plan_task){.rank = TASK_ENDS_OUTAGE});
+		add_task_line(w, service, NULL,
+		              "bring back its quorum, or nothing can move: see 'faultline revive'");
+	}
+}
+
+static void explain_moves(struct task_writer *w, uint32_t service)
+{
+	const struct suggestions *s = w->found;
+	struct document *doc = w->doc;
+
+	if (s->reasons && s->reasons[service].text)
+		explain_task(last_task(w), "why", s->reasons[service].text);
+	VEC_EACH(need, &s->broken_needs)
+		if (need->needed == service)
+			explain_task(
+				last_task(w), "why",
+				document_text(doc, "{service %u} needs {service %u} for 'survive: {text %s}'",
+			                  need->service, service, need->requirement));
+	VEC_EACH(c, &s->latencies)
+		if (c->service == service && latency_gets_worse(c))
+			explain_task(last_task(w), "slower",
+			             TEXT(&doc->arena, sb_add_latency_change, doc->model, c));
+}
+
+static void add_what_moves_miss(struct task_writer *w, uint32_t service)
+{
+	VEC_EACH(moves, &w->found->shards) {
+		const struct infeasibility *left = moves->why_incomplete;
+
+		if (left && requirement_list_count(&left->missed) &&
+		    model_service_of(w->doc->model, moves->shard) == service)
+			explain_task(last_task(w), "still misses",
+			             suggest_list_requirements(w->doc, moves->shard, &left->missed));
+	}
+}
+
+/* Moves without a finding leave failed domains, which is as urgent as an outage. */
+static void add_move_tasks(struct task_writer *w)
+{
+	const struct suggestions *s = w->found;
+	const struct advice all = suggest_advice_of_moves(&w->doc->arena, w->doc->model, s);
+	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(&w->doc->arena, &all);
+
+	if (w->start)
+		add_missing_quorums(w, &parts);
+	VEC_EACH(part, &parts) {
+		const uint32_t service = advice_service(part);
+		const bool is_urgent = !s->reasons || s->reasons[service].is_outage;
+
+		vec_push(w->tasks, (struct plan_task){is_urgent ? TASK_ENDS_OUTAGE : TASK_HELPS,
+		                                      part->change, .is_moves = true});
+		add_steps_of_part(w, part, service);
+		explain_moves(w, service);
+		add_what_moves_miss(w, service);
+	}
+}
+
+/* ---- other fixes ---- */
+
+/* Returns the message of a finding, with the service in place of a shard that the file lacks. */
+static const char *name_reason(struct document *doc, const struct diag *d)
+{
+	const char *rest = *d->message == '\'' ? strchr(d->message + 1, '\'') : NULL;
+
+	if (!rest || !d->fault || !service_has_unwritten_shards(doc->model, d->fault->service))
+		return d->message;
+	return document_text(doc, "'{service %u}%s", d->fault->service, rest);
+}
+
+static bool is_outage(const struct diag *d)
+{
+	return d->fault && d->fault->ailment == AILMENT_OUTAGE;
+}
+
+static bool leaves_finding(const struct advice *a, const struct diag *d)
+{
+	ARRAY_EACH(note, a->notes, a->nnotes)
+		if (note->kind == NOTE_REMAINS && !strcmp(note->text, d->message))
+			return true;
+	return false;
+}
+
+/* Returns whether a piece is among the advice for a finding, and not as an alternative. */
+static bool is_advice_for(const struct advice *a, const struct diag *d)
+{
+	for (size_t i = 0; d->advice && i < d->advice->n; i++)
+		if (!d->advice->at[i].is_alternative && suggest_is_same_advice(&d->advice->at[i], a))
+			return true;
+	return false;
+}
+
+/* Returns an outage that a piece ends, a cause if possible; or NULL. */
+static const struct diag *find_ended_outage(const struct suggestions *s, const struct advice *a)
+{
+	const struct diag *found = NULL;
+
+	DIAG_EACH(d, &s->missed)
+		if (is_outage(d) && is_advice_for(a, d) && !leaves_finding(a, d) &&
+		    (!found || (found->fault->ncauses && !d->fault->ncauses)))
+			found = d;
+	return found;
+}
+
+/* Returns whether a problem that remains after a piece has a task of its own. */
+static bool has_other_task(const struct suggestions *s, const struct advice *a, const char *problem)
+{
+	DIAG_EACH(d, &s->missed) {
+		if (!d->advice || strcmp(d->message, problem) != 0)
+			continue;
+		ARRAY_EACH(other, d->advice->at, d->advice->n)
+			if (!other->is_alternative && !suggest_is_same_advice(other, a))
+				return true;
+	}
+	ARRAY_EACH(doubt, s->doubts, s->nunknowns)
+		if (!strcmp((*doubt)->message, problem))
+			return true;
+	return false;
+}
+
+/* In a fix for several services, a note begins with "for db, ". */
+static bool is_note_listed(const struct task_writer *w, const char *text)
+{
+	const char *rest = strncmp(text, "for ", strlen("for ")) ? NULL : strstr(text, ", ");
+
+	return rest &&
+	       (word_list_has(&w->notes, text) || word_list_has(&w->notes, rest + strlen(", ")));
+}
+
+static bool is_note_needless(const struct task_writer *w, const struct advice *a, const char *text)
+{
+	if (is_note_listed(w, text) || strstr(text, ADVICE_IF_ALONE))
+		return true;
+	return !a->is_alternative && has_other_task(w->found, a, text);
+}
+
+static void add_new_notes(struct task_writer *w, const struct advice *a)
+{
+	CLEANUP(vec_release) advice_lines notes = {0};
+
+	advice_list_notes(&w->doc->arena, a, &notes);
+	VEC_EACH(note, &notes) {
+		if (!is_note_needless(w, a, note->text))
+			explain_task(last_task(w), note->label, note->text);
+		vec_push(&w->notes, note->text);
+	}
+}
+
+/* Adds the steps of a piece that no earlier task has. Returns false if there are none. */
+static bool add_new_steps(struct task_writer *w, const struct advice *a, uint32_t service)
+{
+	struct arena *arena = &w->doc->arena;
+	task_changes *earlier = a->kind == ADVICE_ACCEPTS ? &w->accepted_risks : &w->fixes;
+	const struct advice rest = advice_without(arena, a, earlier->at, earlier->len);
+	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(arena, &rest);
+
+	if (a->kind == ADVICE_LACKS || a->nsteps)
+		add_steps_of_part(w, a, service);
+	VEC_EACH(part, &parts)
+		add_steps_of_part(w, part, advice_service(part));
+	vec_push(earlier, rest.change);
+	return last_task(w)->lines.len;
+}
+
+static enum task_rank rank_of_advice(const struct advice *a, bool is_urgent)
+{
+	if (a->kind == ADVICE_ACCEPTS)
+		return TASK_ACCEPTS_RISK;
+	return is_urgent ? TASK_ENDS_OUTAGE : TASK_HELPS;
+}
+
+/* Names the data that stays at risk until a service gets what it lacks. */
+static void add_losses_until_then(struct task_writer *w, const struct advice *lack)
+{
+	DIAG_EACH(d, &w->found->missed)
+		if (is_advice_for(lack, d) && d->fault->ailment == AILMENT_LOSS && !d->fault->ncauses)
+			explain_task(last_task(w), "why", name_reason(w->doc, d));
+}
+
+/* Returns false if earlier tasks have all of its steps. */
+static bool add_fix_task(struct task_writer *w, const struct advice *a)
+{
+	const struct diag *outage = find_ended_outage(w->found, a);
+	const struct diag *reason = outage ? outage : suggest_finding_of_advice(w->found, a);
+
+	vec_push(w->tasks, (struct plan_task){.rank = rank_of_advice(a, outage || !reason)});
+	if (!add_new_steps(w, a, a->nsteps ? reason->fault->service : advice_service(a))) {
+		w->tasks->len--;
+		return false;
+	}
+	if (a->kind == ADVICE_CHANGES) {
+		last_task(w)->change = a->change;
+		VEC_EACH(line, &last_task(w)->lines)
+			w->nedits += !line->label;
+	}
+	if (reason)
+		explain_task(last_task(w), "why", name_reason(w->doc, reason));
+	if (a->kind == ADVICE_LACKS)
+		add_losses_until_then(w, a);
+	add_new_notes(w, a);
+	return true;
+}
+
+static void add_alternative_lines(struct task_writer *w, const struct advice *a)
+{
+	enum { STEPS_SHOWN = 6 };
+	const planned_lines *own = &last_task(w)->lines;
+	const uint32_t service = own->at[own->len - 1].service;
+	CLEANUP(vec_release) advice_lines lines = {0};
+
+	advice_list_steps(&w->doc->arena, a, STEPS_SHOWN, &lines);
+	VEC_EACH(line, &lines) {
+		const char *joint = line == lines.at ? "or" : "and";
+
+		add_task_line(w, service, line->label ? line->label : joint, line->text);
+	}
+	add_new_notes(w, a);
+}
+
+/* Accepting a risk is only an alternative where no edit helps, and only for the same service. */
+static bool is_worth_offering(const struct advice *alternative, const struct advice *planned)
+{
+	if (alternative->kind != ADVICE_ACCEPTS)
+		return true;
+	for (const struct advice *earlier = planned; earlier < alternative; earlier++)
+		if (earlier->kind == ADVICE_CHANGES)
+			return false;
+	return advice_service(alternative) == advice_service(planned);
+}
+
+/* After failures, a service can lack domains without any finding. */
+static void list_lacks_after_steps(const struct task_writer *w, suggested_advice *ret)
+{
+	VEC_EACH(u, &w->found->unsolved)
+		if (w->start && !u->why->can_wait && u->why->lacking.count)
+			suggest_add_advice(
+				ret, &(struct advice){w->doc->model, ADVICE_LACKS, .lacking = u->why->lacking});
+}
+
+static void add_fix_tasks(struct task_writer *w)
+{
+	CLEANUP(vec_release) suggested_advice all = {0};
+	const struct advice *planned = NULL;
+
+	VEC_EACH(u, &w->found->unsolved)
+		if (u->why->can_wait)
+			add_single_step(w, TASK_ENDS_OUTAGE, model_service_of(w->doc->model, u->shard),
+			                suggest_advise_waiting(w->start));
+	list_lacks_after_steps(w, &all);
+	suggest_list_advice(w->found, NO_SERVICE, &all);
+	VEC_EACH(a, &all) {
+		if (!a->is_alternative)
+			planned = add_fix_task(w, a) ? a : NULL;
+		else if (planned && is_worth_offering(a, planned))
+			add_alternative_lines(w, a);
+	}
+}
+
+/* ---- what no edit was found for ---- */
+
+/* Returns the last task with a step for a service, or NULL. */
+static struct plan_task *find_last_task_of(const struct task_writer *w, uint32_t service)
+{
+	for (size_t i = w->tasks->len; i-- > 0;)
+		VEC_EACH(line, &w->tasks->at[i].lines)
+			if (line->service == service)
+				return &w->tasks->at[i];
+	return NULL;
+}
+
+/* Returns what a finding asks for besides its tried advice, or NULL. */
+static const char *name_untried_step(struct document *doc, const struct diag *d)
+{
+	if (d->advice && d->advice->lacks && !d->advice->ran_out)
+		return document_text(doc, "get %s", d->advice->lacks);
+	return d->advice ? NULL : d->hint;
+}
+
+static void add_rest_of_finding(struct task_writer *w, const struct diag *d)
+{
+	const uint32_t service = suggest_service_of_finding(w->doc->model, d);
+	const char *step = name_untried_step(w->doc, d);
+	const enum task_rank rank = is_outage(d) ? TASK_ENDS_OUTAGE : TASK_HELPS;
+
+	if (d->advice && d->advice->ran_out)
+		document_line(w->doc, LABEL_NOT_CHECKED,
+		              "further fixes; --service tries more for one service");
+	if (step && add_single_step(w, rank, d->advice ? d->advice->lacks_service : service, step)) {
+		explain_task(last_task(w), "why", name_reason(w->doc, d));
+		return;
+	}
+	if (d->advice && d->advice->n)
+		return;
+	document_line(w->doc, LABEL_MISSED, "%s", name_reason(w->doc, d));
+	if (!step && d->advice && !d->advice->ran_out && !d->fault->ncauses &&
+	    !find_last_task_of(w, service))
+		document_line(w->doc, LABEL_FIX, "none was found for {text %s}", d->service);
+}
+
+/* A hint can refer to what is unknown, so that comes first. */
+static void add_fact_tasks(struct task_writer *w)
+{
+	for (size_t i = 0; i < w->found->nunknowns; i++) {
+		const struct diag *d = w->found->doubts[i];
+		const uint32_t service = suggest_service_of_finding(w->doc->model, d);
+		const char *step = document_text(w->doc, "unknown: %s", w->found->unknowns[i]);
+
+		if (d->advice) /* its fix is a task already */
+			document_line(w->doc, LABEL_UNKNOWN, "%s", w->found->unknowns[i]);
+		else if (add_single_step(w, TASK_STATES_FACT, service, step) && d->hint)
+			explain_task(last_task(w), "fix", d->hint);
+	}
+}
+
+/* ---- shards without a solution ---- */
+
+/* Returns "orders-37" or "12 partitions", or NULL for all shards of a service. */
+static const char *name_some_shards(struct document *doc, uint32_t first, uint32_t n)
+{
+	const uint32_t service = model_service_of(doc->model, first);
+	const struct service *sv = &doc->model->services[service];
+
+	if (n == sv->nshards)
+		return NULL;
+	if (n == 1 && !service_has_unwritten_shards(doc->model, service))
+		return document_text(doc, "{shard %u}", first);
+	return document_text(doc, "%u {text %s}", n, unit_word(sv, n > 1));
+}
+
+/* Says why moves aren't enough for `n` shards, below their service's last step, if any. */
+static void explain_unsolved(struct task_writer *w, const struct unsolved_shard *first, uint32_t n)
+{
+	struct document *doc = w->doc;
+	const uint32_t service = model_service_of(doc->model, first->shard);
+	const char *shards = name_some_shards(doc, first->shard, n);
+	const char *why = suggest_why_moves_fail(doc, first->why);
+	struct plan_task *task = find_last_task_of(w, service);
+
+	if (shards)
+		why = document_text(doc, "for %s, %s", shards, why);
+	if (task) {
+		explain_task(task, "why", why);
+		return;
+	}
+	document_line(doc, LABEL_WHY, "%s", why);
+	document_subject(doc, "{service %u}", service);
+}
+
+/* A search that gave up has a result of its own for each shard, and they all say the same. */
+static bool has_same_reason(const struct infeasibility *a, const struct infeasibility *b)
+{
+	return a == b || (!a->proven && !b->proven && !a->crowded_out && !b->crowded_out);
+}
+
+/* Adds a line for each reason among `n` shards of a service. */
+static void add_unsolved_lines(struct task_writer *w, const struct unsolved_shard *all, size_t n)
+{
+	CLEANUP(free_pointer) bool *is_counted = xcalloc(n + 1, sizeof(*is_counted));
+
+	for (size_t i = 0; i < n; i++) {
+		uint32_t alike = 0;
+
+		if (is_counted[i])
+			continue;
+		for (size_t k = i; k < n; k++)
+			if (has_same_reason(all[i].why, all[k].why)) {
+				is_counted[k] = true;
+				alike++;
+			}
+		explain_unsolved(w, &all[i], alike);
+	}
+}
+
+/* Explains the services that moves don't fix, and that have no finding. Adds them to `unfixed`. */
+static void add_unsolved_services(struct task_writer *w, struct table *unfixed)
+{
+	const struct model *m = w->doc->model;
+	const struct suggestions *s = w->found;
+
+	for (size_t first = 0, end = 0; first < s->unsolved.len; first = end) {
+		const uint32_t service = model_service_of(m, s->unsolved.at[first].shard);
+
+		while (end < s->unsolved.len && model_service_of(m, s->unsolved.at[end].shard) == service)
+			end++;
+		if (suggest_has_finding(s, service)) /* `check` knows nothing of domains to evacuate */
+			continue;
+		add_unsolved_lines(w, &s->unsolved.at[first], end - first);
+		table_add(unfixed, service, 0);
+	}
+}
+
+/* ---- all tasks ---- */
+
+static bool is_fixed_by_plan(const struct diag *d)
+{
+	if (!d->advice || !d->advice->n || d->advice->at->kind != ADVICE_CHANGES)
+		return false;
+	ARRAY_EACH(note, d->advice->at->notes, d->advice->at->nnotes)
+		if (note->kind == NOTE_REMAINS)
+			return false;
+	return true;
+}
+
+struct plan_extent plan_tasks_list(const struct suggest_facts *f, struct document *doc,
+                                   plan_tasks *ret)
+{
+	struct task_writer w = {doc, f->suggestions, analysis_start(f->analysis), .tasks = ret};
+	CLEANUP(table_release) struct table unfixed = {0};
+
+	add_move_tasks(&w);
+	add_fix_tasks(&w);
+	DIAG_EACH(d, &w.found->missed)
+		add_rest_of_finding(&w, d);
+	add_unsolved_services(&w, &unfixed);
+	add_fact_tasks(&w);
+	DIAG_EACH(d, &w.found->missed)
+		if (!is_fixed_by_plan(d))
+			table_find_or_add(&unfixed, suggest_service_of_finding(doc->model, d), 0);
+	free_all(w.fixes.at, w.accepted_risks.at, w.notes.at);
+	table_release(&w.steps);
+	return (struct plan_extent){w.nedits, (uint32_t)unfixed.len};
+}
+
+void plan_tasks_release(plan_tasks *tasks)
+{
+	VEC_EACH(task, tasks)
+		vec_free(&task->lines);
+	vec_free(tasks);
+}
