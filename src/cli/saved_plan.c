@@ -11,6 +11,7 @@
 #include "check/missed_requirements.h"
 #include "check/settings/suppressed_findings.h"
 #include "loader/load_quietly.h"
+#include "loader/plan_marks.h"
 #include "loader/rewrite/rewrite.h"
 #include "model/implied.h"
 #include "model/offers.h"
@@ -127,6 +128,7 @@ static const char *try_taken(struct plan_round *r)
 		return arena_strdup(&p->arena, sb_text(&why));
 	VEC_EACH(fix, &r->taken)
 		advice_list_planned_lines(&p->arena, fix, &lines);
+	step_numbers_assign(&p->steps.numbers, lines.at, lines.len);
 	const char *unmarked = rewritten_mark_plan(&changes, &p->current->source, p->current->model,
 	                                           &lines);
 
@@ -188,8 +190,9 @@ static void record_saved_fix(struct saved_plan *p, const struct advice *fix)
 
 		advice_list_steps(&p->arena, part, SIZE_MAX, &lines);
 		VEC_EACH(line, &lines)
-			vec_push(&p->steps.saved, (struct planned_line){advice_service(part), line->label,
-			                                                .text = arena_strdup(&p->arena, line->text)});
+			vec_push(&p->steps.saved,
+			         (struct planned_line){advice_service(part), line->label,
+			                               .text = arena_strdup(&p->arena, line->text)});
 	}
 	ARRAY_EACH(note, fix->notes, fix->nstated)
 		if (note->kind == NOTE_COST)
@@ -239,11 +242,17 @@ static void ask_for_rest(struct saved_plan *p, const struct suggest_question *q)
 /* Returns whether some fix of p->rest is now in p->current. */
 static bool apply_rest(struct saved_plan *p)
 {
+	const struct suggest_facts facts = {.analysis = p->current->analysis, .suggestions = &p->rest};
+	const size_t first = p->steps.saved.len;
 	struct plan_round r = {p, .found = &p->rest};
 
+	suggest_number_plan(&facts, &p->steps.numbers);
 	take_savable_fixes(&r);
 	VEC_EACH(fix, &r.taken)
 		record_saved_fix(p, fix);
+	if (r.taken.len)
+		step_numbers_assign_saved(&p->steps.numbers, p->steps.saved.at + first,
+		                          p->steps.saved.len - first);
 	vec_free(&r.taken);
 	if (!r.result)
 		return false;
@@ -262,6 +271,7 @@ void saved_plan_find(const struct source *source, const struct suggest_question 
 	ret->original = ret->current = plan_version_new(source, &(struct rewritten){0}, limit);
 	if (!ret->original)
 		return;
+	ret->steps.numbers.last = plan_marks_find(source, ret->original->model).last_number;
 	ask_for_rest(ret, q);
 	for (int round = 0; round < MAX_PLAN_ROUNDS && !work_ended(limit) && apply_rest(ret); round++)
 		ask_for_rest(ret, q);
@@ -313,6 +323,7 @@ void saved_plan_release(struct saved_plan *p)
 	plan_version_free(p->original);
 	free_all(p->steps.saved.at, p->steps.unsaved.at, p->steps.costs.at, p->steps.files.at,
 	         p->steps.broken_roots.at);
+	step_numbers_release(&p->steps.numbers);
 	edit_log_release(&p->edits);
 	arena_release(&p->arena);
 }

@@ -40,7 +40,7 @@ static int answer_latency(const struct input_request *in, const void *options,
 	}
 	latency_print(s->out, (enum format)in->output.format, &r);
 	if (in->output.format == FORMAT_CSV) /* the other formats say it themselves */
-		left_out_services_note(s->model, NO_SERVICE);
+		left_out_services_note(s->model, NULL);
 	free(before);
 	return EXIT_OK;
 }

@@ -48,7 +48,7 @@ static int answer_traffic(const struct input_request *in, const void *options,
 	analysis_traffic(s->analysis, r.away, true, &t);
 	traffic_print(s->out, (enum format)in->output.format, s->analysis, &t, &r);
 	if (in->output.format == FORMAT_CSV) /* the other formats say it themselves */
-		left_out_services_note(s->model, NO_SERVICE);
+		left_out_services_note(s->model, NULL);
 	return EXIT_OK;
 }
 

@@ -65,7 +65,7 @@ static int rank_slow_domains(const struct input_request *in, const struct worst_
 	worst_print_slow(s->out, (enum format)in->output.format, s->source.name, &r,
 	                 look_of_text(&in->output));
 	if (in->output.format == FORMAT_CSV) /* the other formats say it themselves */
-		left_out_services_note(s->model, NO_SERVICE);
+		left_out_services_note(s->model, NULL);
 	vec_free(&r.domains);
 	state_free(healthy);
 	return EXIT_OK;

@@ -6,13 +6,13 @@
 #include "model/model.h"
 #include "model/service.h"
 
-void left_out_services_note(const struct model *m, uint32_t service)
+void left_out_services_note(const struct model *m, const bool *among)
 {
 	const char *first = NULL;
 	uint32_t n = 0;
 
 	for (uint32_t v = 0; v < m->nservices; v++) {
-		if (!m->services[v].sem.copies.n || (service != NO_SERVICE && service != v))
+		if (!m->services[v].sem.copies.n || (among && !among[v]))
 			continue;
 		first = first ? first : str_text(m->strings, m->services[v].name);
 		n++;

@@ -22,11 +22,11 @@
   steps:
     - run: check new.yaml
       exit: 1
-      text: &rule ["fix: +set 'anti_affinity: zone' for pool", "how: make sure that the failure domain of the pool's CRUSH rule is the zone"]
+      text: ["fix: +set 'anti_affinity: zone' for pool"]
       not_text: ['size: 4']
     - run: suggest new.yaml
       exit: 0
-      text: *rule
+      text: ["1  pool +set 'anti_affinity: zone' for pool", "how: make sure that the failure domain of the pool's CRUSH rule is the zone"]
     - run: can new.yaml drain a
       exit: 1
       text: ["set 'anti_affinity: zone' for pool"]
@@ -89,7 +89,7 @@
       text: ['fix: move the backup of x from a2 to b1', 'fix: move the arbiter of y from a4 to c1']
     - run: suggest FILE
       exit: 0
-      text: ['x +the backup from a2 to b1']
+      text: ['x +move the backup of x from a2 to b1']
 
 - name: free-zone-before-the-region-of-the-backup
   why: A synchronous replica in another region would add 80 ms to each write.
