@@ -1,8 +1,8 @@
 /*
  * host_families - what the names of hosts say about their jobs
  *
- * The family of a host is the words of its whole name, without digits and without the words of its
- * places. So pg1.fra and pg7.ams are one family, and pg1.stg.fra is another.
+ * The family of a host is the words of its name, without digits, single letters and the words
+ * of its places. So pg1.fra and pg7.ams are one family, and pg1.stg.fra is another.
  */
 #ifndef MODEL_HOST_FAMILIES_H
 #define MODEL_HOST_FAMILIES_H

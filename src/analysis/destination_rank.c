@@ -308,6 +308,17 @@ enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, do
 	return is_helper(role) && s->fit[d] == FIT_OTHER_JOB ? FIT_GOOD : s->fit[d];
 }
 
+bool survey_needs_new_machine(const struct machine_survey *s, uint8_t role, domain_id d)
+{
+	const struct model *m = s->m;
+	const enum machine_fit fit = survey_fit_for(s, role, d);
+	/* in a file of only a few hosts, one that runs several services takes another */
+	const bool runs_anything = m->nlevels == 1 && s->load[d] > 1 && !model_is_sharded(m) &&
+	                           !m->is_imported;
+
+	return fit >= FIT_BACKUP_SERVER || (!runs_anything && !fit_is_offered(fit));
+}
+
 static enum kinship survey_kinship_for(const struct machine_survey *s, uint8_t role, domain_id d)
 {
 	const uint32_t family = s->families.of[d];

@@ -52,7 +52,7 @@ static bool hash_own_words(const struct model *m, domain_id host, uint64_t *ret)
 
 	*ret = 0;
 	while (next_name_word(&word, end)) {
-		if (is_word_of_places(m, host, word))
+		if (word.len == 1 || is_word_of_places(m, host, word))
 			continue;
 		if (word.at < dot)
 			letters += word.len;

@@ -232,12 +232,12 @@
           services: name=worker result=waits waits_for=queue loses=nothing rpo_s=0 done_after_s=null misses_rto=true
       mentions: |
         main 6 | main 4 6 4h 35min | queue | worker queue | worker 1h | main | etcd | 1 etcd d1 30min 1s | db | 3.4 | 1000000000 | etcd
-        etcd | db d2 1s 31min 30s | files d1 24h 4h 35min | d2 | app 31min 36s | etcd | db files
+        etcd | db d2 1s 31min 30s | files 24h 4h 35min | d2 | app 31min 36s | etcd | db files
       says: |
         fence main, so that nothing there runs or restarts
         promote db on d2
         more is lost if the survivor lags more than assumed
-        restore files on d1
+        restore files on a new machine
     - run: whatif sites.yaml kill main
       exit: 0
       facts: |
@@ -262,8 +262,8 @@
         advice: service=db kind=change actions="accept db"
         advice: service=files kind=change actions="restore files on d1"
       mentions: |
-        queue 0 1 | worker 1 1 queue | etcd 1 2 | app 1 2 etcd | files 24h | db 1s | queue | etcd d1 | files | db d2 | app db | main
-        etcd d1 | files d1 24h 4h 35min | db d2 1s 31min 30s | main
+        queue 0 1 | worker 1 1 queue | etcd 1 2 | app 1 2 etcd | files 24h | db 1s | queue | etcd d1 | files | db d2 | app db | main | main
+        etcd d1 | files 24h 4h 35min | db d2 1s 31min 30s
     - run: whatif sites.yaml kill main then promote etcd db and restore files on d1
       exit: 0
       facts: |

@@ -74,6 +74,7 @@ struct recovery_step {
 	uint32_t after; /* the last dependency to recover before this step, or NO_SERVICE */
 	VEC(transition_id) snapshots; /* the transitions of its shards before the plan */
 	place_list places; /* the survivors or the new members; empty if shards differ in them */
+	size_t nstand_ins; /* the last of `places` have other jobs, and stand for new machines */
 	apart_breaches breaches; /* by the new members, which have no other room */
 	const char *how;   /* the product's procedure, with commands in backticks; or NULL */
 	const char *manual;     /* the vendor's procedure and page, or NULL */

@@ -138,21 +138,26 @@ static void choose_among(struct new_homes *homes, const place_list *usable, uint
 
 		if (d == NO_DOMAIN)
 			return;
+		if (domain_is_machine_or_part(m, d) &&
+		    survey_needs_new_machine(&homes->survey, ROLE_VOTER, d))
+			vec_push(&homes->stand_ins, d);
 		apart_index_add(homes->apart, service, d);
 		survey_plan(&homes->survey, NO_DOMAIN, d, true);
 		vec_push(ret, d);
 	}
 }
 
-/* Only the domains that `apart_from` allows are candidates. */
-static void choose_apart(struct new_homes *homes, const place_list *usable, uint32_t shard,
-                         const struct prescription *p, place_list *ret)
+/* Only the domains that `may_use` allows are candidates, and with `is_apart`, `apart_from` too. */
+static void choose_allowed(struct new_homes *homes, const place_list *usable, uint32_t shard,
+                           const struct prescription *p, bool is_apart, place_list *ret)
 {
 	const uint32_t service = model_service_of(model_of_state(homes->s), shard);
+	const bool has_may_use = model_of_state(homes->s)->services[service].has_may_use;
 	CLEANUP(vec_release) place_list allowed = {0};
 
 	VEC_EACH(d, usable)
-		if (apart_of_destination(homes->apart, service, *d) == APART)
+		if ((!has_may_use || fit_is_offered(homes->survey.fit[*d])) &&
+		    (!is_apart || apart_of_destination(homes->apart, service, *d) == APART))
 			vec_push(&allowed, *d);
 	choose_among(homes, &allowed, shard, p, ret);
 }
@@ -163,8 +168,8 @@ static bool is_site_without_machines(const struct model *m, domain_id d)
 	return m->domains[d].end == d + 1 && m->domains[d].level < m->nlevels;
 }
 
-void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
-                      place_list *ret)
+size_t choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
+                        place_list *ret)
 {
 	const struct model *m = model_of_state(homes->s);
 	const place_list *usable = &homes->usable[m->domains[first_voter(m, shard)].level];
@@ -173,19 +178,27 @@ void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct pres
 	if (!homes->survey.m)
 		list_usable(homes);
 	survey_select(&homes->survey, service);
+	vec_clear(&homes->stand_ins);
 	if (apart_restricts(homes->apart, service))
-		choose_apart(homes, usable, shard, p, ret);
+		choose_allowed(homes, usable, shard, p, true, ret);
+	if (ret->len < p->nnew && m->services[service].has_may_use)
+		choose_allowed(homes, usable, shard, p, false, ret);
 	if (ret->len < p->nnew)
 		choose_among(homes, usable, shard, p, ret);
 	if (!ret->len && p->recovery_action == RECOVERY_RESTORE &&
 	    is_site_without_machines(m, p->backup))
 		vec_push(ret, p->backup);
+	VEC_KEEP(d, ret, !is_among(homes->stand_ins.at, homes->stand_ins.len, *d));
+	VEC_EACH(d, &homes->stand_ins)
+		vec_push(ret, *d);
+	return homes->stand_ins.len;
 }
 
 void new_homes_release(struct new_homes *homes)
 {
 	ARRAY_EACH(usable, homes->usable, COUNT_OF(homes->usable))
 		vec_free(usable);
+	vec_free(&homes->stand_ins);
 	survey_end(&homes->survey);
 	apart_index_free(homes->apart);
 }

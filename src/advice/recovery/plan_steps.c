@@ -249,8 +249,8 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 		give_up_on_like(x, first, FATE_NOT_TRIED);
 		return;
 	}
-	if (p->nnew)
-		choose_new_homes(&x->homes, first->sample, p, &homes);
+	const size_t nstand_ins = p->nnew ? choose_new_homes(&x->homes, first->sample, p, &homes) : 0;
+
 	if (p->nnew && !homes.len) {
 		give_up_on_like(x, first, FATE_NO_ROOM);
 		return;
@@ -259,8 +259,12 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 	struct recovery_step *step = &x->plan->steps.at[index];
 
 	step->places = homes;
+	step->nstand_ins = nstand_ins;
 	if (homes.len)
 		apart_list_breaches(x->homes.apart, step->service, &homes, &step->breaches);
+	if (nstand_ins && nstand_ins == homes.len) /* a new machine only shares its surroundings */
+		VEC_KEEP(breach, &step->breaches,
+		         breach->rule.level < x->m->domains[domain_machine(x->m, *homes.at)].level);
 	step->keeps_leader = p->keeps_leader;
 	step->backup = p->backup;
 	step->manual = p->manual;

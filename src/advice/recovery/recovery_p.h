@@ -67,15 +67,16 @@ struct new_homes {
 	place_list usable[MAX_LEVELS + 1]; /* by level, in ascending order */
 	struct machine_survey survey;      /* with the planned replicas */
 	struct apart_index *apart;         /* with the planned replicas */
+	place_list stand_ins;              /* the last shard's hosts that no fix would use */
 };
 struct prescription;
 /*
  * Appends domains for the new members of a shard until `ret` has p->nnew, or there is no room.
  * Counts them in homes->survey, so that later shards go elsewhere. Breaks `apart_from` only if
- * there is no other room.
+ * there is no other room. Returns how many of them, the last ones, only stand for new machines.
  */
-void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
-                      place_list *ret);
+size_t choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
+                        place_list *ret);
 void new_homes_release(struct new_homes *homes);
 
 /* ---- recovery_actions.c ---- */

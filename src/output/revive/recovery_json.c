@@ -52,6 +52,8 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 	VEC_EACH(place, &step->places)
 		json_path(j, NULL, j->model, *place);
 	json_close(j);
+	if (step->nstand_ins)
+		json_add(j, "new_machines: %u", (unsigned)step->nstand_ins);
 	if (step->recovery_action == RECOVERY_RESTORE && step->backup != NO_DOMAIN)
 		json_path(j, "backup", j->model, step->backup);
 	json_places_if_any(j, "save", &step->copies);

@@ -86,6 +86,20 @@ static void add_operands(struct strbuf *sb, const struct recovery_step *step)
 	}
 }
 
+static void add_hosts_and_new_machines(struct strbuf *sb, const struct recovery_step *step)
+{
+	const size_t nlisted = step->places.len - step->nstand_ins;
+
+	for (size_t i = 0; i < nlisted; i++) {
+		sb_add_place(sb, step->advice.model, step->places.at[i]);
+		sb_add(sb, i + 1 < nlisted ? ", " : " and ");
+	}
+	if (step->nstand_ins == 1)
+		sb_add(sb, "a new machine");
+	else
+		sb_addf(sb, "%zu new machines", step->nstand_ins);
+}
+
 void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
                             const char *subject)
 {
@@ -119,7 +133,9 @@ void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
 		sb_add(sb, "promote ");
 	else
 		sb_addf(sb, "%s%s", texts[step->recovery_action].alone, on);
-	if (subject && reads_as_action(step))
+	if (step->nstand_ins)
+		add_hosts_and_new_machines(sb, step);
+	else if (subject && reads_as_action(step))
 		add_operands(sb, step);
 	else
 		sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len,
