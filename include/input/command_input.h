@@ -66,6 +66,8 @@ bool command_input_withhold_result(const struct input_request *in);
 void input_assume(struct model *m, const word_list *ids);
 /* Applies --assume without notes, for another version of a file or one of many files. */
 void input_assume_quietly(struct model *m, const word_list *ids);
+/* Prints a note if the file has the marks of a saved plan. */
+void input_note_saved_plan(const struct model *m);
 /* Prints the errors of a file that can't be loaded, like `check`. Returns EXIT_FINDINGS. */
 int input_report_invalid(const struct output_options *output, const struct source *source,
                          struct diag_list *diags);

@@ -49,6 +49,7 @@ struct input_traits {
 	bool allows_no_shards;      /* accepts exports without shards */
 	bool allows_stateless_pods; /* accepts exports without shards if they have pods */
 	bool checks_room;           /* checks whether exported pods fit on the surviving nodes */
+	bool mentions_plan;         /* its text and JSON say so if the file has a saved plan */
 	/* These follow from the options that the command has. */
 	bool reads_manifests;    /* it has --nodes, so Kubernetes manifests become a placement */
 	bool has_export_options; /* messages may recommend --from and --level */

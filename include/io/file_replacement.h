@@ -16,6 +16,7 @@ struct replacement {
 	char *path;              /* with symbolic links resolved, so that they aren't replaced */
 	struct strbuf temporary; /* path of the new file; empty if there is none */
 	FILE *out;               /* the new file, until it is finished */
+	FILE *lock;              /* the old file, while replacements_lock() holds it */
 };
 
 /* Returns what replacing a file would lose, such as "its owner", or NULL. */
@@ -36,6 +37,11 @@ void replacement_release(struct replacement *r);
 /* The same for several files. replacements_commit() returns the path that has failed, or NULL. */
 typedef VEC(struct replacement) replacements;
 bool replacements_add(replacements *all, const char *path, const char *text, size_t len);
+/*
+ * Keeps other runs from replacing the files until `all` is released, so call it before comparing
+ * them with what was read. Returns the path of one that stays locked for seconds, or NULL.
+ */
+const char *replacements_lock(replacements *all);
 const char *replacements_commit(replacements *all);
 void replacements_release(replacements *all);
 

@@ -3,7 +3,8 @@
  *
  *	# planned: move db from a2 to c1 (step 1)
  *
- * Other comments that begin with "planned:" are a person's own.
+ * People and formatters edit them, so any comment with "planned" and "(step N)" counts, in any case
+ * and across lines. Without a number, only our own wording does.
  */
 #ifndef LOADER_PLAN_MARKS_H
 #define LOADER_PLAN_MARKS_H

@@ -2,6 +2,7 @@
 #include "explorer/apply_edits_p.h"
 
 #include "explorer/submission_checker_p.h"
+#include "loader/load_quietly.h"
 #include "model/machine_names.h"
 #include "output/suggest/marked_edits.h"
 
@@ -19,15 +20,29 @@ static void finish_as_import(struct model *m, const struct imported *imported)
 		model_add_other_name(m, other->name, other->domain);
 }
 
+bool edits_include_fix(const struct edit_log *edits)
+{
+	ARRAY_EACH(group, edits->groups.at, edits->made)
+		if (group->is_fix)
+			return true;
+	return false;
+}
+
 bool load_with_edits(struct explorer_model *w, const struct explorer_model *unedited,
                      const struct edit_log *edits, struct strbuf *why)
 {
 	const struct command_input *from = &unedited->subject;
 	CLEANUP(rewritten_release) struct rewritten r = {0};
 
-	if (!rewrite_edited(&from->source, from->model, edits, &r, why))
+	if (unedited->has_saved_plan ? !rewrite_edits(unedited, edits, &r, why) :
+	                               !rewrite_edited(&from->source, from->model, edits, &r, why))
 		return false;
-	w->subject.model = rewritten_take_model(&r, &from->source, &w->subject.source);
+	if (unedited->has_saved_plan) { /* the model that checked the edits lacks the marks */
+		rewritten_source(&r, &from->source, from->source.name, &w->subject.source);
+		w->subject.model = load_quietly(&w->subject.source);
+	} else {
+		w->subject.model = rewritten_take_model(&r, &from->source, &w->subject.source);
+	}
 	if (!w->subject.model) {
 		sb_add(why, "the file can't be loaded again");
 		return false;

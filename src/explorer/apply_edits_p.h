@@ -11,6 +11,8 @@
  */
 bool rewrite_edits(const struct explorer_model *unedited, const struct edit_log *edits,
                    struct rewritten *ret, struct strbuf *why);
+/* Returns whether saving the edits in force writes the marks of a plan. */
+bool edits_include_fix(const struct edit_log *edits);
 /*
  * Loads the text of `unedited` with the edits into the empty model `w`. Returns false with the
  * reason in `why`. To make `w` own `unedited`, the caller sets `w->unedited`.

@@ -22,23 +22,23 @@ static void hand_over(struct explorer_model *old, struct explorer_model *w)
 		explorer_model_free(old);
 }
 
-void explorer_edit(struct explorer_session *s)
+/* Returns a model and a ui with these edits and the current steps, or NULL with the reason. */
+static struct explorer_model *begin_with_edits(struct explorer_session *s,
+                                               const struct edit_log *edits, struct strbuf *why)
 {
 	struct explorer_model *old = s->current, *w = xcalloc(1, sizeof(*w));
-	struct ui *ui = old->ui;
-	CLEANUP(sb_release) struct strbuf why = {0};
 
-	sb_add(&why, "Not changed: ");
 	w->recorder = old->recorder; /* the session goes on */
-	if (!load_with_edits(w, without_edits(old), ui_wanted_edits(ui), &why) ||
-	    !explorer_begin_like(s, w, old, &why)) {
-		show_clean_notice(ui, sb_text(&why));
-		w->recorder = NULL;
-		explorer_model_free(w);
-		return;
-	}
-	ui_continue_after_edit(w->ui, ui, without_edits(old)->subject.model);
-	hand_over(old, w);
+	if (load_with_edits(w, without_edits(old), edits, why) && explorer_begin_like(s, w, old, why))
+		return w;
+	w->recorder = NULL;
+	explorer_model_free(w);
+	return NULL;
+}
+
+static void make_current(struct explorer_session *s, struct explorer_model *w)
+{
+	hand_over(s->current, w);
 	s->current = w;
 	const char *problem =
 		w->recorder ? session_recorder_set_edits(w->recorder, w->subject.state, ui_edits(w->ui))
@@ -46,6 +46,44 @@ void explorer_edit(struct explorer_session *s)
 
 	if (problem)
 		ui_notice(w->ui, problem);
+}
+
+void explorer_edit(struct explorer_session *s)
+{
+	struct ui *ui = s->current->ui;
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	sb_add(&why, "Not changed: ");
+	struct explorer_model *w = begin_with_edits(s, ui_wanted_edits(ui), &why);
+
+	if (!w) {
+		show_clean_notice(ui, sb_text(&why));
+		return;
+	}
+	ui_continue_after_edit(w->ui, ui, without_edits(s->current)->subject.model);
+	make_current(s, w);
+}
+
+/* Continues with the text that was saved, which has marks. The edits can still be undone. */
+static void show_saved_plan(struct explorer_session *s)
+{
+	struct explorer_model *old = s->current;
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	if (!old->unedited)
+		return;
+	const bool had_plan = old->unedited->has_saved_plan;
+
+	old->unedited->has_saved_plan = edits_include_fix(ui_edits(old->ui));
+	if (had_plan || !old->unedited->has_saved_plan)
+		return;
+	struct explorer_model *w = begin_with_edits(s, ui_edits(old->ui), &why);
+
+	if (!w)
+		return;
+	ui_set_edits(w->ui, old->unedited->subject.model, ui_edits(old->ui), ui_edits(old->ui));
+	ui_hand_over(w->ui, old->ui);
+	make_current(s, w);
 }
 
 /* Continues with the copy that has just been written, if it can be read. */
@@ -80,6 +118,8 @@ void explorer_save(struct explorer_session *s)
 
 	if (result != SAVE_FAILED)
 		ui_mark_edits_saved(s->current->ui);
+	if (result == SAVED_IN_PLACE)
+		show_saved_plan(s);
 	if (result == SAVED_IN_PLACE && s->current->recorder)
 		session_recorder_note_save(s->current->recorder, s->current->subject.state);
 	if (result == SAVED_AS_COPY)

@@ -26,6 +26,7 @@ struct explorer_model {
 	struct explorer_model *unedited;
 	uint32_t error_line;     /* line of the first error if the file can't be loaded, or 0 */
 	int64_t session;   /* number of a replayed session that has no placement file, or 0 */
+	bool has_saved_plan; /* in `unedited`: fixes were saved, so edited models have their marks */
 	bool is_superseded; /* a session with only saved edits, whose file has changed since */
 };
 

@@ -143,6 +143,15 @@ static void announce_session(struct ui *ui, const struct saved_session *e, bool 
 	ui_notice(ui, sb_text(&text));
 }
 
+static bool has_saved_fix(const struct saved_session *e, const struct model *m)
+{
+	CLEANUP(edit_log_release) struct edit_log saved = {0};
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	return e->saved_edits && edit_log_parse(&saved, m, e->saved_edits, 0, &why) &&
+	       edits_include_fix(&saved);
+}
+
 bool open_saved_session(struct explorer_session *s, struct explorer_model **model, int64_t id,
                         enum session_position position, struct strbuf *why)
 {
@@ -170,6 +179,7 @@ bool open_saved_session(struct explorer_session *s, struct explorer_model **mode
 	w->session = saved_file_is_placement(&e) ? 0 : id;
 	if (e.tried && !edit_log_parse(&edits, w->subject.model, e.tried, 0, why))
 		return false;
+	w->has_saved_plan = has_saved_fix(&e, w->subject.model);
 	if (!apply_first_edits(model, &edits, why))
 		return false;
 	w = *model;

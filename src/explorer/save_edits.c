@@ -378,7 +378,11 @@ static bool prepare_files(const struct pending_save *p, replacements *ret, struc
 		    !replacements_add(ret, path, sb_text(&changed->text), changed->text.len))
 			return report_unwritten(path, why);
 	}
-	return true;
+	const char *locked = replacements_lock(ret);
+
+	if (locked)
+		sb_addf(why, "another program has locked %s. Your edits are kept.", locked);
+	return !locked;
 }
 
 /* The files are compared after all slow work, just before they are replaced. */

@@ -413,6 +413,15 @@ int command_input_start(struct command_input *s, const struct input_request *in)
 	return status;
 }
 
+void input_note_saved_plan(const struct model *m)
+{
+	const struct unknown *plan = model_find_saved_plan(m);
+
+	if (plan && plan->pos.file < m->nfiles)
+		print_note("this assumes that the steps marked '# planned:' in %s are done",
+		           m->files[plan->pos.file]);
+}
+
 static int open_and_run(const struct input_request *in, const void *options, input_opener *open,
                         input_handler *answer, struct long_task *w)
 {
@@ -434,7 +443,12 @@ static int open_and_run(const struct input_request *in, const void *options, inp
 		analysis_set_work_limit(s.analysis, &w->work_limit);
 		work_read_clock(&w->work_limit);
 	}
-	return status == EXIT_OK ? answer(in, options, &s) : status;
+	if (status != EXIT_OK)
+		return status;
+	status = answer(in, options, &s);
+	if (s.model && (!in->traits.mentions_plan || in->output.format == FORMAT_CSV))
+		input_note_saved_plan(s.model);
+	return status;
 }
 
 int command_input_run(const struct input_request *in, const void *options, input_opener *open,

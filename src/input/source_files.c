@@ -51,6 +51,12 @@ bool source_files_replace(const struct source *before, const struct source *afte
 		if (!have_same_text(old, new) && !prepare_source(&all, old, new, why))
 			return false;
 	}
+	const char *locked = replacements_lock(&all);
+
+	if (locked) {
+		sb_addf(why, "another program has locked %s; try again", locked);
+		return false;
+	}
 	for (size_t i = 0; all.len && i < source_nfiles(before); i++)
 		if (!source_is_on_disk(source_file(before, i)->name, source_file(before, i))) {
 			sb_addf(why, "%s has changed meanwhile; try again", source_file(before, i)->name);

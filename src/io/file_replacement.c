@@ -3,7 +3,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/path.h"
@@ -131,6 +133,8 @@ void replacement_release(struct replacement *r)
 
 	if (r->out)
 		fclose(r->out);
+	if (r->lock)
+		fclose(r->lock);
 	if (r->temporary.len)
 		unlink(r->temporary.text);
 	free_all(r->path, r->temporary.text);
@@ -147,6 +151,31 @@ bool replacements_add(replacements *all, const char *path, const char *text, siz
 	if (access(path, W_OK) != 0 || !replacement_begin(r, path))
 		return false;
 	return fwrite(text, 1, len, r->out) == len && replacement_finish(r);
+}
+
+/*
+ * Returns false if another process keeps the lock. A file system without locks is no error. Whoever
+ * has waited for a file that was replaced meanwhile finds another text under its name.
+ */
+static bool lock_old_file(struct replacement *r)
+{
+	enum { ATTEMPTS = 500, PAUSE_NS = 10 * 1000 * 1000 };
+
+	r->lock = fopen(r->path, "r+"); /* NFS only locks files that are open for writing */
+	for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+		if (!r->lock || flock(fileno(r->lock), LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK)
+			return true;
+		nanosleep(&(struct timespec){.tv_nsec = PAUSE_NS}, NULL);
+	}
+	return false;
+}
+
+const char *replacements_lock(replacements *all)
+{
+	VEC_EACH(r, all)
+		if (!lock_old_file(r))
+			return r->path;
+	return NULL;
 }
 
 const char *replacements_commit(replacements *all)

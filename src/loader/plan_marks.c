@@ -1,12 +1,17 @@
-/* plan_marks - recognizes the marks of a saved plan, also in the forms of 0.10.0 */
+/* plan_marks - recognizes the marks of a saved plan, also edited ones and the forms of 0.10.0 */
 #include "loader/plan_marks.h"
 
 #include <fnmatch.h>
 
+#include "base/ascii.h"
 #include "model/names.h"
 #include "yaml/comments.h"
 
 enum { MAX_MARK_LINES = 40 };
+
+#define PLANNED "planned"
+
+/* ---- marks without a number ---- */
 
 static const char *after_blanks(const char *text)
 {
@@ -47,14 +52,6 @@ static bool names_a_place(const struct model *m, const char *text)
 	return false;
 }
 
-/* Returns the N of "(step N)", or 0. */
-static uint32_t number_of_step(const char *text)
-{
-	const char *at = strstr(text, "(step ");
-
-	return at ? (uint16_t)strtoul(at + strlen("(step "), NULL, 10) : 0;
-}
-
 static bool is_step_of_plan(const struct model *m, const char *text)
 {
 	static const char *const of_settings[] = {"set '*: *", "remove '*' from *",
@@ -71,34 +68,125 @@ static bool is_step_of_plan(const struct model *m, const char *text)
 			return true;
 	ARRAY_EACH(form, of_members, COUNT_OF(of_members))
 		if (fnmatch(*form, text, 0) == 0)
-			return number_of_step(text) || names_a_place(m, text);
+			return strstr(text, "(step ") || names_a_place(m, text);
 	return false;
+}
+
+/* Returns whether a comment begins a step in our own words. */
+static bool begins_step(const struct model *m, const struct found_comment *c)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	if (!text_of_mark(c->at))
+		return false;
+	add_unwrapped_mark(&text, text_of_mark(c->at));
+	return is_step_of_plan(m, sb_text(&text));
+}
+
+/* ---- blocks of comments ---- */
+
+/* Reads comments that follow each other. A mark is the word "planned" and the next "(step N)". */
+struct mark_reader {
+	const struct model *m;
+	struct plan_marks marks;
+	uint32_t lowest; /* the number of marks.next */
+	/* in the current block; a line is 0 if there is none */
+	struct src_pos word;  /* the last "planned" without a number so far */
+	bool is_step_anyway;  /* it begins a step in our own words */
+	uint32_t lone_number; /* of a "(step N)" without that word before it */
+	bool has_lone_number, has_mark;
+};
+
+static void count_mark(struct mark_reader *r, uint32_t number)
+{
+	if (number < r->lowest)
+		r->marks.next = r->word;
+	r->lowest = MIN(r->lowest, number);
+	r->marks.last_number = MAX(r->marks.last_number, number);
+	r->marks.n++;
+	r->word.line = 0;
+	r->is_step_anyway = false;
+	r->has_mark = true;
+}
+
+static void end_block(struct mark_reader *r)
+{
+	if (r->is_step_anyway)
+		count_mark(r, 0);
+	else if (r->word.line && r->has_lone_number && !r->has_mark)
+		count_mark(r, r->lone_number);
+	*r = (struct mark_reader){r->m, r->marks, .lowest = r->lowest};
+}
+
+static const char *after_line_breaks(const char *text)
+{
+	return text + strspn(text, " \t\r\n#");
+}
+
+/* Reads "(step N)", which can be wrapped anywhere. Returns false for another text. */
+static bool read_step_number(const char *text, uint32_t *ret)
+{
+	char *end;
+
+	if (*text != '(' || ascii_ncasecmp(text = after_line_breaks(text + 1), "step", strlen("step")))
+		return false;
+	text = after_line_breaks(text + strlen("step"));
+	const unsigned long number = strtoul(text, &end, 10);
+
+	if (!ascii_is_digit(*text) || *after_line_breaks(end) != ')')
+		return false;
+	*ret = (uint16_t)number;
+	return true;
+}
+
+static void read_comment(struct mark_reader *r, const struct found_comment *c, uint16_t file)
+{
+	const struct src_pos pos = {(uint32_t)c->line + 1, 1, .file = file};
+	uint32_t number;
+
+	if (begins_step(r->m, c)) {
+		if (r->is_step_anyway)
+			count_mark(r, 0);
+		r->word = pos;
+		r->is_step_anyway = true;
+	}
+	for (const char *at = c->at + 1; at < c->end; at++) {
+		if (!ascii_is_letter(at[-1]) && !ascii_ncasecmp(at, PLANNED, strlen(PLANNED))) {
+			if (r->is_step_anyway && r->word.line != pos.line)
+				count_mark(r, 0);
+			r->word = pos;
+		} else if (!read_step_number(at, &number)) {
+			continue;
+		} else if (r->word.line) {
+			count_mark(r, number);
+		} else {
+			r->lone_number = number;
+			r->has_lone_number = true;
+		}
+	}
+}
+
+/* Returns whether two comments are on adjacent lines, or have only blank lines between them. */
+static bool is_same_block(const struct found_comment *c, const struct found_comment *next)
+{
+	return next->line == c->line + 1 || c->end + strspn(c->end, " \t\r\n") == next->at;
 }
 
 struct plan_marks plan_marks_find(const struct source *source, const struct model *m)
 {
-	struct plan_marks marks = {0};
-	uint32_t lowest = UINT32_MAX;
+	struct mark_reader r = {m, .lowest = UINT32_MAX};
 
 	for (uint16_t file = 0; file < source_nfiles(source); file++) {
 		CLEANUP(vec_release) found_comments found = {0};
 
-		comments_find(source_file(source, file), PLAN_MARK, &found);
-		VEC_KEEP(c, &found, text_of_mark(c->at));
+		if (ascii_casestr(source_file(source, file)->text, PLANNED))
+			comments_find(source_file(source, file), "#", &found);
 		VEC_EACH(c, &found) {
-			CLEANUP(sb_release) struct strbuf text = {0};
-
-			add_unwrapped_mark(&text, text_of_mark(c->at));
-			if (!is_step_of_plan(m, sb_text(&text)))
-				continue;
-			const uint32_t number = number_of_step(sb_text(&text));
-
-			if (number < lowest)
-				marks.next = (struct src_pos){(uint32_t)c->line + 1, 1, .file = file};
-			lowest = MIN(lowest, number);
-			marks.last_number = MAX(marks.last_number, number);
-			marks.n++;
+			if (c > found.at && !is_same_block(c - 1, c))
+				end_block(&r);
+			read_comment(&r, c, file);
 		}
+		end_block(&r);
 	}
-	return marks;
+	return r.marks;
 }

@@ -225,6 +225,8 @@ static void note_limits(struct diff_run *c, const struct file_version *old,
 	note_settings_errors(c, new->source.name + new->prefix);
 	if (!c->only_changes && !c->is_quiet_hook && !c->in->input.after)
 		as_found_note_ignored(&new->source, &new->imported, new->model, NULL);
+	if (!c->is_quiet_hook)
+		input_note_saved_plan(new->model);
 }
 
 int diff_versions(struct diff_run *c, struct file_version versions[DIFF_SIDES])

@@ -115,6 +115,7 @@ const struct command batches_command = {
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_ANALYSIS,
 	.traits.starts_as_found = true,
+	.traits.mentions_plan = true,
 	.check = validate_batches_usage,
 	.answer = answer_batches,
 };

@@ -126,6 +126,7 @@ const struct command can_command = {
 	.traits.needs = NEEDS_STATE,
 	.traits.more_words = true,
 	.traits.starts_as_found = true,
+	.traits.mentions_plan = true,
 	.traits.allows_stateless_pods = true,
 	.check = validate_can_usage,
 	.run = run_can,

@@ -50,6 +50,7 @@ static int explain_files(const struct input_request *in, const struct explain_op
 
 	if (status != EXIT_OK)
 		return status;
+	input_note_saved_plan(s.model);
 	const char *words = files_to_shell_words(in, files, &arena);
 	if (set->commands) {
 		assumptions_script(text_output(), words, s.model);

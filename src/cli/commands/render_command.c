@@ -84,6 +84,7 @@ const struct command render_command = {
 		"animated SVG with one frame per step and key); cast (for asciinema).\n\n" ABOUT_ACTIONS,
 	.traits.allows_no_shards = true,
 	.traits.starts_as_found = true,
+	.traits.mentions_plan = true,
 	.options = render_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_STEPS,

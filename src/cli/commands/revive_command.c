@@ -48,6 +48,7 @@ const struct command revive_command = {
 	.traits.needs = NEEDS_STEPS,
 	.traits.more_words = true,
 	.traits.starts_as_found = true,
+	.traits.mentions_plan = true,
 	.check = require_files,
 	.answer = answer_revive,
 };

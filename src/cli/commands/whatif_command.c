@@ -130,6 +130,7 @@ const struct command whatif_command = {
 	.traits.needs = NEEDS_STEPS,
 	.traits.more_words = true,
 	.traits.starts_as_found = true,
+	.traits.mentions_plan = true,
 	.check = validate_whatif_usage,
 	.answer = answer_whatif,
 };

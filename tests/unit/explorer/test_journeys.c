@@ -117,14 +117,16 @@ static const char *placement_with(struct traveler *t, const struct edit_log *edi
 	return placement_in(t, &text);
 }
 
-/* The same without the marks of a plan, which only the saved file has. */
-static const char *unmarked_placement_with(struct traveler *t, const struct edit_log *edits)
+/* The same as the explorer shows it: without the marks of a plan, until one has been saved. */
+static const char *shown_placement_with(struct traveler *t, const struct edit_log *edits)
 {
 	const struct explorer_model *unedited = without_edits(t->j.session.current);
 	CLEANUP(rewritten_release) struct rewritten r = {0};
 	CLEANUP(source_release) struct source text = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
 
+	if (unedited->has_saved_plan)
+		return placement_with(t, edits);
 	require(t, rewrite_edited(&unedited->subject.source, unedited->subject.model, edits, &r, &why));
 	rewritten_source(&r, &unedited->subject.source, "", &text);
 	return placement_in(t, &text);
@@ -254,7 +256,7 @@ static void check_screen_and_files(struct traveler *t)
 	check_capitals(t);
 	check_title_now(t);
 	require_same(t, "the placement", shown_placement(t),
-	             unmarked_placement_with(t, sets_aside ? ui_saved_edits(ui) : ui_edits(ui)));
+	             shown_placement_with(t, sets_aside ? ui_saved_edits(ui) : ui_edits(ui)));
 	require_same(t, "the file", journey_read(&t->j, t->j.placement), t->on_disk);
 	require_same(t, "the other directory", journey_read(&t->j, t->j.twin), t->original);
 	if (state_position(ui->state) && strcmp(state_of(t), t->compared) != 0)
@@ -452,7 +454,7 @@ static void change_file(struct traveler *t)
 static void restart_and_resume(struct traveler *t)
 {
 	const int64_t id = session_recorder_id(t->j.session.current->recorder);
-	const char *steps = steps_of(t), *placement = unmarked_placement_with(t, ui_edits(ui_of(t)));
+	const char *steps = steps_of(t), *placement = shown_placement_with(t, ui_edits(ui_of(t)));
 
 	const bool was_saved = !ui_count_unsaved_edits(ui_of(t));
 
