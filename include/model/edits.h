@@ -160,8 +160,8 @@ bool members_after_change(const struct model *m, const struct model_change *chan
 /* Gives each member with the role ROLES the role that the file implies for it. */
 void edits_imply_roles(const struct model *m, changed_shards *changed);
 /*
- * Fills `ret`, which must be empty, with the members of the moved shards. Each replica can move
- * only once, and `from` isn't checked. The caller releases `ret`.
+ * Fills `ret`, which must be empty, with the members of the moved shards. The last move of a
+ * replica counts, and `from` isn't checked. The caller releases `ret`.
  */
 void members_after_moves(const struct model *m, const struct replica_move *moves, size_t n,
                          changed_shards *ret);

@@ -113,6 +113,7 @@ struct offers {
 	/* the configuration with which it spreads copies, with LEVEL for the kind of domain; or NULL */
 	const char *spreads_if;
 	bool has_local_factors; /* the file has a number of copies for each datacenter */
+	bool has_member_priorities; /* replicas have settings of the product that aren't roles */
 	bool states_interval;   /* the file sets `every` */
 	bool has_tiebreaker;
 	enum role tiebreaker;  /* the role of a member that only votes */

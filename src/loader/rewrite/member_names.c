@@ -40,16 +40,51 @@ struct member_renaming {
 	text_changes changes;
 };
 
+static domain_id old_place_of(const struct member_renaming *r, const struct listed_member *member)
+{
+	return member_is_new(member) ? member->place : shard_places(r->m, r->shard->shard)[member->was];
+}
+
+/* Returns the member that was on a domain, or NULL. */
+static const struct listed_member *find_member_from(const struct member_renaming *r, domain_id d)
+{
+	VEC_EACH(member, &r->shard->members)
+		if (old_place_of(r, member) == d && member->place != d)
+			return member;
+	return NULL;
+}
+
+static bool is_still_listed(const struct member_renaming *r, domain_id d)
+{
+	VEC_EACH(member, &r->shard->members)
+		if (member->place == d)
+			return true;
+	return false;
+}
+
+/*
+ * Returns the domain whose name replaces a member's. Names of standbys follow the positions in the
+ * list. A quorum names all members, so one that only changes its position keeps its entry.
+ */
+static domain_id find_successor(const struct member_renaming *r, const struct listed_member *member)
+{
+	if (!semantics_need_majority(shard_semantics(r->m, r->shard->shard)))
+		return member->place;
+	if (is_still_listed(r, old_place_of(r, member)))
+		return old_place_of(r, member);
+	for (size_t n = r->shard->members.len; n-- && find_member_from(r, member->place);)
+		member = find_member_from(r, member->place);
+	return member->place;
+}
+
 static void rename_in_value(struct member_renaming *r, const struct text_node *value)
 {
 	VEC_EACH(member, &r->shard->members) {
-		const domain_id old = member_is_new(member) ?
-		                          member->place :
-		                          shard_places(r->m, r->shard->shard)[member->was];
+		const domain_id old = old_place_of(r, member), new = find_successor(r, member);
 
-		if (old != member->place)
-			replace_host_name(r->file, value, place_name(r->m, old),
-			                  place_name(r->m, member->place), &r->changes);
+		if (old != new)
+			replace_host_name(r->file, value, place_name(r->m, old), place_name(r->m, new),
+			                  &r->changes);
 	}
 }
 

@@ -522,6 +522,8 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	offers->nnodes = draft->nnodes;
 	offers->generate = draft->generate;
 	offers->has_local_factors = draft->keyspace.pos.line;
+	VEC_EACH(key, &u->l->member_keys)
+		offers->has_member_priorities |= !key->sets_role;
 	offers->states_interval = u->layer.fields[SYSTEM_EVERY].pos.line != 0;
 	offers->variants = NULL;
 	offers->changes = ARENA_COPY(arena, &changes);
