@@ -112,9 +112,6 @@ void survey_select(struct machine_survey *s, uint32_t service);
  */
 void survey_plan(struct machine_survey *s, domain_id from, domain_id to, bool claims);
 
-/* Adjusts `fit` of the survey for a replica with an enum role, or ROLES. */
-enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, domain_id d);
-
 /* Returns whether advice asks for a new machine beside this one, instead of using it. */
 bool survey_needs_new_machine(const struct machine_survey *s, uint8_t role, domain_id d);
 

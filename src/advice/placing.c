@@ -85,15 +85,10 @@ bool needs_new_machine(struct adviser *adviser, const struct advice_draft *draft
 	}
 	const uint32_t service = model_service_of(m, edit->shard);
 	const struct machine_survey *survey = &room_for(adviser, service)->survey;
-	const enum machine_fit fit = survey_fit_for(survey, role_in_draft(m, draft, edit), edit->to);
 
 	if (is_member_already(m, edit) && service_has_process_per_replica(m, service))
 		return false;
-	/* in a file of only a few hosts, one that runs several services takes another */
-	const bool runs_anything = m->nlevels == 1 && survey->load[edit->to] > 1 &&
-	                           !model_is_sharded(m) && !m->is_imported;
-
-	return fit >= FIT_BACKUP_SERVER || (!runs_anything && !fit_is_offered(fit));
+	return survey_needs_new_machine(survey, role_in_draft(m, draft, edit), edit->to);
 }
 
 const uint8_t *find_host_guesses(struct adviser *adviser, const struct advice_draft *draft)

@@ -301,7 +301,8 @@ void survey_plan(struct machine_survey *s, domain_id from, domain_id to, bool cl
 		machines_claim(&s->machines, s->service, to);
 }
 
-enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, domain_id d)
+/* Adjusts `fit` of the survey for a replica with an enum role, or ROLES. */
+static enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, domain_id d)
 {
 	if (role == ROLE_BACKUP && s->fit[d] == FIT_BACKUP_SERVER)
 		return FIT_GOOD;

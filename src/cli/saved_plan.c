@@ -7,6 +7,7 @@
 #include "cli/saved_plan_p.h"
 
 #include "advice/adviser.h"
+#include "advice/new_leaders.h"
 #include "analysis/diff/diff.h"
 #include "check/missed_requirements.h"
 #include "check/settings/suppressed_findings.h"
@@ -115,20 +116,29 @@ static suggested_advice list_savable_fixes(struct saved_plan *p, const struct mo
 	return savable;
 }
 
-/* Sets r->result to the text with all that is taken. Returns NULL, or why that can't be saved. */
-static const char *try_taken(struct plan_round *r)
+/*
+ * Sets r->result to the text with all that is taken. Returns NULL, or why that can't be saved. Sets
+ * *ret_is_reordered if a survivor was put at the head of a list.
+ */
+static const char *try_text(struct plan_round *r, bool hands_over_to_new, bool *ret_is_reordered)
 {
 	struct saved_plan *p = r->plan;
-	const struct model_change all = advice_join_changes(&p->arena, r->taken.at, r->taken.len);
+	const struct model_change taken = advice_join_changes(&p->arena, r->taken.at, r->taken.len);
+	const struct model_text text = rewrite_text_of_model(&p->current->source);
+	const struct leader_question q = {p->current->model, &text, taken, taken,
+	                                  .hands_over_to_new = hands_over_to_new};
 	CLEANUP(rewritten_release) struct rewritten changes = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
 	CLEANUP(vec_release) planned_lines lines = {0};
 
-	if (!rewrite_change(&p->current->source, p->current->model, &all, &changes, &why))
-		return arena_strdup(&p->arena, sb_text(&why));
 	VEC_EACH(fix, &r->taken)
 		advice_list_planned_lines(&p->arena, fix, &lines);
 	step_numbers_assign(&p->steps.numbers, lines.at, lines.len);
+	const struct model_change all = new_leaders_list_first(&p->arena, &q, &lines);
+
+	*ret_is_reordered = all.nedits > taken.nedits;
+	if (!rewrite_change(&p->current->source, p->current->model, &all, &changes, &why))
+		return arena_strdup(&p->arena, sb_text(&why));
 	const char *unmarked = rewritten_mark_plan(&changes, &p->current->source, p->current->model,
 	                                           &lines);
 
@@ -144,6 +154,15 @@ static const char *try_taken(struct plan_round *r)
 	plan_version_free(r->result);
 	r->result = next;
 	return NULL;
+}
+
+/* Like try_text(). If a survivor mustn't stay the leader, it hands over to the new member. */
+static const char *try_taken(struct plan_round *r)
+{
+	bool is_reordered;
+	const char *why = try_text(r, false, &is_reordered);
+
+	return why && is_reordered ? try_text(r, true, &is_reordered) : why;
 }
 
 /* Takes `n` more fixes, or none of them. Returns like try_taken(). */

@@ -577,7 +577,7 @@
           unknown:  (1)  the file doesn't say where sessions runs in its zone; list where it runs, such as gke-b-1 instead of europe-west1-b
                     (2)  the file doesn't say how many copies search keeps on its 3 machines; write 'replication_factor: 2', or 3 if each machine has a copy
           way out:  checkout           bring back gke-b-2 or gke-c-2
-                                       or redeploy it on gke-b-1
+                                       or redeploy it on a new machine
                     masters of search  force a quorum on gke-d-1 (can lose writes if a lagging member takes over)
                     search             bring back gke-b-2 or gke-c-2
           assumes:  for search, its masters are on the 3 nodes of its cluster, as by default

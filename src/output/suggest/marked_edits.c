@@ -1,6 +1,7 @@
 /* marked_edits - writes a session's edits, with the steps of its fixes as comments */
 #include "output/suggest/marked_edits.h"
 
+#include "advice/new_leaders.h"
 #include "model/shard.h"
 #include "output/words/advice_words.h"
 
@@ -51,13 +52,18 @@ bool marked_edits_write(const struct source *source, const struct model *m,
                         const struct edit_log *edits, struct rewritten *ret, struct strbuf *why)
 {
 	CLEANUP(vec_release) planned_lines lines = {0};
-
-	if (!rewrite_edited(source, m, edits, ret, why))
-		return false;
 	CLEANUP(edit_log_release) struct edit_log complete = with_removed_roles(m, edits);
-	const struct advice plan = join_fixes(&ret->arena, m, &complete);
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct advice plan = join_fixes(&arena, m, &complete);
+	const struct model_text text = rewrite_text_of_model(source);
+	const struct leader_question q = {m, &text, edit_log_change(edits, 0, edits->made),
+	                                  .steps = plan.change};
 
-	advice_list_planned_lines(&ret->arena, &plan, &lines);
+	advice_list_planned_lines(&arena, &plan, &lines);
+	const struct model_change all = new_leaders_list_first(&arena, &q, &lines);
+
+	if (!rewrite_change(source, m, &all, ret, why))
+		return false;
 	const char *why_not = rewritten_mark_plan(ret, source, m, &lines);
 
 	if (why_not)

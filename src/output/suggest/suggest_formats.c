@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "advice/new_leaders.h"
 #include "base/path.h"
 #include "base/shell_words.h"
 #include "output/log/log_report.h"
@@ -52,22 +53,43 @@ static void list_moves(const struct suggest_output *s, const struct suggest_repo
 	print_notes(s, r);
 }
 
-static void mark_written_moves(const struct suggest_output *s, const struct suggest_report *r,
-                               struct rewritten *ret)
+/* Writes the moves again if they replace a leader, so that the survivor comes first. */
+static void list_new_leaders_first(const struct suggest_output *s, const struct leader_question *q,
+                                   struct arena *arena, planned_lines *lines, move_list *moves,
+                                   struct rewritten *ret)
 {
-	const struct suggestions *found = r->facts.suggestions;
+	const struct model_change all = new_leaders_list_first(arena, q, lines);
+
+	if (all.nedits == q->all.nedits)
+		return;
+	ARRAY_EACH(edit, all.edits + q->all.nedits, all.nedits - q->all.nedits)
+		vec_push(moves, (struct replica_move){edit->shard, edit->replica, edit->from, edit->to});
+	rewritten_release(ret);
+	rewrite_moves(s->source, s->model, moves->at, moves->len, ret);
+}
+
+static void mark_written_moves(const struct suggest_output *s, const struct suggest_report *r,
+                               move_list *moves, struct rewritten *ret)
+{
+	const struct suggest_facts *f = &r->facts;
 	CLEANUP(step_numbers_release) struct step_numbers numbers = {.last = r->last_mark};
+	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) edit_list written = {0};
 	CLEANUP(vec_release) planned_lines lines = {0};
+	const struct model_text text = rewrite_text_of_model(s->source);
 
-	suggest_list_edits(s->model, found, NO_SERVICE, &written);
+	suggest_list_edits(s->model, f->suggestions, NO_SERVICE, &written);
 	VEC_KEEP(edit, &written, !rewritten_skips_shard(ret, edit->shard));
-	struct advice moves = suggest_advice_of_moves(&ret->arena, s->model, found);
+	struct advice plan = suggest_advice_of_moves(&arena, s->model, f->suggestions);
 
-	moves.change = (struct model_change){written.at, .nedits = written.len};
-	advice_list_planned_lines(&ret->arena, &moves, &lines);
-	suggest_number_plan(&r->facts, &numbers);
+	plan.change = (struct model_change){written.at, .nedits = written.len};
+	advice_list_planned_lines(&arena, &plan, &lines);
+	suggest_number_plan(f, &numbers);
 	step_numbers_assign(&numbers, lines.at, lines.len);
+	const struct leader_question q = {s->model, &text, plan.change, plan.change,
+	                                  .start = analysis_start(f->analysis)};
+
+	list_new_leaders_first(s, &q, &arena, &lines, moves, ret);
 	const char *why_not = rewritten_mark_plan(ret, s->source, s->model, &lines);
 
 	if (why_not)
@@ -81,9 +103,9 @@ static void rewrite_suggested(const struct suggest_output *s, const struct sugge
 
 	list_moves(s, r, &moves);
 	rewrite_moves(s->source, s->model, moves.at, moves.len, ret);
-	report_skipped_shards(s, ret->skipped.at, ret->skipped.len);
 	if (!r->facts.suggestions->of_leaders) /* no replica moves then */
-		mark_written_moves(s, r, ret);
+		mark_written_moves(s, r, &moves, ret);
+	report_skipped_shards(s, ret->skipped.at, ret->skipped.len);
 }
 
 static void print_moved_file(const struct suggest_output *s, const struct suggest_report *r)

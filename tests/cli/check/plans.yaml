@@ -177,7 +177,7 @@
     topology: {a: [a1, a2], b: [b1, b2]}
     services:
       db: {system: single, replicas: [a1, {at: b1, role: backup}]}
-      app: {system: stateless, replicas: [a1, a2], survive: [zone]}
+      app: {system: stateless, replicas: [a1, a2], survive: [zone], may_use: [b1, b2]}
       dns: {system: stateless, replicas: [b2]}
   run: revive FILE --after 'kill a'
   exit: 0

@@ -550,7 +550,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -5,14 +5,22 @@
+        @@ -5,14 +5,24 @@
            b: {rc: [b1, b2], rd: [b3, b4]}
            c: {re: [c1, c2], rf: [c3, c4]}
          services:
@@ -563,6 +563,8 @@
         +  # planned: move orders-2 from b2 to c1 (step 7)
         +  #   how: start the new one, and wait until it has caught up
         +  #   how: then retire the old one
+        +  #   then: the first member of each shard counts as its leader;
+        +  #     if another one leads, hand over, or list it first
         +  orders:
              spread: {az: 1}
              survive: [az]
@@ -571,8 +573,8 @@
         -      orders-1: [a1, a3, c1]        # the leader stays
         -      orders-2: [b1, b2, b3]
         -      orders-3: [c1, a2, a4]
-        +      orders-0: [b2, b1, c1]
-        +      orders-1: [b2, b3, c1]        # the leader stays
+        +      orders-0: [b1, b2, c1]
+        +      orders-1: [c1, b3, b2]        # the leader stays
         +      orders-2: [b1, c1, b3]
         +      orders-3: [c1, b2, b3]
            kv:
@@ -810,7 +812,7 @@
       stdout: |
         --- a/quotes.yaml
         +++ b/quotes.yaml
-        @@ -2,4 +2,9 @@
+        @@ -2,4 +2,10 @@
          levels: [az, node]
          topology: {a: ['srv 1', 'srv 2'], b: [n1], c: [n2]}
          services:
@@ -820,7 +822,8 @@
         +  #     then member add --learner, start it, and wait until member promote
         +  #     succeeds
         +  #   how: give clients the new address, with a rolling restart if they need one
-        +  s: {system: etcd, survive: [az], replicas: ['srv 2', n1, n2]}
+        +  #   then: if the leader isn't n1, list it first
+        +  s: {system: etcd, survive: [az], replicas: ['n1', "srv 2", n2]}
       stderr: ""
     # each member of etcd has data
     - run: suggest no-witness.yaml

@@ -227,11 +227,11 @@
         groups: service=db name=db replicas=3 live=3 overwritten=true leader=/n1 status=ok writes=yes reads=yes data=backup rpo_s=null
             rto_s=0
       mentions: |
-        db | n1 n2 1h | n3 | n1 n2 db db | db 1 0 | 3
+        db 1h 4h 30min 30s | n1 n2 1h | 4h 30min | n1 n2 db db | db 1 0 | 3
       says: |
         only a backup remains, of unknown age
         waiting for a restore from backup
-        or restore the backup onto n3 (loses writes since the backup, takes 4 h 30 min)
+        or restore the backup onto a new machine (loses writes since the backup, takes 4 h 30 min)
         an operator started it without data, and only a backup remains, of unknown age
     - run: whatif --verbose redis.yaml kill n1 n2 n3 then replace n1 n2 n3 and accept db
       exit: 0

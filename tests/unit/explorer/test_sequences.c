@@ -261,6 +261,21 @@ static void a_saved_fix__is_marked_until_it_is_undone(void **state)
 	assert_string_equal(journey_read(&j, j.placement), CROWDED);
 }
 
+static void a_saved_fix__is_a_plan_at_once(void **state)
+{
+	static const char warning[] = "This is a plan, not the cluster.";
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	journey_type(&j, "S<Enter>Ey<Down>");
+	assert_shows(journey_screen(&j), warning);
+	journey_type(&j, "r<Down>");
+	assert_shows(journey_screen(&j), warning);
+	journey_type(&j, "uEy<Down>");
+	assert_null(strstr(journey_screen(&j), warning));
+}
+
 static void a_resumed_fix__names_the_member_that_it_removes(void **state)
 {
 	static const char four_voters[] =
@@ -516,6 +531,7 @@ int main(void)
 		cmocka_unit_test(a_changed_lesson__stays_on_its_slide),
 		cmocka_unit_test(a_reload__drops_undone_steps_that_no_longer_fit),
 		cmocka_unit_test(a_saved_fix__is_marked_until_it_is_undone),
+		cmocka_unit_test(a_saved_fix__is_a_plan_at_once),
 		cmocka_unit_test(a_resumed_fix__names_the_member_that_it_removes),
 		cmocka_unit_test(a_reload__keeps_a_saved_edit_undone),
 		cmocka_unit_test(a_reload__keeps_the_name_the_branches_and_the_prompt),
