@@ -3,8 +3,7 @@
  *
  * The model is the placement as stated. Each unknown says what is unknown, how the placement would
  * differ under the less favorable interpretation, and what settles it.
- * analysis/unknowns/interpretations.h applies the interpretations, and analysis/unknowns/unknowns.h
- * finds those that would change an answer.
+ * model/interpretations.inc lists the kinds, and analysis/unknowns/trials.h tries them.
  *
  * Unknowns come from the section `doubts` of a file, which is where imports write theirs, from
  * `assumes` of systems, and from machines without a location. Several can have the same ID: they
@@ -18,55 +17,11 @@
 
 #include "base/intern.h"
 #include "model/ids.h"
+#include "model/interpretations.h"
 #include "model/need.h"
 
 struct changed_semantics;
 struct service;
-
-/* What is true if an unknown turns out badly. "Its" refers to the unknown. */
-enum interpretation {
-	/* interpretations that a file can state */
-	INTERPRET_NONE,     /* none is known: it is only mentioned, if a step takes its machines down */
-	INTERPRET_STATE,    /* its machines are down, except those that the step itself takes down */
-	INTERPRET_MORE,     /* an unseen shard without a spare is on each of its machines */
-	INTERPRET_LOCATION, /* its machines are in whichever domain of `level` the step takes down */
-	INTERPRET_VALUE,    /* the service has another setting, or another system */
-	INTERPRET_BUDGET,   /* a drain that evicts more than `spare` of its pods never ends */
-	/* a step that takes more than `spare` of its pods stops an unlisted workload */
-	INTERPRET_EVICTION,
-	INTERPRET_LEADER, /* any member of the service leads, not necessarily the first */
-	/* interpretations that come from systems */
-	INTERPRET_SERVICE,  /* the service needs another one, whose members are on its own machines */
-	INTERPRET_MANUAL,   /* nothing replaces the leaders of the service */
-	INTERPRET_COPIES,   /* not each listed machine has a copy, but only service.usual_copies */
-	INTERPRET_SPREAD,   /* only the confirmed limits keep its copies apart */
-	INTERPRET_STATED,   /* the model already has the worse case: mentioned if the service stops */
-	INTERPRET_PLACE,    /* its replicas are wherever a failure hurts most: see `level` */
-	INTERPRET_CLIENTS,  /* clients stay on the old leader: only mentioned, after a failover */
-	INTERPRET_LOCAL,    /* each replica needs `need.service` in its own domain of `level` */
-	INTERPRET_METADATA, /* it depends on the data of `need.service`: counts once that is lost */
-	INTERPRET_VITAL,    /* it stops without `need.service`, which its clients talk to as well */
-	INTERPRET_RESTART,  /* only mentioned, while restarted members wait to start */
-	INTERPRET_UNDONE,   /* `need.service` undoes a promotion: counts after one that it has missed */
-	/* it needs each shard of `need.service`. Only requirements are tried with that */
-	INTERPRET_SHARDS,
-	/* the topology has other levels than were guessed. Only requirements are tried with that */
-	INTERPRET_LEVELS,
-	INTERPRET_PLAN,  /* the cluster isn't yet what the file says, so no step is known to be safe */
-	INTERPRET_APART, /* the shared domains with `may_be_apart` have `effect: apart` */
-	INTERPRET_CUT_OFF, /* its clients are outside the network whose failure cuts it off */
-	INTERPRETATIONS
-};
-#define STATED_INTERPRETATIONS (INTERPRET_LEADER + 1)
-extern const char *const interpretation_names[INTERPRETATIONS];
-
-/* The dependency that a service has under INTERPRET_SERVICE. */
-struct suspected_need {
-	uint32_t service; /* a service of the file that `needs` doesn't list; otherwise NO_SERVICE */
-	uint32_t members; /* its usual number of members; 0 if it usually runs on other machines */
-	enum need_mode mode;
-	str_id name, system; /* that such a service usually has, or 0 */
-};
 
 /* for `verbs` of a gap that any absence of a machine opens */
 #define VERBS_THAT_TAKE_DOWN \
@@ -81,12 +36,66 @@ struct suspected_need {
 #define UNKNOWN_UNREAD "-unread-settings"
 #define UNKNOWN_CUT_OFF "-local-clients" /* the same for INTERPRET_CUT_OFF */
 
+/* Another setting, system or reading of the levels. */
+struct unknown_value {
+	const struct assumed_setting *setting;     /* if `assumes` of the system lists it; or NULL */
+	const struct changed_semantics *otherwise; /* what the service does then; NULL if it is set */
+	uint32_t roles; /* if `has_other_roles`: the number of the roles that its only shard has then */
+	bool has_other_roles;
+	/* It is a default `lag` or `every`, which matters wherever it keeps a loss within a limit. */
+	bool bounds_loss;
+	uint8_t levels; /* for UNKNOWN_LEVELS, the other reading: see model/guessed_levels.h */
+};
+
+/* Pods, or unseen shards. */
+struct unknown_pods {
+	/* How many a step may take down. If it isn't 0, `machines` has a machine once for each pod. */
+	uint32_t spare;
+	bool is_movable; /* evicted pods have no data, and start wherever there is room */
+	/*
+	 * The name of a service with a single replica, or NULL. A drain only restarts this service
+	 * elsewhere, and the unknown decides whether it may.
+	 */
+	const char *restarts;
+	const char *workload; /* "NAME.NAMESPACE" if it is about the pods of one workload, or NULL */
+};
+
+/* The steps that reach a gap of the model. */
+struct unknown_gap {
+	uint32_t verbs;        /* they have one of these effects: 1 << enum verb */
+	bool is_about_members; /* they leave more than `spare` of its machines down */
+	uint32_t spare;
+	bool is_about_disks; /* of the actions `slow`, only those for a disk count */
+};
+
+/* A dependency that the service has, or may have. */
+struct suspected_need {
+	uint32_t service; /* NO_SERVICE if the file lacks it */
+	uint32_t members; /* its usual number of members; 0 if it usually runs on other machines */
+	enum need_mode mode;
+	str_id name, system; /* that such a service usually has, or 0 */
+	uint8_t level;       /* at which each replica may need it in its own domain, or 0 */
+};
+
+/* Where machines are. */
+struct unknown_location {
+	uint8_t level;         /* can be LEVEL_SHARED */
+	bool is_skipped_level; /* its machines are hidden siblings, which can only join each other */
+};
+
+/* Where the replicas of a service are. */
+struct unknown_place {
+	/* of the zones among which a provider has chosen; 0: any machine in the replicas' domains */
+	uint8_t zone_level;
+	bool is_zonal; /* all replicas in its first region are in one such zone */
+};
+
 struct unknown {
-	const char *id;      /* for --assume: "kafka-controllers" */
+	const char *id; /* for --assume: "kafka-controllers" */
 	/* It has at least one of these two texts. */
 	const char *text;    /* what is unknown, as a clause: "n3 isn't in status.txt" */
 	const char *assumes; /* what the stated model assumes: "a majority of sentinels" */
-	const char *worse;   /* for a plausible INTERPRET_VALUE, the worse case: "min_insync is 2" */
+	const char *worse;   /* the worse case: "min_insync is 2"; NULL: that of its kind */
 	const char *run;     /* the command that settles it, or NULL */
 	const char *fix;     /* what to write in the file, or NULL */
 	enum interpretation interpretation;
@@ -98,83 +107,78 @@ struct unknown {
 	bool is_plausible;
 	/* The loader chose between two values, so a better result with the other matters, too. */
 	bool is_choice;
-	/* It is a default `lag` or `every`, which matters wherever it keeps a loss within a limit. */
-	bool bounds_loss;
-	/* for INTERPRET_NONE: each pass names it, and other answers if nothing matters more */
+	/* No trial rules it out, so each pass names it, and other answers if nothing matters more. */
 	bool is_premise;
-	bool is_namesake;    /* its service counts as Raft, but is named after another product */
-	bool has_unknown_effect; /* `otherwise` is only a probe, so no text describes its result */
-	bool is_listed;      /* the section `doubts` or an export states it */
-	bool is_of_exports;  /* it is about exports that were read now, not about a file */
-	bool is_assumed;     /* the user has settled it: see model_assume() */
-	uint32_t service;    /* or NO_SERVICE */
-	domain_id *machines; /* the machines that it is about, sorted; an empty list means all */
+	bool is_namesake;        /* its service counts as Raft, but is named after another product */
+	bool has_unknown_effect; /* its trial is only a probe, so no text describes the result */
+	bool is_listed;          /* the section `doubts` or an export states it */
+	bool is_of_exports;      /* it is about exports that were read now, not about a file */
+	bool is_assumed;         /* the user has settled it: see model_assume() */
+	uint32_t service;        /* or NO_SERVICE */
+	domain_id *machines;     /* the machines that it is about, sorted; an empty list means all */
 	uint32_t nmachines;
-	/*
-	 * For INTERPRET_MORE, INTERPRET_BUDGET and INTERPRET_EVICTION: the number of pods that a step
-	 * may take down. If it isn't 0, `machines` has a machine once for each of its pods.
-	 */
-	uint32_t spare;
-	bool is_movable;     /* evicted pods have no data, and start wherever there is room */
-	/*
-	 * For INTERPRET_MORE: the name of a service with a single replica, or NULL. A drain only
-	 * restarts this service elsewhere, and the unknown decides whether it may.
-	 */
-	const char *restarts;
-	const char *workload; /* "NAME.NAMESPACE" if it is about the pods of one workload, or NULL */
-	/*
-	 * For INTERPRET_LOCATION; can be LEVEL_SHARED. For INTERPRET_PLACE, the level of the zones
-	 * among which a provider has chosen, or 0 if replicas are on any machine in their domains.
-	 * For INTERPRET_SPREAD, the narrowest level whose rule a setting contradicts, or 0.
-	 * For INTERPRET_CLIENTS, the level between whose domains they have to be routed, or 0.
-	 */
-	uint8_t level;
-	uint8_t levels; /* for UNKNOWN_LEVELS, the other reading: see model/guessed_levels.h */
-	/* for INTERPRET_LOCATION: its machines are hidden siblings, which can only join each other */
-	bool is_skipped_level;
-	bool is_zonal; /* for INTERPRET_PLACE: all replicas in its first region are in one such zone */
-	/*
-	 * For INTERPRET_MORE: if not 0, the unknown is about a known gap of the model instead of unseen
-	 * shards. It applies to steps with one of these actions: 1 << enum verb.
-	 */
-	uint32_t verbs;
-	/* the gap only opens once more than `spare` of its machines are down, in any steps */
-	bool is_about_members;
-	bool is_about_disks;        /* of the actions `slow`, only those for a disk count */
-	struct suspected_need need; /* for INTERPRET_SERVICE */
-	/* for INTERPRET_VALUE: the setting, if `assumes` of the system lists it; otherwise NULL */
-	const struct assumed_setting *setting;
-	/* for INTERPRET_VALUE: what the service does then. NULL if the file has the setting */
-	const struct changed_semantics *otherwise;
-	/* if `has_other_roles`: the number of the list of roles that its only shard has then */
-	uint32_t roles;
-	bool has_other_roles;
 	struct src_pos pos;
+	/* The row of its kind selects the member. If you don't know the kind, use the readers below. */
+	union {
+		struct unknown_value value;
+		struct unknown_pods pods;
+		struct unknown_gap gap;
+		struct suspected_need need;
+		struct unknown_location location;
+		struct unknown_place place;
+		uint8_t routing_level;      /* between whose domains clients have to be routed, or 0 */
+		uint8_t contradicted_level; /* the narrowest whose rule a setting contradicts, or 0 */
+	};
 };
+
+/* ---- the kind of an unknown ---- */
+
+static inline const struct interpretation_row *unknown_row(const struct unknown *u)
+{
+	return interpretation_row(u->interpretation);
+}
+/* Gives an unknown another kind. If that has other details, they are empty. */
+void unknown_set_kind(struct unknown *u, enum interpretation kind);
+
+/* These return its details, or empty ones if its kind has others. */
+const struct unknown_value *unknown_value(const struct unknown *u);
+const struct unknown_pods *unknown_pods(const struct unknown *u);
+const struct unknown_gap *unknown_gap(const struct unknown *u);
+const struct suspected_need *unknown_need(const struct unknown *u);
+const struct unknown_location *unknown_location(const struct unknown *u);
+const struct unknown_place *unknown_place(const struct unknown *u);
 
 /* Returns whether a yes must hold under the interpretation of the unknown. */
 static inline bool unknown_is_open(const struct unknown *u)
 {
 	return u->is_plausible && !u->is_assumed;
 }
-
+/* Returns whether two unknowns have the same ID and kind. */
+bool unknowns_are_alike(const struct unknown *a, const struct unknown *b);
+/* Returns whether it is about a dependency that `needs` doesn't list. */
+bool unknown_is_missing_need(const struct unknown *u);
+/* The same if a file can state that. Exports have no key to add. */
+bool unknown_is_unwritten_need(const struct unknown *u);
 /* Returns whether it is about a quorum that the file lacks, which usually runs beside its user. */
-static inline bool unknown_is_unlisted_quorum(const struct unknown *u)
-{
-	return u->interpretation == INTERPRET_SERVICE && u->need.members;
-}
-
+bool unknown_is_unlisted_quorum(const struct unknown *u);
+/* Returns whether it is about how many of the listed machines have a copy. */
+bool unknown_counts_copies(const struct unknown *u);
 /* Returns whether the model has only guessed in which zones a provider runs the service. */
-static inline bool unknown_guesses_zones(const struct unknown *u)
-{
-	return u->interpretation == INTERPRET_PLACE && u->level && !u->is_zonal && unknown_is_open(u);
-}
+bool unknown_guesses_zones(const struct unknown *u);
+/* Returns whether it stands for a key or a service that the file could simply state. */
+bool unknown_is_unstated(const struct unknown *u);
+/* Return whether it is about a disruption budget, a workload that must not stop, or a leader. */
+bool unknown_is_budget(const struct unknown *u);
+bool unknown_guards_workload(const struct unknown *u);
+bool unknown_is_about_leader(const struct unknown *u);
+
+/* ---- machines and services ---- */
 
 /* Returns whether a domain is one of the machines of an unknown, or inside one. */
 bool unknown_has_machine_around(const struct model *m, const struct unknown *u, domain_id d);
-/* For INTERPRET_LOCATION: returns the smallest domain that surely has one of its machines. */
+/* For a location: returns the smallest domain that surely has one of its machines. */
 domain_id unknown_area(const struct model *m, const struct unknown *u, domain_id machine);
-/* For INTERPRET_LOCATION: returns whether one of its machines can be in a place that lacks it. */
+/* For a location: returns whether one of its machines can be in a place that lacks it. */
 bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id machine,
                        place_id p);
 /* Returns the open unknown about which machines a service uses in its wider domains, or NULL. */
@@ -204,6 +208,11 @@ const struct unknown *unknowns_first_from(const struct model *m, uint32_t servic
 bool model_assume(struct model *m, const char *pattern);
 /* Returns the open unknown with `is_namesake` of a service, or NULL. */
 const struct unknown *service_namesake(const struct model *m, uint32_t service);
+/* Returns the unknown about how many copies a service keeps, or NULL if none is unsettled. */
+const struct unknown *service_unknown_copies(const struct model *m, uint32_t service);
+/* Returns the unsettled unknown about a setting that contradicts a rule for a level, or NULL. */
+const struct unknown *service_contradicted_spread(const struct model *m, uint32_t service,
+                                                  uint8_t level);
 /* Returns whether nothing shows which member of a service leads. */
 bool service_has_unknown_leader(const struct model *m, uint32_t service);
 /*
@@ -218,7 +227,7 @@ struct changed_semantics service_changeable_semantics(const struct service *sv);
 void service_use_semantics(struct service *sv, const struct changed_semantics *otherwise);
 /* Returns whether --assume says that the clients of a service are cut off together with it. */
 bool service_may_be_cut_off(const struct model *m, uint32_t service);
-/* Returns what FL420 reports for a service, or NULL. Exports have no key to add, and get none. */
+/* Returns what FL420 reports for a service, or NULL. */
 const struct unknown *first_missing_need(const struct model *m, uint32_t service);
 
 #endif

@@ -9,8 +9,8 @@ static const struct suspected_need *find_missing_coordinator(const struct model 
                                                              uint32_t service)
 {
 	UNKNOWNS_EACH(u, m, service)
-	if (u->interpretation == INTERPRET_SERVICE && unknown_is_open(u))
-		return &u->need;
+		if (unknown_is_missing_need(u) && unknown_is_open(u))
+			return &u->need;
 	return NULL;
 }
 

@@ -18,8 +18,8 @@ bool is_promoted_by_hand(const struct model *m, const struct service *sv)
 static bool has_coordinator(const struct model *m, uint32_t service)
 {
 	UNKNOWNS_EACH(u, m, service)
-	if (u->interpretation == INTERPRET_SERVICE)
-		return true;
+		if (unknown_is_missing_need(u))
+			return true;
 	ARRAY_EACH(need, m->services[service].needs, m->services[service].nneeds)
 		if (need->mode == NEED_FREEZE || need->mode == NEED_READ_ONLY)
 			return true;

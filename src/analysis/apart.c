@@ -80,9 +80,9 @@ static void index_memberships(struct apart_index *x)
 static void index_unknown_locations(struct apart_index *x)
 {
 	UNKNOWNS_EACH(u, x->m, NO_SERVICE)
-	if (u->interpretation == INTERPRET_LOCATION && unknown_is_open(u))
-		ARRAY_EACH(d, u->machines, u->nmachines)
-			table_find_or_add(&x->unlocated, hash_pair(*d, u->level), 0);
+		if (unknown_row(u)->changes == CHANGES_LOCATIONS && unknown_is_open(u))
+			ARRAY_EACH(d, u->machines, u->nmachines)
+				table_find_or_add(&x->unlocated, hash_pair(*d, u->location.level), 0);
 }
 
 static void index_rules(struct apart_index *x)
@@ -154,8 +154,8 @@ static bool has_guessed_zones(const struct model *m, uint32_t shard)
 	const uint32_t service = model_service_of(m, shard);
 
 	UNKNOWNS_EACH(u, m, service)
-	if (u->interpretation == INTERPRET_PLACE && u->level && unknown_is_open(u))
-		return true;
+		if (unknown_place(u)->zone_level && unknown_is_open(u))
+			return true;
 	return m->services[service].regional && shard_copies(m, shard) < shard_size(m, shard);
 }
 

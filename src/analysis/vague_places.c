@@ -15,11 +15,11 @@ static struct vague_places *vague_places_of(struct analysis *a)
 	a->vague = xcalloc(1, sizeof(*a->vague));
 	UNKNOWNS_EACH(u, a->model, NO_SERVICE)
 	{
-		if (u->interpretation != INTERPRET_LOCATION || !unknown_is_open(u))
+		if (unknown_row(u)->changes != CHANGES_LOCATIONS || !unknown_is_open(u))
 			continue;
-		a->vague->levels.has[level_index(u->level)] = true;
+		a->vague->levels.has[level_index(u->location.level)] = true;
 		ARRAY_EACH(d, u->machines, u->nmachines)
-			table_find_or_add(&a->vague->locations, hash_pair(*d, u->level),
+			table_find_or_add(&a->vague->locations, hash_pair(*d, u->location.level),
 			                  (uint32_t)(u - a->model->unknowns));
 	}
 	return a->vague;
@@ -89,7 +89,7 @@ static bool can_join(const struct model *m, const struct whereabouts *guest,
 {
 	if (!guest->unknown)
 		return !host->unknown && guest->area == host->area;
-	if (guest->unknown->is_skipped_level)
+	if (unknown_location(guest->unknown)->is_skipped_level)
 		return guest->unknown == host->unknown;
 	return domain_contains(m, guest->area, host->area);
 }

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "analysis/survive/relied_on.h"
-#include "analysis/unknowns/client_duties.h"
+#include "analysis/unknowns/relied_on.h"
+#include "analysis/unknowns/answer_basis.h"
 #include "base/text.h"
 #include "check/check_p.h"
 #include "model/level_names.h"
@@ -35,11 +35,11 @@ static bool has_finding(const struct diag_list *findings, const char *code, cons
 static bool has_own_rule(const struct model *m, const struct diag_list *findings,
                          const struct unknown *u)
 {
-	if (u->interpretation == INTERPRET_SPREAD)
+	if (unknown_row(u)->changes == CHANGES_COPIES && !unknown_counts_copies(u))
 		return has_finding(findings, "FL428", str_text(m->strings, m->services[u->service].name));
 	if (strstr(u->id, UNKNOWN_UNREAD)) /* FL423 */
 		return true;
-	return u->interpretation == INTERPRET_COPIES || u == first_missing_need(m, u->service);
+	return unknown_counts_copies(u) || u == first_missing_need(m, u->service);
 }
 
 static bool has_choice(const struct model *m)
@@ -161,11 +161,12 @@ static bool is_relied_on(const struct assumption_search *s, const struct diag *d
 		return true;
 	if (!text_is_any_of(d->code, "FL420", "FL426"))
 		return s->matters[service];
-	const enum interpretation kind = strcmp(d->code, "FL420") ? INTERPRET_COPIES :
-	                                                            INTERPRET_SERVICE;
+	bool (*is_its_subject)(const struct unknown *) = strcmp(d->code, "FL420") ?
+	                                                     unknown_counts_copies :
+	                                                     unknown_is_missing_need;
 
 	VEC_EACH(u, &s->relied_on)
-		if ((*u)->service == service && (*u)->interpretation == kind)
+		if ((*u)->service == service && is_its_subject(*u))
 			return true;
 	return false;
 }

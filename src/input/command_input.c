@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 #include "base/did_you_mean.h"
 #include "import/placement/imported.h"
 #include "input/file_arguments.h"
@@ -76,8 +76,8 @@ static void allow_stops(struct model *m, const word_list *names)
 		if (let_workload_stop(m, *name) || service != NO_SERVICE)
 			continue;
 		ARRAY_EACH(u, m->unknowns, m->nunknowns)
-			if (u->workload)
-				did_you_mean_offer(&similar, u->workload);
+			if (unknown_pods(u)->workload)
+				did_you_mean_offer(&similar, unknown_pods(u)->workload);
 		ARRAY_EACH(sv, m->services, model_count_own_services(m))
 			did_you_mean_offer(&similar, str_text(m->strings, sv->name));
 		sb_add_suggestion(&hint, &similar);

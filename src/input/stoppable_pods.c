@@ -25,7 +25,7 @@ void assume_stoppable_pods(struct model *m)
 	CLEANUP(repository_settings_release) struct repository_settings all = {0};
 
 	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
-		const char *workload = u->is_of_exports ? u->workload : NULL;
+		const char *workload = u->is_of_exports ? unknown_pods(u)->workload : NULL;
 		const struct settings_file *nearest = workload ? settings_for(&all, "-") : NULL;
 
 		if (nearest && may_stop(&nearest->workloads, workload))
@@ -38,7 +38,7 @@ bool let_workload_stop(struct model *m, const char *name)
 	bool found = false;
 
 	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
-		const char *workload = u->workload;
+		const char *workload = unknown_pods(u)->workload;
 
 		if (workload && !strcmp(workload, name))
 			found = u->is_assumed = true;

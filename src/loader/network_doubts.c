@@ -31,7 +31,6 @@ static void doubt_effect_of_switches(struct loader *l)
 			.interpretation = INTERPRET_APART,
 			.is_plausible = true,
 			.service = NO_SERVICE,
-			.need.service = NO_SERVICE,
 			.pos = first->pos});
 }
 
@@ -48,7 +47,6 @@ static void doubt_place_of_clients(struct loader *l, uint32_t service)
 							 &m->arena, "the file doesn't say where the clients of %s are", name),
 	                     .interpretation = INTERPRET_CUT_OFF,
 	                     .service = service,
-	                     .need.service = NO_SERVICE,
 	                     .pos = l->services.at[service].pos});
 }
 

@@ -14,8 +14,7 @@ static struct unknown location_of_domains(struct model *m, const domain_id *doma
 		.service = NO_SERVICE,
 		.machines = arena_copy(&m->arena, domains, n * sizeof(*domains)),
 		.nmachines = (uint32_t)n,
-		.level = m->domains[*domains].level,
-		.need.service = NO_SERVICE,
+		.location.level = m->domains[*domains].level,
 		.pos = m->domains[*domains].pos,
 	};
 }
@@ -43,7 +42,7 @@ static void add_unknown_location(struct loader *l, const domain_id *domains, siz
 {
 	struct model *m = l->builder.model;
 	struct unknown u = location_of_domains(m, domains, n);
-	const char *level = level_label(m, u.level);
+	const char *level = level_label(m, u.location.level);
 	const domain_id only = find_only_used_machine(&l->builder, domains, n);
 
 	u.id = arena_printf(&m->arena, "unknown-%s", level);
@@ -58,11 +57,11 @@ static void add_skipped_level(struct loader *l, const domain_list *hidden)
 {
 	struct model *m = l->builder.model;
 	struct unknown u = location_of_domains(m, hidden->at, hidden->len);
-	const char *level = level_label(m, u.level);
+	const char *level = level_label(m, u.location.level);
 	const char *apart = TEXT(&l->arena, sb_add_level_written_out, m, hidden);
 	const char *as_places = TEXT(&l->arena, sb_add_spelling_as_places, m, hidden);
 
-	u.is_skipped_level = true;
+	u.location.is_skipped_level = true;
 	u.id = arena_printf(&m->arena, "skipped-%s", level);
 	u.text = TEXT(&m->arena, sb_add_skipped_level, m, hidden);
 	u.worse = arena_printf(&m->arena, "they share one %s", level_noun(level));

@@ -28,7 +28,7 @@ static void add_machines(struct arena *arena, struct unknown *u, const domain_id
 		vec_push(&all, *machine);
 	vec_sort(&all, bisect_compare);
 	for (size_t i = 0; i < all.len; i++)
-		if (!kept || u->spare || all.at[i] != all.at[kept - 1])
+		if (!kept || unknown_pods(u)->spare || all.at[i] != all.at[kept - 1])
 			all.at[kept++] = all.at[i];
 	if (kept == u->nmachines)
 		return;
@@ -43,8 +43,7 @@ static uint64_t hash_stated(const struct stated_unknown *s)
 
 static bool is_same_unknown(const struct stated_unknown *a, const struct stated_unknown *b)
 {
-	return a->unknown.interpretation == b->unknown.interpretation &&
-	       !strcmp(a->unknown.id, b->unknown.id) &&
+	return unknowns_are_alike(&a->unknown, &b->unknown) &&
 	       !strcmp(a->service ? a->service : "", b->service ? b->service : "");
 }
 
@@ -58,7 +57,7 @@ static bool extend_known_unknown(struct loader *l, const struct stated_unknown *
 		if (!is_same_unknown(known, again))
 			continue;
 		known->is_repeated = true;
-		if (known->unknown.spare) /* its pods would be counted twice */
+		if (unknown_pods(&known->unknown)->spare) /* its pods would be counted twice */
 			return true;
 		if (known->unknown.nmachines && again->unknown.nmachines)
 			add_machines(&l->builder.model->arena, &known->unknown, again->unknown.machines,
@@ -70,11 +69,10 @@ static bool extend_known_unknown(struct loader *l, const struct stated_unknown *
 	return false;
 }
 
-/* Only questions about maintenance look at budgets, evictions and leaders. */
-static bool changes_outcomes(enum interpretation interpretation)
+static bool changes_outcomes(const struct unknown *u)
 {
-	return interpretation != INTERPRET_NONE && interpretation != INTERPRET_BUDGET &&
-	       interpretation != INTERPRET_EVICTION && interpretation != INTERPRET_LEADER;
+	return unknown_row(u)->changes != CHANGES_NOTHING &&
+	       unknown_row(u)->changes != CHANGES_MAINTENANCE;
 }
 
 /*
@@ -86,12 +84,33 @@ static const char *read_workload(const struct unknown *u)
 
 	if (strncmp(u->id, prefix, strlen(prefix)) != 0 || !strchr(u->id, '.'))
 		return NULL;
-	const bool may_be_budget = !strncmp(u->id, budget, strlen(budget)) && !u->restarts;
+	const bool may_be_budget = !strncmp(u->id, budget, strlen(budget)) && !u->pods.restarts;
 
-	if (u->interpretation == INTERPRET_EVICTION ||
-	    (u->interpretation == INTERPRET_MORE && !may_be_budget))
+	if (unknown_guards_workload(u) || (unknown_row(u)->changes == CHANGES_SHARDS && !may_be_budget))
 		return u->id + strlen(prefix);
 	return NULL;
+}
+
+/* Returns a copy with its own texts, and without machines. */
+static struct unknown copy_stated(struct arena *arena, const struct unknown *from)
+{
+	struct unknown u = *from;
+
+	u.id = copy_text(arena, from->id);
+	u.text = copy_text(arena, from->text);
+	u.assumes = copy_text(arena, from->assumes);
+	u.run = copy_text(arena, from->run);
+	u.fix = copy_text(arena, from->fix);
+	u.is_plausible = changes_outcomes(from);
+	u.is_listed = from->text != NULL;
+	u.service = NO_SERVICE;
+	u.nmachines = 0;
+	u.machines = NULL;
+	if (unknown_row(from)->details == DETAILS_PODS) {
+		u.pods.restarts = copy_text(arena, from->pods.restarts);
+		u.pods.workload = copy_text(arena, read_workload(from));
+	}
+	return u;
 }
 
 void add_stated_unknown(struct loader *l, const struct stated_unknown *stated)
@@ -102,25 +121,8 @@ void add_stated_unknown(struct loader *l, const struct stated_unknown *stated)
 
 	if (extend_known_unknown(l, stated))
 		return;
-	own.unknown = (struct unknown){
-		.id = copy_text(arena, from->id),
-		.text = copy_text(arena, from->text),
-		.assumes = copy_text(arena, from->assumes),
-		.run = copy_text(arena, from->run),
-		.fix = copy_text(arena, from->fix),
-		.interpretation = from->interpretation,
-		.spare = from->spare,
-		.is_movable = from->is_movable,
-		.restarts = copy_text(arena, from->restarts),
-		.workload = copy_text(arena, read_workload(from)),
-		.is_plausible = changes_outcomes(from->interpretation),
-		.is_listed = from->text != NULL,
-		.is_of_exports = !stated->is_written || l->source->is_imported,
-		.service = NO_SERVICE,
-		.level = from->level,
-		.need.service = NO_SERVICE,
-		.pos = from->pos,
-	};
+	own.unknown = copy_stated(arena, from);
+	own.unknown.is_of_exports = !stated->is_written || l->source->is_imported;
 	add_machines(arena, &own.unknown, from->machines, from->nmachines);
 	own.service = copy_text(&l->arena, stated->service);
 	struct other_value *values = arena_alloc(&l->arena, own.notherwise * sizeof(*values));
@@ -155,19 +157,20 @@ static void use_all_machines(struct model *m, struct unknown *u)
 static void list_stated(struct loader *l, const struct stated_unknown *stated)
 {
 	struct unknown d = stated->unknown;
+	const enum interpretation_change changes = unknown_row(&d)->changes;
+	const char *restarts = unknown_pods(&d)->restarts;
 	uint32_t service = stated->service ? find_loaded_service(l, stated->service) : NO_SERVICE;
 
 	if (stated->service && service == NO_SERVICE && !is_at(l, EVENT_STOP))
 		error_at(l, UNKNOWN_WORD, stated->service_pos, MSG_DOUBT_UNKNOWN_SERVICE,
 		         shown(l, stated->service));
-	if (d.restarts && find_loaded_service(l, d.restarts) == NO_SERVICE && !is_at(l, EVENT_STOP))
-		error_at(l, UNKNOWN_WORD, d.pos, MSG_DOUBT_UNKNOWN_SERVICE, shown(l, d.restarts));
-	if (d.interpretation == INTERPRET_VALUE)
+	if (restarts && find_loaded_service(l, restarts) == NO_SERVICE && !is_at(l, EVENT_STOP))
+		error_at(l, UNKNOWN_WORD, d.pos, MSG_DOUBT_UNKNOWN_SERVICE, shown(l, restarts));
+	if (changes == CHANGES_SEMANTICS)
 		return;
-	if (d.interpretation == INTERPRET_NONE || d.interpretation == INTERPRET_LEADER)
+	if (changes == CHANGES_NOTHING || unknown_is_about_leader(&d))
 		d.service = service;
-	if ((d.interpretation == INTERPRET_STATE || d.interpretation == INTERPRET_LOCATION) &&
-	    !d.nmachines)
+	if ((changes == CHANGES_STATES || changes == CHANGES_LOCATIONS) && !d.nmachines)
 		use_all_machines(l->builder.model, &d);
 	vec_push(&l->unknowns, d);
 }
@@ -177,7 +180,8 @@ static int by_service(const void *a, const void *b)
 {
 	const struct unknown *x = a, *y = b;
 
-	return order_by(ORDER(x->service, y->service), ORDER(x->setting != NULL, y->setting != NULL));
+	return order_by(ORDER(x->service, y->service),
+	                ORDER(unknown_value(x)->setting != NULL, unknown_value(y)->setting != NULL));
 }
 
 /* A plan also vacates machines that no service lists anymore, so the doubt is about all. */
@@ -204,7 +208,6 @@ static void suspect_saved_plan(struct loader *l)
 	                                        .interpretation = INTERPRET_PLAN,
 	                                        .is_plausible = true,
 	                                        .service = NO_SERVICE,
-	                                        .need.service = NO_SERVICE,
 	                                        .pos = marks.next});
 }
 

@@ -15,7 +15,7 @@ struct other_value {
 struct stated_unknown {
 	/*
 	 * It must have `id`, `text` and `interpretation`, and can have `assumes`, `run`, `fix`,
-	 * `machines`, `level`, `spare`, `is_movable`, `restarts` and `pos`.
+	 * `machines`, `pos`, and `location` or `pods`.
 	 */
 	struct unknown unknown;
 	/* The name of the service that it is about, or NULL. INTERPRET_VALUE needs one. */

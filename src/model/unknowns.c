@@ -1,6 +1,7 @@
 /* unknowns - looks up, adds and settles the unknowns of a model */
 #include "model/unknowns.h"
 
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,21 +13,122 @@
 #include "model/service.h"
 #include "model/topology.h"
 
-const char *const interpretation_names[INTERPRETATIONS] = {
-	[INTERPRET_NONE] = "none",         [INTERPRET_STATE] = "state",
-	[INTERPRET_MORE] = "more",         [INTERPRET_LOCATION] = "location",
-	[INTERPRET_VALUE] = "value",       [INTERPRET_SERVICE] = "service",
-	[INTERPRET_MANUAL] = "manual",     [INTERPRET_COPIES] = "copies",
-	[INTERPRET_SPREAD] = "spread",     [INTERPRET_STATED] = "stated",
-	[INTERPRET_BUDGET] = "budget",     [INTERPRET_EVICTION] = "eviction",
-	[INTERPRET_LEADER] = "leader",     [INTERPRET_PLACE] = "place",
-	[INTERPRET_CLIENTS] = "clients",   [INTERPRET_LOCAL] = "local",
-	[INTERPRET_METADATA] = "metadata", [INTERPRET_VITAL] = "vital",
-	[INTERPRET_SHARDS] = "shards",     [INTERPRET_RESTART] = "restart",
-	[INTERPRET_UNDONE] = "undone",     [INTERPRET_LEVELS] = "levels",
-	[INTERPRET_PLAN] = "plan",         [INTERPRET_APART] = "apart",
-	[INTERPRET_CUT_OFF] = "cut-off",
-};
+/* ---- the kind of an unknown ---- */
+
+const struct interpretation_row *interpretation_row(enum interpretation kind)
+{
+	static const struct interpretation_row rows[INTERPRETATIONS] = {
+#define INTERPRETATION(id, ...) {__VA_ARGS__},
+#include "model/interpretations.inc"
+#undef INTERPRETATION
+	};
+
+	return &rows[kind];
+}
+
+void unknown_set_kind(struct unknown *u, enum interpretation kind)
+{
+	const size_t details = offsetof(struct unknown, value);
+
+	if (interpretation_row(kind)->details != unknown_row(u)->details)
+		memset((char *)u + details, 0, sizeof(*u) - details);
+	u->interpretation = kind;
+}
+
+const struct unknown_value *unknown_value(const struct unknown *u)
+{
+	static const struct unknown_value none;
+
+	return unknown_row(u)->details == DETAILS_VALUE ? &u->value : &none;
+}
+
+const struct unknown_pods *unknown_pods(const struct unknown *u)
+{
+	static const struct unknown_pods none;
+
+	return unknown_row(u)->details == DETAILS_PODS ? &u->pods : &none;
+}
+
+const struct unknown_gap *unknown_gap(const struct unknown *u)
+{
+	static const struct unknown_gap none;
+
+	return unknown_row(u)->details == DETAILS_GAP ? &u->gap : &none;
+}
+
+const struct suspected_need *unknown_need(const struct unknown *u)
+{
+	static const struct suspected_need none = {.service = NO_SERVICE};
+
+	return unknown_row(u)->details == DETAILS_NEED ? &u->need : &none;
+}
+
+const struct unknown_location *unknown_location(const struct unknown *u)
+{
+	static const struct unknown_location none;
+
+	return unknown_row(u)->details == DETAILS_LOCATION ? &u->location : &none;
+}
+
+const struct unknown_place *unknown_place(const struct unknown *u)
+{
+	static const struct unknown_place none;
+
+	return unknown_row(u)->details == DETAILS_PLACE ? &u->place : &none;
+}
+
+bool unknowns_are_alike(const struct unknown *a, const struct unknown *b)
+{
+	return a->interpretation == b->interpretation && !strcmp(a->id, b->id);
+}
+
+bool unknown_is_missing_need(const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_SERVICE;
+}
+
+bool unknown_is_unwritten_need(const struct unknown *u)
+{
+	return unknown_is_missing_need(u) && !u->is_of_exports;
+}
+
+bool unknown_is_unlisted_quorum(const struct unknown *u)
+{
+	return unknown_is_missing_need(u) && u->need.members;
+}
+
+bool unknown_counts_copies(const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_COPIES;
+}
+
+bool unknown_guesses_zones(const struct unknown *u)
+{
+	return unknown_place(u)->zone_level && !u->place.is_zonal && unknown_is_open(u);
+}
+
+bool unknown_is_unstated(const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_STATED || u->interpretation == INTERPRET_STATED_NEED ||
+	       u->interpretation == INTERPRET_MEMBERS;
+}
+
+bool unknown_is_budget(const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_BUDGET;
+}
+
+bool unknown_guards_workload(const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_EVICTION;
+}
+
+bool unknown_is_about_leader(const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_LEADER;
+}
+
+/* ---- machines and services ---- */
 
 const struct unknown *unknowns_first_from(const struct model *m, uint32_t service)
 {
@@ -55,12 +157,31 @@ bool model_assume(struct model *m, const char *pattern)
 	return found;
 }
 
-bool service_has_unknown_leader(const struct model *m, uint32_t service)
+static const struct unknown *find_unsettled(const struct model *m, uint32_t service,
+                                            enum interpretation kind)
 {
 	UNKNOWNS_EACH(u, m, service)
-		if (u->interpretation == INTERPRET_LEADER && !u->is_assumed)
-			return true;
-	return false;
+		if (u->interpretation == kind && !u->is_assumed)
+			return u;
+	return NULL;
+}
+
+const struct unknown *service_unknown_copies(const struct model *m, uint32_t service)
+{
+	return find_unsettled(m, service, INTERPRET_COPIES);
+}
+
+const struct unknown *service_contradicted_spread(const struct model *m, uint32_t service,
+                                                  uint8_t level)
+{
+	const struct unknown *u = find_unsettled(m, service, INTERPRET_SPREAD);
+
+	return u && level <= u->contradicted_level ? u : NULL;
+}
+
+bool service_has_unknown_leader(const struct model *m, uint32_t service)
+{
+	return find_unsettled(m, service, INTERPRET_LEADER);
 }
 
 struct changed_semantics service_changeable_semantics(const struct service *sv)
@@ -93,13 +214,15 @@ const struct assumed_setting *service_setting_that_limits_reads(const struct mod
 
 	if (sem->frozen != FROZEN_LEADER || sem->quorums.read.terms->count != COUNT_NUMBER)
 		return NULL;
-	UNKNOWNS_EACH(u, m, service)
-	if (u->setting && u->setting->limits_reads && u->setting->pos.line && u->setting->effect)
-		return u->setting;
+	UNKNOWNS_EACH(u, m, service) {
+		const struct assumed_setting *setting = unknown_value(u)->setting;
+
+		if (setting && setting->limits_reads && setting->pos.line && setting->effect)
+			return setting;
+	}
 	return NULL;
 }
 
-/* A file has no other mark for it than the ID, and PostgreSQL's is a released one. */
 bool unknown_has_machine_around(const struct model *m, const struct unknown *u, domain_id d)
 {
 	for (; d != ROOT && u->nmachines; d = m->domains[d].parent)
@@ -112,7 +235,7 @@ domain_id unknown_area(const struct model *m, const struct unknown *u, domain_id
 {
 	domain_id above = m->domains[machine].parent;
 
-	while (above != ROOT && m->domains[above].level >= u->level)
+	while (above != ROOT && m->domains[above].level >= u->location.level)
 		above = m->domains[above].parent;
 	return domain_known_around(m, above);
 }
@@ -125,16 +248,17 @@ bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id
 
 	if (place_covers(m, p, machine))
 		return false;
-	if (u->level == LEVEL_SHARED)
+	if (u->location.level == LEVEL_SHARED)
 		return p >= m->ndomains;
 	const domain_id area = unknown_area(m, u, machine);
 
-	if (u->is_skipped_level && (!place_is_hidden(m, p) || domain_written_parent(m, p) != area))
+	if (u->location.is_skipped_level &&
+	    (!place_is_hidden(m, p) || domain_written_parent(m, p) != area))
 		return false;
 	if (p >= m->ndomains && m->shared[p - m->ndomains].apart)
 		return false;
 	ARRAY_EACH(d, domains, n)
-		if (m->domains[*d].level == u->level && domain_contains(m, area, *d))
+		if (m->domains[*d].level == u->location.level && domain_contains(m, area, *d))
 			return true;
 	return false;
 }
@@ -142,11 +266,12 @@ bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id
 const struct unknown *service_unknown_machines(const struct model *m, uint32_t service)
 {
 	UNKNOWNS_EACH(u, m, service)
-	if (u->interpretation == INTERPRET_PLACE && !u->level && unknown_is_open(u))
-		return u;
+		if (u->interpretation == INTERPRET_PLACE && !u->place.zone_level && unknown_is_open(u))
+			return u;
 	return NULL;
 }
 
+/* A file has no other mark for it than the ID, and PostgreSQL's is a released one. */
 bool unknown_is_split_brain(const struct unknown *u)
 {
 	return u->interpretation == INTERPRET_MORE && u->is_listed && u->text &&
@@ -155,10 +280,7 @@ bool unknown_is_split_brain(const struct unknown *u)
 
 const struct unknown *model_find_saved_plan(const struct model *m)
 {
-	UNKNOWNS_EACH(u, m, NO_SERVICE)
-		if (u->interpretation == INTERPRET_PLAN && unknown_is_open(u))
-			return u;
-	return NULL;
+	return find_unsettled(m, NO_SERVICE, INTERPRET_PLAN);
 }
 
 const struct unknown *model_find_split_brain(const struct model *m)
@@ -173,10 +295,7 @@ const struct unknown *model_find_split_brain(const struct model *m)
 
 const struct unknown *model_find_guessed_levels(const struct model *m)
 {
-	UNKNOWNS_EACH(u, m, NO_SERVICE)
-	if (u->interpretation == INTERPRET_LEVELS && !u->is_assumed)
-		return u;
-	return NULL;
+	return find_unsettled(m, NO_SERVICE, INTERPRET_LEVELS);
 }
 
 bool service_may_be_cut_off(const struct model *m, uint32_t service)
@@ -190,7 +309,7 @@ bool service_may_be_cut_off(const struct model *m, uint32_t service)
 const struct unknown *first_missing_need(const struct model *m, uint32_t service)
 {
 	UNKNOWNS_EACH(u, m, service)
-		if (u->interpretation == INTERPRET_SERVICE && !u->is_of_exports)
+		if (unknown_is_unwritten_need(u))
 			return u;
 	return NULL;
 }

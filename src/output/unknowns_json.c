@@ -16,7 +16,7 @@ static const char *service_name(const struct model *m, const struct unknown *u)
 void json_assumed_setting(struct json *j, const struct unknown *u)
 {
 	CLEANUP(sb_release) struct strbuf run = {0};
-	const struct assumed_setting *a = u->setting;
+	const struct assumed_setting *a = unknown_value(u)->setting;
 
 	json_add(j, "run: ?%s, expect: %s", unknown_settling_command(&run, u), a->expect[0]);
 	json_add(j, "setting: %s, allowed: [", a->names[0]);
@@ -47,7 +47,7 @@ void json_assumes(struct json *j, const struct model *m, const struct answer_bas
 	VEC_EACH(d, &assumed) {
 		json_add(j, "{service: %s, text: %s, fix: ?%s", service_name(m, *d), (*d)->assumes,
 		         (*d)->fix);
-		if ((*d)->setting)
+		if (unknown_value(*d)->setting)
 			json_assumed_setting(j, *d);
 		json_close(j);
 	}
@@ -69,9 +69,10 @@ static void json_unknown(struct json *j, const struct model *m, const struct unk
 
 	sb_add_unknown(&text, m, u);
 	sb_add_unknown_fix(&fix, m, u);
-	json_add(j, "{id: %s, service: ?%s, text: %s, reading: %s, run: ?%s, fix: ?%s, decides: !%d, "
-	            "assumed: ?!%d}",
-	         u->id, service_name(m, u), sb_text(&text), interpretation_names[u->interpretation],
+	json_add(j,
+	         "{id: %s, service: ?%s, text: %s, reading: %s, run: ?%s, fix: ?%s, decides: !%d, "
+	         "assumed: ?!%d}",
+	         u->id, service_name(m, u), sb_text(&text), unknown_row(u)->name,
 	         unknown_settling_command(&run, u), fix.text, decides, u->is_assumed);
 }
 

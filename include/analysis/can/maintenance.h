@@ -27,12 +27,15 @@ struct protection {
 	enum target keep;
 	bool partial;     /* it is enough if some clients are served */
 	uint32_t service; /* only this one, or NO_SERVICE for all */
+	/* if not 0: services from this number on are quorums that the file lacks, and count, too */
+	uint32_t first_missing;
 };
 
 /* Return whether harm to a service, or to a target, counts. If `p` is NULL, all harm counts. */
 static inline bool protection_covers_service(const struct protection *p, uint32_t service)
 {
-	return !p || p->service == NO_SERVICE || p->service == service;
+	return !p || p->service == NO_SERVICE || p->service == service ||
+	       (p->first_missing && service >= p->first_missing);
 }
 static inline bool protection_covers_target(const struct protection *p, enum target t)
 {

@@ -54,4 +54,11 @@ void printed_failures_add(struct printed_failures *f, enum verb verb, const plac
  */
 void list_doubts_about_down(const struct state *s, unknown_list *ret);
 
+/*
+ * Returns whether an unknown is about clients that must find a new leader, and its service has
+ * failed over in a state. If `s` is NULL, returns whether it can in the required failures.
+ */
+bool unknown_concerns_clients(const struct model *m, const struct state *s,
+                              const struct unknown *u);
+
 #endif

@@ -4,7 +4,7 @@
  * An unknown is a fact that the input lacks, and its interpretation is what is true if it turns out
  * badly. A yes must hold both as stated and under the interpretations of all open unknowns. A
  * struct unknown_check tests that before a step. answer_basis.h says afterward which
- * unknowns a result depends on. interpretations.h builds the models for both.
+ * unknowns a result depends on. Both use the rounds of trials_p.h.
  *
  * `can`, its suggestions and `batches` all ask unknown_check_allows(), so a step that one of them
  * offers is never one that another can't vouch for.
@@ -17,14 +17,7 @@
 
 /* ---- before a step: does a yes hold? ---- */
 
-/* What a step must not do. */
-struct unknown_rules {
-	duration pause;    /* longest accepted pause of writes; DURATION_NONE: each service's own */
-	uint32_t headroom; /* further failures that must do no more harm than now */
-	/* only the loss of this target counts, and no overload; TARGETS: every harm counts */
-	enum target keep;
-	uint32_t service;  /* only this one counts, or NO_SERVICE for all */
-};
+struct maintenance_question;
 
 /* What a step would do under an interpretation, and doesn't do as stated. */
 struct possible_harm {
@@ -45,15 +38,15 @@ typedef VEC(struct deciding_unknown) deciding_list;
 struct unknown_check;
 
 /*
- * Returns NULL if no open unknown can matter to rules->service. The functions below accept that.
- * Copies `rules`, and borrows `start`, which must not change.
+ * Returns NULL if no open unknown can matter. The functions below accept that. Copies `pause`,
+ * `headroom` and `only` of the question, and borrows `start`, which must not change.
  */
 struct unknown_check *unknown_check_new(const struct state *start,
-                                        const struct unknown_rules *rules);
+                                        const struct maintenance_question *q);
 void unknown_check_free(struct unknown_check *c);
 
 /*
- * Returns whether a step of drains and kills does no more harm than as stated, with the
+ * Returns whether a step that is harmless as stated is also harmless with the
  * interpretations of all open unknowns applied together. `c` can be NULL. Takes as long as the
  * step, or as all steps from the start if it takes a machine of unknown state.
  */

@@ -42,6 +42,12 @@ struct unknown_form {
 	bool starts_down;    /* INTERPRET_STATE: the machines are more likely down than up */
 };
 
+/* Returns what differs from the exports if such an unknown turns out badly. */
+static inline enum interpretation_change form_changes(const struct unknown_form *form)
+{
+	return interpretation_row(form->interpretation)->changes;
+}
+
 struct kind;
 
 /* The occurrences of one unknown. Fields marked "final" are set by inventory_finish(). */

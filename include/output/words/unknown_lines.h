@@ -23,17 +23,6 @@ void document_add_assumptions(struct document *doc, const unknown_list *all, enu
 void document_add_assumed_unknowns(struct document *doc);
 
 /*
- * Replaces `ret` with one unknown for each ID among those that have a text but no interpretation,
- * and that --assume hasn't settled. Unless `step` is NULL, one that names machines is only listed
- * if step_takes_uncertain() is true.
- */
-void unknowns_list_unchecked(const struct state *before, const struct step *step,
-                             unknown_list *ret);
-/*
- * Replaces `ret` with one unknown for each ID that has `is_plausible`, `is_listed` or `is_assumed`.
- */
-void unknowns_list_reported(const struct model *m, unknown_list *ret);
-/*
  * Adds `assumes` lines for services without a `system`, doubtful values and guessed zones. It is
  * for answers that don't try the interpretations of unknowns.
  */

@@ -238,8 +238,8 @@ bool renumber_batches(struct batch_planner *p);
 
 /* Undoes all batches. */
 void return_to_start(struct batch_planner *p);
-/* Returns the rules for unknowns that correspond to the question. */
-struct unknown_rules unknown_rules_of(const struct batches_question *q);
+/* Returns what unknown_check_new() does for the planner's question. */
+struct unknown_check *check_unknowns_from(const struct batch_planner *p, const struct state *start);
 /*
  * Returns the loss while these places are drained, or after they are back. `further` includes
  * further failures. The state doesn't change.

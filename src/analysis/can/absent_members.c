@@ -65,6 +65,6 @@ void find_absent_members(const struct maintenance *x, struct absent_members *ret
 			vec_push(&ret->down, p);
 	list_behind(x, ret);
 	unknowns_list_open(x->m, &open);
-	VEC_KEEP(d, &open, (*d)->interpretation == INTERPRET_STATE);
+	VEC_KEEP(d, &open, unknown_row(*d)->changes == CHANGES_STATES);
 	unknowns_list_first_of_each_id(&open, &ret->unknown);
 }

@@ -2,7 +2,7 @@
 #include "analysis/can/maintenance.h"
 #include "analysis/can/maintenance_p.h"
 #include "analysis/can/network_steps.h"
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 #include "base/mem.h"
 #include "engine/quorum_count.h"
 

@@ -13,7 +13,7 @@
 #include "analysis/drain_harm_p.h"
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 #include "analysis/vague_places.h"
 #include "base/mem.h"
 #include "engine/evaluate.h"
@@ -28,7 +28,7 @@ void maintenance_begin(struct maintenance *x, const struct maintenance_question 
 	x->settled = state_clone(start);
 	state_step(x->settled, &(struct step){NULL, 0}, NULL);
 	ARRAY_EACH(u, x->m->unknowns, x->m->nunknowns)
-		x->has_unknown_leaders |= u->interpretation == INTERPRET_LEADER;
+		x->has_unknown_leaders |= unknown_is_about_leader(u);
 	ARRAY_EACH(sv, x->m->services, x->m->nservices) {
 		x->some_may_stop |= sv->may_stop;
 		x->has_local_needs |= service_has_local_need(sv);
@@ -257,7 +257,8 @@ static bool reads_vague_places(const struct maintenance *x)
 	if (!x->vague)
 		return false;
 	VEC_EACH(u, x->vague)
-		if ((*u)->interpretation == INTERPRET_LOCATION || (*u)->interpretation == INTERPRET_PLACE)
+		if (unknown_row(*u)->changes == CHANGES_LOCATIONS ||
+		    unknown_row(*u)->changes == CHANGES_PLACES)
 			return true;
 	return false;
 }
@@ -465,7 +466,8 @@ bool only_restarts(const struct maintenance *x, const struct step *step, uint32_
 		if (a->verb != VERB_DRAIN)
 			return false;
 	UNKNOWNS_EACH(u, x->m, NO_SERVICE)
-		if (u->restarts && !strcmp(u->restarts, str_text(x->m->strings, sv->name)) &&
+		if (unknown_pods(u)->restarts &&
+		    !strcmp(unknown_pods(u)->restarts, str_text(x->m->strings, sv->name)) &&
 		    step_count_taken_pods(x->settled, step, u))
 			return true;
 	return false;
@@ -584,4 +586,39 @@ bool harms_nothing(struct maintenance *x, struct state *s, const struct step *st
 	sweep_try(&sweep, step);
 	list_harmed_shards(x, step, s, true, &harmed);
 	return !harmed.len && !x->is_undecided;
+}
+
+/* A service that the file lacks comes first, because it is the cause of what happens to others. */
+static struct possible_harm summarize_harm(const harmed_list *harmed, uint32_t first_missing)
+{
+	struct possible_harm ret = {harmed->at[0].harm, 0, harmed->at[0].shard, NO_DOMAIN};
+
+	VEC_EACH(h, harmed) {
+		if (h->shard >= first_missing)
+			return (struct possible_harm){h->harm, 1, NO_SHARD, NO_DOMAIN};
+		ret.nshards += h->harm == ret.harm;
+	}
+	return ret;
+}
+
+bool find_harm_of_step(struct maintenance *x, struct state *s, const struct step *step,
+                       uint32_t first_missing, struct possible_harm *ret)
+{
+	CLEANUP(vec_release) harmed_list harmed = {0};
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(s);
+	const bool counts_load = !x->q->only || x->q->only->keep == TARGETS;
+
+	/* headroom and loads depend on which replicas are left */
+	sweep_use_stand_ins(&sweep, !x->q->headroom && !x->m->knows_load);
+	sweep_try(&sweep, step);
+	list_harmed_shards(x, step, s, false, &harmed);
+	if (harmed.len) {
+		*ret = summarize_harm(&harmed, first_missing);
+		return true;
+	}
+	const domain_id overloaded = counts_load ? first_overloaded_machine(x, step, s) : NO_DOMAIN;
+
+	if (overloaded != NO_DOMAIN)
+		*ret = (struct possible_harm){HARM_NONE, 0, NO_SHARD, overloaded};
+	return overloaded != NO_DOMAIN;
 }

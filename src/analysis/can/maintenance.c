@@ -198,12 +198,13 @@ static void find_loads(struct maintenance *x, struct maintenance_result *ret)
  */
 static bool has_unknowns_about_replicas(const struct model *m)
 {
-	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (unknown_is_open(u) &&
-		    (u->interpretation == INTERPRET_COPIES || u->interpretation == INTERPRET_SPREAD ||
-		     u->interpretation == INTERPRET_STATE || u->interpretation == INTERPRET_LOCATION ||
-		     u->interpretation == INTERPRET_PLACE))
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
+		const enum interpretation_change changes = unknown_row(u)->changes;
+
+		if (unknown_is_open(u) && (changes == CHANGES_COPIES || changes == CHANGES_STATES ||
+		                           changes == CHANGES_LOCATIONS || changes == CHANGES_PLACES))
 			return true;
+	}
 	return false;
 }
 
@@ -213,13 +214,12 @@ static bool shows_uncertain_spare(const struct state *after,
 	const struct unknown *u = deciding->unknown;
 	struct summary sum;
 
-	if (!deciding->alone || deciding->harm.shard == NO_SHARD ||
-	    u->interpretation == INTERPRET_SERVICE)
+	if (!deciding->alone || deciding->harm.shard == NO_SHARD || unknown_is_missing_need(u))
 		return false;
 	if (u->service == NO_SERVICE)
 		return outcome_has_spare(state_outcome(after, deciding->harm.shard));
 	state_service_summary(after, u->service, &sum);
-	if (u->interpretation == INTERPRET_PLACE)
+	if (unknown_row(u)->changes == CHANGES_PLACES)
 		return !(sum.flags & SHARD_NO_SPARE);
 	return (sum.flags & RESERVE_FLAGS) == SHARD_REPLICA_SHORT;
 }
@@ -235,7 +235,7 @@ static bool is_among_harmed(const harmed_list *harmed, uint32_t shard)
 static bool has_skipped_level(const deciding_list *unknowns)
 {
 	VEC_EACH(deciding, unknowns)
-		if (deciding->unknown->is_skipped_level)
+		if (unknown_location(deciding->unknown)->is_skipped_level)
 			return true;
 	return false;
 }
@@ -251,20 +251,19 @@ static void drop_blameless_levels(const struct maintenance *x, struct maintenanc
 	maintenance_begin(&stricter, &with_headroom, x->q->start);
 	list_harmed_shards(&stricter, x->q->step, ret->after, false, &as_stated);
 	maintenance_end(&stricter);
-	VEC_KEEP(
-		deciding, &ret->spare_unknowns,
-		!deciding->unknown->is_skipped_level || !is_among_harmed(&as_stated, deciding->harm.shard));
+	VEC_KEEP(deciding, &ret->spare_unknowns,
+	         !unknown_location(deciding->unknown)->is_skipped_level ||
+	             !is_among_harmed(&as_stated, deciding->harm.shard));
 }
 
 /* A spare is what --headroom 1 asks for, so this asks the same. */
 static void find_uncertain_spares(const struct maintenance *x, struct maintenance_result *ret)
 {
-	const struct unknown_rules rules = {
-		.pause = x->q->pause, .headroom = 1, .keep = TARGETS, .service = NO_SERVICE};
+	const struct maintenance_question with_headroom = {.pause = x->q->pause, .headroom = 1};
 
 	if (x->q->headroom || !has_unknowns_about_replicas(x->m))
 		return;
-	struct unknown_check *check = unknown_check_new(x->q->start, &rules);
+	struct unknown_check *check = unknown_check_new(x->q->start, &with_headroom);
 
 	unknown_check_explain(check, x->q->step, &ret->spare_unknowns);
 	unknown_check_free(check);
@@ -320,13 +319,11 @@ static void find_deciding_unknowns(const struct maintenance *x, struct maintenan
 
 void maintenance_check(const struct maintenance_question *q, struct maintenance_result *ret)
 {
-	const struct unknown_rules rules = {
-		.pause = q->pause, .headroom = q->headroom, .keep = TARGETS, .service = NO_SERVICE};
 	struct maintenance x;
 
 	maintenance_begin(&x, q, q->start);
 	x.level = further_failure_level(x.m, q->step->actions[0].place);
-	x.unknowns = unknown_check_new(q->start, &rules);
+	x.unknowns = unknown_check_new(q->start, q);
 	x.refuses_undecided = true;
 	*ret = (struct maintenance_result){.after = state_clone(x.settled), .next.worst = NO_PLACE,
 	                                   .risk.domain = NO_PLACE};

@@ -99,6 +99,12 @@ bool overloads_machine(struct maintenance *x, domain_id d);
  * x->is_undecided, and returns false if that is set. Ignores loads and budgets.
  */
 bool harms_nothing(struct maintenance *x, struct state *s, const struct step *step);
+/*
+ * Returns whether the step harms a shard or overloads a machine, and then sums that up. The state
+ * is like x->settled, and doesn't change. Shards from `first_missing` on are lacking in the file.
+ */
+bool find_harm_of_step(struct maintenance *x, struct state *s, const struct step *step,
+                       uint32_t first_missing, struct possible_harm *ret);
 /* Returns whether a step drains the only pod of a shard, and an unknown decides whether it may. */
 bool only_restarts(const struct maintenance *x, const struct step *step, uint32_t shard);
 

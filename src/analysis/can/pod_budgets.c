@@ -3,7 +3,7 @@
  */
 #include "analysis/can/maintenance.h"
 #include "analysis/can/maintenance_p.h"
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 
 static bool drains_machine(const struct model *m, const struct step *step, domain_id machine)
 {
@@ -23,11 +23,11 @@ static void list_exceeded_budgets(const struct model *m, const struct step *step
 	UNKNOWNS_EACH(u, m, NO_SERVICE) {
 		struct exceeded_budget budget = {.unknown = u};
 
-		if (u->interpretation != INTERPRET_BUDGET || u->is_assumed)
+		if (!unknown_is_budget(u) || u->is_assumed)
 			continue;
 		ARRAY_EACH(machine, u->machines, u->nmachines)
 			budget.pods += drains_machine(m, step, *machine);
-		if (budget.pods > u->spare)
+		if (budget.pods > u->pods.spare)
 			vec_push(ret, budget);
 	}
 }
@@ -37,14 +37,14 @@ static void list_stopped_workloads(const struct maintenance *x, const struct ste
                                    budget_list *ret)
 {
 	UNKNOWNS_EACH(u, x->m, NO_SERVICE) {
-		if (u->interpretation != INTERPRET_EVICTION || u->is_assumed)
+		if (!unknown_guards_workload(u) || u->is_assumed)
 			continue;
 		const uint32_t taken = step_count_taken_pods(x->settled, step, u);
 		uint32_t gone = 0;
 
 		ARRAY_EACH(machine, u->machines, u->nmachines)
 			gone += state_gone(x->settled, *machine) != 0;
-		if (taken && taken + gone > u->spare)
+		if (taken && taken + gone > u->pods.spare)
 			vec_push(ret, (struct exceeded_budget){u, taken});
 	}
 }
@@ -61,7 +61,7 @@ bool is_held_up(const struct maintenance *x, const struct step *step)
 
 static bool waits_for_room(const struct exceeded_budget *budget)
 {
-	return budget->unknown->spare && budget->unknown->is_movable;
+	return budget->unknown->pods.spare && budget->unknown->pods.is_movable;
 }
 
 void find_budgets(const struct maintenance *x, struct maintenance_result *ret)
@@ -75,7 +75,7 @@ void find_budgets(const struct maintenance *x, struct maintenance_result *ret)
 	const bool has_room = asks_for_room && x->q->has_room && x->q->has_room(x->q);
 
 	VEC_EACH(budget, &budgets) {
-		if (!budget->unknown->spare)
+		if (!budget->unknown->pods.spare)
 			vec_push(&ret->blocking, *budget);
 		else if (has_room && waits_for_room(budget))
 			vec_push(&ret->slowing, *budget);

@@ -79,7 +79,7 @@ void list_deciding_leaders(const struct maintenance *x, const struct step *step,
 	if (!x->has_unknown_leaders)
 		return;
 	ARRAY_EACH(u, x->m->unknowns, x->m->nunknowns) {
-		if (u->interpretation != INTERPRET_LEADER || u->is_assumed || u->service == NO_SERVICE ||
+		if (!unknown_is_about_leader(u) || u->is_assumed || u->service == NO_SERVICE ||
 		    !x->m->services[u->service].nshards)
 			continue;
 		const uint32_t shard = x->m->services[u->service].first_shard;

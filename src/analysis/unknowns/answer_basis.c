@@ -3,8 +3,7 @@
 
 #include <string.h>
 
-#include "analysis/unknowns/client_duties.h"
-#include "analysis/unknowns/interpreted_model_p.h"
+#include "analysis/unknowns/trials_p.h"
 #include "model/shard.h"
 
 /* Each trial copies the model a few times. The unit is a replica. */
@@ -18,29 +17,34 @@
  */
 static bool assumes_failover(const struct unknown *u)
 {
-	return u->assumes && u->is_plausible && u->otherwise &&
-	       u->otherwise->sem.failover == FAILOVER_OPERATOR;
+	return u->assumes && u->is_plausible && unknown_value(u)->otherwise &&
+	       u->value.otherwise->sem.failover == FAILOVER_OPERATOR;
 }
 
 static bool explains_outcome(const struct model *m, const struct unknown *u, uint32_t shard,
                              const struct outcome *o)
 {
 	const bool lacks_member = o->live < shard_size(m, shard);
+	const bool is_stopped = !availability_serves(o->writes);
 
-	if (u->interpretation == INTERPRET_NONE)
-		return u->assumes && lacks_member && !u->is_premise;
-	if (u->interpretation == INTERPRET_RESTART)
+	switch (unknown_row(u)->mention) {
+	case MENTION_WITHOUT_MEMBER:
+		return lacks_member && !u->is_premise;
+	case MENTION_WHILE_STARTING:
 		return o->starting;
+	case MENTION_IF_STOPPED:
+	case MENTION_IF_HELD:
+	case MENTION_WITH_QUORUM:
+		/* without any member, every system would stop */
+		if (m->services[u->service].without_system && !(o->live && lacks_member))
+			return false;
+		return is_stopped && o->held == (unknown_row(u)->mention != MENTION_IF_STOPPED);
+	default:
+		break;
+	}
 	if (unknown_is_unlisted_quorum(u)) /* without it, no failover would have lost writes */
-		return lacks_member && availability_serves(o->writes) && o->loss.step_verdict != DATA_SAFE;
-	if (assumes_failover(u))
-		return o->split;
-	if (u->interpretation != INTERPRET_STATED || availability_serves(o->writes))
-		return false;
-	/* without any member, every system would stop */
-	if (m->services[u->service].without_system && !(o->live && lacks_member))
-		return false;
-	return (u->need.service != NO_SERVICE) == o->held;
+		return lacks_member && !is_stopped && o->loss.step_verdict != DATA_SAFE;
+	return assumes_failover(u) && o->split;
 }
 
 static bool explains_service(const struct state *s, const struct unknown *u)
@@ -48,10 +52,8 @@ static bool explains_service(const struct state *s, const struct unknown *u)
 	const struct model *m = engine_model(state_engine(s));
 	const struct service *sv = &m->services[u->service];
 
-	if (u->is_assumed ||
-	    (u->interpretation != INTERPRET_STATED && u->interpretation != INTERPRET_NONE &&
-	     u->interpretation != INTERPRET_RESTART && !assumes_failover(u) &&
-	     !unknown_is_unlisted_quorum(u)))
+	if (unknown_row(u)->mention == MENTION_IF_WORSE && !assumes_failover(u) &&
+	    !unknown_is_unlisted_quorum(u))
 		return false;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 		if (explains_outcome(m, u, shard, state_outcome(s, shard)))
@@ -93,8 +95,7 @@ bool unknown_is_premise(const struct model *m, const struct unknown *u)
 static bool is_premise_of_survival(const struct state *s, const struct unknown *u)
 {
 	const struct model *m = engine_model(state_first_engine(s));
-	const bool is_unset_key = u->interpretation == INTERPRET_STATED &&
-	                          u->need.service == NO_SERVICE &&
+	const bool is_unset_key = unknown_row(u)->mention == MENTION_IF_STOPPED &&
 	                          !m->services[u->service].without_system;
 
 	return (is_unset_key || unknown_is_premise(m, u)) && survives_without_some_members(s, u);
@@ -134,7 +135,7 @@ static void mark_assumptions(const struct state *s, struct basis_question q,
 		ret[u - m->unknowns] = is_named_untried(s, u, q.parts);
 		if (unknown_changes_service(u) &&
 		    q.parts & (u->is_choice ? BASIS_CAUSES : BASIS_ASSUMPTIONS))
-			vec_push(u->otherwise ? &values : &others, u);
+			vec_push(unknown_value(u)->otherwise ? &values : &others, u);
 	}
 	try_assumptions_in_state(s, q, &values, ret);
 	try_assumptions_in_state(s, q, &others, ret);
@@ -161,7 +162,7 @@ void answer_basis_find(const struct state *s, struct basis_question q, struct an
 {
 	*ret = (struct answer_basis){0};
 	if (q.parts & BASIS_DOUBTS)
-		find_doubts_of_state(s, q, &ret->doubts);
+		find_unknowns_of_state(s, q, &ret->doubts);
 	add_assumptions(s, q, &ret->doubts.about, &ret->assumptions);
 }
 
@@ -211,7 +212,7 @@ static bool doubts_what_is_down(const struct state *s, const struct unknown *u)
 {
 	if (u->interpretation == INTERPRET_STATE)
 		return count_found_down(s, u);
-	return u->interpretation == INTERPRET_MORE && u->nmachines && !u->verbs && !u->workload &&
+	return u->interpretation == INTERPRET_MORE && u->nmachines && !u->pods.workload &&
 	       count_found_down(s, u) == u->nmachines;
 }
 

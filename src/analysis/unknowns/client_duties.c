@@ -1,5 +1,5 @@
 /* client_duties - decides whether a result assumes that clients reconnect, or are rerouted */
-#include "analysis/unknowns/client_duties.h"
+#include "analysis/unknowns/answer_basis.h"
 
 #include "analysis/survive/survive.h"
 #include "base/table.h"
@@ -81,11 +81,12 @@ static bool must_reroute_clients(const struct model *m, const struct service *sv
 
 bool unknown_concerns_clients(const struct model *m, const struct state *s, const struct unknown *u)
 {
-	if (u->interpretation != INTERPRET_CLIENTS || u->is_assumed)
+	if (unknown_row(u)->mention != MENTION_AFTER_FAILOVER || u->is_assumed)
 		return false;
 	const struct service *sv = &m->services[u->service];
 
-	if (u->level)
-		return s ? has_rerouted_clients(s, sv, u->level) : must_reroute_clients(m, sv, u->level);
+	if (u->routing_level)
+		return s ? has_rerouted_clients(s, sv, u->routing_level) :
+		           must_reroute_clients(m, sv, u->routing_level);
 	return s ? has_failed_over(s, sv) : shard_copies(m, sv->first_shard) > 1;
 }

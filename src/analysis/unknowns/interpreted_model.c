@@ -6,7 +6,7 @@
  * answers for the worst such placement, as it does for any `replication_factor`. Of two machines,
  * either can have the majority, so both must be up. Other domains of the topology have no vote.
  */
-#include "analysis/unknowns/interpreted_model_p.h"
+#include "analysis/unknowns/trials_p.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -92,7 +92,7 @@ static struct copies spread_evenly(const struct model *m, const member_places *p
 struct additions {
 	const struct model *m;
 	const unknown_list *unknowns;
-	enum interpretation_strength strength;
+	enum strength strength;
 	struct machines machines;
 	VEC(struct missing_service) services;
 	VEC(struct missing_need) needs;
@@ -131,7 +131,7 @@ static void add_missing_service(struct additions *x, size_t first, bool *done, b
 		done[i] = true;
 		if (!lacking->nmachines)
 			add_machines_of(x->m, u->service, seen, &places);
-		if (x->strength != READ_QUORUMS_ALONE)
+		if (x->strength != STRENGTH_QUORUMS_ALONE)
 			vec_push(&x->needs, (struct missing_need){u->service, number, u->need.mode});
 	}
 	ARRAY_EACH(domain, lacking->machines, lacking->nmachines)
@@ -139,7 +139,7 @@ static void add_missing_service(struct additions *x, size_t first, bool *done, b
 	VEC_EACH(u, &places)
 		seen[*u] = false;
 	vec_sort(&places, bisect_compare);
-	if (x->strength != READ_AT_WORST && places.len > lacking->need.members)
+	if (x->strength != STRENGTH_WORST && places.len > lacking->need.members)
 		added.copies = spread_evenly(x->m, &places, lacking->need.members);
 	added.places = arena_copy(&x->arena, places.at, places.len * sizeof(*places.at));
 	added.nplaces = (uint32_t)places.len;
@@ -171,9 +171,9 @@ static void list_additions(struct additions *x)
 /* ---- other semantics ---- */
 
 static void change_semantics(struct semantics *sem, const struct service *sv,
-                             const struct unknown *u, enum interpretation_strength strength)
+                             const struct unknown *u, enum strength strength)
 {
-	bool has_no_help = strength == READ_AT_WORST;
+	bool has_no_help = strength == STRENGTH_WORST;
 
 	if (u->interpretation == INTERPRET_COPIES && sv->usual_copies.all)
 		sem->copies = sv->usual_copies;
@@ -188,12 +188,6 @@ static void change_semantics(struct semantics *sem, const struct service *sv,
 	}
 }
 
-static bool is_about_need(const struct unknown *u)
-{
-	return u->interpretation == INTERPRET_LOCAL || u->interpretation == INTERPRET_VITAL ||
-	       u->interpretation == INTERPRET_SHARDS;
-}
-
 /* Makes the dependency of an unknown local, one on all shards, or vital. */
 static void tighten_need(struct model *m, struct service *sv, const struct unknown *u)
 {
@@ -202,7 +196,7 @@ static void tighten_need(struct model *m, struct service *sv, const struct unkno
 		if (need->service != u->need.service)
 			continue;
 		if (u->interpretation == INTERPRET_LOCAL)
-			need->level = u->level;
+			need->level = u->need.level;
 		else if (u->interpretation == INTERPRET_SHARDS)
 			need->all = true;
 		else
@@ -211,18 +205,18 @@ static void tighten_need(struct model *m, struct service *sv, const struct unkno
 	}
 }
 
-static void change_service(struct model *m, const struct unknown *u,
-                           enum interpretation_strength strength)
+static void change_service(struct model *m, const struct unknown *u, enum strength strength)
 {
 	struct service *sv = &m->services[u->service];
 
-	if (is_about_need(u))
+	if (unknown_row(u)->changes == CHANGES_NEEDS && !unknown_is_missing_need(u))
 		tighten_need(m, sv, u);
-	if (unknown_is_unlisted_quorum(u) && strength != READ_QUORUMS_ALONE)
-		sv->unlisted_quorum = strength == READ_OTHER_SIDE ? UNLISTED_AWAY : UNLISTED_NONE;
+	if (unknown_is_unlisted_quorum(u) && strength != STRENGTH_QUORUMS_ALONE)
+		sv->unlisted_quorum = strength == STRENGTH_OTHER_SIDE ? UNLISTED_AWAY : UNLISTED_NONE;
 	/* an edit can have changed the number of members */
-	if (u->has_other_roles && m->rolesets[u->roles].len == shard_size(m, sv->first_shard))
-		m->shards[sv->first_shard].roles = u->roles;
+	if (unknown_value(u)->has_other_roles &&
+	    m->rolesets[u->value.roles].len == shard_size(m, sv->first_shard))
+		m->shards[sv->first_shard].roles = u->value.roles;
 	change_semantics(&sv->sem, sv, u, strength);
 	sv->by_roles = arena_copy(&m->arena, sv->by_roles, sv->nby_roles * sizeof(*sv->by_roles));
 	for (uint32_t i = 0; i < sv->nby_roles; i++)
@@ -231,10 +225,14 @@ static void change_service(struct model *m, const struct unknown *u,
 
 bool unknown_changes_service(const struct unknown *u)
 {
-	return u->otherwise || u->interpretation == INTERPRET_SERVICE ||
-	       u->interpretation == INTERPRET_MANUAL || u->interpretation == INTERPRET_COPIES ||
-	       u->interpretation == INTERPRET_SPREAD || u->interpretation == INTERPRET_PLACE ||
-	       is_about_need(u);
+	if (u->interpretation == INTERPRET_VALUE) /* a setting that the file has can't be another */
+		return u->value.otherwise;
+	return unknown_row(u)->changes >= CHANGES_SEMANTICS;
+}
+
+bool unknown_changes_model(const struct unknown *u)
+{
+	return unknown_changes_service(u) || unknown_row(u)->changes == CHANGES_NETWORK;
 }
 
 static void read_switches_as_networks(struct model *m)
@@ -246,7 +244,7 @@ static void read_switches_as_networks(struct model *m)
 }
 
 struct model *interpreted_model(const struct model *m, const unknown_list *unknowns,
-                                enum interpretation_strength strength)
+                                enum strength strength)
 {
 	struct additions x = {.m = m, .unknowns = unknowns, .strength = strength};
 	bool changes = false;
@@ -255,7 +253,7 @@ struct model *interpreted_model(const struct model *m, const unknown_list *unkno
 		changes |= unknown_changes_model(*u);
 	if (!changes)
 		return NULL;
-	if (strength != READ_OTHER_SIDE)
+	if (strength != STRENGTH_OTHER_SIDE)
 		list_additions(&x);
 	struct model *ret = model_with_missing_services(m, x.services.at, (uint32_t)x.services.len,
 	                                                x.needs.at, x.needs.len);
@@ -266,8 +264,8 @@ struct model *interpreted_model(const struct model *m, const unknown_list *unkno
 			service_use_semantics(&ret->services[(*u)->service],
 			                      m->services[(*u)->service].with_usual_copies);
 	VEC_EACH(u, unknowns)
-		if ((*u)->otherwise)
-			service_use_semantics(&ret->services[(*u)->service], (*u)->otherwise);
+		if (unknown_value(*u)->otherwise)
+			service_use_semantics(&ret->services[(*u)->service], (*u)->value.otherwise);
 	VEC_EACH(u, unknowns)
 		if (unknown_changes_service(*u))
 			change_service(ret, *u, strength);

@@ -7,8 +7,7 @@
 #include "analysis/survive/cut_off_services.h"
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
-#include "analysis/unknowns/interpreted_model_p.h"
-#include "analysis/survive/unlocated_failures.h"
+#include "analysis/unknowns/trials_p.h"
 #include "model/guessed_levels.h"
 
 /* A simulation only finds the failures that break a shard which was fine before. */
@@ -170,50 +169,44 @@ static bool find_unknown_of_services(struct engine *e, const unknown_list *unkno
 	return any;
 }
 
-static void analyze_under(struct analysis *a, const unknown_list *unknowns,
-                          enum interpretation_strength strength, const bool *wanted,
+static void analyze_round(struct analysis *a, struct round *r, const bool *wanted,
                           interpreted_analysis_fn *visit, void *context)
 {
 	struct engine *e = analysis_engine(a);
-	CLEANUP(free_pointer) const struct unknown **behind =
-		xcalloc(engine_model(e)->nservices, sizeof(*behind));
-	const struct state *start = analysis_start(a);
-	struct interpreter r;
+	CLEANUP(free_pointer)
+	const struct unknown **behind = xcalloc(engine_model(e)->nservices, sizeof(*behind));
 
-	if (!find_unknown_of_services(e, unknowns, wanted, behind))
+	if (!find_unknown_of_services(e, &r->unknowns, wanted, behind))
 		return;
-	interpreter_begin(&r, start ? state_first_engine(start) : e, unknowns, strength);
-	struct state *then = start ? interpreter_replay(&r, start, state_position(start), NULL) : NULL;
-	struct analysis *read = then ? analysis_after(then) : analysis_new(r.engine);
+	round_begin(r, trial_start_of(a), NULL);
+	struct analysis *read = analysis_start(a) ? analysis_after(r->state) :
+	                                            analysis_new(state_engine(r->state));
+
 	analysis_set_work_limit(read, analysis_work_limit(a));
 	visit(&(struct interpreted_analysis){a, read, behind}, context);
 	analysis_free(read);
-	state_free(then);
-	interpreter_end(&r);
+	round_end(r);
 }
 
-static void analyze_each_id(struct analysis *a, const unknown_list *all, const bool *wanted,
-                            interpreted_analysis_fn *visit, void *context)
+/* Visits the analysis of each round, and frees the rounds. */
+static void analyze_rounds(struct analysis *a, round_list *rounds, const bool *wanted,
+                           interpreted_analysis_fn *visit, void *context)
 {
-	CLEANUP(vec_release) unknown_list ids = {0}, same_id = {0}, chosen = {0};
-
-	unknowns_list_first_of_each_id(all, &ids);
-	VEC_EACH(id, &ids) {
-		unknowns_list_with_id(all, (*id)->id, &same_id);
-		for (uint32_t round = 0; unknowns_choose_round(&same_id, round, &chosen); round++)
-			if (chosen.len)
-				analyze_under(a, &chosen, READ_PLAUSIBLY, wanted, visit, context);
-	}
+	VEC_EACH(r, rounds)
+		analyze_round(a, r, wanted, visit, context);
+	rounds_release(rounds);
 }
 
 void unknowns_analyze(struct analysis *a, const bool *wanted, interpreted_analysis_fn *visit,
                       void *context)
 {
 	CLEANUP(vec_release) unknown_list open = {0};
+	round_list rounds = {0};
 
 	unknowns_list_open(engine_model(analysis_engine(a)), &open);
 	VEC_KEEP(d, &open, unknown_changes_model(*d));
-	analyze_each_id(a, &open, wanted, visit, context);
+	rounds_add(&rounds, &open, GROUP_BY_ID, STRENGTH_PLAUSIBLE);
+	analyze_rounds(a, &rounds, wanted, visit, context);
 }
 
 /* Returns a requirement with the levels that it has under another reading of the topology. */
@@ -234,13 +227,15 @@ static void compare_service(const struct interpreted_analysis *under, const stru
                             uint32_t service, uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(under->stated));
+	const level_reading levels = unknown_value(u)->levels;
 	CLEANUP(arena_release) struct arena arena = {0};
 
 	ARRAY_EACH(requirement, m->services[service].survive, m->services[service].nsurvive) {
 		const struct uncertain_requirement r = {
 			.unknown = u, .service = service, .requirement = requirement};
-		const struct survive_requirement as_read =
-			u->levels ? with_other_levels(m, u->levels, *requirement, &arena) : *requirement;
+		const struct survive_requirement as_read = levels ? with_other_levels(
+																m, levels, *requirement, &arena) :
+		                                                    *requirement;
 
 		compare_targets(under, &as_read, r, ret);
 		if (u->interpretation == INTERPRET_APART)
@@ -283,12 +278,14 @@ static void list_missed_on_a_tie(struct analysis *a, const bool *wanted,
                                  uncertain_requirements *ret)
 {
 	CLEANUP(vec_release) unknown_list quorums = {0};
+	round_list rounds = {0};
 
 	if (!has_network_domains(a->model))
 		return;
 	unknowns_list_open(a->model, &quorums);
 	VEC_KEEP(u, &quorums, unknown_is_unlisted_quorum(*u));
-	analyze_under(a, &quorums, READ_OTHER_SIDE, wanted, compare_requirements, ret);
+	rounds_add(&rounds, &quorums, GROUP_TOGETHER, STRENGTH_OTHER_SIDE);
+	analyze_rounds(a, &rounds, wanted, compare_requirements, ret);
 }
 
 /* Lists the requirements that only hold if a service can do without some shards that it needs. */
@@ -297,6 +294,7 @@ static void list_missed_with_all_shards(struct analysis *a, const bool *wanted,
 {
 	const struct model *m = engine_model(analysis_engine(a));
 	CLEANUP(vec_release) unknown_list needs = {0};
+	round_list rounds = {0};
 	CLEANUP(vec_release) uncertain_requirements with_all = {0};
 	CLEANUP(free_pointer) bool *is_missed = xcalloc(m->nservices + 1ul, sizeof(*is_missed));
 
@@ -306,18 +304,20 @@ static void list_missed_with_all_shards(struct analysis *a, const bool *wanted,
 	if (!needs.len)
 		return;
 	/* one analysis clears most files, and the others only find the dependency to blame */
-	analyze_under(a, &needs, READ_PLAUSIBLY, wanted, compare_requirements, &with_all);
+	rounds_add(&rounds, &needs, GROUP_TOGETHER, STRENGTH_PLAUSIBLE);
+	analyze_rounds(a, &rounds, wanted, compare_requirements, &with_all);
 	VEC_EACH(r, &with_all)
 		is_missed[r->service] = true;
 	if (with_all.len)
-		analyze_each_id(a, &needs, is_missed, compare_requirements, ret);
+		rounds_add(&rounds, &needs, GROUP_BY_ID, STRENGTH_PLAUSIBLE);
+	analyze_rounds(a, &rounds, is_missed, compare_requirements, ret);
 }
 
 /* ---- gaps of the model ---- */
 
 static bool is_gap_in_failures(const struct unknown *u)
 {
-	return u->verbs >> VERB_KILL & 1 && unknown_is_open(u);
+	return unknown_gap(u)->verbs >> VERB_KILL & 1 && unknown_is_open(u);
 }
 
 static bool has_gap_in_failures(const struct model *m)
@@ -353,13 +353,13 @@ static bool may_take_needed_members(const struct model *m,
 
 	SURVIVE_TERMS_EACH(term, requirement)
 		taken += (uint64_t)term->count * most_machines_in_one(m, u, term->level);
-	return taken > u->spare;
+	return taken > u->gap.spare;
 }
 
 static bool reaches_gap(struct analysis *a, const struct survive_requirement *requirement,
                         const struct unknown *u)
 {
-	if (u->is_about_members && u->nmachines)
+	if (u->gap.is_about_members && u->nmachines)
 		return may_take_needed_members(a->model, requirement, u);
 	SURVIVE_TERMS_EACH(term, requirement)
 		if (failure_reaches(a, u->service, *term))

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "analysis/unknowns/unknown_effects.h"
+#include "analysis/unknowns/trials_p.h"
 #include "base/table.h"
 #include "model/model.h"
 
@@ -41,10 +41,10 @@ void unknowns_list_first_of_each_id(const unknown_list *all, unknown_list *ret)
 
 static bool is_about_failures(const struct unknown *u)
 {
-	if (u->interpretation == INTERPRET_MORE)
-		return !u->verbs || u->verbs >> VERB_KILL & 1;
-	return unknown_changes_model(u) || u->interpretation == INTERPRET_STATE ||
-	       u->interpretation == INTERPRET_LOCATION;
+	if (u->interpretation == INTERPRET_GAP)
+		return u->gap.verbs >> VERB_KILL & 1;
+	return u->interpretation == INTERPRET_MORE || unknown_changes_model(u) ||
+	       unknown_row(u)->round == ROUND_MACHINES;
 }
 
 void unknowns_list_about_failures(const struct model *m, unknown_list *ret)
@@ -56,6 +56,29 @@ void unknowns_list_about_failures(const struct model *m, unknown_list *ret)
 	unknowns_list_first_of_each_id(&open, ret);
 }
 
+void unknowns_list_reported(const struct model *m, unknown_list *ret)
+{
+	CLEANUP(vec_release) unknown_list all = {0};
+
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if ((u->is_plausible && !unknown_gap(u)->is_about_disks) || u->is_listed ||
+		    (u->is_assumed && u->interpretation != INTERPRET_METADATA))
+			vec_push(&all, u);
+	unknowns_list_first_of_each_id(&all, ret);
+}
+
+void unknowns_list_unchecked(const struct state *before, const struct step *step, unknown_list *ret)
+{
+	const struct model *m = engine_model(state_engine(before));
+	CLEANUP(vec_release) unknown_list all = {0};
+
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (u->interpretation == INTERPRET_NONE && u->text && !u->is_assumed &&
+		    (!step || !u->nmachines || step_takes_uncertain(before, step, u)))
+			vec_push(&all, u);
+	unknowns_list_first_of_each_id(&all, ret);
+}
+
 void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret)
 {
 	vec_clear(ret);
@@ -64,57 +87,25 @@ void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list
 			vec_push(ret, *d);
 }
 
-bool unknowns_choose_one_of_each_service(const unknown_list *all, uint32_t round, unknown_list *ret)
-{
-	uint32_t n = 0;
-
-	vec_clear(ret);
-	VEC_EACH(u, all) {
-		n = u > all->at && u[-1]->service == (*u)->service ? n + 1 : 0;
-		if (n == round)
-			vec_push(ret, *u);
-	}
-	return ret->len;
-}
-
 static int compare_weights(const void *a, const void *b)
 {
 	const struct unknown *x = *(const struct unknown *const *)a;
 	const struct unknown *y = *(const struct unknown *const *)b;
+	const struct unknown_value *of_x = unknown_value(x), *of_y = unknown_value(y);
 
 	if (x->is_choice != y->is_choice)
 		return ORDER(y->is_choice, x->is_choice);
-	if (x->bounds_loss != y->bounds_loss)
-		return ORDER(y->bounds_loss, x->bounds_loss);
+	if (of_x->bounds_loss != of_y->bounds_loss)
+		return ORDER(of_y->bounds_loss, of_x->bounds_loss);
 	const bool are_of_clients[] = {x->interpretation == INTERPRET_CLIENTS,
 	                               y->interpretation == INTERPRET_CLIENTS};
 
 	if (are_of_clients[0] != are_of_clients[1])
 		return ORDER(are_of_clients[0], are_of_clients[1]);
-	return order_by(ORDER(x->setting != NULL, y->setting != NULL), ORDER(x, y));
+	return order_by(ORDER(of_x->setting != NULL, of_y->setting != NULL), ORDER(x, y));
 }
 
 void unknowns_sort_by_weight(unknown_list *all)
 {
 	vec_sort(all, compare_weights);
-}
-
-bool unknowns_choose_round(const unknown_list *all, uint32_t round, unknown_list *ret)
-{
-	uint32_t service = NO_SERVICE, values = 0;
-	bool has_value = false;
-
-	vec_clear(ret);
-	VEC_EACH(each, all) {
-		const struct unknown *u = *each;
-
-		if (u->service != service)
-			values = 0;
-		service = u->service;
-		values += u->otherwise != NULL;
-		has_value |= u->otherwise && values == round;
-		if (u->otherwise ? values == round : u->interpretation != INTERPRET_MORE)
-			vec_push(ret, u);
-	}
-	return !round || has_value;
 }

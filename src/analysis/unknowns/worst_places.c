@@ -1,5 +1,5 @@
 /* worst_places - puts replicas whose place the file leaves open where a failure hurts most */
-#include "analysis/unknowns/interpreted_model_p.h"
+#include "analysis/unknowns/trials_p.h"
 
 #include "model/level_names.h"
 #include "model/roles.h"
@@ -25,50 +25,23 @@ static void mark_taken(const struct model *m, const struct step *step, uint8_t m
 	ARRAY_EACH(a, step->actions, step->nactions) {
 		if (a->verb == VERB_CUT)
 			mark_taken_place(m, a->other, mark, danger);
-		else if (a->verb != VERB_KILL && a->verb != VERB_DRAIN && a->verb != VERB_ISOLATE)
+		else if (!action_takes_down(a))
 			continue;
 		mark_taken_place(m, a->place, mark, danger);
 	}
 }
 
-static bool is_partner_out(const struct state *s, const struct step *step, place_id partner)
+uint8_t *find_danger(const struct aim *aim)
 {
-	ARRAY_EACH(a, step->actions, step->nactions)
-		if (a->place == partner)
-			return true;
-	return state_is_out_of_service(s, partner);
-}
-
-struct step step_with_lost_supplies(const struct state *s, const struct step *step,
-                                    read_actions *ret)
-{
-	const struct model *m = engine_model(state_engine(s));
-
-	ARRAY_EACH(a, step->actions, step->nactions) {
-		const place_id partner = place_partner(m, a->place);
-
-		vec_push(ret, *a);
-		if (!partner || !is_partner_out(s, step, partner))
-			continue;
-		const struct shared *shared = &m->shared[partner - m->ndomains];
-
-		ARRAY_EACH(d, shared->redundant, shared->nredundant)
-			vec_push(ret, action_on(a->verb, *d, a->other));
-	}
-	return (struct step){ret->at, (uint32_t)ret->len};
-}
-
-uint8_t *find_danger(const struct state *s, const struct step *step)
-{
-	const struct model *m = engine_model(state_engine(s));
+	const struct model *m = engine_model(state_engine(aim->state));
 	uint8_t *danger = xcalloc(m->ndomains, sizeof(*danger));
 
 	for (domain_id d = 1; d < m->ndomains; d++)
-		danger[d] = state_gone(s, d) ? DOWN_ALREADY : SAFE;
-	if (!step)
+		danger[d] = state_gone(aim->state, d) ? DOWN_ALREADY : SAFE;
+	if (!aim->step)
 		return danger;
 	CLEANUP(vec_release) read_actions actions = {0};
-	const struct step whole = step_with_lost_supplies(s, step, &actions);
+	const struct step whole = step_with_lost_supplies(aim->state, aim->step, &actions);
 
 	mark_taken(m, &whole, TAKEN, danger);
 	return danger;
@@ -186,10 +159,10 @@ static void place_in_one_zone(struct model *m, const struct service *sv, uint8_t
 
 void place_at_worst(struct model *m, const struct unknown *u, const uint8_t *danger)
 {
-	if (u->is_zonal)
-		place_in_one_zone(m, &m->services[u->service], u->level, danger);
-	else if (u->level)
-		place_in_zones(m, &m->services[u->service], u->level, danger, true);
+	if (u->place.is_zonal)
+		place_in_one_zone(m, &m->services[u->service], u->place.zone_level, danger);
+	else if (u->place.zone_level)
+		place_in_zones(m, &m->services[u->service], u->place.zone_level, danger, true);
 	else
 		place_on_machines(m, &m->services[u->service], danger);
 }
@@ -215,7 +188,7 @@ bool guess_zones_for_steps(struct model *m, const struct step *steps, size_t n)
 			continue;
 		if (!danger)
 			danger = find_danger_of_steps(m, steps, n);
-		place_in_zones(m, &m->services[u->service], u->level, danger, false);
+		place_in_zones(m, &m->services[u->service], u->place.zone_level, danger, false);
 	}
 	return danger;
 }

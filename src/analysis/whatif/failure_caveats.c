@@ -7,7 +7,7 @@
 
 #include "analysis/analysis_p.h"
 #include "analysis/load/load.h"
-#include "analysis/unknowns/doubt_trials.h"
+#include "analysis/unknowns/next_step_trials.h"
 #include "analysis/whatif/outcome_table.h"
 #include "base/bisect.h"
 #include "engine/sweep.h"
@@ -25,7 +25,7 @@ struct caveat_search {
 	const struct state *now; /* before the failure, or NULL */
 	const struct model *m;
 	uint32_t only;
-	struct doubt_trials *doubts;
+	struct next_step_trials *doubts;
 	struct machine_load *loads;       /* [ndomains] before the failure */
 	place_id (*latest)[CAVEAT_KINDS]; /* [nservices] the place of its last caveat of each kind */
 	struct failure_caveats *found;
@@ -141,12 +141,12 @@ static bool is_worth_killing(const struct caveat_search *x, place_id p)
 
 static void kill_for_caveats(struct caveat_search *x, struct sweep *sweep, place_id p)
 {
-	CLEANUP(vec_release) service_doubts doubts = {0};
+	CLEANUP(vec_release) uncertain_services doubts = {0};
 	const struct state *then = sweep_fail(sweep, &p, 1);
 	size_t ntouched;
 
 	state_touched(then, &ntouched);
-	sweep_spend(sweep, WORK_OF_KILL + ntouched + doubt_trials_find(x->doubts, then, &doubts));
+	sweep_spend(sweep, WORK_OF_KILL + ntouched + next_step_trials_find(x->doubts, then, &doubts));
 	sweep_spend(sweep, sweep_evaluated(sweep));
 	VEC_EACH(doubt, &doubts)
 		add_caveat(x, (struct failure_caveat){doubt->service, p, CAVEAT_DOUBT, doubt->unknown});
@@ -176,7 +176,7 @@ static void kill_each_place(struct caveat_search *x)
 void failure_caveats_find(const struct state *now, uint32_t only, struct failure_caveats *ret)
 {
 	const struct model *m = engine_model(state_engine(now));
-	struct caveat_search x = {now, m, only, doubt_trials_new(now, only), .found = ret};
+	struct caveat_search x = {now, m, only, next_step_trials_new(now, only), .found = ret};
 	const bool must_kill = x.doubts || can_any_cut_off(now);
 	const bool is_too_large = m->nreplicas > MAX_CAVEAT_REPLICAS;
 
@@ -187,7 +187,7 @@ void failure_caveats_find(const struct state *now, uint32_t only, struct failure
 	if (m->knows_load && !is_too_large)
 		find_overload_caveats(&x);
 	vec_sort(&ret->all, bisect_compare);
-	doubt_trials_free(x.doubts);
+	next_step_trials_free(x.doubts);
 	free(x.latest);
 }
 

@@ -2,7 +2,7 @@
 #include "analysis/whatif/forecast.h"
 
 #include "analysis/latency/latency.h"
-#include "analysis/unknowns/doubt_trials.h"
+#include "analysis/unknowns/next_step_trials.h"
 #include "analysis/whatif/outcome_table.h"
 #include "base/table.h"
 #include "engine/harm.h"
@@ -140,8 +140,8 @@ struct equal_changes {
 struct forecaster {
 	struct sweep sweep; /* undoes the steps of the last forecast */
 	struct loads *loads;
-	struct doubt_trials *trials;
-	service_doubts doubts; /* of the last forecast */
+	struct next_step_trials *trials;
+	uncertain_services doubts; /* of the last forecast */
 	struct point_in_time now, then;
 	struct state *idle; /* after a step in which nothing happens */
 	VEC(struct equal_changes) changes;
@@ -293,7 +293,7 @@ void forecast_init(struct forecast *f, const struct state *now, struct loads *lo
 	struct forecaster *work = xcalloc(1, sizeof(*work));
 
 	work->loads = loads;
-	work->trials = doubt_trials_new(now, NO_SERVICE);
+	work->trials = next_step_trials_new(now, NO_SERVICE);
 	point_init(&work->now, now, loads);
 	work->idle = state_clone(now);
 	state_step(work->idle, &(struct step){NULL, 0}, NULL);
@@ -308,7 +308,7 @@ void forecast_release(struct forecast *f)
 	point_release(&f->work->now);
 	state_free(f->work->idle);
 	state_free(f->then);
-	doubt_trials_free(f->work->trials);
+	next_step_trials_free(f->work->trials);
 	free_all(f->work->doubts.at, f->work->changes.at, f->work->changes_of, f->work, f->services);
 }
 
@@ -337,7 +337,7 @@ static void add_harm_of_last_step(const struct state *s, struct earlier_harm *re
 
 static void mark_services_in_doubt(struct forecast *f)
 {
-	doubt_trials_find(f->work->trials, f->then, &f->work->doubts);
+	next_step_trials_find(f->work->trials, f->then, &f->work->doubts);
 	VEC_EACH(doubt, &f->work->doubts)
 		if (doubt->service != NO_SERVICE)
 			f->services[service_owner(f->work->now.model, doubt->service)].is_in_doubt = true;

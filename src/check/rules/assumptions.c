@@ -78,7 +78,7 @@ static bool are_of_one_cluster(const struct service *a, const struct service *b)
 static bool is_reported_for_cluster(const struct check *c, const struct unknown *u)
 {
 	for (const struct unknown *other = c->m->unknowns; other->service < u->service; other++)
-		if (other->interpretation == u->interpretation &&
+		if (unknown_row(other)->mention == unknown_row(u)->mention &&
 		    are_of_one_cluster(&c->m->services[other->service], c->sv) &&
 		    !strcmp(other->fix, u->fix) && !strcmp(other->assumes, u->assumes))
 			return true;
@@ -88,15 +88,14 @@ static bool is_reported_for_cluster(const struct check *c, const struct unknown 
 /* Returns whether an unknown is about a key of the service's system that the file doesn't set. */
 static bool is_about_unset_key(const struct check *c, const struct unknown *u)
 {
-	return u->interpretation == INTERPRET_STATED && u->need.service == NO_SERVICE &&
-	       !c->sv->without_system;
+	return unknown_row(u)->mention == MENTION_IF_STOPPED && !c->sv->without_system;
 }
 
 void evaluate_assumptions(const struct check *c)
 {
 	UNKNOWNS_EACH(u, c->m, service_number(c)) {
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
-		bool is_about_copies = u->interpretation == INTERPRET_COPIES;
+		bool is_about_copies = unknown_counts_copies(u);
 
 		if (!is_about_copies && (!is_about_unset_key(c, u) || is_reported_for_cluster(c, u)))
 			continue;
@@ -156,10 +155,9 @@ static void report_useless_spread(const struct check *c)
 /* Returns the copies that a pass must hold for: the stated ones, or else the usual ones. */
 static const struct copies *copies_at_stake(const struct check *c)
 {
-	UNKNOWNS_EACH(u, c->m, c->service)
-	if (u->interpretation == INTERPRET_COPIES && unknown_is_open(u))
-		return &c->sv->usual_copies;
-	return &c->sv->sem.copies;
+	const struct unknown *u = service_unknown_copies(c->m, c->service);
+
+	return u && u->is_plausible ? &c->sv->usual_copies : &c->sv->sem.copies;
 }
 
 static bool misses_survival(const struct check *c)
@@ -207,7 +205,7 @@ void evaluate_assumed_spread(const struct check *c)
 void evaluate_unused_settings(const struct check *c)
 {
 	UNKNOWNS_EACH(u, c->m, service_number(c)) {
-		const struct assumed_setting *a = u->setting;
+		const struct assumed_setting *a = unknown_value(u)->setting;
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
 		if (!a || !a->ignored || a->is_noted)

@@ -73,7 +73,7 @@ static void compare_rules(const struct check *c, const struct unknown *guess, st
 		if (all_shards_meet(c->a, c->service, i) && !all_shards_meet(read, c->service, i))
 			doubt_rule(c, guess, spread_item(c, &c->sv->spread[i]), c->sv->spread[i].pos);
 	ARRAY_EACH(rule, c->sv->apart, c->sv->napart)
-		if (guess_decides_apart(c, guess->levels, *rule))
+		if (guess_decides_apart(c, guess->value.levels, *rule))
 			doubt_rule(c, guess, apart_item(c, rule), rule->pos);
 }
 
@@ -84,7 +84,7 @@ void evaluate_guessed_rules(const struct check *c)
 
 	if (!guess)
 		return;
-	struct model *m = with_rules_read_as(c->m, guess->levels);
+	struct model *m = with_rules_read_as(c->m, guess->value.levels);
 	struct engine *e = engine_new(m);
 	struct analysis *read = analysis_new(e);
 

@@ -110,13 +110,13 @@ static bool report_if_idle(const struct check *c, const struct spread_requiremen
 
 /* ---- rules that the system has to follow by itself ---- */
 
-/* Returns an unknown of the service that the user hasn't settled, or NULL. */
-static const struct unknown *find_unknown(const struct check *c, enum interpretation interpretation)
+/* Returns whether results rest on how the loader has split a list of nodes into shards. */
+static bool assumes_its_shards(const struct check *c)
 {
 	UNKNOWNS_EACH(u, c->m, c->service)
-		if (u->interpretation == interpretation && !u->is_assumed)
-			return u;
-	return NULL;
+		if (unknown_row(u)->mention == MENTION_WITHOUT_MEMBER && !u->is_assumed)
+			return true;
+	return false;
 }
 
 /* Returns whether some choice among the listed machines would break the rule. */
@@ -143,7 +143,7 @@ static bool depends_on_guessed_shards(const struct check *c, const struct spread
 	const uint32_t first = c->sv->first_shard, end = first + c->sv->nshards;
 
 	if (rule->level == LEVEL_SHARED || !shard_is_split_from_list(m, first) ||
-	    !find_unknown(c, INTERPRET_NONE))
+	    !assumes_its_shards(c))
 		return false;
 	CLEANUP(free_pointer) uint32_t *machines = xcalloc(m->ndomains, sizeof(*machines));
 	const uint32_t harmless = rule->kind == SPREAD_AT_MOST ? rule->count : 1;
@@ -183,12 +183,12 @@ static void report_trust(const struct check *c, const struct spread_requirement 
 static const struct unknown *find_objection(const struct check *c,
                                             const struct spread_requirement *rule)
 {
-	const struct unknown *setting = find_unknown(c, INTERPRET_SPREAD);
+	const struct unknown *setting = service_contradicted_spread(c->m, c->service, rule->level);
 
-	if (setting && rule->level <= setting->level)
+	if (setting)
 		return setting;
 	if (rule->kind == SPREAD_AT_LEAST && c->sv->usual_copies.all < rule->count)
-		return find_unknown(c, INTERPRET_COPIES);
+		return service_unknown_copies(c->m, c->service);
 	return NULL;
 }
 
@@ -199,7 +199,7 @@ static void report_objection(const struct check *c, const struct spread_requirem
 
 	sb_add_phrase(&w.message, c->m, "'{service %u}' may break its anti-affinity rule", c->service);
 	sb_add_unknown(&w.why, c->m, u);
-	if (u->interpretation == INTERPRET_SPREAD)
+	if (!unknown_counts_copies(u))
 		explain_spread_condition(c, rule->level, &w);
 	else
 		sb_add_phrase(&w.further_why, c->m, "the usual %u can't be in %u {kinds %u}",

@@ -28,7 +28,7 @@ static struct former_note note_replaced_by(const struct check *c, const struct u
 		return (struct former_note){0};
 	const char *name = str_text(c->m->strings, c->m->services[u->service].name);
 
-	if (u->interpretation == INTERPRET_SPREAD || u->interpretation == INTERPRET_COPIES)
+	if (unknown_row(u)->changes == CHANGES_COPIES)
 		return (struct former_note){"FL428", .service = name};
 	if (strstr(u->id, UNKNOWN_STATED "failover"))
 		return (struct former_note){
@@ -83,7 +83,7 @@ static void report_once(const struct check *c, const struct uncertain_requiremen
                         struct table *reported)
 {
 	const struct unknown *u = r->unknown;
-	const uint64_t hash = hash_text(u->is_zonal ? u->service : NO_SERVICE, u->id);
+	const uint64_t hash = hash_text(unknown_place(u)->is_zonal ? u->service : NO_SERVICE, u->id);
 
 	TABLE_EACH(at, reported, hash)
 		if (!strcmp(c->m->unknowns[table_value(reported, at)].id, u->id))
@@ -95,7 +95,7 @@ static void report_once(const struct check *c, const struct uncertain_requiremen
 /* Returns whether FL422 or FL439 reports the unknown. */
 static bool has_own_finding(const struct check *c, const struct uncertain_requirement *r)
 {
-	if (r->unknown->interpretation == INTERPRET_LOCATION)
+	if (unknown_row(r->unknown)->changes == CHANGES_LOCATIONS)
 		return has_location_finding(c, r->requirement);
 	return r->unknown->is_namesake;
 }
@@ -130,7 +130,7 @@ static bool has_warning_from_exports(const struct check *c, const struct unknown
 
 static void doubt_unseen_shards(const struct check *c, const struct unknown *u)
 {
-	const bool only_limits_drains = u->restarts || u->spare;
+	const bool only_limits_drains = u->pods.restarts || u->pods.spare;
 	const bool lacks_warning = u->is_of_exports && !only_limits_drains &&
 	                           !has_warning_from_exports(c, u);
 	struct check of = *c;
@@ -170,7 +170,7 @@ void evaluate_uncertain_requirements(const struct check *c)
 void evaluate_unseen_shards(const struct check *c)
 {
 	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns)
-		if (u->interpretation == INTERPRET_MORE && !u->verbs && unknown_is_open(u) &&
+		if (unknown_row(u)->changes == CHANGES_SHARDS && unknown_is_open(u) &&
 		    has_requirement(c->m))
 			doubt_unseen_shards(c, u);
 }

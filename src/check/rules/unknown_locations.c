@@ -13,7 +13,7 @@ void add_hint_to_settle(struct strbuf *hint, const struct model *m, const struct
 		return;
 	if (unknown_settling_command(&command, u))
 		sb_addf(hint, "find out with: %s", sb_text(&command));
-	else if (u->verbs)
+	else if (unknown_gap(u)->verbs)
 		sb_add(hint, "try this failure on a test cluster");
 	else
 		sb_add(hint, "find out, and then delete its entry in 'doubts'");
@@ -32,7 +32,7 @@ static bool survives_only_as_stated(const struct check *c, const struct vague_cl
                                     const struct survive_requirement *requirement)
 {
 	/* FL430 reports replicas on wider domains */
-	return v->unknown->interpretation == INTERPRET_LOCATION &&
+	return unknown_row(v->unknown)->changes == CHANGES_LOCATIONS &&
 	       vague_class_missed_target(c->a, v, requirement) != TARGETS;
 }
 

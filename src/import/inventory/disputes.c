@@ -17,7 +17,7 @@ static void suspect_machine_down(struct inventory *inv, uint32_t machine,
 	struct found_machine *m = &inv->machines.at[machine];
 
 	VEC_EACH(earlier, &inv->unknowns) /* which "down" had settled */
-		if (earlier->form->interpretation == INTERPRET_STATE)
+		if (form_changes(earlier->form) == CHANGES_STATES)
 			VEC_KEEP(other, &earlier->machines, *other != machine);
 	unknown.pos = m->pos;
 	struct found_unknown *u = add_unknown(inv, unknown);

@@ -82,7 +82,7 @@ static void finish_machines(struct inventory *inv, struct found_unknown *u)
 	size_t kept = 0;
 
 	VEC_KEEP(i, &u->machines, inv->machines.at[*i].domain != NOTHING);
-	if (u->form->interpretation == INTERPRET_MORE && !u->machines.len && u->kind)
+	if (form_changes(u->form) == CHANGES_SHARDS && !u->machines.len && u->kind)
 		add_machines_of_kind(inv, u);
 	vec_sort_with(&u->machines, compare_domains, inv);
 	VEC_EACH(i, &u->machines)
@@ -108,7 +108,7 @@ static void finish_uncertain_services(const struct inventory *inv, struct found_
 		u->n = 0;
 	else if (u->restarts)
 		u->restarts = inv->services.at[*u->services.at].name;
-	if (u->form->interpretation == INTERPRET_MORE)
+	if (form_changes(u->form) == CHANGES_SHARDS)
 		vec_clear(&u->services);
 }
 
@@ -186,7 +186,7 @@ static bool is_id_taken(const struct inventory *inv, const char *id)
 /* Returns "state-n3" for the state of one machine, or else an ID such as "netbox-pages". */
 static const char *choose_id(struct inventory *inv, const struct found_unknown *u)
 {
-	bool is_one = u->form->interpretation == INTERPRET_STATE && u->machines.len == 1;
+	bool is_one = form_changes(u->form) == CHANGES_STATES && u->machines.len == 1;
 	char *own = arena_printf(&inv->arena, "%s-%s",
 	                         is_one ? "state" : u->kind ? u->kind->name : "exports",
 	                         is_one ? machine_name(inv, *u->machines.at) : u->form->id);
@@ -207,9 +207,9 @@ static const char *code_of(const struct unknown_form *form)
 {
 	if (form->code)
 		return form->code;
-	if (form->interpretation == INTERPRET_NONE)
+	if (form_changes(form) == CHANGES_NOTHING)
 		return NOTE_SKIPPED;
-	return form->interpretation == INTERPRET_VALUE || form->starts_down ? NOTE_GUESSED :
+	return form_changes(form) == CHANGES_SEMANTICS || form->starts_down ? NOTE_GUESSED :
 	                                                                      NOTE_INCOMPLETE;
 }
 
@@ -265,7 +265,7 @@ static void word_unknown(struct inventory *inv, struct found_unknown *u)
 	u->fix = u->form->fix;
 	if (!u->run)
 		u->run = u->form->run;
-	if (!u->run && !u->fix && u->form->interpretation == INTERPRET_STATE && u->kind)
+	if (!u->run && !u->fix && form_changes(u->form) == CHANGES_STATES && u->kind)
 		u->run = text_of_kind(u->kind->name, "states", NULL);
 }
 

@@ -221,7 +221,7 @@ void suspect_unknown_states(struct inventory *inv)
 
 	find_members_of_kinds(inv);
 	VEC_EACH(u, &inv->unknowns)
-		if (u->form->interpretation == INTERPRET_STATE)
+		if (form_changes(u->form) == CHANGES_STATES)
 			keep_unknown_machines(inv, u, explained);
 	REMOVE_UNKNOWNS(u, inv, !u->n);
 	VEC_EACH(o, &inv->work->sources) {

@@ -80,7 +80,7 @@ struct found_unknown *inv_unknown_add_machine(struct reader *r, struct slice whe
 
 	if (!u->machines.len || u->machines.at[u->machines.len - 1] != machine)
 		vec_push(&u->machines, machine);
-	if (form->interpretation == INTERPRET_STATE)
+	if (form_changes(form) == CHANGES_STATES)
 		r->inv->machines.at[machine].flags |= form->starts_down ? FOUND_SUSPECT : FOUND_UNCLEAR;
 	return u;
 }

@@ -98,7 +98,7 @@ void sb_add_import_word(struct strbuf *sb, const char *option, const char *word)
 static bool has_unknown(const struct inventory *inv, const struct found_unknown *wanted)
 {
 	VEC_EACH(u, &inv->unknowns)
-		if (u->form->interpretation == wanted->form->interpretation && !strcmp(u->id, wanted->id))
+		if (form_changes(u->form) == form_changes(wanted->form) && !strcmp(u->id, wanted->id))
 			return true;
 	return false;
 }

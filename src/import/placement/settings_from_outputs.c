@@ -85,7 +85,7 @@ static void compare_with_export(struct exports *e, const struct model *m, uint32
 static void take_setting(struct exports *e, struct found_service *s, const struct model *m,
                          uint32_t service, const struct unknown *u)
 {
-	const struct assumed_setting *a = u->setting;
+	const struct assumed_setting *a = unknown_value(u)->setting;
 
 	VEC_EACH(setting, &e->settings) {
 		const struct source *output = *setting;
@@ -94,7 +94,7 @@ static void take_setting(struct exports *e, struct found_service *s, const struc
 		enum setting_lookup result =
 			setting_output_find(output->text, output->len, m, service, a, &is);
 		/* a lag that is small at one moment is no limit */
-		if (!is.line || (u->bounds_loss && result == SETTING_EXPECTED))
+		if (!is.line || (unknown_value(u)->bounds_loss && result == SETTING_EXPECTED))
 			continue;
 		if (!is_valid_setting(s, a->names[0], is.value)) {
 			if (result == SETTING_DIFFERS)
@@ -133,7 +133,7 @@ void settings_take_from_outputs(struct exports *e)
 		struct found_service *s = &e->inv.services.at[e->inv.service_order.at[v]];
 
 		UNKNOWNS_EACH(u, m, v) {
-			const struct assumed_setting *a = s->system ? u->setting : NULL;
+			const struct assumed_setting *a = s->system ? unknown_value(u)->setting : NULL;
 
 			if (a && !a->ignored && a->pos.line)
 				compare_with_export(e, m, v, a);
@@ -191,7 +191,7 @@ void settings_compare_with_outputs(const struct model *m, const struct source *o
 		const struct service *sv = &m->services[v];
 
 		UNKNOWNS_EACH(u, m, v) {
-			const struct assumed_setting *a = u->setting;
+			const struct assumed_setting *a = unknown_value(u)->setting;
 			struct setting_in_output is;
 
 			if (!a || !a->run)

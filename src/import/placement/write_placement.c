@@ -371,13 +371,13 @@ static void write_unknown(struct yaml_writer *w, const struct found_unknown *u)
 	begin_line(w, 1, u->id);
 	end_line(w);
 	write_sentence(w, u->form->is_premise ? "assumes" : "text", u->text);
-	write_text(w, 2, "reading", interpretation_names[u->form->interpretation]);
+	write_text(w, 2, "reading", interpretation_row(u->form->interpretation)->name);
 	write_texts(w, 2, "machines", machines.at, machines.len);
-	if (u->form->interpretation == INTERPRET_LOCATION)
+	if (form_changes(u->form) == CHANGES_LOCATIONS)
 		write_text(w, 2, "level", inv->levels.at[inv->levels.len - 1].name);
 	write_texts(w, 2, "services", services.at, services.len);
 	write_pod_keys(w, u);
-	if (u->form->interpretation == INTERPRET_VALUE) {
+	if (form_changes(u->form) == CHANGES_SEMANTICS) {
 		begin_line(w, 2, "else");
 		sb_add(&w->sb, " {");
 		sb_add_yaml(&w->sb, u->key);

@@ -82,8 +82,7 @@ static int read_step(const struct input_request *in, struct command_input *s, st
 /* No further output settles such an unknown. */
 static bool is_about_pods(const struct unknown *u)
 {
-	return u->interpretation == INTERPRET_BUDGET || u->interpretation == INTERPRET_LEADER ||
-	       u->restarts;
+	return unknown_is_budget(u) || unknown_is_about_leader(u) || unknown_pods(u)->restarts;
 }
 
 /* Returns whether the answer is unknown because of what the exports lack. */

@@ -121,11 +121,11 @@ static void suspect_local_agent(const struct coordination *c)
 		return;
 	struct unknown *u = add_unknown(c, "agent", INTERPRET_LOCAL);
 
-	u->level = b->model->domains[listed_members_of(b, s->first_shard).places[0]].level;
+	u->need.level = b->model->domains[listed_members_of(b, s->first_shard).places[0]].level;
 	u->assumes = arena_printf(c->arena, "it can use any server of %s", c->coordinator);
 	u->fix = arena_printf(
 		c->arena, "if it uses its own machine's, write 'needs: {%s: {mode: read-only, in: %s}}'",
-		c->coordinator, level_label(b->model, u->level));
+		c->coordinator, level_label(b->model, u->need.level));
 }
 
 void suspect_coordinators(struct loader *l, uint32_t service, const struct system *system)

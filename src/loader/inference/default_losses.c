@@ -36,11 +36,11 @@ static void describe_default(struct model *m, const struct loss_default *kind, s
 	const struct behavior_key *key = &behavior_keys[kind->key];
 
 	u->interpretation = INTERPRET_VALUE;
-	u->bounds_loss = true;
+	u->value.bounds_loss = true;
 	u->assumes = arena_printf(&m->arena, "%s %s", kind->assumes,
 	                          duration_text(behavior_value(&s->sem, key), (char[32]){0}));
 	u->fix = kind->fix;
-	u->otherwise = without_bound(&m->arena, s, key);
+	u->value.otherwise = without_bound(&m->arena, s, key);
 }
 
 static void add_default(struct loader *l, uint32_t service, const struct loss_default *kind)
@@ -62,7 +62,9 @@ static bool has_default_lag(const struct semantics *sem)
 /* Such an unknown also has the command that shows the lag. */
 static bool is_setting_for_lag(const struct model *m, const struct unknown *u)
 {
-	return u->setting && u->otherwise && !strcmp(u->setting->names[0], default_lag.topic) &&
+	const struct unknown_value *v = unknown_value(u);
+
+	return v->setting && v->otherwise && !strcmp(v->setting->names[0], default_lag.topic) &&
 	       has_default_lag(&m->services[u->service].sem);
 }
 

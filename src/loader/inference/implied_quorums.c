@@ -179,7 +179,7 @@ static void add_unknown_about_nodes(struct loader *l, const struct lacking_servi
 	struct unknown d = system_unknown(l, find_system(l, s->sem.system, s->pos), lacking->service,
 	                                  p->service.text);
 
-	d.interpretation = INTERPRET_STATED;
+	d.interpretation = INTERPRET_MEMBERS;
 	d.need.service = quorum;
 	if (has_stated_voters(l, lacking))
 		d.assumes = arena_printf(arena, "its settings name all of its %s", p->service.text);
@@ -295,7 +295,7 @@ static void suspect_third_host(struct loader *l, const struct lacking_service *g
 
 	d.interpretation = INTERPRET_VALUE;
 	d.is_plausible = true;
-	d.otherwise = alone;
+	d.value.otherwise = alone;
 	d.assumes = arena_printf(&m->arena, "%s votes in its cluster", place_name(m, third));
 	d.worse = "only two hosts vote";
 	d.fix = arena_strdup(&m->arena, guest->premise->instead.text);

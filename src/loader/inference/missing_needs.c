@@ -383,7 +383,7 @@ static struct unknown describe_mode(struct loader *l, const struct service *s,
 	const char *rest = usual == NEED_READ_ONLY ? "still serves reads" : "keeps running";
 	struct unknown d = system_unknown(l, system, number_of(l, s), name);
 
-	d.interpretation = INTERPRET_STATED;
+	d.interpretation = INTERPRET_STATED_NEED;
 	d.assumes = arena_printf(&m->arena, "it stops without %s", name);
 	d.fix = arena_printf(&m->arena, "if it %s, write 'needs: {%s: %s}'", rest, name,
 	                     need_mode_names[usual]);
@@ -587,7 +587,8 @@ static void follow_dependency(struct loader *l, struct service *s, const struct 
 	struct unknown d = describe(l, s, system, p);
 
 	/* these were resolved without `else` */
-	VEC_KEEP(u, &l->unknowns, u->service != d.service || !u->setting || !u->otherwise);
+	VEC_KEEP(u, &l->unknowns,
+	         u->service != d.service || !unknown_value(u)->setting || !u->value.otherwise);
 	d.assumes = arena_strdup(arena, p->text.text);
 	d.pos = s->pos;
 	vec_push(&l->unknowns, d);
@@ -595,9 +596,9 @@ static void follow_dependency(struct loader *l, struct service *s, const struct 
 	                      str_text(l->builder.model->strings, s->name), d.assumes);
 	d.assumes = NULL;
 	d.worse = p->effect.text ? arena_strdup(arena, p->effect.text) : NULL;
-	d.interpretation = INTERPRET_VALUE;
+	unknown_set_kind(&d, INTERPRET_VALUE);
 	d.is_plausible = true;
-	d.otherwise = swap_semantics(l, s, other);
+	d.value.otherwise = swap_semantics(l, s, other);
 	vec_push(&l->unknowns, d);
 }
 

@@ -62,8 +62,7 @@ static void suspect_routes(struct loader *l, uint32_t service, const struct need
 	                                 "'{%s: pass}' if routes fail over",
 	                                 zone, name, zone, name),
 				 .service = service,
-				 .level = (uint8_t)level,
-				 .need.service = need->service,
+				 .need = {need->service, .level = (uint8_t)level},
 				 .pos = need->pos,
 			 });
 }
@@ -112,7 +111,9 @@ static void set_detection(struct semantics *sem, duration detect)
 
 static bool is_about_related_setting(const struct unknown *u, uint32_t service, const char *key)
 {
-	return u->service == service && u->setting && text_is_same_word(u->setting->names[0], key);
+	const struct assumed_setting *setting = unknown_value(u)->setting;
+
+	return u->service == service && setting && text_is_same_word(setting->names[0], key);
 }
 
 /* Replaces the time to detect a failure, and drops what the service assumes about it. */
@@ -125,13 +126,13 @@ static void use_timer(struct loader *l, uint32_t service, struct timer_setting t
 	ARRAY_EACH(by_roles, s->by_roles, s->nby_roles)
 		set_detection(&by_roles->sem, timer.time);
 	VEC_EACH(u, &l->unknowns) {
-		if (u->service != service || !u->otherwise)
+		if (u->service != service || !unknown_value(u)->otherwise)
 			continue;
-		struct changed_semantics *own = arena_copy(&l->builder.model->arena, u->otherwise,
+		struct changed_semantics *own = arena_copy(&l->builder.model->arena, u->value.otherwise,
 		                                           sizeof(*own));
 
 		set_detection(&own->sem, timer.time);
-		u->otherwise = own;
+		u->value.otherwise = own;
 	}
 }
 
@@ -141,7 +142,8 @@ static void adopt_timer(struct loader *l, uint32_t service, struct timer_setting
 	bool is_assumed = false;
 
 	VEC_EACH(u, &l->unknowns)
-		is_assumed |= is_about_related_setting(u, service, timer.key) && !u->setting->pos.line;
+		is_assumed |= is_about_related_setting(u, service, timer.key) &&
+		              !u->value.setting->pos.line;
 	if (is_assumed)
 		use_timer(l, service, timer);
 }
@@ -174,8 +176,8 @@ static void suspect_demotion(struct loader *l, uint32_t service, const struct se
 	vec_push(&l->unknowns,
 	         (struct unknown){
 				 .id = arena_printf(arena, "%s-demotion", name),
-				 .interpretation = INTERPRET_MORE,
-				 .verbs = 1u << VERB_KILL | 1u << VERB_ISOLATE,
+				 .interpretation = INTERPRET_GAP,
+				 .gap.verbs = 1u << VERB_KILL | 1u << VERB_ISOLATE,
 				 .is_plausible = true,
 				 .text = arena_printf(arena, "an election in %s can take longer than '%s' of %s",
 	                                  str_text(b->model->strings, store->name), waits.key, name),
@@ -183,7 +185,6 @@ static void suspect_demotion(struct loader *l, uint32_t service, const struct se
 				 .machines = arena_copy(arena, &leader, sizeof(leader)),
 				 .nmachines = 1,
 				 .service = service,
-				 .need.service = NO_SERVICE,
 				 .pos = l->services.at[service].pos,
 			 });
 }
@@ -290,7 +291,7 @@ static void name_servers_in_doubts(struct loader *l, uint32_t service)
 		struct unknown *u = &l->unknowns.at[i];
 		domain_list servers = {0};
 
-		if (u->service != service || !u->is_about_members || u->nmachines)
+		if (u->service != service || !unknown_gap(u)->is_about_members || u->nmachines)
 			continue;
 		const struct listed_members listed = listed_members_of(&l->builder, database->first_shard);
 
@@ -299,7 +300,7 @@ static void name_servers_in_doubts(struct loader *l, uint32_t service)
 				vec_push(&servers, listed.places[k]);
 		vec_sort(&servers, bisect_compare);
 		u->machines = ARENA_MOVE(&l->builder.model->arena, &servers, &u->nmachines);
-		u->spare = (u->nmachines - 1) / 2;
+		u->gap.spare = (u->nmachines - 1) / 2;
 	}
 }
 

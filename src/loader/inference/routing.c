@@ -94,7 +94,7 @@ static bool *find_routed_services(const struct loader *l)
 			                                 PURPOSE_ROUTING;
 		}
 	VEC_EACH(u, &l->unknowns)
-		if (u->interpretation == INTERPRET_CLIENTS)
+		if (unknown_row(u)->mention == MENTION_AFTER_FAILOVER)
 			is_routed[u->service] = true;
 	return is_routed;
 }
@@ -134,12 +134,11 @@ static void assume_routing(struct loader *l, uint32_t service)
 	         (struct unknown){
 				 .id = "routing",
 				 .interpretation = INTERPRET_CLIENTS,
-				 .level = (uint8_t)level,
+				 .routing_level = (uint8_t)level,
 				 .assumes = arena_printf(&m->arena,
 	                                     "clients are routed to another %s at once; set 'reroute'",
 	                                     level_label(m, level)),
 				 .service = service,
-				 .need.service = NO_SERVICE,
 				 .pos = s->pos,
 			 });
 }

@@ -74,8 +74,7 @@ static void doubt_tiebreaker(struct loader *l, uint32_t service)
 			.interpretation = INTERPRET_VALUE,
 			.is_plausible = true,
 			.service = service,
-			.need.service = NO_SERVICE,
-			.otherwise = arena_copy(&m->arena, &other, sizeof(other)),
+			.value.otherwise = arena_copy(&m->arena, &other, sizeof(other)),
 			.pos = s->pos,
 		});
 }

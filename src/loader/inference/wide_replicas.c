@@ -104,7 +104,6 @@ static void add_unknown_place(struct loader *l, const struct service *s, domain_
 	                                  str_text(m->strings, s->name), place_level_name(m, wide)),
 				 .fix = word_way_to_settle(m, wide),
 				 .service = (uint32_t)(s - l->services.at),
-				 .need.service = NO_SERVICE,
 				 .pos = s->pos,
 			 });
 }

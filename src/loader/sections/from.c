@@ -622,22 +622,22 @@ static void add_exported_unknown(struct loader *l, const struct imported_export 
                                  const struct found_unknown *u, enum interpretation interpretation,
                                  const domain_list *machines)
 {
-	add_stated_unknown(
-		l,
-		&(struct stated_unknown){
-			.unknown = {
-				.id = u->id,
-				.text = u->text,
-				.run = u->run,
-				.fix = u->fix,
-				.interpretation = interpretation,
-				.machines = machines->at,
-				.nmachines = (uint32_t)machines->len,
-				.pos = t->pos,
-				.spare = u->spare,
-				.is_movable = u->is_movable,
-				.level = interpretation == INTERPRET_LOCATION ? level_of_machines(l, machines) : 0,
-			}});
+	struct unknown exported = {
+		.id = u->id,
+		.text = u->text,
+		.run = u->run,
+		.fix = u->fix,
+		.interpretation = interpretation,
+		.machines = machines->at,
+		.nmachines = (uint32_t)machines->len,
+		.pos = t->pos,
+	};
+
+	if (unknown_row(&exported)->details == DETAILS_PODS)
+		exported.pods = (struct unknown_pods){.spare = u->spare, .is_movable = u->is_movable};
+	else if (unknown_row(&exported)->details == DETAILS_LOCATION)
+		exported.location.level = level_of_machines(l, machines);
+	add_stated_unknown(l, &(struct stated_unknown){.unknown = exported});
 }
 
 /* The file describes its services itself, and an unknown whose machines it lacks isn't about it. */
@@ -662,7 +662,7 @@ void import_topology_unknowns(struct loader *l, struct imported_export *t, const
 
 		VEC_EACH(machine, &u->machines) {
 			const struct found_machine *m = &inv->machines.at[*machine];
-			bool matters = u->form->interpretation != INTERPRET_STATE ||
+			bool matters = form_changes(u->form) != CHANGES_STATES ||
 			               (m->flags & (FOUND_SUSPECT | FOUND_UNCLEAR));
 
 			if (matters && domains[m->domain] != NO_DOMAIN)
@@ -696,7 +696,7 @@ static domain_id find_uncertain_machine(struct loader *l, const struct imported_
 	const struct found_machine *m = &t->contents->inv.machines.at[machine];
 	domain_id used = t->domains ? t->domains[machine] : ROOT;
 
-	if (u->form->interpretation != INTERPRET_STATE)
+	if (form_changes(u->form) != CHANGES_STATES)
 		return used != ROOT ? used : look_up_machine(l, t, m);
 	return used == ROOT || used == NO_DOMAIN || is_state_in_topology(l, m, used) ? NO_DOMAIN : used;
 }
@@ -714,7 +714,7 @@ void import_service_unknowns(struct loader *l, const struct imported_export *t)
 				vec_push(&machines, domain);
 			is_left_out |= import_leaves_out(t, *machine);
 		}
-		if (is_left_out && u->form->interpretation == INTERPRET_STATE)
+		if (is_left_out && form_changes(u->form) == CHANGES_STATES)
 			add_exported_unknown(l, t, u, INTERPRET_MORE, &(domain_list){0});
 		else
 			add_if_relevant(l, t, u, &machines);

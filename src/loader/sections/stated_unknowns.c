@@ -62,7 +62,8 @@ static int parse_interpretation(struct loader *l, struct scalar word)
 {
 	const char *words[STATED_INTERPRETATIONS + 1] = {NULL};
 
-	memcpy(words, interpretation_names, STATED_INTERPRETATIONS * sizeof(*words));
+	for (enum interpretation kind = 0; kind < STATED_INTERPRETATIONS; kind++)
+		words[kind] = interpretation_row(kind)->name;
 	return parse_word(l, UNKNOWN_WORD, "reading", word, words);
 }
 
@@ -70,42 +71,57 @@ static int parse_interpretation(struct loader *l, struct scalar word)
  * Returns the keys that an unknown with this interpretation lacks, as a text for a message, or
  * NULL.
  */
-static const char *missing_keys(const struct unknown_text *d, enum interpretation interpretation)
+static const char *missing_keys(const struct unknown_text *d, enum interpretation kind)
 {
-	if (interpretation != INTERPRET_NONE && !d->text.text)
+	const struct interpretation_row *row = interpretation_row(kind);
+	const bool is_about_maintenance = row->changes == CHANGES_MAINTENANCE;
+	const bool has_pods = row->details == DETAILS_PODS;
+
+	if (row->changes != CHANGES_NOTHING && !d->text.text)
 		return "'text', what is unknown";
 	if (d->assumes.text && !d->services.len)
 		return "'services' for 'assumes'";
-	if (interpretation == INTERPRET_LOCATION && !d->level.text)
+	if (row->details == DETAILS_LOCATION && !d->level.text)
 		return "'level', at which the location of its machines is unknown";
-	if (interpretation == INTERPRET_LEADER && !d->services.len)
+	if (is_about_maintenance && !has_pods && !d->services.len)
 		return "'services', whose leaders are unknown";
-	if ((interpretation == INTERPRET_BUDGET || interpretation == INTERPRET_EVICTION ||
-	     d->spare.text) &&
-	    !d->machines.len)
+	if (((is_about_maintenance && has_pods) || d->spare.text) && !d->machines.len)
 		return "'machines', with the machine of each pod";
-	if (interpretation == INTERPRET_VALUE && !(d->services.len && d->otherwise.len))
+	if (row->details == DETAILS_VALUE && !(d->services.len && d->otherwise.len))
 		return "'services' and 'else', the values that they have under this reading";
 	return NULL;
 }
 
-static void parse_pod_keys(struct loader *l, const struct unknown_text *d, struct unknown *ret)
+static struct unknown_pods parse_pod_keys(struct loader *l, const struct unknown_text *d,
+                                          const struct interpretation_row *row)
 {
 	static const char *const truths[] = {"false", "true", NULL};
-	const bool counts_pods = ret->interpretation == INTERPRET_MORE ||
-	                         ret->interpretation == INTERPRET_BUDGET ||
-	                         ret->interpretation == INTERPRET_EVICTION;
+	struct unknown_pods pods = {0};
 
-	if (d->spare.text && !counts_pods)
+	if (d->spare.text && row->details != DETAILS_PODS)
 		error_at(l, UNKNOWN_WORD, d->spare.pos, MSG_DOUBT_SPARE);
 	else if (d->spare.text)
-		parse_number(l, d->spare, 0, UINT32_MAX - 1, &ret->spare);
+		parse_number(l, d->spare, 0, UINT32_MAX - 1, &pods.spare);
 	if (d->movable.text)
-		ret->is_movable = parse_word(l, UNKNOWN_WORD, "value", d->movable, truths) > 0;
-	if (d->restarts.text && ret->interpretation != INTERPRET_MORE)
+		pods.is_movable = parse_word(l, UNKNOWN_WORD, "value", d->movable, truths) > 0;
+	if (d->restarts.text && row->changes != CHANGES_SHARDS)
 		error_at(l, UNKNOWN_WORD, d->restarts.pos, MSG_DOUBT_RESTARTS);
 	else
-		ret->restarts = d->restarts.text;
+		pods.restarts = d->restarts.text;
+	return pods;
+}
+
+static void parse_details(struct loader *l, const struct unknown_text *d, struct unknown *u)
+{
+	const struct unknown_pods pods = parse_pod_keys(l, d, unknown_row(u));
+	const uint8_t level = d->level.text ?
+	                          find_level(l, d->level.text, strlen(d->level.text), d->level.pos) :
+	                          0;
+
+	if (unknown_row(u)->details == DETAILS_PODS)
+		u->pods = pods;
+	else if (unknown_row(u)->details == DETAILS_LOCATION)
+		u->location.level = level;
 }
 
 /* Adds the unknown once for each of its services. */
@@ -120,9 +136,7 @@ static void add_from_text(struct loader *l, const struct entry *entry, const str
 		.otherwise = d->otherwise.at, .notherwise = (uint32_t)d->otherwise.len, .is_written = true,
 	};
 
-	parse_pod_keys(l, d, &stated.unknown);
-	if (d->level.text)
-		stated.unknown.level = find_level(l, d->level.text, strlen(d->level.text), d->level.pos);
+	parse_details(l, d, &stated.unknown);
 	if (!d->services.len)
 		add_stated_unknown(l, &stated);
 	VEC_EACH(name, &d->services) {
@@ -145,7 +159,7 @@ static void check_and_add(struct loader *l, const struct entry *entry, const str
 	const char *missing = missing_keys(d, (enum interpretation)interpretation);
 	if (missing)
 		error_at(l, MISSING_KEY, d->interpretation.pos, MSG_READING_INCOMPLETE,
-		         interpretation_names[interpretation], missing);
+		         interpretation_row((enum interpretation)interpretation)->name, missing);
 	else
 		add_from_text(l, entry, d, (enum interpretation)interpretation);
 }

@@ -33,7 +33,6 @@ static struct unknown unknown_about_setup(struct loader *l, const struct service
 	                         shown(l, draft->system.text), draft->entry.name, system),
 		.fix = TEXT(arena, add_choice_of_system, system_choices_for(draft->system.text, &l->arena)),
 		.service = (uint32_t)l->services.len,
-		.need.service = NO_SERVICE,
 		.pos = draft->service.pos,
 	};
 }
@@ -64,8 +63,8 @@ void suspect_every_machine(struct loader *l, const struct service *s, struct unk
 		if (table_find_or_add(&seen, b->replicas.at[i], (uint32_t)i) == i)
 			vec_push(&machines, b->replicas.at[i]);
 	vec_sort(&machines, bisect_compare);
-	d.interpretation = INTERPRET_MORE;
-	d.verbs = 1u << VERB_DRAIN | 1u << VERB_KILL | 1u << VERB_ISOLATE | 1u << VERB_CUT;
+	unknown_set_kind(&d, INTERPRET_GAP);
+	d.gap.verbs = VERBS_THAT_TAKE_DOWN;
 	d.machines = ARENA_MOVE(&b->model->arena, &machines, &d.nmachines);
 	vec_push(&l->unknowns, d);
 }
@@ -81,9 +80,9 @@ static void suspect_choice(struct loader *l, const struct service_draft *draft,
 		suspect_every_machine(l, &draft->service, d); /* it would have other shards */
 		return;
 	}
-	d.otherwise = resolve_as_system(l, draft, choice, &d.roles);
-	d.has_other_roles = true;
-	if (d.otherwise) /* or else the service's keys or roles rule it out */
+	d.value.otherwise = resolve_as_system(l, draft, choice, &d.value.roles);
+	d.value.has_other_roles = true;
+	if (d.value.otherwise) /* or else the service's keys or roles rule it out */
 		vec_push(&l->unknowns, d);
 }
 

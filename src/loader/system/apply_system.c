@@ -207,9 +207,9 @@ static void suspect_unsimulated_copies(const struct system_use *u)
 	const struct listed_members listed = listed_members_of(&l->builder, u->s->first_shard);
 	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, "copies");
 
-	d.interpretation = INTERPRET_MORE;
+	d.interpretation = INTERPRET_GAP;
 	d.is_plausible = true;
-	d.verbs = VERBS_THAT_TAKE_DOWN;
+	d.gap.verbs = VERBS_THAT_TAKE_DOWN;
 	d.text = arena_printf(&m->arena, "a shard of %s has too many copies to simulate (over %u)",
 	                      str_text(m->strings, u->s->name), MAX_COPIES);
 	d.worse = "too many of them are there";

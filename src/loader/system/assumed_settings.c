@@ -20,7 +20,6 @@ struct unknown system_unknown(struct loader *l, const struct system *system, uin
 	return (struct unknown){
 		.id = arena_printf(&l->builder.model->arena, "%s-%s", system->name, topic),
 		.service = service,
-		.need = {.service = NO_SERVICE, .mode = NEED_FREEZE},
 	};
 }
 
@@ -465,7 +464,7 @@ static void add_setting_unknown(struct loader *l, const struct system *system,
 
 	d.interpretation = INTERPRET_VALUE;
 	d.assumes = text;
-	d.setting = a;
+	d.value.setting = a;
 	vec_push(&l->unknowns, d);
 }
 

@@ -152,9 +152,8 @@ static struct unknown describe_contradiction(struct loader *l, const struct serv
 		.fix = arena_printf(&m->arena, "change '%s' in the cluster and in the file", key),
 		.interpretation = INTERPRET_SPREAD,
 		.is_plausible = true,
-		.level = level,
+		.contradicted_level = level,
 		.service = (uint32_t)l->services.len,
-		.need.service = NO_SERVICE,
 		.pos = p->key,
 	};
 }
@@ -191,7 +190,6 @@ static void assume_racks(struct loader *l, const struct service_draft *draft, co
 	                          .interpretation = INTERPRET_NONE,
 	                          .is_premise = true,
 	                          .service = (uint32_t)l->services.len,
-	                          .need.service = NO_SERVICE,
 	                          .pos = draft->entry.pos});
 }
 
@@ -207,7 +205,7 @@ static bool apply_entry(struct loader *l, struct service_draft *draft,
 
 	if (yaml_get(entry, "together"))
 		draft->facts.groups_copies = arena_copy(&l->arena, p, sizeof(*p));
-	if (level > draft->awareness.contradiction.level)
+	if (level > draft->awareness.contradiction.contradicted_level)
 		draft->awareness.contradiction = describe_contradiction(l, draft, p, level);
 	const bool confirms = confirm_levels(l->builder.model, entry, value, &draft->awareness);
 
@@ -283,7 +281,7 @@ void suspect_ignored_rules(const struct system_use *u, struct service_draft *dra
 		              draft->facts.groups_copies);
 	draft->facts.unaware = found->text;
 	draft->facts.unaware_fix = found->fix;
-	draft->facts.contradicts_spread = found->id && relies_on_spread(u, found->level);
+	draft->facts.contradicts_spread = found->id && relies_on_spread(u, found->contradicted_level);
 	if (draft->facts.contradicts_spread)
 		vec_push(&u->l->unknowns, *found);
 	else if (draft->awareness.assumes && (u->s->sem.copies.n || u->s->usual_copies.n))

@@ -9,8 +9,8 @@ static bool try_level(const struct system_use *u, const struct service_draft *dr
 	if (!is_field_set_by(u->system, SYSTEM_OUTSIDE, &p)) {
 		const struct other_value value = {p.name, p.value.text};
 
-		d->otherwise = resolve_otherwise(u->l, draft, written, &value, 1);
-		return d->otherwise;
+		d->value.otherwise = resolve_otherwise(u->l, draft, written, &value, 1);
+		return d->value.otherwise;
 	}
 	const struct builder *b = &u->l->builder;
 	const uint32_t roles = b->shards.at[u->s->first_shard].roles;
@@ -27,9 +27,9 @@ static bool try_level(const struct system_use *u, const struct service_draft *dr
 		vec_push(&params, *own);
 	vec_push(&params, p);
 	other.params = params;
-	d->otherwise = resolve_as_system(u->l, &other, written, &d->roles);
-	d->has_other_roles = true;
-	return d->otherwise;
+	d->value.otherwise = resolve_as_system(u->l, &other, written, &d->value.roles);
+	d->value.has_other_roles = true;
+	return d->value.otherwise;
 }
 
 void note_chosen_level(const struct system_use *u, const struct service_draft *draft,

@@ -205,11 +205,12 @@ bool add_plausible(struct loader *l, const struct service_draft *draft, struct s
 	const char *as_written = sb_to_arena(&worse, &l->builder.model->arena);
 
 	d.worse = d.worse ? d.worse : as_written;
-	d.otherwise = resolve_otherwise(l, draft, system, values, n);
-	/* what can't be simulated blocks */
-	d.interpretation = d.otherwise ? INTERPRET_VALUE : INTERPRET_MORE;
+	d.interpretation = INTERPRET_VALUE;
+	d.value.otherwise = resolve_otherwise(l, draft, system, values, n);
+	if (!d.value.otherwise) /* what can't be simulated blocks */
+		unknown_set_kind(&d, INTERPRET_MORE);
 	d.is_plausible = true;
 	d.service = (uint32_t)l->services.len;
 	vec_push(&l->unknowns, d);
-	return d.otherwise;
+	return unknown_value(&d)->otherwise;
 }

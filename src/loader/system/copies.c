@@ -438,7 +438,7 @@ static void spread_evenly_over(const struct listed_machines *x, uint8_t level, s
 static void confirm_limits(const struct system_use *u, const struct listed_machines *x,
                            uint8_t widest, struct copies *c)
 {
-	const uint8_t contradicted = u->awareness->contradiction.level;
+	const uint8_t contradicted = u->awareness->contradiction.contradicted_level;
 	struct copies sure = {.n = c->n, .within = c->within, .fewer = c->fewer};
 
 	ARRAY_EACH(limit, c->limits, c->nlimits)

@@ -77,8 +77,8 @@ void suspect_delayed_voters(const struct system_use *u, const struct service_dra
 
 	d.interpretation = INTERPRET_VALUE;
 	d.is_plausible = true;
-	d.otherwise = arena_copy(arena, &same, sizeof(same));
-	d.roles = roles_with_arbiters(l, draft);
-	d.has_other_roles = true;
+	d.value.otherwise = arena_copy(arena, &same, sizeof(same));
+	d.value.roles = roles_with_arbiters(l, draft);
+	d.value.has_other_roles = true;
 	vec_push(&l->unknowns, d);
 }

@@ -254,9 +254,12 @@ static void suspect_zones(const struct system_use *u, domain_id region, uint32_t
 	const char *service = str_text(m->strings, u->s->name);
 	const uint32_t zones = count_known_zones(m, region);
 	struct unknown d = {
-		.id = PLACEMENT_UNKNOWN, .interpretation = INTERPRET_PLACE, .is_plausible = true,
-		.service = (uint32_t)u->l->services.len, .level = m->domains[region + 1].level,
-		.need.service = NO_SERVICE, .pos = u->s->pos,
+		.id = PLACEMENT_UNKNOWN,
+		.interpretation = INTERPRET_PLACE,
+		.is_plausible = true,
+		.service = (uint32_t)u->l->services.len,
+		.place.zone_level = m->domains[region + 1].level,
+		.pos = u->s->pos,
 	};
 
 	if (zones < members) {

@@ -244,7 +244,6 @@ static void add_doubt(struct loader *l, const struct leftover_setting *setting,
 		.is_plausible = true,
 		.has_unknown_effect = true,
 		.service = setting->service,
-		.need.service = NO_SERVICE,
 		.pos = setting->key.pos,
 	};
 
@@ -313,9 +312,9 @@ static void doubt_default(struct loader *l, size_t index, const char *keys)
 	                      d.assumes, str_text(l->builder.model->strings, s->name), keys);
 	d.worse = "they say otherwise";
 	d.is_plausible = d.has_unknown_effect = true;
-	d.setting = NULL;
 	d.pos = s->pos;
-	if (d.bounds_loss) {
+	if (unknown_value(&d)->bounds_loss) {
+		d.value.setting = NULL;
 		l->unknowns.at[index] = d;
 		return;
 	}
@@ -335,7 +334,6 @@ static void assume_leftovers_are_harmless(struct loader *l, uint32_t service)
 	                                     list_leftovers(l, service)),
 				 .is_premise = true,
 				 .service = service,
-				 .need.service = NO_SERVICE,
 				 .pos = m->services[service].pos,
 			 });
 }
@@ -346,8 +344,8 @@ void doubt_defaults_beside_leftovers(struct loader *l)
 		return;
 	for (size_t i = 0, n = l->unknowns.len; i < n && l->leftovers.len; i++) {
 		const struct unknown *u = &l->unknowns.at[i];
-		const char *keys = u->bounds_loss || is_default_parity(u) ? list_leftovers(l, u->service) :
-		                                                            "";
+		const bool is_default = unknown_value(u)->bounds_loss || is_default_parity(u);
+		const char *keys = is_default ? list_leftovers(l, u->service) : "";
 
 		if (*keys)
 			doubt_default(l, i, keys);

@@ -150,7 +150,6 @@ void suspect_namesake(struct loader *l, const struct service_draft *draft,
 		.is_plausible = true,
 		.is_namesake = true,
 		.service = (uint32_t)l->services.len,
-		.need.service = NO_SERVICE,
 		.pos = draft->service.pos,
 	};
 

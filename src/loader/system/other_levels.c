@@ -35,9 +35,8 @@ static struct unknown unknown_about_levels(struct loader *l, level_reading readi
 	                        TEXT(&l->arena, sb_add_level_list, m->levels, depth),
 	                        TEXT(&l->arena, sb_add_level_list, names, depth)),
 		.interpretation = INTERPRET_LEVELS,
-		.levels = reading,
+		.value.levels = reading,
 		.service = NO_SERVICE,
-		.need.service = NO_SERVICE,
 		.pos = model_topology_pos(m),
 	};
 }
@@ -48,7 +47,6 @@ static struct unknown assume_named_levels(struct model *m)
 		.id = UNKNOWN_NAMED_LEVELS,
 		.assumes = TEXT(&m->arena, sb_add_guessed_levels, m),
 		.fix = "set 'levels'",
-		.need.service = NO_SERVICE,
 		.pos = model_topology_pos(m),
 	};
 }
@@ -87,9 +85,9 @@ static void suspect_reading(struct loader *l, const struct service_draft *draft,
 	d.interpretation = INTERPRET_VALUE;
 	d.is_plausible = is_plausible;
 	d.service = (uint32_t)l->services.len;
-	d.otherwise = other;
-	d.roles = roles;
-	d.has_other_roles = roles != stated_roles;
+	d.value.otherwise = other;
+	d.value.roles = roles;
+	d.value.has_other_roles = roles != stated_roles;
 	vec_push(&l->unknowns, d);
 }
 
@@ -160,7 +158,7 @@ void settle_guessed_levels(struct loader *l)
 		return;
 	for (level_reading reading = 0; reading < LEVEL_READINGS; reading++)
 		fits[reading] = reading_fits_file(m, reading);
-	VEC_KEEP(u, &l->unknowns, !u->levels || fits[u->levels]);
+	VEC_KEEP(u, &l->unknowns, !unknown_value(u)->levels || fits[u->value.levels]);
 	const level_reading widest = levels_widest_reading(m);
 
 	if (widest)

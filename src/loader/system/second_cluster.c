@@ -65,7 +65,7 @@ static bool takes_over_by_itself(const struct semantics *sem)
 static void suspect_manual_failover(struct loader *l, const struct service_draft *draft,
                                     struct system *system, struct unknown d)
 {
-	if (takes_over_by_itself(&draft->service.sem) || d.has_other_roles)
+	if (takes_over_by_itself(&draft->service.sem) || d.value.has_other_roles)
 		add_plausible(l, draft, system, d, &(struct other_value){"failover", "manual"}, 1);
 	add_hint(l,
 	         diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, d.pos, MSG_SECOND_CLUSTER,
@@ -90,13 +90,11 @@ static void suspect_voting_site(struct loader *l, const struct service_draft *dr
 			"if so, add 'remote: {outside: %s, role: standby}, failover: manual' and "
 			"its 'lag'; if they vote, add 'remote: none'",
 			place_level_name(m, site)),
-		.need.service = NO_SERVICE,
 		.pos = draft->service.pos,
-		.has_other_roles = true,
-		.roles = roles_with_standby_site(b, shard, site),
+		.value = {.has_other_roles = true, .roles = roles_with_standby_site(b, shard, site)},
 	};
 
-	b->shards.at[shard].roles = d.roles;
+	b->shards.at[shard].roles = d.value.roles;
 	suspect_manual_failover(l, draft, system, d);
 	b->shards.at[shard].roles = stated;
 }
@@ -117,7 +115,6 @@ static void suspect_standby_site(struct loader *l, const struct service_draft *d
 	                        "if a person promotes them, set 'failover: manual' and '%s'; "
 	                        "otherwise, set 'failover: %s'",
 	                        time, takes_over_by_itself(&s->sem) ? "auto" : "none"),
-		.need.service = NO_SERVICE,
 		.pos = s->pos,
 	};
 

@@ -110,8 +110,8 @@ static void add_gap_during(struct loader *l, struct unknown d, const struct yaml
 {
 	YAML_EACH(action, actions)
 		for (enum verb verb = 0; verb < VERBS; verb++)
-			d.verbs |= (uint32_t)yaml_is(action, verb_names[verb]) << verb;
-	d.interpretation = INTERPRET_MORE;
+			d.gap.verbs |= (uint32_t)yaml_is(action, verb_names[verb]) << verb;
+	d.interpretation = INTERPRET_GAP;
 	d.is_plausible = true;
 	vec_push(&l->unknowns, d);
 }
@@ -150,8 +150,8 @@ static void suspect_single_zone(const struct system_use *u, struct unknown d)
 		return;
 	d.interpretation = INTERPRET_PLACE;
 	d.is_plausible = true;
-	d.is_zonal = true;
-	d.level = m->domains[region + 1].level;
+	d.place.is_zonal = true;
+	d.place.zone_level = m->domains[region + 1].level;
 	vec_push(&u->l->unknowns, d);
 }
 
@@ -167,7 +167,7 @@ static void add_setting_doubt(const struct system_use *u, const struct service_d
 		return;
 	}
 	if (actions) {
-		d.is_about_members = yaml_is(yaml_get(setting->changes, "of"), "needs");
+		d.gap.is_about_members = yaml_is(yaml_get(setting->changes, "of"), "needs");
 		add_gap_during(u->l, d, actions);
 		return;
 	}

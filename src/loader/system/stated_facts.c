@@ -361,15 +361,15 @@ void count_facts_in_doubts(const struct system_use *u, const struct service_draf
                            struct system *written)
 {
 	VEC_EACH(stated, &u->l->stated_unknowns) {
-		if (u->l->errors.count || stated->unknown.interpretation != INTERPRET_VALUE ||
+		if (u->l->errors.count || unknown_row(&stated->unknown)->details != DETAILS_VALUE ||
 		    strcmp(stated->service, draft->entry.name) != 0)
 			continue;
 		const struct changed_semantics *counted = resolve_as_stated(
 			u, draft, written, stated->otherwise, stated->notherwise);
 
 		ARRAY_EACH(doubt, u->l->unknowns.at, counted ? u->l->unknowns.len : 0)
-			if (doubt->service == u->l->services.len && doubt->id == stated->unknown.id)
-				doubt->otherwise = counted;
+			if (doubt->service == u->l->services.len && unknowns_are_alike(doubt, &stated->unknown))
+				doubt->value.otherwise = counted;
 	}
 }
 
@@ -388,7 +388,6 @@ static struct unknown unknown_about_fact(const struct stating_service *x, const 
 	                         reading->objection),
 		.worse = reading->worse,
 		.fix = reading->fix,
-		.need.service = NO_SERVICE,
 		.pos = value.pos,
 	};
 }
@@ -410,8 +409,8 @@ static void suspect_full_witness(const struct stating_service *x, struct system 
 	struct unknown d = unknown_about_fact(x, "role", (struct scalar){word, x->use->s->pos},
 	                                      &reading);
 
-	d.roles = roles;
-	d.has_other_roles = true;
+	d.value.roles = roles;
+	d.value.has_other_roles = true;
 	add_plausible(l, x->draft, written, d, NULL, 0);
 }
 

@@ -56,18 +56,20 @@ static void copy_settings(struct loader *l, const struct known_premises *k,
 {
 	for (size_t i = k->first; i < k->first + k->n; i++) {
 		struct unknown d = l->unknowns.at[i];
-		const struct parameter *p = d.setting->set_by ? find_parameter(own, d.setting->set_by) :
-		                                                NULL;
+		const struct parameter *p = d.value.setting->set_by ?
+		                                find_parameter(own, d.value.setting->set_by) :
+		                                NULL;
 
 		d.service = (uint32_t)l->services.len;
 		if (p) {
-			struct assumed_setting *a = arena_copy(&l->builder.model->arena, d.setting, sizeof(*a));
+			struct assumed_setting *a = arena_copy(&l->builder.model->arena, d.value.setting,
+			                                       sizeof(*a));
 
 			if (a->ignored)
 				a->ignored_pos = p->value.pos;
 			else
 				a->pos = p->value.pos;
-			d.setting = a;
+			d.value.setting = a;
 		}
 		vec_push(&l->unknowns, d);
 	}
@@ -95,11 +97,11 @@ static void add_settings(struct loader *l, struct service_draft *draft, struct s
 	override_layer(&fields, &draft->layer);
 	add_assumed_settings(l, system, &draft->params, params, &fields, &draft->service);
 	for (size_t i = first; i < l->unknowns.len; i++) {
-		const struct assumed_setting *a = l->unknowns.at[i].setting;
+		const struct assumed_setting *a = l->unknowns.at[i].value.setting;
 		const struct other_value worst = {a->names[0], a->other};
 
 		if (a->other && !a->pos.line)
-			l->unknowns.at[i].otherwise = resolve_otherwise(l, draft, system, &worst, 1);
+			l->unknowns.at[i].value.otherwise = resolve_otherwise(l, draft, system, &worst, 1);
 	}
 	if (!common)
 		return;
@@ -115,7 +117,7 @@ static void add_stated_values(struct loader *l, const struct service_draft *draf
                               struct system *system)
 {
 	VEC_EACH(stated, &l->stated_unknowns) {
-		if (stated->unknown.interpretation != INTERPRET_VALUE ||
+		if (unknown_row(&stated->unknown)->details != DETAILS_VALUE ||
 		    strcmp(stated->service, draft->entry.name))
 			continue;
 		if (add_plausible(l, draft, system, stated->unknown, stated->otherwise, stated->notherwise))
@@ -304,9 +306,9 @@ static void add_gap(const struct system_use *u, const struct system_premise *p)
 	struct arena *arena = &u->l->builder.model->arena;
 	struct unknown d = system_unknown(u->l, u->system, (uint32_t)u->l->services.len, p->gap.text);
 
-	d.interpretation = INTERPRET_MORE;
-	d.verbs = p->verbs;
-	d.is_about_disks = p->is_about_disks;
+	d.interpretation = INTERPRET_GAP;
+	d.gap.verbs = p->verbs;
+	d.gap.is_about_disks = p->is_about_disks;
 	d.is_plausible = true;
 	d.text = arena_strdup(arena, p->text.text);
 	d.worse = arena_strdup(arena, p->effect.text);
@@ -335,10 +337,11 @@ static void add_unset_system(struct loader *l, const struct service_draft *draft
                              struct system *raft)
 {
 	struct unknown d = {
-		.id = "system", .interpretation = INTERPRET_STATED, .service = (uint32_t)l->services.len,
+		.id = "system",
+		.interpretation = INTERPRET_STATED,
+		.service = (uint32_t)l->services.len,
 		.assumes = "the system is raft, which needs a majority, since 'system' is not set",
 		.fix = "set 'system' to what it runs, or to stateless for an app",
-		.need.service = NO_SERVICE,
 	};
 
 	vec_push(&l->unknowns, d);
@@ -361,12 +364,16 @@ static void add_misread_backup(struct loader *l, const struct service_draft *dra
 	    !has_role(&l->builder, &draft->service, ROLE_BACKUP) ||
 	    has_role(&l->builder, &draft->service, ROLE_STANDBY))
 		return;
-	vec_push(&l->unknowns, (struct unknown){
-		.id = "backup", .interpretation = INTERPRET_STATED, .service = (uint32_t)l->services.len,
-		.assumes = "the replica with the role 'backup' only has backups, and doesn't take over",
-		.fix = "if it does, write 'role: standby', or for a shared address 'system: keepalived'",
-		.need.service = NO_SERVICE,
-	});
+	vec_push(
+		&l->unknowns,
+		(struct unknown){
+			.id = "backup",
+			.interpretation = INTERPRET_STATED,
+			.service = (uint32_t)l->services.len,
+			.assumes = "the replica with the role 'backup' only has backups, and doesn't take over",
+			.fix =
+				"if it does, write 'role: standby', or for a shared address 'system: keepalived'",
+		});
 }
 
 /* These fields describe data, which the replicas of some systems don't have. */

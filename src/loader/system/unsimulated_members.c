@@ -61,11 +61,11 @@ static uint32_t count_spare_members(const struct yaml_node *needs, uint32_t n)
 
 static void make_doubt(struct unknown *d, const struct yaml_node *vital)
 {
-	d->interpretation = INTERPRET_MORE;
+	d->interpretation = INTERPRET_GAP;
 	d->is_plausible = true;
-	d->is_about_members = true;
-	d->verbs = VERBS_THAT_TAKE_DOWN;
-	d->spare = count_spare_members(yaml_get(vital, "needs"), d->nmachines);
+	d->gap.is_about_members = true;
+	d->gap.verbs = VERBS_THAT_TAKE_DOWN;
+	d->gap.spare = count_spare_members(yaml_get(vital, "needs"), d->nmachines);
 	d->worse = yaml_text(yaml_get(vital, "if"));
 	d->fix = yaml_text(yaml_get(vital, "fix"));
 }

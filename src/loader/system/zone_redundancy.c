@@ -147,7 +147,7 @@ void suspect_zone_redundancy(const struct system_use *u, domain_id region)
 			.id = "zone-redundancy",
 			.interpretation = INTERPRET_PLACE,
 			.is_plausible = true,
-			.is_zonal = true,
+			.place.is_zonal = true,
 			.text = arena_printf(&m->arena, "the file doesn't say whether %s has '%s: %s'",
 	                             str_text(m->strings, u->s->name), setting->key,
 	                             *setting->several.at),
@@ -155,8 +155,7 @@ void suspect_zone_redundancy(const struct system_use *u, domain_id region)
 			.fix = arena_printf(&m->arena, "write '%s: %s' if it has, or else '%s: %s'",
 	                            setting->key, *setting->several.at, setting->key, *setting->one.at),
 			.service = (uint32_t)u->l->services.len,
-			.level = m->domains[region + 1].level,
-			.need.service = NO_SERVICE,
+			.place.zone_level = m->domains[region + 1].level,
 			.pos = u->s->pos,
 		});
 }

@@ -1,7 +1,7 @@
 /* can_headline - the first line of `faultline can`: the verdict, the question, and one count */
 #include "output/can/can_p.h"
 
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 #include "base/prose.h"
 #include "model/level_names.h"
 #include "output/can/harm_words.h"
@@ -69,7 +69,8 @@ static bool takes_unsimulated_member(const struct can_parts *c)
 
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
 		if (u->service != NO_SERVICE &&
-		    (u->is_about_members || u->interpretation == INTERPRET_NONE) &&
+		    (unknown_gap(u)->is_about_members ||
+		     unknown_row(u)->mention == MENTION_WITHOUT_MEMBER) &&
 		    step_count_taken_pods(c->question->start, c->question->step, u))
 			return true;
 	return false;
@@ -166,7 +167,7 @@ static void add_worst_objection(struct strbuf *sb, const struct can_parts *c,
 		sb_add(sb, "The cluster hasn't settled");
 	else if (a->overloaded != NO_DOMAIN)
 		sb_add_phrase(sb, m, "{place %u} would be overloaded", a->overloaded);
-	else if (a->blocking.len && a->blocking.at->unknown->interpretation == INTERPRET_EVICTION)
+	else if (a->blocking.len && unknown_guards_workload(a->blocking.at->unknown))
 		sb_add(sb, "A workload would stop");
 	else
 		sb_add(sb, "A disruption budget forbids it");

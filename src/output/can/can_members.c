@@ -3,7 +3,7 @@
  */
 #include "output/can/can_p.h"
 
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 #include "base/bisect.h"
 #include "output/export_status.h"
 #include "output/words/unknown_lines.h"

@@ -90,7 +90,7 @@ static void add_stopped_failover(struct can_parts *c)
 			continue;
 		named = service;
 		UNKNOWNS_EACH(u, m, service) {
-			const struct assumed_setting *s = u->setting;
+			const struct assumed_setting *s = unknown_value(u)->setting;
 
 			if (!s || !s->pos.line || !s->effect || !s->other || strcmp(s->other, *s->expect) != 0)
 				continue;
@@ -123,7 +123,7 @@ static void add_overload(struct can_parts *c)
 
 static void add_way_to_evict(struct document *doc, const struct unknown *u)
 {
-	const char *workload = u->workload;
+	const char *workload = unknown_pods(u)->workload;
 
 	if (u->fix)
 		document_line(doc, LABEL_FIRST, "{text %s}", u->fix);
@@ -144,11 +144,11 @@ static void add_budgets(struct can_parts *c, const budget_list *all)
 		CLEANUP(sb_release) struct strbuf text = {0};
 
 		/* it only decides if nothing else does */
-		if (budget->unknown->interpretation == INTERPRET_LEADER)
+		if (unknown_is_about_leader(budget->unknown))
 			continue;
 		sb_add_unknown(&text, c->form.model, budget->unknown);
 		document_line(&c->form, LABEL_WHY, "%s", sb_text(&text));
-		if (budget->unknown->interpretation == INTERPRET_EVICTION)
+		if (unknown_guards_workload(budget->unknown))
 			add_way_to_evict(&c->form, budget->unknown);
 	}
 	if (shown < all->len)

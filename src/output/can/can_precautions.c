@@ -2,7 +2,7 @@
 #include "output/can/can_p.h"
 
 #include "analysis/can/network_steps.h"
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 #include "output/words/repair_words.h"
 #include "output/words/step_lines.h"
 #include "output/words/unknown_words.h"
@@ -162,7 +162,8 @@ static void add_used_budgets(struct can_parts *c)
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	UNKNOWNS_EACH(u, m, NO_SERVICE) {
-		if (u->interpretation != INTERPRET_MORE || !u->spare || u->is_assumed || u->is_movable ||
+		if (unknown_row(u)->changes != CHANGES_SHARDS || !unknown_pods(u)->spare || u->is_assumed ||
+		    unknown_pods(u)->is_movable ||
 		    !step_count_taken_pods(c->question->start, c->question->step, u))
 			continue;
 		sb_clear(&text);

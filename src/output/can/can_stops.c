@@ -2,7 +2,7 @@
 #include "output/can/can_p.h"
 
 #include "analysis/can/network_steps.h"
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 
 enum { MAX_SERVICES = 5 };
 
@@ -18,9 +18,9 @@ static void list_stopped_workloads(const struct can_parts *c, name_list *ret)
 	const struct maintenance_question *q = c->question;
 
 	UNKNOWNS_EACH(u, c->form.model, NO_SERVICE)
-		if (u->interpretation == INTERPRET_EVICTION && u->is_assumed && u->workload &&
-		    step_count_taken_pods(q->start, q->step, u) > u->spare)
-			vec_push(ret, u->workload);
+		if (unknown_guards_workload(u) && u->is_assumed && unknown_pods(u)->workload &&
+		    step_count_taken_pods(q->start, q->step, u) > unknown_pods(u)->spare)
+			vec_push(ret, unknown_pods(u)->workload);
 }
 
 static bool stops_serving(const struct state *before, const struct state *after, uint32_t shard)

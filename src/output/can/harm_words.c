@@ -110,14 +110,8 @@ static const char *harm_to_unlisted(const struct unknown *u, enum shard_harm har
 {
 	if (unknown_is_split_brain(u))
 		return "each has writes that the others lack";
-	if (u->interpretation == INTERPRET_PLAN)
-		return "any service could stop";
-	if (u->interpretation == INTERPRET_MORE)
-		return u->verbs ? "the real cluster can do worse than the simulation" : "it would stop";
-	if (u->interpretation == INTERPRET_BUDGET)
-		return "the drain would never end";
-	if (u->interpretation == INTERPRET_LEADER)
-		return "its failover would take too long, or lose writes";
+	if (unknown_row(u)->harm)
+		return unknown_row(u)->harm;
 	return harm == HARM_HEADROOM ? "their quorum would have too little headroom" :
 	                               "they could lose their quorum";
 }

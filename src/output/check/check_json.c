@@ -19,7 +19,7 @@ static void json_assumption(struct json *j, const struct model *m,
 	                          str_text(m->strings, m->services[a->service].name);
 
 	json_add(j, "{id: ?%s, service: ?%s, text: %s, fix: ?%s", a->id, service, text, a->fix);
-	if (a->unknown && a->unknown->setting)
+	if (a->unknown && unknown_value(a->unknown)->setting)
 		json_assumed_setting(j, a->unknown);
 	json_close(j);
 }

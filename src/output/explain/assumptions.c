@@ -53,7 +53,7 @@ static void find_clusters(const struct model *m, uint32_t *ret_first)
 /* Returns the command that shows the setting of an assumption, or NULL if it has none. */
 static const char *command_of(const struct unknown *p)
 {
-	return p->setting ? p->setting->run : NULL;
+	return unknown_value(p)->setting ? p->value.setting->run : NULL;
 }
 
 static bool has_settings(const struct model *m, uint32_t service)
@@ -83,17 +83,19 @@ static void add_expectation(struct strbuf *sb, const struct assumed_setting *a)
 /* Adds "commits wait for a standby: synchronous_commit is on". */
 static void add_assumption(struct strbuf *sb, const struct unknown *p)
 {
-	if (p->setting && !p->setting->run) {
-		sb_add_phrase(sb, NULL, "{text %s} in the file has no effect", p->setting->names[0]);
+	const struct assumed_setting *setting = unknown_value(p)->setting;
+
+	if (setting && !setting->run) {
+		sb_add_phrase(sb, NULL, "{text %s} in the file has no effect", setting->names[0]);
 		return;
 	}
-	if (!p->setting || !p->setting->pos.line)
+	if (!setting || !setting->pos.line)
 		sb_add_clean(sb, p->assumes, strlen(p->assumes));
-	if (p->setting && !p->setting->pos.line)
+	if (setting && !setting->pos.line)
 		sb_add(sb, ": ");
-	if (p->setting)
-		add_expectation(sb, p->setting);
-	if (p->fix && p->interpretation == INTERPRET_SERVICE && !p->is_of_exports)
+	if (setting)
+		add_expectation(sb, setting);
+	if (p->fix && unknown_is_unwritten_need(p))
 		sb_add_phrase(sb, NULL, " ({text %s})", p->fix);
 }
 

@@ -54,9 +54,10 @@ static bool is_kafka(const struct model *m, const struct service *sv)
 	bool has_settings = false; /* of another product */
 
 	UNKNOWNS_EACH(p, m, (uint32_t)(sv - m->services)) {
-		if (p->setting && p->setting->nnames && !strcmp(p->setting->names[0], "acks"))
+		if (unknown_value(p)->setting && unknown_value(p)->setting->nnames &&
+		    !strcmp(unknown_value(p)->setting->names[0], "acks"))
 			return strcmp(sv->sem.system, "mirrormaker") != 0;
-		has_settings |= p->setting && p->setting->nnames;
+		has_settings |= unknown_value(p)->setting && unknown_value(p)->setting->nnames;
 	}
 	if (sv->sem.quorums.ack_rule == ACK_INSYNC && !has_settings)
 		return !builtin_system(sv->sem.system) || !strcmp(sv->sem.system, "raft");

@@ -184,7 +184,7 @@ static void add_former_members(struct document *doc)
 	const struct model *m = doc->model;
 
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (u->is_of_exports && u->interpretation == INTERPRET_STATE && u->nmachines == 1 &&
+		if (u->is_of_exports && unknown_row(u)->changes == CHANGES_STATES && u->nmachines == 1 &&
 		    u->text && !has_replica_on(m, *u->machines))
 			document_line(doc, LABEL_DOWN_ALREADY, "{text %s}", u->text);
 }

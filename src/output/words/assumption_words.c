@@ -28,14 +28,14 @@ struct stated_assumption assumption_of_unknown(const struct model *m, const stru
 
 	a.unknown = u;
 	a.fix = u->fix;
-	a.shows_fix = u->bounds_loss;
-	if (u->bounds_loss) {
+	a.shows_fix = unknown_value(u)->bounds_loss;
+	if (unknown_value(u)->bounds_loss) {
 		a.before = arena_printf(arena, "%s for ", text);
-	} else if (u->interpretation == INTERPRET_COPIES) {
+	} else if (unknown_counts_copies(u)) {
 		a.before = "each machine of ";
 		a.after = arena_printf(arena, " has a copy, not only the usual %u",
 		                       m->services[u->service].usual_copies.n);
-	} else if (u->interpretation == INTERPRET_SERVICE) {
+	} else if (unknown_is_missing_need(u)) {
 		a.after = arena_printf(arena, " keeps %s", text);
 	} else if (model_count_own_services(m) > 1) {
 		a.before = "for ";

@@ -1,7 +1,7 @@
 /* unknown_lines - says what is unknown or assumed, and how to find out */
 #include "output/words/unknown_lines.h"
 
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 #include "base/prose.h"
 #include "base/shell_words.h"
 #include "base/text.h"
@@ -10,29 +10,6 @@
 #include "output/words/assumption_words.h"
 
 enum { MAX_SERVICES = 3 };
-
-void unknowns_list_reported(const struct model *m, unknown_list *ret)
-{
-	CLEANUP(vec_release) unknown_list all = {0};
-
-	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if ((u->is_plausible && !u->is_about_disks) || u->is_listed ||
-		    (u->is_assumed && u->interpretation != INTERPRET_METADATA))
-			vec_push(&all, u);
-	unknowns_list_first_of_each_id(&all, ret);
-}
-
-void unknowns_list_unchecked(const struct state *before, const struct step *step, unknown_list *ret)
-{
-	const struct model *m = engine_model(state_engine(before));
-	CLEANUP(vec_release) unknown_list all = {0};
-
-	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (u->interpretation == INTERPRET_NONE && u->text && !u->is_assumed &&
-		    (!step || !u->nmachines || step_takes_uncertain(before, step, u)))
-			vec_push(&all, u);
-	unknowns_list_first_of_each_id(&all, ret);
-}
 
 /* ---- how to find out ---- */
 
@@ -43,8 +20,8 @@ static bool add_command(struct document *doc, enum document_label label, const s
 
 	if (!unknown_settling_command(&command, u))
 		return false;
-	if (u->setting) {
-		sb_add_expected_output(&expected, u->setting);
+	if (unknown_value(u)->setting) {
+		sb_add_expected_output(&expected, unknown_value(u)->setting);
 		document_line(doc, label, "%s", sb_text(&expected));
 	} else {
 		document_line(doc, label, label == LABEL_FIND_OUT ? "run" : "to check, run");
@@ -144,8 +121,7 @@ static void add_doubtful_values(struct document *doc, const bool *about, const u
 	CLEANUP(vec_release) unknown_list left = {0}, same = {0};
 
 	unknowns_list_open(doc->model, &left);
-	VEC_KEEP(u, &left,
-	         (*u)->assumes && ((*u)->otherwise || (*u)->interpretation == INTERPRET_LOCAL));
+	VEC_KEEP(u, &left, (*u)->assumes && (unknown_value(*u)->otherwise || unknown_need(*u)->level));
 	VEC_KEEP(u, &left, is_among(about, (*u)->service));
 	VEC_EACH(said, named)
 		VEC_KEEP(u, &left, *u != *said);
@@ -165,9 +141,8 @@ void document_add_other_guesses(struct document *doc, const bool *about, const u
 	document_add_unset_systems(doc);
 	add_doubtful_values(doc, about, named);
 	ARRAY_EACH(u, doc->model->unknowns, doc->model->nunknowns)
-		if (u->interpretation == INTERPRET_PLACE && u->level && unknown_is_open(u) &&
-		    is_among(about, u->service))
-			vec_push(u->is_zonal ? &redundant : &placed, u->service);
+		if (unknown_place(u)->zone_level && unknown_is_open(u) && is_among(about, u->service))
+			vec_push(u->place.is_zonal ? &redundant : &placed, u->service);
 	if (redundant.len)
 		document_line(
 			doc, LABEL_ASSUMES, "zone redundancy for %s, which the file doesn't confirm",
@@ -229,17 +204,18 @@ void document_add_ignored_settings(struct document *doc, const struct state *s)
 	size_t shown = 0;
 
 	ARRAY_EACH(u, doc->model->unknowns, doc->model->nunknowns) {
+		const struct assumed_setting *setting = unknown_value(u)->setting;
 		struct summary now;
 
-		if (!u->setting || !u->setting->ignored)
+		if (!setting || !setting->ignored)
 			continue;
 		state_service_summary(s, u->service, &now);
 		if ((!now.flags && !steps_took_replica(s, u->service)) || shown++ >= MAX_SERVICES)
 			continue;
 		document_line(doc, LABEL_NOT_CHECKED, "'{text %s}: {text %s}' of {service %u}",
-		              u->setting->set_by, u->setting->ignored, u->service);
-		if (u->setting->effect)
-			document_detail(doc, "{text %s}", u->setting->effect);
+		              setting->set_by, setting->ignored, u->service);
+		if (setting->effect)
+			document_detail(doc, "{text %s}", setting->effect);
 	}
 	if (shown > MAX_SERVICES)
 		document_line(doc, LABEL_NOT_CHECKED, "and %zu more, which 'faultline check' lists",
@@ -251,11 +227,9 @@ void document_add_ignored_settings(struct document *doc, const struct state *s)
 /* What a file lacks is news only if it stops the service. A setting can be looked up at once. */
 void document_add_way_to_check(struct document *doc, const struct unknown *u, enum detail detail)
 {
-	const bool is_missing_service = u->interpretation == INTERPRET_SERVICE && !u->is_of_exports;
-
-	if (!is_missing_service && add_command(doc, LABEL_ASSUMES, u))
+	if (!unknown_is_unwritten_need(u) && add_command(doc, LABEL_ASSUMES, u))
 		return;
-	if ((detail == DETAIL_ALL && !u->bounds_loss) || u->interpretation == INTERPRET_STATED)
+	if ((detail == DETAIL_ALL && !unknown_value(u)->bounds_loss) || unknown_is_unstated(u))
 		add_fix(doc, LABEL_ASSUMES, u, false);
 }
 
@@ -279,13 +253,12 @@ static const char *name_settlement(struct document *doc, const struct unknown *u
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	if (u->interpretation == INTERPRET_SERVICE && !u->is_of_exports &&
-	    u->need.service == NO_SERVICE)
+	if (unknown_is_unwritten_need(u) && u->need.service == NO_SERVICE)
 		return "add them, and set 'needs'";
 	if (sb_add_unknown_fix(&text, doc->model, u))
 		return document_text(doc, "%s", sb_text(&text));
-	if (u->setting && !u->is_of_exports)
-		return document_text(doc, "set '{text %s}'", u->setting->names[0]);
+	if (unknown_value(u)->setting && !u->is_of_exports)
+		return document_text(doc, "set '{text %s}'", unknown_value(u)->setting->names[0]);
 	sb_add_shell_word(&text, u->id, "_-./:@");
 	return document_text(doc, "if you know better, add --assume {text %s}", sb_text(&text));
 }
@@ -311,7 +284,7 @@ static void add_named_assumption(struct document *doc, const unknown_list *about
 {
 	const struct unknown *u = about->at[0];
 
-	if (u->interpretation == INTERPRET_STATED && doc->model->services[u->service].without_system)
+	if (unknown_is_unstated(u) && doc->model->services[u->service].without_system)
 		document_add_unset_systems(doc);
 	else
 		add_assumption(doc, about);
@@ -321,18 +294,19 @@ static void add_assumption_with_key(struct document *doc, const unknown_list *ab
 {
 	const struct unknown *u = about->at[0];
 
-	if (u->setting && !u->bounds_loss) {
+	if (unknown_value(u)->setting && !unknown_value(u)->bounds_loss) {
 		const char *text = document_assumption(doc, about);
 
 		/* "writes wait, with LOCAL_QUORUM" names what to look for itself */
 		if (strstr(text, ", with "))
 			document_line(doc, LABEL_ASSUMES, "%s", text);
 		else
-			document_line(doc, LABEL_ASSUMES, "%s ({text %s})", text, u->setting->names[0]);
+			document_line(doc, LABEL_ASSUMES, "%s ({text %s})", text,
+			              unknown_value(u)->setting->names[0]);
 		return;
 	}
 	add_named_assumption(doc, about);
-	if (u->interpretation == INTERPRET_STATED && is_alone)
+	if (unknown_is_unstated(u) && is_alone)
 		add_fix(doc, LABEL_ASSUMES, u, false);
 }
 
@@ -396,7 +370,7 @@ void document_add_assumed_unknowns(struct document *doc)
 		if (!(*u)->is_assumed)
 			continue;
 		sb_add_unknown(&text, doc->model, *u);
-		if ((*u)->interpretation == INTERPRET_SERVICE && (*u)->assumes)
+		if (unknown_is_missing_need(*u) && (*u)->assumes)
 			document_line(doc, LABEL_ASSUMES,
 			              "{service %u} always has {text %s} (--assume {text %s})", (*u)->service,
 			              (*u)->assumes, (*u)->id);

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/taken_machines.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "model/assumed_setting.h"
@@ -56,12 +56,12 @@ void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unkno
 {
 	if (u->text) {
 		sb_add_phrase(sb, NULL, "{text %s}", u->text);
-	} else if (u->interpretation == INTERPRET_COPIES) {
+	} else if (unknown_counts_copies(u)) {
 		sb_add_phrase(sb, m,
 		              "the file doesn't say how many copies {service %u} keeps on its %u "
 		              "machines",
 		              u->service, shard_count_members(m, m->services[u->service].first_shard));
-	} else if (u->interpretation != INTERPRET_SERVICE) {
+	} else if (!unknown_is_missing_need(u)) {
 		sb_add_phrase(sb, m, "the file doesn't confirm for {service %u} that {text %s}", u->service,
 		              u->assumes);
 	} else if (u->need.service != NO_SERVICE) {
@@ -100,39 +100,33 @@ static void add_usual_copies(struct strbuf *sb, const struct model *m, const str
 void sb_add_interpretation(struct strbuf *sb, const struct model *m, const struct unknown *u,
                            const struct step *step)
 {
+	const struct interpretation_row *row = unknown_row(u);
+
 	if (u->worse)
 		sb_add_phrase(sb, NULL, "{text %s}", u->worse);
-	else if (u->interpretation == INTERPRET_STATE)
+	else if (row->changes == CHANGES_STATES)
 		add_state_reading(sb, m, u, step);
-	else if (u->interpretation == INTERPRET_BUDGET)
-		sb_add(sb, "an evicted pod doesn't become ready elsewhere");
-	else if (u->interpretation == INTERPRET_LEADER)
-		sb_add_phrase(sb, m, "the leader of {service %u} is there", u->service);
+	else if (row->changes == CHANGES_LOCATIONS)
+		sb_add_phrase(sb, m, "that is the same {kind %u}", u->location.level);
+	else if (row->changes == CHANGES_PLACES)
+		sb_add(sb, step ? "it runs there" : "it runs in a domain that fails");
+	else if (unknown_counts_copies(u))
+		add_usual_copies(sb, m, &m->services[u->service].usual_copies);
 	else if (unknown_is_split_brain(u))
 		sb_add(sb, "clients reach more than one");
-	else if (u->restarts)
+	else if (unknown_pods(u)->restarts)
 		sb_add(sb, "it must keep running");
-	else if (u->spare)
+	else if (!unknown_is_budget(u) && (unknown_pods(u)->spare || unknown_gap(u)->spare))
 		sb_add(sb, "it can't spare more");
-	else if (u->interpretation == INTERPRET_MORE)
-		sb_add(sb, "a shard that isn't listed has no spare");
-	else if (u->interpretation == INTERPRET_LOCATION)
-		sb_add_phrase(sb, m, "that is the same {kind %u}", u->level);
-	else if (u->interpretation == INTERPRET_PLACE)
-		sb_add(sb, step ? "it runs there" : "it runs in a domain that fails");
-	else if (u->interpretation == INTERPRET_COPIES)
-		add_usual_copies(sb, m, &m->services[u->service].usual_copies);
-	else if (u->interpretation == INTERPRET_SERVICE && u->need.service != NO_SERVICE)
+	else if (unknown_is_missing_need(u) && u->need.service != NO_SERVICE)
 		sb_add_phrase(sb, m, "it needs {service %u}", u->need.service);
-	else if (u->interpretation == INTERPRET_SERVICE)
-		sb_add(sb, "they run on the same machines");
 	else
-		sb_add(sb, "that isn't so");
+		sb_add_phrase(sb, m, row->worse ? row->worse : "that isn't so", u->service);
 }
 
 const char *unknown_settling_command(struct strbuf *buffer, const struct unknown *u)
 {
-	const char *run = u->setting ? u->setting->run : u->run;
+	const char *run = unknown_value(u)->setting ? unknown_value(u)->setting->run : u->run;
 
 	if (!run)
 		return NULL;
@@ -143,7 +137,7 @@ const char *unknown_settling_command(struct strbuf *buffer, const struct unknown
 
 bool sb_add_unknown_fix(struct strbuf *sb, const struct model *m, const struct unknown *u)
 {
-	if (u->interpretation == INTERPRET_COPIES) {
+	if (unknown_counts_copies(u)) {
 		const struct service *sv = &m->services[u->service];
 		const uint32_t listed = shard_size(m, sv->first_shard);
 
@@ -161,7 +155,7 @@ bool sb_add_unknown_fix(struct strbuf *sb, const struct model *m, const struct u
 		return true;
 	}
 	/* there may be no file to edit */
-	if (u->interpretation == INTERPRET_SERVICE && u->is_of_exports) {
+	if (unknown_is_missing_need(u) && u->is_of_exports) {
 		sb_add(sb, u->run ? "" : "add an export of them");
 		return !u->run;
 	}

@@ -493,8 +493,9 @@ static void add_missing_needs(void)
 
 	json_open_array(answer, "assumes");
 	ARRAY_EACH(u, model->unknowns, model->nunknowns) {
-		bool known = !u->assumes || u->setting || u->need.service != NO_SERVICE ||
-		             u->is_of_exports || model->services[u->service].without_system;
+		bool known = !u->assumes || unknown_value(u)->setting ||
+		             unknown_need(u)->service != NO_SERVICE || u->is_of_exports ||
+		             model->services[u->service].without_system;
 
 		for (size_t n = 0; n < seen.len && !known; n++)
 			known = !strcmp(seen.at[n], u->assumes);

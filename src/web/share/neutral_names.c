@@ -136,7 +136,7 @@ static void leave_out_own_word(struct renaming *r, struct shard_name *name)
 /*
  * Returns whether a text of the file sets the setting of an unknown, so that nothing is left of it.
  */
-static bool has_own_setting(struct renaming *r, const struct unknown *p)
+static bool has_own_setting(struct renaming *r, const struct unknown_value *p)
 {
 	const struct assumed_setting *a = p->setting;
 	const struct semantics *sem = p->otherwise ? &p->otherwise->sem : NULL;
@@ -155,15 +155,19 @@ static bool has_own_setting(struct renaming *r, const struct unknown *p)
 /* Removes the texts of an unknown that have names of the file. Returns whether any is left. */
 static bool rename_unknown(struct renaming *r, struct unknown *u, uint32_t number)
 {
-	if (has_own_setting(r, u))
+	const struct unknown_value *v = unknown_value(u);
+
+	if (has_own_setting(r, v))
 		return false;
-	if (u->otherwise && !u->setting && !builtin_system(u->otherwise->sem.system))
+	if (v->otherwise && !v->setting && !builtin_system(v->otherwise->sem.system))
 		return false;
 	u->id = arena_printf(&r->to->arena, "doubt-%u", number);
 	u->text = u->text ? "something about the cluster is unknown" : NULL;
-	u->worse = u->restarts = u->workload = NULL;
+	u->worse = NULL;
+	if (unknown_row(u)->details == DETAILS_PODS)
+		u->pods.restarts = u->pods.workload = NULL;
 	leave_out_own(r, &u->run);
-	if (!u->bounds_loss) { /* whose texts only have a time and a key */
+	if (!v->bounds_loss) { /* whose texts only have a time and a key */
 		leave_out_own(r, &u->assumes);
 		leave_out_own(r, &u->fix);
 	}
@@ -336,8 +340,8 @@ struct own_texts neutral_names_find_own_texts(const struct model *m)
 		own.texts |= sv->repair.full && !is_builtin_text(&r, sv->repair.full);
 	}
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		own.texts |= u->assumes && !u->bounds_loss && !m->services[u->service].without_system &&
-		             !is_builtin_text(&r, u->assumes);
+		own.texts |= u->assumes && !unknown_value(u)->bounds_loss &&
+		             !m->services[u->service].without_system && !is_builtin_text(&r, u->assumes);
 	table_release(&r.known);
 	return own;
 }

@@ -74,10 +74,10 @@ static struct loaded_service describe(const struct model *m)
 	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
 		if (unknown_is_open(u))
 			s.doubts = arena_printf(&arena, "%s %s", s.doubts, u->worse ? u->worse : u->id);
-		if (u->setting && u->setting->run)
-			s.commands = arena_printf(&arena, "%s %s", s.commands, u->setting->run);
-		if (u->setting && u->setting->ignored)
-			s.mentions_version |= !strcmp(u->setting->set_by, "version");
+		if (unknown_value(u)->setting && unknown_value(u)->setting->run)
+			s.commands = arena_printf(&arena, "%s %s", s.commands, unknown_value(u)->setting->run);
+		if (unknown_value(u)->setting && unknown_value(u)->setting->ignored)
+			s.mentions_version |= !strcmp(unknown_value(u)->setting->set_by, "version");
 	}
 	return s;
 }

@@ -226,7 +226,7 @@ static void count_lines(const char *topology, uint32_t *answers, uint32_t *lines
 			state_step(s, &(struct step){.actions = &action, .nactions = 1}, NULL);
 			answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
 			++*answers;
-			*lines += basis.assumptions.len && basis.assumptions.at[0]->setting;
+			*lines += basis.assumptions.len && unknown_value(basis.assumptions.at[0])->setting;
 			state_free(s);
 		}
 	engine_free(e);

@@ -1,6 +1,6 @@
 /* relied_on - finds the assumptions that the results of required failures depend on */
-#ifndef ANALYSIS_SURVIVE_RELIED_ON_H
-#define ANALYSIS_SURVIVE_RELIED_ON_H
+#ifndef ANALYSIS_UNKNOWNS_RELIED_ON_H
+#define ANALYSIS_UNKNOWNS_RELIED_ON_H
 
 #include "analysis/analysis.h"
 #include "analysis/unknowns/unknown_lists.h"

@@ -1,21 +1,18 @@
 /* unlocated_failures - plays the required failures together with machines of unknown location */
-#include "analysis/survive/unlocated_failures.h"
-
 #include <string.h>
 
 #include "analysis/survive/survive_p.h"
-#include "analysis/unknowns/interpretations.h"
+#include "analysis/unknowns/trials_p.h"
 #include "engine/sweep.h"
 #include "model/level_names.h"
 
 struct unlocated_trial {
-	struct interpreter interpreter;
-	struct state *state; /* the start state under the interpretation */
+	struct round round;  /* with all unknown locations */
 	service_list needed; /* the current service, and its dependencies */
 	/* if the failures are those of bare domains: the unknown about a replica on one; or NULL */
 	const struct unknown *bare;
-	enum target missed;  /* or TARGETS */
-	duration rpo, rto;   /* the longest that the interpretation makes longer */
+	enum target missed; /* or TARGETS */
+	duration rpo, rto;  /* the longest that the interpretation makes longer */
 };
 
 static bool meets_requirement(const struct failure_sequence *q, enum target t,
@@ -53,14 +50,14 @@ static void keep_if_longer(duration *longest, duration is, duration then)
 
 static void record_longer_times(struct unlocated_trial *x, const struct failure_sequence *q)
 {
-	const struct model *m = engine_model(state_engine(x->state));
+	const struct model *m = engine_model(state_engine(x->round.state));
 	const struct service *sv = &m->services[q->service];
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		if (shard_size(m, shard) < q->requirement->min_replicas)
 			continue;
 		const struct outcome is = x->bare ? (struct outcome){0} : *state_outcome(q->state, shard);
-		const struct outcome then = *state_outcome(x->state, shard);
+		const struct outcome then = *state_outcome(x->round.state, shard);
 
 		keep_if_longer(&x->rpo, is.loss.rpo_if_moved, then.loss.rpo_if_moved);
 		keep_if_longer(&x->rto, is.rto, then.rto);
@@ -85,7 +82,7 @@ static bool has_lasting_replica(const struct model *m, const service_list *servi
 
 static bool must_spare_some(const struct unlocated_trial *x, place_id p)
 {
-	const struct model *m = x->interpreter.stated;
+	const struct model *m = x->round.stated;
 
 	return p < m->ndomains && domain_is_bare(m, p) && has_lasting_replica(m, &x->needed, p);
 }
@@ -100,7 +97,7 @@ static void spare_lasting_replicas(const struct unlocated_trial *x, read_actions
 			continue;
 		VEC_EACH(service, &x->needed) {
 			stop.service = *service;
-			if (service_unknown_machines(x->interpreter.stated, *service))
+			if (service_unknown_machines(x->round.stated, *service))
 				vec_push(actions, stop);
 		}
 	}
@@ -120,7 +117,7 @@ static bool try_with_unlocated(struct failure_sequence *q)
 {
 	struct unlocated_trial *x = q->context;
 	const struct service *sv = &q->a->model->services[q->service];
-	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(x->state);
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(x->round.state);
 	CLEANUP(vec_release) action_list stated = {0};
 	CLEANUP(vec_release) read_actions read = {0};
 
@@ -131,13 +128,13 @@ static bool try_with_unlocated(struct failure_sequence *q)
 	for (uint32_t i = 0; i < q->requirement->nsteps; i++) {
 		const struct step is = failure_sequence_step(q, i, &stated);
 
-		interpreter_actions_for_step(&x->interpreter, q->state, &is, &read);
+		round_read_step(&x->round, q->state, &is, &read);
 		if (x->bare)
 			spare_lasting_replicas(x, &read);
-		state_step(x->state, &(struct step){read.at, (uint32_t)read.len}, NULL);
+		state_step(x->round.state, &(struct step){read.at, (uint32_t)read.len}, NULL);
 	}
 	if (x->missed == TARGETS)
-		x->missed = find_missed_target(q, x->state);
+		x->missed = find_missed_target(q, x->round.state);
 	record_longer_times(x, q);
 	return x->missed != TARGETS && !sv->rpo.set && !sv->rto.set;
 }
@@ -161,11 +158,12 @@ static const struct unknown *find_widening_unknown(const struct unlocated_trial 
                                                    const struct survive_requirement *requirement)
 {
 	SURVIVE_TERMS_EACH(term, requirement)
-		VEC_EACH(u, &x->interpreter.unknowns) {
-			const bool may_be_shared = term->level == LEVEL_SHARED && !(*u)->is_skipped_level;
+		VEC_EACH(u, &x->round.unknowns) {
+			const bool may_be_shared = term->level == LEVEL_SHARED &&
+			                           !(*u)->location.is_skipped_level;
 
-			if (((*u)->level == term->level || may_be_shared) &&
-			    has_unlocated_replica(x->interpreter.stated, &x->needed, *u))
+			if (((*u)->location.level == term->level || may_be_shared) &&
+			    has_unlocated_replica(x->round.stated, &x->needed, *u))
 				return *u;
 		}
 	return NULL;
@@ -211,14 +209,14 @@ static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t 
 			continue;
 		x->missed = TARGETS;
 		x->rpo = x->rto = 0;
-		x->interpreter.relevant = &q.candidates;
+		x->round.relevant = &q.candidates;
 		simulate_sequence(&q);
-		x->interpreter.relevant = NULL;
+		x->round.relevant = NULL;
 		if (q.gave_up && x->missed == TARGETS)
 			x->missed = first_target(requirement); /* an untried failure may miss it */
 		if (x->missed != TARGETS)
-			vec_push(ret, (struct uncertain_requirement){u, service, requirement,
-			                                             .target = x->missed});
+			vec_push(ret,
+			         (struct uncertain_requirement){u, service, requirement, .target = x->missed});
 		if (time_exceeds(x->rto, &sv->rto))
 			vec_push(ret, (struct uncertain_requirement){u, service, requirement, TARGET_WRITES,
 			                                             UNCERTAIN_TIME, x->rto});
@@ -285,7 +283,7 @@ static void try_unknown_machines(struct analysis *a, uint32_t service, uncertain
 
 /* The dependencies of a service that can be on any machine in their domains. */
 struct vague_needs {
-	unknown_list unknowns;
+	struct round round;
 	enum target missed; /* or TARGETS */
 };
 
@@ -294,17 +292,13 @@ static bool try_with_needs_at_worst(struct failure_sequence *q)
 {
 	struct vague_needs *x = q->context;
 	CLEANUP(vec_release) read_actions kills = {0};
-	struct interpreter r;
 
 	VEC_EACH(failure, &q->failed)
 		vec_push(&kills, action_on(VERB_KILL, failure->place, NO_PLACE));
-	interpreter_begin_for(&r, q->state, &(struct step){kills.at, (uint32_t)kills.len}, &x->unknowns,
-	                      READ_PLAUSIBLY);
-	struct state *then = interpreter_replay(&r, q->state, state_position(q->state), NULL);
-
-	x->missed = find_missed_target(q, then);
-	state_free(then);
-	interpreter_end(&r);
+	round_begin(&x->round, trial_start_at(q->state),
+	            &(struct aim){q->state, &(struct step){kills.at, (uint32_t)kills.len}, false});
+	x->missed = find_missed_target(q, x->round.state);
+	round_end(&x->round);
 	return x->missed != TARGETS;
 }
 
@@ -345,16 +339,16 @@ static void try_vague_needs(struct analysis *a, uint32_t service, const service_
 		const bool is_tried = *other == service && survive_only_level(requirement);
 
 		if (u && !is_tried && may_hit_vague_replica(a, *other, requirement))
-			vec_push(&x.unknowns, u);
+			vec_push(&x.round.unknowns, u);
 	}
-	if (x.unknowns.len)
+	if (x.round.unknowns.len)
 		simulate_sequence(&q);
 	if (q.gave_up && x.missed == TARGETS)
 		x.missed = first_target(requirement);
 	if (x.missed != TARGETS)
-		vec_push(ret, (struct uncertain_requirement){*x.unknowns.at, service, requirement,
+		vec_push(ret, (struct uncertain_requirement){*x.round.unknowns.at, service, requirement,
 		                                             .target = x.missed});
-	vec_free(&x.unknowns);
+	vec_free(&x.round.unknowns);
 }
 
 static void try_vague_places(struct unlocated_trial *x, struct analysis *a, uint32_t service,
@@ -386,22 +380,16 @@ static bool has_any_vague_service(struct analysis *a)
 void list_missed_with_unlocated(struct analysis *a, uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
-	const struct state *start = analysis_start(a);
-	CLEANUP(vec_release) unknown_list locations = {0};
 	struct unlocated_trial x = {.bare = NULL};
 
-	unknowns_list_open(m, &locations);
-	VEC_KEEP(u, &locations, (*u)->interpretation == INTERPRET_LOCATION);
 	if (!has_any_vague_service(a))
 		return;
-	interpreter_begin(&x.interpreter, start ? state_first_engine(start) : analysis_engine(a),
-	                  &locations, READ_PLAUSIBLY);
-	x.state = start ? interpreter_replay(&x.interpreter, start, state_position(start), NULL) :
-	                  state_new(x.interpreter.engine);
+	unknowns_list_open(m, &x.round.unknowns);
+	VEC_KEEP(u, &x.round.unknowns, (*u)->interpretation == INTERPRET_LOCATION);
+	round_begin(&x.round, trial_start_of(a), NULL);
 	for (uint32_t service = 0; service < m->nservices; service++)
 		if (m->services[service].nsurvive)
 			try_vague_places(&x, a, service, ret);
 	vec_free(&x.needed);
-	state_free(x.state);
-	interpreter_end(&x.interpreter);
+	round_release(&x.round);
 }

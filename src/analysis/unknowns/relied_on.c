@@ -1,23 +1,16 @@
 /* relied_on - plays the required failures with and without each assumption */
-#include "analysis/survive/relied_on.h"
+#include "analysis/unknowns/relied_on.h"
 
 #include "analysis/survive/survive_p.h"
-#include "analysis/unknowns/interpretations.h"
-#include "analysis/unknowns/unknown_effects.h"
+#include "analysis/unknowns/trials_p.h"
 #include "engine/sweep.h"
 
 #define MAX_TRIED_REPLICAS 20000u /* each round has a copy of the model */
 #define MAX_TRIAL_WORK 400000u
 
-/* The placement without one assumption of each service. */
-struct assumption_round {
-	struct interpreter interpreter;
-	struct state *state;
-};
-
 struct reliance {
 	const struct model *m;
-	VEC(struct assumption_round) rounds;
+	round_list rounds;     /* the placement without one assumption of each service */
 	service_list services; /* the one with the current requirement, and its dependencies */
 	bool *is_relied_on;    /* [nunknowns] */
 	uint32_t *round_of;    /* [nunknowns] */
@@ -32,21 +25,16 @@ static bool is_assumption(const struct unknown *u)
 
 static void begin_rounds(struct reliance *x, struct analysis *a)
 {
-	CLEANUP(vec_release) unknown_list all = {0}, chosen = {0};
-	const struct state *start = analysis_start(a);
+	CLEANUP(vec_release) unknown_list all = {0};
 
 	ARRAY_EACH(u, x->m->unknowns, x->m->nunknowns)
 		if (is_assumption(u))
 			vec_push(&all, u);
-	for (uint32_t round = 0; unknowns_choose_one_of_each_service(&all, round, &chosen); round++) {
-		struct assumption_round r;
-
-		VEC_EACH(u, &chosen)
-			x->round_of[*u - x->m->unknowns] = round;
-		interpreter_begin(&r.interpreter, analysis_engine(a), &chosen, READ_AT_WORST);
-		r.state = start ? interpreter_replay(&r.interpreter, start, state_position(start), NULL) :
-		                  state_new(r.interpreter.engine);
-		vec_push(&x->rounds, r);
+	rounds_add(&x->rounds, &all, GROUP_BY_SERVICE, STRENGTH_WORST);
+	VEC_EACH(r, &x->rounds) {
+		VEC_EACH(u, &r->unknowns)
+			x->round_of[*u - x->m->unknowns] = (uint32_t)(r - x->rounds.at);
+		round_begin(r, trial_start_of(a), NULL);
 	}
 }
 
@@ -65,17 +53,17 @@ static bool is_worse_without(struct reliance *x, const struct failure_sequence *
                              const struct unknown *u)
 {
 	const struct service *sv = &x->m->services[u->service];
-	struct state *then = x->rounds.at[x->round_of[u - x->m->unknowns]].state;
-	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(then);
+	const struct round *r = &x->rounds.at[x->round_of[u - x->m->unknowns]];
+	const struct trial_question c = {q->state, x->counts_pause ? DURATION_NONE : INT64_MAX,
+	                                 .only = ANY_HARM};
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(r->state);
 
 	if (!q->requirement->repairs)
 		sweep_follow(&sweep, u->service);
-	take_failures(q, then);
+	take_failures(q, r->state);
 	x->work += sv->nshards + TRIAL_COST * x->services.len;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (unknown_worsens(u, x->m, u->service, state_outcome(q->state, shard),
-		                    state_outcome(then, shard),
-		                    x->counts_pause ? service_accepted_pause(sv) : INT64_MAX))
+		if (round_worsens(r, &c, shard))
 			return true;
 	return false;
 }
@@ -87,8 +75,7 @@ static bool try_assumptions(struct failure_sequence *q)
 	bool is_any_left = false;
 
 	VEC_EACH(service, &x->services)
-		UNKNOWNS_EACH(u, x->m, *service)
-		{
+		UNKNOWNS_EACH(u, x->m, *service) {
 			bool *is_relied_on = &x->is_relied_on[u - x->m->unknowns];
 
 			if (*is_relied_on || !is_assumption(u))
@@ -147,9 +134,6 @@ void unknowns_list_relied_on(struct analysis *a, const required_failures *failur
 	for (uint32_t i = 0; i < x.m->nunknowns; i++)
 		if (x.is_relied_on[i])
 			vec_push(ret, &x.m->unknowns[i]);
-	VEC_EACH(round, &x.rounds) {
-		state_free(round->state);
-		interpreter_end(&round->interpreter);
-	}
-	free_all(x.rounds.at, x.services.at, x.is_relied_on, x.round_of);
+	rounds_release(&x.rounds);
+	free_all(x.services.at, x.is_relied_on, x.round_of);
 }

@@ -1,0 +1,198 @@
+/*
+ * trials - takes the same steps as stated and under unknowns, and decides which shards are worse
+ *
+ * Every command and view tries unknowns here. A round is a copy of the placement in which some of
+ * them turned out badly. Domains, services and shards have the same numbers as in the stated model,
+ * and services that the file lacks come after its own.
+ *
+ *	rounds_add(&rounds, &unknowns, GROUP_BY_KIND, STRENGTH_PLAUSIBLE);
+ *	VEC_EACH(r, &rounds) {
+ *		round_begin(r, trial_start_at(now), NULL);
+ *		round_compare(r, &comparison, &worse);
+ *	}
+ *	rounds_release(&rounds);
+ */
+#ifndef ANALYSIS_UNKNOWNS_TRIALS_P_H
+#define ANALYSIS_UNKNOWNS_TRIALS_P_H
+
+#include "analysis/unknowns/answer_basis.h"
+#include "analysis/unknowns/taken_machines.h"
+#include "analysis/unknowns/uncertain_requirements.h"
+
+typedef VEC(struct action) read_actions; /* the actions of a step under an interpretation */
+
+/* How pessimistically unknowns are interpreted. */
+enum strength {
+	STRENGTH_PLAUSIBLE, /* as clusters are usually set up: a yes must hold under this */
+	/*
+	 * The same, but no service depends on one that the file lacks. If the loss of that service's
+	 * quorum is harm enough, steps then needn't visit all shards of its dependents.
+	 */
+	STRENGTH_QUORUMS_ALONE,
+	/*
+	 * Without any help from what the file lacks: a missing service has a member on every machine
+	 * and replaces no leader, and copies aren't spread. This shows what an answer assumes.
+	 */
+	STRENGTH_WORST,
+	/* Quorums stay unlisted, but are on the other side of a partition that ties them. */
+	STRENGTH_OTHER_SIDE,
+};
+
+/* ---- trials.c: rounds ---- */
+
+struct round {
+	unknown_list unknowns; /* in the model's order */
+	enum strength strength;
+	const place_list *relevant; /* if set, steps take no other machines of unknown location */
+	/* round_begin() sets the rest */
+	const struct model *stated;
+	struct model *model; /* NULL if the unknowns change only steps */
+	struct state *state;
+	/* for each unknown: the quorum that its machines of unknown location form, or NO_SHARD */
+	VEC(uint32_t) quorums;
+};
+typedef VEC(struct round) round_list;
+
+enum grouping {
+	/* all at once. A service has one other value at a time, so each value adds a round */
+	GROUP_TOGETHER,
+	GROUP_BY_ID,      /* the same for each ID */
+	GROUP_BY_SERVICE, /* one of each service at a time */
+	GROUP_BY_KIND,    /* as enum round_kind says, which takes the fewest rounds that can tell why */
+};
+
+/* Appends rounds for the unknowns that can be tried. */
+void rounds_add(round_list *rounds, const unknown_list *all, enum grouping grouping,
+                enum strength strength);
+void rounds_release(round_list *rounds);
+
+/* The stated state from which a round begins. */
+struct trial_start {
+	struct engine *engine;
+	const struct state *state; /* NULL: the healthy one */
+	size_t nsteps;             /* how many of its steps count */
+};
+struct trial_start trial_start_at(const struct state *s);
+struct trial_start trial_start_of(const struct analysis *a);
+
+/* A step that a round makes as bad as it can. */
+struct aim {
+	const struct state *state; /* stated, before or after the step */
+	const struct step *step;   /* or NULL, for what is down in the state */
+	bool takes_running;        /* the machines of unknown state that it takes are up */
+};
+
+/*
+ * Builds the model of a round, and replays the steps of `from` in r->state. Takes time for each
+ * replica if the model changes. `aim` can be NULL.
+ */
+void round_begin(struct round *r, struct trial_start from, const struct aim *aim);
+/* Frees the model and the state, if the round has begun. It can begin again. */
+void round_end(struct round *r);
+/* Ends a round, and frees its list. */
+void round_release(struct round *r);
+/* Returns whether one of its unknowns changes that. With CHANGES_PLACES, it depends on its aim. */
+bool round_changes(const struct round *r, enum interpretation_change what);
+/* Returns whether a result of round_read_step() takes a machine of unknown state. */
+bool round_takes_unknown_state(const struct round *r, const struct step *read);
+/* Returns the first of its unknowns that is about a service or about none, or NULL. */
+const struct unknown *round_unknown_about(const struct round *r, uint32_t service);
+
+/* ---- trials.c: what is worse ---- */
+
+struct trial_question {
+	const struct state *stated;
+	duration pause; /* the longest accepted one, or DURATION_NONE for each service's own */
+	struct harm_filter only;
+	size_t first;            /* the first step of `stated` that the round hasn't taken */
+	bool is_after_each_step; /* otherwise, only the shards that the last step touches count */
+	bool has_lasting_harm;   /* losses and outages from any step count if they are still there */
+};
+
+struct worse_shard {
+	uint32_t shard;
+	int by;
+	bool is_newly_held; /* only the round has a dependency that stops it */
+};
+typedef VEC(struct worse_shard) worse_list;
+
+/* Returns how much worse a shard is in a round than in c->stated, or 0. */
+int round_worsens(const struct round *r, const struct trial_question *c, uint32_t shard);
+/*
+ * Takes the remaining steps of c->stated in a round, and appends the shards that are worse. Returns
+ * the work, in replicas, unless it compares after each step.
+ */
+uint64_t round_compare(struct round *r, const struct trial_question *c, worse_list *ret);
+
+/* ---- interpreted_model.c ---- */
+
+/* Returns whether the interpretation of an unknown is about its service, and not about steps. */
+bool unknown_changes_service(const struct unknown *u);
+bool unknown_changes_model(const struct unknown *u);
+/*
+ * Returns a copy of the model under the interpretations, or NULL if none of them changes it. It
+ * shares data with `m`, so free it first, with model_free_members().
+ */
+struct model *interpreted_model(const struct model *m, const unknown_list *unknowns,
+                                enum strength strength);
+
+/* ---- interpreted_steps.c ---- */
+
+/* Returns the shard that the machines of an unknown location form alone, or NO_SHARD. */
+uint32_t find_unlocated_quorum(const struct model *m, const struct unknown *u);
+/*
+ * Returns the step with the machines of unknown location that it may take, too. Its actions are in
+ * `ret`, which the caller frees. `stated` is a state of the stated model, before or after the step.
+ */
+struct step round_read_step(const struct round *r, const struct state *stated,
+                            const struct step *step, read_actions *ret);
+
+/* ---- worst_places.c ---- */
+
+/* Returns [ndomains], to be freed: 2 for domains that the aim takes, 1 for those that are down. */
+uint8_t *find_danger(const struct aim *aim);
+/* Applies INTERPRET_PLACE to a result of interpreted_model(). `danger` can be NULL. */
+void place_at_worst(struct model *m, const struct unknown *u, const uint8_t *danger);
+
+/* ---- taken_machines.c ---- */
+
+/* Returns whether an action kills, drains or isolates its place. */
+bool action_takes_down(const struct action *a);
+/*
+ * Returns the step with one more action for each domain that it leaves without both supplies of a
+ * pair. `s` is the state before or after it. The actions are in `ret`, which the caller frees.
+ */
+struct step step_with_lost_supplies(const struct state *s, const struct step *step,
+                                    read_actions *ret);
+
+/* ---- untried_unknowns.c ---- */
+
+/* Returns whether the user's steps in a state have reached an unknown with ROUND_UNTRIED. */
+bool state_reaches_unknown(const struct state *s, const struct unknown *u);
+
+/* ---- named_unknown.c ---- */
+
+/* Adds the open unknowns under which a state is worse. */
+void find_unknowns_of_state(const struct state *s, struct basis_question q,
+                            struct named_unknown *ret);
+/* Sets is_deciding[unknown] for the assumptions without which a state is worse. */
+void try_assumptions_in_state(const struct state *s, struct basis_question q,
+                              const unknown_list *assumptions, bool *is_deciding);
+
+/* ---- answer_basis.c ---- */
+
+/*
+ * Returns whether an assumption is about how a service is set up, in a way that no trial can rule
+ * out. Every answer names it in which the service gets through the loss of a member.
+ */
+bool unknown_is_premise(const struct model *m, const struct unknown *u);
+
+/* ---- unlocated_failures.c ---- */
+
+/*
+ * Appends the requirements for which a failure is only fatal, or only exceeds `rpo` or `rto`, if it
+ * also takes machines of unknown location, or replicas in a domain that is only a name.
+ */
+void list_missed_with_unlocated(struct analysis *a, uncertain_requirements *ret);
+
+#endif
