@@ -7,110 +7,9 @@
 #include "base/sort.h"
 #include "base/table.h"
 #include "base/work_meter.h"
+#include "engine/verdict/copy_matching_p.h"
 
-/* ---- how many copies can be on machines of some kinds ---- */
-
-/*
- * The sets of machines that the limits of a system permit are a matroid, because domains are
- * nested. So adding machines as long as they fit gives a largest set, in any order, and the other
- * machines of a kind add no room to such a set.
- */
-
-/* Returns whether another copy can be on machine `at`, after those that are placed already. */
-static bool has_room_beside(const struct kind_split *s, const uint16_t *placed, uint16_t n,
-                            uint16_t at)
-{
-	const uint8_t *roles = s->class->roles;
-	const struct copies *copies = &s->class->sem->copies;
-
-	if (roles[at] != ROLE_VOTER && roles[at] != ROLE_BACKUP)
-		return false;
-	for (uint8_t l = 0; roles[at] == ROLE_VOTER && l < s->class->ncopy_limits; l++) {
-		uint8_t level = s->quorum_levels->of_level[copies->limits[l].level];
-		const uint16_t *domains = s->class->local_domains + (size_t)level * s->class->n;
-		uint32_t here = 1;
-
-		for (uint16_t i = 0; i < n; i++)
-			here += domains[placed[i]] == domains[at] && roles[placed[i]] == ROLE_VOTER;
-		if (here > copies->limits[l].most)
-			return false;
-	}
-	for (uint16_t i = 0; i < n; i++)
-		if (placed[i] == at)
-			return false;
-	return true;
-}
-
-/* Adds a machine to a set if it fits, and if the set has no room for all copies yet. */
-static inline void add_room(const struct kind_split *s, struct copy_room *room, uint16_t at)
-{
-	if (room->n < s->ncopies && has_room_beside(s, room->machines, room->n, at))
-		room->machines[room->n++] = at;
-}
-
-/* Returns how many of the copies can be on machines of these kinds, which are bits. */
-static uint32_t room_on(const struct kind_split *s, uint64_t kinds)
-{
-	struct copy_room all = s->room[__builtin_ctzll(kinds)];
-
-	for (kinds &= kinds - 1; kinds && all.n < s->ncopies; kinds &= kinds - 1) {
-		const struct copy_room *more = &s->room[__builtin_ctzll(kinds)];
-
-		for (uint16_t i = 0; i < more->n; i++)
-			add_room(s, &all, more->machines[i]);
-	}
-	return all.n;
-}
-
-/* Returns whether all copies fit if each takes the first machine of its kind that has room. */
-static bool fits_greedily(const struct kind_split *s, const uint8_t *kinds, uint16_t ncopies)
-{
-	struct copy_room placed = {0};
-
-	for (uint16_t copy = 0; copy < ncopies && placed.n == copy; copy++) {
-		const struct copy_room *own = &s->room[kinds[copy]];
-
-		for (uint16_t i = 0; i < own->n && placed.n == copy; i++)
-			add_room(s, &placed, own->machines[i]);
-	}
-	return placed.n == ncopies;
-}
-
-/*
- * Returns whether the system can place `ncopies` on machines of these kinds. That is so if every
- * set of kinds has room for its copies (the max-flow min-cut theorem). There are many such sets, so
- * they come last, and begin with the kind of the latest copy, which most often lacks room.
- */
-static bool is_permitted(const struct kind_split *s, const uint8_t *kinds, uint16_t ncopies)
-{
-	uint8_t distinct[MAX_COPIES], demand[MAX_COPIES] = {0}, n = 0;
-
-	if (fits_greedily(s, kinds, ncopies))
-		return true;
-	for (uint16_t i = ncopies; i-- > 0;) {
-		uint8_t c = 0;
-
-		while (c < n && distinct[c] != kinds[i])
-			c++;
-		if (c == n)
-			distinct[n++] = kinds[i];
-		demand[c]++;
-	}
-	for (uint32_t set = 1; set < 1u << n; set++) {
-		uint64_t mask = 0;
-		uint32_t copies = 0;
-
-		for (uint8_t c = 0; c < n; c++) {
-			if (!(set >> c & 1))
-				continue;
-			mask |= (uint64_t)1 << distinct[c];
-			copies += demand[c];
-		}
-		if (room_on(s, mask) < copies)
-			return false;
-	}
-	return true;
-}
+/* ---- limits that must be reached ---- */
 
 /* Returns how many of these copies can be together in one domain of a level. */
 static uint32_t most_in_one_domain(const struct kind_split *s, const uint8_t *kinds, uint8_t level)
@@ -191,7 +90,7 @@ static void split_kinds(struct kind_split *s, const uint8_t *before, const struc
 			s->nkinds++;
 		}
 		s->kind_of[i] = c;
-		add_room(s, &s->room[c], i);
+		copy_room_add(s, &s->room[c], i);
 		if (i % 8 != 7 || s->room[c].n < s->ncopies || now->events || now->partition)
 			continue;
 		uint16_t alike = count_alike(before, now->faults, i, (uint16_t)(i + 1), s->class->n);
@@ -229,12 +128,14 @@ static void add_placement(struct kind_split *s, const uint8_t *kinds, uint32_t s
 }
 
 /*
- * Chooses new kinds for the copies from `i` on, and adds each placement that is permitted. Of
- * copies that are like the next one, only one order is tried.
+ * Chooses new kinds for the copies after those that are `placed`, and adds each placement that is
+ * permitted. Of copies that are like the next one, only one order is tried.
  */
 static void choose_kinds(struct kind_split *s, const kind_set *allowed, uint32_t state,
-                         const bool *like_next, uint16_t i, uint8_t *kinds)
+                         const bool *like_next, const struct copy_room *placed, uint8_t *kinds)
 {
+	const uint16_t i = placed->n;
+
 	if (i == s->ncopies) {
 		s->incomplete |= s->states.len == MAX_PLACEMENTS;
 		if (!s->incomplete && fills_limits(s, kinds))
@@ -243,9 +144,13 @@ static void choose_kinds(struct kind_split *s, const kind_set *allowed, uint32_t
 	}
 	for (uint8_t c = i && like_next[i - 1] ? kinds[i - 1] : 0; c < s->nkinds && !s->incomplete;
 	     c++) {
+		if (!(allowed[i] >> c & 1))
+			continue;
+		struct copy_room more = *placed;
+
 		kinds[i] = c;
-		if ((allowed[i] >> c & 1) && is_permitted(s, kinds, (uint16_t)(i + 1)))
-			choose_kinds(s, allowed, state, like_next, (uint16_t)(i + 1), kinds);
+		if (copy_matching_extend(s, kinds, &more))
+			choose_kinds(s, allowed, state, like_next, &more, kinds);
 	}
 }
 
@@ -274,7 +179,7 @@ void kinds_add_placements(struct kind_split *s, const kind_set *allowed, uint32_
 	for (uint16_t i = 0; i + 1 < s->ncopies; i++)
 		like_next[i] = states && allowed[i] == allowed[i + 1] &&
 		               is_like_next(&states[state], i, s->has_partition);
-	choose_kinds(s, allowed, state, like_next, 0, kinds);
+	choose_kinds(s, allowed, state, like_next, &(struct copy_room){0}, kinds);
 }
 
 void kinds_remove_repeats(struct kind_split *s)
@@ -606,52 +511,12 @@ void kinds_release(struct kind_split *s)
 
 /* ---- machines for a placement ---- */
 
-/* Returns whether two machines are in the same domains of all levels that limit the copies. */
-static bool have_same_limits(const struct kind_split *s, uint16_t a, uint16_t b)
-{
-	ARRAY_EACH(limit, s->class->sem->copies.limits, s->class->ncopy_limits) {
-		const uint8_t level = s->quorum_levels->of_level[limit->level];
-		const uint16_t *domains = s->class->local_domains + (size_t)level * s->class->n;
-
-		if (domains[a] != domains[b])
-			return false;
-	}
-	return true;
-}
-
-typedef VEC(uint16_t) machine_list;
-
-static bool has_same_limits_as_any(const struct kind_split *s, const machine_list *others,
-                                   uint16_t machine)
-{
-	VEC_EACH(other, others)
-		if (have_same_limits(s, *other, machine))
-			return true;
-	return false;
-}
-
-static bool place_from(const struct kind_split *s, const uint8_t *kinds, uint16_t n, uint16_t *ret)
-{
-	CLEANUP(vec_release) machine_list failed = {0}; /* they left no room for a later copy */
-
-	if (n == s->ncopies)
-		return true;
-	for (uint16_t i = 0; i < s->class->n; i++) {
-		if (s->kind_of[i] != kinds[n] || !has_room_beside(s, ret, n, i) ||
-		    has_same_limits_as_any(s, &failed, i))
-			continue;
-		ret[n] = i;
-		if (place_from(s, kinds, (uint16_t)(n + 1), ret))
-			return true;
-		vec_push(&failed, i);
-	}
-	return false;
-}
-
 void kinds_machines(const struct kind_split *s, uint32_t placement, uint16_t *ret)
 {
-	memset(ret, 0, s->ncopies * sizeof(*ret));
-	place_from(s, s->kinds.at + (size_t)placement * s->ncopies, 0, ret);
+	const struct copy_room placed = copy_matching_find_first(
+		s, s->kinds.at + (size_t)placement * s->ncopies);
+
+	memcpy(ret, placed.machines, s->ncopies * sizeof(*ret));
 }
 
 /* ---- outcomes ---- */
