@@ -588,7 +588,19 @@ bool placement_class_meets(const struct analysis *a, const struct placement_clas
 struct tolerance_search {
 	int32_t *found[TARGETS]; /* [target] where to store the result; NULL: known already */
 	int32_t size;            /* of the sets that are currently tried */
+	bool counts_clients[TARGETS]; /* [target] it also breaks if a local quorum ends */
+	struct outcome start;
 };
+
+/* Returns whether an outcome breaks a target whose tolerance isn't known yet. */
+static bool breaks_open_target(const struct tolerance_search *search, enum target t,
+                               const struct outcome *o)
+{
+	if (!search->found[t])
+		return false;
+	return !target_holds(t, o) ||
+	       (search->counts_clients[t] && outcome_loses_clients(t, &search->start, o));
+}
 
 static bool has_open_targets(const struct tolerance_search *search)
 {
@@ -601,7 +613,7 @@ static bool record_broken_targets(struct set_search *s, const struct outcome *o)
 	struct tolerance_search *search = s->context;
 
 	for (enum target t = 0; t < TARGETS; t++)
-		if (search->found[t] && !target_holds(t, o)) {
+		if (breaks_open_target(search, t, o)) {
 			*search->found[t] = search->size - 1;
 			search->found[t] = NULL;
 		}
@@ -647,7 +659,7 @@ static bool keeps_open_targets(struct set_search *s, const struct outcome *o)
 	const struct tolerance_search *search = s->context;
 
 	for (enum target t = 0; t < TARGETS; t++)
-		if (search->found[t] && !target_holds(t, o))
+		if (breaks_open_target(search, t, o))
 			return false;
 	return true;
 }
@@ -704,33 +716,43 @@ static bool search_sizes(struct analysis *a, const struct placement_class *f, ui
 }
 
 bool placement_class_tolerance_at(struct analysis *a, const struct placement_class *f,
-                                  uint8_t level, int32_t ret[TARGETS])
+                                  uint8_t level, enum tolerance_view view, int32_t ret[TARGETS])
 {
-	struct tolerance_search search = {0};
+	const struct semantics *sem = &a->model->services[f->service].sem;
+	struct tolerance_search search = {.start = *evaluate_outcome(a->engine, f->start)};
 
 	for (enum target t = 0; t < TARGETS; t++) {
 		const bool holds = placement_class_holds(f, t);
+		const uint8_t local = view == VIEW_OF_CLIENTS ? semantics_local_quorum_level(sem, t) : 0;
 
 		ret[t] = holds ? TOLERANCE_UNBREAKABLE : TOLERANCE_NOT_EVEN_HEALTHY;
 		search.found[t] = holds ? &ret[t] : NULL;
+		search.counts_clients[t] = local && level > local;
 	}
 	return search_sizes(a, f, level, &search);
 }
 
-void placement_class_tolerance(struct analysis *a, uint32_t class, struct tolerance *ret)
+static void find_class_tolerance(struct analysis *a, uint32_t class, enum tolerance_view view,
+                                 struct tolerance *ret)
 {
 	*ret = (struct tolerance){.undecided = false};
 	for (uint8_t level = 1; level <= a->model->nlevels; level++) {
 		int32_t at[TARGETS];
 
 		ret->undecided |= !placement_class_tolerance_at(a, analysis_placement_class(a, class),
-		                                                level, at);
+		                                                level, view, at);
 		for (enum target t = 0; t < TARGETS; t++)
 			ret->at[t][level] = at[t];
 	}
 }
 
-void tolerance_of_own_replicas(struct analysis *a, uint32_t service, struct tolerance *ret)
+void placement_class_tolerance(struct analysis *a, uint32_t class, struct tolerance *ret)
+{
+	find_class_tolerance(a, class, VIEW_OF_SERVICE, ret);
+}
+
+void tolerance_of_own_replicas(struct analysis *a, uint32_t service, enum tolerance_view view,
+                               struct tolerance *ret)
 {
 	*ret = (struct tolerance){.undecided = false};
 	for (enum target t = 0; t < TARGETS; t++)
@@ -739,7 +761,7 @@ void tolerance_of_own_replicas(struct analysis *a, uint32_t service, struct tole
 	CLASSES_EACH(i, a, service) {
 		struct tolerance one;
 
-		placement_class_tolerance(a, i, &one);
+		find_class_tolerance(a, i, view, &one);
 		ret->undecided |= one.undecided;
 		for (enum target t = 0; t < TARGETS; t++)
 			for (uint8_t level = 1; level <= a->model->nlevels; level++)

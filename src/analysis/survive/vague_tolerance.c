@@ -35,7 +35,8 @@ void lower_by_vague_class(struct analysis *a, const struct vague_class *v, struc
 {
 	const uint8_t level = v->worst.vague_level;
 	int32_t worst[TARGETS];
-	const bool is_exact = placement_class_tolerance_at(a, &v->worst, LEVEL_SHARED, worst);
+	const bool is_exact = placement_class_tolerance_at(a, &v->worst, LEVEL_SHARED, VIEW_OF_SERVICE,
+	                                                   worst);
 
 	ret->undecided |= !is_exact;
 	ret->reached[level] = true;
@@ -121,7 +122,7 @@ void lower_by_vague_places(struct analysis *a, uint32_t service, struct toleranc
 		struct tolerance *own = *each == service ? ret : &known[each - needed.at];
 
 		if (own != ret)
-			tolerance_of_own_replicas(a, *each, own);
+			tolerance_of_own_replicas(a, *each, VIEW_OF_SERVICE, own);
 		lower_by_own_places(a, *each, own);
 		lower_by_vague_needs(a->model, &a->model->services[*each], &needed, known, own);
 	}
