@@ -319,6 +319,14 @@ static bool is_refused_alone(const suggested_advice *all, const struct advice *f
 	return true;
 }
 
+static bool edits_only_listed_shards(const struct advice *fix)
+{
+	ARRAY_EACH(edit, fix->change.edits, fix->change.nedits)
+		if (shard_why_unmovable(fix->model, edit->shard))
+			return false;
+	return true;
+}
+
 bool saved_plan_has_savable_fix(const struct source *source, const struct model *m,
                                 const struct suggestions *found)
 {
@@ -329,7 +337,7 @@ bool saved_plan_has_savable_fix(const struct source *source, const struct model 
 		return false;
 	VEC_EACH(fix, &fixes)
 		if (rewrite_can_mark_service(source, m, advice_service(fix)) &&
-		    !is_refused_alone(&fixes, fix))
+		    edits_only_listed_shards(fix) && !is_refused_alone(&fixes, fix))
 			return true;
 	return false;
 }
