@@ -89,6 +89,17 @@ static void add_backup_change(struct diff *d, const struct backup_question *q, u
 	*listed |= c.loss_sense;
 }
 
+static bool has_backup_on_any_side(const struct backup_question *q)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		const struct model *m = diff_model(q->d, side);
+
+		if (memchr(shard_roles(m, q->shards[side]), ROLE_BACKUP, shard_size(m, q->shards[side])))
+			return true;
+	}
+	return false;
+}
+
 /* Tries a deletion, and then the levels from the narrowest up. */
 static void compare_backups_of_shard(struct diff *d, struct backup_question q, uint32_t service,
                                      unsigned *listed)
@@ -114,7 +125,7 @@ static void compare_backups(struct diff *d, uint32_t service)
 		const uint32_t former = is_resharded ? was->first_shard : d->shards[DIFF_NEW][shard];
 		const struct backup_question q = {d, .shards = {[DIFF_OLD] = former, [DIFF_NEW] = shard}};
 
-		if (former != NO_MATCH)
+		if (former != NO_MATCH && has_backup_on_any_side(&q))
 			compare_backups_of_shard(d, q, service, &listed);
 	}
 }

@@ -10,11 +10,28 @@
 
 enum { NOT_COUNTED, TWO_DOMAINS = 2, MORE_DOMAINS };
 
+struct loss_search {
+	struct diff *d;
+	bool *is_unknown[DIFF_SIDES]; /* [domain] */
+};
+
+/* Returns [ndomains], to be freed. Comparing the names for each replica would take much longer. */
+static bool *find_unknown_domains(const struct model *m)
+{
+	bool *is_unknown = xcalloc(m->ndomains, sizeof(*is_unknown));
+
+	for (domain_id d = ROOT + 1; d < m->ndomains; d++)
+		is_unknown[d] = domain_is_unknown(m, d);
+	return is_unknown;
+}
+
 /*
  * Counts the domains of a level with a copy, up to MORE_DOMAINS. An unknown one may be any other.
  */
-static uint32_t count_domains_with_copies(const struct model *m, uint32_t shard, uint8_t level)
+static uint32_t count_domains_with_copies(const struct loss_search *s, enum diff_side side,
+                                          uint32_t shard, uint8_t level)
 {
+	const struct model *m = diff_model(s->d, side);
 	domain_id found[MORE_DOMAINS] = {NO_DOMAIN, NO_DOMAIN, NO_DOMAIN};
 	uint32_t n = 0;
 
@@ -25,7 +42,7 @@ static uint32_t count_domains_with_copies(const struct model *m, uint32_t shard,
 
 		if (at == NO_DOMAIN)
 			return NOT_COUNTED;
-		if (n < MORE_DOMAINS && at != found[0] && at != found[1] && !domain_is_unknown(m, at))
+		if (n < MORE_DOMAINS && at != found[0] && at != found[1] && !s->is_unknown[side][at])
 			found[n++] = at;
 	}
 	return n;
@@ -41,26 +58,32 @@ static bool has_whole_copies(const struct model *m, uint32_t service)
 }
 
 /* Returns the outermost level at which two failures wipe out a shard only on this side, or 0. */
-static uint8_t find_fragile_level(const struct diff *d, uint32_t shard, enum diff_side fragile)
+static uint8_t find_fragile_level(const struct loss_search *s, uint32_t shard,
+                                  enum diff_side fragile)
 {
-	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-	const uint32_t former = d->shards[DIFF_NEW][shard];
+	const struct diff *d = s->d;
+	const uint32_t shards[DIFF_SIDES] = {d->shards[DIFF_NEW][shard], shard};
 
-	for (uint8_t level = 1; level <= new->nlevels &&former != NO_MATCH; level++) {
-		if (!d->old_level[level])
+	if (shards[DIFF_OLD] == NO_MATCH)
+		return 0;
+	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
+		const uint8_t levels[DIFF_SIDES] = {d->old_level[level], level};
+
+		if (!levels[DIFF_OLD] ||
+		    count_domains_with_copies(s, fragile, shards[fragile], levels[fragile]) != TWO_DOMAINS)
 			continue;
-		const uint32_t n[DIFF_SIDES] = {count_domains_with_copies(old, former, d->old_level[level]),
-		                                count_domains_with_copies(new, shard, level)};
-
-		if (n[fragile] == TWO_DOMAINS && n[!fragile] == MORE_DOMAINS)
+		if (count_domains_with_copies(s, !fragile, shards[!fragile], levels[!fragile]) ==
+		    MORE_DOMAINS)
 			return level;
 	}
 	return 0;
 }
 
 /* Adds a change for the first such shard of a service that no other change accounts for. */
-static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side fragile)
+static void find_fragile_shard(const struct loss_search *s, uint32_t service,
+                               enum diff_side fragile)
 {
+	struct diff *d = s->d;
 	const struct model *m = diff_model(d, DIFF_NEW);
 	const struct service *sv = &m->services[service];
 	struct setting_change c = {
@@ -70,9 +93,11 @@ static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side 
 	};
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		const uint8_t level = find_fragile_level(d, shard, fragile);
+		if (diff_senses_of_shard(d, shard) & c.sense)
+			continue;
+		const uint8_t level = find_fragile_level(s, shard, fragile);
 
-		if (!level || diff_senses_of_shard(d, shard) & c.sense)
+		if (!level)
 			continue;
 		c.what = arena_printf(&d->arena, "%s failures that lose %s", level_label(m, level),
 		                      sv->nshards > 1 ? "a whole shard" : "all data");
@@ -86,13 +111,15 @@ static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side 
 void diff_find_total_losses(struct diff *d)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+	const struct loss_search s = {d, {find_unknown_domains(old), find_unknown_domains(new)}};
 
 	for (uint32_t v = 0; v < new->nservices; v++) {
 		if (!d->is_compared[v] || !has_whole_copies(new, v) ||
 		    !has_whole_copies(old, d->services[DIFF_NEW][v]))
 			continue;
-		find_fragile_shard(d, v, DIFF_NEW);
+		find_fragile_shard(&s, v, DIFF_NEW);
 		if (!d->is_more_doubtful[v])
-			find_fragile_shard(d, v, DIFF_OLD);
+			find_fragile_shard(&s, v, DIFF_OLD);
 	}
+	free_all(s.is_unknown[DIFF_OLD], s.is_unknown[DIFF_NEW]);
 }
