@@ -164,7 +164,7 @@ static void find_share(struct planning *p, struct goal *goal)
 {
 	const size_t n = count_usable_steps(p, goal);
 
-	if (!n || !is_helped(p, goal) || adviser_must_stop(p->adviser) || offer_last_step(p, goal))
+	if (!n || !is_helped(p, goal) || offer_last_step(p, goal))
 		return;
 	bool *share = new_share(p);
 	choose_all_culprits(p, goal, share);
@@ -176,14 +176,20 @@ static void find_share(struct planning *p, struct goal *goal)
 
 static void find_shares(struct planning *p, bool for_notes)
 {
+	uint32_t last_fixed = NO_SERVICE;
+
 	VEC_EACH(each, &p->goals) {
 		struct goal *goal = *each;
 
 		if (!goal->is_wanted || !goal->problem || is_for_note(goal) != for_notes)
 			continue;
-		find_share(p, goal);
-		if (goal->fix)
+		/* the problems of a service often have the same share, whose trial is known by now */
+		if (!adviser_must_stop(p->adviser) || (!for_notes && goal->problem->service == last_fixed))
+			find_share(p, goal);
+		if (goal->fix) {
 			costs_of(p->adviser, goal->fix);
+			last_fixed = goal->problem->service;
+		}
 		goal->ran_out |= adviser_ran_out(p->adviser) && is_helped(p, goal);
 	}
 }
