@@ -66,7 +66,8 @@ struct changed_model {
 	struct model *model; /* NULL if the change was refused */
 	struct strbuf why;   /* the reason for a refusal; not sanitized */
 	bool is_shared;      /* a YAML alias makes a changed setting apply to other services as well */
-	struct model *loaded, *with_members; /* private */
+	struct model *loaded;       /* from the changed text; NULL if only members changed, in memory */
+	struct model *with_members; /* private */
 };
 
 /*

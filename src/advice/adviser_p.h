@@ -18,6 +18,7 @@
 #include "analysis/can/maintenance.h"
 #include "analysis/destination_rank.h"
 #include "analysis/fault.h"
+#include "analysis/known_results.h"
 #include "analysis/latency/latency.h"
 #include "analysis/suggest/suggest.h"
 #include "model/advice.h"
@@ -157,6 +158,8 @@ struct adviser {
 	struct analysis *analysis;        /* analyzes `m` after the steps of `start` */
 	struct apart_index *apart;        /* of `m` */
 	VEC(struct trial *) trials;
+	struct known_results known; /* of the analyses from analysis_to_compare() */
+	uint64_t nloaded;           /* the changed texts so far */
 	struct machine_room room;
 	bool *has_failed; /* see adviser_find_failed() */
 };
@@ -235,11 +238,15 @@ static inline bool adviser_ran_out(const struct adviser *adviser)
 bool adviser_advance(struct adviser *adviser, const struct trial *t);
 /* Undoes all calls of adviser_advance(). */
 void adviser_rewind(struct adviser *adviser);
-struct engine *adviser_engine(const struct adviser *adviser);
 /* Returns the engine with a trial's edits until the next trial, or NULL for lack of allowance. */
 struct engine *engine_of_trial(struct adviser *adviser, const struct trial *t);
 /* The same for a draft that isn't checked. Also returns NULL if it doesn't load. */
 struct engine *engine_of_draft(struct adviser *adviser, const struct advice_draft *draft);
+/*
+ * Returns an analysis of the healthy state that shares its results, until the next trial or stage.
+ * It is of `m` for NULL, and otherwise of the trial whose engine_of_trial() was the last one.
+ */
+struct analysis *analysis_to_compare(struct adviser *adviser, const struct trial *t);
 /* Returns [nservices], to be freed: the edited services, and all that need or avoid them. */
 bool *find_concerned_services(const struct model *m, const struct advice_draft *draft);
 

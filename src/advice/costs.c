@@ -113,12 +113,12 @@ static void judge_trial(struct adviser *adviser, const struct trial *t, struct d
 	                       !adviser_ran_out(adviser);
 }
 
-static struct diff_file begin_compared_file(struct adviser *adviser, struct engine *e)
+/* `t` is NULL for the placement before it. */
+static struct diff_file begin_compared_file(struct adviser *adviser, const struct trial *t)
 {
-	struct analysis *a = analysis_new(e);
+	struct analysis *a = analysis_to_compare(adviser, t);
 
-	analysis_set_work_limit(a, &adviser->stage);
-	return (struct diff_file){.model = engine_model(e), .analysis = a};
+	return (struct diff_file){.model = engine_model(analysis_engine(a)), .analysis = a};
 }
 
 static void compute_costs(struct adviser *adviser, const struct trial *t, struct trial_costs *ret)
@@ -129,8 +129,8 @@ static void compute_costs(struct adviser *adviser, const struct trial *t, struct
 	if (!after || adviser_must_stop(adviser))
 		return;
 	CLEANUP(free_pointer) bool *concerned = find_concerned_services(engine_model(after), &t->draft);
-	const struct diff_file files[] = {begin_compared_file(adviser, adviser_engine(adviser)),
-	                                  begin_compared_file(adviser, after)};
+	const struct diff_file files[] = {begin_compared_file(adviser, NULL),
+	                                  begin_compared_file(adviser, t)};
 	struct diff *d = diff_of_services(files, concerned);
 
 	regressions_list(d, &change, &ret->all);
@@ -139,8 +139,6 @@ static void compute_costs(struct adviser *adviser, const struct trial *t, struct
 	ret->is_complete = !adviser_ran_out(adviser);
 	drop_implied(adviser->m, &ret->all);
 	diff_free(d);
-	ARRAY_EACH(file, files, DIFF_SIDES)
-		analysis_free(file->analysis);
 }
 
 const struct trial_costs *costs_of(struct adviser *adviser, const struct trial *t)

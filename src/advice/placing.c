@@ -74,7 +74,7 @@ bool needs_new_machine(struct adviser *adviser, const struct advice_draft *draft
 {
 	const struct model *m = adviser->m;
 
-	if (edit->to == NO_DOMAIN || edit->to == edit->from || !domain_is_machine_or_part(m, edit->to))
+	if (edit->to == NO_DOMAIN || edit->to == edit->from)
 		return false;
 	if (adviser->planned_machines) {
 		const uint32_t at = table_first(adviser->planned_machines,
@@ -83,6 +83,8 @@ bool needs_new_machine(struct adviser *adviser, const struct advice_draft *draft
 		if (at != TABLE_END)
 			return table_value(adviser->planned_machines, at);
 	}
+	if (!domain_is_machine_or_part(m, edit->to))
+		return false;
 	const uint32_t service = model_service_of(m, edit->shard);
 	const struct machine_survey *survey = &room_for(adviser, service)->survey;
 

@@ -1,14 +1,38 @@
 /* trial - applies a draft to the placement, asks again, and lists the problems that are left */
 #include "advice/adviser_p.h"
 
+#include <assert.h>
+
 #include "analysis/survive/survive.h"
 #include "check/missed_requirements.h"
 #include "model/names.h"
 
+struct subject_of_trial {
+	const struct trial *trial;
+	struct changed_model changed;
+	struct engine *engine;
+	struct state *start;
+	struct analysis *analysis;
+	struct analysis *to_compare; /* see analysis_to_compare(); NULL until it is needed */
+	uint64_t family;             /* for analysis_share_results() */
+};
+
 /* ---- the allowance ---- */
+
+/* Its caches can have results that the end of a stage has cut short. */
+static void forget_compared_analysis(struct subject_of_trial *s)
+{
+	if (!s)
+		return;
+	analysis_free(s->to_compare);
+	s->to_compare = NULL;
+}
 
 void adviser_begin_stage(struct adviser *adviser)
 {
+	forget_compared_analysis(adviser->first);
+	forget_compared_analysis(adviser->subject);
+	forget_compared_analysis(adviser->latest);
 	adviser->polled = work_done.total;
 	if (adviser->stage.ended != WORK_INTERRUPTED)
 		adviser->stage = work_limit_within(adviser->work_limit, adviser->allowance);
@@ -24,14 +48,6 @@ bool adviser_must_stop(struct adviser *adviser)
 
 /* ---- the changed placement ---- */
 
-struct subject_of_trial {
-	const struct trial *trial;
-	struct changed_model changed;
-	struct engine *engine;
-	struct state *start;
-	struct analysis *analysis;
-};
-
 struct state *repeat_steps(const struct state *like, struct engine *e)
 {
 	struct state *s = state_new(e);
@@ -45,6 +61,7 @@ static void close_subject(struct subject_of_trial *s)
 {
 	if (!s)
 		return;
+	analysis_free(s->to_compare);
 	analysis_free(s->analysis);
 	state_free(s->start);
 	engine_free(s->engine);
@@ -70,6 +87,7 @@ static struct subject_of_trial *open_subject(struct adviser *adviser, const stru
 		return NULL;
 	}
 	s->trial = t;
+	s->family = s->changed.loaded ? ++adviser->nloaded : 0; /* the loader may infer other things */
 	s->engine = engine_new(s->changed.model);
 	if (adviser->start)
 		s->start = repeat_steps(adviser->start, s->engine);
@@ -93,6 +111,20 @@ struct engine *engine_of_draft(struct adviser *adviser, const struct advice_draf
 
 	t->is_cut_short = true; /* so that try_draft() doesn't take it for a result */
 	return engine_of_trial(adviser, t);
+}
+
+struct analysis *analysis_to_compare(struct adviser *adviser, const struct trial *t)
+{
+	struct subject_of_trial *s = t ? adviser->latest : adviser->subject;
+
+	assert(!t || s->trial == t);
+	if (s->to_compare)
+		return s->to_compare;
+	s->to_compare = s->start ? analysis_new(s->engine) :
+	                           analysis_with_engine(s->analysis, s->engine);
+	analysis_set_work_limit(s->to_compare, &adviser->stage);
+	analysis_share_results(s->to_compare, &adviser->known, s->family);
+	return s->to_compare;
 }
 
 bool *find_concerned_services(const struct model *m, const struct advice_draft *draft)
@@ -411,11 +443,6 @@ static void enter_subject(struct adviser *adviser, struct subject_of_trial *s)
 	adviser->apart = apart_index_new(adviser->m);
 }
 
-struct engine *adviser_engine(const struct adviser *adviser)
-{
-	return adviser->subject->engine;
-}
-
 bool adviser_advance(struct adviser *adviser, const struct trial *t)
 {
 	const struct model_change change = change_of_draft(&t->draft);
@@ -481,6 +508,7 @@ void adviser_end(struct adviser *adviser)
 		free_all((*t)->problems.at, (*t)->costs->all.at);
 	}
 	vec_free(&adviser->trials);
+	known_results_release(&adviser->known);
 	advice_draft_release(&adviser->adopted);
 	leave_subject(adviser);
 	close_subject(adviser->latest);

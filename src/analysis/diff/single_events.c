@@ -7,6 +7,7 @@
  */
 #include "analysis/analysis_p.h"
 #include "analysis/diff/diff_p.h"
+#include "analysis/known_results.h"
 #include "analysis/whatif/outcome_table.h"
 #include "engine/sweep.h"
 #include "model/implied.h"
@@ -311,40 +312,70 @@ static struct level_harm result_of_service(const struct state *s, const struct s
 	return r;
 }
 
+/* Sets one side of `n` events, which are one failure for different services. */
+static void try_failure_on_side(struct event_trials *t, enum diff_side side,
+                                struct compared_event *events, size_t n)
+{
+	const struct analysis *a = t->d->files[side].analysis;
+	struct sweep *sweep = &t->sweep[side];
+	CLEANUP(vec_release) service_list followed = {0};
+	CLEANUP(vec_release) VEC(struct compared_event *) unknown = {0};
+	struct result_key key = {.kind = KNOWN_FAILURE, .detail = events->place[side]};
+
+	ARRAY_EACH(e, events, n) {
+		key.service = diff_service_number(t->d, side, e->service);
+		const struct level_harm *known = analysis_recall(a, key);
+
+		if (known) {
+			e->at[side] = *known;
+			continue;
+		}
+		vec_push(&followed, key.service);
+		vec_push(&unknown, e);
+	}
+	sweep_spend(sweep, n);
+	if (!unknown.len)
+		return;
+	sweep_undo(sweep);
+	state_follow(sweep->state, followed.at, followed.len);
+	take_event(sweep, VERB_KILL, events->place[side]);
+	VEC_EACH(e, &unknown) {
+		struct level_harm *harm = &(*e)->at[side];
+
+		key.service = followed.at[e - unknown.at];
+		*harm = result_of_service(sweep->state, &a->model->services[key.service]);
+		analysis_remember(a, key, harm, sizeof(*harm));
+	}
+}
+
 static void try_failure_on(struct event_trials *t, const service_list *services,
                            struct compared_event event, compared_events *ret)
 {
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		take_event(&t->sweep[side], VERB_KILL, event.place[side]);
-		sweep_spend(&t->sweep[side], services->len);
-	}
+	const size_t first = ret->len;
+
 	VEC_EACH(service, services) {
 		event.service = *service;
-		for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-			event.at[side] = result_of_service(t->sweep[side].state,
-			                                   diff_service_on(t->d, side, *service));
 		vec_push(ret, event);
 	}
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+		try_failure_on_side(t, side, ret->at + first, services->len);
 }
 
 void diff_list_failures(struct diff *d, compared_events *ret)
 {
 	CLEANUP(end_event_trials) struct event_trials t = begin_event_trials(d);
-	CLEANUP(vec_release) service_list old = {0}, new = {0};
+	CLEANUP(vec_release) service_list services = {0};
 	CLEANUP(vec_release) compared_events events = {0};
 
 	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++) {
 		if (!d->is_compared[v])
 			continue;
-		vec_push(&old, d->services[DIFF_NEW][v]);
-		vec_push(&new, v);
+		vec_push(&services, v);
 		if (d->is_edited[v])
 			add_places_of_service(&t, v);
 	}
-	state_follow(t.sweep[DIFF_OLD].state, old.at, old.len);
-	state_follow(t.sweep[DIFF_NEW].state, new.at, new.len);
 	take_listed_events(&t, &events);
 	for (size_t i = 0; i < events.len && !sweep_must_stop(t.sweep); i++)
-		try_failure_on(&t, &new, events.at[i], ret);
+		try_failure_on(&t, &services, events.at[i], ret);
 	sort_stable(ret->at, ret->len, sizeof(*ret->at), by_event);
 }

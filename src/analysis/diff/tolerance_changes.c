@@ -1,5 +1,6 @@
 /* tolerance_changes - compares failure tolerances, and how far copies are spread */
 #include "analysis/diff/diff_p.h"
+#include "analysis/known_results.h"
 #include "analysis/survive/survive.h"
 #include "base/mem.h"
 
@@ -34,12 +35,26 @@ unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old
 	return senses;
 }
 
+/* The result has no `lowered_by`, which would point into another model. */
+static struct tolerance tolerance_to_compare(struct analysis *a, uint32_t service)
+{
+	const struct result_key key = {service, KNOWN_TOLERANCE, 0};
+	const struct tolerance *known = analysis_recall(a, key);
+	struct tolerance found;
+
+	if (known)
+		return *known;
+	analysis_tolerance_for_clients(a, service, &found);
+	memset(found.lowered_by, 0, sizeof(found.lowered_by));
+	analysis_remember(a, key, &found, sizeof(found));
+	return found;
+}
+
 static void compare_services(struct diff *d, uint32_t old, uint32_t new)
 {
-	struct tolerance before, now;
+	const struct tolerance before = tolerance_to_compare(d->files[DIFF_OLD].analysis, old);
+	const struct tolerance now = tolerance_to_compare(d->files[DIFF_NEW].analysis, new);
 
-	analysis_tolerance_for_clients(d->files[DIFF_OLD].analysis, old, &before);
-	analysis_tolerance_for_clients(d->files[DIFF_NEW].analysis, new, &now);
 	d->undecided |= before.undecided || now.undecided;
 	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
 		struct tolerance_change c = {.service = new, .level = level};
@@ -197,7 +212,8 @@ void diff_find_copies(struct diff *d)
 	for (uint32_t shard = 0; shard < new->nshards; shard++) {
 		uint32_t was = d->shards[DIFF_NEW][shard];
 
-		if (was == NO_MATCH || !new->services[model_service_of(new, shard)].sem.min_fragments ||
+		if (!is_compared_shard(d, shard) ||
+		    !new->services[model_service_of(new, shard)].sem.min_fragments ||
 		    !old->services[model_service_of(old, was)].sem.min_fragments)
 			continue;
 		uint8_t before = level_of_copies(old, was), now = level_of_copies(new, shard);

@@ -7,6 +7,7 @@
 #include "analysis/diff/worst_results.h"
 
 #include "analysis/analysis_p.h"
+#include "analysis/known_results.h"
 #include "analysis/survive/level_harm.h"
 #include "analysis/survive/role_choices.h"
 
@@ -149,6 +150,27 @@ static void add_worst_results(struct analysis *a, const bool *only, const uint8_
 	free_all(r.services.at, r.is_simulated);
 }
 
+/* Sets the results for the listed roles, of which only those are computed that aren't known. */
+static void find_listed_results(struct analysis *a, const bool *only, struct service_results *ret)
+{
+	const uint32_t nown = model_count_own_services(a->model);
+	const size_t size = (a->model->nlevels + 1ul) * sizeof(*ret->at);
+	CLEANUP(free_pointer) bool *is_new = xcalloc(a->model->nservices + 1ul, sizeof(*is_new));
+
+	for (uint32_t v = 0; v < nown; v++) {
+		const struct result_key key = {v, KNOWN_WORST_FAILURES, 0};
+		const struct level_harm *known = only[v] ? analysis_recall(a, key) : NULL;
+
+		if (known)
+			memcpy(ret[v].at, known, size);
+		is_new[v] = only[v] && !known;
+	}
+	add_worst_results(a, is_new, NULL, ret);
+	for (uint32_t v = 0; v < nown; v++)
+		if (is_new[v])
+			analysis_remember(a, (struct result_key){v, KNOWN_WORST_FAILURES, 0}, ret[v].at, size);
+}
+
 struct results_of_choices {
 	const uint8_t *slots;
 	struct service_results *ret;
@@ -172,7 +194,9 @@ struct service_results *worst_results_find(struct analysis *a, struct result_que
 	if (q.event == ON_OTHER_ROLES)
 		role_choices_analyze(a, q.only, add_results_of_choice,
 		                     &(struct results_of_choices){q.slots, ret}, q.ret_has_untried);
-	else
+	else if (q.slots)
 		add_worst_results(a, q.only, q.slots, ret);
+	else
+		find_listed_results(a, q.only, ret);
 	return ret;
 }

@@ -2,6 +2,7 @@
 #include "analysis/survive/fatal_failures.h"
 
 #include "analysis/analysis_p.h"
+#include "analysis/known_results.h"
 #include "analysis/survive/rival_leaders.h"
 #include "analysis/survive/survive_p.h"
 #include "engine/sweep.h"
@@ -416,8 +417,8 @@ static void fatal_search_release(struct fatal_search *s)
 	free_all(s->patterns.slots, s->fatal_sets.slots, s->shards.slots);
 }
 
-void analysis_measure_failures(struct analysis *a, const struct fatal_question *q,
-                               struct arena *arena, struct extent *ret)
+static void search_fatal_failures(struct analysis *a, const struct fatal_question *q,
+                                  struct arena *arena, struct extent *ret)
 {
 	CLEANUP(fatal_search_release)
 	struct fatal_search s = {.a = a, .q = q, .arena = arena, .size = 1};
@@ -441,4 +442,46 @@ void analysis_measure_failures(struct analysis *a, const struct fatal_question *
 	} else if (s.shards.len) {
 		extent_raise(ret, arena, (struct measure){MEASURE_SHARDS, "", (int64_t)s.shards.len, NULL});
 	}
+}
+
+/* ---- known results ---- */
+
+static struct result_key key_of_fatal_question(const struct fatal_question *q)
+{
+	const struct survive_requirement *r = q->requirement;
+	const int64_t parts[] = {q->shard,           q->goals,          q->counts_shards,
+	                         q->fewest,          r->min_replicas,   r->accepts_loss,
+	                         r->rpo_allows_loss, r->by_hand_within, r->rpo.set,
+	                         r->rpo.limit,       r->rto.set,        r->rto.limit};
+	const uint64_t hash = hash_bytes(parts, sizeof(parts)) + hash_bytes(r->targets, TARGETS);
+
+	return (struct result_key){q->service, KNOWN_EXTENT, hash_text(hash, r->text)};
+}
+
+/* Raises the measures of `ret` to those of another extent, with copies of their texts. */
+static void raise_to_extent(const struct extent *other, struct arena *arena, struct extent *ret)
+{
+	VEC_EACH(each, other) {
+		struct measure copy = *each;
+
+		copy.where = arena_strdup(arena, copy.where);
+		copy.examples = copy.examples ? arena_strdup(arena, copy.examples) : NULL;
+		extent_raise(ret, arena, copy);
+	}
+}
+
+void analysis_measure_failures(struct analysis *a, const struct fatal_question *q,
+                               struct arena *arena, struct extent *ret)
+{
+	const struct result_key key = key_of_fatal_question(q);
+	const struct extent *known = analysis_recall(a, key);
+	struct extent found = {0}, kept = {0};
+
+	if (!known)
+		search_fatal_failures(a, q, arena, &found);
+	raise_to_extent(known ? known : &found, arena, ret);
+	if (known || !analysis_arena_for_results(a))
+		return;
+	raise_to_extent(&found, analysis_arena_for_results(a), &kept);
+	analysis_remember(a, key, &kept, sizeof(kept));
 }
