@@ -130,6 +130,56 @@ def broken(size: int) -> None:
                            for i in range(size)])
 
 
+def red_company(size: int) -> None:
+    """SIZE services on 48 machines: a third hold data, and one of these in ten has two replicas in az-0"""
+    top, zones = topology(48)
+    systems = ["etcd", "mongodb", "galera", "rabbitmq-quorum"]
+    names: list[str] = []
+    services = []
+    for i in range(size):
+        replicas = [rnd.choice(zone) for zone in rnd.sample(zones, 3)]
+        if i >= size // 3:
+            needs = rnd.sample(names, rnd.randint(1, min(4, len(names))))
+            services.append(service(f"s{i}", "stateless", replicas, f"needs: [{', '.join(needs)}]"))
+        else:
+            crowded_replicas = rnd.sample(zones[0], 2) + [rnd.choice(zones[1])]
+            services.append(service(f"s{i}", rnd.choice(systems), crowded_replicas if i % 10 == 3 else replicas))
+        names.append(f"s{i}")
+    placement(top, zones, services)
+
+
+def misplaced(size: int) -> None:
+    """five services with SIZE listed shards in all, whose replicas are on any three of 180 nodes"""
+    top, zones = topology(180)
+    nodes = [node for zone in zones for node in zone]
+    services = []
+    for i in range(5):
+        shards = "".join(f"      s{i}-{k}: [{', '.join(rnd.sample(nodes, 3))}]\n" for k in range(size // 5))
+        services.append(f"  s{i}:\n    survive: [az, rack]\n    anti_affinity: az\n    shards:\n{shards}")
+    placement(top, zones, services)
+
+
+def erasure_pool(racks: int, k: int, m: int) -> None:
+    """a Ceph pool with K data and M parity fragments, on RACKS racks of four hosts"""
+    top = "".join(f"  r{r}: ['n({4 * r}..{4 * r + 3})']\n" for r in range(racks))
+    pool = f"{{system: ceph-ec, k: {k}, m: {m}, replicas: ['n(0..{4 * racks - 1})'], survive: [host]}}"
+    write("main.yaml", f"{HEAD}levels: [rack, host]\ntopology:\n{top}services:\n  pool: {pool}\n")
+
+
+def usual_pool(racks: int) -> None:
+    erasure_pool(racks, 8, 3)
+
+
+def wide_pool(racks: int) -> None:
+    erasure_pool(racks, 17, 3)
+
+
+def local_quorums(size: int) -> None:
+    """Cassandra with LOCAL_QUORUM in SIZE datacenters of five nodes"""
+    write("main.yaml", f"{HEAD}levels: [dc, node]\ntopology: {{dc(1..{size}): [n(1..5)]}}\nservices:\n"
+                       f"  db: {{system: cassandra, replicas: [dc(1..{size})/n(1..5)], survive: [node]}}\n")
+
+
 def partitions(size: int) -> None:
     """a Kafka service with SIZE listed partitions on 300 nodes"""
     top, zones = topology(300)

@@ -1,0 +1,48 @@
+#!/usr/bin/env python3
+"""Measures the commands that search, each against a command that only answers one question about the same input.
+
+    measure-searches.py [--runs N] PROGRAM
+
+Each time is the shortest processor time of N runs (default: 3), unless the first takes a second.
+"""
+import argparse
+import os
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+import growth_inputs as inputs
+from processor_time import shortest_seconds
+
+WHATIF, CAN = "whatif main.yaml kill az-0", "can main.yaml drain n0"
+CHECK, SUGGEST, BATCHES = (f"{name} main.yaml" for name in ("check", "suggest", "batches"))
+JSON = " --format json"
+
+# the input, the function that writes it, its size, the command, and the one to compare it with
+SEARCHES = [
+    ("300 services, of which 10 need a move", inputs.red_company, 300, CHECK, WHATIF),
+    ("100,000 shards, most of them misplaced", inputs.misplaced, 100000, CHECK, WHATIF),
+    ("600 services, of which 20 need a move", inputs.red_company, 600, SUGGEST, SUGGEST + JSON),
+    ("an 8+3 pool on 48 hosts", inputs.usual_pool, 12, BATCHES, CAN),
+    ("a 17+3 pool on 40 hosts", inputs.wide_pool, 10, BATCHES, CAN),
+    ("local quorums in 12 datacenters", inputs.local_quorums, 12, CHECK + JSON, CHECK),
+]
+
+
+def measure(program: str, runs: int) -> None:
+    print(f"{'Searches, in processor time':<98}ratio")
+    for what, kind, size, *commands in SEARCHES:
+        inputs.write_input(kind, size)
+        search, base = (shortest_seconds([program, *command.split()], ".", runs) for command in commands)
+        names = [command.replace(" main.yaml", "").replace("--format json", "as JSON") for command in commands]
+        print(f"  {what:<40}{names[0]:<14}{search * 1e3:>6.0f} ms   {names[1]:<18}{base * 1e3:>6.0f} ms"
+              f"{search / base:>8.1f}", flush=True)
+
+
+parser = argparse.ArgumentParser(usage=__doc__)
+parser.add_argument("--runs", type=int, default=3)
+parser.add_argument("program", type=os.path.abspath)
+arguments = parser.parse_args()
+with tempfile.TemporaryDirectory(prefix="faultline-bench-") as temporary:
+    os.chdir(temporary)
+    measure(arguments.program, arguments.runs)
