@@ -86,4 +86,15 @@ enum git_result git_show_cached(struct git_cache *cache, const char *revision, c
                                 struct arena *a, struct git_file *ret);
 void git_cache_release(struct git_cache *cache);
 
+/* ---- git_answers.c ---- */
+
+/*
+ * Like git_run() and git_ask(), but keep the answer until the program ends. They are for questions
+ * about revisions and settings, in a command that doesn't wait for changes.
+ */
+bool git_run_once(const struct git_repository *r, const char *const *arguments, struct strbuf *ret,
+                  struct strbuf *ret_why);
+const char *git_ask_once(const struct git_repository *r, const char *const *arguments,
+                         struct arena *a);
+
 #endif

@@ -99,8 +99,9 @@ static enum git_entry look_up(struct git_search *s, const char *path)
 	char *rest;
 
 	s->path = path;
-	if (!git_run(&s->repository,
-	             (const char *[]){"ls-tree", "-z", s->revision, "--", path, NULL}, &found, s->why))
+	if (!git_run_once(&s->repository,
+	                  (const char *[]){"ls-tree", "-z", s->revision, "--", path, NULL}, &found,
+	                  s->why))
 		return ENTRY_FAILED;
 	if (!found.len)
 		return ENTRY_NONE;
@@ -118,24 +119,36 @@ static enum git_entry look_up(struct git_search *s, const char *path)
 
 static bool read_object(struct git_search *s, struct strbuf *ret)
 {
-	return git_run(&s->repository, (const char *[]){"cat-file", "blob", s->hash, NULL}, ret, s->why);
+	return git_run_once(&s->repository, (const char *[]){"cat-file", "blob", s->hash, NULL}, ret,
+	                    s->why);
+}
+
+static bool has_any_smudge_filter(struct git_search *s)
+{
+	const char *const list[] = {"config", "--get-regexp", "^filter\\..*\\.(smudge|process)$", NULL};
+
+	return git_ask_once(&s->repository, list, s->arena) != NULL;
 }
 
 /* Returns the name of the filter that git runs when it checks out the path, or NULL. */
 static const char *find_smudge_filter(struct git_search *s)
 {
-	CLEANUP(vec_release) word_list fields = {0}; /* the path, "filter" and the value */
 	static const char *const keys[] = {"smudge", "process"};
+	const char *const ask[] = {"check-attr", "filter", "--", s->path, NULL};
 
-	git_list(&s->repository, (const char *[]){"check-attr", "-z", "filter", "--", s->path, NULL},
-	         s->arena, &fields);
-	if (fields.len != 3 || text_is_any_of(fields.at[2], "unspecified", "unset", "set"))
+	/* output: "PATH: filter: VALUE", with a quoted path, and no space in the value */
+	const char *line = has_any_smudge_filter(s) ? git_ask_once(&s->repository, ask, s->arena) :
+	                                              NULL;
+	const char *space = line ? strrchr(line, ' ') : NULL;
+
+	if (!space || text_is_any_of(space + 1, "unspecified", "unset", "set"))
 		return NULL;
 	ARRAY_EACH(key, keys, COUNT_OF(keys)) {
-		const char *setting = arena_printf(s->arena, "filter.%s.%s", fields.at[2], *key);
+		const char *setting = arena_printf(s->arena, "filter.%s.%s", space + 1, *key);
 
-		if (git_ask(&s->repository, (const char *[]){"config", "--get", setting, NULL}, s->arena))
-			return fields.at[2];
+		if (git_ask_once(&s->repository, (const char *[]){"config", "--get", setting, NULL},
+		                 s->arena))
+			return space + 1;
 	}
 	return NULL;
 }
@@ -165,7 +178,7 @@ static bool read_as_checked_out(struct git_search *s, struct strbuf *ret)
 	                              s->hash,
 	                              NULL};
 
-	if (git_run(&s->repository, smudge, ret, &why))
+	if (git_run_once(&s->repository, smudge, ret, &why))
 		return true;
 	sb_clear(ret);
 	if (!is_placement_now(s))
@@ -336,7 +349,7 @@ static enum git_result read_non_commit(const struct git_repository *r, const cha
 	                  *const is_shallow[] = {"rev-parse", "--is-shallow-repository", NULL};
 	CLEANUP(sb_release) struct strbuf any = {0}, answer = {0}, ignored = {0};
 
-	if (git_run(r, show, &ret->text, &ignored))
+	if (git_run_once(r, show, &ret->text, &ignored))
 		return GIT_FOUND;
 	if (git_run(r, commits, &any, &ignored) && !any.len)
 		return GIT_ABSENT;

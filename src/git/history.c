@@ -3,14 +3,15 @@
 
 const char *git_commit_of(const struct git_repository *r, const char *revision, struct arena *a)
 {
-	return git_ask(r, (const char *[]){"rev-parse", "-q", "--verify", "--short", revision, NULL},
-	               a);
+	const char *const ask[] = {"rev-parse", "-q", "--verify", "--short", revision, NULL};
+
+	return git_ask_once(r, ask, a);
 }
 
 const char *git_merge_base(const struct git_repository *r, const char *one, const char *other,
                            struct arena *a)
 {
-	const char *hash = git_ask(r, (const char *[]){"merge-base", one, other, NULL}, a);
+	const char *hash = git_ask_once(r, (const char *[]){"merge-base", one, other, NULL}, a);
 
 	return hash ? git_commit_of(r, hash, a) : NULL;
 }
@@ -33,7 +34,7 @@ const char *git_before_last_change(const char *revision, const word_list *files,
 			vec_push(&words, path);
 	}
 	vec_push(&words, NULL);
-	const char *change = git_ask(&r, words.at, a);
+	const char *change = git_ask_once(&r, words.at, a);
 
 	return change && *change ? git_commit_of(&r, arena_printf(a, "%s^", change), a) : NULL;
 }
