@@ -193,6 +193,10 @@ static bool run_pattern(const char *glob, size_t len, const char *path, bool onl
 
 bool glob_matches(const char *glob, const char *path)
 {
+	const bool are_plain_names = !strpbrk(glob, "*?[\\/") && !strchr(path, '/');
+
+	if (are_plain_names)
+		return *path && !strcmp(glob, path);
 	size_t len = strlen(glob);
 	bool only_folders = len && glob[len - 1] == '/';
 	CLEANUP(sb_release) struct strbuf pattern = {0};
