@@ -2,8 +2,7 @@
 import json
 from pathlib import Path
 
-import yaml
-
+from runner.fast_yaml import parse_yaml
 from runner.program import Miss, Program
 
 CORPUS = Path(__file__).parents[1] / "fixtures/designs/designs.yaml"
@@ -25,4 +24,4 @@ class Design:
             raise Miss(f"it gets {codes}, with the exit status {result.status}")
 
 
-CASES = [Design(*item) for item in yaml.safe_load(CORPUS.read_text(encoding="utf-8")).items()]
+CASES = [Design(*item) for item in parse_yaml(CORPUS.read_text(encoding="utf-8")).items()]

@@ -1,13 +1,12 @@
 """With every machine that holds its data killed, no self-hosted service is safe."""
 import json
 
-import yaml
-
+from runner.fast_yaml import parse_yaml
 from runner.program import TOP, Miss, Program
 
 HEAD = "faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2, a3, a4], b: [b1, b2, b3, b4], c: [c1, c2]}\n"
 LAYOUTS = ["a1", "a1 b1", "a1 b1 b2", "a1 b1 c1", "a1 a2 b1 b2", "a1 a2 a3 b1 b2 b3"]
-CATALOG = {path.stem: yaml.safe_load(path.read_text(encoding="utf-8")) for path in sorted((TOP / "src/systems").glob("*.yaml"))}
+CATALOG = {path.stem: parse_yaml(path.read_text(encoding="utf-8")) for path in sorted((TOP / "src/systems").glob("*.yaml"))}
 
 
 def is_managed(name):

@@ -6,8 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-import yaml
-
+from .fast_yaml import parse_yaml
 from .program import TESTS, Result
 
 WIDTH = 130
@@ -22,15 +21,15 @@ ORDINARY = set("""a all backup both cluster copy data down first host is it lead
 quorum rack region replica second server service shard site standby the three to two up witness zone""".split())
 
 
-@functools.cache
 def list_messages(text: str) -> list[str]:
     """Returns "error[FL202]" for each code, also where several share a line."""
     return [f"{severity}[{code}]" if code else severity
             for severity, codes in MESSAGE.findall(text) for code in codes.split(", ")]
 
 
+@functools.cache
 def _members() -> dict[str, set[str]]:
-    return {command: set(keys.split()) for command, keys in yaml.safe_load((TESTS / "runner/fact_keys.yaml").read_bytes()).items()}
+    return {command: set(keys.split()) for command, keys in parse_yaml((TESTS / "runner/fact_keys.yaml").read_bytes()).items()}
 
 
 def has_json(command: str) -> bool:

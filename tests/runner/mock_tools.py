@@ -9,8 +9,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any, NamedTuple, Optional
 
-import yaml
-
+from .fast_yaml import parse_yaml
 from .program import FIXTURES, TOP, Miss, Program, Result
 
 
@@ -37,7 +36,7 @@ def read_reply(keys: dict[str, Any]) -> Reply:
 
 @functools.cache
 def default_replies() -> list[Reply]:
-    return list(map(read_reply, yaml.safe_load((FIXTURES / "default-replies.yaml").read_bytes())))
+    return list(map(read_reply, parse_yaml((FIXTURES / "default-replies.yaml").read_bytes())))
 
 
 @functools.cache

@@ -7,11 +7,10 @@ from typing import Any, Union
 import yaml
 
 from .command_test import CommandTest, Update
+from .fast_yaml import FastLoader
 
-BaseLoader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
-
-class Loader(BaseLoader):  # type: ignore[misc]
+class Loader(FastLoader):  # type: ignore[misc]
     def construct_mapping(self, node: Any, deep: bool = False) -> Any:
         """Refuses a repeated key, which would silently replace an assertion."""
         seen = set()
