@@ -3,6 +3,7 @@ import os
 from collections.abc import Sequence
 from typing import Optional
 
+from .command_test import CommandTest
 from .suite import Entry, in_parallel, sandbox
 
 STATUSES = 0, 1, 2
@@ -20,8 +21,15 @@ def _passes(entry: Entry, status: int) -> bool:
     return True
 
 
+def _possible_statuses(entry: Entry) -> list[int]:
+    """Leaves out those that a step which runs the program refuses anyway."""
+    steps = entry.test.steps if isinstance(entry.test, CommandTest) else []
+    expected = [step["exit"] for step in steps if "shell" not in step and isinstance(step.get("exit"), int)]
+    return [status for status in STATUSES if all(status == one for one in expected)]
+
+
 def status_that_passes(entry: Entry) -> Optional[int]:
-    return next((status for status in STATUSES if _passes(entry, status)), None)
+    return next((status for status in _possible_statuses(entry) if _passes(entry, status)), None)
 
 
 def report_passing_tests(entries: Sequence[Entry], jobs: int) -> int:
