@@ -100,19 +100,35 @@ static void try_failures(const struct behavior *b, struct engine *e, const char 
 	state_free(s);
 }
 
+static const uint32_t sizes[] = {2, 3, 5};
+static behavior_list of_size[COUNT_OF(sizes)]; /* listing them takes longer than trying a law */
+
+static int list_behaviors(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < COUNT_OF(sizes); i++)
+		of_size[i] = behaviors_with_replicas(sizes[i]);
+	return 0;
+}
+
+static int release_behaviors(void **state)
+{
+	(void)state;
+	ARRAY_EACH(behaviors, of_size, COUNT_OF(of_size))
+		behaviors_release(behaviors);
+	return 0;
+}
+
 static void check_law(law_fn *law)
 {
-	static const uint32_t sizes[] = {2, 3, 5};
 	struct tally tally = {0};
 
-	ARRAY_EACH(n, sizes, COUNT_OF(sizes)) {
-		CLEANUP(behaviors_release) behavior_list behaviors = behaviors_with_replicas(*n);
-
-		for (size_t i = 0; i < behaviors.len; i++) {
-			struct engine *e = engine_new(behaviors.at[i].model);
+	ARRAY_EACH(behaviors, of_size, COUNT_OF(of_size)) {
+		for (size_t i = 0; i < behaviors->len; i++) {
+			struct engine *e = engine_new(behaviors->at[i].model);
 
 			ARRAY_EACH(beginning, beginnings, is_sampled(i) ? COUNT_OF(beginnings) : 1)
-				try_failures(&behaviors.at[i], e, *beginning, law, &tally);
+				try_failures(&behaviors->at[i], e, *beginning, law, &tally);
 			engine_free(e);
 		}
 	}
@@ -140,5 +156,5 @@ int main(void)
 	};
 
 	cmocka_set_test_filter(getenv("FAULTLINE_TEST"));
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, list_behaviors, release_behaviors);
 }
