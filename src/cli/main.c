@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/platform.h"
+#include "base/work_scale.h"
 #include "cli/command_list_p.h"
 #include "cli/command_p.h"
 #include "cli/commands/help_command_p.h"
@@ -107,6 +108,16 @@ static int run_command(const struct command *command, bool named, int argc, char
 	return status;
 }
 
+static void apply_variables_of_tests(void)
+{
+	const char *divisor = getenv("FAULTLINE_WORK_DIVISOR");
+
+	if (getenv("FAULTLINE_INVARIANTS"))
+		engine_assert_invariants();
+	if (divisor)
+		work_scale_down((uint32_t)strtoul(divisor, NULL, 10));
+}
+
 int main(int argc, char **argv)
 {
 	const char *word = argc > 1 ? argv[1] : NULL;
@@ -115,8 +126,7 @@ int main(int argc, char **argv)
 
 	platform_keep_freed_memory();
 	setlocale(LC_CTYPE, "");
-	if (getenv("FAULTLINE_INVARIANTS"))
-		engine_assert_invariants();
+	apply_variables_of_tests();
 	/* `faultline check | head` must end quietly, even if SIGPIPE was ignored */
 	signal(SIGPIPE, SIG_DFL);
 	signal(SIGXFSZ, SIG_IGN); /* a write beyond the limit then fails, which is reported */

@@ -19,6 +19,7 @@ FILES = re.findall(r"(?m)^([^#\s]+).*\n((?:\t.*\n)*)", (RELEASED / "fingerprints
 RECORDED_IN = "tests/released"  # a fingerprint depends on the path of its file
 # FL015 takes 30 million values, so only its identity is recorded. The others are no longer reported.
 WITHOUT_RECORD = {"FL015", "FL051", "FL421"}
+AT_WORK_LIMIT = "FL411"
 
 
 def lost_findings(program: Program, record: dict[str, Any]) -> list[str]:
@@ -26,6 +27,8 @@ def lost_findings(program: Program, record: dict[str, Any]) -> list[str]:
         path = Path(program.folder, name)
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(text.replace("@2 MiB@", "x" * 2**21).encode(errors="surrogateescape"))
+    if any(finding.startswith(AT_WORK_LIMIT) for finding in record["findings"]):
+        program.environment["FAULTLINE_WORK_DIVISOR"] = "100"
     _, out, _ = program.run("check", "--format", "gitlab", *record["check"])
     found = {f"{finding['check_name']} {finding['fingerprint'][:16]}" for finding in json.loads(out or "[]")}
     return [finding for finding in record["findings"] if finding not in found and finding[-16:] not in CORRECTED]

@@ -13,7 +13,7 @@ RELEASED = TESTS / "compat/released/tests"  # the version, then a name on each l
 REMOVED = TESTS / "compat/removed-tests"
 REMOVED_HEADER = "# Tests of the last release that are gone or renamed, one on each line: NAME # REASON\n"
 
-C_FUNCTION = re.compile(r"(?m)(?<!#define )\b(?:cmocka_unit_test\w*|TEST|IN_FOLDER)\((?!name,|test,)(\w+)")
+C_FUNCTION = re.compile(r"(?m)(?<!#define )\b(?:cmocka_unit_test\w*|TEST|LOW_LIMITS_TEST|IN_FOLDER)\(\s*(?!name,|test,)(\w+)")
 C_TABLE_ROW = re.compile(r'(?m)^\t\{(?:\.name =\s+)?"(.+?)(?<!\\)"')
 PYTHON_METHOD = re.compile(r"(?m)^ +def (test_\w+)")
 

@@ -20,6 +20,7 @@
 #include "analysis/symmetry_p.h"
 #include "base/bisect.h"
 #include "base/sort.h"
+#include "base/work_scale.h"
 #include "model/replica_index.h"
 
 /* ---- cut families: the cut sets of a service combined with those of its dependencies ---- */
@@ -338,8 +339,8 @@ static void spend(struct cut_search *h, uint64_t work)
 	h->work += work;
 	h->gave_up |= work_spend(h->f->a->work_limit,
 	                         3 + work + shard_size(h->f->a->model, h->shard)) ||
-	              h->work + h->trial.evaluated > MAX_WORK_A_SHARD || h->found->len > MAX_FOUND ||
-	              h->f->work > MAX_WORK_IN_ALL;
+	              h->work + h->trial.evaluated > scaled_limit(MAX_WORK_A_SHARD) ||
+	              h->found->len > MAX_FOUND || h->f->work > MAX_WORK_IN_ALL;
 }
 
 static void extend_set(struct cut_search *h);

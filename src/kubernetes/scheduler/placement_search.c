@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/work_scale.h"
 #include "kubernetes/scheduler/reduced_cluster_p.h"
 #include "kubernetes/scheduler/worst_placement_p.h"
 
@@ -150,7 +151,7 @@ static void add_next(struct placement_search *s)
 	TABLE_EACH(at, &s->index, hash)
 		if (!memcmp(s->states.at + table_value(&s->index, at) * s->words, s->next, bytes))
 			return;
-	if (s->nstates == MAX_STATES) {
+	if (s->nstates == scaled_limit(MAX_STATES)) {
 		s->full = true;
 		if (s->first && !s->q->volumes_first)
 			s->crowded = s->q->replicas - s->next[STATE_WAITING];

@@ -1,6 +1,7 @@
 - name: manifests-large
   why: once, these took minutes or had no limit
   fixture: manifests-large
+  env: {FAULTLINE_WORK_DIVISOR: 10}
   steps:
     - run: check --nodes 3x125 spread.yaml
       exit: 0

@@ -13,6 +13,7 @@
 
 #include <cmocka.h>
 
+#include "base/work_scale.h"
 #include "check/rule_list.h"
 #include "lib/checked.h"
 #include "model/advice.h"
@@ -579,7 +580,10 @@ static void each_help__does_when_it_is_taken(void **state)
 	for (const struct row *r = rows; r < rows + sizeof(rows) / sizeof(*rows); r++) {
 		if (r->why)
 			continue;
+		if (!strcmp(r->code, "FL411")) /* it reports a search that has reached its limit */
+			work_scale_down(100);
 		must_be_there(r, r->wrong ? r->wrong : rule_by_code(r->code)->example);
+		work_scale_down(1);
 		if (r->right)
 			must_be_gone(r);
 	}

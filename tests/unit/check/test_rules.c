@@ -11,6 +11,7 @@
 #include "check/rule_list.h"
 #include "lib/checked.h"
 #include "lib/given.h"
+#include "lib/low_limits.h"
 #include "yaml/codes.h"
 
 /* ---- the table ---- */
@@ -1026,7 +1027,7 @@ int main(void)
 		cmocka_unit_test(levels_that_no_file_names__are_offered),
 		cmocka_unit_test(a_level_with_one_domain__is_said_once),
 		cmocka_unit_test(a_level_with_one_domain__concerns_who_asks_for_it_or_one_above_it),
-		cmocka_unit_test(too_many_sets__are_not_passed_off_as_tried),
+		LOW_LIMITS_TEST(too_many_sets__are_not_passed_off_as_tried),
 		cmocka_unit_test(each_finding__says_where_what_why_and_what_to_do),
 		cmocka_unit_test(minio__spreads_sets_over_nodes_by_itself),
 		cmocka_unit_test(shards_that_are_services__share_a_note_about_their_cluster),

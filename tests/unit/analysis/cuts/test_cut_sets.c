@@ -11,6 +11,7 @@
 #include "base/work_meter.h"
 #include "lib/analysed.h"
 #include "lib/between.h"
+#include "lib/low_limits.h"
 #include "model/level_names.h"
 #include "model/names.h"
 
@@ -566,7 +567,7 @@ int main(void)
 		cmocka_unit_test(shards_broken_already__have_none),
 		cmocka_unit_test(needed_services__give_their_cut_sets_too),
 		cmocka_unit_test(shards_of_one_class__have_their_own_domains),
-		cmocka_unit_test(what_takes_too_long__is_cut_off_by_size),
+		LOW_LIMITS_TEST(what_takes_too_long__is_cut_off_by_size),
 		cmocka_unit_test(random_models__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(damaged_models__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(local_dependencies__have_the_cut_sets_of_brute_force),

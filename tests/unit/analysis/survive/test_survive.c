@@ -15,6 +15,7 @@
 #include "lib/analysed.h"
 #include "lib/between.h"
 #include "lib/given.h"
+#include "lib/low_limits.h"
 #include "lib/randoms.h"
 #include "model/names.h"
 
@@ -914,7 +915,7 @@ int main(void)
 		cmocka_unit_test(times__are_the_worst_over_all_sets),
 		cmocka_unit_test(a_fallback__may_read_with_more_dead_what_stops_with_fewer),
 		cmocka_unit_test(a_shard_as_large_as_can_be__is_judged),
-		cmocka_unit_test(a_search_that_gives_up__says_so_and_promises_no_more_than_it_tried),
+		LOW_LIMITS_TEST(a_search_that_gives_up__says_so_and_promises_no_more_than_it_tried),
 		cmocka_unit_test(after_many_hard_searches__one_more_may_cost_little),
 		cmocka_unit_test(a_sequence_too_long_to_follow__is_undecided),
 		cmocka_unit_test(survival__is_what_all_sets_of_domains_show),

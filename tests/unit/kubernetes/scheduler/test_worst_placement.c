@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/work_scale.h"
 #include "kubernetes/manifests_p.h"
 #include "kubernetes/workloads_p.h"
 #include "lib/between.h"
@@ -244,8 +245,8 @@ static void advice__satisfies_a_slow_scheduler(void **state)
 
 /* ---- many workloads ---- */
 
-#define FEWEST 18u
-#define MOST 28u
+#define FEWEST 12u
+#define MOST 22u
 
 /* A StatefulSet for each number of replicas, some of which have too many placements. */
 static void add_workloads(struct strbuf *sb, bool descending)
@@ -273,7 +274,9 @@ static struct planned check_workloads(bool descending, struct work_limit *work_l
 	p.cluster = cluster_of_size("3x100");
 	p.m = manifests_new(p.cluster, &(struct manifest_options){.work_limit = work_limit});
 	assert_true(manifests_add(p.m, &p.source, &p.diags));
+	work_scale_down(10);
 	manifests_check(p.m);
+	work_scale_down(1);
 	return p;
 }
 
@@ -313,8 +316,9 @@ static void stopped_check__has_the_results_until_then(void **state)
 	struct planned whole = check_workloads(false, NULL);
 	size_t n, all;
 	const struct workload_result *a = manifests_results(whole.m, &all);
+	unsigned nstopped = 0;
 
-	for (unsigned calls = 1; calls < 100; calls += 20) {
+	for (unsigned calls = 1; calls <= 5; calls++) {
 		struct work_limit work_limit = {.interrupted = no_calls_left};
 
 		calls_left = calls;
@@ -328,8 +332,10 @@ static void stopped_check__has_the_results_until_then(void **state)
 			assert_int_equal(a[i].exact, b[i].exact);
 			assert_memory_equal(a[i].worst, b[i].worst, sizeof(a[i].worst));
 		}
+		nstopped += n > 0 && n < all;
 		release_plan(&part);
 	}
+	assert_true(nstopped >= 2);
 	release_plan(&whole);
 }
 
