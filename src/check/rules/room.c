@@ -3,6 +3,7 @@
 
 #include "analysis/survive/survive.h"
 #include "base/messages.h"
+#include "base/work_scale.h"
 #include "check/check_p.h"
 #include "engine/repair/repair.h"
 #include "output/words/phrases.h"
@@ -62,7 +63,7 @@ static uint32_t most_replicas_tried(const struct work_limit *w)
 {
 	double seconds = w && w->deadline > 0 ? (w->deadline - monotonic_now()) / 2 : 0;
 
-	return (uint32_t)fmin(MAX_REPLICAS_TRIED * fmax(seconds, 1), UINT32_MAX);
+	return (uint32_t)fmin((double)scaled_limit(MAX_REPLICAS_TRIED) * fmax(seconds, 1), UINT32_MAX);
 }
 
 void evaluate_room(const struct check *c)

@@ -1327,6 +1327,7 @@
 
 - name: headroom-undecided
   why: A search that reaches its limit has shown nothing.
+  env: {FAULTLINE_WORK_DIVISOR: 100}
   yaml: |
     faultline: 1
     levels: [az, node]

@@ -195,6 +195,7 @@
 
 - name: check-room-large
   why: each host has more replicas than the check usually tries
+  env: {FAULTLINE_WORK_DIVISOR: 100}
   files:
     empty.yaml: |
       faultline: 1
@@ -204,9 +205,9 @@
       services:
         vms:
           system: ceph
-          size: 14MB
+          size: 1400MB
           survive: [host]
-          shards: {generate: {count: 200000, replicas: 3, spread: [host], method: round-robin}}
+          shards: {generate: {count: 2000, replicas: 3, spread: [host], method: round-robin}}
     full.yaml: |
       faultline: 1
       levels: [host]
@@ -215,9 +216,9 @@
       services:
         vms:
           system: ceph
-          size: 140MB
+          size: 14GB
           survive: [host]
-          shards: {generate: {count: 200000, replicas: 3, spread: [host], method: round-robin}}
+          shards: {generate: {count: 2000, replicas: 3, spread: [host], method: round-robin}}
   steps:
     - run: check --quiet --select FL313 full.yaml
       exit: 0
@@ -225,16 +226,16 @@
         printed: note[FL313]
         files: file=full.yaml
           diagnostics: code=FL313 severity=note line=6 column=3 service=vms domains=/h1
-          services: name=vms groups=200000 tolerance={writes={host=1} reads={host=1} data={host=2}}
+          services: name=vms groups=2000 tolerance={writes={host=1} reads={host=1} data={host=2}}
       mentions: |
-        vms 85716 200000 h1 | 12TB | 90%
+        vms 860 2000 h1 | 12TB | 90%
     - run: check --quiet --select FL313 empty.yaml
       exit: 0
       facts: |
         printed: note[FL313]
         files: file=empty.yaml
           diagnostics: code=FL313 severity=note line=6 column=3 service=vms
-          services: name=vms groups=200000 tolerance={writes={host=1} reads={host=1} data={host=2}}
+          services: name=vms groups=2000 tolerance={writes={host=1} reads={host=1} data={host=2}}
       mentions: |
         vms | 4
       says: |

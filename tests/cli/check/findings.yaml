@@ -1181,6 +1181,7 @@
 
 - name: doubt-of-many-combinations
   why: The search ended early.
+  env: {FAULTLINE_WORK_DIVISOR: 100}
   yaml: |
     faultline: 1
     levels: [az, node]

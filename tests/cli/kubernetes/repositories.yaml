@@ -295,19 +295,20 @@
 
 - name: a-lack-of-room-is-new-if-it-was-undecided
   needs: [git]
+  env: {FAULTLINE_WORK_DIVISOR: 100}
   shell: |
     repository
     ceph() {
       printf 'faultline: 1\nlevels: [host]\ntopology: [h1, h2, h3, h4, h5]\ndomains: {host: {capacity: 20TB}}\n'
       printf 'services:\n  vms:\n    system: ceph\n    size: %s\n    survive: [host]\n' $1
-      printf '    shards: {generate: {count: 200000, replicas: 3, spread: [host], method: round-robin}}\n'
+      printf '    shards: {generate: {count: 2000, replicas: 3, spread: [host], method: round-robin}}\n'
     }
-    ceph 14MB >c.yaml
+    ceph 1400MB >c.yaml
     commit
     run 0 check c.yaml
     says "FL313. can't tell"
     run 0 check --new-only HEAD --fail-on note c.yaml
-    ceph 140MB >c.yaml
+    ceph 14GB >c.yaml
     run 1 check --new-only HEAD --fail-on note c.yaml
     says 'FL313.*repair [0-9]'
     run 1 diff --git HEAD --fail-on any c.yaml
