@@ -72,20 +72,6 @@ enum git_result git_show(const char *revision, const char *path, struct arena *a
 
 void git_file_release(struct git_file *f);
 
-/* ---- git_cache.c ---- */
-
-/* The small files that were read so far. A zeroed one is empty. */
-struct git_cache {
-	VEC(struct cached_git_file *) files;
-	struct table index;
-	struct arena arena;
-};
-
-/* Like git_show(), but asks git once for each file. `cache` can be NULL. */
-enum git_result git_show_cached(struct git_cache *cache, const char *revision, const char *path,
-                                struct arena *a, struct git_file *ret);
-void git_cache_release(struct git_cache *cache);
-
 /* ---- git_answers.c ---- */
 
 /*

@@ -24,7 +24,6 @@ struct file_version {
 	const char *name; /* for messages, such as "HEAD:a.yaml" */
 	size_t prefix; /* length of the prefix of file names before the path, such as "HEAD:" */
 	bool no_settings; /* set by the caller: ignore .faultline.yaml */
-	struct git_cache *cache; /* set by the caller, or NULL */
 	struct source source;
 	struct imported imported;
 	struct diag_list diags, suppressed;

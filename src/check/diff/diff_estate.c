@@ -238,7 +238,7 @@ static int compare_with_old_version(struct compared_estate *e, struct file_versi
 static int compare_moved_services(struct compared_estate *e, const char *origin)
 {
 	const uint32_t n = e->new->model->nservices;
-	CLEANUP(file_version_release) struct file_version old = {.cache = &e->c->cache};
+	CLEANUP(file_version_release) struct file_version old = {0};
 	CLEANUP(free_pointer) bool *is_moved = xcalloc(n + 1ul, sizeof(*is_moved));
 	CLEANUP(sb_release) struct strbuf why = {0};
 

@@ -116,7 +116,6 @@ int diff_files_run(const struct input_request *in, const struct diff_options *se
 		                               .remote_without_head = c.parents.remote_without_head});
 	hook_parents_release(&c.parents);
 	repository_settings_release(&c.settings);
-	git_cache_release(&c.cache);
 	free_all(c.skipped_manifests.at, c.invalid_files.at);
 	table_release(&c.printed);
 	arena_release(&c.arena);

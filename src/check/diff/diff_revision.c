@@ -95,7 +95,7 @@ static bool is_other_yaml(struct diff_run *c, const char *path)
 static int compare_with_revision(struct diff_run *c, const char *path)
 {
 	CLEANUP(diff_versions_release)
-	struct file_version versions[DIFF_SIDES] = {{.cache = &c->cache}, {.cache = &c->cache}};
+	struct file_version versions[DIFF_SIDES] = {0};
 	struct file_version *old = &versions[DIFF_OLD], *new = &versions[DIFF_NEW];
 	CLEANUP(sb_release) struct strbuf why = {0};
 
@@ -237,7 +237,7 @@ static void begin_parent(struct diff_run *c, const struct hook_parent *parent, c
 		.usual_load = share_given(&c->in->input.load),
 		.filter = &c->placements[DIFF_OLD],
 	};
-	c->estates = (struct estates){.deleted = &c->deleted, .cache = &c->cache};
+	c->estates = (struct estates){.deleted = &c->deleted};
 }
 
 static void end_parent(struct diff_run *c)

@@ -28,7 +28,6 @@ struct diff_run {
 	bool has_worse;
 	bool is_refused_by_check;    /* that hook has said how to go on deliberately */
 	word_list skipped_manifests; /* among other YAML, for lack of nodes */
-	struct git_cache cache;
 	struct table printed; /* the services and topologies whose changes were printed */
 	struct hook_parents parents;
 	/* with --git: the revision that is being compared with, and what is known about it */

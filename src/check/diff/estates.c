@@ -137,7 +137,7 @@ static void survey_side(struct estates *e, enum diff_side side,
 {
 	for (size_t i = 0; i < e->files[side].all.len; i++) {
 		struct surveyed_file *file = e->files[side].all.at[i];
-		CLEANUP(file_version_release) struct file_version v = {.cache = e->cache};
+		CLEANUP(file_version_release) struct file_version v = {0};
 
 		if (file->is_loaded || file->is_part || !read_on_side(e, side, file->path, &v) ||
 		    !is_wanted(&v.source))
@@ -159,7 +159,7 @@ static void survey_ancestors(struct estates *e, bool (*is_wanted)(const struct s
 {
 	for (size_t i = 0; i < e->files[DIFF_OLD].all.len; i++) {
 		struct surveyed_file *file = e->files[DIFF_OLD].all.at[i];
-		CLEANUP(file_version_release) struct file_version v = {.cache = e->cache};
+		CLEANUP(file_version_release) struct file_version v = {0};
 
 		if (file->is_valid || file->is_part || !read_on_side(e, DIFF_OLD, file->path, &v) ||
 		    !is_wanted(&v.source))

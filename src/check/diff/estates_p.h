@@ -22,7 +22,6 @@ struct service_identity {
 /* The caller sets the first two members, and zeroes the others. */
 struct estates {
 	struct deleted_placements *deleted; /* also has the range */
-	struct git_cache *cache;
 	struct surveyed_files {
 		VEC(struct surveyed_file *) all;
 		struct table index;

@@ -20,7 +20,6 @@
 struct revision {
 	const char *name;
 	struct arena *arena;
-	struct git_cache *cache;
 	word_list *wanted;
 	const char **read_error;
 };
@@ -37,8 +36,7 @@ static bool read_included_file(void *context, const char *parent, const char *wr
 	sb_addn(&joined, path, slash ? (size_t)(slash - path) + 1 : 0);
 	sb_add(&joined, written);
 	CLEANUP(free_pointer) char *simple = path_simplified(sb_text(&joined));
-	enum git_result answer = git_show_cached(r->cache, r->name, simple ? simple : "", r->arena,
-	                                         &file);
+	enum git_result answer = git_show(r->name, simple ? simple : "", r->arena, &file);
 
 	vec_push(r->wanted, arena_strdup(r->arena, file.path));
 	sb_addf(ret_name, "%s:%s", r->name, file.path);
@@ -54,10 +52,10 @@ enum git_result file_version_read(struct file_version *v, const char *revision, 
                                   struct arena *arena, struct strbuf *ret_why)
 {
 	CLEANUP(git_file_release) struct git_file file = {0};
-	enum git_result answer = git_show_cached(v->cache, revision, path, arena, &file);
+	enum git_result answer = git_show(revision, path, arena, &file);
 	struct revision *r = arena_alloc(arena, sizeof(*r));
 
-	*r = (struct revision){revision, arena, v->cache, &v->wanted, &v->read_error};
+	*r = (struct revision){revision, arena, &v->wanted, &v->read_error};
 	v->revision = revision;
 	vec_clear(&v->wanted);
 	vec_push(&v->wanted, arena_strdup(arena, file.path));
@@ -95,7 +93,6 @@ bool file_version_step_back(struct file_version *v, struct arena *arena)
 	const struct source text = file_version_as_written(&invalid);
 
 	*v = (struct file_version){.no_settings = invalid.no_settings,
-	                           .cache = invalid.cache,
 	                           .steps_back = invalid.steps_back + 1};
 	const enum git_result answer = file_version_at(v, ancestor, &text, arena, &why);
 

@@ -65,7 +65,6 @@ static bool load_at_revision(struct diff_run *c, const char *revision,
 	const struct source text = file_version_as_written(like);
 	CLEANUP(sb_release) struct strbuf why = {0};
 
-	ret->cache = &c->cache;
 	return file_version_at(ret, revision, &text, &c->arena, &why) == GIT_FOUND &&
 	       diff_load_last_valid(c, ret);
 }
