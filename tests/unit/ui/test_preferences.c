@@ -11,6 +11,7 @@
 
 #include "base/text.h"
 #include "lib/explorer.h"
+#include "lib/keys.h"
 #include "ui/ui.h"
 #include "ui/ui_p.h"
 
@@ -271,12 +272,13 @@ static void keys__are_named_as_they_are(void **state)
 			if (!strcmp(c->name, "quit") || !strcmp(c->name, "interrupt") || !strcmp(c->name, "help"))
 				continue;
 			press(&own, key_of(m.p.commands, open[i]));
-			press(&own, key_of(m.p.commands, c->name));
+			const char *shown = press(&own, key_of(m.p.commands, c->name));
+
 			if (!prompt_is_open(own.ui)) /* the keys of the prompt can't be configured */
-				assert_names_no_old_key(&old, screen(&own), c->name);
-			press(&own, "<Esc>");
+				assert_names_no_old_key(&old, shown, c->name);
+			assert_true(ui_type(own.ui, "<Esc>"));
 			for (int k = 0; k < 4; k++)
-				press(&own, key_of(m.p.commands, "back"));
+				assert_true(ui_type(own.ui, key_of(m.p.commands, "back")));
 		}
 	regfree(&old);
 	ui_free(own.ui);
