@@ -277,9 +277,16 @@ static size_t count_like_steps(const struct fix_step *steps, size_t n, const adv
 	return like;
 }
 
-static void keep_first_edits(struct arena *arena, size_t first, size_t most, advice_lines *lines)
+/* Lists the edits of like steps, in at most `most` lines. */
+static void list_first_edits(struct arena *arena, const struct fix_step *steps, size_t like,
+                             size_t most, advice_lines *lines)
 {
-	const size_t n = lines->len - first;
+	const size_t first = lines->len, listed = MIN(like, most);
+
+	ARRAY_EACH(step, steps, listed)
+		fix_step_list_edits(arena, step, lines);
+	/* only changes of members are alike, and each is one line */
+	const size_t n = lines->len - first + like - listed;
 
 	if (n <= most)
 		return;
@@ -294,14 +301,11 @@ static size_t fix_steps_list_next(struct arena *arena, const struct fix_step *st
 {
 	static const char in_turn[] = "one at a time";
 	CLEANUP(vec_release) advice_lines how = {0};
-	const size_t first = ret->len;
 
 	fix_step_list_instructions(arena, steps, &how);
 	const size_t like = count_like_steps(steps, n, &how);
 
-	ARRAY_EACH(step, steps, like)
-		fix_step_list_edits(arena, step, ret);
-	keep_first_edits(arena, first, most, ret);
+	list_first_edits(arena, steps, like, most, ret);
 	if (like > 1 && how.len && !strstr(how.at->text, in_turn) &&
 	    steps->part.model->services[steps->service].nshards == 1)
 		how.at->text = arena_printf(arena, "%s: %s", in_turn, how.at->text);
@@ -349,12 +353,15 @@ void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines
 	}
 }
 
-void sb_add_advice(struct strbuf *sb, const struct advice *a)
+/* `steps` are from advice_list_steps(). */
+static void add_advice_with_steps(struct strbuf *sb, const struct advice *a,
+                                  const advice_lines *steps)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) advice_lines lines = {0};
 
-	advice_list_steps(&arena, a, STEPS_SHOWN, &lines);
+	VEC_EACH(step, steps)
+		vec_push(&lines, *step);
 	advice_list_notes(&arena, a, &lines);
 	if (a->kind == ADVICE_LACKS)
 		sb_add(sb, "get ");
@@ -365,6 +372,15 @@ void sb_add_advice(struct strbuf *sb, const struct advice *a)
 			sb_addf(sb, "%s: ", line->label);
 		sb_add(sb, line->text);
 	}
+}
+
+void sb_add_advice(struct strbuf *sb, const struct advice *a)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) advice_lines steps = {0};
+
+	advice_list_steps(&arena, a, STEPS_SHOWN, &steps);
+	add_advice_with_steps(sb, a, &steps);
 }
 
 void document_add_advice_notes(struct document *doc, const struct advice *a)
@@ -400,28 +416,32 @@ struct advice advice_on_listed_machines(struct arena *arena, const struct advice
 
 /* ---- the advice of a finding ---- */
 
-static void list_piece(struct arena *arena, const struct advice *a, advice_lines *ret)
+/* Appends the lines of a piece, and returns it as one text. */
+static const char *list_piece(struct arena *arena, const struct advice *a, advice_lines *ret)
 {
+	CLEANUP(vec_release) advice_lines steps = {0};
 	const size_t first = ret->len;
 
-	advice_list_steps(arena, a, STEPS_SHOWN, ret);
-	for (size_t i = first; i < ret->len; i++)
-		if (!ret->at[i].label)
-			ret->at[i].label = "and";
+	advice_list_steps(arena, a, STEPS_SHOWN, &steps);
+	VEC_EACH(step, &steps)
+		push_line(ret, step->label ? step->label : "and", step->text);
 	ret->at[first].label = a->is_alternative ? "or" : "fix";
 	if (a->kind == ADVICE_LACKS && a->is_alternative)
 		ret->at[first].text = arena_printf(arena, "get %s", ret->at[first].text);
 	else if (a->kind == ADVICE_LACKS)
 		ret->at[first].label = ADVICE_LACKING;
 	advice_list_notes(arena, a, ret);
+	return TEXT(arena, add_advice_with_steps, a, &steps);
 }
 
 void advice_attach_to_finding(struct arena *arena, const struct advice_set *set, struct diag *d)
 {
 	CLEANUP(vec_release) advice_lines lines = {0};
+	const char *first = set->n ? list_piece(arena, set->at, &lines) : NULL;
 
-	ARRAY_EACH(a, set->at, set->n)
-		list_piece(arena, a, &lines);
+	d->alternative = NULL;
+	for (size_t i = 1; i < set->n; i++)
+		d->alternative = list_piece(arena, &set->at[i], &lines);
 	if (d->severity > SEVERITY_NOTE && set->ran_out)
 		push_line(&lines, "not tried",
 		          "the search reached its limit; 'faultline suggest' searches longer");
@@ -432,10 +452,9 @@ void advice_attach_to_finding(struct arena *arena, const struct advice_set *set,
 	if (set->lacks)
 		push_line(&lines, ADVICE_LACKING, set->lacks);
 	if (set->n)
-		d->hint = TEXT(arena, sb_add_advice, set->at);
+		d->hint = first;
 	else if (set->lacks)
 		d->hint = arena_printf(arena, "get %s", set->lacks);
-	d->alternative = set->n > 1 ? TEXT(arena, sb_add_advice, &set->at[set->n - 1]) : NULL;
 	push_line(&lines, NULL, NULL);
 	d->advice = arena_copy(arena, set, sizeof(*set));
 	d->advice_lines = ARENA_COPY(arena, &lines);
