@@ -150,6 +150,7 @@ bench: $(BENCHES) $(PROGRAM) ## measure time and memory with a million shards, a
 	@if command -v python3 >/dev/null; then \
 		tests/bench/measure-estates.py $(PROGRAM) tests/fixtures/companies/*.yaml; fi
 	@if command -v python3 >/dev/null; then tests/bench/measure-advice.py $(B)/tests/bench/advice_work; fi
+	@if command -v python3 >/dev/null; then tests/bench/measure-searches.py $(PROGRAM); fi
 	@if command -v python3 >/dev/null && command -v git >/dev/null; then tests/bench/measure-hooks.py $(PROGRAM); fi
 	@$(B)/tests/bench/make_million > $(B)/million.yaml
 	@$(B)/tests/bench/bench $(B)/million.yaml $(PROGRAM)
