@@ -10,7 +10,7 @@
 
 enum { NOT_COUNTED, TWO_DOMAINS = 2, MORE_DOMAINS };
 
-struct loss_search {
+struct wipe_search {
 	struct diff *d;
 	bool *is_unknown[DIFF_SIDES]; /* [domain] */
 };
@@ -28,7 +28,7 @@ static bool *find_unknown_domains(const struct model *m)
 /*
  * Counts the domains of a level with a copy, up to MORE_DOMAINS. An unknown one may be any other.
  */
-static uint32_t count_domains_with_copies(const struct loss_search *s, enum diff_side side,
+static uint32_t count_domains_with_copies(const struct wipe_search *s, enum diff_side side,
                                           uint32_t shard, uint8_t level)
 {
 	const struct model *m = diff_model(s->d, side);
@@ -58,7 +58,7 @@ static bool has_whole_copies(const struct model *m, uint32_t service)
 }
 
 /* Returns the outermost level at which two failures wipe out a shard only on this side, or 0. */
-static uint8_t find_fragile_level(const struct loss_search *s, uint32_t shard,
+static uint8_t find_fragile_level(const struct wipe_search *s, uint32_t shard,
                                   enum diff_side fragile)
 {
 	const struct diff *d = s->d;
@@ -80,7 +80,7 @@ static uint8_t find_fragile_level(const struct loss_search *s, uint32_t shard,
 }
 
 /* Adds a change for the first such shard of a service that no other change accounts for. */
-static void find_fragile_shard(const struct loss_search *s, uint32_t service,
+static void find_fragile_shard(const struct wipe_search *s, uint32_t service,
                                enum diff_side fragile)
 {
 	struct diff *d = s->d;
@@ -111,7 +111,7 @@ static void find_fragile_shard(const struct loss_search *s, uint32_t service,
 void diff_find_total_losses(struct diff *d)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-	const struct loss_search s = {d, {find_unknown_domains(old), find_unknown_domains(new)}};
+	const struct wipe_search s = {d, {find_unknown_domains(old), find_unknown_domains(new)}};
 
 	for (uint32_t v = 0; v < new->nservices; v++) {
 		if (!d->is_compared[v] || !has_whole_copies(new, v) ||
