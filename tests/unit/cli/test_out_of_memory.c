@@ -35,6 +35,7 @@
 #define SECONDS 60  /* limit for one run, which takes milliseconds */
 #define MAX_PLACES (1 << 19)
 #define NONE LONG_MAX
+#define TRACED (LONG_MAX - 1) /* none fails either, and `places` gets the call sites, which is slow */
 
 static const char last_words[] = "faultline: out of memory\n";
 
@@ -65,7 +66,7 @@ _Noreturn static void be_faultline(const char *const *words, long failing)
 	dup2(err_fd, STDERR_FILENO);
 	alarm(SECONDS);
 	failing_at(failing, allocations);
-	failing_places_in(failing == NONE ? places : NULL, MAX_PLACES);
+	failing_places_in(failing == TRACED ? places : NULL, MAX_PLACES);
 	_exit(faultline_main(argc, (char **)argv));
 }
 
@@ -151,7 +152,7 @@ static bool is_new(uint64_t place)
 /* Returns the number of failed runs. */
 static size_t try_command(const char *const *words)
 {
-	struct run whole = run_faultline(words, NONE), plain = run_plain(words);
+	struct run whole = run_faultline(words, TRACED), plain = run_plain(words);
 	size_t wrong = 0;
 
 	assert_true(WIFEXITED(whole.status));
