@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "analysis/survive/survive.h"
+#include "base/work_scale.h"
 #include "check/missed_requirements.h"
 #include "model/names.h"
 
@@ -35,7 +36,7 @@ void adviser_begin_stage(struct adviser *adviser)
 	forget_compared_analysis(adviser->latest);
 	adviser->polled = work_done.total;
 	if (adviser->stage.ended != WORK_INTERRUPTED)
-		adviser->stage = work_limit_within(adviser->work_limit, adviser->allowance);
+		adviser->stage = work_limit_within(adviser->work_limit, scaled_limit(adviser->allowance));
 }
 
 bool adviser_must_stop(struct adviser *adviser)
@@ -472,7 +473,7 @@ static bool gives_up_on_trials(struct adviser *adviser, uint64_t work)
 {
 	enum { LEAST_TRIALS = 3 }; /* the unchanged placement, a search, and its result */
 
-	if (work > adviser->allowance / LEAST_TRIALS && !adviser_ran_out(adviser))
+	if (work > scaled_limit(adviser->allowance) / LEAST_TRIALS && !adviser_ran_out(adviser))
 		adviser->stage.ended = WORK_OVER_BUDGET;
 	return adviser_ran_out(adviser);
 }

@@ -58,7 +58,9 @@ def write_services(program: Program, services: dict[str, Keys]) -> None:
 
 
 def findings_of(program: Program, *options: str) -> list[Keys]:
-    return list(json.loads(program.run("check", "f.yaml", "--format", "json", *options).out)["files"][0]["diagnostics"])
+    """Allows little work for fixes, which no law reads."""
+    report = program.run("check", "f.yaml", "--format", "json", *options, variables={"FAULTLINE_WORK_DIVISOR": "20"}).out
+    return list(json.loads(report)["files"][0]["diagnostics"])
 
 
 def keep_valid(program: Program, services: dict[str, Keys]) -> dict[str, Keys]:

@@ -45,6 +45,7 @@ def judge(program: Program, services: dict[str, Service]) -> tuple[set[tuple[str
     """Returns the services with the codes of their errors, and the mark of each failure."""
     file = {"faultline": 1, "levels": ["region", "zone", "node"], "topology": TOPOLOGY, "services": services}
     path = program.write("estate.yaml", json.dumps(file))
+    program.environment["FAULTLINE_WORK_DIVISOR"] = "20"  # the search for fixes, which nothing here reads, would take most of the time
     findings = json.loads(program.run("check", path, "--format", "json").out)["files"][0]["diagnostics"]
     rows = re.findall(r"(?m)^  ([✓✕?]) (s\d) +(.*?)  ", program.run("check", path, "--verbose").out)
     marks = {(name, failure): mark for mark, name, required in rows for failure in required.split(", ") if failure in FAILURES}

@@ -173,10 +173,11 @@ class TooLarge:
     name = "sensible-too-large"
 
     def check(self, program: Program) -> None:
-        placement = crowded_estate(500)
+        program.environment["FAULTLINE_WORK_DIVISOR"] = "10"
+        placement = crowded_estate(100)
         errors = [one for one in findings_of(program, placement.text()) if one["severity"] == "error"]
         untried = set(placement.shards) - {one["service"] for one in errors if one["advice"]}
-        require(0 < len(untried) < 450, "it should run out after many fixes", len(untried))
+        require(0 < len(untried) < 90, "it should run out after many fixes", len(untried))
         require(all(one.get("advice_ran_out") for one in errors if not one["advice"]), "a finding claims that nothing helps", [])
         left = findings_of(program, placement.after(edits_of(plan_of(errors))).text())
         require({one["service"] for one in left if one["severity"] == "error"} == untried, "other services remain", [])
