@@ -72,7 +72,8 @@ def weak_expectations(program: Program) -> None:
 def finding_silence(program: Program) -> None:
     for script, status in ("run 0 a", 0), ("run 2 a; lacks db", 2), ("run 0 a; says db", None):
         assert silence.status_that_passes(Entry(Path(), CommandTest({"name": "a", "shell": script}))) == status, script
-    for exits, status in ([1], 1), ([[1, 2]], 1), ([2, 2], 2), ([0, 1], None):
+    rows: list[tuple[list[Any], Any]] = [([1], 1), ([[1, 2]], 1), ([2, 2], 2), ([0, 1], None)]
+    for exits, status in rows:
         steps = [{"run": "a", "exit": one, "stdout": ""} for one in exits]
         assert silence.status_that_passes(Entry(Path(), CommandTest({"name": "a", "steps": steps}))) == status, exits
 
