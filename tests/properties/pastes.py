@@ -96,7 +96,7 @@ class DraftCase:
             message = "".join(program.run("check", "paste.txt")[1:])
             check_text(message, [product, re.escape(f"replicas: [{replicas}]"), f"run: faultline {command}\n"], [])
         [draft] = re.findall(r"(?s)draft:\n(.*?)\n +=", message)
-        program.write("cluster.yaml", draft.replace("SYSTEM", "raft") + "\n")
+        program.write("cluster.yaml", draft.replace("SYSTEM", "raft").replace("COPIES", "3") + "\n")
         check_text("".join(program.run(*command.split())[1:]), ["Service|passed"], [r"error\[FL0"])
 
 
@@ -124,5 +124,35 @@ class DomainsCase:
                 raise Miss(f"the topology of the draft isn't {topology}")
 
 
+class CopiesCase:
+    name = "draft-states-no-guess"
+    why = "Effective ownership adds up to the copies of a datacenter. Any other number must be a word that doesn't load."
+
+    def check(self, program: Program) -> None:
+        def status(dc: str, shares: str, heading: str = "Owns (effective)") -> str:
+            rows = (f"UN  {dc}{n}  1.1 GiB  16  {share}  0a1b2c3d-0000-4000-8000-{ord(dc[0]):010}{n:02}  r1\n"
+                    for n, share in enumerate(shares.split()))
+            return f"Datacenter: {dc}\n===\nStatus=Up/Down\n--  Address  Load  Tokens  {heading}  Host ID  Rack\n{''.join(rows)}\n"
+
+        single, triple = status("east", "34.2% 32.6% 33.3%"), status("west", "100.0% 100.0% 100.0%")
+        for text, copies in (
+                (single, "1"), (triple, "3"), (status("east", "66,4% 67,1% 66,5%"), "2"),
+                (status("east", "74.1% 76.0% 75.2% 74.7%") + triple, "3"),
+                (single + triple, "{east: 1, west: 3}"),
+                (status("east", "0.0% 0.0%") + triple, "{east: 0, west: 3}"),
+                (status("east", "? ? ?") + triple, "{east: COPIES, west: 3}"),
+                (triple.rstrip() + "\n" + triple.splitlines()[-2] + "\n", "3"),
+                (status("east", "? ? ?"), "COPIES"), (status("east", "100.0% ? 100.0%"), "COPIES"),
+                (status("east", "75.0% 75.0% 75.0%"), "COPIES"), (status("east", "0.0% 0.0%"), "COPIES"),
+                (status("east", "34.2% 32.6% 33.3%", "Owns"), "COPIES"),
+                ((HERE.parent / "fixtures/pasted/ceph-tree.txt").read_text(), "COPIES")):
+            message = "".join(program.run("check", program.write("paste.txt", text))[1:])
+            check_text(message, [re.escape(f"replication_factor: {copies}, replicas")], [])
+            [draft] = re.findall(r"(?s)draft:\n(.*?)\n +=", message)
+            loads = "FL0" not in program.run("check", program.write("cluster.yaml", draft + "\n"), "--format", "json").out
+            if loads == ("COPIES" in copies) or loads == ("replace COPIES" in message):
+                raise Miss(f"the draft with {copies} {'loads' if loads else 'does not load'}, or has the wrong advice")
+
+
 CASES = [*(FilterCase("filter-" + "-".join(files.split()[:2]), files) for files in COMMANDS),
-         *(DraftCase(f"draft-{file}", file) for file in DRAFTS), DomainsCase()]
+         *(DraftCase(f"draft-{file}", file) for file in DRAFTS), DomainsCase(), CopiesCase()]

@@ -11,6 +11,7 @@ struct sketch {
 	const struct usual_paste *paste;
 	struct pasted_members members;
 	bool has_level[PASTED_LEVELS];
+	const char *copies; /* the value of replication_factor, or NULL */
 	struct arena *arena;
 	VEC(const char *) lines;
 };
@@ -28,6 +29,24 @@ static struct slice plain_name(struct sketch *s, struct slice name)
 	return slice_of(plain);
 }
 
+/* Keeps a member once if its row was pasted twice. It is down if either row says so. */
+static void merge_repeated_members(struct pasted_members *m)
+{
+	struct pasted_member *end = m->all.at;
+
+	VEC_EACH(member, &m->all) {
+		struct pasted_member *same = m->all.at;
+
+		while (same < end && !(slice_equal(same->name, member->name) &&
+		                       slice_equal(same->service, member->service)))
+			same++;
+		if (same == end)
+			*end++ = *member;
+		same->is_down |= member->is_down;
+	}
+	m->all.len = (size_t)(end - m->all.at);
+}
+
 /* Returns false if there are too many, or a draft would lose their failure domains. */
 static bool read_pasted_members(struct sketch *s, struct slice text)
 {
@@ -37,6 +56,10 @@ static bool read_pasted_members(struct sketch *s, struct slice text)
 	     m->all.len <= MAX_MEMBERS && lines_next(&lines);)
 		if (slice_trim(lines.now).len)
 			s->paste->read_line(m, slice_trim(lines.now));
+	if (m->all.len > MAX_MEMBERS)
+		return false;
+	if (!s->paste->shares_machines)
+		merge_repeated_members(m);
 	for (unsigned i = 1; i <= m->unlisted && m->all.len <= MAX_MEMBERS; i++)
 		vec_push(&m->all, (struct pasted_member){
 							  .name = slice_of(arena_printf(s->arena, "unlisted-%u", i)),
@@ -91,8 +114,9 @@ static void add_service_line(struct sketch *s, struct slice service)
 
 	add_replicas(&replicas, s, service, true);
 	add_replicas(&replicas, s, service, false);
-	vec_push(&s->lines, arena_printf(s->arena, "  %s: {%s, replicas: [%s]}", service.at,
-	                                 s->paste->keys, sb_text(&replicas)));
+	vec_push(&s->lines, arena_printf(s->arena, "  %s: {%s%s%s, replicas: [%s]}", service.at,
+	                                 s->paste->keys, s->copies ? ", replication_factor: " : "",
+	                                 s->copies ? s->copies : "", sb_text(&replicas)));
 }
 
 /* Returns whether two members are in the same domains of the first `n` levels. */
@@ -142,6 +166,43 @@ static void add_domain_lines(struct sketch *s, const char *key, int indent,
 		         arena_printf(s->arena, "%*s%s: [%s]", indent, "", key, sb_text(&machines)));
 }
 
+/* A guessed number would pass for a fact, so an unknown one is a word that doesn't load. */
+#define UNKNOWN_COPIES "COPIES"
+
+static const char *word_for_copies(struct sketch *s, int copies)
+{
+	return copies < 0 ? UNKNOWN_COPIES : arena_printf(s->arena, "%d", copies);
+}
+
+/* Returns "3", or "{east: 3, west: 2}" if the datacenters differ. */
+static const char *describe_copies(struct sketch *s)
+{
+	const int first = pasted_copies(&s->members, s->members.all.at->in[PASTED_DC]);
+	CLEANUP(sb_release) struct strbuf list = {0};
+	bool differ = false;
+
+	VEC_EACH(member, &s->members.all) {
+		if (!is_first_in_domain(s, member, PASTED_DC))
+			continue;
+		const int copies = pasted_copies(&s->members, member->in[PASTED_DC]);
+
+		differ |= copies != first;
+		sb_addf(&list, "%s%s: %s", list.len ? ", " : "", member->in[PASTED_DC].at,
+		        word_for_copies(s, copies));
+	}
+	return differ ? arena_printf(s->arena, "{%s}", sb_text(&list)) :
+	                word_for_copies(s, first ? first : -1);
+}
+
+static const char *what_to_check(const struct sketch *s)
+{
+	if (!s->copies)
+		return s->paste->to_check;
+	return strstr(s->copies, UNKNOWN_COPIES) ? "replace " UNKNOWN_COPIES
+	                                           " with the number of copies" :
+	                                           "check that all keyspaces have as many copies";
+}
+
 static void add_draft(struct sketch *s)
 {
 	vec_push(&s->lines, arena_printf(s->arena, "%s is only enough for a draft:",
@@ -169,7 +230,7 @@ static void describe_sketch(struct sketch *s, struct diag *d)
 	                          "check cluster.yaml";
 	const char *advice = arena_printf(s->arena,
 	                                  "save the draft as cluster.yaml, %s, and run: faultline %s",
-	                                  s->paste->to_check, run);
+	                                  what_to_check(s), run);
 
 	if (*down)
 		vec_push(&s->lines,
@@ -190,8 +251,10 @@ void diag_add_sketch(struct diag_list *diags, struct diag *d, const char *text, 
 
 	if (s.paste && s.paste->kind)
 		diag_hint(diags, d, "'faultline import --how %s' shows what to run", s.paste->kind);
-	if (s.paste && read_pasted_members(&s, (struct slice){text, len}))
+	if (s.paste && read_pasted_members(&s, (struct slice){text, len})) {
+		s.copies = s.paste->needs_copies ? describe_copies(&s) : NULL;
 		describe_sketch(&s, d);
+	}
 	free_all(s.members.all.at, s.lines.at);
 }
 

@@ -1,6 +1,9 @@
 /* usual_pastes - finds the members in outputs that people paste, but that can't be checked */
 #include "import/paste/usual_pastes_p.h"
 
+#include <math.h>
+
+#include "base/ascii.h"
 #include "import/text/lines_p.h"
 
 #define MAX_SEARCHED ((size_t)256 << 10) /* bytes at the beginning of a text */
@@ -107,7 +110,7 @@ static void read_osd_tree_line(struct pasted_members *m, struct slice line)
 	const bool is_osd = slice_find(line, " osd.");
 
 	if (is_osd && m->heading.len) {
-		vec_push(&m->all, (struct pasted_member){.name = m->heading});
+		vec_push(&m->all, (struct pasted_member){.name = m->heading, .owns = -1});
 		m->heading.len = 0;
 	}
 	if (slice_find(line, " host "))
@@ -133,17 +136,54 @@ static void read_ceph_status_line(struct pasted_members *m, struct slice line)
 	add_listed_members(m, slice_after(line, "out of quorum: "), true);
 }
 
+/* Returns the number in a line's word such as "33.3%" or "33,3%", or -1 if there is none. */
+static double find_percentage(struct slice line)
+{
+	const struct slice number = slice_after_last(slice_before(line, "%"), ' ');
+	const struct slice whole = slice_before(slice_before(number, "."), ",");
+	uint64_t percent;
+
+	if (!slice_find(line, "%") || !slice_has_only(number, "0123456789.,") ||
+	    !slice_uint(whole, &percent))
+		return -1;
+	const bool has_tenths = number.len > whole.len + 1 && ascii_is_digit(number.at[whole.len + 1]);
+
+	return (double)percent + (has_tenths ? (number.at[whole.len + 1] - '0') / 10.0 : 0);
+}
+
 /* "UN 192.0.2.1 1.1 GiB ...", below its datacenter, which has its own copies */
 static void read_nodetool_line(struct pasted_members *m, struct slice line)
 {
 	if (slice_begins(line, "Datacenter: "))
 		m->heading = nth_word(line, 1);
+	else if (slice_begins(line,
+	                      "-- ")) /* a plain "Owns" adds up to 100% with any number of copies */
+		m->has_ownership = slice_find(line, "(effective)");
 	else if (slice_is_any(nth_word(line, 0), "UN|UL|UJ|UM|DN|DL|DJ|DM|DS|?N"))
 		vec_push(&m->all, (struct pasted_member){
 							  .name = nth_word(line, 1),
 							  .in = {m->heading, slice_after_last(line, ' ')},
+							  .owns = m->has_ownership ? find_percentage(line) : -1,
 							  .is_down = *line.at != 'U',
 						  });
+}
+
+#define OWNERSHIP_TOLERANCE 5.0 /* percentage points: the rounding errors of 100 members */
+
+int pasted_copies(const struct pasted_members *m, struct slice dc)
+{
+	double sum = 0;
+
+	VEC_EACH(member, &m->all) {
+		if (!slice_equal(member->in[PASTED_DC], dc))
+			continue;
+		if (member->owns < 0 || member->owns > 100)
+			return -1;
+		sum += member->owns;
+	}
+	const int copies = (int)(sum / 100 + 0.5);
+
+	return fabs(sum - 100.0 * copies) <= OWNERSHIP_TOLERANCE ? copies : -1;
 }
 
 /* "rabbit@q1", below "Disk Nodes", and again below "Running Nodes" */
@@ -190,7 +230,8 @@ static const struct usual_paste pastes[] = {
      "system: redis-sentinel",
      "add the replicas that are missing",
      true,
-     "sentinel"},
+     .kind = "sentinel",
+     .shares_machines = true},
 	{"repmgr's list of PostgreSQL servers",
      {"ID ", "| Upstream"},
      read_repmgr_line,
@@ -205,7 +246,7 @@ static const struct usual_paste pastes[] = {
      "system: postgres-patroni",
      "use postgres-patroni-sync if a standby is synchronous",
      true,
-     "patroni"},
+     .kind = "patroni"},
 	{"Patroni's list of members without its headings",
      {"| ", "| Replica "},
      read_patroni_line,
@@ -213,14 +254,14 @@ static const struct usual_paste pastes[] = {
      "system: postgres-patroni",
      "add the leader",
      true,
-     "patroni"},
+     .kind = "patroni"},
 	{"Ceph's tree of OSDs",
      {"ID ", "TYPE NAME"},
      read_osd_tree_line,
      "pool",
-     "system: ceph, replication_factor: 3",
-     "correct the number of copies",
-     .kind = "ceph"},
+     "system: ceph",
+     .kind = "ceph",
+     .needs_copies = true},
 	{"the status of a Ceph cluster",
      {"mon: ", " daemons, quorum "},
      read_ceph_status_line,
@@ -232,23 +273,25 @@ static const struct usual_paste pastes[] = {
      {"-- ", " Host ID"},
      read_nodetool_line,
      "keyspace",
-     "system: cassandra, replication_factor: 3",
-     "correct the number of copies",
-     .kind = "cassandra"},
+     "system: cassandra",
+     .kind = "cassandra",
+     .needs_copies = true},
 	{"the status of a RabbitMQ cluster",
      {"Disk Nodes", "Running Nodes"},
      read_rabbitmq_line,
      "queues",
      "system: rabbitmq-quorum",
      "check that all queues are quorum queues on these nodes",
-     .kind = "rabbitmq"},
+     .kind = "rabbitmq",
+     .shares_machines = true},
 	{"a list of Kubernetes pods",
      {"NAME", " NOMINATED NODE"},
      read_pod_line,
      "pods",
      "system: SYSTEM",
      "replace SYSTEM with one of 'faultline systems'",
-     .kind = "kubernetes"},
+     .kind = "kubernetes",
+     .shares_machines = true},
 };
 
 /* Recognizes "config: |", below which a YAML file can quote anything. */

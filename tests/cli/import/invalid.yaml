@@ -246,12 +246,12 @@
       facts: |
         printed: error[FL091]
       mentions: |
-        1 | ceph1 | 3 ceph1
+        1 | ceph1 | ceph1
       says: |
         this is text for people: run 'ceph osd tree -f json'
         Ceph's tree of OSDs is only enough for a draft:
-        pool: {system: ceph, replication_factor: 3, replicas: [ceph1]}
-        save the draft as cluster.yaml, correct the number of copies, and run: faultline check cluster.yaml
+        pool: {system: ceph, replication_factor: COPIES, replicas: [ceph1]}
+        save the draft as cluster.yaml, replace COPIES with the number of copies, and run: faultline check cluster.yaml
     - run: import nodes.txt
       exit: 1
       facts: |
