@@ -137,6 +137,22 @@ static enum key_check check_conditions(const struct reader *r, struct slice text
 	return result;
 }
 
+bool ends_inside_state(const struct reader *r, struct slice line)
+{
+	const char *conditions = kind_subtext(r, "member", "ready");
+	struct slice rest = slice_of(conditions ? conditions : ""), condition, word;
+
+	while (slice_word(&rest, &condition)) {
+		const struct slice value = value_of_key(line, slice_before(condition, "="));
+
+		for (struct slice words = slice_after(condition, "=");
+		     value.at && slice_cut(&words, '|', &word);)
+			if (value.len < word.len && !memcmp(value.at, word.at, value.len))
+				return true;
+	}
+	return false;
+}
+
 static enum member_state read_state(const struct reader *r, struct slice text)
 {
 	if (check_conditions(r, text, "ready") == FAILS)

@@ -67,5 +67,7 @@ void inv_mark_current_voter(struct reader *r);
 struct log_position read_position(const struct reader *r, struct slice applied, struct slice end);
 /* Reads what a server said about itself, with the keys under `member` in readers/KIND.yaml. */
 void read_member_reply(struct reader *r, const char *server, struct slice text);
+/* Returns whether a line of such an answer has only the beginning of a state: "Mode: foll". */
+bool ends_inside_state(const struct reader *r, struct slice line);
 
 #endif

@@ -21,6 +21,7 @@
 #include "import/paste/usual_pastes_p.h"
 #include "import/reader_p.h"
 #include "import/recognize_p.h"
+#include "import/text/last_line_p.h"
 
 /* State of inventory_read(). */
 struct exporting {
@@ -154,6 +155,17 @@ static bool report_failure(struct exporting *x, struct src_pos pos)
 
 /* ---- outputs that only show whether a server is up ---- */
 
+static void read_reply(struct exporting *x, const struct kind *kind, struct slice server)
+{
+	struct reader r = {.inv = x->r.inv, .kind = kind};
+	const struct slice text = {x->clean->text, x->clean->len};
+
+	/* the member would count as not ready, and could then be drained at no cost */
+	if (ends_inside_state(&r, unterminated_line(text)))
+		report_truncated(&x->r, unterminated_line(text), MSG_KAFKA_LAST_LINE_CUT);
+	read_member_reply(&r, arena_strndup(&r.inv->arena, server.at, server.len), text);
+}
+
 /*
  * Keeps the answer of a server if the name of the file is that of --how, which has the server.
  * `f.kind` is NULL for an empty file. Returns false for other files.
@@ -178,9 +190,7 @@ static bool add_reply(struct exporting *x, struct known_format f, struct src_pos
 		.up = !strcmp(state, "up"),
 	});
 	if (f.kind)
-		read_member_reply(&(struct reader){.inv = inv, .kind = kind},
-		                  arena_strndup(&inv->arena, server.at, server.len),
-		                  (struct slice){x->clean->text, x->clean->len});
+		read_reply(x, kind, server);
 	return true;
 }
 
@@ -648,6 +658,8 @@ static void read_outputs(struct exporting *x)
 	}
 	if (!has_yaml && first < r->inv->work->sources.len) /* YAML is read from another text */
 		suspect_error_lines(r, (struct slice){x->clean->text, x->clean->len}, first);
+	if (!has_yaml && first < r->inv->work->sources.len && r->shape->form == FORM_TEXT)
+		inspect_last_line(r);
 }
 
 #define LARGE_EXPORT ((size_t)4 << 20) /* bytes */

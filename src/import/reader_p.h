@@ -214,6 +214,15 @@ void inv_add_page(struct reader *r, const struct unknown_form *form, struct list
  */
 void inv_lacks_field(struct reader *r, struct slice where, struct slice name);
 
+/* Adds an unknown for a line that ends in a piece of a field, or before one that it must have. */
+void inv_cut_line(struct reader *r, struct slice line);
+/*
+ * Says whether a line has all of its fields. This only matters for the last line of a file, if it
+ * has no line break. Without a verdict, its words are compared with those of the lines above it.
+ */
+enum line_end { LINE_UNSURE, LINE_WHOLE, LINE_CUT };
+void inv_judge_last_line(struct reader *r, struct slice line, enum line_end verdict);
+
 /* ---- states ---- */
 
 /*
@@ -429,10 +438,20 @@ static inline void inv_mark_inexact(struct reader *r, uint32_t shard)
 /*
  * Adds a replica. Replicas are sorted by rank, and then by name. The first voter is the initial
  * leader. If the order of the export means nothing, all have the same rank. Does nothing in an
- * export that is only read for its topology.
+ * export that is only read for its topology. A machine counts once in a shard, and two rows that
+ * disagree about it are an error.
  */
 void inv_add_replica(struct reader *r, uint32_t shard, uint32_t machine, enum role role,
                      unsigned rank);
+/*
+ * For machines that can have several replicas of a shard: says which one the last added replica is.
+ * `id` is its number or the hash of its ID.
+ */
+static inline void inv_set_instance(struct reader *r, uint64_t id)
+{
+	if (!r->topology)
+		r->inv->replicas.at[r->inv->replicas.len - 1].instance = (uint16_t)id;
+}
 /* Marks the last added replica as one without a role: its system decides. */
 static inline void inv_mark_usual_role(struct reader *r)
 {

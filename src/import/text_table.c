@@ -10,9 +10,35 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "import/paste/prompts_p.h"
 #include "import/reader_p.h"
 #include "import/text/csv_p.h"
+#include "import/text/last_line_p.h"
 #include "import/text/wrapped_lines_p.h"
+
+/* ---- row counts ---- */
+
+bool parse_row_count(struct slice line, uint64_t *ret)
+{
+	struct slice number = {0};
+
+	if (slice_begins(line, "("))
+		line = slice_from(line, 1);
+	return slice_word(&line, &number) && slice_begins(slice_trim(line), "row") &&
+	       slice_uint(number, ret);
+}
+
+/* Returns whether a line is a row count. If there are fewer rows, the table is incomplete. */
+static bool read_row_count(struct text_table *t, struct slice line)
+{
+	uint64_t announced;
+
+	if (!parse_row_count(line, &announced))
+		return false;
+	t->partial = t->rows < announced;
+	t->ended = true;
+	return true;
+}
 
 /* ---- text records ---- */
 
@@ -40,6 +66,32 @@ static const struct table_column *split_pair(const struct table_form *form, stru
 	return column_for_heading(form, slice_unquoted(slice_trim(key)));
 }
 
+/* Judges the last line of the last record, which is cut inside of its key or before other keys. */
+static enum line_end judge_last_pair(const struct text_table *t, struct slice line)
+{
+	struct slice value;
+	const struct table_column *c = split_pair(t->form, line, &value);
+
+	if (is_word_with_signs(line, "_\"") ||
+	    continues_above(line, slice_between(t->text.at, line.at)))
+		return LINE_CUT;
+	if (c && !value.len && (c->flags & CELL_SPARSE))
+		return LINE_WHOLE;
+	return c && c->fits && !c->fits(value) ? LINE_CUT : LINE_UNSURE;
+}
+
+/* All records have the same keys, except that a list has a line for each of its values. */
+static void compare_keys(struct text_table *t, const struct table_row *row)
+{
+	for (size_t i = 0; i < t->form->ncells; i++) {
+		const struct table_column *c = &t->form->columns[i];
+
+		t->is_omitted[i] |= !row->cells[i].at;
+		if (t->has[i] && t->is_omitted[i] && !(c->flags & CELL_JOINED))
+			inv_lacks_field(t->r, row->line, slice_of(c->names[0]));
+	}
+}
+
 /* A record ends where the next one begins, or where a key column is repeated. */
 static void read_record(struct text_table *t)
 {
@@ -59,12 +111,19 @@ static void read_record(struct text_table *t)
 			t->lines = before;
 			break;
 		}
+		if (!c)
+			read_row_count(t, line);
 		if (i >= t->form->ncells)
 			continue;
+		t->rows += !row.line.at;
 		row.line = row.line.at ? row.line : t->lines.now;
 		row.cells[i] = row.cells[i].at ? row.cells[i] : value;
 		t->has[i] = true;
 	}
+	if (row.line.at)
+		compare_keys(t, &row);
+	if (row.line.at && t->lines.at == t->lines.end && unterminated_line(t->text).len)
+		inv_judge_last_line(t->r, t->lines.now, judge_last_pair(t, unterminated_line(t->text)));
 	t->next = row;
 }
 
@@ -234,7 +293,7 @@ static bool is_separator_line(struct slice line)
 
 /* ---- joining lines ---- */
 
-static size_t table_width(struct text_table *t)
+size_t table_width(struct text_table *t)
 {
 	t->widest = t->widest ? t->widest : widest_line(t->text);
 	return t->widest;
@@ -342,9 +401,11 @@ static bool read_headings(struct text_table *t, struct slice line)
 	if (layout.separator == ' ' && !has_wide_space(line, t->lines))
 		ignore_alignment(&layout.headings);
 	set_layout(t, layout);
+	suspect_clipped_headings(t, line);
 	t->above = t->previous;
 	t->previous = line;
 	t->rows = 0;
+	t->least_reach = 0;
 	t->partial = t->endless = false;
 	return true;
 }
@@ -527,6 +588,7 @@ static bool complete_row(struct text_table *t, struct slice line)
 		return false;
 	t->next.line = row->line;
 	row->line.at = NULL;
+	t->has_wrapped_rows = true;
 	return true;
 }
 
@@ -546,28 +608,11 @@ static void read_part_of_row(struct text_table *t, struct slice line)
 		report_incomplete_row(t);
 		*row = (struct table_row){.line = line, .text = line};
 		t->wrapped = 1;
+	} else {
+		if (!t->has_wrapped_rows && t->height <= 1) /* then it is the beginning of another row */
+			inv_judge_last_line(t->r, line, LINE_CUT);
+		t->has_wrapped_rows = true;
 	}
-}
-
-/* ---- lines below a framed table ---- */
-
-/*
- * Recognizes row counts such as "(3 rows)" and "3 rows in set". If there are fewer rows, the table
- * is incomplete. Returns false for other lines.
- */
-static bool read_row_count(struct text_table *t, struct slice line)
-{
-	struct slice number = {0};
-	uint64_t announced;
-
-	if (slice_begins(line, "("))
-		line = slice_from(line, 1);
-	if (!slice_word(&line, &number) || !slice_uint(number, &announced) ||
-	    !slice_begins(slice_trim(line), "row"))
-		return false;
-	t->partial = t->rows < announced;
-	t->ended = true;
-	return true;
 }
 
 /* ---- reading ---- */
@@ -592,6 +637,7 @@ static void read_possible_row(struct text_table *t, struct slice line)
 			report_incomplete_row(t);
 			t->next = row;
 			t->next.line = line;
+			measure_row(t, line, is_last_line(t, line));
 		} else if (t->row.line.at) {
 			for (size_t c = 0; c < t->form->ncells; c++) {
 				struct slice *cell = &t->row.cells[c], text = row.cells[c];
@@ -834,7 +880,9 @@ void text_table_close(struct text_table *t)
 	};
 
 	if (t->partial)
-		inv_add_unknown(t->r, t->previous, &open_frame);
+		inv_add_unknown(t->r, t->records ? t->lines.now : t->previous, &open_frame);
+	else if (t->previous.at && !t->rows && !t->ended && !t->maybe_ended)
+		inv_judge_last_line(t->r, t->previous, LINE_CUT);
 	free_all(t->layout.headings.at, t->cells.at);
 }
 

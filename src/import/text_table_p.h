@@ -26,6 +26,7 @@ enum table_column_flags {
 	CELL_BY_ROW = 8,   /* table_form.filling returns whether it is empty or filled */
 	CELL_WORDS = 16,   /* can contain spaces */
 	CELL_JOINED = 32,  /* JSON: has all values of a list, separated by commas, not only the first */
+	CELL_SPARSE = 64,  /* the tool leaves it empty in some rows, so a whole row can end before it */
 };
 
 #define MAX_HEADINGS 5
@@ -54,7 +55,7 @@ struct table_form {
 	size_t ncells;
 	/* `fits` for all columns that are not in the form, which can also be empty; or NULL */
 	bool (*other)(struct slice cell);
-	/* returns whether a word is one that each row of this table has exactly once */
+	/* returns whether a word is one that each row of this table has exactly once; or NULL */
 	bool (*is_row_word)(struct slice word);
 	/* returns whether the CELL_BY_ROW columns of a row are filled; or NULL */
 	enum row_filling (*filling)(struct slice line);
@@ -161,6 +162,7 @@ struct table_row {
 struct text_table {
 	struct table_row row;
 	bool has[MAX_READ_CELLS]; /* the columns that the table has */
+	const char *assumed_headings; /* for a table without any, or NULL */
 
 	/* private */
 	struct reader *r;
@@ -170,7 +172,6 @@ struct text_table {
 	struct text_lines lines;
 	struct slice above, previous; /* the lines before the headings and before the current line */
 	struct table_layout layout;
-	const char *assumed_headings; /* for a table without any, or NULL */
 	slice_list cells;     /* cells of the current line, one for each heading */
 	struct table_row next;
 	struct table_row incomplete_row; /* lines that are only the beginning of a row so far */
@@ -185,9 +186,22 @@ struct text_table {
 	bool single;          /* JSON: the text is a single object, one of several documents */
 	size_t widest;        /* length of the longest line in characters; 0 if not computed yet */
 	uint64_t rows;
+	size_t least_reach; /* how many columns all rows so far extend to; 0 before the first */
+	bool has_wrapped_rows;
+	bool is_omitted[MAX_READ_CELLS]; /* the keys that some record lacks */
 	unsigned faults;       /* number of rows that couldn't be read */
 	bool partial, endless; /* the frame isn't closed yet; this kind of frame is never closed */
 };
+
+/* Returns the length of the longest line, in characters. */
+size_t table_width(struct text_table *t);
+
+/* ---- cut_tables.c ---- */
+
+/* Adds an unknown if the line of headings ends inside of one, and no row goes beyond it. */
+void suspect_clipped_headings(struct text_table *t, struct slice line);
+/* Compares the row in t->cells with those above it. `is_last`: it ends the text. */
+void measure_row(struct text_table *t, struct slice line, bool is_last);
 
 /* ---- text_table.c: functions for readers ---- */
 
@@ -200,6 +214,8 @@ struct text_table text_table_open(struct reader *r, const struct table_form *for
 bool text_table_next(struct text_table *t);
 /* Closes the table before its last row, and warns if its end is missing. */
 void text_table_close(struct text_table *t);
+/* Reads a line below a table, such as "(3 rows)" or "3 rows in set". Returns false for others. */
+bool parse_row_count(struct slice line, uint64_t *ret);
 /* Returns whether a line has the form's headings. `first`: it must also begin with one. */
 bool has_table_headings(const struct table_form *form, struct slice line, bool first);
 /* Returns whether a line can be a row of a table that was printed without headings. */

@@ -230,7 +230,9 @@ struct found_replica {
 	uint32_t machine;
 	uint32_t lag;          /* seconds by which it is behind on purpose, or 0 */
 	uint16_t rank;         /* sort key of replicas; replicas of equal rank are sorted by name */
+	uint16_t instance;     /* tells the replicas of a shard on one machine apart */
 	uint8_t role;          /* enum role */
+	bool is_repeated : 1;  /* an earlier row has the same replica, so this one is removed */
 	bool lagging : 1;      /* not in sync */
 	bool stalls : 1;       /* it lags, and writes would wait for it, even if it votes already */
 	bool keeps_vote : 1;   /* the cluster hasn't removed it from its voters, even if it is down */

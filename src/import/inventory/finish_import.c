@@ -549,16 +549,31 @@ static void state_datacenters(struct inventory *inv)
 			vec_push(&s->settings, (struct found_setting){.key = "dc", .value = "dc"});
 }
 
+/*
+ * Calls the functions of inv_call_at_end(), and leaves each member once in a shard. Rows are first
+ * compared while they are in the order of the text, and again for what these functions have added
+ * or joined. Returns false after an error.
+ */
+static bool finish_readers(struct inventory *inv)
+{
+	if (!mark_repeated_rows(inv))
+		return false;
+	for (size_t i = 0; i < inv->work->end_callbacks.len; i++)
+		inv->work->end_callbacks.at[i].finish(&inv->work->end_callbacks.at[i].r);
+	remove_repeated_rows(inv);
+	if (inv->diags->errors || !mark_repeated_rows(inv))
+		return false;
+	remove_repeated_rows(inv);
+	return true;
+}
+
 bool inventory_finish(struct inventory *inv)
 {
 	if (inv->diags->errors)
 		return false;
-	if (report_other_clusters(inv) || report_repeated_states(inv))
+	if (report_other_clusters(inv) || report_repeated_states(inv) || !finish_readers(inv))
 		return false;
-	for (size_t i = 0; i < inv->work->end_callbacks.len; i++)
-		inv->work->end_callbacks.at[i].finish(&inv->work->end_callbacks.at[i].r);
-	if (inv->diags->errors)
-		return false;
+	suspect_cut_lines(inv);
 	add_missing_members(inv);
 	mark_named_servers(inv);
 	if (inv->diags->errors)

@@ -74,6 +74,8 @@ struct read_output { /* an output that was read; see reader.source */
 	struct slice text;
 	struct text_locator locator;
 	struct src_pos pos;
+	struct slice last_line; /* of its file, if that has no line break and may be cut; or empty */
+	enum line_end line_end; /* of that line */
 	bool topology;     /* given with --topology */
 	bool located;      /* has locations */
 	bool unread;       /* a table without a readable row */
@@ -161,6 +163,8 @@ void release_unknown(struct found_unknown *u);
 extern const struct unknown_form states_not_shown; /* no output of a kind has states */
 /* Raises an unknown for each of the kind's `fields` that the text of an output lacks. */
 void check_required_fields(struct reader *r, struct slice text);
+/* Compares the end of a file with its last output, which `r` has just read as text. */
+void inspect_last_line(struct reader *r);
 /* Settles guesses about states by what other exports saw. */
 void compare_states(struct inventory *inv);
 /* Returns whether the scenario 'as-found' begins with a machine down. */
@@ -284,6 +288,14 @@ bool report_repeated_states(struct inventory *inv);
  * Returns whether outputs of one kind are from different clusters, after reporting it as an error.
  */
 bool report_other_clusters(struct inventory *inv);
+/*
+ * Sets `is_repeated` for each replica that an earlier row has, too. Returns false if they disagree,
+ * after reporting it as an error.
+ */
+bool mark_repeated_rows(struct inventory *inv);
+void remove_repeated_rows(struct inventory *inv); /* removes these replicas */
+/* raises an unknown for each file that ends in the middle of a line, and for clipped names */
+void suspect_cut_lines(struct inventory *inv);
 /*
  * Finds the first text of import_options.earlier that is about this cluster, and sets
  * inv->same_cluster to its index, or to SIZE_MAX. Unless import_options.forgets is set, adds the

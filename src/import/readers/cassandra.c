@@ -7,6 +7,7 @@
 
 #include "base/messages.h"
 #include "base/sort.h"
+#include "import/inventory/inventory_p.h"
 #include "import/kinds_p.h"
 #include "import/reader_p.h"
 #include "import/text_table_p.h"
@@ -21,10 +22,17 @@ struct ring_token { struct slice token, dc_name, rack_name; uint32_t node, dc, r
 struct ring_dc { struct slice name; uint32_t nodes, racks; };
 struct cassandra_keyspace { struct slice name, replication; bool has_replicas; };
 
+/* How many tokens 'nodetool status' counts for a node. */
+struct token_count {
+	uint32_t node;
+	uint64_t tokens;
+};
+
 struct cassandra { /* data of all Cassandra exports read so far */
 	uint32_t dc, rack; /* levels */
 	bool usual_racks, other_racks;
 	VEC(struct ring_token) tokens;
+	VEC(struct token_count) counts;
 	VEC(struct ring_dc) dcs;
 	VEC(struct cassandra_keyspace) keyspaces;
 };
@@ -33,13 +41,20 @@ static void release_cassandra(void *memory)
 {
 	struct cassandra *c = memory;
 
-	free_all(c->tokens.at, c->dcs.at, c->keyspaces.at);
+	free_all(c->tokens.at, c->counts.at, c->dcs.at, c->keyspaces.at);
 }
 
 static struct cassandra *cassandra_data(struct reader *r)
 {
 	return inv_kind_memory(r, sizeof(struct cassandra));
 }
+
+static const struct unknown_form open_ring = {
+	.id = "ranges",
+	.interpretation = INTERPRET_MORE,
+	.text = MSG_CASSANDRA_RING_GAPS,
+	.run = "nodetool describering KEYSPACE",
+};
 
 static void note_consistency(struct reader *r)
 {
@@ -315,7 +330,11 @@ static void set_location(struct reader *r, uint32_t node, struct slice dc, struc
 {
 	struct cassandra *c = cassandra_data(r);
 	bool usual = slice_is(rack, "rack1") || slice_is(rack, "RAC1");
+	const struct found_label *known = find_machine_label(r->inv, node, c->dc);
 
+	if (known && known->source == r->source && dc.len && !slice_is(dc, known->value))
+		report_repeated(r->inv, known->pos, locate_text(&r->locator, rack),
+		                r->inv->machines.at[node].name, "is in another datacenter in each");
 	inv_add_label(r, node, c->dc, dc);
 	inv_add_label(r, node, c->rack, rack);
 	c->usual_racks |= usual;
@@ -384,18 +403,28 @@ static bool is_rack(struct slice cell)
 	return !is_host_id(cell);
 }
 
-enum cassandra_status_cell { STATUS_STATE, STATUS_ADDRESS, STATUS_RACK, STATUS_ID, STATUS_CELLS };
+enum cassandra_status_cell {
+	STATUS_STATE,
+	STATUS_ADDRESS,
+	STATUS_RACK,
+	STATUS_ID,
+	STATUS_TOKENS,
+	STATUS_CELLS
+};
 static const struct table_form cassandra_status_table = {
-	.ncells = STATUS_CELLS, .is_row_word = is_host_id, .columns = {
-		{{"--"}, is_node_state, CELL_REQUIRED | CELL_FILLED},
-		{{"Address"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"Rack"}, is_rack, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
-		{{"Host ID"}, NULL, CELL_FILLED},
-		{{"Load"}, is_load, CELL_FILLED | CELL_WORDS},
-		{{"Tokens"}, cell_is_number, CELL_FILLED},
-		{{"Owns", "Owns (effective)"}, is_ownership, CELL_FILLED},
-		{{"Token"}, is_token, CELL_FILLED},
-	},
+	.ncells = STATUS_CELLS,
+	.is_row_word = is_host_id,
+	.columns =
+		{
+			{{"--"}, is_node_state, CELL_REQUIRED | CELL_FILLED},
+			{{"Address"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"Rack"}, is_rack, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
+			{{"Host ID"}, NULL, CELL_FILLED},
+			{{"Tokens"}, cell_is_number, CELL_FILLED},
+			{{"Load"}, is_load, CELL_FILLED | CELL_WORDS},
+			{{"Owns", "Owns (effective)"}, is_ownership, CELL_FILLED},
+			{{"Token"}, is_token, CELL_FILLED},
+		},
 };
 
 static void read_status_table(struct reader *r, struct slice dc)
@@ -411,6 +440,10 @@ static void read_status_table(struct reader *r, struct slice dc)
 		set_ring_node_state(r, node, state.at[0], state.at[1], t.row.line);
 		inv_add_id(r, node, t.row.cells[STATUS_ID]);
 		set_location(r, node, dc, t.row.cells[STATUS_RACK]);
+		struct token_count count = {node, 1}; /* without the column, each node has one */
+		slice_uint(t.row.cells[STATUS_TOKENS], &count.tokens);
+		if (state.at[1] != 'J' && !r->topology)
+			vec_push(&cassandra_data(r)->counts, count);
 	}
 }
 
@@ -462,15 +495,31 @@ static bool is_at_ring_token(const slice_list *row, size_t state)
 	return before.at[before.len - 1] == '%' || slice_is(before, "?");
 }
 
+/* Raises an unknown if the ring has fewer tokens of a node than 'nodetool status' counts. */
+static void compare_token_counts(struct reader *r)
+{
+	struct cassandra *c = cassandra_data(r);
+	CLEANUP(free_pointer) uint64_t *listed = xcalloc(r->inv->machines.len + 1, sizeof(*listed));
+
+	build_ring(c);
+	VEC_EACH(token, &c->tokens)
+		listed[token->node]++;
+	VEC_EACH(count, &c->counts)
+		if (listed[count->node] < count->tokens) {
+			inv_add_unknown(r, r->text, &open_ring);
+			return;
+		}
+}
+
 /*
  * Reads rows word by word, because lines can be wrapped. Each row ends with a token. The last token
- * of the datacenter is alone in the line below the headings. It is skipped.
+ * of the datacenter is also alone in the line below the headings.
  */
 static void read_ring_table(struct reader *r, struct slice dc)
 {
 	struct text_lines lines = lines_of(r->text);
 	CLEANUP(vec_release) slice_list row = {0};
-	struct slice rest, word;
+	struct slice rest, word, awaited = {0}; /* that last token, until a row has it */
 	size_t state = 0; /* index of "Normal", "Joining", ...; 0: not found yet */
 	bool headed = false, rows = false;
 
@@ -480,6 +529,7 @@ static void read_ring_table(struct reader *r, struct slice dc)
 			if (headed && rows && alone)
 				report_error(r, word, MSG_CASSANDRA_WRAPPED_TOKEN);
 			if (!headed || alone) {
+				awaited = headed ? word : awaited;
 				headed |= slice_is(word, "Token");
 				continue;
 			}
@@ -497,12 +547,17 @@ static void read_ring_table(struct reader *r, struct slice dc)
 			add_ring_row(r, dc, &row, state);
 			vec_clear(&row);
 			state = 0;
+			awaited.len = slice_equal(word, awaited) ? 0 : awaited.len;
 		}
 	}
 	if (!headed)
 		report_error(r, r->text, MSG_CASSANDRA_NO_TOKEN_COLUMN);
 	else if (state)
 		report_truncated(r, row.at[0], MSG_CASSANDRA_LAST_ROW_CUT);
+	else if (awaited.len)
+		inv_add_unknown(r, awaited, &open_ring);
+	else if (row.len && cell_is_ip(host_of(row.at[0])))
+		inv_cut_line(r, slice_between(row.at[0].at, row.at[0].at + row.at[0].len));
 }
 
 /* ---- tables of datacenters ---- */
@@ -540,6 +595,8 @@ static void read_datacenters(struct reader *r)
 	note_racks(r);
 	if (ring)
 		add_replicas(r);
+	if (ring && !r->topology)
+		inv_call_at_end(r, compare_token_counts);
 }
 
 /* ---- ranges of keyspaces ---- */
@@ -594,11 +651,6 @@ static void add_token_range(struct ranges *range)
 
 static void ranges_end(struct ranges *range)
 {
-	static const struct unknown_form open_ring = {
-		.id = "ranges", .interpretation = INTERPRET_MORE, .text = MSG_CASSANDRA_RING_GAPS,
-		.run = "nodetool describering KEYSPACE",
-	};
-
 	if (range->balance && !range->lacks_ends)
 		inv_add_unknown(range->r, range->r->text, &open_ring);
 	note_racks(range->r);

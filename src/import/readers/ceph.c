@@ -783,6 +783,7 @@ static void add_acting_osds(const struct placement_group *g, uint32_t shard, str
 		inv_set_flags(r, machine, FOUND_CONFIRMED | (active ? FOUND_UP : 0));
 		inv_add_replica(r, shard, machine, ROLE_VOTER,
 		                slice_equal(id, g->primary) ? 0 : (unsigned)i + 1);
+		inv_set_instance(r, i); /* during a backfill, an OSD can have several fragments */
 		if (is_unclear)
 			inv_unknown_add_machine(r, where, &degraded, machine);
 		else if (active && lacks_objects(g, id))

@@ -378,7 +378,9 @@ void ceph_finish_groups(struct reader *r)
 	list_failed_osds(&c);
 	complete_shards(&c);
 	explain_inactive_shards(&c);
-	VEC_EACH(copy, &c.missing)
+	VEC_EACH(copy, &c.missing) {
 		inv_add_replica(r, copy->shard, copy->osd, ROLE_VOTER, UINT16_MAX);
+		inv_set_instance(r, inv->replicas.len); /* one failed OSD can stand for several */
+	}
 	free_all(c.pools, c.has_failed, c.failed.at, c.incomplete.at, c.missing.at);
 }

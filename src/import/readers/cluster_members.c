@@ -34,6 +34,7 @@ static void add_replica(struct reader *r, uint32_t shard, struct cluster_member 
 	size_t replicas = r->inv->replicas.len;
 
 	inv_add_replica(r, shard, m->machine, m->role, m->facts & MEMBER_LEADS ? 0 : 1);
+	inv_set_instance(r, m->id ? hash_mix(m->id) : slice_hash(m->addresses));
 	m->replica = r->inv->replicas.len > replicas ? replicas + 1 : 0;
 }
 

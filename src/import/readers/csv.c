@@ -15,6 +15,7 @@
 #include "import/column_names_p.h"
 #include "import/inventory/inventory_p.h"
 #include "import/kinds_p.h"
+#include "import/paste/prompts_p.h"
 #include "import/reader_p.h"
 #include "import/text/csv_p.h"
 #include "import/text/lines_p.h"
@@ -72,6 +73,7 @@ struct table_of { /* the table that is being read */
 	/* hashes of all cells, or 0 for an empty one; they are only computed if needed */
 	VEC(uint64_t) values;
 	size_t rows;
+	uint64_t rows_read; /* so far */
 };
 
 static struct slice fixed_cell(const struct table_of *t, enum fixed_column column)
@@ -876,8 +878,30 @@ static void add_row_replica(struct table_of *t, uint32_t shard, uint32_t machine
 		report_error(t->r, order, MSG_CSV_BAD_REPLICA_NUMBER);
 	inv_add_replica(t->r, shard, machine, (enum role)role, leads ? 0 :
 	                (unsigned)(rank < RANK_WITHOUT_NUMBER ? rank + 1 : RANK_WITHOUT_NUMBER));
+	inv_set_instance(t->r, rank);
 	if (usual)
 		inv_mark_usual_role(t->r);
+}
+
+/* Adds the replicas in "n1|n2|n3". A machine that one list names twice has two of them. */
+static void add_listed_replicas(struct reader *r, uint32_t shard, struct slice list)
+{
+	CLEANUP(table_release) struct table named = {0};
+	struct slice one;
+
+	if (list.len && list.at[list.len - 1] == '|')
+		inv_judge_last_line(r, list, LINE_CUT);
+	for (unsigned rank = 0; list.len && slice_cut(&list, '|', &one); rank++) {
+		one = slice_trim(one);
+		if (!one.len)
+			continue;
+		const uint32_t machine = inv_machine(r, slice_after_last(one, '/'), one);
+
+		inv_add_replica(r, shard, machine, ROLE_VOTER, rank);
+		inv_mark_usual_role(r);
+		if (table_find_or_add(&named, hash_mix(machine), rank) != rank)
+			inv_set_instance(r, rank);
+	}
 }
 
 /*
@@ -888,8 +912,7 @@ static void read_table_row(struct table_of *t)
 {
 	uint32_t machine = read_machine(t);
 	struct slice name = fixed_cell(t, GROUP), full = name, domain = fixed_cell(t, DOMAIN),
-	             group = fixed_cell(t, SERVICE), system = fixed_cell(t, SYSTEM),
-	             replicas = fixed_cell(t, REPLICAS), one;
+				 group = fixed_cell(t, SERVICE), system = fixed_cell(t, SYSTEM);
 	uint64_t number;
 
 	if (!name.len)
@@ -903,22 +926,29 @@ static void read_table_row(struct table_of *t)
 	if (group.len && slice_uint(name, &number)) /* partition 0 of the topic "orders" is "orders-0" */
 		full = inv_printf(t->r, "%.*s-%.*s", SLICE_ARGS(group), SLICE_ARGS(name));
 	uint32_t shard = inv_shard(t->r, service, full, name);
-	for (unsigned rank = 0; replicas.len && slice_cut(&replicas, '|', &one); rank++) {
-		one = slice_trim(one);
-		if (!one.len)
-			continue;
-		inv_add_replica(t->r, shard, inv_machine(t->r, slice_after_last(one, '/'), one), ROLE_VOTER,
-		                rank);
-		inv_mark_usual_role(t->r);
-	}
-	if (t->fixed[REPLICAS] != SIZE_MAX)
+	if (t->fixed[REPLICAS] != SIZE_MAX) {
+		add_listed_replicas(t->r, shard, fixed_cell(t, REPLICAS));
 		return;
+	}
 	if (domain.len)
 		machine = inv_machine(t->r, slice_after_last(domain, '/'), domain);
 	if (machine != NOTHING)
 		add_row_replica(t, shard, machine);
 	else
 		report_error(t->r, t->csv.row, MSG_CSV_REPLICA_WITHOUT_MACHINE, SLICE_ARGS(name));
+}
+
+/* Skips a line without a separator. At the very end, a single word is the beginning of a row. */
+static void skip_line(struct table_of *t)
+{
+	const struct slice line = slice_trim(t->csv.row);
+	uint64_t announced;
+
+	if (parse_row_count(line, &announced))
+		inv_check_count(t->r, line, "rows", announced, t->rows_read);
+	else if (is_word_with_signs(line, "._-/:@"))
+		inv_judge_last_line(t->r, line, LINE_CUT);
+	count_note(t->r, t->csv.row, NOTE_SKIPPED, MSG_CSV_LINES_SKIPPED);
 }
 
 /*
@@ -939,7 +969,7 @@ static bool is_row(struct table_of *t)
 	else if (n >= width && !extra)
 		return true;
 	else if (n == 1)
-		count_note(t->r, t->csv.row, NOTE_SKIPPED, MSG_CSV_LINES_SKIPPED);
+		skip_line(t);
 	else if (t->csv.at == t->csv.end && n < width)
 		report_truncated(t->r, t->csv.row, MSG_CSV_LAST_ROW_CELLS, n, width);
 	else
@@ -953,8 +983,11 @@ static void read_csv_table(struct reader *r)
 
 	if (find_header(&t))
 		while (r->inv->machines.len <= MAX_DOMAINS && csv_next(&t.csv))
-			if (is_row(&t))
+			if (is_row(&t)) {
+				t.rows_read++;
+				inv_judge_last_line(r, t.csv.row, LINE_WHOLE);
 				read_table_row(&t);
+			}
 	csv_release(&t.csv);
 	free_all(t.columns.at, t.path_levels.at, t.values.at);
 }

@@ -13,10 +13,12 @@
 #include "import/inventory/inventory_p.h"
 #include "import/kinds_p.h"
 #include "import/reader_p.h"
+#include "import/text/last_line_p.h"
 #include "import/text_table_p.h"
 
 struct shard_copy {
 	struct slice index, shard, state, node, details, where;
+	struct slice node_id; /* if known: names of nodes needn't be unique */
 	bool primary;
 	bool search_only; /* a replica of OpenSearch that gets no writes, and never becomes primary */
 };
@@ -141,6 +143,7 @@ static uint32_t add_shard_copy(struct reader *r, const struct shard_copy *c)
 		inv_add_detail(r, inv_add_unknown(r, c->where, &unknown_copy), c->state);
 	inv_add_replica(r, shard, machine, building || c->search_only ? ROLE_LEARNER : ROLE_VOTER,
 	                c->primary ? 0 : 1);
+	inv_set_instance(r, slice_hash(c->node_id));
 	return machine;
 }
 
@@ -194,27 +197,64 @@ enum shard_cell { SHARD_INDEX, SHARD_NUMBER, SHARD_PRIREP, SHARD_STATE, SHARD_IP
 
 static const struct table_form shard_table = {
 	.ncells = SHARD_CELLS,
-	.other = is_statistic, .is_row_word = is_shard_state, .filling = shard_row_filling,
+	.other = is_statistic,
+	.is_row_word = is_shard_state,
+	.filling = shard_row_filling,
 	.rows = "shards",
-	.unheaded = (const char *const[]){
-		/* two spaces, so that no heading of several words is looked for: each row reads this */
-		"index  shard  prirep  state  docs  store  dataset  ip  node  unassigned.reason", NULL,
-	},
-	.columns = {
-		{{"index", "i", "idx"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"shard", "s", "sh"}, cell_is_number, CELL_REQUIRED | CELL_FILLED},
-		{{"prirep", "p", "pr", "primaryOrReplica"}, is_primary_or_replica, CELL_FILLED},
-		{{"state", "st"}, is_shard_state, CELL_FILLED},
-		{{"ip"}, cell_is_ip, 0},
-		{{"id"}, NULL, CELL_BY_ROW},
-		{{"node", "n"}, is_shard_node_name, CELL_BY_ROW | CELL_WORDS},
-		{{"unassigned.details", "ud"}, NULL, CELL_WORDS},
-		{{"unassigned.reason", "ur"}, is_upper_case_constant, 0},
-		{{"recoverysource.type", "rs"}, is_upper_case_constant, 0},
-		{{"segment", "seg"}, NULL, CELL_FOREIGN},
-		{{"stage"}, NULL, CELL_FOREIGN},
-	},
+	.unheaded =
+		(const char *const[]){
+			/* two spaces, so that no heading of several words is looked for: each row reads this */
+			"index  shard  prirep  state  docs  store  dataset  ip  node  unassigned.reason",
+			NULL,
+		},
+	.columns =
+		{
+			{{"index", "i", "idx"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"shard", "s", "sh"}, cell_is_number, CELL_REQUIRED | CELL_FILLED},
+			{{"prirep", "p", "pr", "primaryOrReplica"}, is_primary_or_replica, CELL_FILLED},
+			{{"state", "st"}, is_shard_state, CELL_FILLED},
+			{{"ip"}, cell_is_ip, 0},
+			{{"id"}, NULL, CELL_BY_ROW},
+			{{"node", "n"}, is_shard_node_name, CELL_BY_ROW | CELL_WORDS},
+			{{"unassigned.details", "ud"}, NULL, CELL_WORDS | CELL_SPARSE},
+			{{"unassigned.reason", "ur"}, is_upper_case_constant, CELL_SPARSE},
+			{{"recoverysource.type", "rs"}, is_upper_case_constant, CELL_SPARSE},
+			{{"segment", "seg"}, NULL, CELL_FOREIGN},
+			{{"stage"}, NULL, CELL_FOREIGN},
+		},
 };
+
+/* Returns whether a copy is being moved, and its node lacks the rest of "-> ADDRESS ID NAME". */
+static bool lacks_target(const struct shard_copy *c, struct slice node)
+{
+	return slice_is(c->state, "RELOCATING") && node.len &&
+	       slice_count(slice_after(node, " -> "), ' ') < 2;
+}
+
+/*
+ * A table of shards that ends before the names of nodes has only their addresses. Other outputs can
+ * tell which node that is, unless several have the address.
+ */
+static void join_nodes_by_address(struct reader *r)
+{
+	const struct inventory *inv = r->inv;
+	CLEANUP(free_pointer) uint32_t *same = inv_new_machine_map(r);
+	CLEANUP(free_pointer) bool *is_node = xcalloc(inv->machines.len + 1, sizeof(*is_node));
+
+	VEC_EACH(named, &inv->work->named_machines)
+		is_node[named->machine] |= inv->work->sources.at[named->source].kind == r->kind;
+	VEC_EACH(alias, &inv->work->aliases) {
+		const uint32_t nameless = machine_named(inv, slice_of(alias->name));
+
+		if (nameless == NOTHING || !is_node[nameless] || !is_node[alias->machine] ||
+		    !cell_is_ip(slice_of(alias->name)) || is_address(inv->machines.at[alias->machine].name))
+			continue;
+		if (same[nameless] != NOTHING)
+			inv_lacks_field(r, (struct slice){r->text.at, 0}, slice_of("node"));
+		same[nameless] = alias->machine;
+	}
+	inv_join_machines(r, same);
+}
 
 static void read_index_shards(struct reader *r)
 {
@@ -235,6 +275,12 @@ static void read_index_shards(struct reader *r)
 			report_error(r, c.where, MSG_ELASTICSEARCH_BAD_SHARD);
 			continue;
 		}
+		if (lacks_target(&c, cells[SHARD_NODE]))
+			inv_judge_last_line(r, cells[SHARD_NODE], LINE_CUT);
+		if (cell_is_ip(c.node))
+			inv_call_at_end(r, join_nodes_by_address);
+		if (has_open_number(ip) || has_open_number(c.node))
+			inv_cut_line(r, t.row.line);
 		if (!c.state.len && c.node.len && !c.primary)
 			inv_add_unknown(r, c.where, &stateless_copy);
 		uint32_t machine = add_shard_copy(r, &c);
@@ -374,6 +420,7 @@ static void read_state_copy(struct jr *j, void *target)
 	jr_read(j, &c, {"index", .text = &c.index}, {"shard", .text = &c.shard},
 	        {"state", .text = &c.state}, {"node", .text = &c.node}, {"primary", .flag = &c.primary},
 	        {"searchOnly", .flag = &c.search_only}, {"unassigned_info.details", .text = &c.details});
+	c.node_id = c.node;
 	c.node = node_name_of(s, c.node);
 	s->primaries += c.primary;
 	if (!c.state.len)
@@ -422,6 +469,7 @@ static void read_voting_configuration(struct jr *j, void *target)
 		inv_add_replica(s->r, s->masters, machine,
 		                node && node->only_votes ? ROLE_WITNESS : ROLE_VOTER,
 		                slice_equal(id, slice_strip(s->master, "\"")) ? 0 : 1);
+		inv_set_instance(s->r, slice_hash(id));
 		inv_mark_current_voter(s->r);
 		if (s->nodes.len && !node)
 			vec_push(&s->absent_voters, machine);
@@ -583,24 +631,35 @@ static void read_node_list(struct reader *r)
 /* Only the address always looks like itself. Node names can be anything. */
 enum disk_cell { DISK_TOTAL, DISK_USED, DISK_AVAILABLE, DISK_NODE, DISK_IP, DISK_CELLS };
 
+static enum row_filling disk_row_filling(struct slice line)
+{
+	return slice_find(line, "UNASSIGNED") ? FILLING_EMPTY : FILLING_UNKNOWN;
+}
+
 static const struct table_form disk_table = {
-	.ncells = DISK_CELLS, .other = cell_is_measure, .is_row_word = cell_is_ip,
-	.unheaded = (const char *const[]){
-		"shards disk.indices disk.used disk.avail disk.total disk.percent host ip node",
-		"shards shards.undesired write_load.forecast disk.indices.forecast disk.indices disk.used "
-		"disk.avail disk.total disk.percent host ip node node.role",
-		"shards disk.used disk.avail disk.total disk.percent host ip node", NULL,
-	},
-	.columns = {
-		{{"disk.total", "dt", "diskTotal"}, cell_is_size, CELL_REQUIRED},
-		{{"disk.used", "du", "diskUsed"}, cell_is_size, 0},
-		{{"disk.avail", "da", "diskAvail"}, cell_is_size, 0},
-		{{"node", "n"}, is_shard_node_name, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
-		{{"ip"}, cell_is_ip, 0},
-		{{"host", "h"}, NULL, 0},
-		{{"shards", "s"}, cell_is_number, CELL_FILLED},
-		{{"node.role", "r", "role", "nodeRole"}, is_role_letters, 0},
-	},
+	.ncells = DISK_CELLS,
+	.other = cell_is_measure,
+	.is_row_word = cell_is_ip,
+	.filling = disk_row_filling,
+	.unheaded =
+		(const char *const[]){
+			"shards disk.indices disk.used disk.avail disk.total disk.percent host ip node",
+			"shards shards.undesired write_load.forecast disk.indices.forecast disk.indices disk.used "
+			"disk.avail disk.total disk.percent host ip node node.role",
+			"shards disk.used disk.avail disk.total disk.percent host ip node",
+			NULL,
+		},
+	.columns =
+		{
+			{{"disk.total", "dt", "diskTotal"}, cell_is_size, CELL_REQUIRED},
+			{{"disk.used", "du", "diskUsed"}, cell_is_size, 0},
+			{{"disk.avail", "da", "diskAvail"}, cell_is_size, 0},
+			{{"node", "n"}, is_shard_node_name, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
+			{{"ip"}, cell_is_ip, 0},
+			{{"host", "h"}, NULL, 0},
+			{{"shards", "s"}, cell_is_number, CELL_FILLED},
+			{{"node.role", "r", "role", "nodeRole"}, is_role_letters, 0},
+		},
 };
 
 struct node_disk { struct slice node, ip, total, used, available; };

@@ -34,6 +34,7 @@ struct etcd_row {
 	struct slice applied;   /* the same for what it has applied; since version 3.4 */
 	unsigned facts;
 	bool learner;
+	bool is_cut; /* its line lacks a field, or ends in a piece of one */
 };
 
 /* ---- which members were down ---- */
@@ -280,6 +281,9 @@ static bool read_member_line_v3(struct slice line, struct etcd_row *ret)
 	ret->peers = cut_at_comma(&rest);
 	ret->clients = cut_at_comma(&rest);
 	ret->learner = slice_is(rest, "true");
+	/* the flag was added in version 3.4 */
+	ret->is_cut = rest.len ? !cell_is_flag(rest) :
+	                         slice_is(state, "started") && !cell_is_endpoint(ret->clients);
 	return ret->peers.len && (slice_is(state, "started") || slice_is(state, "unstarted"));
 }
 
@@ -306,6 +310,7 @@ static bool read_member_line_v2(struct slice line, struct etcd_row *ret)
 		else if (slice_is(key, "isLeader") && slice_is(word, "true"))
 			ret->facts |= MEMBER_LEADS;
 	}
+	ret->is_cut = !cell_is_endpoint(ret->name.len ? ret->clients : ret->peers);
 	return ret->peers.len;
 }
 
@@ -360,7 +365,7 @@ static const struct table_form etcd_member_table = {
 			{{"NAME"}, NULL, CELL_REQUIRED},
 			{{"PEER ADDRS", "PeerURL", ".peerURLs"}, is_url, CELL_REQUIRED | CELL_FILLED},
 			{{"IS LEARNER", "IsLearner"}, cell_is_flag, 0},
-			{{"CLIENT ADDRS", "ClientURL", ".clientURLs"}, is_url, CELL_JOINED},
+			{{"CLIENT ADDRS", "ClientURL", ".clientURLs"}, is_url, CELL_JOINED | CELL_SPARSE},
 			{{"STATUS"}, is_member_state, CELL_FILLED},
 		},
 };
@@ -428,7 +433,7 @@ static const struct table_form status_table = {
              CELL_REQUIRED | CELL_FILLED},
 			{{"IS LEADER", "Leader", ".Status.leader"}, NULL, CELL_REQUIRED | CELL_FILLED},
 			{{"IS LEARNER", "IsLearner", ".Status.isLearner"}, cell_is_flag, CELL_FILLED},
-			{{"ERRORS", ".Status.errors"}, NULL, CELL_WORDS | CELL_JOINED},
+			{{"ERRORS", ".Status.errors"}, NULL, CELL_WORDS | CELL_JOINED | CELL_SPARSE},
 			{{"RAFT INDEX", "RaftIndex", ".Status.raftIndex"}, cell_is_number, CELL_FILLED},
 			{{"RAFT APPLIED INDEX", "RaftAppliedIndex", ".Status.raftAppliedIndex"},
              cell_is_number,
@@ -440,7 +445,7 @@ static const struct table_form status_table = {
 			{{"PERCENTAGE NOT IN USE"}, cell_is_measure, 0},
 			{{"QUOTA"}, cell_is_measure, CELL_WORDS},
 			{{"RAFT TERM"}, cell_is_number, CELL_FILLED},
-			{{"DOWNGRADE TARGET VERSION"}, cell_is_measure, 0},
+			{{"DOWNGRADE TARGET VERSION"}, cell_is_measure, CELL_SPARSE},
 			{{"DOWNGRADE ENABLED"}, cell_is_flag, 0},
 		},
 };
@@ -545,12 +550,15 @@ static unsigned facts_of_health(bool healthy, struct slice error)
 enum health_cell { HEALTH_ENDPOINT, HEALTH_HEALTH, HEALTH_ERROR, HEALTH_CELLS };
 
 static const struct table_form health_table = {
-	.ncells = HEALTH_CELLS, .is_row_word = cell_is_endpoint, .columns = {
-		{{"ENDPOINT"}, cell_is_endpoint, CELL_REQUIRED | CELL_FILLED},
-		{{"HEALTH"}, cell_is_flag, CELL_REQUIRED | CELL_FILLED},
-		{{"ERROR"}, NULL, CELL_WORDS},
-		{{"TOOK"}, cell_is_measure, CELL_FILLED},
-	},
+	.ncells = HEALTH_CELLS,
+	.is_row_word = cell_is_endpoint,
+	.columns =
+		{
+			{{"ENDPOINT"}, cell_is_endpoint, CELL_REQUIRED | CELL_FILLED},
+			{{"HEALTH"}, cell_is_flag, CELL_REQUIRED | CELL_FILLED},
+			{{"ERROR"}, NULL, CELL_WORDS | CELL_SPARSE},
+			{{"TOOK"}, cell_is_measure, CELL_FILLED},
+		},
 };
 
 static void read_health_table(struct reader *r)
@@ -602,9 +610,13 @@ static void read_etcd_lines(struct reader *r)
 	struct text_lines lines = lines_of(r->text);
 	struct etcd_row row;
 
-	while (lines_next(&lines))
-		if (read(slice_trim(lines.now), &row))
-			add_etcd_row(&e, &row);
+	while (lines_next(&lines)) {
+		if (!read(slice_trim(lines.now), &row))
+			continue;
+		if (row.is_cut)
+			inv_cut_line(r, row.where);
+		add_etcd_row(&e, &row);
+	}
 }
 
 /*

@@ -151,6 +151,7 @@ static void add_coordinators(struct foundationdb_cluster *c)
 		if (shard == NOTHING)
 			shard = inv_single_shard(r, slice_of("coordinators"), to->where);
 		inv_add_replica(r, shard, machine, ROLE_VOTER, 1);
+		inv_set_instance(r, listed);
 	}
 	if (shard != NOTHING)
 		inv_set_system(r, shard, "coordinators");

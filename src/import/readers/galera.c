@@ -260,7 +260,7 @@ static const struct table_form galera_member_table = {
 	.columns =
 		{
 			{{"node_name", "Name", "HOST_NAME"}, NULL, CELL_REQUIRED | CELL_FILLED},
-			{{"node_incoming_address", "Address"}, is_incoming_address, 0},
+			{{"node_incoming_address", "Address"}, is_incoming_address, CELL_SPARSE},
 			{{"SEGMENT"}, cell_is_number, CELL_FILLED},
 			{{"STATUS"}, is_wsrep_state, CELL_FILLED},
 			{{"Uuid", "node_uuid", "cluster_uuid"}, NULL, CELL_FILLED},
@@ -286,6 +286,9 @@ static void read_galera_members(struct reader *r)
 		uint32_t machine = add_galera_member(&e, cells[WSREP_MEMBER_NAME],
 		                                     cells[WSREP_MEMBER_ADDRESS], t.row.line, 0);
 
+		if (t.has[WSREP_MEMBER_ADDRESS] && !cells[WSREP_MEMBER_ADDRESS].len &&
+		    !slice_is_like(cells[WSREP_MEMBER_NAME], "garb"))
+			inv_judge_last_line(r, t.row.line, LINE_CUT);
 		vec_push(&segments, (struct segment){machine, cells[WSREP_MEMBER_SEGMENT]});
 		if (t.has[WSREP_MEMBER_STATUS])
 			inv_state_word(r, machine, cells[WSREP_MEMBER_STATUS], t.row.line);
@@ -452,6 +455,8 @@ static void read_configured_members(struct reader *r)
 		struct slice value = value_of_variable(&lines, "wsrep_cluster_address"),
 		             list = slice_before(slice_after(value, "gcomm://"), "?"), address;
 
+		if (list.len && list.at[list.len - 1] == ',')
+			inv_judge_last_line(r, lines.now, LINE_CUT);
 		while (list.len && slice_cut(&list, ',', &address)) {
 			address = slice_trim(address);
 			if (!address.len)

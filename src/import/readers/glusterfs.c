@@ -6,6 +6,7 @@
 #include "import/inventory/inventory_p.h"
 #include "import/kinds_p.h"
 #include "import/reader_p.h"
+#include "import/text/last_line_p.h"
 #include "import/text/lines_p.h"
 
 /* ---- gluster volume info ---- */
@@ -59,14 +60,41 @@ static void add_brick(struct reader *r, struct volume *v, struct slice brick, st
 	v->bricks++;
 	inv_add_replica(r, v->shard, inv_machine_at_address(r, host, line),
 	                slice_find(brick, "(arbiter)") ? ROLE_ARBITER : ROLE_VOTER, 0);
+	inv_set_instance(r, v->bricks);
 }
 
-static bool is_brick(struct slice line)
+/* Returns the number of a line such as "Brick3: n1:/data/brick", or 0 for other lines. */
+static uint64_t number_of_brick(struct slice line)
 {
-	struct slice number = slice_before(slice_after(line, "Brick"), ":");
-	uint64_t n;
+	uint64_t n = 0;
 
-	return slice_begins(line, "Brick") && slice_uint(number, &n);
+	if (slice_begins(line, "Brick"))
+		slice_uint(slice_before(slice_after(line, "Brick"), ":"), &n);
+	return n;
+}
+
+/* Reads the line of a brick. One that is repeated would shift all later bricks to other sets. */
+static void read_brick(struct reader *r, struct volume *v, struct slice line, slice_list *read,
+                       bool several)
+{
+	const uint64_t number = number_of_brick(line);
+	const struct slice brick = slice_trim(slice_after(line, ":"));
+
+	if (!v->bricks) {
+		v->service = inv_service(r, v->name, v->where);
+		vec_clear(read);
+	}
+	if (number <= read->len && number_of_brick(read->at[number - 1]) == number) {
+		if (!slice_equal(line, read->at[number - 1]))
+			report_repeated(r->inv, locate_text(&r->locator, read->at[number - 1]),
+			                locate_text(&r->locator, line), inv_copy_text(r, v->name),
+			                "has other bricks in each");
+		return;
+	}
+	if (!slice_find(brick, ":/") || has_open_bracket(brick))
+		inv_cut_line(r, line);
+	vec_push(read, line);
+	add_brick(r, v, brick, line, several);
 }
 
 /* A fixed quorum of half the bricks or less lets both sides of a partition write. */
@@ -116,6 +144,7 @@ static void read_volumes(struct reader *r)
 {
 	struct text_lines lines = lines_of(r->text);
 	struct volume v = {0};
+	CLEANUP(vec_release) slice_list bricks = {0}; /* the lines of its bricks */
 	bool several = false;
 
 	inv_lacks_states(r);
@@ -134,10 +163,8 @@ static void read_volumes(struct reader *r)
 		} else if ((value = slice_value(line, "Number of Bricks", ':')).at) {
 			read_set_size(&v, value);
 			several = !slice_begins(value, "1 x") && !slice_is(value, "1");
-		} else if (is_brick(line) && !v.dispersed && v.name.len) {
-			if (!v.bricks)
-				v.service = inv_service(r, v.name, v.where);
-			add_brick(r, &v, slice_trim(slice_after(line, ":")), line, several);
+		} else if (number_of_brick(line) && !v.dispersed && v.name.len) {
+			read_brick(r, &v, line, &bricks, several);
 		} else if ((value = slice_value(line, "cluster.quorum-type", ':')).at) {
 			v.quorum_type = value;
 		} else if ((value = slice_value(line, "cluster.quorum-count", ':')).at) {

@@ -13,6 +13,7 @@
 #include "base/sort.h"
 #include "import/kinds_p.h"
 #include "import/reader_p.h"
+#include "import/text/last_line_p.h"
 #include "import/text_table_p.h"
 
 /* ---- datanodes and their racks ---- */
@@ -351,8 +352,11 @@ static void add_block_sets(struct blocks *b)
 		uint32_t shard = inv_add_shard(r, service_of_block_set(r, set), name, set->where);
 		if (set->lost)
 			inv_mark_unavailable(r, shard, 1);
-		for (size_t k = 0; k < set->n; k++)
+		for (size_t k = 0; k < set->n; k++) {
 			inv_add_replica(r, shard, b->members.at[set->from + k], ROLE_VOTER, 1);
+			if (set->coding.data) /* a datanode can have several fragments */
+				inv_set_instance(r, k);
+		}
 	}
 }
 
@@ -499,6 +503,16 @@ static void add_namenode_in_safe_mode(struct reader *r)
 	           MSG_HDFS_SAFE_MODE);
 }
 
+/* Nothing counts the dead datanodes before their heading, and they come after the live ones. */
+static void judge_end_of_report(struct reader *r)
+{
+	const struct slice line = unterminated_line(r->text);
+
+	if (is_piece_of(line, "Dead datanodes (") ||
+	    continues_above(line, slice_between(r->text.at, line.at)))
+		inv_judge_last_line(r, line, LINE_CUT);
+}
+
 static void read_datanodes(struct reader *r)
 {
 	static const struct unknown_form short_report = {
@@ -536,6 +550,7 @@ static void read_datanodes(struct reader *r)
 			read_datanode_disk(&d, capacity, remaining);
 		}
 	}
+	judge_end_of_report(r);
 	if (d.listed < d.announced)
 		inv_add_unknown(r, r->text, &short_report);
 	add_namenode_in_safe_mode(r);

@@ -15,6 +15,7 @@
 #include "import/reader_p.h"
 #include "import/readers/kafka_sizes_p.h"
 #include "import/text/key_value_pairs_p.h"
+#include "import/text/last_line_p.h"
 #include "import/text/lines_p.h"
 #include "import/text/wrapped_lines_p.h"
 
@@ -470,6 +471,8 @@ static void kafka_read_quorum(struct reader *r)
 	r->inv->work->sources.at[r->source].auxiliary = true;
 	if (q.voters.at)
 		read_voters(&q);
+	else if (!slice_find(r->text, "NodeId"))
+		inv_lacks_field(r, (struct slice){r->text.at, 0}, slice_of("CurrentVoters"));
 	else
 		read_quorum_replication(&q);
 }
@@ -488,12 +491,13 @@ enum promotion { PROMOTION_UNKNOWN, PROMOTION_NEVER, PROMOTION_AUTOMATIC };
 
 struct topic {
 	uint32_t service;
-	uint64_t expected, seen; /* number of partitions */
+	uint64_t expected, seen; /* number of different partitions */
+	uint64_t in_order;       /* how many came first in the order 0, 1, 2 */
 	uint64_t in_sync;        /* largest number of in-sync replicas of a partition */
 	struct slice where;      /* its name in the line of the topic; at: NULL without one */
 	bool observers;          /* some partition has them: asynchronous replicas of Confluent */
 	enum promotion promotion;
-	bool has_configs;        /* its line has the field, even if that is empty */
+	struct slice configs; /* at: NULL if its line lacks the field */
 };
 
 /* Options of kafka-topics that print only some partitions, which tells something about them. */
@@ -510,6 +514,12 @@ struct topics {
 	VEC(uint32_t) of_service; /* index in `all`, or NOTHING */
 	/* machines of replicas that aren't in sync, or whose partition has no leader */
 	VEC(uint32_t) maybe_down;
+	struct table unordered; /* the partitions that aren't `in_order`, with their topics */
+	struct topic_line {
+		size_t len;
+		struct slice configs;
+	} widest;                       /* of the topics so far */
+	bool has_eligible, has_offline; /* the line of the last partition has these fields */
 	struct strbuf shard_name; /* of the last partition; reused */
 
 	/* the current topic and partition, from JSON or from the text of kcat */
@@ -554,6 +564,23 @@ static uint32_t find_or_add_topic(struct topics *t, struct slice name)
 	return t->of_service.at[service];
 }
 
+/* Counts a partition, unless its line is repeated: that would make up for one that is missing. */
+static void count_partition(struct topics *t, uint32_t index, struct slice text)
+{
+	struct topic *topic = &t->all.at[index];
+	const size_t known = t->unordered.len;
+	uint64_t number = UINT64_MAX;
+
+	if (slice_uint(text, &number) && number < topic->in_order)
+		return;
+	if (number == topic->seen && topic->seen == topic->in_order) {
+		topic->seen = ++topic->in_order;
+		return;
+	}
+	table_find_or_add(&t->unordered, slice_hash(text) ^ hash_mix(index), 0);
+	topic->seen += t->unordered.len - known;
+}
+
 /* Adds the shard "TOPIC-PARTITION". */
 static uint32_t add_partition(struct topics *t, uint32_t topic, struct slice name,
                               struct slice number)
@@ -562,7 +589,7 @@ static uint32_t add_partition(struct topics *t, uint32_t topic, struct slice nam
 	sb_addn(&t->shard_name, name.at, name.len);
 	sb_addc(&t->shard_name, '-');
 	sb_addn(&t->shard_name, number.at, number.len);
-	t->all.at[topic].seen++;
+	count_partition(t, topic, number);
 	return inv_add_shard(t->r, t->all.at[topic].service,
 	                     (struct slice){t->shard_name.text, t->shard_name.len}, name);
 }
@@ -638,6 +665,42 @@ static void read_configs(struct reader *r, struct topic *topic, struct slice con
 	}
 }
 
+/*
+ * Returns whether settings end in a piece that is neither "name=value" nor an item of a list, as in
+ * "cleanup.policy=compact,delete" or "leader.replication.throttled.replicas=0:1,1:2".
+ */
+static bool are_configs_cut(struct slice configs)
+{
+	const struct slice last = slice_trim(slice_after_last(configs, ','));
+	const struct slice policy = slice_after(last, "cleanup.policy=");
+
+	if (has_open_bracket(configs))
+		return true;
+	if (policy.len)
+		return !slice_is_any(policy, "compact|delete");
+	return configs.len && !slice_find(last, "=") && !slice_find(last, "}") &&
+	       !slice_is_any(last, "compact|delete") && !slice_has_only(last, "0123456789:");
+}
+
+/*
+ * A line can also be clipped inside of a value. It then comes from a screen, which has no tabs, and
+ * is as wide as terminals usually are, or as another line with more of the same settings.
+ */
+static bool may_hide_min_insync(struct topics *t, struct slice line, struct slice configs)
+{
+	const struct slice other = t->widest.configs,
+					   shorter = other.len < configs.len ? other : configs;
+	const bool is_as_wide = line.len == t->widest.len && other.len != configs.len && shorter.len &&
+	                        !memcmp(other.at, configs.at, shorter.len);
+	const bool fills_screen = line.len == 80 || line.len == 100 || line.len == 120 ||
+	                          line.len == 132 || line.len == 160;
+
+	if (line.len > t->widest.len)
+		t->widest = (struct topic_line){line.len, configs};
+	return (is_as_wide || fills_screen) && !slice_find(line, "\t") &&
+	       !slice_find(is_as_wide ? shorter : configs, "min.insync.replicas=");
+}
+
 static const char *find_setting(const struct found_service *s, const char *key)
 {
 	VEC_EACH(setting, &s->settings)
@@ -664,9 +727,9 @@ static void suspect_min_insync(struct topics *t, const struct topic *topic)
 		.message = MSG_KAFKA_NO_MIN_INSYNC,
 	};
 
-	if (t->r->inv->options.in_file || (topic->has_configs && t->min_insync == MIN_INSYNC_OF_ALL))
+	if (t->r->inv->options.in_file || (topic->configs.at && t->min_insync == MIN_INSYNC_OF_ALL))
 		return;
-	inv_add_unknown_value(t->r, topic->where, topic->has_configs ? &no_default : &no_parameters,
+	inv_add_unknown_value(t->r, topic->where, topic->configs.at ? &no_default : &no_parameters,
 	                      topic->service, "min_insync", "2");
 }
 
@@ -712,7 +775,7 @@ static void finish_topics(struct topics *t)
 			s->comment = arena_printf(&r->inv->arena, "topics with min.insync.replicas=%s", min);
 	}
 	free_all(t->all.at, t->of_service.at, t->maybe_down.at, t->shard_name.text, t->replicas.at,
-	         t->in_sync.at);
+	         t->in_sync.at, t->unordered.slots);
 }
 
 /* ---- kafka-topics --describe ---- */
@@ -852,7 +915,35 @@ static void add_described_replica(struct topics *t, struct described_partition *
 		inv_mark_lagging(t->r);
 }
 
-static void read_partition(struct topics *t, const struct described *d)
+/* Returns whether a line ends inside of a list of brokers, or of the key that follows one. */
+static bool is_partition_cut(const struct described *d, struct slice line)
+{
+	const struct slice text = slice_trim(line);
+	const struct slice last = slice_after_last(slice_after_last(text, '\t'), ' ');
+
+	if (text.at[text.len - 1] == ',' || (d->eligible.at && !slice_find(text, "LastKnownElr:")))
+		return true;
+	for (const struct pair_field *f = describe_fields; f->key; f++)
+		if (last.len <= strlen(f->key) && !memcmp(last.at, f->key, last.len))
+			return true;
+	return false;
+}
+
+/* Fields such as "Adding Replicas" are only in some lines, but these two are in all or in none. */
+static void check_partition_fields(struct topics *t, const struct described *d, struct slice line)
+{
+	const bool lacks_field = (t->has_eligible && !d->eligible.at) ||
+	                         (t->has_offline && !d->offline.at);
+
+	if (is_partition_cut(d, line))
+		inv_cut_line(t->r, line);
+	else
+		inv_judge_last_line(t->r, line, lacks_field ? LINE_CUT : LINE_WHOLE);
+	t->has_eligible = d->eligible.at;
+	t->has_offline = d->offline.at;
+}
+
+static void read_partition(struct topics *t, const struct described *d, struct slice line)
 {
 	struct described_partition p = {
 		.d = d, .topic = find_or_add_topic(t, d->topic),
@@ -864,6 +955,7 @@ static void read_partition(struct topics *t, const struct described *d)
 	p.shard = add_partition(t, p.topic, d->topic, d->partition);
 	p.has_leader = !t->filter.unavailable && slice_uint(d->leader, &p.leader);
 	update_topic(t, p.topic, d);
+	check_partition_fields(t, d, line);
 	if (p.has_leader)
 		note_eligible_leaders(t->r, d->eligible);
 	else if (t->filter.unavailable || slice_is_any(d->leader, "none|-1"))
@@ -875,16 +967,22 @@ static void read_partition(struct topics *t, const struct described *d)
 			add_described_replica(t, &p, id, where);
 }
 
-static void read_topic(struct topics *t, const struct described *d)
+static void read_topic(struct topics *t, const struct described *d, struct slice line)
 {
 	uint32_t number = find_or_add_topic(t, d->topic);
 	struct topic *topic = &t->all.at[number];
 	uint64_t partitions;
 
+	if (topic->where.at && !slice_equal(topic->configs, d->configs))
+		report_repeated(t->r->inv, locate_text(&t->r->locator, topic->where),
+		                locate_text(&t->r->locator, d->topic), inv_copy_text(t->r, d->topic),
+		                "has other settings in each");
 	topic->where = d->topic;
-	topic->has_configs = d->configs.at != NULL;
+	topic->configs = d->configs;
 	if (slice_uint(d->count, &partitions))
-		topic->expected += partitions;
+		topic->expected = MAX(topic->expected, partitions);
+	if (!d->configs.at || are_configs_cut(d->configs) || may_hide_min_insync(t, line, d->configs))
+		inv_cut_line(t->r, line);
 	read_configs(t->r, topic, d->configs);
 }
 
@@ -970,9 +1068,9 @@ static void read_describe(struct reader *r)
 		if (known && d.count.at && d.topic.at[-1] == ':')
 			t.min_insync = MIN_INSYNC_OF_TOPICS;
 		if (known && d.count.at)
-			read_topic(&t, &d);
+			read_topic(&t, &d, lines.now);
 		else if (known && d.partition.len && d.replicas.len && d.isr.at)
-			read_partition(&t, &d);
+			read_partition(&t, &d, lines.now);
 		else if (!known && d.isr.at)
 			report_error(r, lines.line, MSG_KAFKA_WRAPPED_LINE);
 		else if (!known) /* a command line without a prompt is a line of the output */
@@ -1173,16 +1271,17 @@ static bool is_whole_kcat(struct slice line)
 	       are_ids(slice_trim(in_sync));
 }
 
-/* Reads "broker 2 at k2:9092 (controller)", without the first word. */
-static void read_kcat_broker_line(struct reader *r, struct slice line)
+/* Reads "broker 2 at k2:9092 (controller)", without the first word. Returns the broker's number. */
+static uint64_t read_kcat_broker_line(struct reader *r, struct slice line)
 {
 	struct slice rest = line, id = cut_before_text(&rest, " at "), host;
-	uint64_t number;
+	uint64_t number = 0;
 
 	if (id.len && slice_uint(id, &number) && slice_word(&rest, &host))
 		add_kcat_broker(r, number, host, id);
 	else
 		report_error(r, line, MSG_KAFKA_BAD_BROKER);
+	return number;
 }
 
 /* Reads 'topic "orders" with 2 partitions:', without the first word. */
@@ -1218,6 +1317,7 @@ static void read_kcat_partition_line(struct topics *t, struct slice line)
 		report_error(t->r, line, MSG_KAFKA_BAD_KCAT_PARTITION);
 		return;
 	}
+	inv_judge_last_line(t->r, line, line.at[line.len - 1] == ',' ? LINE_CUT : LINE_WHOLE);
 	slice_word(&rest, &in_sync);
 	if (in_sync.len && in_sync.at[in_sync.len - 1] == ',')
 		in_sync.len--;
@@ -1231,14 +1331,20 @@ static void read_kcat_text(struct reader *r)
 	struct topics t = {.r = r, .min_insync = MIN_INSYNC_ABSENT};
 	static const struct record_form form = {begins_kcat, is_whole_kcat};
 	struct record_lines lines = records_of(r, &form);
+	CLEANUP(table_release) struct table brokers = {0};
+	uint64_t all_brokers = 0, all_topics = 0;
 
 	while (records_next(&lines)) {
 		struct slice line = slice_trim(lines.now), rest = line, word;
 		if (!slice_word(&rest, &word))
 			continue;
 		rest = slice_trim(rest);
-		if (slice_is(word, "broker"))
-			read_kcat_broker_line(r, rest);
+		if (slice_is(rest, "brokers:"))
+			slice_uint(word, &all_brokers);
+		else if (slice_is(rest, "topics:"))
+			slice_uint(word, &all_topics);
+		else if (slice_is(word, "broker"))
+			table_find_or_add(&brokers, read_kcat_broker_line(r, rest), 0);
 		else if (slice_is(word, "topic"))
 			read_kcat_topic_line(&t, rest);
 		else if (slice_is(word, "partition"))
@@ -1246,6 +1352,8 @@ static void read_kcat_text(struct reader *r)
 		else if (slice_is(word, "Metadata"))
 			inv_lists_all_up(r);
 	}
+	inv_check_count(r, r->text, "brokers", all_brokers, brokers.len);
+	inv_check_count(r, r->text, "topics", all_topics, t.all.len);
 	check_topics_complete(&t);
 	finish_topics(&t);
 }

@@ -643,6 +643,7 @@ static void add_pod_set(struct pod_set *w)
 		service->system = w->system.members;
 	ARRAY_EACH(m, w->pods, w->n) {
 		inv_add_replica(w->r, w->shard, m->pod.node, role_of(w, &m->pod), rank_of(&m->pod));
+		inv_set_instance(w->r, (uint64_t)(m - w->pods));
 		if (m->pod.state == SEEN_DOWN)
 			inv_mark_lagging(w->r);
 	}

@@ -80,10 +80,15 @@ static void read_member_rows(struct reader *r)
 		}
 		if (!n++ && slice_is_any(t.row.cells[ROW_STATE], "OFFLINE|ERROR"))
 			outsider = t.row.line;
+		if (t.has[ROW_ROLE] && !t.assumed_headings && !role.len &&
+		    slice_is(t.row.cells[ROW_STATE], "ONLINE"))
+			inv_lacks_field(r, t.row.line, slice_of("MEMBER_ROLE"));
 		if (cell_is_number(port))
 			host = inv_printf(r, "%.*s:%.*s", SLICE_ARGS(host), SLICE_ARGS(port));
 		inv_add_id(r, add_group_member(r, rows->shard - 1, host, t.row.cells[ROW_STATE], role,
 		                               t.row.line), t.row.cells[ROW_ID]);
+		if (!cell_is_number(port)) /* a host can have several members */
+			inv_set_instance(r, slice_hash(t.row.cells[ROW_ID]));
 		rows->has_roles |= is_group_member_role(role);
 		rows->has_primary |= slice_is(role, "PRIMARY");
 	}

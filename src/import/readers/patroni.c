@@ -10,6 +10,7 @@
 #include "import/kinds_p.h"
 #include "import/reader_p.h"
 #include "import/text/natural_order_p.h"
+#include "import/text/last_line_p.h"
 #include "import/text_table_p.h"
 
 struct patroni_member {
@@ -496,20 +497,20 @@ static const struct table_form member_table = {
 			{{"Member", ".name"}, NULL, CELL_REQUIRED | CELL_FILLED},
 			{{"Host"}, NULL, CELL_REQUIRED | CELL_FILLED},
 			{{"Role"}, is_listed_role, CELL_WORDS}, /* empty for replicas before version 1.6.2 */
-			{{"Leader"}, NULL, 0},                  /* "*", in version 1.0 */
+			{{"Leader"}, NULL, CELL_SPARSE},        /* "*", in version 1.0 */
 			{{"State"}, is_listed_state, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
-			{{"Tags"}, NULL, CELL_WORDS},
+			{{"Tags"}, NULL, CELL_WORDS | CELL_SPARSE},
 			{{".Tags.nofailover"}, NULL, 0},
 			{{".Tags.failover_priority"}, NULL, 0},
 			{{".Tags.nosync"}, NULL, 0},
-			{{"TL", "timeline"}, cell_is_number, 0},
-			{{"Lag in MB", "Lag", "Receive Lag"}, NULL, 0},
-			{{"Replay Lag", "replay_lag", "Lag"}, NULL, 0}, /* tables have "Lag" twice */
-			{{"Receive LSN"}, NULL, 0},
-			{{"Replay LSN"}, NULL, 0},
-			{{"Pending restart"}, NULL, 0},
-			{{"Pending restart reason"}, NULL, CELL_WORDS},
-			{{"Scheduled restart"}, NULL, CELL_WORDS},
+			{{"TL", "timeline"}, cell_is_number, CELL_SPARSE},
+			{{"Lag in MB", "Lag", "Receive Lag"}, NULL, CELL_SPARSE},
+			{{"Replay Lag", "replay_lag", "Lag"}, NULL, CELL_SPARSE}, /* tables have "Lag" twice */
+			{{"Receive LSN"}, NULL, CELL_SPARSE},
+			{{"Replay LSN"}, NULL, CELL_SPARSE},
+			{{"Pending restart"}, NULL, CELL_SPARSE},
+			{{"Pending restart reason"}, NULL, CELL_WORDS | CELL_SPARSE},
+			{{"Scheduled restart"}, NULL, CELL_WORDS | CELL_SPARSE},
 		},
 };
 
@@ -555,11 +556,13 @@ static struct slice word_after(struct slice frame, const char *label)
 
 static void read_patroni_table(struct reader *r)
 {
+	static const char paused[] = "Maintenance mode: on";
 	bool json = r->shape->form == FORM_JSON;
 	struct patroni_list list = {
-		.r = r, .cluster = json ? json_text_at(r, r->text.at, "scope") : (struct slice){0},
+		.r = r,
+		.cluster = json ? json_text_at(r, r->text.at, "scope") : (struct slice){0},
 		.paused = json ? slice_is(json_text_at(r, r->text.at, "pause"), "true") :
-		                 slice_find(r->text, "Maintenance mode: on") != NULL,
+	                     slice_find(r->text, paused) != NULL,
 	};
 	list.in_bytes = json && !strcmp(r->shape->name, "cluster");
 	struct text_table t = text_table_open(r, &member_table);
@@ -574,6 +577,10 @@ static void read_patroni_table(struct reader *r)
 		}
 		if (slice_begins(name, "+ ")) /* such as "+ wiki-2", which replicates from the one above */
 			name = slice_trim(slice_from(name, 1));
+		if (!json && t.has[MEMBER_LAG] && !cells[MEMBER_LAG].len &&
+		    slice_is_any(cells[MEMBER_ROLE], "Replica|Sync Standby|Quorum Standby") &&
+		    slice_is(cells[MEMBER_STATE], "streaming"))
+			inv_lacks_field(r, t.row.line, slice_of("Lag"));
 		vec_push(
 			&list.members,
 			(struct patroni_member){
@@ -593,6 +600,10 @@ static void read_patroni_table(struct reader *r)
 		                         slice_is_like(tag_value(cells[MEMBER_TAGS], "nosync"), "true"),
 			});
 	}
+	const struct slice last = unterminated_line(slice_strip(r->text, "\r\n"));
+
+	if (!json && is_piece_of(last, paused))
+		inv_cut_line(r, last);
 	add_clusters(&list);
 	vec_free(&list.members);
 }

@@ -214,6 +214,14 @@ static const struct redis_node *find_redis_node(const struct redis_view *view, s
 	return NULL;
 }
 
+/* Nodes that announce the same host name are one machine. */
+static void add_node_replica(struct reader *r, uint32_t shard, const struct redis_node *n,
+                             enum role role)
+{
+	inv_add_replica(r, shard, n->machine, role, role == ROLE_VOTER ? 0 : 1);
+	inv_set_instance(r, slice_hash(n->id));
+}
+
 static void add_redis_replica(const struct redis_view *view, struct redis_node *n, uint32_t masters)
 {
 	const struct redis_node *master = find_redis_node(view, n->master);
@@ -227,12 +235,12 @@ static void add_redis_replica(const struct redis_view *view, struct redis_node *
 	if (!has_slots) { /* a master that a replica has replaced is still a member */
 		inv_set_flags(view->r, n->machine, FOUND_IN_LIST);
 	} else if (has_flag(n, "nofailover")) { /* it never becomes the master */
-		inv_add_replica(view->r, master->shard, n->machine, ROLE_LEARNER, 1);
+		add_node_replica(view->r, master->shard, n, ROLE_LEARNER);
 	} else {
 		/* a failed master keeps its slots and its vote only as long as no replica can replace it */
 		const uint32_t groups[] = {master->shard, masters};
 		for (size_t i = 0; i < 2; i++) {
-			inv_add_replica(view->r, groups[i], n->machine, ROLE_STANDBY, 1);
+			add_node_replica(view->r, groups[i], n, ROLE_STANDBY);
 			if (has_flag(master, "fail"))
 				inv_mark_lagging(view->r);
 		}
@@ -272,8 +280,8 @@ static void finish_view(struct redis_view *view)
 		uint32_t service = inv_service(r, (struct slice){0}, master->where);
 		master->shard = inv_add_shard(r, service, name, master->where);
 		master->machine = machine_of_redis_node(r, master);
-		inv_add_replica(r, master->shard, master->machine, ROLE_VOTER, 0);
-		inv_add_replica(r, masters, master->machine, ROLE_VOTER, 0);
+		add_node_replica(r, master->shard, master, ROLE_VOTER);
+		add_node_replica(r, masters, master, ROLE_VOTER);
 		slots += master->nslots;
 	}
 	inv_check_count(r, r->text, "slots", ALL_SLOTS, slots);
@@ -320,6 +328,7 @@ static void read_cluster_nodes(struct reader *r)
 		struct slice line = slice_trim(lines.now), rest = line;
 		struct redis_node node;
 		if (read_node_line(line, &node)) {
+			inv_judge_last_line(r, lines.line, LINE_WHOLE); /* the slots are counted */
 			if (find_redis_node(&view, node.id))
 				finish_view(&view);
 			table_add(&view.index, slice_hash(node.id), (uint32_t)view.all.len);
@@ -499,7 +508,8 @@ static void add_sentinel_row(struct reader *own, const struct slice *cells, stru
 		              slice_list_has(flags, ',', "disconnected"),
 	};
 	row->machine = machine_at_redis_address(own, row->address, where);
-	slice_uint(cells[CELL_REPLICAS], &row->replicas);
+	if (!slice_uint(cells[CELL_REPLICAS], &row->replicas) && row->leads)
+		inv_lacks_field(own, where, slice_of("num-slaves"));
 	slice_uint(cells[CELL_DOWN_AFTER], &row->down_after_ms);
 	row->acts_as_primary = slice_is(cells[CELL_OWN_ROLE], "master") &&
 	                       slice_is_any(flags, "master|slave");
@@ -563,8 +573,11 @@ static void read_sentinel_text(struct reader *r)
 		where = begins ? line : where;
 		cells[c - sentinel_table.columns] = plain_word(lines.now);
 	}
-	if (where.at)
-		add_sentinel_row(own, cells, where);
+	if (!where.at)
+		return;
+	add_sentinel_row(own, cells, where);
+	if (slice_count(slice_between(where.at, lines.end), '\n') % 2 == 0) /* it ends with a key */
+		inv_judge_last_line(r, lines.now, LINE_CUT);
 }
 
 /* ---- joining the rows of Sentinel ---- */

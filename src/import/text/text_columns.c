@@ -78,7 +78,7 @@ size_t count_rows(const struct table_form *form, struct slice line)
 	struct slice word;
 	size_t n = 0;
 
-	while (slice_word(&line, &word))
+	while (form->is_row_word && slice_word(&line, &word))
 		n += form->is_row_word(word);
 	return n;
 }
