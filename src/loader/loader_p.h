@@ -143,6 +143,7 @@ struct loader {
 		uint8_t level;
 	})
 	stated_levels;
+	struct implied_topology *implied_topology; /* private to implied_topology.c */
 	VEC(struct shared_draft) shared;
 	VEC(struct load_entry) load_entries;
 	struct load_entry load_entry; /* for the attributes that are being read */

@@ -25,6 +25,22 @@ static enum severity read_severity(struct loader *l, struct scalar s)
 	return word < 0 ? SEVERITY_ERROR : (enum severity)word;
 }
 
+/* Reports a key of a service that stands in place of a rule, and skips its value. */
+static bool report_key_of_service(struct loader *l, const char *key, struct src_pos pos)
+{
+	if (is_at(l, EVENT_MAPPING) || !find_field(l->service, key, strlen(key)))
+		return false;
+	const char *value = is_at(l, EVENT_SCALAR) ? arena_strndup(&l->arena, current_event(l)->text,
+	                                                           current_event(l)->len) :
+	                                             "[...]";
+	struct diag *d = error_at(l, UNKNOWN_KEY, pos, MSG_UNKNOWN_KEY, shown(l, key));
+
+	add_hint(l, d, "move '%s: %s' into each service that it is for; 'rules' is only for SQL",
+	         shown(l, key), shown(l, value));
+	events_skip(l->events);
+	return true;
+}
+
 void read_custom_rules(struct loader *l)
 {
 	struct model *m = l->builder.model;
@@ -37,6 +53,8 @@ void read_custom_rules(struct loader *l)
 		struct rule_text text = {0};
 		struct src_pos seen[MAX_FIELDS] = {{0}};
 
+		if (report_key_of_service(l, rule.name, e.now.pos))
+			continue;
 		check_name(l, "rule", e.now.name, e.now.len, e.now.pos);
 		record_read(l, &rule_record, &text, seen);
 		if (!seen[0].line && !is_at(l, EVENT_STOP))

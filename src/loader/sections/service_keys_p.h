@@ -40,6 +40,15 @@ static inline void record_upper_level(struct loader *l, domain_id d, uint8_t wri
 /* Adds the domain with these names, [level], to l->places, or reports it. One name must be set. */
 void add_replica_by_levels(struct loader *l, const struct scalar names[MAX_LEVELS + 1]);
 
+/* ---- implied_topology.c ---- */
+
+/*
+ * In a file without a topology, reports a replica whose stray settings, from `first` on, name its
+ * domains. The first such error proposes the topology that all of them imply. Returns false if the
+ * replica has no such settings.
+ */
+bool report_labeled_replica(struct loader *l, size_t first);
+
 /* ---- requirements.c ---- */
 
 void read_spread(struct loader *l, void *service, const struct field *field);

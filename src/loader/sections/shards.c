@@ -152,9 +152,12 @@ static void offer_to_remove_keys(struct loader *l, size_t first_message)
 {
 	struct diag_list *diags = l->errors.diags;
 
-	for (size_t i = first_message; i < diags->all.len; i++)
-		if (!strcmp(diags->all.at[i]->code, "FL020"))
-			diags->all.at[i]->alternative = "if it names no domain, remove it";
+	for (size_t i = first_message; i < diags->all.len; i++) {
+		struct diag *d = diags->all.at[i];
+
+		if (!strcmp(d->code, "FL020"))
+			*(d->hint ? &d->alternative : &d->hint) = "if it names no domain, remove it";
+	}
 }
 
 static void read_replica_mapping(struct loader *l)
@@ -165,7 +168,9 @@ static void read_replica_mapping(struct loader *l)
 	struct scalar names[MAX_LEVELS + 1] = {{0}};
 
 	record_read(l, &replica_record, &replica, seen);
-	if (!seen[REPLICA_AT].line && take_level_names(l, settings, names)) {
+	if (!seen[REPLICA_AT].line && report_labeled_replica(l, settings)) {
+		offer_to_remove_keys(l, messages);
+	} else if (!seen[REPLICA_AT].line && take_level_names(l, settings, names)) {
 		offer_to_remove_keys(l, messages);
 		add_replica_by_levels(l, names);
 	} else if (!seen[REPLICA_AT].line && !is_at(l, EVENT_STOP)) {

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "loader/records_p.h"
 #include "loader/system/rack_labels_p.h"
 #include "loader/system/system_p.h"
@@ -49,6 +50,21 @@ static bool is_in_place_of_at(const struct loader *l, const char *key)
 	return !has_at && is_word_for_at(key);
 }
 
+/* Without `topology` and `levels`, any word for a level is one. `host` alone is a word for `at`. */
+static bool is_word_for_level(const struct loader *l, const char *key)
+{
+	const struct model *m = l->builder.model;
+	const size_t n = l->stray_settings.len;
+
+	if (level_named(m, key, strlen(key)))
+		return true;
+	if (m->ndomains > 1 || l->levels_pos.line)
+		return false;
+	if (!strcmp(level_usual_name(key), "node"))
+		return n && l->stray_settings.at[n - 1].replica == l->roles.len;
+	return text_is_any_of(level_usual_name(key), "region", "az", "dc", "rack");
+}
+
 bool read_stray_setting(struct loader *l)
 {
 	const struct product_settings all = product_settings_of_all();
@@ -57,7 +73,7 @@ bool read_stray_setting(struct loader *l)
 	                       product_settings_find(&all, "units", key);
 	const bool may_be_setting = is_listed || (has_several_words(key) && !strpbrk(key, " :"));
 
-	if (!level_named(l->builder.model, key, strlen(key)) &&
+	if (!is_word_for_level(l, key) &&
 	    (is_extension_key(key) || is_in_place_of_at(l, key) || !may_be_setting))
 		return false;
 	const struct scalar name = {arena_strdup(&l->arena, key), current_event(l)->pos};
@@ -83,6 +99,13 @@ bool take_level_names(struct loader *l, size_t first, struct scalar ret[MAX_LEVE
 			l->stray_settings.at[l->stray_settings.len++] = *s;
 	}
 	return l->stray_settings.len < before;
+}
+
+struct stray_label stray_setting_as_label(const struct loader *l, size_t index)
+{
+	const struct stray_setting *s = &l->stray_settings.at[index];
+
+	return (struct stray_label){s->name, {yaml_text(s->value), s->value->pos}};
 }
 
 static struct parameter as_parameter(const struct stray_setting *s)

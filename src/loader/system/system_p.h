@@ -733,6 +733,11 @@ void place_stray_settings(struct loader *l, size_t first);
  * Moves those that name a level's domain, from index `first` on, to `ret`. Returns whether any do.
  */
 bool take_level_names(struct loader *l, size_t first, struct scalar ret[MAX_LEVELS + 1]);
+/* A stray setting as text. `value.text` is NULL for a list or a mapping. */
+struct stray_label {
+	struct scalar key, value;
+};
+struct stray_label stray_setting_as_label(const struct loader *l, size_t index);
 /* Reads a key of a replica, and its value. Returns false if it doesn't look like a setting. */
 bool read_stray_setting(struct loader *l);
 /* Moves the settings that all replicas have alike to draft->params. */

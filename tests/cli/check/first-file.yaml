@@ -155,3 +155,56 @@
   exit: 1
   text: [list these domains in the service's 'replicas']
   not_text: [write 'anti_affinity]
+
+- name: service-keys-under-rules
+  why: People expect requirements under 'rules'. Following the hint gives a valid file.
+  yaml: |
+    faultline: 1
+    topology: [a, b, c]
+    levels: [rack]
+    rules: {anti_affinity: rack, survive: [rack]}
+    services:
+      db: {system: etcd, replicas: [a, b, c]}
+  steps:
+    - run: check FILE
+      exit: 1
+      text: ["fix: move 'anti_affinity: rack' into each service", "fix: move 'survive: ", 'failed: 2 errors']
+      not_text: ["'sql'"]
+    - shell: |
+        sed -i '/^rules/d; s/system: etcd/&, anti_affinity: rack/' case.yaml
+        faultline check case.yaml
+
+- name: replicas-imply-a-topology
+  why: Labels on each replica say all that 'topology' would. Following the hints gives a valid file.
+  yaml: |
+    faultline: 1
+    services:
+      orders:
+        system: etcd
+        replicas:
+          - {id: b1, region: us-east, az: a, dc: dc1, rack: r1}
+          - {id: b2, region: us-west, az: a, dc: dc3, rack: r1}
+          - {id: b3, region: us-east, az: b, dc: dc2, rack: r2}
+      web:
+        system: stateless
+        replicas: [{region: us-east, az: a, dc: dc1, rack: r4}, {region: us-east, az: a, dc: dc1, rack: r1}]
+  steps:
+    - run: check FILE
+      exit: 1
+      text:
+        - 'fix: if it names no domain, remove it'
+        - "add 'levels: \\[region, az, dc, rack\\]' and 'topology: \\{us-east: \\{a: \\{dc1: \\[r1, r4\\]\\}, b: \\{dc2: \\[r2\\]\\}\\}, us-west: \\{a: \\{dc3: \\[r1\\]\\}\\}\\}'"
+      not_text: ['a valid file looks like']
+    - shell: |
+        not faultline check case.yaml >errors
+        grep -oE "'(levels|topology): [^']*" errors | cut -c2- >>case.yaml
+        sed -i 's/id: b., //' case.yaml
+        faultline check case.yaml
+    - files:
+        uneven.yaml: |
+          faultline: 1
+          services:
+            db: {system: etcd, replicas: [{az: a, rack: r1}, {rack: r2}]}
+      run: check uneven.yaml
+      exit: 1
+      text: ["the file has no 'topology': add it", 'a valid file looks like']
