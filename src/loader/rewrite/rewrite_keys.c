@@ -50,6 +50,26 @@ static size_t offset_of_position(const struct source *file, struct src_pos pos)
 }
 
 /*
+ * Returns the new text of a key that stands for the setting `name`, or NULL for another key.
+ * It can have a prefix that the name lacks, or be nested below the start of the name.
+ */
+static const char *rename_key(struct arena *arena, const struct text_node *key, const char *name,
+                              const char *new_name)
+{
+	const size_t len = strlen(name);
+
+	if (key->len >= len)
+		return strstr(key->text, name) ?
+		           arena_printf(arena, "%.*s%s", (int)(key->len - len), key->text, new_name) :
+		           NULL;
+	const size_t section = len - key->len;
+
+	if (strcmp(name + section, key->text) != 0)
+		return NULL;
+	return strncmp(new_name, name, section) ? new_name : new_name + section;
+}
+
+/*
  * Replaces the value of a setting in a section, or with its prefix. Returns false if it has none.
  */
 static bool write_in_section(struct key_writer *w, const struct offers *offers,
@@ -62,11 +82,13 @@ static bool write_in_section(struct key_writer *w, const struct offers *offers,
 		const struct text_node *key = find_key_at(w->fields,
 		                                          offset_of_position(w->source, set->pos));
 
-		if (!key || !strstr(key->text, set->name) || key == find_own_key(w->fields, set->name))
+		if (!key || key == find_own_key(w->fields, set->name))
 			continue;
-		const int prefix = (int)(key->len - strlen(set->name));
-		const char *text = arena_printf(&w->ret->arena, "%.*s%s: %s", prefix, key->text,
-		                                setting->key, setting->value);
+		const char *name = rename_key(&w->ret->arena, key, set->name, setting->key);
+
+		if (!name)
+			continue;
+		const char *text = arena_printf(&w->ret->arena, "%s: %s", name, setting->value);
 
 		vec_push(&w->changes, (struct text_change){key->start, key->next->end, text});
 		return true;
