@@ -322,16 +322,23 @@ static void doubt_default(struct loader *l, size_t index, const char *keys)
 	suspect_every_machine(l, s, d);
 }
 
+/* Leaves out the settings that have raised a doubt. */
 static void assume_leftovers_are_harmless(struct loader *l, uint32_t service)
 {
 	struct model *m = l->builder.model;
+	CLEANUP(vec_release) word_list keys = {0};
 
+	VEC_EACH(setting, &l->leftovers)
+		if (setting->service == service && !setting->is_read && !suspect_leftover(l, setting).why)
+			word_list_add_once(&keys, shown(l, setting->key.text));
+	if (!keys.len)
+		return;
 	vec_push(&l->unknowns,
 	         (struct unknown){
 				 .id = arena_printf(&m->arena, "%s" UNKNOWN_UNREAD,
 	                                str_text(m->strings, m->services[service].name)),
 				 .assumes = arena_printf(&m->arena, "it works the same without %s (not read)",
-	                                     list_leftovers(l, service)),
+	                                     TEXT(&l->arena, sb_add_list, keys.at, keys.len, "and")),
 				 .is_premise = true,
 				 .service = service,
 				 .pos = m->services[service].pos,

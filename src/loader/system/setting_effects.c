@@ -167,15 +167,27 @@ static bool take_timer(struct loader *l, struct service_draft *draft, const stru
 
 /* ---- notes and doubts ---- */
 
+static bool has_raised_doubt(const struct service_draft *draft, const char *key)
+{
+	VEC_EACH(setting, &draft->doubtful_settings)
+		if (!strcmp(name_as_written(&setting->key), key))
+			return true;
+	return false;
+}
+
+/* Results assume that the unmodeled settings don't matter, unless one has raised a doubt. */
 static void note_unmodeled(struct loader *l, const struct service_draft *draft)
 {
-	CLEANUP(sb_release) struct strbuf keys = {0};
+	CLEANUP(sb_release) struct strbuf keys = {0}, harmless = {0};
 	const char *name = shown(l, draft->entry.name);
 
 	if (!draft->unmodeled.len)
 		return;
-	VEC_EACH(key, &draft->unmodeled)
+	VEC_EACH(key, &draft->unmodeled) {
 		sb_addf(&keys, "%s%s", keys.len ? ", " : "", shown(l, key->text));
+		if (!has_raised_doubt(draft, key->text))
+			sb_addf(&harmless, "%s%s", harmless.len ? ", " : "", shown(l, key->text));
+	}
 	struct diag *note = add_setting_note(
 		l, draft, draft->unmodeled.at->pos,
 		arena_printf(&l->arena, MSG_NOT_MODELED, name, sb_text(&keys)));
@@ -185,8 +197,9 @@ static void note_unmodeled(struct loader *l, const struct service_draft *draft)
 		return;
 	}
 	add_hint(l, note, "if one changes nothing in a failure, put 'x-' in front of it");
-	note->assumption = arena_printf(&l->errors.diags->arena, "works the same without %s (not read)",
-	                                sb_text(&keys));
+	if (harmless.len)
+		note->assumption = arena_printf(&l->errors.diags->arena,
+		                                "works the same without %s (not read)", sb_text(&harmless));
 }
 
 void translate_failover(struct service_draft *draft)
