@@ -41,6 +41,7 @@ struct diff_file {
 	const struct diag_list *findings; /* one for each shard, except for unchanged ones */
 	const struct diag_list
 		*suppressed; /* further ones, which are hidden but not resolved; or NULL */
+	const struct source *source; /* only for the marks of a saved plan; or NULL */
 };
 
 struct diff;

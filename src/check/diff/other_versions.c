@@ -30,7 +30,8 @@ struct diff_file diff_check_version(struct diff_run *c, struct file_version *v,
 {
 	if (!v->analysis)
 		file_version_check(v, unchanged, &c->task.work_limit);
-	return (struct diff_file){v->name, v->model, v->analysis, &v->diags, &v->suppressed};
+	return (struct diff_file){v->name,   v->model,       v->analysis,
+	                          &v->diags, &v->suppressed, &v->source};
 }
 
 /* ---- versions at other revisions ---- */

@@ -34,4 +34,9 @@ void diff_list_added_risks(const struct diff *d, first_risks *ret);
 /* Adds a table of those to a document for the new model. It has no headline if there are none. */
 void diff_describe_added(struct document *doc, const struct diff *d);
 
+/* ---- reverted_plan.c ---- */
+
+/* Returns whether the new file takes back a step that the old one has marked as planned. */
+bool diff_reverts_planned_step(const struct diff *d);
+
 #endif

@@ -1,7 +1,6 @@
 /* refusal_text - the short form of a change for the worse, for hooks */
 #include "analysis/diff/diff_result.h"
 #include "base/prose.h"
-#include "model/unknowns.h"
 #include "output/diff/diff_text_p.h"
 #include "output/words/phrases.h"
 
@@ -144,11 +143,9 @@ void diff_print_way_to_cancel(FILE *out, const struct diff *d, struct text_look 
 {
 	CLEANUP(document_release) struct document doc = {.model = NULL};
 
-	if (!(diff_senses(d) & DIFF_WORSE) || !model_find_saved_plan(diff_model(d, DIFF_OLD)))
+	if (!(diff_senses(d) & DIFF_WORSE) || !diff_reverts_planned_step(d))
 		return;
-	document_line(
-		&doc, LABEL_INSTEAD,
-		"to cancel the plan in the old version, revert its edits, and skip the hooks once");
+	document_line(&doc, LABEL_INSTEAD, "to cancel the planned step, skip the hooks once");
 	document_command(&doc, "git commit --no-verify");
 	document_print(out, &doc, look);
 }

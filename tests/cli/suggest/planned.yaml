@@ -61,7 +61,7 @@
       exit: 0
     - run: diff FILE old.yaml
       exit: 1
-      text: [to cancel the plan]
+      text: [to cancel the planned step]
     - shell: |
         not grep '.\{81\}' case.yaml
         sed -i '/(step 1)/d' case.yaml
