@@ -477,6 +477,8 @@ void evaluate_time(const struct check *c, const struct time_finding *t);
 
 /* Adds what settles an unknown: a change of the file, or else a command. */
 void add_hint_to_settle(struct strbuf *hint, const struct model *m, const struct unknown *u);
+/* Adds what is unknown. Of an unknown location, it names the hosts that the service needs. */
+void add_unknown_of_service(struct strbuf *why, const struct check *c, const struct unknown *u);
 typedef bool class_meets_spread_fn(const struct check *c, uint32_t class,
                                    const struct spread_requirement *rule);
 /* Reports the shards that only meet a rule as their places are stated. Returns whether any do. */

@@ -1,5 +1,6 @@
 /* unknown_locations - raises the unknowns about `unknown` domains, and about skipped levels */
 #include "loader/unknowns_p.h"
+#include "base/prose.h"
 #include "loader/loader_p.h"
 #include "model/level_names.h"
 #include "model/names.h"
@@ -19,22 +20,30 @@ static struct unknown location_of_domains(struct model *m, const domain_id *doma
 	};
 }
 
-/* Returns the one machine with replicas in some sorted siblings, or NO_DOMAIN. */
-static domain_id find_only_used_machine(const struct builder *b, const domain_id *domains, size_t n)
+/*
+ * Returns "n1 and n2": the machines with replicas in some sorted siblings. A replica on such a
+ * domain itself has no name.
+ */
+static const char *name_used_machines(struct loader *l, const domain_id *domains, size_t n)
 {
-	const struct model *m = b->model;
+	enum { MACHINES_NAMED = 4 };
+	const struct model *m = l->builder.model;
 	const uint8_t level = m->domains[*domains].level;
-	domain_id only = NO_DOMAIN;
+	CLEANUP(table_release) struct table seen = {0};
+	CLEANUP(vec_release) VEC(const char *) names = {0};
 
-	VEC_EACH(place, &b->replicas) {
+	VEC_EACH(place, &l->builder.replicas) {
 		if (*place < *domains || *place >= m->domains[domains[n - 1]].end ||
 		    !domain_is_unknown(m, domain_at_level(m, *place, level)))
 			continue;
-		if (m->domains[*place].level == level || (only != NO_DOMAIN && only != *place))
-			return NO_DOMAIN;
-		only = *place;
+		if (m->domains[*place].level == level)
+			return "some replicas";
+		if (table_find_or_add(&seen, hash_mix(*place), (uint32_t)names.len) == names.len)
+			vec_push(&names, place_name(m, *place));
 	}
-	return only;
+	if (!names.len)
+		return "some replicas";
+	return TEXT(&l->arena, sb_add_names, names.at, MACHINES_NAMED, names.len);
 }
 
 /* Adds that some siblings can be any other domain of their level, inside their known parent. */
@@ -43,11 +52,10 @@ static void add_unknown_location(struct loader *l, const domain_id *domains, siz
 	struct model *m = l->builder.model;
 	struct unknown u = location_of_domains(m, domains, n);
 	const char *level = level_label(m, u.location.level);
-	const domain_id only = find_only_used_machine(&l->builder, domains, n);
 
 	u.id = arena_printf(&m->arena, "unknown-%s", level);
 	u.text = arena_printf(&m->arena, "the %s of %s is unknown", level,
-	                      only == NO_DOMAIN ? "some replicas" : place_name(m, only));
+	                      name_used_machines(l, domains, n));
 	u.fix = "add their locations to the topology, or import them with --topology";
 	vec_push(&l->unknowns, u);
 }

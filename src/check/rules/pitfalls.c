@@ -374,23 +374,34 @@ static bool is_required_failure(const struct check *c, uint8_t level)
 	return false;
 }
 
-static bool is_stretched_in_vain(const struct check *c, uint32_t class)
+/* Returns whether the failure of one domain of a level stops writes, and sets `ret` to that. */
+static bool find_stopping_failure(const struct check *c, uint32_t class, uint8_t level,
+                                  struct counterexample *ret)
 {
-	const struct placement_class *fp = analysis_placement_class(c->a, class);
-	const struct quorums *q = &placement_class_semantics(c->m, fp)->quorums;
-	struct survive_term one = {1, stretched_over_two(c, fp)};
+	struct survive_term one = {1, level};
 	struct survive_step step = {&one, 1};
 	struct survive_requirement requirement = {
 		.targets = {[TARGET_WRITES] = true}, .steps = &step, .nsteps = 1};
 	struct survival s;
 
+	analysis_survive(c->a, class, &requirement, &s);
+	*ret = s.broken_by[TARGET_WRITES];
+	return !s.holds[TARGET_WRITES];
+}
+
+static bool is_stretched_in_vain(const struct check *c, uint32_t class)
+{
+	const struct placement_class *fp = analysis_placement_class(c->a, class);
+	const struct quorums *q = &placement_class_semantics(c->m, fp)->quorums;
+	const uint8_t level = stretched_over_two(c, fp);
+	struct counterexample failure;
+
 	if (needs_each_domain(&q->write, count_voters(fp)) ||
-	    (q->ack_rule == ACK_EXPR && needs_each_domain(&q->ack, count_voters(fp))) || !one.level ||
-	    count_voters(fp) < 3 || is_required_failure(c, one.level) ||
+	    (q->ack_rule == ACK_EXPR && needs_each_domain(&q->ack, count_voters(fp))) || !level ||
+	    count_voters(fp) < 3 || is_required_failure(c, level) ||
 	    !is_met_when_healthy(c, class, TARGET_WRITES))
 		return false;
-	analysis_survive(c->a, class, &requirement, &s);
-	return !s.holds[TARGET_WRITES];
+	return find_stopping_failure(c, class, level, &failure);
 }
 
 /* Returns whether the domains of all voters are known. Shards of a placement class can differ. */
@@ -408,13 +419,51 @@ static bool has_known_domains(const struct check *c, uint32_t shard)
 	return true;
 }
 
+/* Returns the second domain of a stretched shard, if it has half of the voters; or NO_DOMAIN. */
+static domain_id find_other_half(const struct check *c, uint32_t shard, uint8_t level,
+                                 domain_id first)
+{
+	domain_id other = NO_DOMAIN;
+	uint32_t voters = 0;
+
+	for (uint32_t i = 0; i < shard_size(c->m, shard); i++) {
+		const domain_id d = domain_at_level(c->m, shard_places(c->m, shard)[i], level);
+
+		if (d == first || !role_info[shard_roles(c->m, shard)[i]].votes)
+			continue;
+		other = d;
+		voters++;
+	}
+	return 2 * voters == count_voters(class_of(c, shard)) ? other : NO_DOMAIN;
+}
+
+/* Adds "losing main", and the `effect` of that. */
+static void add_fatal_half(struct strbuf *why, const struct check *c, uint32_t shard, uint8_t level,
+                           const char *effect)
+{
+	CLEANUP(vec_release) place_list failed = {0};
+	struct counterexample failure;
+
+	find_stopping_failure(c, analysis_class_of(c->a, shard), level, &failure);
+	counterexample_add_places(c->a, shard, &failure, 0, &failed);
+	if (!failed.len) {
+		sb_addf(why, "losing one of them %s", effect);
+		return;
+	}
+	const domain_id other = find_other_half(c, shard, level, failed.at[0]);
+
+	sb_add_phrase(why, c->m, "losing {domain %u} %s", failed.at[0], effect);
+	if (other != NO_DOMAIN)
+		sb_add_phrase(why, c->m, ", and {place %u} has as many voters", other);
+}
+
 static void describe_stretch(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
 	uint8_t level = stretched_over_two(c, class_of(c, shard));
 	const char *called = level_label(c->m, level), *parameter = c->sv->root_parameter;
 
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' spans only two {kinds %u}", shard, level);
-	sb_add(&ret->why, "losing one of them stops writes");
+	add_fatal_half(&ret->why, c, shard, level, "stops writes");
 	set_fault(c, ret, AILMENT_OUTAGE, NULL)->level = level;
 	if (parameter && strcmp(called, "rack") != 0) /* one datacenter? */
 		sb_addf(&ret->further_why, "if each %s is a '%s' of the system, write '%s: %s'", called,
@@ -435,7 +484,7 @@ static void report_stretched_quorum(const struct check *c, const struct service 
 
 	sb_add_phrase(&w.message, c->m, "'{service %u}' has its {text %s} in only two {kinds %u}",
 	              c->service, quorum->quorum_name, level);
-	sb_add(&w.why, "losing one of them leaves no majority");
+	add_fatal_half(&w.why, c, shard, level, "leaves no majority");
 	sb_add_phrase(&w.hint, c->m, "use a third {kind %u}, so that none has half of the votes", level);
 	identify(c, &w, ID_STRETCHED, shard, level);
 	report_text(c, "FL407", c->sv->pos, NULL, &w);

@@ -49,7 +49,7 @@ static void report_requirement(const struct check *c, const struct uncertain_req
 	sb_add_phrase(&w.message, c->m, r->kind == UNCERTAIN_TIME ?
 	              "can't tell whether '{name %u}' meets its '%s'" :
 	              "can't tell whether '{name %u}' survives '{text %s}'", c->sv->name, w.requirement);
-	sb_add_unknown(&w.why, c->m, r->unknown);
+	add_unknown_of_service(&w.why, c, r->unknown);
 	sb_add_interpretation(&interpretation, c->m, r->unknown, NULL);
 	sb_add_phrase(&w.further_why, c->m, "if %s, {name %u} can %s", sb_text(&interpretation),
 	              c->sv->name, possible_harm(c, r));

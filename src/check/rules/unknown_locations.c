@@ -2,6 +2,7 @@
 #include "analysis/vague_places.h"
 #include "base/messages.h"
 #include "check/check_p.h"
+#include "output/words/name_words.h"
 #include "output/words/phrases.h"
 #include "output/words/unknown_words.h"
 
@@ -17,6 +18,51 @@ void add_hint_to_settle(struct strbuf *hint, const struct model *m, const struct
 		sb_add(hint, "try this failure on a test cluster");
 	else
 		sb_add(hint, "find out, and then delete its entry in 'doubts'");
+}
+
+static bool is_inside_unknown(const struct model *m, const struct unknown *u, domain_id d)
+{
+	ARRAY_EACH(around, u->machines, u->nmachines)
+		if (*around != d && domain_contains(m, *around, d))
+			return true;
+	return false;
+}
+
+/* Lists the hosts at an unknown location that the current service or its dependencies use. */
+static void list_unlocated_hosts(const struct check *c, const struct unknown *u, place_list *ret)
+{
+	const struct model *m = c->m;
+	CLEANUP(free_pointer) bool *matters = xcalloc(m->nservices + 1ul, sizeof(*matters));
+	CLEANUP(table_release) struct table seen = {0};
+
+	matters[c->service] = true;
+	services_mark_dependencies(m, matters);
+	ARRAY_EACH(sv, m->services, m->nservices) {
+		const uint32_t end = m->first_replica[sv->first_shard + sv->nshards];
+
+		for (uint32_t i = m->first_replica[sv->first_shard]; matters[sv - m->services] && i < end;
+		     i++)
+			if (is_inside_unknown(m, u, m->replicas[i]) &&
+			    table_find_or_add(&seen, hash_mix(m->replicas[i]), i) == i)
+				vec_push(ret, m->replicas[i]);
+	}
+}
+
+void add_unknown_of_service(struct strbuf *why, const struct check *c, const struct unknown *u)
+{
+	enum { HOSTS_NAMED = 6 };
+	const struct model *m = c->m;
+	CLEANUP(vec_release) place_list hosts = {0};
+
+	if (u->interpretation == INTERPRET_LOCATION && !u->location.is_skipped_level)
+		list_unlocated_hosts(c, u, &hosts);
+	if (!hosts.len) {
+		sb_add_unknown(why, m, u);
+		return;
+	}
+	sb_add_phrase(why, m, "the {level %u} of ", u->location.level);
+	sb_add_list_of(why, m, hosts.at, hosts.len, HOSTS_NAMED, sb_add_place);
+	sb_add(why, " is unknown");
 }
 
 /* A requirement, and the vague classes whose worst reading misses it. */
