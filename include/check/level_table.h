@@ -111,9 +111,10 @@ shard_flags level_row_losses(const struct level_table *t, const struct level_row
 /*
  * Adds the table to a document that has `width` columns of text for it. Levels with equal results
  * share a column. Every phrase is shown at any width: a cell continues on further lines, and if the
- * levels still don't fit side by side, each service gets a row for each distinct result.
+ * levels still don't fit side by side, each service gets a row for each distinct result. With
+ * `shares_rows`, services with equal results share a row.
  */
 void level_table_describe(struct document *doc, const struct level_table *t, int width,
-                          bool is_ascii);
+                          bool shares_rows, bool is_ascii);
 
 #endif

@@ -1,12 +1,25 @@
 /* level_layout - fits the table of services against levels into a width, and drops nothing */
 #include <string.h>
 
+#include "base/table.h"
 #include "base/text.h"
 #include "check/level_table.h"
 
 #define TITLE "If one fails"
 
-enum { GAP = 2, MARK_W = 2, DEEPEST_BRANCH = 4 };
+enum {
+	GAP = 2,
+	MARK_W = 2,
+	DEEPEST_BRANCH = 4,
+	WIDEST_NAMES = 20, /* cells for the services that share a row; more get a line of their own */
+	MAX_NAMED = 50,
+};
+
+/* The services of a row. */
+struct row_names {
+	const char *text;
+	bool has_own_line;
+};
 
 struct level_column {
 	enum level_form form;
@@ -17,6 +30,7 @@ struct level_column {
 struct level_layout {
 	struct document *doc;
 	const struct level_table *table;
+	VEC(struct row_names) names; /* [rows] */
 	int width;
 	bool is_ascii;
 	const char *titles[MAX_LEVEL_COLUMNS];
@@ -28,19 +42,75 @@ static int branch_depth(const struct level_row *row)
 	return MIN((int)row->depth, (int)DEEPEST_BRANCH);
 }
 
-/* Only the first line of a service has its name. */
-static void begin_line(struct document *doc, const struct level_row *row, bool is_first)
+/* Only the first line of a row has its names. */
+static void begin_line(const struct level_layout *l, const struct level_row *row, bool is_first)
 {
-	document_row(doc)->depth = is_first ? (uint8_t)branch_depth(row) : 0;
-	if (is_first)
-		document_cell(doc, TONE_PLAIN, "{service %u}", row->service);
-	else
-		document_cell(doc, TONE_PLAIN, "%s", "");
+	const struct row_names *names = &l->names.at[row - l->table->rows.at];
+
+	if (is_first) {
+		document_row(l->doc)->depth = (uint8_t)branch_depth(row);
+		document_cell(l->doc, TONE_PLAIN, "%s", names->text);
+	}
+	if (!is_first || names->has_own_line) {
+		document_row(l->doc);
+		document_cell(l->doc, TONE_PLAIN, "%s", "");
+	}
 }
 
 static const char *name_level(const struct level_layout *l, unsigned column)
 {
 	return document_text(l->doc, "{level %u}", l->table->levels[column]);
+}
+
+/* ---- services with equal results ---- */
+
+static bool has_dependents(const struct level_table *t, size_t i)
+{
+	return i + 1 < t->rows.len && t->rows.at[i + 1].depth > t->rows.at[i].depth;
+}
+
+static uint64_t hash_results(struct document *doc, const struct level_table *t,
+                             const struct level_row *row)
+{
+	uint64_t hash = row->depth;
+
+	for (unsigned i = 0; i < t->nlevels; i++)
+		hash = hash_text(hash + row->cells[i].mark, level_cell_text(doc, row, i, LEVEL_FORM_FULL));
+	return hash;
+}
+
+/*
+ * Sets the rows of `ret`, and their names. A row can stand for later ones with its results that
+ * wait for the same service, if nothing waits for them.
+ */
+static void share_equal_rows(struct level_layout *l, const struct level_table *t, bool may_share,
+                             struct level_table *ret)
+{
+	CLEANUP(free_pointer) uint64_t *results = xcalloc(t->rows.len + 1, sizeof(*results));
+	CLEANUP(free_pointer) bool *is_named = xcalloc(t->rows.len + 1, sizeof(*is_named));
+
+	for (size_t i = 0; may_share && i < t->rows.len; i++)
+		results[i] = has_dependents(t, i) ? 0 : hash_results(l->doc, t, &t->rows.at[i]);
+	for (size_t i = 0; i < t->rows.len; i++) {
+		const struct level_row *row = &t->rows.at[i];
+		CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+		if (is_named[i])
+			continue;
+		vec_push(&services, row->service);
+		for (size_t k = i + 1; results[i] && k < t->rows.len && t->rows.at[k].depth >= row->depth;
+		     k++)
+			if (results[k] == results[i]) {
+				is_named[k] = true;
+				vec_push(&services, t->rows.at[k].service);
+			}
+		const char *text = document_list(l->doc, services.at, services.len, MAX_NAMED,
+		                                 sb_add_name_of_service);
+
+		vec_push(&ret->rows, *row);
+		vec_push(&l->names,
+		         (struct row_names){text, services.len > 1 && text_cells(text) > WIDEST_NAMES});
+	}
 }
 
 /* ---- levels with equal results ---- */
@@ -88,9 +158,10 @@ static int width_of_names(const struct level_layout *l)
 	int widest = text_cells(TITLE);
 
 	VEC_EACH(row, &l->table->rows) {
-		const int name = text_cells(document_text(l->doc, "{service %u}", row->service));
+		const struct row_names *names = &l->names.at[row - l->table->rows.at];
 
-		widest = MAX(widest, GAP * branch_depth(row) + name);
+		if (!names->has_own_line)
+			widest = MAX(widest, GAP * branch_depth(row) + text_cells(names->text));
 	}
 	return widest;
 }
@@ -198,7 +269,7 @@ static void add_row_in_columns(const struct level_layout *l, const struct level_
 		nlines = MAX(nlines, cells[i].len);
 	}
 	for (size_t line = 0; line < nlines; line++) {
-		begin_line(l->doc, row, line == 0);
+		begin_line(l, row, line == 0);
 		for (unsigned i = 0; i < nlevels; i++)
 			add_line_of_cell(l, &row->cells[i], i, &cells[i], line);
 	}
@@ -256,7 +327,7 @@ static unsigned add_equal_levels(const struct level_layout *l, const struct leve
 		if (row->cells[i].mark > worst->mark)
 			worst = &row->cells[i];
 	}
-	begin_line(l->doc, row, first == 0);
+	begin_line(l, row, first == 0);
 	document_cell(l->doc, level_cell_tone(worst), "%s", sb_text(&levels));
 	document_cell(l->doc, level_cell_tone(worst), "%s", result);
 	return i;
@@ -271,21 +342,24 @@ static void add_folded_levels(const struct level_layout *l)
 }
 
 void level_table_describe(struct document *doc, const struct level_table *t, int width,
-                          bool is_ascii)
+                          bool shares_rows, bool is_ascii)
 {
 	CLEANUP(level_table_release)
-	struct level_table merged = {.model = t->model, .nlevels = t->nlevels};
+	struct level_table shared = {.model = t->model, .nlevels = t->nlevels}, merged = shared;
 	struct level_layout layout = {
 		.doc = doc, .table = &merged, .width = width, .is_ascii = is_ascii};
 
+	memcpy(shared.levels, t->levels, sizeof(shared.levels));
 	memcpy(merged.levels, t->levels, sizeof(merged.levels));
-	VEC_EACH(row, &t->rows)
+	share_equal_rows(&layout, t, shares_rows, &shared);
+	VEC_EACH(row, &shared.rows)
 		vec_push(&merged.rows, *row);
 	merge_equal_levels(doc, &merged, layout.titles);
 	if (fit_columns(&layout)) {
 		add_columns(&layout);
 	} else {
-		layout.table = t;
+		layout.table = &shared;
 		add_folded_levels(&layout);
 	}
+	vec_free(&layout.names);
 }

@@ -327,9 +327,9 @@
           diagnostics: code=FL422 severity=warning file=topics.txt line=3 column=9 service=kafka-min2 group=orders-1
           services: name=kafka-min2 groups=3 tolerance={writes={rack=0 broker=1} reads={rack=1 broker=2} data={rack=1 broker=2}}
       mentions: |
-        heal | orders-0 | 2 orders-0 orders-1 | broker-13 unknown | broker-13 unknown | kafka-min2 | kafka-min2 9s
+        heal | kafka-min2 9s | broker-13 unknown | orders-0 | 2 orders-0 orders-1 | broker-13 unknown
       says: |
-        can't tell: 1 of 2 requirements is in doubt (1 warning, 1 note)
+        can't tell: 1 of 2 requirements is in doubt (kafka-min2); 1 warning, 1 note
     - run: check topics.txt brokers.txt --after "drain broker-12" --select FL203
       exit: 1
       facts: |
@@ -346,7 +346,7 @@
         broker-13 | broker-12 2 | 1 broker-11 | orders-0 | 2 orders-0 orders-1 | 1 3 2 | broker-12 broker-13 | kafka-min2
       says: |
         after 'drain broker-12': writes stop for 2 shards
-        failed: 1 of 2 requirements is missed (1 other error)
+        failed: 1 of 2 requirements is missed (kafka-min2); 1 other error
     # placement files keep their meaning
     - run: check brokers.txt cluster.yaml topics.txt --quiet
       exit: 0

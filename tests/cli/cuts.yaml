@@ -431,12 +431,12 @@
       exit: 0
       text: ["(?m)^can't tell:", FL430]
       mentions: |
-        scattered 2 | scattered | scattered | scattered 2 | 2 | 2 | scattered 1 | 1 | 1 | scattered
+        2 | scattered | 1 | scattered | scattered 2 | scattered | scattered
       says: |
         scattered needs a majority of journal nodes, which the file lacks
         add them with the system raft, and needs: {journal: down}
         may stop
-        can't tell: 3 of 6 requirements are in doubt (1 warning, 3 suppressed)
+        can't tell: 3 of 6 requirements are in doubt (scattered, copysets and ring); 1 warning, 3 suppressed
     # which groups sit where does not change from version to version
     - run: whatif --format json input.yaml kill a1
       exit: 0

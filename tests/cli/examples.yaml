@@ -57,8 +57,8 @@
           services: name=website groups=1
               tolerance={writes={az=1 rack=1 node=1} reads={az=1 rack=1 node=1} data={az=null rack=null node=null}}
       mentions: |
-        three-zones 1 | three-zones 2s | five-two-two-one 2 1 | five-two-two-one 2 2s | five-on-a-feed 2 1 | five-on-a-feed 2 2s | alone
-        one-rack | website
+        three-zones 1 | three-zones 2s | five-two-two-one five-on-a-feed | 2 1 | five-two-two-one five-on-a-feed | 2 2s | alone survive
+        one-rack survive | website survive
     - run: whatif --verbose ../../../topologies/availability-arithmetic.yaml --scenario a-zone
       exit: 0
       facts: |
@@ -135,8 +135,7 @@
           services: name=billing groups=1
               tolerance={writes={region=1 az=1 dc=1 rack=1 node=1} reads={region=1 az=1 dc=1 rack=1 node=1} data={region=0 az=0 dc=0 rack=0 node=0}}
       mentions: |
-        orders-2 feed-7 | 1 3 2 | orders-2 b1 b4 | orders | catalogue 2s | orders 9s | carts 5s | billing 1s 2min 30s | billing 1s 2min 30s
-        3 | catalogue orders carts
+        billing 1s 2min 30s | billing 1s 2min 30s | 2 1 9s | catalogue orders carts | orders-2 feed-7 | 1 3 2 | orders-2 b1 b4
     - run: whatif --verbose ../../../topologies/example.yaml --scenario az-outage
       exit: 0
       facts: |
@@ -373,10 +372,9 @@
           services: name=orders groups=60
               tolerance={writes={region=0 az=0 rack=0 broker=1} reads={region=0 az=1 rack=1 broker=2} data={region=0 az=1 rack=1 broker=2}}
       mentions: |
-        orders-37 us-east-1b | orders-37 2 us-east-1b | 1 3 2 | 1 | b05 b06 | orders-37 b06 b03 | orders 1 2 us-east-1b | orders | orders 2
-        orders
+        orders 2 | orders | orders-37 us-east-1b | orders-37 2 us-east-1b | 1 3 2 | 1 | b05 b06 | orders-37 b06 b03
       says: |
-        kafka-reassign-partitions.sh --execute
+        orders always has a majority of controllers
         these replicas are on broker b05 and broker b06
     - run: whatif --verbose ../../../topologies/kafka-like.yaml --scenario az-outage
       exit: 0
@@ -491,8 +489,7 @@
           services: name=archive groups=1
               tolerance={writes={region=0 zone=1 node=1} reads={region=0 zone=1 node=1} data={region=0 zone=1 node=1}}
       mentions: |
-        tickets-0 | tickets-0 | 2 tickets-0 tickets-1 | 1 3 2 | 2 | 2 tickets | tickets | tickets | tickets 1 | tickets 2s | archive 1
-        archive 2s | tickets
+        1 1 2s | tickets | tickets-0 | tickets-0 | 2 tickets-0 tickets-1 | 1 3 2 | 2 | 2 tickets | tickets
       says: |
         2 more zones for tickets
     - run: whatif --verbose ../../../topologies/one-building.yaml --scenario april-2023
@@ -609,7 +606,7 @@
       services: name=with-a-witness groups=1
           tolerance={writes={region=0 az=1 node=2} reads={region=0 az=1 node=2} data={region=0 az=1 node=2}}
   mentions: |
-    us-east-1a | us-east-1a | 1 3 2 | 2 | 1 | five us-east-1a | five us-east-1a | 2 5 3 | 3 | five 1 | five | five | with-a-witness 2s
+    1 2s | us-east-1a | us-east-1a | 1 3 2 | 2 | 1 | five us-east-1a | five us-east-1a | 2 5 3 | 3 | five 1 | five
 
 - name: topology-six-copies
   steps:

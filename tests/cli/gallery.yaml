@@ -4,44 +4,36 @@
   steps:
     - run: check aws-startup.yaml
       exit: 1
-      stdout: |
-        aws-startup.yaml:20:15: error[FL204] 'worker' stops if us-east-1a fails
-           = why: it needs nat
-                  nat runs only on us-east-1a
-           = fix: add an instance of nat in us-east-1c
-           = how: start the new one, and wait until it is ready
-           = how: give clients such as worker the new address, with a rolling restart if they need one
+      stdout: |2
+            Service  Requirement   Worst case
+          ? api      az            may stop, because of cache
+            nat      no 'survive'  down if one AZ fails
+            uploads  no 'survive'  no outage or loss if one AZ fails
 
-        aws-startup.yaml:28:15: error[FL202] 'cache' loses up to 1 s of writes if us-east-1a fails
-           = why: its primary is there, and the other copies can lag by 1 s
-           = fix: to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
-           = how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
-           = cost: more disk writes
-           = cost: the hook faultline-no-worse refuses a lower requirement
+          met:          2 services; the longest pause is 2 min
+          other risks:  cache can have a split brain if one AZ is cut off
+          assumes:      for db, clients reconnect after a failover
+                        for events, producers wait for all in-sync replicas, with acks=all
 
         aws-startup.yaml:10:15: warning[FL430] can't tell whether 'alb' survives 'az'
            = why: cache needs a majority of sentinels, which the file lacks
                   if they run on the same machines, alb can stop
            = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
 
-            Service  Requirement   Worst case
-          ✕ worker   az            down without nat
-          ✕ cache    az            loses up to 1 s, pauses 32 s
-          ? alb      az            may stop, because of cache
-          ? api      az            may stop, because of cache
-          ✓ db       az            pauses 2 min
-          ✓ events   az            pauses 9 s
-            nat      no 'survive'  down if one AZ fails
-            uploads  no 'survive'  no outage or loss if one AZ fails
+        aws-startup.yaml:28:15: error[FL202] 'cache' loses up to 1 s of writes if us-east-1a fails
+           = why: its primary is there, and the other copies can lag by 1 s
+           = fix: to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
+           = cost: more disk writes
+           = cost: the hook faultline-no-worse refuses a lower requirement
 
-          other risks:  cache can have a split brain if one AZ is cut off
-          assumes:      for db, clients reconnect after a failover
-                        for events, producers wait for all in-sync replicas, with acks=all
-          more:         faultline explain FL430
-                        faultline suggest aws-startup.yaml
-                        --verbose shows all failures and details
+        aws-startup.yaml:20:15: error[FL204] 'worker' stops if us-east-1a fails
+           = why: it needs nat
+                  nat runs only on us-east-1a
+           = fix: add an instance of nat in us-east-1c
 
-        failed: 2 of 6 requirements are missed (2 in doubt, 1 warning)
+          more:  for the steps, in a safe order: faultline suggest aws-startup.yaml
+
+        failed: 2 of 6 requirements are missed (worker and cache); 2 are in doubt, 1 warning
     - run: can aws-startup.yaml drain us-east-1a
       exit: 1
       stdout: |
@@ -178,7 +170,24 @@
   steps:
     - run: check azure-shop.yaml
       exit: 1
-      stdout: |
+      stdout: |2
+            Service             Requirement   Worst case
+            blobs and keyvault  no 'survive'  down, may lose all if one region fails
+            redis               no 'survive'  loses up to 1 s if one zone fails
+
+          met:          1 service; the longest pause is 35 s
+          other risks:  redis may lose all data if one region fails
+                        redis can have a split brain if one zone is cut off
+          assumes:      for sql, clients reconnect after a failover
+
+        azure-shop.yaml:16:15: warning[FL430] can't tell whether 'web' survives 'zone'
+           |
+        16 |     survive: [zone]
+           |               ^~~~
+           = why: redis needs a majority of sentinels, which the file lacks
+                  if they run on the same machines, web can stop
+           = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
+
         azure-shop.yaml:11:15: error[FL201] 'front-door' stops if westeurope fails
            |
         11 |     survive: [region]
@@ -189,36 +198,13 @@
                   blobs has all its replicas there
                   keyvault has too few copies left inside westeurope
            = fix: add a replica of redis in zone northeurope/2
-           = how: start a server there with replicaof
-           = how: give clients such as web the new address, with a rolling restart if they need one
            = cost: redis replicates to another region
            = after this fix: 'front-door' stops if westeurope fails
            = would need: a system for keyvault that fails over between regions automatically
 
-        azure-shop.yaml:16:15: warning[FL430] can't tell whether 'web' survives 'zone'
-           |
-        16 |     survive: [zone]
-           |               ^~~~
-           = why: redis needs a majority of sentinels, which the file lacks
-                  if they run on the same machines, web can stop
-           = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
+          more:  for the steps, in a safe order: faultline suggest azure-shop.yaml
 
-            Service     Requirement   Worst case
-          ✕ front-door  region        down without web
-          ? web         zone          may stop, because of redis
-          ✓ sql         zone          pauses 35 s
-            blobs       no 'survive'  down, may lose all if one region fails
-            keyvault    no 'survive'  down, may lose all if one region fails
-            redis       no 'survive'  loses up to 1 s if one zone fails
-
-          other risks:  redis may lose all data if one region fails
-                        redis can have a split brain if one zone is cut off
-          assumes:      for sql, clients reconnect after a failover
-          more:         faultline explain FL430
-                        faultline suggest azure-shop.yaml
-                        --verbose shows all failures and details
-
-        failed: 1 of 3 requirements is missed (1 in doubt, 1 warning)
+        failed: 1 of 3 requirements is missed (front-door); 1 is in doubt, 1 warning
     - run: can azure-shop.yaml drain westeurope/3
       exit: 0
       stdout: |
@@ -308,12 +294,21 @@
   steps:
     - run: check bank.yaml
       exit: 1
-      stdout: |
+      stdout: |2
+            Service  Requirement   Worst case
+            f5       no 'survive'  no outage or loss if one datacenter fails
+
+          met:  1 service; the longest pause is 45 s
+
+        bank.yaml:25:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
+           = why: the replica there can acknowledge a write before the others have it
+           = fix: to accept the risk, set 'may_lose: 1s' for active-directory
+           = cost: the hook faultline-no-worse refuses a lower requirement
+
         bank.yaml:16:15: error[FL201] 'core-db' stops if fra fails
            = why: it has 2 of 4 votes left, and needs 3 to write
            = also stops: online-banking
            = fix: add an arbiter of core-db on a new machine in rack muc-r2
-           = how: add a file share witness; on Linux, a configuration-only replica
            = or: to accept the risk, set 'survive: {data: [datacenter]}' for core-db
            = even then: 'online-banking' stops if fra fails
            = even then: 'online-banking' stays down if fra fails
@@ -327,24 +322,9 @@
            = or: to accept the risk, set 'survive: [rack]' for payments-queue
            = even then: 'online-banking' stops if fra fails
 
-        bank.yaml:25:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
-           = why: the replica there can acknowledge a write before the others have it
-           = fix: to accept the risk, set 'may_lose: 1s' for active-directory
-           = cost: the hook faultline-no-worse refuses a lower requirement
+          more:  for the steps, in a safe order: faultline suggest bank.yaml
 
-            Service           Requirement             Worst case
-          ✕ core-db           datacenter, rpo 0       down
-          ✕ active-directory  datacenter              may lose up to 1 s, pauses 10 s
-          ✕ payments-queue    datacenter              down, may lose writes
-          ✕ online-banking    datacenter, rto 15 min  down without core-db
-          ✓ san               datacenter              pauses 45 s
-            f5                no 'survive'            no outage or loss if one datacenter fails
-
-          terms:  'a new machine' means that the listed ones there are in use
-          more:   faultline suggest bank.yaml
-                  --verbose shows all failures and details
-
-        failed: 5 of 7 requirements are missed
+        failed: 5 of 7 requirements are missed (core-db, active-directory, payments-queue and online-banking)
     - run: can bank.yaml drain muc
       exit: 1
       stdout: |
@@ -463,11 +443,16 @@
   steps:
     - run: check gke-shop.yaml
       exit: 0
-      stdout: |
-        gke-shop.yaml:13:15: warning[FL430] can't tell whether 'frontend' survives 'zone'
-           = why: sessions needs a majority of sentinels, which the file lacks
-                  if they run on the same machines, frontend can stop
-           = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
+      stdout: |2
+            Service             Requirement   Worst case
+          ? checkout            zone          may stop, because of sessions
+          ✓ catalog and search  zone          pauses 65 s
+          ✓ orders-db           zone          pauses 2 min
+            sessions            no 'survive'  loses up to 1 s if one zone fails
+            pubsub              no 'survive'  no outage or loss if one zone fails
+
+          other risks:  sessions can have a split brain if one zone is cut off
+          assumes:      for orders-db, clients reconnect after a failover
 
         gke-shop.yaml:28:3: note[FL427] 'sessions' has a replica on the whole of zone europe-west1-b
            |
@@ -479,26 +464,18 @@
         gke-shop.yaml:34:15: note[FL408] 'search' can lose writes if europe-west1-b fails while replicas lag
            = why: it keeps accepting writes when too few replicas are in sync
            = fix: set 'index.write.wait_for_active_shards: 2' for search
-           = how: set index.write.wait_for_active_shards to 2
            = cost: writes stop with a single copy
            = cost: search can then stop writing if 2 zones fail; today that takes 3
            = cost: the hook faultline-no-worse will refuse this fix
 
-            Service    Requirement   Worst case
-          ? frontend   zone          may stop, because of sessions
-          ? checkout   zone          may stop, because of sessions
-          ✓ catalog    zone          pauses 65 s
-          ✓ orders-db  zone          pauses 2 min
-          ✓ search     zone          pauses 65 s
-            sessions   no 'survive'  loses up to 1 s if one zone fails
-            pubsub     no 'survive'  no outage or loss if one zone fails
+        gke-shop.yaml:13:15: warning[FL430] can't tell whether 'frontend' survives 'zone'
+           = why: sessions needs a majority of sentinels, which the file lacks
+                  if they run on the same machines, frontend can stop
+           = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
 
-          other risks:  sessions can have a split brain if one zone is cut off
-          assumes:      for orders-db, clients reconnect after a failover
-          more:         faultline explain FL427 FL430
-                        --verbose shows all failures and details
+          more:  faultline explain FL427 FL430
 
-        can't tell: 2 of 5 requirements are in doubt (1 warning, 2 notes)
+        can't tell: 2 of 5 requirements are in doubt (frontend and checkout); 1 warning, 2 notes
     - run: can gke-shop.yaml drain gke-b-1
       exit: 1
       stdout: |
@@ -605,7 +582,24 @@
   steps:
     - run: check hetzner.yaml
       exit: 1
-      stdout: |
+      stdout: |2
+            Service     Requirement   Worst case
+            pgbackrest  no 'survive'  down, may lose all if one server fails
+            redis       no 'survive'  down, may lose all, loses up to 1 h if one server fails
+            grafana     no 'survive'  down if one server fails
+
+          met:  2 services; the longest pause is 6 s
+
+        hetzner.yaml:16:15: error[FL202] 'postgres' loses up to 30 s of writes if fsn1 fails
+           |
+        16 |     survive: [location]
+           |               ^~~~~~~~
+           = why: its primary is there, and the other copies can lag by 30 s
+           = fix: set 'synchronous_mode: true' for postgres
+           = cost: commits wait for a standby
+           = cost: postgres then takes an assumed 80 ms for a write
+           = or: to accept the risk, set 'may_lose: 30s' for postgres
+
         hetzner.yaml:32:15: error[FL204] 'rails' stops if fsn1 fails
            |
         32 |     survive: [location]
@@ -614,35 +608,11 @@
                   redis runs only on app1
            = fix: add a replica of redis on app2
            = and: add a replica of redis on a new machine in location hel1
-           = how: one at a time: start a server there with replicaof
-           = how: give clients such as rails the new address, with a rolling restart if they need one
            = cost: redis then has a split brain, which can lose writes, if app1 is cut off
 
-        hetzner.yaml:16:15: error[FL202] 'postgres' loses up to 30 s of writes if fsn1 fails
-           |
-        16 |     survive: [location]
-           |               ^~~~~~~~
-           = why: its primary is there, and the other copies can lag by 30 s
-           = fix: set 'synchronous_mode: true' for postgres
-           = how: patronictl edit-config --set synchronous_mode=true
-           = cost: commits wait for a standby
-           = cost: postgres then takes an assumed 80 ms for a write
-           = or: to accept the risk, set 'may_lose: 30s' for postgres
+          more:  for the steps, in a safe order: faultline suggest hetzner.yaml
 
-            Service     Requirement   Worst case
-          ✕ postgres    location      loses up to 30 s, pauses 40 s
-          ✕ rails       location      down without redis
-          ✓ etcd        location      pauses 2 s
-          ✓ haproxy     location      pauses 6 s
-            pgbackrest  no 'survive'  down, may lose all if one server fails
-            redis       no 'survive'  down, may lose all, loses up to 1 h if one server fails
-            grafana     no 'survive'  down if one server fails
-
-          terms:  'a new machine' means that the listed ones there are in use
-          more:   faultline suggest hetzner.yaml
-                  --verbose shows all failures and details
-
-        failed: 2 of 4 requirements are missed
+        failed: 2 of 4 requirements are missed (postgres and rails)
     - run: can hetzner.yaml drain db1
       exit: 0
       stdout: |
@@ -914,17 +884,35 @@
   steps:
     - run: check saas.yaml
       exit: 1
-      stdout: |
+      stdout: |2
+            Service  Requirement   Worst case
+            stripe   no 'survive'  down if one zone fails
+
+          met:          2 services; the longest pause is 20 s
+          other risks:  vault and events may lose all data if one region fails
+          assumes:      events always has a majority of controllers
+                        for events, producers wait for all in-sync replicas, with acks=all
+
+        saas.yaml:22:15: warning[FL430] can't tell whether 'main-db' survives 'region'
+           = why: the file doesn't say how many copies main-db keeps on its 5 machines
+                  if it keeps the usual 3 copies in any regions, main-db can stop
+           = fix: write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'anti_affinity: {region: 1}'
+
+        saas.yaml:26:15: error[FL202] 'sessions' may lose up to 1 s of writes if us-east-1 fails
+           = why: the replica there can acknowledge a write before the others have it
+           = fix: set 'system: dynamodb-mrsc' for sessions
+           = downtime: writes can fail from this step until the last one, so plan a maintenance window
+           = cost: exactly three regions; no transactions or TTL; slower writes
+           = cost: sessions then takes an assumed 80 ms for a write
+           = cost: sessions then survives only 1 of its regions failing, instead of 2
+           = or: to accept the risk, set 'may_lose: 1s' for sessions
+
         saas.yaml:13:15: error[FL201] 'dns' stops if us-east-1 fails
            = why: it needs api, which waits for vault
                   vault has all its replicas there
            = also stops: api
            = fix: move vault from use1b to usw2c
            = and: move vault from use1c to euw1c
-           = how: one at a time: join and unseal a new server, wait until it is a voter and has caught up
-           = how: give clients such as api the new address, with a rolling restart if they need one
-           = how: if the old one leads, hand over: vault operator step-down
-           = how: then remove the old one
            = cost: vault replicates to another region
            = cost: vault then takes an assumed 80 ms for a write
            = after this fix: can't tell whether 'dns' survives 'region'
@@ -946,39 +934,9 @@
                   stripe runs only on internet
            = would need: a new zone in internet for stripe
 
-        saas.yaml:26:15: error[FL202] 'sessions' may lose up to 1 s of writes if us-east-1 fails
-           = why: the replica there can acknowledge a write before the others have it
-           = fix: set 'system: dynamodb-mrsc' for sessions
-           = how: copy the data to a new global table with strong consistency
-           = downtime: writes can fail from this step until the last one, so plan a maintenance window
-           = cost: exactly three regions; no transactions or TTL; slower writes
-           = cost: sessions then takes an assumed 80 ms for a write
-           = cost: sessions then survives only 1 of its regions failing, instead of 2
-           = or: to accept the risk, set 'may_lose: 1s' for sessions
+          more:  for the steps, in a safe order: faultline suggest saas.yaml
 
-        saas.yaml:22:15: warning[FL430] can't tell whether 'main-db' survives 'region'
-           = why: the file doesn't say how many copies main-db keeps on its 5 machines
-                  if it keeps the usual 3 copies in any regions, main-db can stop
-           = fix: write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'anti_affinity: {region: 1}'
-
-            Service     Requirement   Worst case
-          ✕ dns         region        down without api
-          ✕ api         region        down without vault
-          ✕ sessions    region        some requests fail, may lose up to 1 s
-          ✕ billing-db  region        down, may lose up to 1 s
-          ✕ billing     zone          down without stripe
-          ? main-db     region        may stop
-          ✓ 2 more      ...           pauses 20 s
-            stripe      no 'survive'  down if one zone fails
-
-          other risks:  vault and events may lose all data if one region fails
-          assumes:      events always has a majority of controllers
-                        for events, producers wait for all in-sync replicas, with acks=all
-          more:         faultline explain FL430
-                        faultline suggest saas.yaml
-                        --verbose shows all failures and details
-
-        failed: 5 of 8 requirements are missed (1 in doubt, 1 warning)
+        failed: 5 of 8 requirements are missed (dns, api, sessions, billing-db and billing); 1 is in doubt, 1 warning
     - run: can saas.yaml drain use1a
       exit: 1
       stdout: |
@@ -1109,14 +1067,33 @@
   steps:
     - run: check university.yaml
       exit: 1
-      stdout: |
+      stdout: |2
+            Service  Requirement   Worst case
+            slurmdb  no 'survive'  down, may lose all if one node fails
+            compute  no 'survive'  down without slurmctld if one node fails
+
+          met:          2 services; the longest pause is 16 s
+          other risks:  slurmctld, home and scratch may lose all data if one room fails
+                        home can have a split brain if one node is cut off
+          risk:         home can lose writes in a failure while replicas lag
+          assumes:      slurmctld has a person who promotes the passive side
+                        for home, a cluster manager that promotes another node
+                        for home, writes wait for the disks of the peers
+                        for home, writes don't need a majority
+
+        university.yaml:28:8: note[FL407] 'scratch' spans only two rooms
+
+        university.yaml:21:15: error[FL202] 'ldap' may lose up to 1 s of writes if basement fails
+           = why: the replica there can acknowledge a write before the others have it
+           = fix: to accept the risk, set 'may_lose: 1s' for ldap
+           = cost: the hook faultline-no-worse refuses a lower requirement
+
         university.yaml:14:15: error[FL201] 'slurmctld' stops if rack1 fails
         university.yaml:14:15: error[FL202] 'slurmctld' may lose up to 1 s of writes if rack1 fails
            = why: it loses its primary, and failover is manual
                   its primary is there, and the other copies can lag by 1 s
            = fix: add an arbiter of slurmctld on ldap2
            = and: set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for slurmctld
-           = how: use a synchronous standby that is dropped when it fails, and a failover manager with a quorum
            = cost: commits wait for a standby
            = or: to accept the risk, set 'rto: 35m' and 'rpo: 1s' for slurmctld
            = if: a recovery by hand is good enough
@@ -1125,33 +1102,10 @@
            = why: it has 4 of 6 replicas left, and needs 5 to write
            = would need: 3 more racks for scratch, to move 3 replicas
            = or: to accept the risk, set 'survive: {writes: [node], reads: [node], data: [rack]}' for scratch
-        university.yaml:28:8: note[FL407] 'scratch' spans only two rooms
 
-        university.yaml:21:15: error[FL202] 'ldap' may lose up to 1 s of writes if basement fails
-           = why: the replica there can acknowledge a write before the others have it
-           = fix: to accept the risk, set 'may_lose: 1s' for ldap
-           = cost: the hook faultline-no-worse refuses a lower requirement
+          more:  for the steps, in a safe order: faultline suggest university.yaml
 
-            Service    Requirement   Worst case
-          ✕ slurmctld  rack          down, may lose up to 1 s
-          ✕ ldap       room          may lose up to 1 s, pauses 10 s
-          ✕ scratch    rack          down
-          ✓ home       node          pauses 16 s
-          ✓ login      node          pauses 16 s
-            slurmdb    no 'survive'  down, may lose all if one node fails
-            compute    no 'survive'  down without slurmctld if one node fails
-
-          other risks:  slurmctld, home and scratch may lose all data if one room fails
-                        home can have a split brain if one node is cut off
-          risk:         home can lose writes in a failure while replicas lag
-          assumes:      slurmctld has a person who promotes the passive side
-                        for home, a cluster manager that promotes another node
-                        for home, writes wait for the disks of the peers
-                        for home, writes don't need a majority
-          more:         faultline suggest university.yaml
-                        --verbose shows all failures and details
-
-        failed: 3 of 5 requirements are missed (1 note)
+        failed: 3 of 5 requirements are missed (slurmctld, ldap and scratch); 1 note
     - run: can university.yaml drain annex
       exit: 1
       stdout: |

@@ -75,9 +75,6 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
-           = how: one at a time: start the new one, and wait until it has caught up
-           = how: give clients the new address, with a rolling restart if they need one
-           = how: then retire the old one
       stderr: |
         faultline: '../shop/input.yaml' is not a faultline journal (file is not a database); use --journal FILE
 

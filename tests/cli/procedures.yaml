@@ -202,7 +202,7 @@
     topology: {a: [a1, a2], b: [b1], c: [c1]}
     services:
       db: {system: rook, size: 2, min_size: 2, survive: [site], replicas: [a1, b1, c1]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: ['replicated.size']
   not_text: ['ceph osd pool set']
@@ -215,7 +215,7 @@
     topology: {a: [a1, a2], b: [b1], c: [c1]}
     services:
       db: {system: atlas, survive: [site], replicas: [a1, a2, b1]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: ['electable nodes']
   not_text: ['rs.add']
@@ -228,7 +228,7 @@
     topology: {a: [a1, a2], b: [b1], c: [c1]}
     services:
       db: {system: mongodb, survive: [site], replicas: [a1, a2, b1]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: ['(?s)rs.add.*wait until.*SECONDARY.*rs.remove']
 

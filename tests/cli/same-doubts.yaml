@@ -264,7 +264,7 @@
       started: {<<: *pair, needs: {etcd: start}}
       resolved: {<<: *pair, needs: [dns]}
       trio: {<<: *pair, replicas: [a, b, c]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 0
   text: ['✓ frozen', '\? started', '\? resolved', '✓ trio']
 

@@ -47,9 +47,6 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
-           = how: one at a time: start the new one, and wait until it has caught up
-           = how: give clients the new address, with a rolling restart if they need one
-           = how: then retire the old one
 
 - name: cli-help
   steps:
@@ -699,9 +696,6 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
-           = how: one at a time: start the new one, and wait until it has caught up
-           = how: give clients the new address, with a rolling restart if they need one
-           = how: then retire the old one
     - run: check ../shop/input.yaml --quiet
       exit: 1
       stdout: |
@@ -713,9 +707,6 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
-           = how: one at a time: start the new one, and wait until it has caught up
-           = how: give clients the new address, with a rolling restart if they need one
-           = how: then retire the old one
     - run: whatif --format json ../one-group/input.yaml kill --steps a
       exit: 0
       stdout: |
@@ -740,9 +731,6 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
-           = how: one at a time: start the new one, and wait until it has caught up
-           = how: give clients the new address, with a rolling restart if they need one
-           = how: then retire the old one
     - run: check -q -- --quiet
       exit: 3
       stderr: |
@@ -761,9 +749,6 @@
        = why: it has all its replicas there
        = fix: move carts-0 from n2 to n5
        = and: move carts-0 from n3 to n6
-       = how: one at a time: start the new one, and wait until it has caught up
-       = how: give clients the new address, with a rolling restart if they need one
-       = how: then retire the old one
 
 - name: cli-other-words
   why: what other programs call a command, and actions

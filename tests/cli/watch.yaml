@@ -5,11 +5,10 @@
     # a member that was there and is missing now is down, until it is back
     - run: watch --once --run 'members galera'
       exit: 0
-      stdout: |
-        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
-          |
-        1 | node_name   node_incoming_address
-          | ^
+      stdout: |2
+            Service  Requirement           Worst case
+          ✓ galera   node (writes, reads)  pauses 5 s
+          ✓ galera   node (data)           pauses 5 s
 
         members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
@@ -18,12 +17,12 @@
         1 | node_name   node_incoming_address
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
 
-            Service  Requirement           Worst case
-          ✓ galera   node (writes, reads)  pauses 5 s
-          ✓ galera   node (data)           pauses 5 s
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
 
           more:  faultline explain FL093 FL098 FL099
-                 --verbose shows all failures and details
 
         passed: 2 of 2 requirements are met (1 warning, 2 notes)
     - run: watch --once --run 'members galera'
@@ -33,15 +32,8 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if db1 fails
 
-        members:1:1: warning[FL201] 'galera' stops if db1 fails
-          = why: it has 1 of 2 votes left, and needs 2 to write
-                 only while something is down: db3
-          = fix: bring back node db3
-
-        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
-          |
-        1 | node_name   node_incoming_address
-          | ^
+            Service  Requirement  Worst case
+          ✓ galera   node (data)  down
 
         members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
@@ -52,14 +44,19 @@
         1 | node_name   node_incoming_address
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
 
-            Service  Requirement           Worst case
-          ✕ galera   node (writes, reads)  down
-          ✓ galera   node (data)           down
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members:1:1: warning[FL201] 'galera' stops if db1 fails
+          = why: it has 1 of 2 votes left, and needs 2 to write
+                 only while something is down: db3
+          = fix: bring back node db3
 
           more:  faultline explain FL093 FL098 FL099
-                 --verbose shows all failures and details
 
-        passed anyway: 1 of 2 requirements is missed (2 warnings, 3 notes)
+        passed anyway: 1 of 2 requirements is missed (galera); 2 warnings, 3 notes
     - run: watch --once --run 'members galera'
       exit: 0
       stdout: |
@@ -67,15 +64,8 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if db1 fails
 
-        members:1:1: warning[FL201] 'galera' stops if db1 fails
-          = why: it has 1 of 2 votes left, and needs 2 to write
-                 only while something is down: db3
-          = fix: bring back node db3
-
-        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
-          |
-        1 | node_name   node_incoming_address
-          | ^
+            Service  Requirement  Worst case
+          ✓ galera   node (data)  down
 
         members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
@@ -86,21 +76,25 @@
         1 | node_name   node_incoming_address
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
 
-            Service  Requirement           Worst case
-          ✕ galera   node (writes, reads)  down
-          ✓ galera   node (data)           down
-
-          more:  faultline explain FL093 FL098 FL099
-                 --verbose shows all failures and details
-
-        passed anyway: 1 of 2 requirements is missed (2 warnings, 3 notes)
-    - run: watch --once --run 'members galera'
-      exit: 0
-      stdout: |
         members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
           |
         1 | node_name   node_incoming_address
           | ^
+
+        members:1:1: warning[FL201] 'galera' stops if db1 fails
+          = why: it has 1 of 2 votes left, and needs 2 to write
+                 only while something is down: db3
+          = fix: bring back node db3
+
+          more:  faultline explain FL093 FL098 FL099
+
+        passed anyway: 1 of 2 requirements is missed (galera); 2 warnings, 3 notes
+    - run: watch --once --run 'members galera'
+      exit: 0
+      stdout: |2
+            Service  Requirement           Worst case
+          ✓ galera   node (writes, reads)  pauses 5 s
+          ✓ galera   node (data)           pauses 5 s
 
         members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
@@ -109,22 +103,24 @@
         1 | node_name   node_incoming_address
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
 
-            Service  Requirement           Worst case
-          ✓ galera   node (writes, reads)  pauses 5 s
-          ✓ galera   node (data)           pauses 5 s
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
 
           more:  faultline explain FL093 FL098 FL099
-                 --verbose shows all failures and details
 
         passed: 2 of 2 requirements are met (1 warning, 2 notes)
     # it was removed on purpose
     - run: watch --once --forget --run 'members galera'
       exit: 0
       stdout: |
-        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
-          |
-        1 | node_name   node_incoming_address
-          | ^
+        members: no requirements are set. Single points of failure:
+          node db1 stops galera
+          node db2 stops galera
+
+          If one fails  node
+          galera        down
 
         members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
@@ -137,12 +133,10 @@
           = why: 2 voters tolerate no more failures than 1
           = would need: a third node for galera
 
-        members: no requirements are set. Single points of failure:
-          node db1 stops galera
-          node db2 stops galera
-
-          If one fails  node
-          galera        down
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
 
           more:  faultline explain FL093 FL098 FL099
 
@@ -150,10 +144,12 @@
     - run: watch --once --run 'members galera'
       exit: 0
       stdout: |
-        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
-          |
-        1 | node_name   node_incoming_address
-          | ^
+        members: no requirements are set. Single points of failure:
+          node db1 stops galera
+          node db2 stops galera
+
+          If one fails  node
+          galera        down
 
         members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
@@ -166,12 +162,10 @@
           = why: 2 voters tolerate no more failures than 1
           = would need: a third node for galera
 
-        members: no requirements are set. Single points of failure:
-          node db1 stops galera
-          node db2 stops galera
-
-          If one fails  node
-          galera        down
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
 
           more:  faultline explain FL093 FL098 FL099
 
@@ -184,15 +178,10 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if db1 fails
 
-        members:1:1: error[FL201] 'galera' stops if db1 fails
-          = why: it has 1 of 2 replicas left, and needs 2 to write
-          = would need: one more node for galera, to add 2 replicas
-        members:1:1: note[FL401] 'galera' has an even number of voters
+            Service  Requirement  Worst case
+          ✓ galera   node (data)  down
 
-        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
-          |
-        1 | node_name   node_incoming_address
-          | ^
+        members:1:1: note[FL401] 'galera' has an even number of voters
 
         members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
@@ -203,22 +192,28 @@
         1 | node_name   node_incoming_address
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
 
-            Service  Requirement           Worst case
-          ✕ galera   node (writes, reads)  down
-          ✓ galera   node (data)           down
-
-          more:  faultline explain FL093 FL098 FL099
-                 --verbose shows all failures and details
-
-        failed: 1 of 2 requirements is missed (1 warning, 4 notes)
-    # another cluster
-    - run: watch --once --run 'members galera'
-      exit: 0
-      stdout: |
         members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
           |
         1 | node_name   node_incoming_address
           | ^
+
+        members:1:1: error[FL201] 'galera' stops if db1 fails
+          = why: it has 1 of 2 replicas left, and needs 2 to write
+          = would need: one more node for galera, to add 2 replicas
+
+          more:  --verbose shows each finding in its file
+
+        failed: 1 of 2 requirements is missed (galera); 1 warning, 4 notes
+    # another cluster
+    - run: watch --once --run 'members galera'
+      exit: 0
+      stdout: |
+        members: no requirements are set. Single points of failure:
+          node db7 stops galera
+          node db8 stops galera
+
+          If one fails  node
+          galera        down
 
         members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
@@ -231,12 +226,10 @@
           = why: 2 voters tolerate no more failures than 1
           = would need: a third node for galera
 
-        members: no requirements are set. Single points of failure:
-          node db7 stops galera
-          node db8 stops galera
-
-          If one fails  node
-          galera        down
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
 
           more:  faultline explain FL093 FL098 FL099
 
@@ -253,11 +246,10 @@
         now: all shards accept writes and reads
         worst next failure: writes stop for 2 shards if broker-1 fails
 
-        cat:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
-          = for: 2 partitions: orders-0 and orders-1
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: broker-3
-          = fix: bring back broker-3
+            Service     Requirement    Worst case
+          ✓ kafka-min2  broker (data)  read-only
+
+          assumes:  producers wait for all in-sync replicas, with acks=all
 
         cat: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with --topology FILE
 
@@ -266,15 +258,15 @@
         2 |     Topic: orders   Partition: 0    Leader: 2   Replicas: 3,2,1 Isr: 2,1    Elr:    LastKnownElr: 
           |                                                           ^
 
-            Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  read-only
-          ✓ kafka-min2  broker (data)           read-only
+        cat:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-3
+          = fix: bring back broker-3
 
-          assumes:  producers wait for all in-sync replicas, with acks=all
-          more:     faultline explain FL093 FL098
-                    --verbose shows all failures and details
+          more:  faultline explain FL093 FL098
 
-        passed anyway: 1 of 2 requirements is missed (1 warning, 2 notes)
+        passed anyway: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
     - run: watch --once --topology machines.csv --fail-on note -- cat topics.txt
       exit: 1
       stdout: |
@@ -282,15 +274,15 @@
         now: all shards accept writes and reads
         worst next failure: writes stop for 2 shards if broker-1 fails
 
-        cat:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
-          = for: 2 partitions: orders-0 and orders-1
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: broker-3
-          = fix: bring back broker-3
+            Service     Requirement    Worst case
+          ✓ kafka-min2  broker (data)  read-only
+
+          other risks:  kafka-min2 may lose all data if one AZ fails
+          assumes:      producers wait for all in-sync replicas, with acks=all
 
         cat:2:9: note[FL407] 'orders-0' spans only two AZs
           = for: 2 partitions: orders-0 and orders-1
-          = why: losing one of them stops writes
+          = why: losing az a stops writes
           = would need: a third AZ for kafka-min2
 
         cat:2:49: note[FL098] 1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
@@ -298,16 +290,15 @@
         2 |     Topic: orders   Partition: 0    Leader: 2   Replicas: 3,2,1 Isr: 2,1    Elr:    LastKnownElr: 
           |                                                           ^
 
-            Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  read-only
-          ✓ kafka-min2  broker (data)           read-only
+        cat:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-3
+          = fix: bring back broker-3
 
-          other risks:  kafka-min2 may lose all data if one AZ fails
-          assumes:      producers wait for all in-sync replicas, with acks=all
-          more:         faultline explain FL098
-                        --verbose shows all failures and details
+          more:  faultline explain FL098
 
-        failed: 1 of 2 requirements is missed (1 warning, 2 notes)
+        failed: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
     - run: watch --once -- sh -c "echo half; echo 'no broker answers' >&2; exit 3"
       exit: 3
       stderr: |
@@ -354,15 +345,15 @@
         now: all shards accept writes and reads
         worst next failure: writes stop for 2 shards if broker-1 fails
 
-        topics.txt:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
-          = for: 2 partitions: orders-0 and orders-1
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: broker-3
-          = fix: bring back broker-3
+            Service     Requirement    Worst case
+          ✓ kafka-min2  broker (data)  read-only
+
+          other risks:  kafka-min2 may lose all data if one AZ fails
+          assumes:      producers wait for all in-sync replicas, with acks=all
 
         topics.txt:2:9: note[FL407] 'orders-0' spans only two AZs
           = for: 2 partitions: orders-0 and orders-1
-          = why: losing one of them stops writes
+          = why: losing az a stops writes
           = would need: a third AZ for kafka-min2
 
         topics.txt:2:49: note[FL098] 1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
@@ -370,16 +361,15 @@
         2 |     Topic: orders   Partition: 0    Leader: 2   Replicas: 3,2,1 Isr: 2,1    Elr:    LastKnownElr: 
           |                                                           ^
 
-            Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  read-only
-          ✓ kafka-min2  broker (data)           read-only
+        topics.txt:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-3
+          = fix: bring back broker-3
 
-          other risks:  kafka-min2 may lose all data if one AZ fails
-          assumes:      producers wait for all in-sync replicas, with acks=all
-          more:         faultline explain FL098
-                        --verbose shows all failures and details
+          more:  faultline explain FL098
 
-        passed anyway: 1 of 2 requirements is missed (1 warning, 2 notes)
+        passed anyway: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
     - run: watch --once topics.txt missing.txt
       exit: 3
       stdout: |
@@ -387,11 +377,7 @@
         now: all shards accept writes and reads
         worst next failure: writes stop for 2 shards if broker-1 fails
 
-        topics.txt:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
-          = for: 2 partitions: orders-0 and orders-1
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: broker-3
-          = fix: bring back broker-3
+          assumes:  topics.txt  producers wait for all in-sync replicas, with acks=all
 
         topics.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with --topology FILE
 
@@ -400,11 +386,15 @@
         2 |     Topic: orders   Partition: 0    Leader: 2   Replicas: 3,2,1 Isr: 2,1    Elr:    LastKnownElr: 
           |                                                           ^
 
-          assumes:  topics.txt  producers wait for all in-sync replicas, with acks=all
-          more:     faultline explain FL093 FL098
-                    --verbose shows how to verify the assumptions
+        topics.txt:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-3
+          = fix: bring back broker-3
 
-        incomplete: 1 of 2 requirements is missed (1 warning, 2 notes)
+          more:  faultline explain FL093 FL098
+
+        incomplete: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
       stderr: |
         faultline: cannot read 'missing.txt': No such file or directory
     - run: watch --once cluster.yaml
@@ -420,12 +410,9 @@
           = would need: 2 more nodes for s, to add 2 replicas
           = or: to accept the risk, set 'survive: [node]' for s
 
-            Service  Requirement  Worst case
-          ✕ s        2 node       down, may lose writes
-
           more:  --verbose shows all failures and details
 
-        failed: 1 requirement is missed
+        failed: 1 requirement is missed (s)
     - run: watch --once cluster.yaml --fail-on never
       exit: 0
       stdout: |
@@ -439,12 +426,9 @@
           = would need: 2 more nodes for s, to add 2 replicas
           = or: to accept the risk, set 'survive: [node]' for s
 
-            Service  Requirement  Worst case
-          ✕ s        2 node       down, may lose writes
-
           more:  --verbose shows all failures and details
 
-        passed anyway: 1 requirement is missed
+        passed anyway: 1 requirement is missed (s)
     # a placement that was imported starts with what was down
     - run: watch --once imported.yaml
       exit: 1
@@ -453,13 +437,6 @@
         now: writes and reads stop and data is at risk for 1 shard
         worst next failure: no single domain breaks more shards
 
-        imported.yaml:5:3: error[FL203] 's' accepts no writes already
-          |
-        5 |   s: {system: raft, replicas: [a, b, c]}
-          |   ^
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = fix: bring back node a and node b
-
         imported.yaml: no requirements are set. A service is down before anything else fails.
           = next: add 'survive: [node]' to each service that must outlive the failure of one node
 
@@ -467,6 +444,13 @@
           s             down, may lose all
 
           terms:  'may lose' means lost if what failed never returns
+
+        imported.yaml:5:3: error[FL203] 's' accepts no writes already
+          |
+        5 |   s: {system: raft, replicas: [a, b, c]}
+          |   ^
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back node a and node b
 
         failed: 1 error
     - run: watch topics.txt
@@ -500,11 +484,8 @@
         now: all shards accept writes and reads
         worst next failure: writes stop for 2 shards if n1 fails; reads stop for 1 shard if n1 fails
 
-        members:1:484: warning[FL201] 'masters' stops if az b fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: n3
-          = also stops: shards
-          = fix: bring back node n3
+            Service  Requirement  Worst case
+          ✓ masters  az (data)    down
 
         members: note[FL098] n3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
 
@@ -513,15 +494,15 @@
         1 | ...allocation_id":{"id":"uPWxEESSReu4IXnhQHH5Bg"}},{"state":"UNASSIGNED","primary":false,"node":null,"relocating_no...
           |                                                    ^
 
-            Service  Requirement         Worst case
-          ✕ masters  az (writes, reads)  down
-          ✕ shards   az (writes, reads)  down without masters
-          ✓ masters  az (data)           down
+        members:1:484: warning[FL201] 'masters' stops if az b fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: n3
+          = also stops: shards
+          = fix: bring back node n3
 
-          more:  faultline explain FL097 FL098
-                 --verbose shows all failures and details
+          more:  --verbose shows each finding in its file
 
-        passed anyway: 2 of 3 requirements are missed (2 warnings, 2 notes)
+        passed anyway: 2 of 3 requirements are missed (masters and shards); 2 warnings, 2 notes
     # this one is back, and another one is down
     - run: watch --once --run 'members state'
       exit: 0
@@ -530,11 +511,8 @@
         now: all shards accept writes and reads
         worst next failure: writes stop for 2 shards if n2 fails; reads stop for 1 shard if n2 fails
 
-        members:1:484: warning[FL201] 'masters' stops if az b fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: n1
-          = also stops: shards
-          = fix: bring back node n1
+            Service  Requirement  Worst case
+          ✓ masters  az (data)    down
 
         members: note[FL098] n1 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
 
@@ -543,15 +521,15 @@
         1 | ...allocation_id":{"id":"Udi30z18SuqZdVlXWuhEaA"}},{"state":"UNASSIGNED","primary":false,"node":null,"relocating_no...
           |                                                    ^
 
-            Service  Requirement         Worst case
-          ✕ masters  az (writes, reads)  down
-          ✕ shards   az (writes, reads)  down without masters
-          ✓ masters  az (data)           down
+        members:1:484: warning[FL201] 'masters' stops if az b fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: n1
+          = also stops: shards
+          = fix: bring back node n1
 
-          more:  faultline explain FL097 FL098
-                 --verbose shows all failures and details
+          more:  --verbose shows each finding in its file
 
-        passed anyway: 2 of 3 requirements are missed (2 warnings, 2 notes)
+        passed anyway: 2 of 3 requirements are missed (masters and shards); 2 warnings, 2 notes
     - run: watch --once --run 'members state'
       exit: 0
       stdout: |2
@@ -576,6 +554,14 @@
         now: writes stop for 1 shard
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
+            Service     Requirement             Worst case
+          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
+          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
+
+          other risks:  kafka-min2 may lose all data if one rack fails
+
+        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+
         cat:2:9: error[FL203] 'jobs-0' accepts no writes already
           |
         2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
@@ -583,17 +569,9 @@
           = why: it has 1 of 3 replicas left, and needs 2 to write
           = fix: bring back broker-12 and broker-13
 
-        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+          more:  faultline explain FL098
 
-            Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
-
-          other risks:  kafka-min2 may lose all data if one rack fails
-          more:         faultline explain FL098
-                        --verbose shows all failures and details
-
-        failed: 2 of 2 requirements are missed (1 other error, 1 note)
+        failed: 2 of 2 requirements are missed (kafka-min2); 1 other error, 1 note
     - run: watch --once --run "cat 'topics.txt'" brokers.txt --fail-on never
       exit: 0
       stdout: |
@@ -601,6 +579,14 @@
         now: writes stop for 1 shard
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
+            Service     Requirement             Worst case
+          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
+          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
+
+          other risks:  kafka-min2 may lose all data if one rack fails
+
+        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+
         cat:2:9: error[FL203] 'jobs-0' accepts no writes already
           |
         2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
@@ -608,17 +594,9 @@
           = why: it has 1 of 3 replicas left, and needs 2 to write
           = fix: bring back broker-12 and broker-13
 
-        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+          more:  faultline explain FL098
 
-            Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
-
-          other risks:  kafka-min2 may lose all data if one rack fails
-          more:         faultline explain FL098
-                        --verbose shows all failures and details
-
-        passed anyway: 2 of 2 requirements are missed (1 other error, 1 note)
+        passed anyway: 2 of 2 requirements are missed (kafka-min2); 1 other error, 1 note
     - run: watch --once --run "cat topics.txt" -- cat brokers.txt
       exit: 1
       stdout: |
@@ -626,6 +604,14 @@
         now: writes stop for 1 shard
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
+            Service     Requirement             Worst case
+          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
+          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
+
+          other risks:  kafka-min2 may lose all data if one rack fails
+
+        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+
         cat:2:9: error[FL203] 'jobs-0' accepts no writes already
           |
         2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
@@ -633,17 +619,9 @@
           = why: it has 1 of 3 replicas left, and needs 2 to write
           = fix: bring back broker-12 and broker-13
 
-        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+          more:  faultline explain FL098
 
-            Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
-
-          other risks:  kafka-min2 may lose all data if one rack fails
-          more:         faultline explain FL098
-                        --verbose shows all failures and details
-
-        failed: 2 of 2 requirements are missed (1 other error, 1 note)
+        failed: 2 of 2 requirements are missed (kafka-min2); 1 other error, 1 note
     - run: watch --once brokers.txt --fail-on never -- cat topics.txt
       exit: 0
       stdout: |
@@ -651,6 +629,14 @@
         now: writes stop for 1 shard
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
+            Service     Requirement             Worst case
+          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
+          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
+
+          other risks:  kafka-min2 may lose all data if one rack fails
+
+        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+
         cat:2:9: error[FL203] 'jobs-0' accepts no writes already
           |
         2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
@@ -658,17 +644,9 @@
           = why: it has 1 of 3 replicas left, and needs 2 to write
           = fix: bring back broker-12 and broker-13
 
-        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+          more:  faultline explain FL098
 
-            Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
-
-          other risks:  kafka-min2 may lose all data if one rack fails
-          more:         faultline explain FL098
-                        --verbose shows all failures and details
-
-        passed anyway: 2 of 2 requirements are missed (1 other error, 1 note)
+        passed anyway: 2 of 2 requirements are missed (kafka-min2); 1 other error, 1 note
     # one of them fails
     - run: watch --once --run "cat topics.txt" --run "sh -c 'echo no broker answers >&2; exit 3'"
       exit: 3
@@ -699,10 +677,6 @@
         now: writes stop for 1 shard
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
-        topics.txt:2:9: error[FL203] 'jobs-0' accepts no writes already
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = fix: bring back broker-12 and broker-13
-
         topics.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with --topology FILE
 
         topics.txt:2:51: note[FL098] 2 brokers are in sync nowhere and lead nothing, so they count as down: 'kafka-broker-api-versions.sh' shows whether they answer
@@ -710,9 +684,13 @@
         2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
           |                                                          ^~
 
+        topics.txt:2:9: error[FL203] 'jobs-0' accepts no writes already
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back broker-12 and broker-13
+
           more:  faultline explain FL093 FL098
 
-        failed: 2 of 2 requirements are missed (1 other error, 2 notes)
+        failed: 2 of 2 requirements are missed (kafka-min2); 1 other error, 2 notes
       stderr: |
         faultline: cannot read 'missing.txt': No such file or directory
 

@@ -85,9 +85,11 @@ def read_table(text: str) -> dict[tuple[str, str], str]:
     starts = [title.start() - len("✓ ") for title in titles]
     rows = [[without_limit(" ".join(line[start:end].strip(" └").split())) for start, end in zip(starts, [*starts[1:], len(line)])]
             for line in table[2].splitlines()]
-    if titles[0][0] == "Service":
-        return read_folded_levels(rows)
-    return read_level_columns([title[0] for title in titles[1:]], rows)
+    for i, line in reversed(list(enumerate(table[2].splitlines()))):
+        if re.fullmatch(r"[ └]*\S+(, \S+)* and \S+", line):  # many names have a line of their own
+            rows[i:i + 2] = [[line.strip(" └"), *rows[i + 1][1:]]]
+    cells = read_folded_levels(rows) if titles[0][0] == "Service" else read_level_columns([title[0] for title in titles[1:]], rows)
+    return {(name, level): cell for (names, level), cell in cells.items() for name in re.split(", | and ", names)}
 
 
 def seconds_after(prefix: str, cell: str) -> float:
@@ -213,7 +215,7 @@ class ZoneOptions:
                     program.transcript = f"{product} {setting}\n"
                     program.write(FILE, "faultline: 1\nlevels: [region, zone]\ntopology: {us: [a, b, c]}\nservices:\n"
                                   f"  db: {{system: {product}, replicas: [us], survive: {{writes: [zone]}}, {setting}}}\n")
-                    check_text(program.run("check", FILE)[1], [rf"\n  [{mark}] db "], [])
+                    check_text(program.run("check", FILE, "--verbose")[1], [rf"\n  [{mark}] db "], [])
 
 
 CASES = [ZoneOptions()]

@@ -124,7 +124,7 @@ class AnyWidth:
             if width >= 80 and read_table(text) != widest:
                 raise Miss(f"the cells differ at {width}")
             for (service, _), cell in widest.items():
-                lines = without_limit(" ".join(first_match(rf"^  {service}\b(.*(?:\n   .*)*)", in_capitals(table)).split()))
+                lines = without_limit(" ".join(first_match(rf"^  (?:\S+(?:, | and ))*{service}\b(.*(?:\n   .*)*)", in_capitals(table)).split()))
                 if any(phrase not in lines for phrase in cell.lstrip("✓✕? ").split(", ")):
                     raise Miss(f"{service} lacks a part of '{cell}' at {width}")
 

@@ -76,7 +76,7 @@ class Leaders:
         for replicas in (["a2", "b1"], ["a2", "b1", "c1"]):
             program.write("f.yaml", placement({"s": {"system": self.system, "replicas": replicas, "survive": ["shared"], "may_lose": "1h"}}))
             report = program.run("check", "f.yaml")[1]
-            advice.require(re.search(r"Worst case|error\[FL0", report), "check gives no answer", report)
+            advice.require(re.search(r"(?m)^(passed|failed|can.t tell):", report), "check gives no answer", report)
             if "both lead" in program.run("whatif", "f.yaml", "kill", "uplink")[1]:
                 advice.require("error[FL2" in report, "a split brain passes", replicas)
 

@@ -13,18 +13,22 @@ def expect(holds, what):
 
 
 def read_rows(text):
-    """A row has its failures and rules, without the limits beside them. Folded rows have a count as their name."""
-    rows = re.findall(r"(?m)^  ([✓✕?]) (\d+ more|\S+) +(.*?)  +(.*)", text)
+    """Returns a row for each service. It has its failures and rules, without the limits beside them."""
+    rows = re.findall(r"(?m)^  ([✓✕?]) (\S+(?: \S+)*)\s\s+(.*?)  +(.*)", text)
     return [(mark, name, [one for one in required.split(", ") if not re.match("r[pt]o ", one)], worst)
-            for mark, name, required, worst in rows]
+            for mark, names, required, worst in rows for name in re.split(", | and ", names)]
 
 
 def count(rows):
-    return sum(int(name.split()[0]) if name.endswith(" more") else len(required) for _, name, required, _ in rows)
+    return sum(len(required) for _, _, required, _ in rows)
+
+
+def is_plain(row):
+    return row[0] == "✓" and re.fullmatch(r"met|ok|(runs for clients elsewhere, )?pauses [^,]*", row[3])
 
 
 class Summary:
-    why = "Each requirement has a line or is folded as met, and a total loss outside them is named."
+    why = "Each requirement has a finding or a row, or is counted as met, and a total loss outside them is named."
 
     def __init__(self, seed):
         self.seed = seed
@@ -44,9 +48,20 @@ class Summary:
         text, verbose = (program.run("check", FILE, *more).out for more in ([], ["--verbose"]))
         rows, all_rows, cells = read_rows(text), read_rows(verbose), read_table(verbose)
         total = sum(len(service["survive"]) + ("anti_affinity" in service) for service in file["services"].values())
-        expect(count(rows) == count(all_rows) == total, "the lines don't add up")
-        expect(any(row[0] == "✕" for row in rows) == ("missed" in text.splitlines()[-1]), "the marks disagree with the last line")
-        expect([row for row in rows if row[0] != "✓"] == [row for row in all_rows if row[0] != "✓"], "a miss is folded")
+        missed = {name for mark, name, _, _ in all_rows if mark == "✕"}
+        findings = "".join(re.findall(r"(?m)^table.yaml:.*: (?:error|warning).*|= also .*", text))
+        plain = [row for row in all_rows if is_plain(row)]
+        expect(count(all_rows) == total, "the lines don't add up")
+        blamed = re.search(r"missed \((.*?)\)", text.splitlines()[-1])
+        expect(missed == set(re.findall(r"\b[a-e]\b", blamed[1] if blamed else "")), "the marks disagree with the last line")
+        for row in all_rows:
+            has_finding = row[0] != "✓" and re.search(rf"'{row[1]}\d?'|also .*\b{row[1]}\b", findings)
+            expect(row in rows or has_finding or row in plain, f"{row} is hidden")
+        expect(not any(row[0] == "✕" for row in rows), "a row repeats an error")
+        if missed or len(plain) > 8:
+            expect(bool(plain) <= ("  met: " in text) and not any(row in rows for row in plain), "plain passes aren't counted")
+        else:
+            expect(all(row in rows for row in plain), "a plain pass has no row")
         expect(rows == sorted(rows, key=lambda row: "✕?✓".index(row[0])), "misses and doubts aren't first")
         for mark, name, required, worst in all_rows:
             expect(not re.search("[A-Z]{4}", worst), "a forecast has capitals")
@@ -62,7 +77,7 @@ class Summary:
 
 class OneScreen:
     name = "requirement-summary-one-screen"
-    why = "Fifteen services that pass fit on a screen, and the folded ones still show their loss."
+    why = "Fifteen services that pass fit on a screen, and each is named with its loss."
 
     def check(self, program: Program) -> None:
         for n in 15, 40:
@@ -71,8 +86,8 @@ class OneScreen:
             program.write(FILE, json.dumps({"faultline": 1, "levels": ["zone"], "topology": ["a", "b", "c"],
                                             "services": {f"s{i}": service for i in range(n)}}))
             text = program.run("check", FILE).out
-            expect(len(text.splitlines()) < 24 and count(read_rows(text)) == 2 * n, "it doesn't fit")
-            expect(("up to 1 s" in read_rows(text)[-1][3]) == (n == 40), "the folded line has the wrong loss")
+            expect(len(text.splitlines()) < 24 and f"{n} services" in text, "it doesn't fit")
+            expect([name for _, name, _, worst in read_rows(text) if "up to 1 s" in worst] == [f"s{i}" for i in range(n)], "a loss is hidden")
 
 
 CASES = [OneScreen()]

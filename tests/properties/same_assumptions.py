@@ -18,7 +18,7 @@ OTHER = "faultline: 1\ntopology: [a]\n"
 
 def assumed_lines(text: str) -> list[str]:
     """Returns the lines below `assumes` and `risk`, without the name of the file."""
-    blocks = re.findall(r"(?m)^  (?:assumes|risk): +(.*(?:\n    .*)*)", text.split("\n\n")[-2] if "\n\n" in text else "")
+    blocks = re.findall(r"(?m)^  (?:assumes|risk): +(.*(?:\n    .*)*)", text)
     return sorted(line.strip().removeprefix("p.yaml").strip() for block in blocks for line in block.splitlines())
 
 

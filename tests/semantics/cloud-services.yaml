@@ -477,7 +477,7 @@
       west: {x: [w1], y: [w2]}
     services:
       db: {system: rds-multi-az-cluster, replicas: [west], survive: [zone], rto: 5m}
-  run: check FILE
+  run: check FILE --verbose
   text: ['[?] db +zone.* may stop', '3 zones of west, but the file has only 2']
 
 - name: too-few-zones-can
@@ -819,7 +819,7 @@
     topology: {us: [a, b, c], eu: [d, e, f]}
     services:
       b: {system: s3, replicas: [us, eu], survive: [zone, region]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 0
   text: [FL430, '\? b +region +may lose data\s+✓ b +zone +ok']
 
@@ -831,7 +831,7 @@
     topology: {us: [a, b, c], eu: [d, e, f]}
     services:
       b: {system: sqs, replicas: [us, eu], survive: [zone, region]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 0
   text: [FL430, '\? b +region +may lose data\s+✓ b +zone +ok']
 

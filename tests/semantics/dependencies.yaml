@@ -1,5 +1,5 @@
 - name: root-cause
-  why: Dependents are names in the entry of their cause, and lost seconds come last.
+  why: Dependents are names in the entry of their cause, and the outage comes last, where a terminal shows it.
   yaml: |
     faultline: 1
     levels: [rack, node]
@@ -11,7 +11,7 @@
       kv: {system: etcd, replicas: [n1, n2, n3], survive: [rack]}
   run: check FILE
   exit: 1
-  text: ['\A.*''kv'' stops', 'also stops: web and api', "(?s)also stops.*'cache' may lose"]
+  text: ['\A.*''cache'' may lose', "(?s)'kv' stops.*also stops: web and api"]
   not_text: [FL204, FL302]
 
 - name: root-cause-verbose

@@ -20,7 +20,7 @@
       west: {x: [w1], y: [w2]}
     services:
       db: {system: kafka-msk, replicas: [west], survive: [zone], rto: 5m}
-  run: check FILE
+  run: check FILE --verbose
   text: ['[?] db +zone.* may stop', '3 zones of west, but the file has only 2']
 
 - name: deciding-setting

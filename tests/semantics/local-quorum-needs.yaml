@@ -15,7 +15,7 @@
       both: {system: stateless, replicas: [a, c, d], needs: [db], survive: [rack]}
       away: {system: stateless, replicas: [x], needs: [db]}
   steps:
-    - run: check FILE
+    - run: check FILE --verbose
       exit: 1
       text: [db has no local quorum in east, '✕ app ', '✕ app1', '✕ app2', '✓ both']
     - run: whatif FILE kill e1 --format json
@@ -39,5 +39,5 @@
            replication: {class: NetworkTopologyStrategy, east: 3, west: 3}}
       app: {system: stateless, replicas: [a, b, c, d], needs: [db], survive: [node, 2 node]}
   steps:
-    - {run: check FILE, exit: 1, text: ['✓ app +node', '✕ app +2 node']}
+    - {run: check FILE --verbose, exit: 1, text: ['✓ app +node', '✕ app +2 node']}
     - {run: whatif FILE kill west, exit: 0, text: [db], not_text: [WAITS]}

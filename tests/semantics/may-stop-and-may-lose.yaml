@@ -129,7 +129,7 @@
     topology: {us: [a, b, c], eu: [d, e, f]}
     services:
       db: {system: elasticache, multi_az_enabled: true, replicas: [a, b], lag: 5s, survive: [zone], rto: 5m, may_lose: 4s}
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: [✕ db .* loses up to 5 s]
 

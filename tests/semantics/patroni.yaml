@@ -75,7 +75,7 @@
     services:
       e: {system: etcd, replicas: [n1]}
       db: {system: patroni, needs: [e], failsafe_mode: true, replicas: [n3, n4, {at: n2, role: learner}], survive: {writes: [node, rack]}}
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: ["'db' stops if r1", '✕ db +rack.* down without.*[^.]  ✓ db +node']
 

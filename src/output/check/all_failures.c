@@ -1,60 +1,81 @@
-/* all_failures - the table of services against levels, and the losses of those without a row */
+/* all_failures - the table of services against levels, or the part of it that can't wait */
+#include "model/level_names.h"
 #include "output/check/summary_p.h"
-#include "output/words/loss_lines.h"
-#include "output/words/outcome_text.h"
-#include "output/words/vocabulary.h"
 
-enum { MAX_ROWS = 15, USUAL_WIDTH = 80, INDENT = 2 };
+enum { USUAL_WIDTH = 80, INDENT = 2 };
 
-static void add_losses_of_level(struct document *doc, uint8_t level, loss_groups *groups)
+/* Returns the level of racks, or else that of machines, or else the narrowest one. */
+static uint8_t widest_small_level(const struct model *m)
 {
-	enum { MAX_NAMED = 3 };
+	const unsigned rack = level_meant(m, "rack", strlen("rack"));
+	const uint8_t host = levels_of_machines(m).host;
 
-	loss_groups_sort(groups);
-	VEC_EACH(group, groups) {
-		document_line(doc, LABEL_DATA, "%s if one {level %u} fails",
-		              TEXT(&doc->arena, sb_add_missing_data, group->missing, MOOD_WOULD), level);
-		document_subject(doc, "%s",
-		                 document_list(doc, group->services.at, group->services.len, MAX_NAMED,
-		                               sb_add_row_name));
-	}
+	return (uint8_t)(rack ? rack : host ? host : m->nlevels);
 }
 
-/* Names each loss of the rows from `first` on, at the narrowest level that causes it. */
-static void add_folded_losses(struct document *doc, const struct level_table *t, size_t first)
+static bool is_healthy_cell(const struct level_cell *cell)
 {
-	for (unsigned i = 0; i < t->nlevels; i++) {
-		CLEANUP(loss_groups_release) loss_groups groups = {0};
-
-		ARRAY_EACH(row, t->rows.at + first, t->rows.len - first) {
-			const struct missing_data missing = row->cells[i].harm.missing;
-
-			if (missing.flags &&
-			    (!i || missing_data_compare(missing, row->cells[i - 1].harm.missing)))
-				loss_groups_add(&groups, missing, row->service, 1);
-		}
-		add_losses_of_level(doc, t->levels[i], &groups);
-	}
+	return !cell->harm.requests && !cell->harm.missing.flags && !cell->harm.is_incomplete &&
+	       !cell->unknown && !cell->is_cut_off && !cell->is_overloaded;
 }
 
-shard_flags add_all_failures(struct document *doc, const struct level_table *t,
+/* A shared domain can be as small as a switch. */
+static bool is_harmed_by_small_failure(const struct level_table *t, const struct level_row *row)
+{
+	for (unsigned i = 0; i < t->nlevels; i++)
+		if ((t->levels[i] == LEVEL_SHARED || t->levels[i] >= widest_small_level(t->model)) &&
+		    !is_healthy_cell(&row->cells[i]))
+			return true;
+	return false;
+}
+
+static const char *name_wider_harm(struct document *doc, uint32_t stopped, uint32_t losing)
+{
+	if (stopped && losing)
+		return document_text(doc, "%u can stop and %u can lose data", stopped, losing);
+	return document_text(doc, "%u can %s", stopped + losing, stopped ? "stop" : "lose data");
+}
+
+void count_wider_failures(struct document *doc, const struct level_table *t)
+{
+	uint32_t all = 0, stopped = 0, losing = 0;
+
+	VEC_EACH(row, &t->rows) {
+		struct level_harm worst = {0};
+
+		if (is_harmed_by_small_failure(t, row))
+			continue;
+		ARRAY_EACH(cell, row->cells, t->nlevels)
+			level_harm_merge(&worst, &cell->harm);
+		all++;
+		stopped += worst.requests != HEALTH_RUNNING;
+		losing += worst.missing.flags != 0;
+	}
+	if (!all || !t->nlevels)
+		return;
+	const char *count = document_text(doc, "{count %u} [service survives|services survive]", all);
+
+	if (stopped || losing)
+		document_line(doc, LABEL_OTHER_RISKS, "%s any one {kind %u}; in a wider failure, %s", count,
+		              widest_small_level(t->model), name_wider_harm(doc, stopped, losing));
+	else
+		document_line(doc, LABEL_OTHER_RISKS, "%s any single failure", count);
+}
+
+shard_flags add_all_failures(struct document *doc, const struct level_table *t, bool is_short,
                              struct text_look look)
 {
-	const size_t all = model_count_own_services(t->model);
 	struct level_table shown = *t;
 	shard_flags losses = 0;
 
-	shown.rows.len = look.is_verbose ? all : document_limit(doc, all, MAX_ROWS);
 	shown.rows.at = ARENA_COPY(&doc->arena, &shown.rows);
+	VEC_KEEP(row, &shown.rows, !is_short || is_harmed_by_small_failure(t, row));
+	if (!shown.rows.len)
+		return 0;
 	level_table_nest(&shown);
 	level_table_describe(doc, &shown, (look.width ? look.width : USUAL_WIDTH) - INDENT,
-	                     look.is_ascii);
-	if (shown.rows.len < all) {
-		document_row(doc);
-		document_cell(doc, TONE_FAINT, "and %zu more", all - shown.rows.len);
-	}
-	add_folded_losses(doc, t, shown.rows.len);
-	VEC_EACH(row, &t->rows)
+	                     !look.is_verbose, look.is_ascii);
+	VEC_EACH(row, &shown.rows)
 		losses |= level_row_losses(t, row);
 	return losses;
 }

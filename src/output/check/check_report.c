@@ -28,6 +28,7 @@ void report_begin(struct report *r, int format, const struct report_options *set
 {
 	*r = (struct report){.format = findings_formats[format], .set = *set,
 	                     .state = xcalloc(1, sizeof(*r->state))};
+	r->set.look.is_verbose = r->state->closing.is_verbose = set->verbose;
 	r->state->json = json_to(set->out);
 	if (r->format->begin)
 		r->format->begin(r);
@@ -143,7 +144,7 @@ void report_end(struct report *r)
 		sb_release(&state->lines[i]);
 	arena_release(&state->paths.arena);
 	document_release(&state->closing);
-	vec_free(&state->printed_codes);
+	free_all(state->printed_codes.at, state->missing.at, state->doubted.at);
 	sb_release(&state->assumed);
 	free_all(r->skipped.at, r->unread.at, r->codes.at, state->results.text.text,
 	         state->suggest_command.text, state->results.all.at, state->paths.index.slots,

@@ -62,6 +62,7 @@ void sb_add_xml(struct strbuf *sb, const char *text);
 
 /* ---- data that a report keeps until its end ---- */
 
+#define MAX_HARMED_NAMED 50u /* services in one list of the text */
 #define WHY_SKIPPED "it has no 'faultline' key"
 
 /* Results that are written at the end: the most severe ones, if there are too many. */
@@ -102,7 +103,7 @@ struct brief_findings {
 
 struct report_state {
 	struct json json;
-	/* by severity; formats without an order use only the first */
+	/* by severity, also the entries of the text; formats without an order use only the first */
 	struct strbuf lines[SEVERITY_ERROR + 1];
 	struct pending_results results;
 	struct strbuf assumed; /* for SARIF: see sb_add_unlisted_assumptions() */
@@ -114,6 +115,7 @@ struct report_state {
 	size_t without_requirements; /* number of files without any */
 	size_t without_services;     /* the same */
 	size_t requirements[REQUIREMENT_STATUSES], workloads;
+	word_list missing, doubted;  /* the services with requirements that are missed, or in doubt */
 	size_t left_out;             /* services that weren't checked, because of errors */
 	size_t by_hand;              /* services that need a person to meet their `rto` */
 	bool lacks_shards;           /* a file may not show all that its requirements are about */
@@ -126,7 +128,7 @@ struct report_state {
 	size_t unchecked;  /* `causes` that only name unchecked resources */
 	bool hides_places; /* some findings were folded or merged, so their positions aren't shown */
 	VEC(const char *) printed_codes;
-	struct document closing;     /* the table and the lines above the last one */
+	struct document closing;     /* the table and the lines above the findings */
 	bool hides_failures;         /* the table has only those that are required */
 	bool hides_fixes;            /* some findings are shown as assumptions, without their fixes */
 	size_t assumptions;          /* their number, even if `closing` has no room for all */
@@ -145,6 +147,14 @@ static inline void begin_part(struct report *r)
 	r->state->has_text = true;
 }
 
+/* Returns the text to add an entry to, after an empty line if it isn't the first. */
+static inline struct strbuf *begin_entry(struct strbuf *by_severity, enum severity severity)
+{
+	if (by_severity[severity].len)
+		sb_addc(&by_severity[severity], '\n');
+	return &by_severity[severity];
+}
+
 /* ---- diagnostics.c ---- */
 
 /* Prints a few lines for the first root causes, and at most a headline for each of the others. */
@@ -154,20 +164,20 @@ void diagnostics_text_briefly(FILE *out, const struct source *source, const stru
 /* Adds the entry of a finding, as diagnostics_text() prints it. */
 void sb_add_entry(struct strbuf *sb, const struct source *source, const struct diag *d,
                   struct text_look look);
-/* Prints "= label: text" below an entry. `line` is the entry's line number, for the indentation. */
-void print_entry_note(FILE *out, uint32_t line, const char *label, const char *text,
-                      struct text_look look);
+/* Adds "= label: text" below an entry. `line` is the entry's line number, for the indentation. */
+void sb_add_entry_note(struct strbuf *sb, uint32_t line, const char *label, const char *text,
+                       struct text_look look);
 
 /* ---- shared_causes.c ---- */
 
 /*
  * Takes the findings out of `printed` that may share an entry with findings in other files. Keeps
- * them for print_shared_causes(). Does nothing for a loaded placement, or with --verbose.
+ * them for add_shared_causes(). Does nothing for a loaded placement, or with --verbose.
  */
 void hold_shared_causes(struct report *r, const struct checked_file *file,
                         struct diag_list *printed);
-/* Prints and frees the held findings, errors first. Then calls print_folded_findings(). */
-void print_shared_causes(struct report *r);
+/* Adds the held findings to the entries, and frees them. Then calls add_folded_findings(). */
+void add_shared_causes(struct report *r);
 
 /* ---- folded_findings.c ---- */
 
@@ -176,7 +186,7 @@ bool has_room_for_entry(const struct report *r, enum severity severity);
 /* Returns "file:line:col: error[FL201] message". The text belongs to the report. */
 const char *lay_out_headline(struct report *r, const struct checked_file *file,
                              const struct diag *d);
-/* Records `n` findings for print_folded_findings(). `headline` is from the first one. */
+/* Records `n` findings for add_folded_findings(). `headline` is from the first one. */
 void fold_findings(struct report *r, const char *code, enum severity severity, const char *headline,
                    size_t n);
 /*
@@ -184,8 +194,8 @@ void fold_findings(struct report *r, const char *code, enum severity severity, c
  * Otherwise counts them as printed entries.
  */
 void fold_file(struct report *r, const struct checked_file *file, struct diag_list *printed);
-/* Prints the first headlines of each folded code, counts the rest, and empties the list. */
-void print_folded_findings(struct report *r);
+/* Adds the first headlines of each folded code, counts the rest, and empties the list. */
+void add_folded_findings(struct report *r);
 
 /* ---- check_shared.c ---- */
 
@@ -236,6 +246,8 @@ void compute_fingerprint(struct report *r, const char *path, const struct diag *
  */
 struct finding_entry {
 	VEC(const struct diag *) findings;
+	bool is_shared_note; /* they are one note, for different services */
+	int turn;            /* private to finding_entries_put_worst_last() */
 };
 typedef VEC(struct finding_entry) finding_entries;
 
@@ -245,9 +257,12 @@ typedef VEC(struct finding_entry) finding_entries;
  * `diags` must be short.
  */
 void finding_entries_arrange(const struct diag_list *diags, bool folds, finding_entries *ret);
+/* Reverses that order, except that a fix stays below one that it builds on. */
+void finding_entries_put_worst_last(finding_entries *all);
 void finding_entries_release(finding_entries *all);
 bool entry_has_finding(const struct finding_entry *entry, const struct diag *d);
-bool entries_have_same_service(const struct finding_entry *a, const struct finding_entry *b);
+/* Returns whether two findings have the same advice, apart from the names of their subjects. */
+bool have_like_advice(const struct diag *a, const struct diag *b);
 /* Returns whether a finding says that failed domains stop or pause a service, or lose its data. */
 bool is_about_failure(const struct diag *d);
 /* Returns whether the adviser has found any advice for a finding. */
@@ -259,8 +274,11 @@ bool have_same_fix(const struct diag *a, const struct diag *b);
 
 /* ---- diagnostics.c ---- */
 
-/* Prints an entry for each root cause. Returns whether `is_verbose` would show more findings. */
-bool diagnostics_text_by_cause(FILE *out, const struct source *source,
+/*
+ * Adds an entry for each root cause to the text for its severity, the worst last. Returns whether
+ * `is_verbose` would show more findings.
+ */
+bool diagnostics_text_by_cause(struct strbuf *by_severity, const struct source *source,
                                const struct diag_list *diags, struct text_look look,
                                bool is_verbose);
 
@@ -268,7 +286,7 @@ bool diagnostics_text_by_cause(FILE *out, const struct source *source,
 
 /* Returns whether a run has passed, is complete, and leaves no requirement uncertain. */
 bool has_passed(const struct report *r);
-/* Prints "failed: 2 of 4 requirements are missed (1 warning)". */
+/* Prints "failed: 2 of 4 requirements are missed (db and web); 1 warning". */
 void print_last_line(const struct report *r);
 
 /* ---- tolerances.c ---- */

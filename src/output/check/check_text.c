@@ -5,6 +5,7 @@
 #include "analysis/cuts/single_points.h"
 #include "base/path.h"
 #include "base/prose.h"
+#include "model/advice.h"
 #include "model/unknowns.h"
 #include "output/check/edit_lines.h"
 #include "output/check/summary_p.h"
@@ -138,19 +139,29 @@ static void no_requirements_text(FILE *out, const struct checked_file *file, boo
 
 /* ---- the lines above the last one ---- */
 
-/*
- * Sets the command for moves if they can resolve a finding. Several files, exports and standard
- * input get the word FILE.
- */
+/* Returns whether `suggest` has steps for a finding. It does nothing about notes. */
+static bool is_for_suggest(const struct diag *d)
+{
+	const struct rule *rule = rule_by_code(d->code);
+
+	if (!d->advice || !rule || rule->severity == SEVERITY_NOTE)
+		return false;
+	if (!d->advice->n)
+		return d->advice->ran_out;
+	return d->is_about_placement || d->advice->at->nhows ||
+	       (d->advice->at->kind == ADVICE_CHANGES && d->advice->at->change.nsettings);
+}
+
+/* Sets the command if it has steps. Several files, exports and pipes get the word FILE. */
 static void set_suggest_command(struct report *r, const struct checked_file *file)
 {
 	struct strbuf *command = &r->state->suggest_command;
-	bool movable = false, named = !command->len && !file->imported && *file->source->name != '<';
+	bool has_steps = false, named = !command->len && !file->imported && *file->source->name != '<';
 	CLEANUP(sb_release) struct strbuf after = {0};
 
 	DIAG_EACH(d, file->diags)
-		movable |= d->is_about_placement;
-	if (!movable)
+		has_steps |= is_for_suggest(d);
+	if (!has_steps)
 		return;
 	sb_add(&after, file->after ? file->after : "");
 	/* suggest would start from that state */
@@ -199,6 +210,20 @@ static bool is_first_result(struct report *r, const struct checked_file *file,
 	return table_find_or_add(&r->state->reported, key, (uint32_t)r->files) == r->files;
 }
 
+static void count_result(struct report_state *state, const struct model *m,
+                         const struct requirement_result *result)
+{
+	const char *name = str_text(m->strings, m->services[result->service].name);
+	const uint64_t key = hash_text(result->status, name);
+
+	state->requirements[result->status]++;
+	if (result->status < REQUIREMENT_UNCERTAIN || table_first(&state->reported, key) != TABLE_END)
+		return;
+	table_add(&state->reported, key, 0);
+	vec_push(result->status == REQUIREMENT_MISSED ? &state->missing : &state->doubted,
+	         arena_strdup(&state->closing.arena, name));
+}
+
 static void count_file(struct report *r, const struct checked_file *file,
                        const struct diag_list *printed)
 {
@@ -221,8 +246,8 @@ static void count_file(struct report *r, const struct checked_file *file,
 	state->lacks_shards |= file->results->unseen.len > 0;
 	state->by_hand += file->results->by_hand.len;
 	VEC_EACH(result, &file->results->all)
-		state->requirements[result->status] += requirement_counts(result) &&
-		                                       is_first_result(r, file, result);
+		if (requirement_counts(result) && is_first_result(r, file, result))
+			count_result(state, file->model, result);
 }
 
 static void print_start(struct report *r, const struct checked_file *file, bool is_brief)
@@ -250,7 +275,7 @@ static void print_start(struct report *r, const struct checked_file *file, bool 
 static void print_tables(struct report *r, const struct checked_file *file)
 {
 	if (file->workloads)
-		print_shared_causes(r);
+		add_shared_causes(r);
 	if (file->workloads && (file->workloads->n || !file->diags->errors)) {
 		begin_part(r);
 		workloads_text(r->set.out, file->source->name, file->workloads, r->set.verbose,
@@ -319,11 +344,8 @@ static void text_file(struct report *r, const struct checked_file *file)
 	hold_shared_causes(r, file, &printed);
 	fold_file(r, file, &printed);
 	print_start(r, file, is_brief);
-	if (printed.all.len || printed.dropped) {
-		begin_part(r);
-		r->state->hides_places |= diagnostics_text_by_cause(r->set.out, file->source, &printed,
-		                                                    r->set.look, r->set.verbose);
-	}
+	r->state->hides_places |= diagnostics_text_by_cause(r->state->lines, file->source, &printed,
+	                                                    r->set.look, r->set.verbose);
 	if (!is_brief && lacks_requirements(file)) {
 		begin_part(r);
 		no_requirements_text(r->set.out, file, r->state->without_requirements == 1);
@@ -356,53 +378,78 @@ static void add_skipped(struct report *r)
 		document_line(&r->state->closing, LABEL_NOT_CHECKED, "%s (no 'faultline' key)", sb_text(&names));
 }
 
-static void add_command(struct document *doc, const struct strbuf *command)
+static void add_explain_command(struct document *doc, struct report_state *state)
 {
-	if (!command->len)
-		return;
-	document_line(doc, LABEL_MORE, "%s", "");
-	document_command(doc, "%s", sb_text(command));
-}
-
-static void add_next_commands(struct report_state *state)
-{
-	CLEANUP(sb_release) struct strbuf explain = {0};
+	CLEANUP(sb_release) struct strbuf codes = {0};
 
 	vec_sort(&state->printed_codes, compare_codes);
 	for (size_t i = 0; i < state->printed_codes.len && i < CODES_NAMED; i++)
-		sb_addf(&explain, i ? " %s" : "faultline explain %s", state->printed_codes.at[i]);
-	add_command(&state->closing, &explain);
-	add_command(&state->closing, &state->suggest_command);
-	if (state->hides_failures)
-		document_line(&state->closing, LABEL_MORE, "--verbose shows all failures and details");
-	else if (state->hides_places && state->hides_fixes)
-		document_line(&state->closing, LABEL_MORE, "--verbose shows each finding and assumption");
-	else if (state->hides_places)
-		document_line(&state->closing, LABEL_MORE, "--verbose shows each finding in its file");
-	else if (state->hides_fixes)
-		document_line(&state->closing, LABEL_MORE, "--verbose shows how to verify the assumptions");
+		sb_addf(&codes, " %s", state->printed_codes.at[i]);
+	document_line(doc, LABEL_MORE, "%s", "");
+	document_command(doc, "faultline explain%s", sb_text(&codes));
+}
+
+/* Adds the one line that says where to go from here, if there is anywhere. */
+static void add_next_command(struct document *doc, struct report_state *state)
+{
+	if (state->suggest_command.len) {
+		document_line(doc, LABEL_MORE, "for the steps, in a safe order");
+		document_command(doc, "%s", sb_text(&state->suggest_command));
+	} else if (state->hides_places) {
+		document_line(doc, LABEL_MORE, "--verbose shows each finding in its file");
+	} else if (state->printed_codes.len) {
+		add_explain_command(doc, state);
+	} else if (state->hides_failures) {
+		document_line(doc, LABEL_MORE, "--verbose shows all failures and details");
+	} else if (state->hides_fixes) {
+		document_line(doc, LABEL_MORE, "--verbose shows how to verify the assumptions");
+	}
+}
+
+static void print_part(struct report *r, struct document *doc)
+{
+	if (doc->rows.len || doc->lines.len)
+		begin_part(r);
+	document_print(r->set.out, doc, r->set.look);
+}
+
+static bool has_entries(const struct report_state *state)
+{
+	ARRAY_EACH(text, state->lines, COUNT_OF(state->lines))
+		if (text->len)
+			return true;
+	return false;
+}
+
+/* People read a terminal from the bottom, so the errors come last. */
+static void print_entries(struct report *r)
+{
+	ARRAY_EACH(text, r->state->lines, COUNT_OF(r->state->lines)) {
+		if (text->len)
+			begin_part(r);
+		sb_flush(text, r->set.out, 0);
+	}
 }
 
 static void text_end(struct report *r)
 {
-	struct document *closing = &r->state->closing;
+	struct report_state *state = r->state;
+	CLEANUP(document_release) struct document more = {.model = NULL};
+	const bool has_verdict = !r->set.quiet && !(r->set.is_hook && has_passed(r));
 
-	print_shared_causes(r);
-	if (r->set.quiet || (r->set.is_hook && has_passed(r)))
-		return;
-	if (r->state->brief.is_used) {
-		print_last_line(r);
-		return;
+	add_shared_causes(r);
+	if (has_verdict && !state->brief.is_used) {
+		count_hidden_assumptions(r);
+		add_skipped(r);
+		add_next_command(has_entries(state) ? &more : &state->closing, state);
+		print_part(r, &state->closing);
 	}
-	count_hidden_assumptions(r);
-	add_skipped(r);
-	add_next_commands(r->state);
-	if (closing->rows.len || closing->lines.len) {
+	print_entries(r);
+	print_part(r, &more);
+	if (has_verdict && !state->brief.is_used)
 		begin_part(r);
-		document_print(r->set.out, closing, r->set.look);
-	}
-	begin_part(r);
-	print_last_line(r);
+	if (has_verdict)
+		print_last_line(r);
 }
 
 const struct findings_format text_findings = {

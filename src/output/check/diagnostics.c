@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "output/check/check_report_p.h"
 #include "output/check/diagnostics.h"
+#include "output/document/hanging_text.h"
 #include "output/output_p.h"
 #include "output/words/advice_words.h"
 #include "output/words/phrases.h"
@@ -17,7 +18,6 @@
 #define EXCERPT_TOTAL 112 /* code points; longer lines are shortened */
 #define NARROWEST_EXCERPT 30
 #define CUT_MARK "..."
-#define SERVICES_NAMED 8
 #define MAX_FULL_ENTRIES 2
 #define MAX_BRIEF_HEADLINES 3u
 
@@ -36,7 +36,7 @@ struct printer {
 	int gutter; /* width of the line numbers */
 	bool is_crowded; /* there are many entries, so those that name a service have no excerpt */
 	bool hides_findings;
-	bool repeats_fixes;
+	bool is_whole;      /* fixes have their instructions, and don't refer to earlier ones */
 	finding_refs fixed; /* the findings whose fixes have been printed */
 };
 
@@ -227,44 +227,19 @@ static void add_heads(struct printer *p, const struct diag *const *findings, siz
 	}
 }
 
-/* The text of a line below the excerpt, which wraps below its own start. */
-struct note_text { struct strbuf *out; int indent; bool has_ended; };
-
-static void put_note_piece(void *context, enum tone tone, const char *text, size_t len)
-{
-	struct note_text *t = context;
-
-	(void)tone;
-	if (t->has_ended)
-		sb_repeat(t->out, " ", (size_t)t->indent);
-	t->has_ended = false;
-	sb_addn(t->out, text, len);
-}
-
-static void end_note_line(void *context)
-{
-	struct note_text *t = context;
-
-	sb_addc(t->out, '\n');
-	t->has_ended = true;
-}
-
 /* Prints "= fix: TEXT". A line that `continues` the last one has blanks instead of the label. */
 static void add_note_line(struct printer *p, const char *label, bool continues, const char *text)
 {
-	CLEANUP(document_release) struct document line = {.model = NULL};
-	struct note_text note = {&p->text, p->gutter + (int)strlen(" = : ") + (int)strlen(label),
-	                         continues};
+	const int indent = p->gutter + (int)strlen(" = : ") + (int)strlen(label);
 
-	if (!continues) {
+	if (continues) {
+		sb_repeat(&p->text, " ", (size_t)indent);
+	} else {
 		add_gutter(p, "= ");
 		sb_addf(&p->text, "%s%s: %s", style_code(p->color, STYLE_STRONG), label,
 		        style_code(p->color, STYLE_PLAIN));
 	}
-	document_headline(&line, NULL, TONE_PLAIN, "{text %s}", text);
-	document_lay_out(&line, &(struct document_output){
-		.put = put_note_piece, .end_line = end_note_line, .context = &note,
-		.width = p->width > note.indent ? p->width - note.indent : 0});
+	sb_add_hanging_text(&p->text, text, indent, p->width);
 }
 
 void sb_add_affected_shards(struct strbuf *sb, const struct diag *d)
@@ -361,7 +336,7 @@ static void add_notes(struct printer *p, const char *label, const struct entry_n
 		CLEANUP(sb_release) struct strbuf line = {0};
 
 		if (note->services.len < nservices && *note->services.at[0]) {
-			sb_add_names(&line, note->services.at, SERVICES_NAMED, note->services.len);
+			sb_add_names(&line, note->services.at, MAX_HARMED_NAMED, note->services.len);
 			sb_add(&line, ": ");
 		}
 		sb_add(&line, note->text);
@@ -371,10 +346,24 @@ static void add_notes(struct printer *p, const char *label, const struct entry_n
 
 /* ---- advice ---- */
 
+static bool is_instruction(const char *label)
+{
+	return text_is_any_of(label, ADVICE_HOW, "see");
+}
+
+/* Leaves the instructions to `suggest`, except for what the fix has only guessed about hosts. */
+static void add_advice_line(struct printer *p, const char *label, const char *text)
+{
+	if (p->is_whole || !is_instruction(label))
+		add_note_line(p, label, false, text);
+	else if (strstr(text, "list it in 'may_use'") || strstr(text, "is free: the file lists"))
+		add_note_line(p, "note", false, text);
+}
+
 /* Returns an earlier finding that was printed with the same change as its fix, or NULL. */
 static const struct diag *find_same_fix(const struct printer *p, const struct diag *d)
 {
-	if (p->repeats_fixes || !has_tried_advice(d) || d->advice->at->kind != ADVICE_CHANGES)
+	if (p->is_whole || !has_tried_advice(d) || d->advice->at->kind != ADVICE_CHANGES)
 		return NULL;
 	VEC_EACH(earlier, &p->fixed)
 		if (have_same_fix(*earlier, d))
@@ -401,7 +390,7 @@ static const struct diag_line *skip_printed_fix(struct printer *p, const struct 
 	CLEANUP(sb_release) struct strbuf reference = {0};
 
 	if (!earlier || !has_advice_line(earlier, line)) {
-		if (!p->repeats_fixes && has_tried_advice(d))
+		if (!p->is_whole && has_tried_advice(d))
 			vec_push(&p->fixed, d);
 		return line;
 	}
@@ -450,7 +439,7 @@ static void add_entry(struct printer *p, const struct diag *const *findings, siz
 	if (!first->advice_lines)
 		return;
 	for (const struct diag_line *line = skip_printed_fix(p, first); line->label; line++)
-		add_note_line(p, line->label, false, line->text);
+		add_advice_line(p, line->label, line->text);
 }
 
 /* Prints the first of several findings with a stated cause, and a line for each of the others. */
@@ -499,7 +488,7 @@ static void add_services_taken_along(struct printer *p, const struct finding_ent
 				collect_note(&all, *d, "");
 		VEC_EACH(note, &all.all)
 			add_note_line(p, line->label, false,
-			              TEXT(&all.arena, sb_add_names, note->services.at, SERVICES_NAMED,
+			              TEXT(&all.arena, sb_add_names, note->services.at, MAX_HARMED_NAMED,
 			                   note->services.len));
 	}
 }
@@ -527,7 +516,7 @@ static bool is_other_finding(const struct diag_list *all, const struct finding_e
  */
 static void list_earlier_parts(const struct printer *p, const struct diag *d, finding_refs *ret)
 {
-	if (!has_tried_advice(d) || !d->fault || p->repeats_fixes || find_same_fix(p, d))
+	if (!has_tried_advice(d) || !d->fault || p->is_whole || find_same_fix(p, d))
 		return;
 	VEC_EACH(earlier, &p->fixed) {
 		const struct advice *fix = (*earlier)->advice->at;
@@ -565,10 +554,10 @@ static void add_fix_after_parts(struct printer *p, const struct diag *d, const f
 	add_note_line(p, "fix", false, sb_text(&reference));
 	for (const struct diag_line *line = d->advice_lines; line->label; line++) {
 		/* an instruction goes with its step, even if another step has the same one */
-		if (!text_is_any_of(line->label, ADVICE_HOW, ADVICE_DOWNTIME))
+		if (!is_instruction(line->label) && strcmp(line->label, ADVICE_DOWNTIME) != 0)
 			is_new = !is_line_of_parts(parts, line);
 		if (is_new)
-			add_note_line(p, line == d->advice_lines ? "and" : line->label, false, line->text);
+			add_advice_line(p, line == d->advice_lines ? "and" : line->label, line->text);
 	}
 	vec_push(&p->fixed, d);
 }
@@ -635,7 +624,7 @@ static void add_advice(struct printer *p, const struct diag_list *all,
 	}
 	for (const struct diag_line *line = skip_printed_fix(p, d); line->label; line++)
 		if (!p->is_crowded || !is_other_finding(all, entry, line->text))
-			add_note_line(p, line->label, false, line->text);
+			add_advice_line(p, line->label, line->text);
 }
 
 /* Adds the first advice that any finding has, and the other keys that accepting the risk takes. */
@@ -689,46 +678,84 @@ static void add_root_cause(struct printer *p, const struct diag_list *all,
 	add_advice_of_entry(p, all, entry);
 }
 
+/* ---- a note for several services ---- */
+
+static void add_other_services(struct printer *p, const struct finding_entry *entry)
+{
+	CLEANUP(arena_release) struct arena texts = {0};
+	CLEANUP(vec_release) word_list names = {0};
+
+	ARRAY_EACH(d, entry->findings.at + 1, entry->findings.len - 1) {
+		const bool names_shard = (*d)->shard && strcmp((*d)->shard, (*d)->service) != 0;
+
+		vec_push(&names, names_shard ?
+		                     arena_printf(&texts, "%s of %s", (*d)->shard, (*d)->service) :
+		                     (*d)->service);
+	}
+	add_note_line(p, "also", false,
+	              TEXT(&texts, sb_add_names, names.at, MAX_HARMED_NAMED, names.len));
+	p->hides_findings |= names.len > MAX_HARMED_NAMED;
+}
+
+/* Prints the first note, the other services, and then their fixes if these are different. */
+static void add_shared_note(struct printer *p, const struct diag_list *all,
+                            const struct finding_entry *entry)
+{
+	const size_t n = entry->findings.len;
+	CLEANUP(notes_release) struct entry_notes shards = {0}, hints = {0};
+	bool has_other_fixes = false;
+
+	add_entry(p, entry->findings.at, 1);
+	add_other_services(p, entry);
+	VEC_EACH(d, &entry->findings)
+		has_other_fixes |= !have_like_advice(*entry->findings.at, *d);
+	ARRAY_EACH(d, entry->findings.at + 1, n - 1) {
+		collect_shards(&shards, *d);
+		if (has_other_fixes && (*d)->advice_lines)
+			add_advice(p, all, entry, *d);
+		else if (has_other_fixes && (*d)->hint)
+			collect_note(&hints, *d, (*d)->hint);
+	}
+	add_notes(p, "fix", &hints, n);
+	add_notes(p, "for", &shards, n);
+}
+
 /* ---- lists ---- */
 
 void sb_add_entry(struct strbuf *sb, const struct source *source, const struct diag *d,
                   struct text_look look)
 {
 	struct printer p = {
-		.source = source, .color = look.color, .width = look.width, .repeats_fixes = true};
+		.source = source, .color = look.color, .width = look.width, .is_whole = true};
 
 	add_entry(&p, &d, 1);
 	sb_add(sb, sb_text(&p.text));
 	sb_release(&p.text);
 }
 
-void print_entry_note(FILE *out, uint32_t line, const char *label, const char *text,
-                      struct text_look look)
+void sb_add_entry_note(struct strbuf *sb, uint32_t line, const char *label, const char *text,
+                       struct text_look look)
 {
 	struct printer p = {
 		.color = look.color, .width = look.width, .gutter = snprintf(NULL, 0, "%u", line),
 	};
 
 	add_note_line(&p, label, false, text);
-	sb_flush(&p.text, out, 0);
+	sb_add(sb, sb_text(&p.text));
 	sb_release(&p.text);
 }
 
-static void end_entries(struct printer *p, FILE *out, const struct diag_list *diags)
+static void add_dropped(struct strbuf *sb, const struct source *source,
+                        const struct diag_list *diags)
 {
-	if (diags->dropped) {
-		sb_add_file_name(&p->text, p->source->name);
-		sb_addf(&p->text, ": %zu more not shown\n", diags->dropped);
-	}
-	sb_flush(&p->text, out, 0);
-	sb_release(&p->text);
-	vec_free(&p->fixed);
+	if (diags->dropped)
+		sb_add_phrase(sb, NULL, "{file %s}: %zu more not shown\n", source->name, diags->dropped);
 }
 
 void diagnostics_text(FILE *out, const struct source *source, const struct diag_list *diags,
                       bool color)
 {
-	struct printer p = {.source = source, .color = color, .repeats_fixes = true};
+	struct printer p = {.source = source, .color = color, .is_whole = true};
 
 	for (size_t i = 0; i < diags->all.len; i++) {
 		const struct diag *d = diags->all.at[i];
@@ -736,50 +763,74 @@ void diagnostics_text(FILE *out, const struct source *source, const struct diag_
 		add_entry(&p, &d, 1);
 		sb_flush(&p.text, out, FLUSH_SIZE);
 	}
-	end_entries(&p, out, diags);
+	add_dropped(&p.text, source, diags);
+	sb_flush(&p.text, out, 0);
+	sb_release(&p.text);
 }
 
-/* Among many errors, its first line is enough. */
-static bool is_lone_note(const struct finding_entry *entry)
+/* Among many errors, the first line of a note is enough. */
+static bool is_aside(const struct printer *p, const struct diag_list *all,
+                     const struct finding_entry *entry)
 {
 	const struct diag *d = *entry->findings.at;
 
-	return entry->findings.len == 1 && d->severity == SEVERITY_NOTE && d->service && !d->cause;
+	return p->is_crowded && all->errors && (entry->findings.len == 1 || entry->is_shared_note) &&
+	       d->severity == SEVERITY_NOTE && d->service && !d->cause;
 }
 
-/* A first line alone follows its service, or others of its kind, without an empty line. */
-static bool continues_entry(const struct finding_entry *aside)
+static void add_aside(struct printer *p, const struct finding_entry *entry)
 {
-	return is_lone_note(aside - 1) || entries_have_same_service(aside - 1, aside);
+	p->gutter = 1;
+	p->hides_findings = true;
+	add_head(p, *entry->findings.at);
+	if (entry->is_shared_note)
+		add_other_services(p, entry);
 }
 
-bool diagnostics_text_by_cause(FILE *out, const struct source *source,
+static void add_any_entry(struct printer *p, const struct diag_list *all,
+                          const struct finding_entry *entry)
+{
+	if (is_aside(p, all, entry))
+		add_aside(p, entry);
+	else if (entry->is_shared_note)
+		add_shared_note(p, all, entry);
+	else if ((*entry->findings.at)->cause)
+		add_listed_entry(p, entry->findings.at, entry->findings.len);
+	else if (is_about_failure(*entry->findings.at))
+		add_root_cause(p, all, entry);
+	else
+		add_entry(p, entry->findings.at, entry->findings.len);
+}
+
+bool diagnostics_text_by_cause(struct strbuf *by_severity, const struct source *source,
                                const struct diag_list *diags, struct text_look look,
                                bool is_verbose)
 {
 	struct printer p = {
-		.source = source, .color = look.color, .width = look.width, .repeats_fixes = is_verbose};
+		.source = source, .color = look.color, .width = look.width, .is_whole = is_verbose};
 	CLEANUP(finding_entries_release) finding_entries entries = {0};
+	enum severity severity = SEVERITY_NOTE;
+	bool follows_aside = false;
+	size_t n = 0;
 
 	finding_entries_arrange(diags, !is_verbose, &entries);
-	p.is_crowded = !is_verbose && entries.len > MAX_FULL_ENTRIES;
+	finding_entries_put_worst_last(&entries);
+	VEC_EACH(entry, &entries)
+		n += entry->is_shared_note ? entry->findings.len : 1;
+	p.is_crowded = !is_verbose && n > MAX_FULL_ENTRIES;
 	VEC_EACH(entry, &entries) {
-		const struct diag *first = *entry->findings.at;
-		const bool is_aside = p.is_crowded && diags->errors && is_lone_note(entry);
-
-		if (entry > entries.at && !(is_aside && continues_entry(entry)))
-			sb_addc(&p.text, '\n');
-		p.hides_findings |= is_aside;
-		if (is_aside)
-			add_head(&p, first);
-		else if (first->cause)
-			add_listed_entry(&p, entry->findings.at, entry->findings.len);
-		else if (is_about_failure(first))
-			add_root_cause(&p, diags, entry);
-		else
-			add_entry(&p, entry->findings.at, entry->findings.len);
+		if (severity != (*entry->findings.at)->severity) /* an error never refers to a note */
+			vec_clear(&p.fixed);
+		severity = (*entry->findings.at)->severity;
+		if (!follows_aside || !is_aside(&p, diags, entry))
+			begin_entry(by_severity, severity);
+		follows_aside = is_aside(&p, diags, entry);
+		add_any_entry(&p, diags, entry);
+		sb_add(&by_severity[severity], sb_text(&p.text));
+		sb_clear(&p.text);
 	}
-	end_entries(&p, out, diags);
+	add_dropped(&by_severity[severity], source, diags);
+	free_all(p.text.text, p.fixed.at);
 	return p.hides_findings;
 }
 
@@ -802,7 +853,8 @@ static void add_brief_advice(struct printer *p, const struct finding_entry *entr
 	for (const struct diag_line *line = d->advice_lines; line && line->label; line++) {
 		if (!strcmp(line->label, "or") && !strcmp(d->advice_lines->label, "fix"))
 			break;
-		if (!text_is_any_of(line->label, "how", "if", "cost", ADVICE_REMAINS, ADVICE_EVEN_THEN))
+		if (!is_instruction(line->label) &&
+		    !text_is_any_of(line->label, "if", "cost", ADVICE_REMAINS, ADVICE_EVEN_THEN))
 			add_note_line(p, strcmp(line->label, "fix") ? line->label : fix, false, line->text);
 	}
 	if (d->hook_objection)

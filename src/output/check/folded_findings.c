@@ -67,19 +67,20 @@ void fold_file(struct report *r, const struct checked_file *file, struct diag_li
 	vec_clear(&printed->all);
 }
 
-void print_folded_findings(struct report *r)
+void add_folded_findings(struct report *r)
 {
-	if (r->state->folded.len)
-		begin_part(r);
-	for (int severity = SEVERITY_ERROR; severity >= SEVERITY_NOTE; severity--)
-		VEC_EACH(folded, &r->state->folded) {
-			if ((int)folded->severity != severity)
-				continue;
-			fputs(sb_text(&folded->headlines), r->set.out);
-			if (folded->n > folded->shown)
-				fprintf(r->set.out, "  and %zu more with %s\n", folded->n - folded->shown,
-				        folded->code);
-			sb_release(&folded->headlines);
-		}
+	bool has_begun[SEVERITY_ERROR + 1] = {false};
+
+	VEC_EACH(folded, &r->state->folded) {
+		struct strbuf *text = &r->state->lines[folded->severity];
+
+		if (!has_begun[folded->severity])
+			begin_entry(r->state->lines, folded->severity);
+		has_begun[folded->severity] = true;
+		sb_add(text, sb_text(&folded->headlines));
+		if (folded->n > folded->shown)
+			sb_addf(text, "  and %zu more with %s\n", folded->n - folded->shown, folded->code);
+		sb_release(&folded->headlines);
+	}
 	vec_free(&r->state->folded);
 }

@@ -1,4 +1,5 @@
 /* last_line - the verdict of `check`, and what it has counted */
+#include "base/prose.h"
 #include "output/check/check_report_p.h"
 
 static size_t count_requirements(const struct report_state *s)
@@ -33,7 +34,7 @@ static void set_verdict(struct document *doc, const struct report *r)
 	}
 }
 
-/* The counts of the line. The first one is the answer, and the others follow in parentheses. */
+/* The counts of the line. The first one is the answer. */
 typedef VEC(const char *) count_list;
 
 static void add_requirement_counts(struct document *doc, const struct report *r, count_list *ret)
@@ -53,7 +54,8 @@ static void add_requirement_counts(struct document *doc, const struct report *r,
 		vec_push(ret, document_text(doc, "%zu of %zu requirements %s %s", of[worst], all,
 		                            of[worst] == 1 ? "is" : "are", words[worst]));
 	if (worst == REQUIREMENT_MISSED && of[REQUIREMENT_UNCERTAIN])
-		vec_push(ret, document_text(doc, "%zu in doubt", of[REQUIREMENT_UNCERTAIN]));
+		vec_push(ret,
+		         document_text(doc, "{count %zu} [is|are] in doubt", of[REQUIREMENT_UNCERTAIN]));
 	if (worst != REQUIREMENT_TRUSTED && of[REQUIREMENT_TRUSTED] && !r->state->brief.is_used)
 		vec_push(ret, document_text(doc, "%zu taken on trust", of[REQUIREMENT_TRUSTED]));
 }
@@ -109,6 +111,33 @@ static void list_counts(struct document *doc, const struct report *r, count_list
 		          ret);
 }
 
+/* Returns the services that the first count is about, or NULL if it blames none. */
+static const word_list *find_blamed_services(const struct report *r)
+{
+	const struct report_state *s = r->state;
+
+	if (s->missing.len)
+		return &s->missing;
+	return s->doubted.len && !r->failed ? &s->doubted : NULL;
+}
+
+/* The other counts stand in parentheses, unless the names of services do. */
+static void add_count_list(struct strbuf *sb, const count_list *counts, const word_list *services)
+{
+	enum { SERVICES_NAMED = 8 };
+
+	sb_add(sb, counts->at[0]);
+	if (services) {
+		sb_add(sb, " (");
+		sb_add_names(sb, services->at, SERVICES_NAMED, services->len);
+		sb_addc(sb, ')');
+	}
+	for (size_t i = 1; i < counts->len; i++)
+		sb_addf(sb, "%s%s", i > 1 ? ", " : services ? "; " : " (", counts->at[i]);
+	if (counts->len > 1 && !services)
+		sb_addc(sb, ')');
+}
+
 void print_last_line(const struct report *r)
 {
 	CLEANUP(document_release) struct document doc = {.model = NULL};
@@ -121,11 +150,7 @@ void print_last_line(const struct report *r)
 	} else {
 		vec_push(&counts, "no files checked");
 	}
-	sb_add(&line, counts.at[0]);
-	for (size_t i = 1; i < counts.len; i++)
-		sb_addf(&line, i == 1 ? " (%s" : ", %s", counts.at[i]);
-	if (counts.len > 1)
-		sb_addc(&line, ')');
+	add_count_list(&line, &counts, find_blamed_services(r));
 	doc.headline = sb_text(&line);
 	document_print(r->set.out, &doc, r->set.look);
 }

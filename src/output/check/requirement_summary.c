@@ -4,6 +4,7 @@
 #include "analysis/survive/survive.h"
 #include "base/sort.h"
 #include "base/text.h"
+#include "check/missed_requirements.h"
 #include "check/unrequired_risks.h"
 #include "model/objectives.h"
 #include "output/check/summary_p.h"
@@ -19,7 +20,66 @@ struct summarized_service {
 	struct level_table *table;
 	const struct level_row *row; /* NULL if its failures weren't searched */
 	const struct service *sv;
+	const struct diag_list *printed; /* or NULL */
 };
+
+/* ---- results that a finding has ---- */
+
+static bool is_failure_of(const struct service *sv, const char *requirement)
+{
+	ARRAY_EACH(failure, sv->survive, sv->nsurvive)
+		if (!strcmp(failure->text, requirement))
+			return true;
+	return false;
+}
+
+/* A finding names "rpo", "rto", or such a limit "for" one failure. */
+static bool is_time_limit(const char *requirement)
+{
+	return !strncmp(requirement, "rpo", strlen("rpo")) ||
+	       !strncmp(requirement, "rto", strlen("rto"));
+}
+
+/* Returns what a finding says about its requirement. Most notes say nothing. */
+static enum requirement_status status_of_finding(const struct diag *d)
+{
+	if (finding_is_missed_requirement(d) && !d->is_undecided)
+		return REQUIREMENT_MISSED;
+	if (d->severity > SEVERITY_NOTE || d->is_undecided)
+		return REQUIREMENT_UNCERTAIN;
+	return strcmp(d->code, "FL106") ? REQUIREMENT_MET : REQUIREMENT_TRUSTED;
+}
+
+/* `failure` is NULL for a result about something else. */
+static bool is_about_result(const struct service *sv, const struct diag *d,
+                            const struct requirement_result *r,
+                            const struct survive_requirement *failure)
+{
+	const enum requirement_status status = result_with_limits(r);
+
+	if (status_of_finding(d) != status)
+		return false;
+	if (!failure)
+		return !is_failure_of(sv, d->requirement) &&
+		       !(sv->nsurvive && is_time_limit(d->requirement));
+	return !strcmp(d->requirement, failure->text) ||
+	       (r->of_limits == status && is_time_limit(d->requirement));
+}
+
+static bool has_printed_finding(const struct summarized_service *s,
+                                const struct requirement_result *r,
+                                const struct survive_requirement *failure)
+{
+	const char *name = str_text(s->table->model->strings, s->sv->name);
+
+	if (!s->printed || result_with_limits(r) == REQUIREMENT_MET)
+		return false;
+	DIAG_EACH(d, s->printed)
+		if (d->requirement && text_is_any_of(d->service, name) &&
+		    is_about_result(s->sv, d, r, failure))
+			return true;
+	return false;
+}
 
 /* ---- the line of one requirement ---- */
 
@@ -83,17 +143,19 @@ static void describe_failure(const struct summarized_service *s, const struct re
 static struct summary_line describe_result(const struct summarized_service *s,
                                            const struct requirement_result *r)
 {
-	const uint32_t first_failure = service_count_anti_affinity(s->sv);
+	const uint32_t nth = r->item - service_count_anti_affinity(s->sv);
+	const struct survive_requirement *failure = nth < s->sv->nsurvive ? &s->sv->survive[nth] : NULL;
 	struct summary_line line = {.service = r->service,
 	                            .mark = level_mark_of(r->status),
-	                            .count = 1,
 	                            .requirements = name_requirement(s->doc, r),
 	                            .limits = "",
-	                            .has_exemption = r->status == REQUIREMENT_MET && r->reason,
-	                            .worst = r->reason ? r->reason : "met"};
+	                            .worst = r->reason ? r->reason : "met",
+	                            .has_finding = has_printed_finding(s, r, failure)};
 
-	if (r->item >= first_failure && r->item < first_failure + s->sv->nsurvive)
-		describe_failure(s, r, &s->sv->survive[r->item - first_failure], &line);
+	if (failure)
+		describe_failure(s, r, failure, &line);
+	line.is_plain = result_with_limits(r) == REQUIREMENT_MET && !r->reason && !line.harm.requests &&
+	                !line.harm.missing.flags;
 	return line;
 }
 
@@ -106,7 +168,8 @@ static bool can_share_line(const struct summary_line *a, const struct summary_li
 	                        health_is_outage(a->harm.requests);
 
 	return a->mark == b->mark && a->is_failure == b->is_failure && !is_by_hand &&
-	       !strcmp(a->worst, b->worst) && !strcmp(a->limits, b->limits) &&
+	       a->has_finding == b->has_finding && !strcmp(a->worst, b->worst) &&
+	       !strcmp(a->limits, b->limits) &&
 	       text_cells(a->requirements) + text_cells(b->requirements) + text_cells(a->limits) <=
 	           WIDEST_REQUIREMENTS;
 }
@@ -121,7 +184,6 @@ static void add_or_join(struct document *doc, const struct summary_line *line, s
 		if (!can_share_line(same, line))
 			continue;
 		same->requirements = document_text(doc, "%s, %s", same->requirements, line->requirements);
-		same->count++;
 		return;
 	}
 	vec_push(all, *line);
@@ -137,9 +199,9 @@ static bool is_limit_of_failures(const struct model *m, const struct requirement
 }
 
 static void list_lines_of_service(struct document *doc, struct level_table *t, uint32_t service,
-                                  summary_lines *ret)
+                                  const struct diag_list *printed, summary_lines *ret)
 {
-	struct summarized_service s = {doc, t, .sv = &t->model->services[service]};
+	struct summarized_service s = {doc, t, .sv = &t->model->services[service], .printed = printed};
 	const size_t first = ret->len;
 
 	VEC_EACH(row, &t->rows)
@@ -159,12 +221,10 @@ static void list_lines_of_service(struct document *doc, struct level_table *t, u
 static struct summary_line describe_risk(struct document *doc, const struct first_risk *risk)
 {
 	return (struct summary_line){.service = risk->service,
-	                             .count = 1,
 	                             .requirements = NO_SURVIVE,
 	                             .limits = "",
 	                             .worst = first_risk_text(doc, risk),
 	                             .harm = risk->harm,
-	                             .caveat = risk->caveat,
 	                             .is_failure = true};
 }
 
@@ -175,10 +235,11 @@ static int worst_mark_first(const void *a, const void *b)
 	return ORDER(y->mark, x->mark);
 }
 
-void summary_list_lines(struct document *doc, struct level_table *t, summary_lines *ret)
+void summary_list_lines(struct document *doc, struct level_table *t,
+                        const struct diag_list *printed, summary_lines *ret)
 {
 	for (uint32_t service = 0; service < model_count_own_services(t->model); service++)
-		list_lines_of_service(doc, t, service, ret);
+		list_lines_of_service(doc, t, service, printed, ret);
 	sort_stable(ret->at, ret->len, sizeof(*ret->at), worst_mark_first);
 }
 

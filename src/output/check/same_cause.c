@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/fault.h"
+#include "base/ascii.h"
 #include "model/advice.h"
 #include "output/check/check_report_p.h"
 
@@ -39,6 +40,76 @@ static bool says_the_same(const struct diag *a, const struct diag *b)
 	if (!a->service || !b->service)
 		return same_code && same_advice && !strcmp(a->message, b->message);
 	return same_advice && (same_code || a->domains);
+}
+
+/* ---- notes that differ only in their subjects ---- */
+
+/* Returns the length of the name of a finding's shard or service at `at`, or 0. */
+static size_t measure_subject(const char *at, const struct diag *d)
+{
+	const char *const names[] = {d->shard, d->service};
+
+	ARRAY_EACH(name, names, COUNT_OF(names)) {
+		const size_t len = *name ? strlen(*name) : 0;
+
+		if (len && !strncmp(at, *name, len) && !ascii_is_alnum(at[len]))
+			return len;
+	}
+	return 0;
+}
+
+/* Compares a text of `a` with one of `b`, in which each can name its own subject. */
+static bool is_like_text(const char *x, const char *y, const struct diag *a, const struct diag *b)
+{
+	if (!x || !y)
+		return x == y;
+	for (bool begins_word = true; *x || *y; begins_word = !ascii_is_alnum(x[-1])) {
+		const size_t in_x = begins_word ? measure_subject(x, a) : 0;
+		const size_t in_y = in_x ? measure_subject(y, b) : 0;
+
+		if (!in_y && *x != *y)
+			return false;
+		x += in_y ? in_x : 1;
+		y += in_y ? in_y : 1;
+	}
+	return true;
+}
+
+bool have_like_advice(const struct diag *a, const struct diag *b)
+{
+	return is_like_text(a->hint, b->hint, a, b) &&
+	       is_like_text(a->alternative, b->alternative, a, b);
+}
+
+static bool is_note_of_service(const struct diag *d)
+{
+	return d->severity == SEVERITY_NOTE && d->service && !d->cause && !d->also.line;
+}
+
+static bool is_like_note(const struct diag *a, const struct diag *b)
+{
+	size_t i = 0;
+
+	if (!is_note_of_service(a) || !is_note_of_service(b) || strcmp(a->code, b->code) != 0 ||
+	    !strcmp(a->service, b->service) || !is_like_text(a->message, b->message, a, b))
+		return false;
+	if (!a->details || !b->details)
+		return a->details == b->details;
+	while (a->details[i] && is_like_text(a->details[i], b->details[i], a, b))
+		i++;
+	return !a->details[i] && !b->details[i];
+}
+
+static bool join_note(finding_entries *all, const struct diag *d)
+{
+	VEC_EACH(entry, all)
+		if ((entry->is_shared_note || entry->findings.len == 1) &&
+		    is_like_note(*entry->findings.at, d)) {
+			entry->is_shared_note = true;
+			vec_push(&entry->findings, d);
+			return true;
+		}
+	return false;
 }
 
 /* ---- findings with one root cause ---- */
@@ -149,7 +220,8 @@ static bool join_causes(finding_entries *all, const struct diag *d)
 static bool join_same(finding_entries *all, const struct diag *d)
 {
 	VEC_EACH(entry, all)
-		if (!is_about_failure(*entry->findings.at) && says_the_same(*entry->findings.at, d)) {
+		if (!entry->is_shared_note && !is_about_failure(*entry->findings.at) &&
+		    says_the_same(*entry->findings.at, d)) {
 			vec_push(&entry->findings, d);
 			return true;
 		}
@@ -226,7 +298,7 @@ static int compare_entries(const void *x, const void *y)
 	return compare_harm(*a->findings.at, *b->findings.at);
 }
 
-bool entries_have_same_service(const struct finding_entry *a, const struct finding_entry *b)
+static bool entries_have_same_service(const struct finding_entry *a, const struct finding_entry *b)
 {
 	const char *service = (*a->findings.at)->service;
 
@@ -249,6 +321,8 @@ static void gather_services(finding_entries *all)
 
 static bool join_entry(finding_entries *all, const struct diag *d, bool folds)
 {
+	if (folds && join_note(all, d))
+		return true;
 	if (is_about_failure(d))
 		return folds && join_causes(all, d);
 	return (folds && join_fix(all, d)) || join_same(all, d);
@@ -271,6 +345,38 @@ void finding_entries_arrange(const struct diag_list *diags, bool folds, finding_
 	}
 	vec_sort(ret, compare_entries);
 	gather_services(ret);
+}
+
+static bool builds_on(const struct finding_entry *entry, const struct finding_entry *earlier)
+{
+	const struct advice *own = advice_of_entry(entry), *other = advice_of_entry(earlier);
+
+	if (entries_have_same_service(entry, earlier))
+		return true;
+	return own && other && other->kind == ADVICE_CHANGES &&
+	       model_change_is_among(&other->change, &own->change, 1);
+}
+
+static int compare_turns(const void *x, const void *y)
+{
+	const struct finding_entry *a = x, *b = y;
+
+	return order_by(ORDER((*a->findings.at)->severity, (*b->findings.at)->severity),
+	                ORDER(a->turn, b->turn));
+}
+
+void finding_entries_put_worst_last(finding_entries *all)
+{
+	VEC_EACH(entry, all) {
+		const struct diag *first = *entry->findings.at;
+
+		entry->turn = -(int)rank_of_harm(first);
+		for (const struct finding_entry *earlier = all->at; earlier < entry; earlier++)
+			if (earlier->turn > entry->turn &&
+			    (*earlier->findings.at)->severity == first->severity && builds_on(entry, earlier))
+				entry->turn = earlier->turn;
+	}
+	vec_sort(all, compare_turns);
 }
 
 bool entry_has_finding(const struct finding_entry *entry, const struct diag *d)

@@ -132,7 +132,7 @@ static const char *name_some(struct document *doc, const char *const *names, siz
 	return document_text(doc, "%s", sb_text(&text));
 }
 
-static void print_cause(struct report *r, const struct shared_cause *cause)
+static void add_cause_entry(struct report *r, const struct shared_cause *cause)
 {
 	struct document *doc = &r->state->closing;
 	const size_t n = cause->names.len;
@@ -147,26 +147,27 @@ static void print_cause(struct report *r, const struct shared_cause *cause)
 		return;
 	}
 	r->state->entries[cause->severity]++;
-	begin_part(r);
-	fputs(cause->entry, r->set.out);
+	struct strbuf *text = begin_entry(r->state->lines, cause->severity);
+
+	sb_add(text, cause->entry);
 	if (n == 1)
 		return;
-	print_entry_note(r->set.out, cause->line, "also", name_some(doc, cause->names.at + 1, n - 1),
-	                 r->set.look);
+	sb_add_entry_note(text, cause->line, "also", name_some(doc, cause->names.at + 1, n - 1),
+	                  r->set.look);
 	if (cause->has_other_fixes)
-		print_entry_note(r->set.out, cause->line, "more",
-		                 "some of them need another fix, which --verbose shows", r->set.look);
+		sb_add_entry_note(text, cause->line, "more",
+		                  "some of them need another fix, which --verbose shows", r->set.look);
 	r->state->hides_places = true;
 }
 
-void print_shared_causes(struct report *r)
+void add_shared_causes(struct report *r)
 {
 	for (int severity = SEVERITY_ERROR; severity >= SEVERITY_NOTE; severity--)
 		VEC_EACH(cause, &r->state->causes)
 			if ((int)cause->severity == severity)
-				print_cause(r, cause);
+				add_cause_entry(r, cause);
 	VEC_EACH(cause, &r->state->causes)
 		vec_free(&cause->names);
 	vec_free(&r->state->causes);
-	print_folded_findings(r);
+	add_folded_findings(r);
 }

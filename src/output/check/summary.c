@@ -1,6 +1,4 @@
-/* summary - puts together what `check` prints between the findings and the last line */
-#include <string.h>
-
+/* summary - puts together what `check` prints above the findings */
 #include "model/advice.h"
 #include "model/service.h"
 #include "output/check/summary_p.h"
@@ -8,14 +6,7 @@
 #include "output/words/loss_lines.h"
 #include "output/words/unknown_words.h"
 
-enum {
-	MAX_SEARCHED = 120, /* services, so that a huge file is still checked fast */
-	LINES_OF_SCREEN = 23,
-	LINES_AFTER_FINDINGS = 15,
-	FIXED_LINES = 5, /* the headings, `more`, the verdict and two empty lines */
-	FEWEST_ROWS = 8,
-	LINE_CELLS = 62, /* of the text after a label, on 80 columns */
-};
+enum { MAX_SEARCHED = 120 }; /* services, so that a huge file is still checked fast */
 
 /* ---- the failures of each service ---- */
 
@@ -70,34 +61,43 @@ static void add_unknowns_of_cells(struct report *r, const struct level_table *t,
 	}
 }
 
-/* Prints the table of all failures above that of the requirements. Returns its losses. */
-static shard_flags print_all_failures(struct report *r, const struct level_table *t)
+/*
+ * Prints the table of all failures above that of the requirements, and returns its losses. Beside a
+ * missed requirement, only small failures deserve a row.
+ */
+static shard_flags print_all_failures(struct report *r, const struct level_table *t,
+                                      const summary_lines *lines)
 {
 	CLEANUP(document_release) struct document doc = {.model = t->model};
-	const shard_flags losses = add_all_failures(&doc, t, r->set.look);
+	const bool is_short = !r->set.verbose && lines->at->mark == LEVEL_MISSED;
+	const shard_flags losses = add_all_failures(&doc, t, is_short, r->set.look);
 
-	begin_part(r);
+	if (is_short)
+		count_wider_failures(&r->state->closing, t);
+	if (doc.rows.len)
+		begin_part(r);
 	document_print(r->set.out, &doc, r->set.look);
 	return losses;
 }
 
 /* Adds the lines about the results of a file that is checked alone, and lists its requirements. */
 static void add_results(struct report *r, const struct checked_file *file,
-                        uncertain_services *uncertain, summary_lines *ret)
+                        const struct diag_list *printed, uncertain_services *uncertain,
+                        summary_lines *ret)
 {
 	struct document *doc = &r->state->closing;
 	CLEANUP(level_table_release) struct level_table t;
 	shard_flags losses = 0;
 
 	search_failures(r, file, &t);
-	summary_list_lines(doc, &t, ret);
+	summary_list_lines(doc, &t, r->set.verbose ? NULL : printed, ret);
 	r->state->hides_failures = !r->set.verbose && model_requires_survival(t.model);
 	if (r->state->hides_failures)
 		summary_list_risks(doc, &t, ret);
 	else if (ret->len)
-		losses = print_all_failures(r, &t);
+		losses = print_all_failures(r, &t, ret);
 	else
-		losses = add_all_failures(doc, &t, r->set.look);
+		losses = add_all_failures(doc, &t, false, r->set.look);
 	add_unrequired_failures(doc, &t);
 	VEC_EACH(line, ret)
 		losses |= line->harm.missing.flags;
@@ -121,18 +121,6 @@ static bool asks_for_new_machine(const struct diag_list *printed)
 	return false;
 }
 
-static size_t room_for_rows(const struct report *r, const struct diag_list *printed)
-{
-	const size_t all = printed->errors ? LINES_AFTER_FINDINGS : LINES_OF_SCREEN;
-	size_t taken = FIXED_LINES;
-
-	if (r->set.verbose)
-		return SIZE_MAX;
-	VEC_EACH(line, &r->state->closing.lines)
-		taken += 1 + strlen(line->text) / LINE_CELLS;
-	return taken + FEWEST_ROWS < all ? all - taken : FEWEST_ROWS;
-}
-
 void add_summary(struct report *r, const struct checked_file *file, const struct diag_list *printed)
 {
 	struct document *doc = &r->state->closing;
@@ -141,14 +129,14 @@ void add_summary(struct report *r, const struct checked_file *file, const struct
 
 	doc->model = file->model;
 	if (file->is_alone && file->results && file->model->nservices)
-		add_results(r, file, &uncertain, &lines);
+		add_results(r, file, printed, &uncertain, &lines);
 	add_assumptions(r, file, &uncertain);
-	if (asks_for_new_machine(printed))
+	if (r->set.verbose && asks_for_new_machine(printed))
 		document_line(doc, LABEL_TERMS,
 		              "'a new machine' means that the listed ones there are in use");
 	if (lines.len && r->set.look.width) /* so that it keeps its shape on a narrow terminal */
 		doc->wrapping = 1 << 1 | 1 << 2;
 	if (lines.len)
-		summary_add_table(doc, &lines, room_for_rows(r, printed), r->set.look.is_ascii);
+		summary_add_table(doc, &lines, r->set.verbose, r->set.look.is_ascii);
 	doc->model = NULL; /* it doesn't outlive the file */
 }

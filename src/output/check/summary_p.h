@@ -1,4 +1,4 @@
-/* summary - what the text of `check` prints between the findings and the last line */
+/* summary - what the text of `check` prints above the findings */
 #ifndef OUTPUT_CHECK_SUMMARY_P_H
 #define OUTPUT_CHECK_SUMMARY_P_H
 
@@ -22,25 +22,30 @@ void add_summary(struct report *r, const struct checked_file *file,
 struct summary_line {
 	uint32_t service;
 	enum level_mark mark; /* LEVEL_UNMARKED for a risk */
-	uint32_t count;       /* of requirements */
 	const char *requirements, *limits, *worst;
 	struct level_harm harm;
-	const char *caveat; /* see struct first_risk */
-	bool is_failure; /* and not a placement rule */
-	bool has_exemption; /* a rule is only met without some replica */
-	bool is_folded;
+	bool is_failure;  /* and not a placement rule */
+	bool is_plain;    /* it is met with nothing worse than a pause */
+	bool has_finding; /* that the text prints, and that says the same */
 };
 typedef VEC(struct summary_line) summary_lines;
 
-/* Lists each requirement that counts, misses and doubts first. The texts belong to `doc`. */
-void summary_list_lines(struct document *doc, struct level_table *t, summary_lines *ret);
+/*
+ * Lists each requirement that counts, misses and doubts first. The texts belong to `doc`. `printed`
+ * is for `has_finding`, or NULL.
+ */
+void summary_list_lines(struct document *doc, struct level_table *t,
+                        const struct diag_list *printed, summary_lines *ret);
 /* Appends a line for each service without `survive`, the worst first. */
 void summary_list_risks(struct document *doc, const struct level_table *t, summary_lines *ret);
 
 /* ---- summary_table.c ---- */
 
-/* Adds them as a table. Beyond `room` rows, those that are met share one, and so do some risks. */
-void summary_add_table(struct document *doc, summary_lines *lines, size_t room, bool is_ascii);
+/*
+ * Adds a row for each result, apart from those with a finding. Plain passes are only counted if
+ * there are many, or if a requirement is missed.
+ */
+void summary_add_table(struct document *doc, summary_lines *lines, bool is_verbose, bool is_ascii);
 
 /* ---- unrequired_failures.c ---- */
 
@@ -49,9 +54,14 @@ void add_unrequired_failures(struct document *doc, const struct level_table *t);
 
 /* ---- all_failures.c ---- */
 
-/* Adds the table of services against levels. Returns the flags of the losses that it names. */
-shard_flags add_all_failures(struct document *doc, const struct level_table *t,
+/*
+ * Adds the table of services against levels, and returns the flags of the losses that it names. If
+ * it `is_short`, it has only the services that the failure of one machine or rack harms.
+ */
+shard_flags add_all_failures(struct document *doc, const struct level_table *t, bool is_short,
                              struct text_look look);
+/* Adds a line that counts the services that a short table leaves out. */
+void count_wider_failures(struct document *doc, const struct level_table *t);
 
 /* ---- assumption_lines.c ---- */
 

@@ -1,172 +1,117 @@
-/* summary_table - the table of requirements, with the rows that don't fit folded into one */
+/* summary_table - the table of requirements, and the line that counts the plain passes */
+#include <string.h>
+
+#include "base/text.h"
 #include "output/check/summary_p.h"
-#include "output/words/vocabulary.h"
 
-enum { FEWEST_RISKS = 3 }; /* rows for services without `survive`, however little room there is */
+enum {
+	MAX_PLAIN_ROWS = 8,
+	WIDEST_NAMES = 24, /* cells for the services of a row; more get a line of their own */
+};
 
-/* ---- folding ---- */
+/* ---- plain passes ---- */
 
-/* The order in which lines that are met are folded. */
-enum line_weight { WEIGHT_OF_RULE, WEIGHT_OF_PAUSE, WEIGHT_OF_LOSS, WEIGHT_OF_STOP, NEVER_FOLDED };
-
-static enum line_weight weigh_line(const struct summary_line *line)
+static void add_met_line(struct document *doc, uint32_t whole, uint32_t partly, const char *pause)
 {
-	if (line->mark != LEVEL_MET || line->has_exemption)
-		return NEVER_FOLDED;
-	if (line->harm.requests)
-		return WEIGHT_OF_STOP;
-	if (line->harm.missing.flags)
-		return WEIGHT_OF_LOSS;
-	return line->is_failure ? WEIGHT_OF_PAUSE : WEIGHT_OF_RULE;
+	if (whole && partly)
+		document_line(doc, LABEL_MET,
+		              "{count %u} [service|services], and the other requirements of %u%s", whole,
+		              partly, pause);
+	else if (whole)
+		document_line(doc, LABEL_MET, "{count %u} [service|services]%s", whole, pause);
+	else if (partly)
+		document_line(doc, LABEL_MET, "the other requirements of {count %u} [service|services]%s",
+		              partly, pause);
 }
 
-/* Returns the number of rows, with those that stand for folded lines. */
-static size_t count_rows(const summary_lines *lines)
+/* Counts the services with plain passes, and names the longest pause among these. */
+static void count_plain_passes(struct document *doc, const summary_lines *lines)
 {
-	bool is_folded[LEVEL_MARKS] = {false};
+	enum { HAS_PLAIN = 1, HAS_OTHER = 2 };
+	CLEANUP(free_pointer) uint8_t *has = xcalloc(doc->model->nservices + 1ul, sizeof(*has));
+	struct level_harm worst = {0};
+	uint32_t services[(HAS_PLAIN | HAS_OTHER) + 1] = {0};
+
+	VEC_EACH(line, lines) {
+		if (line->mark != LEVEL_UNMARKED)
+			has[line->service] |= line->is_plain ? HAS_PLAIN : HAS_OTHER;
+		if (line->is_plain)
+			level_harm_merge(&worst, &line->harm);
+	}
+	ARRAY_EACH(own, has, doc->model->nservices)
+		services[*own]++;
+	const char *pause = document_text(doc, "; the longest pause %sis {rough %jd}",
+	                                  worst.is_incomplete ? "found " : "", worst.pause);
+
+	add_met_line(doc, services[HAS_PLAIN], services[HAS_PLAIN | HAS_OTHER],
+	             worst.pause ? pause : "");
+}
+
+static bool has_room_for_plain_passes(const summary_lines *lines)
+{
 	size_t n = 0;
 
 	VEC_EACH(line, lines) {
-		n += !line->is_folded || !is_folded[line->mark];
-		is_folded[line->mark] |= line->is_folded;
+		if (line->mark == LEVEL_MISSED)
+			return false;
+		n += line->is_plain;
 	}
-	return n;
-}
-
-/*
- * Folds the met lines of a weight, from the last one on, until the table fits. Rules go together.
- */
-static void fold_met_lines(summary_lines *lines, enum line_weight weight, size_t room)
-{
-	size_t rows = count_rows(lines);
-
-	for (size_t i = lines->len; i-- > 0 && (rows > room || weight == WEIGHT_OF_RULE);) {
-		if (weigh_line(&lines->at[i]) != weight)
-			continue;
-		lines->at[i].is_folded = true;
-		rows = rows > room + 1 ? rows - 1 : count_rows(lines);
-	}
-}
-
-/* Risks are the last lines, the worst first. */
-static void fold_risks(summary_lines *lines, size_t room)
-{
-	const size_t rows = count_rows(lines);
-	size_t n = 0;
-
-	VEC_EACH(line, lines)
-		n += line->mark == LEVEL_UNMARKED;
-	if (rows <= room || n <= FEWEST_RISKS)
-		return;
-	const size_t folded = MIN(rows - room + 1, n - FEWEST_RISKS);
-
-	ARRAY_EACH(line, lines->at + lines->len - folded, folded)
-		line->is_folded = true;
-}
-
-/* A row for one folded line would only hide it. */
-static void unfold_single_line(summary_lines *lines, enum level_mark mark)
-{
-	struct summary_line *last = NULL;
-	size_t n = 0;
-
-	VEC_EACH(line, lines) {
-		if (!line->is_folded || line->mark != mark)
-			continue;
-		last = line;
-		n++;
-	}
-	if (n == 1)
-		last->is_folded = false;
-}
-
-static void fold_lines(summary_lines *lines, size_t room)
-{
-	if (lines->len <= room)
-		return;
-	fold_met_lines(lines, WEIGHT_OF_RULE, room);
-	fold_met_lines(lines, WEIGHT_OF_PAUSE, room);
-	fold_risks(lines, room);
-	fold_met_lines(lines, WEIGHT_OF_LOSS, room);
-	fold_met_lines(lines, WEIGHT_OF_STOP, room);
-	unfold_single_line(lines, LEVEL_MET);
-	unfold_single_line(lines, LEVEL_UNMARKED);
+	return n <= MAX_PLAIN_ROWS;
 }
 
 /* ---- rows ---- */
 
-static const char *name_folded_harm(struct document *doc, uint32_t service,
-                                    const struct level_cell *worst, const char *caveat,
-                                    enum level_mark mark)
-{
-	const struct level_harm *harm = &worst->harm;
-	const bool is_by_hand = mark == LEVEL_MET && harm->by_hand && harm->by_hand != DURATION_NONE;
-	const char *stop = is_by_hand ? "by hand" : "may stop";
+/* The services with one result. */
+struct shared_row {
+	const struct summary_line *result;
+	VEC(uint32_t) services;
+};
 
-	if (harm->requests && harm->missing.flags)
-		return document_text(doc, "%s, %s", stop,
-		                     TEXT(&doc->arena, sb_add_missing_data, harm->missing, MOOD_WOULD));
-	if (harm->requests)
-		return stop;
-	if (harm->missing.flags || harm->pause)
-		return level_worst_case(doc, service, worst);
-	if (caveat)
-		return caveat;
-	return mark == LEVEL_MET ? "met" : "no outage or loss";
+static uint64_t hash_result(const struct summary_line *line)
+{
+	return hash_text(hash_text(hash_text(line->mark, line->requirements), line->limits),
+	                 line->worst);
 }
 
-/* Leaves out what other services may lose, if one of them loses as much for certain. */
-static void keep_greatest_loss(struct missing_data *missing)
+static void add_shared_row(struct document *doc, const struct shared_row *row, bool is_ascii)
 {
-	const shard_flags permanent = missing->flags & PERMANENT_LOSS_FLAGS;
-
-	if (permanent && data_words_of(*missing).at[0] == health_of(permanent))
-		missing->flags = permanent;
-}
-
-static void add_folded_row(struct document *doc, const summary_lines *lines, enum level_mark mark,
-                           bool is_ascii)
-{
-	struct level_cell worst = {.mark = LEVEL_UNMARKED};
-	uint32_t count = 0, service = 0;
-	const char *caveat = NULL;
-
-	VEC_EACH(line, lines) {
-		if (!line->is_folded || line->mark != mark)
-			continue;
-		count += line->count;
-		service = line->service;
-		caveat = caveat ? caveat : line->caveat;
-		level_harm_merge(&worst.harm, &line->harm);
-	}
-	if (!count)
-		return;
-	keep_greatest_loss(&worst.harm.missing);
-	document_row(doc);
-	document_cell(doc, TONE_PLAIN, "%s %u more", level_mark_text(mark, is_ascii), count);
-	document_cell(doc, TONE_PLAIN, "%s", mark == LEVEL_MET ? "..." : NO_SURVIVE);
-	document_cell(doc, TONE_PLAIN, "%s", name_folded_harm(doc, service, &worst, caveat, mark));
-}
-
-static void add_summary_row(struct document *doc, const struct summary_line *line, bool is_ascii)
-{
+	const struct summary_line *line = row->result;
 	const enum tone tone = level_cell_tone(&(struct level_cell){line->harm, .mark = line->mark});
+	const char *names = document_list(doc, row->services.at, row->services.len, MAX_HARMED_NAMED,
+	                                  sb_add_name_of_service);
 
 	document_row(doc);
-	document_cell(doc, tone, "%s {service %u}", level_mark_text(line->mark, is_ascii),
-	              line->service);
+	document_cell(doc, tone, "%s %s", level_mark_text(line->mark, is_ascii), names);
+	if (row->services.len > 1 && text_cells(names) > WIDEST_NAMES) {
+		document_row(doc);
+		document_cell(doc, tone, "%s", "");
+	}
 	document_cell(doc, tone, "%s%s", line->requirements, line->limits);
 	document_cell(doc, tone, "%s", line->worst);
 }
 
-void summary_add_table(struct document *doc, summary_lines *lines, size_t room, bool is_ascii)
+void summary_add_table(struct document *doc, summary_lines *lines, bool is_verbose, bool is_ascii)
 {
-	fold_lines(lines, room);
-	document_headings(doc, "  Service", "Requirement", "Worst case");
-	for (enum level_mark mark = LEVEL_MARKS; mark-- > 0;) {
-		VEC_EACH(line, lines)
-			if (line->mark == mark && !line->is_folded)
-				add_summary_row(doc, line, is_ascii);
-		add_folded_row(doc, lines, mark, is_ascii);
+	const bool counts_plain = !is_verbose && !has_room_for_plain_passes(lines);
+	CLEANUP(vec_release) VEC(struct shared_row) rows = {0};
+	CLEANUP(table_release) struct table by_result = {0};
+
+	if (counts_plain)
+		count_plain_passes(doc, lines);
+	VEC_KEEP(line, lines, !line->has_finding && !(counts_plain && line->is_plain));
+	VEC_EACH(line, lines) {
+		const uint32_t next = (uint32_t)rows.len;
+		const uint32_t i = is_verbose ? next :
+		                                table_find_or_add(&by_result, hash_result(line), next);
+
+		if (i == next)
+			vec_push(&rows, (struct shared_row){.result = line});
+		vec_push(&rows.at[i].services, line->service);
+	}
+	if (rows.len)
+		document_headings(doc, "  Service", "Requirement", "Worst case");
+	VEC_EACH(row, &rows) {
+		add_shared_row(doc, row, is_ascii);
+		vec_free(&row->services);
 	}
 }

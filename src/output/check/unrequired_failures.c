@@ -3,8 +3,6 @@
 #include "output/check/summary_p.h"
 #include "output/words/outcome_text.h"
 
-enum { RISKS_NAMED = 4 };
-
 /* Adds a line for the first risk and the following ones that are the same. Returns their number. */
 static size_t add_same_risks(struct document *doc, const struct grave_risk *all, size_t n)
 {
@@ -18,7 +16,7 @@ static size_t add_same_risks(struct document *doc, const struct grave_risk *all,
 	for (size_t i = 0; i < n && all[i].harm == all->harm && all[i].level == all->level; i++)
 		vec_push(&services, all[i].service);
 	document_line(doc, LABEL_OTHER_RISKS, "%s %s if one {kind %u} %s",
-	              document_list(doc, services.at, services.len, RISKS_NAMED, sb_add_row_name),
+	              document_list(doc, services.at, services.len, MAX_HARMED_NAMED, sb_add_row_name),
 	              harms[all->harm], all->level,
 	              all->harm == HAS_SPLIT_BRAIN ? "is cut off" : "fails");
 	return services.len;

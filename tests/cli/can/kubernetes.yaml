@@ -124,7 +124,7 @@
           services: name=blog.shop groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=null node=null}}
           services: name=db.shop,files.shop groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
       mentions: |
-        blog.shop 6s | db.shop 6s | files.shop 6s | db.shop | files.shop
+        blog.shop db.shop files.shop | 6s | blog.shop 6s | db.shop | files.shop
     - run: whatif --verbose nodes.json volumes.json kill w1
       exit: 0
       facts: |

@@ -107,7 +107,7 @@
     services:
       vip: {system: keepalived, replicas: [a1, b1], survive: [shared]}
   steps:
-    - run: check FILE
+    - run: check FILE --verbose
       exit: 1
       text: ['FL202\] ''vip'' has a split brain if wan fails', '✕ vip .* split brain']
 

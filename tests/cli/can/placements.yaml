@@ -44,7 +44,7 @@
         default zb | 30s | default | 30s default | sync za | sync | sync
       says: |
         it keeps accepting writes when too few replicas are in sync
-        patronictl edit-config --set synchronous_mode_strict=true
+        set 'synchronous_mode_strict: true' for sync
         commits wait for a standby
     # suggest offers the same setting, and a value for rpo
     - run: suggest input.yaml
@@ -242,7 +242,7 @@
           services: name=etcd groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
           services: name=shop groups=1 tolerance={writes={az=1 node=1} reads={az=2 node=2} data={az=0 node=0}}
       mentions: |
-        shop 30s | 30s | 30s shop | shop 30s 40s
+        etcd survive | shop 30s | 30s | shop | shop 2 3 | 30s shop
     - run: can local.yaml kill db1 --pause 1m
       exit: 1
       facts: |

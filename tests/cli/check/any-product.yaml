@@ -215,7 +215,7 @@
     - {run: check FILE, exit: 1, text: ["'one' stops if zone a fails", "'s1' stops if r2 and r3"], not_text: [FL0]}
     - shell: |
         faultline suggest case.yaml --format yaml >fixed.yaml
-        not faultline check fixed.yaml >out
+        not faultline check fixed.yaml --verbose >out
         grep -q "✓ one" out
 
 - name: replica-at-another-level

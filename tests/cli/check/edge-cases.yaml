@@ -40,7 +40,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 2 of 2 requirements are missed (2 notes)
+    failed: 2 of 2 requirements are missed (db and app); 2 notes
     can't tell whether 'db' survives 'node'
     more zones for app, or a system that can lose more of its replicas
 
@@ -97,7 +97,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (db); 1 note
     'db' stops if zone a fails and, after the repair, x1 fails
 
 - name: idle-rule-without-backups
@@ -140,7 +140,7 @@
   run: check FILE
   exit: 0
   says: |
-    can't tell: 1 of 2 requirements is in doubt (1 warning)
+    can't tell: 1 of 2 requirements is in doubt (app); 1 warning
 
 - name: loss-limit-for-instances-that-are-recreated
   why: Instances that the provider recreates keep their data somewhere else.
@@ -153,7 +153,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 of 2 requirements is missed (1 in doubt, 1 warning)
+    failed: 1 of 2 requirements is missed (db); 1 is in doubt, 1 warning
     can't tell whether 'db' meets its 'may_lose'
 
 - name: two-datacenters-with-only-reads-required
@@ -167,7 +167,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (db); 1 note
     'db' spans only two datacenters
 
 - name: rpo-of-machines-without-storage
@@ -181,7 +181,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 of 2 requirements is missed (1 in doubt, 1 warning)
+    failed: 1 of 2 requirements is missed (db); 1 is in doubt, 1 warning
     can't tell whether 'db' meets its 'rpo'
 
 - name: first-reason-of-a-broken-requirement-stays
@@ -195,8 +195,8 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 other error)
-    --verbose shows all failures and details
+    failed: 1 requirement is missed (db); 1 other error
+    down, loses all
   not_text: ['db has all replicas']
 
 - name: settled-assumptions-arent-listed
@@ -211,7 +211,7 @@
   run: check FILE
   exit: 0
   says: |
-    can't tell: 1 requirement is in doubt (1 warning)
+    can't tell: 1 requirement is in doubt (db); 1 warning
     app needs a majority of sentinels, which the file lacks
   not_text: ['for db, replicas that']
 
@@ -253,7 +253,7 @@
   run: check FILE --verbose
   exit: 1
   says: |
-    failed: 1 requirement is missed (3 warnings, 3 notes)
+    failed: 1 requirement is missed (app); 3 warnings, 3 notes
     the zone of x1 is unknown
 
 - name: whole-zone-and-a-machine-in-it
@@ -267,7 +267,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (db); 1 note
     'db' may lose up to 1 s of writes if zone a fails
     db can then stop writing if 2 nodes fail
     the quorums for reads (1) and writes (1) may not overlap
@@ -298,7 +298,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (store); 1 note
     db then also stops reads if zone b is cut off
 
 - name: level-table-with-shard-outage
@@ -370,7 +370,7 @@
   run: check FILE
   exit: 0
   says: |
-    can't tell: 2 of 2 requirements are in doubt (1 warning)
+    can't tell: 2 of 2 requirements are in doubt (b); 1 warning
 
 - name: zone-of-a-failed-region-isnt-named
   why: A zone that has failed with its region isn't a second failure.
@@ -383,7 +383,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (db); 1 note
   not_text: ['''db'' stops if r1 fails and,']
 
 - name: first-unknown-place-is-named
@@ -398,7 +398,7 @@
   run: check FILE
   exit: 0
   says: |
-    can't tell: 1 requirement is in doubt (1 warning, 2 notes)
+    can't tell: 1 requirement is in doubt (db); 1 warning, 2 notes
     the file doesn't say where app runs in a
 
 - name: reads-overlap-with-a-witness
@@ -455,7 +455,7 @@
   exit: 1
   says: |
     failed: 2 of 2 requirements are missed
-    --verbose shows all failures and details
+    --verbose shows each finding in its file
 
 - name: two-zones-with-in-sync-replicas
   why: Kafka doesn't need a majority, so it gets the note about lag instead of the one about two zones.
@@ -497,7 +497,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (db); 1 note
     'p1' has a replica on the whole of region r1
     all of them are on region r1
 
@@ -596,7 +596,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (app); 1 note
     'app' stops if r2 and r1 fail
 
 - name: replaced-broker-after-the-start
@@ -710,7 +710,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 warning, 2 notes)
+    failed: 1 requirement is missed (pg); 1 warning, 2 notes
     'pg' breaks anti-affinity: 2 replicas in zone a
 
 - name: table-joins-levels-with-one-result
@@ -808,7 +808,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 warning, 1 note)
+    failed: 1 requirement is missed (orders); 1 warning, 1 note
     'orders' is not tested against 'zone'
 
 - name: gap-in-the-model-leaves-the-rpo-open
@@ -822,7 +822,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 of 2 requirements is missed (1 in doubt, 1 note)
+    failed: 1 of 2 requirements is missed (db); 1 is in doubt, 1 note
 
 - name: first-of-equally-busy-machines
   why: Of machines with the same load, the first is named.
@@ -838,7 +838,7 @@
   run: check FILE
   exit: 0
   says: |
-    passed anyway: 1 of 2 requirements is missed (1 warning, 1 note)
+    passed anyway: 1 of 2 requirements is missed (store); 1 warning, 1 note
     a1 would run at 105% of capacity if b2 fails
 
 - name: standby-and-a-dependency-that-stops
@@ -867,7 +867,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (db); 1 note
     the rule allows 2 per region
 
 - name: racks-get-no-hint-about-racks
@@ -1028,7 +1028,7 @@
   run: check FILE --after 'kill c1'
   exit: 1
   says: |
-    failed: 1 requirement is missed (1 note)
+    failed: 1 requirement is missed (db); 1 note
     'db' stops if zone b fails
 
 - name: generated-shards-on-machines-of-a-coordinator

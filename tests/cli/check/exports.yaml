@@ -360,10 +360,10 @@
           services: name=orders groups=2
               tolerance={writes={region=0 az=0 broker=1} reads={region=0 az=1 broker=2} data={region=0 az=1 broker=2}}
       mentions: |
-        as-found broker-3 as-found | orders-0 az | 2 orders-0 orders-1 | az broker-3 | orders az
+        as-found broker-3 as-found | orders-0 az | 2 orders-0 orders-1 | az broker-3
       says: |
         the az of broker-3 is unknown
-        can't tell: 1 requirement is in doubt (1 warning, 3 suppressed)
+        can't tell: 1 requirement is in doubt (orders); 1 warning, 3 suppressed
     - run: whatif --verbose cluster.yaml --scenario as-found
       exit: 0
       facts: |
@@ -404,12 +404,12 @@
           diagnostics: code=FL430 severity=warning line=9 column=15 service=orders times=2
           services: name=orders groups=3 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
       mentions: |
-        as-found b3 as-found | min_insync 1 2 | 1 8 | orders dc | min_insync 1 2 | min_insync 2 orders | min_insync | orders dc | orders
-        orders | orders dc | orders
+        as-found b3 as-found | orders | min_insync 1 2 | 1 8 | orders dc | min_insync 1 2 | min_insync 2 orders | min_insync | orders dc
+        orders | orders
       says: |
         'min_insync' is 1 by default, but 2 in the export
         if min_insync is 2, orders can stop
-        can't tell: 1 requirement is in doubt (3 warnings)
+        can't tell: 1 requirement is in doubt (orders); 3 warnings
     - run: check wrong.yaml
       exit: 1
       facts: |
@@ -471,7 +471,7 @@
           diagnostics: code=FL430 severity=warning line=9 column=15 service=orders times=2
           services: name=orders groups=3 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
       mentions: |
-        as-found b3 as-found | orders dc | min_insync 1 2 | min_insync 2 orders | min_insync | orders dc | orders | orders | orders dc
+        as-found b3 as-found | orders dc | min_insync 1 2 | min_insync 2 orders | min_insync | orders dc | orders | orders
     - run: import topics.txt brokers.txt --refer --only 'orders-*'
       exit: 0
       facts: |

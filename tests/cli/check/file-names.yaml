@@ -305,7 +305,9 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
+      stdout: |2
+          assumes:  Raft for '::add-mask::s', since no 'system' is set; an app needs 'system: stateless'
+
         input.yaml:10:15: error[FL201] '::add-mask::s' stops if ::error::a and ::error::b fail
         input.yaml:10:15: error[FL202] '::add-mask::s' may lose writes if ::error::a and ::error::b fail
            |
@@ -315,13 +317,9 @@
                   the 2 replicas there can acknowledge a write before the others have it
            = would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas
 
-            Service        Requirement       Worst case
-          ✕ :\x3aadd-mask::s  2 ::debug::level  down, may lose writes
+          more:  --verbose shows all failures and details
 
-          assumes:  Raft for '::add-mask::s', since no 'system' is set; an app needs 'system: stateless'
-          more:     --verbose shows all failures and details
-
-        failed: 1 requirement is missed
+        failed: 1 requirement is missed (::add-mask::s)
     - run: check --format github azure.yaml
       exit: 1
       stdout: |
@@ -504,12 +502,9 @@
           = would need: a third AZ for orders, to move 1 replica
           = or: to accept the risk, set 'survive: [node]' for orders
 
-            Service  Requirement  Worst case
-          ✕ orders   az           down, may lose writes
-
           more:  --verbose shows all failures and details
 
-        failed: 1 requirement is missed
+        failed: 1 requirement is missed (orders)
     - run: check "it's.yaml"
       exit: 1
       stdout: |
@@ -523,12 +518,9 @@
           = would need: a third AZ for orders, to move 1 replica
           = or: to accept the risk, set 'survive: [node]' for orders
 
-            Service  Requirement  Worst case
-          ✕ orders   az           down, may lose writes
-
           more:  --verbose shows all failures and details
 
-        failed: 1 requirement is missed
+        failed: 1 requirement is missed (orders)
     - run: check '$HOME.yaml'
       exit: 1
       stdout: |
@@ -542,12 +534,9 @@
           = would need: a third AZ for orders, to move 1 replica
           = or: to accept the risk, set 'survive: [node]' for orders
 
-            Service  Requirement  Worst case
-          ✕ orders   az           down, may lose writes
-
           more:  --verbose shows all failures and details
 
-        failed: 1 requirement is missed
+        failed: 1 requirement is missed (orders)
 
 - name: check-wide-names
   files:
@@ -567,7 +556,9 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
+      stdout: |2
+          assumes:  Raft for 注文, since no 'system' is set; an app needs 'system: stateless'
+
         input.yaml:6:15: error[FL201] '群' stops if 東京 fails
         input.yaml:6:15: error[FL202] '群' may lose writes if 東京 fails
           |
@@ -578,13 +569,9 @@
           = would need: a third 地域 for 注文, to move 1 replica
           = or: to accept the risk, set 'survive: [機械]' for 注文
 
-            Service  Requirement  Worst case
-          ✕ 注文     地域         down, may lose writes
+          more:  --verbose shows all failures and details
 
-          assumes:  Raft for 注文, since no 'system' is set; an app needs 'system: stateless'
-          more:     --verbose shows all failures and details
-
-        failed: 1 requirement is missed
+        failed: 1 requirement is missed (注文)
     - run: check unknown.yaml
       exit: 1
       stdout: |

@@ -27,8 +27,8 @@
           services: name=kv groups=6 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
           services: name=meta groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=2}}
       mentions: |
-        us-east-1a | kv-0 us-east-1b | kv-0 b-1 | 6 kv-0 kv-1 kv-2 kv-3 kv-4 1 | 1 3 2 | us-east-1a | meta us-east-1b | meta b-1 | 1 5 3
-        2 5 3 | kv | kv | meta
+        us-east-1a | 2 | kv-0 us-east-1b | kv-0 b-1 | 6 kv-0 kv-1 kv-2 kv-3 kv-4 1 | 1 3 2 | us-east-1a | meta us-east-1b | meta b-1 | 1 5 3
+        2 5 3 | kv
       says: |
         bring back az us-east-1a
     - run: check ../../../topologies/raft-three-azs.yaml --after "drain us-east-1a then kill b-1" --format json
@@ -177,8 +177,8 @@
           services: name=clicks groups=2
               tolerance={writes={region=0 az=1 broker=2} reads={region=0 az=1 broker=2} data={region=0 az=0 broker=0}}
       mentions: |
-        b-1 | payments 0 | payments 2 0 30s | controllers 1 | controllers 3s | payments 1 | payments 0 | audit 1 | audit 12s | clicks 1
-        clicks 15s 30s 12s | clicks 2 15s 30s 12s | clicks | payments audit | 3 13
+        b-1 | payments 0 | payments 2 0 30s | payments 0 | clicks 15s 30s 12s | clicks 2 15s 30s 12s | 2 2 12s | clicks | payments audit
+        3 13 payments
       says: |
         down, may lose part, loses up to 30 s
 
@@ -204,7 +204,7 @@
             advice: kind=change actions="heal n3"
           services: name=s groups=1 tolerance={writes={az=0 node=0} reads={az=0 node=0} data={az=1 node=1}}
       mentions: |
-        as-found | s | 1 3 2 | n3 | s
+        as-found | s | 1 3 2 | n3
     - run: worst input.yaml --after as-found
       exit: 0
       facts: |
@@ -330,22 +330,14 @@
   run: check --quiet input.yaml
   exit: 1
   stdout: |
-    input.yaml:13:14: error[FL201] 'synchronous' stops if eu-a fails
-    input.yaml:13:14: error[FL202] 'synchronous' may lose up to 30 s of writes if eu-a fails
-       = why: the primary is unavailable
-              its primary is there, and the other copies can lag by 30 s
-       = fix: add a replica of synchronous on c3
-       = how: start Patroni there with the same scope
-       = how: give clients the new address, with a rolling restart if they need one
-       = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
-       = if: a recovery by hand is good enough
-       = even then: can't tell whether 'synchronous' survives 'az'
+    input.yaml:15:3: note[FL401] 'sentinels' has an even number of voters
 
-    input.yaml:29:14: error[FL204] 'web' stops if eu-a fails
-       = why: it needs shop
-              shop has 2 of 3 replicas left, and needs 3 to write
-       = fix: set 'write: majority' for shop
-       = cost: shop can then lose data if 2 AZs fail; today that takes 3
+    input.yaml:9:14: error[FL202] 'asynchronous' loses up to 30 s of writes if eu-a fails
+      = why: its primary is there, and the other copies can lag by 30 s
+      = fix: set 'synchronous_mode: true' for asynchronous
+      = cost: commits wait for a standby
+      = or: to accept the risk, set 'may_lose: 30s' for asynchronous
+      = even then: can't tell whether 'asynchronous' survives 'az'
 
     input.yaml:21:15: error[FL404] 'objects' can never satisfy 'write: 4'
        = why: it has 3 voting replicas
@@ -355,18 +347,21 @@
     input.yaml:25:22: error[FL404] 'files' can never satisfy 'write: 3'
        = why: it has 2 voting replicas
        = fix: add a replica of files on c2
-       = how: start a datanode there; dfs.replication sets the copies
-       = how: give clients the new address, with a rolling restart if they need one
 
-    input.yaml:9:14: error[FL202] 'asynchronous' loses up to 30 s of writes if eu-a fails
-      = why: its primary is there, and the other copies can lag by 30 s
-      = fix: set 'synchronous_mode: true' for asynchronous
-      = how: patronictl edit-config --set synchronous_mode=true
-      = cost: commits wait for a standby
-      = or: to accept the risk, set 'may_lose: 30s' for asynchronous
-      = even then: can't tell whether 'asynchronous' survives 'az'
+    input.yaml:13:14: error[FL201] 'synchronous' stops if eu-a fails
+    input.yaml:13:14: error[FL202] 'synchronous' may lose up to 30 s of writes if eu-a fails
+       = why: the primary is unavailable
+              its primary is there, and the other copies can lag by 30 s
+       = fix: add a replica of synchronous on c3
+       = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
+       = if: a recovery by hand is good enough
+       = even then: can't tell whether 'synchronous' survives 'az'
 
-    input.yaml:15:3: note[FL401] 'sentinels' has an even number of voters
+    input.yaml:29:14: error[FL204] 'web' stops if eu-a fails
+       = why: it needs shop
+              shop has 2 of 3 replicas left, and needs 3 to write
+       = fix: set 'write: majority' for shop
+       = cost: shop can then lose data if 2 AZs fail; today that takes 3
 
 - name: check-manual-failover
   files:
@@ -474,7 +469,7 @@
       services: name=pd groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
       services: name=web groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=null node=null}}
   mentions: |
-    web a1 b | pd | pd 1 3 2 | 2 pd 2 | web a1 b1 | pd | pd 1 3 2 | pd | pd 2s | web 1s
+    1 1 2s | web a1 b | pd | pd 1 3 2 | 2 pd 2 | web | web a1 b1 | pd | pd 1 3 2 | pd | web
   says: |
     'web' stops if a1 fails and then az b fails
     pd has 1 of 3 replicas left, and needs 2 to write
@@ -639,15 +634,15 @@
           services: name=sessions groups=1
               tolerance={writes={region=0 az=0 dc=1 rack=1 node=null} reads={region=0 az=0 dc=1 rack=1 node=null} data={region=0 az=0 dc=1 rack=1 node=null}}
       mentions: |
-        sessions eu-a | sessions eu-a | sessions eu-a | sessions eu-a | 1 3 2 | 2 | sessions 1 | sessions | sessions | cache
-        levels eu eu-a ra1 m1 | levels | sessions | cache 0 | sessions 1 | cache
+        cache 0 | sessions 1 | cache | sessions | cache | levels eu eu-a ra1 m1 | levels | sessions eu-a | sessions eu-a | sessions eu-a
+        sessions eu-a | 1 3 2 | 2 | sessions 1 | sessions
       says: |
         the topology has no domain at level node
         'levels' is not set, so eu is at level region, eu-a at az, ra1 at dc and m1 at rack
         add 'levels: [region, az, rack, node]'
         cache may lose all data if one rack fails
         nothing to test
-        failed: 2 of 5 requirements are missed (3 in doubt, 1 note)
+        failed: 2 of 5 requirements are missed (sessions); 3 are in doubt, 1 note
     - run: check input.yaml --format json
       exit: 1
       facts: |
@@ -942,7 +937,7 @@
       services: name=archive groups=1
           tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
   mentions: |
-    carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6 | carts | orders 7s | archive | orders carts
+    archive survive 30s | 1 7s | orders carts | carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6
 
 - name: unknown-locations
   why: 'unknown is no third zone: not for advice, not for moves'
@@ -987,9 +982,9 @@
           services: name=partly-known,spread,no-advice,advice,racks groups=1
               tolerance={writes={az=0 rack=0 node=1} reads={az=0 rack=0 node=1} data={az=0 rack=0 node=1}}
       mentions: |
-        in-two-zones lake | in-two-zones lake | 1 3 2 | 2 | in-two-zones 1 | in-two-zones | partly-known unknown | 1 3 2 | unknown
-        partly-known unknown | 2 | unknown | spread 2 unknown | 1 | unknown | racks unknown-rack | 1 3 2 | unknown-rack | racks unknown-rack
-        2 | unknown-rack | advice | in-two-zones | partly-known | spread 1 2 unknown | racks | spread no-advice advice
+        spread no-advice advice | survive | advice | partly-known unknown | 1 3 2 | unknown | partly-known unknown | 2 | unknown
+        spread 2 unknown | 1 | unknown | racks unknown-rack | 1 3 2 | unknown-rack | racks unknown-rack | 2 | unknown-rack
+        in-two-zones lake | in-two-zones lake | 1 3 2 | 2 | in-two-zones 1 | survive in-two-zones
       says: |
         move these machines to their az in the topology
         the rule is 1 per AZ
@@ -1012,7 +1007,7 @@
         3 spread spread u1 b2 unknown hill | 4 racks racks u2 a2 unknown lake | 1.5ms 100us | 5 partly-known unknown unknown
         6 racks unknown unknown
       says: |
-        the az of some replicas is unknown
+        unknown: the az of u1 and u2 is unknown
     - run: render input.yaml --size 80x12
       exit: 0
       not_text: [DOWN, LOST]
@@ -1146,7 +1141,7 @@
     topology: {a: [n1], b: [n2], unknown: [n3]}
     services:
       db: {system: etcd, replicas: [n1, n2, n3], survive: [zone]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 0
   text: [FL422, '[?] db +zone +may stop']
   not_text: ['(?m)^passed']
@@ -1200,7 +1195,7 @@
     services:
       s: {survive: [node], replicas: [a]}
       t: {survive: [node], replicas: [b]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: ["'s' is not tested against 'node'", '[?] t +node +nothing']
 
@@ -1214,7 +1209,7 @@
       db: {system: etcd, replicas: [a1, a2, b1], survive: [zone]}  # faultline:ignore FL201,FL202 -- planned
   run: check FILE
   exit: 0
-  text: [✕ db +zone +down, '\(2 suppressed\)']
+  text: [✕ db +zone +down, '\(db\); 2 suppressed']
 
 - name: missed-before-any-failure
   why: The only finding is at the quorum, not at the requirement.
@@ -1326,7 +1321,7 @@
   exit: 1
   text:
     - it needs files
-    - "\nfailed: 1 requirement is missed\n"
+    - "\nfailed: 1 requirement is missed \\(app\\)\n"
   not_text: ['\(azs\)']
 
 - name: doubt-is-no-passed-test
@@ -1506,7 +1501,7 @@
     topology: {us: [a, b, c], eu: [d, e, f]}
     services:
       b: {system: gcs, replicas: [us, eu], survive: [zone, region]}
-  run: check FILE
+  run: check FILE --verbose
   exit: 0
   text: [FL430, '\? b +region +may lose data\s+✓ b +zone +ok']
 

@@ -111,7 +111,7 @@
   stdout: |
     {"faultline": 1, "files": [
       {"file": "../shop/input.yaml", "diagnostics": [
-        {"code": "FL407", "severity": "note", "line": 29, "column": 3, "service": "carts", "group": "carts-0", "message": "'carts-0' spans only two racks", "details": ["losing one of them stops writes"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6; how: one at a time: start the new one, and wait until it has caught up; how: give clients the new address, with a rolling restart if they need one; how: then retire the old one", "advice": [
+        {"code": "FL407", "severity": "note", "line": 29, "column": 3, "service": "carts", "group": "carts-0", "message": "'carts-0' spans only two racks", "details": ["losing dc-a/rack-1 stops writes"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6; how: one at a time: start the new one, and wait until it has caught up; how: give clients the new address, with a rolling restart if they need one; how: then retire the old one", "advice": [
           {"kind": "change", "edits": [
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"},
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}], "in_order": [
@@ -152,9 +152,6 @@
     ‹1b›[2m   = ‹1b›[0m‹1b›[1mwhy: ‹1b›[0mit has all its replicas there
     ‹1b›[2m   = ‹1b›[0m‹1b›[1mfix: ‹1b›[0mmove carts-0 from n2 to n5
     ‹1b›[2m   = ‹1b›[0m‹1b›[1mand: ‹1b›[0mmove carts-0 from n3 to n6
-    ‹1b›[2m   = ‹1b›[0m‹1b›[1mhow: ‹1b›[0mone at a time: start the new one, and wait until it has caught up
-    ‹1b›[2m   = ‹1b›[0m‹1b›[1mhow: ‹1b›[0mgive clients the new address, with a rolling restart if they need one
-    ‹1b›[2m   = ‹1b›[0m‹1b›[1mhow: ‹1b›[0mthen retire the old one
 
 - name: check-formats
   fixture: check-formats
@@ -446,10 +443,6 @@
     - run: check --quiet --format checkstyle=/dev/stderr bad.yaml
       exit: 1
       stdout: |
-        bad.yaml:7:15: error[FL201] 's' stops if az a fails
-          = why: it has 1 of 2 replicas left, and needs 2 to write
-          = would need: more AZs for s, or a system that can lose more of its replicas
-          = or: to accept the risk, set 'survive: {data: [az]}' for s
         bad.yaml:5:3: note[FL401] 's' has an even number of voters
 
         bad.yaml:2:12: note[FL406] r is the only region
@@ -459,6 +452,11 @@
           = why: nothing in it can survive its failure
           = fix: add another region to the topology
           = or: require only narrower levels
+
+        bad.yaml:7:15: error[FL201] 's' stops if az a fails
+          = why: it has 1 of 2 replicas left, and needs 2 to write
+          = would need: more AZs for s, or a system that can lose more of its replicas
+          = or: to accept the risk, set 'survive: {data: [az]}' for s
       stderr: |
         <?xml version="1.0" encoding="UTF-8"?>
         <checkstyle version="8.0">
@@ -618,7 +616,7 @@
   stdout: |
     {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [
       {"columnKind": "unicodeCodePoints", "results": [
-        {"ruleId": "FL407", "ruleIndex": 0, "level": "note", "message": {"text": "'moved' spans only two AZs\n2 shards: moved and also\nlosing one of them stops writes\nfix: move moved of kv from n2 to n4\nand: move also of kv from n2 to n4\nhow: start the new one, and wait until it has caught up\nhow: then retire the old one"}, "locations": [
+        {"ruleId": "FL407", "ruleIndex": 0, "level": "note", "message": {"text": "'moved' spans only two AZs\n2 shards: moved and also\nlosing az a stops writes\nfix: move moved of kv from n2 to n4\nand: move also of kv from n2 to n4\nhow: start the new one, and wait until it has caught up\nhow: then retire the old one"}, "locations": [
           {"physicalLocation": {"artifactLocation": {"uri": "check-sarif-fixes/input.yaml"}, "region": {"startLine": 5, "startColumn": 3, "endLine": 5, "endColumn": 5}}}], "partialFingerprints": {"faultlineFinding/v1": "f5a19e48d2946b74130e44a0fa6d4dacdb8c9023126071623700493af64a0af7"}, "fixes": [
           {"description": {"text": "Change the real system first: move moved of kv from n2 to n4; move also of kv from n2 to n4; how: start the new one, and wait until it has caught up; how: then retire the old one"}, "artifactChanges": [
             {"artifactLocation": {"uri": "check-sarif-fixes/input.yaml"}, "replacements": [

@@ -44,7 +44,7 @@
     services:
       db: {system: mongodb, replicas: [{at: a2, role: arbiter}, a1, b1], survive: {writes: [zone]}}
   steps:
-    - run: check FILE
+    - run: check FILE --verbose
       exit: 1
       text: ["fix: move the arbiter of db from a2 to c1", "rs.addArb"]
       not_text: ["SECONDARY"]

@@ -242,11 +242,11 @@
               reason="four is what the contract says; one region is all there is"
           services: name=kv groups=2 tolerance={writes={region=0 node=1} reads={region=0 node=1} data={region=0 node=2}}
       mentions: |
-        kv-0 us | kv-0 us | 2 kv-0 kv-1 | 2 kv | kv | FL201 11 | FL201 | FL204 | FL204 | kv
+        FL201 11 | FL201 | FL204 | FL204 | kv-0 us | kv-0 us | 2 kv-0 kv-1 | 2 kv | kv
       says: |
         2 more regions for kv
         unused ignore comment: there is no FL204 in this file
-        failed: 1 requirement is missed (3 notes, 2 suppressed)
+        failed: 1 requirement is missed (kv); 3 notes, 2 suppressed
     - run: check --format json input.yaml
       exit: 1
       facts: |
@@ -303,8 +303,8 @@
           services: name=orders,db groups=1
               tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
       mentions: |
-        orders us-east-1a | orders us-east-1a | 1 3 2 | 2 | orders 1 | orders | orders us-east-1a | db | db 1 3 2 | db 1 | orders | 0 | 1
-        db 2s n1 | rto 1s | 1s 1s | db | rto 2s db | us-east-1 | orders | db rto 1s 2s | db 3
+        1 | 0 | 1 | us-east-1 | db 2s n1 | rto 1s | 1s 1s | db | rto 2s db | orders us-east-1a | orders us-east-1a | 1 3 2 | 2 | orders 1
+        orders | orders us-east-1a | db | db 1 3 2 | db 1 | orders
       says: |
         'rto' allows 1 s
     # what two files find in one that both include is told once; JSON tells it of each
@@ -716,7 +716,7 @@
   mentions: |
     carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6 | eu | systm | system | n9 | eu n1 n2 | g | n3 | eu n1 n2
   says: |
-    failed: 1 of 3 requirements is missed (5 other errors, 3 files checked, 1 without requirements)
+    failed: 1 of 3 requirements is missed (carts); 5 other errors, 3 files checked, 1 without requirements
 
 - name: check-stdin
   steps:

@@ -315,9 +315,8 @@
           services: name=db,tracker,fine groups=1
               tolerance={writes={region=0 az=0 rack=0 node=1 dc=null} reads={region=0 az=0 rack=0 node=1 dc=null} data={region=0 az=0 rack=0 node=1 dc=null}}
       mentions: |
-        db Rack-a1 | db Rack-a1 | 1 3 2 | 2 | db 1 | db | db 2 Rack-a1 | 1 | node-1 node-2 | db 1 | 2 db | tracker Rack-a2 | tracker Rack-a2
-        1 3 2 | 2 | tracker 1 | tracker | fine eu-a Rack-a1 | fine | fine | fine eu-a Rack-a1 | 2 fine 2 | fine | fine | eu-a
-        db 1 2 Rack-a1 | db | tracker | fine
+        fine | eu-a | db Rack-a1 | db Rack-a1 | 1 3 2 | 2 | db 1 | 2 db | db 2 Rack-a1 | 1 | node-1 node-2 | db 1 | 2 db | tracker Rack-a2
+        tracker Rack-a2 | 1 3 2 | 2 | tracker 1 | tracker | fine eu-a Rack-a1 | fine | fine | fine eu-a Rack-a1 | 2 fine 2 | fine
       says: |
         a third rack for db, to move 1 replica
         'fine' stops if eu-a fails and then Rack-a1 fails
@@ -340,7 +339,7 @@
           services: name=orders groups=1
               tolerance={writes={az=0 node=1 region=null dc=null rack=null} reads={az=0 node=1 region=null dc=null rack=null} data={az=0 node=1 region=null dc=null rack=null}}
       mentions: |
-        orders zone-a | orders zone-a | orders n2 n4 | orders n3 n5 | orders | orders
+        orders zone-a | orders zone-a | orders n2 n4 | orders n3 n5 | orders
     - run: check named.yaml
       exit: 1
       facts: |
@@ -508,7 +507,7 @@
     - run: check input.yaml --quiet
       exit: 1
       facts: |
-        printed: error[FL201]*3 note[FL405] note[FL407] note[FL408]*3
+        printed: error[FL201]*3 note[FL405] note[FL407] note[FL408]
         files: file=input.yaml
           diagnostics: code=FL420 severity=note line=6 column=3 service=kafka-too-many
           diagnostics: code=FL201 severity=error line=6 column=69 service=kafka-too-many group=kafka-too-many domains=/a
@@ -554,15 +553,13 @@
           services: name=galera groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=2 node=2}}
           services: name=twice groups=1 tolerance={writes={zone=0 node=0} reads={zone=1 node=1} data={zone=1 node=1}}
       mentions: |
-        kafka-too-many | 2 3 3 | 2 kafka-too-many | 2 | ceph | 3 4 4 | ceph | ceph b | ceph | mongo | 2 3 | mongo k4 | kafka-too-few
-        kafka-of-two | sync | twice k1 | twice
+        kafka-too-few | kafka-of-two sync | twice k1 | twice | kafka-too-many | 2 3 3 | 2 kafka-too-many | ceph | 3 4 4 | ceph | ceph b
+        ceph | mongo | 2 3 | mongo k4
       says: |
         'kafka-too-many' stops if zone a fails
-        kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
         new writes may have only two copies
-        add OSDs there; the pool's size sets the copies
         only 2 of the 3 replicas needed to acknowledge a write are available
-        rs.add()
+        add a replica of mongo on k4
     - run: suggest input.yaml
       exit: 0
       facts: |
@@ -657,7 +654,7 @@
               edits: do=move service=orders shard=orders-0 from=/r/a/n2 to=/r/c/n4 role=voter
           services: name=orders groups=4 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
       mentions: |
-        orders-0 | orders-0 | 1 3 2 | 2 | orders-0 n2 n4 | orders
+        orders-0 | orders-0 | 1 3 2 | 2 | orders-0 n2 n4
     - run: suggest cluster.yaml
       exit: 0
       facts: |

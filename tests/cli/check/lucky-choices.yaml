@@ -9,7 +9,7 @@
       etcd: {system: etcd, replicas: [a1, b1, c1]}
       pg: {system: patroni, synchronous_mode: true, replicas: [a1, b1, a2, b2], needs: [etcd], survive: [zone]}
   steps:
-    - run: check FILE
+    - run: check FILE --verbose
       exit: 1
       text: ["FL201\\] 'pg' stops if zone a", "a1 as its primary, and a2 as its synchronous standby", "pg .*stale read-only", "synchronous_node_count: 2"]
     - run: whatif FILE kill a

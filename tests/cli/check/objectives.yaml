@@ -28,14 +28,14 @@
     - {run: revive p.yaml kill east, exit: 0, text: ["within: .*rpo of 1 h for 'region'", "rto of 8 h for 'region'"]}
     - shell: |
         sed -i 's/a1, b1, c1/a1, a2, b1/' p.yaml
-    - {run: check p.yaml, exit: 1, text: ["FL201. 's' stops if zone a fails", "✕ s +zone", "✓ s +region", move s from a2 to c1]}
+    - {run: check p.yaml --verbose, exit: 1, text: ["FL201. 's' stops if zone a fails", "✕ s +zone", "✓ s +region", move s from a2 to c1]}
 
 - name: objectives-advice-keeps-the-mapping
   files: {p.yaml: *sound}
   steps:
     - shell: |
         sed -i 's/region: 8h/region: 2h/' p.yaml
-    - {run: check p.yaml, exit: 1, text: ["allows 2 h for 'region'", "set 'rto: \\{zone: 1m, region: 5h\\}'", "✓ s +zone"]}
+    - {run: check p.yaml --verbose, exit: 1, text: ["allows 2 h for 'region'", "set 'rto: \\{zone: 1m, region: 5h\\}'", "✓ s +zone"]}
     - {run: revive p.yaml kill east, exit: 0, text: ["missed: .*rto of 2 h for 'region'"]}
 
 - name: objectives-unlisted-failure

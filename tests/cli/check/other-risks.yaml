@@ -23,7 +23,7 @@
     - shell: |
         printf 'faultline: 1\nlevels: [zone]\ntopology: [a, b]\nservices:\n  web: {system: stateless, replicas: [a, b], survive: [zone]}\n' >p.yaml
         for i in $(seq 40); do echo "  db$i: {system: single, replicas: [a]}"; done >>p.yaml
-    - {run: check p.yaml, exit: 0, text: ['db1 +no .survive.', '\d+ more +no .survive. +may stop, may lose all']}
+    - {run: check p.yaml, exit: 0, text: ['db1, db2, .*db39 and db40\n +no .survive. +down, may lose all if'], not_text: [may stop]}
 
 - name: other-risks-of-services-with-requirements
   yaml: |
@@ -45,10 +45,10 @@
     services:
       db: {system: primary-standby, replicas: [a, b]}
       api: {system: stateless, replicas: [a, b], needs: [db], survive: [zone], rto: 1m}
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: ['✕ api +zone, rto 60 s +by hand']
-  not_text: [✓]
+  not_text: [✓ api]
 
 - name: row-names-an-exempt-learner
   yaml: |
@@ -127,7 +127,7 @@
       db-20: *db
       cache: {system: primary-standby, failover: auto, replicas: [a, b]}
   steps:
-    - {run: check FILE, exit: 0, text: ['(?m)more .* may stop, loses up to 1 s$']}
+    - {run: check FILE, exit: 0, text: ['db-19 and db-20\n.* stale read-only, may lose up to 1 s if', 'cache +no .survive. +loses up to 1 s if']}
 
 - name: a-pass-names-the-storage-that-it-assumes
   yaml: |

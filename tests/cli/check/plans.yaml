@@ -461,7 +461,7 @@
         survive: [zone]
         rto: 10s
         may_lose: 1s
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: ['fix: swap r4 and r7 in s1 of db, so that r7 leads', 'how: fail over to the replica']
   not_text: ['lacks', 'no fix']
@@ -556,7 +556,7 @@
         system: tikv
         survive: [2 node]
         shards: {generate: {count: 16, replicas: 3, in: [az1, az2]}}
-  run: check FILE
+  run: check FILE --verbose
   exit: 1
   text: ['how: tiup', 'each shard has 5 replicas instead of 3', 'other services also run on node n5 and node n6']
 

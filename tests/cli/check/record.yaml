@@ -12,9 +12,6 @@
            = why: it has all its replicas there
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
-           = how: one at a time: start the new one, and wait until it has caught up
-           = how: give clients the new address, with a rolling restart if they need one
-           = how: then retire the old one
     - run: check --record --format json ../one-group/input.yaml
       exit: 0
       stdout: |
@@ -69,12 +66,9 @@
            |
         29 |   carts:
            |   ^~~~~
-           = why: losing one of them stops writes
+           = why: losing dc-a/rack-1 stops writes
            = fix: move carts-0 from n2 to n5
            = and: move carts-0 from n3 to n6
-           = how: one at a time: start the new one, and wait until it has caught up
-           = how: give clients the new address, with a rolling restart if they need one
-           = how: then retire the old one
     - run: check --record -q --format gcc ../manifests-redis/redis.yaml
       exit: 1
       stdout: |
@@ -205,12 +199,12 @@
       stdout: |
         {"faultline": 1, "files": [
           {"file": "input.yaml", "diagnostics": [
-            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "one", "message": "'one' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds; how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID; how: then run etcdctl member remove for the old one", "advice": [
+            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "one", "message": "'one' spans only two AZs", "details": ["losing az a stops writes"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds; how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID; how: then run etcdctl member remove for the old one", "advice": [
               {"kind": "change", "edits": [
                 {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then run etcdctl member remove for the old one"], "in_order": [
                 {"edits": [
                   {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds", "if the old one leads, hand over: etcdctl move-leader MEMBER-ID", "then run etcdctl member remove for the old one"]}]}]},
-            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "two", "message": "'two' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds; how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID; how: then run etcdctl member remove for the old one", "advice": [
+            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "two", "message": "'two' spans only two AZs", "details": ["losing az a stops writes"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds; how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID; how: then run etcdctl member remove for the old one", "advice": [
               {"kind": "change", "edits": [
                 {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then run etcdctl member remove for the old one"], "in_order": [
                 {"edits": [

@@ -121,4 +121,4 @@
   steps:
     - {run: can FILE kill tor-a, exit: 0}
     - {run: can FILE --after 'kill tor-b' kill tor-a, exit: 1, text: [CUT OFF]}
-    - {run: check FILE, exit: 0, text: ['✓ one', '\? two']}
+    - {run: check FILE --verbose, exit: 0, text: ['✓ one', '\? two']}

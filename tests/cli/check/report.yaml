@@ -130,7 +130,7 @@
   text: ['"text": "''\\\\\[old\\\\\]\(2\)']
 
 - name: check-one-entry-for-a-cause
-  why: Errors come before the note of an earlier line. The outage and the loss of a service share an entry and a fix.
+  why: Errors come after a note. The outage and the loss of a service share an entry and a fix.
   yaml: |
     faultline: 1
     levels: [rack, host]
@@ -142,8 +142,8 @@
   run: check FILE
   exit: 1
   text:
-    - '\A(case.yaml:6:\d+: error.*\n){2}(  .*\n)+\n(case.yaml:7:\d+: error.*\n){2}(  .*\n)+\ncase.yaml:5:3: note'
-    - '\nfailed: 2 of 2 requirements are missed \(1 note\)\s*\Z'
+    - 'case.yaml:5:3: note.*\n\n(case.yaml:6:\d+: error.*\n){2}(  .*\n)+\n(case.yaml:7:\d+: error.*\n){2}(  .*\n)+\n  more'
+    - '\nfailed: 2 of 2 requirements are missed \(\w+ and \w+\); 1 note\s*\Z'
   not_text: ['(?s)move x.*move x']
 
 - name: check-lines-for-editors
@@ -220,7 +220,7 @@
       s20: {system: raft, replicas: [a, b, c], survive: [rack]}
   run: check FILE --tolerance
   exit: 0
-  text: ['s0, s1, s2 and 18 more +1 +1\n', ✓ \d+ more +\.+ +pauses 2 s]
+  text: ['s0, s1, s2 and 18 more +1 +1\n', 'met: +21 services; the longest pause is 2 s']
 
 - name: two-sites-need-a-third
   why: No number of copies keeps a majority in each of two sites.
@@ -235,7 +235,7 @@
   text: ['would need: a third']
 
 - name: folded-rows-keep-their-losses
-  why: The table has no room for logs, but its loss is still named.
+  why: Many services with one result share a row, and logs keeps its own.
   yaml: |
     faultline: 1
     levels: [node]
@@ -261,4 +261,4 @@
       logs: {system: single, replicas: [n1, {at: n2, role: backup}]}
   run: check FILE
   exit: 0
-  text: [and 3 more, logs +may lose up to 24 h if one node fails, "'may lose' means"]
+  text: ['web0, web1, .* and web16\n +pauses 6 s', 'logs +down, may lose up to 24 h', "'may lose' means"]

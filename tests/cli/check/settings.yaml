@@ -447,7 +447,7 @@
       exit: 1
       facts: |
         verdict: failed
-        printed: error[FL201] error[FL202] note[FL401]*2 note[FL407] note[FL413]*4 note[FL414]*2
+        printed: error[FL201] error[FL202] note[FL401] note[FL407] note[FL413]*4 note[FL414]*2
         files: file=input.yaml
           diagnostics: code=FL201 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
             advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
@@ -484,8 +484,8 @@
           services: name=even,"x # faultline:ignore FL401 -- in a scalar",y groups=1
               tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
-        no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | no-reason | FL4O1 FL401 | four | FL401 | FL020 | FL201 25 | FL201
-        FL401 even | y even | 2 1 | system | system system | FL501 30 | FL501 | no-reason | y 2 | even | FL401 | y | four
+        even FL401 y | survive | four survive | 1 | FL4O1 FL401 | four | FL401 | FL020 | FL201 25 | FL201 | FL401 even | y | FL501 30
+        FL501 | no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | survive no-reason
       says: |
         'x # faultline:ignore FL401 -- in a scalar' has an even number of voters
         Raft for one, two and no-reason, since no 'system' is set; an app needs 'system: stateless'
@@ -540,7 +540,7 @@
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 24, "endLine": 17, "endColumn": 48}}}], "partialFingerprints": {"faultlineFinding/v1": "ee336c3cdfbe2fad4aacb5735a46225e6913f859e7dc56bc21ee554c0fbdbf17"}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: unknown rule code 'FL4O1'; did you mean 'FL401'?\nfix: list full codes, separated by commas, between 'faultline:ignore' and '--'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 19, "startColumn": 3, "endLine": 19, "endColumn": 41}}}], "partialFingerprints": {"faultlineFinding/v1": "fb76ef58fba7f520a23cf8ad40a863fe7048df90786672c498ab9a24b230007d"}},
-            {"ruleId": "FL407", "ruleIndex": 3, "level": "note", "message": {"text": "'four' spans only two AZs\nlosing one of them stops writes\nwould need: a third AZ for four"}, "locations": [
+            {"ruleId": "FL407", "ruleIndex": 3, "level": "note", "message": {"text": "'four' spans only two AZs\nlosing az z1 stops writes, and z2 has as many voters\nwould need: a third AZ for four"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 20, "startColumn": 3, "endLine": 20, "endColumn": 7}}}], "partialFingerprints": {"faultlineFinding/v1": "e7940778c15f58cea3580c5a81a0f510b32fc3bba24109ba1665da80be28e7ed"}, "properties": {"service": "four", "group": "four"}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: no code given\nfix: write the code of a finding: '# faultline:ignore FL401 -- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 22, "startColumn": 3, "endLine": 22, "endColumn": 32}}}], "partialFingerprints": {"faultlineFinding/v1": "442346f9c4990c8e37728cd82c0b88aa538ace886a47ee2615e8c6271a1fae99"}},
@@ -575,7 +575,7 @@
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 24, "endLine": 17, "endColumn": 48}}}], "partialFingerprints": {"faultlineFinding/v1": "ee336c3cdfbe2fad4aacb5735a46225e6913f859e7dc56bc21ee554c0fbdbf17"}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: unknown rule code 'FL4O1'; did you mean 'FL401'?\nfix: list full codes, separated by commas, between 'faultline:ignore' and '--'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 19, "startColumn": 3, "endLine": 19, "endColumn": 41}}}], "partialFingerprints": {"faultlineFinding/v1": "fb76ef58fba7f520a23cf8ad40a863fe7048df90786672c498ab9a24b230007d"}},
-            {"ruleId": "FL407", "ruleIndex": 3, "level": "note", "message": {"text": "'four' spans only two AZs\nlosing one of them stops writes\nwould need: a third AZ for four"}, "locations": [
+            {"ruleId": "FL407", "ruleIndex": 3, "level": "note", "message": {"text": "'four' spans only two AZs\nlosing az z1 stops writes, and z2 has as many voters\nwould need: a third AZ for four"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 20, "startColumn": 3, "endLine": 20, "endColumn": 7}}}], "partialFingerprints": {"faultlineFinding/v1": "e7940778c15f58cea3580c5a81a0f510b32fc3bba24109ba1665da80be28e7ed"}, "properties": {"service": "four", "group": "four"}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: no code given\nfix: write the code of a finding: '# faultline:ignore FL401 -- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 22, "startColumn": 3, "endLine": 22, "endColumn": 32}}}], "partialFingerprints": {"faultlineFinding/v1": "442346f9c4990c8e37728cd82c0b88aa538ace886a47ee2615e8c6271a1fae99"}},
@@ -649,7 +649,7 @@
             </testcase>
             <testcase classname="check-ignores/input" name="FL407 four" file="check-ignores/input.yaml" line="20">
               <system-out>check-ignores/input.yaml:20:3: note: &apos;four&apos; spans only two AZs
-        losing one of them stops writes
+        losing az z1 stops writes, and z2 has as many voters
         would need: a third AZ for four</system-out>
             </testcase>
             <testcase classname="check-ignores/input" name="FL413 (3)" file="check-ignores/input.yaml" line="22">
@@ -740,9 +740,9 @@
           services: name=even,"x # faultline:ignore FL401 -- in a scalar",y groups=1
               tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
-        no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | no-reason | no-reason | y 2 | even | FL401 | y | four
+        even FL401 y | survive | four survive | 1 | no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | survive no-reason
       says: |
-        failed: 3 of 4 requirements are missed (4 suppressed)
+        failed: 3 of 4 requirements are missed (one, two and no-reason); 4 suppressed
 
 - name: check-options-of-environment
   files:

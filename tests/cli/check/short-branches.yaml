@@ -127,7 +127,7 @@
       app: {system: stateless, replicas: [a1, b1], needs: [db], survive: [zone]}
       files: {system: s3, replicas: [eu]}
       web: {system: stateless, replicas: [eu, b1], needs: [files], survive: [node]}
-  run: check FILE --fail-on warning --tolerance
+  run: check FILE --fail-on warning --tolerance --verbose
   exit: 1
   text: ['\? app ', '✓ web ', 'app +0 +0 +0']
 
@@ -140,7 +140,7 @@
     services:
       apart: {system: etcd, replicas: [s1, s3, vm1], survive: [rack], anti_affinity: rack}
       close: {system: etcd, replicas: [s1, s2, s3], survive: [shared], anti_affinity: rack}
-  run: check FILE
+  run: check FILE --verbose
   exit: 0
   text: ['\? close +1 per rack', '\? close +shared']
   not_text: ['\? apart']

@@ -15,7 +15,7 @@
         replicas: [{at: d1, role: data-only}, {at: d2, role: data-only}, {at: d3, role: data-only},
                    {at: m1, role: master-only}, {at: m2, role: master-only}, {at: m3, role: master-only}]
   steps:
-    - {run: check FILE, exit: 1, text: ['at: spare, role: master-only', 'from m2 to spare'], not_text: [lacks]}
+    - {run: check FILE --verbose, exit: 1, text: ['at: spare, role: master-only', 'from m2 to spare'], not_text: [lacks]}
 
 - name: summary-keeps-the-risk-of-lag
   why: Both copies of a write can be in dc1.
@@ -45,7 +45,7 @@
         rpo: 1m
         rto: 4h
   steps:
-    - {run: check FILE, exit: 1, text: [emergency steps, '✕ etcd +site, rpo 60 s, rto 4 h']}
+    - {run: check FILE --verbose, exit: 1, text: [emergency steps, '✕ etcd +site, rpo 60 s, rto 4 h']}
 
 - name: summary-requires-the-single-point
   why: A requirement for nodes would hide the rack.

@@ -26,7 +26,7 @@
           services: name=never groups=1
               tolerance={writes={region=-1 az=-1 node=-1} reads={region=0 az=1 node=1} data={region=0 az=2 node=2}}
       mentions: |
-        never never 4 | 3 | never | never | 4 | kv 2s | twin 2s | managed 2s | never | never
+        4 | kv twin managed 2s | never | never | never never 4 | 3 | never | never 2 3
       says: |
         'never' can never satisfy 'write: 4'
         region r stops all 4 services

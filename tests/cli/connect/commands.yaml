@@ -553,15 +553,14 @@
   steps:
     - run: connect galera n1 --once
       exit: 0
-      stdout: |
-        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
+      stdout: |2
             Service  Requirement           Worst case
           ✓ galera   node (writes, reads)  pauses 5 s
           ✓ galera   node (data)           pauses 5 s
 
+        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
           more:  faultline explain FL093
-                 --verbose shows all failures and details
 
         passed: 2 of 2 requirements are met (1 note)
       stderr: |
@@ -576,6 +575,11 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if n1 fails
 
+            Service  Requirement  Worst case
+          ✓ galera   node (data)  down
+
+        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
         members.txt:1:1: warning[FL201] 'galera' stops if n1 fails
           |
         1 | node_name   node_incoming_address
@@ -584,16 +588,9 @@
                  only while something is down: n3
           = fix: bring back node n3
 
-        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-            Service  Requirement           Worst case
-          ✕ galera   node (writes, reads)  down
-          ✓ galera   node (data)           down
-
           more:  faultline explain FL093
-                 --verbose shows all failures and details
 
-        passed anyway: 1 of 2 requirements is missed (1 warning, 1 note)
+        passed anyway: 1 of 2 requirements is missed (galera); 1 warning, 1 note
       stderr: |
         running: mariadb -h n2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h n2 -e "SHOW STATUS LIKE 'wsrep%'"
@@ -607,18 +604,18 @@
     - run: connect patroni a1 --once --survive none
       exit: 0
       stdout: |
+        patroni.json members.json status.json: no requirements are set. No single failure stops a service.
+
+          If one fails  node
+          db            loses up to 30 s, pauses 40 s
+          etcd          pauses 2 s
+
         patroni.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
         patroni.json:1:1: note[FL098] a member that fails disappears from this list after the 'ttl' (default: 30 s): check that all are in it
           |
         1 | {"scope": "db", "members": [
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        patroni.json members.json status.json: no requirements are set. No single failure stops a service.
-
-          If one fails  node
-          db            loses up to 30 s, pauses 40 s
-          etcd          pauses 2 s
 
           more:  faultline explain FL093 FL098
 
@@ -630,18 +627,18 @@
     - run: connect patroni b1 --once --survive none
       exit: 0
       stdout: |
+        patroni.json members.json status.json: no requirements are set. No single failure stops a service.
+
+          If one fails  node
+          db            loses up to 30 s, pauses 40 s
+          etcd          pauses 2 s
+
         patroni.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
         patroni.json:1:1: note[FL098] a member that fails disappears from this list after the 'ttl' (default: 30 s): check that all are in it
           |
         1 | {"scope": "db", "members": [
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        patroni.json members.json status.json: no requirements are set. No single failure stops a service.
-
-          If one fails  node
-          db            loses up to 30 s, pauses 40 s
-          etcd          pauses 2 s
 
           more:  faultline explain FL093 FL098
 
@@ -653,18 +650,18 @@
     - run: connect patroni a1 --once --survive none
       exit: 0
       stdout: |
+        patroni.json members.json status.json: no requirements are set. No single failure stops a service.
+
+          If one fails  node
+          db            loses up to 30 s, pauses 40 s
+          etcd          pauses 2 s
+
         patroni.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
         patroni.json:1:1: note[FL098] a member that fails disappears from this list after the 'ttl' (default: 30 s): check that all are in it
           |
         1 | {"scope": "db", "members": [
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        patroni.json members.json status.json: no requirements are set. No single failure stops a service.
-
-          If one fails  node
-          db            loses up to 30 s, pauses 40 s
-          etcd          pauses 2 s
 
           more:  faultline explain FL093 FL098
 
@@ -681,6 +678,12 @@
         now: all shards accept writes and reads
         worst next failure: data is at risk for 1 shard if b1 fails
 
+        patroni.json members.json status.json: no requirements are set. No single failure stops a service.
+
+          If one fails  node
+          db            loses up to 30 s, pauses 40 s
+          etcd          pauses 2 s
+
         patroni.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
         patroni.json: note[FL098] b3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
@@ -689,12 +692,6 @@
           |
         1 | {"scope": "db", "members": [
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        patroni.json members.json status.json: no requirements are set. No single failure stops a service.
-
-          If one fails  node
-          db            loses up to 30 s, pauses 40 s
-          etcd          pauses 2 s
 
           more:  faultline explain FL093 FL098
 
@@ -764,14 +761,14 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if a1 fails
 
-        members.txt: note[FL098] a3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
-
         members.txt status.txt address.txt: no requirements are set. Single points of failure:
           node a1 stops galera
           node a2 stops galera
 
           If one fails  node, rack
           galera        down
+
+        members.txt: note[FL098] a3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
 
           more:  faultline explain FL098
 
@@ -784,14 +781,6 @@
     - run: connect galera a2 --once --survive none --topology racks.csv --forget
       exit: 0
       stdout: |
-        members.txt:1:1: note[FL401] 'galera' has an even number of voters
-          |
-        1 | node_name   node_incoming_address
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = why: 2 voters tolerate no more failures than 1
-          = fix: add an arbiter of galera on a3
-          = how: run garbd there
-
         members.txt status.txt address.txt: no requirements are set. Single points of failure:
           node a1 stops galera
           node a2 stops galera
@@ -799,7 +788,12 @@
           If one fails  node, rack
           galera        down
 
-          more:  faultline suggest FILE
+        members.txt:1:1: note[FL401] 'galera' has an even number of voters
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+          = why: 2 voters tolerate no more failures than 1
+          = fix: add an arbiter of galera on a3
 
         passed: no requirements are set (1 note)
       stderr: |
@@ -817,12 +811,12 @@
     - run: connect galera c1 --once --survive none
       exit: 0
       stdout: |
-        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
         members.txt status.txt address.txt: no requirements are set. No single failure stops a service.
 
           If one fails  node
           galera        pauses 5 s
+
+        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
           more:  faultline explain FL093
 
@@ -838,16 +832,16 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if c1 fails
 
-        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-        members.txt: note[FL098] c3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
-
         members.txt status.txt address.txt: no requirements are set. Single points of failure:
           node c1 stops galera
           node c2 stops galera
 
           If one fails  node
           galera        down
+
+        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members.txt: note[FL098] c3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
 
           more:  faultline explain FL093 FL098
 
@@ -863,14 +857,14 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if c1 fails
 
-        members.txt: note[FL098] c3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
-
         members.txt status.txt address.txt: no requirements are set. Single points of failure:
           node c1 stops galera
           node c2 stops galera
 
           If one fails  node, rack
           galera        down
+
+        members.txt: note[FL098] c3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
 
           more:  faultline explain FL098
 
@@ -893,12 +887,12 @@
     - run: connect galera d1 --once --survive none --keep all
       exit: 0
       stdout: |
-        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
         members.txt status.txt address.txt: no requirements are set. No single failure stops a service.
 
           If one fails  node
           galera        pauses 5 s
+
+        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
           more:  faultline explain FL093
 
@@ -914,16 +908,16 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if d1 fails
 
-        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-        members.txt: note[FL098] d3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
-
         members.txt status.txt address.txt: no requirements are set. Single points of failure:
           node d1 stops galera
           node d2 stops galera
 
           If one fails  node
           galera        down
+
+        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members.txt: note[FL098] d3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
 
           more:  faultline explain FL093 FL098
 
@@ -941,7 +935,22 @@
     # the second command fails
     - run: connect galera --once
       exit: 3
-      stdout: |
+      stdout: |2
+            Service  Requirement           Worst case
+          ✓ galera   node (writes, reads)  pauses 5 s
+          ✓ galera   node (data)           pauses 5 s
+
+          unknown:   'mariadb' failed, so the outputs can be incomplete
+          find out:  mariadb -e "SHOW STATUS LIKE 'wsrep%'"
+                     mariadb -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
+
+        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members.txt:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
         members.txt: warning[FL099] 'mariadb' failed, so the outputs can be incomplete
           = fix: add the output of: mariadb -e "SHOW STATUS LIKE 'wsrep%'"
 
@@ -953,22 +962,7 @@
         1 | node_name   node_incoming_address
           | ^
 
-        members.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-        members.txt:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
-          |
-        1 | node_name   node_incoming_address
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-            Service  Requirement           Worst case
-          ✓ galera   node (writes, reads)  pauses 5 s
-          ✓ galera   node (data)           pauses 5 s
-
-          unknown:   'mariadb' failed, so the outputs can be incomplete
-          find out:  mariadb -e "SHOW STATUS LIKE 'wsrep%'"
-                     mariadb -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
-          more:      faultline explain FL093 FL098 FL099
-                     --verbose shows all failures and details
+          more:  faultline explain FL093 FL098 FL099
 
         can't tell: the input doesn't show everything (2 of 2 requirements are met, 3 warnings, 2 notes)
       stderr: |
@@ -984,6 +978,11 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if e1 fails
 
+            Service  Requirement    Worst case
+          ✓ etcd     member (data)  down
+
+        members.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
         members.json:1:1: warning[FL201] 'etcd' stops if e1 fails
           |
         1 | {"members":[{"ID":1,"name":"e1","peerURLs":["http://e1:2380"],"clientURLs":["http://e1:2379"]},{"ID":2,"name":"e...
@@ -992,16 +991,9 @@
                  only while something is down: e3
           = fix: bring back member e3
 
-        members.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-            Service  Requirement             Worst case
-          ✕ etcd     member (writes, reads)  down
-          ✓ etcd     member (data)           down
-
           more:  faultline explain FL093
-                 --verbose shows all failures and details
 
-        passed anyway: 1 of 2 requirements is missed (1 warning, 1 note)
+        passed anyway: 1 of 2 requirements is missed (etcd); 1 warning, 1 note
       stderr: |
         running: etcdctl member list -w json
         running: etcdctl endpoint status --cluster -w json 2>&1
@@ -1012,10 +1004,6 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 2 shards if up fails; data is at risk for 1 shard if up fails
 
-        nodes.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-        nodes.txt: note[FL098] 'down' did not answer, and counts as down
-
         nodes.txt: no requirements are set. Single points of failure:
           node up stops masters and shards
 
@@ -1025,8 +1013,12 @@
 
           assumes:  shards has shards that continue without the others
           terms:    'may lose' means lost if what failed never returns
-          more:     faultline explain FL093 FL098
-                    --verbose shows how to verify the assumptions
+
+        nodes.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        nodes.txt: note[FL098] 'down' did not answer, and counts as down
+
+          more:  faultline explain FL093 FL098
 
         passed: no requirements are set (2 notes)
       stderr: |
@@ -1040,26 +1032,25 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if e1 fails
 
+            Service  Requirement    Worst case
+          ✓ etcd     member (data)  down
+
+          unknown:   'curl' failed, so the outputs can be incomplete
+          find out:  curl -sS http://localhost:8008/cluster
+
+        members.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members.json: warning[FL099] 'curl' failed, so the outputs can be incomplete
+          = fix: add the output of: curl -sS http://localhost:8008/cluster
+
         members.json:1:1: warning[FL201] 'etcd' stops if e1 fails
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  only while something is down: e3
           = fix: bring back member e3
 
-        members.json: warning[FL099] 'curl' failed, so the outputs can be incomplete
-          = fix: add the output of: curl -sS http://localhost:8008/cluster
+          more:  faultline explain FL093 FL099
 
-        members.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-            Service  Requirement             Worst case
-          ✕ etcd     member (writes, reads)  down
-          ✓ etcd     member (data)           down
-
-          unknown:   'curl' failed, so the outputs can be incomplete
-          find out:  curl -sS http://localhost:8008/cluster
-          more:      faultline explain FL093 FL099
-                     --verbose shows all failures and details
-
-        can't tell: 1 of 2 requirements is missed (2 warnings, 1 note)
+        can't tell: 1 of 2 requirements is missed (etcd); 2 warnings, 1 note
       stderr: |
         running: curl -sS http://localhost:8008/cluster
         running: patronictl list -f json
@@ -1096,10 +1087,6 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 2 shards if 10.0.0.1:7002 fails; data is at risk for 1 shard if 10.0.0.1:7002 fails
 
-        nodes.txt: note[FL093] no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-        nodes.txt: note[FL098] '10.0.0.1:7001' did not answer, and counts as down
-
         nodes.txt: no requirements are set. Single points of failure:
           member 10.0.0.1:7002 stops masters and shards
 
@@ -1109,8 +1096,12 @@
 
           assumes:  shards has shards that continue without the others
           terms:    'may lose' means lost if what failed never returns
-          more:     faultline explain FL093 FL098
-                    --verbose shows how to verify the assumptions
+
+        nodes.txt: note[FL093] no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        nodes.txt: note[FL098] '10.0.0.1:7001' did not answer, and counts as down
+
+          more:  faultline explain FL093 FL098
 
         passed: no requirements are set (2 notes)
       stderr: |
@@ -1124,23 +1115,21 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if e1 fails
 
-        members.json:1:1: warning[FL201] 'etcd' stops if e1 fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: e3
-          = fix: bring back member e3
+            Service  Requirement    Worst case
+          ✓ etcd     member (data)  down
 
         members.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
         members.json: note[FL098] 'e3' did not answer, and counts as down
 
-            Service  Requirement             Worst case
-          ✕ etcd     member (writes, reads)  down
-          ✓ etcd     member (data)           down
+        members.json:1:1: warning[FL201] 'etcd' stops if e1 fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: e3
+          = fix: bring back member e3
 
           more:  faultline explain FL093 FL098
-                 --verbose shows all failures and details
 
-        passed anyway: 1 of 2 requirements is missed (1 warning, 2 notes)
+        passed anyway: 1 of 2 requirements is missed (etcd); 1 warning, 2 notes
       stderr: |
         running: etcdctl --endpoints=e3:2379 member list -w json
         running: etcdctl --endpoints=e1:2379 member list -w json
@@ -1153,23 +1142,21 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if z1 fails
 
-        servers.txt:1:1: warning[FL201] 'zookeeper' stops if z1 fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: z3
-          = fix: bring back node z3
+            Service    Requirement  Worst case
+          ✓ zookeeper  node (data)  down
 
         state-z1.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
         state-z3.txt: note[FL098] 'z3' did not answer, and counts as down
 
-            Service    Requirement           Worst case
-          ✕ zookeeper  node (writes, reads)  down
-          ✓ zookeeper  node (data)           down
+        servers.txt:1:1: warning[FL201] 'zookeeper' stops if z1 fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: z3
+          = fix: bring back node z3
 
           more:  faultline explain FL093 FL098
-                 --verbose shows all failures and details
 
-        passed anyway: 1 of 2 requirements is missed (1 warning, 2 notes)
+        passed anyway: 1 of 2 requirements is missed (zookeeper); 1 warning, 2 notes
       stderr: |
         running: curl -sS gopher://z1:2181/_srvr
         running: curl -sS gopher://z2:2181/_srvr
@@ -1184,10 +1171,12 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if z1 fails
 
-        servers.txt:1:1: warning[FL201] 'zookeeper' stops if z1 fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: z3
-          = fix: bring back node z3
+            Service    Requirement  Worst case
+          ✓ zookeeper  node (data)  down
+
+        state-z1.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        state-z3.txt: note[FL098] 'z3' did not answer, and counts as down
 
         servers.txt:1:1: warning[FL099] machines of ZooKeeper that were down can count as up; this shows their states: curl -sS gopher://HOST:2181/_srvr > state-HOST.txt, for each server
           |
@@ -1200,18 +1189,14 @@
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
           = fix: add the output of: curl -sS gopher://HOST:2181/_srvr > state-HOST.txt, for each server
 
-        state-z1.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-
-        state-z3.txt: note[FL098] 'z3' did not answer, and counts as down
-
-            Service    Requirement           Worst case
-          ✕ zookeeper  node (writes, reads)  down
-          ✓ zookeeper  node (data)           down
+        servers.txt:1:1: warning[FL201] 'zookeeper' stops if z1 fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: z3
+          = fix: bring back node z3
 
           more:  faultline explain FL093 FL098 FL099
-                 --verbose shows all failures and details
 
-        passed anyway: 1 of 2 requirements is missed (3 warnings, 2 notes)
+        passed anyway: 1 of 2 requirements is missed (zookeeper); 3 warnings, 2 notes
       stderr: |
         running: curl -sS gopher://z1:2181/_srvr
         running: curl -sS gopher://ana:PASSWORD@z3:2181/_srvr
@@ -1256,23 +1241,21 @@
         now: all shards accept writes and reads
         worst next failure: writes and reads stop for 1 shard if z1 fails
 
-        servers.txt:1:1: warning[FL201] 'zookeeper' stops if z1 fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: z3
-          = fix: bring back node z3
+            Service    Requirement  Worst case
+          ✓ zookeeper  node (data)  down
 
         state-z1:2181.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
 
         state-z3.txt: note[FL098] 'z3' did not answer, and counts as down
 
-            Service    Requirement           Worst case
-          ✕ zookeeper  node (writes, reads)  down
-          ✓ zookeeper  node (data)           down
+        servers.txt:1:1: warning[FL201] 'zookeeper' stops if z1 fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: z3
+          = fix: bring back node z3
 
           more:  faultline explain FL093 FL098
-                 --verbose shows all failures and details
 
-        passed anyway: 1 of 2 requirements is missed (1 warning, 2 notes)
+        passed anyway: 1 of 2 requirements is missed (zookeeper); 1 warning, 2 notes
       stderr: |
         running: curl -sS gopher://z1:2181/_srvr
         running: curl -sS gopher://z2:2181/_srvr

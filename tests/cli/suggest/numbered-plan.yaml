@@ -113,3 +113,24 @@
     - run: suggest FILE --verbose
       exit: 0
       text: ['   60    move s-60 ']
+
+- name: preview-ignores-the-marks-of-its-own-plan
+  why: The mark names the host that a replica leaves. Only a person's comment can be out of date.
+  needs: [explorer]
+  files:
+    plain.yaml: |
+      faultline: 1
+      levels: [zone, host]
+      topology: {a: [a1, a2], b: [b1], c: [c1]}
+      services:
+        db: {system: etcd, replicas: [a1, a2, b1], survive: [zone]}
+  steps:
+    - run: render plain.yaml --keys 'S<Enter>E' --size 100x40
+      exit: 0
+      text: ['planned: move db from a2']
+      not_text: [still mentions]
+    - shell: |
+        sed '$s/$/ # a2 is the old one/' plain.yaml >commented.yaml
+    - run: render commented.yaml --keys 'S<Enter>E' --size 100x40
+      exit: 0
+      text: [A comment still mentions a2]

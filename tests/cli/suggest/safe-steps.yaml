@@ -187,12 +187,12 @@
       topology: {a: [a1, a2], b: [b1], c: [c1]}
       services: {db: {system: cockroachdb, replicas: [a1, a2, b1], anti_affinity: zone}}
   steps:
-    - run: check mongodb.yaml --quiet
+    - run: check mongodb.yaml --quiet --verbose
       exit: 1
       text: ['setDefaultRWConcern.*rs\.add\(\).*\n.*give clients.*\n.*rs\.stepDown\(\)\n.*then rs\.remove\(\)']
-    - run: check redis.yaml --quiet
+    - run: check redis.yaml --quiet --verbose
       exit: 1
       text: ['add a replica.*\n.*give clients.*\n.*CLUSTER FAILOVER\n.*then remove the old node']
-    - run: check cockroachdb.yaml --quiet
+    - run: check cockroachdb.yaml --quiet --verbose
       exit: 1
       text: ['start a node there, wait until it has joined\n.*give clients.*\n.*then cockroach node decommission']

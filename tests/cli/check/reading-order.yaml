@@ -1,0 +1,138 @@
+- name: errors-come-last
+  why: People read a terminal from the bottom. No row repeats a finding, and the instructions are left to suggest.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [etcd1, etcd2, web1, ad1], b: [etcd3, web2, ad2], c: [mail1, web3]}
+    services:
+      config: {system: etcd, replicas: [etcd1, etcd2, etcd3], survive: [zone]}
+      ad: {system: multi-master, replicas: [ad1, ad2], survive: [zone]}
+      logs: {system: cassandra, replicas: [web1, etcd2, web2, web3], replication_factor: 3, survive: {writes: [zone]}}
+      app: {system: stateless, replicas: [web1, web2], needs: [logs], survive: [zone]}
+      web: {system: stateless, replicas: [web1, web2], survive: [zone]}
+      pair: {system: zookeeper, replicas: [web1, ad1, web2]}
+  steps:
+    - run: check FILE
+      exit: 1
+      text:
+        - "(?s)\\? app .*met: +1 service; the longest pause is 6 s.*note\\[FL407.*warning\\[FL430.*error\\[FL202\\] 'ad'.*error\\[FL201\\] 'config'"
+        - "note: by their names, the hosts there have other jobs"
+        - '\n\n  more: .*faultline suggest case.yaml\n\nfailed: 2 of 5 requirements are missed \(config and ad\); 2 are in doubt'
+      not_text: ['✕', '\? logs', '✓', 'how:', 'see:', 'explain', 'terms:']
+    - run: check FILE --verbose
+      exit: 1
+      text: ['✕ config', '\? logs', '✓ web', 'how: ']
+
+- name: errors-of-all-files-come-last
+  files:
+    a.yaml: |
+      faultline: 1
+      topology: [n1, n2]
+      levels: [node]
+      services: {one: {system: stateless, replicas: [n1], survive: [node]}}
+    b.yaml: |
+      faultline: 1
+      topology: [n1, n2, n3, n4]
+      levels: [node]
+      services: {even: {system: etcd, replicas: [n1, n2, n3, n4]}}
+  run: check a.yaml b.yaml
+  exit: 1
+  text: ['(?s)b.yaml:\S+ note.*a.yaml:\S+ error.*failed: 1 requirement is missed \(one\)']
+
+- name: equal-notes-are-one
+  why: The notes of three services differ only in their names, and so do the fixes of two. Nothing is left for suggest.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {main: [a1, a2, b1, b2, c1, c2], dr: [a3, b3, c3]}
+    services:
+      alpha: {system: etcd, replicas: [a1, a2, a3], survive: [host]}
+      beta: {system: etcd, replicas: [b1, b2, b3], survive: [host]}
+      gamma: {system: etcd, replicas: [c1, b3, c3], survive: [host]}
+  steps:
+    - run: check FILE
+      exit: 0
+      text:
+        - "'alpha' spans only two sites\n.*why: losing site main stops writes\n.*a third site for alpha\n.*also: beta\n"
+        - "'gamma' spans only two sites\n.*why: losing site dr stops writes"
+        - '✓ alpha, beta and gamma +host +pauses 2 s'
+      not_text: ["'beta' spans", suggest]
+    - run: check FILE --verbose
+      exit: 0
+      text: ["'beta' spans", '✓ beta +host']
+
+- name: equal-notes-keep-their-own-fixes
+  yaml: |
+    faultline: 1
+    levels: [zone, rack]
+    topology: {a: [r1, r2], b: [r3], c: [r4]}
+    services:
+      one: {system: etcd, replicas: [r1, r2, r3]}
+      two: {system: etcd, replicas: [r2, r1, r3]}
+  run: check FILE
+  exit: 0
+  text: ['fix: move one from r2 to r4\n.*also: two\n.*fix: move two from r1 to r4']
+
+- name: broken-rule-shortens-the-table-of-failures
+  why: Beside an error, only what one rack does needs a row. The rest is counted.
+  yaml: |
+    faultline: 1
+    levels: [zone, rack]
+    topology: {a: [r1, r2, r3], b: [r4], c: [r5]}
+    services:
+      vault: {system: etcd, replicas: [r1, r2, r4], anti_affinity: zone}
+      locks: {system: etcd, replicas: [r1, r4, r5]}
+      web: {system: stateless, replicas: [r1, r2]}
+      wiki: {system: single, replicas: [r1]}
+      git: {system: single, replicas: [r4]}
+  steps:
+    - run: check FILE
+      exit: 1
+      text:
+        - '\A  If one fails +rack, zone\n  wiki and git +down, may lose all\n\n'
+        - '3 services survive any one rack; in a wider failure, 2 can stop and 1 can lose data'
+    - run: check FILE --verbose
+      exit: 1
+      text: ['\n  locks +pauses', '\n  git +down']
+
+- name: unknown-location-names-its-hosts
+  why: The finding of db is about the hosts of its coordinator, and not about those of other services.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1], b: [b1], c: [c1], unknown: [u1, u2, u3]}
+    services:
+      zk: {system: zookeeper, replicas: [a1, u1, c1]}
+      db: {system: stateless, replicas: [a1, b1], needs: [zk], survive: [zone]}
+      other: {system: stateless, replicas: [u2, u3]}
+  run: check FILE
+  exit: 0
+  text: ['why: the zone of u1 is unknown']
+
+- name: doubted-setting-is-not-assumed-harmless
+  why: A warning says that the first setting can stop the service, so only the other one "works the same without".
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c]
+    services:
+      k: {system: kafka, replicas: [a, b, c], min_insync: 2, transaction.state.log.replication.factor: 1, retention.ms: 5, survive: [node]}
+  run: check FILE
+  exit: 0
+  text: ["why: k has 'transaction.state.log.replication.factor: 1'"]
+  not_text: ['same without[^\n]*transaction']
+
+- name: advice-finds-the-setting-that-is-wrong
+  why: The fix names synchronous_commit for each system that has synchronous standbys, and rewrites a key below 'index'.
+  shell: |
+    for system in postgres-sync postgres-patroni-sync 'cloudnative-pg, number: 1, failoverQuorum: true'; do
+      design "db: {system: $system, replicas: [a1, b1, c1], synchronous_commit: local, survive: {data: [az]}}" >p.yaml
+      run 1 check p.yaml
+      says "fix: set 'synchronous_commit: on' for db"
+    done
+    for keys in 'index: {number_of_replicas: 0}' 'settings: {index: {number_of_replicas: 0}}'; do
+      design "db: {system: elasticsearch, $keys, replicas: [a1, b1, c1], survive: [az]}" >p.yaml
+      run 0 suggest p.yaml --write
+      grep -qF "${keys/0/1}" p.yaml || fail "$keys"
+      run 0 check p.yaml
+    done
