@@ -116,6 +116,10 @@ offers:
     - against: [outage]
       how: give each server its own application_name in primary_conninfo, and reload; then, on each server, list all of them in synchronous_standby_names, including the primary, and reload
       voters: all
+    - set: {synchronous_commit: "on"}
+      against: [loss]
+      how: set synchronous_commit to on
+      cost: commits wait for a standby
     - set: {copies: 3}
       against: [loss]
       how: raise the number in synchronous_standby_names to 2 on each server, and reload
