@@ -304,14 +304,30 @@ static bool is_part_of_name(char c)
 	return ascii_is_alnum(c) || c == '-' || c == '_';
 }
 
-/* Returns whether the comment of a new line in a patch has this word. */
-static bool is_in_new_comment(const char *patch, const char *word)
+/* Returns whether a patch removes a line that ends with this comment. */
+static bool is_old_comment(const char *patch, const char *comment)
+{
+	const size_t len = strlen(comment);
+
+	for (const char *line = patch; (line = strstr(line, "\n-")); line++) {
+		const size_t end = 1 + strcspn(line + 1, "\n");
+
+		if (end > len && !memcmp(line + end - len, comment, len))
+			return true;
+	}
+	return false;
+}
+
+/* Returns whether a changed line keeps a comment with this word. The marks of a plan are new. */
+static bool is_in_kept_comment(const char *patch, const char *word)
 {
 	for (const char *line = patch; (line = strstr(line, "\n+")); line++) {
 		CLEANUP(free_pointer) char *text = xstrndup(line + 1, strcspn(line + 1, "\n"));
+		const char *comment = strstr(text, " #");
 
-		for (const char *at = strstr(text, " #"); at && (at = strstr(at + 1, word));)
-			if (!is_part_of_name(at[-1]) && !is_part_of_name(at[strlen(word)]))
+		for (const char *at = comment; at && (at = strstr(at + 1, word));)
+			if (!is_part_of_name(at[-1]) && !is_part_of_name(at[strlen(word)]) &&
+			    is_old_comment(patch, comment))
 				return true;
 	}
 	return false;
@@ -329,7 +345,7 @@ static void add_outdated_comment(struct save_offer *offer, const struct explorer
 		domain_id from = log->all.at[i].from;
 		const char *name = from != NO_DOMAIN ? place_name(w->subject.model, from) : NULL;
 
-		if (name && is_in_new_comment(sb_text(&offer->text), name)) {
+		if (name && is_in_kept_comment(sb_text(&offer->text), name)) {
 			sb_add_phrase(&offer->note, NULL, "%sA comment still mentions {text %s}.",
 			              offer->note.len ? "\n" : "", name);
 			return;
