@@ -574,7 +574,7 @@
     topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
     services:
       s: {system: mongodb, replicas: [a1, b1, {at: c1, arbiterOnly: true}], survive: [node]}
-  run: check FILE --fail-on=warning
+  run: check FILE --fail-on=warning --verbose
   exit: 1
   text: ["replaces\\s+'arbiterOnly'"]
 

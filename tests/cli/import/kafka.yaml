@@ -430,6 +430,22 @@
         now: writes stop for 1 shard
         worst next failure: writes and reads stop for 5 shards if broker-2 fails; data is at risk for 2 shards if broker-2 fails
 
+            Service      Requirement  Worst case
+          ✓ controllers  rack (data)  down
+
+          other risks:  kafka-min1 may lose some shards if one broker fails
+
+        two-down.txt:4:67: note[FL097] 1 partition has eligible leaders beyond its Isr (Elr), which count for nothing here
+          |
+        4 |     Topic: orders   Partition: 2    Leader: 2   Replicas: 4,1,2 Isr: 2  Elr: 4  LastKnownElr: 
+          |                                                                              ^
+
+        quorum.txt:1:1: note[FL098] broker-1 is up as a controller, but not as a broker
+          |
+        1 | ClusterId:              KWo1m3PgRPeL-t8tFYfZjw
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+          = fix: add the output of: kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
+
         two-down.txt:2:9: warning[FL201] 'orders-0' stops if rack b fails
         two-down.txt:4:9: error[FL203] 'orders-2' accepts no writes already
           = for: 3 partitions: orders-0, orders-1 and orders-2
@@ -449,29 +465,9 @@
           = also stops: kafka-min2 and kafka-min1
           = fix: the same as for 'kafka-min2' above
 
-        two-down.txt:4:67: note[FL097] 1 partition has eligible leaders beyond its Isr (Elr), which count for nothing here
-          |
-        4 |     Topic: orders   Partition: 2    Leader: 2   Replicas: 4,1,2 Isr: 2  Elr: 4  LastKnownElr: 
-          |                                                                              ^
+          more:  --verbose shows each finding in its file
 
-        quorum.txt:1:1: note[FL098] broker-1 is up as a controller, but not as a broker
-          |
-        1 | ClusterId:              KWo1m3PgRPeL-t8tFYfZjw
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: add the output of: kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-
-            Service      Requirement           Worst case
-          ✕ controllers  rack (writes, reads)  down
-          ✕ kafka-min1   rack (writes, reads)  down, may lose part, loses up to 30 s
-          ✕ kafka-min2   rack (writes, reads)  down, may lose part, loses up to 30 s
-          ✕ kafka-min2   rack (data)           down, may lose part, loses up to 30 s
-          ✓ controllers  rack (data)           down
-
-          other risks:  kafka-min1 may lose some shards if one broker fails
-          more:         faultline explain FL097 FL098
-                        --verbose shows all failures and details
-
-        failed: 4 of 5 requirements are missed (1 other error, 5 warnings, 2 notes)
+        failed: 4 of 5 requirements are missed (controllers, kafka-min1 and kafka-min2); 1 other error, 5 warnings, 2 notes
     # ... an eligible leader that is down
     - run: import two-down.txt two-down-brokers.txt quorum.txt
       exit: 0

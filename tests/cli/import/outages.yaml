@@ -514,7 +514,7 @@
       mentions: |
         n3 | 1 n1 | postgres n1 | postgres | postgres-n1.txt | postgres-n3.txt n3 | postgres
       says: |
-        --verbose shows all failures and details
+        now: all shards accept writes and reads
         set 'system: postgres-patroni-sync' for postgres
     # a server without streams
     - run: import jsz-n1.json idle.json
@@ -633,17 +633,6 @@
         now: writes stop for 2 shards; reads stop and data is at risk for 1 shard
         worst next failure: writes and reads stop and data is at risk for 1 shard if broker-2 fails
 
-        topics.txt:2:9: error[FL203] 'pay-0' accepts no writes already
-          = for: 2 partitions: pay-0 and pay-1
-          = why: it has 0 of 3 replicas left, and needs 2 to write
-          = fix: 'faultline revive' shows how to get it running again
-
-        topics.txt:3:9: warning[FL201] 'pay-1' stops if broker-2 fails
-          = for: 2 partitions: pay-1 and pay-2
-          = why: it has 0 of 3 replicas left, and needs 2 to write
-                 only while something is down: broker-1, 3 stopped replicas
-          = would need: one more broker for kafka-min2
-
         topics.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with --topology FILE
 
         topics.txt: note[FL098] 3 of 9 replicas were up but not in sync, and count as stopped
@@ -653,14 +642,20 @@
         2 |     Topic: pay  Partition: 0    Leader: none    Replicas: 1,2,3 Isr: 1
           |                                                           ^
 
-            Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose writes, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose writes, loses up to 30 s
+        topics.txt:3:9: warning[FL201] 'pay-1' stops if broker-2 fails
+          = for: 2 partitions: pay-1 and pay-2
+          = why: it has 0 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-1, 3 stopped replicas
+          = would need: one more broker for kafka-min2
+
+        topics.txt:2:9: error[FL203] 'pay-0' accepts no writes already
+          = for: 2 partitions: pay-0 and pay-1
+          = why: it has 0 of 3 replicas left, and needs 2 to write
+          = fix: 'faultline revive' shows how to get it running again
 
           more:  faultline explain FL093 FL098 FL203
-                 --verbose shows all failures and details
 
-        failed: 2 of 2 requirements are missed (1 other error, 1 warning, 3 notes)
+        failed: 2 of 2 requirements are missed (kafka-min2); 1 other error, 1 warning, 3 notes
     # ... and the last replica in sync
     - run: can last-in-sync.txt drain broker-1
       exit: 1

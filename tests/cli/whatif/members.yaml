@@ -180,7 +180,7 @@
       says: |
         node c stops one
         add 'survive: [node]' to each service that must outlive the failure of one node
-        faultline suggest input.yaml --after 'add one c learner then add one c'
+        input.yaml: checked after 'add one c learner then add one c'
     - run: latency input.yaml --after "remove kv a"
       exit: 0
       facts: |

@@ -673,7 +673,7 @@ static const struct saying {
 	{"FL405", "replicas: [a1, b1, b1, b2, c1]", "s: {repl", "'s' has two replicas on node b1",
      "they fail together", NULL, "/b/b1"},
 	{"FL407", "replicas: [a1, a2, b1]", "s: {repl", "'s' spans only two AZs",
-     "losing one of them stops writes", NULL, NULL},
+     "losing az a stops writes", NULL, NULL},
 	{"FL408", "write: 2, read: 1, ack: insync, survive: {data: 2 az}, replicas: [a1, b1, c1]",
      "2 az", "'s' can lose writes if az a and az b fail while replicas lag",
      "it keeps accepting writes when too few replicas are in sync", NULL, "/a /b"},
