@@ -135,7 +135,7 @@ static void each_setting__changes_an_answer(void **state)
 		struct model *m = placement_of(b->name);
 
 		for (uint32_t i = 0; m && i < m->nunknowns; i++) {
-			const struct assumed_setting *a = m->unknowns[i].setting;
+			const struct assumed_setting *a = unknown_value(&m->unknowns[i])->setting;
 
 			settings += a != NULL;
 			if (!a || !a->other)
