@@ -12,13 +12,13 @@
 
 #define SHOWN_END 24u /* bytes of a line that a message quotes */
 
-/* Returns the last word of a line, or the end of that if it is long. */
+/* Returns the last word or item of a line, or the end of that if it is long. */
 static struct slice end_of_line(struct slice line)
 {
 	size_t at = line.len > SHOWN_END ? line.len - SHOWN_END : 0;
 
 	for (size_t i = line.len; i > at; i--)
-		if (is_slice_space(line.at[i - 1]))
+		if (is_slice_space(line.at[i - 1]) || (i < line.len && line.at[i - 1] == ','))
 			return slice_from(line, i);
 	while (at < line.len && ((unsigned char)line.at[at] & 0xc0) == 0x80)
 		at++;
@@ -252,11 +252,13 @@ static void suspect_clipped_names(struct inventory *inv)
 		const uint32_t whole = cell_is_ip(slice_of(alias->name)) ?
 		                           find_unclipped_machine(&index, alias) :
 		                           NOTHING;
+		const struct read_output *o = &inv->work->sources.at[m->source];
 
-		if (whole != NOTHING && !(m->flags & FOUND_CAN_HOST))
+		/* an output that ends in the middle of a line already has an unknown */
+		if (whole != NOTHING && !(m->flags & FOUND_CAN_HOST) && o->line_end != LINE_CUT)
 			add_unknown(inv, (struct found_unknown){
 								 .form = &clipped,
-								 .kind = inv->work->sources.at[m->source].kind,
+								 .kind = o->kind,
 								 .pos = m->pos,
 								 .detail = inv->machines.at[whole].name,
 							 });
@@ -268,7 +270,6 @@ static void suspect_clipped_names(struct inventory *inv)
 
 void suspect_cut_lines(struct inventory *inv)
 {
-	suspect_clipped_names(inv);
 	for (uint16_t source = 0; source < inv->work->sources.len; source++) {
 		struct read_output *o = &inv->work->sources.at[source];
 
@@ -276,8 +277,10 @@ void suspect_cut_lines(struct inventory *inv)
 			continue;
 		const struct src_pos line = locate_text(&o->locator, o->last_line);
 
-		if (o->line_end == LINE_CUT || ends_in_cut_machine(inv, source, line) ||
-		    ends_in_cut_location(inv, source, line))
+		if (ends_in_cut_machine(inv, source, line) || ends_in_cut_location(inv, source, line))
+			o->line_end = LINE_CUT;
+		if (o->line_end == LINE_CUT)
 			suspect_last_line(inv, o);
 	}
+	suspect_clipped_names(inv);
 }

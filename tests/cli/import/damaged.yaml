@@ -58,6 +58,8 @@
         sed '$s/10.0.4.3 data-3/10.0.4.4 other/' shards.txt | head -c -1 > new.txt
     - run: check begins.txt
       text: ["begins.txt:6:\\d+: warning\\[FL099\\] begins.txt seems to end in the middle of a line, after 'data-'"]
+      not_text: [only the beginning]
+      exit: 1
     - run: check address.txt --format json
       codes: [FL099]
     - run: can whole.txt drain data-1 --format json
