@@ -421,9 +421,9 @@
 	 "Add it to the topology, or list the same export in the topology's 'file'. If the topology uses another name, set "
 	 "'names', for example 'names: \"b{}\"'."},
 	{"FL095", SEVERITY_ERROR, "exports disagree about a shard",
-	 "Two exports place the same shard on different machines, so one of them is outdated.",
+	 "Two exports or rows disagree about the members of a shard, so one of them is outdated.",
 	 "shards: {from: {file: [monday.txt, tuesday.txt]}}",
-	 "Remove the older export."},
+	 "Remove the older export or rows."},
 	{"FL096", SEVERITY_WARNING, "parameter differs from the cluster",
 	 "The file and the export have different values for this parameter. The file's value is used, so the results may "
 	 "not match the real cluster. 'faultline explain FILE --commands' prints the commands for settings that no other "
