@@ -19,6 +19,7 @@
 #include "import/reader_p.h"
 #include "import/text/csv_p.h"
 #include "import/text/lines_p.h"
+#include "import/text_table_p.h"
 
 static const char separators[] = ",;\t|";
 
