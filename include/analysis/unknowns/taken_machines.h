@@ -14,12 +14,6 @@ bool guess_zones_for_steps(struct model *m, const struct step *steps, size_t n);
 /* Returns whether a step kills, drains or isolates a machine, or a part of it. */
 bool step_takes_machine(const struct model *m, const struct step *step, domain_id machine);
 /*
- * Returns whether a step takes a machine of the unknown that is up in `before`, by a kill, a drain
- * or a partition. If the unknown has a spare, the step must take more pods than that.
- */
-bool step_takes_uncertain(const struct state *before, const struct step *step,
-                          const struct unknown *u);
-/*
  * Returns how many of u->machines are up in `before` and taken down by the step. A machine that is
  * listed several times, once for each pod, counts each time.
  */

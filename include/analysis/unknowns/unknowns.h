@@ -51,6 +51,8 @@ void unknown_check_free(struct unknown_check *c);
  * step, or as all steps from the start if it takes a machine of unknown state.
  */
 bool unknown_check_allows(struct unknown_check *c, const struct step *step);
+/* Returns whether the return of machines can put a later step in doubt. `c` can be NULL. */
+bool unknown_check_minds_returns(const struct unknown_check *c);
 /*
  * Returns whether a search for further failures has reached its limit under any interpretation so
  * far.

@@ -194,17 +194,10 @@ void printed_failures_add(struct printed_failures *f, enum verb verb, const plac
 
 static uint32_t count_found_down(const struct state *s, const struct unknown *u)
 {
-	const size_t nfound = state_as_found_steps(s);
 	uint32_t n = 0;
 
-	ARRAY_EACH(machine, u->machines, u->nmachines) {
-		bool was_down = false;
-
-		for (size_t i = 0; i < nfound; i++)
-			was_down |= step_takes_machine(engine_model(state_engine(s)), state_step_at(s, i),
-			                               *machine);
-		n += was_down && state_gone(s, *machine);
-	}
+	ARRAY_EACH(machine, u->machines, u->nmachines)
+		n += state_gone(s, *machine) && was_found_down(s, *machine);
 	return n;
 }
 

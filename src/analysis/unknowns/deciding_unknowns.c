@@ -25,6 +25,7 @@ struct unknown_check {
 	struct protection only;
 	struct maintenance_question question;
 	unknown_list open;
+	bool *is_reached;        /* [nunknowns] by the steps of `start` */
 	unknown_list ids;        /* the first open unknown with each ID */
 	struct unknown_set *all; /* created on demand, since a harmful step needs no unknowns */
 	/* the unknowns with each of the first IDs, created on demand: `batches` explains many steps */
@@ -101,7 +102,10 @@ static bool harms_in_round(struct unknown_check *c, struct unknown_set *set, str
 	return ask_round(c, &aimed, &x, &read, ret);
 }
 
-/* Returns whether the step may reach an unknown that no round tries, in any state and location. */
+/*
+ * Returns whether the step may reach an unknown that no round tries, in any state and location, or
+ * concerns a service that earlier steps have left in doubt.
+ */
 static bool reaches_untried(const struct unknown_check *c, const struct unknown_set *set,
                             const struct step *step)
 {
@@ -114,9 +118,13 @@ static bool reaches_untried(const struct unknown_check *c, const struct unknown_
 
 	if (r && round_takes_unknown_state(r, &read))
 		aimed = round_aimed_at(c, r, step);
-	VEC_EACH(u, &set->untried)
-		if (step_takes_uncertain(aimed.state ? aimed.state : c->start, &read, *u))
+	VEC_EACH(u, &set->untried) {
+		if (c->is_reached[*u - c->m->unknowns] && step_concerns_service_of(c->m, &read, *u))
 			return true;
+		if (unknown_row(*u)->mention == MENTION_IF_TAKEN &&
+		    step_takes_uncertain(aimed.state ? aimed.state : c->start, &read, *u))
+			return true;
+	}
 	return false;
 }
 
@@ -165,29 +173,38 @@ static bool can_matter(const struct model *m, const struct unknown *u, uint32_t 
 	       m->services[only].nneeds;
 }
 
+/* Lists the open unknowns that can matter, and those that the steps of the start have opened. */
+static void list_open_at_start(struct unknown_check *c)
+{
+	c->is_reached = xcalloc(c->m->nunknowns + 1ul, sizeof(*c->is_reached));
+	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns) {
+		bool *is_reached = &c->is_reached[u - c->m->unknowns];
+
+		if (u->is_assumed || !can_matter(c->m, u, c->only.service))
+			continue;
+		*is_reached = u->service != NO_SERVICE && state_reaches_unknown(c->start, u);
+		if (u->is_plausible || *is_reached)
+			vec_push(&c->open, u);
+	}
+	unknowns_list_first_of_each_id(&c->open, &c->ids);
+}
+
 struct unknown_check *unknown_check_new(const struct state *start,
                                         const struct maintenance_question *q)
 {
-	const struct model *m = engine_model(state_first_engine(start));
-	struct protection only = {.keep = TARGETS, .service = NO_SERVICE};
-	unknown_list open = {0};
-
-	if (q->only)
-		only = *q->only;
-	only.first_missing = m->nservices;
-	unknowns_list_open(m, &open);
-	VEC_KEEP(u, &open, can_matter(m, *u, only.service));
-	if (!open.len && !model_find_saved_plan(m)) {
-		vec_free(&open);
-		return NULL;
-	}
 	struct unknown_check *c = xcalloc(1, sizeof(*c));
 
-	*c = (struct unknown_check){start, m, only, .open = open,
-	                            .question = {.pause = q->pause, .headroom = q->headroom}};
-	c->question.only = &c->only;
-	unknowns_list_first_of_each_id(&c->open, &c->ids);
-	return c;
+	c->start = start;
+	c->m = engine_model(state_first_engine(start));
+	c->only = q->only ? *q->only : (struct protection){.keep = TARGETS, .service = NO_SERVICE};
+	c->only.first_missing = c->m->nservices;
+	c->question =
+		(struct maintenance_question){.pause = q->pause, .headroom = q->headroom, .only = &c->only};
+	list_open_at_start(c);
+	if (c->open.len)
+		return c;
+	unknown_check_free(c);
+	return NULL;
 }
 
 void unknown_check_free(struct unknown_check *c)
@@ -197,7 +214,7 @@ void unknown_check_free(struct unknown_check *c)
 	set_free(c->all);
 	ARRAY_EACH(set, c->alone, KEPT_ALONE)
 		set_free(*set);
-	free_all(c->open.at, c->ids.at, c);
+	free_all(c->is_reached, c->open.at, c->ids.at, c);
 }
 
 static struct unknown_set *all_unknowns(struct unknown_check *c)
@@ -214,6 +231,14 @@ bool unknown_check_allows(struct unknown_check *c, const struct step *step)
 	if (c && model_find_saved_plan(c->m))
 		return false;
 	return !c || !set_harms(c, all_unknowns(c), step, &unused);
+}
+
+bool unknown_check_minds_returns(const struct unknown_check *c)
+{
+	for (size_t i = 0; c && i < c->open.len; i++)
+		if (unknown_gap(c->open.at[i])->verbs & (1u << VERB_HEAL | 1u << VERB_JOIN))
+			return true;
+	return false;
 }
 
 bool unknown_check_was_undecided(const struct unknown_check *c)

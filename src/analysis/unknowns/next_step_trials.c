@@ -114,12 +114,11 @@ static void add_harmed_in_round(struct next_step_trials *t, struct round *r,
 static void add_reached_by_steps(struct next_step_trials *t, const struct state *then,
                                  uncertain_services *ret)
 {
-	for (size_t i = state_position(t->now); i < state_position(then); i++)
-		VEC_EACH(u, &t->untried) {
-			t->work += 1 + (*u)->nmachines;
-			if (step_takes_uncertain(t->now, state_step_at(then, i), *u))
-				vec_push(ret, (struct uncertain_service){(*u)->service, *u});
-		}
+	VEC_EACH(u, &t->untried) {
+		t->work += (1 + (*u)->nmachines) * (state_position(then) - state_position(t->now));
+		if (steps_take_uncertain(t->now, then, *u))
+			vec_push(ret, (struct uncertain_service){(*u)->service, *u});
+	}
 }
 
 static void keep_first_of_each_service(uncertain_services *all)

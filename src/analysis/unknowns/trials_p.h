@@ -164,9 +164,23 @@ bool action_takes_down(const struct action *a);
  */
 struct step step_with_lost_supplies(const struct state *s, const struct step *step,
                                     read_actions *ret);
+/* Returns whether a step of the scenario 'as-found' has taken a machine down. */
+bool was_found_down(const struct state *s, domain_id machine);
 
 /* ---- untried_unknowns.c ---- */
 
+/*
+ * Returns whether a step takes a machine of the unknown that is up in `before`, and more than it can
+ * spare. For a gap, what the step does counts, and not its verb: healing a switch ends a partition.
+ */
+bool step_takes_uncertain(const struct state *before, const struct step *step,
+                          const struct unknown *u);
+/* The same for any of the user's steps that lead from one state to another. */
+bool steps_take_uncertain(const struct state *before, const struct state *after,
+                          const struct unknown *u);
+/* Returns whether a step takes a replica of the unknown's service, a dependency or a dependent. */
+bool step_concerns_service_of(const struct model *m, const struct step *step,
+                              const struct unknown *u);
 /* Returns whether the user's steps in a state have reached an unknown with ROUND_UNTRIED. */
 bool state_reaches_unknown(const struct state *s, const struct unknown *u);
 

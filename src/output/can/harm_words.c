@@ -112,6 +112,8 @@ static const char *harm_to_unlisted(const struct unknown *u, enum shard_harm har
 		return "each has writes that the others lack";
 	if (unknown_row(u)->harm)
 		return unknown_row(u)->harm;
+	if (unknown_row(u)->changes == CHANGES_UNSIMULATED)
+		return "the real cluster can do worse than the simulation";
 	return harm == HARM_HEADROOM ? "their quorum would have too little headroom" :
 	                               "they could lose their quorum";
 }
