@@ -39,13 +39,15 @@ static bool has_own_rule(const struct model *m, const struct diag_list *findings
 		return has_finding(findings, "FL428", str_text(m->strings, m->services[u->service].name));
 	if (strstr(u->id, UNKNOWN_UNREAD)) /* FL423 */
 		return true;
+	if (u->is_choice && u->is_plausible) /* FL429 */
+		return true;
 	return unknown_counts_copies(u) || u == first_missing_need(m, u->service);
 }
 
 static bool has_choice(const struct model *m)
 {
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (u->is_choice)
+		if (u->is_choice && !u->is_plausible)
 			return true;
 	return false;
 }

@@ -453,6 +453,7 @@
 
           other risks:  sessions can have a split brain if one zone is cut off
           assumes:      for orders-db, clients reconnect after a failover
+                        for search, its masters are on the 3 nodes of its cluster, as by default
 
         gke-shop.yaml:28:3: note[FL427] 'sessions' has a replica on the whole of zone europe-west1-b
            |
@@ -535,7 +536,7 @@
                     search                 about 65 s
                     catalog                about 65 s, because of search
                     sessions               32 s
-          assumes:  for orders-db, clients reconnect after a failover
+          assumes:  for search, its masters are on the 3 nodes of its cluster, as by default; --verbose has 1 more
     - run: whatif gke-shop.yaml kill gke-b-2 gke-c-2
       exit: 0
       stdout: |
@@ -575,6 +576,8 @@
                      or, if you know better, add: --assume placement
           never:     gke-b-1 and gke-b-2  for any one of them, can't tell whether it is safe
           then:      let the replicas of each batch catch up before the next one
+          assumes:   for search, its masters are on the 3 nodes of its cluster, as by default
+                     otherwise, add them with the system elasticsearch-masters, and needs: {masters: read-only}
 
 - name: gallery-hetzner
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -753,7 +756,8 @@
             jellyfin        no 'survive'  down without media if one node fails
             ceph-mon        no 'survive'  no outage or loss if one node fails
 
-          more:  --verbose shows all failures and details
+          assumes:  home-assistant has guests that are HA resources
+          more:     --verbose shows all failures and details
 
         passed: 4 of 4 requirements are met
     - run: can homelab.yaml drain pve1
@@ -806,6 +810,8 @@
                     home-assistant    after ceph-pool, force a quorum on pve3
                     pihole            recreate it on pve3
           earlier:  1. kill pve1  pause: 6 of 7 services pause
+          assumes:  for home-assistant, guests that are HA resources
+                    if they aren't, write 'ha: false'
           more:     'faultline revive' has the recovery plan and its precautions
     - run: revive homelab.yaml --after 'kill pve1 pve2 nas'
       exit: 0
@@ -869,6 +875,8 @@
                     ceph-pool                            raise the quorum again once there are enough replicas
           assumes:  a person needs 30 min to attend to ceph-mon, ceph-pool, k3s, home-assistant and pihole; set 'operator'
                     there is room for pihole where the plan puts it
+                    for home-assistant, guests that are HA resources
+                    if they aren't, write 'ha: false'
     - run: batches homelab.yaml
       exit: 0
       stdout: |

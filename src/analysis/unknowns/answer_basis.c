@@ -32,13 +32,14 @@ static bool explains_outcome(const struct model *m, const struct unknown *u, uin
 		return lacks_member && !u->is_premise;
 	case MENTION_WHILE_STARTING:
 		return o->starting;
+	case MENTION_WITH_QUORUM:
+		return is_stopped && o->held;
 	case MENTION_IF_STOPPED:
 	case MENTION_IF_HELD:
-	case MENTION_WITH_QUORUM:
 		/* without any member, every system would stop */
 		if (m->services[u->service].without_system && !(o->live && lacks_member))
 			return false;
-		return is_stopped && o->held == (unknown_row(u)->mention != MENTION_IF_STOPPED);
+		return is_stopped && o->held == (unknown_row(u)->mention == MENTION_IF_HELD);
 	default:
 		break;
 	}
@@ -88,7 +89,20 @@ bool unknown_is_premise(const struct model *m, const struct unknown *u)
 	if (u == first_missing_need(m, u->service) &&
 	    (sv->sem.data_in == DATA_IN_NEEDS || u->need.mode <= NEED_READ_ONLY))
 		return true; /* nothing says where it runs, and the service stops with it */
-	return u->interpretation == INTERPRET_NONE || u->is_premise || unknown_is_unlisted_quorum(u);
+	return u->interpretation == INTERPRET_NONE || u->interpretation == INTERPRET_MEMBERS ||
+	       u->is_premise || unknown_is_unlisted_quorum(u);
+}
+
+/* Returns whether a service accepts writes although its quorum lacks a member. */
+static bool runs_with_short_quorum(const struct state *s, const struct unknown *u)
+{
+	const struct model *m = engine_model(state_engine(s));
+	const uint32_t quorum = m->services[u->need.service].first_shard;
+	struct summary now;
+
+	state_service_summary(s, u->service, &now);
+	return state_outcome(s, quorum)->live < shard_size(m, quorum) &&
+	       now.stopped < m->services[u->service].nshards;
 }
 
 /* Returns whether it is about how a service is set up that has just survived a failure. */
@@ -98,6 +112,8 @@ static bool is_premise_of_survival(const struct state *s, const struct unknown *
 	const bool is_unset_key = unknown_row(u)->mention == MENTION_IF_STOPPED &&
 	                          !m->services[u->service].without_system;
 
+	if (unknown_row(u)->mention == MENTION_WITH_QUORUM)
+		return runs_with_short_quorum(s, u);
 	return (is_unset_key || unknown_is_premise(m, u)) && survives_without_some_members(s, u);
 }
 

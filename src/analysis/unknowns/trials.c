@@ -319,8 +319,6 @@ static int unknown_worsens(const struct unknown *u, const struct model *m, uint3
 
 	if (unknown_value(u)->bounds_loss)
 		return leaves_loss_limit(m, service, is, then);
-	if (u->is_choice)
-		return compare_availability(is, then) + compare_availability(then, is);
 	if (u->interpretation == INTERPRET_APART && then->split && !is->split)
 		return 1;
 	const bool can_pause = unknown_value(u)->otherwise || u->interpretation == INTERPRET_PLACE;
@@ -331,6 +329,16 @@ static int unknown_worsens(const struct unknown *u, const struct model *m, uint3
 		return worse;
 	/* lost writes rank above an outage, but don't imply one */
 	return outcome_is_running(is) && !outcome_is_running(then);
+}
+
+/*
+ * Returns how much the result depends on a choice of the loader. If a plausible alternative is
+ * worse, it is named as an unknown instead.
+ */
+static int compare_choices(const struct unknown *u, const struct outcome *is,
+                           const struct outcome *then)
+{
+	return compare_availability(then, is) + (u->is_plausible ? 0 : compare_availability(is, then));
 }
 
 static bool loses_any_target(uint8_t targets, const struct outcome *is, const struct outcome *then)
@@ -349,7 +357,7 @@ int round_worsens(const struct round *r, const struct trial_question *c, uint32_
 
 	if (c->only.service != NO_SERVICE && service != c->only.service)
 		return 0;
-	const struct unknown *own = round_unknown_about(r, service);
+	const struct unknown *own = round_unknown_about(r, service), *u = own ? own : r->unknowns.at[0];
 	const struct outcome is = *state_outcome(c->stated, shard);
 	const struct outcome *then = state_outcome(r->state, shard);
 	const duration pause = c->pause == DURATION_NONE ?
@@ -358,7 +366,9 @@ int round_worsens(const struct round *r, const struct trial_question *c, uint32_
 
 	if (c->only.targets)
 		return loses_any_target(c->only.targets, &is, then);
-	return unknown_worsens(own ? own : r->unknowns.at[0], r->stated, service, &is, then, pause);
+	if (u->is_choice && r->strength == STRENGTH_WORST)
+		return compare_choices(u, &is, then);
+	return unknown_worsens(u, r->stated, service, &is, then, pause);
 }
 
 static void add_if_worse(const struct round *r, const struct trial_question *c, uint32_t shard,

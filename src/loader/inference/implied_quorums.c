@@ -169,7 +169,7 @@ static void add_stated_voters(struct quorum_members *q, const struct stated_vote
 
 /* ---- the service ---- */
 
-/* An answer in which the service stops because of its quorum says where that comes from. */
+/* Says where the members of a quorum come from, in each answer that they decide. */
 static void add_unknown_about_nodes(struct loader *l, const struct lacking_service *lacking,
                                     uint32_t quorum, uint32_t nodes)
 {
@@ -179,7 +179,7 @@ static void add_unknown_about_nodes(struct loader *l, const struct lacking_servi
 	struct unknown d = system_unknown(l, find_system(l, s->sem.system, s->pos), lacking->service,
 	                                  p->service.text);
 
-	d.interpretation = INTERPRET_MEMBERS;
+	d.interpretation = has_stated_voters(l, lacking) ? INTERPRET_STATED_NEED : INTERPRET_MEMBERS;
 	d.need.service = quorum;
 	if (has_stated_voters(l, lacking))
 		d.assumes = arena_printf(arena, "its settings name all of its %s", p->service.text);

@@ -82,6 +82,9 @@ static void suspect_choice(struct loader *l, const struct service_draft *draft,
 	}
 	d.value.otherwise = resolve_as_system(l, draft, choice, &d.value.roles);
 	d.value.has_other_roles = true;
+	d.is_choice = true;
+	d.assumes = arena_printf(&b->model->arena, "'%s' means %s", shown(l, draft->system.text),
+	                         draft->service.sem.system);
 	if (d.value.otherwise) /* or else the service's keys or roles rule it out */
 		vec_push(&l->unknowns, d);
 }

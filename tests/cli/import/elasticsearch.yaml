@@ -301,6 +301,7 @@
         groups: service=shards name=logs-11 replicas=1 live=1 leader=/c/es-c2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service="shards (masters)" name="shards (masters)" replicas=6 live=5 leader=/a/es-a1 status=degraded writes=yes reads=yes
             data=safe rpo_s=0 rto_s=0
+        assumes: service=shards
       mentions: |
         es-b2 shards | shards 3 12 shards 1 1 0 33s | shards 8 12 shards 2 1 0 0 | shards logs-11 1 1 0 0 | 5 3 0 0
         shards 3 12 shards logs-3 logs-6 logs-9 | 1 2 | shards 5 6 | shards 3 12 shards 33s | 33s | 1 es-a1 | 1 es-a2 | es-a1 4 shards 3
