@@ -466,8 +466,10 @@ void apply_system(struct loader *l, struct service_draft *draft)
 		return;
 	place_outside(l, draft, named);
 	const struct zone_choice zones = take_zone_choice(l, draft, named);
-	if (is_like_other_pattern(draft, named))
+	if (is_like_other_pattern(draft, named)) {
 		suspect_values_of_usual_pattern(l, draft);
+		suspect_settings_behind_like(draft);
+	}
 	take_product_settings(l, draft, named);
 	struct system *written = choose_system(l, draft, named);
 	const bool adds_volume = lacks_volume(l, draft, named, written);

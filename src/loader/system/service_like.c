@@ -53,6 +53,76 @@ void take_like(struct loader *l, struct service_draft *draft)
 	draft->service.like = arena_strdup(&l->builder.model->arena, shown(l, draft->like.text));
 }
 
+/* ---- settings that the pattern would hide ---- */
+
+/* Returns whether a value of a setting changes fields of a system, or may do so. */
+static bool changes_fields(const struct yaml_node *changes)
+{
+	YAML_EACH(change, changes)
+		if (change->value && system_field_named(change->text) >= 0)
+			return true;
+	return is_setting_doubt(changes);
+}
+
+/* Returns what a setting changes in the first row without conditions that has it, or NULL. */
+static const struct yaml_node *find_changes(const struct service_draft *draft,
+                                            const struct product_settings *rows,
+                                            const struct parameter *p)
+{
+	const struct yaml_node *same = product_settings_find(rows, "same", p->name);
+
+	ARRAY_EACH(row, rows->rows, rows->nrows) {
+		const struct product_settings one = {.rows = {*row}, .nrows = 1};
+		const struct yaml_node *setting = 
+			product_settings_find(&one, "effects", same ? same->value->text : p->name);
+
+		if (!setting || yaml_get(*row, "with"))
+			continue;
+		const struct yaml_node *changes = changes_of_setting(draft, setting, p);
+
+		if (yaml_get(changes, "doubt"))
+			return yaml_get(changes, "doubt");
+		return changes_fields(changes) ? changes : NULL;
+	}
+	return NULL;
+}
+
+/* Returns what a setting changes in the product, or in a system that shares a row with it. */
+static const struct yaml_node *find_changes_in_models(const struct service_draft *draft,
+                                                      const struct parameter *p)
+{
+	const struct product_settings named = product_settings_of(draft->label, NULL);
+
+	ARRAY_EACH(row, named.rows, named.nrows)
+		YAML_EACH(name, yaml_get(*row, "systems")) {
+			const struct product_settings own =
+				product_settings_of(NULL, builtin_system(name->text));
+			const struct yaml_node *changes = find_changes(draft, &own, p);
+
+			if (changes)
+				return changes;
+		}
+	return find_changes(draft, &named, p);
+}
+
+/* Returns whether the setting has become an unknown. */
+static bool suspect_if_hidden(struct service_draft *draft, const struct parameter *p)
+{
+	if (!p->value.text || find_changes(draft, &draft->settings, p))
+		return false;
+	const struct yaml_node *changes = find_changes_in_models(draft, p);
+
+	if (changes)
+		suspect_modeled_setting(draft, p, changes);
+	return changes;
+}
+
+void suspect_settings_behind_like(struct service_draft *draft, const struct system *pattern)
+{
+	VEC_KEEP(p, &draft->params,
+	         !suspect_if_hidden(draft, p) || system_has_parameter(pattern, p->name));
+}
+
 void name_product(struct loader *l, struct service_draft *draft)
 {
 	const char *name = draft->like.text ? draft->label : draft->system.text;

@@ -94,10 +94,14 @@ static struct unknown describe_doubt(const struct system_use *u, const struct se
 		                      shown(l, setting_text(p)));
 	d.worse = worse ? worse : "that value decides for all replicas";
 	d.fix = yaml_text(yaml_get(setting->changes, "fix"));
-	if (!worse)
+	if (!worse && !p->is_of_replica) { /* see suspect_settings_behind_like() */
+		d.worse = "it has its usual effect";
+		d.fix = "replace 'like' with a system for the product itself, which reads it";
+	} else if (!worse) {
 		d.fix = arena_printf(arena, "set '%s' for the whole service, or remove it", key);
-	else if (!d.fix)
+	} else if (!d.fix) {
 		d.fix = arena_printf(arena, "if you can rule that out, write 'x-%s'", key);
+	}
 	d.has_unknown_effect = worse && !strcmp(worse, "unknown");
 	if (d.has_unknown_effect)
 		d.worse = "that setting matters in a failure";

@@ -950,6 +950,8 @@ void report_system_of_service(struct loader *l, struct scalar name);
 
 /* Makes `like` the system of a service, and the name in `system` its label. */
 void take_like(struct loader *l, struct service_draft *draft);
+/* Raises an unknown for each setting that changes a model of the product, but not the pattern. */
+void suspect_settings_behind_like(struct service_draft *draft);
 /* Sets service.product. */
 void name_product(struct loader *l, struct service_draft *draft);
 
