@@ -350,6 +350,7 @@
 - {systems: [clickhouse], with: {internal_replication: true}, becomes: clickhouse-replicated}
 - {systems: [azure-cosmos-db], with: {multiple_write_locations_enabled: true}, becomes: multi-master}
 - {systems: [rabbitmq, rabbit, rabbitmq-classic], with: {ha-mode: "*"}, becomes: rabbitmq-mirrored}
+- {systems: [rabbitmq, rabbit], with: {x-queue-type: classic, alone: false}, becomes: rabbitmq-mirrored} # without a mirror
 - {systems: [rabbitmq, rabbit], with: {x-queue-type: quorum}, becomes: rabbitmq-quorum}
 - {systems: [rabbitmq, rabbit], with: {default_queue_type: quorum}, becomes: rabbitmq-quorum}
 - {systems: [rabbitmq, rabbit], with: {x-queue-type: stream}, becomes: rabbitmq-quorum}

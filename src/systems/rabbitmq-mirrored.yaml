@@ -75,6 +75,11 @@ offers:
       against: [loss, lag]
       how: declare the queues again as quorum queues
       cost: queues stop without a majority
+    - set: {x-queue-type: quorum}
+      against: [outage, loss]
+      how: declare the queues again as quorum queues
+      cost: queues stop without a majority
+      for: [rabbitmq, rabbit]
     - set: {ha-sync-mode: automatic}
       against: [loss]
       how: set ha-sync-mode to automatic in the policy

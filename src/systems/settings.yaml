@@ -26,6 +26,7 @@
 #              of changes, a doubt can list the actions `during` which it applies. `idle` is the fix in the note for a value that does
 #              nothing without another key
 #              `serves_as` is the dependency in `assumes` of a system that the service then is
+#              With `stays_on_host`, each listed host has its own part of the service, which only needs their quorum to start
 #              `doubt` is a doubt beside the changes. `says` replaces "which isn't modeled" in its text
 #              With `of: needs`, a doubt with `during` only applies once half of the members of the service's database are down
 #              In a formula, `<KEY|DEFAULT>` is the value of another setting. Of several times for one field, the longest counts
@@ -295,7 +296,7 @@
     recovery_target_xid: *target
     recovery_target_lsn: *target
     fsync: {"on": assumed, "off": {flush: 30s, doubt: {says: is off, if: a power failure corrupts the database, flush: never, fix: turn it on}}}
-    synchronous_commit: {on remote_apply remote_write local: assumed, "off": {flush: 600ms}}
+    synchronous_commit: {on remote_apply remote_write: assumed, local: {ack: leader}, "off": {ack: leader, flush: 600ms}}
     synchronous_standby_names: {"?*": {if: commits wait for those standbys, min_standbys: 1}, "*": {}}
     full_page_writes: {"on": {}, "off": {if: a crash leaves torn pages, flush: never}}
     hot_standby: {"on": assumed, "off": {stale: none}}
@@ -731,7 +732,7 @@
   source: "rabbitmq/rabbitmq-server deps/rabbit/docs/rabbitmq.conf.example; read 2026-12"
   same: {quorum_queue.initial_cluster_size: x-quorum-initial-group-size, x-queue-type: default_queue_type}
   yields: [quorum_queue.initial_cluster_size, default_queue_type]
-  tuning: [ha-mode, ha-params, ha-sync-mode, ha-promote-on-shutdown, ha-promote-on-failure, quorum_queue.commands_soft_limit,
+  tuning: &of-quorum-queues [ha-mode, ha-params, ha-sync-mode, ha-promote-on-shutdown, ha-promote-on-failure, quorum_queue.commands_soft_limit,
     raft.segment_max_entries, raft.wal_max_size_bytes, raft.wal_max_batch_size, raft.snapshot_chunk_size, metadata_store.khepri.default_timeout,
     quorum_queue.segment_max_entries, quorum_queue.segment_max_size_bytes, quorum_queue.snapshot_chunk_size, quorum_queue.wal_max_batch_size,
     quorum_queue.wal_max_entries, quorum_queue.wal_max_size_bytes, quorum_queue.wal_compute_checksums, quorum_queue.segment_compute_checksums,
@@ -742,11 +743,35 @@
       quorum: assumed # RabbitMQ manual, Virtual Hosts: as a default, only for new queues that name no type
       stream: {flush: 30s} # RabbitMQ manual, Streams, Data Safety: the kernel writes them back
       classic: {says: is for classic queues, if: a queue has its one copy there, write: all, read: all, ack: leader,
-        fix: "use quorum queues; or for a classic queue, write 'system: rabbitmq' with only its node"}
+        fix: "write 'system: rabbitmq', and the queue's own type in 'x-queue-type'"}
     cluster_partition_handling:
       ignore autoheal: {}
       pause_minority: {partial: pause}
       pause_if_all_down: {if: the listed nodes are down, write: all, read: all}
+- names: [rabbitmq, rabbit]
+  source: &unmirrored "RabbitMQ 3.13 manual, Non-mirrored Queue Behavior in a Cluster; read 2027-01"
+  with: {x-queue-type: classic, ha-mode: absent, machines: "!absent", replication_factor: absent}
+  effects:
+    x-queue-type: {classic: {replication_factor: 1}}
+- names: [rabbitmq, rabbit]
+  source: *unmirrored
+  with: {x-queue-type: classic, ha-mode: absent}
+  tuning: *of-quorum-queues
+  effects:
+    x-queue-type: {classic: {says: is for a queue with one copy, if: that is on the node that fails, write: all, read: all, ack: leader,
+      fix: list only the node of each queue}}
+- names: [rabbitmq, rabbit]
+  source: *unmirrored
+  with: {x-queue-type: classic}
+  tuning: [default_queue_type, x-quorum-initial-group-size, quorum_queue.initial_cluster_size, poll_interval,
+    raft.adaptive_failure_detector.poll_interval]
+- names: [rabbitmq, rabbit]
+  source: *unmirrored
+  with: {x-queue-type: classic, cluster_partition_handling: pause_if_all_down}
+  effects:
+    cluster_partition_handling: {pause_if_all_down: ignored}
+  doubts:
+    cluster_partition_handling: {says: is pause_if_all_down, if: the listed nodes are down, during: [kill, drain, isolate, cut]}
 - systems: [rabbitmq-quorum, rabbitmq-mirrored]
   names: [rabbitmq, rabbit, rabbitmq-classic]
   source: "rabbitmq/rabbitmq-server deps/rabbit/docs/rabbitmq.conf.example; read 2026-12"
@@ -1514,6 +1539,15 @@
     autoRecovery: {"false": {if: all its pods crashed, restart: manual}, "*": {}}
 - {systems: [nats-jetstream], source: "NATS, Lame Duck Mode; read 2027-01", tuning: [lame_duck_duration, lame_duck_grace_period]}
 - {systems: [rabbitmq-quorum, rabbitmq-mirrored], source: "RabbitMQ 3.13, Memory; read 2027-01", tuning: [vm_memory_high_watermark_paging_ratio]}
+- systems: [proxmox-ha]
+  source: &without-ha "proxmox/pve-docs pvecm.adoc (Quorum: the cluster becomes read-only) and ha-manager.adoc (Fencing); read 2027-01"
+  with: {machines: "!absent", replication_factor: absent}
+  effects:
+    ha: {"true": assumed, "false": {repair: none, stays_on_host: true}}
+- systems: [proxmox-ha]
+  source: *without-ha
+  effects:
+    ha: {"true": assumed, "false": {write: all, read: all}}
 - systems: [proxmox-ha]
   source: "proxmox/pve-docs pvesr.adoc, and Start Failure Policy; read 2027-01"
   tuning: [max_restart, max_relocate]

@@ -21,6 +21,15 @@ static bool assumes_failover(const struct unknown *u)
 	       u->value.otherwise->sem.failover == FAILOVER_OPERATOR;
 }
 
+/* Returns whether a service has an implied quorum without which it is down. */
+static bool stops_with_own_quorum(const struct model *m, uint32_t service)
+{
+	ARRAY_EACH(need, m->services[service].needs, m->services[service].nneeds)
+		if (need->mode == NEED_DOWN && m->services[need->service].quorum_name)
+			return true;
+	return false;
+}
+
 static bool explains_outcome(const struct model *m, const struct unknown *u, uint32_t shard,
                              const struct outcome *o)
 {
@@ -36,10 +45,12 @@ static bool explains_outcome(const struct model *m, const struct unknown *u, uin
 		return is_stopped && o->held;
 	case MENTION_IF_STOPPED:
 	case MENTION_IF_HELD:
-		/* without any member, every system would stop */
+/* without any member, every system would stop */
 		if (m->services[u->service].without_system && !(o->live && lacks_member))
 			return false;
-		return is_stopped && o->held == (unknown_row(u)->mention == MENTION_IF_HELD);
+		if (unknown_row(u)->mention == MENTION_IF_HELD)
+			return is_stopped && o->held;
+		return is_stopped && (!o->held || stops_with_own_quorum(m, u->service));
 	default:
 		break;
 	}

@@ -70,7 +70,8 @@ static void find_clusters(const struct loader *l, lacking_list *all)
 		const char *system = all->at[i].premise->system.text;
 		const uint64_t hash = hash_bytes(system, strlen(system));
 
-		if (all->at[i].premise->runs_in == RUNS_IN_SHARDS || has_stated_voters(l, &all->at[i]))
+		if (all->at[i].premise->runs_in == RUNS_IN_SHARDS ||
+		    (all->at[i].premise->runs_in != RUNS_IN_HOSTS && has_stated_voters(l, &all->at[i])))
 			continue;
 		for (size_t r = b->first_replica.at[s->first_shard]; r < end_of_replicas_read(b, s); r++) {
 			uint32_t first = table_find_or_add(&first_on_machine, hash + b->replicas.at[r], i);
@@ -194,10 +195,10 @@ static void add_unknown_about_nodes(struct loader *l, const struct lacking_servi
 	vec_push(&l->unknowns, d);
 }
 
-static void add_need(struct loader *l, const struct lacking_service *lacking, uint32_t quorum)
+static void add_need(struct loader *l, const struct lacking_service *lacking, uint32_t quorum,
+                     enum need_mode mode)
 {
 	struct service *s = &l->services.at[lacking->service];
-	const enum need_mode mode = premise_mode(lacking->premise);
 	VEC(struct need) needs = {0};
 
 	ARRAY_EACH(need, s->needs, s->nneeds)
@@ -243,7 +244,7 @@ static void add_quorum(struct loader *l, const struct lacking_service *cluster, 
 	const uint32_t quorum = add_quorum_service(l, cluster, &q);
 
 	ARRAY_EACH(lacking, cluster, n) {
-		add_need(l, lacking, quorum);
+		add_need(l, lacking, quorum, premise_mode(lacking->premise));
 		if (has_stated_voters(l, lacking) || (p->runs_in == RUNS_IN_NODES && size > 1))
 			add_unknown_about_nodes(l, lacking, quorum, size);
 	}
@@ -303,27 +304,70 @@ static void suspect_third_host(struct loader *l, const struct lacking_service *g
 	vec_push(&l->unknowns, d);
 }
 
+static void assume_hosts(struct loader *l, const struct lacking_service *guest, uint32_t quorum,
+                         uint32_t votes)
+{
+	const struct service *s = &l->services.at[guest->service];
+	struct unknown d = system_unknown(l, find_system(l, s->sem.system, s->pos), guest->service,
+	                                  "votes");
+
+	d.interpretation = INTERPRET_MEMBERS;
+	d.need.service = quorum;
+	d.assumes = arena_printf(&l->builder.model->arena, "its cluster has %u votes", votes);
+	d.fix = "if it has more, list the other hosts with 'role: witness'";
+	d.pos = s->pos;
+	vec_push(&l->unknowns, d);
+}
+
+static void add_hosts_of(const struct loader *l, const struct lacking_service *guest,
+                         struct quorum_members *q)
+{
+	const struct stated_voters *voters = &facts_of(l, guest->service)->voters;
+
+	if (voters->places)
+		add_nodes_of_shard(q, l->builder.model, voters->places,
+		                   &(struct roleset){voters->roles, voters->n});
+	else
+		add_members_of(l, guest, q);
+}
+
+/* Hosts reset themselves without a quorum as soon as any guest of their cluster fails over. */
+static enum need_mode mode_of_hosts(const struct loader *l, const struct lacking_service *cluster,
+                                    size_t n)
+{
+	ARRAY_EACH(guest, cluster, n)
+		if (!facts_of(l, guest->service)->stays_on_host)
+			return premise_mode(guest->premise);
+	return NEED_START;
+}
+
 /* A guest that can't run on all hosts needs one of its own, and a majority of the cluster. */
 static void add_quorum_of_hosts(struct loader *l, const struct lacking_service *cluster, size_t n)
 {
 	CLEANUP(quorum_members_release) struct quorum_members q = {.voters = 0};
+	const enum need_mode mode = mode_of_hosts(l, cluster, n);
 	uint32_t quorum = NO_SERVICE;
 
 	ARRAY_EACH(guest, cluster, n)
-		add_members_of(l, guest, &q);
-	const bool is_guess = guess_third_host(l->builder.model, &q);
+		add_hosts_of(l, guest, &q);
+	const bool is_guess = mode != NEED_START && guess_third_host(l->builder.model, &q);
 
 	ARRAY_EACH(guest, cluster, q.voters > MAX_REPLICAS ? 0 : n) {
-		if (count_own_hosts(l, guest) == q.voters)
+		const struct service_facts *facts = facts_of(l, guest->service);
+
+		if (q.voters == (facts->stays_on_host ? 1 : count_own_hosts(l, guest)))
 			continue;
 		if (quorum == NO_SERVICE)
 			quorum = add_quorum_service(l, guest, &q);
-		add_need(l, guest, quorum);
-		const struct changed_semantics *alone = swap_semantics(
-			l, &l->services.at[guest->service], facts_of(l, guest->service)->with_dependency);
+		add_need(l, guest, quorum, mode);
+		facts = facts_of(l, guest->service);
+		const struct changed_semantics *alone =
+			swap_semantics(l, &l->services.at[guest->service], facts->with_dependency);
 
 		if (is_guess)
 			suspect_third_host(l, guest, q.places.at[2], alone);
+		else
+			assume_hosts(l, guest, quorum, q.voters);
 	}
 }
 

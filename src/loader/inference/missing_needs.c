@@ -632,7 +632,7 @@ static void find_missing(struct loader *l, const struct service *s, const struct
 		else if (need->accepts_stale)
 			vec_push(&l->unknowns, describe_any_copy(l, s, system, need));
 		else if (need->mode == NEED_START && s->sem.data_in == DATA_IN_NEEDS &&
-		         !needs_in_turn(l, s, need))
+		         !facts_of(l, number_of(l, s))->stays_on_host && !needs_in_turn(l, s, need))
 			vec_push(&l->unknowns, describe_restart(l, s, system, need));
 	if (copies_unconfirmed_limit(&s->sem.copies) &&
 	    !facts_of(l, number_of(l, s))->contradicts_spread)

@@ -222,8 +222,9 @@ static void suspect_unsimulated_copies(const struct system_use *u)
 }
 
 /* Sets the roles of the replicas, and the shards or copies if they are a whole cluster. */
-static void place_replicas(struct system_use *u, bool is_list)
+static void place_replicas(struct system_use *u, struct service_draft *draft)
 {
+	const bool is_list = draft->seen[SERVICE_REPLICAS].line;
 	const bool has_roles = has_written_roles(&u->l->builder, u->s);
 
 	remove_non_members(u);
@@ -232,7 +233,9 @@ static void place_replicas(struct system_use *u, bool is_list)
 	if (is_list)
 		name_masters(u);
 	set_default_roles(u);
-	const bool is_split = is_list && split_cluster(u, has_roles);
+	if (draft->facts.stays_on_host)
+		split_by_host(u, &draft->facts.voters);
+	const bool is_split = draft->facts.stays_on_host || (is_list && split_cluster(u, has_roles));
 
 	if (!is_split && !set_copies(u, is_list))
 		suspect_unsimulated_copies(u);
@@ -307,7 +310,7 @@ static bool has_setting(const void *context, const char *key, const char *patter
 	const int field = system_field_named(key);
 
 	if (!strcmp(key, "alone"))
-		return draft->is_alone;
+		return draft->is_alone == !strcmp(pattern, "true");
 	if (field >= 0 && draft->layer.fields[field].text)
 		return setting_value_fits(pattern, draft->layer.fields[field].text, NULL);
 	VEC_EACH(p, &draft->params) {
@@ -466,10 +469,10 @@ void apply_system(struct loader *l, struct service_draft *draft)
 		return;
 	place_outside(l, draft, named);
 	const struct zone_choice zones = take_zone_choice(l, draft, named);
-	if (is_like_other_pattern(draft, named)) {
+	if (is_like_other_pattern(draft, named))
 		suspect_values_of_usual_pattern(l, draft);
-		suspect_settings_behind_like(draft);
-	}
+	if (draft->label)
+		suspect_settings_behind_like(draft, named);
 	take_product_settings(l, draft, named);
 	struct system *written = choose_system(l, draft, named);
 	const bool adds_volume = lacks_volume(l, draft, named, written);
@@ -489,7 +492,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	if (s->nshards)
 		draft->written_roles = l->builder.shards.at[s->first_shard].roles;
 	suspect_unsimulated_members(&u, draft);
-	place_replicas(&u, draft->seen[SERVICE_REPLICAS].line);
+	place_replicas(&u, draft);
 	check_erasure_sets(&u);
 	match_named_members(l, draft);
 	put_backups_back(l, draft);

@@ -118,6 +118,8 @@ static bool take_changes(struct loader *l, struct service_draft *draft, const st
 		} else if (yaml_is(change, "serves_as")) {
 			draft->facts.serves_as = change->value->text;
 			has_effect = true;
+		} else if (yaml_is(change, "stays_on_host")) {
+			draft->facts.stays_on_host = true;
 		} else if (yaml_is(change, "doubt")) {
 			suspect_modeled_setting(draft, p, change->value);
 		} else {

@@ -5,6 +5,8 @@
  * Unless roles name the masters, the shards are those of `redis-cli --cluster create` for the nodes
  * in the order of the list. It takes one node of each host in turn, makes the first ones masters,
  * and gives each of them replicas from other hosts.
+ *
+ * Guests that stay on their hosts are the simplest case: each host is a master without replicas.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -272,4 +274,25 @@ bool split_cluster(const struct system_use *u, bool has_roles)
 	if (x.nmasters < x.n)
 		add_split_unknown(u, &x);
 	return true;
+}
+
+void split_by_host(const struct system_use *u, struct stated_voters *ret)
+{
+	struct node_list x = {.n = 0};
+
+	if (u->s->nshards != 1)
+		return;
+	const struct listed_members all = listed_members_of(&u->l->builder, u->s->first_shard);
+
+	for (uint32_t i = 0; i < all.n; i++)
+		if (all.roles[i] == ROLE_VOTER) {
+			x.nodes[x.n].place = all.places[i];
+			x.nodes[x.n++].shard = x.nmasters++;
+		}
+	if (!x.n || all.n == 1)
+		return;
+	ret->places = arena_copy(&u->l->arena, all.places, all.n * sizeof(*all.places));
+	ret->roles = arena_copy(&u->l->arena, all.roles, all.n);
+	ret->n = all.n;
+	replace_shard(u->l, u->s, &x);
 }

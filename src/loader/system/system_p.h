@@ -870,6 +870,8 @@ void note_copies_by_name(struct loader *l, const struct service_draft *draft,
  * did. Call it after set_default_roles(). `has_roles`: the file sets roles in the list.
  */
 bool split_cluster(const struct system_use *u, bool has_roles);
+/* Gives each listed host its own shard. `ret` gets all votes, also those of witnesses. */
+void split_by_host(const struct system_use *u, struct stated_voters *ret);
 bool has_voting_masters(const struct system *system);
 /* In a list that only names the replicas of such masters, makes the other nodes masters. */
 void name_masters(const struct system_use *u);
@@ -951,7 +953,7 @@ void report_system_of_service(struct loader *l, struct scalar name);
 /* Makes `like` the system of a service, and the name in `system` its label. */
 void take_like(struct loader *l, struct service_draft *draft);
 /* Raises an unknown for each setting that changes a model of the product, but not the pattern. */
-void suspect_settings_behind_like(struct service_draft *draft);
+void suspect_settings_behind_like(struct service_draft *draft, const struct system *pattern);
 /* Sets service.product. */
 void name_product(struct loader *l, struct service_draft *draft);
 
