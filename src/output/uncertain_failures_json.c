@@ -32,6 +32,8 @@ void json_caveat_list(struct json *j, const struct model *m, const caveat_list *
 		json_add(j, "{kind: %s, service: ?%s, doubt: ?%s", kinds[caveat->kind], service,
 		         caveat->unknown ? caveat->unknown->id : NULL);
 		json_path(j, "domain", m, caveat->place);
+		if (caveat->second)
+			json_path(j, "together_with", m, caveat->second);
 		json_close(j);
 	}
 	json_add(j, "]}");

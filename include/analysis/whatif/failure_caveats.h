@@ -1,5 +1,5 @@
 /*
- * failure_caveats - what keeps a single failure from being harmless, although a service runs.
+ * failure_caveats - what keeps a failure from being harmless, although a service runs.
  *
  * Searches and tables only know stops, losses and pauses. A summary that would say "no outage" or
  * "survives" asks here first.
@@ -22,6 +22,7 @@ struct failure_caveat {
 	place_id place;
 	enum caveat_kind kind;
 	const struct unknown *unknown; /* for CAVEAT_DOUBT */
+	place_id second;               /* a shared domain that has to fail, too; or 0 */
 };
 
 typedef VEC(struct failure_caveat) caveat_list;
@@ -29,6 +30,7 @@ typedef VEC(struct failure_caveat) caveat_list;
 struct failure_caveats {
 	caveat_list all;    /* by service */
 	bool is_incomplete; /* the file is too large to try all failures */
+	struct failure_caveats *of_pairs; /* in an analysis, once a filter has asked for them */
 };
 
 /* Tries each next failure. `only` is the one service that matters, or NO_SERVICE. */
@@ -43,6 +45,7 @@ struct caveat_filter {
 	unsigned kinds;                 /* 1 << enum caveat_kind */
 	const struct level_set *levels; /* or NULL for all */
 	uint32_t service;               /* or NO_SERVICE for all */
+	bool has_pairs;                 /* also what two shared domains cut off only together */
 };
 #define ALL_CAVEATS ((1u << CAVEAT_KINDS) - 1)
 /* Appends some caveats of the analysis. Returns false if there may be more. */

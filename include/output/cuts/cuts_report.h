@@ -44,7 +44,7 @@ static inline struct caveat_filter cuts_caveat_filter(const struct cuts_report *
 	const struct harm_filter harm = cuts_harm_filter(r);
 
 	return (struct caveat_filter){harm.targets == 1u << TARGET_DATA ? 0 : 1u << CAVEAT_CUT_OFF,
-	                              &r->levels, harm.service};
+	                              &r->levels, harm.service, .has_pairs = r->max > 1};
 }
 
 #endif

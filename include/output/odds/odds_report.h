@@ -27,6 +27,6 @@ struct odds_report {
 void odds_print(FILE *out, enum format format, struct analysis *a, const struct odds_report *r);
 /* Doubts are left out, because the report lists all that are open. */
 #define CAVEATS_OF_ODDS \
-	((struct caveat_filter){ALL_CAVEATS & ~(1u << CAVEAT_DOUBT), NULL, NO_SERVICE})
+	((struct caveat_filter){ALL_CAVEATS & ~(1u << CAVEAT_DOUBT), NULL, NO_SERVICE, true})
 
 #endif

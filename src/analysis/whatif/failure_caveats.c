@@ -8,6 +8,7 @@
 #include "analysis/analysis_p.h"
 #include "analysis/load/load.h"
 #include "analysis/unknowns/next_step_trials.h"
+#include "analysis/whatif/cut_off_pairs.h"
 #include "analysis/whatif/outcome_table.h"
 #include "base/bisect.h"
 #include "engine/sweep.h"
@@ -55,7 +56,7 @@ static void add_overloads_of_failure(void *context, const struct failure_load *f
 		if (!load_is_too_high(&f->machines[*d], 1) || f->machines[*d].now <= x->loads[*d].now)
 			continue;
 		while ((service = load_next_service_on(x->m, *d, &at)) != NO_SERVICE)
-			add_caveat(x, (struct failure_caveat){service, f->failed, CAVEAT_OVERLOAD, NULL});
+			add_caveat(x, (struct failure_caveat){service, f->failed, .kind = CAVEAT_OVERLOAD});
 	}
 }
 
@@ -111,7 +112,7 @@ static void add_cut_off_caveats(struct caveat_search *x, const struct state *the
 			if (shard_is_cut_off_by(then, shard, network) &&
 			    !(x->now && shard_is_cut_off(x->now, shard)) &&
 			    !service_may_be_cut_off(x->m, service))
-				add_caveat(x, (struct failure_caveat){service, network, CAVEAT_CUT_OFF, NULL});
+				add_caveat(x, (struct failure_caveat){service, network, .kind = CAVEAT_CUT_OFF});
 		}
 }
 
@@ -149,7 +150,7 @@ static void kill_for_caveats(struct caveat_search *x, struct sweep *sweep, place
 	sweep_spend(sweep, WORK_OF_KILL + ntouched + next_step_trials_find(x->doubts, then, &doubts));
 	sweep_spend(sweep, sweep_evaluated(sweep));
 	VEC_EACH(doubt, &doubts)
-		add_caveat(x, (struct failure_caveat){doubt->service, p, CAVEAT_DOUBT, doubt->unknown});
+		add_caveat(x, (struct failure_caveat){doubt->service, p, CAVEAT_DOUBT, .unknown = doubt->unknown});
 	if (is_network(x->m, p))
 		add_cut_off_caveats(x, then, p);
 }
@@ -224,20 +225,49 @@ const struct failure_caveats *analysis_caveats(struct analysis *a)
 	return a->caveats;
 }
 
-bool list_caveats(struct analysis *a, struct caveat_filter only, caveat_list *ret)
+static const struct failure_caveats *analysis_caveats_of_pairs(struct analysis *a)
 {
-	if (!(only.kinds & possible_caveats(a->model)))
-		return true;
-	const struct failure_caveats *found = analysis_caveats(a);
+	const struct failure_caveats *singles = analysis_caveats(a);
 
+	if (singles->of_pairs)
+		return singles->of_pairs;
+	struct failure_caveats *pairs = arena_alloc(&a->arena, sizeof(*pairs));
+	struct state *s = a->start ? state_clone(a->start) : state_new(a->engine);
+	CLEANUP(vec_release) caveat_list found = {0};
+
+	pairs->is_incomplete = !list_cut_off_by_pairs(s, &singles->all, &found);
+	pairs->all.at = ARENA_COPY(&a->arena, &found);
+	pairs->all.len = found.len;
+	state_free(s);
+	a->caveats->of_pairs = pairs;
+	return pairs;
+}
+
+/* Returns false if there may be more. */
+static bool add_matching(const struct model *m, const struct failure_caveats *found,
+                         struct caveat_filter only, caveat_list *ret)
+{
 	VEC_EACH(caveat, &found->all) {
 		if (only.service != NO_SERVICE && only.service != caveat->service)
 			continue;
 		if (only.kinds >> caveat->kind & 1 &&
-		    (!only.levels || level_set_has(only.levels, a->model, caveat->place)))
+		    (!only.levels || level_set_has(only.levels, m, caveat->place)))
 			vec_push(ret, *caveat);
 	}
 	return !found->is_incomplete;
+}
+
+bool list_caveats(struct analysis *a, struct caveat_filter only, caveat_list *ret)
+{
+	const unsigned kinds = only.kinds & possible_caveats(a->model);
+
+	if (!kinds)
+		return true;
+	const bool has_all_singles = add_matching(a->model, analysis_caveats(a), only, ret);
+
+	if (!only.has_pairs || !(kinds >> CAVEAT_CUT_OFF & 1))
+		return has_all_singles;
+	return add_matching(a->model, analysis_caveats_of_pairs(a), only, ret) && has_all_singles;
 }
 
 const struct failure_caveat *caveat_at_level(struct analysis *a, uint32_t service, uint8_t level,

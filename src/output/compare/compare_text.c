@@ -308,7 +308,7 @@ static void add_compare_headline(struct document *doc, const struct file_profile
 static void add_caveats_of_level(struct document *doc, const struct file_profiles *c)
 {
 	struct level_set levels = {{false}};
-	const struct caveat_filter only = {ALL_CAVEATS, &levels, NO_SERVICE};
+	const struct caveat_filter only = {ALL_CAVEATS, &levels, .service = NO_SERVICE};
 	CLEANUP(vec_release) caveat_list caveats = {0};
 	CLEANUP(vec_release) unknown_list named = {0};
 

@@ -316,11 +316,13 @@ static void add_cuts_headline(struct document *doc, const struct cuts_report *r,
 	else if (broken)
 		document_headline(doc, "already broken", TONE_BAD, "it takes no failure to %s in %s.",
 		                  effect, TEXT(&doc->arena, sb_add_shards, doc->model, broken));
-	else if (cut_off->len)
+	else if (cut_off->len && !cut_off->at->second)
 		document_headline(doc, "cut off", TONE_WARNING, "%s.", document_caveat(doc, cut_off->at));
 	else if (!complete || (uncertain->all.len && uncertain->all.at->size == 1))
 		document_headline(doc, "unknown", TONE_WARNING, "can't tell whether one failure can %s.",
 		                  effect);
+	else if (cut_off->len && fewest > 2)
+		document_headline(doc, none, TONE_WARNING, "%s.", document_caveat(doc, cut_off->at));
 	else if (uncertain->all.len && uncertain->all.at->size < fewest)
 		document_headline(doc, none, TONE_WARNING, "can't tell whether %u failures can %s.",
 		                  uncertain->all.at->size, effect);

@@ -16,6 +16,9 @@ const char *document_caveat(struct document *doc, const struct failure_caveat *c
 	                          "the result" :
 	                          document_text(doc, "{service %u}", caveat->service);
 
+	if (caveat->second)
+		return document_text(doc, "if {place %u} and {place %u} fail, %s is %s", caveat->place,
+		                     caveat->second, subject, states[caveat->kind]);
 	return document_text(doc, "if {place %u} fails, %s is %s", caveat->place, subject,
 	                     states[caveat->kind]);
 }

@@ -48,9 +48,11 @@ static void print_level(const struct worst_question *q, struct worst_output *o, 
 }
 
 /* The doubts are in `uncertain`, which also has sets of failures. */
-static struct caveat_filter caveats_of_worst(const struct worst_output *o)
+static struct caveat_filter caveats_of_worst(const struct worst_question *q,
+                                             const struct worst_output *o)
 {
-	return (struct caveat_filter){ALL_CAVEATS & ~(1u << CAVEAT_DOUBT), &o->levels, NO_SERVICE};
+	return (struct caveat_filter){ALL_CAVEATS & ~(1u << CAVEAT_DOUBT), &o->levels, NO_SERVICE,
+	                              .has_pairs = q->size > 1};
 }
 
 static void print_levels(const struct worst_question *q, struct worst_output *o)
@@ -81,7 +83,7 @@ static void print_json(const struct worst_question *q, struct worst_output *o)
 	if (o->has_outages)
 		worst_write_outages_json(&o->json, &o->outages);
 	json_uncertain_failures(&o->json, &o->uncertain);
-	json_failure_caveats(&o->json, q->analysis, caveats_of_worst(o));
+	json_failure_caveats(&o->json, q->analysis, caveats_of_worst(q, o));
 	json_end(&o->json);
 }
 
@@ -104,7 +106,7 @@ static void print_text(const struct worst_question *q, struct worst_output *o)
 	                               .outages = &o->outages};
 	print_levels(q, o);
 	o->text.uncertain = o->uncertain;
-	o->text.caveats = caveats_of_worst(o);
+	o->text.caveats = caveats_of_worst(q, o);
 	worst_facts_finish(&o->text);
 	if (q->size == 1)
 		worst_find_busiest_failures(q->analysis, q->level, &o->text.busiest);

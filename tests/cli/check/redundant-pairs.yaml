@@ -122,3 +122,38 @@
     - {run: can FILE kill tor-a, exit: 0}
     - {run: can FILE --after 'kill tor-b' kill tor-a, exit: 1, text: [CUT OFF]}
     - {run: check FILE --verbose, exit: 0, text: ['✓ one', '\? two']}
+
+- name: searches-show-what-two-switches-cut-off
+  why: whatif says that these pairs cut a service off, so no search over pairs may call them harmless.
+  yaml: |
+    faultline: 1
+    levels: [rack, node]
+    topology: {r1: [n1, n2], r2: [n3], r3: [n4], r4: [n5]}
+    shared:
+      sw-a: {effect: apart, members: [r1], paired_with: sw-b, down: 0.1}
+      sw-b: {effect: apart, members: [r1], down: 0.1}
+      sw-c: {effect: apart, members: [r2], down: 0.1}
+      sw-d: {effect: apart, members: [r3], down: 0.1}
+    services:
+      web: {system: stateless, replicas: [n1, n2]}
+      api: {system: stateless, replicas: [n3, n4]}
+      spread: {system: stateless, replicas: [n3, n4, n5]}
+  steps:
+    - run: worst FILE -l shared --failures 2
+      exit: 0
+      text: &pairs ['if sw-a and sw-b fail, web is cut off', 'if sw-c and sw-d fail, api is cut off']
+      not_text: [spread is cut off, no outage]
+    - run: cuts FILE -l shared
+      text: *pairs
+    - run: odds FILE
+      text: *pairs
+    - run: worst FILE -l shared --failures 2 --format json
+      text: ['"domain": "sw-a", "together_with": "sw-b"']
+    - run: worst FILE -l shared
+      exit: 0
+      text: ['\Ano outage']
+      not_text: [cut off]
+    - run: cuts FILE -l shared --failures 1
+      exit: 0
+      text: [one failure stops nothing]
+      not_text: [cut off]
