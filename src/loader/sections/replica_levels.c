@@ -24,6 +24,24 @@ static bool fits_levels(const struct model *m, domain_id d, const struct scalar 
 	return true;
 }
 
+/*
+ * Returns whether a domain would fit if it were at that narrower level. The topology is then read
+ * again with the stated level, and the replica must fit what comes out.
+ */
+static bool fits_if_lowered(const struct loader *l, domain_id d, const struct scalar *names,
+                            unsigned level)
+{
+	const struct model *m = l->builder.model;
+
+	if (l->reviewed || d >= m->ndomains || m->domains[d].level >= level)
+		return false;
+	for (unsigned i = 1; i < level; i++)
+		if (names[i].text && (i >= m->domains[d].level ||
+		                      !is_domain_named(m, domain_at_level(m, d, i), names[i].text)))
+			return false;
+	return true;
+}
+
 static void report_other_place(struct loader *l, struct scalar name, place_id found)
 {
 	struct diag *d = error_at(l, UNKNOWN_DOMAIN, name.pos, MSG_REPLICA_ELSEWHERE,
@@ -53,6 +71,10 @@ void add_replica_by_levels(struct loader *l, const struct scalar names[MAX_LEVEL
 			found = *d;
 			fitting++;
 		}
+	if (n == 1 && !fitting && fits_if_lowered(l, *candidates, names, level)) {
+		found = *candidates;
+		fitting = 1;
+	}
 	if (fitting == 1 && m->domains[found].level != level)
 		vec_push(&l->stated_levels, (struct stated_level){found, (uint8_t)level});
 	if (fitting == 1)
