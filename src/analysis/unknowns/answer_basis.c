@@ -45,7 +45,7 @@ static bool explains_outcome(const struct model *m, const struct unknown *u, uin
 		return is_stopped && o->held;
 	case MENTION_IF_STOPPED:
 	case MENTION_IF_HELD:
-/* without any member, every system would stop */
+		/* without any member, every system would stop */
 		if (m->services[u->service].without_system && !(o->live && lacks_member))
 			return false;
 		if (unknown_row(u)->mention == MENTION_IF_HELD)

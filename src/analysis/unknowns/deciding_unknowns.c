@@ -198,8 +198,8 @@ struct unknown_check *unknown_check_new(const struct state *start,
 	c->m = engine_model(state_first_engine(start));
 	c->only = q->only ? *q->only : (struct protection){.keep = TARGETS, .service = NO_SERVICE};
 	c->only.first_missing = c->m->nservices;
-	c->question =
-		(struct maintenance_question){.pause = q->pause, .headroom = q->headroom, .only = &c->only};
+	c->question = (struct maintenance_question){
+		.pause = q->pause, .headroom = q->headroom, .only = &c->only};
 	list_open_at_start(c);
 	if (c->open.len)
 		return c;

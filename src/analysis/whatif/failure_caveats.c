@@ -150,7 +150,8 @@ static void kill_for_caveats(struct caveat_search *x, struct sweep *sweep, place
 	sweep_spend(sweep, WORK_OF_KILL + ntouched + next_step_trials_find(x->doubts, then, &doubts));
 	sweep_spend(sweep, sweep_evaluated(sweep));
 	VEC_EACH(doubt, &doubts)
-		add_caveat(x, (struct failure_caveat){doubt->service, p, CAVEAT_DOUBT, .unknown = doubt->unknown});
+		add_caveat(
+			x, (struct failure_caveat){doubt->service, p, CAVEAT_DOUBT, .unknown = doubt->unknown});
 	if (is_network(x->m, p))
 		add_cut_off_caveats(x, then, p);
 }

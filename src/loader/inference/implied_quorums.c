@@ -361,8 +361,8 @@ static void add_quorum_of_hosts(struct loader *l, const struct lacking_service *
 			quorum = add_quorum_service(l, guest, &q);
 		add_need(l, guest, quorum, mode);
 		facts = facts_of(l, guest->service);
-		const struct changed_semantics *alone =
-			swap_semantics(l, &l->services.at[guest->service], facts->with_dependency);
+		const struct changed_semantics *alone = swap_semantics(l, &l->services.at[guest->service],
+		                                                       facts->with_dependency);
 
 		if (is_guess)
 			suspect_third_host(l, guest, q.places.at[2], alone);

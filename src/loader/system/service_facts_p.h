@@ -39,7 +39,7 @@ struct service_facts {
 	const struct yaml_node *by_coordinator; /* `coordinators` in settings.yaml, or NULL */
 	uint32_t coordinator_quorum; /* its parameter `quorum`: coordinators that must agree; or 0 */
 	struct stated_voters voters;
-	bool stays_on_host; /* see that key in settings.yaml */
+	bool stays_on_host;   /* see that key in settings.yaml */
 	struct layer *quorum; /* what the service's settings change in its implied quorum, or NULL */
 	/* its semantics under `else` of the entry of `assumes` that names a `service`, or NULL */
 	const struct changed_semantics *with_dependency;

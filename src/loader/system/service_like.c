@@ -73,8 +73,8 @@ static const struct yaml_node *find_changes(const struct service_draft *draft,
 
 	ARRAY_EACH(row, rows->rows, rows->nrows) {
 		const struct product_settings one = {.rows = {*row}, .nrows = 1};
-		const struct yaml_node *setting = 
-			product_settings_find(&one, "effects", same ? same->value->text : p->name);
+		const struct yaml_node *setting = product_settings_find(&one, "effects",
+		                                                        same ? same->value->text : p->name);
 
 		if (!setting || yaml_get(*row, "with"))
 			continue;
@@ -95,8 +95,8 @@ static const struct yaml_node *find_changes_in_models(const struct service_draft
 
 	ARRAY_EACH(row, named.rows, named.nrows)
 		YAML_EACH(name, yaml_get(*row, "systems")) {
-			const struct product_settings own =
-				product_settings_of(NULL, builtin_system(name->text));
+			const struct product_settings own = product_settings_of(NULL,
+			                                                        builtin_system(name->text));
 			const struct yaml_node *changes = find_changes(draft, &own, p);
 
 			if (changes)

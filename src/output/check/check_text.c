@@ -64,7 +64,8 @@ static void add_lack_of_points(struct strbuf *sb, struct analysis *a, bool is_co
 	CLEANUP(document_release) struct document doc = {.model = engine_model(analysis_engine(a))};
 	CLEANUP(vec_release) caveat_list caveats = {0};
 
-	is_complete &= list_caveats(a, (struct caveat_filter){ALL_CAVEATS, .service = NO_SERVICE}, &caveats);
+	is_complete &= list_caveats(a, (struct caveat_filter){ALL_CAVEATS, .service = NO_SERVICE},
+	                            &caveats);
 	if (caveats.len)
 		sb_addf(sb, "Risk: %s.\n", document_caveat(&doc, caveats.at));
 	else if (has_stopped_service(a))
