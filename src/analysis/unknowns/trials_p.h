@@ -170,8 +170,8 @@ bool was_found_down(const struct state *s, domain_id machine);
 /* ---- untried_unknowns.c ---- */
 
 /*
- * Returns whether a step takes a machine of the unknown that is up in `before`, and more than it can
- * spare. For a gap, what the step does counts, and not its verb: healing a switch ends a partition.
+ * Returns whether a step takes a machine of the unknown that is up in `before`, and more than it
+ * can spare. For a gap, the step's effect counts, not its verb: healing a switch ends a partition.
  */
 bool step_takes_uncertain(const struct state *before, const struct step *step,
                           const struct unknown *u);
