@@ -55,6 +55,7 @@ struct product_variant {
 	 * instructions for moving and adding a replica, and a fork's name for the program in commands
 	 */
 	const char *how_to_move, *how_to_add, *program;
+	const char *manual;           /* its own vendor's documentation */
 	struct offered_setting *hows; /* for each key, `value` is the instruction for changing it */
 	uint32_t nhows;
 	const struct product_variant *next;
@@ -94,6 +95,13 @@ struct offers {
 	const struct written_key *written_keys; /* the same with their positions, also in sections */
 	uint32_t nwritten_keys;
 	bool never_moves, never_adds; /* advice must not move replicas, or add any */
+	/* only whole nodes move. In a service, it is only set if the file lists several shards */
+	bool places_by_tokens;
+	const char *name;   /* the value of `system` that selected the instructions */
+	const char *manual; /* where the vendor describes changes of members; or NULL */
+	/* only in a system: the values of `system` whose drills have followed the instructions */
+	const char *const *drilled_for;
+	bool needs_drills; /* they are built in, so none stands in for that of another situation */
 	/* for an ordinary member, and for one that only votes; each can be NULL */
 	const char *how_to_move, *how_to_add, *how_to_remove;
 	const char *how_to_move_tiebreaker, *how_to_add_tiebreaker;
@@ -105,7 +113,9 @@ struct offers {
 	const char *how_to_reconnect; /* when its coordinator has a new member; or "never" */
 	/* only in built-in systems: how running servers come under it, ending with NULL */
 	const char *const *how_to_adopt;
-	bool is_operated; /* an operator or a provider directs clients and moves leaders */
+	const char *const *adopts_from; /* the values of `system` that this is for, ending with NULL */
+	const char *new_copy_caution;   /* what any new copy needs, however it is added; or NULL */
+	bool is_listed_by_clients;      /* clients have the addresses of its members */
 	/* the setting that names its members, such as synchronous_standby_names; or NULL */
 	const char *member_key;
 	/* Returns the offers of a built-in system that the service could change to. Can be NULL. */

@@ -52,6 +52,12 @@ static inline const struct embedded *system_base(const struct embedded *system)
 
 /* Returns the offers of the system that a name means, with those that it inherits. */
 struct offers system_offers(const char *name);
+/* Returns whether `names` has a value of `system`, in any spelling. NULL has all of them. */
+bool system_name_is_among(const char *const *names, const char *name);
+/* Returns the variant for a value of `system`, or an empty one. */
+const struct product_variant *offers_find_variant(const struct offers *offers, const char *name);
+/* Leaves the instructions that are for a value of `system`: its variant's, or the drilled ones. */
+void offers_select_instructions(struct offers *offers, const char *name);
 
 /* Returns the systems that have the key `kubernetes`. It reads all files. */
 struct pod_products builtin_pod_products(void);

@@ -17,6 +17,8 @@ void draft_add_how_to_move(struct adviser *adviser, struct advice_draft *draft, 
 {
 	const struct offers *offers = offers_of(&adviser->m->services[service]);
 
+	if (offers->needs_drills) /* those have only moved ordinary members, and single shards */
+		return;
 	draft_add_how(draft, service, offers->how_to_move);
 	if (offers->how_to_retire && offers->how_to_hand_over)
 		draft_add_how(draft, service,

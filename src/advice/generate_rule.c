@@ -194,17 +194,27 @@ static bool is_unchanged(const struct new_rule *r)
 	       !memcmp(old->most, r->placement.most, sizeof(old->most));
 }
 
+static void add_how_of_rule(struct adviser *adviser, uint32_t service, bool adds,
+                            struct advice_draft *draft)
+{
+	const struct offers *offers = offers_of(&adviser->m->services[service]);
+
+	if (offers->how_to_move_shard)
+		draft_add_how(draft, service, adds ? offers->how_to_add : offers->how_to_move_shard);
+	else if (!adds)
+		draft_add_how_to_move(adviser, draft, service);
+	else if (!offers->needs_drills)
+		draft_add_how(draft, service, offers->how_to_add);
+}
+
 /* The rule hides the edits that would tell how to apply it, and what it takes. */
 static void note_edits_of_rule(struct adviser *adviser, const struct new_rule *r, uint32_t service,
                                struct advice_draft *draft)
 {
-	const struct service *sv = &r->m->services[service];
 	const uint32_t before = r->old->placement.replicas, after = r->placement.replicas;
 
-	if (!draft_changes_system(draft, service) && after > before)
-		draft_add_how(draft, service, offers_of(sv)->how_to_add);
-	else if (!draft_changes_system(draft, service))
-		draft_add_how_to_move(adviser, draft, service);
+	if (!draft_changes_system(draft, service))
+		add_how_of_rule(adviser, service, after > before, draft);
 	if (after > before)
 		add_advice_note(&draft->notes, NOTE_COST,
 		                arena_printf(&adviser->arena, "each shard has %u replicas instead of %u",

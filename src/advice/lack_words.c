@@ -93,6 +93,13 @@ static void add_lack(struct strbuf *sb, const struct model *m, uint32_t service,
 	if (m->services[service].outside)
 		sb_add_phrase(sb, m, "a second provider for {service %u}, or a way to work without it",
 		              service);
+	else if (offers_of(&m->services[service])->places_by_tokens &&
+	         fault->ailment != AILMENT_PAUSE && fault->ailment != AILMENT_RESTART)
+		sb_add_phrase(
+			sb, m,
+			"other racks or nodes for {service %u}, whose tokens place its shards, so that "
+			"none can move alone",
+			service);
 	else if (fault->ailment == AILMENT_LAYOUT)
 		add_lack_of_room(sb, m, service, fault);
 	else if (service != fault->service && service_has_local_need(&m->services[fault->service]) &&

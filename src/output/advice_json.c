@@ -108,17 +108,25 @@ static void json_notes(struct json *j, const struct advice *a, const char *key,
 	json_texts(j, key, texts.at);
 }
 
-/* Lists the product's own instructions once each, and a move as one text. */
+/* JSON has no labels, so the pointer to a manual says what it is. */
+static const char *pointer_to(struct arena *arena, const char *manual)
+{
+	return arena_printf(arena, ADVICE_SEE " %s", manual);
+}
+
+/* Lists the product's instructions, or what replaces them, once each, and a move as one text. */
 static void list_product_instructions(struct arena *arena, const struct fix_step *step,
                                       word_list *ret)
 {
 	CLEANUP(vec_release) fix_instructions all = fix_instructions_of(arena, step);
 
-	VEC_KEEP(one, &all, one->kind <= INSTRUCTION_RETIRE);
+	VEC_KEEP(one, &all, one->kind <= INSTRUCTION_MANUAL);
 	for (size_t i = 0; i < all.len; i++) {
 		const char *text = all.at[i].text;
 
-		if (i + 1 < all.len && all.at[i + 1].kind == INSTRUCTION_RETIRE)
+		if (all.at[i].kind == INSTRUCTION_MANUAL)
+			text = pointer_to(arena, text);
+		else if (i + 1 < all.len && all.at[i + 1].kind == INSTRUCTION_RETIRE)
 			text = arena_printf(arena, "%s%c then %s", text, strchr(text, ';') ? ';' : ',',
 			                    all.at[++i].text);
 		word_list_add_once(ret, text);
@@ -136,7 +144,8 @@ static void json_fix_step(struct json *j, const struct fix_step *step)
 	fix_step_list_instructions(&arena, step, &lines);
 	json_open_array(j, "how");
 	VEC_EACH(line, &lines) {
-		json_text(j, NULL, line->text);
+		json_text(j, NULL,
+		          strcmp(line->label, ADVICE_SEE) ? line->text : pointer_to(&arena, line->text));
 		has_downtime |= !strcmp(line->label, ADVICE_DOWNTIME);
 	}
 	json_close(j);

@@ -17,6 +17,3 @@ detect: 10s                       # until the site withdraws its route; assumed
 reroute: 30s                      # BGP convergence: seconds to minutes
 offers:
   source: "a pattern, not a product"
-  move: announce the address there, wait until it gets traffic
-  retire: withdraw the old route
-  add: announce the address from there, too

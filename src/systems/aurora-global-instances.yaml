@@ -35,8 +35,6 @@ recovery:
     force: never
 offers:
   source: "Amazon Aurora User Guide, High availability for Amazon Aurora"
-  move: add a reader there, wait until it is available
-  retire: fail over if needed, and delete the old one
-  add: add a reader; in another region, that needs a global database
+  see: the Amazon Aurora User Guide
   most_voters: 16
   within: region

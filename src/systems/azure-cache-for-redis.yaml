@@ -15,5 +15,5 @@ elect: 5s
 switchover: 1s
 offers:
   source: "MicrosoftDocs/azure-docs articles/azure-cache-for-redis/cache-high-availability.md"
-  add: use zone redundancy; across regions, geo-replication (Premium up)
+  see: the Azure Cache for Redis documentation
   within: region

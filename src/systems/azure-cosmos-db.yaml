@@ -33,9 +33,7 @@ detect_member: 1m                 # until dynamic quorum leaves out a region tha
 relay: region
 offers:
   source: "Azure Cosmos DB documentation, consistency levels, managing consistency, and managing an account"
-  move: add the new region, wait until it is available
-  retire: fail over if needed, and remove the old one
-  add: add the region to the account
+  see: the Azure Cosmos DB documentation
   changes:
     - set: {consistency: Strong}
       against: [loss]

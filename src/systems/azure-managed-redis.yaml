@@ -18,4 +18,4 @@ fencing: "$(number($other_region) ? quorum : none)"
 ack: "$(number($other_region) ? leader : 1)"
 offers:
   source: "Microsoft Learn, Configure active geo-replication for Azure Managed Redis instances"
-  add: use high availability; across regions, active geo-replication
+  see: the Azure Managed Redis documentation

@@ -18,5 +18,5 @@ recovery:
   source: "Microsoft Learn, Overview of business continuity with Azure SQL Database"
 offers:
   source: "Microsoft Learn, Azure SQL Database high availability and disaster recovery checklist"
-  add: turn on zone redundancy; in another region, add a geo-replica
+  see: the Azure SQL documentation
   within: region

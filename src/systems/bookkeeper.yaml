@@ -52,10 +52,7 @@ repair:
   full: a bookie at 95% accepts no writes
 offers:
   source: "Apache BookKeeper documentation, the protocol, and Decommission Bookies"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: start a bookie there, wait until it has joined
-  retire: stop and decommission the old one, and wait until that has no ledgers
-  add: start another bookie there
+  see: the Apache BookKeeper documentation
   changes:
     - set: {ensemble: 3, write_quorum: 3, ack_quorum: 3}
       against: [loss, outage]

@@ -112,10 +112,14 @@ recovery:
   force: manual
 offers:
   source: "apache/cassandra topo_changes.adoc, dynamo.adoc, cassandra.yaml and DatabaseDescriptor.java; DataStax, Modifying the replication factor"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: add a node there, wait until nodetool status shows it as UN
-  retire: nodetool decommission the old one
-  add: add a node; for another copy, ALTER KEYSPACE and repair
+  see: the Apache Cassandra documentation, "Adding, replacing, moving and removing nodes"
+  move_shard: never       # tokens place them
+  new_copy: if the replication factor rises, the new copies need a full repair (nodetool repair --full)
+  variants:
+    - for: [dse, datastax]
+      see: the DataStax Enterprise documentation
+    - for: [k8ssandra]
+      see: the K8ssandra documentation
   changes:
     - set: {write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM}
       against: [loss, overlap, lag]

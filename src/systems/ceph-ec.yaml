@@ -97,7 +97,7 @@ recovery:
   source: "Ceph documentation, Pools, min_size"
 offers:
   source: "ceph/ceph doc/rados/operations/erasure-code.rst (the profile of a pool is fixed)"
-  move: change the CRUSH map or rule, and wait until all placement groups are active+clean
+  see: the Ceph documentation, "Adding/Removing OSDs"
   add: never
   changes:
     - set: {k: 4, m: 2}

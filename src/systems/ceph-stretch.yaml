@@ -75,5 +75,5 @@ repair:
   speed: 75MB/s                   # one backfill at a time, with half of a hard disk
 offers:
   source: "ceph/ceph doc/rados/operations/stretch-mode.rst (two sites, size 4)"
-  move: change the CRUSH map within the two sites, and wait until all placement groups are active+clean
+  see: the Ceph documentation, "Adding/Removing OSDs"
   add: never

@@ -96,12 +96,10 @@ recovery:
   - source: "Ceph documentation, Pools, min_size"
 offers:
   source: "ceph/ceph doc/rados/operations/pools.rst and stretch-mode.rst (CRUSH rules)"
-  move: change the CRUSH map or rule, and wait until all placement groups are active+clean
-  add: add OSDs there; the pool's size sets the copies
+  see: the Ceph documentation, "Adding/Removing OSDs"
   variants:
     - for: [rook, rook-ceph]
-      move: change the CephCluster's storage, or the CephBlockPool's failureDomain with enableCrushUpdates, and wait until all placement groups are active+clean
-      add: add the node to the CephCluster's storage; replicated.size sets the copies
+      see: the Rook documentation, "Ceph OSD Management"
       how:
         size: change replicated.size of the CephBlockPool, CephFilesystem or CephObjectStore
         min_size: change parameters.min_size of the CephBlockPool, CephFilesystem or CephObjectStore

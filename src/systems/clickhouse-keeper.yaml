@@ -36,6 +36,4 @@ recovery:
   force: manual
 offers:
   source: "ClickHouse documentation, ClickHouse Keeper; ClickHouse/ClickHouse tests/integration/test_keeper_nodes_move"
-  move: add a server to raft_configuration, start it, wait until it has caught up
-  retire: remove the old one
-  add: add the server to raft_configuration
+  see: the ClickHouse documentation

@@ -51,9 +51,7 @@ copies_apart: configured          # no zone awareness: remote_servers lists the 
 repair: none
 offers:
   source: "ClickHouse documentation, data replication and insert_quorum; the MergeTree settings in its source"
-  move: create the table there, wait until it has caught up
-  retire: drop the old replica
-  add: create the table there with the same Keeper path
+  see: the ClickHouse documentation, "Replicated* table engines"
   changes:
     - set: {insert_quorum: 2}
       against: [loss, lag]

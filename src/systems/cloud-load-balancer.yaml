@@ -13,6 +13,3 @@ notes:
   - The notes on load-balancer also apply.
 offers:
   source: "a pattern, not a product"
-  move: add the new zone or region, wait until it is healthy
-  retire: remove the old one
-  add: run it there, too

@@ -13,10 +13,12 @@ recovery:
   source: "Cloud SQL documentation, Promote replicas for regional migration or disaster recovery"
 offers:
   source: "Google Cloud, Cloud SQL, Enable and disable high availability, and Replication in Cloud SQL"
-  move: change the primary or secondary zone of the instance, and wait until the operation is done
-  add: set --availability-type=REGIONAL, or create a read replica
+  see: the Cloud SQL documentation
   most_voters: 2
   within: region
+  variants:
+    - for: [alloydb]
+      see: the AlloyDB documentation
   changes:
     - set: {innodb_flush_log_at_trx_commit: 1}
       against: [loss]

@@ -21,6 +21,3 @@ recovery:
     restore: manual
 offers:
   source: "a pattern, not a product"
-  move: join a new server, wait until it is a voter and has caught up
-  retire: remove the old one
-  add: join another server to the control plane

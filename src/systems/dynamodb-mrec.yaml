@@ -28,9 +28,7 @@ lag: 1s                           # "typically within a second or less"
 relay: $region                    # each write is sent to each other region once
 offers:
   source: "Amazon DynamoDB Developer Guide, How DynamoDB global tables work"
-  move: add a replica in the new region, wait until it is active
-  retire: delete the old one
-  add: add a replica of the table in that region
+  see: the Amazon DynamoDB Developer Guide
   changes:
     - set: {system: dynamodb-mrsc}
       against: [loss, overlap]

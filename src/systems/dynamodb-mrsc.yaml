@@ -23,5 +23,5 @@ stale: serve                      # eventually consistent reads use only their o
 lag: 1s
 offers:
   source: "Amazon DynamoDB Developer Guide, How DynamoDB global tables work"
-  move: copy the data to a new global table in those regions, and wait until it has caught up before clients switch
+  see: the Amazon DynamoDB Developer Guide
   add: never

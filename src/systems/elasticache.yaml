@@ -40,10 +40,11 @@ elect: 10s              # assumed: the promotion takes "a few seconds", and then
 handover: before        # "planned node replacements complete while the cluster serves incoming write requests"
 offers:
   source: "Amazon ElastiCache User Guide, Changing the Number of Replicas, Deleting a Read Replica, Modifying a replication group, and Global Datastore"
-  move: add a replica there, wait until it has caught up
-  retire: fail over if needed, and remove the old node
-  add: add a replica, with Multi-AZ; across regions, a Global Datastore
+  see: the Amazon ElastiCache User Guide
   within: region
+  variants:
+    - for: [managed-redis]
+      see: your provider's documentation
   changes:
     - set: {automatic_failover_enabled: true}
       against: [outage, pause]

@@ -32,6 +32,4 @@ detect: 5s
 repair: none
 offers:
   source: "a pattern, not a product"
-  move: rebuild that fragment there, wait until it is complete
-  retire: remove the old one
   add: never

@@ -39,7 +39,4 @@ repair:
   spread: must                    # assumed
 offers:
   source: "apple/foundationdb documentation, Moving a Cluster to New Machines, and configuration"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: add a machine, wait until it has joined
-  retire: exclude the old one in fdbcli, wait until that returns, and run coordinators auto
-  add: start fdbserver there, with the cluster file and its locality
+  see: the FoundationDB documentation

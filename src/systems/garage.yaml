@@ -33,10 +33,7 @@ resume: 25s                       # until requests no longer wait for nodes that
 repair: none
 offers:
   source: "deuxfleurs-org/garage doc/book, configuration.md and layout.md"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: garage layout assign, remove and apply, and wait until the data has moved
-  retire: stop the old node
-  add: garage layout assign and apply; changing the copies is unsupported
+  see: the Garage documentation
   changes:
     - set: {consistency_mode: consistent}
       against: [loss, overlap]

@@ -58,10 +58,8 @@ copies_apart: configured          # no zone awareness: the order of the bricks d
 repair: none
 offers:
   source: "Gluster documentation, Arbiter volumes and quorum options; the usage and tests of add-brick and replace-brick"
-  move: gluster volume replace-brick VOLUME OLD NEW commit force, then wait until heal info lists no entries
-  add: gluster volume add-brick VOLUME replica N BRICK
+  see: the Gluster documentation
   tiebreaker: arbiter
-  add_tiebreaker: gluster volume add-brick VOLUME replica 3 arbiter 1 BRICK
   changes:
     - set: {replica: 3}
       against: [outage, loss]

@@ -29,9 +29,8 @@ failover: none
 repair: none
 offers:
   source: "Grafana Mimir documentation, Scaling out, and -ingester.ring.replication-factor"
-  move: start an ingester there, wait until it is ACTIVE in the ring
-  retire: flush and stop the old one
-  add: start an ingester there
+  see: the Grafana Loki, Mimir or Tempo documentation
+  move_shard: never       # tokens place them
   changes:
     - set: {replication_factor: 3}
       against: [outage, loss]

@@ -30,6 +30,4 @@ detect: $zookeeper                # the end of the server's ZooKeeper session
 elect: 30s                        # log splitting and opening the region on another server; assumed, grows with the log
 offers:
   source: "Apache HBase Reference Guide, Node Management"
-  move: start a region server there, wait until it has joined
-  retire: graceful_stop.sh for the old one
-  add: start a region server there
+  see: the Apache HBase Reference Guide

@@ -42,7 +42,5 @@ repair:
   needs: data
 offers:
   source: "Apache Hadoop documentation, DataNode Admin Guide, and setrep (it ignores erasure-coded files)"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: start a datanode there, wait until it has joined
-  retire: decommission the old one, and wait until that is Decommissioned
+  see: the Apache Hadoop documentation, "HDFS DataNode Admin Guide"
   add: never

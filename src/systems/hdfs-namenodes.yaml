@@ -29,7 +29,7 @@ promote: 30s
 repair: none
 offers:
   source: "apache/hadoop HDFSHighAvailabilityWithQJM.md"
-  add: configure it, then hdfs namenode -bootstrapStandby
+  see: the Apache Hadoop documentation
   changes:
     - set: {dfs.ha.automatic-failover.enabled: true}
       against: [outage, pause]

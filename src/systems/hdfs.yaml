@@ -64,10 +64,7 @@ repair:
   speed: 85MB/s                   # 2 blocks of 128 MB every 3 s from each source
 offers:
   source: "Apache Hadoop documentation, DataNode Admin Guide, BlockPlacementPolicies and setrep; Syncable.java and BlockManager.java"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: start a datanode there, wait until it has joined
-  retire: decommission the old one, and wait until that is Decommissioned
-  add: start a datanode there; dfs.replication sets the copies
+  see: the Apache Hadoop documentation, "HDFS DataNode Admin Guide"
   changes:
     - set: {dfs.replication: 3}
       against: [outage, loss]

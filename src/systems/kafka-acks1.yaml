@@ -53,8 +53,12 @@ fencing: none
 lag: $replica_lag_time
 offers:
   source: "Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
+  see: the Apache Kafka documentation, "Basic Kafka Operations"
+  drilled_for: [kafka-acks1]
   move: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
   add: add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets
+  move_shard: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
+  replace: run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, and wait until --verify reports it as completed; do the same for __consumer_offsets
   changes:
     - set: {acks: all, min.insync.replicas: 2}
       against: [loss, lag]

@@ -35,8 +35,7 @@ assumes:
     source: "Amazon MSK Developer Guide, Default Amazon MSK configuration (2 in three zones, 1 in two)"
 offers:
   source: "AWS CloudFormation User Guide, AWS::MSK::Cluster BrokerNodeGroupInfo (other subnets replace the cluster); Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
-  move: reassign the partitions, and wait until the new replicas are in sync; another zone needs a new cluster
-  add: reassign the partitions; another zone needs a new cluster
+  see: the Amazon MSK Developer Guide
   within: region
   changes:
     - set: {acks: all}

@@ -17,8 +17,7 @@ standby_needs: voter
 promote: 1s             # not published
 offers:
   source: "confluentinc/examples multiregion, tutorial and scripts; Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
-  move: change the replica placement, reassign the partitions, and wait until the new replicas have caught up
-  add: change the replica placement, then reassign the partitions
+  see: the Confluent Platform documentation
   changes:
     - set: {min.insync.replicas: 3}
       against: [loss, lag]

@@ -29,6 +29,6 @@ handover: announced               # a machine that stops announces priority 0
 repair: none
 offers:
   source: "the abstract of the VRRP specification (the routers are on one LAN)"
-  move: set up the address there, in the same layer 2 network, wait until it can take over
-  retire: stop the old one
-  add: add a backup there, in the same layer 2 network
+  variants:
+    - for: [keepalived]
+      see: the keepalived documentation

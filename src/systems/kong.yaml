@@ -22,6 +22,4 @@ coordinator: members              # a new data plane needs the control plane
 detect: 10s                       # the load balancer in front of them; assumed
 offers:
   source: "Kong Gateway documentation, hybrid mode"
-  move: start a data plane there, wait until it has its configuration
-  retire: stop the old one
-  add: start another data plane there
+  see: the Kong Gateway documentation

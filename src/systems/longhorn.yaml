@@ -51,9 +51,7 @@ repair:
   fill: 75%                       # storage-minimal-available-percentage is 25
 offers:
   source: "Longhorn documentation, Replica Rebuilding; longhorn-manager, the update of a volume's replica count"
-  move: add a replica, wait until it is rebuilt
-  retire: delete the old one
-  add: raise the volume's numberOfReplicas
+  see: the Longhorn documentation, "Evicting Replicas on Disabled Disks or Nodes"
   changes:
     - set: {numberOfReplicas: 3}
       against: [outage, loss]

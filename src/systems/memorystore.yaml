@@ -26,6 +26,5 @@ elect: 15s
 switchover: 15s
 offers:
   source: "GoogleCloudPlatform/magic-modules mmv1/products/redis/Instance.yaml (region, zones and tier are immutable)"
-  move: create a new instance in those zones, and wait until it has the data before clients switch
-  add: create a new instance with replicas (Standard Tier)
+  see: the Memorystore documentation
   within: region

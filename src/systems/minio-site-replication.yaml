@@ -22,6 +22,4 @@ return_command: wait until mc admin replicate status ALIAS shows no pending obje
 reroute: 60s                      # the load balancer or DNS in front of the sites
 offers:
   source: "MinIO documentation, mc admin replicate add and remove"
-  move: add an empty site, wait until it has caught up
-  retire: remove the old one
-  add: mc admin replicate add, with all sites and the new, empty one
+  see: the MinIO documentation

@@ -83,7 +83,7 @@ start_empty: accept
 repair: none
 offers:
   source: "MinIO documentation, Erasure Coding and Node Failure Recovery"
-  move: replace the server, keep its host name, and wait until it has healed
+  see: the MinIO documentation, "Node Failure Recovery"
   add: never
   changes:
     - set: {parity: 2}

@@ -17,6 +17,3 @@ lag: 1s
 detect: 10s
 offers:
   source: "a pattern, not a product"
-  move: add a server there, wait until it has caught up
-  retire: remove the old one
-  add: add a server there that replicates with the others

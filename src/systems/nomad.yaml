@@ -39,6 +39,4 @@ recovery:
   force: manual
 offers:
   source: "HashiCorp Nomad documentation, server join and server force-leave"
-  move: join a new server, wait until it is a voter and has caught up
-  retire: remove the old one
-  add: start a server there, and run nomad server join
+  see: the Nomad documentation

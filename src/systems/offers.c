@@ -101,9 +101,9 @@ static void read_changes(struct product_reader *r, const struct yaml_node *node,
 static void read_variant_key(struct product_reader *r, const struct yaml_node *key,
                              struct product_variant *ret)
 {
-	enum { FOR, MOVE, ADD, HOW, PROGRAM };
+	enum { FOR, MOVE, ADD, HOW, PROGRAM, SEE };
 
-	switch (index_of_key(r, key, WORDS("for", "move", "add", "how", "program"))) {
+	switch (index_of_key(r, key, WORDS("for", "move", "add", "how", "program", "see"))) {
 	case FOR:
 		ret->names = product_texts(r, key->value).at;
 		break;
@@ -118,6 +118,9 @@ static void read_variant_key(struct product_reader *r, const struct yaml_node *k
 		break;
 	case PROGRAM:
 		ret->program = product_text(r, key->value);
+		break;
+	case SEE:
+		ret->manual = product_text(r, key->value);
 		break;
 	default:
 		break;
@@ -177,12 +180,36 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		GROW,
 		RECONNECT,
 		ADOPT,
-		MOVE_SHARD
+		MOVE_SHARD,
+		SEE,
+		DRILLED_FOR,
+		ADOPT_FROM,
+		NEW_COPY,
+		LISTED_BY_CLIENTS
 	};
-	static const char *const keys[] = {
-		"changes", "move",      "add",    "add_tiebreaker",  "tiebreaker", "most_voters",
-		"within",  "variants",  "remove", "move_tiebreaker", "retire",     "replace",
-		"grow",    "reconnect", "adopt",  "move_shard",      "source",     NULL};
+	static const char *const keys[] = {"changes",
+	                                   "move",
+	                                   "add",
+	                                   "add_tiebreaker",
+	                                   "tiebreaker",
+	                                   "most_voters",
+	                                   "within",
+	                                   "variants",
+	                                   "remove",
+	                                   "move_tiebreaker",
+	                                   "retire",
+	                                   "replace",
+	                                   "grow",
+	                                   "reconnect",
+	                                   "adopt",
+	                                   "move_shard",
+	                                   "see",
+	                                   "drilled_for",
+	                                   "adopt_from",
+	                                   "new_copy",
+	                                   "listed_by_clients",
+	                                   "source",
+	                                   NULL};
 	const struct yaml_node *value = key->value;
 
 	switch (index_of_key(r, key, keys)) {
@@ -190,12 +217,12 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		read_changes(r, value, ret);
 		break;
 	case MOVE:
-		ret->how_to_move = product_text(r, value);
 		ret->never_moves = yaml_is(value, "never");
+		ret->how_to_move = ret->never_moves ? NULL : product_text(r, value);
 		break;
 	case ADD:
-		ret->how_to_add = product_text(r, value);
 		ret->never_adds = yaml_is(value, "never");
+		ret->how_to_add = ret->never_adds ? NULL : product_text(r, value);
 		break;
 	case ADD_TIEBREAKER:
 		ret->how_to_add_tiebreaker = product_text(r, value);
@@ -204,7 +231,23 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		ret->how_to_move_tiebreaker = product_text(r, value);
 		break;
 	case MOVE_SHARD:
-		ret->how_to_move_shard = product_text(r, value);
+		ret->places_by_tokens = yaml_is(value, "never");
+		ret->how_to_move_shard = ret->places_by_tokens ? NULL : product_text(r, value);
+		break;
+	case SEE:
+		ret->manual = product_text(r, value);
+		break;
+	case DRILLED_FOR:
+		ret->drilled_for = product_texts(r, value).at;
+		break;
+	case ADOPT_FROM:
+		ret->adopts_from = product_texts(r, value).at;
+		break;
+	case NEW_COPY:
+		ret->new_copy_caution = product_text(r, value);
+		break;
+	case LISTED_BY_CLIENTS:
+		ret->is_listed_by_clients = product_flag(r, "listed_by_clients", value);
 		break;
 	case RETIRE:
 		ret->how_to_retire = product_text(r, value);

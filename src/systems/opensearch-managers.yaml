@@ -12,4 +12,4 @@ role_names: {witness: voter, arbiter: voter, tiebreaker: voter}
 recovery: {}            # the base system's procedures are for another product
 offers:
   source: "OpenSearch documentation, node.roles"
-  add: start a node there with the role cluster_manager
+  see: the OpenSearch documentation

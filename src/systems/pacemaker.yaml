@@ -41,8 +41,5 @@ recovery:
   source: "pcs(8), quorum; votequorum(5), wait_for_all"
 offers:
   source: "ClusterLabs/pcs, the usage of cluster node and quorum device, and its allowed algorithms"
-  move: pcs cluster node add, start it, wait until it is online
-  retire: pcs cluster node remove
-  add: pcs cluster node add
+  see: the Pacemaker documentation
   tiebreaker: arbiter
-  add_tiebreaker: pcs quorum device add model net host=HOST algorithm=ffsplit

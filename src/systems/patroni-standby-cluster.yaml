@@ -59,7 +59,4 @@ recovery:
       start Patroni on the old members, and wait until one is the Standby Leader, and the others are streaming (before Patroni 3.0.4: running) without lag: `patronictl -c CONFIG list`
 offers:
   source: "Patroni 4 documentation, Standby cluster"
-  move: start Patroni there, wait until it has caught up
-  retire: stop the old member
-  reconnect: list it in Patroni's configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume
-  add: start Patroni there, with the configuration of that site
+  see: the Patroni documentation

@@ -63,10 +63,7 @@ recovery:
   reconnect: manual
 offers:
   source: "patroni/patroni docs/dynamic_configuration.rst (ttl is at least 20) and replication_modes.rst; the options of patronictl"
-  move: start Patroni there, wait until it has caught up
-  retire: stop the old member
-  reconnect: list it in Patroni's configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume
-  add: start Patroni there with the same scope
+  see: the Patroni documentation
   changes:
     - set: {synchronous_commit: "on"}
       against: [loss]

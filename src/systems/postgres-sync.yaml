@@ -102,9 +102,13 @@ recovery:
   - source: "PostgreSQL documentation, Log-Shipping Standby Servers, and Failover"
 offers:
   source: "PostgreSQL documentation, synchronous_standby_names; pg_basebackup --help; patroni/patroni docs/dynamic_configuration.rst"
+  see: the PostgreSQL documentation
+  drilled_for: [postgres-sync]
   move: set up a standby there with its own application_name, and wait until it has caught up; on each server, put it in the old one's place in synchronous_standby_names, and reload
   retire: retire the old one
   add: pg_basebackup -R with its own application_name, and start it; then, on each server, list it in synchronous_standby_names, and reload
+  replace: set up a standby there with its own application_name, and wait until it has caught up; on each server, set synchronous_standby_names as it was before the failure, with the new one in the failed one's place, and reload
+  listed_by_clients: true
   changes:
     - set: {system: postgres-patroni-strict}
       against: [outage, pause]

@@ -13,4 +13,4 @@ data_in: none                     # the database's own system says what is lost
 repair: none
 offers:
   source: "PowerDNS documentation, DNS Modes of Operation"
-  add: replicate the database to there
+  see: the PowerDNS documentation

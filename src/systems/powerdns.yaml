@@ -23,6 +23,6 @@ detect: 2s                        # time until a resolver asks the next name ser
 repair: none
 offers:
   source: "a pattern, not a product: plain DNS delegation"
-  move: set up a name server there, change the NS records, and wait until their TTL has passed
-  retire: stop the old one
-  add: set up a name server there, and add an NS record
+  variants:
+    - for: [powerdns, pdns]
+      see: the PowerDNS documentation

@@ -258,12 +258,77 @@ static struct offers inherited_offers(const struct embedded *system)
 	offers.how_to_hand_over = own->handover ? own->handover : base.how_to_hand_over;
 	if (own->handover && !strcmp(own->handover, "none"))
 		offers.how_to_hand_over = NULL;
-	if (!offers.how_to_adopt)
+	if (!offers.how_to_adopt) {
 		offers.how_to_adopt = base.how_to_adopt;
+		offers.adopts_from = base.adopts_from;
+	}
 	return offers;
+}
+
+bool system_name_is_among(const char *const *names, const char *name)
+{
+	const char *listed = names ? listed_name_of(name) : NULL;
+
+	for (const char *const *own = names; own && *own; own++)
+		if (text_is_same_word(*own, name) || text_is_same_word(*own, listed))
+			return true;
+	return !names;
+}
+
+const struct product_variant *offers_find_variant(const struct offers *offers, const char *name)
+{
+	static const struct product_variant none;
+
+	for (const struct product_variant *v = offers->variants; v; v = v->next)
+		if (system_name_is_among(v->names, name))
+			return v;
+	return &none;
+}
+
+static void drop_member_instructions(struct offers *offers)
+{
+	const char **all[] = {&offers->how_to_move,   &offers->how_to_move_tiebreaker,
+	                      &offers->how_to_add,    &offers->how_to_add_tiebreaker,
+	                      &offers->how_to_remove, &offers->how_to_move_shard,
+	                      &offers->how_to_retire, &offers->how_to_replace,
+	                      &offers->how_to_grow,   &offers->how_to_reconnect};
+
+	ARRAY_EACH(how, all, COUNT_OF(all))
+		**how = NULL;
+	offers->how_to_adopt = NULL;
+}
+
+void offers_select_instructions(struct offers *offers, const char *name)
+{
+	const struct product_variant *variant = offers_find_variant(offers, name);
+
+	offers->name = names_cloud_provider(name) ? name : listed_name_of(name);
+	if (variant->manual)
+		offers->manual = variant->manual;
+	if (offers->drilled_for &&
+	    (names_cloud_provider(name) || !system_name_is_among(offers->drilled_for, name)))
+		drop_member_instructions(offers);
+	if (variant->how_to_move) { /* an operator or a provider does all the rest itself */
+		const struct offers usual = *offers;
+
+		drop_member_instructions(offers);
+		offers->how_to_move = variant->how_to_move;
+		offers->how_to_add = usual.how_to_add;
+		offers->how_to_add_tiebreaker = usual.how_to_add_tiebreaker;
+		offers->how_to_move_shard = usual.how_to_move_shard;
+		offers->how_to_hand_over = NULL;
+		offers->is_listed_by_clients = false;
+	}
+	if (variant->how_to_add)
+		offers->how_to_add = variant->how_to_add;
+	offers->needs_drills = offers->drilled_for != NULL;
 }
 
 struct offers system_offers(const char *name)
 {
-	return inherited_offers(builtin_system(name) ? builtin_system(name) : system_meant_by(name));
+	struct offers offers = inherited_offers(builtin_system(name) ? builtin_system(name) :
+	                                                               system_meant_by(name));
+
+	offers_select_instructions(&offers, name);
+	return offers;
 }

@@ -15,4 +15,6 @@ failover: none
 repair: none
 offers:
   source: "Prometheus documentation, FAQ"
-  add: run an identical server there
+  variants:
+    - for: [prometheus]
+      see: the Prometheus documentation

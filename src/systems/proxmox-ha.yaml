@@ -43,11 +43,8 @@ recovery:
   force: manual
 offers:
   source: "Proxmox VE Administration Guide, Cluster Manager and datacenter.cfg; pvecm(1)"
-  move: pvecm add on the new host, wait until it has joined
-  retire: move the guests, turn the old host off for good, then pvecm delnode
-  add: pvecm add, on the new host
+  see: the Proxmox VE Administration Guide
   tiebreaker: arbiter
-  add_tiebreaker: pvecm qdevice setup ADDRESS (for an even number of hosts)
   changes:
     - set: {shutdown_policy: migrate}
       against: [pause]

@@ -42,10 +42,7 @@ assumes:
     source: "apache/bookkeeper conf/bk_server.conf (journalSyncData=true)"
 offers:
   source: "apache/pulsar, the options of set-persistence; Apache BookKeeper documentation, Decommission Bookies"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: start a bookie there, wait until it has joined
-  retire: stop and decommission the old one, and wait until that has no ledgers
-  add: start another bookie there
+  see: the Apache Pulsar documentation
   changes:
     - set: {ensemble: 3, write_quorum: 3, ack_quorum: 3}
       against: [loss, outage]

@@ -67,9 +67,7 @@ elect: 1s                         # assumed
 repair: none
 offers:
   source: "RabbitMQ documentation, classic queue mirroring and quorum queues"
-  move: add the node to the mirroring policy, wait until its mirrors are synchronized
-  retire: remove the old one
-  add: join a node, and include it in the mirroring policy
+  see: the RabbitMQ documentation
   changes:
     - set: {system: rabbitmq-quorum, version: "3.13"}
       against: [loss, lag]

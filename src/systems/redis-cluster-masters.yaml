@@ -22,5 +22,4 @@ recovery:
   force: manual
 offers:
   source: "redis/redis-doc docs/management/scaling.md"
-  move: wait until a replica there has caught up and the masters list it, then run CLUSTER FAILOVER on it
-  add: add a master there, and give it slots
+  see: the Redis documentation, "Scale with Redis Cluster"

@@ -55,9 +55,14 @@ recovery:
     force: manual
 offers:
   source: "Redis documentation, High availability with Redis Sentinel"
+  see: the Redis documentation, "High availability with Redis Sentinel"
+  drilled_for: [redis-sentinels]
   move: start a sentinel there, wait until the others list it
-  retire: stop the old one, then SENTINEL RESET MASTER-NAME on each, 30 s apart
+  retire: stop the old one, and run SENTINEL RESET NAME on each of the others, 30 s apart
   add: start a sentinel there that monitors the same primary
+  replace: start a sentinel there, and wait until the others list it; then run SENTINEL RESET NAME on each, 30 s apart
+  remove: stop it, and run SENTINEL RESET NAME on each of the others, 30 s apart; if their quorum is now more than a majority, lower it on each with SENTINEL SET NAME quorum N
+  listed_by_clients: true
   changes:
     - set: {quorum: 3}
       against: [outage]

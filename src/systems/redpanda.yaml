@@ -58,8 +58,7 @@ repair:
   fill: 80%                       # partition_autobalancing_max_disk_usage_percent
 offers:
   source: "Redpanda documentation, Manage Topics; the help of rpk cluster partitions move"
-  move: rpk cluster partitions move, then wait until move-status shows that it has finished
-  add: raise the topic's replication.factor, to an odd number
+  see: the Redpanda documentation, "rpk cluster partitions move"
   changes:
     - set: {acks: all}
       against: [loss]

@@ -35,8 +35,11 @@ handover_command: take the endpoint out of the records, and wait for the TTL
 handover: none                    # only health checks and the TTL move clients, also after a clean shutdown
 offers:
   source: "Amazon Route 53 API Reference, RequestInterval; Developer Guide, health checks and values for failover records"
-  move: point the record and its health check to the new endpoint, and wait until its TTL has passed
-  add: add a record with a health check for the new endpoint
+  variants:
+    - for: [cloudflare-lb, cloudflare-load-balancer]
+      see: the Cloudflare Load Balancing documentation
+    - for: [route53]
+      see: the Amazon Route 53 Developer Guide
   changes:
     - set: {health_checks: fast}
       against: [pause]

@@ -43,10 +43,8 @@ repair: none
 recovery: {}            # the base system's procedures are for another product
 offers:
   source: "ScyllaDB documentation, Consistency Levels, nodetool decommission and How to Safely Increase the Replication Factor; scylladb/scylladb conf/scylla.yaml and issue 16129"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: add a node there, wait until nodetool status shows it as UN
-  retire: nodetool decommission the old one
-  add: add a node; for another copy, ALTER KEYSPACE and repair
+  see: the ScyllaDB documentation, "Cluster Management Procedures"
+  move_shard: never       # tokens place them
   changes:
     - set: {write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM}
       against: [loss, overlap, lag]

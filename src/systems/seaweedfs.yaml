@@ -39,8 +39,7 @@ coordinator: both                 # a volume server that starts waits for a mast
 repair: none
 offers:
   source: "seaweedfs/seaweedfs README, the help of volume.move and volume.configure.replication, and topology.ReplicatedWrite"
-  move: volume.move in weed shell, and wait until it has finished
-  add: start a volume server there; the replication sets the copies
+  see: the SeaweedFS documentation
   changes:
     - set: {replication: "001"}
       against: [loss, outage]

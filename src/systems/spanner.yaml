@@ -18,5 +18,4 @@ detect: 10s
 elect: 1s               # not published
 offers:
   source: "Google Cloud, Spanner, moving an instance"
-  move: gcloud spanner instances move, if a configuration has these places; wait until the operation is done
-  add: gcloud spanner instances move, if a configuration has these places
+  see: the Spanner documentation

@@ -23,4 +23,3 @@ fallback: {after: $patience, ack: any}
 offers:
   source: "a pattern, not a product"
   tiebreaker: arbiter
-  add_tiebreaker: run the product's tiebreaker in a third site

@@ -25,9 +25,6 @@ recovery:
     hint: for tested PostgreSQL or MySQL commands, set 'system' to postgres-sync or mysql-semisync
 offers:
   source: "a pattern, not a product; Oracle Data Guard Broker, Fast-Start Failover"
-  move: set up a standby there, wait until it has caught up
-  retire: retire the old server
-  add: set up another standby there
   tiebreaker: arbiter
   changes:
     - set: {failover: auto, fencing: quorum}

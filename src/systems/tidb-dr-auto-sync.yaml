@@ -26,5 +26,4 @@ promote: 10m            # not published, set your own
 fallback: {after: $wait_store_timeout, ack: majority}
 offers:
   source: "PingCAP, Two Availability Zones in One Region Deployment"
-  move: change the placement rules, and wait until all regions follow them
-  add: change the placement rules, and primary-replicas or dr-replicas
+  see: the TiDB documentation

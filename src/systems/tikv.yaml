@@ -73,10 +73,7 @@ recovery:
   force: manual
 offers:
   source: "TiDB documentation, tiup cluster scale-out and scale-in, and max-replicas"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: tiup cluster scale-out, wait until the new store has joined
-  retire: scale-in, and wait until the old store is Tombstone
-  add: tiup cluster scale-out; max-replicas sets the copies
+  see: the TiDB documentation, "Scale a TiDB Cluster Using TiUP"
   changes:
     - set: {max-replicas: 3}
       against: [outage, loss]

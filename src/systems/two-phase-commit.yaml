@@ -16,6 +16,3 @@ confirm: two-phase
 repair: none
 offers:
   source: "a pattern, not a product"
-  move: copy the data there, wait until it has caught up
-  retire: let the coordinator use it instead of the old participant
-  add: copy the data there, and add it as a participant

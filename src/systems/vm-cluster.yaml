@@ -46,11 +46,7 @@ detect: 60s                       # until the host has certainly failed: 15 s wi
 reroute: $boot
 offers:
   source: "a pattern, not a product; Proxmox VE Administration Guide, Cluster Manager and datacenter.cfg"
-  move: add a host there, wait until it has joined
-  retire: move the guests, then remove the old one
-  add: add a host there that reaches the shared storage
   tiebreaker: arbiter
-  add_tiebreaker: add a quorum witness there, such as a QDevice
   changes:
     - set: {shutdown_policy: migrate}
       against: [pause]

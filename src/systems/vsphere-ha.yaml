@@ -14,6 +14,4 @@ read: 1
 detect: 15s
 offers:
   source: "a pattern, not a product: as vm-cluster, without a tiebreaker"
-  move: add a host there, wait until it has joined
-  retire: move the guests, then remove the old one
-  add: add a host there that reaches the shared storage
+  see: the VMware vSphere documentation

@@ -52,10 +52,7 @@ repair:
   speed: 256MB/s                  # remote_bootstrap_rate_limit_bytes_per_sec
 offers:
   source: "YugabyteDB documentation, Change cluster configuration, yb-admin and yb-tserver flags"
-  move_shard: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-  move: add a yb-tserver, wait until it has joined, and run modify_placement_info
-  retire: blacklist the old one, and wait until get_load_move_completion reports 100
-  add: start a yb-tserver there, then yb-admin modify_placement_info
+  see: the YugabyteDB documentation
   changes:
     - set: {replication_factor: 3}
       against: [outage, loss]

@@ -16,6 +16,4 @@ write: majority in most $group
 read: majority in most $group
 offers:
   source: "apache/zookeeper zookeeperReconfig.md"
-  move: start the new server, wait until it follows
-  retire: reconfig -file, with all servers and groups (needs reconfigEnabled and credentials)
-  add: reconfig -file, with all servers and groups (needs reconfigEnabled)
+  see: the Apache ZooKeeper documentation

@@ -55,6 +55,6 @@ lesson:
       such a plan before the fire.
     plan: true
   - say: >-
-      We follow the plan. backup-db runs again, from #11: a day of writes is gone. Keep backups anyway,
+      We restore onto s2. backup-db runs again, from #11: a day of writes is gone. Keep backups anyway,
       because when somebody deletes the wrong table, every replica deletes it, too.
     do: restore backup-db on s2

@@ -2,19 +2,25 @@
 #ifndef OUTPUT_WORDS_ADVICE_WORDS_H
 #define OUTPUT_WORDS_ADVICE_WORDS_H
 
+#include "base/shell_words.h"
 #include "model/advice.h"
 #include "model/fix_steps.h"
 #include "output/document/document.h"
 
 /* Labels of lines. */
 #define ADVICE_HOW "how"
+#define ADVICE_SEE "see"
 #define ADVICE_DOWNTIME "downtime"
 #define ADVICE_LACKING "would need"
 #define ADVICE_REMAINS "after this fix"
 #define ADVICE_EVEN_THEN "even then" /* the same after accepting a risk */
 
 typedef VEC(struct diag_line) advice_lines;
-bool advice_lines_equal(const advice_lines *a, const advice_lines *b);
+/*
+ * A plan has the safe order and each `see` line once. Returns whether a line is such a one that is
+ * in `said` already, and otherwise remembers it there.
+ */
+bool advice_line_is_repeated(const char *label, const char *text, word_list *said);
 
 /*
  * Returns "backup", "witness" or "arbiter" for a role that serves no clients, and otherwise NULL.

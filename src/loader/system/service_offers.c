@@ -96,11 +96,6 @@ static bool is_for_either_name(const char *const *names, const char *name, const
 	return false;
 }
 
-static bool is_for_name(const char *const *names, const char *name)
-{
-	return !names || is_for_either_name(names, name, listed_name_of(name));
-}
-
 static const char *kept(const struct system_use *u, const char *text)
 {
 	return text ? TEXT(&u->l->builder.model->arena, sb_add_clean, text, strlen(text)) : NULL;
@@ -214,17 +209,6 @@ static void add_zone_change(const struct system_use *u, offered_changes *ret)
 
 /* ---- operators, forks and managed services ---- */
 
-static const struct product_variant *find_variant(const struct system *system, const char *name)
-{
-	static const struct product_variant none;
-	const struct offers *offers = system->product.offers;
-
-	for (const struct product_variant *v = offers ? offers->variants : NULL; v; v = v->next)
-		if (is_for_name(v->names, system->offers_name ? system->offers_name : name))
-			return v;
-	return &none;
-}
-
 static bool changes_key(const struct offered_change *change, const char *key)
 {
 	ARRAY_EACH(setting, change->settings, change->nsettings)
@@ -293,7 +277,7 @@ static bool are_procedures_for(const struct procedures *stated, const char *name
 {
 	if (stated->names && stated->of[PROCEDURE_TESTED] && names_cloud_provider(name))
 		return false;
-	return is_for_name(stated->names, name);
+	return system_name_is_among(stated->names, name);
 }
 
 const struct procedures *keep_procedures(const struct system_use *u, const struct system *system,
@@ -462,40 +446,43 @@ static void keep_set_parameters(const struct system_use *u, struct offers *offer
 	offers->nset_parameters = (uint32_t)keys.len;
 }
 
-static void keep_member_instructions(const struct system_use *u,
-                                     const struct product_variant *variant, struct offers *offers)
+/* Selects the instructions for a name, and copies them into the model. */
+static void keep_member_instructions(const struct system_use *u, const char *name,
+                                     struct offers *offers)
 {
 	const struct semantics *sem = &u->s->sem;
-	/* an operator or a provider that has its own way to move members does these itself */
-	const char **by_hand[] = {&offers->how_to_remove, &offers->how_to_move_tiebreaker,
-	                          &offers->how_to_retire, &offers->how_to_replace,
-	                          &offers->how_to_grow,   &offers->how_to_reconnect};
+	const char **texts[] = {&offers->how_to_move,      &offers->how_to_move_tiebreaker,
+	                        &offers->how_to_add,       &offers->how_to_add_tiebreaker,
+	                        &offers->how_to_remove,    &offers->how_to_move_shard,
+	                        &offers->how_to_retire,    &offers->how_to_replace,
+	                        &offers->how_to_grow,      &offers->how_to_reconnect,
+	                        &offers->how_to_hand_over, &offers->new_copy_caution,
+	                        &offers->manual,           &offers->name};
 
-	offers->is_operated = variant->how_to_move != NULL;
-	offers->how_to_move_shard = kept(u, offers->how_to_move_shard);
-	ARRAY_EACH(how, by_hand, COUNT_OF(by_hand))
-		**how = offers->is_operated ? NULL : kept(u, **how);
-	offers->how_to_move = kept(u,
-	                           variant->how_to_move ? variant->how_to_move : offers->how_to_move);
-	offers->how_to_add = kept(u, variant->how_to_add ? variant->how_to_add : offers->how_to_add);
-	offers->how_to_add_tiebreaker = kept(u, offers->how_to_add_tiebreaker);
-	offers->how_to_hand_over = kept(
-		u, sem->handover_command ? sem->handover_command : sem->move_command);
-	offers->how_to_adopt = NULL;
+	if (u->system->pos.line && !u->system->offers_name)
+		offers->drilled_for = NULL; /* a copy of a definition has any name, and is the user's */
+	offers->how_to_hand_over = sem->handover_command ? sem->handover_command : sem->move_command;
+	offers_select_instructions(offers, name);
+	ARRAY_EACH(text, texts, COUNT_OF(texts))
+		**text = kept(u, **text);
+	offers->how_to_adopt = offers->adopts_from = offers->drilled_for = NULL;
+	offers->variants = NULL;
 }
 
 void find_offers(const struct system_use *u, const struct service_draft *draft,
                  struct system *written)
 {
 	const char *name = draft->system.text ? draft->system.text : u->system->name;
-	const char *listed = listed_name_of(u->system->offers_name ? u->system->offers_name : name);
-	const struct product_variant *variant = find_variant(u->system, name);
+	const char *product = u->system->offers_name ? u->system->offers_name : name;
+	const char *listed = listed_name_of(product);
 	struct arena *arena = &u->l->builder.model->arena;
 	struct offers *offers = arena_alloc(arena, sizeof(*offers));
 	CLEANUP(vec_release) offered_changes changes = {0};
 
 	if (u->system->product.offers)
 		*offers = *u->system->product.offers;
+	const struct product_variant *variant = offers_find_variant(offers, product);
+
 	add_zone_change(u, &changes);
 	add_usual_timeouts(u, &changes);
 	ARRAY_EACH(change, offers->changes, offers->nchanges)
@@ -517,6 +504,9 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 		if (change->voters)
 			change->how = with_flags_to_drop(u, change->how);
 	}
+	offers->places_by_tokens &= u->s->nshards > 1 && !draft->replicas.line;
+	if (offers->places_by_tokens)
+		offers->never_moves = offers->never_adds = true;
 	keep_set_parameters(u, offers);
 	offers->nodes = draft->nodes;
 	offers->nnodes = draft->nnodes;
@@ -525,7 +515,6 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	VEC_EACH(key, &u->l->member_keys)
 		offers->has_member_priorities |= !key->sets_role;
 	offers->states_interval = u->layer.fields[SYSTEM_EVERY].pos.line != 0;
-	offers->variants = NULL;
 	offers->changes = ARENA_COPY(arena, &changes);
 	offers->nchanges = (uint32_t)changes.len;
 	if ((u->s->sem.copies.n || u->s->usual_copies.n) && !has_settings_for_rules(u))
@@ -534,7 +523,7 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	u->s->procedures = keep_procedures(u, u->system, name);
 	if (variant->program)
 		use_program_of_fork(u, variant->program);
-	keep_member_instructions(u, variant, offers);
+	keep_member_instructions(u, product, offers);
 	if (draft->named_members.key.name)
 		offers->member_key = kept(u, name_as_written(&draft->named_members.key));
 	offers->of_system = system_offers;

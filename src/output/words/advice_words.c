@@ -241,17 +241,39 @@ static void fix_step_list_edits(struct arena *arena, const struct fix_step *step
 		push_line(ret, NULL, TEXT(arena, add_edit, step, i));
 }
 
+static const char *label_of_instruction(enum instruction_kind kind)
+{
+	if (kind == INSTRUCTION_MANUAL)
+		return ADVICE_SEE;
+	return kind == INSTRUCTION_DOWNTIME ? ADVICE_DOWNTIME : ADVICE_HOW;
+}
+
 void fix_step_list_instructions(struct arena *arena, const struct fix_step *step, advice_lines *ret)
 {
 	CLEANUP(vec_release) fix_instructions all = fix_instructions_of(arena, step);
 
 	VEC_EACH(one, &all)
-		push_line(ret, one->kind == INSTRUCTION_DOWNTIME ? ADVICE_DOWNTIME : ADVICE_HOW,
+		push_line(ret, label_of_instruction(one->kind),
 		          one->kind == INSTRUCTION_RETIRE ? arena_printf(arena, "then %s", one->text) :
 		                                            one->text);
 }
 
-bool advice_lines_equal(const advice_lines *a, const advice_lines *b)
+static bool is_for_whole_plan(const char *label, const char *text)
+{
+	return label && (!strcmp(label, ADVICE_SEE) || instruction_is_safe_order(text));
+}
+
+bool advice_line_is_repeated(const char *label, const char *text, word_list *said)
+{
+	const size_t known = said->len;
+
+	if (!is_for_whole_plan(label, text))
+		return false;
+	word_list_add_once(said, text);
+	return said->len == known;
+}
+
+static bool advice_lines_equal(const advice_lines *a, const advice_lines *b)
 {
 	for (size_t i = 0; a->len == b->len && i < a->len; i++)
 		if (strcmp(a->at[i].text, b->at[i].text) != 0)
@@ -307,6 +329,7 @@ static size_t fix_steps_list_next(struct arena *arena, const struct fix_step *st
 
 	list_first_edits(arena, steps, like, most, ret);
 	if (like > 1 && how.len && !strstr(how.at->text, in_turn) &&
+	    !is_for_whole_plan(how.at->label, how.at->text) &&
 	    steps->part.model->services[steps->service].nshards == 1)
 		how.at->text = arena_printf(arena, "%s: %s", in_turn, how.at->text);
 	VEC_EACH(line, &how)
@@ -317,17 +340,20 @@ static size_t fix_steps_list_next(struct arena *arena, const struct fix_step *st
 void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
 {
 	CLEANUP(vec_release) fix_steps steps = fix_steps_of(arena, a);
+	CLEANUP(vec_release) advice_lines lines = {0};
+	CLEANUP(vec_release) word_list said = {0};
 
 	if (a->kind == ADVICE_LACKS)
 		push_line(ret, NULL, TEXT(arena, add_lacking, a));
 	if (a->nsteps)
 		push_line(ret, NULL, TEXT(arena, add_actions, a));
-	const size_t first = ret->len;
-
 	for (size_t i = 0; i < steps.len;)
-		i += fix_steps_list_next(arena, &steps.at[i], steps.len - i, most, ret);
+		i += fix_steps_list_next(arena, &steps.at[i], steps.len - i, most, &lines);
 	if (a->kind == ADVICE_ACCEPTS && a->change.nsettings)
-		ret->at[first].text = arena_printf(arena, "to accept the risk, %s", ret->at[first].text);
+		lines.at->text = arena_printf(arena, "to accept the risk, %s", lines.at->text);
+	VEC_EACH(line, &lines)
+		if (!advice_line_is_repeated(line->label, line->text, &said))
+			vec_push(ret, *line);
 }
 
 void advice_list_edits(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)

@@ -1,4 +1,9 @@
-/* fix_instructions - selects the product's instructions for a step, and adds precautions */
+/*
+ * fix_instructions - selects the product's instructions for a step, and adds precautions
+ *
+ * A built-in instruction is only for the situation that a drill has covered. Any other change of
+ * members gets the safe order, and the vendor's documentation.
+ */
 #include "output/words/fix_instructions.h"
 
 #include "base/text.h"
@@ -24,6 +29,34 @@ static void instruct(struct instruction_writer *w, enum instruction_kind kind, c
 #define CAUTION(w, ...) \
 	instruct((w), INSTRUCTION_PRECAUTION, TEXT((w)->arena, sb_add_phrase, (w)->m, __VA_ARGS__))
 
+/* ---- without instructions ---- */
+
+static const char order_of_move[] =
+	"unless the product's procedure differs, add the new copy, wait until it has caught up, update "
+	"any client or peer that lists the old one, and only then retire it, one move at a time";
+const char order_of_replacement[] =
+	"for a member that is down, use the product's procedure for replacing a failed one";
+
+bool instruction_is_safe_order(const char *text)
+{
+	return text_is_any_of(text, order_of_move, order_of_replacement);
+}
+
+static void refer_to_manual(struct instruction_writer *w)
+{
+	instruct(w, INSTRUCTION_MANUAL, w->step->offers->manual);
+}
+
+/* Gives the product's text, or without one, says where to find it. Returns whether it has one. */
+static bool instruct_or_refer(struct instruction_writer *w, const char *how)
+{
+	if (how)
+		instruct(w, INSTRUCTION_PRODUCT, how);
+	else
+		refer_to_manual(w);
+	return how != NULL;
+}
+
 /* ---- clients ---- */
 
 static const struct need *find_need_for(const struct service *sv, uint32_t needed)
@@ -34,19 +67,13 @@ static const struct need *find_need_for(const struct service *sv, uint32_t neede
 	return NULL;
 }
 
-/* Returns whether clients connect to the members, and not to a provider or a pool of machines. */
-static bool has_addresses_of_members(const struct instruction_writer *w)
-{
-	return !w->step->offers->is_operated && !w->sv->regional && w->sv->nshards == 1;
-}
-
 static void tell_clients(struct instruction_writer *w, const char *when)
 {
 	enum { CLIENTS_NAMED = 4 };
 	CLEANUP(vec_release) VEC(uint32_t) clients = {0};
 	CLEANUP(sb_release) struct strbuf names = {0};
 
-	if (!has_addresses_of_members(w))
+	if (w->sv->nshards > 1)
 		return;
 	for (uint32_t v = 0; v < model_count_own_services(w->m); v++) {
 		const struct need *need = find_need_for(&w->m->services[v], w->step->service);
@@ -57,6 +84,8 @@ static void tell_clients(struct instruction_writer *w, const char *when)
 		else if (need && strcmp(own_way, "never") != 0)
 			CAUTION(w, "%sgive {service %u} the new address: %s", when, v, own_way);
 	}
+	if (!w->step->offers->is_listed_by_clients)
+		return;
 	if (clients.len) {
 		sb_add(&names, " such as ");
 		sb_add_list_of(&names, w->m, clients.at, (uint32_t)clients.len, CLIENTS_NAMED,
@@ -86,19 +115,17 @@ static bool has_member_failed(const struct fix_step *step, const struct replica_
 	return step->part.is_down && step->part.is_down[edit->from];
 }
 
-/* Roles drift, so any member may lead by now. A quorum without a command elects another leader. */
+/*
+ * Roles drift, so any member may lead by now. With several shards, the command would also take the
+ * machine from those that stay on it.
+ */
 static void hand_over_lead(struct instruction_writer *w, const struct replica_edit *edit,
                            const char *when)
 {
-	const struct offers *offers = w->step->offers;
-	const struct semantics *sem = &w->sv->sem;
+	const char *command = w->step->offers->how_to_hand_over;
 
-	if (has_member_failed(w->step, edit) || offers->is_operated || w->sv->regional)
-		return;
-	if (offers->how_to_hand_over)
-		CAUTION(w, "%sif the old one leads, hand over: %s", when, offers->how_to_hand_over);
-	else if (sem->has_leader && !semantics_need_majority(sem) && w->sv->nshards == 1)
-		CAUTION(w, "%sif the old one leads, hand over to a member that has caught up", when);
+	if (command && !has_member_failed(w->step, edit) && w->sv->nshards == 1 && !w->sv->regional)
+		CAUTION(w, "%sif the old one leads, hand over: %s", when, command);
 }
 
 static void update_member_key(struct instruction_writer *w, const char *how)
@@ -107,13 +134,6 @@ static void update_member_key(struct instruction_writer *w, const char *how)
 
 	if (key && (!how || !strstr(how, key)))
 		CAUTION(w, "update '%s' on each server", key);
-}
-
-/* For a product without instructions of its own. */
-static void start_new_member(struct instruction_writer *w)
-{
-	CAUTION(w, "start the new one, and wait until it %s",
-	        w->sv->sem.min_fragments ? "has caught up" : "is ready");
 }
 
 static void instruct_to_add(struct instruction_writer *w, const char *how)
@@ -143,41 +163,95 @@ static void instruct_to_move(struct instruction_writer *w, const struct replica_
 	update_member_key(w, join);
 }
 
-/* Returns whether one of several shards leaves a running machine, which the others may need. */
-static bool moves_single_shard(const struct instruction_writer *w, const struct replica_edit *edit)
+/* Returns whether the instructions are for a service with this many shards. */
+static bool has_instructions_for_shards(const struct instruction_writer *w)
 {
-	return w->sv->nshards > 1 && !has_member_failed(w->step, edit);
+	const struct offers *offers = w->step->offers;
+
+	return w->sv->nshards == 1 || !offers->needs_drills || offers->how_to_move_shard;
+}
+
+/* With a tiebreaker, too few survivors can have data, and MongoDB then changes no member. */
+static bool is_replacement_covered(const struct instruction_writer *w, uint32_t shard)
+{
+	ARRAY_EACH(role, shard_roles(w->m, shard), shard_size(w->m, shard))
+		if (w->step->offers->needs_drills && (*role == ROLE_ARBITER || *role == ROLE_WITNESS))
+			return false;
+	return w->step->offers->how_to_replace != NULL;
+}
+
+static void give_safe_order(struct instruction_writer *w, const struct replica_edit *edit)
+{
+	instruct(w, INSTRUCTION_SAFE_ORDER,
+	         has_member_failed(w->step, edit) ? order_of_replacement : order_of_move);
+	refer_to_manual(w);
 }
 
 static void choose_way_to_move(struct instruction_writer *w, const struct replica_edit *edit,
                                bool is_usual)
 {
 	const struct offers *offers = w->step->offers;
+	const bool has_failed = has_member_failed(w->step, edit);
 
 	if (!w->step->is_converted && service_only_adds_backups(w->sv)) {
 		instruct(w, INSTRUCTION_DOWNTIME,
 		         "it is a single server, so it stops while its data moves");
-		tell_clients(w, "");
-	} else if (is_usual && offers->how_to_replace && has_member_failed(w->step, edit)) {
+	} else if (is_usual && has_failed && is_replacement_covered(w, edit->shard)) {
 		instruct_to_add(w, offers->how_to_replace);
-	} else if (is_usual && offers->how_to_move_shard && moves_single_shard(w, edit)) {
+	} else if (is_usual && !has_failed && w->sv->nshards > 1 && offers->how_to_move_shard) {
 		instruct(w, INSTRUCTION_PRODUCT, offers->how_to_move_shard);
-	} else if (is_usual && offers->how_to_move) {
+	} else if (is_usual && offers->how_to_move && !(has_failed && offers->needs_drills)) {
 		instruct_to_move(w, edit, offers->how_to_move, offers->how_to_retire);
 	} else {
-		start_new_member(w);
-		instruct_to_add(w, NULL);
-		hand_over_lead(w, edit, "");
-		CAUTION(w, "then retire the old one");
+		update_member_key(w, NULL);
+		give_safe_order(w, edit);
 	}
 }
 
-/* A product with its own way to replace a member admits no new one while another is down. */
+static void choose_way_to_add(struct instruction_writer *w, const char *how)
+{
+	if (how)
+		instruct_to_add(w, how);
+	else
+		update_member_key(w, NULL);
+	instruct(w, INSTRUCTION_PRECAUTION, w->step->offers->new_copy_caution);
+	if (!how)
+		refer_to_manual(w);
+}
+
+static void choose_way_to_remove(struct instruction_writer *w, const struct replica_edit *edit,
+                                 const char *how)
+{
+	const char *handover = w->step->offers->how_to_hand_over;
+
+	if (how && handover && !strstr(how, handover))
+		hand_over_lead(w, edit, "");
+	instruct_or_refer(w, how);
+}
+
+static void instruct_for_tiebreaker(struct instruction_writer *w, const struct replica_edit *edit)
+{
+	const struct offers *offers = w->step->offers;
+	const bool is_covered = has_instructions_for_shards(w) &&
+	                        !(offers->needs_drills && edit_is_move(edit) &&
+	                          has_member_failed(w->step, edit));
+
+	if (!edit_is_move(edit))
+		instruct_or_refer(w, edit->to != NO_DOMAIN ? offers->how_to_add_tiebreaker : NULL);
+	else if (is_covered && offers->how_to_move_tiebreaker)
+		instruct(w, INSTRUCTION_PRODUCT, offers->how_to_move_tiebreaker);
+	else
+		give_safe_order(w, edit);
+}
+
+/* Some products admit no new member while another is down. */
 static void wait_for_failed_members(struct instruction_writer *w, const struct replica_edit *edit)
 {
 	const bool *is_down = w->step->part.is_down;
+	const enum member_changes refuses = w->sv->sem.member_changes;
 
-	if (!is_down || !w->step->offers->how_to_replace || edit->to == NO_DOMAIN)
+	if (!is_down || !w->step->offers->how_to_replace || edit->to == NO_DOMAIN ||
+	    (refuses != CHANGES_HEALTHY && refuses != CHANGES_OTHERS))
 		return;
 	ARRAY_EACH(place, shard_places(w->m, edit->shard), shard_size(w->m, edit->shard))
 		if (is_down[*place] && *place != edit->from)
@@ -202,50 +276,69 @@ static void instruct_for_member(struct instruction_writer *w, const struct repli
 {
 	const struct offers *offers = w->step->offers;
 	const bool is_usual = w->step->is_converted || is_usual_role(w->sv, edit->role);
+	const bool is_covered = is_usual && has_instructions_for_shards(w);
 
 	disclose_host_guess(w, edit);
-	if (is_usual)
+	if (is_covered)
 		wait_for_failed_members(w, edit);
 	if (edit->role == ROLE_BACKUP || (edit->role == ROLES && !is_usual)) {
 		if (edit_is_move(edit))
 			CAUTION(w, "keep the old backup until the new one is complete");
 	} else if (edit->role == ROLE_WITNESS || edit->role == ROLE_ARBITER) {
-		if (edit->to != NO_DOMAIN)
-			instruct(w, INSTRUCTION_PRODUCT,
-			         edit_is_move(edit) ? offers->how_to_move_tiebreaker :
-			                              offers->how_to_add_tiebreaker);
+		instruct_for_tiebreaker(w, edit);
 	} else if (edit->from == NO_DOMAIN) {
-		const char *how = is_usual ? offers->how_to_add : NULL;
-
-		if (!how && has_addresses_of_members(w))
-			start_new_member(w);
-		instruct_to_add(w, how);
+		choose_way_to_add(w, is_covered ? offers->how_to_add : NULL);
 	} else if (edit->to == NO_DOMAIN) {
-		hand_over_lead(w, edit, "");
-		instruct(w, INSTRUCTION_PRODUCT, is_usual ? offers->how_to_remove : NULL);
-		if (!offers->how_to_remove && edit->role == ROLE_VOTER &&
-		    semantics_need_majority(&w->sv->sem))
-			CAUTION(
-				w,
-				"remove it from the cluster's members; if you only stop it, its vote still counts");
+		choose_way_to_remove(w, edit, is_covered ? offers->how_to_remove : NULL);
 	} else {
-		choose_way_to_move(w, edit, is_usual);
+		choose_way_to_move(w, edit, is_covered);
 	}
 }
 
 /* ---- any step ---- */
 
+/* Returns the steps that bring this service's servers under the new system, or NULL. */
+static const char *const *find_way_to_adopt(const struct instruction_writer *w)
+{
+	const char *old = offers_of(w->sv)->name;
+
+	for (const char *const *name = w->step->offers->adopts_from; old && name && *name; name++)
+		if (text_is_same_word(*name, old) && w->sv->nshards == 1)
+			return w->step->offers->how_to_adopt;
+	return NULL;
+}
+
 static void instruct_to_convert(struct instruction_writer *w)
 {
-	const char *const *line = w->step->offers->how_to_adopt;
+	const char *const *line = find_way_to_adopt(w);
 
 	if (!line && w->sv->sem.min_fragments)
 		instruct(w, INSTRUCTION_DOWNTIME,
 		         "writes can fail from this step until the last one, so plan a maintenance window");
-	if (line && w->all.len)
+	if (!line)
+		refer_to_manual(w);
+	else if (w->all.len)
 		w->all.at->text = arena_printf(w->arena, "%s, as follows", w->all.at->text);
 	for (; line && *line; line++)
 		instruct(w, INSTRUCTION_PRODUCT, *line);
+}
+
+/* Returns whether a step moves members with a new list or rule, and has no instructions for it. */
+static bool moves_members_unaided(const struct instruction_writer *w)
+{
+	const struct offers *offers = offers_of(w->sv);
+	const char *const own[] = {offers->how_to_move, offers->how_to_move_shard, offers->how_to_add};
+	const struct advice *part = &w->step->part;
+
+	ARRAY_EACH(how, part->hows, part->nhows)
+		ARRAY_EACH(text, own, COUNT_OF(own))
+			if (*text && !strcmp(*text, how->text))
+				return false;
+	ARRAY_EACH(setting, part->change.settings, part->change.nsettings)
+		if (setting->kind == SETTING_VALUE &&
+		    !strcmp(setting->key, offers->generate ? offers->generate->key : "replicas"))
+			return true;
+	return false;
 }
 
 static void explain_backup_interval(struct instruction_writer *w)
@@ -259,9 +352,11 @@ static void explain_backup_interval(struct instruction_writer *w)
 
 static const char *how_to_swap(const struct instruction_writer *w)
 {
-	if (w->sv->sem.failover == FAILOVER_SHARD)
+	const bool is_of_masters = w->sv->sem.failover == FAILOVER_SHARD;
+
+	if (is_of_masters && w->step->offers->how_to_move)
 		return w->step->offers->how_to_move;
-	if (service_has_process_per_replica(w->m, w->step->service))
+	if (!is_of_masters && service_has_process_per_replica(w->m, w->step->service))
 		return "this is the same failover as for its masters";
 	return "fail over to the replica, which copies no data";
 }
@@ -282,5 +377,9 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 		explain_backup_interval(&w);
 	if (step->kind == FIX_CONVERSION)
 		instruct_to_convert(&w);
+	if (step->kind == FIX_SETTINGS && moves_members_unaided(&w)) {
+		instruct(&w, INSTRUCTION_SAFE_ORDER, order_of_move);
+		refer_to_manual(&w);
+	}
 	return w.all;
 }
