@@ -7,6 +7,7 @@ import json
 import subprocess
 import sys
 import tempfile
+import time
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -14,7 +15,7 @@ from typing import Any
 import yaml
 
 from cluster import Cluster
-from drill import PATIENCE
+from drill import PATIENCE, wait_until
 
 Json = dict[str, Any]
 LONGEST_PAUSE = 20.0    # seconds without a write while a fix is applied; enough for a handover on a busy machine
@@ -129,6 +130,8 @@ def has_passed(run: Json, is_control: bool) -> bool:
         return False
     if is_control:
         return bool(run['missing'] or not run['runs'])
+    if run['runs'] and run.get('outage', 0) > 2 * run.get('forecast', 0) + 5:
+        return False
     return bool(not run['missing'] and run['runs'] == run['should_run'] and run['pause'] <= LONGEST_PAUSE)
 
 
@@ -137,12 +140,14 @@ class Fixer:
     cluster_type: type[Cluster]
     drills: list[FixDrill] = []
     user = 'root'       # who runs the commands
+    outage = 100.0      # seconds without a write that count as one: more than any failover takes
     lag = 0.0           # seconds of writes before a failure that its drills allow to be lost
 
     def __init__(self, cluster: Any, drill: FixDrill, fix: Fix) -> None:
         self.cluster, self.drill, self.fix = cluster, drill, fix
         self.shards: list[str] = [shard for shard, service in cluster.placement.service_of.items() if service == 'db']
         self.members: list[str] = [member for shard in self.shards for member in cluster.placement.roles[shard]]
+        self.are_writes_held = False
 
     @classmethod
     def placement_of_cluster(cls, drill: FixDrill) -> Json:
@@ -165,6 +170,18 @@ class Fixer:
     def hand_over(self, how: str) -> None:
         """Moves the leadership as `can` says. Clients are already stopped if it asks for that."""
         raise NotImplementedError
+
+    def hold_writes(self, on: bool) -> None:
+        self.are_writes_held = on
+        time.sleep(1 if on else 0)      # for the writes in flight
+
+    def promote(self) -> None:
+        """Fails over by hand."""
+        raise NotImplementedError
+
+    def settle(self) -> None:
+        """Waits after a plan, until the cluster is as the file says."""
+        wait_until(self.cluster.settled, 'the members catch up')
 
     def servers_named_in(self, how: str) -> list[str]:
         """Unless the text says otherwise, an operator only changes the primary."""

@@ -8,13 +8,13 @@ import threading
 import time
 import traceback
 
-import fixes
 from cluster import must, retry
 from drill import PATIENCE, wait_until
 from fix_drill import FixDrill, Fixer, Json, answer_of
+from fixers import FIXERS
+from plan_drill import PlanFixer
 from recovery import boot_cluster, create_cluster
 
-OUTAGE = 100.0      # seconds without a write that count as one: more than any failover takes
 REBOOT = 60.0       # long enough for a failover
 QUICK_REBOOT = 15.0
 
@@ -26,12 +26,11 @@ class Writer(threading.Thread):
         super().__init__(daemon=True)
         self.fixer, self.shard = fixer, shard
         self.acknowledged: list[tuple[float, str]] = []     # when each write began, and its key
-        self.is_stopped = False
 
     def run(self) -> None:
         cluster, turn = self.fixer.cluster, 0
         for number in itertools.count():
-            while self.is_stopped:
+            while self.fixer.are_writes_held:
                 time.sleep(0.1)
             members = [member for member in self.fixer.members if member in cluster.on()] or self.fixer.members
             began, key = time.monotonic(), f'client-{number:06}'
@@ -58,6 +57,7 @@ class Run:
         self.fixer, self.cluster, self.handover = fixer, fixer.cluster, handover
         self.writers = [Writer(fixer, shard) for shard in fixer.shards]
         self.failures: list[float] = []
+        self.failed: list[str] = []     # the hosts of the last one
         for writer in self.writers:
             writer.start()
 
@@ -70,23 +70,29 @@ class Run:
 
     def hand_over(self) -> None:
         old = self.cluster.leader()
-        for writer in self.writers:
-            writer.is_stopped = 'stop writes' in self.handover
-        time.sleep(1)       # for the writes in flight
+        self.fixer.hold_writes('stop writes' in self.handover)
         self.fixer.hand_over(self.handover)
-        for writer in self.writers:
-            writer.is_stopped = False
-        must(self.accepts_writes(OUTAGE) and self.cluster.leader() != old)
+        self.fixer.hold_writes(False)
+        must(self.accepts_writes(self.fixer.outage) and self.cluster.leader() != old)
 
     def hosts_in(self, place: str) -> list[str]:
-        return [self.cluster.leader()] if place == 'leader' else self.fixer.drill.topology().get(place, [place])
+        topology = self.fixer.drill.topology()
+        if place == 'leader-site':
+            return next(hosts for hosts in topology.values() if self.cluster.leader() in hosts)
+        return [self.cluster.leader()] if place == 'leader' else topology.get(place, [place])
 
     def take_step(self, verb: str, *places: str) -> None:
         print(f'# {verb} {" ".join(places)}', file=sys.stderr, flush=True)
         if verb == 'handover':
             self.hand_over()
             return
+        if verb in ('promote', 'failover'):
+            if verb == 'promote':
+                self.fixer.promote()
+            must(self.accepts_writes(self.fixer.outage))
+            return
         hosts = [host for place in places for host in self.hosts_in(place)]
+        self.failed = hosts
         self.failures.append(time.monotonic())
         for host in hosts:
             if verb == 'restart':
@@ -114,7 +120,7 @@ class Run:
         required, read = self.required_keys(writer), self.fixer.read
         time.sleep(2)
         survivors = [member for member in self.fixer.members if member in self.cluster.on()]
-        return len(required.difference(*(retry(lambda: read(member, writer.shard), OUTAGE, 'a read') for member in survivors)))
+        return len(required.difference(*(retry(lambda: read(member, writer.shard), self.fixer.outage, 'a read') for member in survivors)))
 
 
 def should_run(program: str, fixer: Fixer) -> bool:
@@ -127,6 +133,16 @@ def should_run(program: str, fixer: Fixer) -> bool:
     return all(shard['writes'] == 'yes' for shard in shards if shard['service'] == 'db')
 
 
+def compare_with_forecast(program: str, fixer: PlanFixer, run: Run, leader: str | None) -> Json:
+    """What faultline says of the last failure for the saved file, and how long writes really paused."""
+    shards = [shard for shard in answer_of(program, fixer.fixed_placement(leader), 'whatif', 'kill', *run.failed)['groups']
+              if shard['service'] == 'db']
+    if any(shard['writes'] != 'yes' for shard in shards):
+        return {'should_run': False}
+    pauses = [writer.longest_pause(run.failures[-1]) for writer in run.writers if writer.times_since(run.failures[-1])]
+    return {'should_run': True, 'forecast': max(shard['rto_s'] for shard in shards), 'outage': round(max(pauses, default=0), 1)}
+
+
 def play(program: str, fixer: Fixer) -> Json:
     drill = fixer.drill
     handover = drill.find_handover(program, fixer.fix)
@@ -136,17 +152,24 @@ def play(program: str, fixer: Fixer) -> Json:
     start = time.monotonic()
     if not drill.is_control or drill.overlooks:
         fixer.follow()
-    runs = run.accepts_writes(OUTAGE)
+    runs = run.accepts_writes(fixer.outage)
     writes = sum(len(writer.acknowledged) for writer in run.writers)
     result: Json = {'how': fixer.fix.how, 'edits': fixer.fix.edits, 'writes': writes, **({'handover': handover} if handover else {})}
     if drill.overlooks and not runs:
         return {**result, 'runs': False, 'missing': None}
     must(runs)
+    if isinstance(fixer, PlanFixer):
+        fixer.settle()
+        result.update(fixer.describe())
     pause = max(writer.longest_pause(start) for writer in run.writers)
     run.take_steps(drill.then)
-    runs = result['runs'] = run.accepts_writes(OUTAGE)
+    runs = result['runs'] = run.accepts_writes(fixer.outage)
     result['missing'] = sum(run.count_missing(writer) for writer in run.writers) if runs or not drill.is_control else None
-    return result if drill.is_control else {**result, 'pause': round(pause, 1), 'should_run': should_run(program, fixer)}
+    if drill.is_control:
+        return result
+    if isinstance(fixer, PlanFixer):
+        return {**result, 'pause': round(pause, 1), **compare_with_forecast(program, fixer, run, result['leader'])}
+    return {**result, 'pause': round(pause, 1), 'should_run': should_run(program, fixer)}
 
 
 def start_fixer(program: str, kind: type[Fixer], drill: FixDrill, logs: str) -> Fixer:
@@ -161,7 +184,7 @@ def start_fixer(program: str, kind: type[Fixer], drill: FixDrill, logs: str) -> 
 
 
 def main(program: str, product: str, name: str, logs: str) -> None:
-    kind = fixes.FIXERS[product]
+    kind = FIXERS[product]
     [drill] = [one for one in kind.drills if one.name == name]
     try:
         result = play(program, start_fixer(program, kind, drill, logs))

@@ -37,7 +37,7 @@ import drill_records
 import drills
 import fix_drill
 import fix_records
-import fixes
+import fixers
 import idle
 import judge
 import packages
@@ -315,13 +315,13 @@ def follow_fix(product: str, drill: fix_drill.FixDrill) -> dict[str, Any]:
 
 
 def follow_all_fixes(options: argparse.Namespace) -> None:
-    chosen = find_drills(fixes.FIXERS, options.system[1:])
-    packages.install({fixes.FIXERS[product].cluster_type for product, _ in chosen}, options.yes)
+    chosen = find_drills(fixers.FIXERS, options.system[1:])
+    packages.install({fixers.FIXERS[product].cluster_type for product, _ in chosen}, options.yes)
     end_at_once()
     passed = []
     with ThreadPoolExecutor(options.parallel or 3) as pool:
         for (product, drill), run in zip(chosen, pool.map(lambda one: follow_fix(*one), chosen)):
-            cluster = fixes.FIXERS[product].cluster_type
+            cluster = fixers.FIXERS[product].cluster_type
             passed.append(fix_drill.has_passed(run, drill.is_control))
             if options.save:
                 fix_records.save(product, drill.name, {**run, 'version': f'{cluster.product} {packages.version(cluster.package)}'})

@@ -13,8 +13,8 @@ from instructions import Instructions
 from systems.kafka import Kafka, kafka
 
 
-def read_as_group(servers: str) -> set[str]:
-    """Reads the topic with a new consumer group, up to its end or to what was written after the call."""
+def read_as_group(servers: str, partition: int = 0) -> set[str]:
+    """Reads a partition of the topic with a new consumer group, up to its end or to what was written after the call."""
     began = time.time() * 1000
     consumer = kafka.Consumer({'bootstrap.servers': servers, 'group.id': uuid.uuid4().hex, 'log_level': 0,
                                'auto.offset.reset': 'earliest', 'enable.partition.eof': True})
@@ -22,6 +22,8 @@ def read_as_group(servers: str) -> set[str]:
     keys, end = set(), time.monotonic() + 60
     while time.monotonic() < end:
         for message in consumer.consume(1000, 0.5):
+            if message.partition() != partition:
+                continue
             if not message.error():
                 keys.add(message.value().decode())
                 is_last = message.timestamp()[1] > began

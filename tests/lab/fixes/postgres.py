@@ -23,7 +23,7 @@ class DefaultServers(Postgres):
         name = f' application_name={member}' if member in self.names() else ''
         with open(f'{disk}/data/lab.conf', 'w') as file:
             print("listen_addresses = '*'", f"unix_socket_directories = '{disk}'", 'shared_buffers = 16MB',
-                  f"{NAMES} = '{self.names()}'", f"primary_conninfo = 'host={self.primary}{name}'", sep='\n', file=file)
+                  f"{NAMES} = '{self.names()}'", f"primary_conninfo = 'host={self.primary}{name}'", self.assumed(), sep='\n', file=file)
 
     def standbys(self) -> set[str]:
         query = "SELECT string_agg(host(client_addr), ' ') FROM pg_stat_replication WHERE state = 'streaming'"
@@ -44,12 +44,13 @@ class PostgresFixer(Fixer):
               FixDrill('add-synchronous', THREE, service('postgres-sync', 2, method='any', survive={'reads': ['2 host']}), 'handover, kill a'),
               FixDrill('list-all', THREE, service('postgres-sync', 2, 'standby', method='any'), 'handover, kill a', asks='kill n2'),
               FixDrill('two-standbys', 'n1 n2 | n3', service('postgres-sync', 3, survive=DATA), 'kill a'),
+              FixDrill('commit', 'n1 | n2', service('postgres-sync', 2, survive=DATA, synchronous_commit='local'), 'kill a'),
               FixDrill('any', THREE, service('postgres-sync', 3, survive=['shared'], rto='10s'), 'kill n2',
                        sections={'shared': {'feed': {'members': ['n2']}}})]
 
     def ways(self) -> dict[str, Callable[[str], None]]:
         return {'set up a': self.change_members, 'pg_basebackup -R': self.change_members, 'give each server': self.list_servers,
-                'raise the number': self.raise_number, 'use ANY': self.use_any}
+                'raise the number': self.raise_number, 'use ANY': self.use_any, 'set synchronous_commit': self.wait_for_standbys}
 
     def set_up(self) -> None:
         self.lag = 1.0 if 'may_lose' in self.drill.service else 0.0
@@ -87,6 +88,11 @@ class PostgresFixer(Fixer):
 
     def use_any(self, how: str) -> None:
         self.edit_names(how, 'FIRST', 'ANY')
+
+    def wait_for_standbys(self, how: str) -> None:
+        for member in self.servers_named_in(how):
+            self.sql(member, f'ALTER SYSTEM {how}')
+            self.sql(member, 'SELECT pg_reload_conf()')
 
     def start(self, host: str) -> None:
         machine = self.cluster.machines[host]

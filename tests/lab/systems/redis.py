@@ -138,14 +138,15 @@ class Redis(Members):
             self.configure(member, self.replicas[0])
             self.start(member)
 
-    def configure(self, member: str, primary: str) -> None:
+    def configure(self, member: str, primary: str, only: str = '') -> None:
         """Writes the files that Redis and its sentinel then keep up to date."""
         disk, address = self.machines[member].disk, self.address(primary)
-        with open(f'{disk}/redis.conf', 'w') as file:
-            print(*configuration(self.service), f'replicaof {address} {PORT}' if member != primary else '', sep='\n', file=file)
-        with open(f'{disk}/sentinel.conf', 'w') as file:
-            print('protected-mode no', f'port {SENTINEL}', f'sentinel monitor db {address} {PORT} {self.quorum}',
-                  f'sentinel down-after-milliseconds db {detect(self.service, 30)}', sep='\n', file=file)
+        files = {'redis': [*configuration(self.service), f'replicaof {address} {PORT}' if member != primary else ''],
+                 'sentinel': ['protected-mode no', f'port {SENTINEL}', f'sentinel monitor db {address} {PORT} {self.quorum}',
+                              f'sentinel down-after-milliseconds db {detect(self.service, 30)}']}
+        for program in [only] if only else files:
+            with open(f'{disk}/{program}.conf', 'w') as file:
+                print(*files[program], sep='\n', file=file)
 
     def start(self, member: str) -> None:
         if member in self.replicas:

@@ -1,0 +1,5 @@
+"""All drills that follow advice, by the name of their record."""
+import fixes
+import plans
+
+FIXERS = {**fixes.FIXERS, **plans.PLAN_FIXERS}

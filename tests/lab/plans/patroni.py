@@ -1,0 +1,182 @@
+"""Patroni: it adopts running servers, its members change, and so do those of its etcd."""
+import time
+
+from cluster import retry
+from drill import PATIENCE, service, wait_until
+from fix_drill import FixDrill, Json
+from fixes.postgres import NAMES
+from plan_drill import AWAY, CI, SITE, PlanDrill, PlanFixer, Step, Way
+from plans.etcd import EtcdOperator
+from systems.patroni import Patroni
+from systems.postgres import PROGRAMS
+
+DATA = 'data.postgres'
+PLAIN = ['postgres', 'postgres-streaming', 'postgres-sync']
+
+
+def etcd_on(hosts: str) -> Json:
+    return {'etcd': {'system': 'etcd', 'replicas': hosts.split()}}
+
+
+def patroni(mode: str, members: int, **settings: object) -> Json:
+    return {**service(f'postgres-patroni{mode}', members, needs=['etcd'], survive=SITE), **settings}
+
+
+class Servers(Patroni):
+    """A system without Patroni starts as plain servers. ALTER SYSTEM makes them synchronous, as `revive` does."""
+    systems = [*Patroni.systems, *PLAIN]
+
+    def start_all(self) -> None:
+        if self.settings()['system'] not in PLAIN:
+            super().start_all()
+            return
+        primary, *standbys = self.members
+        self.run(primary, 'initdb', '--no-sync', '--auth=trust', '--wal-segsize=1', '--locale=C.UTF-8')
+        with open(f'{self.machines[primary].disk}/{DATA}/pg_hba.conf', 'a') as file:
+            file.write('host all,replication all 10.0.0.0/24 trust\n')
+        self.start_plain(primary)
+        self.sql(primary, 'CREATE ROLE replicator REPLICATION LOGIN')
+        for member in standbys:
+            self.run(member, 'pg_basebackup', '-d', f'host={primary} user=replicator application_name={member}', '-R', '-c', 'fast')
+            self.start_plain(member)
+        names = f'{self.settings().get("method", "first").upper()} 1 ({", ".join(self.members)})'
+        for member in self.members if self.settings()['system'] == 'postgres-sync' else []:
+            self.sql(member, f"ALTER SYSTEM SET {NAMES} = '{names}'", 'SELECT pg_reload_conf()')
+
+    def run(self, member: str, program: str, *arguments: str) -> None:
+        machine = self.machines[member]
+        machine.run(f'{PROGRAMS[0]}/{program}', '-D', f'{machine.disk}/{DATA}', *arguments, user='postgres', timeout=PATIENCE)
+
+    def sql(self, member: str, *statements: str) -> None:
+        self.machines[member].run('psql', '-h', member, *(f'--command={statement}' for statement in statements), user='postgres')
+
+    def start_plain(self, member: str) -> None:
+        disk = self.machines[member].disk
+        with open(f'{disk}/{DATA}/postgresql.conf', 'a') as file:
+            print(f"listen_addresses = '{self.address(member)}'", f"unix_socket_directories = '{disk}'", 'shared_buffers = 16MB',
+                  f"synchronous_commit = {self.settings().get('synchronous_commit', 'on')}", sep='\n', file=file)
+        self.run(member, 'pg_ctl', 'start', '-l', 'postgres.log')
+
+
+ASYNCHRONOUS: Json = {'survive': SITE, 'rpo': '1m', 'rto': '2m', 'synchronous_commit': 'off'}
+ADOPT_STRICT = PlanDrill('adopt-strict', 'n1 | n2 | n3', service('postgres-sync', 3, method='any', survive=SITE, rpo=0, rto='2m'), 'kill a')
+
+
+class PatroniPlans(PlanFixer):
+    cluster_type = Servers
+    drills = [PlanDrill('move-leader', 'n1 n3 | n2 | n4', patroni('', 2, rpo='1m', **AWAY), 'kill leader-site',
+                        others={**etcd_on('n3 n2 n4'), **CI}),
+              PlanDrill('dead', 'n1 n4 | n2 | n3', patroni('', 2, rpo='1m'), 'kill leader-site', before='kill n1, failover',
+                        others=etcd_on('n1 n2 n3')),
+              PlanDrill('dead-strict', 'n1 n4 | n2 | n3', patroni('-strict', 3), 'kill leader-site', before='kill n1, failover',
+                        others=etcd_on('n4 n2 n3')),
+              PlanDrill('move-synchronous-leader', 'n1 n3 | n2 | n4', patroni('-sync', 2, **AWAY), 'kill leader-site',
+                        others={**etcd_on('n3 n2 n4'), **CI}),
+              PlanDrill('move-etcd', 'n1 n2 | n3 | n4', {**patroni('', 2, rpo='1m'), 'replicas': ['n1', 'n3']}, 'kill a',
+                        others=etcd_on('n1 n2 n3')),
+              PlanDrill('adopt-single', 'n1 | n2 | n3', service('postgres', 1, survive=SITE, rpo='1m', rto='2m'), 'kill a'),
+              PlanDrill('adopt-and-move', 'n1 n2 | n3 | n4', service('postgres-streaming', 2, survive=SITE, rpo=0, rto='2m'), 'kill a'),
+              PlanDrill('adopt-asynchronous', 'n1 | n2 | n3', service('postgres-streaming', 2, **ASYNCHRONOUS), 'kill a'),
+              PlanDrill('adopt-single-asynchronous', 'n1 | n2 | n3', service('postgres', 1, **ASYNCHRONOUS), 'kill a'),
+              PlanDrill('adopt-pair', 'n1 | n2 | n3', service('postgres-sync', 2, survive=SITE, rpo=0, rto='2m'), 'kill a'),
+              ADOPT_STRICT, ADOPT_STRICT.without('control-override', f'ALTER SYSTEM RESET {NAMES}')]
+
+    @classmethod
+    def placement_of_cluster(cls, drill: FixDrill) -> Json:
+        placement = super().placement_of_cluster(drill)
+        placement['services'] = {**etcd_on('n1'), **placement['services']}      # until the plan says where it runs
+        return placement
+
+    def set_up(self) -> None:
+        self.stores: dict[str, str] = self.cluster.placement.roles['etcd']
+        self.etcd = EtcdOperator(self, self.cluster.etcd, self.stores)
+        self.lag = 1.0 if self.drill.service.get('rpo') else 0.0
+
+    def step_ways(self) -> dict[str, Way]:
+        return {**self.etcd.ways(), 'give db the new address': self.reconnect, 'start Patroni there': self.add,
+                'then stop the old member': self.retire, 'run PostgreSQL under Patroni': self.choose_mode,
+                'run it under Patroni': self.choose_mode, 'first, let all clients find the leader': self.list_all_hosts,
+                "disable PostgreSQL's own service unit": self.adopt_primary, 'do the same on each standby': self.adopt_standbys,
+                'on each server, ': self.reset_names, 'run patronictl restart': self.restart_all}
+
+    def control(self, words: str, *but: str) -> None:
+        """Repeats a command until Patroni accepts it."""
+        def attempt() -> None:
+            said = self.shell(self.running(*but)[0], f'patronictl -c patroni.yaml {words}')
+            if 'Success' not in said:
+                raise RuntimeError(said)
+        retry(attempt, PATIENCE, words)
+
+    def start(self, host: str) -> None:
+        self.cluster.start_database(host)
+        wait_until(lambda: self.cluster.positions(host), f'Patroni runs on {host}')
+
+    # ---- members ----
+
+    def add(self, step: Step, how: str) -> None:
+        self.roles[step.new] = 'voter'
+        self.cluster.start_database(step.new)
+        if 'wait until' in how:
+            wait_until(lambda: step.new in self.cluster.standbys(), f'{step.new} catches up')
+
+    def leader_among(self, step: Step) -> str | None:
+        leader: str | None = (self.cluster if step.service == 'db' else self.cluster.etcd).leader()
+        return leader
+
+    def move_lead(self, step: Step, how: str) -> None:
+        if step.service == 'etcd':
+            self.etcd.hand_over(step)
+            return
+        self.control(f'switchover --master {step.old} --force', step.old)
+        wait_until(lambda: step.old in self.cluster.standbys(), f'{step.old} follows')
+
+    def retire(self, step: Step, _how: str) -> None:
+        self.end(step.old, 'patroni')
+        self.forget(step.old)
+
+    def reconnect(self, step: Step, _how: str) -> None:
+        self.cluster.stores.append(step.new)
+        for member in self.running():
+            self.cluster.configure(member)
+        self.control('pause --wait')
+        for member in self.running():
+            self.end(member, 'patroni')
+            self.start(member)
+        self.control('resume')
+
+    # ---- running servers ----
+
+    def create(self, step: Step) -> None:
+        self.cluster.stores = self.fix.hosts_of(step.service)
+        self.stores.clear()
+        self.stores.update(dict.fromkeys(self.cluster.stores, 'voter'))
+        self.cluster.etcd.machines = self.cluster.machines
+        self.cluster.etcd.start_all()
+        wait_until(self.cluster.etcd.leader, 'etcd has a leader')
+
+    def choose_mode(self, _step: Step, how: str) -> None:
+        mode = '-strict' if 'strict' in how else '-sync' if 'synchronous_mode' in how else ''
+        self.cluster.settings()['system'] = f'postgres-patroni{mode}'
+
+    def list_all_hosts(self, _step: Step, _how: str) -> None:
+        self.members = self.running()
+
+    def adopt_primary(self, _step: Step, _how: str) -> None:
+        self.start('n1')
+
+    def adopt_standbys(self, _step: Step, _how: str) -> None:
+        for member in self.running('n1'):
+            self.start(member)
+
+    def reset_names(self, _step: Step, how: str) -> None:
+        for member in self.running() if 'ALTER SYSTEM' in how else []:
+            self.cluster.sql(member, f'ALTER SYSTEM RESET {NAMES}', 'SELECT pg_reload_conf()')
+
+    def restart_all(self, _step: Step, _how: str) -> None:
+        for member in [*self.running('n1'), 'n1']:
+            self.control(f'restart lab {member} --force')
+
+    def settle(self) -> None:
+        time.sleep(12)      # one of its cycles, in which it can choose another synchronous standby
+        if not self.drill.is_control:
+            super().settle()

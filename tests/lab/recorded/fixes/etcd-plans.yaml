@@ -1,0 +1,78 @@
+# Written by `lab.py --save fix`. `pause` is the longest during the fix, and `runs` is about the failure after it.
+dead:
+  edits:
+  - do: move
+    new: n4
+    of: db
+    old: n1
+  forecast: 2
+  how:
+  - etcdctl member remove the failed member first; then member add --learner, start it, and wait until member promote succeeds
+  - give clients the new address, with a rolling restart if they need one
+  leader: n2
+  missing: 0
+  outage: 5.2
+  pause: 0.1
+  runs: true
+  should_run: true
+  version: etcd 3.4.23
+  writes: 97
+grow:
+  edits:
+  - do: add
+    new: n2
+    of: db
+  - do: add
+    new: n3
+    of: db
+  forecast: 2
+  how:
+  - etcdctl member add --learner, start it, and wait until member promote succeeds
+  - give clients the new address, with a rolling restart if they need one
+  - etcdctl member add --learner, start it, and wait until member promote succeeds
+  - give clients the new address, with a rolling restart if they need one
+  leader: n1
+  missing: 0
+  outage: 5.2
+  pause: 0.1
+  runs: true
+  should_run: true
+  version: etcd 3.4.23
+  writes: 115
+move-leader:
+  edits:
+  - do: move
+    new: n4
+    of: db
+    old: n1
+  forecast: 2
+  how:
+  - etcdctl member add --learner, start it, wait until member promote succeeds
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: etcdctl move-leader MEMBER-ID'
+  - then run etcdctl member remove for the old one
+  leader: n2
+  missing: 0
+  outage: 5.2
+  pause: 0.2
+  runs: true
+  should_run: true
+  version: etcd 3.4.23
+  writes: 84
+remove:
+  edits:
+  - do: remove
+    of: db
+    old: n2
+  forecast: 2
+  how:
+  - 'if the old one leads, hand over: etcdctl move-leader MEMBER-ID'
+  - etcdctl member remove, then stop it
+  leader: n1
+  missing: 0
+  outage: 5.2
+  pause: 0.1
+  runs: true
+  should_run: true
+  version: etcd 3.4.23
+  writes: 77
