@@ -407,6 +407,7 @@ void advise_moves(struct analysis *a, const struct model_text *text,
 	if (explains_moves)
 		find_reasons_of_moves(m, &before, ret);
 	ret->is_down = adviser_find_failed(&adviser);
+	ret->service = q->service;
 	plan_release(&advice.plan);
 	free_all(advice.moves.at, advice.withdrawn.at);
 }

@@ -706,9 +706,9 @@
          ─ orders-0 ───────────────────────────────────────────────────────────────────
          orders-0 then meets its requirements.
          fix:  move orders-0 of kafka-min2 from broker-13 to broker-14
-                 how: run kafka-reassign-partitions.sh --execute, and wait until
-                 --verify reports it as completed; do the same for __consumer_offsets
-
+                 how: run kafka-reassign-partitions.sh --execute with the new broker in
+                 place of the failed one, and wait until --verify reports it as
+                 completed; do the same for __consumer_offsets
 
 
 

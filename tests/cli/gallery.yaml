@@ -52,9 +52,7 @@
           first:    hand over cache:
                       stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow
                     move nat from us-east-1a to us-east-1c
-                      how: start the new one, and wait until it is ready
-                      how: give clients such as worker the new address, with a rolling restart if they need one
-                      how: then retire the old one
+                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                     that isn't enough, because:
                       db would pause
           instead:  us-east-1c can be drained
@@ -151,8 +149,6 @@
         partly fixable: 1 edit helps, but 1 service needs more.
 
           1  nat    add an instance of nat in us-east-1c
-                    how: start the new one, and wait until it is ready
-                    how: give clients such as worker the new address, with a rolling restart if they need one
                     why: 'worker' stops if us-east-1a fails
           2  cache  to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
                     how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
@@ -425,7 +421,7 @@
         partly fixable: 1 edit helps, but 3 services need more.
 
           1  core-db           add an arbiter of core-db on a new machine in rack muc-r2
-                               how: add a file share witness; on Linux, a configuration-only replica
+                               see: the SQL Server documentation
                                why: 'core-db' stops if fra fails
           2  payments-queue    get one more datacenter for payments-queue, to move 1 replica
                                why: 'payments-queue' stops if fra fails
@@ -656,9 +652,7 @@
           etcd     2 up, needs 2  no spare
 
           first:    move grafana from mon1 to a new machine in location nbg1
-                      how: start the new one, and wait until it is ready
-                      how: give clients the new address, with a rolling restart if they need one
-                      how: then retire the old one
+                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
           instead:  db1, lb1 or nbg1 can be drained
                     to accept the outage, ask again with: --may-stop grafana
     - run: whatif hetzner.yaml kill fsn1
@@ -728,8 +722,7 @@
 
           1  redis     add a replica of redis on app2
           2  redis     add a replica of redis on a new machine in location hel1
-                       how: one at a time: start a server there with replicaof
-                       how: give clients such as rails the new address, with a rolling restart if they need one
+                       how: one at a time: start a server there with replicaof, and otherwise the same settings
                        why: 'rails' stops if fsn1 fails
                        cost: redis then has a split brain, which can lose writes, if app1 is cut off
           3  postgres  set 'synchronous_mode: true' for postgres
@@ -786,7 +779,6 @@
 
           first:    move media from nas to pve1
                       downtime: it is a single server, so it stops while its data moves
-                      how: give clients such as jellyfin the new address, with a rolling restart if they need one
           instead:  to accept the outage, ask again with:
                       --may-stop media --may-stop jellyfin
     - run: whatif homelab.yaml kill pve1 then kill pve2
@@ -1126,9 +1118,8 @@
           login      1 of 2 up         no spare
 
           first:  move scratch from osd6 to a new machine in rack1
-                    how: before the old one is retired, give clients such as compute the new address, with a rolling restart if they need one
-                    how: before the old one is retired, if the old one leads, hand over to a member that has caught up
-                    how: change the CRUSH map or rule, and wait until all placement groups are active+clean
+                    how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                    see: the Ceph documentation, "Adding/Removing OSDs"
                     cost: scratch then stops and may lose all data if rack1 fails
                   that isn't enough, because:
                     'scratch' may lose all data if rack1 fails
@@ -1158,10 +1149,7 @@
           first:    hand over slurmctld:
                       stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
                     move slurmdb from head1 to head2
-                      how: set up a standby there, wait until it has caught up
-                      how: give clients the new address, with a rolling restart if they need one
-                      how: if the old one leads, hand over: stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
-                      how: then retire the old server
+                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                     that isn't enough, because:
                       home would pause
           instead:  login1, osd1, osd2 or cn01 can be drained

@@ -217,7 +217,7 @@
       db: {system: atlas, survive: [site], replicas: [a1, a2, b1]}
   run: check FILE --verbose
   exit: 1
-  text: ['electable nodes']
+  text: ['see: the MongoDB Atlas documentation']
   not_text: ['rs.add']
 
 - name: procedures-move-waits

@@ -153,6 +153,7 @@ struct suggestions {
 	const struct advice_note *costs; /* from advise_moves(): what the moves make worse */
 	size_t ncosts, nminor_costs;     /* the minor ones follow the others */
 	const bool *is_down;             /* from advise_moves(): as in struct advice */
+	uint32_t service;                /* from advise_moves(): as in the question */
 	bool of_leaders;                  /* the result is from suggest_leaders() */
 	/* the rest is only from suggest_leaders() */
 	bool unpriced;                    /* the file lacks prices, or traffic */

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "output/document/hanging_text.h"
 #include "output/output_p.h"
+#include "output/words/advice_words.h"
 #include "output/words/phrases.h"
 
 enum {
@@ -77,6 +78,7 @@ struct step_printer {
 	const struct model *model;
 	struct text_look look;
 	int numbers_w, names_w;
+	word_list said; /* the lines that a plan has once */
 };
 
 static const char *name_service_of_step(struct step_printer *p, const struct planned_line *step)
@@ -157,7 +159,8 @@ static void add_lines_of_service(struct step_printer *p, const struct planned_li
 		if (line->label) {
 			const uint32_t first = table_find_or_add(&printed, hash_text(0, line->text), steps);
 
-			if (!is_hidden || first == steps)
+			if ((!is_hidden || first == steps) &&
+			    !advice_line_is_repeated(line->label, line->text, &p->said))
 				add_text_below(p, arena_printf(&p->arena, "%s: ", line->label), line->text);
 		} else if (!is_hidden) {
 			add_numbered_step(p, line, name, line == lines);
@@ -181,5 +184,6 @@ void numbered_steps_print(FILE *out, const struct model *m, const planned_lines 
 	}
 	sb_flush(&p.text, out, 0);
 	sb_release(&p.text);
+	vec_free(&p.said);
 	arena_release(&p.arena);
 }

@@ -4,6 +4,7 @@
 #include "analysis/fault.h"
 #include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
+#include "output/words/fix_instructions.h"
 #include "output/words/unit_words.h"
 
 typedef VEC(struct model_change) task_changes;
@@ -70,15 +71,25 @@ static void add_steps_of_part(struct task_writer *w, const struct advice *part, 
 
 /* ---- moves ---- */
 
+/* A primary that only waits for a standby can be copied, so its quorum needn't be lowered. */
+static bool lacks_quorum_to_move(const struct state *s, const struct service *sv)
+{
+	for (uint32_t i = 0; sv->sem.min_fragments && i < sv->nshards; i++) {
+		const struct outcome *o = state_outcome(s, sv->first_shard + i);
+
+		if (!outcome_is_running(o) && o->way != WAY_ALONE)
+			return true;
+	}
+	return false;
+}
+
 /* Says which services first need their quorum back. */
 static void add_missing_quorums(struct task_writer *w, const advice_parts *moves)
 {
 	VEC_EACH(part, moves) {
 		const uint32_t service = advice_service(part);
-		struct summary sum = {0};
 
-		state_service_summary(w->start, service, &sum);
-		if (!sum.stopped || !w->doc->model->services[service].sem.min_fragments)
+		if (!lacks_quorum_to_move(w->start, &w->doc->model->services[service]))
 			continue;
 		vec_push(w->tasks, (struct plan_task){.rank = TASK_ENDS_OUTAGE});
 		add_task_line(w, service, NULL,
@@ -135,6 +146,28 @@ static void add_move_tasks(struct task_writer *w)
 		add_steps_of_part(w, part, service);
 		explain_moves(w, service);
 		add_what_moves_miss(w, service);
+	}
+}
+
+/* Where tokens place the shards, none moves alone, so a failed node is replaced as a whole. */
+static void add_failed_nodes(struct task_writer *w, uint32_t service)
+{
+	const struct model *m = w->doc->model;
+	const struct service *sv = &m->services[service];
+	const uint32_t *first = &m->first_replica[sv->first_shard];
+
+	ARRAY_EACH(node, m->replicas + *first, first[sv->nshards] - *first) {
+		if (!w->found->is_down[*node])
+			continue;
+		const char *step = document_text(w->doc, "replace the node of {service %u} on {place %u}",
+		                                 service, *node);
+
+		if (!add_single_step(w, TASK_ENDS_OUTAGE, service, step))
+			continue;
+		w->nedits++;
+		add_task_line(w, service, ADVICE_HOW, order_of_replacement);
+		if (offers_of(sv)->manual)
+			add_task_line(w, service, ADVICE_SEE, offers_of(sv)->manual);
 	}
 }
 
@@ -490,6 +523,10 @@ struct plan_extent plan_tasks_list(const struct suggest_facts *f, struct documen
 	CLEANUP(table_release) struct table unfixed = {0};
 
 	add_move_tasks(&w);
+	for (uint32_t v = 0; w.found->is_down && v < doc->model->nservices; v++)
+		if (offers_of(&doc->model->services[v])->places_by_tokens &&
+		    (w.found->service == NO_SERVICE || w.found->service == v))
+			add_failed_nodes(&w, v);
 	add_fix_tasks(&w);
 	DIAG_EACH(d, &w.found->missed)
 		add_rest_of_finding(&w, d);

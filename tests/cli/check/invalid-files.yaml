@@ -667,14 +667,15 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -2,8 +2,11 @@
+        @@ -2,8 +2,12 @@
          levels: [region, az, node]
          topology: {r: {a: [n1, n2], b: [n3], c: [n4]}}
          services:
         -  orders:
         +  # planned: move orders-0 from n2 to n4 (step 1)
-        +  #   how: start the new one, and wait until it has caught up
-        +  #   how: then retire the old one
+        +  #   how: unless the product's procedure differs, add the new copy,
+        +  #     wait until it has caught up, update any client or peer that lists the
+        +  #     old one, and only then retire it, one move at a time
         +  orders:
              survive: [az]
              shards:

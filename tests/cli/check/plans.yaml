@@ -558,7 +558,7 @@
         shards: {generate: {count: 16, replicas: 3, in: [az1, az2]}}
   run: check FILE --verbose
   exit: 1
-  text: ['how: tiup', 'each shard has 5 replicas instead of 3', 'other services also run on node n5 and node n6']
+  text: ['see: the TiDB documentation', 'each shard has 5 replicas instead of 3', 'other services also run on node n5 and node n6']
 
 - name: why-names-the-dependency-that-the-fix-moves
   why: The service also stops by itself, but this finding and its fix are about pd.

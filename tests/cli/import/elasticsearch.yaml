@@ -966,7 +966,7 @@
       mentions: |
         shards 0 1 | db-0 shards n1 x | c1 c2 c3 | shards
       says: |
-        how: then exclude the old one, and wait until that has no shards
+        see: the OpenSearch documentation
     # the last copy is down, and an older one is back
     - run: import red.json
       exit: 0

@@ -489,12 +489,12 @@
          Shard     Change
         >orders-1  move from a3 to b2
 
-         ─ orders-1 ──────────────────── 1 more line: press Space ─
+         ─ orders-1 ─────────────────── 5 more lines: press Space ─
          orders-1 then meets its requirements.
          fix:   move orders-1 from a3 to b2
-                  how: start the new one, and wait until it has
-                  caught up
-                  how: then retire the old one
+
+
+
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply 1 move   ? help   Esc back
     - run: render --keys 2jjS --size 60x14 cluster.yaml
@@ -506,12 +506,12 @@
          Shard     Change
         >orders-3  move from a2 to b2
 
-         ─ orders-3 ───────────────────────────────────────────────
+         ─ orders-3 ─────────────────── 4 more lines: press Space ─
          orders-3 then meets its requirements.
          fix:  move orders-3 from a2 to b2
-                 how: start the new one, and wait until it has
-                 caught up
-                 how: then retire the old one
+
+
+
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply 1 move   ? help   Esc back
     - run: render --keys 2S --size 60x14 cluster.yaml kill a
@@ -523,12 +523,12 @@
          Shard     Change
         >orders-1  move from a3 to b2
 
-         ─ orders-1 ─────────────────── 3 more lines: press Space ─
+         ─ orders-1 ─────────────────── 7 more lines: press Space ─
          orders-1 then meets its requirements.
          fix:   move orders-1 from a3 to b2
-                  how: start the new one, and wait until it has
-                  caught up
-                  how: then retire the old one
+
+
+
          ─ start › kill a ─────────────────────────────────────────
          Enter apply 1 move   ? help   Esc back
     - run: render --keys 2S --size 40x12 cluster.yaml kill a and kill b
@@ -558,7 +558,7 @@
          orders-2  move from b2 to a3
          orders-2  move from b3 to c1
          ↓ 2 more
-         ─ orders-1 ─────────────────── 4 more lines: press Space ─
+         ─ orders-1 ─────────────────── 5 more lines: press Space ─
          orders-1 then meets its requirements.
          fix:   move orders-1 from a3 to b2
 

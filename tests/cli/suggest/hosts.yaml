@@ -135,7 +135,7 @@
     - shell: faultline import crowded.txt > crowded.yaml
     - run: suggest crowded.yaml --write
       exit: 0
-      text: [CLUSTER FAILOVER, 'in masters, so that 192.0.2.3:7003 leads', 'of shards, so that 192.0.2.3:7003 leads']
+      text: [fail over to the replica, 'in masters, so that 192.0.2.3:7003 leads', 'of shards, so that 192.0.2.3:7003 leads']
     - run: check crowded.yaml
       exit: 0
 

@@ -441,7 +441,7 @@
           edits: do=set service=web key=survive value=[rack]
         write_latency: service=db median_ms={old=0.1 new=1} worst_ms={old=0.1 new=1}
       mentions: |
-        1 1 | db n2 n3 a1 a2 | web db | db 1 | web | web | db 1ms 100us
+        1 1 | 1 db db n2 n3 a1 a2 | db a1 | web db | 1ms 100us | 2 db db 1 | web
 
 - name: suggest-outside
   why: git refuses paths with ".."
@@ -458,9 +458,9 @@
          services:
         -  kv: {survive: [az], replicas: [n1, n2, n3]}
         +  # planned: move kv from n2 to n4 (step 1)
-        +  #   how: start the new one, and wait until it has caught up
-        +  #   how: give clients the new address, with a rolling restart if they need one
-        +  #   how: then retire the old one
+        +  #   how: unless the product's procedure differs, add the new copy,
+        +  #     wait until it has caught up, update any client or peer that lists the
+        +  #     old one, and only then retire it, one move at a time
         +  kv: {survive: [az], replicas: [n1, n4, n3]}
       stderr: |
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
@@ -504,15 +504,11 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -1,7 +1,15 @@
+        @@ -1,7 +1,11 @@
          faultline: 1
          services:
         -  events:
         +  # planned: move events-0 from b1 to b3 (step 1)
-        +  #   how: before the old one is retired, give clients the new address,
-        +  #     with a rolling restart if they need one
-        +  #   how: before the old one is retired, if the old one leads,
-        +  #     hand over to a member that has caught up
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
         +  #     do the same for __consumer_offsets
@@ -590,8 +586,7 @@
         groups: service=kv name=kv-0,kv-1 moves=2 fewest=true
         groups: service=kv name=kv-2,kv-3 moves=1 fewest=true
       mentions: |
-        6 | 1 kv | 2 kv kv-0 b1 b3 | a1 | 3 kv kv-0 a1 b4 b | 4 kv kv-1 a1 a3 | b1 | 5 kv kv-1 b1 a4 b | a1 | 6 kv kv-2 a1 b4 b
-        7 kv kv-3 b1 a4 b | kv b
+        6 | 1 kv | 2 kv kv-0 b1 b3 | 3 kv kv-0 a1 b4 b | 4 kv kv-1 a1 a3 | 5 kv kv-1 b1 a4 b | 6 kv kv-2 a1 b4 b | 7 kv kv-3 b1 a4 b | kv b
 
 - name: suggest-what-remains
   why: requirements that are still missed after the moves
@@ -666,7 +661,7 @@
   text:
     - move r0 of redis from a1 to c1
     - 'redis +move r\d of redis from \w+ to '
-    - '3  redis +move r\d of redis from a\d to c1\s+(how: .*\s+)+why: .redis. stops if dc1 fails'
+    - '3  redis +move r\d of redis from a\d to c1\s+why: .redis. stops if dc1 fails'
   not_text: [no move helps, '\(masters\)']
 
 - name: suggest-many-swaps

@@ -91,15 +91,11 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -1,7 +1,15 @@
+        @@ -1,7 +1,11 @@
          faultline: 1
          services:
         -  events:
         +  # planned: move events-0 from b1 to b3 (step 1)
-        +  #   how: before the old one is retired, give clients the new address,
-        +  #     with a rolling restart if they need one
-        +  #   how: before the old one is retired, if the old one leads,
-        +  #     hand over to a member that has caught up
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
         +  #     do the same for __consumer_offsets
@@ -149,9 +145,9 @@
         levels: [az, broker]‹0d›
         topology: {a: [b1, b2], b: [b3], c: [b4]}‹0d›
         # planned: move kv from b2 to b4 (step 1)‹0d›
-        #   how: start the new one, and wait until it has caught up‹0d›
-        #   how: give clients the new address, with a rolling restart if they need one‹0d›
-        #   how: then retire the old one‹0d›
+        #   how: unless the product's procedure differs, add the new copy,‹0d›
+        #     wait until it has caught up, update any client or peer that lists the old‹0d›
+        #     one, and only then retire it, one move at a time‹0d›
         services: {kv: {spread: {az: 1}, replicas: [b1, b4, b3]}} # no end of line
       stderr: |
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
@@ -160,7 +156,7 @@
       stdout: |
         --- a/question-mark.yaml
         +++ b/question-mark.yaml
-        @@ -2,9 +2,16 @@
+        @@ -2,9 +2,17 @@
          levels: [rack, node]
          topology: {a: [n1, n2], b: [n3], c: [n4], d: [n5,n6]}
          services:
@@ -170,8 +166,9 @@
         +  # planned: move p-3 from n2 to n4 (step 3)
         +  # planned: move q-1 of p from n2 to n3 (step 4)
         +  # planned: move q-2 of p from n2 to n3 (step 5)
-        +  #   how: start the new one, and wait until it has caught up
-        +  #   how: then retire the old one
+        +  #   how: unless the product's procedure differs, add the new copy,
+        +  #     wait until it has caught up, update any client or peer that lists the
+        +  #     old one, and only then retire it, one move at a time
         +  p:
              spread: {rack: 1}
              shards:
@@ -414,14 +411,10 @@
           2  orders  move orders-2 from b2 to a3 (b to a)
           3  orders  move orders-2 from b3 to c1 (b to c)
           4  orders  move orders-3 from a2 to b2 (a to b)
-                     how: start the new one, and wait until it has caught up
-                     how: then retire the old one
+                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                      why: 'orders-1' stops if az a fails
                      slower: writes take 1.5 ms instead of 1 ms (estimated)
           5  kv      move kv-0 from a2 to c2 (a to c)
-                     how: start the new one, and wait until it has caught up
-                     how: give clients the new address, with a rolling restart if they need one
-                     how: then retire the old one
                      why: 'kv-0' stops if az a fails
                      slower: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -448,9 +441,7 @@
         fixable: moving 1 replica meets all requirements.
 
           1  kv  move kv-0 from a2 to c2 (a to c)
-                 how: start the new one, and wait until it has caught up
-                 how: give clients the new address, with a rolling restart if they need one
-                 how: then retire the old one
+                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                  why: 'kv-0' stops if az a fails
                  slower: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -462,9 +453,7 @@
         fixable: moving 1 replica meets all requirements.
 
           1  kv  move kv-0 from a2 to re (a to c)
-                 how: start the new one, and wait until it has caught up
-                 how: give clients the new address, with a rolling restart if they need one
-                 how: then retire the old one
+                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                  why: 'kv-0' stops if az a fails
                  slower: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -479,10 +468,10 @@
           1  orders  move orders-0 from a1 to a4 (ra to rb)
           2  orders  move orders-1 from a1 to b2 (a to b)
           3  orders  move orders-3 from a2 to b2 (a to b)
+                     how: for a member that is down, use the product's procedure for replacing a failed one
           4  orders  move orders-2 from b2 to a3 (b to a)
           5  orders  move orders-2 from b3 to c1 (b to c)
-                     how: start the new one, and wait until it has caught up
-                     how: then retire the old one
+                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                      slower: writes take 1.5 ms instead of 1 ms (estimated)
 
           assumes:  Raft for orders and kv, since no 'system' is set
@@ -496,9 +485,7 @@
           3  kv  move kv-0 from a2 to c3 (a to c)
           4  kv  move kv-0 from a3 to c1 (a to c)
           5  kv  move kv-0 from b1 to c4 (b to c)
-                 how: one at a time: start the new one, and wait until it has caught up
-                 how: give clients the new address, with a rolling restart if they need one
-                 how: then retire the old one
+                 how: for a member that is down, use the product's procedure for replacing a failed one
                  still misses: survive: az, survive: rack
           6  kv  get 2 more AZs for kv, to move 5 replicas
                  why: it can use only 1 AZ
@@ -519,9 +506,9 @@
           4  orders  move orders-1 from a3 to b3 (a to b)
           5  orders  move orders-3 from a2 to b2 (a to b)
           6  orders  move orders-3 from a4 to b3 (a to b)
+                     how: for a member that is down, use the product's procedure for replacing a failed one
           7  orders  move orders-2 from b2 to c1 (b to c)
-                     how: start the new one, and wait until it has caught up
-                     how: then retire the old one
+                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                      still misses: spread: {az: 1}, survive: az
           8  orders  get one more AZ for orders
                      why: it has 3 replicas, and can use only 2 AZs
@@ -550,7 +537,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -5,14 +5,24 @@
+        @@ -5,14 +5,27 @@
            b: {rc: [b1, b2], rd: [b3, b4]}
            c: {re: [c1, c2], rf: [c3, c4]}
          services:
@@ -560,9 +547,12 @@
         +  # planned: move orders-1 from a3 to b3 (step 4)
         +  # planned: move orders-3 from a2 to b2 (step 5)
         +  # planned: move orders-3 from a4 to b3 (step 6)
+        +  #   how: for a member that is down, use the product's procedure for replacing
+        +  #     a failed one
         +  # planned: move orders-2 from b2 to c1 (step 7)
-        +  #   how: start the new one, and wait until it has caught up
-        +  #   how: then retire the old one
+        +  #   how: unless the product's procedure differs, add the new copy,
+        +  #     wait until it has caught up, update any client or peer that lists the
+        +  #     old one, and only then retire it, one move at a time
         +  #   then: the first member of each shard counts as its leader;
         +  #     if another one leads, hand over, or list it first
         +  orders:
@@ -591,8 +581,6 @@
                  why: 'kv-0' stops if az b fails
                  why: 'kv-0' can lose writes if az b fails
           2  t   add a replica of s0 of t on b2
-                 how: start the new one, and wait until it has caught up
-                 how: give clients the new address, with a rolling restart if they need one
           3  t   set 'write: majority' for t
                  why: 's0' stops if a1 fails
                  cost: t then also stops reads if az b fails
@@ -613,7 +601,7 @@
           {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for s"], "proven": true},
-          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["add a replica of s0 of t on b2; how: start the new one, and wait until it has caught up; how: give clients the new address, with a rolling restart if they need one; set 'write: majority' for t; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off"], "proven": true},
+          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["add a replica of s0 of t on b2; set 'write: majority' for t; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off"], "proven": true},
           {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for e"], "proven": true}], "advice": [
           {"kind": "lacks", "lacks": {"service": "kv", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
@@ -625,7 +613,7 @@
             {"do": "set", "service": "t", "key": "write", "value": "majority"},
             {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "in_order": [
             {"edits": [
-              {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "how": ["start the new one, and wait until it has caught up", "give clients the new address, with a rolling restart if they need one"]},
+              {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "how": []},
             {"edits": [
               {"do": "set", "service": "t", "key": "write", "value": "majority"}], "how": []}], "costs": ["t then also stops reads if az b fails", "t then also stops reads if az a is cut off"]},
           {"kind": "lacks", "lacks": {"service": "e", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
@@ -647,76 +635,27 @@
     - run: suggest moves-then.yaml
       exit: 0
       stdout: |
-        fixable: 11 edits meet all requirements.
+        not fixable by edits: 3 services still miss requirements.
 
-           1  helped  move g1 of helped from a1 to d1 (a to d)
-           2  helped  move g1 of helped from b1 to e1 (b to e)
-                      how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-                      why: 'g1' stops if dc a and b1 fail
-           3  unlike  add a replica of g0 of unlike on d1
-                      how: add a node; for another copy, ALTER KEYSPACE and repair
-                      why: 'g0' stops if dc a and b1 fail
-                      cost: the hook faultline-no-worse will refuse this fix
-           4  unlike  add a replica of g0 of unlike on e1
-           5  unlike  add a replica of g0 of unlike on c1
-           6  unlike  add a replica of g1 of unlike on d1
-           7  unlike  add a replica of g1 of unlike on e1
-                      how: add a node; for another copy, ALTER KEYSPACE and repair
-           8  unlike  set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
-                      how: read and write with QUORUM
-                      why: 'g0' loses up to 1 s of writes if a1 fails
-                      cost: requests wait for a majority of all replicas
-                      cost: unlike then takes an assumed 80 ms for a write
-                      cost: the hook faultline-no-worse will refuse this fix
-           9  alike   move g1 of alike from b2 to d1
-          10  alike   move g1 of alike from a2 to e1
-                      how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-          11  alike   set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
-                      how: read and write with QUORUM
-                      why: 'g0' loses up to 1 s of writes if dc a fails
-                      cost: requests wait for a majority of all replicas
-                      cost: alike then takes an assumed 80 ms for a write
-
-          more:  --write saves the plan in your file
+          1  unlike  get other racks or nodes for unlike, whose tokens place its shards, so that none can move alone
+                     why: 'g0' stops if dc a and b1 fail
+                     why: 'g0' loses up to 1 s of writes if a1 fails
+          2  helped  get other racks or nodes for helped, whose tokens place its shards, so that none can move alone
+                     why: 'g1' stops if dc a and b1 fail
+                     why: 'g1' loses up to 1 s of writes, and may lose more if dc a and b1 fail
+                     or: to accept the risk, set 'survive: [dc]' for helped
+          3  alike   to accept the risk, set 'may_lose: 1s' for alike
+                     why: 'g0' loses up to 1 s of writes if dc a fails
+                     cost: the hook faultline-no-worse refuses a lower requirement
     - run: suggest many-ways.yaml
       exit: 0
       stdout: |
-        fixable: 24 edits meet all requirements.
+        not fixable by edits: 1 service still misses requirements.
 
-           1  s  move g1 of s from a1 to c2
-           2  s  move g2 of s from a1 to b2
-           3  s  move g3 of s from a1 to b2
-           4  s  move g4 of s from a1 to c2
-           5  s  move g7 of s from a1 to e1
-                 how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-                 why: 'g1' stops if dc a and b1 fail
-                 cost: the hook faultline-no-worse will refuse this fix
-           6  s  move g1 of s from a4 to e1
-           7  s  move g1 of s from a3 to d1
-           8  s  move g2 of s from a4 to e1
-           9  s  move g2 of s from a3 to d1
-          10  s  move g3 of s from a4 to c2
-          11  s  move g3 of s from a3 to e1
-          12  s  move g4 of s from b2 to e1
-          13  s  move g4 of s from a3 to d1
-          14  s  move g5 of s from a3 to e1
-          15  s  move g5 of s from a2 to d1
-          16  s  move g6 of s from a3 to c2
-          17  s  move g6 of s from a2 to e1
-          18  s  move g7 of s from c2 to b2
-          19  s  move g7 of s from a3 to d1
-          20  s  move g8 of s from a3 to b2
-          21  s  move g8 of s from a2 to e1
-          22  s  move g9 of s from a3 to b1
-          23  s  move g9 of s from a2 to c1
-                 how: keep the old node; change the cluster's placement rules, and wait until the new copy is complete
-          24  s  set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
-                 how: read and write with QUORUM
-                 why: 'g0' loses up to 1 s of writes if dc a fails
-                 cost: requests wait for a majority of all replicas
-                 cost: s then takes an assumed 80 ms for a write
-
-          more:  --write saves the plan in your file
+          1  s  get other racks or nodes for s, whose tokens place its shards, so that none can move alone
+                why: 'g1' stops if dc a and b1 fail
+          2  s  get other racks or nodes for s, whose tokens place its shards, so that none can move alone
+                why: 'g0' loses up to 1 s of writes if dc a fails
     # what is wrong
     - run: suggest
       exit: 2
@@ -758,9 +697,7 @@
         fixable: 1 edit meets all requirements.
 
           1  db  move db from n3 to n7
-                 how: start the new one, and wait until it has caught up
-                 how: give clients such as app the new address, with a rolling restart if they need one
-                 how: then retire the old one
+                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                  why: 'app' stops if az-1 fails
 
           assumes:  Raft for db, since no 'system' is set
@@ -769,11 +706,11 @@
       exit: 0
       stdout: |
         {"faultline": 1, "file": "dependency.yaml", "moves": [], "groups": [], "impossible": [
-          {"service": "app", "name": "app", "why": "'survive: az': it needs db", "instead": ["move db from n3 to n7; how: start the new one, and wait until it has caught up; how: give clients such as app the new address, with a rolling restart if they need one; how: then retire the old one"], "proven": false}], "advice": [
+          {"service": "app", "name": "app", "why": "'survive: az': it needs db", "instead": ["move db from n3 to n7; how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time"], "proven": false}], "advice": [
           {"kind": "change", "edits": [
-            {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "in_order": [
+            {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time"], "in_order": [
             {"edits": [
-              {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["start the new one, and wait until it has caught up", "give clients such as app the new address, with a rolling restart if they need one", "then retire the old one"]}]}]}
+              {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time"]}]}]}
     - run: suggest untested.yaml
       exit: 0
       stdout: |
@@ -797,9 +734,7 @@
         partly fixable: 1 edit helps, but 1 service needs more.
 
           1  g  move g from n2 to x2 (a to c)
-                how: start the new one, and wait until it has caught up
-                how: give clients the new address, with a rolling restart if they need one
-                how: then retire the old one
+                how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                 why: 'g' stops if az a fails
                 slower: writes take 1.5 ms instead of 1 ms (estimated)
           2  e  get a faster failover for e

@@ -83,7 +83,7 @@
   run: ["suggest", "FILE"]
   text: ['\bweb\b']
   mentions: |
-    2 | db | db 2min | 2m db | db | web | web
+    2 | 1 db db | web | 2 db db | db 2min | 2m db
   exit: 0
 
 - name: advice-leaks-internals
@@ -162,10 +162,13 @@
 - name: moving-one-shard-keeps-its-node
   why: Retiring the old node would also move its other shards, which the plan leaves there.
   shell: |
-    for system in elasticsearch cockroachdb hdfs tikv cassandra; do
+    for system in elasticsearch cockroachdb hdfs tikv rabbitmq-quorum; do
       design "db: {system: $system, anti_affinity: az, shards: {x: [a1, a2, b1], y: [a1, b1, c1], z: [a2, b1, c1]}}" >p.yaml
       run 0 suggest p.yaml
-      says 'how: .*\(keep the old node\|_cluster/reroute\)'
+      says 'move x of db'
+      says_once 'how: '
+      says 'how: .*add the new copy'
+      says 'see: '
     done
 
 - name: move-reads-from-top-to-bottom
@@ -176,23 +179,23 @@
       levels: [zone, host]
       topology: {a: [a1, a2], b: [b1], c: [c1]}
       services: {db: {system: mongodb, replicas: [a1, a2, b1], anti_affinity: zone}}
-    redis.yaml: |
+    patroni.yaml: |
       faultline: 1
       levels: [zone, host]
       topology: {a: [a1, a2], b: [b1], c: [c1]}
-      services: {db: {system: redis-cluster, replicas: [a1, a2, b1], anti_affinity: zone}}
-    cockroachdb.yaml: |
+      services: {db: {system: patroni, replicas: [a1, a2, b1], anti_affinity: zone}}
+    zookeeper.yaml: |
       faultline: 1
       levels: [zone, host]
       topology: {a: [a1, a2], b: [b1], c: [c1]}
-      services: {db: {system: cockroachdb, replicas: [a1, a2, b1], anti_affinity: zone}}
+      services: {db: {system: zookeeper, replicas: [a1, a2, b1], anti_affinity: zone}}
   steps:
     - run: check mongodb.yaml --quiet --verbose
       exit: 1
       text: ['setDefaultRWConcern.*rs\.add\(\).*\n.*give clients.*\n.*rs\.stepDown\(\)\n.*then rs\.remove\(\)']
-    - run: check redis.yaml --quiet --verbose
+    - run: check patroni.yaml --quiet --verbose
       exit: 1
-      text: ['add a replica.*\n.*give clients.*\n.*CLUSTER FAILOVER\n.*then remove the old node']
-    - run: check cockroachdb.yaml --quiet --verbose
+      text: ['start Patroni there.*\n.*give clients.*\n.*patronictl switchover\n.*then stop the old member']
+    - run: check zookeeper.yaml --quiet --verbose
       exit: 1
-      text: ['start a node there, wait until it has joined\n.*give clients.*\n.*then cockroach node decommission']
+      text: ['start the new server, wait until it follows\n.*give clients.*\n.*then reconfig -add']
