@@ -34,8 +34,12 @@ def random_service(rng, name, earlier):
     return f"  {name}:\n" + "".join(f"    {pair}{rng.choice(['', f'  # {name} {i}'])}\n" for i, pair in enumerate(pairs))
 
 
+def numbered_steps(text):
+    return {int(number): step for number, step in re.findall(r"(?m)^ +(\d+)  \S+ +(.*)", text)}
+
+
 class AnyDesign:
-    why = "A saved plan is no worse, keeps all comments, says whether it is complete, and is all that can be saved."
+    why = "A saved plan is no worse, keeps all comments, has the numbers of `suggest`, says whether it is complete, and is all that can be saved."
 
     def __init__(self, seed):
         self.name, self.seed = f"saved-plan-{seed}", seed
@@ -47,9 +51,14 @@ class AnyDesign:
         old = old.replace("\n", rng.choice(["\n", "\n", "\r\n"]))
         program.write("old.yaml", old)
         program.write("f.yaml", old)
+        plan = numbered_steps(program.run("suggest", "f.yaml").out)
         answer = program.run("suggest", "--write", "f.yaml")
         new = read(program)
         program.transcript += old + new
+        require(list(plan) == list(range(1, len(plan) + 1)), "the plan skips a number")
+        for text, number in re.findall(r"# planned: (.*?) \(step (\d+)\)", re.sub(r"\r?\n *#     ", " ", new)):
+            require(plan.get(int(number), text).startswith(text), f"the plan has another step {number}")
+            require(numbered_steps(answer.out).get(int(number)) == text, f"the answer has another step {number}")
         require(answer.status == 0 and answer.out, "it fails")
         require(set(re.findall("#.*", old)) <= set(re.findall("#.*", new)), "a comment is lost")
         require((new != old) == ("# planned: " in new) == ("approve nothing" in answer.out), "an edit isn't marked")

@@ -51,7 +51,7 @@ LAYOUTS = {
     "minio": (NODES, "s: {system: minio, replicas: [a1, a2, b1, c1], drives_per_node: 4, MINIO_STORAGE_CLASS_STANDARD: 'EC:4', survive: [node]}",
               ("EC:4", "EC:2"), "FL202"),
     "route53": (ZONES, ROUTE53, ("Threshold: 3", "Threshold: 10"), "6 min"),
-    "route53-simple": (ZONES, ROUTE53, ("policy: failover", "policy: simple"), "by hand"),
+    "route53-simple": (ZONES, ROUTE53, ("policy: failover", "policy: simple"), "operator 30 min"),
     "dns-failover": (ZONES, ROUTE53.replace("route53", "dns"), ("TTL: 60", "TTL: 3600"), "FL302"),
     "powerdns": (ZONES, "s: {system: powerdns, replicas: [e1, w1], secondary: yes, xfr-cycle-interval: 60, survive: [region]}", ("w1", "e2"), "FL201"),
     "hcp-consul": (ZONES, "s: {system: hcp-consul, tier: standard, replicas: [east], survive: [az]}", ("standard", "development"), "FL201"),

@@ -136,3 +136,16 @@
       grep -qF "${keys/0/1}" p.yaml || fail "$keys"
       run 0 check p.yaml
     done
+
+- name: finding-keeps-its-caution-about-a-host
+  why: The file lists nothing on spare, so the fix only guesses that it is free.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [etcd1, etcd2], b: [etcd3], c: [spare]}
+    services:
+      config: {system: etcd, replicas: [etcd1, etcd2, etcd3], survive: [zone]}
+  run: check FILE
+  exit: 1
+  text: ['to spare\n +=\ note: check that spare is free']
+  not_text: ['how:']
