@@ -62,8 +62,6 @@ enum document_label {
 	LABEL_RISK,      /* what could happen */
 	LABEL_FIND_OUT,  /* how to settle what is unknown */
 	LABEL_WAY_OUT,   /* what ends an outage */
-	LABEL_STEPS,     /* of a saved plan */
-	LABEL_TO_MOVE,   /* what the moves in a table take */
 	LABEL_FIX,       /* a change to the file or to the cluster */
 	LABEL_NOT_SAVED, /* why a fix is left to a person */
 	LABEL_FIRST,     /* what to do before the step */
