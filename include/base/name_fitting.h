@@ -1,8 +1,8 @@
 /*
  * name_fitting - the one rule that cuts a name to a width
  *
- * It drops the words that most rivals share, and marks each cut. Letters go last. What is left fits
- * no rival, so different names never get the same label.
+ * It makes one cut, and marks it with an ellipsis. The words that most rivals share go first. What
+ * is left isn't only digits, and fits no rival, if the label has name_least_cells() or more.
  */
 #ifndef BASE_NAME_FITTING_H
 #define BASE_NAME_FITTING_H
@@ -21,5 +21,7 @@ struct rival_names {
 /* Appends a name without control characters in at most `cells`. */
 void sb_add_fitted_name(struct strbuf *sb, const char *name, struct rival_names rivals, int cells,
                         bool ascii);
+/* Returns the narrowest width at which a name can be told from its rivals. */
+int name_least_cells(const char *name, struct rival_names rivals, bool ascii);
 
 #endif

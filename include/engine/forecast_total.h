@@ -54,8 +54,7 @@ struct forecast_total {
 	uint32_t shards_there, working_there;
 	/* only in counts of services: those with data offline, but not all of it, and none lost */
 	uint32_t partly_offline;
-	uint32_t partly_stopped; /* the same: those that stop, and had stopped shards before */
-	uint32_t in_doubt;       /* the same: those that run, but are harmed under an open unknown */
+	uint32_t in_doubt; /* the same: those that run, but are harmed under an open unknown */
 };
 
 /* Adds `n` to the count of each of these impacts. */

@@ -14,6 +14,9 @@ const char *place_label(const struct model *m, place_id p);
 /* These fit a label into `cells`, which can be FEWEST_WORDS. */
 const char *place_label_in(const struct model *m, place_id p, int cells, bool ascii);
 const char *service_label_in(const struct model *m, uint32_t service, int cells, bool ascii);
+/* These return the narrowest width at which a label stands for no other name. */
+int place_label_least_cells(const struct model *m, place_id p, bool ascii);
+int service_label_least_cells(const struct model *m, uint32_t service, bool ascii);
 
 /* Returns the length of the first words that a label shares with its level inside a domain. */
 size_t label_shared_start(const struct model *m, domain_id d, domain_id within);
@@ -23,7 +26,7 @@ void sb_add_fitted_place(struct strbuf *sb, const struct model *m, place_id p, i
 
 /* Appends a clean text with labels for the domains in it. Text in quotes is to copy, and stays. */
 void sb_add_labeled_text(struct strbuf *sb, const struct model *m, const char *text);
-/* The same, and cuts the longest names until the text fits, or they would be hard to recognize. */
+/* The same for a cell: cuts the longest names until it fits, or they would be hard to recognize. */
 void sb_add_fitted_text(struct strbuf *sb, const struct model *m, const char *text, int cells,
                         bool ascii);
 

@@ -1,28 +1,61 @@
-/* name_fitting - cuts a name to a width, so that it still differs from its rivals */
+/*
+ * name_fitting - cuts a name to a width, so that it still differs from its rivals
+ *
+ * A label is a head of the name, an ellipsis, and a tail. Of all that fit and can't stand for a
+ * rival, the one that keeps the most telling words wins.
+ */
 #include "base/name_fitting.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/text.h"
 
-enum { WORTH_SAVING = 3 /* cells */, MAX_CUT_WORDS = 24 };
+enum {
+	WORTH_SAVING = 3,    /* cells */
+	MAX_END_BYTES = 400, /* of a head or a tail */
+	MAX_WORDS = 24,      /* the rest of a name counts as one more */
+	READABLE_START = 4,  /* bytes of a word that are worth keeping without its end */
+};
+
+/* What a kept byte is worth, by how many rivals have its word; and what a cut is worth. */
+enum {
+	WORTH_OF_COMMON = 2,
+	WORTH_OF_SHARED = 4,
+	WORTH_OF_OWN = 6,
+	WORTH_OF_CUT_AT_END = 3,
+	COST_OF_STUMP = 4,
+	COST_OF_SPLIT_NUMBER = 100,
+};
 
 static const char name_separators[] = "-_./: ";
 
+/* A word, or the number at the end of one. */
 struct word_span {
 	size_t start, end; /* without separators */
-	size_t shared;     /* by how many rivals */
-	bool is_number;
+	int worth;
+	bool is_own_number; /* it ends a host name, and not every rival has it */
 };
 
-struct name_cut {
+/* One end of a label. */
+struct label_end {
+	size_t at; /* where a head ends, or a tail begins */
+	int cells, worth;
+	bool has_letter, is_whole; /* is_whole: it has only whole words */
+	size_t least_tail;         /* of a head: the bytes that then tell the name from its rivals */
+};
+typedef VEC(struct label_end) label_ends;
+
+struct name_cuts {
 	const char *name, *dots;
 	size_t len;
 	struct rival_names rivals;
-	VEC(struct word_span) words; /* in the order in which they go */
-	bool *is_cut;                /* [len] */
-	struct strbuf label;
-	struct strbuf pieces; /* the label with '\0' for each cut */
+	VEC(struct word_span) words;
+	label_ends heads, tails; /* the shortest first */
+};
+
+struct cut_name {
+	const struct label_end *head, *tail; /* NULL if there is none */
+	int cells, worth;
 };
 
 static bool separates_words(char c)
@@ -30,76 +63,9 @@ static bool separates_words(char c)
 	return !c || strchr(name_separators, c);
 }
 
-/* ---- the label ---- */
-
-/* A separator next to a cut goes with it. */
-static bool is_left_out(const struct name_cut *c, size_t i)
-{
-	return c->is_cut[i] ||
-	       (separates_words(c->name[i]) && ((i && c->is_cut[i - 1]) || c->is_cut[i + 1]));
-}
-
-/* Sets `label` and `pieces`, and returns the width. */
-static int write_label(struct name_cut *c)
-{
-	sb_clear(&c->label);
-	sb_clear(&c->pieces);
-	for (size_t i = 0; i < c->len; i++) {
-		if (!is_left_out(c, i)) {
-			sb_addc(&c->label, c->name[i]);
-			sb_addc(&c->pieces, c->name[i]);
-		} else if (!i || !is_left_out(c, i - 1)) {
-			sb_add(&c->label, c->dots);
-			sb_addn(&c->pieces, "", 1);
-		}
-	}
-	return text_cells(sb_text(&c->label));
-}
-
-/* Returns whether the label, which has a cut, can also stand for a rival. */
-static bool label_fits_name(const struct name_cut *c, const char *rival)
-{
-	const char *piece = c->pieces.text, *end = piece + c->pieces.len;
-	size_t len = strlen(piece);
-
-	if (strncmp(rival, piece, len) != 0)
-		return false;
-	for (;;) {
-		rival += len;
-		piece += len + 1;
-		len = strlen(piece);
-		if (!*rival++) /* a cut stands for something */
-			return false;
-		if (piece + len == end)
-			return strlen(rival) >= len && !strcmp(rival + strlen(rival) - len, piece);
-		rival = strstr(rival, piece);
-		if (!rival)
-			return false;
-	}
-}
-
-static bool is_label_unique(const struct name_cut *c)
-{
-	ARRAY_EACH(rival, c->rivals.at, c->rivals.n)
-		if (label_fits_name(c, *rival) && strcmp(*rival, c->name) != 0)
-			return false;
-	return c->pieces.len > 1;
-}
-
-/* Cuts some bytes, unless the label would then fit a rival. */
-static bool try_cut(struct name_cut *c, size_t start, size_t end)
-{
-	memset(c->is_cut + start, true, end - start);
-	write_label(c);
-	const bool is_unique = is_label_unique(c);
-
-	memset(c->is_cut + start, is_unique, end - start);
-	return is_unique;
-}
-
 /* ---- words ---- */
 
-static size_t count_rivals_with(const struct name_cut *c, size_t start, size_t len)
+static size_t count_rivals_with(const struct name_cuts *c, size_t start, size_t len)
 {
 	CLEANUP(free_pointer) char *word = xstrndup(c->name + start, len);
 	size_t n = 0;
@@ -113,139 +79,198 @@ static size_t count_rivals_with(const struct name_cut *c, size_t start, size_t l
 	return n;
 }
 
-/*
- * Shared words go from the start, and then a name's own words from the end. Numbers stay longest.
- */
-static int first_to_go(const void *x, const void *y)
+/* A name's own first word and its number say the most. */
+static void add_word(struct name_cuts *c, size_t start, size_t end)
 {
-	const struct word_span *a = x, *b = y;
+	const size_t shared = count_rivals_with(c, start, end - start);
+	const bool is_number = ascii_is_digit(c->name[end - 1]) &&
+	                       (!c->name[end] || c->name[end] == '.');
+	const int worth = !shared                  ? WORTH_OF_OWN :
+	                  2 * shared < c->rivals.n ? WORTH_OF_SHARED :
+	                                             WORTH_OF_COMMON;
+	size_t digits = end;
 
-	if (a->is_number != b->is_number)
-		return ORDER(a->is_number, b->is_number);
-	if (a->shared != b->shared)
-		return ORDER(b->shared, a->shared);
-	return a->shared ? ORDER(a->start, b->start) : ORDER(b->start, a->start);
+	while (digits > start && ascii_is_digit(c->name[digits - 1]))
+		digits--;
+	if (is_number && digits >= start + 3) {
+		vec_push(&c->words, (struct word_span){start, digits, worth, false});
+		start = digits;
+	}
+	const int factor = is_number ? 5 : !start && !shared ? 3 : 2;
+
+	vec_push(&c->words, (struct word_span){start, end, worth * factor / 2,
+	                                       is_number && shared + 1 < MAX(c->rivals.n, 3u)});
 }
 
-static void list_word_spans(struct name_cut *c)
+static void list_words(struct name_cuts *c)
 {
 	for (size_t at = strspn(c->name, name_separators); at < c->len;
 	     at += strspn(c->name + at, name_separators)) {
-		const size_t len = c->words.len < MAX_CUT_WORDS ? strcspn(c->name + at, name_separators) :
-		                                                  c->len - at;
-		const bool ends_label = !c->name[at + len] || c->name[at + len] == '.';
+		const size_t len = c->words.len < MAX_WORDS ? strcspn(c->name + at, name_separators) :
+		                                              c->len - at;
 
-		vec_push(&c->words,
-		         (struct word_span){at, at + len, count_rivals_with(c, at, len),
-		                            ends_label && ascii_is_digit(c->name[at + len - 1])});
+		add_word(c, at, at + len);
 		at += len;
 	}
-	vec_sort(&c->words, first_to_go);
 }
 
-/* Puts back the words that fit after all, the last to go first. */
-static void restore_words(struct name_cut *c, int cells)
-{
-	for (size_t i = c->words.len; i-- > 0;) {
-		const struct word_span *w = &c->words.at[i];
+/* ---- heads and tails ---- */
 
-		if (memchr(c->is_cut + w->start, false, w->end - w->start))
-			continue;
-		memset(c->is_cut + w->start, false, w->end - w->start);
-		if (write_label(c) > cells)
-			memset(c->is_cut + w->start, true, w->end - w->start);
+/* Returns what the bytes from `start` to `end` tell. The end of a word alone tells little. */
+static int worth_of_part(const struct name_cuts *c, size_t start, size_t end)
+{
+	int sum = 0;
+
+	VEC_EACH(w, &c->words) {
+		const int kept = (int)MIN(w->end, end) - (int)MAX(w->start, start);
+
+		if (kept == (int)(w->end - w->start))
+			sum += w->worth * (kept + 2);
+		else if (kept >= READABLE_START && w->start >= start)
+			sum += w->worth * kept - COST_OF_STUMP;
+		else if (kept > 0)
+			sum += kept - (w->start >= start ? 2 : 3) * COST_OF_STUMP;
 	}
+	return sum;
 }
 
-/* ---- letters ---- */
-
-static size_t start_of_character(const char *text, size_t end)
+static bool has_letter(const char *text, size_t len)
 {
-	do
-		end--;
-	while (end && ((unsigned char)text[end] & 0xc0) == 0x80);
-	return end;
-}
-
-/* Cuts the letters of a word from the last one on, but not its number or the first `kept` bytes. */
-static void trim_word(struct name_cut *c, const struct word_span *w, size_t kept, int cells)
-{
-	size_t end = w->end;
-
-	while (end > w->start && (c->is_cut[end - 1] || ascii_is_digit(c->name[end - 1])))
-		end--;
-	while (end > w->start + kept && write_label(c) > cells &&
-	       try_cut(c, start_of_character(c->name, end), end))
-		end = start_of_character(c->name, end);
-}
-
-/* Uses the cells that are left for the start of a word that no rival has. */
-static void restore_start_of_word(struct name_cut *c, int cells)
-{
-	for (size_t i = c->words.len; i-- > 0;) {
-		const struct word_span *w = &c->words.at[i];
-		const int room = cells - write_label(c) - 1;
-
-		if (w->shared || !c->is_cut[w->start] || w->start < 2 || c->is_cut[w->start - 2] ||
-		    room < WORTH_SAVING)
-			continue;
-		memset(c->is_cut + w->start, false,
-		       MIN(text_fit(c->name + w->start, room),
-		           start_of_character(c->name, w->end) - w->start));
-	}
-}
-
-/* Looks for one cut of any characters. Returns false if each one fits a rival. */
-static bool cut_anywhere(struct name_cut *c, int cells)
-{
-	const int room = cells - text_cells(c->dots);
-
-	for (int head = room / 2, tried = 0; tried <= room; tried++, head = (head + 1) % (room + 1)) {
-		const size_t start = text_fit(c->name, head);
-		const size_t end = text_fit(c->name, text_cells(c->name) - (room - head));
-
-		memset(c->is_cut, false, c->len);
-		if (start < end && try_cut(c, start, end) && write_label(c) <= cells)
+	ARRAY_EACH(c, text, len)
+		if (!ascii_is_digit(*c) && !separates_words(*c))
 			return true;
-	}
 	return false;
 }
 
-/* The last resort: its start, and its number among the sorted rivals. */
-static void add_numbered_start(struct strbuf *sb, const struct name_cut *c, int cells)
+/* Describes the head before byte `at`, or the tail from there on. */
+static struct label_end describe_end(const struct name_cuts *c, size_t at, bool is_head)
 {
-	CLEANUP(sb_release) struct strbuf number = {0};
-	size_t rank = 1;
+	const size_t start = is_head ? 0 : at, end = is_head ? at : c->len;
+	CLEANUP(free_pointer) char *text = xstrndup(c->name + start, end - start);
+	struct label_end e = {at, text_cells(text), worth_of_part(c, start, end),
+	                      has_letter(text, end - start), .is_whole = true};
 
-	ARRAY_EACH(rival, c->rivals.at, c->rivals.n)
-		rank += strcmp(*rival, c->name) < 0;
-	sb_addf(&number, "~%zu", rank);
-	if ((int)number.len > cells || c->rivals.n < 2)
-		sb_clear(&number);
-	sb_addn(sb, c->name, text_fit(c->name, cells - (int)number.len));
-	sb_add(sb, sb_text(&number));
+	if (start == end)
+		return e;
+	const char kept = c->name[is_head ? at - 1 : at], cut = c->name[is_head ? at : at - 1];
+
+	e.is_whole = separates_words(cut) && !separates_words(kept);
+	e.worth -= separates_words(kept);
+	if (ascii_is_digit(kept) && ascii_is_digit(cut))
+		e.worth -= COST_OF_SPLIT_NUMBER;
+	return e;
 }
 
-/* Returns false if no label fits. */
-static bool cut_name(struct name_cut *c, int cells)
+static bool begins_character(char c)
 {
-	static const size_t kept_letters[] = {5, 3, 1};
+	return ((unsigned char)c & 0xc0) != 0x80;
+}
 
-	VEC_EACH(word, &c->words)
-		if (write_label(c) > cells &&
-		    (!word->is_number || word->shared + 1 >= MAX(c->rivals.n, 3u)))
-			try_cut(c, word->start, word->end);
-	if (cells == FEWEST_WORDS) {
-		if (write_label(c) + WORTH_SAVING > text_cells(c->name))
-			memset(c->is_cut, false, c->len);
-		return true;
+/* Makes each head that a rival begins with need a tail that the rival doesn't end with. */
+static void rule_out_rival(struct name_cuts *c, const char *rival)
+{
+	const size_t len = strlen(rival), most = MIN(len, c->len);
+	size_t start = 0, end = 0;
+
+	while (start < most && rival[start] == c->name[start])
+		start++;
+	while (end < most && rival[len - 1 - end] == c->name[c->len - 1 - end])
+		end++;
+	if (start == c->len && len == c->len)
+		return;
+	VEC_EACH(head, &c->heads) {
+		if (head->at > start || head->at >= len) /* an ellipsis stands for something */
+			break;
+		head->least_tail = MAX(head->least_tail, MIN(end + 1, len - head->at));
 	}
-	ARRAY_EACH(kept, kept_letters, COUNT_OF(kept_letters))
-		VEC_EACH(word, &c->words)
-			trim_word(c, word, *kept, cells);
-	restore_words(c, cells);
-	restore_start_of_word(c, cells);
-	return write_label(c) <= cells || cut_anywhere(c, cells);
+}
+
+static void name_cuts_init(struct name_cuts *c, const char *name, struct rival_names rivals,
+                           bool ascii)
+{
+	*c = (struct name_cuts){name, ascii ? ".." : "…", strlen(name), .rivals = rivals};
+	list_words(c);
+	for (size_t n = 0; n < MIN(c->len, (size_t)MAX_END_BYTES); n++) {
+		if (begins_character(name[n]))
+			vec_push(&c->heads, describe_end(c, n, true));
+		if (begins_character(name[c->len - n]))
+			vec_push(&c->tails, describe_end(c, c->len - n, false));
+	}
+	ARRAY_EACH(rival, rivals.at, rivals.n)
+		rule_out_rival(c, *rival);
+}
+
+static void name_cuts_release(struct name_cuts *c)
+{
+	free_all(c->words.at, c->heads.at, c->tails.at);
+}
+
+/* ---- labels ---- */
+
+/* Returns whether a label leaves something out, fits no rival, and isn't only digits. */
+static bool is_telling(const struct name_cuts *c, struct cut_name l)
+{
+	const size_t ntail = c->len - l.tail->at;
+
+	if (l.head->at >= l.tail->at || ntail < l.head->least_tail || !(l.head->at + ntail))
+		return false;
+	return l.head->has_letter || l.tail->has_letter || !has_letter(c->name, c->len);
+}
+
+static bool has_whole_words(const struct name_cuts *c, struct cut_name l)
+{
+	VEC_EACH(w, &c->words)
+		if (w->is_own_number && w->end > l.head->at && w->start < l.tail->at)
+			return false;
+	return l.head->is_whole && l.tail->is_whole;
+}
+
+static bool is_cut_at_end(const struct name_cuts *c, struct cut_name l)
+{
+	return !l.head->at || l.tail->at == c->len;
+}
+
+enum label_aim { MOST_TELLING, FEWEST_WHOLE_WORDS, NARROWEST };
+
+static int rank_label(const struct name_cuts *c, struct cut_name l, enum label_aim aim)
+{
+	enum { WORTH_OF_CELL = 10000 };
+
+	if (aim == MOST_TELLING)
+		return l.worth + (is_cut_at_end(c, l) ? WORTH_OF_CUT_AT_END : 0);
+	if (aim == NARROWEST)
+		return -l.cells;
+	return l.worth - WORTH_OF_CELL * (l.cells + (is_cut_at_end(c, l) ? 0 : WORTH_SAVING));
+}
+
+/* Returns the best label of at most `cells`, or one without a head. */
+static struct cut_name find_label(const struct name_cuts *c, int cells, enum label_aim aim)
+{
+	const int dots_w = text_cells(c->dots);
+	struct cut_name best = {.head = NULL};
+
+	VEC_EACH(head, &c->heads)
+		VEC_EACH(tail, &c->tails) {
+			const struct cut_name l = {head, tail, head->cells + dots_w + tail->cells,
+			                           head->worth + tail->worth};
+
+			if (l.cells > cells)
+				break;
+			if (!is_telling(c, l) || (aim == FEWEST_WHOLE_WORDS && !has_whole_words(c, l)))
+				continue;
+			if (!best.head || rank_label(c, l, aim) > rank_label(c, best, aim))
+				best = l;
+		}
+	return best;
+}
+
+/* The last resort, which can also stand for a rival. */
+static void add_start_of_name(struct strbuf *sb, const struct name_cuts *c, int cells)
+{
+	const int room = cells - text_cells(c->dots);
+
+	sb_addn(sb, c->name, text_fit(c->name, room > 0 ? room : cells));
+	sb_add(sb, room > 0 ? c->dots : "");
 }
 
 void sb_add_fitted_name(struct strbuf *sb, const char *name, struct rival_names rivals, int cells,
@@ -255,15 +280,30 @@ void sb_add_fitted_name(struct strbuf *sb, const char *name, struct rival_names 
 		sb_add(sb, name);
 		return;
 	}
-	struct name_cut c = {name, ascii ? ".." : "…", strlen(name), rivals,
-	                     .is_cut = xcalloc(strlen(name) + 1, sizeof(bool))};
+	CLEANUP(name_cuts_release) struct name_cuts c;
 
-	list_word_spans(&c);
-	if (cut_name(&c, cells)) {
-		write_label(&c);
-		sb_add(sb, sb_text(&c.label));
+	name_cuts_init(&c, name, rivals, ascii);
+	const struct cut_name l = cells == FEWEST_WORDS ?
+	                              find_label(&c, text_cells(name) - WORTH_SAVING,
+	                                         FEWEST_WHOLE_WORDS) :
+	                              find_label(&c, cells, MOST_TELLING);
+
+	if (l.head) {
+		sb_addn(sb, name, l.head->at);
+		sb_addf(sb, "%s%s", c.dots, name + l.tail->at);
+	} else if (cells == FEWEST_WORDS) {
+		sb_add(sb, name);
 	} else {
-		add_numbered_start(sb, &c, cells);
+		add_start_of_name(sb, &c, cells);
 	}
-	free_all(c.is_cut, c.words.at, c.label.text, c.pieces.text);
+}
+
+int name_least_cells(const char *name, struct rival_names rivals, bool ascii)
+{
+	CLEANUP(name_cuts_release) struct name_cuts c;
+
+	name_cuts_init(&c, name, rivals, ascii);
+	const struct cut_name l = find_label(&c, text_cells(name), NARROWEST);
+
+	return l.head ? l.cells : text_cells(name);
 }

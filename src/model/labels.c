@@ -104,6 +104,52 @@ static const char **find_fitted(struct model_labels *all, uint64_t subject, int 
 	return &all->fitted.at[at];
 }
 
+static struct rival_names rivals_of_place(const struct model *m, place_id p)
+{
+	const struct model_labels *all = labels_of(m);
+	const struct rival_names rivals = rivals_around(all->places, (size_t)m->ndomains + m->nshared,
+	                                                p);
+
+	ARRAY_EACH(rival, rivals.at, rivals.n)
+		if (!*rival)
+			place_label(m, (place_id)(rival - all->places));
+	return rivals;
+}
+
+static struct rival_names rivals_of_service(const struct model *m, uint32_t service)
+{
+	return rivals_around(labels_of(m)->services.at, MAX(model_count_own_services(m), service + 1),
+	                     service);
+}
+
+/* Returns the width of the narrowest label, and remembers that label. */
+static int find_least_cells(const struct model *m, const char *label, uint32_t id, bool is_service,
+                            bool ascii)
+{
+	enum { NARROWEST_KEY = -2 };
+	struct model_labels *all = labels_of(m);
+	const char **fitted = find_fitted(all, hash_pair(id, is_service), NARROWEST_KEY, ascii);
+
+	if (!*fitted) {
+		const struct rival_names rivals = is_service ? rivals_of_service(m, id) :
+		                                               rivals_of_place(m, id);
+
+		*fitted = TEXT(&all->arena, sb_add_fitted_name, label, rivals,
+		               name_least_cells(label, rivals, ascii), ascii);
+	}
+	return text_cells(*fitted);
+}
+
+int place_label_least_cells(const struct model *m, place_id p, bool ascii)
+{
+	return find_least_cells(m, place_label(m, p), p, false, ascii);
+}
+
+int service_label_least_cells(const struct model *m, uint32_t service, bool ascii)
+{
+	return find_least_cells(m, labels_of(m)->services.at[service], service, true, ascii);
+}
+
 const char *place_label_in(const struct model *m, place_id p, int cells, bool ascii)
 {
 	struct model_labels *all = labels_of(m);
@@ -113,15 +159,8 @@ const char *place_label_in(const struct model *m, place_id p, int cells, bool as
 		return label;
 	const char **fitted = find_fitted(all, hash_pair(p, 0), cells, ascii);
 
-	if (*fitted)
-		return *fitted;
-	const struct rival_names rivals = rivals_around(all->places, (size_t)m->ndomains + m->nshared,
-	                                                p);
-
-	ARRAY_EACH(rival, rivals.at, rivals.n)
-		if (!*rival)
-			place_label(m, (place_id)(rival - all->places));
-	*fitted = TEXT(&all->arena, sb_add_fitted_name, label, rivals, cells, ascii);
+	if (!*fitted)
+		*fitted = TEXT(&all->arena, sb_add_fitted_name, label, rivals_of_place(m, p), cells, ascii);
 	return *fitted;
 }
 
@@ -164,11 +203,10 @@ const char *service_label_in(const struct model *m, uint32_t service, int cells,
 	if (text_cells(label) <= cells)
 		return label;
 	const char **fitted = find_fitted(all, hash_pair(service, 1), cells, ascii);
-	const size_t n = MAX(model_count_own_services(m), service + 1);
 
 	if (!*fitted)
-		*fitted = TEXT(&all->arena, sb_add_fitted_name, label,
-		               rivals_around(all->services.at, n, service), cells, ascii);
+		*fitted = TEXT(&all->arena, sb_add_fitted_name, label, rivals_of_service(m, service), cells,
+		               ascii);
 	return *fitted;
 }
 

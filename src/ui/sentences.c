@@ -5,16 +5,17 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "model/implied.h"
 #include "model/labels.h"
 #include "model/unknowns.h"
+#include "output/words/damage_words.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 #include "output/words/state_words.h"
 #include "output/words/vocabulary.h"
 #include "ui/view/edit/edit_p.h"
 
-enum { MAX_NAMED_CAUSES = 3, GAP = 2 };
+enum { MAX_NAMED_CAUSES = 3, GAP = 2, LOST_TO_WRAPPING = 12 };
+enum { WRAPPING_H = 12 }; /* a shorter screen has no row to spare for the headline */
 
 static enum text_style style_of_badge(const struct ui *ui)
 {
@@ -35,58 +36,33 @@ static enum text_style style_of_badge(const struct ui *ui)
 	return STYLE_BADGE_OK;
 }
 
-/* Adds "2 of 5 services stop." */
-static void add_count(struct strbuf *sb, const struct ui *ui, shard_flags omitted, bool is_brief)
+/* Adds "2 of 5 services stop; db lost data." */
+static void add_count(struct strbuf *sb, const struct ui *ui, bool is_brief)
 {
-	CLEANUP(free_pointer) shard_flags *flags = xcalloc(ui->m->nservices + 1ul, sizeof(*flags));
-
-	/* the headline is one line: the row of a split brain says whether it loses writes */
-	for (uint32_t v = 0; v < ui->m->nservices; v++) {
-		flags[v] = ui->report.flags[v] & ~omitted;
-		if (flags[v] & SHARD_SPLIT)
-			flags[v] &= ~(shard_flags)SHARD_WRITES_LOST;
-	}
-	if (state_report_is_open(ui))
+	if (state_report_is_open(ui) && !damage_count(&ui->report.damage).of[DAMAGE_IN_DOUBT])
 		sb_add(sb, "As far as is known, ");
-	sb_add_overall_of_state(sb, ui->state, flags, is_brief);
+	sb_add_damage(sb, &ui->report.damage, (struct headline_form){is_brief, .is_past = true});
 	sb_addc(sb, '.');
 	capitalize_sentence(sb, ui);
 }
 
-/* Without room for every loss, it counts the larger ones. The pane lists them all. */
-static void add_fitting_count(struct strbuf *sb, const struct ui *ui, int room)
+/*
+ * Names the services that are alone in their kind, unless that takes a further row. `room` is what
+ * the first row has left. Returns the cells that are left in the last one.
+ */
+static int add_fitting_count(struct strbuf *sb, const struct ui *ui, int room)
 {
-	add_count(sb, ui, 0, false);
-	if (text_cells(sb_text(sb)) <= room)
-		return;
-	sb_clear(sb);
-	add_count(sb, ui, 0, true);
-	if (text_cells(sb_text(sb)) <= room || ui->report.worst < HEALTH_DATA_OFFLINE)
-		return;
-	sb_clear(sb);
-	add_count(sb, ui, SHARD_WRITES_LOST, true);
-}
+	CLEANUP(sb_release) struct strbuf brief = {0};
 
-/* Adds "orders is in doubt." or "2 of 6 are in doubt.", if that decides the result. */
-static void add_doubt(struct strbuf *sb, const struct ui *ui, int room)
-{
-	CLEANUP(free_pointer) bool *is_in_doubt = xcalloc(ui->m->nservices + 1ul, sizeof(bool));
-	const uint32_t nown = model_count_own_services(ui->m);
-	uint32_t n = 0, last = 0;
-
-	for (uint32_t v = 0; v < ui->m->nservices && ui->report.is_uncertain; v++) {
-		if (!ui->report.uncertain[v])
-			continue;
-		last = service_owner(ui->m, v);
-		n += !is_in_doubt[last];
-		is_in_doubt[last] = true;
-	}
-	if (n == 1)
-		sb_add_phrase(sb, ui->m, "{service %u} is in doubt.", last);
-	if (n > 1 || (n && text_cells(sb_text(sb)) > room)) {
+	add_count(sb, ui, false);
+	add_count(&brief, ui, true);
+	while (MIN(text_cells(sb_text(sb)), text_cells(sb_text(&brief))) > room)
+		room += larger(ui->w - 2 - LOST_TO_WRAPPING, 1);
+	if (text_cells(sb_text(sb)) > room) {
 		sb_clear(sb);
-		sb_addf(sb, "%u of %u %s in doubt.", n, nown, n == 1 ? "is" : "are");
+		sb_add(sb, sb_text(&brief));
 	}
+	return room - text_cells(sb_text(sb)) - GAP;
 }
 
 /* Adds "1 requirement is missed.", or how far the check is. Returns its style. */
@@ -142,25 +118,17 @@ static void write_sentence(struct ui *ui, enum text_style style, const struct st
 		return;
 	CLEANUP(sb_release) struct strbuf fitted = {0};
 
-	sb_add_fitted_text(&fitted, ui->m, sb_text(text), *room, ui->ascii);
+	sb_add_labeled_text(&fitted, ui->m, sb_text(text));
 	lines_addf(&ui->sentences, style, "  %s", sb_text(&fitted));
 	*room -= text_cells(sb_text(&fitted)) + GAP;
 }
 
-/* If room is short, a doubt matters most, because the badge has the worst that is known. */
 static void write_result(struct ui *ui, int room)
 {
-	CLEANUP(sb_release) struct strbuf count = {0}, doubt = {0}, cause = {0};
+	CLEANUP(sb_release) struct strbuf count = {0}, cause = {0};
 
-	add_fitting_count(&count, ui, room);
-	const int beside_count = room - text_cells(sb_text(&count)) - GAP;
-
-	add_doubt(&doubt, ui, state_report_is_open(ui) ? room : beside_count);
-	if (doubt.len && text_cells(sb_text(&doubt)) > beside_count)
-		sb_clear(&count);
+	add_cause(&cause, ui, add_fitting_count(&count, ui, room));
 	write_sentence(ui, STYLE_STRONG, &count, &room);
-	write_sentence(ui, STYLE_AT_RISK, &doubt, &room);
-	add_cause(&cause, ui, room);
 	write_sentence(ui, STYLE_PLAIN, &cause, &room);
 }
 
@@ -216,9 +184,14 @@ static void write_design(struct ui *ui, int room)
 	write_sentence(ui, STYLE_AT_RISK, &rules, &room);
 }
 
+static bool has_two_rows(const struct ui *ui)
+{
+	return ui_is_narrow(ui) && ui->h >= SHORT_H;
+}
+
 static void write_headline(struct ui *ui)
 {
-	const int width = (ui->w - 2) * (ui_is_narrow(ui) && ui->h >= SHORT_H ? 2 : 1);
+	const int width = ui->typed ? UI_MAX_W : (ui->w - 2) * (has_two_rows(ui) ? 2 : 1);
 	const int room = width - text_cells(state_report_badge(ui)) - 2 - GAP;
 
 	lines_begin(&ui->sentences, NO_PLACE);
@@ -246,6 +219,7 @@ void sentences_update(struct ui *ui)
 		write_held_replica(ui);
 	else
 		write_headline(ui);
-	if (ui_is_narrow(ui) && ui->h >= SHORT_H)
+	if (!ui->typed && ui->h >= WRAPPING_H &&
+	    (has_two_rows(ui) || (!move_is_pending(ui) && !is_all_healthy(ui))))
 		lines_wrap_last(&ui->sentences, ui->w - 2);
 }

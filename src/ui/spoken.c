@@ -24,9 +24,10 @@ static void add_forecast(struct strbuf *sb, const struct ui *ui, place_id p)
 	forecast_init(&f, ui->state, ui->current.loads);
 	forecast_steps(&f, &(struct step){&kill, 1}, 1);
 	const struct forecast_total harm = forecast_count_services(&f).all;
+	CLEANUP(damage_release) struct damage damage = damage_of_forecast(&f);
 
 	sb_add(sb, ". If it fails: ");
-	sb_add_next_harm(sb, ui, &harm, UI_MAX_W);
+	sb_add_forecast_in_short(sb, ui, &damage, &harm);
 }
 
 /* Adds "us-east-1a (AZ): up. If it fails: 1 pauses for 2 min 30 s." */
@@ -70,7 +71,7 @@ static void add_domains(struct strbuf *sb, struct ui *ui, int rows)
 	for (uint32_t i = 0; parent == ROOT && i < ui->m->nshared && rows > 0; i++, rows--)
 		if (ui->m->ndomains + i != at)
 			add_place(sb, ui, ui->m->ndomains + i, "Shared: ");
-	write_damage(&damage, ui, NULL, WHOLE_PANE);
+	write_damage(&damage, ui);
 	sb_add_lines(sb, &damage.lines);
 }
 

@@ -39,24 +39,24 @@
   text: [DOWN, DEAD]
   not_text: [LOST]
   mentions: |
-    1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | eu-3 n6 us-1 n7 n8 | 3 eu-1 | eu-1 and | 0 2 | eu-1 | eu-1 1 1 | eu-2
-    eu-3 1 1 30s | us-1 | feed-7 2 1 1 | eu-1 1 1 | and eu-1 | 3 2 2 eu-1 1 eu-2 1 eu-3 1 | 0 2 eu-1 n1 n2 n3 | 0 2 | and | eu-1 | 7s
-    eu-1 | eu-1 | eu-2 1 | eu-3 2 1 30s | us-1 | feed-7 1 | carts-0 0 2 n1 | orders-0 2 2 7s | orders-1 2 2 7s | orders-2 2 2 7s
-    archive-0 n6 | 1 | carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2 | orders-2 3 2 n3 | 0 5 | carts-0 3 2 n1 | orders-0 3 2 n1
-    orders-1 3 2 n2 | orders-2 3 2 n3 | archive-0 n6 | 3 2 1 | feed-7 2 1 1 | eu-1 1 1 | rack-1 1 1 | eu-3 1 1 30s | 15 | and | 30s
-    and | carts-0 3 2 n1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | us-1 | eu-1 1 1 | eu-2 | eu-3 1 1 30s | us-1 | feed-7 2 1 1
-    kil kill | us-1 | carts-0 3 2 n1 | archive-0 n6 | archive-0 | archive-0 | us-1 | 3 us-1 | kill us-1 | us-1 us-1 | n6 1 1 | n6 1 1
-    n6 1 1 | kill | and then | and | and | and | and and | and | then | and | and | kill us-1
+    1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | eu-3 n6 us-1 n7 n8 | 3 eu-1 | eu-1 and | 0 2 | eu-1 | eu-1 and | eu-2
+    eu-3 and | us-1 | feed-7 2 2 1 | eu-1 1 1 | and eu-1 | 3 2 2 eu-1 1 eu-2 1 eu-3 1 | 0 2 eu-1 n1 n2 n3 | and | 0 2 | eu-1 | 7s | eu-1
+    eu-1 | eu-2 | eu-3 2 | us-1 | feed-7 | carts-0 0 2 n1 | orders-0 2 2 7s | orders-1 2 2 7s | orders-2 2 2 7s | archive-0 n6 | 1
+    carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2 | orders-2 3 2 n3 | 0 5 | carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2
+    orders-2 3 2 n3 | archive-0 n6 | 3 2 1 | feed-7 2 1 1 | eu-1 1 1 | rack-1 1 1 | eu-3 n6 1 1 30s | 15 | and | 30s | and
+    carts-0 3 2 n1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | us-1 | eu-1 and | eu-2 | eu-3 and | us-1 | feed-7 2 2 1 | kil kill
+    us-1 | carts-0 3 2 n1 | archive-0 n6 | archive-0 | archive-0 | us-1 | 3 us-1 | kill us-1 | us-1 us-1 | n6 and | n6 and | n6 and
+    kill | and then | and | and | and | and and | and | then | and | and | kill us-1
   says: |
     ALL SERVICES UP: 1 requirement is missed.
     . Now: running. Data: safe. In eu-1: 1 leader. In eu-2: 1 replica. In eu-3: 1 replica.
     archive. Quorum: primary only. Now: running. Data: safe. In eu-3: n6 leader. In us-1: n7 standby, n8 backup.
-    down, may lose all
+    may lose all
     Type suggest for a fix, or move to move a replica yourself.
-    Selected: eu-1 (AZ): up. If it fails: 1 service stops, 1 may lose all.
-    Shared: feed-7 (power): up. If it fails: 2 services stop, 1 may lose all, 1 may lose writes.
+    Selected: eu-1 (AZ): up. If it fails: carts would stop and may lose all data.
+    feed-7 (power). What happens: 2 services stop, 1 may lose all, 1 may lose writes.
     eu-1 killed: 1 service stops, 1 may lose all
-    OUTAGE: carts stops and has no copy left. eu-1 failed.
+    OUTAGE: carts stops and may lose all data. eu-1 failed.
     . Now: no spare. Data: safe. In eu-1: 1 dead. In eu-2: 1 replica. In eu-3: 1 replica.
     carts. Quorum: 0 up, needs 2. Now: DOWN. Data: may lose all. In eu-1: n1 dead, n2 dead, n3 dead.
     pauses:
@@ -69,7 +69,6 @@
     filtered: 0 of 5 (stopped)
     Worst failures. Which single failure does the most damage?
     Selected: eu (region). What happens: 3 services stop, 2 may lose all, 1 may lose writes.
-    feed-7 (power). What happens: 2 services stop, 1 may lose all, 1 may lose writes.
     eu-1 (AZ) or dc-a (datacenter). What happens: 1 service stops, 1 may lose all.
     dc-a/rack-1 (rack). What happens: 1 service stops, 1 may lose writes.
     eu-3 (AZ) or n6 (node). What happens: 1 service stops, 1 may lose up to 30 s.
@@ -82,7 +81,7 @@
     ALL SERVICES UP: All 3 services keep running. us-1 failed.
     Selected: us-1 (AZ): up. If it fails: no outage.
     us-1 is already killed: 'heal us-1' brings it back.
-    Selected: n6 (node): up. If it fails: 1 service stops, 1 may lose all.
+    Selected: n6 (node): up. If it fails: archive would stop and may lose all data.
     No service waits for an operator. To force a recovery, select its row first.
     Actions: kill NAME, drain NAME, heal NAME, replace NAME, restore SERVICE, cut NAME NAME, isolate NAME, join NAME, accept SERVICE, add SERVICE NAME, remove SERVICE NAME, stop SERVICE, repair, slow NAME TIME.
     'and' adds an action to the same step, 'then' begins the next one.

@@ -268,10 +268,10 @@
                   strict-shop: s1 #13, s2 #13, s3 #13
                   quorum-shop: s1 #13, s2 #13, s3 #13
               Why?
-                  Service      Quorum                 Now          Data
-                  quick-shop   sides 1 and 2          SPLIT BRAIN  LOST writes
-                  strict-shop  2 reachable, needs 3   READ-ONLY    safe
-                  quorum-shop  side 1: 2 up, needs 2  no spare     safe
+                  Service      Quorum                Now          Data
+                  quick-shop   sides 1 and 2         SPLIT BRAIN  LOST writes
+                  strict-shop  2 reachable, needs 3  READ-ONLY    safe
+                  quorum-shop  2 on side 1, needs 2  no spare     safe
                   why:  quick-shop  lost all writes since step 3 on the losing side
               quick-shop needs only 1 server, so both sides keep selling. This is called
               a split brain. quorum-shop needs 2: the left has them, and the right
@@ -409,10 +409,9 @@
                   large-db    2 up, needs 3  DOWN      may lose writes
                   even-db     3 up, needs 4  DOWN      safe
                   witness-db  3 up, needs 3  no spare  safe
-                  why:    small-db  may lose acknowledged writes that hadn't reached b1,
-                                    usually few
-                          large-db  may lose acknowledged writes that hadn't reached b1
-                                    and b2, usually few
+                  why:    small-db and large-db  may lose acknowledged writes that
+                                                 hadn't reached the other replicas,
+                                                 usually few
                   terms:  'may lose' means lost if zone-a never returns
               However you divide the votes between two zones, one zone has at least half
               of them, and that zone must not fail. With an even split, neither may.
@@ -827,10 +826,10 @@
                   catalog: e2 #12, n2 #12, w2 #12
                   cart: e3 #12, n3 #12, w3 #12
               Why?
-                  Service  Quorum                 Now          Data
-                  cart     sides 1 and 2          SPLIT BRAIN  conflicts
-                  bank     side 1: 2 up, needs 2  no spare     safe
-                  catalog  side 1: primary + 1    degraded     safe
+                  Service  Quorum                Now          Data
+                  cart     sides 1 and 2         SPLIT BRAIN  conflicts
+                  bank     2 on side 1, needs 2  no spare     safe
+                  catalog  side 1: primary + 1   degraded     safe
               The bank refuses the west: it chose C. The cart serves everybody: it chose
               A. The catalog is neither: in the west, reads may be stale and writes
               fail. CAP says that you can't have both, not that you get one.
@@ -934,11 +933,11 @@
                   coordinator   0 of 1 up      DOWN             -
                   multi-master  2 up, needs 1  degraded         may lose up to 1 s
                   consensus     2 up, needs 2  no spare         safe
-                  why:    backup        may lose all writes since the last backup
-                          standby       may lose acknowledged writes that hadn't reached
-                                        west yet
-                          multi-master  may lose acknowledged writes that hadn't reached
-                                        west and north yet
+                  why:    backup                    may lose all writes since the last
+                                                    backup
+                          standby and multi-master  may lose acknowledged writes that
+                                                    hadn't reached the other replicas
+                                                    yet
                   terms:  'may lose' means lost if east never returns
               The backup needs a restore, and the standby an operator. 2PC waits for the
               east, which had its coordinator and a vote. Multi-master's clients switch
@@ -1015,9 +1014,9 @@
                   active-active   1 up, needs 1  no spare  may lose up to 1 s
                   stretched       2 up, needs 2  no spare  safe
                   why:    active-passive  lost acknowledged writes that hadn't reached
-                                          l2 yet
+                                          the other replicas yet
                           active-active   may lose acknowledged writes that hadn't
-                                          reached l3 yet
+                                          reached the other replicas yet
                   terms:  'may lose' means lost if paris never returns; LOST is final
               Only the stretch cluster has #13 in Lyon, because it waited. So you either
               wait on every write, or risk data in a disaster. With an RPO of zero,

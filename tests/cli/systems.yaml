@@ -211,6 +211,7 @@
         # Keys to set:          replicas, survive
         # Its own keys:         version, unsafe_no_fsync, election-timeout
         #
+      stderr: ""
 
 - name: systems-one
   steps:

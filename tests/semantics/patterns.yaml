@@ -33,7 +33,7 @@
       text: ['passed']
     - run: whatif FILE isolate a
       exit: 0
-      text: ['2 up, needs 2']
+      text: ['2 on side 2, needs 2']
       not_text: ['SPLIT|larger side']
     - run: whatif FILE cut a b
       exit: 0

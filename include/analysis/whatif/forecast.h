@@ -49,6 +49,7 @@ struct forecast {
 	struct state *then;              /* the state after the steps */
 	struct service_change *services; /* [nservices]; parts have none */
 	struct forecast_total total;     /* the impact, counted in shards */
+	shard_flags doubted;             /* what the steps add under open unknowns */
 	struct forecaster *work;         /* private */
 };
 
@@ -61,6 +62,8 @@ void forecast_release(struct forecast *f);
  */
 void forecast_steps(struct forecast *f, const struct step *steps, size_t n);
 
+/* Returns the state that forecasts start from. */
+const struct state *forecast_start(const struct forecast *f);
 /* Returns the last forecast for a shard, or NULL if its service is a part or not in `only`. */
 const struct service_change *service_change_of_shard(const struct forecast *f, uint32_t shard);
 /* Returns whether a doubt is the worst that the steps add. It ranks below a stop and a loss. */

@@ -81,8 +81,12 @@ void outcome_table_worst_lines(const struct outcome_table *t, outcome_line_list 
 int outcome_lines_compare(const struct outcome_line *a, const struct outcome_line *b,
                           shard_flags counted);
 
-/* Returns whether a shard accepts writes, but only those from inside an isolated place. */
-bool shard_is_cut_off(const struct state *s, uint32_t shard);
+/* If a shard accepts writes, but only those from inside an isolated place, returns that place. */
+place_id shard_isolated_place(const struct state *s, uint32_t shard);
+static inline bool shard_is_cut_off(const struct state *s, uint32_t shard)
+{
+	return shard_isolated_place(s, shard) != NO_PLACE;
+}
 /* Returns whether that is because a shared domain with `effect: apart` is dead. */
 bool shard_is_cut_off_by(const struct state *s, uint32_t shard, place_id network);
 

@@ -41,6 +41,7 @@ struct shard_snapshot {
 	bool side_is_guessed; /* as in struct shard_why */
 	/* in a partition, a replica on the reported side, and one on a second side that writes */
 	uint16_t speakers[2]; /* NO_PEER for none */
+	uint16_t voters_apart; /* they are up, but not on the reported side */
 };
 
 /* `why` is the result of state_explain_shard for a shard of the state. */

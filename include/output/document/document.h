@@ -31,10 +31,12 @@
 
 /* How a text stands out. The words say the same, so that nothing depends on color. */
 enum tone {
-	TONE_PLAIN, TONE_FAINT, TONE_STRONG,
+	TONE_PLAIN,
+	TONE_FAINT,
+	TONE_STRONG,
 	TONE_WARNING, /* it runs, but needs attention */
 	TONE_BAD,     /* requests fail, or a requirement is missed */
-	TONE_LOSS,    /* data is offline or lost */
+	TONE_LOSS,    /* data is lost for good */
 	TONES
 };
 
@@ -47,8 +49,12 @@ enum document_label {
 	LABEL_SIDES,        /* the sides of a partition */
 	LABEL_LOST,         /* which data is missing for good */
 	LABEL_MAY_LOSE,     /* which data is missing until the failed domains return */
-	LABEL_DATA,         /* missing data that no row shows */
-	LABEL_GONE,         /* data that has no copy left */
+	LABEL_SPLIT_BRAIN,  /* with the next three, whose requests fail: see analysis/whatif/damage.h */
+	LABEL_STOPPED,
+	LABEL_CUT_OFF,
+	LABEL_IMPAIRED,
+	LABEL_DATA, /* missing data that no row shows */
+	LABEL_GONE, /* data that has no copy left */
 	LABEL_STAYS_DOWN,
 	LABEL_SMALLEST, /* the least that causes an outage */
 	LABEL_MISSED,   /* requirements */
@@ -112,6 +118,7 @@ struct document_row {
 	uint8_t ncells; /* a single cell runs across the table: "and 37 more: no spare" */
 	uint8_t depth;  /* rows above 0 follow from the last row with a smaller depth */
 	bool is_part;   /* it shows a part of that parent row, and not a service that waits for it */
+	bool runs_on;   /* its last cell also has the room of the columns after it */
 	struct document_link link;
 	uint32_t service; /* that the row is about, plus 1; 0 if nobody needs to know */
 };

@@ -44,13 +44,6 @@ void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t se
 void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
                            const struct service_change *change, int cells);
 
-/*
- * Adds the count of a headline for what is new: "2 services would stop". Returns the worst new
- * problem, or else adds nothing and returns HEALTH_RUNNING. `all`: [nservices]
- */
-enum health sb_add_new_problems(struct strbuf *sb, const struct model *m,
-                                const struct service_change *all);
-
 /* Adds "waits for DB" for the phrase "WAITS FOR DB", or "loses all" for "LOST all". */
 void sb_add_as_forecast(struct strbuf *sb, const char *phrase);
 

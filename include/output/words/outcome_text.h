@@ -22,8 +22,8 @@ enum row_tense {
 };
 /*
  * Adds the services that are affected, the worst first. Each stands below the one it waits for.
- * With TENSE_THEN or DETAIL_ALL, unaffected ones get rows as well. DETAIL_DECISIVE keeps only the
- * worst rows, and counts the others.
+ * With TENSE_THEN or DETAIL_ALL, unaffected ones get rows as well. With DETAIL_DECISIVE, equal
+ * results share the rows of a long table, and one line counts its healthy services.
  */
 void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
                                enum row_tense tense, enum detail detail);
@@ -32,6 +32,9 @@ void document_add_outcome_rows(struct document *doc, const struct outcome_table 
  * The name of a service that is simply running is faint.
  */
 void document_add_forecast_rows(struct document *doc, const struct outcome_table *t);
+
+/* ---- outcome_cells.c ---- */
+
 /*
  * Adds "search" or "masters of search". Quotes a name that a CI log could take for a command at the
  * start of a line.
@@ -66,26 +69,35 @@ void document_remove_subjects(struct document *doc);
 
 /* Adds `why` for the problems that their rows don't explain. */
 void document_add_causes(struct document *doc, const struct outcome_table *t, enum detail detail);
-/* Adds the reasons for the first losses in service_losses_of_kind(), as `lost` or `may lose`. */
+/*
+ * Adds one line `why` for each of the first results of service_losses_of_kind(), in their order. A
+ * line is empty if no reason is known.
+ */
 void document_add_causes_of_losses(struct document *doc, const struct outcome_table *t,
-                                   const service_losses *all);
-/* The same for a forecast, which leaves it to the step itself to say which writes are missing. */
-void document_add_causes_of_stops(struct document *doc, const struct outcome_table *t);
+                                   const service_losses *losses, shard_flags kind);
+/* Adds the lines `why` and `risk` for one line of the table, but none about missing data. */
+void document_add_causes_of_line(struct document *doc, const struct outcome_table *t,
+                                 const struct outcome_line *line);
 /*
  * Adds `pauses` for the services that have paused in the last step, the longest first.
  * DETAIL_DECISIVE counts the shortest ones. DETAIL_ALL also has implied services, and the parts of
  * each pause.
  */
 void document_add_pauses(struct document *doc, const struct outcome_table *t, enum detail detail);
+/* The same in at most two lines. If that is too few, one line names only the longest pauses. */
+void document_add_longest_pauses(struct document *doc, const struct outcome_table *t);
 
 /* ---- way_out_lines.c ---- */
 
 /* Adds `way out` for the root causes. `ways` is from ways_out_find(), or NULL if not yet known. */
 void document_add_ways_out(struct document *doc, const struct outcome_table *t,
                            const struct ways_out *ways, enum detail detail);
-/* The same, but only what to bring back, as far as that loses no more than the plan. */
-void document_add_comebacks(struct document *doc, const struct outcome_table *t,
-                            const struct ways_out *ways);
+/*
+ * Adds `way out` for the whole outage instead: what to bring back, and what that leaves stopped or
+ * loses. Returns whether anything can come back, and sets whether it then leaves something stopped.
+ */
+bool document_add_whole_return(struct document *doc, const struct outcome_table *t,
+                               const struct ways_out *ways, bool *ret_leaves_stops);
 /* Adds what an operator must do for the members of a service that are back, but lack something. */
 void document_add_completion(struct document *doc, enum document_label label, uint32_t service);
 /* Returns whether an operator must act for a service's members once these places are back. */

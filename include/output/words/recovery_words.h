@@ -32,6 +32,8 @@ void sb_add_fate(struct strbuf *sb, const struct model *m, const struct service_
 /* Adds a line for each service that must be kept from starting in a failed place. */
 void document_add_hazards(struct document *doc, enum document_label label,
                           const struct ways_out *ways);
+/* Returns "promote d2 (loses up to 1 s, takes 30 min)". The text belongs to the document. */
+const char *document_name_of_recovery(struct document *doc, const struct recovery_step *step);
 /* Adds `cost` for each of `n` services that lose something. */
 void document_add_costs(struct document *doc, const struct service_cost *losses, size_t n);
 

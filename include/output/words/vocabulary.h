@@ -60,9 +60,11 @@ enum mood { MOOD_IS, MOOD_WOULD };
  */
 struct data_words { enum health at[2]; size_t len; };
 struct data_words data_words_of(struct missing_data missing);
-/* Adds these words with their amounts: "LOST part", "may lose all, LOST up to 30 s". */
+/* The same in the order of a cell, where what is lost for good comes first. */
+struct data_words data_words_of_cell(struct missing_data missing);
+/* Adds these words with their amounts: "LOST part", "LOST up to 30 s, may lose all". */
 void sb_add_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood);
-/* The same for a narrow cell: "may lose all, LOST 30 s". */
+/* The same for a narrow cell: "LOST 30 s, may lose all". */
 void sb_add_narrow_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood);
 /* The same below the heading Data, where it can also be "safe". */
 void sb_add_data_health(struct strbuf *sb, struct missing_data missing);
@@ -71,7 +73,9 @@ void sb_add_loss_predicate(struct strbuf *sb, struct missing_data missing);
 
 static inline enum tone tone_of_missing_data(struct missing_data missing)
 {
-	return health_terms[health_of(missing.flags)].tone;
+	if (missing_data_is_permanent(missing))
+		return TONE_LOSS;
+	return missing.flags ? TONE_WARNING : TONE_PLAIN;
 }
 
 /* Adds "vault", or "its masters" for a service that the loader has added for another one. */
@@ -91,20 +95,5 @@ struct service_count {
  */
 void sb_add_services_with(struct strbuf *sb, const struct model *m, struct service_count count,
                           enum health c, enum mood mood);
-
-struct state;
-/*
- * Like sb_add_overall() for the present, and with the shards of services that only stop partly.
- * `is_brief` leaves out their number.
- */
-void sb_add_overall_of_state(struct strbuf *sb, const struct state *s, const shard_flags *flags,
-                             bool is_brief);
-/*
- * Counts the outage and the loss, as in "5 of 8 services stop, 2 have no copy left", or else the
- * worst lesser flag. `flags` is [nservices], and an implied service counts for its owner. Only
- * MOOD_IS includes the total ("of 8").
- */
-void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
-                    enum mood mood);
 
 #endif

@@ -312,6 +312,11 @@ void forecast_release(struct forecast *f)
 	free_all(f->work->doubts.at, f->work->changes.at, f->work->changes_of, f->work, f->services);
 }
 
+const struct state *forecast_start(const struct forecast *f)
+{
+	return f->work->now.state;
+}
+
 static void forget_last_forecast(struct forecast *f)
 {
 	const struct model *m = f->work->now.model;
@@ -321,6 +326,7 @@ static void forget_last_forecast(struct forecast *f)
 	memset(f->work->changes_of, 0xff, m->nshards * sizeof(*f->work->changes_of));
 	memset(f->services, 0, m->nservices * sizeof(*f->services));
 	f->total = (struct forecast_total){.pause = 0};
+	f->doubted = 0;
 }
 
 static void add_harm_of_last_step(const struct state *s, struct earlier_harm *ret)
@@ -338,9 +344,11 @@ static void add_harm_of_last_step(const struct state *s, struct earlier_harm *re
 static void mark_services_in_doubt(struct forecast *f)
 {
 	next_step_trials_find(f->work->trials, f->then, &f->work->doubts);
-	VEC_EACH(doubt, &f->work->doubts)
+	VEC_EACH(doubt, &f->work->doubts) {
+		f->doubted |= STOP_FLAGS;
 		if (doubt->service != NO_SERVICE)
 			f->services[service_owner(f->work->now.model, doubt->service)].is_in_doubt = true;
+	}
 }
 
 void forecast_steps(struct forecast *f, const struct step *steps, size_t n)
@@ -368,14 +376,6 @@ void forecast_steps(struct forecast *f, const struct step *steps, size_t n)
 	table_release(&f->work->index);
 }
 
-static bool has_stopped_shards(const struct state *s, uint32_t service)
-{
-	struct summary sum;
-
-	state_service_summary(s, service, &sum);
-	return sum.stopped > 0;
-}
-
 struct impacted_services forecast_count_services(const struct forecast *f)
 {
 	const struct model *m = f->work->now.model;
@@ -392,8 +392,6 @@ struct impacted_services forecast_count_services(const struct forecast *f)
 
 		forecast_total_add(&totals.all, impacts, 1);
 		totals.all.partly_offline += is_partly_offline(impacts, f->services[service].then.missing);
-		if (impacts >> IMPACT_STOP & 1 && has_stopped_shards(f->work->now.state, service))
-			totals.all.partly_stopped++;
 		if (!service_has_one_replica(m, service))
 			forecast_total_add(&totals.replicated, impacts, 1);
 		totals.all.in_doubt += f->services[service].is_in_doubt && !(impacts & 1u << IMPACT_STOP);

@@ -104,7 +104,7 @@ bool shard_is_cut_off_by(const struct state *s, uint32_t shard, place_id network
 	       !is_link_between_sites(engine_model(state_engine(s)), network);
 }
 
-bool shard_is_cut_off(const struct state *s, uint32_t shard)
+place_id shard_isolated_place(const struct state *s, uint32_t shard)
 {
 	const struct model *m = engine_model(state_engine(s));
 	size_t n;
@@ -112,11 +112,11 @@ bool shard_is_cut_off(const struct state *s, uint32_t shard)
 
 	ARRAY_EACH(cut, cuts, n)
 		if (cut->other == NO_PLACE && writes_only_inside(s, shard, cut->place))
-			return true;
+			return cut->place;
 	for (uint32_t i = 0; i < m->nshared && state_partitioned(s); i++)
 		if (m->shared[i].apart && shard_is_cut_off_by(s, shard, m->ndomains + i))
-			return true;
-	return false;
+			return m->ndomains + i;
+	return NO_PLACE;
 }
 
 /* A line gets the delay of its service if it has the slowest shard, or if all shards are slower. */

@@ -101,6 +101,16 @@ static bool is_leader_guessed(const struct state *s, const struct shard_why *w)
 	return candidates > 1;
 }
 
+static uint16_t count_voters_apart(const struct shard_why *w)
+{
+	uint16_t n = 0;
+
+	ARRAY_EACH(r, w->replicas, w->replicas ? w->nreplicas : 0)
+		if (r->cut_off && r->role < ROLES && role_info[r->role].votes)
+			n++;
+	return n;
+}
+
 struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why *why)
 {
 	const struct outcome *o = &why->outcome;
@@ -114,6 +124,7 @@ struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why 
 		.leader_is_guessed = is_leader_guessed(s, why),
 		.side_is_guessed = why->side_is_guessed,
 		.speakers = {why->viewpoint, NO_PEER},
+		.voters_apart = count_voters_apart(why),
 	};
 
 	now.flags |= missing_data_part_flag(now.missing);
@@ -235,6 +246,7 @@ uint64_t snapshot_hash(const struct shard_snapshot *now)
 		now->handicap,
 		now->flags,
 		now->side_is_guessed,
+		now->voters_apart,
 		o->incomplete,
 		o->stopped_by_shard,
 		(uint64_t)o->loss.final_rpo,

@@ -5,6 +5,7 @@
 #include "base/prose.h"
 #include "model/level_names.h"
 #include "output/can/harm_words.h"
+#include "output/words/damage_words.h"
 #include "output/words/phrases.h"
 #include "output/words/vocabulary.h"
 
@@ -142,7 +143,7 @@ static bool add_new_problems(struct strbuf *sb, const struct outcome_table *t,
 	for (uint32_t service = 0; service < m->nservices; service++)
 		flags[service] |= t->flags[service] & SHARD_PART_REMAINS;
 	if (all)
-		sb_add_overall(sb, m, flags, MOOD_WOULD);
+		sb_add_damage_of_flags(sb, m, flags);
 	return all != 0;
 }
 

@@ -180,7 +180,7 @@ static void measure_row(const struct document_row *row, struct document_column *
 {
 	if (row->ncells == 1)
 		return;
-	for (uint8_t i = 0; i < row->ncells; i++) {
+	for (uint8_t i = 0; i < row->ncells - row->runs_on; i++) {
 		const int cells = text_cells(row->cells[i].text) + (i ? 0 : cells_of_branch(row));
 
 		if (cells <= WIDEST_CELL || i + 1 == row->ncells)
@@ -237,6 +237,8 @@ static void put_row(struct typesetter *t, const struct document *doc,
 		move_to(t, columns[i].x);
 		if (is_number)
 			t->x += wider(columns[i].w - text_cells(cell->text), 0);
+		if (row->ncells == 1)
+			t->x += cells_of_branch(row);
 		if (i + 1 == row->ncells)
 			put_paragraph(t, cell->tone, cell->text, t->out->indent + GAP);
 		else if (i)

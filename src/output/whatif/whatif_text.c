@@ -6,6 +6,7 @@
 #include "output/plan_notice.h"
 #include "output/whatif/whatif_p.h"
 #include "output/whatif/whatif_report.h"
+#include "output/words/damage_words.h"
 #include "output/words/shared_lines.h"
 #include "output/words/step_lines.h"
 #include "output/words/unknown_lines.h"
@@ -81,10 +82,7 @@ static void begin_table(struct outcome_table *t, const struct played_steps *p,
 
 static const char *count_of(struct document *doc, const struct outcome_table *t)
 {
-	CLEANUP(sb_release) struct strbuf count = {0};
-
-	sb_add_overall_of_state(&count, t->state, t->flags, false);
-	return document_text(doc, "%s", sb_text(&count));
+	return TEXT(&doc->arena, sb_add_damage_of_table, t);
 }
 
 /* ---- the headline ---- */
@@ -112,6 +110,14 @@ static const char *name_idle_actions(struct played_steps *p)
 	return document_text(doc, "'%s'", TEXT(&doc->arena, sb_add_action, doc->model, p->last_idle));
 }
 
+/* Returns the sentence about the harm that is known after "can't tell", if there is any. */
+static const char *count_known_harm(struct document *doc, const struct outcome_table *t)
+{
+	CLEANUP(damage_release) struct damage known = damage_of_table(t);
+
+	return damage_count_kinds(&known) ? document_text(doc, "; %s", count_of(doc, t)) : "";
+}
+
 /* An unknown that decides the result comes first, unless the result is bad even as stated. */
 static void set_headline(struct played_steps *p, const struct outcome_table *t, bool is_uncertain)
 {
@@ -123,8 +129,8 @@ static void set_headline(struct played_steps *p, const struct outcome_table *t, 
 		p->nidle ? document_text(doc, " %s had no effect.", name_idle_actions(p)) : "";
 
 	if (is_uncertain && t->worst < HEALTH_LOST_WRITES)
-		document_headline(doc, "unknown", TONE_WARNING, "can't tell what happens %s.%s",
-		                  name_question(p), idle);
+		document_headline(doc, "unknown", TONE_WARNING, "can't tell what happens %s%s.%s",
+		                  name_question(p), count_known_harm(doc, t), idle);
 	else if (p->nidle && p->nidle == p->nactions && !health_is_problem(t->worst))
 		document_headline(doc, "no effect", TONE_WARNING, "%s changed nothing, and %s.",
 		                  name_idle_actions(p), count_of(doc, t));

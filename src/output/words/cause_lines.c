@@ -5,22 +5,76 @@
 #include "output/words/reason_words.h"
 #include "output/words/why_words.h"
 
+enum { FEW_LOSERS = 3 }; /* of more rows with a loss, only the unusual ones are explained */
+
 static void add_risk_with_other_leader(struct document *doc, const struct outcome *o)
 {
 	if (o->loss.verdict == DATA_SAFE && o->loss.verdict_if_moved != DATA_SAFE)
 		document_line(doc, LABEL_RISK, "its data is safe only if no failed replica was its leader");
 }
 
+/* What is known about the losses of a table. */
+struct loss_context {
+	shard_pasts pasts;
+	uint32_t nlosers;              /* lines that miss data */
+	uint32_t nlines[REASON_KINDS]; /* that each kind of reason is given for */
+};
+
+static void loss_context_release(struct loss_context *losses)
+{
+	shard_pasts_release(&losses->pasts);
+}
+
+static void count_reasons_of_losses(struct loss_context *losses, const struct outcome_table *t)
+{
+	VEC_EACH(past, &losses->pasts) {
+		if (past->shard != *past->line->examples)
+			continue;
+		CLEANUP(shard_why_release)
+		struct shard_why why = state_explain_shard(t->state, *past->line->examples);
+		CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
+
+		reasons_for_missing_data(&reasons, &losses->pasts, past->line);
+		losses->nlosers++;
+		VEC_EACH(r, &reasons.all)
+			losses->nlines[r->kind]++;
+	}
+}
+
+/* Without the names of the survivors, several rows can share a reason. */
+static void drop_survivors(struct reason_list *reasons, const struct loss_context *losses)
+{
+	VEC_EACH(r, &reasons->all)
+		if ((r->kind == REASON_UNRECEIVED_WRITES || r->kind == REASON_LAGGING_WRITES) &&
+		    losses->nlines[r->kind] > 1)
+			r->nids = 0;
+}
+
+/* Returns whether a reason is the usual one for the amount that the cell Data has. */
+static bool restates_amount(const struct reason *r, const struct outcome_line *line)
+{
+	const enum amount_kind amount = missing_data_amount(line->now->missing, LOSS_FLAGS).kind;
+
+	if (r->kind == REASON_DATA_OFFLINE || r->kind == REASON_DATA_GONE)
+		return true;
+	return !r->is_permanent && amount == AMOUNT_LIMITED &&
+	       (r->kind == REASON_WRITES_SINCE_BACKUP || r->kind == REASON_LAGGING_WRITES);
+}
+
 static void explain_decisive(struct document *doc, const struct outcome_table *t,
                              const struct outcome_line *line, const void *context)
 {
+	const struct loss_context *losses = context;
 	CLEANUP(shard_why_release) struct shard_why why = {.model = t->model, .shard = *line->examples};
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 
 	if (health_is_problem(health_of_snapshot(line->now)) || line->now->outcome.incomplete) {
 		why = state_explain_shard(t->state, why.shard);
 		reasons_for_problem(&reasons, t->state, line->now);
-		reasons_for_missing_data(&reasons, context, line);
+		reasons_for_missing_data(&reasons, &losses->pasts, line);
+		drop_survivors(&reasons, losses);
+		if (losses->nlosers > FEW_LOSERS)
+			VEC_KEEP(r, &reasons.all, !restates_amount(r, line));
 	} else if (line->pause && line->nshards == 1 && !t->omits_elections) {
 		why = state_explain_shard(t->state, why.shard);
 		reasons_for_election(&reasons);
@@ -56,6 +110,8 @@ static void add_shards_of_line(struct document *doc, const struct outcome_table 
 static void explain_fully(struct document *doc, const struct outcome_table *t,
                           const struct outcome_line *line, const void *context)
 {
+	const struct loss_context *losses = context;
+
 	if (!line->now->flags)
 		return;
 	CLEANUP(shard_why_release)
@@ -65,17 +121,19 @@ static void explain_fully(struct document *doc, const struct outcome_table *t,
 	add_shards_of_line(doc, t, line);
 	reasons_for_outcome(&reasons);
 	reasons_for_start_circle(&reasons, t->state);
-	reasons_for_missing_data(&reasons, context, line);
+	reasons_for_missing_data(&reasons, &losses->pasts, line);
 	document_add_reasons(doc, &reasons);
 	add_risk_with_other_leader(doc, &w.outcome);
 }
 
 void document_add_causes(struct document *doc, const struct outcome_table *t, enum detail detail)
 {
-	CLEANUP(shard_pasts_release) shard_pasts pasts = {0};
+	CLEANUP(loss_context_release) struct loss_context losses = {.pasts = {0}};
 
-	shard_pasts_of_losses(t, &pasts);
-	document_explain_lines(doc, t, detail == DETAIL_ALL ? explain_fully : explain_decisive, &pasts,
+	shard_pasts_of_losses(t, &losses.pasts);
+	if (detail == DETAIL_DECISIVE && losses.pasts.len > 1)
+		count_reasons_of_losses(&losses, t);
+	document_explain_lines(doc, t, detail == DETAIL_ALL ? explain_fully : explain_decisive, &losses,
 	                       detail);
 }
 
@@ -95,34 +153,27 @@ static void explain_loss(struct document *doc, const struct outcome_table *t,
 		VEC_KEEP(r, &reasons.all, r->is_permanent == (kind == PERMANENT_LOSS_FLAGS));
 	reasons_shorten_losses(&reasons);
 	document_add_reasons(&own, &reasons);
-	vec_push(&doc->lines,
-	         (struct document_line){
-				 kind == PERMANENT_LOSS_FLAGS ? LABEL_LOST : LABEL_MAY_LOSE,
-				 .text = arena_strdup(&doc->arena, own.lines.len ? own.lines.at->text : ""),
-				 .is_instruction = true /* so that equal reasons stay */});
+	document_line(doc, LABEL_WHY, "%s", own.lines.len ? own.lines.at->text : "");
 }
 
 void document_add_causes_of_losses(struct document *doc, const struct outcome_table *t,
-                                   const service_losses *all)
+                                   const service_losses *losses, shard_flags kind)
 {
 	enum { MAX_EXPLAINED = 32 };
-	static const shard_flags kinds[] = {PERMANENT_LOSS_FLAGS, PENDING_LOSS_FLAGS};
 	CLEANUP(shard_pasts_release) shard_pasts pasts = {0};
 
-	shard_pasts_of_losses(t, &pasts);
-	ARRAY_EACH(kind, kinds, COUNT_OF(kinds)) {
-		CLEANUP(vec_release) service_losses losses = service_losses_of_kind(all, *kind);
-
-		ARRAY_EACH(loss, losses.at, MIN(losses.len, (size_t)MAX_EXPLAINED))
-			explain_loss(doc, t, &pasts, loss, *kind);
-	}
+	if (losses->len)
+		shard_pasts_of_losses(t, &pasts);
+	ARRAY_EACH(loss, losses->at, MIN(losses->len, (size_t)MAX_EXPLAINED))
+		explain_loss(doc, t, &pasts, loss, kind);
 }
 
-void document_add_causes_of_stops(struct document *doc, const struct outcome_table *t)
+void document_add_causes_of_line(struct document *doc, const struct outcome_table *t,
+                                 const struct outcome_line *line)
 {
-	static const shard_pasts no_losses;
+	static const struct loss_context no_losses;
 
-	document_explain_lines(doc, t, explain_decisive, &no_losses, DETAIL_DECISIVE);
+	explain_decisive(doc, t, line, &no_losses);
 }
 
 /* ---- pauses ---- */
@@ -207,15 +258,71 @@ static void count_shorter_pauses(struct document *doc, const outcome_line_list *
 	document_subject(doc, "%u more", n);
 }
 
+static void list_paused(const struct outcome_table *t, enum detail detail, outcome_line_list *ret)
+{
+	outcome_table_worst_lines(t, ret);
+	VEC_KEEP(line, ret, (*line)->pause);
+	if (detail == DETAIL_DECISIVE) /* if clients notice the pause of a part, its owner pauses */
+		VEC_KEEP(line, ret, service_owner(t->model, (*line)->service) == (*line)->service);
+	vec_sort_with(ret, longest_pause_first, (void *)(uintptr_t)t);
+}
+
 void document_add_pauses(struct document *doc, const struct outcome_table *t, enum detail detail)
 {
 	CLEANUP(vec_release) outcome_line_list paused = {0};
 
-	outcome_table_worst_lines(t, &paused);
-	VEC_KEEP(line, &paused, (*line)->pause);
-	if (detail == DETAIL_DECISIVE) /* if clients notice the pause of a part, its owner pauses */
-		VEC_KEEP(line, &paused, service_owner(t->model, (*line)->service) == (*line)->service);
-	vec_sort_with(&paused, longest_pause_first, (void *)(uintptr_t)t);
+	list_paused(t, detail, &paused);
 	count_shorter_pauses(
 		doc, &paused, document_explain_in_order(doc, t, &paused, explain_pause, &detail, detail));
+}
+
+static const char *name_shorter_pauses(struct document *doc, const struct outcome_line *longest,
+                                       uint32_t n)
+{
+	if (n > 1)
+		return document_text(doc, "; %u others up to {most %jd}", n, longest->pause);
+	return document_text(doc, "; %s {about %jd}",
+	                     document_list(doc, &longest->service, 1, 1, sb_add_row_name),
+	                     longest->pause);
+}
+
+/* Adds "db and api 2 min; 9 others up to 34 s". */
+static void add_pauses_in_one_line(struct document *doc, const struct outcome_table *t)
+{
+	enum { MAX_NAMED_PAUSES = 3 };
+	CLEANUP(vec_release) outcome_line_list paused = {0};
+	CLEANUP(vec_release) VEC(uint32_t) longest = {0};
+	CLEANUP(free_pointer) bool *is_known = xcalloc(t->model->nservices + 1ul, sizeof(bool));
+	const struct outcome_line *next = NULL;
+	uint32_t nothers = 0;
+
+	list_paused(t, DETAIL_DECISIVE, &paused);
+	const duration most = (*paused.at)->pause;
+
+	VEC_EACH(line, &paused) {
+		if (is_known[(*line)->service])
+			continue;
+		is_known[(*line)->service] = true;
+		if ((*line)->pause == most)
+			vec_push(&longest, (*line)->service);
+		else if (!nothers++)
+			next = *line;
+	}
+	document_line(
+		doc, LABEL_PAUSES, "%s %s%s",
+		document_list(doc, longest.at, longest.len, MAX_NAMED_PAUSES, sb_add_row_name),
+		most == DURATION_NONE ? "for an unknown time" : document_text(doc, "{about %jd}", most),
+		next ? name_shorter_pauses(doc, next, nothers) : "");
+}
+
+void document_add_longest_pauses(struct document *doc, const struct outcome_table *t)
+{
+	enum { MAX_PAUSE_LINES = 2 };
+	const size_t first = doc->lines.len;
+
+	document_add_pauses(doc, t, DETAIL_DECISIVE);
+	if (doc->lines.len - first <= MAX_PAUSE_LINES)
+		return;
+	doc->lines.len = first;
+	add_pauses_in_one_line(doc, t);
 }

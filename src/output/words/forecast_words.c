@@ -299,7 +299,7 @@ void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t se
                            const struct service_health *c, enum mood mood, int cells,
                            bool follows_badge, enum limit_style limit_style)
 {
-	const struct data_words data = data_words_of(c->missing);
+	const struct data_words data = data_words_of_cell(c->missing);
 	struct fitted_list list = {sb, cells, follows_badge, limit_style};
 
 	add_shards_with_worst(&list, &m->services[service], c);
@@ -333,24 +333,4 @@ void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t se
 	sb_add_service_word(sb, m, &then, MOOD_WOULD);
 	cells -= text_cells(sb_text(sb) + start);
 	sb_add_service_extent(sb, m, service, &then, MOOD_WOULD, cells, false, LIMIT_IN_WORDS);
-}
-
-enum health sb_add_new_problems(struct strbuf *sb, const struct model *m,
-                                const struct service_change *all)
-{
-	CLEANUP(free_pointer) shard_flags *added = xcalloc(m->nservices + 1ul, sizeof(*added));
-	enum health worst = HEALTH_RUNNING;
-
-	for (uint32_t service = 0; service < m->nservices; service++) {
-		added[service] = all[service].added & ~RESERVE_FLAGS;
-		added[service] |= missing_data_part_flag(all[service].then.missing);
-		worst = health_worse(worst, health_of(added[service]));
-	}
-	for (uint32_t service = 0; service < m->nservices && worst == HEALTH_PAUSE; service++)
-		if (all[service].then.pause &&
-		    !m->services[service].implied) /* rows show accepted ones, too */
-			added[service] |= SHARD_PAUSE;
-	if (health_is_problem(worst))
-		sb_add_overall(sb, m, added, MOOD_WOULD);
-	return worst;
 }

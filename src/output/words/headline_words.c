@@ -1,11 +1,11 @@
-/* headline_words - the counts in a headline: "5 of 8 services stop, 2 lose writes" */
-#include "output/words/vocabulary.h"
+/* headline_words - the counts in a headline: "5 of 8 services stop; 2 may lose data" */
+#include "output/words/damage_words.h"
 
-#include "base/mem.h"
-#include "engine/state.h"
-#include "model/service.h"
+#include <string.h>
+
 #include "output/words/phrases.h"
 #include "output/words/unit_words.h"
+#include "output/words/vocabulary.h"
 
 struct predicate { const char *one, *many, *would; };
 
@@ -60,245 +60,314 @@ void sb_add_services_with(struct strbuf *sb, const struct model *m, struct servi
 	sb_addf(sb, " %s", conjugate(predicate_of(c), count.n, mood));
 }
 
-/* ---- the worst of all services ---- */
+/* ---- the clauses of a headline ---- */
 
-/* A quorum that we infer can stop while its owner runs. */
-static void add_implied_to_owners(const struct model *m, shard_flags *flags)
-{
-	for (uint32_t v = model_count_own_services(m); v < m->nservices; v++) {
-		const shard_flags of_quorum = ~(STOP_FLAGS | SHARD_DATA_OFFLINE);
-		const shard_flags passed = service_is_part(&m->services[v]) ? RESERVE_FLAGS : of_quorum;
-
-		flags[m->services[v].owner] |= flags[v] & passed & ~SHARD_WAITS;
-	}
-}
-
-static uint32_t find_stopped_quorum(const struct model *m, const shard_flags *flags)
-{
-	for (uint32_t v = model_count_own_services(m); v < m->nservices; v++)
-		if (m->services[v].quorum_name && flags[v] & STOP_FLAGS)
-			return v;
-	return NO_SERVICE;
-}
-
-enum { LOSS_CLAUSES = 5 };
-
-/* One count of a headline: the services with any of some flags. */
+/* Some services, and what is said about them. */
 struct clause {
-	shard_flags counted; /* 0 for all services */
-	const struct predicate *predicate;
-	shard_flags required, excluded; /* they must also have all of these, and none of these */
+	struct service_count count;
+	const char *verb;
 };
-struct clauses { struct clause at[2 + LOSS_CLAUSES]; size_t len; };
 
-static void add_clause(struct clauses *clauses, shard_flags counted, enum health c)
+struct headline {
+	const struct damage *d;
+	struct headline_form form;
+	enum mood mood;
+	VEC(struct clause) clauses;
+	struct arena arena;
+};
+
+static void headline_release(struct headline *h)
 {
-	clauses->at[clauses->len++] = (struct clause){.counted = counted, .predicate = predicate_of(c)};
+	vec_free(&h->clauses);
+	arena_release(&h->arena);
 }
 
-/* Chooses what clients notice. `all`: the flags of any service */
-static void choose_outage(shard_flags all, struct clauses *ret)
+static struct service_count count_of_list(const damaged_services *services)
+{
+	return (struct service_count){(uint32_t)services->len, .first = *services->at};
+}
+
+static const char *verb_of_health(const struct headline *h, enum health c, size_t n)
+{
+	return conjugate(predicate_of(c), (uint32_t)n, h->mood);
+}
+
+/* Returns "stops in 2 of 3 shards", "stop (2 partly)" or "would stop". */
+static const char *verb_of_stops(struct headline *h, const damaged_services *services)
 {
 	static const struct predicate no_reads = {"stops serving reads", "stop serving reads",
 	                                          "would stop serving reads"};
+	const struct service *first = &h->d->model->services[*services->at];
+	shard_flags all = 0;
+	size_t partly = 0;
 
-	if (all & SHARD_SPLIT)
-		add_clause(ret, SHARD_SPLIT, HEALTH_SPLIT_BRAIN);
+	VEC_EACH(v, services) {
+		all |= h->d->services.at[*v].flags & STOP_FLAGS;
+		partly += damage_stops_partly(h->d, *v);
+	}
+	const char *verb = conjugate(all == SHARD_NO_READS ? &no_reads : predicate_of(HEALTH_DOWN),
+	                             (uint32_t)services->len, h->mood);
 
-	if ((all & STOP_FLAGS) == SHARD_NO_READS)
-		ret->at[ret->len++] = (struct clause){.counted = SHARD_NO_READS, .predicate = &no_reads};
-	else if (all & STOP_FLAGS)
-		add_clause(ret, STOP_FLAGS, HEALTH_DOWN);
-	else if (all & SHARD_SOME_CLIENTS && !(all & SHARD_SPLIT))
-		add_clause(ret, SHARD_SOME_CLIENTS, HEALTH_SOME_REQUESTS_FAIL);
+	if (partly && services->len == 1 && !h->form.is_brief)
+		return TEXT(&h->arena, sb_add_phrase, NULL, "%s in %u of %u {text %s}", verb,
+		            h->d->services.at[*services->at].nstopped, first->nshards,
+		            unit_word(first, true));
+	if (partly == services->len)
+		return arena_printf(&h->arena, "%s partly", verb);
+	return partly ? arena_printf(&h->arena, "%s (%zu partly)", verb, partly) : verb;
 }
 
-static void choose_lesser_flag(shard_flags all, struct clauses *ret)
+/* Returns "lost data", "may lose all data" or "may lose data, 2 of them everything". */
+static const char *verb_of_losses(struct headline *h, const damaged_services *services,
+                                  enum damage_kind kind)
 {
-	const enum health worst = health_of(all);
+	static const struct predicate lose = {"loses", "lose", "would lose"};
+	const char *verb = conjugate(&lose, (uint32_t)services->len, h->mood);
+	size_t nall = 0;
+
+	if (kind == DAMAGE_MAY_LOSE)
+		verb = "may lose";
+	else if (h->form.is_past)
+		verb = "lost";
+	VEC_EACH(v, services)
+		nall += service_damage_amount(&h->d->services.at[*v], kind).kind == AMOUNT_ALL;
+	if (nall && nall < services->len)
+		return arena_printf(&h->arena, "%s data, %zu of them everything", verb, nall);
+	return arena_printf(&h->arena, "%s %s", verb, nall ? "all data" : "data");
+}
+
+static const char *verb_of_split(const struct headline *h, const damaged_services *services)
+{
+	shard_flags all = 0;
+
+	VEC_EACH(v, services)
+		all |= h->d->services.at[*v].flags;
+	return verb_of_health(h, all & SHARD_SPLIT ? HEALTH_SPLIT_BRAIN : HEALTH_CONFLICTS,
+	                      services->len);
+}
+
+static const char *verb_of_impairment(struct headline *h, const damaged_services *services)
+{
+	static const struct predicate lose = {"loses the quorum of its", "lose the quorum of their",
+	                                      "would lose the quorum of the"};
+	const struct service_damage *first = &h->d->services.at[*services->at];
+	const enum impairment how = service_damage_impairment(first);
+
+	if (how != IMPAIRED_QUORUM)
+		return verb_of_health(
+			h, how == IMPAIRED_BY_LOAD ? HEALTH_OVERLOADED : HEALTH_SOME_REQUESTS_FAIL,
+			services->len);
+	const char *members = h->d->model->services[first->stopped_quorum].quorum_name;
+
+	VEC_EACH(v, services)
+		if (strcmp(h->d->model->services[h->d->services.at[*v].stopped_quorum].quorum_name,
+		           members) != 0)
+			members = "coordinators";
+	return TEXT(&h->arena, sb_add_phrase, NULL, "%s {text %s}",
+	            conjugate(&lose, (uint32_t)services->len, h->mood), members);
+}
+
+static const char *verb_of_kind(struct headline *h, const damaged_services *services,
+                                enum damage_kind kind)
+{
+	switch (kind) {
+	case DAMAGE_LOST:
+	case DAMAGE_MAY_LOSE:
+		return verb_of_losses(h, services, kind);
+	case DAMAGE_SPLIT:
+		return verb_of_split(h, services);
+	case DAMAGE_STOPPED:
+		return verb_of_stops(h, services);
+	case DAMAGE_CUT_OFF:
+		return verb_of_health(h, HEALTH_CUT_OFF, services->len);
+	case DAMAGE_IMPAIRED:
+		return verb_of_impairment(h, services);
+	default:
+		if (h->clauses.len && (services->len > 1 || h->form.is_brief))
+			return "in doubt";
+		return services->len > 1 ? "are in doubt" : "is in doubt";
+	}
+}
+
+/* Returns whether two services of a kind are in the same clause. */
+static bool share_clause(const struct damage *d, enum damage_kind kind, uint32_t a, uint32_t b)
+{
+	return kind != DAMAGE_IMPAIRED || service_damage_impairment(&d->services.at[a]) ==
+	                                      service_damage_impairment(&d->services.at[b]);
+}
+
+static void add_clauses_of_kind(struct headline *h, enum damage_kind kind)
+{
+	CLEANUP(vec_release) damaged_services all = damage_list(h->d, kind);
+
+	for (size_t first = 0, end = 0; first < all.len; first = end) {
+		while (end < all.len && share_clause(h->d, kind, all.at[first], all.at[end]))
+			end++;
+		const damaged_services some = {.at = all.at + first, .len = end - first};
+		const struct clause clause = {count_of_list(&some), verb_of_kind(h, &some, kind)};
+
+		vec_push(&h->clauses, clause);
+	}
+}
+
+/* Counts the services of which further shards would stop, if no other service would. */
+static void add_clause_of_further_stops(struct headline *h)
+{
+	CLEANUP(vec_release) damaged_services services = {0};
+
+	if (damage_count(h->d).of[DAMAGE_STOPPED])
+		return;
+	for (uint32_t v = 0; v < h->d->services.len; v++)
+		if (service_damage_stops_more(&h->d->services.at[v]))
+			vec_push(&services, v);
+	if (services.len)
+		vec_push(&h->clauses,
+		         (struct clause){count_of_list(&services), "would stop in more shards"});
+}
+
+static enum health find_worst_health(const struct damage *d)
+{
+	shard_flags all = 0;
+
+	VEC_EACH(s, &d->services)
+		all |= s->flags;
+	return health_of(all);
+}
+
+/* Returns the kind that the badge of a health level stands for. */
+static enum damage_kind kind_of_health(enum health c)
+{
+	if (c == HEALTH_DATA_LOST || c == HEALTH_LOST_WRITES)
+		return DAMAGE_LOST;
+	if (c == HEALTH_SPLIT_BRAIN || c == HEALTH_CONFLICTS)
+		return DAMAGE_SPLIT;
+	if (health_is_outage(c))
+		return DAMAGE_STOPPED;
+	if (c == HEALTH_MAY_LOSE_WRITES)
+		return DAMAGE_MAY_LOSE;
+	return c == HEALTH_CUT_OFF ? DAMAGE_CUT_OFF : DAMAGE_IMPAIRED;
+}
+
+/* A stopped quorum is an outage, even if its owner runs. */
+static enum damage_kind find_first_kind(const struct damage *d)
+{
+	const enum health worst = find_worst_health(d);
+
+	VEC_EACH(s, &d->services)
+		if (!health_is_outage(worst) && service_damage_impairment(s) == IMPAIRED_QUORUM)
+			return DAMAGE_IMPAIRED;
+	return kind_of_health(worst);
+}
+
+static void add_clauses_of_harm(struct headline *h)
+{
+	const enum damage_kind order[] = {find_first_kind(h->d), DAMAGE_STOPPED, DAMAGE_LOST,
+	                                  DAMAGE_MAY_LOSE,       DAMAGE_SPLIT,   DAMAGE_CUT_OFF,
+	                                  DAMAGE_IMPAIRED,       DAMAGE_IN_DOUBT};
+	unsigned said = h->form.omitted;
+
+	ARRAY_EACH(kind, order, COUNT_OF(order)) {
+		if (said >> *kind & 1)
+			continue;
+		said |= 1u << *kind;
+		add_clauses_of_kind(h, *kind);
+		if (*kind == DAMAGE_STOPPED)
+			add_clause_of_further_stops(h);
+	}
+}
+
+/* Counts the services that pause, are slower or have no spare, or else all of them. */
+static void add_clause_without_harm(struct headline *h)
+{
+	const enum health worst = find_worst_health(h->d);
+	CLEANUP(vec_release) damaged_services services = {0};
 	shard_flags counted = 0;
 
 	ARRAY_EACH(row, health_scale.rows, health_scale.nrows)
 		if (row->label == worst && worst > HEALTH_DEGRADED)
 			counted = row->all;
-	add_clause(ret, counted, worst);
-}
-
-static bool is_counted(const struct clause *clause, shard_flags flags)
-{
-	if (clause->counted && !(flags & clause->counted))
-		return false;
-	return (flags & (clause->required | clause->excluded)) == clause->required;
-}
-
-static struct service_count count_services(const shard_flags *own, uint32_t nown,
-                                           const struct clause *clause)
-{
-	struct service_count count = {.n = 0};
-
-	for (uint32_t service = nown; service-- > 0;) {
-		if (!is_counted(clause, own[service]))
-			continue;
-		count.n++;
-		count.first = service;
-	}
-	return count;
-}
-
-/* Chooses the larger amounts first. A service counts only for its largest. */
-static void choose_losses(const shard_flags *own, uint32_t nown, struct clauses *ret)
-{
-	static const struct predicate all_lost = {"loses all data", "lose all data", "would lose all data"};
-	static const struct predicate no_copy = {
-		"has no copy left", "have no copy left", "would have no copy left"};
-	static const struct predicate part_lost = {
-		"loses part of its data", "lose part of their data", "would lose part of the data"};
-	static const struct predicate part_at_risk = {
-		"may lose part of its data", "may lose part of their data", "may lose part of the data"};
-	const struct clause losses[LOSS_CLAUSES] = {
-		{SHARD_DATA_LOST, &all_lost, .excluded = SHARD_PART_REMAINS},
-		{SHARD_DATA_OFFLINE, &no_copy, .excluded = SHARD_PART_REMAINS | SHARD_DATA_LOST},
-		{SHARD_DATA_LOST, &part_lost, .required = SHARD_PART_REMAINS},
-		{SHARD_DATA_OFFLINE, &part_at_risk, .required = SHARD_PART_REMAINS,
-		 .excluded = SHARD_DATA_LOST},
-		{SHARD_WRITES_LOST, predicate_of(HEALTH_LOST_WRITES), .excluded = NO_COPY_FLAGS},
-	};
-
-	ARRAY_EACH(clause, losses, LOSS_CLAUSES)
-		if (count_services(own, nown, clause).n)
-			ret->at[ret->len++] = *clause;
-}
-
-/* ---- services of which only some shards are harmed ---- */
-
-struct headline_form {
-	enum mood mood;
-	const struct state *state; /* NULL: shards aren't counted */
-	bool is_brief;
-};
-
-/* Returns how many shards of a service a clause is about, or 0 if that is all or unknown. */
-static uint32_t count_some_shards(const struct state *s, uint32_t service,
-                                  const struct clause *clause)
-{
-	struct summary sum;
-	uint32_t n = 0;
-
-	state_service_summary(s, service, &sum);
-	if (clause->counted == STOP_FLAGS)
-		n = sum.stopped;
-	else if (clause->counted & sum.missing.whole_shard)
-		n = sum.by_health[health_of(clause->counted)];
-	return n < sum.shards ? n : 0;
-}
-
-static uint32_t count_partly_stopped(const struct state *s, const struct clause *clause)
-{
-	const uint32_t nown = model_count_own_services(engine_model(state_engine(s)));
-	uint32_t n = 0;
-
-	for (uint32_t service = 0; service < nown && clause->counted == STOP_FLAGS; service++)
-		n += count_some_shards(s, service, clause) > 0;
-	return n;
-}
-
-/*
- * Adds "stops in 2 of 3 shards", "stop (2 partly)", or else the plain predicate. 
- */
-static void add_verb_with_shards(struct strbuf *sb, struct headline_form form,
-                                 const struct clause *clause, struct service_count count)
-{
-	const struct state *s = form.state;
-	const uint32_t nshards = s && count.n == 1 && !form.is_brief ?
-	                             count_some_shards(s, count.first, clause) :
-	                             0;
-
-	if (nshards) {
-		const struct service *sv = &engine_model(state_engine(s))->services[count.first];
-		const char *of_data = clause->counted == SHARD_DATA_LOST ? "loses" : "may lose";
-
-		sb_add_phrase(sb, NULL, "%s %u of %u {text %s}",
-		              clause->counted == STOP_FLAGS ? "stops in" : of_data, nshards, sv->nshards,
-		              unit_word(sv, true));
-		return;
-	}
-	const uint32_t partly = s ? count_partly_stopped(s, clause) : 0;
-
-	sb_add(sb, conjugate(clause->predicate, count.n, form.mood));
-	if (partly == count.n && partly)
-		sb_add(sb, " partly");
-	else if (partly)
-		sb_addf(sb, " (%u partly)", partly);
+	for (uint32_t v = 0; v < h->d->services.len; v++)
+		if (!counted || h->d->services.at[v].flags & counted)
+			vec_push(&services, v);
+	vec_push(&h->clauses,
+	         (struct clause){count_of_list(&services), verb_of_health(h, worst, services.len)});
 }
 
 /* ---- the sentence ---- */
 
-/* Adds ", 2 lose writes", ", cache loses data", or for the same service " and loses data". */
-static void add_further_count(struct strbuf *sb, const struct model *m, struct service_count count,
-                              struct service_count previous, const char *verb)
+static bool is_about_same_service(const struct clause *a, const struct clause *b)
 {
-	const bool repeats_would = !strncmp(verb, "would ", strlen("would "));
-
-	if (count.n > 1)
-		sb_addf(sb, previous.n == 1 ? ", %u services %s" : ", %u %s", count.n, verb);
-	else if (previous.n == 1 && previous.first == count.first)
-		sb_addf(sb, " and %s", repeats_would ? verb + strlen("would ") : verb);
-	else
-		sb_add_phrase(sb, m, ", {service %u} %s", count.first, verb);
+	return a->count.n == 1 && b->count.n == 1 && a->count.first == b->count.first;
 }
 
-static void add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
-                        struct headline_form form)
+/* Returns the verb for a service that the clause before it has named. */
+static const char *continue_verb(const struct clause *clause)
 {
-	const enum mood mood = form.mood;
-	const uint32_t nown = model_count_own_services(m), quorum = find_stopped_quorum(m, flags);
-	CLEANUP(free_pointer) shard_flags *own = xcalloc(m->nservices + 1ul, sizeof(*own));
-	struct clauses clauses = {.len = 0};
-	struct service_count previous = {.n = 0};
-	shard_flags all = 0;
+	static const char would[] = "would ";
 
-	if (!nown) {
+	if (strstr(clause[-1].verb, " data") && !strcmp(clause->verb, "may lose data"))
+		return "may lose more";
+	if (!strncmp(clause->verb, would, strlen(would)) && strncmp(clause[-1].verb, "may ", 4) != 0)
+		return clause->verb + strlen(would);
+	return clause->verb;
+}
+
+/* Adds "; 2 lose data", "; cache loses data", or for the same service " and loses data". */
+static void add_further_clause(struct strbuf *sb, const struct headline *h,
+                               const struct clause *clause)
+{
+	const bool goes_on = clause + 1 < h->clauses.at + h->clauses.len &&
+	                     is_about_same_service(clause, clause + 1);
+	const bool is_first_about_all = clause->count.n == h->d->services.len && clause->count.n > 2 &&
+	                                h->clauses.at->count.n < clause->count.n;
+
+	if (clause->count.n > 1 || h->form.is_brief)
+		sb_addf(sb, "; %s%u %s", is_first_about_all ? "all " : "", clause->count.n, clause->verb);
+	else if (is_about_same_service(clause - 1, clause))
+		sb_addf(sb, "%s%s", goes_on ? ", " : " and ", continue_verb(clause));
+	else
+		sb_add_phrase(sb, h->d->model, "; {service %u} %s", clause->count.first, clause->verb);
+}
+
+static void add_first_clause(struct strbuf *sb, const struct headline *h)
+{
+	struct service_count count = h->clauses.at->count;
+
+	count.of = h->d->is_forecast ? 0 : (uint32_t)h->d->services.len;
+	if (count.n == 1 && h->form.is_brief && count.of != 1)
+		sb_addf(sb, count.of ? "1 of %u services" : "1 service", count.of);
+	else
+		add_counted_services(sb, h->d->model, count);
+	sb_addf(sb, " %s", h->clauses.at->verb);
+}
+
+void sb_add_damage(struct strbuf *sb, const struct damage *d, struct headline_form form)
+{
+	CLEANUP(headline_release)
+	struct headline h = {.d = d, .form = form, .mood = d->is_forecast ? MOOD_WOULD : MOOD_IS};
+
+	if (!d->services.len) {
 		sb_add(sb, "there are no services");
 		return;
 	}
-	memcpy(own, flags, m->nservices * sizeof(*own));
-	add_implied_to_owners(m, own);
-	ARRAY_EACH(of_service, own, nown)
-		all |= *of_service;
-	choose_outage(all, &clauses);
-	choose_losses(own, nown, &clauses);
-	if (quorum != NO_SERVICE && !(all & (STOP_FLAGS | SHARD_SPLIT))) {
-		previous = (struct service_count){.n = 1, .first = m->services[quorum].owner};
-		sb_add_phrase(sb, m, "{service %u} %s the quorum of its {text %s}", previous.first,
-		              mood == MOOD_IS ? "loses" : "would lose", m->services[quorum].quorum_name);
-	} else if (!clauses.len) {
-		choose_lesser_flag(all, &clauses);
-	}
-	VEC_EACH(clause, &clauses) {
-		struct service_count count = count_services(own, nown, clause);
-		CLEANUP(sb_release) struct strbuf verb = {0};
-
-		add_verb_with_shards(&verb, form, clause, count);
-		if (previous.n) {
-			add_further_count(sb, m, count, previous, sb_text(&verb));
-		} else {
-			count.of = mood == MOOD_IS ? nown : 0;
-			add_counted_services(sb, m, count);
-			sb_addf(sb, " %s", sb_text(&verb));
-		}
-		previous = count;
-	}
+	add_clauses_of_harm(&h);
+	if (!h.clauses.len)
+		add_clause_without_harm(&h);
+	add_first_clause(sb, &h);
+	ARRAY_EACH(clause, h.clauses.at + 1, h.clauses.len - 1)
+		add_further_clause(sb, &h, clause);
 }
 
-void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
-                    enum mood mood)
+void sb_add_damage_of_table(struct strbuf *sb, const struct outcome_table *t)
 {
-	add_overall(sb, m, flags, (struct headline_form){.mood = mood});
+	CLEANUP(damage_release) struct damage d = damage_of_table(t);
+
+	sb_add_damage(sb, &d, (struct headline_form){.is_brief = false});
 }
 
-void sb_add_overall_of_state(struct strbuf *sb, const struct state *s, const shard_flags *flags,
-                             bool is_brief)
+void sb_add_damage_of_flags(struct strbuf *sb, const struct model *m, const shard_flags *flags)
 {
-	add_overall(sb, engine_model(state_engine(s)), flags,
-	            (struct headline_form){MOOD_IS, s, is_brief});
+	CLEANUP(damage_release) struct damage d = damage_of_flags(m, flags, true);
+
+	sb_add_damage(sb, &d, (struct headline_form){.is_brief = false});
 }

@@ -1,8 +1,6 @@
 /* line_subjects - gives labeled lines the rows that they are about, and merges equal ones */
 #include "output/words/outcome_text.h"
 
-#include <string.h>
-
 #include "base/table.h"
 #include "base/text.h"
 
@@ -91,30 +89,11 @@ static void add_said_line(struct document *doc, const struct document_line *line
 		document_subject(doc, "%s", subject);
 }
 
-/* Returns whether several services all begin with the same way out, which then needs no names. */
-static bool have_common_way_out(const explanation_list *all)
-{
-	const struct document_line *common = all->len ? all->at->said.lines.at : NULL;
-
-	VEC_EACH(e, all) {
-		const struct document_line *first = e->said.lines.at;
-
-		if (first->label != LABEL_WAY_OUT || first->command ||
-		    strcmp(first->text, common->text) != 0)
-			return false;
-	}
-	return all->len > 1 || (all->len && all->at->services.len > MAX_SUBJECTS_NAMED);
-}
-
 static void add_explanations(struct document *doc, const struct outcome_table *t,
                              const explanation_list *all, size_t shown)
 {
-	const size_t ncommon = have_common_way_out(all);
-
-	if (ncommon)
-		add_said_line(doc, all->at->said.lines.at, NULL);
 	ARRAY_EACH(e, all->at, shown)
-		ARRAY_EACH(line, e->said.lines.at + ncommon, e->said.lines.len - ncommon)
+		VEC_EACH(line, &e->said.lines)
 			add_said_line(doc, line, subject_of(doc, t, e));
 }
 

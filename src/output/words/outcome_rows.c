@@ -1,20 +1,13 @@
-/* outcome_rows - the table of services in an answer: root causes first, and equal rows folded */
-#include "output/words/outcome_text.h"
+/* outcome_rows - the table of services in an answer: root causes first, and what waits below */
+#include "output/words/outcome_rows_p.h"
 
-#include <string.h>
-
-#include "engine/harm.h"
 #include "output/words/forecast_words.h"
 #include "output/words/loss_lines.h"
-#include "output/words/phrases.h"
-#include "output/words/quorum_words.h"
-#include "output/words/unit_words.h"
 #include "output/words/vocabulary.h"
 
 enum {
-	MAX_ROWS = 16,
+	MAX_ROWS_OF_QUESTION = 16, /* `can` only lists the services that its step concerns */
 	MAX_SCREEN_ROWS = 200,
-	MAX_ROWS_OF_SERVICE = 4, /* in a table that is too long */
 };
 
 /* ---- the order of rows ---- */
@@ -32,12 +25,6 @@ typedef VEC(struct listed_line) listed_lines;
 static bool is_affected(const struct outcome_line *line)
 {
 	return line->flags || line->pause || line->unknowns || line->now->handicap;
-}
-
-/* A pause is over by now. */
-static shard_flags shown_flags(const struct outcome_line *line, enum row_tense tense)
-{
-	return tense == TENSE_NOW ? line->flags & ~SHARD_PAUSE : line->flags;
 }
 
 static int worst_shown_first(const void *pa, const void *pb, void *context)
@@ -147,188 +134,6 @@ static void list_by_cause(const struct outcome_table *t, const outcome_line_list
 		free_all(nodes[*service].lines.at, nodes[*service].children.at);
 }
 
-/* ---- cells ---- */
-
-void sb_add_row_name(struct strbuf *sb, const struct model *m, uint32_t service)
-{
-	const struct service *sv = &m->services[service];
-	const char first = *str_text(m->strings, sv->name);
-	const char *quote = first == ':' || first == '#' || first == ' ' ? "'" : "";
-
-	if (sv->quorum_name)
-		sb_add_phrase(sb, m, "{text %s} of {service %u}", sv->quorum_name, sv->owner);
-	else
-		sb_add_phrase(sb, m, "%s{service %u}%s", quote, service, quote);
-}
-
-static const char *name_of_service(struct document *doc, uint32_t service)
-{
-	return document_list(doc, &service, 1, 1, sb_add_row_name);
-}
-
-static const char *name_of_shard(struct document *doc, uint32_t shard)
-{
-	const struct model *m = doc->model;
-	const uint32_t service = model_service_of(m, shard);
-	const char *owner = name_of_service(doc, service);
-	const char *name = document_text(doc, "{shard %u}", shard);
-	const char *unit = unit_word(&m->services[service], false);
-
-	if (!strncmp(name, owner, strlen(owner)) && !shard_name_is_ambiguous(m, shard))
-		return name;
-	if (!strncmp(name, unit, strlen(unit)))
-		return document_text(doc, "%s, %s", owner, name);
-	return document_text(doc, "%s, {text %s} %s", owner, unit, name);
-}
-
-const char *document_name_of_line(struct document *doc, const struct outcome_line *line)
-{
-	const struct service *sv = &doc->model->services[line->service];
-	const char *name = name_of_service(doc, line->service);
-
-	if (sv->nshards == 1)
-		return name;
-	if (line->nshards == 1)
-		return name_of_shard(doc, line->examples[0]);
-	if (line->nshards == sv->nshards)
-		return document_text(doc, "%s, %u {text %s}", name, sv->nshards, unit_word(sv, true));
-	return document_text(doc, "%s, %u of %u {text %s}", name, line->nshards, sv->nshards,
-	                     unit_word(sv, true));
-}
-
-struct row_form {
-	enum row_tense tense;
-	enum detail detail;
-	bool has_data;
-	size_t nunknowns;
-};
-
-static void add_quorum_cell(struct document *doc, const struct outcome_line *line)
-{
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	sb_add_quorum(&text, doc->model, line->now, line->sides, WORDING_FULL);
-	document_cell(doc, TONE_PLAIN, "%s", sb_text(&text));
-}
-
-/* Only what has happened is red. */
-static enum tone tone_in_tense(enum health c, enum row_tense tense)
-{
-	const enum tone tone = health_terms[c].tone;
-
-	return tense == TENSE_WOULD && (tone == TONE_BAD || tone == TONE_LOSS) ? TONE_WARNING : tone;
-}
-
-/* Returns whether the line's worst result is a long pause that its `rto` accepts. */
-static bool has_accepted_pause(const struct outcome_line *line, enum health c)
-{
-	static const struct service without_rto;
-
-	return !health_is_problem(c) && line->pause > service_accepted_pause(&without_rto);
-}
-
-static void add_health_cell(struct document *doc, const struct outcome_line *line,
-                            enum row_tense tense)
-{
-	const enum health c = health_of_requests(shown_flags(line, tense));
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	if (line->now->handicap && !health_is_problem(c)) {
-		document_cell(doc, TONE_WARNING, "%s",
-		              line->now->handicap == HANDICAP_NO_FAILOVER ? "can't fail over" :
-		                                                            "can't replace members");
-		return;
-	}
-	const struct health_details details = {.pause = line->pause,
-	                                       .slower = line->slower,
-	                                       .waits_for = line->now->waits_for,
-	                                       .pause_limit = doc->pause_limit};
-
-	if (tense == TENSE_WOULD)
-		sb_add_future_health(&text, doc->model, has_accepted_pause(line, c) ? HEALTH_PAUSE : c,
-		                     &details);
-	else
-		sb_add_health(&text, doc->model, c, &details);
-	document_cell(doc, tone_in_tense(c, tense), "%s", sb_text(&text));
-}
-
-static void add_data_cell(struct document *doc, const struct outcome_line *line,
-                          enum row_tense tense)
-{
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	if (tense == TENSE_WOULD && line->now->missing.flags && !line->now->is_stateless)
-		sb_add_missing_data(&text, missing_data_per_shard(line->now->missing), MOOD_WOULD);
-	else
-		sb_add_data(&text, line->now);
-	document_cell(doc, tone_in_tense(health_of_data(line->now->flags), tense), "%s",
-	              sb_text(&text));
-}
-
-static void add_time_cells(struct document *doc, const struct outcome_line *line)
-{
-	const struct outcome *o = &line->now->outcome;
-
-	document_cell(doc, TONE_PLAIN, "{exact %jd}", o->loss.rpo);
-	if (line->flags & SHARD_NO_WRITES)
-		document_cell(doc, TONE_PLAIN, "{exact %jd}", o->rto);
-	else
-		document_cell(doc, TONE_PLAIN, "{rough %jd}", line->pause);
-}
-
-/* Several unknowns have numbers in the lines below the table. */
-static void add_unknown_cell(struct document *doc, unknown_bits unknowns, size_t nunknowns)
-{
-	CLEANUP(sb_release) struct strbuf numbers = {0};
-
-	for (unsigned i = 0; i <= LAST_UNKNOWN_BIT; i++)
-		if (unknowns & unknown_bit(i))
-			sb_addf(&numbers, i < LAST_UNKNOWN_BIT ? "(%u)" : "(%u or later)", i + 1);
-	if (!unknowns)
-		document_cell(doc, TONE_PLAIN, "-");
-	else
-		document_cell(doc, TONE_WARNING, "%s", nunknowns == 1 ? "yes" : sb_text(&numbers));
-}
-
-static void add_row(struct document *doc, struct listed_line listed, const struct row_form *form)
-{
-	const struct outcome_line *line = listed.line;
-	const char *quorum_name = doc->model->services[line->service].quorum_name;
-	struct document_row *row = document_row(doc);
-
-	row->depth = listed.depth;
-	row->is_part = quorum_name && listed.depth;
-	if (row->is_part)
-		document_cell(doc, TONE_PLAIN, "its {text %s}", quorum_name);
-	else
-		document_cell(doc, TONE_PLAIN, "%s", document_name_of_line(doc, line));
-	add_quorum_cell(doc, line);
-	add_health_cell(doc, line, form->tense);
-	if (form->has_data)
-		add_data_cell(doc, line, form->tense);
-	if (form->detail == DETAIL_ALL)
-		add_time_cells(doc, line);
-	if (form->nunknowns)
-		add_unknown_cell(doc, line->unknowns, form->nunknowns);
-}
-
-static void add_headings(struct document *doc, const struct row_form *form)
-{
-	const char *titles[MAX_DOCUMENT_COLUMNS] = {"Service", "Quorum"};
-	size_t n = 2;
-
-	titles[n++] = form->tense == TENSE_NOW ? "Now" : "Then";
-	if (form->has_data)
-		titles[n++] = "Data";
-	if (form->detail == DETAIL_ALL) {
-		titles[n++] = "RPO";
-		titles[n++] = "RTO";
-	}
-	if (form->nunknowns)
-		titles[n] = "In doubt";
-	document_headings_of(doc, titles);
-}
-
 /* ---- rows that are folded ---- */
 
 /* Adds a row for each health level among the lines that have none, the worst first. */
@@ -370,20 +175,6 @@ static void add_folds(struct document *doc, const outcome_line_list *lines, cons
 	}
 }
 
-/* A fold only says whether requests work, so its missing data is named below the table. */
-static void add_folded_losses(struct document *doc, const bool *is_shown,
-                              const struct outcome_table *t)
-{
-	CLEANUP(loss_groups_release) loss_groups groups = {0};
-
-	VEC_EACH(line, &t->lines)
-		if (!is_shown[line - t->lines.at] && line->flags & LOSS_FLAGS)
-			loss_groups_add(&groups, line->now->missing, line->service,
-			                line->nshards);
-	loss_groups_sort(&groups);
-	document_add_loss_groups(doc, &groups);
-}
-
 /* ---- the table ---- */
 
 /* An owner stands above its quorum, even if only that is affected. */
@@ -404,23 +195,6 @@ static void keep_affected(outcome_line_list *lines, const struct outcome_table *
 		VEC_KEEP(line, lines, is_affected(*line) || is_heading[(*line)->service]);
 }
 
-/* Of a table that is too long, the worst lines stay. */
-static void keep_worst(outcome_line_list *lines, const struct model *m)
-{
-	CLEANUP(free_pointer) uint8_t *kept = xcalloc(m->nservices + 1ul, sizeof(*kept));
-	size_t n = 0;
-
-	if (lines->len <= MAX_ROWS)
-		return;
-	VEC_EACH(line, lines) {
-		if (n == MAX_ROWS - 2 || kept[(*line)->service] == MAX_ROWS_OF_SERVICE)
-			continue;
-		kept[(*line)->service]++;
-		lines->at[n++] = *line;
-	}
-	lines->len = n;
-}
-
 static bool has_unsafe_data(const struct outcome_table *t)
 {
 	VEC_EACH(line, &t->lines)
@@ -429,31 +203,43 @@ static bool has_unsafe_data(const struct outcome_table *t)
 	return false;
 }
 
-void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
-                               enum row_tense tense, enum detail detail)
+/* Adds a row for each of the `shown` lines, and counts the others. */
+static void add_plain_rows(struct document *doc, const struct outcome_table *t,
+                           const outcome_line_list *shown, const struct row_form *form)
 {
-	const struct row_form form = {
-		tense, detail, tense == TENSE_NOW || detail == DETAIL_ALL || has_unsafe_data(t),
-		t->nunknowns};
 	CLEANUP(free_pointer) bool *is_shown = xcalloc(t->lines.len + 1, sizeof(*is_shown));
-	CLEANUP(vec_release) outcome_line_list all = {0}, shown = {0};
+	CLEANUP(vec_release) outcome_line_list all = {0};
 	CLEANUP(vec_release) listed_lines listed = {0};
 
 	outcome_table_worst_lines(t, &all);
+	list_by_cause(t, shown, form->tense, &listed);
+	document_add_row_headings(doc, form);
+	VEC_EACH(row, &listed) {
+		document_add_row_of_line(doc, row->line, row->depth, form);
+		is_shown[row->line - t->lines.at] = true;
+	}
+	add_folds(doc, &all, is_shown, t, form->tense);
+}
+
+void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
+                               enum row_tense tense, enum detail detail)
+{
+	const size_t most = tense == TENSE_NOW ? MAX_PLAIN_ROWS : MAX_ROWS_OF_QUESTION;
+	struct row_form form = {tense, detail,
+	                        tense == TENSE_NOW || detail == DETAIL_ALL || has_unsafe_data(t),
+	                        .nunknowns = t->nunknowns};
+	CLEANUP(vec_release) outcome_line_list shown = {0};
+
 	outcome_table_worst_lines(t, &shown);
 	if (detail == DETAIL_DECISIVE && tense == TENSE_NOW)
 		keep_affected(&shown, t);
-	if (detail == DETAIL_DECISIVE)
-		keep_worst(&shown, t->model);
 	vec_sort_with(&shown, worst_shown_first, &tense);
-	list_by_cause(t, &shown, tense, &listed);
-	add_headings(doc, &form);
-	VEC_EACH(row, &listed) {
-		add_row(doc, *row, &form);
-		is_shown[row->line - t->lines.at] = true;
+	if (detail == DETAIL_DECISIVE && shown.len > most) {
+		document_add_result_rows(doc, t, &shown, form);
+	} else {
+		form.has_doubt_column = t->nunknowns && (detail == DETAIL_ALL || tense != TENSE_NOW);
+		add_plain_rows(doc, t, &shown, &form);
 	}
-	add_folds(doc, &all, is_shown, t, tense);
-	add_folded_losses(doc, is_shown, t);
 	document_add_loss_condition_of(doc, t);
 }
 
@@ -467,9 +253,9 @@ void document_add_forecast_rows(struct document *doc, const struct outcome_table
 	outcome_table_worst_lines(t, &all);
 	vec_sort_with(&all, worst_shown_first, &form.tense);
 	list_by_cause(t, &all, form.tense, &listed);
-	add_headings(doc, &form);
+	document_add_row_headings(doc, &form);
 	ARRAY_EACH(at, listed.at, MIN(listed.len, (size_t)MAX_SCREEN_ROWS)) {
-		add_row(doc, *at, &form);
+		document_add_row_of_line(doc, at->line, at->depth, &form);
 		struct document_row *row = &doc->rows.at[doc->rows.len - 1];
 
 		row->service = at->line->service + 1;

@@ -8,7 +8,10 @@ void document_add_state_lines(struct document *doc, const struct outcome_table *
 	document_add_sides(doc, t);
 	document_add_causes(doc, t, detail);
 	document_add_ways_out(doc, t, ways, detail);
-	document_add_pauses(doc, t, detail);
+	if (detail == DETAIL_ALL)
+		document_add_pauses(doc, t, detail);
+	else
+		document_add_longest_pauses(doc, t);
 }
 
 void document_add_state(struct document *doc, const struct outcome_table *t,

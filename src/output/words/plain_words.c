@@ -4,12 +4,12 @@
 #include <string.h>
 
 #include "base/prose.h"
+#include "output/words/damage_words.h"
 #include "output/words/name_words.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 #include "output/words/state_words.h"
 #include "output/words/unit_words.h"
-#include "output/words/vocabulary.h"
 
 /* ---- what a placement is ---- */
 
@@ -89,7 +89,7 @@ void document_describe_failure(struct document *doc, const struct outcome_table 
 {
 	CLEANUP(sb_release) struct strbuf count = {0};
 
-	sb_add_overall_of_state(&count, t->state, t->flags, false);
+	sb_add_damage_of_table(&count, t);
 	document_headline(doc, NULL, TONE_PLAIN, n == 1 ? "If %s fails, %s." : "If %s fail, %s.",
 	                  document_list(doc, failed, n, n, add_level_and_place), sb_text(&count));
 	document_add_state(doc, t, ways, DETAIL_DECISIVE);

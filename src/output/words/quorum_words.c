@@ -1,6 +1,8 @@
 /* quorum_words - the texts of the columns Quorum and Data. */
 #include "output/words/quorum_words.h"
 
+#include <string.h>
+
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 #include "output/words/vocabulary.h"
@@ -90,6 +92,33 @@ static bool spares_only_new_replicas(const struct shard_snapshot *now)
 	       now->quorum.up == now->quorum.needed;
 }
 
+/* Adds "2 on side 1, needs 2" or "side 1: primary only". More replicas are up than it counts. */
+static void add_quorum_of_side(struct strbuf *sb, const struct model *m,
+                               const struct quorum_count *q, uint16_t side)
+{
+	CLEANUP(sb_release) struct strbuf where = {0}, count = {0};
+
+	sb_addf(&where, "on side %u", side);
+	add_quorum_count(&count, m, q, WORDING_FULL, sb_text(&where));
+	if (!strstr(sb_text(&count), sb_text(&where)))
+		sb_addf(sb, "side %u: ", side);
+	sb_add(sb, sb_text(&count));
+}
+
+void sb_add_quorum_outside(struct strbuf *sb, const struct shard_snapshot *now)
+{
+	const struct quorum_count *q = &now->quorum;
+	const bool counts_replicas = q->unit == UNIT_VOTES || q->unit == UNIT_IN_SYNC ||
+	                             q->unit == UNIT_FRAGMENTS;
+
+	if (q->unit == UNIT_INSTANCES)
+		sb_addf(sb, "%u of %u outside", now->voters_apart, q->of);
+	else if (counts_replicas && now->voters_apart < q->needed)
+		sb_addf(sb, "%u outside, needs %u", now->voters_apart, q->needed);
+	else
+		sb_add(sb, now->outcome.leader != NO_PEER ? "primary inside" : "quorum inside");
+}
+
 void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_snapshot *now,
                    const uint16_t sides[2], enum wording form)
 {
@@ -103,8 +132,7 @@ void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_
 		sb_addf(sb, "%u up, %u %s", q->up, now->outcome.empty,
 		        form == WORDING_FULL ? "copying" : "new");
 	} else if (names_side) {
-		sb_addf(sb, "side %u: ", sides[0]);
-		add_quorum_count(sb, m, q, form, "up");
+		add_quorum_of_side(sb, m, q, sides[0]);
 	} else if (q->unit == UNIT_PRIMARY && !q->up && is_partitioned) {
 		sb_add(sb, "no primary"); /* it may be up on another side */
 	} else {

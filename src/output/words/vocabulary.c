@@ -50,7 +50,7 @@ const struct health_term health_terms[HEALTH_LEVELS] = {
 	[HEALTH_DATA_OFFLINE] =
 		{"may lose all",
          "too few copies are up; the data comes back with them. 'part' is whole keys or shards",
-         "outage", "OUTAGE", TONE_LOSS},
+         "outage", "OUTAGE", TONE_BAD},
 	[HEALTH_DATA_LOST] = {"LOST all", "no copy is left, whatever comes back", "data loss",
                           "DATA LOSS", TONE_LOSS},
 };
@@ -186,10 +186,19 @@ struct data_words data_words_of(struct missing_data missing)
 	return words;
 }
 
+struct data_words data_words_of_cell(struct missing_data missing)
+{
+	struct data_words words = data_words_of(missing);
+
+	if (words.len == 2 && loss_of_health(words.at[1]) & PERMANENT_LOSS_FLAGS)
+		words = (struct data_words){{words.at[1], words.at[0]}, 2};
+	return words;
+}
+
 static void add_data_words(struct strbuf *sb, struct missing_data missing, enum mood mood,
                            enum limit_style style)
 {
-	const struct data_words words = data_words_of(missing);
+	const struct data_words words = data_words_of_cell(missing);
 	const struct health_details details = {.missing = missing, .limit_style = style};
 
 	VEC_EACH(word, &words) {

@@ -4,13 +4,21 @@
 #include <string.h>
 
 #include "analysis/revive/losses.h"
+#include "analysis/revive/whole_return.h"
 #include "base/table.h"
 #include "model/offers.h"
 #include "output/words/recovery_words.h"
 #include "output/words/loss_lines.h"
 #include "output/words/unknown_words.h"
 
-enum { MAX_PLACES = 4, MAX_COSTS = 12 };
+enum { MAX_PLACES = 4, MAX_COSTS = 12, MAX_NAMED_IN_WAY = 3 };
+
+/* What the lines of all services have in common. */
+struct way_context {
+	const struct ways_out *ways; /* or NULL */
+	bool has_common_comeback;    /* one line has the first comeback of every service */
+	enum detail detail;
+};
 
 /* ---- members that are back, but lack something ---- */
 
@@ -112,6 +120,17 @@ static void list_places_of(const struct comeback *way, enum verb verb, place_lis
 			vec_push(ret, action->place);
 }
 
+static const char *name_return(struct document *doc, const place_list *healed,
+                               bool are_alternatives, bool ends_partition)
+{
+	if (!healed->len)
+		return "end the partition";
+	return document_text(doc,
+	                     ends_partition ? "bring back %s, and end the partition" : "bring back %s",
+	                     (are_alternatives ? document_choices : document_list)(
+							 doc, healed->at, healed->len, MAX_PLACES, sb_add_place));
+}
+
 /* Returns "bring back a or b". Several comebacks each heal one place. */
 static const char *name_comebacks(struct document *doc, const struct comeback *ways, size_t n)
 {
@@ -120,11 +139,7 @@ static const char *name_comebacks(struct document *doc, const struct comeback *w
 	ARRAY_EACH(way, ways, n)
 		list_places_of(way, VERB_HEAL, &healed);
 	list_places_of(ways, VERB_JOIN, &joined);
-	if (!healed.len)
-		return "end the partition";
-	return document_text(doc, joined.len ? "bring back %s, and end the partition" : "bring back %s",
-	                     (n > 1 ? document_choices : document_list)(doc, healed.at, healed.len,
-	                                                                MAX_PLACES, sb_add_place));
+	return name_return(doc, &healed, n > 1, joined.len > 0);
 }
 
 /* Returns " (loses up to 1 s)", or an empty text. */
@@ -149,6 +164,23 @@ static bool share_line(const struct comeback *a, const struct comeback *b)
 	       !loss_compare(a->side_effect.loss, b->side_effect.loss);
 }
 
+/* Returns the end of the comebacks that share a line with the one at `first`. */
+static size_t end_of_line(const comeback_list *ways, size_t first)
+{
+	size_t end = first;
+
+	while (end < ways->len && share_line(&ways->at[first], &ways->at[end]))
+		end++;
+	return end;
+}
+
+/* Returns whether the line `risk` of a split brain says what a comeback loses. */
+static bool has_risk_line(const struct outcome_line *line, const struct comeback *way)
+{
+	return line->flags & SHARD_SPLIT && !way->side_effect.loss.extent &&
+	       way->loss.which == WRITES_OF_ONE_SIDE;
+}
+
 /* Says once for each service what its returned members still need, on any of the ways. */
 static void add_completions_of_comebacks(struct document *doc, const comeback_list *ways)
 {
@@ -165,32 +197,33 @@ static void add_completions_of_comebacks(struct document *doc, const comeback_li
 }
 
 /* Adds those that lose more than the plan, or the others. */
-static void add_comebacks(struct document *doc, const comeback_list *ways,
+static void add_comebacks(struct document *doc, const struct way_context *c,
                           const struct outcome_line *line, bool after_plan)
 {
+	const comeback_list *ways = &c->ways->comebacks[line->service];
 	const struct semantics *sem = &doc->model->services[line->service].sem;
 	const size_t nlines = doc->lines.len;
+	bool has_any = false;
 
-	for (size_t first = 0, end = 0; first < ways->len; first = end) {
+	for (size_t first = 0, end; first < ways->len; first = end) {
 		const struct comeback *way = &ways->at[first];
-		const bool has_risk_line = line->flags & SHARD_SPLIT && !way->side_effect.loss.extent &&
-		                           way->loss.which == WRITES_OF_ONE_SIDE;
 		const bool is_alternative = first ||
 		                            (nlines && (after_plan || !line->now->outcome.incomplete));
 
-		while (end < ways->len && share_line(way, &ways->at[end]))
-			end++;
+		end = end_of_line(ways, first);
 		if (way->loses_more_than_plan != after_plan)
 			continue;
-		document_line(doc, LABEL_WAY_OUT, "%s%s%s", is_alternative ? "or " : "",
-		              name_comebacks(doc, way, end - first),
-		              has_risk_line ? "" : name_costs(doc, &way->advice, 0));
+		has_any = true;
+		if (first || !c->has_common_comeback)
+			document_line(doc, LABEL_WAY_OUT, "%s%s%s", is_alternative ? "or " : "",
+			              name_comebacks(doc, way, end - first),
+			              has_risk_line(line, way) ? "" : name_costs(doc, &way->advice, 0));
 		if (way->advice.nsteps > 1)
 			document_line(doc, LABEL_WAY_OUT, "then start it by hand");
 		if (way->advice.nsteps > 1 && sem->start_command)
 			document_command(doc, "{text %s}", sem->start_command);
 	}
-	if (doc->lines.len > nlines)
+	if (has_any)
 		add_completions_of_comebacks(doc, ways);
 }
 
@@ -221,9 +254,39 @@ static duration time_to_show(const struct recovery_step *step)
 	return step->assumed_parts ? 0 : step->takes;
 }
 
-static void add_plan_steps(struct document *doc, const struct outcome_table *t,
-                           const struct outcome_line *line, const struct recovery_plan *plan)
+static bool differ_only_in_places(const struct recovery_step *a, const struct recovery_step *b)
 {
+	return a->recovery_action == b->recovery_action && a->service != b->service &&
+	       a->after == b->after && a->may_be_impossible == b->may_be_impossible &&
+	       !loss_compare(a->loss, b->loss) && time_to_show(a) == time_to_show(b) && a->places.len &&
+	       b->places.len && !a->nstand_ins && !b->nstand_ins &&
+	       (a->places.len != b->places.len ||
+	        memcmp(a->places.at, b->places.at, a->places.len * sizeof(*a->places.at)) != 0);
+}
+
+/* Returns "promote d2". It leaves the places to `revive` if services can then share the line. */
+static const char *name_step(struct document *doc, const struct way_context *c,
+                             const struct recovery_step *step)
+{
+	struct recovery_step shown = *step;
+
+	ARRAY_EACH(other, c->ways->plan.steps.at, c->detail == DETAIL_ALL ? 0 : c->ways->plan.steps.len)
+		if (differ_only_in_places(step, other))
+			shown.places.len = 0;
+	return TEXT(&doc->arena, sb_add_recovery_action, &shown, NULL);
+}
+
+const char *document_name_of_recovery(struct document *doc, const struct recovery_step *step)
+{
+	return document_text(doc, "%s%s%s", TEXT(&doc->arena, sb_add_recovery_action, step, NULL),
+	                     step->may_be_impossible ? ", if possible" : "",
+	                     name_costs(doc, &step->advice, time_to_show(step)));
+}
+
+static void add_plan_steps(struct document *doc, const struct outcome_table *t,
+                           const struct outcome_line *line, const struct way_context *c)
+{
+	const struct recovery_plan *plan = &c->ways->plan;
 	const transition_id snapshot = state_transition(t->state, line->examples[0]);
 	bool is_first = true;
 
@@ -233,10 +296,10 @@ static void add_plan_steps(struct document *doc, const struct outcome_table *t,
 		    (step->recovery_action == RECOVERY_START && line->now->outcome.incomplete))
 			continue;
 		document_line(doc, LABEL_WAY_OUT, "%s%s%s%s", name_connective(doc, step, is_first),
-		              TEXT(&doc->arena, sb_add_recovery_action, step, NULL),
-		              step->may_be_impossible ? ", if possible" : "",
+		              name_step(doc, c, step), step->may_be_impossible ? ", if possible" : "",
 		              name_costs(doc, &step->advice, time_to_show(step)));
-		doc->lines.at[doc->lines.len - 1].begins_plan = is_first && doc->lines.len > 1;
+		doc->lines.at[doc->lines.len - 1].begins_plan = is_first && (doc->lines.len > 1 ||
+		                                                             c->has_common_comeback);
 		if (step->recovery_action == RECOVERY_START && step->how && !strchr(step->how, '`'))
 			document_command(doc, "{text %s}", step->how);
 		if (step->alternative)
@@ -267,7 +330,8 @@ static bool recovers_with_another(const struct outcome_table *t, const struct ou
 static void explain_way_out(struct document *doc, const struct outcome_table *t,
                             const struct outcome_line *line, const void *context)
 {
-	const struct ways_out *ways = context;
+	const struct way_context *c = context;
+	const struct ways_out *ways = c->ways;
 
 	if (line->now->outcome.incomplete)
 		document_add_completion(doc, LABEL_WAY_OUT, line->service);
@@ -276,45 +340,126 @@ static void explain_way_out(struct document *doc, const struct outcome_table *t,
 	if (ways && line->flags & STOP_FLAGS && ways->plan.services[line->service].workaround)
 		document_add_workaround(doc, ways->plan.services[line->service].workaround);
 	if (ways && !recovers_with_another(t, line))
-		add_comebacks(doc, &ways->comebacks[line->service], line, false);
-	if (!doc->lines.len && line->flags & SHARD_CUT_OFF)
+		add_comebacks(doc, c, line, false);
+	if (!doc->lines.len && !c->has_common_comeback && line->flags & SHARD_CUT_OFF)
 		document_line(doc, LABEL_WAY_OUT, "end the partition");
 	if (ways)
-		add_plan_steps(doc, t, line, &ways->plan);
+		add_plan_steps(doc, t, line, c);
 	if (ways && !recovers_with_another(t, line))
-		add_comebacks(doc, &ways->comebacks[line->service], line, true);
+		add_comebacks(doc, c, line, true);
 	if (line->flags & SHARD_SPLIT && !(line->flags & SHARD_CONFLICTS))
 		document_line(doc, LABEL_RISK, "when the partition ends, only one side keeps its writes");
 }
 
-static void explain_comeback(struct document *doc, const struct outcome_table *t,
-                             const struct outcome_line *line, const void *context)
-{
-	const struct ways_out *ways = context;
+/* ---- one comeback for all services ---- */
 
-	if (health_is_problem(health_of_snapshot(line->now)) && !recovers_with_another(t, line))
-		add_comebacks(doc, &ways->comebacks[line->service], line, false);
+typedef VEC(struct service_cost) service_costs;
+
+static void add_cost_once(service_costs *costs, struct service_cost cost)
+{
+	VEC_EACH(known, costs)
+		if (known->service == cost.service && !loss_compare(known->loss, cost.loss))
+			return;
+	if (cost.loss.extent)
+		vec_push(costs, cost);
 }
 
-void document_add_comebacks(struct document *doc, const struct outcome_table *t,
-                            const struct ways_out *ways)
+/* Returns " (log and events lose up to 30 s)", or an empty text. It takes the costs. */
+static const char *name_common_costs(struct document *doc, service_costs *costs)
 {
-	if (!ways)
-		return;
-	document_add_hazards(doc, LABEL_WAY_OUT, ways);
-	document_explain_lines(doc, t, explain_comeback, ways, DETAIL_ALL);
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	while (costs->len) {
+		const struct service_cost first = *costs->at;
+		const char *loss = TEXT(&doc->arena, sb_add_recovery_loss, first.loss);
+		CLEANUP(vec_release) damaged_services services = {0};
+
+		VEC_EACH(cost, costs)
+			if (!loss_compare(cost->loss, first.loss))
+				vec_push(&services, cost->service);
+		VEC_KEEP(cost, costs, loss_compare(cost->loss, first.loss) != 0);
+		sb_add(&text, text.len ? "; " : "");
+		if (services.len == 1)
+			sb_add_service_cost(&text, doc->model, first);
+		else
+			sb_addf(
+				&text, "%s lose %s",
+				document_list(doc, services.at, services.len, MAX_NAMED_IN_WAY, sb_add_row_name),
+				loss);
+	}
+	return text.len ? document_text(doc, " (%s)", sb_text(&text)) : "";
+}
+
+/* Returns the first way out of a line if that is to bring something back, or else NULL. */
+static const char *name_first_comeback(struct document *doc, const struct outcome_line *line,
+                                       const struct ways_out *ways)
+{
+	const comeback_list *own = &ways->comebacks[line->service];
+
+	if (line->now->outcome.incomplete ||
+	    (line->flags & STOP_FLAGS && ways->plan.services[line->service].workaround))
+		return NULL;
+	if (!own->len)
+		return line->flags & SHARD_CUT_OFF ? "end the partition" : NULL;
+	return own->at->loses_more_than_plan ? NULL : name_comebacks(doc, own->at, end_of_line(own, 0));
+}
+
+static bool needs_way_out(const struct outcome_line *line)
+{
+	return line->now->outcome.incomplete ||
+	       line->flags &
+	           (STOP_FLAGS | PENDING_LOSS_FLAGS | SHARD_SPLIT | SHARD_SOME_CLIENTS | SHARD_CUT_OFF);
+}
+
+/* Adds the comeback with which the ways of all lines begin. Returns false if they have none. */
+static bool add_common_comeback(struct document *doc, const struct outcome_table *t,
+                                const struct ways_out *ways)
+{
+	CLEANUP(vec_release) service_costs costs = {0};
+	const char *common = NULL;
+	size_t n = 0;
+
+	VEC_EACH(line, &t->lines) {
+		const comeback_list *own = &ways->comebacks[line->service];
+
+		if (!needs_way_out(line) || (own->len && recovers_with_another(t, line)))
+			continue;
+		const char *first = name_first_comeback(doc, line, ways);
+
+		if (!first || (common && strcmp(first, common) != 0))
+			return false;
+		common = first;
+		n++;
+		if (own->len && !has_risk_line(line, own->at)) {
+			add_cost_once(&costs, (struct service_cost){line->service, own->at->loss});
+			add_cost_once(&costs, own->at->side_effect);
+		}
+	}
+	if (n > 1)
+		document_line(doc, LABEL_WAY_OUT, "%s%s", common, name_common_costs(doc, &costs));
+	return n > 1;
+}
+
+/* ---- plans ---- */
+
+static bool has_steps_for_several(const struct recovery_plan *plan)
+{
+	VEC_EACH(step, &plan->steps)
+		if (step->service != plan->steps.at->service)
+			return true;
+	return false;
 }
 
 /*
  * Returns whether the lines from `first` on are one way for all, and then plans for several
  * services.
  */
-static bool has_joint_plan(const struct document *doc, size_t first)
+static bool has_joint_plan(const struct document *doc, const struct ways_out *ways, size_t first)
 {
 	size_t plans = 0;
 	const char *subject = NULL;
 
-	if (doc->lines.len < first + 3 || doc->lines.at[first].subject)
+	if (doc->lines.len < first + 2 || doc->lines.at[first].subject)
 		return false;
 	ARRAY_EACH(line, doc->lines.at + first + 1, doc->lines.len - first - 1) {
 		if (line->label != LABEL_WAY_OUT)
@@ -325,17 +470,18 @@ static bool has_joint_plan(const struct document *doc, size_t first)
 		subject = line->subject;
 		plans += line->begins_plan;
 	}
-	return plans > 1;
+	return plans > 1 || (plans && has_steps_for_several(&ways->plan)); /* these share a line */
 }
 
 /*
  * Marks the plans as alternatives to the way before them: all together if possible, or else each.
  */
-static void introduce_plans(struct document *doc, const struct outcome_table *t, size_t first)
+static void introduce_plans(struct document *doc, const struct outcome_table *t,
+                            const struct ways_out *ways, size_t first)
 {
 	if (first == doc->lines.len)
 		return;
-	if (!has_joint_plan(doc, first)) {
+	if (!has_joint_plan(doc, ways, first)) {
 		ARRAY_EACH(line, doc->lines.at + first, doc->lines.len - first)
 			if (line->begins_plan)
 				line->text = document_text(doc, "or %s", line->text);
@@ -355,9 +501,45 @@ void document_add_ways_out(struct document *doc, const struct outcome_table *t,
 	if (ways)
 		document_add_hazards(doc, LABEL_WAY_OUT, ways);
 	const size_t first = doc->lines.len;
+	const struct way_context c = {ways, ways && add_common_comeback(doc, t, ways), detail};
 
-	document_explain_lines(doc, t, explain_way_out, ways, detail);
-	introduce_plans(doc, t, first);
+	document_explain_lines(doc, t, explain_way_out, &c, detail);
+	introduce_plans(doc, t, ways, first);
 	if (first < doc->lines.len && doc->lines.at[first].label == LABEL_WAY_OUT)
 		VEC_KEEP(line, &doc->lines, !line->is_footnote);
+}
+
+/* ---- the whole outage ---- */
+
+/* Adds a template with a list of services and a plural, unless the list is empty. */
+static void add_about_services(struct strbuf *sb, struct document *doc,
+                               const damaged_services *services, const char *one, const char *many)
+{
+	if (services->len)
+		sb_addf(sb, services->len == 1 ? one : many,
+		        document_list(doc, services->at, services->len, MAX_NAMED_IN_WAY, sb_add_row_name));
+}
+
+bool document_add_whole_return(struct document *doc, const struct outcome_table *t,
+                               const struct ways_out *ways, bool *ret_leaves_stops)
+{
+	CLEANUP(damage_release) struct damage now = damage_of_table(t);
+	CLEANUP(whole_return_release) struct whole_return r = whole_return_find(t->state, &now, ways);
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	if (!r.healed.len && !r.ends_partition)
+		return false;
+	sb_add(&text, name_return(doc, &r.healed, r.are_alternatives, r.ends_partition));
+	add_about_services(&text, doc, &r.to_start, ", then start %s by hand",
+	                   ", then start %s by hand");
+	add_about_services(&text, doc, &r.losers, " (%s loses data)", " (%s lose data)");
+	add_about_services(&text, doc, &r.left, "; %s stays stopped", "; %s stay stopped");
+	document_add_hazards(doc, LABEL_WAY_OUT, ways);
+	document_line(doc, LABEL_WAY_OUT, "%s", sb_text(&text));
+	for (uint32_t v = 0; v < ways->nservices; v++)
+		if (ways->comebacks[v].len &&
+		    service_needs_operator(t->model, v, r.healed.at, (uint32_t)r.healed.len))
+			document_add_completion(doc, LABEL_WAY_OUT, v);
+	*ret_leaves_stops = r.left.len > 0;
+	return true;
 }

@@ -75,6 +75,15 @@ static void add_loss_cell(struct document *doc, const struct loss_group *group)
 typedef VEC(const struct affected_services *) failure_list;
 typedef VEC(const char *) cell_lines;
 
+/* Returns whether the file gives all domains of a failure the level that was searched. */
+static bool are_of_level(const struct model *m, const struct affected_services *d, uint32_t size)
+{
+	ARRAY_EACH(p, d->domains, size)
+		if (*p < m->ndomains && m->domains[place_written(m, *p)].level != d->level)
+			return false;
+	return true;
+}
+
 /* Names the kind of domain if it differs from that of the failure `before`, which can be NULL. */
 static const char *name_failure(struct document *doc, const struct affected_services *d,
                                 const struct affected_services *before, uint32_t size)
@@ -83,7 +92,10 @@ static const char *name_failure(struct document *doc, const struct affected_serv
 
 	if (place_is_external(doc->model, d->domains[0]))
 		return document_text(doc, "%s (external)", names);
-	if (before && before->level == d->level)
+	if (size > 1 && !are_of_level(doc->model, d, size))
+		return TEXT(&doc->arena, sb_add_places, doc->model, d->domains, size);
+	if (before && before->level == d->level && are_of_level(doc->model, before, size) &&
+	    are_of_level(doc->model, d, size))
 		return names;
 	if (size > 1)
 		return document_text(doc, "{kinds %u} %s", d->level, names);

@@ -103,7 +103,7 @@ struct ui {
 	struct selected_step step;
 	struct forecast_cache forecasts;
 	struct state_report report;
-	struct lines sentences;          /* the headline; it wraps only on narrow screens */
+	struct lines sentences; /* the headline, which may wrap */
 	struct requirements requirements;
 	VEC(place_id) marked; /* targets of the next action, in the order in which they were marked */
 	place_id acted_on;    /* by a typed or planned step: the grid or map has yet to select it */

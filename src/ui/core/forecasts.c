@@ -17,7 +17,8 @@ bool is_too_large_for_frame(const struct ui *ui)
 
 static void release_forecast(struct cached_forecast *f)
 {
-	free_all(f->changes, f->losses.at);
+	free(f->changes);
+	damage_release(&f->damage);
 	document_release(&f->answer);
 }
 
@@ -131,6 +132,7 @@ static struct cached_forecast answer_request(const struct ui *ui, struct forecas
 		.key = key_of_request(ui, request),
 		.total = f->total,
 		.impacted = forecast_count_services(f),
+		.damage = damage_of_forecast(f),
 		.nchanges = request->rows ? request->rows->rows.len : ui->m->nservices,
 		.answer.model = engine_model(state_engine(f->then)),
 	};
@@ -140,13 +142,16 @@ static struct cached_forecast answer_request(const struct ui *ui, struct forecas
 		merge_rows(f, request->rows, result.changes);
 	else
 		memcpy(result.changes, f->services, result.nchanges * sizeof(*result.changes));
+	result.counts = damage_count(&result.damage);
 	if (request->explain)
 		request->explain(&result, ui, f);
+	else
+		damage_release(&result.damage);
 	result.answer.model = ui->m;
 	return result;
 }
 
-/* ---- in a child process: a row has the struct, its changes, losses and answer ---- */
+/* ---- in a child process: a row has the struct, its changes, damage and answer ---- */
 
 static int write_forecasts(void *context, FILE *out)
 {
@@ -160,7 +165,7 @@ static int write_forecasts(void *context, FILE *out)
 
 		sb_addn(&bytes, (const char *)&result, sizeof(result));
 		sb_addn(&bytes, (const char *)result.changes, result.nchanges * sizeof(*result.changes));
-		pack_losses(&bytes, &result.losses);
+		pack_damage(&bytes, &result.damage);
 		pack_document(&bytes, &result.answer);
 		query_write_row(out, bytes.text, bytes.len, NULL, 0);
 		fflush(out);
@@ -176,7 +181,7 @@ static struct cached_forecast unpack_forecast(const struct ui *ui, const char *b
 	take_bytes(&bytes, &result, sizeof(result));
 	result.changes = xcalloc(result.nchanges + 1, sizeof(*result.changes));
 	take_bytes(&bytes, result.changes, result.nchanges * sizeof(*result.changes));
-	result.losses = take_losses(&bytes, result.losses.len);
+	result.damage = take_damage(&bytes, ui->m);
 	result.answer = (struct document){.model = ui->m};
 	unpack_document(bytes, &result.answer);
 	return result;

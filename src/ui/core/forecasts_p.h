@@ -54,11 +54,12 @@ struct cached_forecast {
 	uint64_t key;                /* identifies the request */
 	struct forecast_total total; /* counts of the shards that are affected */
 	struct impacted_services impacted;
+	struct damage_counts counts;
 	size_t nchanges;
 	struct service_change *changes;  /* for each requested row, or else for each service */
 	/* the explanation */
 	struct document answer;
-	service_losses losses; /* those that the steps add */
+	struct damage damage;
 	bool is_uncertain;     /* something unknown decides the result */
 };
 

@@ -103,7 +103,8 @@ static void place_wide_body(struct layout *l, const struct ui *ui)
 	                (ui->h >= SHORT_H && model_count_own_services(ui->m) <= FEW_SERVICES);
 
 	l->headline_y = 1 + gap;
-	const int top = l->headline_y + 1 + gap;
+	l->sentences = larger((int)ui->sentences.all.len - 1, 0); /* they take the blank row first */
+	const int top = l->headline_y + 1 + larger(gap, l->sentences);
 
 	l->body = (struct rect){0, top, ui->w - 1, l->steps_y - top};
 }

@@ -9,8 +9,9 @@
 
 #include "model/lesson.h"
 #include "model/unknowns.h"
+#include "output/words/damage_words.h"
+#include "output/words/loss_lines.h"
 #include "output/words/outcome_text.h"
-#include "output/words/problem_table.h"
 #include "output/words/step_lines.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/vocabulary.h"
@@ -64,24 +65,6 @@ static void add_key_to_unseal(struct document *doc, const struct ui *ui,
 		}
 }
 
-/* Makes the first cause that is about this subject its status, which leads a pane. */
-static void promote_cause(struct document *doc, const char *subject)
-{
-	VEC_EACH(line, &doc->lines)
-		if (line->label == LABEL_WHY && line->subject && !strcmp(line->subject, subject)) {
-			line->label = LABEL_STATUS;
-			return;
-		}
-}
-
-/* No row shows why replicas that are back don't start, so a short pane must not cut that off. */
-static void promote_reasons_to_wait(struct document *doc, const struct outcome_table *t)
-{
-	VEC_EACH(line, &t->lines)
-		if (line->now->outcome.starting && !line->now->outcome.incomplete)
-			promote_cause(doc, document_name_of_line(doc, line));
-}
-
 /* ---- a report as bytes: verdict, flags and unknowns by service, losses, and the answer ---- */
 
 struct packed_verdict {
@@ -99,8 +82,12 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 
 	make_outcome_table(&t, ui, ui->state, &doc);
 	service_losses_of_table(&t, NULL, &losses);
-	document_add_problems(&doc, &t);
-	promote_reasons_to_wait(&doc, &t);
+	CLEANUP(damage_release) struct damage damage = damage_of_table(&t);
+
+	document_add_damage_lines(&doc, &t, NULL);
+	document_add_loss_condition_of(&doc, &t);
+	document_add_sides(&doc, &t);
+	document_add_longest_pauses(&doc, &t);
 	add_key_to_unseal(&doc, ui, &t);
 	document_add_repairs(&doc, ui->state);
 	document_add_delays(&doc, ui->state);
@@ -112,12 +99,9 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	sb_addn(sb, (const char *)t.flags, ui->m->nservices * sizeof(*t.flags));
 	sb_addn(sb, (const char *)uncertain, ui->m->nservices);
 	pack_losses(sb, &losses);
-	pack_document(sb, &doc);
-	document_release(&doc);
-	document_add_root_causes(&doc, &t);
-	pack_document(sb, &doc);
-	document_release(&doc);
-	document_add_causes_of_losses(&doc, &t, &losses);
+	for (uint32_t v = 0; v < ui->m->nservices; v++)
+		damage.services.at[service_owner(ui->m, v)].is_in_doubt |= uncertain[v];
+	pack_damage(sb, &damage);
 	pack_document(sb, &doc);
 	document_release(&doc);
 	document_add_data_conditions(&doc, ui->state);
@@ -133,9 +117,9 @@ static void unpack_report(struct ui *ui, const char *bytes)
 	take_bytes(&bytes, r->flags, ui->m->nservices * sizeof(*r->flags));
 	take_bytes(&bytes, r->uncertain, ui->m->nservices);
 	r->losses = take_losses(&bytes, verdict.nlosses);
+	damage_release(&r->damage);
+	r->damage = take_damage(&bytes, ui->m);
 	bytes = unpack_document(bytes, &r->answer);
-	bytes = unpack_document(bytes, &r->stops);
-	bytes = unpack_document(bytes, &r->loss_causes);
 	unpack_document(bytes, &r->conditions);
 	r->worst = verdict.worst;
 	r->is_uncertain = verdict.is_uncertain;
@@ -158,6 +142,7 @@ static void take_totals(struct ui *ui)
 	struct state_report *r = &ui->report;
 
 	r->worst = health_of_summary(&ui->current.summary);
+	r->damage = damage_of_totals(ui->state);
 	for (uint32_t v = 0; v < ui->m->nservices; v++) {
 		struct summary sum;
 
@@ -170,10 +155,9 @@ void state_report_release(struct ui *ui)
 {
 	background_query_end(&ui->report.query);
 	document_release(&ui->report.answer);
-	document_release(&ui->report.stops);
-	document_release(&ui->report.loss_causes);
+	damage_release(&ui->report.damage);
 	document_release(&ui->report.ways_out);
-	document_release(&ui->report.comebacks);
+	document_release(&ui->report.way_out);
 	document_release(&ui->report.conditions);
 	free_all(ui->report.flags, ui->report.uncertain, ui->report.losses.at);
 }
@@ -198,22 +182,49 @@ void state_report_update(struct ui *ui)
 	unpack_report(ui, bytes.text);
 }
 
+/* Returns whether a line of a table has harm of its own that a way out could end. */
+static bool is_cause(const struct outcome_line *line)
+{
+	return health_is_failing(health_of(line->flags & ~PERMANENT_LOSS_FLAGS)) &&
+	       line->now->waits_for == NO_SERVICE && line->now->limited_by == NO_SERVICE;
+}
+
+/* The only cause of an outage keeps all of its ways, unless the first leaves something stopped. */
+static void find_way_out_of_all(struct ui *ui, const struct outcome_table *t, size_t ncauses)
+{
+	struct state_report *r = &ui->report;
+	bool leaves_stops = false;
+
+	r->way_out.model = ui->m;
+	const bool can_return = document_add_whole_return(&r->way_out, t, current_ways_out(ui),
+	                                                  &leaves_stops);
+
+	if (can_return && (ncauses > 1 || leaves_stops))
+		return;
+	vec_clear(&r->way_out.lines);
+	VEC_EACH(line, &r->ways_out.lines) /* the copies borrow their texts */
+		vec_push(&r->way_out.lines, *line);
+	if (ncauses == 1)
+		document_remove_subjects(&r->way_out);
+	r->way_out_has_plan = true;
+}
+
 /* Finds the ways out. That of a stopped service also stands for the quorums inside it. */
 static void find_ways_out(struct ui *ui)
 {
 	struct document *doc = &ui->report.ways_out;
 	CLEANUP(outcome_table_release) struct outcome_table t;
+	size_t ncauses = 0;
 
 	make_outcome_table(&t, ui, ui->state, NULL);
+	VEC_EACH(line, &t.lines)
+		ncauses += is_cause(line);
 	VEC_KEEP(line, &t.lines,
 	         !(ui->m->services[line->service].implied &&
 	           t.flags[service_owner(ui->m, line->service)] & STOP_FLAGS));
 	doc->model = ui->m;
 	document_add_ways_out(doc, &t, current_ways_out(ui), DETAIL_ALL);
-	ui->report.comebacks.model = ui->m;
-	document_add_comebacks(&ui->report.comebacks, &t, current_ways_out(ui));
-	if (ui->report.comebacks.lines.len == 1)
-		document_remove_subjects(&ui->report.comebacks);
+	find_way_out_of_all(ui, &t, ncauses);
 	ui->report.has_ways_out = true;
 }
 

@@ -2,7 +2,7 @@
 #ifndef UI_CORE_STATE_REPORT_P_H
 #define UI_CORE_STATE_REPORT_P_H
 
-#include "analysis/whatif/outcome_table.h"
+#include "analysis/whatif/damage.h"
 #include "output/document/document.h"
 #include "ui/core/background_query_p.h"
 #include "ui/core/packed_losses_p.h"
@@ -15,11 +15,11 @@ struct state_report {
 	shard_flags *flags;     /* [nservices] */
 	bool *uncertain;        /* [nservices] something unknown decides its result */
 	service_losses losses;  /* the worst first, and then in the order of the file */
-	struct document answer; /* see output/words/problem_table.h */
-	struct document loss_causes;
-	struct document stops;  /* see document_add_root_causes() */
+	struct damage damage;
+	struct document answer;   /* the long form of the damage, and all other labeled lines */
 	struct document ways_out; /* found after the first frame, and not for very many shards */
-	struct document comebacks; /* those of them that bring something back */
+	struct document way_out;  /* for a pane: one for the whole outage */
+	bool way_out_has_plan;    /* it is that of the only cause, with its alternatives */
 	bool has_ways_out;
 	struct document conditions; /* the timing and the work that the data depends on */
 	struct background_query query;

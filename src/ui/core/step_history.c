@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "model/scenario.h"
-#include "output/words/vocabulary.h"
+#include "output/words/damage_words.h"
 
 struct history_step *step_history_step(const struct ui *ui, uint32_t at)
 {
@@ -238,16 +238,18 @@ static void complete_result(const struct ui *ui, struct step_result *result, con
 {
 	CLEANUP(free_pointer)
 	struct service_health *all = xcalloc(ui->m->nservices + 1ul, sizeof(*all));
-	CLEANUP(free_pointer) shard_flags *flags = xcalloc(ui->m->nservices + 1ul, sizeof(*flags));
+	CLEANUP(damage_release) struct damage damage = damage_of_totals(s);
 	CLEANUP(sb_release) struct strbuf headline = {0};
 
 	service_health_find_all(s, ui->current.loads, MOMENT_OF_STEP, all);
 	for (uint32_t service = 0; service < ui->m->nservices; service++) {
-		flags[service] = all[service].flags | missing_data_part_flag(all[service].missing);
+		if (service < damage.services.len) /* the totals lack pauses, delays and overloads */
+			damage.services.at[service].flags |=
+				all[service].flags & ~(all[service].flags & SHARD_SOME_CLIENTS ? SHARD_CUT_OFF : 0);
 		if (!service_is_part(&ui->m->services[service]))
 			result->worst = health_worse(result->worst, all[service].worst);
 	}
-	sb_add_overall_of_state(&headline, s, flags, false);
+	sb_add_damage(&headline, &damage, (struct headline_form){.is_past = true});
 	result->headline = xstrdup(sb_text(&headline));
 }
 

@@ -1,216 +1,353 @@
-/* damage - writes the losses of a state so that they fit a pane, and then their causes */
+/* damage - a topic for each kind of harm, as lists or in detail; then the risks and the way out */
 #include "ui/view/damage_p.h"
 
-#include "base/text.h"
+#include <string.h>
 
-enum { DAMAGE_GAP = 2, MAX_NAMED_IN_DOUBT = 6 };
+#include "base/text.h"
+#include "output/words/damage_words.h"
+#include "output/words/recovery_words.h"
 
 bool has_damage(const struct ui *ui)
 {
-	return ui->report.losses.len || ui->report.answer.rows.len || ui->report.answer.lines.len ||
+	return damage_count_kinds(&ui->report.damage) || ui->report.answer.lines.len ||
 	       ui->report.conditions.lines.len;
 }
 
-/* ---- losses ---- */
+/* ---- the kinds ---- */
 
-static service_losses list_untold_losses(const service_losses *all,
-                                         const struct told_of_service *told)
+static enum text_style style_of_kind(const struct damage *d, enum damage_kind kind)
 {
-	service_losses untold = {0};
+	static const enum text_style styles[DAMAGE_KINDS] = {
+		[DAMAGE_LOST] = STYLE_LOSES,     [DAMAGE_MAY_LOSE] = STYLE_AT_RISK,
+		[DAMAGE_SPLIT] = STYLE_STOPS,    [DAMAGE_STOPPED] = STYLE_STOPS,
+		[DAMAGE_CUT_OFF] = STYLE_STOPS,  [DAMAGE_IMPAIRED] = STYLE_AT_RISK,
+		[DAMAGE_IN_DOUBT] = STYLE_PLAIN,
+	};
 
-	VEC_EACH(loss, all)
-		if (!told || !told[loss->service].loss)
-			vec_push(&untold, *loss);
-	return untold;
+	return d->is_forecast ? as_forecast_style(styles[kind]) : styles[kind];
 }
 
-static void add_present_losses(struct document *doc, const struct ui *ui,
-                               const struct told_of_service *told, int width, int rows)
+static void brief_further_stops(struct briefing *b, const struct damage *d)
 {
-	CLEANUP(vec_release) service_losses untold = list_untold_losses(&ui->report.losses, told);
-
-	add_loss_rows(doc, &(struct shown_losses){ui->m, &untold, MOOD_IS}, width, rows);
+	for (uint32_t v = 0; v < d->services.len; v++)
+		if (service_damage_stops_more(&d->services.at[v]))
+			briefing_noted_item(b, "more shards of ",
+			                    TEXT(&b->arena, sb_add_name_of_service, d->model, v), "");
 }
 
-static int end_of_first_column(const struct document *doc)
+/* Lists the services of a kind, but not those whose loss is told. */
+static void brief_list(struct briefing *b, const struct damage *d, enum damage_kind kind,
+                       const struct told_of_service *told)
 {
-	int end = 0;
+	CLEANUP(vec_release) damaged_services services = damage_list(d, kind);
+	const bool has_notes = !d->is_forecast || kind != DAMAGE_STOPPED;
 
-	VEC_EACH(row, &doc->rows)
-		if (row->ncells > 1)
-			end = larger(end, text_cells(row->cells[0].text) + DAMAGE_GAP);
-	return end;
+	briefing_topic(b, damage_title(d, kind), TOPIC_HARM, style_of_kind(d, kind));
+	VEC_EACH(v, &services)
+		if (!told || !told[*v].loss)
+			briefing_noted_item(b, "", TEXT(&b->arena, sb_add_name_of_service, d->model, *v),
+			                    has_notes ? TEXT(&b->arena, sb_add_damage_note, d, *v, kind) : "");
+	if (kind == DAMAGE_STOPPED)
+		brief_further_stops(b, d);
 }
 
-/* Aligns the losses with the causes below them, unless that costs a row. Sets p->tab for those. */
-static void write_aligned_losses(struct pane *p, const struct ui *ui,
-                                 const struct told_of_service *told, int rows, int tab)
+/* Adds the lines of `doc` about a kind as items of the last topic. Returns false if none is. */
+static bool add_long_items(struct briefing *b, const struct document *doc, enum damage_kind kind)
 {
+	bool has_any = false;
+
+	VEC_EACH(line, &doc->lines) {
+		if (line->label != damage_labels[kind])
+			continue;
+		briefing_item(b, line->subject ?
+		                     arena_printf(&b->arena, "%s: %s", line->subject, line->text) :
+		                     line->text);
+		has_any = true;
+	}
+	return has_any;
+}
+
+/* Adds all kinds but the doubts. One without long lines, as in a report under way, is a list. */
+static void brief_known_harm(struct briefing *b, const struct damage *d, const struct document *doc,
+                             enum damage_form form)
+{
+	for (enum damage_kind kind = 0; kind < DAMAGE_IN_DOUBT; kind++) {
+		briefing_topic(b, damage_title(d, kind), TOPIC_SENTENCES, style_of_kind(d, kind));
+		if (form == DAMAGE_IN_LISTS || !add_long_items(b, doc, kind))
+			brief_list(b, d, kind, NULL);
+	}
+}
+
+static bool is_long_line(const struct document_line *line)
+{
+	ARRAY_EACH(label, damage_labels, DAMAGE_KINDS)
+		if (line->label == *label)
+			return true;
+	return false;
+}
+
+bool may_fit_in_detail(const struct ui *ui, int rows)
+{
+	int n = 0;
+
+	VEC_EACH(line, &ui->report.answer.lines)
+		n += is_long_line(line);
+	return n && n <= rows;
+}
+
+void brief_doubts(struct briefing *b, const struct ui *ui, bool says_why, enum topic_kind kind)
+{
+	enum { MAX_NAMED_WITH_REASON = 6 };
+	CLEANUP(vec_release) damaged_services all = damage_list(&ui->report.damage, DAMAGE_IN_DOUBT);
+	const char *reason = NULL;
+
+	VEC_EACH(line, &ui->report.answer.lines)
+		if (line->label == LABEL_UNKNOWN && says_why && !reason)
+			reason = line->text;
+	if (!reason || !all.len || all.len > MAX_NAMED_WITH_REASON) {
+		brief_list(b, &ui->report.damage, DAMAGE_IN_DOUBT, NULL);
+		b->topics.at[b->topics.len - 1].kind = kind == TOPIC_HARM ? TOPIC_HARM : TOPIC_INVENTORY;
+		return;
+	}
+	const char *names = TEXT(&b->arena, sb_add_list_of, ui->m, all.at, all.len, all.len,
+	                         sb_add_name_of_service);
+
+	briefing_topic(b, document_labels[LABEL_UNCERTAIN], TOPIC_REMINDER, STYLE_PLAIN);
+	briefing_item(b, !strncmp(reason, names, strlen(names)) ?
+	                     reason :
+	                     arena_printf(&b->arena, "%s: %s", names, reason));
+}
+
+/* ---- risks, and the way out ---- */
+
+static void brief_risks(struct briefing *b, const struct ui *ui)
+{
+	brief_lines(b, &ui->report.conditions, LABEL_RISK, TOPIC_WARNING);
+}
+
+static void brief_other_conditions(struct briefing *b, const struct ui *ui)
+{
+	for (enum document_label label = 0; label < DOCUMENT_LABELS; label++)
+		if (label != LABEL_RISK)
+			brief_lines(b, &ui->report.conditions, label, TOPIC_REMINDER);
+}
+
+void brief_conditions(struct briefing *b, const struct ui *ui)
+{
+	brief_risks(b, ui);
+	brief_other_conditions(b, ui);
+}
+
+static void add_pointer_to_plan(struct briefing *b, const struct ui *ui, const char *before,
+                                const char *plan)
+{
+	briefing_item(b, arena_printf(&b->arena, "%s%s %s for %s", before, ui_press_word(ui, "press"),
+	                              ui_key(ui, "revive"), plan));
+}
+
+void brief_ways_out(struct briefing *b, const struct ui *ui, const struct document *doc,
+                    enum health worst)
+{
+	brief_lines(b, doc, LABEL_WAY_OUT, TOPIC_WAY);
+	if (!ui->report.has_ways_out && health_is_failing(worst) && !ui->lasting.forecasts_hidden)
+		add_pointer_to_plan(b, ui, "", "the plan");
+}
+
+/* Returns "or " if the last topic has an item already. */
+static const char *name_alternative(const struct briefing *b)
+{
+	return b->topics.at[b->topics.len - 1].items.len ? "or " : "";
+}
+
+/* Adds the step that the key for recovery offers, and counts the steps of a longer plan. */
+static void add_offered_steps(struct briefing *b, const struct ui *ui)
+{
+	const uint32_t shard = ui_shard_to_accept(ui);
+	const struct recovery_step *offered = shard == NO_SHARD ? NULL : find_ready_step(ui, shard);
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
+	size_t n = 0;
 
-	add_present_losses(&doc, ui, told, p->width, rows);
-	const int aligned_rows = pane_measure_document(&doc, p->width, tab);
+	VEC_EACH(step, &current_ways_out(ui)->plan.steps)
+		n += step->recovery_action != RECOVERY_NONE;
+	if (offered)
+		briefing_item(b, document_text(&doc, "%sfor %s, %s", name_alternative(b),
+		                               TEXT(&doc.arena, sb_add_step_subject, offered),
+		                               document_name_of_recovery(&doc, offered)));
+	if (n > (offered != NULL))
+		add_pointer_to_plan(b, ui, name_alternative(b),
+		                    document_text(&doc, "a plan with {count %zu} [step|steps]", n));
+}
 
-	p->tab = aligned_rows == pane_measure_document(&doc, p->width, 0) ? tab : 0;
-	pane_add_document(p, &doc);
-	p->tab = least(larger(tab, end_of_first_column(&doc)), p->width / 3);
+static void brief_way_out_of_all(struct briefing *b, const struct ui *ui)
+{
+	const struct state_report *r = &ui->report;
+
+	brief_ways_out(b, ui, &r->way_out, r->worst);
+	if (r->has_ways_out && !r->way_out_has_plan)
+		add_offered_steps(b, ui);
+	if (!*name_alternative(b) && damage_count(&r->damage).of[DAMAGE_STOPPED])
+		add_pointer_to_plan(b, ui, "none is known: ", "the reason");
+}
+
+/* ---- the present ---- */
+
+static void brief_kinds_and_risks(struct briefing *b, const struct ui *ui, enum damage_form form)
+{
+	brief_known_harm(b, &ui->report.damage, &ui->report.answer, form);
+	brief_doubts(b, ui, form == DAMAGE_IN_DETAIL, TOPIC_HARM);
+	brief_risks(b, ui);
+}
+
+static void brief_surroundings(struct briefing *b, const struct ui *ui)
+{
+	static const enum document_label effects[] = {LABEL_WHY, LABEL_NOT_CHECKED, LABEL_LOAD,
+	                                              LABEL_SLOWER, LABEL_REPAIRS};
+
+	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_SENTENCES);
+	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_SENTENCES);
+	brief_other_conditions(b, ui);
+	ARRAY_EACH(label, effects, COUNT_OF(effects))
+		brief_lines(b, &ui->report.answer, *label, TOPIC_REMINDER);
+	brief_lines(b, &ui->report.answer, LABEL_NO_EFFECT, TOPIC_EXTRA);
+	brief_lines(b, &ui->report.answer, LABEL_THEN, TOPIC_EXTRA);
+	brief_lines(b, &ui->report.answer, LABEL_PAUSES, TOPIC_EXTRA);
+}
+
+void brief_present(struct briefing *b, const struct ui *ui, enum damage_form form, bool has_way_out)
+{
+	brief_kinds_and_risks(b, ui, form);
+	if (has_way_out && !ui->lasting.forecasts_hidden) {
+		brief_more_lines(b, &ui->report.ways_out, LABEL_RISK);
+		brief_way_out_of_all(b, ui);
+	}
+	brief_surroundings(b, ui);
+}
+
+/* Counts the rows for the way out, and for its risk. Both are found after the first frame. */
+static int count_rows_of_way_out(const struct ui *ui)
+{
+	if (ui->lasting.forecasts_hidden || !health_is_failing(ui->report.worst))
+		return 0;
+	return 1 + (damage_count(&ui->report.damage).of[DAMAGE_SPLIT] > 0);
+}
+
+struct damage_rows count_damage_rows(const struct ui *ui, int width)
+{
+	enum { TITLE_H = 1, USUAL_H = 8, MAX_SIDE_ROWS = 2, OFFERED_STEPS_H = 2 };
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+	int nothers = 0;
+
+	if (!damage_count_kinds(&ui->report.damage) || ui->h < SHORT_H || ui_is_narrow(ui))
+		return (struct damage_rows){0, 0};
+	brief_kinds_and_risks(&b, ui, DAMAGE_IN_LISTS);
+	brief_surroundings(&b, ui);
+	const struct briefing_rows rows = briefing_measure(&b, ui->m, width);
+	const int frame = TITLE_H + count_rows_of_way_out(ui), vital = frame + rows.vital;
+
+	VEC_EACH(line, &ui->report.answer.lines)
+		nothers += line->label == LABEL_SIDES || line->label == LABEL_STATUS;
+	return (struct damage_rows){
+		larger(vital, least(vital + least(nothers, MAX_SIDE_ROWS), USUAL_H)),
+		frame + rows.all + OFFERED_STEPS_H};
 }
 
 void write_losses(struct pane *p, const struct ui *ui, const struct told_of_service *told, int rows)
 {
-	CLEANUP(document_release) struct document doc = {.model = ui->m};
-
-	add_present_losses(&doc, ui, told, p->width, rows);
-	pane_add_document(p, &doc);
-}
-
-/* ---- causes ---- */
-
-static bool tells_damage(const struct ui *ui, const struct document_line *line)
-{
-	switch (line->label) {
-	case LABEL_UNKNOWN:
-		return ui->report.is_uncertain;
-	case LABEL_WAY_OUT:
-	case LABEL_RISK:
-	case LABEL_FIND_OUT:
-	case LABEL_ASSUMES:
-	case LABEL_TERMS:
-		return false;
-	default:
-		return !line->command;
-	}
-}
-
-void document_add_doubts(struct document *doc, const struct ui *ui)
-{
-	CLEANUP(vec_release) VEC(uint32_t) services = {0};
-
-	for (uint32_t service = 0; service < ui->m->nservices; service++)
-		if (ui->report.uncertain[service])
-			vec_push(&services, service);
-	if (services.len)
-		document_line(doc, LABEL_UNCERTAIN, "%s",
-		              document_list(doc, services.at, services.len, MAX_NAMED_IN_DOUBT,
-		                            sb_add_name_of_service));
-}
-
-void write_conditions(struct pane *p, const struct ui *ui)
-{
-	pane_add_document(p, &ui->report.conditions);
-}
-
-static int end_of_labels(const struct document *doc)
-{
-	int end = 0;
-
-	VEC_EACH(line, &doc->lines)
-		end = larger(end, text_cells(document_labels[line->label]) + 1 + DAMAGE_GAP);
-	return end;
-}
-
-static void add_present_causes(struct document *doc, struct pane *p, const struct ui *ui, int rows)
-{
-	VEC_EACH(line, &ui->report.answer.lines)
-		if (rows == WHOLE_PANE || tells_damage(ui, line))
-			vec_push(&doc->lines, *line);
-		else
-			p->withheld += line->label != LABEL_TERMS;
-	VEC_EACH(line, &ui->report.conditions.lines)
-		vec_push(&doc->lines, *line);
-	if (rows == WHOLE_PANE && !ui->lasting.forecasts_hidden)
-		VEC_EACH(line, &ui->report.ways_out.lines)
-			vec_push(&doc->lines, *line);
-	document_add_doubts(doc, ui);
-}
-
-static void write_whole_losses(struct pane *p, const struct ui *ui)
-{
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 
-	brief_present_losses(&b, ui, UINT16_MAX);
-	pane_add_briefing(p, &b, UINT16_MAX);
+	brief_list(&b, &ui->report.damage, DAMAGE_LOST, told);
+	brief_list(&b, &ui->report.damage, DAMAGE_MAY_LOSE, told);
+	pane_add_briefing(p, &b, rows);
 }
 
-void write_damage(struct pane *p, const struct ui *ui, const struct told_of_service *told, int rows)
-{
-	const struct document *all = &ui->report.answer;
-	CLEANUP(document_release) struct document causes = {.model = ui->m}; /* borrows their texts */
+/* ---- the long form, with everything ---- */
 
-	if (!ui->report.is_complete && ui->report.worst > HEALTH_RUNNING)
-		pane_fact(p, STYLE_FAINT, "%s", glyph(ui->ascii, GLYPH_PENDING));
-	VEC_EACH(row, &all->rows)
-		if (!told || !row->service || !told[row->service - 1].state)
-			vec_push(&causes.rows, *row);
-	add_present_causes(&causes, p, ui, rows);
-	if (rows == WHOLE_PANE)
-		write_whole_losses(p, ui);
-	else
-		write_aligned_losses(p, ui, told, rows,
-		                     larger(end_of_first_column(&causes), end_of_labels(&causes)));
-	pane_add_document(p, &causes);
+/* Writes the topics, and below them the lines of `rest`, with their texts in one column. */
+static void write_aligned(struct pane *p, struct briefing *b, const struct document *rest)
+{
+	VEC_EACH(line, &rest->lines)
+		p->tab = larger(p->tab, text_cells(document_labels[line->label]) + text_cells(":  "));
+	VEC_EACH(topic, &b->topics)
+		if (topic->items.len)
+			p->tab = larger(p->tab, text_cells(topic->label) + text_cells(": "));
+	pane_add_briefing(p, b, UINT16_MAX);
+	pane_add_document(p, rest);
 	p->tab = 0;
 }
 
-/* Below the grid or the map, one line counts the doubts about a forecast. The details have them. */
-static void add_future_causes(struct document *doc, const struct ui *ui,
-                              const struct cached_forecast *f, int rows)
+/* The copies borrow their texts. */
+static void copy_other_lines(struct document *to, const struct document *from)
 {
-	uint32_t ndoubts = 0;
+	VEC_EACH(line, &from->lines)
+		if (!is_long_line(line))
+			vec_push(&to->lines, *line);
+}
 
-	VEC_EACH(line, &f->answer.lines) {
-		const bool is_doubt = line->label == LABEL_UNKNOWN || line->label == LABEL_RISK ||
-		                      line->label == LABEL_FIND_OUT;
+void write_damage(struct pane *p, const struct ui *ui)
+{
+	const struct state_report *r = &ui->report;
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+	CLEANUP(document_release) struct document rest = {.model = ui->m};
 
-		if (rows == WHOLE_PANE || (!is_doubt && line->label != LABEL_TERMS))
-			vec_push(&doc->lines, *line);
-		else
-			ndoubts += line->label == LABEL_UNKNOWN;
-	}
-	if (ndoubts)
-		document_line(doc, LABEL_UNCERTAIN,
-		              "{count %u} [unknown|unknowns] could make this worse: %s %s", ndoubts,
-		              ui_press_word(ui, "press"), ui_key(ui, "why"));
+	if (!r->is_complete && r->worst > HEALTH_RUNNING)
+		pane_fact(p, STYLE_FAINT, "%s", glyph(ui->ascii, GLYPH_PENDING));
+	brief_known_harm(&b, &r->damage, &r->answer, DAMAGE_IN_DETAIL);
+	brief_list(&b, &r->damage, DAMAGE_IN_DOUBT, NULL);
+	copy_other_lines(&rest, &r->answer);
+	copy_other_lines(&rest, &r->conditions);
+	if (!ui->lasting.forecasts_hidden)
+		copy_other_lines(&rest, &r->ways_out);
+	write_aligned(p, &b, &rest);
 }
 
 /* ---- a forecast ---- */
 
-static bool is_row_told(const struct document_row *row, const struct told_of_service *told)
+/* Returns 1 << kind for those that get a row of their own. */
+static unsigned choose_listed_kinds(const struct damage *d, int rows)
 {
-	return told && told[row->service - 1].state && told[row->service - 1].loss;
+	static const enum damage_kind order[] = {DAMAGE_STOPPED, DAMAGE_LOST,    DAMAGE_MAY_LOSE,
+	                                         DAMAGE_SPLIT,   DAMAGE_CUT_OFF, DAMAGE_IMPAIRED};
+	const struct damage_counts n = damage_count(d);
+	unsigned listed = 0;
+
+	if ((int)damage_count_kinds(d) <= larger(rows, 1))
+		return ALL_DAMAGE_KINDS;
+	ARRAY_EACH(kind, order, COUNT_OF(order))
+		if ((n.of[*kind] || (*kind == DAMAGE_STOPPED && n.stop_more)) && --rows > 0)
+			listed |= 1u << *kind;
+	return listed;
 }
 
-/* Returns whether the first `rows` lines of a table have all rows of the services with losses. */
-static bool rows_name_all_losses(const struct document *table, const service_losses *losses,
-                                 int width, int rows)
+void brief_forecast(struct briefing *b, const struct cached_forecast *f, int rows)
 {
-	CLEANUP(free_pointer) size_t *ends = xcalloc(table->model->nservices + 1ul, sizeof(*ends));
-	struct document first_rows = {.model = table->model, .rows.at = table->rows.at};
+	const unsigned listed = choose_listed_kinds(&f->damage, rows);
 
-	for (size_t i = 0; i < table->rows.len; i++)
-		ends[table->rows.at[i].service - 1] = i + 1;
-	VEC_EACH(loss, losses) {
-		if (!ends[loss->service] || ends[loss->service] > (size_t)rows)
-			return false;
-		first_rows.rows.len = MAX(first_rows.rows.len, ends[loss->service]);
-	}
-	return pane_measure_document(&first_rows, width, 0) <= rows;
+	for (enum damage_kind kind = 0; kind < DAMAGE_KINDS; kind++)
+		if (listed >> kind & 1)
+			brief_list(b, &f->damage, kind, NULL);
+	if (listed == ALL_DAMAGE_KINDS)
+		return;
+	briefing_topic(b, listed ? "also" : "then", TOPIC_WAY, STYLE_AT_RISK);
+	briefing_item(b, TEXT(&b->arena, sb_add_damage, &f->damage,
+	                      ((struct headline_form){.is_brief = true, .omitted = listed})));
 }
 
-void write_future_damage(struct pane *p, const struct ui *ui, const struct cached_forecast *f,
-                         const struct told_of_service *told, int rows)
+void brief_forecast_reasons(struct briefing *b, const struct cached_forecast *f)
 {
-	CLEANUP(vec_release) service_losses losses = list_untold_losses(&f->losses, told);
-	CLEANUP(document_release) struct document doc = {.model = ui->m}; /* borrows the texts */
-	const size_t first_span = p->lines.spans.len;
+	briefing_topic(b, document_labels[LABEL_WHY], TOPIC_FILLER, STYLE_PLAIN);
+	for (enum damage_kind kind = DAMAGE_SPLIT; kind < DAMAGE_IN_DOUBT; kind++)
+		add_long_items(b, &f->answer, kind);
+	brief_more_lines(b, &f->answer, LABEL_STATUS);
+	brief_more_lines(b, &f->answer, LABEL_WHY);
+}
 
-	VEC_EACH(row, &f->answer.rows)
-		if (!is_row_told(row, told))
-			vec_push(&doc.rows, *row);
-	if (rows > 0 && !rows_name_all_losses(&doc, &losses, p->width, rows))
-		write_loss_rows(p, &(struct shown_losses){ui->m, &losses, MOOD_WOULD}, rows);
-	add_future_causes(&doc, ui, f, rows);
-	pane_add_document(p, &doc);
-	for (size_t i = first_span; i < p->lines.spans.len; i++)
-		p->lines.spans.at[i].style = as_forecast_style(p->lines.spans.at[i].style);
+void write_future_damage(struct pane *p, const struct cached_forecast *f)
+{
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+	CLEANUP(document_release) struct document rest = {.model = f->damage.model};
+
+	brief_known_harm(&b, &f->damage, &f->answer, DAMAGE_IN_DETAIL);
+	brief_list(&b, &f->damage, DAMAGE_IN_DOUBT, NULL);
+	copy_other_lines(&rest, &f->answer);
+	write_aligned(p, &b, &rest);
 }

@@ -1,40 +1,69 @@
-/* damage - what the steps so far have done, as facts of a pane: every loss, then the causes. */
+/* damage - the summary of harm (analysis/whatif/damage.h) as the topics of a pane. */
 #ifndef UI_VIEW_DAMAGE_P_H
 #define UI_VIEW_DAMAGE_P_H
 
-#include "ui/view/loss_rows_p.h"
+#include "ui/core/core_p.h"
 #include "ui/widget/briefing_p.h"
+
+/* The height of a pane that scrolls. It has everything, including assumptions and commands. */
+#define WHOLE_PANE INT16_MAX
 
 /* What the screen above a pane says about a service. An array of these may be NULL for nothing. */
 struct told_of_service {
 	bool state, loss; /* all that is wrong with its requests, and with its data */
-	shard_flags amounts; /* otherwise, the kinds of loss that have their amount */
+};
+
+/* ---- damage.c: the present ---- */
+
+enum damage_form {
+	DAMAGE_IN_LISTS,  /* "stopped: etcd, vault (no quorum); api (waiting)" */
+	DAMAGE_IN_DETAIL, /* each service on its own line, with its reason */
 };
 
 bool has_damage(const struct ui *ui);
-/* Adds the line that names the services whose state something unknown decides. */
-void document_add_doubts(struct document *doc, const struct ui *ui);
-/* Writes the missing data in at most `rows` rows. It counts the services that it can't name. */
+/* Adds a topic for each kind of harm, the risks, the way out, and what else the steps have done. */
+void brief_present(struct briefing *b, const struct ui *ui, enum damage_form form,
+                   bool has_way_out);
+/* Returns whether a pane with so many rows has a chance to show DAMAGE_IN_DETAIL. */
+bool may_fit_in_detail(const struct ui *ui, int rows);
+/* Adds the services that are in doubt, and with `says_why` the first reason. */
+void brief_doubts(struct briefing *b, const struct ui *ui, bool says_why, enum topic_kind kind);
+/* Adds what the data after the steps depends on, such as the order of starts. */
+void brief_conditions(struct briefing *b, const struct ui *ui);
+/* Adds the lines `way out` of a document. Until they are known, it leads to the recovery plan. */
+void brief_ways_out(struct briefing *b, const struct ui *ui, const struct document *doc,
+                    enum health worst);
+
+/* The rows of a pane about the present, with its title. They don't depend on the selection. */
+struct damage_rows {
+	int needed; /* for a line of each kind, the way out and the risks; 0 without any harm */
+	int wanted; /* to name every service */
+};
+struct damage_rows count_damage_rows(const struct ui *ui, int width);
+
+/* Writes the long form, with everything else that is known about the present. */
+void write_damage(struct pane *p, const struct ui *ui);
+/* Writes the missing data that isn't told, until the pane has `rows` rows. */
 void write_losses(struct pane *p, const struct ui *ui, const struct told_of_service *told,
                   int rows);
-/* Writes the losses for a pane with `rows` rows, then the services that fail, and why. */
-void write_damage(struct pane *p, const struct ui *ui, const struct told_of_service *told,
-                  int rows);
-/* The same for a forecast. */
-void write_future_damage(struct pane *p, const struct ui *ui, const struct cached_forecast *f,
-                         const struct told_of_service *told, int rows);
+
+/* ---- damage.c: a forecast ---- */
+
+/*
+ * Adds a topic for each kind. If there are more kinds than `rows`, the last row counts the others.
+ */
+void brief_forecast(struct briefing *b, const struct cached_forecast *f, int rows);
+/* Adds the topic `why`, for the rows that are left. */
+void brief_forecast_reasons(struct briefing *b, const struct cached_forecast *f);
+/* Writes the long form, with all doubts. */
+void write_future_damage(struct pane *p, const struct cached_forecast *f);
+
+/* ---- unshown_harm.c ---- */
 
 /* Sets `sb` to "2 stopped; db LOST 5 s" for the harm that isn't told, in a form that fits. */
 void add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_of_service *told,
                       int cells);
-
-/* Writes only what the data after the steps depends on, such as the order of starts. */
-void write_conditions(struct pane *p, const struct ui *ui);
-/* ---- data_topics.c ---- */
-
-/* These add the topics for data that is lost, or may be. `width` is that of the pane. */
-void brief_present_losses(struct briefing *b, const struct ui *ui, int width);
-void brief_future_losses(struct briefing *b, const struct ui *ui, const service_losses *losses,
-                         int width);
+/* Returns "orders", or "events (2 of 3 partitions)". The text belongs to the document. */
+const char *name_loser(struct document *doc, const struct service_loss *loss);
 
 #endif

@@ -1,6 +1,7 @@
 /* failure_cells - the levels and effects that the lists of failures share. */
 #include "ui/view/view_p.h"
 
+#include "output/words/damage_words.h"
 #include "output/words/forecast_words.h"
 #include "output/words/name_words.h"
 
@@ -72,12 +73,14 @@ void put_effects_setting(struct pen *p, unsigned shown)
 		pen_putf(p, STYLE_PLAIN, "%s  ", effect_names[shown]);
 }
 
-void sb_add_next_harm(struct strbuf *sb, const struct ui *ui, const struct forecast_total *harm,
-                      int cells)
+void sb_add_forecast_in_short(struct strbuf *sb, const struct ui *ui, const struct damage *damage,
+                              const struct forecast_total *harm)
 {
-	if (health_is_outage(ui->report.worst) && !forecast_has_news(harm))
+	if (damage_count_kinds(damage))
+		sb_add_damage(sb, damage, (struct headline_form){.is_brief = false});
+	else if (health_is_outage(ui->report.worst) && !forecast_has_news(harm)) /* not "no outage" */
 		sb_add(sb, harm->count[IMPACT_ANY] ? "damage, but no further service stops" :
 		                                     "no further outage");
 	else
-		sb_add_hurt_services(sb, ui->m, harm, cells);
+		sb_add_hurt_services(sb, ui->m, harm, UI_MAX_W);
 }

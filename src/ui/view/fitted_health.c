@@ -16,11 +16,11 @@ enum state_form {
 enum data_form {
 	LOSS_SENTENCE,       /* "loses up to 30 s of writes": only in a forecast */
 	LOSS_SHORT_SENTENCE, /* "loses 30 s of writes" */
-	LOSS_WHOLE,          /* "may lose all, LOST up to 30 s" */
-	LOSS_NARROW,         /* "may lose all, LOST 30 s" */
-	LOSS_LARGEST,        /* "may lose all" */
+	LOSS_WHOLE,          /* "LOST up to 30 s, may lose all" */
+	LOSS_NARROW,         /* "LOST 30 s, may lose all" */
+	LOSS_BOTH,           /* "LOST, risks all": only for both kinds */
 	LOSS_AS_RISK,        /* "risks 1 s": only for a possible loss with a limit */
-	LOSS_AS_WORD,        /* "may lose"; the pane then has the amount */
+	LOSS_AS_WORD,        /* "LOST" or "may lose"; the pane then has the amount */
 	LOSS_OMITTED,        /* only beside failing requests */
 };
 enum part_form { PART_IN_WORDS, PART_AS_FRACTION, PART_OMITTED }; /* " in 2 of 6", " 2/6" */
@@ -42,8 +42,9 @@ static const struct wording_form {
 	{STATE_BRIEF, PART_AS_FRACTION, LOSS_NARROW},
 	{STATE_BRIEF, PART_OMITTED, LOSS_NARROW},
 	{STATE_OMITTED, PART_OMITTED, LOSS_NARROW},
-	{STATE_OMITTED, PART_OMITTED, LOSS_LARGEST},
-	{STATE_BRIEF, PART_OMITTED, LOSS_LARGEST},
+	{STATE_OMITTED, PART_OMITTED, LOSS_BOTH},
+	{STATE_BRIEF, PART_OMITTED, LOSS_BOTH},
+	{STATE_GENERIC, PART_OMITTED, LOSS_BOTH},
 	{STATE_BRIEF, PART_OMITTED, LOSS_AS_RISK},
 	{STATE_BRIEF, PART_OMITTED, LOSS_AS_WORD},
 	{STATE_GENERIC, PART_OMITTED, LOSS_AS_WORD},
@@ -100,21 +101,14 @@ static void add_state(struct strbuf *sb, const struct ui *ui, const struct servi
 
 /* ---- the loss ---- */
 
-static struct missing_data largest_part(struct missing_data missing)
-{
-	const enum health first = data_words_of(missing).at[0];
-	const bool is_permanent = first == HEALTH_LOST_WRITES || first == HEALTH_DATA_LOST;
-
-	missing.flags &= is_permanent ? PERMANENT_LOSS_FLAGS : ~PERMANENT_LOSS_FLAGS;
-	return missing;
-}
-
 static bool can_word_loss(const struct service_health *c, enum data_form form, enum mood mood)
 {
 	const struct data_words words = data_words_of(c->missing);
 
 	if (form == LOSS_OMITTED)
 		return health_is_failing(c->requests);
+	if (form == LOSS_BOTH)
+		return words.len == 2 && c->missing.flags & PENDING_LOSS_FLAGS;
 	if (form == LOSS_AS_RISK)
 		return words.len == 1 && !(c->missing.flags & PERMANENT_LOSS_FLAGS) &&
 		       health_is_failing(c->requests) &&
@@ -129,19 +123,27 @@ static bool can_word_loss(const struct service_health *c, enum data_form form, e
 static void add_loss(struct strbuf *sb, struct missing_data missing, enum data_form form,
                      enum mood mood)
 {
+	if (form == LOSS_BOTH) {
+		static const char *const risks[] = {[AMOUNT_LIMITED] = "more",
+		                                    [AMOUNT_WRITES] = "more",
+		                                    [AMOUNT_PART] = "part",
+		                                    [AMOUNT_ALL] = "all"};
+
+		sb_addf(sb, "%s, risks %s", mood == MOOD_IS ? "LOST" : "loses",
+		        risks[missing_data_amount(missing, PENDING_LOSS_FLAGS).kind]);
+		return;
+	}
 	if (form == LOSS_AS_RISK) {
 		sb_add(sb, "risks ");
 		sb_add_data_amount(sb, missing_data_amount(missing, LOSS_FLAGS), LIMIT_OMITTED);
 		return;
 	}
-	if (form >= LOSS_LARGEST)
-		missing = largest_part(missing);
 	if (form == LOSS_SENTENCE)
 		sb_add_loss_predicate(sb, missing);
 	else if (form == LOSS_WHOLE)
 		sb_add_missing_data(sb, missing, mood);
 	else if (form == LOSS_AS_WORD)
-		sb_add_brief_health(sb, data_words_of(missing).at[0], mood);
+		sb_add_brief_health(sb, data_words_of_cell(missing).at[0], mood);
 	else
 		sb_add_narrow_missing_data(sb, missing, mood);
 	if (form == LOSS_SHORT_SENTENCE)
@@ -213,11 +215,9 @@ static void write_form(struct fitted_health *ret, const struct ui *ui,
 		sb_add(sb, ", ");
 	ret->state_len = sb->len;
 	ret->has_own_state = tells_whole_state(c->requests, form->state);
-	ret->has_whole_loss = form->loss < LOSS_LARGEST ||
-	                      (form->loss <= LOSS_AS_RISK && data_words_of(c->missing).len < 2);
+	ret->has_whole_loss = form->loss <= LOSS_AS_RISK;
 	if (!has_loss)
 		return;
-	ret->amounts = form->loss <= LOSS_AS_RISK ? largest_part(c->missing).flags : 0;
 	const struct missing_data missing = missing_data_in_shards(c->missing, c->ndata, c->nshards);
 
 	add_loss(sb, missing, form->loss, mood);
@@ -231,7 +231,7 @@ struct fitted_health fit_health(const struct ui *ui, const struct service_health
 	struct fitted_health fitted = {.state_len = 0};
 
 	ARRAY_EACH(form, forms, COUNT_OF(forms)) {
-		if (!room.cells && form->loss > LOSS_LARGEST)
+		if (!room.cells && form->loss > LOSS_BOTH)
 			break;
 		if (!can_word_state(c, form->state, room) || !can_word_loss(c, form->loss, room.mood))
 			continue;

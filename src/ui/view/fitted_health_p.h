@@ -19,9 +19,8 @@ struct health_room {
 struct fitted_health {
 	struct strbuf text;
 	size_t state_len;    /* the bytes before the words for missing data */
-	bool has_whole_loss; /* no amount is left out */
+	bool has_whole_loss; /* it has each kind of loss, and the larger amount */
 	bool has_own_state;  /* a problem with requests has its own word */
-	shard_flags amounts; /* without the whole loss: the kinds that have their amount */
 };
 void fitted_health_release(struct fitted_health *fitted);
 

@@ -43,7 +43,7 @@ void put_snapshot(const struct model *m, struct pen *p, const struct shard_snaps
 	const struct health_details details = {.missing = missing_data_per_shard(now->missing),
 	                                       .waits_for = now->waits_for,
 	                                       .limit_style = LIMIT_OMITTED};
-	const struct data_words data = data_words_of(details.missing);
+	const struct data_words data = data_words_of_cell(details.missing);
 	const enum health worst = health_of_snapshot(now);
 	const enum health requests = health_of_requests(now->flags);
 	CLEANUP(sb_release) struct strbuf word = {0}, rest = {0};
@@ -96,14 +96,19 @@ static void add_bare_quorum(struct strbuf *sb, const struct ui *ui, const struct
 	sb_addf(sb, is_up ? "%u up, needs %u" : "has %u, needs %u", q->up, q->needed);
 }
 
-enum text_style sb_add_fitting_quorum(struct strbuf *sb, const struct ui *ui,
+enum text_style sb_add_fitting_quorum(struct strbuf *sb, const struct ui *ui, uint32_t shard,
                                       const struct shard_snapshot *now, int cells)
 {
 	static const uint16_t unnumbered_sides[2];
 	const struct quorum_count *q = &now->quorum;
 	/* "2 of 3 datacenters" begins with its numbers, so its end can be cut */
-	const bool has_bare_form = q->needed > (q->unit == UNIT_DOMAINS) && !now->outcome.split;
+	const bool has_bare_form = q->needed > (q->unit == UNIT_DOMAINS) && !now->outcome.split &&
+	                           q->unit != UNIT_PRIMARY && q->unit != UNIT_LEADER;
 
+	if (health_of_requests(now->flags) < HEALTH_CUT_OFF && shard_is_cut_off(ui->state, shard)) {
+		sb_add_quorum_outside(sb, now);
+		return STYLE_STOPS;
+	}
 	sb_add_quorum(sb, ui->m, now, unnumbered_sides, WORDING_FULL);
 	if (text_cells(sb_text(sb)) > cells) {
 		sb_clear(sb);
@@ -113,7 +118,7 @@ enum text_style sb_add_fitting_quorum(struct strbuf *sb, const struct ui *ui,
 		sb_clear(sb);
 		add_bare_quorum(sb, ui, q);
 	}
-	if (text_cells(sb_text(sb)) > cells && has_bare_form && q->needed >= 10) {
+	if (text_cells(sb_text(sb)) > cells && has_bare_form && (q->needed >= 10 || cells > 0)) {
 		sb_clear(sb);
 		sb_addf(sb, "%u, needs %u", q->up, q->needed);
 	}

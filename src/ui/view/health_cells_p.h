@@ -19,8 +19,11 @@ void put_snapshot(const struct model *m, struct pen *p, const struct shard_snaps
 /* Adds a word of at most 11 cells, without names or times: "WAITS", "may lose". */
 void sb_add_brief_health(struct strbuf *sb, enum health c, enum mood mood);
 
-/* Adds the fullest wording of a quorum that fits to an empty buffer. Returns its style. */
-enum text_style sb_add_fitting_quorum(struct strbuf *sb, const struct ui *ui,
+/*
+ * Adds the fullest wording of a shard's quorum that fits to an empty buffer, and returns its style.
+ * 0 cells ask for the usual short one.
+ */
+enum text_style sb_add_fitting_quorum(struct strbuf *sb, const struct ui *ui, uint32_t shard,
                                       const struct shard_snapshot *now, int cells);
 
 #endif

@@ -19,7 +19,7 @@
 #include "output/words/recovery_words.h"
 #include "output/words/vocabulary.h"
 #include "ui/core/ui_actions_p.h"
-#include "ui/view/loss_rows_p.h"
+#include "ui/view/damage_p.h"
 #include "ui/view/outage_timeline_p.h"
 
 struct revive_view {

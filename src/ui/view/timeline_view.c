@@ -260,6 +260,24 @@ static void put_step_name(const struct ui *ui, struct pen *p, uint32_t at)
 
 /* ---- the table ---- */
 
+/* Ends a headline that is too long after its last clause that fits. */
+static void put_whole_clauses(struct pen *p, enum text_style style, const char *headline)
+{
+	static const char rest[] = " (+ more)";
+	size_t len = text_fit(headline, larger(pen_room(p) - text_cells(rest), 0));
+	CLEANUP(sb_release) struct strbuf start = {0};
+
+	while (len && headline[len] != ';' && strncmp(headline + len, " and ", strlen(" and ")) != 0)
+		len--;
+	if (!len || text_cells(headline) <= pen_room(p)) {
+		pen_put(p, style, headline);
+		return;
+	}
+	sb_addn(&start, headline, len);
+	sb_add(&start, rest);
+	pen_put(p, style, sb_text(&start));
+}
+
 static void draw_step_cell(const struct ui *ui, size_t at, int column, struct pen *p)
 {
 	const struct step_result *result = &step_history_step(ui, (uint32_t)at)->result;
@@ -269,7 +287,7 @@ static void draw_step_cell(const struct ui *ui, size_t at, int column, struct pe
 	else if (!result->headline || step_history_is_hidden(ui, (uint32_t)at))
 		pen_put(p, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 	else
-		pen_put(p, style_of_tone(health_terms[result->worst].tone), result->headline);
+		put_whole_clauses(p, style_of_tone(health_terms[result->worst].tone), result->headline);
 }
 
 static void draw_timeline(const struct ui *ui, struct grid *g, struct rect r, bool focused)

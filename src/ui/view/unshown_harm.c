@@ -2,20 +2,32 @@
 #include "ui/view/damage_p.h"
 
 #include "base/text.h"
+#include "output/words/unit_words.h"
+#include "output/words/vocabulary.h"
 
 /* The forms of that line, from the longest to the shortest. */
 enum unshown_form { UNSHOWN_NAMED, UNSHOWN_LOSSES_NAMED, UNSHOWN_COUNTED, UNSHOWN_BRIEF };
 enum { MAX_UNSHOWN_NAMES = 8 };
 
+const char *name_loser(struct document *doc, const struct service_loss *loss)
+{
+	const struct service *sv = &doc->model->services[loss->service];
+
+	if (sv->quorum_name)
+		return document_text(doc, "{text %s} of {service %u}", sv->quorum_name, sv->owner);
+	if (loss->nshards == sv->nshards)
+		return document_text(doc, "{service %u}", loss->service);
+	return document_text(doc, "{service %u} (%u of %u {text %s})", loss->service, loss->nshards,
+	                     sv->nshards, unit_word(sv, true));
+}
+
 static void add_unshown_stops(struct strbuf *sb, const struct ui *ui,
                               const struct told_of_service *told, enum unshown_form form)
 {
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	CLEANUP(vec_release) VEC(uint32_t) stopped = {0};
+	CLEANUP(vec_release) damaged_services stopped = damage_list(&ui->report.damage, DAMAGE_STOPPED);
 
-	for (uint32_t v = 0, n = model_count_own_services(ui->m); v < n; v++)
-		if (ui->report.flags[v] & STOP_FLAGS && !told[v].state)
-			vec_push(&stopped, v);
+	VEC_KEEP(v, &stopped, !told[*v].state);
 	if (stopped.len)
 		sb_addf(sb, "%zu stopped", stopped.len);
 	if (stopped.len && form == UNSHOWN_NAMED)
@@ -30,26 +42,22 @@ static void name_unshown_losses(struct strbuf *sb, const struct ui *ui,
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
 
 	VEC_EACH(loss, &ui->report.losses) {
-		struct missing_data rest = loss->missing;
-
-		rest.flags &= ~told[loss->service].amounts;
-		if (told[loss->service].loss || !rest.flags || text_cells(sb_text(sb)) > cells)
+		if (told[loss->service].loss || text_cells(sb_text(sb)) > cells)
 			continue;
 		sb_addf(sb, "%s%s ", sb->len ? "; " : "", name_loser(&doc, loss));
-		sb_add_narrow_missing_data(sb, rest, MOOD_IS);
+		sb_add_narrow_missing_data(sb, loss->missing, MOOD_IS);
 	}
 }
 
 static void count_unshown_losses(struct strbuf *sb, const struct ui *ui,
-                                 const struct told_of_service *told, shard_flags kind,
+                                 const struct told_of_service *told, enum damage_kind kind,
                                  const char *words)
 {
-	uint32_t n = 0;
+	CLEANUP(vec_release) damaged_services services = damage_list(&ui->report.damage, kind);
 
-	for (uint32_t v = 0; v < ui->m->nservices; v++)
-		n += ui->report.flags[v] & kind & ~told[v].amounts && !told[v].loss;
-	if (n)
-		sb_addf(sb, "%s%u %s", sb->len ? "; " : "", n, words);
+	VEC_KEEP(v, &services, !told[*v].loss);
+	if (services.len)
+		sb_addf(sb, "%s%zu %s", sb->len ? "; " : "", services.len, words);
 }
 
 void add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_of_service *told,
@@ -63,9 +71,8 @@ void add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_
 		if (form < UNSHOWN_COUNTED) {
 			name_unshown_losses(sb, ui, told, cells);
 		} else {
-			count_unshown_losses(sb, ui, told, PERMANENT_LOSS_FLAGS,
-			                     is_brief ? "LOST" : "LOST data");
-			count_unshown_losses(sb, ui, told, LOSS_FLAGS & ~PERMANENT_LOSS_FLAGS,
+			count_unshown_losses(sb, ui, told, DAMAGE_LOST, is_brief ? "LOST" : "LOST data");
+			count_unshown_losses(sb, ui, told, DAMAGE_MAY_LOSE,
 			                     is_brief ? "may lose" : "may lose data");
 		}
 		if (text_cells(sb_text(sb)) <= cells)

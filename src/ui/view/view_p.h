@@ -491,9 +491,9 @@ bool is_hidden_by_quiz(struct ui *ui, const char *what);
  * only", "all effects".
  */
 const char *effects_next(unsigned shown);
-/* Adds what a further failure does to services. After an outage, it never says "no outage". */
-void sb_add_next_harm(struct strbuf *sb, const struct ui *ui, const struct forecast_total *harm,
-                      int cells);
+/* Adds what a further failure does, as the headline of its forecast if it does any damage. */
+void sb_add_forecast_in_short(struct strbuf *sb, const struct ui *ui, const struct damage *damage,
+                              const struct forecast_total *harm);
 /* Draws the setting, unless it is ALL_EFFECTS. */
 void put_effects_setting(struct pen *p, unsigned shown);
 /*

@@ -6,12 +6,12 @@
 #include "base/text.h"
 #include "model/labels.h"
 
-enum { MAX_ITEMS_WRITTEN = 200 };
+enum { MAX_ITEMS_WRITTEN = 250 };
 
 /* Where the items are. */
 struct item_room {
 	int tab, width;
-	const struct pane *pane;
+	bool ascii;
 };
 
 void briefing_release(struct briefing *b)
@@ -28,9 +28,14 @@ void briefing_topic(struct briefing *b, const char *label, enum topic_kind kind,
 	vec_push(&b->topics, (struct briefing_topic){.label = label, .kind = kind, .style = style});
 }
 
+void briefing_noted_item(struct briefing *b, const char *before, const char *name, const char *note)
+{
+	vec_push(&b->topics.at[b->topics.len - 1].items, (struct briefing_item){before, name, note});
+}
+
 void briefing_item(struct briefing *b, const char *text)
 {
-	vec_push(&b->topics.at[b->topics.len - 1].items, arena_printf(&b->arena, "%s", text));
+	briefing_noted_item(b, "", arena_strdup(&b->arena, text), "");
 }
 
 /* ---- one topic ---- */
@@ -43,39 +48,63 @@ static void write_topic_label(struct lines *ls, const struct briefing_topic *top
 
 static bool is_list_of_names(const struct briefing_topic *topic)
 {
-	return topic->kind == TOPIC_NAMES || topic->kind == TOPIC_INVENTORY;
+	return topic->kind == TOPIC_HARM || topic->kind == TOPIC_NAMES ||
+	       topic->kind == TOPIC_INVENTORY;
 }
 
-/* Adds what follows item `i` of the first `n`: a separator, or the number of the others. */
-static void add_end_of_item(struct strbuf *sb, const struct briefing_topic *topic, size_t i,
-                            size_t n)
+static bool are_in_one_group(const struct briefing_item *a, const struct briefing_item *b)
 {
-	const size_t others = topic->items.len - n;
+	return !strcmp(a->note, b->note) && !strcmp(a->before, b->before);
+}
 
+/* Adds item `i` of the first `n` names, and a separator or the number of the others. */
+static void add_name_in_list(struct strbuf *sb, const struct briefing_topic *topic, size_t i,
+                             size_t n)
+{
+	const struct briefing_item *item = &topic->items.at[i];
+	const bool goes_on = i + 1 < n && are_in_one_group(item, item + 1);
+
+	sb_addf(sb, "%s%s", i && are_in_one_group(item - 1, item) ? "" : item->before, item->text);
+	if (*item->note && !goes_on)
+		sb_addf(sb, " (%s)", item->note);
 	if (i + 1 < n)
-		sb_add(sb, is_list_of_names(topic) ? "," : "");
-	else if (others && topic->kind == TOPIC_LOSSES)
-		sb_addf(sb, "; %zu more", others);
-	else if (others && is_list_of_names(topic))
-		sb_addf(sb, " and %zu more", others);
+		sb_add(sb, goes_on ? "," : ";");
+	else if (n < topic->items.len)
+		sb_addf(sb, "%s and %zu more", *item->note ? ";" : "", topic->items.len - n);
 }
 
-/* Adds the first item in one row, and counts the others. A loss goes without its reason. */
-static void add_cut_item(struct strbuf *sb, const struct briefing_topic *topic,
-                         struct item_room room)
+/* Adds what fits of a sentence in whole words, and an ellipsis. */
+static void add_first_words(struct strbuf *sb, const char *text, int cells, bool ascii)
 {
-	CLEANUP(arena_release) struct arena arena = {0};
-	const char *end = TEXT(&arena, add_end_of_item, topic, 0, 1);
-	const int cells = room.width - room.tab - text_cells(end);
-	const char *item = topic->items.at[0];
+	const char *dots = ascii ? " ..." : " …";
+	const char *blank = text_find_last_byte(
+		text, ' ', text_fit(text, larger(cells - text_cells(dots), 0)) + 1);
 
-	if (topic->kind == TOPIC_LOSSES)
-		item = arena_strndup(&arena, item, strcspn(item, ";"));
-	if (room.pane->labels)
-		item = TEXT(&arena, sb_add_fitted_text, room.pane->labels, item, cells, room.pane->ascii);
-	if (topic->kind == TOPIC_LOSSES && *end && text_cells(item) > cells)
-		item = arena_printf(&arena, "%.*s...", (int)text_fit(item, larger(cells - 3, 0)), item);
-	sb_addf(sb, "%s%s", item, end);
+	sb_addn(sb, text, blank ? (size_t)(blank - text) : 0);
+	sb_add(sb, dots + !blank);
+}
+
+/* Adds one row for a topic of which not even the first item fits whole. */
+static void add_cut_topic(struct strbuf *sb, const struct briefing_topic *topic,
+                          struct item_room room)
+{
+	const struct briefing_item *first = topic->items.at;
+	const int cells = room.width - room.tab;
+
+	if (!is_list_of_names(topic)) {
+		add_first_words(sb, first->text, cells, room.ascii);
+		return;
+	}
+	sb_addf(sb, "%s%s", first->before, first->text);
+	if (topic->items.len > 1)
+		sb_addf(sb, " and %zu more", topic->items.len - 1);
+	if (text_cells(sb_text(sb)) <= cells)
+		return;
+	sb_clear(sb);
+	if (topic->kind == TOPIC_HARM)
+		sb_addf(sb, topic->items.len == 1 ? "1 service" : "%zu services", topic->items.len);
+	else
+		add_first_words(sb, first->text, cells, room.ascii);
 }
 
 static void begin_item_row(struct lines *ls, int tab)
@@ -93,8 +122,7 @@ static void write_names(struct lines *ls, const struct briefing_topic *topic, si
 	for (size_t i = 0; i < n; i++) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		sb_add(&text, topic->items.at[i]);
-		add_end_of_item(&text, topic, i, n);
+		add_name_in_list(&text, topic, i, n);
 		if (i && x + 1 + text_cells(sb_text(&text)) > room.width) {
 			begin_item_row(ls, room.tab);
 			x = room.tab;
@@ -116,13 +144,10 @@ static void write_first_items(struct lines *ls, const struct briefing_topic *top
 		return;
 	}
 	for (size_t i = 0; i < n; i++) {
-		CLEANUP(sb_release) struct strbuf text = {0};
-
 		if (i)
 			begin_item_row(ls, room.tab);
-		sb_add(&text, topic->items.at[i]);
-		add_end_of_item(&text, topic, i, n);
-		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width, sb_text(&text));
+		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width,
+		              topic->items.at[i].text);
 	}
 }
 
@@ -160,10 +185,10 @@ static bool write_topic(struct lines *ls, const struct briefing_topic *topic, st
 
 	if (n) {
 		write_first_items(ls, topic, n, room);
-	} else if (topic->rows) { /* the screen cuts it off */
+	} else if (topic->rows) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		add_cut_item(&text, topic, room);
+		add_cut_topic(&text, topic, room);
 		write_topic_label(ls, topic, room.tab);
 		lines_add(ls, topic->style, sb_text(&text));
 	}
@@ -194,26 +219,52 @@ static void measure_topic(struct briefing_topic *topic, struct item_room room)
 	topic->wanted_rows = (int)whole.all.len;
 }
 
-/* Gives the first loss all rows that it needs with its reason. */
-static void complete_first_loss(struct briefing *b, struct item_room room, int *left)
+/* Returns the rows that the first `n` items of a topic take. */
+static int count_rows_of_first(const struct briefing_topic *topic, size_t n, struct item_room room)
 {
 	CLEANUP(lines_release) struct lines first = {0};
 
-	if (!b->topics.len || b->topics.at->kind != TOPIC_LOSSES)
-		return;
-	write_first_items(&first, b->topics.at, 1, room);
-	b->topics.at->rows = larger(least((int)first.all.len, *left) - 1, 0); /* it gets one more */
-	*left -= b->topics.at->rows;
+	write_first_items(&first, topic, MIN(n, topic->items.len), room);
+	return (int)first.all.len;
 }
 
+/* Gives each topic of a kind the rows for its first `n` items, as far as they go. */
+static void complete_first_items(struct briefing *b, enum topic_kind kind, size_t n,
+                                 struct item_room room, int *left)
+{
+	VEC_EACH(topic, &b->topics) {
+		const int more = topic->kind == kind ? count_rows_of_first(topic, n, room) - topic->rows :
+		                                       0;
+
+		if (more > 0 && more <= *left) {
+			topic->rows += more;
+			*left -= more;
+		}
+	}
+}
+
+static void deal_all_rows(struct briefing *b, enum topic_kind kind, int *left)
+{
+	while (deal_rows(b, kind, kind, left))
+		continue;
+}
+
+/* The way out gets its alternative before the lists of harm wrap, and they before what is held. */
 static void share_rows(struct briefing *b, struct item_room room, int left)
 {
-	complete_first_loss(b, room, &left);
+	deal_rows(b, TOPIC_HARM, TOPIC_WARNING, &left);
+	deal_all_rows(b, TOPIC_WARNING, &left);
+	complete_first_items(b, TOPIC_WAY, 1, room, &left);
 	deal_rows(b, TOPIC_NAMES, TOPIC_REMINDER, &left);
+	complete_first_items(b, TOPIC_SENTENCES, 1, room, &left);
+	complete_first_items(b, TOPIC_WAY, 2, room, &left);
+	deal_all_rows(b, TOPIC_HARM, &left);
 	deal_rows(b, TOPIC_INVENTORY, TOPIC_INVENTORY, &left);
-	for (enum topic_kind kind = TOPIC_NAMES; kind <= TOPIC_EXTRA; kind++)
-		while (deal_rows(b, kind, kind, &left))
-			continue;
+	deal_all_rows(b, TOPIC_NAMES, &left);
+	deal_all_rows(b, TOPIC_SENTENCES, &left);
+	for (enum topic_kind kind = TOPIC_WAY; kind <= TOPIC_EXTRA; kind++)
+		deal_all_rows(b, kind, &left);
+	complete_first_items(b, TOPIC_FILLER, MAX_ITEMS_WRITTEN, room, &left);
 }
 
 /* Offers each topic the rows that those before it can't fill. Returns those that are left. */
@@ -222,7 +273,7 @@ static int pass_on_unused_rows(struct briefing *b, struct item_room room, int un
 	VEC_EACH(topic, &b->topics) {
 		CLEANUP(lines_release) struct lines trial = {0};
 
-		if (topic->rows >= topic->wanted_rows)
+		if (topic->rows >= topic->wanted_rows || topic->kind == TOPIC_FILLER)
 			continue;
 		topic->rows += unused;
 		write_topic(&trial, topic, room);
@@ -232,53 +283,44 @@ static int pass_on_unused_rows(struct briefing *b, struct item_room room, int un
 	return unused;
 }
 
-/* Cuts the names in an item if that saves a row, and the pane is short of them. */
-static const char *shorten_item(struct briefing *b, const struct pane *p, const char *item,
-                                int cells)
+/* Drops the empty topics, gives the items their labels, and sets the rows that each topic wants. */
+static struct item_room prepare_topics(struct briefing *b, const struct pane *p)
 {
-	const char *shortest = TEXT(&b->arena, sb_add_fitted_text, p->labels, item, cells, p->ascii);
-	const int rows = (text_cells(shortest) + cells - 1) / cells;
-	const int lost_to_wrapping = (rows - 1) * cells / 4;
-
-	return TEXT(&b->arena, sb_add_fitted_text, p->labels, item, rows * cells - lost_to_wrapping,
-	            p->ascii);
-}
-
-/* Gives the items their labels, and sets the rows that each topic wants. */
-static void label_and_measure(struct briefing *b, const struct pane *p, struct item_room room,
-                              int rows)
-{
-	int wanted = 0;
-
-	VEC_EACH(topic, &b->topics) {
-		measure_topic(topic, room);
-		wanted += topic->wanted_rows;
-	}
-	const int cells = wanted > rows ? larger(room.width - room.tab, 1) : UINT16_MAX;
-
-	VEC_EACH(topic, &b->topics) {
-		bool is_shorter = false;
-
-		ARRAY_EACH(item, topic->items.at,
-		           p->labels ? MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN) : 0) {
-			const char *whole = *item;
-
-			*item = shorten_item(b, p, whole, cells);
-			is_shorter |= strcmp(whole, *item) != 0;
-		}
-		if (is_shorter)
-			measure_topic(topic, room);
-	}
-}
-
-void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
-{
-	struct item_room room = {.width = p->width, .pane = p};
+	struct item_room room = {p->tab, p->width, p->ascii};
 
 	VEC_KEEP(topic, &b->topics, topic->items.len > 0);
 	VEC_EACH(topic, &b->topics)
 		room.tab = larger(room.tab, text_cells(topic->label) + text_cells(": "));
-	label_and_measure(b, p, room, rows - (int)p->lines.all.len);
+	VEC_EACH(topic, &b->topics) {
+		ARRAY_EACH(item, topic->items.at,
+		           p->labels ? MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN) : 0) {
+			if (strchr(item->text, '.'))
+				item->text = TEXT(&b->arena, sb_add_labeled_text, p->labels, item->text);
+			if (strchr(item->note, '.'))
+				item->note = TEXT(&b->arena, sb_add_labeled_text, p->labels, item->note);
+		}
+		measure_topic(topic, room);
+	}
+	return room;
+}
+
+struct briefing_rows briefing_measure(struct briefing *b, const struct model *labels, int width)
+{
+	struct briefing_rows rows = {0, 0};
+
+	prepare_topics(b, &(struct pane){.width = width, .labels = labels});
+	VEC_EACH(topic, &b->topics) {
+		rows.all += topic->wanted_rows;
+		if (topic->kind <= TOPIC_WARNING)
+			rows.vital += topic->kind == TOPIC_WARNING ? topic->wanted_rows : 1;
+	}
+	return rows;
+}
+
+void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
+{
+	const struct item_room room = prepare_topics(b, p);
+
 	share_rows(b, room, rows - (int)p->lines.all.len);
 	const int unused = pass_on_unused_rows(b, room, 0);
 
@@ -291,7 +333,7 @@ void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
 		const bool is_complete = write_topic(&p->lines, topic, room);
 		const int written = (int)(p->lines.all.len - before);
 
-		if (!is_complete)
+		if (!is_complete && topic->kind != TOPIC_FILLER)
 			p->withheld += (size_t)(topic->wanted_rows - written);
 	}
 }

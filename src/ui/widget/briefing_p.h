@@ -1,11 +1,12 @@
 /*
  * briefing - labeled lists that share the rows of a pane.
  *
- *	would stop:  zookeeper, kafka and 3 more
- *	way out:     bring back zone-a
- *	             or for billing, promote d1
+ *	stopped:  zookeeper, kafka (no quorum); billing (no primary); and 3 more
+ *	way out:  bring back zone-a
+ *	          or for billing, promote d1
  *
- * Each essential topic gets one row before any gets a second. The others get what is left.
+ * The vital topics get their rows first. Then each essential one gets a row before any gets a
+ * second, and the others get what is left. No name is ever cut.
  */
 #ifndef UI_WIDGET_BRIEFING_P_H
 #define UI_WIDGET_BRIEFING_P_H
@@ -13,19 +14,27 @@
 #include "ui/widget/widget_p.h"
 
 enum topic_kind {
+	TOPIC_HARM,      /* its first row is vital; names in groups, each with a note */
+	TOPIC_WAY,       /* its first row is vital; each item on its own line */
+	TOPIC_WARNING,   /* all of its rows are vital */
 	TOPIC_NAMES,     /* essential, and separated by commas */
-	TOPIC_LOSSES,    /* essential, each on its own line, and those without room are counted */
 	TOPIC_SENTENCES, /* essential, and each on its own line */
 	TOPIC_REMINDER,  /* like that, but only its first row is essential */
 	TOPIC_INVENTORY, /* separated by commas; its first row comes after those of the above */
 	TOPIC_EXTRA,     /* each on its own line, and not essential */
+	TOPIC_FILLER,    /* like that, but only whole, in the rows that all others leave */
+};
+
+/* Neighbors with the same `before` and `note` share them. Both are empty in most topics. */
+struct briefing_item {
+	const char *before, *text, *note;
 };
 
 struct briefing_topic {
 	const char *label;
 	enum topic_kind kind;
 	enum text_style style;
-	VEC(const char *) items;
+	VEC(struct briefing_item) items;
 	int rows, wanted_rows; /* that it gets, and that all items need */
 };
 
@@ -40,7 +49,24 @@ void briefing_topic(struct briefing *b, const char *label, enum topic_kind kind,
                     enum text_style style);
 /* Adds a copy of a clean text to the last topic. */
 void briefing_item(struct briefing *b, const char *text);
+/* Adds "BEFOREname (note)" to the last topic, and borrows these clean texts. */
+void briefing_noted_item(struct briefing *b, const char *before, const char *name,
+                         const char *note);
+
+struct briefing_rows {
+	int vital, all;
+};
+/* Returns the rows that the topics need in a pane of this width, with the labels of a model. */
+struct briefing_rows briefing_measure(struct briefing *b, const struct model *labels, int width);
 /* Adds the topics to a pane that has `rows` rows in all, and counts what is left out. */
 void pane_add_briefing(struct pane *p, struct briefing *b, int rows);
+
+/* ---- document_topics.c ---- */
+
+/* Adds the lines of a document with one label as a topic. */
+void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
+                 enum topic_kind kind);
+/* Adds them to the last topic instead. */
+void brief_more_lines(struct briefing *b, const struct document *doc, enum document_label label);
 
 #endif

@@ -140,7 +140,7 @@ static size_t first_row_length(const char *text, int width)
 {
 	size_t longest = wrapped_length(text, width);
 
-	for (const char *mark = ".,:"; *mark && text[longest]; mark++)
+	for (const char *mark = ".;,:"; *mark && text[longest]; mark++)
 		for (size_t at = longest; at > (size_t)width / 2; at--)
 			if (text[at] == ' ' && text[at - 1] == *mark &&
 			    !text[at + 1 + text_fit(text + at + 1, width)])

@@ -16,6 +16,7 @@ void pane_begin(struct pane *p, int width)
 	p->width = width;
 	p->tab = 0;
 	p->withheld = 0;
+	p->omits_reasons = false;
 }
 
 void pane_release(struct pane *p)
@@ -75,14 +76,6 @@ void pane_add_document(struct pane *p, const struct document *doc)
 	lines_add_document(&p->lines, &body, frame);
 }
 
-int pane_measure_document(const struct document *doc, int width, int tab)
-{
-	CLEANUP(pane_release) struct pane trial = {.width = width, .tab = tab};
-
-	pane_add_document(&trial, doc);
-	return (int)trial.lines.all.len;
-}
-
 /* ---- drawing ---- */
 
 int pane_height(int view_h)
@@ -135,7 +128,9 @@ void pane_draw(const struct pane *p, struct grid *g, struct rect r, const char *
 	const size_t below = p->lines.all.len - end + p->withheld, hidden = below ? below : top;
 	const char *which = below ? "more" : "earlier";
 
-	if (hidden)
+	if (how && p->omits_reasons)
+		sb_addf(&more, " %s ", how);
+	else if (hidden)
 		sb_addf(&more, " %zu %s %s%s%s ", hidden, which, hidden == 1 ? "line" : "lines",
 		        how ? ": " : "", how ? how : "");
 	if (hidden && text_cells(sb_text(&more)) + text_cells(sb_text(&p->title)) + 5 > r.w) {

@@ -162,7 +162,7 @@ void lines_wrap_on(struct lines *ls, enum text_style style, int from, int indent
                    const char *text);
 
 /*
- * Wraps the last line to `width` cells. A row ends after a full stop, colon or comma if it is at
+ * Wraps the last line to `width` cells. A row ends after a punctuation mark if it is at
  * least half full and the rest fits into one row. Returns the number of rows.
  */
 size_t lines_wrap_last(struct lines *ls, int width);
@@ -191,6 +191,7 @@ struct pane {
 	int tab;         /* aligns its documents: see struct document_output */
 	bool cuts_facts; /* it uses its last rows even for the start of a longer fact */
 	size_t withheld; /* further lines that only the details have */
+	bool omits_reasons; /* its lists name everything, but only the details say why */
 	unsigned page; /* the page of facts to draw; it wraps around after the last */
 };
 
@@ -203,8 +204,6 @@ __attribute__((format(printf, 3, 4)))
 void pane_fact(struct pane *p, enum text_style style, const char *fmt, ...);
 /* Adds a fact for each row and each labeled line. */
 void pane_add_document(struct pane *p, const struct document *doc);
-/* Returns the number of lines that this adds to a pane with that width and tab. */
-int pane_measure_document(const struct document *doc, int width, int tab);
 
 /*
  * Draws the pane. If some facts don't fit, the title row counts them, followed by `how`, such as

@@ -203,7 +203,7 @@
   run: can FILE kill n1
   exit: 1
   says: |
-    no: n1 can't be killed. 2 services would stop, 2 would have no copy left.
+    no: n1 can't be killed. 2 services would stop; 2 may lose all data.
     b, c, x or y can be killed
 
 - name: can-shared-domain-has-no-neighbors
@@ -218,7 +218,7 @@
   run: can FILE kill feed a1
   exit: 1
   says: |
-    no: feed and a1 can't be killed together. db would stop and have no copy left.
+    no: feed and a1 can't be killed together. db would stop and may lose all data.
   not_text: ['instead:']
 
 - name: can-drain-a-shared-domain
@@ -279,7 +279,7 @@
   run: can FILE kill a1
   exit: 1
   says: |
-    no: a1 can't be killed. cache would stop and have no copy left.
+    no: a1 can't be killed. cache would stop and may lose all data.
     app would pause
 
 - name: can-assumed-system-isnt-mentioned
@@ -336,7 +336,7 @@
   run: can FILE kill b1 x1
   exit: 1
   says: |
-    no: b1 and x1 can't be killed together. db may lose writes.
+    no: b1 and x1 can't be killed together. db may lose data.
     may lose up to 60 s
 
 - name: can-stopping-the-leader-needs-no-caveat
@@ -410,7 +410,7 @@
   run: can FILE kill a1
   exit: 1
   says: |
-    no: a1 can't be killed. db would lose writes.
+    no: a1 can't be killed. db would lose data.
   not_text: ['hand over app:']
 
 - name: can-names-the-worst-next-failure
@@ -439,7 +439,7 @@
   run: can FILE kill n3
   exit: 1
   says: |
-    no: n3 can't be killed. cache would lose writes.
+    no: n3 can't be killed. cache would lose data.
   not_text: ['cache-0']
 
 - name: can-kill-of-a-possible-leader-counts-its-pause

@@ -25,10 +25,7 @@
         <text x="18" y="31" textLength="54" fill="#ffffff">OUTAGE</text>
         <text x="99" y="31" font-weight="bold">注</text>
         <text x="117" y="31" font-weight="bold">文</text>
-        <text x="144" y="31" textLength="54" font-weight="bold">stops.</text>
-        <text x="216" y="31">東</text>
-        <text x="234" y="31">京</text>
-        <text x="261" y="31" textLength="63">failed.</text>
+        <text x="144" y="31" textLength="207" font-weight="bold">stops; 1 may lose data.</text>
         <text x="9" y="49" textLength="81" fill="#626262">If killed</text>
         <text x="135" y="49" textLength="45" fill="#626262">Level</text>
         <text x="189" y="49" textLength="99" fill="#626262">Stops Loses</text>
@@ -65,8 +62,8 @@
         <text x="27" y="157" textLength="72" fill="#005faf" font-weight="bold">services</text>
         <path d="M9 171.5h9" fill="none" stroke="#8a8a8a"/>
         <text x="27" y="175" textLength="27" fill="#005faf" font-weight="bold">Now</text>
-        <path d="M63 171.5h207" fill="none" stroke="#8a8a8a"/>
-        <text x="279" y="175" textLength="54" fill="#626262">7 more</text>
+        <path d="M63 171.5h90" fill="none" stroke="#8a8a8a"/>
+        <text x="162" y="175" textLength="171" fill="#626262">press 3 for reasons</text>
         <path d="M342 171.5h9" fill="none" stroke="#8a8a8a"/>
         <path d="M9 189.5h9" fill="none" stroke="#8a8a8a"/>
         <text x="27" y="193" textLength="45">start</text>
@@ -256,26 +253,26 @@
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
 
-          OUTAGE   All 3 services stop (1 partly).
+          OUTAGE   All 3 services stop (1 partly); archive may lose data.
 
          If killed  Stops Loses |  Service    Quorum         Now        Data
-         - eu-west   more  all  |o ledger !   1 up, needs 2  DOWN       safe
+         - eu-west    more all  |o ledger !   1 up, needs 2  DOWN       safe
           + eu-west-a 1 DEAD    |o events     1 up, needs 2  SOME STOP  safe
           - eu-west-b DEAD      |o archive    primary down   DOWN       may lose writes
            + rack-3   DEAD      |
-          + eu-west-cmore  some |  region     +---------- eu-west ----------+ +us-east+
+          + eu-west-c more some |  region     +---------- eu-west ----------+ +us-east+
          - us-east      -  all  |  az         eu-west-a   eu-west-b eu-west-c us-east-a
           + us-east-a   -  all  |  ledger-2 ! X a1 R a3   X b1      .         .
          Shared                 |  ledger (2) X a1,a2     X b1,b2   R c1,c2   .
         >  feed-9     DEAD      |  events (2) % a1,a3     X b1,b2   R c1,c2   .
-           kernel-6.1more  all  |  archive    X a2        .         .         S d1
+           kernel-6.1 more all  |  archive    X a2        .         .         S d1
          region>az>rack>node    |  R replica  S learner  X dead  % some are down
-         - Now ------------------------------------------------------------------------
-         may lose: archive: acknowledged writes; not yet copied to d1
-         outage:   ledger and events lost quorum
-                   archive lost the primary
+         - Now -------------------------------------------------- press 3 for reasons -
+         may lose: archive (writes)
+         stopped:  ledger (no quorum); archive (no primary); events (1 of 2 partitions)
          way out:  bring back feed-9
                    or press W for a plan with 3 steps
+
          - start > drain rack-3 > kill feed-9 -----------------------------------------
          K heal feed-9   W recover   u undo   -> services   Tab view   ? help   q quit
     - run: render --panel domains --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
@@ -283,7 +280,7 @@
       stdout: |2
          Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
 
-          OUTAGE   All 3 services stop (1 partly).  feed-9 (power) failed, and rack-1 and rack-3 with it, rack-3 is shut down.
+          OUTAGE   All 3 services stop (1 partly); archive may lose data.  feed-9 (power) failed, rack-3 is shut down.
 
          Shard     Data             Now                           Quorum                 Stopped (RTO)   Leader
         >archive   may lose writes   DOWN                         primary down           until back      none (was a2)
@@ -366,8 +363,8 @@
           1-21 strong, 46-50 chosen, 51-78 faint
         |
 
-        |  OUTAGE   2 of 3 services stop (1 partly).  eu-west-a failed, d1 is shut down.
-          1-8 stopped, 9-42 strong
+        |  OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.
+          1-8 stopped, 9-59 strong
         |
 
         | If killed  Stops Loses │  Service    Quorum         Now        Data
@@ -398,10 +395,10 @@
           1-1 frame, 2-25 focus, 26-78 frame
         | holds:      ledger (3 replicas), events (2 replicas)
           1-12 faint
-        | would stop: ledger, events
-          1-12 faint, 13-26 at-risk
-        | may lose:   ledger: all data in ledger-2
-          1-12 faint, 13-40 at-risk
+        | may lose:   ledger (whole shards)
+          1-12 faint, 13-33 at-risk
+        | would stop: events; more shards of ledger
+          1-12 faint, 13-41 at-risk
         | unknown:    events needs a majority of controllers, which the file lacks
           1-12 faint
         |
@@ -417,22 +414,22 @@
           1-21 strong, 46-60 faint, 61-68 chosen, 69-78 faint
         |
 
-        |  OUTAGE   All 3 services stop, 2 have no copy left.  eu-west failed.
-          1-8 lost, 9-51 strong
-        |
-
+        |  OUTAGE   All 3 services stop; events lost data;
+          1-8 stopped, 9-48 strong
+        | 3 may lose data, 2 of them everything.  eu-west failed.
+          1-38 strong
         | Shard     Data                           Now
           1-5 faint, 11-14 faint, 42-44 faint
-        |>events-0  may lose all, LOST up to 30 s   DOWN
+        |>events-0  LOST up to 30 s, may lose all   DOWN
           0-0 strong selected, 1-8 chosen selected, 9-10 plain selected, 11-39 loses selected, 40-41 plain selected, 42-47 stopped selected, 48-78 plain selected
-        | events-1  may lose all, LOST up to 30 s   DOWN
+        | events-1  LOST up to 30 s, may lose all   DOWN
           1-8 strong, 11-39 loses, 42-47 stopped
         | ledger-0  may lose all                    DOWN
-          1-8 strong, 11-22 loses, 42-47 stopped
+          1-8 strong, 11-22 at-risk, 42-47 stopped
         | ledger-1  may lose all                    DOWN
-          1-8 strong, 11-22 loses, 42-47 stopped
+          1-8 strong, 11-22 at-risk, 42-47 stopped
         | ledger-2  may lose all                    DOWN
-          1-8 strong, 11-22 loses, 42-47 stopped
+          1-8 strong, 11-22 at-risk, 42-47 stopped
         | archive   may lose writes                 DOWN
           1-7 strong, 11-25 at-risk, 42-47 stopped
         | ─ events-0 ──────────────────────────────── lines 1 to 10 of 12: press Enter ─
@@ -500,10 +497,10 @@
 
         | ─ If zone-a fails ────────────────────────────────────────────────────────────
           1-1 frame, 2-18 focus, 19-78 frame
+        | may lose:   sessions (writes); billing (up to 1 s)
+          1-12 faint, 13-50 at-risk
         | would stop: sessions, billing
           1-12 faint, 13-29 at-risk
-        | may lose:   sessions: acknowledged writes; billing: the last 1 s of writes
-          1-12 faint, 13-74 at-risk
         | weak spot:  'sessions' breaks anti-affinity: 2 replicas in zone-a
           1-12 faint
         |             sessions must survive any one AZ, but 2 of its 3 replicas are in
@@ -523,8 +520,8 @@
           1-27 strong, 46-50 faint, 51-60 chosen, 61-78 faint
         |
 
-        |  OUTAGE   2 of 5 services stop.  zone-a failed.
-          1-8 stopped, 9-31 strong
+        |  OUTAGE   2 of 5 services stop; 2 may lose data.  zone-a failed.
+          1-8 stopped, 9-48 strong
         |
 
         |            ╭───── virginia ──────╮ ireland
@@ -549,20 +546,20 @@
           1-1 ok, 2-9 faint, 12-12 ok, 13-20 faint, 23-23 ok, 24-30 faint, 33-33 stops, 34-38 faint, 44-54 faint, 57-57 at-risk, 58-67 faint
         |
 
-        | ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
-          1-1 frame, 2-6 focus, 7-42 frame, 43-77 faint, 78-78 frame
-        | may lose: sessions: acknowledged writes; not yet copied to b2
-          1-10 faint, 11-61 at-risk
-        |           billing: the last 1 s of writes; not yet copied to d1
-          11-63 at-risk
-        | outage:   sessions lost quorum
-          1-10 faint
-        |           billing lost the primary
-
+        | ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
+          1-1 frame, 2-6 focus, 7-56 frame, 57-77 faint, 78-78 frame
+        | may lose: sessions (writes); billing (up to 1 s)
+          1-10 faint, 11-48 at-risk
+        | stopped:  sessions (no quorum); billing (no primary)
+          1-10 faint, 11-52 stops
         | way out:  bring back zone-a
           1-10 faint
+        |           or for billing, promote d1 (loses up to 1 s, takes 31 min 30 s)
+
         |           or press W for a plan with 2 steps
 
+        | pauses:   orders: 9 s
+          1-10 faint
         | ─ start › kill zone-a ────────────────────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-21 strong, 23-78 frame
         | K heal zone-a   W recover   u undo   A promote d1   S fix   ? help   q quit
@@ -608,10 +605,10 @@
           1-12 faint
         |             carts, billing (leader)
 
+        | may lose:   sessions (writes); billing (up to 1 s)
+          1-12 faint, 13-50 at-risk
         | would stop: sessions, billing
           1-12 faint, 13-29 at-risk
-        | may lose:   sessions: acknowledged writes; billing: the last 1 s of writes
-          1-12 faint, 13-74 at-risk
         | weak spot:  'sessions' breaks anti-affinity: 2 replicas in zone-a
           1-12 faint
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
@@ -625,8 +622,8 @@
           1-27 strong, 46-60 faint, 61-68 chosen, 69-78 faint
         |
 
-        |  OUTAGE   2 of 5 services stop.  zone-a failed.
-          1-8 stopped, 9-31 strong
+        |  OUTAGE   2 of 5 services stop; 2 may lose data.  zone-a failed.
+          1-8 stopped, 9-48 strong
         |
 
         | Shard     Data                Now                        Quorum

@@ -192,7 +192,7 @@
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
-          DATA LOSS   cache loses writes.  dc1 failed.
+          DATA LOSS   cache lost data and is in doubt.  dc1 failed.
 
                      ╭───>dc1 ✕ ───╮ ╭ dc2 ╮
                      r1 ✕    r2 ✕    r3      Quorum         Now
@@ -220,7 +220,7 @@
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
-          DATA LOSS   cache loses writes.  r1 failed.
+          DATA LOSS   cache lost data.  r1 failed.
 
                      ╭──── dc1 ────╮ ╭ dc2 ╮
                     >r1 ✕    r2      r3      Quorum         Now

@@ -22,17 +22,17 @@
   steps:
     - run: render FILE --keys '/kleyer<Enter>'
       exit: 0
-      text: ['> +▾ fra-kleyer +7  all', 'Quorum +Now', 'builds: all data', 'configuration-etcd breaks']
+      text: ['> +▾ fra-kleyer +7  all', 'Quorum +Now', 'builds \(all data\)', 'configuration-etcd breaks']
       not_text: [DOWN, LOST]
     - run: render FILE --size 120x36 --keys '/a1<Enter>'
-      text: ['orders pauses 40 s', 'loses: +orders: the last 30 s']
+      text: ['orders pauses 40 s', 'would lose: +orders \(up to 30 s\)']
     - run: render FILE --keys '/kleyer<Enter>K/hanauer<Enter>'
       text: ['would stop: configuration-etcd', 'builds .* DOWN +may lose all']
     - run: render FILE --keys ':kill frankfurt<Enter>/kleyer<Enter>'
       exit: 0
       text: ['K keep fra-kleyer dead']
       not_text: ['a1!']
-    - run: render FILE --size 80x16 --keys ':kill fra-kleyer<Enter>'
+    - run: render FILE --size 80x13 --keys ':kill fra-kleyer<Enter>'
       exit: 0
       text: ['↓ 3 more  1 stopped; 1 LOST data; 1 may lose data']
     - run: render FILE --keys ':cut germany america<Enter>'
@@ -91,11 +91,11 @@
       text: ['nat .* down\n.* at-risk\n']
       not_text: ['\d-\d+ (stops|loses)']
     - run: render aws.yaml --panel replicas --keys ':kill us-east-1<Enter>/us-west-2<Enter>'
-      text: ['✕ dead', 'also now: +events may lose all, LOST 30 s\n may lose: +orders-db: all data']
+      text: ['✕ dead', 'events .* DOWN, LOST, risks all', 'may lose: +orders-db \(all data\)']
     - run: render bank.yaml --panel replicas --keys Kl
       text: ['may lose 1 s', '─ If dc2 fails too ─']
     - run: render bank.yaml --panel replicas --keys K
-      text: ['ledger lost the primary']
+      text: ['stopped: .*ledger.*primary']
     - run: render platform.yaml --size 80x23 --keys '/rack1<Enter>3'
       text: ['logs.*pauses']
     - run: render aws.yaml --size 140x36 --keys '/us-east-1a<Enter>'

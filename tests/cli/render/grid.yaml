@@ -71,10 +71,10 @@
          ★ leader  ● replica  ○ learner  ◇ backup  (3) = 3 shards  ! weak spot
 
          ─ If eu-1 fails ──────────────────────────────────────────────────────────────
+         may lose:   carts (all data)
          would stop: carts
-         may lose:   carts: all data
+         why:        carts: down (0 up, needs 2)
          weak spot:  carts must survive any one AZ, but all 3 replicas are in eu-1
-
 
 
 
@@ -85,7 +85,7 @@
       stdout: |2
          Shop (simulation)                                                                     Map  Replicas  Shards  Timeline
 
-          OUTAGE   carts stops and has no copy left.  eu-1 failed.
+          OUTAGE   carts stops and may lose all data.  eu-1 failed.
 
                      +------------------- eu -------------------+ +---- us ----+
                     >eu-1 X<        eu-2           eu-3           us-1           Quorum         Now             Data
@@ -99,8 +99,8 @@
 
          - Now ----------------------------------------------------------------------------------------------------------------
          may lose: carts: all data; no copy is up, and it has no backup
-         outage:   carts lost quorum
-         way out:  carts: bring back eu-1
+         stopped:  carts: down (0 up, needs 2)
+         way out:  bring back eu-1
          pauses:   orders: 7 s
 
 
@@ -117,7 +117,7 @@
       exit: 0
       stdout: |2
          Shop (simulation)         Map  Replicas  Shards  Timeline
-          OUTAGE   carts stops and has no copy left.  eu-1 failed.
+          OUTAGE   carts stops and may lose all data.  eu-1 failed.
          If killed     Level  Stops Loses  Services
          ▾ eu          region    +2  all
            ▸ eu-1      az       DEAD       orders, carts
@@ -269,10 +269,10 @@
            feed         1  some │
          az › rack › node       │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         holds:    one-rack (dead), three-zones (dead), five-two-two-one (dead), five-on-a-feed (dead)
          services: all are up
          pauses:   one-rack, three-zones and 2 more: 2 s
                    website: 2 s, because of three-zones
+         holds:    one-rack (dead), three-zones (dead), five-two-two-one (dead), five-on-a-feed (dead)
 
 
 
@@ -328,8 +328,8 @@
          holds:      one-rack (3 replicas), three-zones (leader),
                      five-two-two-one (2 replicas), five-on-a-feed (2 replicas),
                      website
+         may lose:   one-rack (all data)
          would stop: one-rack
-         may lose:   one-rack: all data
          no column 'cost': latency, odds, traffic, or none
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
     # the system chooses the machines of each shard, so the traffic between them is unknown
@@ -383,12 +383,12 @@
          shared        >feed-7 (power) would stop 2
 
 
-         ─ If this AZ fails ───────────────────────────────────────────────────────────
-         If feed-7 fails, 2 services would stop.
-         carts-0   1 up, needs 2       down, may lose writes
-         orders-2  1 in sync, needs 2  read-only
-         ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
-
+         ─ If this AZ fails ──────────────────────── 1 more line: press 3 for details ─
+         If feed-7 fails, 2 services would stop partly; carts may lose data.
+         may lose:   carts (writes)
+         would stop: orders, carts
+         why:        carts-0: down (1 up, needs 2)
+                     orders-2: read-only (1 in sync, needs 2)
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   ? help   q quit
     - run: render --panel matrix --size 120x24 --keys c ../../../topologies/example.yaml
@@ -410,12 +410,12 @@
 
 
          ─ If this region fails ───────────────────────────────────────────────────────────────────────────────────────────────
-         If feed-7 fails, 2 services would stop.
-         carts-0   1 up, needs 2       down, may lose writes
-         orders-2  1 in sync, needs 2  read-only
+         If feed-7 fails, 2 services would stop partly; carts may lose data.
+         may lose:   carts (writes)
+         would stop: orders, carts
+         why:        carts-0: down (1 up, needs 2)
+                     orders-2: read-only (1 in sync, needs 2)
          ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
-
-
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   S fix   M move   Enter its shards   Tab view   ? help   q quit
     - run: render --panel matrix --keys 'jt<Right>' ../../../topologies/example.yaml kill feed-7
@@ -423,7 +423,7 @@
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 4 services stop partly.  feed-7 (power) failed.
+          OUTAGE   2 of 4 services stop partly; carts may lose data.
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
          If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
@@ -432,7 +432,7 @@
          orders (5)     read-only 1/5   read-only 2/5   read-only 3/5   running
          carts (3)      down in 1 of 3  down in 1 of 3  down in 1 of 3  down in 1 of 3
          billing        pauses 3 min    running         running         running
-         also stop      2               2               2               0
+         also stop      1               1               1               0
          may lose data  1               0               2               0
          shared        >feed-7 (power)  DEAD
 
@@ -459,8 +459,8 @@
 
 
          - If this region fails -------------------------------------------------------
-         If us-east-1 fails, shop-db would lose writes.
-         shop-db  primary only  no spare, loses up to 1 s
+         If us-east-1 fails, shop-db would lose data.
+         would lose: shop-db (up to 1 s)
 
 
 
@@ -542,7 +542,7 @@
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop (1 partly).  eu-west-a failed.
+          OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
          If killed  Stops Loses │  Service    Quorum         Now        Data
          ▾ eu-west     +1  all  │• ledger !   1 up, needs 2  DOWN 1/3   may lose writes
@@ -556,12 +556,12 @@
            feed-9      +1  some │  events (2) ✕ a1,a3     ★ b1,b2   ● c1,c2   ·
            kernel-6.1  +1  all  │  archive    ✕ a2        ·         ·         ○ d1
          region›az›rack›node    │  ★ leader  ● replica  ○ learner  ✕ dead
-         ─ Now ──────────────────────────────────── 3 more lines: press 3 for details ─
-         may lose: ledger: acknowledged writes in ledger-2; not yet copied to b1
-                   archive: acknowledged writes; not yet copied to d1
-         outage:   ledger lost quorum
-                   archive lost the primary
+         ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
+         may lose: ledger, archive (writes)
+         stopped:  archive (no primary); ledger (1 of 3 shards)
          way out:  bring back eu-west-a
+                   or press W for a plan with 2 steps
+         pauses:   events: 9 s
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
          K heal eu-west-a   W recover   u undo   → open   Tab view   ? help   q quit
     - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -569,7 +569,7 @@
       stdout: |2
          Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop (1 partly).  eu-west-a failed.
+          OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
          If killed      Level   Stops Loses │  Service    Quorum         Now             Data
          ▾ eu-west      region     +1  all  │• ledger !   1 up, needs 2  DOWN in 1 of 3  may lose writes in 1 of 3
@@ -598,8 +598,8 @@
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          may lose: ledger: acknowledged writes in ledger-2; not yet copied to b1
                    archive: acknowledged writes; not yet copied to d1
-         outage:   ledger lost quorum
-                   archive lost the primary
+         stopped:  ledger-2: down (1 up, needs 2)
+                   archive: down (primary down)
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
          pauses:   events: 9 s
@@ -612,7 +612,7 @@
       stdout: |2
          Payments (simulation)                                                                                                                                                 Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop (1 partly).  eu-west-a failed.
+          OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
          If killed      Level   Stops Loses  Services                │  Service    Quorum              Now             Data
          ▾ eu-west      region     +1  all                           │• ledger     1 up, needs 2       DOWN in 1 of 3  may lose writes in 1 of 3
@@ -641,8 +641,8 @@
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          may lose: ledger: acknowledged writes in ledger-2; not yet copied to b1
                    archive: acknowledged writes; not yet copied to d1
-         outage:   ledger lost quorum
-                   archive lost the primary
+         stopped:  ledger-2: down (1 up, needs 2)
+                   archive: down (primary down)
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
          pauses:   events: 9 s
@@ -674,15 +674,15 @@
       exit: 0
       stdout: |2
          Payments (simulation)             Map
-          OUTAGE   2 of 3 services stop (1 par…
+          OUTAGE   2 of 3 services stop (1
+         partly); 2 may lose data.
          If killed      Level   Stops Loses
          ▾ eu-west      region     +1  all
         >  ▸ eu-west-a  az        DEAD
            ▸ eu-west-b  az         +1  some
            ▸ eu-west-c  az         +1  -
          ▸ us-east      region      -  all
-         Shared
-         ↓ 2 more  → services
+         ↓ 3 more  → services
          ─ start › kill eu-west-a ─────────────
          K heal eu-west-a   W recover   ? help
     - run: render --panel domains --size 39x12 input.yaml
@@ -729,10 +729,10 @@
              n3         -  -    │  shop       ● n1       ● n2       ● n3
          az › node              │  ● replica  ⊖ not serving  • in selection
          ─ Now ────────────────────────────────────────────────────────────────────────
+         stopped: secrets: down (0 up, needs 2); 3 replicas are back, but sealed, and
+                    have no vote
+         way out: let the restarted members of secrets vote again
          status:  secrets has sealed replicas: press T to unseal them
-         why:     secrets lost quorum
-                  secrets: 3 replicas are back, but sealed, and have no vote
-         way out: secrets: let the restarted members of secrets vote again
 
 
 
@@ -827,13 +827,13 @@
 
          Step                        Result
          0   start                   all 3 services keep running
-        >1   kill eu-1               carts stops and has no copy left
+        >1   kill eu-1               carts stops and may lose all data
          2   heal eu-1               all 3 services keep running
-         3   kill feed-7             2 of 3 services stop, carts has no copy left
+         3   kill feed-7             2 of 3 services stop (+ more)
          1b  drain…1  after step 0   carts stops
          2b  kill eu-2  here         2 of 3 services stop
          ─ Details ───────────────────────────────────── lines 1 to 10 of 12: press 3 ─
-          Step 1, kill eu-1: carts stops and has no copy left.
+          Step 1, kill eu-1: carts stops and may lose all data.
           Service           Quorum         Now       Data
           carts             0 up, needs 2  DOWN      may lose all
           orders, 3 shards  2 up, needs 2  no spare  safe
@@ -849,14 +849,14 @@
       exit: 0
       stdout: |2
          Shop (simulation)            Timeline
-          OUTAGE   2 of 3 services stop, carts…
+          OUTAGE   2 of 3 services stop;
+         carts may lose all data.
          0   start
            all 3 services keep running
          1   kill eu-1
-           carts stops and has no copy left
+           carts stops and may lose all data
         >2   kill eu-2  here
-           2 of 3 services stop, carts has no …
-
+           2 of 3 services stop (+ more)
 
          ─ start › kill eu-1 › kill eu-2 ──────
          Enter go there   u undo   ? help
@@ -865,15 +865,15 @@
       stdout: |2
          Shop (simulation)                                                                                                             Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop, carts has no copy left.  eu-1 failed, eu-2 is shut down.
+          OUTAGE   2 of 3 services stop; carts may lose all data.  eu-1 failed, eu-2 is shut down.
 
          Step                                Result
          0   start                           all 3 services keep running
-        >1   kill eu-1                       carts stops and has no copy left
-         2   kill eu-2                       2 of 3 services stop, carts has no copy left
-         2b  drain eu-2  here                2 of 3 services stop, carts has no copy left
+        >1   kill eu-1                       carts stops and may lose all data
+         2   kill eu-2                       2 of 3 services stop; carts may lose all data
+         2b  drain eu-2  here                2 of 3 services stop; carts may lose all data
          ─ Details ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-          Step 1, kill eu-1: carts stops and has no copy left.
+          Step 1, kill eu-1: carts stops and may lose all data.
           Service           Quorum         Now       Data
           carts             0 up, needs 2  DOWN      may lose all
           orders, 3 shards  2 up, needs 2  no spare  safe

@@ -44,7 +44,7 @@
          witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1     3 up, needs 3  runs, no spare
          ★ leader  ● replica  ▲ witness  ✕ dead
 
-         may lose writes  small-db, large-db
+         may lose: small-db, large-db (writes)
 
          Runs  small-db: no (right)  large-db: no (0 of 15 said so)
 
@@ -141,8 +141,8 @@
            feed-7               |  L leader  R replica  S learner  B backup
          region>az>dc>rack>node |  (3) = 3 shards  o in selection
          - Now ------------------------------------------------------------------------
-         holds:    orders (3 replicas), carts (3 replicas)
          services: all are up
+         holds:    orders (3 replicas), carts (3 replicas)
 
 
          Quiz mode: forecasts are hidden, and you say first what will happen. p ends
@@ -222,7 +222,7 @@
 
          L leader  R replica  X dead
 
-         may lose writes  east-heavy-db
+         may lose: east-heavy-db (writes)
 
 
 
@@ -322,7 +322,7 @@
         |
           12-25 killed-body
         | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2  DOWN, may lose
-          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-78 loses
+          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-78 at-risk
         |
           12-25 killed-body
         | archive    .              .       L n6 S n7 B n8 primary only   running
@@ -333,8 +333,8 @@
           1-1 ok, 2-8 faint, 11-11 ok, 12-19 faint, 22-22 ok, 23-30 faint, 33-33 ok, 34-40 faint, 43-43 stops, 44-48 faint, 54-64 faint
         |
 
-        | may lose all  carts
-          1-12 loses, 15-19 strong
+        | may lose: carts (all data)
+          1-10 faint, 11-26 at-risk
         | pauses:  orders  7 s
           1-7 strong
         |
@@ -365,7 +365,7 @@
          shared         feed-7 (power)  DEAD
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
 
-         may lose writes  carts (1 of 3 shards)
+         may lose: carts (writes)
          pauses:  orders, 3 of 6 shards  9 s
                   catalogue              up to 2 s
 
@@ -499,13 +499,13 @@
          webs       ●    ·    ●    ●    ·       ·          3 of 3 up      running
          ★ leader  ● replica  ◇ backup  ✕ dead
 
-         may lose all         intranet
-         may lose up to 24 h  forum
+         may lose: intranet (all data); forum (up to 24 h)
          pauses:  shop  90 s
 
          why:  intranet  too few copies of the data are up, and the backup is
                          unavailable too
                forum     may lose all writes since the last backup
                shop      lost acknowledged writes that hadn't reached shop-standby yet
+
 
          ] next step   u back   P present   i about   ? help   Esc explore

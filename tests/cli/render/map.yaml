@@ -15,7 +15,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
          If killed     Stops Loses │  Service     Quorum         Now         Data
         >▾ east [1]      CUT OFF   │• orchestrat… has 2, needs 2 no spare    -
@@ -27,14 +27,14 @@
           ▸ west-dc        1  some │  …cluster-2    ★ ○       ┊★ ○        ·
          ▾ cloud [2]       1  -    │  …cluster-3    ★ ○       ┊★ ○        ·
           ▾ public-cloud   1  -    │  …cluster-4    ★ ○       ┊★ ○        ·
-             orch-c1       1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving
-         [1] side  coast›site›node │  ⊘ ┊ link cut  • in selection
-         ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
-         lost:    mysql: acknowledged writes; lost all writes since step 1 on the
-                    losing side
-         sides:   1: east: clients can write only to mysql
-         way out: mysql: end the partition
-         risk:    mysql: when the partition ends, only one side keeps its writes
+         ↓ 1 more  [1] side        │  ★ leader  ● replica  ○ standby  ⊖ not serving
+         ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
+         lost:        mysql (writes)
+         split brain: mysql
+         risk:        mysql: when the partition ends, only one side keeps its writes
+         way out:     end the partition
+         sides:       1: east: clients can write only to mysql
+                      2: west and cloud: clients can write
          ─ start › isolate east ───────────────────────────────────────────────────────
          X reconnect   K kill east   W recover   u undo   → services   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
@@ -42,7 +42,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
          Shard            Data             Now                    Quorum
         >mysql/cluster-1  LOST writes       SPLIT BRAIN           on both sides
@@ -69,18 +69,17 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 31 ─
-        > lost: mysql: acknowledged writes; lost all writes since step 1 on the losing
-                  side
-          SPLIT BRAIN  mysql, 4 shards  on both sides
-          sides:    1: east            clients can write only to mysql
-                    2: west and cloud  clients can write
-          why:      mysql  lost all writes since step 1 on the losing side
-          risk:     mysql  when the partition ends, only one side keeps its writes
-          way out:  mysql  end the partition
-          pauses:   orchestrator  10 s
+         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 30 ─
+        > lost:        mysql: acknowledged writes; lost all writes since step 1 on the
+                         losing side
+          split brain: mysql, 4 shards: accepts writes on both sides
+          sides:       1: east            clients can write only to mysql
+                       2: west and cloud  clients can write
+          risk:        mysql  when the partition ends, only one side keeps its writes
+          way out:     mysql  end the partition
+          pauses:      orchestrator  10 s
 
           Quorum         Now          Data         RPO        RTO
           on both sides  SPLIT BRAIN  LOST writes  unbounded  0
@@ -89,21 +88,22 @@
           mysql-w1  up  leader, in west-dc, accepts writes on side 2
           mysql-w2  up  standby, in west-dc, follows side 2
           why:      split brain: the sides of mysql-e1 and mysql-w1 each accept writes
+                    when the partition heals, only one side's writes are kept
          ─ start › isolate east ───────────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X3 --size 40x12
       exit: 0
       stdout: |2
          GitHub, October 2018 (simulation) Map
-          SPLIT BRAIN   mysql accepts writes o…
-         ─ Problems ────── lines 1 to 7 of 39 ─
-        > lost: mysql: acknowledged writes;
-                  lost all writes since step 1
-                  on the losing side
-          SPLIT BRAIN  mysql, 4 shards
-            on both sides
-          sides:    1: east
-                      clients can write only to
+          SPLIT BRAIN   mysql accepts writes on
+         several sides and lost data.
+          east is cut off.
+         ─ Problems ────── lines 1 to 5 of 37 ─
+        > lost:        mysql: acknowledged
+                         writes; lost all
+                         writes since step 1 on
+                         the losing side
+          split brain: mysql, 4 shards: accepts
          ─ start › isolate east ───────────────
          X reconnect   Esc back   ? help
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys ':kill east<Enter>2g3'
@@ -111,12 +111,10 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
 
-          DATA LOSS   mysql loses writes.  east failed.
+          DATA LOSS   mysql lost data.  east failed.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 24 ─
-        > lost: mysql: the last 1 s of writes; not yet copied to the other replicas
-          why:     mysql  lost acknowledged writes that hadn't reached the other
-                          replicas yet
+         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 22 ─
+        > lost:    mysql: the last 1 s of writes; not yet copied to the other replicas
           pauses:  mysql         35 s
                    orchestrator  10 s
 
@@ -131,6 +129,8 @@
                    the shard has resumed, so the missing writes are permanently lost
                    a standby was promoted
                    lost acknowledged writes that hadn't reached mysql-w1 yet
+          pauses:  35 s
+                   detect 10 s + promote 20 s + reroute 5 s
          ─ start › kill east ──────────────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/request-chain.yaml --keys ':kill etcd-a etcd-b<Enter>2/application<Enter>3'
@@ -138,14 +138,15 @@
       stdout: |2
          Dependencies of a request (simulation)        Map  Replicas  Shards  Timeline
 
-          OUTAGE   All 5 services stop.  etcd-a and etcd-b failed.
+          OUTAGE   All 5 services stop; etcd may lose data.  etcd-a and etcd-b failed.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 26 ─
+         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 27 ─
         > may lose: etcd: acknowledged writes; not yet copied to etcd-c
-          DOWN  etcd  1 up, needs 2
-          why:      etcd lost quorum, so database, application, gateway and dns wait
-                    etcd  may lose acknowledged writes that hadn't reached etcd-c,
-                          usually few
+          stopped:  etcd: down (1 up, needs 2)
+                    database: waits for etcd
+                    application: waits for database
+                    gateway: waits for application
+                    dns: waits for gateway
           way out:  etcd  bring back etcd-a or etcd-b
                           or force a quorum on etcd-c (loses what survivors lack)
           terms:    'may lose' means lost if what failed never returns
@@ -157,7 +158,6 @@
           app-a2  up  replica, in zone-a
           app-b2  up  replica, in zone-b
           why:      its dependency database is not accepting writes
-                    reads continue
          ─ start › kill etcd-a etcd-b ─────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/tidb-dr-auto-sync.yaml --keys ':cut primary dr<Enter>2'
@@ -192,7 +192,7 @@
       stdout: |2
          PostgreSQL under Patroni, three modes         Map  Replicas  Shards  Timeline
 
-          OUTAGE   shop stops.  shop-a and shop-c failed.
+          OUTAGE   shop stops and may lose data.  shop-a and shop-c failed.
 
          Shard     Data             Now                           Quorum
         >shop      may lose writes   STALE READ-ONLY              0 in sync, needs 1
@@ -220,7 +220,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)                                 Map  Replicas  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut off.
 
          If killed         Level Stops Loses │  Service         Quorum          Now          Data
         >▾ east [1]        coast   CUT OFF   │• orchestrator    has 2, needs 2  no spare     -
@@ -235,15 +235,15 @@
                orch-w1     node      1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving  ⊘ ┊ link cut
          ▾ cloud [2]       coast     1  -    │  • in selection
            ▾ public-cloud  site      1  -    │
-               orch-c1     node      1  -    │
-         [1] side                            │
+         ↓ 1 more  [1] side                  │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         lost:    mysql: acknowledged writes; lost all writes since step 1 on the losing side
-         sides:   1: east: clients can write only to mysql
-                  2: west and cloud: clients can write
-         way out: mysql: end the partition
-         risk:    mysql: when the partition ends, only one side keeps its writes
-         pauses:  orchestrator: 10 s
+         lost:        mysql: acknowledged writes; lost all writes since step 1 on the losing side
+         split brain: mysql, 4 shards: accepts writes on both sides
+         risk:        mysql: when the partition ends, only one side keeps its writes
+         way out:     end the partition
+         sides:       1: east: clients can write only to mysql
+                      2: west and cloud: clients can write
+         pauses:      orchestrator: 10 s
 
 
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
@@ -253,7 +253,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)                                 Map  Replicas  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut from west.
+          SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut from west.
 
          If killed         Level Stops Loses │  Service         Quorum          Now          Data
         >▾ east [1]        coast   LINK CUT  │• orchestrator    has 2, needs 2  no spare     -
@@ -268,15 +268,15 @@
                orch-w1     node      1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving  ⊘ ┊ link cut
          ▾ cloud [2]       coast   LINK CUT  │  • in selection
            ▾ public-cloud  site      1  -    │
-               orch-c1     node      1  -    │
-         [1] side                            │
+         ↓ 1 more  [1] side                  │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         lost:    mysql: acknowledged writes; lost all writes since step 1 on the losing side
-         sides:   1: east: clients can write only to mysql
-                  2: west and cloud: clients can write
-         way out: mysql: end the partition
-         risk:    mysql: when the partition ends, only one side keeps its writes
-         pauses:  orchestrator: 10 s
+         lost:        mysql: acknowledged writes; lost all writes since step 1 on the losing side
+         split brain: mysql, 4 shards: accepts writes on both sides
+         risk:        mysql: when the partition ends, only one side keeps its writes
+         way out:     end the partition
+         sides:       1: east: clients can write only to mysql
+                      2: west and cloud: clients can write
+         pauses:      orchestrator: 10 s
 
 
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
@@ -286,15 +286,15 @@
       exit: 0
       stdout: |2
          Cassandra, 3 + 3 and 3 + 2 (simulation)                           Map  Replicas  Shards  Timeline
-          SPLIT BRAIN   sessions accepts writes on several sides, 2 services stop.  eu-west is cut off.
-         If killed         Level Stops Loses │  Service     Quorum          Now          Data
-        >▾ eu-west [1]     dc      CUT OFF   │• sessions    on both sides   SPLIT BRAIN  conflicts
-           ▸ west-rack-1   rack     +1  -    │• accounts    has 3, needs 4  DOWN         safe
-           ▸ west-rack-2   rack     +1  -    │• ledger      has 0, needs 2  READ-ONLY    safe
-           ▸ west-rack-3   rack     +1  -    │• reports     has 3, needs 3  CUT OFF      safe
+          SPLIT BRAIN   sessions accepts writes on several sides; 2 stop; reports is cut off.
+         If killed         Level Stops Loses │  Service     Quorum              Now          Data
+        >▾ eu-west [1]     dc      CUT OFF   │• sessions    on both sides       SPLIT BRAIN  conflicts
+           ▸ west-rack-1   rack     +1  -    │• accounts    has 3, needs 4      DOWN         safe
+           ▸ west-rack-2   rack     +1  -    │• ledger      has 0, needs 2      READ-ONLY    safe
+           ▸ west-rack-3   rack     +1  -    │• reports     2 outside, needs 3  CUT OFF      safe
          ▸ eu-central [2]  dc        -  some │
          [1] side                            │• in eu-west
-         ─ Now ──────────────────────────────────────────────────────── 5 more lines: press 3 for details ─
+         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for reasons ─
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill eu-west   W recover   u undo   → services   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -302,7 +302,7 @@
       exit: 0
       stdout: |2
          network.yaml (simulation)                                         Map  Replicas  Shards  Timeline
-          SPLIT BRAIN   cache accepts writes on several sides.  sw (switch) failed.
+          SPLIT BRAIN   cache accepts writes on several sides and lost data.  sw (switch) failed.
          If killed     Level  Stops Loses │  Service  Quorum         Now          Data
          ▸ az-1        az         -  some │• cache    on both sides  SPLIT BRAIN  LOST writes
          ▸ az-2 [3]    az         -  some │
@@ -310,7 +310,7 @@
          Shared                           │  cache      ★ n1         ★ n3         ○ n5
         >  sw          switch   DEAD      │  ★ leader  ○ standby  ⊘ link cut  • in selection
          [1] side                         │
-         ─ Now ──────────────────────────────────────────────────────── 7 more lines: press 3 for details ─
+         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for reasons ─
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal sw   W recover   u undo   → services   Enter its shards   ? help   q quit
 
@@ -350,8 +350,8 @@
          region›az›dc›rack›node  │• in feed-7  ! weak spot
          ─ If feed-7 fails ────────────────────────────────────────────────────────────
          holds:      catalogue (4 replicas), orders (5 replicas), carts (2 replicas)
+         may lose:   carts (writes)
          would stop: orders, carts
-         may lose:   carts: acknowledged writes in carts-0
          weak spot:  orders-2 must survive feed-7 (power), but 2 of its 3 replicas are
                        on feed-7
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
@@ -361,13 +361,13 @@
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
-          OUTAGE   3 of 4 services stop (2 partly).
+          OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
          If killed   Stops Loses │  Service     Quorum        Now       Data
-         ▾ us-east-1  more  all  │• catalogue   1 up, needs 2 DOWN      safe
-          ▾ us-east-1amore  some │• orders !    0 up, needs 2 STOPS 4/6 safe
+         ▾ us-east-1   more all  │• catalogue   1 up, needs 2 DOWN      safe
+          ▾ us-east-1a more some │• orders !    0 up, needs 2 STOPS 4/6 safe
            ▸ dc-a      1 DEAD    │• carts       0 up, needs 2 DOWN 1/3  may lose writes
-          ▾ us-east-1bmore  some │  billing     primary + 1   degraded  safe
+          ▾ us-east-1b more some │  billing     primary + 1   degraded  safe
            ▸ dc-b      1 DEAD    │
           ▸ us-east-1c SHUT DOWN │
          ▾ eu-west-1     -  -    │
@@ -375,12 +375,12 @@
          Shared                  │
         >  feed-7      DEAD      │
          region›az›dc›rack›node  │• in feed-7  ! weak spot
-         ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
-         may lose: carts: acknowledged writes in carts-0; not yet copied to c2
-         outage:   catalogue, orders and carts lost quorum
-         way out:  carts and orders: bring back feed-7
-                   catalogue: bring back us-east-1c or feed-7
-                   orders, 3 of 6 shards: bring back feed-7
+         ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
+         may lose: carts (writes)
+         stopped:  catalogue (no quorum); orders (4 of 6 shards); carts (1 of 3 shards)
+         way out:  bring back feed-7
+                   or press W for a plan with 3 steps
+
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K heal feed-7   W recover   u undo   → services   S fix   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -388,26 +388,26 @@
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
-          OUTAGE   3 of 4 services stop (2 partly).
+          OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed      Stops Loses |  Service         Now, and data
-         - us-east-1     more  all  |o catalogue       DOWN
-          - ..east-1a [1]more  some |  has 1, needs 2  safe
-           + dc-a         1 DEAD    |o orders !        READ-ONLY in 4 of 6
-          - ..east-1b [1]more  some |  has 1, needs 2  safe
-           + dc-b         1 DEAD    |o carts           DOWN in 1 of 3
-          + ..east-1c [2] CUT OFF   |  has 1, needs 2  may lose writes in 1 of 3
-         - eu-west-1 [1]    -  -    |  billing         degraded
-          + eu-west-1a      -  -    |  primary + 1     safe
+         If killed      Stops Loses |  Service     Quorum      Now       Data
+          - ..east-1b [1] more some |o catalogue   1, needs 2  DOWN      safe
+           + dc-b         1 DEAD    |o orders !    1, needs 2  SOME STOP safe
+          + ..east-1c [2] CUT OFF   |o carts       1, needs 2  DOWN 1/3  may lose writes
+         - eu-west-1 [1]    -  -    |  billing     primary + 1 degraded  safe
+          + eu-west-1a      -  -    |
          Shared                     |
         >  feed-7         DEAD      |
-         [1] side                   |o in feed-7  ! weak spot
-         - Now ------------------------------------ 4 more lines: press 3 for details -
-         may lose: carts: acknowledged writes in carts-0; not yet copied to c2
+         ^ 3 more  [1] side         |o in feed-7  ! weak spot
+         - Now -------------------------------------------------- press 3 for reasons -
+         may lose: carts (writes)
+         stopped:  catalogue (no quorum); orders (4 of 6 shards); carts (1 of 3 shards)
+         way out:  bring back feed-7
          sides:    1: us-east-1a, us-east-1b and eu-west-1: clients can write to
                      billing
-         outage:   catalogue, orders and carts lost quorum
-         way out:  bring back feed-7
+                   clients can write to a part of orders and carts
+                   2: us-east-1c: clients can't write
+         pauses:   orders, 2 of 6 shards: 9 s
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
          K heal feed-7   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
@@ -451,9 +451,9 @@
                                                │
          ─ If us-east1 fails ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          holds:      system (2 replicas), ledger (6 replicas), catalog (6 replicas)
+         may lose:   catalog (writes)
          would stop: catalog
-         may lose:   catalog: acknowledged writes
-
+         why:        catalog, 2 ranges: down (0 voters up, needs 2)
 
 
 
@@ -482,20 +482,20 @@
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 4 services stop partly.  feed-7 (power) failed.
+          OUTAGE   2 of 4 services stop partly; carts may lose data.
 
          Domain        Replicas  │  Service     Quorum        Now       Data
-         ▾ us-east-1             │• catalogue   2 up, needs 2 no spare  safe
-          ▸ us-east-1a ✕ a1      │• orders !    1 up, needs 2 SOME STOP safe
-          ▸ us-east-1b ✕ b1      │• carts       1 up, needs 2 DOWN 1/3  may lose writes
-          ▾ us-east-1c           │  billing     primary + 1   running   safe
-           ▾ dc-c                │
-            ▸ c-rack-1           │
+          ▸ us-east-1b ✕ b1      │• catalogue   2 up, needs 2 no spare  safe
+          ▾ us-east-1c           │• orders !    1 up, needs 2 SOME STOP safe
+           ▾ dc-c                │• carts       1 up, needs 2 DOWN 1/3  may lose writes
+            ▸ c-rack-1           │  billing     primary + 1   running   safe
             ▾ c-rack-2           │
         >      c3      ★         │
                c4                │
          ▸ eu-west-1             │
-         ↓ 2 more                │★ leader  ✕ dead  • in c3  ! weak spot
+         Shared                  │
+           feed-7      DEAD      │
+         ↑ 2 more  ✕ elsewhere   │★ leader  ✕ dead  • in c3  ! weak spot
          ─ orders-2 ───────────────────────────────────── lines 1 to 5 of 14: press 3 ─
           Quorum              Now        Data  RPO  RTO
           1 in sync, needs 2  READ-ONLY  safe  0    unbounded
@@ -525,8 +525,8 @@
         >      rack-39  DEAD      │
          ↑↓ 396 more  rack        │
          ─ Now ────────────────────────────────────────────────────────────────────────
-         holds:    kv (dead)
          services: all are up
+         holds:    kv (dead)
 
 
 
@@ -601,8 +601,8 @@
          ─ If edge fails ────────────────────────────────────────────────────────────────────────────────────────────
          holds:      name-servers (3 replicas)
          would stop: name-servers, tools
-         why:        name-servers would stop, so tools would wait
-
+         why:        name-servers: down (0 of 3 up)
+                     tools: waits for name-servers
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
          ↑↓ choose   K kill edge   → open   Enter zoom in   Tab next view   D shut it down   w worst   ? help   q quit
@@ -628,7 +628,7 @@
          ─ If backbone fails ────────────────────────────────────────────────────────────────────────────────────────
          holds:      database (3 replicas), web (3 replicas), name-servers (3 replicas), tools (3 replicas)
          would stop: database, web, name-servers, tools
-         why:        database would lose quorum, so web, name-servers and tools would wait
+
 
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
@@ -652,10 +652,10 @@
         >  backbone        DEAD      │  name-servers ·            ┊·             ┊·         ┊● ns-a ⊖ ns-b ⊖ ns-c
                                      │  tools        ● web-prn    ┊⊖ web-frc     ┊⊖ web-lla ┊·
          [1] side  region›site›node  │  ● replica  ⊖ not serving  ⊘ ┊ link cut  • in selection
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
+         ─ Now ──────────────────────────────────────────────────────────────────────────────── press 3 for reasons ─
+         stopped: database (no quorum); web, name-servers, tools (waiting)
+         way out: bring back backbone
          sides:   clients can't write on any of the 6
-         why:     database lost quorum, so web, name-servers and tools wait
-         way out: database: bring back backbone
 
 
          ─ start › kill backbone ────────────────────────────────────────────────────────────────────────────────────

@@ -97,7 +97,7 @@
       exit: 0
       stdout: |2
          Worst permitted placements (simulation)                                                                   Map  Replicas  Shards  Timeline
-          OUTAGE   etcd stops.  node-1-1 failed.
+          OUTAGE   etcd stops and may lose data.  node-1-1 failed.
          If killed     Level Stops Loses │  Service  Quorum         Now        Data
          ▾ zone-1      az        -  -    │• etcd !   1 up, needs 2  DOWN       may lose writes
         >    node-1-1  node    DEAD      │
@@ -112,7 +112,7 @@
       exit: 0
       stdout: |2
          An online shop (simulation)                                                                               Map  Replicas  Shards  Timeline
-          DATA LOSS   billing loses writes.  us-east-1a failed.
+          DATA LOSS   billing lost data; all 4 are overloaded.  us-east-1a failed.
          If killed       Level  Stops Loses │  Service      Quorum              Now         Data
          ▾ us-east-1     region     3  all  │• catalogue    2 up, needs 2       OVERLOADED  safe
         >  ▸ us-east-1a  az       DEAD      │• orders !     2 in sync, needs 2  OVERLOADED  safe
@@ -130,7 +130,7 @@
   stdout: |2
      Shop (simulation)                             Map  Replicas  Shards  Timeline
 
-      OUTAGE   2 of 3 services stop, carts has no copy left.  eu-1 and eu-2 failed.
+      OUTAGE   2 of 3 services stop; 2 may lose data, 1 of them everything.
 
      If killed  Stops Loses |  Service    Quorum         Now        Data
      - eu          +1  all  |o orders     1 up, needs 2  DOWN       may lose writes
@@ -144,11 +144,11 @@
      Shared                 |  archive    .              .      L n6   S n7 B n8
        feed-7       -  -    |  L leader  S learner  B backup  X dead
      region>az>dc>rack>node |  (3) = 3 shards  o in selection  ! weak spot
-     - Now ------------------------------------- 1 more line: press 3 for details -
-     may lose: carts: all data; no copy is up, and it has no backup
-               orders: acknowledged writes; not yet copied to the other replicas
-     outage:   orders and carts lost quorum
-     way out:  carts: bring back eu-1
-               orders: bring back eu-1 or eu-2
+     - Now -------------------------------------------------- press 3 for reasons -
+     may lose: carts (all data); orders (writes)
+     stopped:  orders (no quorum); carts (nothing up)
+     way out:  bring back eu-1
+               or press W for a plan with 1 step
+
      - start > kill eu-1 eu-2 -----------------------------------------------------
      K heal eu-1   P present   W recover   u undo   -> services   ? help   q quit

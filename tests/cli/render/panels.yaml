@@ -5,7 +5,7 @@
       stdout: |2
          Shop (simulation)                             Map  Replicas  Shards  Timeline
 
-          OUTAGE   carts stops and has no copy left.  eu-1 failed.
+          OUTAGE   carts stops and may lose all data.  eu-1 failed.
 
          Shard      Data             Now                          Quorum
         >carts-0    may lose all      DOWN                        0 up, needs 2
@@ -31,30 +31,30 @@
       exit: 0
       stdout: |2
          Shop (simulation)         Map  Replicas  Shards  Timeline
-          OUTAGE   carts stops and has no copy left.  eu-1 failed.
-         - Problems ------------------------- lines 1 to 11 of 14 -
+          OUTAGE   carts stops and may lose all data.  eu-1 failed.
+         - Problems ------------------------- lines 1 to 11 of 12 -
         > may lose: carts: all data; no copy is up, and it has no
                       backup
-          DOWN  carts  0 up, needs 2
-          why:      carts  no copy of the data is up, and there is
-                           no backup
+          stopped:  carts: down (0 up, needs 2)
           way out:  carts  bring back eu-1
           pauses:   orders  7 s
           terms:    'may lose' means lost if eu-1 never returns
           ! carts must survive any one AZ, but all 3 replicas are
             in eu-1.
 
+          eu-1 (AZ)
+          status:  killed
          - start > kill eu-1 --------------------------------------
          Esc back   W recover   u undo   S fix   w worst   ? help
     - run: render ../shop/input.yaml kill eu-1 --panel timeline --ascii --size 60x16
       exit: 0
       stdout: |2
          Shop (simulation)         Map  Replicas  Shards  Timeline
-          OUTAGE   carts stops and has no copy left.  eu-1 failed.
+          OUTAGE   carts stops and may lose all data.  eu-1 failed.
          0   start
            all 3 services keep running
         >1   kill eu-1  here
-           carts stops and has no copy left
+           carts stops and may lose all data
 
 
 
@@ -69,7 +69,7 @@
       exit: 0
       stdout: |2
          Shop (simulation)         Map  Replicas  Shards  Timeline
-          OUTAGE   carts stops and has no copy left.  eu-1 failed.
+          OUTAGE   carts stops and may lose all data.  eu-1 failed.
           Services
          What is the worst if one more fails?
         >orders no spare
@@ -155,7 +155,7 @@
           ▾ use1-a       -  -    │
            ▸ dc-use1-a   -  -    │                 us-east-1   us-east-2   us-west-2
           ▸ use1-b       -  -    │  accounts (3)   ★ ● 4 nodes ● ● 4 nodes ● w1,w2
-         ▾ us-east-2     -  -    │  …range-3       ● e2 ★ e4   ● o2 ● o4   ● w1 ○ w3
+         ▾ us-east-2     -  -    │  accoun…range-3 ● e2 ★ e4   ● o2 ● o4   ● w1 ○ w3
           ▸ use2-a       -  -    │  ★ leader  ● replica  ○ learner  (3) = 3 shards
           ▸ use2-b       -  -    │  • in selection
          ▾ us-west-2     -  -    │
@@ -258,16 +258,16 @@
          If killed     Level Stops Loses │  Service  Quorum              Now         Data
          ▾ a           az      DEAD      │• o        2 in sync, needs 1  OVERLOADED  safe
         >    b1        node    DEAD      │
-         ▾ b           az      in doubt  │              a ✕        b          c
+         ▾ b           az        ?  -    │              a ✕        b          c
              b2        node    120%      │  o (3)       ✕ b1       ●^b2       ● b3
-         ▾ c           az      in doubt  │  ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  • in selection
-             b3        node    in doubt  │
+         ▾ c           az        ?  -    │  ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  • in selection
+             b3        node      ?  -    │
                                          │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         load: b2 is the busiest: 60% before, at least 120% afterward
-
-
-
+         impaired: o, 3 partitions: overloaded (2 in sync, needs 1)
+         why:      writes wait for b2
+                   no failover starts while b2 answers within 9 s
+         load:     b2 is the busiest: 60% before, at least 120% afterward
 
 
 
@@ -306,12 +306,12 @@
            ▸ c-rack-1   impairs  │
            ▸ c-rack-2   impairs  │
          region›az›rack›broker   │
-         ─ If us-east-1b fails ──────────────────── 3 more lines: press 3 for details ─
+         ─ If us-east-1b fails ──────────────────── 2 more lines: press 3 for details ─
          holds:      orders ! (61 replicas)
          would stop: orders
-         overloads:  orders
-         load:       b09 is the busiest: 60% before, at least 132% afterward
          weak spot:  'orders-37' breaks anti-affinity: 2 replicas in us-east-1b
+                     orders-37 must survive any one AZ, but 2 of its 3 replicas are in
+                       us-east-1b
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ↑↓ choose   K kill us-east-1b   → services   S fix   Tab view   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
@@ -346,12 +346,12 @@
            Service   Quorum         Now        Data
          • orders !  2 up, needs 2  OVERLOAD   safe
          • in us-east-1a  ! weak spot
-         ─ Now ────────────────────────────────────
-         load:   b05 is the busiest: 60% before, at
-                   least 120% afterward
-                 3 others are over capacity
-         pauses: orders, 59 of 60 partitions: 9 s
-
+         ─ Now ────────────── press 3 for reasons ─
+         impaired: orders (overloaded)
+         load:     b05 is the busiest: 60% before,
+                     at least 120% afterward
+                   3 others are over capacity
+         pauses:   orders, 59 of 60 partitions: 9 s
 
 
 
@@ -366,7 +366,7 @@
 
           Services   What is the worst if one fails?
          Service  broker                  rack       AZ           region
-        >orders   overloaded, pauses 9 s  read-only  ✕ read-only  down, may lose
+        >orders   overloaded, pauses 9 s  read-only  ✕ read-only  down, loses
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -393,7 +393,7 @@
 
           Services   What is the worst if one more fails?
          Service  Now         broker     rack       AZ         region
-        >orders   OVERLOADED  read-only  read-only  read-only  down, may lose
+        >orders   OVERLOADED  read-only  read-only  read-only  down, loses
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -518,7 +518,7 @@
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
-          OUTAGE   Both services stop (1 partly).  a failed.
+          OUTAGE   Both services stop (1 partly); 2 may lose data.
           Moves
          Shard     Change
         >orders-1  move from a3 to b2
@@ -535,12 +535,12 @@
       exit: 0
       stdout: |2
          cluster.yaml (simulation)
-          OUTAGE   Both services stop, kv has …
+          OUTAGE   Both services stop; 2 may
+         lose data, 1 of them everything.
+          a and b failed.
           Moves
          Shard  Change
         >kv-0   move from a2 to c2
-
-
 
 
 
@@ -704,7 +704,7 @@
     - run: render --panel domains --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 181                                         Esc back
+         Help   lines 22 to 43 of 186                                         Esc back
 
          Words: capitals need action now
          running         it serves all requests, and all replicas are up
@@ -775,8 +775,8 @@
            kernel-6.1   -  -    │  archive    ★ a2        ·         ·         ○ d1
          region›az›rack›node    │  ★ leader  ● replica  ○ learner  (2) = 2 shards
          ─ Now ────────────────────────────────────────────────────────────────────────
-         holds:     ledger (4 replicas), events (2 replicas), archive (leader)
          services:  all are up
+         holds:     ledger (4 replicas), events (2 replicas), archive (leader)
          weak spot: ledger-2 can lose its quorum at once: 2 of its 3 replicas are in
                       eu-west-a
 
@@ -798,7 +798,7 @@
          16 others                   no outage
 
          ─ eu-west (region) ───────────────────────────────────────────────────────────────────────────────────────────────────
-         may lose all, loses up to 30 s  events
+         loses up to 30 s, may lose all  events
          may lose all                    ledger
          may lose writes                 archive
          down                            ledger, events and archive
@@ -883,7 +883,7 @@
 
          ─ b1 and c2 ──────────────────────────────────────────────────────────────────
          1 service is hurt only if both fail.
-         may lose part, loses up to 30 s  events
+         loses up to 30 s, may lose part  events
          down                             ledger and events
          terms:  'may lose' means lost if what failed never returns
 
@@ -948,8 +948,8 @@
          Shared                 │  archive    ★ a2        ·         ·         ○ d1
          ↓ 2 more               │  ★ leader  ● replica  ○ learner  (2) = 2 shards
          ─ If a1 and b1 fail ─────────────────────── 1 more line: press 3 for details ─
+         may lose:   ledger (writes)
          would stop: ledger, events
-         may lose:   ledger: acknowledged writes in ledger-0 and ledger-2
          unknown:    events needs a majority of controllers, which the file lacks
          weak spot:  ledger-2 can lose its quorum at once: 2 of its 3 replicas are in
                        eu-west-a
@@ -1120,7 +1120,7 @@
            kernel-6.1   -  -    │  archive    ★ a2        ·         ·         ○ d1
          region›az›rack›node    │  ★ leader  ● replica  ○ learner  (2) = 2 shards
          ─ If eu-west-b and eu-west-c fail ────────────────────────────────────────────
-         would stop: ledger, events
+         would stop: events, ledger
          unknown:    events needs a majority of controllers, which the file lacks
          also:       the file requires nothing of ledger
 
@@ -1148,9 +1148,9 @@
          az > node              |  ! weak spot
          - If z1 fails ----------------------------------------------------------------
          holds:      db (leader), kv (2 replicas)
+         would lose: db (up to 30 s)
+         may lose:   kv (writes)
          would stop: kv
-         may lose:   kv: acknowledged writes
-         loses:      db: the last 30 s of writes
          also:       db pauses 40 s
          weak spot:  kv must survive any one AZ, but 2 of its 3 replicas are in z1
          - Nothing real is touched. ---------------------------------------------------
@@ -1182,14 +1182,14 @@
       exit: 0
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
-          OUTAGE   kv stops, db loses writes.  z1 failed.
+          OUTAGE   kv stops; db lost data; kv may lose data.  z1 failed.
          If killed  Stops Loses |  Service  Quorum         Now        Data
         >- z1         DEAD      |o db       primary + 1    degraded   LOST up to 30 s
              k1       DEAD      |o kv !     1 up, needs 2  DOWN       may lose writes
              k4       DEAD      |
          - z2           ?  all  |            >z1 X<           z2         z3
              k2         ?  all  |  db         X k1            L k2       S k3
-         + z3         in doubt  |  kv !       X k1 X k4       R k2       .
+         + z3           ?  -    |  kv !       X k1 X k4       R k2       .
          az > node              |  L leader  R replica  S standby  X dead
          - start > kill z1 ------------------------------------------------------------
          K heal z1   W recover   u undo   -> services   S fix   ? help   q quit
@@ -1249,7 +1249,7 @@
       stdout: |2
          Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop, sessions loses writes.  AZ-1 failed.
+          OUTAGE   2 of 3 services stop; sessions lost data; orders may lose data.
 
           SQL   SELECT * FROM grps                                               6 rows
          id  service  name       status   writes  reads  data   rpo  rto  live  leader
@@ -1276,7 +1276,7 @@
       stdout: |2
          Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop, sessions loses writes.  AZ-1 failed.
+          OUTAGE   2 of 3 services stop; sessions lost data; orders may lose data.
 
           SQL   SELECT * FROM grps                          6 rows, from column 3 of 17
          name       status   writes  reads  data   rpo  rto  live  leader  fallback  s…
@@ -1427,7 +1427,7 @@
          az›datacenter›rack›node   │  • in selection
          ─ If DATACENTER-1/RACK2 fails ────────────────────────────────────────────────
          holds:      orders (4 replicas), catalogue, sessions (leader)
-         loses:      sessions: the last 1 s of writes
+         would lose: sessions (up to 1 s)
          would stop: nothing
          also:       sessions pauses 30 s
 
@@ -1454,7 +1454,7 @@
          az›datacenter›rack›node   │  • in selection
          ─ If DATACENTER-1/RACK2 fails ────────────────────────────────────────────────
          holds:      orders (4 replicas), catalogue, sessions (leader)
-         loses:      sessions: the last 1 s of writes
+         would lose: sessions (up to 1 s)
          would stop: nothing
          also:       sessions pauses 30 s
 
@@ -1485,11 +1485,11 @@
            net                   -  -    │
                                          │
          ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
-
-
-
-
-
+         why: db: n1 is slow, and leads
+              no failover starts while n1 answers within 1 s
+              app: db is slower
+              pg: writes wait for n1
+              no failover starts while n1 answers within 30 s
 
 
 
@@ -1556,12 +1556,12 @@
            switch       2  -    │  log (3)    ●~ n1,n2      ●~ n3,n4      ● n5,n6
            net          -  -    │  pg         ●~n1          ★~n3          ○ n5
          az › node              │  ★ leader  ● replica  ○ standby  ~ slow
-         ─ Now ────────────────────────────────────────────────────────────────────────
-         then: db: the others replace n1 after about 1 s
-
-
-
-
+         ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
+         why:  db: n1 is slow, and leads
+               app: db is slower
+               log: n1 is slow, and leads
+               no failover starts while n1 answers within 9 s
+               pg: n3 is slow, and leads
          ─ start › slow n1 n3 2s ──────────────────────────────────────────────────────
          K kill a   u undo   → services   Enter zoom in   Tab view   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms --size 44x36
@@ -1590,16 +1590,16 @@
          • pg       2 up, needs 1  slower     safe
          • in a
          ─ Now ────────────────────────────────────
-
-
-
-
-
-
-
-
-
-
+         why: db: n1 is slow, and leads
+              no failover starts while n1 answers
+                within 1 s
+              app: db is slower
+              log: n1 is slow, and leads
+              no failover starts while n1 answers
+                within 9 s
+              pg: writes wait for n1
+              no failover starts while n1 answers
+                within 30 s
 
          ─ start › slow n1 200ms ──────────────────
          K kill a   u undo   → services   ? help
@@ -1625,13 +1625,13 @@
            net                   -  -    │
                                          │
          ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
-
-
-
-
-
-
-
+         why: db: n1 is slow, and leads
+              no failover starts while n1 answers within 1 s
+              app: db is slower
+              log: writes wait for n1
+              no failover starts while n1 answers within 9 s
+              pg: writes wait for n1
+              no failover starts while n1 answers within 30 s
 
 
 
@@ -1653,17 +1653,17 @@
              n2         -  -    │• log      2 up, needs 2  no spare   safe
          ▾ b            3  -    │• pg       2 up, needs 1  degraded   safe
              n3         3  -    │
-             n4       in doubt  │             a             b             c
+             n4         ?  -    │             a             b             c
          ▸ c            3  -    │  db         ✕ n1          ● n3          ● n5
          Shared                 │  app        ● n2          ● n4          ·
            switch       2  -    │  log (3)    ◒ n1,n2       ● n3,n4       ● n5,n6
            net          -  -    │  pg         ✕ n1          ★ n3          ● n5
          az › node              │  ★ leader  ● replica  ✕ dead  ◒ some are down
          ─ Now ────────────────────────────────────────────────────────────────────────
-         pauses: pg: 40 s
-                 log, partition p0: 9 s
-                 db: 2 s
-                 app: 2 s, because of db
+         pauses: pg 40 s; 3 others up to 9 s
+
+
+
 
          ─ start › slow n1 200ms › kill n1 ────────────────────────────────────────────
          K heal n1   u undo   → services   Enter its shards   Tab view   ? help   q quit

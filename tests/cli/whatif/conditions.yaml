@@ -10,11 +10,11 @@
   steps:
     - run: whatif FILE kill n2 then kill n1 then heal
       exit: 0
-      text: ['(?s)running +safe.*risk: +start n1 first, or db loses writes']
+      text: ['(?s)2 up, needs 1 +in doubt.*risk: +start n1 first, or db loses writes']
     - run: whatif FILE kill n2 then kill n1 then heal n1 then heal n2
       exit: 0
-      text: ['running +safe']
-      not_text: ['(?m)^  risk:']
+      text: ['2 up, needs 1 +in doubt']
+      not_text: ['(?m)^  risk:', LOST]
     - run: whatif FILE kill n2 then kill n1 then heal n2 then heal n1
       exit: 0
       text: ['LOST writes']

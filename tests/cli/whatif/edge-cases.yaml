@@ -25,7 +25,7 @@
   exit: 0
   says: |
     outage: after 2 steps, db stops.
-  not_text: ['In doubt']
+  not_text: ['[Ii]n doubt']
 
 - name: whatif-local-dependency-stops-a-follower
   why: A follower that loses its dependency is only dropped after a timeout.
@@ -70,7 +70,7 @@
   run: whatif FILE heal d1
   exit: 0
   says: |
-    unknown: can't tell what happens if d1 comes back. 'heal d1' had no effect.
+    unknown: can't tell what happens if d1 comes back; both services are in doubt. 'heal d1' had no effect.
 
 - name: whatif-quorum-of-one-in-each-datacenter
   why: A local quorum of one isn't shown as a count per datacenter.
@@ -97,7 +97,7 @@
   run: whatif FILE heal
   exit: 0
   says: |
-    data loss: after 'heal', db stops and loses all data. 'heal' had no effect.
+    data loss: after 'heal', db loses all data and stops. 'heal' had no effect.
     2 nodes, needs 4
 
 - name: whatif-galera-returns-after-a-full-outage
@@ -199,7 +199,7 @@
   run: whatif FILE kill c then add app a1
   exit: 0
   says: |
-    unknown: can't tell what happens after 2 steps. 'add app a1' had no effect.
+    unknown: can't tell what happens after 2 steps; db is in doubt. 'add app a1' had no effect.
     db needs a majority of controllers, which the file lacks; add them, and set 'needs'
 
 - name: whatif-removal-in-one-of-two-shards
@@ -296,7 +296,7 @@
   run: whatif FILE kill b2 and heal b2 then remove app c1 --verbose
   exit: 0
   says: |
-    data loss: after 'kill b2 and heal b2', db loses writes.
+    data loss: after 'kill b2 and heal b2', db loses data.
     the service resumed without its most recent writes
 
 - name: whatif-doubt-about-a-loss-beyond-the-rpo
@@ -310,7 +310,7 @@
   run: whatif FILE replace c1 and kill a2 a2
   exit: 0
   says: |
-    outage: after 'replace c1 and kill a2 a2', db stops and has no copy left. 'kill a2' had no effect.
+    outage: after 'replace c1 and kill a2 a2', db stops and may lose all data. 'kill a2' had no effect.
     replicas that are single drives
     or start it empty (loses all data)
 
@@ -424,7 +424,7 @@
   run: whatif FILE isolate b1
   exit: 0
   says: |
-    unknown: can't tell what happens if b1 is isolated.
+    unknown: can't tell what happens if b1 is isolated; db is in doubt.
     the larger side keeps db, or on a tie the first; the file doesn't say what decides a failover
 
 - name: whatif-stopped-machine-doesnt-time-out
@@ -438,7 +438,7 @@
   run: whatif FILE stop vm h1
   exit: 0
   says: |
-    unknown: can't tell what happens after 'stop vm h1'.
+    unknown: can't tell what happens after 'stop vm h1'; vm is in doubt.
   not_text: ['pauses:']
 
 - name: whatif-elected-leader-restarts
@@ -508,7 +508,7 @@
   run: whatif FILE isolate b then add store c then kill a and kill b b then add s c
   exit: 0
   says: |
-    outage: after 4 steps, s stops. 2 actions had no effect.
+    outage: after 4 steps, s stops; store is in doubt. 2 actions had no effect.
     store can lose data unless each rebuild finishes before the next step
     1 replica waits to start until node a is back, or an operator starts the service with 'accept'
 
@@ -566,7 +566,7 @@
   run: whatif FILE drain b
   exit: 0
   says: |
-    unknown: can't tell what happens if b is drained.
+    unknown: can't tell what happens if b is drained; db is in doubt.
 
 - name: whatif-frozen-ceph-still-serves
   why: Without monitors, Ceph only stops once one of its members fails.
@@ -580,7 +580,7 @@
   run: whatif FILE --verbose kill c1 c2 then replace n3
   exit: 0
   says: |
-    outage: if c1 and c2 fail, mon stops and has no copy left.
+    outage: if c1 and c2 fail, mon stops and may lose all data.
     db 1 replica is new and empty while its dependency mon is not accepting writes
 
 - name: whatif-add-while-a-placement-lacks-its-quorum
@@ -594,7 +594,7 @@
   run: whatif FILE replace b2 a2 and add db a1 then replace a1
   exit: 0
   says: |
-    data loss: after 2 steps, db stops and loses part of its data. 'add db a1' had no effect.
+    data loss: after 2 steps, db loses data and stops. 'add db a1' had no effect.
 
 - name: whatif-heal-inside-a-failed-rack
   why: A machine that is still down with its rack causes no pause.
@@ -607,7 +607,7 @@
   run: whatif FILE kill r1 then heal s3
   exit: 0
   says: |
-    outage: after 2 steps, s stops serving reads and may lose part of its data. 'heal s3' had no effect.
+    outage: after 2 steps, s stops serving reads, loses data, may lose more and is in doubt. 'heal s3' had no effect.
   not_text: ['pauses:']
 
 - name: whatif-single-copy-is-not-a-fragment
@@ -621,7 +621,7 @@
   run: whatif FILE kill a1 then kill b1
   exit: 0
   says: |
-    outage: after 2 steps, db stops and has no copy left.
+    outage: after 2 steps, db stops and may lose all data.
     bring back a1
 
 - name: whatif-isolated-zone-with-an-unknown-location
@@ -635,7 +635,7 @@
   run: whatif FILE isolate a then drain a a1
   exit: 0
   says: |
-    unknown: can't tell what happens after 2 steps.
+    unknown: can't tell what happens after 2 steps; db is in doubt.
 
 - name: whatif-isolated-machine-in-the-zone-of-a-replica
   why: A replica on a whole zone may be on the isolated machine.
@@ -648,7 +648,7 @@
   run: whatif FILE isolate a2
   exit: 0
   says: |
-    unknown: can't tell what happens if a2 is isolated.
+    unknown: can't tell what happens if a2 is isolated; db is in doubt.
     the file doesn't say where db runs in its zone; list where it runs, such as a1 instead of a
     the file doesn't say which of the 3 nodes of db are masters; write 'replication_factor: 1' if all are, or 3 for one master
 
@@ -692,7 +692,7 @@
   run: whatif FILE isolate b1
   exit: 0
   says: |
-    unknown: can't tell what happens if b1 is isolated.
+    unknown: can't tell what happens if b1 is isolated; store is in doubt.
 
 - name: whatif-kafka-brokers-stop-together
   why: Brokers that are shut down together may not have finished a clean stop.
@@ -705,7 +705,7 @@
   run: whatif FILE drain b1 b2 b3 then heal b1 b2 then heal c1
   exit: 0
   says: |
-    unknown: can't tell what happens after 3 steps. 'heal c1' had no effect.
+    unknown: can't tell what happens after 3 steps; orders is in doubt. 'heal c1' had no effect.
 
 - name: whatif-repair-restores-all-copies
   why: After the repair, each range has its three copies again.

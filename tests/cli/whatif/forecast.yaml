@@ -16,7 +16,7 @@
       ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
   run: render FILE --panel replicas --keys ':kill pve1<Enter>'
   exit: 0
-  text: ['pihole stops, postgres loses writes\.']
+  text: ['pihole stops; postgres lost data\.']
 
 - name: forecast-of-explorer-has-the-loss
   why: The forecast says what the headline will.
@@ -36,7 +36,7 @@
       ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
   run: render FILE --panel replicas --keys ':kill pve1'
   exit: 0
-  text: ['pihole would stop, postgres would lose writes']
+  text: ['pihole would stop; postgres would lose data']
 
 - name: headline-of-can-has-the-loss
   why: The primary and the only pihole are on pve1.
@@ -56,7 +56,7 @@
       ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
   run: can FILE kill pve1
   exit: 1
-  text: ['pihole would stop, postgres would lose writes']
+  text: ['pihole would stop; postgres would lose data']
 
 - name: headline-of-a-region-has-the-outage
   why: Every service stops. The first line must say so, and not only that a cache loses data.
@@ -70,7 +70,7 @@
       web: {system: stateless, replicas: [a, b], needs: [db]}
   run: whatif FILE kill r1
   exit: 0
-  text: ['\A[^\n]*if r1 fails, all 3 services stop, cache loses all data']
+  text: ['\A[^\n]*if r1 fails, cache loses all data; all 3 stop']
 
 - name: headline-names-a-service-once
   why: One service has both the outage and the loss.
@@ -82,7 +82,7 @@
       cache: {system: elasticache, replicas: [a, b]}
   run: whatif FILE kill r1
   exit: 0
-  text: ['cache stops and loses all data\.']
+  text: ['cache loses all data and stops\.']
 
 - name: worst-finds-lost-clients
   why: With two of three nodes down, the clients of that datacenter have no local quorum.

@@ -119,7 +119,7 @@
     - run: whatif ../../../topologies/shop.yaml kill zone-a --color always
       exit: 0
       stdout: |
-        ‹1b›[1;31moutage‹1b›[0m‹1b›[1;31m:‹1b›[0m if zone-a fails, 2 of 5 services stop.
+        ‹1b›[1;31moutage‹1b›[0m‹1b›[1;31m:‹1b›[0m if zone-a fails, 2 of 5 services stop; 2 may lose data.
 
           ‹1b›[2mService‹1b›[0m               ‹1b›[2mQuorum‹1b›[0m              ‹1b›[2mNow‹1b›[0m              ‹1b›[2mData‹1b›[0m
           sessions              1 up, needs 2       ‹1b›[1;31mDOWN‹1b›[0m             ‹1b›[1;33mmay lose writes‹1b›[0m
@@ -192,7 +192,7 @@
         groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=degraded writes=yes reads=yes
             data=safe rpo_s=0 rto_s=0
       mentions: |
-        virginia 5 | billing 1 | config 3 2 | sessions 3 2 | orders 6 3 2 | carts 3 2 | 1 virginia | 2
+        virginia 5 | billing | config 0 2 | sessions 0 2 | orders 6 0 2 | carts 0 2 | 1 virginia | 2
       says: |
         cut off: if virginia is isolated, all 5 services are cut off.
     # An outage of an earlier step isn't hidden, and an action without an effect is named.
@@ -255,7 +255,7 @@
       mentions: |
         east mysql | mysql 4 1 2 | orchestrator 2 2 2 | 1 east mysql | 2 west cloud | mysql | mysql | orchestrator 10s
       says: |
-        split brain: if east is isolated, mysql accepts writes on several sides and loses writes.
+        split brain: if east is isolated, mysql accepts writes on several sides and loses data.
     - run: whatif ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a
       exit: 0
       facts: |
@@ -414,8 +414,7 @@
         groups: service=app-14 name=app-14 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=grafana name=grafana replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        16 | db 3 2 | app-1 3 3 | app-2 3 3 | app-3 3 3 | app-4 3 3 | app-5 3 3 | app-6 3 3 | app-7 3 3 | app-8 3 3 | app-9 3 3 | app-10 3 3
-        app-11 3 3 | app-12 3 3 | app-13 3 3 | app-14 3 3 | grafana 1 1
+        16 | 16
     - run: whatif many.yaml kill n1
       exit: 0
       facts: |
@@ -465,8 +464,7 @@
         groups: service=app-14 name=app-14 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=grafana name=grafana replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        n5 16 | db 3 2 | app-1 3 3 | app-2 3 3 | app-3 3 3 | app-4 3 3 | app-5 3 3 | app-6 3 3 | app-7 3 3 | app-8 3 3 | app-9 3 3
-        app-10 3 3 | app-11 3 3 | app-12 3 3 | app-13 3 3 | app-14 3 3 | grafana 1 1
+        n5 16 | 16
     - run: whatif many.yaml kill n2 n3
       exit: 0
       facts: |
@@ -522,8 +520,8 @@
         advice: service=app-14 kind=change actions="heal n3"
         advice: service=db kind=change actions="accept db"
       mentions: |
-        db 1 2 | app-1 1 3 db | app-2 1 3 db | app-3 1 3 db | app-4 1 3 db | app-5 1 3 db | app-6 1 3 db | app-7 1 3 db | app-8 1 3 db
-        app-9 1 3 db | app-10 1 3 db | app-11 1 3 db | app-12 1 3 db | app-13 1 3 db | app-14 1 3 db | grafana 1 1 | db n2 n3 | n4
+        db 1 2 | 14 1 3 | app-1 app-2 app-3 app-4 app-5 app-6 app-7 app-8 app-9 app-10 app-11 app-12 app-13 app-14 | 1 | db n4 | db n2 n3
+        n4
     # A doubt that decides the result is never below an all-clear.
     - run: whatif doubts.yaml drain n1
       exit: 0
@@ -647,18 +645,17 @@
         advice: service=billing kind=change actions="accept billing"
       mentions: |
         orders-0 0 needs 2 30s | orders 3 6 1 needs 2 | orders 2 6 2 needs 2 | config 1 needs 2 | sessions 1 needs 2 | billing 1s
-        carts 2 needs 2 | orders-0 | config b1 | sessions b2 | billing d1 | orders needs needs | orders-0 zone-a b3 c1 30s
-        config zone-a c1 | b1 | sessions zone-a | b2 | billing zone-a | d1 1s 31min 30s | orders 3 6 zone-a b3 c1 30s | orders 2 6 9s
-        carts 2s
+        carts 2 needs 2 | orders-0 | config sessions | orders needs needs | orders-0 zone-a b3 c1 30s | config zone-a c1 | b1
+        sessions zone-a | b2 | billing zone-a | d1 1s 31min 30s | orders 3 6 zone-a b3 c1 30s | orders 2 6 9s | carts 2s
 
 - name: whatif-colour
   run: whatif --verbose --color always ../shop/input.yaml kill eu-1
   exit: 0
   stdout: |
-    ‹1b›[1;35moutage‹1b›[0m‹1b›[1;35m:‹1b›[0m if eu-1 fails, carts stops and has no copy left.
+    ‹1b›[1;31moutage‹1b›[0m‹1b›[1;31m:‹1b›[0m if eu-1 fails, carts stops and may lose all data.
 
       ‹1b›[2mService‹1b›[0m           ‹1b›[2mQuorum‹1b›[0m         ‹1b›[2mNow‹1b›[0m       ‹1b›[2mData‹1b›[0m          ‹1b›[2mRPO‹1b›[0m        ‹1b›[2mRTO‹1b›[0m
-      carts             0 up, needs 2  ‹1b›[1;31mDOWN‹1b›[0m      ‹1b›[1;35mmay lose all‹1b›[0m  unbounded  unbounded
+      carts             0 up, needs 2  ‹1b›[1;31mDOWN‹1b›[0m      ‹1b›[1;33mmay lose all‹1b›[0m  unbounded  unbounded
       orders, 3 shards  2 up, needs 2  ‹1b›[1;33mno spare‹1b›[0m  safe          0          7 s
       archive           primary only   running   safe          0          0
 
@@ -764,7 +761,7 @@
     - run: whatif --verbose input.yaml kill r-1 r-2
       exit: 0
       stdout: |
-        outage: if r-1 and r-2 fail, log stops in 15 of 60 shards.
+        outage: if r-1 and r-2 fail, log stops in 15 of 60 shards and may lose data.
 
           Service               Quorum         Now       Data             RPO        RTO
           log, 10 of 60 shards  1 up, needs 2  DOWN      may lose writes  unbounded  unbounded
@@ -783,8 +780,8 @@
                                            2 of 3 replicas are up
                                            losing one more can cause an outage
           risk:      log, 5 of 60 shards  its data is safe only if no failed replica was its leader
-          way out:   log, 15 of 60 shards  bring back r-1 or r-2
-                                           or force a quorum, if possible (loses what survivors lack)
+          way out:   bring back r-1 or r-2
+                     log, 15 of 60 shards  or force a quorum, if possible (loses what survivors lack)
           pauses:    log, 30 of 60 shards  up to 2 s
                                            detect 1 s + elect 1 s
           leaders:   10 are re-elected
@@ -930,8 +927,9 @@
           s59      3 up, needs 2  running  safe  0    0
 
           why:      s15, s30, s45 and s60  only 1 of the 2 replicas needed to read or write is available
-          way out:  s15, s30, s45 and s60  bring back a
-                                           or force a quorum on b, if possible (can lose writes if a lagging member takes over)
+          way out:  bring back a
+                    or, if a never returns:
+                    s15, s30, s45 and s60  force a quorum on b, if possible (can lose writes if a lagging member takes over)
           assumes:  Raft for s1, s2, s3 and 57 more, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
           more:     'faultline revive' has the recovery plan and its precautions
@@ -1005,8 +1003,9 @@
           why:      s15, s30, s45 and s60       only 1 of the 2 replicas needed to read or write is available
                     s1, s2, s3, s4 and 52 more  2 of 3 replicas are up
                                                 losing one more can cause an outage
-          way out:  s15, s30, s45 and s60  bring back b
-                                           or force a quorum on a, if possible (can lose writes if a lagging member takes over)
+          way out:  bring back b
+                    or, if b never returns:
+                    s15, s30, s45 and s60  force a quorum on a, if possible (can lose writes if a lagging member takes over)
           pauses:   s1, s2, s3, s4 and 52 more  2 s
                                                 detect 1 s + elect 1 s
           leaders:  56 are re-elected
@@ -1021,7 +1020,7 @@
     - run: whatif --verbose ../shop/input.yaml kill eu-1
       exit: 0
       stdout: |
-        outage: if eu-1 fails, carts stops and has no copy left.
+        outage: if eu-1 fails, carts stops and may lose all data.
 
           Service           Quorum         Now       Data          RPO        RTO
           carts             0 up, needs 2  DOWN      may lose all  unbounded  unbounded
@@ -1041,7 +1040,7 @@
     - run: whatif --verbose ../shop/input.yaml kill eu-1 then kill eu-2 then heal
       exit: 0
       stdout: |
-        outage: if eu-1 fails, carts stops and has no copy left.
+        outage: if eu-1 fails, carts stops and may lose all data.
 
           Service           Quorum         Now       Data          RPO        RTO
           carts             0 up, needs 2  DOWN      may lose all  unbounded  unbounded
@@ -1058,7 +1057,7 @@
           leaders:  3 are re-elected
                     n6 leads about 2 shards instead of 1
 
-        outage: if eu-2 fails, 2 of 3 services stop, carts has no copy left.
+        outage: if eu-2 fails, 2 of 3 services stop; carts may lose all data.
 
           Service           Quorum         Now      Data          RPO        RTO
           carts             0 up, needs 2  DOWN     may lose all  unbounded  unbounded
@@ -1087,7 +1086,7 @@
     - run: whatif --verbose ../shop/input.yaml kill eu-1 and kill eu-2
       exit: 0
       stdout: |
-        outage: if eu-1 and eu-2 fail, 2 of 3 services stop, carts has no copy left.
+        outage: if eu-1 and eu-2 fail, 2 of 3 services stop; 2 may lose data, 1 of them everything.
 
           Service           Quorum         Now      Data             RPO        RTO
           carts             0 up, needs 2  DOWN     may lose all     unbounded  unbounded
@@ -1107,7 +1106,7 @@
     - run: whatif --verbose ../shop/input.yaml kill feed-7
       exit: 0
       stdout: |
-        outage: if feed-7 fails, 2 of 3 services stop, carts has no copy left.
+        outage: if feed-7 fails, 2 of 3 services stop; 2 may lose data, 1 of them everything.
 
           Service           Quorum         Now      Data             RPO        RTO
           carts             0 up, needs 2  DOWN     may lose all     unbounded  unbounded
@@ -1154,7 +1153,7 @@
     - run: whatif --verbose ../shop/input.yaml kill eu then accept archive
       exit: 0
       stdout: |
-        outage: if eu fails, all 3 services stop, 2 have no copy left.
+        outage: if eu fails, all 3 services stop; 3 may lose data, 2 of them everything.
 
           Service           Quorum         Now   Data                 RPO        RTO
           orders, 3 shards  0 up, needs 2  DOWN  may lose all         unbounded  unbounded
@@ -1170,7 +1169,7 @@
           way out:   bring back eu
                      archive  or force a quorum on n7, if possible (loses what survivors lack)
 
-        outage: after 'accept archive', 2 of 3 services stop, 2 have no copy left, archive loses writes.
+        outage: after 'accept archive', 2 of 3 services stop; archive loses data; 2 may lose all data.
 
           Service           Quorum         Now       Data             RPO        RTO
           orders, 3 shards  0 up, needs 2  DOWN      may lose all     unbounded  unbounded
@@ -1185,12 +1184,12 @@
                                        the service has resumed, so the missing writes are permanently lost
                                        an operator forced recovery from the remaining replicas
                                        lost acknowledged writes that hadn't reached n7 yet
-          way out:   orders and carts  bring back eu
+          way out:   bring back eu
           terms:     'may lose' means lost if eu never returns; LOST is final
     - run: whatif --verbose ../shop/input.yaml kill eu us
       exit: 0
       stdout: |
-        outage: if eu and us fail, all 3 services stop, 3 have no copy left.
+        outage: if eu and us fail, all 3 services stop; 3 may lose all data.
 
           Service           Quorum         Now   Data          RPO        RTO
           orders, 3 shards  0 up, needs 2  DOWN  may lose all  unbounded  unbounded
@@ -1202,7 +1201,7 @@
                                        no copy of the data is up, and there is no backup
                      archive           the primary is unavailable
                                        too few copies of the data are up, and the backup is unavailable too
-          way out:   orders, carts and archive  bring back eu
+          way out:   bring back eu
 
 - name: own-quorum-follows-its-owner
   why: Below a service that only waits for the cache, "its masters" would seem to be that service's.

@@ -64,17 +64,17 @@
       not_text: ['"permanent_loss": true']
     - run: whatif input.yaml kill n1 then accept db then kill n2
       exit: 0
-      text: ['db stops and loses writes', 'may lose up to 24 h, LOST up to 1 s']
+      text: ['db stops, loses data and may lose more', 'LOST up to 1 s, may lose up to 24 h']
     - run: whatif input.yaml kill n1 then accept db then kill n2 --format json
       exit: 0
       text: ['"permanent_loss": true']
       not_text: ['"permanent_loss": false']
     - run: revive input.yaml --after 'kill n1 then accept db then kill n2 n3'
       exit: 0
-      text: ['db +may lose all, LOST up to 1 s', 'cost. +db loses up to 1 s']
+      text: ['db +LOST up to 1 s, may lose all', 'cost. +db loses up to 1 s']
     - run: render input.yaml kill n1 then accept db then kill n2
       exit: 0
-      text: ['may lose. db. the last 24 h.*backup\s+lost. +db. the last 1 s of writes']
+      text: ['lost. +db. the last 1 s of writes.*\s+may lose. db. the last 24 h.*backup']
 
 - name: whatif-names-a-loss-once
   why: The writes that the mirror lacks were never flushed, so nothing more depends on the region's return.
@@ -120,4 +120,4 @@
         logs: {system: single, replicas: [n1, {at: n2, role: backup}]}
   run: whatif input.yaml kill n1
   exit: 0
-  text: ['and 3 more: DOWN', 'logs +may lose up to 24 h']
+  text: ['16 services: .* DOWN +may lose all', 'logs .* DOWN +may lose up to 24 h']

@@ -121,7 +121,7 @@
         db 1 2 | 1 2 | 2 3 | n1 10s | n3 | n2 | n1 n3 db | db 3 2 10s | 3 | 2 | 10s | 10s
       says: |
         or force a quorum on n2 (loses what survivors lack)
-        data loss: if n1 and n3 are wiped, db loses writes.
+        data loss: if n1 and n3 are wiped, db loses data.
         recent writes may be lost: replicas that acknowledged them were replaced
         2 replaced members voted without data
     - run: whatif --verbose ceph.yaml kill c1 c2 then kill n3 then replace n3
@@ -148,7 +148,7 @@
       says: |
         a dependency is blocking reads
         it lost its leader or an in-sync replica and can't replace it while its dependency mon is not accepting writes
-        outage: if n3 fails, both services stop.
+        outage: if n3 fails, both services stop; mon may lose data.
         1 replica is new and empty while its dependency mon is not accepting writes
         1 replica can't start until its dependency mon is accepting writes
     - run: whatif --verbose cosmos.yaml kill n1
@@ -216,7 +216,7 @@
       says: |
         it lost its leader, and only an operator can replace it
         then lower its quorum (new writes have fewer copies)
-        outage: after 'accept db', db stops and loses writes.
+        outage: after 'accept db', db stops and loses data.
         or lower its quorum (new writes have fewer copies)
     - run: whatif --verbose redis.yaml kill n1 n2 then replace n1 n2 and accept db
       exit: 0
@@ -415,7 +415,7 @@
       exit: 0
       stdout: |2
          input.yaml (simulation)                                           Map  Replicas  Shards  Timeline
-          OUTAGE   2 of 3 services stop.  a1 and a3 failed.
+          OUTAGE   2 of 3 services stop; db may lose data.  a1 and a3 failed.
          Shard     Data                Now                           Quorum                 Stopped (RTO)
         >db        may lose up to 1 s   DOWN                         primary down           until promoted
          web       safe                 WAITS FOR db                 2 up, needs 1          while it waits
@@ -448,7 +448,7 @@
       mentions: |
         users 0 2 | 2 | 10s | users | users 0 2 | 2 | 3
       says: |
-        outage: if a, c and e fail, users stops and may lose part of its data.
+        outage: if a, c and e fail, users stops, loses data and may lose more.
         for some of the data, none of the 2 replicas needed to read or write is available
         bring back a and c (loses up to 10 s)
         some of the data has no copy left, and there is no backup
@@ -463,7 +463,7 @@
       mentions: |
         users 0 2
       says: |
-        no: a, c and e can't be killed together. users would stop and may lose part of the data.
+        no: a, c and e can't be killed together. users would stop, lose data and may lose more.
 
 - name: whatif-data
   why: what is left of the data, and why
@@ -572,7 +572,7 @@
         b1 | insync coded a1 a2 | a1 | a2 a3 5s | alone a1 | kept a1 a2 | a5 24h 4h 30min | serves a1 a2 | b1 | a1 | b1 2s 31min 1s
         stateless a1 a2 | a4 | auto 70s | 10s 60s
       says: |
-        outage: if a1, a2 and a3 fail, 8 of 9 services stop, 4 have no copy left, auto loses writes.
+        outage: if a1, a2 and a3 fail, 8 of 9 services stop; auto loses data; 7 may lose data, 4 of them everything.
         1 node
         only 1 of the 2 members needed to reconstruct the data is up, and there is no backup
     - run: whatif --verbose input.yaml kill a1 a2 then heal
@@ -810,7 +810,7 @@
         disk d1 0 1 | disk d2 1 1 0 0 | local 1s 1s 90s | 1 1 2s | pg 2 1 0 0 | disk d1 | local 1 2 | 1s | 1 disk | 1 2 | 1 2 | 1 disk
         disk d1 disk1 | local 90s | 30s 60s | 2s | 1s 1s
       says: |
-        outage: if disk1 fails, disk stops in 1 of 2 shards and may lose 1 of 2 shards, 2 services lose writes.
+        outage: if disk1 fails, disk stops in 1 of 2 shards; 2 lose data; disk may lose data.
         newer writes on other replicas are discarded, because the new leader was lagging by up to 1 s
         1 replica is not serving: service disk is unavailable in its own site
         recent writes may be lost: the service continued without 1 of the 2 replicas that acknowledged them
@@ -833,7 +833,7 @@
         no leader
         no replica eligible to lead is known to have the latest data
         resume 10 s
-        data loss: if db1 comes back, 3 of 4 services lose writes.
+        data loss: if db1 comes back, 3 of 4 services lose data.
 
 - name: whatif-scopes
   why: why, for expressions over domains
@@ -1004,7 +1004,7 @@
       web: {system: stateless, needs: [consul, redis], replicas: [a1, b1]}
   run: whatif FILE kill dc1
   exit: 0
-  text: ['(?m)^outage: if dc1 fails, 3 of 5 services stop[.,]', '\n    its masters .*DOWN', '└ web .*WAITS FOR redis']
+  text: ['(?m)^outage: if dc1 fails, 3 of 5 services stop[.;]', '\n    its masters .*DOWN', '└ web .*WAITS FOR redis']
   not_text: ['(?m)^outage: .*\(masters\).*web waits', '\(masters\)  .*stateless']
 
 - name: verdict-names-each-service-that-stops
@@ -1021,7 +1021,7 @@
       web: {system: stateless, needs: [api], replicas: [b3]}
   run: whatif FILE kill dc1
   exit: 0
-  text: ['(?m)^outage: if dc1 fails, all 5 services stop, files has no copy left', 'files .*may lose all', └ api, └ web, 'cron .*DOWN']
+  text: ['(?m)^outage: if dc1 fails, all 5 services stop; 2 may lose data, 1 of them everything', 'files .*may lose all', └ api, └ web, 'cron .*DOWN']
   not_text: ['There (is|are) \d+ more']
 
 - name: wiped-holders-are-the-reason-for-a-loss

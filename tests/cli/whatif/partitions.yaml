@@ -20,7 +20,7 @@
     n1 n2 s | s 1 0 0 | 2 3 1 | s s | s 0 | n1 n2 | s | n1 2 3 1
   says: |
     degraded: if n1 is cut from n2, s keeps running.
-    split brain: after 'accept s', s accepts writes on several sides and loses writes.
+    split brain: after 'accept s', s accepts writes on several sides and loses data.
     an operator promoted a replica, although another side accepts writes
 
 - name: kafka-cut
@@ -80,8 +80,8 @@
         groups: service=observed name=observed replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
         1 2 0 | observed 1 2 0 | 1 1 0 45s | fast 1 1 0 15s | pair 1 1 0 45s | alone 2 1 0 9s | ctl 3 2 0 0 | observed 1 2 | 2 | fast 1 3 2
-        pair 1 2 1 | alone 2 3 1 | observed | pair 45s | 45s | fast 15s | 15s | alone 9s | 9s | n1 n2 n1 n3 7 | ctl 3 2 0 0 | 3 1 0 0
-        3 2 0 0 | fast 3 1 0 0 | alone 3 1 0 0 | pair 2 1 0 0 | observed 2 2 0 0
+        pair 1 2 1 | alone 2 3 1 | pair 45s | 45s | fast 15s | 15s | alone 9s | 9s | n1 n2 n1 n3 7 | ctl 3 2 0 0 | 3 1 0 0 | 3 2 0 0
+        fast 3 1 0 0 | alone 3 1 0 0 | pair 2 1 0 0 | observed 2 2 0 0
       says: |
         losing one more can cause an outage
         detect the slow replica 45 s
@@ -265,7 +265,7 @@
         split 2 3 split | split 1 2 0 | apart 1 2 0 0 | fenced 2 2 2 0 7s | 1 split apart | 2 b c | split split n1 n3 | n1 1 2 1 | 1
         apart n2 n3 | n2 1 3 2 | fenced 2 3 1 | split | fenced 7s | 5s 2s
       says: |
-        split brain: if a is isolated, 2 of 3 services accept writes on several sides, split loses writes.
+        split brain: if a is isolated, 2 of 3 services accept writes on several sides; split loses data.
         diverged: the sides of n2 and n3 each accept writes, and merge them when the partition heals
     - run: whatif --verbose input.yaml cut a b then join a b
       exit: 0
@@ -304,7 +304,7 @@
         fenced 1 2 0 | 1 split apart | 2 b c split apart | split split n1 n3 | n1 1 2 1 | 1 | apart n2 n3 | n2 1 3 1 | n2 n3 | fenced 1 2
         1 | split | apart | split | apart c | fenced c | apart 1s | 1s
       says: |
-        split brain: if c fails, 2 of 3 services accept writes on several sides, fenced stops, split loses writes.
+        split brain: if c fails, 2 of 3 services accept writes on several sides; fenced stops; split loses data; apart may lose data.
         recent writes may be lost: they were accepted on the other side of a partition, which has since failed
     - run: whatif --verbose input.yaml join a b
       exit: 0
@@ -364,7 +364,7 @@
         groups: service=shop name=shop replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=files name=files replicas=2 live=1 leader=/d1/a3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        d1 2 3 | files 1 0 0 | shop 2 2 0 0 | db 2 2 2 0 2s | 1 d1 shop files | 2 d2 d3 db | files 1 2 1 | db 2 3 1 | db 2s | 1s 1s
+        d1 2 3 | files 0 0 | shop 0 2 0 0 | db 2 2 2 0 2s | 1 d1 shop files | 2 d2 d3 db | files 1 2 1 | db 2 3 1 | db 2s | 1s 1s
     - run: whatif --verbose input.yaml isolate a3
       exit: 0
       facts: |
@@ -376,7 +376,7 @@
         groups: service=shop name=shop replicas=2 live=1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=files name=files replicas=2 live=1 leader=/d1/a3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        a3 files | files 2 0 0 | shop 1 1 2 0 0 | db 3 2 0 0 | 1 a1 a2 d2 d3 db shop | 2 a3 shop files | files 1 2 1 | shop 1 2 1
+        a3 files | files 0 0 | shop 1 2 1 0 0 | db 3 2 0 0 | 1 a1 a2 d2 d3 db shop | 2 a3 shop files | files 1 2 1 | shop 1 2 1
       says: |
         cut off: if a3 is isolated, files is cut off.
     - run: whatif --verbose input.yaml isolate d2
@@ -470,7 +470,7 @@
         majority any majority any | 1 | likes db-prn db-frc db-lla ns-a ns-b ns-c | db-prn 1 6 5 | database 1 2 | 2 | mirrored
         mirrored 60s | 60s
       says: |
-        split brain: if prineville, forest-city, lulea and 3 more are isolated, 2 of 3 services accept writes on several sides, database stops, mirrored loses writes.
+        split brain: if prineville, forest-city, lulea and 3 more are isolated, 2 of 3 services accept writes on several sides; database stops; mirrored loses data.
         on 6 sides
         it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'
     - run: whatif --verbose input.yaml --scenario october-4 join prineville
@@ -593,7 +593,7 @@
   text:
     - "1: dc1 +clients can't write"
     - '2: dc2 and site3 +clients can write only to consul and controllers'
-    - 'web +side 1: .*WAITS FOR consul'
+    - 'web +1 of 2 on side 1 +WAITS FOR consul'
     - web +it can't reach consul across the partition
   not_text: [until controllers is back]
 

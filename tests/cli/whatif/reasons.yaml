@@ -12,8 +12,8 @@
   run: whatif FILE kill a
   exit: 0
   text:
-    - redis .*  \(1\)\n
-    - pg .*  \(2\)\n
+    - redis .* in doubt \(1\) +LOST
+    - pg .* in doubt \(2\) +LOST
     - web .*\(1\)\(2\)\n
     - dns .* -\n
     - \(1\) +redis needs a majority of sentinels
@@ -32,7 +32,7 @@
       dns: {system: stateless, replicas: [a1, b1]}
   run: whatif FILE kill a --assume redis-sentinel-sentinels
   exit: 0
-  text: ['pg .*yes\n', 'redis .* -\n']
+  text: ['pg .* in doubt ', 'redis .* no spare ']
 
 - name: reasons-every-unknown-json
   why: Programs get both, too.

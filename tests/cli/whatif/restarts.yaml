@@ -37,7 +37,7 @@
         n1 n1 2 4 | fast 3 1 30s 30s 10s | 3 1 30s 30s 0 | db 3 2 0 10s | ctl 3 2 0 1s | fast 3 | 3 | fast db 10s ctl | ctl 1s 9s | ctl 1s
         1s
       says: |
-        data loss: after 'kill n1 and heal n1', 2 of 4 services lose writes.
+        data loss: after 'kill n1 and heal n1', 2 of 4 services lose data.
         recent writes may be lost: the old leader acknowledged them alone, and the new one may lack them
         recent writes may be lost: the leader was killed before it flushed them to disk, and the others copied its data
     - run: whatif --verbose input.yaml kill n2 and heal n2
@@ -101,7 +101,7 @@
   says: |
     0 of 2 datacenters
     no domain at level dc has enough replicas to read or write, 1 is needed: d1 has 0 of 2
-    outage: if x and y come back, db stops in 1 of 2 shards and may lose 1 of 2 shards, part loses writes.
+    outage: if x and y come back, db stops in 1 of 2 shards; part loses data; db may lose data; 2 fail some requests.
     only 1 of 2 domains at level dc has enough replicas to read or write: d1 has 0 of 2
     the service resumed without its most recent writes
 
@@ -289,9 +289,8 @@
         groups: service=orders name=orders replicas=3 live=2 leader=/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=10
       mentions: |
         orders 0 2 0 | controllers 1 1 0 0 | orders 2 | orders b1 b2 | controllers 0 1 0 | orders 0 2 0 | controllers | orders 2
-        controllers c1 | orders b1 b2 c1 | controllers 0 1 0 | orders 0 2 controllers 0 | controllers | orders 2 | 2 controllers
-        controllers orders c1 | c1 | orders 2 2 0 10s | controllers 1 1 0 1s | orders 2 3 | orders 10s controllers | controllers 1s 9s
-        controllers 1s | 1s
+        controllers c1 | orders b1 b2 c1 | controllers 0 1 0 | orders 0 2 controllers 0 | controllers | orders 2 | 2 controllers | c1 | c1
+        orders 2 2 0 10s | controllers 1 1 0 1s | orders 2 3 | orders 10s controllers | controllers 1s 9s | controllers 1s | 1s
       says: |
         pause: if c1 comes back, both services pause.
     # they have crashed, and b3 may have more

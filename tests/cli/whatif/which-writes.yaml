@@ -54,7 +54,7 @@
   text: ['(?m)^  db.*  LOST up to 30 s(  |$)', 'lost acknowledged writes that hadn''t reached n3 yet']
 
 - name: which-writes-unflushed
-  why: The larger amount comes first, and each has its reason.
+  why: The final loss comes first, and each has its reason.
   yaml: |
     faultline: 1
     levels: [site, host]
@@ -62,7 +62,7 @@
     services: {db: {system: kafka, replicas: [n1, n2]}}
   run: whatif FILE kill a
   exit: 0
-  text: ['(?m)^  db.*  may lose all, LOST up to 30 s(  |$)', 'no copy of the data is up.*\n +lost the writes not yet flushed to disk']
+  text: ['(?m)^  db.*  LOST up to 30 s, may lose all(  |$)', 'no copy of the data is up.*\n +lost the writes not yet flushed to disk']
 
 - name: which-writes-split-brain
   why: The old primary took writes until the partition ended.
@@ -106,7 +106,7 @@
     services: {db: {system: raft, replication_factor: 1, replicas: [n1, n2]}}
   run: whatif FILE replace n1 then kill a
   exit: 0
-  text: ['(?m)^  db.*  may lose all, LOST part(  |$)', 'no copy left|without its data']
+  text: ['(?m)^  db.*  LOST part, may lose all(  |$)', 'no copy left|without its data']
 
 - name: which-writes-stale-standby-with-backup
   why: A backup limits the amount, but the standby has still missed whole steps.

@@ -20,8 +20,8 @@ static void kill__shows_its_effects_at_once(void **state)
 	const char *s = press(&f, "jK");
 
 	assert_shows(s, "start > kill eu-1");
-	assert_shows(s, " OUTAGE   Both services stop (1 partly), solo has no copy left.");
-	assert_shows(s, "  eu-1 failed.\n");
+	assert_shows(s, " OUTAGE   Both services stop (1 partly);");
+	assert_shows(s, "2 may lose data, 1 of them everything.  eu-1 failed.\n");
 	assert_non_null(strstr(row(&f, "- eu-1 "), "DEAD"));
 	assert_shows(press(&f, "<Esc>"), "start > kill eu-1");
 	release(&f);
@@ -119,7 +119,7 @@ static void lost_writes__are_blamed_on_the_step_that_lost_them(void **state)
 	                             "services: {db: {system: redis-sentinel, replicas: [n1, n2, n3]}}\n",
 	                             100, 30, true);
 
-	assert_shows(press(&f, "1K"), "db loses writes.  n1 failed.");
+	assert_shows(press(&f, "1K"), "db lost data.  n1 failed.");
 	assert_shows(press(&f, "K"), "LOST up to 1 s");
 	for (size_t i = 0; i < sizeof(harmless) / sizeof(*harmless); i++) {
 		assert_hides(press(&f, harmless[i]), ": 1 service loses writes");
@@ -164,7 +164,7 @@ static void next_failure__is_the_first_one_after_a_heal(void **state)
 static void shared_death__names_what_is_shared(void **state)
 {
 	(void)state;
-	struct fixture f = open_text(example, 110, 24, true);
+	struct fixture f = open_text(example, 130, 24, true);
 	const char *s = press(&f, "GK");
 
 	assert_string_equal(selected_name(&f), "feed");
@@ -361,9 +361,9 @@ static void a_domain_and_one_inside_it__are_not_cut(void **state)
 static void several_marked_domains__are_isolated_in_one_step(void **state)
 {
 	(void)state;
-	struct fixture f = open_example();
+	struct fixture f = open_text(example, 100, 24, true);
 
-	press(&f, "j<Space>/eu-2<Enter><Space>/us-1<Enter><Space>X");
+	press(&f, "/eu-1<Enter><Space>/eu-2<Enter><Space>/us-1<Enter><Space>X");
 	assert_int_equal(state_length(f.s), 1);
 	assert_int_equal(state_step_at(f.s, 0)->nactions, 3);
 	assert_shows(screen(&f), "eu-1, eu-2 and us-1 are cut off.");
@@ -373,10 +373,10 @@ static void several_marked_domains__are_isolated_in_one_step(void **state)
 static void split_brain__names_its_sides_and_their_end(void **state)
 {
 	(void)state;
-	struct fixture f = open_text(fenceless, 80, 24, true);
+	struct fixture f = open_text(fenceless, 90, 24, true);
 
 	assert_shows(press(&f, "X"), "east is cut off");
-	assert_shows(screen(&f), " SPLIT BRAIN   db accepts writes on several sides.");
+	assert_shows(screen(&f), " SPLIT BRAIN   db accepts writes on several sides and lost data.");
 	press(&f, "2");
 	assert_non_null(strstr(row(&f, ">db"), "SPLIT BRAIN"));
 	assert_shows(press(&f, "g3"), "e1 and w1 both lead");
@@ -399,7 +399,7 @@ static void timeline__tells_of_newest_writes_at_stake(void **state)
 	press(&f, ":kill a<Enter>4");
 	state_summary(f.s, &sum);
 	assert_true(sum.data[DATA_SAFE] == 0 && sum.data[DATA_LOST] == 0);
-	assert_shows(row(&f, "kill a"), "loses writes");
+	assert_shows(row(&f, "kill a"), "db lost data");
 	release(&f);
 }
 

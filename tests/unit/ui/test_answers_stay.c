@@ -128,11 +128,12 @@ static bool shows_quorum(const struct fixture *f, int y, const struct shard_snap
 {
 	static const uint16_t no_sides[2];
 	CLEANUP(arena_release) struct arena a = {0};
-	char numbers[40];
+	char numbers[40], bare[40];
 
+	snprintf(bare, sizeof(bare), " %u, needs %u ", now->quorum.up, now->quorum.needed);
 	snprintf(numbers, sizeof(numbers), " %u up, needs %u ", now->quorum.up, now->quorum.needed);
 	return row_has(f, y, TEXT(&a, sb_add_quorum, f->m, now, no_sides, WORDING_FULL)) ||
-	       row_has(f, y, numbers);
+	       row_has(f, y, numbers) || row_has(f, y, bare); /* it gets shorter before a name does */
 }
 
 static bool all_rows_show_quorum(const struct fixture *f, const struct outcome_table *t,
@@ -234,6 +235,8 @@ static bool rows_name_loss(const char *rows, const struct outcome_line *line, en
 	const char *amount = TEXT(&a, sb_add_data_amount, missing_data_amount(missing, LOSS_FLAGS),
 	                          LIMIT_OMITTED);
 
+	if (mood == MOOD_IS && has_in_rows(rows, line->service, "LOST, risks ")) /* a narrow cell */
+		return true;
 	if (missing.whole_shard && !missing.whole &&
 	    (has_in_rows(rows, line->service, " shard") || has_in_rows(rows, line->service, " all")))
 		return true;

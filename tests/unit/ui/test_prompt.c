@@ -220,11 +220,12 @@ static void prompt__shows_what_enter_would_do(void **state)
 
 	assert_hides(screen(&f), "If you press Enter");
 	assert_shows(press(&f, ":kill AZ-1"), " If you press Enter");
-	assert_shows(screen(&f), SAYS_QUORUM(1, 2) "  down, " SAYS_MAY_LOSE "\n");
+	assert_shows(screen(&f), "may lose:   orders (writes)\n");
+	assert_shows(screen(&f), "orders: down (" SAYS_QUORUM(1, 2) ")\n");
 	assert_hides(press(&f, " and dr"), "If you press Enter"); /* the action is incomplete */
 	/* for several steps, the final result */
-	assert_shows(press(&f, "<C-u>kill AZ-1 then kill AZ-2"),
-	             SAYS_QUORUM(0, 2) "  down, " SAYS_DATA_OFFLINE "\n");
+	assert_shows(press(&f, "<C-u>kill AZ-1 then kill AZ-2"), "orders (all data)\n");
+	assert_shows(screen(&f), "orders: down (" SAYS_QUORUM(0, 2) ")\n");
 	assert_shows(press(&f, "<C-u>kill AZ-1 then heal AZ-1"), "All services would keep running.\n");
 	press(&f, "<C-u>kill AZ-1<Enter>");
 	assert_shows(press(&f, ":heal AZ-1"), "orders would run again.\n");

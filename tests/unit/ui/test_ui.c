@@ -24,7 +24,7 @@ static void first_screen__answers_before_it_is_asked(void **state)
 	const char *s = screen(&f);
 
 	assert_shows(s, " ALL SERVICES UP\n");
-	assert_shows(s, "solo: all data");
+	assert_shows(s, "solo (all data)");
 	assert_shows(s, " feed ");
 	assert_shows(s, "If eu fails -");
 	assert_shows(s, "Nothing real is touched.");

@@ -59,7 +59,7 @@ static void write_problems(struct ui *ui)
 {
 	CLEANUP(pane_release) struct pane p = {.width = WHY(ui)->width};
 
-	write_damage(&p, ui, NULL, WHOLE_PANE);
+	write_damage(&p, ui);
 	if (ui_explains_domains(ui)) {
 		replicas_prepare_unseen(ui);
 		write_weak_spots(&p, ui);

@@ -226,7 +226,8 @@ static void write_forecast(struct ui *ui, place_id p, enum verb verb)
 {
 	const struct cached_forecast *f = known_forecast(ui, request_for(ui, p, verb));
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	const char *harm = f ? TEXT(&doc.arena, sb_add_next_harm, ui, &f->impacted.all, UI_MAX_W) :
+	const char *harm = f ? TEXT(&doc.arena, sb_add_forecast_in_short, ui, &f->damage,
+	                            &f->impacted.all) :
 	                       glyph(ui->ascii, GLYPH_PENDING);
 
 	if (ui->lasting.forecasts_hidden || !can_take(ui, p, verb))

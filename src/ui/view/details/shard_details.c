@@ -428,7 +428,7 @@ static void describe_outcome(struct document *doc, const struct ui *ui,
 			drop_first_cell(row);
 		move_times_below_row(doc, ui);
 	} else if (!shards_show_quorum(ui)) {
-		sb_add_fitting_quorum(&quorum, ui, t->lines.at[0].now, UI_MAX_W);
+		sb_add_fitting_quorum(&quorum, ui, *t->lines.at->examples, t->lines.at->now, UI_MAX_W);
 		document_headline(doc, "Quorum", TONE_FAINT, "%s", sb_text(&quorum));
 	}
 }

@@ -8,6 +8,7 @@
 
 #include "advice/recovery/recovery.h"
 #include "model/shown_services.h"
+#include "output/words/damage_words.h"
 #include "output/words/lost_data.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
@@ -233,7 +234,7 @@ static void add_step_headline(struct document *doc, const struct ui *ui, uint32_
 
 	sb_add_step_number(&number, ui, at);
 	sb_add_history_step(&step, ui, at);
-	sb_add_overall_of_state(&count, t->state, t->flags, false);
+	sb_add_damage_of_table(&count, t);
 	document_headline(doc, document_text(doc, "Step %s, %s", sb_text(&number), sb_text(&step)),
 	                  TONE_STRONG, "%s.", sb_text(&count));
 }

@@ -139,6 +139,18 @@ static bool has_close_replica(const struct ui *ui, domain_id first, domain_id en
 	return false;
 }
 
+bool may_have_close_sign(const struct ui *ui, const struct tree_row *row)
+{
+	const struct close_spot *spots = ui->requirements.close_spots.at;
+	const size_t n = ui->requirements.close_spots.len;
+
+	if (row->place >= ui->m->ndomains)
+		return false;
+	const size_t i = bisect_first_from(spots, n, sizeof(*spots), row->place);
+
+	return i < n && spots[i].at < end_of_tree_row(ui->m, row);
+}
+
 const char *map_close_sign(const struct ui *ui, const struct tree_row *row)
 {
 	const bool is_close = row->place < ui->m->ndomains &&

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "model/shown_services.h"
+#include "ui/view/damage_p.h"
 
 enum {
 	STACKED_H = 16,   /* a narrow view with fewer rows shows one list at a time */
@@ -64,6 +65,8 @@ static int plan_tree_columns(struct ui *ui, int room, int most, bool expects_gri
 	*c = (struct tree_columns){.indent = 1, .harm_w = TREE_HARM_W};
 	c->names_w = least(tight_w,
 	                   larger(larger(room, most) - c->harm_w, larger(USUAL_NAMES_W, ui->w / 6)));
+	if (c->names_w < tight_w)
+		c->names_w = larger(c->names_w, least(least_tree_names_width(ui), ui->w / 2));
 	int left = room - c->harm_w - c->names_w;
 
 	if (roomy_w - c->names_w <= larger(left, 0)) {
@@ -145,22 +148,29 @@ static int place_grid_below_table(struct ui *ui, int end)
 	return least(y + h, end);
 }
 
-/* The table can take rows that the tree has to leave to the pane. */
+/*
+ * The table can take rows that the tree has to leave to the pane. After a step, both scroll before
+ * the pane drops a kind of harm, and the tree before it leaves out names. The tree keeps its rows.
+ */
 static void place_side_by_side(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
 	const int most_h = r.h - least_pane_height(ui, r), table_h = height_of_table(ui, 1);
 	const int usual_h = least(most_h, larger(r.h - usual_pane_height(ui, r), table_h));
 	const int tree_h = fill_tree(ui, usual_h);
+	const struct damage_rows damage = least_pane_height(ui, r) ? count_damage_rows(ui, r.w) :
+	                                                             (struct damage_rows){0, 0};
 	const int width = r.w + 1 - DIVIDER_W; /* the last text may use the margin of the screen */
 	const int tree_w = plan_tree_columns(ui, width - usual_table_width(ui),
 	                                     width - least_table_width(ui), 2 * table_h < most_h);
 
 	map->table = (struct rect){r.x + tree_w + DIVIDER_W, r.y, width - tree_w, 0};
-	map->table.h = fill_table(ui, map->table.w, most_h);
-	const int end = place_grid_below_table(ui, r.y + larger(usual_h, map->table.h));
+	map->table.h = fill_table(ui, map->table.w, least(most_h, r.h - damage.needed));
+	const int end = place_grid_below_table(
+		ui, r.y + larger(least(usual_h, r.h - damage.needed), map->table.h));
+	const int most_tree_h = least(r.h - damage.needed, larger(r.h - damage.wanted, r.h / 2));
 
-	map->tree = (struct rect){r.x, r.y, tree_w, larger(tree_h, end - r.y)};
+	map->tree = (struct rect){r.x, r.y, tree_w, larger(least(tree_h, most_tree_h), end - r.y)};
 	if (!map->grid.room.h)
 		map->table.h = map->tree.h;
 }
@@ -205,6 +215,7 @@ static uint64_t hash_premises_of_map(const struct ui *ui, struct rect r)
 	                             state_version(ui->state),
 	                             grid_table_version(ui),
 	                             ui->report.is_complete,
+	                             ui->requirements.close_spots.len > 0,
 	                             ui->lasting.forecasts_hidden,
 	                             map->shown_domain,
 	                             map->revealed,

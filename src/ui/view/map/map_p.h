@@ -74,6 +74,8 @@ void map_grid_release(struct map_grid *grid);
 
 /* Returns the cells for the longest name, with so many for each step of indentation. */
 int measure_tree_names(const struct ui *ui, int indent);
+/* Returns the cells in which the names differ from each other, with the least indentation. */
+int least_tree_names_width(const struct ui *ui);
 /* Returns the cells for the longest name of a level, and a gap. */
 int measure_tree_levels(const struct ui *ui);
 void draw_tree(const struct ui *ui, struct grid *g);
@@ -96,6 +98,8 @@ enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, const str
                                int cells);
 /* Returns the sign for a row with a replica that is too close to another, or "". */
 const char *map_close_sign(const struct ui *ui, const struct tree_row *row);
+/* Returns whether a row has that sign with everything up, and for all services. */
+bool may_have_close_sign(const struct ui *ui, const struct tree_row *row);
 /* Draws an entry of a legend, if it fits. */
 void put_sign_and_meaning(struct pen *p, enum text_style style, const char *sign,
                           const char *meaning);

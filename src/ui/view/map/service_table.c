@@ -9,7 +9,6 @@
 enum {
 	MEASURED_SERVICES = 200,
 	SHORTEST_LABEL_W = 9,
-	USUAL_LABEL_W = 12,
 	LONGEST_LABEL_W = 40,
 	ROOMY_LEGEND_W = 70,
 	USUAL_STATE_W = 9, /* "READ-ONLY" */
@@ -58,6 +57,17 @@ static int measure_service_names(const struct ui *ui, const service_rows *rows)
 	return least(cells, LONGEST_LABEL_W);
 }
 
+/* Returns the cells in which the names differ from each other, with their signs. */
+static int least_names_width(const struct ui *ui, const service_rows *rows)
+{
+	int cells = SHORTEST_LABEL_W;
+
+	ARRAY_EACH(row, rows->at, MIN(rows->len, (size_t)MEASURED_SERVICES))
+		cells = larger(cells, service_label_least_cells(ui->m, row->service, ui->ascii) +
+		                          width_of_service_signs(ui, row));
+	return cells;
+}
+
 /* ---- columns ---- */
 
 /* Returns the width of a column whose texts are shortened to `cells`, as far as they can be. */
@@ -99,12 +109,11 @@ static void share_spare_cells(const struct ui *ui, struct service_columns *c, in
 {
 	static const enum verdict_column fuller[] = {VERDICT_DATA, VERDICT_QUORUM};
 
-	widen_column(&c->names_w, least(names_w, USUAL_LABEL_W), &left);
+	widen_column(&c->names_w, names_w, &left);
 	if (left >= VERDICT_FORECAST) {
 		c->gap++;
 		left -= VERDICT_FORECAST;
 	}
-	widen_column(&c->names_w, names_w, &left);
 	widen_column(&c->w[VERDICT_NOW], USUAL_STATE_W, &left);
 	widen_column(&c->w[VERDICT_DATA], NARROWEST_HEALTH_W, &left);
 	widen_column(&c->w[VERDICT_NOW],
@@ -129,6 +138,21 @@ int least_table_width(const struct ui *ui)
 	return width;
 }
 
+/* The quorum gets shorter before a name does, if that helps. Returns the cells that it frees. */
+static int shorten_quorums(const struct ui *ui, struct service_columns *c, int lacking)
+{
+	enum { WORTH_SAVING = 3 };
+
+	if (lacking <= 0)
+		return 0;
+	const int saved = c->w[VERDICT_QUORUM] - measure_service_column(ui, VERDICT_QUORUM, 1);
+
+	if (saved < least(lacking, WORTH_SAVING))
+		return 0;
+	c->w[VERDICT_QUORUM] -= saved;
+	return saved;
+}
+
 void plan_service_columns(struct ui *ui, int width)
 {
 	struct service_columns *c = &MAP(ui)->service_columns;
@@ -142,7 +166,9 @@ void plan_service_columns(struct ui *ui, int width)
 		c->w[column] = measure_service_column(ui, column, 0);
 		left -= c->w[column] + c->gap;
 	}
-	if (left < 0)
+	left += shorten_quorums(ui, c, names_w - c->names_w - left);
+	if (left < names_w - c->names_w &&
+	    left < least_names_width(ui, &MAP(ui)->services) - c->names_w)
 		plan_double_rows(c, width - SERVICE_SIGN_W, names_w);
 	else
 		share_spare_cells(ui, c, names_w, left);
@@ -227,7 +253,7 @@ static struct told_of_service put_service_verdicts(const struct ui *ui, struct g
 
 		put_verdict(g, p.x, p.y, pen_room(&p), &v);
 		if (column == VERDICT_DATA)
-			told = (struct told_of_service){true, v.words.has_whole_loss, v.words.amounts};
+			told = (struct told_of_service){true, v.words.has_whole_loss};
 	}
 	return told;
 }

@@ -1,6 +1,8 @@
 /* tree_draw - draws the topology: each domain's name, and its state or what its failure would do */
 #include "ui/view/map/map_p.h"
 
+#include <string.h>
+
 #include "base/text.h"
 #include "model/labels.h"
 #include "model/names.h"
@@ -29,9 +31,10 @@ static unsigned side_label_of(const struct ui *ui, place_id p)
 	return is_top || grid_side_of(ui, parent) != side ? side : 0;
 }
 
-static int width_of_side_label(const struct ui *ui, place_id p)
+/* Returns the cells after a name: for its side, and for the sign of replicas that are too close. */
+static int width_after_name(const struct ui *ui, const struct tree_row *row)
 {
-	return side_label_of(ui, p) ? SIDE_LABEL_W : 0;
+	return (side_label_of(ui, row->place) ? SIDE_LABEL_W : 0) + may_have_close_sign(ui, row);
 }
 
 int measure_tree_names(const struct ui *ui, int indent)
@@ -41,7 +44,18 @@ int measure_tree_names(const struct ui *ui, int indent)
 	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS))
 		if (row->place != NO_PLACE)
 			cells = larger(cells, row->depth * indent + text_cells(place_label(ui->m, row->place)) +
-			                          width_of_side_label(ui, row->place));
+			                          width_after_name(ui, row));
+	return FOLD_SIGN_W + cells;
+}
+
+int least_tree_names_width(const struct ui *ui)
+{
+	int cells = 0;
+
+	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS))
+		if (row->place != NO_PLACE)
+			cells = larger(cells, row->depth + width_after_name(ui, row) +
+			                          place_label_least_cells(ui->m, row->place, ui->ascii));
 	return FOLD_SIGN_W + cells;
 }
 
@@ -58,8 +72,7 @@ int measure_tree_levels(const struct ui *ui)
 static const char *name_of_tree_row(const struct ui *ui, const struct tree_row *row)
 {
 	const struct tree_columns *c = &MAP(ui)->tree_columns;
-	const int cells = c->names_w - FOLD_SIGN_W - row->depth * c->indent -
-	                  width_of_side_label(ui, row->place);
+	const int cells = c->names_w - FOLD_SIGN_W - row->depth * c->indent - width_after_name(ui, row);
 
 	return place_label_in(ui->m, row->place, larger(cells, 3), ui->ascii);
 }
@@ -73,56 +86,62 @@ static const char *sign_before_name(const struct ui *ui, const struct tree_row *
 
 /* ---- forecasts ---- */
 
-static const char *name_amount_at_stake(const struct forecast_total *total)
+/* Returns the cell Stops: how far the count of the headline would rise, "more", "?" or "-". */
+static const char *name_stops(struct arena *arena, const struct ui *ui,
+                              const struct cached_forecast *f)
 {
-	if (total->count[IMPACT_NO_DATA] > total->partly_offline)
-		return "all";
-	return total->count[IMPACT_UNSAFE] || total->count[IMPACT_SPLIT] ? "some" : NULL;
-}
-
-/* Red is for what has happened. */
-static void put_harm(const struct ui *ui, struct pen *p, const struct forecast_total *total)
-{
-	const uint32_t stops = total->count[IMPACT_STOP] - total->partly_stopped;
-	const char *amount = name_amount_at_stake(total);
-	CLEANUP(sb_release) struct strbuf count = {0};
+	const uint32_t n = f->counts.of[DAMAGE_STOPPED];
 	char number[16];
 
-	if (!total->count[IMPACT_STOP] && !amount && total->in_doubt) {
-		pen_right(p, TREE_HARM_W - 1, STYLE_AT_RISK, "in doubt");
-		return;
-	}
-	if (!total->count[IMPACT_STOP] && !amount &&
-	    (total->count[IMPACT_SOME_REQUESTS] || total->count[IMPACT_OVERLOAD])) {
+	if (n)
+		return arena_printf(arena, "%s%s", n < 100 && has_stopped_service(ui) ? "+" : "",
+		                    short_number(n, number));
+	if (f->counts.stop_more)
+		return "more";
+	return f->counts.doubted & ~DATA_FLAGS ? "?" : "-";
+}
+
+/* Returns the cell Loses. */
+static const char *name_losses(const struct damage_counts *n)
+{
+	if (n->miss_all)
+		return "all";
+	if (n->miss_data || n->of[DAMAGE_SPLIT])
+		return "some";
+	return n->doubted & DATA_FLAGS ? "?" : "-";
+}
+
+static enum text_style style_of_cell(const char *text)
+{
+	return strcmp(text, "-") != 0 ? STYLE_AT_RISK : STYLE_FAINT;
+}
+
+/* Red is for what has happened. A wide count moves into the gap after it, and not to the name. */
+static void put_harm(const struct ui *ui, struct pen *p, const struct cached_forecast *f)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const char *stops = name_stops(&arena, ui, f), *losses = name_losses(&f->counts);
+	const int stops_w = larger(STOPS_W, 1 + text_cells(stops));
+
+	if (!strcmp(stops, "-") && !strcmp(losses, "-") &&
+	    (f->counts.of[DAMAGE_IMPAIRED] || f->counts.of[DAMAGE_CUT_OFF])) {
 		pen_right(p, TREE_HARM_W - 1, STYLE_AT_RISK, "impairs");
 		return;
 	}
-	if (stops && stops < 100 && has_stopped_service(ui))
-		sb_addc(&count, '+');
-	if (stops)
-		sb_add(&count, short_number(stops, number));
-	else if (total->partly_stopped)
-		sb_add(&count, "more");
-	else
-		sb_add(&count, total->in_doubt ? "?" : "-");
-	pen_right(p, STOPS_W, total->count[IMPACT_STOP] ? STYLE_AT_RISK : STYLE_FAINT, sb_text(&count));
-	pen_skip(p, 2);
-	pen_put(p, amount ? STYLE_AT_RISK : STYLE_FAINT, amount ? amount : "-");
+	pen_right(p, stops_w, style_of_cell(stops), stops);
+	pen_skip(p, STOPS_W + 2 - stops_w);
+	pen_put(p, style_of_cell(losses), losses);
 }
 
 /* In a very large file, only some failures are tried unasked. */
 static void put_forecast_of_place(const struct ui *ui, struct pen *p, place_id place)
 {
 	const struct cached_forecast *f = forecast_of_place(ui, place);
-	CLEANUP(vec_release) place_list tried = {0};
 
-	if (f) {
-		put_harm(ui, p, &f->impacted.all);
-		return;
-	}
-	list_map_forecasts(ui, &tried);
-	VEC_KEEP(other, &tried, *other == place && !ui->forecasts.why_not);
-	pen_right(p, STOPS_W, STYLE_FAINT, tried.len ? glyph(ui->ascii, GLYPH_PENDING) : "?");
+	if (f)
+		put_harm(ui, p, f);
+	else
+		pen_right(p, STOPS_W, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 }
 
 /* ---- rows ---- */

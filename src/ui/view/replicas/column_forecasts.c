@@ -6,19 +6,37 @@
 #include "ui/view/edit/edit_p.h"
 
 struct counted_harm {
-	enum impact impact;
+	enum damage_kind kind;
 	const char *label, *short_label;
 };
 
-static const struct counted_harm stops = {IMPACT_STOP, "would stop", "would stop"};
-static const struct counted_harm further_stops = {IMPACT_STOP, "would also stop", "also stop"};
+static const struct counted_harm stops = {DAMAGE_STOPPED, "would stop", "would stop"};
+static const struct counted_harm further_stops = {DAMAGE_STOPPED, "would also stop", "also stop"};
 /* What can happen besides, the worst first. */
 static const struct counted_harm other_harms[] = {
-	{IMPACT_UNSAFE, "may lose data", "may lose"},
-	{IMPACT_SPLIT, "would split", "split"},
-	{IMPACT_SOME_REQUESTS, "would partly fail", "part fail"},
-	{IMPACT_OVERLOAD, "would overload", "overload"},
+	{DAMAGE_MAY_LOSE, "may lose data", "may lose"},
+	{DAMAGE_SPLIT, "would split", "split"},
+	{DAMAGE_IMPAIRED, "would impair", "impair"},
 };
+
+/* The one row about data also counts the services that would lose some for certain. */
+static uint32_t count_harm(const struct cached_forecast *f, const struct counted_harm *harm)
+{
+	return harm->kind == DAMAGE_MAY_LOSE ? f->counts.miss_data : f->counts.of[harm->kind];
+}
+
+/* Returns what stands for a count of 0: "more" or "+" for further shards, "?", or NULL. */
+static const char *sign_instead_of_zero(const struct cached_forecast *f,
+                                        const struct counted_harm *harm, int cells)
+{
+	if (harm->kind == DAMAGE_MAY_LOSE)
+		return f->counts.doubted & DATA_FLAGS ? "?" : NULL;
+	if (harm->kind != DAMAGE_STOPPED)
+		return NULL;
+	if (f->counts.stop_more)
+		return cells > text_cells("more") ? "more" : "+";
+	return f->counts.doubted & ~DATA_FLAGS ? "?" : NULL;
+}
 
 /* Returns the domain of the nth column on the screen, or NO_PLACE if it can't fail. */
 static place_id failing_domain(const struct ui *ui, uint32_t nth)
@@ -36,7 +54,7 @@ static const struct counted_harm *find_other_harm(const struct ui *ui)
 		for (uint32_t i = 0; i < REPLICAS(ui)->layout.columns.len; i++) {
 			const struct cached_forecast *f = forecast_of_place(ui, failing_domain(ui, i));
 
-			if (f && f->impacted.all.count[harm->impact])
+			if (f && count_harm(f, harm))
 				return harm;
 		}
 	return other_harms;
@@ -62,11 +80,10 @@ static void put_counts(const struct ui *ui, struct grid *g, const struct counted
 		const struct cached_forecast *f = forecast_of_place(ui, failing_domain(ui, i));
 		struct pen p = pen_at(g, l->columns.at[i].x, y, l->columns.at[i].w);
 
-		if (f && harm->impact == IMPACT_STOP && !f->impacted.all.count[IMPACT_STOP] &&
-		    f->impacted.all.in_doubt)
-			pen_put(&p, STYLE_AT_RISK, "?");
+		if (f && !count_harm(f, harm) && sign_instead_of_zero(f, harm, pen_room(&p)))
+			pen_put(&p, STYLE_AT_RISK, sign_instead_of_zero(f, harm, pen_room(&p)));
 		else if (f)
-			put_count(&p, f->impacted.all.count[harm->impact]);
+			put_count(&p, count_harm(f, harm));
 		else if (failing_domain(ui, i) != NO_PLACE)
 			pen_put(&p, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 	}

@@ -5,14 +5,15 @@
 #include "model/labels.h"
 #include "output/words/name_words.h"
 
-/* Adds "zone-a", "zone-a and zone-b" or "these 3". */
+/* Adds "zone-a", "zone-a and zone-b", or without room for that "it" or "these 3". */
 static void add_subject_of_step(struct strbuf *sb, const struct ui *ui, int cells)
 {
 	const size_t n = ui->step.actions.len;
 	CLEANUP(sb_release) struct strbuf names = {0};
 
 	if (n == 1) {
-		sb_add_fitted_place(sb, ui->m, ui->step.actions.at->place, larger(cells, 4), ui->ascii);
+		sb_add_fitted_place(&names, ui->m, ui->step.actions.at->place, UI_MAX_W, ui->ascii);
+		sb_add(sb, text_cells(sb_text(&names)) <= cells ? sb_text(&names) : "it");
 		return;
 	}
 	sb_add_fitted_place(&names, ui->m, ui->step.actions.at[0].place, UI_MAX_W, ui->ascii);

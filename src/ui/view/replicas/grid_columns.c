@@ -6,26 +6,28 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "base/text.h"
+#include "model/labels.h"
 #include "output/words/name_words.h"
 
 enum {
 	MEASURED_LINES = 100,
 	MIN_NAMES_W = 11, /* "would stop", and a gap */
 	MIN_COLUMN_W = 3,
-	WIDEST_SCROLLED_W = 16, /* a longer header of columns that scroll is shortened */
-	USUAL_COLUMNS = 5,      /* Now gets narrower if fewer would be on the screen */
-	WIDEST_UPPER_PART = 4,  /* what a header above may add to a column that is short of room */
-	SHORTEST_CUT_W = 5,     /* "fra…", and a gap */
-	ANSWER_W = 8,           /* "unknown" below a held replica, and a gap */
-	ROOMY_COLUMN_W = 17,    /* "may lose writes", and a gap */
-	MIN_STATE_W = 13,       /* "pauses 30 min", beside the column Data */
-	ROOMY_STATE_W = 22,     /* "no spare, pauses 30 s" */
-	STATE_AND_LOSS_W = 31,  /* "DOWN, may lose all, LOST ≤30 s" */
-	TWO_LOSSES_W = 30,      /* "may lose all, LOST up to 30 s" */
-	SENTENCE_W = 37,        /* "down, may lose up to 30 s of writes" */
-	ROOMY_QUORUM_W = 21,    /* "2 up, needs 2 per AZ" */
-	LONGEST_QUORUM_W = 36,  /* "needs 2 in each region, one has 1" */
-	LONGEST_AWAITED = 14,   /* cells of a name after "WAITS: " that always fit */
+	WIDEST_SCROLLED_W = 16,  /* a longer header of columns that scroll is shortened */
+	USUAL_COLUMNS = 5,       /* Now gets narrower if fewer would be on the screen */
+	WIDEST_UPPER_PART = 4,   /* what a header above may add to a column that is short of room */
+	WIDEST_UPPER_HEADER = 8, /* and to all of its columns together */
+	SHORTEST_CUT_W = 5,      /* "fra…", and a gap */
+	ANSWER_W = 8,            /* "unknown" below a held replica, and a gap */
+	ROOMY_COLUMN_W = 17,     /* "may lose writes", and a gap */
+	MIN_STATE_W = 13,        /* "pauses 30 min", beside the column Data */
+	ROOMY_STATE_W = 22,      /* "no spare, pauses 30 s" */
+	STATE_AND_LOSS_W = 31,   /* "DOWN, LOST 30 s, may lose all" */
+	TWO_LOSSES_W = 30,       /* "LOST up to 30 s, may lose all" */
+	SENTENCE_W = 37,         /* "down, may lose up to 30 s of writes" */
+	ROOMY_QUORUM_W = 21,     /* "2 up, needs 2 per AZ" */
+	LONGEST_QUORUM_W = 36,   /* "needs 2 in each region, one has 1" */
+	LONGEST_AWAITED = 14,    /* cells of a name after "WAITS: " that always fit */
 };
 
 enum column_cut {
@@ -59,6 +61,7 @@ static const struct column_form scrolling_form = {CELL_DENSE, CUT_NOTHING, HEADE
 
 struct needed_widths {
 	int names, long_names, awaited;
+	int least_names; /* only if they may be cut: with this, they still differ */
 	int quorum; /* the widest one that counts domains, which has no short wording */
 	int headers[HEADER_FORMS], upper_headers[HEADER_FORMS];
 	int cells[CELL_DENSE + 1], lone_cells[CELL_DENSE + 1]; /* lone: with one replica */
@@ -125,6 +128,18 @@ static void measure_line(const struct ui *ui, const struct shown_line *line,
 	}
 }
 
+/* Where room is short, a header above the columns is cut, but it still differs from the others. */
+static int width_of_upper_header(const struct ui *ui, domain_id d, enum header_form form,
+                                 int ncolumns)
+{
+	const int cells = header_width(ui, d, form);
+
+	if (form != HEADER_PART)
+		return cells;
+	return least(cells, larger(least(WIDEST_UPPER_PART * ncolumns, WIDEST_UPPER_HEADER),
+	                           place_label_least_cells(ui->m, d, ui->ascii)));
+}
+
 /* An upper header has all of its columns, and the gaps between them. */
 static int share_of_upper_headers(const struct ui *ui, uint32_t column, enum header_form form)
 {
@@ -138,9 +153,9 @@ static int share_of_upper_headers(const struct ui *ui, uint32_t column, enum hea
 			continue;
 		const int ncolumns = (int)(v->columns.of[d].last - v->columns.of[d].first) + 1;
 
-		share = larger(share, header_width(ui, d, form) / ncolumns);
+		share = larger(share, width_of_upper_header(ui, d, form, ncolumns) / ncolumns);
 	}
-	return form == HEADER_PART ? least(share, WIDEST_UPPER_PART) : share;
+	return share;
 }
 
 static void measure_headers(const struct ui *ui, uint32_t column, struct needed_widths *n)
@@ -156,6 +171,12 @@ static void measure_headers(const struct ui *ui, uint32_t column, struct needed_
 	n->whole_uppers[column] = share_of_upper_headers(ui, column, HEADER_FULL);
 }
 
+/* Returns what the names get before any other column has more than it needs. */
+static int width_for_names(int width)
+{
+	return width * 3 / 10;
+}
+
 static struct needed_widths measure_grid(struct ui *ui)
 {
 	const struct replicas *v = REPLICAS(ui);
@@ -165,6 +186,8 @@ static struct needed_widths measure_grid(struct ui *ui)
 		measure_line(ui, prepare_line(ui, i), &n);
 	for (uint32_t i = 0; i < v->columns.all.len && i < MEASURED_COLUMNS; i++)
 		measure_headers(ui, i, &n);
+	if (n.names >= width_for_names(ui->w - 2))
+		n.least_names = line_label_least_width(ui, MIN(v->lines.len, (size_t)MEASURED_LINES));
 	return n;
 }
 
@@ -220,7 +243,8 @@ static struct grid_plan plan_in_form(const struct ui *ui, const struct needed_wi
 	struct grid_plan p = {
 		.nlines = v->nlines_at_home,
 		.ncolumns = (int)v->columns.all.len,
-		.names_w = larger(MIN_NAMES_W, least(n->names + 1, width * 3 / 10)),
+		.names_w = larger(larger(MIN_NAMES_W, least(n->least_names + 1, width / 2)),
+	                      least(n->names + 1, width_for_names(width))),
 		.awaited_w = n->awaited,
 		.long_names_w = n->long_names,
 		.column_w = column_width(n, form),
@@ -420,13 +444,17 @@ static void spend_free_cells(struct grid_plan *p, const struct ui *ui,
 	widen(quorum, LONGEST_QUORUM_W, &left);
 }
 
-/* Cuts long headers if all columns then fit. Returns false if they don't. */
-static bool cut_headers(struct grid_plan *p, int cells_w, int width)
+/* Cuts long headers if all columns then fit, and still differ. Returns false if they don't. */
+static bool cut_headers(struct grid_plan *p, const struct ui *ui, int cells_w, int width)
 {
 	const int column_w = (count_free_cells(p, width) + width_of_columns(p, 0)) / p->ncolumns;
 
 	if (column_w < SHORTEST_CUT_W || column_w <= cells_w)
 		return false;
+	VEC_EACH(d, &REPLICAS(ui)->columns.all)
+		if (*d != NO_DOMAIN && header_width(ui, *d, HEADER_PART) >= column_w &&
+		    place_label_least_cells(ui->m, *d, ui->ascii) >= column_w)
+			return false;
 	p->column_w = column_w;
 	return true;
 }
@@ -464,7 +492,7 @@ static struct grid_plan make_plan(struct ui *ui, int width)
 
 	if (form)
 		make_room_for_headers(&p, &n, width);
-	else if (shows_matrix(ui) || !cut_headers(&p, n.cells[CELL_DENSE], width))
+	else if (shows_matrix(ui) || !cut_headers(&p, ui, n.cells[CELL_DENSE], width))
 		drop_columns(&p, ui, width);
 	if (form && form->cells < CELL_MARKS_ONLY)
 		make_room_for_names(&p, &n, form, count_free_cells(&p, width));

@@ -228,14 +228,32 @@ static void find_selected_line(struct ui *ui)
 	list_go(&v->list, at);
 }
 
+/* An exercise asks to move replicas, so it opens on one: in the first line with a weak spot. */
+static void go_to_first_replica(struct ui *ui)
+{
+	const struct replicas *v = REPLICAS(ui);
+
+	for (int needs_weak = 1; needs_weak >= 0; needs_weak--)
+		for (size_t i = 0; i < count_listed_lines(v); i++)
+			if (is_of_one_service(&v->lines.at[i]) && (v->lines.at[i].is_weak || !needs_weak)) {
+				go_to_line(ui, i);
+				return;
+			}
+}
+
 void settle_cursor(struct ui *ui, bool lines_are_new)
 {
 	const struct replicas *v = REPLICAS(ui);
 
-	if (!v->cursor.pinned)
-		go_to_first_selection(ui);
-	else if (is_cursor_in_list(v) && v->lines.len && lines_are_new)
-		find_selected_line(ui);
+	if (v->cursor.pinned) {
+		if (is_cursor_in_list(v) && v->lines.len && lines_are_new)
+			find_selected_line(ui);
+		return;
+	}
+	go_to_first_selection(ui);
+	if (ui->requirements.checker.is_grader && ui->domains == VIEW_REPLICAS && all_is_up(ui) &&
+	    !looks_like_slide(v))
+		go_to_first_replica(ui);
 }
 
 void leave_lines(struct ui *ui)

@@ -1,11 +1,9 @@
 /* grid_forecasts - what the grid asks the cache of forecasts: a change for each of its rows */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "output/words/forecast_words.h"
-#include "output/words/outcome_text.h"
+#include "output/words/damage_words.h"
+#include "output/words/loss_lines.h"
 #include "output/words/phrases.h"
-#include "output/words/problem_table.h"
-#include <string.h>
 
 /* ---- the answer in the pane ---- */
 
@@ -35,7 +33,7 @@ static void add_harmless_count(struct strbuf *sb, const struct ui *ui,
 	if (then->worst < HEALTH_NO_SPARE)
 		sb_add(sb, "all services would keep running");
 	else if (!health_is_problem(then->worst))
-		sb_add_overall(sb, then->model, then->flags, MOOD_WOULD);
+		sb_add_damage_of_flags(sb, then->model, then->flags);
 	else if (selects_failure(ui))
 		sb_add(sb, health_is_outage(then->worst) ? "no other service would stop" :
 		                                           "no service would stop");
@@ -58,19 +56,20 @@ static void explain_step(struct cached_forecast *ret, const struct ui *ui, const
 		if (change)
 			added[outcome_line_of(&then, shard) - then.lines.at] |= change->added;
 	}
-	if (!health_is_problem(sb_add_new_problems(&count, then.model, f->services)))
+	damage_add_causes(&ret->damage, &then, added);
+	if (damage_has_news(&ret->damage))
+		sb_add_damage(&count, &ret->damage, (struct headline_form){.is_brief = false});
+	else
 		add_harmless_count(&count, ui, &then);
 	if (count.len)
 		document_headline(doc, NULL, TONE_PLAIN, "%s", sb_text(&count));
-	document_add_future_problems(doc, &then, added);
-	service_losses_of_table(&then, added, &ret->losses);
+	document_add_damage_lines(doc, &then, added);
+	document_add_loss_condition(doc, ret->counts.of[DAMAGE_MAY_LOSE] ? PENDING_LOSS_FLAGS : 0,
+	                            f->then);
 	ret->is_uncertain = add_unknown_lines(doc, &then, NULL);
-	if (ret->is_uncertain)
+	if (ret->is_uncertain && !damage_count_kinds(&ret->damage))
 		document_headline(doc, NULL, TONE_PLAIN, "the result is unknown");
 	VEC_KEEP(line, &doc->lines, line->label != LABEL_ASSUMES); /* the step itself will say so */
-	VEC_EACH(line, &doc->lines)
-		if (line->label == LABEL_TERMS) /* its second part is about LOST, which no forecast says */
-			line->text = arena_strndup(&doc->arena, line->text, strcspn(line->text, ";"));
 }
 
 /* ---- requests and results ---- */

@@ -14,25 +14,20 @@
 #include "output/words/unknown_lines.h"
 #include "ui/view/edit/edit_p.h"
 
-/* A pane with `rows` rows leaves out what the grid says about the present, or about `f`. */
-static struct told_of_service *find_told(const struct ui *ui, const struct cached_forecast *f,
-                                         int rows)
-{
-	const struct list *lines = &REPLICAS(ui)->list;
-
-	return rows == WHOLE_PANE ? NULL : find_told_facts(ui, lines->top, list_end(lines), f);
-}
-
 /* ---- now ---- */
 
-static void write_present(struct pane *p, const struct ui *ui, int rows)
+static bool is_all_running(const struct ui *ui)
 {
-	CLEANUP(free_pointer) struct told_of_service *told = find_told(ui, NULL, rows);
+	return !health_is_problem(ui->report.worst) && !ui->report.is_uncertain &&
+	       ui->report.is_complete;
+}
 
+static void write_present(struct pane *p, const struct ui *ui)
+{
 	sb_add(&p->title, "Now");
-	if (!health_is_problem(ui->report.worst) && !ui->report.is_uncertain && ui->report.is_complete)
+	if (is_all_running(ui))
 		pane_fact(p, STYLE_PLAIN, "All services are running.");
-	write_damage(p, ui, told, rows);
+	write_damage(p, ui);
 }
 
 /* ---- the forecast ---- */
@@ -87,17 +82,21 @@ static void add_unrequired(struct strbuf *sb, const struct ui *ui, const struct 
 static void write_future_problems(struct pane *p, const struct ui *ui,
                                   const struct cached_forecast *f, int rows)
 {
-	CLEANUP(free_pointer) struct told_of_service *told = find_told(ui, f, rows);
-
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 	CLEANUP(sb_release) struct strbuf unrequired = {0}, reserve = {0};
 
 	add_unrequired(&unrequired, ui, f);
 	add_last_reserve(&reserve, ui);
+	if (rows == WHOLE_PANE) {
+		write_future_damage(p, f);
+	} else {
+		brief_typed_step(&b, f, rows - (int)p->lines.all.len);
+		pane_add_briefing(p, &b, rows);
+	}
 	if (unrequired.len) {
 		capitalize_sentence(&unrequired, ui);
 		pane_fact(p, STYLE_FAINT, "%s.", sb_text(&unrequired));
 	}
-	write_future_damage(p, ui, f, told, rows == WHOLE_PANE ? rows : rows - (int)p->lines.all.len);
 	if (reserve.len)
 		pane_fact(p, STYLE_PLAIN, "%s.", sb_text(&reserve));
 }
@@ -329,19 +328,6 @@ static void describe_service(struct pane *p, struct briefing *b, const struct ui
 	pane_add_briefing(p, b, rows);
 }
 
-static void describe_present(struct pane *p, struct briefing *b, const struct ui *ui, int rows)
-{
-	sb_add(&p->title, "Now");
-	briefing_topic(b, "services", TOPIC_NAMES, STYLE_PLAIN);
-	if (!ui->report.is_complete)
-		briefing_item(b, glyph(ui->ascii, GLYPH_PENDING));
-	else if (!health_is_problem(ui->report.worst) && !ui->report.is_uncertain)
-		briefing_item(b, "all are up");
-	brief_present(b, ui);
-	brief_weak_spots(b, ui, NO_PLACE, NULL);
-	pane_add_briefing(p, b, rows);
-}
-
 /* Continues the topic `also`, with which brief_failure() ends. */
 static void brief_side_notes(struct briefing *b, const struct ui *ui,
                              const struct cached_forecast *f)
@@ -364,7 +350,7 @@ static void describe_failure(struct pane *p, struct briefing *b, const struct ui
 		return;
 	}
 	add_forecast_title(&p->title, ui, UI_MAX_W);
-	brief_failure(b, ui, f);
+	brief_failure(b, ui, f, rows);
 	brief_side_notes(b, ui, f);
 	if (!has_moved_since_step(ui))
 		brief_conditions(b, ui);
@@ -380,22 +366,58 @@ static bool wants_holdings(const struct ui *ui)
 	        !health_is_problem(ui->report.worst));
 }
 
+static void brief_now(struct briefing *b, const struct ui *ui, enum damage_form form)
+{
+	if (is_detour(ui)) {
+		brief_present(b, ui, form, false);
+		return;
+	}
+	briefing_topic(b, "services", TOPIC_NAMES, STYLE_PLAIN);
+	if (!ui->report.is_complete)
+		briefing_item(b, glyph(ui->ascii, GLYPH_PENDING));
+	else if (is_all_running(ui))
+		briefing_item(b, "all are up");
+	brief_present(b, ui, form, true);
+	if (wants_holdings(ui))
+		brief_holdings(b, ui);
+	brief_weak_spots(b, ui, NO_PLACE, NULL);
+}
+
+/* Each service only gets a line of its own if all of the pane then fits. */
+static void describe_present(struct pane *p, const struct ui *ui, int rows)
+{
+	CLEANUP(briefing_release)
+	struct briefing in_detail = {.topics = {0}}, in_lists = {.topics = {0}};
+	const int room = rows - (int)p->lines.all.len;
+
+	sb_add(&p->title, "Now");
+	if (may_fit_in_detail(ui, room)) {
+		brief_now(&in_detail, ui, DAMAGE_IN_DETAIL);
+		if (briefing_measure(&in_detail, p->labels, p->width).all <= room) {
+			pane_add_briefing(p, &in_detail, rows);
+			return;
+		}
+	}
+	brief_now(&in_lists, ui, DAMAGE_IN_LISTS);
+	pane_add_briefing(p, &in_lists, rows);
+	p->omits_reasons = damage_count_kinds(&ui->report.damage) > 0;
+}
+
 static void describe_selection(struct pane *p, const struct ui *ui, int rows)
 {
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 	const bool is_service = map_selected_service(ui) || line_in_pane(ui);
-	const bool is_present = !is_service && is_about_present(ui);
 
-	if (is_present)
-		brief_present_losses(&b, ui, p->width);
+	if (!is_service && is_about_present(ui)) {
+		describe_present(p, ui, rows);
+		return;
+	}
 	if (wants_holdings(ui))
 		brief_holdings(&b, ui);
 	if (!is_all_healthy(ui))
-		brief_unshown_harm(&b, ui, p->width, is_present);
+		brief_unshown_harm(&b, ui, p->width);
 	if (is_service)
 		describe_service(p, &b, ui, rows);
-	else if (is_present)
-		describe_present(p, &b, ui, rows);
 	else
 		describe_failure(p, &b, ui, rows);
 }
@@ -405,7 +427,9 @@ static void describe_selection(struct pane *p, const struct ui *ui, int rows)
 /* The losses that the grid doesn't show stay in view, whatever is selected. */
 static void write_untold_losses(struct pane *p, const struct ui *ui, int rows)
 {
-	CLEANUP(free_pointer) struct told_of_service *told = find_told(ui, NULL, rows);
+	const struct list *lines = &REPLICAS(ui)->list;
+	CLEANUP(free_pointer)
+	struct told_of_service *told = find_told_facts(ui, lines->top, list_end(lines));
 
 	write_losses(p, ui, told, rows);
 	if (p->lines.all.len)
@@ -415,7 +439,7 @@ static void write_untold_losses(struct pane *p, const struct ui *ui, int rows)
 /* With everything up again, the pane is a forecast. What the steps depended on stays above it. */
 static void write_conditions_of_recovery(struct pane *p, const struct ui *ui)
 {
-	write_conditions(p, ui);
+	pane_add_document(p, &ui->report.conditions);
 	if (p->lines.all.len)
 		sb_add(&p->title, "Now");
 }
@@ -427,7 +451,9 @@ static void write_detour(struct pane *p, const struct ui *ui, int rows)
 	if (rows >= DETOUR_PANE_ROWS || !ui->report.losses.len)
 		write_detour_facts(p, ui, REPLICAS(ui));
 	if (is_about_present(ui)) {
-		write_present(p, ui, rows);
+		if (is_all_running(ui))
+			pane_fact(p, STYLE_PLAIN, "All services are running.");
+		describe_present(p, ui, rows);
 		return;
 	}
 	if (ui->report.losses.len)
@@ -467,7 +493,7 @@ static void write_whole_pane(struct pane *p, const struct ui *ui)
 	const bool has_weak_spots_first = !is_present && is_all_healthy(ui) && ui->requirements.missed;
 
 	if (is_present || (!is_all_healthy(ui) && has_damage(ui)))
-		write_present(p, ui, WHOLE_PANE);
+		write_present(p, ui);
 	if (line_in_pane(ui) && !ui->step.typed)
 		write_line(p, ui, line_in_pane(ui));
 	if (has_weak_spots_first) {
@@ -478,7 +504,7 @@ static void write_whole_pane(struct pane *p, const struct ui *ui)
 		write_forecast(p, ui, WHOLE_PANE);
 	if (!is_present && is_all_healthy(ui) && has_damage(ui)) {
 		pane_fact(p, STYLE_FOCUS, "Now");
-		write_damage(p, ui, NULL, WHOLE_PANE);
+		write_damage(p, ui);
 	}
 	if (!has_weak_spots_first)
 		write_weak_spots(p, ui);
@@ -505,7 +531,8 @@ void put_grid_pane(const struct ui *ui, struct grid *g, struct rect r)
 	const bool can_open = !move_is_pending(ui);
 	CLEANUP(sb_release) struct strbuf how = {0};
 
-	sb_addf(&how, "press %s for details", ui_key(ui, "why"));
+	sb_addf(&how, "press %s for %s", ui_key(ui, "why"),
+	        REPLICAS(ui)->pane.omits_reasons ? "reasons" : "details");
 	pane_draw(&REPLICAS(ui)->pane, g, r, can_open && !ui->touch ? sb_text(&how) : NULL,
 	          can_open ? link_to_command(ui, "why") : 0);
 }

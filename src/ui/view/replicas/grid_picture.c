@@ -210,7 +210,7 @@ static void draw_picture(struct ui *ui, struct grid *table)
 	grid_reset(table, r.w + 2, r.h);
 	draw_grid(ui, table, r, false);
 	free(v->told);
-	v->told = find_told_facts(ui, v->list.top, list_end(&v->list), NULL);
+	v->told = find_told_facts(ui, v->list.top, list_end(&v->list));
 }
 
 void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *table,

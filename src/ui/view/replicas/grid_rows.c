@@ -75,7 +75,7 @@ static int plan_pane_height(const struct grid_layout *l, int rows)
 	return rows < smallest ? usual : least(usual, larger(rows - NOTES_H, smallest));
 }
 
-/* Only the plan decides, and not the present lines. */
+/* Only the plan and the kinds of harm decide, and not the present lines or the selection. */
 static void place_pane(const struct ui *ui, struct grid_layout *l)
 {
 	const int end = l->r.y + l->r.h, matrix_h = 2 + l->plan.nlines;
@@ -89,6 +89,10 @@ static void place_pane(const struct ui *ui, struct grid_layout *l)
 	y = least(has_matrix ? y + matrix_h : y, end - plan_pane_height(l, rows));
 	if (!l->plan.nlines)
 		y = end - pane_height(l->r.h);
+	if (!looks_like_slide(REPLICAS(ui)))
+		y = least(y, end - count_damage_rows(ui, l->r.w).needed);
+	if (y < l->matrix_y + matrix_h)
+		l->matrix_y = -1;
 	y = least(larger(y, l->r.y + count_frame_rows(ui) + l->pitch), end);
 	l->pane = (struct rect){l->r.x, y, l->r.w, end - y};
 }

@@ -94,6 +94,23 @@ int line_label_width(const struct ui *ui, const struct shown_line *line, enum la
 	return text_cells(sb_text(&text)) + text_cells(flags_of_line(ui, line));
 }
 
+int line_label_least_width(const struct ui *ui, size_t n)
+{
+	const struct shown_line *lines = REPLICAS(ui)->lines.at;
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) word_list names = {0};
+	int cells = 0;
+
+	ARRAY_EACH(line, lines, n)
+		vec_push(&names, TEXT(&arena, add_line_name, ui, line));
+	for (size_t i = 0; i < n; i++)
+		if (is_of_one_service(&lines[i]))
+			cells = larger(
+				cells, name_least_cells(names.at[i], (struct rival_names){names.at, n}, ui->ascii) +
+						   text_cells(flags_of_line(ui, &lines[i])));
+	return cells;
+}
+
 static void put_fold_label(const struct ui *ui, struct grid *g, const struct shown_line *line,
                            int y)
 {

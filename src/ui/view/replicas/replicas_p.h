@@ -410,6 +410,8 @@ enum label_form { LABEL_FORM_SHORT, LABEL_FORM_LONG }; /* "orders (6)", "orders 
 enum label_form shown_label_form(const struct ui *ui);
 /* Returns the cells that the label of a line needs. */
 int line_label_width(const struct ui *ui, const struct shown_line *line, enum label_form form);
+/* Returns the cells in which the labels of the first `n` lines differ from each other. */
+int line_label_least_width(const struct ui *ui, size_t n);
 /* Draws "orders (6) !" */
 void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line *line, int y);
 
@@ -451,11 +453,10 @@ void put_verdict_titles(const struct ui *ui, struct grid *g);
 /* ---- told_facts.c ---- */
 
 /*
- * Returns [nservices] what the lines from `first` to `end` say about the present, or about the
- * forecast `f`. The caller frees it. Returns NULL below the map.
+ * Returns [nservices] what the lines from `first` to `end` say about the present. The caller frees
+ * it. Returns NULL below the map.
  */
-struct told_of_service *find_told_facts(const struct ui *ui, size_t first, size_t end,
-                                        const struct cached_forecast *f);
+struct told_of_service *find_told_facts(const struct ui *ui, size_t first, size_t end);
 
 /* ---- grid_forecasts.c ---- */
 
@@ -517,7 +518,7 @@ void put_write_news(const struct ui *ui, struct grid *g);
 
 /* ---- machine_labels.c ---- */
 
-/* Adds "ip-10-0-12-34", for CELL_SHORT_NAMES "…34", or "rack-1/n1" if the column has another n1. */
+/* Adds "ip-10-0-12-34", for CELL_SHORT_NAMES "ip…34", or "rack-1/n1" if the column has another n1. */
 void add_machine_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum cell_form form);
 /* Adds "a1,a3" or "3 nodes". The machines are ascending. */
 void add_machine_range(struct strbuf *sb, const struct ui *ui, const domain_id *machines, size_t n,
@@ -604,15 +605,14 @@ void lay_out_grid(struct ui *ui, struct rect r);
 /* ---- selection_topics.c: these add topics to a briefing ---- */
 
 /* The stops and losses that the grid has no room for. The Map has them below its table. */
-void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width, bool has_losses);
-/* What the data after the steps depends on, such as the order of starts. */
-void brief_conditions(struct briefing *b, const struct ui *ui);
-/* What a failure would stop and lose. */
-void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f);
+void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width);
+/* What a failure would stop and lose, for a pane with so many rows. */
+void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
+                   int rows);
+/* The same below the headline of a forecast. */
+void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows);
 /* The weak spots in a document, their doubts and their fixes. */
 void brief_findings(struct briefing *b, const struct document *doc);
-/* Why services are stopped, and the way out. */
-void brief_present(struct briefing *b, const struct ui *ui);
 /* Where a shard's replicas are. */
 void brief_replicas(struct briefing *b, const struct ui *ui, uint32_t shard);
 /* How many replicas all shards of a service have in each column. */
@@ -682,11 +682,5 @@ void put_held_line(const struct ui *ui, struct grid *g, int y);
 /* ---- grid_draw.c ---- */
 
 void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused);
-
-/* ---- document_topics.c ---- */
-
-/* Adds the lines of a document with one label as a topic. */
-void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
-                 enum topic_kind kind);
 
 #endif

@@ -1,60 +1,26 @@
 /* selection_topics - what the pane says about a living domain, a failed one, and a service */
 #include "ui/view/replicas/replicas_p.h"
 
-#include <string.h>
-
+#include "output/words/damage_words.h"
 #include "output/words/forecast_words.h"
 #include "output/words/outcome_text.h"
 #include "output/words/reason_words.h"
 
-/* ---- labeled lines as topics ---- */
-
 /* ---- what stays in view, whatever is selected ---- */
 
-/* Names the services that are in doubt, and the first reason. */
-static void brief_doubts(struct briefing *b, const struct ui *ui, bool says_why)
-{
-	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	const struct document_line *reason = NULL;
-
-	document_add_doubts(&doc, ui);
-	VEC_EACH(line, &ui->report.answer.lines)
-		if (line->label == LABEL_UNKNOWN && says_why && !reason)
-			reason = line;
-	if (!doc.lines.len)
-		return;
-	const char *names = doc.lines.at->text;
-
-	briefing_topic(b, document_labels[LABEL_UNCERTAIN], TOPIC_REMINDER, STYLE_PLAIN);
-	if (!reason)
-		briefing_item(b, names);
-	else if (!strncmp(reason->text, names, strlen(names)))
-		briefing_item(b, reason->text);
-	else
-		briefing_item(b, arena_printf(&b->arena, "%s: %s", names, reason->text));
-}
-
-void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width, bool has_losses)
+void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width)
 {
 	enum { LONGEST_LABEL_W = 14 };
 	const struct list *lines = &REPLICAS(ui)->list;
 	CLEANUP(free_pointer)
-	struct told_of_service *told = find_told_facts(ui, lines->top, list_end(lines), NULL);
+	struct told_of_service *told = find_told_facts(ui, lines->top, list_end(lines));
 	CLEANUP(sb_release) struct strbuf harm = {0};
 
-	for (uint32_t service = 0; told && service < ui->m->nservices; service++)
-		told[service].loss |= has_losses;
 	if (told)
 		add_unshown_harm(&harm, ui, told, width - LONGEST_LABEL_W);
 	briefing_topic(b, "also now", TOPIC_NAMES, STYLE_STOPS);
 	if (harm.len)
 		briefing_item(b, sb_text(&harm));
-}
-
-void brief_conditions(struct briefing *b, const struct ui *ui)
-{
-	for (enum document_label label = 0; label < DOCUMENT_LABELS; label++)
-		brief_lines(b, &ui->report.conditions, label, TOPIC_REMINDER);
 }
 
 void brief_findings(struct briefing *b, const struct document *doc)
@@ -69,24 +35,6 @@ void brief_findings(struct briefing *b, const struct document *doc)
 }
 
 /* ---- a living domain ---- */
-
-/* Names the services of the file with this impact. */
-static void brief_impact(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
-                         enum impact impact, const char *label)
-{
-	uint32_t last = NO_SERVICE;
-
-	briefing_topic(b, label, TOPIC_NAMES, STYLE_AT_RISK);
-	for (size_t row = 0; row < f->nchanges; row++) {
-		const uint32_t service = REPLICAS(ui)->table.rows.at[row].service;
-
-		if (service == last || !(f->changes[row].impacts >> impact & 1) ||
-		    ui->m->services[service].implied)
-			continue;
-		briefing_item(b, TEXT(&b->arena, sb_add_name_of_service, ui->m, service));
-		last = service;
-	}
-}
 
 /* Names the outages that get worse, and the pauses that are longer than their services accept. */
 static void brief_lesser_harm(struct briefing *b, const struct ui *ui,
@@ -112,7 +60,7 @@ static void brief_lesser_harm(struct briefing *b, const struct ui *ui,
 
 static void brief_no_stop(struct briefing *b, const struct ui *ui, const struct cached_forecast *f)
 {
-	briefing_topic(b, "would stop", TOPIC_NAMES, STYLE_PLAIN);
+	briefing_topic(b, damage_title(&f->damage, DAMAGE_STOPPED), TOPIC_NAMES, STYLE_PLAIN);
 	if (f->is_uncertain)
 		briefing_item(b, "unknown");
 	else
@@ -134,88 +82,30 @@ static void brief_unknowns(struct briefing *b, const struct cached_forecast *f)
 	briefing_item(b, arena_printf(&b->arena, "%u missing facts could make this worse", n));
 }
 
-void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f)
+void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
+                   int rows)
 {
-	brief_impact(b, ui, f, IMPACT_STOP, "would stop");
-	brief_future_losses(b, ui, &f->losses, REPLICAS(ui)->pane.width);
-	brief_impact(b, ui, f, IMPACT_SPLIT, "would split");
-	brief_impact(b, ui, f, IMPACT_SOME_REQUESTS, "impairs");
-	brief_impact(b, ui, f, IMPACT_OVERLOAD, "overloads");
-	if (!f->impacted.all.count[IMPACT_STOP])
+	brief_forecast(b, f, rows);
+	if (!f->counts.of[DAMAGE_STOPPED] && !f->counts.stop_more)
 		brief_no_stop(b, ui, f);
 	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
 	brief_unknowns(b, f);
-	brief_doubts(b, ui, !f->is_uncertain);
+	if (!f->counts.of[DAMAGE_IN_DOUBT])
+		brief_doubts(b, ui, !f->is_uncertain, TOPIC_REMINDER);
 	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_REMINDER);
-	brief_lines(b, &f->answer, LABEL_WHY, TOPIC_EXTRA);
+	brief_forecast_reasons(b, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
 	brief_lesser_harm(b, ui, f);
 }
 
-/* ---- a failed domain ---- */
-
-/* Until the ways are known, and in a very large file, it leads to the plan. */
-static void brief_ways_out(struct briefing *b, const struct ui *ui, const struct document *doc,
-                           enum health worst)
+void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows)
 {
-	brief_lines(b, doc, LABEL_WAY_OUT, TOPIC_SENTENCES);
-	if (!ui->report.has_ways_out && health_is_failing(worst) && !ui->lasting.forecasts_hidden)
-		briefing_item(b, arena_printf(&b->arena, "%s %s for the plan", ui_press_word(ui, "press"),
-		                              ui_key(ui, "revive")));
-}
-
-/* Counts the steps of the plan, if they are for several services. Otherwise returns 0. */
-static size_t count_steps_of_long_plan(const struct recovery_plan *plan)
-{
-	uint32_t last = NO_SERVICE, nservices = 0;
-	size_t n = 0;
-
-	VEC_EACH(step, &plan->steps) {
-		if (!step->recovery_action)
-			continue;
-		nservices += step->service != last;
-		last = step->service;
-		n++;
-	}
-	return nservices > 1 ? n : 0;
-}
-
-/* For several services, it only says what to bring back, and leaves the rest to the plan. */
-static void brief_ways_out_of_all(struct briefing *b, const struct ui *ui)
-{
-	const struct document *comebacks = &ui->report.comebacks;
-	const struct ways_out *ways = ui->report.has_ways_out ? current_ways_out(ui) : NULL;
-	const size_t n = ways ? count_steps_of_long_plan(&ways->plan) : 0;
-
-	brief_ways_out(b, ui, n ? comebacks : &ui->report.ways_out, ui->report.worst);
-	if (n)
-		briefing_item(b, arena_printf(&b->arena, "%s%s %s for a plan with %zu steps",
-		                              comebacks->lines.len ? "or " : "", ui_press_word(ui, "press"),
-		                              ui_key(ui, "revive"), n));
-}
-
-void brief_present(struct briefing *b, const struct ui *ui)
-{
-	static const enum document_label effects[] = {LABEL_NOT_CHECKED, LABEL_LOAD, LABEL_SLOWER,
-	                                              LABEL_REPAIRS};
-	const struct document *answer = &ui->report.answer;
-
-	brief_lines(b, answer, LABEL_STATUS, TOPIC_SENTENCES);
-	brief_lines(b, answer, LABEL_SIDES, TOPIC_SENTENCES);
-	brief_lines(b, &ui->report.stops, LABEL_WHY, TOPIC_SENTENCES);
-	if (ui->report.loss_causes.lines.len) /* `why` would seem to be about the losses */
-		b->topics.at[b->topics.len - 1].label = health_is_outage(ui->report.worst) ? "outage" :
-		                                                                             "also";
-	if (!ui->lasting.forecasts_hidden)
-		brief_ways_out_of_all(b, ui);
-	brief_doubts(b, ui, true);
-	brief_conditions(b, ui);
-	ARRAY_EACH(label, effects, COUNT_OF(effects))
-		brief_lines(b, answer, *label, TOPIC_REMINDER);
-	brief_lines(b, &ui->report.ways_out, LABEL_RISK, TOPIC_REMINDER);
-	brief_lines(b, answer, LABEL_NO_EFFECT, TOPIC_EXTRA);
-	brief_lines(b, answer, LABEL_THEN, TOPIC_EXTRA);
-	brief_lines(b, answer, LABEL_PAUSES, TOPIC_EXTRA);
+	if (rows > 1 ||
+	    damage_count_kinds(&f->damage) == 1) /* otherwise, the headline has the counts */
+		brief_forecast(b, f, rows);
+	brief_unknowns(b, f);
+	brief_forecast_reasons(b, f);
+	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
 }
 
 /* ---- a service ---- */
@@ -281,8 +171,9 @@ void brief_shard(struct briefing *b, const struct ui *ui, uint32_t shard)
 	document_remove_subjects(&doc);
 	brief_lines(b, &doc, LABEL_WHY, TOPIC_SENTENCES);
 	brief_ways_out(b, ui, &doc, t.worst);
+	b->topics.at[b->topics.len - 1].kind = TOPIC_SENTENCES; /* the replicas come first */
 	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
 	if (ui->report.uncertain[model_service_of(ui->m, shard)])
-		brief_doubts(b, ui, true);
+		brief_doubts(b, ui, true, TOPIC_REMINDER);
 	brief_lines(b, &doc, LABEL_RISK, TOPIC_EXTRA);
 }

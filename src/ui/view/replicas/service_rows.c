@@ -7,11 +7,16 @@ uint64_t grid_table_version(const struct ui *ui)
 	return REPLICAS(ui)->is_filled ? REPLICAS(ui)->ntables : 0;
 }
 
+static shard_flags flags_in_table(const struct replica_table *t, const struct replica_row *row)
+{
+	const shard_flags flags = replica_row_snapshot(t, row)->flags;
+
+	return shard_is_cut_off(t->source.state, row->first) ? flags | SHARD_CUT_OFF : flags;
+}
+
 shard_flags flags_of_row(const struct ui *ui, const struct replica_row *row)
 {
-	const shard_flags flags = replica_row_snapshot(&REPLICAS(ui)->table, row)->flags;
-
-	return shard_is_cut_off(ui->state, row->first) ? flags | SHARD_CUT_OFF : flags;
+	return flags_in_table(&REPLICAS(ui)->table, row);
 }
 
 struct service_health health_of_row(const struct ui *ui, const struct replica_row *row,
@@ -134,8 +139,10 @@ bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b)
 {
 	const struct shard_snapshot *x = replica_row_snapshot(&v->table, &v->table.rows.at[a]);
 	const struct shard_snapshot *y = replica_row_snapshot(&v->table, &v->table.rows.at[b]);
+	const enum health of_a = health_of(flags_in_table(&v->table, &v->table.rows.at[a]));
+	const enum health of_b = health_of(flags_in_table(&v->table, &v->table.rows.at[b]));
 
-	if (health_of_snapshot(x) != health_of_snapshot(y))
-		return health_of_snapshot(x) > health_of_snapshot(y);
+	if (of_a != of_b)
+		return of_a > of_b;
 	return (int64_t)x->quorum.up - x->quorum.needed < (int64_t)y->quorum.up - y->quorum.needed;
 }

@@ -18,12 +18,12 @@ static enum text_style add_shared_entry(struct strbuf *name, struct strbuf *labe
 		sb_addf(label, " %s ", domain_status_look(&status)->word);
 		return domain_status_look(&status)->style;
 	}
-	if (!f || !f->impacted.all.count[IMPACT_STOP]) {
+	if (!f || !f->counts.of[DAMAGE_STOPPED]) {
 		sb_add(label, mark_after_name(ui, p));
 		return STYLE_AT_RISK;
 	}
 	sb_addf(label, has_stopped_service(ui) ? "would stop %u more" : "would stop %u",
-	        f->impacted.all.count[IMPACT_STOP]);
+	        f->counts.of[DAMAGE_STOPPED]);
 	return STYLE_AT_RISK;
 }
 

@@ -7,22 +7,17 @@ struct row_facts {
 	struct missing_data missing;
 };
 
-static struct row_facts facts_of_row(const struct ui *ui, uint32_t at,
-                                     const struct cached_forecast *f)
+static struct row_facts facts_of_row(const struct ui *ui, uint32_t at)
 {
 	const struct replica_table *t = &REPLICAS(ui)->table;
 
-	if (f)
-		return (struct row_facts){f->changes[at].then.requests, f->changes[at].then.missing};
 	return (struct row_facts){health_of_requests(flags_of_row(ui, &t->rows.at[at])),
 	                          replica_row_snapshot(t, &t->rows.at[at])->missing};
 }
 
 /* Returns the column that has the missing data. */
-static enum verdict_column column_of_loss(const struct grid_layout *l, bool is_forecast)
+static enum verdict_column column_of_loss(const struct grid_layout *l)
 {
-	if (is_forecast)
-		return VERDICT_FORECAST;
 	return l->verdicts[VERDICT_DATA].w ? VERDICT_DATA : VERDICT_NOW;
 }
 
@@ -40,34 +35,31 @@ static bool names_lost_write(const struct replicas *v, const struct shown_line *
 }
 
 /* A line shows only the worst of its rows, and doesn't say which shards that is about. */
-static struct told_of_service told_by_line(const struct ui *ui, const struct shown_line *line,
-                                           const struct cached_forecast *f)
+static struct told_of_service told_by_line(const struct ui *ui, const struct shown_line *line)
 {
 	const struct replicas *v = REPLICAS(ui);
-	const enum verdict_column column = column_of_loss(&v->layout, f != NULL);
+	const enum verdict_column column = column_of_loss(&v->layout);
 	const int cells = v->layout.verdicts[column].w;
 
 	if (!cells || !is_of_one_service(line))
 		return (struct told_of_service){.state = false};
 	CLEANUP(verdict_release) struct verdict verdict = verdict_of_line(ui, line, column, cells);
-	const struct row_facts first = facts_of_row(ui, v->line_rows.at[line->first], f);
+	const struct row_facts first = facts_of_row(ui, v->line_rows.at[line->first]);
 	struct told_of_service told = {
 		.state = column == VERDICT_DATA || verdict.words.has_own_state,
-		.loss = verdict.words.has_whole_loss || (!f && names_lost_write(v, line))};
+		.loss = verdict.words.has_whole_loss || names_lost_write(v, line)};
 
 	ARRAY_EACH(row, &v->line_rows.at[line->first], line->nrows) {
-		const struct row_facts facts = facts_of_row(ui, *row, f);
-		const bool is_partial = f && f->changes[*row].then.nworst < f->changes[*row].then.nshards;
+		const struct row_facts facts = facts_of_row(ui, *row);
 
-		if (f || looks_like_slide(v)) /* otherwise, only the stop of the service matters */
-			told.state &= facts.requests == first.requests && !is_partial;
-		told.loss &= !missing_data_compare(facts.missing, first.missing) && !is_partial;
+		if (looks_like_slide(v)) /* otherwise, only the stop of the service matters */
+			told.state &= facts.requests == first.requests;
+		told.loss &= !missing_data_compare(facts.missing, first.missing);
 	}
 	return told;
 }
 
-struct told_of_service *find_told_facts(const struct ui *ui, size_t first, size_t end,
-                                        const struct cached_forecast *f)
+struct told_of_service *find_told_facts(const struct ui *ui, size_t first, size_t end)
 {
 	const struct replicas *v = REPLICAS(ui);
 
@@ -83,11 +75,11 @@ struct told_of_service *find_told_facts(const struct ui *ui, size_t first, size_
 		if (!has_own_rows(line))
 			continue;
 		const struct told_of_service told = i >= first && i < end ?
-		                                        told_by_line(ui, line, f) :
+		                                        told_by_line(ui, line) :
 		                                        (struct told_of_service){.state = false};
 
 		ARRAY_EACH(row, &v->line_rows.at[line->first], line->nrows) {
-			const struct row_facts facts = facts_of_row(ui, *row, f);
+			const struct row_facts facts = facts_of_row(ui, *row);
 			struct told_of_service *of_service = &all[v->table.rows.at[*row].service];
 
 			of_service->state &= told.state || !health_is_problem(facts.requests);

@@ -20,19 +20,20 @@ void put_verdict(struct grid *g, int x, int y, int cells, const struct verdict *
 {
 	const struct fitted_health *words = &verdict->words;
 	const char *text = sb_text(&words->text);
+	const size_t state = words->state_len == words->text.len || !words->state_len ?
+	                         words->state_len :
+	                         words->state_len - strlen(", ");
+	const size_t lost = words->state_len + strcspn(text + words->state_len, ",");
 	struct pen p = pen_at(g, x, y, cells);
 
-	if (!words->state_len || words->state_len == words->text.len) {
-		pen_put(&p, words->state_len ? verdict->style : verdict->loss_style, text);
-		return;
-	}
-	pen_putf(&p, verdict->style, "%.*s", (int)(words->state_len - strlen(", ")), text);
-	pen_putf(&p, verdict->loss_style, ", %s", text + words->state_len);
+	pen_putf(&p, verdict->style, "%.*s", (int)state, text);
+	pen_putf(&p, verdict->loss_style, "%.*s", (int)(lost - state), text + state);
+	pen_put(&p, as_forecast_style(verdict->loss_style), text + lost); /* only LOST is purple */
 }
 
 static struct verdict plain_verdict(struct strbuf text, enum text_style style)
 {
-	return (struct verdict){{text, text.len, true, true, 0}, style, style};
+	return (struct verdict){{text, text.len, true, true}, style, style};
 }
 
 static struct fitted_health fit_line_health(const struct ui *ui, const struct service_health *c,
@@ -68,7 +69,8 @@ static struct verdict quorum_of_line(const struct ui *ui, const struct shown_lin
 		sb_addf(&text, "%u of %u up", count_singles_up(REPLICAS(ui), line), line->nshards);
 		return plain_verdict(text, STYLE_PLAIN);
 	}
-	enum text_style style = sb_add_fitting_quorum(&text, ui, now, cells);
+	enum text_style style = sb_add_fitting_quorum(&text, ui, row_of_line(REPLICAS(ui), line)->first,
+	                                              now, cells);
 
 	if (REPLICAS(ui)->picture.beat == BEAT_PROPOSE) /* the class is still to guess */
 		style = STYLE_PLAIN;
@@ -171,7 +173,7 @@ static struct verdict data_of_line(const struct ui *ui, const struct shown_line 
 	}
 	if (data.missing.flags)
 		return (struct verdict){fit_line_health(ui, &data, MOOD_IS, cells),
-		                        .loss_style = health_styles[data.worst]};
+		                        .loss_style = style_of_tone(tone_of_missing_data(data.missing))};
 	if (is_of_one_service(line))
 		sb_add_data(&text, snapshot_of_line(REPLICAS(ui), line));
 	else
@@ -340,7 +342,8 @@ struct verdict verdict_of_service(const struct ui *ui, const struct service_row 
 	if (column == VERDICT_FORECAST)
 		return forecast_of_service(ui, row, cells);
 	if (column == VERDICT_QUORUM) {
-		const enum text_style style = sb_add_fitting_quorum(&text, ui, &row->worst, cells);
+		const enum text_style style = sb_add_fitting_quorum(&text, ui, row->shard, &row->worst,
+		                                                    cells);
 
 		return plain_verdict(text, style);
 	}

@@ -215,7 +215,7 @@ static void add_worse_roles(struct document *doc, const struct worse_roles *role
 void document_add_weak_spots_of_line(struct document *doc, const struct ui *ui,
                                      const struct shown_line *line)
 {
-	if (line->is_weak && !add_missed_criteria(doc, ui))
+	if (!ui->lasting.forecasts_hidden && !add_missed_criteria(doc, ui) && line->is_weak)
 		add_weak_spot(doc, ui, line, NO_PLACE, NULL);
 	add_apart_facts(doc, ui, line);
 	ARRAY_EACH(roles, ui->requirements.worse_roles, ui->requirements.nworse_roles)

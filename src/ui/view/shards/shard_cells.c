@@ -154,7 +154,8 @@ static void put_now(const struct ui *ui, struct pen *p, const struct shard_row *
 static void put_quorum(const struct ui *ui, struct pen *p, const struct shard_row *row)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
-	const enum text_style style = sb_add_fitting_quorum(&text, ui, &row->now, pen_room(p));
+	const enum text_style style = sb_add_fitting_quorum(&text, ui, row->shard, &row->now,
+	                                                    pen_room(p));
 
 	pen_put(p, style, sb_text(&text));
 }

@@ -12,6 +12,7 @@
 #include "base/random.h"
 #include "engine/harm.h"
 #include "lib/given.h"
+#include "output/words/damage_words.h"
 #include "output/words/outcome_text.h"
 #include "output/words/vocabulary.h"
 
@@ -76,7 +77,7 @@ static void check_verdict(const struct outcome_table *t)
 		has_paused |= line->pause != 0;
 	document_add_pauses(&doc, t, DETAIL_DECISIVE);
 	assert_int_equal(doc.lines.len > 0, has_paused);
-	sb_add_overall(&text, t->model, t->flags, MOOD_IS);
+	sb_add_damage_of_table(&text, t);
 	assert_int_equal(!strcmp(sb_text(&text), "all 4 services keep running"),
 	                 t->worst <= HEALTH_DEGRADED);
 }

@@ -77,11 +77,12 @@ static void failures__name_what_stops(void **state)
 	static const char orders[] = "services: {orders: {system: etcd, replicas: [a1, a2, b1]}}\n";
 
 	(void)state;
-	assert_failure(orders, "A", "If zone A fails, orders stops.",
+	assert_failure(orders, "A", "If zone A fails, orders stops and may lose data.",
 	               "orders | 1 up, needs 2 | DOWN | may lose writes");
 	assert_failure(orders, "B", "If zone B fails, orders has no spare.",
 	               "orders | 2 up, needs 2 | no spare | safe");
-	assert_failure("services: {cache: {replicas: [a1]}}\n", "a1", "If machine a1 fails, cache stops and has no copy left.",
+	assert_failure("services: {cache: {replicas: [a1]}}\n", "a1",
+	               "If machine a1 fails, cache stops and may lose all data.",
 	               "cache | 0 up, needs 1 | DOWN | may lose all");
 }
 
@@ -100,7 +101,7 @@ static void failures__name_the_worst_of_several_services(void **state)
 		"z: {system: etcd, replicas: [a1, b1, c1]}}\n";
 
 	(void)state;
-	assert_failure(three, "A", "If zone A fails, 2 of 3 services stop, 2 have no copy left.",
+	assert_failure(three, "A", "If zone A fails, 2 of 3 services stop; 2 may lose all data.",
 	               "x | 0 up, needs 1 | DOWN | may lose all");
 	assert_failure(three, "B", "If zone B fails, z has no spare.",
 	               "z | 2 up, needs 2 | no spare | safe");
@@ -110,7 +111,7 @@ static void a_lost_primary_stops_its_service(void **state)
 {
 	(void)state;
 	assert_failure("services: {crm: {system: primary-standby, replicas: [a1, b1]}}\n", "A",
-	               "If zone A fails, crm stops.",
+	               "If zone A fails, crm stops and may lose data.",
 	               "crm | primary down | STALE READ-ONLY | may lose up to 1 s");
 }
 

@@ -37,6 +37,17 @@ static char *random_name(struct rng *r)
 	return name.text;
 }
 
+/* Returns whether a label is the start of a name, one ellipsis and its end, and not only digits. */
+static bool is_head_and_tail(const char *label, const char *dots, const char *name)
+{
+	const char *mark = strstr(label, dots), *tail = mark + strlen(dots);
+	const char *no_letters = "0123456789-.…";
+
+	return !strncmp(name, label, (size_t)(mark - label)) && strlen(tail) < strlen(name) &&
+	       !strcmp(name + strlen(name) - strlen(tail), tail) &&
+	       (label[strspn(label, no_letters)] || !name[strspn(name, no_letters)]);
+}
+
 static void names__fit_and_stay_different(void **state)
 {
 	struct rng r = rng_seeded(first_seed(SEED));
@@ -55,17 +66,20 @@ static void names__fit_and_stay_different(void **state)
 			whole[i] = arena_strdup(&arena, name);
 		}
 		for (size_t i = 0; i < all.n; i++) {
-			const int cells = 3 + (int)rng_below(&r, 30);
+			const int room = 3 + (int)rng_below(&r, 30),
+					  needed = name_least_cells(whole[i], all, ascii);
+			const int cells = MAX(room, needed);
+			const char *dots = ascii ? ".." : "…";
 
 			shown[i] = TEXT(&arena, sb_add_fitted_name, whole[i], all, cells, ascii);
 			assert_between(text_cells(shown[i]), 1, cells);
-			const bool is_marked = strstr(shown[i], ascii ? ".." : "…") || strchr(shown[i], '~');
+			const char *mark = strstr(shown[i], dots);
 
 			if (text_cells(whole[i]) <= cells)
 				assert_string_equal(shown[i], whole[i]);
 			else
-				assert_true(is_marked || cells < 4);
-			cut += is_marked;
+				assert_true(mark && is_head_and_tail(shown[i], dots, whole[i]));
+			cut += mark != NULL;
 			for (size_t k = 0; k < i; k++)
 				if (strcmp(whole[i], whole[k]) != 0)
 					assert_string_not_equal(shown[i], shown[k]);

@@ -472,7 +472,7 @@ static void a_picture__has_what_is_lost_and_what_is_at_risk(void **state)
 
 	(void)state;
 	press(&f, ":scenario power-cut<Enter>]");
-	assert_shows(row(&f, "thumbnails  X"), "may lose writes, LOST 30 s");
+	assert_shows(row(&f, "thumbnails  X"), "LOST 30 s, may lose writes");
 	release(&f);
 }
 

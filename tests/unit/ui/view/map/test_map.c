@@ -44,8 +44,8 @@ static void the_first_selection__is_the_grids_and_is_opened_to_its_harm(void **s
 	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	assert_shows(screen(&f), "would stop: web, db");
-	assert_shows(screen(&f), "may lose:   db: the last 5 s of writes");
+	assert_shows(screen(&f), "would stop: db, web");
+	assert_shows(screen(&f), "may lose:   db (up to 5 s)");
 	assert_string_equal(selected_name(&f), "west");
 	assert_shows(row(&f, " w2 "), " 2 some");
 	assert_false(has_row(&f, "e1"));
@@ -59,9 +59,10 @@ static void the_table__shows_the_present_whatever_is_selected(void **state)
 	(void)state;
 	assert_shows(row(&f, "• db"), "primary + 1 running safe stale read-only, may lose");
 	assert_hides(screen(&f), "• web");
-	assert_shows(press(&f, "K"), "db lost the primary, so web waits");
+	assert_shows(press(&f, "K"), "db: stale read-only (primary down)");
+	assert_shows(screen(&f), "web: waits for db");
 	assert_shows(screen(&f), "bring back west");
-	assert_shows(press(&f, "/east<Enter>"), "may lose:   db: all data");
+	assert_shows(press(&f, "/east<Enter>"), "may lose:   db (all data)");
 	assert_shows(row(&f, "• db"), "primary down STALE READ-ONLY may lose up to 5 s down");
 	assert_shows(row(&f, "• config"), "2 up, needs 2 no spare safe down");
 	assert_shows(row(&f, "▾ east"), "+1 all");
@@ -97,7 +98,7 @@ static void too_many_services__have_the_worst_first_and_the_rest_counted(void **
 		assert_ptr_equal(map_selected_service(f.ui), &MAP(f.ui)->services.at[i]);
 		press(&f, "j");
 	}
-	assert_shows(screen(&f), "2 stopped (web and db); db may lose 5 s");
+	assert_shows(screen(&f), "2 stopped (db and web); db may lose 5 s");
 	release(&f);
 }
 

@@ -280,7 +280,7 @@ static void the_pane__has_the_harm_that_the_grid_lacks(void **state)
 	assert_hides(pane, SAYS_DATA_OFFLINE "  ");
 	assert_shows(press(&f, "3"), "web-0");
 	pane = strstr(press(&f, "3G<Enter>"), "- Now -"); /* the open fold scrolls them away */
-	assert_shows(pane, "etcd-0: all data");
+	assert_shows(pane, "etcd-0, pg-0 (all data)");
 	release(&f);
 }
 
@@ -338,7 +338,7 @@ static void the_badge__has_what_is_known_and_the_headline_the_doubt(void **state
 	(void)state;
 	press(&f, ":isolate x<Enter>");
 	assert_true(f.ui->report.is_uncertain);
-	assert_shows(row(&f, "in doubt."), "CUT OFF Both services are cut off. events is in doubt.");
+	assert_shows(row(&f, "in doubt."), "CUT OFF Both services are cut off; events is in doubt.");
 	assert_shows(screen(&f), "sides:");
 	release(&f);
 }

@@ -286,6 +286,11 @@ static void compare_quorum(const struct claim *c, struct compared *n)
 	n->sides += has(cell, "side");
 	if (is(c, "status", "split"))
 		return;
+	if (has(cell, " outside") || has(cell, " inside")) { /* what the rest of the world has */
+		MUST(c, style == STYLE_STOPS && !is(c, "writes", "no"));
+		MUST(c, has(cell, " inside") || !read_quorum(cell, &up, &needed));
+		return;
+	}
 	bool holds = read_quorum(cell, &up, &needed);
 	bool works = is(c, "status", "ok") || is(c, "status", "degraded") || is(c, "status", "at-risk");
 

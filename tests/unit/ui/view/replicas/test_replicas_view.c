@@ -57,7 +57,7 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 	assert_shows(screen(&f), "sessions can lose its quorum at once: 2 of its 3 replicas");
 	assert_hides(screen(&f), "✕"); /* not even in the legend */
 	assert_shows(press(&f, "l"), "billing would lose its last backup");
-	assert_shows(press(&f, "hK"), "2 of 4 services stop.");
+	assert_shows(press(&f, "hK"), "2 of 4 services stop; 2 may lose data.");
 	assert_shows(row(&f, "sessions !"), "● a2 ✕ b2 ✕ b4 · · " SAYS_QUORUM(1, 2) " DOWN may lose");
 	assert_shows(row(&f, " billing  "), "may lose up to 1 s");
 	assert_shows(screen(&f), SAYS_WAY_OUT ":  bring back zone-b");
@@ -197,7 +197,7 @@ static void twelve_racks__fit_80_columns(void **state)
 	release(&f);
 }
 
-static void chain__takes_one_line_with_its_cause_first(void **state)
+static void chain__has_its_cause_first(void **state)
 {
 	struct fixture f = open_grid(ZONES "services:\n"
 		"  web: {system: load-balancer, needs: [api], replicas: [a1, b1]}\n"
@@ -205,7 +205,8 @@ static void chain__takes_one_line_with_its_cause_first(void **state)
 		"  kv: {replicas: [a1, a2, b1]}\n", 80, 24, false);
 
 	(void)state;
-	assert_shows(press(&f, "K"), "kv lost quorum, so api and web wait");
+	assert_shows(press(&f, "K"), "stopped:  kv: down (" SAYS_QUORUM(1, 2) ")\n");
+	assert_shows(screen(&f), "api: waits for kv");
 	assert_shows(row(&f, "web"), SAYS_WAITS_FOR " api");
 	release(&f);
 }
@@ -440,7 +441,7 @@ static void many_shards__have_forecasts_and_problems(void **state)
 	assert_null(f.ui->forecasts.query.working);
 	press(&f, "K");
 	assert_shows(row(&f, "svc0/p777"), SAYS_QUORUM(1, 2) " DOWN");
-	assert_shows(row(&f, "outage:"), "svc0 lost quorum");
+	assert_shows(row(&f, "stopped:"), "svc0");
 	release(&f);
 }
 
@@ -477,11 +478,11 @@ static void details__have_the_whole_pane_and_follow_the_state(void **state)
 	struct fixture f = open_grid(shop, 80, 20, false);
 
 	(void)state;
-	assert_shows(press(&f, "K"), ": press 3");
+	assert_shows(press(&f, "K"), "press 3 for reasons");
 	assert_hides(screen(&f), "or, if zone-b");
 	assert_shows(press(&f, "3"), "or, if zone-b");
 	assert_int_equal(f.ui->focus, VIEW_DETAILS);
-	assert_shows(press(&f, "u"), "2 services " SAYS_WOULD_STOP ".");
+	assert_shows(press(&f, "u"), "2 services " SAYS_WOULD_STOP "; 2 may lose data.");
 	assert_selects(&f, "3", "zone-b");
 	assert_true(ui_shows_grid(f.ui));
 	release(&f);
@@ -519,7 +520,7 @@ int main(void)
 		cmocka_unit_test(matrix__is_the_grid_mode),
 		cmocka_unit_test(large_screen__shows_a_level_more_and_each_service),
 		cmocka_unit_test(twelve_racks__fit_80_columns),
-		cmocka_unit_test(chain__takes_one_line_with_its_cause_first),
+		cmocka_unit_test(chain__has_its_cause_first),
 		cmocka_unit_test(workloads__have_quorums_first_and_single_pods_folded),
 		cmocka_unit_test(many_columns__scroll_with_the_cursor),
 		cmocka_unit_test(key_bar__stays_on_the_screen),

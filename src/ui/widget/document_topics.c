@@ -1,7 +1,7 @@
 /* document_topics - shows the labeled lines of a document as topics of the pane */
-#include <string.h>
+#include "ui/widget/briefing_p.h"
 
-#include "ui/view/replicas/replicas_p.h"
+#include <string.h>
 
 /* Returns "billing: promote d1", or as an alternative, "or for billing, promote d1". */
 static const char *join_subject(struct briefing *b, const struct document_line *line)
@@ -16,12 +16,10 @@ static const char *join_subject(struct briefing *b, const struct document_line *
 	                    line->text + strlen(alternative));
 }
 
-void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
-                 enum topic_kind kind)
+void brief_more_lines(struct briefing *b, const struct document *doc, enum document_label label)
 {
 	const char *last_subject = "";
 
-	briefing_topic(b, document_labels[label], kind, STYLE_PLAIN);
 	VEC_EACH(line, &doc->lines) {
 		if (line->label != label || !*line->text)
 			continue;
@@ -31,4 +29,11 @@ void brief_lines(struct briefing *b, const struct document *doc, enum document_l
 		briefing_item(b, is_new_subject ? join_subject(b, line) : line->text);
 		last_subject = subject;
 	}
+}
+
+void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
+                 enum topic_kind kind)
+{
+	briefing_topic(b, document_labels[label], kind, STYLE_PLAIN);
+	brief_more_lines(b, doc, label);
 }

@@ -1,0 +1,155 @@
+- name: damage-pane-tells-the-whole-story
+  why: Seven services stop for four reasons, and one domain brings them all back.
+  yaml: |
+    faultline: 1
+    levels: [region, az, dc, rack]
+    topology:
+      us:
+        us-a: {dc1: [r1, r2]}
+        us-b: {dc2: [r3, r4]}
+        us-c: {dc3: [r5]}
+    services:
+      config: {system: etcd, replicas: [r1, r2, r3]}
+      locks: {system: zookeeper, replicas: [r1, r2, r5]}
+      ledger: {system: raft, replicas: [r1, r2, r4]}
+      log: {system: kafka, replicas: [r1, r2]}
+      billing: {system: primary-standby, replicas: [r1, r3], lag: 5s}
+      files: {system: single, replicas: [r2, {at: r5, role: backup}], every: 6h}
+      shop: {system: stateless, replicas: [r1, r3, r5], needs: [billing]}
+  steps:
+    - run: render case.yaml --panel map --size 80x24 kill us-a
+      exit: 0
+      text: ['OUTAGE +All 7 services stop', '\n may lose: ', '\n stopped: ', '\n way out: +bring back us-a *\n']
+      stdout: |2
+         case.yaml (simulation)                        Map  Replicas  Shards  Timeline
+          OUTAGE   All 7 services stop; log lost data;
+         6 may lose data, 1 of them everything.  us-a failed.
+         If killed  Stops Loses │  Service    Quorum         Now        Data
+         ▾ us           -  all  │• config !   1 up, needs 2  DOWN       may lose writes
+        >  ▾ us-a     DEAD      │• locks !    1 up, needs 2  DOWN       may lose writes
+             ▾ dc1    DEAD      │• ledger !   1 up, needs 2  DOWN       may lose writes
+                 r1   DEAD      │• log        0 up, needs 1  DOWN       LOST, risks all
+                 r2   DEAD      │• billing    primary down   READ-ONLY  may lose 5 s
+           ▾ us-b       -  all  │• files      primary down   DOWN       may lose 6 h
+             ▾ dc2      -  all  │• shop       2 of 3 up      WAITS      -
+                 r3     -  all  │
+         ↓ 3 more               │• in us-a  ! weak spot
+         ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
+         lost:     log (up to 30 s)
+         may lose: log (all data); config, locks, ledger (writes); files (up to 6 h);
+                   billing (up to 5 s)
+         stopped:  config, locks, ledger (no quorum); billing, files (no primary);
+                   log (nothing up); shop (waiting)
+         way out:  bring back us-a
+                   or for billing, promote r3 (loses up to 5 s, takes 31 min 30 s)
+                   or press W for a plan with 5 steps
+         ─ start › kill us-a ──────────────────────────────────────────────────────────
+         K heal us-a   W recover   u undo   A promote r3   → services   ? help   q quit
+
+- name: damage-shared-reason-is-said-once
+  why: Five databases lose their primary in the same way.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {main: ["m(1..5)"], dr: ["d(1..5)"]}
+    services:
+      orders: {system: postgres-streaming, replicas: [m1, d1]}
+      users: {system: postgres-streaming, replicas: [m2, d2]}
+      stock: {system: postgres-streaming, replicas: [m3, d3]}
+      billing: {system: postgres-streaming, replicas: [m4, d4]}
+      search: {system: postgres-streaming, replicas: [m5, d5]}
+  steps:
+    - run: whatif case.yaml kill main
+      exit: 0
+      text: ['or, if main never returns', 'loses up to 1 s']
+      not_text: ['acknowledged writes[\s\S]*acknowledged writes', 'bring back[\s\S]*bring back']
+      stdout: |
+        outage: if main fails, all 5 services stop; 5 may lose data.
+
+          Service  Quorum        Now              Data
+          orders   primary down  STALE READ-ONLY  may lose up to 1 s
+          users    primary down  STALE READ-ONLY  may lose up to 1 s
+          stock    primary down  STALE READ-ONLY  may lose up to 1 s
+          billing  primary down  STALE READ-ONLY  may lose up to 1 s
+          search   primary down  STALE READ-ONLY  may lose up to 1 s
+
+          way out:  bring back main
+                    or, if main never returns:
+                    orders, users, stock and 2 more  promote another replica (loses up to 1 s, takes 31 min 30 s)
+          more:     'faultline revive' has the recovery plan and its precautions
+
+- name: damage-forecast-counts-like-the-headline
+  why: A service that has stopped in part doesn't count again when more of its shards would stop.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {za: [a1, a2], zb: [b1], zc: [c1]}
+    services:
+      config: {system: etcd, replicas: [a1, b1, c1]}
+      users:
+        system: raft
+        shards: {u0: [a1, a2, c1], u1: [a1, b1, c1]}
+  steps:
+    - run: render case.yaml --panel map --size 100x30 --keys '/zb<Enter>' kill za
+      exit: 0
+      text: ['zb +zone +\+1 ', 'would stop: +config[^\n]*; more shards of users']
+
+- name: damage-cut-off-services-are-counted
+  why: The table shows what is left outside of an isolated zone.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {za: [a1, a2], zb: [b1]}
+    services:
+      locks: {system: zookeeper, replicas: [a1, a2, b1]}
+      db: {system: primary-standby, replicas: [a1, b1]}
+  steps:
+    - run: render case.yaml --panel map --size 80x24 isolate za
+      exit: 0
+      text: ['1 outside, needs 2 +CUT OFF', 'primary inside +CUT OFF', '\n cut off: +locks: only za can write']
+
+- name: damage-recoveries-on-new-machines
+  why: Two services need the same kind of step, and one of them has no machine for it.
+  yaml: |
+    faultline: 1
+    levels: [site, node]
+    topology: {main: [m1, m2], dr: [d1]}
+    services:
+      web: {system: stateless, replicas: [m1]}
+      api: {system: stateless, replicas: [m2], apart_from: {web: node}}
+  steps:
+    - run: whatif case.yaml kill main
+      exit: 0
+      text: ['web +redeploy it on d1', 'api +redeploy it on a new machine']
+
+- name: damage-machines-are-not-racks
+  why: Two sites list their machines without a rack.
+  yaml: |
+    faultline: 1
+    levels: [site, rack, node]
+    topology: {dc1: {r1: [s1]}, a: [vm1], b: [vm2]}
+    services:
+      db: {system: etcd, replicas: [s1, vm1, vm2]}
+  steps:
+    - run: worst case.yaml -l rack --failures 2
+      exit: 0
+      text: [vm1]
+      not_text: ['racks (r1 and )?vm']
+
+- name: damage-exercise-opens-on-a-replica
+  why: The footer offers M, so M must work.
+  steps:
+    - run: render case.yaml --keys M
+      exit: 0
+      text: [Enter]
+      not_text: [Select a replica first]
+  yaml: |
+    faultline: 1
+    levels: [zone, machine]
+    topology: {zone-a: [a1, a2, a3], zone-b: [b1], zone-c: [c1]}
+    services:
+      db: {system: raft, replicas: [a1, a2, a3], survive: [zone]}
+    exercise:
+      task: Move the replicas so that db survives a zone.
+      services: {db: {}}
+      solution: {db: {replicas: [a1, b1, c1]}}
