@@ -512,7 +512,7 @@
         tickets 2 1 2 | archive 1 2 | tickets 1 2 | 2 3 | archive 1 2 | 2 3 | c-1 w-1 | tickets | archive c-1 w-1 | tickets 2 0 2
         archive 0 2 5s 5s | tickets 2 | archive 2 | 5s | w-1 | archive w-1
       says: |
-        outage: if water-loop fails, both services stop.
+        outage: if water-loop fails, both services stop; 2 may lose data.
         bring back the-building and water-loop
 
 - name: topology-raft-three-azs

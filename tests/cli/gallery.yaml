@@ -76,35 +76,32 @@
     - run: whatif aws-startup.yaml kill us-east-1a
       exit: 0
       stdout: |
-        outage: if us-east-1a fails, 2 of 8 services stop, cache loses writes.
+        outage: if us-east-1a fails, 2 of 8 services stop; cache loses data; 3 in doubt.
 
-          Service   Quorum              Now            Data            In doubt
-          nat       0 of 1 up           DOWN           -               -
-          └ worker  1 of 2 up           WAITS FOR nat  -               -
-          cache     primary only        no spare       LOST up to 1 s  yes
-          db        1 in sync, needs 1  no spare       safe            -
-          events    2 in sync, needs 2  no spare       safe            -
-          uploads   2 AZs, needs 2      no spare       safe            -
-          alb       2 of 3 up           degraded       -               yes
-          api       2 of 3 up           degraded       -               yes
+          Service   Quorum              Now            Data
+          nat       0 of 1 up           DOWN           -
+          └ worker  1 of 2 up           WAITS FOR nat  -
+          cache     primary only        in doubt       LOST up to 1 s
+          db        1 in sync, needs 1  no spare       safe
+          events    2 in sync, needs 2  no spare       safe
+          uploads   2 AZs, needs 2      no spare       safe
+          alb       2 of 3 up           in doubt
+          api       2 of 3 up           in doubt
 
           why:      cache  lost acknowledged writes that hadn't reached us-east-1b yet
           unknown:  cache needs a majority of sentinels, which the file lacks; add them, and set 'needs'
           risk:     if us-east-1a restarts before the failover, cache loses up to 1 h of writes
           way out:  nat  bring back us-east-1a
                          or redeploy it on us-east-1c
-          pauses:   db           2 min
-                    alb and api  2 min, because of db
-                    cache        32 s
-                    events       9 s
+          pauses:   db, alb and api 2 min; 2 others up to 32 s
           assumes:  for events, producers wait for all in-sync replicas, with acks=all; --verbose has 1 more
     - run: whatif aws-startup.yaml kill us-east-1a us-east-1b
       exit: 0
       stdout: |
-        outage: if us-east-1a and us-east-1b fail, all 8 services stop, 2 have no copy left.
+        outage: if us-east-1a and us-east-1b fail, all 8 services stop; cache loses data; 2 may lose all data.
 
           Service  Quorum              Now            Data
-          cache    primary down        DOWN           may lose all, LOST up to 1 h
+          cache    primary down        DOWN           LOST up to 1 h, may lose all
           db       0 in sync, needs 1  DOWN           may lose all
           └ api    1 of 3 up           WAITS FOR db   -
             └ alb  1 of 3 up           WAITS FOR api  -
@@ -132,8 +129,8 @@
         worst: if us-east-1 fails, all 8 services stop, 4 services have no copy left.
 
           Failure           Stops                 Data
-          region us-east-1  db, cache and 6 more  may lose all, LOST up to 1 h: cache
-                                                  may lose all, LOST up to 30 s: events
+          region us-east-1  db, cache and 6 more  LOST up to 1 h, may lose all: cache
+                                                  LOST up to 30 s, may lose all: events
                                                   may lose all: db and uploads
           az us-east-1a     nat and worker        LOST up to 1 s: cache
 
@@ -228,45 +225,38 @@
     - run: whatif azure-shop.yaml kill westeurope/1
       exit: 0
       stdout: |
-        data loss: if westeurope/1 fails, redis loses writes.
+        data loss: if westeurope/1 fails, redis loses data; 3 in doubt.
 
-          Service     Quorum            Now       Data            In doubt
-          redis       primary only      no spare  LOST up to 1 s  yes
-          sql         2 up, needs 2     no spare  safe            -
-          blobs       2 up, needs 2     no spare  safe            -
-          keyvault    2 zones, needs 2  no spare  safe            -
-          web         2 of 3 up         degraded  -               yes
-          front-door  2 of 2 up         running   -               yes
+          Service     Quorum            Now       Data
+          redis       primary only      in doubt  LOST up to 1 s
+          sql         2 up, needs 2     no spare  safe
+          blobs       2 up, needs 2     no spare  safe
+          keyvault    2 zones, needs 2  no spare  safe
+          web         2 of 3 up         in doubt
+          front-door  2 of 2 up         in doubt
 
           why:      redis  lost acknowledged writes that hadn't reached zone westeurope/2 yet
           unknown:  redis needs a majority of sentinels, which the file lacks; add them, and set 'needs'
           risk:     if westeurope/1 restarts before the failover, redis loses up to 1 h of writes
-          pauses:   sql                 35 s
-                    web and front-door  35 s, because of sql
-                    redis               32 s
+          pauses:   sql, web and front-door 35 s; redis 32 s
           assumes:  for sql, clients reconnect after a failover
     - run: whatif azure-shop.yaml kill westeurope
       exit: 0
       stdout: |
-        outage: if westeurope fails, all 6 services stop, 3 have no copy left.
+        outage: if westeurope fails, all 6 services stop; redis loses data; 4 may lose data, 3 of them everything.
 
           Service         Quorum                Now              Data
-          redis           primary down          DOWN             may lose all, LOST up to 1 h
+          redis           primary down          DOWN             LOST up to 1 h, may lose all
           └ web           1 of 3 up             WAITS FOR redis  -
             └ front-door  1 of 2 up             WAITS FOR web    -
           blobs           0 up, needs 2         DOWN             may lose all
           keyvault        0 zones, needs 2      DOWN             may lose all
           sql             0 voters up, needs 2  DOWN             may lose up to 1 s
 
-          why:      redis               no copy of the data is up, and there is no backup
-                                        lost the writes not yet flushed to disk
-                    blobs and keyvault  no copy of the data is up, and there is no backup
-                    sql                 may lose acknowledged writes that hadn't reached zone northeurope/1 yet
-                    web                 it also waits for blobs, keyvault and sql
-          way out:  redis               bring back westeurope (loses up to 1 h)
-                    blobs and keyvault  bring back westeurope
-                    sql                 bring back westeurope
-                                        or promote northeurope/1 (loses up to 1 s, takes 35 min 10 s)
+          why:      redis  lost the writes not yet flushed to disk
+                    web    it also waits for blobs, keyvault and sql
+          way out:  bring back westeurope (redis loses up to 1 h)
+                    sql  or promote northeurope/1 (loses up to 1 s, takes 35 min 10 s)
           terms:    'may lose' means lost if westeurope never returns; LOST is final
           more:     'faultline revive' has the recovery plan and its precautions
     - run: worst azure-shop.yaml
@@ -275,7 +265,7 @@
         worst: if westeurope fails, all 6 services stop, 3 services have no copy left.
 
           Failure            Stops                  Data
-          region westeurope  sql, redis and 4 more  may lose all, LOST up to 1 h: redis
+          region westeurope  sql, redis and 4 more  LOST up to 1 h, may lose all: redis
                                                     may lose all: blobs and keyvault
                                                     may lose up to 1 s: sql
           zone westeurope/1  -                      LOST up to 1 s: redis
@@ -359,7 +349,7 @@
     - run: whatif bank.yaml kill fra
       exit: 0
       stdout: |
-        outage: if fra fails, 3 of 6 services stop.
+        outage: if fra fails, 3 of 6 services stop; 2 may lose data.
 
           Service           Quorum              Now                Data
           payments-queue    1 up, needs 2       DOWN               may lose writes
@@ -374,9 +364,7 @@
                     active-directory  may lose acknowledged writes that hadn't reached esx03 yet
           way out:  bring back fra
                     core-db  or force a quorum on sql03 (can lose writes if a lagging member takes over)
-          pauses:   san               45 s
-                    active-directory  10 s
-                    f5                6 s
+          pauses:   san 45 s; 2 others up to 10 s
           assumes:  for core-db, replicas commit synchronously (availability_mode)
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif bank.yaml cut fra muc
@@ -396,9 +384,7 @@
                     san             requests to esx03 fail, if they need the leader
                     payments-queue  requests to mq03 fail, if they need the leader
           way out:  active-directory  end the partition
-          pauses:   san             30 s
-                    online-banking  30 s, because of san
-                    core-db         10 s
+          pauses:   san and online-banking 30 s; core-db 10 s
     - run: batches bank.yaml
       exit: 0
       stdout: |
@@ -512,48 +498,44 @@
     - run: whatif gke-shop.yaml kill europe-west1-b
       exit: 0
       stdout: |
-        data loss: if europe-west1-b fails, sessions loses writes.
+        data loss: if europe-west1-b fails, sessions loses data; 3 in doubt.
 
-          Service        Quorum              Now       Data            In doubt
-          sessions       primary only        no spare  LOST up to 1 s  yes
-          checkout       1 of 2 up           no spare  -               yes
-          catalog        1 of 2 up           no spare  -               -
-          orders-db      1 in sync, needs 1  no spare  safe            -
-          search         2 in sync, needs 1  degraded  safe            -
-            its masters  2 up, needs 2       no spare  safe            -
-          pubsub         2 zones, needs 2    no spare  safe            -
-          frontend       2 of 3 up           degraded  -               yes
+          Service        Quorum              Now       Data
+          sessions       primary only        in doubt  LOST up to 1 s
+          checkout       1 of 2 up           in doubt
+          catalog        1 of 2 up           no spare  -
+          orders-db      1 in sync, needs 1  no spare  safe
+          search         2 in sync, needs 1  degraded  safe
+            its masters  2 up, needs 2       no spare  safe
+          pubsub         2 zones, needs 2    no spare  safe
+          frontend       2 of 3 up           in doubt
 
           why:      sessions  lost acknowledged writes that hadn't reached europe-west1-d yet
           unknown:  sessions needs a majority of sentinels, which the file lacks; add them, and set 'needs'
           risk:     if europe-west1-b restarts before the failover, sessions loses up to 1 h of writes
-          pauses:   orders-db              2 min
-                    checkout and frontend  2 min, because of orders-db
-                    search                 about 65 s
-                    catalog                about 65 s, because of search
-                    sessions               32 s
+          pauses:   orders-db, checkout and frontend 2 min; 3 others up to 67 s
           assumes:  for search, its masters are on the 3 nodes of its cluster, as by default; --verbose has 1 more
     - run: whatif gke-shop.yaml kill gke-b-2 gke-c-2
       exit: 0
       stdout: |
-        outage: if gke-b-2 and gke-c-2 fail, 4 of 7 services stop.
+        outage: if gke-b-2 and gke-c-2 fail, 4 of 7 services stop; 3 in doubt.
 
-          Service        Quorum              Now                    Data  In doubt
-          checkout       0 of 2 up           DOWN                   -     -
-          └ frontend     3 of 3 up           WAITS FOR checkout     -     -
-          search         1 in sync, needs 1  WAITS FOR its masters  safe  (2)
-            its masters  1 up, needs 2       DOWN                   safe  -
-          └ catalog      2 of 2 up           WAITS FOR search       -     (2)
-          sessions       primary + 1         running                safe  (1)
+          Service        Quorum              Now                                  Data
+          checkout       0 of 2 up           DOWN                                 -
+          └ frontend     3 of 3 up           WAITS FOR checkout                   -
+          search         1 in sync, needs 1  WAITS FOR its masters, in doubt (2)
+            its masters  1 up, needs 2       DOWN                                 safe
+          └ catalog      2 of 2 up           WAITS FOR search, in doubt (2)
+          sessions       primary + 1         in doubt (1)
           and 2 more: running
 
           why:      frontend  it also waits for catalog
           unknown:  (1)  the file doesn't say where sessions runs in its zone; list where it runs, such as gke-b-1 instead of europe-west1-b
                     (2)  the file doesn't say how many copies search keeps on its 3 machines; write 'replication_factor: 2', or 3 if each machine has a copy
-          way out:  checkout           bring back gke-b-2 or gke-c-2
-                                       or redeploy it on a new machine
+          way out:  bring back gke-b-2 or gke-c-2
+                    or, if what failed never returns:
+                    checkout           redeploy it on a new machine
                     masters of search  force a quorum on gke-d-1 (can lose writes if a lagging member takes over)
-                    search             bring back gke-b-2 or gke-c-2
           assumes:  for search, its masters are on the 3 nodes of its cluster, as by default
                     otherwise, add them with the system elasticsearch-masters, and needs: {masters: read-only}
           more:     'faultline revive' has the recovery plan and its precautions
@@ -658,10 +640,10 @@
     - run: whatif hetzner.yaml kill fsn1
       exit: 0
       stdout: |
-        outage: if fsn1 fails, 2 of 7 services stop, redis has no copy left, postgres loses writes.
+        outage: if fsn1 fails, 2 of 7 services stop; 2 lose data; redis may lose all data.
 
           Service     Quorum         Now              Data
-          redis       0 up, needs 1  DOWN             may lose all, LOST up to 1 h
+          redis       0 up, needs 1  DOWN             LOST up to 1 h, may lose all
           └ rails     1 of 2 up      WAITS FOR redis  -
           postgres    1 up, needs 1  no spare         LOST up to 30 s
           etcd        2 up, needs 2  no spare         safe
@@ -673,22 +655,19 @@
                               lost the writes not yet flushed to disk
                     postgres  lost acknowledged writes that hadn't reached db2 yet
           way out:  redis  bring back fsn1 (loses up to 1 h)
-          pauses:   postgres    40 s
-                    pgbackrest  40 s, because of postgres
-                    haproxy     6 s
-                    etcd        2 s
+          pauses:   postgres and pgbackrest 40 s; 2 others up to 6 s
           terms:    'may lose' means lost if fsn1 never returns; LOST is final
     - run: whatif hetzner.yaml isolate fsn1 then heal
       exit: 0
       stdout: |
-        outage: after 2 steps, rails stops, postgres loses writes. 'heal' had no effect.
+        outage: after 2 steps, rails stops; postgres loses data; redis is cut off. 'heal' had no effect.
 
-          Service   Quorum                 Now                 Data
-          rails     side 1: 1 of 2 up      WAITS FOR postgres  -
-          postgres  side 2: 1 up, needs 1  no spare            LOST up to 30 s
-          redis     1 up, needs 1          CUT OFF             safe
-          etcd      side 2: 2 up, needs 2  no spare            safe
-          haproxy   side 2: 1 of 2 up      degraded            -
+          Service   Quorum                Now                 Data
+          rails     1 of 2 on side 1      WAITS FOR postgres  -
+          postgres  1 on side 2, needs 1  no spare            LOST up to 30 s
+          redis     0 outside, needs 1    CUT OFF             safe
+          etcd      2 on side 2, needs 2  no spare            safe
+          haproxy   1 of 2 on side 2      degraded            -
           and 2 more: running
 
           no effect:  'heal': 'heal' doesn't end a network partition; use 'join fsn1'
@@ -696,8 +675,8 @@
                       2: nbg1 and hel1  clients can write only to etcd, postgres, pgbackrest, haproxy and grafana
           why:        rails     it can't reach postgres across the partition
                       postgres  lost what the old leader accepted until it noticed the partition
-          way out:    rails  end the partition
-          earlier:    1. isolate fsn1  outage: rails stops, postgres loses writes
+          way out:    end the partition
+          earlier:    1. isolate fsn1  outage: rails stops; postgres loses data; redis is cut off
           assumes:    for redis, the primary accepts writes without replicas (min-replicas-to-write)
     - run: batches hetzner.yaml
       exit: 0
@@ -994,33 +973,26 @@
     - run: whatif saas.yaml kill us-east-1
       exit: 0
       stdout: |
-        outage: if us-east-1 fails, 6 of 9 services stop, 2 have no copy left.
+        outage: if us-east-1 fails, 6 of 9 services stop; events loses data; 4 may lose data, 2 of them everything; sessions fails some requests; main-db is in doubt.
 
-          Service     Quorum              Now                   Data                           In doubt
-          events      0 in sync, needs 2  DOWN                  may lose all, LOST up to 30 s  -
-          vault       0 up, needs 2       DOWN                  may lose all                   -
-          └ api       4 of 6 up           WAITS FOR vault       -                              -
-            └ dns     2 of 3 up           WAITS FOR api         -                              -
-          billing-db  0 in sync, needs 1  DOWN                  may lose up to 1 s             -
-          └ billing   1 of 2 up           WAITS FOR billing-db  -                              -
-          sessions    2 of 3 regions      SOME REQUESTS FAIL    may lose up to 1 s             -
-          main-db     3 up, needs 3       no spare              safe                           yes
-          stripe      1 of 1 up           running               -                              -
+          Service     Quorum              Now                   Data
+          events      0 in sync, needs 2  DOWN                  LOST up to 30 s, may lose all
+          vault       0 up, needs 2       DOWN                  may lose all
+          └ api       4 of 6 up           WAITS FOR vault       -
+            └ dns     2 of 3 up           WAITS FOR api         -
+          billing-db  0 in sync, needs 1  DOWN                  may lose up to 1 s
+          └ billing   1 of 2 up           WAITS FOR billing-db  -
+          sessions    2 of 3 regions      SOME REQUESTS FAIL    may lose up to 1 s
+          main-db     3 up, needs 3       in doubt
+          stripe      1 of 1 up           running               -
 
-          why:      events      no copy of the data is up, and there is no backup
-                                lost the writes not yet flushed to disk
-                    vault       no copy of the data is up, and there is no backup
-                    billing-db  may lose acknowledged writes that hadn't reached usw2a yet
-                    sessions    clients in us-east-1 have no local quorum
-                                may lose acknowledged writes that hadn't reached us-west-2 and eu-west-1 yet
+          why:      events    lost the writes not yet flushed to disk
+                    sessions  clients in us-east-1 have no local quorum
           unknown:  the file doesn't say how many copies main-db keeps on its 5 machines; write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'anti_affinity: {region: 1}'
-          way out:  events      bring back us-east-1 (loses up to 30 s)
-                    vault       bring back us-east-1
-                                let the restarted members of vault vote again:
+          way out:  bring back us-east-1 (events loses up to 30 s)
+                    vault       let the restarted members of vault vote again:
                                   vault operator unseal
-                    billing-db  bring back us-east-1
-                                or promote usw2a (loses up to 1 s, takes 35 min 35 s)
-                    sessions    bring back us-east-1
+                    billing-db  or promote usw2a (loses up to 1 s, takes 35 min 35 s)
           pauses:   main-db  9 s
           terms:    'may lose' means lost if us-east-1 never returns; LOST is final
           more:     'faultline revive' has the recovery plan and its precautions
@@ -1046,7 +1018,7 @@
         worst: if us-east-1 fails, 6 of 9 services stop, 2 services have no copy left.
 
           Failure              Stops                    Data
-          region us-east-1     vault and 5 more         may lose all, LOST up to 30 s: events
+          region us-east-1     vault and 5 more         LOST up to 30 s, may lose all: events
                                some requests: sessions  may lose all: vault
                                                         may lose up to 1 s: sessions and 1 more
           region internet      stripe and billing       -
@@ -1162,7 +1134,7 @@
     - run: whatif university.yaml kill basement
       exit: 0
       stdout: |
-        outage: if basement fails, 6 of 7 services stop, 4 have no copy left.
+        outage: if basement fails, 6 of 7 services stop; 5 may lose data, 4 of them everything.
 
           Service    Quorum              Now             Data
           slurmctld  primary down        DOWN            may lose all
@@ -1173,9 +1145,7 @@
           compute    0 up, needs 16      DOWN            -
           ldap       1 up, needs 1       no spare        may lose up to 1 s
 
-          why:      slurmctld, slurmdb and home  no copy of the data is up, and there is no backup
-                    scratch                      only 2 of the 4 members needed to reconstruct the data are up, and there is no backup
-                    ldap                         may lose acknowledged writes that hadn't reached ldap2 yet
+          why:      scratch  only 2 of the 4 members needed to reconstruct the data are up, and there is no backup
           way out:  bring back basement
           pauses:   ldap  10 s
           assumes:  for slurmctld, a person who promotes the passive side

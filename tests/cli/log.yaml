@@ -103,11 +103,11 @@
       text: [DEAD]
       not_text: [DOWN, LOST]
       mentions: |
-        3 2 n1 n2 n3 | n1 | n1 | n2 | n3 | n1 | n1 | 2 2 n1 n2 n3 | 2s | n1 | n2 1 | n3 1 | 1 1 n1
+        3 2 n1 n2 n3 | n1 | n1 | n2 | n3 | n1 | n1 | 2 2 n1 n2 n3 | 2s | n1 | n2 | n3 | 1 1 n1
       says: |
         NO SPARE: kv has no spare. n1 failed.
         Selected: n1 (node): DEAD.
-        n2 (node): up. If it fails: 1 service stops.
+        n2 (node): up. If it fails: kv would stop.
         saved as session 1 (faultline replay 1): faultline whatif input.yaml kill n1
     - run: log 1 --export -
       stdin: |
@@ -126,7 +126,7 @@
       text: [DEAD]
       not_text: [DOWN, LOST]
       mentions: |
-        3 2 n1 n2 n3 | n1 | n1 | n2 | n3 | n1 | n1 | 2 2 n1 n2 n3 | 2s | n1 | n2 1 | n3 1 | 2 2 n1
+        3 2 n1 n2 n3 | n1 | n1 | n2 | n3 | n1 | n1 | 2 2 n1 n2 n3 | 2s | n1 | n2 | n3 | 2 2 n1
     - run: log 2 --export -
       stdin: |
         kill n1

@@ -262,8 +262,8 @@
         advice: service=db kind=change actions="accept db"
         advice: service=files kind=change actions="restore files on d1"
       mentions: |
-        queue 0 1 | worker 1 1 queue | etcd 1 2 | app 1 2 etcd | files 24h | db 1s | queue | etcd d1 | files | db d2 | app db | main | main
-        etcd d1 | files 24h 4h 35min | db d2 1s 31min 30s
+        queue 0 1 | worker 1 1 queue | etcd 1 2 | app 1 2 etcd | files 24h | db 1s | etcd d1 | app db | main | main | etcd d1
+        files 24h 4h 35min | db d2 1s 31min 30s
     - run: whatif sites.yaml kill main then promote etcd db and restore files on d1
       exit: 0
       facts: |
@@ -285,7 +285,7 @@
       mentions: |
         queue 0 1 | worker 1 1 queue | etcd | db 1s | files 24h | app 1 2 | etcd db | files | queue main | files 4h | 1 main 6
       says: |
-        outage: after 2 steps, 2 of 6 services stop, queue has no copy left, 3 services lose writes.
+        outage: after 2 steps, 2 of 6 services stop; 3 lose data; queue may lose all data.
         bring back main
         outage: all 6 services stop
 

@@ -167,7 +167,7 @@
       says: |
         faultline: step 1 kills what was down in the scenario 'as-found'; begin with 'heal' for everything up
         outage: as found, orders stops in 1 of 2 partitions.
-        outage: if b1 is drained, orders stops in 1 of 2 partitions.
+        outage: if b1 is drained, orders stops in 1 of 2 partitions and is in doubt.
         no in-sync replica is available to read
     - run: whatif --verbose input.yaml as-found then drain b1 --fail-on outage
       exit: 1
@@ -193,7 +193,7 @@
       text: [READ-ONLY]
       not_text: [DOWN, LOST]
       mentions: |
-        1 2 b2 b3 | b2 | 2 b1 b2 b5 b3 b6 1 2 1 2 | 1 0 0 | 2 2 | 3 3 | b2 b3 | b2
+        1 2 | b2 | 2 b1 b2 b5 b3 b6 1 2 1 2 | 1 0 0 | 2 2 | 3 | 1 2 | b2 b3 | b2
       says: |
         READ-ONLY in 1 of 2
     - run: whatif --verbose input.yaml heal then drain b1 --fail-on outage

@@ -426,7 +426,7 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-                         >:..:a< :..:b  ##\x5berror]c  Quorum         If ::error::a fails
+                         >..a<   ..b    ##\x5berror]c  Quorum         If ::error::a fails
          :\x3aadd-mask::s !  L      R      R           3 up, needs 2  no spare, pauses 2 s
          would stop       0      0      0           services
          may lose data    0      0      0
@@ -602,7 +602,7 @@
     - run: whatif --verbose input.yaml kill 東京
       exit: 0
       stdout: |
-        outage: if 東京 fails, 注文 stops.
+        outage: if 東京 fails, 注文 stops and may lose data.
 
           Service  Quorum         Now   Data             RPO        RTO
           注文     1 up, needs 2  DOWN  may lose writes  unbounded  unbounded

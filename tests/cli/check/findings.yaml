@@ -1018,7 +1018,7 @@
         partly-known !
         spread !
         no-advice !
-        ─ If lake fails ────────────────────────── 4 more lines: press 3 for details ─
+        ─ If lake fails ────────────────────────── 3 more lines: press 3 for details ─
 
 - name: range-in-a-list-braces
   why: YAML itself rejects this in a list on one line.
