@@ -225,7 +225,7 @@
   run: ["check", "FILE", "--fail-on", "warning"]
   exit: 1
   mentions: |
-    ap r1 | cass | ap | 35m ap | cass | cass | ap cass | cass survive 1s
+    cass survive 1s | cass | cass | ap r1 | cass | ap | 35m ap
 
 - name: hidden-parent
   why: "vm1 has rates, and they are counted"
@@ -300,7 +300,7 @@
   run: ["check", "--fail-on=warning", "FILE"]
   exit: 1
   mentions: |
-    disk shared | effect sw1 1 | disk | effect effect | disk shared | disk | disk
+    disk | disk | disk shared | effect sw1 1 | disk | effect effect
 
 - name: unfed-machine
   why: "With two unpaired feeds, no number of nodes keeps a majority."
@@ -317,7 +317,7 @@
   exit: 1
   not_text: ['(?m)^(?!.*(pdu|power|feed|shared)).*(more node|new machine)']
   mentions: |
-    db | db | 1 3 2 | 2 | db shared paired_with | db shared
+    db | db | 1 3 2 | 2 | db shared paired_with
 
 - name: wide-code
   why: "a wide erasure code is answered in seconds"

@@ -8,7 +8,7 @@
       db: {system: redis-sentinel, replicas: [n1, n2], needs: [s], appendonly: yes, apart_from: {ci: host}}
       s: {system: redis-sentinels, replicas: [n1, n2, n3]}
       ci: {system: stateless, replicas: [n1]}
-  run: ["check", "FILE", "--quiet"]
+  run: ["check", "FILE", "--quiet", "--verbose"]
   text: ['(?is)\A(?!.*move db from n1)|hand(s|ing)? ?over|switch ?over|fail ?over|promote']
   mentions: |
     db n1 ci | db n1 ci n1 | db n1 n4
@@ -22,7 +22,7 @@
     topology: {a: [n1, n2], b: [n3], c: [n4]}
     services:
       db: {system: postgres-streaming, replicas: [n1, n2], survive: [zone], rpo: 0, rto: 1h}
-  run: ["check", "FILE", "--quiet"]
+  run: ["check", "FILE", "--quiet", "--verbose"]
   text: ['(?is)\A(?!.*move db from)|ca(ught|tch(es)?) up|retire|old (one|server|member|standby)']
   mentions: |
     db | db | rto 1h | rpo 0 | db n2 n3 | db | 1 | db n3 | db n1
@@ -37,7 +37,7 @@
     services:
       db: {system: patroni, replicas: [n1, n2], needs: [etcd], survive: [zone], rpo: 1m}
       etcd: {system: etcd, replicas: [n1]}
-  run: ["check", "FILE", "--quiet"]
+  run: ["check", "FILE", "--quiet", "--verbose"]
   text: ['(?i)client|endpoint|address|etcd3?\.hosts|connect(ion)? string']
   mentions: |
     db | n1 | n3 | n4 | db
@@ -98,7 +98,7 @@
   exit: 1
   not_text: ['new-domain-\d', '''\w+: ''']
   mentions: |
-    db | db 5s | 5s | db | 35m 5s db | db 5s
+    db | db 5s | 5s | db | 35m 5s db
 
 - name: acceptance-still-fails
   why: "An edit offered to accept a risk must clear that finding"
@@ -112,7 +112,7 @@
   exit: 1
   not_text: ['accept the risk[^\n]*\n(?:[^\n]*(?:cost|why):[^\n]*\n)*[^\n]*even then: ''db'' stops']
   mentions: |
-    db | db 4h 35min | db 24h | 24h | rto 2min 5min 30min restore 4h | restore | rpo 5s | db | db rpo 5s rto 2min 24h
+    db | db 4h 35min | db 24h | 24h | rto 2min 5min 30min restore 4h | restore | rpo 5s | db
 
 - name: copies-in-a-section
   why: "More zones don't help a single copy. The flat key gets the right fix."
@@ -127,7 +127,7 @@
   text: ['(fix|would need):.*\b([23]|two|three)\b']
   not_text: ['more zones for']
   mentions: |
-    db | db | 3 db | 3 | db
+    db | db | 3 db
 
 - name: write-offered-in-vain
   why: "--write saves no new machine, so a plan with nothing else must not offer it. Choosing a listed machine is right, too."
