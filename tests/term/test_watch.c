@@ -52,7 +52,7 @@ static void a_command__may_ask_on_the_terminal(void **state)
 	(void)state;
 	assert_true(harness_wait(h, "password:", PATIENCE));
 	harness_send(h, "sesame\n");
-	assert_true(harness_wait(h, "Worst case", PATIENCE));
+	assert_true(harness_wait(h, "requirements is missed", PATIENCE));
 	assert_true(harness_wait_exit(h, PATIENCE));
 	assert_int_equal(harness_stop(h), 0);
 	harness_free(h);
