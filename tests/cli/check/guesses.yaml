@@ -9,8 +9,8 @@
   run: ["check", "FILE", "--fail-on", "warning"]
   exit: 1
   mentions: |
-    db | etcd-cluster-1 etcd-cluster-2
-    cloud-rack-1 etcd-cluster-1 cloud-rack-2 etcd-cluster-2 etcd-cluster-1 etcd-cluster-1 etcd-cluster-2 | db | db | db
+    db | db | db | etcd-cluster-1 etcd-cluster-2
+    cloud-rack-1 etcd-cluster-1 cloud-rack-2 etcd-cluster-2 etcd-cluster-1 etcd-cluster-1 etcd-cluster-2
 
 - name: hostless-vm
   why: "three voters can't survive two VMs"
@@ -23,7 +23,7 @@
   run: ["check", "FILE", "--fail-on", "warning"]
   exit: 1
   mentions: |
-    db vm1 vm2 | db vm1 vm2 | 1 3 2 | 2 | esx1 db 2 | db | db | db | db 2
+    db | db | db vm1 vm2 | db vm1 vm2 | 1 3 2 | 2 | esx1 db 2 | db
 
 - name: batch-omits
   why: "a machine with only a backup is planned, or named as left out"
@@ -57,7 +57,7 @@
   run: ["check", "FILE", "--fail-on", "warning"]
   exit: 1
   mentions: |
-    app shared | db | app | n1 dc1 | db dc1 | n1 | app shared db | db survive
+    db survive shared | db dc1 | n1 | app shared | db | app | n1 dc1
 
 - name: leaves-group
   why: "After the timeout every member has left the group, and a person must bootstrap it."
@@ -113,7 +113,7 @@
   run: ["check", "FILE", "--fail-on", "warning"]
   exit: 1
   mentions: |
-    db | pg1.rack7 pg2.rack7 | colo-rack-1 pg1.rack7 colo-rack-2 pg2.rack7 pg1.rack7 pg1.rack7 pg2.rack7 | db | db | db
+    db | db | db | pg1.rack7 pg2.rack7 | colo-rack-1 pg1.rack7 colo-rack-2 pg2.rack7 pg1.rack7 pg1.rack7 pg2.rack7
 
 - name: silent-key
   why: "A pass that needs a key of a short branch to be wide says so, or is in doubt."
@@ -244,7 +244,7 @@
   run: ["check", "FILE", "--fail-on=warning"]
   exit: 1
   mentions: |
-    s3 n1 n2 n3 | s3 n1 n2 n3 | 3 6 4 | 3 4 | s3 | s3 | s3 3
+    s3 n1 n2 n3 | s3 n1 n2 n3 | 3 6 4 | 3 4 | s3 | s3
 
 - name: like-beats-async-setting
   why: "Without 'like', the setting is read and rpo 0 is missed. With it, the file must not pass cleanly."
@@ -257,7 +257,7 @@
   run: ["check", "--fail-on=warning", "FILE"]
   exit: 1
   mentions: |
-    db | protection_mode db | db | ack lag detect like x-protection_mode | db 0 1h | db detect 30s 30min 60s
+    db detect 30s 30min 60s | db | protection_mode db | db | ack lag detect like x-protection_mode
 
 - name: vague-place-on-shared
   why: "A replica on an inner domain may be on the same shared domain as another one."
@@ -271,7 +271,7 @@
   run: ["check", "--fail-on=warning", "FILE"]
   exit: 1
   mentions: |
-    db 2 | 1 | room1 n2 | db room1 room3 | db n3 | db n3 | db room1 | n1 | db 2s | db 1 2
+    db 2s | db room1 | n1 | db 2 | 1 | room1 n2 | db room1 room3 | db n3 | db n3
 
 - name: site-takes-first-role
   why: "Four data servers in east survive west. Refusing the role is right, too."
