@@ -248,7 +248,7 @@ static void a_session_of_exports__has_their_placement(void **state)
 
 	assert_true(harness_wait(h, "? help", PATIENCE));
 	harness_send(h, ":kill hall-1\r");
-	assert_true(harness_wait(h, "hall-1 and broker-13 failed.", PATIENCE));
+	assert_true(harness_wait(h, "K heal hall-1", PATIENCE));
 	quit(h);
 	snprintf(path, sizeof(path), "%s/drill.yaml", f->folder);
 	PRINTS(f, "press 'o' in: faultline", "log", "1", "--export", path);

@@ -122,7 +122,7 @@ static void kill__is_answered(void **state)
 	struct harness *h = started(nothing);
 
 	harness_send(h, "kK");
-	assert_true(harness_wait(h, "kv stops.", ENOUGH_MS));
+	assert_true(harness_wait(h, "kv stops and may lose", ENOUGH_MS));
 	harness_send(h, "\x1b[B\x1bOB");
 	harness_send(h, "u");
 	assert_true(harness_wait(h, "ALL SERVICES UP", ENOUGH_MS));
