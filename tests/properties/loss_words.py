@@ -158,7 +158,8 @@ class AllOrPart:
                 if set(re.findall("may lose (all|part)", text)) != wanted:
                     raise Miss(f"{name} may lose {wanted or 'no shard'}, but the answer is '{text}'")
             without_copy += [name] * all(gone)
-        counted = first_match(r"(\d+)(?: services)? have no copy left", headline) or "has no copy left" in headline
+        counted = first_match(r"(\d+)(?: of them everything|(?: services)? may lose all data)", headline) or \
+            bool(re.search("may lose all data|of them everything", headline))
         if int(counted) != len(without_copy):
             raise Miss(f"the headline doesn't count {without_copy}")
 

@@ -67,7 +67,7 @@ class Whatif(Seeded):
     def check(self, program: Program) -> None:
         write_placement(program, self.seed, 16)
         text, verbose = (program.run("whatif", FILE, "kill e1", *more).out for more in ([], ["--verbose"]))
-        lines = [re.split("  +", line) for line in lines_with_label(text, "pauses")]
+        lines = [self.split(part) for line in lines_with_label(text, "pauses") for part in line.split("; ")]
         lengths = [seconds_after("", length) for _, length in lines]
         expect(lengths and lengths == sorted(lengths, reverse=True), f"the pauses are {lengths}")
         expect(self.count(lines) == len(self.paused(program)), "a pause is neither named nor counted")
@@ -75,8 +75,13 @@ class Whatif(Seeded):
         expect(bool(lines_with_label(text, "unknown")) == bool(lines_with_label(verbose, "find out")), "--verbose has other doubts")
 
     @staticmethod
+    def split(pause: str) -> list[str]:
+        """Returns the services and the time."""
+        return re.split(r"  +| (?=up to|about|for an|\d+ (?:s|min|h)\b)", pause, maxsplit=1)
+
+    @staticmethod
     def count(lines: list[list[str]]) -> int:
-        return sum(len(re.findall(r"s\d+", names)) + sum(map(int, re.findall(r"(\d+) more", names))) for names, _ in lines)
+        return sum(len(re.findall(r"s\d+", names)) + sum(map(int, re.findall(r"(\d+) (?:more|others)", names))) for names, _ in lines)
 
     @staticmethod
     def paused(program: Program) -> set[str]:

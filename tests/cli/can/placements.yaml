@@ -113,7 +113,7 @@
       mentions: |
         minio 3 4 | default 1 1 30s | etcd 2 2 | sync 2 sync 1 | default | minio za b1 | minio | default sync 40s | etcd 2s
       says: |
-        outage: if za and b1 fail, minio stops and has no copy left, default loses writes.
+        outage: if za and b1 fail, minio stops; default loses data; minio may lose all data.
     - run: batches input.yaml
       exit: 0
       facts: |
@@ -254,7 +254,7 @@
       mentions: |
         shop 2 1 30s | etcd 2 2 | shop | shop | b c
       says: |
-        no: db1 can't be killed. shop would lose writes.
+        no: db1 can't be killed. shop would lose data.
         hand over shop: patronictl switchover
         db1 leads shop, because it is listed first
     - run: check wrong.yaml
@@ -930,7 +930,7 @@
         assumes: service=cache
         doubts: id=redis-sentinel-sentinels service=cache reading=service run="redis-cli -p 26379 SENTINEL SENTINELS NAME"
       mentions: |
-        db 1s | cache-0 1 32s 1s | etcd 2 2 | cache-0 r3 | cache-0 | db | y z
+        db 1s | cache-0 1 32s 1s | etcd 2 2 | db | cache-0 | r1 cache 1h | cache-0 | db | y z | r1
       says: |
         hand over db: pg_ctl promote
     - run: can input.yaml drain x
@@ -1229,7 +1229,7 @@
       etcd: {system: etcd, replicas: [n1, n2, n3]}
   run: can FILE kill dc1
   exit: 1
-  text: ['killed\. etcd would stop, db would lose writes\.(.*\n)+ +etcd .*DOWN.*\n +db .*LOST up to 1 s']
+  text: ['killed\. etcd would stop; db would lose data; etcd may lose data\.(.*\n)+ +etcd .*DOWN.*\n +db .*LOST up to 1 s']
 
 - name: can-without-data-has-no-votes
   why: A service without data has no votes, writes or shards.
@@ -1291,7 +1291,7 @@
       table: {system: dynamodb-mrec, replicas: [us-east-1, us-west-2]}
   run: can FILE kill us-east-1
   exit: 1
-  text: [table would fail some requests]
+  text: [table may lose data and would fail some requests]
   not_text: ['(?m)^(no|outage).*\(azs\)', DOWN]
 
 - name: needless-move

@@ -86,10 +86,10 @@
   exit: 0
   text: ['emea', 'apac']
   mentions: |
-    2 3 2 3 r1 | 2 3 0 2 | 2 3 | 2 3 r1 | 2s | r1 | r1 | r1
+    2 3 r1 | 2 3 0 2 | 2 3 r1 | 2s | r1 | r1 | r1
 
 - name: reason-cut
-  why: "The pane shortens names, not the reason for a loss."
+  why: "Long names don't crowd out the reason for a loss."
   yaml: |
     faultline: 1
     levels: [rack, host]
@@ -103,13 +103,14 @@
       prod-use1-users-mysql: {system: primary-standby, replicas: [n1, n4]}
       prod-use1-carts-mysql: {system: primary-standby, replicas: [n1, n4]}
       prod-use1-stock-mysql: {system: primary-standby, replicas: [n1, n4]}
-  run: ["render", "FILE", "--size", "80x24", "--panel", "map", "--keys", "/r1<Enter>K"]
+  run: ["render", "FILE", "--size", "80x24", "--panel", "map", "--keys", "/r1<Enter>K3"]
   exit: 0
-  text: ['(?is)─ Now.*(cop(y|ies)\b|backup|(all|every|no)\s[^\n]{0,12}replica)']
+  text: ['(?is)may lose:.*(cop(y|ies)\b|backup|(all|every|no)\s[^\n]{0,12}replica)']
   mentions: |
-    6 1 | r1 0 2 1 2 1 | n1 1s | n2 1s | n3 1s | r2 1s | n4 1s | r3 | n5 | r1 | 5 3 | prod-use1-customer-profiles-mongodb
-    customer-profiles-shard-01 | prod-use1-orders-mysql 1s n4 | prod-use1-offers-mysql 1s | n4 3 | prod-use1-customer-profiles-mongodb
-    r1 | r1 | r1 n4
+    6 1 6 r1 | 1 17 28 | prod-use1-customer-profiles-mongodb | customer-profiles-shard-01 | prod-use1-orders-mysql 1s | n4
+    prod-use1-offers-mysql 1s | n4 | prod-use1-users-mysql 1s n4 | prod-use1-carts-mysql 1s n4 | prod-use1-stock-mysql 1s n4
+    prod-use1-customer-profiles-mongodb | customer-profiles-shard-01 0 2 | prod-use1-orders-mysql | prod-use1-offers-mysql
+    prod-use1-users-mysql | prod-use1-carts-mysql | prod-use1-stock-mysql | r1 | r1
 
 - name: redis-process
   why: One Redis process serves one shard, so a fix starts a new one, or fails a shard over.
