@@ -7,7 +7,7 @@ from fix_drill import FixDrill, Json
 from fixes.postgres import NAMES
 from plan_drill import AWAY, CI, SITE, PlanDrill, PlanFixer, Step, Way
 from plans.etcd import EtcdOperator
-from systems.patroni import Patroni
+from systems.patroni import CurrentPatroni, Patroni
 from systems.postgres import PROGRAMS
 
 DATA = 'data.postgres'
@@ -79,7 +79,7 @@ class PatroniPlans(PlanFixer):
               PlanDrill('adopt-asynchronous', 'n1 | n2 | n3', service('postgres-streaming', 2, **ASYNCHRONOUS), 'kill a'),
               PlanDrill('adopt-single-asynchronous', 'n1 | n2 | n3', service('postgres', 1, **ASYNCHRONOUS), 'kill a'),
               PlanDrill('adopt-pair', 'n1 | n2 | n3', service('postgres-sync', 2, survive=SITE, rpo=0, rto='2m'), 'kill a'),
-              ADOPT_STRICT, ADOPT_STRICT.without('control-override', f'ALTER SYSTEM RESET {NAMES}')]
+              ADOPT_STRICT]
 
     @classmethod
     def placement_of_cluster(cls, drill: FixDrill) -> Json:
@@ -180,3 +180,14 @@ class PatroniPlans(PlanFixer):
         time.sleep(12)      # one of its cycles, in which it can choose another synchronous standby
         if not self.drill.is_control:
             super().settle()
+
+
+class CurrentServers(Servers, CurrentPatroni):
+    packages = [*Patroni.packages, 'python3-pip']
+    programs = {}       # Debian's etcd is enough
+
+
+class CurrentPatroniPlans(PatroniPlans):
+    """Only the newer Patroni never fails over while ALTER SYSTEM overrides its synchronous standbys."""
+    cluster_type = CurrentServers
+    drills = [ADOPT_STRICT, ADOPT_STRICT.without('control-override', f'ALTER SYSTEM RESET {NAMES}')]

@@ -7,16 +7,16 @@ dead:
     old: n1
   forecast: 20
   how:
-  - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.remove() the failed member, rs.add() the new one, and wait until rs.status() shows it as SECONDARY and caught up
+  - rs.remove() the failed member, rs.add() the new one, and wait until rs.status() shows it as SECONDARY and caught up
   - give clients the new address, with a rolling restart if they need one
   leader: n3
   missing: 0
-  outage: 21.0
+  outage: 21.2
   pause: 0.1
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 165
+  writes: 176
 move-primary:
   edits:
   - do: move

@@ -150,30 +150,12 @@ adopt-strict:
   - run patronictl restart for each standby, and last for the primary, which pauses writes
   leader: n1
   missing: 0
-  outage: 24.2
-  pause: 6.4
+  outage: 24.0
+  pause: 3.9
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 80
-control-override:
-  edits:
-  - do: create
-    of: etcd
-  - do: set
-    of: db
-  how:
-  - run it under Patroni, with synchronous_mode and its strict option, as follows
-  - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
-  - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
-  - run patronictl restart for each standby, and last for the primary, which pauses writes
-  leader: n1
-  missing: 0
-  runs: true
-  version: Patroni 3.0.2
-  writes: 101
+  writes: 82
 dead:
   edits:
   - do: move

@@ -101,5 +101,20 @@ move-primary:
   version: PostgreSQL 15
   writes: 69
 move-synchronous-primary:
-  failed: 'TimeoutError("n3 follows: not within 300 s (ValueError(''not yet''))")'
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n1
+  how:
+  - set up a standby there with its own application_name, and wait until it has caught up; on each server, put it in the old one's place in synchronous_standby_names, and reload
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: shut down the primary, promote a synchronous standby, and let all others follow it as standbys'
+  - then retire the old one
+  leader: n3
+  missing: 0
+  pause: 0.5
+  runs: false
+  should_run: false
   version: PostgreSQL 15
+  writes: 78

@@ -37,6 +37,19 @@ any:
   should_run: true
   version: PostgreSQL 15
   writes: 75
+commit:
+  edits:
+  - do: set
+    key: synchronous_commit
+    value: 'on'
+  how:
+  - set synchronous_commit to on
+  missing: 0
+  pause: 0.1
+  runs: false
+  should_run: false
+  version: PostgreSQL 15
+  writes: 64
 control-standbys-only:
   edits:
   - do: set
