@@ -17,7 +17,7 @@ REASONS = {
         rpl_semi_sync_source_timeout rpl_semi_sync_master_timeout rpl_semi_sync_source_wait_for_replica_count
         rpl_semi_sync_master_wait_for_slave_count controller.quorum.election.timeout.ms controller.quorum.fetch.timeout.ms
         ha-sync-mode ha-promote-on-shutdown ha-promote-on-failure cluster.auto_shrink_voting_configuration
-        translog.sync_interval process.roles""",
+        translog.sync_interval process.roles x-quorum-initial-group-size""",
     "it says how or when to flush, not whether an acknowledgment waits for that": """
         wal_sync_method wal_writer_flush_after checkpoint_flush_after recovery_init_sync_method aof-rewrite-incremental-fsync
         syncPeriodSecs controller.quorum.append.linger.ms binlog_group_commit_sync_delay rdb-save-incremental-fsync

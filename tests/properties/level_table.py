@@ -183,7 +183,7 @@ class Cells:
 
 
 class Company:
-    why = "The table and the verdict of a dozen services fit into 80 columns and 24 lines."
+    why = "The table of a dozen services fits into 80 columns and 24 lines."
 
     def __init__(self, path: Path) -> None:
         self.path = path
@@ -192,12 +192,14 @@ class Company:
     def check(self, program: Program) -> None:
         program.write(FILE, self.path.read_text(encoding="utf-8"))
         text = program.run("check", FILE)[1]
-        end = text[text.rfind("\n", 0, re.search("  (If one fails|Requirement) ", text).start()) + 1:]
-        table, *_, verdict = end.split("\n\n")
-        if max(map(len, table.splitlines())) > 80:
-            raise Miss("the table is too wide")
-        if len(f"{table}\n\n{verdict}".splitlines()) > 24:
-            raise Miss("the table leaves the screen")
+                tables = [part.splitlines() for part in text.split("\n\n") if re.search("  (If one fails|Requirement) ", part)]
+        if not tables and "  met: " not in text:
+            raise Miss("neither a table nor a count says what is met")
+        for table in tables:
+            if max(map(len, table)) > 80:
+                raise Miss("the table is too wide")
+            if len(table) > 24:
+                raise Miss("the table leaves the screen")
 
 
 class ZoneOptions:

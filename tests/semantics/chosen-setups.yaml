@@ -38,7 +38,7 @@
       text: ['\Aoutage']
       not_text: *means
 
-- name: like-hides-no-setting
+- name: like-keeps-the-settings-of-a-product
   why: With synchronous_commit local, commits don't wait for the standby (PostgreSQL manual, synchronous_commit).
   files:
     local.yaml: |
