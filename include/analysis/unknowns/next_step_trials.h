@@ -13,6 +13,7 @@ struct next_step_trials;
 struct uncertain_service {
 	uint32_t service; /* NO_SERVICE: it is about something that the file doesn't list */
 	const struct unknown *unknown;
+	bool is_about_data; /* under it, the service would still run, but miss data */
 };
 typedef VEC(struct uncertain_service) uncertain_services;
 

@@ -99,15 +99,22 @@ static void add_harmed_in_round(struct next_step_trials *t, struct round *r,
 	uint32_t last = NO_SERVICE;
 
 	t->work += round_compare(r, &c, &worse);
+	CLEANUP(free_pointer) shard_flags *flags = xcalloc(worse.len + 1, sizeof(*flags));
+
+	VEC_EACH(w, &worse)
+		flags[w - worse.at] = shard_flags_of(state_outcome(r->state, w->shard));
 	sweep_end(&sweep);
 	VEC_EACH(w, &worse) {
+		const shard_flags added = flags[w - worse.at] &
+		                          ~shard_flags_of(state_outcome(then, w->shard));
 		const uint32_t service = model_service_of(t->m, w->shard);
 
 		if (service == last || !outcome_is_running(state_outcome(then, w->shard)) ||
 		    was_uncertain(t, r, w->shard))
 			continue;
 		last = service;
-		vec_push(ret, (struct uncertain_service){service, unknown_behind(t, r, service)});
+		vec_push(ret, (struct uncertain_service){service, unknown_behind(t, r, service),
+		                                         added & LOSS_FLAGS && !(added & STOP_FLAGS)});
 	}
 }
 
@@ -117,7 +124,7 @@ static void add_reached_by_steps(struct next_step_trials *t, const struct state 
 	VEC_EACH(u, &t->untried) {
 		t->work += (1 + (*u)->nmachines) * (state_position(then) - state_position(t->now));
 		if (steps_take_uncertain(t->now, then, *u))
-			vec_push(ret, (struct uncertain_service){(*u)->service, *u});
+			vec_push(ret, (struct uncertain_service){(*u)->service, *u, false});
 	}
 }
 

@@ -345,7 +345,7 @@ static void mark_services_in_doubt(struct forecast *f)
 {
 	next_step_trials_find(f->work->trials, f->then, &f->work->doubts);
 	VEC_EACH(doubt, &f->work->doubts) {
-		f->doubted |= STOP_FLAGS;
+		f->doubted |= doubt->is_about_data ? LOSS_FLAGS : STOP_FLAGS;
 		if (doubt->service != NO_SERVICE)
 			f->services[service_owner(f->work->now.model, doubt->service)].is_in_doubt = true;
 	}
