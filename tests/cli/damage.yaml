@@ -153,3 +153,35 @@
       task: Move the replicas so that db survives a zone.
       services: {db: {}}
       solution: {db: {replicas: [a1, b1, c1]}}
+
+- name: damage-deciding-assumptions-are-never-cut
+  why: Kafka would stop without its first assumption, and lose writes without its second.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {za: [a1], zb: [b1], zc: [c1]}
+    services:
+      zk: {system: zookeeper, replicas: [a1, b1, c1]}
+      events: {system: kafka, replicas: [a1, b1, c1], needs: {zk: freeze}}
+      docs: {system: mongodb, replicas: [a1, b1, c1]}
+  steps:
+    - run: whatif case.yaml kill za
+      exit: 0
+      text: ['for events, .*acks=all', 'for docs, writes wait for a majority']
+    - run: can case.yaml kill za --pause 1m
+      text: ['for events, .*acks=all', 'for docs, writes wait for a majority']
+
+- name: damage-doubt-stands-in-its-column
+  why: If the machine of unknown location is in za, db goes on, but without its last writes.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {za: [a1], zb: [b1], zc: [c1], unknown: [x1]}
+    services:
+      db: {system: primary-standby, failover: auto, lag: 5s, replicas: [x1, b1, c1]}
+    doubts:
+      x1-zone: {text: "the zone of x1 is unknown", reading: location, level: zone, machines: [x1]}
+  steps:
+    - run: render case.yaml --panel map
+      exit: 0
+      text: ['za +- +\? ']

@@ -611,7 +611,8 @@
           must stay up:  db2 and mon1
           pauses:        postgres              8 s
                          pgbackrest and rails  8 s, because of postgres
-          assumes:       for postgres, Patroni isn't paused (pause); --verbose has 1 more
+          assumes:       for postgres, Patroni isn't paused (pause)
+                         for redis, the primary accepts writes without replicas (min-replicas-to-write)
     - run: can hetzner.yaml drain db2
       exit: 0
       stdout: |
@@ -955,7 +956,8 @@
                            vault operator unseal
           pauses:        billing-db  30 s
                          billing     30 s, because of billing-db
-          assumes:       events keeps a majority of controllers; --verbose has 3 more
+          assumes:       events keeps a majority of controllers
+                         for events, producers wait for all in-sync replicas, with acks=all; --verbose has 2 more
     - run: can saas.yaml drain eu-west-1
       exit: 1
       stdout: |
@@ -1167,7 +1169,8 @@
                              or lower its quorum (new writes have fewer copies)
           pauses:   home                 6 s
                     slurmctld and login  6 s, because of home
-          assumes:  for slurmctld, a person who promotes the passive side; --verbose has 1 more
+          assumes:  for slurmctld, a person who promotes the passive side
+                    for home, writes don't need a majority (quorum)
     - run: batches university.yaml
       exit: 0
       stdout: |

@@ -28,6 +28,7 @@ struct basis_question {
 struct answer_basis {
 	struct named_unknown doubts;
 	unknown_list assumptions; /* the most likely to be wrong first */
+	unknown_list deciding;    /* those of them without which a trial had a new kind of harm */
 };
 
 /* Finds the basis of a state. Takes a few times as long as its steps, and copies of the model. */

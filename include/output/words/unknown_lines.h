@@ -17,6 +17,9 @@ void document_add_open_unknowns(struct document *doc, const struct named_unknown
                                 enum detail detail);
 /* Adds a few `assumes` lines. DETAIL_ALL adds all, and how to check them. */
 void document_add_assumptions(struct document *doc, const unknown_list *all, enum detail detail);
+/* The same, but it never leaves out one that is `deciding`. */
+void document_add_assumptions_of_answer(struct document *doc, const struct answer_basis *basis,
+                                        enum detail detail);
 /*
  * Adds `assumes` lines for services without a `system`, and for each ID that --assume has settled.
  */

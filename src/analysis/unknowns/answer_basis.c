@@ -147,9 +147,12 @@ static bool is_named_untried(const struct state *s, const struct unknown *u, uns
 	        unknown_concerns_clients(engine_model(state_first_engine(s)), s, u));
 }
 
-/* Sets ret[unknown] for those that the state rests on, but not for those among the `doubts`. */
+/*
+ * Sets ret[unknown] for those that the state rests on without a trial, and worsenings[unknown] for
+ * those that a trial shows it to rest on, but neither for those among the `doubts`.
+ */
 static void mark_assumptions(const struct state *s, struct basis_question q,
-                             const unknown_list *doubts, bool *ret)
+                             const unknown_list *doubts, bool *ret, enum worsening *worsenings)
 {
 	const struct model *m = engine_model(state_first_engine(s));
 	CLEANUP(vec_release) unknown_list values = {0}, others = {0};
@@ -164,24 +167,34 @@ static void mark_assumptions(const struct state *s, struct basis_question q,
 		    q.parts & (u->is_choice ? BASIS_CAUSES : BASIS_ASSUMPTIONS))
 			vec_push(unknown_value(u)->otherwise ? &values : &others, u);
 	}
-	try_assumptions_in_state(s, q, &values, ret);
-	try_assumptions_in_state(s, q, &others, ret);
+	try_assumptions_in_state(s, q, &values, worsenings);
+	try_assumptions_in_state(s, q, &others, worsenings);
 }
 
-/* Adds the assumptions of a state to a sorted list. */
+/* Adds the assumptions of a state to a sorted list. `deciding` can be NULL. */
 static void add_assumptions(const struct state *s, struct basis_question q,
-                            const unknown_list *doubts, unknown_list *all)
+                            const unknown_list *doubts, unknown_list *all, unknown_list *deciding)
 {
 	const struct model *m = engine_model(state_first_engine(s));
 	CLEANUP(free_pointer) bool *is_named = xcalloc(m->nunknowns + 1ul, sizeof(*is_named));
+	CLEANUP(free_pointer)
+	enum worsening *worsenings = xcalloc(m->nunknowns + 1ul, sizeof(*worsenings));
+	struct summary sum;
+
+	state_summary(s, &sum);
+	const enum worsening least = sum.flags & (STOP_FLAGS | DATA_FLAGS) ? WORSE_IN_KIND :
+	                                                                     WORSE_IN_DEGREE;
 
 	VEC_EACH(u, all)
 		is_named[*u - m->unknowns] = true;
-	mark_assumptions(s, q, doubts, is_named);
+	mark_assumptions(s, q, doubts, is_named, worsenings);
 	vec_clear(all);
-	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (is_named[u - m->unknowns])
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
+		if (is_named[u - m->unknowns] || worsenings[u - m->unknowns])
 			vec_push(all, u);
+		if (deciding && worsenings[u - m->unknowns] >= least)
+			vec_push(deciding, u);
+	}
 	unknowns_sort_by_weight(all);
 }
 
@@ -190,13 +203,14 @@ void answer_basis_find(const struct state *s, struct basis_question q, struct an
 	*ret = (struct answer_basis){0};
 	if (q.parts & BASIS_DOUBTS)
 		find_unknowns_of_state(s, q, &ret->doubts);
-	add_assumptions(s, q, &ret->doubts.about, &ret->assumptions);
+	add_assumptions(s, q, &ret->doubts.about, &ret->assumptions, &ret->deciding);
 }
 
 void answer_basis_release(struct answer_basis *b)
 {
 	named_unknown_release(&b->doubts);
 	vec_free(&b->assumptions);
+	vec_free(&b->deciding);
 }
 
 void printed_failures_add(struct printed_failures *f, enum verb verb, const place_id *places,
@@ -213,7 +227,7 @@ void printed_failures_add(struct printed_failures *f, enum verb verb, const plac
 	ARRAY_EACH(p, places, n)
 		vec_push(&actions, action_on(verb, *p, NO_PLACE));
 	state_step(s, &(struct step){actions.at, n}, NULL);
-	add_assumptions(s, BASIS_OF_ALL(WHOLE_BASIS), &(unknown_list){0}, &f->assumptions);
+	add_assumptions(s, BASIS_OF_ALL(WHOLE_BASIS), &(unknown_list){0}, &f->assumptions, NULL);
 	state_free(s);
 }
 

@@ -14,7 +14,7 @@ struct unknown_search {
 	const struct unknown *found;
 	int worst;
 	worse_list worse;  /* also shards of dependents; may have repeats */
-	bool *is_deciding; /* [nunknowns] gets each one that makes its own service worse; or NULL */
+	enum worsening *worsenings; /* [nunknowns] what each one does to its own service; or NULL */
 };
 
 static struct unknown_search search_in(const struct state *s, struct basis_question q)
@@ -38,14 +38,24 @@ static const struct unknown *location_of_shard(const struct round *r, uint32_t s
 	return NULL;
 }
 
+static void note_worsening(const struct unknown_search *c, const struct round *r, uint32_t shard,
+                           enum worsening *worst)
+{
+	const shard_flags added = shard_flags_of(state_outcome(r->state, shard)) &
+	                          ~shard_flags_of(state_outcome(c->s, shard));
+
+	if (*worst != WORSE_IN_KIND)
+		*worst = added & (STOP_FLAGS | DATA_FLAGS | SHARD_SPLIT) ? WORSE_IN_KIND : WORSE_IN_DEGREE;
+}
+
 static void blame_for_shard(struct unknown_search *c, const struct round *r,
                             const struct worse_shard *w)
 {
 	const struct unknown *u = round_unknown_about(r, model_service_of(c->m, w->shard));
 
 	/* a setting isn't to blame if the assumption of a dependency has stopped the service */
-	if (c->is_deciding && u && !(unknown_value(u)->otherwise && w->is_newly_held))
-		c->is_deciding[u - c->m->unknowns] = true;
+	if (c->worsenings && u && !(unknown_value(u)->otherwise && w->is_newly_held))
+		note_worsening(c, r, w->shard, &c->worsenings[u - c->m->unknowns]);
 	if (!u && c->only.service == NO_SERVICE) /* its dependency is worse, too */
 		return;
 	u = u ? u : r->unknowns.at[0];
@@ -191,11 +201,11 @@ void find_unknowns_of_state(const struct state *s, struct basis_question q,
 }
 
 void try_assumptions_in_state(const struct state *s, struct basis_question q,
-                              const unknown_list *assumptions, bool *is_deciding)
+                              const unknown_list *assumptions, enum worsening *ret)
 {
 	struct unknown_search c = search_in(s, q);
 
-	c.is_deciding = is_deciding;
+	c.worsenings = ret;
 	try_rounds(&c, assumptions, GROUP_BY_SERVICE, STRENGTH_WORST);
 	vec_free(&c.worse);
 }

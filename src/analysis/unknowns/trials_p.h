@@ -189,9 +189,11 @@ bool state_reaches_unknown(const struct state *s, const struct unknown *u);
 /* Adds the open unknowns under which a state is worse. */
 void find_unknowns_of_state(const struct state *s, struct basis_question q,
                             struct named_unknown *ret);
-/* Sets is_deciding[unknown] for the assumptions without which a state is worse. */
+/* A longer pause or a larger loss differs in degree, a new outage or loss in kind. */
+enum worsening { NOT_WORSE, WORSE_IN_DEGREE, WORSE_IN_KIND };
+/* Sets ret[unknown] for the assumptions without which a state is worse. */
 void try_assumptions_in_state(const struct state *s, struct basis_question q,
-                              const unknown_list *assumptions, bool *is_deciding);
+                              const unknown_list *assumptions, enum worsening *ret);
 
 /* ---- answer_basis.c ---- */
 

@@ -84,7 +84,7 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 	if (detail == DETAIL_ALL && !a->allowed)
 		document_add_pauses(&c->form, t, detail);
 	document_add_data_conditions(&c->form, a->after);
-	document_add_assumptions(&c->form, &c->basis.assumptions, detail);
+	document_add_assumptions_of_answer(&c->form, &c->basis, detail);
 	document_add_lowered_quorums(&c->form, a->after);
 	document_add_assumed_unknowns(&c->form);
 	document_add_ignored_settings(&c->form, a->after);

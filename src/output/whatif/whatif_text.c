@@ -199,7 +199,7 @@ static void add_unknowns(struct played_steps *p, const struct answer_basis *basi
 {
 	p->form.model = engine_model(state_first_engine(p->state));
 	document_add_open_unknowns(&p->form, &basis->doubts, p->q->detail);
-	document_add_assumptions(&p->form, &basis->assumptions, p->q->detail);
+	document_add_assumptions_of_answer(&p->form, basis, p->q->detail);
 	add_former_members(&p->form);
 	document_add_data_conditions(&p->form, p->state);
 	document_add_assumed_rebuilds(&p->form, p->state);

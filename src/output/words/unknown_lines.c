@@ -334,17 +334,32 @@ static bool are_about_one_service(const unknown_list *all)
 	return true;
 }
 
-void document_add_assumptions(struct document *doc, const unknown_list *all, enum detail detail)
+static bool includes_any(const unknown_list *all, const unknown_list *some)
+{
+	VEC_EACH(u, some)
+		VEC_EACH(other, all)
+			if (*u == *other)
+				return true;
+	return false;
+}
+
+/* Adds a line for the first assumption and for each `deciding` one, unless all get one. */
+static void add_some_assumptions(struct document *doc, const unknown_list *all,
+                                 const unknown_list *deciding, enum detail detail)
 {
 	CLEANUP(vec_release) unknown_list left = {0}, same = {0};
 	const size_t n = count_distinct_assumptions(all);
-	const size_t shown = detail == DETAIL_ALL || are_about_one_service(all) ? n : 1;
+	const bool shows_all = detail == DETAIL_ALL || n == 1 || are_about_one_service(all);
+	size_t shown = 0;
 
 	VEC_EACH(u, all)
 		vec_push(&left, *u);
-	for (size_t i = 0; i < shown && unknowns_take_same_assumption(&left, &same); i++) {
+	while (unknowns_take_same_assumption(&left, &same)) {
+		if (shown && !shows_all && !includes_any(deciding, &same))
+			continue;
+		shown++;
 		/* on a running cluster, the command that checks it is the next thing to do */
-		if (detail == DETAIL_ALL || (same.at[0]->is_of_exports && shown == n)) {
+		if (detail == DETAIL_ALL || (same.at[0]->is_of_exports && shows_all)) {
 			add_named_assumption(doc, &same);
 			document_add_way_to_check(doc, same.at[0], detail);
 		} else {
@@ -356,6 +371,17 @@ void document_add_assumptions(struct document *doc, const unknown_list *all, enu
 	struct document_line *last = &doc->lines.at[doc->lines.len - 1];
 
 	last->text = document_text(doc, "%s; --verbose has %zu more", last->text, n - shown);
+}
+
+void document_add_assumptions(struct document *doc, const unknown_list *all, enum detail detail)
+{
+	add_some_assumptions(doc, all, &(unknown_list){0}, detail);
+}
+
+void document_add_assumptions_of_answer(struct document *doc, const struct answer_basis *basis,
+                                        enum detail detail)
+{
+	add_some_assumptions(doc, &basis->assumptions, &basis->deciding, detail);
 }
 
 void document_add_assumed_unknowns(struct document *doc)

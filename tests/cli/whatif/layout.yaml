@@ -136,7 +136,9 @@
                     billing   promote d1 (loses up to 1 s, takes 31 min 30 s)
           ‹1b›[1mpauses‹1b›[0m‹1b›[1m:‹1b›[0m   orders            9 s
                     config and carts  2 s
-          ‹1b›[1massumes‹1b›[0m‹1b›[1m:‹1b›[0m  orders keeps a majority of controllers; --verbose has 3 more
+          ‹1b›[1massumes‹1b›[0m‹1b›[1m:‹1b›[0m  orders keeps a majority of controllers
+                    for orders, producers wait for all in-sync replicas, with acks=all
+                    for carts, writes wait for a majority of the datacenter, with LOCAL_QUORUM; --verbose has 1 more
           ‹1b›[1mmore‹1b›[0m‹1b›[1m:‹1b›[0m     'faultline revive' has the recovery plan and its precautions
     - run: whatif ../../../topologies/shop.yaml kill d1
       exit: 0
