@@ -280,6 +280,14 @@ static bool holds_with(const struct claim *c, const char *key, const char *value
 	return !find_difference(c, &other, &unused);
 }
 
+/* Returns whether a value gives each host its own shard, which holds_with() doesn't try. */
+static bool splits_by_host(const struct claim *c, const char *key, const char *value)
+{
+	const struct yaml_node *effects = product_settings_find(&c->draft->settings, "effects", key);
+
+	return effects && yaml_get(product_setting_meaning(effects, value), "stays_on_host");
+}
+
 /* Returns a value of a setting with which the claim holds, or NULL. */
 static const char *find_fitting_value(const struct claim *c, const char *key, uint32_t claimed)
 {
@@ -290,7 +298,8 @@ static const char *find_fitting_value(const struct claim *c, const char *key, ui
 	if (!p)
 		return NULL;
 	ARRAY_EACH(choice, p->choices, p->nchoices)
-		if ((!best || !strcmp(choice->text, c->value.text)) && holds_with(c, key, choice->name))
+		if ((!best || !strcmp(choice->text, c->value.text)) &&
+		    !splits_by_host(c, key, choice->name) && holds_with(c, key, choice->name))
 			best = choice->name;
 	/* some settings count the copies besides the primary */
 	for (uint32_t fewer = 0; fewer <= 1 && claimed && !best; fewer++) {
