@@ -68,17 +68,22 @@ REASONS = {
 }
 
 
+def product_of(row: dict) -> dict:
+    """Returns the keys of a service that a row of the catalog applies to."""
+    queue_type = {key: value for key, value in row.get("with", {}).items() if key == "x-queue-type"}
+    return {"system": (row.get("systems") or row["names"])[0], **queue_type}
+
+
 class HarmlessSettings:
     name, why = "harmless-settings-have-a-reason", "A new key in `tuning` may decide a quorum. If it doesn't, a note names it."
 
     def check(self, program: Program) -> None:
         rows = yaml.load(SETTINGS.read_text(encoding="utf-8"), getattr(yaml, "CBaseLoader", yaml.BaseLoader))
-        products = {key: (row.get("systems") or row["names"])[0]
-                    for row in rows for key in row.get("tuning", []) if SUSPICIOUS.search(key)}
+        products = {key: product_of(row) for row in reversed(rows) for key in row.get("tuning", []) if SUSPICIOUS.search(key)}
         if unexplained := set(products) - set(" ".join(REASONS.values()).split()):
             raise Miss(f"look these up, and give each an effect, a doubt or a reason: {sorted(unexplained)}")
         modeled = {key for row in rows for key in row.get("effects", {})}
-        services = {key: {"system": product, "replicas": ["a", "b", "c"], key: "1"}
+        services = {key: {**product, "replicas": ["a", "b", "c"], key: "1"}
                     for key, product in products.items() if key not in modeled}
         program.write("f.yaml", json.dumps({"faultline": 1, "topology": ["a", "b", "c"], "services": services}, indent=1))
         findings = json.loads(program.run("check", "f.yaml", "--format", "json").out)["files"][0]["diagnostics"]
