@@ -1,6 +1,7 @@
 /* reverted_plan - finds out whether a change takes back a step of a saved plan */
 #include "analysis/diff/diff_result.h"
 #include "base/ascii.h"
+#include "model/names.h"
 #include "model/unknowns.h"
 #include "output/diff/diff_text_p.h"
 #include "yaml/comments.h"
