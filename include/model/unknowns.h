@@ -108,7 +108,7 @@ struct unknown {
 	/* The loader chose between two values, so a better result with the other matters, too. */
 	bool is_choice;
 	/* No trial rules it out, so each pass names it, and other answers if nothing matters more. */
-	bool is_premise;
+	bool is_always_named;
 	bool is_namesake;        /* its service counts as Raft, but is named after another product */
 	bool has_unknown_effect; /* its trial is only a probe, so no text describes the result */
 	bool is_listed;          /* the section `doubts` or an export states it */

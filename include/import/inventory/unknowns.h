@@ -38,8 +38,8 @@ struct unknown_form {
 	 * `starts_down`, and otherwise FL099.
 	 */
 	const char *code;
-	bool is_premise;     /* INTERPRET_NONE: `text` is what results about its services assume */
-	bool starts_down;    /* INTERPRET_STATE: the machines are more likely down than up */
+	bool is_always_named; /* INTERPRET_NONE: `text` is what results about its services assume */
+	bool starts_down;     /* INTERPRET_STATE: the machines are more likely down than up */
 };
 
 /* Returns what differs from the exports if such an unknown turns out badly. */

@@ -40,7 +40,7 @@ enum tone {
 	TONES
 };
 
-/* Lines appear in this order: the causes, what to do, the consequences, and the premises. */
+/* Lines appear in this order: the causes, what to do, the consequences, and the assumptions. */
 enum document_label {
 	LABEL_STATUS,       /* of a domain */
 	LABEL_DOWN_ALREADY, /* what was down before the question */

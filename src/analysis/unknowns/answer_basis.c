@@ -38,7 +38,7 @@ static bool explains_outcome(const struct model *m, const struct unknown *u, uin
 
 	switch (unknown_row(u)->mention) {
 	case MENTION_WITHOUT_MEMBER:
-		return lacks_member && !u->is_premise;
+		return lacks_member && !u->is_always_named;
 	case MENTION_WHILE_STARTING:
 		return o->starting;
 	case MENTION_WITH_QUORUM:
@@ -83,7 +83,7 @@ static bool survives_without_some_members(const struct state *s, const struct un
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		const struct outcome *o = state_outcome(s, shard);
-		const bool keeps_data = u->is_premise && o->live && target_holds(TARGET_DATA, o);
+		const bool keeps_data = u->is_always_named && o->live && target_holds(TARGET_DATA, o);
 
 		if (o->live < shard_size(m, shard) && (availability_serves(o->writes) || keeps_data))
 			return true;
@@ -91,7 +91,7 @@ static bool survives_without_some_members(const struct state *s, const struct un
 	return false;
 }
 
-bool unknown_is_premise(const struct model *m, const struct unknown *u)
+bool unknown_is_about_setup(const struct model *m, const struct unknown *u)
 {
 	const struct service *sv = &m->services[u->service];
 
@@ -101,7 +101,7 @@ bool unknown_is_premise(const struct model *m, const struct unknown *u)
 	    (sv->sem.data_in == DATA_IN_NEEDS || u->need.mode <= NEED_READ_ONLY))
 		return true; /* nothing says where it runs, and the service stops with it */
 	return u->interpretation == INTERPRET_NONE || u->interpretation == INTERPRET_MEMBERS ||
-	       u->is_premise || unknown_is_unlisted_quorum(u);
+	       u->is_always_named || unknown_is_unlisted_quorum(u);
 }
 
 /* Returns whether a service accepts writes although its quorum lacks a member. */
@@ -117,7 +117,7 @@ static bool runs_with_short_quorum(const struct state *s, const struct unknown *
 }
 
 /* Returns whether it is about how a service is set up that has just survived a failure. */
-static bool is_premise_of_survival(const struct state *s, const struct unknown *u)
+static bool is_needed_for_survival(const struct state *s, const struct unknown *u)
 {
 	const struct model *m = engine_model(state_first_engine(s));
 	const bool is_unset_key = unknown_row(u)->mention == MENTION_IF_STOPPED &&
@@ -125,7 +125,7 @@ static bool is_premise_of_survival(const struct state *s, const struct unknown *
 
 	if (unknown_row(u)->mention == MENTION_WITH_QUORUM)
 		return runs_with_short_quorum(s, u);
-	return (is_unset_key || unknown_is_premise(m, u)) && survives_without_some_members(s, u);
+	return (is_unset_key || unknown_is_about_setup(m, u)) && survives_without_some_members(s, u);
 }
 
 /* ---- all assumptions ---- */
@@ -143,7 +143,7 @@ static bool is_named_untried(const struct state *s, const struct unknown *u, uns
 	if (parts & BASIS_CAUSES && explains_service(s, u))
 		return true;
 	return parts & BASIS_ASSUMPTIONS &&
-	       (is_premise_of_survival(s, u) ||
+	       (is_needed_for_survival(s, u) ||
 	        unknown_concerns_clients(engine_model(state_first_engine(s)), s, u));
 }
 

@@ -103,14 +103,14 @@ static void try_failure(struct reliance *x, struct analysis *a, const struct req
 
 	VEC_EACH(service, &x->services)
 		UNKNOWNS_EACH(u, x->m, *service)
-			x->is_relied_on[u - x->m->unknowns] |= unknown_is_premise(x->m, u) ||
+			x->is_relied_on[u - x->m->unknowns] |= unknown_is_about_setup(x->m, u) ||
 			                                       (!has_tried_all && is_assumption(u));
 }
 
 static bool has_any_assumption(const struct model *m)
 {
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (is_assumption(u) || (u->service != NO_SERVICE && unknown_is_premise(m, u)))
+		if (is_assumption(u) || (u->service != NO_SERVICE && unknown_is_about_setup(m, u)))
 			return true;
 	return false;
 }

@@ -201,7 +201,7 @@ void try_assumptions_in_state(const struct state *s, struct basis_question q,
  * Returns whether an assumption is about how a service is set up, in a way that no trial can rule
  * out. Every answer names it in which the service gets through the loss of a member.
  */
-bool unknown_is_premise(const struct model *m, const struct unknown *u);
+bool unknown_is_about_setup(const struct model *m, const struct unknown *u);
 
 /* ---- unlocated_failures.c ---- */
 

@@ -315,7 +315,10 @@ static void suspect_idle_members(struct inventory *inv, const struct read_output
 static void suspect_missing_volumes(struct inventory *inv)
 {
 	static const struct unknown_form no_volumes = {
-		.id = "no-volumes", .interpretation = INTERPRET_NONE, .is_premise = true, .message = "",
+		.id = "no-volumes",
+		.interpretation = INTERPRET_NONE,
+		.is_always_named = true,
+		.message = "",
 		.text = "pods that keep no data, because they have no volumes",
 		.fix = "if they keep some, add volumes: a restarted pod is empty",
 	};

@@ -370,7 +370,7 @@ static void write_unknown(struct yaml_writer *w, const struct found_unknown *u)
 		vec_push(&services, inv->services.at[*service].name);
 	begin_line(w, 1, u->id);
 	end_line(w);
-	write_sentence(w, u->form->is_premise ? "assumes" : "text", u->text);
+	write_sentence(w, u->form->is_always_named ? "assumes" : "text", u->text);
 	write_text(w, 2, "reading", interpretation_row(u->form->interpretation)->name);
 	write_texts(w, 2, "machines", machines.at, machines.len);
 	if (form_changes(u->form) == CHANGES_LOCATIONS)

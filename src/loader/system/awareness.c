@@ -188,7 +188,7 @@ static void assume_racks(struct loader *l, const struct service_draft *draft, co
 	         (struct unknown){.id = arena_printf(arena, "%s-racks", draft->entry.name),
 	                          .assumes = text,
 	                          .interpretation = INTERPRET_NONE,
-	                          .is_premise = true,
+	                          .is_always_named = true,
 	                          .service = (uint32_t)l->services.len,
 	                          .pos = draft->entry.pos});
 }

@@ -339,7 +339,7 @@ static void assume_leftovers_are_harmless(struct loader *l, uint32_t service)
 	                                str_text(m->strings, m->services[service].name)),
 				 .assumes = arena_printf(&m->arena, "it works the same without %s (not read)",
 	                                     TEXT(&l->arena, sb_add_list, keys.at, keys.len, "and")),
-				 .is_premise = true,
+				 .is_always_named = true,
 				 .service = service,
 				 .pos = m->services[service].pos,
 			 });

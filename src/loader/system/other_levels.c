@@ -127,7 +127,7 @@ static void assume_kind_of_level(const struct system_use *u)
 		return;
 	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, "kind-of-level");
 
-	d.is_premise = true;
+	d.is_always_named = true;
 	d.assumes = arena_printf(&m->arena, "'%s' means neither a region nor a datacenter",
 	                         level_label(m, level));
 	d.fix = "if it does, rename it to 'region' or 'dc'";

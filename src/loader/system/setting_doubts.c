@@ -198,7 +198,7 @@ static void add_assumptions_of_rows(const struct system_use *u, const struct ser
 			                                  topic->text);
 
 			d.interpretation = INTERPRET_NONE;
-			d.is_premise = true;
+			d.is_always_named = true;
 			d.assumes = yaml_get(topic->value, "text")->text;
 			d.fix = yaml_get(topic->value, "fix")->text;
 			d.pos = u->s->pos;

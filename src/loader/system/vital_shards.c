@@ -65,7 +65,7 @@ static void assume_one_pool(const struct system_use *u)
 	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, "pools");
 
 	d.interpretation = INTERPRET_NONE;
-	d.is_premise = true;
+	d.is_always_named = true;
 	d.assumes = "all its servers are in one pool";
 	d.run = "mc admin info ALIAS";
 	d.fix = "if so, write 'first_pool: 1'; otherwise, list each pool under 'shards'";

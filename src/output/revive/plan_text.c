@@ -23,7 +23,7 @@ static void add_hint_at_rest(struct document *doc)
 
 /* ---- the headline ---- */
 
-static const char *name_premise(struct document *doc, const struct state *s)
+static const char *name_situation(struct document *doc, const struct state *s)
 {
 	CLEANUP(vec_release) place_list down = {0};
 
@@ -46,15 +46,15 @@ static const char *count_recovered(struct document *doc, const struct recovery_p
 static void set_headline(struct document *doc, const struct state *s,
                          const struct recovery_plan *plan)
 {
-	const char *premise = name_premise(doc, s), *count = count_recovered(doc, plan);
+	const char *situation = name_situation(doc, s), *count = count_recovered(doc, plan);
 
 	if (!plan->steps.len)
 		document_headline(doc, NULL, TONE_PLAIN, "%s, nothing that has stopped can run again.",
-		                  premise);
+		                  situation);
 	else if (plan->done_after <= 0)
-		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again.", premise, count);
+		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again.", situation, count);
 	else
-		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again, in %s.", premise, count,
+		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again, in %s.", situation, count,
 		                  TEXT(&doc->arena, sb_add_estimate, doc->model, plan->done_after));
 }
 
@@ -291,7 +291,7 @@ static void add_once(service_list *list, uint32_t service)
 	vec_push(list, service);
 }
 
-static void add_premises(struct document *doc, const struct recovery_plan *plan)
+static void add_plan_assumptions(struct document *doc, const struct recovery_plan *plan)
 {
 	CLEANUP(vec_release) service_list unknown = {0}, moved = {0};
 	uint16_t *assumed = arena_alloc(&doc->arena, doc->model->nservices * sizeof(*assumed));
@@ -325,7 +325,7 @@ void recovery_plan_summarize(struct document *doc, const struct state *s,
                              const struct recovery_plan *plan)
 {
 	add_outcome(doc, s, plan);
-	add_premises(doc, plan);
+	add_plan_assumptions(doc, plan);
 }
 
 void recovery_plan_describe(struct document *doc, const struct state *s,
@@ -338,5 +338,5 @@ void recovery_plan_describe(struct document *doc, const struct state *s,
 	if (plan->steps.len)
 		add_table(doc, plan);
 	document_add_follow_ups(doc, plan->steps.at, plan->steps.len);
-	add_premises(doc, plan);
+	add_plan_assumptions(doc, plan);
 }

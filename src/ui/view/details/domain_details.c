@@ -211,7 +211,7 @@ static bool can_take(const struct ui *ui, place_id p, enum verb verb)
 	return verb == VERB_KILL ? mark != MARK_KILLED : mark == MARK_NONE;
 }
 
-static const char *name_premise(struct document *doc, size_t nmarked, enum verb verb)
+static const char *name_next_failure(struct document *doc, size_t nmarked, enum verb verb)
 {
 	const bool fails = verb == VERB_KILL;
 
@@ -234,7 +234,7 @@ static void write_forecast(struct ui *ui, place_id p, enum verb verb)
 		return;
 	if (f && f->total.count[IMPACT_STOP] && !forecast_has_news(&f->impacted.all))
 		harm = "damage, but no further service stops";
-	document_headline(&doc, name_premise(&doc, ui->marked.len, verb), TONE_STRONG, "%s", harm);
+	document_headline(&doc, name_next_failure(&doc, ui->marked.len, verb), TONE_STRONG, "%s", harm);
 	details_write(ui, DETAILS_FAILURES, &doc);
 	if (f)
 		details_write(ui, DETAILS_FAILURES, &f->answer);

@@ -208,22 +208,22 @@ static void fit_list(struct list *l, size_t n, size_t selected, struct rect r, i
 	l->item_rows = pitch;
 }
 
-static uint64_t hash_premises_of_map(const struct ui *ui, struct rect r)
+static uint64_t hash_inputs_of_map(const struct ui *ui, struct rect r)
 {
 	const struct map *map = MAP(ui);
-	const uint64_t premises[] = {hash_bytes(&r, sizeof(r)),
-	                             state_version(ui->state),
-	                             grid_table_version(ui),
-	                             ui->report.is_complete,
-	                             ui->requirements.close_spots.len > 0,
-	                             ui->lasting.forecasts_hidden,
-	                             map->shown_domain,
-	                             map->revealed,
-	                             map->folding,
-	                             map->is_on_services && ui_is_narrow(ui),
-	                             shard_on_map(ui)};
+	const uint64_t inputs[] = {hash_bytes(&r, sizeof(r)),
+	                           state_version(ui->state),
+	                           grid_table_version(ui),
+	                           ui->report.is_complete,
+	                           ui->requirements.close_spots.len > 0,
+	                           ui->lasting.forecasts_hidden,
+	                           map->shown_domain,
+	                           map->revealed,
+	                           map->folding,
+	                           map->is_on_services && ui_is_narrow(ui),
+	                           shard_on_map(ui)};
 
-	return hash_bytes(premises, sizeof(premises));
+	return hash_bytes(inputs, sizeof(inputs));
 }
 
 static void place_parts(struct ui *ui, struct rect r)
@@ -250,8 +250,8 @@ void map_lay_out(struct ui *ui, struct rect r)
 	struct map *map = MAP(ui);
 	size_t selected = 0;
 
-	if (map->laid_out_for != hash_premises_of_map(ui, r)) {
-		map->laid_out_for = hash_premises_of_map(ui, r);
+	if (map->laid_out_for != hash_inputs_of_map(ui, r)) {
+		map->laid_out_for = hash_inputs_of_map(ui, r);
 		place_parts(ui, r);
 	}
 	while (selected < map->services.len &&

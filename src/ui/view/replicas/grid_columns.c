@@ -507,8 +507,8 @@ void plan_grid(struct ui *ui)
 	struct replicas *v = REPLICAS(ui);
 	struct grid_layout *l = &v->layout;
 	const enum check_progress progress = ui->requirements.progress;
-	const int premises[] = {l->r.w, l->r.h, shows_matrix(ui), v->is_unfolded, narrowest_quorum(ui)};
-	const uint64_t made_for = hash_bytes(premises, sizeof(premises));
+	const int inputs[] = {l->r.w, l->r.h, shows_matrix(ui), v->is_unfolded, narrowest_quorum(ui)};
+	const uint64_t made_for = hash_bytes(inputs, sizeof(inputs));
 
 	if (l->plan.is_final && l->plan.made_for == made_for)
 		return;

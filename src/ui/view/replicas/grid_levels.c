@@ -134,10 +134,10 @@ void fit_level(struct ui *ui)
 	struct replicas *v = REPLICAS(ui);
 	const struct grid_cursor was = v->cursor;
 	const place_id selected = was.place;
-	const int premises[] = {find_breaking_level(ui), ui->requirements.missed > 0,
-	                        looks_like_slide(v) ? narrowest_quorum(ui) : 0};
+	const int inputs[] = {find_breaking_level(ui), ui->requirements.missed > 0,
+	                      looks_like_slide(v) ? narrowest_quorum(ui) : 0};
 	const uint64_t fitted_for = (uint64_t)(ui->w << 16 | ui->h) << 32 |
-	                            (uint32_t)hash_bytes(premises, sizeof(premises));
+	                            (uint32_t)hash_bytes(inputs, sizeof(inputs));
 
 	/* a result that arrives late doesn't change the columns under the user's hand */
 	if (v->level_chosen || v->fitted_for == fitted_for ||
