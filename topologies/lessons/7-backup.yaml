@@ -17,6 +17,7 @@ services:
     rpo: 1m
     rto: 1m
     replicas: [m1, {at: s1, role: backup}]
+    may_use: [s2]
   standby-db:
     system: active-passive
     failover: auto
@@ -55,6 +56,6 @@ lesson:
       such a plan before the fire.
     plan: true
   - say: >-
-      We restore onto s2. backup-db runs again, from #11: a day of writes is gone. Keep backups anyway,
+      We follow the plan. backup-db runs again, from #11: a day of writes is gone. Keep backups anyway,
       because when somebody deletes the wrong table, every replica deletes it, too.
     do: restore backup-db on s2
