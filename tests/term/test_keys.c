@@ -113,7 +113,7 @@ static void try_all(struct harness *h, const char *term, enum sequence_kind kind
 		catch_up(h, term, sequences[i].bytes + 1);
 		if (kind == SEQUENCE_MEANS_NOTHING)
 			assert_shows(h, before, term, sequences[i].bytes + 1);
-		assert_shows(h, "  eu failed.", term, sequences[i].bytes + 1);
+		assert_shows(h, "redo kill eu-1", term, sequences[i].bytes + 1);
 	}
 	free(before);
 }
@@ -127,9 +127,9 @@ static void no_sequence__acts_by_accident(void **state)
 		struct harness *h = start(terms[i]);
 
 		harness_send(h, "5\177gKjK");
-		assert_true(harness_wait(h, "eu and eu-1 failed.", ENOUGH_MS));
+		assert_true(harness_wait(h, "kill eu-1", ENOUGH_MS));
 		harness_send(h, "u");
-		assert_true(harness_wait(h, "  eu failed.", ENOUGH_MS));
+		assert_true(harness_wait(h, "redo kill eu-1", ENOUGH_MS));
 		catch_up(h, terms[i], "u");
 		try_all(h, terms[i], SEQUENCE_MEANS_NOTHING);
 		try_all(h, terms[i], SEQUENCE_MOVES);
