@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/shell_words.h"
 #include "base/table.h"
 #include "model/assumed_setting.h"
+#include "model/may_use.h"
 #include "model/names.h"
 #include "model/packed_model.h"
 #include "model/offers.h"
@@ -243,6 +245,20 @@ static void rename_shards(struct renaming *r, uint32_t service)
 	}
 }
 
+/* Replaces the entries of `may_use` with the new names of the domains that they match. */
+static void rename_usable_places(struct renaming *r, struct service *sv)
+{
+	CLEANUP(vec_release) domain_list matches = {0};
+	CLEANUP(vec_release) word_list names = {0};
+
+	ARRAY_EACH(entry, sv->may_use, sv->nmay_use)
+		may_use_list_matches(r->from, *entry, &matches);
+	VEC_EACH(d, &matches)
+		vec_push(&names, arena_strdup(&r->to->arena, place_name(r->to, *d)));
+	sv->may_use = ARENA_COPY(&r->to->arena, &names);
+	sv->nmay_use = (uint32_t)names.len;
+}
+
 /* ---- domains and scenarios ---- */
 
 static void rename_domains(struct model *m)
@@ -297,6 +313,7 @@ struct model *neutral_names_copy_model(const struct model *m)
 			}
 		shorten_positions(&r, sv);
 		rename_shards(&r, i);
+		rename_usable_places(&r, sv);
 	}
 	for (uint32_t i = 0; i < r.to->nscenarios; i++) {
 		struct scenario *s = &r.to->scenarios[i];
