@@ -327,11 +327,11 @@ static bool shows_losses_of_kind(const struct fixture *f, const struct outcome_t
 	return unnamed <= count_before(rest, is_permanent ? " LOST" : " may lose");
 }
 
-/* Returns whether the pane's line for a kind of loss names or counts each service that has one. */
-static bool pane_has_losses(const struct fixture *f, const struct outcome_table *t,
-                            const char *cells, shard_flags kind, struct tally *tally)
+/* Returns whether the pane's line with this label names or counts each service with these flags. */
+static bool pane_has_kind(const struct fixture *f, const struct outcome_table *t, const char *cells,
+                          const char *label, shard_flags kind, struct tally *tally)
 {
-	const char *start = strstr(cells, kind == PERMANENT_LOSS_FLAGS ? "|lost:" : "|may lose:");
+	const char *start = strstr(cells, label);
 	CLEANUP(sb_release) struct strbuf topic = {0};
 	unsigned unnamed = 0;
 
@@ -340,14 +340,14 @@ static bool pane_has_losses(const struct fixture *f, const struct outcome_table 
 		sb_addn(&topic, start, strcspn(start, "|"));
 	}
 	for (uint32_t v = 0; v < f->m->nservices; v++) {
-		bool has_loss = false;
+		bool is_harmed = v < model_count_own_services(f->m) && t->flags[v] & kind & STOP_FLAGS;
 
 		VEC_EACH(line, &t->lines)
-			has_loss |= line->service == v && line->now->missing.flags & kind;
-		if (has_loss && strstr(sb_text(&topic), service_name(f->ui, service_owner(f->m, v))))
+			is_harmed |= line->service == v && line->now->missing.flags & kind & LOSS_FLAGS;
+		if (is_harmed && strstr(sb_text(&topic), service_name(f->ui, service_owner(f->m, v))))
 			tally->named++;
 		else
-			unnamed += has_loss;
+			unnamed += is_harmed;
 	}
 	tally->counted += unnamed;
 	return unnamed <= sum_counts(sb_text(&topic));
@@ -365,14 +365,15 @@ static bool shows_all_stops(const struct fixture *f, const struct outcome_table 
 }
 
 static bool pane_has_all_harm(const struct fixture *f, const struct outcome_table *t,
-                              const char *rows, struct tally *tally)
+                              struct tally *tally)
 {
 	CLEANUP(sb_release) struct strbuf cells = {0};
+	struct tally of_stops = {0};
 
 	add_pane_cells(&cells, f, REPLICAS(f->ui)->layout.pane);
-	return shows_all_stops(f, t, rows, cells.text) &&
-	       pane_has_losses(f, t, cells.text, PERMANENT_LOSS_FLAGS, tally) &&
-	       pane_has_losses(f, t, cells.text, PENDING_LOSS_FLAGS, tally);
+	return pane_has_kind(f, t, cells.text, "|stopped:", STOP_FLAGS, &of_stops) &&
+	       pane_has_kind(f, t, cells.text, "|lost:", PERMANENT_LOSS_FLAGS, tally) &&
+	       pane_has_kind(f, t, cells.text, "|may lose:", PENDING_LOSS_FLAGS, tally);
 }
 
 /* Each stop and each loss has a row, or else is in the line at `y`. */
@@ -426,7 +427,7 @@ static const char *find_fault(struct fixture *f, domain_id killed, struct tally 
 		return "the dead column";
 	add_service_rows(&rows, f);
 	if (is_about_present(f->ui) ?
-	        !pane_has_all_harm(f, &t, rows.text, tally) :
+	        !pane_has_all_harm(f, &t, tally) :
 	        !shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, tally))
 		return "a loss in the grid";
 	press(f, "1");

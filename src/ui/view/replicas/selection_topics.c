@@ -18,7 +18,7 @@ void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width)
 
 	if (told)
 		add_unshown_harm(&harm, ui, told, width - LONGEST_LABEL_W);
-	briefing_topic(b, "also now", TOPIC_NAMES, STYLE_STOPS);
+	briefing_topic(b, "also now", TOPIC_WARNING, STYLE_STOPS);
 	if (harm.len)
 		briefing_item(b, sb_text(&harm));
 }
