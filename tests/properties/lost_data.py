@@ -38,7 +38,12 @@ class AfterKill:
         harmed = [shard for shard in shards if shard["data"] != "safe" and shard["service"] in services]
         for size in ("80x24", "120x36"):
             screen = program.run("render", "f.yaml", "--size", size, "--keys", f":{' '.join(kill)}<Enter>").out
-            self.check_pane(screen.partition("─ Now ─")[2].partition("\n")[2], {shard["service"] for shard in harmed})
+            title, _, pane = screen.partition("─ Now ─")[2].partition("\n")
+            self.check_pane(pane, {shard["service"] for shard in harmed})
+            if harmed and "press 3 for reasons" in title:
+                pane = program.run("render", "f.yaml", "--size", "120x200", "--keys", f":{' '.join(kill)}<Enter>3").out
+            if harmed and not REASON.search(" ".join(pane.split())):
+                raise Miss("neither the pane nor the details say why")
         named = re.findall(r"part\d+", data_lines(program.run("whatif", "f.yaml", *kill, "--verbose").out))
         for shard in harmed:
             if len(services[shard["service"]]["shards"]) > 1 and shard["name"] not in named:
@@ -48,11 +53,11 @@ class AfterKill:
     def check_pane(pane, losers):
         lines = data_lines(pane)
         named = set(re.findall(r"store[a-z]", lines))
-        counted = sum(map(int, re.findall(r";\s+(\d+)\s+more", lines)))
+        counted = sum(map(int, re.findall(r"and\s+(\d+)\s+more", lines)))
         if named - losers or len(losers - named) > counted:
             raise Miss(f"the pane should name or count exactly {sorted(losers)}")
-        if losers and not (pane.startswith(lines) and REASON.search(" ".join(lines.split()))):
-            raise Miss("the pane doesn't begin with the data, or doesn't say why")
+        if not pane.startswith(lines):
+            raise Miss("the pane doesn't begin with the data")
 
 
 GENERATED = [AfterKill(seed) for seed in seeds(100)]

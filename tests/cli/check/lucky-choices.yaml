@@ -269,18 +269,18 @@
       ===============
       Status=Up/Down
       |/ State=Normal/Leaving/Joining/Moving
-      --  Address   Load    Tokens  Owns  Host ID                               Rack
-      UN  10.0.0.1  1.1 GiB  16      ?     00000000-0000-4000-8000-000000000001  r1
-      UN  10.0.0.2  1.1 GiB  16      ?     00000000-0000-4000-8000-000000000002  r2
-      UN  10.0.0.3  1.1 GiB  16      ?     00000000-0000-4000-8000-000000000003  r3
+      --  Address   Load    Tokens  Owns (effective)  Host ID                               Rack
+      UN  10.0.0.1  1.1 GiB  16      100.0%            00000000-0000-4000-8000-000000000001  r1
+      UN  10.0.0.2  1.1 GiB  16      100.0%            00000000-0000-4000-8000-000000000002  r2
+      UN  10.0.0.3  1.1 GiB  16      100.0%            00000000-0000-4000-8000-000000000003  r3
       Datacenter: dc2
       ===============
       Status=Up/Down
       |/ State=Normal/Leaving/Joining/Moving
-      --  Address   Load    Tokens  Owns  Host ID                               Rack
-      UN  10.0.1.1  1.1 GiB  16      ?     00000000-0000-4000-8000-000000000011  r1
-      UN  10.0.1.2  1.1 GiB  16      ?     00000000-0000-4000-8000-000000000012  r2
-      UN  10.0.1.3  1.1 GiB  16      ?     00000000-0000-4000-8000-000000000013  r3
+      --  Address   Load    Tokens  Owns (effective)  Host ID                               Rack
+      UN  10.0.1.1  1.1 GiB  16      100.0%            00000000-0000-4000-8000-000000000011  r1
+      UN  10.0.1.2  1.1 GiB  16      100.0%            00000000-0000-4000-8000-000000000012  r2
+      UN  10.0.1.3  1.1 GiB  16      100.0%            00000000-0000-4000-8000-000000000013  r3
   steps:
     - shell: |
         not faultline check status.txt >said

@@ -194,7 +194,7 @@ static const char *stopped_in_headline(struct traveler *t, const char *headline)
 		int end = 0;
 
 		sscanf(at, "%*[0-9] of %*[0-9] services stop%n", &end);
-		if (end)
+		if (end && at[end] != 's') /* where there is room, a single one is named */
 			return arena_strndup(&t->j.arena, at, (size_t)end);
 	}
 	return "";

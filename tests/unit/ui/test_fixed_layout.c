@@ -104,7 +104,9 @@ static void add_positions(struct strbuf *sb, const struct ui *ui)
 	const struct replicas *v = REPLICAS(ui);
 	const struct grid_layout *l = &v->layout;
 
-	sb_addf(sb, "level %u, lines at %d, columns", v->columns.level, l->first_line_y);
+	/* a headline that wraps can push the whole view down */
+	sb_addf(sb, "level %u, lines at %d, columns", v->columns.level,
+	        l->first_line_y - ui->layout.body.y);
 	VEC_EACH(column, &l->columns)
 		sb_addf(sb, " %d+%d", column->x, column->w);
 	ARRAY_EACH(w, l->plan.verdict_w, VERDICT_COLUMNS)

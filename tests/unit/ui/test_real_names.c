@@ -178,9 +178,11 @@ static void check_columns(struct fixture *f, struct rng *r)
 	const struct replicas *v = REPLICAS(f->ui);
 
 	press(f, "ccc");
-	press(f, rng_percent(r, 50) ? "e" : "ee");
-	assert_true(v->layout.columns.len >=
-	            MIN(v->columns.all.len, (size_t)5) - (v->layout.plan.column_w > 5));
+	const char *shown = press(f, rng_percent(r, 50) ? "e" : "ee");
+	const int w = v->layout.plan.column_w; /* "rack-02" can't become "02" */
+
+	if (v->layout.columns.len < MIN(v->columns.all.len, (size_t)(5 - (w > 5) - (w > 7))))
+		fail_msg("too few columns:\n%s", shown);
 	VEC_EACH(a, &v->columns.all)
 		for (const domain_id *b = v->columns.all.at; b < a; b++) {
 			CLEANUP(sb_release) struct strbuf one = {0}, other = {0};
