@@ -776,10 +776,10 @@
                                        rto of 60 s: it takes 4 h 35 min
                            standby-db  rto of 60 s: it takes 2 min 30 s
                   first:   fence main, so that nothing there runs or restarts
-                  Step  Action                              Loses       Done after
-                  1     restore backup-db on a new machine  up to 24 h  4 h 35 min
+                  Step  Action                   Loses       Done after
+                  1     restore backup-db on s2  up to 24 h  4 h 35 min
 
-          5   We restore onto s2. backup-db runs again, from #11: a day of writes is
+          5   We follow the plan. backup-db runs again, from #11: a day of writes is
               gone. Keep backups anyway, because when somebody deletes the wrong table,
               every replica deletes it, too.
               restore backup-db on s2
