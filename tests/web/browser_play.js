@@ -59,7 +59,7 @@ const tests = {
     const page = await open(SMALL_PHONE);
     await expect(page, sentence, 'Orders has 3 copies. Tap a zone to make it fail.');
     await tap(page, '#map button', 'A');
-    await expect(page, sentence, 'If zone A fails, Orders stops.');
+    await expect(page, sentence, 'If zone A fails, Orders stops and may lose data.');
     await tap(page, '#fix', 'Fix it');
     await expect(page, sentence, 'Fixed. Now tap any zone.');
     for (const zone of ['A', 'B', 'C']) {
@@ -98,7 +98,7 @@ const tests = {
     if (await page.evaluate('document.activeElement.id === "home"')) /* Firefox: it can scroll */
       await page.key('Tab');
     await page.key('Enter');
-    await expect(page, sentence, 'If zone A fails, Orders stops.');
+    await expect(page, sentence, 'If zone A fails, Orders stops and may lose data.');
     await expect(page, 'document.activeElement.getAttribute("aria-pressed")', 'true');
     await page.evaluate('document.getElementById("fix").focus()');
     await page.key('Enter');
@@ -237,7 +237,7 @@ services: {'<img src=x>': {replicas: ['<script>a']}}
     await page.click(...await find(page, '#explore', 'All views'));
     await expect(page, `${textOf('headline')}.includes("Orders stops")`, true);
     await page.click(...await find(page, '#leave', 'Back to the map'));
-    await expect(page, sentence, 'If zone A fails, Orders stops.');
+    await expect(page, sentence, 'If zone A fails, Orders stops and may lose data.');
   },
 
   async 'an edit in the explorer changes the text, and undo restores it'(open) {
