@@ -293,12 +293,6 @@ static bool is_separator_line(struct slice line)
 
 /* ---- joining lines ---- */
 
-size_t table_width(struct text_table *t)
-{
-	t->widest = t->widest ? t->widest : widest_line(t->text);
-	return t->widest;
-}
-
 static struct slice join_lines(struct text_table *t, struct slice first, struct slice second,
                                bool other)
 {

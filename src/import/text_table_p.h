@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "import/reader_p.h"
 #include "import/text/lines_p.h"
+#include "import/text/wrapped_lines_p.h"
 
 enum table_column_flags {
 	CELL_REQUIRED = 1, /* tables of this form always have this heading */
@@ -194,7 +195,11 @@ struct text_table {
 };
 
 /* Returns the length of the longest line, in characters. */
-size_t table_width(struct text_table *t);
+static inline size_t table_width(struct text_table *t)
+{
+	t->widest = t->widest ? t->widest : widest_line(t->text);
+	return t->widest;
+}
 
 /* ---- cut_tables.c ---- */
 
