@@ -25,5 +25,7 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 extern const char order_of_replacement[];
 /* Returns whether a text is an INSTRUCTION_SAFE_ORDER. */
 bool instruction_is_safe_order(const char *text);
+/* Returns whether a text says what a step has only guessed about its destination. */
+bool instruction_is_host_guess(const char *text);
 
 #endif

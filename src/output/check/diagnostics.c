@@ -11,6 +11,7 @@
 #include "output/document/hanging_text.h"
 #include "output/output_p.h"
 #include "output/words/advice_words.h"
+#include "output/words/fix_instructions.h"
 #include "output/words/phrases.h"
 
 #define TAB_STOP 4
@@ -356,7 +357,7 @@ static void add_advice_line(struct printer *p, const char *label, const char *te
 {
 	if (p->is_whole || !is_instruction(label))
 		add_note_line(p, label, false, text);
-	else if (strstr(text, "list it in 'may_use'") || strstr(text, "is free: the file lists"))
+	else if (instruction_is_host_guess(text))
 		add_note_line(p, "note", false, text);
 }
 

@@ -258,6 +258,15 @@ static void wait_for_failed_members(struct instruction_writer *w, const struct r
 			CAUTION(w, "first, the failed member on {place %u} must be back or removed", *place);
 }
 
+static const char hosts_have_jobs[] =
+	"by their names, the hosts there have other jobs; to use one, list it in 'may_use'";
+static const char host_looks_free[] = "is free: the file lists nothing on it";
+
+bool instruction_is_host_guess(const char *text)
+{
+	return strstr(text, hosts_have_jobs) || strstr(text, host_looks_free);
+}
+
 static void disclose_host_guess(struct instruction_writer *w, const struct replica_edit *edit)
 {
 	const uint8_t *guesses = w->step->part.host_guesses;
@@ -265,11 +274,9 @@ static void disclose_host_guess(struct instruction_writer *w, const struct repli
 	if (!guesses || edit->to == NO_DOMAIN || guesses[edit->to] == HOST_IS_KNOWN)
 		return;
 	if (advice_needs_new_machine(&w->step->part))
-		instruct(
-			w, INSTRUCTION_PRECAUTION,
-			"by their names, the hosts there have other jobs; to use one, list it in 'may_use'");
+		instruct(w, INSTRUCTION_PRECAUTION, hosts_have_jobs);
 	else
-		CAUTION(w, "check that {place %u} is free: the file lists nothing on it", edit->to);
+		CAUTION(w, "check that {place %u} %s", edit->to, host_looks_free);
 }
 
 static void instruct_for_member(struct instruction_writer *w, const struct replica_edit *edit)
