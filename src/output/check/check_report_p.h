@@ -155,6 +155,16 @@ static inline struct strbuf *begin_entry(struct strbuf *by_severity, enum severi
 	return &by_severity[severity];
 }
 
+/* ---- excerpt.c ---- */
+
+struct excerpt {
+	struct strbuf shown;
+	int before, marker_cells; /* cells before the marker, and its width */
+};
+
+/* Returns at most `most` code points of a line, and the marker's place. Release `shown`. */
+struct excerpt make_excerpt(const char *line, size_t len, struct src_pos pos, size_t most);
+
 /* ---- diagnostics.c ---- */
 
 /* Prints a few lines for the first root causes, and at most a headline for each of the others. */
