@@ -164,9 +164,9 @@
     - run: check azure-shop.yaml
       exit: 1
       stdout: |2
-            Service             Requirement   Worst case
-            blobs and keyvault  no 'survive'  down, may lose all if one region fails
-            redis               no 'survive'  loses up to 1 s if one zone fails
+            No 'survive'        Worst case
+            blobs and keyvault  down, may lose all if one region fails
+            redis               loses up to 1 s if one zone fails
 
           met:          1 service; the longest pause is 35 s
           other risks:  redis may lose all data if one region fails
@@ -281,8 +281,8 @@
     - run: check bank.yaml
       exit: 1
       stdout: |2
-            Service  Requirement   Worst case
-            f5       no 'survive'  no outage or loss if one datacenter fails
+            No 'survive'  Worst case
+            f5            no outage or loss if one datacenter fails
 
           met:  1 service; the longest pause is 45 s
 
@@ -564,10 +564,10 @@
     - run: check hetzner.yaml
       exit: 1
       stdout: |2
-            Service     Requirement   Worst case
-            pgbackrest  no 'survive'  down, may lose all if one server fails
-            redis       no 'survive'  down, may lose all, loses up to 1 h if one server fails
-            grafana     no 'survive'  down if one server fails
+            No 'survive'  Worst case
+            pgbackrest    down, may lose all if one server fails
+            redis         down, may lose all, loses up to 1 h if one server fails
+            grafana       down if one server fails
 
           met:  2 services; the longest pause is 6 s
 
@@ -865,8 +865,8 @@
     - run: check saas.yaml
       exit: 1
       stdout: |2
-            Service  Requirement   Worst case
-            stripe   no 'survive'  down if one zone fails
+            No 'survive'  Worst case
+            stripe        down if one zone fails
 
           met:          2 services; the longest pause is 20 s
           other risks:  vault and events may lose all data if one region fails
@@ -1042,9 +1042,9 @@
     - run: check university.yaml
       exit: 1
       stdout: |2
-            Service  Requirement   Worst case
-            slurmdb  no 'survive'  down, may lose all if one node fails
-            compute  no 'survive'  down without slurmctld if one node fails
+            No 'survive'  Worst case
+            slurmdb       down, may lose all if one node fails
+            compute       down without slurmctld if one node fails
 
           met:          2 services; the longest pause is 16 s
           other risks:  slurmctld, home and scratch may lose all data if one room fails

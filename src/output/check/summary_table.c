@@ -73,7 +73,16 @@ static uint64_t hash_result(const struct summary_line *line)
 	                 line->worst);
 }
 
-static void add_shared_row(struct document *doc, const struct shared_row *row, bool is_ascii)
+static bool are_all_risks(const summary_lines *lines)
+{
+	VEC_EACH(line, lines)
+		if (line->mark != LEVEL_UNMARKED)
+			return false;
+	return true;
+}
+
+static void add_shared_row(struct document *doc, const struct shared_row *row, bool has_requirement,
+                           bool is_ascii)
 {
 	const struct summary_line *line = row->result;
 	const enum tone tone = level_cell_tone(&(struct level_cell){line->harm, .mark = line->mark});
@@ -86,7 +95,8 @@ static void add_shared_row(struct document *doc, const struct shared_row *row, b
 		document_row(doc);
 		document_cell(doc, tone, "%s", "");
 	}
-	document_cell(doc, tone, "%s%s", line->requirements, line->limits);
+	if (has_requirement)
+		document_cell(doc, tone, "%s%s", line->requirements, line->limits);
 	document_cell(doc, tone, "%s", line->worst);
 }
 
@@ -108,10 +118,14 @@ void summary_add_table(struct document *doc, summary_lines *lines, bool is_verbo
 			vec_push(&rows, (struct shared_row){.result = line});
 		vec_push(&rows.at[i].services, line->service);
 	}
-	if (rows.len)
+	const bool has_requirements = !are_all_risks(lines);
+
+	if (has_requirements)
 		document_headings(doc, "  Service", "Requirement", "Worst case");
+	else if (rows.len)
+		document_headings(doc, "  No 'survive'", "Worst case");
 	VEC_EACH(row, &rows) {
-		add_shared_row(doc, row, is_ascii);
+		add_shared_row(doc, row, has_requirements, is_ascii);
 		vec_free(&row->services);
 	}
 }
