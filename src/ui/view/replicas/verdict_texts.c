@@ -43,6 +43,40 @@ static struct fitted_health fit_line_health(const struct ui *ui, const struct se
 	                  (struct health_room){cells, mood, REPLICAS(ui)->layout.plan.awaited_w});
 }
 
+/* Returns "in doubt", followed by the pause if there is one and it fits. */
+static struct verdict verdict_of_doubt(const struct ui *ui, struct service_health then, int cells)
+{
+	struct strbuf text = {0};
+
+	sb_add(&text, text_cells("in doubt") <= cells ? "in doubt" : "?");
+	if (then.pause) {
+		CLEANUP(sb_release) struct strbuf pause = {0};
+
+		then.worst = HEALTH_PAUSE;
+		sb_add(&pause, ", ");
+		sb_add_service_word(&pause, ui->m, &then, MOOD_WOULD);
+		if (text_cells(sb_text(&text)) + text_cells(sb_text(&pause)) <= cells)
+			sb_add(&text, sb_text(&pause));
+	}
+	return plain_verdict(text, STYLE_AT_RISK);
+}
+
+/* Returns whether a service may be worse off now than shown. It is never called healthy or safe. */
+static bool is_in_doubt_now(const struct ui *ui, uint32_t service)
+{
+	return !ui->lasting.forecasts_hidden && ui->report.uncertain[service];
+}
+
+static bool is_line_in_doubt_now(const struct ui *ui, const struct shown_line *line)
+{
+	return is_of_one_service(line) && is_in_doubt_now(ui, row_of_line(REPLICAS(ui), line)->service);
+}
+
+static bool looks_healthy(const struct service_health *now)
+{
+	return !health_is_problem(now->requests) && !now->missing.flags;
+}
+
 /* ---- the quorum ---- */
 
 static uint32_t count_singles_up(const struct replicas *v, const struct shown_line *line)
@@ -143,6 +177,9 @@ static struct verdict state_of_line(const struct ui *ui, const struct shown_line
 	const struct service_health now = has_data || has_yet_to_diverge(ui, line) ?
 	                                      service_health_of_requests(&all) :
 	                                      all;
+
+	if (is_line_in_doubt_now(ui, line) && looks_healthy(&now))
+		return verdict_of_doubt(ui, (struct service_health){0}, cells);
 	struct fitted_health words = fit_line_health(ui, &now, MOOD_IS, cells);
 
 	if (REPLICAS(ui)->lesson.is_on)
@@ -174,6 +211,8 @@ static struct verdict data_of_line(const struct ui *ui, const struct shown_line 
 	if (data.missing.flags)
 		return (struct verdict){fit_line_health(ui, &data, MOOD_IS, cells),
 		                        .loss_style = style_of_tone(tone_of_missing_data(data.missing))};
+	if (is_line_in_doubt_now(ui, line))
+		return plain_verdict(text, STYLE_FAINT);
 	if (is_of_one_service(line))
 		sb_add_data(&text, snapshot_of_line(REPLICAS(ui), line));
 	else
@@ -258,24 +297,6 @@ static struct verdict faint_sign(const struct ui *ui, enum glyph sign)
 	return plain_verdict(text, STYLE_FAINT);
 }
 
-/* Returns "in doubt", followed by the pause if there is one and it fits. */
-static struct verdict verdict_of_doubt(const struct ui *ui, struct service_health then, int cells)
-{
-	struct strbuf text = {0};
-
-	sb_add(&text, text_cells("in doubt") <= cells ? "in doubt" : "?");
-	if (then.pause) {
-		CLEANUP(sb_release) struct strbuf pause = {0};
-
-		then.worst = HEALTH_PAUSE;
-		sb_add(&pause, ", ");
-		sb_add_service_word(&pause, ui->m, &then, MOOD_WOULD);
-		if (text_cells(sb_text(&text)) + text_cells(sb_text(&pause)) <= cells)
-			sb_add(&text, sb_text(&pause));
-	}
-	return plain_verdict(text, STYLE_AT_RISK);
-}
-
 static struct verdict verdict_of_change(const struct ui *ui, const struct service_change *change,
                                         int cells)
 {
@@ -348,13 +369,16 @@ struct verdict verdict_of_service(const struct ui *ui, const struct service_row 
 		return plain_verdict(text, style);
 	}
 	if (column == VERDICT_DATA && !row->now.missing.flags) {
-		sb_add_data(&text, &row->worst);
+		if (!is_in_doubt_now(ui, row->service))
+			sb_add_data(&text, &row->worst);
 		return plain_verdict(text, STYLE_FAINT);
 	}
 	const struct service_health part = column == VERDICT_NOW ?
 	                                       service_health_of_requests(&row->now) :
 	                                       service_health_of_data(&row->now);
 
+	if (is_in_doubt_now(ui, row->service) && looks_healthy(&part))
+		return verdict_of_doubt(ui, (struct service_health){0}, cells);
 	return (struct verdict){fit_health(ui, &part, (struct health_room){cells, MOOD_IS, 0}),
 	                        health_styles[part.worst],
 	                        style_of_tone(tone_of_missing_data(part.missing))};
