@@ -177,6 +177,23 @@
       mentions: |
         4 7 a1 | 0 7 | 1 a1 3 7 | 1 a1 4 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 7 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
 
+- name: a-service-in-doubt-is-not-called-healthy
+  why: All copies of a partition can be in r1. Without a failure, only the requirement is in doubt.
+  yaml: |
+    faultline: 1
+    levels: [rack, host]
+    topology: {r1: [a1, a2, a3], r2: [b1, b2, b3], r3: [c1, c2, c3]}
+    services:
+      kv: {system: etcd, replicas: [a1, b1, c1]}
+      store: {system: cassandra, replication_factor: 3, replicas: [a1, a2, a3, b1, b2, b3, c1, c2, c3], survive: [rack]}
+  steps:
+    - run: render FILE kill r1 --panel map
+      text: ['(?m)store \? .* in doubt *$', 'kv .* no spare +safe']
+    - run: render FILE kill r1 --panel replicas --size 120x30
+      text: ['(?m)store \? .* in doubt *$', 'kv .* no spare +safe']
+    - run: render FILE --panel map
+      text: ['store .* running +safe']
+
 - name: render-doubt
   files:
     input.yaml: |
