@@ -22,13 +22,13 @@ int ascii_casecmp(const char *a, const char *b)
 
 const char *ascii_casestr(const char *text, const char *word)
 {
-	const char lower = ascii_lower(*word), upper = ascii_upper(*word);
+	const char initials[] = {ascii_lower(*word), ascii_upper(*word), '\0'};
 	const size_t len = strlen(word);
 
 	if (!len)
 		return text;
-	for (; *text; text++)
-		if ((*text == lower || *text == upper) && ascii_ncasecmp(text, word, len) == 0)
+	for (; (text = strpbrk(text, initials)); text++)
+		if (ascii_ncasecmp(text, word, len) == 0)
 			return text;
 	return NULL;
 }
