@@ -111,8 +111,8 @@ void sb_add_quorum_outside(struct strbuf *sb, const struct shard_snapshot *now)
 	const bool counts_replicas = q->unit == UNIT_VOTES || q->unit == UNIT_IN_SYNC ||
 	                             q->unit == UNIT_FRAGMENTS;
 
-	if (q->unit == UNIT_INSTANCES)
-		sb_addf(sb, "%u of %u outside", now->voters_apart, q->of);
+	if (q->unit == UNIT_INSTANCES && !now->voters_apart)
+		sb_addf(sb, "0 of %u outside", q->of);
 	else if (counts_replicas && now->voters_apart < q->needed)
 		sb_addf(sb, "%u outside, needs %u", now->voters_apart, q->needed);
 	else
