@@ -205,6 +205,16 @@ static bool ends_inside_word(const char *start, const char *name)
 	       (ascii_is_letter(start[len - 1]) && ascii_is_letter(name[len]));
 }
 
+/* Two products can differ in whether they print a domain, but the outputs of one don't. */
+static bool is_spelling_of_other_product(const struct inventory *inv, uint32_t shorter,
+                                         uint32_t longer)
+{
+	const struct found_machine *a = &inv->machines.at[shorter], *b = &inv->machines.at[longer];
+
+	return inv->work->sources.at[a->source].kind != inv->work->sources.at[b->source].kind &&
+	       continues_with_domain(b->name, a->name);
+}
+
 /*
  * Returns a machine at the same address whose name continues that of an alias's machine, or
  * NOTHING. "es-1" and "es-10" can be on one host, but then one output has both.
@@ -221,7 +231,8 @@ static uint32_t find_unclipped_machine(const struct machine_index *index, const 
 
 		if (++tries > MAX_AT_ADDRESS)
 			break;
-		if (is_longer_name(longer, name) && !continues_with_domain(longer, name) &&
+		if (is_longer_name(longer, name) &&
+		    !is_spelling_of_other_product(index->inv, alias->machine, other) &&
 		    (ends_inside_word(name, longer) ||
 		     table_has_several(&index->addresses, alias->machine) ||
 		     !share_output(index, alias->machine, other)))

@@ -27,6 +27,19 @@
   exit: 1
   json: {answer: unknown}
 
+- name: damaged-kafka-line-fills-a-screen
+  why: A line that is exactly as wide as a usual terminal can be clipped inside of a value.
+  shell: |
+    clip() { # WIDTH
+      printf 'Topic: a PartitionCount: 1 ReplicationFactor: 3 Configs: segment.bytes=1%0200d\n' 0 | cut -c "1-$1"
+      echo '  Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3'
+    }
+    for width in 80 100 120 132 160; do
+      clip $width | faultline import - | grep -q '^  kafka-cut:'
+      clip $((width + 1)) | faultline import - > whole.yaml
+      not grep -q '^  kafka-cut:' whole.yaml
+    done
+
 - name: damaged-kafka-partitions
   why: A repeated line doesn't make up for a missing one, and two lines of a topic must agree.
   fixture: import-damaged
@@ -85,6 +98,27 @@
     - run: check names.txt nodes.txt --format json
       exit: 1
       codes: [FL095]
+
+- name: damaged-names-end-at-a-dot
+  why: >-
+    Both outputs of one product have the same name for a node, so data-3 is a part of data-3.example.net, which has the only
+    copy of a shard. A list of hosts can add the domain.
+  fixture: import-damaged
+  files:
+    hosts.csv: |
+      name,ip,rack
+      data-1.example.net,10.0.4.1,r1
+      data-2.example.net,10.0.4.2,r2
+      data-3.example.net,10.0.4.3,r3
+  steps:
+    - shell: sed 's/data-[0-9]$/&.example.net/' shards.txt > whole.txt
+    - run: can whole.txt nodes.txt drain data-3 --format json
+      exit: 1
+      json: {answer: unknown}
+    - run: import shards.txt nodes.txt --topology hosts.csv
+      exit: 0
+      text: ['r3:']
+      not_text: [only the beginning]
 
 - name: damaged-overlapping-pastes
   why: Rows that are repeated in a run are the same members. db4 is unreachable, so no other vote can be spared.
