@@ -176,16 +176,18 @@ static bool can_matter(const struct model *m, const struct unknown *u, uint32_t 
 /* Lists the open unknowns that can matter, and those that the steps of the start have opened. */
 static void list_open_at_start(struct unknown_check *c)
 {
-	c->is_reached = xcalloc(c->m->nunknowns + 1ul, sizeof(*c->is_reached));
-	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns) {
-		bool *is_reached = &c->is_reached[u - c->m->unknowns];
+	CLEANUP(vec_release) unknown_list of_services = {0};
 
+	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns) {
 		if (u->is_assumed || !can_matter(c->m, u, c->only.service))
 			continue;
-		*is_reached = u->service != NO_SERVICE && state_reaches_unknown(c->start, u);
-		if (u->is_plausible || *is_reached)
-			vec_push(&c->open, u);
+		vec_push(&c->open, u);
+		if (u->service != NO_SERVICE)
+			vec_push(&of_services, u);
 	}
+	c->is_reached = xcalloc(c->m->nunknowns + 1ul, sizeof(*c->is_reached));
+	state_mark_reached_unknowns(c->start, &of_services, c->is_reached);
+	VEC_KEEP(u, &c->open, (*u)->is_plausible || c->is_reached[*u - c->m->unknowns]);
 	unknowns_list_first_of_each_id(&c->open, &c->ids);
 }
 

@@ -183,6 +183,8 @@ bool step_concerns_service_of(const struct model *m, const struct step *step,
                               const struct unknown *u);
 /* Returns whether the user's steps in a state have reached an unknown with ROUND_UNTRIED. */
 bool state_reaches_unknown(const struct state *s, const struct unknown *u);
+/* The same for several unknowns of its model, in one replay of the steps. Sets ret[nunknowns]. */
+void state_mark_reached_unknowns(const struct state *s, const unknown_list *all, bool *ret);
 
 /* ---- named_unknown.c ---- */
 

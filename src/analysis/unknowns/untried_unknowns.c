@@ -184,18 +184,41 @@ bool steps_take_uncertain(const struct state *before, const struct state *after,
 	return takes;
 }
 
-/* A machine that an export reports as down may be up, so a step can still take it. */
+/* Takes those out of a list whose machines a step takes. */
+static void remove_taken(const struct state *before, const struct step *step, unknown_list *left)
+{
+	VEC_KEEP(u, left, !step_takes_uncertain(before, step, *u));
+}
+
+/*
+ * The same for all steps of a state, which it replays only once. A machine that an export reports
+ * as down may be up, so a step can still take it.
+ */
+static void remove_taken_by_any_step(const struct state *s, unknown_list *left)
+{
+	const size_t nfound = state_as_found_steps(s), n = state_position(s);
+
+	if (n <= nfound || !left->len)
+		return;
+	struct state *before = state_new(state_first_engine(s));
+
+	for (size_t i = nfound; nfound && i < n; i++)
+		remove_taken(before, state_step_at(s, i), left);
+	for (size_t i = 0; i < n && left->len; i++) {
+		if (i)
+			state_step(before, state_step_at(s, i - 1), NULL);
+		if (i >= nfound)
+			remove_taken(before, state_step_at(s, i), left);
+	}
+	state_free(before);
+}
+
 static bool any_step_takes_uncertain(const struct state *s, const struct unknown *u)
 {
-	struct state *healthy = state_new(state_first_engine(s));
-	const size_t nfound = state_as_found_steps(s);
-	bool takes = false;
+	unknown_list left = {.at = &u, .len = 1};
 
-	for (size_t i = nfound; nfound && i < state_position(s); i++)
-		takes |= step_takes_uncertain(healthy, state_step_at(s, i), u);
-	takes = takes || (state_position(s) > nfound && steps_take_uncertain(healthy, s, u));
-	state_free(healthy);
-	return takes;
+	remove_taken_by_any_step(s, &left);
+	return !left.len;
 }
 
 bool step_concerns_service_of(const struct model *m, const struct step *step,
@@ -284,4 +307,21 @@ bool state_reaches_unknown(const struct state *s, const struct unknown *u)
 	default:
 		return false;
 	}
+}
+
+void state_mark_reached_unknowns(const struct state *s, const unknown_list *all, bool *ret)
+{
+	const struct unknown *first = engine_model(state_first_engine(s))->unknowns;
+	CLEANUP(vec_release) unknown_list untaken = {0};
+
+	VEC_EACH(u, all) {
+		const bool is_about_steps = unknown_row(*u)->mention == MENTION_IF_TAKEN;
+
+		ret[*u - first] = is_about_steps || state_reaches_unknown(s, *u);
+		if (is_about_steps)
+			vec_push(&untaken, *u);
+	}
+	remove_taken_by_any_step(s, &untaken);
+	VEC_EACH(u, &untaken)
+		ret[*u - first] = false;
 }
