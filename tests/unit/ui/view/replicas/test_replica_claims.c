@@ -308,6 +308,13 @@ static void compare_quorum(const struct claim *c, struct compared *n)
 	n->lost += !holds;
 }
 
+static bool has_deciding_unknown(const struct claim *c)
+{
+	json_t *first = json_array_get(json_object_get(c->w->whatif, "doubts"), 0);
+
+	return json_is_true(json_object_get(first, "decides"));
+}
+
 static void compare_now(const struct claim *c, struct compared *n)
 {
 	static const struct { const char *status, *word;
@@ -329,6 +336,8 @@ static void compare_now(const struct claim *c, struct compared *n)
 		}
 	if (is(c, "writes", "partial") || is(c, "reads", "partial"))
 		MUST(c, !strcmp(cell, "SOME REQUESTS FAIL"));
+	else if (!strcmp(cell, "in doubt"))
+		MUST(c, has_deciding_unknown(c));
 	else if (!has(cell, "CUT OFF") && !has(cell, "slower"))
 		MUST(c, !strcmp(cell, is(c, "status", "ok")         ? "running"
 		                      : is(c, "status", "degraded") ? "degraded" : SAYS_NO_SPARE));
@@ -341,7 +350,10 @@ static void compare_data(const struct claim *c, struct compared *n)
 	char time[32];
 
 	if (is(c, "data", "safe")) {
-		MUST(c, !strcmp(cell, "safe") || !strcmp(cell, "-") || !strcmp(cell, "conflicts"));
+		if (!*cell)
+			MUST(c, has_deciding_unknown(c));
+		else
+			MUST(c, !strcmp(cell, "safe") || !strcmp(cell, "-") || !strcmp(cell, "conflicts"));
 		return;
 	}
 	const struct outcome *o = state_outcome(c->w->s, c->shard);
