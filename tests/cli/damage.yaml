@@ -185,3 +185,20 @@
     - run: render case.yaml --panel map
       exit: 0
       text: ['za +- +\? ']
+
+- name: long-table-names-a-service-that-cannot-fail-over
+  why: Past ten rows, the healthy services are counted. One without its sentinels runs, but isn't healthy.
+  files:
+    many.yaml: |
+      faultline: 1
+      levels: [host]
+      topology: [r1, r2, r3, s1, s2, s3]
+      services:
+        sentinels: {system: redis-sentinels, replicas: [s1, s2, s3]}
+        cache: {system: redis-sentinel, replicas: [r1, r2, r3], needs: {sentinels: freeze}}
+  steps:
+    - shell: |
+        for i in $(seq 12); do echo "  web$i: {system: stateless, replicas: [r1, s1]}"; done >> many.yaml
+    - run: whatif many.yaml kill s1 s2
+      exit: 0
+      text: ["\\n  cache +primary \\+ 2 +can't fail over", '12 others keep running']

@@ -58,3 +58,20 @@
   run: check FILE
   exit: 1
   text: [arbiter of db from a9 to c1, c1 is free]
+
+- name: assumed-shards-leave-no-warning
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2, h3]
+    services:
+      kv: {system: etcd, replicas: [h1, h2, h3], survive: [host]}
+    doubts:
+      other-groups: {text: there may be other groups, reading: more, services: [kv]}
+  steps:
+    - run: check FILE --fail-on warning --format json
+      exit: 1
+      codes: [FL430]
+    - run: check FILE --fail-on warning --assume other-groups
+      exit: 0
+      text: ['passed: 1 requirement is met']

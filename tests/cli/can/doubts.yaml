@@ -898,3 +898,22 @@
   exit: 0
   text: ['^yes']
   not_text: [share one rack]
+
+- name: may-stop-keeps-an-unknown-that-others-need
+  why: cache may stop, but app may not, and it needs cache, whose sentinels could all be in dc1.
+  files:
+    alone.yaml: |
+      faultline: 1
+      levels: [dc, host]
+      topology: {dc1: [r1, r2], dc2: [r3, r4]}
+      services:
+        cache: {system: redis-sentinel, replicas: [r1, r2, r3], may_lose: all}
+  steps:
+    - run: can alone.yaml drain dc1 --may-stop cache --pause 5m --format json
+      exit: 0
+      json: {can: true}
+    - shell: |
+        (cat alone.yaml; echo '  app: {system: stateless, replicas: [r3, r4], needs: [cache]}') > needed.yaml
+    - run: can needed.yaml drain dc1 --may-stop cache --pause 5m --format json
+      exit: 1
+      json: {answer: unknown}

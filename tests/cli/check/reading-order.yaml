@@ -95,6 +95,34 @@
       exit: 1
       text: ['\n  locks +pauses', '\n  git +down']
 
+- name: short-table-keeps-a-loss-without-an-outage
+  why: One rack costs cache its last writes. log only loses data in a whole zone, and nothing else stops.
+  yaml: |
+    faultline: 1
+    levels: [zone, rack]
+    topology: {a: [r1, r2, r3], b: [r4], c: [r5]}
+    services:
+      web: {system: stateless, replicas: [r1, r2, r4], anti_affinity: zone}
+      cache: {system: primary-standby, failover: auto, replicas: [r1, r4]}
+      log: {system: multi-master, write: 2, read: 1, replicas: [r1, r2, r4, r5]}
+  run: check FILE
+  exit: 1
+  text: ['\n  cache +loses up to 1 s', '2 services survive any one rack; in a wider failure, 1 can lose data']
+
+- name: shared-note-points-to-verbose-if-it-hides-a-service
+  shell: |
+    services() { # N
+      echo 'faultline: 1'
+      echo 'levels: [zone, host]'
+      echo 'topology: {a: [h1, h2], b: [h3]}'
+      echo 'services:'
+      for i in $(seq "$1"); do echo "  kv$i: {system: etcd, replicas: [h1, h2, h3]}"; done
+    }
+    services 51 | faultline check - > all.txt
+    grep -q 'also: kv2, .* and kv51$' all.txt
+    not grep -q 'shows each finding' all.txt
+    services 52 | faultline check - | grep -q 'shows each finding'
+
 - name: unknown-location-names-its-hosts
   why: The finding of db is about the hosts of its coordinator, and not about those of other services.
   yaml: |
