@@ -43,8 +43,11 @@ static void brief_list(struct briefing *b, const struct damage *d, enum damage_k
 	const bool has_notes = !d->is_forecast || kind != DAMAGE_STOPPED;
 
 	briefing_topic(b, damage_title(d, kind), TOPIC_HARM, style_of_kind(d, kind));
+	VEC_KEEP(v, &services, !told || !told[*v].loss);
 	VEC_EACH(v, &services)
-		if (!told || !told[*v].loss)
+		if (v - services.at >= MAX_ITEMS_WRITTEN)
+			briefing_noted_item(b, "", "", ""); /* it is only counted */
+		else
 			briefing_noted_item(b, "", TEXT(&b->arena, sb_add_name_of_service, d->model, *v),
 			                    has_notes ? TEXT(&b->arena, sb_add_damage_note, d, *v, kind) : "");
 	if (kind == DAMAGE_STOPPED)

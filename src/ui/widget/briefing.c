@@ -6,8 +6,6 @@
 #include "base/text.h"
 #include "model/labels.h"
 
-enum { MAX_ITEMS_WRITTEN = 250 };
-
 /* Where the items are. */
 struct item_room {
 	int tab, width;

@@ -13,6 +13,8 @@
 
 #include "ui/widget/widget_p.h"
 
+enum { MAX_ITEMS_WRITTEN = 250 }; /* of a topic; it counts the others */
+
 enum topic_kind {
 	TOPIC_HARM,      /* its first row is vital; names in groups, each with a note */
 	TOPIC_WAY,       /* its first row is vital; each item on its own line */
