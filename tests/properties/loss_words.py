@@ -47,7 +47,8 @@ def row_of(service: str, text: str) -> str:
 def compare_with_json(words: list[str], shard: Any) -> None:
     if bool(words) != (shard["data"] != "safe") or any(word.startswith("lost") for word in words) != shard["permanent_loss"]:
         raise Miss(f"JSON disagrees with {words} for {shard['name']}")
-    if words and seconds_after(" ", words[0]) != (shard["rpo_s"] or 0):
+    amounts = [shard.get("permanent_rpo_s"), shard["rpo_s"]][2 - len(words):]  # LOST comes first
+    if [seconds_after(" ", word) for word in words] != [amount or 0 for amount in amounts]:
         raise Miss(f"JSON has another amount than {words} for {shard['name']}")
 
 
@@ -82,7 +83,7 @@ class SameWords:
             if "other roles" in worst:  # these two show the worst roles that the product may choose
                 del views["check"], views["the table of services"]
             for view, text in views.items():
-                if losses_in(text) != words:
+                if sorted(losses_in(text)) != sorted(words):
                     raise Miss(f"for {name}, {view} has '{text}', and whatif {words}")
         for text in whatif, check[check.index("If one fails"):], worst, revive:
             needs_condition = "may lose " in text and "way out:" not in text
@@ -158,7 +159,7 @@ class AllOrPart:
                 if set(re.findall("may lose (all|part)", text)) != wanted:
                     raise Miss(f"{name} may lose {wanted or 'no shard'}, but the answer is '{text}'")
             without_copy += [name] * all(gone)
-        counted = first_match(r"(\d+)(?: of them everything|(?: services)? may lose all data)", headline) or \
+        counted = first_match(r"\b(\d+)(?: of them everything|(?: services)? may lose all data)", headline) or \
             bool(re.search("may lose all data|of them everything", headline))
         if int(counted) != len(without_copy):
             raise Miss(f"the headline doesn't count {without_copy}")
