@@ -192,7 +192,7 @@ class Company:
     def check(self, program: Program) -> None:
         program.write(FILE, self.path.read_text(encoding="utf-8"))
         text = program.run("check", FILE)[1]
-        tables = [part.splitlines() for part in text.split("\n\n") if re.search("  (If one fails|Requirement) ", part)]
+        tables = [part.splitlines() for part in text.split("\n\n") if re.search("  (If one fails|Requirement|No 'survive') ", part)]
         if not tables and "  met: " not in text:
             raise Miss("neither a table nor a count says what is met")
         for table in tables:

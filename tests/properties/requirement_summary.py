@@ -57,7 +57,8 @@ class Summary:
         for row in all_rows:
             has_finding = row[0] != "✓" and re.search(rf"'{row[1]}\d?'|also .*\b{row[1]}\b", findings)
             expect(row in rows or has_finding or row in plain, f"{row} is hidden")
-        expect(not any(row[0] == "✕" for row in rows), "a row repeats an error")
+        for mark, name, _, _ in rows:  # FL206 is a warning, and doesn't name a loss
+            expect(mark != "✕" or f"warning[FL206] '{name}" in text, "a row repeats an error")
         if missed or len(plain) > 8:
             expect(bool(plain) <= ("  met: " in text) and not any(row in rows for row in plain), "plain passes aren't counted")
         else:

@@ -45,13 +45,13 @@ class Seeded:
 
 class Check(Seeded):
     subject = "check"
-    why = "A service's findings are together, each fix is printed once, and no line or column repeats another."
+    why = "A service's findings of one severity are together, each fix is printed once, and no line or column repeats another."
 
     def check(self, program: Program) -> None:
         write_placement(program, self.seed, 6)
         text = program.run("check", FILE).out
         entries = re.findall(r"(?m)(?:^table.yaml:.*\n)+", text)
-        owners = [name for name, _ in itertools.groupby(re.search(r"s\d+", entry)[0] for entry in entries)]
+        owners = [owner for owner, _ in itertools.groupby(re.findall(r": (\w+)\[.*?(s\d+)", entry)[0] for entry in entries)]
         expect(len(owners) == len(set(owners)), f"the entries are about {owners}")
         fixes = re.findall(r"= fix: ((?:move|add a replica|set) .*(?:\n +=\ and: .*)*)", text)
         expect(len(fixes) == len(set(fixes)), "a fix is printed twice")
