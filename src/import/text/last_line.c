@@ -136,7 +136,7 @@ static struct slice last_value(struct slice line)
 
 	while (at && !separates_values(line.at[at - 1]))
 		at--;
-	return slice_from(line, at);
+	return at ? slice_from(line, at) : line; /* a missing cell has no text at all */
 }
 
 bool begins_value_above(struct slice line, struct slice above)
