@@ -377,11 +377,21 @@ static bool joins_avoided_service(const struct model *after, const struct advice
 	return joins;
 }
 
+/* Copies the texts of a draft. They can belong to a changed model, which a trial outlives. */
+static void keep_texts(struct arena *arena, struct advice_draft *draft)
+{
+	VEC_EACH(how, &draft->hows)
+		how->text = arena_strdup(arena, how->text);
+	VEC_EACH(note, &draft->notes)
+		note->text = arena_strdup(arena, note->text);
+}
+
 struct trial *unchecked_trial(struct adviser *adviser, const struct advice_draft *draft)
 {
 	struct trial *t = arena_alloc(&adviser->arena, sizeof(*t));
 
 	draft_append(&t->draft, draft);
+	keep_texts(&adviser->arena, &t->draft);
 	t->base = adviser->unchanged;
 	t->costs = arena_alloc(&adviser->arena, sizeof(*t->costs));
 	vec_push(&adviser->trials, t);

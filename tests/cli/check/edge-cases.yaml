@@ -1112,3 +1112,45 @@
     - run: whatif FILE kill a
       exit: 0
       text: ["can't tell what happens if a fails", "the worst zones for db"]
+
+- name: advice-outlives-a-changed-model
+  why: A fix that builds on another one takes its instructions from a changed model. Sanitizers see if that is freed first.
+  yaml: |
+    faultline: 1
+    levels: [site, rack, host, vm]
+    topology:
+      site-1:
+        rack-1:
+          host-1: [orders-db-prod-01.example.net, mail-relay-02.example.net, k8s-worker-prod-03.example.net]
+          host-2: []
+        rack-2:
+          host-3: [orders-db-prod-04.example.net, orders-db-prod-05.example.net]
+    services:
+      app:
+        system: mysql-group-replication
+        replicas:
+        - orders-db-prod-05.example.net
+        - {at: orders-db-prod-04.example.net, role: learner}
+        survive: [2 rack]
+        rpo: 8h
+        may_lose: 8h
+        failover: manual
+      auth:
+        system: redis-sentinel
+        replicas: [orders-db-prod-05.example.net, orders-db-prod-01.example.net, k8s-worker-prod-03.example.net, mail-relay-02.example.net]
+        survive:
+          data: [rack, 2 rack]
+        rto: 24h
+        anti_affinity: {vm: 1}
+      store:
+        system: pacemaker
+        replicas:
+        - k8s-worker-prod-03.example.net
+        - {at: rack-1, role: arbiter}
+        - mail-relay-02.example.net
+        failover: auto
+        size: 300GB
+        needs: {auth: pass, app: freeze}
+  run: check FILE --verbose
+  exit: 1
+  text: ['failed: ']
