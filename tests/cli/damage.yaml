@@ -202,3 +202,15 @@
     - run: whatif many.yaml kill s1 s2
       exit: 0
       text: ["\\n  cache +primary \\+ 2 +can't fail over", '12 others keep running']
+
+- name: cut-off-instances-count-those-outside
+  why: The rest of the world has none of them. One that is drained doesn't count.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      web: {system: stateless, replicas: [a1, b1]}
+  run: whatif FILE drain b1 then isolate a
+  exit: 0
+  text: ['web +0 of 2 outside +CUT OFF']
