@@ -214,3 +214,16 @@
   run: whatif FILE drain b1 then isolate a
   exit: 0
   text: ['web +0 of 2 outside +CUT OFF']
+
+- name: instances-with-a-cut-off-dependency-only-work-inside
+  why: The instance outside is up, but can't serve. A stateless service has no primary and no quorum.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      db: {system: single, replicas: [a2]}
+      web: {system: stateless, replicas: [a1, b1], needs: [db]}
+  run: whatif FILE isolate a
+  exit: 0
+  text: ['web +only works inside +CUT OFF']

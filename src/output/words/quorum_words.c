@@ -113,6 +113,8 @@ void sb_add_quorum_outside(struct strbuf *sb, const struct shard_snapshot *now)
 
 	if (q->unit == UNIT_INSTANCES && !now->voters_apart)
 		sb_addf(sb, "0 of %u outside", q->of);
+	else if (q->unit == UNIT_INSTANCES) /* those outside can't reach a dependency */
+		sb_add(sb, "only works inside");
 	else if (counts_replicas && now->voters_apart < q->needed)
 		sb_addf(sb, "%u outside, needs %u", now->voters_apart, q->needed);
 	else
