@@ -111,18 +111,21 @@ static bool reaches_untried(const struct unknown_check *c, const struct unknown_
 {
 	if (!set->untried.len || c->only.keep == TARGET_DATA)
 		return false;
-	CLEANUP(vec_release) read_actions actions = {0};
+	CLEANUP(vec_release) read_actions actions = {0}, whole_actions = {0};
 	CLEANUP(round_release) struct round aimed = {0};
 	const struct round *r = set->rounds.len ? set->rounds.at : NULL;
 	const struct step read = r ? round_read_step(r, c->start, step, &actions) : *step;
 
 	if (r && round_takes_unknown_state(r, &read))
 		aimed = round_aimed_at(c, r, step);
+	const struct state *before = aimed.state ? aimed.state : c->start;
+	const struct step whole = step_with_lost_supplies(before, &read, &whole_actions);
+
 	VEC_EACH(u, &set->untried) {
 		if (c->is_reached[*u - c->m->unknowns] && step_concerns_service_of(c->m, &read, *u))
 			return true;
 		if (unknown_row(*u)->mention == MENTION_IF_TAKEN &&
-		    step_takes_uncertain(aimed.state ? aimed.state : c->start, &read, *u))
+		    whole_step_takes_uncertain(before, &whole, *u))
 			return true;
 	}
 	return false;

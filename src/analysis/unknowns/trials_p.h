@@ -175,6 +175,9 @@ bool was_found_down(const struct state *s, domain_id machine);
  */
 bool step_takes_uncertain(const struct state *before, const struct step *step,
                           const struct unknown *u);
+/* The same for a step from step_with_lost_supplies(), which many unknowns can share. */
+bool whole_step_takes_uncertain(const struct state *before, const struct step *whole,
+                                const struct unknown *u);
 /* The same for any of the user's steps that lead from one state to another. */
 bool steps_take_uncertain(const struct state *before, const struct state *after,
                           const struct unknown *u);

@@ -148,20 +148,26 @@ static bool step_exceeds_spare(const struct state *before, const struct step *st
 	return taken && gone + taken > u->pods.spare;
 }
 
+bool whole_step_takes_uncertain(const struct state *before, const struct step *whole,
+                                const struct unknown *u)
+{
+	if (unknown_gap(u)->is_about_members && u->nmachines)
+		return step_takes_needed_member(before, whole, u);
+	if (unknown_pods(u)->spare)
+		return step_exceeds_spare(before, whole, u);
+	ARRAY_EACH(a, whole->actions, whole->nactions)
+		if (unknown_gap(u)->verbs ? meets_gap(before, a, u) : takes_unseen_shard(before, a, u))
+			return true;
+	return false;
+}
+
 bool step_takes_uncertain(const struct state *before, const struct step *step,
                           const struct unknown *u)
 {
 	CLEANUP(vec_release) read_actions actions = {0};
 	const struct step whole = step_with_lost_supplies(before, step, &actions);
 
-	if (unknown_gap(u)->is_about_members && u->nmachines)
-		return step_takes_needed_member(before, &whole, u);
-	if (unknown_pods(u)->spare)
-		return step_exceeds_spare(before, &whole, u);
-	ARRAY_EACH(a, whole.actions, whole.nactions)
-		if (unknown_gap(u)->verbs ? meets_gap(before, a, u) : takes_unseen_shard(before, a, u))
-			return true;
-	return false;
+	return whole_step_takes_uncertain(before, &whole, u);
 }
 
 bool steps_take_uncertain(const struct state *before, const struct state *after,
@@ -187,7 +193,10 @@ bool steps_take_uncertain(const struct state *before, const struct state *after,
 /* Takes those out of a list whose machines a step takes. */
 static void remove_taken(const struct state *before, const struct step *step, unknown_list *left)
 {
-	VEC_KEEP(u, left, !step_takes_uncertain(before, step, *u));
+	CLEANUP(vec_release) read_actions actions = {0};
+	const struct step whole = step_with_lost_supplies(before, step, &actions);
+
+	VEC_KEEP(u, left, !whole_step_takes_uncertain(before, &whole, *u));
 }
 
 /*
