@@ -86,11 +86,19 @@ int data_amount_compare(struct data_amount a, struct data_amount b)
 	return order_by(ORDER(b.kind, a.kind), ORDER(b.limit, a.limit));
 }
 
+static bool have_same_amounts(struct missing_data a, struct missing_data b)
+{
+	return a.flags == b.flags && a.whole == b.whole && a.whole_shard == b.whole_shard &&
+	       a.lost == b.lost && a.at_risk == b.at_risk;
+}
+
 int missing_data_compare(struct missing_data a, struct missing_data b)
 {
 	static const shard_flags parts[] = {LOSS_FLAGS, PERMANENT_LOSS_FLAGS, PENDING_LOSS_FLAGS,
 	                                    SHARD_WRITES_LOST, SHARD_WRITES_AT_RISK};
 
+	if (have_same_amounts(a, b)) /* as in most comparisons of a large sort */
+		return 0;
 	ARRAY_EACH(part, parts, COUNT_OF(parts)) {
 		const int order = data_amount_compare(missing_data_amount(a, *part),
 		                                      missing_data_amount(b, *part));
