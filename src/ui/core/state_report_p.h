@@ -7,6 +7,13 @@
 #include "ui/core/background_query_p.h"
 #include "ui/core/packed_losses_p.h"
 
+/* The rows that the lists of a report take in a pane. Every layout asks for them. */
+struct report_rows {
+	int width; /* of that pane; 0 until they are measured */
+	bool is_of_complete;
+	int vital, all;
+};
+
 struct state_report {
 	uint64_t version;  /* state_version() that the report is for, plus 1 */
 	bool is_complete;  /* until then, only what the totals of the state show is known */
@@ -22,6 +29,7 @@ struct state_report {
 	bool way_out_has_plan;    /* it is that of the only cause, with its alternatives */
 	bool has_ways_out;
 	struct document conditions; /* the timing and the work that the data depends on */
+	struct report_rows rows;
 	struct background_query query;
 };
 

@@ -234,17 +234,30 @@ static int count_rows_of_way_out(const struct ui *ui)
 	return 1 + (damage_count(&ui->report.damage).of[DAMAGE_SPLIT] > 0);
 }
 
-struct damage_rows count_damage_rows(const struct ui *ui, int width)
+/* Measures the lists of the report, once for each width. */
+static struct report_rows measure_report(struct ui *ui, int width)
+{
+	struct state_report *r = &ui->report;
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+
+	if (r->rows.width == width && r->rows.is_of_complete == r->is_complete)
+		return r->rows;
+	brief_kinds_and_risks(&b, ui, DAMAGE_IN_LISTS);
+	brief_surroundings(&b, ui);
+	const struct briefing_rows rows = briefing_measure(&b, ui->m, width);
+
+	r->rows = (struct report_rows){width, r->is_complete, rows.vital, rows.all};
+	return r->rows;
+}
+
+struct damage_rows count_damage_rows(struct ui *ui, int width)
 {
 	enum { TITLE_H = 1, USUAL_H = 8, MAX_SIDE_ROWS = 2, OFFERED_STEPS_H = 2 };
-	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 	int nothers = 0;
 
 	if (!damage_count_kinds(&ui->report.damage) || ui->h < SHORT_H || ui_is_narrow(ui))
 		return (struct damage_rows){0, 0};
-	brief_kinds_and_risks(&b, ui, DAMAGE_IN_LISTS);
-	brief_surroundings(&b, ui);
-	const struct briefing_rows rows = briefing_measure(&b, ui->m, width);
+	const struct report_rows rows = measure_report(ui, width);
 	const int frame = TITLE_H + count_rows_of_way_out(ui), vital = frame + rows.vital;
 
 	VEC_EACH(line, &ui->report.answer.lines)

@@ -39,7 +39,7 @@ struct damage_rows {
 	int needed; /* for a line of each kind, the way out and the risks; 0 without any harm */
 	int wanted; /* to name every service */
 };
-struct damage_rows count_damage_rows(const struct ui *ui, int width);
+struct damage_rows count_damage_rows(struct ui *ui, int width);
 
 /* Writes the long form, with everything else that is known about the present. */
 void write_damage(struct pane *p, const struct ui *ui);

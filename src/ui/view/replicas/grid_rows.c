@@ -76,7 +76,7 @@ static int plan_pane_height(const struct grid_layout *l, int rows)
 }
 
 /* Only the plan and the kinds of harm decide, and not the present lines or the selection. */
-static void place_pane(const struct ui *ui, struct grid_layout *l)
+static void place_pane(struct ui *ui, struct grid_layout *l)
 {
 	const int end = l->r.y + l->r.h, matrix_h = 2 + l->plan.nlines;
 	const int rows = count_free_rows(REPLICAS(ui)) - l->plan.shared_h;
