@@ -62,7 +62,9 @@ static void add_name_in_list(struct strbuf *sb, const struct briefing_topic *top
 	const struct briefing_item *item = &topic->items.at[i];
 	const bool goes_on = i + 1 < n && are_in_one_group(item, item + 1);
 
-	sb_addf(sb, "%s%s", i && are_in_one_group(item - 1, item) ? "" : item->before, item->text);
+	if (!i || !are_in_one_group(item - 1, item))
+		sb_add(sb, item->before);
+	sb_add(sb, item->text);
 	if (*item->note && !goes_on)
 		sb_addf(sb, " (%s)", item->note);
 	if (i + 1 < n)
@@ -115,13 +117,15 @@ static void begin_item_row(struct lines *ls, int tab)
 static void write_names(struct lines *ls, const struct briefing_topic *topic, size_t n,
                         struct item_room room)
 {
+	CLEANUP(sb_release) struct strbuf text = {0};
 	int x = room.tab;
 
 	for (size_t i = 0; i < n; i++) {
-		CLEANUP(sb_release) struct strbuf text = {0};
-
+		sb_clear(&text);
 		add_name_in_list(&text, topic, i, n);
-		if (i && x + 1 + text_cells(sb_text(&text)) > room.width) {
+		const int cells = text_cells(sb_text(&text));
+
+		if (i && x + 1 + cells > room.width) {
 			begin_item_row(ls, room.tab);
 			x = room.tab;
 		}
@@ -129,7 +133,7 @@ static void write_names(struct lines *ls, const struct briefing_topic *topic, si
 			lines_addf(ls, topic->style, " %s", sb_text(&text));
 		else
 			lines_wrap_on(ls, topic->style, room.tab, room.tab, room.width, sb_text(&text));
-		x += (x > room.tab) + text_cells(sb_text(&text));
+		x += (x > room.tab) + cells;
 	}
 }
 
@@ -155,21 +159,26 @@ static void write_whole_topic(struct lines *ls, const struct briefing_topic *top
 	write_first_items(ls, topic, MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN), room);
 }
 
+/* Returns the rows that the first `n` items of a topic take. */
+static int count_rows_of_first(const struct briefing_topic *topic, size_t n, struct item_room room)
+{
+	CLEANUP(lines_release) struct lines first = {0};
+
+	write_first_items(&first, topic, MIN(n, topic->items.len), room);
+	return (int)first.all.len;
+}
+
+/* Begins at the topic's share of its items, which is close, since most are of similar length. */
 static size_t count_fitting_items(const struct briefing_topic *topic, struct item_room room)
 {
-	size_t fitting = 0, too_many = MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN) + 1;
+	const size_t most = MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN);
+	size_t n = most * (size_t)topic->rows / (size_t)topic->wanted_rows;
 
-	while (too_many - fitting > 1) {
-		const size_t n = (fitting + too_many) / 2;
-		CLEANUP(lines_release) struct lines trial = {0};
-
-		write_first_items(&trial, topic, n, room);
-		if ((int)trial.all.len <= topic->rows)
-			fitting = n;
-		else
-			too_many = n;
-	}
-	return fitting;
+	while (n < most && count_rows_of_first(topic, n + 1, room) <= topic->rows)
+		n++;
+	while (n && count_rows_of_first(topic, n, room) > topic->rows)
+		n--;
+	return n;
 }
 
 /* Writes a topic in at most its rows. Returns whether it is complete. */
@@ -215,15 +224,6 @@ static void measure_topic(struct briefing_topic *topic, struct item_room room)
 
 	write_whole_topic(&whole, topic, room);
 	topic->wanted_rows = (int)whole.all.len;
-}
-
-/* Returns the rows that the first `n` items of a topic take. */
-static int count_rows_of_first(const struct briefing_topic *topic, size_t n, struct item_room room)
-{
-	CLEANUP(lines_release) struct lines first = {0};
-
-	write_first_items(&first, topic, MIN(n, topic->items.len), room);
-	return (int)first.all.len;
 }
 
 /* Gives each topic of a kind the rows for its first `n` items, as far as they go. */
