@@ -55,6 +55,8 @@ static int add_fitting_count(struct strbuf *sb, const struct ui *ui, int room)
 	CLEANUP(sb_release) struct strbuf brief = {0};
 
 	add_count(sb, ui, false);
+	if (text_cells(sb_text(sb)) <= room)
+		return room - text_cells(sb_text(sb)) - GAP;
 	add_count(&brief, ui, true);
 	while (MIN(text_cells(sb_text(sb)), text_cells(sb_text(&brief))) > room)
 		room += larger(ui->w - 2 - LOST_TO_WRAPPING, 1);

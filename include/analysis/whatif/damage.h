@@ -95,6 +95,8 @@ bool damage_stops_partly(const struct damage *d, uint32_t service);
 typedef VEC(uint32_t) damaged_services;
 /* Lists the services of a kind: the largest loss first, and those that only wait last. */
 damaged_services damage_list(const struct damage *d, enum damage_kind kind);
+/* The same in the order of the file, for callers that only count them. */
+damaged_services damage_list_unsorted(const struct damage *d, enum damage_kind kind);
 
 /* All that a cell of a tree or a grid says. */
 struct damage_counts {

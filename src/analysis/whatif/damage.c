@@ -286,13 +286,20 @@ static int worst_damage_first(const void *pa, const void *pb, void *context)
 	}
 }
 
-damaged_services damage_list(const struct damage *d, enum damage_kind kind)
+damaged_services damage_list_unsorted(const struct damage *d, enum damage_kind kind)
 {
 	damaged_services found = {0};
 
 	for (uint32_t v = 0; v < d->services.len; v++)
 		if (service_damage_is(&d->services.at[v], kind))
 			vec_push(&found, v);
+	return found;
+}
+
+damaged_services damage_list(const struct damage *d, enum damage_kind kind)
+{
+	damaged_services found = damage_list_unsorted(d, kind);
+
 	vec_sort_with(&found, worst_damage_first, (&(struct damage_order){d, kind}));
 	return found;
 }

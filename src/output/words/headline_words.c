@@ -198,7 +198,10 @@ static bool share_clause(const struct damage *d, enum damage_kind kind, uint32_t
 
 static void add_clauses_of_kind(struct headline *h, enum damage_kind kind)
 {
-	CLEANUP(vec_release) damaged_services all = damage_list(h->d, kind);
+	const bool has_several_clauses = kind == DAMAGE_IMPAIRED;
+	CLEANUP(vec_release)
+	damaged_services all = has_several_clauses ? damage_list(h->d, kind) :
+	                                             damage_list_unsorted(h->d, kind);
 
 	for (size_t first = 0, end = 0; first < all.len; first = end) {
 		while (end < all.len && share_clause(h->d, kind, all.at[first], all.at[end]))
@@ -217,12 +220,10 @@ static void add_clause_of_further_stops(struct headline *h)
 	                                           "would stop in more shards"};
 	CLEANUP(vec_release) damaged_services services = {0};
 
-	if (damage_count(h->d).of[DAMAGE_STOPPED])
-		return;
 	for (uint32_t v = 0; v < h->d->services.len; v++)
 		if (service_damage_stops_more(&h->d->services.at[v]))
 			vec_push(&services, v);
-	if (!services.len)
+	if (!services.len || damage_count(h->d).of[DAMAGE_STOPPED])
 		return;
 	const char *verb = conjugate(&stop_more, (uint32_t)services.len, h->mood);
 
