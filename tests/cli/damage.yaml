@@ -227,22 +227,3 @@
   run: whatif FILE isolate a
   exit: 0
   text: ['web +only works inside +CUT OFF']
-
-- name: the-forecast-of-a-domain-begins-with-the-count-of-stops
-  why: It is the number that the tree shows, so it comes before a loss. After "if", there is no "would".
-  yaml: |
-    faultline: 1
-    levels: [host]
-    topology: [n1, n2, n3]
-    services:
-      cache: {system: redis-sentinel, replicas: [n1, n2, n3]}
-      kv: {system: etcd, replicas: [n1]}
-      parts: {system: etcd, shards: {one: [n1], two: [n2], three: [n3]}}
-  run: --plain FILE
-  stdin: |
-    kill n2
-  exit: 0
-  text:
-    - 'n1 \(host\): up. If it fails: 2 services stop; cache loses data;'
-    - 'n2 \(host\): up. If it fails: 1 service stops \(parts\) and may lose data\.'
-    - 'n3 \(host\): up. If it fails: parts stops in more shards'

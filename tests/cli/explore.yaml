@@ -53,7 +53,7 @@
     archive. Quorum: primary only. Now: running. Data: safe. In eu-3: n6 leader. In us-1: n7 standby, n8 backup.
     may lose all
     Type suggest for a fix, or move to move a replica yourself.
-    Selected: eu-1 (AZ): up. If it fails: 1 service stops (carts) and may lose all data.
+    Selected: eu-1 (AZ): up. If it fails: carts would stop and may lose all data.
     feed-7 (power). What happens: 2 services stop, 1 may lose all, 1 may lose writes.
     eu-1 killed: 1 service stops, 1 may lose all
     OUTAGE: carts stops and may lose all data. eu-1 failed.
@@ -81,7 +81,7 @@
     ALL SERVICES UP: All 3 services keep running. us-1 failed.
     Selected: us-1 (AZ): up. If it fails: no outage.
     us-1 is already killed: 'heal us-1' brings it back.
-    Selected: n6 (node): up. If it fails: 1 service stops (archive) and may lose all data.
+    Selected: n6 (node): up. If it fails: archive would stop and may lose all data.
     No service waits for an operator. To force a recovery, select its row first.
     Actions: kill NAME, drain NAME, heal NAME, replace NAME, restore SERVICE, cut NAME NAME, isolate NAME, join NAME, accept SERVICE, add SERVICE NAME, remove SERVICE NAME, stop SERVICE, repair, slow NAME TIME.
     'and' adds an action to the same step, 'then' begins the next one.

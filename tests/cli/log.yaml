@@ -107,7 +107,7 @@
       says: |
         NO SPARE: kv has no spare. n1 failed.
         Selected: n1 (node): DEAD.
-        n2 (node): up. If it fails: 1 service stops (kv).
+        n2 (node): up. If it fails: kv would stop.
         saved as session 1 (faultline replay 1): faultline whatif input.yaml kill n1
     - run: log 1 --export -
       stdin: |

@@ -10,7 +10,6 @@
 struct headline_form {
 	bool is_brief;    /* it counts a service that is alone in its kind, and no shards */
 	bool is_past;     /* "lost data" on a screen, and not "loses data" after "if a fails" */
-	bool follows_if;  /* after "If it fails:", it begins with the tree's count: "1 service stops" */
 	unsigned omitted; /* 1 << enum damage_kind, for those that are said elsewhere */
 };
 /*

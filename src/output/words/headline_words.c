@@ -216,8 +216,6 @@ static void add_clauses_of_kind(struct headline *h, enum damage_kind kind)
 /* Counts the services of which further shards would stop, if no other service would. */
 static void add_clause_of_further_stops(struct headline *h)
 {
-	static const struct predicate stop_more = {"stops in more shards", "stop in more shards",
-	                                           "would stop in more shards"};
 	CLEANUP(vec_release) damaged_services services = {0};
 
 	for (uint32_t v = 0; v < h->d->services.len; v++)
@@ -225,9 +223,7 @@ static void add_clause_of_further_stops(struct headline *h)
 			vec_push(&services, v);
 	if (!services.len || damage_count(h->d).of[DAMAGE_STOPPED])
 		return;
-	const char *verb = conjugate(&stop_more, (uint32_t)services.len, h->mood);
-
-	vec_push(&h->clauses, (struct clause){count_of_list(&services), verb});
+	vec_push(&h->clauses, (struct clause){count_of_list(&services), "would stop in more shards"});
 }
 
 static enum health find_worst_health(const struct damage *d)
@@ -266,10 +262,9 @@ static enum damage_kind find_first_kind(const struct damage *d)
 
 static void add_clauses_of_harm(struct headline *h)
 {
-	const enum damage_kind first = h->form.follows_if ? DAMAGE_STOPPED : find_first_kind(h->d);
-	const enum damage_kind order[] = {first,           DAMAGE_STOPPED, DAMAGE_LOST,
-	                                  DAMAGE_MAY_LOSE, DAMAGE_SPLIT,   DAMAGE_CUT_OFF,
-	                                  DAMAGE_IMPAIRED, DAMAGE_IN_DOUBT};
+	const enum damage_kind order[] = {find_first_kind(h->d), DAMAGE_STOPPED, DAMAGE_LOST,
+	                                  DAMAGE_MAY_LOSE,       DAMAGE_SPLIT,   DAMAGE_CUT_OFF,
+	                                  DAMAGE_IMPAIRED,       DAMAGE_IN_DOUBT};
 	unsigned said = h->form.omitted;
 
 	ARRAY_EACH(kind, order, COUNT_OF(order)) {
@@ -340,11 +335,6 @@ static void add_first_clause(struct strbuf *sb, const struct headline *h)
 	struct service_count count = h->clauses.at->count;
 
 	count.of = h->d->is_forecast ? 0 : (uint32_t)h->d->services.len;
-	if (h->form.follows_if && damage_count(h->d).of[DAMAGE_STOPPED] == 1) {
-		sb_add_phrase(sb, h->d->model, "1 service %s ({service %u})", h->clauses.at->verb,
-		              count.first);
-		return;
-	}
 	if (count.n == 1 && h->form.is_brief && count.of != 1)
 		sb_addf(sb, count.of ? "1 of %u services" : "1 service", count.of);
 	else
@@ -354,8 +344,8 @@ static void add_first_clause(struct strbuf *sb, const struct headline *h)
 
 void sb_add_damage(struct strbuf *sb, const struct damage *d, struct headline_form form)
 {
-	const enum mood mood = d->is_forecast && !form.follows_if ? MOOD_WOULD : MOOD_IS;
-	CLEANUP(headline_release) struct headline h = {.d = d, .form = form, .mood = mood};
+	CLEANUP(headline_release)
+	struct headline h = {.d = d, .form = form, .mood = d->is_forecast ? MOOD_WOULD : MOOD_IS};
 
 	if (!d->services.len) {
 		sb_add(sb, "there are no services");

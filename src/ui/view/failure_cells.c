@@ -77,7 +77,7 @@ void sb_add_forecast_in_short(struct strbuf *sb, const struct ui *ui, const stru
                               const struct forecast_total *harm)
 {
 	if (damage_count_kinds(damage))
-		sb_add_damage(sb, damage, (struct headline_form){.follows_if = true});
+		sb_add_damage(sb, damage, (struct headline_form){.is_brief = false});
 	else if (health_is_outage(ui->report.worst) && !forecast_has_news(harm)) /* not "no outage" */
 		sb_add(sb, harm->count[IMPACT_ANY] ? "damage, but no further service stops" :
 		                                     "no further outage");
