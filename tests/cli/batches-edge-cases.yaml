@@ -251,3 +251,23 @@
   says: |
     5 of 6 nodes can be drained, in 2 batches.
     db would pause for 25 s
+
+- name: joined-batches-keep-a-redundant-pair-apart
+  why: An unknown splits the first batch. The plan then joins batches again, but not ga's with gb's.
+  yaml: |
+    faultline: 1
+    levels: [site, rack, node]
+    topology:
+      dc1: {r1: [n1, n2], r2: [n3]}
+      dc2: {r3: [n4, n5], r4: [n6]}
+      cloud: [vm1, vm2]
+    shared:
+      fa: {members: [r1, r4], paired_with: fb}
+      fb: {members: [dc1, r4]}
+      ga: {members: [r3], paired_with: gb}
+      gb: {members: [cloud, r3]}
+    services:
+      db: {system: etcd, replicas: [n6, vm1, dc1]}
+  run: batches FILE --level shared --pause 1h
+  exit: 0
+  text: ['4 shared domains can be drained, in 3 batches', '1 +fa, ga ']

@@ -223,6 +223,9 @@ void large_shards_release(struct batch_planner *p);
  */
 uint32_t first_fitting_batch(struct batch_planner *p, const struct batch_partition *to,
                              uint32_t place, uint32_t from);
+/* Returns the batch with the other half of a place's redundant pair, or NO_BATCH. */
+uint32_t batch_of_partner(const struct batch_planner *p, const struct batch_partition *in,
+                          uint32_t place);
 /*
  * Sets p->partition to as few batches as it can find, by trying several orders of the places. Among
  * equally good solutions, it keeps the first, which follows the file.

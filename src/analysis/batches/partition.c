@@ -63,12 +63,19 @@ static void exclude_batches(struct batch_planner *p, const uint32_t *batch_of, u
 		}
 }
 
+uint32_t batch_of_partner(const struct batch_planner *p, const struct batch_partition *in,
+                          uint32_t place)
+{
+	const place_id partner = place_partner(p->m, p->places[place]);
+
+	return partner ? in->of[partner - p->m->ndomains] : NO_BATCH;
+}
+
 /* Keeps the two shared domains of a redundant pair in different batches. */
 static void exclude_batch_of_partner(struct batch_planner *p, const struct batch_partition *to,
                                      uint32_t place)
 {
-	const place_id partner = place_partner(p->m, p->places[place]);
-	const uint32_t batch = partner ? to->of[partner - p->m->ndomains] : to->n;
+	const uint32_t batch = batch_of_partner(p, to, place);
 
 	if (batch >= to->n)
 		return;
