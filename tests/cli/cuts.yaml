@@ -761,3 +761,17 @@
   run: cuts FILE --failures 1
   exit: 0
   text: ['n1 +1 .*db']
+
+- name: cuts-try-unknowns-on-a-shared-domain-with-a-node
+  why: No two nodes and no two shared domains stop db, but ups does with the node in dc2 that has its replica.
+  yaml: |
+    faultline: 1
+    levels: [site, node]
+    topology: {dc1: [n1, n2], dc2: [n3, n4], dc3: [n5, n6]}
+    shared:
+      ups: {members: [n1, n5]}
+    services:
+      db: {system: etcd, replicas: [n1, n2, n5, n6, dc2]}
+  run: cuts FILE --levels node,shared --failures 2
+  exit: 0
+  text: ['in doubt: +if ups and n3 fail: the file doesn.t say where db runs']

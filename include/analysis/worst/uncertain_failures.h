@@ -21,7 +21,10 @@ struct uncertain_failures {
 /* Adds the sets of `size` domains of a level or LEVEL_SHARED. The caller frees found->all. */
 void worst_add_uncertain_failures(struct analysis *a, uint8_t level, uint32_t size,
                                   struct uncertain_failures *found);
-/* The same for the sets of up to `most` domains of each level, the smallest first. */
+/*
+ * The same for the sets of up to `most` domains of each level, the smallest first. Shared domains
+ * also fail together with those of the other levels.
+ */
 void find_uncertain_failures(struct analysis *a, const struct level_set *levels, uint32_t most,
                              struct uncertain_failures *found);
 

@@ -55,9 +55,32 @@ static void try_under_unknowns(struct sweep *sweep, struct uncertain_failure fai
 	drop_found_unknowns(found, open);
 }
 
-static void try_subsets(struct analysis *a, const struct domain_numbers *domains, uint32_t size,
+/* The places from which sets of failures are drawn. */
+struct failure_pool {
+	place_list places;
+	uint8_t level;   /* of those that aren't shared, if there are any */
+	size_t nleading; /* each set has one of these first places */
+};
+
+static void failure_pool_release(struct failure_pool *pool)
+{
+	vec_free(&pool->places);
+}
+
+static void add_places_of_level(struct analysis *a, uint8_t level, place_list *ret)
+{
+	CLEANUP(domain_numbers_release) struct domain_numbers domains;
+
+	domain_numbers_init(&domains, a, level, false);
+	ARRAY_EACH(place, domains.places, domains.n)
+		vec_push(ret, *place);
+}
+
+static void try_subsets(struct analysis *a, const struct failure_pool *pool, uint32_t size,
                         unknown_list *open, struct uncertain_failures *found)
 {
+	if (!pool->nleading || pool->places.len < size)
+		return;
 	const struct state *start = analysis_start(a);
 	struct state *s = start ? state_clone(start) : state_new(analysis_engine(a));
 	struct sweep sweep = sweep_begin(s);
@@ -67,7 +90,7 @@ static void try_subsets(struct analysis *a, const struct domain_numbers *domains
 	for (uint32_t i = 0; i < size; i++)
 		chosen[i] = i;
 	do {
-		struct uncertain_failure failure = {.size = size, .level = domains->level};
+		struct uncertain_failure failure = {.size = size, .level = pool->level};
 
 		sweep_spend(&sweep, work_of_trial(a->model, open));
 		if (sweep_must_stop(&sweep)) {
@@ -75,9 +98,10 @@ static void try_subsets(struct analysis *a, const struct domain_numbers *domains
 			break;
 		}
 		for (uint32_t i = 0; i < size; i++)
-			failure.domains[i] = domains->places[chosen[i]];
+			failure.domains[i] = pool->places.at[chosen[i]];
 		try_under_unknowns(&sweep, failure, size, open, found);
-	} while (open->len && next_subset(chosen, size, domains->n));
+	} while (open->len && next_subset(chosen, size, (uint32_t)pool->places.len) &&
+	         chosen[0] < pool->nleading);
 	state_free(s);
 }
 
@@ -150,23 +174,46 @@ static void try_vague_classes(struct analysis *a, uint8_t level, uint32_t size,
 
 /* ---- all failures ---- */
 
+/* Lists the open unknowns for which no failure has been found yet. */
+static void list_unknowns_to_try(struct analysis *a, const struct uncertain_failures *found,
+                                 unknown_list *ret)
+{
+	const struct state *start = analysis_start(a);
+
+	unknowns_list_open(start ? engine_model(state_first_engine(start)) : a->model, ret);
+	drop_found_unknowns(found, ret);
+}
+
 void worst_add_uncertain_failures(struct analysis *a, uint8_t level, uint32_t size,
                                   struct uncertain_failures *found)
 {
-	const struct state *start = analysis_start(a);
 	CLEANUP(vec_release) unknown_list open = {0};
-	struct domain_numbers domains;
+	CLEANUP(failure_pool_release) struct failure_pool pool = {.level = level};
 
-	unknowns_list_open(start ? engine_model(state_first_engine(start)) : a->model, &open);
-	drop_found_unknowns(found, &open);
+	list_unknowns_to_try(a, found, &open);
 	if (!open.len)
 		return;
-	domain_numbers_init(&domains, a, level, false);
-	if (domains.n >= size)
-		try_subsets(a, &domains, size, &open, found);
-	domain_numbers_release(&domains);
+	add_places_of_level(a, level, &pool.places);
+	pool.nleading = pool.places.len;
+	try_subsets(a, &pool, size, &open, found);
 	if (level != LEVEL_SHARED)
 		try_vague_classes(a, level, size, found);
+}
+
+/* Adds the sets of shared domains and domains of a level, which no set of one level contains. */
+static void add_mixed_failures(struct analysis *a, uint8_t level, uint32_t size,
+                               struct uncertain_failures *found)
+{
+	CLEANUP(vec_release) unknown_list open = {0};
+	CLEANUP(failure_pool_release) struct failure_pool pool = {.level = level};
+
+	list_unknowns_to_try(a, found, &open);
+	if (!open.len)
+		return;
+	add_places_of_level(a, LEVEL_SHARED, &pool.places);
+	pool.nleading = pool.places.len;
+	add_places_of_level(a, level, &pool.places);
+	try_subsets(a, &pool, size, &open, found);
 }
 
 void find_uncertain_failures(struct analysis *a, const struct level_set *levels, uint32_t most,
@@ -176,7 +223,11 @@ void find_uncertain_failures(struct analysis *a, const struct level_set *levels,
 		for (uint8_t level = 1; level <= a->model->nlevels; level++)
 			if (levels->has[level])
 				worst_add_uncertain_failures(a, level, size, found);
-		if (levels->has[level_index(LEVEL_SHARED)])
-			worst_add_uncertain_failures(a, LEVEL_SHARED, size, found);
+		if (!levels->has[level_index(LEVEL_SHARED)])
+			continue;
+		worst_add_uncertain_failures(a, LEVEL_SHARED, size, found);
+		for (uint8_t level = 1; size > 1 && level <= a->model->nlevels; level++)
+			if (levels->has[level])
+				add_mixed_failures(a, level, size, found);
 	}
 }

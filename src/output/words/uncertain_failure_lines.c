@@ -9,7 +9,7 @@ static const char *name_failed(struct document *doc, place_id p, uint8_t level)
 {
 	const uint8_t own = place_level(doc->model, place_written(doc->model, p));
 
-	if (own == level)
+	if (own == level || own == LEVEL_SHARED)
 		return document_text(doc, "{place %u}", p);
 	return document_text(
 		doc, own > level ? "the {kind %u} of {place %u}" : "one {kind %u} in {place %u}", level, p);
