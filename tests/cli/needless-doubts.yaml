@@ -75,3 +75,18 @@
     - run: check FILE --fail-on warning --assume other-groups
       exit: 0
       text: ['passed: 1 requirement is met']
+
+- name: pair-that-cannot-stop-a-vague-service-is-no-doubt
+  why: The pair may take the instance in dc2, but the one on n1 is enough.
+  yaml: |
+    faultline: 1
+    levels: [site, node]
+    topology: {dc1: [n1], dc2: [n2, n3]}
+    shared:
+      fa: {members: [n2], paired_with: fb}
+      fb: {members: [n2]}
+    services:
+      app: {system: stateless, replicas: [n1, dc2], survive: [2 shared]}
+  run: check FILE
+  exit: 0
+  text: ['passed: 1 requirement is met']

@@ -267,8 +267,6 @@ static void try_unknown_machines(struct analysis *a, uint32_t service, uncertain
 		                                                                  DURATION_NONE);
 		enum target missed = TARGETS;
 
-		if (may_lose_vague_supply(a, sv, requirement))
-			missed = first_target(requirement);
 		vec_clear(&classes);
 		if (survive_only_level(requirement))
 			list_vague_classes(a, service, survive_only_level(requirement), &classes);
@@ -335,8 +333,9 @@ static void try_vague_needs(struct analysis *a, uint32_t service, const service_
 	VEC_EACH(other, needed) {
 		const struct unknown *u = service_unknown_machines(a->model, *other);
 
-		/* try_unknown_machines() has the service's own replicas, but only for a single level */
-		const bool is_tried = *other == service && survive_only_level(requirement);
+		/* try_unknown_machines() has the service's own replicas, for one level without pairs */
+		const bool is_tried = *other == service && survive_only_level(requirement) &&
+		                      !may_lose_vague_supply(a, &a->model->services[service], requirement);
 
 		if (u && !is_tried && may_hit_vague_replica(a, *other, requirement))
 			vec_push(&x.round.unknowns, u);
