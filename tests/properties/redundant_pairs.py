@@ -91,6 +91,37 @@ def check(e, stopped=None):
             same(e.run("check", survive={"writes": [requirement]}).status, any(map(stopped or e.stopped, all_sets)), requirement)
 
 
+def put_replica_on_a_rack(e):
+    """Keeps one shard, with a replica on the whole of a rack. Returns the test for a failure that stops it on some node."""
+    rack = e.rng.choice(list(RACKS))
+    others = e.rng.sample(sorted(set(NODES) - set(RACKS[rack])), e.rng.choice([2, 4]))
+    e.shards = {"p0": [*others, rack]}
+
+    def may_stop(failed):
+        dead = e.dead(failed)
+        return any(2 * len({*others, node} - dead) <= len(others) + 1 for node in RACKS[rack])
+    return may_stop
+
+
+def vague_check(e):
+    may_stop = put_replica_on_a_rack(e)
+    failures = {"shared": sets_of(SHARED, 1), "2 shared": sets_of(SHARED, 2), "3 shared": sets_of(SHARED, 3)}
+    for requirement, all_sets in failures.items():
+        findings = e.ask("check", survive={"writes": [requirement]})["files"][0]["diagnostics"]
+        same(any(finding["severity"] != "note" for finding in findings), any(map(may_stop, all_sets)), requirement)
+
+
+def vague_cuts(e):
+    """Each pair of failures that may stop the shard contains a cut set, or else the answer is in doubt."""
+    may_stop = put_replica_on_a_rack(e)
+    rack = e.shards["p0"][-1]
+    answer = e.ask("cuts", "--levels", "node,shared", "--failures", "2")
+    listed = [{domain.split("/")[-1] for domain in cut["domains"]} for cut in answer["groups"][0]["cuts"]]
+    missing = [failed for failed in sets_of(SHARED + NODES, 2) if may_stop(failed) and not any(cut <= failed for cut in listed)]
+    if missing and not answer.get("in_doubt", {}).get("failures"):
+        raise Miss(f"nothing is in doubt, but {missing[0]} can stop the replica in {rack}")
+
+
 def anti_affinity(e):
     most = max(len(e.dead([name]) & set(places)) for name in SHARED for places in e.shards.values())
     for limit in (1, 2):
@@ -154,5 +185,5 @@ class Search:
         self.compare(Estate(program, self.seed))
 
 
-GENERATED = [Search(compare, seed) for compare in (whatif, can, check, anti_affinity, cuts, worst, odds, batches, switches)
-             for seed in seeds(40)]
+COMPARISONS = (whatif, can, check, vague_check, vague_cuts, anti_affinity, cuts, worst, odds, batches, switches)
+GENERATED = [Search(compare, seed) for compare in COMPARISONS for seed in seeds(40)]
