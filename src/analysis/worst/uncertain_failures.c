@@ -174,46 +174,31 @@ static void try_vague_classes(struct analysis *a, uint8_t level, uint32_t size,
 
 /* ---- all failures ---- */
 
-/* Lists the open unknowns for which no failure has been found yet. */
-static void list_unknowns_to_try(struct analysis *a, const struct uncertain_failures *found,
-                                 unknown_list *ret)
+/* Adds the sets of domains from two levels, or from one, that have at least one of `leading`. */
+static void add_failures(struct analysis *a, uint8_t leading, uint8_t level, uint32_t size,
+                         struct uncertain_failures *found)
 {
 	const struct state *start = analysis_start(a);
+	CLEANUP(vec_release) unknown_list open = {0};
+	CLEANUP(failure_pool_release) struct failure_pool pool = {.level = level};
 
-	unknowns_list_open(start ? engine_model(state_first_engine(start)) : a->model, ret);
-	drop_found_unknowns(found, ret);
+	unknowns_list_open(start ? engine_model(state_first_engine(start)) : a->model, &open);
+	drop_found_unknowns(found, &open);
+	if (!open.len)
+		return;
+	add_places_of_level(a, leading, &pool.places);
+	pool.nleading = pool.places.len;
+	if (level != leading)
+		add_places_of_level(a, level, &pool.places);
+	try_subsets(a, &pool, size, &open, found);
+	if (leading != LEVEL_SHARED)
+		try_vague_classes(a, level, size, found);
 }
 
 void worst_add_uncertain_failures(struct analysis *a, uint8_t level, uint32_t size,
                                   struct uncertain_failures *found)
 {
-	CLEANUP(vec_release) unknown_list open = {0};
-	CLEANUP(failure_pool_release) struct failure_pool pool = {.level = level};
-
-	list_unknowns_to_try(a, found, &open);
-	if (!open.len)
-		return;
-	add_places_of_level(a, level, &pool.places);
-	pool.nleading = pool.places.len;
-	try_subsets(a, &pool, size, &open, found);
-	if (level != LEVEL_SHARED)
-		try_vague_classes(a, level, size, found);
-}
-
-/* Adds the sets of shared domains and domains of a level, which no set of one level contains. */
-static void add_mixed_failures(struct analysis *a, uint8_t level, uint32_t size,
-                               struct uncertain_failures *found)
-{
-	CLEANUP(vec_release) unknown_list open = {0};
-	CLEANUP(failure_pool_release) struct failure_pool pool = {.level = level};
-
-	list_unknowns_to_try(a, found, &open);
-	if (!open.len)
-		return;
-	add_places_of_level(a, LEVEL_SHARED, &pool.places);
-	pool.nleading = pool.places.len;
-	add_places_of_level(a, level, &pool.places);
-	try_subsets(a, &pool, size, &open, found);
+	add_failures(a, level, level, size, found);
 }
 
 void find_uncertain_failures(struct analysis *a, const struct level_set *levels, uint32_t most,
@@ -228,6 +213,6 @@ void find_uncertain_failures(struct analysis *a, const struct level_set *levels,
 		worst_add_uncertain_failures(a, LEVEL_SHARED, size, found);
 		for (uint8_t level = 1; size > 1 && level <= a->model->nlevels; level++)
 			if (levels->has[level])
-				add_mixed_failures(a, level, size, found);
+				add_failures(a, LEVEL_SHARED, level, size, found);
 	}
 }
