@@ -227,3 +227,17 @@
   run: whatif FILE isolate a
   exit: 0
   text: ['web +only works inside +CUT OFF']
+
+- name: a-forecast-says-that-more-shards-would-stop
+  why: parts has already stopped in one shard, so it isn't counted again, but n3 is not harmless.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [n1, n2, n3]
+    services:
+      parts: {system: etcd, shards: {one: [n1], two: [n2], three: [n3]}}
+  run: --plain FILE
+  stdin: |
+    kill n2
+  exit: 0
+  text: ['n3 \(host\): up. If it fails: parts would stop in more shards']
