@@ -67,7 +67,7 @@ void ui_prepare_frame(struct ui *ui)
 		replicas_update(ui);
 	sentences_update(ui);
 	layout_make(&ui->layout, ui, ui->focus);
-	if (ui_shows_grid(ui))
+	if (ui_shows_domains(ui))
 		selected_step_set(ui, prompt_text(ui, PROMPT_ACTION));
 	for (int i = 0; i < PANELS; i++)
 		if (layout_has(&ui->layout, (enum view_id)i))

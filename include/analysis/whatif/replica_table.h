@@ -48,9 +48,8 @@ struct replica_source {
 	const bool *is_close;   /* [nreplicas] replicas that break an anti-affinity rule */
 	const uint32_t *groups; /* [nshards] only shards with the same number share a row */
 	const uint8_t *strains; /* [ndomains] enum strain */
+	uint8_t *crowding;      /* [nshards] zeros at first; tables of one model can share it */
 	const uint16_t *sides;  /* [ndomains] see engine/network/partition_sides.h */
-	uint32_t
-		most_harmed_apart; /* so many shards that have stopped or miss data get their own row */
 	/* show the simulated winner of an election, although another could have won */
 	bool picks_winners;
 };
@@ -60,7 +59,7 @@ struct replica_row {
 	uint32_t first, nshards; /* the first of its shards, and their number */
 	uint32_t snapshot;       /* see replica_row_snapshot */
 	bool flagged;
-	bool is_crowded;         /* two replicas of its first shard are in the same column */
+	bool is_crowded;         /* its shards have a fullest branch */
 	/*
 	 * Its shards have the same snapshot, but not the same cells. A service gets such rows when it
 	 * has too many others.
@@ -111,6 +110,7 @@ struct replica_mark {
 	domain_id place; /* its domain in the first shard; NO_DOMAIN from replica_marks_count() */
 	bool is_partial; /* in some of the shards, it serves nothing */
 	bool is_close;   /* see struct replica_source */
+	bool votes;      /* by its role in the file */
 };
 typedef VEC(struct replica_mark) replica_marks;
 
@@ -119,6 +119,8 @@ typedef VEC(struct replica_mark) replica_marks;
  * steps that change members change it.
  */
 uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t shard);
+/* Lists a mark for each replica of one shard, in the order of the topology. */
+void replica_marks_of_shard(const struct replica_table *t, uint32_t shard, replica_marks *ret);
 /* Lists a mark for each replica of the first of `n` rows with the same placement, by column. */
 void replica_marks_list(const struct replica_table *t, const uint32_t *rows, size_t n,
                         replica_marks *ret);
@@ -135,11 +137,15 @@ void replica_marks_count(const struct replica_table *t, const uint32_t *rows, si
  */
 struct crowded_domain { domain_id domain; uint32_t voters, of; };
 /*
- * Finds a column that is a crowded domain for the first shard of a row. Only counts a shard that
- * can spare a replica and uses other columns, too. `domain` is NO_DOMAIN if there is none.
+ * Returns the widest domain that has several of a shard's voters, but not all, or the one of these
+ * that has the most. Returns NO_DOMAIN if there is none.
  */
-struct crowded_domain replica_table_crowded_column(const struct replica_table *t,
-                                                   const struct replica_row *row);
+domain_id shard_fullest_branch(const struct model *m, uint32_t shard);
+/*
+ * Tests whether that is a crowded domain, for a shard that can spare a replica. If it isn't, no
+ * smaller one is. `domain` is then NO_DOMAIN.
+ */
+struct crowded_domain replica_table_crowded_branch(const struct state *s, uint32_t shard);
 /*
  * Tests whether `p` is a crowded domain of a shard, even with all voters. If not, `domain` is
  * NO_DOMAIN.

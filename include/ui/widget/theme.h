@@ -20,7 +20,6 @@ enum glyph {
 	GLYPH_HERE,
 	GLYPH_PENDING,
 	GLYPH_WEAK,
-	GLYPH_HOSTED,
 	GLYPHS
 };
 const char *glyph(bool ascii, enum glyph g);

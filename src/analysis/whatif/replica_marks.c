@@ -26,7 +26,15 @@ static struct replica_mark mark_of_replica(const struct replica_table *t, uint32
 	                             .strain = t->source.strains ? t->source.strains[d] : STRAIN_NONE,
 	                             .count = 1,
 	                             .place = d,
-	                             .is_close = replica_table_is_close(t, shard, i)};
+	                             .is_close = replica_table_is_close(t, shard, i),
+	                             .votes = role_info[shard_roles(t->model, shard)[i]].votes};
+}
+
+void replica_marks_of_shard(const struct replica_table *t, uint32_t shard, replica_marks *ret)
+{
+	for (uint32_t i = 0; i < shard_size(t->model, shard); i++)
+		vec_push(ret, mark_of_replica(t, shard, i));
+	vec_sort(ret, compare_marks);
 }
 
 uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t shard)
@@ -165,39 +173,63 @@ struct crowded_domain replica_table_count_crowd(const struct state *s, uint32_t 
 	return crowd;
 }
 
-/* Returns the column with the most voters of a shard. */
-static uint32_t find_fullest_column(const struct replica_table *t, uint32_t shard)
+static bool replica_votes(const struct model *m, uint32_t shard, uint32_t i)
 {
-	CLEANUP(vec_release) replica_marks voters = {0};
-	uint32_t fullest = 0, most = 0, n = 0;
+	return role_info[shard_roles(m, shard)[i]].votes;
+}
 
-	for (uint32_t i = 0; i < shard_size(t->model, shard); i++)
-		if (role_info[shard_roles(t->model, shard)[i]].votes)
-			vec_push(&voters, mark_of_replica(t, shard, i));
-	vec_sort(&voters, compare_marks);
-	for (size_t i = 0; i < voters.len; i++) {
-		uint32_t column = voters.at[i].columns.first;
+/* Returns the smallest domain with all voters of a shard, or NO_DOMAIN if it has none. */
+static domain_id find_domain_of_voters(const struct model *m, uint32_t shard)
+{
+	domain_id all = NO_DOMAIN;
 
-		if (i && column != voters.at[i - 1].columns.first)
-			n = 0;
-		if (++n > most) {
-			most = n;
-			fullest = column;
-		}
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		const domain_id d = shard_places(m, shard)[i];
+
+		if (all == NO_DOMAIN && replica_votes(m, shard, i))
+			all = d;
+		while (replica_votes(m, shard, i) && !domain_contains(m, all, d))
+			all = m->domains[all].parent;
 	}
+	return all;
+}
+
+static int compare_branches(const void *a, const void *b)
+{
+	return ORDER(*(const domain_id *)a, *(const domain_id *)b);
+}
+
+domain_id shard_fullest_branch(const struct model *m, uint32_t shard)
+{
+	const domain_id all = find_domain_of_voters(m, shard);
+	CLEANUP(vec_release) place_list branches = {0};
+	domain_id fullest = NO_DOMAIN;
+	size_t most = 1;
+
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		domain_id d = shard_places(m, shard)[i];
+
+		if (!replica_votes(m, shard, i) || d == all)
+			continue;
+		while (m->domains[d].parent != all)
+			d = m->domains[d].parent;
+		vec_push(&branches, d);
+	}
+	vec_sort(&branches, compare_branches);
+	for (size_t i = 0; i + most < branches.len; i++)
+		while (i + most < branches.len && branches.at[i + most] == branches.at[i]) {
+			fullest = branches.at[i];
+			most++;
+		}
 	return fullest;
 }
 
-struct crowded_domain replica_table_crowded_column(const struct replica_table *t,
-                                                   const struct replica_row *row)
+struct crowded_domain replica_table_crowded_branch(const struct state *s, uint32_t shard)
 {
-	const struct crowded_domain none = {.domain = NO_DOMAIN};
-	struct engine *e = state_engine(t->source.state);
-	const domain_id d = t->source.columns->all.at[find_fullest_column(t, row->first)];
+	struct engine *e = state_engine(s);
+	const domain_id d = shard_fullest_branch(engine_model(e), shard);
 
-	if (d == NO_DOMAIN || !outcome_has_spare(evaluate_outcome(e, evaluate_healthy(e, row->first))))
-		return none;
-	struct crowded_domain crowd = replica_table_count_crowd(t->source.state, row->first, d);
-
-	return crowd.voters < crowd.of ? crowd : none;
+	if (d == NO_DOMAIN || !outcome_has_spare(evaluate_outcome(e, evaluate_healthy(e, shard))))
+		return (struct crowded_domain){.domain = NO_DOMAIN};
+	return replica_table_count_crowd(s, shard, d);
 }

@@ -25,12 +25,10 @@ struct known_snapshot {
 };
 
 struct table_filler {
-	uint32_t nharmed; /* shards so far that have stopped or miss data */
 	VEC(struct known_snapshot) snapshots;
 	struct table snapshot_index, row_index;
 	uint32_t *snapshot_of;    /* [nshards] */
 	VEC(uint64_t) leaders;    /* [rows] hash of the columns with a leader of the first shard */
-	uint32_t *last_shard_in;  /* [columns] the last shard with a replica there, plus 1 */
 	uint32_t service, rows_before, most_rows; /* the current service, and rows of earlier ones */
 	uint64_t work;            /* in shards, not yet subtracted from a budget */
 	struct arena arena;
@@ -51,7 +49,6 @@ void replica_table_begin(struct replica_table *t, const struct replica_source *s
 	for (size_t i = 0; i < ncolumns; i++)
 		t->last_reserves[i].service = NO_SERVICE;
 	f->snapshot_of = xmalloc((m->nshards + 1ull) * sizeof(*f->snapshot_of));
-	f->last_shard_in = xcalloc(ncolumns + 1, sizeof(*f->last_shard_in));
 	f->most_rows = share > MAX_ROWS_OF_SERVICE      ? MAX_ROWS_OF_SERVICE
 	               : share < FEWEST_ROWS_OF_SERVICE ? FEWEST_ROWS_OF_SERVICE
 	                                                : share;
@@ -66,7 +63,7 @@ void replica_table_release(struct replica_table *t)
 	table_release(&f->snapshot_index);
 	table_release(&f->row_index);
 	arena_release(&f->arena);
-	free_all(f->snapshots.at, f->snapshot_of, f->leaders.at, f->last_shard_in, f, t->rows.at,
+	free_all(f->snapshots.at, f->snapshot_of, f->leaders.at, f, t->rows.at,
 	         t->row_of, t->last_reserves);
 	*t = (struct replica_table){.filler = NULL};
 }
@@ -120,8 +117,18 @@ static uint32_t find_snapshot(struct replica_table *t, uint32_t shard)
 /* The replicas of a shard, reduced to what decides about its row. */
 struct shard_pattern {
 	uint64_t cells, leaders; /* sums of hashes, so the order of the replicas doesn't matter */
-	bool is_crowded;         /* two replicas are in the same column */
+	bool is_crowded;         /* it has a fullest branch */
 };
+
+static bool is_crowded_shard(const struct replica_table *t, uint32_t shard)
+{
+	enum { UNKNOWN, SPREAD, CROWDED };
+	uint8_t *known = t->source.crowding;
+
+	if (known && known[shard] == UNKNOWN)
+		known[shard] = shard_fullest_branch(t->model, shard) != NO_DOMAIN ? CROWDED : SPREAD;
+	return known && known[shard] == CROWDED;
+}
 
 static struct shard_pattern find_pattern(struct replica_table *t, uint32_t shard,
                                          const uint8_t *states)
@@ -138,9 +145,9 @@ static struct shard_pattern find_pattern(struct replica_table *t, uint32_t shard
 		where |= (uint64_t)replica_table_is_close(t, shard, i) << 7;
 		p.cells += hash_mix(where + (leads ? REPLICA_UP : states[i]));
 		p.leaders += leads ? hash_mix(where + 1) : 0;
-		p.is_crowded |= t->filler->last_shard_in[c.first] == shard + 1;
-		t->filler->last_shard_in[c.first] = shard + 1;
 	}
+	p.is_crowded = is_crowded_shard(t, shard);
+	p.cells += p.is_crowded;
 	if (strains) /* whether writes are slow depends on the leader */
 		p.cells += p.leaders;
 	return p;
@@ -192,9 +199,6 @@ static uint32_t find_row(struct replica_table *t, uint32_t shard, const struct k
 
 	if (is_mixed)
 		key = hash_mix(~verdict) + p.is_crowded;
-	else if (k->snapshot.flags & (STOP_FLAGS | LOSS_FLAGS) &&
-	         f->nharmed++ < t->source.most_harmed_apart)
-		key = hash_mix(key + shard);
 	uint32_t at = table_find_or_add(&f->row_index, key, nrows);
 	if (at < nrows) {
 		t->rows.at[at].is_mixed |= is_mixed;

@@ -227,6 +227,8 @@ const char *mark_after_name(const struct ui *ui, place_id p);
 
 /* Health levels that need action are drawn as a badge. */
 extern const enum text_style health_styles[HEALTH_LEVELS];
+/* Data is purple, and what is lost for good is a badge. */
+enum text_style style_of_missing_data(struct missing_data missing);
 
 /* ---- focus and selection (focus.c) ---- */
 

@@ -17,9 +17,11 @@ bool is_too_large_for_frame(const struct ui *ui)
 
 static void release_forecast(struct cached_forecast *f)
 {
-	free(f->changes);
+	free_all(f->changes, f->worst);
 	damage_release(&f->damage);
 	document_release(&f->answer);
+	ARRAY_EACH(causes, f->causes, CAUSE_FORMS)
+		document_release(causes);
 }
 
 void forecasts_forget(struct ui *ui)
@@ -108,13 +110,19 @@ const struct cached_forecast *known_forecast(const struct ui *ui, struct forecas
 }
 
 static void merge_rows(const struct forecast *f, const struct replica_table *rows,
-                       struct service_change *ret)
+                       struct cached_forecast *ret)
 {
 	for (uint32_t shard = 0; shard < rows->model->nshards; shard++) {
 		const struct service_change *change = service_change_of_shard(f, shard);
+		const uint32_t row = rows->row_of[shard];
 
-		if (change)
-			service_change_merge(&ret[rows->row_of[shard]], change);
+		if (!change)
+			continue;
+		const struct worst_change own = {shard, change->then.worst, change->then.requests};
+
+		service_change_merge(&ret->changes[row], change);
+		if (worst_change_compare(&own, &ret->worst[row]) > 0)
+			ret->worst[row] = own;
 	}
 }
 
@@ -138,8 +146,9 @@ static struct cached_forecast answer_request(const struct ui *ui, struct forecas
 	};
 
 	result.changes = xcalloc(result.nchanges + 1, sizeof(*result.changes));
+	result.worst = xcalloc(result.nchanges + 1, sizeof(*result.worst));
 	if (request->rows)
-		merge_rows(f, request->rows, result.changes);
+		merge_rows(f, request->rows, &result);
 	else
 		memcpy(result.changes, f->services, result.nchanges * sizeof(*result.changes));
 	result.counts = damage_count(&result.damage);
@@ -165,7 +174,9 @@ static int write_forecasts(void *context, FILE *out)
 
 		sb_addn(&bytes, (const char *)&result, sizeof(result));
 		sb_addn(&bytes, (const char *)result.changes, result.nchanges * sizeof(*result.changes));
+		sb_addn(&bytes, (const char *)result.worst, result.nchanges * sizeof(*result.worst));
 		pack_damage(&bytes, &result.damage);
+		pack_causes(&bytes, result.causes);
 		pack_document(&bytes, &result.answer);
 		query_write_row(out, bytes.text, bytes.len, NULL, 0);
 		fflush(out);
@@ -181,7 +192,10 @@ static struct cached_forecast unpack_forecast(const struct ui *ui, const char *b
 	take_bytes(&bytes, &result, sizeof(result));
 	result.changes = xcalloc(result.nchanges + 1, sizeof(*result.changes));
 	take_bytes(&bytes, result.changes, result.nchanges * sizeof(*result.changes));
+	result.worst = xcalloc(result.nchanges + 1, sizeof(*result.worst));
+	take_bytes(&bytes, result.worst, result.nchanges * sizeof(*result.worst));
 	result.damage = take_damage(&bytes, ui->m);
+	bytes = unpack_causes(bytes, ui->m, result.causes);
 	result.answer = (struct document){.model = ui->m};
 	unpack_document(bytes, &result.answer);
 	return result;

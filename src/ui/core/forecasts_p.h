@@ -7,6 +7,8 @@
 #ifndef UI_FORECASTS_P_H
 #define UI_FORECASTS_P_H
 
+#include "base/sort.h"
+#include "output/words/harm_cause_lines.h"
 #include "analysis/whatif/forecast.h"
 #include "analysis/whatif/replica_table.h"
 #include "output/document/document.h"
@@ -50,6 +52,18 @@ struct forecast_request {
 };
 typedef VEC(struct forecast_request) forecast_requests;
 
+/* The shard of a row that steps would leave worst off. */
+struct worst_change {
+	uint32_t shard;
+	enum health health, requests;
+};
+
+/* Orders the worse one last. */
+static inline int worst_change_compare(const struct worst_change *a, const struct worst_change *b)
+{
+	return order_by(ORDER(a->health, b->health), ORDER(a->requests, b->requests));
+}
+
 struct cached_forecast {
 	uint64_t key;                /* identifies the request */
 	struct forecast_total total; /* counts of the shards that are affected */
@@ -57,8 +71,10 @@ struct cached_forecast {
 	struct damage_counts counts;
 	size_t nchanges;
 	struct service_change *changes;  /* for each requested row, or else for each service */
+	struct worst_change *worst;      /* for each requested row */
 	/* the explanation */
 	struct document answer;
+	struct document causes[CAUSE_FORMS];
 	struct damage damage;
 	bool is_uncertain;     /* something unknown decides the result */
 };

@@ -51,6 +51,40 @@ bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool
 	return unknown.about.len && t->worst < HEALTH_LOST_WRITES;
 }
 
+void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
+                      struct document *ret)
+{
+	for (enum cause_form form = 0; form < CAUSE_FORMS; form++) {
+		ret[form] = (struct document){.model = t->model};
+		document_add_harm_causes(&ret[form], t, added, form);
+	}
+}
+
+void pack_causes(struct strbuf *sb, const struct document *causes)
+{
+	ARRAY_EACH(doc, causes, CAUSE_FORMS)
+		pack_document(sb, doc);
+}
+
+const char *unpack_causes(const char *bytes, const struct model *m, struct document *ret)
+{
+	ARRAY_EACH(doc, ret, CAUSE_FORMS) {
+		*doc = (struct document){.model = m};
+		bytes = unpack_document(bytes, doc);
+	}
+	return bytes;
+}
+
+static void pack_causes_of_state(struct strbuf *sb, const struct outcome_table *t)
+{
+	struct document causes[CAUSE_FORMS];
+
+	find_harm_causes(t, NULL, causes);
+	pack_causes(sb, causes);
+	ARRAY_EACH(doc, causes, CAUSE_FORMS)
+		document_release(doc);
+}
+
 /* Nothing else on the screen leads to that key. */
 static void add_key_to_unseal(struct document *doc, const struct ui *ui,
                               const struct outcome_table *t)
@@ -102,6 +136,7 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	for (uint32_t v = 0; v < ui->m->nservices; v++)
 		damage.services.at[service_owner(ui->m, v)].is_in_doubt |= uncertain[v];
 	pack_damage(sb, &damage);
+	pack_causes_of_state(sb, &t);
 	pack_document(sb, &doc);
 	document_release(&doc);
 	document_add_data_conditions(&doc, ui->state);
@@ -119,6 +154,7 @@ static void unpack_report(struct ui *ui, const char *bytes)
 	r->losses = take_losses(&bytes, verdict.nlosses);
 	damage_release(&r->damage);
 	r->damage = take_damage(&bytes, ui->m);
+	bytes = unpack_causes(bytes, ui->m, r->causes);
 	bytes = unpack_document(bytes, &r->answer);
 	unpack_document(bytes, &r->conditions);
 	r->worst = verdict.worst;
@@ -156,6 +192,8 @@ void state_report_release(struct ui *ui)
 	background_query_end(&ui->report.query);
 	document_release(&ui->report.answer);
 	damage_release(&ui->report.damage);
+	ARRAY_EACH(causes, ui->report.causes, CAUSE_FORMS)
+		document_release(causes);
 	document_release(&ui->report.ways_out);
 	document_release(&ui->report.way_out);
 	document_release(&ui->report.conditions);

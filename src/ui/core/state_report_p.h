@@ -2,6 +2,7 @@
 #ifndef UI_CORE_STATE_REPORT_P_H
 #define UI_CORE_STATE_REPORT_P_H
 
+#include "output/words/harm_cause_lines.h"
 #include "analysis/whatif/damage.h"
 #include "output/document/document.h"
 #include "ui/core/background_query_p.h"
@@ -11,7 +12,7 @@
 struct report_rows {
 	int width; /* of that pane; 0 until they are measured */
 	bool is_of_complete;
-	int vital, all;
+	int vital, vital_with_causes;
 };
 
 struct state_report {
@@ -24,6 +25,7 @@ struct state_report {
 	service_losses losses;  /* the worst first, and then in the order of the file */
 	struct damage damage;
 	struct document answer;   /* the long form of the damage, and all other labeled lines */
+	struct document causes[CAUSE_FORMS];
 	struct document ways_out; /* found after the first frame, and not for very many shards */
 	struct document way_out;  /* for a pane: one for the whole outage */
 	bool way_out_has_plan;    /* it is that of the only cause, with its alternatives */
@@ -59,6 +61,13 @@ void make_outcome_table(struct outcome_table *t, const struct ui *ui, const stru
  * services concerned in `uncertain`, unless that is NULL.
  */
 bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool *uncertain);
+
+/* Fills ret[CAUSE_FORMS]. `added` is as in document_add_harm_causes(). */
+void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
+                      struct document *ret);
+void pack_causes(struct strbuf *sb, const struct document *causes);
+/* Overwrites ret[CAUSE_FORMS], and returns the end of their bytes. */
+const char *unpack_causes(const char *bytes, const struct model *m, struct document *ret);
 
 /* ---- packed_document.c: a document as bytes, to send it from a child process ---- */
 

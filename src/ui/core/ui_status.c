@@ -237,9 +237,9 @@ const enum text_style health_styles[HEALTH_LEVELS] = {
 	[HEALTH_OVERLOADED] = STYLE_AT_RISK,
 	[HEALTH_CUT_OFF] = STYLE_STOPS,
 	[HEALTH_SOME_REQUESTS_FAIL] = STYLE_STOPS,
-	[HEALTH_CONFLICTS] = STYLE_ASIDE,
-	[HEALTH_MAY_LOSE_WRITES] = STYLE_ASIDE,
-	[HEALTH_LOST_WRITES] = STYLE_LOSES,
+	[HEALTH_CONFLICTS] = STYLE_LOSES,
+	[HEALTH_MAY_LOSE_WRITES] = STYLE_LOSES,
+	[HEALTH_LOST_WRITES] = STYLE_LOST,
 	[HEALTH_WAITS] = STYLE_STOPPED,
 	[HEALTH_READ_ONLY] = STYLE_STOPPED,
 	[HEALTH_STALE_READS] = STYLE_STOPPED,
@@ -248,6 +248,13 @@ const enum text_style health_styles[HEALTH_LEVELS] = {
 	[HEALTH_DATA_OFFLINE] = STYLE_STOPPED,
 	[HEALTH_DATA_LOST] = STYLE_LOST,
 };
+
+enum text_style style_of_missing_data(struct missing_data missing)
+{
+	if (missing_data_is_permanent(missing))
+		return STYLE_LOST;
+	return missing.flags ? STYLE_LOSES : STYLE_PLAIN;
+}
 
 enum text_style as_forecast_style(enum text_style style)
 {

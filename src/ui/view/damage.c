@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "output/words/loss_lines.h"
+#include "output/words/lost_data.h"
 #include "output/words/damage_words.h"
 #include "output/words/recovery_words.h"
 
@@ -18,13 +20,13 @@ bool has_damage(const struct ui *ui)
 static enum text_style style_of_kind(const struct damage *d, enum damage_kind kind)
 {
 	static const enum text_style styles[DAMAGE_KINDS] = {
-		[DAMAGE_LOST] = STYLE_LOSES,     [DAMAGE_MAY_LOSE] = STYLE_AT_RISK,
+		[DAMAGE_LOST] = STYLE_LOSES,     [DAMAGE_MAY_LOSE] = STYLE_LOSES,
 		[DAMAGE_SPLIT] = STYLE_STOPS,    [DAMAGE_STOPPED] = STYLE_STOPS,
 		[DAMAGE_CUT_OFF] = STYLE_STOPS,  [DAMAGE_IMPAIRED] = STYLE_AT_RISK,
 		[DAMAGE_IN_DOUBT] = STYLE_PLAIN,
 	};
 
-	return d->is_forecast ? as_forecast_style(styles[kind]) : styles[kind];
+	return d->is_forecast && styles[kind] == STYLE_STOPS ? STYLE_AT_RISK : styles[kind];
 }
 
 static void brief_further_stops(struct briefing *b, const struct damage *d)
@@ -144,8 +146,8 @@ void brief_conditions(struct briefing *b, const struct ui *ui)
 static void add_pointer_to_plan(struct briefing *b, const struct ui *ui, const char *before,
                                 const char *plan)
 {
-	briefing_item(b, arena_printf(&b->arena, "%s%s %s for %s", before, ui_press_word(ui, "press"),
-	                              ui_key(ui, "revive"), plan));
+	briefing_alternative(b, arena_printf(&b->arena, "%s%s %s for %s", before,
+	                                     ui_press_word(ui, "press"), ui_key(ui, "revive"), plan));
 }
 
 void brief_ways_out(struct briefing *b, const struct ui *ui, const struct document *doc,
@@ -173,7 +175,7 @@ static void add_offered_steps(struct briefing *b, const struct ui *ui)
 	VEC_EACH(step, &current_ways_out(ui)->plan.steps)
 		n += step->recovery_action != RECOVERY_NONE;
 	if (offered)
-		briefing_item(b, document_text(&doc, "%sfor %s, %s", name_alternative(b),
+		briefing_alternative(b, document_text(&doc, "%sfor %s, %s", name_alternative(b),
 		                               TEXT(&doc.arena, sb_add_step_subject, offered),
 		                               document_name_of_recovery(&doc, offered)));
 	if (n > (offered != NULL))
@@ -201,14 +203,25 @@ static void brief_kinds_and_risks(struct briefing *b, const struct ui *ui, enum 
 	brief_risks(b, ui);
 }
 
-static void brief_surroundings(struct briefing *b, const struct ui *ui)
+void brief_sides(struct briefing *b, const struct ui *ui)
 {
-	static const enum document_label effects[] = {LABEL_WHY, LABEL_NOT_CHECKED, LABEL_LOAD,
-	                                              LABEL_SLOWER, LABEL_REPAIRS};
+	enum { USUAL_SIDES = 2 };
+
+	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
+	briefing_keep_items(b, USUAL_SIDES);
+}
+
+/* `says_why` is false if an earlier topic has the causes. */
+static void brief_surroundings(struct briefing *b, const struct ui *ui, bool says_why)
+{
+	static const enum document_label effects[] = {LABEL_NOT_CHECKED, LABEL_LOAD, LABEL_SLOWER,
+	                                              LABEL_REPAIRS};
 
 	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_SENTENCES);
-	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_SENTENCES);
+	brief_sides(b, ui);
 	brief_other_conditions(b, ui);
+	if (says_why)
+		brief_lines(b, &ui->report.answer, LABEL_WHY, TOPIC_REMINDER);
 	ARRAY_EACH(label, effects, COUNT_OF(effects))
 		brief_lines(b, &ui->report.answer, *label, TOPIC_REMINDER);
 	brief_lines(b, &ui->report.answer, LABEL_NO_EFFECT, TOPIC_EXTRA);
@@ -216,55 +229,149 @@ static void brief_surroundings(struct briefing *b, const struct ui *ui)
 	brief_lines(b, &ui->report.answer, LABEL_PAUSES, TOPIC_EXTRA);
 }
 
+/* Continues the topic `risk`. */
+static void brief_way_and_its_risks(struct briefing *b, const struct ui *ui)
+{
+	if (ui->lasting.forecasts_hidden)
+		return;
+	brief_more_lines(b, &ui->report.ways_out, LABEL_RISK);
+	brief_way_out_of_all(b, ui);
+}
+
 void brief_present(struct briefing *b, const struct ui *ui, enum damage_form form, bool has_way_out)
 {
 	brief_kinds_and_risks(b, ui, form);
-	if (has_way_out && !ui->lasting.forecasts_hidden) {
-		brief_more_lines(b, &ui->report.ways_out, LABEL_RISK);
-		brief_way_out_of_all(b, ui);
-	}
-	brief_surroundings(b, ui);
+	if (has_way_out)
+		brief_way_and_its_risks(b, ui);
+	brief_surroundings(b, ui, true);
 }
 
-/* Counts the rows for the way out, and for its risk. Both are found after the first frame. */
-static int count_rows_of_way_out(const struct ui *ui)
+/* ---- below a table that shows every harmed service ---- */
+
+void brief_causes(struct briefing *b, const struct damage *d, const struct document *causes,
+                  const struct document *answer, const struct told_of_service *told, int width)
 {
-	if (ui->lasting.forecasts_hidden || !health_is_failing(ui->report.worst))
-		return 0;
-	return 1 + (damage_count(&ui->report.damage).of[DAMAGE_SPLIT] > 0);
+	brief_list(b, d, DAMAGE_LOST, NULL);
+	briefing_topic(b, document_labels[LABEL_WHY], TOPIC_SENTENCES, STYLE_PLAIN);
+	brief_shared_lines(b, causes, LABEL_WHY, width - USUAL_LABEL_W);
+	brief_more_lines(b, answer, LABEL_WHY);
+	brief_list(b, d, DAMAGE_MAY_LOSE, told);
 }
 
-/* Measures the lists of the report, once for each width. */
+void brief_unknowns(struct briefing *b, const struct document *answer)
+{
+	uint32_t n = 0;
+
+	VEC_EACH(line, &answer->lines)
+		n += line->label == LABEL_UNKNOWN;
+	const char *summary = arena_printf(&b->arena, "%u missing fact%s could make this worse", n,
+	                                   n == 1 ? "" : "s");
+
+	briefing_topic(b, document_labels[LABEL_UNKNOWN], TOPIC_REMINDER, STYLE_PLAIN);
+	b->topics.at[b->topics.len - 1].summary = summary;
+	if (n < 2)
+		brief_more_lines(b, answer, LABEL_UNKNOWN);
+	else
+		briefing_item(b, summary);
+}
+
+/* Says what "may lose" means, if the topic of that name has nothing else to say. */
+static void brief_condition_of_loss(struct briefing *b, const struct ui *ui)
+{
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
+
+	if (b->topics.at[b->topics.len - 1].items.len ||
+	    !damage_count(&ui->report.damage).of[DAMAGE_MAY_LOSE])
+		return;
+	briefing_topic(b, damage_title(&ui->report.damage, DAMAGE_MAY_LOSE), TOPIC_INVENTORY,
+	               STYLE_LOSES);
+	briefing_item(b, document_text(&doc, "that data is gone only if %s",
+	                               document_loss_condition(&doc, ui->state)));
+}
+
+static void brief_causes_and_risks(struct briefing *b, const struct ui *ui, enum cause_form form,
+                                   const struct told_of_service *told, int width)
+{
+	const struct state_report *r = &ui->report;
+
+	brief_causes(b, &r->damage, &r->causes[form], &r->answer, told, width);
+	brief_condition_of_loss(b, ui);
+	if (damage_count(&r->damage).of[DAMAGE_IN_DOUBT])
+		brief_unknowns(b, &r->answer);
+	brief_risks(b, ui);
+}
+
+/* Names the shards that miss data, if their service has others. No cell does. */
+static void brief_losing_shards(struct briefing *b, const struct ui *ui)
+{
+	briefing_topic(b, "which", TOPIC_EXTRA, STYLE_PLAIN);
+	ARRAY_EACH(loss, ui->report.losses.at, MIN(ui->report.losses.len, (size_t)MAX_ITEMS_WRITTEN))
+		if (loss->nshards < ui->m->services[loss->service].nshards)
+			briefing_item(
+				b, arena_printf(&b->arena, "%s: %s",
+			                    TEXT(&b->arena, sb_add_row_name, ui->m, loss->service),
+			                    TEXT(&b->arena, sb_add_lost_data, ui->m, loss, INT_MAX)));
+}
+
+void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_form form,
+                          const struct told_of_service *told, int width)
+{
+	brief_causes_and_risks(b, ui, form, told, width);
+	brief_way_and_its_risks(b, ui);
+	brief_losing_shards(b, ui);
+	brief_surroundings(b, ui, false);
+	briefing_join_items(b, width - USUAL_LABEL_W); /* the pauses */
+}
+
+/* ---- the rows of a pane about the present ---- */
+
+/* Until the way out is found, it gets the usual rows, and so does its risk. */
+static int count_rows_of_way_out(const struct ui *ui, int width)
+{
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+
+	if (!health_is_failing(ui->report.worst))
+		return 0;
+	brief_lines(&b, &ui->report.ways_out, LABEL_RISK, TOPIC_WARNING);
+	brief_lines(&b, &ui->report.way_out, LABEL_WAY_OUT, TOPIC_WAY);
+	return larger(1 + (damage_count(&ui->report.damage).of[DAMAGE_SPLIT] > 0),
+	              briefing_measure(&b, ui->m, width - text_cells("split brain: ") +
+	                                              text_cells("way out: ")).vital);
+}
+
+/* Measures both forms of the report, once for each width. */
 static struct report_rows measure_report(struct ui *ui, int width)
 {
+	enum { WHY_H = 1 };
 	struct state_report *r = &ui->report;
-	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+	CLEANUP(briefing_release) struct briefing lists = {.topics = {0}}, causes = {.topics = {0}};
 
 	if (r->rows.width == width && r->rows.is_of_complete == r->is_complete)
 		return r->rows;
-	brief_kinds_and_risks(&b, ui, DAMAGE_IN_LISTS);
-	brief_surroundings(&b, ui);
-	const struct briefing_rows rows = briefing_measure(&b, ui->m, width);
-
-	r->rows = (struct report_rows){width, r->is_complete, rows.vital, rows.all};
+	brief_kinds_and_risks(&lists, ui, DAMAGE_IN_LISTS);
+	brief_surroundings(&lists, ui, true);
+	brief_causes_and_risks(&causes, ui, CAUSES_IN_GROUPS, NULL, width);
+	brief_surroundings(&causes, ui, false);
+	r->rows = (struct report_rows){width, r->is_complete,
+	                               briefing_measure(&lists, ui->m, width).vital,
+	                               briefing_measure(&causes, ui->m, width).vital + WHY_H};
 	return r->rows;
 }
 
-struct damage_rows count_damage_rows(struct ui *ui, int width)
+int count_damage_rows(struct ui *ui, int width, bool may_have_causes)
 {
-	enum { TITLE_H = 1, USUAL_H = 8, MAX_SIDE_ROWS = 2, OFFERED_STEPS_H = 2 };
-	int nothers = 0;
+	enum { TITLE_H = 1, MAX_STATUS_ROWS = 2 };
+	int nstatus = 0;
 
 	if (!damage_count_kinds(&ui->report.damage) || ui->h < SHORT_H || ui_is_narrow(ui))
-		return (struct damage_rows){0, 0};
+		return 0;
 	const struct report_rows rows = measure_report(ui, width);
-	const int frame = TITLE_H + count_rows_of_way_out(ui), vital = frame + rows.vital;
 
 	VEC_EACH(line, &ui->report.answer.lines)
-		nothers += line->label == LABEL_SIDES || line->label == LABEL_STATUS;
-	return (struct damage_rows){
-		larger(vital, least(vital + least(nothers, MAX_SIDE_ROWS), USUAL_H)),
-		frame + rows.all + OFFERED_STEPS_H};
+		nstatus += line->label == LABEL_STATUS;
+	return TITLE_H + larger(rows.vital, may_have_causes ? rows.vital_with_causes : 0) +
+	       (ui->lasting.forecasts_hidden ? 0 : count_rows_of_way_out(ui, width)) +
+	       least(nstatus, MAX_STATUS_ROWS);
 }
 
 void write_losses(struct pane *p, const struct ui *ui, const struct told_of_service *told, int rows)

@@ -34,13 +34,24 @@ void brief_conditions(struct briefing *b, const struct ui *ui);
 void brief_ways_out(struct briefing *b, const struct ui *ui, const struct document *doc,
                     enum health worst);
 
-/* The rows of a pane about the present, with its title. They don't depend on the selection. */
-struct damage_rows {
-	int needed; /* for a line of each kind, the way out and the risks; 0 without any harm */
-	int wanted; /* to name every service */
-};
-struct damage_rows count_damage_rows(struct ui *ui, int width);
-
+/* Adds the sides of a partition. */
+void brief_sides(struct briefing *b, const struct ui *ui);
+/* Adds one vital line about what an answer doesn't know. Several facts are only counted. */
+void brief_unknowns(struct briefing *b, const struct document *answer);
+/*
+ * Below a table that shows every harmed service, adds what is lost, why, and the possible losses
+ * that aren't told.
+ */
+void brief_causes(struct briefing *b, const struct damage *d, const struct document *causes,
+                  const struct document *answer, const struct told_of_service *told, int width);
+/* Like brief_present(), but with these topics instead of the lists. */
+void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_form form,
+                          const struct told_of_service *told, int width);
+/*
+ * Returns the rows for the title and the vital lines of a pane about the present, or 0 without any
+ * harm. They don't depend on the selection.
+ */
+int count_damage_rows(struct ui *ui, int width, bool may_have_causes);
 /* Writes the long form, with everything else that is known about the present. */
 void write_damage(struct pane *p, const struct ui *ui);
 /* Writes the missing data that isn't told, until the pane has `rows` rows. */
@@ -60,8 +71,11 @@ void write_future_damage(struct pane *p, const struct cached_forecast *f);
 
 /* ---- unshown_harm.c ---- */
 
-/* Sets `sb` to "2 stopped; db LOST 5 s" for the harm that isn't told, in a form that fits. */
-void add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_of_service *told,
+/*
+ * Sets `sb` to "2 stopped; db LOST 5 s" for the harm that isn't told, in a form that fits. Returns
+ * whether that has a stop.
+ */
+bool add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_of_service *told,
                       int cells);
 /* Returns "orders", or "events (2 of 3 partitions)". The text belongs to the document. */
 const char *name_loser(struct document *doc, const struct service_loss *loss);

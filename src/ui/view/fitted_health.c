@@ -1,55 +1,78 @@
 /* fitted_health - tries wordings of a state and a loss, from the fullest to the shortest */
 #include "ui/view/fitted_health_p.h"
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "model/advice.h"
+#include "model/labels.h"
 #include "output/words/forecast_words.h"
 #include "output/words/phrases.h"
 #include "ui/view/health_cells_p.h"
 
+enum { SHORTEST_AWAITED_W = 4 };
+
 enum state_form {
-	STATE_WHOLE,   /* "WAITS FOR vault" */
-	STATE_BRIEF,   /* "WAITS" */
+	STATE_WHOLE,   /* "STALE READ-ONLY" */
+	STATE_BRIEF,   /* "READ-ONLY"; the name of a dependency may be cut */
 	STATE_GENERIC, /* "stops": only in a forecast, where no pane may have the loss */
 	STATE_OMITTED, /* only if nothing fails */
 };
+
 enum data_form {
-	LOSS_SENTENCE,       /* "loses up to 30 s of writes": only in a forecast */
-	LOSS_SHORT_SENTENCE, /* "loses 30 s of writes" */
+	LOSS_SENTENCE,       /* "may lose up to 30 s of writes" */
+	LOSS_SHORT_SENTENCE, /* "may lose 30 s of writes" */
 	LOSS_WHOLE,          /* "LOST up to 30 s, may lose all" */
 	LOSS_NARROW,         /* "LOST 30 s, may lose all" */
-	LOSS_BOTH,           /* "LOST, risks all": only for both kinds */
-	LOSS_AS_RISK,        /* "risks 1 s": only for a possible loss with a limit */
-	LOSS_AS_WORD,        /* "LOST" or "may lose"; the pane then has the amount */
+	LOSS_LARGER,         /* "may lose all"; from here on, the pane has the rest */
+	LOSS_PERMANENT,      /* "LOST 30 s", if the larger one has no room */
+	LOSS_WITHOUT_AMOUNT, /* "may lose data" */
+	LOSS_AS_RISK,        /* "data at risk" */
+	LOSS_AS_NOUN,        /* "data risk" or "data loss" */
 	LOSS_OMITTED,        /* only beside failing requests */
 };
-enum part_form { PART_IN_WORDS, PART_AS_FRACTION, PART_OMITTED }; /* " in 2 of 6", " 2/6" */
+
+/* "2 of 6 shards", "2 shards", or for an outage "partly" */
+enum part_form { PART_OF_ALL, PART_COUNTED, PART_UNCOUNTED };
 
 static const struct wording_form {
 	enum state_form state;
 	enum part_form part;
 	enum data_form loss;
 } forms[] = {
-	{STATE_WHOLE, PART_IN_WORDS, LOSS_SENTENCE},
-	{STATE_OMITTED, PART_IN_WORDS, LOSS_SENTENCE},
-	{STATE_OMITTED, PART_IN_WORDS, LOSS_SHORT_SENTENCE},
-	{STATE_WHOLE, PART_IN_WORDS, LOSS_WHOLE},
-	{STATE_WHOLE, PART_IN_WORDS, LOSS_NARROW},
-	{STATE_WHOLE, PART_AS_FRACTION, LOSS_NARROW},
-	{STATE_OMITTED, PART_IN_WORDS, LOSS_NARROW},
-	{STATE_OMITTED, PART_AS_FRACTION, LOSS_NARROW},
-	{STATE_WHOLE, PART_OMITTED, LOSS_NARROW},
-	{STATE_BRIEF, PART_AS_FRACTION, LOSS_NARROW},
-	{STATE_BRIEF, PART_OMITTED, LOSS_NARROW},
-	{STATE_OMITTED, PART_OMITTED, LOSS_NARROW},
-	{STATE_OMITTED, PART_OMITTED, LOSS_BOTH},
-	{STATE_BRIEF, PART_OMITTED, LOSS_BOTH},
-	{STATE_GENERIC, PART_OMITTED, LOSS_BOTH},
-	{STATE_BRIEF, PART_OMITTED, LOSS_AS_RISK},
-	{STATE_BRIEF, PART_OMITTED, LOSS_AS_WORD},
-	{STATE_GENERIC, PART_OMITTED, LOSS_AS_WORD},
-	{STATE_OMITTED, PART_OMITTED, LOSS_AS_WORD},
-	{STATE_BRIEF, PART_OMITTED, LOSS_OMITTED},
+	{STATE_WHOLE, PART_OF_ALL, LOSS_SENTENCE},
+	{STATE_OMITTED, PART_OF_ALL, LOSS_SENTENCE},
+	{STATE_OMITTED, PART_OF_ALL, LOSS_SHORT_SENTENCE},
+	{STATE_WHOLE, PART_OF_ALL, LOSS_WHOLE},
+	{STATE_WHOLE, PART_OF_ALL, LOSS_NARROW},
+	{STATE_WHOLE, PART_COUNTED, LOSS_NARROW},
+	{STATE_OMITTED, PART_OF_ALL, LOSS_NARROW},
+	{STATE_OMITTED, PART_COUNTED, LOSS_NARROW},
+	{STATE_BRIEF, PART_OF_ALL, LOSS_NARROW},
+	{STATE_BRIEF, PART_COUNTED, LOSS_NARROW},
+	{STATE_OMITTED, PART_UNCOUNTED, LOSS_NARROW},
+	{STATE_BRIEF, PART_UNCOUNTED, LOSS_NARROW},
+	{STATE_GENERIC, PART_COUNTED, LOSS_NARROW},
+	{STATE_OMITTED, PART_UNCOUNTED, LOSS_LARGER},
+	{STATE_BRIEF, PART_COUNTED, LOSS_LARGER},
+	{STATE_GENERIC, PART_COUNTED, LOSS_LARGER},
+	{STATE_BRIEF, PART_COUNTED, LOSS_PERMANENT},
+	{STATE_OMITTED, PART_UNCOUNTED, LOSS_WITHOUT_AMOUNT},
+	{STATE_BRIEF, PART_COUNTED, LOSS_WITHOUT_AMOUNT},
+	{STATE_GENERIC, PART_COUNTED, LOSS_WITHOUT_AMOUNT},
+	{STATE_BRIEF, PART_COUNTED, LOSS_AS_RISK},
+	{STATE_BRIEF, PART_COUNTED, LOSS_AS_NOUN},
+	{STATE_GENERIC, PART_UNCOUNTED, LOSS_AS_NOUN},
+	{STATE_BRIEF, PART_COUNTED, LOSS_OMITTED},
+	{STATE_BRIEF, PART_UNCOUNTED, LOSS_OMITTED},
+};
+
+/* One wording while it is written. */
+struct wording_trial {
+	struct strbuf *sb;
+	const struct ui *ui;
+	const struct service_health *health;
+	struct health_room room;
+	struct wording_form form;
 };
 
 void fitted_health_release(struct fitted_health *fitted)
@@ -57,17 +80,63 @@ void fitted_health_release(struct fitted_health *fitted)
 	sb_release(&fitted->text);
 }
 
+static bool says_would(const struct wording_trial *t)
+{
+	return t->room.mood == MOOD_WOULD && t->room.stands_alone;
+}
+
+/* Adds words about an outage: in capitals if it has happened. */
+static void add_in_mood(const struct wording_trial *t, const char *words)
+{
+	for (; *words; words++)
+		sb_addc(t->sb, t->room.mood == MOOD_IS ? ascii_upper(*words) : *words);
+}
+
+/* Returns "2 of 6 shards" or "2 shards". */
+static const char *name_part(struct arena *arena, const struct wording_trial *t, uint32_t n)
+{
+	const char *unit = t->room.counts_services ? "service" : "shard";
+
+	if (t->form.part == PART_OF_ALL)
+		return arena_printf(arena, "%u of %u %ss", n, t->health->nshards, unit);
+	return arena_printf(arena, "%u %s%s", n, unit, n == 1 ? "" : "s");
+}
+
+/* Adds " in 2 of 6 shards", if these aren't all. */
+static void add_part_behind(const struct wording_trial *t, uint32_t n)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+
+	if (n < t->health->nshards && t->form.part != PART_UNCOUNTED)
+		sb_addf(t->sb, " in %s", name_part(&arena, t, n));
+}
+
 /* ---- the state ---- */
 
-static bool can_word_state(const struct service_health *c, enum state_form form,
-                           struct health_room room)
+/* What follows "would". */
+static const struct { const char *whole, *brief; } future_states[HEALTH_LEVELS] = {
+	[HEALTH_DEGRADED] = {"be degraded", NULL},
+	[HEALTH_NO_SPARE] = {"have no spare", NULL},
+	[HEALTH_SLOW] = {"be slower", NULL},
+	[HEALTH_PAUSE] = {"pause", NULL},
+	[HEALTH_OVERLOADED] = {"be overloaded", NULL},
+	[HEALTH_CUT_OFF] = {"be cut off", NULL},
+	[HEALTH_SOME_REQUESTS_FAIL] = {"fail some requests", "partly fail"},
+	[HEALTH_NO_READS] = {"stop reads", "stop"},
+	[HEALTH_READ_ONLY] = {"stop writes", "stop"},
+	[HEALTH_STALE_READS] = {"stop writes", "stop"},
+	[HEALTH_DOWN] = {"stop", NULL},
+	[HEALTH_SPLIT_BRAIN] = {"have a split brain", "split"},
+};
+
+static bool can_word_state(const struct wording_trial *t)
 {
-	switch (form) {
-	case STATE_WHOLE:
-		return c->requests != HEALTH_WAITS ||
-		       text_cells("WAITS FOR ") + room.awaited_w <= room.cells;
+	const struct service_health *c = t->health;
+
+	switch (t->form.state) {
 	case STATE_GENERIC:
-		return room.mood == MOOD_WOULD && c->missing.flags && c->flags & STOP_FLAGS;
+		return t->room.mood == MOOD_WOULD && !t->room.stands_alone && c->missing.flags &&
+		       health_is_outage(c->requests) && c->requests != HEALTH_SPLIT_BRAIN;
 	case STATE_OMITTED:
 		return c->missing.flags && !health_is_failing(c->requests);
 	default:
@@ -81,148 +150,234 @@ static bool tells_whole_state(enum health requests, enum state_form form)
 	return form <= STATE_BRIEF || !health_is_problem(requests);
 }
 
-static void add_state(struct strbuf *sb, const struct ui *ui, const struct service_health *c,
-                      enum state_form form, enum mood mood)
+/* Adds the name of the dependency. It is only cut once the cell has nothing else to give up. */
+static void add_awaited(const struct wording_trial *t)
 {
+	const struct model *m = t->ui->m;
+	const uint32_t service = t->health->waits_for;
+	const char *quorum_name = m->services[service].quorum_name;
+	const bool is_last_resort = t->form.state == STATE_BRIEF &&
+	                            (t->form.loss == LOSS_OMITTED || !t->health->missing.flags) &&
+	                            t->form.part != PART_OF_ALL;
+	const int room = larger(t->room.cells - text_cells(sb_text(t->sb)), SHORTEST_AWAITED_W);
+
+	if (!is_last_resort)
+		sb_add_needed_service(t->sb, m, service);
+	else if (quorum_name)
+		sb_add_phrase(t->sb, m, "{text %s}", quorum_name);
+	else
+		sb_add(t->sb, service_label_in(m, service, room, t->ui->ascii));
+}
+
+static void add_wait(const struct wording_trial *t, bool is_plural)
+{
+	if (says_would(t))
+		sb_add(t->sb, "would wait for ");
+	else
+		add_in_mood(t, is_plural ? "wait for " : "waits for ");
+	add_awaited(t);
+}
+
+static void add_future_state(const struct wording_trial *t)
+{
+	const struct service_health *c = t->health;
+	const char *brief = future_states[c->requests].brief;
+
+	sb_addf(t->sb, "would %s",
+	        t->form.state == STATE_BRIEF && brief ? brief : future_states[c->requests].whole);
+	if (c->requests == HEALTH_PAUSE && c->pause > 0)
+		sb_add_phrase(t->sb, t->ui->m, " {rough %jd}", c->pause);
+}
+
+/* Adds the word for the worst shards. */
+static void add_state_word(const struct wording_trial *t, bool is_plural)
+{
+	const struct service_health *c = t->health;
 	const struct service_health requests = service_health_of_requests(c);
 
-	if (c->missing.flags && c->requests == HEALTH_RUNNING)
+	if (c->requests == HEALTH_WAITS)
+		add_wait(t, is_plural);
+	else if (c->requests == HEALTH_RUNNING && t->room.stands_alone)
+		sb_add(t->sb, "ok");
+	else if (says_would(t))
+		add_future_state(t);
+	else if (t->form.state == STATE_WHOLE)
+		sb_add_service_word(t->sb, t->ui->m, &requests, t->room.mood);
+	else if (c->requests == HEALTH_PAUSE && c->pause > 0)
+		sb_add_phrase(t->sb, NULL, "pauses {time %jd}", advice_round_time_up(c->pause));
+	else
+		sb_add_brief_health(t->sb, c->requests, t->room.mood);
+}
+
+/* Adds "1 SHARD DOWN, 2 READ-ONLY", or else "STOPPED", for shards that differ in their outage. */
+static void add_mixed_stops(const struct wording_trial *t)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct service_health *c = t->health;
+	const bool are_others_read_only = c->requests == HEALTH_DOWN &&
+	                                  c->nrequests + c->read_only == c->stopped;
+
+	if (t->form.state == STATE_WHOLE && are_others_read_only && !says_would(t)) {
+		add_in_mood(t, arena_printf(&arena, "%s down, %u read-only",
+		                            name_part(&arena, t, c->nrequests), c->read_only));
 		return;
-	if (form == STATE_WHOLE)
-		sb_add_service_word(sb, ui->m, &requests, mood);
-	else if (form <= STATE_BRIEF && c->requests == HEALTH_PAUSE && c->pause > 0)
-		sb_add_phrase(sb, NULL, "pauses {time %jd}",
-		              form == STATE_BRIEF ? advice_round_time_up(c->pause) : c->pause);
-	else if (form <= STATE_BRIEF)
-		sb_add_brief_health(sb, c->requests, mood);
-	else if (form == STATE_GENERIC)
-		sb_add(sb, "stops");
+	}
+	if (c->stopped < c->nshards)
+		add_in_mood(t, arena_printf(&arena, "%s ", name_part(&arena, t, c->stopped)));
+	add_in_mood(t, says_would(t) ? "would stop" : "stopped");
+}
+
+/* Adds "DOWN", "1 SHARD DOWN" or "PARTLY STOPPED". */
+static void add_outage(const struct wording_trial *t)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct service_health *c = t->health;
+	const bool is_partial = c->stopped < c->nshards;
+
+	if (t->form.state == STATE_GENERIC) {
+		sb_add(t->sb, t->form.loss == LOSS_AS_NOUN ? "stop" : is_partial ? "some stop" : "stops");
+	} else if (is_partial && t->form.part == PART_UNCOUNTED) {
+		add_in_mood(t, says_would(t) ? "would partly stop" : "partly stopped");
+	} else if (c->stopped > c->nrequests) {
+		add_mixed_stops(t);
+	} else {
+		if (is_partial)
+			add_in_mood(t, arena_printf(&arena, "%s ", name_part(&arena, t, c->stopped)));
+		add_state_word(t, is_partial && c->stopped > 1);
+	}
+}
+
+/* Returns whether the state is one that counts its shards. */
+static bool add_state(const struct wording_trial *t)
+{
+	const struct service_health *c = t->health;
+
+	if (t->form.state == STATE_OMITTED || (c->missing.flags && c->requests == HEALTH_RUNNING))
+		return false;
+	if (health_is_outage(c->requests) && c->requests != HEALTH_SPLIT_BRAIN) {
+		add_outage(t);
+		return true;
+	}
+	add_state_word(t, false);
+	if (health_is_failing(c->requests))
+		add_part_behind(t, c->nrequests);
+	return health_is_failing(c->requests);
 }
 
 /* ---- the loss ---- */
 
-static bool can_word_loss(const struct service_health *c, enum data_form form, enum mood mood)
+static bool is_permanent_loss(enum health word)
 {
-	const struct data_words words = data_words_of(c->missing);
-
-	if (form == LOSS_OMITTED)
-		return health_is_failing(c->requests);
-	if (form == LOSS_BOTH)
-		return words.len == 2 && c->missing.flags & PENDING_LOSS_FLAGS;
-	if (form == LOSS_AS_RISK)
-		return words.len == 1 && !(c->missing.flags & PERMANENT_LOSS_FLAGS) &&
-		       health_is_failing(c->requests) &&
-		       missing_data_amount(c->missing, LOSS_FLAGS).limit > 0;
-	if (form > LOSS_SHORT_SENTENCE || !words.len)
-		return true;
-	if (mood == MOOD_IS || words.len > 1)
-		return false;
-	return form == LOSS_SENTENCE || missing_data_amount(c->missing, LOSS_FLAGS).limit;
+	return word == HEALTH_LOST_WRITES || word == HEALTH_DATA_LOST;
 }
 
-static void add_loss(struct strbuf *sb, struct missing_data missing, enum data_form form,
-                     enum mood mood)
+static bool can_word_loss(const struct wording_trial *t)
 {
-	if (form == LOSS_BOTH) {
-		static const char *const risks[] = {[AMOUNT_LIMITED] = "more",
-		                                    [AMOUNT_WRITES] = "more",
-		                                    [AMOUNT_PART] = "part",
-		                                    [AMOUNT_ALL] = "all"};
+	const struct missing_data missing = t->health->missing;
+	const struct data_words words = data_words_of(missing);
 
-		sb_addf(sb, "%s, risks %s", mood == MOOD_IS ? "LOST" : "loses",
-		        risks[missing_data_amount(missing, PENDING_LOSS_FLAGS).kind]);
+	if (t->form.loss == LOSS_OMITTED)
+		return health_is_failing(t->health->requests);
+	if (t->form.loss == LOSS_AS_RISK)
+		return !missing_data_is_permanent(missing);
+	if (t->form.loss == LOSS_AS_NOUN) /* what has happened says LOST */
+		return t->room.mood == MOOD_WOULD || !missing_data_is_permanent(missing);
+	if (t->form.loss > LOSS_SHORT_SENTENCE || !words.len)
+		return true;
+	if ((t->room.mood == MOOD_IS && !t->room.stands_alone) || words.len > 1)
+		return false;
+	return t->form.loss == LOSS_SENTENCE || missing_data_amount(missing, LOSS_FLAGS).limit;
+}
+
+static const char *verb_of_loss(const struct wording_trial *t, enum health word)
+{
+	if (!is_permanent_loss(word))
+		return "may lose";
+	if (t->room.mood == MOOD_IS)
+		return "LOST";
+	if (!says_would(t))
+		return "loses";
+	return t->sb->len ? "lose" : "would lose";
+}
+
+/* Returns what makes an amount a part of a sentence: "all" becomes "all data". */
+static const char *noun_of_amount(struct data_amount amount)
+{
+	if (amount.limit)
+		return " of writes";
+	if (amount.kind == AMOUNT_PART && !amount.shards)
+		return " of its data";
+	return amount.kind == AMOUNT_ALL ? " data" : "";
+}
+
+static void add_loss(const struct wording_trial *t, struct missing_data missing, enum health word)
+{
+	const enum data_form form = t->form.loss;
+	const struct data_amount amount = missing_data_amount(
+		missing, is_permanent_loss(word) ? PERMANENT_LOSS_FLAGS : PENDING_LOSS_FLAGS);
+
+	if (word == HEALTH_CONFLICTS || form == LOSS_AS_RISK) {
+		sb_add(t->sb, word == HEALTH_CONFLICTS ? health_word(word) : "data at risk");
 		return;
 	}
-	if (form == LOSS_AS_RISK) {
-		sb_add(sb, "risks ");
-		sb_add_data_amount(sb, missing_data_amount(missing, LOSS_FLAGS), LIMIT_OMITTED);
+	if (form == LOSS_AS_NOUN) {
+		sb_add(t->sb, is_permanent_loss(word) ? "data loss" : "data risk");
 		return;
 	}
-	if (form == LOSS_SENTENCE)
-		sb_add_loss_predicate(sb, missing);
-	else if (form == LOSS_WHOLE)
-		sb_add_missing_data(sb, missing, mood);
-	else if (form == LOSS_AS_WORD)
-		sb_add_brief_health(sb, data_words_of_cell(missing).at[0], mood);
+	sb_addf(t->sb, "%s ", verb_of_loss(t, word));
+	if (form == LOSS_WITHOUT_AMOUNT)
+		sb_add(t->sb, "data");
 	else
-		sb_add_narrow_missing_data(sb, missing, mood);
-	if (form == LOSS_SHORT_SENTENCE)
-		sb_add(sb, " of writes");
+		sb_add_data_amount(t->sb, amount,
+		                   form == LOSS_SENTENCE || form == LOSS_WHOLE ? LIMIT_IN_WORDS :
+		                                                                 LIMIT_OMITTED);
+	if (form <= LOSS_SHORT_SENTENCE)
+		sb_add(t->sb, noun_of_amount(amount));
+}
+
+/* Adds both losses, or one of them. Returns where the words for a permanent one end, or 0. */
+static size_t add_losses(const struct wording_trial *t, struct missing_data missing)
+{
+	struct data_words words = data_words_of_cell(missing);
+	size_t lost_end = 0;
+
+	if (t->form.loss == LOSS_LARGER)
+		words = data_words_of(missing);
+	if (t->form.loss >= LOSS_LARGER)
+		words.len = 1;
+	VEC_EACH(word, &words) {
+		sb_add(t->sb, word == words.at ? "" : ", ");
+		add_loss(t, missing, *word);
+		if (is_permanent_loss(*word))
+			lost_end = t->sb->len;
+	}
+	return lost_end;
 }
 
 /* ---- both ---- */
 
-static void add_part(struct strbuf *sb, uint32_t n, uint32_t of, enum part_form form)
+/* The number of shards goes with the first problem. */
+static void write_form(struct fitted_health *ret, const struct wording_trial *t)
 {
-	if (n < of && form != PART_OMITTED)
-		sb_addf(sb, form == PART_IN_WORDS ? " in %u of %u" : " %u/%u", n, of);
-}
+	const struct service_health *c = t->health;
+	const bool has_loss = c->missing.flags && t->form.loss != LOSS_OMITTED;
 
-/* Adds "1 DOWN, 2 READ-ONLY", or "STOPS 3/4", for shards that have stopped in different ways. */
-static void add_mixed_stops(struct strbuf *sb, const struct service_health *c, enum part_form form,
-                            enum mood mood)
-{
-	const bool are_others_read_only = c->requests == HEALTH_DOWN &&
-	                                  c->nrequests + c->read_only == c->stopped;
+	sb_clear(t->sb);
+	const bool counts_state = add_state(t);
 
-	if (form == PART_IN_WORDS && are_others_read_only) {
-		sb_addf(sb, "%u ", c->nrequests);
-		sb_add_brief_health(sb, HEALTH_DOWN, mood);
-		sb_addf(sb, ", %u ", c->read_only);
-		sb_add_brief_health(sb, HEALTH_READ_ONLY, mood);
-		return;
-	}
-	sb_add(sb, mood == MOOD_IS ? "STOPS" : "stops");
-	add_part(sb, c->stopped, c->nshards, form);
-}
-
-/* Returns whether the state is one that counts its shards. */
-static bool add_counted_state(struct strbuf *sb, const struct ui *ui,
-                              const struct service_health *c, const struct wording_form *form,
-                              enum mood mood)
-{
-	const bool counts_stops = health_is_outage(c->requests) && c->requests != HEALTH_SPLIT_BRAIN &&
-	                          c->nshards;
-
-	if (counts_stops && form->part == PART_OMITTED && form->state != STATE_GENERIC &&
-	    c->stopped < c->nshards) {
-		sb_add(sb, mood == MOOD_IS ? "SOME STOP" : "some stop");
-		return true;
-	}
-	if (counts_stops && c->stopped > c->nrequests) {
-		add_mixed_stops(sb, c, form->part, mood);
-		return true;
-	}
-	add_state(sb, ui, c, form->state, mood);
-	if (!sb->len || !health_is_failing(c->requests))
-		return false;
-	add_part(sb, c->nrequests, c->nshards, form->part);
-	return true;
-}
-
-/* The number of shards follows the first problem. */
-static void write_form(struct fitted_health *ret, const struct ui *ui,
-                       const struct service_health *c, const struct wording_form *form,
-                       enum mood mood)
-{
-	struct strbuf *sb = &ret->text;
-	const bool has_loss = c->missing.flags && form->loss != LOSS_OMITTED;
-
-	sb_clear(sb);
-	const bool counts_state = add_counted_state(sb, ui, c, form, mood);
-
-	if (sb->len && has_loss)
-		sb_add(sb, ", ");
-	ret->state_len = sb->len;
-	ret->has_own_state = tells_whole_state(c->requests, form->state);
-	ret->has_whole_loss = form->loss <= LOSS_AS_RISK;
+	if (t->sb->len && has_loss)
+		sb_add(t->sb, ", ");
+	ret->state_len = t->sb->len;
+	ret->lost_end = 0;
+	ret->has_own_state = tells_whole_state(c->requests, t->form.state);
+	ret->has_whole_loss = t->form.loss <= LOSS_NARROW || !c->missing.flags;
 	if (!has_loss)
 		return;
 	const struct missing_data missing = missing_data_in_shards(c->missing, c->ndata, c->nshards);
 
-	add_loss(sb, missing, form->loss, mood);
+	ret->lost_end = add_losses(t, missing);
 	if (!counts_state && !missing.shards)
-		add_part(sb, c->ndata, c->nshards, form->part);
+		add_part_behind(t, c->ndata);
 }
 
 struct fitted_health fit_health(const struct ui *ui, const struct service_health *c,
@@ -231,11 +386,11 @@ struct fitted_health fit_health(const struct ui *ui, const struct service_health
 	struct fitted_health fitted = {.state_len = 0};
 
 	ARRAY_EACH(form, forms, COUNT_OF(forms)) {
-		if (!room.cells && form->loss > LOSS_BOTH)
-			break;
-		if (!can_word_state(c, form->state, room) || !can_word_loss(c, form->loss, room.mood))
+		const struct wording_trial trial = {&fitted.text, ui, c, room, *form};
+
+		if (!can_word_state(&trial) || !can_word_loss(&trial))
 			continue;
-		write_form(&fitted, ui, c, form, room.mood);
+		write_form(&fitted, &trial);
 		if (text_cells(sb_text(&fitted.text)) <= room.cells)
 			break;
 	}

@@ -268,7 +268,8 @@ static void write_signs(struct ui *ui)
 		write_grid_legend(&h->lines, ui, h->wrapped_w, UI_MAX_H);
 	else if (h->opened_from & MODE_MAP)
 		lines_wrap(&h->lines, NO_PLACE, STYLE_FAINT, 0, h->wrapped_w,
-		           "The tree says what each failure would do, and the table what is so now.");
+		           "Stop and Lose count the services that each failure would stop, or cost data. "
+		           "The table has a mark for each replica.");
 }
 
 /* ---- the other pages ---- */
@@ -281,9 +282,10 @@ static const struct { enum text_style style; const char *word, *meaning;
 	{STYLE_CUT, "LINK CUT", "up, but can't reach one of the others"},
 	{STYLE_STRONG, "120%", "up, but it must carry more than it can, because others failed"},
 	{STYLE_STRONG, "SLOW", "up, but it answers later, or its disk does"},
-	{STYLE_STOPPED, "STOPS", "its shards have stopped in different ways"},
-	{STYLE_AT_RISK, "+2", "under Stops: if it fails too, 2 more services stop"},
-	{STYLE_AT_RISK, "more", "under Stops: more shards of services that have partly stopped"},
+	{STYLE_STOPPED, "STOPPED", "its shards have stopped in different ways"},
+	{STYLE_AT_RISK, "+2", "under Stop: if it fails too, 2 more services stop"},
+	{STYLE_AT_RISK, "more", "under Stop: more shards of services that have partly stopped"},
+	{STYLE_LOSES, "2*", "under Lose: 2 services would miss more data, one of them all of it"},
 	{STYLE_AT_RISK, "?", "in doubt: something that the file doesn't say can make it worse"},
 	{STYLE_STRONG, "domain", "what can fail as a whole: a region, a zone, a rack, a machine"},
 	{STYLE_STRONG, "shard", "a part of the data, and its replicas"},

@@ -6,7 +6,7 @@
 
 struct service_row {
 	uint32_t service;
-	uint32_t position;     /* for sorting */
+	uint32_t position;     /* in the order of the file */
 	uint32_t first, nrows; /* its range of the grid's table */
 	uint32_t shard;        /* the worst one; among equals, one with a weak spot */
 	struct shard_snapshot worst;
@@ -19,8 +19,6 @@ typedef VEC(struct service_row) service_rows;
 uint64_t grid_table_version(const struct ui *ui);
 /* Lists the services in the order of the file, or none while the table is incomplete. */
 void list_service_rows(const struct ui *ui, service_rows *ret);
-/* Sorts them: outages of their own and losses first, and among the healthy ones, weak spots. */
-void sort_worst_services_first(const struct model *m, service_rows *rows);
 /* Returns what one of the grid's forecasts does to a service. */
 struct service_change change_of_service_row(const struct service_row *row,
                                             const struct cached_forecast *f);
@@ -38,12 +36,13 @@ extern const char *const verdict_titles[VERDICT_FORECAST];
 
 struct verdict {
 	struct fitted_health words;
-	enum text_style style, loss_style;
+	enum text_style style, loss_style; /* only what is lost for good keeps STYLE_LOST */
 };
 void verdict_release(struct verdict *verdict);
 void put_verdict(struct grid *g, int x, int y, int cells, const struct verdict *verdict);
-/* Returns the fullest wording that fits, or else the shortest. */
-struct verdict verdict_of_service(const struct ui *ui, const struct service_row *row,
-                                  enum verdict_column column, int cells);
+/* Takes ownership of the text. */
+struct verdict plain_verdict(struct strbuf text, enum text_style style);
+/* Returns whether a service may be worse off now than shown. It is never called healthy or safe. */
+bool is_in_doubt_now(const struct ui *ui, uint32_t service);
 
 #endif

@@ -60,14 +60,17 @@ static void count_unshown_losses(struct strbuf *sb, const struct ui *ui,
 		sb_addf(sb, "%s%zu %s", sb->len ? "; " : "", services.len, words);
 }
 
-void add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_of_service *told,
+bool add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_of_service *told,
                       int cells)
 {
+	bool has_stops = false;
+
 	for (enum unshown_form form = UNSHOWN_NAMED; form <= UNSHOWN_BRIEF; form++) {
 		const bool is_brief = form == UNSHOWN_BRIEF;
 
 		sb_clear(sb);
 		add_unshown_stops(sb, ui, told, form);
+		has_stops = sb->len > 0;
 		if (form < UNSHOWN_COUNTED) {
 			name_unshown_losses(sb, ui, told, cells);
 		} else {
@@ -76,6 +79,7 @@ void add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_
 			                     is_brief ? "may lose" : "may lose data");
 		}
 		if (text_cells(sb_text(sb)) <= cells)
-			return;
+			break;
 	}
+	return has_stops;
 }

@@ -12,10 +12,13 @@
 #ifndef UI_VIEW_P_H
 #define UI_VIEW_P_H
 
+#include "analysis/whatif/any_suffice.h"
 #include "analysis/lesson/beats.h"
 #include "analysis/whatif/failure_caveats.h"
 #include "base/completions.h"
 #include "ui/core/core_p.h"
+#include "ui/view/damage_p.h"
+#include "ui/view/marks_p.h"
 #include "ui/view/service_rows_p.h"
 #include "ui/widget/briefing_p.h"
 
@@ -60,6 +63,8 @@ bool grid_has_header(const struct ui *ui, place_id p);
 bool grid_has_moved_since_step(const struct ui *ui);
 /* Selects and reveals what another view has selected, with the same answer to that question. */
 void grid_take_selection(struct ui *ui, place_id p, bool has_moved);
+/* Returns the widest level with at least three domains, or else the last one that divides. */
+uint8_t find_first_level(const struct model *m);
 bool grid_is_zoomed(const struct ui *ui);
 /* Returns whether the user has moved the cursor, or has taken a step. */
 bool grid_was_used(const struct ui *ui);
@@ -107,9 +112,15 @@ struct tree_columns {
 	int indent; /* for each level */
 	int names_w, level_w, harm_w, hosted_w;
 };
+/* Widths in cells, without gaps. */
 struct service_columns {
-	int names_w, w[VERDICT_COLUMNS], gap;
-	int pitch; /* rows for each service */
+	int names_w, now_w;
+	int cell_w, marks_w; /* the marks and the quorum; and the part of it before most of its texts */
+	int forecast_w; /* beside the present; 0 if there is no room for both */
+	int gap;
+	int pitch, header_h; /* rows for each service, and above them */
+	bool is_grid;        /* the marks have a column for each domain */
+	bool is_spaced;      /* marks that stand together have blanks between them */
 };
 
 struct replica_tally {
@@ -141,12 +152,25 @@ struct replica_counts {
 	struct replica_tally *sums; /* [ndomains + 1] of all domains before each one; or NULL */
 };
 
-/* The grid below the table (map_grid.c). */
+/* The shard whose quorum a row shows (quorum_captions.c). */
+struct shown_quorum {
+	uint32_t shard;
+	const struct shard_snapshot *now;
+	struct replica_tally marks;
+	enum sufficiency sufficiency; /* of as many living replicas as it needs */
+};
+
+/* What the rows on the screen say about the present, or about the forecast (table_rows.c). */
+struct table_story {
+	struct told_of_service *of; /* [nservices] */
+	bool hides_harm;            /* a harmed service has no row there */
+};
+
+/* The columns of the table while it is a grid. */
 struct map_grid {
-	struct replicas *picture;
-	struct grid cells;
-	struct rect room; /* h is 0 if it isn't shown */
-	uint64_t selection; /* a hash of the selected place and the marked ones that it shows */
+	struct replicas *state; /* or NULL */
+	struct grid cells;      /* of the rows on the screen */
+	struct legend legend;
 };
 
 struct map {
@@ -167,10 +191,13 @@ struct map {
 	VEC(struct tree_view) zooms; /* that Esc returns to */
 	uint8_t *harms; /* [ndomains] enum lone_harm: whether its failure stops or loses anything */
 
-	uint64_t laid_out_for;         /* identifies what the lists and the sizes depend on */
+	/* these identify what the parts, the table's columns, its order and its shown rows depend on */
+	uint64_t laid_out_for, planned_for, ordered_for, shown_for;
 	struct rect tree, table, pane; /* h is 0 if it isn't shown */
 	struct tree_columns tree_columns;
 	struct service_columns service_columns;
+	VEC(struct shown_quorum) quorums; /* for each service on the screen */
+	struct table_story told_now, told_then;
 	struct hosted_cache hosted;
 	struct map_grid grid;
 	/* the service whose replicas stay marked wherever the cursor is, or NO_SERVICE */
@@ -211,27 +238,16 @@ void map_show_service(struct ui *ui, uint32_t service);
 /* Adds the topic `holds`: the replicas in the selected place. */
 void brief_holdings(struct briefing *b, const struct ui *ui);
 
-/* ---- the marks of replicas (replicas/replica_signs.c) ---- */
-
-const char *sign_of_replica(const struct ui *ui, enum replica_state state);
-const char *sign_of_partial(const struct ui *ui);
-enum text_style style_of_replica(enum replica_state state);
-extern const char *const replica_state_words[REPLICA_STATES];
-/* Returns the enum replica_state of each replica of a shard. grid_table_version() must not be 0. */
-const uint8_t *grid_replica_states(const struct ui *ui, uint32_t shard);
-
 /* ---- the grid as a picture (replicas/grid_picture.c) ---- */
 
-struct replicas;
 struct replicas *grid_picture_new(void);
 void grid_picture_free(struct replicas *picture);
-/* Returns the place that a drawn picture has at one of its cells, or NO_PLACE. */
-place_id grid_picture_place_at(struct ui *ui, struct replicas *picture, int x, int y);
+
 struct picture_request {
 	int w, h;       /* the picture takes as many rows as it needs, up to about `h` */
 	bool may_grow;  /* its slide scrolls, so a few more rows are better than missing services */
 	bool is_dense;  /* without blank rows and boxes */
-	bool is_bare;   /* without verdicts; it has no rows at all if its replicas don't fit */
+	bool is_bare;   /* it has only the headers and the cells, for the Map */
 	bool is_asking; /* a question is open, so it shows no state and no loss */
 	enum beat beat; /* it shows this beat of a write, instead of the state */
 	place_id lit;   /* the place to highlight, or NO_PLACE */

@@ -23,17 +23,45 @@ void briefing_release(struct briefing *b)
 void briefing_topic(struct briefing *b, const char *label, enum topic_kind kind,
                     enum text_style style)
 {
-	vec_push(&b->topics, (struct briefing_topic){.label = label, .kind = kind, .style = style});
+	vec_push(&b->topics, (struct briefing_topic){
+		.label = label, .kind = kind, .style = style, .nvital = kind == TOPIC_WAY});
 }
 
 void briefing_noted_item(struct briefing *b, const char *before, const char *name, const char *note)
 {
-	vec_push(&b->topics.at[b->topics.len - 1].items, (struct briefing_item){before, name, note});
+	vec_push(&b->topics.at[b->topics.len - 1].items, 
+	         (struct briefing_item){before, name, note, false});
 }
 
 void briefing_item(struct briefing *b, const char *text)
 {
 	briefing_noted_item(b, "", arena_strdup(&b->arena, text), "");
+}
+
+void briefing_alternative(struct briefing *b, const char *text)
+{
+	struct briefing_topic *topic = &b->topics.at[b->topics.len - 1];
+
+	briefing_item(b, text);
+	topic->items.at[topic->items.len - 1].is_alternative = true;
+}
+
+void briefing_keep_items(struct briefing *b, size_t n)
+{
+	b->topics.at[b->topics.len - 1].nvital = n;
+}
+
+void briefing_join_items(struct briefing *b, int cells)
+{
+	struct briefing_topic *topic = &b->topics.at[b->topics.len - 1];
+	CLEANUP(sb_release) struct strbuf joined = {0};
+
+	VEC_EACH(item, &topic->items)
+		sb_addf(&joined, "%s%s", joined.len ? "; " : "", item->text);
+	if (!joined.len || text_cells(sb_text(&joined)) > cells)
+		return;
+	vec_clear(&topic->items);
+	briefing_item(b, sb_text(&joined));
 }
 
 /* ---- one topic ---- */
@@ -137,6 +165,16 @@ static void write_names(struct lines *ls, const struct briefing_topic *topic, si
 	}
 }
 
+/* Returns how many items, from the nth on, continue the way out before it. */
+static size_t count_further_steps(const struct briefing_topic *topic, size_t n)
+{
+	size_t end = n;
+
+	while (topic->is_procedure && end < topic->items.len && !topic->items.at[end].is_alternative)
+		end++;
+	return end - n;
+}
+
 static void write_first_items(struct lines *ls, const struct briefing_topic *topic, size_t n,
                               struct item_room room)
 {
@@ -146,10 +184,16 @@ static void write_first_items(struct lines *ls, const struct briefing_topic *top
 		return;
 	}
 	for (size_t i = 0; i < n; i++) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		sb_add(&text, topic->items.at[i].text);
+		const size_t further = i + 1 == n ? count_further_steps(topic, n) : 0;
+
+		if (further)
+			sb_addf(&text, "; %zu more %s", further, further == 1 ? "step follows" : "steps follow");
 		if (i)
 			begin_item_row(ls, room.tab);
-		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width,
-		              topic->items.at[i].text);
+		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width, sb_text(&text));
 	}
 }
 
@@ -181,6 +225,24 @@ static size_t count_fitting_items(const struct briefing_topic *topic, struct ite
 	return n;
 }
 
+static bool is_vital(const struct briefing_topic *topic)
+{
+	return topic->kind <= TOPIC_WARNING || topic->nvital || topic->summary;
+}
+
+static int count_vital_rows(const struct briefing_topic *topic, struct item_room room)
+{
+	if (topic->kind == TOPIC_WARNING)
+		return topic->wanted_rows;
+	if (topic->summary)
+		return 1;
+	if (topic->kind == TOPIC_WAY && count_further_steps(topic, 1) == 1) /* not just counted */
+		return count_rows_of_first(topic, 2, room);
+	if (topic->nvital)
+		return least(count_rows_of_first(topic, topic->nvital, room), topic->wanted_rows);
+	return topic->kind == TOPIC_HARM;
+}
+
 /* Writes a topic in at most its rows. Returns whether it is complete. */
 static bool write_topic(struct lines *ls, const struct briefing_topic *topic, struct item_room room)
 {
@@ -192,10 +254,13 @@ static bool write_topic(struct lines *ls, const struct briefing_topic *topic, st
 
 	if (n) {
 		write_first_items(ls, topic, n, room);
-	} else if (topic->rows) {
+	} else if (topic->rows && (is_list_of_names(topic) || is_vital(topic))) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		add_cut_topic(&text, topic, room);
+		if (topic->summary)
+			sb_add(&text, topic->summary);
+		else
+			add_cut_topic(&text, topic, room);
 		write_topic_label(ls, topic, room.tab);
 		lines_add(ls, topic->style, sb_text(&text));
 	}
@@ -247,15 +312,48 @@ static void deal_all_rows(struct briefing *b, enum topic_kind kind, int *left)
 		continue;
 }
 
+static void deal_rows_up_to(struct briefing_topic *topic, int wanted, int *left)
+{
+	const int more = larger(least(wanted - topic->rows, *left), 0);
+
+	topic->rows += more;
+	*left -= more;
+}
+
+/* Each vital topic gets a row before any gets a second. */
+static void deal_vital_rows(struct briefing *b, struct item_room room, int *left)
+{
+	deal_rows(b, TOPIC_HARM, TOPIC_WARNING, left);
+	VEC_EACH(topic, &b->topics)
+		deal_rows_up_to(topic, is_vital(topic), left);
+	VEC_EACH(topic, &b->topics)
+		if (topic->kind <= TOPIC_WARNING)
+			deal_rows_up_to(topic, count_vital_rows(topic, room), left);
+	VEC_EACH(topic, &b->topics)
+		deal_rows_up_to(topic, count_vital_rows(topic, room), left);
+}
+
+/* Gives each essential topic that has no row those for its first item, if they are left. */
+static void deal_first_items(struct briefing *b, struct item_room room, int *left)
+{
+	VEC_EACH(topic, &b->topics) {
+		if (topic->rows || topic->kind > TOPIC_REMINDER)
+			continue;
+		const int wanted = is_list_of_names(topic) ? 1 : count_rows_of_first(topic, 1, room);
+
+		if (wanted <= *left)
+			deal_rows_up_to(topic, wanted, left);
+	}
+}
+
 /* The way out gets its alternative before the lists of harm wrap, and they before what is held. */
 static void share_rows(struct briefing *b, struct item_room room, int left)
 {
-	deal_rows(b, TOPIC_HARM, TOPIC_WARNING, &left);
-	deal_all_rows(b, TOPIC_WARNING, &left);
-	complete_first_items(b, TOPIC_WAY, 1, room, &left);
-	deal_rows(b, TOPIC_NAMES, TOPIC_REMINDER, &left);
-	complete_first_items(b, TOPIC_SENTENCES, 1, room, &left);
+	deal_vital_rows(b, room, &left);
+	deal_first_items(b, room, &left);
+	complete_first_items(b, TOPIC_SENTENCES, 2, room, &left);
 	complete_first_items(b, TOPIC_WAY, 2, room, &left);
+	complete_first_items(b, TOPIC_REMINDER, 1, room, &left);
 	deal_all_rows(b, TOPIC_HARM, &left);
 	deal_rows(b, TOPIC_INVENTORY, TOPIC_INVENTORY, &left);
 	deal_all_rows(b, TOPIC_NAMES, &left);
@@ -304,13 +402,15 @@ static struct item_room prepare_topics(struct briefing *b, const struct pane *p)
 
 struct briefing_rows briefing_measure(struct briefing *b, const struct model *labels, int width)
 {
-	struct briefing_rows rows = {0, 0};
+	struct briefing_rows rows = {0, 0, 0};
+	const struct item_room room = prepare_topics(b, &(struct pane){.width = width, .labels = labels});
 
-	prepare_topics(b, &(struct pane){.width = width, .labels = labels});
 	VEC_EACH(topic, &b->topics) {
+		const int vital = count_vital_rows(topic, room);
+
+		rows.vital += vital;
+		rows.essential += topic->kind == TOPIC_SENTENCES ? topic->wanted_rows : vital;
 		rows.all += topic->wanted_rows;
-		if (topic->kind <= TOPIC_WARNING)
-			rows.vital += topic->kind == TOPIC_WARNING ? topic->wanted_rows : 1;
 	}
 	return rows;
 }

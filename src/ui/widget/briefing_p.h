@@ -6,18 +6,20 @@
  *	          or for billing, promote d1
  *
  * The vital topics get their rows first. Then each essential one gets a row before any gets a
- * second, and the others get what is left. No name is ever cut.
+ * second, and the others get what is left. No name is ever cut. A sentence is whole or absent; only a
+ * vital one that is longer than the pane ends early.
  */
 #ifndef UI_WIDGET_BRIEFING_P_H
 #define UI_WIDGET_BRIEFING_P_H
 
 #include "ui/widget/widget_p.h"
 
+enum { USUAL_LABEL_W = 12 };      /* "would lose: " */
 enum { MAX_ITEMS_WRITTEN = 250 }; /* of a topic; it counts the others */
 
 enum topic_kind {
 	TOPIC_HARM,      /* its first row is vital; names in groups, each with a note */
-	TOPIC_WAY,       /* its first row is vital; each item on its own line */
+	TOPIC_WAY,       /* its first item is vital; each on its own line */
 	TOPIC_WARNING,   /* all of its rows are vital */
 	TOPIC_NAMES,     /* essential, and separated by commas */
 	TOPIC_SENTENCES, /* essential, and each on its own line */
@@ -30,6 +32,7 @@ enum topic_kind {
 /* Neighbors with the same `before` and `note` share them. Both are empty in most topics. */
 struct briefing_item {
 	const char *before, *text, *note;
+	bool is_alternative; /* of a way out: it and what follows replace the items before it */
 };
 
 struct briefing_topic {
@@ -37,6 +40,9 @@ struct briefing_topic {
 	enum topic_kind kind;
 	enum text_style style;
 	VEC(struct briefing_item) items;
+	const char *summary;   /* one row that stands for a first item without room; or NULL */
+	bool is_procedure;     /* if it is shortened, it says that more steps follow */
+	size_t nvital;         /* so many of its first items are vital, whatever its kind is */
 	int rows, wanted_rows; /* that it gets, and that all items need */
 };
 
@@ -55,8 +61,15 @@ void briefing_item(struct briefing *b, const char *text);
 void briefing_noted_item(struct briefing *b, const char *before, const char *name,
                          const char *note);
 
+/* Adds a copy of a clean text as another way out. */
+void briefing_alternative(struct briefing *b, const char *text);
+/* Puts the items of the last topic on one line, if they fit into `cells`. */
+void briefing_join_items(struct briefing *b, int cells);
+/* Makes the first `n` items of the last topic vital. */
+void briefing_keep_items(struct briefing *b, size_t n);
+
 struct briefing_rows {
-	int vital, all;
+	int vital, essential, all;
 };
 /* Returns the rows that the topics need in a pane of this width, with the labels of a model. */
 struct briefing_rows briefing_measure(struct briefing *b, const struct model *labels, int width);
@@ -68,6 +81,12 @@ void pane_add_briefing(struct pane *p, struct briefing *b, int rows);
 /* Adds the lines of a document with one label as a topic. */
 void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
                  enum topic_kind kind);
+/*
+ * Adds them to the last topic, with one item for equal texts. Each has a subject, and an item names
+ * as many of these as leave it within `cells`.
+ */
+void brief_shared_lines(struct briefing *b, const struct document *doc, enum document_label label,
+                        int cells);
 /* Adds them to the last topic instead. */
 void brief_more_lines(struct briefing *b, const struct document *doc, enum document_label label);
 

@@ -12,7 +12,7 @@ static const struct {
 	[GLYPH_MARKED] = {"*", "*"},         [GLYPH_SELECTED] = {">", ">"},
 	[GLYPH_THEN] = {">", "›"},           [GLYPH_NOTHING] = {"-", "-"},
 	[GLYPH_HERE] = {"<here>", "◂ here"}, [GLYPH_PENDING] = {"..", "…"},
-	[GLYPH_HOSTED] = {"o", "•"},         [GLYPH_WEAK] = {"!", "!"},
+	[GLYPH_WEAK] = {"!", "!"},
 };
 
 const char *glyph(bool ascii, enum glyph g)

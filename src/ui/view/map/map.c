@@ -14,6 +14,8 @@ static void select_in_tree(struct ui *ui, place_id p)
 	struct map *map = MAP(ui);
 
 	map->selected = place_written(ui->m, p);
+	map->selected_service = NO_SERVICE; /* the table begins with the harm of that place */
+	list_to_start(&map->service_list);
 	map->is_on_services = false;
 	map->is_pinned = map->has_moved = true;
 }
@@ -184,12 +186,15 @@ static bool go_back_on_map(struct ui *ui)
 
 /* ---- the mouse ---- */
 
-/* Moves the cursor of a list to this cell. Its foot turns the page. Returns false outside of it. */
-static bool click_list(struct list *l, struct rect r, int x, int y)
+/*
+ * Moves the cursor of a list to this cell of its `entries`. Its foot, below these, turns the page.
+ * Returns false outside of it.
+ */
+static bool click_list(struct list *l, struct rect entries, int x, int y)
 {
-	if (!rect_contains(rect_below_title(r), x, y))
+	if (!l->rows || !rect_contains((struct rect){entries.x, entries.y, entries.w, entries.h + 1}, x, y))
 		return false;
-	const size_t at = l->top + (size_t)((y - r.y - 1) / list_item_rows(l));
+	const size_t at = l->top + (size_t)((y - entries.y) / list_item_rows(l));
 
 	if (at < list_end(l))
 		list_go(l, at);
@@ -214,17 +219,17 @@ static bool is_on_triangle(const struct ui *ui, const struct tree_row *row, int 
 static bool click_map(struct ui *ui, int x, int y)
 {
 	struct map *map = MAP(ui);
-	const place_id in_grid = place_in_map_grid(ui, x, y);
+	const place_id in_table = place_in_table(ui, x, y);
 
-	if (in_grid != NO_PLACE) {
-		go_to_place_on_map(ui, in_grid);
+	if (in_table != NO_PLACE) {
+		go_to_place_on_map(ui, in_table);
 		return true;
 	}
-	if (click_list(&map->service_list, map->table, x, y)) {
+	if (click_list(&map->service_list, rect_of_service_rows(ui), x, y)) {
 		follow_service_cursor(ui);
 		return true;
 	}
-	if (!click_list(&map->list, map->tree, x, y))
+	if (!click_list(&map->list, rect_of_entries(map->tree), x, y))
 		return false;
 	follow_tree_cursor(ui, 1);
 	const struct tree_row *row = foldable_selection(ui);
@@ -340,7 +345,6 @@ static void find_shown_placement(struct ui *ui)
 	for (size_t i = map->list.top; map->tree_columns.hosted_w && i < list_end(&map->list); i++)
 		hosted_services_find(ui, map->rows.at[i]);
 	replica_counts_work(ui, &(uint32_t){UINT32_MAX});
-	follow_selection_in_grid(ui);
 }
 
 /* Follows the grid's proposal until the user selects something, and then typed steps. */
@@ -356,6 +360,7 @@ static void prepare_map(struct ui *ui, struct rect r)
 	replicas_prepare_unseen(ui);
 	if (!map->is_pinned || map->selected == NO_PLACE)
 		map->selected = map->revealed = place_written(ui->m, ui_place_in(ui, VIEW_REPLICAS));
+	selected_step_set(ui, ui->step.typed);
 	map_lay_out(ui, r);
 	if (!is_too_large_for_frame(ui))
 		find_shown_placement(ui);
@@ -373,7 +378,6 @@ static void draw_map(const struct ui *ui, struct grid *g, struct rect r, bool fo
 		draw_tree(ui, g);
 	if (map->table.h > 0)
 		draw_service_table(ui, g);
-	draw_map_grid(ui, g);
 	put_grid_pane(ui, g, map->pane);
 }
 
@@ -401,6 +405,9 @@ static void init_map(struct ui *ui)
 	map->selected = map->revealed = NO_PLACE;
 	map->service = map->selected_service = NO_SERVICE;
 	map->harms = xcalloc(ui->m->ndomains, sizeof(*map->harms));
+	map->told_now.of = xcalloc(ui->m->nservices + 1ul, sizeof(*map->told_now.of));
+	map->told_then.of = xcalloc(ui->m->nservices + 1ul, sizeof(*map->told_then.of));
+	grid_init(&map->grid.cells, ui->ascii);
 }
 
 static uint32_t same_service(const struct ui *ui, const struct ui *other, uint32_t service)
@@ -440,10 +447,13 @@ static void pin_map(struct ui *ui)
 static void release_map(struct ui *ui)
 {
 	hosted_services_release(&MAP(ui)->hosted);
-	map_grid_release(&MAP(ui)->grid);
+	if (MAP(ui)->grid.state)
+		grid_picture_free(MAP(ui)->grid.state);
+	grid_release(&MAP(ui)->grid.cells);
 	VEC_EACH(view, &MAP(ui)->zooms)
 		vec_free(&view->opened);
-	free_all(MAP(ui)->zooms.at, MAP(ui)->opened.at);
+	free_all(MAP(ui)->zooms.at, MAP(ui)->opened.at, MAP(ui)->quorums.at, MAP(ui)->told_now.of,
+	         MAP(ui)->told_then.of);
 }
 
 /* After a step, the table begins with the worst services again. */

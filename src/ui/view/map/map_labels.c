@@ -159,8 +159,9 @@ const char *map_close_sign(const struct ui *ui, const struct tree_row *row)
 	return is_close ? glyph(ui->ascii, GLYPH_WEAK) : "";
 }
 
-void put_sign_and_meaning(struct pen *p, enum text_style style, const char *sign,
-                          const char *meaning)
+/* Draws an entry of a legend, if it fits. */
+static void put_sign_and_meaning(struct pen *p, enum text_style style, const char *sign,
+                                 const char *meaning)
 {
 	if (text_cells(sign) + 1 + text_cells(meaning) > pen_room(p))
 		return;
@@ -188,5 +189,4 @@ void put_scrolled_count(struct pen *p, const struct list *l)
 	if (list_end(l) < l->n)
 		pen_put(p, STYLE_KEY, p->g->ascii ? "v" : "↓");
 	pen_putf(p, STYLE_FAINT, " %zu more", l->n - l->rows);
-	pen_skip(p, 2);
 }

@@ -1,6 +1,6 @@
 /*
- * map_layout - divides the screen among the tree, the table and the pane. The cursor has no say, so
- * nothing moves under it.
+ * map_layout - divides the screen among the tree, the table and the pane. The parts don't depend on
+ * the cursor, so nothing moves under it. A step only takes rows for its headline and its pane.
  */
 #include "ui/view/map/map_p.h"
 
@@ -13,9 +13,8 @@ enum {
 	PANE_VIEW_H = 12, /* a view with fewer rows has no pane */
 	ROOMY_PANE_H = 10,
 	DIVIDER_W = 2,      /* a gap, and the line */
-	VERDICTS_W = 43,    /* the usual quorum, state and data, with their gaps */
-	FULL_WORDS_W = 28,  /* what those and the forecast need besides, for their full words */
-	LEAST_NAMES_W = 12, /* of the tree; long names can take up to USUAL_NAMES_W from the table */
+	LEAST_NAMES_W = 10, /* of the tree; long names can take up to USUAL_NAMES_W from the table */
+	SHORT_NAMES_W = 11, /* the tree opens rows of this width, whatever the table needs */
 	USUAL_NAMES_W = 16,
 	LEAST_HOSTED_W = 24,
 	MEASURED_HOSTED_ROWS = 100,
@@ -74,18 +73,8 @@ static int plan_tree_columns(struct ui *ui, int room, int most, bool expects_gri
 		c->indent = 2;
 	}
 	c->level_w = take_cells(&left, measure_tree_levels(ui));
-	left -= ui_is_narrow(ui) ? 0 : FULL_WORDS_W;
 	c->hosted_w = plan_hosted_column(ui, left, expects_grid);
 	return c->names_w + c->level_w + c->harm_w + c->hosted_w;
-}
-
-/* Returns the cells that the table should have, whatever the state is. */
-static int usual_table_width(const struct ui *ui)
-{
-	const int names_w = least(longest_service_name(ui) + text_cells(" !?"), ui->w / 4);
-
-	return SERVICE_SIGN_W + names_w + VERDICTS_W +
-	       (ui->w >= MAP_FORECAST_W ? USUAL_HEALTH_W + 2 : 0);
 }
 
 /* ---- the lists ---- */
@@ -96,28 +85,17 @@ static int tree_pitch(const struct ui *ui)
 }
 
 /* Makes the tree for at most `h` rows of the screen. Returns how many it takes. */
-static int fill_tree(struct ui *ui, int h)
+static int fill_tree(struct ui *ui, int h, int names_w)
 {
-	make_tree_rows(ui, (h - LIST_FRAME_H) / tree_pitch(ui));
+	make_tree_rows(ui, (h - LIST_FRAME_H) / tree_pitch(ui), names_w);
 	return least(h, LIST_FRAME_H + larger((int)MAP(ui)->rows.len, 1) * tree_pitch(ui));
 }
 
-static int height_of_table(const struct ui *ui, int pitch)
+/* Returns the rows for all services. They don't depend on whether the table is a grid. */
+static int height_of_table(const struct ui *ui, int width)
 {
-	return LIST_FRAME_H + larger((int)model_count_shown_services(ui->m), 1) * pitch;
-}
-
-/* Makes the table for at most `h` rows of the screen. Returns how many it takes. */
-static int fill_table(struct ui *ui, int w, int h)
-{
-	struct map *map = MAP(ui);
-
-	plan_service_columns(ui, w);
-	if (height_of_table(ui, map->service_columns.pitch) <= h)
-		return height_of_table(ui, map->service_columns.pitch);
-	sort_worst_services_first(ui->m, &map->services);
-	plan_service_columns(ui, w);
-	return h;
+	return LIST_FRAME_H +
+	       larger((int)model_count_shown_services(ui->m), 1) * pitch_of_table(ui, width);
 }
 
 /* ---- the three arrangements ---- */
@@ -137,61 +115,64 @@ static int usual_pane_height(const struct ui *ui, struct rect r)
 	return least(least(r.h / 3, ROOMY_PANE_H), larger(LEAST_PANE_H, r.h / 4 + 1));
 }
 
-/* Puts the grid between the table and the row `end`. Returns the row after both. */
-static int place_grid_below_table(struct ui *ui, int end)
+/* Returns the rows for the vital lines of the pane. They leave the lists at least half of the view. */
+static int needed_pane_height(struct ui *ui, struct rect r)
 {
-	const struct rect table = MAP(ui)->table;
-	const int y = table.y + table.h;
-	const int h = place_map_grid(
-		ui, (struct rect){table.x + SERVICE_SIGN_W, y, table.w - SERVICE_SIGN_W, end - y});
+	if (!least_pane_height(ui, r))
+		return 0;
+	return larger(least_pane_height(ui, r), least(count_damage_rows(ui, r.w, true), r.h / 2));
+}
 
-	return least(y + h, end);
+/* Returns the rows that the headline has taken from the view by wrapping. */
+static int rows_of_wrapped_headline(const struct ui *ui)
+{
+	const int gap = ui->layout.headline_y - 1;
+
+	return larger(ui->layout.sentences - gap, 0);
 }
 
 /*
- * The table can take rows that the tree has to leave to the pane. After a step, both scroll before
- * the pane drops a kind of harm, and the tree before it leaves out names. The tree keeps its rows.
+ * The table can take rows that the tree has to leave to the pane. The tree is opened and measured as
+ * if no step had taken any rows, so that a step moves no column.
  */
 static void place_side_by_side(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
-	const int most_h = r.h - least_pane_height(ui, r), table_h = height_of_table(ui, 1);
-	const int usual_h = least(most_h, larger(r.h - usual_pane_height(ui, r), table_h));
-	const int tree_h = fill_tree(ui, usual_h);
-	const struct damage_rows damage = least_pane_height(ui, r) ? count_damage_rows(ui, r.w) :
-	                                                             (struct damage_rows){0, 0};
+	const struct rect whole = {r.x, r.y, r.w, r.h + rows_of_wrapped_headline(ui)};
 	const int width = r.w + 1 - DIVIDER_W; /* the last text may use the margin of the screen */
-	const int tree_w = plan_tree_columns(ui, width - usual_table_width(ui),
-	                                     width - least_table_width(ui), 2 * table_h < most_h);
+	const struct table_widths widths = measure_table_widths(ui, width - LEAST_NAMES_W - TREE_HARM_W);
+	const int most_h = whole.h - least_pane_height(ui, whole);
+	const int usual_h = least(most_h, larger(whole.h - usual_pane_height(ui, whole),
+	                                         height_of_table(ui, width)));
+	const int tree_h = fill_tree(ui, usual_h, larger(width - widths.least - TREE_HARM_W, SHORT_NAMES_W));
+	const int tree_w = plan_tree_columns(ui, width - widths.wanted, width - widths.least,
+	                                     widths.may_be_grid);
+	const int table_h = height_of_table(ui, width - tree_w);
+	const int roomy_table_h = table_h + ROOMY_FOOT_H - 1 + (widths.may_be_grid ? GRID_HEADER_H : 0);
+	const int wanted_h = larger(larger(tree_h, least(roomy_table_h, usual_h)), table_h);
+	const int h = least(wanted_h, r.h - needed_pane_height(ui, r));
 
-	map->table = (struct rect){r.x + tree_w + DIVIDER_W, r.y, width - tree_w, 0};
-	map->table.h = fill_table(ui, map->table.w, least(most_h, r.h - damage.needed));
-	const int end = place_grid_below_table(
-		ui, r.y + larger(least(usual_h, r.h - damage.needed), map->table.h));
-	const int most_tree_h = least(r.h - damage.needed, larger(r.h - damage.wanted, r.h / 2));
-
-	map->tree = (struct rect){r.x, r.y, tree_w, larger(least(tree_h, most_tree_h), end - r.y)};
-	if (!map->grid.room.h)
-		map->table.h = map->tree.h;
+	fold_tree_rows(ui, h - LIST_FRAME_H);
+	map->tree = (struct rect){r.x, r.y, tree_w, h};
+	map->table = (struct rect){r.x + tree_w + DIVIDER_W, r.y, width - tree_w, h};
 }
 
 static void place_stacked(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
 	const int room = r.h - least(least_pane_height(ui, r), r.h / 5 + 1);
-	const int pitch = r.w < usual_table_width(ui) ? 2 : 1;
+	const int table_h = height_of_table(ui, r.w + 1);
 
 	map->tree = r;
-	map->tree.h = fill_tree(ui, larger(room / 2, room - height_of_table(ui, pitch)));
+	map->tree.h = fill_tree(ui, larger(room / 2, room - table_h), UI_MAX_W);
 	map->tree.w = plan_tree_columns(ui, r.w - 1, 0, false);
-	map->table = (struct rect){r.x, r.y + map->tree.h, r.w + 1, 0};
-	map->table.h = fill_table(ui, map->table.w, room - map->tree.h);
+	map->table = (struct rect){r.x, r.y + map->tree.h, r.w + 1, least(table_h, room - map->tree.h)};
 }
 
 static void place_one_list(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
-	const int tree_h = fill_tree(ui, r.h), table_h = fill_table(ui, r.w + 1, r.h);
+	const int tree_h = fill_tree(ui, r.h, UI_MAX_W), table_h = least(height_of_table(ui, r.w + 1), r.h);
 
 	map->tree = (struct rect){r.x, r.y, plan_tree_columns(ui, r.w - 1, 0, false),
 	                          map->is_on_services ? 0 : tree_h};
@@ -200,21 +181,31 @@ static void place_one_list(struct ui *ui, struct rect r)
 
 /* ---- all parts ---- */
 
-static void fit_list(struct list *l, size_t n, size_t selected, struct rect r, int pitch)
+static void fit_list(struct list *l, size_t n, size_t selected, int rows, int pitch)
 {
 	if (selected < n)
 		l->cur = selected;
-	list_resize(l, n, r.h ? larger(rect_of_entries(r).h / pitch, 1) : 0);
+	list_resize(l, n, rows);
 	l->item_rows = pitch;
 }
 
-static uint64_t hash_inputs_of_map(const struct ui *ui, struct rect r)
+/* Returns whether `*last` identifies other inputs than these, and makes it identify them. */
+static bool have_inputs_changed(uint64_t *last, const uint64_t *inputs, size_t n)
 {
-	const struct map *map = MAP(ui);
+	const uint64_t before = *last;
+
+	*last = hash_bytes(inputs, n * sizeof(*inputs));
+	return *last != before;
+}
+
+static bool are_parts_outdated(struct ui *ui, struct rect r)
+{
+	struct map *map = MAP(ui);
 	const uint64_t inputs[] = {hash_bytes(&r, sizeof(r)),
 	                           state_version(ui->state),
 	                           grid_table_version(ui),
 	                           ui->report.is_complete,
+	                           ui->report.has_ways_out,
 	                           ui->requirements.close_spots.len > 0,
 	                           ui->lasting.forecasts_hidden,
 	                           map->shown_domain,
@@ -223,14 +214,14 @@ static uint64_t hash_inputs_of_map(const struct ui *ui, struct rect r)
 	                           map->is_on_services && ui_is_narrow(ui),
 	                           shard_on_map(ui)};
 
-	return hash_bytes(inputs, sizeof(inputs));
+	return have_inputs_changed(&map->laid_out_for, inputs, COUNT_OF(inputs));
 }
 
 static void place_parts(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
 
-	map->grid.room.h = 0;
+	map->planned_for = map->ordered_for = map->shown_for = 0;
 	vec_clear(&map->services);
 	list_service_rows(ui, &map->services);
 	if (!ui_is_narrow(ui))
@@ -245,20 +236,57 @@ static void place_parts(struct ui *ui, struct rect r)
 		map->pane.h = r.y + r.h - map->pane.y;
 }
 
+/* ---- the table ---- */
+
+static size_t find_selected_service(const struct map *map)
+{
+	size_t at = 0;
+
+	while (at < map->services.len && map->services.at[at].service != map->selected_service)
+		at++;
+	return at;
+}
+
+/* Returns a number that changes with the step that the table is about, and with its forecast. */
+static uint64_t identify_shown_step(const struct ui *ui)
+{
+	const struct cached_forecast *f = forecast_of_selection(ui);
+	CLEANUP(vec_release) place_list lit = list_lit_places(ui);
+	uint64_t hash = hash_pair(MAP(ui)->selected, has_step_to_forecast(ui)) + (f ? f->key : 0);
+
+	VEC_EACH(p, &lit)
+		hash = hash_mix(hash + *p + 1);
+	return hash;
+}
+
+static void lay_out_table(struct ui *ui)
+{
+	struct map *map = MAP(ui);
+	const uint64_t level = level_of_service_grid(ui->m, map->selected);
+
+	if (have_inputs_changed(&map->planned_for, &level, 1))
+		plan_service_columns(ui, map->table);
+	const int pitch = map->service_columns.pitch;
+	const int rows = map->table.h ? larger(rect_of_service_rows(ui).h / pitch, 1) : 0;
+	const uint64_t page[] = {level, identify_shown_step(ui)};
+
+	if (have_inputs_changed(&map->ordered_for, page, COUNT_OF(page)))
+		order_service_rows(ui, (size_t)rows);
+	fit_list(&map->service_list, map->services.len, find_selected_service(map), rows, pitch);
+	const uint64_t shown[] = {map->ordered_for, map->service_list.top};
+
+	if (have_inputs_changed(&map->shown_for, shown, COUNT_OF(shown)))
+		prepare_shown_services(ui);
+}
+
 void map_lay_out(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
-	size_t selected = 0;
+	const int pitch = tree_pitch(ui);
 
-	if (map->laid_out_for != hash_inputs_of_map(ui, r)) {
-		map->laid_out_for = hash_inputs_of_map(ui, r);
+	if (are_parts_outdated(ui, r))
 		place_parts(ui, r);
-	}
-	while (selected < map->services.len &&
-	       map->services.at[selected].service != map->selected_service)
-		selected++;
-	fit_list(&map->list, map->rows.len, find_tree_row(ui, map->selected), map->tree,
-	         tree_pitch(ui));
-	fit_list(&map->service_list, map->services.len, selected, map->table,
-	         map->service_columns.pitch);
+	fit_list(&map->list, map->rows.len, find_tree_row(ui, map->selected),
+	         map->tree.h ? larger(rect_of_entries(map->tree).h / pitch, 1) : 0, pitch);
+	lay_out_table(ui);
 }

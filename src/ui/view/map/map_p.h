@@ -1,13 +1,15 @@
 /*
- * map - the view "Map": the topology as a tree, every service's quorum and data beside it, and the
- * grid's pane below. Its state is struct map in view_p.h.
+ * map - the view "Map": the topology as a tree, a table with the replicas of each service beside
+ * it, and the grid's pane below. Its state is struct map in view_p.h.
  *
- * The table always shows the present, and the tree what each domain's failure would do. The grid is
- * kept up to date behind the Map: it has the verdicts, asks for the forecasts, and proposes the
- * first selection.
+ * The tree says what each domain's failure would do. The table has a mark for each replica: in the
+ * columns of the selected level if they all fit, and otherwise side by side, as a "strip". The grid
+ * of the Replicas view is kept up to date behind the Map: it has the states of the replicas and the
+ * verdicts, asks for the forecasts, and proposes the first selection.
  *
- * map_layout.c divides the screen, tree_rows.c decides which domains are open, and tree_draw.c and
- * service_table.c draw the two lists. Each list has a row of headings above it, and a foot below.
+ * map_layout.c divides the screen, tree_rows.c decides which domains are open, table_columns.c and
+ * table_rows.c plan the table, and tree_draw.c and table_draw.c draw the two lists. Each list has
+ * headings above it, and a foot below.
  */
 #ifndef UI_VIEW_MAP_MAP_P_H
 #define UI_VIEW_MAP_MAP_P_H
@@ -16,11 +18,13 @@
 
 enum {
 	LIST_FRAME_H = 2,     /* the headings and the foot */
-	TREE_HARM_W = 10,     /* the columns Stops and Loses, with a gap before them */
+	TREE_HARM_W = 10,     /* the columns Stop and Lose, with a gap before them */
 	MAP_FORECAST_W = 110, /* from this width of the screen on, the table has a forecast */
 	FOLD_SIGN_W = 2,      /* before the name of a domain */
-	LEAST_GRID_H = 3,     /* its headers, a service, and its legend */
-	SERVICE_SIGN_W = 2,   /* before the name of a service */
+	SERVICE_SIGN_W = 1,   /* before the name of a service */
+	GRID_HEADER_H = 2,    /* its level, and the one above */
+	LEAST_GRID_H = 8,
+	ROOMY_FOOT_H = 3, /* a blank row, and two for the legend */
 };
 
 /* Returns the rows of a list without its headings and its foot. */
@@ -35,6 +39,11 @@ static inline domain_id end_of_tree_row(const struct model *m, const struct tree
 	return row->is_open ? row->place + 1 : m->domains[row->place].end;
 }
 
+static inline bool has_weak_sign(const struct service_row *row)
+{
+	return row->is_weak || row->is_close;
+}
+
 /* ---- map_layout.c ---- */
 
 /* Makes both lists, and places them and the pane. Does nothing if they are up to date. */
@@ -42,8 +51,13 @@ void map_lay_out(struct ui *ui, struct rect r);
 
 /* ---- tree_rows.c ---- */
 
-/* Makes the rows of the tree, opened as far as `room` rows allow. The selection always has one. */
-void make_tree_rows(struct ui *ui, int room);
+/*
+ * Makes the rows of the tree, opened as far as `room` rows allow, and below the usual level only for
+ * names that fit `names_w` cells. The selection always has a row.
+ */
+void make_tree_rows(struct ui *ui, int room, int names_w);
+/* Folds rows that the user hasn't opened until `room` rows are left: first those that are down. */
+void fold_tree_rows(struct ui *ui, int room);
 /* Returns the index of the row of a place, or else the number of rows. */
 size_t find_tree_row(const struct ui *ui, place_id p);
 
@@ -60,16 +74,6 @@ bool zoom_out_of_tree(struct ui *ui);
 /* Takes the zooms and the open rows of `other`, as far as their domains still exist. */
 void inherit_tree_views(struct ui *ui, const struct ui *other);
 
-/* ---- map_grid.c ---- */
-
-/* Makes the grid, if all of it fits. Returns the rows that it takes. */
-int place_map_grid(struct ui *ui, struct rect room);
-void follow_selection_in_grid(struct ui *ui);
-void draw_map_grid(const struct ui *ui, struct grid *g);
-/* Returns the place that the grid shows at a cell of the screen, or NO_PLACE. */
-place_id place_in_map_grid(struct ui *ui, int x, int y);
-void map_grid_release(struct map_grid *grid);
-
 /* ---- tree_draw.c ---- */
 
 /* Returns the cells for the longest name, with so many for each step of indentation. */
@@ -78,15 +82,74 @@ int measure_tree_names(const struct ui *ui, int indent);
 int least_tree_names_width(const struct ui *ui);
 /* Returns the cells for the longest name of a level, and a gap. */
 int measure_tree_levels(const struct ui *ui);
+bool tree_shows_forecasts(const struct ui *ui);
+/* Returns whether a count on the screen has the sign for a loss of all data. */
+bool tree_shows_total_loss(const struct ui *ui);
 void draw_tree(const struct ui *ui, struct grid *g);
 
-/* ---- service_table.c ---- */
+/* ---- table_columns.c ---- */
 
-/* Sets the columns of the table for this width. */
-void plan_service_columns(struct ui *ui, int width);
-/* Returns the cells that the table needs now for one row of each service. */
-int least_table_width(const struct ui *ui);
+struct table_widths {
+	int least, wanted; /* for one row of each service; for its full words, and the usual grid */
+	bool may_be_grid;  /* the columns of the usual level fit into `most` cells */
+};
+struct table_widths measure_table_widths(const struct ui *ui, int most);
+/* Returns the rows that each service takes in a table of this width. */
+int pitch_of_table(const struct ui *ui, int width);
+/* Sets the columns of the table for its size, and for the selected level. */
+void plan_service_columns(struct ui *ui, struct rect r);
+
+/* The cells of one service. `marks` includes its quorum. A verdict that isn't shown has one, too. */
+struct table_cells { struct rect name, marks, now, forecast; };
+struct table_cells find_table_cells(const struct ui *ui, int y);
+/* Adds " (6)" for a service with several shards. */
+void add_shards_of_service(struct strbuf *sb, const struct service *sv);
+
+/* ---- table_rows.c ---- */
+
+/* Orders the services for a page of `room` rows. */
+void order_service_rows(struct ui *ui, size_t room);
+/* Finds the quorums and the cells of the rows on the screen, and what they tell. */
+void prepare_shown_services(struct ui *ui);
+
+/* ---- quorum_captions.c ---- */
+
+struct quorum_captions {
+	VEC(const char *) all; /* the fullest first */
+	size_t noptional;      /* no mark has to give up room for so many of the first */
+	enum text_style style;
+	struct arena arena;
+};
+
+struct shown_quorum find_shown_quorum(const struct ui *ui, uint32_t shard);
+struct quorum_captions list_quorum_captions(const struct ui *ui, const struct shown_quorum *shown);
+void quorum_captions_release(struct quorum_captions *t);
+/* Returns whether one replica of several has the only vote. */
+bool shard_has_primary(const struct model *m, uint32_t shard);
+/* Returns whether a healthy shard has to say what counts toward its quorum. */
+bool needs_long_quorum_text(const struct model *m, uint32_t shard);
+
+/* ---- service_verdicts.c ---- */
+
+/* While all is healthy, the forecast takes the place of the present. A wide table has both. */
+bool table_shows_present(const struct ui *ui);
+bool table_shows_forecast(const struct ui *ui);
+
+enum cell_part { CELL_STATE_AND_DATA, CELL_STATE, CELL_DATA };
+/* Returns the fullest wording that fits, or else the shortest. */
+typedef struct verdict verdict_of_service_fn(const struct ui *ui, const struct service_row *row,
+                                             enum cell_part part, int cells);
+verdict_of_service_fn present_of_service, future_of_service;
+
+/* ---- table_draw.c, table_foot.c ---- */
+
+/* Returns the rows of the table without its headings and its foot. */
+struct rect rect_of_service_rows(const struct ui *ui);
 void draw_service_table(const struct ui *ui, struct grid *g);
+/* Returns the place of the header, the column or the mark at a cell of the screen, or NO_PLACE. */
+place_id place_in_table(struct ui *ui, int x, int y);
+/* Completes the legend of the table's rows, and draws it below them. */
+void put_table_foot(const struct ui *ui, struct grid *g, struct legend *legend);
 
 /* ---- map_labels.c ---- */
 
@@ -100,9 +163,6 @@ enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, const str
 const char *map_close_sign(const struct ui *ui, const struct tree_row *row);
 /* Returns whether a row has that sign with everything up, and for all services. */
 bool may_have_close_sign(const struct ui *ui, const struct tree_row *row);
-/* Draws an entry of a legend, if it fits. */
-void put_sign_and_meaning(struct pen *p, enum text_style style, const char *sign,
-                          const char *meaning);
 /* Explains the marks in the tree. */
 void put_legend_of_marks(const struct ui *ui, struct pen *p);
 /* Draws "↓ 5 more" if a list doesn't fit. */
@@ -113,8 +173,6 @@ void put_scrolled_count(struct pen *p, const struct list *l);
 /* Finds the services of a row, unless they are known. An open row has only those placed on it. */
 void hosted_services_find(struct ui *ui, struct tree_row row);
 void hosted_services_release(struct hosted_cache *cache);
-/* Returns whether a service is known to have a replica in the place. */
-bool is_hosted_in(const struct ui *ui, uint32_t service, place_id p);
 /* Draws "orders, carts, 2 more", as far as they fit. */
 void put_hosted_services(const struct ui *ui, struct pen *pen, const struct tree_row *row);
 int measure_hosted_services(const struct ui *ui, const struct tree_row *row);

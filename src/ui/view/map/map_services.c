@@ -108,14 +108,6 @@ static struct hosted_services own_services_of(const struct ui *ui, struct tree_r
 	return all;
 }
 
-bool is_hosted_in(const struct ui *ui, uint32_t service, place_id p)
-{
-	const struct hosted_services all = services_of(ui, (struct tree_row){.place = p});
-	const size_t at = bisect_first_from(all.at, all.len, sizeof(*all.at), service);
-
-	return at < all.len && all.at[at].service == service;
-}
-
 /* ---- showing it ---- */
 
 /* Adds "config (leader)", or "sessions ! (2 replicas)". */

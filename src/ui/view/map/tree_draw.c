@@ -8,7 +8,7 @@
 #include "model/names.h"
 #include "output/words/name_words.h"
 
-enum { SIDE_LABEL_W = 4, STOPS_W = 4, SHORTEST_LEVEL_W = 4, MEASURED_TREE_ROWS = 500 };
+enum { SIDE_LABEL_W = 4, COUNT_W = 5, SHORTEST_LEVEL_W = 4, MEASURED_TREE_ROWS = 500 };
 
 /* ---- names ---- */
 
@@ -72,7 +72,9 @@ int measure_tree_levels(const struct ui *ui)
 static const char *name_of_tree_row(const struct ui *ui, const struct tree_row *row)
 {
 	const struct tree_columns *c = &MAP(ui)->tree_columns;
-	const int cells = c->names_w - FOLD_SIGN_W - row->depth * c->indent - width_after_name(ui, row);
+	/* a row that a step has folded can get the sign of its children, which then takes the gap */
+	const int cells = c->names_w - FOLD_SIGN_W - row->depth * c->indent -
+	                  (side_label_of(ui, row->place) ? width_after_name(ui, row) : 0);
 
 	return place_label_in(ui->m, row->place, larger(cells, 3), ui->ascii);
 }
@@ -86,7 +88,12 @@ static const char *sign_before_name(const struct ui *ui, const struct tree_row *
 
 /* ---- forecasts ---- */
 
-/* Returns the cell Stops: how far the count of the headline would rise, "more", "?" or "-". */
+bool tree_shows_forecasts(const struct ui *ui)
+{
+	return !shows_replicas(ui) && !ui->lasting.forecasts_hidden;
+}
+
+/* Returns the cell Stop: how far the count of the headline would rise, "more", "?" or "-". */
 static const char *name_stops(struct arena *arena, const struct ui *ui,
                               const struct cached_forecast *f)
 {
@@ -94,43 +101,42 @@ static const char *name_stops(struct arena *arena, const struct ui *ui,
 	char number[16];
 
 	if (n)
-		return arena_printf(arena, "%s%s", n < 100 && has_stopped_service(ui) ? "+" : "",
+		return arena_printf(arena, "%s%s", n < 1000 && has_stopped_service(ui) ? "+" : "",
 		                    short_number(n, number));
 	if (f->counts.stop_more)
 		return "more";
 	return f->counts.doubted & ~DATA_FLAGS ? "?" : "-";
 }
 
-/* Returns the cell Loses. */
-static const char *name_losses(const struct damage_counts *n)
+/* Returns the cell Lose: how many services would miss more data than now, "?" or "-". */
+static const char *name_losses(struct arena *arena, const struct damage_counts *counts)
 {
-	if (n->miss_all)
-		return "all";
-	if (n->miss_data || n->of[DAMAGE_SPLIT])
-		return "some";
-	return n->doubted & DATA_FLAGS ? "?" : "-";
+	const uint32_t n = MAX(counts->miss_data, counts->of[DAMAGE_SPLIT]);
+	char number[16];
+
+	if (n)
+		return arena_printf(arena, "%s%s", short_number(n, number), counts->miss_all ? "*" : "");
+	return counts->doubted & DATA_FLAGS ? "?" : "-";
 }
 
-static enum text_style style_of_cell(const char *text)
+static void put_harm_count(struct pen *p, const char *text, enum text_style style)
 {
-	return strcmp(text, "-") != 0 ? STYLE_AT_RISK : STYLE_FAINT;
+	pen_right(p, COUNT_W, strcmp(text, "-") != 0 ? style : STYLE_FAINT, text);
 }
 
-/* Red is for what has happened. A wide count moves into the gap after it, and not to the name. */
+/* Red is for what has happened. */
 static void put_harm(const struct ui *ui, struct pen *p, const struct cached_forecast *f)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	const char *stops = name_stops(&arena, ui, f), *losses = name_losses(&f->counts);
-	const int stops_w = larger(STOPS_W, 1 + text_cells(stops));
+	const char *stops = name_stops(&arena, ui, f), *losses = name_losses(&arena, &f->counts);
 
 	if (!strcmp(stops, "-") && !strcmp(losses, "-") &&
 	    (f->counts.of[DAMAGE_IMPAIRED] || f->counts.of[DAMAGE_CUT_OFF])) {
-		pen_right(p, TREE_HARM_W - 1, STYLE_AT_RISK, "impairs");
+		pen_right(p, TREE_HARM_W, STYLE_AT_RISK, "impairs");
 		return;
 	}
-	pen_right(p, stops_w, style_of_cell(stops), stops);
-	pen_skip(p, STOPS_W + 2 - stops_w);
-	pen_put(p, style_of_cell(losses), losses);
+	put_harm_count(p, stops, STYLE_AT_RISK);
+	put_harm_count(p, losses, STYLE_LOSES);
 }
 
 /* In a very large file, only some failures are tried unasked. */
@@ -141,7 +147,20 @@ static void put_forecast_of_place(const struct ui *ui, struct pen *p, place_id p
 	if (f)
 		put_harm(ui, p, f);
 	else
-		pen_right(p, STOPS_W, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+		pen_right(p, COUNT_W, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+}
+
+bool tree_shows_total_loss(const struct ui *ui)
+{
+	const struct map *map = MAP(ui);
+
+	for (size_t i = map->list.top; i < list_end(&map->list) && tree_shows_forecasts(ui); i++) {
+		const struct cached_forecast *f = forecast_of_place(ui, map->rows.at[i].place);
+
+		if (f && f->counts.miss_all)
+			return true;
+	}
+	return false;
 }
 
 /* ---- rows ---- */
@@ -162,7 +181,7 @@ static void put_state_or_forecast(const struct ui *ui, struct pen p, const struc
 	else if (status.mark != MARK_NONE)
 		pen_put(&word, status.mark == MARK_KILLED ? STYLE_STOPS : STYLE_FAINT,
 		        domain_status_look(&status)->word);
-	else if (!shows_replicas(ui) && !ui->lasting.forecasts_hidden && can_fail(ui, row->place))
+	else if (tree_shows_forecasts(ui) && can_fail(ui, row->place))
 		put_forecast_of_place(ui, &p, row->place);
 }
 
@@ -256,7 +275,7 @@ static void put_tree_rows(const struct ui *ui, struct grid *g, struct rect r)
 static void put_tree_headings(const struct ui *ui, struct grid *g, struct rect r)
 {
 	const struct tree_columns *c = &MAP(ui)->tree_columns;
-	const bool has_forecasts = !shows_replicas(ui) && !ui->lasting.forecasts_hidden;
+	const bool has_forecasts = tree_shows_forecasts(ui);
 	const int harm_x = r.x + c->names_w + c->level_w;
 
 	if (service_on_map(ui) != NO_SERVICE)
@@ -266,7 +285,7 @@ static void put_tree_headings(const struct ui *ui, struct grid *g, struct rect r
 	if (c->level_w)
 		grid_put(g, r.x + c->names_w + 2, r.y, c->level_w, STYLE_FAINT, "Level");
 	if (has_forecasts)
-		grid_put(g, harm_x - 1, r.y, c->harm_w + 1, STYLE_FAINT, "Stops Loses");
+		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT, "Stop Lose");
 	else if (shows_replicas(ui))
 		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT, "Replicas");
 	if (c->hosted_w)
@@ -274,10 +293,11 @@ static void put_tree_headings(const struct ui *ui, struct grid *g, struct rect r
 }
 
 /*
- * Adds "region › zone › rack" for the rows on the screen and inside them, each in at most `name_w`
- * cells.
+ * Adds "region › zone › rack" for the rows on the screen, and as far as the level `last` for those
+ * inside them. Each gets at most `name_w` cells.
  */
-static void add_shown_levels(struct strbuf *sb, const struct ui *ui, const char *gap, int name_w)
+static void add_shown_levels(struct strbuf *sb, const struct ui *ui, const char *gap, int name_w,
+                             unsigned last)
 {
 	const struct map *map = MAP(ui);
 	bool is_shown[MAX_LEVELS + 1] = {false};
@@ -288,7 +308,7 @@ static void add_shown_levels(struct strbuf *sb, const struct ui *ui, const char 
 	for (unsigned level = 1; level <= ui->m->nlevels; level++) {
 		const char *name = level_label(ui->m, level);
 
-		if (!is_shown[level] && !(sb->len && ui->m->level_count[level]))
+		if (!is_shown[level] && !(sb->len && ui->m->level_count[level] && level <= last))
 			continue;
 		if (sb->len)
 			sb_addf(sb, "%s%s%s", gap, glyph(ui->ascii, GLYPH_THEN), gap);
@@ -296,6 +316,20 @@ static void add_shown_levels(struct strbuf *sb, const struct ui *ui, const char 
 			sb_add(sb, name);
 		else
 			sb_addf(sb, "%.*s.", (int)text_fit(name, name_w - 1), name);
+	}
+}
+
+/* Gives up the blanks, then the levels that have no row, and then the ends of the names. */
+static void add_fitting_levels(struct strbuf *sb, const struct ui *ui, int cells)
+{
+	add_shown_levels(sb, ui, " ", UI_MAX_W, MAX_LEVELS);
+	for (unsigned last = ui->m->nlevels; last > 0 && text_cells(sb_text(sb)) > cells; last--) {
+		sb_clear(sb);
+		add_shown_levels(sb, ui, "", UI_MAX_W, last);
+	}
+	for (int w = cells; w >= SHORTEST_LEVEL_W && text_cells(sb_text(sb)) > cells; w--) {
+		sb_clear(sb);
+		add_shown_levels(sb, ui, "", w, 0);
 	}
 }
 
@@ -314,6 +348,7 @@ static void put_tree_foot(const struct ui *ui, struct pen p)
 	CLEANUP(sb_release) struct strbuf levels = {0};
 
 	put_scrolled_count(&p, &MAP(ui)->list);
+	pen_skip(&p, MAP(ui)->list.n > MAP(ui)->list.rows ? 2 : 0);
 	if (shows_replicas(ui))
 		put_marks_out_of_view(ui, &p);
 	if (!MAP(ui)->table.h && shows_replicas(ui))
@@ -324,12 +359,7 @@ static void put_tree_foot(const struct ui *ui, struct pen p)
 		pen_hint(&p, "[1] side  ");
 	if (MAP(ui)->tree_columns.level_w)
 		return;
-	add_shown_levels(&levels, ui, " ", UI_MAX_W);
-	for (int w = pen_room(&p); w >= SHORTEST_LEVEL_W && text_cells(sb_text(&levels)) > pen_room(&p);
-	     w--) {
-		sb_clear(&levels);
-		add_shown_levels(&levels, ui, "", w);
-	}
+	add_fitting_levels(&levels, ui, pen_room(&p) - 1);
 	pen_hint(&p, "%s", sb_text(&levels));
 }
 

@@ -4,11 +4,13 @@
  * The way to the selection is always open. Then, as far as the room allows: the ways to what has
  * failed, the levels above the grid's columns, the ways to domains that do harm alone, and the rest
  * from the top. Harm is judged with everything up, so that killing a visible domain moves no row.
- * Once the user has opened or folded a row, only the user and searches open others.
+ * If a step leaves less room, the branches that are down fold first. Once the user has opened or folded a row, only the user and searches open others.
  */
 #include "ui/view/map/map_p.h"
 
 #include "analysis/whatif/service_counts.h"
+#include "base/text.h"
+#include "model/labels.h"
 
 /* Limits for the failures that are tried: their number, and that times the size of the model. */
 enum { MAX_FORECASTS = 600, MAX_FORECAST_WORK = 12000000 };
@@ -19,6 +21,7 @@ struct tree_opening {
 	struct ui *ui;
 	bool *is_open;         /* [ndomains] */
 	int left;              /* rows; negative if the tree scrolls */
+	int names_w;           /* rows that would be wider are only opened if they must be */
 	struct state *healthy; /* made when it is needed */
 };
 
@@ -46,6 +49,22 @@ static void open_domain(struct tree_opening *o, domain_id d, bool must)
 	o->left -= rows;
 	for (; !o->is_open[d]; d = domain_written_parent(m, d))
 		o->is_open[d] = true;
+}
+
+/* Returns whether the names of a domain's children fit beside the table. */
+static bool are_children_narrow(const struct tree_opening *o, domain_id d)
+{
+	const struct model *m = o->ui->m;
+	const domain_id top = MAP(o->ui)->shown_domain;
+	const int depth = (int)domain_written_depth(m, d) - (int)domain_written_depth(m, top) +
+	                  (top != ROOT);
+
+	if (count_children(m, d) > o->left)
+		return true; /* they have no room anyway */
+	for (domain_id child = d + 1; child < m->domains[d].end; child = m->domains[child].end)
+		if (FOLD_SIGN_W + depth + text_cells(place_label(m, place_written(m, child))) > o->names_w)
+			return false;
+	return true;
 }
 
 static void open_way_to(struct tree_opening *o, place_id p, bool must)
@@ -94,7 +113,7 @@ static void open_if_part_does_harm(struct tree_opening *o, domain_id d)
 
 	while (count_children(m, d) == 1)
 		d++;
-	if (count_children(m, d) > o->left)
+	if (count_children(m, d) > o->left || !are_children_narrow(o, d))
 		return;
 	for (domain_id child = d + 1; child < m->domains[d].end; child = m->domains[child].end)
 		if (does_harm_alone(o, child)) {
@@ -113,6 +132,12 @@ static domain_id next_visible(const struct tree_opening *o, domain_id d)
 static void open_if_it_fits(struct tree_opening *o, domain_id d)
 {
 	open_domain(o, d, MAP(o->ui)->folding == TREE_UNFOLDED);
+}
+
+static void open_if_it_is_narrow(struct tree_opening *o, domain_id d)
+{
+	if (MAP(o->ui)->folding == TREE_UNFOLDED || are_children_narrow(o, d))
+		open_if_it_fits(o, d);
 }
 
 /* Offers each closed row above the level `end` to `open`, the widest first. */
@@ -138,7 +163,7 @@ static void fill_room(struct tree_opening *o)
 	open_levels(o, ui_widest_level(ui), open_if_it_fits);
 	if (!ui->lasting.forecasts_hidden && !is_too_large_for_frame(ui))
 		open_levels(o, ui->m->nlevels, open_if_part_does_harm);
-	open_levels(o, ui->m->nlevels, open_if_it_fits);
+	open_levels(o, ui->m->nlevels, open_if_it_is_narrow);
 }
 
 static void list_visible_domains(const struct tree_opening *o)
@@ -157,14 +182,15 @@ static void list_visible_domains(const struct tree_opening *o)
 	}
 }
 
-void make_tree_rows(struct ui *ui, int room)
+void make_tree_rows(struct ui *ui, int room, int names_w)
 {
 	const struct model *m = ui->m;
 	struct map *map = MAP(ui);
 	const int shared_rows = m->nshared ? least(1 + (int)m->nshared, room / 3) : 0;
 	CLEANUP(free_pointer) bool *is_open = xcalloc(m->ndomains, sizeof(*is_open));
 	struct tree_opening o = {
-		ui, is_open, .left = room - shared_rows - (map->shown_domain != ROOT ? ZOOM_ROWS : 0)};
+		ui, is_open, .left = room - shared_rows - (map->shown_domain != ROOT ? ZOOM_ROWS : 0),
+		.names_w = names_w};
 
 	is_open[map->shown_domain] = true;
 	o.left -= count_children(m, map->shown_domain);
@@ -185,6 +211,61 @@ void make_tree_rows(struct ui *ui, int room)
 		vec_push(&map->rows, (struct tree_row){.place = NO_PLACE});
 	for (uint32_t i = 0; i < m->nshared; i++)
 		vec_push(&map->rows, (struct tree_row){.place = m->ndomains + i});
+}
+
+/* ---- less room ---- */
+
+/* From the first row to fold to the last one. */
+enum fold_order { FOLD_DOWN, FOLD_UNTOUCHED, FOLD_WITH_FAILURE, FOLD_NEVER };
+
+static enum fold_order fold_order_of(const struct ui *ui, const struct tree_row *row)
+{
+	const struct map *map = MAP(ui);
+	const struct tree_row *end = map->rows.at + map->rows.len;
+	enum fold_order order = FOLD_UNTOUCHED;
+
+	if (!row->is_open || !can_fold_row(ui, row))
+		return FOLD_NEVER;
+	for (const struct tree_row *child = row + 1; child < end && child->depth > row->depth; child++) {
+		if (child->is_open || child->place == map->selected)
+			return FOLD_NEVER;
+		if (domain_status_of(ui, child->place).origin == ORIGIN_OWN)
+			order = FOLD_WITH_FAILURE;
+	}
+	return domain_status_of(ui, row->place).mark != MARK_NONE ? FOLD_DOWN : order;
+}
+
+/* Returns the next row to fold, or NULL. Among equals, that is the deepest, and then the last. */
+static struct tree_row *find_row_to_fold(const struct ui *ui)
+{
+	struct tree_row *found = NULL;
+	enum fold_order first = FOLD_NEVER;
+
+	VEC_EACH(row, &MAP(ui)->rows) {
+		const enum fold_order order = fold_order_of(ui, row);
+
+		if (order < first || (found && order == first && row->depth >= found->depth)) {
+			found = row;
+			first = order;
+		}
+	}
+	return found;
+}
+
+void fold_tree_rows(struct ui *ui, int room)
+{
+	struct map *map = MAP(ui);
+
+	while (map->folding == TREE_FITTED && (int)map->rows.len > room) {
+		struct tree_row *folded = find_row_to_fold(ui);
+
+		if (!folded)
+			return;
+		const domain_id d = folded->place;
+
+		folded->is_open = false;
+		VEC_KEEP(row, &map->rows, row->place <= d || row->place >= ui->m->domains[d].end);
+	}
 }
 
 size_t find_tree_row(const struct ui *ui, place_id p)

@@ -74,6 +74,9 @@ static enum text_style style_of_mark(const struct cell_writer *w, const struct r
 	const struct replicas *v = REPLICAS(w->ui);
 	const place_id crowd = v->crowds[v->line_rows.at[w->line->first]].domain;
 
+	VEC_EACH(p, &v->lit)
+		if (has_mark(w, *p, mark))
+			return style_of_lit_replica(mark->state);
 	if ((v->cursor.part == ON_SHARED || v->cursor.part == ON_MARKS) &&
 	    has_mark(w, v->cursor.place, mark) && mark->state != REPLICA_FAILED)
 		return STYLE_CHOSEN;
@@ -86,12 +89,6 @@ static enum text_style style_of_mark(const struct cell_writer *w, const struct r
 	    v->box_h < LABELED_BOX_H)
 		return STYLE_BADGE_OK;
 	return style_of_replica(mark->state);
-}
-
-/* A dead replica stays red. */
-static enum text_style style_under_cursor(const struct replica_mark *mark)
-{
-	return mark->state == REPLICA_FAILED ? STYLE_KILLED : STYLE_CHOSEN;
 }
 
 static bool has_name(const struct cell_writer *w, const struct replica_mark *mark)
@@ -141,7 +138,7 @@ static void emit_mark(struct cell_writer *w, const struct replica_mark *mark, en
 	if (selected) {
 		if (form != CELL_DENSE || mark == w->marks)
 			emit_pointer(w, w->x);
-		style = style_under_cursor(mark);
+		style = style_of_lit_replica(mark->state);
 	}
 	emit(w, style, sign_of_mark(w, mark));
 	emit(w, style, is_named && !*flaw ? " " : flaw);
@@ -248,7 +245,7 @@ bool is_counted_cell(const struct ui *ui, const struct shown_line *line, uint32_
 
 static void emit_count(struct cell_writer *w, const struct replica_mark *sum)
 {
-	const enum text_style style = w->has_cursor ? style_under_cursor(sum) :
+	const enum text_style style = w->has_cursor ? style_of_lit_replica(sum->state) :
 	                              w->g          ? style_of_mark(w, sum) :
 	                                              STYLE_PLAIN;
 	char number[16];
@@ -292,7 +289,7 @@ static struct replica_mark sum_of_marks(const struct cell_writer *w, bool serve_
 static void emit_signs(struct cell_writer *w, const struct replica_mark *sum, uint32_t n)
 {
 	while (n--)
-		emit(w, w->has_cursor ? style_under_cursor(sum) : style_of_replica(sum->state),
+		emit(w, w->has_cursor ? style_of_lit_replica(sum->state) : style_of_replica(sum->state),
 		     sign_of_replica(w->ui, sum->state));
 }
 
@@ -390,14 +387,34 @@ static int width_in_form(struct cell_writer w, enum cell_form form)
 	return w.x;
 }
 
+/* Returns the numbers that a counted cell needs room for. On the Map, no role is ever merged. */
+static int count_numbers_of_cell(const struct cell_writer *w)
+{
+	const uint32_t shard = row_of_line(REPLICAS(w->ui), w->line)->first;
+	const struct model *m = w->ui->m;
+	unsigned roles = 0;
+	int n = 1; /* for the dead ones */
+
+	if (!REPLICAS(w->ui)->picture.is_bare)
+		return 2;
+	for (uint32_t i = 0; i < shard_size(m, shard); i++)
+		if (REPLICAS(w->ui)->columns.of[shard_places(m, shard)[i]].first == w->column)
+			roles |= 1u << shard_roles(m, shard)[i];
+	for (unsigned role = 0; role < ROLES; role++)
+		n += roles >> role & 1;
+	n += shard_semantics(m, shard)->has_leader && !is_summary(w->line) &&
+	     !counts_machines(w->ui, w->line);
+	return larger(n, 2);
+}
+
 int cell_width(const struct ui *ui, const struct shown_line *line, uint32_t column,
                enum cell_form form)
 {
 	struct cell_writer w = writer_for(ui, line, column);
 
 	w.is_measured = true;
-	if (w.nmarks && is_counted(&w, form) && form != CELL_DENSE) /* with room for a second number */
-		return 2 * width_in_form(w, form) + 1;
+	if (w.nmarks && is_counted(&w, form) && form != CELL_DENSE)
+		return count_numbers_of_cell(&w) * (width_in_form(w, form) + 1) - 1;
 	return width_in_form(w, form);
 }
 
@@ -431,7 +448,7 @@ static enum text_style fill_of_column(const struct ui *ui, uint32_t column)
 	domain_id d = REPLICAS(ui)->columns.all.at[column];
 	enum mark mark = d == NO_DOMAIN ? MARK_NONE : domain_status_of(ui, d).mark;
 
-	if (mark == MARK_NONE || REPLICAS(ui)->picture.is_bare)
+	if (mark == MARK_NONE)
 		return STYLE_PLAIN;
 	return mark == MARK_KILLED ? STYLE_KILLED_BODY : STYLE_DRAINED_BODY;
 }

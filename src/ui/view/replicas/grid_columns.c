@@ -195,7 +195,7 @@ static struct needed_widths measure_grid(struct ui *ui)
 
 bool is_stacked_grid(const struct ui *ui)
 {
-	return ui->w < GRID_W && !REPLICAS(ui)->picture.is_bare;
+	return ui->w < GRID_W;
 }
 
 static bool has_own_widths(const struct column_form *form)

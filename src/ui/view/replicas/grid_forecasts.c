@@ -3,6 +3,7 @@
 
 #include "output/words/damage_words.h"
 #include "output/words/loss_lines.h"
+#include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 
 /* ---- the answer in the pane ---- */
@@ -64,6 +65,9 @@ static void explain_step(struct cached_forecast *ret, const struct ui *ui, const
 	if (count.len)
 		document_headline(doc, NULL, TONE_PLAIN, "%s", sb_text(&count));
 	document_add_damage_lines(doc, &then, added);
+	find_harm_causes(&then, added, ret->causes);
+	ARRAY_EACH(causes, ret->causes, CAUSE_FORMS)
+		document_add_longest_pauses(causes, &then);
 	document_add_loss_condition(doc, ret->counts.of[DAMAGE_MAY_LOSE] ? PENDING_LOSS_FLAGS : 0,
 	                            f->then);
 	ret->is_uncertain = add_unknown_lines(doc, &then, NULL);

@@ -340,22 +340,10 @@ static void brief_side_notes(struct briefing *b, const struct ui *ui,
 			briefing_item(b, *note);
 }
 
-static void describe_failure(struct pane *p, struct briefing *b, const struct ui *ui, int rows)
+/* Returns whether the Map's table has every service that is harmed now, or in the forecast. */
+static bool is_harm_on_map(const struct ui *ui, const struct table_story *story)
 {
-	const struct cached_forecast *f = forecast_of_selection(ui);
-
-	if (!f || !f->answer.headline) {
-		pane_add_briefing(p, b, rows);
-		write_forecast(p, ui, rows);
-		return;
-	}
-	add_forecast_title(&p->title, ui, UI_MAX_W);
-	brief_failure(b, ui, f, rows);
-	brief_side_notes(b, ui, f);
-	if (!has_moved_since_step(ui))
-		brief_conditions(b, ui);
-	brief_weak_spots(b, ui, ui_place_in(ui, VIEW_DOMAINS), f);
-	pane_add_briefing(p, b, rows);
+	return ui->domains == VIEW_MAP && !story->hides_harm;
 }
 
 /* Right after a step, the rows are for its result. The grid shows its replicas itself. */
@@ -364,6 +352,91 @@ static bool wants_holdings(const struct ui *ui)
 	return ui->domains == VIEW_MAP && !map_selected_service(ui) && !ui->marked.len &&
 	       (!is_about_present(ui) || has_moved_since_step(ui) ||
 	        !health_is_problem(ui->report.worst));
+}
+
+/* Adds what the pane has above a service or a forecast. */
+static void brief_context(struct briefing *b, const struct ui *ui, int width)
+{
+	if (wants_holdings(ui))
+		brief_holdings(b, ui);
+	if (!is_all_healthy(ui))
+		brief_unshown_harm(b, ui, width);
+}
+
+typedef void brief_causes_fn(struct briefing *b, const struct ui *ui, enum cause_form form,
+                             int width);
+
+/* The causes keep their numbers, unless those take rows that the pane lacks. */
+static void describe_causes(struct pane *p, const struct ui *ui, brief_causes_fn *brief, int rows)
+{
+	CLEANUP(briefing_release) struct briefing exact = {.topics = {0}}, grouped = {.topics = {0}};
+
+	brief(&exact, ui, CAUSES_WITH_NUMBERS, p->width);
+	brief(&grouped, ui, CAUSES_IN_GROUPS, p->width);
+	const int room = larger(rows - (int)p->lines.all.len,
+	                        briefing_measure(&grouped, p->labels, p->width).essential);
+	const bool fits = briefing_measure(&exact, p->labels, p->width).essential <= room;
+
+	pane_add_briefing(p, fits ? &exact : &grouped, rows);
+	p->omits_reasons = true;
+}
+
+/* ---- a living domain ---- */
+
+static void brief_after_failure(struct briefing *b, const struct ui *ui,
+                                const struct cached_forecast *f)
+{
+	brief_side_notes(b, ui, f);
+	if (!has_moved_since_step(ui))
+		brief_conditions(b, ui);
+	brief_weak_spots(b, ui, ui_place_in(ui, VIEW_DOMAINS), f);
+}
+
+static void brief_future_causes(struct briefing *b, const struct ui *ui, enum cause_form form,
+                                int width)
+{
+	const struct cached_forecast *f = forecast_of_selection(ui);
+
+	if (!is_all_healthy(ui))
+		brief_unshown_harm(b, ui, width);
+	brief_causes_of_failure(b, ui, f, form, width);
+	brief_after_failure(b, ui, f);
+	brief_lines(b, &f->causes[form], LABEL_PAUSES, TOPIC_REMINDER);
+	briefing_join_items(b, width - USUAL_LABEL_W);
+	if (wants_holdings(ui))
+		brief_holdings(b, ui);
+}
+
+static void describe_failure(struct pane *p, const struct ui *ui, int rows)
+{
+	const struct cached_forecast *f = forecast_of_selection(ui);
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+
+	if (!f || !f->answer.headline) {
+		brief_context(&b, ui, p->width);
+		pane_add_briefing(p, &b, rows);
+		write_forecast(p, ui, rows);
+		return;
+	}
+	add_forecast_title(&p->title, ui, UI_MAX_W);
+	if (is_harm_on_map(ui, &MAP(ui)->told_then)) {
+		describe_causes(p, ui, brief_future_causes, rows);
+		return;
+	}
+	brief_context(&b, ui, p->width);
+	brief_failure(&b, ui, f, rows);
+	brief_after_failure(&b, ui, f);
+	pane_add_briefing(p, &b, rows);
+}
+
+/* ---- the present ---- */
+
+static void brief_causes_now(struct briefing *b, const struct ui *ui, enum cause_form form,
+                             int width)
+{
+	brief_present_causes(b, ui, form, MAP(ui)->told_now.of, width);
+	if (wants_holdings(ui))
+		brief_holdings(b, ui);
 }
 
 static void brief_now(struct briefing *b, const struct ui *ui, enum damage_form form)
@@ -391,6 +464,11 @@ static void describe_present(struct pane *p, const struct ui *ui, int rows)
 	const int room = rows - (int)p->lines.all.len;
 
 	sb_add(&p->title, "Now");
+	if (is_harm_on_map(ui, &MAP(ui)->told_now) && ui->report.is_complete &&
+	    damage_count_kinds(&ui->report.damage)) {
+		describe_causes(p, ui, brief_causes_now, rows);
+		return;
+	}
 	if (may_fit_in_detail(ui, room)) {
 		brief_now(&in_detail, ui, DAMAGE_IN_DETAIL);
 		if (briefing_measure(&in_detail, p->labels, p->width).all <= room) {
@@ -406,20 +484,15 @@ static void describe_present(struct pane *p, const struct ui *ui, int rows)
 static void describe_selection(struct pane *p, const struct ui *ui, int rows)
 {
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
-	const bool is_service = map_selected_service(ui) || line_in_pane(ui);
 
-	if (!is_service && is_about_present(ui)) {
-		describe_present(p, ui, rows);
-		return;
-	}
-	if (wants_holdings(ui))
-		brief_holdings(&b, ui);
-	if (!is_all_healthy(ui))
-		brief_unshown_harm(&b, ui, p->width);
-	if (is_service)
+	if (map_selected_service(ui) || line_in_pane(ui)) {
+		brief_context(&b, ui, p->width);
 		describe_service(p, &b, ui, rows);
-	else
-		describe_failure(p, &b, ui, rows);
+	} else if (is_about_present(ui)) {
+		describe_present(p, ui, rows);
+	} else {
+		describe_failure(p, ui, rows);
+	}
 }
 
 /* ---- a detour from a lesson ---- */
@@ -531,8 +604,7 @@ void put_grid_pane(const struct ui *ui, struct grid *g, struct rect r)
 	const bool can_open = !move_is_pending(ui);
 	CLEANUP(sb_release) struct strbuf how = {0};
 
-	sb_addf(&how, "press %s for %s", ui_key(ui, "why"),
-	        REPLICAS(ui)->pane.omits_reasons ? "reasons" : "details");
+	sb_addf(&how, "press %s for details", ui_key(ui, "why"));
 	pane_draw(&REPLICAS(ui)->pane, g, r, can_open && !ui->touch ? sb_text(&how) : NULL,
 	          can_open ? link_to_command(ui, "why") : 0);
 }

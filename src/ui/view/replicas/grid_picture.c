@@ -1,5 +1,5 @@
 /*
- * grid_picture - the grid for slides and the Map: without a cursor, forecasts or notes.
+ * grid_picture - the grid for slides: without a cursor, forecasts or notes.
  *
  * A picture has a state of its own, because a projector has another size than the explorer. It
  * takes the place of the explorer's state while it is drawn.
@@ -11,7 +11,6 @@
 
 enum {
 	GROWN_LINES = 10, /* a picture that may grow has room for these */
-	TALL_PICTURE_H = 20,
 	LOSS_ROWS = 2, /* below it, for the losses that it shortens or hides */
 };
 
@@ -30,7 +29,7 @@ void grid_picture_free(struct replicas *picture)
 	free_all(picture->told, picture);
 }
 
-static void highlight_place(struct ui *ui, place_id lit)
+void highlight_place(struct ui *ui, place_id lit)
 {
 	struct replicas *v = REPLICAS(ui);
 
@@ -50,24 +49,14 @@ static void highlight_place(struct ui *ui, place_id lit)
 /* Returns the rows that the headers, a blank row, the shared domains and the legend leave. */
 static int count_rows_for_lines(const struct ui *ui)
 {
-	return REPLICAS(ui)->picture.h -
-	       (REPLICAS(ui)->nbands + !REPLICAS(ui)->picture.is_bare + shows_shared_row(ui) + 1);
+	return REPLICAS(ui)->picture.h - (REPLICAS(ui)->nbands + 1 + shows_shared_row(ui) + 1);
 }
 
-/* On the Map, harmed shards get as many lines as fit. */
 static void choose_fitting_lines(struct ui *ui, int room)
 {
-	struct replicas *v = REPLICAS(ui);
-	const bool shows_harm = v->picture.is_bare && health_is_problem(ui->report.worst);
-
-	for (v->harmed_lines = shows_harm ? HARMED_EACH_APART : HARMED_WITH_OTHERS;;
-	     v->harmed_lines--) {
-		choose_lines(ui, room);
-		if (v->lines.len > (size_t)room)
-			put_harm_first(ui);
-		if (count_listed_lines(v) <= (size_t)room || v->harmed_lines == HARMED_WITH_OTHERS)
-			return;
-	}
+	choose_lines(ui, room);
+	if (REPLICAS(ui)->lines.len > (size_t)room)
+		put_harm_first(ui);
 }
 
 static void choose_picture_lines(struct ui *ui)
@@ -132,60 +121,6 @@ static void fill_and_lay_out(struct ui *ui)
 	lay_out_largest(ui, rect_of_picture(REPLICAS(ui)));
 }
 
-/* Lays out a bare picture. Returns whether all of it fits, with cells no denser than `densest`. */
-static bool fits_at_level(struct ui *ui, uint8_t level, enum cell_form densest)
-{
-	struct replicas *v = REPLICAS(ui);
-
-	if (!level || ui->m->level_count[level] > (uint32_t)v->picture.w)
-		return false;
-	if (level != v->columns.level)
-		set_grid_columns(ui, ROOT, level);
-	if (!v->columns.all.len)
-		return false;
-	fill_and_lay_out(ui);
-	return v->has_fitted_columns && v->layout.plan.cell_form <= densest &&
-	       grid_picture_is_whole(v) && v->layout.legend.y < v->picture.h;
-}
-
-/*
- * Returns whether the columns are above the usual level, and a mark stands for both dead and live
- * replicas.
- */
-static bool is_too_coarse(const struct ui *ui)
-{
-	const struct replicas *v = REPLICAS(ui);
-
-	VEC_EACH(line, &v->lines)
-		VEC_EACH(mark, &line->marks)
-			if (mark->is_partial)
-				return v->columns.level < find_first_level(ui->m);
-	return false;
-}
-
-/* Keeps the level while it fits. A tall picture gets finer columns, but none for machines. */
-static bool lay_out_bare_picture(struct ui *ui)
-{
-	struct replicas *v = REPLICAS(ui);
-	const uint64_t screen = (uint64_t)ui->layout.body.w << 32 | (uint32_t)ui->h;
-
-	if (v->fitted_for == screen && fits_at_level(ui, v->columns.level, CELL_MARKS_ONLY) &&
-	    !is_too_coarse(ui))
-		return true;
-	const uint8_t first = find_first_level(ui->m), machines = model_lowest_level(ui->m);
-	const uint8_t higher = next_dividing_level(ui->m, ROOT, first, -1);
-
-	v->fitted_for = screen;
-	for (uint8_t level = next_dividing_level(ui->m, ROOT, machines, -1);
-	     level > first && v->picture.h >= TALL_PICTURE_H;
-	     level = next_dividing_level(ui->m, ROOT, level, -1))
-		if (fits_at_level(ui, level, CELL_NAMES))
-			return true;
-	if (fits_at_level(ui, first, CELL_MARKS_ONLY))
-		return true;
-	return fits_at_level(ui, higher, CELL_MARKS_ONLY) && !is_too_coarse(ui);
-}
-
 static bool lay_out_slide_picture(struct ui *ui)
 {
 	replicas_update(ui);
@@ -202,7 +137,7 @@ static void draw_picture(struct ui *ui, struct grid *table)
 
 	v->box_h = 0;
 	state_report_update(ui);
-	if (!(v->picture.is_bare ? lay_out_bare_picture(ui) : lay_out_slide_picture(ui)))
+	if (!lay_out_slide_picture(ui))
 		return;
 	if (v->picture.is_asking) /* they keep their room, so that the answer moves nothing */
 		v->layout.verdicts[VERDICT_NOW].w = v->layout.verdicts[VERDICT_DATA].w = 0;
@@ -222,24 +157,13 @@ void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *tab
 
 	picture->picture = *request;
 	ui->own[VIEW_REPLICAS] = picture;
-	ui->lasting.forecasts_hidden |= !request->is_bare;
+	ui->lasting.forecasts_hidden = true;
 	ui->w = request->w + 2;
 	grid_reset(table, ui->w, 0);
 	draw_picture(ui, table);
 	ui->w = screen_w;
 	ui->lasting.forecasts_hidden = were_hidden;
 	ui->own[VIEW_REPLICAS] = explorers;
-}
-
-place_id grid_picture_place_at(struct ui *ui, struct replicas *picture, int x, int y)
-{
-	struct replicas *explorers = REPLICAS(ui);
-
-	ui->own[VIEW_REPLICAS] = picture;
-	const bool is_hit = grid_column_at(ui, x) != NO_COLUMN && click_grid(ui, x, y);
-
-	ui->own[VIEW_REPLICAS] = explorers;
-	return is_hit ? picture->cursor.place : NO_PLACE;
 }
 
 bool grid_picture_is_whole(const struct replicas *picture)

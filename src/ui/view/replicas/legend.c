@@ -8,12 +8,6 @@
 
 static const char *const strain_words[STRAINS] = {"", "slow", "overloaded"};
 
-struct legend {
-	bool states[REPLICA_STATES], strains[STRAINS], roles[ROLES];
-	bool has_partial, has_close, has_weak_rows, has_unknowns, has_spans, has_writes;
-	uint32_t shards, replicas, machines; /* the first number of each kind, as an example; or 0 */
-};
-
 static void add_signs_of_marks(struct legend *legend, const struct replica_mark *marks, size_t n)
 {
 	ARRAY_EACH(mark, marks, n) {
@@ -67,16 +61,36 @@ static void add_cell_to_legend(struct legend *legend, const struct ui *ui,
 		*example += replica_serves_nothing(mark->state) ? 0 : mark->count;
 }
 
-static void add_to_legend(struct legend *legend, const struct ui *ui, const struct shown_line *line)
+static void add_roles_to_legend(struct legend *legend, const struct model *m, uint32_t shard)
 {
-	const struct replicas *v = REPLICAS(ui);
-	const struct grid_layout *l = &v->layout;
-	uint32_t shard = row_of_line(v, line)->first;
+	ARRAY_EACH(role, shard_roles(m, shard), shard_size(m, shard))
+		legend->roles[*role] = true;
+}
+
+void legend_add_cells(struct legend *legend, const struct ui *ui, const struct shown_line *line)
+{
+	const struct grid_layout *l = &REPLICAS(ui)->layout;
 
 	for (uint32_t i = 0; i < l->columns.len; i++)
 		add_cell_to_legend(legend, ui, line, l->first_column + i);
-	ARRAY_EACH(role, shard_roles(ui->m, shard), shard_size(ui->m, shard))
-		legend->roles[*role] = true;
+	add_roles_to_legend(legend, ui->m, row_of_line(REPLICAS(ui), line)->first);
+}
+
+void legend_add_strip(struct legend *legend, const struct ui *ui, uint32_t shard,
+                      const mark_strip *strip)
+{
+	VEC_EACH(mark, strip) {
+		legend->states[mark->state == REPLICA_CUT_OFF ? REPLICA_WAITS : mark->state] = true;
+		legend->has_lit_marks |= mark->is_lit && mark->state != REPLICA_FAILED;
+		legend->has_walls |= mark->side != strip->at->side;
+	}
+	add_roles_to_legend(legend, ui->m, shard);
+}
+
+static void add_line_to_legend(struct legend *legend, const struct ui *ui,
+                               const struct shown_line *line)
+{
+	legend_add_cells(legend, ui, line);
 	if (!legend->shards && line->nshards > 1 && line->kind != LINE_SINGLES)
 		legend->shards = line->nshards;
 	legend->has_weak_rows |= line->is_weak;
@@ -177,9 +191,33 @@ static void put_example(struct legend_writer *w, enum text_style style, const ch
 	put_ranked(w, SIGN_NUMBER, style, sb_text(&sign), sb_text(&word));
 }
 
-static void put_signs_of_cuts(struct legend_writer *w, const struct ui *ui)
+/* Draws "(6) = 6 shards", or where a row has the marks of one of them, says which. */
+static void put_sign_of_shards(struct legend_writer *w, const struct legend *legend)
 {
-	const struct column_cuts cuts = find_column_cuts(ui);
+	char number[16];
+
+	if (!legend->has_worst_shards || !legend->shards) {
+		put_example(w, STYLE_PLAIN, "(", legend->shards, ")", "shard");
+		return;
+	}
+	short_number(legend->shards, number);
+	put_ranked(w, SIGN_ROLE, STYLE_PLAIN, arena_printf(&w->arena, "(%s)", number),
+	           arena_printf(&w->arena, "worst of %s shards", number));
+}
+
+static void put_sign_of_selection(struct legend_writer *w, const struct ui *ui)
+{
+	CLEANUP(vec_release) place_list lit = list_lit_places(ui);
+	CLEANUP(sb_release) struct strbuf word = {0};
+
+	sb_add(&word, lit.len == 1 ? "in " : "selected");
+	if (lit.len == 1)
+		sb_add_fitted_place(&word, ui->m, *lit.at, UI_MAX_W, ui->ascii);
+	put_ranked(w, SIGN_NUMBER, STYLE_CHOSEN, sign_of_replica(ui, REPLICA_UP), sb_text(&word));
+}
+
+static void put_signs_of_cuts(struct legend_writer *w, const struct ui *ui, struct column_cuts cuts)
+{
 	CLEANUP(sb_release) struct strbuf sign = {0}, word = {0};
 
 	sb_add(&sign, ui->ascii ? "/" : "⊘");
@@ -198,8 +236,10 @@ static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
 {
 	if (legend->has_partial)
 		put_entry(w, STYLE_AT_RISK, sign_of_partial(ui), "some are down");
-	if (state_partitioned(ui->state))
-		put_signs_of_cuts(w, ui);
+	if (legend->has_walls)
+		put_entry(w, STYLE_AT_RISK, partition_line(ui), "partition");
+	else if (state_partitioned(ui->state) && !legend->has_worst_shards)
+		put_signs_of_cuts(w, ui, legend->cuts);
 	if (legend->has_writes)
 		put_entry(w, STYLE_STRONG, "#N", "last write");
 	if (legend->has_spans)
@@ -207,36 +247,50 @@ static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
 	put_example(w, STYLE_OK, "", legend->replicas, sign_of_replica(ui, REPLICA_UP), "replica");
 	put_example(w, STYLE_OK, "", legend->machines, sign_of_replica(ui, REPLICA_UP),
 	            "machine");
-	if (shown_label_form(ui) == LABEL_FORM_SHORT)
-		put_example(w, STYLE_PLAIN, "(", legend->shards, ")", "shard");
-	if (REPLICAS(ui)->picture.is_bare) /* it is the legend of the Map's table, too */
-		put_ranked(w, SIGN_ROLE, STYLE_FOCUS, glyph(ui->ascii, GLYPH_HOSTED), "in selection");
+	if (legend->names_shards)
+		put_sign_of_shards(w, legend);
+	if (legend->has_lit_marks)
+		put_sign_of_selection(w, ui);
+	if (legend->has_counts_of_tree)
+		put_ranked(w, SIGN_OBVIOUS, STYLE_FAINT, "Stop and Lose", "count services");
+	if (legend->has_total_loss)
+		put_entry(w, STYLE_LOSES, "*", "may lose all");
 	if (legend->has_weak_rows || legend->has_close)
 		put_entry(w, STYLE_AT_RISK, glyph(ui->ascii, GLYPH_WEAK), "weak spot");
 	if (legend->has_unknowns)
 		put_entry(w, STYLE_AT_RISK, "?", "in doubt");
 }
 
-void write_grid_legend(struct lines *ls, const struct ui *ui, int width, int rows)
+void write_legend(struct lines *ls, const struct ui *ui, const struct legend *legend, int width,
+                  int rows)
 {
-	const struct replicas *v = REPLICAS(ui);
 	struct legend_writer w = {0};
-	struct legend legend = {.has_writes = shows_writes(v)};
 
-	for (size_t i = v->list.top; i < list_end(&v->list) && i < v->lines.len; i++)
-		if (has_own_rows(&v->lines.at[i]))
-			add_to_legend(&legend, ui, &v->lines.at[i]);
 	for (enum replica_state state = 0; state < REPLICA_STATES; state++)
-		if (legend.states[state])
+		if (legend->states[state])
 			put_ranked(&w, rank_of_state(state), style_of_replica(state),
-			           sign_of_replica(ui, state), legend_word(&legend, state));
+			           sign_of_replica(ui, state), legend_word(legend, state));
 	for (enum strain strain = STRAIN_SLOW; strain < STRAINS; strain++)
-		if (legend.strains[strain])
+		if (legend->strains[strain])
 			put_entry(&w, STYLE_AT_RISK, strain_signs[strain], strain_words[strain]);
-	put_signs_of_lines(&w, ui, &legend);
+	put_signs_of_lines(&w, ui, legend);
+	VEC_KEEP(entry, &w.entries, text_cells(entry->sign) + 1 + text_cells(entry->word) <= width);
 	while (w.entries.len && flow_entries(&w, NULL, width) > rows)
 		drop_easiest_entry(&w);
 	flow_entries(&w, ls, width);
 	vec_free(&w.entries);
 	arena_release(&w.arena);
+}
+
+void write_grid_legend(struct lines *ls, const struct ui *ui, int width, int rows)
+{
+	const struct replicas *v = REPLICAS(ui);
+	struct legend legend = {.has_writes = shows_writes(v),
+	                        .names_shards = shown_label_form(ui) == LABEL_FORM_SHORT,
+	                        .cuts = find_column_cuts(ui)};
+
+	for (size_t i = v->list.top; i < list_end(&v->list) && i < v->lines.len; i++)
+		if (has_own_rows(&v->lines.at[i]))
+			add_line_to_legend(&legend, ui, &v->lines.at[i]);
+	write_legend(ls, ui, &legend, width, rows);
 }

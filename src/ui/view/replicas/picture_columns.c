@@ -51,6 +51,14 @@ static void fit_upper_headers(const struct ui *ui, uint32_t column, int *widths)
 	}
 }
 
+void measure_fitted_columns(const struct ui *ui, enum cell_form form, int *ret)
+{
+	for (uint32_t i = 0; i < REPLICAS(ui)->columns.all.len; i++) {
+		ret[i] = width_of_content(ui, i, form);
+		fit_upper_headers(ui, i, ret);
+	}
+}
+
 /* Returns the cells of the longest text in a column, if each has `most`. */
 static int width_of_verdicts(const struct ui *ui, enum verdict_column column, int most)
 {
@@ -71,12 +79,10 @@ static struct picture_widths measure_picture(const struct ui *ui, enum cell_form
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	struct picture_widths p = {.left = l->r.w + 1 - l->plan.names_w};
 
-	for (uint32_t i = 0; i < REPLICAS(ui)->columns.all.len; i++) {
-		p.columns[i] = width_of_content(ui, i, form);
-		fit_upper_headers(ui, i, p.columns);
-		p.left -= p.columns[i];
-	}
-	if (l->plan.is_stacked || REPLICAS(ui)->picture.is_bare)
+	measure_fitted_columns(ui, form, p.columns);
+	ARRAY_EACH(w, p.columns, REPLICAS(ui)->columns.all.len)
+		p.left -= *w;
+	if (l->plan.is_stacked)
 		return p;
 	p.verdicts[VERDICT_QUORUM] = narrowest_quorum(ui);
 	p.verdicts[VERDICT_DATA] = ui->w >= DATA_SCREEN_W ? DATA_W : 0;
@@ -165,7 +171,7 @@ void fit_picture_columns(struct ui *ui)
 	struct grid_layout *l = &REPLICAS(ui)->layout;
 	const size_t n = REPLICAS(ui)->columns.all.len;
 
-	REPLICAS(ui)->has_room_for_boxes = REPLICAS(ui)->has_fitted_columns = false;
+	REPLICAS(ui)->has_room_for_boxes = false;
 	ARRAY_EACH(form, forms, n <= MAX_FITTED_COLUMNS ? COUNT_OF(forms) : 0) {
 		struct picture_widths p = measure_picture(ui, *form);
 
@@ -178,7 +184,6 @@ void fit_picture_columns(struct ui *ui)
 			continue;
 		spend_left_cells(&p, ui, n);
 		place_picture_columns(l, &p, n);
-		REPLICAS(ui)->has_fitted_columns = true;
 		l->plan.cell_form = *form;
 		l->plan.header_form = HEADER_FULL;
 		return;

@@ -36,3 +36,23 @@ enum text_style style_of_replica(enum replica_state state)
 {
 	return looks[state].style;
 }
+
+enum text_style style_of_lit_replica(enum replica_state state)
+{
+	return state == REPLICA_FAILED ? STYLE_KILLED : STYLE_CHOSEN;
+}
+
+place_list list_lit_places(const struct ui *ui)
+{
+	place_list lit = {0};
+	struct targets targets;
+
+	ui_targets(ui, &targets);
+	ARRAY_EACH(p, targets.at, ui->step.typed ? 0 : targets.len)
+		vec_push(&lit, *p);
+	ARRAY_EACH(step, ui->step.steps.at, ui->step.typed ? ui->step.steps.len : 0)
+		ARRAY_EACH(a, step->actions, step->nactions)
+			vec_push(&lit, a->place);
+	VEC_KEEP(p, &lit, *p != NO_PLACE && *p != ROOT);
+	return lit;
+}

@@ -187,7 +187,7 @@ struct replicas {
 	struct picture_request picture; /* all zeros in the explorer */
 	struct told_of_service *told;   /* what a picture says; see find_told_facts() */
 	int box_h;                      /* rows of the box around each replica of a picture, or 0 */
-	bool has_fitted_columns, has_room_for_boxes; /* see fit_picture_columns() */
+	bool has_room_for_boxes;        /* see fit_picture_columns() */
 	uint8_t story_level;            /* where the steps of a lesson or scenario happen, or 0 */
 	struct followed_lesson lesson;
 	struct replica_columns columns;
@@ -205,6 +205,7 @@ struct replicas {
 	bool is_filled;                 /* the table is complete */
 	uint8_t *strains;               /* [ndomains] enum strain: slow or overloaded */
 	uint16_t *sides;                /* [ndomains] each domain's side of a partition */
+	uint8_t *crowding;              /* see struct replica_source */
 	struct crowded_domain *crowds;  /* [rows] a domain with too many of the row's voters */
 	const struct missed **findings; /* [nservices] about a service as a whole; or NULL */
 
@@ -217,12 +218,11 @@ struct replicas {
 	bool has_harm_first;
 	struct fold fold;
 	struct kept_lines kept;
-	/* which lines the shards of a service get that have stopped or miss data */
-	enum harmed_lines { HARMED_WITH_OTHERS, HARMED_TOGETHER, HARMED_EACH_APART } harmed_lines;
 	bool has_namespaces;              /* the lines have headings */
 	bool is_unfolded;                 /* the user wants a line for each single replica */
 
 	unsigned effects; /* what the matrix shows: enum target plus 1, or 0 for all */
+	place_list lit;   /* on the Map: the places whose marks are highlighted */
 	struct grid_cursor cursor;
 	struct followed_steps steps;
 	struct grid_layout layout;
@@ -312,6 +312,8 @@ void release_grid_state(struct replicas *v);
 void set_grid_columns(struct ui *ui, domain_id within, uint8_t level);
 /* Returns the next level below (1) or above (-1) that divides `within`, or 0 if there is none. */
 uint8_t next_dividing_level(const struct model *m, domain_id within, uint8_t level, int by);
+/* Gives a band to each level that divides something. Of more than `most`, the upper ones get none. */
+void find_bands(struct replicas *v, const struct model *m, int most);
 /* Starts the table again if it is outdated. */
 void renew_grid_table(struct ui *ui);
 /* Renews the table, and fills it. Returns whether there is more to do. */
@@ -366,6 +368,8 @@ void choose_lines(struct ui *ui, int room);
 void release_lines(struct replicas *v);
 /* Returns the line with this index, after computing the fields that drawing needs. */
 const struct shown_line *prepare_line(struct ui *ui, size_t line);
+/* Takes from the marks of a shard what would show a leader or a side that nobody can foresee. */
+void hide_unknown_winners(const struct ui *ui, uint32_t shard, replica_marks *marks);
 /* Returns the index of the line with this shard, or else the first selectable line. */
 size_t line_of_shard(const struct replicas *v, uint32_t shard);
 /* Returns what follows the dot in "etcd.kube-system", or "". */
@@ -489,8 +493,20 @@ void follow_story(struct ui *ui);
 /* Returns NULL if the line shows no writes. */
 const struct shard_ledger *ledger_of_line(const struct replicas *v, const struct shown_line *line);
 
+/* ---- grid_picture.c ---- */
+
+/* Puts the cursor of a picture on a place, or on nothing for NO_PLACE. */
+void highlight_place(struct ui *ui, place_id lit);
+
+/* ---- legend.c ---- */
+
+/* Adds the signs in the cells of a line that are on the screen. */
+void legend_add_cells(struct legend *legend, const struct ui *ui, const struct shown_line *line);
+
 /* ---- picture_columns.c ---- */
 
+/* Sets the width of each column to what its headers and its listed cells need, and a gap. */
+void measure_fitted_columns(const struct ui *ui, enum cell_form form, int *ret);
 /* Replaces the even columns of the layout, if all headers then fit in full. */
 void fit_picture_columns(struct ui *ui);
 
@@ -538,11 +554,6 @@ int header_width(const struct ui *ui, domain_id d, enum header_form form);
 void put_headers(const struct ui *ui, struct grid *g);
 /* Draws a line between columns that a partition separates. */
 void put_partition_lines(const struct ui *ui, struct grid *g);
-/* How the shown columns are cut from each other. */
-struct column_cuts {
-	bool has_wall;
-	domain_id ends[2], bridge; /* a cut with a third column that reaches both ends; or NO_DOMAIN */
-};
 struct column_cuts find_column_cuts(const struct ui *ui);
 
 /* ---- column_forecasts.c ---- */
@@ -609,7 +620,10 @@ void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width);
 /* What a failure would stop and lose, for a pane with so many rows. */
 void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
                    int rows);
-/* The same below the headline of a forecast. */
+/* Why it would, below a Map that shows every service that it harms. */
+void brief_causes_of_failure(struct briefing *b, const struct ui *ui,
+                             const struct cached_forecast *f, enum cause_form form, int width);
+/* What it would stop and lose, below the headline of a forecast. */
 void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows);
 /* The weak spots in a document, their doubts and their fixes. */
 void brief_findings(struct briefing *b, const struct document *doc);
@@ -651,8 +665,6 @@ bool click_grid(struct ui *ui, int x, int y);
 
 /* ---- grid_levels.c ---- */
 
-/* Returns the widest level with at least three domains, or else the last one that divides. */
-uint8_t find_first_level(const struct model *m);
 /* Unless the user has chosen a level, shows the one that suits the screen and the requirements. */
 void fit_level(struct ui *ui);
 /* Returns the level of the columns after a zoom into the selected header, or 0 if there is none. */

@@ -13,12 +13,12 @@ void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width)
 	enum { LONGEST_LABEL_W = 14 };
 	const struct list *lines = &REPLICAS(ui)->list;
 	CLEANUP(free_pointer)
-	struct told_of_service *told = find_told_facts(ui, lines->top, list_end(lines));
+	struct told_of_service *in_grid = find_told_facts(ui, lines->top, list_end(lines));
+	const struct told_of_service *told = ui->domains == VIEW_MAP ? MAP(ui)->told_now.of : in_grid;
 	CLEANUP(sb_release) struct strbuf harm = {0};
+	const bool has_stops = told && add_unshown_harm(&harm, ui, told, width - LONGEST_LABEL_W);
 
-	if (told)
-		add_unshown_harm(&harm, ui, told, width - LONGEST_LABEL_W);
-	briefing_topic(b, "also now", TOPIC_WARNING, STYLE_STOPS);
+	briefing_topic(b, "also now", TOPIC_WARNING, has_stops ? STYLE_STOPS : STYLE_LOSES);
 	if (harm.len)
 		briefing_item(b, sb_text(&harm));
 }
@@ -67,35 +67,38 @@ static void brief_no_stop(struct briefing *b, const struct ui *ui, const struct 
 		briefing_item(b, has_stopped_service(ui) ? "nothing else" : "nothing");
 }
 
-/* Several are only counted, so that they don't push the missed requirements off the screen. */
-static void brief_unknowns(struct briefing *b, const struct cached_forecast *f)
+/* Adds what the forecast has in common with the present, and what neither knows. */
+static void brief_around_failure(struct briefing *b, const struct ui *ui,
+                                 const struct cached_forecast *f)
 {
-	uint32_t n = 0;
+	if (!f->counts.of[DAMAGE_STOPPED] && !f->counts.stop_more)
+		brief_no_stop(b, ui, f);
+	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
+	brief_unknowns(b, &f->answer);
+	const bool has_unknowns = b->topics.at[b->topics.len - 1].items.len > 0;
 
-	VEC_EACH(line, &f->answer.lines)
-		n += line->label == LABEL_UNKNOWN;
-	if (n < 2) {
-		brief_lines(b, &f->answer, LABEL_UNKNOWN, TOPIC_REMINDER);
-		return;
-	}
-	briefing_topic(b, document_labels[LABEL_UNKNOWN], TOPIC_REMINDER, STYLE_PLAIN);
-	briefing_item(b, arena_printf(&b->arena, "%u missing facts could make this worse", n));
+	if (!f->counts.of[DAMAGE_IN_DOUBT])
+		brief_doubts(b, ui, !has_unknowns, TOPIC_REMINDER);
+	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_REMINDER);
 }
 
 void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
                    int rows)
 {
 	brief_forecast(b, f, rows);
-	if (!f->counts.of[DAMAGE_STOPPED] && !f->counts.stop_more)
-		brief_no_stop(b, ui, f);
-	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
-	brief_unknowns(b, f);
-	if (!f->counts.of[DAMAGE_IN_DOUBT])
-		brief_doubts(b, ui, !f->is_uncertain, TOPIC_REMINDER);
-	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_REMINDER);
+	brief_around_failure(b, ui, f);
 	brief_forecast_reasons(b, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
 	brief_lesser_harm(b, ui, f);
+}
+
+void brief_causes_of_failure(struct briefing *b, const struct ui *ui,
+                             const struct cached_forecast *f, enum cause_form form, int width)
+{
+	brief_causes(b, &f->damage, &f->causes[form], &f->answer, MAP(ui)->told_then.of, width);
+	brief_around_failure(b, ui, f);
+	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
+	briefing_topic(b, "also", TOPIC_EXTRA, STYLE_PLAIN);
 }
 
 void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows)
@@ -103,7 +106,7 @@ void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int r
 	if (rows > 1 ||
 	    damage_count_kinds(&f->damage) == 1) /* otherwise, the headline has the counts */
 		brief_forecast(b, f, rows);
-	brief_unknowns(b, f);
+	brief_unknowns(b, &f->answer);
 	brief_forecast_reasons(b, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
 }

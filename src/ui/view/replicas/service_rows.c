@@ -19,6 +19,13 @@ shard_flags flags_of_row(const struct ui *ui, const struct replica_row *row)
 	return flags_in_table(&REPLICAS(ui)->table, row);
 }
 
+const struct shard_snapshot *grid_snapshot_of(const struct ui *ui, uint32_t shard)
+{
+	const struct replica_table *t = &REPLICAS(ui)->table;
+
+	return replica_row_snapshot(t, &t->rows.at[t->row_of[shard]]);
+}
+
 struct service_health health_of_row(const struct ui *ui, const struct replica_row *row,
                                     shard_flags strains, duration slower)
 {
@@ -77,52 +84,6 @@ void list_service_rows(const struct ui *ui, service_rows *ret)
 		if (row.nrows)
 			vec_push(ret, row);
 	}
-}
-
-static bool has_own_harm(const struct service_health *now)
-{
-	return now->missing.flags ||
-	       (health_is_failing(now->requests) && now->requests != HEALTH_WAITS);
-}
-
-static int compare_service_rows(const void *a, const void *b)
-{
-	const struct service_row *x = a, *y = b;
-	const int orders[] = {
-		ORDER(has_own_harm(&y->now), has_own_harm(&x->now)),
-		ORDER(health_is_outage(y->now.worst), health_is_outage(x->now.worst)),
-		missing_data_compare(x->now.missing, y->now.missing),
-		ORDER(y->now.worst, x->now.worst),
-		ORDER(y->is_close, x->is_close),
-		ORDER(y->is_weak, x->is_weak),
-	};
-
-	ARRAY_EACH(order, orders, COUNT_OF(orders))
-		if (*order)
-			return *order;
-	return ORDER(x->position, y->position);
-}
-
-static int compare_groups_of_rows(const void *a, const void *b)
-{
-	const struct service_row *x = a, *y = b;
-
-	return order_by(ORDER(x->position, y->position), ORDER(x->service, y->service));
-}
-
-/* A stopped quorum that the loader has added stays below its owner, which it explains. */
-void sort_worst_services_first(const struct model *m, service_rows *rows)
-{
-	CLEANUP(table_release) struct table groups = {0};
-
-	vec_sort(rows, compare_service_rows);
-	VEC_EACH(row, rows) {
-		const uint32_t group = row->now.flags & STOP_FLAGS ? service_owner(m, row->service) :
-		                                                     row->service;
-
-		row->position = table_find_or_add(&groups, hash_mix(group), (uint32_t)(row - rows->at));
-	}
-	vec_sort(rows, compare_groups_of_rows);
 }
 
 struct service_change change_of_service_row(const struct service_row *row,

@@ -51,8 +51,6 @@ bool shows_shared_row(const struct ui *ui)
 
 	if (!v->is_picture)
 		return ui->m->nshared > 0;
-	if (v->picture.is_bare) /* the tree beside it has them */
-		return false;
 	return v->cursor.part == ON_SHARED || find_marked_shared(ui) != NO_PLACE;
 }
 

@@ -1,7 +1,6 @@
 /*
  * shown_lines - makes the lines of the grid from the rows of its table. Only the placement decides
- * about them, so a step doesn't move the cursor's line. The Map's grid, which has no cursor, sets
- * harmed shards apart.
+ * about them, so a step doesn't move the cursor's line.
  *
  * If they don't fit a page, the well-placed shards of each service share a line, services with one
  * replica are folded into one, and weak spots and quorums come first.
@@ -60,7 +59,7 @@ struct sorted_row {
 	uint32_t row, service, owner;
 	uint32_t line;     /* the first row of its line */
 	enum line_kind kind;
-	bool is_misplaced, is_harmed;
+	bool is_misplaced;
 	uint32_t kept;     /* its line before the edits, or 0 */
 	/* for the order; all are false in a short list */
 	bool has_quorum, is_urgent, is_space_urgent;
@@ -93,18 +92,9 @@ static void follow_kept_line(const struct ui *ui, struct sorted_row *r)
 		*r = (struct sorted_row){.row = r->row, .kept = r->kept, .kind = LINE_SINGLES};
 }
 
-static bool is_harmed_row(const struct ui *ui, const struct replica_row *row)
-{
-	return REPLICAS(ui)->harmed_lines != HARMED_WITH_OTHERS &&
-	       ui->m->services[row->service].nshards > 1 &&
-	       health_is_problem(health_of(flags_of_row(ui, row)));
-}
-
 /* Returns what tells the line of a row from others of its service and kind. */
 static uint64_t key_of_row(const struct replicas *v, const struct sorted_row *r)
 {
-	if (r->is_harmed && v->harmed_lines == HARMED_EACH_APART)
-		return r->row;
 	return r->kind == LINE_PLACEMENT ?
 	           replica_table_hash_placement(&v->table, v->table.rows.at[r->row].first) :
 	           0;
@@ -123,17 +113,14 @@ static size_t join_placements(const struct ui *ui, sorted_rows *ret)
 		                       .service = row->service,
 		                       .owner = service_owner(ui->m, row->service),
 		                       .kind = row->is_mixed ? LINE_SUMMARY : LINE_PLACEMENT,
-		                       .is_misplaced = is_misplaced_row(ui, i),
-		                       .is_harmed = is_harmed_row(ui, row)};
+		                       .is_misplaced = is_misplaced_row(ui, i)};
 
 		if (service_is_part(&ui->m->services[row->service]))
 			continue;
 		if (REPLICAS(ui)->kept.of_shard)
 			follow_kept_line(ui, &r);
-		if (r.is_harmed && REPLICAS(ui)->harmed_lines == HARMED_TOGETHER)
-			r.kind = LINE_SUMMARY;
-		const uint64_t key[] = {r.kept,      r.service, r.is_misplaced,
-		                        r.is_harmed, r.kind,    key_of_row(REPLICAS(ui), &r)};
+		const uint64_t key[] = {r.kept, r.service, r.is_misplaced, r.kind,
+		                        key_of_row(REPLICAS(ui), &r)};
 
 		n += join_by_key(&lines, hash_bytes(key, sizeof(key)), &r);
 		vec_push(ret, r);
@@ -154,13 +141,13 @@ static size_t join_calm_rows(sorted_rows *rows)
 		     end++) {
 			const struct sorted_row *r = &rows->at[end];
 
-			if (r->is_misplaced || r->is_harmed)
+			if (r->is_misplaced)
 				continue;
 			calm = calm ? calm : r;
 			differ |= r->line != calm->line;
 		}
 		for (struct sorted_row *r = &rows->at[from]; r < rows->at + end; r++) {
-			if (differ && !r->is_misplaced && !r->is_harmed) {
+			if (differ && !r->is_misplaced) {
 				r->line = calm->line;
 				r->kind = LINE_SUMMARY;
 			}
@@ -242,7 +229,6 @@ static int compare_sorted_rows(const void *a, const void *b)
 		ORDER(y->has_quorum, x->has_quorum),
 		ORDER(x->owner, y->owner),
 		ORDER(x->service, y->service),
-		ORDER(y->is_harmed, x->is_harmed),
 		ORDER(y->is_misplaced, x->is_misplaced),
 		ORDER(x->line, y->line),
 	};
@@ -383,30 +369,36 @@ static void list_machines(const struct ui *ui, struct shown_line *line)
 }
 
 /* A list of pods doesn't say who has won an election. */
-static void hide_elected_leader(const struct ui *ui, struct shown_line *line)
+static void hide_elected_leader(const struct ui *ui, uint32_t shard, replica_marks *marks)
 {
-	if (!semantics_elect_leader(shard_semantics(ui->m, row_of_line(REPLICAS(ui), line)->first)) ||
-	    snapshot_of_line(REPLICAS(ui), line)->flags & SHARD_SPLIT)
+	if (!REPLICAS(ui)->has_namespaces || !semantics_elect_leader(shard_semantics(ui->m, shard)) ||
+	    grid_snapshot_of(ui, shard)->flags & SHARD_SPLIT)
 		return;
-	for (size_t i = 0; i < line->marks.len; i++)
-		if (line->marks.at[i].state == REPLICA_LEADS)
-			line->marks.at[i].state = REPLICA_UP;
+	VEC_EACH(mark, marks)
+		if (mark->state == REPLICA_LEADS)
+			mark->state = REPLICA_UP;
 }
 
 /* If a partition stops a shard on all sides, none of them looks like the winner. */
-static void level_stopped_sides(const struct replicas *v, struct shown_line *line)
+static void level_stopped_sides(const struct ui *ui, uint32_t shard, replica_marks *marks)
 {
-	const shard_flags stopped = SHARD_NO_WRITES | (shows_writes(v) ? 0 : SHARD_NO_READS);
-	const struct shard_snapshot *now = snapshot_of_line(v, line);
+	const shard_flags stopped = SHARD_NO_WRITES | (shows_writes(REPLICAS(ui)) ? 0 : SHARD_NO_READS);
+	const struct shard_snapshot *now = grid_snapshot_of(ui, shard);
 	bool is_divided = false;
 
-	if (line->nrows > 1 || (now->flags & stopped) != stopped || now->quorum.margin != QUORUM_LOST)
+	if ((now->flags & stopped) != stopped || now->quorum.margin != QUORUM_LOST)
 		return;
-	VEC_EACH(mark, &line->marks)
+	VEC_EACH(mark, marks)
 		is_divided |= mark->state == REPLICA_CUT_OFF;
-	VEC_EACH(mark, &line->marks)
+	VEC_EACH(mark, marks)
 		if (is_divided && !replica_serves_nothing(mark->state) && mark->state != REPLICA_BACKS_UP)
 			mark->state = REPLICA_CUT_OFF;
+}
+
+void hide_unknown_winners(const struct ui *ui, uint32_t shard, replica_marks *marks)
+{
+	level_stopped_sides(ui, shard, marks);
+	hide_elected_leader(ui, shard, marks);
 }
 
 const struct shown_line *prepare_line(struct ui *ui, size_t at)
@@ -423,9 +415,9 @@ const struct shown_line *prepare_line(struct ui *ui, size_t at)
 	} else {
 		replica_marks_list(&v->table, rows, line->nrows, &line->marks);
 		list_machines(ui, line);
-		level_stopped_sides(v, line);
-		if (v->has_namespaces)
-			hide_elected_leader(ui, line);
+		if (line->nrows == 1)
+			level_stopped_sides(ui, row_of_line(v, line)->first, &line->marks);
+		hide_elected_leader(ui, row_of_line(v, line)->first, &line->marks);
 	}
 	if (ui->current.slower)
 		line->slower = current_slower_shard(ui, row_of_line(v, line)->first).longer;

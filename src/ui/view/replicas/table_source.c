@@ -18,13 +18,12 @@ uint8_t next_dividing_level(const struct model *m, domain_id within, uint8_t lev
 	return 0;
 }
 
-/* Levels that divide nothing have no band. If there are too many, the upper ones are left out. */
-static void find_bands(struct replicas *v, const struct model *m)
+void find_bands(struct replicas *v, const struct model *m, int most)
 {
 	domain_id within = v->columns.within;
 	uint8_t upward[MAX_BANDS], level = v->columns.level;
 
-	for (v->nbands = 0; level && v->nbands < MAX_BANDS - (within != ROOT); v->nbands++) {
+	for (v->nbands = 0; level && v->nbands < least(most, MAX_BANDS) - (within != ROOT); v->nbands++) {
 		upward[v->nbands] = level;
 		level = next_dividing_level(m, within, level, -1);
 	}
@@ -54,7 +53,7 @@ void release_grid_state(struct replicas *v)
 	pane_release(&v->pane);
 	ledger_release(&v->lesson.ledger);
 	forget_kept_lines(v);
-	free_all(v->zooms.at, v->layout.columns.at, v->steps.views.at);
+	free_all(v->zooms.at, v->layout.columns.at, v->steps.views.at, v->lit.at, v->crowding);
 }
 
 void set_grid_columns(struct ui *ui, domain_id within, uint8_t level)
@@ -64,7 +63,7 @@ void set_grid_columns(struct ui *ui, domain_id within, uint8_t level)
 	forget_table(v);
 	replica_columns_release(&v->columns);
 	replica_columns_init(&v->columns, ui->m, within, level);
-	find_bands(v, ui->m);
+	find_bands(v, ui->m, MAX_BANDS);
 	forget_kept_lines(v);
 	v->layout.plan.is_final = v->layout.earlier_plan.is_final = false;
 	v->layout.first_column = 0;
@@ -100,9 +99,14 @@ static uint8_t *find_strains(const struct ui *ui)
 	return strains;
 }
 
+/* On the Map, the tree has the signs of replicas that are too close. */
+static const bool *close_replicas_in_grid(const struct ui *ui)
+{
+	return REPLICAS(ui)->picture.is_bare ? NULL : shown_close_replicas(ui);
+}
+
 static void begin_table(struct ui *ui)
 {
-	enum { MAX_HARMED_APART = 48 }; /* more than any Map has room for */
 	struct replicas *v = REPLICAS(ui);
 
 	forget_table(v);
@@ -110,6 +114,8 @@ static void begin_table(struct ui *ui)
 		forecasts_forget(ui);
 	v->version = state_version(ui->state) + 1;
 	v->ntables++;
+	if (!v->crowding)
+		v->crowding = xcalloc(ui->m->nshards + 1ul, sizeof(*v->crowding));
 	v->strains = find_strains(ui);
 	v->sides = partition_sides_find(ui->state, NULL, 0);
 	v->progress = ui->requirements.progress;
@@ -118,11 +124,11 @@ static void begin_table(struct ui *ui)
 		&(struct replica_source){.state = ui->state,
 	                             .columns = &v->columns,
 	                             .flagged = ui->requirements.shards,
-	                             .is_close = shown_close_replicas(ui),
+	                             .is_close = close_replicas_in_grid(ui),
 	                             .strains = v->strains,
+	                             .crowding = v->crowding,
 	                             .sides = v->sides,
 	                             .groups = v->kept.of_shard,
-	                             .most_harmed_apart = v->picture.is_bare ? MAX_HARMED_APART : 0,
 	                             .picks_winners = v->lesson.is_on});
 }
 
@@ -131,7 +137,7 @@ void renew_grid_table(struct ui *ui)
 	struct replicas *v = REPLICAS(ui);
 	bool has_new_findings = (ui->requirements.progress == CHECK_DONE) !=
 	                            (v->progress == CHECK_DONE) ||
-	                        v->table.source.is_close != shown_close_replicas(ui);
+	                        v->table.source.is_close != close_replicas_in_grid(ui);
 
 	if (v->version != state_version(ui->state) + 1 || has_new_findings)
 		begin_table(ui);

@@ -20,27 +20,29 @@ void put_verdict(struct grid *g, int x, int y, int cells, const struct verdict *
 {
 	const struct fitted_health *words = &verdict->words;
 	const char *text = sb_text(&words->text);
-	const size_t state = words->state_len == words->text.len || !words->state_len ?
-	                         words->state_len :
-	                         words->state_len - strlen(", ");
-	const size_t lost = words->state_len + strcspn(text + words->state_len, ",");
+	const size_t comma = words->state_len && words->state_len < words->text.len ? strlen(", ") : 0;
+	const size_t lost_end = MAX(words->lost_end, words->state_len);
 	struct pen p = pen_at(g, x, y, cells);
 
-	pen_putf(&p, verdict->style, "%.*s", (int)state, text);
-	pen_putf(&p, verdict->loss_style, "%.*s", (int)(lost - state), text + state);
-	pen_put(&p, as_forecast_style(verdict->loss_style), text + lost); /* only LOST is purple */
+	pen_putf(&p, verdict->style, "%.*s", (int)(words->state_len - comma), text);
+	pen_put(&p, STYLE_FAINT, comma ? ", " : "");
+	pen_putf(&p, verdict->loss_style, "%.*s", (int)(lost_end - words->state_len),
+	         text + words->state_len);
+	pen_put(&p, verdict->loss_style == STYLE_LOST ? STYLE_LOSES : verdict->loss_style,
+	        text + lost_end);
 }
 
-static struct verdict plain_verdict(struct strbuf text, enum text_style style)
+struct verdict plain_verdict(struct strbuf text, enum text_style style)
 {
-	return (struct verdict){{text, text.len, true, true}, style, style};
+	return (struct verdict){{text, text.len, 0, true, true}, style, style};
 }
 
-static struct fitted_health fit_line_health(const struct ui *ui, const struct service_health *c,
-                                            enum mood mood, int cells)
+static struct fitted_health fit_line_health(const struct ui *ui, const struct shown_line *line,
+                                            const struct service_health *c, enum mood mood,
+                                            int cells)
 {
-	return fit_health(ui, c,
-	                  (struct health_room){cells, mood, REPLICAS(ui)->layout.plan.awaited_w});
+	return fit_health(
+		ui, c, (struct health_room){cells, mood, .counts_services = line->kind == LINE_SINGLES});
 }
 
 /* Returns "in doubt", followed by the pause if there is one and it fits. */
@@ -61,8 +63,7 @@ static struct verdict verdict_of_doubt(const struct ui *ui, struct service_healt
 	return plain_verdict(text, STYLE_AT_RISK);
 }
 
-/* Returns whether a service may be worse off now than shown. It is never called healthy or safe. */
-static bool is_in_doubt_now(const struct ui *ui, uint32_t service)
+bool is_in_doubt_now(const struct ui *ui, uint32_t service)
 {
 	return !ui->lasting.forecasts_hidden && ui->report.uncertain[service];
 }
@@ -167,6 +168,7 @@ static void say_that_it_runs(struct fitted_health *words, enum health requests, 
 	sb_release(&words->text);
 	words->text = text;
 	words->state_len += strlen(runs);
+	words->lost_end += words->lost_end ? strlen(runs) : 0;
 }
 
 /* Without the column Data, Now also has the loss. */
@@ -180,12 +182,12 @@ static struct verdict state_of_line(const struct ui *ui, const struct shown_line
 
 	if (is_line_in_doubt_now(ui, line) && looks_healthy(&now))
 		return verdict_of_doubt(ui, (struct service_health){0}, cells);
-	struct fitted_health words = fit_line_health(ui, &now, MOOD_IS, cells);
+	struct fitted_health words = fit_line_health(ui, line, &now, MOOD_IS, cells);
 
 	if (REPLICAS(ui)->lesson.is_on)
 		say_that_it_runs(&words, now.requests, cells);
 	return (struct verdict){words, health_styles[now.requests],
-	                        style_of_tone(tone_of_missing_data(now.missing))};
+	                        style_of_missing_data(now.missing)};
 }
 
 static struct verdict beat_of_line(const struct ui *ui, const struct shown_line *line)
@@ -209,8 +211,8 @@ static struct verdict data_of_line(const struct ui *ui, const struct shown_line 
 		return plain_verdict(text, STYLE_AT_RISK);
 	}
 	if (data.missing.flags)
-		return (struct verdict){fit_line_health(ui, &data, MOOD_IS, cells),
-		                        .loss_style = style_of_tone(tone_of_missing_data(data.missing))};
+		return (struct verdict){fit_line_health(ui, line, &data, MOOD_IS, cells),
+		                        .loss_style = style_of_missing_data(data.missing)};
 	if (is_line_in_doubt_now(ui, line))
 		return plain_verdict(text, STYLE_FAINT);
 	if (is_of_one_service(line))
@@ -297,8 +299,8 @@ static struct verdict faint_sign(const struct ui *ui, enum glyph sign)
 	return plain_verdict(text, STYLE_FAINT);
 }
 
-static struct verdict verdict_of_change(const struct ui *ui, const struct service_change *change,
-                                        int cells)
+static struct verdict verdict_of_change(const struct ui *ui, const struct shown_line *line,
+                                        const struct service_change *change, int cells)
 {
 	const struct service_health then = service_change_news(change); /* what is lost is in Data */
 	const enum text_style style = style_of_change(then.requests, change->added);
@@ -308,8 +310,8 @@ static struct verdict verdict_of_change(const struct ui *ui, const struct servic
 		return verdict_of_doubt(ui, then, cells);
 	if (add_state_and_pause(&text, ui, then, cells))
 		return plain_verdict(text, style);
-	return (struct verdict){fit_line_health(ui, &then, MOOD_WOULD, cells), style,
-	                        style_of_change(then.data, change->added)};
+	return (struct verdict){fit_line_health(ui, line, &then, MOOD_WOULD, cells), style,
+	                        health_is_problem(health_of(change->added)) ? STYLE_LOSES : STYLE_FAINT};
 }
 
 struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *line,
@@ -321,7 +323,7 @@ struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *li
 
 	if (line->kind == LINE_FOLD) /* its label counts services, and not shards */
 		change.then.nshards = 0;
-	return verdict_of_change(ui, &change, cells);
+	return verdict_of_change(ui, line, &change, cells);
 }
 
 struct verdict verdict_of_line(const struct ui *ui, const struct shown_line *line,
@@ -337,49 +339,4 @@ struct verdict verdict_of_line(const struct ui *ui, const struct shown_line *lin
 	default:
 		return forecast_of_line(ui, line, forecast_of_selection(ui), cells);
 	}
-}
-
-/* ---- a whole service ---- */
-
-static struct verdict forecast_of_service(const struct ui *ui, const struct service_row *row,
-                                          int cells)
-{
-	const struct cached_forecast *f = forecast_of_selection(ui);
-
-	if (!f)
-		return faint_sign(ui, GLYPH_PENDING);
-	const struct service_change change = change_of_service_row(row, f);
-
-	if (!change.added && !change.then.pause && change.then.worst == row->now.worst)
-		return faint_sign(ui, GLYPH_NOTHING);
-	return verdict_of_change(ui, &change, cells);
-}
-
-struct verdict verdict_of_service(const struct ui *ui, const struct service_row *row,
-                                  enum verdict_column column, int cells)
-{
-	struct strbuf text = {0};
-
-	if (column == VERDICT_FORECAST)
-		return forecast_of_service(ui, row, cells);
-	if (column == VERDICT_QUORUM) {
-		const enum text_style style = sb_add_fitting_quorum(&text, ui, row->shard, &row->worst,
-		                                                    cells);
-
-		return plain_verdict(text, style);
-	}
-	if (column == VERDICT_DATA && !row->now.missing.flags) {
-		if (!is_in_doubt_now(ui, row->service))
-			sb_add_data(&text, &row->worst);
-		return plain_verdict(text, STYLE_FAINT);
-	}
-	const struct service_health part = column == VERDICT_NOW ?
-	                                       service_health_of_requests(&row->now) :
-	                                       service_health_of_data(&row->now);
-
-	if (is_in_doubt_now(ui, row->service) && looks_healthy(&part))
-		return verdict_of_doubt(ui, (struct service_health){0}, cells);
-	return (struct verdict){fit_health(ui, &part, (struct health_room){cells, MOOD_IS, 0}),
-	                        health_styles[part.worst],
-	                        style_of_tone(tone_of_missing_data(part.missing))};
 }

@@ -46,7 +46,7 @@ static struct crowded_domain find_crowd(const struct ui *ui, const struct replic
 		if (crowd.domain != NO_DOMAIN)
 			return crowd;
 	}
-	return replica_table_crowded_column(&REPLICAS(ui)->table, row);
+	return replica_table_crowded_branch(ui->state, row->first);
 }
 
 void find_crowds(struct ui *ui)
