@@ -8,7 +8,7 @@
  */
 #include "ui/view/map/map_p.h"
 
-#include "analysis/whatif/service_counts.h"
+#include "analysis/whatif/lookahead.h"
 #include "base/text.h"
 #include "model/labels.h"
 
@@ -100,7 +100,7 @@ static bool does_harm_alone(struct tree_opening *o, domain_id d)
 		return *known == HARM_DONE;
 	if (!o->healthy)
 		o->healthy = state_new(state_first_engine(o->ui->state));
-	const struct forecast_total total = service_counts_if_failed(o->healthy, &d, 1, ALL_EFFECTS);
+	const struct forecast_total total = lookahead_total(o->healthy, &d, 1);
 
 	*known = total.count[IMPACT_STOP] || total.count[IMPACT_UNSAFE] ? HARM_DONE : HARM_ABSENT;
 	return *known == HARM_DONE;
