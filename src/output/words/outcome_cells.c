@@ -135,7 +135,7 @@ struct document_cell cell_of_state(struct document *doc, const struct outcome_li
 
 	if (!shows_doubt_as_state(line, form))
 		return known;
-	const char *doubt = form->nunknowns == 1 ?
+	const char *doubt = form->nunknowns <= 1 ?
 	                        "in doubt" :
 	                        document_text(doc, "in doubt %s",
 	                                      TEXT(&doc->arena, add_unknown_numbers, line->unknowns));
