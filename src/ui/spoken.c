@@ -4,7 +4,6 @@
  */
 #include <string.h>
 
-#include "analysis/whatif/service_counts.h"
 #include "base/ascii.h"
 #include "base/text.h"
 #include "output/words/name_words.h"
@@ -23,11 +22,10 @@ static void add_forecast(struct strbuf *sb, const struct ui *ui, place_id p)
 
 	forecast_init(&f, ui->state, ui->current.loads);
 	forecast_steps(&f, &(struct step){&kill, 1}, 1);
-	const struct forecast_total harm = forecast_count_services(&f).all;
 	CLEANUP(damage_release) struct damage damage = damage_of_forecast(&f);
 
 	sb_add(sb, ". If it fails: ");
-	sb_add_forecast_in_short(sb, ui, &damage, &harm);
+	sb_add_forecast_in_short(sb, ui, &damage, &f.total);
 }
 
 /* Adds "us-east-1a (AZ): up. If it fails: 1 pauses for 2 min 30 s." */

@@ -89,6 +89,7 @@ void ui_free(struct ui *ui)
 	lines_release(&ui->sentences);
 	requirements_release(ui);
 	prompt_release(ui);
+	step_results_release(ui);
 	step_history_release(ui);
 	actions_clear_question(ui);
 	sb_release(&ui->message);

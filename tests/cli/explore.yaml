@@ -40,10 +40,10 @@
   not_text: [LOST]
   mentions: |
     1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | eu-3 n6 us-1 n7 n8 | 3 eu-1 | eu-1 and | 0 2 | eu-1 | eu-1 and | eu-2
-    eu-3 and | us-1 | feed-7 2 2 1 | eu-1 1 1 | and eu-1 | 3 2 2 eu-1 1 eu-2 1 eu-3 1 | 0 2 eu-1 n1 n2 n3 | and | 0 2 | eu-1 | 7s | eu-1
+    eu-3 and | us-1 | feed-7 2 2 1 | eu-1 | and eu-1 | 3 2 2 eu-1 1 eu-2 1 eu-3 1 | 0 2 eu-1 n1 n2 n3 | and | 0 2 | eu-1 | 7s | eu-1
     eu-1 | eu-2 | eu-3 2 | us-1 | feed-7 | carts-0 0 2 n1 | orders-0 2 2 7s | orders-1 2 2 7s | orders-2 2 2 7s | archive-0 n6 | 1
     carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2 | orders-2 3 2 n3 | 0 5 | carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2
-    orders-2 3 2 n3 | archive-0 n6 | 3 2 1 | feed-7 2 1 1 | eu-1 1 1 | rack-1 1 1 | eu-3 n6 1 1 30s | 15 | and | 30s | and
+    orders-2 3 2 n3 | archive-0 n6 | 3 5 2 1 | feed-7 2 4 1 1 | eu-1 1 1 | rack-1 1 1 | eu-3 n6 1 1 30s | 15 | and | 30s | and
     carts-0 3 2 n1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | us-1 | eu-1 and | eu-2 | eu-3 and | us-1 | feed-7 2 2 1 | kil kill
     us-1 | carts-0 3 2 n1 | archive-0 n6 | archive-0 | archive-0 | us-1 | 3 us-1 | kill us-1 | us-1 us-1 | n6 and | n6 and | n6 and
     kill | and then | and | and | and | and and | and | then | and | and | kill us-1
@@ -54,8 +54,8 @@
     may lose all
     Type suggest for a fix, or move to move a replica yourself.
     Selected: eu-1 (AZ): up. If it fails: carts would stop and may lose all data.
-    feed-7 (power). What happens: 2 services stop, 1 may lose all, 1 may lose writes.
-    eu-1 killed: 1 service stops, 1 may lose all
+    feed-7 (power). What happens: 2 services stop (4 shards), 1 may lose all, 1 may lose writes.
+    eu-1 (AZ) or dc-a (datacenter). What happens: 1 service stops, 1 may lose all.
     OUTAGE: carts stops and may lose all data. eu-1 failed.
     . Now: no spare. Data: safe. In eu-1: 1 dead. In eu-2: 1 replica. In eu-3: 1 replica.
     carts. Quorum: 0 up, needs 2. Now: DOWN. Data: may lose all. In eu-1: n1 dead, n2 dead, n3 dead.
@@ -68,8 +68,7 @@
     no shard passes the filter: back ends it
     filtered: 0 of 5 (stopped)
     Worst failures. Which single failure does the most damage?
-    Selected: eu (region). What happens: 3 services stop, 2 may lose all, 1 may lose writes.
-    eu-1 (AZ) or dc-a (datacenter). What happens: 1 service stops, 1 may lose all.
+    Selected: eu (region). What happens: 3 services stop (5 shards), 2 may lose all, 1 may lose writes.
     dc-a/rack-1 (rack). What happens: 1 service stops, 1 may lose writes.
     eu-3 (AZ) or n6 (node). What happens: 1 service stops, 1 may lose up to 30 s.
     15 others. What happens: no outage.

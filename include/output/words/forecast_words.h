@@ -5,7 +5,7 @@
 #ifndef OUTPUT_WORDS_FORECAST_WORDS_H
 #define OUTPUT_WORDS_FORECAST_WORDS_H
 
-#include "analysis/whatif/forecast.h"
+#include "analysis/whatif/damage_tally.h"
 #include "output/words/vocabulary.h"
 
 /* What all views say about a failure that nobody would notice. */
@@ -13,20 +13,17 @@
 /* What they say about a failure that finds only shards with a problem, and adds none. */
 #define NO_CHANGE "no change"
 
-/* ---- all services: `total` counts these, see analysis/whatif/service_counts.h ---- */
+/* ---- all services ---- */
 
 /*
- * Adds the label of a place on a map, such as "would stop 3 services": the longest wording that
- * fits, or else the shortest. Adds nothing if everything there is down already.
+ * Adds the label of a place on a map, such as "would stop 3 services". `total` counts the shards
+ * that its failure harms. Adds nothing if everything there is down already.
  */
 void sb_add_failure_label(struct strbuf *sb, const struct model *m,
-                          const struct forecast_total *total, int cells);
+                          const struct forecast_total *total, const struct damage_tally *tally);
 /* Adds "8 services stop, 1 may lose up to 1 s, 3 pause up to 30 s", or NO_OUTAGE. */
-void sb_add_hurt_services(struct strbuf *sb, const struct model *m,
-                          const struct forecast_total *total, int cells);
-/* The same for a total that counts shards. */
-void sb_add_hurt_shards(struct strbuf *sb, const struct model *m,
-                        const struct forecast_total *total, int cells);
+void sb_add_damage_tally(struct strbuf *sb, const struct model *m, const struct damage_tally *tally,
+                         int cells);
 
 /* ---- a service ---- */
 

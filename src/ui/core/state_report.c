@@ -31,13 +31,12 @@ void make_outcome_table(struct outcome_table *t, const struct ui *ui, const stru
 	t->omits_elections = ui->lasting.lesson.has_begun && lesson_has_writes(ui->m);
 }
 
-bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool *uncertain)
+bool add_unknown_lines(struct document *doc, const struct outcome_table *t,
+                       unknown_bits **ret_doubts)
 {
-	const struct basis_question now = {BASIS_DOUBTS | BASIS_CAUSES, DURATION_NONE, NO_SERVICE,
-	                                   .ignores_past = true};
 	CLEANUP(answer_basis_release) struct answer_basis basis;
 
-	answer_basis_find(t->state, now, &basis);
+	find_basis_of_state(t->state, &basis);
 	const struct named_unknown unknown = basis.doubts;
 
 	doc->model = engine_model(state_first_engine(t->state));
@@ -45,10 +44,11 @@ bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool
 	document_add_assumptions(doc, &basis.assumptions, DETAIL_ALL);
 	document_add_assumed_rebuilds(doc, t->state);
 	doc->model = t->model;
-	for (uint32_t shard = 0; uncertain && unknown.of_shard && shard < t->model->nshards; shard++)
-		if (unknown.of_shard[shard])
-			uncertain[model_service_of(t->model, shard)] = true;
-	return unknown.about.len && t->worst < HEALTH_LOST_WRITES;
+	if (ret_doubts) {
+		*ret_doubts = unknown.of_shard;
+		basis.doubts.of_shard = NULL;
+	}
+	return doubts_decide(&unknown, t);
 }
 
 void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
@@ -99,7 +99,7 @@ static void add_key_to_unseal(struct document *doc, const struct ui *ui,
 		}
 }
 
-/* ---- a report as bytes: verdict, flags and unknowns by service, losses, and the answer ---- */
+/* ---- a report as bytes: verdict, flags by service, doubts, losses, and the answer ---- */
 
 struct packed_verdict {
 	enum health worst;
@@ -110,14 +110,12 @@ struct packed_verdict {
 static void pack_report(struct strbuf *sb, const struct ui *ui)
 {
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	CLEANUP(free_pointer) bool *uncertain = xcalloc(ui->m->nservices + 1ul, sizeof(bool));
+	CLEANUP(free_pointer) unknown_bits *doubts = NULL;
 	CLEANUP(outcome_table_release) struct outcome_table t;
 	CLEANUP(vec_release) service_losses losses = {0};
 
 	make_outcome_table(&t, ui, ui->state, &doc);
 	service_losses_of_table(&t, NULL, &losses);
-	CLEANUP(damage_release) struct damage damage = damage_of_table(&t);
-
 	document_add_damage_lines(&doc, &t, NULL);
 	document_add_loss_condition_of(&doc, &t);
 	document_add_sides(&doc, &t);
@@ -126,15 +124,14 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	document_add_repairs(&doc, ui->state);
 	document_add_delays(&doc, ui->state);
 	document_add_ignored_settings(&doc, ui->state);
-	const struct packed_verdict verdict = {t.worst, add_unknown_lines(&doc, &t, uncertain),
+	const struct packed_verdict verdict = {t.worst, add_unknown_lines(&doc, &t, &doubts),
 	                                       losses.len};
+	CLEANUP(damage_release) struct damage damage = damage_with_doubts(&t, doubts);
 
 	sb_addn(sb, (const char *)&verdict, sizeof(verdict));
 	sb_addn(sb, (const char *)t.flags, ui->m->nservices * sizeof(*t.flags));
-	sb_addn(sb, (const char *)uncertain, ui->m->nservices);
+	pack_doubts(sb, ui->m, doubts);
 	pack_losses(sb, &losses);
-	for (uint32_t v = 0; v < ui->m->nservices; v++)
-		damage.services.at[service_owner(ui->m, v)].is_in_doubt |= uncertain[v];
 	pack_damage(sb, &damage);
 	pack_causes_of_state(sb, &t);
 	pack_document(sb, &doc);
@@ -150,7 +147,9 @@ static void unpack_report(struct ui *ui, const char *bytes)
 
 	take_bytes(&bytes, &verdict, sizeof(verdict));
 	take_bytes(&bytes, r->flags, ui->m->nservices * sizeof(*r->flags));
-	take_bytes(&bytes, r->uncertain, ui->m->nservices);
+	r->doubts = take_doubts(&bytes, ui->m);
+	for (uint32_t v = 0; v < ui->m->nservices; v++)
+		r->uncertain[v] = has_shard_in_doubt(&ui->m->services[v], r->doubts);
 	r->losses = take_losses(&bytes, verdict.nlosses);
 	damage_release(&r->damage);
 	r->damage = take_damage(&bytes, ui->m);
@@ -197,7 +196,7 @@ void state_report_release(struct ui *ui)
 	document_release(&ui->report.ways_out);
 	document_release(&ui->report.way_out);
 	document_release(&ui->report.conditions);
-	free_all(ui->report.flags, ui->report.uncertain, ui->report.losses.at);
+	free_all(ui->report.flags, ui->report.uncertain, ui->report.doubts, ui->report.losses.at);
 }
 
 void state_report_update(struct ui *ui)
@@ -292,8 +291,22 @@ bool state_report_work(struct ui *ui, uint32_t budget)
 
 bool state_report_is_open(const struct ui *ui)
 {
-	return (ui->report.is_uncertain || model_find_split_brain(ui->m)) &&
-	       !health_is_failing(ui->report.worst);
+	return is_result_open(ui->m, ui->report.is_uncertain, ui->report.worst);
+}
+
+bool is_shard_in_doubt(const struct ui *ui, uint32_t shard)
+{
+	return !ui->lasting.forecasts_hidden && ui->report.doubts && ui->report.doubts[shard];
+}
+
+bool awaits_doubts(const struct ui *ui)
+{
+	if (ui->report.is_complete || !state_position(ui->state))
+		return false;
+	ARRAY_EACH(unknown, ui->m->unknowns, ui->m->nunknowns)
+		if (unknown_is_open(unknown))
+			return true;
+	return false;
 }
 
 const char *state_report_badge(const struct ui *ui)

@@ -3,6 +3,7 @@
 #define UI_CORE_STATE_REPORT_P_H
 
 #include "output/words/harm_cause_lines.h"
+#include "analysis/unknowns/answer_basis.h"
 #include "analysis/whatif/damage.h"
 #include "output/document/document.h"
 #include "ui/core/background_query_p.h"
@@ -22,6 +23,7 @@ struct state_report {
 	enum health worst;
 	shard_flags *flags;     /* [nservices] */
 	bool *uncertain;        /* [nservices] something unknown decides its result */
+	unknown_bits *doubts;   /* [nshards] the same for each shard; NULL if nothing does */
 	service_losses losses;  /* the worst first, and then in the order of the file */
 	struct damage damage;
 	struct document answer;   /* the long form of the damage, and all other labeled lines */
@@ -46,10 +48,15 @@ void state_report_update(struct ui *ui);
  */
 bool state_report_work(struct ui *ui, uint32_t budget);
 void state_report_release(struct ui *ui);
-/* Returns whether something unknown decides, and no failure is known besides. */
+/* Returns is_result_open() for the present. */
 bool state_report_is_open(const struct ui *ui);
 /* Returns the word for the state of everything: "OUTAGE". */
 const char *state_report_badge(const struct ui *ui);
+
+/* Returns whether a shard may be worse off than its outcome. It is never called healthy or safe. */
+bool is_shard_in_doubt(const struct ui *ui, uint32_t shard);
+/* Returns whether that can still turn out for any shard, because the report is under way. */
+bool awaits_doubts(const struct ui *ui);
 
 /* ---- for forecasts, which are reports about other states ---- */
 
@@ -57,10 +64,26 @@ const char *state_report_badge(const struct ui *ui);
 void make_outcome_table(struct outcome_table *t, const struct ui *ui, const struct state *s,
                         struct document *doc);
 /*
- * Adds the lines about what is unknown. Returns whether that decides the result, and marks the
- * services concerned in `uncertain`, unless that is NULL.
+ * Adds the lines about what is unknown. Returns whether that decides the result. Unless it is NULL,
+ * `ret_doubts` is set as in struct state_report, for the caller to free.
  */
-bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool *uncertain);
+bool add_unknown_lines(struct document *doc, const struct outcome_table *t,
+                       unknown_bits **ret_doubts);
+
+/* ---- state_doubts.c: the shards that are in doubt, as in struct state_report ---- */
+
+/* Finds the unknowns that decide a state, and the assumptions behind its stops. */
+void find_basis_of_state(const struct state *s, struct answer_basis *ret);
+/* Returns whether these doubts decide the result of a table. */
+bool doubts_decide(const struct named_unknown *doubts, const struct outcome_table *t);
+/* Returns whether something unknown decides a state, and no failure is known besides. */
+bool is_result_open(const struct model *m, bool is_uncertain, enum health worst);
+/* Returns the summary that the headline of a state is printed from. */
+struct damage damage_with_doubts(const struct outcome_table *t, const unknown_bits *doubts);
+bool has_shard_in_doubt(const struct service *sv, const unknown_bits *doubts);
+void pack_doubts(struct strbuf *sb, const struct model *m, const unknown_bits *doubts);
+/* Returns the doubts, for the caller to free, and advances past their bytes. */
+unknown_bits *take_doubts(const char **bytes, const struct model *m);
 
 /* Fills ret[CAUSE_FORMS]. `added` is as in document_add_harm_causes(). */
 void find_harm_causes(const struct outcome_table *t, const shard_flags *added,

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "model/scenario.h"
-#include "output/words/damage_words.h"
 
 struct history_step *step_history_step(const struct ui *ui, uint32_t at)
 {
@@ -232,53 +231,6 @@ void step_history_drop(struct ui *ui, uint32_t from)
 	ui->history.version++;
 }
 
-/* ---- results of steps ---- */
-
-static void complete_result(const struct ui *ui, struct step_result *result, const struct state *s)
-{
-	CLEANUP(free_pointer)
-	struct service_health *all = xcalloc(ui->m->nservices + 1ul, sizeof(*all));
-	CLEANUP(damage_release) struct damage damage = damage_of_totals(s);
-	CLEANUP(sb_release) struct strbuf headline = {0};
-
-	service_health_find_all(s, ui->current.loads, MOMENT_OF_STEP, all);
-	for (uint32_t service = 0; service < ui->m->nservices; service++) {
-		if (service < damage.services.len) /* the totals lack pauses, delays and overloads */
-			damage.services.at[service].flags |=
-				all[service].flags & ~(all[service].flags & SHARD_SOME_CLIENTS ? SHARD_CUT_OFF : 0);
-		if (!service_is_part(&ui->m->services[service]))
-			result->worst = health_worse(result->worst, all[service].worst);
-	}
-	sb_add_damage(&headline, &damage, (struct headline_form){.is_past = true});
-	result->headline = xstrdup(sb_text(&headline));
-}
-
-/* Processes at least one step, even if it exceeds the budget. */
-bool step_history_work(struct ui *ui, uint32_t *budget)
-{
-	struct step_history *st = &ui->history;
-
-	for (uint32_t i = 0; i < st->all.len; i++) {
-		struct history_step *step = step_history_step(ui, i);
-		size_t touched;
-
-		if (step->result.headline || step->dropped)
-			continue;
-		if (!*budget || must_wait(ui, ui->m->nshards, *budget))
-			return true;
-		if (i == step_history_here(ui)) {
-			complete_result(ui, &step->result, ui->state);
-			continue;
-		}
-		history_cursor_go(ui, &st->result_cursor, i);
-		complete_result(ui, &step->result, st->result_cursor.state);
-		state_touched(st->result_cursor.state, &touched);
-		*budget -= touched + 1 < *budget ? (uint32_t)touched + 1 : *budget;
-	}
-	history_cursor_release(&st->result_cursor);
-	return false;
-}
-
 /* ---- separate states ---- */
 
 static void advance_to(const struct ui *ui, struct history_cursor *cursor, uint32_t to)
@@ -448,7 +400,6 @@ void step_history_release(struct ui *ui)
 	struct step_history *st = &ui->history;
 
 	VEC_EACH(s, &st->all)
-		free_all(s->step.actions, s->result.headline);
-	history_cursor_release(&st->result_cursor);
+		free(s->step.actions);
 	free_all(st->all.at, st->line.at);
 }

@@ -8,7 +8,10 @@
 #ifndef UI_STEP_HISTORY_P_H
 #define UI_STEP_HISTORY_P_H
 
+#include "analysis/unknowns/unknowns.h"
 #include "analysis/whatif/service_health.h"
+#include "output/document/document.h"
+#include "ui/core/background_query_p.h"
 #include "ui/ui.h"
 
 /* A separate state that moves through the history. Zeroed before its first use. */
@@ -16,9 +19,14 @@ struct history_cursor { struct state *state; uint32_t at; };
 
 /* The root of the tree: the state before any step. Also stands for "no step". */
 #define START 0u
+/* What the report says about the state after a step. */
 struct step_result {
-	char *headline; /* NULL until step_history_work() has found it */
+	char *headline; /* NULL until step_results_work() has found it */
 	enum health worst;
+	bool is_open;             /* see is_result_open() */
+	unknown_bits *doubts;     /* as in struct state_report */
+	size_t nunknowns;         /* that these doubts are about */
+	struct document unknowns; /* a line for each of them */
 };
 struct history_step {
 	struct step step; /* owned; START has no actions */
@@ -35,7 +43,8 @@ struct step_history {
 	size_t journaled;             /* steps of the line that the journal has, and can redo */
 	uint32_t branches;       /* number of branches so far */
 	uint64_t version;        /* changes with the tree */
-	struct history_cursor result_cursor;      /* computes results of steps on other branches */
+	struct history_cursor result_cursor;  /* computes results of steps on other branches */
+	struct background_query result_query; /* the same for many shards */
 };
 void step_history_start(struct ui *ui);
 void step_history_release(struct ui *ui);
@@ -91,10 +100,14 @@ uint32_t step_history_import(struct ui *ui, const struct ui *other);
 /* After that import, renumbers a step of `other`. Returns false if it was skipped. */
 bool step_history_translate(struct ui *ui, const struct ui *other, uint32_t *step);
 
-/* Computes the missing results of steps within *budget. Returns whether there is more to do. */
-bool step_history_work(struct ui *ui, uint32_t *budget);
 /* Moves a separate state to the step `to`. The caller releases the cursor. */
 void history_cursor_go(const struct ui *ui, struct history_cursor *cursor, uint32_t to);
 void history_cursor_release(struct history_cursor *cursor);
+
+/* ---- step_results.c ---- */
+
+/* Computes the missing results of steps within *budget. Returns whether there is more to do. */
+bool step_results_work(struct ui *ui, uint32_t *budget);
+void step_results_release(struct ui *ui);
 
 #endif

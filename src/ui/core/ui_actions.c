@@ -2,12 +2,10 @@
 #include "ui/core/ui_actions_p.h"
 
 #include "analysis/whatif/lookahead.h"
-#include "analysis/whatif/service_counts.h"
 #include "base/prose.h"
 #include "base/text.h"
 #include "model/labels.h"
 #include "model/names.h"
-#include "output/words/forecast_words.h"
 #include "output/words/no_effect.h"
 #include "output/words/phrases.h"
 #include "output/words/repair_words.h"
@@ -56,13 +54,6 @@ static void add_step_summary(struct strbuf *sb, const struct ui *ui, const struc
 	sb_addf(sb, " %s", done_words[step->actions->verb]);
 }
 
-static bool is_restoring(const struct step *step)
-{
-	enum verb verb = step->nactions ? step->actions->verb : VERB_KILL;
-
-	return verb != VERB_KILL && verb != VERB_DRAIN && verb != VERB_CUT && verb != VERB_ISOLATE;
-}
-
 /* Adds "2 more services accept writes". `before` precedes the noun, and a predicate follows it. */
 static void add_part(struct strbuf *sb, uint32_t n, const char *before, const char *one,
                      const char *many)
@@ -72,26 +63,34 @@ static void add_part(struct strbuf *sb, uint32_t n, const char *before, const ch
 		        n == 1 ? one : many);
 }
 
-/* `sb` must be empty. */
-static void add_consequences(struct strbuf *sb, const struct ui *ui, const struct history_step *at,
-                             int cells)
+/*
+ * Adds what the headline can't say about the last step: what is back, and how long it has paused
+ * writes. `sb` must be empty.
+ */
+static void add_consequences(struct strbuf *sb, const struct ui *ui)
 {
-	const struct service_counts turn = service_counts_of_last_step(ui->state, ALL_EFFECTS);
-	bool harm = health_is_problem(health_of_total(&turn.harm));
+	CLEANUP(free_pointer) struct step_delta *of = xcalloc(ui->m->nservices + 1ul, sizeof(*of));
+	uint32_t resumed = 0, found = 0, rejoined = 0;
+	duration pause = 0;
 
-	add_part(sb, turn.resumed, "more ", "accepts writes", "accept writes");
-	add_part(sb, turn.found, "", "has its data back", "have their data back");
-	if (turn.rejoined) {
-		sb_add(sb, sb->len ? "; " : "");
-		sb_add_count(sb, turn.rejoined, "split brain ended", "split brains ended");
+	state_last_service_deltas(ui->state, of);
+	ARRAY_EACH(service, of, model_count_own_services(ui->m)) {
+		resumed += service->resumed > 0;
+		found += service->found > 0;
+		rejoined += service->rejoined > 0;
+		pause = duration_max(pause, service->harm.pause);
 	}
-	if (!harm && (sb->len || is_restoring(&at->step) || health_is_problem(ui->report.worst)))
-		return;
-	sb_add(sb, sb->len ? "; " : "");
-	sb_add_hurt_services(sb, ui->m, &turn.harm, cells - (int)sb->len);
+	add_part(sb, resumed, "more ", "accepts writes", "accept writes");
+	add_part(sb, found, "", "has its data back", "have their data back");
+	if (rejoined) {
+		sb_add(sb, sb->len ? "; " : "");
+		sb_add_count(sb, rejoined, "split brain ended", "split brains ended");
+	}
+	if (pause && pause != DURATION_NONE)
+		sb_add_phrase(sb, ui->m, "%sthe longest pause is {rough %jd}", sb->len ? "; " : "", pause);
 }
 
-/* Shows the result of the last step: "us-east-1a killed: billing pauses for 2 min 30 s". */
+/* Shows the result of the last step: "us-east-1a killed: the longest pause is 30 s". */
 static void show_step_result(struct ui *ui)
 {
 	const struct history_step *here = step_history_step(ui, step_history_here(ui));
@@ -101,12 +100,10 @@ static void show_step_result(struct ui *ui)
 		return; /* the grid and the map say it all */
 	state_report_update(ui);
 	add_step_summary(&text, ui, &here->step);
-	const int room = ui->w - 4 - text_cells(sb_text(&text)); /* a second row would cover the pane */
-
 	if (state_repair_result(ui->state))
 		sb_add_first_repair(&more, ui->state);
 	else if (ui->typed || !is_too_large_to_explain(ui)) /* counting would delay the key */
-		add_consequences(&more, ui, here, ui->typed ? UI_MAX_W : room);
+		add_consequences(&more, ui);
 	if (more.len)
 		sb_addf(&text, ": %s", sb_text(&more));
 	ui_say(ui, "%s", sb_text(&text));

@@ -9,6 +9,7 @@
 #include "output/words/phrases.h"
 #include "output/words/unit_words.h"
 #include "output/words/why_words.h"
+#include "ui/view/doubt_cells_p.h"
 #include "ui/view/health_cells_p.h"
 #include "ui/view/view_p.h"
 
@@ -110,12 +111,17 @@ void compare_selected(struct ui *ui)
 	ui_toggle(ui, VIEW_COMPARE);
 }
 
+static const struct step_result *result_of_side(const struct ui *ui, int side)
+{
+	return &step_history_step(ui, COMPARE(ui)->steps[side])->result;
+}
+
 static bool compute_comparison(struct ui *ui, uint32_t *budget)
 {
 	struct compare *c = COMPARE(ui);
-	bool more = comparison_continue(&c->changes, budget);
+	bool more = comparison_continue(&c->changes, budget) || step_results_work(ui, budget);
 
-	c->known = !more;
+	c->known = !more && result_of_side(ui, 0)->headline && result_of_side(ui, 1)->headline;
 	if (c->known)
 		VEC_KEEP(d, &c->changes.all, !service_is_part(&ui->m->services[d->service]));
 	return more;
@@ -183,14 +189,22 @@ static void add_changed_shards(struct strbuf *sb, const struct ui *ui, const str
 }
 
 /* Draws " DOWN ", or "no spare, LOST 1 s, pauses 9 s". */
-static void put_shard_outcome(struct pen *p, const struct state *s, uint32_t shard)
+static void put_shard_outcome(const struct ui *ui, struct pen *p, int side, uint32_t shard)
 {
+	const struct state *s = compare_state(ui, side);
 	const struct shard_snapshot now = snapshot_of_shard(s, shard);
 	const struct model *m = engine_model(state_engine(s));
+	const unknown_bits *doubts = result_of_side(ui, side)->doubts;
+	const bool is_in_doubt = doubts && doubts[shard] && !ui->lasting.forecasts_hidden;
 	CLEANUP(sb_release) struct strbuf pause = {0};
 	const int left = p->x;
 
-	put_snapshot(m, p, &now);
+	if (!is_in_doubt) {
+		put_snapshot(m, p, &now);
+	} else if (!put_doubt_for_health(ui, p, health_of_snapshot(&now), true)) {
+		put_snapshot(m, p, &now);
+		put_further_doubt(p, health_of_snapshot(&now));
+	}
 	if (now.outcome.rto && outcome_is_running(&now.outcome))
 		sb_add_health(&pause, m, HEALTH_PAUSE,
 		              &(struct health_details){.pause = now.outcome.rto});
@@ -206,7 +220,7 @@ static void draw_change_cell(const struct ui *ui, size_t row, int column, struct
 		add_changed_shards(&name, ui, d);
 		pen_put(p, STYLE_STRONG, sb_text(&name));
 	} else {
-		put_shard_outcome(p, COMPARE(ui)->cursors[column - COL_FIRST].state, d->first[0]);
+		put_shard_outcome(ui, p, column - COL_FIRST, d->first[0]);
 	}
 }
 

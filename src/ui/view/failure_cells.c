@@ -74,13 +74,14 @@ void put_effects_setting(struct pen *p, unsigned shown)
 }
 
 void sb_add_forecast_in_short(struct strbuf *sb, const struct ui *ui, const struct damage *damage,
-                              const struct forecast_total *harm)
+                              const struct forecast_total *total)
 {
+	const struct damage_tally tally = damage_tally_of(damage, total);
+
 	if (damage_count_kinds(damage))
 		sb_add_damage(sb, damage, (struct headline_form){.is_brief = false});
-	else if (health_is_outage(ui->report.worst) && !forecast_has_news(harm)) /* not "no outage" */
-		sb_add(sb, harm->count[IMPACT_ANY] ? "damage, but no further service stops" :
-		                                     "no further outage");
+	else if (health_is_outage(ui->report.worst) && !damage_tally_has_news(&tally))
+		sb_add(sb, total->count[IMPACT_ANY] ? NO_FURTHER_STOP : "no further outage");
 	else
-		sb_add_hurt_services(sb, ui->m, harm, UI_MAX_W);
+		sb_add_damage_tally(sb, ui->m, &tally, UI_MAX_W);
 }

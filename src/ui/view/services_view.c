@@ -10,6 +10,7 @@
 #include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
 #include "output/words/unknown_lines.h"
+#include "ui/view/doubt_cells_p.h"
 #include "ui/view/fitted_health_p.h"
 #include "ui/view/health_cells_p.h"
 
@@ -210,6 +211,19 @@ static int width_of_brief_cells(const struct ui *ui, int level)
 	return widest;
 }
 
+static void draw_present_cell(const struct ui *ui, uint32_t service, struct pen *p)
+{
+	const struct service_health *now = &current_service_health(ui)[service];
+	const bool is_in_doubt = !ui->lasting.forecasts_hidden &&
+	                         ui->report.damage.services.at[service].is_in_doubt;
+
+	if (put_doubt_for_health(ui, p, now->worst, is_in_doubt))
+		return;
+	put_service_health(ui, p, service, now);
+	if (is_in_doubt)
+		put_further_doubt(p, now->worst);
+}
+
 static void draw_service_cell(const struct ui *ui, size_t row, int column, struct pen *p)
 {
 	const struct service_record *record = overlay_record(ui, row).at;
@@ -219,7 +233,7 @@ static void draw_service_cell(const struct ui *ui, size_t row, int column, struc
 	if (column == COL_SERVICE)
 		pen_put(p, STYLE_STRONG, service_name(ui, record->service));
 	else if (column == COL_NOW)
-		put_service_health(ui, p, record->service, &current_service_health(ui)[record->service]);
+		draw_present_cell(ui, record->service, p);
 	else if (ui->lasting.forecasts_hidden)
 		pen_put(p, STYLE_FAINT, "you say first");
 	else
@@ -253,7 +267,7 @@ static void arrange_services(struct ui *ui)
 	s->columns[COL_SERVICE] = (struct ui_table_column){"Service", .max_cells = 24};
 	s->columns[COL_NOW] = (struct ui_table_column){
 		"Now", .max_cells = 20, .narrow = NARROW_BESIDE,
-		.is_off = ui->report.worst == HEALTH_RUNNING};
+		.is_off = ui->report.worst == HEALTH_RUNNING && !ui->report.doubts};
 	for (int i = 0; i < nlevels; i++) {
 		const char *title = TEXT(&s->titles, sb_add_level_word, ui->m, first->levels[i], false);
 

@@ -2,12 +2,12 @@
  * timeline_view - all steps of the session, with undone ones and other branches, and the headline
  * after each.
  */
-#include "ui/view/health_cells_p.h"
+#include "ui/view/view_p.h"
 
 #include "base/prose.h"
 #include "base/text.h"
+#include "output/words/vocabulary.h"
 #include "ui/core/ui_actions_p.h"
-#include "ui/view/view_p.h"
 
 struct timeline {
 	struct list list;
@@ -281,13 +281,14 @@ static void put_whole_clauses(struct pen *p, enum text_style style, const char *
 static void draw_step_cell(const struct ui *ui, size_t at, int column, struct pen *p)
 {
 	const struct step_result *result = &step_history_step(ui, (uint32_t)at)->result;
+	const enum tone tone = result->is_open ? TONE_WARNING : health_terms[result->worst].tone;
 
 	if (!column)
 		put_step_name(ui, p, (uint32_t)at);
 	else if (!result->headline || step_history_is_hidden(ui, (uint32_t)at))
 		pen_put(p, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 	else
-		put_whole_clauses(p, style_of_tone(health_terms[result->worst].tone), result->headline);
+		put_whole_clauses(p, style_of_tone(tone), result->headline);
 }
 
 static void draw_timeline(const struct ui *ui, struct grid *g, struct rect r, bool focused)
@@ -317,7 +318,7 @@ static uint32_t count_timeline_rows(const struct ui *ui)
 
 static bool compute_timeline(struct ui *ui, uint32_t *budget)
 {
-	return layout_has(&ui->layout, VIEW_TIMELINE) && step_history_work(ui, budget);
+	return layout_has(&ui->layout, VIEW_TIMELINE) && step_results_work(ui, budget);
 }
 
 const struct view timeline_view = {

@@ -13,6 +13,7 @@
 #define UI_VIEW_P_H
 
 #include "analysis/whatif/any_suffice.h"
+#include "analysis/whatif/damage_tally.h"
 #include "analysis/lesson/beats.h"
 #include "analysis/whatif/failure_caveats.h"
 #include "base/completions.h"
@@ -507,9 +508,14 @@ bool is_hidden_by_quiz(struct ui *ui, const char *what);
  * only", "all effects".
  */
 const char *effects_next(unsigned shown);
-/* Adds what a further failure does, as the headline of its forecast if it does any damage. */
+/*
+ * Adds what a further failure does, as the headline of its forecast if it does any damage. `total`
+ * is that of the same forecast.
+ */
 void sb_add_forecast_in_short(struct strbuf *sb, const struct ui *ui, const struct damage *damage,
-                              const struct forecast_total *harm);
+                              const struct forecast_total *total);
+/* What the lists say about a failure that only harms what has stopped already. */
+#define NO_FURTHER_STOP "damage, but no further service stops"
 /* Draws the setting, unless it is ALL_EFFECTS. */
 void put_effects_setting(struct pen *p, unsigned shown);
 /*
@@ -528,10 +534,8 @@ struct ranked {
 	uint32_t only_together; /* number of services with a shard that breaks only if both fail */
 	uint32_t nshards;       /* number of such shards */
 	uint32_t last_shard;    /* last shard that was counted */
-	struct forecast_total total;    /* in shards, which decide the rank */
-	struct forecast_total services, shards; /* the same, counted in those of the file */
-	struct caveat_counts caveats;           /* only for a single failure */
-	bool counts_shards;                     /* its row shows `shards` instead of `services` */
+	struct forecast_total total; /* in shards, which decide the rank */
+	struct damage_tally tally;   /* in services, as the tree counts them */
 };
 
 /* Switches between single failures and pairs. */

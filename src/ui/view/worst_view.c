@@ -5,7 +5,6 @@
 
 #include "analysis/survive/survive.h"
 #include "analysis/whatif/lookahead.h"
-#include "analysis/whatif/service_counts.h"
 #include "analysis/worst/worst.h"
 #include "output/words/forecast_words.h"
 #include "output/words/loss_lines.h"
@@ -96,10 +95,9 @@ static struct unranked rank_singles(const struct ui *ui, ranked_list *ret)
 		while (!f.is_complete)
 			forecast_place(ui->state, p, MARK_KILLED, ui->m->nshards + 1, &f);
 		struct ranked new = {{p, NO_PLACE},
-		                     .caveats = caveats[p],
 		                     .total = forecast_effects_on(&f.total, RANKING(ui)->effects)};
 
-		forecast_total_add_caveats(&new.total, &new.caveats);
+		forecast_total_add_caveats(&new.total, &caveats[p]);
 		if (!new.total.count[IMPACT_ANY]) {
 			rest.harmless++;
 			continue;
@@ -224,25 +222,14 @@ static void write_unranked_choice(FILE *out, const struct ui *ui)
 	overlay_write_row(out, &doc, &chosen, sizeof(chosen));
 }
 
-/* Shards decide the ranks. Rows count them if the numbers of services would seem out of order. */
-static void count_harm(const struct ui *ui, const ranked_list *all)
+static struct damage_tally tally_failure(const struct ui *ui, struct forecast *f,
+                                         const place_id places[PAIR])
 {
-	const impact_mask first_counts = 1u << IMPACT_NO_DATA | 1u << IMPACT_STOP;
-	bool is_out_of_order = false;
+	struct action kills[PAIR] = {action_on(VERB_KILL, places[0], NO_PLACE),
+	                             action_on(VERB_KILL, places[1], NO_PLACE)};
 
-	VEC_EACH(one, all) {
-		const struct service_counts counts = service_counts_of_failure(
-			ui->state, one->places, one->places[1] == NO_PLACE ? 1 : PAIR, RANKING(ui)->effects);
-
-		one->services = counts.harm;
-		one->shards = counts.shards;
-		forecast_total_add_caveats(&one->services, &one->caveats);
-		is_out_of_order |= one > all->at &&
-		                   forecast_compare(&one->services, &one[-1].services, first_counts) > 0;
-	}
-	VEC_EACH(one, all)
-		one->counts_shards = is_out_of_order &&
-		                     forecast_compare(&one->shards, &one->services, first_counts) > 0;
+	forecast_steps(f, &(struct step){kills, places[1] == NO_PLACE ? 1 : PAIR}, 1);
+	return damage_tally_of_forecast(f, RANKING(ui)->effects);
 }
 
 /* Returns whether `part` is inside `whole`, and stops and loses as much without the rest of it. */
@@ -299,11 +286,13 @@ static void write_failures(FILE *out, const struct ui *ui, const ranked_list *al
 {
 	struct document doc = {.model = ui->m};
 	bool lacks_chosen = RANKING(ui)->chosen[0] != NO_PLACE;
+	CLEANUP(forecast_release) struct forecast f;
 
-	count_harm(ui, all);
+	forecast_init(&f, ui->state, ui->current.loads);
 	VEC_EACH(one, all) {
 		if (repeats_cause(ui, all, one))
 			continue;
+		one->tally = tally_failure(ui, &f, one->places);
 		begin_failure_row(&doc, one->places, find_smallest_equal_part(ui, all, one));
 		add_equal_parts(&doc, ui, all, one);
 		if (one->only_together)
@@ -408,12 +397,10 @@ static void draw_ranking_cell(const struct ui *ui, size_t row, int column, struc
 		overlay_draw_cell(ui, row, column, p);
 		return;
 	}
-	if (one->counts_shards)
-		sb_add_hurt_shards(&impact, ui->m, &one->shards, pen_room(p));
-	else if (forecast_has_news(&one->services))
-		sb_add_hurt_services(&impact, ui->m, &one->services, pen_room(p));
+	if (damage_tally_has_news(&one->tally))
+		sb_add_damage_tally(&impact, ui->m, &one->tally, pen_room(p));
 	else
-		sb_add(&impact, "damage, but no further service stops");
+		sb_add(&impact, NO_FURTHER_STOP);
 	pen_put(p, style_of_forecast(health_of_total(&one->total)), sb_text(&impact));
 }
 
@@ -502,15 +489,6 @@ static const struct missed *requirement_violated_by(const struct ui *ui, const s
 	return NULL;
 }
 
-static void add_service_counts(struct document *doc, const struct ranked *one)
-{
-	if (!forecast_has_news(&one->services))
-		return;
-	document_row(doc);
-	document_cell(doc, TONE_PLAIN, "%s.",
-	              TEXT(&doc->arena, sb_add_hurt_services, doc->model, &one->services, UI_MAX_W));
-}
-
 /* The ranks are for the listed roles, so the risk of others stands above them. */
 static void describe_other_roles(const struct ui *ui, struct document *ret)
 {
@@ -526,8 +504,6 @@ static void explain_failure(const struct ui *ui, size_t row, struct document *re
 
 	overlay_explain(ui, row, ret);
 	VEC_KEEP(line, &ret->lines, line->label != LABEL_RISK);
-	if (one && one->counts_shards)
-		add_service_counts(ret, one);
 	if (one && selects_failure(ui)) {
 		if (RANKING(ui)->effects == ALL_EFFECTS || RANKING(ui)->effects == TARGET_DATA)
 			add_missing_data(ret, ui);

@@ -9,7 +9,8 @@
 #include "advice/adviser.h"
 #include "advice/recovery/recovery.h"
 #include "analysis/suggest/suggest.h"
-#include "analysis/whatif/service_counts.h"
+#include "analysis/unknowns/answer_basis.h"
+#include "analysis/whatif/damage_tally.h"
 #include "model/names.h"
 #include "model/scenario.h"
 #include "output/suggest/reassignment.h"
@@ -21,6 +22,7 @@
 #include "output/words/phrases.h"
 #include "output/words/plain_words.h"
 #include "output/words/unit_words.h"
+#include "output/words/unknown_lines.h"
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"
 
@@ -205,13 +207,19 @@ struct survey {
 	struct quick_forecast forecast;
 	place_id worst;        /* or NO_PLACE */
 	struct forecast_total of_worst;
+	place_id first_in_doubt; /* or NO_PLACE */
+	bool has_open_unknowns;
+	struct forecast of_services; /* starts from `found` */
 };
 static struct survey survey;
 
 void failure_map_set_placement(const struct model *m)
 {
 	const struct scenario *as_found = m ? scenario_named(m, AS_FOUND) : NULL;
+	CLEANUP(vec_release) unknown_list open = {0};
 
+	if (model)
+		forecast_release(&survey.of_services);
 	state_free(now);
 	state_free(found);
 	engine_free(engine);
@@ -224,7 +232,12 @@ void failure_map_set_placement(const struct model *m)
 	found = state_new(engine);
 	for (uint32_t i = 0; as_found && i < as_found->nsteps; i++)
 		state_step(found, &as_found->steps[i], NULL);
-	survey = (struct survey){.next = 1, .worst = NO_PLACE};
+	unknowns_list_open(m, &open);
+	survey = (struct survey){.next = 1,
+	                         .worst = NO_PLACE,
+	                         .first_in_doubt = NO_PLACE,
+	                         .has_open_unknowns = open.len > 0};
+	forecast_init(&survey.of_services, found, NULL);
 }
 
 void failure_map_steps(step_list *ret)
@@ -261,17 +274,15 @@ static void compare_with_worst(place_id p, const struct forecast_total *i)
 
 static void add_effects_of(const place_id *failed, uint32_t n);
 
-/* Only a label about an outage has a number, for which it needs the services. */
-static void add_risk_label(struct strbuf *sb, place_id p, const struct forecast_total *of_shards)
+/* Visits all shards, so it only counts if the label can have a number or a doubt. */
+static struct damage_tally tally_failure(place_id p, const struct forecast_total *of_shards)
 {
-	struct forecast_total total = *of_shards;
+	struct action kill = action_on(VERB_KILL, p, NO_PLACE);
 
-	if (total.count[IMPACT_STOP])
-		total = service_counts_if_failed(found, &p, 1, ALL_EFFECTS);
-	if (of_shards->count[IMPACT_STOP] && !health_is_problem(health_of_total(&total)))
-		sb_add(sb, "would do more damage");
-	else
-		sb_add_failure_label(sb, model, &total, INT16_MAX);
+	if (!of_shards->count[IMPACT_STOP] && !survey.has_open_unknowns)
+		return (struct damage_tally){.pause = 0};
+	forecast_steps(&survey.of_services, &(struct step){&kill, 1}, 1);
+	return damage_tally_of_forecast(&survey.of_services, ALL_EFFECTS);
 }
 
 /* Does a part of the work for the next place. */
@@ -283,8 +294,12 @@ static void survey_next(void)
 	if (is_surveyed(survey.next)) {
 		if (!forecast_place(found, survey.next, MARK_KILLED, 1000, &survey.forecast))
 			return;
+		const struct damage_tally tally = tally_failure(survey.next, i);
+
 		compare_with_worst(survey.next, i);
-		add_risk_label(&label, survey.next, i);
+		if (tally.counts.doubted && survey.first_in_doubt == NO_PLACE)
+			survey.first_in_doubt = survey.next;
+		sb_add_failure_label(&label, model, i, &tally);
 		json_add(answer, "[%u, !%d, %s]", survey.next, health_is_failing(health_of_total(i)),
 		         sb_text(&label));
 	}
@@ -310,6 +325,8 @@ const char *EXPORT(play_survey)(uint32_t ms)
 	json_close(answer);
 	bool done = survey.next >= end_of_places;
 	json_bool(answer, "done", done);
+	if (done && survey.worst == NO_PLACE)
+		survey.worst = survey.first_in_doubt;
 	if (done && model && survey.worst != NO_PLACE) {
 		json_int(answer, "worst", survey.worst);
 		add_effects_of(&survey.worst, 1);
@@ -377,17 +394,24 @@ static void add_effects_of(const place_id *failed, uint32_t n)
 {
 	CLEANUP(document_release) struct document doc = {.model = model};
 	CLEANUP(outcome_table_release) struct outcome_table t;
+	CLEANUP(answer_basis_release) struct answer_basis basis;
 	struct step_delta all;
 
 	state_free(now);
 	now = state_clone(found);
 	state_step_on(now, VERB_KILL, failed, n);
 	state_last_delta(now, &all);
-	outcome_table_init(&t, &(struct outcome_source){.state = now});
+	answer_basis_find(now, BASIS_OF_ALL(BASIS_DOUBTS), &basis);
+	outcome_table_init(&t, &(struct outcome_source){.state = now,
+	                                                .unknowns = basis.doubts.of_shard,
+	                                                .nunknowns = basis.doubts.about.len});
 	CLEANUP(ways_out_release) struct ways_out *ways = ways_out_find(t.state);
 	document_describe_failure(&doc, &t, ways, failed, n);
+	document_add_open_unknowns(&doc, &basis.doubts, DETAIL_DECISIVE);
+	document_order_lines(&doc);
 	add_form(&doc);
-	json_bool(answer, "hurts", health_is_problem(health_of_total(&all.harm)));
+	json_bool(answer, "hurts",
+	          health_is_problem(health_of_total(&all.harm)) || basis.doubts.about.len);
 	add_stopped_services();
 }
 

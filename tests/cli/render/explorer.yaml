@@ -165,17 +165,17 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        1 | shop-1 15s | 4 40s | 2 2 40s | shop-1 1 2 40s | shop-2 2 2 40s | 2 2 40s | 1 2 40s | 2 2 | 15s | rto 15s
+        1 | shop-1 15s | 5 40s | 2 2 40s | shop-1 1 2 40s | shop-2 2 2 40s | 2 2 40s | 1 2 40s | 2 2 20s | 15s | rto 15s
       says: |
         zone-a (zone)
-        If it fails: 4 services pause up to 40 s
+        If it fails: 5 services pause up to 40 s
         If it is shut down: no outage
         shop must be back within 15 s
     - run: render input.yaml --panel timeline kill a1
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        4 7 a1 | 0 7 | 1 a1 3 7 | 1 a1 4 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 7 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
+        4 7 a1 | 0 7 | 1 a1 4 7 | 1 a1 4 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 7 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
 
 - name: a-service-in-doubt-is-not-called-healthy
   why: All copies of a partition can be in r1. Without a failure, only the requirement is in doubt.

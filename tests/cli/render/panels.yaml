@@ -737,7 +737,7 @@
 
           Worst failures   Which next failure does the most damage?              ←→ AZs
          What fails      What happens
-        >eu-west-b (AZ)  2 services stop
+        >eu-west-b (AZ)  2 services stop (3 shards)
          eu-west-a (AZ)  2 services stop, 1 may lose writes
          eu-west-c (AZ)  2 services stop
          1 other         no outage
@@ -791,8 +791,8 @@
 
           Worst failures   Which single failure does the most damage?                                             ←→ all levels
          What fails                  What happens
-        >eu-west (region)            3 services stop, 2 may lose all, 1 loses writes, 1 may lose writes
-         feed-9 (power)              3 services stop, 2 may lose writes
+        >eu-west (region)            3 services stop (6 shards), 2 may lose all, 1 loses writes, 1 may lose writes
+         feed-9 (power)              3 services stop (5 shards), 2 may lose writes
          eu-west-a (AZ)              2 services stop, 2 may lose writes
          rack-1 (rack) or a2 (node)  1 service stops, 1 may lose writes
          16 others                   no outage
@@ -871,12 +871,12 @@
 
           Worst failures   Which two do the most damage together?              ←→ nodes
          What fails  What happens
-        >b1 and c2   2 services stop, 1 may lose part, 1 loses writes
-         a3 and b1   2 services stop, 1 may lose part
-         b1 and c1   2 services stop, 1 may lose part
+        >b1 and c2   2 services stop (3 shards), 1 may lose part, 1 loses writes
+         a3 and b1   2 services stop (3 shards), 1 may lose part
+         b1 and c1   2 services stop (3 shards), 1 may lose part
          a2 and c2   3 services stop, 2 may lose writes
-         a3 and c1   2 services stop
-         a2 and b2   2 services stop, 2 may lose writes
+         a3 and c1   2 services stop (3 shards)
+         a2 and b2   2 services stop, 2 may lose writes, 1 is in doubt
          a3 and b2   2 services stop
          b2 and c1   2 services stop
          b2 and c2   2 services stop
@@ -902,15 +902,15 @@
         >a2 and b2   2 services stop
          a2 and c2   2 services stop
          a1 and a3   1 service stops
-         a1 and c1   1 service stops
+         a1 and c1   1 service stops, 1 is in doubt
          a1 and c2   1 service stops
-         a3 and b1   1 service stops
+         a3 and b1   1 service stops, 1 is in doubt
          a3 and b2   1 service stops
          a3 and c1   1 service stops
-         b1 and c1   1 service stops
+         b1 and c1   1 service stops, 1 is in doubt
          b1 and c2   1 service stops
          b2 and c1   1 service stops
-         b2 and c2   1 service stops
+         b2 and c2   1 service stops, 1 is in doubt
 
          ─ a2 and b2 ──────────────────────────────────────────────────────────────────────────────────────────────────────────
          1 service is hurt only if both fail.
@@ -1677,7 +1677,7 @@
          Step                                Result
          0   start                           all 4 services keep running
          1   slow n1 200ms                   all 4 services are slower
-        >2   kill n1  here                   pg pauses
+        >2   kill n1  here                   all 4 services pause
          ─ Details ──────────────────────────────────────────────────────────────────────────────────────────────────
           Step 2, kill n1: all 4 services pause.
           Service                 Quorum              Now       Data

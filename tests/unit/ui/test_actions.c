@@ -122,11 +122,11 @@ static void lost_writes__are_blamed_on_the_step_that_lost_them(void **state)
 	assert_shows(press(&f, "1K"), "db lost data.  n1 failed.");
 	assert_shows(press(&f, "K"), "LOST up to 1 s");
 	for (size_t i = 0; i < sizeof(harmless) / sizeof(*harmless); i++) {
-		assert_hides(press(&f, harmless[i]), ": 1 service loses writes");
-		assert_hides(screen(&f), "would lose writes");
+		assert_hides(press(&f, harmless[i]), "would lose writes");
 	}
 	/* n2 leads now */
-	assert_shows(press(&f, "l2:kill n2<Enter>"), "n2 killed: 1 service loses writes");
+	assert_shows(press(&f, "l2:kill n2<Enter>"), "n2 killed");
+	assert_shows(screen(&f), "db lost data.  n2 failed.");
 	release(&f);
 }
 

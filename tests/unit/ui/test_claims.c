@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/whatif/service_counts.h"
+#include "analysis/whatif/damage_tally.h"
 #include "lib/given.h"
 #include "lib/keys.h"
 #include "lib/randoms.h"
@@ -238,11 +238,15 @@ static unsigned check_places(struct world *w)
 
 		if (!is_up(w, p))
 			continue;
-		struct state *copy = state_clone(w->s);
-		const struct forecast_total total = service_counts_if_failed(copy, &p, 1, ALL_EFFECTS);
+		struct action kill = action_on(VERB_KILL, p, NO_PLACE);
+		CLEANUP(forecast_release) struct forecast f;
 
-		state_free(copy);
-		sb_add_failure_label(&label, w->m, &total, UI_MAX_W);
+		forecast_init(&f, w->s, NULL);
+		forecast_steps(&f, &(struct step){&kill, 1}, 1);
+		const struct forecast_total total = forecast_total_if_marked(w->s, p, MARK_KILLED);
+		const struct damage_tally tally = damage_tally_of_forecast(&f, ALL_EFFECTS);
+
+		sb_add_failure_label(&label, w->m, &total, &tally);
 		if (!health_is_outage(health_of_total(&total)))
 			must_hold(w, !stops_running_shard(w, p), sb_text(&label), p);
 		if (strstr(sb_text(&label), SAYS_WOULD_STOP))

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "analysis/whatif/outcome_table.h"
-#include "analysis/whatif/service_counts.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
@@ -111,7 +110,29 @@ static void assert_screen_is_so(struct fixture *f)
 		assert_service_is_so(f, &t, i);
 }
 
-/* The forecast and the list of the worst failures count services in two ways, which must agree. */
+/* Counts the services with each impact of the last step. None of these files has inferred ones. */
+static struct forecast_total count_harmed_services(const struct state *before,
+                                                   const struct state *then)
+{
+	const struct model *m = engine_model(state_engine(then));
+	CLEANUP(free_pointer) struct step_delta *of = xcalloc(m->nservices + 1ul, sizeof(*of));
+	struct forecast_total total = {.pause = 0};
+
+	state_last_service_deltas(then, of);
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		struct summary was, is;
+
+		state_service_summary(before, v, &was);
+		state_service_summary(then, v, &is);
+		if (was.stopped >= is.stopped + of[v].back)
+			of[v].harm.count[IMPACT_STOP] = 0;
+		for (enum impact impact = 0; impact < IMPACTS; impact++)
+			total.count[impact] += of[v].harm.count[impact] > 0;
+	}
+	return total;
+}
+
+/* The forecast counts the services that the real step harms. */
 static void assert_domains_are_so(struct fixture *f)
 {
 	static const enum impact shown_impacts[] = {
@@ -123,7 +144,9 @@ static void assert_domains_are_so(struct fixture *f)
 		if (state_gone(f->s, d))
 			continue;
 		struct state *then = state_clone(f->s);
-		const struct forecast_total listed = service_counts_if_failed(then, &d, 1, ALL_EFFECTS);
+
+		state_step_on(then, VERB_KILL, &d, 1);
+		const struct forecast_total listed = count_harmed_services(f->s, then);
 
 		state_free(then);
 		ui_go(f->ui, d);
@@ -135,7 +158,7 @@ static void assert_domains_are_so(struct fixture *f)
 			if (*impact == IMPACT_SOME_REQUESTS && state_partitioned(f->s))
 				continue;
 			if (forecast[*impact] != listed.count[*impact])
-				fail_msg("impact %d: %u in the list, but %u in the forecast:\n%s", *impact,
+				fail_msg("impact %d: %u after the step, but %u in the forecast:\n%s", *impact,
 				         listed.count[*impact], forecast[*impact], screen(f));
 		}
 	}

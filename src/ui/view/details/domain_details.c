@@ -44,12 +44,20 @@ static void add_affected_rows(struct cached_forecast *ret, const struct ui *ui,
 	document_add_loss_condition(&ret->answer, pending_losses(&t), f->then);
 }
 
+/* A forecast only keeps its damage if it is explained. */
+static void add_no_rows(struct cached_forecast *ret, const struct ui *ui, const struct forecast *f)
+{
+	(void)ret, (void)ui, (void)f;
+}
+
 /* With marked domains, keys don't apply to the selected one. */
 static struct forecast_request request_for(const struct ui *ui, place_id p, enum verb verb)
 {
 	if (verb == VERB_DRAIN)
 		return (struct forecast_request){
-			.subject = ui->marked.len ? IF_MARKED_ARE_DRAINED : IF_PLACE_IS_DRAINED, .place = p};
+			.subject = ui->marked.len ? IF_MARKED_ARE_DRAINED : IF_PLACE_IS_DRAINED,
+			.place = p,
+			.explain = add_no_rows};
 	return (struct forecast_request){.subject = ui->marked.len ? IF_MARKED_FAIL : IF_PLACE_FAILS,
 	                                 .place = p,
 	                                 .explain = add_affected_rows};
@@ -226,14 +234,11 @@ static void write_forecast(struct ui *ui, place_id p, enum verb verb)
 {
 	const struct cached_forecast *f = known_forecast(ui, request_for(ui, p, verb));
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	const char *harm = f ? TEXT(&doc.arena, sb_add_forecast_in_short, ui, &f->damage,
-	                            &f->impacted.all) :
+	const char *harm = f ? TEXT(&doc.arena, sb_add_forecast_in_short, ui, &f->damage, &f->total) :
 	                       glyph(ui->ascii, GLYPH_PENDING);
 
 	if (ui->lasting.forecasts_hidden || !can_take(ui, p, verb))
 		return;
-	if (f && f->total.count[IMPACT_STOP] && !forecast_has_news(&f->impacted.all))
-		harm = "damage, but no further service stops";
 	document_headline(&doc, name_next_failure(&doc, ui->marked.len, verb), TONE_STRONG, "%s", harm);
 	details_write(ui, DETAILS_FAILURES, &doc);
 	if (f)

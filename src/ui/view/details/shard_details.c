@@ -436,7 +436,9 @@ static void describe_outcome(struct document *doc, const struct ui *ui,
 static void write_state(struct ui *ui, uint32_t shard)
 {
 	const struct outcome_source source = {
-		.state = ui->state, .machines = ui->current.overloads ? ui->current.machines : NULL};
+		.state = ui->state,
+		.machines = ui->current.overloads ? ui->current.machines : NULL,
+		.unknowns = is_shard_in_doubt(ui, shard) ? ui->report.doubts : NULL};
 	CLEANUP(outcome_table_release) struct outcome_table t;
 	CLEANUP(document_release) struct document row = {.model = ui->m}, replicas = {.model = ui->m};
 

@@ -8,7 +8,6 @@
 
 #include "advice/recovery/recovery.h"
 #include "model/shown_services.h"
-#include "output/words/damage_words.h"
 #include "output/words/lost_data.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
@@ -227,20 +226,19 @@ static void write_recoveries(struct ui *ui, const struct recovery_timeline *c)
 
 /* ---- the answer ---- */
 
-static void add_step_headline(struct document *doc, const struct ui *ui, uint32_t at,
-                              const struct outcome_table *t)
+static void add_step_headline(struct document *doc, const struct ui *ui, uint32_t at)
 {
-	CLEANUP(sb_release) struct strbuf number = {0}, step = {0}, count = {0};
+	CLEANUP(sb_release) struct strbuf number = {0}, step = {0};
 
 	sb_add_step_number(&number, ui, at);
 	sb_add_history_step(&step, ui, at);
-	sb_add_damage_of_table(&count, t);
 	document_headline(doc, document_text(doc, "Step %s, %s", sb_text(&number), sb_text(&step)),
-	                  TONE_STRONG, "%s.", sb_text(&count));
+	                  TONE_STRONG, "%s.", step_history_step(ui, at)->result.headline);
 }
 
 static void describe_step(struct ui *ui, struct details_step *w)
 {
+	const struct step_result *result = &step_history_step(ui, w->at)->result;
 	const struct state *s = w->after.state;
 	const struct model *m = engine_model(state_engine(s));
 	CLEANUP(free_pointer) struct machine_load *machines = xcalloc(m->ndomains, sizeof(*machines));
@@ -251,14 +249,19 @@ static void describe_step(struct ui *ui, struct details_step *w)
 
 	if (m->knows_load)
 		loads_in(ui->current.loads, s, machines);
-	outcome_table_init(&t, &(struct outcome_source){.state = s, .machines = machines});
+	outcome_table_init(&t, &(struct outcome_source){.state = s,
+	                                                .machines = machines,
+	                                                .unknowns = result->doubts,
+	                                                .nunknowns = result->nunknowns});
 	doc->model = m;
-	add_step_headline(doc, ui, w->at, &t);
+	add_step_headline(doc, ui, w->at);
 	details_unnumber_sides(&t);
 	document_add_outcome_rows(doc, &t, TENSE_NOW, DETAIL_DECISIVE);
 	document_add_lost_data(doc, &t, DETAIL_DECISIVE);
 	document_add_sides(doc, &t);
 	document_add_causes(doc, &t, DETAIL_DECISIVE);
+	VEC_EACH(line, &result->unknowns.lines) /* the copies borrow their texts */
+		vec_push(&doc->lines, *line);
 	document_add_ways_out(doc, &t, ways, DETAIL_DECISIVE);
 	document_add_repairs(doc, s);
 	document_add_delays(doc, s);
@@ -273,7 +276,10 @@ bool details_work_step(struct ui *ui, uint32_t *budget)
 
 	if (w->known && w->at == timeline_selected(ui))
 		return false;
-	if (must_wait(ui, ui->m->nshards, *budget))
+	if (!step_history_step(ui, timeline_selected(ui))->result.headline)
+		step_results_work(ui, budget);
+	if (!step_history_step(ui, timeline_selected(ui))->result.headline ||
+	    must_wait(ui, ui->m->nshards, *budget))
 		return true;
 	w->at = timeline_selected(ui);
 	history_cursor_go(ui, &w->after, w->at);

@@ -10,6 +10,7 @@
 #include "output/words/phrases.h"
 #include "output/words/quorum_words.h"
 #include "output/words/state_words.h"
+#include "ui/view/doubt_cells_p.h"
 #include "ui/view/fitted_health_p.h"
 #include "ui/view/health_cells_p.h"
 
@@ -19,6 +20,7 @@ struct shard_row shard_row_of(const struct ui *ui, uint32_t shard)
 
 	row.now = snapshot_of(ui->state, &row.why);
 	row.leaders = leaders_of(ui->state, &row.why);
+	row.is_in_doubt = is_shard_in_doubt(ui, shard);
 	if (shard_is_cut_off(ui->state, shard))
 		row.now.flags |= SHARD_CUT_OFF;
 	return row;
@@ -131,7 +133,8 @@ static void put_data(const struct ui *ui, struct pen *p, const struct shard_row 
 			ui, &data, (struct health_room){.cells = pen_room(p), MOOD_IS});
 
 		pen_put(p, style_of_tone(tone_of_missing_data(data.missing)), sb_text(&words.text));
-	} else if (!ui_is_narrow(ui)) { /* without its heading, "safe" would be a riddle */
+	} else if (!row->is_in_doubt && !awaits_doubts(ui) &&
+	           !ui_is_narrow(ui)) { /* without its heading, "safe" would be a riddle */
 		sb_add_data(&safe, &row->now);
 		pen_put(p, STYLE_FAINT, sb_text(&safe));
 	}
@@ -145,10 +148,14 @@ static void put_now(const struct ui *ui, struct pen *p, const struct shard_row *
 	struct fitted_health words = fit_health(ui, &now,
 	                                        (struct health_room){.cells = cells, MOOD_IS});
 
+	if (put_doubt_for_health(ui, p, now.worst, row->is_in_doubt))
+		return;
 	if (ui_is_narrow(ui)) /* it is a part of a sentence there */
 		pen_put(p, style_of_tone(health_terms[now.worst].tone), sb_text(&words.text));
 	else
 		put_health_word(p, now.worst, &words.text);
+	if (row->is_in_doubt)
+		put_further_doubt(p, now.worst);
 }
 
 static void put_quorum(const struct ui *ui, struct pen *p, const struct shard_row *row)

@@ -20,7 +20,7 @@ static bool has_outcome(const struct ui *ui, const struct filter_term *t, uint32
 {
 	const shard_flags flags = shard_flags_of(state_outcome(ui->state, shard));
 	const bool is[] = {
-		!flags,
+		!flags && !is_shard_in_doubt(ui, shard),
 		flags & SHARD_NO_WRITES,
 		flags & (SHARD_NO_READS | SHARD_STALE_READS),
 		flags & (SHARD_WRITES_AT_RISK | SHARD_WRITES_LOST),

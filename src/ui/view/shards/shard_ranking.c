@@ -17,8 +17,9 @@ uint64_t key_of_shard(const struct ui *ui, uint32_t shard)
 {
 	const uint32_t service = model_service_of(ui->m, shard);
 	const uint64_t snapshot = snapshot_key(ui->state, &ui->m->services[service], shard);
+	const uint32_t marks = 2u * is_shard_in_doubt(ui, shard) + shard_is_cut_off(ui->state, shard);
 
-	return hash_mix(hash_mix(snapshot) + hash_pair(service, shard_is_cut_off(ui->state, shard)));
+	return hash_mix(hash_mix(snapshot) + hash_pair(service, marks));
 }
 
 /* ---- the severity of each shard ---- */
@@ -27,8 +28,9 @@ uint64_t key_of_shard(const struct ui *ui, uint32_t shard)
 static uint32_t index_of_severity(struct shard_ranking *r, struct shard_severity severity)
 {
 	const struct missing_data *missing = &severity.missing;
-	const int64_t parts[] = {missing->flags,   missing->whole,  missing->lost,
-	                         missing->at_risk, severity.health, severity.misses_requirement};
+	const int64_t parts[] = {missing->flags,      missing->whole,  missing->lost,
+	                         missing->at_risk,    severity.health, severity.misses_requirement,
+	                         severity.is_in_doubt};
 	const uint32_t at = table_find_or_add(&r->by_value, hash_bytes(parts, sizeof(parts)),
 	                                      (uint32_t)r->severities.len);
 
@@ -42,7 +44,8 @@ static uint32_t find_severity(struct shard_ranking *r, const struct ui *ui, uint
 {
 	const bool misses = requirements_missed_by_shard(ui, shard);
 
-	if (!shard_flags_of(state_outcome(ui->state, shard)) && !shard_is_cut_off(ui->state, shard))
+	if (!shard_flags_of(state_outcome(ui->state, shard)) && !shard_is_cut_off(ui->state, shard) &&
+	    !is_shard_in_doubt(ui, shard))
 		return misses;
 	const uint64_t key = key_of_shard(ui, shard) + misses;
 	const uint32_t known = table_first(&r->by_key, key);
@@ -51,11 +54,24 @@ static uint32_t find_severity(struct shard_ranking *r, const struct ui *ui, uint
 		return table_value(&r->by_key, known);
 	CLEANUP(shard_row_release) struct shard_row row = shard_row_of(ui, shard);
 	const uint32_t at = index_of_severity(
-		r, (struct shard_severity){row.now.missing, health_of_snapshot(&row.now), misses});
+		r, (struct shard_severity){row.now.missing, health_of_snapshot(&row.now), row.is_in_doubt,
+	                               misses});
 
 	table_add(&r->by_key, key, at);
 	*budget -= MIN((uint32_t)SNAPSHOT_COST, *budget);
 	return at;
+}
+
+static bool has_shown_doubts(const struct ui *ui)
+{
+	return ui->report.doubts && !ui->lasting.forecasts_hidden;
+}
+
+bool shard_ranking_is_current(const struct shard_ranking *r, const struct ui *ui)
+{
+	return r->severity_of && r->version == state_version(ui->state) &&
+	       r->uses_requirements == (ui->requirements.progress == CHECK_DONE) &&
+	       r->uses_doubts == has_shown_doubts(ui);
 }
 
 static void begin_ranking(struct shard_ranking *r, const struct ui *ui)
@@ -64,6 +80,7 @@ static void begin_ranking(struct shard_ranking *r, const struct ui *ui)
 		r->severity_of = xcalloc(ui->m->nshards + 1ul, sizeof(*r->severity_of));
 	r->version = state_version(ui->state);
 	r->uses_requirements = ui->requirements.progress == CHECK_DONE;
+	r->uses_doubts = has_shown_doubts(ui);
 	r->nranked = 0;
 	vec_clear(&r->severities);
 	table_release(&r->by_key);
@@ -74,8 +91,7 @@ static void begin_ranking(struct shard_ranking *r, const struct ui *ui)
 
 bool shard_ranking_work(struct shard_ranking *r, const struct ui *ui, uint32_t *budget)
 {
-	if (!r->severity_of || r->version != state_version(ui->state) ||
-	    r->uses_requirements != (ui->requirements.progress == CHECK_DONE))
+	if (!shard_ranking_is_current(r, ui))
 		begin_ranking(r, ui);
 	for (; r->nranked < ui->m->nshards && *budget; r->nranked++) {
 		--*budget;
@@ -86,14 +102,22 @@ bool shard_ranking_work(struct shard_ranking *r, const struct ui *ui, uint32_t *
 
 /* ---- the order ---- */
 
+/* A doubt ranks below every problem, and above a shard that merely lacks replicas. */
+static unsigned rank_of_health(const struct shard_severity *s)
+{
+	const enum health health = s->is_in_doubt ? MAX(s->health, HEALTH_NO_SPARE) : s->health;
+
+	return 2u * health + s->is_in_doubt;
+}
+
 static int compare_severities(const void *a, const void *b)
 {
 	const struct shard_severity *x = *(const struct shard_severity *const *)a;
 	const struct shard_severity *y = *(const struct shard_severity *const *)b;
 
-	return order_by(
-		missing_data_compare(x->missing, y->missing),
-		order_by(ORDER(y->health, x->health), ORDER(y->misses_requirement, x->misses_requirement)));
+	return order_by(missing_data_compare(x->missing, y->missing),
+	                order_by(ORDER(rank_of_health(y), rank_of_health(x)),
+	                         ORDER(y->misses_requirement, x->misses_requirement)));
 }
 
 /* A counting sort. */

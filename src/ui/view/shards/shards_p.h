@@ -17,20 +17,23 @@
 struct shard_severity {
 	struct missing_data missing;
 	enum health health;
-	bool misses_requirement;
+	bool is_in_doubt, misses_requirement;
 };
 
 struct shard_ranking {
 	uint64_t version;       /* of the state that it is for */
 	bool uses_requirements; /* missed requirements are known, and count */
+	bool uses_doubts;       /* the report has some */
 	uint32_t nranked;
 	uint32_t *severity_of; /* [nshards] an index in `severities` */
 	VEC(struct shard_severity) severities;
 	struct table by_key, by_value; /* find that index from key_of_shard(), and from a severity */
 };
 
-/* Returns a key that only shards with the same snapshot share, if both or neither are cut off. */
+/* Returns a key that shards only share if their snapshots, cuts and doubts are the same. */
 uint64_t key_of_shard(const struct ui *ui, uint32_t shard);
+/* Returns whether it is for the current state, and for all that is known about it. */
+bool shard_ranking_is_current(const struct shard_ranking *r, const struct ui *ui);
 /* Starts again if the ranking is outdated. Returns whether there is more to do. */
 bool shard_ranking_work(struct shard_ranking *r, const struct ui *ui, uint32_t *budget);
 /* Lists all shards of a complete ranking, the worst first. Equal ones stay in the file's order. */
@@ -58,6 +61,7 @@ struct shard_row {
 	struct shard_why why;
 	struct shard_snapshot now;
 	struct leaders leaders;
+	bool is_in_doubt;
 };
 struct shard_row shard_row_of(const struct ui *ui, uint32_t shard);
 void shard_row_release(struct shard_row *row);

@@ -42,8 +42,7 @@ struct shards {
 	uint32_t last_selected;
 	/* the cursor stays in the first row until the user moves it */
 	bool pinned;
-	uint64_t version;       /* version of the state that `order` is for */
-	bool uses_requirements; /* missed requirements are known and count in the order */
+	uint64_t version; /* version of the state that `order` is for */
 	struct shard_ranking ranking;
 	struct filter filter;
 	enum shard_order order_by;  /* order of `shown` */
@@ -351,7 +350,6 @@ static void sort_shards(struct ui *ui)
 	shard_ranking_list(&gs->ranking, gs->order);
 	gs->data_w = width_of_losses(&gs->ranking);
 	gs->version = gs->ranking.version;
-	gs->uses_requirements = gs->ranking.uses_requirements;
 	restart_filter(ui);
 }
 
@@ -401,8 +399,7 @@ static bool compute_shards(struct ui *ui, uint32_t *budget)
 {
 	struct shards *gs = SHARDS(ui);
 
-	if (!shards_are_ordered(ui) ||
-	    gs->uses_requirements != (ui->requirements.progress == CHECK_DONE)) {
+	if (!shard_ranking_is_current(&gs->ranking, ui) || gs->ranking.nranked < ui->m->nshards) {
 		if (shard_ranking_work(&gs->ranking, ui, budget))
 			return true;
 		sort_shards(ui);

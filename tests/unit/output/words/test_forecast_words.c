@@ -6,7 +6,6 @@
 
 #include <cmocka.h>
 
-#include "analysis/whatif/service_counts.h"
 #include "lib/loaded.h"
 #include "model/actions.h"
 #include "output/words/forecast_words.h"
@@ -92,35 +91,34 @@ static void a_service__has_the_words_of_whatif_in_lower_case(void **state)
 	}
 }
 
-static void a_place__has_three_labels_and_a_list(void **state)
+static void a_place__has_a_label_and_a_list(void **state)
 {
 	static const struct { const char *file, *before, *next, *says;
 	} all[] = {
-		{ring, "drain a1", "drain a2",
-	     "would fail some requests|some would fail|1 service fails some requests"},
-		{chain, "", "drain a", "would stop 2 services|would stop 2|2 services stop"},
-		{chain, "", "drain a1", "no outage|no outage|no outage"},
-		{topic, "", "drain a1 a2", "would stop 1 service|would stop 1|1 service stops"},
+		{ring, "drain a1", "drain a2", "would fail some requests|1 service fails some requests"},
+		{chain, "", "drain a", "would stop 2 services|2 services stop"},
+		{chain, "", "drain a1", "no outage|no outage"},
+		{topic, "", "drain a1 a2", "would stop 1 service|1 service stops (2 shards)"},
+		{topic, "drain a1 a2", "drain b c", "would do more damage|1 service stops in more shards"},
 		{topic, "", "kill a",
-	     "would stop 1 service|would stop 1|1 service stops, 1 may lose part, 1 loses writes"},
-		{primary, "", "drain a1", "would pause 32 s|would pause 32 s|1 service pauses 32 s"},
-		{primary, "", "kill a1",
-	     "would lose writes|loses writes|1 service loses writes, 1 pauses 32 s"},
+	     "would stop 1 service|1 service stops (2 shards), 1 may lose part, 1 loses writes"},
+		{primary, "", "drain a1", "would pause 32 s|1 service pauses 32 s"},
+		{primary, "", "kill a1", "would lose writes|1 service loses writes, 1 pauses 32 s"},
 	};
 
 	(void)state;
 	ARRAY_EACH(one, all, COUNT_OF(all)) {
 		CLEANUP(asked_release) struct asked q;
+		CLEANUP(forecast_release) struct forecast f;
 
 		ask(&q, one->file, one->before, one->next);
-		state_step(q.s, q.next.at, NULL);
-		const struct forecast_total harm = service_counts_of_last_step(q.s, ALL_EFFECTS).harm;
+		forecast_init(&f, q.s, NULL);
+		forecast_steps(&f, q.next.at, q.next.len);
+		const struct damage_tally tally = damage_tally_of_forecast(&f, ALL_EFFECTS);
 
-		for (int cells = 80; cells >= 0; cells -= 80) {
-			sb_add_failure_label(&q.text, q.m, &harm, cells);
-			sb_addc(&q.text, '|');
-		}
-		sb_add_hurt_services(&q.text, q.m, &harm, 80);
+		sb_add_failure_label(&q.text, q.m, &f.total, &tally);
+		sb_addc(&q.text, '|');
+		sb_add_damage_tally(&q.text, q.m, &tally, 80);
 		assert_string_equal(sb_text(&q.text), one->says);
 	}
 }
@@ -129,7 +127,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_service__has_the_words_of_whatif_in_lower_case),
-		cmocka_unit_test(a_place__has_three_labels_and_a_list),
+		cmocka_unit_test(a_place__has_a_label_and_a_list),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -110,7 +110,7 @@ static void newest_writes__are_counted_and_told(void **state)
 	assert_shows(row(&f, NULL), "a (region)");
 	assert_shows(screen(&f), "Just as bad alone: n1.");
 	assert_shows(row(&f, NULL), "1 service loses writes");
-	assert_shows(press(&f, "K"), "a killed: 1 service loses writes");
+	assert_shows(press(&f, "K"), "lost data");
 	release(&f);
 }
 
@@ -120,7 +120,7 @@ static void ranking__has_the_worst_first_and_follows_kills(void **state)
 	struct fixture f = open_example();
 
 	assert_shows(press(&f, "w"), "Which single failure does the most damage?");
-	assert_shows(row(&f, NULL), "eu (region) 2 services stop, 1 " SAYS_DATA_OFFLINE);
+	assert_shows(row(&f, NULL), "eu (region) 2 services stop (4 shards), 1 " SAYS_DATA_OFFLINE);
 	assert_shows(screen(&f), "7 others");
 	press(&f, "K");
 	assert_int_equal(state_length(f.s), 1);
@@ -423,7 +423,7 @@ static void long_pane__scrolls_through_all_lines(void **state)
 	release(&f);
 }
 
-static void ranking__counts_shards_if_services_would_seem_out_of_order(void **state)
+static void ranking__counts_services_and_the_shards_that_decide_the_order(void **state)
 {
 	struct fixture f = open_text("faultline: 1\nlevels: [node]\ntopology: [a, b, c]\nservices:\n"
 	                             "  topic: {shards: {p0: [a], p1: [a], p2: [a]}}\n"
@@ -432,16 +432,15 @@ static void ranking__counts_shards_if_services_would_seem_out_of_order(void **st
 
 	(void)state;
 	press(&f, "w");
-	assert_shows(row(&f, NULL), ">a (node) 3 shards stop");
+	assert_shows(row(&f, NULL), ">a (node) 1 service stops (3 shards)");
 	assert_shows(row(&f, "b (node)"), "2 services stop");
-	assert_shows(screen(&f), "\n 1 service stops");
 	release(&f);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(ranking__counts_shards_if_services_would_seem_out_of_order),
+		cmocka_unit_test(ranking__counts_services_and_the_shards_that_decide_the_order),
 		cmocka_unit_test(forecast_of_a_pair__ignores_marked_domains),
 		cmocka_unit_test(predicted_drain__is_what_the_drain_does),
 		cmocka_unit_test(predicted_harm__is_what_the_kill_does),
