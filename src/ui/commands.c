@@ -825,15 +825,22 @@ const struct ui_command *ui_go_to_grid_for(struct ui *ui, int32_t key)
 {
 	const struct ui_command *c = ui_command_for(ui, MODE_REPLICAS, key);
 	const struct service_row *row = map_selected_service(ui);
+	const place_id place = ui_place(ui);
 	uint32_t shard = row ? row->shard : NO_SHARD;
 
 	if (ui->subject == VIEW_SHARDS)
 		shard = ui_shard_in(ui, VIEW_SHARDS);
+	if (ui->open != VIEW_NONE && place != NO_PLACE) /* the list covers the selected shard */
+		shard = NO_SHARD;
 	if (!c || c->run_with != move_pick_up || !(ui_mode(ui) & MODE_STATE))
 		return NULL;
+	if (shard == NO_SHARD && place != NO_PLACE && !place_has_replicas(ui->m, place))
+		return c; /* it says so */
 	run_domain_view(ui, VIEW_REPLICAS);
 	if (shard != NO_SHARD && shard_size(ui->m, shard))
 		grid_select_replica(ui, shard, shard_places(ui->m, shard)[0]);
+	else if (place != NO_PLACE && (grid_is_row_selected(ui) || ui_place(ui) != place))
+		ui_go(ui, place);
 	return c;
 }
 

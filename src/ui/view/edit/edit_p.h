@@ -77,13 +77,15 @@ bool move_takes_text(struct ui *ui, const char *text);
 
 /*
  * Lists the replicas that the selection stands for, or for PENDING_ADD a new one for each shard. A
- * header stands for the misplaced replicas in its domain, or else for misplaced replicas elsewhere.
+ * domain stands for the replicas in it, the misplaced ones first.
  */
 void list_selected_replicas(const struct ui *ui, enum move_task task, edit_list *ret);
 /* The same for the shards and the place of an action. */
 void list_named_replicas(const struct ui *ui, enum move_task task, const struct action *named,
                          edit_list *ret);
-/* Returns whether move_pick_up would find a replica to move. It is quick. */
+/* Returns whether a place, as the selection, stands for any replica. */
+bool place_has_replicas(const struct model *m, place_id p);
+/* Returns whether move_pick_up is worth offering. It is quick. */
 bool move_can_pick_up(const struct ui *ui);
 /*
  * Replaces `ret` with the edits of the held replica that end in a column. Returns the index of the

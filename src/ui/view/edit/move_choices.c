@@ -18,9 +18,13 @@ enum misplacement {
 struct ranked_edit { enum misplacement rank; struct replica_edit edit; };
 typedef VEC(struct ranked_edit) ranked_edits;
 
-static int by_misplacement(const void *a, const void *b)
+/* Appends the edits, the most misplaced first. Equal ones keep their order. */
+static void list_by_misplacement(const ranked_edits *ranked, edit_list *ret)
 {
-	return ORDER(((const struct ranked_edit *)b)->rank, ((const struct ranked_edit *)a)->rank);
+	for (int rank = MISPLACED; rank >= WELL_PLACED; rank--)
+		VEC_EACH(r, ranked)
+			if ((int)r->rank == rank)
+				vec_push(ret, r->edit);
 }
 
 static enum misplacement rank_replica(const struct ui *ui, uint32_t shard, uint32_t i)
@@ -81,21 +85,7 @@ void list_named_replicas(const struct ui *ui, enum move_task task, const struct 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 		if (named->shard == NO_SHARD || named->shard == shard)
 			rank_edits_of(ui, task, shard, named->place, &ranked);
-	vec_sort(&ranked, by_misplacement);
-	VEC_EACH(r, &ranked)
-		vec_push(ret, r->edit);
-}
-
-/* Without a row, the selection stands for the shards that miss a requirement. */
-static void list_shards_of_selection(const struct ui *ui, selected_shards *ret)
-{
-	if (grid_is_row_selected(ui)) {
-		grid_list_selected_shards(ui, ret);
-		return;
-	}
-	for (uint32_t shard = 0; shard < ui->m->nshards && !ui->lasting.forecasts_hidden; shard++)
-		if (requirements_missed_by_shard(ui, shard))
-			vec_push(ret, shard);
+	list_by_misplacement(&ranked, ret);
 }
 
 static place_id column_of_selection(const struct ui *ui, place_id selected)
@@ -105,28 +95,70 @@ static place_id column_of_selection(const struct ui *ui, place_id selected)
 	return column != NO_DOMAIN ? column : selected;
 }
 
-static void list_replicas_in(const struct ui *ui, enum move_task task, place_id p, edit_list *ret)
+static void rank_edits_of_row(const struct ui *ui, enum move_task task, place_id p,
+                              ranked_edits *ret)
 {
 	CLEANUP(vec_release) selected_shards shards = {0};
-	CLEANUP(vec_release) ranked_edits ranked = {0};
 
-	list_shards_of_selection(ui, &shards);
-	if (grid_is_row_selected(ui) && shards.len > 1) /* each has its own machine in the column */
+	grid_list_selected_shards(ui, &shards);
+	if (shards.len > 1) /* each has its own machine in the column */
 		p = column_of_selection(ui, p);
 	VEC_EACH(shard, &shards)
-		rank_edits_of(ui, task, *shard, p, &ranked);
-	vec_sort(&ranked, by_misplacement);
-	VEC_EACH(r, &ranked)
-		if (r->rank == MISPLACED || grid_is_row_selected(ui))
-			vec_push(ret, r->edit);
+		rank_edits_of(ui, task, *shard, p, ret);
+}
+
+static bool has_replica_at(const struct model *m, uint32_t shard, place_id p)
+{
+	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
+		if (is_replica_in(m, *d, p))
+			return true;
+	return false;
+}
+
+bool place_has_replicas(const struct model *m, place_id p)
+{
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		if (has_replica_at(m, shard, p))
+			return true;
+	return false;
+}
+
+/* Keeps the shards that can't be edited only if there are no others, so that they can say why. */
+static void rank_edits_in_place(const struct ui *ui, enum move_task task, place_id p,
+                                ranked_edits *ret)
+{
+	enum { MAX_WELL_PLACED = 1000 }; /* shards; nobody steps through more */
+	/* a new replica needs a reason to be for one service rather than another */
+	const uint32_t most = task == PENDING_ADD ? 0 : MAX_WELL_PLACED;
+	uint32_t nwell_placed = 0, fixed = NO_SHARD;
+
+	for (uint32_t shard = 0; shard < ui->m->nshards; shard++) {
+		const bool misses = !ui->lasting.forecasts_hidden &&
+		                    requirements_missed_by_shard(ui, shard);
+
+		if ((!misses && nwell_placed == most) || !has_replica_at(ui->m, shard, p))
+			continue;
+		nwell_placed += !misses;
+		if (shard_why_unmovable(ui->m, shard))
+			fixed = MIN(fixed, shard);
+		else
+			rank_edits_of(ui, task, shard, p, ret);
+	}
+	if (!ret->len && fixed != NO_SHARD)
+		rank_edits_of(ui, task, fixed, p, ret);
 }
 
 void list_selected_replicas(const struct ui *ui, enum move_task task, edit_list *ret)
 {
-	if (ui_place(ui) != NO_PLACE)
-		list_replicas_in(ui, task, ui_place(ui), ret);
-	if (!ret->len && task == PENDING_MOVE && !grid_is_row_selected(ui))
-		list_replicas_in(ui, task, ROOT, ret);
+	CLEANUP(vec_release) ranked_edits ranked = {0};
+
+	if (ui_place(ui) == NO_PLACE)
+		return;
+	if (grid_is_row_selected(ui))
+		rank_edits_of_row(ui, task, ui_place(ui), &ranked);
+	else
+		rank_edits_in_place(ui, task, ui_place(ui), &ranked);
+	list_by_misplacement(&ranked, ret);
 }
 
 bool move_can_pick_up(const struct ui *ui)

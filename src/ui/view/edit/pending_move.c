@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/suggest/homes.h"
+#include "model/labels.h"
 
 static void forget_held_replica(struct ui *ui)
 {
@@ -155,10 +156,26 @@ void move_hold_first(struct ui *ui, enum move_task task, uint32_t column)
 	hold_choice(ui, 0, column);
 }
 
+static void say_that_place_is_empty(struct ui *ui, enum move_task task)
+{
+	CLEANUP(sb_release) struct strbuf name = {0};
+
+	sb_add_fitted_place(&name, ui->m, ui_place(ui), UI_MAX_W, ui->ascii);
+	if (task == PENDING_ADD)
+		ui_say(ui, "%s has no replicas. Select the service to add one to.", sb_text(&name));
+	else
+		ui_say(ui, "%s has no replica to %s.", sb_text(&name),
+		       task == PENDING_MOVE ? "move" : "remove");
+}
+
 static void pick_up_in_place(struct ui *ui, enum move_task task)
 {
 	struct pending_move *move = &ui->pending_move;
 
+	if (!ui->typed && ui_place(ui) != NO_PLACE && !place_has_replicas(ui->m, ui_place(ui))) {
+		say_that_place_is_empty(ui, task);
+		return;
+	}
 	if (!ui_shows_grid(ui)) {
 		ui_say(ui, "This works in Replicas: %s %s first.", ui_press_word(ui, "press"),
 		       ui_key(ui, "replicas"));
