@@ -110,11 +110,17 @@ static void show_edit(struct ui *ui, const struct ui *before)
 	size_t group = is_undone ? log->made : log->made - 1;
 	const struct model_change change = edit_log_change(log, group, group + 1);
 	CLEANUP(sb_release) struct strbuf words = {0};
+	const size_t nedits = change.nedits + change.nsettings;
+	const bool is_counted = log->groups.at[group].is_fix &&
+	                        nedits > 1; /* as the list of fixes is */
 
-	sb_add_group_words(&words, ui->m, log, group);
+	if (is_counted)
+		sb_addf(&words, "%zu edits %s", nedits, is_undone ? "undone" : "made");
+	else
+		sb_add_group_words(&words, ui->m, log, group);
 	if (!is_undone && state_position(ui->state))
 		sb_add(&words, ", as if before the failure");
-	ui_say(ui, "%s%s.", is_undone ? "Undone. " : "", sb_text(&words));
+	ui_say(ui, "%s%s.", is_undone && !is_counted ? "Undone. " : "", sb_text(&words));
 	if (before->message.len)
 		sb_addf(&ui->message, " %s", sb_text(&before->message));
 	if (ui->edits.unsaved && !is_undone && !ui->touch)

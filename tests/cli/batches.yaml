@@ -699,9 +699,9 @@
           NO SPARE   kafka-min2 has no spare.  broker-13 failed.
 
           Moves   What should change to evacuate broker-13, which has failed?
-         Shard     Change
-        >orders-0  move from broker-13 to broker-14
-         orders-1  move from broker-13 to broker-11
+         Shard     On Enter  Change
+        >orders-0  1 edit    move from broker-13 to broker-14
+         orders-1  1 edit    move from broker-13 to broker-11
 
          ─ orders-0 ───────────────────────────────────────────────────────────────────
          orders-0 then meets its requirements.
@@ -717,7 +717,7 @@
 
 
          ─ start › kill broker-13 ─────────────────────────────────────────────────────
-         ↑↓ choose   Enter apply 2 moves   ? help   Esc back
+         ↑↓ choose   Enter apply 2 edits   ? help   Esc back
     - run: diff topics.txt topics.txt
       exit: 0
       facts: |

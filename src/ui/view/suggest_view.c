@@ -28,7 +28,7 @@ struct proposal {
 
 /* ---- in the background process ---- */
 
-enum { COL_SHARD, COL_MOVE, SUGGESTION_COLUMNS };
+enum { COL_SHARD, COL_APPLIED, COL_MOVE, SUGGESTION_COLUMNS };
 
 enum change_role {
 	CHANGE_MOVE,    /* such rows come first, and are always applied */
@@ -387,74 +387,7 @@ static uint64_t subject_of_moves(const struct ui *ui)
 	return PROPOSAL(ui)->shard;
 }
 
-/* ---- the table ---- */
-
-static const struct ui_table_column move_columns[SUGGESTION_COLUMNS] = {
-	[COL_SHARD] = {"Shard", "Service", .max_cells = 24},
-	[COL_MOVE] = {"Change", .max_cells = 0},
-};
-
-static void add_moves_question(const struct ui *ui, struct strbuf *sb)
-{
-	CLEANUP(vec_release) place_list failed = {0};
-
-	list_real_failures(ui, &failed);
-	sb_add(sb, "What should change");
-	if (PROPOSAL(ui)->shard != NO_SHARD)
-		sb_add_phrase(sb, ui->m, " for {shard %u}", PROPOSAL(ui)->shard);
-	if (failed.len == 1)
-		sb_add_phrase(sb, ui->m, " to evacuate {place %u}, which has failed", failed.at[0]);
-	else if (failed.len)
-		sb_addf(sb, " to evacuate the %zu domains that have failed", failed.len);
-	sb_addc(sb, '?');
-}
-
-static bool is_about_uncovered_harm(const struct document_line *line)
-{
-	return line->label == LABEL_RISK || line->label == LABEL_FIX;
-}
-
-/* Puts what the changes won't fix below them, where nobody applies them without seeing it. */
-static void describe_uncovered_harm(const struct ui *ui, struct document *ret)
-{
-	overlay_read_summary(ui, ret);
-	ret->headline = NULL;
-	VEC_KEEP(line, &ret->lines, is_about_uncovered_harm(line));
-}
-
-static void explain_change(const struct ui *ui, size_t row, struct document *ret)
-{
-	overlay_read_summary(ui, ret);
-	VEC_KEEP(line, &ret->lines, !is_about_uncovered_harm(line));
-	overlay_explain_row(ui, row, ret);
-}
-
-static const struct ui_table moves_table = {
-	.name = "Moves",
-	.columns = move_columns,
-	.ncolumns = SUGGESTION_COLUMNS,
-	.add_question = add_moves_question,
-	.preface = describe_uncovered_harm,
-	.has_rows_first = true,
-	.rows = overlay_count_rows,
-	.cell = overlay_draw_cell,
-	.explain = explain_change,
-};
-
-/* ---- keys ---- */
-
-static bool open_moves(struct ui *ui)
-{
-	struct proposal *p = PROPOSAL(ui);
-
-	if (ui->requirements.checker.is_grader) {
-		ui_say(ui, "This is an exercise, so the fix is yours to find.");
-		return false;
-	}
-	p->shard = ui->subject == VIEW_SHARDS ? ui_shard_in(ui, VIEW_SHARDS) : NO_SHARD;
-	p->list = (struct list){0};
-	return true;
-}
+/* ---- what Enter applies ---- */
 
 bool moves_can_be_tried(const struct ui *ui)
 {
@@ -499,6 +432,99 @@ static const struct change_record *record_to_apply(const struct ui *ui, size_t r
 	if (record->role != CHANGE_PLANNED || selected->role == CHANGE_OTHER)
 		return NULL;
 	return selected->role == CHANGE_PLANNED || does_plan_only_move(ui) ? record : NULL;
+}
+
+/* Counts the edits of a row that Enter applies, as the title counts those that aren't saved. */
+static size_t count_applied_edits(const struct ui *ui, size_t row)
+{
+	const struct change_record *record = moves_can_be_tried(ui) ? record_to_apply(ui, row) : NULL;
+
+	return record ? record->nedits + record->nsettings : 0;
+}
+
+/* ---- the table ---- */
+
+static const struct ui_table_column move_columns[SUGGESTION_COLUMNS] = {
+	[COL_SHARD] = {"Shard", "Service", .max_cells = 24},
+	[COL_APPLIED] = {"On Enter", .cells = 8, .narrow = NARROW_BESIDE},
+	[COL_MOVE] = {"Change", .max_cells = 0},
+};
+
+static void add_moves_question(const struct ui *ui, struct strbuf *sb)
+{
+	CLEANUP(vec_release) place_list failed = {0};
+
+	list_real_failures(ui, &failed);
+	sb_add(sb, "What should change");
+	if (PROPOSAL(ui)->shard != NO_SHARD)
+		sb_add_phrase(sb, ui->m, " for {shard %u}", PROPOSAL(ui)->shard);
+	if (failed.len == 1)
+		sb_add_phrase(sb, ui->m, " to evacuate {place %u}, which has failed", failed.at[0]);
+	else if (failed.len)
+		sb_addf(sb, " to evacuate the %zu domains that have failed", failed.len);
+	sb_addc(sb, '?');
+}
+
+static bool is_about_uncovered_harm(const struct document_line *line)
+{
+	return line->label == LABEL_RISK || line->label == LABEL_FIX;
+}
+
+/* Puts what the changes won't fix below them, where nobody applies them without seeing it. */
+static void describe_uncovered_harm(const struct ui *ui, struct document *ret)
+{
+	overlay_read_summary(ui, ret);
+	ret->headline = NULL;
+	VEC_KEEP(line, &ret->lines, is_about_uncovered_harm(line));
+}
+
+static void explain_change(const struct ui *ui, size_t row, struct document *ret)
+{
+	overlay_read_summary(ui, ret);
+	VEC_KEEP(line, &ret->lines, !is_about_uncovered_harm(line));
+	overlay_explain_row(ui, row, ret);
+}
+
+/* The rows that the child has written lack the column COL_APPLIED, which follows the cursor. */
+static void draw_suggestion_cell(const struct ui *ui, size_t row, int column, struct pen *p)
+{
+	if (column != COL_APPLIED) {
+		overlay_draw_cell(ui, row, column - (column > COL_APPLIED), p);
+		return;
+	}
+	const size_t n = count_applied_edits(ui, row);
+
+	if (n)
+		pen_putf(p, STYLE_FOCUS, "%zu %s", n, n == 1 ? "edit" : "edits");
+	else if (!ui_is_narrow(ui))
+		pen_put(p, STYLE_FAINT, "-");
+}
+
+static const struct ui_table moves_table = {
+	.name = "Moves",
+	.columns = move_columns,
+	.ncolumns = SUGGESTION_COLUMNS,
+	.add_question = add_moves_question,
+	.preface = describe_uncovered_harm,
+	.has_rows_first = true,
+	.rows = overlay_count_rows,
+	.cell = draw_suggestion_cell,
+	.explain = explain_change,
+};
+
+/* ---- keys ---- */
+
+static bool open_moves(struct ui *ui)
+{
+	struct proposal *p = PROPOSAL(ui);
+
+	if (ui->requirements.checker.is_grader) {
+		ui_say(ui, "This is an exercise, so the fix is yours to find.");
+		return false;
+	}
+	p->shard = ui->subject == VIEW_SHARDS ? ui_shard_in(ui, VIEW_SHARDS) : NO_SHARD;
+	p->list = (struct list){0};
+	return true;
 }
 
 /* Adds the edits of a row. If one is impossible, says so and returns false. */
@@ -552,21 +578,14 @@ static void apply_selected(struct ui *ui)
 
 static void label_enter(const struct ui *ui, const char *command, struct strbuf *sb)
 {
-	size_t n[CHANGE_OTHER + 1] = {0};
+	size_t n = 0;
 
-	if (strcmp(command, "enter") != 0 || !moves_can_be_tried(ui))
+	if (strcmp(command, "enter") != 0)
 		return;
-	for (size_t row = 0; row < overlay_count_rows(ui); row++) {
-		const struct change_record *record = record_to_apply(ui, row);
-
-		if (record)
-			n[record->role]++;
-	}
-	if (n[CHANGE_PLANNED] && n[CHANGE_PLANNED] + n[CHANGE_MOVE] > 1)
-		sb_addf(sb, "apply %zu changes", n[CHANGE_PLANNED] + n[CHANGE_MOVE]);
-	else if (n[CHANGE_MOVE])
-		sb_add_phrase(sb, NULL, "apply %s{count %zu} [move|moves]",
-		              n[CHANGE_OTHER] ? "this and " : "", n[CHANGE_MOVE]);
+	for (size_t row = 0; row < overlay_count_rows(ui); row++)
+		n += count_applied_edits(ui, row);
+	if (n)
+		sb_add_phrase(sb, NULL, "apply {count %zu} [edit|edits]", n);
 }
 
 const struct view suggest_view = {

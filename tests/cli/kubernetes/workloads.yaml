@@ -338,9 +338,9 @@
          Worst permitted placements (simulation)                           Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
           Moves   What should change?
-         Service  Change
-        >etcd     move from node-1-1 to node-2-1
-         etcd     move from node-1-1 to node-3-1
+         Service  On Enter  Change
+        >etcd     1 edit    move from node-1-1 to node-2-1
+         etcd     1 edit    move from node-1-1 to node-3-1
 
          - etcd -------------------------------------------------------------------------------------------
          etcd then meets its requirements.
@@ -354,7 +354,7 @@
 
 
          - Nothing real is touched. -----------------------------------------------------------------------
-         arrows choose   Enter apply 2 moves   ? help   Esc back
+         arrows choose   Enter apply 2 edits   ? help   Esc back
 
 - name: manifests-redis
   why: the chart of Redis with Sentinel, and the same with the value that the finding names

@@ -486,8 +486,8 @@
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.
           Moves
-         Shard     Change
-        >orders-1  move from a3 to b2
+        >orders-1 1 edit
+           move from a3 to b2
 
          ─ orders-1 ─────────────────── 5 more lines: press Space ─
          orders-1 then meets its requirements.
@@ -496,15 +496,15 @@
 
 
          ─ Nothing real is touched. ───────────────────────────────
-         Enter apply 1 move   ? help   Esc back
+         Enter apply 1 edit   ? help   Esc back
     - run: render --keys 2jjS --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.
           Moves
-         Shard     Change
-        >orders-3  move from a2 to b2
+        >orders-3 1 edit
+           move from a2 to b2
 
          ─ orders-3 ─────────────────── 4 more lines: press Space ─
          orders-3 then meets its requirements.
@@ -513,15 +513,15 @@
 
 
          ─ Nothing real is touched. ───────────────────────────────
-         Enter apply 1 move   ? help   Esc back
+         Enter apply 1 edit   ? help   Esc back
     - run: render --keys 2S --size 60x14 cluster.yaml kill a
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           OUTAGE   Both services stop (1 partly); 2 may lose data.
           Moves
-         Shard     Change
-        >orders-1  move from a3 to b2
+        >orders-1 1 edit
+           move from a3 to b2
 
          ─ orders-1 ─────────────────── 7 more lines: press Space ─
          orders-1 then meets its requirements.
@@ -530,7 +530,7 @@
 
 
          ─ start › kill a ─────────────────────────────────────────
-         Enter apply 1 move   ? help   Esc back
+         Enter apply 1 edit   ? help   Esc back
     - run: render --keys 2S --size 40x12 cluster.yaml kill a and kill b
       exit: 0
       stdout: |2
@@ -539,13 +539,13 @@
          lose data, 1 of them everything.
           a and b failed.
           Moves
-         Shard  Change
-        >kv-0   move from a2 to c2
+        >kv-0 1 edit
+           move from a2 to c2
 
 
 
          ─ start › kill a b ───────────────────
-         Enter apply 1 move   ? help   Esc back
+         Enter apply 1 edit   ? help   Esc back
     # without a selected shard, for the whole file
     - run: render --keys S --size 60x14 cluster.yaml
       exit: 0
@@ -553,25 +553,25 @@
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.
           Moves
-         Shard     Change
-        >orders-1  move from a3 to b2
-         orders-2  move from b2 to a3
-         orders-2  move from b3 to c1
-         ↓ 2 more
+        >orders-1 1 edit
+           move from a3 to b2
+         orders-2 1 edit
+           move from b2 to a3
+         ↓ 3 more
          ─ orders-1 ─────────────────── 5 more lines: press Space ─
          orders-1 then meets its requirements.
          fix:   move orders-1 from a3 to b2
 
          ─ Nothing real is touched. ───────────────────────────────
-         Enter apply 5 moves   ? help   Esc back
+         Enter apply 5 edits   ? help   Esc back
     - run: render --keys 2GS --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.
           Moves
-
          Nothing has to change for orders-0.
+
 
 
 
@@ -618,9 +618,9 @@
           ALL SERVICES UP   1 requirement is missed.
 
           Moves   What should change?
-         Service  Change
-        >db       lacks a faster failover for db
-         db       or, to accept the risk, set 'rto: 40s' for db
+         Service  On Enter  Change
+        >db       -         lacks a faster failover for db
+         db       -         or, to accept the risk, set 'rto: 40s' for db
 
          ─ db ─────────────────────────────────────────────────────────────────────────
          No edit helps without that.
