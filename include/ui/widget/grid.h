@@ -70,9 +70,26 @@ void grid_reset(struct grid *g, int w, int h);
  */
 const char *grid_check(const struct grid *g);
 
+static inline bool grid_contains(const struct grid *g, int x, int y)
+{
+	return x >= 0 && x < g->w && y >= 0 && y < g->h;
+}
+
+/* For grid_at(): returns a blank cell of no grid. Aborts if engine_asserts_invariants(). */
+struct cell *grid_stray_cell(const struct grid *g, int x, int y);
+
+/* Asking for a cell outside the grid is a bug, which tests notice and the program outlives. */
 static inline struct cell *grid_at(const struct grid *g, int x, int y)
 {
+	if (!grid_contains(g, x, y))
+		return grid_stray_cell(g, x, y);
 	return &g->cells[(size_t)y * (size_t)g->w + (size_t)x];
+}
+
+/* Returns a copy of a cell. Everything outside the grid is blank. */
+static inline struct cell grid_peek(const struct grid *g, int x, int y)
+{
+	return grid_contains(g, x, y) ? *grid_at(g, x, y) : (struct cell){.cp = ' '};
 }
 
 /*
@@ -83,11 +100,11 @@ static inline struct cell *grid_at(const struct grid *g, int x, int y)
 int grid_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *text);
 /* Repeats a character that is one cell wide. */
 void grid_fill(struct grid *g, int x, int y, int cells, enum text_style style, const char *glyph);
-/* Copies a row of another grid to (x, y), without its links. It is clipped at the right edge. */
+/* Copies a row of another grid to (x, y), without its links. It is clipped at all edges. */
 void grid_copy_row(struct grid *g, int x, int y, const struct grid *from, int from_y);
 /* Highlights `cells` cells from (x, y) as selected. */
 void grid_select(struct grid *g, int x, int y, int cells);
-/* Returns whether `cells` cells from (x, y) are spaces. They must be inside the grid. */
+/* Returns whether `cells` cells from (x, y) are spaces, or outside the grid. */
 bool grid_is_blank(const struct grid *g, int x, int y, int cells);
 /* Sets the link of cells that have none yet. Drawing over a cell removes its link. */
 void grid_link(struct grid *g, int x, int y, int cells, uint16_t link);

@@ -53,7 +53,7 @@ static void flow_word(struct item_flow *f, const struct grid *scratch, int from,
 
 		if (f->x + 1 + wide > f->r.w)
 			begin_row(f);
-		if (f->g && f->row < f->r.h)
+		if (f->g && f->row < f->r.h && grid_contains(f->g, f->r.x + f->x, f->r.y + f->row))
 			*grid_at(f->g, f->r.x + f->x, f->r.y + f->row) = *grid_at(scratch, i, 0);
 		f->x++;
 	}
@@ -318,7 +318,7 @@ static void put_table_row(const struct ui *ui, const struct ui_table *s, struct 
 			continue;
 		s->cell(ui, s->ids ? s->ids[row] : row, i, &p);
 		for (int name = x; selected && x == r.x && name < x + widths[i]; name++)
-			if (grid_at(g, name, r.y)->style == STYLE_STRONG)
+			if (grid_peek(g, name, r.y).style == STYLE_STRONG)
 				grid_at(g, name, r.y)->style = STYLE_CHOSEN;
 		x += widths[i] + GAP;
 	}

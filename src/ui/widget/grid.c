@@ -1,10 +1,12 @@
 /* grid - a screen as an array of cells: writes text into it, and prints it. */
 #include <stdarg.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
 #include "base/text.h"
+#include "engine/invariants.h"
 #include "ui/widget/grid.h"
 #include "ui/widget/theme.h"
 
@@ -36,6 +38,8 @@ void grid_release(struct grid *g)
 
 void grid_reset(struct grid *g, int w, int h)
 {
+	w = MAX(w, 0); /* margins can take more than a tiny window has */
+	h = MAX(h, 0);
 	size_t n = (size_t)w * (size_t)h;
 
 	if (w != g->w || h != g->h)
@@ -48,6 +52,19 @@ void grid_reset(struct grid *g, int w, int h)
 }
 
 /* ---- consistency check ---- */
+
+struct cell *grid_stray_cell(const struct grid *g, int x, int y)
+{
+	static struct cell stray;
+
+	if (engine_asserts_invariants()) {
+		fprintf(stderr, "faultline: the cell (%d, %d) is outside a grid of %dx%d\n", x, y, g->w,
+		        g->h);
+		abort();
+	}
+	stray = (struct cell){.cp = ' '};
+	return &stray;
+}
 
 static const char *check_cell(const struct grid *g, int x, int y)
 {
@@ -165,11 +182,15 @@ void grid_fill(struct grid *g, int x, int y, int cells, enum text_style style, c
 
 void grid_copy_row(struct grid *g, int x, int y, const struct grid *from, int from_y)
 {
-	for (int i = 0; i < from->w && x + i < g->w; i++) {
+	if (y < 0 || y >= g->h || from_y < 0 || from_y >= from->h)
+		return;
+	for (int i = MAX(-x, 0); i < from->w && x + i < g->w; i++) {
 		struct cell *to = grid_at(g, x + i, y);
 
 		*to = *grid_at(from, i, from_y);
 		to->link = 0;
+		if (to->cp ? x + i + cp_cells(to->cp) > g->w : x + i == 0) /* half of a wide character */
+			to->cp = ' ';
 	}
 }
 
@@ -188,9 +209,9 @@ void grid_link(struct grid *g, int x, int y, int cells, uint16_t link)
 
 bool grid_is_blank(const struct grid *g, int x, int y, int cells)
 {
-	while (cells && grid_at(g, x + cells - 1, y)->cp == ' ')
+	while (cells > 0 && grid_peek(g, x + cells - 1, y).cp == ' ')
 		cells--;
-	return !cells;
+	return cells <= 0;
 }
 
 /* ---- the pen ---- */
