@@ -471,7 +471,7 @@ static int32_t dot_of(const struct grid *g)
 
 static bool has_text(const struct grid *g, int x, int y)
 {
-	int32_t cp = x < g->w ? grid_at(g, x, y)->cp : ' ';
+	int32_t cp = grid_peek(g, x, y).cp;
 
 	return cp != ' ' && cp != dot_of(g) && cp != 0x2500 && !(g->ascii && cp == '-');
 }
@@ -507,6 +507,8 @@ static void put_span(const struct ui *ui, struct grid *g, const struct shown_lin
 	int end = least(last ? last->x + last->w - 2 : l->columns_end - 1, g->w);
 	enum text_style style = style_of_replica(mark->state);
 
+	if (!grid_contains(g, x, y))
+		return;
 	if (mark->columns.last < l->first_column || (!first && mark->columns.first > l->first_column))
 		return;
 	while (first && x < end && grid_at(g, x, y)->cp == ' ')

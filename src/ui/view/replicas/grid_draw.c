@@ -38,7 +38,7 @@ static void select_line(const struct ui *ui, struct grid *g, int y)
 	const struct replicas *v = REPLICAS(ui);
 	const struct shown_column *c = shown_column(&v->layout, v->cursor.column);
 
-	for (int x = v->layout.r.x; x < g->w; x++)
+	for (int x = v->layout.r.x; grid_contains(g, x, y); x++)
 		grid_at(g, x, y)->selected = grid_at(g, x, y)->style != STYLE_CHOSEN;
 	grid_put(g, v->layout.r.x - 1, y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
 	g->cursor_x = least(c ? c->x : v->layout.r.x, g->w - 1);
@@ -150,7 +150,7 @@ static void put_rest(const struct ui *ui, struct grid *g)
 static bool are_cells_blank(struct grid *g, int x, int y, int n)
 {
 	for (int i = 0; i < n; i++)
-		if (x + i >= g->w || grid_at(g, x + i, y)->cp != ' ')
+		if (!grid_contains(g, x + i, y) || grid_at(g, x + i, y)->cp != ' ')
 			return false;
 	return true;
 }
