@@ -37,7 +37,7 @@ static void begin_search(struct ui *ui, const struct view_names *names, struct l
 	struct name_search *s = &ui->search;
 
 	*s = (struct name_search){.names = names, .rows = rows, .from = from, .by = by};
-	s->exact = names->of_place ? find_exact_place(ui->m, ui->lasting.searched) : ROOT;
+	s->exact = find_exact_place(ui->m, ui->lasting.searched);
 	s->end = s->left = count_names(ui, s);
 	if (by > 0)
 		s->at = from < s->end && from + 1 < s->end ? from + 1 : 0;
@@ -72,6 +72,24 @@ static void compare_next_name(struct ui *ui, struct name_search *s)
 	s->position += at <= s->match;
 }
 
+/* Makes the search begin at the name that is the whole word. Returns false if there is none. */
+static bool begin_at_exact_name(struct ui *ui)
+{
+	struct name_search *s = &ui->search;
+	const uint64_t exact = s->names->find_exact ? s->names->find_exact(ui, ui->lasting.searched) :
+	                                              NO_NAME;
+
+	if (exact < s->end)
+		s->at = exact;
+	return exact < s->end;
+}
+
+static bool has_other_panel(const struct ui *ui, const struct view_names *names)
+{
+	return names == &domain_names || names == map_view.names ||
+	       names == ui->views[VIEW_SHARDS]->names;
+}
+
 /* Searches the other panel: shards instead of domains, or domains instead of shards. */
 static void search_other_panel(struct ui *ui, const struct view_names *searched)
 {
@@ -98,8 +116,7 @@ static void end_search(struct ui *ui)
 		return;
 	else if (s.is_other_panel)
 		ui_say(ui, "No domain or shard matches '%s'", ui->lasting.searched);
-	else if (s.names == &domain_names || s.names == map_view.names ||
-	         s.names == ui->views[VIEW_SHARDS]->names)
+	else if (has_other_panel(ui, s.names))
 		search_other_panel(ui, s.names);
 	else
 		ui_say(ui, "No match for '%s'", ui->lasting.searched);
@@ -150,7 +167,18 @@ void search_stop(struct ui *ui)
 	ui->search.names = NULL;
 }
 
-/* A new word that is a whole name selects that place, even if a longer name comes first. */
+/* Prefers a whole name to a longer one that comes first, also if only the other panel has it. */
+static void prefer_exact_name(struct ui *ui)
+{
+	const struct name_search own = ui->search;
+
+	if (begin_at_exact_name(ui) || !has_other_panel(ui, own.names))
+		return;
+	search_other_panel(ui, own.names);
+	if (!begin_at_exact_name(ui))
+		ui->search = own;
+}
+
 static void search_from_selection(struct ui *ui, int by, bool is_new)
 {
 	const struct view_names *domains = &domain_names,
@@ -164,8 +192,8 @@ static void search_from_selection(struct ui *ui, int by, bool is_new)
 		return;
 	}
 	begin_search(ui, names, rows, names->selected ? names->selected(ui) : rows->cur, by);
-	if (is_new && ui->search.exact != ROOT)
-		ui->search.at = names->of_place(ui, ui->search.exact);
+	if (is_new)
+		prefer_exact_name(ui);
 	search_work(ui, &budget);
 }
 

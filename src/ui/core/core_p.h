@@ -333,6 +333,8 @@ int longest_service_name(const struct ui *ui);
 void sb_add_shard(struct strbuf *sb, const struct ui *ui, uint32_t shard);
 /* Returns whether the text of sb_add_shard() contains the word, in any letter case. */
 bool shard_name_contains(const struct ui *ui, uint32_t shard, const char *word);
+/* Returns the first shard with that whole name, which can begin with "SERVICE/"; or NO_SHARD. */
+uint32_t find_shard_called(const struct ui *ui, const char *word);
 /* Like sb_add_shard(), but omits the service if the shard's name starts with it: "orders-7". */
 void sb_add_shard_brief(struct strbuf *sb, const struct ui *ui, uint32_t shard);
 /*

@@ -39,6 +39,23 @@ bool shard_name_contains(const struct ui *ui, uint32_t shard, const char *word)
 	return ascii_casestr(sb_text(&text), word) != NULL;
 }
 
+uint32_t find_shard_called(const struct ui *ui, const char *word)
+{
+	const char *slash = strchr(word, '/');
+	const uint32_t owner = slash ? service_named(ui->m, word, (size_t)(slash - word)) : NO_SERVICE;
+	const size_t len = strlen(word);
+
+	if (owner != NO_SERVICE)
+		return shard_named(ui->m, owner, slash + 1, strlen(slash + 1));
+	for (uint32_t service = 0; service < ui->m->nservices; service++) {
+		const uint32_t shard = shard_named(ui->m, service, word, len);
+
+		if (shard != NO_SHARD && !service_is_part(&ui->m->services[service]))
+			return shard;
+	}
+	return NO_SHARD;
+}
+
 static bool is_word_character(char c)
 {
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c & 0x80;

@@ -46,8 +46,10 @@ struct view_names {
 	uint64_t (*count)(const struct ui *ui);
 	uint64_t (*selected)(const struct ui *ui);
 	void (*go)(struct ui *ui, uint64_t at);
-	uint64_t (*of_place)(const struct ui *ui, place_id p); /* NULL if places aren't among them */
+	/* returns the name that is the whole word, or NO_NAME; may be NULL */
+	uint64_t (*find_exact)(const struct ui *ui, const char *word);
 };
+#define NO_NAME UINT64_MAX
 
 /*
  * The constant description of a view. `prepare` and `draw` are required, and so is `title` for a

@@ -26,12 +26,12 @@ static void go_to_domain_at(struct ui *ui, uint64_t at)
 	ui_go(ui, (place_id)at);
 }
 
-static uint64_t index_of_domain(const struct ui *ui, place_id p)
+static uint64_t find_exact_domain(const struct ui *ui, const char *word)
 {
-	(void)ui;
-	return p;
+	(void)word; /* the search has looked it up */
+	return ui->search.exact == ROOT ? NO_NAME : ui->search.exact;
 }
 
 const struct view_names domain_names = {"domain",           domain_name_has,
                                         count_domain_names, selected_domain_index,
-                                        go_to_domain_at,    index_of_domain};
+                                        go_to_domain_at,    find_exact_domain};

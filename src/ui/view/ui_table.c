@@ -536,4 +536,28 @@ static bool ui_table_row_has(const struct ui *ui, uint64_t row, const char *word
 	return ascii_casestr(sb_text(&text), word) != NULL;
 }
 
-const struct view_names ui_table_row_names = {.of = "row", .has = ui_table_row_has};
+/* Finds the row whose first cell is the word, or begins with it: "rack-1 (rack)". */
+static uint64_t find_exact_table_row(const struct ui *ui, const char *word)
+{
+	enum { MAX_ROWS_DRAWN = 2000 }; /* more would take longer than a frame */
+	const struct ui_table *s = open_table(ui);
+	const size_t len = strlen(word), nrows = MIN(s->rows(ui), (size_t)MAX_ROWS_DRAWN);
+	CLEANUP(grid_release) struct grid scratch;
+
+	grid_init(&scratch, ui->ascii);
+	for (size_t row = 0; s->ncolumns && row < nrows; row++) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		grid_reset(&scratch, UI_TABLE_WIDEST, 1);
+		struct pen p = pen_at(&scratch, 0, 0, UI_TABLE_WIDEST);
+
+		s->cell(ui, row, 0, &p);
+		sb_add_row(&text, &scratch, 0);
+		if (!ascii_ncasecmp(sb_text(&text), word, len) && strchr(" ,", sb_text(&text)[len]))
+			return row;
+	}
+	return NO_NAME;
+}
+
+const struct view_names ui_table_row_names = {
+	.of = "row", .has = ui_table_row_has, .find_exact = find_exact_table_row};

@@ -285,13 +285,18 @@ static void go_to_map_name(struct ui *ui, uint64_t at)
 		select_service(ui, (uint32_t)(at - domain_names.count(ui)));
 }
 
-static uint64_t index_of_map_place(const struct ui *ui, place_id p)
+static uint64_t find_exact_map_name(const struct ui *ui, const char *word)
 {
-	return domain_names.of_place(ui, p);
+	const uint64_t place = domain_names.find_exact(ui, word);
+	const uint32_t service = service_named(ui->m, word, strlen(word));
+
+	if (place != NO_NAME || service >= model_count_own_services(ui->m))
+		return place;
+	return domain_names.count(ui) + service;
 }
 
 static const struct view_names map_names = {
-	"name", map_name_has, count_map_names, selected_map_name, go_to_map_name, index_of_map_place};
+	"name", map_name_has, count_map_names, selected_map_name, go_to_map_name, find_exact_map_name};
 
 /* ---- the replicas of a shard or a service ---- */
 

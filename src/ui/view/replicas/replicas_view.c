@@ -75,14 +75,23 @@ static void go_to_grid_name(struct ui *ui, uint64_t at)
 		select_line_of_shard(ui, ui->m->services[at].first_shard);
 }
 
-static uint64_t index_of_grid_place(const struct ui *ui, place_id p)
+static uint64_t find_exact_grid_name(const struct ui *ui, const char *word)
 {
-	return first_place_index(ui) + p;
+	const uint64_t place = domain_names.find_exact(ui, word);
+	const uint32_t service = service_named(ui->m, word, strlen(word));
+
+	if (place != NO_NAME)
+		return first_place_index(ui) + place;
+	if (service != NO_SERVICE)
+		return service;
+	const uint32_t shard = find_shard_called(ui, word);
+
+	return shard == NO_SHARD ? NO_NAME : first_shard_index(ui) + shard;
 }
 
 static const struct view_names grid_names = {"name",           grid_name_has,
                                              count_grid_names, selected_grid_name,
-                                             go_to_grid_name,  index_of_grid_place};
+                                             go_to_grid_name,  find_exact_grid_name};
 
 /* ---- keys ---- */
 

@@ -832,12 +832,28 @@ static bool shard_name_has(const struct ui *ui, uint64_t at, const char *word)
 	return shard_name_contains(ui, SHARDS(ui)->shown[at], word);
 }
 
+/* The name of a service stands for its first row. */
+static uint64_t find_exact_shard_row(const struct ui *ui, const char *word)
+{
+	const struct shards *gs = SHARDS(ui);
+	const uint32_t service = service_named(ui->m, word, strlen(word));
+	const struct service *sv = service == NO_SERVICE ? NULL : &ui->m->services[service];
+	const uint32_t first = sv ? sv->first_shard : find_shard_called(ui, word);
+	const uint32_t n = sv ? sv->nshards : first != NO_SHARD;
+
+	for (uint32_t row = 0; n && row < gs->nshown; row++)
+		if (gs->shown[row] >= first && gs->shown[row] < first + n)
+			return row;
+	return NO_NAME;
+}
+
 struct extra_columns *shards_columns(struct ui *ui)
 {
 	return &SHARDS(ui)->extra;
 }
 
-static const struct view_names shard_names = {.of = "shard", .has = shard_name_has};
+static const struct view_names shard_names = {
+	.of = "shard", .has = shard_name_has, .find_exact = find_exact_shard_row};
 
 const struct view shards_view = {
 	.size = sizeof(struct shards),
