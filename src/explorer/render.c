@@ -140,6 +140,7 @@ static int show(struct explorer_session *s, const struct render_options *set,
 {
 	const struct input_request *in = s->in;
 
+	ui_finish_work(s->current->ui); /* the first selection follows the check and the forecasts */
 	if (in->input.scenario)
 		ui_show_level_of_steps(s->current->ui);
 	if (set->panel)

@@ -425,10 +425,12 @@
         usage: faultline render [OPTIONS] [FILE... [ACTIONS...]]
 
         Prints the explorer's screen after the given actions and keys. FILE can be '-';
-        without it, the built-in example is used. The screen starts from the failures
-        that the exports or the file's scenario 'as-found' record. To start with
-        everything up, make 'heal' the first action. The output is deterministic. Keys
-        can edit the placement and show the patch, but no file is written.
+        without it, the explorer's demo is shown. Names in --after, --scenario and
+        --keys then select the built-in example of the other commands. The screen starts
+        from the failures that the exports or the file's scenario 'as-found' record. To
+        start with everything up, make 'heal' the first action. The output is
+        deterministic. Keys can edit the placement and show the patch, but no file is
+        written.
 
         Formats: text; cells (text with the meaning of each cell); svg (an image);
         animation (an animated SVG with one frame per step and key); cast (for

@@ -136,10 +136,10 @@
              + dc-b             |  region     +----------- eu ------------+ +- us --+
            + eu-3               |  az        >eu-1<          eu-2    eu-3   us-1
          - us                   |  orders (3) L 3 nodes      R n4,n5 R n6   .
-           + us-1               |  carts      L n1 R n2 R n3 .       .      .
+           + us-1               |  carts !    L n1 R n2 R n3 .       .      .
          Shared                 |  archive    .              .       L n6   S n7 B n8
            feed-7               |  L leader  R replica  S learner  B backup
-         region>az>dc>rack>node |  (3) = 3 shards  o in selection
+         region>az>dc>rack>node |  (3) = 3 shards  o in selection  ! weak spot
          - Now ------------------------------------------------------------------------
          services: all are up
          holds:    orders (3 replicas), carts (3 replicas)

@@ -108,7 +108,7 @@
                                          │
          faultline whatif etcd.yaml kill node-1-1 --nodes 2x2   (sent to the terminal's clipboard)
          ↑↓ choose   K heal node-1-1   W recover   u undo   → services   S fix   Enter its shards   Tab next view   w worst   ? help   q quit
-    - run: render --load 80% --keys Ky --size 140x12
+    - run: render --load 80% --after 'kill us-east-1a' --keys y --size 140x12
       exit: 0
       stdout: |2
          An online shop (simulation)                                                                               Map  Replicas  Shards  Timeline
