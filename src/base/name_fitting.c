@@ -34,6 +34,7 @@ struct word_span {
 	size_t start, end; /* without separators */
 	int worth;
 	bool is_own_number; /* it ends a host name, and not every rival has it */
+	size_t nrivals;     /* that have it, too; all of them if it is a rival's whole name */
 };
 
 /* One end of a label. */
@@ -79,6 +80,14 @@ static size_t count_rivals_with(const struct name_cuts *c, size_t start, size_t 
 	return n;
 }
 
+static bool is_whole_rival(const struct name_cuts *c, size_t start, size_t len)
+{
+	ARRAY_EACH(rival, c->rivals.at, c->rivals.n)
+		if (len < c->len && !strncmp(*rival, c->name + start, len) && !(*rival)[len])
+			return true;
+	return false;
+}
+
 /* A name's own first word and its number say the most. */
 static void add_word(struct name_cuts *c, size_t start, size_t end)
 {
@@ -88,18 +97,19 @@ static void add_word(struct name_cuts *c, size_t start, size_t end)
 	const int worth = !shared                  ? WORTH_OF_OWN :
 	                  2 * shared < c->rivals.n ? WORTH_OF_SHARED :
 	                                             WORTH_OF_COMMON;
+	const size_t nrivals = shared && is_whole_rival(c, start, end - start) ? c->rivals.n : shared;
 	size_t digits = end;
 
 	while (digits > start && ascii_is_digit(c->name[digits - 1]))
 		digits--;
 	if (is_number && digits >= start + 3) {
-		vec_push(&c->words, (struct word_span){start, digits, worth, false});
+		vec_push(&c->words, (struct word_span){start, digits, worth, false, nrivals});
 		start = digits;
 	}
 	const int factor = is_number ? 5 : !start && !shared ? 3 : 2;
 
 	vec_push(&c->words, (struct word_span){start, end, worth * factor / 2,
-	                                       is_number && shared + 1 < MAX(c->rivals.n, 3u)});
+	                                       is_number && shared + 1 < MAX(c->rivals.n, 3u), nrivals});
 }
 
 static void list_words(struct name_cuts *c)
@@ -225,6 +235,21 @@ static bool has_whole_words(const struct name_cuts *c, struct cut_name l)
 	return l.head->is_whole && l.tail->is_whole;
 }
 
+/* Returns whether a label keeps one of the words with letters that the fewest rivals have. */
+static bool keeps_rarest_word(const struct name_cuts *c, struct cut_name l)
+{
+	size_t rarest = SIZE_MAX, rarest_kept = SIZE_MAX;
+
+	VEC_EACH(w, &c->words) {
+		if (!has_letter(c->name + w->start, w->end - w->start))
+			continue;
+		rarest = MIN(rarest, w->nrivals);
+		if (w->end <= l.head->at || w->start >= l.tail->at)
+			rarest_kept = MIN(rarest_kept, w->nrivals);
+	}
+	return rarest_kept == rarest;
+}
+
 static bool is_cut_at_end(const struct name_cuts *c, struct cut_name l)
 {
 	return !l.head->at || l.tail->at == c->len;
@@ -256,7 +281,9 @@ static struct cut_name find_label(const struct name_cuts *c, int cells, enum lab
 
 			if (l.cells > cells)
 				break;
-			if (!is_telling(c, l) || (aim == FEWEST_WHOLE_WORDS && !has_whole_words(c, l)))
+			if (!is_telling(c, l))
+				continue;
+			if (aim == FEWEST_WHOLE_WORDS && !(has_whole_words(c, l) && keeps_rarest_word(c, l)))
 				continue;
 			if (!best.head || rank_label(c, l, aim) > rank_label(c, best, aim))
 				best = l;

@@ -121,14 +121,66 @@ static void put_bracket(struct grid *g, int x, int y, int cells)
 	grid_put(g, x + cells - 1, y, 1, STYLE_FRAME, g->ascii ? "+" : "╮");
 }
 
-/* Adds the name and its sign. */
+/* Returns whether a label shows all that a shorter one of the same name does. */
+static bool extends_label(const char *label, const char *shorter, const char *dots)
+{
+	const char *cut = strstr(shorter, dots);
+
+	if (!cut)
+		return false;
+	const char *tail = cut + strlen(dots);
+
+	return !strncmp(label, shorter, (size_t)(cut - shorter)) && strlen(label) >= strlen(tail) &&
+	       !strcmp(label + strlen(label) - strlen(tail), tail);
+}
+
+/*
+ * Returns the widest cut of a name that still has the words that tell it apart, if those fit. It
+ * leaves room for a sign if they do.
+ */
+static const char *cut_header_name(const struct ui *ui, const struct header_span *h, bool has_sign)
+{
+	const char *fewest = place_label_in(ui->m, h->d, FEWEST_WORDS, ui->ascii);
+	const int room = larger(h->w - 1, 1);
+
+	if (text_cells(fewest) > room)
+		return place_label_in(ui->m, h->d, room, ui->ascii);
+	for (int cells = room - has_sign; cells > text_cells(fewest); cells--) {
+		const char *label = place_label_in(ui->m, h->d, cells, ui->ascii);
+
+		if (extends_label(label, fewest, glyph(ui->ascii, GLYPH_PENDING)))
+			return label;
+	}
+	return fewest;
+}
+
+/* Adds a cut name. If much of its room is blank, the start of the next word fills that. */
+static void add_cut_header(struct strbuf *sb, const struct ui *ui, const struct header_span *h,
+                           bool has_sign)
+{
+	enum { WORTH_FILLING = 3 }; /* cells */
+	const char *label = cut_header_name(ui, h, has_sign), *name = place_label(ui->m, h->d);
+	const char *cut = strstr(label, glyph(ui->ascii, GLYPH_PENDING));
+	const int blank = h->w - 1 - has_sign - text_cells(label);
+
+	if (!cut || cut == label || blank < WORTH_FILLING) {
+		sb_add(sb, label);
+		return;
+	}
+	sb_addn(sb, name, text_fit(name, text_cells(label) - text_cells(cut) + blank));
+	sb_add(sb, cut);
+}
+
+/* Adds the name and its sign. A name that has to be cut takes the whole width. */
 static void add_header_text(struct strbuf *sb, const struct ui *ui, const struct header_span *h,
                             enum header_form form, const char *sign)
 {
+	if (form == HEADER_PART || header_width(ui, h->d, form) >= h->w)
+		form = HEADER_SHORT;
 	if (h->d == NO_DOMAIN || header_width(ui, h->d, form) < h->w)
-		add_header_name(sb, ui, h->d, header_width(ui, h->d, form) < h->w ? form : HEADER_SHORT);
+		add_header_name(sb, ui, h->d, form);
 	else
-		sb_add(sb, place_label_in(ui->m, h->d, larger(h->w - 1, 1), ui->ascii));
+		add_cut_header(sb, ui, h, *sign);
 	const int cells = text_cells(sb_text(sb));
 
 	/* the marks below it have to do if the sign would touch the next header */
