@@ -19,32 +19,32 @@
   steps:
     - run: render case.yaml --panel map --size 80x24 kill us-a
       exit: 0
-      text: ['OUTAGE +All 7 services stop', '\n may lose: ', '\n stopped: ', '\n way out: +bring back us-a *\n']
+      text: ['OUTAGE +All 7 services stop', '\n lost: ', '\n why: ', 'shop .* WAITS FOR billing', '\n way out: +bring back us-a *\n']
       stdout: |2
          case.yaml (simulation)                        Map  Replicas  Shards  Timeline
           OUTAGE   All 7 services stop; log lost data;
          6 may lose data, 1 of them everything.  us-a failed.
-         If killed  Stops Loses │  Service    Quorum         Now        Data
-         ▾ us           -  all  │• config !   1 up, needs 2  DOWN       may lose writes
-        >  ▾ us-a     DEAD      │• locks !    1 up, needs 2  DOWN       may lose writes
-             ▾ dc1    DEAD      │• ledger !   1 up, needs 2  DOWN       may lose writes
-                 r1   DEAD      │• log        0 up, needs 1  DOWN       LOST, risks all
-                 r2   DEAD      │• billing    primary down   READ-ONLY  may lose 5 s
-           ▾ us-b       -  all  │• files      primary down   DOWN       may lose 6 h
-             ▾ dc2      -  all  │• shop       2 of 3 up      WAITS      -
-                 r3     -  all  │
-         ↓ 3 more               │• in us-a  ! weak spot
-         ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
+         If killed  Stop Lose │ Service  Quorum          Now
+         ▾ us          -   5* │ config ! ✕ ✕ ● needs 2   DOWN, may lose writes
+        >  ▸ us-a   DEAD      │ locks !  ✕ ✕ ● needs 2   DOWN, may lose writes
+           ▾ us-b      -   3* │ ledger ! ✕ ✕ ● needs 2   DOWN, may lose writes
+             ▾ dc2     -   3* │ log      ✕ ✕   needs 1   DOWN, LOST 30 s, may lose all
+                 r3    -   2* │ billing  ✕  ○ no primary STALE READ-ONLY, may lose 5 s
+                 r4    -   1* │ files    ✕  ◇ no primary DOWN, may lose up to 6 h
+           ▾ us-c      -   2* │ shop     ✕ ● ● 2 of 3 up WAITS FOR billing
+             ▸ dc3     -   2* │ ○ standby  ◇ backup  ✕ dead  * may lose all  ! weak spot
+         region›az›dc›rack    │
+         ─ Now ────────────────────────────────────────────────── press 3 for details ─
          lost:     log (up to 30 s)
-         may lose: log (all data); config, locks, ledger (writes); files (up to 6 h);
-                   billing (up to 5 s)
-         stopped:  config, locks, ledger (no quorum); billing, files (no primary);
-                   log (nothing up); shop (waiting)
+         why:      log: both of its replicas were in us-a
+                   config, locks, ledger: 2 of its 3 replicas were in us-a, and it
+                     needs 2
+                   files: its primary was in us-a, and nothing takes over
+         may lose: that data is gone only if us-a never returns
          way out:  bring back us-a
                    or for billing, promote r3 (loses up to 5 s, takes 31 min 30 s)
-                   or press W for a plan with 5 steps
          ─ start › kill us-a ──────────────────────────────────────────────────────────
-         K heal us-a   W recover   u undo   A promote r3   → services   ? help   q quit
+         K heal us-a   W recover   u undo   A promote r3   → open   ? help   q quit
 
 - name: damage-shared-reason-is-said-once
   why: Five databases lose their primary in the same way.
@@ -92,7 +92,7 @@
   steps:
     - run: render case.yaml --panel map --size 100x30 --keys '/zb<Enter>' kill za
       exit: 0
-      text: ['zb +zone +\+1 ', 'would stop: +config[^\n]*; more shards of users']
+      text: ['zb +\+1 ', 'would stop: +config[^\n]*; more shards of users']
 
 - name: damage-cut-off-services-are-counted
   why: The table shows what is left outside of an isolated zone.
@@ -106,7 +106,7 @@
   steps:
     - run: render case.yaml --panel map --size 80x24 isolate za
       exit: 0
-      text: ['1 outside, needs 2 +CUT OFF', 'primary inside +CUT OFF', '\n cut off: +locks: only za can write']
+      text: ['1 outside, needs 2 +CUT OFF', 'primary inside +CUT OFF', '\n why: +locks, db: only clients inside za can write']
 
 - name: damage-recoveries-on-new-machines
   why: Two services need the same kind of step, and one of them has no machine for it.

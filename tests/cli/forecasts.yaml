@@ -275,7 +275,7 @@
   exit: 0
   text: ['(?m)^[^│\n]*feed-b[^│\n]*$']
   mentions: |
-    r1 1 3 2 | n1 | n2 n1 n2 n3 | n3 | 1
+    r1 1 1 2 | n1 | n2 | n3 | 1 1
 
 - name: minority-view
   why: "The paste comes from a member that is cut off; the plan must say that the others may still be working."

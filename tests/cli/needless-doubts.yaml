@@ -31,7 +31,7 @@
       cache: {system: redis-sentinel, replicas: [c1, b1, c2]}
   run: render FILE --size 80x24 --keys ':kill c1 c2<Enter>'
   exit: 0
-  text: ['in doubt: +cache .*sentinels', '(?m)^ +a1 +- +- ', '(?m)^ +b2 +- +- ']
+  text: ['unknown: +cache .*sentinels', '(?m)^ +a1 +- +- ', '(?m)^ +b2 +- +- ']
 
 - name: certain-split-brain-is-not-in-doubt
   why: Both sides lead, whatever a failure of the switch would do.

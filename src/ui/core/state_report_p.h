@@ -13,7 +13,7 @@
 struct report_rows {
 	int width; /* of that pane; 0 until they are measured */
 	bool is_of_complete;
-	int vital, vital_with_causes;
+	int vital, vital_with_causes, with_all_causes;
 };
 
 struct state_report {

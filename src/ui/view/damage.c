@@ -1,6 +1,7 @@
 /* damage - a topic for each kind of harm, as lists or in detail; then the risks and the way out */
 #include "ui/view/damage_p.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -301,16 +302,17 @@ static void brief_causes_and_risks(struct briefing *b, const struct ui *ui, enum
 	brief_risks(b, ui);
 }
 
-/* Names the shards that miss data, if their service has others. No cell does. */
-static void brief_losing_shards(struct briefing *b, const struct ui *ui)
+/* Names the shards with a kind of loss, if their service has others. No cell does. */
+static void add_losing_shards(struct briefing *b, const struct ui *ui, shard_flags kind)
 {
-	briefing_topic(b, "which", TOPIC_EXTRA, STYLE_PLAIN);
-	ARRAY_EACH(loss, ui->report.losses.at, MIN(ui->report.losses.len, (size_t)MAX_ITEMS_WRITTEN))
+	CLEANUP(vec_release) service_losses losses = service_losses_of_kind(&ui->report.losses, kind);
+
+	ARRAY_EACH(loss, losses.at, MIN(losses.len, (size_t)MAX_ITEMS_WRITTEN))
 		if (loss->nshards < ui->m->services[loss->service].nshards)
-			briefing_item(
-				b, arena_printf(&b->arena, "%s: %s",
-			                    TEXT(&b->arena, sb_add_row_name, ui->m, loss->service),
-			                    TEXT(&b->arena, sb_add_lost_data, ui->m, loss, INT_MAX)));
+			briefing_item(b, arena_printf(&b->arena, "%s %s %s",
+			                              TEXT(&b->arena, sb_add_row_name, ui->m, loss->service),
+			                              kind == PERMANENT_LOSS_FLAGS ? "lost" : "may lose",
+			                              TEXT(&b->arena, sb_add_lost_data, ui->m, loss, INT_MAX)));
 }
 
 void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_form form,
@@ -318,7 +320,9 @@ void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_fo
 {
 	brief_causes_and_risks(b, ui, form, told, width);
 	brief_way_and_its_risks(b, ui);
-	brief_losing_shards(b, ui);
+	briefing_topic(b, "shards", TOPIC_EXTRA, STYLE_PLAIN);
+	add_losing_shards(b, ui, PERMANENT_LOSS_FLAGS);
+	add_losing_shards(b, ui, PENDING_LOSS_FLAGS);
 	brief_surroundings(b, ui, false);
 	briefing_join_items(b, width - USUAL_LABEL_W); /* the pauses */
 }
@@ -342,7 +346,6 @@ static int count_rows_of_way_out(const struct ui *ui, int width)
 /* Measures both forms of the report, once for each width. */
 static struct report_rows measure_report(struct ui *ui, int width)
 {
-	enum { WHY_H = 1 };
 	struct state_report *r = &ui->report;
 	CLEANUP(briefing_release) struct briefing lists = {.topics = {0}}, causes = {.topics = {0}};
 
@@ -350,28 +353,34 @@ static struct report_rows measure_report(struct ui *ui, int width)
 		return r->rows;
 	brief_kinds_and_risks(&lists, ui, DAMAGE_IN_LISTS);
 	brief_surroundings(&lists, ui, true);
-	brief_causes_and_risks(&causes, ui, CAUSES_IN_GROUPS, NULL, width);
+	brief_causes_and_risks(&causes, ui, CAUSES_WITH_NUMBERS, NULL, width);
 	brief_surroundings(&causes, ui, false);
+	const struct briefing_rows of_causes = briefing_measure(&causes, ui->m, width);
+
 	r->rows = (struct report_rows){width, r->is_complete,
-	                               briefing_measure(&lists, ui->m, width).vital,
-	                               briefing_measure(&causes, ui->m, width).vital + WHY_H};
+	                               briefing_measure(&lists, ui->m, width).vital, of_causes.vital,
+	                               of_causes.essential};
 	return r->rows;
 }
 
-int count_damage_rows(struct ui *ui, int width, bool may_have_causes)
+struct damage_rows count_damage_rows(struct ui *ui, int width, bool may_have_causes)
 {
-	enum { TITLE_H = 1, MAX_STATUS_ROWS = 2 };
+	enum { TITLE_H = 1, MAX_STATUS_ROWS = 2, WHY_H = 1 };
+	enum { OTHER_WAY_H = 1 };
 	int nstatus = 0;
 
 	if (!damage_count_kinds(&ui->report.damage) || ui->h < SHORT_H || ui_is_narrow(ui))
-		return 0;
+		return (struct damage_rows){0, 0};
 	const struct report_rows rows = measure_report(ui, width);
 
 	VEC_EACH(line, &ui->report.answer.lines)
 		nstatus += line->label == LABEL_STATUS;
-	return TITLE_H + larger(rows.vital, may_have_causes ? rows.vital_with_causes : 0) +
-	       (ui->lasting.forecasts_hidden ? 0 : count_rows_of_way_out(ui, width)) +
-	       least(nstatus, MAX_STATUS_ROWS);
+	const int frame = TITLE_H + least(nstatus, MAX_STATUS_ROWS) +
+	                  (ui->lasting.forecasts_hidden ? 0 : count_rows_of_way_out(ui, width));
+
+	return (struct damage_rows){
+		frame + larger(rows.vital, may_have_causes ? rows.vital_with_causes + WHY_H : 0),
+		frame + rows.with_all_causes + OTHER_WAY_H};
 }
 
 void write_losses(struct pane *p, const struct ui *ui, const struct told_of_service *told, int rows)

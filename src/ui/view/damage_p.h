@@ -47,11 +47,12 @@ void brief_causes(struct briefing *b, const struct damage *d, const struct docum
 /* Like brief_present(), but with these topics instead of the lists. */
 void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_form form,
                           const struct told_of_service *told, int width);
-/*
- * Returns the rows for the title and the vital lines of a pane about the present, or 0 without any
- * harm. They don't depend on the selection.
- */
-int count_damage_rows(struct ui *ui, int width, bool may_have_causes);
+/* The rows of a pane about the present, with its title. They don't depend on the selection. */
+struct damage_rows {
+	int needed; /* for the vital lines; 0 without any harm */
+	int wanted; /* to give each cause with its numbers */
+};
+struct damage_rows count_damage_rows(struct ui *ui, int width, bool may_have_causes);
 /* Writes the long form, with everything else that is known about the present. */
 void write_damage(struct pane *p, const struct ui *ui);
 /* Writes the missing data that isn't told, until the pane has `rows` rows. */

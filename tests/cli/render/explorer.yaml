@@ -112,26 +112,26 @@
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-         If killed  Stops Loses │  Service     Quorum         Now        Data
-        >▾ zone-a       -  -    │• postgres    3 up, needs 2  running    safe
-             a1         -  -    │• cache       3 up, needs 2  running    safe
-             a2         -  -    │  app         2 of 2 up      running    -
-         ▾ zone-b       -  -    │• shop !      2 of 2 up      running    -
-             b1         -  -    │• slow        2 of 2 up      running    -
-             b2         -  -    │  reader      2 of 2 up      running    -
-         ▾ zone-c       -  -    │  frozen      2 of 2 up      running    -
-             c1         -  -    │
-             c2         -  -    │
-         zone › node            │• in zone-a  ! weak spot
-         ─ If zone-a fails ────────────────────────────────────────────────────────────
-         holds:      postgres (leader), cache (leader), shop, slow
+         If killed  Stop Lose │ Service    Quorum        If zone-a fails
+        >▾ zone-a      -    - │ postgres   ★ ● ● needs 2 would pause 40 s
+             a1        -    - │ cache      ★ ● ● needs 2 would have no spare, pause 20 s
+             a2        -    - │ app        ● ●   needs 1 would pause 40 s
+         ▾ zone-b      -    - │ shop (2) ! ● ●   needs 1 would pause 40 s
+             b1        -    - │ slow       ● ●   needs 1 would pause 40 s
+             b2        -    - │ reader     ● ●   needs 1 ok
+         ▾ zone-c      -    - │ frozen     ● ●   needs 1 ok
+             c1        -    - │
+             c2        -    - │ ★ leader  ● replica  (2) worst of 2 shards  ● in zone-a
+         zone › node          │ Stop and Lose count services  ! weak spot
+         ─ If zone-a fails ────────────────────────────────────── press 3 for details ─
          would stop: nothing
-         also:       postgres pauses 40 s
-                     app pauses 40 s
-                     shop pauses 40 s
-                     slow pauses 40 s
          weak spot:  shop-1 must be back within 15 s, but if zone-a fails, shop would
                        pause
+         pauses:     postgres, slow, shop and app 40 s; cache 20 s
+         holds:      postgres (leader), cache (leader), shop, slow
+
+
+
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill zone-a   → services   S fix   Tab view   ? help   q quit
     - run: render input.yaml --keys 6jjj
@@ -188,11 +188,13 @@
       store: {system: cassandra, replication_factor: 3, replicas: [a1, a2, a3, b1, b2, b3, c1, c2, c3], survive: [rack]}
   steps:
     - run: render FILE kill r1 --panel map
-      text: ['(?m)store \? .* in doubt *$', 'kv .* no spare +safe']
+      text: ['(?m)store \? .* in doubt *$', '(?m)kv .* no spare *$']
     - run: render FILE kill r1 --panel replicas --size 120x30
       text: ['(?m)store \? .* in doubt *$', 'kv .* no spare +safe']
     - run: render FILE --panel map
-      text: ['store .* running +safe']
+      text: ['(?m)store .* in doubt *$']
+    - run: render FILE --panel map --keys '/r1<Enter>K<Esc>u:accept '
+      text: ['(?m)store .* ok *$']
 
 - name: render-doubt
   files:

@@ -22,19 +22,19 @@
   steps:
     - run: render FILE --keys '/kleyer<Enter>'
       exit: 0
-      text: ['> +▾ fra-kleyer +7  all', 'Quorum +Now', 'builds \(all data\)', 'configuration-etcd breaks']
+      text: ['> +▾ fra-kleyer +7 +8\*', 'Quorum +If fra-kleyer fails', 'builds \(all data\)', 'configuration-etcd breaks']
       not_text: [DOWN, LOST]
     - run: render FILE --size 120x36 --keys '/a1<Enter>'
-      text: ['orders pauses 40 s', 'would lose: +orders \(up to 30 s\)']
+      text: ['pauses: +orders:? 40 s', 'would lose: +orders \(up to 30 s\)']
     - run: render FILE --keys '/kleyer<Enter>K/hanauer<Enter>'
-      text: ['would stop: configuration-etcd', 'builds .* DOWN +may lose all']
+      text: ['would stop: configuration-etcd', 'builds .* DOWN, may lose all']
     - run: render FILE --keys ':kill frankfurt<Enter>/kleyer<Enter>'
       exit: 0
       text: ['K keep fra-kleyer dead']
       not_text: ['a1!']
     - run: render FILE --size 80x13 --keys ':kill fra-kleyer<Enter>'
       exit: 0
-      text: ['↓ 3 more  1 stopped; 1 LOST data; 1 may lose data']
+      text: ['↓ 3 more: 1 stopped, 1 lost data, 1 may lose data']
     - run: render FILE --keys ':cut germany america<Enter>'
       exit: 0
       text: ['germany .1. +LINK CUT', 'america .2. +LINK CUT']
@@ -89,9 +89,9 @@
     - run: render aws.yaml --panel replicas --format cells
       exit: 0
       text: ['nat .* down\n.* at-risk\n']
-      not_text: ['\d-\d+ (stops|loses)']
+      not_text: ['\d-\d+ (stops|stopped|lost)']
     - run: render aws.yaml --panel replicas --keys ':kill us-east-1<Enter>/us-west-2<Enter>'
-      text: ['✕ dead', 'events .* DOWN, LOST, risks all', 'may lose: +orders-db \(all data\)']
+      text: ['✕ dead', 'events .* DOWN, may lose all', 'also now: .*events LOST 30 s', 'may lose: +orders-db \(all data\)']
     - run: render bank.yaml --panel replicas --keys Kl
       text: ['may lose 1 s', '─ If dc2 fails too ─']
     - run: render bank.yaml --panel replicas --keys K
@@ -99,4 +99,4 @@
     - run: render platform.yaml --size 80x23 --keys '/rack1<Enter>3'
       text: ['logs.*pauses']
     - run: render aws.yaml --size 140x36 --keys '/us-east-1a<Enter>'
-      text: ['orders-db .* pauses 2 min', 'events .* no spare']
+      text: ['orders-db .* pause 2 min', 'events .* no spare']

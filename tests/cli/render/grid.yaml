@@ -10,22 +10,22 @@
       1-7 badge-risk, 8-18 strong
     |
 
-    | If killed  Stops Loses │  Service  Quorum         Now        Data
-      1-9 faint, 12-22 faint, 24-24 frame, 27-33 faint, 36-41 faint, 51-53 faint, 62-65 faint
-    |>▾ a          DEAD      │• s        2 up, needs 2  no spare   safe
-      0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 14-17 killed, 24-24 frame, 25-25 focus, 27-27 strong, 51-58 at-risk, 62-65 faint
-    |     n1       DEAD      │
-      3-3 faint, 4-4 focus, 5-6 faint, 14-17 stops, 24-24 frame
-    | ▾ b            1  -    │            >a ✕        b          c
-      1-1 faint, 2-2 focus, 3-3 strong, 16-16 at-risk, 19-19 faint, 24-24 frame, 37-37 focus, 38-47 killed, 49-49 strong, 60-60 strong
-    |     n2         1  -    │  s          ✕ n1       ● n2       ● n3
-      3-3 faint, 4-4 focus, 16-16 at-risk, 19-19 faint, 24-24 frame, 27-27 strong, 38-41 stops selected, 42-47 plain selected, 49-50 ok, 51-52 faint, 60-61 ok, 62-63 faint
-    | ▾ c            1  -    │  ● replica  ✕ dead  • in selection
-      1-1 faint, 2-2 focus, 3-3 strong, 16-16 at-risk, 19-19 faint, 24-24 frame, 27-27 ok, 28-35 faint, 38-38 stops, 39-43 faint, 46-46 focus, 47-59 faint
-    |     n3         1  -    │
-      3-3 faint, 4-4 focus, 16-16 at-risk, 19-19 faint, 24-24 frame
-    | dc › node              │
-      1-9 faint, 24-24 frame
+    | If killed  Stop Lose │ Service Quorum        Now
+      1-9 faint, 12-20 faint, 22-22 frame, 24-30 faint, 32-37 faint, 46-48 faint
+    |>▾ a        DEAD      │ s       ✕ ● ● needs 2 no spare
+      0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 12-15 killed, 22-22 frame, 24-24 strong, 32-32 killed, 34-34 ok, 36-36 ok, 46-53 at-risk
+    |     n1     DEAD      │
+      3-3 faint, 4-4 focus, 5-6 faint, 12-15 stops, 22-22 frame
+    | ▾ b           1    - │ ● replica  ✕ dead  Stop and Lose count services
+      1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-22 frame, 24-24 ok, 25-32 faint, 35-35 stops, 36-40 faint, 43-70 faint
+    |     n2        1    - │
+      3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-22 frame
+    | ▾ c           1    - │
+      1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-22 frame
+    |     n3        1    - │
+      3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-22 frame
+    | dc › node            │
+      1-9 faint, 22-22 frame
     | ─ Now ────────────────────────────────────────────────────────────────────────
       1-1 frame, 2-6 focus, 7-78 frame
     | pauses: 11 s
@@ -118,15 +118,15 @@
       stdout: |2
          Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and may lose all data.  eu-1 failed.
-         If killed     Level  Stops Loses  Services
-         ▾ eu          region    +2  all
-           ▸ eu-1      az       DEAD       orders, carts
-           ▸ eu-2      az        +1  -     orders
-        >  ▸ eu-3      az        +2  some  orders, archive
-         ▾ us          region     -  -
-           ▸ us-1      az         -  -     archive
+         If killed   Level    Stop Lose  Services
+         ▾ eu        region     +2   2*
+           ▸ eu-1    az       DEAD       orders, carts
+           ▸ eu-2    az         +1    -  orders
+        >  ▸ eu-3    az         +2    1  orders, archive
+         ▾ us        region      -    -
+           ▸ us-1    az          -    -  archive
          Shared
-           feed-7      power     +1  -     orders, carts
+           feed-7    power      +1    -  orders, carts
          → services
          ─ start › kill eu-1 ──────────────────────────────────────
          K kill eu-3   W recover   u undo   → open   S fix   ? help
@@ -246,28 +246,28 @@
 
           NO SPARE   2 of 6 services have no spare.  n11 failed.
 
-         If killed  Stops Loses │  Service             Quorum         Now        Data
-         ▾ az-1         1  all  │  alone !             1 up, needs 1  running    safe
-           ▾ rack-1     1  all  │• one-rack            2 up, needs 2  no spare   safe
-        >      n11    DEAD      │• three-zones         2 up, needs 2  no spare   safe
-               n12      1  -    │• five-two-two-one    4 up, needs 3  degraded   safe
-               n13      1  -    │• five-on-a-feed      4 up, needs 3  degraded   safe
-           ▾ rack-2     -  -    │  website             2 of 2 up      running    -
-               n14      -  -    │
-           ▾ rack-3     -  -    │                    az-1                    az-2              az-3
-               n15      -  -    │  alone !           ·                       ·                 ★ n31
-         ▾ az-2         4  -    │  one-rack          ✕ n11 ● n12 ● n13       ·                 ·
-           ▾ rack-4     2  -    │  three-zones       ✕ n11                   ● n21             ● n31
-               n21      2  -    │  five-two-two-one  ✕ n11 ● n14             ● n21 ● n22       ● n31
-           ▾ rack-5     -  -    │  five-on-a-feed    ✕ n11 ● n15             ● n21 ● n23       ● n32
-               n22      -  -    │  website           ● n12                   ● n22             ·
-           ▸ rack-6     -  -    │  ★ leader  ● replica  ✕ dead  • in selection  ! weak spot
-         ▾ az-3         3  all  │
-           ▸ rack-7     3  all  │
-           ▸ rack-8     -  -    │
-         Shared                 │
-           feed         1  some │
-         az › rack › node       │
+         If killed  Stop Lose │ Service           Quorum                           Now
+         ▾ az-1        1   1* │ alone !           ★          1 up, needs 1         ok
+           ▾ rack-1    1   1* │ one-rack          ✕ ● ●      2 up, needs 2         no spare
+        >      n11  DEAD      │ three-zones       ✕ ● ●      2 up, needs 2         no spare
+               n12     1    - │ five-two-two-one  ✕ ● ● ● ●  4 up, needs 3         degraded
+               n13     1    - │ five-on-a-feed    ✕ ● ● ● ●  4 up, needs 3         degraded
+           ▾ rack-2    -    - │ website           ● ●        2 of 2 up             ok
+               n14     -    - │
+           ▾ rack-3    -    - │ ★ leader  ● replica  ✕ dead  Stop and Lose count services  * may lose all  ! weak spot
+               n15     -    - │
+         ▾ az-2        4    - │
+           ▾ rack-4    2    - │
+               n21     2    - │
+           ▾ rack-5    -    - │
+               n22     -    - │
+           ▸ rack-6    -    - │
+         ▾ az-3        3   1* │
+           ▸ rack-7    3   1* │
+           ▸ rack-8    -    - │
+         Shared               │
+           feed        1    1 │
+         az › rack › node     │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          services: all are up
          pauses:   one-rack, three-zones and 2 more: 2 s
@@ -312,24 +312,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stops Loses │  Service             Quorum         Now        Data
-        >▾ az-1         1  all  │  alone !             1 up, needs 1  running    safe
-           ▸ rack-1     1  all  │• one-rack            3 up, needs 2  running    safe
-           ▸ rack-2     -  -    │• three-zones         3 up, needs 2  running    safe
-           ▸ rack-3     -  -    │• five-two-two-one    5 up, needs 3  running    safe
-         ▸ az-2         -  -    │• five-on-a-feed      5 up, needs 3  running    safe
-         ▾ az-3         1  all  │• website             2 of 2 up      running    -
-           ▸ rack-7     1  all  │
-           ▸ rack-8     -  -    │
-         Shared                 │
-           feed         1  -    │
-         az › rack › node       │• in az-1  ! weak spot
-         ─ If az-1 fails ─────────────────────────── 1 more line: press 3 for details ─
-         holds:      one-rack (3 replicas), three-zones (leader),
-                     five-two-two-one (2 replicas), five-on-a-feed (2 replicas),
-                     website
-         may lose:   one-rack (all data)
-         would stop: one-rack
+         If killed  Stop Lose │ Service          Quorum        If az-1 fails
+        >▾ az-1        1   1* │ alone !          ★     needs 1 ok
+           ▸ rack-1    1   1* │ one-rack         ★●●   needs 2 would stop, may lose all
+           ▸ rack-2    -    - │ three-zones      ★●●   needs 2 would have no spare
+           ▸ rack-3    -    - │ five-two-two-one ★●●●● needs 3 would have no spare
+         ▸ az-2        -    - │ five-on-a-feed   ★●●●● needs 3 would have no spare
+         ▾ az-3        1   1* │ website          ●●    needs 1 would have no spare
+           ▸ rack-7    1   1* │
+           ▸ rack-8    -    - │ ★ leader  ● replica  ● in az-1
+         Shared               │ Stop and Lose count services  * may lose all
+           feed        1    - │ ! weak spot
+         az › rack › node     │
+         ─ If az-1 fails ──────────────────────────────────────── press 3 for details ─
+         why:    one-rack: all 3 of its replicas are in az-1
+         also:   the file requires nothing of one-rack
+         pauses: three-zones and 2 more: 2 s; website: 2 s, because of three-zones
+         holds:  one-rack (3 replicas), three-zones (leader),
+                 five-two-two-one (2 replicas), five-on-a-feed (2 replicas), website
          no column 'cost': latency, odds, traffic, or none
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
     # the system chooses the machines of each shard, so the traffic between them is unknown
@@ -399,10 +399,10 @@
           ALL SERVICES UP   1 requirement is missed.
 
          If killed             us-east-1        eu-west-1
-         catalogue (4 shards)  down, may lose   running
-         orders-2 !            down, may lose   running
-         orders (5 shards)     down, may lose   running
-         carts (3 shards)      down, may lose   running
+         catalogue (4 shards)  down, data risk  running
+         orders-2 !            down, data risk  running
+         orders (5 shards)     down, data risk  running
+         carts (3 shards)      down, data risk  running
          billing               loses 1 s        no spare
          would stop            3                0                services if that region fails
          may lose data         4                0
@@ -427,10 +427,10 @@
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
          If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
-         catalogue (4)  down in 2 of 4  down in 2 of 4  down            running
+         catalogue (4)  2 shards down   2 shards down   down            running
          orders-2 !     read-only       read-only       down            read-only
-         orders (5)     read-only 1/5   read-only 2/5   read-only 3/5   running
-         carts (3)      down in 1 of 3  down in 1 of 3  down in 1 of 3  down in 1 of 3
+         orders (5)     partly stopped  partly stopped  partly stopped  running
+         carts (3)      1 shard down    1 shard down    1 shard down    1 shard down
          billing        pauses 3 min    running         running         running
          also stop      1               1               1               0
          may lose data  1               0               2               0
@@ -544,24 +544,24 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed  Stops Loses │  Service    Quorum         Now        Data
-         ▾ eu-west     +1  all  │• ledger !   1 up, needs 2  DOWN 1/3   may lose writes
-        > ▸ eu-west-a DEAD      │• events     2 up, needs 2  no spare   safe
-          ▾ eu-west-b  +1  some │• archive    primary down   DOWN       may lose writes
-           ▸ rack-3    +1  some │
-          ▸ eu-west-c  +1  -    │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
-         ▾ us-east      -  all  │  az        >eu-west-a ✕ eu-west-b eu-west-c us-east-a
-          ▸ us-east-a   -  all  │  ledger-2 ! ✕ a1 ✕ a3   ● b1      ·         ·
-         Shared                 │  ledger (2) ✕ a1,a2     ● b1,b2   ● c1,c2   ·
-           feed-9      +1  some │  events (2) ✕ a1,a3     ★ b1,b2   ● c1,c2   ·
-           kernel-6.1  +1  all  │  archive    ✕ a2        ·         ·         ○ d1
-         region›az›rack›node    │  ★ leader  ● replica  ○ learner  ✕ dead
-         ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
-         may lose: ledger, archive (writes)
-         stopped:  archive (no primary); ledger (1 of 3 shards)
+         If killed    Stop Lose │ Service      Quorum         Now
+         ▾ eu-west      +1   2* │ ledger (3) ! ✕✕● needs 2    1 SHARD DOWN, data at risk
+        > ▸ eu-west-a DEAD      │ events (2)   ✕★● needs 2    no spare
+          ▸ eu-west-b   +1    1 │ archive      ✕ ○ no primary DOWN, may lose writes
+          ▸ eu-west-c   +1    - │
+         ▾ us-east       -   1* │ ★ leader  ● replica  ○ learner  ✕ dead
+          ▸ us-east-a    -   1* │ (3) worst of 3 shards  Stop and Lose count services
+         Shared                 │ * may lose all  ! weak spot
+           feed-9       +1    1 │
+           kernel-6.1   +1   1* │
+         region›az›rack›node    │
+         ─ Now ────────────────────────────────────────────────── press 3 for details ─
+         why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and
+                     it needs 2
+                   archive: its primary was in eu-west-a, and nothing takes over
+         may lose: ledger (writes)
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
-         pauses:   events: 9 s
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
          K heal eu-west-a   W recover   u undo   → open   Tab view   ? help   q quit
     - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -571,39 +571,39 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed      Level   Stops Loses │  Service    Quorum         Now             Data
-         ▾ eu-west      region     +1  all  │• ledger !   1 up, needs 2  DOWN in 1 of 3  may lose writes in 1 of 3
-        >  ▾ eu-west-a  az        DEAD      │• events     2 up, needs 2  no spare        safe
-             ▾ rack-1   rack      DEAD      │• archive    primary down   DOWN            may lose writes
-                 a1     node      DEAD      │
-                 a2     node      DEAD      │  region     ╭───────────────────── eu-west ─────────────────────╮ ╭─ us-east ─╮
-             ▾ rack-2   rack      DEAD      │  az         ╭─────>eu-west-a ✕ ─────╮ ╭ eu-west-b ╮ ╭ eu-west-c ╮ ╭ us-east-a ╮
-                 a3     node      DEAD      │  rack       rack-1 ✕     rack-2 ✕     rack-3        rack-4        rack-5
-           ▾ eu-west-b  az         +1  some │  ledger-2   ✕ a1         ✕ a3         ● b1          ·             ·
-             ▾ rack-3   rack       +1  some │  ledger (2) ✕ a1,a2      ·            ● b1,b2       ● c1,c2       ·
-                 b1     node       +1  some │  events-0   ·            ✕ a3         ★ b2          ● c1          ·
-                 b2     node       +1  -    │  events-1   ✕ a1         ·            ★ b1          ● c2          ·
-           ▾ eu-west-c  az         +1  -    │  archive    ✕ a2         ·            ·             ·             ○ d1
-             ▾ rack-4   rack       +1  -    │  ★ leader  ● replica  ○ learner  ✕ dead  (2) = 2 shards  • in selection
-                 c1     node       +1  -    │
-                 c2     node       +1  -    │
-         ▾ us-east      region      -  all  │
-           ▾ us-east-a  az          -  all  │
-             ▾ rack-5   rack        -  all  │
-                 d1     node        -  all  │
-         Shared                             │
-           feed-9       power      +1  some │
-           kernel-6.1   release    +1  all  │
-                                            │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         may lose: ledger: acknowledged writes in ledger-2; not yet copied to b1
-                   archive: acknowledged writes; not yet copied to d1
-         stopped:  ledger-2: down (1 up, needs 2)
-                   archive: down (primary down)
+         If killed    Stop Lose │ Service       Quorum                           Now
+         ▾ eu-west      +1   2* │ ledger (3) !  ✕ ✕ ●  1 up, needs 2             1 OF 3 SHARDS DOWN, may lose writes
+        > ▾ eu-west-a DEAD      │ events (2)    ✕ ★ ●  2 in sync, needs 2        no spare
+           ▾ rack-1   DEAD      │ archive       ✕  ○   primary down              DOWN, may lose writes
+              a1      DEAD      │
+              a2      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop and Lose count services
+           ▾ rack-2   DEAD      │ * may lose all  ! weak spot
+              a3      DEAD      │
+          ▾ eu-west-b   +1    1 │
+           ▾ rack-3     +1    1 │
+              b1        +1    1 │
+              b2        +1    - │
+          ▾ eu-west-c   +1    - │
+           ▾ rack-4     +1    - │
+              c1        +1    - │
+              c2        +1    - │
+         ▾ us-east       -   1* │
+          ▾ us-east-a    -   1* │
+           ▾ rack-5      -   1* │
+              d1         -   1* │
+         Shared                 │
+           feed-9       +1    1 │
+           kernel-6.1   +1   1* │
+         region›az›rack›node    │
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+         why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
+                   archive: its primary was in eu-west-a, and nothing takes over
+         may lose: that data is gone only if eu-west-a never returns
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
-         pauses:   events: 9 s
-                   ledger, 2 of 3 shards: 2 s
+         which:    ledger: acknowledged writes in ledger-2
+         pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+
 
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal eu-west-a   W recover   u undo   → services   Enter zoom in   Tab next view   ? help   q quit
@@ -614,39 +614,39 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed      Level   Stops Loses  Services                │  Service    Quorum              Now             Data
-         ▾ eu-west      region     +1  all                           │• ledger     1 up, needs 2       DOWN in 1 of 3  may lose writes in 1 of 3
-        >  ▾ eu-west-a  az        DEAD                               │• events     2 in sync, needs 2  no spare        safe
-             ▾ rack-1   rack      DEAD                               │• archive    primary down        DOWN            may lose writes
-                 a1     node      DEAD       ledger, events          │
-                 a2     node      DEAD       ledger, archive         │  region             ╭───────────────────────── eu-west ─────────────────────────╮ ╭── us-east ──╮
-             ▾ rack-2   rack      DEAD                               │  az                 ╭───────>eu-west-a ✕ ───────╮ ╭─ eu-west-b ─╮ ╭─ eu-west-c ─╮ ╭─ us-east-a ─╮
-                 a3     node      DEAD       ledger, events          │  rack               rack-1 ✕       rack-2 ✕       rack-3          rack-4          rack-5
-           ▾ eu-west-b  az         +1  some                          │  ledger-2           ✕ a1           ✕ a3           ● b1            ·               ·
-             ▾ rack-3   rack       +1  some                          │  ledger (2 shards)  ✕ a1,a2        ·              ● b1,b2         ● c1,c2         ·
-                 b1     node       +1  some  ledger, events          │  events-0           ·              ✕ a3           ★ b2            ● c1            ·
-                 b2     node       +1  -     ledger, events          │  events-1           ✕ a1           ·              ★ b1            ● c2            ·
-           ▾ eu-west-c  az         +1  -                             │  archive            ✕ a2           ·              ·               ·               ○ d1
-             ▾ rack-4   rack       +1  -                             │  ★ leader  ● replica  ○ learner  ✕ dead  • in selection
-                 c1     node       +1  -     ledger, events          │
-                 c2     node       +1  -     ledger, events          │
-         ▾ us-east      region      -  all                           │
-           ▾ us-east-a  az          -  all                           │
-             ▾ rack-5   rack        -  all                           │
-                 d1     node        -  all   archive                 │
+         If killed      Level     Stop Lose  Services                │               ╭───────── eu-west ─────────╮ ╭us-east╮
+         ▾ eu-west      region      +1   2*                          │ Service      >eu-west-a eu-west-b eu-west-c us-east-a  Quorum            Now
+        >  ▾ eu-west-a  az        DEAD                               │ ledger (3) !  4✕        3●        2●        ·          1 up, needs 2     1 OF 3 SHARDS DOWN, may lose writes
+             ▾ rack-1   rack      DEAD                               │ events (2)    ✕ a1,a3   ★ b1,b2   ● c1,c2   ·          2 up, needs 2     no spare
+                 a1     node      DEAD       ledger, events          │ archive       ✕ a2      ·         ·         ○ d1       primary down      DOWN, may lose writes
+                 a2     node      DEAD       ledger, archive         │
+             ▾ rack-2   rack      DEAD                               │ ★ leader  ● replica  ○ learner  ✕ dead  3● = 3 replicas  (3) = 3 shards  Stop and Lose count services  * may lose all  ! weak spot
+                 a3     node      DEAD       ledger, events          │
+           ▾ eu-west-b  az          +1    1                          │
+             ▾ rack-3   rack        +1    1                          │
+                 b1     node        +1    1  ledger, events          │
+                 b2     node        +1    -  ledger, events          │
+           ▾ eu-west-c  az          +1    -                          │
+             ▾ rack-4   rack        +1    -                          │
+                 c1     node        +1    -  ledger, events          │
+                 c2     node        +1    -  ledger, events          │
+         ▾ us-east      region       -   1*                          │
+           ▾ us-east-a  az           -   1*                          │
+             ▾ rack-5   rack         -   1*                          │
+                 d1     node         -   1*  archive                 │
          Shared                                                      │
-           feed-9       power      +1  some  ledger, events, archive │
-           kernel-6.1   release    +1  all   ledger, events, archive │
+           feed-9       power       +1    1  ledger, events, archive │
+           kernel-6.1   release     +1   1*  ledger, events, archive │
                                                                      │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         may lose: ledger: acknowledged writes in ledger-2; not yet copied to b1
-                   archive: acknowledged writes; not yet copied to d1
-         stopped:  ledger-2: down (1 up, needs 2)
-                   archive: down (primary down)
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+         why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
+                   archive: its primary was in eu-west-a, and nothing takes over
+         may lose: that data is gone only if eu-west-a never returns
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
-         pauses:   events: 9 s
-                   ledger, 2 of 3 shards: 2 s
+         which:    ledger: acknowledged writes in ledger-2
+         pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+
 
 
 
@@ -676,12 +676,12 @@
          Payments (simulation)             Map
           OUTAGE   2 of 3 services stop (1
          partly); 2 may lose data.
-         If killed      Level   Stops Loses
-         ▾ eu-west      region     +1  all
+         If killed      Level     Stop Lose
+         ▾ eu-west      region      +1   2*
         >  ▸ eu-west-a  az        DEAD
-           ▸ eu-west-b  az         +1  some
-           ▸ eu-west-c  az         +1  -
-         ▸ us-east      region      -  all
+           ▸ eu-west-b  az          +1    1
+           ▸ eu-west-c  az          +1    -
+         ▸ us-east      region       -   1*
          ↓ 3 more  → services
          ─ start › kill eu-west-a ─────────────
          K heal eu-west-a   W recover   ? help
@@ -720,19 +720,19 @@
 
           OUTAGE   secrets stops.
 
-         If killed  Stops Loses │  Service    Quorum         Now        Data
-        >▾ a            -  -    │• secrets    0 up, needs 2  DOWN       safe
-             n1         -  -    │• shop       3 up, needs 2  running    safe
-         ▾ b            -  -    │
-             n2         -  -    │             a          b          c
-         ▾ c            -  -    │  secrets    ⊖ n1       ⊖ n2       ⊖ n3
-             n3         -  -    │  shop       ● n1       ● n2       ● n3
-         az › node              │  ● replica  ⊖ not serving  • in selection
-         ─ Now ────────────────────────────────────────────────────────────────────────
-         stopped: secrets: down (0 up, needs 2); 3 replicas are back, but sealed, and
-                    have no vote
+         If killed  Stop Lose │ Service Quorum        Now
+        >▾ a           -    - │ secrets ⊖⊖⊖ 0 serving DOWN
+             n1        -    - │ shop    ● ● ● needs 2 ok
+         ▾ b           -    - │
+             n2        -    - │ ● replica  ⊖ not serving  ● in a
+         ▾ c           -    - │ Stop and Lose count services
+             n3        -    - │
+         az › node            │
+         ─ Now ────────────────────────────────────────────────── press 3 for details ─
+         why:     secrets: 3 replicas are back, but sealed, and have no vote
          way out: let the restarted members of secrets vote again
          status:  secrets has sealed replicas: press T to unseal them
+
 
 
 

@@ -37,11 +37,11 @@
          them, and that zone must not fail. With an even split, neither may.
 
 
-                    zone-a ✕       zone-b         zone-c   Quorum         Now
-         small-db   ✕ a1 ✕ a2      ● b1           ·        1 up, needs 2  DOWN, may lose
-         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·        2 up, needs 3  DOWN, may lose
-         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·        3 up, needs 4  DOWN
-         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1     3 up, needs 3  runs, no spare
+                    zone-a ✕       zone-b         zone-c Quorum         Now
+         small-db   ✕ a1 ✕ a2      ● b1           ·      1 up, needs 2  DOWN, data risk
+         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·      2 up, needs 3  DOWN, data risk
+         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·      3 up, needs 4  DOWN
+         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1   3 up, needs 3  runs, no spare
          ★ leader  ● replica  ▲ witness  ✕ dead
 
          may lose: small-db, large-db (writes)
@@ -128,18 +128,18 @@
 
           ALL SERVICES UP
 
-         Domain                 |  Service    Quorum         Now        Data
-         - eu                   |o orders     3 up, needs 2  running    safe
-        >  - eu-1               |o carts      3 up, needs 2  running    safe
-             + dc-a             |  archive    primary only   running    safe
-           - eu-2               |
-             + dc-b             |  region     +----------- eu ------------+ +- us --+
-           + eu-3               |  az        >eu-1<          eu-2    eu-3   us-1
-         - us                   |  orders (3) L 3 nodes      R n4,n5 R n6   .
-           + us-1               |  carts !    L n1 R n2 R n3 .       .      .
-         Shared                 |  archive    .              .       L n6   S n7 B n8
-           feed-7               |  L leader  R replica  S learner  B backup
-         region>az>dc>rack>node |  (3) = 3 shards  o in selection  ! weak spot
+         Domain               | Service    Quorum            Now
+         - eu                 | orders (3) L R R  needs 2    ok
+        >  - eu-1             | carts      L R R  needs 2    ok
+             + dc-a           | archive    L  S B a primary  ok
+           - eu-2             |
+             + dc-b           | L leader  R replica  S learner  B backup
+           + eu-3             | (3) worst of 3 shards  R in eu-1
+         - us                 |
+           + us-1             |
+         Shared               |
+           feed-7             |
+         region>az>dc>rack    |
          - Now ------------------------------------------------------------------------
          services: all are up
          holds:    orders (3 replicas), carts (3 replicas)
@@ -212,13 +212,13 @@
          it. The number of votes was right, but the places were not.
 
 
-                       east X          west       north    Quorum         Now
+                       east X         west      north Quorum         Now
 
-         small-db      X e1            L w1       R n1     2 up, needs 2  runs, no spare
+         small-db      X e1           L w1      R n1  2 up, needs 2  runs, no spare
 
-         balanced-db   X e1 X e2       L w1 R w2  R n1     3 up, needs 3  runs, no spare
+         balanced-db   X e1 X e2      L w1 R w2 R n1  3 up, needs 3  runs, no spare
 
-         east-heavy-db X e1 X e2 X e3  R w1       R n1     2 up, needs 3  DOWN, may lose
+         east-heavy-db X e1 X e2 X e3 R w1      R n1  2 up, needs 3  DOWN, may lose data
 
          L leader  R replica  X dead
 
@@ -321,8 +321,8 @@
           1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-33 faint, 35-36 ok, 37-38 faint, 40-40 frame, 65-72 at-risk
         |
           12-25 killed-body
-        | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2  DOWN, may lose
-          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-78 at-risk
+        | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2  DOWN, data risk
+          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-70 faint, 71-79 loses
         |
           12-25 killed-body
         | archive    .              .       L n6 S n7 B n8 primary only   running
@@ -334,7 +334,7 @@
         |
 
         | may lose: carts (all data)
-          1-10 faint, 11-26 at-risk
+          1-10 faint, 11-26 loses
         | pauses:  orders  7 s
           1-7 strong
         |
@@ -359,8 +359,8 @@
          region         ╭── us-east-1 ──╮ eu-west-1
          az             1a    1b    1c    1a        Quorum         Now
          catalogue (4)  ◒     ◒     ●     ·         2 up, needs 2  no spare
-         orders (6)     ◒     ◒     ●     ·         1 up, needs 2  READ-ONLY in 1 of 6
-         carts (3)      ◒     ◒     ●     ·         1 up, needs 2  SOME STOP, may lose
+         orders (6)     ◒     ◒     ●     ·         1 up, needs 2  1 SHARD READ-ONLY
+         carts (3)      ◒     ◒     ●     ·         1 up, needs 2  1 SHARD DOWN
          billing        ★ a3  ·     ◇ c4  ○ d1      primary + 1    running
          shared         feed-7 (power)  DEAD
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
@@ -383,7 +383,7 @@
          az         ╭1a─╮ ╭1b─╮ ╭1c─╮ ╭─ 1a ──╮
          rack       1✕ 2  1✕ 2  1✕ 2  d-rack-1
          carts (3)  1✕ 2● 1✕ 2● 1✕ 2● ·
-          0 up, needs 2 SOME STOP, may lose
+          0 up, needs 2 1 SHARD DOWN, data risk
          ↓ 3 more, 2 hurt
          shared     feed-7 (power)  DEAD
          ● replica  ✕ dead  2● = 2 replicas
@@ -492,11 +492,11 @@
 
 
          site       ╭── strasbourg ───╮ roubaix gravelines
-         building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum         Now
-         intranet   ✕    ✕    ·    ·    ·       ·          primary down   DOWN, may lose
-         forum      ·    ✕    ·    ·    ◇       ·          primary down   DOWN, may lose
-         shop       ·    ✕    ·    ·    ·       ★          primary only   LOST 1 s
-         webs       ●    ·    ●    ●    ·       ·          3 of 3 up      running
+         building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum        Now
+         intranet   ✕    ✕    ·    ·    ·       ·          primary down  DOWN, data risk
+         forum      ·    ✕    ·    ·    ◇       ·          primary down  DOWN, data risk
+         shop       ·    ✕    ·    ·    ·       ★          primary only  LOST 1 s
+         webs       ●    ·    ●    ●    ·       ·          3 of 3 up     running
          ★ leader  ● replica  ◇ backup  ✕ dead
 
          may lose: intranet (all data); forum (up to 24 h)

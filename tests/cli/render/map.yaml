@@ -17,24 +17,24 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
-         If killed     Stops Loses │  Service     Quorum         Now         Data
-        >▾ east [1]      CUT OFF   │• orchestrat… has 2, needs 2 no spare    -
-          ▾ east-dc        -  some │• mysql       on both sides  SPLIT BRAIN LOST writes
-             mysql-e1      -  some │
-             mysql-e2      -  -    │               >east ⊘    ┊west       cloud
-             orch-e1       -  -    │  orchestrator  ⊖         ┊●          ●
-         ▾ west [2]        1  some │  …cluster-1    ★ ○       ┊★ ○        ·
-          ▸ west-dc        1  some │  …cluster-2    ★ ○       ┊★ ○        ·
-         ▾ cloud [2]       1  -    │  …cluster-3    ★ ○       ┊★ ○        ·
-          ▾ public-cloud   1  -    │  …cluster-4    ★ ○       ┊★ ○        ·
-         ↓ 1 more  [1] side        │  ★ leader  ● replica  ○ standby  ⊖ not serving
-         ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
-         lost:        mysql (writes)
-         split brain: mysql
-         risk:        mysql: when the partition ends, only one side keeps its writes
-         way out:     end the partition
-         sides:       1: east: clients can write only to mysql
-                      2: west and cloud: clients can write
+         If killed   Stop Lose │ Service      Quorum               Now
+        >▾ east [1]  CUT OFF   │ orchestrator ⊖┊● ●    2 reachable no spare
+           ▸ east-dc    -    1 │ mysql (4)    ★ ○┊★○ on both sides SPLIT BRAIN
+         ▾ west [2]     1    1 │
+           ▸ west-dc    1    1 │ ★ leader  ● replica  ○ standby  ⊖ not serving
+         ▸ cloud [2]    1    - │ ┊ partition  (4) worst of 4 shards  ● in east
+         [1] side  coast›site  │ Stop and Lose count services
+         ─ Now ────────────────────────────────────────────────── press 3 for details ─
+         lost:    mysql (writes)
+         why:     mysql: mysql-e1 and mysql-w1 both lead
+         risk:    mysql: when the partition ends, only one side keeps its writes
+         way out: end the partition
+         sides:   1: east: clients can write only to mysql
+                  2: west and cloud: clients can write
+         pauses:  orchestrator: 10 s
+
+
+
          ─ start › isolate east ───────────────────────────────────────────────────────
          X reconnect   K kill east   W recover   u undo   → services   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
@@ -222,29 +222,29 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut off.
 
-         If killed         Level Stops Loses │  Service         Quorum          Now          Data
-        >▾ east [1]        coast   CUT OFF   │• orchestrator    has 2, needs 2  no spare     -
-           ▾ east-dc       site      -  some │• mysql           on both sides   SPLIT BRAIN  LOST writes
-               mysql-e1    node      -  some │
-               mysql-e2    node      -  -    │                 >east ⊘      ┊west         cloud
-               orch-e1     node      -  -    │  orchestrator    ⊖           ┊●            ●
-         ▾ west [2]        coast     1  some │  mysql/cluster-1 ★ ○         ┊★ ○          ·
-           ▾ west-dc       site      1  some │  mysql/cluster-2 ★ ○         ┊★ ○          ·
-               mysql-w1    node      -  some │  mysql/cluster-3 ★ ○         ┊★ ○          ·
-               mysql-w2    node      -  -    │  mysql/cluster-4 ★ ○         ┊★ ○          ·
-               orch-w1     node      1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving  ⊘ ┊ link cut
-         ▾ cloud [2]       coast     1  -    │  • in selection
-           ▾ public-cloud  site      1  -    │
-         ↓ 1 more  [1] side                  │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         lost:        mysql: acknowledged writes; lost all writes since step 1 on the losing side
-         split brain: mysql, 4 shards: accepts writes on both sides
-         risk:        mysql: when the partition ends, only one side keeps its writes
-         way out:     end the partition
-         sides:       1: east: clients can write only to mysql
-                      2: west and cloud: clients can write
-         pauses:      orchestrator: 10 s
-
+         If killed       Stop Lose │ Service      Quorum                         Now
+        >▾ east [1]      CUT OFF   │ orchestrator ⊖┊● ●     2 reachable, needs 2 no spare
+          ▾ east-dc         -    1 │ mysql (4)    ★  ○┊★ ○  on both sides        SPLIT BRAIN, LOST writes
+             mysql-e1       -    1 │
+             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not serving  ┊ partition
+             orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop and Lose count services
+         ▾ west [2]         1    1 │
+          ▾ west-dc         1    1 │
+             mysql-w1       -    1 │
+             mysql-w2       -    - │
+             orch-w1        1    - │
+         ▾ cloud [2]        1    - │
+          ▾ public-cloud    1    - │
+             orch-c1        1    - │
+         [1] side  coast›site›node │
+         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for details ─
+         lost:    mysql (writes)
+         why:     mysql: mysql-e1 and mysql-w1 both lead
+         risk:    mysql: when the partition ends, only one side keeps its writes
+         way out: end the partition
+         sides:   1: east: clients can write only to mysql
+                  2: west and cloud: clients can write
+         pauses:  orchestrator: 10 s
 
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
@@ -255,29 +255,29 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut from west.
 
-         If killed         Level Stops Loses │  Service         Quorum          Now          Data
-        >▾ east [1]        coast   LINK CUT  │• orchestrator    has 2, needs 2  no spare     -
-           ▾ east-dc       site      -  some │• mysql           on both sides   SPLIT BRAIN  LOST writes
-               mysql-e1    node      -  some │
-               mysql-e2    node      -  -    │                 >east ⊘      ┊west ⊘       cloud ⊘
-               orch-e1     node      -  -    │  orchestrator    ⊖           ┊●            ●
-         ▾ west [2]        coast   LINK CUT  │  mysql/cluster-1 ★ ○         ┊★ ○          ·
-           ▾ west-dc       site      1  some │  mysql/cluster-2 ★ ○         ┊★ ○          ·
-               mysql-w1    node      -  some │  mysql/cluster-3 ★ ○         ┊★ ○          ·
-               mysql-w2    node      -  -    │  mysql/cluster-4 ★ ○         ┊★ ○          ·
-               orch-w1     node      1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving  ⊘ ┊ link cut
-         ▾ cloud [2]       coast   LINK CUT  │  • in selection
-           ▾ public-cloud  site      1  -    │
-         ↓ 1 more  [1] side                  │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         lost:        mysql: acknowledged writes; lost all writes since step 1 on the losing side
-         split brain: mysql, 4 shards: accepts writes on both sides
-         risk:        mysql: when the partition ends, only one side keeps its writes
-         way out:     end the partition
-         sides:       1: east: clients can write only to mysql
-                      2: west and cloud: clients can write
-         pauses:      orchestrator: 10 s
-
+         If killed       Stop Lose │ Service      Quorum                         Now
+        >▾ east [1]      LINK CUT  │ orchestrator ⊖┊● ●     2 reachable, needs 2 no spare
+          ▾ east-dc         -    1 │ mysql (4)    ★  ○┊★ ○  on both sides        SPLIT BRAIN, LOST writes
+             mysql-e1       -    1 │
+             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not serving  ┊ partition
+             orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop and Lose count services
+         ▾ west [2]      LINK CUT  │
+          ▾ west-dc         1    1 │
+             mysql-w1       -    1 │
+             mysql-w2       -    - │
+             orch-w1        1    - │
+         ▾ cloud [2]     LINK CUT  │
+          ▾ public-cloud    1    - │
+             orch-c1        1    - │
+         [1] side  coast›site›node │
+         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for details ─
+         lost:    mysql (writes)
+         why:     mysql: mysql-e1 and mysql-w1 both lead
+         risk:    mysql: when the partition ends, only one side keeps its writes
+         way out: end the partition
+         sides:   1: east: clients can write only to mysql
+                  2: west and cloud: clients can write
+         pauses:  orchestrator: 10 s
 
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
@@ -287,14 +287,14 @@
       stdout: |2
          Cassandra, 3 + 3 and 3 + 2 (simulation)                           Map  Replicas  Shards  Timeline
           SPLIT BRAIN   sessions accepts writes on several sides; 2 stop; reports is cut off.
-         If killed         Level Stops Loses │  Service     Quorum              Now          Data
-        >▾ eu-west [1]     dc      CUT OFF   │• sessions    on both sides       SPLIT BRAIN  conflicts
-           ▸ west-rack-1   rack     +1  -    │• accounts    has 3, needs 4      DOWN         safe
-           ▸ west-rack-2   rack     +1  -    │• ledger      has 0, needs 2      READ-ONLY    safe
-           ▸ west-rack-3   rack     +1  -    │• reports     2 outside, needs 3  CUT OFF      safe
-         ▸ eu-central [2]  dc        -  some │
-         [1] side                            │• in eu-west
-         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for reasons ─
+         If killed        Stop Lose │ Service      Quorum                        Now
+        >▾ eu-west [1]    CUT OFF   │ sessions (2) ● ● ●┊● ● ●  on both sides    SPLIT BRAIN, conflicts
+           ▸ west-rack-1    +1    - │ accounts     ⊖⊖⊖┊⊖⊖⊖  3 reachable, needs 4 DOWN
+           ▸ west-rack-2    +1    - │ ledger       ● ● ●┊⊖ ⊖ ⊖  2 per datacenter READ-ONLY
+           ▸ west-rack-3    +1    - │ reports      ● ● ●┊⊖ ⊖  2 outside, needs 3 CUT OFF
+         ▸ eu-central [2]    -    1 │
+                                    │ ● replica  ⊖ not serving  ┊ partition  (2) worst of 2 shards
+         [1] side  dc › rack › node │ ● in eu-west  Stop and Lose count services
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill eu-west   W recover   u undo   → services   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -303,14 +303,14 @@
       stdout: |2
          network.yaml (simulation)                                         Map  Replicas  Shards  Timeline
           SPLIT BRAIN   cache accepts writes on several sides and lost data.  sw (switch) failed.
-         If killed     Level  Stops Loses │  Service  Quorum         Now          Data
-         ▸ az-1        az         -  some │• cache    on both sides  SPLIT BRAIN  LOST writes
-         ▸ az-2 [3]    az         -  some │
-         ▸ az-3 [3]    az         -  -    │             az-1         az-2         az-3
-         Shared                           │  cache      ★ n1         ★ n3         ○ n5
-        >  sw          switch   DEAD      │  ★ leader  ○ standby  ⊘ link cut  • in selection
-         [1] side                         │
-         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for reasons ─
+         If killed  Stop Lose │ Service  Quorum                        Now
+         ▸ az-1        -    1 │ cache    ★┊★ ○   on both sides         SPLIT BRAIN, LOST writes
+         ▸ az-2 [3]    -    1 │
+         ▸ az-3 [3]    -    - │ ★ leader  ○ standby  ┊ partition  ● in sw  Stop and Lose count services
+         Shared               │
+        >  sw       DEAD      │
+         [1] side  az › node  │
+         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for details ─
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal sw   W recover   u undo   → services   Enter its shards   ? help   q quit
 
@@ -336,24 +336,24 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-         If killed   Stops Loses │  Service      Quorum         Now        Data
-         ▾ us-east-1     3  all  │• catalogue    3 up, needs 2  running    safe
-          ▾ us-east-1a   -  some │• orders !     3 up, needs 2  running    safe
-           ▸ dc-a        -  some │• carts        3 up, needs 2  running    safe
-          ▾ us-east-1b   -  -    │  billing      primary + 1    running    safe
-           ▸ dc-b        -  -    │
-          ▸ us-east-1c   -  -    │
-         ▾ eu-west-1     -  -    │
-          ▸ eu-west-1a   -  -    │
-         Shared                  │
-        >  feed-7        2  some │
-         region›az›dc›rack›node  │• in feed-7  ! weak spot
-         ─ If feed-7 fails ────────────────────────────────────────────────────────────
-         holds:      catalogue (4 replicas), orders (5 replicas), carts (2 replicas)
-         may lose:   carts (writes)
-         would stop: orders, carts
-         weak spot:  orders-2 must survive feed-7 (power), but 2 of its 3 replicas are
-                       on feed-7
+         If killed     Stop Lose │ Service       Quorum          If feed-7 fails
+         ▾ us-east-1      3   4* │ catalogue (4) ★●●  needs 2    would have no spare
+          ▾ us-east-1a    -    1 │ orders (6) !  ●●★  needs 2    1 shard would stop
+           ▸ dc-a         -    1 │ carts (3)     ●●●  needs 2    1 shard would stop
+          ▾ us-east-1b    -    - │ billing       ★ ◇○ a primary  ok
+           ▸ dc-b         -    - │
+          ▸ us-east-1c    -    - │ ★ leader  ● replica  ○ standby  ◇ backup
+         ▾ eu-west-1      -    - │ (4) worst of 4 shards  ● in feed-7
+          ▸ eu-west-1a    -    - │ Stop and Lose count services  * may lose all
+         Shared                  │ ! weak spot
+        >  feed-7         2    1 │
+         region›az›dc›rack›node  │
+         ─ If feed-7 fails ────────────────────────────────────── press 3 for details ─
+         why:       carts (1 of 3 shards), orders (1 of 6 shards): 2 of its 3 replicas
+                      are on feed-7, and it needs 2
+         may lose:  carts (writes)
+         weak spot: orders-2 must survive feed-7 (power), but 2 of its 3 replicas are
+                      on feed-7
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ↑↓ choose   K kill feed-7   → services   S fix   / search   ? help   q quit
     - run: render --panel map ../../../topologies/example.yaml kill feed-7 and drain us-east-1c
@@ -363,24 +363,24 @@
 
           OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed   Stops Loses │  Service     Quorum        Now       Data
-         ▾ us-east-1   more all  │• catalogue   1 up, needs 2 DOWN      safe
-          ▾ us-east-1a more some │• orders !    0 up, needs 2 STOPS 4/6 safe
-           ▸ dc-a      1 DEAD    │• carts       0 up, needs 2 DOWN 1/3  may lose writes
-          ▾ us-east-1b more some │  billing     primary + 1   degraded  safe
-           ▸ dc-b      1 DEAD    │
-          ▸ us-east-1c SHUT DOWN │
-         ▾ eu-west-1     -  -    │
-          ▸ eu-west-1a   -  -    │
-         Shared                  │
-        >  feed-7      DEAD      │
-         region›az›dc›rack›node  │• in feed-7  ! weak spot
-         ─ Now ────────────────────────────────────────────────── press 3 for reasons ─
+         If killed     Stop Lose │ Service       Quorum          Now
+         ▾ us-east-1   more   4* │ catalogue (4) ✕●□  needs 2    DOWN
+          ▸ us-east-1a 1 DEAD    │ orders (6) !  ✕✕□  needs 2    4 OF 6 SHARDS STOPPED
+          ▸ us-east-1b 1 DEAD    │ carts (3)     ✕✕□  needs 2    1 SHARD DOWN, data risk
+          ▸ us-east-1c SHUT DOWN │ billing       ★ □○ a primary  degraded
+         ▾ eu-west-1      -    - │
+          ▸ eu-west-1a    -    - │ ★ leader  ● replica  ○ standby  □ shut down  ✕ dead
+         Shared                  │ (4) worst of 4 shards  Stop and Lose count services
+        >  feed-7      DEAD      │ * may lose all  ! weak spot
+         region›az›dc›rack›node  │
+         ─ Now ────────────────────────────────────────────────── press 3 for details ─
+         why:      carts (1 of 3 shards), orders (1 of 6 shards): all 3 of its replicas
+                     were in us-east-1c and feed-7
+                   catalogue: 2 of its 3 replicas were in us-east-1c and feed-7, and it
+                     needs 2
          may lose: carts (writes)
-         stopped:  catalogue (no quorum); orders (4 of 6 shards); carts (1 of 3 shards)
          way out:  bring back feed-7
                    or press W for a plan with 3 steps
-
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K heal feed-7   W recover   u undo   → services   S fix   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -390,24 +390,24 @@
 
           OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed      Stops Loses |  Service     Quorum      Now       Data
-          - ..east-1b [1] more some |o catalogue   1, needs 2  DOWN      safe
-           + dc-b         1 DEAD    |o orders !    1, needs 2  SOME STOP safe
-          + ..east-1c [2] CUT OFF   |o carts       1, needs 2  DOWN 1/3  may lose writes
-         - eu-west-1 [1]    -  -    |  billing     primary + 1 degraded  safe
-          + eu-west-1a      -  -    |
-         Shared                     |
-        >  feed-7         DEAD      |
-         ^ 3 more  [1] side         |o in feed-7  ! weak spot
-         - Now -------------------------------------------------- press 3 for reasons -
+         If killed        Stop Lose | Service      Quorum          Now
+         - us-east-1      more   4* | catalo.. (4) X_:_            DOWN
+          + ..east-1a [1] 1 DEAD    | orders (6) ! XX:L  needs 2   4 SHARDS READ-ONLY
+          + ..east-1b [1] 1 DEAD    | carts (3)    XX:R  needs 2   1 SHARD DOWN
+          + ..east-1c [2] CUT OFF   | billing      L S:_ a primary degraded
+         - eu-west-1 [1]     -    - |
+          + eu-west-1a       -    - | L leader  R replica  S standby  _ not serving
+         Shared                     | X dead  : partition  (4) worst of 4 shards
+        >  feed-7         DEAD      | Stop and Lose count services  * may lose all
+         [1] side  region>az>dc     | ! weak spot
+         - Now -------------------------------------------------- press 3 for details -
+         why:      carts, orders: it has 1 of 3 replicas left, and needs 2 to write
+                   catalogue: no side of the partition has a quorum
          may lose: carts (writes)
-         stopped:  catalogue (no quorum); orders (4 of 6 shards); carts (1 of 3 shards)
          way out:  bring back feed-7
          sides:    1: us-east-1a, us-east-1b and eu-west-1: clients can write to
                      billing
                    clients can write to a part of orders and carts
-                   2: us-east-1c: clients can't write
-         pauses:   orders, 2 of 6 shards: 9 s
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
          K heal feed-7   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
@@ -417,43 +417,43 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed          Level  Stops Loses │  Service    Quorum         Now        Data             If us-east1 fails
-        >▾ us-east1         region     1  some │• system     5 up, needs 3  running    safe             no spare, pauses 9 s
-           ▾ us-east1-b     az         -  -    │• ledger     5 up, needs 3  running    safe             no spare, pauses 9 s
-               e1           node       -  -    │• catalog    3 up, needs 2  running    safe             down, may lose writes
-               e2           node       -  -    │
-           ▾ us-east1-c     az         -  -    │                   us-east1         us-central1         us-west1
-               e3           node       -  -    │  system           ★ e1 ● e3        ● c1 ● c3           ● w1
-               e4           node       -  -    │  ledger (2)       ● ● 4 nodes      ● ● 4 nodes         ● w3,w5
-           ▾ us-east1-d     az         -  -    │  ledger/range-12  ● e4 ● e6        ● c6                ★ w1 ● w3
-               e5           node       -  -    │  catalog (2)      ★ ● ● 6 nodes    ○ c2,c4             ○ w2,w6
-               e6           node       -  -    │  ★ leader  ● replica  ○ learner  (2) = 2 shards  • in selection
-         ▾ us-central1      region     -  -    │
-           ▾ us-central1-a  az         -  -    │
-               c1           node       -  -    │
-               c2           node       -  -    │
-           ▾ us-central1-b  az         -  -    │
-               c3           node       -  -    │
-               c4           node       -  -    │
-           ▾ us-central1-c  az         -  -    │
-               c5           node       -  -    │
-               c6           node       -  -    │
-         ▾ us-west1         region     -  -    │
-           ▾ us-west1-a     az         -  -    │
-               w1           node       -  -    │
-               w2           node       -  -    │
-           ▾ us-west1-b     az         -  -    │
-               w3           node       -  -    │
-               w4           node       -  -    │
-           ▾ us-west1-c     az         -  -    │
-               w5           node       -  -    │
-               w6           node       -  -    │
+         If killed          Level    Stop Lose │ Service      us-east1  us-central1 us-west1  Quorum                    If us-east1 fails
+        >▾ us-east1         region      1    1 │ system       ★ e1 ● e3 ● c1 ● c3   ● w1      5 up, needs 3             would have no spare, pause 9 s
+           ▾ us-east1-b     az          -    - │ ledger (3)   6●        5●          4●        5 up, needs 3             would have no spare, pause 9 s
+               e1           node        -    - │ catalog (2)  ★ ● ●     ○ c2,c4     ○ w2,w6   3 voting, needs 2         would stop, may lose writes
+               e2           node        -    - │
+           ▾ us-east1-c     az          -    - │ ★ leader  ● replica  ○ learner  6● = 6 replicas  (3) = 3 shards  Stop and Lose count services
+               e3           node        -    - │
+               e4           node        -    - │
+           ▾ us-east1-d     az          -    - │
+               e5           node        -    - │
+               e6           node        -    - │
+         ▾ us-central1      region      -    - │
+           ▾ us-central1-a  az          -    - │
+               c1           node        -    - │
+               c2           node        -    - │
+           ▾ us-central1-b  az          -    - │
+               c3           node        -    - │
+               c4           node        -    - │
+           ▾ us-central1-c  az          -    - │
+               c5           node        -    - │
+               c6           node        -    - │
+         ▾ us-west1         region      -    - │
+           ▾ us-west1-a     az          -    - │
+               w1           node        -    - │
+               w2           node        -    - │
+           ▾ us-west1-b     az          -    - │
+               w3           node        -    - │
+               w4           node        -    - │
+           ▾ us-west1-c     az          -    - │
+               w5           node        -    - │
+               w6           node        -    - │
                                                │
-         ─ If us-east1 fails ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         holds:      system (2 replicas), ledger (6 replicas), catalog (6 replicas)
-         may lose:   catalog (writes)
-         would stop: catalog
-         why:        catalog, 2 ranges: down (0 voters up, needs 2)
+         ─ If us-east1 fails ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+         why:    catalog: all 3 of its voters are in us-east1
+         pauses: system: 9 s; ledger: up to 9 s
+         holds:  system (2 replicas), ledger (6 replicas), catalog (6 replicas)
+
 
 
 
@@ -466,13 +466,13 @@
       stdout: |2
          An online shop (simulation)       Map
           ALL SERVICES UP   1 requirement is m…
-         If killed       Level  Stops Loses
-         ▸ us-east-1     region     3  all
-         ▾ eu-west-1     region     -  -
-           ▾ eu-west-1a  az         -  -
-             ▸ dc-d      dc         -  -
+         If killed       Level    Stop Lose
+         ▸ us-east-1     region      3   4*
+         ▾ eu-west-1     region      -    -
+           ▾ eu-west-1a  az          -    -
+             ▸ dc-d      dc          -    -
          Shared
-        >  feed-7        power      2  some
+        >  feed-7        power       2    1
          → services
          ─ Nothing real is touched. ───────────
          K kill feed-7   → services   ? help
@@ -484,18 +484,18 @@
 
           OUTAGE   2 of 4 services stop partly; carts may lose data.
 
-         Domain        Replicas  │  Service     Quorum        Now       Data
-          ▸ us-east-1b ✕ b1      │• catalogue   2 up, needs 2 no spare  safe
-          ▾ us-east-1c           │• orders !    1 up, needs 2 SOME STOP safe
-           ▾ dc-c                │• carts       1 up, needs 2 DOWN 1/3  may lose writes
-            ▸ c-rack-1           │  billing     primary + 1   running   safe
-            ▾ c-rack-2           │
+         Domain        Replicas  │ Service       Quorum          Now
+         ▾ us-east-1             │ catalogue (4) ✕●●  needs 2    no spare
+          ▸ us-east-1a ✕ a1      │ orders (6) !  ✕✕★  needs 2    1 OF 6 SHARDS READ-ONLY
+          ▸ us-east-1b ✕ b1      │ carts (3)     ✕✕●  needs 2    1 SHARD DOWN, data risk
+          ▾ us-east-1c           │ billing       ★ ◇○ a primary  ok
+           ▾ dc-c                │
+            ▸ c-rack-1           │ ★ leader  ● replica  ○ standby  ◇ backup  ✕ dead
+            ▾ c-rack-2           │ (4) worst of 4 shards  ● in c3  ! weak spot
         >      c3      ★         │
                c4                │
          ▸ eu-west-1             │
-         Shared                  │
-           feed-7      DEAD      │
-         ↑ 2 more  ✕ elsewhere   │★ leader  ✕ dead  • in c3  ! weak spot
+         ↓ 2 more                │
          ─ orders-2 ───────────────────────────────────── lines 1 to 5 of 14: press 3 ─
           Quorum              Now        Data  RPO  RTO
           1 in sync, needs 2  READ-ONLY  safe  0    unbounded
@@ -512,18 +512,18 @@
 
           NO SPARE   kv has no spare.  rack-39 failed.
 
-         If killed    Stops Loses │  Service  Quorum         Now        Data
-               rack-30    -  -    │• kv !     2 up, needs 2  no spare   safe
-               rack-31    -  -    │
-               rack-32    -  -    │  az         ╭────────────── a ───────────────╮ ╭b─╮
-               rack-33    -  -    │  row        row-1    row-2    row-3    hall    c
-               rack-34    -  -    │  kv !       ·        ·        ·        ★ ✕     ●
-               rack-35    -  -    │  ★ leader  ● replica  ✕ dead  • in selection
-               rack-36    -  -    │  ! weak spot
-               rack-37    -  -    │
-               rack-38    -  -    │
-        >      rack-39  DEAD      │
-         ↑↓ 396 more  rack        │
+         If killed    Stop Lose │ Service Quorum        Now
+             rack-30     -    - │ kv !    ★ ✕ ● needs 2 no spare
+             rack-31     -    - │
+             rack-32     -    - │ ★ leader  ● replica  ✕ dead
+             rack-33     -    - │ Stop and Lose count services  ! weak spot
+             rack-34     -    - │
+             rack-35     -    - │
+             rack-36     -    - │
+             rack-37     -    - │
+             rack-38     -    - │
+        >    rack-39  DEAD      │
+         ↑↓ 396 more  rack      │
          ─ Now ────────────────────────────────────────────────────────────────────────
          services: all are up
          holds:    kv (dead)
@@ -565,14 +565,14 @@
       stdout: |2
          zones.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP
-         Domain       Replicas  │  Service  Quorum         Now        Data
-        >▾ az-1       ★         │• db       3 up, needs 2  running    safe
-             a1                 │
-             a2                 │             az-1         az-2         az-3
-         ▸ az-2       ●         │  db         ★            ●            ●
-         ▸ az-3       ●         │  ★ leader  ● replica  • in selection
-         az › node              │
-         ─ If az-1 fails ────────────────────────── 2 more lines: press 3 for details ─
+         Domain     Replicas  │ Service Quorum        If az-1 fails
+        >▾ az-1     ★         │ db      ★ ● ● needs 2 would have no spare, pause 2 s
+             a1               │
+             a2               │ ★ leader  ● replica  ● in az-1
+         ▸ az-2     ●         │
+         ▸ az-3     ●         │
+         az › node            │
+         ─ If az-1 fails ──────────────────────────────────────── press 3 for details ─
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
 
@@ -586,23 +586,23 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed   Stops Loses │  Service         Quorum         Now        Data             If edge fails
-         ▾ prineville    -  -    │  database        3 up, needs 2  running    safe             -
-           ▸ prn         -  -    │  web             3 of 3 up      running    -                -
-         ▾ forest-city   -  -    │• name-servers    3 of 3 up      running    -                down
-           ▸ frc         -  -    │  tools           3 of 3 up      running    -                waits for name-servers
-         ▾ lulea         -  -    │
-           ▸ lla         -  -    │               prineville     forest-city     lulea       edge
-        >▸ edge          2  -    │  database     ★ db-prn       ● db-frc        ● db-lla    ·
-         Shared                  │  web          ● web-prn      ● web-frc       ● web-lla   ·
-           backbone      4  -    │  name-servers ·              ·               ·           ● ns-a ● ns-b ● ns-c
-                                 │  tools        ● web-prn      ● web-frc       ● web-lla   ·
-         region › site › node    │  ★ leader  ● replica  • in selection
-         ─ If edge fails ────────────────────────────────────────────────────────────────────────────────────────────
-         holds:      name-servers (3 replicas)
-         would stop: name-servers, tools
-         why:        name-servers: down (0 of 3 up)
-                     tools: waits for name-servers
+         If killed     Stop Lose │ Service       Quorum                       If edge fails
+         ▾ prineville     -    - │ database      ★ ● ●  3 up, needs 2         ok
+           ▸ prn          -    - │ web           ● ● ●  3 of 3 up             ok
+         ▾ forest-city    -    - │ name-servers  ● ● ●  3 of 3 up             would stop
+           ▸ frc          -    - │ tools         ● ● ●  3 of 3 up             would wait for name-servers
+         ▾ lulea          -    - │
+           ▸ lla          -    - │ ★ leader  ● replica  ● in edge  Stop and Lose count services
+        >▸ edge           2    - │
+         Shared                  │
+           backbone       4    - │
+         region › site › node    │
+         ─ If edge fails ────────────────────────────────────────────────────────────────────── press 3 for details ─
+         why:   name-servers: all 3 of its instances are in edge
+         holds: name-servers (3 replicas)
+
+
+
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
          ↑↓ choose   K kill edge   → open   Enter zoom in   Tab next view   D shut it down   w worst   ? help   q quit
@@ -613,21 +613,21 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed   Stops Loses │  Service         Quorum         Now        Data             If backbone fails
-         ▾ prineville    -  -    │• database        3 up, needs 2  running    safe             down
-           ▸ prn         -  -    │• web             3 of 3 up      running    -                waits for database
-         ▾ forest-city   -  -    │• name-servers    3 of 3 up      running    -                waits for web
-           ▸ frc         -  -    │• tools           3 of 3 up      running    -                waits for name-servers
-         ▾ lulea         -  -    │
-           ▸ lla         -  -    │               prineville     forest-city     lulea       edge
-         ▸ edge          2  -    │  database     ★ db-prn       ● db-frc        ● db-lla    ·
-         Shared                  │  web          ● web-prn      ● web-frc       ● web-lla   ·
-        >  backbone      4  -    │  name-servers ·              ·               ·           ● ns-a ● ns-b ● ns-c
-                                 │  tools        ● web-prn      ● web-frc       ● web-lla   ·
-         region › site › node    │  ★ leader  ● replica  • in selection
-         ─ If backbone fails ────────────────────────────────────────────────────────────────────────────────────────
-         holds:      database (3 replicas), web (3 replicas), name-servers (3 replicas), tools (3 replicas)
-         would stop: database, web, name-servers, tools
+         If killed     Stop Lose │ Service       Quorum                       If backbone fails
+         ▾ prineville     -    - │ database      ★ ● ●  3 up, needs 2         would stop
+           ▸ prn          -    - │ web           ● ● ●  3 of 3 up             would wait for database
+         ▾ forest-city    -    - │ name-servers  ● ● ●  3 of 3 up             would wait for web
+           ▸ frc          -    - │ tools         ● ● ●  3 of 3 up             would wait for name-servers
+         ▾ lulea          -    - │
+           ▸ lla          -    - │ ★ leader  ● replica  ● in backbone  Stop and Lose count services
+         ▸ edge           2    - │
+         Shared                  │
+        >  backbone       4    - │
+         region › site › node    │
+         ─ If backbone fails ────────────────────────────────────────────────────────────────── press 3 for details ─
+         why:   database: no side of the partition has the 2 votes that it needs
+         holds: database (3 replicas), web (3 replicas), name-servers (3 replicas), tools (3 replicas)
+
 
 
 
@@ -640,22 +640,22 @@
 
           OUTAGE   All 4 services stop.  backbone (network) failed.
 
-         If killed       Stops Loses │  Service         Quorum                Now                     Data
-         ▾ prineville [1]    -  -    │• database        1 reachable, needs 2  DOWN                    safe
-           ▸ prn             -  -    │• web             1 of 3 reachable      WAITS FOR database      -
-         ▾ forest-city [2]   -  -    │• name-servers    1 of 3 reachable      WAITS FOR web           -
-           ▸ frc             -  -    │• tools           1 of 3 reachable      WAITS FOR name-servers  -
-         ▾ lulea [3]         -  -    │
-           ▸ lla             -  -    │               prineville   ┊forest-city   ┊lulea     ┊edge
-         ▸ edge              -  -    │  database     ⊖ db-prn     ┊⊖ db-frc      ┊⊖ db-lla  ┊·
-         Shared                      │  web          ● web-prn    ┊⊖ web-frc     ┊⊖ web-lla ┊·
-        >  backbone        DEAD      │  name-servers ·            ┊·             ┊·         ┊● ns-a ⊖ ns-b ⊖ ns-c
-                                     │  tools        ● web-prn    ┊⊖ web-frc     ┊⊖ web-lla ┊·
-         [1] side  region›site›node  │  ● replica  ⊖ not serving  ⊘ ┊ link cut  • in selection
-         ─ Now ──────────────────────────────────────────────────────────────────────────────── press 3 for reasons ─
-         stopped: database (no quorum); web, name-servers, tools (waiting)
+         If killed         Stop Lose │ Service       Quorum                       Now
+         ▾ prineville [1]     -    - │ database      ⊖┊⊖┊⊖  1 reachable, needs 2  DOWN
+           ▸ prn              -    - │ web           ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR database
+         ▾ forest-city [2]    -    - │ name-servers  ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR web
+           ▸ frc              -    - │ tools         ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR name-servers
+         ▾ lulea [3]          -    - │
+           ▸ lla              -    - │ ● replica  ⊖ not serving  ┊ partition  ● in backbone
+         ▸ edge               -    - │ Stop and Lose count services
+         Shared                      │
+        >  backbone        DEAD      │
+         [1] side  region›site›node  │
+         ─ Now ──────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+         why:     database: no side of the partition has the 2 votes that it needs
          way out: bring back backbone
          sides:   clients can't write on any of the 6
+
 
 
          ─ start › kill backbone ────────────────────────────────────────────────────────────────────────────────────
@@ -672,7 +672,7 @@
   steps:
     - run: render --panel map FILE --size 120x36 --keys '/west<Enter>K'
       exit: 0
-      text: ['west +region +DEAD', '• carts']
+      text: ['west +DEAD', 'carts +● +✕']
 
 - name: map-two-members-and-one-cause
   why: A quorum of two is a weak spot, and a rack's harm isn't listed again for its zone.
@@ -706,4 +706,4 @@
       web-3: {system: stateless, replicas: [zone-a, zone-c]}
       web-4: {system: stateless, replicas: [zone-a, zone-c]}
   steps:
-    - {run: render FILE --panel map --size 80x24 --keys '/zone-b<Enter>', exit: 0, text: ['holds: +zk, etcd, db \(standby\), files \(backup\)', 'in zone-b  ! weak spot']}
+    - {run: render FILE --panel map --size 80x24 --keys '/zone-b<Enter>', exit: 0, text: ['holds: +zk, etcd, db \(standby\), files \(backup\)', '● in zone-b']}

@@ -83,14 +83,14 @@
       stdout: |2
          cluster.yaml (simulation)                                                                                 Map  Replicas  Shards  Timeline
           OVERLOAD   kv is overloaded.  az-1 failed.
-         If killed     Level Stops Loses │  Service  Quorum         Now         Data
-        >▾ az-1        az      DEAD      │• kv       2 up, needs 2  OVERLOADED  safe
-             n1        node    DEAD      │
-             n2        node    DEAD      │             >az-1 ✕       az-2         az-3
-         ▾ az-2        az        1  -    │  kv          ✕ n1         ●^n3         ●^n4
-             n3        node    160%      │  ● replica  ✕ dead  ^ overloaded  • in selection
-         ▸ az-3        az      n4 160%   │
-                                         │
+         If killed   Level   Stop Lose │ Service >az-1 az-2 az-3  Quorum            Now
+        >▾ az-1      az      DEAD      │ kv       ✕ n1 ●^n3 ●^n4  2 up, needs 2     OVERLOADED
+             n1      node    DEAD      │
+             n2      node    DEAD      │ ● replica  ✕ dead  ^ overloaded  Stop and Lose count services
+         ▾ az-2      az         1    - │
+             n3      node    160%      │
+         ▸ az-3      az      n4 160%   │
+                                       │
          faultline whatif cluster.yaml kill az-1 --load 80%   (sent to the terminal's clipboard)
          ↑↓ choose   K heal az-1   u undo   → services   Enter zoom in   Tab next view   w worst failures   ? help   q quit
     - run: render etcd.yaml --nodes 2x2 --keys Ky --size 140x12
@@ -98,14 +98,14 @@
       stdout: |2
          Worst permitted placements (simulation)                                                                   Map  Replicas  Shards  Timeline
           OUTAGE   etcd stops and may lose data.  node-1-1 failed.
-         If killed     Level Stops Loses │  Service  Quorum         Now        Data
-         ▾ zone-1      az        -  -    │• etcd !   1 up, needs 2  DOWN       may lose writes
-        >    node-1-1  node    DEAD      │
-             node-1-2  node      -  -    │  az          ╭─────────── zone-1 ────────────╮ ╭─────────── zone-2 ────────────╮
-         ▾ zone-2      az        -  all  │  node       >node-1-1 ✕       node-1-2         node-2-1         node-2-2
-             node-2-1  node      -  all  │  etcd !      ✕ ✕              ·                ●                ·
-             node-2-2  node      -  -    │  ● replica  ✕ dead  • in selection  ! weak spot
-                                         │
+         If killed    Stop Lose │          ╭─── zone-1 ────╮ ╭─── zone-2 ────╮
+         ▾ zone-1        -    - │ Service >node-1-1 node-1-2 node-2-1 node-2-2  Quorum                Now
+        >    node-1-1 DEAD      │ etcd !   ✕ ✕      ·        ●        ·         1 up, needs 2         DOWN, may lose writes
+             node-1-2    -    - │
+         ▾ zone-2        -   1* │ ● replica  ✕ dead  Stop and Lose count services  * may lose all  ! weak spot
+             node-2-1    -   1* │
+             node-2-2    -    - │
+         az › node              │
          faultline whatif etcd.yaml kill node-1-1 --nodes 2x2   (sent to the terminal's clipboard)
          ↑↓ choose   K heal node-1-1   W recover   u undo   → services   S fix   Enter its shards   Tab next view   w worst   ? help   q quit
     - run: render --load 80% --after 'kill us-east-1a' --keys y --size 140x12
@@ -113,14 +113,14 @@
       stdout: |2
          An online shop (simulation)                                                                               Map  Replicas  Shards  Timeline
           DATA LOSS   billing lost data; all 4 are overloaded.  us-east-1a failed.
-         If killed       Level  Stops Loses │  Service      Quorum              Now         Data
-         ▾ us-east-1     region     3  all  │• catalogue    2 up, needs 2       OVERLOADED  safe
-        >  ▸ us-east-1a  az       DEAD      │• orders !     2 in sync, needs 2  OVERLOADED  safe
-           ▸ us-east-1b  az       b2 147%   │• carts        2 up, needs 2       OVERLOADED  safe
-           ▸ us-east-1c  az       c1 120%   │• billing      primary only        OVERLOADED  LOST up to 1 s
-         ▸ eu-west-1     region   d1 120%   │
-         Shared                             │
-         ↓ 1 more                           │• has a replica in us-east-1a  ! weak spot
+         If killed     Stop Lose │                ╭───────── us-east-1 ──────────╮ eu-west-1
+         ▾ us-east-1      3   3* │ Service       >us-east-1a us-east-1b us-east-1c eu-west-1a  Quorum            Now
+        > ▸ us-east-1a DEAD      │ catalogue (4)  ✕ 4 nodes  ●^ 4 nodes ●^ 4 nodes ·           2 up, needs 2     OVERLOADED
+          ▸ us-east-1b b2 147%   │ orders (6) !   ✕ 4 nodes  ●^ 4 nodes ●^ 4 nodes ·           2 up, needs 2     OVERLOADED
+          ▸ us-east-1c c1 120%   │ carts (3)      ✕ 3 nodes  ●^ 3 nodes ●^ 3 nodes ·           2 up, needs 2     OVERLOADED
+         ▸ eu-west-1   d1 120%   │ billing        ✕ a3       ·          ◇^c4       ★^d1        primary only      LOST up to 1 s of writes
+         Shared                  │ ★ leader  ● replica  ◇ backup  ✕ dead  ^ overloaded  (4) = 4 shards  Stop and Lose count services  * may lose all
+         ↓ 1 more  region›az›dc  │ ! weak spot
          faultline --after 'kill us-east-1a' --load 80%   (sent to the terminal's clipboard)
          ↑↓ choose   K heal us-east-1a   W recover   u undo   → open   S fix   / search   Enter zoom in   Tab next view   w worst   ? help   q quit
 
@@ -132,23 +132,23 @@
 
       OUTAGE   2 of 3 services stop; 2 may lose data, 1 of them everything.
 
-     If killed  Stops Loses |  Service    Quorum         Now        Data
-     - eu          +1  all  |o orders     1 up, needs 2  DOWN       may lose writes
-    >  - eu-1     DEAD      |o carts !    0 up, needs 2  DOWN       may lose all
-         + dc-a   DEAD      |  archive    primary only   running    safe
-       - eu-2     DEAD      |
-         + dc-b   DEAD      |  region     +----------- eu -----------+ +- us --+
-       + eu-3      +1  all  |  az        >eu-1 X<        eu-2 X eu-3   us-1
-     - us           -  -    |  orders (3) 3X             3X     3R     .
-       + us-1       -  -    |  carts !    X n1 X n2 X n3 .      .      .
-     Shared                 |  archive    .              .      L n6   S n7 B n8
-       feed-7       -  -    |  L leader  S learner  B backup  X dead
-     region>az>dc>rack>node |  (3) = 3 shards  o in selection  ! weak spot
-     - Now -------------------------------------------------- press 3 for reasons -
-     may lose: carts (all data); orders (writes)
-     stopped:  orders (no quorum); carts (nothing up)
+     If killed  Stop Lose | Service    Quorum            Now
+     - eu         +1   2* | orders (3) X X R  needs 2    DOWN, may lose writes
+    >  - eu-1   DEAD      | carts !    X X X  needs 2    DOWN, may lose all data
+         + dc-a DEAD      | archive    L  S B a primary  ok
+       - eu-2   DEAD      |
+         + dc-b DEAD      | L leader  R replica  S learner  B backup  X dead
+       + eu-3     +1   2* | (3) worst of 3 shards  Stop and Lose count services
+     - us          -    - | * may lose all  ! weak spot
+       + us-1      -    - |
+     Shared               |
+       feed-7      -    - |
+     region>az>dc>rack    |
+     - Now -------------------------------------------------- press 3 for details -
+     why:      carts: all 3 of its replicas were in eu-1
+               orders: 2 of its 3 replicas were in eu-1 and eu-2, and it needs 2
+     may lose: that data is gone only if what failed never returns
      way out:  bring back eu-1
                or press W for a plan with 1 step
-
      - start > kill eu-1 eu-2 -----------------------------------------------------
      K heal eu-1   P present   W recover   u undo   -> services   ? help   q quit

@@ -150,21 +150,21 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed   Stops Loses │  Service     Quorum         Now        Data
-        >▾ us-east-1     -  -    │• accounts    5 up, needs 3  running    safe
-          ▾ use1-a       -  -    │
-           ▸ dc-use1-a   -  -    │                 us-east-1   us-east-2   us-west-2
-          ▸ use1-b       -  -    │  accounts (3)   ★ ● 4 nodes ● ● 4 nodes ● w1,w2
-         ▾ us-east-2     -  -    │  accoun…range-3 ● e2 ★ e4   ● o2 ● o4   ● w1 ○ w3
-          ▸ use2-a       -  -    │  ★ leader  ● replica  ○ learner  (3) = 3 shards
-          ▸ use2-b       -  -    │  • in selection
-         ▾ us-west-2     -  -    │
-          ▸ usw2-a       -  -    │
-          ▸ usw2-b       -  -    │
-         region›az›dc›rack›node  │
-         ─ If us-east-1 fails ─────────────────────────────────────────────────────────
-         holds:      accounts (8 replicas)
+         If killed   Stop Lose │ Service      Quorum           If us-east-1 fails
+        >▾ us-east-1    -    - │ accounts (4) ★●●●●   needs 3  would have no spare
+           ▸ use1-a     -    - │
+           ▸ use1-b     -    - │ ★ leader  ● replica  (4) worst of 4 shards
+         ▾ us-east-2    -    - │ ● in us-east-1  Stop and Lose count services
+           ▸ use2-a     -    - │
+           ▸ use2-b     -    - │
+         ▾ us-west-2    -    - │
+           ▸ usw2-a     -    - │
+           ▸ usw2-b     -    - │
+         region›az›dc›rack     │
+         ─ If us-east-1 fails ─────────────────────────────────── press 3 for details ─
          would stop: nothing
+         pauses:     9 s
+         holds:      accounts (8 replicas)
 
 
 
@@ -255,19 +255,19 @@
 
           OVERLOAD   o is overloaded.  b1 failed.
 
-         If killed     Level Stops Loses │  Service  Quorum              Now         Data
-         ▾ a           az      DEAD      │• o        2 in sync, needs 1  OVERLOADED  safe
-        >    b1        node    DEAD      │
-         ▾ b           az        ?  -    │              a ✕        b          c
-             b2        node    120%      │  o (3)       ✕ b1       ●^b2       ● b3
-         ▾ c           az        ?  -    │  ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  • in selection
-             b3        node      ?  -    │
-                                         │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         impaired: o, 3 partitions: overloaded (2 in sync, needs 1)
-         why:      writes wait for b2
-                   no failover starts while b2 answers within 9 s
-         load:     b2 is the busiest: 60% before, at least 120% afterward
+         If killed  Stop Lose │          a✕ b  c
+         ▾ a        DEAD      │ Service >b1 b2 b3  Quorum                    Now
+        >    b1     DEAD      │ o (3)    ✕  ●^ ●   2 in sync, needs 1        OVERLOADED
+         ▾ b           ?    - │
+             b2     120%      │ ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  Stop and Lose count services
+         ▾ c           ?    - │
+             b3        ?    - │
+         az › node            │
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+         why:  writes wait for b2
+               no failover starts while b2 answers within 9 s
+         load: b2 is the busiest: 60% before, at least 120% afterward
+
 
 
 
@@ -294,24 +294,24 @@
 
           ALL SERVICES UP   2 requirements are missed.  orders breaks anti-affinity.
 
-         If killed   Stops Loses │  Service   Quorum         Now        Data
-         ▾ us-east-1     1  all  │• orders !  3 up, needs 2  running    safe
-          ▾ us-east-1a  impairs  │
-           ▸ a-rack-1   impairs  │              us-east-1a   us-east-1b   us-east-1c
-           ▸ a-rack-2   impairs  │  orders-37 ! ·            ★!b05 ●!b06  ● b09
-        > ▾ us-east-1b   1  -    │  orders (59) ● 4 brokers  ● 4 brokers  ● 4 brokers
-           ▸ b-rack-1!   1  -    │  ★ leader  ● replica  (59) = 59 shards
-           ▸ b-rack-2   impairs  │  • in selection  ! weak spot
-          ▾ us-east-1c  impairs  │
-           ▸ c-rack-1   impairs  │
-           ▸ c-rack-2   impairs  │
+         If killed     Stop Lose │ Service       Quorum      If us-east-1b fails
+         ▾ us-east-1      1   1* │ orders (60) ! ★●● needs 2 1 shard would stop writes
+          ▾ us-east-1a   impairs │
+           ▸ a-rack-1    impairs │ ★ leader  ● replica  (60) worst of 60 shards
+           ▸ a-rack-2    impairs │ ● in us-east-1b  Stop and Lose count services
+        > ▾ us-east-1b    1    - │ * may lose all  ! weak spot
+           ▸ b-rack-1!    1    - │
+           ▸ b-rack-2    impairs │
+          ▾ us-east-1c   impairs │
+           ▸ c-rack-1    impairs │
+           ▸ c-rack-2    impairs │
          region›az›rack›broker   │
-         ─ If us-east-1b fails ──────────────────── 2 more lines: press 3 for details ─
-         holds:      orders ! (61 replicas)
-         would stop: orders
-         weak spot:  'orders-37' breaks anti-affinity: 2 replicas in us-east-1b
-                     orders-37 must survive any one AZ, but 2 of its 3 replicas are in
-                       us-east-1b
+         ─ If us-east-1b fails ────────────────────────────────── press 3 for details ─
+         why:       orders (1 of 60 partitions): 2 of its 3 replicas are in us-east-1b,
+                      and it needs 2
+         weak spot: 'orders-37' breaks anti-affinity: 2 replicas in us-east-1b
+         pauses:    orders, 59 of 60 partitions: 9 s
+         holds:     orders ! (61 replicas)
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ↑↓ choose   K kill us-east-1b   → services   S fix   Tab view   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
@@ -323,8 +323,8 @@
           OVERLOAD   orders is overloaded.
           us-east-1a failed.
 
-         If killed       Level  Stops Loses
-         ▾ us-east-1     region     1  all
+         If killed       Level    Stop Lose
+         ▾ us-east-1     region      1   1*
         >  ▾ us-east-1a  az       DEAD
              ▾ a-rack-1  rack     DEAD
                  b01     broker   DEAD
@@ -332,26 +332,26 @@
              ▾ a-rack-2  rack     DEAD
                  b03     broker   DEAD
                  b04     broker   DEAD
-           ▾ us-east-1b  az         1  -
-             ▾ b-rack-1  rack       1  -
+           ▾ us-east-1b  az          1    -
+             ▾ b-rack-1  rack        1    -
                  b05!    broker   120%
                  b06!    broker   120%
-             ▾ b-rack-2  rack       1  -
+             ▾ b-rack-2  rack        1    -
                  b07     broker   120%
                  b08     broker   120%
-           ▾ us-east-1c  az         1  -
-             ▸ c-rack-1  rack       1  -
-             ▸ c-rack-2  rack       1  -
+           ▾ us-east-1c  az          1    -
+             ▸ c-rack-1  rack        1    -
+             ▸ c-rack-2  rack        1    -
 
-           Service   Quorum         Now        Data
-         • orders !  2 up, needs 2  OVERLOAD   safe
-         • in us-east-1a  ! weak spot
-         ─ Now ────────────── press 3 for reasons ─
-         impaired: orders (overloaded)
-         load:     b05 is the busiest: 60% before,
-                     at least 120% afterward
-                   3 others are over capacity
-         pauses:   orders, 59 of 60 partitions: 9 s
+          Service        Now
+          orders (60) !  OVERLOADED
+          ✕ ★ ● needs 2
+          ✕ dead  * may lose all  ! weak spot
+         ─ Now ────────────── press 3 for details ─
+         load:   b05 is the busiest: 60% before, at
+                   least 120% afterward
+                 3 others are over capacity
+         pauses: orders, 59 of 60 partitions: 9 s
 
 
 
@@ -366,7 +366,7 @@
 
           Services   What is the worst if one fails?
          Service  broker                  rack       AZ           region
-        >orders   overloaded, pauses 9 s  read-only  ✕ read-only  down, loses
+        >orders   overloaded, pauses 9 s  read-only  ✕ read-only  down, data loss
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -393,7 +393,7 @@
 
           Services   What is the worst if one more fails?
          Service  Now         broker     rack       AZ         region
-        >orders   OVERLOADED  read-only  read-only  read-only  down, loses
+        >orders   OVERLOADED  read-only  read-only  read-only  down, data loss
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -589,19 +589,19 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stops Loses │  Service  Quorum         Now        Data
-         ▾ r            1  all  │• db       2 up, needs 1  running    safe
-        >  ▾ a          -  -    │
-               n1       -  -    │             a          b          c
-           ▾ b          -  -    │  db         ★ n1       ● n2       ○ n3
-               n2       -  -    │  ★ leader  ● replica  ○ standby  • in selection
-           ▾ c          -  -    │
-               n3       -  -    │
-         region › az › node     │
-         ─ If a fails ─────────────────────────────────────────────────────────────────
-         holds:      db (leader)
+         If killed  Stop Lose │ Service Quorum               If a fails
+         ▾ r           1   1* │ db      ★● ○  needs 1 voting would pause 40 s
+        >  ▾ a         -    - │
+               n1      -    - │ ★ leader  ● replica  ○ standby  ● in a
+           ▾ b         -    - │ Stop and Lose count services  * may lose all
+               n2      -    - │
+           ▾ c         -    - │
+               n3      -    - │
+         region › az › node   │
+         ─ If a fails ─────────────────────────────────────────── press 3 for details ─
          would stop: nothing
-         also:       db pauses 40 s
+         pauses:     40 s
+         holds:      db (leader)
 
 
 
@@ -695,8 +695,8 @@
                                                              y     copy the command
                                                              Y     save a picture
 
-         The tree says what each failure would do, and the table what is so now.
-
+         Stop and Lose count the services that each failure would stop, or cost data.
+         The table has a mark for each replica.
 
 
 
@@ -704,7 +704,7 @@
     - run: render --panel domains --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 186                                         Esc back
+         Help   lines 22 to 43 of 188                                         Esc back
 
          Words: capitals need action now
          running         it serves all requests, and all replicas are up
@@ -762,18 +762,18 @@
 
           ALL SERVICES UP
 
-         If killed  Stops Loses │  Service    Quorum         Now        Data
-         ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
-        > ▸ eu-west-a   2  some │• events     3 up, needs 2  running    safe
-          ▾ eu-west-b   -  -    │• archive    primary only   running    safe
-           ▸ rack-3     -  -    │
-          ▸ eu-west-c   -  -    │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
-         ▾ us-east      -  -    │  az         eu-west-a   eu-west-b eu-west-c us-east-a
-          ▸ us-east-a   -  -    │  ledger-2 ! ★ a1 ● a3   ● b1      ·         ·
-         Shared                 │  ledger (2) ★ a1,a2     ● b1,b2   ● c1,c2   ·
-           feed-9       3  some │  events (2) ● a1,a3     ● b1,b2   ● c1,c2   ·
-           kernel-6.1   -  -    │  archive    ★ a2        ·         ·         ○ d1
-         region›az›rack›node    │  ★ leader  ● replica  ○ learner  (2) = 2 shards
+         If killed    Stop Lose │ Service      Quorum         Now
+         ▾ eu-west       3   3* │ ledger (3) ! ★●● needs 2    ok
+        > ▸ eu-west-a    2    2 │ events (2)   ★●● needs 2    ok
+          ▾ eu-west-b    -    - │ archive      ★ ○ a primary  ok
+           ▸ rack-3      -    - │
+          ▸ eu-west-c    -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
+         ▾ us-east       -    - │ Stop and Lose count services  * may lose all
+          ▸ us-east-a    -    - │ ! weak spot
+         Shared                 │
+           feed-9        3    2 │
+           kernel-6.1    -    - │
+         region›az›rack›node    │
          ─ Now ────────────────────────────────────────────────────────────────────────
          services:  all are up
          holds:     ledger (4 replicas), events (2 replicas), archive (leader)
@@ -935,24 +935,24 @@
 
           ALL SERVICES UP
 
-         If killed  Stops Loses │  Service    Quorum         Now        Data
-         ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
-          ▾ eu-west-a   2  some │• events     3 up, needs 2  running    safe
-           ▾ rack-1     1  some │  archive    primary only   running    safe
-        >    *a1        -  -    │
-              a2        1  some │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
-           ▸ rack-2     -  -    │  az         eu-west-a   eu-west-b eu-west-c us-east-a
-          ▸ eu-west-b   -  -    │  ledger-2 ! ★ a1 ● a3   ● b1      ·         ·
-          ▸ eu-west-c   -  -    │  ledger (2) ★ a1,a2     ● b1,b2   ● c1,c2   ·
-         ▸ us-east      -  -    │  events (2) ● a1,a3     ● b1,b2   ● c1,c2   ·
-         Shared                 │  archive    ★ a2        ·         ·         ○ d1
-         ↓ 2 more               │  ★ leader  ● replica  ○ learner  (2) = 2 shards
-         ─ If a1 and b1 fail ─────────────────────── 1 more line: press 3 for details ─
-         may lose:   ledger (writes)
-         would stop: ledger, events
-         unknown:    events needs a majority of controllers, which the file lacks
-         weak spot:  ledger-2 can lose its quorum at once: 2 of its 3 replicas are in
-                       eu-west-a
+         If killed    Stop Lose │ Service      Quorum         If a1 and b1 fail
+         ▾ eu-west       3   3* │ ledger (3) ! ★●● needs 2    2 shards would stop
+          ▾ eu-west-a    2    2 │ events (2)   ●★● needs 2    1 shard would stop writes
+           ▾ rack-1      1    1 │ archive      ★ ○ a primary  ok
+        >    *a1         -    - │
+              a2         1    1 │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
+           ▸ rack-2      -    - │ ● selected  Stop and Lose count services
+          ▸ eu-west-b    -    - │ * may lose all  ! weak spot
+          ▸ eu-west-c    -    - │
+         ▸ us-east       -    - │
+         Shared                 │
+         ↓ 2 more               │
+         ─ If a1 and b1 fail ──────────────────────────────────── press 3 for details ─
+         why:       ledger (2 of 3 shards), events (1 of 2 partitions): 2 of its 3
+                      replicas are on a1 and b1, and it needs 2
+         may lose:  ledger (writes)
+         unknown:   events needs a majority of controllers, which the file lacks
+         also:      the file requires nothing of ledger
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill the 2 marked   → services   Tab next view   ? help   q quit
 
@@ -1107,23 +1107,23 @@
 
           ALL SERVICES UP
 
-         If killed  Stops Loses │  Service    Quorum         Now        Data
-         ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
-          ▸ eu-west-a   2  some │• events     3 up, needs 2  running    safe
-          ▾*eu-west-b   -  -    │  archive    primary only   running    safe
-           ▸ rack-3     -  -    │
-        > ▸*eu-west-c   -  -    │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
-         ▾ us-east      -  -    │  az         eu-west-a  *eu-west-b*eu-west-c us-east-a
-          ▸ us-east-a   -  -    │  ledger-2 ! ★ a1 ● a3   ● b1      ·         ·
-         Shared                 │  ledger (2) ★ a1,a2     ● b1,b2   ● c1,c2   ·
-           feed-9       3  some │  events (2) ● a1,a3     ● b1,b2   ● c1,c2   ·
-           kernel-6.1   -  -    │  archive    ★ a2        ·         ·         ○ d1
-         region›az›rack›node    │  ★ leader  ● replica  ○ learner  (2) = 2 shards
-         ─ If eu-west-b and eu-west-c fail ────────────────────────────────────────────
-         would stop: events, ledger
-         unknown:    events needs a majority of controllers, which the file lacks
-         also:       the file requires nothing of ledger
-
+         If killed    Stop Lose │ Service      Quorum         If these 2 fail
+         ▾ eu-west       3   3* │ ledger (3) ! ★●● needs 2    2 of 3 shards would stop
+          ▸ eu-west-a    2    2 │ events (2)   ★●● needs 2    would stop writes
+          ▾*eu-west-b    -    - │ archive      ★ ○ a primary  ok
+           ▸ rack-3      -    - │
+        > ▸*eu-west-c    -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
+         ▾ us-east       -    - │ ● selected  Stop and Lose count services
+          ▸ us-east-a    -    - │ * may lose all  ! weak spot
+         Shared                 │
+           feed-9        3    2 │
+           kernel-6.1    -    - │
+         region›az›rack›node    │
+         ─ If eu-west-b and eu-west-c fail ────────────────────── press 3 for details ─
+         why:     ledger (2 of 3 shards), events: 2 of its 3 replicas are in eu-west-b
+                    and eu-west-c, and it needs 2
+         unknown: events needs a majority of controllers, which the file lacks
+         also:    the file requires nothing of ledger
 
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill the 2 marked   → open   Enter zoom in   ? help   q quit
@@ -1137,22 +1137,22 @@
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-         If killed  Stops Loses |  Service  Quorum         Now        Data
-        >- z1           1  some |o db       primary + 2    running    safe
-             k1         -  some |o kv !     3 up, needs 2  running    safe
-             k4         -  -    |
-         - z2           -  -    |            >z1<             z2         z3
-             k2         -  -    |  db         L k1            S k2       S k3
-         - z3           -  -    |  kv !       L k1 R k4       R k2       .
-             k3         -  -    |  L leader  R replica  S standby  o in selection
-         az > node              |  ! weak spot
-         - If z1 fails ----------------------------------------------------------------
-         holds:      db (leader), kv (2 replicas)
+         If killed  Stop Lose | Service Quorum            If z1 fails
+        >- z1          1    2 | db      L  S S a primary  would lose 30 s of writes
+             k1        -    1 | kv !    L R R  needs 2    would stop, may lose writes
+             k4        -    - |
+         - z2          -    - | L leader  R replica  S standby  R in z1
+             k2        -    - | Stop and Lose count services  ! weak spot
+         - z3          -    - |
+             k3        -    - |
+         az > node            |
+         - If z1 fails ------------------------------------------ press 3 for details -
          would lose: db (up to 30 s)
-         may lose:   kv (writes)
-         would stop: kv
-         also:       db pauses 40 s
+         why:        kv: 2 of its 3 replicas are in z1, and it needs 2
+                     db: the only copies of the newest writes are in z1
          weak spot:  kv must survive any one AZ, but 2 of its 3 replicas are in z1
+         pauses:     db: 40 s
+         holds:      db (leader), kv (2 replicas)
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   S fix   Tab view   ? help   q quit
     - run: render --ascii --size 80x20 --panel groups input.yaml kill z3
@@ -1183,14 +1183,14 @@
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           OUTAGE   kv stops; db lost data; kv may lose data.  z1 failed.
-         If killed  Stops Loses |  Service  Quorum         Now        Data
-        >- z1         DEAD      |o db       primary + 1    degraded   LOST up to 30 s
-             k1       DEAD      |o kv !     1 up, needs 2  DOWN       may lose writes
-             k4       DEAD      |
-         - z2           ?  all  |            >z1 X<           z2         z3
-             k2         ?  all  |  db         X k1            L k2       S k3
-         + z3           ?  -    |  kv !       X k1 X k4       R k2       .
-         az > node              |  L leader  R replica  S standby  X dead
+         If killed  Stop Lose | Service Quorum            Now
+        >- z1       DEAD      | db      X  L S a primary  LOST up to 30 s of writes
+             k1     DEAD      | kv !    X X R  needs 2    DOWN, may lose writes
+             k4     DEAD      |
+         - z2          ?   2* | L leader  R replica  S standby  X dead
+             k2        ?   2* | Stop and Lose count services  * may lose all
+         + z3          ?    - | ! weak spot
+         az > node            |
          - start > kill z1 ------------------------------------------------------------
          K heal z1   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --ascii --size 80x14 --panel services input.yaml
@@ -1216,14 +1216,14 @@
       stdout: |2
          accepted/by-comment.yaml (simulation)         Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
-         If killed  Stops Loses |  Service  Quorum         Now        Data
-        >- z1           1  some |o db       primary + 2    running    safe
-             k1         -  some |o kv       3 up, needs 2  running    safe
-             k4         -  -    |
-         - z2           -  -    |            >z1<             z2         z3
-             k2         -  -    |  db         L k1            S k2       S k3
-         + z3           -  -    |  kv         L k1 R k4       R k2       .
-         az > node              |  L leader  R replica  S standby  o in selection
+         If killed  Stop Lose | Service Quorum            If z1 fails
+        >- z1          1    2 | db      L  S S a primary  would lose 30 s of writes
+             k1        -    1 | kv      L R R  needs 2    would stop, may lose writes
+             k4        -    - |
+         - z2          -    - | L leader  R replica  S standby  R in z1
+             k2        -    - | Stop and Lose count services
+         + z3          -    - |
+         az > node            |
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
     - run: render --keys '' --ascii --size 80x12 accepted/by-settings.yaml
@@ -1231,14 +1231,14 @@
       stdout: |2
          accepted/by-settings.yaml (simulation)        Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
-         If killed  Stops Loses |  Service  Quorum         Now        Data
-        >- z1           1  some |o db       primary + 2    running    safe
-             k1         -  some |o kv       3 up, needs 2  running    safe
-             k4         -  -    |
-         - z2           -  -    |            >z1<             z2         z3
-             k2         -  -    |  db         L k1            S k2       S k3
-         + z3           -  -    |  kv         L k1 R k4       R k2       .
-         az > node              |  L leader  R replica  S standby  o in selection
+         If killed  Stop Lose | Service Quorum            If z1 fails
+        >- z1          1    2 | db      L  S S a primary  would lose 30 s of writes
+             k1        -    1 | kv      L R R  needs 2    would stop, may lose writes
+             k4        -    - |
+         - z2          -    - | L leader  R replica  S standby  R in z1
+             k2        -    - | Stop and Lose count services
+         + z3          -    - |
+         az > node            |
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
 
@@ -1413,24 +1413,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed     Stops Loses │  Service      Quorum         Now        Data
-         ▾ AZ-1            2  some │• orders       3 up, needs 2  running    safe
-          ▾ DATACENTER-1   2  some │• catalogue    4 up, needs 3  running    safe
-           ▸ RACK1         -  -    │• sessions     primary + 1    running    safe
-        >  ▾ RACK2         -  some │
-              a3           -  -    │  az         ╭──── AZ-1 ─────╮ ╭──── AZ-2 ─────╮
-              a4           -  some │  rack       RACK1    RACK2    RACK1    RACK2
-         ▾ AZ-2            1  -    │  orders (4) ★ a1     ● a3     ● b2     ·
-          ▾ DATACENTER-2   1  -    │  catalogue  ★ a2     ● a4     ● b1     ● b3
-           ▸ RACK1         -  -    │  sessions   ·        ★ a4     ·        ○ b4
-           ▸ RACK2         -  -    │  ★ leader  ● replica  ○ standby  (4) = 4 shards
-         az›datacenter›rack›node   │  • in selection
-         ─ If DATACENTER-1/RACK2 fails ────────────────────────────────────────────────
-         holds:      orders (4 replicas), catalogue, sessions (leader)
+         If killed       Stop Lose │ Service    Quorum         If it fails
+         ▾ AZ-1             2    2 │ orders (4) ★●●  needs 2   would have no spare
+          ▾ DATACENTER-1    2    2 │ catalogue  ★●●● needs 3   would have no spare
+           ▸ RACK1          -    - │ sessions   ★ ○  a primary would lose 1 s of writes
+        >  ▾ RACK2          -    1 │
+              a3            -    - │ ★ leader  ● replica  ○ standby
+              a4            -    1 │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
+         ▾ AZ-2             1    - │ Stop and Lose count services
+          ▾ DATACENTER-2    1    - │
+           ▸ RACK1          -    - │
+           ▸ RACK2          -    - │
+         az›datacenter›rack›node   │
+         ─ If DATACENTER-1/RACK2 fails ────────────────────────── press 3 for details ─
          would lose: sessions (up to 1 s)
+         why:        sessions: the only copies of the newest writes are in
+                       DATACENTER-1/RACK2
          would stop: nothing
-         also:       sessions pauses 30 s
-
+         pauses:     sessions: 30 s
          sql: a value in it becomes too long
          ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
     - run: render --panel domains --size 80x24 --keys ':sq<Tab> SELECT 1<Enter>q:sql <Enter>' ../../../topologies/two-azs.yaml
@@ -1440,24 +1440,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed     Stops Loses │  Service      Quorum         Now        Data
-         ▾ AZ-1            2  some │• orders       3 up, needs 2  running    safe
-          ▾ DATACENTER-1   2  some │• catalogue    4 up, needs 3  running    safe
-           ▸ RACK1         -  -    │• sessions     primary + 1    running    safe
-        >  ▾ RACK2         -  some │
-              a3           -  -    │  az         ╭──── AZ-1 ─────╮ ╭──── AZ-2 ─────╮
-              a4           -  some │  rack       RACK1    RACK2    RACK1    RACK2
-         ▾ AZ-2            1  -    │  orders (4) ★ a1     ● a3     ● b2     ·
-          ▾ DATACENTER-2   1  -    │  catalogue  ★ a2     ● a4     ● b1     ● b3
-           ▸ RACK1         -  -    │  sessions   ·        ★ a4     ·        ○ b4
-           ▸ RACK2         -  -    │  ★ leader  ● replica  ○ standby  (4) = 4 shards
-         az›datacenter›rack›node   │  • in selection
-         ─ If DATACENTER-1/RACK2 fails ────────────────────────────────────────────────
-         holds:      orders (4 replicas), catalogue, sessions (leader)
+         If killed       Stop Lose │ Service    Quorum         If it fails
+         ▾ AZ-1             2    2 │ orders (4) ★●●  needs 2   would have no spare
+          ▾ DATACENTER-1    2    2 │ catalogue  ★●●● needs 3   would have no spare
+           ▸ RACK1          -    - │ sessions   ★ ○  a primary would lose 1 s of writes
+        >  ▾ RACK2          -    1 │
+              a3            -    - │ ★ leader  ● replica  ○ standby
+              a4            -    1 │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
+         ▾ AZ-2             1    - │ Stop and Lose count services
+          ▾ DATACENTER-2    1    - │
+           ▸ RACK1          -    - │
+           ▸ RACK2          -    - │
+         az›datacenter›rack›node   │
+         ─ If DATACENTER-1/RACK2 fails ────────────────────────── press 3 for details ─
          would lose: sessions (up to 1 s)
+         why:        sessions: the only copies of the newest writes are in
+                       DATACENTER-1/RACK2
          would stop: nothing
-         also:       sessions pauses 30 s
-
+         pauses:     sessions: 30 s
          sql: there is no query
          ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
 
@@ -1470,20 +1470,20 @@
 
           SLOW   3 of 4 services are slower.
 
-         If killed     Level Stops Loses │  Service  Quorum         Now            Data             If a fails
-        >▾ a           az        -  -    │• db       3 up, needs 2  200 ms slower  safe             no spare
-             n1        node    SLOW      │• app      2 of 2 up      200 ms slower  -                no spare
-             n2        node      -  -    │• log      3 up, needs 2  running        safe             no spare
-         ▾ b           az        -  -    │• pg       2 up, needs 1  200 ms slower  safe             degraded, pause
-             n3        node      -  -    │
-             n4        node      -  -    │              a             b             c
-         ▾ c           az        -  -    │  db          ★~n1          ● n3          ● n5
-             n5        node      -  -    │  app         ● n2          ● n4          ·
-             n6        node      -  -    │  log (3)     ●~ n1,n2      ● n3,n4       ● n5,n6
-         Shared                          │  pg          ●~n1          ★ n3          ○ n5
-           switch                2  -    │  ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  • in selection
-           net                   -  -    │
-                                         │
+         If killed  Stop Lose │ Service  a b c  Quorum                  Now
+        >▾ a           -    - │ db       ★ ● ●  3 up, needs 2           200 ms slower
+             n1     SLOW      │ app      ● ● ·  2 of 2 up               200 ms slower
+             n2        -    - │ log (3)  ● ● ●  3 in sync, needs 2      ok
+         ▾ b           -    - │ pg       ● ★ ○  2 voting, needs 1       200 ms slower
+             n3        -    - │
+             n4        -    - │ ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  Stop and Lose count services
+         ▾ c           -    - │
+             n5        -    - │
+             n6        -    - │
+         Shared               │
+           switch      2    - │
+           net         -    - │
+         az › node            │
          ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
          why: db: n1 is slow, and leads
               no failover starts while n1 answers within 1 s
@@ -1544,18 +1544,18 @@
 
           SLOW   All 4 services are slower.
 
-         If killed  Stops Loses │  Service  Quorum         Now         Data
-        >▾ a            -  -    │• db       3 up, needs 2  4 s slower  safe
-             n1       SLOW      │• app      2 of 2 up      4 s slower  -
-             n2         -  -    │• log      3 up, needs 2  6 s slower  safe
-         ▾ b            -  -    │• pg       2 up, needs 1  6 s slower  safe
-             n3       SLOW      │
-             n4         -  -    │             a             b             c
-         ▸ c            -  -    │  db         ★~n1          ●~n3          ● n5
-         Shared                 │  app        ● n2          ● n4          ·
-           switch       2  -    │  log (3)    ●~ n1,n2      ●~ n3,n4      ● n5,n6
-           net          -  -    │  pg         ●~n1          ★~n3          ○ n5
-         az › node              │  ★ leader  ● replica  ○ standby  ~ slow
+         If killed  Stop Lose │ Service Quorum               Now
+        >▾ a           -    - │ db      ★ ● ●  3 up, needs 2 4 s slower
+             n1     SLOW      │ app     ● ●    2 of 2 up     4 s slower
+             n2        -    - │ log (3) ★ ● ●  3 up, needs 2 6 s slower
+         ▾ b           -    - │ pg      ●★ ○  needs 1 voting 6 s slower
+             n3     SLOW      │
+             n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards
+         ▸ c           -    - │ ● in a  Stop and Lose count services
+         Shared               │
+           switch      2    - │
+           net         -    - │
+         az › node            │
          ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
          why:  db: n1 is slow, and leads
                app: db is slower
@@ -1573,33 +1573,33 @@
           SLOW   All 4 services are slower.
 
 
-         If killed     Level Stops Loses
-        >▾ a           az        -  -
-             n1        node    SLOW
-             n2        node      -  -
-         ▸ b           az        -  -
-         ▸ c           az        -  -
+         If killed   Level   Stop Lose
+        >▾ a         az         -    -
+             n1      node    SLOW
+             n2      node       -    -
+         ▾ b         az         -    -
+             n3      node       -    -
+             n4      node       -    -
+         ▾ c         az         -    -
+             n5      node       -    -
+             n6      node       -    -
          Shared
-           switch                2  -
-           net                   -  -
+           switch               2    -
+           net                  -    -
 
-           Service  Quorum         Now        Data
-         • db       3 up, needs 2  slower     safe
-         • app      2 of 2 up      slower     -
-         • log      3 up, needs 2  slower     safe
-         • pg       2 up, needs 1  slower     safe
-         • in a
-         ─ Now ────────────────────────────────────
+          Service Quorum       Now
+          db      ★●●  needs 2 400 ms slower
+          app     ●●   needs 1 400 ms slower
+          log (3) ★●●  needs 2 400 ms slower
+          pg      ●★ ○         200 ms slower
+          ★ leader  ○ standby  (3) worst of 3 shards
+         ─ Now ─────────────────────────── 5 more ─
          why: db: n1 is slow, and leads
               no failover starts while n1 answers
                 within 1 s
               app: db is slower
               log: n1 is slow, and leads
-              no failover starts while n1 answers
-                within 9 s
-              pg: writes wait for n1
-              no failover starts while n1 answers
-                within 30 s
+
 
          ─ start › slow n1 200ms ──────────────────
          K kill a   u undo   → services   ? help
@@ -1610,20 +1610,20 @@
 
           SLOW   All 4 services are slower.
 
-         If killed     Level Stops Loses │  Service  Quorum         Now            Data             If a fails
-        >▾ a           az      SLOW      │• db       3 up, needs 2  400 ms slower  safe             no spare
-             n1        node      -  -    │• app      2 of 2 up      400 ms slower  -                no spare
-             n2        node      -  -    │• log      3 up, needs 2  400 ms slower  safe             no spare
-         ▾ b           az        -  -    │• pg       2 up, needs 1  200 ms slower  safe             degraded, pause
-             n3        node      -  -    │
-             n4        node      -  -    │              a ~           b             c
-         ▾ c           az        -  -    │  db          ★~n1          ● n3          ● n5
-             n5        node      -  -    │  app         ●~n2          ● n4          ·
-             n6        node      -  -    │  log (3)     ●~ n1,n2      ● n3,n4       ● n5,n6
-         Shared                          │  pg          ●~n1          ★ n3          ○ n5
-           switch                2  -    │  ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  • in selection
-           net                   -  -    │
-                                         │
+         If killed  Stop Lose │ Service  a b c  Quorum                  Now
+        >▾ a        SLOW      │ db       ★ ● ●  3 up, needs 2           400 ms slower
+             n1        -    - │ app      ● ● ·  2 of 2 up               400 ms slower
+             n2        -    - │ log (3)  ● ● ●  3 in sync, needs 2      400 ms slower
+         ▾ b           -    - │ pg       ● ★ ○  2 voting, needs 1       200 ms slower
+             n3        -    - │
+             n4        -    - │ ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  Stop and Lose count services
+         ▾ c           -    - │
+             n5        -    - │
+             n6        -    - │
+         Shared               │
+           switch      2    - │
+           net         -    - │
+         az › node            │
          ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
          why: db: n1 is slow, and leads
               no failover starts while n1 answers within 1 s
@@ -1647,18 +1647,18 @@
 
           PAUSE   All 4 services pause.  n1 failed.
 
-         If killed  Stops Loses │  Service  Quorum         Now        Data
-         ▾ a            -  -    │• db       2 up, needs 2  no spare   safe
-        >    n1       DEAD      │  app      2 of 2 up      running    -
-             n2         -  -    │• log      2 up, needs 2  no spare   safe
-         ▾ b            3  -    │• pg       2 up, needs 1  degraded   safe
-             n3         3  -    │
-             n4         ?  -    │             a             b             c
-         ▸ c            3  -    │  db         ✕ n1          ● n3          ● n5
-         Shared                 │  app        ● n2          ● n4          ·
-           switch       2  -    │  log (3)    ◒ n1,n2       ● n3,n4       ● n5,n6
-           net          -  -    │  pg         ✕ n1          ★ n3          ● n5
-         az › node              │  ★ leader  ● replica  ✕ dead  ◒ some are down
+         If killed  Stop Lose │ Service Quorum               Now
+         ▾ a           -    - │ db      ✕ ● ●  2 up, needs 2 no spare
+        >    n1     DEAD      │ app     ● ●    2 of 2 up     ok
+             n2        -    - │ log (3) ✕ ★ ●  2 up, needs 2 no spare
+         ▾ b           3    - │ pg      ✕ ★  ● 2 up, needs 1 degraded
+             n3        3    - │
+             n4        ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
+         ▸ c           3    - │ Stop and Lose count services
+         Shared               │
+           switch      2    - │
+           net         -    - │
+         az › node            │
          ─ Now ────────────────────────────────────────────────────────────────────────
          pauses: pg 40 s; 3 others up to 9 s
 

@@ -35,7 +35,8 @@
   exit: 0
   text: ['(?m)^[^│\n]*pg[^│\n]*01[^│\n]*│', '(?m)^[^│\n]*pg[^│\n]*02[^│\n]*│']
   mentions: |
-    r1 1 1 | pg-prod-01 1 | web-prod-01 r1 r2 | r2 pg-prod-01 pg-prod-02 | pg-prod-02 | web-prod-02 | pg-prod-01 | 1s | pg-prod-01
+    pg-prod-01 | r1 1 1 1s | pg-prod-01 1 1 | web-prod-01 pg-prod-01 | r2 | pg-prod-02 | web-prod-02 | pg-prod-01 3 | pg-prod-01
+    pg-prod-01
 
 - name: service-label
   why: "Two services never get the same shortened name."
@@ -53,7 +54,7 @@
   not_text: ['│[ •>]+(\S*…\S*) [^\n]*\n[^│\n]*│[ •>]+\1 ']
   text: ['orders', 'billing']
   mentions: |
-    r1 3 2 | r2 3 2 | r3 3 2 | 3 2 | r1 r2 r3 | r1 | r1
+    r1 | r1 2 | r2 2 | r3 2 | 2 | r1 | r1 3 | 3 2s | r1
 
 - name: hidden-destination
   why: "The list of fixes shows where the selected replica goes before Enter applies it."
@@ -307,6 +308,6 @@
       one: {system: single, replicas: [a]}
       two: {system: single, replicas: [a]}
       three: {system: single, replicas: [a, {at: b, role: backup}]}
-  run: render FILE --size 120x40 --keys K
+  run: render FILE --size 120x40 --keys K3
   exit: 0
   text: ['one: all data; no copy.*\s+two: all data; no copy.*\s+three: .*; newer than the last backup']

@@ -184,7 +184,7 @@
       web: {system: stateless, replicas: [a, d], needs: [files, tbl]}
   run: render FILE --size 150x45 --keys ':accept <Tab>'
   exit: 0
-  text: ['• files', '• tbl', '• web']
+  text: ['│ files', '│ tbl', '│ web']
   not_text: ['\(azs\)']
 
 - name: no-parts-in-pairs

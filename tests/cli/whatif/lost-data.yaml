@@ -30,7 +30,7 @@
           gamma: [a1, b1, c1]
   run: render FILE --size 120x36 --keys ':kill a<Enter>'
   exit: 0
-  text: ['may lose: db: all data in shards alpha and beta', db/alpha, db/beta, 'DOWN.*may lose 2 (of 3 )?shards']
+  text: ['shards: +db may lose all data in shards alpha and beta', 'DOWN.*may lose 2 (of 3 )?shards']
 
 - name: loss-unexplained
   why: Under the badge DATA LOSS, the pane speaks of the loss, not only of pauses
@@ -42,7 +42,7 @@
       db: {system: patroni, replicas: [a, b, c]}
   run: render FILE --size 120x36 --keys ':kill a<Enter>'
   exit: 0
-  text: ['lost: +db: the last 30 s of writes; \w']
+  text: ['lost: +db \(up to 30 s\)', 'why: +db: the only copies of the newest writes were in az a']
 
 - name: whole-shard
   why: The row of a shard without a copy may lose all.
@@ -75,7 +75,7 @@
   text: [bring back a and b\n]
 
 - name: shard-count
-  why: No shard accepts writes, so the row doesn't say only 'DOWN in 1 of 3'
+  why: No shard accepts writes, so the row doesn't say only '1 SHARD DOWN'
   yaml: |
     faultline: 1
     levels: [rack]
@@ -86,7 +86,7 @@
         shards: {s1: [a, b], s2: [a, c], s3: [b, c]}
   run: render FILE --size 160x40 --keys ':kill a b<Enter>'
   exit: 0
-  text: ['1 DOWN, 2 READ-ONLY']
+  text: ['1 OF 3 SHARDS DOWN, 2 READ-ONLY']
 
 - name: stops-more
   why: The only service has stopped, so no domain stops one more service

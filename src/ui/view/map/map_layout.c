@@ -115,12 +115,19 @@ static int usual_pane_height(const struct ui *ui, struct rect r)
 	return least(least(r.h / 3, ROOMY_PANE_H), larger(LEAST_PANE_H, r.h / 4 + 1));
 }
 
-/* Returns the rows for the vital lines of the pane. They leave the lists at least half of the view. */
-static int needed_pane_height(struct ui *ui, struct rect r)
+/*
+ * Returns the height of both lists, which is `usual_h` before any harm. The pane takes rows from
+ * both for its vital lines, and for its causes only those that the tree can spare by folding.
+ */
+static int fit_lists_above_pane(struct ui *ui, struct rect r, int usual_h, int table_h)
 {
-	if (!least_pane_height(ui, r))
-		return 0;
-	return larger(least_pane_height(ui, r), least(count_damage_rows(ui, r.w, true), r.h / 2));
+	const int least_pane_h = least_pane_height(ui, r);
+	const struct damage_rows pane = least_pane_h ? count_damage_rows(ui, r.w, true) :
+	                                               (struct damage_rows){0, 0};
+	const int most_h = r.h - larger(least_pane_h, least(pane.needed, r.h / 2));
+	const int full_h = larger(table_h + 1, LIST_FRAME_H + count_upper_tree_rows(ui));
+
+	return least(least(usual_h, most_h), larger(full_h, r.h - least(pane.wanted, ROOMY_PANE_H)));
 }
 
 /* Returns the rows that the headline has taken from the view by wrapping. */
@@ -150,7 +157,8 @@ static void place_side_by_side(struct ui *ui, struct rect r)
 	const int table_h = height_of_table(ui, width - tree_w);
 	const int roomy_table_h = table_h + ROOMY_FOOT_H - 1 + (widths.may_be_grid ? GRID_HEADER_H : 0);
 	const int wanted_h = larger(larger(tree_h, least(roomy_table_h, usual_h)), table_h);
-	const int h = least(wanted_h, r.h - needed_pane_height(ui, r));
+	const int h = fit_lists_above_pane(ui, r, wanted_h,
+	                                   table_h + (widths.may_be_grid ? GRID_HEADER_H : 0));
 
 	fold_tree_rows(ui, h - LIST_FRAME_H);
 	map->tree = (struct rect){r.x, r.y, tree_w, h};

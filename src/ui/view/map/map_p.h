@@ -58,6 +58,8 @@ void map_lay_out(struct ui *ui, struct rect r);
 void make_tree_rows(struct ui *ui, int room, int names_w);
 /* Folds rows that the user hasn't opened until `room` rows are left: first those that are down. */
 void fold_tree_rows(struct ui *ui, int room);
+/* Counts the rows that stay if the tree is folded to the usual level, or to the selection. */
+int count_upper_tree_rows(const struct ui *ui);
 /* Returns the index of the row of a place, or else the number of rows. */
 size_t find_tree_row(const struct ui *ui, place_id p);
 

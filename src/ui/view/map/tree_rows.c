@@ -4,7 +4,8 @@
  * The way to the selection is always open. Then, as far as the room allows: the ways to what has
  * failed, the levels above the grid's columns, the ways to domains that do harm alone, and the rest
  * from the top. Harm is judged with everything up, so that killing a visible domain moves no row.
- * If a step leaves less room, the branches that are down fold first. Once the user has opened or folded a row, only the user and searches open others.
+ * If a step leaves less room, the branches that are down fold first. Once the user has opened or
+ * folded a row, only the user and searches open others.
  */
 #include "ui/view/map/map_p.h"
 
@@ -250,6 +251,22 @@ static struct tree_row *find_row_to_fold(const struct ui *ui)
 		}
 	}
 	return found;
+}
+
+int count_upper_tree_rows(const struct ui *ui)
+{
+	const struct map *map = MAP(ui);
+	const struct model *m = ui->m;
+	const uint8_t level = ui_widest_level(ui);
+	int n = 0;
+
+	VEC_EACH(row, &map->rows)
+		n += map->folding != TREE_FITTED || row->place >= m->ndomains ||
+		     m->domains[row->place].level <= level ||
+		     (map->selected < m->ndomains &&
+		      domain_contains(m, domain_written_parent(m, row->place), map->selected) &&
+		      domain_written_parent(m, row->place) != map->selected);
+	return n;
 }
 
 void fold_tree_rows(struct ui *ui, int room)

@@ -240,8 +240,8 @@ static void arrows_and_clicks__open_and_fold_one_row(void **state)
 static uint64_t hash_layout(const struct ui *ui)
 {
 	const struct map *map = MAP(ui);
-	const struct rect parts[] = {map->tree, map->table, map->pane, map->grid.room};
-	uint64_t hash = hash_bytes(parts, sizeof(parts)) + (uint64_t)map->grid.cells.h;
+	const struct rect parts[] = {map->tree, map->table, map->pane};
+	uint64_t hash = hash_bytes(parts, sizeof(parts));
 
 	VEC_EACH(row, &map->rows)
 		hash = hash_mix(hash + row->place);
