@@ -33,7 +33,8 @@ static void instruct(struct instruction_writer *w, enum instruction_kind kind, c
 
 static const char order_of_move[] =
 	"unless the product's procedure differs, add the new copy, wait until it has caught up, update "
-	"any client or peer that lists the old one, and only then retire it, one move at a time";
+	"any client or peer that lists the old one, hand over if it leads, and only then retire it, "
+	"one move at a time";
 const char order_of_replacement[] =
 	"for a member that is down, use the product's procedure for replacing a failed one";
 
@@ -67,32 +68,46 @@ static const struct need *find_need_for(const struct service *sv, uint32_t neede
 	return NULL;
 }
 
-static void tell_clients(struct instruction_writer *w, const char *when)
+/* Returns how a service that has this one as its coordinator learns of a new member, or NULL. */
+static const char *find_way_to_reconnect(const struct instruction_writer *w, uint32_t client)
+{
+	const struct service *sv = &w->m->services[client];
+	const bool is_coordinated = semantics_need_majority(&w->sv->sem) &&
+	                            find_need_for(sv, w->step->service);
+
+	return is_coordinated ? offers_of(sv)->how_to_reconnect : NULL;
+}
+
+static void sb_add_client_update(struct strbuf *sb, const struct instruction_writer *w,
+                                 const char *when)
 {
 	enum { CLIENTS_NAMED = 4 };
 	CLEANUP(vec_release) VEC(uint32_t) clients = {0};
-	CLEANUP(sb_release) struct strbuf names = {0};
 
+	for (uint32_t v = 0; v < model_count_own_services(w->m); v++)
+		if (find_need_for(&w->m->services[v], w->step->service) && !find_way_to_reconnect(w, v))
+			vec_push(&clients, v);
+	sb_addf(sb, "%sgive clients", when);
+	if (clients.len) {
+		sb_add(sb, " such as ");
+		sb_add_list_of(sb, w->m, clients.at, (uint32_t)clients.len, CLIENTS_NAMED,
+		               sb_add_name_of_service);
+	}
+	sb_add(sb, " the new address, with a rolling restart if they need one");
+}
+
+static void tell_clients(struct instruction_writer *w, const char *when)
+{
 	if (w->sv->nshards > 1)
 		return;
 	for (uint32_t v = 0; v < model_count_own_services(w->m); v++) {
-		const struct need *need = find_need_for(&w->m->services[v], w->step->service);
-		const char *own_way = offers_of(&w->m->services[v])->how_to_reconnect;
+		const char *own_way = find_way_to_reconnect(w, v);
 
-		if (need && (!own_way || !semantics_need_majority(&w->sv->sem)))
-			vec_push(&clients, v);
-		else if (need && strcmp(own_way, "never") != 0)
+		if (own_way && strcmp(own_way, "never") != 0)
 			CAUTION(w, "%sgive {service %u} the new address: %s", when, v, own_way);
 	}
-	if (!w->step->offers->is_listed_by_clients)
-		return;
-	if (clients.len) {
-		sb_add(&names, " such as ");
-		sb_add_list_of(&names, w->m, clients.at, (uint32_t)clients.len, CLIENTS_NAMED,
-		               sb_add_name_of_service);
-	}
-	CAUTION(w, "%sgive clients%s the new address, with a rolling restart if they need one", when,
-	        sb_text(&names));
+	if (w->step->offers->is_listed_by_clients)
+		instruct(w, INSTRUCTION_PRECAUTION, TEXT(w->arena, sb_add_client_update, w, when));
 }
 
 /* ---- members ---- */
@@ -115,9 +130,22 @@ static bool has_member_failed(const struct fix_step *step, const struct replica_
 	return step->part.is_down && step->part.is_down[edit->from];
 }
 
+/* Roles drift, so any running member of a service with a leader may lead by now. */
+static bool may_lead(const struct instruction_writer *w, const struct replica_edit *edit)
+{
+	return w->sv->sem.has_leader && !w->sv->regional && !has_member_failed(w->step, edit);
+}
+
+static void hand_over_without_command(struct instruction_writer *w, const struct replica_edit *edit,
+                                      const char *when)
+{
+	if (may_lead(w, edit))
+		CAUTION(w, "%sif the old one leads, hand over to another member", when);
+}
+
 /*
- * Roles drift, so any member may lead by now. With several shards, the command would also take the
- * machine from those that stay on it.
+ * With several shards, the command would also take the machine from those that stay on it. Drilled
+ * instructions that have no command move the lead themselves.
  */
 static void hand_over_lead(struct instruction_writer *w, const struct replica_edit *edit,
                            const char *when)
@@ -126,6 +154,8 @@ static void hand_over_lead(struct instruction_writer *w, const struct replica_ed
 
 	if (command && !has_member_failed(w->step, edit) && w->sv->nshards == 1 && !w->sv->regional)
 		CAUTION(w, "%sif the old one leads, hand over: %s", when, command);
+	else if (!w->step->offers->needs_drills)
+		hand_over_without_command(w, edit, when);
 }
 
 static void update_member_key(struct instruction_writer *w, const char *how)
@@ -196,6 +226,7 @@ static void choose_way_to_move(struct instruction_writer *w, const struct replic
 	if (!w->step->is_converted && service_only_adds_backups(w->sv)) {
 		instruct(w, INSTRUCTION_DOWNTIME,
 		         "it is a single server, so it stops while its data moves");
+		instruct(w, INSTRUCTION_PRODUCT, TEXT(w->arena, sb_add_client_update, w, ""));
 	} else if (is_usual && has_failed && is_replacement_covered(w, edit->shard)) {
 		instruct_to_add(w, offers->how_to_replace);
 	} else if (is_usual && !has_failed && w->sv->nshards > 1 && offers->how_to_move_shard) {
@@ -224,7 +255,9 @@ static void choose_way_to_remove(struct instruction_writer *w, const struct repl
 {
 	const char *handover = w->step->offers->how_to_hand_over;
 
-	if (how && handover && !strstr(how, handover))
+	if (!how)
+		hand_over_without_command(w, edit, "");
+	else if (!handover || !strstr(how, handover))
 		hand_over_lead(w, edit, "");
 	instruct_or_refer(w, how);
 }
