@@ -25,6 +25,9 @@ struct fix_step {
 	bool is_converted;
 	bool needs_further_machine; /* the step before it has another new machine in the same domain */
 	bool is_second_member;      /* it joins a single server */
+	/* it is the service's first step that changes a member, or that needs a new server */
+	bool is_first_change, is_first_copy;
+	const struct standby_list *standbys; /* after this step, or NULL if they aren't known */
 };
 typedef VEC(struct fix_step) fix_steps;
 

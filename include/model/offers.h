@@ -99,6 +99,8 @@ struct offers {
 	bool places_by_tokens;
 	const char *name;   /* the value of `system` that selected the instructions */
 	const char *manual; /* where the vendor describes changes of members; or NULL */
+	/* where it describes a second voting copy beside an arbiter, if the usual commands fail */
+	const char *manual_beside_arbiter;
 	/* only in a system: the values of `system` whose drills have followed the instructions */
 	const char *const *drilled_for;
 	bool needs_drills; /* they are built in, so none stands in for that of another situation */
@@ -109,6 +111,10 @@ struct offers {
 	const char *how_to_move_shard; /* the whole move, for one of several shards */
 	const char *how_to_replace;   /* the whole move, if the old member has failed */
 	const char *how_to_grow;      /* what a single server needs before others can join it */
+	const char *how_to_prepare;   /* what comes before the first new copy of a fix */
+	const char *how_to_enable;    /* the restart without which no member can change */
+	/* in place of the three without "named", if the new `standbys` are known */
+	const char *how_to_move_named, *how_to_replace_named, *how_to_add_named;
 	const char *how_to_hand_over; /* before the leader is retired */
 	const char *how_to_reconnect; /* when its coordinator has a new member; or "never" */
 	/* only in built-in systems: how running servers come under it, ending with NULL */
@@ -118,6 +124,7 @@ struct offers {
 	bool is_listed_by_clients;      /* clients have the addresses of its members */
 	/* the setting that names its members, such as synchronous_standby_names; or NULL */
 	const char *member_key;
+	const struct standby_list *standbys; /* its value, if that lists standbys by host; or NULL */
 	/* Returns the offers of a built-in system that the service could change to. Can be NULL. */
 	struct offers (*of_system)(const char *name);
 	/* the configuration with which it spreads copies, with LEVEL for the kind of domain; or NULL */

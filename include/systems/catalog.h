@@ -133,6 +133,8 @@ const char *system_plain_for(const char *name, struct arena *arena);
 const char *system_likely_for(const char *name, struct arena *arena);
 /* Returns whether each machine of a product with an ambiguous name can have data of its own. */
 bool system_may_be_unreplicated(const char *name, struct arena *arena);
+/* Returns whether a listed name is that of a product, and not of a pattern or a kind of server. */
+bool system_name_has_manual(const char *name);
 /* For such a product, returns a system that replicates, but can lose writes. Or NULL. */
 const char *system_weaker_for(const char *name, struct arena *arena);
 /* Returns whether a service sets a key to a value that fits a pattern. */

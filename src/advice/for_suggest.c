@@ -5,6 +5,7 @@
 #include "base/bisect.h"
 #include "check/missed_requirements.h"
 #include "check/requirement_results.h"
+#include "model/offers.h"
 
 static bool is_about_requirement(const struct diag *d)
 {
@@ -200,7 +201,10 @@ struct move_advice {
 	struct fix_plan plan;
 };
 
-/* Marks the services whose replicas the plan moves again. */
+/*
+ * Marks the services whose replicas the plan moves again. Each list of standbys that a step prints
+ * builds on the last one, so such a service also needs all of its edits in one fix.
+ */
 static void find_revised_moves(const struct move_advice *a, const struct suggestions *s, bool *ret)
 {
 	VEC_EACH(step, &a->plan.steps) {
@@ -208,6 +212,8 @@ static void find_revised_moves(const struct move_advice *a, const struct suggest
 
 		suggest_list_edits(a->adviser.origin, s, step->service, &own.edits);
 		ret[step->service] |= draft_is_revised_by(&own, &step->draft);
+		if (offers_of(&a->adviser.origin->services[step->service])->standbys)
+			ret[step->service] |= own.edits.len && step->draft.edits.len;
 	}
 }
 

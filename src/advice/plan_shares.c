@@ -6,6 +6,8 @@
  */
 #include "advice/plan_p.h"
 
+#include "model/offers.h"
+
 static bool *new_share(const struct planning *p)
 {
 	return arena_alloc(&p->adviser->arena, p->plan->steps.len + 1);
@@ -81,30 +83,33 @@ static bool choose_culprits(const struct planning *p, const struct goal *goal,
 }
 
 /*
- * Returns a share with all steps of each of its services that changes its system. How members join
- * depends on the system, so the order of such steps can't be left to the reader.
+ * Returns a share with all steps of each of its services that changes its system or names its
+ * standbys. Their instructions build on each other, so the order can't be left to the reader.
  */
-static const bool *with_whole_conversions(const struct planning *p, const bool *share)
+static const bool *with_whole_sequences(const struct planning *p, const bool *share)
 {
 	const struct plan_step *steps = p->plan->steps.at;
 	CLEANUP(free_pointer) bool *is_chosen = xcalloc(p->adviser->m->nservices, sizeof(bool));
-	CLEANUP(free_pointer) bool *is_converted = xcalloc(p->adviser->m->nservices, sizeof(bool));
+	CLEANUP(free_pointer) bool *is_sequence = xcalloc(p->adviser->m->nservices, sizeof(bool));
 	bool *whole = arena_copy(&p->adviser->arena, share, p->plan->steps.len);
 	const size_t n = MIN(p->nrequired, p->plan->steps.len);
 
 	for (size_t i = 0; i < n; i++) {
 		is_chosen[steps[i].service] |= share[i];
-		is_converted[steps[i].service] |= draft_changes_system(&steps[i].draft, steps[i].service);
+		is_sequence[steps[i].service] |= draft_changes_system(&steps[i].draft, steps[i].service);
 	}
+	for (size_t i = 0; i < p->plan->steps.len; i++) /* those for notes, too */
+		if (share[i] && offers_of(&p->adviser->m->services[steps[i].service])->standbys)
+			is_chosen[steps[i].service] = is_sequence[steps[i].service] = true;
 	for (size_t i = 0; i < n; i++)
-		whole[i] |= is_chosen[steps[i].service] && is_converted[steps[i].service];
+		whole[i] |= is_chosen[steps[i].service] && is_sequence[steps[i].service];
 	return whole;
 }
 
 /* Makes it the goal's share if it achieves what the whole plan does. */
 static bool offer_share(struct planning *p, struct goal *goal, const bool *chosen)
 {
-	const bool *share = with_whole_conversions(p, chosen);
+	const bool *share = with_whole_sequences(p, chosen);
 	const struct trial *t = plan_try(p->plan, p->adviser, share);
 
 	if (!t || (goal->is_cured && find_problem(t, goal->key)))

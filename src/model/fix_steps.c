@@ -4,6 +4,7 @@
 #include "base/table.h"
 #include "base/text.h"
 #include "model/shard.h"
+#include "model/standby_list.h"
 
 /* The edits of one service that no step has yet. */
 struct step_builder {
@@ -13,6 +14,8 @@ struct step_builder {
 	setting_edits settings;
 	edit_list roles;
 	VEC(struct service_how) hows;
+	bool has_changed_member, has_new_copy; /* in the steps so far */
+	bool *is_in_use; /* [domain] it has one of the service's replicas; NULL until it is needed */
 	fix_steps *ret;
 };
 
@@ -127,6 +130,7 @@ static void add_conversion(struct step_builder *b)
 
 	b->usual.offers = arena_copy(b->arena, &then, sizeof(then));
 	b->usual.is_converted = true;
+	b->usual.standbys = NULL;
 	struct fix_step *step = add_fix_step(b, FIX_CONVERSION, take_conversion(b, offer));
 
 	step->part.hows = arena_copy(b->arena, &own, sizeof(own));
@@ -165,6 +169,43 @@ static bool only_changes_role(const struct model_change *change, size_t i)
 	return change->edits[i].from == change->edits[i].to && count_edits_of_step(change, i) == 1;
 }
 
+/* Returns whether a machine already has a server that single shards can move to: a broker. */
+static bool has_server_for_shards(struct step_builder *b, domain_id place)
+{
+	const struct model *m = b->fix->model;
+	const struct service *sv = &m->services[b->usual.service];
+	const uint32_t *first = &m->first_replica[sv->first_shard];
+
+	if (!b->usual.offers->how_to_move_shard)
+		return false;
+	if (!b->is_in_use) {
+		b->is_in_use = xcalloc(m->ndomains, sizeof(*b->is_in_use));
+		ARRAY_EACH(used, m->replicas + *first, first[sv->nshards] - *first)
+			b->is_in_use[*used] = true;
+	}
+	return b->is_in_use[place];
+}
+
+/* Notes what a step is the first to do, and carries the list of standbys through it. */
+static void relate_to_earlier_steps(struct step_builder *b, struct fix_step *step)
+{
+	const struct replica_edit *edit = step->part.change.edits;
+	const bool makes_copy = edit->to != NO_DOMAIN && edit->role != ROLE_ARBITER &&
+	                        edit->role != ROLE_WITNESS && !has_server_for_shards(b, edit->to);
+
+	if (edit->role == ROLE_BACKUP)
+		return;
+	if (step->part.change.nedits == 1) {
+		step->is_first_change = !b->has_changed_member;
+		step->is_first_copy = makes_copy && !b->has_new_copy;
+		b->has_changed_member = true;
+		b->has_new_copy |= makes_copy;
+	}
+	if (step->standbys)
+		step->standbys = standby_list_after(b->arena, step->standbys, b->fix, &step->part);
+	b->usual.standbys = step->standbys;
+}
+
 static void add_member_step(struct step_builder *b, size_t edit, size_t n, bool is_first)
 {
 	const struct replica_edit *edits = b->fix->change.edits + edit;
@@ -176,6 +217,7 @@ static void add_member_step(struct step_builder *b, size_t edit, size_t n, bool 
 	step->needs_further_machine = !is_first && step[-1].part.change.edits->to != edits->to &&
 	                              advice_parent_of_new_machine(&step[-1].part, 0) ==
 	                                  advice_parent_of_new_machine(&step->part, 0);
+	relate_to_earlier_steps(b, step);
 }
 
 static void add_member_steps(struct step_builder *b)
@@ -240,6 +282,7 @@ static void add_last_settings(struct step_builder *b)
 	struct fix_step *step = rest.nedits || rest.nsettings ? add_fix_step(b, FIX_SETTINGS, rest) :
 	                                                        &b->ret->at[b->ret->len - 1];
 
+	step->is_first_change |= rest.nedits && !b->has_changed_member;
 	if (!b->hows.len)
 		find_hows_of_settings(b);
 	if (step->part.nhows)
@@ -251,11 +294,11 @@ static void add_last_settings(struct step_builder *b)
 static void add_steps_of_service(struct arena *arena, const struct advice *fix, fix_steps *ret)
 {
 	const uint32_t service = advice_service(fix);
-	struct step_builder b = {
-		arena,
-		fix,
-		{.service = service, .offers = offers_of(&fix->model->services[service])},
-		.ret = ret};
+	const struct offers *offers = offers_of(&fix->model->services[service]);
+	struct step_builder b = {arena,
+	                         fix,
+	                         {.service = service, .offers = offers, .standbys = offers->standbys},
+	                         .ret = ret};
 
 	ARRAY_EACH(how, fix->hows, fix->nhows)
 		if (how->service == service)
@@ -265,7 +308,7 @@ static void add_steps_of_service(struct arena *arena, const struct advice *fix, 
 	add_conversion(&b);
 	add_member_steps(&b);
 	add_last_settings(&b);
-	free_all(b.settings.at, b.roles.at, b.hows.at);
+	free_all(b.settings.at, b.roles.at, b.hows.at, b.is_in_use);
 }
 
 fix_steps fix_steps_of(struct arena *arena, const struct advice *a)

@@ -376,6 +376,20 @@
 - {systems: [mysql], with: {group_replication_member_expel_timeout: "*"}, becomes: mysql-group-replication}
 - {systems: [mysql, mariadb], with: {lag: ">=1ms"}, becomes: primary-standby}
 
+# Names of patterns, kinds of servers and programming languages. Any other name is a product, and plans point to its documentation.
+- without_manual: [active-active, active-passive, anycast, backup, cloud-load-balancer, consensus, container-cluster, control-plane,
+    erasure-code, external, load-balancer, master-slave, multi-master, primary-backup, primary-standby, raft, regional-service,
+    serverless, stateless, stretch-cluster, sync-standby, two-phase-commit, vm-cluster, paxos, multi-paxos, zab,
+    viewstamped-replication, majority, quorum, 2pc, two-phase, primary-replica, primary-secondary, leader-follower, master-replica,
+    log-shipping, multi-primary, master-master, standalone, single, single-server, single-node, single-instance, saas, third-party,
+    app, application, stateless-app, stateless-service, api, api-server, web, webapp, website, web-server, web-servers, app-server,
+    http, frontend, backend, microservice, worker, workers, deployment, pods, daemonset, container, containers, functions, bastion,
+    vpn, cache, cdn, lb, balancer, proxy, reverse-proxy, gateway, api-gateway, ingress, ingress-controller, cloud-lb, dns,
+    dns-failover, dns-resolver, nameserver, nameservers, ntp, nat, nat-instance, router, firewall, vrrp, hsrp, carp, vip, virtual-ip,
+    floating-ip, vm, vms, san, nas, nfs, iscsi, file-server, ldap, ha-cluster, failover-cluster, php, node, nodejs, express, nextjs,
+    deno, java, jvm, spring, spring-boot, quarkus, dotnet, .net, asp.net, python, django, flask, fastapi, ruby, rails, go, golang,
+    laravel, grpc, graphql]
+
 # Names of systems that are also ordinary words. A service with such a name isn't named after a product.
 - words: [app, application, api, api-server, web, webapp, website, web-server, web-servers, app-server, http, frontend, backend,
     microservice, worker, workers, deployment, pods, container, containers, node, go, express, functions, bastion, vpn, lb, balancer,

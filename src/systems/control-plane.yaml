@@ -21,3 +21,12 @@ recovery:
     restore: manual
 offers:
   source: "a pattern, not a product"
+  variants:
+    - for: [kubernetes, k8s, kube, kubeadm, kubernetes-control-plane, k8s-control-plane]
+      see: the Kubernetes documentation
+    - for: [docker-swarm, swarm, swarm-managers]
+      see: the Docker documentation
+    - for: [talos]
+      see: the Talos Linux documentation
+    - for: [openshift]
+      see: the OpenShift documentation

@@ -55,8 +55,9 @@ offers:
   source: "Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
   see: the Apache Kafka documentation, "Basic Kafka Operations"
   drilled_for: [kafka-acks1]
+  prepare: start a broker on each new host that has none
   move: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
-  add: add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets
+  add: add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until --verify reports it as completed
   move_shard: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
   replace: run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, and wait until --verify reports it as completed; do the same for __consumer_offsets
   changes:
@@ -70,5 +71,5 @@ offers:
       cost: writes wait for the followers
     - set: {replication_factor: 3}
       against: [outage, loss]
-      how: assign 3 replicas with kafka-reassign-partitions.sh
+      how: assign 3 replicas with kafka-reassign-partitions.sh, and wait until that is completed
       cost: disk space for three copies

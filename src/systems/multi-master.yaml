@@ -17,3 +17,6 @@ lag: 1s
 detect: 10s
 offers:
   source: "a pattern, not a product"
+  variants:
+    - for: [active-directory, ad, ad-ds, dfs-r]
+      see: the Windows Server documentation

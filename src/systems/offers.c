@@ -185,7 +185,13 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		DRILLED_FOR,
 		ADOPT_FROM,
 		NEW_COPY,
-		LISTED_BY_CLIENTS
+		LISTED_BY_CLIENTS,
+		PREPARE,
+		ENABLE,
+		MOVE_NAMED,
+		REPLACE_NAMED,
+		ADD_NAMED,
+		SEE_BESIDE_ARBITER
 	};
 	static const char *const keys[] = {"changes",
 	                                   "move",
@@ -208,6 +214,12 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 	                                   "adopt_from",
 	                                   "new_copy",
 	                                   "listed_by_clients",
+	                                   "prepare",
+	                                   "enable",
+	                                   "move_named",
+	                                   "replace_named",
+	                                   "add_named",
+	                                   "see_beside_arbiter",
 	                                   "source",
 	                                   NULL};
 	const struct yaml_node *value = key->value;
@@ -237,6 +249,9 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 	case SEE:
 		ret->manual = product_text(r, value);
 		break;
+	case SEE_BESIDE_ARBITER:
+		ret->manual_beside_arbiter = product_text(r, value);
+		break;
 	case DRILLED_FOR:
 		ret->drilled_for = product_texts(r, value).at;
 		break;
@@ -257,6 +272,21 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		break;
 	case GROW:
 		ret->how_to_grow = product_text(r, value);
+		break;
+	case PREPARE:
+		ret->how_to_prepare = product_text(r, value);
+		break;
+	case ENABLE:
+		ret->how_to_enable = product_text(r, value);
+		break;
+	case MOVE_NAMED:
+		ret->how_to_move_named = product_text(r, value);
+		break;
+	case REPLACE_NAMED:
+		ret->how_to_replace_named = product_text(r, value);
+		break;
+	case ADD_NAMED:
+		ret->how_to_add_named = product_text(r, value);
 		break;
 	case RECONNECT:
 		ret->how_to_reconnect = product_text(r, value);

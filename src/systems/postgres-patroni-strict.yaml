@@ -73,11 +73,11 @@ offers:
   source: "patroni/patroni docs/dynamic_configuration.rst (ttl is at least 20) and replication_modes.rst; the options of patronictl"
   see: the Patroni documentation
   drilled_for: [postgres-patroni-strict]
-  move: start Patroni there, wait until it has caught up
-  retire: stop the old member
-  reconnect: list it in Patroni's configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume
-  add: start Patroni there with the same scope
-  replace: start Patroni there with the same scope, and wait until it has caught up
+  move: start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
+  retire: stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  reconnect: list it in Patroni's configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume --wait
+  add: start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  replace: start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
   listed_by_clients: true
   changes:
     - set: {synchronous_commit: "on"}
@@ -86,7 +86,7 @@ offers:
       cost: commits wait for a standby
     - set: {synchronous_node_count: 2}
       against: [loss]
-      how: patronictl edit-config --set synchronous_node_count=2
+      how: patronictl edit-config --set synchronous_node_count=2, and wait until patronictl list shows two synchronous standbys
       cost: commits wait for two standbys, or for fewer if fewer are left
     - set: {ttl: 20s, loop_wait: 5s}
       against: [pause]

@@ -61,7 +61,7 @@ lag: 1s                 # of asynchronous standbys: measure
 detect: 60s             # wal_sender_timeout
 resume: 5s              # wal_retrieve_retry_interval: until a standby connects again
 promote: 10s            # assumed
-handover_command: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
+handover_command: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
 move_command: none
 repair: none
 recovery:
@@ -104,10 +104,14 @@ offers:
   source: "PostgreSQL documentation, synchronous_standby_names; pg_basebackup --help; patroni/patroni docs/dynamic_configuration.rst"
   see: the PostgreSQL documentation
   drilled_for: [postgres-sync]
-  move: set up a standby there with its own application_name, and wait until it has caught up; on each server, put it in the old one's place in synchronous_standby_names, and reload
+  prepare: on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  move: set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; on each server, list it in synchronous_standby_names, in the old one's place or else first, and reload
+  move_named: set up a standby there with application_name={name}, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to '{value}', and reload
   retire: retire the old one
-  add: pg_basebackup -R with its own application_name, and start it; then, on each server, list it in synchronous_standby_names, and reload
-  replace: set up a standby there with its own application_name, and wait until it has caught up; on each server, set synchronous_standby_names as it was before the failure, with the new one in the failed one's place, and reload
+  add: pg_basebackup -R with its own application_name, start it, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
+  add_named: set up a standby there, and wait until pg_stat_replication shows that every standby has caught up; it is asynchronous, because synchronous_standby_names stays as it is
+  replace: keep the failed server from starting again; set up a standby with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; once there are enough, on each server, set synchronous_standby_names as it was before the failure, with the new one in the failed one's place or else first, and reload
+  replace_named: keep the failed server from starting again; set up a standby with application_name={name}, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to '{value}', and reload
   listed_by_clients: true
   changes:
     - set: {system: postgres-patroni-strict}

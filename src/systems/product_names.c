@@ -206,6 +206,15 @@ bool system_may_be_unreplicated(const char *name, struct arena *arena)
 	return system_by_key(name, "unreplicated", arena);
 }
 
+bool system_name_has_manual(const char *name)
+{
+	YAML_EACH(row, ambiguous_rows())
+		YAML_EACH(generic, yaml_get(row, "without_manual"))
+			if (text_is_same_word(generic->text, name))
+				return false;
+	return true;
+}
+
 const char *const *system_names_for_layouts(struct arena *arena)
 {
 	CLEANUP(vec_release) VEC(const char *) names = {0};
@@ -287,11 +296,12 @@ const struct product_variant *offers_find_variant(const struct offers *offers, c
 
 static void drop_member_instructions(struct offers *offers)
 {
-	const char **all[] = {&offers->how_to_move,   &offers->how_to_move_tiebreaker,
-	                      &offers->how_to_add,    &offers->how_to_add_tiebreaker,
-	                      &offers->how_to_remove, &offers->how_to_move_shard,
-	                      &offers->how_to_retire, &offers->how_to_replace,
-	                      &offers->how_to_grow,   &offers->how_to_reconnect};
+	const char **all[] = {
+		&offers->how_to_move,           &offers->how_to_move_tiebreaker, &offers->how_to_add,
+		&offers->how_to_add_tiebreaker, &offers->how_to_remove,          &offers->how_to_move_shard,
+		&offers->how_to_retire,         &offers->how_to_replace,         &offers->how_to_grow,
+		&offers->how_to_reconnect,      &offers->how_to_prepare,         &offers->how_to_move_named,
+		&offers->how_to_enable,         &offers->how_to_replace_named,   &offers->how_to_add_named};
 
 	ARRAY_EACH(how, all, COUNT_OF(all))
 		**how = NULL;
@@ -305,6 +315,8 @@ void offers_select_instructions(struct offers *offers, const char *name)
 	offers->name = names_cloud_provider(name) ? name : listed_name_of(name);
 	if (variant->manual)
 		offers->manual = variant->manual;
+	if (variant->manual && offers->manual_beside_arbiter)
+		offers->manual_beside_arbiter = variant->manual;
 	if (offers->drilled_for &&
 	    (names_cloud_provider(name) || !system_name_is_among(offers->drilled_for, name)))
 		drop_member_instructions(offers);

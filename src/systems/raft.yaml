@@ -16,3 +16,14 @@ recovery:
   - for: [ceph-mon, ceph-mons, ceph-monitor, ceph-monitors]
     source: "Ceph documentation, Removing Monitors from an Unhealthy Cluster"
     force: manual
+offers:
+  source: "a pattern, not a product"
+  variants:
+    - for: [ceph-mon, ceph-mons, ceph-monitor, ceph-monitors]
+      see: the Ceph documentation, "Adding/Removing Monitors"
+    - for: [journalnode, journalnodes]
+      see: the Apache Hadoop documentation
+    - for: [yb-master, yb-masters]
+      see: the YugabyteDB documentation
+    - for: [corosync]
+      see: the Corosync documentation

@@ -57,11 +57,11 @@ offers:
   source: "Redis documentation, High availability with Redis Sentinel"
   see: the Redis documentation, "High availability with Redis Sentinel"
   drilled_for: [redis-sentinels]
-  move: start a sentinel there, wait until the others list it
-  retire: stop the old one, and run SENTINEL RESET NAME on each of the others, 30 s apart
-  add: start a sentinel there that monitors the same primary
-  replace: start a sentinel there, and wait until the others list it; then run SENTINEL RESET NAME on each, 30 s apart
-  remove: stop it, and run SENTINEL RESET NAME on each of the others, 30 s apart; if their quorum is now more than a majority, lower it on each with SENTINEL SET NAME quorum N
+  move: start a sentinel there that monitors the primary with the others' settings, and wait until they list it
+  retire: stop and disable the old one, or it rejoins; on each of the others in turn, run SENTINEL RESET NAME, and wait 30 s
+  add: start a sentinel there that monitors the primary with the others' settings, and wait until they list it
+  replace: keep the failed sentinel from starting again, or it rejoins; start a sentinel there that monitors the primary with the others' settings, and wait until they list it; on each in turn, run SENTINEL RESET NAME, and wait 30 s
+  remove: stop and disable it, or it rejoins; on each of the others in turn, run SENTINEL RESET NAME, and wait 30 s; if their quorum is now more than a majority, lower it on each with SENTINEL SET NAME quorum N
   listed_by_clients: true
   changes:
     - set: {quorum: 3}

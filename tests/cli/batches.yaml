@@ -709,7 +709,7 @@
                  how: run kafka-reassign-partitions.sh --execute with the new broker in
                  place of the failed one, and wait until --verify reports it as
                  completed; do the same for __consumer_offsets
-
+                 see: the Apache Kafka documentation, "Basic Kafka Operations"
 
 
 

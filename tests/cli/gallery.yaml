@@ -52,7 +52,7 @@
           first:    hand over cache:
                       stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow
                     move nat from us-east-1a to us-east-1c
-                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                     that isn't enough, because:
                       db would pause
           instead:  us-east-1c can be drained
@@ -149,6 +149,7 @@
                     why: 'worker' stops if us-east-1a fails
           2  cache  to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
                     how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
+                    see: the Redis documentation, "High availability with Redis Sentinel"
                     why: 'cache' loses up to 1 s of writes if us-east-1a fails
                     cost: more disk writes
                     cost: the hook faultline-no-worse refuses a lower requirement
@@ -635,7 +636,7 @@
           etcd     2 up, needs 2  no spare
 
           first:    move grafana from mon1 to a new machine in location nbg1
-                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
           instead:  db1, lb1 or nbg1 can be drained
                     to accept the outage, ask again with: --may-stop grafana
     - run: whatif hetzner.yaml kill fsn1
@@ -702,11 +703,13 @@
 
           1  redis     add a replica of redis on app2
           2  redis     add a replica of redis on a new machine in location hel1
-                       how: one at a time: start a server there with replicaof, and otherwise the same settings
+                       how: one at a time: start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
+                       see: the Redis documentation, "High availability with Redis Sentinel"
                        why: 'rails' stops if fsn1 fails
                        cost: redis then has a split brain, which can lose writes, if app1 is cut off
           3  postgres  set 'synchronous_mode: true' for postgres
                        how: patronictl edit-config --set synchronous_mode=true
+                       see: the Patroni documentation
                        why: 'postgres' loses up to 30 s of writes if fsn1 fails
                        cost: commits wait for a standby
                        cost: postgres then takes an assumed 80 ms for a write
@@ -759,6 +762,7 @@
 
           first:    move media from nas to pve1
                       downtime: it is a single server, so it stops while its data moves
+                      how: give clients such as jellyfin the new address, with a rolling restart if they need one
           instead:  to accept the outage, ask again with:
                       --may-stop media --may-stop jellyfin
     - run: whatif homelab.yaml kill pve1 then kill pve2
@@ -1092,7 +1096,7 @@
           login      1 of 2 up         no spare
 
           first:  move scratch from osd6 to a new machine in rack1
-                    how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                    how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                     see: the Ceph documentation, "Adding/Removing OSDs"
                     cost: scratch then stops and may lose all data if rack1 fails
                   that isn't enough, because:
@@ -1123,7 +1127,7 @@
           first:    hand over slurmctld:
                       stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
                     move slurmdb from head1 to head2
-                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                     that isn't enough, because:
                       home would pause
           instead:  login1, osd1, osd2 or cn01 can be drained

@@ -39,7 +39,7 @@ def daily_copy_is_a_backup(program: Program, system: str) -> None:
         fix = advice_for(program, placement)[0]
         require([(edit["do"], edit.get("role") or edit["key"]) for edit in fix["edits"]] == [(wanted, "every" if wanted == "set" else "backup")],
                 "it changes more than the backup", fix)
-        require("how" not in fix, "these steps are for a replica", fix)
+        require(all(how.startswith("see ") for how in fix.get("how", [])), "these steps are for a replica", fix)
         require(not advice_for(program, placement.after(fix["edits"])), "an error stays", fix)
 
 

@@ -8,9 +8,9 @@ enum instruction_kind {
 	INSTRUCTION_PRODUCT,    /* from the product's `offers` */
 	INSTRUCTION_RETIRE,     /* the rest of its last such text */
 	INSTRUCTION_SAFE_ORDER, /* in place of such texts; a plan says it once */
-	INSTRUCTION_MANUAL,     /* the vendor's documentation, which has them; a plan names it once */
+	INSTRUCTION_DOWNTIME,   /* what can stop the service, such as a restart */
+	INSTRUCTION_MANUAL,     /* the vendor's documentation; a plan names it once */
 	INSTRUCTION_PRECAUTION, /* about clients, leaders and settings that name members */
-	INSTRUCTION_DOWNTIME,
 };
 
 struct fix_instruction {

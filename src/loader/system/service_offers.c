@@ -457,12 +457,18 @@ static void keep_member_instructions(const struct system_use *u, const char *nam
 	                        &offers->how_to_retire,    &offers->how_to_replace,
 	                        &offers->how_to_grow,      &offers->how_to_reconnect,
 	                        &offers->how_to_hand_over, &offers->new_copy_caution,
-	                        &offers->manual,           &offers->name};
+	                        &offers->how_to_prepare,   &offers->how_to_move_named,
+	                        &offers->how_to_enable,    &offers->how_to_replace_named,
+	                        &offers->manual,           &offers->manual_beside_arbiter,
+	                        &offers->how_to_add_named, &offers->name};
+	const bool is_own_definition = u->system->pos.line && !u->system->offers_name;
 
-	if (u->system->pos.line && !u->system->offers_name)
+	if (is_own_definition)
 		offers->drilled_for = NULL; /* a copy of a definition has any name, and is the user's */
 	offers->how_to_hand_over = sem->handover_command ? sem->handover_command : sem->move_command;
 	offers_select_instructions(offers, name);
+	if (!offers->manual && !is_own_definition && system_name_has_manual(offers->name))
+		offers->manual = arena_printf(&u->l->arena, "the %s documentation", offers->name);
 	ARRAY_EACH(text, texts, COUNT_OF(texts))
 		**text = kept(u, **text);
 	offers->how_to_adopt = offers->adopts_from = offers->drilled_for = NULL;
@@ -526,5 +532,6 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	keep_member_instructions(u, product, offers);
 	if (draft->named_members.key.name)
 		offers->member_key = kept(u, name_as_written(&draft->named_members.key));
+	offers->standbys = keep_standby_list(u->l, draft, u->s);
 	offers->of_system = system_offers;
 }

@@ -11,6 +11,7 @@
 
 #include "base/ascii.h"
 #include "loader/system/system_p.h"
+#include "model/standby_list.h"
 
 static bool take_keyword(const char **at, const char *word)
 {
@@ -48,6 +49,7 @@ const char *read_standby_names(struct setting_reader *r, struct parameter *p)
 		names = arena_strndup(&r->l->arena, open + 1, strcspn(open + 1, ")"));
 	member_list_parse(r->l, names, list);
 	list->key = *p;
+	list->is_any = is_any;
 	const char *copies = arena_printf(&r->l->arena, "%u", (unsigned)list->needed + 1);
 
 	p->is_translated = imply_parameter(r, p, "copies", copies);
@@ -129,4 +131,49 @@ const char *match_standby_names(struct loader *l, struct service_draft *draft, u
 	}
 	list->spare = candidates - list->needed;
 	return match.unknown < match.others ? "unmatched" : NULL;
+}
+
+/* ---- for the steps of a fix ---- */
+
+/* Returns the place of the only replica with this name, or NO_DOMAIN. */
+static domain_id find_named_replica(const struct model *m, struct listed_members replicas,
+                                    const struct named_member *name)
+{
+	domain_id found = NO_DOMAIN;
+	uint32_t n = 0;
+
+	ARRAY_EACH(place, replicas.places, replicas.n)
+		if (named_member_is_on(m, name, *place)) {
+			found = *place;
+			n++;
+		}
+	return n == 1 && !strcmp(name->id, name->host) ? found : NO_DOMAIN;
+}
+
+const struct standby_list *keep_standby_list(struct loader *l, const struct service_draft *draft,
+                                             const struct service *s)
+{
+	const struct member_list *names = &draft->named_members;
+	struct model *m = l->builder.model;
+	CLEANUP(vec_release) VEC(struct listed_standby) all = {0};
+
+	if (!names->needed || s->nshards != 1)
+		return NULL;
+	const struct listed_members replicas = listed_members_of(&l->builder, s->first_shard);
+
+	ARRAY_EACH(name, names->at, names->n) {
+		const domain_id place = find_named_replica(m, replicas, name);
+
+		if (place == NO_DOMAIN)
+			return NULL;
+		vec_push(&all, (struct listed_standby){
+						   TEXT(&m->arena, sb_add_clean, name->id, strlen(name->id)), place});
+	}
+	if (!all.len)
+		return NULL;
+	const struct standby_list list = {names->is_any, names->needed, ARENA_COPY(&m->arena, &all),
+	                                  (uint32_t)all.len,
+	                                  replicas.places[first_standby(replicas) - 1]};
+
+	return arena_copy(&m->arena, &list, sizeof(list));
 }

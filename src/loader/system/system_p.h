@@ -499,6 +499,7 @@ struct member_list {
 	struct named_member *at;
 	uint32_t n;
 	uint32_t needed; /* of standbys: how many must confirm a commit */
+	bool is_any;     /* of standbys: ANY, not FIRST */
 	uint32_t spare;  /* $spare in its doubts: how many replicas can fail, whichever it names */
 };
 
@@ -655,6 +656,9 @@ setting_read_fn read_standby_names, read_voters;
 /* Compares draft->named_members with a shard, whose roles it can change. Returns a doubt, too. */
 typedef const char *member_match_fn(struct loader *l, struct service_draft *draft, uint32_t shard);
 member_match_fn match_standby_names, match_voters;
+/* Returns synchronous_standby_names in the model's arena if it only names members, or else NULL. */
+const struct standby_list *keep_standby_list(struct loader *l, const struct service_draft *draft,
+                                             const struct service *s);
 /* Sets draft->facts.voters from the roles of the replicas, before their system translates them. */
 void find_voting_nodes(struct loader *l, struct service_draft *draft);
 /* Raises the doubts about such a setting that only some replicas have. */

@@ -2,12 +2,15 @@
  * fix_instructions - selects the product's instructions for a step, and adds precautions
  *
  * A built-in instruction is only for the situation that a drill has covered. Any other change of
- * members gets the safe order, and the vendor's documentation.
+ * members gets the safe order. Each step points to the vendor's documentation, because real servers
+ * have passwords, TLS and much else that the drills lack.
  */
 #include "output/words/fix_instructions.h"
 
+#include "base/template.h"
 #include "base/text.h"
 #include "model/shard.h"
+#include "model/standby_list.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
@@ -43,19 +46,33 @@ bool instruction_is_safe_order(const char *text)
 	return text_is_any_of(text, order_of_move, order_of_replacement);
 }
 
-static void refer_to_manual(struct instruction_writer *w)
+/*
+ * Returns whether the usual commands fail because an arbiter votes beside a single copy. MongoDB
+ * then rejects a second one, which the arbiter could elect without the latest writes.
+ */
+static bool is_blocked_by_arbiter(const struct instruction_writer *w)
 {
-	instruct(w, INSTRUCTION_MANUAL, w->step->offers->manual);
+	const struct model_change *change = &w->step->part.change;
+	uint32_t narbiters = 0, ncopies = 0;
+
+	if (!w->step->offers->manual_beside_arbiter || !change->nedits || w->step->is_converted)
+		return false;
+	const uint32_t shard = change->edits->shard;
+
+	ARRAY_EACH(role, shard_roles(w->m, shard), shard_size(w->m, shard)) {
+		narbiters += *role == ROLE_ARBITER;
+		ncopies += *role == ROLE_VOTER;
+	}
+	return narbiters && ncopies == 1;
 }
 
-/* Gives the product's text, or without one, says where to find it. Returns whether it has one. */
-static bool instruct_or_refer(struct instruction_writer *w, const char *how)
+/* A product that changes to a pattern keeps its manual. */
+static void refer_to_manual(struct instruction_writer *w)
 {
-	if (how)
-		instruct(w, INSTRUCTION_PRODUCT, how);
-	else
-		refer_to_manual(w);
-	return how != NULL;
+	const struct offers *offers = w->step->offers;
+	const char *manual = is_blocked_by_arbiter(w) ? offers->manual_beside_arbiter : offers->manual;
+
+	instruct(w, INSTRUCTION_MANUAL, manual ? manual : offers_of(w->sv)->manual);
 }
 
 /* ---- clients ---- */
@@ -166,10 +183,49 @@ static void update_member_key(struct instruction_writer *w, const char *how)
 		CAUTION(w, "update '%s' on each server", key);
 }
 
+static bool fill_standby_slot(struct template_writer *writer, const char *slot)
+{
+	const struct fix_step *step = writer->context;
+
+	if (!strcmp(slot, "value"))
+		sb_add_standby_list(writer->sb, step->standbys);
+	else if (!strcmp(slot, "name"))
+		sb_add(writer->sb, standby_list_find(step->standbys, step->part.change.edits->to)->name);
+	return text_is_any_of(slot, "value", "name");
+}
+
+static void sb_add_with_standbys(struct strbuf *sb, const struct fix_step *step, const char *text)
+{
+	template_write(&(struct template_writer){sb, fill_standby_slot, .context = step}, text);
+}
+
+/* Returns the text that has the new list of standbys if that is known, and otherwise `usual`. */
+static const char *prefer_named(const struct instruction_writer *w, const char *named,
+                                const char *usual)
+{
+	const struct fix_step *step = w->step;
+
+	if (!named || !step->standbys ||
+	    !standby_list_find(step->standbys, step->part.change.edits->to))
+		return usual;
+	return TEXT(w->arena, sb_add_with_standbys, step, named);
+}
+
+/* Gives what a service needs once, before its members change. */
+static void prepare_servers(struct instruction_writer *w)
+{
+	const struct fix_step *step = w->step;
+
+	if (step->is_second_member && step->is_first_copy && step->offers->how_to_grow)
+		instruct(w, INSTRUCTION_DOWNTIME, step->offers->how_to_grow);
+	else if (step->is_first_change)
+		instruct(w, INSTRUCTION_DOWNTIME, step->offers->how_to_enable);
+	if (step->is_first_copy)
+		instruct(w, INSTRUCTION_PRODUCT, step->offers->how_to_prepare);
+}
+
 static void instruct_to_add(struct instruction_writer *w, const char *how)
 {
-	if (w->step->is_second_member)
-		instruct(w, INSTRUCTION_DOWNTIME, w->step->offers->how_to_grow);
 	instruct(w, INSTRUCTION_PRODUCT, how);
 	update_member_key(w, how);
 	tell_clients(w, "");
@@ -214,7 +270,6 @@ static void give_safe_order(struct instruction_writer *w, const struct replica_e
 {
 	instruct(w, INSTRUCTION_SAFE_ORDER,
 	         has_member_failed(w->step, edit) ? order_of_replacement : order_of_move);
-	refer_to_manual(w);
 }
 
 static void choose_way_to_move(struct instruction_writer *w, const struct replica_edit *edit,
@@ -228,15 +283,24 @@ static void choose_way_to_move(struct instruction_writer *w, const struct replic
 		         "it is a single server, so it stops while its data moves");
 		instruct(w, INSTRUCTION_PRODUCT, TEXT(w->arena, sb_add_client_update, w, ""));
 	} else if (is_usual && has_failed && is_replacement_covered(w, edit->shard)) {
-		instruct_to_add(w, offers->how_to_replace);
+		instruct_to_add(w, prefer_named(w, offers->how_to_replace_named, offers->how_to_replace));
 	} else if (is_usual && !has_failed && w->sv->nshards > 1 && offers->how_to_move_shard) {
 		instruct(w, INSTRUCTION_PRODUCT, offers->how_to_move_shard);
 	} else if (is_usual && offers->how_to_move && !(has_failed && offers->needs_drills)) {
-		instruct_to_move(w, edit, offers->how_to_move, offers->how_to_retire);
+		instruct_to_move(w, edit, prefer_named(w, offers->how_to_move_named, offers->how_to_move),
+		                 offers->how_to_retire);
 	} else {
 		update_member_key(w, NULL);
 		give_safe_order(w, edit);
 	}
+}
+
+static const char *how_to_add_member(const struct fix_step *step)
+{
+	const struct offers *offers = step->offers;
+
+	return step->standbys && offers->how_to_add_named ? offers->how_to_add_named :
+	                                                    offers->how_to_add;
 }
 
 static void choose_way_to_add(struct instruction_writer *w, const char *how)
@@ -246,8 +310,6 @@ static void choose_way_to_add(struct instruction_writer *w, const char *how)
 	else
 		update_member_key(w, NULL);
 	instruct(w, INSTRUCTION_PRECAUTION, w->step->offers->new_copy_caution);
-	if (!how)
-		refer_to_manual(w);
 }
 
 static void choose_way_to_remove(struct instruction_writer *w, const struct replica_edit *edit,
@@ -259,7 +321,7 @@ static void choose_way_to_remove(struct instruction_writer *w, const struct repl
 		hand_over_without_command(w, edit, "");
 	else if (!handover || !strstr(how, handover))
 		hand_over_lead(w, edit, "");
-	instruct_or_refer(w, how);
+	instruct(w, INSTRUCTION_PRODUCT, how);
 }
 
 static void instruct_for_tiebreaker(struct instruction_writer *w, const struct replica_edit *edit)
@@ -270,7 +332,8 @@ static void instruct_for_tiebreaker(struct instruction_writer *w, const struct r
 	                          has_member_failed(w->step, edit));
 
 	if (!edit_is_move(edit))
-		instruct_or_refer(w, edit->to != NO_DOMAIN ? offers->how_to_add_tiebreaker : NULL);
+		instruct(w, INSTRUCTION_PRODUCT,
+		         edit->to != NO_DOMAIN ? offers->how_to_add_tiebreaker : NULL);
 	else if (is_covered && offers->how_to_move_tiebreaker)
 		instruct(w, INSTRUCTION_PRODUCT, offers->how_to_move_tiebreaker);
 	else
@@ -316,7 +379,7 @@ static void instruct_for_member(struct instruction_writer *w, const struct repli
 {
 	const struct offers *offers = w->step->offers;
 	const bool is_usual = w->step->is_converted || is_usual_role(w->sv, edit->role);
-	const bool is_covered = is_usual && has_instructions_for_shards(w);
+	const bool is_covered = is_usual && has_instructions_for_shards(w) && !is_blocked_by_arbiter(w);
 
 	disclose_host_guess(w, edit);
 	if (is_covered)
@@ -324,15 +387,17 @@ static void instruct_for_member(struct instruction_writer *w, const struct repli
 	if (edit->role == ROLE_BACKUP || (edit->role == ROLES && !is_usual)) {
 		if (edit_is_move(edit))
 			CAUTION(w, "keep the old backup until the new one is complete");
-	} else if (edit->role == ROLE_WITNESS || edit->role == ROLE_ARBITER) {
-		instruct_for_tiebreaker(w, edit);
-	} else if (edit->from == NO_DOMAIN) {
-		choose_way_to_add(w, is_covered ? offers->how_to_add : NULL);
-	} else if (edit->to == NO_DOMAIN) {
-		choose_way_to_remove(w, edit, is_covered ? offers->how_to_remove : NULL);
-	} else {
-		choose_way_to_move(w, edit, is_covered);
+		return;
 	}
+	prepare_servers(w);
+	if (edit->role == ROLE_WITNESS || edit->role == ROLE_ARBITER)
+		instruct_for_tiebreaker(w, edit);
+	else if (edit->from == NO_DOMAIN)
+		choose_way_to_add(w, is_covered ? how_to_add_member(w->step) : NULL);
+	else if (edit->to == NO_DOMAIN)
+		choose_way_to_remove(w, edit, is_covered ? offers->how_to_remove : NULL);
+	else
+		choose_way_to_move(w, edit, is_covered);
 }
 
 /* ---- any step ---- */
@@ -355,9 +420,7 @@ static void instruct_to_convert(struct instruction_writer *w)
 	if (!line && w->sv->sem.min_fragments)
 		instruct(w, INSTRUCTION_DOWNTIME,
 		         "writes can fail from this step until the last one, so plan a maintenance window");
-	if (!line)
-		refer_to_manual(w);
-	else if (w->all.len)
+	if (line && w->all.len)
 		w->all.at->text = arena_printf(w->arena, "%s, as follows", w->all.at->text);
 	for (; line && *line; line++)
 		instruct(w, INSTRUCTION_PRODUCT, *line);
@@ -401,6 +464,33 @@ static const char *how_to_swap(const struct instruction_writer *w)
 	return "fail over to the replica, which copies no data";
 }
 
+/* Returns whether a text is the product's instruction for one more voter. */
+static bool is_how_to_give_vote(const struct instruction_writer *w, const char *text)
+{
+	ARRAY_EACH(offer, w->step->offers->changes, w->step->offers->nchanges)
+		if (offer->voters == VOTERS_ONE_MORE && !offer->nsettings && offer->how &&
+		    !strcmp(offer->how, text))
+			return true;
+	return false;
+}
+
+static void instruct_for_setting(struct instruction_writer *w, const char *how)
+{
+	if (is_how_to_give_vote(w, how)) {
+		if (is_blocked_by_arbiter(w))
+			return;
+		if (w->step->is_first_change)
+			instruct(w, INSTRUCTION_DOWNTIME, w->step->offers->how_to_enable);
+	}
+	instruct(w, INSTRUCTION_PRODUCT, how);
+}
+
+/* Returns whether a step changes the service's own servers, and not only the file. */
+static bool changes_servers(const struct fix_step *step)
+{
+	return step->kind != FIX_NEW_SERVICE && (step->part.kind == ADVICE_CHANGES || step->part.nhows);
+}
+
 fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step *step)
 {
 	const struct advice *part = &step->part;
@@ -412,14 +502,14 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 	else if (edits_begin_with_swap(part->change.edits, part->change.nedits))
 		instruct(&w, INSTRUCTION_PRODUCT, how_to_swap(&w));
 	ARRAY_EACH(how, part->hows, part->nhows)
-		instruct(&w, INSTRUCTION_PRODUCT, how->text);
+		instruct_for_setting(&w, how->text);
 	if (!part->nhows)
 		explain_backup_interval(&w);
 	if (step->kind == FIX_CONVERSION)
 		instruct_to_convert(&w);
-	if (step->kind == FIX_SETTINGS && moves_members_unaided(&w)) {
+	if (step->kind == FIX_SETTINGS && moves_members_unaided(&w))
 		instruct(&w, INSTRUCTION_SAFE_ORDER, order_of_move);
+	if (changes_servers(step))
 		refer_to_manual(&w);
-	}
 	return w.all;
 }

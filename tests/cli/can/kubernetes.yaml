@@ -490,7 +490,7 @@
       mentions: |
         zk.shop 1 2 | db.shop 1 1 | pg.shop 1 1 | db.shop | zk.shop w3 w4 | w2
       says: |
-        how: then reconfig -add NEW -remove OLD (needs reconfigEnabled and credentials)
+        how: then run reconfig -add NEW -remove OLD as the superuser, wait until config shows the change, and stop the old one
     # a claim that all pods share says nothing about their other data
     - run: can nodes.json two-claims.json drain w1
       exit: 1

@@ -460,7 +460,7 @@
       mentions: |
         archive | archive 2 | archive b6 b-1
       says: |
-        how: start Patroni there, wait until it has caught up
+        how: start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
     - run: can all-up.yaml drain b1 b2 b4
       exit: 1
       facts: |

@@ -667,7 +667,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -2,8 +2,12 @@
+        @@ -2,8 +2,13 @@
          levels: [region, az, node]
          topology: {r: {a: [n1, n2], b: [n3], c: [n4]}}
          services:
@@ -675,7 +675,8 @@
         +  # planned: move orders-0 from n2 to n4 (step 1)
         +  #   how: unless the product's procedure differs, add the new copy,
         +  #     wait until it has caught up, update any client or peer that lists the
-        +  #     old one, and only then retire it, one move at a time
+        +  #     old one, hand over if it leads, and only then retire it,
+        +  #     one move at a time
         +  orders:
              survive: [az]
              shards:

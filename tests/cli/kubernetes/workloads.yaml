@@ -345,13 +345,13 @@
          - etcd -------------------------------------------------------------------------------------------
          etcd then meets its requirements.
          fix:   move etcd from node-1-1 to node-2-1
-                  how: etcdctl member add --learner, start it, wait until member promote succeeds
+                  how: etcdctl member add --learner, start it, wait until member promote succeeds, and then
+                  10 s more
                   how: give clients the new address, with a rolling restart if they need one
                   how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID
                   how: then run etcdctl member remove for the old one
+                  see: the etcd documentation
          then:  writes take 1.5 ms instead of 1 ms (estimated)
-
-
 
          - Nothing real is touched. -----------------------------------------------------------------------
          arrows choose   Enter apply 2 edits   ? help   Esc back

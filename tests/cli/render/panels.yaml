@@ -489,7 +489,7 @@
         >orders-1 1 edit
            move from a3 to b2
 
-         ─ orders-1 ─────────────────── 5 more lines: press Space ─
+         ─ orders-1 ─────────────────── 6 more lines: press Space ─
          orders-1 then meets its requirements.
          fix:   move orders-1 from a3 to b2
 
@@ -506,7 +506,7 @@
         >orders-3 1 edit
            move from a2 to b2
 
-         ─ orders-3 ─────────────────── 4 more lines: press Space ─
+         ─ orders-3 ─────────────────── 5 more lines: press Space ─
          orders-3 then meets its requirements.
          fix:  move orders-3 from a2 to b2
 
@@ -523,7 +523,7 @@
         >orders-1 1 edit
            move from a3 to b2
 
-         ─ orders-1 ─────────────────── 7 more lines: press Space ─
+         ─ orders-1 ─────────────────── 8 more lines: press Space ─
          orders-1 then meets its requirements.
          fix:   move orders-1 from a3 to b2
 

@@ -70,7 +70,8 @@
     with "system: kafka, min.insync.replicas: 2, $shards"
     run 0 suggest case.yaml
     says 'kafka-reassign-partitions.sh --execute'
-    lacks 'see: '
+    says_once 'see: the Apache Kafka'
+    lacks 'start a broker'
     with 'system: etcd, replicas: [n1, n3, n4, {at: n2, role: learner}]'
     run 0 suggest case.yaml --after 'kill n2'
     says 'see: the etcd'

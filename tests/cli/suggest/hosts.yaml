@@ -167,7 +167,7 @@
   run: ["suggest", "FILE"]
   text: ['db03']
   exit: 0
-  not_text: ['stg']
+  not_text: ['\.stg\.']
   mentions: |
     1 | db02.example.net db03.example.net r1 r2
 

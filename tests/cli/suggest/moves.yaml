@@ -452,7 +452,7 @@
       stdout: |
         --- a/sites/shop.yaml
         +++ b/sites/shop.yaml
-        @@ -2,4 +2,8 @@
+        @@ -2,4 +2,9 @@
          levels: [az, node]
          topology: {a: [n1, n2], b: [n3], c: [n4]}
          services:
@@ -460,7 +460,8 @@
         +  # planned: move kv from n2 to n4 (step 1)
         +  #   how: unless the product's procedure differs, add the new copy,
         +  #     wait until it has caught up, update any client or peer that lists the
-        +  #     old one, and only then retire it, one move at a time
+        +  #     old one, hand over if it leads, and only then retire it,
+        +  #     one move at a time
         +  kv: {survive: [az], replicas: [n1, n4, n3]}
       stderr: |
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
@@ -469,7 +470,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -8,20 +8,28 @@
+        @@ -8,20 +8,29 @@
            c: [b4]
          
          x-sets:
@@ -486,6 +487,7 @@
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
         +  #     do the same for __consumer_offsets
+        +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  orders:
              system: kafka
              min_insync: 2
@@ -504,14 +506,16 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -1,7 +1,11 @@
+        @@ -1,7 +1,13 @@
          faultline: 1
          services:
         -  events:
         +  # planned: move events-0 from b1 to b3 (step 1)
+        +  #   how: start a broker on each new host that has none
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
         +  #     do the same for __consumer_offsets
+        +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  events:
              system: kafka
              spread: {az: 1}

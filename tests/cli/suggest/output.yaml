@@ -25,6 +25,7 @@
           #   how: run kafka-reassign-partitions.sh --execute,
           #     and wait until --verify reports it as completed;
           #     do the same for __consumer_offsets
+          #   see: the Apache Kafka documentation, "Basic Kafka Operations"
           orders:
             system: kafka
             min_insync: 2
@@ -56,7 +57,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -8,20 +8,28 @@
+        @@ -8,20 +8,29 @@
            c: [b4]
          
          x-sets:
@@ -73,6 +74,7 @@
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
         +  #     do the same for __consumer_offsets
+        +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  orders:
              system: kafka
              min_insync: 2
@@ -91,14 +93,16 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -1,7 +1,11 @@
+        @@ -1,7 +1,13 @@
          faultline: 1
          services:
         -  events:
         +  # planned: move events-0 from b1 to b3 (step 1)
+        +  #   how: start a broker on each new host that has none
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
         +  #     do the same for __consumer_offsets
+        +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  events:
              system: kafka
              spread: {az: 1}
@@ -147,7 +151,7 @@
         # planned: move kv from b2 to b4 (step 1)‹0d›
         #   how: unless the product's procedure differs, add the new copy,‹0d›
         #     wait until it has caught up, update any client or peer that lists the old‹0d›
-        #     one, and only then retire it, one move at a time‹0d›
+        #     one, hand over if it leads, and only then retire it, one move at a time‹0d›
         services: {kv: {spread: {az: 1}, replicas: [b1, b4, b3]}} # no end of line
       stderr: |
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
@@ -156,7 +160,7 @@
       stdout: |
         --- a/question-mark.yaml
         +++ b/question-mark.yaml
-        @@ -2,9 +2,17 @@
+        @@ -2,9 +2,18 @@
          levels: [rack, node]
          topology: {a: [n1, n2], b: [n3], c: [n4], d: [n5,n6]}
          services:
@@ -168,7 +172,8 @@
         +  # planned: move q-2 of p from n2 to n3 (step 5)
         +  #   how: unless the product's procedure differs, add the new copy,
         +  #     wait until it has caught up, update any client or peer that lists the
-        +  #     old one, and only then retire it, one move at a time
+        +  #     old one, hand over if it leads, and only then retire it,
+        +  #     one move at a time
         +  p:
              spread: {rack: 1}
              shards:
@@ -212,7 +217,7 @@
       stdout: |
         --- a/kafka.yaml
         +++ b/kafka.yaml
-        @@ -10,12 +10,17 @@
+        @@ -10,12 +10,18 @@
              eu-west-3c: [broker-3, broker-6]
          
          services:
@@ -222,6 +227,7 @@
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
         +  #     do the same for __consumer_offsets
+        +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  kafka-min2:                         # topics with min.insync.replicas=2
              spread: {az: 1}
              survive: [az]
@@ -411,7 +417,7 @@
           2  orders  move orders-2 from b2 to a3 (b to a)
           3  orders  move orders-2 from b3 to c1 (b to c)
           4  orders  move orders-3 from a2 to b2 (a to b)
-                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                      why: 'orders-1' stops if az a fails
                      slower: writes take 1.5 ms instead of 1 ms (estimated)
           5  kv      move kv-0 from a2 to c2 (a to c)
@@ -441,7 +447,7 @@
         fixable: moving 1 replica meets all requirements.
 
           1  kv  move kv-0 from a2 to c2 (a to c)
-                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                  why: 'kv-0' stops if az a fails
                  slower: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -453,7 +459,7 @@
         fixable: moving 1 replica meets all requirements.
 
           1  kv  move kv-0 from a2 to re (a to c)
-                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                  why: 'kv-0' stops if az a fails
                  slower: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -471,7 +477,7 @@
                      how: for a member that is down, use the product's procedure for replacing a failed one
           4  orders  move orders-2 from b2 to a3 (b to a)
           5  orders  move orders-2 from b3 to c1 (b to c)
-                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                      slower: writes take 1.5 ms instead of 1 ms (estimated)
 
           assumes:  Raft for orders and kv, since no 'system' is set
@@ -508,7 +514,7 @@
           6  orders  move orders-3 from a4 to b3 (a to b)
                      how: for a member that is down, use the product's procedure for replacing a failed one
           7  orders  move orders-2 from b2 to c1 (b to c)
-                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                      still misses: spread: {az: 1}, survive: az
           8  orders  get one more AZ for orders
                      why: it has 3 replicas, and can use only 2 AZs
@@ -537,7 +543,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -5,14 +5,27 @@
+        @@ -5,14 +5,28 @@
            b: {rc: [b1, b2], rd: [b3, b4]}
            c: {re: [c1, c2], rf: [c3, c4]}
          services:
@@ -552,7 +558,8 @@
         +  # planned: move orders-2 from b2 to c1 (step 7)
         +  #   how: unless the product's procedure differs, add the new copy,
         +  #     wait until it has caught up, update any client or peer that lists the
-        +  #     old one, and only then retire it, one move at a time
+        +  #     old one, hand over if it leads, and only then retire it,
+        +  #     one move at a time
         +  #   then: the first member of each shard counts as its leader;
         +  #     if another one leads, hand over, or list it first
         +  orders:
@@ -697,7 +704,7 @@
         fixable: 1 edit meets all requirements.
 
           1  db  move db from n3 to n7
-                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                  why: 'app' stops if az-1 fails
 
           assumes:  Raft for db, since no 'system' is set
@@ -706,11 +713,11 @@
       exit: 0
       stdout: |
         {"faultline": 1, "file": "dependency.yaml", "moves": [], "groups": [], "impossible": [
-          {"service": "app", "name": "app", "why": "'survive: az': it needs db", "instead": ["move db from n3 to n7; how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time"], "proven": false}], "advice": [
+          {"service": "app", "name": "app", "why": "'survive: az': it needs db", "instead": ["move db from n3 to n7; how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time"], "proven": false}], "advice": [
           {"kind": "change", "edits": [
-            {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time"], "in_order": [
+            {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time"], "in_order": [
             {"edits": [
-              {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time"]}]}]}
+              {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time"]}]}]}
     - run: suggest untested.yaml
       exit: 0
       stdout: |
@@ -734,7 +741,7 @@
         partly fixable: 1 edit helps, but 1 service needs more.
 
           1  g  move g from n2 to x2 (a to c)
-                how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                 why: 'g' stops if az a fails
                 slower: writes take 1.5 ms instead of 1 ms (estimated)
           2  e  get a faster failover for e
@@ -747,16 +754,17 @@
       stdout: |
         --- a/quotes.yaml
         +++ b/quotes.yaml
-        @@ -2,4 +2,10 @@
+        @@ -2,4 +2,11 @@
          levels: [az, node]
          topology: {a: ['srv 1', 'srv 2'], b: [n1], c: [n2]}
          services:
         -  s: {system: etcd, survive: [az], replicas: ['srv 1', n1, n2]}
         +  # planned: move s from srv 1 to srv 2 (step 1)
         +  #   how: etcdctl member remove the failed member first;
-        +  #     then member add --learner, start it, and wait until member promote
-        +  #     succeeds
+        +  #     then member add --learner, start it, wait until member promote succeeds,
+        +  #     and then 10 s more
         +  #   how: give clients the new address, with a rolling restart if they need one
+        +  #   see: the etcd documentation
         +  #   then: if the leader isn't n1, list it first
         +  s: {system: etcd, survive: [az], replicas: ['n1', "srv 2", n2]}
       stderr: ""
@@ -767,8 +775,9 @@
         fixable: 1 edit meets all requirements.
 
           1  config  add a replica of config on c1
-                     how: one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds
+                     how: one at a time: etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
                      how: give clients the new address, with a rolling restart if they need one
+                     see: the etcd documentation
                      why: 'config' stops if az a fails
 
           more:  --write saves the plan in your file
@@ -803,18 +812,20 @@
       stdout: |
         --- a/shop.yaml
         +++ b/shop.yaml
-        @@ -2,10 +2,17 @@
+        @@ -2,10 +2,19 @@
          levels: [zone, host]
          topology: {a: [a1, a2], b: [b1, b2], c: [c1]}
          services:
         -  users:
         +  # planned: move users from a1 to c1 (step 1)
+        +  #   how: start an empty mongod with the same replSetName for each new member
         +  #   how: if the set has an arbiter, first make its current write concern
         +  #     explicit with setDefaultRWConcern; rs.add() the new member,
         +  #     and wait until rs.status() shows it as SECONDARY and caught up
         +  #   how: give clients the new address, with a rolling restart if they need one
         +  #   how: if the old one leads, hand over: rs.stepDown()
         +  #   how: then rs.remove() the old one
+        +  #   see: the MongoDB documentation
         +  users:
              system: mongodb
              survive: [zone]

@@ -198,4 +198,4 @@
       text: ['start Patroni there.*\n.*give clients.*\n.*patronictl switchover\n.*then stop the old member']
     - run: check zookeeper.yaml --quiet --verbose
       exit: 1
-      text: ['start the new server, wait until it follows\n.*give clients.*\n.*then reconfig -add']
+      text: ['start the new server .* wait until it follows\n.*give clients.*\n.*then run reconfig -add']
