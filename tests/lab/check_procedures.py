@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import Iterator
 from typing import Any
 
+import drill_discipline
 import drill_records
 import drills
 import fix_records
@@ -167,7 +168,7 @@ def main(program: str) -> None:
     wrong = [*check_drills(records), *(text for entry in entries_with_steps() for text in check_entry(records, entry)),
              *check_printed_drills(program, records), *check_inheritance(program), *check_moves(), *check_full_stops(program, records),
              *check_reference(records), *check_the_check(records), *fix_records.check_drills(program),
-             *fix_records.check_coverage()]
+             *fix_records.check_coverage(), *drill_discipline.check(program)]
     if wrong:
         sys.exit('\n'.join([*wrong, 'After you change a procedure, follow it again: sudo tests/lab/lab.py --save recover PRODUCT']))
 

@@ -4,6 +4,7 @@ Each file in fixes/ has a subclass of Fixer, with the drills of one product.
 """
 import copy
 import json
+import re
 import subprocess
 import sys
 import tempfile
@@ -49,7 +50,7 @@ class FixDrill:
     name: str
     sites: str          # the hosts of the sites a, b and so on: 'n1 n2 | n3'
     service: Json       # as in a placement file; clients write to it
-    then: str           # the steps after the fix, with commas between them: handover, or restart, crash or kill with places or `leader`
+    then: str           # the steps after the fix, with commas between them: handover, or restart, crash, kill or boot with places or `leader`
     before: str = ''    # the steps before it
     code: str = ''      # the finding whose advice is followed (default: the first that has a `how`)
     asks: str = ''      # a step that `can` refuses, to follow that advice instead
@@ -87,8 +88,9 @@ class FixDrill:
             if self.code and 'advice' not in finding:
                 return Fix([finding['hint']], [])
             for piece in finding.get('advice', []):
-                if piece.get('how') and piece.get('edits'):
-                    return Fix(piece['how'], [with_host_names(edit) for edit in piece['edits']])
+                how = [line for line in piece.get('how', []) if not line.startswith('see ')]
+                if how and piece.get('edits'):
+                    return Fix(how, [with_host_names(edit) for edit in piece['edits']])
         return Fix([], [])
 
     def fixed_placement(self, fix: Fix) -> Json:
@@ -129,14 +131,18 @@ def has_passed(run: Json, is_control: bool) -> bool:
     if not run.get('writes'):
         return False
     if is_control:
-        return bool(run['missing'] or not run['runs'])
+        return bool(run['missing'] or run.get('damage') or not run['runs'])
     if run['runs'] and run.get('outage', 0) > 2 * run.get('forecast', 0) + 5:
         return False
-    return bool(not run['missing'] and run['runs'] == run['should_run'] and run['pause'] <= LONGEST_PAUSE)
+    return bool(not run['missing'] and not run.get('damage') and run['runs'] == run['should_run'] and run['pause'] <= LONGEST_PAUSE)
+
+
+class Stuck(Exception):
+    """What the text says to wait for doesn't happen."""
 
 
 class Fixer:
-    """Follows the lines `how`, and does nothing that they don't say."""
+    """Follows the lines `how`, and does nothing that they don't say. It only waits with `wait` and `pause`, or while a program starts."""
     cluster_type: type[Cluster]
     drills: list[FixDrill] = []
     user = 'root'       # who runs the commands
@@ -148,6 +154,7 @@ class Fixer:
         self.shards: list[str] = [shard for shard, service in cluster.placement.service_of.items() if service == 'db']
         self.members: list[str] = [member for shard in self.shards for member in cluster.placement.roles[shard]]
         self.are_writes_held = False
+        self.downtimes: list[tuple[float, float]] = []      # when it followed lines that announce one
 
     @classmethod
     def placement_of_cluster(cls, drill: FixDrill) -> Json:
@@ -179,9 +186,26 @@ class Fixer:
         """Fails over by hand."""
         raise NotImplementedError
 
-    def settle(self) -> None:
-        """Waits after a plan, until the cluster is as the file says."""
-        wait_until(self.cluster.settled, 'the members catch up')
+    def wait(self, how: str, words: str, condition: Callable[[], object]) -> None:
+        """Waits for a condition if the text has the words that ask for it."""
+        if words in how:
+            try:
+                wait_until(condition, words)
+            except TimeoutError as error:
+                raise Stuck(words) from error
+
+    def pause(self, how: str) -> None:
+        """Waits for the seconds that the text names, if any."""
+        if found := re.search(r'(?:wait|then) (\d+) s\b', how):
+            time.sleep(int(found[1]))
+
+    def dawdle(self) -> None:
+        """In a drill that is followed slowly, a person goes on to the next server."""
+        time.sleep(25 if 'slowly' in self.drill.name else 0)
+
+    def find_damage(self) -> list[str]:
+        """What the advice has destroyed, other than writes."""
+        return []
 
     def servers_named_in(self, how: str) -> list[str]:
         """Unless the text says otherwise, an operator only changes the primary."""

@@ -1,5 +1,6 @@
 """The recorded fix drills in recorded/fixes/, and whether they still stand for what faultline prints."""
 import os
+import re
 from collections.abc import Iterator
 
 import yaml
@@ -15,7 +16,8 @@ DRILLED = {'etcd': 'etcd', 'mongodb': 'mongodb', 'kafka': 'kafka', 'kafka-acks1'
            'postgres-streaming': 'primary-standby'}
 EXEMPT = 'unclean.leader.election.enable'       # it changes neither members nor acknowledgment
 # The keys of `offers` that change members.
-MEMBER_KEYS = 'move', 'retire', 'replace', 'move_shard', 'add', 'grow', 'remove', 'move_tiebreaker', 'add_tiebreaker', 'reconnect', 'adopt'
+MEMBER_KEYS = ('move', 'retire', 'replace', 'move_shard', 'add', 'grow', 'remove', 'move_tiebreaker', 'add_tiebreaker', 'reconnect', 'adopt',
+               'prepare', 'enable', 'move_named', 'replace_named', 'add_named')
 # Other spellings of the systems in the drills. An operator, a fork or a managed service needs its own drill.
 SPELLINGS = {'zookeeper': 'zk', 'mongodb': 'mongo mongod mongodb-replica-set', 'postgres-patroni': 'patroni postgresql-patroni',
              'postgres-streaming': 'postgres-replication postgres-async', 'postgres': 'postgresql pg'}
@@ -54,6 +56,8 @@ def names_leader(plan: Plan, drill: FixDrill, leader: str | None) -> bool:
 
 def is_part_of(how: str, line: str) -> bool:
     """Whether a line is this instruction, has words before it, or joins it with the other half of a move."""
+    if '{value}' in how:
+        line = re.sub(r'application_name=[\w.-]+', 'application_name={name}', re.sub(r"'(FIRST|ANY) .*?'", "'{value}'", line))
     return line == how or line.startswith((f'{how}, then ', f'{how}; then ', f'{how}, as follows')) or line.endswith((f'then {how}', f': {how}'))
 
 
@@ -91,7 +95,7 @@ def check_members(name: str, offers: Json, followed: dict[str, set[str]]) -> Ite
     if instructions and 'drilled_for' not in offers:
         yield f'{name}: its instructions need `drilled_for`, or other products inherit them'
     for key, text in instructions:
-        if not any(is_part_of(text, line) for line in followed.get(key, followed[''])):
+        if not any(is_part_of(text, line) for line in followed.get(key.removesuffix('_named'), followed[''])):
             yield f'{name}, {key}: no drill has followed "{text}"'
     played = {service['system'] for fixer in fixers.FIXERS.values() for drill in fixer.drills
               for service in drill.placement()['services'].values()}

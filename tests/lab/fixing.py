@@ -10,7 +10,7 @@ import traceback
 
 from cluster import must, retry
 from drill import PATIENCE, wait_until
-from fix_drill import FixDrill, Fixer, Json, answer_of
+from fix_drill import FixDrill, Fixer, Json, Stuck, answer_of
 from fixers import FIXERS
 from plan_drill import PlanFixer
 from recovery import boot_cluster, create_cluster
@@ -49,7 +49,9 @@ class Writer(threading.Thread):
         return [when for when, _ in list(self.acknowledged) if when > start]
 
     def longest_pause(self, start: float) -> float:
-        return max(b - a for a, b in itertools.pairwise([start, *self.times_since(start)]))
+        """Pauses during an announced downtime don't count."""
+        return max((b - a for a, b in itertools.pairwise([start, *self.times_since(start)])
+                    if not any(a < end and began < b for began, end in self.fixer.downtimes)), default=0)
 
 
 class Run:
@@ -61,17 +63,17 @@ class Run:
         for writer in self.writers:
             writer.start()
 
-    def accepts_writes(self, seconds: float) -> bool:
+    def accepts_writes(self, seconds: float, count: int = 30) -> bool:
         now = time.monotonic()
         with contextlib.suppress(TimeoutError):
-            retry(lambda: must(all(len(writer.times_since(now)) >= 30 for writer in self.writers)), seconds, 'writes')
+            retry(lambda: must(all(len(writer.times_since(now)) >= count for writer in self.writers)), seconds, 'writes')
             return True
         return False
 
     def hand_over(self) -> None:
         old = self.cluster.leader()
         self.fixer.hold_writes('stop writes' in self.handover)
-        self.fixer.hand_over(self.handover)
+        self.fixer.hand_over(self.handover.replace(self.fixer.drill.overlooks, ''))
         self.fixer.hold_writes(False)
         must(self.accepts_writes(self.fixer.outage) and self.cluster.leader() != old)
 
@@ -80,6 +82,13 @@ class Run:
         if place == 'leader-site':
             return next(hosts for hosts in topology.values() if self.cluster.leader() in hosts)
         return [self.cluster.leader()] if place == 'leader' else topology.get(place, [place])
+
+    def boot(self, hosts: list[str]) -> None:
+        """Machines start with the programs that nobody has disabled."""
+        for host in hosts:
+            self.cluster.machines[host].turn_on()
+            self.cluster.start(host)
+        time.sleep(30)
 
     def take_step(self, verb: str, *places: str) -> None:
         print(f'# {verb} {" ".join(places)}', file=sys.stderr, flush=True)
@@ -92,6 +101,9 @@ class Run:
             must(self.accepts_writes(self.fixer.outage))
             return
         hosts = [host for place in places for host in self.hosts_in(place)]
+        if verb == 'boot':
+            self.boot(hosts)
+            return
         self.failed = hosts
         self.failures.append(time.monotonic())
         for host in hosts:
@@ -102,10 +114,7 @@ class Run:
             time.sleep(self.cluster.quiet)      # until members without a quorum have stopped
             return
         time.sleep(REBOOT if verb == 'restart' else QUICK_REBOOT)
-        for host in hosts:
-            self.cluster.machines[host].turn_on()
-            self.cluster.start(host)
-        time.sleep(30)
+        self.boot(hosts)
         wait_until(self.cluster.settled, 'the restarted members catch up')
 
     def take_steps(self, steps: str) -> None:
@@ -143,6 +152,20 @@ def compare_with_forecast(program: str, fixer: PlanFixer, run: Run, leader: str 
     return {'should_run': True, 'forecast': max(shard['rto_s'] for shard in shards), 'outage': round(max(pauses, default=0), 1)}
 
 
+def follow_advice(fixer: Fixer, run: Run) -> bool:
+    """Returns whether writes work afterward. A few of them are enough, so that the cluster gets no time to settle."""
+    drill = fixer.drill
+    try:
+        if not drill.is_control or drill.overlooks:
+            fixer.follow()
+    except Stuck:
+        if not drill.overlooks:
+            raise
+        traceback.print_exc()
+        return False
+    return run.accepts_writes(fixer.outage, 3)
+
+
 def play(program: str, fixer: Fixer) -> Json:
     drill = fixer.drill
     handover = drill.find_handover(program, fixer.fix)
@@ -150,16 +173,15 @@ def play(program: str, fixer: Fixer) -> Json:
     must(run.accepts_writes(PATIENCE))
     run.take_steps(drill.before)
     start = time.monotonic()
-    if not drill.is_control or drill.overlooks:
-        fixer.follow()
-    runs = run.accepts_writes(fixer.outage)
+    runs = follow_advice(fixer, run)
     writes = sum(len(writer.acknowledged) for writer in run.writers)
     result: Json = {'how': fixer.fix.how, 'edits': fixer.fix.edits, 'writes': writes, **({'handover': handover} if handover else {})}
     if drill.overlooks and not runs:
         return {**result, 'runs': False, 'missing': None}
     must(runs)
+    if damage := fixer.find_damage():
+        result['damage'] = damage
     if isinstance(fixer, PlanFixer):
-        fixer.settle()
         result.update(fixer.describe())
     pause = max(writer.longest_pause(start) for writer in run.writers)
     run.take_steps(drill.then)

@@ -7,6 +7,7 @@ import re
 import subprocess
 import sys
 import tempfile
+import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
@@ -33,6 +34,7 @@ class Step:
     old: str = ''
     new: str = ''
     how: list[str] = field(default_factory=list)
+    downtimes: list[str] = field(default_factory=list)      # those lines of `how` that announce one
 
     @property
     def service(self) -> str:
@@ -63,6 +65,7 @@ def read_marks(text: str) -> list[Step]:
         if label != 'planned':
             for step in sharing:
                 step.how.append(words.removeprefix('one at a time: '))
+                step.downtimes += step.how[-1:] if label == 'downtime' else []
             continue
         words, _, number = words.removesuffix(')').rpartition(' (step ')
         do, parts = next((do, found.groupdict()) for do, form in STEPS.items() if (found := re.fullmatch(form, words)))
@@ -87,7 +90,7 @@ class PlanDrill(FixDrill):
             with open(file.name) as saved:
                 text = printed if self.before else saved.read()
         steps = read_marks(text)
-        edits = [{key: value for key, value in vars(step).items() if value and key not in ('number', 'how')} for step in steps]
+        edits = [{key: value for key, value in vars(step).items() if value and key not in ('number', 'how', 'downtimes')} for step in steps]
         return Plan([how for step in steps for how in step.how], edits, steps, text)
 
     def fixed_placement(self, fix: Fix) -> Json:
@@ -115,7 +118,7 @@ class PlanFixer(Fixer):
         """The method for each `how`, by the words that it begins with."""
         raise NotImplementedError
 
-    def create(self, step: Step) -> None:
+    def start_service(self, step: Step) -> None:
         """Starts a new service, for which the plan has no instructions."""
         raise NotImplementedError
 
@@ -130,18 +133,24 @@ class PlanFixer(Fixer):
         ways = {'give clients ': self.tell_clients, 'if the old one leads, hand over': self.move_lead, **self.step_ways()}
         for step in self.fix.steps:
             if step.do == 'create':
-                self.create(step)
+                self.start_service(step)
             for how in step.how:
                 [way] = [method for start, method in ways.items() if how.startswith(start)]
                 if way == self.move_lead and self.leader_among(step) != step.old:
                     continue
                 print(f'# step {step.number}: {how}', file=sys.stderr, flush=True)
+                began = time.monotonic()
                 way(step, how.replace(self.drill.overlooks, ''))
+                if how in step.downtimes:
+                    self.downtimes.append((began, time.monotonic()))
                 self.followed.add(how)
 
     def tell_clients(self, step: Step, _how: str) -> None:
         if step.service == 'db':
             self.members.append(step.new)
+
+    def new_hosts(self, step: Step) -> list[str]:
+        return [other.new for other in self.fix.steps if other.new and other.service == step.service]
 
     def running(self, *but: str) -> list[str]:
         return [member for member in self.roles if member in self.cluster.on() and member not in but]

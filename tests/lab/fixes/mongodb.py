@@ -12,12 +12,60 @@ from systems.mongodb import PORT, MongoDB
 SITE, WRITES = ['site'], {'writes': ['site']}
 
 
-class MongoFixer(Fixer):
-    cluster_type = MongoDB
+class DefaultServers(MongoDB):
+    """A single server is standalone, and a host has no mongod until the file or the advice puts one there."""
+    is_standalone = False
+
+    def start_all(self) -> None:
+        self.installed = set(self.roles)
+        self.is_standalone = len(self.roles) == 1
+        if self.is_standalone:
+            self.start(*self.roles)
+        else:
+            super().start_all()
+
+    def options(self) -> list[str]:
+        return [] if self.is_standalone else super().options()
+
+    def start(self, member: str) -> None:
+        if member in self.installed:
+            super().start(member)
+
+    def start_and_await(self, host: str) -> None:
+        self.installed.add(host)
+        self.start(host)
+        wait_until(lambda: self.ask(host, 'hello'), f'{host} starts')
+
+    def prepare(self) -> None:
+        if self.is_standalone:
+            self.ask(next(iter(self.roles)), 'hello')
+        else:
+            super().prepare()
+
+    def select_primary(self) -> str:
+        """Like a driver, it waits for an election."""
+        return retry(self.primary, PATIENCE, 'a primary')
+
+
+class MongoOperator(Fixer):
+    cluster_type = DefaultServers
+
+    def on_primary(self, command: str) -> None:
+        self.on_member(self.cluster.select_primary(), command)
+
+    def on_member(self, member: str, command: str) -> None:
+        self.shell(member, f'mongosh --quiet --eval {shlex.quote(command)}', MEMBER=member)
+
+    def add(self, host: str, how: str) -> None:
+        self.on_primary(f'rs.add("{host}:{PORT}")')
+        self.wait(how, 'SECONDARY and caught up', lambda: self.cluster.ask(host, 'hello')['secondary'] and self.cluster.settled())
+
+
+class MongoFixer(MongoOperator):
     drills = [FixDrill('move', 'n1 n2 | n3 | n4', service('mongodb', 3, survive=SITE), 'kill a'),
               FixDrill('move-beside-arbiter', 'n1 n2 | n3 | n4', service('mongodb', 2, 'arbiter', survive=WRITES), 'kill a'),
               FixDrill('move-arbiter', 'n1 n3 | n2 | n4', service('mongodb', 2, 'arbiter', survive=WRITES), 'kill a'),
-              FixDrill('grow', 'n1 | n2 | n3', service('mongodb', 1, survive=SITE), 'kill a'),
+              FixDrill('add', 'n1 | n2 | n3', service('mongodb', 2, survive=SITE), 'kill a'),
               FixDrill('remove', 'n1 n2 | n3 | n4', service('mongodb', 4, survive=SITE), 'kill a'),
               FixDrill('vote', 'n1 | n2 | n3', service('mongodb', 2, 'non-voting', survive=SITE), 'kill a'),
               FixDrill('majority', 'n1 | n2 | n3', service('mongodb', 3, w=1, survive=SITE), 'kill a'),
@@ -26,7 +74,7 @@ class MongoFixer(Fixer):
 
     def ways(self) -> dict[str, Callable[[str], None]]:
         return {'if the set has an arbiter': self.change_members, 'make the current write concern explicit': self.move_arbiter,
-                'setDefaultRWConcern with w=majority': self.replace_arbiter,
+                'setDefaultRWConcern with w=majority': self.replace_arbiter, 'start an empty mongod': self.start_new_members,
                 'give the member a vote': self.give_vote, 'write with w=': self.change_concern}
 
     def set_up(self) -> None:
@@ -36,16 +84,15 @@ class MongoFixer(Fixer):
         if self.arbiters:
             self.lag = 1.0
 
-    def on_primary(self, command: str) -> None:
-        primary = retry(self.cluster.primary, PATIENCE, 'a primary')
-        self.shell(primary, f'mongosh --quiet --eval {shlex.quote(command)}', MEMBER=primary)
-
     def state_concern(self, w: object) -> None:
         self.on_primary(f'db.adminCommand({{setDefaultRWConcern: 1, defaultWriteConcern: {{w: {json.dumps(w)}}}}})')
 
-    def add(self, host: str) -> None:
-        self.on_primary(f'rs.add("{host}:{PORT}")')
-        wait_until(lambda: self.cluster.ask(host, 'hello')['secondary'] and self.cluster.settled(), f'{host} is a secondary')
+    def start_new_members(self, _how: str) -> None:
+        for host in self.fix.hosts('add') + self.fix.hosts('move'):
+            self.cluster.start_and_await(host)
+
+    def add(self, host: str, how: str) -> None:
+        super().add(host, how)
         self.members.append(host)
 
     def remove(self, host: str) -> None:
@@ -57,7 +104,7 @@ class MongoFixer(Fixer):
             self.state_concern(1)
         for edit in self.fix.edits:
             if edit.get('to'):
-                self.add(edit['to'])
+                self.add(edit['to'], how)
             if 'rs.stepDown()' in how and edit['from'] == self.cluster.leader():
                 self.on_primary('rs.stepDown()')
             if edit.get('from'):
@@ -67,17 +114,17 @@ class MongoFixer(Fixer):
         [(old, new)] = self.fix.moves()
         self.state_concern(1)
         self.remove(old)
+        self.cluster.start_and_await(new)
         self.on_primary(f'rs.addArb("{new}:{PORT}")')
 
-    def replace_arbiter(self, _how: str) -> None:
+    def replace_arbiter(self, how: str) -> None:
         [host], self.lag = self.arbiters, 0.0
         self.state_concern('majority')
         self.remove(host)
         self.cluster.stop(host)
         shutil.rmtree(f'{self.cluster.machines[host].disk}/data')
-        self.cluster.start(host)
-        wait_until(lambda: self.cluster.ask(host, 'hello'), f'{host} starts')
-        self.add(host)
+        self.cluster.start_and_await(host)
+        self.add(host, how)
 
     def give_vote(self, _how: str) -> None:
         for host in self.fix.hosts('role'):

@@ -1,7 +1,6 @@
 """PostgreSQL without a failover manager. It never drops a synchronous standby, so commits need a spare one."""
 import re
 import shlex
-import time
 from collections.abc import Callable
 
 from drill import service, wait_until
@@ -13,17 +12,35 @@ THREE = 'n1 | n2 | n3'
 SYNCHRONOUS = FixDrill('synchronous', THREE, service('postgres-streaming', 3, survive=DATA), 'kill a')
 HANDOVER = SYNCHRONOUS.but('handover', then='handover, kill n3')
 NAMES = 'synchronous_standby_names'
+ADD = FixDrill('add-synchronous', THREE, service('postgres-sync', 2, method='any', survive={'reads': ['2 host']}), 'handover, kill c')
 
 
 class DefaultServers(Postgres):
-    """Replication has its default settings. So a server only has a name if the file makes it synchronous."""
+    """Replication has its default settings. Only synchronous standbys have names, and the primary isn't among them."""
+
+    def names(self) -> str:
+        settings = self.settings()
+        if NAMES in settings or settings['system'] != 'postgres-sync':
+            return str(settings.get(NAMES, ''))
+        _, *standbys = [member for member, role in self.placement.roles[self.shard()].items() if role == 'voter']
+        return f'{settings.get("method", "first").upper()} {settings.get("copies", 2) - 1} ({", ".join(standbys)})'
 
     def configure(self, member: str) -> None:
         disk = self.machines[member].disk
-        name = f' application_name={member}' if member in self.names() else ''
+        lines = ["listen_addresses = '*'", f"unix_socket_directories = '{disk}'", 'shared_buffers = 16MB', self.assumed()]
+        if self.names():
+            lines.append(f"{NAMES} = '{self.names()}'")
+        if member != self.primary:
+            name = f' application_name={member}' if member in self.names() else ''
+            lines.append(f"primary_conninfo = 'host={self.primary}{name}'")
         with open(f'{disk}/data/lab.conf', 'w') as file:
-            print("listen_addresses = '*'", f"unix_socket_directories = '{disk}'", 'shared_buffers = 16MB',
-                  f"{NAMES} = '{self.names()}'", f"primary_conninfo = 'host={self.primary}{name}'", self.assumed(), sep='\n', file=file)
+            print(*lines, sep='\n', file=file)
+
+    def start(self, member: str) -> None:
+        """The next base backup would strand a standby that doesn't stream yet."""
+        super().start(member)
+        if member != self.primary:
+            wait_until(lambda: member in self.standbys(), f'{member} streams')
 
     def standbys(self) -> set[str]:
         query = "SELECT string_agg(host(client_addr), ' ') FROM pg_stat_replication WHERE state = 'streaming'"
@@ -31,17 +48,64 @@ class DefaultServers(Postgres):
         return {name for name in self.machines if self.address(name) in addresses}
 
 
-class PostgresFixer(Fixer):
+class PostgresOperator(Fixer):
     cluster_type = DefaultServers
     user = 'postgres'
+
+    def set_up(self) -> None:
+        self.lag = 1.0 if 'may_lose' in self.drill.service else 0.0
+
+    def sql(self, member: str, statement: str) -> str:
+        return self.shell(member, f'psql -h {member} -Atc {shlex.quote(statement)}')
+
+    def change(self, member: str, setting: str, value: str) -> None:
+        self.sql(member, f'ALTER SYSTEM SET {setting} = $${value}$$')
+        self.sql(member, 'SELECT pg_reload_conf()')
+
+    def keep_wal(self, how: str, servers: list[str]) -> None:
+        for size in re.findall(r'raise wal_keep_size to at least (\w+)', how):
+            for member in servers:
+                self.change(member, 'wal_keep_size', size)
+
+    def start(self, host: str) -> None:
+        machine = self.cluster.machines[host]
+        machine.start(f'{PROGRAMS[0]}/postgres', '-D', 'data', '-k', machine.disk, user='postgres')
+        wait_until(lambda: self.cluster.ask(host, 'SELECT 1'), f'{host} starts')
+
+    def add_standby(self, host: str, how: str, servers: list[str]) -> None:
+        """`servers` are those that run already."""
+        primary = self.cluster.leader()
+        name = f' application_name={host}' if 'application_name' in how else ''
+        self.shell(host, f"pg_basebackup -d 'host={primary}{name}' -D data -R -c fast")
+        self.start(host)
+        written = self.cluster.ask(primary, 'SELECT pg_current_wal_lsn()')
+        query = f"SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND flush_lsn >= '{written}'"
+        self.wait(how, 'every standby has caught up', lambda: int(self.cluster.ask(primary, query)) == len(servers))
+
+    def let_follow(self, member: str, primary: str, how: str) -> None:
+        others = re.sub(r'\bhost=\S+', '', self.sql(member, 'SHOW primary_conninfo'))
+        self.change(member, 'primary_conninfo', f'host={primary} {others}')
+        self.wait(how, 'follow it', lambda: member in self.cluster.standbys())
+
+
+def with_successor(names: str, old: str, new: str, how: str) -> str:
+    """Returns a value of synchronous_standby_names after a move."""
+    if stated := re.search(f"set {NAMES} to '(.*?)'", how):
+        return stated[1]
+    if old in names:
+        return names.replace(old, new)
+    return names.replace('(', f'({new}, ') if 'or else first' in how else names
+
+
+class PostgresFixer(PostgresOperator):
     drills = [SYNCHRONOUS, SYNCHRONOUS.but('synchronous-standby-fails', then='kill b'), SYNCHRONOUS.but('synchronous-slowly'),
               HANDOVER, HANDOVER.but('handover-primary-fails', then='handover, kill leader'),
-              HANDOVER.without('control-unnamed', 'application_name'), HANDOVER.without('control-standbys-only', 'including the primary'),
+              HANDOVER.without('control-unnamed', 'application_name'),
               FixDrill('synchronous-pair', 'n1 | n2', service('postgres-streaming', 2, survive=DATA), 'kill b'),
               FixDrill('move', 'n1 n2 | n3', service('postgres-streaming', 2, survive=DATA, may_lose='1s'), 'kill a'),
               FixDrill('add', 'n1 | n2', service('postgres-streaming', 1, survive=DATA, may_lose='1s'), 'kill a'),
               FixDrill('move-synchronous', 'n1 n2 | n3', service('postgres-sync', 2, survive=DATA), 'kill a'),
-              FixDrill('add-synchronous', THREE, service('postgres-sync', 2, method='any', survive={'reads': ['2 host']}), 'handover, kill a'),
+              ADD, ADD.without('control-old-primary', 'must list its application_name'),
               FixDrill('list-all', THREE, service('postgres-sync', 2, 'standby', method='any'), 'handover, kill a', asks='kill n2'),
               FixDrill('two-standbys', 'n1 n2 | n3', service('postgres-sync', 3, survive=DATA), 'kill a'),
               FixDrill('commit', 'n1 | n2', service('postgres-sync', 2, survive=DATA, synchronous_commit='local'), 'kill a'),
@@ -50,13 +114,8 @@ class PostgresFixer(Fixer):
 
     def ways(self) -> dict[str, Callable[[str], None]]:
         return {'set up a': self.change_members, 'pg_basebackup -R': self.change_members, 'give each server': self.list_servers,
-                'raise the number': self.raise_number, 'use ANY': self.use_any, 'set synchronous_commit': self.wait_for_standbys}
-
-    def set_up(self) -> None:
-        self.lag = 1.0 if 'may_lose' in self.drill.service else 0.0
-
-    def sql(self, member: str, statement: str) -> str:
-        return self.shell(member, f'psql -h {member} -Atc {shlex.quote(statement)}')
+                'raise the number': self.raise_number, 'use ANY': self.use_any, 'set synchronous_commit': self.wait_for_standbys,
+                'on each server, raise wal_keep_size': lambda how: self.keep_wal(how, self.members)}
 
     def edit(self, member: str, setting: str, pattern: str, replacement: str) -> None:
         """Changes a part of the value that the server has now."""
@@ -68,7 +127,8 @@ class PostgresFixer(Fixer):
             self.edit(member, NAMES, pattern, replacement)
             if 'reload' in how:
                 self.sql(member, 'SELECT pg_reload_conf()')
-            time.sleep(25 if 'slowly' in self.drill.name and member == self.members[0] else 0)     # a person goes to the next server
+            if member == self.members[0]:
+                self.dawdle()
 
     def list_servers(self, how: str) -> None:
         if 'application_name in primary_conninfo' in how:
@@ -94,28 +154,17 @@ class PostgresFixer(Fixer):
             self.sql(member, f'ALTER SYSTEM {how}')
             self.sql(member, 'SELECT pg_reload_conf()')
 
-    def start(self, host: str) -> None:
-        machine = self.cluster.machines[host]
-        machine.start(f'{PROGRAMS[0]}/postgres', '-D', 'data', '-k', machine.disk, user='postgres')
-        wait_until(lambda: self.cluster.ask(host, 'SELECT 1'), f'{host} starts')
-
-    def add(self, host: str, how: str) -> None:
-        name = f' application_name={host}' if 'application_name' in how else ''
-        self.shell(host, f"pg_basebackup -d 'host=n1{name}' -D data -R -c fast")
-        self.start(host)
-        if 'wait until' in how:
-            wait_until(lambda: host in self.cluster.standbys(), f'{host} catches up')
-        self.members.append(host)
-
     def change_members(self, how: str) -> None:
         for host in self.fix.hosts('add'):
-            self.add(host, how)
+            self.add_standby(host, how, self.members)
+            self.members.append(host)
             if NAMES in how:
                 self.edit_names(how, r'\)', f', {host})')
         for old, new in self.fix.moves():
-            self.add(new, how)
-            if NAMES in how:
-                self.edit_names(how, old, new)
+            self.add_standby(new, how, self.members)
+            self.members.append(new)
+            for member in self.members if NAMES in how else []:
+                self.change(member, NAMES, with_successor(self.sql(member, f'SHOW {NAMES}'), old, new, how))
             self.members.remove(old)
             self.cluster.stop(old)
 
@@ -127,7 +176,8 @@ class PostgresFixer(Fixer):
         if 'as standbys' in how:
             self.shell(old, 'touch data/standby.signal')
         self.start(old)
-        for member in [old, *others] if 'all others' in how else [old]:
-            self.edit(member, 'primary_conninfo', r'host=\S+', f'host={new}')
-            self.sql(member, 'SELECT pg_reload_conf()')
-            wait_until(lambda: member in self.cluster.standbys(), f'{member} follows')
+        for member in [*others, old] if 'all others' in how else [old]:
+            self.let_follow(member, new, how)
+        if 'must list its application_name' in how and old not in self.sql(new, f'SHOW {NAMES}'):
+            self.edit(old, 'primary_conninfo', '$', f' application_name={old}')
+            self.edit_names('on each server, and reload', r'\)', f', {old})')

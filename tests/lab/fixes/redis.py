@@ -3,7 +3,6 @@ import re
 from collections.abc import Callable
 
 from cluster import must
-from drill import wait_until
 from fix_drill import FixDrill, Fixer
 from systems.redis import SENTINEL, Redis
 from systems.redis_cluster import RedisCluster
@@ -20,8 +19,20 @@ RESTART = FixDrill('restart', 'n1 n4 | n2 n5 | n3 n6',
                    others={'masters': {'system': 'redis-cluster-masters', 'replicas': [*THREE, 'n4', 'n5', 'n6']}})
 
 
+class DefaultServers(Redis):
+    tuning: list[str] = []
+
+    def is_in_sync(self, replica: str) -> bool:
+        role, *link = self.ask(replica, 'ROLE')
+        return bool(role == 'slave' and link[2] == 'connected')
+
+
+class DefaultCluster(RedisCluster):
+    tuning: list[str] = []
+
+
 class SentinelFixer(Fixer):
-    cluster_type = Redis
+    cluster_type = DefaultServers
     drills = [CRASH, CRASH.but('crash-control', is_control=True), HANDOVER, HANDOVER.without('control-primary-only', 'on each server')]
     lag = 1.0
 
@@ -37,11 +48,11 @@ class SentinelFixer(Fixer):
         old = self.cluster.leader()
         [command] = re.findall('run (.*?),', how)
         must(self.shell(old, f'redis-cli -p {SENTINEL} {command.replace("NAME", "db")}') == 'OK')
-        wait_until(lambda: not self.cluster.leads(old) and self.cluster.settled(), f'{old} follows')
+        self.wait(how, 'let the old primary follow', lambda: self.cluster.is_in_sync(old))
 
 
 class RedisClusterFixer(Fixer):
-    cluster_type = RedisCluster
+    cluster_type = DefaultCluster
     drills = [RESTART, RESTART.but('restart-control', is_control=True)]
     lag = 1.0
 
@@ -52,4 +63,4 @@ class RedisClusterFixer(Fixer):
         for master, *_ in self.cluster.shards.values():
             if not self.cluster.leads(master):
                 self.shell(master, how.partition(': ')[2].replace('REPLICA', master))
-                wait_until(lambda: self.cluster.leads(master) and self.cluster.settled(), f'{master} leads again')
+                self.wait(how, 'move the masters back', lambda: self.cluster.leads(master))

@@ -1,9 +1,10 @@
 """etcd, by itself or below Patroni."""
 import re
+import time
 from typing import Any
 
-from cluster import retry
-from drill import PATIENCE, service, wait_until
+from drill import service
+from fixes.etcd import SETTLING
 from plan_drill import AWAY, CI, SITE, PlanDrill, PlanFixer, Step, Way
 from systems.etcd import Etcd
 
@@ -17,19 +18,19 @@ class EtcdOperator:
                 'etcdctl member remove, then stop it': self.remove, 'etcdctl member remove the failed member first': self.replace}
 
     def control(self, words: str, *, but: str = '', on: str = '') -> str:
-        """Repeats a command until etcd accepts it."""
         host = on or next(member for member in self.members if member in self.etcd.on() and member != but)
-        return retry(lambda: self.fixer.shell(host, f'etcdctl {words}', ETCDCTL_ENDPOINTS=f'{host}:2379'), PATIENCE, words)
+        return self.fixer.shell(host, f'etcdctl {words}', ETCDCTL_ENDPOINTS=f'{host}:2379')
 
     def id_of(self, host: str) -> str:
         return next(line for line in self.control('member list').splitlines() if f'{self.etcd.address(host)}:2380' in line).split(',')[0]
 
-    def add(self, step: Step, _how: str) -> None:
+    def add(self, step: Step, how: str) -> None:
         told = self.control(f'member add {step.new} --learner --peer-urls http://{self.etcd.address(step.new)}:2380')
         [self.etcd.initial[step.new]] = re.findall('ETCD_INITIAL_CLUSTER="(.*)"', told)
         self.etcd.state[step.new] = 'existing'
         self.etcd.start(step.new)
-        self.control(f'member promote {self.id_of(step.new)}')
+        self.fixer.wait(how, 'until member promote succeeds', lambda: self.control(f'member promote {self.id_of(step.new)}'))
+        self.fixer.pause(how)
         self.members[step.new] = 'voter'
 
     def remove(self, step: Step, how: str) -> None:
@@ -45,7 +46,6 @@ class EtcdOperator:
         self.add(step, how)
 
     def move_lead(self, to: str) -> None:
-        wait_until(self.etcd.leader, 'a leader')
         self.control(f'move-leader {self.id_of(to)}', on=self.etcd.leader())
 
     def hand_over(self, step: Step) -> None:
@@ -61,6 +61,7 @@ class EtcdPlans(PlanFixer):
 
     def set_up(self) -> None:
         self.operator = EtcdOperator(self, self.cluster, self.roles)
+        time.sleep(SETTLING)
         if old := self.fix.steps[0].old:
             self.operator.move_lead(old)
 

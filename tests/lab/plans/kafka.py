@@ -1,12 +1,11 @@
 """Kafka: a dead broker, and single partitions. Like the fix drills, these end with a new consumer group."""
 import json
 
-from drill import TOOLS, wait_until
+from drill import TOOLS
 from drills.kafka import read_as_group
 from fix_drill import FixDrill, Json
-from fixes.kafka import OFFSETS
+from fixes.kafka import OFFSETS, DefaultBrokers, add_controller
 from plan_drill import SITE, PlanDrill, PlanFixer, Step, Way
-from systems.kafka import Kafka
 
 
 def topic(**partitions: str) -> Json:
@@ -14,30 +13,30 @@ def topic(**partitions: str) -> Json:
 
 
 class KafkaPlans(PlanFixer):
-    cluster_type = Kafka
+    cluster_type = DefaultBrokers
     drills = [PlanDrill('dead', 'n1 n4 | n2 | n3', topic(p0='n1 n2 n3', p1='n2 n3 n1'), 'kill b', before='kill n1, failover'),
               PlanDrill('move-one', 'n1 n2 | n3 | n4', topic(p0='n1 n2 n3', p1='n2 n3 n4'), 'kill a'),
               PlanDrill('add', 'n1 | n2 | n3', topic(p0='n1 n2', p1='n3 n1'), 'kill a')]
 
     @classmethod
     def placement_of_cluster(cls, drill: FixDrill) -> Json:
-        placement = drill.placement()
-        placement['topology']['z'] = ['c1']
-        placement['services'].update(controller={'system': 'kraft', 'replicas': ['c1']},
-                                     spare={'system': 'kafka', 'replicas': drill.hosts()})
-        return placement
+        return add_controller(drill.placement())
 
     def set_up(self) -> None:
         """The offsets have the brokers and the quorum of the first partition, so they are just as misplaced."""
         self.cluster.install_tools(TOOLS)
-        self.members = self.drill.hosts()
+        self.members = list(self.cluster.brokers)
         self.brokers = {shard: list(self.cluster.placement.roles[shard]) for shard in self.shards}
         self.offsets = list(self.brokers[self.shards[0]])
         self.shell('n3', f'kafka-topics.sh --bootstrap-server n3:9092 --create --topic {OFFSETS} --config cleanup.policy=compact '
                          f'--config min.insync.replicas=2 --replica-assignment {":".join(map(str, self.ids(self.offsets)))}')
 
     def step_ways(self) -> dict[str, Way]:
-        return dict.fromkeys(['run kafka-reassign-partitions.sh', 'add the broker'], self.reassign)
+        return {'start a broker': self.start_brokers, 'run kafka-reassign-partitions.sh': self.reassign, 'add the broker': self.reassign}
+
+    def start_brokers(self, step: Step, _how: str) -> None:
+        for host in self.new_hosts(step):
+            self.cluster.start_broker(host)
 
     def ids(self, hosts: list[str]) -> list[int]:
         return [self.cluster.ids[host] for host in hosts]
@@ -57,4 +56,4 @@ class KafkaPlans(PlanFixer):
                                                     for (name, number), hosts in lists.items()]}, file)
         tool = f'kafka-reassign-partitions.sh --bootstrap-server n3:9092 --reassignment-json-file {file.name}'
         self.shell('n3', f'{tool} --execute')
-        wait_until(lambda: self.shell('n3', f'{tool} --verify').count('is completed') == len(lists), 'the reassignment')
+        self.wait(how, 'wait until', lambda: self.shell('n3', f'{tool} --verify').count('is completed') == len(lists))

@@ -1,26 +1,26 @@
-"""MongoDB: a move of the primary, and a dead one.
+"""MongoDB: a move of the primary, a dead one, and a standalone server.
 
 Beside an arbiter, rs.remove() of a dead member hangs, because no majority has the data. So faultline has no instruction for that.
 """
-import shlex
 import time
 
-from cluster import must, retry
-from drill import PATIENCE, TOOLS, service, wait_until
+from drill import TOOLS, service, wait_until
+from fixes.mongodb import MongoOperator
 from plan_drill import AWAY, CI, SITE, PlanDrill, PlanFixer, Step, Way
-from systems.mongodb import PORT, MongoDB
+from systems.mongodb import PORT
 
 SITES = 'n1 n4 | n2 | n3'
 
 
-class MongoPlans(PlanFixer):
-    cluster_type = MongoDB
+class MongoPlans(MongoOperator, PlanFixer):
     drills = [PlanDrill('move-primary', SITES, service('mongodb', 3, **AWAY), 'kill leader-site', others=CI),
-              PlanDrill('dead', SITES, service('mongodb', 3, survive=SITE), 'kill leader-site', before='kill n1, failover')]
+              PlanDrill('dead', SITES, service('mongodb', 3, survive=SITE), 'kill leader-site', before='kill n1, failover'),
+              PlanDrill('grow-standalone', 'n1 | n2 | n3', service('mongodb', 1, survive=SITE), 'kill a'),
+              PlanDrill('move-standalone', 'n1 n2', service('mongodb', 1, apart_from={'ci': 'host'}), 'kill n1', others=CI)]
 
     def set_up(self) -> None:
         self.cluster.install_tools(TOOLS)
-        if (leader := self.cluster.primary()) != 'n1':
+        if len(self.members) > 1 and (leader := self.cluster.primary()) != 'n1':
             for other in set(self.members) - {leader, 'n1'}:
                 self.cluster.ask(other, 'replSetFreeze', 15)
             self.on_primary('rs.stepDown(15)')
@@ -29,11 +29,17 @@ class MongoPlans(PlanFixer):
 
     def step_ways(self) -> dict[str, Way]:
         return {'if the set has an arbiter': self.change_members, 'rs.remove() the failed member': self.change_members,
-                'then rs.remove()': self.remove}
+                'then rs.remove()': self.remove, 'start an empty mongod': self.start_new_members, 'if it is a standalone': self.convert}
 
-    def on_primary(self, command: str) -> None:
-        primary = retry(self.cluster.primary, PATIENCE, 'a primary')
-        self.shell(primary, f'mongosh --quiet --eval {shlex.quote(command)}', MEMBER=primary)
+    def convert(self, _step: Step, _how: str) -> None:
+        self.cluster.stop('n1')
+        self.cluster.is_standalone = False
+        self.cluster.start_and_await('n1')
+        self.on_member('n1', 'rs.initiate()')
+
+    def start_new_members(self, step: Step, _how: str) -> None:
+        for host in self.new_hosts(step):
+            self.cluster.start_and_await(host)
 
     def remove(self, step: Step, _how: str) -> None:
         self.on_primary(f'rs.remove("{step.old}:{PORT}")')
@@ -42,10 +48,8 @@ class MongoPlans(PlanFixer):
     def change_members(self, step: Step, how: str) -> None:
         if 'rs.remove() the failed member' in how:
             self.remove(step, how)
-        self.on_primary(f'rs.add("{step.new}:{PORT}")')
+        self.add(step.new, how)
         self.roles[step.new] = 'voter'
-        wait_until(lambda: self.cluster.ask(step.new, 'hello')['secondary'] and self.cluster.settled(), f'{step.new} is a secondary')
 
-    def move_lead(self, step: Step, how: str) -> None:
+    def move_lead(self, _step: Step, how: str) -> None:
         self.on_primary(how.partition('hand over: ')[2])
-        retry(lambda: must(self.cluster.primary() != step.old), PATIENCE, 'another primary')

@@ -1,9 +1,8 @@
 """Patroni: it adopts running servers, its members change, and so do those of its etcd."""
-import time
-
-from cluster import retry
+from cluster import must
 from drill import PATIENCE, service, wait_until
 from fix_drill import FixDrill, Json
+from fixes.patroni import DefaultPatroni
 from fixes.postgres import NAMES
 from plan_drill import AWAY, CI, SITE, PlanDrill, PlanFixer, Step, Way
 from plans.etcd import EtcdOperator
@@ -22,9 +21,17 @@ def patroni(mode: str, members: int, **settings: object) -> Json:
     return {**service(f'postgres-patroni{mode}', members, needs=['etcd'], survive=SITE), **settings}
 
 
-class Servers(Patroni):
+class Servers(DefaultPatroni):
     """A system without Patroni starts as plain servers. ALTER SYSTEM makes them synchronous, as `revive` does."""
     systems = [*Patroni.systems, *PLAIN]
+    adopted: Json = {}      # what an operator has added to bootstrap.dcs
+
+    def dynamic_settings(self) -> Json:
+        return {**super().dynamic_settings(), **self.adopted}
+
+    def own_settings(self) -> Json:
+        """Those of PostgreSQL that the file states."""
+        return {name: self.settings()[name] for name in ('synchronous_commit', 'wal_level') if name in self.settings()}
 
     def start_all(self) -> None:
         if self.settings()['system'] not in PLAIN:
@@ -39,7 +46,7 @@ class Servers(Patroni):
         for member in standbys:
             self.run(member, 'pg_basebackup', '-d', f'host={primary} user=replicator application_name={member}', '-R', '-c', 'fast')
             self.start_plain(member)
-        names = f'{self.settings().get("method", "first").upper()} 1 ({", ".join(self.members)})'
+        names = f'{self.settings().get("method", "first").upper()} 1 ({", ".join(standbys)})'
         for member in self.members if self.settings()['system'] == 'postgres-sync' else []:
             self.sql(member, f"ALTER SYSTEM SET {NAMES} = '{names}'", 'SELECT pg_reload_conf()')
 
@@ -54,12 +61,14 @@ class Servers(Patroni):
         disk = self.machines[member].disk
         with open(f'{disk}/{DATA}/postgresql.conf', 'a') as file:
             print(f"listen_addresses = '{self.address(member)}'", f"unix_socket_directories = '{disk}'", 'shared_buffers = 16MB',
-                  f"synchronous_commit = {self.settings().get('synchronous_commit', 'on')}", sep='\n', file=file)
+                  *(f'{name} = {value}' for name, value in self.own_settings().items()), sep='\n', file=file)
         self.run(member, 'pg_ctl', 'start', '-l', 'postgres.log')
 
 
 ASYNCHRONOUS: Json = {'survive': SITE, 'rpo': '1m', 'rto': '2m', 'synchronous_commit': 'off'}
 ADOPT_STRICT = PlanDrill('adopt-strict', 'n1 | n2 | n3', service('postgres-sync', 3, method='any', survive=SITE, rpo=0, rto='2m'), 'kill a')
+ADOPT_SLOTS = PlanDrill('adopt-slots', 'n1 | n2 | n3', service('postgres-streaming', 2, wal_level='logical', survive=SITE, rpo='1m', rto='2m'), 'kill a')
+SLOTS = {'archive': {'type': 'physical'}, 'changes': {'type': 'logical', 'database': 'postgres', 'plugin': 'pgoutput'}}
 
 
 class PatroniPlans(PlanFixer):
@@ -79,7 +88,7 @@ class PatroniPlans(PlanFixer):
               PlanDrill('adopt-asynchronous', 'n1 | n2 | n3', service('postgres-streaming', 2, **ASYNCHRONOUS), 'kill a'),
               PlanDrill('adopt-single-asynchronous', 'n1 | n2 | n3', service('postgres', 1, **ASYNCHRONOUS), 'kill a'),
               PlanDrill('adopt-pair', 'n1 | n2 | n3', service('postgres-sync', 2, survive=SITE, rpo=0, rto='2m'), 'kill a'),
-              ADOPT_STRICT]
+              ADOPT_STRICT, ADOPT_SLOTS]
 
     @classmethod
     def placement_of_cluster(cls, drill: FixDrill) -> Json:
@@ -91,21 +100,39 @@ class PatroniPlans(PlanFixer):
         self.stores: dict[str, str] = self.cluster.placement.roles['etcd']
         self.etcd = EtcdOperator(self, self.cluster.etcd, self.stores)
         self.lag = 1.0 if self.drill.service.get('rpo') else 0.0
+        self.slots = SLOTS if 'wal_level' in self.drill.service else {}
+        if self.slots:
+            self.cluster.sql('n1', "SELECT pg_create_physical_replication_slot('archive', true)",
+                             "SELECT pg_create_logical_replication_slot('changes', 'pgoutput')")
+        self.position = self.position_of_consumer()
+
+    def position_of_consumer(self) -> str:
+        """Patroni would create the logical slot anew, so its name proves nothing."""
+        query = "SELECT max(confirmed_flush_lsn::text) FROM pg_replication_slots WHERE slot_name = 'changes'"
+        return str(self.cluster.ask('n1', query)) if self.slots else ''
+
+    def find_damage(self) -> list[str]:
+        if not self.slots:
+            return []
+        names = self.cluster.ask('n1', "SELECT string_agg(slot_name, ' ') FROM pg_replication_slots").split()
+        lost = {*self.slots} - {*names} | ({'changes'} if self.position_of_consumer() != self.position else set())
+        return [f'the slot {name}' for name in sorted(lost)]
 
     def step_ways(self) -> dict[str, Way]:
         return {**self.etcd.ways(), 'give db the new address': self.reconnect, 'start Patroni there': self.add,
                 'then stop the old member': self.retire, 'run PostgreSQL under Patroni': self.choose_mode,
                 'run it under Patroni': self.choose_mode, 'first, let all clients find the leader': self.list_all_hosts,
                 "disable PostgreSQL's own service unit": self.adopt_primary, 'do the same on each standby': self.adopt_standbys,
-                'on each server, ': self.reset_names, 'run patronictl restart': self.restart_all}
+                'on each server, ': self.reset_names, 'run patronictl restart': self.restart_all,
+                "in Patroni's bootstrap.dcs": self.declare_settings, "wait until the leader's": self.await_standbys}
 
     def control(self, words: str, *but: str) -> None:
-        """Repeats a command until Patroni accepts it."""
-        def attempt() -> None:
-            said = self.shell(self.running(*but)[0], f'patronictl -c patroni.yaml {words}')
-            if 'Success' not in said:
-                raise RuntimeError(said)
-        retry(attempt, PATIENCE, words)
+        must('Success' in self.shell(self.running(*but)[0], f'patronictl -c patroni.yaml {words}'))
+
+    def await_standbys(self, _step: Step, how: str) -> None:
+        self.wait(how, 'every standby streaming', lambda: set(self.running(self.cluster.leader())) <= self.cluster.standbys())
+        if self.cluster.dynamic_settings()['synchronous_mode'] and len(self.running()) > 1:
+            self.wait(how, 'a synchronous one', lambda: self.cluster.synchronous_standbys() & set(self.running()))
 
     def start(self, host: str) -> None:
         self.cluster.start_database(host)
@@ -116,8 +143,7 @@ class PatroniPlans(PlanFixer):
     def add(self, step: Step, how: str) -> None:
         self.roles[step.new] = 'voter'
         self.cluster.start_database(step.new)
-        if 'wait until' in how:
-            wait_until(lambda: step.new in self.cluster.standbys(), f'{step.new} catches up')
+        self.await_standbys(step, how)
 
     def leader_among(self, step: Step) -> str | None:
         leader: str | None = (self.cluster if step.service == 'db' else self.cluster.etcd).leader()
@@ -128,11 +154,11 @@ class PatroniPlans(PlanFixer):
             self.etcd.hand_over(step)
             return
         self.control(f'switchover --master {step.old} --force', step.old)
-        wait_until(lambda: step.old in self.cluster.standbys(), f'{step.old} follows')
 
-    def retire(self, step: Step, _how: str) -> None:
+    def retire(self, step: Step, how: str) -> None:
         self.end(step.old, 'patroni')
         self.forget(step.old)
+        self.await_standbys(step, how)
 
     def reconnect(self, step: Step, _how: str) -> None:
         self.cluster.stores.append(step.new)
@@ -142,11 +168,11 @@ class PatroniPlans(PlanFixer):
         for member in self.running():
             self.end(member, 'patroni')
             self.start(member)
-        self.control('resume')
+        self.control('resume --wait')
 
     # ---- running servers ----
 
-    def create(self, step: Step) -> None:
+    def start_service(self, step: Step) -> None:
         self.cluster.stores = self.fix.hosts_of(step.service)
         self.stores.clear()
         self.stores.update(dict.fromkeys(self.cluster.stores, 'voter'))
@@ -160,6 +186,11 @@ class PatroniPlans(PlanFixer):
 
     def list_all_hosts(self, _step: Step, _how: str) -> None:
         self.members = self.running()
+
+    def declare_settings(self, _step: Step, how: str) -> None:
+        self.cluster.adopted = {'postgresql': {'parameters': self.cluster.own_settings()}}
+        if 'list each replication slot' in how:
+            self.cluster.adopted['slots'] = self.slots
 
     def adopt_primary(self, _step: Step, _how: str) -> None:
         self.start('n1')
@@ -176,11 +207,6 @@ class PatroniPlans(PlanFixer):
         for member in [*self.running('n1'), 'n1']:
             self.control(f'restart lab {member} --force')
 
-    def settle(self) -> None:
-        time.sleep(12)      # one of its cycles, in which it can choose another synchronous standby
-        if not self.drill.is_control:
-            super().settle()
-
 
 class CurrentServers(Servers, CurrentPatroni):
     packages = [*Patroni.packages, 'python3-pip']
@@ -190,4 +216,5 @@ class CurrentServers(Servers, CurrentPatroni):
 class CurrentPatroniPlans(PatroniPlans):
     """Only the newer Patroni never fails over while ALTER SYSTEM overrides its synchronous standbys."""
     cluster_type = CurrentServers
-    drills = [ADOPT_STRICT, ADOPT_STRICT.without('control-override', f'ALTER SYSTEM RESET {NAMES}')]
+    drills = [ADOPT_STRICT, ADOPT_STRICT.without('control-override', f'ALTER SYSTEM RESET {NAMES}'),
+              ADOPT_SLOTS, ADOPT_SLOTS.without('control-slots', 'list each replication slot')]

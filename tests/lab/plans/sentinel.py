@@ -1,10 +1,12 @@
 """Redis with Sentinel: servers and sentinels move, die, join and leave, and plain servers come under Sentinel."""
+import contextlib
 import re
-import time
+from typing import Any
 
-from cluster import must, retry
-from drill import PATIENCE, service, wait_until
+from cluster import must
+from drill import service, wait_until
 from fix_drill import Json
+from fixes.redis import DefaultServers
 from plan_drill import AWAY, CI, SITE, PlanDrill, PlanFixer, Step, Way
 from systems.redis import PORT, SENTINEL, Client, Connection, Redis
 
@@ -21,7 +23,7 @@ def servers_on(hosts: str, **settings: object) -> Json:
             **OBJECTIVES, **settings}
 
 
-class Servers(Redis):
+class Servers(DefaultServers):
     """Until clients are told to ask the sentinels, they use the first server."""
     systems = [*Redis.systems, *PLAIN]
     asks_sentinels = True
@@ -30,13 +32,40 @@ class Servers(Redis):
         self.asks_sentinels = bool(self.sentinels)
         super().start_all()
 
+    def password(self) -> str:
+        return str(self.service.get('requirepass', ''))
+
+    def configure(self, member: str, primary: str, only: str = '') -> None:
+        super().configure(member, primary, only)
+        if self.password() and only != 'sentinel':
+            with open(f'{self.machines[member].disk}/redis.conf', 'a') as file:
+                print(f'requirepass {self.password()}', f'masterauth {self.password()}' * (member != primary), sep='\n', file=file)
+
+    def log_in(self, connection: Connection) -> None:
+        if self.password():
+            connection.ask('AUTH', self.password())
+
+    def ask(self, member: str, *words: object, port: int = PORT) -> Any:
+        with contextlib.closing(Connection(self.address(member), port, self.timeout)) as connection:
+            if port == PORT:
+                self.log_in(connection)
+            return connection.ask(*words)
+
     def connect(self, member: str, shard: str) -> Client:
         if self.asks_sentinels:
-            return super().connect(member, shard)
-        return Client(member, self.replicas[0], Connection(self.address(self.replicas[0]), PORT, self.timeout))
+            client = super().connect(member, shard)
+        else:
+            client = Client(member, self.replicas[0], Connection(self.address(self.replicas[0]), PORT, self.timeout))
+        if client.redis:
+            self.log_in(client.redis)
+        return client
 
 
 REMOVE = PlanDrill('remove-sentinel', 'n1 n2 | n3 | n4', servers_on('n1 n3'), 'kill a', others=sentinels_on('n1 n2 n3 n4'))
+MOVE_REPLICA = PlanDrill('move-replica', 'n1 n2 | n3 | n4', servers_on('n1 n2'), 'kill a', others=sentinels_on('n1 n3 n4'))
+RETURNS = PlanDrill('dead-sentinel-returns', 'n1 n2 | n3 | n4', servers_on('n1 n3'), 'boot n2, kill a', before='kill n2',
+                    others=sentinels_on('n2 n3 n4'))
+PASSWORD = PlanDrill('adopt-password', 'n1 | n2 | n3', service('redis-replication', 2, requirepass='lab', **OBJECTIVES), 'kill a')
 
 
 class SentinelPlans(PlanFixer):
@@ -49,13 +78,18 @@ class SentinelPlans(PlanFixer):
               PlanDrill('move-sentinel', 'n1 n2 | n3 | n4', servers_on('n1 n3'), 'kill a', others=sentinels_on('n1 n2 n3')),
               PlanDrill('add-sentinels', 'n1 | n2 | n3', servers_on('n1 n2'), 'kill a', others=sentinels_on('n1')),
               REMOVE, REMOVE.without('control-quorum', 'SENTINEL SET NAME quorum N'),
+              MOVE_REPLICA, MOVE_REPLICA.without('control-no-wait', ', and wait 30 s'),
+              RETURNS, RETURNS.without('control-returns', 'keep the failed sentinel from starting again'),
+              PASSWORD, PASSWORD.without('control-password', 'SENTINEL SET NAME auth-pass PASSWORD'),
               PlanDrill('adopt-single', 'n1 | n2 | n3', service('redis', 1, **OBJECTIVES), 'kill a'),
               PlanDrill('adopt-and-move', 'n1 n2 | n3 | n4', service('redis-replication', 2, **OBJECTIVES), 'kill a')]
 
     def step_ways(self) -> dict[str, Way]:
-        return {'start a replica': self.add_server, 'start a server': self.add_server, 'start a sentinel': self.add_sentinel,
-                'then stop the old one': self.retire, 'stop it, and': self.retire, 'put the server': self.await_sentinels,
-                'on each sentinel: ': self.tell_sentinels, 'let all clients ask the sentinels': self.redirect_clients,
+        return {'start a replica': self.add_server, 'start a server': self.add_server, 'keep the failed server': self.add_server,
+                'start a sentinel': self.add_sentinel, 'keep the failed sentinel': self.add_sentinel,
+                'stop and disable': self.retire, 'then stop and disable': self.retire, 'put the server': self.read_on,
+                'on each sentinel: ': self.tell_sentinels, 'if the servers have a password': self.pass_on_password,
+                'wait until each sentinel lists': self.await_discovery, 'let all clients ask the sentinels': self.redirect_clients,
                 'on each server: ': self.tell_servers}
 
     def live_sentinels(self) -> list[str]:
@@ -71,12 +105,16 @@ class SentinelPlans(PlanFixer):
         live = set(self.live_sentinels())
         return all(live <= {host, *self.listed_by(host, 'SENTINELS')} for host in live)
 
+    def is_listed(self, replica: str) -> bool:
+        return all(replica in self.listed_by(host, 'REPLICAS') for host in self.live_sentinels())
+
+    def on_server(self, host: str, command: str) -> None:
+        login = {'REDISCLI_AUTH': self.cluster.password()} if self.cluster.password() else {}
+        must(self.shell(host, f'redis-cli {command}', **login) == 'OK')
+
     def tell_clients(self, step: Step, _how: str) -> None:
         """The lab's clients have the cluster's own list of sentinels."""
         must(step.new in self.cluster.sentinels)
-
-    def settle(self) -> None:
-        wait_until(lambda: self.are_sentinels_acquainted() and self.cluster.settled(), 'the sentinels know everybody')
 
     # ---- members ----
 
@@ -85,29 +123,31 @@ class SentinelPlans(PlanFixer):
         machine = self.cluster.machines[host]
         self.cluster.configure(host, self.cluster.leader(), only=program)
         machine.start('redis-server', f'{program}.conf', *['--sentinel'] * (program == 'sentinel'))
+        wait_until(lambda: self.cluster.ask(host, 'PING', port=SENTINEL if program == 'sentinel' else PORT), f'{host} starts')
 
     def add_server(self, step: Step, how: str) -> None:
+        if 'from starting again' in how:
+            self.cluster.replicas.remove(step.old)
         self.start(step.new, 'redis')
         self.cluster.replicas.append(step.new)
         self.roles[step.new] = 'voter'
         self.members.append(step.new)       # clients learn it from the sentinels
-        wait_until(lambda: self.cluster.ask(step.new, 'ROLE')[3] == 'connected' if 'wait until' in how else self.cluster.ask(step.new, 'PING'),
-                   f'{step.new} runs')
-        if 'the sentinels list it' in how:
-            wait_until(self.cluster.settled, f'the sentinels list {step.new}')
+        self.wait(how, 'wait until it has caught up', lambda: self.cluster.is_in_sync(step.new))
+        self.wait(how, 'the sentinels list it', lambda: self.is_listed(step.new))
         self.reset(how)
 
     def add_sentinel(self, step: Step, how: str) -> None:
+        if 'from starting again' in how:
+            self.cluster.sentinels.remove(step.old)     # so its machine boots without it
         self.start(step.new, 'sentinel')
         self.cluster.sentinels.append(step.new)
-        if 'wait until the others list it' in how:
-            wait_until(self.are_sentinels_acquainted, f'the others list {step.new}')
+        self.wait(how, 'wait until they list it', self.are_sentinels_acquainted)
         self.reset(how)
 
     def reset(self, how: str) -> None:
-        for number, host in enumerate(self.live_sentinels() if 'SENTINEL RESET NAME on each' in how else []):
-            time.sleep(30 if number and '30 s apart' in how else 0)
+        for host in self.live_sentinels() if 'SENTINEL RESET NAME' in how else []:
             self.on_sentinel(host, 'SENTINEL RESET NAME')
+            self.pause(how)
 
     def leader_among(self, step: Step) -> str | None:
         return super().leader_among(step) if step.service == 'db' else None
@@ -115,8 +155,8 @@ class SentinelPlans(PlanFixer):
     def move_lead(self, step: Step, how: str) -> None:
         self.hold_writes('stop writes' in how)
         [command] = re.findall('run (.*?),', how)
-        retry(lambda: self.on_sentinel(self.live_sentinels()[0], command), PATIENCE, command)
-        wait_until(lambda: not self.cluster.leads(step.old) and self.cluster.leader() != step.old, f'{step.old} follows')
+        self.on_sentinel(self.live_sentinels()[0], command)
+        self.wait(how, 'let the old primary follow', lambda: self.cluster.is_in_sync(step.old))
         self.hold_writes(False)
 
     def retire(self, step: Step, how: str) -> None:
@@ -133,21 +173,35 @@ class SentinelPlans(PlanFixer):
 
     # ---- running servers ----
 
-    def create(self, step: Step) -> None:
+    def start_service(self, step: Step) -> None:
         self.cluster.sentinels = self.fix.hosts_of(step.service)
         for host in self.cluster.sentinels:
             machine = self.cluster.machines[host]
             with open(f'{machine.disk}/sentinel.conf', 'w') as file:
                 print('protected-mode no', f'port {SENTINEL}', sep='\n', file=file)
             machine.start('redis-server', 'sentinel.conf', '--sentinel')
+            wait_until(lambda: self.cluster.ask(host, 'PING', port=SENTINEL), f'{host} starts')
 
-    def await_sentinels(self, _step: Step, _how: str) -> None:
-        wait_until(lambda: all(self.cluster.ask(host, 'PING', port=SENTINEL) for host in self.cluster.sentinels), 'the sentinels run')
+    def read_on(self, _step: Step, _how: str) -> None:
+        """The line only introduces the following ones."""
 
     def tell_sentinels(self, _step: Step, how: str) -> None:
         command = how.partition(': ')[2].partition(',')[0].replace('HOST PORT', f'{self.cluster.address("n1")} {PORT}')
         for host in self.live_sentinels():
             self.on_sentinel(host, re.sub(r'\bN$', str(len(self.live_sentinels()) // 2 + 1), command))
+
+    def pass_on_password(self, step: Step, how: str) -> None:
+        if not (password := self.cluster.password()):
+            return
+        for member in self.running():
+            self.on_server(member, f'CONFIG SET masterauth {password}')
+            self.on_server(member, 'CONFIG REWRITE')
+        if command := re.search('SENTINEL SET .* PASSWORD', how):
+            self.tell_sentinels(step, f': {command[0].replace("PASSWORD", password)}')
+
+    def await_discovery(self, _step: Step, how: str) -> None:
+        self.wait(how, 'lists the others', self.are_sentinels_acquainted)
+        self.wait(how, 'every replica', lambda: all(map(self.is_listed, self.running('n1'))))
 
     def redirect_clients(self, _step: Step, _how: str) -> None:
         self.cluster.asks_sentinels = True
@@ -155,4 +209,4 @@ class SentinelPlans(PlanFixer):
     def tell_servers(self, _step: Step, how: str) -> None:
         for member in self.running():
             for command in how.partition(': ')[2].split('; '):
-                must(self.shell(member, f'redis-cli {command}') == 'OK')
+                self.on_server(member, command)

@@ -31,15 +31,12 @@ listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
 controller.listener.names=CONTROLLER
 log.dirs=data
 broker.rack={rack}
-auto.create.topics.enable=false
 offsets.topic.num.partitions=1
 # The defaults are for machines of their own: these save memory and threads.
 log.cleaner.dedupe.buffer.size=2097152
 num.network.threads=1
 num.io.threads=2
 background.threads=2
-# Without a majority of controllers, a broker would exit after a minute.
-initial.broker.registration.timeout.ms=3600000
 """
 # Clients notice a dead machine as fast as they can, so that the pauses are those of the servers.
 CLIENT: dict[str, Any] = {'socket.timeout.ms': 1000, 'socket.connection.setup.timeout.ms': 1000, 'reconnect.backoff.ms': 100,
@@ -69,6 +66,8 @@ class Kafka(Cluster):
     starting = 20.0             # Java, and the end of the session that the broker had before it failed
     settling = 25.0
     boot = 120.0
+    # Without a majority of controllers, a broker would exit after a minute.
+    tuning = ['auto.create.topics.enable=false', 'initial.broker.registration.timeout.ms=3600000']
 
     def start_all(self) -> None:
         self.ids = {member: number for number, member in enumerate(self.machines, 1)}
@@ -148,6 +147,7 @@ class Kafka(Cluster):
         with open(f'{self.machines[member].disk}/server.properties', 'w') as file:
             file.write(CONFIG.format(id=self.ids[member], roles=','.join(roles), quorum=quorum, rack=rack,
                                      listeners=','.join(listeners)))
+            file.writelines(f'{line}\n' for line in self.tuning)
 
     def format_first(self) -> None:
         """Formats a disk as Kafka's documentation says. The others get copies with their own IDs, which saves a JVM for each."""

@@ -86,10 +86,13 @@ class MongoDB(Cluster):
         """A member as the configuration of the replica set has it."""
         return {'_id': number, 'host': f'{member}:{PORT}', **ROLES.get(role, {})}
 
+    def options(self) -> list[str]:
+        return ['--replSet', 'db', '--oplogSize', '50']
+
     def start(self, member: str) -> None:
         self.machines[member].run('mkdir', '-p', 'data')
         self.machines[member].start(
-            f'{packages.CONDA}/bin/mongod', '--replSet', 'db', '--dbpath', 'data', '--bind_ip_all', '--oplogSize', '50',
+            f'{packages.CONDA}/bin/mongod', *self.options(), '--dbpath', 'data', '--bind_ip_all',
             '--wiredTigerCacheSizeGB', '0.25', '--setParameter', 'diagnosticDataCollectionEnabled=false')
 
     # ---- clients ----

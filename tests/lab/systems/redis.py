@@ -41,7 +41,7 @@ class Connection:
 def configuration(service: dict[str, Any]) -> list[str]:
     """The lines of redis.conf that follow from the placement."""
     names = 'appendonly', 'appendfsync', 'min-replicas-to-write', 'save'
-    return ['protected-mode no', 'repl-diskless-sync-delay 0', *(f'{name} "{service[name]}"' for name in names if name in service)]
+    return ['protected-mode no', *(f'{name} "{service[name]}"' for name in names if name in service)]
 
 
 def detect(service: dict[str, Any], default: int) -> int:
@@ -56,6 +56,7 @@ class Members(Cluster):
     longest = 15.0          # min-replicas-max-lag is 10 s
     log_ports = [PORT]
     is_asynchronous = True
+    tuning = ['repl-diskless-sync-delay 0']
 
     def __init__(self, placement: Placement) -> None:
         super().__init__(placement)
@@ -141,7 +142,7 @@ class Redis(Members):
     def configure(self, member: str, primary: str, only: str = '') -> None:
         """Writes the files that Redis and its sentinel then keep up to date."""
         disk, address = self.machines[member].disk, self.address(primary)
-        files = {'redis': [*configuration(self.service), f'replicaof {address} {PORT}' if member != primary else ''],
+        files = {'redis': [*configuration(self.service), *self.tuning, f'replicaof {address} {PORT}' if member != primary else ''],
                  'sentinel': ['protected-mode no', f'port {SENTINEL}', f'sentinel monitor db {address} {PORT} {self.quorum}',
                               f'sentinel down-after-milliseconds db {detect(self.service, 30)}']}
         for program in [only] if only else files:

@@ -18,6 +18,7 @@ class RedisCluster(Members):
     example = 'redis-cluster.yaml'
     asks_members = True
     others = ['SENTINEL']
+    tuning = [*Members.tuning, 'cluster-require-full-coverage no']
 
     def __init__(self, placement: Placement) -> None:
         super().__init__(placement)
@@ -42,7 +43,7 @@ class RedisCluster(Members):
 
     def configure(self, member: str) -> None:
         with open(f'{self.machines[member].disk}/redis.conf', 'w') as file:
-            print(*configuration(self.service), 'cluster-enabled yes', 'cluster-require-full-coverage no',
+            print(*configuration(self.service), *self.tuning, 'cluster-enabled yes',
                   f'cluster-node-timeout {detect(self.service, 15)}', sep='\n', file=file)
 
     def start(self, member: str) -> None:

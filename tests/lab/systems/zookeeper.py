@@ -93,6 +93,7 @@ class ZooKeeper(Cluster):
     tools = '/usr/share/zookeeper/bin'
     others = [' nc ']           # not installed, and 'conf' is not allowed
     longest = 25.0      # the followers notice a silent leader after 10 s, and give up a new one after 20 s
+    tuning = ['4lw.commands.whitelist=srvr', 'maxClientCnxns=0', 'reconfigEnabled=true', 'skipACL=yes']
     logged: dict[str, int] = {}         # the length of each log when the last step ended
 
     def start_all(self) -> None:
@@ -112,9 +113,11 @@ class ZooKeeper(Cluster):
         with open(f'{disk}/data/myid', 'w') as file:
             file.write(str(self.number(member)))
         with open(f'{disk}/zoo.cfg', 'w') as file:
-            file.write('tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=data\nadmin.enableServer=false\n'
-                       '4lw.commands.whitelist=srvr\nmaxClientCnxns=0\nreconfigEnabled=true\nskipACL=yes\n'
-                       + '\n'.join(map(self.server, self.roles)) + '\n')
+            print('tickTime=2000', 'initLimit=10', 'syncLimit=5', 'dataDir=data', 'admin.enableServer=false', *self.tuning,
+                  *self.membership(), sep='\n', file=file)
+
+    def membership(self) -> list[str]:
+        return [self.server(member) for member in self.roles]
 
     def start(self, member: str) -> None:
         # ZooKeeper changes the file, so it's written only for an empty disk.

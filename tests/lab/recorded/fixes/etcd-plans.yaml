@@ -7,7 +7,7 @@ dead:
     old: n1
   forecast: 2
   how:
-  - etcdctl member remove the failed member first; then member add --learner, start it, and wait until member promote succeeds
+  - etcdctl member remove the failed member first; then member add --learner, start it, wait until member promote succeeds, and then 10 s more
   - give clients the new address, with a rolling restart if they need one
   leader: n2
   missing: 0
@@ -16,7 +16,7 @@ dead:
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 97
+  writes: 166
 grow:
   edits:
   - do: add
@@ -27,18 +27,18 @@ grow:
     of: db
   forecast: 2
   how:
-  - etcdctl member add --learner, start it, and wait until member promote succeeds
+  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
   - give clients the new address, with a rolling restart if they need one
-  - etcdctl member add --learner, start it, and wait until member promote succeeds
+  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 5.2
-  pause: 0.1
+  outage: 5.1
+  pause: 0.2
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 115
+  writes: 236
 move-leader:
   edits:
   - do: move
@@ -47,18 +47,18 @@ move-leader:
     old: n1
   forecast: 2
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds
+  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: etcdctl move-leader MEMBER-ID'
   - then run etcdctl member remove for the old one
   leader: n2
   missing: 0
-  outage: 5.2
-  pause: 0.2
+  outage: 5.1
+  pause: 0.1
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 84
+  writes: 135
 remove:
   edits:
   - do: remove
@@ -70,9 +70,9 @@ remove:
   - etcdctl member remove, then stop it
   leader: n1
   missing: 0
-  outage: 5.2
+  outage: 5.1
   pause: 0.1
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 77
+  writes: 41

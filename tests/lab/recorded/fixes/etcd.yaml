@@ -6,13 +6,13 @@ grow:
   - do: add
     to: n3
   how:
-  - 'one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds'
+  - 'one at a time: etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more'
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 116
+  writes: 227
 move:
   edits:
   - do: move
@@ -20,13 +20,13 @@ move:
     role: voter
     to: n4
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, then run etcdctl member remove for the old one
+  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more, then run etcdctl member remove for the old one
   missing: 0
   pause: 0.1
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 86
+  writes: 140
 move-control:
   edits:
   - do: move
@@ -34,11 +34,11 @@ move-control:
     role: voter
     to: n4
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, then run etcdctl member remove for the old one
+  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more, then run etcdctl member remove for the old one
   missing: null
   runs: false
   version: etcd 3.4.23
-  writes: 62
+  writes: 35
 promote:
   edits:
   - do: role
@@ -52,7 +52,7 @@ promote:
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 62
+  writes: 39
 remove:
   edits:
   - do: remove
@@ -65,4 +65,4 @@ remove:
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 79
+  writes: 39

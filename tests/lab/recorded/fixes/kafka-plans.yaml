@@ -9,16 +9,16 @@ add:
     of: p1 of db
   forecast: 9
   how:
-  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets
-  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets
+  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until --verify reports it as completed
+  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until --verify reports it as completed
   leader: null
   missing: 0
-  outage: 9.4
+  outage: 8.2
   pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 269
+  writes: 168
 dead:
   edits:
   - do: move
@@ -31,16 +31,17 @@ dead:
     old: n1
   forecast: 9
   how:
+  - start a broker on each new host that has none
   - run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, and wait until --verify reports it as completed; do the same for __consumer_offsets
   - run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, and wait until --verify reports it as completed; do the same for __consumer_offsets
   leader: null
   missing: 0
-  outage: 10.2
+  outage: 9.5
   pause: 0.1
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 326
+  writes: 294
 move-one:
   edits:
   - do: move
@@ -52,9 +53,9 @@ move-one:
   - run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
   leader: null
   missing: 0
-  outage: 9.1
+  outage: 9.5
   pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 212
+  writes: 117

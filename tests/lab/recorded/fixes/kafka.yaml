@@ -15,7 +15,7 @@ acks:
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 73
+  writes: 48
 acks-alone:
   edits:
   - do: set
@@ -24,23 +24,24 @@ acks-alone:
   how:
   - set acks=all in the producers
   missing: 0
-  pause: 0.4
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 62
+  writes: 35
 add:
   edits:
   - do: add
     to: n3
   how:
-  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets
+  - start a broker on each new host that has none
+  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until --verify reports it as completed
   missing: 0
   pause: 0.1
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 87
+  writes: 115
 copies-and-in-sync:
   edits:
   - do: set
@@ -56,20 +57,20 @@ copies-and-in-sync:
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 180
+  writes: 95
 five-copies:
   edits:
   - do: set
     key: replication_factor
     value: '5'
   how:
-  - assign 5 replicas with kafka-reassign-partitions.sh, including __consumer_offsets
+  - assign 5 replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until that is completed
   missing: 0
-  pause: 0.3
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 141
+  writes: 64
 lower-in-sync:
   edits:
   - do: set
@@ -79,11 +80,11 @@ lower-in-sync:
   how:
   - kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 85
+  writes: 57
 move:
   edits:
   - do: move
@@ -91,26 +92,27 @@ move:
     role: voter
     to: n4
   how:
+  - start a broker on each new host that has none
   - run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
   missing: 0
-  pause: 0.3
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 112
+  writes: 125
 offsets:
   edits:
   - do: set
     key: offsets.topic.replication.factor
     value: '3'
   how:
-  - reassign the partitions of __consumer_offsets to three brokers
+  - reassign the partitions of __consumer_offsets to three brokers, and wait until that is completed
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 131
+  writes: 73
 one-in-sync:
   edits:
   - do: set
@@ -124,7 +126,7 @@ one-in-sync:
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 78
+  writes: 60
 raise-in-sync:
   edits:
   - do: set
@@ -133,24 +135,24 @@ raise-in-sync:
   how:
   - kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 93
+  writes: 52
 three-copies:
   edits:
   - do: set
     key: replication_factor
     value: '3'
   how:
-  - assign 3 replicas with kafka-reassign-partitions.sh
+  - assign 3 replicas with kafka-reassign-partitions.sh, and wait until that is completed
   missing: 0
   pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 108
+  writes: 74
 three-in-sync:
   edits:
   - do: set
@@ -160,8 +162,8 @@ three-in-sync:
   how:
   - kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 114
+  writes: 48

@@ -1,18 +1,17 @@
 # Written by `lab.py --save fix`. `pause` is the longest during the fix, and `runs` is about the failure after it.
-grow:
+add:
   edits:
-  - do: add
-    to: n2
   - do: add
     to: n3
   how:
-  - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.add() one member at a time
+  - start an empty mongod with the same replSetName for each new member
+  - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.add() one member at a time, and wait until rs.status() shows it as SECONDARY and caught up
   missing: 0
-  pause: 0.1
+  pause: 0.3
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 149
+  writes: 311
 majority:
   edits:
   - do: set
@@ -25,7 +24,7 @@ majority:
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 98
+  writes: 58
 move:
   edits:
   - do: move
@@ -33,13 +32,14 @@ move:
     role: voter
     to: n4
   how:
+  - start an empty mongod with the same replSetName for each new member
   - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.add() the new member, and wait until rs.status() shows it as SECONDARY and caught up; then rs.remove() the old one
   missing: 0
   pause: 0.1
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 220
+  writes: 113
 move-arbiter:
   edits:
   - do: move
@@ -47,13 +47,13 @@ move-arbiter:
     role: arbiter
     to: n4
   how:
-  - make the current write concern explicit with setDefaultRWConcern, rs.remove() the arbiter, then rs.addArb() an empty member there
+  - make the current write concern explicit with setDefaultRWConcern, rs.remove() the arbiter, start an empty mongod there, and rs.addArb() it
   missing: 0
-  pause: 0.1
+  pause: 0.3
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 263
+  writes: 409
 move-beside-arbiter:
   edits:
   - do: move
@@ -61,13 +61,14 @@ move-beside-arbiter:
     role: voter
     to: n4
   how:
+  - start an empty mongod with the same replSetName for each new member
   - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.add() the new member, and wait until rs.status() shows it as SECONDARY and caught up; then rs.remove() the old one
   missing: 0
   pause: 0.1
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 282
+  writes: 138
 one:
   edits:
   - do: set
@@ -80,7 +81,7 @@ one:
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 62
+  writes: 35
 remove:
   edits:
   - do: remove
@@ -89,11 +90,11 @@ remove:
   how:
   - if the set has an arbiter, first make its current write concern explicit with setDefaultRWConcern; rs.remove() the member, after rs.stepDown() if it is the primary
   missing: 0
-  pause: 0.5
+  pause: 0.2
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 104
+  writes: 129
 replace-arbiter:
   edits:
   - do: set
@@ -104,13 +105,13 @@ replace-arbiter:
     role: voter
     to: n3
   how:
-  - setDefaultRWConcern with w=majority, rs.remove() the arbiter, restart it with an empty dbPath, then rs.add() it
+  - setDefaultRWConcern with w=majority, rs.remove() the arbiter, restart it with an empty dbPath, rs.add() it, and wait until it is SECONDARY and caught up
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 166
+  writes: 279
 vote:
   edits:
   - do: role
@@ -124,4 +125,4 @@ vote:
   runs: true
   should_run: true
   version: MongoDB 8.0.23
-  writes: 83
+  writes: 79

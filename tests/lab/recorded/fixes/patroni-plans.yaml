@@ -13,24 +13,26 @@ adopt-and-move:
   how:
   - run PostgreSQL under Patroni, with synchronous_mode, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
   - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - start Patroni there, wait until it has caught up
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: patronictl switchover'
-  - then stop the old member
+  - then stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
   leader: n1
   missing: 0
-  outage: 23.4
-  pause: 0.9
+  outage: 34.4
+  pause: 1.2
   runs: true
   should_run: true
   skipped:
   - 'if the old one leads, hand over: patronictl switchover'
   version: Patroni 3.0.2
-  writes: 244
+  writes: 237
 adopt-asynchronous:
   edits:
   - do: create
@@ -41,18 +43,20 @@ adopt-asynchronous:
   how:
   - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
   - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
   - run patronictl restart for each standby, and last for the primary, which pauses writes
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
   leader: n1
   missing: 0
-  outage: 27.1
-  pause: 0.8
+  outage: 28.5
+  pause: 1.1
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 106
+  writes: 89
 adopt-pair:
   edits:
   - do: create
@@ -66,20 +70,22 @@ adopt-pair:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
   - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - start Patroni there with the same scope
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 23.7
-  pause: 3.9
+  outage: 34.8
+  pause: 3.6
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 80
+  writes: 136
 adopt-single:
   edits:
   - do: create
@@ -93,20 +99,22 @@ adopt-single:
   how:
   - run PostgreSQL under Patroni, with synchronous_mode, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
   - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - start Patroni there with the same scope
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 29.8
-  pause: 0.7
+  outage: 34.6
+  pause: 1.0
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 76
+  writes: 215
 adopt-single-asynchronous:
   edits:
   - do: create
@@ -120,20 +128,46 @@ adopt-single-asynchronous:
   how:
   - run PostgreSQL under Patroni, with a standby, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
   - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - start Patroni there with the same scope
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 35.0
-  pause: 0.7
+  outage: 29.2
+  pause: 3.8
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 82
+  writes: 119
+adopt-slots:
+  edits:
+  - do: create
+    of: etcd
+  - do: set
+    of: db
+  forecast: 40
+  how:
+  - run PostgreSQL under Patroni, with synchronous_mode, as follows
+  - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
+  - do the same on each standby; for a synchronous one, that can pause writes
+  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - run patronictl restart for each standby, and last for the primary, which pauses writes
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  leader: n1
+  missing: 0
+  outage: 29.2
+  pause: 0.9
+  runs: true
+  should_run: true
+  version: Patroni 3.0.2
+  writes: 156
 adopt-strict:
   edits:
   - do: create
@@ -144,18 +178,20 @@ adopt-strict:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
   - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
   - run patronictl restart for each standby, and last for the primary, which pauses writes
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
   leader: n1
   missing: 0
-  outage: 24.0
-  pause: 3.9
+  outage: 34.9
+  pause: 3.8
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 82
+  writes: 125
 dead:
   edits:
   - do: move
@@ -168,19 +204,19 @@ dead:
     old: n1
   forecast: 40
   how:
-  - etcdctl member remove the failed member first; then member add --learner, start it, and wait until member promote succeeds
-  - 'give db the new address: list it in Patroni''s configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume'
+  - etcdctl member remove the failed member first; then member add --learner, start it, wait until member promote succeeds, and then 10 s more
+  - 'give db the new address: list it in Patroni''s configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume --wait'
   - give clients the new address, with a rolling restart if they need one
-  - start Patroni there with the same scope, and wait until it has caught up
+  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   leader: n2
   missing: 0
-  outage: 23.9
+  outage: 34.6
   pause: 0.3
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 212
+  writes: 295
 dead-strict:
   edits:
   - do: move
@@ -189,16 +225,16 @@ dead-strict:
     old: n1
   forecast: 40
   how:
-  - start Patroni there with the same scope, and wait until it has caught up
+  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
   - give clients the new address, with a rolling restart if they need one
   leader: n2
   missing: 0
-  outage: 31.9
-  pause: 0.2
+  outage: 28.7
+  pause: 0.3
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 152
+  writes: 85
 move-etcd:
   edits:
   - do: move
@@ -207,21 +243,21 @@ move-etcd:
     old: n2
   forecast: 40
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds
-  - 'give db the new address: list it in Patroni''s configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume'
+  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
+  - 'give db the new address: list it in Patroni''s configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume --wait'
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: etcdctl move-leader MEMBER-ID'
   - then run etcdctl member remove for the old one
   leader: n1
   missing: 0
-  outage: 34.8
-  pause: 0.2
+  outage: 35.1
+  pause: 0.4
   runs: true
   should_run: true
   skipped:
   - 'if the old one leads, hand over: etcdctl move-leader MEMBER-ID'
   version: Patroni 3.0.2
-  writes: 100
+  writes: 130
 move-leader:
   edits:
   - do: move
@@ -230,18 +266,18 @@ move-leader:
     old: n1
   forecast: 40
   how:
-  - start Patroni there, wait until it has caught up
+  - start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: patronictl switchover'
-  - then stop the old member
-  leader: n3
+  - then stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming
+  leader: n2
   missing: 0
-  outage: 22.8
-  pause: 1.7
+  outage: 27.8
+  pause: 2.3
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 138
+  writes: 178
 move-synchronous-leader:
   edits:
   - do: move
@@ -250,15 +286,15 @@ move-synchronous-leader:
     old: n1
   forecast: 40
   how:
-  - start Patroni there, wait until it has caught up
+  - start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: patronictl switchover'
-  - then stop the old member
+  - then stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
   leader: n2
   missing: 0
-  outage: 31.5
-  pause: 1.5
+  outage: 29.6
+  pause: 1.6
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 133
+  writes: 188

@@ -5,7 +5,8 @@ add:
     new: n2
     of: db
   how:
-  - set up another standby there
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up another standby there, and wait until pg_stat_replication shows that every standby has caught up
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
@@ -13,7 +14,91 @@ add:
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 68
+  writes: 41
+add-named:
+  edits:
+  - do: add
+    new: n3
+    of: db
+  forecast: 0
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up; it is asynchronous, because synchronous_standby_names stays as it is
+  - give clients the new address, with a rolling restart if they need one
+  leader: n1
+  missing: 0
+  outage: 0.1
+  pause: 0.2
+  runs: true
+  should_run: true
+  version: PostgreSQL 15
+  writes: 41
+control-primary-unlisted:
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n1
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; on each server, list it in synchronous_standby_names, in the old one's place or else first, and reload
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names'
+  - then retire the old one
+  missing: null
+  runs: false
+  version: PostgreSQL 15
+  writes: 44
+control-wal:
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n1
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it'
+  - then retire the old server
+  missing: null
+  runs: false
+  version: PostgreSQL 15
+  writes: 2473
+dead-named-primary:
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n1
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - keep the failed server from starting again; set up a standby with application_name=n3, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to 'FIRST 1 (n2, n3)', and reload
+  - give clients the new address, with a rolling restart if they need one
+  leader: n2
+  missing: 0
+  pause: 0.2
+  runs: false
+  should_run: false
+  version: PostgreSQL 15
+  writes: 79
+dead-named-standby:
+  edits:
+  - do: move
+    new: n4
+    of: db
+    old: n2
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - keep the failed server from starting again; set up a standby with application_name=n4, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to 'FIRST 1 (n4)', and reload
+  - give clients the new address, with a rolling restart if they need one
+  leader: n1
+  missing: 0
+  pause: 1.2
+  runs: false
+  should_run: false
+  version: PostgreSQL 15
+  writes: 36
 dead-primary:
   edits:
   - do: move
@@ -22,7 +107,8 @@ dead-primary:
     old: n1
   forecast: 0
   how:
-  - set up a standby of the current primary there, and wait until it has caught up; keep the failed server from starting again
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby of the current primary there, and wait until pg_stat_replication shows that every standby has caught up; keep the failed server from starting again
   - give clients the new address, with a rolling restart if they need one
   leader: n2
   missing: 0
@@ -31,7 +117,7 @@ dead-primary:
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 103
+  writes: 75
 dead-standby:
   edits:
   - do: move
@@ -39,7 +125,8 @@ dead-standby:
     of: db
     old: n2
   how:
-  - set up a standby of the current primary there, and wait until it has caught up; keep the failed server from starting again
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby of the current primary there, and wait until pg_stat_replication shows that every standby has caught up; keep the failed server from starting again
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
@@ -47,7 +134,7 @@ dead-standby:
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 85
+  writes: 61
 dead-synchronous-primary:
   edits:
   - do: move
@@ -55,15 +142,16 @@ dead-synchronous-primary:
     of: db
     old: n1
   how:
-  - set up a standby there with its own application_name, and wait until it has caught up; on each server, set synchronous_standby_names as it was before the failure, with the new one in the failed one's place, and reload
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - keep the failed server from starting again; set up a standby with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; once there are enough, on each server, set synchronous_standby_names as it was before the failure, with the new one in the failed one's place or else first, and reload
   - give clients the new address, with a rolling restart if they need one
   leader: n2
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 102
+  writes: 74
 dead-synchronous-standby:
   edits:
   - do: move
@@ -71,16 +159,17 @@ dead-synchronous-standby:
     of: db
     old: n2
   how:
-  - set up a standby there with its own application_name, and wait until it has caught up; on each server, set synchronous_standby_names as it was before the failure, with the new one in the failed one's place, and reload
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - keep the failed server from starting again; set up a standby with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; once there are enough, on each server, set synchronous_standby_names as it was before the failure, with the new one in the failed one's place or else first, and reload
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  pause: 1.3
+  pause: 1.1
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 63
-move-primary:
+  writes: 35
+move-busy-primary:
   edits:
   - do: move
     new: n3
@@ -88,7 +177,8 @@ move-primary:
     old: n1
   forecast: 0
   how:
-  - set up a standby there, wait until it has caught up
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it'
   - then retire the old server
@@ -99,7 +189,89 @@ move-primary:
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 69
+  writes: 248
+move-named-primary:
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n1
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there with application_name=n3, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to 'FIRST 1 (n2, n3)', and reload
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names'
+  - then retire the old one
+  leader: n2
+  missing: 0
+  pause: 0.5
+  runs: false
+  should_run: false
+  version: PostgreSQL 15
+  writes: 52
+move-named-primary-of-three:
+  edits:
+  - do: move
+    new: n4
+    of: db
+    old: n1
+  forecast: 60
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there with application_name=n4, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to 'FIRST 1 (n2, n4, n3)', and reload
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names'
+  - then retire the old one
+  leader: n2
+  missing: 0
+  outage: 58.7
+  pause: 0.8
+  runs: true
+  should_run: true
+  version: PostgreSQL 15
+  writes: 68
+move-named-standby:
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n2
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there with application_name=n3, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to 'FIRST 1 (n3)', and reload
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names'
+  - then retire the old one
+  leader: n1
+  missing: 0
+  pause: 0.1
+  runs: false
+  should_run: false
+  skipped:
+  - 'if the old one leads, hand over: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names'
+  version: PostgreSQL 15
+  writes: 49
+move-primary:
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n1
+  forecast: 0
+  how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it'
+  - then retire the old server
+  leader: n2
+  missing: 0
+  outage: 0.1
+  pause: 1.9
+  runs: true
+  should_run: true
+  version: PostgreSQL 15
+  writes: 43
 move-synchronous-primary:
   edits:
   - do: move
@@ -107,14 +279,15 @@ move-synchronous-primary:
     of: db
     old: n1
   how:
-  - set up a standby there with its own application_name, and wait until it has caught up; on each server, put it in the old one's place in synchronous_standby_names, and reload
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; on each server, list it in synchronous_standby_names, in the old one's place or else first, and reload
   - give clients the new address, with a rolling restart if they need one
-  - 'if the old one leads, hand over: shut down the primary, promote a synchronous standby, and let all others follow it as standbys'
+  - 'if the old one leads, hand over: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names'
   - then retire the old one
   leader: n3
   missing: 0
-  pause: 0.5
+  pause: 0.4
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 78
+  writes: 51

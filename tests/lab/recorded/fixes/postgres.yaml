@@ -4,26 +4,28 @@ add:
   - do: add
     to: n2
   how:
-  - set up another standby there
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up another standby there, and wait until pg_stat_replication shows that every standby has caught up
   missing: 0
   pause: 0.1
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 69
+  writes: 43
 add-synchronous:
   edits:
   - do: add
     to: n3
-  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
+  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
   how:
-  - pg_basebackup -R with its own application_name, and start it; then, on each server, list it in synchronous_standby_names, and reload
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - pg_basebackup -R with its own application_name, start it, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
   missing: 0
   pause: 0.2
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 80
+  writes: 58
 any:
   edits:
   - do: set
@@ -32,11 +34,11 @@ any:
   how:
   - use ANY instead of FIRST in synchronous_standby_names on each server, and reload
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 75
+  writes: 40
 commit:
   edits:
   - do: set
@@ -45,26 +47,23 @@ commit:
   how:
   - set synchronous_commit to on
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 64
-control-standbys-only:
+  writes: 38
+control-old-primary:
   edits:
-  - do: set
-    key: system
-    value: postgres-sync
-  - do: set
-    key: method
-    value: any
-  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
+  - do: add
+    to: n3
+  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
   how:
-  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - pg_basebackup -R with its own application_name, start it, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
   missing: null
   runs: false
   version: PostgreSQL 15
-  writes: 104
+  writes: 52
 control-unnamed:
   edits:
   - do: set
@@ -73,13 +72,13 @@ control-unnamed:
   - do: set
     key: method
     value: any
-  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
+  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
   how:
   - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: null
   runs: false
   version: PostgreSQL 15
-  writes: 37
+  writes: 34
 handover:
   edits:
   - do: set
@@ -88,15 +87,15 @@ handover:
   - do: set
     key: method
     value: any
-  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
+  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
   how:
   - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 103
+  writes: 44
 handover-primary-fails:
   edits:
   - do: set
@@ -105,22 +104,22 @@ handover-primary-fails:
   - do: set
     key: method
     value: any
-  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
+  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
   how:
   - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 105
+  writes: 44
 list-all:
   edits:
   - do: role
     from: n3
     role: voter
     to: n3
-  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
+  handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
   how:
   - give each server its own application_name in primary_conninfo, and reload; then, on each server, list all of them in synchronous_standby_names, including the primary, and reload
   missing: 0
@@ -128,7 +127,7 @@ list-all:
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 92
+  writes: 59
 move:
   edits:
   - do: move
@@ -136,13 +135,14 @@ move:
     role: standby
     to: n3
   how:
-  - set up a standby there, wait until it has caught up, then retire the old server
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up, then retire the old server
   missing: 0
-  pause: 0.2
+  pause: 0.6
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 70
+  writes: 52
 move-synchronous:
   edits:
   - do: move
@@ -150,13 +150,14 @@ move-synchronous:
     role: voter
     to: n3
   how:
-  - set up a standby there with its own application_name, and wait until it has caught up; on each server, put it in the old one's place in synchronous_standby_names, and reload; then retire the old one
+  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; on each server, list it in synchronous_standby_names, in the old one's place or else first, and reload; then retire the old one
   missing: 0
-  pause: 0.2
+  pause: 0.5
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 79
+  writes: 71
 synchronous:
   edits:
   - do: set
@@ -168,11 +169,11 @@ synchronous:
   how:
   - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 102
+  writes: 44
 synchronous-pair:
   edits:
   - do: set
@@ -184,11 +185,11 @@ synchronous-pair:
   how:
   - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 73
+  writes: 44
 synchronous-slowly:
   edits:
   - do: set
@@ -200,11 +201,11 @@ synchronous-slowly:
   how:
   - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 287
+  writes: 271
 synchronous-standby-fails:
   edits:
   - do: set
@@ -216,11 +217,11 @@ synchronous-standby-fails:
   how:
   - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 102
+  writes: 44
 two-standbys:
   edits:
   - do: set
@@ -233,4 +234,4 @@ two-standbys:
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 72
+  writes: 40

@@ -8,7 +8,7 @@ restart:
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 2651
+  writes: 2495
 restart-control:
   edits: []
   how:
@@ -16,4 +16,4 @@ restart-control:
   missing: null
   runs: false
   version: Redis 7.0.15
-  writes: 2648
+  writes: 2495

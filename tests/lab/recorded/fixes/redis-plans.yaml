@@ -9,9 +9,9 @@ add-sentinels:
     of: sentinels
   forecast: 12
   how:
-  - start a sentinel there that monitors the same primary
+  - start a sentinel there that monitors the primary with the others' settings, and wait until they list it
   - give clients the new address, with a rolling restart if they need one
-  - start a sentinel there that monitors the same primary
+  - start a sentinel there that monitors the primary with the others' settings, and wait until they list it
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
@@ -20,7 +20,7 @@ add-sentinels:
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 62
+  writes: 79
 adopt-and-move:
   edits:
   - do: create
@@ -37,11 +37,40 @@ adopt-and-move:
   how:
   - put the servers under Sentinel, as follows
   - 'on each sentinel: SENTINEL MONITOR NAME HOST PORT 99, a quorum that allows no failover yet'
+  - 'if the servers have a password: set masterauth on each, including the primary, and run SENTINEL SET NAME auth-pass PASSWORD on each sentinel'
+  - wait until each sentinel lists the others and every replica
   - let all clients ask the sentinels for the primary
   - 'on each sentinel: SENTINEL SET NAME quorum N, where N is a majority of them'
   - start a replica there with the same settings, wait until it has caught up and the sentinels list it
   - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
-  - then stop the old one, and run SENTINEL RESET NAME on each sentinel
+  - then stop and disable the old one; on each sentinel in turn, run SENTINEL RESET NAME, and wait 30 s
+  - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
+  leader: n1
+  missing: 0
+  outage: 35.9
+  pause: 0.2
+  runs: true
+  should_run: true
+  skipped:
+  - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
+  version: Redis 7.0.15
+  writes: 1025
+adopt-password:
+  edits:
+  - do: create
+    of: sentinels
+  - do: set
+    of: db
+  - do: set
+    of: db
+  forecast: 32
+  how:
+  - put the servers under Sentinel, as follows
+  - 'on each sentinel: SENTINEL MONITOR NAME HOST PORT 99, a quorum that allows no failover yet'
+  - 'if the servers have a password: set masterauth on each, including the primary, and run SENTINEL SET NAME auth-pass PASSWORD on each sentinel'
+  - wait until each sentinel lists the others and every replica
+  - let all clients ask the sentinels for the primary
+  - 'on each sentinel: SENTINEL SET NAME quorum N, where N is a majority of them'
   - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
   leader: n1
   missing: 0
@@ -49,10 +78,8 @@ adopt-and-move:
   pause: 0.1
   runs: true
   should_run: true
-  skipped:
-  - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
   version: Redis 7.0.15
-  writes: 168
+  writes: 65
 adopt-single:
   edits:
   - do: create
@@ -68,30 +95,83 @@ adopt-single:
   how:
   - put the server under Sentinel, as follows
   - 'on each sentinel: SENTINEL MONITOR NAME HOST PORT 99, a quorum that allows no failover yet'
+  - 'if the servers have a password: set masterauth on each, including the primary, and run SENTINEL SET NAME auth-pass PASSWORD on each sentinel'
+  - wait until each sentinel lists the others and every replica
   - let all clients ask the sentinels for the primary
   - 'on each sentinel: SENTINEL SET NAME quorum N, where N is a majority of them'
-  - start a server there with replicaof, and otherwise the same settings
+  - start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
   - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
   leader: n1
   missing: 0
-  outage: 32.9
+  outage: 35.8
   pause: 0.1
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 69
+  writes: 143
+control-no-wait:
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n2
+  how:
+  - start a replica there with the same settings, wait until it has caught up and the sentinels list it
+  - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
+  - then stop and disable the old one; on each sentinel in turn, run SENTINEL RESET NAME, and wait 30 s
+  leader: n1
+  missing: null
+  runs: false
+  skipped:
+  - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
+  version: Redis 7.0.15
+  writes: 104
+control-password:
+  edits:
+  - do: create
+    of: sentinels
+  - do: set
+    of: db
+  - do: set
+    of: db
+  how:
+  - put the servers under Sentinel, as follows
+  - 'on each sentinel: SENTINEL MONITOR NAME HOST PORT 99, a quorum that allows no failover yet'
+  - 'if the servers have a password: set masterauth on each, including the primary, and run SENTINEL SET NAME auth-pass PASSWORD on each sentinel'
+  - wait until each sentinel lists the others and every replica
+  - let all clients ask the sentinels for the primary
+  - 'on each sentinel: SENTINEL SET NAME quorum N, where N is a majority of them'
+  - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
+  missing: null
+  runs: false
+  version: Redis 7.0.15
+  writes: 2924
 control-quorum:
   edits:
   - do: remove
     of: sentinels
     old: n2
   how:
-  - stop it, and run SENTINEL RESET NAME on each of the others, 30 s apart; if their quorum is now more than a majority, lower it on each with SENTINEL SET NAME quorum N
+  - stop and disable it, or it rejoins; on each of the others in turn, run SENTINEL RESET NAME, and wait 30 s; if their quorum is now more than a majority, lower it on each with SENTINEL SET NAME quorum N
   leader: n1
   missing: null
   runs: false
   version: Redis 7.0.15
-  writes: 649
+  writes: 920
+control-returns:
+  edits:
+  - do: move
+    new: n1
+    of: sentinels
+    old: n2
+  how:
+  - keep the failed sentinel from starting again, or it rejoins; start a sentinel there that monitors the primary with the others' settings, and wait until they list it; on each in turn, run SENTINEL RESET NAME, and wait 30 s
+  - give clients the new address, with a rolling restart if they need one
+  leader: n1
+  missing: null
+  runs: false
+  version: Redis 7.0.15
+  writes: 949
 dead:
   edits:
   - do: move
@@ -104,9 +184,9 @@ dead:
     old: n1
   forecast: 12
   how:
-  - start a sentinel there, and wait until the others list it; then run SENTINEL RESET NAME on each, 30 s apart
+  - keep the failed sentinel from starting again, or it rejoins; start a sentinel there that monitors the primary with the others' settings, and wait until they list it; on each in turn, run SENTINEL RESET NAME, and wait 30 s
   - give clients the new address, with a rolling restart if they need one
-  - start a replica of the current primary there with the same settings, and wait until it has caught up; then run SENTINEL RESET NAME on each sentinel
+  - keep the failed server from starting again; start a replica of the current primary with the same settings, and wait until it has caught up; on each sentinel in turn, run SENTINEL RESET NAME, and wait 30 s
   leader: n2
   missing: 0
   outage: 15.4
@@ -114,7 +194,25 @@ dead:
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 708
+  writes: 1904
+dead-sentinel-returns:
+  edits:
+  - do: move
+    new: n1
+    of: sentinels
+    old: n2
+  forecast: 12
+  how:
+  - keep the failed sentinel from starting again, or it rejoins; start a sentinel there that monitors the primary with the others' settings, and wait until they list it; on each in turn, run SENTINEL RESET NAME, and wait 30 s
+  - give clients the new address, with a rolling restart if they need one
+  leader: n1
+  missing: 0
+  outage: 15.2
+  pause: 0.2
+  runs: true
+  should_run: true
+  version: Redis 7.0.15
+  writes: 951
 move-primary:
   edits:
   - do: move
@@ -125,15 +223,36 @@ move-primary:
   how:
   - start a replica there with the same settings, wait until it has caught up and the sentinels list it
   - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
-  - then stop the old one, and run SENTINEL RESET NAME on each sentinel
+  - then stop and disable the old one; on each sentinel in turn, run SENTINEL RESET NAME, and wait 30 s
   leader: n3
   missing: 0
   outage: 15.4
-  pause: 12.5
+  pause: 17.6
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 131
+  writes: 990
+move-replica:
+  edits:
+  - do: move
+    new: n3
+    of: db
+    old: n2
+  forecast: 12
+  how:
+  - start a replica there with the same settings, wait until it has caught up and the sentinels list it
+  - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
+  - then stop and disable the old one; on each sentinel in turn, run SENTINEL RESET NAME, and wait 30 s
+  leader: n1
+  missing: 0
+  outage: 15.4
+  pause: 0.1
+  runs: true
+  should_run: true
+  skipped:
+  - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
+  version: Redis 7.0.15
+  writes: 989
 move-sentinel:
   edits:
   - do: move
@@ -142,9 +261,9 @@ move-sentinel:
     old: n1
   forecast: 12
   how:
-  - start a sentinel there, wait until the others list it
+  - start a sentinel there that monitors the primary with the others' settings, and wait until they list it
   - give clients the new address, with a rolling restart if they need one
-  - then stop the old one, and run SENTINEL RESET NAME on each of the others, 30 s apart
+  - then stop and disable the old one, or it rejoins; on each of the others in turn, run SENTINEL RESET NAME, and wait 30 s
   leader: n1
   missing: 0
   outage: 15.4
@@ -152,7 +271,7 @@ move-sentinel:
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 671
+  writes: 941
 remove-sentinel:
   edits:
   - do: remove
@@ -160,7 +279,7 @@ remove-sentinel:
     old: n2
   forecast: 12
   how:
-  - stop it, and run SENTINEL RESET NAME on each of the others, 30 s apart; if their quorum is now more than a majority, lower it on each with SENTINEL SET NAME quorum N
+  - stop and disable it, or it rejoins; on each of the others in turn, run SENTINEL RESET NAME, and wait 30 s; if their quorum is now more than a majority, lower it on each with SENTINEL SET NAME quorum N
   leader: n1
   missing: 0
   outage: 15.4
@@ -168,4 +287,4 @@ remove-sentinel:
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 651
+  writes: 922

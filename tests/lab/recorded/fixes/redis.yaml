@@ -10,10 +10,10 @@ control-primary-only:
   handover: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow
   how:
   - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
-  missing: 83
+  missing: 64
   runs: true
   version: Redis 7.0.15
-  writes: 62
+  writes: 42
 crash:
   edits:
   - do: set
@@ -29,7 +29,7 @@ crash:
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 66
+  writes: 42
 crash-control:
   edits:
   - do: set
@@ -40,10 +40,10 @@ crash-control:
     value: everysec
   how:
   - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
-  missing: 53
+  missing: 27
   runs: true
   version: Redis 7.0.15
-  writes: 62
+  writes: 36
 handover:
   edits:
   - do: set
@@ -60,4 +60,4 @@ handover:
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 66
+  writes: 40

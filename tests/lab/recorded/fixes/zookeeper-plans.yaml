@@ -7,16 +7,17 @@ dead:
     old: n1
   forecast: 11
   how:
-  - start the new server, and wait until it follows; then reconfig -add NEW -remove OLD (needs reconfigEnabled and credentials)
+  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; without a spare server, each restart stops writes
+  - start the new server with the same settings, and wait until it follows; then run reconfig -add NEW -remove OLD as the superuser, and wait until config shows the change
   - give clients the new address, with a rolling restart if they need one
   leader: n3
   missing: 0
-  outage: 10.5
+  outage: 10.4
   pause: 0.2
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 114
+  writes: 113
 grow:
   edits:
   - do: add
@@ -27,38 +28,39 @@ grow:
     of: db
   forecast: 11
   how:
-  - set standaloneEnabled=false and reconfigEnabled=true, list the server as server.N, and restart it; it is down meanwhile
-  - start the server, wait until it follows, then reconfig -add (needs reconfigEnabled and credentials)
+  - set standaloneEnabled=false, reconfigEnabled=true and a superDigest, list the server as server.N, and restart it; it is down meanwhile
+  - start the server with the same settings, and wait until it follows; then run reconfig -add NEW as the superuser, and wait until config shows the change
   - give clients the new address, with a rolling restart if they need one
-  - start the server, wait until it follows, then reconfig -add (needs reconfigEnabled and credentials)
+  - start the server with the same settings, and wait until it follows; then run reconfig -add NEW as the superuser, and wait until config shows the change
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 10.4
-  pause: 2.2
+  outage: 10.5
+  pause: 0.2
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 109
+  writes: 97
 move:
   edits:
   - do: move
     new: n4
     of: db
     old: n2
-  forecast: 0
+  forecast: 11
   how:
-  - start the new server, wait until it follows
+  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; without a spare server, each restart stops writes
+  - start the new server with the same settings, and wait until it follows
   - give clients the new address, with a rolling restart if they need one
-  - then reconfig -add NEW -remove OLD (needs reconfigEnabled and credentials), and stop the old one
-  leader: n3
+  - then run reconfig -add NEW -remove OLD as the superuser, wait until config shows the change, and stop the old one
+  leader: n1
   missing: 0
-  outage: 0.1
-  pause: 0.2
+  outage: 10.3
+  pause: 1.4
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 87
+  writes: 81
 move-leader:
   edits:
   - do: move
@@ -67,17 +69,18 @@ move-leader:
     old: n1
   forecast: 11
   how:
-  - start the new server, wait until it follows
+  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; without a spare server, each restart stops writes
+  - start the new server with the same settings, and wait until it follows
   - give clients the new address, with a rolling restart if they need one
-  - then reconfig -add NEW -remove OLD (needs reconfigEnabled and credentials), and stop the old one
-  leader: n2
+  - then run reconfig -add NEW -remove OLD as the superuser, wait until config shows the change, and stop the old one
+  leader: n3
   missing: 0
   outage: 10.5
-  pause: 0.9
+  pause: 2.0
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 87
+  writes: 158
 remove:
   edits:
   - do: remove
@@ -85,12 +88,13 @@ remove:
     old: n2
   forecast: 0
   how:
-  - reconfig -remove OLD (needs reconfigEnabled and credentials), then stop it
-  leader: n4
+  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; without a spare server, each restart stops writes
+  - run reconfig -remove OLD as the superuser, wait until config shows the change, and stop it
+  leader: n3
   missing: 0
-  outage: 0.1
-  pause: 0.2
+  outage: 0.2
+  pause: 0.3
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 72
+  writes: 123
