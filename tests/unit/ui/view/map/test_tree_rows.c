@@ -92,7 +92,7 @@ static void check_opening(struct fixture *f, struct rng *r)
 	const struct map *map = MAP(f->ui);
 	const int room = 1 + (int)rng_below(r, 60);
 
-	make_tree_rows(f->ui, room);
+	make_tree_rows(f->ui, room, UI_MAX_W);
 	for (domain_id d = 1; d < f->m->ndomains; d++) {
 		const bool has_row = find_tree_row(f->ui, d) < map->rows.len;
 		size_t children = 0;
