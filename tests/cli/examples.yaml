@@ -463,7 +463,7 @@
         advice: service=hierarchical kind=change actions="heal f2"
         advice: service=hierarchical kind=change actions="accept hierarchical"
       mentions: |
-        hierarchical 1 2 | plain 5 5 0 2s | hierarchical 1 3 2 europe 1 2 | 4 9 | plain 5 9 | hierarchical e1 e2 f1 f2 | e3 f3 g1 2
+        hierarchical 1 2 | plain 5 5 0 2s | hierarchical 1 3 2 europe 1 2 | 4 9 | plain 5 9 | hierarchical e1 e2 f1 f2 | e3 f3 g1 g2 g3
         plain 2s | 1s 1s
       says: |
         1 region

@@ -361,8 +361,8 @@
           f5                1 of 3 up           no spare           -
 
           why:      payments-queue    may lose acknowledged writes that hadn't reached mq03, usually few
-                    online-banking    it also waits for payments-queue
                     active-directory  may lose acknowledged writes that hadn't reached esx03 yet
+                    online-banking    it also waits for payments-queue
           way out:  bring back fra
                     core-db  or force a quorum on sql03 (can lose writes if a lagging member takes over)
           pauses:   san 45 s; 2 others up to 10 s
@@ -419,6 +419,9 @@
           3  active-directory  to accept the risk, set 'may_lose: 1s' for active-directory
                                why: 'active-directory' may lose up to 1 s of writes if fra fails
                                cost: the hook faultline-no-worse refuses a lower requirement
+
+          missed:  'online-banking' stops if fra fails
+                   'online-banking' stays down if fra fails
 
 - name: gallery-gke-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -490,6 +493,7 @@
 
           why:      frontend  it also waits for catalog
           first:    move search from gke-c-2 to gke-c-1
+                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
                     move checkout from gke-c-2 to a new machine in zone europe-west1-c
                     that isn't enough, because:
                       the file doesn't say where sessions runs in its zone
@@ -675,8 +679,8 @@
           no effect:  'heal': 'heal' doesn't end a network partition; use 'join fsn1'
           sides:      1: fsn1           clients can write only to haproxy and redis
                       2: nbg1 and hel1  clients can write only to etcd, postgres, pgbackrest, haproxy and grafana
-          why:        rails     it can't reach postgres across the partition
-                      postgres  lost what the old leader accepted until it noticed the partition
+          why:        postgres  lost what the old leader accepted until it noticed the partition
+                      rails     it can't reach postgres across the partition
           way out:    end the partition
           earlier:    1. isolate fsn1  outage: rails stops; postgres loses data; redis is cut off
           assumes:    for redis, the primary accepts writes without replicas (min-replicas-to-write)

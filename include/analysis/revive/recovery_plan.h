@@ -65,6 +65,12 @@ static inline bool loss_has_bound(struct recovery_loss loss)
 	return loss.extent > LOSES_MAYBE && loss.bound > 0;
 }
 
+/* A member with which a shard continues. */
+struct recovery_target {
+	uint32_t shard;
+	place_id place;
+};
+
 /* One recovery action for the shards of one service. */
 struct recovery_step {
 	struct advice advice; /* one step, or none for RECOVERY_NONE */
@@ -74,6 +80,8 @@ struct recovery_step {
 	uint32_t after; /* the last dependency to recover before this step, or NO_SERVICE */
 	VEC(transition_id) snapshots; /* the transitions of its shards before the plan */
 	place_list places; /* the survivors or the new members; empty if shards differ in them */
+	/* instead of `places`, the survivors of each of several shards; empty for thousands of them */
+	VEC(struct recovery_target) targets;
 	size_t nstand_ins; /* the last of `places` have other jobs, and stand for new machines */
 	apart_breaches breaches; /* by the new members, which have no other room */
 	const char *how;   /* the product's procedure, with commands in backticks; or NULL */
@@ -81,6 +89,7 @@ struct recovery_step {
 	/* the product's texts, without the lines that don't apply to this step; or NULL */
 	const char *procedures[PROCEDURES];
 	bool may_be_impossible; /* it forces a quorum, and the product isn't known to allow that */
+	bool is_by_provider;    /* a managed service's customers can't take this step */
 	bool keeps_leader; /* it promotes a standby to a synchronous replica, and not to the leader */
 	bool is_switchover; /* a standby takes over from a leader that was shut down */
 	bool has_choice;   /* several survivors have data */

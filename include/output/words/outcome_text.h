@@ -13,6 +13,12 @@
 /* DETAIL_ALL is --verbose: nothing is folded, and there are more columns and lines. */
 enum detail { DETAIL_DECISIVE, DETAIL_ALL };
 
+/*
+ * Even a short answer names this many harmed services, with what each waits for and what to do
+ * about it, and this many machines that one step acts on. It may count the rest.
+ */
+enum { MAX_ALWAYS_NAMED = 50 };
+
 /* ---- outcome_rows.c ---- */
 
 enum row_tense {
@@ -49,19 +55,22 @@ const char *document_name_of_line(struct document *doc, const struct outcome_lin
 typedef void explain_line_fn(struct document *about, const struct outcome_table *t,
                              const struct outcome_line *line, const void *context);
 /*
- * Explains each line of the table, the worst first, with its name as the subject. Lines with the
- * same explanation share it. DETAIL_DECISIVE shows only the first explanations, and points to
- * --verbose for the rest.
- */
-void document_explain_lines(struct document *doc, const struct outcome_table *t,
-                            explain_line_fn *explain, const void *context, enum detail detail);
-/*
- * The same for some lines, in their order, and without pointing to --verbose. Returns the index of
- * the first line that it has left out, or lines->len.
+ * Explains some lines of the table in their order, with their names as the subjects. Lines with the
+ * same explanation share it. DETAIL_DECISIVE shows only the first explanations. Returns the index
+ * of the first line that it has left out, or lines->len.
  */
 size_t document_explain_in_order(struct document *doc, const struct outcome_table *t,
                                  const outcome_line_list *lines, explain_line_fn *explain,
                                  const void *context, enum detail detail);
+/*
+ * The same for what a short answer must not drop, such as the steps of a recovery. It shows each
+ * explanation and names each service, up to MAX_ALWAYS_NAMED, and points to --verbose for the rest.
+ */
+void document_explain_each(struct document *doc, const struct outcome_table *t,
+                           const outcome_line_list *lines, explain_line_fn *explain,
+                           const void *context, enum detail detail);
+/* Adds the line that says where the explanations are that were left out. */
+void document_point_to_verbose(struct document *doc);
 /* Removes the subjects of the lines, for a screen that says elsewhere what they are about. */
 void document_remove_subjects(struct document *doc);
 
@@ -78,14 +87,19 @@ void document_add_causes_of_losses(struct document *doc, const struct outcome_ta
 /* Adds the lines `why` and `risk` for one line of the table, but none about missing data. */
 void document_add_causes_of_line(struct document *doc, const struct outcome_table *t,
                                  const struct outcome_line *line);
+
+/* ---- pause_lines.c ---- */
+
 /*
- * Adds `pauses` for the services that have paused in the last step, the longest first.
- * DETAIL_DECISIVE counts the shortest ones. DETAIL_ALL also has implied services, and the parts of
- * each pause.
+ * Adds `pauses` for the services that have paused in the last step: those that break their `rto`,
+ * and then the others, the longest first. DETAIL_DECISIVE counts the shortest of these others.
+ * DETAIL_ALL also has implied services, and the parts of each pause.
  */
 void document_add_pauses(struct document *doc, const struct outcome_table *t, enum detail detail);
-/* The same in at most two lines. If that is too few, one line names only the longest pauses. */
+/* The same, with at most two lines for the others. If that is too few, one names the longest. */
 void document_add_longest_pauses(struct document *doc, const struct outcome_table *t);
+/* Adds only the pauses that break an `rto`, and that worse harm hides in a TENSE_THEN table. */
+void document_add_hidden_pauses(struct document *doc, const struct outcome_table *t);
 
 /* ---- way_out_lines.c ---- */
 

@@ -5,8 +5,6 @@
 #include "analysis/revive/recovery_plan.h"
 #include "output/document/document.h"
 
-enum { MAX_RECOVERY_PLACES = 3 }; /* how many places a recovery step names */
-
 /* ---- recovery_words.c ---- */
 
 /* Adds "up to 1 s" or "what survivors lack". */
@@ -21,9 +19,11 @@ void sb_add_breach(struct strbuf *sb, const struct model *m, const struct apart_
 void sb_add_estimate(struct strbuf *sb, const struct model *m, duration time);
 /* Adds "db" or "orders (3 of 12 partitions)". */
 void sb_add_step_subject(struct strbuf *sb, const struct recovery_step *step);
-/* Adds "promote db on d2". Without a subject, it is "promote d2". */
+/* Adds "promote db on d2". Without a subject, it is "promote d2", with the targets of all shards. */
 void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
                             const char *subject);
+/* Adds the `targets` of a step: "d2 and d3", or "d2 for s1; d3 for s2" if there is a choice. */
+void sb_add_recovery_targets(struct strbuf *sb, const struct recovery_step *step);
 /* Adds why a service stays down. */
 void sb_add_fate(struct strbuf *sb, const struct model *m, const struct service_fate *own);
 

@@ -151,6 +151,29 @@ static bool continues_on_places(enum recovery_action recovery_action)
 	return recovery_action == RECOVERY_PROMOTE || recovery_action == RECOVERY_FORCE;
 }
 
+/* Appends the members with which each shard of a group continues after `p`. */
+static void list_targets(const struct planner *x, const struct stopped_group *group,
+                         const struct prescription *p, struct recovery_step *step)
+{
+	const struct service *sv = &x->m->services[group->service];
+
+	for (uint32_t shard = group->sample; shard < sv->first_shard + sv->nshards; shard++) {
+		CLEANUP(vec_release) place_list places = {0};
+
+		if (state_transition(x->start, shard) != group->snapshot)
+			continue;
+		list_survivors(planned_state(x), shard, p, &places);
+		VEC_EACH(place, &places)
+			vec_push(&step->targets, (struct recovery_target){shard, *place});
+	}
+}
+
+static bool has_targets(const struct recovery_step *step, const struct prescription *p)
+{
+	return continues_on_places(p->recovery_action) && step->nshards > 1 &&
+	       step->nshards <= MAX_NAMED_SHARDS;
+}
+
 static struct recovery_loss loss_of_other_way(const struct planner *x,
                                               const struct stopped_group *group)
 {
@@ -193,6 +216,9 @@ static void add_alternative(struct planner *x, struct recovery_step *step,
 {
 	if (!step->alternative)
 		step->alternative = new_alternative(x, step, group);
+	if (has_targets(step, &group->other) &&
+	    group->other.recovery_action == step->alternative->recovery_action)
+		list_targets(x, group, &group->other, step->alternative);
 	step->may_be_stale |= group->next.may_be_stale;
 	step->alternative->nshards += group->nshards;
 	step->alternative->loss = greater_loss(step->alternative->loss, loss_of_other_way(x, group));
@@ -289,6 +315,9 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 	set_actions(x, step, names_service);
 	if (step->nshards == 1 && continues_on_places(p->recovery_action))
 		list_survivors(planned_state(x), first->sample, p, &step->places);
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->step == index && has_targets(step, p))
+			list_targets(x, group, &group->next, step);
 	/* whoever has just promoted a replica lowers its quorum at once */
 	if (p->recovery_action != RECOVERY_LOWER || !own->has_steps)
 		set_step_time(step, shard_semantics(x->m, first->sample), first->before.way);

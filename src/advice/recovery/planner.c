@@ -604,9 +604,9 @@ void recovery_plan_release(struct recovery_plan *plan)
 {
 	VEC_EACH(step, &plan->steps) {
 		free_all(step->snapshots.at, step->places.at, step->breaches.at, step->outsiders.at,
-		         step->copies.at);
+		         step->copies.at, step->targets.at);
 		if (step->alternative)
-			vec_free(&step->alternative->places);
+			free_all(step->alternative->places.at, step->alternative->targets.at);
 	}
 	vec_free(&plan->steps);
 	arena_release(&plan->arena);

@@ -9,7 +9,7 @@
 #include "output/words/advice_words.h"
 #include "output/words/load_words.h"
 
-enum { MAX_MOVES = 4, MAX_CHOICES = 4, MAX_IN_PART = 5 };
+enum { MAX_CHOICES = 4, MAX_IN_PART = 5 };
 
 static bool is_only_harm(const struct maintenance_result *a, enum shard_harm harm)
 {
@@ -64,7 +64,7 @@ static void add_edits(struct can_parts *c)
 	                         edits->change.nedits == 1;
 
 	advice_list_steps(&c->form.arena, edits,
-	                  c->report->detail == DETAIL_ALL ? SIZE_MAX : MAX_MOVES, &lines);
+	                  c->report->detail == DETAIL_ALL ? SIZE_MAX : MAX_ALWAYS_NAMED, &lines);
 	VEC_EACH(line, &lines)
 		if (!line->label)
 			document_line(&c->form, LABEL_FIRST, "%s", line->text);

@@ -189,6 +189,16 @@ static bool may_hide_missed_writes(const struct model *m)
 	return false;
 }
 
+static void add_optional_handovers(struct can_parts *c, const struct outcome_table *t)
+{
+	CLEANUP(vec_release) outcome_line_list lines = {0};
+
+	outcome_table_worst_lines(t, &lines);
+	if (document_explain_in_order(&c->form, t, &lines, explain_optional_handover, c,
+	                              c->report->detail) < lines.len)
+		document_point_to_verbose(&c->form);
+}
+
 /* Adds what an operator has to do once the domains are back. */
 static void add_afterward(struct can_parts *c)
 {
@@ -209,7 +219,7 @@ void add_can_precautions(struct can_parts *c, const struct outcome_table *t)
 	add_data_risk(c);
 	add_removed_voters(c);
 	add_assumed_followers(c);
-	document_explain_lines(&c->form, t, explain_optional_handover, c, c->report->detail);
+	add_optional_handovers(c, t);
 	document_add_pauses(&c->form, t, c->report->detail);
 	document_add_load(&c->form, c->result->machines);
 	add_automatic_repairs(c);

@@ -83,6 +83,8 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 		document_add_leader_moves(&c->form, &a->leader_moves, a->machines);
 	if (detail == DETAIL_ALL && !a->allowed)
 		document_add_pauses(&c->form, t, detail);
+	else if (!a->allowed)
+		document_add_hidden_pauses(&c->form, t);
 	document_add_data_conditions(&c->form, a->after);
 	document_add_assumptions_of_answer(&c->form, &c->basis, detail);
 	document_add_lowered_quorums(&c->form, a->after);

@@ -286,6 +286,8 @@ void document_add_procedure(struct document *doc, const struct recovery_step *st
 			doc, LABEL_FIND_OUT,
 			"compare the last write on %s with the backup's; if the backup is newer, restore it instead",
 			name_places(doc, &step->copies));
+	if (step->recovery_action == RECOVERY_PROMOTE && step->targets.len)
+		document_line(doc, LABEL_HOW, "use %s", TEXT(&doc->arena, sb_add_recovery_targets, step));
 	if (step->recovery_action == RECOVERY_RESTORE && step->backup != NO_DOMAIN)
 		document_line(doc, LABEL_HOW, "use the backup on {place %u}", step->backup);
 	document_add_instructions(doc, LABEL_HOW, NULL, how_of(step));

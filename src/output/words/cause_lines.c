@@ -1,9 +1,8 @@
-/* cause_lines - the lines `why` and `pauses`: what the rows of an answer don't explain */
+/* cause_lines - the lines `why`: what the rows of an answer don't explain */
 #include "output/words/outcome_text.h"
 
 #include "analysis/whatif/service_losses.h"
 #include "output/words/reason_words.h"
-#include "output/words/why_words.h"
 
 enum { FEW_LOSERS = 3 }; /* of more rows with a loss, only the unusual ones are explained */
 
@@ -129,12 +128,19 @@ static void explain_fully(struct document *doc, const struct outcome_table *t,
 void document_add_causes(struct document *doc, const struct outcome_table *t, enum detail detail)
 {
 	CLEANUP(loss_context_release) struct loss_context losses = {.pasts = {0}};
+	CLEANUP(vec_release) outcome_line_list lines = {0}, roots = {0}, waiting = {0};
+	explain_line_fn *explain = detail == DETAIL_ALL ? explain_fully : explain_decisive;
 
 	shard_pasts_of_losses(t, &losses.pasts);
 	if (detail == DETAIL_DECISIVE && losses.pasts.len > 1)
 		count_reasons_of_losses(&losses, t);
-	document_explain_lines(doc, t, detail == DETAIL_ALL ? explain_fully : explain_decisive, &losses,
-	                       detail);
+	outcome_table_worst_lines(t, &lines);
+	VEC_EACH(line, &lines)
+		vec_push((*line)->now->waits_for == NO_SERVICE ? &roots : &waiting, *line);
+	if (document_explain_in_order(doc, t, &roots, explain, &losses, detail) < roots.len)
+		document_point_to_verbose(doc);
+	/* a row only names the first dependency that it waits for */
+	document_explain_each(doc, t, &waiting, explain, &losses, detail);
 }
 
 /* Adds one line with the reason for a loss of a kind, which is empty if none is known. */
@@ -174,155 +180,4 @@ void document_add_causes_of_line(struct document *doc, const struct outcome_tabl
 	static const struct loss_context no_losses;
 
 	explain_decisive(doc, t, line, &no_losses);
-}
-
-/* ---- pauses ---- */
-
-static void add_parts_of_pause(struct document *doc, const struct outcome_table *t, uint32_t shard)
-{
-	CLEANUP(sb_release) struct strbuf parts = {0};
-
-	why_rto(&parts, t->model, shard, state_outcome(t->state, shard), doc->pause_limit);
-	if (parts.len)
-		document_line(doc, LABEL_PAUSES, "%s", sb_text(&parts));
-}
-
-static uint32_t cause_of_pause(const struct outcome_table *t, const struct outcome_line *line)
-{
-	const struct pause wait = state_outcome(t->state, line->paused_shard)->wait;
-
-	return service_owner(t->model, wait.length ? wait.cause : line->service);
-}
-
-static void explain_pause(struct document *doc, const struct outcome_table *t,
-                          const struct outcome_line *line, const void *context)
-{
-	const enum detail *detail = context;
-	const uint32_t owner = service_owner(t->model, line->service), cause = cause_of_pause(t, line);
-	const char *length = document_text(
-		doc, line->pauses_differ ? "up to {most %jd}" : "{about %jd}", line->pause);
-
-	if (line->pause == DURATION_NONE)
-		document_line(doc, LABEL_PAUSES, "for an unknown time");
-	else if (cause != owner)
-		document_line(doc, LABEL_PAUSES, "%s, because of {service %u}", length, cause);
-	else
-		document_line(doc, LABEL_PAUSES, "%s", length);
-	if (*detail == DETAIL_ALL)
-		add_parts_of_pause(doc, t, line->paused_shard);
-}
-
-static bool is_own_pause(const struct outcome_table *t, const struct outcome_line *line)
-{
-	return cause_of_pause(t, line) == service_owner(t->model, line->service);
-}
-
-/* Of equally long pauses, those that cause others come first. */
-static int longest_pause_first(const void *pa, const void *pb, void *context)
-{
-	const struct outcome_line *a = *(const struct outcome_line *const *)pa;
-	const struct outcome_line *b = *(const struct outcome_line *const *)pb;
-
-	if (a->pause != b->pause)
-		return duration_max(a->pause, b->pause) == a->pause ? -1 : 1;
-	if (is_own_pause(context, a) != is_own_pause(context, b))
-		return is_own_pause(context, a) ? -1 : 1;
-	if (is_own_pause(context, a))
-		return ORDER(a->pauses_differ, b->pauses_differ);
-	return ORDER(cause_of_pause(context, a), cause_of_pause(context, b));
-}
-
-/* Counts the services from line number `first` on that no line before it names. */
-static void count_shorter_pauses(struct document *doc, const outcome_line_list *paused,
-                                 size_t first)
-{
-	CLEANUP(free_pointer) bool *is_known = xcalloc(doc->model->nservices + 1ul, sizeof(bool));
-	duration longest = 0;
-	uint32_t n = 0;
-
-	for (size_t i = 0; i < paused->len; i++) {
-		const struct outcome_line *line = paused->at[i];
-
-		if (i >= first && !is_known[line->service]) {
-			longest = duration_max(longest, line->pause);
-			n++;
-		}
-		is_known[line->service] = true;
-	}
-	if (!n)
-		return;
-	if (longest == DURATION_NONE)
-		document_line(doc, LABEL_PAUSES, "for an unknown time, or less");
-	else
-		document_line(doc, LABEL_PAUSES, "up to {most %jd}", longest);
-	document_subject(doc, "%u more", n);
-}
-
-static void list_paused(const struct outcome_table *t, enum detail detail, outcome_line_list *ret)
-{
-	outcome_table_worst_lines(t, ret);
-	VEC_KEEP(line, ret, (*line)->pause);
-	if (detail == DETAIL_DECISIVE) /* if clients notice the pause of a part, its owner pauses */
-		VEC_KEEP(line, ret, service_owner(t->model, (*line)->service) == (*line)->service);
-	vec_sort_with(ret, longest_pause_first, (void *)(uintptr_t)t);
-}
-
-void document_add_pauses(struct document *doc, const struct outcome_table *t, enum detail detail)
-{
-	CLEANUP(vec_release) outcome_line_list paused = {0};
-
-	list_paused(t, detail, &paused);
-	count_shorter_pauses(
-		doc, &paused, document_explain_in_order(doc, t, &paused, explain_pause, &detail, detail));
-}
-
-static const char *name_shorter_pauses(struct document *doc, const struct outcome_line *longest,
-                                       uint32_t n)
-{
-	if (n > 1)
-		return document_text(doc, "; %u others up to {most %jd}", n, longest->pause);
-	return document_text(doc, "; %s {about %jd}",
-	                     document_list(doc, &longest->service, 1, 1, sb_add_row_name),
-	                     longest->pause);
-}
-
-/* Adds "db and api 2 min; 9 others up to 34 s". */
-static void add_pauses_in_one_line(struct document *doc, const struct outcome_table *t)
-{
-	enum { MAX_NAMED_PAUSES = 3 };
-	CLEANUP(vec_release) outcome_line_list paused = {0};
-	CLEANUP(vec_release) VEC(uint32_t) longest = {0};
-	CLEANUP(free_pointer) bool *is_known = xcalloc(t->model->nservices + 1ul, sizeof(bool));
-	const struct outcome_line *next = NULL;
-	uint32_t nothers = 0;
-
-	list_paused(t, DETAIL_DECISIVE, &paused);
-	const duration most = (*paused.at)->pause;
-
-	VEC_EACH(line, &paused) {
-		if (is_known[(*line)->service])
-			continue;
-		is_known[(*line)->service] = true;
-		if ((*line)->pause == most)
-			vec_push(&longest, (*line)->service);
-		else if (!nothers++)
-			next = *line;
-	}
-	document_line(
-		doc, LABEL_PAUSES, "%s %s%s",
-		document_list(doc, longest.at, longest.len, MAX_NAMED_PAUSES, sb_add_row_name),
-		most == DURATION_NONE ? "for an unknown time" : document_text(doc, "{about %jd}", most),
-		next ? name_shorter_pauses(doc, next, nothers) : "");
-}
-
-void document_add_longest_pauses(struct document *doc, const struct outcome_table *t)
-{
-	enum { MAX_PAUSE_LINES = 2 };
-	const size_t first = doc->lines.len;
-
-	document_add_pauses(doc, t, DETAIL_DECISIVE);
-	if (doc->lines.len - first <= MAX_PAUSE_LINES)
-		return;
-	doc->lines.len = first;
-	add_pauses_in_one_line(doc, t);
 }

@@ -21,6 +21,14 @@ struct shared_explanation {
 };
 typedef VEC(struct shared_explanation) explanation_list;
 
+/* How to explain lines, and how much of that to show. */
+struct explainer {
+	explain_line_fn *explain;
+	const void *context;
+	enum detail detail;
+	bool is_essential; /* see document_explain_each() */
+};
+
 static void release_explanations(explanation_list *all)
 {
 	VEC_EACH(e, all) {
@@ -50,30 +58,31 @@ static void add_line_to(struct shared_explanation *e, const struct outcome_line 
 	vec_push(&e->services, line->service);
 }
 
-/* Names as many of the services as fit their column. */
-static const char *name_services(struct document *doc, const struct shared_explanation *e)
+/* Names all services, or as many as fit their column. */
+static const char *name_services(struct document *doc, const struct shared_explanation *e,
+                                 bool names_all)
 {
-	for (size_t most = MAX_SUBJECTS_NAMED;; most--) {
+	for (size_t most = names_all ? e->services.len : MAX_SUBJECTS_NAMED;; most--) {
 		const char *names =
 			document_list(doc, e->services.at, e->services.len, most, sb_add_row_name);
 
-		if (most == 1 || text_cells(names) <= WIDEST_NAMES)
+		if (names_all || most == 1 || text_cells(names) <= WIDEST_NAMES)
 			return names;
 	}
 }
 
 /* Returns NULL if the table leaves no unknown about it. */
 static const char *subject_of(struct document *doc, const struct outcome_table *t,
-                              const struct shared_explanation *e)
+                              const struct shared_explanation *e, bool names_all)
 {
 	struct outcome_line together = *e->first;
 
 	if (e->services.len > 1)
-		return name_services(doc, e);
+		return name_services(doc, e, names_all);
 	if (t->lines.len == 1)
 		return NULL;
 	if (e->nshards == t->model->services[together.service].nshards)
-		return name_services(doc, e);
+		return name_services(doc, e, names_all);
 	together.nshards = e->nshards;
 	return document_name_of_line(doc, &together);
 }
@@ -89,56 +98,85 @@ static void add_said_line(struct document *doc, const struct document_line *line
 		document_subject(doc, "%s", subject);
 }
 
-static void add_explanations(struct document *doc, const struct outcome_table *t,
-                             const explanation_list *all, size_t shown)
+static size_t count_services(const explanation_list *all)
 {
-	ARRAY_EACH(e, all->at, shown)
+	CLEANUP(table_release) struct table seen = {0};
+
+	VEC_EACH(e, all)
+		VEC_EACH(service, &e->services)
+			table_find_or_add(&seen, hash_mix(*service), 0);
+	return seen.len;
+}
+
+/* Groups the lines by what is said about them. Returns how many lines it got through. */
+static size_t collect_explanations(const struct outcome_table *t, const outcome_line_list *lines,
+                                   const struct explainer *x, const struct model *m,
+                                   explanation_list *ret)
+{
+	CLEANUP(table_release) struct table index = {0};
+	const size_t most = x->detail == DETAIL_ALL ? lines->len : MAX_EXPLAINED_LINES;
+	size_t explained = 0, end = 0;
+
+	for (; end < lines->len && explained < most; end++) {
+		struct shared_explanation e = {.said.model = m, .first = lines->at[end], .position = end};
+
+		x->explain(&e.said, t, e.first, x->context);
+		if (!e.said.lines.len) {
+			document_release(&e.said);
+			continue;
+		}
+		const uint32_t at = table_find_or_add(&index, hash_said(&e.said), (uint32_t)ret->len);
+
+		if (at == ret->len)
+			vec_push(ret, e);
+		else
+			document_release(&e.said);
+		add_line_to(&ret->at[at], lines->at[end]);
+		explained++;
+	}
+	return end;
+}
+
+/* Adds the explanations. Returns the index of the first line that is left out, or lines->len. */
+static size_t add_explanations(struct document *doc, const struct outcome_table *t,
+                               const outcome_line_list *lines, const struct explainer *x)
+{
+	CLEANUP(release_explanations) explanation_list all = {0};
+	const size_t end = collect_explanations(t, lines, x, doc->model, &all);
+	const size_t most = x->is_essential ? MAX_ALWAYS_NAMED : MAX_EXPLANATIONS;
+	const bool names_all = x->is_essential && count_services(&all) <= MAX_ALWAYS_NAMED;
+	/* counting one would take as much room as showing it */
+	const bool shows_all = x->detail == DETAIL_ALL || names_all || all.len <= most + 1;
+
+	ARRAY_EACH(e, all.at, shows_all ? all.len : most) {
+		const char *subject = subject_of(doc, t, e, names_all);
+
 		VEC_EACH(line, &e->said.lines)
-			add_said_line(doc, line, subject_of(doc, t, e));
+			add_said_line(doc, line, subject);
+	}
+	return shows_all ? end : all.at[most].position;
 }
 
 size_t document_explain_in_order(struct document *doc, const struct outcome_table *t,
                                  const outcome_line_list *lines, explain_line_fn *explain,
                                  const void *context, enum detail detail)
 {
-	CLEANUP(release_explanations) explanation_list all = {0};
-	CLEANUP(table_release) struct table index = {0};
-	const size_t most = detail == DETAIL_ALL ? lines->len : MAX_EXPLAINED_LINES;
-	size_t explained = 0, end = 0;
-
-	for (; end < lines->len && explained < most; end++) {
-		struct shared_explanation e = {
-			.said.model = doc->model, .first = lines->at[end], .position = end};
-
-		explain(&e.said, t, e.first, context);
-		if (!e.said.lines.len) {
-			document_release(&e.said);
-			continue;
-		}
-		const uint32_t at = table_find_or_add(&index, hash_said(&e.said), (uint32_t)all.len);
-
-		if (at == all.len)
-			vec_push(&all, e);
-		else
-			document_release(&e.said);
-		add_line_to(&all.at[at], lines->at[end]);
-		explained++;
-	}
-	/* counting one would take as much room as showing it */
-	const bool shows_all = detail == DETAIL_ALL || all.len <= MAX_EXPLANATIONS + 1;
-
-	add_explanations(doc, t, &all, shows_all ? all.len : MAX_EXPLANATIONS);
-	return shows_all ? end : all.at[MAX_EXPLANATIONS].position;
+	return add_explanations(doc, t, lines, &(struct explainer){explain, context, detail, false});
 }
 
-void document_explain_lines(struct document *doc, const struct outcome_table *t,
-                            explain_line_fn *explain, const void *context, enum detail detail)
+void document_explain_each(struct document *doc, const struct outcome_table *t,
+                           const outcome_line_list *lines, explain_line_fn *explain,
+                           const void *context, enum detail detail)
 {
-	CLEANUP(vec_release) outcome_line_list lines = {0};
+	const struct explainer x = {explain, context, detail, .is_essential = true};
 
-	outcome_table_worst_lines(t, &lines);
-	if (document_explain_in_order(doc, t, &lines, explain, context, detail) < lines.len)
-		document_line(doc, LABEL_MORE, "--verbose explains the other services");
+	if (add_explanations(doc, t, lines, &x) < lines->len)
+		document_point_to_verbose(doc);
+}
+
+void document_point_to_verbose(struct document *doc)
+{
+	document_line(doc, LABEL_MORE, "--verbose explains the other services");
 }
 
 void document_remove_subjects(struct document *doc)

@@ -1,6 +1,7 @@
 /* recovery_words - the phrases for recovery actions, their losses and their times */
 #include "output/words/recovery_words.h"
 
+#include "base/table.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 
@@ -100,6 +101,42 @@ static void add_hosts_and_new_machines(struct strbuf *sb, const struct recovery_
 		sb_addf(sb, "%zu new machines", step->nstand_ins);
 }
 
+/* Adds "d2 for s1 and s3", with at most `most` shards. Returns how many it has named. */
+static size_t add_shards_of_target(struct strbuf *sb, const struct recovery_step *step,
+                                   place_id place, size_t most)
+{
+	CLEANUP(vec_release) VEC(uint32_t) shards = {0};
+
+	VEC_EACH(target, &step->targets)
+		if (target->place == place && shards.len < most)
+			vec_push(&shards, target->shard);
+	sb_add_phrase(sb, step->advice.model, "{place %u} for ", place);
+	sb_add_list_of(sb, step->advice.model, shards.at, shards.len, shards.len, sb_add_name_of_shard);
+	return shards.len;
+}
+
+void sb_add_recovery_targets(struct strbuf *sb, const struct recovery_step *step)
+{
+	CLEANUP(table_release) struct table seen = {0};
+	CLEANUP(vec_release) place_list places = {0};
+	size_t named = 0;
+
+	VEC_EACH(target, &step->targets)
+		if (table_find_or_add(&seen, hash_mix(target->place), (uint32_t)places.len) == places.len)
+			vec_push(&places, target->place);
+	if (step->recovery_action != RECOVERY_PROMOTE || !step->has_choice || places.len == 1) {
+		sb_add_list_of(sb, step->advice.model, places.at, places.len, MAX_ALWAYS_NAMED,
+		               sb_add_place);
+		return;
+	}
+	for (size_t i = 0; i < places.len && named < MAX_ALWAYS_NAMED; i++) {
+		sb_add(sb, i ? "; " : "");
+		named += add_shards_of_target(sb, step, places.at[i], MAX_ALWAYS_NAMED - named);
+	}
+	if (named < step->targets.len)
+		sb_addf(sb, "; and %zu more", step->targets.len - named);
+}
+
 void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
                             const char *subject)
 {
@@ -122,24 +159,28 @@ void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
 	/* "restore db on r3" is an action, but "the backup on r3" would be where the backup is */
 	const bool names_backup = step->recovery_action == RECOVERY_RESTORE && !subject;
 	const char *preposition = names_backup ? " onto " : " on ";
-	const char *on = step->places.len ? preposition : "";
+	const bool names_targets = step->targets.len && !subject;
+	const bool has_places = step->places.len || names_targets;
+	const char *on = has_places ? preposition : "";
 
 	if (step->keeps_leader)
 		sb_addf(sb, "make %s synchronous%s", subject ? subject : "a standby", on);
 	else if (subject)
 		sb_addf(sb, "%s%s%s%s", texts[step->recovery_action].before, subject,
 		        texts[step->recovery_action].after, on);
-	else if (step->recovery_action == RECOVERY_PROMOTE && step->places.len)
+	else if (step->recovery_action == RECOVERY_PROMOTE && has_places)
 		sb_add(sb, "promote ");
 	else
 		sb_addf(sb, "%s%s", texts[step->recovery_action].alone, on);
-	if (step->nstand_ins)
+	if (names_targets)
+		sb_add_recovery_targets(sb, step);
+	else if (step->nstand_ins)
 		add_hosts_and_new_machines(sb, step);
 	else if (subject && reads_as_action(step))
 		add_operands(sb, step);
 	else
 		sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len,
-		               MAX_RECOVERY_PLACES, sb_add_place);
+		               MAX_ALWAYS_NAMED, sb_add_place);
 }
 
 void sb_add_other_way(struct strbuf *sb, const struct recovery_step *other)

@@ -9,10 +9,8 @@
 #include "output/words/vocabulary.h"
 
 enum {
-	MAX_NAMED_IN_TABLE = 50,
 	MAX_NAMED_WITHOUT_SPARE = 3,
 	MAX_SPLIT_SERVICES = 3, /* so many services can keep a row for each group of their shards */
-	MAX_OWN_WAITS = 3,      /* more services that wait share a row, whatever they wait for */
 	SHARED_NAMES_W = 24,    /* longer names of a shared row get a row of their own */
 	STATE_W = 15,           /* "STALE READ-ONLY". A longer state takes the room of safe data */
 };
@@ -65,6 +63,7 @@ struct service_sum {
 	uint32_t nworst, nstopped;
 	struct missing_data missing;
 	uint32_t nwithout_copy;
+	bool has_mixed_waits; /* one cell can't name all that its stopped shards wait for */
 };
 
 static void add_to_sum(struct service_sum *sum, const struct outcome_line *line)
@@ -73,6 +72,8 @@ static void add_to_sum(struct service_sum *sum, const struct outcome_line *line)
 	const enum health worst = health_of_requests(sum->worst.flags);
 	const unknown_bits unknowns = sum->worst.unknowns | line->unknowns;
 
+	if (sum->nstopped && line->flags & STOP_FLAGS)
+		sum->has_mixed_waits |= line->now->waits_for != sum->worst.now->waits_for;
 	if (!sum->nworst || now > worst) {
 		sum->worst = *line;
 		sum->nworst = 0;
@@ -86,8 +87,7 @@ static void add_to_sum(struct service_sum *sum, const struct outcome_line *line)
 }
 
 /* Returns "DOWN in 2 of 6", or "STOPS" if the shards have stopped in different ways. */
-static struct document_cell state_of_sum(struct result_table *r, const struct service_sum *sum,
-                                         bool names_awaited)
+static struct document_cell state_of_sum(struct result_table *r, const struct service_sum *sum)
 {
 	const enum health now = health_of_requests(shown_flags(&sum->worst, r->form.tense));
 	const uint32_t nshards = r->t->model->services[sum->worst.service].nshards;
@@ -101,15 +101,12 @@ static struct document_cell state_of_sum(struct result_table *r, const struct se
 
 	if (sum->nstopped > sum->nworst)
 		cell.text = "STOPS";
-	else if (now == HEALTH_WAITS && !names_awaited)
-		cell.text = "WAITS FOR others";
 	if (n < nshards)
 		cell.text = document_text(r->doc, "%s in %u of %u", cell.text, n, nshards);
 	return cell;
 }
 
-static struct shared_result result_of_sum(struct result_table *r, const struct service_sum *sum,
-                                          bool names_awaited)
+static struct shared_result result_of_sum(struct result_table *r, const struct service_sum *sum)
 {
 	const uint32_t service = sum->worst.service;
 	const struct missing_data missing = missing_data_in_shards(
@@ -117,7 +114,7 @@ static struct shared_result result_of_sum(struct result_table *r, const struct s
 	struct shared_result row = result_of_line(r, &sum->worst);
 
 	row.name = TEXT(&r->doc->arena, sb_add_row_name, r->t->model, service);
-	row.state = state_of_sum(r, sum, names_awaited);
+	row.state = state_of_sum(r, sum);
 	row.has_loss = missing.flags != 0;
 	if (row.has_loss)
 		row.data = (struct document_cell){
@@ -126,19 +123,30 @@ static struct shared_result result_of_sum(struct result_table *r, const struct s
 	return row;
 }
 
+static void add_result_of_line(struct result_table *r, const struct outcome_line *line)
+{
+	add_result(r, result_of_line(r, line), line->service,
+	           line->nshards == r->t->model->services[line->service].nshards);
+}
+
+/* Adds one result for each service, or one for each of its lines if their waits differ. */
 static void add_results_of_services(struct result_table *r, const outcome_line_list *harmed,
                                     const damaged_services *services)
 {
 	CLEANUP(free_pointer)
 	struct service_sum *sums = xcalloc(r->t->model->nservices + 1ul, sizeof(*sums));
-	uint32_t nwaiting = 0;
 
 	VEC_EACH(line, harmed)
 		add_to_sum(&sums[(*line)->service], *line);
-	VEC_EACH(v, services)
-		nwaiting += health_of_requests(sums[*v].worst.flags) == HEALTH_WAITS;
-	VEC_EACH(v, services)
-		add_result(r, result_of_sum(r, &sums[*v], nwaiting <= MAX_OWN_WAITS), *v, true);
+	VEC_EACH(v, services) {
+		if (!sums[*v].has_mixed_waits) {
+			add_result(r, result_of_sum(r, &sums[*v]), *v, true);
+			continue;
+		}
+		VEC_EACH(line, harmed)
+			if ((*line)->service == *v)
+				add_result_of_line(r, *line);
+	}
 }
 
 /* ---- rows ---- */
@@ -146,12 +154,12 @@ static void add_results_of_services(struct result_table *r, const outcome_line_l
 /* Returns how many names each row can have, so that all together are within the limit. */
 static size_t count_names_per_row(const result_rows *rows)
 {
-	for (size_t most = MAX_NAMED_IN_TABLE;; most--) {
+	for (size_t most = MAX_ALWAYS_NAMED;; most--) {
 		size_t n = 0;
 
 		VEC_EACH(row, rows)
 			n += MIN(row->services.len, most);
-		if (n <= MAX_NAMED_IN_TABLE || most == 1)
+		if (n <= MAX_ALWAYS_NAMED || most == 1)
 			return most;
 	}
 }
@@ -192,7 +200,7 @@ static void add_result_rows(struct result_table *r)
 	size_t unnamed = 0;
 
 	for (size_t i = 0; i < r->rows.len; i++) {
-		if (i < MAX_NAMED_IN_TABLE)
+		if (i < MAX_ALWAYS_NAMED)
 			add_result_row(r, &r->rows.at[i], most);
 		else
 			unnamed += r->rows.at[i].services.len;
@@ -260,8 +268,7 @@ void document_add_result_rows(struct document *doc, const struct outcome_table *
 	}
 	if (harmed.len <= MAX_PLAIN_ROWS && services.len <= MAX_SPLIT_SERVICES)
 		VEC_EACH(line, &harmed)
-			add_result(&r, result_of_line(&r, *line), (*line)->service,
-			           (*line)->nshards == t->model->services[(*line)->service].nshards);
+			add_result_of_line(&r, *line);
 	else
 		add_results_of_services(&r, &harmed, &services);
 	VEC_EACH(v, &services)

@@ -11,13 +11,12 @@
 #include "output/words/loss_lines.h"
 #include "output/words/unknown_words.h"
 
-enum { MAX_PLACES = 4, MAX_COSTS = 12, MAX_NAMED_IN_WAY = 3 };
+enum { MAX_CHOICES = 4, MAX_COSTS = 12, MAX_NAMED_IN_WAY = 3 };
 
 /* What the lines of all services have in common. */
 struct way_context {
 	const struct ways_out *ways; /* or NULL */
 	bool has_common_comeback;    /* one line has the first comeback of every service */
-	enum detail detail;
 };
 
 /* ---- members that are back, but lack something ---- */
@@ -125,10 +124,13 @@ static const char *name_return(struct document *doc, const place_list *healed,
 {
 	if (!healed->len)
 		return "end the partition";
-	return document_text(doc,
-	                     ends_partition ? "bring back %s, and end the partition" : "bring back %s",
-	                     (are_alternatives ? document_choices : document_list)(
-							 doc, healed->at, healed->len, MAX_PLACES, sb_add_place));
+	const char *places = are_alternatives ? document_choices(doc, healed->at, healed->len,
+	                                                         MAX_CHOICES, sb_add_place) :
+	                                        document_list(doc, healed->at, healed->len,
+	                                                      MAX_ALWAYS_NAMED, sb_add_place);
+
+	return document_text(
+		doc, ends_partition ? "bring back %s, and end the partition" : "bring back %s", places);
 }
 
 /* Returns "bring back a or b". Several comebacks each heal one place. */
@@ -254,28 +256,6 @@ static duration time_to_show(const struct recovery_step *step)
 	return step->assumed_parts ? 0 : step->takes;
 }
 
-static bool differ_only_in_places(const struct recovery_step *a, const struct recovery_step *b)
-{
-	return a->recovery_action == b->recovery_action && a->service != b->service &&
-	       a->after == b->after && a->may_be_impossible == b->may_be_impossible &&
-	       !loss_compare(a->loss, b->loss) && time_to_show(a) == time_to_show(b) && a->places.len &&
-	       b->places.len && !a->nstand_ins && !b->nstand_ins &&
-	       (a->places.len != b->places.len ||
-	        memcmp(a->places.at, b->places.at, a->places.len * sizeof(*a->places.at)) != 0);
-}
-
-/* Returns "promote d2". It leaves the places to `revive` if services can then share the line. */
-static const char *name_step(struct document *doc, const struct way_context *c,
-                             const struct recovery_step *step)
-{
-	struct recovery_step shown = *step;
-
-	ARRAY_EACH(other, c->ways->plan.steps.at, c->detail == DETAIL_ALL ? 0 : c->ways->plan.steps.len)
-		if (differ_only_in_places(step, other))
-			shown.places.len = 0;
-	return TEXT(&doc->arena, sb_add_recovery_action, &shown, NULL);
-}
-
 const char *document_name_of_recovery(struct document *doc, const struct recovery_step *step)
 {
 	return document_text(doc, "%s%s%s", TEXT(&doc->arena, sb_add_recovery_action, step, NULL),
@@ -295,9 +275,8 @@ static void add_plan_steps(struct document *doc, const struct outcome_table *t,
 		    !recovery_step_is_for(step, snapshot) ||
 		    (step->recovery_action == RECOVERY_START && line->now->outcome.incomplete))
 			continue;
-		document_line(doc, LABEL_WAY_OUT, "%s%s%s%s", name_connective(doc, step, is_first),
-		              name_step(doc, c, step), step->may_be_impossible ? ", if possible" : "",
-		              name_costs(doc, &step->advice, time_to_show(step)));
+		document_line(doc, LABEL_WAY_OUT, "%s%s", name_connective(doc, step, is_first),
+		              document_name_of_recovery(doc, step));
 		doc->lines.at[doc->lines.len - 1].begins_plan = is_first && (doc->lines.len > 1 ||
 		                                                             c->has_common_comeback);
 		if (step->recovery_action == RECOVERY_START && step->how && !strchr(step->how, '`'))
@@ -307,7 +286,7 @@ static void add_plan_steps(struct document *doc, const struct outcome_table *t,
 			              TEXT(&doc->arena, sb_add_other_way, step->alternative));
 		if (step->copies.len)
 			document_line(doc, LABEL_WAY_OUT, "before a restore, save the data on %s",
-			              document_list(doc, step->copies.at, step->copies.len, MAX_RECOVERY_PLACES,
+			              document_list(doc, step->copies.at, step->copies.len, MAX_ALWAYS_NAMED,
 			                            sb_add_place));
 		is_first = false;
 	}
@@ -501,9 +480,11 @@ void document_add_ways_out(struct document *doc, const struct outcome_table *t,
 	if (ways)
 		document_add_hazards(doc, LABEL_WAY_OUT, ways);
 	const size_t first = doc->lines.len;
-	const struct way_context c = {ways, ways && add_common_comeback(doc, t, ways), detail};
+	const struct way_context c = {ways, ways && add_common_comeback(doc, t, ways)};
+	CLEANUP(vec_release) outcome_line_list lines = {0};
 
-	document_explain_lines(doc, t, explain_way_out, &c, detail);
+	outcome_table_worst_lines(t, &lines);
+	document_explain_each(doc, t, &lines, explain_way_out, &c, detail);
 	introduce_plans(doc, t, ways, first);
 	if (first < doc->lines.len && doc->lines.at[first].label == LABEL_WAY_OUT)
 		VEC_KEEP(line, &doc->lines, !line->is_footnote);
@@ -530,8 +511,10 @@ bool document_add_whole_return(struct document *doc, const struct outcome_table 
 	if (!r.healed.len && !r.ends_partition)
 		return false;
 	sb_add(&text, name_return(doc, &r.healed, r.are_alternatives, r.ends_partition));
-	add_about_services(&text, doc, &r.to_start, ", then start %s by hand",
-	                   ", then start %s by hand");
+	if (r.to_start.len)
+		sb_addf(
+			&text, ", then start %s by hand",
+			document_list(doc, r.to_start.at, r.to_start.len, MAX_ALWAYS_NAMED, sb_add_row_name));
 	add_about_services(&text, doc, &r.losers, " (%s loses data)", " (%s lose data)");
 	add_about_services(&text, doc, &r.left, "; %s stays stopped", "; %s stay stopped");
 	document_add_hazards(doc, LABEL_WAY_OUT, ways);

@@ -108,7 +108,7 @@
   exit: 0
   text: ['(?is)may lose:.*(cop(y|ies)\b|backup|(all|every|no)\s[^\n]{0,12}replica)']
   mentions: |
-    6 1 6 r1 | 1 17 28 | prod-use1-customer-profiles-mongodb | customer-profiles-shard-01 | prod-use1-orders-mysql 1s | n4
+    6 1 6 r1 | 1 17 30 | prod-use1-customer-profiles-mongodb | customer-profiles-shard-01 | prod-use1-orders-mysql 1s | n4
     prod-use1-offers-mysql 1s | n4 | prod-use1-users-mysql 1s n4 | prod-use1-carts-mysql 1s n4 | prod-use1-stock-mysql 1s n4
     prod-use1-customer-profiles-mongodb | customer-profiles-shard-01 0 2 | prod-use1-orders-mysql | prod-use1-offers-mysql
     prod-use1-users-mysql | prod-use1-carts-mysql | prod-use1-stock-mysql | r1 | r1

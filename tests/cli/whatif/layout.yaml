@@ -783,7 +783,7 @@
                                            losing one more can cause an outage
           risk:      log, 5 of 60 shards  its data is safe only if no failed replica was its leader
           way out:   bring back r-1 or r-2
-                     log, 15 of 60 shards  or force a quorum, if possible (loses what survivors lack)
+                     log, 15 of 60 shards  or force a quorum on r-3/n-1, r-3/n-3, r-4/n-3, r-4/n-1, r-6/n-2 and r-6/n-4, if possible (loses what survivors lack)
           pauses:    log, 30 of 60 shards  up to 2 s
                                            detect 1 s + elect 1 s
           leaders:   10 are re-elected
@@ -1071,7 +1071,7 @@
                     orders  only 1 of the 2 replicas needed to read or write is available
           way out:  carts   bring back eu-1
                     orders  bring back eu-1 or eu-2
-                            or force a quorum, if possible (can lose writes if a lagging member takes over)
+                            or force a quorum on n6, if possible (can lose writes if a lagging member takes over)
 
         recovered: after 'heal', all 3 services keep running.
 
@@ -1103,7 +1103,7 @@
                              may lose acknowledged writes that hadn't reached the other replicas, usually few
           way out:   carts   bring back eu-1
                      orders  bring back eu-1 or eu-2
-                             or force a quorum, if possible (loses what survivors lack)
+                             or force a quorum on n6, if possible (loses what survivors lack)
           more:      'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml kill feed-7
       exit: 0
@@ -1122,7 +1122,7 @@
                              recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
                              may lose acknowledged writes that hadn't reached the other replicas, usually few
           way out:   bring back feed-7
-                     orders  or force a quorum, if possible (loses what survivors lack)
+                     orders  or force a quorum on n6, if possible (loses what survivors lack)
           more:      'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml drain eu-1 then kill eu-2
       exit: 0

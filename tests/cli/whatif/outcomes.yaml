@@ -869,12 +869,12 @@
         advice: service=stretch kind=change actions="accept stretch"
       mentions: |
         each 1 2 0 | stretch 0 1 0 | local 1 2 1s | most 2 2 0 2s | each 1 2 each | stretch each | local 1 2 1 2 | 2 6 | most 7 9
-        each a1 a2 | a3 b1 b2 4 | stretch a1 | b1 b2 | local a1 a2 | local 1s | 1s | most 2s | 1s 1s
+        each a1 a2 | a3 b1 b2 b3 c1 c2 c3 | stretch a1 | b1 b2 | local a1 a2 | most 2s | 1s 1s | local 1s | 1s
       says: |
         2 datacenters
         a has only 1 of the 2 replicas required in each dc to write
         a has no replica, and each dc needs one to write
-        or force a quorum on a3, b1, b2 and 4 more, if possible (can lose writes if a lagging member takes over)
+        or force a quorum on b1 and b2, if possible (can lose writes if a lagging member takes over)
     - run: whatif --verbose input.yaml kill a
       exit: 0
       facts: |
@@ -894,7 +894,7 @@
         advice: service=stretch kind=change actions="accept stretch"
       mentions: |
         each 0 2 0 | stretch 0 1 0 | local 1 2 1s | most 2 2 0 2s | each 2 each | stretch each | local 1 2 0 2 | 3 6 | most 6 9
-        each b1 b2 b3 3 | stretch b1 b2 | most 2s | 1s 1s | local 1s | 1s
+        each b1 b2 b3 c1 c2 c3 | stretch b1 b2 | most 2s | 1s 1s | local 1s | 1s
     - run: whatif --verbose input.yaml kill a b
       exit: 0
       facts: |
