@@ -7,27 +7,36 @@
 #include "output/words/unit_words.h"
 #include "output/words/vocabulary.h"
 
-struct predicate { const char *one, *many, *would; };
+/* `plain` follows "would". */
+struct predicate {
+	const char *one, *many, *plain;
+};
+
+/* "would" and "stop partly". They are apart, because a second clause can leave out the first. */
+struct verb_phrase {
+	enum auxiliary { AUXILIARY_NONE, AUXILIARY_WOULD, AUXILIARY_MAY } auxiliary;
+	const char *words;
+};
 
 static const struct predicate *predicate_of(enum health c)
 {
-	static const struct predicate stop = {"stops", "stop", "would stop"};
+	static const struct predicate stop = {"stops", "stop", "stop"};
 	static const struct predicate predicates[HEALTH_LEVELS] = {
-		[HEALTH_RUNNING] = {"keeps running", "keep running", "would keep running"},
-		[HEALTH_DEGRADED] = {"keeps running", "keep running", "would keep running"},
-		[HEALTH_NO_SPARE] = {"has no spare", "have no spare", "would have no spare"},
-		[HEALTH_SLOW] = {"is slower", "are slower", "would be slower"},
-		[HEALTH_PAUSE] = {"pauses", "pause", "would pause"},
-		[HEALTH_OVERLOADED] = {"is overloaded", "are overloaded", "would be overloaded"},
-		[HEALTH_CUT_OFF] = {"is cut off", "are cut off", "would be cut off"},
+		[HEALTH_RUNNING] = {"keeps running", "keep running", "keep running"},
+		[HEALTH_DEGRADED] = {"keeps running", "keep running", "keep running"},
+		[HEALTH_NO_SPARE] = {"has no spare", "have no spare", "have no spare"},
+		[HEALTH_SLOW] = {"is slower", "are slower", "be slower"},
+		[HEALTH_PAUSE] = {"pauses", "pause", "pause"},
+		[HEALTH_OVERLOADED] = {"is overloaded", "are overloaded", "be overloaded"},
+		[HEALTH_CUT_OFF] = {"is cut off", "are cut off", "be cut off"},
 		[HEALTH_SOME_REQUESTS_FAIL] = {"fails some requests", "fail some requests",
-		                               "would fail some requests"},
-		[HEALTH_CONFLICTS] = {"has conflicts", "have conflicts", "would have conflicts"},
-		[HEALTH_MAY_LOSE_WRITES] = {"may lose writes", "may lose writes", "may lose writes"},
-		[HEALTH_LOST_WRITES] = {"loses writes", "lose writes", "would lose writes"},
+	                                   "fail some requests"},
+		[HEALTH_CONFLICTS] = {"has conflicts", "have conflicts", "have conflicts"},
+		[HEALTH_MAY_LOSE_WRITES] = {"lose writes", "lose writes", "lose writes"},
+		[HEALTH_LOST_WRITES] = {"loses writes", "lose writes", "lose writes"},
 		[HEALTH_SPLIT_BRAIN] = {"accepts writes on several sides", "accept writes on several sides",
-		                        "would accept writes on several sides"},
-		[HEALTH_DATA_LOST] = {"loses data", "lose data", "would lose data"},
+	                            "accept writes on several sides"},
+		[HEALTH_DATA_LOST] = {"loses data", "lose data", "lose data"},
 	};
 
 	return predicates[c].one ? &predicates[c] : &stop;
@@ -46,18 +55,34 @@ static void add_counted_services(struct strbuf *sb, const struct model *m,
 		sb_addf(sb, count.of ? "all %u services" : "%u services", count.n);
 }
 
-static const char *conjugate(const struct predicate *predicate, uint32_t n, enum mood mood)
+static struct verb_phrase conjugate(const struct predicate *predicate, size_t n, enum mood mood)
 {
 	if (mood == MOOD_WOULD)
-		return predicate->would;
-	return n == 1 ? predicate->one : predicate->many;
+		return (struct verb_phrase){AUXILIARY_WOULD, predicate->plain};
+	return (struct verb_phrase){AUXILIARY_NONE, n == 1 ? predicate->one : predicate->many};
+}
+
+static struct verb_phrase verb_of_health(enum health c, size_t n, enum mood mood)
+{
+	if (c == HEALTH_MAY_LOSE_WRITES)
+		return (struct verb_phrase){AUXILIARY_MAY, predicate_of(c)->plain};
+	return conjugate(predicate_of(c), n, mood);
+}
+
+/* Adds a space and the verb. */
+static void add_verb(struct strbuf *sb, struct verb_phrase verb)
+{
+	static const char *const auxiliaries[] = {
+		[AUXILIARY_NONE] = "", [AUXILIARY_WOULD] = "would ", [AUXILIARY_MAY] = "may "};
+
+	sb_addf(sb, " %s%s", auxiliaries[verb.auxiliary], verb.words);
 }
 
 void sb_add_services_with(struct strbuf *sb, const struct model *m, struct service_count count,
                           enum health c, enum mood mood)
 {
 	add_counted_services(sb, m, count);
-	sb_addf(sb, " %s", conjugate(predicate_of(c), count.n, mood));
+	add_verb(sb, verb_of_health(c, count.n, mood));
 }
 
 /* ---- the clauses of a headline ---- */
@@ -65,7 +90,8 @@ void sb_add_services_with(struct strbuf *sb, const struct model *m, struct servi
 /* Some services, and what is said about them. */
 struct clause {
 	struct service_count count;
-	const char *verb;
+	enum damage_kind kind; /* or DAMAGE_KINDS */
+	struct verb_phrase verb;
 };
 
 struct headline {
@@ -87,16 +113,11 @@ static struct service_count count_of_list(const damaged_services *services)
 	return (struct service_count){(uint32_t)services->len, .first = *services->at};
 }
 
-static const char *verb_of_health(const struct headline *h, enum health c, size_t n)
-{
-	return conjugate(predicate_of(c), (uint32_t)n, h->mood);
-}
-
 /* Returns "stops in 2 of 3 shards", "stop (2 partly)" or "would stop". */
-static const char *verb_of_stops(struct headline *h, const damaged_services *services)
+static struct verb_phrase verb_of_stops(struct headline *h, const damaged_services *services)
 {
 	static const struct predicate no_reads = {"stops serving reads", "stop serving reads",
-	                                          "would stop serving reads"};
+	                                          "stop serving reads"};
 	const struct service *first = &h->d->model->services[*services->at];
 	shard_flags all = 0;
 	size_t partly = 0;
@@ -105,70 +126,88 @@ static const char *verb_of_stops(struct headline *h, const damaged_services *ser
 		all |= h->d->services.at[*v].flags & STOP_FLAGS;
 		partly += damage_stops_partly(h->d, *v);
 	}
-	const char *verb = conjugate(all == SHARD_NO_READS ? &no_reads : predicate_of(HEALTH_DOWN),
-	                             (uint32_t)services->len, h->mood);
+	struct verb_phrase verb = conjugate(
+		all == SHARD_NO_READS ? &no_reads : predicate_of(HEALTH_DOWN), services->len, h->mood);
 
 	if (partly && services->len == 1 && !h->form.is_brief)
-		return TEXT(&h->arena, sb_add_phrase, NULL, "%s in %u of %u {text %s}", verb,
-		            h->d->services.at[*services->at].nstopped, first->nshards,
-		            unit_word(first, true));
-	if (partly == services->len)
-		return arena_printf(&h->arena, "%s partly", verb);
-	return partly ? arena_printf(&h->arena, "%s (%zu partly)", verb, partly) : verb;
+		verb.words = TEXT(&h->arena, sb_add_phrase, NULL, "%s in %u of %u {text %s}", verb.words,
+		                  h->d->services.at[*services->at].nstopped, first->nshards,
+		                  unit_word(first, true));
+	else if (partly == services->len)
+		verb.words = arena_printf(&h->arena, "%s partly", verb.words);
+	else if (partly)
+		verb.words = arena_printf(&h->arena, "%s (%zu partly)", verb.words, partly);
+	return verb;
+}
+
+static bool misses_all_data(const struct headline *h, uint32_t service, enum damage_kind kind)
+{
+	return service_damage_amount(&h->d->services.at[service], kind).kind == AMOUNT_ALL;
 }
 
 /* Returns "lost data", "may lose all data" or "may lose data, 2 of them everything". */
-static const char *verb_of_losses(struct headline *h, const damaged_services *services,
-                                  enum damage_kind kind)
+static struct verb_phrase verb_of_losses(struct headline *h, const damaged_services *services,
+                                         enum damage_kind kind)
 {
-	static const struct predicate lose = {"loses", "lose", "would lose"};
-	const char *verb = conjugate(&lose, (uint32_t)services->len, h->mood);
+	static const struct predicate lose = {"loses", "lose", "lose"};
+	struct verb_phrase verb = conjugate(&lose, services->len, h->mood);
 	size_t nall = 0;
 
 	if (kind == DAMAGE_MAY_LOSE)
-		verb = "may lose";
+		verb = (struct verb_phrase){AUXILIARY_MAY, "lose"};
 	else if (h->form.is_past)
-		verb = "lost";
+		verb = (struct verb_phrase){AUXILIARY_NONE, "lost"};
 	VEC_EACH(v, services)
-		nall += service_damage_amount(&h->d->services.at[*v], kind).kind == AMOUNT_ALL;
+		nall += misses_all_data(h, *v, kind);
 	if (nall && nall < services->len)
-		return arena_printf(&h->arena, "%s data, %zu of them everything", verb, nall);
-	return arena_printf(&h->arena, "%s %s", verb, nall ? "all data" : "data");
+		verb.words = arena_printf(&h->arena, "%s data, %zu of them everything", verb.words, nall);
+	else
+		verb.words = arena_printf(&h->arena, "%s %s", verb.words, nall ? "all data" : "data");
+	return verb;
 }
 
-static const char *verb_of_split(const struct headline *h, const damaged_services *services)
+static struct verb_phrase verb_of_split(const struct headline *h, const damaged_services *services)
 {
 	shard_flags all = 0;
 
 	VEC_EACH(v, services)
 		all |= h->d->services.at[*v].flags;
-	return verb_of_health(h, all & SHARD_SPLIT ? HEALTH_SPLIT_BRAIN : HEALTH_CONFLICTS,
-	                      services->len);
+	return verb_of_health(all & SHARD_SPLIT ? HEALTH_SPLIT_BRAIN : HEALTH_CONFLICTS, services->len,
+	                      h->mood);
 }
 
-static const char *verb_of_impairment(struct headline *h, const damaged_services *services)
+static struct verb_phrase verb_of_impairment(struct headline *h, const damaged_services *services)
 {
 	static const struct predicate lose = {"loses the quorum of its", "lose the quorum of their",
-	                                      "would lose the quorum of the"};
+	                                      "lose the quorum of the"};
 	const struct service_damage *first = &h->d->services.at[*services->at];
 	const enum impairment how = service_damage_impairment(first);
 
 	if (how != IMPAIRED_QUORUM)
 		return verb_of_health(
-			h, how == IMPAIRED_BY_LOAD ? HEALTH_OVERLOADED : HEALTH_SOME_REQUESTS_FAIL,
-			services->len);
+			how == IMPAIRED_BY_LOAD ? HEALTH_OVERLOADED : HEALTH_SOME_REQUESTS_FAIL, services->len,
+			h->mood);
 	const char *members = h->d->model->services[first->stopped_quorum].quorum_name;
 
 	VEC_EACH(v, services)
 		if (strcmp(h->d->model->services[h->d->services.at[*v].stopped_quorum].quorum_name,
 		           members) != 0)
 			members = "coordinators";
-	return TEXT(&h->arena, sb_add_phrase, NULL, "%s {text %s}",
-	            conjugate(&lose, (uint32_t)services->len, h->mood), members);
+	struct verb_phrase verb = conjugate(&lose, services->len, h->mood);
+
+	verb.words = TEXT(&h->arena, sb_add_phrase, NULL, "%s {text %s}", verb.words, members);
+	return verb;
 }
 
-static const char *verb_of_kind(struct headline *h, const damaged_services *services,
-                                enum damage_kind kind)
+static struct verb_phrase verb_of_doubt(const struct headline *h, size_t n)
+{
+	if (h->clauses.len && (n > 1 || h->form.is_brief))
+		return (struct verb_phrase){AUXILIARY_NONE, "in doubt"};
+	return (struct verb_phrase){AUXILIARY_NONE, n > 1 ? "are in doubt" : "is in doubt"};
+}
+
+static struct verb_phrase verb_of_kind(struct headline *h, const damaged_services *services,
+                                       enum damage_kind kind)
 {
 	switch (kind) {
 	case DAMAGE_LOST:
@@ -179,13 +218,11 @@ static const char *verb_of_kind(struct headline *h, const damaged_services *serv
 	case DAMAGE_STOPPED:
 		return verb_of_stops(h, services);
 	case DAMAGE_CUT_OFF:
-		return verb_of_health(h, HEALTH_CUT_OFF, services->len);
+		return verb_of_health(HEALTH_CUT_OFF, services->len, h->mood);
 	case DAMAGE_IMPAIRED:
 		return verb_of_impairment(h, services);
 	default:
-		if (h->clauses.len && (services->len > 1 || h->form.is_brief))
-			return "in doubt";
-		return services->len > 1 ? "are in doubt" : "is in doubt";
+		return verb_of_doubt(h, services->len);
 	}
 }
 
@@ -207,7 +244,7 @@ static void add_clauses_of_kind(struct headline *h, enum damage_kind kind)
 		while (end < all.len && share_clause(h->d, kind, all.at[first], all.at[end]))
 			end++;
 		const damaged_services some = {.at = all.at + first, .len = end - first};
-		const struct clause clause = {count_of_list(&some), verb_of_kind(h, &some, kind)};
+		const struct clause clause = {count_of_list(&some), kind, verb_of_kind(h, &some, kind)};
 
 		vec_push(&h->clauses, clause);
 	}
@@ -223,7 +260,9 @@ static void add_clause_of_further_stops(struct headline *h)
 			vec_push(&services, v);
 	if (!services.len || damage_count(h->d).of[DAMAGE_STOPPED])
 		return;
-	vec_push(&h->clauses, (struct clause){count_of_list(&services), "would stop in more shards"});
+	vec_push(&h->clauses, (struct clause){count_of_list(&services),
+	                                      DAMAGE_STOPPED,
+	                                      {AUXILIARY_WOULD, "stop in more shards"}});
 }
 
 static enum health find_worst_health(const struct damage *d)
@@ -290,8 +329,8 @@ static void add_clause_without_harm(struct headline *h)
 	for (uint32_t v = 0; v < h->d->services.len; v++)
 		if (!counted || h->d->services.at[v].flags & counted)
 			vec_push(&services, v);
-	vec_push(&h->clauses,
-	         (struct clause){count_of_list(&services), verb_of_health(h, worst, services.len)});
+	vec_push(&h->clauses, (struct clause){count_of_list(&services), DAMAGE_KINDS,
+	                                      verb_of_health(worst, services.len, h->mood)});
 }
 
 /* ---- the sentence ---- */
@@ -302,15 +341,16 @@ static bool is_about_same_service(const struct clause *a, const struct clause *b
 }
 
 /* Returns the verb for a service that the clause before it has named. */
-static const char *continue_verb(const struct clause *clause)
+static struct verb_phrase continue_verb(const struct headline *h, const struct clause *clause)
 {
-	static const char would[] = "would ";
+	struct verb_phrase verb = clause->verb;
 
-	if (strstr(clause[-1].verb, " data") && !strcmp(clause->verb, "may lose data"))
-		return "may lose more";
-	if (!strncmp(clause->verb, would, strlen(would)) && strncmp(clause[-1].verb, "may ", 4) != 0)
-		return clause->verb + strlen(would);
-	return clause->verb;
+	if (clause[-1].kind == DAMAGE_LOST && clause->kind == DAMAGE_MAY_LOSE &&
+	    !misses_all_data(h, clause->count.first, DAMAGE_MAY_LOSE))
+		verb.words = "lose more";
+	if (verb.auxiliary == AUXILIARY_WOULD && clause[-1].verb.auxiliary != AUXILIARY_MAY)
+		verb.auxiliary = AUXILIARY_NONE;
+	return verb;
 }
 
 /* Adds "; 2 lose data", "; cache loses data", or for the same service " and loses data". */
@@ -322,12 +362,16 @@ static void add_further_clause(struct strbuf *sb, const struct headline *h,
 	const bool is_first_about_all = clause->count.n == h->d->services.len && clause->count.n > 2 &&
 	                                h->clauses.at->count.n < clause->count.n;
 
-	if (clause->count.n > 1 || h->form.is_brief)
-		sb_addf(sb, "; %s%u %s", is_first_about_all ? "all " : "", clause->count.n, clause->verb);
-	else if (is_about_same_service(clause - 1, clause))
-		sb_addf(sb, "%s%s", goes_on ? ", " : " and ", continue_verb(clause));
-	else
-		sb_add_phrase(sb, h->d->model, "; {service %u} %s", clause->count.first, clause->verb);
+	if (clause->count.n > 1 || h->form.is_brief) {
+		sb_addf(sb, "; %s%u", is_first_about_all ? "all " : "", clause->count.n);
+		add_verb(sb, clause->verb);
+	} else if (is_about_same_service(clause - 1, clause)) {
+		sb_add(sb, goes_on ? "," : " and");
+		add_verb(sb, continue_verb(h, clause));
+	} else {
+		sb_add_phrase(sb, h->d->model, "; {service %u}", clause->count.first);
+		add_verb(sb, clause->verb);
+	}
 }
 
 static void add_first_clause(struct strbuf *sb, const struct headline *h)
@@ -339,7 +383,7 @@ static void add_first_clause(struct strbuf *sb, const struct headline *h)
 		sb_addf(sb, count.of ? "1 of %u services" : "1 service", count.of);
 	else
 		add_counted_services(sb, h->d->model, count);
-	sb_addf(sb, " %s", h->clauses.at->verb);
+	add_verb(sb, h->clauses.at->verb);
 }
 
 void sb_add_damage(struct strbuf *sb, const struct damage *d, struct headline_form form)
