@@ -7,6 +7,10 @@
 
 /* Returns whether a finding is a missed requirement: FL1xx to FL3xx, except for warnings. */
 bool finding_is_missed_requirement(const struct diag *d);
+/* Returns a key that is equal for the findings about one requirement of a service. */
+uint64_t requirement_of_finding(const struct diag *d);
+/* Returns a key that is equal for the same problem in an edited placement. */
+uint64_t key_of_finding(const struct diag *d);
 /*
  * Checks the healthy state, and lists the missed requirements in `ret`, sorted. Calls
  * suppress(with, ret) to remove the findings that the user ignores. `suppress` can't be NULL.

@@ -33,13 +33,17 @@ enum advice_note_kind {
 	NOTE_MINOR_REMAINS,
 	ADVICE_NOTE_KINDS
 };
-/* Begins a note that only applies to someone who makes one fix of a plan. */
-#define ADVICE_IF_ALONE "without the other fixes, "
 
 struct advice_note {
 	enum advice_note_kind kind;
 	const char *text;
+	uint64_t problem; /* the key_of_finding() that it reports, or 0 */
+	/* in a fix for several services: the advice_note_key() of the note behind it; or 0 */
+	uint64_t origin;
+	bool is_if_alone; /* it only applies to someone who makes one fix of a plan */
 };
+/* Identifies a note of a fix for one service. */
+uint64_t advice_note_key(uint32_t service, const struct advice_note *note);
 
 /* What a change of a service's settings takes in the real system. */
 struct service_how {

@@ -192,6 +192,8 @@ void draft_add_how(struct advice_draft *draft, uint32_t service, const char *tex
 void draft_add_how_to_move(struct adviser *adviser, struct advice_draft *draft, uint32_t service);
 /* Adds a note once. Does nothing for NULL. */
 void add_advice_note(advice_notes *notes, enum advice_note_kind kind, const char *text);
+/* The same for a whole note. */
+void keep_advice_note(advice_notes *notes, struct advice_note note);
 bool draft_changes_service(const struct model *m, const struct advice_draft *draft,
                            uint32_t service);
 bool draft_changes_system(const struct advice_draft *draft, uint32_t service);
@@ -260,8 +262,6 @@ const struct trial *try_draft(struct adviser *adviser, const struct advice_draft
 struct trial *unchecked_trial(struct adviser *adviser, const struct advice_draft *draft);
 /* Returns a state of `e` that has taken the same steps as `like`, for the caller to free. */
 struct state *repeat_steps(const struct state *like, struct engine *e);
-/* Returns open_problem.key for a finding. */
-uint64_t key_of_finding(const struct diag *d);
 /* Returns the trial's problem with this key, or NULL. */
 const struct open_problem *find_problem(const struct trial *t, uint64_t key);
 /* Returns whether the loss or the pause of a problem has grown. */
@@ -364,6 +364,9 @@ bool draft_as_generate_rule(struct adviser *adviser, const struct layout_plan *p
  */
 bool draft_spread_rule(struct adviser *adviser, uint32_t service, uint8_t level, uint32_t domains,
                        struct advice_draft *ret);
+/* The same for another replication factor than the one that the service has. */
+bool draft_spread_rule_for_copies(struct adviser *adviser, uint32_t service, uint8_t level,
+                                  uint32_t domains, uint32_t factor, struct advice_draft *ret);
 /* Returns the value of `anti_affinity` with another limit for one level, in adviser->arena. */
 const char *spread_rules_with_limit(struct adviser *adviser, uint32_t service, uint8_t level,
                                     uint32_t most);
@@ -678,8 +681,11 @@ struct advice advice_of_share(struct adviser *adviser, const struct trial *t,
                               const struct open_problem *asked, const struct joint_fixes *all);
 /* Returns the advice to add the lacking domains. */
 struct advice advice_of_lack(struct adviser *adviser, const struct lacking_domains *lacking);
-/* Returns a note with the name of its service, for advice about several. NULL stays NULL. */
-const char *note_about(struct adviser *adviser, uint32_t service, const char *text);
+/* Returns the note of one service for a fix that changes several: "for db, ...". */
+struct advice_note note_about(struct adviser *adviser, uint32_t service,
+                              const struct advice_note *note);
+/* Begins a note that `is_if_alone`. */
+#define ADVICE_IF_ALONE "without the other fixes, "
 /* Returns advice.is_down, in adviser->results. */
 const bool *adviser_find_failed(struct adviser *adviser);
 

@@ -142,6 +142,14 @@ static const char *describe_line(struct adviser *adviser, cost_lines *all, struc
 	return arena_strdup(adviser->results, sb_text(&text));
 }
 
+/* The text of `like` begins that of the note. */
+static struct advice_note note_of_line(struct adviser *adviser, cost_lines *all,
+                                       struct cost_line *line, struct advice_note like)
+{
+	like.text = describe_line(adviser, all, line, like.text);
+	return like;
+}
+
 /* A machine that only stands for a new one doesn't get the replica. */
 static bool is_on_stand_in(struct adviser *adviser, const struct advice_draft *draft,
                            const struct regression *r)
@@ -179,10 +187,10 @@ void note_regressions(struct adviser *adviser, const struct advice_draft *draft,
 	list_lines(all, &lines);
 	VEC_EACH(line, &lines)
 		if (!line->at->is_indirect)
-			add_advice_note(ret, like.kind, describe_line(adviser, &lines, line, like.text));
+			keep_advice_note(ret, note_of_line(adviser, &lines, line, like));
 	VEC_EACH(line, &lines)
 		if (!line->is_noted)
-			add_advice_note(ret, like.kind, describe_line(adviser, &lines, line, like.text));
+			keep_advice_note(ret, note_of_line(adviser, &lines, line, like));
 }
 
 /* ---- what `diff` holds against a fix, although no single failure harms a service more ---- */

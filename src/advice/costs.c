@@ -282,7 +282,8 @@ static void note_some_costs(struct adviser *adviser, const struct advice_draft *
 {
 	static const char *const prefixes[COST_CONDITIONS] = {"", ADVICE_IF_ALONE,
 	                                                      "with the other fixes, "};
-	const struct advice_note like = {is_minor ? NOTE_MINOR_COST : NOTE_COST, prefixes[condition]};
+	const struct advice_note like = {is_minor ? NOTE_MINOR_COST : NOTE_COST, prefixes[condition],
+	                                 .is_if_alone = condition == COST_ALONE};
 	CLEANUP(vec_release) regression_list chosen = {0};
 
 	VEC_EACH(cost, costs)

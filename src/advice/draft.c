@@ -27,14 +27,18 @@ void draft_add_how_to_move(struct adviser *adviser, struct advice_draft *draft, 
 	draft_add_how(draft, service, offers->how_to_retire);
 }
 
+void keep_advice_note(advice_notes *notes, struct advice_note note)
+{
+	VEC_EACH(known, notes)
+		if (known->kind == note.kind && !strcmp(known->text, note.text))
+			return;
+	vec_push(notes, note);
+}
+
 void add_advice_note(advice_notes *notes, enum advice_note_kind kind, const char *text)
 {
-	if (!text)
-		return;
-	VEC_EACH(note, notes)
-		if (note->kind == kind && !strcmp(note->text, text))
-			return;
-	vec_push(notes, (struct advice_note){kind, text});
+	if (text)
+		keep_advice_note(notes, (struct advice_note){kind, .text = text});
 }
 
 void draft_append_change(struct advice_draft *draft, const struct model_change *change)
@@ -59,7 +63,7 @@ void draft_append(struct advice_draft *draft, const struct advice_draft *more)
 	VEC_EACH(how, &more->hows)
 		draft_add_how(draft, how->service, how->text);
 	VEC_EACH(note, &more->notes)
-		add_advice_note(&draft->notes, note->kind, note->text);
+		keep_advice_note(&draft->notes, *note);
 }
 
 bool draft_sets_key(const struct advice_draft *draft, uint32_t service, const char *key)
@@ -236,7 +240,7 @@ void draft_merge(struct advice_draft *draft, const struct advice_draft *later)
 	VEC_EACH(how, &later->hows)
 		draft_add_how(draft, how->service, how->text);
 	VEC_EACH(note, &later->notes)
-		add_advice_note(&draft->notes, note->kind, note->text);
+		keep_advice_note(&draft->notes, *note);
 }
 
 /* ---- what a product offers ---- */

@@ -21,6 +21,7 @@ struct check_advice {
 	struct planning planning;    /* without goals if nothing can be tried */
 	struct joint_fixes fixes;    /* those that change something; `together` is NULL without any */
 	struct advice_draft advised; /* the same, and the risks that can only be accepted */
+	struct advice_draft distant; /* the changes in `advised` that are no steps of the plan */
 	struct table index; /* from the key of a problem to `problems` */
 	VEC(struct advised_problem) problems;
 	VEC(struct accepted_risk) accepted; /* where no fix exists */
@@ -107,6 +108,8 @@ static void add_last_resort(struct check_advice *c, const struct goal *goal, con
 			return;
 		if (!ret->len)
 			draft_append(&c->advised, &t->draft);
+		if (!ret->len && kind == ADVICE_CHANGES)
+			draft_append(&c->distant, &t->draft);
 	}
 	struct advice piece = advice_of_trial(c->adviser, t, kind, goal->problem);
 
@@ -386,6 +389,38 @@ static void make_plan(struct check_advice *c, struct fix_plan *plan, const edit_
 			vec_push(&c->fixes.parts, (*goal)->fix);
 }
 
+/* Returns the trial of all changes that are advised, without the risks to accept. */
+static const struct trial *try_all_changes(struct check_advice *c)
+{
+	const struct trial *planned = c->fixes.together ? c->fixes.together : c->adviser->unchanged;
+	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+
+	if (draft_is_empty(&c->distant))
+		return planned;
+	if (c->fixes.together)
+		draft_append(&all, &c->fixes.together->draft);
+	draft_append(&all, &c->distant);
+	const struct trial *t = try_draft(c->adviser, &all, NULL);
+
+	return t ? t : planned;
+}
+
+/* Lists the errors that all changes together leave or bring out, unless the user ignores them. */
+static void list_remaining_misses(struct check_advice *c, struct fix_plan *plan)
+{
+	const struct trial *after = try_all_changes(c);
+
+	VEC_EACH(p, &after->problems) {
+		const struct goal *goal = planning_goal(&c->planning, p->key);
+
+		if (p->severity != SEVERITY_ERROR || !p->fault || (goal && !goal->is_wanted))
+			continue;
+		vec_push(&plan->remaining,
+		         (struct remaining_miss){p->fault->service, p->key,
+		                                 arena_strdup(c->adviser->results, p->text)});
+	}
+}
+
 void advise_with(struct adviser adviser, struct fix_plan *plan, const edit_list *moves,
                  struct diag_list *findings)
 {
@@ -401,12 +436,15 @@ void advise_with(struct adviser adviser, struct fix_plan *plan, const edit_list 
 		make_plan(&c, plan, moves, findings);
 	for (enum urgency urgency = 0; urgency < URGENCIES; urgency++)
 		advise_urgency(&c, urgency, findings);
+	if (c.planning.goals.len)
+		list_remaining_misses(&c, plan);
 	VEC_EACH(p, &c.problems)
 		table_release(&p->first_edits);
 	free_all(c.problems.at, c.fixes.parts.at, c.accepted.at);
 	table_release(&c.index);
 	diag_release(&c.healed);
 	advice_draft_release(&c.advised);
+	advice_draft_release(&c.distant);
 	planning_end(&c.planning);
 	adviser_end(&adviser);
 }

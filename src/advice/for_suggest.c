@@ -414,6 +414,8 @@ void advise_moves(struct analysis *a, const struct model_text *text,
 		find_reasons_of_moves(m, &before, ret);
 	ret->is_down = adviser_find_failed(&adviser);
 	ret->service = q->service;
+	ret->remaining = ARENA_COPY(adviser.results, &advice.plan.remaining);
+	ret->nremaining = advice.plan.remaining.len;
 	plan_release(&advice.plan);
 	free_all(advice.moves.at, advice.withdrawn.at);
 }

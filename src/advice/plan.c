@@ -6,6 +6,7 @@ void plan_release(struct fix_plan *plan)
 	VEC_EACH(step, &plan->steps)
 		advice_draft_release(&step->draft);
 	vec_free(&plan->steps);
+	vec_free(&plan->remaining);
 	table_release(&plan->new_machines);
 	arena_release(&plan->arena);
 	*plan = (struct fix_plan){0};
@@ -110,8 +111,7 @@ void plan_draft(const struct fix_plan *plan, struct adviser *adviser, const bool
 	VEC_EACH(step, &plan->steps)
 		if (!chosen || chosen[step - plan->steps.at])
 			VEC_EACH(note, &step->draft.notes)
-				add_advice_note(&ret->notes, note->kind,
-				                note_about(adviser, step->service, note->text));
+				keep_advice_note(&ret->notes, note_about(adviser, step->service, note));
 }
 
 const struct trial *plan_try(const struct fix_plan *plan, struct adviser *adviser,

@@ -23,6 +23,7 @@ struct plan_step {
 struct fix_plan {
 	VEC(struct plan_step) steps;
 	struct table new_machines; /* see adviser.planned_machines */
+	VEC(struct remaining_miss) remaining; /* from advise_with(); the texts are in its results */
 	struct arena arena;
 };
 

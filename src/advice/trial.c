@@ -145,21 +145,6 @@ bool *find_concerned_services(const struct model *m, const struct advice_draft *
 
 /* ---- problems ---- */
 
-static uint64_t requirement_of_finding(const struct diag *d)
-{
-	return hash_text(hash_text(0, d->service), d->requirement);
-}
-
-uint64_t key_of_finding(const struct diag *d)
-{
-	const uint64_t key = hash_text(requirement_of_finding(d), d->code);
-
-	/* a time is one requirement, whichever failure is the worst for it */
-	if (!d->fault || d->fault->limit == LIMIT_RPO || d->fault->limit == LIMIT_RTO)
-		return key;
-	return hash_mix(key ^ hash_pair(d->fault->level, d->fault->ncauses > 0));
-}
-
 static struct open_problem problem_of_finding(struct arena *arena, const struct model *m,
                                               const struct diag *d)
 {

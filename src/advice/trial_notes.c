@@ -7,11 +7,13 @@
 #include "model/level_names.h"
 #include "output/words/phrases.h"
 
-const char *note_about(struct adviser *adviser, uint32_t service, const char *text)
+struct advice_note note_about(struct adviser *adviser, uint32_t service,
+                              const struct advice_note *note)
 {
-	if (!text)
-		return NULL;
-	return TEXT(&adviser->arena, sb_add_phrase, adviser->m, "for {service %u}, %s", service, text);
+	const char *text = TEXT(&adviser->arena, sb_add_phrase, adviser->m, "for {service %u}, %s",
+	                        service, note->text);
+
+	return (struct advice_note){note->kind, text, .origin = advice_note_key(service, note)};
 }
 
 static void note_new_regions(struct adviser *adviser, const struct advice_draft *draft,
@@ -91,10 +93,14 @@ static void note_problems(struct adviser *adviser, const struct trial *t,
 		const bool stays = !all || find_problem(all->together, p->key);
 		const char *text = stays ? p->text :
 		                           arena_printf(&adviser->arena, ADVICE_IF_ALONE "%s", p->text);
-		if (p->severity > SEVERITY_NOTE)
-			add_advice_note(ret, stays ? NOTE_REMAINS : NOTE_MINOR_REMAINS, text);
-		else if (p->fault && (p->fault->ailment == AILMENT_OVERLAP || p->fault->limit))
-			add_advice_note(ret, stays ? NOTE_COST : NOTE_MINOR_COST, text);
+		struct advice_note note = {stays ? NOTE_REMAINS : NOTE_MINOR_REMAINS, text, p->key,
+		                           .is_if_alone = !stays};
+
+		if (p->severity == SEVERITY_NOTE)
+			note.kind = stays ? NOTE_COST : NOTE_MINOR_COST;
+		if (p->severity > SEVERITY_NOTE ||
+		    (p->fault && (p->fault->ailment == AILMENT_OVERLAP || p->fault->limit)))
+			keep_advice_note(ret, note);
 	}
 }
 
@@ -149,7 +155,7 @@ struct advice advice_of_trial(struct adviser *adviser, const struct trial *t, en
 struct advice advice_of_lack(struct adviser *adviser, const struct lacking_domains *lacking)
 {
 	const struct offers *offers = offers_of(&adviser->origin->services[lacking->service]);
-	const struct advice_note how = {NOTE_HOW, offers->how_to_add_tiebreaker};
+	const struct advice_note how = {NOTE_HOW, .text = offers->how_to_add_tiebreaker};
 	struct advice advice = {adviser->origin, ADVICE_LACKS, .lacking = *lacking};
 
 	if (how.text && lacking->new_replicas && lacking->role == offers->tiebreaker) {

@@ -1,5 +1,6 @@
 /* advice - rounds the times that advice asks people to write */
 #include "base/sort.h"
+#include "base/table.h"
 #include "model/advice.h"
 #include "model/service.h"
 #include "model/shard.h"
@@ -33,6 +34,11 @@ uint32_t advice_service(const struct advice *advice)
 	if (advice->change.nedits)
 		return model_service_of(advice->model, advice->change.edits->shard);
 	return advice->lacking.service;
+}
+
+uint64_t advice_note_key(uint32_t service, const struct advice_note *note)
+{
+	return hash_text(hash_pair(service, note->kind), note->text);
 }
 
 bool advice_is_partial(const struct advice *a)

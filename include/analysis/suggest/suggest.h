@@ -134,6 +134,13 @@ struct move_reason {
 	bool is_outage;
 };
 
+/* A requirement that is missed once all edits of a plan are made. */
+struct remaining_miss {
+	uint32_t service;
+	uint64_t key; /* see key_of_finding() */
+	const char *message;
+};
+
 struct suggestions {
 	struct arena arena;
 	VEC(struct broken_need) broken_needs;
@@ -145,6 +152,8 @@ struct suggestions {
 	VEC(struct unsolved_shard) unsolved;
 	VEC(struct latency_change) latencies; /* services whose write latency changes */
 	struct diag_list missed; /* from advise_moves(): what `check` finds afterward, with advice */
+	const struct remaining_miss *remaining; /* from advise_moves(): after that advice, too */
+	size_t nremaining;
 	const char *const *unknowns; /* from advise_moves(): unknowns that decide a requirement */
 	const struct diag *const *doubts; /* their findings */
 	size_t nunknowns;

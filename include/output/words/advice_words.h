@@ -42,9 +42,10 @@ void fix_step_list_instructions(struct arena *arena, const struct fix_step *step
                                 advice_lines *ret);
 /*
  * Lists labeled lines that say what the advice assumes, what it costs and what remains. The
- * texts belong to `a` or to `arena`.
+ * texts belong to `a` or to `arena`. Of more than `most` remaining problems, the last line counts
+ * those that are left.
  */
-void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret);
+void advice_list_notes(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
 /* Adds the steps and the notes on one line, for formats that have a single text. */
 void sb_add_advice(struct strbuf *sb, const struct advice *a);
 /* Adds `n` values of one service: "'k: 4' and 'm: 2'". */

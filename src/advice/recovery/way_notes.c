@@ -12,9 +12,10 @@ void add_cost_notes(struct arena *arena, const struct model *m, struct recovery_
                     struct service_cost other, note_list *ret)
 {
 	if (own.extent)
-		vec_push(ret, (struct advice_note){NOTE_COST, TEXT(arena, sb_add_cost, own)});
+		vec_push(ret, (struct advice_note){NOTE_COST, .text = TEXT(arena, sb_add_cost, own)});
 	if (other.loss.extent && !service_is_disposable(m, other.service))
-		vec_push(ret, (struct advice_note){NOTE_COST, TEXT(arena, sb_add_service_cost, m, other)});
+		vec_push(ret, (struct advice_note){NOTE_COST,
+		                                   .text = TEXT(arena, sb_add_service_cost, m, other)});
 }
 
 void add_step_notes(struct arena *arena, struct recovery_step *step)
@@ -25,23 +26,26 @@ void add_step_notes(struct arena *arena, struct recovery_step *step)
 	for (const char *rest = step->how; rest && *rest; rest += *rest == '\n') {
 		const char *line = arena_strndup(arena, rest, strcspn(rest, "\n"));
 
-		vec_push(&notes,
-		         (struct advice_note){NOTE_HOW, TEXT(arena, sb_add_phrase, m, "{text %s}", line)});
+		vec_push(&notes, (struct advice_note){
+							 NOTE_HOW, .text = TEXT(arena, sb_add_phrase, m, "{text %s}", line)});
 		rest += strlen(line);
 	}
 	if (step->after != NO_SERVICE)
-		vec_push(&notes,
-		         (struct advice_note){NOTE_IF, TEXT(arena, sb_add_phrase, m,
-		                                            "{service %u} runs again", step->after)});
+		vec_push(&notes, (struct advice_note){
+							 NOTE_IF, .text = TEXT(arena, sb_add_phrase, m,
+		                                           "{service %u} runs again", step->after)});
+	if (step->is_by_provider)
+		vec_push(&notes, (struct advice_note){NOTE_IF, .text = "the provider does it"});
 	if (step->may_be_impossible)
-		vec_push(&notes, (struct advice_note){NOTE_IF, "the product allows it"});
+		vec_push(&notes, (struct advice_note){NOTE_IF, .text = "the product allows it"});
 	if (recovery_needs_fencing(step->recovery_action) && !step->keeps_leader)
-		vec_push(&notes, (struct advice_note){NOTE_IF, "the failed members stay off"});
+		vec_push(&notes, (struct advice_note){NOTE_IF, .text = "the failed members stay off"});
 	add_cost_notes(arena, m, step->loss, step->side_effect, &notes);
 	if (step->recovery_action == RECOVERY_LOWER)
-		vec_push(&notes, (struct advice_note){NOTE_COST, "new writes have fewer copies"});
+		vec_push(&notes, (struct advice_note){NOTE_COST, .text = "new writes have fewer copies"});
 	VEC_EACH(breach, &step->breaches)
-		vec_push(&notes, (struct advice_note){NOTE_COST, TEXT(arena, sb_add_breach, m, breach)});
+		vec_push(&notes,
+		         (struct advice_note){NOTE_COST, .text = TEXT(arena, sb_add_breach, m, breach)});
 	step->advice.notes = ARENA_COPY(arena, &notes);
 	step->advice.nnotes = notes.len;
 }

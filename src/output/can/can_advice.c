@@ -42,7 +42,7 @@ static void add_remaining_objections(struct can_parts *c, const struct advice *a
 {
 	CLEANUP(vec_release) advice_lines notes = {0};
 
-	advice_list_notes(&c->form.arena, advice, &notes);
+	advice_list_notes(&c->form.arena, advice, MAX_ALWAYS_NAMED, &notes);
 	VEC_KEEP(note, &notes, !strcmp(note->label, ADVICE_REMAINS));
 	if (notes.len)
 		document_line(&c->form, LABEL_FIRST, "that isn't enough, because:");
@@ -60,7 +60,7 @@ static void add_edits(struct can_parts *c)
 		              "whether moves help, because that takes too long");
 	if (!edits)
 		return;
-	const bool has_details = c->report->detail == DETAIL_ALL || edits->change.nsettings ||
+	const bool has_manuals = c->report->detail == DETAIL_ALL || edits->change.nsettings ||
 	                         edits->change.nedits == 1;
 
 	advice_list_steps(&c->form.arena, edits,
@@ -68,16 +68,16 @@ static void add_edits(struct can_parts *c)
 	VEC_EACH(line, &lines)
 		if (!line->label)
 			document_line(&c->form, LABEL_FIRST, "%s", line->text);
-		else if (has_details || !strcmp(line->label, ADVICE_DOWNTIME))
+		else if (has_manuals || strcmp(line->label, ADVICE_SEE) != 0)
 			document_detail(&c->form, "%s: %s", line->label, line->text);
 	vec_clear(&lines);
-	advice_list_notes(&c->form.arena, edits, &lines);
+	advice_list_notes(&c->form.arena, edits, MAX_ALWAYS_NAMED, &lines);
 	VEC_EACH(note, &lines) {
 		if (!strcmp(note->label, ADVICE_REMAINS))
 			continue;
 		if (!strcmp(note->label, "cost") && edits->change.nedits + edits->change.nsettings > 1)
 			document_detail(&c->form, "cost of all these steps: %s", note->text);
-		else if (has_details || !strcmp(note->label, "cost"))
+		else
 			document_detail(&c->form, "%s: %s", note->label, note->text);
 	}
 	add_remaining_objections(c, edits);
@@ -194,10 +194,11 @@ static void add_client_moves(struct can_parts *c)
 		place_list *domains = &of[service].domains;
 
 		if (domains->len)
-			document_line(doc, LABEL_FIRST,
-			              "send the clients of {service %u} in %s to another {kind %u}", service,
-			              document_list(doc, domains->at, domains->len, MAX_IN_PART, sb_add_place),
-			              doc->model->domains[*domains->at].level);
+			document_line(
+				doc, LABEL_FIRST, "send the clients of {service %u} in %s to another {kind %u}",
+				service,
+				document_list(doc, domains->at, domains->len, MAX_ALWAYS_NAMED, sb_add_place),
+				doc->model->domains[*domains->at].level);
 		vec_free(domains);
 		table_release(&of[service].seen);
 	}

@@ -2,9 +2,11 @@
 #include "output/suggest/plan_tasks_p.h"
 
 #include "analysis/fault.h"
+#include "check/missed_requirements.h"
 #include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
 #include "output/words/fix_instructions.h"
+#include "output/words/outcome_text.h"
 #include "output/words/unit_words.h"
 
 typedef VEC(struct model_change) task_changes;
@@ -15,7 +17,8 @@ struct task_writer {
 	const struct state *start; /* or NULL */
 	plan_tasks *tasks;
 	task_changes fixes, accepted_risks; /* of the tasks so far */
-	word_list notes;                    /* the same */
+	struct table notes;                 /* the same, by advice_note_key() */
+	struct table told;                  /* see told_misses_add() */
 	struct table steps;                 /* the hashes of the steps that are no edits */
 	uint32_t nedits;
 };
@@ -173,14 +176,19 @@ static void add_failed_nodes(struct task_writer *w, uint32_t service)
 
 /* ---- other fixes ---- */
 
-/* Returns the message of a finding, with the service in place of a shard that the file lacks. */
 static const char *name_reason(struct document *doc, const struct diag *d)
 {
-	const char *rest = *d->message == '\'' ? strchr(d->message + 1, '\'') : NULL;
+	return d->fault ? name_service_in(doc, d->fault->service, d->message) : d->message;
+}
 
-	if (!rest || !d->fault || !service_has_unwritten_shards(doc->model, d->fault->service))
-		return d->message;
-	return document_text(doc, "'{service %u}%s", d->fault->service, rest);
+/* Gives a finding as the reason for the last task, which is no edit that could end it. */
+static void explain_by_lasting_miss(struct task_writer *w, const struct diag *d)
+{
+	struct diag left = *d;
+
+	left.message = message_after_plan(w->found, key_of_finding(d), d->message);
+	explain_task(last_task(w), "why", name_reason(w->doc, &left));
+	told_misses_add(&w->told, key_of_finding(d), left.message);
 }
 
 static bool is_outage(const struct diag *d)
@@ -191,7 +199,7 @@ static bool is_outage(const struct diag *d)
 static bool leaves_finding(const struct advice *a, const struct diag *d)
 {
 	ARRAY_EACH(note, a->notes, a->nnotes)
-		if (note->kind == NOTE_REMAINS && !strcmp(note->text, d->message))
+		if (note->kind == NOTE_REMAINS && note->problem == key_of_finding(d))
 			return true;
 	return false;
 }
@@ -218,47 +226,56 @@ static const struct diag *find_ended_outage(const struct suggestions *s, const s
 }
 
 /* Returns whether a problem that remains after a piece has a task of its own. */
-static bool has_other_task(const struct suggestions *s, const struct advice *a, const char *problem)
+static bool has_other_task(const struct suggestions *s, const struct advice *a, uint64_t problem)
 {
 	DIAG_EACH(d, &s->missed) {
-		if (!d->advice || strcmp(d->message, problem) != 0)
+		if (!d->advice || key_of_finding(d) != problem)
 			continue;
 		ARRAY_EACH(other, d->advice->at, d->advice->n)
 			if (!other->is_alternative && !suggest_is_same_advice(other, a))
 				return true;
 	}
 	ARRAY_EACH(doubt, s->doubts, s->nunknowns)
-		if (!strcmp((*doubt)->message, problem))
+		if (key_of_finding(*doubt) == problem)
 			return true;
 	return false;
 }
 
-/* In a fix for several services, a note begins with "for db, ". */
-static bool is_note_listed(const struct task_writer *w, const char *text)
+static bool is_note_needless(const struct task_writer *w, const struct advice *a,
+                             const struct advice_note *note)
 {
-	const char *rest = strncmp(text, "for ", strlen("for ")) ? NULL : strstr(text, ", ");
-
-	return rest &&
-	       (word_list_has(&w->notes, text) || word_list_has(&w->notes, rest + strlen(", ")));
+	if (note->is_if_alone || (note->origin && table_first(&w->notes, note->origin) != TABLE_END))
+		return true;
+	return note->problem && !a->is_alternative && has_other_task(w->found, a, note->problem);
 }
 
-static bool is_note_needless(const struct task_writer *w, const struct advice *a, const char *text)
+static void remember_note(struct task_writer *w, const struct advice *a,
+                          const struct advice_note *note)
 {
-	if (is_note_listed(w, text) || strstr(text, ADVICE_IF_ALONE))
-		return true;
-	return !a->is_alternative && has_other_task(w->found, a, text);
+	table_find_or_add(&w->notes,
+	                  note->origin ? note->origin : advice_note_key(advice_service(a), note), 0);
+	if (note->kind == NOTE_REMAINS && !a->is_alternative)
+		told_misses_add(&w->told, note->problem, note->text);
 }
 
 static void add_new_notes(struct task_writer *w, const struct advice *a)
 {
-	CLEANUP(vec_release) advice_lines notes = {0};
+	CLEANUP(vec_release) VEC(struct advice_note) needed = {0};
+	CLEANUP(vec_release) advice_lines lines = {0};
 
-	advice_list_notes(&w->doc->arena, a, &notes);
-	VEC_EACH(note, &notes) {
-		if (!is_note_needless(w, a, note->text))
-			explain_task(last_task(w), note->label, note->text);
-		vec_push(&w->notes, note->text);
+	ARRAY_EACH(note, a->notes, a->nnotes)
+		if (!is_note_needless(w, a, note))
+			vec_push(&needed, *note);
+	VEC_EACH(note, &needed) {
+		if (note->kind == NOTE_REMAINS && a->kind == ADVICE_CHANGES && !a->is_alternative)
+			note->text = message_after_plan(w->found, note->problem, note->text);
+		remember_note(w, a, note);
 	}
+	const struct advice shown = {.kind = a->kind, .notes = needed.at, .nnotes = needed.len};
+
+	advice_list_notes(&w->doc->arena, &shown, MAX_ALWAYS_NAMED, &lines);
+	VEC_EACH(line, &lines)
+		explain_task(last_task(w), line->label, line->text);
 }
 
 /* Adds the steps of a piece that no earlier task has. Returns false if there are none. */
@@ -289,7 +306,7 @@ static void add_losses_until_then(struct task_writer *w, const struct advice *la
 {
 	DIAG_EACH(d, &w->found->missed)
 		if (is_advice_for(lack, d) && d->fault->ailment == AILMENT_LOSS && !d->fault->ncauses)
-			explain_task(last_task(w), "why", name_reason(w->doc, d));
+			explain_by_lasting_miss(w, d);
 }
 
 /* Returns false if earlier tasks have all of its steps. */
@@ -308,8 +325,10 @@ static bool add_fix_task(struct task_writer *w, const struct advice *a)
 		VEC_EACH(line, &last_task(w)->lines)
 			w->nedits += !line->label;
 	}
-	if (reason)
+	if (reason && a->kind == ADVICE_CHANGES)
 		explain_task(last_task(w), "why", name_reason(w->doc, reason));
+	else if (reason)
+		explain_by_lasting_miss(w, reason);
 	if (a->kind == ADVICE_LACKS)
 		add_losses_until_then(w, a);
 	add_new_notes(w, a);
@@ -318,12 +337,11 @@ static bool add_fix_task(struct task_writer *w, const struct advice *a)
 
 static void add_alternative_lines(struct task_writer *w, const struct advice *a)
 {
-	enum { STEPS_SHOWN = 6 };
 	const planned_lines *own = &last_task(w)->lines;
 	const uint32_t service = own->at[own->len - 1].service;
 	CLEANUP(vec_release) advice_lines lines = {0};
 
-	advice_list_steps(&w->doc->arena, a, STEPS_SHOWN, &lines);
+	advice_list_steps(&w->doc->arena, a, MAX_ALWAYS_NAMED, &lines);
 	VEC_EACH(line, &lines) {
 		const char *joint = line == lines.at ? "or" : "and";
 
@@ -401,12 +419,13 @@ static void add_rest_of_finding(struct task_writer *w, const struct diag *d)
 		document_line(w->doc, LABEL_NOT_CHECKED,
 		              "further fixes; --service tries more for one service");
 	if (step && add_single_step(w, rank, d->advice ? d->advice->lacks_service : service, step)) {
-		explain_task(last_task(w), "why", name_reason(w->doc, d));
+		explain_by_lasting_miss(w, d);
 		return;
 	}
 	if (d->advice && d->advice->n)
 		return;
 	document_line(w->doc, LABEL_MISSED, "%s", name_reason(w->doc, d));
+	told_misses_add(&w->told, key_of_finding(d), d->message);
 	if (!step && d->advice && !d->advice->ran_out && !d->fault->ncauses &&
 	    !find_last_task_of(w, service))
 		document_line(w->doc, LABEL_FIX, "none was found for {text %s}", d->service);
@@ -530,12 +549,17 @@ struct plan_extent plan_tasks_list(const struct suggest_facts *f, struct documen
 	add_fix_tasks(&w);
 	DIAG_EACH(d, &w.found->missed)
 		add_rest_of_finding(&w, d);
+	document_add_untold_misses(doc, w.found, &w.told);
 	add_unsolved_services(&w, &unfixed);
 	add_fact_tasks(&w);
 	DIAG_EACH(d, &w.found->missed)
 		if (!is_fixed_by_plan(d))
 			table_find_or_add(&unfixed, suggest_service_of_finding(doc->model, d), 0);
-	free_all(w.fixes.at, w.accepted_risks.at, w.notes.at);
+	ARRAY_EACH(miss, w.found->remaining, w.found->nremaining)
+		table_find_or_add(&unfixed, miss->service, 0);
+	free_all(w.fixes.at, w.accepted_risks.at);
+	table_release(&w.notes);
+	table_release(&w.told);
 	table_release(&w.steps);
 	return (struct plan_extent){w.nedits, (uint32_t)unfixed.len};
 }

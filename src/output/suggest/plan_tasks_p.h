@@ -29,4 +29,16 @@ void plan_tasks_release(plan_tasks *tasks);
 /* Sorts them by rank, but keeps each after the earlier changes that it can rely on. */
 void plan_tasks_order(const struct model *m, plan_tasks *tasks);
 
+/* ---- plan_misses.c ---- */
+
+/* Returns a message about a service, with its name in place of a shard that the file lacks. */
+const char *name_service_in(struct document *doc, uint32_t service, const char *message);
+/* Returns the message of a problem as the whole plan leaves it, or `before` if the plan ends it. */
+const char *message_after_plan(const struct suggestions *s, uint64_t key, const char *before);
+/* Remembers that the text says of a problem that edits don't end it. */
+void told_misses_add(struct table *told, uint64_t key, const char *message);
+/* Adds `missed` for each requirement that the whole plan leaves missed, unless it has been told. */
+void document_add_untold_misses(struct document *doc, const struct suggestions *s,
+                                struct table *told);
+
 #endif

@@ -5,13 +5,13 @@
 #include "model/offers.h"
 #include "output/suggest/suggest_words.h"
 #include "output/words/load_words.h"
+#include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 #include "output/words/unknown_lines.h"
 
 #define SHARDS_SHOWN 40u /* of each service */
 #define MOVES_IN_LINE 4u
 #define NAMES_SHOWN 3u
-#define MISSED_SHOWN 3u
 
 static bool was_stopped(const struct suggest_facts *f)
 {
@@ -204,11 +204,11 @@ static void add_search_limits(struct document *doc, const struct suggestions *s)
 
 static void add_missed(const struct suggest_facts *f, struct document *doc)
 {
-	for (size_t i = 0; i < f->nmissed && i < MISSED_SHOWN; i++)
+	for (size_t i = 0; i < f->nmissed && i < MAX_ALWAYS_NAMED; i++)
 		document_line(doc, LABEL_RISK, "%s", f->missed[i]);
-	if (f->nmissed > MISSED_SHOWN)
+	if (f->nmissed > MAX_ALWAYS_NAMED)
 		document_line(doc, LABEL_RISK, "and %zu more, which 'faultline check' lists",
-		              f->nmissed - MISSED_SHOWN);
+		              f->nmissed - MAX_ALWAYS_NAMED);
 }
 
 /* ---- headlines ---- */

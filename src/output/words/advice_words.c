@@ -6,9 +6,10 @@
 #include "model/offers.h"
 #include "output/words/fix_instructions.h"
 #include "output/words/name_words.h"
+#include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 
-enum { STEPS_SHOWN = 4, NOTES_SHOWN = 2 /* of each kind */ };
+enum { STEPS_SHOWN = 4, PROBLEMS_SHOWN = 3 };
 
 /* ---- edits ---- */
 
@@ -362,7 +363,7 @@ void advice_list_edits(struct arena *arena, const struct advice *a, size_t most,
 	VEC_KEEP(line, ret, !line->label);
 }
 
-void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret)
+void advice_list_notes(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
 {
 	const char *const labels[] = {ADVICE_HOW, "if", "cost",
 	                              a->kind == ADVICE_ACCEPTS ? ADVICE_EVEN_THEN : ADVICE_REMAINS};
@@ -371,11 +372,11 @@ void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines
 		size_t n = 0;
 
 		ARRAY_EACH(note, a->notes, a->nnotes)
-			if (note->kind == kind && (kind != NOTE_REMAINS || ++n <= NOTES_SHOWN + 1))
+			if (note->kind == kind && (kind != NOTE_REMAINS || ++n <= most))
 				push_line(ret, labels[kind], note->text);
-		if (n > NOTES_SHOWN + 1)
+		if (n > most)
 			ret->at[ret->len - 1].text = arena_printf(arena, "%zu more problems remain",
-			                                          n - NOTES_SHOWN);
+			                                          n - most + 1);
 	}
 }
 
@@ -388,7 +389,7 @@ static void add_advice_with_steps(struct strbuf *sb, const struct advice *a,
 
 	VEC_EACH(step, steps)
 		vec_push(&lines, *step);
-	advice_list_notes(&arena, a, &lines);
+	advice_list_notes(&arena, a, PROBLEMS_SHOWN, &lines);
 	if (a->kind == ADVICE_LACKS)
 		sb_add(sb, "get ");
 	VEC_EACH(line, &lines) {
@@ -413,7 +414,7 @@ void document_add_advice_notes(struct document *doc, const struct advice *a)
 {
 	CLEANUP(vec_release) advice_lines notes = {0};
 
-	advice_list_notes(&doc->arena, a, &notes);
+	advice_list_notes(&doc->arena, a, MAX_ALWAYS_NAMED, &notes);
 	VEC_EACH(note, &notes)
 		document_detail(doc, "%s: %s", note->label, note->text);
 }
@@ -432,8 +433,9 @@ struct advice advice_on_listed_machines(struct arena *arena, const struct advice
 	const char *names = TEXT(arena, sb_add_places, a->model, shared.at, (uint32_t)shared.len);
 	ARRAY_EACH(note, a->notes, a->nnotes)
 		vec_push(&notes, *note);
-	vec_push(&notes, (struct advice_note){
-						 NOTE_COST, arena_printf(arena, "other services also run on %s", names)});
+	vec_push(&notes,
+	         (struct advice_note){
+				 NOTE_COST, .text = arena_printf(arena, "other services also run on %s", names)});
 	listed.needs_new_machine = NULL;
 	listed.notes = ARENA_COPY(arena, &notes);
 	listed.nnotes = notes.len;
@@ -456,7 +458,7 @@ static const char *list_piece(struct arena *arena, const struct advice *a, advic
 		ret->at[first].text = arena_printf(arena, "get %s", ret->at[first].text);
 	else if (a->kind == ADVICE_LACKS)
 		ret->at[first].label = ADVICE_LACKING;
-	advice_list_notes(arena, a, ret);
+	advice_list_notes(arena, a, PROBLEMS_SHOWN, ret);
 	return TEXT(arena, add_advice_with_steps, a, &steps);
 }
 

@@ -546,4 +546,4 @@
       web: {system: stateless, replicas: [a2, d1]}
   run: can FILE drain c
   exit: 1
-  text: ['move s2 .*\n +cost of all these steps: cache then stops .*\n +instead: ']
+  text: ['move s2 .*\n +how: .*\n +cost of all these steps: cache then stops .*\n +instead: ']

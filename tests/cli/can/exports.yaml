@@ -253,7 +253,8 @@
         doubts: id=ceph-link service=pool-2 reading=more
         doubts: id=ceph-monitors service=pool-2 reading=service run="ceph mon dump --format json"
       mentions: |
-        pool-2 5 16 1 2 | pool-3 3 16 1 1 | pool-5 4 8 2 2 | 2.0 pool-2 osd.4 osd.2 | 2.4 pool-2 osd.4 osd.2 | 2.5 pool-2 osd.4 osd.2 | 2
+        pool-2 5 16 1 2 | pool-3 3 16 1 1 | pool-5 4 8 2 2 | 2.0 pool-2 osd.4 osd.2 | 2.4 pool-2 osd.4 osd.2 | 2.5 pool-2 osd.4 osd.2
+        2.6 pool-2 osd.4 osd.2 | 2.f pool-2 osd.4 osd.2
       says: |
         how many copies a pool needs is a guess: add the output of 'ceph osd dump -f json'
     - run: can groups.json drain osd.1
