@@ -75,6 +75,8 @@ struct diag {
 	 * their `variant`, which is what differs in their hints. Both can be NULL.
 	 */
 	const char *cause, *variant;
+	/* equal for notes with one code whose messages differ only in their subjects; or 0 */
+	uint64_t likeness;
 	const char *topic; /* joins findings with different causes in a long report, or NULL */
 	/* in manifests: "StatefulSet db/etcd", and the kustomization or Helm template that made it */
 	const char *resource, *overlay, *template;

@@ -91,6 +91,7 @@ struct finding_text {
 	struct fault *fault;             /* see set_fault() */
 	struct strbuf assumption;        /* as in struct diag */
 	struct strbuf identity;          /* see identify() */
+	uint64_t likeness;               /* see share_note() */
 	const char *requirement;         /* as in struct diag */
 	const struct extent *extent;     /* the same; in the arena of check.diags */
 	place_id *domains; /* the domains involved; in the arena of check.diags, or `failed.at` */
@@ -113,6 +114,15 @@ void identify(const struct check *c, struct finding_text *w, const char *fmt, ..
 /* Like identify(), but appends a list of domains: "az a and node n1". */
 void identify_places(const struct check *c, struct finding_text *w, const place_id *places,
                      uint32_t n);
+
+/*
+ * Lets the text print a note once for all services that have it with the same domains and reasons.
+ * `facts` stands for all else in its message, apart from the name of the service or shard.
+ */
+static inline void share_note(struct finding_text *w, uint64_t facts)
+{
+	w->likeness = hash_mix(facts) | 1;
+}
 
 /*
  * Marks the finding as one that the adviser should try to fix. Returns w->fault, which the first

@@ -226,6 +226,7 @@ struct diag *report_text(const struct check *c, const char *code, struct src_pos
 	d->domains = domain_paths(c, w);
 	d->requirement = name_requirement_of_pass(c, w->requirement);
 	d->extent = w->extent;
+	d->likeness = w->likeness;
 	explain_unknown_location(c, w);
 	d->fault = find_unknown_domain(c, w) == NO_DOMAIN ? w->fault : NULL;
 	d->details = list_details(c, w);

@@ -32,6 +32,7 @@ void evaluate_need_modes(const struct check *c)
 			sb_addf(&w.further_why, "in reality, %s", without_dependency[need->advised]);
 		sb_add_phrase(&w.hint, c->m, "write 'needs: {{{service %u}: %s}'", need->service,
 		              need_mode_names[need->advised]);
+		share_note(&w, need->service);
 		diag_identity(c->diags, report_text(c, "FL418", need->pos, NULL, &w),
 		              ID_STRONGER_DEPENDENCY);
 	}
@@ -59,6 +60,7 @@ void evaluate_missing_needs(const struct check *c)
 	sb_add(&w.hint, p->fix);
 	identify(c, &w, "'{name %u}' rests on {text %s}, %s", c->sv->name, p->assumes, lack);
 	sb_add_phrase(&w.assumption, c->m, "always has {text %s}", p->assumes);
+	share_note(&w, 0);
 	report_text(c, "FL420", c->sv->pos, NULL, &w);
 }
 
@@ -106,6 +108,7 @@ void evaluate_assumptions(const struct check *c)
 		sb_add_unknown_fix(&w.hint, c->m, u);
 		identify(c, &w, "'{name %u}' rests on {text %s}", c->sv->name, u->assumes);
 		sb_add_phrase(&w.assumption, c->m, "has {text %s}", u->assumes);
+		share_note(&w, 0);
 		report_text(c, is_about_copies ? "FL426" : "FL429", c->sv->pos, NULL, &w);
 	}
 }
@@ -148,6 +151,7 @@ static void report_useless_spread(const struct check *c)
 		hint_spread(c, requirement->level, (copies->all + domains - 1) / domains, &w);
 		sb_add_phrase(&w.why, c->m, "the number is the most copies in one {kind %u}",
 		              requirement->level);
+		share_note(&w, hash_pair(requirement->count, copies->n));
 		report_text(c, "FL428", requirement->pos, NULL, &w);
 	}
 }
@@ -199,6 +203,7 @@ void evaluate_assumed_spread(const struct check *c)
 	identify(c, &w, ID_ASSUMED_SPREAD, c->sv->name, limit->level, limit->most);
 	sb_add_phrase(&w.assumption, c->m, "keeps at most {count %u} [copy|copies] in each {kind %u}",
 	              limit->most, limit->level);
+	share_note(&w, 0);
 	report_text(c, "FL428", c->sv->pos, NULL, &w);
 }
 
@@ -222,6 +227,7 @@ void evaluate_unused_settings(const struct check *c)
 			sb_add(&w.hint, "remove it");
 		}
 		sb_add(&w.further_why, a->effect ? a->effect : "");
+		share_note(&w, hash_text(0, a->set_by));
 		diag_identity(c->diags, report_text(c, "FL423", a->ignored_pos, NULL, &w),
 		              ID_UNUSED_SETTING, a->set_by);
 	}

@@ -111,6 +111,7 @@ static void describe_crowding(const struct check *c, uint32_t shard, struct find
 	sb_add_phrase(&ret->hint, c->m, "save the placement with 'faultline import', and add "
 	              "'anti_affinity: {{{level %u}: even}'; 'faultline suggest' then lists the moves",
 	              c->m->domains[found.crowded].level);
+	share_note(ret, count_copies_in(c->m, shard, found.crowded));
 	identify(c, ret, ID_CROWDED_COPIES, shard);
 }
 

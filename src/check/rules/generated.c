@@ -150,6 +150,7 @@ void evaluate_generated(const struct check *c)
 		sb_add_phrase(&w.why, c->m, "{domain %u} is listed only for {service %u}", o.first,
 		              o.other[o.first]);
 		hint_machines(c, &o, &w.hint);
+		share_note(&w, o.wrong);
 		identify(c, &w, ID_GENERATED_ON_OTHERS);
 		report_text(c, "FL417", c->sv->anywhere, NULL, &w);
 	}

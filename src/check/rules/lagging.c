@@ -115,6 +115,7 @@ static void describe_lag(const struct check *c, uint32_t shard, struct finding_t
 	sb_add(&ret->why, "it keeps accepting writes when too few replicas are in sync");
 	sb_add(&ret->assumption, "can lose writes in a failure while replicas lag");
 	set_fault(c, ret, AILMENT_LAG, requirement);
+	share_note(ret, ret->rounds.len);
 	identify(c, ret, ID_SAFE_ONLY_IN_SYNC, shard, requirement->text);
 	identify_failures(c, ret);
 	identify(c, ret, ", %s", "its newest writes may be gone");

@@ -54,6 +54,7 @@ static void describe_slowdown(const struct check *c, uint32_t shard, struct find
 	add_wait(&ret->why, c, shard, "now", &s.before);
 	add_wait(&ret->further_why, c, shard, "then", &s.after);
 	sb_add(&ret->hint, "check with 'faultline latency' whether that is acceptable");
+	share_note(ret, hash_mix((uint64_t)s.before.time) ^ (uint64_t)s.after.time);
 	identify(c, ret, ID_FAR_QUORUM, shard);
 	identify_failures(c, ret);
 	identify(c, ret, ID_SLOWER_WRITE, s.after.time, s.before.time);

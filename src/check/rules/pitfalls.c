@@ -140,6 +140,7 @@ static void describe_even(const struct check *c, uint32_t shard, struct finding_
 	} else {
 		set_fault(c, ret, AILMENT_LAYOUT, NULL);
 	}
+	share_note(ret, 0);
 	identify(c, ret, ID_EVEN_VOTERS, shard, n, n, n - 1);
 }
 
@@ -194,6 +195,7 @@ static void describe_missed_reads(const struct check *c, uint32_t shard, struct 
 	              "overlap",
 	              read, ack);
 	set_fault(c, ret, AILMENT_OVERLAP, NULL);
+	share_note(ret, 0);
 	identify(c, ret, ID_READ_MISSES_WRITE, shard, read, ack);
 }
 
@@ -204,6 +206,7 @@ static void describe_missed_writes(const struct check *c, uint32_t shard, struct
 	sb_add_phrase(&ret->message, c->m, "concurrent writes to '{shard %u}' can conflict", shard);
 	sb_add_phrase(&ret->why, NULL, "the quorums of two writes ({text %s}) may not overlap", ack);
 	set_fault(c, ret, AILMENT_OVERLAP, NULL);
+	share_note(ret, 0);
 	identify(c, ret, ID_WRITES_MISS_EACH_OTHER, shard, ack);
 }
 
@@ -267,6 +270,7 @@ static void describe_two_on_one_domain(const struct check *c, uint32_t shard,
 	              *ret->domains);
 	sb_add(&ret->why, "they fail together");
 	set_fault(c, ret, AILMENT_LAYOUT, NULL);
+	share_note(ret, 0);
 	identify(c, ret, ID_TWO_REPLICAS_ON, shard);
 	identify_places(c, ret, ret->domains, 1);
 	identify(c, ret, ID_FAIL_TOGETHER);
@@ -326,6 +330,7 @@ static void describe_wide_replica(const struct check *c, uint32_t shard, struct 
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has a replica on the whole of {domain %u}",
 	              shard, p);
 	sb_add(&ret->why, "it counts as up until all machines there fail");
+	share_note(ret, p);
 	identify(c, ret, ID_REPLICA_ON, shard);
 	identify_places(c, ret, &p, 1);
 	identify(c, ret, ID_WIDE_REPLICA);
@@ -468,6 +473,7 @@ static void describe_stretch(const struct check *c, uint32_t shard, struct findi
 	if (parameter && strcmp(called, "rack") != 0) /* one datacenter? */
 		sb_addf(&ret->further_why, "if each %s is a '%s' of the system, write '%s: %s'", called,
 		        parameter, parameter, called);
+	share_note(ret, level);
 	identify(c, ret, ID_STRETCHED, shard, level);
 }
 
@@ -486,6 +492,7 @@ static void report_stretched_quorum(const struct check *c, const struct service 
 	              c->service, quorum->quorum_name, level);
 	add_fatal_half(&w.why, c, shard, level, "leaves no majority");
 	sb_add_phrase(&w.hint, c->m, "use a third {kind %u}, so that none has half of the votes", level);
+	share_note(&w, hash_text(level, quorum->quorum_name));
 	identify(c, &w, ID_STRETCHED, shard, level);
 	report_text(c, "FL407", c->sv->pos, NULL, &w);
 }

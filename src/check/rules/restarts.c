@@ -140,11 +140,12 @@ static void report_drift(const struct check *c, const struct survive_requirement
 	              c->sv->name, requirement->text, roles);
 	sb_add_phrase(&w.why, c->m, "a restart of {place %u} causes a failover, and nothing undoes it",
 	              drift->restarted);
-	sb_add_phrase(&w.further_why, c->m, "after that, {name %u} %s if %s", c->sv->name,
+	sb_add_phrase(&w.further_why, c->m, "after that, it %s if %s",
 	              drift->target == TARGET_DATA ? "can lose writes" : "stops", sb_text(&w.when));
 	sb_addf(&w.hint, "move the %s back after each failover", roles);
 	if (has_voting_masters(c) && c->sv->sem.handover_command)
 		sb_add_phrase(&w.hint, NULL, ": {text %s}", c->sv->sem.handover_command);
+	share_note(&w, hash_text(has_voting_masters(c), requirement->text));
 	identify(c, &w, ID_ROLE_DRIFT);
 	report_text(c, "FL441", c->sv->pos, NULL, &w);
 }

@@ -38,6 +38,7 @@ static void report_shortage(const struct check *c, const struct missing_room *s)
 	sb_add_phrase(&w.further_why, NULL, "{text %s} fills no machine above %u%%",
 	              c->sv->sem.system ? service_product(c->sv) : "the system", c->sv->repair.fill);
 	sb_add(&w.hint, "add machines, or remove data");
+	share_note(&w, hash_text(hash_pair(s->shards, c->sv->nshards), unit_word(c->sv, true)));
 	identify(c, &w, "when ");
 	identify_places(c, &w, w.domains, 1);
 	identify(c, &w, ID_NO_ROOM_FOR_DATA, s->bytes, c->sv->name, s->shards, c->sv->nshards);
@@ -54,6 +55,7 @@ static void report_untried(const struct check *c, uint8_t level, uint32_t untrie
 	sb_add_phrase(&w.why, NULL, "it has for those with the most data, and "
 	              "{count %u} [other was|others were] not tried", untried);
 	sb_add(&w.hint, "set a longer --budget to check more of them");
+	share_note(&w, level);
 	identify(c, &w, ID_ROOM_UNDECIDED, c->sv->name, level);
 	report_text(c, "FL313", c->sv->pos, NULL, &w)->is_undecided = true;
 }

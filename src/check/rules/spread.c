@@ -206,6 +206,7 @@ static void describe_above(const struct check *c, uint32_t shard, struct finding
 	sb_add_phrase(&ret->why, c->m, "the file doesn't say on which {kind %u} it is",
 	              requirement->level);
 	sb_add_phrase(&ret->hint, c->m, "place it on a specific {kind %u}", requirement->level);
+	share_note(ret, p);
 	identify(c, ret, ID_REPLICA_ON, shard);
 	identify_places(c, ret, &p, 1);
 	identify(c, ret, ID_SPREAD_ABOVE_LEVEL, requirement->level);

@@ -26,6 +26,7 @@ void report_idle_rule(const struct check *c, uint8_t level, struct src_pos pos,
 {
 	sb_add_phrase(&w->message, c->m, "an anti-affinity rule of '{service %u}' tests nothing",
 	              c->service);
+	share_note(w, 0);
 	identify(c, w, ID_IDLE_RULE, w->requirement, level);
 	report_text(c, "FL105", pos, NULL, w);
 }
@@ -174,6 +175,7 @@ static void report_trust(const struct check *c, const struct spread_requirement 
 	sb_add(&w.why, "the file lists its machines, and not where each copy is");
 	explain_spread_condition(c, rule->level, &w);
 	sb_add(&w.hint, "to check each copy, list or import its shards");
+	share_note(&w, 0);
 	identify(c, &w, ID_TRUSTED_RULE, rule->level);
 	set_result(c, spread_item(c, rule), REQUIREMENT_TRUSTED, "taken on trust");
 	report_text(c, "FL106", rule->pos, NULL, &w);

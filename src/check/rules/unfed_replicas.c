@@ -24,6 +24,7 @@ static void report_unfed_replica(const struct check *c, domain_id d)
 	              d);
 	sb_add(&w.why, "others at its site have one, so only this one never loses power");
 	sb_add_phrase(&w.hint, c->m, "add {place %u} to the 'members' of its feed in 'shared'", d);
+	share_note(&w, d);
 	identify(c, &w, ID_UNFED_REPLICA);
 	struct diag *note = report_text(c, "FL451", c->sv->pos, NULL, &w);
 

@@ -334,6 +334,7 @@ static void note_outside_shared(const struct check *c)
 		return;
 	sb_add_phrase(&w.message, c->m, "no shared domain lists a replica of '{name %u}'", c->sv->name);
 	sb_add(&w.hint, "if it does depend on a feed or a switch, add it to the members");
+	share_note(&w, 0);
 	identify(c, &w, ID_OUTSIDE_SHARED, c->sv->name);
 	report_text(c, "FL448", requirement->pos, NULL, &w);
 }

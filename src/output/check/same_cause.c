@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "analysis/fault.h"
-#include "base/ascii.h"
 #include "model/advice.h"
 #include "output/check/check_report_p.h"
 
@@ -44,41 +43,60 @@ static bool says_the_same(const struct diag *a, const struct diag *b)
 
 /* ---- notes that differ only in their subjects ---- */
 
-/* Returns the length of the name of a finding's shard or service at `at`, or 0. */
-static size_t measure_subject(const char *at, const struct diag *d)
+/* `of_a` and `of_b` are the services that the two pieces are for. */
+static bool set_the_same(const struct model_change *a, uint32_t of_a, const struct model_change *b,
+                         uint32_t of_b)
 {
-	const char *const names[] = {d->shard, d->service};
+	if (a->nsettings != b->nsettings)
+		return false;
+	for (size_t i = 0; i < a->nsettings; i++) {
+		struct setting_edit as_if_for_a = b->settings[i];
 
-	ARRAY_EACH(name, names, COUNT_OF(names)) {
-		const size_t len = *name ? strlen(*name) : 0;
-
-		if (len && !strncmp(at, *name, len) && !ascii_is_alnum(at[len]))
-			return len;
-	}
-	return 0;
-}
-
-/* Compares a text of `a` with one of `b`, in which each can name its own subject. */
-static bool is_like_text(const char *x, const char *y, const struct diag *a, const struct diag *b)
-{
-	if (!x || !y)
-		return x == y;
-	for (bool begins_word = true; *x || *y; begins_word = !ascii_is_alnum(x[-1])) {
-		const size_t in_x = begins_word ? measure_subject(x, a) : 0;
-		const size_t in_y = in_x ? measure_subject(y, b) : 0;
-
-		if (!in_y && *x != *y)
+		if (a->settings[i].service != of_a || as_if_for_a.service != of_b)
 			return false;
-		x += in_y ? in_x : 1;
-		y += in_y ? in_y : 1;
+		as_if_for_a.service = of_a;
+		if (!model_change_equals(
+				&(struct model_change){.settings = &a->settings[i], .nsettings = 1},
+				&(struct model_change){.settings = &as_if_for_a, .nsettings = 1}))
+			return false;
 	}
 	return true;
 }
 
+static bool lack_the_same(const struct lacking_domains *a, const struct lacking_domains *b)
+{
+	return a->count == b->count && a->level == b->level && a->inside == b->inside &&
+	       a->new_replicas == b->new_replicas && a->moves == b->moves && a->role == b->role &&
+	       a->could_share == b->could_share && is_same_text(a->settings, b->settings) &&
+	       is_same_text(a->other, b->other);
+}
+
+static bool have_same_notes(const struct advice *a, const struct advice *b)
+{
+	for (size_t i = 0; a->nnotes == b->nnotes && i < a->nnotes; i++)
+		if (a->notes[i].kind != b->notes[i].kind || strcmp(a->notes[i].text, b->notes[i].text) != 0)
+			return false;
+	return a->nnotes == b->nnotes;
+}
+
+/* An edit of replicas names the machines that it acts on, so it is like no other. */
+static bool is_like_piece(const struct advice *a, uint32_t of_a, const struct advice *b,
+                          uint32_t of_b)
+{
+	return a->kind == b->kind && !a->change.nedits && !b->change.nedits && a->steps == b->steps &&
+	       set_the_same(&a->change, of_a, &b->change, of_b) &&
+	       lack_the_same(&a->lacking, &b->lacking) && have_same_notes(a, b);
+}
+
 bool have_like_advice(const struct diag *a, const struct diag *b)
 {
-	return is_like_text(a->hint, b->hint, a, b) &&
-	       is_like_text(a->alternative, b->alternative, a, b);
+	if (a == b || !has_tried_advice(a) || !has_tried_advice(b))
+		return is_same_text(a->hint, b->hint) && is_same_text(a->alternative, b->alternative);
+	for (size_t i = 0; a->advice->n == b->advice->n && i < a->advice->n; i++)
+		if (!is_like_piece(&a->advice->at[i], a->fault->service, &b->advice->at[i],
+		                   b->fault->service))
+			return false;
+	return a->advice->n == b->advice->n;
 }
 
 static bool is_note_of_service(const struct diag *d)
@@ -88,16 +106,14 @@ static bool is_note_of_service(const struct diag *d)
 
 static bool is_like_note(const struct diag *a, const struct diag *b)
 {
-	size_t i = 0;
-
 	if (!is_note_of_service(a) || !is_note_of_service(b) || strcmp(a->code, b->code) != 0 ||
-	    !strcmp(a->service, b->service) || !is_like_text(a->message, b->message, a, b))
+	    !strcmp(a->service, b->service))
 		return false;
-	if (!a->details || !b->details)
-		return a->details == b->details;
-	while (a->details[i] && is_like_text(a->details[i], b->details[i], a, b))
-		i++;
-	return !a->details[i] && !b->details[i];
+	const bool is_like_message = a->likeness ? a->likeness == b->likeness :
+	                                           !strcmp(a->message, b->message);
+
+	return is_like_message && is_same_list(a->domains, b->domains) &&
+	       is_same_list(a->details, b->details);
 }
 
 static bool join_note(finding_entries *all, const struct diag *d)
