@@ -135,6 +135,7 @@ struct offers {
 	bool has_tiebreaker;
 	enum role tiebreaker;  /* the role of a member that only votes */
 	uint32_t most_voters;  /* 0: any number */
+	bool is_managed;       /* by its name, a provider runs this product for its customers */
 	bool is_in_one_region; /* its voters can't be in several regions */
 };
 

@@ -308,11 +308,20 @@ static void drop_member_instructions(struct offers *offers)
 	offers->how_to_adopt = NULL;
 }
 
+/* Microsoft also sells software that people run themselves, and calls its services Azure. */
+static bool names_managed_service(const char *name)
+{
+	if (names_cloud_provider(name))
+		return without_first_word(name, WORDS("microsoft")) == name;
+	return text_is_same_word(listed_name_of(name), "opensearch-service");
+}
+
 void offers_select_instructions(struct offers *offers, const char *name)
 {
 	const struct product_variant *variant = offers_find_variant(offers, name);
 
 	offers->name = names_cloud_provider(name) ? name : listed_name_of(name);
+	offers->is_managed = names_managed_service(name);
 	if (variant->manual)
 		offers->manual = variant->manual;
 	if (variant->manual && offers->manual_beside_arbiter)

@@ -108,8 +108,8 @@
       db: {system: AWS ZooKeeper, replicas: [a1, a2, b1]}
   run: revive FILE kill a
   exit: 0
-  text: ['source:']
-  not_text: ['how:']
+  text: ['ask the provider to recover db']
+  not_text: ['`', 'source:']
 
 - name: procedures-operator
   why: The Topic Operator reverts commands.

@@ -1,6 +1,7 @@
 /* plan_steps - turns the recovery actions of a service's shards into steps with actions */
 #include "advice/recovery/recovery_p.h"
 
+#include "model/offers.h"
 #include "model/procedures.h"
 
 enum { MAX_NAMED_SHARDS = 2000 }; /* in one step, which compares each with all actions */
@@ -146,6 +147,20 @@ static bool may_be_impossible(const struct planner *x, uint32_t service,
 	       procedures_of(&x->m->services[service])->forcing == FORCING_UNKNOWN;
 }
 
+/* Nobody can log in to the servers of a managed service, so only its provider can force them. */
+static void leave_to_provider(const struct planner *x, struct recovery_step *step)
+{
+	const struct service *owner = &x->m->services[service_owner(x->m, step->service)];
+
+	if (step->recovery_action != RECOVERY_FORCE || !offers_of(owner)->is_managed ||
+	    procedures_of(owner)->is_from_file)
+		return;
+	step->is_by_provider = true;
+	step->may_be_impossible = false;
+	step->how = step->manual = NULL;
+	memset(step->procedures, 0, sizeof(step->procedures));
+}
+
 static bool continues_on_places(enum recovery_action recovery_action)
 {
 	return recovery_action == RECOVERY_PROMOTE || recovery_action == RECOVERY_FORCE;
@@ -204,6 +219,7 @@ static struct recovery_step *new_alternative(struct planner *x, const struct rec
 		.backup = p->backup,
 	};
 	set_instructions(x, other, p);
+	leave_to_provider(x, other);
 	set_step_time(other, shard_semantics(x->m, group->sample), group->before.way);
 	if (step->nshards == 1 && continues_on_places(p->recovery_action))
 		list_survivors(planned_state(x), group->sample, p, &other->places);
@@ -312,6 +328,7 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 	if (x->m->services[step->service].quorum_name && !step->alternative)
 		add_restore_of_owner(x, step);
 	set_instructions(x, step, p);
+	leave_to_provider(x, step);
 	set_actions(x, step, names_service);
 	if (step->nshards == 1 && continues_on_places(p->recovery_action))
 		list_survivors(planned_state(x), first->sample, p, &step->places);

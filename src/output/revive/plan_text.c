@@ -43,6 +43,20 @@ static const char *count_recovered(struct document *doc, const struct recovery_p
 	return document_text(doc, "{count %u} [service|services]", plan->nstopped);
 }
 
+/* Returns whether a step takes as long as a provider needs, which the file doesn't say. */
+static bool waits_for_provider(const struct recovery_step *step)
+{
+	return step->is_by_provider && step->assumed_parts;
+}
+
+static bool plan_waits_for_provider(const struct recovery_plan *plan)
+{
+	VEC_EACH(step, &plan->steps)
+		if (waits_for_provider(step))
+			return true;
+	return false;
+}
+
 static void set_headline(struct document *doc, const struct state *s,
                          const struct recovery_plan *plan)
 {
@@ -51,6 +65,9 @@ static void set_headline(struct document *doc, const struct state *s,
 	if (!plan->steps.len)
 		document_headline(doc, NULL, TONE_PLAIN, "%s, nothing that has stopped can run again.",
 		                  situation);
+	else if (plan_waits_for_provider(plan))
+		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again once a provider has acted.",
+		                  situation, count);
 	else if (plan->done_after <= 0)
 		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again.", situation, count);
 	else
@@ -291,13 +308,25 @@ static void add_once(service_list *list, uint32_t service)
 	vec_push(list, service);
 }
 
+static void add_time_of_provider(struct document *doc, const struct recovery_step *step)
+{
+	document_line(doc, LABEL_ASSUMES,
+	              "the provider needs {exact %jd} to attend to {service %u}, but it may take far "
+	              "longer; set 'operator'",
+	              rto_part_length(&doc->model->services[step->service].sem, RTO_OPERATOR),
+	              service_owner(doc->model, step->service));
+}
+
 static void add_plan_assumptions(struct document *doc, const struct recovery_plan *plan)
 {
 	CLEANUP(vec_release) service_list unknown = {0}, moved = {0};
 	uint16_t *assumed = arena_alloc(&doc->arena, doc->model->nservices * sizeof(*assumed));
 
 	VEC_EACH(step, &plan->steps) {
-		assumed[step->service] |= step->assumed_parts;
+		if (waits_for_provider(step))
+			add_time_of_provider(doc, step);
+		else
+			assumed[step->service] |= step->assumed_parts;
 		if (step->recovery_action && step->takes == DURATION_NONE)
 			add_once(&unknown, step->service);
 		if (step->recovery_action && action_changes_members(step->advice.steps->actions))

@@ -23,7 +23,14 @@ static bool uses_survivors(const struct recovery_step *step)
 	if (step->recovery_action == RECOVERY_START)
 		return step->how && !step->advice.model->services[step->service].sem.start_command;
 	return (step->recovery_action == RECOVERY_PROMOTE && !step->keeps_leader) ||
-	       step->recovery_action == RECOVERY_FORCE;
+	       (step->recovery_action == RECOVERY_FORCE && !step->is_by_provider);
+}
+
+/* Returns whether the person who takes the step has to keep the old members away. */
+static bool leaves_old_members(const struct recovery_step *step)
+{
+	return recovery_needs_fencing(step->recovery_action) && !step->keeps_leader &&
+	       !step->is_by_provider;
 }
 
 static bool continues_with_survivors(const struct recovery_step *step)
@@ -105,6 +112,8 @@ static const char *freshest_of(const struct recovery_step *step)
 
 static const char *how_of(const struct recovery_step *step)
 {
+	if (step->is_by_provider)
+		return "customers can't force the quorum of a managed service: contact its support";
 	if (!step->may_be_impossible)
 		return step->how;
 	return "no procedure is known: check that the product's manual has one";
@@ -138,7 +147,7 @@ static const char *rejoin_of(const struct recovery_step *step)
 
 	if (own && (uses_survivors(step) || restores_on_new_members(step) || absent_of(step)))
 		return own;
-	if (!recovery_needs_fencing(step->recovery_action) || step->keeps_leader)
+	if (!leaves_old_members(step))
 		return NULL;
 	return "rebuild the old members before clients can reach them";
 }
@@ -208,7 +217,7 @@ static void add_members_left_behind(struct document *doc, const struct recovery_
 		              name_places(doc, &step->copies));
 		document_subject(doc, "{service %u}", step->service);
 	}
-	if (step->outsiders.len) {
+	if (step->outsiders.len && !step->is_by_provider) {
 		document_line(doc, LABEL_FIRST, "fence it on %s, too: stop it there, and keep it stopped",
 		              name_places(doc, &step->outsiders));
 		document_subject(doc, "{service %u}", step->service);
@@ -222,8 +231,7 @@ void document_add_precautions(struct document *doc, const struct state *s,
 	bool fences = false, overwrites = false;
 
 	ARRAY_EACH(step, steps, n) {
-		fences |= (recovery_needs_fencing(step->recovery_action) && !step->keeps_leader) ||
-		          uses_survivors(step);
+		fences |= leaves_old_members(step) || uses_survivors(step);
 		overwrites |= (continues_with_survivors(step) && !is_managed(step)) ||
 		              preparation_for(step);
 	}

@@ -163,6 +163,10 @@ void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
 	const bool has_places = step->places.len || names_targets;
 	const char *on = has_places ? preposition : "";
 
+	if (step->is_by_provider) {
+		sb_addf(sb, "ask the provider to recover %s", subject ? subject : "it");
+		return;
+	}
 	if (step->keeps_leader)
 		sb_addf(sb, "make %s synchronous%s", subject ? subject : "a standby", on);
 	else if (subject)
@@ -179,8 +183,8 @@ void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
 	else if (subject && reads_as_action(step))
 		add_operands(sb, step);
 	else
-		sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len,
-		               MAX_ALWAYS_NAMED, sb_add_place);
+		sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len, MAX_ALWAYS_NAMED,
+		               sb_add_place);
 }
 
 void sb_add_other_way(struct strbuf *sb, const struct recovery_step *other)
