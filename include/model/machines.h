@@ -51,6 +51,12 @@ struct machines {
 	uint32_t *first_of_all; /* [domain] the first such service, or NO_SERVICE */
 	bool *is_machine;       /* [domain] or a part of one */
 	struct csr systems_on; /* [domain] the systems with replicas there, maybe repeated */
+	struct csr running_on; /* the same without outposts */
+	/*
+	 * [replica] it is a backup or a witness. Unrelated services send those to the same place, so
+	 * they don't show which services belong together
+	 */
+	bool *is_outpost;
 	VEC(struct added_system { domain_id domain; uint32_t system; }) added;
 };
 

@@ -41,26 +41,38 @@ static void find_systems(struct machines *k)
 	}
 }
 
+static void find_outposts(struct machines *k)
+{
+	const struct model *m = k->m;
+
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			k->is_outpost[m->first_replica[shard] + i] =
+				!role_info[shard_roles(m, shard)[i]].holds_live_copy;
+}
+
 /* Lists the systems that have a replica on each domain. A system can be listed several times. */
-static void list_systems(struct machines *k)
+static void list_systems(const struct machines *k, bool with_outposts, struct csr *ret)
 {
 	CLEANUP(free_pointer) uint32_t *last = xcalloc(k->m->ndomains, sizeof(*last));
 
-	csr_init(&k->systems_on, k->m->ndomains);
+	csr_init(ret, k->m->ndomains);
 	for (int pass = 0; pass < 2; pass++) {
 		memset(last, 0xff, k->m->ndomains * sizeof(*last));
 		for (uint32_t s = 0; s < k->m->nservices; s++)
 			for (uint32_t i = first_replica_of(k->m, s); i < end_replica_of(k->m, s); i++) {
 				domain_id d = k->m->replicas[i];
 
-				if (last[d] != k->system_of[s] && pass)
-					csr_put(&k->systems_on, d, k->system_of[s]);
-				else if (last[d] != k->system_of[s])
-					csr_count(&k->systems_on, d);
+				if (last[d] == k->system_of[s] || (!with_outposts && k->is_outpost[i]))
+					continue;
+				if (pass)
+					csr_put(ret, d, k->system_of[s]);
+				else
+					csr_count(ret, d);
 				last[d] = k->system_of[s];
 			}
 		if (!pass)
-			csr_allocate_rows(&k->systems_on, k->m->ndomains);
+			csr_allocate_rows(ret, k->m->ndomains);
 	}
 }
 
@@ -92,7 +104,7 @@ static void find_clusters(struct machines *k)
 		for (uint32_t i = first_replica_of(m, s); i < end_replica_of(m, s); i++) {
 			uint32_t *on = &k->any_on[m->replicas[i]];
 
-			if (*on == s)
+			if (*on == s || k->is_outpost[i])
 				continue;
 			if (*on != NO_SERVICE)
 				join_clusters(k->cluster_of, *on, s);
@@ -103,6 +115,9 @@ static void find_clusters(struct machines *k)
 			*on = s;
 		}
 	for (uint32_t s = 0; s < m->nservices; s++) {
+		for (uint32_t i = first_replica_of(m, s); i < end_replica_of(m, s); i++)
+			if (k->is_outpost[i])
+				machines_claim(k, s, m->replicas[i]);
 		k->cluster_of[s] = find_cluster(k->cluster_of, s);
 		k->own_cluster_of[s] = find_cluster(k->own_cluster_of, s);
 	}
@@ -167,17 +182,21 @@ void machines_begin(struct machines *k, const struct model *m)
 	k->is_machine = xcalloc(m->ndomains, sizeof(*k->is_machine));
 	for (domain_id d = 1; d < m->ndomains; d++)
 		k->is_machine[d] = domain_is_machine_or_part(m, d);
+	k->is_outpost = xcalloc(m->nreplicas + 1ul, sizeof(*k->is_outpost));
+	find_outposts(k);
 	find_systems(k);
 	find_clusters(k);
-	list_systems(k);
+	list_systems(k, true, &k->systems_on);
+	list_systems(k, false, &k->running_on);
 }
 
 void machines_end(struct machines *k)
 {
 	free_all(k->system_of, k->cluster_of, k->own_cluster_of, k->any_on, k->first_of_all,
-	         k->is_machine, k->added.at);
+	         k->is_machine, k->is_outpost, k->added.at);
 	table_release(&k->first_on);
 	csr_release(&k->systems_on);
+	csr_release(&k->running_on);
 }
 
 void machines_add(struct machines *k, uint32_t service, domain_id domain)
@@ -232,9 +251,11 @@ static bool *find_neighbors(const struct machines *k, uint32_t service, unsigned
 		domain_id around = machine_around(k->m, k->m->replicas[i], level);
 		domain_id end = end_of_machine(k->m, around, level);
 
+		if (k->is_outpost[i])
+			continue;
 		for (domain_id d = around; d < end && !seen[around]; d++)
-			CSR_EACH(n, &k->systems_on, d)
-				neighbors[k->systems_on.at[n]] = true;
+			CSR_EACH(n, &k->running_on, d)
+				neighbors[k->running_on.at[n]] = true;
 		seen[around] = true;
 	}
 	return neighbors;
@@ -253,6 +274,11 @@ static bool is_usable(const struct machines *k, uint32_t service, const bool *ne
 	return only_neighbors;
 }
 
+static bool has_only_outposts(const struct machines *k, domain_id d)
+{
+	return k->running_on.first[d] == k->running_on.first[d + 1];
+}
+
 enum machine_use *machine_uses(const struct machines *k, uint32_t service)
 {
 	enum machine_use *uses = xcalloc(k->m->ndomains, sizeof(*uses));
@@ -261,6 +287,9 @@ enum machine_use *machine_uses(const struct machines *k, uint32_t service)
 	for (domain_id d = 1; d < k->m->ndomains; d++)
 		uses[d] = is_usable(k, service, neighbors, d) ? use_among_clusters(k, service, d) :
 		                                                MACHINE_OF_OTHERS;
+	for (uint32_t i = first_replica_of(k->m, service); i < end_replica_of(k->m, service); i++)
+		if (k->is_outpost[i] && has_only_outposts(k, k->m->replicas[i]))
+			uses[k->m->replicas[i]] = MACHINE_USABLE;
 	if (!k->added.len)
 		return uses;
 	unsigned level = levels_of_machines(k->m).machine;

@@ -388,7 +388,7 @@
       exit: 0
       text:
         - "breaks 'apart_from': same rack as batch"
-        - 'restore.* n[37]'
+        - 'restore db on a new machine'
     - run: suggest FILE --after 'kill r1' --service kv
       text:
         - 'n1 to n5'
