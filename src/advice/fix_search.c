@@ -535,6 +535,38 @@ static bool draft_offer(const struct fix_search *s, const struct offered_change 
 	       draft_offered_change(s->adviser->m, s->q->service, change, s->layout.level, ret);
 }
 
+/* Tries a draft with `n` copies alone, and then with a rule that keeps them apart. */
+static void consider_with_spread(struct fix_search *s, struct advice_draft *draft, uint32_t n)
+{
+	const uint32_t domains = count_used_domains(s->adviser, s->q->service, s->layout.level);
+
+	consider(s, draft);
+	if (!is_done(s) &&
+	    draft_spread_rule_for_copies(s->adviser, s->q->service, s->layout.level, domains, n, draft))
+		consider(s, draft);
+}
+
+/* Raises a replication factor that is too low, if none of the product's own changes has helped. */
+static void consider_more_copies(struct fix_search *s)
+{
+	enum { MOST_COPIES = 3 }; /* enough for a majority after one failure */
+	const struct semantics *sem = &s->sv->sem;
+	const uint32_t fewest = semantics_need_majority(sem) ? MOST_COPIES : 2;
+
+	if (!can_rule_help(s) || sem->min_fragments != 1)
+		return;
+	for (uint32_t n = MAX(sem->copies.n + 1, fewest); n <= MOST_COPIES && !s->best; n++) {
+		struct offered_setting factor = {"replication_factor",
+		                                 .value = arena_printf(&s->adviser->arena, "%u", n)};
+		const struct offered_change change = {&factor, 1,
+		                                      .against = 1u << AILMENT_LOSS | 1u << AILMENT_OUTAGE};
+		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+		if (draft_offer(s, &change, &draft))
+			consider_with_spread(s, &draft, n);
+	}
+}
+
 static bool has_room_for_voter(const struct model *m, const struct service *sv)
 {
 	const struct default_roles *usual = &sv->default_roles;
@@ -797,6 +829,7 @@ static const struct candidate_kind {
 	{consider_distant_voter, IF_NOT_APART},
 	{consider_combinations, IF_NOT_APART | IF_NOT_DRAINING},
 	{consider_pairs_of_settings, IF_NOT_APART},
+	{consider_more_copies, IF_NOT_APART},
 };
 
 static unsigned find_conditions(const struct fix_search *s)

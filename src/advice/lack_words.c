@@ -61,6 +61,8 @@ static void add_lack_of_system(struct strbuf *sb, const struct model *m, uint32_
 	else if (service_only_adds_backups(sv) && !sv->regional)
 		sb_add_phrase(sb, m, "a replicated system for {service %u}, such as sync-standby or raft",
 		              service);
+	else if (sv->sem.copies.all == 1 && fault->ailment != AILMENT_PAUSE)
+		sb_add_phrase(sb, m, "more than one copy of the data of {service %u}", service);
 	else if (fault->ailment == AILMENT_LOSS && is_bound)
 		sb_add_phrase(sb, m,
 		              "a system for {service %u} that writes to several {kinds %u} synchronously",

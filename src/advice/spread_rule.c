@@ -72,19 +72,19 @@ static void note_product_setting(struct adviser *adviser, uint32_t service, uint
 		         "{service %u} can be told to spread its copies over {kinds %u}", service, level));
 }
 
-bool draft_spread_rule(struct adviser *adviser, uint32_t service, uint8_t level, uint32_t domains,
-                       struct advice_draft *ret)
+bool draft_spread_rule_for_copies(struct adviser *adviser, uint32_t service, uint8_t level,
+                                  uint32_t domains, uint32_t factor, struct advice_draft *ret)
 {
 	const struct service *sv = &adviser->m->services[service];
-	const struct copies *copies = &sv->sem.copies;
+	const uint32_t all = sv->sem.copies.all * factor / sv->sem.copies.n;
 	CLEANUP(vec_release) spread_rules limits = {0};
 	struct setting_edit setting;
 
 	if (domains < 2)
 		return false;
-	const uint32_t most = (copies->all + domains - 1) / domains;
+	const uint32_t most = (all + domains - 1) / domains;
 	const struct spread_requirement rule = {level, SPREAD_AT_MOST, .count = most};
-	if (most >= copies->n || !join_rules(sv, rule, &limits))
+	if (most >= factor || !join_rules(sv, rule, &limits))
 		return false;
 	const char *value = TEXT(&adviser->arena, add_rules, adviser->m, &limits);
 	if (!setting_edit_of(service, service_spread_key(sv), value, NULL, &setting))
@@ -92,6 +92,14 @@ bool draft_spread_rule(struct adviser *adviser, uint32_t service, uint8_t level,
 	vec_push(&ret->settings, setting);
 	note_product_setting(adviser, service, level, ret);
 	return true;
+}
+
+bool draft_spread_rule(struct adviser *adviser, uint32_t service, uint8_t level, uint32_t domains,
+                       struct advice_draft *ret)
+{
+	const uint32_t factor = adviser->m->services[service].sem.copies.n;
+
+	return factor && draft_spread_rule_for_copies(adviser, service, level, domains, factor, ret);
 }
 
 const char *spread_rules_with_limit(struct adviser *adviser, uint32_t service, uint8_t level,
