@@ -50,6 +50,7 @@ struct checked_file {
 	const char *after;
 	/* the checked state of a cluster that was exported with something down, or NULL */
 	const struct export_status *now;
+	bool has_only_new;             /* --new-only has taken out the findings that it had before */
 	bool imported;                 /* generated from exports, so there is no text to edit */
 	/* lowest severity that fails the run; above SEVERITY_ERROR: none */
 	int fail_severity;

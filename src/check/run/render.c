@@ -13,6 +13,7 @@ struct checked_file describe_placement(const struct check_run *c, const struct l
 		.show_tables = c->is_alone || shows_tolerance(c),
 		.fail_severity = fail_severity(c),
 		.imported = file->imported.any,
+		.has_only_new = c->set->new_only != NULL,
 	};
 
 	if (e) {
@@ -58,6 +59,5 @@ void render_file(struct check_run *c, const struct checked_file *file,
 		    !file->imported)
 			c->failing_warning = arena_strdup(&c->arena, d->code);
 	c->has_failing_error |= by_cause.diags->errors && checked_file_fails(&by_cause);
-	c->failed_files += checked_file_fails(&by_cause);
 	findings_file(&c->findings, &by_cause, &by_shard);
 }

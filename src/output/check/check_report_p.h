@@ -119,6 +119,7 @@ struct report_state {
 	size_t left_out;             /* services that weren't checked, because of errors */
 	size_t by_hand;              /* services that need a person to meet their `rto` */
 	bool lacks_shards;           /* a file may not show all that its requirements are about */
+	bool has_open_doubt; /* that, or an uncertain requirement, and the user hasn't accepted it */
 	size_t printed[SEVERITY_ERROR + 1]; /* findings, with those beyond the cap */
 	size_t other_errors;                /* printed errors that aren't about a requirement */
 	size_t entries[SEVERITY_ERROR + 1]; /* entries that were printed in full */
@@ -292,9 +293,14 @@ bool diagnostics_text_by_cause(struct strbuf *by_severity, const struct source *
                                const struct diag_list *diags, struct text_look look,
                                bool is_verbose);
 
+/* ---- requirement_summary.c ---- */
+
+/* Returns what a finding says about its requirement. Most notes say nothing. */
+enum requirement_status status_of_finding(const struct diag *d);
+
 /* ---- last_line.c ---- */
 
-/* Returns whether a run has passed, is complete, and leaves no requirement uncertain. */
+/* Returns whether a run has passed, is complete, and leaves no doubt that isn't accepted. */
 bool has_passed(const struct report *r);
 /* Prints "failed: 2 of 4 requirements are missed (db and web); 1 warning". */
 void print_last_line(const struct report *r);

@@ -225,6 +225,18 @@ static void count_result(struct report_state *state, const struct model *m,
 	         arena_strdup(&state->closing.arena, name));
 }
 
+/* Returns whether the user has accepted every finding that leaves a requirement in doubt. */
+static bool are_doubts_accepted(const struct checked_file *file)
+{
+	DIAG_EACH(d, file->diags)
+		if (status_of_finding(d) == REQUIREMENT_UNCERTAIN)
+			return false;
+	for (size_t i = 0; file->suppressed && i < file->suppressed->len; i++)
+		if (status_of_finding(&file->suppressed->at[i].diag) == REQUIREMENT_UNCERTAIN)
+			return true;
+	return file->has_only_new;
+}
+
 static void count_file(struct report *r, const struct checked_file *file,
                        const struct diag_list *printed)
 {
@@ -246,9 +258,13 @@ static void count_file(struct report *r, const struct checked_file *file,
 		return;
 	state->lacks_shards |= file->results->unseen.len > 0;
 	state->by_hand += file->results->by_hand.len;
+	const size_t doubts_before = state->requirements[REQUIREMENT_UNCERTAIN];
+
 	VEC_EACH(result, &file->results->all)
 		if (requirement_counts(result) && is_first_result(r, file, result))
 			count_result(state, file->model, result);
+	if (state->requirements[REQUIREMENT_UNCERTAIN] > doubts_before || file->results->unseen.len)
+		state->has_open_doubt |= !are_doubts_accepted(file);
 }
 
 static void print_start(struct report *r, const struct checked_file *file, bool is_brief)

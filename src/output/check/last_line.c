@@ -13,13 +13,20 @@ static size_t count_requirements(const struct report_state *s)
 
 bool has_passed(const struct report *r)
 {
-	return !r->failed && !r->is_incomplete && !r->state->lacks_shards &&
-	       !r->state->requirements[REQUIREMENT_UNCERTAIN];
+	return !r->failed && !r->is_incomplete && !r->state->has_open_doubt;
+}
+
+/* Returns whether requirements in doubt decide the verdict, because no missed one fails the run. */
+static bool leads_with_doubts(const struct report *r)
+{
+	return !r->failed && !r->is_incomplete && r->state->has_open_doubt &&
+	       r->state->requirements[REQUIREMENT_UNCERTAIN];
 }
 
 static void set_verdict(struct document *doc, const struct report *r)
 {
-	const bool has_fault = r->errors || r->state->requirements[REQUIREMENT_MISSED];
+	const bool has_fault = r->errors || r->state->requirements[REQUIREMENT_MISSED] ||
+	                       r->state->requirements[REQUIREMENT_UNCERTAIN] || r->state->lacks_shards;
 
 	doc->tone = has_passed(r) && !has_fault ? TONE_STRONG : TONE_WARNING;
 	if (r->failed) {
@@ -46,6 +53,8 @@ static void add_requirement_counts(struct document *doc, const struct report *r,
 
 	while (!of[worst])
 		worst--;
+	if (leads_with_doubts(r))
+		worst = REQUIREMENT_UNCERTAIN;
 	if (worst == REQUIREMENT_TRUSTED && of[REQUIREMENT_MET])
 		worst = REQUIREMENT_MET;
 	if (all == 1)
@@ -56,6 +65,8 @@ static void add_requirement_counts(struct document *doc, const struct report *r,
 	if (worst == REQUIREMENT_MISSED && of[REQUIREMENT_UNCERTAIN])
 		vec_push(ret,
 		         document_text(doc, "{count %zu} [is|are] in doubt", of[REQUIREMENT_UNCERTAIN]));
+	if (worst == REQUIREMENT_UNCERTAIN && of[REQUIREMENT_MISSED])
+		vec_push(ret, document_text(doc, "{count %zu} [is|are] missed", of[REQUIREMENT_MISSED]));
 	if (worst != REQUIREMENT_TRUSTED && of[REQUIREMENT_TRUSTED] && !r->state->brief.is_used)
 		vec_push(ret, document_text(doc, "%zu taken on trust", of[REQUIREMENT_TRUSTED]));
 }
@@ -116,7 +127,7 @@ static const word_list *find_blamed_services(const struct report *r)
 {
 	const struct report_state *s = r->state;
 
-	if (s->missing.len)
+	if (s->missing.len && !leads_with_doubts(r))
 		return &s->missing;
 	return s->doubted.len && !r->failed ? &s->doubted : NULL;
 }

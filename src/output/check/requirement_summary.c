@@ -40,8 +40,7 @@ static bool is_time_limit(const char *requirement)
 	       !strncmp(requirement, "rto", strlen("rto"));
 }
 
-/* Returns what a finding says about its requirement. Most notes say nothing. */
-static enum requirement_status status_of_finding(const struct diag *d)
+enum requirement_status status_of_finding(const struct diag *d)
 {
 	if (finding_is_missed_requirement(d) && !d->is_undecided)
 		return REQUIREMENT_MISSED;
