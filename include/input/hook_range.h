@@ -17,6 +17,8 @@ bool hook_has_range(void);
 bool hook_is_of_commit(void);
 /* Returns whether the staged commit may change a file. */
 bool hook_changes_file(const char *path);
+/* Returns whether a file had other contents at `base`, or at HEAD for NULL. A new one had none. */
+bool hook_modifies_file(const char *base, const char *path);
 
 struct hook_range {
 	const char *base;

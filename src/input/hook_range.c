@@ -33,6 +33,16 @@ bool hook_changes_file(const char *path)
 	return !git_ask(&hook_repository, compare, &texts);
 }
 
+bool hook_modifies_file(const char *base, const char *path)
+{
+	const char *const list[] = {
+		"diff", "--name-only", "--diff-filter=M", base ? base : "HEAD", "--", path, NULL};
+	CLEANUP(arena_release) struct arena texts = {0};
+	const char *modified = git_ask(&hook_repository, list, &texts);
+
+	return modified && *modified;
+}
+
 struct hook_range hook_range_of(const char *revision, struct arena *a)
 {
 	const char *from = getenv("PRE_COMMIT_FROM_REF"), *to = getenv("PRE_COMMIT_TO_REF");

@@ -1,6 +1,7 @@
 /* blame - the stage of `check` that finds the edits for which a hook refuses a change */
 #include "check/diff/file_version.h"
 #include "check/run/stages_p.h"
+#include "input/hook_range.h"
 #include "input/text_edits.h"
 #include "model/names.h"
 #include "io/environment.h"
@@ -40,6 +41,7 @@ static bool keep_edits_behind_findings(struct check_run *c, const struct checked
 			fails[service] = true;
 	}
 	fit_fixes_to_edit(c, file, old, &caused);
+	c->may_have_regression |= caused.len && edits->all.len;
 	if (!caused.len)
 		vec_clear(&edits->all);
 	text_edits_keep_causes(edits, file->model, fails);
@@ -75,28 +77,49 @@ static void copy_blamed_edits(struct check_run *c, const struct text_edits *edit
 	}
 }
 
+void suspect_regression(struct check_run *c, const struct checked_file *file)
+{
+	if (!is_run_by_hook(c) || !checked_file_fails(file) || c->may_have_regression)
+		return;
+	/* a baseline has all that was found before this commit */
+	c->may_have_regression = has_baseline(c) && (hook_is_git() || hook_has_range());
+	for (uint16_t i = 0; i < source_nfiles(file->source) && !c->may_have_regression; i++)
+		c->may_have_regression = hook_modifies_file(c->affected.base,
+		                                            source_file(file->source, i)->name);
+}
+
+/* Returns false if a hook's text doesn't name edits, or there is no earlier version to compare. */
+static bool load_earlier_version(struct check_run *c, const struct checked_file *file,
+                                 struct file_version *ret)
+{
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	if (!is_run_by_hook(c) || c->in->output.verbose || !findings_for_people(&c->findings) ||
+	    file->imported || !checked_file_fails(file) ||
+	    file_version_at(ret, c->affected.base, file->source, &c->arena, &why) != GIT_FOUND)
+		return false;
+	ret->source.usual_load = file->source->usual_load;
+	return file_version_load(ret) == LOAD_OK;
+}
+
 void blame_edits(struct check_run *c, struct diag_list *findings, struct checked_file *file)
 {
 	CLEANUP(file_version_release)
 	struct file_version old = {.no_settings = c->in->input.no_settings};
 	CLEANUP(text_edits_release) struct text_edits edits = {0};
-	CLEANUP(sb_release) struct strbuf why = {0};
 	bool is_all_new = true;
 
 	file->diags = findings;
-	if (!is_run_by_hook(c) || c->in->output.verbose || !findings_for_people(&c->findings) ||
-	    file->imported || !checked_file_fails(file) ||
-	    file_version_at(&old, c->affected.base, file->source, &c->arena, &why) != GIT_FOUND)
+	if (!load_earlier_version(c, file, &old)) {
+		suspect_regression(c, file);
 		return;
-	old.source.usual_load = file->source->usual_load;
-	if (file_version_load(&old) != LOAD_OK)
-		return;
+	}
 	text_edits_find((struct edited_text){&old.source, old.prefix},
 	                (struct edited_text){file->source, 0}, NULL, &edits);
 	if (file->model && (edits.all.len || hook_is_git()))
 		is_all_new = keep_edits_behind_findings(c, file, &old, &edits);
 	else
 		keep_edits_behind_errors(file, old.model, findings, &edits);
-	c->failed_by_edits += edits.all.len && is_all_new;
+	c->fails_by_edits |= edits.all.len && is_all_new;
 	copy_blamed_edits(c, &edits, file);
 }

@@ -200,7 +200,7 @@ static int check_for_hook(struct check_run *c)
 	                                             .pattern = PLACEMENT_PATTERN};
 	int status = check_all_inputs(c);
 	c->in = named;
-	if (!named->output.quiet && status != EXIT_OK && !c->failed_by_edits)
+	if (!named->output.quiet && status != EXIT_OK && !c->fails_by_edits)
 		note_affected_files(named, &c->affected.words);
 	return status;
 }
@@ -208,14 +208,13 @@ static int check_for_hook(struct check_run *c)
 static void print_refusal(const struct check_run *c)
 {
 	/* whoever is about to commit a new finding should fix it, or accept it with a reason */
-	const bool is_all_new = (hook_is_git() || hook_has_range()) && c->failed_by_edits &&
-	                        c->failed_by_edits == c->failed_files;
+	const bool baseline_helps = !c->may_have_regression && !c->has_invalid_file &&
+	                            !c->set->new_only && !c->set->write_baseline;
 	const struct hook_refusal refusal = {
 		.command = "check",
 		.usual_id = c->set->kubernetes ? "faultline-kubernetes" : "faultline",
 		.has_manifests = c->set->kubernetes,
-		.baseline_helps = !is_all_new && !c->has_invalid_file && !c->set->new_only &&
-	                      !c->set->write_baseline,
+		.baseline_helps = baseline_helps,
 		.baseline = name_of_baseline(c),
 		.warning = c->failing_warning,
 		.has_error = c->has_failing_error,

@@ -39,7 +39,8 @@ struct check_run {
 	bool skipped_templates; /* Helm templates were skipped */
 	bool checked_manifests, has_kustomization;
 	bool skipped_load; /* --load went unchecked for a service without `survive` */
-	size_t failed_files, failed_by_edits; /* the second: only by findings that the change adds */
+	bool fails_by_edits;      /* in a hook: a file fails only by findings that the change adds */
+	bool may_have_regression; /* in a hook: some finding that fails isn't known to be older */
 	bool has_invalid_file; /* no baseline can make the run pass */
 	bool fails_in_files, fails_by_stale_entry; /* a finding of an input fails the run; FL450 does */
 	bool has_failing_error;

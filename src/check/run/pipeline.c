@@ -78,7 +78,7 @@ void check_placement_file(struct check_run *c, struct input *input)
 void check_manifest_file(struct check_run *c, struct checked_manifest *m)
 {
 	CLEANUP(file_findings_release) struct file_findings findings = {0};
-	const struct checked_file file = describe_manifest(c, m);
+	struct checked_file file = describe_manifest(c, m);
 
 	m->is_reported = true;
 	if (m->is_template) {
@@ -92,5 +92,7 @@ void check_manifest_file(struct check_run *c, struct checked_manifest *m)
 	findings.forms[FORM_MERGED] = (struct finding_list){.exists = true, .diags = m->diags};
 	m->diags = (struct diag_list){0};
 	filter_manifest(c, &file, m, &findings);
+	file.diags = &findings.forms[FORM_MERGED].diags;
+	suspect_regression(c, &file);
 	render_file(c, &file, &findings);
 }

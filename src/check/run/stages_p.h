@@ -117,6 +117,11 @@ void advise_file(const struct evaluation *e, struct file_findings *f);
 
 /* Sets file->edits, which belong to the run, if a hook's change has made the file fail. */
 void blame_edits(struct check_run *c, struct diag_list *findings, struct checked_file *file);
+/*
+ * For a file whose findings can't be compared with earlier ones: sets c->may_have_regression if it
+ * fails, and the change may be to blame. The first version of a file is no regression.
+ */
+void suspect_regression(struct check_run *c, const struct checked_file *file);
 
 struct file_version;
 typedef VEC(struct diag *) caused_findings;

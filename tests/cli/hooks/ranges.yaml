@@ -107,7 +107,11 @@
     GIT_INDEX_FILE=.git/index run 1 diff --git HEAD p.yaml
     says 'git commit --no-verify'
     export PRE_COMMIT=1
-    run 1 check --kubernetes p.yaml
+    run 1 check p.yaml
+    lacks baseline
+    bad old.yaml
+    git add old.yaml && git commit -qm old
+    run 1 check --kubernetes old.yaml
     says 'write-baseline=.faultline-baseline.yaml pre-commit run faultline-kubernetes '
     echo 'repos: [{hooks: [{id: faultline-system}, {id: own, entry: faultline diff --git HEAD}]}]' >.pre-commit-config.yaml
     SKIP=lint run 1 diff --git HEAD p.yaml
@@ -115,7 +119,7 @@
     lacks baseline
     run 0 check --write-baseline known.yaml in/p.yaml
     echo 'baseline: known.yaml' >.faultline.yaml
-    run 1 check p.yaml
+    run 1 check old.yaml
     says 'write-baseline=known.yaml pre-commit run faultline-system '
     echo 'nonsense: 1' >>p.yaml
     run 1 check p.yaml

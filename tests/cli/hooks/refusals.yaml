@@ -41,7 +41,7 @@
     says 'b1 -> a2'
     FAULTLINE_OPTIONS=--verbose commits 1
     says 'how: etcdctl'
-    says write-baseline
+    lacks write-baseline
 
 - name: refusal-blames-no-edit-for-an-old-finding
   why: An old finding can wait in a baseline. A new one should be fixed.
