@@ -75,7 +75,11 @@
 
           way out:  bring back main
                     or, if main never returns:
-                    orders, users, stock and 2 more  promote another replica (loses up to 1 s, takes 31 min 30 s)
+                    orders   promote d1 (loses up to 1 s, takes 31 min 30 s)
+                    users    promote d2 (loses up to 1 s, takes 31 min 30 s)
+                    stock    promote d3 (loses up to 1 s, takes 31 min 30 s)
+                    billing  promote d4 (loses up to 1 s, takes 31 min 30 s)
+                    search   promote d5 (loses up to 1 s, takes 31 min 30 s)
           more:     'faultline revive' has the recovery plan and its precautions
 
 - name: damage-forecast-counts-like-the-headline

@@ -54,6 +54,7 @@ struct service_damage {
 	/* 0 or NO_PLACE where it isn't known: */
 	uint32_t nstopped, ncut_off; /* shards */
 	enum stop_cause cause;
+	uint32_t awaited; /* for CAUSE_WAITING: the dependency, or the first of several */
 	place_id inside; /* where the shards that are cut off still work, or NO_PLACE */
 };
 

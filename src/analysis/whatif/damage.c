@@ -171,8 +171,10 @@ static void add_cause(struct damage *d, const struct outcome_table *t,
 
 	if (line->flags & STOP_FLAGS)
 		s->nstopped += line->nshards;
-	if (flags & STOP_FLAGS)
-		s->cause = MAX(s->cause, find_stop_cause(t->model, line->now));
+	if (flags & STOP_FLAGS && find_stop_cause(t->model, line->now) > s->cause) {
+		s->cause = find_stop_cause(t->model, line->now);
+		s->awaited = line->now->waits_for;
+	}
 	if (flags & shown_of(line->flags) & SHARD_CUT_OFF) {
 		const place_id inside = find_inside(t, line);
 
@@ -257,6 +259,8 @@ static int compare_stops(const struct damage *d, uint32_t a, uint32_t b)
 
 	if ((x->cause == CAUSE_WAITING) != (y->cause == CAUSE_WAITING))
 		return x->cause == CAUSE_WAITING ? 1 : -1;
+	if (x->cause == CAUSE_WAITING && x->awaited != y->awaited)
+		return ORDER(x->awaited, y->awaited);
 	return order_by(ORDER(damage_stops_partly(d, a), damage_stops_partly(d, b)),
 	                ORDER(y->cause, x->cause));
 }

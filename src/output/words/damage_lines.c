@@ -51,13 +51,18 @@ static void add_some_shards(struct strbuf *sb, const struct service *sv, uint32_
 
 static const char *const cause_words[STOP_CAUSES] = {
 	[CAUSE_UNNAMED] = "",
-	[CAUSE_WAITING] = "waiting",
 	[CAUSE_NO_READS] = "no reads",
 	[CAUSE_NOT_STARTED] = "not started",
 	[CAUSE_NOTHING_UP] = "nothing up",
 	[CAUSE_NO_PRIMARY] = "no primary",
 	[CAUSE_NO_QUORUM] = "no quorum",
 };
+
+static void add_wait_note(struct strbuf *sb, const struct model *m, const struct service_damage *s)
+{
+	sb_add(sb, "waiting for ");
+	sb_add_needed_service(sb, m, s->awaited);
+}
 
 static void add_impairment_note(struct strbuf *sb, const struct model *m,
                                 const struct service_damage *s)
@@ -80,6 +85,8 @@ void sb_add_damage_note(struct strbuf *sb, const struct damage *d, uint32_t serv
 		add_amount_note(sb, s, kind);
 	else if (kind == DAMAGE_STOPPED && damage_stops_partly(d, service))
 		add_some_shards(sb, sv, s->nstopped);
+	else if (kind == DAMAGE_STOPPED && s->cause == CAUSE_WAITING)
+		add_wait_note(sb, d->model, s);
 	else if (kind == DAMAGE_STOPPED)
 		sb_add(sb, cause_words[s->cause]);
 	else if (kind == DAMAGE_CUT_OFF && s->ncut_off && s->ncut_off < sv->nshards)
