@@ -108,8 +108,9 @@ static void add_word(struct name_cuts *c, size_t start, size_t end)
 	}
 	const int factor = is_number ? 5 : !start && !shared ? 3 : 2;
 
-	vec_push(&c->words, (struct word_span){start, end, worth * factor / 2,
-	                                       is_number && shared + 1 < MAX(c->rivals.n, 3u), nrivals});
+	vec_push(&c->words,
+	         (struct word_span){start, end, worth * factor / 2,
+	                            is_number && shared + 1 < MAX(c->rivals.n, 3u), nrivals});
 }
 
 static void list_words(struct name_cuts *c)

@@ -25,7 +25,10 @@ struct harm_cause {
 	uint32_t ndown, of, needed;
 	bool awaits_promotion; /* an operator can promote a standby */
 	/* the failed places with its replicas; there are none if they would be too many */
-	struct { place_id at[MAX_CAUSE_PLACES]; size_t len; } places;
+	struct {
+		place_id at[MAX_CAUSE_PLACES];
+		size_t len;
+	} places;
 };
 
 /* `why` explains the first shard of the line. */

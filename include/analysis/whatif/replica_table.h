@@ -59,7 +59,7 @@ struct replica_row {
 	uint32_t first, nshards; /* the first of its shards, and their number */
 	uint32_t snapshot;       /* see replica_row_snapshot */
 	bool flagged;
-	bool is_crowded;         /* its shards have a fullest branch */
+	bool is_crowded; /* its shards have a fullest branch */
 	/*
 	 * Its shards have the same snapshot, but not the same cells. A service gets such rows when it
 	 * has too many others.

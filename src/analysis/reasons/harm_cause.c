@@ -33,8 +33,8 @@ static struct harm_cause count_down_members(const struct state *s, const struct 
 static struct harm_cause explain_lost_quorum(const struct state *s, const struct shard_why *why,
                                              const struct quorum_count *q)
 {
-	const enum member_set candidates[] = {
-		why->min_fragments ? COUNT_REPLICAS : COUNT_INSTANCES, COUNT_VOTERS, COUNT_ACKNOWLEDGERS};
+	const enum member_set candidates[] = {why->min_fragments ? COUNT_REPLICAS : COUNT_INSTANCES,
+	                                      COUNT_VOTERS, COUNT_ACKNOWLEDGERS};
 	const bool counts_members = q->unit == UNIT_VOTES || q->unit == UNIT_IN_SYNC ||
 	                            q->unit == UNIT_FRAGMENTS;
 

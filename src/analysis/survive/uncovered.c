@@ -7,7 +7,7 @@
 #include "model/service.h"
 #include "model/topology.h"
 
-struct harm_cause {
+struct miss_search {
 	const struct model *m;
 	struct sweep sweep;
 	uint32_t service;
@@ -63,7 +63,7 @@ static void list_failures(const struct state *before, const struct state *now, p
 		}
 }
 
-static bool causes_harm(struct harm_cause *c, const place_list *places)
+static bool causes_harm(struct miss_search *c, const place_list *places)
 {
 	sweep_undo(&c->sweep);
 	if (!places->len)
@@ -77,7 +77,7 @@ static bool causes_harm(struct harm_cause *c, const place_list *places)
 }
 
 /* Leaves out each place that isn't needed for the harm. */
-static void drop_needless_places(struct harm_cause *c)
+static void drop_needless_places(struct miss_search *c)
 {
 	CLEANUP(vec_release) place_list others = {0};
 
@@ -94,7 +94,7 @@ static void drop_needless_places(struct harm_cause *c)
 }
 
 /* Reduces c->places to a cause of the harm. Returns false if their failure isn't one. */
-static bool find_cause(struct harm_cause *c)
+static bool find_cause(struct miss_search *c)
 {
 	c->is_in_turn = !causes_harm(c, &c->places);
 	if (c->is_in_turn && !causes_harm(c, &c->places))
@@ -146,7 +146,7 @@ static bool can_include(const struct model *m, survive_terms *terms, const place
 	return can;
 }
 
-static bool has_failures(const struct harm_cause *c, const struct survive_requirement *r)
+static bool has_failures(const struct miss_search *c, const struct survive_requirement *r)
 {
 	CLEANUP(vec_release) survive_terms terms = {0};
 
@@ -163,7 +163,7 @@ static bool has_failures(const struct harm_cause *c, const struct survive_requir
 	return false;
 }
 
-static bool is_covered(const struct harm_cause *c)
+static bool is_covered(const struct miss_search *c)
 {
 	const struct service *sv = &c->m->services[c->service];
 
@@ -180,13 +180,13 @@ static const char *name_of_level(const struct model *m, place_id p)
 	return p < m->ndomains ? place_level_name(m, p) : "shared";
 }
 
-static void add_failures_in_turn(struct strbuf *sb, const struct harm_cause *c)
+static void add_failures_in_turn(struct strbuf *sb, const struct miss_search *c)
 {
 	VEC_EACH(p, &c->places)
 		sb_addf(sb, "%s%s", sb->len ? " then " : "", name_of_level(c->m, *p));
 }
 
-static void add_failures_at_once(struct strbuf *sb, const struct harm_cause *c)
+static void add_failures_at_once(struct strbuf *sb, const struct miss_search *c)
 {
 	for (unsigned level = 1; level <= LEVEL_SHARED; level++) {
 		const char *name = NULL;
@@ -206,7 +206,7 @@ static void add_failures_at_once(struct strbuf *sb, const struct harm_cause *c)
 	}
 }
 
-static void add_if_uncovered(struct harm_cause *c, struct arena *arena, uncovered_harms *ret)
+static void add_if_uncovered(struct miss_search *c, struct arena *arena, uncovered_harms *ret)
 {
 	struct uncovered_harm harm = {.service = c->service,
 	                              .target = c->target,
@@ -227,7 +227,7 @@ void find_uncovered_harms(struct state *before, const struct state *now, struct 
 	const struct model *m = engine_model(state_engine(before));
 
 	for (uint32_t service = 0; service < model_count_own_services(m); service++) {
-		struct harm_cause c = {
+		struct miss_search c = {
 			.m = m, .service = service, .target = find_lost_target(before, now, service)};
 
 		if (c.target == TARGETS)

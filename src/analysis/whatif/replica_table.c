@@ -63,8 +63,8 @@ void replica_table_release(struct replica_table *t)
 	table_release(&f->snapshot_index);
 	table_release(&f->row_index);
 	arena_release(&f->arena);
-	free_all(f->snapshots.at, f->snapshot_of, f->leaders.at, f, t->rows.at,
-	         t->row_of, t->last_reserves);
+	free_all(f->snapshots.at, f->snapshot_of, f->leaders.at, f, t->rows.at, t->row_of,
+	         t->last_reserves);
 	*t = (struct replica_table){.filler = NULL};
 }
 

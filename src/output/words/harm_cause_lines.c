@@ -127,7 +127,8 @@ static const char *name_cause_of_line(struct document *doc, const struct outcome
                                       const struct outcome_line *line,
                                       const struct cause_wording *wording)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(t->state, *line->examples);
+	CLEANUP(shard_why_release)
+	struct shard_why why = state_explain_shard(t->state, *line->examples);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 	const struct harm_cause cause = harm_cause_of(t->state, line, &why);
 

@@ -46,8 +46,6 @@ bool is_too_large_to_explain(const struct ui *ui);
 const struct ways_out *current_ways_out(const struct ui *ui);
 /* Returns the style for a health level that a step would cause. */
 enum text_style style_of_forecast(enum health c);
-/* Returns the style for the same words in a forecast. Only what has happened is red or purple. */
-enum text_style as_forecast_style(enum text_style style);
 
 /* Returns the latency of a write in a given state of the shard, or DURATION_NONE if writes stop. */
 duration current_write_time(struct ui *ui, uint32_t shard, transition_id s);

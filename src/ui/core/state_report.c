@@ -51,8 +51,7 @@ bool add_unknown_lines(struct document *doc, const struct outcome_table *t,
 	return doubts_decide(&unknown, t);
 }
 
-void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
-                      struct document *ret)
+void find_harm_causes(const struct outcome_table *t, const shard_flags *added, struct document *ret)
 {
 	for (enum cause_form form = 0; form < CAUSE_FORMS; form++) {
 		ret[form] = (struct document){.model = t->model};

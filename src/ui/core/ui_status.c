@@ -256,7 +256,8 @@ enum text_style style_of_missing_data(struct missing_data missing)
 	return missing.flags ? STYLE_LOSES : STYLE_PLAIN;
 }
 
-enum text_style as_forecast_style(enum text_style style)
+/* Returns the style for the same words in a forecast. Only what has happened is red or purple. */
+static enum text_style as_forecast_style(enum text_style style)
 {
 	return style == STYLE_STOPS || style == STYLE_LOSES ? STYLE_AT_RISK : style;
 }

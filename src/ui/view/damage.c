@@ -177,8 +177,8 @@ static void add_offered_steps(struct briefing *b, const struct ui *ui)
 		n += step->recovery_action != RECOVERY_NONE;
 	if (offered)
 		briefing_alternative(b, document_text(&doc, "%sfor %s, %s", name_alternative(b),
-		                               TEXT(&doc.arena, sb_add_step_subject, offered),
-		                               document_name_of_recovery(&doc, offered)));
+		                                      TEXT(&doc.arena, sb_add_step_subject, offered),
+		                                      document_name_of_recovery(&doc, offered)));
 	if (n > (offered != NULL))
 		add_pointer_to_plan(b, ui, name_alternative(b),
 		                    document_text(&doc, "a plan with {count %zu} [step|steps]", n));
@@ -204,7 +204,8 @@ static void brief_kinds_and_risks(struct briefing *b, const struct ui *ui, enum 
 	brief_risks(b, ui);
 }
 
-void brief_sides(struct briefing *b, const struct ui *ui)
+/* Adds the sides of a partition. */
+static void brief_sides(struct briefing *b, const struct ui *ui)
 {
 	enum { USUAL_SIDES = 2 };
 
@@ -338,9 +339,10 @@ static int count_rows_of_way_out(const struct ui *ui, int width)
 		return 0;
 	brief_lines(&b, &ui->report.ways_out, LABEL_RISK, TOPIC_WARNING);
 	brief_lines(&b, &ui->report.way_out, LABEL_WAY_OUT, TOPIC_WAY);
-	return larger(1 + (damage_count(&ui->report.damage).of[DAMAGE_SPLIT] > 0),
-	              briefing_measure(&b, ui->m, width - text_cells("split brain: ") +
-	                                              text_cells("way out: ")).vital);
+	return larger(
+		1 + (damage_count(&ui->report.damage).of[DAMAGE_SPLIT] > 0),
+		briefing_measure(&b, ui->m, width - text_cells("split brain: ") + text_cells("way out: "))
+			.vital);
 }
 
 /* Measures both forms of the report, once for each width. */

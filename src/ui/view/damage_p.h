@@ -34,8 +34,6 @@ void brief_conditions(struct briefing *b, const struct ui *ui);
 void brief_ways_out(struct briefing *b, const struct ui *ui, const struct document *doc,
                     enum health worst);
 
-/* Adds the sides of a partition. */
-void brief_sides(struct briefing *b, const struct ui *ui);
 /* Adds one vital line about what an answer doesn't know. Several facts are only counted. */
 void brief_unknowns(struct briefing *b, const struct document *answer);
 /*

@@ -114,7 +114,9 @@ static void add_part_behind(const struct wording_trial *t, uint32_t n)
 /* ---- the state ---- */
 
 /* What follows "would". */
-static const struct { const char *whole, *brief; } future_states[HEALTH_LEVELS] = {
+static const struct {
+	const char *whole, *brief;
+} future_states[HEALTH_LEVELS] = {
 	[HEALTH_DEGRADED] = {"be degraded", NULL},
 	[HEALTH_NO_SPARE] = {"have no spare", NULL},
 	[HEALTH_SLOW] = {"be slower", NULL},
@@ -328,9 +330,9 @@ static void add_loss(const struct wording_trial *t, struct missing_data missing,
 	if (form == LOSS_WITHOUT_AMOUNT)
 		sb_add(t->sb, "data");
 	else
-		sb_add_data_amount(t->sb, amount,
-		                   form == LOSS_SENTENCE || form == LOSS_WHOLE ? LIMIT_IN_WORDS :
-		                                                                 LIMIT_OMITTED);
+		sb_add_data_amount(
+			t->sb, amount,
+			form == LOSS_SENTENCE || form == LOSS_WHOLE ? LIMIT_IN_WORDS : LIMIT_OMITTED);
 	if (form <= LOSS_SHORT_SENTENCE)
 		sb_add(t->sb, noun_of_amount(amount));
 }

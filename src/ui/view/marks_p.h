@@ -15,7 +15,7 @@ enum text_style style_of_lit_replica(enum replica_state state);
 extern const char *const replica_state_words[REPLICA_STATES];
 /* Lists the places of the selected or typed step, whose marks the Map highlights. */
 place_list list_lit_places(const struct ui *ui);
-/* Return each replica's enum replica_state, and the snapshot. grid_table_version() must not be 0. */
+/* Return each replica's enum replica_state, or the snapshot, if grid_table_version() isn't 0. */
 const uint8_t *grid_replica_states(const struct ui *ui, uint32_t shard);
 const struct shard_snapshot *grid_snapshot_of(const struct ui *ui, uint32_t shard);
 
@@ -30,7 +30,7 @@ struct strip_mark {
 };
 typedef VEC(struct strip_mark) mark_strip;
 
-/* Lists them by side, with the voters first, and then in the order of the tree. Many are counted. */
+/* Lists them by side, voters first, and then in the order of the tree. Many are counted. */
 mark_strip mark_strip_of_shard(const struct ui *ui, uint32_t shard);
 /* Replaces the marks that look alike with their count. */
 void mark_strip_count(mark_strip *strip);
@@ -78,7 +78,9 @@ struct service_grid_room {
 	int header_h;
 };
 
-struct service_grid_size { int w, header_h; }; /* `w` is 0 if its columns don't all fit */
+struct service_grid_size {
+	int w, header_h;
+}; /* `w` is 0 if its columns don't all fit */
 
 /* Returns the level of the columns for a selected place, or 0 if there is none. */
 uint8_t level_of_service_grid(const struct model *m, place_id p);

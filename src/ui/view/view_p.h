@@ -64,8 +64,6 @@ bool grid_has_header(const struct ui *ui, place_id p);
 bool grid_has_moved_since_step(const struct ui *ui);
 /* Selects and reveals what another view has selected, with the same answer to that question. */
 void grid_take_selection(struct ui *ui, place_id p, bool has_moved);
-/* Returns the widest level with at least three domains, or else the last one that divides. */
-uint8_t find_first_level(const struct model *m);
 bool grid_is_zoomed(const struct ui *ui);
 /* Returns whether the user has moved the cursor, or has taken a step. */
 bool grid_was_used(const struct ui *ui);
@@ -117,7 +115,7 @@ struct tree_columns {
 struct service_columns {
 	int names_w, now_w;
 	int cell_w, marks_w; /* the marks and the quorum; and the part of it before most of its texts */
-	int forecast_w; /* beside the present; 0 if there is no room for both */
+	int forecast_w;      /* beside the present; 0 if there is no room for both */
 	int gap;
 	int pitch, header_h; /* rows for each service, and above them */
 	bool is_grid;        /* the marks have a column for each domain */

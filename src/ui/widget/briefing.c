@@ -23,13 +23,14 @@ void briefing_release(struct briefing *b)
 void briefing_topic(struct briefing *b, const char *label, enum topic_kind kind,
                     enum text_style style)
 {
-	vec_push(&b->topics, (struct briefing_topic){
-		.label = label, .kind = kind, .style = style, .nvital = kind == TOPIC_WAY});
+	vec_push(&b->topics,
+	         (struct briefing_topic){
+				 .label = label, .kind = kind, .style = style, .nvital = kind == TOPIC_WAY});
 }
 
 void briefing_noted_item(struct briefing *b, const char *before, const char *name, const char *note)
 {
-	vec_push(&b->topics.at[b->topics.len - 1].items, 
+	vec_push(&b->topics.at[b->topics.len - 1].items,
 	         (struct briefing_item){before, name, note, false});
 }
 
@@ -190,7 +191,8 @@ static void write_first_items(struct lines *ls, const struct briefing_topic *top
 		const size_t further = i + 1 == n ? count_further_steps(topic, n) : 0;
 
 		if (further)
-			sb_addf(&text, "; %zu more %s", further, further == 1 ? "step follows" : "steps follow");
+			sb_addf(&text, "; %zu more %s", further,
+			        further == 1 ? "step follows" : "steps follow");
 		if (i)
 			begin_item_row(ls, room.tab);
 		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width, sb_text(&text));
@@ -254,7 +256,7 @@ static bool write_topic(struct lines *ls, const struct briefing_topic *topic, st
 
 	if (n) {
 		write_first_items(ls, topic, n, room);
-	} else if (topic->rows && (is_list_of_names(topic) || is_vital(topic))) {
+	} else if (topic->rows && (topic->kind == TOPIC_NAMES || is_vital(topic))) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
 		if (topic->summary)
@@ -403,7 +405,8 @@ static struct item_room prepare_topics(struct briefing *b, const struct pane *p)
 struct briefing_rows briefing_measure(struct briefing *b, const struct model *labels, int width)
 {
 	struct briefing_rows rows = {0, 0, 0};
-	const struct item_room room = prepare_topics(b, &(struct pane){.width = width, .labels = labels});
+	const struct item_room room = prepare_topics(b,
+	                                             &(struct pane){.width = width, .labels = labels});
 
 	VEC_EACH(topic, &b->topics) {
 		const int vital = count_vital_rows(topic, room);

@@ -6,8 +6,8 @@
  *	          or for billing, promote d1
  *
  * The vital topics get their rows first. Then each essential one gets a row before any gets a
- * second, and the others get what is left. No name is ever cut. A sentence is whole or absent; only a
- * vital one that is longer than the pane ends early.
+ * second, and the others get what is left. No name is ever cut. A sentence is whole or absent; only
+ * a vital one that is longer than the pane ends early.
  */
 #ifndef UI_WIDGET_BRIEFING_P_H
 #define UI_WIDGET_BRIEFING_P_H

@@ -192,7 +192,8 @@ static bool go_back_on_map(struct ui *ui)
  */
 static bool click_list(struct list *l, struct rect entries, int x, int y)
 {
-	if (!l->rows || !rect_contains((struct rect){entries.x, entries.y, entries.w, entries.h + 1}, x, y))
+	if (!l->rows ||
+	    !rect_contains((struct rect){entries.x, entries.y, entries.w, entries.h + 1}, x, y))
 		return false;
 	const size_t at = l->top + (size_t)((y - entries.y) / list_item_rows(l));
 

@@ -139,19 +139,21 @@ static int rows_of_wrapped_headline(const struct ui *ui)
 }
 
 /*
- * The table can take rows that the tree has to leave to the pane. The tree is opened and measured as
- * if no step had taken any rows, so that a step moves no column.
+ * The table can take rows that the tree has to leave to the pane. The tree is opened and measured
+ * as if no step had taken any rows, so that a step moves no column.
  */
 static void place_side_by_side(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
 	const struct rect whole = {r.x, r.y, r.w, r.h + rows_of_wrapped_headline(ui)};
 	const int width = r.w + 1 - DIVIDER_W; /* the last text may use the margin of the screen */
-	const struct table_widths widths = measure_table_widths(ui, width - LEAST_NAMES_W - TREE_HARM_W);
+	const struct table_widths widths = measure_table_widths(ui,
+	                                                        width - LEAST_NAMES_W - TREE_HARM_W);
 	const int most_h = whole.h - least_pane_height(ui, whole);
-	const int usual_h = least(most_h, larger(whole.h - usual_pane_height(ui, whole),
-	                                         height_of_table(ui, width)));
-	const int tree_h = fill_tree(ui, usual_h, larger(width - widths.least - TREE_HARM_W, SHORT_NAMES_W));
+	const int usual_h = least(
+		most_h, larger(whole.h - usual_pane_height(ui, whole), height_of_table(ui, width)));
+	const int tree_h = fill_tree(ui, usual_h,
+	                             larger(width - widths.least - TREE_HARM_W, SHORT_NAMES_W));
 	const int tree_w = plan_tree_columns(ui, width - widths.wanted, width - widths.least,
 	                                     widths.may_be_grid);
 	const int table_h = height_of_table(ui, width - tree_w);
@@ -180,7 +182,8 @@ static void place_stacked(struct ui *ui, struct rect r)
 static void place_one_list(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
-	const int tree_h = fill_tree(ui, r.h, UI_MAX_W), table_h = least(height_of_table(ui, r.w + 1), r.h);
+	const int tree_h = fill_tree(ui, r.h, UI_MAX_W),
+			  table_h = least(height_of_table(ui, r.w + 1), r.h);
 
 	map->tree = (struct rect){r.x, r.y, plan_tree_columns(ui, r.w - 1, 0, false),
 	                          map->is_on_services ? 0 : tree_h};

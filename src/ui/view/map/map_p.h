@@ -52,8 +52,8 @@ void map_lay_out(struct ui *ui, struct rect r);
 /* ---- tree_rows.c ---- */
 
 /*
- * Makes the rows of the tree, opened as far as `room` rows allow, and below the usual level only for
- * names that fit `names_w` cells. The selection always has a row.
+ * Makes the rows of the tree, opened as far as `room` rows allow, and below the usual level only
+ * for names that fit `names_w` cells. The selection always has a row.
  */
 void make_tree_rows(struct ui *ui, int room, int names_w);
 /* Folds rows that the user hasn't opened until `room` rows are left: first those that are down. */
@@ -101,8 +101,10 @@ int pitch_of_table(const struct ui *ui, int width);
 /* Sets the columns of the table for its size, and for the selected level. */
 void plan_service_columns(struct ui *ui, struct rect r);
 
-/* The cells of one service. `marks` includes its quorum. A verdict that isn't shown has one, too. */
-struct table_cells { struct rect name, marks, now, forecast; };
+/* The cells of one service, also of a verdict that isn't shown. `marks` includes its quorum. */
+struct table_cells {
+	struct rect name, marks, now, forecast;
+};
 struct table_cells find_table_cells(const struct ui *ui, int y);
 /* Adds " (6)" for a service with several shards. */
 void add_shards_of_service(struct strbuf *sb, const struct service *sv);

@@ -10,8 +10,9 @@
 #include "output/words/phrases.h"
 #include "output/words/quorum_words.h"
 
-__attribute__((format(printf, 3, 4)))
-static void offer_text(struct quorum_captions *t, const struct ui *ui, const char *phrase, ...)
+__attribute__((format(printf, 3, 4))) static void offer_text(struct quorum_captions *t,
+                                                             const struct ui *ui,
+                                                             const char *phrase, ...)
 {
 	struct strbuf text = {0};
 	va_list ap;
@@ -136,8 +137,7 @@ static void offer_other_units(struct quorum_captions *t, const struct ui *ui,
 	const struct quorum_count *q = &now->quorum;
 
 	offer_usual_text(t, ui, now, WORDING_FULL);
-	if (now->outcome.split || q->unit == UNIT_LEADER ||
-	    (q->unit == UNIT_DOMAINS && q->needed == 1))
+	if (now->outcome.split || q->unit == UNIT_LEADER || (q->unit == UNIT_DOMAINS && q->needed == 1))
 		return;
 	end_optional_texts(t);
 	if (q->unit == UNIT_PRIMARY) {

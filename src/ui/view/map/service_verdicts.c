@@ -56,9 +56,9 @@ struct verdict present_of_service(const struct ui *ui, const struct service_row 
 	const struct service_health now = part_of_health(&row->now, part);
 
 	if (waits_on_two_rows(ui, &row->now, part, cells))
-		return verdict_of_text(part == CELL_STATE ? health_word(HEALTH_WAITS) :
-		                                            name_awaited(ui, &row->now, cells),
-		                       health_styles[HEALTH_WAITS]);
+		return verdict_of_text(
+			part == CELL_STATE ? health_word(HEALTH_WAITS) : name_awaited(ui, &row->now, cells),
+			health_styles[HEALTH_WAITS]);
 	if (part == CELL_DATA && !now.missing.flags)
 		return verdict_of_text("", STYLE_PLAIN);
 	if (is_in_doubt_now(ui, row->service) && is_harmless(&now))
@@ -70,7 +70,7 @@ struct verdict present_of_service(const struct ui *ui, const struct service_row 
 
 /* ---- the forecast ---- */
 
-/* Returns the health after a step, without the stops and the losses that the service has already. */
+/* Returns the health after a step, without the stops and losses that the service has already. */
 static struct service_health news_of_service(const struct service_row *row,
                                              const struct service_change *change)
 {

@@ -13,8 +13,8 @@ enum { MEASURED_SERVICES = 200, MEASURED_SHARDS = 20 };
 enum {
 	SHORTEST_LABEL_W = 9,
 	LONGEST_LABEL_W = 44,
-	LEAST_CELL_W = 15,      /* of marks and quorum; the table plans for no more, unless it has room */
-	BARE_QUORUM_W = 7,      /* "needs 2" */
+	LEAST_CELL_W = 15, /* of marks and quorum; the table plans for no more, unless it has room */
+	BARE_QUORUM_W = 7, /* "needs 2" */
 	PRIMARY_QUORUM_W = 10,  /* "no primary" */
 	USUAL_QUORUM_W = 14,    /* "2 up, needs 2", "3 of 6 hold it" */
 	OUTSIDE_QUORUM_W = 18,  /* "1 outside, needs 2" */
@@ -134,8 +134,8 @@ struct table_widths measure_table_widths(const struct ui *ui, int most)
 	if (ui->w >= MAP_FORECAST_W)
 		w.wanted += STOP_AND_WRITES_W + 2;
 	if (w.may_be_grid) /* some cells are wider than their headers */
-		w.wanted = larger(w.wanted, grid_w + grid_w / 4 +
-		                                width_beside_grid(&n, LONG_QUORUM_W, SHARD_AND_DATA_W));
+		w.wanted = larger(
+			w.wanted, grid_w + grid_w / 4 + width_beside_grid(&n, LONG_QUORUM_W, SHARD_AND_DATA_W));
 	return w;
 }
 
@@ -189,7 +189,8 @@ static void widen_strip_columns(const struct ui *ui, struct service_columns *c,
 		widen_column(&c->cell_w, n->marks_w + 1 + USUAL_QUORUM_W, &left);
 	widen_column(&c->now_w, STOP_AND_WRITES_W, &left);
 	c->is_spaced = try_column_width(&c->cell_w, n->spaced_cell_w, &left);
-	c->marks_w = least(c->is_spaced ? n->spaced_marks_w : n->marks_w, c->cell_w - 1 - BARE_QUORUM_W);
+	c->marks_w = least(c->is_spaced ? n->spaced_marks_w : n->marks_w,
+	                   c->cell_w - 1 - BARE_QUORUM_W);
 	if (try_column_width(&c->cell_w, c->marks_w + 2 + USUAL_QUORUM_W, &left))
 		c->marks_w++;
 	if (n->has_long_quorums)
@@ -207,7 +208,8 @@ static void plan_double_rows(struct service_columns *c, const struct table_needs
 	c->names_w = larger(c->names_w, least(room - STOP_AND_WRITES_W, 2 * LONG_QUORUM_W));
 	c->cell_w = c->names_w;
 	c->is_spaced = n->spaced_cell_w <= c->cell_w;
-	c->marks_w = least(c->is_spaced ? n->spaced_marks_w : n->marks_w, c->cell_w - 1 - BARE_QUORUM_W);
+	c->marks_w = least(c->is_spaced ? n->spaced_marks_w : n->marks_w,
+	                   c->cell_w - 1 - BARE_QUORUM_W);
 	c->now_w = larger(room - c->names_w, 0);
 }
 

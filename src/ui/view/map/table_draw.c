@@ -158,7 +158,8 @@ static void put_grid_row(const struct ui *ui, struct grid *g, int x, int y)
 	grid_copy_row(g, x - 1, y, &MAP(ui)->grid.cells, y - MAP(ui)->table.y);
 }
 
-static void put_cells_and_quorum(const struct ui *ui, struct pen p, const struct shown_quorum *shown)
+static void put_cells_and_quorum(const struct ui *ui, struct pen p,
+                                 const struct shown_quorum *shown)
 {
 	CLEANUP(quorum_captions_release) struct quorum_captions texts = list_quorum_captions(ui, shown);
 
@@ -179,7 +180,8 @@ static void put_verdict_cell(const struct ui *ui, struct grid *g, const struct s
 	static const enum cell_part parts[2][2] = {{CELL_STATE_AND_DATA}, {CELL_STATE, CELL_DATA}};
 
 	for (int y = 0; y < cell.h; y++) {
-		CLEANUP(verdict_release) struct verdict v = verdict_of(ui, row, parts[cell.h - 1][y], cell.w);
+		CLEANUP(verdict_release)
+		struct verdict v = verdict_of(ui, row, parts[cell.h - 1][y], cell.w);
 
 		put_verdict(g, cell.x, cell.y + y, cell.w, &v);
 	}
@@ -257,7 +259,8 @@ static place_id place_in_strip_cell(const struct ui *ui, size_t at, int x, int y
 	if (!rect_contains(r, x, y))
 		return NO_PLACE;
 	CLEANUP(quorum_captions_release) struct quorum_captions texts = list_quorum_captions(ui, shown);
-	CLEANUP(strip_cell_release) struct strip_cell cell = fit_strip_cell(ui, shown->shard, &texts, r.w);
+	CLEANUP(strip_cell_release)
+	struct strip_cell cell = fit_strip_cell(ui, shown->shard, &texts, r.w);
 
 	return place_in_mark_strip(ui, &cell.strip, cell.is_spaced, x - r.x);
 }
@@ -271,8 +274,8 @@ place_id place_in_table(struct ui *ui, int x, int y)
 	if (!rect_contains(map->table, x, y) || !map->services.len)
 		return NO_PLACE;
 	if (map->service_columns.is_grid && y - map->table.y < map->grid.cells.h)
-		return place_in_service_grid(ui, map->grid.state,
-		                             x - find_table_cells(ui, y).marks.x + 1, y - map->table.y);
+		return place_in_service_grid(ui, map->grid.state, x - find_table_cells(ui, y).marks.x + 1,
+		                             y - map->table.y);
 	for (size_t i = l->top; i < list_end(l) && found == NO_PLACE && !ui->touch; i++)
 		found = place_in_strip_cell(ui, i, x, y);
 	return found;

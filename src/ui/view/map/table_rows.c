@@ -1,8 +1,8 @@
 /*
  * table_rows - which services the table has on the screen, and what their rows tell.
  *
- * They keep the order of the file. If they don't all fit, the first page has the worst ones, in that
- * order, and the others follow it.
+ * They keep the order of the file. If they don't all fit, the first page has the worst ones, in
+ * that order, and the others follow it.
  */
 #include "ui/view/map/map_p.h"
 
@@ -49,8 +49,8 @@ static const struct cached_forecast *forecast_in_table(const struct ui *ui)
 static struct ranked_service rank_service(const struct ui *ui, const struct service_row *row,
                                           const struct cached_forecast *f)
 {
-	struct ranked_service ranked = {rank_health(&row->now, is_in_doubt_now(ui, row->service)),
-	                                {.harm = ROW_UNHARMED}, row};
+	struct ranked_service ranked = {
+		rank_health(&row->now, is_in_doubt_now(ui, row->service)), {.harm = ROW_UNHARMED}, row};
 
 	if (f) {
 		const struct service_change change = change_of_service_row(row, f);
@@ -65,10 +65,9 @@ static int compare_ranks(const struct row_rank *x, const struct row_rank *y)
 {
 	if (x->harm != y->harm || x->harm == ROW_UNHARMED)
 		return ORDER(x->harm, y->harm);
-	return order_by(
-		order_by(ORDER(health_is_outage(y->worst), health_is_outage(x->worst)),
-	             missing_data_compare(x->missing, y->missing)),
-		ORDER(y->worst, x->worst));
+	return order_by(order_by(ORDER(health_is_outage(y->worst), health_is_outage(x->worst)),
+	                         missing_data_compare(x->missing, y->missing)),
+	                ORDER(y->worst, x->worst));
 }
 
 static int first_service_first(const void *a, const void *b)
@@ -99,7 +98,7 @@ void order_service_rows(struct ui *ui, size_t room)
 	if (room < ranked.len)
 		vec_sort(&ranked, worst_service_first);
 	if (ranked.len)
-		qsort(ranked.at, MIN(room, ranked.len), sizeof(*ranked.at), first_service_first);
+		sort_stable(ranked.at, MIN(room, ranked.len), sizeof(*ranked.at), first_service_first);
 	VEC_EACH(one, &ranked)
 		vec_push(&ordered, *one->row);
 	vec_free(rows);

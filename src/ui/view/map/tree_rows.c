@@ -227,7 +227,8 @@ static enum fold_order fold_order_of(const struct ui *ui, const struct tree_row 
 
 	if (!row->is_open || !can_fold_row(ui, row))
 		return FOLD_NEVER;
-	for (const struct tree_row *child = row + 1; child < end && child->depth > row->depth; child++) {
+	for (const struct tree_row *child = row + 1; child < end && child->depth > row->depth;
+	     child++) {
 		if (child->is_open || child->place == map->selected)
 			return FOLD_NEVER;
 		if (domain_status_of(ui, child->place).origin == ORIGIN_OWN)

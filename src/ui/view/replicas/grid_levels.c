@@ -5,7 +5,8 @@
 
 /* ---- the level of the columns ---- */
 
-uint8_t find_first_level(const struct model *m)
+/* Returns the widest level with at least three domains, or else the last one that divides. */
+static uint8_t find_first_level(const struct model *m)
 {
 	uint32_t counts[MAX_LEVELS + 1];
 	uint8_t found = 0;

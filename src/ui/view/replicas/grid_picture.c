@@ -11,7 +11,7 @@
 
 enum {
 	GROWN_LINES = 10, /* a picture that may grow has room for these */
-	LOSS_ROWS = 2, /* below it, for the losses that it shortens or hides */
+	LOSS_ROWS = 2,    /* below it, for the losses that it shortens or hides */
 };
 
 struct replicas *grid_picture_new(void)

@@ -312,7 +312,7 @@ void release_grid_state(struct replicas *v);
 void set_grid_columns(struct ui *ui, domain_id within, uint8_t level);
 /* Returns the next level below (1) or above (-1) that divides `within`, or 0 if there is none. */
 uint8_t next_dividing_level(const struct model *m, domain_id within, uint8_t level, int by);
-/* Gives a band to each level that divides something. Of more than `most`, the upper ones get none. */
+/* Gives a band to each level that divides something, or to the lowest `most` of them. */
 void find_bands(struct replicas *v, const struct model *m, int most);
 /* Starts the table again if it is outdated. */
 void renew_grid_table(struct ui *ui);

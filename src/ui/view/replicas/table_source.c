@@ -23,7 +23,8 @@ void find_bands(struct replicas *v, const struct model *m, int most)
 	domain_id within = v->columns.within;
 	uint8_t upward[MAX_BANDS], level = v->columns.level;
 
-	for (v->nbands = 0; level && v->nbands < least(most, MAX_BANDS) - (within != ROOT); v->nbands++) {
+	for (v->nbands = 0; level && v->nbands < least(most, MAX_BANDS) - (within != ROOT);
+	     v->nbands++) {
 		upward[v->nbands] = level;
 		level = next_dividing_level(m, within, level, -1);
 	}
@@ -119,17 +120,15 @@ static void begin_table(struct ui *ui)
 	v->strains = find_strains(ui);
 	v->sides = partition_sides_find(ui->state, NULL, 0);
 	v->progress = ui->requirements.progress;
-	replica_table_begin(
-		&v->table,
-		&(struct replica_source){.state = ui->state,
-	                             .columns = &v->columns,
-	                             .flagged = ui->requirements.shards,
-	                             .is_close = close_replicas_in_grid(ui),
-	                             .strains = v->strains,
-	                             .crowding = v->crowding,
-	                             .sides = v->sides,
-	                             .groups = v->kept.of_shard,
-	                             .picks_winners = v->lesson.is_on});
+	replica_table_begin(&v->table, &(struct replica_source){.state = ui->state,
+	                                                        .columns = &v->columns,
+	                                                        .flagged = ui->requirements.shards,
+	                                                        .is_close = close_replicas_in_grid(ui),
+	                                                        .strains = v->strains,
+	                                                        .crowding = v->crowding,
+	                                                        .sides = v->sides,
+	                                                        .groups = v->kept.of_shard,
+	                                                        .picks_winners = v->lesson.is_on});
 }
 
 void renew_grid_table(struct ui *ui)

@@ -186,8 +186,7 @@ static struct verdict state_of_line(const struct ui *ui, const struct shown_line
 
 	if (REPLICAS(ui)->lesson.is_on)
 		say_that_it_runs(&words, now.requests, cells);
-	return (struct verdict){words, health_styles[now.requests],
-	                        style_of_missing_data(now.missing)};
+	return (struct verdict){words, health_styles[now.requests], style_of_missing_data(now.missing)};
 }
 
 static struct verdict beat_of_line(const struct ui *ui, const struct shown_line *line)
@@ -310,8 +309,9 @@ static struct verdict verdict_of_change(const struct ui *ui, const struct shown_
 		return verdict_of_doubt(ui, then, cells);
 	if (add_state_and_pause(&text, ui, then, cells))
 		return plain_verdict(text, style);
-	return (struct verdict){fit_line_health(ui, line, &then, MOOD_WOULD, cells), style,
-	                        health_is_problem(health_of(change->added)) ? STYLE_LOSES : STYLE_FAINT};
+	return (struct verdict){
+		fit_line_health(ui, line, &then, MOOD_WOULD, cells), style,
+		health_is_problem(health_of(change->added)) ? STYLE_LOSES : STYLE_FAINT};
 }
 
 struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *line,
