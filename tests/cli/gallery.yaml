@@ -493,7 +493,7 @@
 
           why:      frontend  it also waits for catalog
           first:    move search from gke-c-2 to gke-c-1
-                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, and only then retire it, one move at a time
+                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                     move checkout from gke-c-2 to a new machine in zone europe-west1-c
                     that isn't enough, because:
                       the file doesn't say where sessions runs in its zone
