@@ -102,7 +102,7 @@
       wiki: {system: single, replicas: [a1]}
   run: whatif FILE kill a
   exit: 0
-  text: ['checkout +60 s; its rto is 5 s', 'cart +30 s; its lowest rto is 20 s', 'reports +2 min\n']
+  text: ['checkout +60 s \(its rto is 5 s\)', 'cart +30 s \(its lowest rto is 20 s\)', 'reports +2 min\n']
 
 - name: can-lists-every-move-and-objection
   yaml: |

@@ -38,12 +38,12 @@ static const char *name_length(struct document *doc, const struct outcome_line *
 	                     line->pause);
 }
 
-/* Returns "; its rto is 5 s", or an empty text for DURATION_NONE. */
+/* Returns " (its rto is 5 s)", or an empty text for DURATION_NONE. */
 static const char *name_rto(struct document *doc, uint32_t service, duration rto)
 {
 	if (rto == DURATION_NONE)
 		return "";
-	return document_text(doc, "; its %srto is {exact %jd}",
+	return document_text(doc, " (its %srto is {exact %jd})",
 	                     doc->model->services[service].rto.is_by_failure ? "lowest " : "", rto);
 }
 
