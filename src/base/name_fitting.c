@@ -97,7 +97,7 @@ static void add_word(struct name_cuts *c, size_t start, size_t end)
 	const int worth = !shared                  ? WORTH_OF_OWN :
 	                  2 * shared < c->rivals.n ? WORTH_OF_SHARED :
 	                                             WORTH_OF_COMMON;
-	const size_t nrivals = shared && is_whole_rival(c, start, end - start) ? c->rivals.n : shared;
+	const size_t nrivals = is_whole_rival(c, start, end - start) ? c->rivals.n : shared;
 	size_t digits = end;
 
 	while (digits > start && ascii_is_digit(c->name[digits - 1]))
