@@ -52,9 +52,8 @@ struct forecast_total {
 	 * outage now
 	 */
 	uint32_t shards_there, working_there;
-	/* only in counts of services: those with data offline, but not all of it, and none lost */
-	uint32_t partly_offline;
-	uint32_t in_doubt; /* the same: those that run, but are harmed under an open unknown */
+	/* only in counts of services: those that run, but are harmed under an open unknown */
+	uint32_t in_doubt;
 };
 
 /* Adds `n` to the count of each of these impacts. */
@@ -62,13 +61,6 @@ void forecast_total_add(struct forecast_total *total, impact_mask impacts, uint3
 /* Counts `n` shards that get the flags `added`. Their outcome `then` updates `rpo` and `pause`. */
 void forecast_total_add_shards(struct forecast_total *total, shard_flags added,
                                const struct outcome *then, uint32_t n);
-
-/* Returns whether a service with these impacts, and that missing afterward, is `partly_offline`. */
-static inline bool is_partly_offline(impact_mask impacts, struct missing_data missing)
-{
-	return impacts >> IMPACT_NO_DATA & 1 && !(impacts >> IMPACT_DATA_LOST & 1) &&
-	       missing_data_part_flag(missing);
-}
 
 /* Returns the worst problem, or HEALTH_RUNNING. Every way to stop is HEALTH_DOWN. */
 enum health health_of_total(const struct forecast_total *total);

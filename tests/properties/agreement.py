@@ -135,15 +135,15 @@ def rows_of(text: str, service: str) -> str:
 
 
 def table_of_map(screen: str) -> str:
-    """Returns the table to the right of the tree, without the marks before the services."""
+    """Returns the table to the right of the tree, without the cursor and the numbers of shards."""
     lines = screen.split("\n ─ ")[0].splitlines()
     top = next(i for i, line in enumerate(lines) if "│" in line)
-    return "\n".join(line[lines[top].index("│") + 2:] for line in lines[top:])
+    return "\n".join(re.sub(r" \(\d+\)", "", line[lines[top].index("│") + 2:], count=1) for line in lines[top:])
 
 
 def forecast_in_tree(screen: str, name: str) -> str:
     """Returns "stops 2", "impairs", "risks" or "·" for the selected row, or nothing if it has a state."""
-    row = re.search(rf"^> +[▾▸] {name}!?(?: \[\d\])? +\w+ +(\S+) +(some|all)?", screen, flags=re.M)
+    row = re.search(rf"^> +[▾▸] {name}!?(?: \[\d\])? +\w+ +(\S+) +(\d)?", screen, flags=re.M)
     if not row:
         raise Miss(f"the map has no row for {name}")
     if row[1].lstrip("+").isdigit():

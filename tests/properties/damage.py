@@ -85,17 +85,20 @@ class Whatif(Seeded):
 
 class Screen(Seeded):
     subject = "screen"
-    why = "The headline counts each kind of harm, the pane has a line for each and for the way out, and names stay readable."
+    why = "The headline counts each kind of harm, the table or the pane has each, the pane has the way out, and names stay readable."
 
     def check(self, program: Program) -> None:
         steps, harm = self.begin(program)
         for size in "80x24", "120x40":
             screen = program.run("render", FILE, steps, "--panel", "map", "--size", size).out
             harm.check_headline(screen.split("If killed")[0].split("\n", 1)[1])
-            pane = screen[screen.index("\n ─ "):]
-            for label, names in (("lost", harm.lost), ("may lose", harm.missing - harm.lost), ("stopped", harm.stopped),
-                                 ("way out", harm.stopped)):
+            table, pane = screen[:screen.index("\n ─ ")], screen[screen.index("\n ─ "):]
+            for label, names in (("lost", harm.lost), ("way out", harm.stopped)):
                 expect(not names or f"\n {label}:" in pane, f"at {size}, the pane has no line '{label}'")
+            for label, names, words in (("may lose", harm.missing - harm.lost, "may lose"),
+                                        ("stopped", harm.stopped, "DOWN|READ-ONLY|NO READS|WAIT|STOPPED|SPLIT")):
+                nrows = len(re.findall(f"│.*(?:{words})", table))
+                expect(nrows >= len(names) or f"\n {label}:" in pane, f"at {size}, neither the table nor the pane has '{label}'")
             expect(not re.search(r"(?m)^ (?:lost|may lose|stopped|cut off): .*\w…\w", pane), f"at {size}, a list cuts a name")
             garbled = re.search(r"…[^\s…]*…|\w~\d|\d(more|DEAD|impairs)|\s…\d+\s", screen)
             expect(not garbled, f"at {size}, the screen has '{garbled and garbled[0]}'")

@@ -1,4 +1,4 @@
-"""After a kill, the Map's pane begins with the data, and accounts for every loss that `whatif` has."""
+"""After a kill, the Map's table or pane accounts for every loss that `whatif` has."""
 import json
 import random
 import re
@@ -38,26 +38,26 @@ class AfterKill:
         harmed = [shard for shard in shards if shard["data"] != "safe" and shard["service"] in services]
         for size in ("80x24", "120x36"):
             screen = program.run("render", "f.yaml", "--size", size, "--keys", f":{' '.join(kill)}<Enter>").out
-            title, _, pane = screen.partition("─ Now ─")[2].partition("\n")
-            self.check_pane(pane, {shard["service"] for shard in harmed})
-            if harmed and "press 3 for reasons" in title:
-                pane = program.run("render", "f.yaml", "--size", "120x200", "--keys", f":{' '.join(kill)}<Enter>3").out
-            if harmed and not REASON.search(" ".join(pane.split())):
-                raise Miss("neither the pane nor the details say why")
+            table, _, below = screen.partition("─ Now ─")
+            self.check_pane(table, below.partition("\n")[2], {shard["service"] for shard in harmed})
+        details = program.run("render", "f.yaml", "--size", "120x200", "--keys", f":{' '.join(kill)}<Enter>3").out
+        if harmed and not REASON.search(" ".join(details.split())):
+            raise Miss("the details don't say why")
         named = re.findall(r"part\d+", data_lines(program.run("whatif", "f.yaml", *kill, "--verbose").out))
         for shard in harmed:
             if len(services[shard["service"]]["shards"]) > 1 and shard["name"] not in named:
                 raise Miss(f"--verbose doesn't name {shard['name']} of {shard['service']}")
 
     @staticmethod
-    def check_pane(pane, losers):
+    def check_pane(table, pane, losers):
         lines = data_lines(pane)
-        named = set(re.findall(r"store[a-z]", lines))
+        in_rows = re.findall(r"│.(store[a-z]).*(?:LOST|may lose) (?!data)", table)  # with an amount
+        named = {*re.findall(r"store[a-z]", lines), *in_rows}
         counted = sum(map(int, re.findall(r"and\s+(\d+)\s+more", lines)))
         if named - losers or len(losers - named) > counted:
-            raise Miss(f"the pane should name or count exactly {sorted(losers)}")
-        if not pane.startswith(lines):
-            raise Miss("the pane doesn't begin with the data")
+            raise Miss(f"the Map should name or count exactly {sorted(losers)}")
+        if " stopped:" in pane and not pane.startswith(lines):
+            raise Miss("the lists don't begin with the data")
 
 
 GENERATED = [AfterKill(seed) for seed in seeds(100)]

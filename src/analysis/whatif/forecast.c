@@ -391,7 +391,6 @@ struct impacted_services forecast_count_services(const struct forecast *f)
 		const impact_mask impacts = f->services[service].impacts | inherited[service];
 
 		forecast_total_add(&totals.all, impacts, 1);
-		totals.all.partly_offline += is_partly_offline(impacts, f->services[service].then.missing);
 		if (!service_has_one_replica(m, service))
 			forecast_total_add(&totals.replicated, impacts, 1);
 		totals.all.in_doubt += f->services[service].is_in_doubt && !(impacts & 1u << IMPACT_STOP);

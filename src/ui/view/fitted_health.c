@@ -113,22 +113,22 @@ static void add_part_behind(const struct wording_trial *t, uint32_t n)
 
 /* ---- the state ---- */
 
-/* What follows "would". */
+/* A brief form fits NARROWEST_HEALTH_W. */
 static const struct {
 	const char *whole, *brief;
 } future_states[HEALTH_LEVELS] = {
-	[HEALTH_DEGRADED] = {"be degraded", NULL},
-	[HEALTH_NO_SPARE] = {"have no spare", NULL},
-	[HEALTH_SLOW] = {"be slower", NULL},
-	[HEALTH_PAUSE] = {"pause", NULL},
-	[HEALTH_OVERLOADED] = {"be overloaded", NULL},
-	[HEALTH_CUT_OFF] = {"be cut off", NULL},
-	[HEALTH_SOME_REQUESTS_FAIL] = {"fail some requests", "partly fail"},
-	[HEALTH_NO_READS] = {"stop reads", "stop"},
-	[HEALTH_READ_ONLY] = {"stop writes", "stop"},
-	[HEALTH_STALE_READS] = {"stop writes", "stop"},
-	[HEALTH_DOWN] = {"stop", NULL},
-	[HEALTH_SPLIT_BRAIN] = {"have a split brain", "split"},
+	[HEALTH_DEGRADED] = {"would be degraded", "would degrade"},
+	[HEALTH_NO_SPARE] = {"would have no spare", "no spare then"},
+	[HEALTH_SLOW] = {"would be slower", NULL},
+	[HEALTH_PAUSE] = {"would pause", NULL},
+	[HEALTH_OVERLOADED] = {"would be overloaded", "would overload"},
+	[HEALTH_CUT_OFF] = {"would be cut off", "cut off then"},
+	[HEALTH_SOME_REQUESTS_FAIL] = {"would fail some requests", "part would fail"},
+	[HEALTH_NO_READS] = {"would stop reads", "would stop"},
+	[HEALTH_READ_ONLY] = {"would stop writes", "would stop"},
+	[HEALTH_STALE_READS] = {"would stop writes", "would stop"},
+	[HEALTH_DOWN] = {"would stop", NULL},
+	[HEALTH_SPLIT_BRAIN] = {"would have a split brain", "would split"},
 };
 
 static bool can_word_state(const struct wording_trial *t)
@@ -185,9 +185,8 @@ static void add_future_state(const struct wording_trial *t)
 	const struct service_health *c = t->health;
 	const char *brief = future_states[c->requests].brief;
 
-	sb_addf(t->sb, "would %s",
-	        t->form.state == STATE_BRIEF && brief ? brief : future_states[c->requests].whole);
-	if (c->requests == HEALTH_PAUSE && c->pause > 0)
+	sb_add(t->sb, t->form.state == STATE_BRIEF && brief ? brief : future_states[c->requests].whole);
+	if (c->requests == HEALTH_PAUSE && c->pause > 0 && t->form.state == STATE_WHOLE)
 		sb_add_phrase(t->sb, t->ui->m, " {rough %jd}", c->pause);
 }
 
@@ -239,7 +238,7 @@ static void add_outage(const struct wording_trial *t)
 	if (t->form.state == STATE_GENERIC) {
 		sb_add(t->sb, t->form.loss == LOSS_AS_NOUN ? "stop" : is_partial ? "some stop" : "stops");
 	} else if (is_partial && t->form.part == PART_UNCOUNTED) {
-		add_in_mood(t, says_would(t) ? "would partly stop" : "partly stopped");
+		add_in_mood(t, says_would(t) ? "part would stop" : "partly stopped");
 	} else if (c->stopped > c->nrequests) {
 		add_mixed_stops(t);
 	} else {

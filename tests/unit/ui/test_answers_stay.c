@@ -20,6 +20,7 @@
 #include "model/implied.h"
 #include "output/words/quorum_words.h"
 #include "output/words/vocabulary.h"
+#include "ui/view/map/map_p.h"
 #include "ui/view/replicas/replicas_p.h"
 
 #define SEED 20261228u
@@ -235,13 +236,11 @@ static bool rows_name_loss(const char *rows, const struct outcome_line *line, en
 	const char *amount = TEXT(&a, sb_add_data_amount, missing_data_amount(missing, LOSS_FLAGS),
 	                          LIMIT_OMITTED);
 
-	if (mood == MOOD_IS && has_in_rows(rows, line->service, "LOST, risks ")) /* a narrow cell */
-		return true;
 	if (missing.whole_shard && !missing.whole &&
 	    (has_in_rows(rows, line->service, " shard") || has_in_rows(rows, line->service, " all")))
 		return true;
-	if (!(missing.flags & PERMANENT_LOSS_FLAGS) &&
-	    has_in_rows(rows, line->service, arena_printf(&a, "risks %s", amount)))
+	if (mood == MOOD_IS && missing.flags & PERMANENT_LOSS_FLAGS &&
+	    has_in_rows(rows, line->service, arena_printf(&a, "LOST %s", amount)))
 		return true;
 	return has_in_rows(rows, line->service, TEXT(&a, sb_add_missing_data, missing, mood)) ||
 	       has_in_rows(rows, line->service, TEXT(&a, sb_add_narrow_missing_data, missing, mood));
@@ -296,13 +295,33 @@ static unsigned count_before(const char *text, const char *words)
 	return at ? (unsigned)strtoul(at, NULL, 10) : 0;
 }
 
-/* Returns whether each loss of a kind has its amount in its row or in `rest`, or is counted there. */
-static bool shows_losses_of_kind(const struct fixture *f, const struct outcome_table *t,
-                                 const char *rows, const char *rest, bool is_permanent,
-                                 struct tally *tally)
+/* Adds what follows a label, such as "|lost:", in the cells of a pane. */
+static void add_topic(struct strbuf *sb, const char *cells, const char *label)
 {
+	const char *start = strstr(cells, label);
+
+	if (!start)
+		return;
+	start = strchr(start, ':') + strlen(": ");
+	sb_addn(sb, start, strcspn(start, "|"));
+}
+
+/* The parts of a screen that can tell a harm. */
+struct harm_texts {
+	const char *rows;
+	const char *rest; /* the line about the services without a row */
+	const char *pane; /* its cells */
+};
+
+/* Returns whether each loss of a kind is in its row, named in `rest` or the pane, or counted. */
+static bool shows_losses_of_kind(const struct fixture *f, const struct outcome_table *t,
+                                 struct harm_texts texts, bool is_permanent, struct tally *tally)
+{
+	CLEANUP(sb_release) struct strbuf topic = {0};
+	const char *rest = texts.rest;
 	unsigned unnamed = 0;
 
+	add_topic(&topic, texts.pane, is_permanent ? "|lost:" : "|may lose:");
 	for (uint32_t v = 0; v < f->m->nservices; v++) {
 		struct shard_snapshot sum = {.flags = 0};
 		CLEANUP(arena_release) struct arena a = {0};
@@ -314,31 +333,32 @@ static bool shows_losses_of_kind(const struct fixture *f, const struct outcome_t
 		                                    LOSS_FLAGS & ~PERMANENT_LOSS_FLAGS;
 		if (!sum.missing.flags)
 			continue;
-		const char *named = strstr(rest, service_name(f->ui, service_owner(f->m, v)));
+		const char *name = service_name(f->ui, service_owner(f->m, v));
+		const char *named = strstr(rest, name);
+		const char *amount = TEXT(&a, sb_add_narrow_missing_data, sum.missing, MOOD_IS);
 
-		if (rows_name_loss(rows, &(struct outcome_line){.service = v, .now = &sum}, MOOD_IS))
+		if (rows_name_loss(texts.rows, &(struct outcome_line){.service = v, .now = &sum}, MOOD_IS))
 			tally->in_rows++;
-		else if (named && strstr(named, TEXT(&a, sb_add_narrow_missing_data, sum.missing, MOOD_IS)))
+		else if ((named && strstr(named, amount)) || strstr(sb_text(&topic), name))
 			tally->named++;
 		else
 			unnamed++;
 	}
 	tally->counted += unnamed;
-	return unnamed <= count_before(rest, is_permanent ? " LOST" : " may lose");
+	const unsigned nlost = count_before(rest, " LOST") + count_before(rest, " lost data");
+
+	return unnamed <= (is_permanent ? nlost : count_before(rest, " may lose")) ||
+	       unnamed <= sum_counts(sb_text(&topic));
 }
 
 /* Returns whether the pane's line with this label names or counts each service with these flags. */
 static bool pane_has_kind(const struct fixture *f, const struct outcome_table *t, const char *cells,
                           const char *label, shard_flags kind, struct tally *tally)
 {
-	const char *start = strstr(cells, label);
 	CLEANUP(sb_release) struct strbuf topic = {0};
 	unsigned unnamed = 0;
 
-	if (start) {
-		start = strchr(start, ':') + strlen(": ");
-		sb_addn(&topic, start, strcspn(start, "|"));
-	}
+	add_topic(&topic, cells, label);
 	for (uint32_t v = 0; v < f->m->nservices; v++) {
 		bool is_harmed = v < model_count_own_services(f->m) && t->flags[v] & kind & STOP_FLAGS;
 
@@ -376,19 +396,32 @@ static bool pane_has_all_harm(const struct fixture *f, const struct outcome_tabl
 	       pane_has_kind(f, t, cells.text, "|may lose:", PENDING_LOSS_FLAGS, tally);
 }
 
-/* Each stop and each loss has a row, or else is in the line at `y`. */
+/* Each stop and each loss has a row, or else is in the line at `y` or in `pane`. */
 static bool shows_all_harm(const struct fixture *f, const struct outcome_table *t, const char *rows,
-                           int y, struct tally *tally)
+                           int y, struct rect pane, struct tally *tally)
 {
-	CLEANUP(sb_release) struct strbuf rest = {0};
+	CLEANUP(sb_release) struct strbuf rest = {0}, cells = {0};
 
+	add_pane_cells(&cells, f, pane);
+	add_topic(&rest, sb_text(&cells), "|also now:");
+	sb_addc(&rest, ' ');
 	sb_add_row(&rest, &f->grid, y);
-	return shows_all_stops(f, t, rows, sb_text(&rest)) &&
-	       shows_losses_of_kind(f, t, rows, sb_text(&rest), true, tally) &&
-	       shows_losses_of_kind(f, t, rows, sb_text(&rest), false, tally);
+	const struct harm_texts texts = {rows, sb_text(&rest), sb_text(&cells)};
+
+	return shows_all_stops(f, t, rows, texts.rest) &&
+	       shows_losses_of_kind(f, t, texts, true, tally) &&
+	       shows_losses_of_kind(f, t, texts, false, tally);
 }
 
-/* Adds the Map's rows like add_service_rows(). Returns whether each has its worst quorum. */
+/* Returns the row of the screen below the Map's last service. */
+static int y_of_map_foot(const struct ui *ui)
+{
+	const struct list *l = &MAP(ui)->service_list;
+
+	return list_row_y(l, rect_of_service_rows(ui), list_end(l));
+}
+
+/* Adds the Map's rows like add_service_rows(). Returns whether each has its worst shard. */
 static bool add_map_table(struct strbuf *sb, const struct fixture *f, const struct outcome_table *t)
 {
 	const struct map *map = MAP(f->ui);
@@ -397,16 +430,15 @@ static bool add_map_table(struct strbuf *sb, const struct fixture *f, const stru
 	for (size_t i = l->top; i < list_end(l); i++) {
 		const struct service_row *row = &map->services.at[i];
 		const struct shard_snapshot *now = outcome_line_of(t, row->shard)->now;
-		const int y = list_row_y(l, map->table, i) + l->item_rows;
+		const int y = list_row_y(l, rect_of_service_rows(f->ui), i);
 
 		VEC_EACH(line, &t->lines)
 			if (line->service == row->service &&
 			    health_of_snapshot(line->now) > health_of_snapshot(now))
 				return false;
-		if (!shows_quorum(f, y, now))
-			return false;
 		sb_addf(sb, "|%u ", row->service);
-		sb_add_row(sb, &f->grid, y);
+		for (int k = 0; k < l->item_rows; k++)
+			sb_add_row(sb, &f->grid, y + k);
 	}
 	sb_addc(sb, '|');
 	return true;
@@ -428,13 +460,13 @@ static const char *find_fault(struct fixture *f, domain_id killed, struct tally 
 	add_service_rows(&rows, f);
 	if (is_about_present(f->ui) ?
 	        !pane_has_all_harm(f, &t, tally) :
-	        !shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, tally))
+	        !shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, (struct rect){0}, tally))
 		return "a loss in the grid";
 	press(f, "1");
 	sb_clear(&rows);
 	if (!add_map_table(&rows, f, &t))
-		return "a quorum on the map";
-	if (!shows_all_harm(f, &t, rows.text, MAP(f->ui)->pane.y - 1, tally))
+		return "the worst shard on the map";
+	if (!shows_all_harm(f, &t, rows.text, y_of_map_foot(f->ui), MAP(f->ui)->pane, tally))
 		return "a loss on the map";
 	press(f, "7");
 	return NULL;

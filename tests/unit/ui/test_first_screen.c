@@ -41,14 +41,14 @@ static void blank_rows__go_on_short_screens(void **state)
 
 static void the_tree__gives_up_services_and_then_its_column_of_levels(void **state)
 {
-	struct fixture f = open_text(shop, 200, 50, false);
+	struct fixture f = open_text(shop, 250, 50, false);
 
 	(void)state;
-	assert_shows(row(&f, " a1 "), "a1 node - - catalogue, orders ");
-	ui_render(f.ui, 130, 50, &f.grid);
-	assert_shows(row(&f, " a1 "), "a1 node - - │");
+	assert_shows(row(&f, "  a1 "), "a1 node - - catalogue, orders ");
+	ui_render(f.ui, 200, 50, &f.grid);
+	assert_shows(row(&f, "  a1 "), "a1 node - - │");
 	ui_render(f.ui, 80, 50, &f.grid);
-	assert_shows(row(&f, " a1 "), "a1 - - │");
+	assert_shows(row(&f, "  a1 "), "a1 - - │");
 	assert_shows(screen(&f), "rack›node");
 	release(&f);
 }

@@ -152,7 +152,7 @@ static void compare_tag_with_kill(struct fixture *f, struct rng *r)
 	ui_render(f->ui, 220, 70, &f->grid);
 	press_with_name(f, "1/", d);
 	add_tag(&tag, f, d);
-	assert_hides(press(f, "p"), "Stops");
+	assert_hides(press(f, "p"), "Stop Lose");
 	add_tag(&in_quiz, f, d);
 	assert_string_equal(sb_text(&in_quiz), "");
 	press_with_name(f, "p:kill ", d);
@@ -161,8 +161,8 @@ static void compare_tag_with_kill(struct fixture *f, struct rng *r)
 	VEC_EACH(loss, &f->ui->report.losses)
 		loses_all |= missing_data_amount(loss->missing, LOSS_FLAGS).kind == AMOUNT_ALL;
 	assert_int_equal(atoi(tag.text), nstopped);
-	assert_int_equal(strstr(tag.text, "all") != NULL, loses_all);
-	assert_int_equal(strstr(tag.text, "some") != NULL, f->ui->report.losses.len && !loses_all);
+	assert_int_equal(atoi(strrchr(tag.text, ' ')), f->ui->report.losses.len);
+	assert_int_equal(strchr(tag.text, '*') != NULL, loses_all);
 }
 
 static void a_tag__tells_what_the_kill_does(void **state)
@@ -205,7 +205,7 @@ static void assert_amounts(const char *shown)
 {
 	regex_t bare;
 
-	assert_false(regcomp(&bare, "(needs [0-9]|down|only) .*(may lose|LOST|loses|pauses)$",
+	assert_false(regcomp(&bare, "(needs [0-9]|down|only) .*(may lose|LOST|loses|data (at )?risk|pauses)$",
 	                     REG_EXTENDED | REG_NEWLINE));
 	if (!regexec(&bare, shown, 0, NULL, 0) && !strstr(shown, "also now:") &&
 	    !strstr(shown, "would stop:") && !strstr(shown, "may lose:") && !strstr(shown, "lost:"))

@@ -21,10 +21,11 @@ static void first_screen__answers_before_it_is_asked(void **state)
 {
 	(void)state;
 	struct fixture f = open_example();
+
+	assert_shows(row(&f, "solo !"), "would stop, may lose all data");
 	const char *s = screen(&f);
 
 	assert_shows(s, " ALL SERVICES UP\n");
-	assert_shows(s, "solo (all data)");
 	assert_shows(s, " feed ");
 	assert_shows(s, "If eu fails -");
 	assert_shows(s, "Nothing real is touched.");

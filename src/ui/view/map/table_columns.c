@@ -185,6 +185,8 @@ static void widen_strip_columns(const struct ui *ui, struct service_columns *c,
 		widen_column(&c->cell_w, n->marks_w + 1 + OUTSIDE_QUORUM_W, &left);
 	widen_column(&c->now_w, STOP_AND_DATA_W, &left);
 	widen_column(&c->cell_w, n->cell_w, &left);
+	if (ui->m->nunknowns) /* for the sign of a doubt */
+		widen_column(&c->names_w, n->names_w + 1, &left);
 	if (n->has_long_quorums)
 		widen_column(&c->cell_w, n->marks_w + 1 + USUAL_QUORUM_W, &left);
 	widen_column(&c->now_w, STOP_AND_WRITES_W, &left);

@@ -40,7 +40,7 @@ static uint32_t count_hidden(const struct ui *ui, const struct damage *d, enum d
 	return n;
 }
 
-/* Adds "3 stopped, 1 in doubt", with at most `nkinds` kinds, and "more harm" for the others. */
+/* Adds "3 stopped, 1 in doubt", with at most `nkinds` kinds, and an ellipsis for the others. */
 static void add_hidden_harm(struct strbuf *sb, const struct ui *ui, const struct damage *d,
                             size_t nkinds)
 {

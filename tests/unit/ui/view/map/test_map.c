@@ -44,28 +44,71 @@ static void the_first_selection__is_the_grids_and_is_opened_to_its_harm(void **s
 	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	assert_shows(screen(&f), "would stop: db, web");
-	assert_shows(screen(&f), "may lose:   db (up to 5 s)");
+	assert_shows(row(&f, " db "), "would stop writes, may lose 5 s");
+	assert_shows(row(&f, " web "), "would wait for db");
 	assert_string_equal(selected_name(&f), "west");
-	assert_shows(row(&f, " w2 "), " 2 some");
+	assert_shows(row(&f, " w2 "), " 2 1 │");
 	assert_false(has_row(&f, "e1"));
 	release(&f);
 }
 
 static void the_table__shows_the_present_whatever_is_selected(void **state)
 {
-	struct fixture f = open_text(SHOP, 120, 36, false);
+	struct fixture f = open_text(SHOP, 160, 36, false);
 
 	(void)state;
-	assert_shows(row(&f, "• db"), "primary + 1 running safe stale read-only, may lose");
-	assert_hides(screen(&f), "• web");
-	assert_shows(press(&f, "K"), "db: stale read-only (primary down)");
-	assert_shows(screen(&f), "web: waits for db");
+	assert_hides(screen(&f), "Now");
+	assert_shows(press(&f, "K"), "db: its primary was in west, and failover is manual");
 	assert_shows(screen(&f), "bring back west");
-	assert_shows(press(&f, "/east<Enter>"), "may lose:   db (all data)");
-	assert_shows(row(&f, "• db"), "primary down STALE READ-ONLY may lose up to 5 s down");
-	assert_shows(row(&f, "• config"), "2 up, needs 2 no spare safe down");
-	assert_shows(row(&f, "▾ east"), "+1 all");
+	assert_shows(row(&f, "│ web"), "WAITS FOR db");
+	press(&f, "/east<Enter>");
+	assert_shows(row(&f, "│ db"), "primary down STALE READ-ONLY, may lose");
+	assert_shows(row(&f, "│ db"), "may lose all");
+	assert_shows(row(&f, "│ config"), "2 up, needs 2 no spare would stop");
+	assert_shows(row(&f, "+1   1*"), "east");
+	release(&f);
+}
+
+static void a_kill__crosses_out_marks_and_moves_no_cell(void **state)
+{
+	struct fixture f = open_text(SHOP, 80, 24, false);
+
+	(void)state;
+	assert_shows(row(&f, " config "), "★ ● ● needs 2 would have no spare");
+	const struct service_columns before = MAP(f.ui)->service_columns;
+	const int x = MAP(f.ui)->table.x;
+
+	press(&f, "K");
+	assert_shows(row(&f, " config "), "★ ● ✕ needs 2 no spare");
+	assert_int_equal(MAP(f.ui)->table.x, x);
+	assert_int_equal(MAP(f.ui)->service_columns.names_w, before.names_w);
+	assert_int_equal(MAP(f.ui)->service_columns.cell_w, before.cell_w);
+	press(&f, "u/east<Enter>K");
+	assert_shows(row(&f, " config "), "✕ ● ● needs 2"); /* either could win the election */
+	release(&f);
+}
+
+static void quiz_mode__shows_marks_but_no_answer(void **state)
+{
+	struct fixture f = open_text(SHOP, 80, 24, false);
+
+	(void)state;
+	assert_hides(press(&f, "p"), "would");
+	assert_hides(screen(&f), "lose");
+	assert_hides(screen(&f), "why:");
+	assert_shows(row(&f, " config "), "★ ● ● needs 2");
+	release(&f);
+}
+
+static void dead_branches__fold_before_living_domains_leave(void **state)
+{
+	struct fixture f = open_text(SHOP, 80, 16, false);
+
+	(void)state;
+	press(&f, "K");
+	assert_true(has_row(&f, "east") && has_row(&f, "north") && has_row(&f, "west"));
+	assert_true(MAP(f.ui)->list.n <= MAP(f.ui)->list.rows);
+	assert_false(has_row(&f, "w1"));
 	release(&f);
 }
 
@@ -90,15 +133,16 @@ static void too_many_services__have_the_worst_first_and_the_rest_counted(void **
 	struct fixture f = open_crowded(80, 24);
 
 	(void)state;
-	assert_shows(press(&f, ":kill n3<Enter>"), "20 more  17 stopped; 17 may lose data");
+	assert_shows(press(&f, ":kill n3<Enter>"), "20 more: 17 stopped, 17 may lose data");
 	assert_hides(screen(&f), "config");
 	press(&f, "u:kill w2<Enter>l");
-	assert_shows(screen(&f), ">db");
+	assert_shows(screen(&f), ">web");
+	assert_shows(screen(&f), "20 more, all running");
 	for (uint32_t i = 0; i < f.m->nservices; i++) {
 		assert_ptr_equal(map_selected_service(f.ui), &MAP(f.ui)->services.at[i]);
 		press(&f, "j");
 	}
-	assert_shows(screen(&f), "2 stopped (db and web); db may lose 5 s");
+	assert_shows(screen(&f), "20 more: 2 stopped, 1 may lose data");
 	release(&f);
 }
 
@@ -108,11 +152,11 @@ static void narrow_screens__stack_the_lists_or_show_one(void **state)
 
 	(void)state;
 	assert_shows(press(&f, "K"), "DEAD");
-	assert_shows(screen(&f), "may lose up to 5 s");
+	assert_shows(screen(&f), "may lose 5 s of writes");
 	ui_render(f.ui, 40, 12, &f.grid);
 	assert_shows(screen(&f), "→ services");
-	assert_hides(screen(&f), "primary down");
-	assert_shows(press(&f, "ll"), "primary down");
+	assert_hides(screen(&f), "no primary");
+	assert_shows(press(&f, "ll"), "no primary");
 	assert_hides(screen(&f), "DEAD");
 	release(&f);
 }
@@ -192,14 +236,14 @@ static void service__has_its_replicas_on_the_map(void **state)
 	struct fixture f = open_text(SHOP, 100, 24, false);
 
 	(void)state;
-	assert_hides(press(&f, "/db<Enter>"), "Stops");
+	assert_hides(press(&f, "/db<Enter>"), "Stop Lose");
 	assert_shows(row(&f, "     w2 "), "★ │");
 	assert_shows(row(&f, "▸ east"), "○ e3 │");
 	press(&f, "k");
 	assert_shows(row(&f, "▸ east"), "● e2 │");
 	press(&f, "jv:kill w2<Enter>");
 	assert_shows(row(&f, "    w2 "), "✕ │");
-	assert_shows(press(&f, "v"), "Stops");
+	assert_shows(press(&f, "v"), "Stop Lose");
 	release(&f);
 }
 
@@ -282,16 +326,20 @@ static void the_layout__stays_when_the_cursor_moves_or_a_zoom_is_undone(void **s
 	}
 }
 
-static void the_grid__is_below_the_table_if_it_fits(void **state)
+static void the_table__is_the_grid_if_its_columns_fit(void **state)
 {
 	struct fixture f = open_text(SHOP, 120, 36, false);
 
 	(void)state;
+	press(&f, "/west<Enter>");
 	assert_shows(row(&f, "★ e1"), "config ★ e1 ● n1 ● w1");
 	press(&f, "K");
 	assert_shows(row(&f, "○ e3"), "db ○ e3 · ✕ w2");
-	ui_render(f.ui, 120, 12, &f.grid);
+	click_in(&f, "Quorum", "north", false);
+	assert_string_equal(selected_name(&f), "north");
+	ui_render(f.ui, 80, 24, &f.grid);
 	assert_hides(screen(&f), "○ e3");
+	assert_shows(row(&f, "│ db"), "✕ ○ no primary");
 	release(&f);
 }
 
@@ -301,7 +349,10 @@ int main(void)
 		cmocka_unit_test(a_domain__says_what_it_holds_and_only_its_own_findings),
 		cmocka_unit_test(arrows_and_clicks__open_and_fold_one_row),
 		cmocka_unit_test(the_layout__stays_when_the_cursor_moves_or_a_zoom_is_undone),
-		cmocka_unit_test(the_grid__is_below_the_table_if_it_fits),
+		cmocka_unit_test(the_table__is_the_grid_if_its_columns_fit),
+		cmocka_unit_test(a_kill__crosses_out_marks_and_moves_no_cell),
+		cmocka_unit_test(quiz_mode__shows_marks_but_no_answer),
+		cmocka_unit_test(dead_branches__fold_before_living_domains_leave),
 		cmocka_unit_test(the_first_selection__is_the_grids_and_is_opened_to_its_harm),
 		cmocka_unit_test(the_table__shows_the_present_whatever_is_selected),
 		cmocka_unit_test(a_service__has_its_replicas_its_reason_and_its_way_out),

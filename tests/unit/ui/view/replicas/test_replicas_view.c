@@ -162,7 +162,7 @@ static void matrix__is_the_grid_mode(void **state)
 	(void)state;
 	assert_shows(press(&f, "5m"), "If this AZ fails");
 	assert_true(ui_shows_grid(f.ui));
-	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " down, may lose running running");
+	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " down, data risk running running");
 	assert_shows(press(&f, "ttt"), "If this AZ fails: data");
 	assert_hides(row(&f, "sessions !"), "down");
 	assert_shows(press(&f, "<Esc>"), SAYS_WOULD_STOP);
@@ -478,7 +478,7 @@ static void details__have_the_whole_pane_and_follow_the_state(void **state)
 	struct fixture f = open_grid(shop, 80, 20, false);
 
 	(void)state;
-	assert_shows(press(&f, "K"), "press 3 for reasons");
+	assert_shows(press(&f, "K"), "press 3 for details");
 	assert_hides(screen(&f), "or, if zone-b");
 	assert_shows(press(&f, "3"), "or, if zone-b");
 	assert_int_equal(f.ui->focus, VIEW_DETAILS);

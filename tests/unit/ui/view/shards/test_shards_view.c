@@ -207,6 +207,8 @@ static void no_word__hides_its_own_row(void **state)
 			const char *name = strtok_r(text + 1, " ", &rest);
 
 			for (const char *word; (word = strtok_r(NULL, " ,:", &rest)); nwords++) {
+				if (strstr(word, "..")) /* a cut name is no word */
+					continue;
 				shards_set_filter(f.ui, word);
 				assert_shows(listed_names(&f), name);
 			}
