@@ -21,7 +21,7 @@ PART = "(azs)"  # in the name of a service that the loader adds
 CONTROLLERS = "control"  # the slides have them in the grid, and ask nothing about them
 OTHER_WORDS = "other words"
 
-STOPS = r"DOWN|READ-ONLY|NO READS|STALE R|WAITS|STOP"
+STOPS = r"DOWN|READ-ONLY|NO READS|STALE R|WAIT|STOP"
 SPLITS = r"SPLIT BRAIN|TWO LEADERS|2 LEADERS|BOTH WRITE"
 FAILS_SOME = r"SOME REQUESTS FAIL|SOME FAIL|some requests fail|partly up"
 CALM_BADGES = r"ALL SERVICES UP|NO SPARE|(?<!DATA )AT RISK|PAUSE"

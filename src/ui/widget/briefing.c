@@ -325,7 +325,13 @@ static void deal_rows_up_to(struct briefing_topic *topic, int wanted, int *left)
 /* Each vital topic gets a row before any gets a second. */
 static void deal_vital_rows(struct briefing *b, struct item_room room, int *left)
 {
-	deal_rows(b, TOPIC_HARM, TOPIC_WARNING, left);
+	enum { WORST_HARMS = 3 }; /* lost, may lose and stopped; the way out precedes the others */
+
+	VEC_EACH(topic, &b->topics)
+		if (topic->kind == TOPIC_WAY && *left > WORST_HARMS)
+			deal_rows_up_to(topic, 1, left);
+	VEC_EACH(topic, &b->topics)
+		deal_rows_up_to(topic, topic->kind <= TOPIC_WARNING, left);
 	VEC_EACH(topic, &b->topics)
 		deal_rows_up_to(topic, is_vital(topic), left);
 	VEC_EACH(topic, &b->topics)
