@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "model/labels.h"
+#include "model/unknowns.h"
 
 enum { MEASURED_SERVICES = 200, MEASURED_SHARDS = 20 };
 
@@ -30,6 +31,7 @@ enum {
 
 struct table_needs {
 	int names_w, least_names_w; /* with the second one, the names still differ */
+	int doubted_names_w;        /* with a sign for each service that can be in doubt */
 	int marks_w, spaced_marks_w;
 	int cell_w, spaced_cell_w; /* these marks, and the shortest text beside them */
 	bool has_long_quorums;
@@ -58,6 +60,10 @@ static void measure_label(const struct ui *ui, const struct service_row *row, st
 
 	n->names_w = larger(n->names_w, least(name_w + after_w, LONGEST_LABEL_W));
 	n->least_names_w = larger(n->least_names_w, least_w + after_w);
+	UNKNOWNS_EACH(unknown, ui->m, row->service)
+		if (unknown_is_open(unknown))
+			n->doubted_names_w = larger(n->doubted_names_w,
+			                            least(name_w + after_w, LONGEST_LABEL_W) + 1);
 }
 
 static void measure_shard(const struct model *m, uint32_t shard, struct table_needs *n)
@@ -185,14 +191,13 @@ static void widen_strip_columns(const struct ui *ui, struct service_columns *c,
 		widen_column(&c->cell_w, n->marks_w + 1 + OUTSIDE_QUORUM_W, &left);
 	widen_column(&c->now_w, STOP_AND_DATA_W, &left);
 	widen_column(&c->cell_w, n->cell_w, &left);
-	if (ui->m->nunknowns) /* for the sign of a doubt */
-		widen_column(&c->names_w, n->names_w + 1, &left);
 	if (n->has_long_quorums)
 		widen_column(&c->cell_w, n->marks_w + 1 + USUAL_QUORUM_W, &left);
 	widen_column(&c->now_w, STOP_AND_WRITES_W, &left);
 	c->is_spaced = try_column_width(&c->cell_w, n->spaced_cell_w, &left);
 	c->marks_w = least(c->is_spaced ? n->spaced_marks_w : n->marks_w,
 	                   c->cell_w - 1 - BARE_QUORUM_W);
+	widen_column(&c->names_w, n->doubted_names_w, &left);
 	if (try_column_width(&c->cell_w, c->marks_w + 2 + USUAL_QUORUM_W, &left))
 		c->marks_w++;
 	if (n->has_long_quorums)
