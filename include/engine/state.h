@@ -255,6 +255,8 @@ const struct outcome *state_outcome(const struct state *s, uint32_t shard);
  */
 enum availability state_client_writes(const struct state *s, uint32_t shard, domain_id where);
 enum availability state_client_reads(const struct state *s, uint32_t shard, domain_id where);
+/* Returns whether the replica with this index accepts writes from the clients that reach it. */
+bool state_replica_accepts_writes(const struct state *s, uint32_t shard, uint32_t replica);
 /*
  * Returns whether clients in `d`, a domain at semantics_local_quorum_level(), are sure to have a
  * quorum for `target`, which is writes or reads. In fallback mode, that is only sure if all domains
@@ -291,6 +293,7 @@ struct term_result {
 	uint32_t have, need;
 	uint32_t of;                /* configured votes or domains */
 	bool holds, partial;        /* `partial`: it holds only for the clients in some domains */
+	bool counts_sites;          /* the numbers are of the two sites and their witness */
 	/* scoped: the first domain without enough votes, or NO_DOMAIN, and its votes */
 	domain_id short_domain;
 	uint32_t short_have, short_need;

@@ -419,6 +419,10 @@ KEY(ARBITER_VOTES, "arbiter_votes", BEHAVIOR_WORD, MEMBER(arbiters_break_ties), 
 		 "They break ties: if the number of other votes is even, a majority of the arbiters "
 		 "casts one vote. This needs 'electorate: configured'."}))
 
+KEY(STRETCHED_OVER, "stretched_over", BEHAVIOR_LEVEL, MEMBER(stretched_over),
+	.help = "The level of two sites that mirror each other. 'majority' in 'write' and 'read' then "
+	        "means both sites, or one site and the witness.")
+
 KEY(START_EMPTY, "start_empty", BEHAVIOR_WORD, MEMBER(starts_empty), .preset = "never",
 	.help = "Whether a shard can start again after all of its data is lost.",
 	CHOICES(

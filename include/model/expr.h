@@ -28,6 +28,8 @@ struct term {
 	enum scope_kind scope;
 	uint32_t scope_number; /* for SCOPE_NUMBER; `any` is 1 */
 	uint8_t level;         /* level of the domains, from 1; 0 for SCOPE_WHOLE */
+	/* for a majority of the whole shard: the level of the sites that vote instead, or 0 */
+	uint8_t site_level;
 };
 
 struct expr {

@@ -297,6 +297,10 @@ struct semantics {
 	 * votes
 	 */
 	bool arbiters_break_ties;
+	/* the level of two sites that vote as a whole, or 0: see engine/verdict/shard/two_sites.c */
+	uint8_t stretched_over;
+	/* where hosts and sites disagree, either count is enough. An unknown has the other case. */
+	bool trusts_either_count;
 	/* `catch_up: new`: a replica that returns gets only new writes, so it lacks the others */
 	bool keeps_gaps;
 	enum empty_start starts_empty;
@@ -429,6 +433,11 @@ static inline bool semantics_wait_for_data(const struct semantics *sem)
 static inline bool semantics_write_alone(const struct semantics *sem)
 {
 	return !sem->has_leader && (sem->fencing == FENCING_NONE || sem->restart == RESTART_ANY);
+}
+/* Returns whether it has no side to choose in a partition: it has neither a leader nor data. */
+static inline bool semantics_serve_on_each_side(const struct semantics *sem)
+{
+	return !sem->has_leader && (!sem->min_fragments || sem->data_in == DATA_IN_NONE);
 }
 /* Returns whether a quorum replaces failed voters, usually by the nearest standbys. */
 static inline bool semantics_have_nearest_standbys(const struct semantics *sem)

@@ -144,6 +144,30 @@ static void resolve_manager(const struct role_counts *counts, struct semantics *
 	}
 }
 
+/* Lets the sites of a level vote in each majority of the whole shard. */
+static void let_sites_vote(struct resolver *r, struct expr *e, uint8_t level)
+{
+	struct term *terms = arena_copy(r->arena, e->terms, e->nterms * sizeof(*terms));
+
+	ARRAY_EACH(term, terms, e->nterms)
+		if (term->count == COUNT_MAJORITY && term->scope == SCOPE_WHOLE)
+			term->site_level = level;
+	e->terms = terms;
+}
+
+/* Acknowledgments still count hosts, because they say how many copies a write has. */
+static void resolve_sites(struct resolver *r, struct semantics *sem)
+{
+	if (!sem->stretched_over || sem->copies.n || r->nerrors)
+		return;
+	let_sites_vote(r, &sem->quorums.write, sem->stretched_over);
+	let_sites_vote(r, &sem->quorums.read, sem->stretched_over);
+	if (!sem->has_fallback)
+		return;
+	let_sites_vote(r, &sem->fallback.write, sem->stretched_over);
+	let_sites_vote(r, &sem->fallback.read, sem->stretched_over);
+}
+
 static void resolve_duration(struct resolver *r, const char *text, duration *ret)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
@@ -184,6 +208,7 @@ uint32_t quorums_resolve(const struct model *m, const struct quorum_texts *texts
 		resolve_fallback(&r, sem);
 	if (semantics_can_lower_quorum(sem) && !r.nerrors)
 		resolve_lowered(&r, sem);
+	resolve_sites(&r, sem);
 	resolve_manager(counts, sem);
 	resolve_others(&r, sem);
 	return r.nerrors;

@@ -9,9 +9,12 @@
 
 static void mark_levels(const struct expr *e, bool *used)
 {
-	for (uint32_t i = 0; i < e->nterms; i++)
-		if (e->terms[i].scope != SCOPE_WHOLE)
-			used[e->terms[i].level] = true;
+	ARRAY_EACH(term, e->terms, e->nterms) {
+		if (term->scope != SCOPE_WHOLE)
+			used[term->level] = true;
+		if (term->site_level)
+			used[term->site_level] = true;
+	}
 }
 
 static void mark_quorums(const struct quorums *q, bool *used)

@@ -39,6 +39,7 @@ static uint64_t hash_behavior(const struct model *m)
 		s->handover == HANDOVER_LOSSY,
 		s->pauses,
 		s->arbiters_break_ties,
+		s->stretched_over,
 		s->keeps_gaps,
 		s->starts_empty,
 		s->lowering,

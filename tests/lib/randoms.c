@@ -376,6 +376,8 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_add(sb, "    standby_needs: voter\n");
 	if (plays(p, PLAY_SEATS) && rng_percent(r, 25))
 		sb_add(sb, "    arbiter_votes: ties\n");
+	else if (plays(p, PLAY_SEATS) && r->state % 3 == 0)
+		sb_addf(sb, "    stretched_over: %s\n", plan_levels[0]);
 	if (plays(p, PLAY_RESTART) && rng_percent(r, 35))
 		sb_addf(sb, "    restart: %s\n", PICK(r, restarts));
 	if (plays(p, PLAY_PARTIAL) && rng_percent(r, 15))

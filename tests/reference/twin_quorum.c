@@ -155,6 +155,39 @@ static set inside(const struct shard_facts *s, set members, domain_id domain, un
 	return in;
 }
 
+/* Applies the rules for two sites and a witness in docs/reference/custom-systems.md. */
+static bool sites_agree(const struct shard_facts *s, unsigned level, set with_data, set witnesses,
+                        set have, bool by_hosts)
+{
+	if (!with_data)
+		return by_hosts;
+	const domain_id one = twin_domain_of_level(s->m, s->places[first_of(with_data)], level);
+	const set first = inside(s, with_data, one, level), second = with_data & ~first;
+
+	if (!second)
+		return by_hosts;
+	const domain_id other = twin_domain_of_level(s->m, s->places[first_of(second)], level);
+
+	if (one == NO_DOMAIN || other == NO_DOMAIN || inside(s, second, other, level) != second)
+		return by_hosts;
+	const set parties[] = {first, second, witnesses};
+	bool by_sites = false, has_two = false;
+
+	for (int i = 0; i < 3; i++) {
+		const set a = parties[i], b = parties[(i + 1) % 3];
+
+		if (a && b && !((a | b) & ~have))
+			return true;
+		has_two |= (a & have) && (b & have);
+		by_sites |= 2 * size_of(a & have) > size_of(a) && 2 * size_of(b & have) > size_of(b);
+	}
+	if (!has_two)
+		return false;
+	if (size_of(first) == size_of(second) || by_hosts == by_sites)
+		return by_hosts;
+	return s->sem->trusts_either_count;
+}
+
 /* Counts the domains that have enough of their own replicas. */
 static enum availability term_satisfied(const struct shard_facts *s, const struct term *t, set configured, set have)
 {
@@ -224,7 +257,13 @@ enum availability twin_satisfied(const struct shard_facts *s, const struct expr 
 
 	for (uint32_t i = 0; i < e->nterms; i++) {
 		enum availability one = term_satisfied(s, &e->terms[i], counted, have);
+		const set with_data = counted & voters(c);
 
+		if (e->terms[i].site_level)
+			one = sites_agree(s, e->terms[i].site_level, with_data, counted & ~with_data, have,
+			                  one == AVAILABLE_YES) ?
+			          AVAILABLE_YES :
+			          AVAILABLE_NO;
 		if (one == AVAILABLE_NO)
 			return AVAILABLE_NO;
 		if (one == AVAILABLE_PARTIAL)

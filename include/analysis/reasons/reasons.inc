@@ -31,6 +31,8 @@ REASON(NO_DOMAIN_WITH_VOTES, "no domain at level {level} has enough {member}s to
        "[is|are] needed{votes there}")
 REASON(SOME_LOCAL_QUORUMS, "only {have} of {of} domains at level {level} [has|have] enough {member}s "
        "to {purpose}{votes there}")
+REASON(ENOUGH_SITES, "it has both sites, or one site and the witness, as it needs to {purpose}")
+REASON(FEW_SITES, "it needs both sites, or one site and the witness, to {purpose}")
 REASON(FEW_CONFIGURED, "{need} {member}s are needed to {purpose}, but only {of} are {counted}")
 REASON(FEW_DOMAINS_CONFIGURED, "{member}s in {need} domains at level {level} are needed to {purpose}, "
        "but only {of} are {counted}")

@@ -103,6 +103,9 @@ static void add_term(struct reason_list *list, const struct term_result *t,
 		r.level = t->term->level;
 		r.have = 0;
 		push_reason(list, r);
+	} else if (t->counts_sites) {
+		r.kind = t->holds ? REASON_ENOUGH_SITES : REASON_FEW_SITES;
+		push_reason(list, r);
 	} else if (!is_scoped) {
 		add_votes(list, counted, r);
 	} else if (t->of == 1 && t->scarce_domain != NO_DOMAIN) {

@@ -36,6 +36,28 @@ static uint32_t count_answering(const struct placement_class *f, int e)
 	return n;
 }
 
+/* Returns whether all data of a stretched cluster is in one domain of the level of its sites. */
+static bool has_one_data_site(const struct check *c, const struct placement_class *f)
+{
+	const uint8_t level = c->sv->sem.stretched_over;
+
+	for (uint16_t i = 1; level && i < f->n; i++)
+		if (role_info[f->roles[i]].votes && role_info[f->roles[i]].holds_data &&
+		    placement_class_first_in_domain(f, level, i) != 0)
+			return false;
+	return level;
+}
+
+static void explain_single_site(const struct check *c, struct finding_text *ret)
+{
+	const uint8_t level = c->sv->sem.stretched_over;
+
+	sb_add_phrase(&ret->why, c->m, "all its data is in one {level %u}, and a witness has none",
+	              level);
+	sb_add_phrase(&ret->hint, c->m, "list a copy in a second {level %u}", level);
+	sb_add(&ret->alternative, "set 'site' to a level that separates its copies");
+}
+
 static void describe_impossible(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
 	const struct placement_class *fp = class_of(c, shard);
@@ -64,6 +86,10 @@ static void describe_impossible(const struct check *c, uint32_t shard, struct fi
 	              is->expr->text);
 	if (is_by_quorum_key && has_only_primary_as_voter(fp)) {
 		explain_quorum_of_primary(ret);
+		return;
+	}
+	if (e == EXPR_ACK && has_one_data_site(c, fp)) {
+		explain_single_site(c, ret);
 		return;
 	}
 	sb_add_phrase(&ret->why, NULL, "it has {count %u} [voting replica|voting replicas]", voters);
@@ -110,6 +136,12 @@ static bool has_local_quorums(const struct check *c, const struct placement_clas
 	return false;
 }
 
+/* Returns whether a witness breaks the tie between sites that vote as a whole. */
+static bool has_witness_for_sites(const struct semantics *sem, const struct placement_class *f)
+{
+	return sem->stretched_over && memchr(f->roles, ROLE_ARBITER, f->n);
+}
+
 /*
  * Excludes erasure coding, where the number of replicas follows from the parity. If failed replicas
  * lose their votes, an even number tolerates one more consecutive failure.
@@ -124,7 +156,7 @@ static bool has_even_voters(const struct check *c, uint32_t class)
 	return n > 0 && n % 2 == 0 && write->nterms == 1 && write->terms[0].scope == SCOPE_WHOLE &&
 	       write->terms[0].count == COUNT_MAJORITY && sem->min_fragments <= 1 &&
 	       !(semantics_count_current_members(sem) && n > 2 && sem->floor < n) &&
-	       !has_local_quorums(c, fp);
+	       !has_local_quorums(c, fp) && !has_witness_for_sites(sem, fp);
 }
 
 static void describe_even(const struct check *c, uint32_t shard, struct finding_text *ret)

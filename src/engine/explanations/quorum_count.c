@@ -78,6 +78,11 @@ static struct quorum_count count_term(const struct shard_why *w, const struct te
 {
 	struct quorum_count c = {.up = t->have, .needed = t->need, .of = t->of};
 
+	if (t->counts_sites) {
+		c.unit = UNIT_DOMAINS;
+		c.level = t->term->site_level;
+		return c;
+	}
 	if (t->term->scope == SCOPE_WHOLE) {
 		if (t->need == 1 && w->min_fragments && shard_semantics(w->model, w->shard)->has_witness)
 			c = count_without_witnesses(w);

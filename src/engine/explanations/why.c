@@ -48,6 +48,7 @@ static void tally_quorum_terms(const struct explained *x, const struct serving *
 			.of = c.of,
 			.holds = c.holds,
 			.partial = c.partial,
+			.counts_sites = c.counts_sites,
 			.short_domain = find_local_domain(x, sv, &e->terms[i], c.short_domain),
 			.short_have = c.short_have,
 			.short_need = c.short_need,
@@ -286,12 +287,6 @@ static void explain_returns(const struct eval *ev, struct shard_why *ret)
 	                    sv->reads == AVAILABLE_NO && has_no_synced_copy(sv, sv->view.faults);
 }
 
-/* Instances without a leader and without data, such as name servers, have no side to choose. */
-static bool serves_on_each_side(const struct semantics *sem)
-{
-	return !sem->has_leader && (!sem->min_fragments || sem->data_in == DATA_IN_NONE);
-}
-
 /*
  * Ranks equal sides so that the reported one comes last. Returns false if a coordinator or a
  * provider breaks the tie, or if both sides may go on.
@@ -316,7 +311,7 @@ static bool is_side_guessed(struct engine *e, transition_id s)
 	uint8_t reversed[MAX_REPLICAS], unequal = 0;
 
 	if (!after.partition || after.placements || transition_outcome(e, s)->writes == AVAILABLE_NO ||
-	    serves_on_each_side(after.class->sem))
+	    semantics_serve_on_each_side(after.class->sem))
 		return false;
 	struct partition other = *after.partition;
 	for (uint16_t part = 0; part < other.nparts; part++) {

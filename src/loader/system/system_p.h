@@ -96,6 +96,8 @@ struct parameter {
 	bool is_of_replica;   /* only some of its replicas do */
 	bool is_implied;      /* the service sets it only through its `version` or other settings */
 	bool redefined;       /* a system of the file has another default than the built-in one */
+	/* the system whose `stretched_over` it is, for which only replicas with data count; or NULL */
+	const struct system *stretches;
 	bool used;            /* results depend on it; set by find_used_parameters() */
 	const char *written;  /* if `is_set`: name used by the service, which can be an alias */
 	struct choice *choices;
@@ -448,6 +450,11 @@ struct scalar evaluate_setting(const struct system_use *u, struct scalar s);
 
 /* ---- default_roles.c ---- */
 
+/*
+ * Returns the role that the file gives a replica, also before its system has translated the
+ * product's own words. One without a role, or with a word that depends on more, counts as a voter.
+ */
+enum role role_meant_in(const struct loader *l, const struct system *system, uint8_t written);
 /* Sets the roles of the service's replicas that depend on its system. */
 void set_default_roles(const struct system_use *u);
 /* Returns the role that a product has for both a voter and a second cluster, or -1. */
@@ -1056,6 +1063,21 @@ bool has_bounds(const parameter_list *params);
  * replicas.
  */
 void check_bounds(struct loader *l, const parameter_list *params, const struct role_counts *counts);
+
+/* ---- stretched_sites.c ---- */
+
+/* Returns whether a shard has voters with data in several domains of a level. */
+bool has_data_in_two_domains(const struct loader *l, const struct system *system,
+                             const struct service *s, unsigned level);
+/* Returns whether a shard has two sites with different numbers of hosts. */
+bool has_unequal_sites(const struct system_use *u);
+/* Raises the doubt about failures on which counting their hosts and counting sites disagree. */
+void suspect_unequal_sites(const struct system_use *u, const struct service_draft *draft);
+/*
+ * Removes the fallback of a stretched cluster whose `ack` fails even with everything up. It would
+ * always be in that mode, and seem to lose writes in any failure.
+ */
+void drop_permanent_fallback(const struct system_use *u);
 
 /* ---- topology_defaults.c ---- */
 

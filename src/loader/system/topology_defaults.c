@@ -97,6 +97,8 @@ static bool is_fitting_level(const struct loader *l, const struct parameter *p, 
 		pair |= !strcmp(p->pairs.at[i], name);
 	if (p->sites <= 1)
 		return count_domains_above(b, s, level, 1, false);
+	if (p->stretches)
+		return has_data_in_two_domains(l, p->stretches, s, level);
 	/* if the file defines its levels, a replica can be a site of its own */
 	uint32_t sites = count_domains_above(b, s, level, 3, l->levels_pos.line);
 	return pair ? sites == 2 : sites >= 2;
@@ -145,10 +147,20 @@ static bool separates_remote_replicas(const struct system *system, const struct 
 	       is_field_set_by(system, SYSTEM_OUTSIDE, p);
 }
 
+/* Returns the widest level that separates the copies of a stretched cluster, or 0. */
+static unsigned level_between_copies(const struct loader *l, const struct system *system,
+                                     const struct service *s)
+{
+	for (unsigned level = 1; level <= l->builder.model->nlevels; level++)
+		if (has_data_in_two_domains(l, system, s, level))
+			return level;
+	return 0;
+}
+
 /*
  * Returns the first level of p->above that fits, as the file calls it. Remote replicas are
- * otherwise those in other domains of a level with another name. If there is none, returns "root"
- * or, for several sites, the default.
+ * otherwise those in other domains of a level with another name, and the sites of a stretched
+ * cluster can be racks or hosts. If there is none, returns "root" or, for several sites, the default.
  */
 static const char *level_above(const struct loader *l, const struct system *system,
                                const struct parameter *p, const struct service *s)
@@ -159,6 +171,8 @@ static const char *level_above(const struct loader *l, const struct system *syst
 
 	if (!level && has_remote)
 		level = possible_level_above(l, p, s);
+	if (!level && p->stretches)
+		level = level_between_copies(l, system, s);
 	if (level || p->sites <= 1)
 		return level_label(m, level);
 	level = level_meant(m, p->value.text, strlen(p->value.text));
@@ -218,6 +232,7 @@ void take_defaults_from_topology(struct loader *l, const struct system *system,
 	VEC_EACH(p, params) {
 		if (p->is_set || (!p->above.n && !p->counted_level))
 			continue;
+		p->stretches = is_field_set_by(system, SYSTEM_STRETCHED_OVER, p) ? system : NULL;
 		fit_site_to_copies(system, params, p);
 		const char *value = p->above.n ? level_above(l, system, p, s) : number_of_domains(l, p, s);
 

@@ -409,6 +409,7 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 	add_keyspace_unknowns(u, draft);
 	add_misread_backup(l, draft);
 	suspect_second_cluster(l, draft, written);
+	suspect_unequal_sites(u, draft);
 	add_idle_data_fields(u, draft);
 	add_guesses(u, draft, written);
 	if (draft->guess)

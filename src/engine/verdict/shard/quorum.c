@@ -82,6 +82,8 @@ void quorum_count(const struct vote_scope *scope, const struct term *t, const ui
 	}
 	ret->holds = ret->have >= ret->need;
 	ret->partial = ret->holds && t->scope == SCOPE_LOCAL && ret->have < ret->of;
+	if (t->site_level)
+		count_site_votes(scope, t, have, ret);
 }
 
 struct scoped_margin quorum_tightest_domain(const struct vote_scope *scope, const struct term *t,
@@ -182,13 +184,31 @@ static uint32_t term_replies_needed(const struct vote_scope *scope, const struct
 	return reached >= need ? 0 : QUORUM_UNREACHABLE;
 }
 
+/* Does the same for a term in which sites vote, by counting again after each reply. */
+static uint32_t site_replies_needed(const struct vote_scope *scope, const struct term *t,
+                                    const uint16_t *order, uint32_t n)
+{
+	uint8_t have[scope->class->n];
+	struct count c;
+
+	memset(have, 0, scope->class->n);
+	for (uint32_t i = 0; i < n; i++) {
+		have[order[i]] = 1;
+		quorum_count(scope, t, have, &c);
+		if (c.holds)
+			return i + 1;
+	}
+	return QUORUM_UNREACHABLE;
+}
+
 uint32_t quorum_replies_needed(const struct vote_scope *scope, const struct expr *e,
                                const uint16_t *order, uint32_t n)
 {
 	uint32_t last = 0;
 
-	for (uint32_t i = 0; i < e->nterms; i++) {
-		uint32_t reached = term_replies_needed(scope, &e->terms[i], order, n);
+	ARRAY_EACH(t, e->terms, e->nterms) {
+		uint32_t reached = t->site_level ? site_replies_needed(scope, t, order, n) :
+		                                   term_replies_needed(scope, t, order, n);
 
 		last = reached > last ? reached : last;
 	}

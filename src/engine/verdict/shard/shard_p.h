@@ -238,7 +238,7 @@ struct count {
 	uint32_t have, need, of;
 	uint16_t short_domain;
 	uint32_t short_have, short_need;
-	bool holds, partial;
+	bool holds, partial, counts_sites;
 };
 /* Counts the votes that the replicas in `have` give to one term. */
 void quorum_count(const struct vote_scope *scope, const struct term *t, const uint8_t *have,
@@ -270,6 +270,12 @@ uint32_t quorum_replies_needed(const struct vote_scope *scope, const struct expr
  */
 bool quorum_may_keep_fewer(const struct vote_scope *scope, const struct expr *e,
                            const uint8_t *kept, uint32_t enough);
+
+/* ---- two_sites.c: the votes of two sites and their witness ---- */
+
+/* Replaces the count of hosts for a term with a `site_level`, if the sites decide instead. */
+void count_site_votes(const struct vote_scope *scope, const struct term *t, const uint8_t *have,
+                      struct count *count);
 
 /* ---- shard_availability.c: whether a shard accepts writes and is readable ---- */
 

@@ -1,0 +1,150 @@
+/* stretched_sites - the sites of a service with `stretched_over`, and their sizes */
+#include "loader/system/system_p.h"
+
+/* ---- who makes a site ---- */
+
+static bool makes_site(const struct loader *l, const struct system *system, uint8_t written)
+{
+	const struct role_info *role = &role_info[role_meant_in(l, system, written)];
+
+	return role->votes && role->holds_data;
+}
+
+/* The domains of a level in which a shard has voters with data. */
+struct data_sites {
+	uint32_t n;        /* 3 stands for any more than two */
+	uint32_t hosts[2]; /* in the first two */
+};
+
+static struct data_sites find_data_sites(const struct loader *l, const struct system *system,
+                                         uint32_t shard, unsigned level)
+{
+	const struct listed_members listed = listed_members_of(&l->builder, shard);
+	struct data_sites sites = {0};
+	domain_id domains[COUNT_OF(sites.hosts)];
+
+	for (uint32_t i = 0; i < listed.n; i++) {
+		const domain_id d = domain_at_level(l->builder.model, listed.places[i], level);
+		uint32_t site = 0;
+
+		if (d == NO_DOMAIN || !makes_site(l, system, listed.roles[i]))
+			continue;
+		while (site < sites.n && domains[site] != d)
+			site++;
+		sites.n += site == sites.n;
+		if (sites.n > COUNT_OF(domains))
+			break;
+		domains[site] = d;
+		sites.hosts[site]++;
+	}
+	return sites;
+}
+
+bool has_data_in_two_domains(const struct loader *l, const struct system *system,
+                             const struct service *s, unsigned level)
+{
+	for (uint32_t i = 0; i < s->nshards; i++)
+		if (find_data_sites(l, system, s->first_shard + i, level).n >= 2)
+			return true;
+	return false;
+}
+
+/* ---- sites of unequal size ---- */
+
+/* Returns the sites of the first shard that has two of unequal size. Otherwise, `n` is 0. */
+static struct data_sites find_unequal_sites(const struct system_use *u)
+{
+	const uint8_t level = u->s->sem.stretched_over;
+
+	for (uint32_t i = 0; level && i < u->s->nshards; i++) {
+		const struct data_sites sites = find_data_sites(u->l, u->system, u->s->first_shard + i,
+		                                                level);
+
+		if (sites.n == 2 && sites.hosts[0] != sites.hosts[1])
+			return sites;
+	}
+	return (struct data_sites){0};
+}
+
+bool has_unequal_sites(const struct system_use *u)
+{
+	return find_unequal_sites(u).n;
+}
+
+static const struct changed_semantics *with_both_counts(struct arena *arena,
+                                                        const struct service *s)
+{
+	struct changed_semantics other = service_changeable_semantics(s);
+
+	other.sem.trusts_either_count = false;
+	other.by_roles = arena_copy(arena, s->by_roles, s->nby_roles * sizeof(*s->by_roles));
+	ARRAY_EACH(by_roles, other.by_roles, other.nby_roles)
+		by_roles->sem.trusts_either_count = false;
+	return arena_copy(arena, &other, sizeof(other));
+}
+
+void suspect_unequal_sites(const struct system_use *u, const struct service_draft *draft)
+{
+	struct arena *arena = &u->l->builder.model->arena;
+	const struct data_sites sites = find_unequal_sites(u);
+
+	if (!sites.n)
+		return;
+	vec_push(&u->l->unknowns,
+	         (struct unknown){
+				 .id = arena_printf(arena, "%s-unequal-sites", draft->entry.name),
+				 .text = arena_printf(arena, "the sites of %s are unequal, with %u and %u hosts",
+	                                  draft->entry.name, sites.hosts[0], sites.hosts[1]),
+				 .worse = "it needs a majority of both its hosts and its sites",
+				 .fix = "list the hosts that have one volume's copies, as many in each site",
+				 .interpretation = INTERPRET_VALUE,
+				 .is_plausible = true,
+				 .service = (uint32_t)u->l->services.len,
+				 .value.otherwise = with_both_counts(arena, u->s),
+				 .pos = u->s->pos,
+			 });
+}
+
+/* ---- a rule that never holds ---- */
+
+/* Returns whether a term of `ack` asks for more hosts or sites than a shard has. */
+static bool asks_too_much(const struct system_use *u, uint32_t shard, const struct term *t)
+{
+	const struct listed_members listed = listed_members_of(&u->l->builder, shard);
+	uint32_t votes = 0, acks = 0;
+
+	if (t->scope == SCOPE_NUMBER) {
+		const uint32_t sites = find_data_sites(u->l, u->system, shard, t->level).n;
+
+		return sites <= 2 && t->scope_number > sites;
+	}
+	ARRAY_EACH(role, listed.roles, listed.n) {
+		votes += *role < ROLES && role_info[*role].votes;
+		acks += *role < ROLES && role_info[*role].acknowledges;
+	}
+	return t->scope == SCOPE_WHOLE && term_votes(t, votes) > acks;
+}
+
+static bool can_never_acknowledge(const struct system_use *u, uint32_t shard)
+{
+	const struct quorums *q =
+		&semantics_of_roles(u->s, u->l->builder.shards.at[shard].roles)->quorums;
+
+	ARRAY_EACH(term, q->ack.terms, q->ack_rule == ACK_EXPR ? q->ack.nterms : 0)
+		if (asks_too_much(u, shard, term))
+			return true;
+	return false;
+}
+
+void drop_permanent_fallback(const struct system_use *u)
+{
+	struct service *s = u->s;
+
+	for (uint32_t i = 0; s->sem.stretched_over && s->sem.has_fallback && i < s->nshards; i++) {
+		if (!can_never_acknowledge(u, s->first_shard + i))
+			continue;
+		s->sem.has_fallback = false;
+		ARRAY_EACH(by_roles, s->by_roles, s->nby_roles)
+			by_roles->sem.has_fallback = false;
+	}
+}
