@@ -54,6 +54,7 @@ enum mention {
 	MENTION_IF_HELD,        /* a dependency has stopped it */
 	MENTION_WITH_QUORUM,    /* its quorum has stopped it, or lets it run without a member */
 	MENTION_IF_CUT_OFF,
+	MENTION_AFTER_LOSING_VOTES_IN_TURN,
 	MENTION_WHILE_STARTING,
 	MENTION_AFTER_FAILOVER,
 	MENTION_AFTER_DATA_LOSS,        /* of the dependency */

@@ -86,3 +86,5 @@ INTERPRETATION(PLAN, .name = "plan", .changes = CHANGES_UNSIMULATED, .mention = 
                .harm = "any service could stop")
 /* The clients of the service are outside the network whose failure cuts it off. */
 INTERPRETATION(CUT_OFF, .name = "cut-off", .mention = MENTION_IF_CUT_OFF)
+/* The model has the worse case already: the product doesn't count its votes anew after a failure. */
+INTERPRETATION(FIXED_VOTES, .name = "stated", .mention = MENTION_AFTER_LOSING_VOTES_IN_TURN)

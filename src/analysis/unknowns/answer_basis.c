@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "analysis/unknowns/fixed_votes.h"
 #include "analysis/unknowns/trials_p.h"
 #include "model/shard.h"
 
@@ -140,7 +141,7 @@ static bool has_same_id(const unknown_list *all, const struct unknown *u)
 
 static bool is_named_untried(const struct state *s, const struct unknown *u, unsigned parts)
 {
-	if (parts & BASIS_CAUSES && explains_service(s, u))
+	if (parts & BASIS_CAUSES && (explains_service(s, u) || outage_rests_on_fixed_votes(s, u)))
 		return true;
 	return parts & BASIS_ASSUMPTIONS &&
 	       (is_needed_for_survival(s, u) ||
