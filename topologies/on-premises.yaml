@@ -42,6 +42,7 @@ services:
 
   ledger:                        # the witness has a vote, but no data
     system: sqlserver-ag
+    failover_mode: AUTOMATIC
     replicas: [db2, db4, {at: witness, role: witness}]
     apart_from: {orders: node}
     survive: [site]

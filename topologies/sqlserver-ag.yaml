@@ -28,6 +28,7 @@ services:
 
   ledger:
     system: sqlserver-ag
+    failover_mode: AUTOMATIC
     needs: {windows-cluster: down}
     survive: {writes: [rack], reads: [rack], data: [rack]}
     rpo: 0s
@@ -36,6 +37,7 @@ services:
 
   careful:
     system: sqlserver-ag
+    failover_mode: AUTOMATIC
     required_synchronized_secondaries_to_commit: 1
     needs: {windows-cluster: down}
     survive: {data: [rack]}

@@ -6,6 +6,7 @@
  */
 #include "analysis/reasons/reasons.h"
 #include "analysis/survive/rival_leaders.h"
+#include "analysis/unknowns/fixed_votes.h"
 #include "check/check_p.h"
 #include "engine/sweep.h"
 #include "output/words/name_words.h"
@@ -187,6 +188,19 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
 	if (!ret->len)
 		vec_push(ret, own);
 	free_all(search.queue.at, search.is_queued);
+}
+
+/* ---- votes that the product would count anew ---- */
+
+void note_fixed_votes(const struct check *c, struct finding_text *w)
+{
+	if (w->rounds.len < 2 || !model_has_fixed_votes(c->m))
+		return;
+	CLEANUP(sweep_end) struct sweep sweep = begin_trial(c, w);
+
+	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns)
+		if (!w->further_why.len && outage_rests_on_fixed_votes(sweep.state, u))
+			sb_add_phrase(&w->further_why, NULL, "this assumes that {text %s}", u->assumes);
 }
 
 /* ---- the longest part of a recovery ---- */

@@ -1,8 +1,11 @@
 # The settings of products that aren't parameters of their systems. All rows that fit a service apply, and the first one with a key decides.
 #   systems    built-in systems, and those that are like them
 #   names      products, as a file writes them
-#   with       patterns for the settings, fields, `version`, `rpo`, `rto`, `needs` and the numbers of `machines` and `regions` that the
-#              service must have, or `absent`. `>=1m` fits any longer time. Such rows come before the general one
+#   with       patterns for the settings, fields, `version`, `rpo`, `rto`, `needs` and the numbers of `machines`, `regions`,
+#              `witnesses` and `servers` (voters and standbys) that the service must have, or `absent`. `>=1m` fits any longer time.
+#              Such rows come before the general one
+#   implies    fields that every service of the row has, unless it sets them
+#   recounts   how the product counts its votes anew between failures, which isn't simulated. An outage after several steps says so
 #   patterns   for each pattern that the names can stand for, the product's own fields and its `flush_like`
 #   parsed     settings whose value has a grammar (`as`: see setting_readers.c), with the doubts that its reader can raise.
 #              `on-replicas` is the doubt if only some replicas have it, or `read` for doubts about the parameters that it implies
@@ -1322,11 +1325,32 @@
   with: {protection_mode: Max*Protection}
   effects:
     FastStartFailoverThreshold: {"[1-9]*": {detect: $value, failover: auto, fencing: quorum}}
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
+  source: &isolated-primary "Oracle Data Guard Broker, FastStartFailoverPmyShutdown: a primary that reaches neither the observer nor the
+    target standby stalls, and by default shuts down; read 2027-01"
+  with: {failover: auto automatic quorum}
+  implies: {fencing: quorum}
+- names: [oracle-data-guard, data-guard, oracle]
+  source: *isolated-primary
+  with: {failover: absent, FastStartFailoverThreshold: "[1-9]*", witnesses: "[1-9]*"}
+  implies: {failover: auto, fencing: quorum}
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
+  source: *isolated-primary
+  with: {failover: absent, FastStartFailoverThreshold: absent, witnesses: "[1-9]*"}
+  doubts:
+    failover: {if: its observer runs fast-start failover, fencing: quorum, fix: "write 'failover: auto' or 'failover: manual'"}
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
+  source: *isolated-primary
+  with: {failover: absent auto automatic quorum, witnesses: "[1-9]*", servers: "[3-9] [1-9][0-9]*"}
+  assumes:
+    target: {text: "all its standbys vote, although only the target of a fast-start failover does",
+      fix: "give the other standbys 'role: learner'"}
 - names: [oracle-data-guard, data-guard, oracle]
   source: "Oracle Data Guard Broker, FastStartFailoverThreshold and LogXptMode; read 2027-01"
   units: {FastStartFailoverThreshold: s}
   effects:
     FastStartFailoverThreshold: {"[1-9]*": {detect: $value}}
+    FastStartFailoverPmyShutdown: {true false: assumed} # without it, the primary only stalls
     protection_mode: {Max*Availability Max*Performance: assumed, Max*Protection: {write: 2, ack: 2}}
     LogXptMode: {SYNC: {follower_flush: 0s}, FASTSYNC: {follower_flush: 1s}, ASYNC: {ack: leader}}
 - names: [hyper-v-replica]
@@ -1344,6 +1368,26 @@
   source: "IBM Db2 11.5, hadr_syncmode: with NEARSYNC, the standby confirms from memory, for which 1 s is assumed; read 2027-01"
   effects:
     hadr_syncmode: {ASYNC SUPERASYNC: assumed, SYNC: {follower_flush: 0s}, NEARSYNC: {follower_flush: 1s}, "*": {}}
+- names: [db2-hadr, db2]
+  source: "IBM Db2 12.1, Quorum policies supported on Pacemaker: with a quorum device, the cluster needs a majority; read 2027-01"
+  with: {failover: auto automatic quorum, witnesses: "[1-9]*"}
+  implies: {fencing: quorum}
+- systems: [sqlserver-ag]
+  source: "SQL Server, Failover and failover modes: nothing fails over unless both partners are set to AUTOMATIC; read 2027-01"
+  with: {failover_mode: absent, failover: absent manual, availability_mode: "!ASYNCHRONOUS_COMMIT"}
+  doubts:
+    failover_mode: {if: a person has to fail it over, failover: operator,
+      fix: "set 'failover_mode' to AUTOMATIC or MANUAL, as in sys.availability_replicas"}
+- systems: [sqlserver-ag]
+  source: &dynamic-quorum "Windows Server, Configure and manage quorum: Dynamic quorum management; read 2027-01"
+  recounts: &windows-recounts Windows' dynamic quorum can keep it running
+- {systems: [vm-cluster], source: *dynamic-quorum, with: {manager: hyper-v}, recounts: *windows-recounts}
+- names: [vsan, vsan-stretched, vsan-stretched-cluster]
+  source: "vSAN Planning and Deployment, Introduction to Stretched Clusters; read 2027-01"
+  recounts: since 7.0 Update 3, vSAN can lose its witness after a site
+- names: [activecluster]
+  source: "Pure Storage's community forum, on pre-election in ActiveCluster; read 2027-01"
+  recounts: ActiveCluster elects a surviving array once it has lost its mediator
 - systems: [sqlserver-ag]
   source: "SQL Server, Failover and failover modes: both partners must be automatic; NodeWeight; read 2027-01"
   effects:
@@ -1371,6 +1415,7 @@
 - systems: [drbd]
   source: "DRBD 9 User's Guide, Actions on loss of quorum; LINBIT/drbd-utils drbdsetup-options.xml; read 2027-01"
   tuning: [on-no-quorum, after-sb-0pri]
+  recounts: DRBD drops the vote of a node that leaves cleanly
   harms:
     after-sb-0pri: {"discard-younger* discard-older* discard-least* discard-node*": "a split brain ends, and one side's writes are dropped"}
 - names: [haproxy]

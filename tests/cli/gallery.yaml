@@ -287,12 +287,12 @@
 
           met:  1 service; the longest pause is 45 s
 
-        bank.yaml:25:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
+        bank.yaml:26:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
            = why: the replica there can acknowledge a write before the others have it
            = fix: to accept the risk, set 'may_lose: 1s' for active-directory
            = cost: the hook faultline-no-worse refuses a lower requirement
 
-        bank.yaml:16:15: error[FL201] 'core-db' stops if fra fails
+        bank.yaml:17:15: error[FL201] 'core-db' stops if fra fails
            = why: it has 2 of 4 votes left, and needs 3 to write
            = also stops: online-banking
            = fix: add an arbiter of core-db on a new machine in rack muc-r2
@@ -300,8 +300,8 @@
            = even then: 'online-banking' stops if fra fails
            = even then: 'online-banking' stays down if fra fails
 
-        bank.yaml:29:15: error[FL201] 'payments-queue' stops if fra fails
-        bank.yaml:29:15: error[FL202] 'payments-queue' may lose writes if fra fails
+        bank.yaml:30:15: error[FL201] 'payments-queue' stops if fra fails
+        bank.yaml:30:15: error[FL202] 'payments-queue' may lose writes if fra fails
            = why: it has 1 of 3 replicas left, and needs 2 to write
                   the 2 replicas there can acknowledge a write before the others have it
            = also stops: online-banking

@@ -113,6 +113,7 @@ static void report_need(const struct check *c, const struct survive_requirement 
 	set_need_failures(c, f, &w);
 	identify_need(c, requirement, target, f, &w);
 	find_root_causes(c, &w, target, &causes);
+	note_fixed_votes(c, &w);
 	struct missing_data missing = {0};
 	VEC_EACH(cause, &causes)
 		missing_data_merge(&missing, missing_data_of(&cause->why.outcome));

@@ -206,11 +206,28 @@ static void add_assumptions_of_rows(const struct system_use *u, const struct ser
 		}
 }
 
+/* Raises the assumption that the votes stay as listed, for a product that counts them anew. */
+static void assume_fixed_votes(const struct system_use *u, const struct service_draft *draft)
+{
+	const char *how = yaml_text(product_settings_part(&draft->settings, "recounts"));
+
+	if (!how || semantics_count_current_members(&u->s->sem))
+		return;
+	struct unknown d = system_unknown(u->l, u->system, (uint32_t)u->l->services.len, "fixed-votes");
+
+	d.interpretation = INTERPRET_FIXED_VOTES;
+	d.assumes = arena_printf(&u->l->builder.model->arena,
+	                         "votes aren't recounted between failures, but %s", how);
+	d.pos = u->s->pos;
+	vec_push(&u->l->unknowns, d);
+}
+
 void add_setting_doubts(const struct system_use *u, const struct service_draft *draft,
                         struct system *written)
 {
 	suspect_delayed_voters(u, draft, written);
 	add_assumptions_of_rows(u, draft);
+	assume_fixed_votes(u, draft);
 	for (const struct ignored_setting *each = draft->ignored; each; each = each->next)
 		add_unused_setting(u->l, u->system, &each->key, each->remark)->is_noted = true;
 	VEC_EACH(setting, &draft->doubtful_settings) {

@@ -222,6 +222,18 @@ static void take_replicated_disks(struct service_draft *draft, const struct syst
 		draft->by_settings.fields[SYSTEM_DATA_IN] = (struct scalar){"members", own[SYSTEM_LAG].pos};
 }
 
+/* Gives the service the fields that its rows have in `implies`. */
+static void take_implied_fields(struct service_draft *draft, const struct system *system)
+{
+	ARRAY_EACH(row, draft->settings.rows, draft->settings.nrows)
+		YAML_EACH(change, yaml_get(*row, "implies")) {
+			const int field = system_field_named(change->text);
+
+			if (!system->layer.fields[field].pos.line) /* or a system of the file sets it */
+				draft->by_settings.fields[field].text = change->value->text;
+		}
+}
+
 void take_product_settings(struct loader *l, struct service_draft *draft,
                            const struct system *system)
 {
@@ -234,6 +246,7 @@ void take_product_settings(struct loader *l, struct service_draft *draft,
 	take_awareness(l, draft, system);
 	note_harmful_settings(l, draft, system);
 	add_implied_settings(draft, system);
+	take_implied_fields(draft, system);
 	take_doubts_of_rows(draft);
 	if (!system->pos.line && !draft->layer.fields[SYSTEM_DETECT].text)
 		draft->facts.by_coordinator = product_settings_part(&draft->settings, "coordinators");

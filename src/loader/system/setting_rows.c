@@ -29,6 +29,24 @@ static const char *count_listed_regions(struct loader *l, const struct service *
 	                    (unsigned)count_domains_above(&l->builder, s, level, MAX_REPLICAS, true));
 }
 
+/* Counts the members of the first shard that have one of two roles, as far as the file says so. */
+static const char *count_in_roles(struct loader *l, const struct service *s,
+                                  const struct system *system, enum role one, enum role other)
+{
+	unsigned n = 0;
+
+	if (!s->nshards)
+		return ABSENT_SETTING;
+	const struct listed_members first = listed_members_of(&l->builder, s->first_shard);
+
+	ARRAY_EACH(written, first.roles, first.n) {
+		const enum role role = role_meant_in(l, system, *written);
+
+		n += role == one || role == other;
+	}
+	return arena_printf(&l->arena, "%u", n);
+}
+
 /* Returns what the service has for a key of `with`. */
 static const char *written_value(struct loader *l, const struct service_draft *draft,
                                  const struct system *system, const char *key)
@@ -49,6 +67,10 @@ static const char *written_value(struct loader *l, const struct service_draft *d
 		return listed_machines_text(l, draft);
 	if (!strcmp(key, "regions"))
 		return count_listed_regions(l, &draft->service);
+	if (!strcmp(key, "witnesses"))
+		return count_in_roles(l, &draft->service, system, ROLE_WITNESS, ROLE_ARBITER);
+	if (!strcmp(key, "servers"))
+		return count_in_roles(l, &draft->service, system, ROLE_VOTER, ROLE_STANDBY);
 	if (!strcmp(key, "every"))
 		return backup_interval(l, draft);
 	VEC_EACH(p, &draft->params)
