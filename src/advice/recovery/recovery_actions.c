@@ -82,13 +82,27 @@ static struct remnant find_remnant(const struct state *s, const struct shard_why
 
 /* ---- what an accept stands for ---- */
 
+static bool keeps_majority(const struct remnant *left)
+{
+	return 2 * left->votes_up > left->votes;
+}
+
+/* Returns whether the cluster has its quorum, and only waits for a person to choose its leader. */
+static bool awaits_manual_failover(const struct remnant *left)
+{
+	return keeps_majority(left) && left->sem->has_leader && left->voters_up &&
+	       (semantics_replace_leader_by_hand(left->sem) || left->sem->switches == SWITCHES_LEADER);
+}
+
 static enum recovery_action recovery_action_with_majority(const struct remnant *left,
                                                           const struct outcome *after)
 {
-	const bool has_majority = 2 * left->votes_up > left->votes;
+	const bool has_majority = keeps_majority(left);
 
 	if (has_majority && after->started)
 		return RECOVERY_START;
+	if (awaits_manual_failover(left))
+		return RECOVERY_PROMOTE;
 	if (left->standbys && left->sv->regional)
 		return RECOVERY_PROMOTE;
 	/* to go on with a voter of a minority is no promotion, whoever joins it */
@@ -381,6 +395,7 @@ static bool promotes_follower(const struct remnant *left, const struct prescript
 	                                procedures_of(left->sv)->of[PROCEDURE_FOLLOWER];
 
 	return p->recovery_action == RECOVERY_PROMOTE && !left->sv->regional &&
+	       !awaits_manual_failover(left) &&
 	       (semantics_need_majority(left->sem) || has_remote_cluster);
 }
 
