@@ -607,6 +607,9 @@ static void fill_sight(const struct shard_facts *s, const struct snapshot *w, ui
 		sight->domains = weight_by_members(s, w, i, sight->domains);
 	else if (is_guided)
 		sight->domains = 0;
+	else if (semantics_serve_on_each_side(s->sem) &&
+	         can_reach_each_other(s->m, w, s->places[i], ROOT))
+		sight->domains += s->m->ndomains; /* the side of the clients counts, however small */
 	if (s->sem->fencing == FENCING_NONE) {
 		sight->detector_domains = sight->domains;
 		sight->domains = 0;

@@ -4,27 +4,8 @@
 #include <stdlib.h>
 
 #include "analysis/latency/latency.h"
-#include "base/text.h"
 #include "engine/harm.h"
 #include "engine/network/partition_sides.h"
-#include "model/level_names.h"
-
-static bool writes_only_inside(const struct state *s, uint32_t shard, place_id place)
-{
-	const struct model *m = engine_model(state_engine(s));
-	const struct outcome *o = state_outcome(s, shard);
-	const domain_id *places = shard_places(m, shard);
-	uint32_t i = 0;
-
-	if (o->split || !availability_serves(o->writes))
-		return false;
-	if (o->leader != NO_PEER)
-		return state_place_covers(s, place, places[o->leader]);
-	while (i < shard_size(m, shard) &&
-	       (shard_roles(m, shard)[i] == ROLE_BACKUP || state_place_covers(s, place, places[i])))
-		i++;
-	return i == shard_size(m, shard);
-}
 
 /* ---- lines ---- */
 
@@ -84,39 +65,6 @@ static bool is_on_overloaded_machine(const struct model *m, uint32_t shard,
 		if (load_is_too_high(&machines[*d], 1))
 			return true;
 	return false;
-}
-
-/* Returns whether a network only links whole sites, each of which has its own way to clients. */
-static bool is_link_between_sites(const struct model *m, place_id network)
-{
-	uint32_t n;
-	const domain_id *members = place_listed_domains(m, &network, &n);
-
-	ARRAY_EACH(d, members, n)
-		if (!text_is_any_of(level_name_for_network(m, m->domains[*d].level), "region", "az", "dc"))
-			return false;
-	return n > 1;
-}
-
-bool shard_is_cut_off_by(const struct state *s, uint32_t shard, place_id network)
-{
-	return state_mark(s, network) == MARK_KILLED && writes_only_inside(s, shard, network) &&
-	       !is_link_between_sites(engine_model(state_engine(s)), network);
-}
-
-place_id shard_isolated_place(const struct state *s, uint32_t shard)
-{
-	const struct model *m = engine_model(state_engine(s));
-	size_t n;
-	const struct cut *cuts = state_cuts(s, &n);
-
-	ARRAY_EACH(cut, cuts, n)
-		if (cut->other == NO_PLACE && writes_only_inside(s, shard, cut->place))
-			return cut->place;
-	for (uint32_t i = 0; i < m->nshared && state_partitioned(s); i++)
-		if (m->shared[i].apart && shard_is_cut_off_by(s, shard, m->ndomains + i))
-			return m->ndomains + i;
-	return NO_PLACE;
 }
 
 /* A line gets the delay of its service if it has the slowest shard, or if all shards are slower. */

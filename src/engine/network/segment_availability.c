@@ -80,6 +80,13 @@ struct segment_availability shard_availability_in_segment(const struct state *s,
 	return best_reachable_availability(s, contacts, n, segment);
 }
 
+bool state_replica_accepts_writes(const struct state *s, uint32_t shard, uint32_t replica)
+{
+	const uint8_t *contacts = transition_contacts(s->engine, s->at[shard], CALLER_DEPENDENT);
+
+	return availability_serves(contact_writes(contacts[replica]));
+}
+
 enum availability client_reads_in_segment(const struct state *s, uint32_t shard, uint16_t segment)
 {
 	const uint8_t of_shard = transition_outcome(s->engine, s->at[shard])->reads;

@@ -114,6 +114,14 @@ static bool prefers_large_side(const struct service *sv)
 	       (!sv->sem.has_leader || !has_coordinator);
 }
 
+/* Returns whether a service runs on each side, and this one isn't isolated. */
+static bool serves_outside_clients(const struct state *s, const struct service *sv,
+                                   uint16_t segment)
+{
+	return semantics_serve_on_each_side(&sv->sem) &&
+	       !segments_separated(&s->segments, segment, segment_of(&s->segments, ROOT));
+}
+
 /* Returns how likely a part is to go on. Only the order of the results means anything. */
 static uint64_t weigh_part(const struct state *s, uint32_t service, const struct shard_scratch *p,
                            uint16_t part)
@@ -123,8 +131,10 @@ static uint64_t weigh_part(const struct state *s, uint32_t service, const struct
 	const uint16_t segment = p->segment[part];
 	const uint64_t members = sg->members[(size_t)service * sg->n + segment];
 
+	if (!sv->unlisted_quorum && !prefers_large_side(sv))
+		return 0;
 	if (!sv->unlisted_quorum)
-		return prefers_large_side(sv) ? sg->reached[segment] : 0;
+		return (uint64_t)serves_outside_clients(s, sv, segment) << 32 | sg->reached[segment];
 	if (members == MOST_MEMBERS)
 		return UINT64_MAX;
 	if (sv->unlisted_quorum == UNLISTED_AWAY)
