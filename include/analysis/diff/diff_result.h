@@ -83,6 +83,11 @@ struct setting_change {
 	uint32_t in_sync; /* if it is the number of in-sync replicas for a write: the new one; else 0 */
 };
 
+/* a dependency whose new mode claims that requests don't need it; services of the new file */
+struct changed_claim {
+	uint32_t service, needed;
+};
+
 /* a finding that both files have, and that is worse in one of them */
 struct extent_change {
 	const struct diag *finding;          /* in that file */
@@ -145,6 +150,7 @@ struct diff {
 	VEC(struct failure_change) failures;         /* those with the largest increase first */
 	VEC(struct replica_change) moves;
 	VEC(struct setting_change) requirements, parameters;
+	VEC(struct changed_claim) claims;               /* in the order of services */
 	VEC(const struct diag *) findings[DIFF_SIDES];  /* only on this side */
 	/* only on this side, without regard to the domains of their examples */
 	VEC(struct finding_type) finding_types[DIFF_SIDES];

@@ -78,6 +78,7 @@ struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bo
 	diff_find_moves(d);
 	diff_find_setting_changes(d);
 	diff_find_edited_services(d);
+	diff_find_changed_claims(d);
 
 	diff_find_results(d);
 	diff_find_data_results(d);
@@ -148,7 +149,7 @@ void diff_free(struct diff *d)
 	free_all(d->service_renames.at, d->shard_renames.at, d->reduced_shared.at);
 	table_release(&d->renamed);
 	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->requirements.at,
-	         d->parameters.at);
+	         d->parameters.at, d->claims.at);
 	arena_release(&d->arena);
 	free(d);
 }

@@ -188,9 +188,14 @@ void diff_excuse_stated_delays(struct diff *d);
 bool diff_were_instances_idle(const struct diff *d, uint32_t shard,
                               const struct tolerance_change *c);
 
+/* ---- changed_claims.c ---- */
+
+/* Sets `claims`. */
+void diff_find_changed_claims(struct diff *d);
+
 /* ---- doubtful_gains.c ---- */
 
-/* Withdraws the better results and tolerances that rest on an unknown of the new file. */
+/* Withdraws the better results and tolerances that rest on a new claim, or on an unknown. */
 void diff_withdraw_doubtful_gains(struct diff *d);
 /* The same for findings that have become smaller, or have turned into a doubt. */
 void diff_withdraw_doubtful_findings(struct diff *d);

@@ -1,4 +1,4 @@
-/* doubtful_gains - withdraws the improvements that rest on an unknown of the new file */
+/* doubtful_gains - withdraws the improvements that rest on an unknown or on a changed claim */
 #include "analysis/diff/diff_p.h"
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/uncertain_requirements.h"
@@ -65,6 +65,27 @@ static void doubt_vaguer_services(const struct gain_review *r, uint8_t level)
 		r->doubted[v].has[level_index(level)] |= is_vaguer[v];
 		r->d->is_more_doubtful[v] |= is_vaguer[v];
 	}
+}
+
+/* ---- changed claims ---- */
+
+/* Takes all gains from the services with a changed claim, and from those that need them. */
+static void doubt_claimed_gains(const struct gain_review *r)
+{
+	CLEANUP(free_pointer) bool *rests_on_claim = xcalloc(r->m->nservices + 1ul, sizeof(bool));
+
+	VEC_EACH(claim, &r->d->claims)
+		rests_on_claim[claim->service] = true;
+	services_mark_dependents(r->m, rests_on_claim);
+	for (uint32_t v = 0; v < r->m->nservices; v++) {
+		if (!rests_on_claim[v])
+			continue;
+		memset(r->doubted[v].has, true, sizeof(r->doubted[v].has));
+		r->d->is_more_doubtful[v] = true;
+	}
+	VEC_EACH(c, &r->d->tolerances)
+		for (enum target t = 0; t < TARGETS && rests_on_claim[c->service]; t++)
+			c->at[DIFF_NEW][t] = MIN(c->at[DIFF_NEW][t], c->at[DIFF_OLD][t]);
 }
 
 /* ---- other unknowns ---- */
@@ -187,12 +208,15 @@ void diff_withdraw_doubtful_gains(struct diff *d)
 	struct gain_review r = {d, m, arena_alloc(&d->arena, m->nservices + 1ul),
 	                        arena_alloc(&d->arena, (m->nservices + 1ul) * sizeof(*r.doubted))};
 
-	if (!m->nunknowns)
+	if (!m->nunknowns && !d->claims.len)
 		return;
 	for (uint8_t level = 1; level <= m->nlevels; level++)
 		doubt_vaguer_services(&r, level);
 	doubt_vaguer_services(&r, LEVEL_SHARED);
-	if (!find_services_with_gains(&r))
+	const bool has_gains = find_services_with_gains(&r);
+
+	doubt_claimed_gains(&r);
+	if (!has_gains)
 		return;
 	unknowns_analyze(d->files[DIFF_NEW].analysis, r.has_gain, limit_gains_under, &r);
 	VEC_EACH(c, &d->tolerances)

@@ -757,6 +757,20 @@ static const char *choose_headline(const struct diff *d)
 	return "{file %s} has no relevant differences from {file %s}";
 }
 
+/* Says which edits only change what the file claims, so that their gains don't count. */
+static void add_changed_claims(struct document *doc, const struct diff *d)
+{
+	const size_t shown = document_limit(doc, d->claims.len, NAMES_SHOWN);
+
+	ARRAY_EACH(c, d->claims.at, shown)
+		document_line(doc, LABEL_ASSUMES,
+		              "requests to {service %u} never touch {service %u}, which is a changed claim "
+		              "and no improvement",
+		              c->service, c->needed);
+	if (shown < d->claims.len)
+		document_line(doc, LABEL_ASSUMES, "and %zu more", d->claims.len - shown);
+}
+
 void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_document *ret)
 {
 	struct document *parts = ret->parts;
@@ -791,6 +805,7 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 	add_service_rows(&changes, DIFF_NEW);
 	add_service_rows(&changes, DIFF_OLD);
 	add_domain_rows(&changes);
+	add_changed_claims(changes.a, d);
 	document_add_guesses(changes.a);
 }
 

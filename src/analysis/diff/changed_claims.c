@@ -1,0 +1,41 @@
+/*
+ * changed_claims - finds the dependencies whose new mode says that requests don't need them
+ *
+ * Such an edit improves results without changing anything that runs.
+ */
+#include "analysis/diff/diff_p.h"
+
+/* Returns the entry of a service for a dependency, or NULL. */
+static const struct need *find_listed_need(const struct service *sv, uint32_t needed)
+{
+	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
+		if (service_listed_need(sv, i)->service == needed)
+			return service_listed_need(sv, i);
+	return NULL;
+}
+
+/* The modes are ordered by how much stops without the dependency. */
+static bool claims_more(const struct need *old, const struct need *now)
+{
+	return old && !now->is_plain && now->mode >= NEED_FREEZE && now->mode > old->mode;
+}
+
+static void add_claims_of_service(struct diff *d, uint32_t service)
+{
+	const struct service *old = diff_service_on(d, DIFF_OLD, service);
+	const struct service *now = diff_service_on(d, DIFF_NEW, service);
+
+	for (uint32_t i = 0; i < service_count_listed_needs(now); i++) {
+		const struct need *need = service_listed_need(now, i);
+
+		if (claims_more(find_listed_need(old, d->services[DIFF_NEW][need->service]), need))
+			vec_push(&d->claims, (struct changed_claim){service, need->service});
+	}
+}
+
+void diff_find_changed_claims(struct diff *d)
+{
+	for (uint32_t v = 0; v < diff_model(d, DIFF_NEW)->nservices; v++)
+		if (d->is_compared[v])
+			add_claims_of_service(d, v);
+}
