@@ -2,6 +2,7 @@
 #include "output/can/can_p.h"
 
 #include "analysis/can/network_steps.h"
+#include "output/words/need_mode_lines.h"
 #include "output/words/outcome_text.h"
 #include "output/words/shared_lines.h"
 #include "output/words/step_lines.h"
@@ -87,6 +88,8 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 		document_add_hidden_pauses(&c->form, t);
 	document_add_data_conditions(&c->form, a->after);
 	document_add_assumptions_of_answer(&c->form, &c->basis, detail);
+	if (detail == DETAIL_ALL)
+		document_add_need_modes(&c->form, a->after);
 	document_add_lowered_quorums(&c->form, a->after);
 	document_add_assumed_unknowns(&c->form);
 	document_add_ignored_settings(&c->form, a->after);

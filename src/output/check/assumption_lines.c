@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "check/result_assumptions.h"
 #include "output/check/summary_p.h"
+#include "output/words/need_mode_lines.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
@@ -94,6 +95,8 @@ void add_assumptions(struct report *r, const struct checked_file *file,
 	add_unknowns(&r->state->closing, file);
 	while (left.len)
 		add_first_assumption(r, file, &left);
+	if (r->set.verbose)
+		document_add_need_modes_of_findings(&r->state->closing, file->model, file->diags);
 }
 
 void count_hidden_assumptions(struct report *r)

@@ -7,6 +7,7 @@
 #include "output/whatif/whatif_p.h"
 #include "output/whatif/whatif_report.h"
 #include "output/words/damage_words.h"
+#include "output/words/need_mode_lines.h"
 #include "output/words/shared_lines.h"
 #include "output/words/step_lines.h"
 #include "output/words/unknown_lines.h"
@@ -200,6 +201,8 @@ static void add_unknowns(struct played_steps *p, const struct answer_basis *basi
 	p->form.model = engine_model(state_first_engine(p->state));
 	document_add_open_unknowns(&p->form, &basis->doubts, p->q->detail);
 	document_add_assumptions_of_answer(&p->form, basis, p->q->detail);
+	if (p->q->detail == DETAIL_ALL)
+		document_add_need_modes(&p->form, p->state);
 	add_former_members(&p->form);
 	document_add_data_conditions(&p->form, p->state);
 	document_add_assumed_rebuilds(&p->form, p->state);
