@@ -243,6 +243,12 @@ def paired_racks(size):
     datacenter(size, [], shared, lambda r: f"n{r + 2}-1", "[rack, shared]")
 
 
+def switched_racks(size):
+    """SIZE racks, each with a switch whose failure cuts it off"""
+    shared = ["shared:", *(f"  switch{r}: {{effect: apart, members: [r{r}]}}" for r in range(size))]
+    datacenter(size, [], shared, lambda r: f"n{r + 2}-1", "[rack]")
+
+
 def rackless_vms(size):
     """SIZE racks beside 4 * SIZE cloud machines without one"""
     datacenter(size, [f"  cloud: [vm(0..{4 * size - 1})]"], [], lambda r: f"vm{r}", "[rack, node]")

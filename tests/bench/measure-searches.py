@@ -25,6 +25,7 @@ SEARCHES = [
     ("600 services, of which 20 need a move", inputs.red_company, 600, SUGGEST, SUGGEST + JSON),
     ("an 8+3 pool on 48 hosts", inputs.usual_pool, 12, BATCHES, CAN),
     ("a 17+3 pool on 40 hosts", inputs.wide_pool, 10, BATCHES, CAN),
+    ("300 racks with a switch each", inputs.switched_racks, 300, "cuts main.yaml", "whatif main.yaml kill r0"),
     ("local quorums in 12 datacenters", inputs.local_quorums, 12, CHECK + JSON, CHECK),
 ]
 

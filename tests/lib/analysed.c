@@ -116,7 +116,8 @@ bool analysed_can_fail(const struct analysed *f, place_id p)
 	if (state_mark(f->start, p) == MARK_KILLED)
 		return false;
 	for (domain_id d = 0; d < m->ndomains; d++)
-		something |= (d == p || (p >= m->ndomains && place_covers(m, p, d))) && !(state_gone(f->start, d) & GONE_LOST);
+		something |= (d == p || (p >= m->ndomains && place_supplies(m, p, d))) &&
+		             !(state_gone(f->start, d) & GONE_LOST);
 	return something;
 }
 

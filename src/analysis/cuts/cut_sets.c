@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
+#include "analysis/cuts/behind_networks_p.h"
 #include "analysis/cuts/chain_verdicts_p.h"
 #include "analysis/survive/needs.h"
 #include "analysis/symmetry_p.h"
@@ -279,6 +280,7 @@ struct cut_search {
 	uint64_t most_taken; /* upper limit for the replicas that the current set takes down */
 	uint32_t most_covered;
 	struct failure_trial trial;
+	struct network_reach reach;
 	place_list excluded;
 	set_list *found;
 	struct table index; /* of `found`, by members in ascending order */
@@ -374,15 +376,28 @@ static void try_place(struct cut_search *h, place_id p)
 	h->most_taken -= h->f->replicas_covered[p];
 }
 
+/* Lists the places of which a set needs one more to break the shard. */
+static void list_relevant_places(struct cut_search *h, place_list *ret)
+{
+	const uint32_t service = model_service_of(h->f->a->model, h->shard);
+
+	if (h->reach.applies && trial_must_simulate(&h->trial, service)) {
+		relevant_behind_networks(&h->reach, &h->trial, h->size - (uint32_t)h->trial.failed.len,
+		                         ret);
+		return;
+	}
+	relevant_to_shard(&h->trial, h->shard, ret);
+	if (!h->ignore_needs)
+		relevant_to_needs(&h->trial, service, ret);
+}
+
 /* Extends the current set by each relevant domain. */
 static void extend_set(struct cut_search *h)
 {
 	CLEANUP(vec_release) place_list relevant = {0};
 	size_t excluded = h->excluded.len;
 
-	relevant_to_shard(&h->trial, h->shard, &relevant);
-	if (!h->ignore_needs)
-		relevant_to_needs(&h->trial, model_service_of(h->f->a->model, h->shard), &relevant);
+	list_relevant_places(h, &relevant);
 	VEC_KEEP(p, &relevant, level_set_lists(&h->f->levels, h->f->a->model, *p));
 	place_list_unique(&relevant);
 	spend(h, 1 + relevant.len);
@@ -452,6 +467,9 @@ static void prepare_simulation(struct cut_search *h)
 	struct analysis *a = h->f->a;
 	const uint32_t service = model_service_of(a->model, h->shard);
 
+	network_reach_begin(&h->reach, a, &h->f->levels, service);
+	if (h->reach.applies)
+		trial_follow(&h->trial, service);
 	h->uses_symmetry = must_simulate(a, service);
 	if (!h->uses_symmetry)
 		return;
@@ -494,6 +512,7 @@ static void search_cut_sets(struct cut_finder *f, uint32_t shard, bool ignore_ne
 	f->work += h.work + h.trial.evaluated;
 	vec_free(&h.excluded);
 	failure_trial_release(&h.trial);
+	network_reach_release(&h.reach);
 	table_release(&h.index);
 	table_release(&h.verdicts);
 }

@@ -395,6 +395,105 @@ static void machines_that_are_alike__are_simulated_once(void **state)
 	assert_between(replicas_visited() - before, 1, sets_of_three * 48 / 10);
 }
 
+/* ---- switches and pairs, after which the search skips what can't affect a service ---- */
+
+/* Racks differ in size, and most hold no replica, but they can decide which side is larger. */
+static void add_racks_with_switches(struct strbuf *yaml, struct rng *r)
+{
+	static const char *const systems[] = {
+		"stateless", "raft",           "primary-standby, failover: auto, fencing: quorum",
+		"galera",    "kafka",          "redis-sentinel",
+		"pacemaker", "mysql-semisync", "multi-master",
+		"vsphere-ha"};
+	static const char *const modes[] = {"pass", "down", "freeze", "start"};
+	const uint32_t racks = 3 + rng_below(r, 3);
+
+	sb_add(yaml, "faultline: 1\nlevels: [rack, node]\ntopology:\n");
+	for (uint32_t i = 0; i < racks; i++)
+		sb_addf(yaml, "  r%u: [n%u-(0..%u)]\n", i, i, 1 + rng_below(r, 2));
+	sb_add(yaml, "shared:\n");
+	for (uint32_t i = 0; i < racks; i++) {
+		const char *effect = rng_percent(r, 80) ? "apart" : "down";
+
+		sb_addf(yaml, "  s%u: {effect: %s, members: [r%u]}\n", i, effect, i);
+		if (rng_percent(r, 15))
+			sb_addf(yaml, "  t%u: {effect: %s, members: [r%u], paired_with: s%u}\n", i, effect, i,
+			        i);
+	}
+	sb_add(yaml, "services:\n");
+	for (uint32_t s = 0; s < 2; s++) {
+		sb_addf(yaml, "  v%u: {system: %s, replicas: [n0-%u, n1-%u%s]", s,
+		        systems[rng_below(r, COUNT_OF(systems))], rng_below(r, 2), rng_below(r, 2),
+		        rng_percent(r, 50) ? ", n2-0" : "");
+		if (s && rng_percent(r, 70))
+			sb_addf(yaml, ", needs: {v0: %s}", modes[rng_below(r, COUNT_OF(modes))]);
+		sb_add(yaml, "}\n");
+	}
+}
+
+static void racks_with_switches__have_the_cut_sets_of_brute_force(void **state)
+{
+	const uint64_t seed = first_seed(47000);
+
+	(void)state;
+	for (uint32_t i = 0, models = random_cases(60); i < models; i++) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct rng r = rng_seeded(seed + i);
+		struct analysed f;
+		struct brute b = {
+			.f = &f, .shard = 1, .max = MAX_BRUTE, .target = (enum target)rng_below(&r, TARGETS)};
+
+		add_racks_with_switches(&yaml, &r);
+		if (rng_percent(&r, 25))
+			analysed_after(&f, sb_text(&yaml), rng_percent(&r, 50) ? "kill r2" : "drain n1-1");
+		else
+			analysed_healthy(&f, sb_text(&yaml));
+		b.levels = every_level(f.model);
+		struct cut_finder *finder = cut_finder_new(f.analysis, b.target, &b.levels, b.max);
+
+		compare_shard(&b, finder, seed + i);
+		cut_finder_free(finder);
+		analysed_end(&f);
+	}
+}
+
+/* Returns the work for the cut sets of a service in three of many racks, each with a switch. */
+static uint64_t work_beside_racks(const char *service, uint32_t racks)
+{
+	CLEANUP(sb_release) struct strbuf yaml = {0};
+	struct analysed f;
+	struct cut_sets cuts;
+
+	sb_add(&yaml, "faultline: 1\nlevels: [rack, node]\ntopology:\n");
+	for (uint32_t i = 0; i < racks; i++)
+		sb_addf(&yaml, "  r%u: [n%u]\n", i, i);
+	sb_add(&yaml, "shared:\n");
+	for (uint32_t i = 0; i < racks; i++)
+		sb_addf(&yaml, "  s%u: {effect: apart, members: [r%u]}\n", i, i);
+	sb_addf(&yaml, "services: {s: {%s, replicas: [n0, n1, n2]}}\n", service);
+	analysed_healthy(&f, sb_text(&yaml));
+	const struct level_set levels = every_level(f.model);
+	struct cut_finder *finder = cut_finder_new(f.analysis, TARGET_WRITES, &levels, 3);
+	const uint64_t before = replicas_visited();
+
+	cut_finder_shard(finder, 0, &cuts);
+	assert_int_equal(cuts.complete, 3);
+	const uint64_t work = replicas_visited() - before;
+
+	cut_finder_free(finder);
+	analysed_end(&f);
+	return work;
+}
+
+static void switches_of_other_racks__are_not_tried(void **state)
+{
+	static const char *const services[] = {"system: etcd", "system: mysql-semisync"};
+
+	(void)state;
+	ARRAY_EACH(service, services, COUNT_OF(services))
+		assert_between(work_beside_racks(*service, 60), 1, 2 * work_beside_racks(*service, 20));
+}
+
 /* ---- properties ---- */
 
 /* Returns whether further failures can make a shard available again, or recover data. */
@@ -573,6 +672,8 @@ int main(void)
 		cmocka_unit_test(local_dependencies__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(local_dependencies__have_the_tolerance_of_all_sets),
 		cmocka_unit_test(machines_that_are_alike__are_simulated_once),
+		cmocka_unit_test(racks_with_switches__have_the_cut_sets_of_brute_force),
+		cmocka_unit_test(switches_of_other_racks__are_not_tried),
 		cmocka_unit_test(tolerances_and_supersets__follow_from_the_cut_sets),
 		cmocka_unit_test(damaged_models__have_tolerances_that_follow_from_the_cut_sets),
 	};

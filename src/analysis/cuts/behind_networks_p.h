@@ -1,0 +1,30 @@
+/*
+ * behind_networks - the further failures that can affect a service after that of a switch or a pair
+ *
+ * Only a real step shows what those do, so relevant_to_shard() lists every place. But a service is
+ * only affected where it or a dependency has replicas, or if the sides of a partition change their
+ * order by size, which decides who takes over where no votes do.
+ */
+#ifndef ANALYSIS_CUTS_BEHIND_NETWORKS_P_H
+#define ANALYSIS_CUTS_BEHIND_NETWORKS_P_H
+
+#include "analysis/analysis_p.h"
+
+/* What is constant for one service. */
+struct network_reach {
+	bool applies;      /* otherwise, every place can matter */
+	bool sizes_decide; /* which side of a partition is larger can change a result */
+	place_list around; /* the places around its replicas and those of its dependencies */
+};
+
+void network_reach_begin(struct network_reach *r, struct analysis *a,
+                         const struct level_set *levels, uint32_t service);
+void network_reach_release(struct network_reach *r);
+/*
+ * Adds the places of which one has to fail, among at most `more` further failures, to change the
+ * result of a trial. The list can contain duplicates and places that have failed already.
+ */
+void relevant_behind_networks(const struct network_reach *r, const struct failure_trial *t,
+                              uint32_t more, place_list *ret);
+
+#endif
