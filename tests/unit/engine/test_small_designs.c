@@ -112,6 +112,26 @@ static bool has_majority(const struct design *d, member_set up)
 	return size_of(votes & up) > size_of(votes & ~up);
 }
 
+/* Returns whether a stretched cluster has both sites, or one of its two zones and the witnesses. */
+static bool has_two_parties(const struct design *d, member_set up)
+{
+	unsigned sites = 0, sites_up = 0;
+
+	if (strcmp(d->pattern->keys, "stretch-cluster") != 0)
+		return false;
+	for (zone_set zone = 1; zone <= 4; zone <<= 1) {
+		const member_set site = synchronous(d) & in_zones(d, zone);
+
+		sites += site != 0;
+		sites_up += site && !(site & ~up);
+	}
+	if (sites == 1) /* two servers in one zone are a site each */
+		return sites_up && size_of(synchronous(d)) == 2;
+	const bool has_witness = size_of(witnesses(d) & up) > size_of(witnesses(d) & ~up);
+
+	return sites == 2 && sites_up + has_witness >= 2;
+}
+
 /* Returns the fewest members of `up` that have a write which the healthy service has confirmed. */
 static unsigned count_holders(const struct design *d, member_set up)
 {
@@ -168,7 +188,7 @@ static void require(const struct trial *t, bool holds, const char *law)
 
 static void check_election(const struct trial *t, struct outcome o, member_set up)
 {
-	if (has_majority(&t->d, up))
+	if (has_majority(&t->d, up) || has_two_parties(&t->d, up))
 		return;
 	require(t, !writes(o), "nobody leads without a majority");
 	if (up & in_role(&t->d, ROLE_VOTER))
