@@ -18,7 +18,7 @@ role_names: {witness: arbiter, tiebreaker: arbiter, mediator: arbiter}
 write: majority
 read: majority
 stretched_over: $site
-ack: "$(voters < majority ? any : majority) and any in 2 $site" # several witnesses can outnumber the copies
+ack: "$(voters > 1 and voters < majority ? any : majority) and any in 2 $site" # several witnesses can outnumber the copies
 detect: 10s
 elect: 5s
 fallback: {after: $patience, ack: any}

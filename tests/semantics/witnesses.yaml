@@ -122,6 +122,7 @@
     topology: {office: [h1, h2], hq: [w]}
     services:
       store: {system: stretch-cluster, site: site, replicas: [h1, h2, {at: w, role: witness}]}
+      lone: {system: stretch-cluster, replicas: [h1, {at: w, role: witness}]}
       strict: {system: stretch-cluster, ack: 3, replicas: [h1, h2, {at: w, role: witness}]}
   steps:
     - run: whatif FILE kill h1 --format json
@@ -271,6 +272,25 @@
     - run: check FILE --fail-on warning
       exit: 0
       text: ['^passed|\npassed']
+
+- name: failover-mode-can-be-on-the-replicas
+  why: SQL Server sets it for each replica, and a witness has none. One partner alone isn't enough.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [p], b: [s], c: [w]}
+    services:
+      both:
+        system: sqlserver-ag
+        replicas: [{at: p, failover_mode: AUTOMATIC}, {at: s, failover_mode: AUTOMATIC}, {at: w, role: witness}]
+        survive: [site]
+      one:
+        system: sqlserver-ag
+        replicas: [{at: p, failover_mode: AUTOMATIC}, s, {at: w, role: witness}]
+        survive: [site]
+  steps:
+    - run: check FILE
+      text: ['1 of 2 requirements is in doubt \(one\)']
 
 - name: failover-mode-that-decides-nothing-is-no-doubt
   why: >-

@@ -81,6 +81,8 @@ static const char *written_value(struct loader *l, const struct service_draft *d
 
 	if (field >= 0 && draft->layer.fields[field].text)
 		return draft->layer.fields[field].text;
+	if (is_set_on_each_voter(l, &draft->service, system, key))
+		return "...";
 	return target && target->redefined ? setting_text(target) : ABSENT_SETTING;
 }
 

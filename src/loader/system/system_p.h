@@ -754,6 +754,9 @@ bool read_stray_setting(struct loader *l);
 /* Moves the settings that all replicas have alike to draft->params. */
 void hoist_common_settings(struct loader *l, struct service_draft *draft,
                            const struct system *system);
+/* Returns whether each voter has one of the others, although its witnesses or standbys don't. */
+bool is_set_on_each_voter(const struct loader *l, const struct service *s,
+                          const struct system *system, const char *key);
 /* Turns the others into notes, doubts and errors. */
 void take_stray_settings(struct loader *l, struct service_draft *draft,
                          const struct system *system);

@@ -147,14 +147,18 @@ static bool separates_remote_replicas(const struct system *system, const struct 
 	       is_field_set_by(system, SYSTEM_OUTSIDE, p);
 }
 
-/* Returns the widest level that separates the copies of a stretched cluster, or 0. */
-static unsigned level_between_copies(const struct loader *l, const struct system *system,
+/*
+ * Returns the widest level that separates the copies of a stretched cluster. For a single copy, it
+ * is the usual one that separates any members, or 0.
+ */
+static unsigned level_between_copies(const struct loader *l, struct parameter p,
                                      const struct service *s)
 {
 	for (unsigned level = 1; level <= l->builder.model->nlevels; level++)
-		if (has_data_in_two_domains(l, system, s, level))
+		if (has_data_in_two_domains(l, p.stretches, s, level))
 			return level;
-	return 0;
+	p.stretches = NULL;
+	return named_level_above(l, &p, s);
 }
 
 /*
@@ -172,7 +176,7 @@ static const char *level_above(const struct loader *l, const struct system *syst
 	if (!level && has_remote)
 		level = possible_level_above(l, p, s);
 	if (!level && p->stretches)
-		level = level_between_copies(l, system, s);
+		level = level_between_copies(l, *p, s);
 	if (level || p->sites <= 1)
 		return level_label(m, level);
 	level = level_meant(m, p->value.text, strlen(p->value.text));
