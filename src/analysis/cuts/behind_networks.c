@@ -42,56 +42,69 @@ void network_reach_release(struct network_reach *r)
 	vec_free(&r->around);
 }
 
-/* ---- the sizes of the sides ---- */
+/* ---- the sizes of the sides, which only networks change within a step ---- */
 
-/* Returns the most domains that the failure of a place takes from a side, with emptied parents. */
-static uint64_t count_domains_taken(const struct model *m, place_id p)
+/* Returns the most domains that the failure of a place isolates. */
+static uint64_t count_isolated_by(const struct model *m, place_id p)
 {
 	uint32_t n;
 	const domain_id *members = place_listed_domains(m, &p, &n);
 	uint64_t sum = 0;
 
-	ARRAY_EACH(d, members, n)
-		sum += m->domains[*d].end - *d + m->domains[*d].level - 1;
+	ARRAY_EACH(d, members, is_network(m, p) ? n : 0)
+		sum += m->domains[*d].end - *d;
 	return sum;
 }
 
-/* Returns a lower limit for how many more domains are outside the failed networks than inside. */
-static int64_t lead_of_main_side(const struct failure_trial *t)
+static uint64_t count_domains_up(const struct analysis *a)
 {
-	const struct model *m = t->a->model;
-	int64_t lead = 0;
+	uint64_t n = 0;
 
-	for (domain_id d = 0; d < m->ndomains; d++)
-		lead += !t->a->start || !state_gone(t->a->start, d);
-	VEC_EACH(p, &t->failed)
-		lead -= (int64_t)count_domains_taken(m, *p) * (is_network(m, *p) ? 2 : 1);
-	return lead;
+	for (domain_id d = 0; d < a->model->ndomains; d++)
+		n += !a->start || !state_gone(a->start, d);
+	return n;
 }
 
-/* Adds what can shrink a side behind a failed network, or make the main side as small as those. */
-static void add_places_that_reorder_sides(const struct failure_trial *t, uint32_t more,
-                                          place_list *ret)
+/* Adds the networks around and inside the members of one that has failed. */
+static void add_overlapping_networks(const struct failure_trial *t, place_id failed,
+                                     place_list *ret)
 {
 	const struct model *m = t->a->model;
-	bool has_sides = false;
+	CLEANUP(vec_release) place_list around = {0};
+	uint32_t n;
+	const domain_id *members = place_listed_domains(m, &failed, &n);
+
+	ARRAY_EACH(d, members, n)
+		places_around(t->a, t->levels, *d, &around);
+	VEC_EACH(p, &around)
+		if (is_network(m, *p))
+			vec_push(ret, *p);
+}
+
+/* Adds the networks that can divide an isolated side, or make the main one as small as those. */
+static void add_networks_that_reorder_sides(const struct failure_trial *t, uint32_t more,
+                                            place_list *ret)
+{
+	const struct model *m = t->a->model;
+	uint64_t isolated = 0;
 
 	VEC_EACH(p, &t->failed) {
-		uint32_t n;
-		const domain_id *members = place_listed_domains(m, p, &n);
-
-		has_sides |= is_network(m, *p);
-		ARRAY_EACH(d, members, is_network(m, *p) ? n : 0)
-			places_around(t->a, t->levels, *d, ret);
+		if (!is_network(m, *p))
+			continue;
+		isolated += count_isolated_by(m, *p);
+		add_overlapping_networks(t, *p, ret);
 	}
-	if (!has_sides)
+	if (!isolated)
 		return;
-	const int64_t lead = lead_of_main_side(t);
+	const uint64_t up = count_domains_up(t->a);
 
-	for (place_id p = 1; p < m->ndomains + m->nshared; p++)
-		if ((int64_t)(count_domains_taken(m, p) * more) >= lead && level_set_has(t->levels, m, p) &&
+	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++) {
+		const bool can_tip = 2 * isolated + more * count_isolated_by(m, p) >= up;
+
+		if (can_tip && is_network(m, p) && level_set_has(t->levels, m, p) &&
 		    place_can_fail(t->a, p))
 			vec_push(ret, p);
+	}
 }
 
 void relevant_behind_networks(const struct network_reach *r, const struct failure_trial *t,
@@ -100,5 +113,5 @@ void relevant_behind_networks(const struct network_reach *r, const struct failur
 	VEC_EACH(p, &r->around)
 		vec_push(ret, *p);
 	if (r->sizes_decide)
-		add_places_that_reorder_sides(t, more, ret);
+		add_networks_that_reorder_sides(t, more, ret);
 }

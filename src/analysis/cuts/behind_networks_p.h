@@ -2,8 +2,8 @@
  * behind_networks - the further failures that can affect a service after that of a switch or a pair
  *
  * Only a real step shows what those do, so relevant_to_shard() lists every place. But a service is
- * only affected where it or a dependency has replicas, or if the sides of a partition change their
- * order by size, which decides who takes over where no votes do.
+ * only affected where it or a dependency has replicas, or if further networks change which side of
+ * the partition is larger, which decides who takes over where no votes do.
  */
 #ifndef ANALYSIS_CUTS_BEHIND_NETWORKS_P_H
 #define ANALYSIS_CUTS_BEHIND_NETWORKS_P_H

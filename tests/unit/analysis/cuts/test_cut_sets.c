@@ -420,6 +420,8 @@ static void add_racks_with_switches(struct strbuf *yaml, struct rng *r)
 			sb_addf(yaml, "  t%u: {effect: %s, members: [r%u], paired_with: s%u}\n", i, effect, i,
 			        i);
 	}
+	if (rng_percent(r, 50))
+		sb_addf(yaml, "  port: {effect: apart, members: [n%u-1]}\n", rng_below(r, racks));
 	sb_add(yaml, "services:\n");
 	for (uint32_t s = 0; s < 2; s++) {
 		sb_addf(yaml, "  v%u: {system: %s, replicas: [n0-%u, n1-%u%s]", s,
@@ -455,6 +457,20 @@ static void racks_with_switches__have_the_cut_sets_of_brute_force(void **state)
 		cut_finder_free(finder);
 		analysed_end(&f);
 	}
+}
+
+#define PRIMARY_AND_STANDBY \
+	"services: {db: {system: primary-standby, failover: auto, fencing: quorum, replicas: [n0, n1]}}\n"
+
+/* The standby takes over, and writes are lost, once its side of the partition is the larger one. */
+static void networks_without_replicas__count_if_they_decide_the_larger_side(void **state)
+{
+	(void)state;
+	assert_cuts("faultline: 1\nlevels: [rack, node]\n"
+	            "topology: {r0: [n0], r1: [n1, x(1..3)], r2: [y(1..6)]}\n"
+	            "shared: {own: {effect: apart, members: [r1]},\n"
+	            "  other: {effect: apart, members: [r2]}}\n" PRIMARY_AND_STANDBY,
+	            TARGET_DATA, "shared", 2, true, "other own\n");
 }
 
 /* Returns the work for the cut sets of a service in three of many racks, each with a switch. */
@@ -673,6 +689,7 @@ int main(void)
 		cmocka_unit_test(local_dependencies__have_the_tolerance_of_all_sets),
 		cmocka_unit_test(machines_that_are_alike__are_simulated_once),
 		cmocka_unit_test(racks_with_switches__have_the_cut_sets_of_brute_force),
+		cmocka_unit_test(networks_without_replicas__count_if_they_decide_the_larger_side),
 		cmocka_unit_test(switches_of_other_racks__are_not_tried),
 		cmocka_unit_test(tolerances_and_supersets__follow_from_the_cut_sets),
 		cmocka_unit_test(damaged_models__have_tolerances_that_follow_from_the_cut_sets),
