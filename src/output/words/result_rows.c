@@ -86,7 +86,7 @@ static void add_to_sum(struct service_sum *sum, const struct outcome_line *line)
 	missing_data_merge(&sum->missing, line->now->missing);
 }
 
-/* Returns "DOWN in 2 of 6", or "STOPS" if the shards have stopped in different ways. */
+/* Returns "DOWN in 2 of 6", or "STOPPED" if the shards have stopped in different ways. */
 static struct document_cell state_of_sum(struct result_table *r, const struct service_sum *sum)
 {
 	const enum health now = health_of_requests(shown_flags(&sum->worst, r->form.tense));
@@ -100,7 +100,7 @@ static struct document_cell state_of_sum(struct result_table *r, const struct se
 	struct document_cell cell = cell_of_state(r->doc, &sure, &r->form);
 
 	if (sum->nstopped > sum->nworst)
-		cell.text = "STOPS";
+		cell.text = "STOPPED";
 	if (n < nshards)
 		cell.text = document_text(r->doc, "%s in %u of %u", cell.text, n, nshards);
 	return cell;

@@ -225,6 +225,15 @@ static bool is_cause(const struct outcome_line *line)
 	       line->now->waits_for == NO_SERVICE && line->now->limited_by == NO_SERVICE;
 }
 
+static uint32_t count_harmed_services(const struct outcome_table *t)
+{
+	uint32_t n = 0;
+
+	for (uint32_t v = 0; v < model_count_own_services(t->model); v++)
+		n += health_is_failing(health_of(t->flags[v]));
+	return n;
+}
+
 /* The only cause of an outage keeps all of its ways, unless the first leaves something stopped. */
 static void find_way_out_of_all(struct ui *ui, const struct outcome_table *t, size_t ncauses)
 {
@@ -240,7 +249,7 @@ static void find_way_out_of_all(struct ui *ui, const struct outcome_table *t, si
 	vec_clear(&r->way_out.lines);
 	VEC_EACH(line, &r->ways_out.lines) /* the copies borrow their texts */
 		vec_push(&r->way_out.lines, *line);
-	if (ncauses == 1)
+	if (ncauses == 1 && count_harmed_services(t) == 1) /* or else "it" could be another one */
 		document_remove_subjects(&r->way_out);
 	r->way_out_has_plan = true;
 }
