@@ -277,17 +277,21 @@ void brief_unknowns(struct briefing *b, const struct document *answer)
 		briefing_item(b, summary);
 }
 
-/* Says what "may lose" means, if the topic of that name has nothing else to say. */
+/* Says what "may lose" means, and for whom, if the topic of that name has nothing else to say. */
 static void brief_condition_of_loss(struct briefing *b, const struct ui *ui)
 {
+	enum { MAX_NAMED = 3 };
+	const struct damage *d = &ui->report.damage;
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
+	CLEANUP(vec_release) damaged_services all = damage_list(d, DAMAGE_MAY_LOSE);
 
-	if (b->topics.at[b->topics.len - 1].items.len ||
-	    !damage_count(&ui->report.damage).of[DAMAGE_MAY_LOSE])
+	if (b->topics.at[b->topics.len - 1].items.len || !all.len)
 		return;
-	briefing_topic(b, damage_title(&ui->report.damage, DAMAGE_MAY_LOSE), TOPIC_INVENTORY,
-	               STYLE_LOSES);
-	briefing_item(b, document_text(&doc, "that data is gone only if %s",
+	const char *names = TEXT(&b->arena, sb_add_list_of, ui->m, all.at, all.len, MAX_NAMED,
+	                         sb_add_name_of_service);
+
+	briefing_topic(b, damage_title(d, DAMAGE_MAY_LOSE), TOPIC_INVENTORY, STYLE_LOSES);
+	briefing_item(b, document_text(&doc, "data of %s, but only if %s", names,
 	                               document_loss_condition(&doc, ui->state)));
 }
 

@@ -121,7 +121,8 @@ static void add_hosted_service(struct strbuf *sb, const struct ui *ui,
 		sb_addf(sb, " (%u replicas)", n);
 	for (enum replica_state state = 0; n == 1 && state < REPLICA_STATES; state++)
 		if (hosted->replicas.of[state] && state != REPLICA_UP)
-			sb_addf(sb, " (%s)", replica_state_words[state]);
+			sb_addf(sb, " (%s%s)", replica_state_words[state],
+			        state == REPLICA_FAILED ? " replica" : ""); /* the service may be fine */
 }
 
 /* Names the partner of a paired feed or switch, and the domains that have only this one. */

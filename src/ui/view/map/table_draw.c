@@ -24,6 +24,23 @@ static struct pen pen_in(struct grid *g, struct rect r)
 
 /* ---- labels ---- */
 
+/* Returns "search (masters)". The word for the quorum is cut before its owner's name is. */
+static char *name_lone_quorum(const struct ui *ui, const struct service *sv, int cells)
+{
+	const char *dots = ui->ascii ? "..." : "…";
+	const int frame_w = text_cells(" ()"), dots_w = text_cells(dots);
+	const char *owner = service_label_in(ui->m, sv->owner, larger(cells - frame_w - dots_w, 1),
+	                                     ui->ascii);
+	const int room = cells - text_cells(owner) - frame_w;
+	const bool is_cut = text_cells(sv->quorum_name) > room;
+	struct strbuf name = {0};
+
+	sb_addf(&name, "%s (", owner);
+	sb_addn(&name, sv->quorum_name, text_fit(sv->quorum_name, larger(room - is_cut * dots_w, 0)));
+	sb_addf(&name, "%s)", is_cut ? dots : "");
+	return name.text;
+}
+
 /* Returns its label, or " its masters" directly below its owner. The caller frees it. */
 static char *name_service_row(const struct ui *ui, size_t at, int cells)
 {
@@ -31,9 +48,10 @@ static char *name_service_row(const struct ui *ui, size_t at, int cells)
 	const struct service *sv = &ui->m->services[row->service];
 	CLEANUP(sb_release) struct strbuf name = {0};
 
-	if (!sv->quorum_name || at == MAP(ui)->service_list.top ||
-	    service_owner(ui->m, row[-1].service) != sv->owner)
+	if (!sv->quorum_name)
 		return xstrdup(service_label_in(ui->m, row->service, larger(cells, 1), ui->ascii));
+	if (at == MAP(ui)->service_list.top || service_owner(ui->m, row[-1].service) != sv->owner)
+		return name_lone_quorum(ui, sv, cells);
 	sb_addf(&name, " its %s", sv->quorum_name);
 	if (text_cells(sb_text(&name)) > cells) {
 		sb_clear(&name);
@@ -68,7 +86,8 @@ static void put_service_label(const struct ui *ui, struct pen p, size_t at)
 	}
 	pen_put(&p, is_selected ? STYLE_CHOSEN : STYLE_STRONG, name);
 	pen_put(&p, STYLE_FAINT, sb_text(&shards));
-	p.end += pen_room(&p) < (int)signs.len;
+	if (pen_room(&p) < (int)signs.len && health_is_failing(row->now.worst))
+		p.end++; /* any other row says "in doubt" */
 	pen_skip(&p, pen_room(&p) > (int)signs.len);
 	pen_put(&p, STYLE_AT_RISK, sb_text(&signs));
 }
@@ -113,6 +132,15 @@ static void replace_with_counts(const struct ui *ui, struct strip_cell *cell, ui
 	}
 }
 
+/* Joins the counts that only the selection keeps apart. Returns whether the text then fits. */
+static bool fits_without_highlight(const struct ui *ui, struct strip_cell *cell, int cells)
+{
+	VEC_EACH(mark, &cell->strip)
+		mark->is_lit = false;
+	mark_strip_count(&cell->strip);
+	return place_quorum_text(ui, cell, cell->text, cells);
+}
+
 /* The marks lose their blanks, and then become counts, before a text that says what counts goes. */
 static struct strip_cell fit_strip_cell(const struct ui *ui, uint32_t shard,
                                         const struct quorum_captions *texts, int cells)
@@ -133,6 +161,8 @@ static struct strip_cell fit_strip_cell(const struct ui *ui, uint32_t shard,
 				return cell;
 			replace_with_counts(ui, &cell, shard);
 			if (place_quorum_text(ui, &cell, text, cells) || !*text)
+				return cell;
+			if (i + 1 == texts->all.len && fits_without_highlight(ui, &cell, cells))
 				return cell;
 		}
 		strip_cell_release(&cell);

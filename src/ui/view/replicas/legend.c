@@ -171,7 +171,8 @@ static void drop_easiest_entry(struct legend_writer *w)
 
 static enum sign_rank rank_of_state(enum replica_state state)
 {
-	if (state == REPLICA_FAILED || state == REPLICA_SHUT_DOWN)
+	if (state == REPLICA_FAILED || state == REPLICA_SHUT_DOWN || state == REPLICA_BEHIND ||
+	    state == REPLICA_CUT_OFF || state == REPLICA_WAITS)
 		return SIGN_FAILURE;
 	return state == REPLICA_UP ? SIGN_OBVIOUS : SIGN_ROLE;
 }
@@ -252,7 +253,7 @@ static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
 	if (legend->has_lit_marks)
 		put_sign_of_selection(w, ui);
 	if (legend->has_counts_of_tree)
-		put_ranked(w, SIGN_OBVIOUS, STYLE_FAINT, "Stop and Lose", "count services");
+		put_ranked(w, SIGN_OBVIOUS, STYLE_FAINT, "Stop, Lose", "= how many services");
 	if (legend->has_total_loss)
 		put_entry(w, STYLE_LOSES, "*", "may lose all");
 	if (legend->has_weak_rows || legend->has_close)
