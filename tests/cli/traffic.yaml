@@ -105,7 +105,9 @@
         services: name=s,t status=at-risk
         groups: service=s name=s replicas=3 live=2 leader=/r2/a2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
         groups: service=t name=t replicas=4 live=4 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=20
-        assumes: service=t
+        assumes: service=t times=2
+        doubts: id=tikv-pd service=t reading=service run="pd-ctl member" decides=true
+        doubts: id=tikv-spread service=t reading=spread decides=true
       mentions: |
         r1 | t 2 2 2 0 20s | s 2 2 2 0 2s | 1 r1 t | 2 r2 r3 | t 4 2 | s 2 3 1 | t 20s | 10s 10s | s 2s | 1s 1s
 

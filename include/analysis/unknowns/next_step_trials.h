@@ -14,6 +14,7 @@ struct uncertain_service {
 	uint32_t service; /* NO_SERVICE: it is about something that the file doesn't list */
 	const struct unknown *unknown;
 	bool is_about_data; /* under it, the service would still run, but miss data */
+	bool is_joint;      /* it takes several unknowns, and `unknown` is just one that reaches it */
 };
 typedef VEC(struct uncertain_service) uncertain_services;
 
@@ -25,9 +26,14 @@ struct next_step_trials *next_step_trials_new(const struct state *now, uint32_t 
 void next_step_trials_free(struct next_step_trials *t);
 /*
  * Replaces `ret` with the services that run in `then`, which is the state after further steps, but
- * that those steps harm under an open unknown. Lists each once. Returns the work, in replicas.
+ * that those steps harm under open unknowns. Lists each once. Returns the work, in replicas.
  */
 uint64_t next_step_trials_find(struct next_step_trials *t, const struct state *then,
                                uncertain_services *ret);
+/*
+ * Gives each result of the last search an unknown that is to blame, for callers that name it. The
+ * state of that search must be unchanged. Returns the work.
+ */
+uint64_t next_step_trials_blame(struct next_step_trials *t, uncertain_services *doubts);
 
 #endif

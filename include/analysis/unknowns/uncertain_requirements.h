@@ -36,10 +36,16 @@ struct uncertain_requirement {
 	enum target target;
 	enum uncertainty kind;
 	duration time; /* for UNCERTAIN_TIME: the pause or the loss under the interpretation */
+	/* if it takes several unknowns: all of them, beginning with `unknown`. The analysis owns them */
+	const struct unknown **together;
+	uint32_t ntogether;
 };
 typedef VEC(struct uncertain_requirement) uncertain_requirements;
 
-/* Lists each requirement once for each unknown that leaves it open. `wanted` is [nservices]. */
+/*
+ * Lists each requirement once for each unknown that leaves it open, or else for a set of unknowns
+ * that does so together. `wanted` is [nservices].
+ */
 void uncertain_requirements_find(struct analysis *a, const bool *wanted,
                                  uncertain_requirements *ret);
 

@@ -26,6 +26,8 @@ void unknowns_list_unchecked(const struct state *before, const struct step *step
 /* Lists one unknown for each ID. Those about the input come before those about systems. */
 void unknowns_list_first_of_each_id(const unknown_list *all, unknown_list *ret);
 void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret);
+/* Lists the unknowns that have the ID of one in `ids`. */
+void unknowns_list_with_ids(const unknown_list *all, const unknown_list *ids, unknown_list *ret);
 
 /* Sorts assumptions: a choice of the loader is the most likely to be wrong, a setting the least. */
 void unknowns_sort_by_weight(unknown_list *all);

@@ -15,6 +15,14 @@
 #include "analysis/unknowns/unknown_lists.h"
 #include "engine/harm.h"
 
+/* A bit for each unknown of a list. The last bit also stands for all later ones. */
+typedef uint32_t unknown_bits;
+enum { LAST_UNKNOWN_BIT = 31 };
+static inline unknown_bits unknown_bit(size_t index)
+{
+	return (unknown_bits)1 << MIN(index, LAST_UNKNOWN_BIT);
+}
+
 /* ---- before a step: does a yes hold? ---- */
 
 struct maintenance_question;
@@ -31,7 +39,9 @@ struct possible_harm {
 struct deciding_unknown {
 	const struct unknown *unknown; /* if several share the ID, the one about the harmed service */
 	struct possible_harm harm;
-	bool alone;                    /* false: only together with the other deciding ones */
+	bool alone; /* false: only together with other deciding ones */
+	/* in the last of a set that does `harm` together: its members, by their places in the list */
+	unknown_bits together;
 };
 typedef VEC(struct deciding_unknown) deciding_list;
 
@@ -59,31 +69,24 @@ bool unknown_check_minds_returns(const struct unknown_check *c);
  */
 bool unknown_check_was_undecided(const struct unknown_check *c);
 /*
- * Lists why a step isn't allowed: each unknown that turns the answer alone, or else a smallest set
- * that turns it together. Lists nothing if it is allowed.
+ * Lists why a step isn't allowed: each ID that turns the answer alone, and then the sets that
+ * together harm further services. Lists each ID once, and nothing if the step is allowed.
  */
 void unknown_check_explain(struct unknown_check *c, const struct step *step, deciding_list *ret);
 
 /* ---- after steps: what does the result assume? ---- */
-
-/* A bit for each unknown of a list. The last bit also stands for all later ones. */
-typedef uint32_t unknown_bits;
-enum { LAST_UNKNOWN_BIT = 31 };
-static inline unknown_bits unknown_bit(size_t index)
-{
-	return (unknown_bits)1 << MIN(index, LAST_UNKNOWN_BIT);
-}
 
 /* The open unknowns under which a shard would have been worse after some steps. */
 struct named_unknown {
 	unknown_list about; /* one for each ID */
 	/* [nshards] the unknowns in `about` that make each shard worse; NULL if none decides */
 	unknown_bits *of_shard;
+	unknown_bits only_together; /* those that do no harm alone */
 };
 
 /*
  * Returns [nshards], for the caller to free: bits for the `unknowns` under which each shard would
- * be worse after the last step.
+ * be worse after the last step. There must be at least one.
  */
 unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pause,
                                              const deciding_list *unknowns);
@@ -93,8 +96,8 @@ struct harm_filter {
 	uint8_t targets;  /* only the loss of these counts, 1 << enum target; 0: every harm counts */
 };
 #define ANY_HARM ((struct harm_filter){NO_SERVICE, 0})
-/* Finds those of some open unknowns that make a state worse. */
-void named_unknown_find_among(const struct state *s, const unknown_list *open,
+/* Finds those of some open unknowns that make a state worse, and the others that they need for it. */
+void named_unknown_find_among(const struct state *s, const unknown_list *some,
                               struct harm_filter only, struct named_unknown *ret);
 void named_unknown_release(struct named_unknown *d);
 

@@ -588,37 +588,15 @@ bool harms_nothing(struct maintenance *x, struct state *s, const struct step *st
 	return !harmed.len && !x->is_undecided;
 }
 
-/* A service that the file lacks comes first, because it is the cause of what happens to others. */
-static struct possible_harm summarize_harm(const harmed_list *harmed, uint32_t first_missing)
+domain_id find_harm_of_step(struct maintenance *x, struct state *s, const struct step *step,
+                            harmed_list *ret)
 {
-	struct possible_harm ret = {harmed->at[0].harm, 0, harmed->at[0].shard, NO_DOMAIN};
-
-	VEC_EACH(h, harmed) {
-		if (h->shard >= first_missing)
-			return (struct possible_harm){h->harm, 1, NO_SHARD, NO_DOMAIN};
-		ret.nshards += h->harm == ret.harm;
-	}
-	return ret;
-}
-
-bool find_harm_of_step(struct maintenance *x, struct state *s, const struct step *step,
-                       uint32_t first_missing, struct possible_harm *ret)
-{
-	CLEANUP(vec_release) harmed_list harmed = {0};
 	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(s);
 	const bool counts_load = !x->q->only || x->q->only->keep == TARGETS;
 
 	/* headroom and loads depend on which replicas are left */
 	sweep_use_stand_ins(&sweep, !x->q->headroom && !x->m->knows_load);
 	sweep_try(&sweep, step);
-	list_harmed_shards(x, step, s, false, &harmed);
-	if (harmed.len) {
-		*ret = summarize_harm(&harmed, first_missing);
-		return true;
-	}
-	const domain_id overloaded = counts_load ? first_overloaded_machine(x, step, s) : NO_DOMAIN;
-
-	if (overloaded != NO_DOMAIN)
-		*ret = (struct possible_harm){HARM_NONE, 0, NO_SHARD, overloaded};
-	return overloaded != NO_DOMAIN;
+	list_harmed_shards(x, step, s, false, ret);
+	return counts_load && !ret->len ? first_overloaded_machine(x, step, s) : NO_DOMAIN;
 }

@@ -100,11 +100,12 @@ bool overloads_machine(struct maintenance *x, domain_id d);
  */
 bool harms_nothing(struct maintenance *x, struct state *s, const struct step *step);
 /*
- * Returns whether the step harms a shard or overloads a machine, and then sums that up. The state
- * is like x->settled, and doesn't change. Shards from `first_missing` on are lacking in the file.
+ * Lists the shards that a step harms, as list_harmed_shards() does. If there are none, returns a
+ * machine that it overloads, and otherwise NO_DOMAIN. The state is like x->settled, and doesn't
+ * change.
  */
-bool find_harm_of_step(struct maintenance *x, struct state *s, const struct step *step,
-                       uint32_t first_missing, struct possible_harm *ret);
+domain_id find_harm_of_step(struct maintenance *x, struct state *s, const struct step *step,
+                            harmed_list *ret);
 /* Returns whether a step drains the only pod of a shard, and an unknown decides whether it may. */
 bool only_restarts(const struct maintenance *x, const struct step *step, uint32_t shard);
 

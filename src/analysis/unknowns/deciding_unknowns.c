@@ -8,7 +8,9 @@
 
 #include "analysis/can/maintenance_p.h"
 #include "analysis/drain_harm_p.h"
+#include "analysis/unknowns/joint_trials_p.h"
 #include "analysis/unknowns/trials_p.h"
+#include "model/shard.h"
 
 #define KEPT_ALONE 8u /* each has states, and can have a copy of the model */
 
@@ -33,6 +35,68 @@ struct unknown_check {
 	bool was_undecided;
 };
 
+/* ---- harms ---- */
+
+/* One harm that a step does under some unknowns. */
+struct found_harm {
+	uint32_t service; /* to which it counts, or NO_SERVICE */
+	uint32_t round;   /* from 1; 0 for an unknown that no round tries */
+	struct possible_harm harm;
+};
+
+/* What a step does under some unknowns: the harms of each round, with the worst first. */
+struct harm_list {
+	VEC(struct found_harm) all;
+	uint32_t nrounds;
+	bool wants_all; /* otherwise, the first round that has any is the last */
+};
+
+static void harm_list_release(struct harm_list *harms)
+{
+	vec_free(&harms->all);
+}
+
+static bool has_enough(const struct harm_list *harms)
+{
+	return harms->all.len && !harms->wants_all;
+}
+
+/* Sums up the first round. A service that the file lacks comes first, as the cause of the rest. */
+static struct possible_harm summarize(const struct harm_list *harms)
+{
+	struct possible_harm sum = harms->all.at->harm;
+
+	sum.nshards = 0;
+	VEC_EACH(h, &harms->all) {
+		if (h->round != harms->all.at->round)
+			break;
+		if (h->harm.shard == NO_SHARD)
+			return h->harm;
+		sum.nshards += h->harm.harm == sum.harm;
+	}
+	return sum;
+}
+
+/* Sets ret[service_slot()] for the harmed services. */
+static void mark_harmed(const struct model *m, const struct harm_list *harms, bool *ret)
+{
+	VEC_EACH(h, &harms->all)
+		ret[service_slot(m, h->service)] = true;
+}
+
+/* Returns the service of a shard in a round. One that the file lacks has the name of its user. */
+static uint32_t stated_service_of(const struct round *r, uint32_t shard)
+{
+	if (shard < r->stated->nshards)
+		return model_service_of(r->stated, shard);
+	const str_id name = r->model->services[model_service_of(r->model, shard)].name;
+
+	VEC_EACH(u, &r->unknowns)
+		if (unknown_is_missing_need(*u) && r->stated->services[(*u)->service].name == name)
+			return (*u)->service;
+	return NO_SERVICE;
+}
+
 /* ---- the harm under some unknowns ---- */
 
 /* `unknowns` are in the order of the model. */
@@ -44,6 +108,7 @@ static struct unknown_set *set_new(const struct unknown_check *c, const unknown_
 		if (unknown_row(*u)->round == ROUND_UNTRIED)
 			vec_push(&set->untried, *u);
 	rounds_add(&set->rounds, unknowns, GROUP_TOGETHER, STRENGTH_QUORUMS_ALONE);
+	rounds_add_without_copies(&set->rounds, unknowns, 1, STRENGTH_QUORUMS_ALONE);
 	set->asked = xcalloc(set->rounds.len + 1, sizeof(*set->asked));
 	VEC_EACH(r, &set->rounds)
 		round_begin(r, trial_start_at(c->start), NULL);
@@ -73,44 +138,102 @@ static struct round round_aimed_at(const struct unknown_check *c, const struct r
 	return r;
 }
 
-/* `read` is a step from round_read_step(). Begins `x` if that is still to do. */
-static bool ask_round(struct unknown_check *c, struct round *r, struct maintenance *x,
-                      const struct step *read, struct possible_harm *ret)
+static bool cuts_off_replica(const struct model *m, const struct step *step, uint32_t shard)
 {
+	ARRAY_EACH(a, step->actions, step->nactions)
+		ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
+			if (((a->verb == VERB_ISOLATE || a->verb == VERB_CUT) &&
+			     place_covers(m, a->place, *place)) ||
+			    (a->verb == VERB_CUT && place_covers(m, a->other, *place)))
+				return true;
+	return false;
+}
+
+/*
+ * Adds the shards that several unknowns stop before the step, if it cuts off one of their replicas.
+ * A partition does nothing to them in the round, but can stop them under fewer of the unknowns.
+ */
+static void add_hidden_by_outage(const struct unknown_check *c, const struct round *r,
+                                 const struct step *read, harmed_list *ret)
+{
+	if (r->unknowns.len < 2 || !round_changes(r, CHANGES_STATES) ||
+	    !protection_covers_target(&c->only, TARGET_WRITES))
+		return;
+	for (uint32_t shard = 0; shard < c->m->nshards; shard++) {
+		const uint32_t service = model_service_of(c->m, shard);
+
+		if (protection_covers_service(&c->only, service) && !may_stop(c->m, service) &&
+		    !outcome_is_running(state_outcome(r->state, shard)) &&
+		    outcome_is_running(state_outcome(c->start, shard)) &&
+		    cuts_off_replica(r->stated, read, shard))
+			vec_push(ret, (struct harmed_shard){.shard = shard, .harm = HARM_WRITES});
+	}
+}
+
+/* `read` is a step from round_read_step(). Begins `x` if that is still to do. */
+static void ask_round(struct unknown_check *c, struct round *r, struct maintenance *x,
+                      const struct step *read, struct harm_list *ret)
+{
+	CLEANUP(vec_release) harmed_list harmed = {0};
+
 	if (!x->settled) {
 		maintenance_begin(x, &c->question, r->state);
 		x->vague = &r->unknowns;
 		state_step(r->state, &(struct step){NULL, 0}, NULL);
 	}
-	const bool harms = find_harm_of_step(x, r->state, read, c->m->nshards, ret);
+	const domain_id overloaded = find_harm_of_step(x, r->state, read, &harmed);
 
 	c->was_undecided |= x->is_undecided;
-	return harms;
+	if (!harmed.len)
+		add_hidden_by_outage(c, r, read, &harmed);
+	VEC_EACH(h, &harmed) {
+		const uint32_t shard = h->shard < c->m->nshards ? h->shard : NO_SHARD;
+
+		vec_push(&ret->all,
+		         (struct found_harm){
+					 stated_service_of(r, h->shard), ret->nrounds, {h->harm, 1, shard, NO_DOMAIN}});
+	}
+	if (overloaded != NO_DOMAIN)
+		vec_push(&ret->all, (struct found_harm){
+								NO_SERVICE, ret->nrounds, {HARM_NONE, 0, NO_SHARD, overloaded}});
 }
 
-static bool harms_in_round(struct unknown_check *c, struct unknown_set *set, struct round *r,
-                           const struct step *step, struct possible_harm *ret)
+static void add_harms_of_round(struct unknown_check *c, struct unknown_set *set, struct round *r,
+                               const struct step *step, struct harm_list *ret)
 {
 	CLEANUP(vec_release) read_actions actions = {0};
 	const struct step read = round_read_step(r, c->start, step, &actions);
 
-	if (!round_changes(r, CHANGES_PLACES) && !round_takes_unknown_state(r, &read))
-		return ask_round(c, r, &set->asked[r - set->rounds.at], &read, ret);
+	ret->nrounds++;
+	if (!round_changes(r, CHANGES_PLACES) && !round_takes_unknown_state(r, &read)) {
+		ask_round(c, r, &set->asked[r - set->rounds.at], &read, ret);
+		return;
+	}
 	CLEANUP(round_release) struct round aimed = round_aimed_at(c, r, step);
 	CLEANUP(maintenance_end) struct maintenance x = {0};
 
-	return ask_round(c, &aimed, &x, &read, ret);
+	ask_round(c, &aimed, &x, &read, ret);
+}
+
+static bool reaches_untried(const struct unknown_check *c, const struct state *before,
+                            const struct step *read, const struct step *whole,
+                            const struct unknown *u)
+{
+	if (c->is_reached[u - c->m->unknowns] && step_concerns_service_of(c->m, read, u))
+		return true;
+	return unknown_row(u)->mention == MENTION_IF_TAKEN &&
+	       whole_step_takes_uncertain(before, whole, u);
 }
 
 /*
- * Returns whether the step may reach an unknown that no round tries, in any state and location, or
+ * Adds the unknowns that no round tries, if the step may reach them in any state and location, or
  * concerns a service that earlier steps have left in doubt.
  */
-static bool reaches_untried(const struct unknown_check *c, const struct unknown_set *set,
-                            const struct step *step)
+static void add_untried_harms(const struct unknown_check *c, const struct unknown_set *set,
+                              const struct step *step, struct harm_list *ret)
 {
 	if (!set->untried.len || c->only.keep == TARGET_DATA)
-		return false;
+		return;
 	CLEANUP(vec_release) read_actions actions = {0}, whole_actions = {0};
 	CLEANUP(round_release) struct round aimed = {0};
 	const struct round *r = set->rounds.len ? set->rounds.at : NULL;
@@ -121,31 +244,26 @@ static bool reaches_untried(const struct unknown_check *c, const struct unknown_
 	const struct state *before = aimed.state ? aimed.state : c->start;
 	const struct step whole = step_with_lost_supplies(before, &read, &whole_actions);
 
-	VEC_EACH(u, &set->untried) {
-		if (c->is_reached[*u - c->m->unknowns] && step_concerns_service_of(c->m, &read, *u))
-			return true;
-		if (unknown_row(*u)->mention == MENTION_IF_TAKEN &&
-		    whole_step_takes_uncertain(before, &whole, *u))
-			return true;
-	}
-	return false;
+	VEC_EACH(u, &set->untried)
+		if (!has_enough(ret) && reaches_untried(c, before, &read, &whole, *u))
+			vec_push(&ret->all,
+			         (struct found_harm){(*u)->service, 0, {HARM_WRITES, 1, NO_SHARD, NO_DOMAIN}});
 }
 
+/* Replaces the harms in `ret`, and returns whether there are any. */
 static bool set_harms(struct unknown_check *c, struct unknown_set *set, const struct step *step,
-                      struct possible_harm *ret)
+                      struct harm_list *ret)
 {
-	if (reaches_untried(c, set, step)) {
-		*ret = (struct possible_harm){HARM_WRITES, 1, NO_SHARD, NO_DOMAIN};
-		return true;
-	}
+	vec_clear(&ret->all);
+	add_untried_harms(c, set, step, ret);
 	VEC_EACH(r, &set->rounds)
-		if (harms_in_round(c, set, r, step, ret))
-			return true;
-	return false;
+		if (!has_enough(ret))
+			add_harms_of_round(c, set, r, step, ret);
+	return ret->all.len;
 }
 
 static bool unknowns_harm(struct unknown_check *c, const unknown_list *unknowns,
-                          const struct step *step, struct possible_harm *ret)
+                          const struct step *step, struct harm_list *ret)
 {
 	struct unknown_set *set = set_new(c, unknowns);
 	const bool harms = set_harms(c, set, step, ret);
@@ -173,7 +291,7 @@ static bool can_matter(const struct model *m, const struct unknown *u, uint32_t 
 	    !is_needed(m, u->service))
 		return false;
 	return only == NO_SERVICE || u->service == NO_SERVICE || u->service == only ||
-	       m->services[only].nneeds;
+	       m->services[only].nneeds || first_missing_need(m, only);
 }
 
 /* Lists the open unknowns that can matter, and those that the steps of the start have opened. */
@@ -231,7 +349,7 @@ static struct unknown_set *all_unknowns(struct unknown_check *c)
 
 bool unknown_check_allows(struct unknown_check *c, const struct step *step)
 {
-	struct possible_harm unused;
+	CLEANUP(harm_list_release) struct harm_list unused = {0};
 
 	if (c && model_find_saved_plan(c->m))
 		return false;
@@ -264,7 +382,7 @@ static const struct unknown *suspect_behind(const struct model *m, const unknown
 }
 
 static bool id_harms(struct unknown_check *c, size_t id, const unknown_list *same_id,
-                     const struct step *step, struct possible_harm *ret)
+                     const struct step *step, struct harm_list *ret)
 {
 	if (id >= KEPT_ALONE)
 		return unknowns_harm(c, same_id, step, ret);
@@ -273,67 +391,133 @@ static bool id_harms(struct unknown_check *c, size_t id, const unknown_list *sam
 	return set_harms(c, c->alone[id], step, ret);
 }
 
-/* If one ID stands for several setups of a service, returns the first that does harm. */
-static const struct unknown *find_harmful_setup(struct unknown_check *c,
-                                                const unknown_list *same_id,
-                                                const struct step *step, struct possible_harm *ret)
+/* If one ID stands for several setups of a service, finds the first that does harm. */
+static void find_harmful_setup(struct unknown_check *c, const unknown_list *same_id,
+                               const struct step *step, struct deciding_unknown *ret)
 {
+	CLEANUP(harm_list_release) struct harm_list harms = {0};
+
+	ret->unknown = same_id->at[0];
 	VEC_EACH(u, same_id)
-		if (unknowns_harm(c, &(unknown_list){.at = u, .len = 1}, step, ret))
-			return *u;
-	return same_id->at[0];
+		if (unknowns_harm(c, &(unknown_list){.at = u, .len = 1}, step, &harms)) {
+			ret->unknown = *u;
+			ret->harm = summarize(&harms);
+			return;
+		}
 }
 
-static void list_deciding_alone(struct unknown_check *c, const struct step *step,
-                                deciding_list *ret)
+struct explanation {
+	struct unknown_check *check;
+	const struct step *step;
+	struct harm_list harms; /* of the last trial */
+	deciding_list *deciding;
+};
+
+/* Lists the IDs that turn the answer alone, and sets ret[service_slot()] for what they harm. */
+static void list_deciding_alone(struct explanation *x, bool *ret)
 {
+	struct unknown_check *c = x->check;
 	CLEANUP(vec_release) unknown_list same_id = {0};
-	struct possible_harm harm;
 
 	for (size_t i = 0; i < c->ids.len; i++) {
 		unknowns_list_with_id(&c->open, c->ids.at[i]->id, &same_id);
-		if (!id_harms(c, i, &same_id, step, &harm))
+		if (!id_harms(c, i, &same_id, x->step, &x->harms))
 			continue;
-		const struct unknown *suspect = unknown_value(same_id.at[0])->has_other_roles ?
-		                                    find_harmful_setup(c, &same_id, step, &harm) :
-		                                    suspect_behind(c->m, &same_id, &harm);
+		struct deciding_unknown deciding = {.harm = summarize(&x->harms), .alone = true};
 
-		vec_push(ret, (struct deciding_unknown){suspect, harm, true});
+		mark_harmed(c->m, &x->harms, ret);
+		if (unknown_value(same_id.at[0])->has_other_roles)
+			find_harmful_setup(c, &same_id, x->step, &deciding);
+		else
+			deciding.unknown = suspect_behind(c->m, &same_id, &deciding.harm);
+		vec_push(x->deciding, deciding);
 	}
 }
 
-/* Leaves out one unknown after the other, as long as the rest still do harm. */
-static void list_deciding_together(struct unknown_check *c, const struct step *step,
-                                   struct possible_harm harm, deciding_list *ret)
+/* Keeps the subjects that the last trial has harmed, and their harms. */
+static void keep_harmed_subjects(struct explanation *x, subject_list *subjects)
 {
-	CLEANUP(vec_release) unknown_list kept = {0}, fewer = {0};
+	const struct model *m = x->check->m;
+	CLEANUP(free_pointer) bool *has_subject = subjects_mark_services(subjects, m);
+	CLEANUP(free_pointer) bool *is_harmed = xcalloc(m->nservices + 1ul, sizeof(*is_harmed));
 
-	VEC_EACH(d, &c->open)
-		vec_push(&kept, *d);
-	VEC_EACH(id, &c->ids) {
-		vec_clear(&fewer);
-		VEC_EACH(d, &kept)
-			if (strcmp((*d)->id, (*id)->id) != 0)
-				vec_push(&fewer, *d);
-		if (unknowns_harm(c, &fewer, step, &harm))
-			VEC_KEEP(d, &kept, strcmp((*d)->id, (*id)->id) != 0);
-		else
-			vec_push(ret, (struct deciding_unknown){.unknown = *id});
+	VEC_KEEP(h, &x->harms.all, has_subject[service_slot(m, h->service)]);
+	mark_harmed(m, &x->harms, is_harmed);
+	VEC_KEEP(s, subjects, is_harmed[service_slot(m, s->service)]);
+}
+
+static void test_step(const unknown_list *unknowns, subject_list *subjects, void *explanation)
+{
+	struct explanation *x = explanation;
+
+	unknowns_harm(x->check, unknowns, x->step, &x->harms);
+	keep_harmed_subjects(x, subjects);
+}
+
+/* Returns the place of an ID in a list, or the length of the list. */
+static size_t find_deciding(const deciding_list *all, const char *id)
+{
+	size_t i = 0;
+
+	while (i < all->len && strcmp(all->at[i].unknown->id, id) != 0)
+		i++;
+	return i;
+}
+
+static void list_culprits(const unknown_list *culprits, const subject_list *harmed,
+                          void *explanation)
+{
+	const struct explanation *x = explanation;
+	const struct possible_harm harm = summarize(&x->harms);
+	const size_t nknown = x->deciding->len;
+	CLEANUP(vec_release) unknown_list ids = {0}, same_id = {0};
+	unknown_bits together = 0;
+
+	(void)harmed;
+	unknowns_list_first_of_each_id(culprits, &ids);
+	VEC_EACH(u, &ids) {
+		const size_t at = find_deciding(x->deciding, (*u)->id);
+
+		together |= unknown_bit(at);
+		if (at < x->deciding->len)
+			continue;
+		unknowns_list_with_id(culprits, (*u)->id, &same_id);
+		vec_push(x->deciding, (struct deciding_unknown){
+								  suspect_behind(x->check->m, &same_id, &harm), .harm = harm});
 	}
-	VEC_EACH(deciding, ret)
-		deciding->harm = harm;
+	if (x->deciding->len > nknown)
+		x->deciding->at[x->deciding->len - 1].together = together;
+}
+
+/* Explains the harms of the last trial, which had all unknowns. */
+static void explain_harms(struct explanation *x)
+{
+	const struct unknown_check *c = x->check;
+	CLEANUP(free_pointer)
+	bool *is_explained = xcalloc(c->m->nservices + 1ul, sizeof(*is_explained));
+	CLEANUP(vec_release) subject_list harmed = {0};
+
+	subjects_add_services(&harmed, c->m);
+	keep_harmed_subjects(x, &harmed);
+	list_deciding_alone(x, is_explained);
+	VEC_KEEP(s, &harmed, !is_explained[service_slot(c->m, s->service)]);
+	joint_trial_blame(
+		&(struct joint_trial){state_first_engine(c->start), &c->open, test_step, list_culprits, x},
+		&harmed);
 }
 
 void unknown_check_explain(struct unknown_check *c, const struct step *step, deciding_list *ret)
 {
 	const struct unknown *plan = c ? model_find_saved_plan(c->m) : NULL;
-	struct possible_harm harm = {HARM_WRITES, 1, NO_SHARD, NO_DOMAIN};
 
 	if (plan)
-		vec_push(ret, (struct deciding_unknown){plan, harm, true});
-	if (!c || plan || !set_harms(c, all_unknowns(c), step, &harm))
+		vec_push(ret, (struct deciding_unknown){
+						  plan, {HARM_WRITES, 1, NO_SHARD, NO_DOMAIN}, .alone = true});
+	if (!c || plan)
 		return;
-	list_deciding_alone(c, step, ret);
-	if (!ret->len)
-		list_deciding_together(c, step, harm, ret);
+	struct explanation x = {c, step, {.wants_all = c->ids.len > 1}, ret};
+
+	if (set_harms(c, all_unknowns(c), step, &x.harms))
+		explain_harms(&x);
+	harm_list_release(&x.harms);
 }

@@ -275,3 +275,46 @@ struct model *interpreted_model(const struct model *m, const unknown_list *unkno
 	arena_release(&x.arena);
 	return ret;
 }
+
+/* ---- unknowns that an analysis reads itself ---- */
+
+bool unknown_is_vague_place(const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_LOCATION ||
+	       (u->interpretation == INTERPRET_PLACE && !u->place.zone_level);
+}
+
+struct survive_requirement with_other_levels(const struct model *m, level_reading reading,
+                                             struct survive_requirement r, struct arena *arena)
+{
+	r.steps = arena_copy(arena, r.steps, r.nsteps * sizeof(*r.steps));
+	ARRAY_EACH(step, r.steps, r.nsteps) {
+		step->terms = arena_copy(arena, step->terms, step->nterms * sizeof(*step->terms));
+		ARRAY_EACH(term, step->terms, step->nterms)
+			term->level = level_in_reading(m, reading, term->level);
+	}
+	return r;
+}
+
+static void use_other_levels(struct model *m, level_reading reading)
+{
+	ARRAY_EACH(sv, m->services, m->nservices) {
+		sv->survive = arena_copy(&m->arena, sv->survive, sv->nsurvive * sizeof(*sv->survive));
+		ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+			*requirement = with_other_levels(m, reading, *requirement, &m->arena);
+	}
+}
+
+void leave_open(struct model *m, const unknown_list *unknowns)
+{
+	const struct unknown *stated = m->unknowns;
+
+	m->unknowns = arena_copy(&m->arena, stated, m->nunknowns * sizeof(*stated));
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		u->is_assumed |= unknown_is_vague_place(u);
+	VEC_EACH(u, unknowns) {
+		m->unknowns[*u - stated].is_assumed = false;
+		if (unknown_value(*u)->levels)
+			use_other_levels(m, (*u)->value.levels);
+	}
+}

@@ -1,6 +1,8 @@
 /* named_unknown - finds the unknowns that the result of steps rests on */
 #include <stdlib.h>
+#include <string.h>
 
+#include "analysis/unknowns/joint_trials_p.h"
 #include "analysis/unknowns/trials_p.h"
 #include "model/shard.h"
 
@@ -71,22 +73,33 @@ static void blame_for_shard(struct unknown_search *c, const struct round *r,
 	}
 }
 
-/* Harm because of another value only counts if it is still there after the last step. */
-static void try_round(struct unknown_search *c, struct round *r)
+/*
+ * Begins a round, takes the steps in it, and appends the shards that are worse. Harm because of
+ * another value only counts if it is still there after the last step. `takes_running` is that of
+ * struct aim.
+ */
+static void play_round(struct unknown_search *c, struct round *r, bool takes_running)
 {
 	const size_t nsteps = state_position(c->s), nfound = state_as_found_steps(c->s);
 	const bool has_states = round_changes(r, CHANGES_STATES); /* which need no step */
-	const bool only_last = c->ignores_past || unknown_value(r->unknowns.at[0])->otherwise;
+	const bool only_last = c->ignores_past || round_has_value(r);
 	const bool has_past = c->ignores_past ? nsteps > 1 || has_states : nsteps > nfound + 1;
 	const struct trial_question comparison = {c->s,   c->pause,   c->only,
 	                                          nfound, !only_last, only_last && has_past};
-	const size_t nknown = c->worse.len;
 
 	if (!nsteps && !has_states)
 		return;
 	round_begin(r, (struct trial_start){state_first_engine(c->s), c->s, nfound},
-	            &(struct aim){c->s, nsteps ? state_step_at(c->s, nsteps - 1) : NULL, false});
+	            &(struct aim){c->s, nsteps ? state_step_at(c->s, nsteps - 1) : NULL,
+	                          nsteps && takes_running});
 	round_compare(r, &comparison, &c->worse);
+}
+
+static void try_round(struct unknown_search *c, struct round *r)
+{
+	const size_t nknown = c->worse.len;
+
+	play_round(c, r, false);
 	for (size_t i = nknown; i < c->worse.len; i++)
 		blame_for_shard(c, r, &c->worse.at[i]);
 	round_end(r);
@@ -163,6 +176,114 @@ static void try_each_id(struct unknown_search *c, const unknown_list *open,
 	vec_free(&c->worse);
 }
 
+/* ---- several unknowns together ---- */
+
+struct joint_search {
+	struct unknown_search *search;
+	struct named_unknown *named;
+	bool *is_harmed; /* [nservices + 1] in the last test */
+};
+
+/* Marks the services whose untried unknowns the steps reach with machines of unknown location. */
+static void mark_reached_in_round(const struct joint_search *x, const struct round *r,
+                                  const unknown_list *unknowns)
+{
+	const struct unknown_search *c = x->search;
+
+	if (!r->state || !round_changes(r, CHANGES_LOCATIONS))
+		return;
+	VEC_EACH(u, unknowns)
+		if (unknown_row(*u)->mention == MENTION_IF_TAKEN && !state_reaches_unknown(c->s, *u) &&
+		    state_reaches_unknown(r->state, *u))
+			x->is_harmed[service_slot(c->m, (*u)->service)] = true;
+}
+
+static void keep_worse_services(const unknown_list *unknowns, subject_list *subjects, void *context)
+{
+	const struct joint_search *x = context;
+	struct unknown_search *c = x->search;
+	CLEANUP(rounds_release) round_list rounds = {0};
+
+	rounds_add_joint(&rounds, unknowns, may_have_had_partition(c->s));
+	memset(x->is_harmed, false, c->m->nservices + 1ul);
+	vec_clear(&c->worse);
+	VEC_EACH(r, &rounds) {
+		play_round(c, r, true); /* a member that was down before may have lost its vote */
+		mark_reached_in_round(x, r, unknowns);
+		round_end(r);
+	}
+	VEC_EACH(w, &c->worse)
+		x->is_harmed[model_service_of(c->m, w->shard)] = true;
+	VEC_KEEP(s, subjects, x->is_harmed[service_slot(c->m, s->service)]);
+}
+
+/* Names an unknown if its ID is new. Returns the ID's bit. */
+static unknown_bits name_culprit(const struct model *m, const struct unknown *u, bool is_alone,
+                                 struct named_unknown *named)
+{
+	VEC_EACH(known, &named->about)
+		if (!strcmp((*known)->id, u->id))
+			return unknown_bit((size_t)(known - named->about.at));
+	const unknown_bits bit = name_unknown(m, u, named);
+
+	named->only_together |= is_alone ? 0 : bit;
+	return bit;
+}
+
+static void name_culprits(const unknown_list *culprits, const subject_list *harmed, void *context)
+{
+	const struct joint_search *x = context;
+	const struct model *m = x->search->m;
+	CLEANUP(free_pointer)
+	unknown_bits *of_service = xcalloc(m->nservices + 1ul, sizeof(*of_service));
+	CLEANUP(vec_release) unknown_list ids = {0};
+
+	VEC_EACH(s, harmed) {
+		list_reaching_ids(m, culprits, s->service, &ids);
+		VEC_EACH(u, &ids)
+			of_service[service_slot(m, s->service)] |= name_culprit(m, *u, ids.len == 1, x->named);
+	}
+	VEC_EACH(w, &x->search->worse)
+		x->named->of_shard[w->shard] |= of_service[model_service_of(m, w->shard)];
+}
+
+static bool is_in_doubt(const struct model *m, const struct named_unknown *named, uint32_t service)
+{
+	if (!named->of_shard || service == NO_SERVICE)
+		return false;
+	ARRAY_EACH(bits, named->of_shard + m->services[service].first_shard,
+	           m->services[service].nshards)
+		if (*bits)
+			return true;
+	return false;
+}
+
+/* Adds the unknowns that together harm a service which one of `some` reaches, but none alone. */
+static void try_together(struct unknown_search *c, const unknown_list *some,
+                         const unknown_list *open, struct named_unknown *ret)
+{
+	if (open->len < 2)
+		return;
+	struct engine *e = state_first_engine(c->s);
+	CLEANUP(free_pointer) bool *is_harmed = xcalloc(c->m->nservices + 1ul, sizeof(*is_harmed));
+	CLEANUP(free_pointer) uint8_t *nids = count_reaching_ids(e, some);
+	CLEANUP(vec_release) subject_list subjects = {0};
+	struct joint_search x = {c, ret, is_harmed};
+
+	subjects_add_services(&subjects, c->m);
+	VEC_KEEP(s, &subjects,
+	         nids[service_slot(c->m, s->service)] && !is_in_doubt(c->m, ret, s->service));
+	if (c->only.service != NO_SERVICE)
+		VEC_KEEP(s, &subjects, s->service == c->only.service);
+	else if (!unknowns_have_unlisted_subject(open))
+		VEC_KEEP(s, &subjects, s->service != NO_SERVICE);
+	joint_trial_run(&(struct joint_trial){e, open, keep_worse_services, name_culprits, &x},
+	                &subjects);
+	vec_free(&c->worse);
+}
+
+/* ---- all doubts ---- */
+
 /* Names the unknowns that only steps open, such as the one about a coordinator without its data. */
 static void name_opened_by_steps(const struct unknown_search *c, struct named_unknown *ret)
 {
@@ -179,14 +300,17 @@ static void name_opened_by_steps(const struct unknown_search *c, struct named_un
 	}
 }
 
-void named_unknown_find_among(const struct state *s, const unknown_list *open,
+void named_unknown_find_among(const struct state *s, const unknown_list *some,
                               struct harm_filter only, struct named_unknown *ret)
 {
 	struct unknown_search c = search_in(s, BASIS_OF_ALL(BASIS_DOUBTS));
+	CLEANUP(vec_release) unknown_list open = {0};
 
 	c.only = only;
 	*ret = (struct named_unknown){0};
-	try_each_id(&c, open, ret);
+	unknowns_list_open(c.m, &open);
+	try_each_id(&c, some, ret);
+	try_together(&c, some, &open, ret);
 }
 
 void find_unknowns_of_state(const struct state *s, struct basis_question q,
@@ -198,6 +322,7 @@ void find_unknowns_of_state(const struct state *s, struct basis_question q,
 	name_opened_by_steps(&c, ret);
 	unknowns_list_open(c.m, &open);
 	try_each_id(&c, &open, ret);
+	try_together(&c, &open, &open, ret);
 }
 
 void try_assumptions_in_state(const struct state *s, struct basis_question q,
@@ -214,22 +339,25 @@ unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pau
                                              const deciding_list *unknowns)
 {
 	struct unknown_search c = search_in(s, BASIS_OF_ALL(BASIS_DOUBTS));
-	unknown_bits *of_shard = xcalloc(c.m->nshards + 1ul, sizeof(*of_shard));
-	CLEANUP(vec_release) unknown_list open = {0};
+	struct named_unknown named = {0};
+	CLEANUP(vec_release) unknown_list open = {0}, deciding = {0};
 
 	c.pause = pause;
 	unknowns_list_open(c.m, &open);
-	for (size_t i = 0; i < unknowns->len; i++) {
-		const struct possible_harm *harm = &unknowns->at[i].harm;
+	VEC_EACH(d, unknowns) {
+		const unknown_bits bit = name_unknown(c.m, d->unknown, &named);
 
-		try_open_unknown(&c, &open, unknowns->at[i].unknown);
+		try_open_unknown(&c, &open, d->unknown);
 		VEC_EACH(w, &c.worse)
-			of_shard[w->shard] |= unknown_bit(i);
-		if (harm->nshards && harm->shard < c.m->nshards)
-			of_shard[harm->shard] |= unknown_bit(i);
+			named.of_shard[w->shard] |= bit;
 	}
-	vec_free(&c.worse);
-	return of_shard;
+	unknowns_list_with_ids(&open, &named.about, &deciding);
+	try_together(&c, &deciding, &deciding, &named);
+	VEC_EACH(d, unknowns)
+		if (d->harm.nshards && d->harm.shard < c.m->nshards)
+			named.of_shard[d->harm.shard] |= unknown_bit((size_t)(d - unknowns->at)) | d->together;
+	free_all(c.worse.at, named.about.at);
+	return named.of_shard;
 }
 
 void named_unknown_release(struct named_unknown *d)

@@ -2,6 +2,7 @@
 #include "analysis/unknowns/trials_p.h"
 
 #include "model/members.h"
+#include "model/missing_services.h"
 #include "model/recovery_limits.h"
 #include "model/scenario.h"
 #include "model/shard.h"
@@ -93,6 +94,45 @@ void rounds_add(round_list *rounds, const unknown_list *all, enum grouping group
 		add_numbered_rounds(rounds, all, grouping == GROUP_TOGETHER, strength);
 }
 
+void rounds_add_other_side(round_list *rounds, const unknown_list *all)
+{
+	bool has_quorum = false;
+
+	VEC_EACH(u, all)
+		has_quorum |= unknown_is_unlisted_quorum(*u);
+	if (has_quorum)
+		rounds_add(rounds, all, GROUP_TOGETHER, STRENGTH_OTHER_SIDE);
+}
+
+void rounds_add_without_copies(round_list *rounds, const unknown_list *all, size_t least,
+                               enum strength strength)
+{
+	CLEANUP(vec_release) unknown_list rest = {0}, ids = {0};
+	bool depends_on_copies = false;
+
+	VEC_EACH(u, all) {
+		if (unknown_counts_copies(*u) || round_kind_of(*u) == ROUND_UNTRIED)
+			continue;
+		vec_push(&rest, *u);
+		depends_on_copies |= unknown_row(*u)->changes != CHANGES_NEEDS;
+	}
+	unknowns_list_first_of_each_id(&rest, &ids);
+	if (depends_on_copies && ids.len >= least && unknowns_have_kind(all, INTERPRET_COPIES))
+		rounds_add(rounds, &rest, GROUP_TOGETHER, strength);
+}
+
+void rounds_add_joint(round_list *rounds, const unknown_list *all, bool may_be_partitioned)
+{
+	const size_t first = rounds->len;
+
+	rounds_add(rounds, all, GROUP_TOGETHER, STRENGTH_PLAUSIBLE);
+	rounds_add_without_copies(rounds, all, 2, STRENGTH_PLAUSIBLE);
+	if (may_be_partitioned)
+		rounds_add_other_side(rounds, all);
+	for (size_t i = first; i < rounds->len; i++)
+		rounds->at[i].counts_pauses = round_changes(&rounds->at[i], CHANGES_LOCATIONS);
+}
+
 void round_release(struct round *r)
 {
 	round_end(r);
@@ -106,7 +146,8 @@ void rounds_release(round_list *rounds)
 	vec_free(rounds);
 }
 
-const struct unknown *round_unknown_about(const struct round *r, uint32_t service)
+/* Returns the index of the first unknown about a service or a later one. */
+static size_t first_from(const struct round *r, uint32_t service)
 {
 	size_t low = 0, high = r->unknowns.len;
 
@@ -118,8 +159,15 @@ const struct unknown *round_unknown_about(const struct round *r, uint32_t servic
 		else
 			high = middle;
 	}
-	if (low < r->unknowns.len && r->unknowns.at[low]->service == service)
-		return r->unknowns.at[low];
+	return low;
+}
+
+const struct unknown *round_unknown_about(const struct round *r, uint32_t service)
+{
+	const size_t first = first_from(r, service);
+
+	if (first < r->unknowns.len && r->unknowns.at[first]->service == service)
+		return r->unknowns.at[first];
 	const struct unknown *last = r->unknowns.at[r->unknowns.len - 1];
 	return last->service == NO_SERVICE ? last : NULL;
 }
@@ -206,6 +254,10 @@ static void build_model(struct round *r, const struct aim *aim)
 	CLEANUP(free_pointer) uint8_t *danger = NULL;
 
 	r->model = interpreted_model(r->stated, &r->unknowns, r->strength);
+	if (r->left_open && !r->model)
+		r->model = model_with_missing_services(r->stated, NULL, 0, NULL, 0);
+	if (r->left_open)
+		leave_open(r->model, r->left_open);
 	VEC_EACH(u, &r->unknowns) {
 		vec_push(&r->quorums, find_unlocated_quorum(r->stated, *u));
 		if (unknown_row(*u)->changes != CHANGES_PLACES)
@@ -260,6 +312,14 @@ bool round_changes(const struct round *r, enum interpretation_change what)
 {
 	VEC_EACH(u, &r->unknowns)
 		if (unknown_row(*u)->changes == what)
+			return true;
+	return false;
+}
+
+bool round_has_value(const struct round *r)
+{
+	VEC_EACH(u, &r->unknowns)
+		if (unknown_value(*u)->otherwise)
 			return true;
 	return false;
 }
@@ -319,8 +379,6 @@ static int unknown_worsens(const struct unknown *u, const struct model *m, uint3
 
 	if (unknown_value(u)->bounds_loss)
 		return leaves_loss_limit(m, service, is, then);
-	if (u->interpretation == INTERPRET_APART && then->split && !is->split)
-		return 1;
 	const bool can_pause = unknown_value(u)->otherwise || u->interpretation == INTERPRET_PLACE;
 	const int worse = can_pause ? compare_harm(sv, is, then, pause) :
 	                              compare_availability(is, then);
@@ -368,7 +426,19 @@ int round_worsens(const struct round *r, const struct trial_question *c, uint32_
 		return loses_any_target(c->only.targets, &is, then);
 	if (u->is_choice && r->strength == STRENGTH_WORST)
 		return compare_choices(u, &is, then);
-	return unknown_worsens(u, r->stated, service, &is, then, pause);
+	if (then->split && !is.split && round_changes(r, CHANGES_NETWORK))
+		return 1;
+	int worse = unknown_worsens(u, r->stated, service, &is, then, pause);
+
+	for (size_t i = first_from(r, service) + 1;
+	     i < r->unknowns.len && r->unknowns.at[i]->service == service; i++) {
+		const int by = unknown_worsens(r->unknowns.at[i], r->stated, service, &is, then, pause);
+
+		worse = MAX(worse, by);
+	}
+	if (worse || !r->counts_pauses)
+		return worse;
+	return compare_harm(&r->stated->services[service], &is, then, pause);
 }
 
 static void add_if_worse(const struct round *r, const struct trial_question *c, uint32_t shard,
@@ -384,6 +454,46 @@ static void add_if_worse(const struct round *r, const struct trial_question *c, 
 	         (struct worse_shard){shard, by, !is_held && state_outcome(r->state, shard)->held});
 }
 
+/* Returns whether a shard has lost a machine that is up as stated. */
+static bool has_lost_further_member(const struct round *r, const struct state *stated,
+                                    uint32_t shard)
+{
+	ARRAY_EACH(place, shard_places(r->model, shard), shard_size(r->model, shard))
+		if (state_gone(r->state, *place) && !state_gone(stated, *place))
+			return true;
+	return false;
+}
+
+static bool needs_service(const struct service *sv, uint32_t needed)
+{
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (need->service == needed)
+			return true;
+	return false;
+}
+
+/*
+ * Adds the users of a quorum that the file lacks, if it stops with machines of unknown location or
+ * state. They may keep running, but answers that assume the quorum would no longer be true.
+ */
+static void add_if_quorum_is_lost(const struct round *r, const struct trial_question *c,
+                                  uint32_t shard, worse_list *ret)
+{
+	if (c->only.targets || outcome_is_running(state_outcome(r->state, shard)) ||
+	    !has_lost_further_member(r, c->stated, shard))
+		return;
+	for (uint32_t v = 0; v < r->stated->nservices; v++) {
+		const struct service *sv = &r->model->services[v];
+
+		if ((c->only.service != NO_SERVICE && v != c->only.service) ||
+		    !needs_service(sv, model_service_of(r->model, shard)))
+			continue;
+		for (uint32_t own = sv->first_shard; own < sv->first_shard + sv->nshards; own++)
+			if (outcome_is_running(state_outcome(c->stated, own)))
+				vec_push(ret, (struct worse_shard){own, 1, false});
+	}
+}
+
 /* Returns the number of touched shards. */
 static size_t compare_touched(const struct round *r, const struct trial_question *c,
                               worse_list *ret)
@@ -394,6 +504,8 @@ static size_t compare_touched(const struct round *r, const struct trial_question
 	ARRAY_EACH(shard, touched, n)
 		if (*shard < r->stated->nshards)
 			add_if_worse(r, c, *shard, ret);
+		else
+			add_if_quorum_is_lost(r, c, *shard, ret);
 	return n;
 }
 
@@ -403,6 +515,8 @@ static void compare_lasting(const struct round *r, const struct trial_question *
 	for (uint32_t shard = 0; shard < r->stated->nshards; shard++)
 		if (shard_flags_of(state_outcome(r->state, shard)) & (LOSS_FLAGS | STOP_FLAGS))
 			add_if_worse(r, c, shard, ret);
+	for (uint32_t shard = r->stated->nshards; r->model && shard < r->model->nshards; shard++)
+		add_if_quorum_is_lost(r, c, shard, ret);
 }
 
 /* Takes the remaining steps in the round and in a new stated state, and compares before each. */

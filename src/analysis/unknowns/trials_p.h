@@ -18,6 +18,7 @@
 #include "analysis/unknowns/answer_basis.h"
 #include "analysis/unknowns/taken_machines.h"
 #include "analysis/unknowns/uncertain_requirements.h"
+#include "model/guessed_levels.h"
 
 typedef VEC(struct action) read_actions; /* the actions of a step under an interpretation */
 
@@ -43,7 +44,10 @@ enum strength {
 struct round {
 	unknown_list unknowns; /* in the model's order */
 	enum strength strength;
+	bool counts_pauses;         /* a machine of unknown location can also make a pause too long */
 	const place_list *relevant; /* if set, steps take no other machines of unknown location */
+	/* if set, the model is a copy for an analysis that reads these itself: see leave_open() */
+	const unknown_list *left_open;
 	/* round_begin() sets the rest */
 	const struct model *stated;
 	struct model *model; /* NULL if the unknowns change only steps */
@@ -64,6 +68,16 @@ enum grouping {
 /* Appends rounds for the unknowns that can be tried. */
 void rounds_add(round_list *rounds, const unknown_list *all, enum grouping grouping,
                 enum strength strength);
+/* Appends those for all unknowns together with STRENGTH_OTHER_SIDE, if one is an unlisted quorum. */
+void rounds_add_other_side(round_list *rounds, const unknown_list *all);
+/*
+ * Appends those for all unknowns but the numbers of copies, if `least` IDs are left. Fewer copies
+ * can also survive more: three need two, where four need three.
+ */
+void rounds_add_without_copies(round_list *rounds, const unknown_list *all, size_t least,
+                               enum strength strength);
+/* Appends the rounds of a joint trial that compares shards. They count pauses, as `can` does. */
+void rounds_add_joint(round_list *rounds, const unknown_list *all, bool may_be_partitioned);
 void rounds_release(round_list *rounds);
 
 /* The stated state from which a round begins. */
@@ -95,6 +109,8 @@ void round_release(struct round *r);
 bool round_changes(const struct round *r, enum interpretation_change what);
 /* Returns whether a result of round_read_step() takes a machine of unknown state. */
 bool round_takes_unknown_state(const struct round *r, const struct step *read);
+/* Returns whether one of its unknowns is another value of a setting. */
+bool round_has_value(const struct round *r);
 /* Returns the first of its unknowns that is about a service or about none, or NULL. */
 const struct unknown *round_unknown_about(const struct round *r, uint32_t service);
 
@@ -124,6 +140,10 @@ int round_worsens(const struct round *r, const struct trial_question *c, uint32_
  */
 uint64_t round_compare(struct round *r, const struct trial_question *c, worse_list *ret);
 
+/* ---- unknown_lists.c ---- */
+
+bool unknowns_have_kind(const unknown_list *unknowns, enum interpretation kind);
+
 /* ---- interpreted_model.c ---- */
 
 /* Returns whether the interpretation of an unknown is about its service, and not about steps. */
@@ -135,6 +155,17 @@ bool unknown_changes_model(const struct unknown *u);
  */
 struct model *interpreted_model(const struct model *m, const unknown_list *unknowns,
                                 enum strength strength);
+
+/*
+ * Settles the vague places of such a copy, except those in a list. If the list has guessed levels,
+ * gives all requirements the other ones. No engine may use the copy yet.
+ */
+void leave_open(struct model *m, const unknown_list *unknowns);
+/* Returns whether an unknown is about a location, or about machines inside of wider domains. */
+bool unknown_is_vague_place(const struct unknown *u);
+/* Returns a requirement with the levels that it has under another reading of the topology. */
+struct survive_requirement with_other_levels(const struct model *m, level_reading reading,
+                                             struct survive_requirement r, struct arena *arena);
 
 /* ---- interpreted_steps.c ---- */
 
@@ -212,8 +243,39 @@ bool unknown_is_about_setup(const struct model *m, const struct unknown *u);
 
 /*
  * Appends the requirements for which a failure is only fatal, or only exceeds `rpo` or `rto`, if it
- * also takes machines of unknown location, or replicas in a domain that is only a name.
+ * also takes machines of unknown location, or replicas in a domain that is only a name. `wanted`
+ * has the services that count. With `is_joint`, tries the kinds of vague places together, so the
+ * unknown in a result needn't be the one to blame.
  */
-void list_missed_with_unlocated(struct analysis *a, uncertain_requirements *ret);
+void list_missed_with_unlocated(struct analysis *a, const bool *wanted, bool is_joint,
+                                uncertain_requirements *ret);
+
+/* ---- uncertain_requirements.c ---- */
+
+/* Returns whether the stated model meets what `r` doubts. */
+bool is_met_as_stated(struct analysis *a, const struct uncertain_requirement *r);
+/*
+ * Appends what a service only meets as stated of `r.requirement`, which is `as_read` under the
+ * unknowns. Copies the other members from `r`.
+ */
+void compare_requirement(const struct interpreted_analysis *under, const unknown_list *unknowns,
+                         const struct survive_requirement *as_read, struct uncertain_requirement r,
+                         uncertain_requirements *ret);
+/* Begins a round at the start of an analysis, and returns its own. Free that before round_end(). */
+struct analysis *round_begin_analysis(struct round *r, struct analysis *a);
+bool has_network_domains(const struct model *m);
+/* Returns whether an unknown is open, and a gap that failures can meet. */
+bool is_gap_in_failures(const struct unknown *u);
+/*
+ * Appends the requirements of a service whose failures meet a gap in it, or in a dependency. These
+ * failures can also take the machines of `locations`.
+ */
+void list_gaps(struct analysis *a, uint32_t service, const unknown_list *locations,
+               uncertain_requirements *ret);
+
+/* ---- joint_requirements.c ---- */
+
+/* Appends the requirements that aren't in the list yet, and that several unknowns miss together. */
+void list_missed_together(struct analysis *a, const bool *wanted, uncertain_requirements *ret);
 
 #endif

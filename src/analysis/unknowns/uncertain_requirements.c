@@ -8,7 +8,6 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/trials_p.h"
-#include "model/guessed_levels.h"
 
 /* A simulation only finds the failures that break a shard which was fine before. */
 static bool is_met_by_own_replicas(struct analysis *a, uint32_t class,
@@ -94,7 +93,7 @@ static const struct time_requirement *limit_of(struct analysis *a,
 	return r->target == TARGET_DATA ? &sv->rpo : &sv->rto;
 }
 
-static bool is_met_as_stated(struct analysis *a, const struct uncertain_requirement *r)
+bool is_met_as_stated(struct analysis *a, const struct uncertain_requirement *r)
 {
 	duration longest;
 
@@ -169,6 +168,16 @@ static bool find_unknown_of_services(struct engine *e, const unknown_list *unkno
 	return any;
 }
 
+struct analysis *round_begin_analysis(struct round *r, struct analysis *a)
+{
+	round_begin(r, trial_start_of(a), NULL);
+	struct analysis *read = analysis_start(a) ? analysis_after(r->state) :
+	                                            analysis_new(state_engine(r->state));
+
+	analysis_set_work_limit(read, analysis_work_limit(a));
+	return read;
+}
+
 static void analyze_round(struct analysis *a, struct round *r, const bool *wanted,
                           interpreted_analysis_fn *visit, void *context)
 {
@@ -178,11 +187,8 @@ static void analyze_round(struct analysis *a, struct round *r, const bool *wante
 
 	if (!find_unknown_of_services(e, &r->unknowns, wanted, behind))
 		return;
-	round_begin(r, trial_start_of(a), NULL);
-	struct analysis *read = analysis_start(a) ? analysis_after(r->state) :
-	                                            analysis_new(state_engine(r->state));
+	struct analysis *read = round_begin_analysis(r, a);
 
-	analysis_set_work_limit(read, analysis_work_limit(a));
 	visit(&(struct interpreted_analysis){a, read, behind}, context);
 	analysis_free(read);
 	round_end(r);
@@ -209,18 +215,17 @@ void unknowns_analyze(struct analysis *a, const bool *wanted, interpreted_analys
 	analyze_rounds(a, &rounds, wanted, visit, context);
 }
 
-/* Returns a requirement with the levels that it has under another reading of the topology. */
-static struct survive_requirement with_other_levels(const struct model *m, level_reading reading,
-                                                    struct survive_requirement r,
-                                                    struct arena *arena)
+void compare_requirement(const struct interpreted_analysis *under, const unknown_list *unknowns,
+                         const struct survive_requirement *as_read, struct uncertain_requirement r,
+                         uncertain_requirements *ret)
 {
-	r.steps = arena_copy(arena, r.steps, r.nsteps * sizeof(*r.steps));
-	ARRAY_EACH(step, r.steps, r.nsteps) {
-		step->terms = arena_copy(arena, step->terms, step->nterms * sizeof(*step->terms));
-		ARRAY_EACH(term, step->terms, step->nterms)
-			term->level = level_in_reading(m, reading, term->level);
-	}
-	return r;
+	compare_targets(under, as_read, r, ret);
+	if (unknowns_have_kind(unknowns, INTERPRET_APART))
+		compare_reachability(under, r, ret);
+	if (unknowns_have_kind(unknowns, INTERPRET_SHARDS)) /* which changes no pause */
+		return;
+	compare_times(under, as_read, r, TARGET_WRITES, ret);
+	compare_times(under, as_read, r, TARGET_DATA, ret);
 }
 
 static void compare_service(const struct interpreted_analysis *under, const struct unknown *u,
@@ -237,13 +242,7 @@ static void compare_service(const struct interpreted_analysis *under, const stru
 																m, levels, *requirement, &arena) :
 		                                                    *requirement;
 
-		compare_targets(under, &as_read, r, ret);
-		if (u->interpretation == INTERPRET_APART)
-			compare_reachability(under, r, ret);
-		if (u->interpretation == INTERPRET_SHARDS) /* which changes no pause */
-			continue;
-		compare_times(under, &as_read, r, TARGET_WRITES, ret);
-		compare_times(under, &as_read, r, TARGET_DATA, ret);
+		compare_requirement(under, &(unknown_list){.at = &u, .len = 1}, &as_read, r, ret);
 	}
 }
 
@@ -265,7 +264,7 @@ static void list_missed_with_other_levels(struct analysis *a, const bool *wanted
 			compare_service(&(struct interpreted_analysis){a, a, NULL}, guess, service, ret);
 }
 
-static bool has_network_domains(const struct model *m)
+bool has_network_domains(const struct model *m)
 {
 	for (uint32_t i = 0; i < m->nshared; i++)
 		if (m->shared[i].apart)
@@ -315,7 +314,7 @@ static void list_missed_with_all_shards(struct analysis *a, const bool *wanted,
 
 /* ---- gaps of the model ---- */
 
-static bool is_gap_in_failures(const struct unknown *u)
+bool is_gap_in_failures(const struct unknown *u)
 {
 	return unknown_gap(u)->verbs >> VERB_KILL & 1 && unknown_is_open(u);
 }
@@ -328,8 +327,20 @@ static bool has_gap_in_failures(const struct model *m)
 	return false;
 }
 
-/* Returns the most machines of an unknown that are in one place of a level. */
-static uint32_t most_machines_in_one(const struct model *m, const struct unknown *u, uint8_t level)
+/* Returns whether a machine is in a place, or may be under some unknown locations. */
+static bool may_be_in(const struct model *m, const unknown_list *locations, domain_id machine,
+                      place_id p)
+{
+	VEC_EACH(u, locations)
+		ARRAY_EACH(around, (*u)->machines, (*u)->nmachines)
+			if (domain_contains(m, *around, machine) && unknown_can_be_in(m, *u, *around, p))
+				return true;
+	return place_covers(m, p, machine);
+}
+
+/* Returns the most machines of an unknown that can be in one place of a level. */
+static uint32_t most_machines_in_one(const struct model *m, const struct unknown *u,
+                                     const unknown_list *locations, uint8_t level)
 {
 	uint32_t most = 0;
 
@@ -339,7 +350,7 @@ static uint32_t most_machines_in_one(const struct model *m, const struct unknown
 		if (place_level(m, p) != level)
 			continue;
 		ARRAY_EACH(machine, u->machines, u->nmachines)
-			n += place_covers(m, p, *machine);
+			n += may_be_in(m, locations, *machine, p);
 		most = MAX(most, n);
 	}
 	return most;
@@ -347,28 +358,28 @@ static uint32_t most_machines_in_one(const struct model *m, const struct unknown
 
 static bool may_take_needed_members(const struct model *m,
                                     const struct survive_requirement *requirement,
-                                    const struct unknown *u)
+                                    const struct unknown *u, const unknown_list *locations)
 {
 	uint64_t taken = 0;
 
 	SURVIVE_TERMS_EACH(term, requirement)
-		taken += (uint64_t)term->count * most_machines_in_one(m, u, term->level);
+		taken += (uint64_t)term->count * most_machines_in_one(m, u, locations, term->level);
 	return taken > u->gap.spare;
 }
 
 static bool reaches_gap(struct analysis *a, const struct survive_requirement *requirement,
-                        const struct unknown *u)
+                        const struct unknown *u, const unknown_list *locations)
 {
 	if (u->gap.is_about_members && u->nmachines)
-		return may_take_needed_members(a->model, requirement, u);
+		return may_take_needed_members(a->model, requirement, u, locations);
 	SURVIVE_TERMS_EACH(term, requirement)
 		if (failure_reaches(a, u->service, *term))
 			return true;
 	return false;
 }
 
-/* Lists the requirements of a service whose failures meet a gap in it, or in a dependency. */
-static void list_gaps(struct analysis *a, uint32_t service, uncertain_requirements *ret)
+void list_gaps(struct analysis *a, uint32_t service, const unknown_list *locations,
+               uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
 	const struct service *sv = &m->services[service];
@@ -378,7 +389,7 @@ static void list_gaps(struct analysis *a, uint32_t service, uncertain_requiremen
 	VEC_EACH(other, &needed)
 		UNKNOWNS_EACH(u, m, *other)
 			ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
-				if (is_gap_in_failures(u) && reaches_gap(a, requirement, u))
+				if (is_gap_in_failures(u) && reaches_gap(a, requirement, u, locations))
 					vec_push(ret, (struct uncertain_requirement){u, service, requirement,
 					                                             .kind = UNCERTAIN_GAP});
 }
@@ -387,16 +398,16 @@ void uncertain_requirements_find(struct analysis *a, const bool *wanted,
                                  uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
+	const bool has_gaps = has_gap_in_failures(m);
 
-	list_missed_with_unlocated(a, ret);
-	VEC_KEEP(r, ret, wanted[r->service] && is_met_as_stated(a, r));
+	list_missed_with_unlocated(a, wanted, false, ret);
+	VEC_KEEP(r, ret, is_met_as_stated(a, r));
 	list_missed_with_other_levels(a, wanted, ret);
 	unknowns_analyze(a, wanted, compare_requirements, ret);
 	list_missed_on_a_tie(a, wanted, ret);
 	list_missed_with_all_shards(a, wanted, ret);
-	if (!has_gap_in_failures(m))
-		return;
-	for (uint32_t service = 0; service < m->nservices; service++)
+	for (uint32_t service = 0; has_gaps && service < m->nservices; service++)
 		if (wanted[service])
-			list_gaps(a, service, ret);
+			list_gaps(a, service, &(unknown_list){0}, ret);
+	list_missed_together(a, wanted, ret);
 }

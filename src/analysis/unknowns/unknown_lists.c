@@ -87,6 +87,31 @@ void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list
 			vec_push(ret, *d);
 }
 
+void unknowns_list_with_ids(const unknown_list *all, const unknown_list *ids, unknown_list *ret)
+{
+	CLEANUP(table_release) struct table index = {0};
+
+	VEC_EACH(u, ids)
+		table_add(&index, hash_text(0, (*u)->id), (uint32_t)(u - ids->at));
+	vec_clear(ret);
+	VEC_EACH(u, all) {
+		bool has_id = false;
+
+		TABLE_EACH(at, &index, hash_text(0, (*u)->id))
+			has_id |= !strcmp(ids->at[table_value(&index, at)]->id, (*u)->id);
+		if (has_id)
+			vec_push(ret, *u);
+	}
+}
+
+bool unknowns_have_kind(const unknown_list *unknowns, enum interpretation kind)
+{
+	VEC_EACH(u, unknowns)
+		if ((*u)->interpretation == kind)
+			return true;
+	return false;
+}
+
 static int compare_weights(const void *a, const void *b)
 {
 	const struct unknown *x = *(const struct unknown *const *)a;

@@ -13,6 +13,7 @@ struct unlocated_trial {
 	const struct unknown *bare;
 	enum target missed; /* or TARGETS */
 	duration rpo, rto;  /* the longest that the interpretation makes longer */
+	bool is_joint;      /* replicas on wider domains are tried together with the locations */
 };
 
 static bool meets_requirement(const struct failure_sequence *q, enum target t,
@@ -219,10 +220,10 @@ static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t 
 			         (struct uncertain_requirement){u, service, requirement, .target = x->missed});
 		if (time_exceeds(x->rto, &sv->rto))
 			vec_push(ret, (struct uncertain_requirement){u, service, requirement, TARGET_WRITES,
-			                                             UNCERTAIN_TIME, x->rto});
+			                                             UNCERTAIN_TIME, .time = x->rto});
 		if (time_exceeds(x->rpo, &sv->rpo))
 			vec_push(ret, (struct uncertain_requirement){u, service, requirement, TARGET_DATA,
-			                                             UNCERTAIN_TIME, x->rpo});
+			                                             UNCERTAIN_TIME, .time = x->rpo});
 	}
 }
 
@@ -255,7 +256,8 @@ static bool may_lose_vague_supply(const struct analysis *a, const struct service
 }
 
 /* Adds the requirements that a service's own replicas on wider domains can miss. */
-static void try_unknown_machines(struct analysis *a, uint32_t service, uncertain_requirements *ret)
+static void try_unknown_machines(const struct unlocated_trial *x, struct analysis *a,
+                                 uint32_t service, uncertain_requirements *ret)
 {
 	const struct service *sv = &a->model->services[service];
 	const struct unknown *u = service_unknown_machines(a->model, service);
@@ -271,7 +273,7 @@ static void try_unknown_machines(struct analysis *a, uint32_t service, uncertain
 		if (survive_only_level(requirement))
 			list_vague_classes(a, service, survive_only_level(requirement), &classes);
 		VEC_EACH(v, &classes)
-			if (missed == TARGETS && (*v)->unknown == u)
+			if (missed == TARGETS && ((*v)->unknown == u || x->is_joint))
 				missed = vague_class_missed_target(a, *v, &untimed);
 		if (missed != TARGETS)
 			vec_push(ret,
@@ -319,8 +321,8 @@ static bool may_hit_vague_replica(struct analysis *a, uint32_t service,
 }
 
 /* Adds a requirement if replicas on wider domains, also those of dependencies, can make it fail. */
-static void try_vague_needs(struct analysis *a, uint32_t service, const service_list *needed,
-                            const struct survive_requirement *requirement,
+static void try_vague_needs(const struct unlocated_trial *trial, struct analysis *a,
+                            uint32_t service, const struct survive_requirement *requirement,
                             uncertain_requirements *ret)
 {
 	struct vague_needs x = {.missed = TARGETS};
@@ -330,7 +332,7 @@ static void try_vague_needs(struct analysis *a, uint32_t service, const service_
 	                             .visit = try_with_needs_at_worst,
 	                             .context = &x};
 
-	VEC_EACH(other, needed) {
+	VEC_EACH(other, &trial->needed) {
 		const struct unknown *u = service_unknown_machines(a->model, *other);
 
 		/* try_unknown_machines() has the service's own replicas, for one level without pairs */
@@ -340,6 +342,9 @@ static void try_vague_needs(struct analysis *a, uint32_t service, const service_
 		if (u && !is_tried && may_hit_vague_replica(a, *other, requirement))
 			vec_push(&x.round.unknowns, u);
 	}
+	if (x.round.unknowns.len && trial->is_joint)
+		VEC_EACH(location, &trial->round.unknowns)
+			vec_push(&x.round.unknowns, *location);
 	if (x.round.unknowns.len)
 		simulate_sequence(&q);
 	if (q.gave_up && x.missed == TARGETS)
@@ -357,10 +362,10 @@ static void try_vague_places(struct unlocated_trial *x, struct analysis *a, uint
 	list_needed(a, service, &x->needed);
 	x->bare = NULL;
 	try_service(x, a, service, ret);
-	try_unknown_machines(a, service, ret);
+	try_unknown_machines(x, a, service, ret);
 	ARRAY_EACH(requirement, a->model->services[service].survive,
 	           a->model->services[service].nsurvive)
-		try_vague_needs(a, service, &x->needed, requirement, ret);
+		try_vague_needs(x, a, service, requirement, ret);
 	VEC_EACH(other, &x->needed)
 		if (!x->bare)
 			x->bare = find_bare_replica(a->model, *other);
@@ -376,10 +381,11 @@ static bool has_any_vague_service(struct analysis *a)
 	return false;
 }
 
-void list_missed_with_unlocated(struct analysis *a, uncertain_requirements *ret)
+void list_missed_with_unlocated(struct analysis *a, const bool *wanted, bool is_joint,
+                                uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
-	struct unlocated_trial x = {.bare = NULL};
+	struct unlocated_trial x = {.is_joint = is_joint};
 
 	if (!has_any_vague_service(a))
 		return;
@@ -387,7 +393,7 @@ void list_missed_with_unlocated(struct analysis *a, uncertain_requirements *ret)
 	VEC_KEEP(u, &x.round.unknowns, (*u)->interpretation == INTERPRET_LOCATION);
 	round_begin(&x.round, trial_start_of(a), NULL);
 	for (uint32_t service = 0; service < m->nservices; service++)
-		if (m->services[service].nsurvive)
+		if (m->services[service].nsurvive && wanted[service])
 			try_vague_places(&x, a, service, ret);
 	vec_free(&x.needed);
 	round_release(&x.round);

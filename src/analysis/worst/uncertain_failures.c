@@ -28,10 +28,17 @@ static bool next_subset(uint32_t *chosen, uint32_t size, uint32_t n)
 	return true;
 }
 
-static void drop_found_unknowns(const struct uncertain_failures *found, unknown_list *open)
+static bool has_found(const struct uncertain_failures *found, const struct unknown *u)
 {
 	VEC_EACH(failure, &found->all)
-		VEC_KEEP(u, open, strcmp((*u)->id, failure->unknown->id) != 0);
+		if (!strcmp(failure->unknown->id, u->id))
+			return true;
+	return false;
+}
+
+static void drop_found_unknowns(const struct uncertain_failures *found, unknown_list *open)
+{
+	VEC_KEEP(u, open, !has_found(found, *u));
 }
 
 static uint64_t work_of_trial(const struct model *m, const unknown_list *open)
@@ -50,7 +57,8 @@ static void try_under_unknowns(struct sweep *sweep, struct uncertain_failure fai
 	named_unknown_find_among(sweep_fail(sweep, failure.domains, size), open, found->only, &named);
 	VEC_EACH(u, &named.about) {
 		failure.unknown = *u;
-		vec_push(&found->all, failure);
+		if (!has_found(found, *u))
+			vec_push(&found->all, failure);
 	}
 	drop_found_unknowns(found, open);
 }
@@ -124,14 +132,6 @@ static place_id place_of_row(const struct model *m, const struct vague_class *v,
 		around = at;
 	}
 	return around;
-}
-
-static bool has_found(const struct uncertain_failures *found, const struct unknown *u)
-{
-	VEC_EACH(failure, &found->all)
-		if (!strcmp(failure->unknown->id, u->id))
-			return true;
-	return false;
 }
 
 static void try_vague_class(struct analysis *a, const struct vague_class *v, uint32_t size,

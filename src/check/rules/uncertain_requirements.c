@@ -8,6 +8,14 @@
 #include "output/words/phrases.h"
 #include "output/words/unknown_words.h"
 
+/* Returns the unknowns that leave a requirement open together, or the only one. Don't free it. */
+static unknown_list unknowns_behind(struct uncertain_requirement *r)
+{
+	if (r->ntogether)
+		return (unknown_list){.at = r->together, .len = r->ntogether};
+	return (unknown_list){.at = &r->unknown, .len = 1};
+}
+
 /* Returns what the service may do, as in "may stop", in the arena of the findings. */
 static const char *possible_harm(const struct check *c, const struct uncertain_requirement *r)
 {
@@ -36,10 +44,40 @@ static struct former_note note_replaced_by(const struct check *c, const struct u
 	return (struct former_note){0};
 }
 
-static void report_requirement(const struct check *c, const struct uncertain_requirement *r)
+/* Says what is unknown, one line each, what happens if all of it turns out badly, and what to do. */
+static void explain_doubt(const struct check *c, struct uncertain_requirement *r,
+                          struct finding_text *w)
+{
+	const unknown_list unknowns = unknowns_behind(r);
+	CLEANUP(sb_release) struct strbuf interpretation = {0};
+
+	add_unknown_of_service(&w->why, c, r->unknown);
+	add_hint_to_settle(&w->hint, c->m, r->unknown);
+	sb_add_interpretation(&interpretation, c->m, r->unknown, NULL);
+	ARRAY_EACH(u, unknowns.at + 1, unknowns.len - 1) {
+		vec_push(&w->causes, TEXT(&c->diags->arena, add_unknown_of_service, c, *u));
+		sb_add(&w->alternative, w->alternative.len ? "; or " : "");
+		add_hint_to_settle(&w->alternative, c->m, *u);
+		sb_add(&interpretation, " and ");
+		sb_add_interpretation(&interpretation, c->m, *u, NULL);
+	}
+	sb_add_phrase(&w->further_why, c->m, "if %s, {name %u} can %s", sb_text(&interpretation),
+	              c->sv->name, possible_harm(c, r));
+}
+
+/* Returns the IDs of the unknowns behind a doubt, joined by '+', in the arena of the findings. */
+static const char *join_ids(const struct check *c, const struct uncertain_requirement *r)
+{
+	const char *ids = r->unknown->id;
+
+	for (uint32_t i = 1; i < r->ntogether; i++)
+		ids = arena_printf(&c->diags->arena, "%s+%s", ids, r->together[i]->id);
+	return ids;
+}
+
+static void report_requirement(const struct check *c, struct uncertain_requirement *r)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.requirement = r->requirement->text};
-	CLEANUP(sb_release) struct strbuf interpretation = {0};
 	struct src_pos pos = r->requirement->pos;
 
 	if (r->kind == UNCERTAIN_TIME) {
@@ -49,12 +87,8 @@ static void report_requirement(const struct check *c, const struct uncertain_req
 	sb_add_phrase(&w.message, c->m, r->kind == UNCERTAIN_TIME ?
 	              "can't tell whether '{name %u}' meets its '%s'" :
 	              "can't tell whether '{name %u}' survives '{text %s}'", c->sv->name, w.requirement);
-	add_unknown_of_service(&w.why, c, r->unknown);
-	sb_add_interpretation(&interpretation, c->m, r->unknown, NULL);
-	sb_add_phrase(&w.further_why, c->m, "if %s, {name %u} can %s", sb_text(&interpretation),
-	              c->sv->name, possible_harm(c, r));
-	add_hint_to_settle(&w.hint, c->m, r->unknown);
-	identify(c, &w, ID_REQUIREMENT_IN_DOUBT, w.requirement, r->unknown->id);
+	explain_doubt(c, r, &w);
+	identify(c, &w, ID_REQUIREMENT_IN_DOUBT, w.requirement, join_ids(c, r));
 	report_text(c, "FL430", pos, NULL, &w)->former = note_replaced_by(c, r->unknown);
 }
 
@@ -78,26 +112,43 @@ static void suspect_results(const struct check *c, const struct uncertain_requir
 		                     arena_printf(&c->diags->arena, "may %s", harm));
 }
 
-/* One fix settles all unknowns with an ID, but each managed service has its own zones. */
-static void report_once(const struct check *c, const struct uncertain_requirement *r,
-                        struct table *reported)
+/*
+ * Records an unknown, and returns whether it is new. One fix settles all unknowns with an ID, but
+ * each managed service has its own zones.
+ */
+static bool add_reported(const struct check *c, const struct unknown *u, struct table *reported)
 {
-	const struct unknown *u = r->unknown;
 	const uint64_t hash = hash_text(unknown_place(u)->is_zonal ? u->service : NO_SERVICE, u->id);
 
 	TABLE_EACH(at, reported, hash)
 		if (!strcmp(c->m->unknowns[table_value(reported, at)].id, u->id))
-			return;
+			return false;
 	table_add(reported, hash, (uint32_t)(u - c->m->unknowns));
-	report_requirement(c, r);
+	return true;
 }
 
-/* Returns whether FL422 or FL439 reports the unknown. */
-static bool has_own_finding(const struct check *c, const struct uncertain_requirement *r)
+/* Reports a requirement if no finding has named one of its unknowns yet. */
+static void report_once(const struct check *c, struct uncertain_requirement *r,
+                        struct table *reported)
 {
-	if (unknown_row(r->unknown)->changes == CHANGES_LOCATIONS)
-		return has_location_finding(c, r->requirement);
-	return r->unknown->is_namesake;
+	const unknown_list unknowns = unknowns_behind(r);
+	bool is_new = false;
+
+	VEC_EACH(u, &unknowns)
+		is_new |= add_reported(c, *u, reported);
+	if (is_new)
+		report_requirement(c, r);
+}
+
+/* Returns whether FL422 or FL439 reports the doubt. */
+static bool has_own_finding(const struct check *c, struct uncertain_requirement *r)
+{
+	const unknown_list unknowns = unknowns_behind(r);
+
+	VEC_EACH(u, &unknowns)
+		if (unknown_row(*u)->changes == CHANGES_LOCATIONS)
+			return has_location_finding(c, r->requirement);
+	return r->unknown->is_namesake && unknowns.len == 1;
 }
 
 static bool has_requirement(const struct model *m)
@@ -147,24 +198,37 @@ static void doubt_unseen_shards(const struct check *c, const struct unknown *u)
 	suspect_survival(&of, "its shards aren't all known");
 }
 
+static void doubt_requirement(const struct check *c, struct uncertain_requirement *r,
+                              struct table *reported)
+{
+	const unknown_list unknowns = unknowns_behind(r);
+	struct check of = *c;
+
+	select_service(&of, r->service);
+	suspect_results(&of, r);
+	ARRAY_EACH(u, unknowns.at, c->results ? unknowns.len : 0)
+		vec_push(&c->results->doubted, *u);
+	if (!has_own_finding(&of, r))
+		report_once(&of, r, reported);
+}
+
+/* An unknown that decides alone is reported for itself, before any set that has it. */
+static int compare_doubts(const void *a, const void *b)
+{
+	const struct uncertain_requirement *x = a, *y = b;
+
+	return order_by(ORDER(x->ntogether > 0, y->ntogether > 0), ORDER(x->kind, y->kind));
+}
+
 void evaluate_uncertain_requirements(const struct check *c)
 {
 	CLEANUP(vec_release) uncertain_requirements found = {0};
 	CLEANUP(table_release) struct table reported = {0};
-	struct check of = *c;
 
 	uncertain_requirements_find(c->a, c->must_survive, &found);
-	for (enum uncertainty kind = 0; kind < UNCERTAINTIES; kind++)
-		VEC_EACH(r, &found) {
-			if (r->kind != kind)
-				continue;
-			select_service(&of, r->service);
-			suspect_results(&of, r);
-			if (c->results)
-				vec_push(&c->results->doubted, r->unknown);
-			if (!has_own_finding(&of, r))
-				report_once(&of, r, &reported);
-		}
+	vec_sort(&found, compare_doubts);
+	VEC_EACH(r, &found)
+		doubt_requirement(c, r, &reported);
 }
 
 void evaluate_unseen_shards(const struct check *c)
