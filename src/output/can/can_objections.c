@@ -157,17 +157,21 @@ static void add_budgets(struct can_parts *c, const budget_list *all)
 
 /* ---- unknowns ---- */
 
-/* Adds what happens under the interpretations of `n` unknowns together. */
-static void add_risk(struct can_parts *c, const struct deciding_unknown *unknowns, size_t n)
+/* Adds what happens under the interpretation of an unknown, or of the set that it ends. */
+static void add_risk(struct can_parts *c, const struct deciding_unknown *last)
 {
+	const struct deciding_unknown *all = c->result->unknowns.at, *first = NULL;
 	const struct model *m = c->form.model;
 	CLEANUP(sb_release) struct strbuf interpretations = {0}, harm = {0};
 
-	ARRAY_EACH(deciding, unknowns, n) {
-		sb_add(&interpretations, deciding == unknowns ? "" : " and ");
+	for (const struct deciding_unknown *deciding = all; deciding <= last; deciding++) {
+		if (deciding != last && !(last->together & unknown_bit((size_t)(deciding - all))))
+			continue;
+		sb_add(&interpretations, first ? " and " : "");
+		first = first ? first : deciding;
 		sb_add_interpretation(&interpretations, m, deciding->unknown, c->question->step);
 	}
-	sb_add_possible_harm(&harm, c->question, unknowns->unknown, &unknowns->harm);
+	sb_add_possible_harm(&harm, c->question, first->unknown, &last->harm);
 	document_line(&c->form, LABEL_RISK, "if %s, %s", sb_text(&interpretations), sb_text(&harm));
 }
 
@@ -181,12 +185,13 @@ static void add_unknowns(struct can_parts *c)
 
 		document_add_unknown(&c->form, deciding->unknown);
 		if (deciding->alone)
-			add_risk(c, deciding, 1);
+			add_risk(c, deciding);
 		if (shown > 1)
 			document_number_lines(&c->form, first_line, (size_t)(deciding - unknowns->at) + 1);
 	}
-	if (!unknowns->at->alone)
-		add_risk(c, unknowns->at, unknowns->len);
+	VEC_EACH(deciding, unknowns)
+		if (deciding->together)
+			add_risk(c, deciding);
 	ARRAY_EACH(deciding, unknowns->at + shown, unknowns->len - shown)
 		document_line(&c->form, LABEL_UNKNOWN, "%s",
 		              TEXT(&c->form.arena, sb_add_unknown, c->form.model, deciding->unknown));

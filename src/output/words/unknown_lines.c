@@ -239,12 +239,12 @@ void document_number_lines(struct document *doc, size_t first_line, size_t numbe
 		doc->lines.at[i].subject = document_text(doc, "(%zu)", number);
 }
 
-typedef void add_unknown_fn(struct document *doc, const struct unknown *u);
-
-static void add_unknown_with_risk(struct document *doc, const struct unknown *u)
+static void add_unknown_with_risk(struct document *doc, const struct unknown *u, bool is_alone)
 {
 	document_add_unknown(doc, u);
-	document_line(doc, LABEL_RISK, "if %s, the result is worse",
+	document_line(doc, LABEL_RISK,
+	              is_alone ? "if %s, the result is worse" :
+	                         "if %s, and another unknown turns out badly, the result is worse",
 	              TEXT(&doc->arena, sb_add_interpretation, doc->model, u, NULL));
 }
 
@@ -267,17 +267,6 @@ static void add_unknown_in_one_line(struct document *doc, const struct unknown *
 {
 	document_line(doc, LABEL_UNKNOWN, "%s; %s", TEXT(&doc->arena, sb_add_unknown, doc->model, u),
 	              name_settlement(doc, u));
-}
-
-static void add_unknowns(struct document *doc, const unknown_list *unknowns, add_unknown_fn *add)
-{
-	for (size_t i = 0; i < unknowns->len; i++) {
-		const size_t first_line = doc->lines.len;
-
-		add(doc, unknowns->at[i]);
-		if (unknowns->len > 1)
-			document_number_lines(doc, first_line, i + 1);
-	}
 }
 
 static void add_named_assumption(struct document *doc, const unknown_list *about)
@@ -313,8 +302,17 @@ static void add_assumption_with_key(struct document *doc, const unknown_list *ab
 void document_add_open_unknowns(struct document *doc, const struct named_unknown *doubts,
                                 enum detail detail)
 {
-	add_unknowns(doc, &doubts->about,
-	             detail == DETAIL_ALL ? add_unknown_with_risk : add_unknown_in_one_line);
+	for (size_t i = 0; i < doubts->about.len; i++) {
+		const size_t first_line = doc->lines.len;
+
+		if (detail == DETAIL_ALL)
+			add_unknown_with_risk(doc, doubts->about.at[i],
+			                      !(doubts->only_together & unknown_bit(i)));
+		else
+			add_unknown_in_one_line(doc, doubts->about.at[i]);
+		if (doubts->about.len > 1)
+			document_number_lines(doc, first_line, i + 1);
+	}
 }
 
 static size_t count_distinct_assumptions(const unknown_list *all)
