@@ -25,6 +25,16 @@ void json_assumed_setting(struct json *j, const struct unknown *u)
 	json_add(j, "]");
 }
 
+/* Unknowns about several setups of a service assume the same, and are neighbors in a list. */
+static void add_once(unknown_list *all, const struct unknown *u)
+{
+	for (size_t i = all->len; i-- > 0 && all->at[i]->service == u->service;)
+		if (!strcmp(all->at[i]->assumes, u->assumes) &&
+		    unknown_value(all->at[i])->setting == unknown_value(u)->setting)
+			return;
+	vec_push(all, u);
+}
+
 void json_assumes(struct json *j, const struct model *m, const struct answer_basis *basis,
                   const struct step *approved)
 {
@@ -34,9 +44,9 @@ void json_assumes(struct json *j, const struct model *m, const struct answer_bas
 
 	VEC_EACH(d, &basis->doubts.about)
 		if ((*d)->assumes)
-			vec_push(&assumed, *d);
+			add_once(&assumed, *d);
 	VEC_EACH(d, &basis->assumptions)
-		vec_push(&assumed, *d);
+		add_once(&assumed, *d);
 	if (approved)
 		assumptions_add_topology(m, approved, &arena, &readings);
 	if (!assumed.len && !readings.len)
