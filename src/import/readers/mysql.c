@@ -3,6 +3,7 @@
  * The latter also lists expelled members and asynchronous replicas.
  */
 #include "base/messages.h"
+#include "import/inventory/inventory_p.h"
 #include "import/kinds_p.h"
 #include "import/member_reports_p.h"
 #include "import/reader_p.h"
@@ -106,9 +107,17 @@ struct shell_member {
 	struct slice address, status, role, mode, lag, where;
 };
 
-/* The members of an InnoDB Cluster or of an asynchronous ReplicaSet, or read replicas. */
-enum shell_part { PART_GROUP, PART_REPLICA_SET, PART_READERS };
-struct shell_cluster { struct reader *r; uint32_t shard; enum shell_part part; };
+/*
+ * The members of an InnoDB Cluster or of an asynchronous ReplicaSet, read replicas, or the members
+ * of a cluster that follows another one in a ClusterSet.
+ */
+enum shell_part { PART_GROUP, PART_REPLICA_SET, PART_READERS, PART_REPLICA_CLUSTER };
+struct shell_cluster {
+	struct reader *r;
+	uint32_t shard;
+	enum shell_part part;
+	bool is_behind; /* it is in a ClusterSet, but doesn't follow the primary cluster now */
+};
 
 static void read_shell_topology(struct jr *j, void *cluster);
 
@@ -124,7 +133,7 @@ static void read_shell_member(struct jr *j, const struct shell_cluster *cluster)
 {
 	struct shell_member m = {.where = j->token, .address = j->key};
 	struct reader *r = cluster->r;
-	struct shell_cluster readers = {r, cluster->shard, PART_READERS};
+	struct shell_cluster readers = {r, cluster->shard, PART_READERS, cluster->is_behind};
 
 	jr_read(j, &readers, {"address", .text = &m.address}, {"status", .text = &m.status},
 	        {"memberRole", .text = &m.role}, {"instanceRole", .text = &m.role},
@@ -149,9 +158,17 @@ static void read_shell_member(struct jr *j, const struct shell_cluster *cluster)
 	}
 	if (m.status.len)
 		inv_state_word(r, machine, m.status, m.where);
-	inv_add_replica(r, cluster->shard, machine,
-	                cluster->part == PART_READERS ? ROLE_LEARNER : leads ? ROLE_VOTER :
-	                ROLE_STANDBY, leads ? 0 : 1);
+	if (cluster->part == PART_REPLICA_CLUSTER)
+		inv_add_replica(r, cluster->shard, machine, ROLE_STANDBY, leads ? 2 : 3);
+	else
+		inv_add_replica(r, cluster->shard, machine,
+		                cluster->part == PART_READERS ? ROLE_LEARNER :
+		                leads                         ? ROLE_VOTER :
+		                                                ROLE_STANDBY,
+		                leads ? 0 : 1);
+	if (cluster->is_behind ||
+	    (cluster->part == PART_REPLICA_CLUSTER && slice_is(m.status, "RECOVERING")))
+		inv_mark_lagging(r);
 }
 
 /* Reads the members. They are an object with their labels as keys, or an array in describe(). */
@@ -163,6 +180,12 @@ static void read_shell_topology(struct jr *j, void *cluster)
 		read_shell_member(j, cluster);
 }
 
+/* Returns whether a group with this status accepts no writes, although members are up. */
+static bool is_blocked(struct slice status)
+{
+	return slice_is_any(status, "NO_QUORUM|OFFLINE|ERROR|FENCED_WRITES");
+}
+
 static void read_shell_cluster(struct reader *r, struct slice name, enum shell_part part)
 {
 	struct jr *j = r->json;
@@ -172,10 +195,54 @@ static void read_shell_cluster(struct reader *r, struct slice name, enum shell_p
 	if (part == PART_REPLICA_SET)
 		inv_set_system(r, cluster.shard, "replica_set");
 	jr_read(j, &cluster, {"topology", .call = read_shell_topology}, {"status", .text = &status});
-	/* with these, a group accepts no writes, although members are up */
-	if (part == PART_GROUP && slice_is_any(status, "NO_QUORUM|OFFLINE|ERROR|FENCED_WRITES"))
+	if (part == PART_GROUP && is_blocked(status))
 		inv_mark_unavailable(r, cluster.shard, MAJORITY);
 }
+
+/* ---- a ClusterSet ---- */
+
+/*
+ * Reads one of its clusters. Returns whether that is the primary cluster and accepts writes. The
+ * others are read-only copies, which a person can promote.
+ */
+static bool read_cluster_of_set(struct reader *r, uint32_t shard, struct slice primary)
+{
+	struct jr *j = r->json;
+	const struct slice name = j->key, role = json_text_at(r, j->token.at, "clusterRole");
+	const struct slice status = json_text_at(r, j->token.at, "status");
+	const struct slice global = json_text_at(r, j->token.at, "globalStatus");
+	const bool is_primary = !slice_is(global, "INVALIDATED") &&
+	                        (role.len ? slice_is(role, "PRIMARY") : slice_equal(name, primary));
+	const bool follows = slice_is(global, "OK") && !is_blocked(status);
+	struct shell_cluster cluster = {r, shard, is_primary ? PART_GROUP : PART_REPLICA_CLUSTER,
+	                                .is_behind = !is_primary && !follows};
+	const size_t nknown = r->inv->work->mentions;
+
+	if (!role.len && !primary.len)
+		inv_lacks_field(r, j->token, slice_of("clusterRole"));
+	jr_read(j, &cluster, {"topology", .call = read_shell_topology});
+	if (r->inv->work->mentions == nknown)
+		count_note(r, name, NOTE_SKIPPED, "[cluster is|clusters are] listed without members");
+	return is_primary && !is_blocked(status) && r->inv->work->mentions > nknown;
+}
+
+/* All clusters have the same data, so they are one service. `set` is where its object begins. */
+static void read_cluster_set(struct reader *r, const char *set)
+{
+	const uint32_t shard = inv_single_shard(r, json_text_at(r, set, "domainName"), r->json->token);
+	const uint32_t service = r->inv->shards.at[shard].service;
+	const struct slice primary = json_text_at(r, set, "primaryCluster");
+	bool accepts_writes = false;
+
+	inv_set_parameter(r, service, "failover", slice_of("manual"));
+	r->inv->services.at[service].comment = "a ClusterSet: its replica clusters are the standbys";
+	for (unsigned all = jr_enter(r->json, JR_OBJECT); jr_more(r->json, all);)
+		accepts_writes |= read_cluster_of_set(r, shard, primary);
+	if (!accepts_writes)
+		inv_mark_unavailable(r, shard, MAJORITY);
+}
+
+/* ---- all outputs of MySQL Shell ---- */
 
 static void read_shell_status(struct reader *r)
 {
@@ -189,8 +256,7 @@ static void read_shell_status(struct reader *r)
 		else if (jr_key_is(j, "replicaSet"))
 			read_shell_cluster(r, json_text_at(r, j->token.at, "name"), PART_REPLICA_SET);
 		else if (jr_key_is(j, "clusters"))
-			for (unsigned all = jr_enter(j, JR_OBJECT); jr_more(j, all);)
-				read_shell_cluster(r, j->key, PART_GROUP);
+			read_cluster_set(r, begin);
 	}
 }
 

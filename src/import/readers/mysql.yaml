@@ -68,4 +68,7 @@ how: |
   Members that the group expelled are not in this table. MySQL Shell includes them:
     mysqlsh --uri USER@HOST -e 'print(dba.getCluster().status())' > status.json
 
-  Not imported: members that were expelled, except in MySQL Shell's output.
+  A ClusterSet becomes one service, with its replica clusters as standbys:
+    mysqlsh --uri USER@HOST -e 'print(dba.getClusterSet().status({extended: 1}))' > set.json
+
+  Not imported: members that were expelled, except in MySQL Shell's output, and the quorum inside a replica cluster.

@@ -110,16 +110,16 @@
         levels: [node]
         topology: [n1, s1]
         services:
-          north:
+          shops:
             system: mysql-group-replication
-            replicas: [n1]
-          south:
-            system: mysql-group-replication
-            replicas: [s1]
+            failover: manual
+            replicas:
+              - n1
+              - {at: s1, role: standby}
       mentions: |
-        2 2
+        1 2
       says: |
-        set.json: MySQL Group Replication, status() of MySQL Shell: 2 shards, 2 machines
+        set.json: MySQL Group Replication, status() of MySQL Shell: 1 shard, 2 machines
     - run: import set-short.json
       exit: 1
       facts: |
