@@ -220,7 +220,12 @@ void inv_cut_line(struct reader *r, struct slice line);
  * Says whether a line has all of its fields. This only matters for the last line of a file, if it
  * has no line break. Without a verdict, its words are compared with those of the lines above it.
  */
-enum line_end { LINE_UNSURE, LINE_WHOLE, LINE_CUT };
+enum line_end {
+	LINE_UNSURE,
+	LINE_WHOLE, /* it has all fields, but its last value can be cut */
+	LINE_ENDED, /* it ends in fixed words */
+	LINE_CUT
+};
 void inv_judge_last_line(struct reader *r, struct slice line, enum line_end verdict);
 
 /* ---- states ---- */
@@ -444,9 +449,11 @@ static inline void inv_mark_inexact(struct reader *r, uint32_t shard)
 void inv_add_replica(struct reader *r, uint32_t shard, uint32_t machine, enum role role,
                      unsigned rank);
 /*
- * For machines that can have several replicas of a shard: says which one the last added replica is.
- * `id` is its number or the hash of its ID.
+ * Says which member the last added replica is: the one with this ID, or without one, with this
+ * address. Both can be empty. An ID on two machines of one output makes these one machine.
  */
+void inv_identify_member(struct reader *r, struct slice id, struct slice address);
+/* For several replicas of a shard on a machine that aren't members: numbers the last added one. */
 static inline void inv_set_instance(struct reader *r, uint64_t id)
 {
 	if (!r->topology)

@@ -72,7 +72,7 @@ void inspect_last_line(struct reader *r)
 	struct read_output *o = &r->inv->work->sources.at[r->source];
 	const struct slice line = unterminated_line(slice_between(o->text.at, r->locator.end));
 
-	if (!line.len)
+	if (!line.len || o->line_end == LINE_ENDED)
 		return;
 	/* after a prompt, there can be lines that belong to no output */
 	const char *end = o->text.at + o->text.len;

@@ -561,6 +561,7 @@ static bool finish_readers(struct inventory *inv)
 	for (size_t i = 0; i < inv->work->end_callbacks.len; i++)
 		inv->work->end_callbacks.at[i].finish(&inv->work->end_callbacks.at[i].r);
 	remove_repeated_rows(inv);
+	resolve_member_ids(inv);
 	if (inv->diags->errors || !mark_repeated_rows(inv))
 		return false;
 	remove_repeated_rows(inv);

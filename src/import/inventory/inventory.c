@@ -35,11 +35,12 @@ static void release_work(struct inventory_work *w)
 		clean_release(*c);
 	free_all(w->machine_index.slots, w->number_index.slots, w->alias_index.slots,
 	         w->service_index.slots, w->shard_index.slots, w->shared_index.slots,
-	         w->shared_links.at, w->aliases.at, w->printed_ids.at, w->pods.at, w->pod_names.at,
-	         w->ordered_levels.at, w->replica_shards.at, w->notes.at, w->dependencies.at,
-	         w->needed_stores.at, w->disks.at, w->named_machines.at, w->service_kinds.at,
-	         w->memories.at, w->end_callbacks.at, w->sources.at, w->cleaned.at, w->replies.at,
-	         w->views.at, w->paged_lists.at, w->page_index.slots, w->reports.at, w->samples.at,
+	         w->member_index.slots, w->seen_index.slots, w->seen.at, w->shared_links.at,
+	         w->aliases.at, w->printed_ids.at, w->pods.at, w->pod_names.at, w->ordered_levels.at,
+	         w->replica_shards.at, w->notes.at, w->dependencies.at, w->needed_stores.at,
+	         w->disks.at, w->named_machines.at, w->service_kinds.at, w->memories.at,
+	         w->end_callbacks.at, w->sources.at, w->cleaned.at, w->replies.at, w->views.at,
+	         w->paged_lists.at, w->page_index.slots, w->reports.at, w->samples.at,
 	         w->sample_index.slots, w);
 }
 

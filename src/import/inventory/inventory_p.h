@@ -87,7 +87,17 @@ struct read_output { /* an output that was read; see reader.source */
 	bool view;         /* one member's view: others can see something else at the same time */
 };
 
+/* A member on a machine, as one output has it: see inv_identify_member(). */
+struct seen_member {
+	uint32_t member, machine;
+	const char *host; /* of its address, or "" */
+	uint16_t source;
+	bool has_id;
+};
+
 struct inventory_work {
+	struct table member_index, seen_index; /* the numbers of members, and the index of `seen` */
+	VEC(struct seen_member) seen;
 	struct table machine_index, number_index, alias_index, service_index, shard_index, shared_index;
 	VEC(struct shared_link) shared_links;
 	VEC(struct alias) aliases, printed_ids; /* from inv_add_alias() and inv_add_id() */
@@ -294,6 +304,8 @@ bool report_other_clusters(struct inventory *inv);
  */
 bool mark_repeated_rows(struct inventory *inv);
 void remove_repeated_rows(struct inventory *inv); /* removes these replicas */
+/* joins the machines of a member that has two names, and doubts names that two hosts have */
+void resolve_member_ids(struct inventory *inv);
 /* raises an unknown for each file that ends in the middle of a line, and for clipped names */
 void suspect_cut_lines(struct inventory *inv);
 /*

@@ -34,7 +34,7 @@ static void add_replica(struct reader *r, uint32_t shard, struct cluster_member 
 	size_t replicas = r->inv->replicas.len;
 
 	inv_add_replica(r, shard, m->machine, m->role, m->facts & MEMBER_LEADS ? 0 : 1);
-	inv_set_instance(r, m->id ? hash_mix(m->id) : slice_hash(m->addresses));
+	inv_identify_member(r, m->key, slice_before(m->addresses, ","));
 	m->replica = r->inv->replicas.len > replicas ? replicas + 1 : 0;
 }
 
@@ -81,10 +81,21 @@ static bool share_address(const struct cluster_member *a, const struct cluster_m
 	return false;
 }
 
-/* Exports that were made on several machines can have one address for all, such as 127.0.0.1. */
+/*
+ * Exports that were made on several machines can have one address for all, such as 127.0.0.1. So
+ * addresses only tell the rows of one list apart.
+ */
 static bool share_identity(const struct cluster_member *a, const struct cluster_member *b)
 {
-	return a->id && b->id ? a->id == b->id : a->machine == b->machine;
+	const bool are_in_one_list = a->source == b->source &&
+	                             (a->own_facts & b->own_facts & MEMBER_LISTED);
+
+	if (a->id && b->id)
+		return a->id == b->id;
+	if (are_in_one_list && a->key.len && b->key.len)
+		return slice_equal(a->key, b->key);
+	return a->machine == b->machine &&
+	       (!are_in_one_list || slice_equal(a->addresses, b->addresses));
 }
 
 /* A list can have other addresses than the other exports, but the host is the same. */

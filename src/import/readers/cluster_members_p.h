@@ -22,6 +22,7 @@ enum {
 /* What an export says about a member. */
 struct cluster_member {
 	uint64_t id;            /* 0: unknown */
+	struct slice key;       /* its ID as text, if the output has one. `id` may be 0 */
 	struct slice addresses; /* addresses or URLs for clients, separated by commas */
 	struct slice host, where;
 	uint32_t machine;

@@ -149,8 +149,9 @@ static void read_raft_peers(struct reader *r)
 		if (!cell_is_flag(cells[PEER_VOTER]))
 			inv_lacks_field(r, t.row.line, slice_of("Voter"));
 		inv_add_replica(r, shard, machine, votes ? ROLE_VOTER : ROLE_LEARNER, leads ? 0 : 1);
-		if (gone)
-			inv_set_instance(r, slice_hash(cells[PEER_ADDRESS]));
+		/* Vault's "Node" is its ID */
+		inv_identify_member(r, cells[t.has[PEER_ID] || gone ? PEER_ID : PEER_NODE],
+		                    cells[PEER_ADDRESS]);
 		inv_mark_current_voter(r);
 		report_peer(r, machine, cells[PEER_INDEX], cells[PEER_TRAILS]);
 		has_leader |= leads;

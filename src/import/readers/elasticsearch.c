@@ -18,7 +18,7 @@
 
 struct shard_copy {
 	struct slice index, shard, state, node, details, where;
-	struct slice node_id; /* if known: names of nodes needn't be unique */
+	struct slice node_id, ip; /* if known: names of nodes needn't be unique */
 	bool primary;
 	bool search_only; /* a replica of OpenSearch that gets no writes, and never becomes primary */
 };
@@ -143,7 +143,7 @@ static uint32_t add_shard_copy(struct reader *r, const struct shard_copy *c)
 		inv_add_detail(r, inv_add_unknown(r, c->where, &unknown_copy), c->state);
 	inv_add_replica(r, shard, machine, building || c->search_only ? ROLE_LEARNER : ROLE_VOTER,
 	                c->primary ? 0 : 1);
-	inv_set_instance(r, slice_hash(c->node_id));
+	inv_identify_member(r, c->node_id, c->ip);
 	return machine;
 }
 
@@ -266,10 +266,18 @@ static void read_index_shards(struct reader *r)
 		/* a shard that is being moved has "Node 1 -> 10.0.0.2 x4Zq Node 2" */
 		struct slice ip = cells[SHARD_IP], node = slice_before(cells[SHARD_NODE], " -> ");
 		struct shard_copy c = {
-			.index = cells[SHARD_INDEX], .shard = cells[SHARD_NUMBER], .state = cells[SHARD_STATE],
-			.node = node.len ? node : ip.len ? ip : cells[SHARD_ID], .where = t.row.line,
-			.primary = slice_is(cells[SHARD_PRIREP], "p"), .details = cells[SHARD_DETAILS],
+			.index = cells[SHARD_INDEX],
+			.shard = cells[SHARD_NUMBER],
+			.state = cells[SHARD_STATE],
+			.node = node.len ? node :
+		            ip.len   ? ip :
+		                       cells[SHARD_ID],
+			.where = t.row.line,
+			.primary = slice_is(cells[SHARD_PRIREP], "p"),
+			.details = cells[SHARD_DETAILS],
 			.search_only = slice_is(cells[SHARD_PRIREP], "s"),
+			.node_id = cells[SHARD_ID],
+			.ip = ip,
 		};
 		if (!c.index.len || !c.shard.len) {
 			report_error(r, c.where, MSG_ELASTICSEARCH_BAD_SHARD);
@@ -469,7 +477,7 @@ static void read_voting_configuration(struct jr *j, void *target)
 		inv_add_replica(s->r, s->masters, machine,
 		                node && node->only_votes ? ROLE_WITNESS : ROLE_VOTER,
 		                slice_equal(id, slice_strip(s->master, "\"")) ? 0 : 1);
-		inv_set_instance(s->r, slice_hash(id));
+		inv_identify_member(s->r, id, (struct slice){0});
 		inv_mark_current_voter(s->r);
 		if (s->nodes.len && !node)
 			vec_push(&s->absent_voters, machine);
@@ -562,7 +570,15 @@ static enum row_filling node_row_filling(struct slice line)
 	return FILLING_FULL;
 }
 
-enum node_cell { CAT_NODE_IP, CAT_NODE_ROLE, CAT_NODE_MASTER, CAT_NODE_NAME, CAT_NODE_CELLS };
+enum node_cell {
+	CAT_NODE_IP,
+	CAT_NODE_ROLE,
+	CAT_NODE_MASTER,
+	CAT_NODE_NAME,
+	CAT_NODE_ID,
+	CAT_NODE_HTTP,
+	CAT_NODE_CELLS
+};
 
 static const struct table_form cat_nodes_table = {
 	.ncells = CAT_NODE_CELLS,
@@ -581,11 +597,11 @@ static const struct table_form cat_nodes_table = {
 			{{"node.role", "r", "nodeRole"}, is_role_letters, CELL_REQUIRED | CELL_FILLED},
 			{{"master", "cluster_manager", "m"}, is_master_mark, CELL_FILLED},
 			{{"name", "n"}, is_shard_node_name, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
-			{{"node.roles"}, is_role_list, CELL_FILLED},
 			{{"id", "nodeId"}, NULL, CELL_FILLED},
+			{{"http_address", "http"}, cell_is_endpoint, 0},
+			{{"node.roles"}, is_role_list, CELL_FILLED},
 			{{"host", "h"}, NULL, CELL_FILLED},
 			{{"version", "v"}, cell_is_measure, CELL_FILLED},
-			{{"http_address", "http"}, cell_is_endpoint, 0},
 			{{"disk.avail"}, cell_is_measure, 0},
 		},
 };
@@ -616,6 +632,9 @@ static void read_node_list(struct reader *r)
 		inv_add_replica(r, shard, machine,
 		                slice_find(t.row.cells[CAT_NODE_ROLE], "v") ? ROLE_WITNESS : ROLE_VOTER,
 		                slice_is(master, "*") ? 0 : 1);
+		inv_identify_member(
+			r, t.row.cells[CAT_NODE_ID],
+			t.row.cells[t.row.cells[CAT_NODE_HTTP].len ? CAT_NODE_HTTP : CAT_NODE_IP]);
 		elected |= slice_is(master, "*");
 		masters++;
 	}

@@ -247,6 +247,7 @@ static void add_etcd_row(const struct cluster_export *e, const struct etcd_row *
 		e, &(struct cluster_member){
 			   .own = {.is_own = (row->facts & ETCD_ANSWERS) != 0, .position = position},
 			   .id = row->number,
+			   .key = row->number ? inv_printf(e->r, "%" PRIx64, row->number) : row->id,
 			   .addresses = row->clients,
 			   .host = host_of(first),
 			   .where = row->where,

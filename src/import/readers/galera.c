@@ -36,8 +36,9 @@ struct galera {
 	struct src_pos nameless;       /* a status with a member without an address; line 0: none */
 };
 
-static uint32_t add_galera_member(const struct cluster_export *e, struct slice name,
-                                  struct slice address, struct slice where, unsigned facts)
+static uint32_t add_galera_member(const struct cluster_export *e, struct slice id,
+                                  struct slice name, struct slice address, struct slice where,
+                                  unsigned facts)
 {
 	/* Galera prints these two words if it doesn't know the address */
 	bool known = address.len && !slice_is(address, "AUTO") && !slice_is(address, "unspecified"),
@@ -49,9 +50,14 @@ static uint32_t add_galera_member(const struct cluster_export *e, struct slice n
 	address = known ? address : (struct slice){0};
 	inv_set_host(r, machine, address);
 	cluster_add(e, &(struct cluster_member){
-		.addresses = address, .host = host_of(address), .where = where, .machine = machine,
-		.role = arbitrates ? ROLE_ARBITER : ROLE_VOTER, .facts = facts,
-	});
+					   .key = id,
+					   .addresses = address,
+					   .host = host_of(address),
+					   .where = where,
+					   .machine = machine,
+					   .role = arbitrates ? ROLE_ARBITER : ROLE_VOTER,
+					   .facts = facts,
+				   });
 	return machine;
 }
 
@@ -247,6 +253,7 @@ enum galera_member_cell {
 	WSREP_MEMBER_ADDRESS,
 	WSREP_MEMBER_SEGMENT,
 	WSREP_MEMBER_STATUS,
+	WSREP_MEMBER_ID,
 	WSREP_MEMBER_CELLS
 };
 
@@ -263,7 +270,8 @@ static const struct table_form galera_member_table = {
 			{{"node_incoming_address", "Address"}, is_incoming_address, CELL_SPARSE},
 			{{"SEGMENT"}, cell_is_number, CELL_FILLED},
 			{{"STATUS"}, is_wsrep_state, CELL_FILLED},
-			{{"Uuid", "node_uuid", "cluster_uuid"}, NULL, CELL_FILLED},
+			{{"Uuid", "node_uuid"}, NULL, CELL_FILLED},
+			{{"cluster_uuid"}, NULL, CELL_FILLED},
 			{{"Index", "LOCAL_INDEX"}, cell_is_number, CELL_FILLED},
 		},
 };
@@ -283,7 +291,7 @@ static void read_galera_members(struct reader *r)
 			text_table_close(&t);
 			break;
 		}
-		uint32_t machine = add_galera_member(&e, cells[WSREP_MEMBER_NAME],
+		uint32_t machine = add_galera_member(&e, cells[WSREP_MEMBER_ID], cells[WSREP_MEMBER_NAME],
 		                                     cells[WSREP_MEMBER_ADDRESS], t.row.line, 0);
 
 		if (t.has[WSREP_MEMBER_ADDRESS] && !cells[WSREP_MEMBER_ADDRESS].len &&
@@ -370,7 +378,7 @@ static void read_addresses(const struct cluster_export *e, struct slice list, st
 			g->nameless = locate_text(&e->r->locator, where);
 			continue;
 		}
-		add_galera_member(e, (struct slice){0}, address, where, facts);
+		add_galera_member(e, (struct slice){0}, (struct slice){0}, address, where, facts);
 		if (is_local && quorum)
 			e->cluster->last->own = local.report;
 	}

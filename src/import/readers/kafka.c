@@ -493,7 +493,7 @@ struct topic {
 	uint32_t service;
 	uint64_t expected, seen; /* number of different partitions */
 	uint64_t in_order;       /* how many came first in the order 0, 1, 2 */
-	uint64_t in_sync;        /* largest number of in-sync replicas of a partition */
+	uint64_t least_insync;   /* what a filter of its partitions shows about min_insync; or 0 */
 	struct slice where;      /* its name in the line of the topic; at: NULL without one */
 	bool observers;          /* some partition has them: asynchronous replicas of Confluent */
 	enum promotion promotion;
@@ -519,6 +519,8 @@ struct topics {
 		size_t len;
 		struct slice configs;
 	} widest;                       /* of the topics so far */
+	slice_list maybe_clipped;       /* lines of the current command: see may_hide_min_insync() */
+	size_t longest;                 /* of its lines without tabs */
 	bool has_eligible, has_offline; /* the line of the last partition has these fields */
 	struct strbuf shard_name; /* of the last partition; reused */
 
@@ -701,6 +703,16 @@ static bool may_hide_min_insync(struct topics *t, struct slice line, struct slic
 	       !slice_find(is_as_wide ? shorter : configs, "min.insync.replicas=");
 }
 
+/* Ends the output of a command. A longer line in it shows that the screen was wider. */
+static void report_clipped_lines(struct topics *t)
+{
+	VEC_EACH(line, &t->maybe_clipped)
+		if (line->len >= t->longest)
+			inv_cut_line(t->r, *line);
+	vec_free(&t->maybe_clipped);
+	t->longest = 0;
+}
+
 static const char *find_setting(const struct found_service *s, const char *key)
 {
 	VEC_EACH(setting, &s->settings)
@@ -755,12 +767,11 @@ static void finish_topics(struct topics *t)
 
 	VEC_EACH(topic, &t->all) {
 		struct found_service *s = &r->inv->services.at[topic->service];
-		uint64_t least = topic->in_sync + t->filter.under;
 
 		/* its own line is missing, because a filter by this parameter printed its partitions */
-		if (!topic->where.at && (t->filter.under || t->filter.at) && least)
+		if (!topic->where.at && topic->least_insync)
 			inv_set_parameter(r, topic->service, "min_insync",
-			                  inv_printf(r, "%llu", (unsigned long long)least));
+			                  inv_printf(r, "%llu", (unsigned long long)topic->least_insync));
 		const char *min = find_setting(s, "min_insync"),
 		           *unclean = find_setting(s, "unclean_leader_election");
 		if (!min)
@@ -855,14 +866,26 @@ static void note_eligible_leaders(struct reader *r, struct slice eligible)
 		count_note(r, eligible, NOTE_SKIPPED, MSG_KAFKA_ELIGIBLE_LEADERS);
 }
 
-/* Adds what a partition shows about its topic: observers, and the most replicas in sync. */
-static void update_topic(struct topics *t, uint32_t topic, const struct described *d)
+/*
+ * Returns the least min.insync.replicas with which a filter prints a partition, or 0. Without a
+ * leader, it counts as under any minimum, and Isr keeps its last member whatever the setting is.
+ */
+static uint64_t least_min_insync(struct topic_filter filter, uint64_t in_sync, bool has_leader)
 {
-	uint64_t in_sync = d->isr.len ? slice_count(d->isr, ',') + 1 : 0;
+	if (filter.under)
+		return has_leader ? in_sync + 1 : 0;
+	return filter.at && (has_leader || in_sync > 1) ? in_sync : 0;
+}
 
-	t->all.at[topic].observers |= d->observers.len || d->live_observers.len;
-	if (in_sync > t->all.at[topic].in_sync)
-		t->all.at[topic].in_sync = in_sync;
+/* Adds what a partition shows about its topic: observers, and min.insync.replicas. */
+static void update_topic(const struct topics *t, struct topic *topic, const struct described *d,
+                         bool has_leader)
+{
+	const uint64_t in_sync = d->isr.len ? slice_count(d->isr, ',') + 1 : 0;
+	const uint64_t least = least_min_insync(t->filter, in_sync, has_leader);
+
+	topic->observers |= d->observers.len || d->live_observers.len;
+	topic->least_insync = MAX(topic->least_insync, least);
 }
 
 /* A partition of kafka-topics whose replicas are being added. */
@@ -954,7 +977,7 @@ static void read_partition(struct topics *t, const struct described *d, struct s
 
 	p.shard = add_partition(t, p.topic, d->topic, d->partition);
 	p.has_leader = !t->filter.unavailable && slice_uint(d->leader, &p.leader);
-	update_topic(t, p.topic, d);
+	update_topic(t, &t->all.at[p.topic], d, p.has_leader);
 	check_partition_fields(t, d, line);
 	if (p.has_leader)
 		note_eligible_leaders(t->r, d->eligible);
@@ -981,13 +1004,17 @@ static void read_topic(struct topics *t, const struct described *d, struct slice
 	topic->configs = d->configs;
 	if (slice_uint(d->count, &partitions))
 		topic->expected = MAX(topic->expected, partitions);
-	if (!d->configs.at || are_configs_cut(d->configs) || may_hide_min_insync(t, line, d->configs))
+	if (!d->configs.at || are_configs_cut(d->configs))
 		inv_cut_line(t->r, line);
+	else if (may_hide_min_insync(t, line, d->configs))
+		vec_push(&t->maybe_clipped, line);
 	read_configs(t->r, topic, d->configs);
 }
 
 static void read_command_line(struct topics *t, struct slice line)
 {
+	if (slice_find(line, "--describe"))
+		report_clipped_lines(t);
 	if (slice_find(line, "--zookeeper "))
 		t->min_insync = MIN_INSYNC_OF_TOPICS;
 	t->filter.unavailable |= slice_find(line, "--unavailable-partitions") != NULL;
@@ -1067,6 +1094,8 @@ static void read_describe(struct reader *r)
 		 */
 		if (known && d.count.at && d.topic.at[-1] == ':')
 			t.min_insync = MIN_INSYNC_OF_TOPICS;
+		if (known && lines.now.len > t.longest && !slice_find(lines.now, "\t"))
+			t.longest = lines.now.len;
 		if (known && d.count.at)
 			read_topic(&t, &d, lines.now);
 		else if (known && d.partition.len && d.replicas.len && d.isr.at)
@@ -1080,6 +1109,7 @@ static void read_describe(struct reader *r)
 		else
 			report_error(r, lines.line, MSG_KAFKA_BAD_PARTITION);
 	}
+	report_clipped_lines(&t);
 	bool lacks_all = t.all.len;
 	VEC_EACH(topic, &t.all)
 		lacks_all &= !topic->seen && topic->expected;
@@ -1300,6 +1330,8 @@ static void read_kcat_topic_line(struct topics *t, struct slice line)
 	topic->where = t->topic;
 	if (slice_word(&rest, &count))
 		slice_uint(count, &topic->expected);
+	if (slice_is(slice_after(rest, "Broker: "), "Unknown topic or partition"))
+		inv_judge_last_line(t->r, line, LINE_ENDED);
 }
 
 /*

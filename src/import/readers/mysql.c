@@ -88,8 +88,7 @@ static void read_member_rows(struct reader *r)
 			host = inv_printf(r, "%.*s:%.*s", SLICE_ARGS(host), SLICE_ARGS(port));
 		inv_add_id(r, add_group_member(r, rows->shard - 1, host, t.row.cells[ROW_STATE], role,
 		                               t.row.line), t.row.cells[ROW_ID]);
-		if (!cell_is_number(port)) /* a host can have several members */
-			inv_set_instance(r, slice_hash(t.row.cells[ROW_ID]));
+		inv_identify_member(r, t.row.cells[ROW_ID], host);
 		rows->has_roles |= is_group_member_role(role);
 		rows->has_primary |= slice_is(role, "PRIMARY");
 	}
@@ -189,7 +188,7 @@ static bool is_blocked(struct slice status)
 static void read_shell_cluster(struct reader *r, struct slice name, enum shell_part part)
 {
 	struct jr *j = r->json;
-	struct shell_cluster cluster = {r, inv_single_shard(r, name, j->token), part};
+	struct shell_cluster cluster = {r, inv_single_shard(r, name, j->token), .part = part};
 	struct slice status = {0};
 
 	if (part == PART_REPLICA_SET)

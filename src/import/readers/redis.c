@@ -219,7 +219,7 @@ static void add_node_replica(struct reader *r, uint32_t shard, const struct redi
                              enum role role)
 {
 	inv_add_replica(r, shard, n->machine, role, role == ROLE_VOTER ? 0 : 1);
-	inv_set_instance(r, slice_hash(n->id));
+	inv_identify_member(r, n->id, (struct slice){0});
 }
 
 static void add_redis_replica(const struct redis_view *view, struct redis_node *n, uint32_t masters)

@@ -197,7 +197,9 @@ static void read_regions(struct reader *r)
 
 /* ---- pd-ctl member, pd-ctl health ---- */
 
-struct pd_member { struct slice name, host, health, where; };
+struct pd_member {
+	struct slice id, name, host, health, where;
+};
 
 struct pd_members {
 	struct slice cluster, leader;
@@ -210,7 +212,7 @@ static void read_pd_member(struct jr *j, void *target)
 	CLEANUP(vec_release) slice_list urls = {0};
 
 	jr_read(j, NULL, {"name", .text = &m.name}, {"client_urls[]", .texts = &urls},
-	        {"health", .text = &m.health});
+	        {"member_id", .text = &m.id}, {"health", .text = &m.health});
 	m.host = urls.len ? *urls.at : m.host;
 	if (m.name.len)
 		vec_push(&((struct pd_members *)target)->all, m);
@@ -244,6 +246,7 @@ static void read_pd_members(struct reader *r)
 			inv_unknown_add_machine(r, r->text, &no_states, machine);
 		inv_add_replica(r, shard, machine, ROLE_VOTER,
 		                slice_equal(m->name, members.leader) ? 0 : 1);
+		inv_identify_member(r, m->id, m->host);
 	}
 	inv_add_dependency(r, "pd", "down");
 	vec_free(&members.all);

@@ -111,8 +111,11 @@ static void add_ensemble_server(struct reader *r, uint32_t shard, const struct s
 		inv_machine(r, inv_printf(r, "server-%u", (unsigned)s->id), line) :
 		inv_machine_at_address(r, s->address, line);
 	inv_set_host(r, machine, s->host);
-	inv_add_id(r, machine, inv_printf(r, "%" PRIu64, s->id));
+	const struct slice id = inv_printf(r, "%" PRIu64, s->id);
+
+	inv_add_id(r, machine, id);
 	inv_add_replica(r, shard, machine, s->observes ? ROLE_LEARNER : ROLE_VOTER, 0);
+	inv_identify_member(r, id, s->address);
 	server->machine = machine + 1;
 	server->source = (uint16_t)(r->source + 1);
 }

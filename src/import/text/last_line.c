@@ -139,6 +139,16 @@ static struct slice last_value(struct slice line)
 	return at ? slice_from(line, at) : line; /* a missing cell has no text at all */
 }
 
+/* Returns whether two lines such as "dataDir=/data" set different keys, whatever their digits. */
+static bool set_other_keys(struct slice a, struct slice b)
+{
+	const struct slice key = slice_before(a, "="), other = slice_before(b, "=");
+
+	if (slice_count(a, '=') != 1 || slice_count(b, '=') != 1 || slice_find(slice_trim(key), " "))
+		return false;
+	return key.len && other.len && !are_alike(key, other);
+}
+
 bool begins_value_above(struct slice line, struct slice above)
 {
 	const struct slice value = last_value(line);
@@ -152,6 +162,8 @@ bool begins_value_above(struct slice line, struct slice above)
 
 		if (slice_equal(value, other))
 			return false;
+		if (set_other_keys(line, slice_trim(lines.now)))
+			continue;
 		begins |= (!is_heading || is_numbered(lines.now)) && other.len > value.len &&
 		          !memcmp(other.at, value.at, value.len);
 	}

@@ -13,7 +13,7 @@ struct slice unterminated_line(struct slice text);
 bool begins_line_above(struct slice line, struct slice above);
 /*
  * Returns whether the last value of a line is the beginning of one that ends a line in `above`, and
- * isn't a value of any of them. Numbers are ignored.
+ * isn't a value of any of them. Numbers are ignored, and so are the settings with other keys.
  */
 bool begins_value_above(struct slice line, struct slice above);
 /* Returns whether a piece is the beginning of a text: not empty, and not all of it. */

@@ -97,7 +97,10 @@
       json: {answer: unknown}
     - run: check names.txt nodes.txt --format json
       exit: 1
-      codes: [FL095]
+      codes: [FL099]
+      text: [have only the beginning of its name, the name of one at another address]
+    - run: can names.txt nodes.txt drain data-3
+      exit: 1
 
 - name: damaged-names-end-at-a-dot
   why: >-
