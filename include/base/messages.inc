@@ -1180,6 +1180,15 @@ MESSAGE(MSG_TREE_TOO_DEEP, "nested more than %u deep")
 
 /* ---- whole texts that are filled in first, or that are in the YAML of an importer ---- */
 
+REWORDED(MSG_CONSUL_AUTOPILOT_TEXT,
+         "faultline can't read autopilot's state as text: run 'vault operator raft autopilot state -format=json', or 'operator raft list-peers' of consul or nomad",
+         "this output does not say which servers vote: run 'operator raft list-peers' of consul, nomad or vault")
+REWORDED(MSG_ELASTICSEARCH_UNREAD_LIST,
+         "faultline can't read lists of segments or recoveries: run curl -s 'http://HOST:9200/_cat/shards?format=json'",
+         "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'")
+REWORDED(MSG_NATS_TEXT,
+         "faultline can't read what the nats tool prints: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server",
+         "this is text for people: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server")
 REWORDED(MSG_RELAY_WITHOUT_LEVEL,
          "'relay' requires a topology level",
          "writes are relayed within a level of the tree")

@@ -23,6 +23,11 @@ struct file {
 /* Adds the errors that a file without the key `faultline` would have with it. */
 void report_errors_besides_version(struct source *source, struct diag_list *diags);
 
+/* ---- foreign.c ---- */
+
+/* Returns whether neither the name nor the keys of a file say that it is meant as YAML of ours. */
+bool is_other_text(const struct source *source);
+
 /* ---- included_files.c: finds included files and exports ---- */
 
 /*

@@ -172,6 +172,18 @@ static bool lacks_version(const struct source *source)
 	       find_value_in_yaml(source, "levels", true, &len);
 }
 
+bool is_other_text(const struct source *source)
+{
+	static const char *const endings[] = {".yaml", ".yml", ".json"};
+	size_t len;
+
+	ARRAY_EACH(ending, endings, COUNT_OF(endings))
+		if (strstr(source->name, *ending))
+			return false;
+	return !strstr(source->text, "faultline") && !may_become_ours(source) &&
+	       !find_value(source, MANIFEST, true, &len);
+}
+
 void load_report_foreign_file(struct source *source, struct diag_list *diags)
 {
 	CLEANUP(load_errors_release) struct load_errors f = {.diags = diags};

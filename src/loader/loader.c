@@ -651,11 +651,27 @@ static enum load_result load_with_levels(struct source *source, const char *cons
 	return result;
 }
 
+/* Rewords message number `first` if it is the syntax error of a text that was never YAML. */
+static void explain_other_text(const struct source *source, struct diag_list *diags, size_t first)
+{
+	struct diag *d = first < diags->all.len ? diags->all.at[first] : NULL;
+
+	if (!d || strcmp(d->code, load_codes[YAML_SYNTAX].code) != 0 || !is_other_text(source))
+		return;
+	d->identity = d->identity ? d->identity : d->message;
+	d->message = "faultline can't read this text, which is neither YAML nor a known export";
+	d->hint = "'faultline import' lists the supported exports, and what to run for each";
+}
+
 /* Without 'levels', loads the file again if the names of its domains say which levels they are. */
 enum load_result load_model(struct source *source, struct diag_list *diags,
                             struct model **ret_model)
 {
+	const size_t earlier = diags->all.len;
 	enum load_result result = load_with_levels(source, NULL, diags, ret_model);
+
+	if (result == LOAD_FAILED)
+		explain_other_text(source, diags, earlier);
 	CLEANUP(arena_release) struct arena arena = {0};
 	const char **levels = result == LOAD_OK ? levels_guess(*ret_model, &arena) : NULL;
 	CLEANUP(diag_release) struct diag_list same_diags = {.cap = 1};

@@ -533,9 +533,8 @@ static const struct export_shape consul_shapes[] = {
      .form = FORM_JSON,
      .read = read_member_table,
      .marks = {"[].Name [].Addr [].Tags", "Members[].Name Members[].Addr Members[].Tags"}},
-	{.name = "other",
-     .marks = {"Host Name*API Address*Active Node",
-               "^Failure Tolerance:", "^Optimistic Failure Tolerance:", "^Node*ID*Address*DC"}},
+	{.name = "other", .marks = {"Host Name*API Address*Active Node", "^Node*ID*Address*DC"}},
+	{.name = "autopilot-text", .marks = {"^Failure Tolerance:", "^Optimistic Failure Tolerance:"}},
 	{.name = "leaderless", .read = read_leaderless, .marks = {"No cluster leader"}},
 	{.name = NULL},
 };

@@ -29,6 +29,7 @@ again:
   members: curl -s http://127.0.0.1:8500/v1/agent/members
 refused:
   leaderless: "the cluster has no leader: 'operator raft list-peers -stale' prints the servers anyway"
+  autopilot-text: "faultline can't read autopilot's state as text: run 'vault operator raft autopilot state -format=json', or 'operator raft list-peers' of consul or nomad"
   other: "this output does not say which servers vote: run 'operator raft list-peers' of consul, nomad or vault"
 relatives: "nomad vault openbao"
 address:

@@ -39,6 +39,7 @@ again:
   allocation-lines: "curl -s 'http://HOST:9200/_cat/allocation?format=json&bytes=b'"
 refused:
   health: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
+  unread: "faultline can't read lists of segments or recoveries: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
   other-lines: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
   other-lists: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
 relatives: "opensearch elastic es"

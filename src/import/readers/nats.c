@@ -393,11 +393,16 @@ static void join_replies(struct reader *r)
 }
 
 static const struct export_shape nats_shapes[] = {
-	{.name = "jsz", .form = FORM_JSON, .read = read_jsz,
-	 .marks = {"server_id account_details[].stream_detail", "server_id account_details[].id"}},
-	{.name = "server", .form = FORM_JSON,
-	 .marks = {"server_id meta_cluster", "server_id server_name", "server_id num_routes"}},
-	{.name = "people", .marks = {"Information for Stream ", "Stream Report", "JetStream Summary"}},
+	{.name = "jsz",
+     .form = FORM_JSON,
+     .read = read_jsz,
+     .marks = {"server_id account_details[].stream_detail", "server_id account_details[].id"}},
+	{.name = "server",
+     .form = FORM_JSON,
+     .marks = {"server_id meta_cluster", "server_id server_name", "server_id num_routes"}},
+	{.name = "people",
+     .marks = {"Information for Stream ", "Stream Report", "JetStream Summary",
+               "^Cluster Information:", "Replica: *, seen *ago"}},
 	{.name = NULL},
 };
 const struct kind nats_kind = {.name = "nats", .shapes = nats_shapes, .lagging_votes = true,

@@ -12,7 +12,7 @@ shapes:
   jsz: /jsz
   server: the state of a server
 refused:
-  people: "this is text for people: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server"
+  people: "faultline can't read what the nats tool prints: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server"
   server: "this doesn't have the streams: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server"
 timeout: 10
 member:

@@ -314,7 +314,7 @@
       mentions: |
         8222
       says: |
-        this is text for people: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server
+        faultline can't read what the nats tool prints: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server
     # the tool that printed a text, and what to run instead
     - run: import erlang.txt
       exit: 1
