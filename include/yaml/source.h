@@ -46,6 +46,7 @@ struct include_provider {
 /* Services that a file is loaded without. */
 struct left_out_services {
 	VEC(const char *) names; /* sorted */
+	VEC(uint64_t) hosts;     /* sorted keys of the domains that have their replicas */
 	struct arena arena;
 };
 

@@ -27,6 +27,8 @@ static void count_replicas(struct machine_survey *s)
 			s->backups[places[i]] += roles[i] == ROLE_BACKUP;
 		}
 	}
+	for (domain_id d = 1; d < m->ndomains; d++)
+		s->load[d] += m->domains[d].is_occupied;
 }
 
 /* A domain that has replicas only as a whole usually stands for somebody else's service. */
@@ -105,6 +107,8 @@ static enum machine_fit fit_of(const struct machine_survey *s, domain_id d, enum
 
 	if (is_backup_server(s, d, use))
 		return FIT_BACKUP_SERVER;
+	if (s->m->domains[d].is_occupied && !machines_has_peer_on(&s->machines, s->service, d))
+		return FIT_OF_OTHERS;
 	return use == MACHINE_USABLE && s->is_provided[d] ? FIT_LAST_CHOICE : fits[use];
 }
 

@@ -9,6 +9,8 @@
 void note_service_reference(struct loader *l, uint32_t service, const char *other);
 /* Lists l->unknown_services, and all that refer to them, directly or not. */
 void list_left_out_services(const struct loader *l, struct left_out_services *ret);
+/* Sets `is_occupied` of the domains that have replicas of the services that are left out. */
+void mark_hosts_of_left_out(struct loader *l);
 /* Returns whether the source is loaded without this service. */
 bool is_left_out(const struct loader *l, const char *service);
 

@@ -504,6 +504,7 @@ static void read_other_sections(struct loader *l)
 		read_services(l);
 	}
 	report_services_left_out(l);
+	mark_hosts_of_left_out(l);
 	release_cached_exports(l);
 	finish_services(l);
 	read_domains(l);

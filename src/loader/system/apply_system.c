@@ -388,24 +388,14 @@ static void check_plain_fields(struct loader *l, const struct layer *layer)
 	}
 }
 
-/* Reports an unknown `system`, and the errors that the service would still have with `like`. */
+/* Reports an unknown `system`, and values that no system accepts. Which keys it has is unknown. */
 static void report_service_without_system(struct loader *l, struct service_draft *draft)
 {
-	const struct system *any = find_system(l, "raft", draft->system.pos);
-
 	report_system_of_service(l, draft->system);
-	if (!any)
-		return;
 	draft->has_leftovers = true;
 	translate_failover(draft);
 	check_plain_fields(l, &draft->layer);
 	parse_accepted_loss(l, draft->may_lose, &draft->service.may_lose);
-	VEC_EACH(p, &draft->params)
-		if (!is_descriptive_key(p->name) && !is_extension_key(p->name) &&
-		    !is_version_key(p->name) && !system_has_parameter(any, p->name) &&
-		    !take_unlisted_setting(l, draft, any, p))
-			report_no_parameter(l, p, any, &draft->settings);
-	report_unknown_keys(l, any);
 }
 
 /* Returns whether `like` replaces the pattern that a known product has with these settings. */

@@ -50,10 +50,10 @@
           diagnostics: code=FL030 severity=error line=5 column=44
           diagnostics: code=FL201 severity=error line=8 column=60 service=config group=config domains=/a
             advice: kind=change
-              edits: do=move service=config shard=config from=/a/a2 to=/c/c1 role=voter
+              edits: do=move service=config shard=config from=/a/a2 new_machine_in=/c role=voter
           diagnostics: code=FL202 severity=error line=8 column=60 service=config group=config domains=/a
             advice: kind=change
-              edits: do=move service=config shard=config from=/a/a2 to=/c/c1 role=voter
+              edits: do=move service=config shard=config from=/a/a2 new_machine_in=/c role=voter
           services: name=config groups=1 tolerance={writes={zone=0 node=1} reads={zone=0 node=1} data={zone=0 node=1}}
       exit: 1
     - {run: whatif FILE kill a, exit: 1, text: [FL050], not_text: [config]}
@@ -130,7 +130,7 @@
     - {run: whatif FILE kill a b --format json, groups: [{service: git, name: git, writes: 'no'}]}
 
 - name: like-doubts-settings-that-may-matter
-  why: The first message names each of them, with the edit that settles it.
+  why: Once the service has a pattern, a doubt names each of them. Until then, nobody knows which keys its system has.
   files:
     p.yaml: |
       faultline: 1
@@ -148,7 +148,7 @@
   steps:
     - run: check p.yaml
       exit: 1
-      text: ["write 'x-mirror_mode'", "add locks to 'needs'", "'tiebreaker' names the domain north"]
+      text: ["unknown system 'gitaly'", "failed: 1 error"]
     - shell: |
         echo "    like: raft" >>p.yaml
     - {run: check p.yaml --fail-on=warning, exit: 1, text: ["'mirror_mode' of git", "'dsn' of git", "'tiebreaker' of git", in doubt]}
