@@ -289,6 +289,13 @@ size_t heading_rank(struct slice heading, enum heading_use use)
 	return rank;
 }
 
+bool is_heading_named(struct slice heading, const char *name)
+{
+	const struct plain p = plain_of(heading);
+
+	return slice_is(heading, name) || (p.len && !strcmp(p.text, plain_of(slice_of(name)).text));
+}
+
 bool is_state_heading(struct slice heading)
 {
 	struct plain p = plain_of(heading);

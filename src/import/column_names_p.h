@@ -33,6 +33,8 @@ bool is_state_heading(struct slice heading);
  * count if all its cells are numbers as well.
  */
 bool is_count_heading(struct slice heading);
+/* Returns whether a heading is a name, apart from case and separators: "Power Feed", "power_feed". */
+bool is_heading_named(struct slice heading, const char *name);
 /* Returns the level that --level sets for a column or a label, or NULL. */
 const char *level_set_by_user(struct reader *r, struct slice label);
 

@@ -571,10 +571,12 @@ struct load_request {
 	bool *ret_is_misread; /* set if the services contradict the levels of short branches; or NULL */
 };
 
-static enum load_result load_once(struct source *source, struct load_request how,
-                                  struct diag_list *diags, struct model **ret_model)
+static enum load_result read_source(struct source *source, struct load_request how,
+                                    struct own_levels *own_levels, struct diag_list *diags,
+                                    struct model **ret_model)
 {
 	struct loader l = {.source = source,
+	                   .own_levels = own_levels,
 	                   .default_levels = how.levels,
 	                   .reviewed = how.reviewed,
 	                   .assumes_version = how.assumes_version,
@@ -618,6 +620,22 @@ static enum load_result load_once(struct source *source, struct load_request how
 		explain_wrong_shapes(&l);
 	}
 	release_loader(&l);
+	return result;
+}
+
+/* Reads a file, and again if the exports of its topology have other levels than it has. */
+static enum load_result load_once(struct source *source, struct load_request how,
+                                  struct diag_list *diags, struct model **ret_model)
+{
+	const size_t earlier = diags->all.len;
+	struct own_levels own = {.n = 0};
+	enum load_result result = read_source(source, how, &own, diags, ret_model);
+
+	if (own.n) {
+		DIAG_REMOVE(d, diags, DIAG_INDEX(d, diags) >= earlier);
+		result = read_source(source, how, &own, diags, ret_model);
+	}
+	arena_release(&own.arena);
 	return result;
 }
 

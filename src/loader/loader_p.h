@@ -71,6 +71,13 @@ struct load_entry {
 	struct load_value { enum load_kind kind; struct src_pos pos; } load, most;
 };
 
+/* The levels of a file, for a second load in which its imported topology gets them. */
+struct own_levels {
+	const char *names[MAX_LEVELS];
+	uint32_t n; /* 0 in the first load */
+	struct arena arena;
+};
+
 /* The levels of an imported topology. */
 struct imported_levels {
 	const char *names[MAX_LEVELS];
@@ -132,6 +139,7 @@ struct loader {
 	struct src_pos levels_pos;              /* position of `levels`; line 0 if not set yet */
 	struct src_pos indented_levels;         /* position of `levels` in `topology`, or line 0 */
 	struct imported_levels imported_levels; /* `n` is 0 without an imported topology */
+	struct own_levels *own_levels;
 	struct table siblings;                  /* maps parent and name to a domain */
 	/* position of the first domain at each level; line 0 if there is none */
 	struct src_pos first_at_level[MAX_LEVELS + 2];

@@ -51,6 +51,8 @@ struct import_options {
 	/* "NAME=KEY": the label KEY is the level NAME; in the order of the levels */
 	const char *const *levels;
 	size_t nlevels;
+	/* if set, tables have no other levels than those, and this heading is that of the machines */
+	const char *machine_level;
 	const char *service;                     /* name for services without one in the export */
 	const char *const *only, *const *except; /* shard name patterns to include and to exclude */
 	size_t nonly, nexcept;

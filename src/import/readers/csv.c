@@ -409,6 +409,61 @@ static void add_levels(struct table_of *t)
 	}
 }
 
+/* ---- columns for the levels of a placement file ---- */
+
+/* Returns an unused column with this heading, or with `by_meaning` a synonym; or SIZE_MAX. */
+static size_t find_column_for(const struct table_of *t, const char *heading, bool by_meaning)
+{
+	const char *usual = level_for_heading(slice_of(heading));
+
+	VEC_EACH(column, &t->columns)
+		if (column->use == COLUMN_UNUSED &&
+		    (by_meaning ? usual && column->usual && !strcmp(usual, column->usual) :
+		                  is_heading_named(column->heading, heading)))
+			return (size_t)(column - t->columns.at);
+	return SIZE_MAX;
+}
+
+/* Gives each level that still lacks one its column. An entry is "LEVEL=HEADING". */
+static void match_own_levels(struct table_of *t, bool by_meaning)
+{
+	const struct import_options *o = &t->r->inv->options;
+
+	ARRAY_EACH(entry, o->levels, o->nlevels) {
+		const char *level = arena_strndup(&t->r->inv->arena, *entry, strcspn(*entry, "="));
+		const size_t i = find_column_for(t, *entry + strlen(level) + 1, by_meaning);
+
+		if (i == SIZE_MAX || has_level_column(t, level))
+			continue;
+		t->columns.at[i].use = COLUMN_LEVEL;
+		t->columns.at[i].level = level;
+		t->columns.at[i].number = inv_exact_level(t->r, level);
+		t->r->inv->levels.at[t->columns.at[i].number].set_by_user = true;
+	}
+}
+
+static void choose_own_columns(struct table_of *t)
+{
+	match_own_levels(t, false);
+	if (t->machine == SIZE_MAX)
+		t->machine = find_column_for(t, t->r->inv->options.machine_level, false);
+	if (t->machine != SIZE_MAX)
+		t->columns.at[t->machine].use = COLUMN_MACHINE;
+	match_own_levels(t, true);
+}
+
+/* The other columns are no levels, even if they have locations. A note lists them. */
+static void skip_other_columns(struct table_of *t)
+{
+	VEC_EACH(column, &t->columns) {
+		if (column->use == COLUMN_UNUSED && is_heading_of(column->heading, ALIAS_HEADING))
+			column->use = COLUMN_ALIAS;
+		else if (column->use == COLUMN_UNUSED ||
+		         (column->use == COLUMN_LEVEL && column->number == NOTHING))
+			column->use = COLUMN_ATTRIBUTE;
+	}
+}
+
 /* ---- states ---- */
 
 static const char down_words[] =
@@ -643,10 +698,18 @@ static void suspect_misspelled_headings(struct table_of *t)
 static bool check_columns(struct table_of *t)
 {
 	CLEANUP(sb_release) struct strbuf names = {0}, unused = {0};
-	static const struct unknown_form unused_columns = {
-		.id = "columns", .interpretation = INTERPRET_NONE,
-		.text = MSG_CSV_OTHER_COLUMNS,
-	};
+	static const struct unknown_form
+		unused_columns =
+			{
+				.id = "columns",
+				.interpretation = INTERPRET_NONE,
+				.text = MSG_CSV_OTHER_COLUMNS,
+			},
+		unlisted_columns = {
+			.id = "columns",
+			.interpretation = INTERPRET_NONE,
+			.text = "columns that 'levels' doesn't list are skipped: {detail}",
+		};
 	struct slice first = {0}, likely = {0};
 
 	for (size_t i = 0; i < t->columns.len; i++) {
@@ -660,7 +723,9 @@ static bool check_columns(struct table_of *t)
 			likely = column->heading;
 	}
 	if (unused.len && !likely.at)
-		inv_add_unknown_once(t->r, first, &unused_columns, slice_of(sb_text(&unused)));
+		inv_add_unknown_once(t->r, first,
+		                     t->r->inv->options.machine_level ? &unlisted_columns : &unused_columns,
+		                     slice_of(sb_text(&unused)));
 	if (t->machine != SIZE_MAX || t->fixed[DOMAIN] != SIZE_MAX || t->fixed[REPLICAS] != SIZE_MAX)
 		return true;
 	struct diag *d = diag_error(t->r->inv->diags, "FL091", locate_text(&t->r->locator, t->csv.row),
@@ -707,6 +772,7 @@ static bool read_headings(struct table_of *t)
 {
 	size_t shards = find_shard_column(t);
 	bool replicas = shards != SIZE_MAX;
+	const bool has_own_levels = t->r->inv->options.machine_level;
 
 	VEC_EACH(heading, &t->csv.cells) {
 		const char *parameter = parameter_name(t, *heading);
@@ -725,12 +791,19 @@ static bool read_headings(struct table_of *t)
 	}
 	t->fixed[GROUP] = shards;
 	t->machine = replicas ? csv_column(&t->csv, "node") : SIZE_MAX;
+	if (has_own_levels)
+		choose_own_columns(t);
 	find_state_columns(t);
 	find_machines(t);
-	choose_known_columns(t);
+	if (!has_own_levels)
+		choose_known_columns(t);
 	suspect_misspelled_headings(t);
-	choose_unknown_columns(t);
-	add_levels(t);
+	if (has_own_levels) {
+		skip_other_columns(t);
+	} else {
+		choose_unknown_columns(t);
+		add_levels(t);
+	}
 	return check_columns(t);
 }
 

@@ -66,6 +66,7 @@ struct from_text {
 	struct text_array only, except;
 	struct scalar kind, names, service;
 	VEC(const char *) levels;  /* "LEVEL=LABEL" */
+	const char *machine_level; /* as in struct import_options */
 };
 
 static void read_files(struct loader *l, void *target, const struct field *field)
@@ -92,6 +93,35 @@ RECORD(from, MSG_A_FROM_MAPPING, NULL, {"file", read_files, offsetof(struct from
        {"names", read_setting, offsetof(struct from_text, names)},
        {"service", read_setting, offsetof(struct from_text, service)});
 enum { FROM_FILE, FROM_KIND, FROM_LEVELS, FROM_FIELDS = COUNT_OF(from_fields) };
+
+/* Returns the place of a level among the entries "LEVEL=LABEL" of a `from`, or their number. */
+static size_t find_level_entry(const struct from_text *from, const char *level)
+{
+	size_t i = 0;
+
+	while (i < from->levels.len && (strcspn(from->levels.at[i], "=") != strlen(level) ||
+	                                strncmp(from->levels.at[i], level, strlen(level)) != 0))
+		i++;
+	return i;
+}
+
+/* Puts the file's own levels first, in its order. Each is its own label, unless it has another. */
+static void add_own_levels(struct loader *l, struct from_text *from)
+{
+	const struct own_levels *own = l->own_levels;
+
+	for (size_t i = 0; i + 1 < own->n; i++) {
+		const size_t at = find_level_entry(from, own->names[i]);
+
+		if (at == from->levels.len)
+			vec_push(&from->levels, arena_printf(&l->arena, "%s=%s", own->names[i], own->names[i]));
+		const char *entry = from->levels.at[at];
+
+		from->levels.at[at] = from->levels.at[i];
+		from->levels.at[i] = entry;
+	}
+	from->machine_level = own->n ? own->names[own->n - 1] : NULL;
+}
 
 static void check_kind(struct loader *l, struct scalar kind)
 {
@@ -170,6 +200,7 @@ static bool read_inventory(struct loader *l, struct export_contents *r,
 		.in_file = true,
 		.levels = from->levels.at,
 		.nlevels = from->levels.len,
+		.machine_level = from->machine_level,
 		.own_systems = l->own_pods,
 	};
 	bool ok = true;
@@ -220,6 +251,8 @@ static void make_cache_key(struct strbuf *sb, const struct from_text *from)
 	}
 	sb_addc(sb, '\0');
 	sb_add(sb, from->kind.text ? from->kind.text : "");
+	sb_addc(sb, '\0');
+	sb_add(sb, from->machine_level ? from->machine_level : "");
 	for (size_t i = 0; i < from->levels.len; i++) {
 		sb_addc(sb, '\0');
 		sb_add(sb, from->levels.at[i]);
@@ -458,8 +491,14 @@ struct imported_export *import_exports(struct loader *l, bool topology, struct s
 
 	t->topology = topology;
 	t->pos = pos;
-	record_read(l, &from_record, &from, seen);
-	if (!seen[FROM_FILE].line && !is_at(l, EVENT_STOP))
+	if (is_at(l, EVENT_LIST) || (is_at(l, EVENT_SCALAR) && !is_empty_value(l))) {
+		take_texts(l, &from.files, "the name of a file");
+	} else {
+		record_read(l, &from_record, &from, seen);
+	}
+	if (topology)
+		add_own_levels(l, &from);
+	if (!seen[FROM_FILE].line && !from.files.len && !is_at(l, EVENT_STOP))
 		error_at(l, MISSING_KEY, t->pos, MSG_FROM_WITHOUT_FILE);
 	for (size_t i = FROM_LEVELS; i < FROM_FIELDS; i++)
 		if (seen[i].line && (i == FROM_LEVELS) != t->topology)

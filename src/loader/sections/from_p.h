@@ -28,7 +28,7 @@ struct exported_system {
 struct found_effect { uint32_t shard, replica; enum stop_effect effect; };
 
 /*
- * Reads the exports of a `from` key, starting at its mapping. `pos` is the position of the key, and
+ * Reads the exports of a `from` key, starting at its value. `pos` is the position of the key, and
  * `topology` is false if it belongs to a service. If that fails, reports an error and returns NULL.
  * The caller frees the result with import_release().
  */

@@ -428,7 +428,7 @@ struct src_pos read_shards(struct loader *l, const char *service, struct generat
 		events_next(l->events);
 		if (is_at(l, EVENT_MAPPING) && !strcmp(sb_text(&l->key), "generate")) {
 			read_generate_key(l, service, &names, pos, map.merging, ret_rule);
-		} else if (is_at(l, EVENT_MAPPING) && !strcmp(sb_text(&l->key), "from")) {
+		} else if (!is_at(l, EVENT_LIST) && !strcmp(sb_text(&l->key), "from")) {
 			import_shards(l, &names, pos);
 		} else {
 			read_replicas_of_shard(l, pos);

@@ -53,11 +53,22 @@ static bool same_names(const char *const *a, const char *const *b, uint32_t n)
 	return i == n;
 }
 
+/* Returns whether two lists have the same kinds of levels, as "az, rack" and "zone, rack" do. */
+static bool same_kinds(const char *const *a, const char *const *b, uint32_t n)
+{
+	for (uint32_t i = 0; i < n; i++)
+		for (uint32_t k = 0; k < n; k++)
+			if (i == k ? strcmp(level_usual_name(a[i]), level_usual_name(b[k])) != 0 :
+			             !strcmp(a[i], b[k]))
+				return false;
+	return true;
+}
+
 /* The last level can have another name in the file: an export calls it "broker", for example. */
 static bool same_levels(const struct imported_levels *imported, const char *const *names,
                         uint32_t n)
 {
-	return imported->n == n && same_names(imported->names, names, n - 1);
+	return imported->n == n && same_kinds(imported->names, names, n - 1);
 }
 
 static void report_imported_levels(struct loader *l, const char *const *names, uint32_t n,
@@ -76,6 +87,17 @@ static void report_imported_levels(struct loader *l, const char *const *names, u
 	         "'from': 'levels: {rack: LABEL}'");
 }
 
+/* Ends this load. The next one knows the levels while it imports, wherever the file has them. */
+static void ask_for_own_levels(struct loader *l)
+{
+	const struct model *m = l->builder.model;
+	struct own_levels *own = l->own_levels;
+
+	ARRAY_EACH(name, m->levels, m->nlevels)
+		own->names[own->n++] = arena_strdup(&own->arena, *name);
+	events_stop(l->events);
+}
+
 void check_imported_levels(struct loader *l)
 {
 	if (l->indented_levels.line && !l->levels_pos.line) {
@@ -86,8 +108,11 @@ void check_imported_levels(struct loader *l)
 	}
 	const struct model *m = l->builder.model;
 
-	if (l->imported_levels.n && !same_levels(&l->imported_levels, m->levels, m->nlevels))
-		report_imported_levels(l, m->levels, m->nlevels, l->levels_pos);
+	if (!l->imported_levels.n || same_levels(&l->imported_levels, m->levels, m->nlevels))
+		return;
+	report_imported_levels(l, m->levels, m->nlevels, l->levels_pos);
+	if (!l->own_levels->n)
+		ask_for_own_levels(l);
 }
 
 struct levels {
@@ -326,6 +351,8 @@ static void import_topology(struct loader *l)
 		import_domains(l, inv, pos, ids);
 		import_shared(l, inv, pos, ids);
 		import_topology_unknowns(l, imported, ids);
+	} else {
+		l->errors.incomplete = true;
 	}
 	import_release(imported);
 }
