@@ -164,7 +164,7 @@
           from Terraform
             terraform show -json | jq -r '["node","az"],(..|objects|select((.type|strings|test("_instance$|_virtual_machine$")) and .values).values|select(.availability_zone//.zone)|[.private_dns//.name//.id,.availability_zone//.zone])|@csv'
           from Ansible, if hosts have a variable 'rack'
-            ansible-inventory -i INVENTORY --list | jq -r '["node","rack"],(._meta.hostvars|to_entries[]|[.key,.value.rack])|@csv'
+            ansible-inventory -i INVENTORY --list | jq -r '._meta.hostvars as $v|["node","rack"],([.[].hosts[]?]|unique[]|[.,$v[.].rack])|@csv'
           from AWS
             aws ec2 describe-instances | jq -r '["node","az","rack"],(.Reservations[].Instances[]|[.PrivateDnsName,.Placement.AvailabilityZone,(.Placement.PartitionNumber//"")])|@csv'
           from Google Cloud
