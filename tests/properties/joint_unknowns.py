@@ -4,11 +4,12 @@ Each file has a machine of unknown zone, and systems that raise unknowns of thei
 """
 import itertools
 import json
+import os
 import random
 import re
 from dataclasses import dataclass, field, replace
 
-from runner.program import Miss, Program, seeds
+from runner.program import Miss, Program, Skip, seeds
 
 SYSTEMS = """etcd stateless primary-standby sync-standby patroni redis-sentinel mongodb kafka galera cassandra elasticsearch
              cockroachdb cockroachdb tikv tikv rabbitmq-quorum vault""".split()
@@ -81,6 +82,17 @@ def can(program: Program, estate: Estate) -> None:
         raise Miss("only 'can' has a doubt")
 
 
+def timeline(program: Program, estate: Estate) -> None:
+    """If the headline of `whatif` has a doubt, so has the step in the Timeline."""
+    if os.environ.get("NOTUI"):
+        raise Skip("this build has no explorer")
+    if not re.search("doubt|can't tell", headline(estate.kill(program, "whatif"))):
+        return
+    step = re.search(rf"kill {estate.failed} +here(.*)", estate.kill(program, "render", "--panel", "timeline", "--size", "200x30"))
+    if not step or not re.search(DOUBT, step[1]):
+        raise Miss("the Timeline lacks the doubt")
+
+
 def forecast(program: Program, estate: Estate) -> None:
     """If `whatif` can't tell what the failure of a zone does to a lone service, its tolerance is in doubt."""
     alone = replace(estate, services={"s0": estate.services["s0"]})
@@ -133,7 +145,7 @@ class Law:
         self.law(program, self.estate)
 
 
-LAWS = [facts, can, forecast, stranger, subsets]
+LAWS = [facts, can, timeline, forecast, stranger, subsets]
 FIVE_NODES = {system: Estate({"s0": f"{{system: {system}, replicas: [b1, a1, c1, d1, u1], survive: [zone]}}"})
               for system in ("cockroachdb", "cassandra", "elasticsearch", "tikv", "rabbitmq-quorum", "redis-sentinel")}
 CASES = [Law(law, system, estate) for law in LAWS for system, estate in FIVE_NODES.items()]
