@@ -257,6 +257,8 @@ void list_missed_together(struct analysis *a, const bool *wanted, uncertain_requ
 	struct requirement_search x = {a, .blamed = ret};
 	CLEANUP(vec_release) unknown_list open = {0};
 	CLEANUP(vec_release) subject_list subjects = {0};
+	const struct joint_trial trial = {analysis_engine(a), &open, keep_missed, add_with_culprits,
+	                                  &x};
 
 	ARRAY_EACH(u, a->model->unknowns, a->model->nunknowns)
 		if (concerns_requirements(u))
@@ -265,8 +267,7 @@ void list_missed_together(struct analysis *a, const bool *wanted, uncertain_requ
 		return;
 	number_subjects(&x);
 	list_cleared(&x, wanted, &subjects);
-	joint_trial_run(
-		&(struct joint_trial){analysis_engine(a), &open, keep_missed, add_with_culprits, &x},
-		&subjects);
+	joint_trial_test(&trial, &subjects);
+	joint_trial_blame(&trial, &subjects);
 	free_all(x.first_flag, x.found.at);
 }

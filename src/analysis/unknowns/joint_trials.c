@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "analysis/unknowns/trials_p.h"
 #include "base/work_scale.h"
 
 /* Each test copies the model. The unit is a replica. */
@@ -46,6 +47,17 @@ static void subjects_remove(subject_list *all, const subject_list *some)
 		else
 			all->at[kept++] = *s;
 	all->len = kept;
+}
+
+void list_joinable(const unknown_list *all, unknown_list *ret)
+{
+	const bool has_location = unknowns_have_kind(all, INTERPRET_LOCATION);
+
+	vec_clear(ret);
+	VEC_EACH(u, all)
+		if (unknown_row(*u)->round != ROUND_UNTRIED ||
+		    (has_location && (*u)->nmachines && !unknown_gap(*u)->is_about_disks))
+			vec_push(ret, *u);
 }
 
 /* ---- the services that an unknown reaches ---- */
@@ -178,6 +190,15 @@ void joint_trial_select(const struct joint_trial *t, subject_list *subjects, unk
 	unknowns_list_with_ids(t->open, &ids, ret);
 }
 
+void joint_trial_test(const struct joint_trial *t, subject_list *subjects)
+{
+	CLEANUP(vec_release) unknown_list reaching = {0};
+
+	joint_trial_select(t, subjects, &reaching);
+	if (subjects->len)
+		t->test(&reaching, subjects, t->context);
+}
+
 /* ---- the unknowns to blame ---- */
 
 struct blame_search {
@@ -251,15 +272,4 @@ void joint_trial_blame(const struct joint_trial *t, subject_list *harmed)
 		t->blame(&x.tested, &x.harmed, t->context);
 	vec_clear(harmed);
 	free_all(x.tested.at, x.harmed.at);
-}
-
-void joint_trial_run(const struct joint_trial *t, subject_list *subjects)
-{
-	CLEANUP(vec_release) unknown_list reaching = {0};
-
-	joint_trial_select(t, subjects, &reaching);
-	if (!subjects->len)
-		return;
-	t->test(&reaching, subjects, t->context);
-	joint_trial_blame(t, subjects);
 }

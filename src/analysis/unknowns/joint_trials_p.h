@@ -42,6 +42,12 @@ static inline uint32_t service_slot(const struct model *m, uint32_t service)
 	return MIN(service, m->nservices);
 }
 
+/*
+ * Lists the unknowns that can change what others do to a shard. One that no round tries only does
+ * if it is about some machines, and a step can take more of them because locations are unknown.
+ */
+void list_joinable(const unknown_list *all, unknown_list *ret);
+
 enum { MAX_COUNTED_IDS = 3 };
 /* Returns [nservices + 1], to be freed: how many IDs reach each service, up to MAX_COUNTED_IDS. */
 uint8_t *count_reaching_ids(struct engine *e, const unknown_list *unknowns);
@@ -53,13 +59,13 @@ void list_reaching_ids(const struct model *m, const unknown_list *unknowns, uint
                        unknown_list *ret);
 /* Keeps the subjects that several IDs reach, and lists all unknowns with those IDs. */
 void joint_trial_select(const struct joint_trial *t, subject_list *subjects, unknown_list *ret);
+/* Keeps those of them that come to harm under all of these unknowns. That takes one test. */
+void joint_trial_test(const struct joint_trial *t, subject_list *subjects);
 
 /*
  * Calls `blame` with sets of IDs, of which none can be left out, until each harmed subject has had
  * one. Empties the list. After much work, all IDs are blamed for the subjects that are left.
  */
 void joint_trial_blame(const struct joint_trial *t, subject_list *harmed);
-/* Selects subjects, tests them in one trial, and blames unknowns for the harmed ones. */
-void joint_trial_run(const struct joint_trial *t, subject_list *subjects);
 
 #endif

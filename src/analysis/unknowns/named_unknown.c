@@ -258,27 +258,59 @@ static bool is_in_doubt(const struct model *m, const struct named_unknown *named
 	return false;
 }
 
-/* Adds the unknowns that together harm a service which one of `some` reaches, but none alone. */
+/* Removes the subjects that are harmed without any of `some` unknowns. */
+static void drop_harmed_by_others(const struct joint_trial *t, const unknown_list *some,
+                                  subject_list *harmed)
+{
+	const struct joint_search *x = t->context;
+	CLEANUP(vec_release) unknown_list others = {0};
+	size_t next = 0;
+
+	VEC_EACH(u, t->open) {
+		while (next < some->len && some->at[next] < *u)
+			next++;
+		if (next == some->len || some->at[next] != *u)
+			vec_push(&others, *u);
+	}
+	if (!others.len || !harmed->len)
+		return;
+	keep_worse_services(&others, &(subject_list){0}, t->context);
+	VEC_KEEP(s, harmed, !x->is_harmed[service_slot(x->search->m, s->service)]);
+}
+
+/* Lists the services that count, that one of `some` unknowns reaches, and that aren't in doubt. */
+static void list_cleared_services(const struct unknown_search *c, const unknown_list *some,
+                                  const struct named_unknown *named, subject_list *ret)
+{
+	CLEANUP(free_pointer) uint8_t *nids = count_reaching_ids(state_first_engine(c->s), some);
+
+	subjects_add_services(ret, c->m);
+	VEC_KEEP(s, ret, nids[service_slot(c->m, s->service)] && !is_in_doubt(c->m, named, s->service));
+	if (c->only.service != NO_SERVICE)
+		VEC_KEEP(s, ret, s->service == c->only.service);
+}
+
+/* Adds the sets of open unknowns, with one of `some`, that harm a service which none does alone. */
 static void try_together(struct unknown_search *c, const unknown_list *some,
                          const unknown_list *open, struct named_unknown *ret)
 {
-	if (open->len < 2)
-		return;
-	struct engine *e = state_first_engine(c->s);
-	CLEANUP(free_pointer) bool *is_harmed = xcalloc(c->m->nservices + 1ul, sizeof(*is_harmed));
-	CLEANUP(free_pointer) uint8_t *nids = count_reaching_ids(e, some);
+	CLEANUP(vec_release) unknown_list joinable = {0};
 	CLEANUP(vec_release) subject_list subjects = {0};
-	struct joint_search x = {c, ret, is_harmed};
 
-	subjects_add_services(&subjects, c->m);
-	VEC_KEEP(s, &subjects,
-	         nids[service_slot(c->m, s->service)] && !is_in_doubt(c->m, ret, s->service));
-	if (c->only.service != NO_SERVICE)
-		VEC_KEEP(s, &subjects, s->service == c->only.service);
-	else if (!unknowns_have_unlisted_subject(open))
+	list_joinable(open, &joinable);
+	if (joinable.len < 2)
+		return;
+	CLEANUP(free_pointer) bool *is_harmed = xcalloc(c->m->nservices + 1ul, sizeof(*is_harmed));
+	struct joint_search x = {c, ret, is_harmed};
+	const struct joint_trial t = {state_first_engine(c->s), &joinable, keep_worse_services,
+	                              name_culprits, &x};
+
+	list_cleared_services(c, some, ret, &subjects);
+	if (!unknowns_have_unlisted_subject(&joinable))
 		VEC_KEEP(s, &subjects, s->service != NO_SERVICE);
-	joint_trial_run(&(struct joint_trial){e, open, keep_worse_services, name_culprits, &x},
-	                &subjects);
+	joint_trial_test(&t, &subjects);
+	drop_harmed_by_others(&t, some, &subjects);
+	joint_trial_blame(&t, &subjects);
 	vec_free(&c->worse);
 }
 

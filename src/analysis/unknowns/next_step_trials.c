@@ -12,7 +12,7 @@ struct next_step_trials {
 	const struct state *now;
 	const struct model *m;
 	uint32_t only;
-	unknown_list open, untried;
+	unknown_list joinable, untried;
 	/* with one unknown of each service, and with all together. Each begins when it is first needed */
 	round_list rounds, joint_rounds;
 	uint8_t *nids;            /* [nservices + 1] see count_reaching_ids() */
@@ -33,13 +33,13 @@ static void list_open_for_service(const struct model *m, uint32_t only, unknown_
 
 static void add_joint_rounds(struct next_step_trials *t)
 {
-	const struct joint_trial trial = {state_first_engine(t->now), .open = &t->open};
+	const struct joint_trial trial = {state_first_engine(t->now), .open = &t->joinable};
 	CLEANUP(vec_release) subject_list subjects = {0};
 	CLEANUP(vec_release) unknown_list reaching = {0};
 
-	t->nids = count_reaching_ids(trial.engine, &t->open);
+	t->nids = count_reaching_ids(trial.engine, &t->joinable);
 	subjects_add_services(&subjects, t->m);
-	if (!unknowns_have_unlisted_subject(&t->open))
+	if (!unknowns_have_unlisted_subject(&t->joinable))
 		VEC_KEEP(s, &subjects, s->service != NO_SERVICE);
 	joint_trial_select(&trial, &subjects, &reaching);
 	rounds_add_joint(&t->joint_rounds, &reaching, true);
@@ -50,11 +50,10 @@ struct next_step_trials *next_step_trials_new(const struct state *now, uint32_t 
 	struct next_step_trials *t = xcalloc(1, sizeof(*t));
 
 	*t = (struct next_step_trials){now, engine_model(state_first_engine(now)), .only = only};
-	list_open_for_service(t->m, only, &t->open);
-	rounds_add(&t->rounds, &t->open, GROUP_BY_KIND, STRENGTH_PLAUSIBLE);
-	VEC_EACH(u, &t->open)
-		if (unknown_row(*u)->round == ROUND_UNTRIED)
-			vec_push(&t->untried, *u);
+	list_open_for_service(t->m, only, &t->untried);
+	list_joinable(&t->untried, &t->joinable);
+	rounds_add(&t->rounds, &t->untried, GROUP_BY_KIND, STRENGTH_PLAUSIBLE);
+	VEC_KEEP(u, &t->untried, unknown_row(*u)->round == ROUND_UNTRIED);
 	if (!t->rounds.len && !t->untried.len) {
 		next_step_trials_free(t);
 		return NULL;
@@ -69,7 +68,7 @@ void next_step_trials_free(struct next_step_trials *t)
 		return;
 	rounds_release(&t->rounds);
 	rounds_release(&t->joint_rounds);
-	free_all(t->open.at, t->untried.at, t->nids, t);
+	free_all(t->joinable.at, t->untried.at, t->nids, t);
 }
 
 static void begin_at_present(struct next_step_trials *t, struct round *r, const struct state *then)
@@ -289,8 +288,8 @@ uint64_t next_step_trials_blame(struct next_step_trials *t, uncertain_services *
 		return 0;
 	t->work = 0;
 	joint_trial_blame(
-		&(struct joint_trial){state_first_engine(t->now), &t->open, test_steps, blame_first_culprit,
-	                          &(struct culprit_search){t, doubts}},
+		&(struct joint_trial){state_first_engine(t->now), &t->joinable, test_steps,
+	                          blame_first_culprit, &(struct culprit_search){t, doubts}},
 		&harmed);
 	return t->work;
 }
