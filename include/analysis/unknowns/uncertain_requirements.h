@@ -36,7 +36,7 @@ struct uncertain_requirement {
 	enum target target;
 	enum uncertainty kind;
 	duration time; /* for UNCERTAIN_TIME: the pause or the loss under the interpretation */
-	/* if it takes several unknowns: all of them, beginning with `unknown`. The analysis owns them */
+	/* if it takes several unknowns: all of them, with `unknown` first. The analysis owns them */
 	const struct unknown **together;
 	uint32_t ntogether;
 };

@@ -96,7 +96,7 @@ struct harm_filter {
 	uint8_t targets;  /* only the loss of these counts, 1 << enum target; 0: every harm counts */
 };
 #define ANY_HARM ((struct harm_filter){NO_SERVICE, 0})
-/* Finds those of some open unknowns that make a state worse, and the others that they need for it. */
+/* Finds those of some open unknowns that make a state worse, and the others that it takes. */
 void named_unknown_find_among(const struct state *s, const unknown_list *some,
                               struct harm_filter only, struct named_unknown *ret);
 void named_unknown_release(struct named_unknown *d);

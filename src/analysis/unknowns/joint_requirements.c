@@ -4,7 +4,7 @@
 #include "analysis/unknowns/trials_p.h"
 
 /* Each entry of `survive` has three subjects, which can be in doubt for different reasons. */
-enum aspect { ASPECT_TARGETS, ASPECT_RTO, ASPECT_RPO, ASPECTS };
+enum requirement_aspect { ASPECT_TARGETS, ASPECT_RTO, ASPECT_RPO, ASPECTS };
 
 struct requirement_search {
 	struct analysis *a;
@@ -36,7 +36,8 @@ static uint32_t flag_of_subject(const struct requirement_search *x, const struct
 }
 
 static uint32_t flag_of_aspect(const struct requirement_search *x,
-                               const struct uncertain_requirement *r, enum aspect aspect)
+                               const struct uncertain_requirement *r,
+                               enum requirement_aspect aspect)
 {
 	const uint32_t nth = (uint32_t)(r->requirement - x->a->model->services[r->service].survive);
 
@@ -44,7 +45,7 @@ static uint32_t flag_of_aspect(const struct requirement_search *x,
 }
 
 /* Returns the time that is in doubt with the target of a result. */
-static enum aspect time_of(const struct uncertain_requirement *r)
+static enum requirement_aspect time_of(const struct uncertain_requirement *r)
 {
 	return r->target == TARGET_DATA ? ASPECT_RPO : ASPECT_RTO;
 }
@@ -55,7 +56,7 @@ static uint32_t flag_of_result(const struct requirement_search *x,
 	return flag_of_aspect(x, r, r->kind == UNCERTAIN_TIME ? time_of(r) : ASPECT_TARGETS);
 }
 
-static bool is_required(const struct service *sv, enum aspect aspect)
+static bool is_required(const struct service *sv, enum requirement_aspect aspect)
 {
 	return aspect == ASPECT_TARGETS || (aspect == ASPECT_RTO ? sv->rto.set : sv->rpo.set);
 }

@@ -12,6 +12,7 @@
 #define ANALYSIS_UNKNOWNS_JOINT_TRIALS_P_H
 
 #include "analysis/unknowns/unknown_lists.h"
+#include "model/model.h"
 
 /* What can come to harm. */
 struct subject {

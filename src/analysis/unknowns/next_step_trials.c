@@ -13,7 +13,7 @@ struct next_step_trials {
 	const struct model *m;
 	uint32_t only;
 	unknown_list joinable, untried;
-	/* with one unknown of each service, and with all together. Each begins when it is first needed */
+	/* with one unknown of each service, and with all together. Each begins on demand */
 	round_list rounds, joint_rounds;
 	uint8_t *nids;            /* [nservices + 1] see count_reaching_ids() */
 	const struct state *then; /* during a search: the state after the steps */

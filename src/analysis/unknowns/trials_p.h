@@ -68,7 +68,7 @@ enum grouping {
 /* Appends rounds for the unknowns that can be tried. */
 void rounds_add(round_list *rounds, const unknown_list *all, enum grouping grouping,
                 enum strength strength);
-/* Appends those for all unknowns together with STRENGTH_OTHER_SIDE, if one is an unlisted quorum. */
+/* Appends those for all unknowns with STRENGTH_OTHER_SIDE, if one is an unlisted quorum. */
 void rounds_add_other_side(round_list *rounds, const unknown_list *all);
 /*
  * Appends those for all unknowns but the numbers of copies, if `least` IDs are left. Fewer copies

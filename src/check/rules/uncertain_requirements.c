@@ -44,7 +44,7 @@ static struct former_note note_replaced_by(const struct check *c, const struct u
 	return (struct former_note){0};
 }
 
-/* Says what is unknown, one line each, what happens if all of it turns out badly, and what to do. */
+/* Says what is unknown, one line each, what happens if it turns out badly, and what to do. */
 static void explain_doubt(const struct check *c, struct uncertain_requirement *r,
                           struct finding_text *w)
 {

@@ -88,7 +88,7 @@ struct read_output { /* an output that was read; see reader.source */
 };
 
 /* A member on a machine, as one output has it: see inv_identify_member(). */
-struct seen_member {
+struct identified_member {
 	uint32_t member, machine;
 	const char *host; /* of its address, or "" */
 	uint16_t source;
@@ -97,7 +97,7 @@ struct seen_member {
 
 struct inventory_work {
 	struct table member_index, seen_index; /* the numbers of members, and the index of `seen` */
-	VEC(struct seen_member) seen;
+	VEC(struct identified_member) seen;
 	struct table machine_index, number_index, alias_index, service_index, shard_index, shared_index;
 	VEC(struct shared_link) shared_links;
 	VEC(struct alias) aliases, printed_ids; /* from inv_add_alias() and inv_add_id() */

@@ -20,8 +20,9 @@ void inv_identify_member(struct reader *r, struct slice id, struct slice address
 	inv_set_instance(r, member + 1);
 	if (table_find_or_add(&w->seen_index, place, (uint32_t)w->seen.len) < w->seen.len)
 		return;
-	vec_push(&w->seen, (struct seen_member){member, machine, inv_copy_text(r, host_of(address)),
-	                                        r->source, .has_id = id.len > 0});
+	vec_push(&w->seen,
+	         (struct identified_member){member, machine, inv_copy_text(r, host_of(address)),
+	                                    r->source, .has_id = id.len > 0});
 }
 
 /* ---- one ID with two names ---- */
@@ -91,7 +92,7 @@ static void report_namesakes(struct inventory *inv)
 
 	VEC_EACH(s, &inv->work->seen) {
 		const uint32_t at = (uint32_t)(s - inv->work->seen.at);
-		const struct seen_member *other =
+		const struct identified_member *other =
 			&inv->work->seen.at[table_find_or_add(&first, hash_pair(s->machine, s->source), at)];
 		const struct found_machine *m = &inv->machines.at[s->machine];
 
