@@ -1,6 +1,7 @@
 /* fixed_votes - finds outages that a product may avoid by recounting its votes */
 #include "analysis/unknowns/fixed_votes.h"
 
+#include "analysis/unknowns/trials_p.h"
 #include "model/actions.h"
 #include "model/service.h"
 #include "model/topology.h"

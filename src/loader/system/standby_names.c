@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/text.h"
 #include "loader/system/system_p.h"
 #include "model/standby_list.h"
 

@@ -460,7 +460,8 @@ static const char *find_fault(struct fixture *f, domain_id killed, struct tally 
 	add_service_rows(&rows, f);
 	if (is_about_present(f->ui) ?
 	        !pane_has_all_harm(f, &t, tally) :
-	        !shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, (struct rect){0}, tally))
+	        !shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, (struct rect){0},
+	                        tally))
 		return "a loss in the grid";
 	press(f, "1");
 	sb_clear(&rows);

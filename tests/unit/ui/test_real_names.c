@@ -205,7 +205,8 @@ static void assert_amounts(const char *shown)
 {
 	regex_t bare;
 
-	assert_false(regcomp(&bare, "(needs [0-9]|down|only) .*(may lose|LOST|loses|data (at )?risk|pauses)$",
+	assert_false(regcomp(&bare,
+	                     "(needs [0-9]|down|only) .*(may lose|LOST|loses|data (at )?risk|pauses)$",
 	                     REG_EXTENDED | REG_NEWLINE));
 	if (!regexec(&bare, shown, 0, NULL, 0) && !strstr(shown, "also now:") &&
 	    !strstr(shown, "would stop:") && !strstr(shown, "may lose:") && !strstr(shown, "lost:"))

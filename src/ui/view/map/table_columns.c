@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "model/labels.h"
+#include "model/shown_services.h"
 #include "model/unknowns.h"
 
 enum { MEASURED_SERVICES = 200, MEASURED_SHARDS = 20 };

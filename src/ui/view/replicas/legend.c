@@ -3,6 +3,7 @@
 
 #include "analysis/reasons/reasons.h"
 #include "base/text.h"
+#include "model/labels.h"
 #include "output/words/phrases.h"
 #include <string.h>
 

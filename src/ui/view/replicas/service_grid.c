@@ -8,6 +8,7 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "base/text.h"
+#include "ui/view/edit/edit_p.h"
 
 enum { MAX_SERVICE_COLUMNS = 40, MEASURED_SERVICE_LINES = 100, NARROWEST_CELL_W = 4 };
 
