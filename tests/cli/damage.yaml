@@ -40,9 +40,9 @@
                    config, locks, ledger: 2 of its 3 replicas were in us-a, and it
                      needs 2
                    files: its primary was in us-a, and nothing takes over
-         may lose: that data is gone only if us-a never returns
          way out:  bring back us-a
                    or for billing, promote r3 (loses up to 5 s, takes 31 min 30 s)
+                   or press W for a plan with 5 steps
          ─ start › kill us-a ──────────────────────────────────────────────────────────
          K heal us-a   W recover   u undo   A promote r3   → open   ? help   q quit
 

@@ -263,7 +263,7 @@
           + eu-west-b DEAD      | archive      X S no primary DOWN, may lose writes
           + eu-west-c more    2 |
          - us-east       -   1* | L leader  R replica  S learner  X dead
-          + us-east-a    -   1* | (3) worst of 3 shards  Stop and Lose count services
+          + us-east-a    -   1* | (3) worst of 3 shards  Stop, Lose = how many services
          Shared                 | * may lose all  ! weak spot
         >  feed-9     DEAD      |
            kernel-6.1 more   2* |
@@ -272,7 +272,7 @@
          why:      archive: its primary was on feed-9, and nothing takes over
                    ledger, events (1 of 2 partitions): 2 of its 3 replicas were in
                      rack-3 and feed-9, and it needs 2
-         may lose: that data is gone only if what failed never returns
+         may lose: data of archive, but only if what failed never returns
          way out:  bring back feed-9
                    or press W for a plan with 3 steps
          - start > drain rack-3 > kill feed-9 -----------------------------------------
@@ -383,8 +383,8 @@
           2-2 faint, 3-3 focus, 16-17 at-risk, 22-22 faint, 24-24 frame, 26-26 ok, 27-33 faint, 36-36 ok, 37-44 faint, 47-47 strong, 48-57 faint, 60-60 stops, 61-65 faint
         | ▸ us-east    SHUT DOWN │ (3) worst of 3 shards  ● in eu-west-b
           1-1 faint, 2-2 focus, 3-9 faint, 14-22 drained, 24-24 frame, 29-46 faint, 49-49 chosen, 50-62 faint
-        | Shared                 │ Stop and Lose count services  * may lose all
-          1-6 faint, 24-24 frame, 26-53 faint, 56-56 loses, 57-69 faint
+        | Shared                 │ Stop, Lose = how many services  * may lose all
+          1-6 faint, 24-24 frame, 26-55 faint, 58-58 loses, 59-71 faint
         |   feed-9       +1    1 │ ! weak spot
           1-1 faint, 2-2 focus, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-26 at-risk, 27-36 faint
         |   kernel-6.1   +1   1* │
@@ -595,8 +595,8 @@
           2-2 faint, 3-3 focus, 4-9 strong, 15-15 faint, 20-20 faint, 22-22 frame, 24-24 ok, 25-31 faint, 34-34 ok, 35-42 faint, 45-45 ok, 46-53 faint, 56-56 ok, 57-63 faint
         |   ▸ dc-c1     -    - │ (6) worst of 6 shards  ● in zone-a
           3-3 faint, 4-4 focus, 15-15 faint, 20-20 faint, 22-22 frame, 27-44 faint, 47-47 chosen, 48-57 faint
-        | ▾ ireland     -    - │ Stop and Lose count services  * may lose all
-          1-1 faint, 2-2 focus, 3-9 strong, 15-15 faint, 20-20 faint, 22-22 frame, 24-51 faint, 54-54 loses, 55-67 faint
+        | ▾ ireland     -    - │ Stop, Lose = how many services  * may lose all
+          1-1 faint, 2-2 focus, 3-9 strong, 15-15 faint, 20-20 faint, 22-22 frame, 24-53 faint, 56-56 loses, 57-69 faint
         |  ▸ zone-d     -    - │ ! weak spot
           2-2 faint, 3-3 focus, 15-15 faint, 20-20 faint, 22-22 frame, 24-24 at-risk, 25-34 faint
         | region›az›dc›rack    │

@@ -122,14 +122,14 @@
          ▾ zone-c      -    - │ frozen     ● ●   needs 1 ok
              c1        -    - │
              c2        -    - │ ★ leader  ● replica  (2) worst of 2 shards  ● in zone-a
-         zone › node          │ Stop and Lose count services  ! weak spot
+         zone › node          │ Stop, Lose = how many services  ! weak spot
          ─ If zone-a fails ────────────────────────────────────── press 3 for details ─
          would stop: nothing
          weak spot:  shop-1 must be back within 15 s, but if zone-a fails, shop would
                        pause
-         pauses:     postgres, slow, shop and app 40 s; cache 20 s
+         pauses:     shop: 40 s, because of postgres (its rto is 15 s)
+                     postgres, slow and app 40 s; cache 20 s
          holds:      postgres (leader), cache (leader), shop, slow
-
 
 
          ─ Nothing real is touched. ───────────────────────────────────────────────────

@@ -16,8 +16,8 @@
       0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 12-15 killed, 22-22 frame, 24-24 strong, 32-32 killed, 34-34 ok, 36-36 ok, 46-53 at-risk
     |     n1     DEAD      │
       3-3 faint, 4-4 focus, 5-6 faint, 12-15 stops, 22-22 frame
-    | ▾ b           1    - │ ● replica  ✕ dead  Stop and Lose count services
-      1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-22 frame, 24-24 ok, 25-32 faint, 35-35 stops, 36-40 faint, 43-70 faint
+    | ▾ b           1    - │ ● replica  ✕ dead  Stop, Lose = how many services
+      1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-22 frame, 24-24 ok, 25-32 faint, 35-35 stops, 36-40 faint, 43-72 faint
     |     n2        1    - │
       3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-22 frame
     | ▾ c           1    - │
@@ -254,7 +254,7 @@
                n13     1    - │ five-on-a-feed    ✕ ● ● ● ●  4 up, needs 3         degraded
            ▾ rack-2    -    - │ website           ● ●        2 of 2 up             ok
                n14     -    - │
-           ▾ rack-3    -    - │ ★ leader  ● replica  ✕ dead  Stop and Lose count services  * may lose all  ! weak spot
+           ▾ rack-3    -    - │ ★ leader  ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
                n15     -    - │
          ▾ az-2        4    - │
            ▾ rack-4    2    - │
@@ -272,8 +272,8 @@
          services: all are up
          pauses:   one-rack, three-zones and 2 more: 2 s
                    website: 2 s, because of three-zones
-         holds:    one-rack (dead), three-zones (dead), five-two-two-one (dead), five-on-a-feed (dead)
-
+         holds:    one-rack (dead replica), three-zones (dead replica), five-two-two-one (dead replica),
+                   five-on-a-feed (dead replica)
 
 
          ─ start › kill n11 ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -321,7 +321,7 @@
          ▾ az-3        1   1* │ website          ●●    needs 1 would have no spare
            ▸ rack-7    1   1* │
            ▸ rack-8    -    - │ ★ leader  ● replica  ● in az-1
-         Shared               │ Stop and Lose count services  * may lose all
+         Shared               │ Stop, Lose = how many services  * may lose all
            feed        1    - │ ! weak spot
          az › rack › node     │
          ─ If az-1 fails ──────────────────────────────────────── press 3 for details ─
@@ -550,7 +550,7 @@
           ▸ eu-west-b   +1    1 │ archive      ✕ ○ no primary DOWN, may lose writes
           ▸ eu-west-c   +1    - │
          ▾ us-east       -   1* │ ★ leader  ● replica  ○ learner  ✕ dead
-          ▸ us-east-a    -   1* │ (3) worst of 3 shards  Stop and Lose count services
+          ▸ us-east-a    -   1* │ (3) worst of 3 shards  Stop, Lose = how many services
          Shared                 │ * may lose all  ! weak spot
            feed-9       +1    1 │
            kernel-6.1   +1   1* │
@@ -576,7 +576,7 @@
         > ▾ eu-west-a DEAD      │ events (2)    ✕ ★ ●  2 in sync, needs 2        no spare
            ▾ rack-1   DEAD      │ archive       ✕  ○   primary down              DOWN, may lose writes
               a1      DEAD      │
-              a2      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop and Lose count services
+              a2      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
            ▾ rack-2   DEAD      │ * may lose all  ! weak spot
               a3      DEAD      │
           ▾ eu-west-b   +1    1 │
@@ -598,10 +598,10 @@
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
          why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
                    archive: its primary was in eu-west-a, and nothing takes over
-         may lose: that data is gone only if eu-west-a never returns
+         may lose: data of ledger and archive, but only if eu-west-a never returns
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
-         which:    ledger: acknowledged writes in ledger-2
+         shards:   ledger may lose acknowledged writes in ledger-2
          pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
 
 
@@ -620,7 +620,7 @@
              ▾ rack-1   rack      DEAD                               │ events (2)    ✕ a1,a3   ★ b1,b2   ● c1,c2   ·          2 up, needs 2     no spare
                  a1     node      DEAD       ledger, events          │ archive       ✕ a2      ·         ·         ○ d1       primary down      DOWN, may lose writes
                  a2     node      DEAD       ledger, archive         │
-             ▾ rack-2   rack      DEAD                               │ ★ leader  ● replica  ○ learner  ✕ dead  3● = 3 replicas  (3) = 3 shards  Stop and Lose count services  * may lose all  ! weak spot
+             ▾ rack-2   rack      DEAD                               │ ★ leader  ● replica  ○ learner  ✕ dead  3● = 3 replicas  (3) = 3 shards  Stop, Lose = how many services  * may lose all  ! weak spot
                  a3     node      DEAD       ledger, events          │
            ▾ eu-west-b  az          +1    1                          │
              ▾ rack-3   rack        +1    1                          │
@@ -641,10 +641,10 @@
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
          why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
                    archive: its primary was in eu-west-a, and nothing takes over
-         may lose: that data is gone only if eu-west-a never returns
+         may lose: data of ledger and archive, but only if eu-west-a never returns
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
-         which:    ledger: acknowledged writes in ledger-2
+         shards:   ledger may lose acknowledged writes in ledger-2
          pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
 
 
@@ -725,7 +725,7 @@
              n1        -    - │ shop    ● ● ● needs 2 ok
          ▾ b           -    - │
              n2        -    - │ ● replica  ⊖ not serving  ● in a
-         ▾ c           -    - │ Stop and Lose count services
+         ▾ c           -    - │ Stop, Lose = how many services
              n3        -    - │
          az › node            │
          ─ Now ────────────────────────────────────────────────── press 3 for details ─

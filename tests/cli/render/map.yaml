@@ -23,7 +23,7 @@
          ▾ west [2]     1    1 │
            ▸ west-dc    1    1 │ ★ leader  ● replica  ○ standby  ⊖ not serving
          ▸ cloud [2]    1    - │ ┊ partition  (4) worst of 4 shards  ● in east
-         [1] side  coast›site  │ Stop and Lose count services
+         [1] side  coast›site  │ Stop, Lose = how many services
          ─ Now ────────────────────────────────────────────────── press 3 for details ─
          lost:    mysql (writes)
          why:     mysql: mysql-e1 and mysql-w1 both lead
@@ -227,7 +227,7 @@
           ▾ east-dc         -    1 │ mysql (4)    ★  ○┊★ ○  on both sides        SPLIT BRAIN, LOST writes
              mysql-e1       -    1 │
              mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not serving  ┊ partition
-             orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop and Lose count services
+             orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop, Lose = how many services
          ▾ west [2]         1    1 │
           ▾ west-dc         1    1 │
              mysql-w1       -    1 │
@@ -260,7 +260,7 @@
           ▾ east-dc         -    1 │ mysql (4)    ★  ○┊★ ○  on both sides        SPLIT BRAIN, LOST writes
              mysql-e1       -    1 │
              mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not serving  ┊ partition
-             orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop and Lose count services
+             orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop, Lose = how many services
          ▾ west [2]      LINK CUT  │
           ▾ west-dc         1    1 │
              mysql-w1       -    1 │
@@ -294,7 +294,7 @@
            ▸ west-rack-3    +1    - │ reports      ● ● ●┊⊖ ⊖  2 outside, needs 3 CUT OFF
          ▸ eu-central [2]    -    1 │
                                     │ ● replica  ⊖ not serving  ┊ partition  (2) worst of 2 shards
-         [1] side  dc › rack › node │ ● in eu-west  Stop and Lose count services
+         [1] side  dc › rack › node │ ● in eu-west  Stop, Lose = how many services
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill eu-west   W recover   u undo   → services   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -306,7 +306,7 @@
          If killed  Stop Lose │ Service  Quorum                        Now
          ▸ az-1        -    1 │ cache    ★┊★ ○   on both sides         SPLIT BRAIN, LOST writes
          ▸ az-2 [3]    -    1 │
-         ▸ az-3 [3]    -    - │ ★ leader  ○ standby  ┊ partition  ● in sw  Stop and Lose count services
+         ▸ az-3 [3]    -    - │ ★ leader  ○ standby  ┊ partition  ● in sw  Stop, Lose = how many services
          Shared               │
         >  sw       DEAD      │
          [1] side  az › node  │
@@ -344,7 +344,7 @@
            ▸ dc-b         -    - │
           ▸ us-east-1c    -    - │ ★ leader  ● replica  ○ standby  ◇ backup
          ▾ eu-west-1      -    - │ (4) worst of 4 shards  ● in feed-7
-          ▸ eu-west-1a    -    - │ Stop and Lose count services  * may lose all
+          ▸ eu-west-1a    -    - │ Stop, Lose = how many services  * may lose all
          Shared                  │ ! weak spot
         >  feed-7         2    1 │
          region›az›dc›rack›node  │
@@ -370,7 +370,7 @@
           ▸ us-east-1c SHUT DOWN │ billing       ★ □○ a primary  degraded
          ▾ eu-west-1      -    - │
           ▸ eu-west-1a    -    - │ ★ leader  ● replica  ○ standby  □ shut down  ✕ dead
-         Shared                  │ (4) worst of 4 shards  Stop and Lose count services
+         Shared                  │ (4) worst of 4 shards  Stop, Lose = how many services
         >  feed-7      DEAD      │ * may lose all  ! weak spot
          region›az›dc›rack›node  │
          ─ Now ────────────────────────────────────────────────── press 3 for details ─
@@ -398,7 +398,7 @@
          - eu-west-1 [1]     -    - |
           + eu-west-1a       -    - | L leader  R replica  S standby  _ not serving
          Shared                     | X dead  : partition  (4) worst of 4 shards
-        >  feed-7         DEAD      | Stop and Lose count services  * may lose all
+        >  feed-7         DEAD      | Stop, Lose = how many services  * may lose all
          [1] side  region>az>dc     | ! weak spot
          - Now -------------------------------------------------- press 3 for details -
          why:      carts, orders: it has 1 of 3 replicas left, and needs 2 to write
@@ -422,7 +422,7 @@
            ▾ us-east1-b     az          -    - │ ledger (3)   6●        5●          4●        5 up, needs 3             would have no spare, pause 9 s
                e1           node        -    - │ catalog (2)  ★ ● ●     ○ c2,c4     ○ w2,w6   3 voting, needs 2         would stop, may lose writes
                e2           node        -    - │
-           ▾ us-east1-c     az          -    - │ ★ leader  ● replica  ○ learner  6● = 6 replicas  (3) = 3 shards  Stop and Lose count services
+           ▾ us-east1-c     az          -    - │ ★ leader  ● replica  ○ learner  6● = 6 replicas  (3) = 3 shards  Stop, Lose = how many services
                e3           node        -    - │
                e4           node        -    - │
            ▾ us-east1-d     az          -    - │
@@ -516,7 +516,7 @@
              rack-30     -    - │ kv !    ★ ✕ ● needs 2 no spare
              rack-31     -    - │
              rack-32     -    - │ ★ leader  ● replica  ✕ dead
-             rack-33     -    - │ Stop and Lose count services  ! weak spot
+             rack-33     -    - │ Stop, Lose = how many services  ! weak spot
              rack-34     -    - │
              rack-35     -    - │
              rack-36     -    - │
@@ -526,7 +526,7 @@
          ↑↓ 396 more  rack      │
          ─ Now ────────────────────────────────────────────────────────────────────────
          services: all are up
-         holds:    kv (dead)
+         holds:    kv (dead replica)
 
 
 
@@ -592,7 +592,7 @@
          ▾ forest-city    -    - │ name-servers  ● ● ●  3 of 3 up             would stop
            ▸ frc          -    - │ tools         ● ● ●  3 of 3 up             would wait for name-servers
          ▾ lulea          -    - │
-           ▸ lla          -    - │ ★ leader  ● replica  ● in edge  Stop and Lose count services
+           ▸ lla          -    - │ ★ leader  ● replica  ● in edge  Stop, Lose = how many services
         >▸ edge           2    - │
          Shared                  │
            backbone       4    - │
@@ -619,7 +619,7 @@
          ▾ forest-city    -    - │ name-servers  ● ● ●  3 of 3 up             would wait for web
            ▸ frc          -    - │ tools         ● ● ●  3 of 3 up             would wait for name-servers
          ▾ lulea          -    - │
-           ▸ lla          -    - │ ★ leader  ● replica  ● in backbone  Stop and Lose count services
+           ▸ lla          -    - │ ★ leader  ● replica  ● in backbone  Stop, Lose = how many services
          ▸ edge           2    - │
          Shared                  │
         >  backbone       4    - │
@@ -647,13 +647,13 @@
            ▸ frc              -    - │ tools         ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR name-servers
          ▾ lulea [3]          -    - │
            ▸ lla              -    - │ ● replica  ⊖ not serving  ┊ partition  ● in backbone
-         ▸ edge               -    - │ Stop and Lose count services
+         ▸ edge               -    - │ Stop, Lose = how many services
          Shared                      │
         >  backbone        DEAD      │
          [1] side  region›site›node  │
          ─ Now ──────────────────────────────────────────────────────────────────────────────── press 3 for details ─
          why:     database: no side of the partition has the 2 votes that it needs
-         way out: bring back backbone
+         way out: database: bring back backbone
          sides:   clients can't write on any of the 6
 
 

@@ -86,7 +86,7 @@
          If killed   Level   Stop Lose │ Service >az-1 az-2 az-3  Quorum            Now
         >▾ az-1      az      DEAD      │ kv       ✕ n1 ●^n3 ●^n4  2 up, needs 2     OVERLOADED
              n1      node    DEAD      │
-             n2      node    DEAD      │ ● replica  ✕ dead  ^ overloaded  Stop and Lose count services
+             n2      node    DEAD      │ ● replica  ✕ dead  ^ overloaded  Stop, Lose = how many services
          ▾ az-2      az         1    - │
              n3      node    160%      │
          ▸ az-3      az      n4 160%   │
@@ -102,7 +102,7 @@
          ▾ zone-1        -    - │ Service >node-1-1 node-1-2 node-2-1 node-2-2  Quorum                Now
         >    node-1-1 DEAD      │ etcd !   ✕ ✕      ·        ●        ·         1 up, needs 2         DOWN, may lose writes
              node-1-2    -    - │
-         ▾ zone-2        -   1* │ ● replica  ✕ dead  Stop and Lose count services  * may lose all  ! weak spot
+         ▾ zone-2        -   1* │ ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
              node-2-1    -   1* │
              node-2-2    -    - │
          az › node              │
@@ -119,8 +119,8 @@
           ▸ us-east-1b b2 147%   │ orders (6) !   ✕ 4 nodes  ●^ 4 nodes ●^ 4 nodes ·           2 up, needs 2     OVERLOADED
           ▸ us-east-1c c1 120%   │ carts (3)      ✕ 3 nodes  ●^ 3 nodes ●^ 3 nodes ·           2 up, needs 2     OVERLOADED
          ▸ eu-west-1   d1 120%   │ billing        ✕ a3       ·          ◇^c4       ★^d1        primary only      LOST up to 1 s of writes
-         Shared                  │ ★ leader  ● replica  ◇ backup  ✕ dead  ^ overloaded  (4) = 4 shards  Stop and Lose count services  * may lose all
-         ↓ 1 more  region›az›dc  │ ! weak spot
+         Shared                  │ ★ leader  ● replica  ◇ backup  ✕ dead  ^ overloaded  (4) = 4 shards  Stop, Lose = how many services
+         ↓ 1 more  region›az›dc  │ * may lose all  ! weak spot
          faultline --after 'kill us-east-1a' --load 80%   (sent to the terminal's clipboard)
          ↑↓ choose   K heal us-east-1a   W recover   u undo   → open   S fix   / search   Enter zoom in   Tab next view   w worst   ? help   q quit
 
@@ -138,7 +138,7 @@
          + dc-a DEAD      | archive    L  S B a primary  ok
        - eu-2   DEAD      |
          + dc-b DEAD      | L leader  R replica  S learner  B backup  X dead
-       + eu-3     +1   2* | (3) worst of 3 shards  Stop and Lose count services
+       + eu-3     +1   2* | (3) worst of 3 shards  Stop, Lose = how many services
      - us          -    - | * may lose all  ! weak spot
        + us-1      -    - |
      Shared               |
@@ -147,7 +147,7 @@
      - Now -------------------------------------------------- press 3 for details -
      why:      carts: all 3 of its replicas were in eu-1
                orders: 2 of its 3 replicas were in eu-1 and eu-2, and it needs 2
-     may lose: that data is gone only if what failed never returns
+     may lose: data of carts and orders, but only if what failed never returns
      way out:  bring back eu-1
                or press W for a plan with 1 step
      - start > kill eu-1 eu-2 -----------------------------------------------------

@@ -154,7 +154,7 @@
         >▾ us-east-1    -    - │ accounts (4) ★●●●●   needs 3  would have no spare
            ▸ use1-a     -    - │
            ▸ use1-b     -    - │ ★ leader  ● replica  (4) worst of 4 shards
-         ▾ us-east-2    -    - │ ● in us-east-1  Stop and Lose count services
+         ▾ us-east-2    -    - │ ● in us-east-1  Stop, Lose = how many services
            ▸ use2-a     -    - │
            ▸ use2-b     -    - │
          ▾ us-west-2    -    - │
@@ -259,7 +259,7 @@
          ▾ a        DEAD      │ Service >b1 b2 b3  Quorum                    Now
         >    b1     DEAD      │ o (3)    ✕  ●^ ●   2 in sync, needs 1        OVERLOADED
          ▾ b           ?    - │
-             b2     120%      │ ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  Stop and Lose count services
+             b2     120%      │ ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  Stop, Lose = how many services
          ▾ c           ?    - │
              b3        ?    - │
          az › node            │
@@ -298,7 +298,7 @@
          ▾ us-east-1      1   1* │ orders (60) ! ★●● needs 2 1 shard would stop writes
           ▾ us-east-1a   impairs │
            ▸ a-rack-1    impairs │ ★ leader  ● replica  (60) worst of 60 shards
-           ▸ a-rack-2    impairs │ ● in us-east-1b  Stop and Lose count services
+           ▸ a-rack-2    impairs │ ● in us-east-1b  Stop, Lose = how many services
         > ▾ us-east-1b    1    - │ * may lose all  ! weak spot
            ▸ b-rack-1!    1    - │
            ▸ b-rack-2    impairs │
@@ -558,7 +558,7 @@
          orders-2 1 edit
            move from b2 to a3
          ↓ 3 more
-         ─ orders-1 ─────────────────── 5 more lines: press Space ─
+         ─ orders-1 ─────────────────── 6 more lines: press Space ─
          orders-1 then meets its requirements.
          fix:   move orders-1 from a3 to b2
 
@@ -593,7 +593,7 @@
          ▾ r           1   1* │ db      ★● ○  needs 1 voting would pause 40 s
         >  ▾ a         -    - │
                n1      -    - │ ★ leader  ● replica  ○ standby  ● in a
-           ▾ b         -    - │ Stop and Lose count services  * may lose all
+           ▾ b         -    - │ Stop, Lose = how many services  * may lose all
                n2      -    - │
            ▾ c         -    - │
                n3      -    - │
@@ -768,7 +768,7 @@
           ▾ eu-west-b    -    - │ archive      ★ ○ a primary  ok
            ▸ rack-3      -    - │
           ▸ eu-west-c    -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
-         ▾ us-east       -    - │ Stop and Lose count services  * may lose all
+         ▾ us-east       -    - │ Stop, Lose = how many services  * may lose all
           ▸ us-east-a    -    - │ ! weak spot
          Shared                 │
            feed-9        3    2 │
@@ -941,7 +941,7 @@
            ▾ rack-1      1    1 │ archive      ★ ○ a primary  ok
         >    *a1         -    - │
               a2         1    1 │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
-           ▸ rack-2      -    - │ ● selected  Stop and Lose count services
+           ▸ rack-2      -    - │ ● selected  Stop, Lose = how many services
           ▸ eu-west-b    -    - │ * may lose all  ! weak spot
           ▸ eu-west-c    -    - │
          ▸ us-east       -    - │
@@ -1113,7 +1113,7 @@
           ▾*eu-west-b    -    - │ archive      ★ ○ a primary  ok
            ▸ rack-3      -    - │
         > ▸*eu-west-c    -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
-         ▾ us-east       -    - │ ● selected  Stop and Lose count services
+         ▾ us-east       -    - │ ● selected  Stop, Lose = how many services
           ▸ us-east-a    -    - │ * may lose all  ! weak spot
          Shared                 │
            feed-9        3    2 │
@@ -1142,7 +1142,7 @@
              k1        -    1 | kv !    L R R  needs 2    would stop, may lose writes
              k4        -    - |
          - z2          -    - | L leader  R replica  S standby  R in z1
-             k2        -    - | Stop and Lose count services  ! weak spot
+             k2        -    - | Stop, Lose = how many services  ! weak spot
          - z3          -    - |
              k3        -    - |
          az > node            |
@@ -1188,7 +1188,7 @@
              k1     DEAD      | kv !    X X R  needs 2    DOWN, may lose writes
              k4     DEAD      |
          - z2          ?   2* | L leader  R replica  S standby  X dead
-             k2        ?   2* | Stop and Lose count services  * may lose all
+             k2        ?   2* | Stop, Lose = how many services  * may lose all
          + z3          ?    - | ! weak spot
          az > node            |
          - start > kill z1 ------------------------------------------------------------
@@ -1221,7 +1221,7 @@
              k1        -    1 | kv      L R R  needs 2    would stop, may lose writes
              k4        -    - |
          - z2          -    - | L leader  R replica  S standby  R in z1
-             k2        -    - | Stop and Lose count services
+             k2        -    - | Stop, Lose = how many services
          + z3          -    - |
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
@@ -1236,7 +1236,7 @@
              k1        -    1 | kv      L R R  needs 2    would stop, may lose writes
              k4        -    - |
          - z2          -    - | L leader  R replica  S standby  R in z1
-             k2        -    - | Stop and Lose count services
+             k2        -    - | Stop, Lose = how many services
          + z3          -    - |
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
@@ -1420,7 +1420,7 @@
         >  ▾ RACK2          -    1 │
               a3            -    - │ ★ leader  ● replica  ○ standby
               a4            -    1 │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
-         ▾ AZ-2             1    - │ Stop and Lose count services
+         ▾ AZ-2             1    - │ Stop, Lose = how many services
           ▾ DATACENTER-2    1    - │
            ▸ RACK1          -    - │
            ▸ RACK2          -    - │
@@ -1447,7 +1447,7 @@
         >  ▾ RACK2          -    1 │
               a3            -    - │ ★ leader  ● replica  ○ standby
               a4            -    1 │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
-         ▾ AZ-2             1    - │ Stop and Lose count services
+         ▾ AZ-2             1    - │ Stop, Lose = how many services
           ▾ DATACENTER-2    1    - │
            ▸ RACK1          -    - │
            ▸ RACK2          -    - │
@@ -1476,7 +1476,7 @@
              n2        -    - │ log (3)  ● ● ●  3 in sync, needs 2      ok
          ▾ b           -    - │ pg       ● ★ ○  2 voting, needs 1       200 ms slower
              n3        -    - │
-             n4        -    - │ ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  Stop and Lose count services
+             n4        -    - │ ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  Stop, Lose = how many services
          ▾ c           -    - │
              n5        -    - │
              n6        -    - │
@@ -1544,14 +1544,14 @@
 
           SLOW   All 4 services are slower.
 
-         If killed  Stop Lose │ Service Quorum               Now
-        >▾ a           -    - │ db      ★ ● ●  3 up, needs 2 4 s slower
-             n1     SLOW      │ app     ● ●    2 of 2 up     4 s slower
-             n2        -    - │ log (3) ★ ● ●  3 up, needs 2 6 s slower
-         ▾ b           -    - │ pg      ●★ ○  needs 1 voting 6 s slower
+         If killed  Stop Lose │ Service  Quorum              Now
+        >▾ a           -    - │ db       ★ ● ●  needs 2      4 s slower
+             n1     SLOW      │ app      ● ●    2 of 2 up    4 s slower
+             n2        -    - │ log (3)  ★ ● ●  needs 2      6 s slower
+         ▾ b           -    - │ pg       ●★ ○ needs 1 voting 6 s slower
              n3     SLOW      │
              n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards
-         ▸ c           -    - │ ● in a  Stop and Lose count services
+         ▸ c           -    - │ ● in a  Stop, Lose = how many services
          Shared               │
            switch      2    - │
            net         -    - │
@@ -1616,7 +1616,7 @@
              n2        -    - │ log (3)  ● ● ●  3 in sync, needs 2      400 ms slower
          ▾ b           -    - │ pg       ● ★ ○  2 voting, needs 1       200 ms slower
              n3        -    - │
-             n4        -    - │ ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  Stop and Lose count services
+             n4        -    - │ ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  Stop, Lose = how many services
          ▾ c           -    - │
              n5        -    - │
              n6        -    - │
@@ -1647,14 +1647,14 @@
 
           PAUSE   All 4 services pause.  n1 failed.
 
-         If killed  Stop Lose │ Service Quorum               Now
-         ▾ a           -    - │ db      ✕ ● ●  2 up, needs 2 no spare
-        >    n1     DEAD      │ app     ● ●    2 of 2 up     ok
-             n2        -    - │ log (3) ✕ ★ ●  2 up, needs 2 no spare
-         ▾ b           3    - │ pg      ✕ ★  ● 2 up, needs 1 degraded
+         If killed  Stop Lose │ Service  Quorum              Now
+         ▾ a           -    - │ db       ✕ ● ●  needs 2      no spare
+        >    n1     DEAD      │ app      ● ●    2 of 2 up    ok
+             n2        -    - │ log (3)  ✕ ★ ●  needs 2      no spare
+         ▾ b           3    - │ pg       ✕ ★  ● needs 1      degraded
              n3        3    - │
              n4        ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
-         ▸ c           3    - │ Stop and Lose count services
+         ▸ c           3    - │ Stop, Lose = how many services
          Shared               │
            switch      2    - │
            net         -    - │
