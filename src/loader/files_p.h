@@ -23,8 +23,17 @@ struct file {
 /* Adds the errors that a file without the key `faultline` would have with it. */
 void report_errors_besides_version(struct source *source, struct diag_list *diags);
 
-/* ---- foreign.c ---- */
+/* ---- key_search.c ---- */
 
+#define MANIFEST_KEY "apiVersion"
+
+/* Returns the first value of a key in YAML, or NULL. With `top`, it must not be indented. */
+const char *find_key_value_in_yaml(const struct source *s, const char *key, bool top,
+                                   size_t *ret_len);
+/* Does the same for YAML and JSON. */
+const char *find_key_value(const struct source *s, const char *key, bool top, size_t *ret_len);
+/* Returns whether the file has a key of placement files, or one that people expect there. */
+bool may_become_ours(const struct source *s);
 /* Returns whether neither the name nor the keys of a file say that it is meant as YAML of ours. */
 bool is_other_text(const struct source *source);
 

@@ -15,7 +15,6 @@
 #include "yaml/errors.h"
 
 #define MAX_KEYS 3
-#define MANIFEST "apiVersion"
 
 /* The first entry whose keys all exist applies. */
 static const struct { const char *keys[MAX_KEYS], *what; } formats[] = {
@@ -33,71 +32,6 @@ static const struct { const char *keys[MAX_KEYS], *what; } formats[] = {
 	{{"cluster.name"}, "an Elasticsearch configuration"},
 };
 
-/* Returns the value after a colon without quotes, up to the next delimiter. */
-static const char *value_at(const char *at, const char *end, size_t *ret_len)
-{
-	static const char around[] = " \t:\"'";
-
-	while (at < end && strchr(around, *at))
-		at++;
-	*ret_len = 0;
-	while (at + *ret_len < end && !strchr("\"',}#", at[*ret_len]))
-		++*ret_len;
-	while (*ret_len && strchr(" \t", at[*ret_len - 1]))
-		--*ret_len;
-	return at;
-}
-
-/*
- * Returns the value of a key in a line like "  - KEY: VALUE", or NULL if the line has another key.
- */
-static const char *value_in(const char *line, size_t len, const char *key, size_t *ret_len)
-{
-	size_t at = 0, key_len = strlen(key);
-
-	while (at < len && strchr(" -", line[at]))
-		at++;
-	if (len - at <= key_len || memcmp(line + at, key, key_len) != 0 || line[at + key_len] != ':')
-		return NULL;
-	return value_at(line + at + key_len, line + len, ret_len);
-}
-
-/* Does the same for JSON, which can have several keys on one line. */
-static const char *value_in_json(const struct source *s, const char *key, size_t *ret_len)
-{
-	CLEANUP(sb_release) struct strbuf quoted = {0};
-
-	if (!s->len || !strchr("{[", *s->text))
-		return NULL;
-	sb_addf(&quoted, "\"%s\"", key);
-	const char *at = memmem(s->text, s->len, sb_text(&quoted), quoted.len);
-	return at ? value_at(at + quoted.len, s->text + s->len, ret_len) : NULL;
-}
-
-/* Returns the first value of a key in YAML, or NULL. With `top`, it must not be indented. */
-static const char *find_value_in_yaml(const struct source *s, const char *key, bool top,
-                                      size_t *ret_len)
-{
-	size_t at = 0, len;
-	const char *line;
-
-	while ((line = source_next_line(s, &at, &len))) {
-		const char *value = top && len && strchr(" -", *line) ? NULL :
-		                                                        value_in(line, len, key, ret_len);
-		if (value)
-			return value;
-	}
-	return NULL;
-}
-
-/* Does the same for YAML and JSON. */
-static const char *find_value(const struct source *s, const char *key, bool top, size_t *ret_len)
-{
-	const char *value = find_value_in_yaml(s, key, top, ret_len);
-
-	return value ? value : value_in_json(s, key, ret_len);
-}
-
 static const char *find_format(const struct source *s)
 {
 	size_t len;
@@ -106,7 +40,7 @@ static const char *find_format(const struct source *s)
 		size_t found = 0;
 
 		while (found < MAX_KEYS && formats[i].keys[found] &&
-		       find_value(s, formats[i].keys[found], false, &len))
+		       find_key_value(s, formats[i].keys[found], false, &len))
 			found++;
 		if (found == MAX_KEYS || !formats[i].keys[found])
 			return formats[i].what;
@@ -125,7 +59,7 @@ static struct diag *explain(struct load_errors *f, const char *text)
 static void explain_manifest(struct load_errors *f, const struct source *s)
 {
 	size_t len = 0;
-	const char *kind = find_value(s, "kind", true, &len);
+	const char *kind = find_key_value(s, "kind", true, &len);
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	sb_add(&text, "this is a Kubernetes manifest");
@@ -145,22 +79,9 @@ static void explain_manifest(struct load_errors *f, const struct source *s)
 static bool names_our_api(const struct source *s)
 {
 	size_t len;
-	const char *api = find_value(s, MANIFEST, true, &len);
+	const char *api = find_key_value(s, MANIFEST_KEY, true, &len);
 
 	return api && memmem(api, len, "faultline", strlen("faultline"));
-}
-
-/* Returns whether the file has a key of placement files, or one that people expect there. */
-static bool may_become_ours(const struct source *s)
-{
-	static const char *const keys[] = {"topology", "services", "levels", "include", "regions",
-	                                   "zones", "datacenters", "sites", "racks"};
-	size_t len;
-
-	for (size_t i = 0; i < COUNT_OF(keys); i++)
-		if (find_value(s, keys[i], true, &len))
-			return true;
-	return false;
 }
 
 /* Returns whether the file has top-level keys of placement files, and only lacks "faultline: 1". */
@@ -168,31 +89,19 @@ static bool lacks_version(const struct source *source)
 {
 	size_t len;
 
-	return find_value_in_yaml(source, "topology", true, &len) ||
-	       find_value_in_yaml(source, "levels", true, &len);
-}
-
-bool is_other_text(const struct source *source)
-{
-	static const char *const endings[] = {".yaml", ".yml", ".json"};
-	size_t len;
-
-	ARRAY_EACH(ending, endings, COUNT_OF(endings))
-		if (strstr(source->name, *ending))
-			return false;
-	return !strstr(source->text, "faultline") && !may_become_ours(source) &&
-	       !find_value(source, MANIFEST, true, &len);
+	return find_key_value_in_yaml(source, "topology", true, &len) ||
+	       find_key_value_in_yaml(source, "levels", true, &len);
 }
 
 void load_report_foreign_file(struct source *source, struct diag_list *diags)
 {
 	CLEANUP(load_errors_release) struct load_errors f = {.diags = diags};
 	size_t len;
-	bool ours = find_value(source, "topology", true, &len) || names_our_api(source);
+	bool ours = find_key_value(source, "topology", true, &len) || names_our_api(source);
 	const char *what = ours ? NULL : find_format(source);
 	const struct foreign_text *other = ours ? NULL : export_foreign_text(source->text, source->len);
 
-	if (!ours && find_value(source, MANIFEST, true, &len)) {
+	if (!ours && find_key_value(source, MANIFEST_KEY, true, &len)) {
 		explain_manifest(&f, source);
 	} else if (what) {
 		CLEANUP(sb_release) struct strbuf text = {0};
@@ -234,7 +143,7 @@ static bool may_be_other_yaml(const struct source *source)
 
 	if (source->len > LARGEST_OTHER || strchr("{[", *source->text))
 		return false;
-	return find_value_in_yaml(source, MANIFEST, true, &len) || find_format(source);
+	return find_key_value_in_yaml(source, MANIFEST_KEY, true, &len) || find_format(source);
 }
 
 bool load_is_export(const struct source *source)

@@ -245,3 +245,22 @@
     kill n2
   exit: 0
   text: ['n3 \(host\): up. If it fails: parts would stop in more shards']
+
+- name: the-pane-names-each-promotion-and-a-broken-rto
+  why: Shortening never drops the machine that a step acts on, or a missed requirement.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2, a3], b: [b1, b2], c: [c1, c2]}
+    services:
+      one: {system: postgres-streaming, replicas: [a1, b1]}
+      two: {system: postgres-streaming, replicas: [a2, c2]}
+      search: {system: amazon-opensearch, replicas: [a1, a3, b2]}
+      kv: {system: patroni, replicas: [a1, b1, c1], rto: 5s, survive: [zone]}
+  steps:
+    - run: render case.yaml --panel map --size 100x34 kill a
+      exit: 0
+      text: ['for one, promote b1', 'for two, promote c2', 'ask the provider']
+    - run: render case.yaml --panel map --size 80x20 kill a
+      exit: 0
+      text: ['kv: 40 s \(its rto is 5 s\)']

@@ -253,7 +253,9 @@ static bool concerns_requirements(const struct unknown *u)
 	       (unknown_is_open(u) && (unknown_changes_model(u) || unknown_is_vague_place(u)));
 }
 
-void list_missed_together(struct analysis *a, const bool *wanted, uncertain_requirements *ret)
+/* Appends the requirements that aren't in the list yet, and that several unknowns miss together. */
+static void list_missed_together(struct analysis *a, const bool *wanted,
+                                 uncertain_requirements *ret)
 {
 	struct requirement_search x = {a, .blamed = ret};
 	CLEANUP(vec_release) unknown_list open = {0};
@@ -271,4 +273,11 @@ void list_missed_together(struct analysis *a, const bool *wanted, uncertain_requ
 	joint_trial_test(&trial, &subjects);
 	joint_trial_blame(&trial, &subjects);
 	free_all(x.first_flag, x.found.at);
+}
+
+void uncertain_requirements_find(struct analysis *a, const bool *wanted,
+                                 uncertain_requirements *ret)
+{
+	list_missed_under_each(a, wanted, ret);
+	list_missed_together(a, wanted, ret);
 }

@@ -272,10 +272,7 @@ bool is_gap_in_failures(const struct unknown *u);
  */
 void list_gaps(struct analysis *a, uint32_t service, const unknown_list *locations,
                uncertain_requirements *ret);
-
-/* ---- joint_requirements.c ---- */
-
-/* Appends the requirements that aren't in the list yet, and that several unknowns miss together. */
-void list_missed_together(struct analysis *a, const bool *wanted, uncertain_requirements *ret);
+/* Appends the requirements that single unknowns leave open. */
+void list_missed_under_each(struct analysis *a, const bool *wanted, uncertain_requirements *ret);
 
 #endif

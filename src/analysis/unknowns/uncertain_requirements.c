@@ -394,8 +394,7 @@ void list_gaps(struct analysis *a, uint32_t service, const unknown_list *locatio
 					                                             .kind = UNCERTAIN_GAP});
 }
 
-void uncertain_requirements_find(struct analysis *a, const bool *wanted,
-                                 uncertain_requirements *ret)
+void list_missed_under_each(struct analysis *a, const bool *wanted, uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
 	const bool has_gaps = has_gap_in_failures(m);
@@ -409,5 +408,4 @@ void uncertain_requirements_find(struct analysis *a, const bool *wanted,
 	for (uint32_t service = 0; has_gaps && service < m->nservices; service++)
 		if (wanted[service])
 			list_gaps(a, service, &(unknown_list){0}, ret);
-	list_missed_together(a, wanted, ret);
 }

@@ -61,21 +61,6 @@ static const struct role_name *find_role_name(const struct system_use *u, const 
 	return NULL;
 }
 
-enum role role_meant_in(const struct loader *l, const struct system *system, uint8_t written)
-{
-	if (written < ROLES)
-		return (enum role)written;
-	ARRAY_EACH(name, system->role_names, system->nrole_names) {
-		if (!text_is_same_word(name->word, role_word_of(l, written)))
-			continue;
-		for (enum role role = 0; role < ROLES; role++)
-			if (!strcmp(name->role.text, role_info[role].name))
-				return role;
-		break;
-	}
-	return ROLE_VOTER;
-}
-
 bool is_word_for_non_member(const struct system_use *u, const char *word)
 {
 	const struct role_name *name = find_role_name(u, word);

@@ -47,6 +47,30 @@ static const char *count_in_roles(struct loader *l, const struct service *s,
 	return arena_printf(&l->arena, "%u", n);
 }
 
+static bool replica_has_setting(const struct loader *l, domain_id place, const char *key)
+{
+	VEC_EACH(s, &l->stray_settings)
+		ARRAY_EACH(machine, s->machines, text_is_same_word(s->name.text, key) ? s->nmachines : 0)
+			if (*machine == place)
+				return true;
+	return false;
+}
+
+/* Returns whether each voter has a setting of its own, also if witnesses or standbys don't. */
+static bool is_set_on_each_voter(const struct loader *l, const struct service *s,
+                                 const struct system *system, const char *key)
+{
+	if (s->nshards != 1 || !l->stray_settings.len)
+		return false;
+	const struct listed_members listed = listed_members_of(&l->builder, s->first_shard);
+
+	for (uint32_t i = 0; i < listed.n; i++)
+		if (role_meant_in(l, system, listed.roles[i]) == ROLE_VOTER &&
+		    !replica_has_setting(l, listed.places[i], key))
+			return false;
+	return true;
+}
+
 /* Returns what the service has for a key of `with`. */
 static const char *written_value(struct loader *l, const struct service_draft *draft,
                                  const struct system *system, const char *key)

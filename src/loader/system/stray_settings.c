@@ -13,15 +13,6 @@
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
 
-/* What may be a setting of the current service, but is written on one of its replicas. */
-struct stray_setting {
-	struct scalar name;
-	const struct yaml_node *value;
-	size_t replica;            /* its position in the list */
-	const domain_id *machines; /* several if `at` is a range */
-	size_t nmachines;
-};
-
 void keep_stray_setting(struct loader *l, struct scalar name, const struct yaml_node *value)
 {
 	if (value)
@@ -191,29 +182,6 @@ void hoist_common_settings(struct loader *l, struct service_draft *draft,
 }
 
 /* ---- settings that only some have ---- */
-
-static bool replica_has_setting(const struct loader *l, domain_id place, const char *key)
-{
-	VEC_EACH(s, &l->stray_settings)
-		ARRAY_EACH(machine, s->machines, text_is_same_word(s->name.text, key) ? s->nmachines : 0)
-			if (*machine == place)
-				return true;
-	return false;
-}
-
-bool is_set_on_each_voter(const struct loader *l, const struct service *s,
-                          const struct system *system, const char *key)
-{
-	if (s->nshards != 1 || !l->stray_settings.len)
-		return false;
-	const struct listed_members listed = listed_members_of(&l->builder, s->first_shard);
-
-	for (uint32_t i = 0; i < listed.n; i++)
-		if (role_meant_in(l, system, listed.roles[i]) == ROLE_VOTER &&
-		    !replica_has_setting(l, listed.places[i], key))
-			return false;
-	return true;
-}
 
 static void report_unknown_key(struct loader *l, const struct service_draft *draft,
                                const struct system *system, const struct parameter *p)

@@ -448,13 +448,16 @@ struct parameter_names counting_parameters(struct loader *l, const parameter_lis
  */
 struct scalar evaluate_setting(const struct system_use *u, struct scalar s);
 
-/* ---- default_roles.c ---- */
+/* ---- written_roles.c ---- */
 
 /*
  * Returns the role that the file gives a replica, also before its system has translated the
  * product's own words. One without a role, or with a word that depends on more, counts as a voter.
  */
 enum role role_meant_in(const struct loader *l, const struct system *system, uint8_t written);
+
+/* ---- default_roles.c ---- */
+
 /* Sets the roles of the service's replicas that depend on its system. */
 void set_default_roles(const struct system_use *u);
 /* Returns the role that a product has for both a voter and a second cluster, or -1. */
@@ -736,6 +739,15 @@ struct scalar role_of_member(struct scalar written, struct scalar by_settings);
 
 /* ---- stray_settings.c ---- */
 
+/* What may be a setting of the current service, but is written on one of its replicas. */
+struct stray_setting {
+	struct scalar name;
+	const struct yaml_node *value;
+	size_t replica;            /* its position in the list */
+	const domain_id *machines; /* several if `at` is a range */
+	size_t nmachines;
+};
+
 /* Keeps a key of the current replica until the system is known. `value` is NULL after an error. */
 void keep_stray_setting(struct loader *l, struct scalar name, const struct yaml_node *value);
 /* Gives the settings from index `first` on the machines of the list item that was just read. */
@@ -754,9 +766,6 @@ bool read_stray_setting(struct loader *l);
 /* Moves the settings that all replicas have alike to draft->params. */
 void hoist_common_settings(struct loader *l, struct service_draft *draft,
                            const struct system *system);
-/* Returns whether each voter has one of the others, although its witnesses or standbys don't. */
-bool is_set_on_each_voter(const struct loader *l, const struct service *s,
-                          const struct system *system, const char *key);
 /* Turns the others into notes, doubts and errors. */
 void take_stray_settings(struct loader *l, struct service_draft *draft,
                          const struct system *system);

@@ -61,3 +61,18 @@ const char *unpack_document(const char *bytes, struct document *ret)
 	document_order_lines(ret);
 	return (const char *)start + size;
 }
+
+void pack_causes(struct strbuf *sb, const struct document *causes)
+{
+	ARRAY_EACH(doc, causes, CAUSE_FORMS)
+		pack_document(sb, doc);
+}
+
+const char *unpack_causes(const char *bytes, const struct model *m, struct document *ret)
+{
+	ARRAY_EACH(doc, ret, CAUSE_FORMS) {
+		*doc = (struct document){.model = m};
+		bytes = unpack_document(bytes, doc);
+	}
+	return bytes;
+}

@@ -59,21 +59,6 @@ void find_harm_causes(const struct outcome_table *t, const shard_flags *added, s
 	}
 }
 
-void pack_causes(struct strbuf *sb, const struct document *causes)
-{
-	ARRAY_EACH(doc, causes, CAUSE_FORMS)
-		pack_document(sb, doc);
-}
-
-const char *unpack_causes(const char *bytes, const struct model *m, struct document *ret)
-{
-	ARRAY_EACH(doc, ret, CAUSE_FORMS) {
-		*doc = (struct document){.model = m};
-		bytes = unpack_document(bytes, doc);
-	}
-	return bytes;
-}
-
 static void pack_causes_of_state(struct strbuf *sb, const struct outcome_table *t)
 {
 	struct document causes[CAUSE_FORMS];

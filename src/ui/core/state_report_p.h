@@ -88,14 +88,14 @@ unknown_bits *take_doubts(const char **bytes, const struct model *m);
 /* Fills ret[CAUSE_FORMS]. `added` is as in document_add_harm_causes(). */
 void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
                       struct document *ret);
-void pack_causes(struct strbuf *sb, const struct document *causes);
-/* Overwrites ret[CAUSE_FORMS], and returns the end of their bytes. */
-const char *unpack_causes(const char *bytes, const struct model *m, struct document *ret);
 
 /* ---- packed_document.c: a document as bytes, to send it from a child process ---- */
 
 void pack_document(struct strbuf *sb, const struct document *doc);
 /* Replaces the headline and the headings of `ret`, and adds the rest. Returns the end of it. */
 const char *unpack_document(const char *bytes, struct document *ret);
+void pack_causes(struct strbuf *sb, const struct document *causes);
+/* Overwrites ret[CAUSE_FORMS], and returns the end of their bytes. */
+const char *unpack_causes(const char *bytes, const struct model *m, struct document *ret);
 
 #endif

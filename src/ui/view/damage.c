@@ -165,21 +165,46 @@ static const char *name_alternative(const struct briefing *b)
 	return b->topics.at[b->topics.len - 1].items.len ? "or " : "";
 }
 
-/* Adds the step that the key for recovery offers, and counts the steps of a longer plan. */
+static void add_step_as_way(struct briefing *b, const struct ui *ui,
+                            const struct recovery_step *step)
+{
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
+
+	briefing_alternative(b, document_text(&doc, "%sfor %s, %s", name_alternative(b),
+	                                      TEXT(&doc.arena, sb_add_step_subject, step),
+	                                      document_name_of_recovery(&doc, step)));
+}
+
+/* Returns whether a step ends an outage alone, and is no forced recovery with precautions. */
+static bool needs_no_plan(const struct recovery_step *step)
+{
+	return !step->stage && step->ends_outage &&
+	       (step->recovery_action == RECOVERY_PROMOTE || step->is_by_provider);
+}
+
+/*
+ * Adds the step that the key for recovery offers, and the other simple ones of a short plan. Points
+ * to the plan if it has more.
+ */
 static void add_offered_steps(struct briefing *b, const struct ui *ui)
 {
+	enum { SHORT_PLAN = 4 };
 	const uint32_t shard = ui_shard_to_accept(ui);
 	const struct recovery_step *offered = shard == NO_SHARD ? NULL : find_ready_step(ui, shard);
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	size_t n = 0;
+	size_t n = 0, nadded = offered != NULL;
 
 	VEC_EACH(step, &current_ways_out(ui)->plan.steps)
 		n += step->recovery_action != RECOVERY_NONE;
 	if (offered)
-		briefing_alternative(b, document_text(&doc, "%sfor %s, %s", name_alternative(b),
-		                                      TEXT(&doc.arena, sb_add_step_subject, offered),
-		                                      document_name_of_recovery(&doc, offered)));
-	if (n > (offered != NULL))
+		add_step_as_way(b, ui, offered);
+	VEC_EACH(step, &current_ways_out(ui)->plan.steps) {
+		if (n > SHORT_PLAN || step == offered || !needs_no_plan(step))
+			continue;
+		add_step_as_way(b, ui, step);
+		nadded++;
+	}
+	if (n > nadded)
 		add_pointer_to_plan(b, ui, name_alternative(b),
 		                    document_text(&doc, "a plan with {count %zu} [step|steps]", n));
 }
@@ -213,6 +238,17 @@ static void brief_sides(struct briefing *b, const struct ui *ui)
 	briefing_keep_items(b, USUAL_SIDES);
 }
 
+/* Adds the pauses. One that is longer than its service accepts comes first, and always stays. */
+static void brief_pauses(struct briefing *b, const struct ui *ui)
+{
+	bool is_too_long = false;
+
+	ARRAY_EACH(flags, ui->report.flags, ui->m->nservices)
+		is_too_long |= (*flags & SHARD_PAUSE) != 0;
+	brief_lines(b, &ui->report.answer, LABEL_PAUSES, TOPIC_EXTRA);
+	briefing_keep_items(b, is_too_long);
+}
+
 /* `says_why` is false if an earlier topic has the causes. */
 static void brief_surroundings(struct briefing *b, const struct ui *ui, bool says_why)
 {
@@ -228,7 +264,7 @@ static void brief_surroundings(struct briefing *b, const struct ui *ui, bool say
 		brief_lines(b, &ui->report.answer, *label, TOPIC_REMINDER);
 	brief_lines(b, &ui->report.answer, LABEL_NO_EFFECT, TOPIC_EXTRA);
 	brief_lines(b, &ui->report.answer, LABEL_THEN, TOPIC_EXTRA);
-	brief_lines(b, &ui->report.answer, LABEL_PAUSES, TOPIC_EXTRA);
+	brief_pauses(b, ui);
 }
 
 /* Continues the topic `risk`. */

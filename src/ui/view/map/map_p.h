@@ -108,6 +108,8 @@ struct table_cells {
 struct table_cells find_table_cells(const struct ui *ui, int y);
 /* Adds " (6)" for a service with several shards. */
 void add_shards_of_service(struct strbuf *sb, const struct service *sv);
+/* Returns the rows of the table without its headings and its foot. */
+struct rect rect_of_service_rows(const struct ui *ui);
 
 /* ---- table_rows.c ---- */
 
@@ -147,8 +149,6 @@ verdict_of_service_fn present_of_service, future_of_service;
 
 /* ---- table_draw.c, table_foot.c ---- */
 
-/* Returns the rows of the table without its headings and its foot. */
-struct rect rect_of_service_rows(const struct ui *ui);
 void draw_service_table(const struct ui *ui, struct grid *g);
 /* Returns the place of the header, the column or the mark at a cell of the screen, or NO_PLACE. */
 place_id place_in_table(struct ui *ui, int x, int y);

@@ -309,3 +309,11 @@ struct table_cells find_table_cells(const struct ui *ui, int y)
 	}
 	return cells;
 }
+
+struct rect rect_of_service_rows(const struct ui *ui)
+{
+	const struct rect r = MAP(ui)->table;
+	const int header_h = MAP(ui)->service_columns.header_h;
+
+	return (struct rect){r.x, r.y + header_h, r.w, larger(r.h - header_h - 1, 1)};
+}

@@ -4,14 +4,6 @@
 #include "base/text.h"
 #include "model/labels.h"
 
-struct rect rect_of_service_rows(const struct ui *ui)
-{
-	const struct rect r = MAP(ui)->table;
-	const int header_h = MAP(ui)->service_columns.header_h;
-
-	return (struct rect){r.x, r.y + header_h, r.w, larger(r.h - header_h - 1, 1)};
-}
-
 static struct table_cells cells_of_service(const struct ui *ui, size_t at)
 {
 	return find_table_cells(ui, list_row_y(&MAP(ui)->service_list, rect_of_service_rows(ui), at));
