@@ -143,11 +143,13 @@ static int64_t capacity_of(const struct model *m, domain_id d)
 
 /* ---- the machines of a service ---- */
 
-static bool is_on(const struct model *file, const struct service *sv, domain_id d)
+/* With `only_live`, backups and witnesses don't count. */
+static bool is_on(const struct model *file, const struct service *sv, domain_id d, bool only_live)
 {
 	for (uint32_t shard = sv->first_shard; shard < service_end(sv); shard++)
 		for (uint32_t i = 0; i < shard_size(file, shard); i++)
-			if (shard_places(file, shard)[i] == d)
+			if (shard_places(file, shard)[i] == d &&
+			    (!only_live || role_info[shard_roles(file, shard)[i]].holds_live_copy))
 				return true;
 	return false;
 }
@@ -157,12 +159,13 @@ static bool is_same_system(const struct service *a, const struct service *b)
 	return !strcmp(a->sem.system, b->sem.system);
 }
 
-/* Returns whether a service shares a machine with any service of a system. */
+/* Returns whether a service has live copies on a machine with any service of a system. */
 static bool shares_a_machine(const struct model *file, const struct service *sv, const struct service *system)
 {
 	for (uint32_t v = 0; v < file->nservices; v++)
 		for (domain_id d = 1; d < file->ndomains; d++)
-			if (is_same_system(&file->services[v], system) && is_on(file, &file->services[v], d) && is_on(file, sv, d))
+			if (is_same_system(&file->services[v], system) &&
+			    is_on(file, &file->services[v], d, true) && is_on(file, sv, d, true))
 				return true;
 	return false;
 }
@@ -177,7 +180,7 @@ static bool can_use(const struct model *file, uint32_t service, domain_id d)
 	bool only_neighbors = true;
 
 	for (uint32_t v = 0; v < file->nservices; v++) {
-		if (!is_on(file, &file->services[v], d))
+		if (!is_on(file, &file->services[v], d, false))
 			continue;
 		if (is_same_system(&file->services[v], sv))
 			return true;

@@ -223,8 +223,9 @@ static void compare_with_whatif(struct traveler *t)
 /* The help and slides explain these words, and undone steps have happened. */
 static void check_capitals(struct traveler *t)
 {
-	static const char *const words[] = {"DOWN", "LOST",  "READ-ONLY", "STALE",    "WAITS",
-	                                    "DEAD", "SPLIT", "FAIL",      "NO READS", "OUTAGE"};
+	static const char *const words[] = {"DOWN",          "LOST",     "READ-ONLY", "STALE",
+	                                    "WAITS",         "DEAD",     "SPLIT",     "SOME FAIL",
+	                                    "REQUESTS FAIL", "NO READS", "OUTAGE"};
 	const struct ui *ui = ui_of(t);
 	const char *screen = journey_screen(&t->j);
 

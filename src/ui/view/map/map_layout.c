@@ -284,7 +284,8 @@ static void lay_out_table(struct ui *ui)
 	if (have_inputs_changed(&map->ordered_for, page, COUNT_OF(page)))
 		order_service_rows(ui, (size_t)rows);
 	fit_list(&map->service_list, map->services.len, find_selected_service(map), rows, pitch);
-	const uint64_t shown[] = {map->ordered_for, map->service_list.top};
+	const uint64_t shown[] = {map->ordered_for, map->service_list.top, ui->marked.len,
+	                          !ui->step.typed};
 
 	if (have_inputs_changed(&map->shown_for, shown, COUNT_OF(shown)))
 		prepare_shown_services(ui);

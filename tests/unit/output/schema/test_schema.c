@@ -32,7 +32,8 @@ static json_t *schema(const char *name)
 /* Returns the schema of a mapping. For the top level, this is the schema itself. */
 static json_t *mapping_named(json_t *file, json_t *settings, const char *name)
 {
-	static const char *const renamed[][2] = { { "need", "need-mapping" }, { "only_group", "only-group" } };
+	static const char *const renamed[][2] = {
+		{"need", "need-mapping"}, {"only_group", "only-group"}, {"from", "from-fields"}};
 
 	if (!strcmp(name, "file"))
 		return file;

@@ -141,13 +141,14 @@ static void arrows__reach_every_row_and_move_none(void **state)
 static void kill_a_row(struct fixture *f, struct rng *r)
 {
 	const struct map *map = MAP(f->ui);
+	const int h = map->tree.h;
 	CLEANUP(vec_release) place_list before = {0};
 
 	VEC_EACH(row, &map->rows)
 		vec_push(&before, row->place);
 	ui_go(f->ui, before.at[rng_below(r, (uint32_t)before.len)]);
 	assert_shows(press(f, "K"), "DEAD");
-	if (ui_is_narrow(f->ui)) /* the headline can take another row */
+	if (ui_is_narrow(f->ui) || map->tree.h < h) /* the headline or the pane has taken rows */
 		return;
 	assert_int_equal(map->rows.len, before.len);
 	for (size_t i = 0; i < before.len; i++)
