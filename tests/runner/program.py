@@ -14,7 +14,7 @@ FIXTURES = TESTS / "fixtures"
 LIMIT = 300  # seconds for each command
 STOPPED_EARLY = 4  # the highest exit status of the program
 INHERITED = {name: value for name, value in os.environ.items()
-             if re.match(r"PATH$|(DY)?LD_|.*SAN_OPTIONS$|GCOV_|LLVM_PROFILE_FILE$", name)}
+             if re.match(r"PATH$|(DY)?LD_|.*SAN_OPTIONS$|GCOV_|MUTANT_|LLVM_PROFILE_FILE$", name)}
 
 
 class Miss(Exception):

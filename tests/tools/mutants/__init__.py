@@ -1,0 +1,1 @@
+"""The code of `make mutants`. Start reading in main.py."""
