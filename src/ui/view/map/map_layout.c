@@ -162,7 +162,8 @@ static void place_side_by_side(struct ui *ui, struct rect r)
 	const int h = fit_lists_above_pane(ui, r, wanted_h,
 	                                   table_h + (widths.may_be_grid ? GRID_HEADER_H : 0));
 
-	fold_tree_rows(ui, h - LIST_FRAME_H);
+	if (h < tree_h) /* a tree that scrolls anyway only gives up the rows that it has lost */
+		fold_tree_rows(ui, (int)map->rows.len - (tree_h - h));
 	map->tree = (struct rect){r.x, r.y, tree_w, h};
 	map->table = (struct rect){r.x + tree_w + DIVIDER_W, r.y, width - tree_w, h};
 }

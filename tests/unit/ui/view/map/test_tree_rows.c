@@ -138,12 +138,6 @@ static void arrows__reach_every_row_and_move_none(void **state)
 	for_each_tree(walk_down);
 }
 
-/* Such a row may be folded away. */
-static bool is_in_dead_branch(const struct fixture *f, place_id p)
-{
-	return p < f->m->ndomains && domain_status_of(f->ui, f->m->domains[p].parent).mark != MARK_NONE;
-}
-
 static void kill_a_row(struct fixture *f, struct rng *r)
 {
 	const struct map *map = MAP(f->ui);
@@ -156,7 +150,6 @@ static void kill_a_row(struct fixture *f, struct rng *r)
 	assert_shows(press(f, "K"), "DEAD");
 	if (ui_is_narrow(f->ui) || map->tree.h < h) /* the headline or the pane has taken rows */
 		return;
-	VEC_KEEP(p, &before, !is_in_dead_branch(f, *p) || find_tree_row(f->ui, *p) < map->rows.len);
 	assert_int_equal(map->rows.len, before.len);
 	for (size_t i = 0; i < before.len; i++)
 		assert_int_equal(map->rows.at[i].place, before.at[i]);
