@@ -142,6 +142,8 @@ class Law:
         self.law, self.estate = law, estate
 
     def check(self, program: Program) -> None:
+        if not self.estate.kill(program, "whatif"):
+            raise Miss("there is no answer to compare with")
         self.law(program, self.estate)
 
 

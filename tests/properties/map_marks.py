@@ -187,6 +187,7 @@ class BareQuorum:
         zone = rng.choice(estate.zones)
         steps = rng.choice([[], [f"kill {zone}"], [f"isolate {zone}"], [f"drain {zone}"]])
         screen = Screen(program, estate, "80x24", steps, "")
+        expect(screen.rows, "no service has a row", screen.text)
         for name, row in screen.rows.items():
             bare = re.search(rf"[{SIGNS}] +needs (\d+)(?! (?:per|voting|in sync|with data|reachable|serving))", row)
             if bare:

@@ -45,6 +45,8 @@ class StandbyLists:
         others = {"ci": {"system": "stateless", "replicas": [rng.choice(members)]}}
         program.write("f.yaml", yaml.safe_dump({**HEAD, "services": {**others, "s": service}}, sort_keys=False))
         plan = program.run("suggest", "f.yaml").out
+        if not plan:
+            raise Miss("suggest prints nothing")
         primary, names = members[0], listed
         for old, new, how in re.findall(r"move s from (\w+) to (\w+).*((?:\n +[a-z]+: .*)*)", plan):
             members = [new if member == old else member for member in members]
