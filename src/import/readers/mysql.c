@@ -215,7 +215,7 @@ static bool read_cluster_of_set(struct reader *r, uint32_t shard, struct slice p
 	const bool follows = slice_is(global, "OK") && !is_blocked(status);
 	struct shell_cluster cluster = {r, shard, is_primary ? PART_GROUP : PART_REPLICA_CLUSTER,
 	                                .is_behind = !is_primary && !follows};
-	const size_t nknown = r->inv->work->mentions;
+	const uint64_t nknown = r->inv->work->mentions;
 
 	if (!role.len && !primary.len)
 		inv_lacks_field(r, j->token, slice_of("clusterRole"));

@@ -72,7 +72,8 @@ static void one_misplaced_shard__is_named_with_its_move(void **state)
 	assert_int_equal(a.a.edits->change.nedits, 1);
 	assert_string_equal(place_name(a.m, a.a.edits->change.edits[0].from), "b06");
 	assert_string_equal(place_name(a.m, a.a.edits->change.edits[0].to), "b03");
-	assert_int_not_equal(a.a.edits->notes[a.a.edits->nnotes - 1].kind, NOTE_REMAINS);
+	ARRAY_EACH(note, a.a.edits->notes, a.a.edits->nnotes)
+		assert_int_not_equal(note->kind, NOTE_REMAINS);
 	assert_int_equal(a.a.instead.len, 3);
 	assert_string_equal(place_name(a.m, a.a.instead.at[0].place), "b-rack-2");
 	assert_false(a.a.instead.at[0].whole);
