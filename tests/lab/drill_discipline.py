@@ -91,8 +91,11 @@ def without_servers(cluster: Cluster, settings: list[Setting]) -> Iterator[None]
         patches.enter_context(mock.patch('socket.socket', side_effect=OSError))
         patches.enter_context(mock.patch.object(cluster, 'ask', ask, create=True))
         for module in list(sys.modules.values()):
-            if str(getattr(module, '__file__', '')).startswith(HERE) and hasattr(module, 'retry'):
+            is_ours = str(getattr(module, '__file__', '')).startswith(HERE)
+            if is_ours and hasattr(module, 'retry'):
                 patches.enter_context(mock.patch.object(module, 'retry', try_once))
+            if is_ours and getattr(module, 'PROGRAMS', None) == []:      # PostgreSQL isn't installed
+                patches.enter_context(mock.patch.object(module, 'PROGRAMS', ['/usr/bin']))
         yield
 
 
