@@ -1031,3 +1031,20 @@
 
          ─ Nothing real is touched. ───────────────────────────────
          Enter open   ? help   Esc back
+
+- name: the-grid-has-room-for-what-a-service-waits-for
+  why: The column is planned for the words that it shows, so a short name isn't cut.
+  yaml: |
+    faultline: 1
+    levels: [region, zone, datacenter, rack]
+    topology:
+      us: {us-a: {dc1: [r1, r2], dc2: [r3]}, us-b: {dc3: [r4, r5]}, us-c: {dc4: [r6]}}
+      eu: {eu-a: {dc5: [r7, r8]}}
+    services:
+      zk: {system: zookeeper, replicas: [r1, r2, r4]}
+      billing: {system: postgres-streaming, replicas: [r2, r7], lag: 5s}
+      events: {system: kafka, shards: {p0: [r1, r2, r5], p1: [r3, r4, r6]}}
+      api: {system: stateless, replicas: [r1, r4, r6], needs: [billing]}
+  run: render FILE kill dc1 --size 100x24
+  exit: 0
+  text: ['api .* WAITS FOR billing']

@@ -27,7 +27,7 @@ enum {
 	SENTENCE_W = 37,         /* "down, may lose up to 30 s of writes" */
 	ROOMY_QUORUM_W = 21,     /* "2 up, needs 2 per AZ" */
 	LONGEST_QUORUM_W = 36,   /* "needs 2 in each region, one has 1" */
-	LONGEST_AWAITED = 14,    /* cells of a name after "WAITS: " that always fit */
+	LONGEST_AWAITED = 14,    /* cells of a name after "WAITS FOR " that always fit */
 };
 
 enum column_cut {
@@ -226,7 +226,8 @@ static int narrowest_state(const struct ui *ui, const struct column_form *form)
 static void plan_verdicts(struct grid_plan *p, const struct ui *ui, const struct column_form *form)
 {
 	const bool is_tight = form->cells >= CELL_MARKS_ONLY;
-	const int waits_w = is_tight ? 0 : text_cells("WAITS: ") + least(p->awaited_w, LONGEST_AWAITED);
+	const int waits_w = is_tight ? 0 :
+	                               text_cells("WAITS FOR ") + least(p->awaited_w, LONGEST_AWAITED);
 
 	p->is_stacked = is_stacked_grid(ui);
 	p->verdict_w[VERDICT_NOW] = larger(narrowest_state(ui, form), waits_w) + 1;
