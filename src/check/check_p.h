@@ -439,8 +439,11 @@ struct recovery_part {
 /* Returns the longest single part of the RTO in `o`, also among those of what it waits for. */
 struct recovery_part find_longest_part(const struct check *c, const struct finding_text *w,
                                        const struct outcome *o);
-/* Says in w->further_why if the product may survive these failures by recounting its votes. */
-void note_fixed_votes(const struct check *c, struct finding_text *w);
+/*
+ * Adds a line to w->causes if the service, or one that leads to the causes, may survive these
+ * failures by recounting its votes. The list is empty if its own replicas fail.
+ */
+void note_fixed_votes(const struct check *c, const root_cause_list *causes, struct finding_text *w);
 /*
  * Writes the result of find_root_causes() into `w` as `why` lines. Causes that are dependencies
  * also go into w->fault for the adviser, so call set_fault() first.

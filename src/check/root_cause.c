@@ -192,15 +192,38 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
 
 /* ---- votes that the product would count anew ---- */
 
-void note_fixed_votes(const struct check *c, struct finding_text *w)
+/* Returns [nservices], to be freed: the current service, the causes, and those between them. */
+static bool *mark_chain_to_causes(const struct check *c, const root_cause_list *causes)
+{
+	CLEANUP(free_pointer) bool *is_needed = xcalloc(c->m->nservices, sizeof(*is_needed));
+	bool *is_in_chain = xcalloc(c->m->nservices, sizeof(*is_in_chain));
+
+	is_needed[c->service] = true;
+	services_mark_dependencies(c->m, is_needed);
+	VEC_EACH(cause, causes)
+		is_in_chain[cause->service] = true;
+	services_mark_dependents(c->m, is_in_chain);
+	for (uint32_t service = 0; service < c->m->nservices; service++)
+		is_in_chain[service] &= is_needed[service];
+	is_in_chain[c->service] = true;
+	return is_in_chain;
+}
+
+void note_fixed_votes(const struct check *c, const root_cause_list *causes, struct finding_text *w)
 {
 	if (w->rounds.len < 2 || !model_has_fixed_votes(c->m))
 		return;
 	CLEANUP(sweep_end) struct sweep sweep = begin_trial(c, w);
+	CLEANUP(free_pointer) bool *is_in_chain = mark_chain_to_causes(c, causes);
 
-	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns)
-		if (!w->further_why.len && outage_rests_on_fixed_votes(sweep.state, u))
-			sb_add_phrase(&w->further_why, NULL, "this assumes that {text %s}", u->assumes);
+	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns) {
+		if (u->service == NO_SERVICE || !is_in_chain[u->service] ||
+		    !outage_rests_on_fixed_votes(sweep.state, u))
+			continue;
+		vec_push(&w->causes, TEXT(&c->diags->arena, sb_add_phrase, NULL,
+		                          "this assumes that {text %s}", u->assumes));
+		return;
+	}
 }
 
 /* ---- the longest part of a recovery ---- */

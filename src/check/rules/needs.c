@@ -113,7 +113,6 @@ static void report_need(const struct check *c, const struct survive_requirement 
 	set_need_failures(c, f, &w);
 	identify_need(c, requirement, target, f, &w);
 	find_root_causes(c, &w, target, &causes);
-	note_fixed_votes(c, &w);
 	struct missing_data missing = {0};
 	VEC_EACH(cause, &causes)
 		missing_data_merge(&missing, missing_data_of(&cause->why.outcome));
@@ -124,6 +123,7 @@ static void report_need(const struct check *c, const struct survive_requirement 
 	set_result(c, survive_item(c, requirement), REQUIREMENT_MISSED, "%s if %s", harm,
 	           sb_text(&w.when));
 	explain_need(c, requirement, target, f, &causes, &w);
+	note_fixed_votes(c, &causes, &w);
 	w.extent = measure_need(c, requirement, f);
 	report_text(c, code_of(target, f), requirement->pos, NULL, &w);
 }

@@ -84,7 +84,7 @@ static void describe_stop(const struct check *c, uint32_t shard, struct finding_
 	             &why);
 	describe_failure(c, shard, &s->broken_by[target], "stops", ret);
 	add_failure_reason(&ret->why, c, ret, &why, TARGET_WRITES);
-	note_fixed_votes(c, ret);
+	note_fixed_votes(c, &(root_cause_list){0}, ret);
 	set_fault(c, ret, AILMENT_OUTAGE, requirement_of(c));
 	identify_missed(c, shard, ret);
 	identify_outage(c, ret, &why.outcome);
