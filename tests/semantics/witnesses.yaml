@@ -451,3 +451,35 @@
   steps:
     - run: whatif FILE drain s3 then drain s2
       text: ['^outage', 'leaves cleanly']
+
+- name: one-data-site-is-named-in-any-order
+  why: A witness has no data, wherever it runs and wherever the list has it. Nor does a backup make a site.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [site, host]\ntopology: {a: [h1, h2, h3], b: [h4], c: [w]}\nservices:\n  store: {system: stretch-cluster, %s}\n' "$1" >case.yaml; }
+    for members in '{at: w, role: witness}, h1, h2' '{at: h3, role: witness}, h1, h2' 'h1, {at: w, role: witness}, h2' \
+        'h1, h2, {at: h4, role: backup}, {at: w, role: witness}'; do
+      with "site: site, replicas: [$members]"
+      run 1 check case.yaml
+      says 'all its data is in one site, and a witness has none'
+    done
+    for fields in 'ack: 3, replicas: [{at: w, role: witness}, h1, h4]' \
+        'site: site, ack: any, write: 4, replicas: [h1, h2, {at: w, role: witness}]' \
+        'site: host, write: 1, read: 1, ack: 4, replicas: [h1, b, {at: w, role: witness}]'; do
+      with "$fields"
+      run 1 check case.yaml
+      says 'it has 3 voting replicas'
+    done
+
+- name: even-votes-count-unless-two-sites-have-a-witness
+  why: >-
+    Without a witness, or with any other number of sites, only the votes count (docs/reference/custom-systems.md, Two sites and
+    a witness). The arbiter of a cluster that isn't stretched is one more vote, too.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [site, host]\ntopology: {a: [h1, h2], b: [h3, h4], c: [h5], d: [w]}\nservices:\n  db: {system: %s, replicas: [%s]}\n' "$1" "$2" >case.yaml; }
+    is_even() { with "$@"; run 0 check case.yaml; says "'db' has an even number of voters"; }
+    is_even stretch-cluster 'h1, h2, h3, h4'
+    is_even stretch-cluster 'h1, h3, h5, {at: w, role: witness}'
+    is_even mongodb 'h1, h2, h3, {at: w, role: arbiter}'
+    with stretch-cluster '{at: w, role: witness}, h1, h2, h3, {at: h5, role: backup}'
+    run 0 check case.yaml
+    lacks 'even number'

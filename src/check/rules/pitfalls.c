@@ -36,16 +36,25 @@ static uint32_t count_answering(const struct placement_class *f, int e)
 	return n;
 }
 
-/* Returns whether all data of a stretched cluster is in one domain of the level of its sites. */
-static bool has_one_data_site(const struct check *c, const struct placement_class *f)
+/* Counts the sites of a stretched cluster. Returns 0 for others, or if a copy is in no site. */
+static uint32_t count_data_sites(const struct semantics *sem, const struct placement_class *f)
 {
-	const uint8_t level = c->sv->sem.stretched_over;
+	if (!sem->stretched_over)
+		return 0;
+	CLEANUP(free_pointer) bool *is_counted = xcalloc(f->n, sizeof(*is_counted));
+	uint32_t n = 0;
 
-	for (uint16_t i = 1; level && i < f->n; i++)
-		if (role_info[f->roles[i]].votes && role_info[f->roles[i]].holds_data &&
-		    placement_class_first_in_domain(f, level, i) != 0)
-			return false;
-	return level;
+	for (uint16_t i = 0; i < f->n; i++) {
+		const uint16_t site = placement_class_first_in_domain(f, sem->stretched_over, i);
+
+		if (!role_info[f->roles[i]].votes || !role_info[f->roles[i]].holds_data)
+			continue;
+		if (site == IN_NO_DOMAIN)
+			return 0;
+		n += !is_counted[site];
+		is_counted[site] = true;
+	}
+	return n;
 }
 
 static void explain_single_site(const struct check *c, struct finding_text *ret)
@@ -88,7 +97,7 @@ static void describe_impossible(const struct check *c, uint32_t shard, struct fi
 		explain_quorum_of_primary(ret);
 		return;
 	}
-	if (e == EXPR_ACK && has_one_data_site(c, fp)) {
+	if (e == EXPR_ACK && count_data_sites(&c->sv->sem, fp) == 1) {
 		explain_single_site(c, ret);
 		return;
 	}
@@ -139,7 +148,7 @@ static bool has_local_quorums(const struct check *c, const struct placement_clas
 /* Returns whether a witness breaks the tie between sites that vote as a whole. */
 static bool has_witness_for_sites(const struct semantics *sem, const struct placement_class *f)
 {
-	return sem->stretched_over && memchr(f->roles, ROLE_ARBITER, f->n);
+	return count_data_sites(sem, f) == 2 && memchr(f->roles, ROLE_ARBITER, f->n);
 }
 
 /*
