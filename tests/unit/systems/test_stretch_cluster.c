@@ -1,4 +1,4 @@
-/* Tests stretch-cluster with every failure of two to four hosts in each site, and the witness. */
+/* Tests stretch-cluster with every failure of up to four hosts in each site, and any witness. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -11,28 +11,64 @@
 
 enum answer { STOPS, IN_DOUBT, RUNS };
 
-/* The hosts of each site, and how many of them are up. The witness is a third site of one. */
+/* The hosts of each site, and how many of them are up. The witness, if any, is a third site. */
 struct census {
 	uint32_t hosts[3], up[3];
 };
 
-static enum answer expected_answer(const struct census *c)
+/* The two ways to count a census. */
+struct counts {
+	uint32_t hosts, hosts_up, sites, sites_up; /* a site is up with most of its hosts */
+	uint32_t whole_sites, partial_sites;
+};
+
+static struct counts counts_of(const struct census *c)
 {
-	uint32_t hosts = 0, up = 0, sites = 0;
-	bool has_partial_site = false;
+	struct counts n = {0};
 
 	for (int i = 0; i < 3; i++) {
-		hosts += c->hosts[i];
-		up += c->up[i];
-		sites += 2 * c->up[i] > c->hosts[i];
-		has_partial_site |= c->up[i] && c->up[i] < c->hosts[i];
+		if (!c->hosts[i])
+			continue;
+		n.hosts += c->hosts[i];
+		n.hosts_up += c->up[i];
+		n.sites++;
+		n.sites_up += 2 * c->up[i] > c->hosts[i];
+		n.whole_sites += c->up[i] == c->hosts[i];
+		n.partial_sites += c->up[i] && c->up[i] < c->hosts[i];
 	}
-	const enum answer by_hosts = 2 * up > hosts ? RUNS : STOPS;
-	const enum answer by_sites = sites >= 2 ? RUNS : STOPS;
+	return n;
+}
 
-	if (!has_partial_site)
-		return by_sites;
+static enum answer answer_by_hosts(struct counts n)
+{
+	return 2 * n.hosts_up > n.hosts ? RUNS : STOPS;
+}
+
+/* Follows the table in docs/reference/custom-systems.md, Two sites and a witness. */
+static enum answer expected_answer(const struct census *c)
+{
+	const struct counts n = counts_of(c);
+	const enum answer by_hosts = answer_by_hosts(n), by_sites = n.sites_up >= 2 ? RUNS : STOPS;
+
+	if (n.whole_sites >= 2)
+		return RUNS;
+	if (n.whole_sites + n.partial_sites < 2)
+		return STOPS;
 	return c->hosts[0] == c->hosts[1] || by_hosts == by_sites ? by_hosts : IN_DOUBT;
+}
+
+/* Hosts are shown if they explain the result, unless sites of unequal size are whole or gone. */
+static bool shows_right_count(const struct state *s, const struct census *c)
+{
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, 0);
+	const struct term_result *shown = why.write.tallies;
+	const struct counts n = counts_of(c);
+	const bool hosts_agree = (expected_answer(c) == STOPS) == (answer_by_hosts(n) == STOPS);
+
+	if (hosts_agree && (c->hosts[0] == c->hosts[1] || n.partial_sites))
+		return !shown->counts_sites && shown->have == n.hosts_up && shown->of == n.hosts;
+	return shown->counts_sites && shown->have == n.sites_up && shown->need == 2 &&
+	       shown->of == n.sites;
 }
 
 static enum answer answer_in(const struct state *s)
@@ -64,27 +100,35 @@ static void try_failure(const struct analysed *f, struct census c, uint32_t fail
 	if (found != expected || (has_whole_site && state_outcome(s, 0)->loss.verdict != DATA_SAFE))
 		fail_msg("%u of %u, %u of %u and %u witness: answer %d instead of %d, or a loss", c.up[0],
 		         c.hosts[0], c.up[1], c.hosts[1], c.up[2], found, expected);
+	if (!shows_right_count(s, &c))
+		fail_msg("%u of %u, %u of %u and %u of %u witnesses: the wrong count is shown", c.up[0],
+		         c.hosts[0], c.up[1], c.hosts[1], c.up[2], c.hosts[2]);
 	state_free(s);
+}
+
+static void try_each_failure(uint32_t a, uint32_t b, bool has_witness)
+{
+	CLEANUP(sb_release) struct strbuf yaml = {0};
+	struct analysed f;
+
+	sb_addf(&yaml,
+	        "faultline: 1\nlevels: [site, host]\n"
+	        "topology: {a: [a(1..%u)], b: [b(1..%u)], c: [w]}\n"
+	        "services: {s: {system: stretch-cluster, replicas: [a(1..%u), b(1..%u)%s]}}\n",
+	        a, b, a, b, has_witness ? ", {at: w, role: witness}" : "");
+	analysed_healthy(&f, sb_text(&yaml));
+	for (uint32_t failed = 0; failed < 1u << (a + b + has_witness); failed++)
+		try_failure(&f, (struct census){.hosts = {a, b, has_witness}}, failed);
+	analysed_end(&f);
 }
 
 static void every_failure__follows_the_rule_of_two_sites(void **state)
 {
 	(void)state;
-	for (uint32_t a = 2; a <= 4; a++)
-		for (uint32_t b = 2; b <= 4; b++) {
-			CLEANUP(sb_release) struct strbuf yaml = {0};
-			struct analysed f;
-
-			sb_addf(&yaml,
-			        "faultline: 1\nlevels: [site, host]\n"
-			        "topology: {a: [a(1..%u)], b: [b(1..%u)], c: [w]}\n"
-			        "services: {s: {system: stretch-cluster,\n"
-			        "  replicas: [a(1..%u), b(1..%u), {at: w, role: witness}]}}\n",
-			        a, b, a, b);
-			analysed_healthy(&f, sb_text(&yaml));
-			for (uint32_t failed = 0; failed < 1u << (a + b + 1); failed++)
-				try_failure(&f, (struct census){.hosts = {a, b, 1}}, failed);
-			analysed_end(&f);
+	for (uint32_t a = 1; a <= 4; a++)
+		for (uint32_t b = 1; b <= 4; b++) {
+			try_each_failure(a, b, true);
+			try_each_failure(a, b, false);
 		}
 }
 
