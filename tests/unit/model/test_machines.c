@@ -88,6 +88,44 @@ static void a_service_with_one_shard__keeps_its_machines_to_itself(void **state)
 	assert_uses(mongo, "config", "uudddu");
 }
 
+/* ---- backups and witnesses ---- */
+
+static void a_common_place_for_backups__makes_no_cluster(void **state)
+{
+	static const char two[] = "  a: {system: etcd, replicas: [n1, n2, {at: n5, role: backup}]}\n"
+							  "  b: {system: etcd, replicas: [n3, n4, {at: n5, role: backup}]}\n"
+							  "  c: {system: etcd, replicas: [n6]}\n";
+
+	(void)state;
+	assert_uses(two, "a", "uuddud");
+	assert_uses(two, "b", "dduuud");
+	assert_uses(two, "c", "dddddu");
+}
+
+static void a_witness_beside_another_cluster__gives_no_right_to_its_machines(void **state)
+{
+	static const char two[] =
+		"  a: {system: mongodb, replicas: [n1, n2, {at: n3, role: arbiter}]}\n"
+		"  b: {system: mongodb, replicas: [n3, n4]}\n";
+
+	(void)state;
+	assert_uses(two, "a", "uudduu");
+	assert_uses(two, "b", "dduuuu");
+}
+
+static void a_backup_beside_another_system__makes_no_neighbors(void **state)
+{
+	static const char two[] = "  a: {system: etcd, replicas: [n1, n2, {at: n3, role: backup}]}\n"
+							  "  b: {system: postgres-patroni, replicas: [n3, n4]}\n";
+
+	(void)state;
+	assert_uses(two, "a", "uud-uu");
+	assert_uses(two, "b", "--uuuu");
+	assert_uses("  a: {system: etcd, replicas: [n1, n2, {at: n5, role: backup}]}\n"
+	            "  b: {system: postgres-patroni, replicas: [n3, n4]}\n",
+	            "b", "--uu-u");
+}
+
 /* ---- random services ---- */
 
 static const char *const systems[] = {"kafka", "etcd", "postgres-patroni", "load-balancer"};
@@ -175,6 +213,9 @@ int main(void)
 		cmocka_unit_test(a_common_neighbor__is_not_enough),
 		cmocka_unit_test(another_cluster_of_the_system__is_the_last_choice),
 		cmocka_unit_test(a_service_with_one_shard__keeps_its_machines_to_itself),
+		cmocka_unit_test(a_common_place_for_backups__makes_no_cluster),
+		cmocka_unit_test(a_witness_beside_another_cluster__gives_no_right_to_its_machines),
+		cmocka_unit_test(a_backup_beside_another_system__makes_no_neighbors),
 		cmocka_unit_test(random_services__follow_the_rule),
 	};
 
