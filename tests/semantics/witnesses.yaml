@@ -483,3 +483,94 @@
     with stretch-cluster '{at: w, role: witness}, h1, h2, h3, {at: h5, role: backup}'
     run 0 check case.yaml
     lacks 'even number'
+
+- name: sites-of-a-custom-system-vote-too
+  why: Only `stretched_over` names the level here. Two whole parties are a quorum, although they have three of seven votes.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [h1, h2, h3, h4], b: [h5, h6], c: [w]}
+    systems: {mirror: {stretched_over: site, ack: any}}
+    services:
+      store: {system: mirror, replicas: [h(1..6), {at: w, role: arbiter}]}
+  run: whatif FILE kill a --format json
+  groups: [{service: store, name: store, writes: 'yes'}]
+
+- name: failover-mode-must-be-on-every-voter
+  why: The setting of one availability group says nothing about another, and neither does another setting.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [p, p2], b: [s, s2], c: [w]}
+    services:
+      groups:
+        system: sqlserver-ag
+        shards:
+          stated: [{at: p, failover_mode: AUTOMATIC}, {at: s, failover_mode: AUTOMATIC}, {at: w, role: witness}]
+          unstated: [p2, s2, {at: w, role: witness}]
+        survive: [site]
+      other:
+        system: sqlserver-ag
+        replicas: [{at: p, version: 2022}, {at: s, version: 2022}, {at: w, role: witness}]
+        survive: [site]
+  run: check FILE
+  text: ['2 of 2 requirements are in doubt', "doesn't set 'failover_mode'"]
+
+- name: any-tiebreaker-makes-a-primary-need-its-majority
+  why: The quorum device has no data, whatever the file calls it. Without one, the file names no third vote.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [p], b: [s], c: [w]}
+    services:
+      arbiter: {system: db2-hadr, failover: auto, replicas: [p, s, {at: w, role: arbiter}]}
+      pair: {system: db2-hadr, failover: auto, replicas: [p, s]}
+      backed: {system: db2-hadr, failover: auto, replicas: [p, s, {at: w, role: backup}]}
+  run: whatif FILE kill s w --format json
+  groups: [{service: arbiter, name: arbiter, writes: 'no'}, {service: pair, name: pair, writes: 'yes'},
+    {service: backed, name: backed, writes: 'yes'}]
+
+- name: stated-fencing-outranks-what-a-product-implies
+  why: A system of the file says what its primary does alone.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [p], b: [s], c: [w]}
+    systems:
+      unfenced: {like: data-guard, fencing: none}
+      usual: {like: data-guard}
+    services:
+      alone: {system: unfenced, failover: auto, replicas: [p, s, {at: w, role: witness}]}
+      stalls: {system: usual, failover: auto, replicas: [p, s, {at: w, role: witness}]}
+  run: whatif FILE kill s w --format json
+  groups: [{service: alone, name: alone, writes: 'yes'}, {service: stalls, name: stalls, writes: 'no'}]
+
+- name: only-standbys-are-further-data-guard-standbys
+  why: A standby counts with or without its role in the file, and a backup is none.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [site, host]\ntopology: {a: [p], b: [s, s2], c: [w]}\nservices:\n  db: {system: data-guard, failover: auto, replicas: [p, s, {at: s2, role: %s}, {at: w, role: witness}]}\n' "$1" >case.yaml; }
+    with standby
+    run 0 whatif case.yaml kill s
+    says 'only the target'
+    with backup
+    run 0 whatif case.yaml kill s
+    lacks 'only the target'
+
+- name: only-products-that-recount-are-said-to
+  why: Raft keeps its votes. Where the file has the votes follow the members, the answer has recounted them already.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [a1, a2, a3, b1, b2, b3, b4]
+    services:
+      kv: {system: raft, replicas: [a1, a2, a3]}
+      disk: {system: drbd, quorum: majority, electorate: live, replicas: [b1, b2, b3, b4]}
+  steps:
+    - run: whatif FILE drain a3 then drain a2
+      exit: 0
+      text: ['^outage']
+      not_text: [recounted]
+    - run: whatif FILE drain b4 then kill b2 b3
+      exit: 0
+      text: ['^outage']
+      not_text: [recounted]

@@ -89,3 +89,16 @@
       text: ['passed']
     - run: whatif FILE kill switch
       text: ['^degraded']
+
+- name: only-a-service-without-data-prefers-its-clients
+  why: >-
+    With fencing, one side goes on. A service with data doesn't know where its clients are, so that is the larger side.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2, a3], b: [b1]}
+    systems: {fenced: {leader: none, write: any, read: any, fencing: quorum}}
+    services:
+      store: {system: fenced, replicas: [b1, a1]}
+  run: whatif FILE isolate a
+  text: ['^cut off']
