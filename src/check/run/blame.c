@@ -1,6 +1,7 @@
 /* blame - the stage of `check` that finds the edits for which a hook refuses a change */
 #include "check/diff/file_version.h"
 #include "check/run/stages_p.h"
+#include "git/removed_files.h"
 #include "input/hook_range.h"
 #include "input/text_edits.h"
 #include "model/names.h"
@@ -9,6 +10,15 @@
 static uint64_t key_of_blamed(const struct diag *d)
 {
 	return hash_text(hash_text(hash_text(0, d->code), d->service), d->requirement);
+}
+
+/* Returns whether the change modifies the file, a part that it includes, or one of its exports. */
+static bool is_modified(const struct check_run *c, const struct source *source)
+{
+	for (uint16_t i = 0; i < source_nfiles(source); i++)
+		if (hook_modifies_file(c->affected.base, source_file(source, i)->name))
+			return true;
+	return false;
 }
 
 /* Keeps the edits behind the failing findings that `old` lacks. Returns whether it lacks all. */
@@ -41,7 +51,7 @@ static bool keep_edits_behind_findings(struct check_run *c, const struct checked
 			fails[service] = true;
 	}
 	fit_fixes_to_edit(c, file, old, &caused);
-	c->may_have_regression |= caused.len && edits->all.len;
+	c->may_have_regression |= caused.len && (edits->all.len || is_modified(c, file->source));
 	if (!caused.len)
 		vec_clear(&edits->all);
 	text_edits_keep_causes(edits, file->model, fails);
@@ -82,10 +92,11 @@ void suspect_regression(struct check_run *c, const struct checked_file *file)
 	if (!is_run_by_hook(c) || !checked_file_fails(file) || c->may_have_regression)
 		return;
 	/* a baseline has all that was found before this commit */
-	c->may_have_regression = has_baseline(c) && (hook_is_git() || hook_has_range());
-	for (uint16_t i = 0; i < source_nfiles(file->source) && !c->may_have_regression; i++)
-		c->may_have_regression = hook_modifies_file(c->affected.base,
-		                                            source_file(file->source, i)->name);
+	const bool is_all_new = has_baseline(c) && (hook_is_git() || hook_has_range());
+
+	c->may_have_regression = is_all_new || is_modified(c, file->source) ||
+	                         git_find_renamed(affected_files_base_revision(&c->affected),
+	                                          file->source, &c->arena);
 }
 
 /* Returns false if a hook's text doesn't name edits, or there is no earlier version to compare. */
@@ -116,7 +127,7 @@ void blame_edits(struct check_run *c, struct diag_list *findings, struct checked
 	}
 	text_edits_find((struct edited_text){&old.source, old.prefix},
 	                (struct edited_text){file->source, 0}, NULL, &edits);
-	if (file->model && (edits.all.len || hook_is_git()))
+	if (file->model && (edits.all.len || hook_is_git() || is_modified(c, file->source)))
 		is_all_new = keep_edits_behind_findings(c, file, &old, &edits);
 	else
 		keep_edits_behind_errors(file, old.model, findings, &edits);

@@ -34,7 +34,7 @@ static void add_merged_form(struct file_findings *f)
 static void record_findings(struct check_run *c, struct checked_file file,
                             const struct file_findings *f)
 {
-	const enum finding_form form = f->forms[FORM_MERGED].exists ? FORM_MERGED : FORM_BY_SHARD;
+	const enum finding_form form = preferred_form(f);
 	CLEANUP(file_findings_release) struct file_findings copy = {0};
 
 	if (!c->findings.journal || file.source->left_out) /* which is recorded as invalid */

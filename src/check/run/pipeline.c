@@ -39,7 +39,7 @@ static int check_model_of_file(struct check_run *c, const struct loaded_file *lo
 		file.edits = refused->edits;
 		file.edited_services = refused->edited_services;
 	} else {
-		blame_edits(c, &findings.forms[FORM_MERGED].diags, &file);
+		blame_edits(c, &findings.forms[preferred_form(&findings)].diags, &file);
 	}
 	render_file(c, &file, &findings);
 	return EXIT_OK;

@@ -84,6 +84,12 @@ struct file_findings {
 	struct finding_list forms[FINDING_FORMS];
 };
 
+/* Returns a form that exists: the merged one, if both do. */
+static inline enum finding_form preferred_form(const struct file_findings *f)
+{
+	return f->forms[FORM_MERGED].exists ? FORM_MERGED : FORM_BY_SHARD;
+}
+
 /* Creates the state and its analyses. Returns an exit status. Release `e` in any case. */
 int evaluation_begin(struct check_run *c, struct evaluation *e);
 void evaluation_release(struct evaluation *e);
