@@ -252,9 +252,18 @@ static bool has_level_column(const struct table_of *t, const char *level)
 	return false;
 }
 
+/* Returns whether a column is a level with this name, or has it as its heading and will be one. */
+static bool is_level_name_taken(const struct table_of *t, const char *level)
+{
+	VEC_EACH(column, &t->columns)
+		if (column->use == COLUMN_UNUSED && slice_is(column->heading, level))
+			return true;
+	return has_level_column(t, level);
+}
+
 /*
  * Sets the purpose of columns with known headings. If two headings mean the same level, such as
- * "Data Center" and "Site", the second one keeps its own name.
+ * "Data Center" and "Site", only one gets its usual name.
  */
 static void choose_known_columns(struct table_of *t)
 {
@@ -263,8 +272,9 @@ static void choose_known_columns(struct table_of *t)
 			continue;
 		column->set_by_user = level_set_by_user(t->r, column->heading);
 		if (column->set_by_user || column->usual) {
-			column->level = column->set_by_user || has_level_column(t, column->usual) ?
-			                inv_copy_text(t->r, column->heading) : column->usual;
+			column->level = column->set_by_user || is_level_name_taken(t, column->usual) ?
+			                    inv_copy_text(t->r, column->heading) :
+			                    column->usual;
 			column->use = COLUMN_LEVEL;
 		} else if (is_heading_of(column->heading, ALIAS_HEADING)) {
 			column->use = COLUMN_ALIAS;

@@ -87,3 +87,12 @@
       exit: 1
       text: ["can't read this text"]
       not_text: [indented]
+
+- name: two-headings-for-one-level-are-two-levels
+  why: Both headings mean a datacenter. d1 and d2 are on one site, so they fail together.
+  files:
+    machines.csv: "region,site,dc,node\neu,s1,d1,n1\neu,s1,d2,n2\neu,s2,d3,n3\n"
+  run: import machines.csv
+  exit: 0
+  text: ['levels: \[region, site, dc, node\]']
+  not_text: [two locations]
