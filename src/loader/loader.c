@@ -623,7 +623,7 @@ static enum load_result read_source(struct source *source, struct load_request h
 	return result;
 }
 
-/* Reads a file, and again if the exports of its topology have other levels than it has. */
+/* Reads a file, and again if the exports of its topology don't give the levels that it has. */
 static enum load_result load_once(struct source *source, struct load_request how,
                                   struct diag_list *diags, struct model **ret_model)
 {

@@ -139,6 +139,7 @@ struct loader {
 	struct src_pos levels_pos;              /* position of `levels`; line 0 if not set yet */
 	struct src_pos indented_levels;         /* position of `levels` in `topology`, or line 0 */
 	struct imported_levels imported_levels; /* `n` is 0 without an imported topology */
+	bool lacks_imported_topology;           /* its exports can't be imported */
 	struct own_levels *own_levels;
 	struct table siblings;                  /* maps parent and name to a domain */
 	/* position of the first domain at each level; line 0 if there is none */

@@ -107,11 +107,14 @@ void check_imported_levels(struct loader *l)
 		load_error_hint(&l->errors, d, "start it in the first column, above 'topology'");
 	}
 	const struct model *m = l->builder.model;
+	const bool differ = l->imported_levels.n &&
+	                    !same_levels(&l->imported_levels, m->levels, m->nlevels);
+	/* only the file's last level may say which column of a table has the machines */
+	const bool may_need_levels = l->lacks_imported_topology && l->levels_pos.line;
 
-	if (!l->imported_levels.n || same_levels(&l->imported_levels, m->levels, m->nlevels))
-		return;
-	report_imported_levels(l, m->levels, m->nlevels, l->levels_pos);
-	if (!l->own_levels->n)
+	if (differ)
+		report_imported_levels(l, m->levels, m->nlevels, l->levels_pos);
+	if ((differ || may_need_levels) && !l->own_levels->n)
 		ask_for_own_levels(l);
 }
 
@@ -353,6 +356,7 @@ static void import_topology(struct loader *l)
 		import_topology_unknowns(l, imported, ids);
 	} else {
 		l->errors.incomplete = true;
+		l->lacks_imported_topology = true;
 	}
 	import_release(imported);
 }

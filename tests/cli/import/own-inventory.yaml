@@ -96,3 +96,15 @@
   exit: 0
   text: ['levels: \[region, site, dc, node\]']
   not_text: [two locations]
+
+- name: from-finds-the-machines-by-the-last-level
+  why: Alone, the table has no heading that means a machine.
+  files:
+    machines.csv: "zone,box\na,db1\na,db2\nb,db3\n"
+  yaml: |
+    faultline: 1
+    levels: [zone, box]
+    topology: {from: machines.csv}
+    services: {db: {system: etcd, replicas: [db1, db2, db3]}}
+  run: whatif FILE kill a --format json
+  groups: [{service: db, name: db, replicas: 3, live: 1}]
