@@ -97,6 +97,90 @@
   text: ['levels: \[region, site, dc, node\]']
   not_text: [two locations]
 
+- name: from-takes-addresses-from-other-columns
+  why: >-
+    The second table only knows the machines by their addresses, which stay other names for them. The hypervisors are no level
+    of this file, so the note lists them.
+  files:
+    machines.csv: "rack,hypervisor,vm,ip\nr1,h1,db1,10.0.0.1\nr2,h2,db2,10.0.0.2\nr3,h3,db3,10.0.0.3\n"
+    zones.csv: "zone,node\na,10.0.0.1\na,10.0.0.2\nb,10.0.0.3\n"
+  yaml: |
+    faultline: 1
+    levels: [zone, rack, vm]
+    topology: {from: [machines.csv, zones.csv]}
+    services: {db: {system: etcd, replicas: [db1, db2, db3]}}
+  steps:
+    - run: whatif FILE kill a --format json
+      groups: [{service: db, name: db, replicas: 3, live: 1}]
+    - run: check FILE
+      exit: 0
+      text: ["doesn't list are skipped: hypervisor, ip\\b"]
+
+- name: from-keeps-the-machines-of-a-table-of-replicas
+  why: Its column 'node' says where each replica is, so the last level's heading doesn't choose another one.
+  files:
+    replicas.csv: "group,zone,rack,node,asset\ndb,a,r1,db1,x1\ndb,b,r2,db2,x2\ndb,c,r3,db3,x3\n"
+  yaml: |
+    faultline: 1
+    levels: [zone, asset]
+    topology: {from: replicas.csv}
+    services: {db: {system: etcd, replicas: [db1, db2, db3]}}
+  run: whatif FILE kill a --format json
+  groups: [{service: db, name: db, replicas: 3, live: 2}]
+
+- name: from-reports-each-error-once
+  why: A file is read twice if the table alone doesn't give its levels. A 'from' that names no file has one mistake.
+  files:
+    machines.csv: "zone,rack,node\na,r1,db1\nb,r2,db2\n"
+    twice.yaml: |
+      faultline: 1
+      tilte: shop
+      levels: [zone, node]
+      topology: {from: machines.csv}
+    empty.yaml: |
+      faultline: 1
+      topology:
+        from:
+    other.yaml: |
+      faultline: 1
+      topology: {from: {kind: csv}}
+    none.yaml: |
+      faultline: 1
+      topology: {from: {file: []}}
+    cut.yaml: |
+      faultline: 1
+      topology:
+        from: {kind: csv
+    lost.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {from: lost.csv}
+  steps:
+    - {run: check twice.yaml, exit: 1, text: [tilte, 'failed: 1 error']}
+    - {run: check empty.yaml, exit: 1, text: ["'from' requires 'file'"]}
+    - {run: check other.yaml, exit: 1, text: ["'from' requires 'file'"]}
+    - {run: check none.yaml, exit: 1, text: [no machines, 'failed: 1 error']}
+    - {run: check cut.yaml, exit: 1, text: [FL001, 'failed: 1 error']}
+    - {run: check lost.yaml, exit: 1, text: [FL080, 'failed: 1 error']}
+
+- name: shard-can-be-called-from
+  why: Under 'shards', a list is the replicas of a shard.
+  yaml: |
+    faultline: 1
+    topology: [n1, n2, n3]
+    services: {db: {system: etcd, shards: {from: [n1, n2, n3]}}}
+  run: whatif FILE kill n1 --format json
+  groups: [{service: db, name: from, replicas: 3, live: 2}]
+
+- name: other-text-is-only-called-that-for-its-syntax
+  why: The first is YAML, so its error stays. The second is meant as a placement.
+  files:
+    valid.txt: "members: [a, b]\n"
+    ours.txt: "topology:\n\n      a: [n1]\n    b: [n2]\n"
+  steps:
+    - {run: check valid.txt, exit: 1, text: [neither a placement file nor a known export], not_text: ["can't read this text"]}
+    - {run: check ours.txt, exit: 1, text: [indented], not_text: ["can't read this text"]}
+
 - name: from-finds-the-machines-by-the-last-level
   why: Alone, the table has no heading that means a machine.
   files:
