@@ -173,3 +173,109 @@
       text: ['as-found:(?s:.*)w1']
     - run: whatif none.json kill w3 --format json
       groups: [{service: shop, name: shop, writes: 'no'}]
+
+- name: identity-former-peers-without-ids
+  why: A list without the column ID has the IDs under Node, but "(unknown)" is none. Two of five votes are gone.
+  files:
+    peers.txt: |
+      Node       Address        State     Voter
+      v1         10.0.0.1:8201  leader    true
+      v2         10.0.0.2:8201  follower  true
+      v3         10.0.0.3:8201  follower  true
+      (unknown)  10.0.0.4:8201  follower  true
+      (unknown)  10.0.0.5:8201  follower  true
+  run: whatif peers.txt kill v3 --format json
+  groups: [{service: vault, name: vault, replicas: 5, live: 2, writes: 'no'}]
+
+- name: only-a-line-from-the-same-screen-shows-its-width
+  why: >-
+    The line of payments has 120 columns. A longer line counts wherever the same command printed it, but not if it has tabs,
+    which no screen has, or if it is the next command.
+  shell: |
+    topic() { # NAME CONFIGS
+      printf 'Topic: %-24s TopicId: AAAAAAAAAAAAAAAAAAAAAw PartitionCount: 1       ReplicationFactor: 3    Configs:%s\n' "$1" "$2"
+      printf '        Topic: %-24s Partition: 0    Leader: 1       Replicas: 1,2,3 Isr: 1,2,3\n' "$1"
+    }
+    payments() { topic payments ''; }
+    audit() { topic audit ' cleanup.policy=compact,segment.bytes=104857600'; }
+    next_command() { echo "kafka-topics.sh --describe --bootstrap-server $(seq -s, -f 'kafka-%g.example.net:9092' 5)"; }
+    clipped() { # COMMAND...
+      for print in "$@"; do $print; done >topics.txt
+      run 0 import topics.txt
+      says broker-3
+      grep -q 'is cut short' "$out"
+    }
+    audit_with_tabs() { audit | sed 's/  *\([A-Z]\)/\t\1/g'; }
+    clipped payments next_command audit
+    clipped audit next_command payments
+    clipped payments audit_with_tabs
+    not clipped audit payments
+    not clipped payments audit next_command
+
+- name: filter-of-partitions-shows-the-least-minimum
+  why: >-
+    A partition is under the minimum with fewer replicas in sync, and at it with as many. Without a leader, Isr keeps its last
+    member whatever the minimum is. The topic's own line knows better.
+  shell: |
+    partition() { printf '\tTopic: pay\tPartition: %s\tLeader: %s\tReplicas: 1,2,3\tIsr: %s\n' "$@"; }
+    imported() { # OPTION, and the output on stdin
+      (echo "$ kafka-topics.sh --describe $1" && cat) >topics.txt
+      run 0 import topics.txt
+    }
+    partition 0 1 1 | imported --at-min-isr-partitions
+    says kafka-min1
+    partition 0 none 1,2 | imported --at-min-isr-partitions
+    says kafka-min2
+    partition 0 none 1 | imported --at-min-isr-partitions
+    says kafka-min-insync
+    lacks 'kafka-min[0-9]'
+    partition 0 1 1,2 | imported --under-replicated-partitions
+    says kafka-min-insync
+    lacks 'kafka-min[0-9]'
+    (partition 0 1 1,2 && partition 1 1 1) | imported --under-min-isr-partitions
+    says kafka-min3
+    (printf 'Topic: pay\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=3\n' && partition 0 1 1) |
+      imported --under-min-isr-partitions
+    says kafka-min3
+
+- name: clusterset-judges-each-cluster
+  why: >-
+    Only the primary cluster accepts writes, if it has members and a quorum. A replica cluster is a current copy if it replicates
+    and has a quorum itself. Either clusterRole or primaryCluster says which cluster is which.
+  files:
+    set.json: |
+      {"domainName": "shop",
+       "primaryCluster": "main",
+       "clusters": {
+        "backup": {"clusterRole": "REPLICA", "globalStatus": "OK", "status": "OK", "topology": {
+          "w1:3306": {"address": "w1:3306", "memberRole": "PRIMARY", "mode": "R/O", "status": "ONLINE"}}},
+        "main": {"clusterRole": "PRIMARY", "globalStatus": "OK", "status": "OK", "topology": {
+          "e1:3306": {"address": "e1:3306", "memberRole": "PRIMARY", "mode": "R/W", "status": "ONLINE", "readReplicas": {
+            "e2:3306": {"address": "e2:3306", "status": "ONLINE"}}}
+        }}}}
+  shell: |
+    imported() { # SED_SCRIPT
+      sed "$1" set.json >changed.json
+      run 0 import changed.json
+    }
+    healthy() {
+      imported "$1"
+      says '- e1$'
+      says 'at: w1, role: standby'
+      lacks 'as-found\|doubts:\|without members\|not in sync'
+    }
+    healthy ''
+    healthy /primaryCluster/d
+    healthy 's/"clusterRole": "[A-Z]*",//'
+    healthy '/"main": /s/"globalStatus": "OK"/"globalStatus": "UNKNOWN"/'
+    imported '/primaryCluster/d; s/"clusterRole": "[A-Z]*",//'
+    says "lacks the field 'clusterRole'"
+    imported '/"backup"/s/"status": "OK"/"status": "NO_QUORUM"/'
+    says '- stop shop w1$'
+    imported '/w1:3306/s/ONLINE/RECOVERING/'
+    says '- stop shop w1$'
+    imported '/"main": /s/"status": "OK"/"status": "FENCED_WRITES"/'
+    says '- stop shop$'
+    imported '/e[12]:3306/d'
+    says '1 cluster is listed without members'
+    says '- stop shop$'
