@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/can/maintenance_p.h"
+#include "analysis/can/network_steps.h"
 #include "analysis/drain_harm_p.h"
 #include "analysis/unknowns/joint_trials_p.h"
 #include "analysis/unknowns/trials_p.h"
@@ -138,34 +139,52 @@ static struct round round_aimed_at(const struct unknown_check *c, const struct r
 	return r;
 }
 
-static bool cuts_off_replica(const struct model *m, const struct step *step, uint32_t shard)
+static bool is_at_either_end(const struct model *m, const struct action *a, domain_id d)
 {
-	ARRAY_EACH(a, step->actions, step->nactions)
+	return place_covers(m, a->place, d) || (a->verb == VERB_CUT && place_covers(m, a->other, d));
+}
+
+/* Only replicas that may be up count. `whole` is a step from step_with_lost_supplies(). */
+static bool cuts_off_replica(const struct unknown_check *c, const struct round *r,
+                             const struct step *whole, uint32_t shard)
+{
+	const struct model *m = engine_model(state_engine(r->state));
+
+	ARRAY_EACH(a, whole->actions, whole->nactions)
 		ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
-			if (((a->verb == VERB_ISOLATE || a->verb == VERB_CUT) &&
-			     place_covers(m, a->place, *place)) ||
-			    (a->verb == VERB_CUT && place_covers(m, a->other, *place)))
+			if (is_at_either_end(m, a, *place) &&
+			    (!state_gone(c->start, *place) || round_changes(r, CHANGES_STATES)))
 				return true;
 	return false;
 }
 
+/* A quorum that the file lacks is assumed to run. */
+static bool runs_as_stated(const struct unknown_check *c, uint32_t shard)
+{
+	return shard >= c->m->nshards || outcome_is_running(state_outcome(c->start, shard));
+}
+
 /*
- * Adds the shards that several unknowns stop before the step, if it cuts off one of their replicas.
- * A partition does nothing to them in the round, but can stop them under fewer of the unknowns.
+ * Adds the shards that the round stops before the step, if the step cuts off one of their replicas.
+ * A partition does nothing to them in the round. But it can stop them in a milder case, in which
+ * fewer machines are down, or the copies are on other machines.
  */
 static void add_hidden_by_outage(const struct unknown_check *c, const struct round *r,
                                  const struct step *read, harmed_list *ret)
 {
-	if (r->unknowns.len < 2 || !round_changes(r, CHANGES_STATES) ||
-	    !protection_covers_target(&c->only, TARGET_WRITES))
-		return;
-	for (uint32_t shard = 0; shard < c->m->nshards; shard++) {
-		const uint32_t service = model_service_of(c->m, shard);
+	const struct model *m = engine_model(state_engine(r->state));
 
-		if (protection_covers_service(&c->only, service) && !may_stop(c->m, service) &&
-		    !outcome_is_running(state_outcome(r->state, shard)) &&
-		    outcome_is_running(state_outcome(c->start, shard)) &&
-		    cuts_off_replica(r->stated, read, shard))
+	if (!step_cuts_network(m, read) || !protection_covers_target(&c->only, TARGET_WRITES))
+		return;
+	CLEANUP(vec_release) read_actions actions = {0};
+	const struct step whole = step_with_lost_supplies(r->state, read, &actions);
+
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		const uint32_t service = model_service_of(m, shard);
+
+		if (protection_covers_service(&c->only, service) && !may_stop(m, service) &&
+		    !outcome_is_running(state_outcome(r->state, shard)) && runs_as_stated(c, shard) &&
+		    cuts_off_replica(c, r, &whole, shard))
 			vec_push(ret, (struct harmed_shard){.shard = shard, .harm = HARM_WRITES});
 	}
 }
