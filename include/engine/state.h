@@ -236,6 +236,8 @@ const struct cut *state_cuts(const struct state *s, size_t *ret_n);
 bool state_partitioned(const struct state *s);
 /* Returns whether two topology domains can reach each other. */
 bool state_connected(const struct state *s, domain_id a, domain_id b);
+/* Returns whether two topology domains are in one segment, so that they reach the same domains. */
+bool state_reach_alike(const struct state *s, domain_id a, domain_id b);
 
 /*
  * Returns the dependency that is down and keeps members of the shard from being added, replaced or

@@ -16,5 +16,7 @@ place_id action_end_at(const struct model *m, const struct action *a, domain_id 
 
 /* Returns whether a shard is CUT OFF in `after`, and wasn't in `before`. */
 bool shard_becomes_cut_off(const struct state *before, const struct state *after, uint32_t shard);
+/* Returns whether two machines of a shard are up, and reach each other only in `before`. */
+bool shard_becomes_divided(const struct state *before, const struct state *after, uint32_t shard);
 
 #endif

@@ -80,6 +80,17 @@ static bool takes_replica(const struct maintenance *x, const struct state *after
 	return state_outcome(after, shard)->live < state_outcome(x->settled, shard)->live;
 }
 
+/*
+ * Returns whether the step separates machines of a shard with `replication_factor`. Its outcome is
+ * that of the data with the fewest copies up, and so doesn't show that other data stops, too.
+ */
+static bool separates_other_copies(const struct maintenance *x, const struct state *after,
+                                   uint32_t shard)
+{
+	return shard_semantics(x->m, shard)->copies.n &&
+	       shard_becomes_divided(x->settled, after, shard);
+}
+
 /* A shard that is down already needs the replicas that are left to come back. */
 static enum shard_harm harm_to_failing(struct maintenance *x, uint32_t shard)
 {
@@ -88,7 +99,6 @@ static enum shard_harm harm_to_failing(struct maintenance *x, uint32_t shard)
 	return is_sound(state_outcome(x->healthy, shard)) ? HARM_REPAIR : HARM_UNUSABLE;
 }
 
-/* Returns whether a `cut` or an `isolate` is in effect. */
 /* Counts being cut off as a stop. No `may_lose` permits a planned split brain. */
 static void add_harm_of_partition(const struct maintenance *x, const struct state *after,
                                   struct harmed_shard *h)
@@ -116,7 +126,8 @@ static struct harmed_shard harm_to(struct maintenance *x, const struct state *af
 	                          h.flags, .may_stop = may_stop(x->m, service),
 	                          .may_lose = service_accepted_loss(x->m, service)};
 	if (!is_sound(step.was) || !target_holds(TARGET_DATA, step.was))
-		step.takes_replica = takes_replica(x, after, shard);
+		step.takes_replica = takes_replica(x, after, shard) ||
+		                     separates_other_copies(x, after, shard);
 	h.harm = maintenance_harm(&step, x->q->only);
 	if (h.harm == HARM_REPAIR)
 		h.harm = harm_to_failing(x, shard);

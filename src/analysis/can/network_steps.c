@@ -2,6 +2,7 @@
 #include "analysis/can/network_steps.h"
 
 #include "analysis/whatif/outcome_table.h"
+#include "base/mem.h"
 #include "model/topology.h"
 
 static bool action_cuts_network(const struct model *m, const struct action *a)
@@ -45,4 +46,29 @@ place_id action_end_at(const struct model *m, const struct action *a, domain_id 
 bool shard_becomes_cut_off(const struct state *before, const struct state *after, uint32_t shard)
 {
 	return shard_is_cut_off(after, shard) && !shard_is_cut_off(before, shard);
+}
+
+static bool has_alike(const struct state *before, const struct state *after,
+                      const place_list *machines, domain_id d)
+{
+	VEC_EACH(other, machines)
+		if (state_reach_alike(before, *other, d) && state_reach_alike(after, *other, d))
+			return true;
+	return false;
+}
+
+bool shard_becomes_divided(const struct state *before, const struct state *after, uint32_t shard)
+{
+	const struct model *m = engine_model(state_engine(after));
+	CLEANUP(vec_release) place_list unlike = {0}; /* stand for all machines so far */
+
+	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard)) {
+		if (state_gone(after, *d) || has_alike(before, after, &unlike, *d))
+			continue;
+		VEC_EACH(other, &unlike)
+			if (state_connected(before, *other, *d) && !state_connected(after, *other, *d))
+				return true;
+		vec_push(&unlike, *d);
+	}
+	return false;
 }

@@ -314,6 +314,11 @@ bool state_connected(const struct state *s, domain_id a, domain_id b)
 	                           segment_of(&s->segments, b));
 }
 
+bool state_reach_alike(const struct state *s, domain_id a, domain_id b)
+{
+	return segment_of(&s->segments, a) == segment_of(&s->segments, b);
+}
+
 struct engine *state_engine(const struct state *s)
 {
 	return s->engine;

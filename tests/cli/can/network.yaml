@@ -238,3 +238,31 @@
       exit: 1
       text: ['domains: \{dc1: \{mtbf']
       not_text: ['\[1y\]']
+
+- name: partition-of-a-cluster-that-is-partly-down
+  why: >
+    With a and b down, the data on a, c and d still works, and needs the link between c and d. The worst data,
+    on a, b and c, is the same with or without it.
+  yaml: |
+    faultline: 1
+    topology: [a, b, c, d, e, x, y]
+    services:
+      pool: {write: majority, read: majority, replication_factor: 3, replicas: [a, b, c, d, e]}
+    scenarios:
+      as-found: [kill a b]
+  steps:
+    - run: can FILE cut c d
+      exit: 1
+      text: ['\Ano:', 'pool is failing already']
+    - run: can FILE isolate e
+      exit: 1
+      text: ['\Ano:', 'pool is failing already']
+    - run: can FILE cut a c
+      exit: 0
+      text: ['\Ayes:']
+    - run: can FILE cut x y
+      exit: 0
+      text: ['\Ayes:']
+    - run: can FILE cut c x
+      exit: 0
+      text: ['\Ayes:']
