@@ -231,6 +231,8 @@ bool *services_behind_requirements(const struct model *m);
 uint32_t model_count_own_services(const struct model *m);
 /* Returns the service in the file that an implied one belongs to, or else the service itself. */
 uint32_t service_owner(const struct model *m, uint32_t service);
+/* Returns whether the file lists a standby in any shard of a service. */
+bool service_has_standby(const struct model *m, const struct service *sv);
 /*
  * Returns whether a service is implied, and only decides whether the replicas of its owner are up,
  * as "table (azs)" does for each region. People see only its effect on the owner.

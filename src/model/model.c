@@ -107,6 +107,14 @@ uint32_t service_owner(const struct model *m, uint32_t service)
 	return m->services[service].implied ? m->services[service].owner : service;
 }
 
+bool service_has_standby(const struct model *m, const struct service *sv)
+{
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (memchr(shard_roles(m, shard), ROLE_STANDBY, shard_size(m, shard)))
+			return true;
+	return false;
+}
+
 domain_id domain_at_level(const struct model *m, domain_id d, unsigned level)
 {
 	if (m->domains[d].level < level)

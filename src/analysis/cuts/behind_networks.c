@@ -1,13 +1,25 @@
 /* behind_networks - the failures that matter after a switch or a pair: see behind_networks_p.h */
 #include "analysis/cuts/behind_networks_p.h"
 
+/* Two sides can each have a majority in a domain of their own, but not in most domains. */
+static bool fits_one_side_only(const struct expr *quorum)
+{
+	ARRAY_EACH(term, quorum->terms, quorum->nterms)
+		if (term->count == COUNT_MAJORITY && term->scope != SCOPE_NUMBER &&
+		    term->scope != SCOPE_LOCAL)
+			return true;
+	return false;
+}
+
 /* Returns whether votes alone say which side of a partition goes on, or every side does. */
-static bool ignores_size_of_sides(const struct service *sv)
+static bool ignores_size_of_sides(const struct model *m, const struct service *sv)
 {
 	if (sv->unlisted_quorum || sv->sem.coordinator_detects || sv->sem.stretched_over)
 		return false;
-	return semantics_serve_on_each_side(&sv->sem) ||
-	       (semantics_need_majority(&sv->sem) && !sv->formulas && !sv->sem.has_fallback);
+	if (semantics_serve_on_each_side(&sv->sem))
+		return true;
+	return fits_one_side_only(&sv->sem.quorums.write) && !sv->formulas && !sv->sem.has_fallback &&
+	       !service_has_standby(m, sv);
 }
 
 static bool has_start_need(const struct service *sv)
@@ -30,7 +42,7 @@ void network_reach_begin(struct network_reach *r, struct analysis *a,
 		return;
 	list_needed(a, service, &services);
 	VEC_EACH(v, &services) {
-		r->sizes_decide |= !ignores_size_of_sides(&a->model->services[*v]);
+		r->sizes_decide |= !ignores_size_of_sides(a->model, &a->model->services[*v]);
 		may_wait |= a->start && has_start_need(&a->model->services[*v]);
 	}
 	r->applies = !may_wait;

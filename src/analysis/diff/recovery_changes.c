@@ -90,14 +90,6 @@ static void find_slow_recovery(struct diff *d, uint32_t service, enum diff_side 
 
 /* ---- impossible ---- */
 
-static bool lists_any_standby(const struct model *m, const struct service *sv)
-{
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (memchr(shard_roles(m, shard), ROLE_STANDBY, shard_size(m, shard)))
-			return true;
-	return false;
-}
-
 /* Adds a change if only this side has `failover: none`. Another system may have no use for one. */
 static void find_missing_failover(struct diff *d, uint32_t service, enum diff_side side)
 {
@@ -108,7 +100,7 @@ static void find_missing_failover(struct diff *d, uint32_t service, enum diff_si
 	if (own->sem.failover != FAILOVER_NONE || other->sem.failover == FAILOVER_NONE)
 		return;
 	if (strcmp(own->sem.system, other->sem.system) != 0 &&
-	    !lists_any_standby(diff_model(d, side), own))
+	    !service_has_standby(diff_model(d, side), own))
 		return;
 	c.at[side] = "no";
 	c.at[!side] = "yes";

@@ -473,6 +473,68 @@ static void networks_without_replicas__count_if_they_decide_the_larger_side(void
 	            TARGET_DATA, "shared", 2, true, "other own\n");
 }
 
+/* Compares the cut sets that have only shared domains, for each shard and target. */
+static void compare_shared_sets(const struct analysed *f)
+{
+	struct brute b = {.f = f, .levels = levels_named(f->model, "shared"), .max = MAX_BRUTE};
+
+	for (b.target = 0; b.target < TARGETS; b.target++) {
+		struct cut_finder *finder = cut_finder_new(f->analysis, b.target, &b.levels, b.max);
+
+		for (b.shard = 0; b.shard < f->model->nshards; b.shard++)
+			compare_shard(&b, finder, 0);
+		cut_finder_free(finder);
+	}
+}
+
+/*
+ * `own` isolates the rack r1, and `other` a zone without replicas. The sizes are such that the rack
+ * becomes the smaller side, an equal one, or the larger one. `app` notices which side goes on.
+ */
+static void compare_while_sides_tip(const char *db)
+{
+	for (unsigned spares = 5; spares <= 9; spares++) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct analysed f;
+
+		sb_addf(&yaml,
+		        "faultline: 1\nlevels: [az, rack, node]\ntopology:\n"
+		        "  a: {r1: [x1, x2, w, f(1..%u)], r2: [x3]}\n"
+		        "  b: {r3: [y(1..4)]}\n  c: {r4: [z(1..5)]}\n"
+		        "shared:\n  own: {effect: apart, members: [r1]}\n"
+		        "  other: {effect: apart, members: [c]}\n  feed: {members: [y2]}\n"
+		        "services:\n  db: {%s}\n"
+		        "  app: {system: stateless, replicas: [y1], needs: {db: pass}}\n",
+		        spares, db);
+		analysed_healthy(&f, sb_text(&yaml));
+		compare_shared_sets(&f);
+		analysed_end(&f);
+	}
+}
+
+static void quorums_that_two_sides_can_have__depend_on_other_networks(void **state)
+{
+	static const char *const services[] = {
+		"leader: none, write: 1, read: 1, replicas: [y1, x1]",
+		"leader: none, write: 1, read: 1, replicas: [x1, y1]",
+		"leader: none, write: majority in any az, replicas: [y1, x1]",
+		"leader: none, write: majority in local az, replicas: [y1, x1]",
+		"leader: none, write: '$(voters > 2 ? majority : 1)', read: 1, replicas: [y1, x1]",
+		"leader: none, write: majority, fallback: {after: 5s, write: 1, read: 1}, "
+		"replicas: [y1, x1]",
+		"leader: none, write: majority, failover: auto, "
+		"replicas: [y2, {at: y1, role: standby}, {at: x1, role: standby}]",
+		"leader: none, write: majority, ack: 2, stretched_over: az, "
+		"replicas: [y(1..4), x(1..3), {at: w, role: arbiter}]",
+		"system: redis-sentinel, replicas: [y1, x1]",
+		"system: redis-sentinel, replicas: [x1, y1]",
+	};
+
+	(void)state;
+	ARRAY_EACH(service, services, COUNT_OF(services))
+		compare_while_sides_tip(*service);
+}
+
 /* Returns the work for the cut sets of a service in three of many racks, each with a switch. */
 static uint64_t work_beside_racks(const char *service, uint32_t racks)
 {
@@ -690,6 +752,7 @@ int main(void)
 		cmocka_unit_test(machines_that_are_alike__are_simulated_once),
 		cmocka_unit_test(racks_with_switches__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(networks_without_replicas__count_if_they_decide_the_larger_side),
+		cmocka_unit_test(quorums_that_two_sides_can_have__depend_on_other_networks),
 		cmocka_unit_test(switches_of_other_racks__are_not_tried),
 		cmocka_unit_test(tolerances_and_supersets__follow_from_the_cut_sets),
 		cmocka_unit_test(damaged_models__have_tolerances_that_follow_from_the_cut_sets),
