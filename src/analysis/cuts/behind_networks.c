@@ -36,17 +36,17 @@ void network_reach_begin(struct network_reach *r, struct analysis *a,
 	CLEANUP(vec_release) service_list services = {0};
 	bool may_wait = false;
 
-	*r = (struct network_reach){.applies = a->simulates_shared && !must_simulate(a, service) &&
-	                                       !(a->start && state_partitioned(a->start))};
-	if (!r->applies)
+	*r = (struct network_reach){.is_partitioned = a->start && state_partitioned(a->start)};
+	if (!a->simulates_shared || must_simulate(a, service))
 		return;
 	list_needed(a, service, &services);
 	VEC_EACH(v, &services) {
 		r->sizes_decide |= !ignores_size_of_sides(a->model, &a->model->services[*v]);
 		may_wait |= a->start && has_start_need(&a->model->services[*v]);
 	}
-	r->applies = !may_wait;
-	places_around_services(a, levels, &services, &r->around);
+	r->applies = !may_wait && !r->is_partitioned;
+	if (r->applies)
+		places_around_services(a, levels, &services, &r->around);
 }
 
 void network_reach_release(struct network_reach *r)
@@ -75,6 +75,13 @@ static uint64_t count_domains_up(const struct analysis *a)
 	for (domain_id d = 0; d < a->model->ndomains; d++)
 		n += !a->start || !state_gone(a->start, d);
 	return n;
+}
+
+static bool is_network_to_try(const struct failure_trial *t, place_id p)
+{
+	const struct model *m = t->a->model;
+
+	return is_network(m, p) && level_set_has(t->levels, m, p) && place_can_fail(t->a, p);
 }
 
 /* Adds the networks around and inside the members of one that has failed. */
@@ -113,8 +120,7 @@ static void add_networks_that_reorder_sides(const struct failure_trial *t, uint3
 	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++) {
 		const bool can_tip = 2 * isolated + more * count_isolated_by(m, p) >= up;
 
-		if (can_tip && is_network(m, p) && level_set_has(t->levels, m, p) &&
-		    place_can_fail(t->a, p))
+		if (can_tip && is_network_to_try(t, p))
 			vec_push(ret, p);
 	}
 }
@@ -126,4 +132,16 @@ void relevant_behind_networks(const struct network_reach *r, const struct failur
 		vec_push(ret, *p);
 	if (r->sizes_decide)
 		add_networks_that_reorder_sides(t, more, ret);
+}
+
+void relevant_to_partition(const struct network_reach *r, const struct failure_trial *t,
+                           place_list *ret)
+{
+	const struct model *m = t->a->model;
+
+	if (!r->is_partitioned || !r->sizes_decide)
+		return;
+	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
+		if (is_network_to_try(t, p))
+			vec_push(ret, p);
 }

@@ -12,9 +12,10 @@
 
 /* What is constant for one service. */
 struct network_reach {
-	bool applies;      /* otherwise, every place can matter */
-	bool sizes_decide; /* which side of a partition is larger can change a result */
-	place_list around; /* the places around its replicas and those of its dependencies */
+	bool applies;        /* otherwise, every place can matter */
+	bool is_partitioned; /* before any failure of a trial */
+	bool sizes_decide;   /* which side of a partition is larger can change a result */
+	place_list around;   /* the places around its replicas and those of its dependencies */
 };
 
 void network_reach_begin(struct network_reach *r, struct analysis *a,
@@ -26,5 +27,8 @@ void network_reach_release(struct network_reach *r);
  */
 void relevant_behind_networks(const struct network_reach *r, const struct failure_trial *t,
                               uint32_t more, place_list *ret);
+/* Adds the networks that can reorder the sides of a partition that the trial starts with. */
+void relevant_to_partition(const struct network_reach *r, const struct failure_trial *t,
+                           place_list *ret);
 
 #endif

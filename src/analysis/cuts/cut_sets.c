@@ -387,6 +387,7 @@ static void list_relevant_places(struct cut_search *h, place_list *ret)
 		return;
 	}
 	relevant_to_shard(&h->trial, h->shard, ret);
+	relevant_to_partition(&h->reach, &h->trial, ret);
 	if (!h->ignore_needs)
 		relevant_to_needs(&h->trial, service, ret);
 }

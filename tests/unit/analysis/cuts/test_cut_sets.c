@@ -473,6 +473,15 @@ static void networks_without_replicas__count_if_they_decide_the_larger_side(void
 	            TARGET_DATA, "shared", 2, true, "other own\n");
 }
 
+/* `start` is NULL for the healthy state. */
+static void begin_after(struct analysed *f, const char *yaml, const char *start)
+{
+	if (start)
+		analysed_after(f, yaml, start);
+	else
+		analysed_healthy(f, yaml);
+}
+
 /* Compares the cut sets that have only shared domains, for each shard and target. */
 static void compare_shared_sets(const struct analysed *f)
 {
@@ -491,7 +500,7 @@ static void compare_shared_sets(const struct analysed *f)
  * `own` isolates the rack r1, and `other` a zone without replicas. The sizes are such that the rack
  * becomes the smaller side, an equal one, or the larger one. `app` notices which side goes on.
  */
-static void compare_while_sides_tip(const char *db)
+static void compare_while_sides_tip(const char *db, const char *start)
 {
 	for (unsigned spares = 5; spares <= 9; spares++) {
 		CLEANUP(sb_release) struct strbuf yaml = {0};
@@ -506,7 +515,7 @@ static void compare_while_sides_tip(const char *db)
 		        "services:\n  db: {%s}\n"
 		        "  app: {system: stateless, replicas: [y1], needs: {db: pass}}\n",
 		        spares, db);
-		analysed_healthy(&f, sb_text(&yaml));
+		begin_after(&f, sb_text(&yaml), start);
 		compare_shared_sets(&f);
 		analysed_end(&f);
 	}
@@ -532,7 +541,18 @@ static void quorums_that_two_sides_can_have__depend_on_other_networks(void **sta
 
 	(void)state;
 	ARRAY_EACH(service, services, COUNT_OF(services))
-		compare_while_sides_tip(*service);
+		compare_while_sides_tip(*service, NULL);
+}
+
+static void a_partition_at_the_start__depends_on_other_networks(void **state)
+{
+	static const char *const starts[] = {"kill own", "isolate r1", "kill other", "cut r1 b"};
+
+	(void)state;
+	ARRAY_EACH(start, starts, COUNT_OF(starts)) {
+		compare_while_sides_tip("system: redis-sentinel, replicas: [y1, x1]", *start);
+		compare_while_sides_tip("system: etcd, replicas: [y1, x1, x3]", *start);
+	}
 }
 
 /* Returns the work for the cut sets of a service in three of many racks, each with a switch. */
@@ -753,6 +773,7 @@ int main(void)
 		cmocka_unit_test(racks_with_switches__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(networks_without_replicas__count_if_they_decide_the_larger_side),
 		cmocka_unit_test(quorums_that_two_sides_can_have__depend_on_other_networks),
+		cmocka_unit_test(a_partition_at_the_start__depends_on_other_networks),
 		cmocka_unit_test(switches_of_other_racks__are_not_tried),
 		cmocka_unit_test(tolerances_and_supersets__follow_from_the_cut_sets),
 		cmocka_unit_test(damaged_models__have_tolerances_that_follow_from_the_cut_sets),
