@@ -556,7 +556,7 @@ static void a_partition_at_the_start__depends_on_other_networks(void **state)
 }
 
 /* Returns the work for the cut sets of a service in three of many racks, each with a switch. */
-static uint64_t work_beside_racks(const char *service, uint32_t racks)
+static uint64_t work_beside_racks(const char *service, const char *start, uint32_t racks)
 {
 	CLEANUP(sb_release) struct strbuf yaml = {0};
 	struct analysed f;
@@ -568,8 +568,10 @@ static uint64_t work_beside_racks(const char *service, uint32_t racks)
 	sb_add(&yaml, "shared:\n");
 	for (uint32_t i = 0; i < racks; i++)
 		sb_addf(&yaml, "  s%u: {effect: apart, members: [r%u]}\n", i, i);
-	sb_addf(&yaml, "services: {s: {%s, replicas: [n0, n1, n2]}}\n", service);
-	analysed_healthy(&f, sb_text(&yaml));
+	sb_addf(&yaml, "  spares: {members: [r(3..%u)]}\n", racks - 1);
+	sb_addf(&yaml, "services:\n  s: {%s, replicas: [n0, n1, n2]}\n", service);
+	sb_add(&yaml, "  registry: {system: stateless, replicas: [n0]}\n");
+	begin_after(&f, sb_text(&yaml), start);
 	const struct level_set levels = every_level(f.model);
 	struct cut_finder *finder = cut_finder_new(f.analysis, TARGET_WRITES, &levels, 3);
 	const uint64_t before = replicas_visited();
@@ -585,11 +587,22 @@ static uint64_t work_beside_racks(const char *service, uint32_t racks)
 
 static void switches_of_other_racks__are_not_tried(void **state)
 {
-	static const char *const services[] = {"system: etcd", "system: mysql-semisync"};
+	static const struct {
+		const char *service, *start;
+	} cases[] = {
+		{"system: etcd"},
+		{"system: mysql-semisync"},
+		{"system: stateless"},
+		{"system: etcd, needs: {registry: start}"},
+		{"system: etcd, needs: {registry: down}", "drain n2"},
+		{"system: etcd", "kill n2"},
+		{"system: mysql-semisync", "kill spares"},
+	};
 
 	(void)state;
-	ARRAY_EACH(service, services, COUNT_OF(services))
-		assert_between(work_beside_racks(*service, 60), 1, 2 * work_beside_racks(*service, 20));
+	ARRAY_EACH(c, cases, COUNT_OF(cases))
+		assert_between(work_beside_racks(c->service, c->start, 60), 1,
+		               2 * work_beside_racks(c->service, c->start, 20));
 }
 
 /* ---- properties ---- */
