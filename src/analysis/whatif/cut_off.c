@@ -40,7 +40,7 @@ static place_id isolated_place_around(const struct state *s, domain_id d)
 	if (!state_partitioned(s) || state_connected(s, ROOT, d))
 		return NO_PLACE;
 	ARRAY_EACH(cut, cuts, n)
-		if (cut->other == NO_PLACE && state_place_covers(s, cut->place, d))
+		if (cut->other == NO_PLACE && cut->place != ROOT && state_place_covers(s, cut->place, d))
 			return cut->place;
 	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
 		if (is_isolating_network(s, p) && state_place_covers(s, p, d))

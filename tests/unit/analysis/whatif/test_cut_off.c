@@ -69,6 +69,8 @@ static void the_place__is_an_isolated_one_or_a_dead_switch_around_the_writer(voi
 		{ON("a1"), "kill uplink", "uplink"},
 		{ON("a1"), "kill tor", "tor"},
 		{ON("b1"), "kill uplink tor", "tor"},
+		/* nothing is outside of the root */
+		{ON("a1"), "isolate / then isolate a", "a"},
 		/* each site has its own way to clients */
 		{ON("a1"), "kill wan", ""},
 		/* one of a pair is enough */
