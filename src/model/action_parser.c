@@ -305,8 +305,8 @@ static bool place_inside(const struct model *m, place_id inner, place_id outer)
 	return i == ninner;
 }
 
-bool sb_add_pair_fault(struct strbuf *sb, const struct model *m, enum verb verb, place_id a,
-                       place_id b)
+static bool add_nesting_fault(struct strbuf *sb, const struct model *m, enum verb verb, place_id a,
+                              place_id b)
 {
 	bool first = place_inside(m, a, b);
 	place_id inner = first ? a : b, outer = first ? b : a;
@@ -321,6 +321,21 @@ bool sb_add_pair_fault(struct strbuf *sb, const struct model *m, enum verb verb,
 	sb_add_path(&path, m, outer);
 	sb_add(sb, inner == outer ? " is one with " : " lies inside ");
 	sb_add_quoted(sb, sb_text(&path), path.len);
+	return true;
+}
+
+bool sb_add_pair_fault(struct strbuf *sb, const struct model *m, enum verb verb, place_id a,
+                       place_id b)
+{
+	const place_id place = place_is_external(m, a) ? a : b;
+
+	if (!place_is_external(m, place))
+		return add_nesting_fault(sb, m, verb, a, b);
+	const char *name = str_text(m->strings, m->shared[place - m->ndomains].name);
+
+	sb_add_quoted(sb, name, strlen(name));
+	sb_addf(sb, " is external, so it is up or down for all domains; use '%s' with only its name",
+	        verb_names[verb == VERB_JOIN ? VERB_HEAL : VERB_KILL]);
 	return true;
 }
 
@@ -529,6 +544,13 @@ static bool parse_each_operand(struct parser *p, struct action empty, size_t nop
 	return true;
 }
 
+/* The released wording doesn't know of external services. */
+static bool add_fault_of_operands(struct strbuf *sb, const struct parser *p, const struct action *a)
+{
+	return p->released ? add_nesting_fault(sb, p->m, a->verb, a->place, a->other) :
+	                     sb_add_pair_fault(sb, p->m, a->verb, a->place, a->other);
+}
+
 /* Adds one action with all operands, as in "cut a b". */
 static bool parse_all_operands(struct parser *p, struct action a, size_t noperands)
 {
@@ -539,7 +561,7 @@ static bool parse_all_operands(struct parser *p, struct action a, size_t noperan
 		if (!parse_operand(p, i, &a))
 			return false;
 	p->at = first + 1; /* the second operand can be wrong for the first one */
-	if (a.other != NO_PLACE && sb_add_pair_fault(&fault, p->m, a.verb, a.place, a.other))
+	if (a.other != NO_PLACE && add_fault_of_operands(&fault, p, &a))
 		return complain(p, &fault);
 	if (a.verb == VERB_ADD && noperands == 2)
 		a.role = role_without_name(p->m, a.service);
@@ -649,8 +671,10 @@ static bool parse_action(struct parser *p)
 	const size_t first = p->actions.len;
 	const bool ok = parse_operands(p, verb, noperands);
 
-	for (size_t i = first; i < p->actions.len; i++)
+	for (size_t i = first; i < p->actions.len; i++) {
+		p->actions.at[i] = action_in_effect(p->m, p->actions.at[i]);
 		p->actions.at[i].is_promote = is_promote;
+	}
 	return ok;
 }
 

@@ -12,6 +12,29 @@
   text: ['1 of 2 services|shop stops']
   not_text: ['pay .*DOWN']
 
+- name: external-out-of-reach
+  why: A provider that nobody reaches is as good as down. It has no place, so it can't be lost to one domain alone.
+  yaml: |
+    faultline: 1
+    topology: [a, b]
+    services:
+      pay: {system: external}
+      shop: {system: stateless, replicas: [a, b], needs: [pay]}
+  steps:
+    - run: whatif FILE isolate pay --format json
+      groups: [{service: shop, name: shop, writes: 'no'}]
+    - run: whatif FILE isolate pay then join pay --format json
+      groups: [{service: shop, name: shop, writes: 'yes'}]
+    - run: can FILE isolate pay
+      exit: 1
+      text: ['\Ano: .* would stop']
+    - run: whatif FILE cut a pay
+      exit: 2
+      text: ["'pay' is external.* use 'kill'"]
+    - run: whatif FILE join pay a
+      exit: 2
+      text: ["'pay' is external.* use 'heal'"]
+
 - name: all-machines-of-region
   why: A managed replica is on none of the machines that the file lists.
   yaml: |

@@ -297,7 +297,8 @@ static void take_action_on(struct ui *ui, enum verb verb, const place_id *places
 	struct step step = {actions, 0};
 
 	for (size_t i = 0; i < n; i++) {
-		struct action a = action_on(verb, place_written(ui->m, places[i]), NO_PLACE);
+		const place_id place = place_written(ui->m, places[i]);
+		struct action a = action_in_effect(ui->m, action_on(verb, place, NO_PLACE));
 		enum effect e = state_predict_effect(ui->state, &a);
 
 		if (e == EFFECT_DONE)
@@ -318,7 +319,7 @@ static enum effect predict_effect_on(const struct ui *ui, enum verb verb,
 	enum effect effect = EFFECT_ALREADY;
 
 	for (size_t i = 0; i < targets->len && effect != EFFECT_DONE; i++) {
-		struct action a = action_on(verb, targets->at[i], NO_PLACE);
+		struct action a = action_in_effect(ui->m, action_on(verb, targets->at[i], NO_PLACE));
 		enum effect e = state_predict_effect(ui->state, &a);
 
 		effect = e != EFFECT_ALREADY ? e : effect;

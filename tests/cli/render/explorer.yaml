@@ -897,9 +897,16 @@
     services:
       stripe: {system: external}
       dns: {system: stateless, replicas: [h1, h2]}
-  run: render FILE --panel replicas --keys jK
-  exit: 0
-  text: [K heal stripe, 'dns .*running']
+  steps:
+    - run: render FILE --panel replicas --keys jK
+      exit: 0
+      text: [K heal stripe, 'dns .*running']
+    - run: render FILE --panel replicas --keys jX
+      exit: 0
+      text: [K heal stripe, 'stripe .*DOWN']
+    - run: render FILE --panel replicas --keys jXX
+      exit: 0
+      text: [K kill stripe, ALL SERVICES UP]
 
 - name: explorer-tells-of-a-missed-goal
   why: The first screen says that all is well on a file that check fails. It must tell that a goal is missed.
