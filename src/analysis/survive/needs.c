@@ -171,6 +171,20 @@ static bool find_later_need_failure(struct failure_sequence *q, const struct lat
 	return true;
 }
 
+/* analysis_reads_continue() ignores shards whose reads have stopped before the later steps. */
+static bool later_reads_continue(struct failure_sequence *q, const struct later_failures *later)
+{
+	CLASSES_EACH(i, later->analysis, q->service) {
+		const struct placement_class *f = analysis_placement_class(later->analysis, i);
+
+		if (!placement_class_holds(f, TARGET_READS) &&
+		    !placement_class_is_exempt(f, q->requirement) &&
+		    first_that_held(q, later, i, TARGET_READS) != NO_SHARD)
+			return false;
+	}
+	return analysis_reads_continue(later->analysis, q->service, &later->requirement);
+}
+
 static bool find_later_failure(struct failure_sequence *q)
 {
 	const struct failure_query *f = q->context;
@@ -179,8 +193,7 @@ static bool find_later_failure(struct failure_sequence *q)
 
 	later_begin(q, &later);
 	bool found = find_own_failure(q, &later) &&
-	             (f->target != TARGET_READS ||
-	              !analysis_reads_continue(later.analysis, q->service, &later.requirement));
+	             (f->target != TARGET_READS || !later_reads_continue(q, &later));
 	q->failed.len = failed;
 	if (!found && q->a->model->services[q->service].nneeds)
 		found = find_later_need_failure(q, &later);
