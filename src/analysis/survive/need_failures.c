@@ -10,6 +10,7 @@ struct failure_search {
 	uint32_t service;
 	enum target target;
 	uint32_t min_replicas;          /* smaller shards are exempt */
+	duration may_lose;
 	/* [level] further failures that are allowed; [0]: shared domains */
 	uint32_t allowed[MAX_LEVELS + 1];
 	place_list own;                 /* places whose failure can affect the service's own replicas */
@@ -34,7 +35,7 @@ static bool stops_shard(struct failure_search *h, uint8_t dependency_limits)
 		    !holds_at_start(h->trial.a, shard, h->target))
 			continue;
 		struct outcome o = trial_outcome(&h->trial, shard, dependency_limits);
-		if (!target_holds(h->target, &o))
+		if (!target_is_met(h->target, &o, h->may_lose))
 			return true;
 	}
 	return false;
@@ -112,6 +113,7 @@ void find_need_failure(struct analysis *a, uint32_t service, enum target target,
 	                           .service = service,
 	                           .target = target,
 	                           .min_replicas = requirement->min_replicas,
+	                           .may_lose = survive_accepts_loss(a->model, service, requirement),
 	                           .max_evaluated = search_allowance(a) / TRIAL_COST};
 
 	for (uint32_t i = 0; i < requirement->steps[0].nterms; i++) {

@@ -17,3 +17,26 @@
   run: check FILE --format json
   exit: 1
   codes: [FL201]
+
+- name: accepted-loss-needs-no-dependency
+  why: The failover loses 5 s, which `may_lose` accepts, so it doesn't matter that log stops, too.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2]
+    services:
+      db:
+        system: primary-standby
+        lag: 5s
+        may_lose: 1m
+        needs: {log: no-new-members}
+        survive: {data: node}
+        replicas: [n1, {at: n2, role: standby}]
+      log: {system: single, replicas: [n1], survive: none}
+  steps:
+    - run: check FILE
+      exit: 0
+      text: ['passed']
+    - run: suggest FILE --format json
+      exit: 0
+      json: {moves: [], impossible: []}
