@@ -181,7 +181,7 @@ static void take_step_of_set(struct fatal_search *s, uint32_t step)
 
 static unsigned judge_in_state(struct fatal_search *s, uint32_t shard)
 {
-	if (s->q->goals & MISSED_RTO)
+	if ((s->q->goals & MISSED_RTO) || s->q->requirement->by_hand_within)
 		return judge_outcome(s, shard, state_outcome(s->state, shard));
 	return judge_outcome(s, shard, outcome_without_times(s->state, s->q->service, shard));
 }

@@ -40,3 +40,23 @@
     - run: suggest FILE --format json
       exit: 0
       json: {moves: [], impossible: []}
+
+- name: allowed-wait-for-a-person-is-not-worse
+  why: A person can promote n3 within the `rto`, so only n1 misses the requirement, as before.
+  files:
+    f.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [n1, n2, n3, n4]
+      services:
+        app: {system: stateless, needs: [db, log], survive: [node], rto: 8h, replicas: [n3, n4]}
+        db: {system: primary-standby, failover: auto, replicas: [n2, {at: n3, role: standby}]}
+        log: {system: single, replicas: [n1]}
+  steps:
+    - run: check f.yaml --write-baseline accepted.json
+      exit: 0
+    - shell: |
+        sed 's/failover: auto/failover: manual/' f.yaml > new && mv new f.yaml
+    - run: check f.yaml --baseline accepted.json
+      exit: 0
+      text: ['suppressed']
