@@ -113,11 +113,9 @@ static unsigned level_of_place(const struct model *m, place_id p)
 /* Returns the place of a level whose failure includes that of `p`, or NO_PLACE. */
 static place_id enclosing_place(const struct model *m, place_id p, unsigned level)
 {
-	if (p >= m->ndomains || level == LEVEL_SHARED)
-		return level_of_place(m, p) == level ? p : NO_PLACE;
-	while (m->domains[p].level > level)
-		p = m->domains[p].parent;
-	return m->domains[p].level == level ? p : NO_PLACE;
+	if (level_of_place(m, p) == LEVEL_SHARED)
+		return level == LEVEL_SHARED ? p : NO_PLACE;
+	return domain_at_level(m, p, level);
 }
 
 typedef VEC(struct survive_term) survive_terms;
