@@ -110,6 +110,106 @@ static void destinations__are_those_of_trying_each_pair(void **state)
 	}
 }
 
+/* ---- shared domains, and planned changes ---- */
+
+#define FEEDS \
+	"shared: {f: {members: [r1, n4]}, g: {members: [n3, n5]}, h: {members: [b]}, " \
+	"net: {members: [n1, n3], effect: apart}}\n"
+
+/* Returns whether a shared domain has all machines in `d`, or at least one. */
+static bool has_machines(const struct model *m, place_id shared, domain_id d, bool all)
+{
+	for (domain_id x = d; x < m->domains[d].end; x++)
+		if (!domain_has_children(m, x) && place_covers(m, shared, x) != all)
+			return !all;
+	return all;
+}
+
+static enum closeness closeness_by_shared(const struct model *m, domain_id a, domain_id b)
+{
+	enum closeness worst = APART;
+
+	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++) {
+		if (m->shared[p - m->ndomains].apart)
+			continue;
+		if (has_machines(m, p, a, true) && has_machines(m, p, b, true))
+			return TOGETHER;
+		if (has_machines(m, p, a, false) && has_machines(m, p, b, false))
+			worst = MAYBE_TOGETHER;
+	}
+	return worst;
+}
+
+static enum closeness closeness_by_rule(const struct model *m, domain_id a, domain_id b)
+{
+	const uint8_t level = m->services->apart->level;
+
+	return level == LEVEL_SHARED ? closeness_by_shared(m, a, b) : closeness_of_pair(m, a, b, level);
+}
+
+/* The second service has a backup beside the first service, which doesn't count. */
+static void compare_plans(const struct model *m, domain_id own, domain_id other)
+{
+	const struct apart_requirement *rule = m->services->apart;
+	const struct apart_requirement reversed = apart_reversed(rule, 0);
+	const enum closeness expected = closeness_by_rule(m, own, other);
+	const domain_id added = shard_places(m, 0)[0];
+	struct apart_index *x = apart_index_new(m);
+
+	assert_int_equal(apart_of_service(x, rule, 0), APART);
+	apart_index_move(x, 0, 0, other);
+	apart_index_move(x, 0, 0, own);
+	apart_index_move(x, 1, 0, other);
+	assert_int_equal(apart_of_shard(x, rule, 0), expected);
+	assert_int_equal(apart_of_shard(x, &reversed, 1), expected);
+	assert_int_equal(apart_of_service(x, rule, 0), expected);
+	apart_index_add(x, 1, added);
+	assert_int_equal(apart_of_service(x, rule, 0), MAX(expected, closeness_by_rule(m, own, added)));
+	apart_index_free(x);
+}
+
+static void planned_replicas__are_as_close_as_their_machines(void **state)
+{
+	static const char *const levels[] = {"az", "rack", "node", "shared"};
+
+	(void)state;
+	ARRAY_EACH(level, levels, COUNT_OF(levels)) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+
+		sb_addf(&yaml, MACHINES FEEDS WEB("n1", "%s", "replicas: [n5, {at: n1, role: backup}]"),
+		        *level);
+		struct model *m = given_model(sb_text(&yaml));
+
+		for (domain_id own = 1; own < m->ndomains; own++)
+			for (domain_id other = 1; other < m->ndomains; other++)
+				compare_plans(m, own, other);
+		model_free(m);
+	}
+}
+
+static void a_service__is_at_a_level_if_a_replica_may_be_in_a_domain_of_it(void **state)
+{
+	static const struct {
+		const char *yaml;
+		bool expected;
+	} cases[] = {
+		{MACHINES "shared: {f: {members: [n1]}}\n" WEB("n1", "shared", "replicas: [n4]"), true},
+		{MACHINES "shared: {f: {members: [n1]}}\n" WEB("a", "shared", "replicas: [n4]"), true},
+		{MACHINES "shared: {f: {members: [n1]}}\n" WEB("n2", "shared", "replicas: [n4]"), false},
+		{MACHINES WEB("a", "rack", "replicas: [n4]"), true},
+	};
+
+	(void)state;
+	ARRAY_EACH(one, cases, COUNT_OF(cases)) {
+		struct model *m = given_model(one->yaml);
+		struct apart_index *x = apart_index_new(m);
+
+		assert_int_equal(apart_is_at_level(x, 0, m->services->apart->level), one->expected);
+		apart_index_free(x);
+		model_free(m);
+	}
+}
+
 /* ---- locations that aren't known ---- */
 
 static void only_an_open_question_about_the_place__leaves_a_doubt(void **state)
@@ -119,6 +219,13 @@ static void only_an_open_question_about_the_place__leaves_a_doubt(void **state)
 		enum closeness open, assumed;
 	} cases[] = {
 		{MACHINES MOVED("location") WEB("n1", "rack", "replicas: [n4]"), MAYBE_TOGETHER, APART},
+		{MACHINES MOVED("location") WEB("n4", "rack", "replicas: [n4]"), TOGETHER, TOGETHER},
+		{MACHINES MOVED("location") WEB("n1", "node", "replicas: [n4]"), APART, APART},
+		{RACKS
+	     "topology: {a: {unknown: [n1]}, b: {r2: [n2]}}\n" WEB("n1", "rack", "replicas: [n2]"),
+	     APART, APART},
+		{RACKS "topology: {a: {unknown: [n1, n2]}}\n" WEB("n1", "rack", "replicas: [n2]"),
+	     MAYBE_TOGETHER, TOGETHER},
 		{MACHINES MOVED("state") WEB("n1", "rack", "replicas: [n4]"), APART, APART},
 		{RACKS "topology: {a: {r1: [n1, unknown]}}\n" WEB("n1", "rack", "replicas: [unknown]"),
 	     TOGETHER, TOGETHER},
@@ -180,6 +287,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(destinations__are_those_of_trying_each_pair),
+		cmocka_unit_test(planned_replicas__are_as_close_as_their_machines),
+		cmocka_unit_test(a_service__is_at_a_level_if_a_replica_may_be_in_a_domain_of_it),
 		cmocka_unit_test(only_an_open_question_about_the_place__leaves_a_doubt),
 		cmocka_unit_test(of_equally_full_domains__the_first_is_named),
 		cmocka_unit_test(of_equally_close_replicas__the_nearest_is_named),
