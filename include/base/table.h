@@ -85,6 +85,14 @@ static inline uint64_t hash_mix(uint64_t x)
 	x ^= x >> 32;
 	return x;
 }
+/*
+ * Returns a hash for sums that stand for multisets. hash_mix() won't do: twice its result for a
+ * small `x` is often that for 2x. The constant is the increment of SplitMix64.
+ */
+static inline uint64_t hash_summand(uint64_t x)
+{
+	return hash_mix(x + 0x9e3779b97f4a7c15u);
+}
 /* Adds a text to the hash of a sequence of texts. `text` may be NULL. */
 static inline uint64_t hash_text(uint64_t hash, const char *text)
 {

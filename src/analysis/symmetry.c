@@ -9,7 +9,7 @@
 
 static uint64_t summand(uint32_t what, uint32_t which)
 {
-	return hash_mix(hash_pair(what, which));
+	return hash_summand(hash_pair(what, which));
 }
 
 /* Keeps a domain in its place. */

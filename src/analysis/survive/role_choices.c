@@ -59,7 +59,7 @@ static uint64_t hash_shape(const struct choice_search *s)
 		memset(sums, 0, sizeof(sums));
 		for (uint16_t i = 0; i < f->n; i++)
 			if (first[i] != IN_NO_DOMAIN)
-				sums[first[i]] += around[i];
+				sums[first[i]] += hash_summand(around[i]);
 		for (uint16_t i = 0; i < f->n; i++)
 			around[i] = first[i] != IN_NO_DOMAIN ? hash_mix(sums[first[i]]) :
 			                                       hash_mix(around[i] + 1 + i);

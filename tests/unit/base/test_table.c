@@ -124,6 +124,14 @@ static void hash__depends_on_length_and_on_every_byte(void **state)
 	assert_true(hash_bytes(bytes, sizeof(bytes)) == zeros);
 }
 
+static void summands__dont_add_up_to_another_one(void **state)
+{
+	(void)state;
+	for (uint32_t a = 0; a < 40; a++)
+		for (uint32_t b = 1; b < 40; b++)
+			assert_true(2 * hash_summand(hash_pair(a, b)) != hash_summand(hash_pair(2 * a, 2 * b)));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -134,6 +142,7 @@ int main(void)
 		cmocka_unit_test(table__stays_at_most_three_quarters_full),
 		cmocka_unit_test(hashes__of_similar_names_differ),
 		cmocka_unit_test(hash__depends_on_length_and_on_every_byte),
+		cmocka_unit_test(summands__dont_add_up_to_another_one),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

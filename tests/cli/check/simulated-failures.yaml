@@ -1,0 +1,18 @@
+- name: check-tells-two-replicas-from-one-of-another-service
+  why: b1 has two replicas of cache, and b2 one of db, so their failures aren't alike. With a1 and c1, b2 has all copies of db.
+  yaml: |
+    faultline: 1
+    levels: [region, zone, node]
+    topology: {r1: {a: [a1, a2], b: [b1, b2]}, r2: {c: [c1, c2]}}
+    services:
+      config: {write: 2, read: any, ack: insync, replicas: [a2, c1, a2]}
+      cache:
+        write: 1 in local zone
+        read: 2 in local region
+        leader: none
+        replicas: [c1, b1, a1, a2, b1, c2]
+        needs: {config: {mode: down, in: region}}
+      db: {write: 2, read: any, ack: insync, replicas: [a1, c1, b2, c1], needs: {cache: pass}, survive: {data: [3 node]}}
+  run: check FILE
+  exit: 1
+  text: ['FL202.* if a1, b2 and c1 fail']
