@@ -283,14 +283,18 @@ bool simulate_sequence(struct failure_sequence *q)
 	return ended;
 }
 
-/* Returns whether a place had failed already in an earlier step or with an outer domain. */
+/*
+ * Returns whether a place had failed already in an earlier step or with an outer domain. The
+ * members of a network don't fail with it.
+ */
 static bool failed_before(const struct failure_sequence *q, size_t i)
 {
 	const struct model *m = q->a->model;
 	place_id p = q->failed.at[i].place;
 
 	ARRAY_EACH(f, q->failed.at, i)
-		if (f->place == p || (p < m->ndomains && place_covers(m, f->place, p)))
+		if (f->place == p ||
+		    (p < m->ndomains && !is_network(m, f->place) && place_covers(m, f->place, p)))
 			return true;
 	return false;
 }

@@ -16,3 +16,16 @@
   run: check FILE
   exit: 1
   text: ['FL202.* if a1, b2 and c1 fail']
+
+- name: check-names-a-node-that-fails-behind-a-failed-switch
+  why: The switch only cuts n1 off, which goes on as the only replica. It takes the failure of n1 to lose the data.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2]
+    shared: {switch: {members: [n1], effect: apart}}
+    services:
+      db: {system: single, replicas: [n1], survive: {data: [shared then node]}}
+  run: check FILE
+  exit: 1
+  text: ['FL202.*switch.*n1']
