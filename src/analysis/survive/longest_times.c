@@ -3,7 +3,11 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 
-struct longest_query { struct arena *arena; struct longest_time *rpo, *rto; };
+struct longest_query {
+	struct arena *arena;
+	struct longest_time *rpo, *rto;
+	bool needs_person; /* after some of the failures */
+};
 
 static void record_longest(struct failure_sequence *q, struct longest_time *l, uint32_t shard,
                            duration seen, const struct outcome *o)
@@ -19,7 +23,7 @@ static void record_longest(struct failure_sequence *q, struct longest_time *l, u
 /* Records the longest times of all shards. Returns false, so that all combinations are visited. */
 static bool record_all_times(struct failure_sequence *q)
 {
-	const struct longest_query *query = q->context;
+	struct longest_query *query = q->context;
 	const struct service *sv = &q->a->model->services[q->service];
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
@@ -29,6 +33,7 @@ static bool record_all_times(struct failure_sequence *q)
 		if (placement_class_is_exempt(f, q->requirement))
 			continue;
 		const struct outcome *o = state_outcome(q->state, shard);
+		query->needs_person |= outcome_is_back_by_hand(o);
 		if (placement_class_holds(f, TARGET_DATA))
 			record_longest(q, query->rpo, shard, o->loss.rpo_if_moved, o);
 		if (placement_class_holds(f, TARGET_WRITES))
@@ -72,19 +77,40 @@ static bool record_later_times(struct failure_sequence *q)
 	return false;
 }
 
+/* Returns whether the service, or one that it depends on, needs another one to start. */
+static bool has_start_needs(struct analysis *a, uint32_t service)
+{
+	CLEANUP(vec_release) service_list needed = {0};
+
+	list_needed(a, service, &needed);
+	VEC_EACH(s, &needed)
+		ARRAY_EACH(need, a->model->services[*s].needs, a->model->services[*s].nneeds)
+			if (need->mode == NEED_START)
+				return true;
+	return false;
+}
+
 bool analysis_longest_times(struct analysis *a, uint32_t service,
                             const struct survive_requirement *requirement, struct arena *arena,
                             struct longest_time *ret_rpo, struct longest_time *ret_rto)
 {
-	struct longest_query query = {arena, ret_rpo, ret_rto};
+	struct longest_query query = {.arena = arena, .rpo = ret_rpo, .rto = ret_rto};
 	/* with dependencies, pauses have to be simulated, too */
 	uint32_t nsimulated =
 		a->model->services[service].nneeds ? 0 : steps_until_repaired(a, service, requirement);
-	struct failure_sequence q = {
+	const struct failure_sequence failures = {
 		.a = a, .service = service, .requirement = requirement, .nsimulated = nsimulated,
 		.visit = nsimulated ? record_later_times : record_all_times, .context = &query};
+	struct failure_sequence q = failures;
 
 	*ret_rpo = *ret_rto = (struct longest_time){.shard = NO_SHARD};
+	simulate_sequence(&q);
+	if (q.gave_up || !query.needs_person || ret_rto->time == DURATION_NONE ||
+	    !has_start_needs(a, service))
+		return !q.gave_up;
+	/* a person waits for these, too; trying them last names them only if they add time */
+	q = failures;
+	q.fails_start_needs = true;
 	simulate_sequence(&q);
 	return !q.gave_up;
 }

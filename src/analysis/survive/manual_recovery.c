@@ -96,7 +96,8 @@ void analysis_find_manual_recovery(struct analysis *a, uint32_t service,
 	                             .service = service,
 	                             .requirement = requirement,
 	                             .visit = record_manual_recovery,
-	                             .context = &x};
+	                             .context = &x,
+	                             .fails_start_needs = true};
 
 	if (!analysis_needs_simulation(a, service, requirement) &&
 	    !may_wait_for_needs(a, service, requirement)) {

@@ -85,12 +85,17 @@ static void begin_with_dependencies(struct failure_sequence *q)
 	CLEANUP(vec_release) service_list services = {0};
 	uint64_t replicas = 0;
 
-	list_needed(q->a, q->service, &services);
-	places_around_services(q->a, NULL, &services, &q->candidates);
-	drop_covered_candidates(q);
 	state_follow(q->state, &q->service, 1);
 	size_t n;
 	const uint32_t *followed = state_followed(q->state, &n);
+
+	if (q->fails_start_needs)
+		ARRAY_EACH(service, followed, n)
+			vec_push(&services, *service);
+	else
+		list_needed(q->a, q->service, &services);
+	places_around_services(q->a, NULL, &services, &q->candidates);
+	drop_covered_candidates(q);
 	ARRAY_EACH(service, followed, n) {
 		const struct service *sv = &m->services[*service];
 

@@ -29,3 +29,25 @@
   run: check FILE
   exit: 1
   text: ['FL202.*switch.*n1']
+
+- name: check-rto-counts-the-failure-of-what-a-standby-needs-to-start
+  why: A standby without data has to start, and waits for the registry, which nobody can bring back after n1 has failed.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4]
+    services:
+      registry: {system: stateless, replicas: [n1]}
+      app:
+        system: stateless
+        failover: manual
+        replicas: [n2, {at: n3, role: standby}, {at: n4, role: standby}]
+        needs: {registry: start}
+        survive: [2 node]
+        rto: 1h
+  steps:
+    - run: whatif FILE kill n1 n2 --format json
+      groups: [{service: app, name: app, writes: 'no', rto_s: null}]
+    - run: check FILE
+      exit: 1
+      text: ['FL302.* if n1 and n2 fail']
