@@ -115,22 +115,30 @@ bool analysis_longest_times(struct analysis *a, uint32_t service,
 	return !q.gave_up;
 }
 
-bool analysis_simulate_times(struct analysis *a, uint32_t service,
-                             const struct survive_requirement *requirement, struct arena *arena,
-                             struct simulated_times *ret)
+/* `wants_loss`: the RPO has to include what the storage of the service loses. */
+static bool simulate_times(struct analysis *a, uint32_t service,
+                           const struct survive_requirement *requirement, bool wants_loss,
+                           struct arena *arena, struct simulated_times *ret)
 {
 	const struct service *sv = &a->model->services[service];
-	const bool limits_loss_of_storage = sv->rpo.set && service_first_storage(a->model, sv);
+	const bool wants_loss_of_storage = wants_loss && service_first_storage(a->model, sv);
 	bool must = analysis_needs_simulation(a, service, requirement);
 
 	*ret = (struct simulated_times){.rpo.shard = NO_SHARD, .rto.shard = NO_SHARD};
 	if (!must && !sv->nneeds)
 		return false;
-	if (!must && !limits_loss_of_storage && !may_wait_for_needs(a, service, requirement) &&
+	if (!must && !wants_loss_of_storage && !may_wait_for_needs(a, service, requirement) &&
 	    find_passed_pause(a, service, requirement, arena, &ret->rto, &ret->undecided))
 		return false;
 	ret->undecided = !analysis_longest_times(a, service, requirement, arena, &ret->rpo, &ret->rto);
 	return must || !ret->undecided;
+}
+
+bool analysis_simulate_times(struct analysis *a, uint32_t service,
+                             const struct survive_requirement *requirement, struct arena *arena,
+                             struct simulated_times *ret)
+{
+	return simulate_times(a, service, requirement, a->model->services[service].rpo.set, arena, ret);
 }
 
 bool analysis_find_write_outage(struct analysis *a, uint32_t service,
@@ -157,7 +165,7 @@ bool analysis_longest_time(struct analysis *a, uint32_t service,
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct simulated_times simulated;
 	enum target target = rpo ? TARGET_DATA : TARGET_WRITES;
-	bool all = analysis_simulate_times(a, service, requirement, &arena, &simulated);
+	bool all = simulate_times(a, service, requirement, rpo, &arena, &simulated);
 	bool known = !simulated.undecided;
 
 	*ret = rpo ? simulated.rpo.time : simulated.rto.time;

@@ -51,3 +51,16 @@
     - run: check FILE
       exit: 1
       text: ['FL302.* if n1 and n2 fail']
+
+- name: check-may-lose-of-a-dependency-counts-what-its-storage-loses
+  why: A failover of the disk loses 30 s of what files keeps there, so the failures that app must survive exceed its 5 s.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3]
+    services:
+      disk: {system: primary-standby, failover: auto, lag: 30s, replicas: [n1, n2]}
+      files: {system: stateless, data_in: needs, replicas: [n1, n2, n3], needs: {disk: pass}, may_lose: 5s}
+      app: {system: stateless, replicas: [n1, n2, n3], needs: {files: pass}, survive: {writes: [node]}}
+  run: check FILE
+  text: ["FL410.*'files'", 'can exceed this limit']
