@@ -29,6 +29,13 @@ bool requirement_needs_simulation(const struct analysis *a,
 	       ((shared || !simple) && fails_with_children);
 }
 
+/* With `shard_outage`, a shard that is exempt can still stop the others. */
+static bool may_stop_with_exempt_shard(const struct service *sv,
+                                       const struct survive_requirement *requirement)
+{
+	return requirement->min_replicas > 1 && sv->vital_shards;
+}
+
 bool analysis_needs_simulation(const struct analysis *a, uint32_t service,
                                const struct survive_requirement *requirement)
 {
@@ -36,8 +43,7 @@ bool analysis_needs_simulation(const struct analysis *a, uint32_t service,
 
 	CLASSES_EACH(i, a, service)
 		fails_with_children |= a->classes.at[i].closing != NULL;
-	/* with `shard_outage`, a shard that is exempt can still stop the others */
-	if (requirement->min_replicas > 1 && a->model->services[service].vital_shards)
+	if (may_stop_with_exempt_shard(&a->model->services[service], requirement))
 		return true;
 	return a->must_simulate[service] ||
 	       requirement_needs_simulation(a, requirement, fails_with_children);
@@ -326,6 +332,8 @@ uint32_t steps_until_repaired(const struct analysis *a, uint32_t service,
 {
 	uint32_t n = requirement->nsteps;
 
+	if (may_stop_with_exempt_shard(&a->model->services[service], requirement))
+		return 0;
 	while (n && !survive_step_is_repair(&requirement->steps[n - 1]))
 		n--;
 	return n < requirement->nsteps && !a->must_simulate[service] && !a->has_inner &&

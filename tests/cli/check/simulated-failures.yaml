@@ -64,3 +64,20 @@
       app: {system: stateless, replicas: [n1, n2, n3], needs: {files: pass}, survive: {writes: [node]}}
   run: check FILE
   text: ["FL410.*'files'", 'can exceed this limit']
+
+- name: check-counts-an-exempt-shard-that-stops-the-others-after-a-repair
+  why: With shard_outage, the service stops with its smallest shard, whether or not a repair comes in between.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5]
+    services:
+      db:
+        system: raft
+        shard_outage: all
+        repair: {after: 5m}
+        shards: {big: [n1, n2, n3], small: [n5]}
+        survive: {writes: [node then repair then node], min_replicas: 2}
+  run: check FILE
+  exit: 1
+  text: ['FL201.*n5 fails']
