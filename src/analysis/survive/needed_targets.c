@@ -27,7 +27,7 @@ static uint8_t surviving_targets(struct analysis *a, uint32_t needed,
 	uint32_t at, end;
 
 	analysis_service_classes(a, needed, &at, &end);
-	if (a->must_simulate[needed] || end - at > MAX_NEEDED_CLASSES)
+	if (analysis_needs_simulation(a, needed, requirement) || end - at > MAX_NEEDED_CLASSES)
 		return 0;
 	for (; at < end; at++) {
 		uint8_t holds = 0;

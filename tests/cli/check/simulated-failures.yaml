@@ -81,3 +81,18 @@
   run: check FILE
   exit: 1
   text: ['FL201.*n5 fails']
+
+- name: check-takes-the-zone-of-a-dependency-with-mixed-failures
+  why: db is somewhere in zone a, so it stops once both nodes of that zone have failed, whatever took them.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    shared: {feed: {members: [a1]}}
+    services:
+      db: {system: stateless, replicas: [a]}
+      at-once: {system: stateless, replicas: [b1, b2, c1], needs: [db], survive: {writes: [shared + node]}}
+      in-turn: {system: stateless, replicas: [b1, b2, c1], needs: [db], survive: {writes: [node then node]}}
+  run: check FILE --assume '*'
+  exit: 1
+  text: ["FL204.*'at-once'.*a2 and feed", "2 of 2 requirements are missed"]
