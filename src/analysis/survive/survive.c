@@ -480,6 +480,28 @@ static bool record_survival(struct set_search *s, const struct outcome *o)
 	return true;
 }
 
+/* Returns `unserved` with the clients of each unit that is equivalent to `first`. */
+static uint64_t with_equivalent_clients(uint64_t unserved, const struct unit *first)
+{
+	for (uint16_t i = 0; i < first->nmembers && first->members[i] < LAST_UNSERVED_BIT; i++)
+		if (unserved >> first->members[i] & 1)
+			ARRAY_EACH(unit, first, first->alike)
+				unserved |= (uint64_t)1 << MIN(unit->members[i], LAST_UNSERVED_BIT);
+	return unserved;
+}
+
+/* Of equivalent units, only the first ones were tried, but each has its own clients. */
+static void add_untried_clients(const struct set_search *s, struct survival *ret)
+{
+	if (s->nsteps != 1 || s->steps->nterms != 1)
+		return;
+	const struct units *units = &s->steps->terms->units;
+
+	for (uint32_t i = 0; i < units->n; i += units->all[i].alike)
+		for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++)
+			ret->unserved[t] = with_equivalent_clients(ret->unserved[t], &units->all[i]);
+}
+
 void placement_class_survive(struct analysis *a, const struct placement_class *f,
                              const struct survive_requirement *requirement, struct survival *ret)
 {
@@ -494,6 +516,7 @@ void placement_class_survive(struct analysis *a, const struct placement_class *f
 		return;
 	search_begin(&s, a, f, record_survival, &search);
 	search_requirement(&s, requirement);
+	add_untried_clients(&s, ret);
 	ret->undecided = s.gave_up;
 	search_end(&s);
 }
