@@ -309,6 +309,38 @@ static void times__are_the_worst_over_all_sets(void **state)
 	end(&f);
 }
 
+static void a_counterexample__leaves_out_what_has_failed_already(void **state)
+{
+	struct analysed after;
+	struct survival s;
+
+	(void)state;
+	analysed_after(&after, HEAD "services: {s: {survive: 2 node, replicas: [rc1]}}", "kill c2");
+	analysis_survive(after.analysis, 0, after.model->services->survive, &s);
+	assert_counterexample(&(struct fixture){after.model, after.engine, after.analysis},
+	                      &s.broken_by[TARGET_WRITES], 0, "c1 c3 then");
+	analysed_end(&after);
+}
+
+/* No two racks of different zones are equivalent, but the zones are. */
+static void sets_of_racks_in_equivalent_zones__are_tried_once(void **state)
+{
+	struct analysed f;
+	struct survival s;
+
+	(void)state;
+	analysed_healthy(&f, "faultline: 1\nlevels: [az, rack, node]\n"
+	                     "topology: {'z-(1..16)': {'r-(1..3)': ['n-(1..2)']}}\n"
+	                     "services: {s: {replication_factor: 9, anti_affinity: {rack: 1, az: 2}, "
+	                     "write: any, read: any, survive: {reads: [8 rack, 9 rack]}, "
+	                     "replicas: ['z-(1..16)/r-(1..3)/n-(1..2)']}}\n");
+	analysis_survive(f.analysis, 0, &f.model->services->survive[0], &s);
+	assert_true(s.holds[TARGET_READS] && !s.undecided);
+	analysis_survive(f.analysis, 0, &f.model->services->survive[1], &s);
+	assert_false(s.holds[TARGET_READS]); /* all copies of some keys */
+	analysed_end(&f);
+}
+
 /* ---- tolerance ---- */
 
 static void a_fallback__may_read_with_more_dead_what_stops_with_fewer(void **state)
@@ -913,6 +945,8 @@ int main(void)
 		cmocka_unit_test(a_promotion__lets_writes_go_on),
 		cmocka_unit_test(a_counterexample__names_each_shards_own_domains),
 		cmocka_unit_test(times__are_the_worst_over_all_sets),
+		cmocka_unit_test(a_counterexample__leaves_out_what_has_failed_already),
+		LOW_LIMITS_TEST(sets_of_racks_in_equivalent_zones__are_tried_once),
 		cmocka_unit_test(a_fallback__may_read_with_more_dead_what_stops_with_fewer),
 		cmocka_unit_test(a_shard_as_large_as_can_be__is_judged),
 		LOW_LIMITS_TEST(a_search_that_gives_up__says_so_and_promises_no_more_than_it_tried),
@@ -921,9 +955,11 @@ int main(void)
 		cmocka_unit_test(survival__is_what_all_sets_of_domains_show),
 		cmocka_unit_test(survival_from_a_damaged_state__is_what_all_sets_of_domains_show),
 		cmocka_unit_test(survival_with_needs_and_networks__is_what_all_sets_of_domains_show),
-		cmocka_unit_test(survival_with_needs_and_networks_from_a_damaged_state__is_what_all_sets_show),
+		cmocka_unit_test(
+			survival_with_needs_and_networks_from_a_damaged_state__is_what_all_sets_show),
 		cmocka_unit_test(a_need_of_all_of_many_shards__is_decided_by_these),
-		cmocka_unit_test(a_chain_of_needs__stops_with_the_first_failures_in_the_file_that_stop_a_link),
+		cmocka_unit_test(
+			a_chain_of_needs__stops_with_the_first_failures_in_the_file_that_stop_a_link),
 		cmocka_unit_test(tolerance__is_what_all_sets_of_domains_show),
 	};
 
