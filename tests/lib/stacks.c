@@ -73,7 +73,16 @@ static void add_replicas(struct strbuf *sb, struct rng *r, const char *roles)
 	}
 }
 
-static void add_shards(struct strbuf *sb, struct rng *r, const struct design *design)
+/* Each node gets one of a few numbers, so that different sets of nodes often have equally many. */
+static void add_many_voters(struct strbuf *sb, struct rng *r)
+{
+	ARRAY_EACH(node, nodes, COUNT_OF(nodes))
+		for (uint32_t n = 11 + rng_below(r, 4); n > 0; n--)
+			sb_addf(sb, ", %s", *node);
+}
+
+static void add_shards(struct strbuf *sb, struct rng *r, const struct design *design,
+                       uint32_t features)
 {
 	const uint32_t n = rng_percent(r, 60) ? 1 : 2 + rng_below(r, 2);
 
@@ -81,6 +90,8 @@ static void add_shards(struct strbuf *sb, struct rng *r, const struct design *de
 	for (uint32_t i = 0; i < n; i++) {
 		sb_addf(sb, "%sp%u: [", i ? ", " : "", i);
 		add_replicas(sb, r, PICK(r, design->roles));
+		if (features & STACK_LARGE)
+			add_many_voters(sb, r);
 		sb_add(sb, "]");
 	}
 	sb_add(sb, "}");
@@ -161,7 +172,7 @@ static void add_service(struct strbuf *sb, struct rng *r, uint32_t service, uint
 	const struct design *design = &PICK(r, designs);
 
 	sb_addf(sb, "  s%u: {%s", service, design->keys);
-	add_shards(sb, r, design);
+	add_shards(sb, r, design, features);
 	add_times(sb, r);
 	add_needs(sb, r, service);
 	add_survive(sb, r, features);

@@ -18,6 +18,7 @@ enum stack_level { STACK_REGION = 1, STACK_ZONE, STACK_NODE };
 #define STACK_NEEDS (1u << 0)   /* there can be several services, with dependencies */
 #define STACK_REPAIRS (1u << 1) /* some failures in `survive` have a repair between them */
 #define STACK_DAMAGE (1u << 2)  /* some analyses start after a drain or a partition */
+#define STACK_LARGE (1u << 3)   /* shards have over 64 replicas, which searches treat apart */
 
 /* One service of a placement. */
 struct stack {

@@ -75,13 +75,22 @@ static struct outcome outcome_of(const struct tally *x, const struct counterexam
 	return o;
 }
 
+/* Where replicas share a bit, those in equivalent domains can be missing. */
+static bool has_same_clients(const struct tally *x, uint64_t found, uint64_t all)
+{
+	if (shard_size(x->t->f.model, x->shard) > LAST_UNSERVED_BIT)
+		return !(found & ~all) && !found == !all;
+	return found == all;
+}
+
 static void compare_target(const struct tally *x, const struct survival *s, enum target g)
 {
 	const struct stack *t = x->t;
 
 	stack_expect(t, s->holds[g] == x->sum.holds[g], "%s: holds", target_names[g]);
 	stack_expect(t, s->broken_by[g].found != s->holds[g], "%s: broken_by", target_names[g]);
-	stack_expect(t, s->unserved[g] == x->sum.unserved[g], "%s: unserved", target_names[g]);
+	stack_expect(t, has_same_clients(x, s->unserved[g], x->sum.unserved[g]), "%s: unserved",
+	             target_names[g]);
 	stack_expect(t, s->partial_by[g].found == x->sum.partial_by[g].found, "%s: partial_by",
 	             target_names[g]);
 	if (!s->holds[g]) {
@@ -136,10 +145,113 @@ static void each_field_of_a_survival__is_what_the_failures_show(void **state)
 	for_random_stacks(15000, STACK_DAMAGE, compare_survival);
 }
 
+static void each_field_for_a_large_shard__is_what_the_failures_show(void **state)
+{
+	(void)state;
+	for_random_stacks(2000, STACK_LARGE, compare_survival);
+}
+
+/* ---- local quorums ---- */
+
+#define HEAD \
+	"faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n" \
+	"shared: {f: {members: [a1, a2]}}\n"
+#define LOCAL(write, read) \
+	"leader: none, replicas: [a1, a2, a3, b1, b2, b3], write: " write ", read: " read
+#define TWO "2 in local zone"
+#define ONE "1 in local zone"
+
+/* Appends "w" and "r" for the targets whose clients are stranded, and "-" for the others. */
+static void add_stranded(struct strbuf *sb, const struct survival *s, const struct service *sv)
+{
+	for (enum target g = 0; g < TARGETS; g++)
+		sb_addf(sb, "%c", survival_strands_clients(s, &sv->sem, sv->survive, g) ? "wrd"[g] : '-');
+}
+
+static void clients__are_stranded_by_failures_inside_their_domain(void **state)
+{
+	static const struct {
+		const char *keys, *by_classes, *for_simulation;
+	} rows[] = {
+		{LOCAL(TWO, ONE) ", survive: node", "---", "---"},
+		{LOCAL(TWO, ONE) ", survive: 2 node", "w--", "w--"},
+		{LOCAL(ONE, TWO) ", survive: 2 node", "-r-", "-r-"},
+		{LOCAL(TWO, ONE) ", survive: 3 node", "wr-", "wr-"},
+		{LOCAL("any", TWO) ", survive: node then node", "-r-", "-r-"},
+		/* these may take the clients along */
+		{LOCAL(TWO, ONE) ", survive: zone", "---", "---"},
+		{LOCAL(TWO, ONE) ", survive: shared", "---", "---"},
+		{LOCAL(TWO, ONE) ", survive: node + shared", "---", "---"},
+		/* a simulation finds that the shard stops, which is worse */
+		{LOCAL(TWO, ONE) ", survive: 4 node", "wr-", "---"},
+		{LOCAL(ONE, TWO) ", survive: 4 node", "wr-", "---"},
+		/* only a real repair replaces the first node */
+		{LOCAL(TWO, ONE) ", survive: node then repair then node, repair: none", "w--", "w--"},
+		{LOCAL(TWO, ONE) ", survive: node then repair then node, repair: {after: 5m}", "w--",
+	     "---"},
+		{LOCAL(TWO, ONE) ", survive: node then node, repair: {after: 5m}", "w--", "w--"},
+	};
+
+	(void)state;
+	ARRAY_EACH(row, rows, COUNT_OF(rows)) {
+		CLEANUP(sb_release) struct strbuf yaml = {0}, by_classes = {0}, for_simulation = {0};
+		struct survival own, simulated = {0};
+		struct analysed f;
+
+		sb_addf(&yaml, HEAD "services: {s: {%s}}\n", row->keys);
+		analysed_healthy(&f, sb_text(&yaml));
+		analysis_survive(f.analysis, 0, f.model->services->survive, &own);
+		analysis_find_stranded_clients(f.analysis, 0, f.model->services->survive, &simulated);
+		add_stranded(&by_classes, &own, f.model->services);
+		add_stranded(&for_simulation, &simulated, f.model->services);
+		if (strcmp(sb_text(&by_classes), row->by_classes) != 0 ||
+		    strcmp(sb_text(&for_simulation), row->for_simulation) != 0)
+			fail_msg("%s: %s, %s", row->keys, sb_text(&by_classes), sb_text(&for_simulation));
+		analysed_end(&f);
+	}
+}
+
+/* ---- the start ---- */
+
+static void a_loss_before_the_failures__meets_only_a_limit_that_covers_it(void **state)
+{
+	static const struct {
+		const char *actions;
+		enum target target;
+		duration may_lose;
+		bool meets;
+	} rows[] = {
+		{"kill b1", TARGET_DATA, 0, true},
+		{"kill a1", TARGET_DATA, 0, false},
+		{"kill a1", TARGET_DATA, 4999999, false},
+		{"kill a1", TARGET_DATA, 5000000, true},
+		{"kill a1 b1", TARGET_DATA, 5000000, false},
+		{"kill a1 b1", TARGET_DATA, DURATION_NONE, true},
+		{"kill a1 b1", TARGET_WRITES, DURATION_NONE, false},
+	};
+
+	(void)state;
+	ARRAY_EACH(row, rows, COUNT_OF(rows)) {
+		struct analysed f;
+
+		analysed_after(&f,
+		               HEAD "services: {s: {write: any, read: any, failover: auto, lag: 5s, "
+		                    "replicas: [a1, {at: b1, role: standby}]}}\n",
+		               row->actions);
+		if (placement_class_meets(f.analysis, placement_class_of(f.analysis, 0), row->target,
+		                          row->may_lose) != row->meets)
+			fail_msg("%s, %lld", row->actions, (long long)row->may_lose);
+		analysed_end(&f);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_field_of_a_survival__is_what_the_failures_show),
+		cmocka_unit_test(each_field_for_a_large_shard__is_what_the_failures_show),
+		cmocka_unit_test(clients__are_stranded_by_failures_inside_their_domain),
+		cmocka_unit_test(a_loss_before_the_failures__meets_only_a_limit_that_covers_it),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

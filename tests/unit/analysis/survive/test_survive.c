@@ -440,6 +440,26 @@ static void a_sequence_too_long_to_follow__is_undecided(void **state)
 	sb_release(&rest);
 }
 
+static void a_sequence__can_have_200_steps(void **state)
+{
+	(void)state;
+	for (unsigned steps = 200; steps <= 201; steps++) {
+		CLEANUP(sb_release) struct strbuf rest = {0};
+		struct fixture f;
+		struct survival s;
+
+		sb_add(&rest, "services: {s: {replicas: [a1, b1, c1], survive: 3 az");
+		for (unsigned i = 1; i < steps; i++)
+			sb_add(&rest, " then 3 az");
+		sb_add(&rest, "}}");
+		begin(&f, sb_text(&rest));
+		analysis_survive(f.analysis, 0, &f.model->services[0].survive[0], &s);
+		assert_int_equal(s.undecided, steps > 200);
+		assert_int_equal(s.holds[TARGET_WRITES], steps > 200);
+		end(&f);
+	}
+}
+
 /* ---- comparison with every set of failures ---- */
 
 #define MAX_SETS 4000 /* for a requirement; random ones with more sets are skipped */
@@ -952,6 +972,7 @@ int main(void)
 		LOW_LIMITS_TEST(a_search_that_gives_up__says_so_and_promises_no_more_than_it_tried),
 		cmocka_unit_test(after_many_hard_searches__one_more_may_cost_little),
 		cmocka_unit_test(a_sequence_too_long_to_follow__is_undecided),
+		cmocka_unit_test(a_sequence__can_have_200_steps),
 		cmocka_unit_test(survival__is_what_all_sets_of_domains_show),
 		cmocka_unit_test(survival_from_a_damaged_state__is_what_all_sets_of_domains_show),
 		cmocka_unit_test(survival_with_needs_and_networks__is_what_all_sets_of_domains_show),
