@@ -506,7 +506,7 @@ static uint64_t hash_members(const struct diff *d, enum diff_side side, const st
 	ARRAY_EACH(member, members, s->partner ? s->nlisted : s->nmembers) {
 		uint32_t new = side == DIFF_NEW ? *member : d->places[DIFF_OLD][*member];
 
-		sum += hash_mix((uint64_t)new + 1);
+		sum += hash_summand(new);
 	}
 	return sum;
 }

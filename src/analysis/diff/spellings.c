@@ -24,7 +24,7 @@ static bool only_reorders_standbys(const struct diff *d, uint32_t former, uint32
 
 		if (was != is && (!i || (roles[i] != ROLE_VOTER && roles[i] != ROLE_STANDBY)))
 			return false;
-		balance += hash_mix(was) - hash_mix(is);
+		balance += hash_summand(was) - hash_summand(is);
 	}
 	return !balance;
 }

@@ -223,10 +223,10 @@ static void count_set(struct fatal_search *s)
 	if (!bits)
 		return;
 	ARRAY_EACH(slot, s->slots, s->size)
-		hash += hash_mix(slot->place);
+		hash += hash_summand(slot->place);
 	table_add(&s->fatal_sets, hash, bits);
 	ARRAY_EACH(slot, s->slots, s->size) /* a part of it may be enough */
-		TABLE_EACH(at, &s->fatal_sets, hash - hash_mix(slot->place))
+		TABLE_EACH(at, &s->fatal_sets, hash - hash_summand(slot->place))
 			bits &= ~table_value(&s->fatal_sets, at);
 	for (enum measure_kind kind = 0; kind < MEASURE_PAUSE; kind++) {
 		if (!(bits >> kind & 1))

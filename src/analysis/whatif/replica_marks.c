@@ -46,7 +46,7 @@ uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t sh
 		const uint64_t where = hash_pair(c.first, c.last) << 1 |
 		                       replica_table_is_close(t, shard, i);
 
-		hash += hash_mix((where << 8) + shard_roles(t->model, shard)[i] + 1);
+		hash += hash_summand((where << 8) + shard_roles(t->model, shard)[i]);
 	}
 	return hash;
 }

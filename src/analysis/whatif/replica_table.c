@@ -143,8 +143,8 @@ static struct shard_pattern find_pattern(struct replica_table *t, uint32_t shard
 		bool leads = states[i] == REPLICA_LEADS;
 
 		where |= (uint64_t)replica_table_is_close(t, shard, i) << 7;
-		p.cells += hash_mix(where + (leads ? REPLICA_UP : states[i]));
-		p.leaders += leads ? hash_mix(where + 1) : 0;
+		p.cells += hash_summand(where + (leads ? REPLICA_UP : states[i]));
+		p.leaders += leads ? hash_summand(where + 1) : 0;
 	}
 	p.is_crowded = is_crowded_shard(t, shard);
 	p.cells += p.is_crowded;
@@ -165,7 +165,7 @@ static uint64_t hash_verdict(const struct replica_table *t, uint32_t shard,
 		return hash;
 	ARRAY_EACH(speaker, k->snapshot.speakers, COUNT_OF(k->snapshot.speakers))
 		if (*speaker != NO_PEER && k->snapshot.quorum.margin != QUORUM_LOST)
-			hash += hash_mix(t->source.sides[shard_places(t->model, shard)[*speaker]]);
+			hash += hash_summand(t->source.sides[shard_places(t->model, shard)[*speaker]]);
 	return hash;
 }
 

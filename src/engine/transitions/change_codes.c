@@ -37,7 +37,7 @@ struct tree_node {
 
 static inline uint64_t hash_both(uint64_t a, uint64_t b)
 {
-	return hash_mix(hash_mix(a + 1) + b);
+	return hash_mix(hash_summand(a) + b);
 }
 
 static const uint16_t *domains_of_level(const struct shard_class *k, uint8_t level)
