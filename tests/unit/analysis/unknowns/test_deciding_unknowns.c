@@ -152,9 +152,9 @@ static const struct example {
      "a: db stops; b: db stops"},
 	{"but not one of the pair", BOTH_DOWN SWITCHES, "drain left", ""},
 	{"a quorum that the file lacks may have lost only one member", SEVEN_BROKERS, "isolate c",
-     "kafka-controllers@log: unlisted stops", .earlier_steps = "kill a b"},
-	{"so may a shard with fewer copies", SEVEN_COPIES, "cut c d", "cockroachdb-copies@db: db stops",
-     .earlier_steps = "kill a b"},
+     "kafka-controllers@log: unlisted is failing already", .earlier_steps = "kill a b"},
+	{"so may a shard with fewer copies", SEVEN_COPIES, "cut c d",
+     "cockroachdb-copies@db: db is failing already", .earlier_steps = "kill a b"},
 	{"a machine that is down can be cut off", SEVEN_COPIES, "isolate a", "",
      .earlier_steps = "kill a b"},
 	{"unless it may be up", SEVEN_COPIES "doubts:\n" DOWN(a), "cut a x",
@@ -202,7 +202,10 @@ static void sb_add_harm(struct strbuf *sb, const struct model *m, const struct p
 	sb_addf(sb, ": %s", is_listed ? str_text(m->strings, name) : "unlisted");
 	if (harm->nshards != 1)
 		sb_addf(sb, " and %u more", harm->nshards - 1);
-	sb_add(sb, harm->harm == HARM_WRITES ? " stops" : " has another harm");
+	if (harm->harm == HARM_REPAIR)
+		sb_add(sb, " is failing already");
+	else
+		sb_add(sb, harm->harm == HARM_WRITES ? " stops" : " has another harm");
 }
 
 /* Adds "ID@SERVICE: HARM" for each unknown that decides alone, and "ID and ID: HARM" for sets. */
