@@ -171,3 +171,16 @@
     - one site has all of files
     - round trips of 80 ms between sites
   not_text: ['no\s+limit']
+
+- name: compare-counts-what-the-storage-loses
+  why: A failover of the disk loses 30 s of what files keeps there, although files has no `rpo`.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3]
+    services:
+      disk: {system: primary-standby, failover: auto, lag: 30s, replicas: [n1, n2]}
+      files: {system: stateless, data_in: needs, replicas: [n1, n2, n3], needs: {disk: pass}}
+  run: compare FILE
+  exit: 0
+  text: ['files +3 nodes +1 node +90 s +30 s']

@@ -104,11 +104,12 @@ struct simulated_times {
  * Finds the times that depend on other services. Calls analysis_longest_times() if the times of a
  * requirement need a simulation, or if a dependency may stop the service. Otherwise it finds the
  * longest pause that a dependency causes. Returns true if `ret` replaces the times from
- * analysis_survive(), and false if the longer of the two counts.
+ * analysis_survive(), and false if the longer of the two counts. Without `wants_loss`, it is
+ * faster, but the RPO can leave out what the storage of the service loses.
  */
 bool analysis_simulate_times(struct analysis *a, uint32_t service,
-                             const struct survive_requirement *requirement, struct arena *arena,
-                             struct simulated_times *ret);
+                             const struct survive_requirement *requirement, bool wants_loss,
+                             struct arena *arena, struct simulated_times *ret);
 /*
  * Finds the longest RPO or RTO of a service's shards after any failures of a requirement, with
  * dependencies. Returns false if it may be longer.

@@ -15,7 +15,7 @@ static void find_times(struct analysis *a, uint32_t service, uint8_t level, stru
 	struct level_requirement any;
 	const struct survive_requirement *requirement = survive_any(&any, 1, level);
 	struct simulated_times simulated;
-	bool all = analysis_simulate_times(a, service, requirement, &arena, &simulated);
+	bool all = analysis_simulate_times(a, service, requirement, true, &arena, &simulated);
 	ret->rpo = duration_max(ret->rpo, simulated.rpo.time);
 	ret->rto = duration_max(ret->rto, simulated.rto.time);
 	ret->undecided |= simulated.undecided;

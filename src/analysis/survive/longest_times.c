@@ -115,10 +115,9 @@ bool analysis_longest_times(struct analysis *a, uint32_t service,
 	return !q.gave_up;
 }
 
-/* `wants_loss`: the RPO has to include what the storage of the service loses. */
-static bool simulate_times(struct analysis *a, uint32_t service,
-                           const struct survive_requirement *requirement, bool wants_loss,
-                           struct arena *arena, struct simulated_times *ret)
+bool analysis_simulate_times(struct analysis *a, uint32_t service,
+                             const struct survive_requirement *requirement, bool wants_loss,
+                             struct arena *arena, struct simulated_times *ret)
 {
 	const struct service *sv = &a->model->services[service];
 	const bool wants_loss_of_storage = wants_loss && service_first_storage(a->model, sv);
@@ -132,13 +131,6 @@ static bool simulate_times(struct analysis *a, uint32_t service,
 		return false;
 	ret->undecided = !analysis_longest_times(a, service, requirement, arena, &ret->rpo, &ret->rto);
 	return must || !ret->undecided;
-}
-
-bool analysis_simulate_times(struct analysis *a, uint32_t service,
-                             const struct survive_requirement *requirement, struct arena *arena,
-                             struct simulated_times *ret)
-{
-	return simulate_times(a, service, requirement, a->model->services[service].rpo.set, arena, ret);
 }
 
 bool analysis_find_write_outage(struct analysis *a, uint32_t service,
@@ -165,7 +157,7 @@ bool analysis_longest_time(struct analysis *a, uint32_t service,
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct simulated_times simulated;
 	enum target target = rpo ? TARGET_DATA : TARGET_WRITES;
-	bool all = simulate_times(a, service, requirement, rpo, &arena, &simulated);
+	bool all = analysis_simulate_times(a, service, requirement, rpo, &arena, &simulated);
 	bool known = !simulated.undecided;
 
 	*ret = rpo ? simulated.rpo.time : simulated.rto.time;

@@ -53,8 +53,8 @@ static bool find_worst_pause(const struct check *c, const struct survive_require
                              struct longest_pause *ret, struct finding_text *w)
 {
 	struct simulated_times times;
-	const bool is_all = analysis_simulate_times(c->a, c->service, requirement, &c->diags->arena,
-	                                            &times);
+	const bool is_all = analysis_simulate_times(c->a, c->service, requirement, false,
+	                                            &c->diags->arena, &times);
 	struct counterexample by = {.found = false};
 
 	*ret = (struct longest_pause){times.rto.shard, times.rto.outcome};

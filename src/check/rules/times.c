@@ -34,7 +34,8 @@ void times_add(const struct check *c, struct times *t,
 	if (!c->sv->rpo.set && !c->sv->rto.set)
 		return;
 	/* dependencies and networks are simulated, which can replace the results for shards */
-	bool all = analysis_simulate_times(c->a, c->service, requirement, &c->diags->arena, &simulated);
+	bool all = analysis_simulate_times(c->a, c->service, requirement, c->sv->rpo.set,
+	                                   &c->diags->arena, &simulated);
 	if (duration_max(t->rpo.time, simulated.rpo.time) != t->rpo.time)
 		t->rpo = simulated.rpo;
 	if (duration_max(t->rto.time, simulated.rto.time) != t->rto.time)

@@ -104,7 +104,7 @@ static void compare_shortcuts(const struct stack *t, const struct longest *x)
 	struct simulated_times times;
 	duration rpo, rto;
 
-	analysis_simulate_times(t->a, t->service, t->requirement, &arena, &times);
+	analysis_simulate_times(t->a, t->service, t->requirement, false, &arena, &times);
 	expect_caused(t, &times.rpo, true);
 	if (!t->sv->vital_shards) /* the failures that pause one shard may stop another */
 		expect_caused(t, &times.rto, false);
