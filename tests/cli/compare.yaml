@@ -184,3 +184,21 @@
   run: compare FILE
   exit: 0
   text: ['files +3 nodes +1 node +90 s +30 s']
+
+- name: compare-counts-a-local-quorum-that-a-dependency-ends
+  why: Without a4, the replicas in a have no name server, so the clients there have no quorum.
+  yaml: |
+    faultline: 1
+    levels: [dc, node]
+    topology: {a: [a1, a2, a3, a4], b: [b1, b2, b3, b4]}
+    services:
+      db:
+        leader: none
+        write: majority in local dc
+        read: 1
+        replicas: [a1, a2, a3, b1, b2, b3]
+        needs: {dns: {mode: down, in: dc}}
+      dns: {shards: {p: [a4], q: [b4]}}
+  run: compare FILE --level node
+  exit: 0
+  text: ['db +6 nodes +none']

@@ -61,14 +61,12 @@ static struct fewest tolerance_by_steps(const struct stack *t, uint8_t level)
 }
 
 static void expect_tolerance(const struct stack *t, const char *view, const struct tolerance *found,
-                             uint8_t level, const int32_t least[TARGETS],
-                             const int32_t most[TARGETS])
+                             uint8_t level, const int32_t exact[TARGETS])
 {
 	stack_expect(t, !found->undecided, "a search of few sets gave up");
 	for (enum target g = 0; g < TARGETS; g++)
-		stack_expect(t, found->at[g][level] >= least[g] && found->at[g][level] <= most[g],
-		             "%s, %s at level %u: %d, not %d", view, target_names[g], level,
-		             found->at[g][level], least[g]);
+		stack_expect(t, found->at[g][level] == exact[g], "%s, %s at level %u: %d, not %d", view,
+		             target_names[g], level, found->at[g][level], exact[g]);
 }
 
 /* If the work limit ends a search, it says so, and promises no more than is true. */
@@ -91,20 +89,17 @@ static void compare_in_a_hurry(struct stack *t, const struct tolerance *exact)
 
 static void compare_tolerance(struct stack *t)
 {
-	/* local quorums are only counted by the domains of the service's own replicas */
-	const bool sees_all_clients = !t->sv->nneeds && !t->a->must_simulate[t->service];
 	struct tolerance of_service, for_clients, at_level;
 
 	analysis_tolerance(t->a, t->service, &of_service);
 	analysis_tolerance_for_clients(t->a, t->service, &for_clients);
 	for (uint8_t level = STACK_REGION; level <= STACK_NODE; level++) {
 		const struct fewest x = tolerance_by_steps(t, level);
-		const int32_t *most = sees_all_clients ? x.for_clients : x.of_service;
 
 		analysis_tolerance_at_level(t->a, t->service, level, &at_level);
-		expect_tolerance(t, "of the service", &of_service, level, x.of_service, x.of_service);
-		expect_tolerance(t, "for clients", &for_clients, level, x.for_clients, most);
-		expect_tolerance(t, "of one level", &at_level, level, x.for_clients, most);
+		expect_tolerance(t, "of the service", &of_service, level, x.of_service);
+		expect_tolerance(t, "for clients", &for_clients, level, x.for_clients);
+		expect_tolerance(t, "of one level", &at_level, level, x.for_clients);
 	}
 	compare_in_a_hurry(t, &for_clients);
 }
