@@ -342,7 +342,7 @@ static bool is_nearly_all(duration rpo)
 static bool loses_more(const struct service *sv, const struct outcome *is,
                        const struct outcome *then)
 {
-	return then->loss.verdict > is->loss.verdict ||
+	return then->loss.verdict > is->loss.verdict || (then->split && !is->split) ||
 	       (is_nearly_all(then->loss.rpo) && !is_nearly_all(is->loss.rpo)) ||
 	       (time_exceeds(then->loss.rpo, &sv->rpo) && !time_exceeds(is->loss.rpo, &sv->rpo));
 }

@@ -612,3 +612,22 @@
   run: whatif FILE isolate b1
   exit: 0
   text: ['1: everything but b1 +clients can write\n', "2: b1 +clients can't write"]
+
+- name: unknown-value-adds-a-split-brain-to-a-loss
+  why: The failover loses writes anyway. Without fencing, both sides would also keep writing.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1], c: [c1]}
+    services:
+      db: {write: any, read: any, failover: auto, replicas: [a1, {at: b1, role: standby}]}
+    doubts:
+      fence: {text: it may not be fenced, reading: value, services: [db], else: {fencing: none}}
+  steps:
+    - run: whatif FILE isolate a
+      exit: 0
+      text: [db loses data and is in doubt, it may not be fenced]
+    - run: whatif FILE isolate a --assume fence
+      exit: 0
+      text: [db loses data]
+      not_text: [in doubt]
