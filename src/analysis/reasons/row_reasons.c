@@ -128,6 +128,21 @@ static void list_worst_placement(struct reason_list *list, const struct state *s
 		add_reason(list, REASON_WORST_PLACEMENT);
 }
 
+/* Explains a row that leaves out voters that are up, because they don't acknowledge writes. */
+static void list_missing_acks(struct reason_list *list, const struct quorum_count *quorum)
+{
+	const struct verdict_why *write = &list->why->write;
+	bool counts_more = false;
+
+	ARRAY_EACH(term, write->tallies, write->ntallies) {
+		if (!term->holds)
+			return;
+		counts_more |= term->term->scope == SCOPE_WHOLE && term->have > quorum->up;
+	}
+	if (counts_more && quorum->unit == UNIT_VOTES)
+		list_ack_terms(list);
+}
+
 /* Explains that only reads stop. The row of a split brain has no room for their quorum. */
 static void list_stop_of_reads(struct reason_list *list, const struct shard_snapshot *now)
 {
@@ -182,8 +197,10 @@ void reasons_for_problem(struct reason_list *list, const struct state *s,
 		add_standby_minority(list);
 	if ((now->flags & STOP_FLAGS) == SHARD_NO_READS)
 		list_stop_of_reads(list, now);
-	if (is_failing && now->quorum.margin == QUORUM_LOST)
+	if (is_failing && now->quorum.margin == QUORUM_LOST) {
 		list_worst_placement(list, s, &now->quorum);
+		list_missing_acks(list, &now->quorum);
+	}
 	if (has_waiting_replicas(list->why))
 		list_waiting_replicas(list);
 	list_last_guest(list, s);

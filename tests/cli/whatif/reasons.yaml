@@ -322,3 +322,20 @@
   run: whatif FILE kill h1 --verbose
   exit: 0
   text: [its dependency x; y is not readable]
+
+- name: reasons-arbiter-does-not-acknowledge
+  why: Two of the three voters are up, so the row's count of one needs a reason.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1], c: [c1]}
+    services:
+      db: {write: majority, ack: 2, replicas: [a1, b1, {at: c1, role: arbiter}]}
+  steps:
+    - run: whatif FILE kill b1
+      exit: 0
+      text: ['why: +only 1 of the 2 replicas needed to acknowledge a write is available']
+    - run: whatif FILE kill b1 c1
+      exit: 0
+      text: ['1 up, needs 2']
+      not_text: [acknowledge]
