@@ -33,9 +33,10 @@ REASON(SOME_LOCAL_QUORUMS, "only {have} of {of} domains at level {level} [has|ha
        "to {purpose}{votes there}")
 REASON(ENOUGH_SITES, "it has both sites, or one site and the witness, as it needs to {purpose}")
 REASON(FEW_SITES, "it needs both sites, or one site and the witness, to {purpose}")
-REASON(FEW_CONFIGURED, "{need} {member}s are needed to {purpose}, but only {of} are {counted}")
-REASON(FEW_DOMAINS_CONFIGURED, "{member}s in {need} domains at level {level} are needed to {purpose}, "
-       "but only {of} are {counted}")
+REASON(FEW_CONFIGURED, "{need} {member}[ is|s are] needed to {purpose}, but only {have} [is|are] "
+       "{counted}")
+REASON(FEW_DOMAINS_CONFIGURED, "{member}s in {need} domain[|s] at level {level} are needed to "
+       "{purpose}, but only {have} [is|are] {counted}")
 
 /* ---- writes and reads ---- */
 

@@ -101,7 +101,7 @@ static void add_term(struct reason_list *list, const struct term_result *t,
 	if (t->need > t->of) {
 		r.kind = is_scoped ? REASON_FEW_DOMAINS_CONFIGURED : REASON_FEW_CONFIGURED;
 		r.level = t->term->level;
-		r.have = 0;
+		r.have = t->of;
 		push_reason(list, r);
 	} else if (t->counts_sites) {
 		r.kind = t->holds ? REASON_ENOUGH_SITES : REASON_FEW_SITES;

@@ -150,6 +150,8 @@ static void an_expression_beyond_what_is_configured__says_so(void **state)
 	(void)state;
 	assert_why(THREE, "{write: 4, read: 1, replicas: [n1, n2, n3]}", "",
 	           "4 replicas are needed to write, but only 3 are configured; reads continue");
+	assert_why(THREE, "{write: 2, read: 1, replicas: [n1]}", "",
+	           "2 replicas are needed to write, but only 1 is configured; reads continue");
 }
 
 static void an_acknowledgement_of_its_own__is_named(void **state)
