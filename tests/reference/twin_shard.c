@@ -1234,6 +1234,9 @@ static bool vote_without_data(const struct shard_facts *s, struct shard_conditio
 		return false;
 	count_as_live(s, &then, blank);
 	next.now.write_set &= ~blank;
+	seen = view_of(s, &then, &next.now, g->stuck);
+	if (seen.r.stuck)
+		return false;
 	for (uint32_t i = 0; i < s->n && s->sem->has_leader && leads; i++)
 		if (has(blank & in_role(&next.now.config, ROLE_VOTER), i) && elected_without_data(s, &next.now, &then, i)) {
 			overwrite_others(s, &then, &next.now, i, step);
@@ -1243,7 +1246,6 @@ static bool vote_without_data(const struct shard_facts *s, struct shard_conditio
 				i, rules_of(s, &next.now, twin_quorums_of(s, next.now.mode), &then.from[i], false)};
 			return true;
 		}
-	seen = view_of(s, &then, &next.now, g->stuck);
 	if (twin_can_write(s, &seen.r, &next.now.config, next.now.write_set) == AVAILABLE_NO
 	    && !elect_stale(s, &next.now, &then, &seen, step))
 		return false;

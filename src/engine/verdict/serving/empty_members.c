@@ -57,6 +57,10 @@ static void let_them_vote(struct serving *sv, bool only_added)
 		sv->replicas.faults[i] = 0;
 	}
 	viewpoint_choose(sv, sv->members_before, sv->leader);
+	/* their votes can move the viewpoint to a side that can't replace the leader */
+	sv->blocked_by_freeze |= is_blocked_by_freeze(sv->class, quorums_in_force(sv),
+	                                              sv->members_before, sv->leader, sv->view.faults,
+	                                              sv->view.limits);
 }
 
 /*
