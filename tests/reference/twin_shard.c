@@ -1252,7 +1252,6 @@ static bool vote_without_data(const struct shard_facts *s, struct shard_conditio
 	const set copies = members_with(&next.now.config, HOLDS_DATA) &
 	                   members_with(&next.now.config, IS_COPY);
 	const bool starts_over = !s->sem->has_leader && s->sem->min_fragments &&
-	                         !semantics_wait_for_data(s->sem) &&
 	                         !(seen.r.sight.live & copies & ~blank);
 
 	if (starts_over)

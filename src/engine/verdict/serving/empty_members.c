@@ -118,7 +118,7 @@ static bool start_over_without_leader(struct serving *sv)
 {
 	const struct semantics *sem = sv->class->sem;
 
-	if (sem->has_leader || !sem->min_fragments || semantics_wait_for_data(sem))
+	if (sem->has_leader || !sem->min_fragments)
 		return false;
 	for (uint16_t i = 0; i < sv->class->n; i++)
 		if (is_live(sv->view.faults, i) && !sv->empty_voter[i] &&
