@@ -1265,7 +1265,7 @@ void twin_step(struct twin *t, const struct step *step)
 {
 	const struct snapshot *now = &t->history.at[t->now];
 	struct snapshot next = snapshot_like(now->m, now);
-	uint32_t number = 4 * (uint32_t)t->now + 1;
+	uint32_t number = 4 * (uint32_t)t->now + 2; /* 1 is for the successor of an old leader */
 
 	while (t->history.len > t->now + 1)
 		snapshot_release(&t->history.at[--t->history.len]);

@@ -1065,7 +1065,10 @@ static bool find_lagging_leader(const struct shard_facts *s, const struct scene 
 		return true;
 	if (!s->sem->unclean || s->sem->unclean == UNCLEAN_VOTERS || !standbys || !has(voting, b->leader))
 		return leads_without_writes(s, ret, r);
-	take_seat(ret, first_of(standbys & b->followers ? standbys & b->followers : standbys), b->leader);
+	struct queue takers = {0};
+
+	queue_takers(s, &takers, r, standbys);
+	take_seat(ret, takers.who[0], b->leader);
 	if (twin_can_write_promoted(s, r, ret) != AVAILABLE_NO)
 		return true;
 	if (twin_has_enough_voters(s, &b->config, live))
@@ -1797,6 +1800,7 @@ static set close_gaps(const struct judging *h, struct shard_condition *g)
 /* ---- status ---- */
 
 static bool start_empty(struct judging *h, struct shard_condition *g);
+static void take_title(struct judging *h, struct shard_condition *g, set current);
 
 static struct outcome served_in(const struct shard_step_input *t, const struct shard_condition *settled,
                                 struct scene *sc, set failed)
@@ -1828,8 +1832,11 @@ static struct outcome served_in(const struct shard_step_input *t, const struct s
 		struct judging h = {.t = t, .s = t->s, .sc = *sc, .v = v};
 
 		h.sc.present &= ~failed;
-		if (start_empty(&h, &g))
+		if (start_empty(&h, &g)) {
+			g.stuck = false;
+			take_title(&h, &g, g.now.write_set);
 			v = h.v;
+		}
 	}
 	a = evaluate_answers(t->s, &g.now, &v.r);
 	if (a.writes == AVAILABLE_NO &&
@@ -2021,16 +2028,18 @@ static void begin_step(const struct shard_facts *s, struct shard_condition *g, s
  * Returns whether writes would stop even with all dependencies available, and a promotion or
  * fallback doesn't help.
  */
-static bool would_stop_with_needs_met(const struct shard_step_input *t, const struct shard_condition *g, set paused)
+static bool would_stop_with_needs_met(const struct shard_step_input *t,
+                                      const struct shard_condition *g, const struct scene *now)
 {
 	const struct shard_facts *s = t->s;
 	struct scene sc = scene_of(s, t->w, g, ALL_MET);
 	struct basis b = g->now;
 	struct rules r;
 
-	sc.live &= ~paused;
+	count_as_live(s, &sc, now->blank);
+	sc.live &= ~now->paused;
 	for (uint32_t i = 0; i < s->n; i++)
-		sc.from[i].live &= ~paused;
+		sc.from[i].live &= ~now->paused;
 	r = rules_of(s, &b, twin_quorums_of(s, b.mode), &sc.from[viewer_of(s, &sc, &b, false)], false);
 	r.stuck = false; /* an accept would help */
 	return evaluate_answers(s, &b, &r).writes == AVAILABLE_NO;
@@ -2049,7 +2058,7 @@ static bool restore_backup(const struct shard_step_input *t, struct shard_condit
 	set filled = sc->up & ~sc->paused & (voters(c) | in_role(c, ROLE_WITNESS));
 	uint32_t needed = twin_at_least_one(t->s->sem->min_fragments);
 
-	if (!would_stop_with_needs_met(t, g, sc->paused) || !(sc->present & in_role(c, ROLE_BACKUP)))
+	if (!would_stop_with_needs_met(t, g, sc) || !(sc->present & in_role(c, ROLE_BACKUP)))
 		return false;
 	if (size_of(filled & members_with(c, HOLDS_DATA)) < needed) {
 		/* standbys that were replaced take the seats of voters that are down */
@@ -2064,7 +2073,8 @@ static bool restore_backup(const struct shard_step_input *t, struct shard_condit
 		*g = before;
 		return false;
 	}
-	set overwritten = filled & sc->present & ~g->empty & members_with(c, HOLDS_DATA);
+	set overwritten = filled & ((sc->present & ~g->empty) | sc->blank) &
+	                  members_with(c, HOLDS_DATA);
 
 	g->empty &= ~filled;
 	g->starting &= ~filled;
@@ -2074,7 +2084,7 @@ static bool restore_backup(const struct shard_step_input *t, struct shard_condit
 	b->write_set = filled;
 	b->followers = 0;
 	b->old &= ~filled;
-	if (overwritten && would_stop_with_needs_met(t, g, sc->paused)) {
+	if (overwritten && would_stop_with_needs_met(t, g, sc)) {
 		*g = before;
 		return false;
 	}
@@ -2140,7 +2150,7 @@ static bool start_empty(struct judging *h, struct shard_condition *g)
 	    || size_of(then.present & members_with(&b.config, IS_COPY)) >= twin_at_least_one(s->sem->min_fragments))
 		return false;
 	count_as_live(s, &then, then.blank | then.fillable);
-	v = view_to_recover(s, &then, &b, view_of(s, &then, &b, g->stuck));
+	v = view_to_recover(s, &then, &b, view_of(s, &then, &b, h->v.r.stuck));
 	by_hand = unfrozen(&v.r);
 	if (twin_keeps_members(s, &v.r.sight.left) || !twin_fill_seats(s, &b.config, &by_hand)
 	    || twin_can_write_promoted(s, &by_hand, &b.config) == AVAILABLE_NO)
@@ -2308,6 +2318,7 @@ static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
 	struct basis *b = &g->now;
 	struct segment_availability unclean;
 
+	h->v.r.leads |= h->accepted; /* a person can enter the fallback mode in place of the leader */
 	h->answers = evaluate_answers(h->s, b, &h->v.r);
 	h->unclean = h->answers.writes == AVAILABLE_NO
 	             && elect_unclean_leader(h->s, &h->sc, b, &h->v, g->stuck, h->t->step, &unclean);
@@ -2768,7 +2779,7 @@ static void settle_step(struct judging *h, struct shard_condition *g)
 		    !shares_acks &&
 		    twin_has_enough_voters(h->s, &g->now.config,
 		                           (h->v.r.sight.live | g->now.filled) & g->now.write_set)) {
-			const set behind = g->stopped & h->sc.up &
+			const set behind = g->stopped & h->sc.up & ~g->empty &
 			                   ~(h->v.r.q->ack_rule == ACK_INSYNC ? 0 : only(g->now.leader));
 
 			g->now.write_set &= ~behind;
@@ -2874,6 +2885,7 @@ static void store_results(struct judging *h, struct shard_condition *g)
 		g->outcome.loss.rpo_if_moved = rpo_with_backup(h, g->if_moved, g->final_if_moved);
 	}
 	g->outcome.fallback = g->now.mode;
+	g->outcome.is_lowered = g->now.mode == MODE_LOWERED;
 	g->outcome.status = (uint8_t)status_of(h, g, &settled);
 	g->rested = ((g->drained & ~g->aborted) | g->rested) & g->starting;
 	note_aborted_stops(h, g);
@@ -2931,8 +2943,7 @@ static void wait_to_rejoin(struct judging *h, struct shard_condition *g)
 	if (!h->s->sem->crashes_count || !is_frozen(h->s, &h->v.r.sight)
 	    || !(h->t->rebooted & (only(g->now.leader) | (insync ? g->now.write_set : 0))))
 		return;
-	g->stuck = true;
-	select_view(h, g);
+	g->stuck = h->v.r.stuck = true;
 }
 
 /* Nobody promotes the side of a leader that the others have replaced while it was cut off. */
@@ -3039,8 +3050,9 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 		end_split(t, g, &h.sc);
 	if (g->nrivals == h.nrivals)
 		h.nuncopied = g->gap_writers != 0;
-	h.leads_empty = s->sem->empty == EMPTY_LEADS && !g->nrivals
-	                && (leader_returned_empty(s, g, &h.sc) || has(twin_starting_empty(s, g, &h.sc), g->now.leader));
+	h.leads_empty = s->sem->empty == EMPTY_LEADS && !g->nrivals && !twin_elects(s) &&
+	                (leader_returned_empty(s, g, &h.sc) ||
+	                 has(twin_starting_empty(s, g, &h.sc), g->now.leader));
 	if (h.leads_empty) {
 		count_as_live(s, &h.sc, only(g->now.leader));
 		count_as_live(s, &unpaused, only(g->now.leader));

@@ -392,7 +392,7 @@ bool twin_restarts_as_leader(const struct shard_facts *s)
 
 set twin_starting_empty(const struct shard_facts *s, const struct shard_condition *g, const struct scene *sc)
 {
-	return s->sem->has_leader && !twin_elects(s) && s->sem->flush == DURATION_NONE ? g->down & sc->fillable : 0;
+	return s->sem->has_leader && s->sem->flush == DURATION_NONE ? g->down & sc->fillable : 0;
 }
 
 set twin_leaders(const struct shard_condition *g)
@@ -426,6 +426,7 @@ void twin_start_old_leaders(const struct shard_facts *s, struct shard_condition 
 		side.config.roles[g->now.leader] = side.config.roles[i];
 		side.config.roles[i] = ROLE_VOTER;
 		side.config.electorate = side.electorate_then = only(s->n) - 1;
+		g->now.chosen = MAX(g->now.chosen, 1u); /* it wins even if it has led from the start */
 		if (has(sc->live, i))
 			g->rivals[g->nrivals++] = side;
 		else
