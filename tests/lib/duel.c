@@ -1,5 +1,7 @@
 #include "lib/duel.h"
 
+#include <stdlib.h>
+
 #include "lib/given.h"
 #include "lib/player.h"
 
@@ -141,6 +143,47 @@ static void note_what_is_met(struct duel_met *met, const struct outcome *o)
 	met->paused += o->paused > 0;
 }
 
+struct detail {
+	const char *name;
+	bool is_known; /* the twin has it */
+	uint64_t engine, twin;
+};
+
+static bool are_all_equal(const struct duel *d, const char *when, uint32_t shard,
+                          const struct detail *details, size_t n)
+{
+	ARRAY_EACH(detail, details, n) {
+		if (!detail->is_known || detail->engine == detail->twin)
+			continue;
+		sb_add_place_of_duel(d->difference, d, when, shard);
+		sb_addf(d->difference, "%s is %ju for the engine, %ju for the twin\n", detail->name,
+		        (uintmax_t)detail->engine, (uintmax_t)detail->twin);
+		return false;
+	}
+	return true;
+}
+
+/*
+ * Compares what outcomes_equal() leaves out, as far as the twin has it. It doesn't know whether a
+ * dependency blocks a way back, and counts unserved clients at another time if members change.
+ */
+static bool details_agree(const struct duel *d, const char *when, uint32_t shard,
+                          const struct outcome *engine, const struct outcome *twin)
+{
+	const struct service *sv = &d->m->services[model_service_of(d->m, shard)];
+	const bool members_stay = !semantics_count_current_members(&sv->sem) &&
+	                          !semantics_refill_seats(&sv->sem);
+	const struct detail details[] = {
+		{"way", !sv->nneeds, engine->way, twin->way},
+		{"incomplete", true, engine->incomplete, twin->incomplete},
+		{"is_lowered", true, engine->is_lowered, twin->is_lowered},
+		{"unserved_writes", members_stay, engine->unserved_writes, twin->unserved_writes},
+		{"unserved_reads", members_stay, engine->unserved_reads, twin->unserved_reads},
+	};
+
+	return are_all_equal(d, when, shard, details, COUNT_OF(details));
+}
+
 static bool shard_agrees(const struct duel *d, const char *when, uint32_t shard)
 {
 	struct outcome engine = players[ENGINE].outcome(d->games[ENGINE], shard);
@@ -148,7 +191,8 @@ static bool shard_agrees(const struct duel *d, const char *when, uint32_t shard)
 
 	note_what_is_met(d->met, &twin);
 	if (outcomes_equal(&engine, &twin, has_leader(d->m, shard)))
-		return !twin.split || sides_agree(d, when, shard);
+		return details_agree(d, when, shard, &engine, &twin) &&
+		       (!twin.split || sides_agree(d, when, shard));
 	sb_add_place_of_duel(d->difference, d, when, shard);
 	sb_add(d->difference, "    engine: ");
 	sb_add_outcome(d->difference, &engine);
@@ -172,21 +216,30 @@ static bool all_are_sound(const struct duel *d, const char *when)
 	return true;
 }
 
-static bool all_agree(const struct duel *d, const char *when)
+static bool shards_agree(const struct duel *d, const char *when)
 {
-	if (!repairs_agree(d, when))
-		return false;
 	for (uint32_t shard = 0; shard < d->m->nshards; shard++)
 		if (!members_agree(d, when, shard) || !shard_agrees(d, when, shard))
 			return false;
-	return machines_agree(d, when) && all_are_sound(d, when);
+	return true;
 }
 
-static bool step(struct duel *d, const char *when)
+static bool all_agree(const struct duel *d, const char *when)
+{
+	return repairs_agree(d, when) && shards_agree(d, when) && machines_agree(d, when) &&
+	       all_are_sound(d, when);
+}
+
+static void take_next_step(struct duel *d)
 {
 	for (size_t i = 0; i < PLAYERS; i++)
 		players[i].step(d->games[i], &d->steps->at[d->taken]);
 	d->len = ++d->taken;
+}
+
+static bool step(struct duel *d, const char *when)
+{
+	take_next_step(d);
 	return all_agree(d, when);
 }
 
@@ -245,4 +298,51 @@ bool duel_finds_no_difference(const struct model *m, const step_list *steps, uin
 	for (size_t i = 0; i < PLAYERS; i++)
 		players[i].close(d.games[i]);
 	return agree;
+}
+
+/* ---- many histories of one model ---- */
+
+#define NAMED_VALUES(name) {#name, true, engine.name, twin.name},
+
+static bool memories_agree(const struct duel *d, uint32_t shard)
+{
+	const struct shard_memory engine = players[ENGINE].memory(d->games[ENGINE], shard);
+	const struct shard_memory twin = players[TWIN].memory(d->games[TWIN], shard);
+	const struct detail details[] = {SHARD_MEMORY(NAMED_VALUES)};
+
+	return are_all_equal(d, "step", shard, details, COUNT_OF(details));
+}
+
+struct duel *duel_open(const struct model *m, struct strbuf *ret_difference)
+{
+	struct duel *d = xcalloc(1, sizeof(*d));
+
+	d->m = m;
+	d->difference = ret_difference;
+	d->met = xcalloc(1, sizeof(*d->met));
+	for (size_t i = 0; i < PLAYERS; i++)
+		d->games[i] = players[i].open(m);
+	return d;
+}
+
+bool duel_agrees_from_start(struct duel *d, const step_list *steps)
+{
+	for (; d->taken; d->taken--)
+		for (size_t i = 0; i < PLAYERS; i++)
+			players[i].undo(d->games[i]);
+	d->steps = steps;
+	while (d->taken < steps->len) {
+		take_next_step(d);
+		if (!shards_agree(d, "step") || !memories_agree(d, 0))
+			return false;
+	}
+	return true;
+}
+
+void duel_close(struct duel *d)
+{
+	for (size_t i = 0; i < PLAYERS; i++)
+		players[i].close(d->games[i]);
+	free(d->met);
+	free(d);
 }

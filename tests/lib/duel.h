@@ -24,4 +24,12 @@ struct duel_met {
 bool duel_finds_no_difference(const struct model *m, const step_list *steps, uint32_t back,
                               struct strbuf *ret_difference, struct duel_met *met);
 
+/*
+ * A faster duel for many histories of one model. After each step, it compares the outcomes, and
+ * what the first shard remembers.
+ */
+struct duel *duel_open(const struct model *m, struct strbuf *ret_difference);
+bool duel_agrees_from_start(struct duel *d, const step_list *steps);
+void duel_close(struct duel *d);
+
 #endif

@@ -5,6 +5,7 @@
 #include "analysis/survive/survive.h"
 #include "base/mem.h"
 #include "engine/state/state_p.h"
+#include "lib/engine_memory.h"
 #include "reference/twin.h"
 
 /* ---- the engine ---- */
@@ -55,6 +56,13 @@ static const struct model *model_of_engine(const void *game)
 static struct outcome engine_outcome(const void *game, uint32_t shard)
 {
 	return *state_outcome(((const struct game *)game)->state, shard);
+}
+
+static struct shard_memory engine_memory(const void *game, uint32_t shard)
+{
+	const struct state *s = ((const struct game *)game)->state;
+
+	return memory_of_engine(state_after(s->engine, s->at[shard]));
 }
 
 static uint32_t engine_side(const void *game, uint32_t shard, uint32_t replica)
@@ -141,6 +149,11 @@ static struct outcome outcome_of_twin(const void *game, uint32_t shard)
 	return twin_outcome(game, shard);
 }
 
+static struct shard_memory memory_of_twin(const void *game, uint32_t shard)
+{
+	return twin_memory(game, shard);
+}
+
 static uint32_t side_by_twin(const void *game, uint32_t shard, uint32_t replica)
 {
 	return twin_side(game, shard, replica);
@@ -163,12 +176,38 @@ static const char *twin_wrong(const void *game)
 }
 
 const struct player players[PLAYERS] = {
-	[ENGINE] = {
-		"engine", engine_open, engine_step, engine_undo, engine_redo, model_of_engine, engine_outcome,
-		engine_side, engine_lost, engine_used, engine_tolerance, engine_wrong, engine_close,
-	},
-	[TWIN] = {
-		"twin", start_twin, step_twin, undo_twin, redo_twin, model_of_twin, outcome_of_twin, side_by_twin,
-		lost_by_twin, used_by_twin, twin_tolerance, twin_wrong, stop_twin,
-	},
+	[ENGINE] =
+		{
+			"engine",
+			engine_open,
+			engine_step,
+			engine_undo,
+			engine_redo,
+			model_of_engine,
+			engine_outcome,
+			engine_memory,
+			engine_side,
+			engine_lost,
+			engine_used,
+			engine_tolerance,
+			engine_wrong,
+			engine_close,
+		},
+	[TWIN] =
+		{
+			"twin",
+			start_twin,
+			step_twin,
+			undo_twin,
+			redo_twin,
+			model_of_twin,
+			outcome_of_twin,
+			memory_of_twin,
+			side_by_twin,
+			lost_by_twin,
+			used_by_twin,
+			twin_tolerance,
+			twin_wrong,
+			stop_twin,
+		},
 };

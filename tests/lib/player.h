@@ -16,6 +16,7 @@
 #include "model/scenario.h"
 #include "model/service.h"
 #include "model/topology.h"
+#include "reference/shard_memory.h"
 
 struct player {
 	const char *name;
@@ -25,6 +26,7 @@ struct player {
 	bool (*redo)(void *game);
 	const struct model *(*model)(const void *game); /* with the current members */
 	struct outcome (*outcome)(const void *game, uint32_t shard);
+	struct shard_memory (*memory)(const void *game, uint32_t shard);
 	/* the side of a split brain; see twin_side */
 	uint32_t (*side)(const void *game, uint32_t shard, uint32_t replica);
 	/* what a `repair` in the last step replaced and what not; see struct repair_result */

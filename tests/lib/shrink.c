@@ -87,6 +87,12 @@ static bool shorten(struct strbuf *actions, const struct plan *p, fails_fn fails
 	return shorter;
 }
 
+void shrink_actions(struct strbuf *actions, fails_fn fails, void *context)
+{
+	while (shorten(actions, NULL, fails, context))
+		;
+}
+
 /* ---- the model ---- */
 
 static bool simplify(struct plan *p, const char *actions, fails_fn fails, void *context)

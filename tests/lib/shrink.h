@@ -16,5 +16,7 @@ typedef bool (*fails_fn)(const struct plan *p, const char *actions, void *contex
 
 /* Removes parts of both in place. The case must fail, and still fails afterwards. */
 void shrink(struct plan *p, struct strbuf *actions, fails_fn fails, void *context);
+/* The same for a case without a plan: `fails` gets NULL. */
+void shrink_actions(struct strbuf *actions, fails_fn fails, void *context);
 
 #endif

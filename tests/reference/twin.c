@@ -1295,6 +1295,56 @@ uint32_t twin_side(const struct twin *t, uint32_t shard, uint32_t replica)
 	return 0;
 }
 
+struct shard_memory twin_memory(const struct twin *t, uint32_t shard)
+{
+	const struct shard_facts s = shard_facts_of(twin_model(t), shard);
+	const struct shard_condition *g = &t->history.at[t->now].shards[shard];
+	const struct basis *b = &g->now;
+	struct shard_memory memory = {
+		.in_sync = b->write_set,
+		.following = b->followers,
+		.electorate = s.sem->arbiters_break_ties ? 0 : twin_electorate(&s, &b->config),
+		.unflushed = s.sem->min_fragments ? b->old & (b->write_set | b->followers) : 0,
+		.empty = g->empty,
+		.stopped = g->stopped,
+		.paused = g->paused,
+		.failed_earlier = g->left,
+		.forgot = g->forgetful,
+		.caught_up = s.sem->min_fragments ? g->caught_up : 0,
+		.unsynced = g->unsynced & (only(s.n) - 1),
+		.deposed = s.sem->fencing == FENCING_QUORUM ? 0 : g->deposed,
+		.missed_backups = s.sem->min_fragments ? g->missed : 0,
+		.last_copies = g->last_copies,
+		.gap_writers = g->gap_writers,
+		.added = g->added,
+		.old_leaders = g->old_leaders,
+		.missed_late = g->missed_late,
+		.joining = g->joining,
+		.blaming = g->blaming,
+		.blamed = g->blamed,
+		.aborted = s.sem->restart == RESTART_CLEAN ? g->aborted : 0,
+		.left = s.sem->restart == RESTART_COMPONENT ? g->ordered & ~g->drained : 0,
+		.blocked = g->stuck,
+		.uncommitted = g->uncommitted,
+		.lost_quorum = g->lost_quorum,
+		.other_sides = g->nrivals,
+		.permanent_verdict = g->final.data,
+		.permanent_rpo = (uint64_t)g->final.rpo,
+		.permanent_rpo_if_moved = (uint64_t)g->final_if_moved.rpo,
+		.earlier_rpo = (uint64_t)g->earlier,
+	};
+
+	for (uint32_t i = 0; i < s.n; i++)
+		memory.roles |= (uint64_t)b->config.roles[i] << 3 * i;
+	ARRAY_EACH(rival, g->rivals, g->nrivals) {
+		memory.in_sync_elsewhere |= rival->write_set;
+		memory.leaders_elsewhere |= s.sem->has_leader ? only(rival->leader) : 0;
+	}
+	ARRAY_EACH(pending, g->remembered, g->nremembered)
+		memory.pending_holders |= pending->write_set & ~(pending->gone | pending->passed);
+	return memory;
+}
+
 const struct model *twin_model(const struct twin *t)
 {
 	return t->history.at[t->now].m;

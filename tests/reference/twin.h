@@ -23,6 +23,7 @@
 #include "model/scenario.h"
 #include "model/service.h"
 #include "model/topology.h"
+#include "reference/shard_memory.h"
 
 #define TWIN_MAX_REPLICAS 20u
 
@@ -37,6 +38,7 @@ bool twin_undo(struct twin *t); /* false at the start */
 bool twin_redo(struct twin *t); /* false at the end */
 const struct model *twin_model(const struct twin *t); /* with the current members */
 struct outcome twin_outcome(const struct twin *t, uint32_t shard);
+struct shard_memory twin_memory(const struct twin *t, uint32_t shard);
 /*
  * Returns the side of a split brain that a replica writes with. Side 1 is the reported one, and 0
  * means none.
