@@ -14,6 +14,33 @@
 /* ---- comparison of an outcome with "field value, ..." ---- */
 
 static const char *const flag_names[] = {"no", "yes"};
+static const char *const way_names[] = {"none", "alone", "promote", "restore"};
+
+/* Appends the names of the bits with "+" between them, or "none". */
+static void sb_add_bits(struct strbuf *sb, unsigned bits, const char *const *names)
+{
+	for (unsigned i = 0; bits >> i; i++)
+		if (bits >> i & 1)
+			sb_addf(sb, "%s%s", sb->len ? "+" : "", names[i]);
+	sb_add(sb, bits ? "" : "none");
+}
+
+/* Appends a field that only the engine has. Returns false if it is another one. */
+static bool sb_add_causes(struct strbuf *sb, const struct outcome *o, const char *field)
+{
+	static const char *const names[] = {
+		"lag",  "unlimited", "absence",    "crash",     "leader-crash",  "cut-off",
+		"lone", "split",     "old-leader", "no-commit", "stale-standby", "no-copy",
+	};
+
+	if (!strcmp(field, "causes"))
+		sb_add_bits(sb, o->loss.causes, names);
+	else if (!strcmp(field, "final_causes"))
+		sb_add_bits(sb, o->loss.final_causes, names);
+	else if (!strcmp(field, "parts"))
+		sb_add_bits(sb, o->rto_parts, rto_part_names);
+	return sb->len;
+}
 
 static void sb_add_field(struct strbuf *sb, const struct model *m, uint32_t shard, const struct outcome *o,
                          const char *field)
@@ -32,7 +59,13 @@ static void sb_add_field(struct strbuf *sb, const struct model *m, uint32_t shar
 		{"restored", flag_names[o->restored]},
 		{"started", flag_names[o->started]},
 		{"overwritten", flag_names[o->overwritten]},
-		{"leader", place_name(m, shard_places(m, shard)[o->leader])},
+		{"completed", flag_names[o->completed]},
+		{"discarded", flag_names[o->side_discarded]},
+		{"part_up", flag_names[o->is_part_up]},
+		{"part_left", flag_names[o->is_part_left]},
+		{"final", data_names[o->loss.final_verdict]},
+		{"way", way_names[o->way]},
+		{"leader", o->leader == NO_PEER ? "any" : place_name(m, shard_places(m, shard)[o->leader])},
 	};
 	const struct { const char *name; unsigned n; } numbers[] = {
 		{"live", o->live}, {"empty", o->empty}, {"starting", o->starting}, {"sides", o->sides}, {"paused", o->paused},
@@ -48,7 +81,8 @@ static void sb_add_field(struct strbuf *sb, const struct model *m, uint32_t shar
 			sb_add(sb, words[i].text);
 			return;
 		}
-	fail_msg("no field '%s'", field);
+	if (!sb_add_causes(sb, o, field))
+		fail_msg("no field '%s'", field);
 }
 
 static duration duration_of(const char *text)
@@ -71,8 +105,12 @@ static bool field_is(const struct model *m, uint32_t shard, const struct outcome
 
 	if (!strcmp(field, "rpo") || !strcmp(field, "rto"))
 		return duration_of(value) == (field[1] == 'p' ? o->loss.rpo : o->rto);
+	if (!strcmp(field, "final_rpo"))
+		return duration_of(value) == o->loss.final_rpo;
 	sb_add_field(&actual, m, shard, o, field);
 	same = !strcmp(sb_text(&actual), value);
+	if (!same)
+		print_error("%s is %s\n", field, sb_text(&actual));
 	sb_release(&actual);
 	return same;
 }

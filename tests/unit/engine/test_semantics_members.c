@@ -35,6 +35,25 @@ static const struct sentence rows[] = {
      TIMES "leader: none, replicas: [a, " FOLLOWER("b") ", " FOLLOWER("x") "]",
      "kill b x and accept s then heal then kill a", "promoted yes, writes yes"},
 
+	{"force_keeps: data: a follower only becomes a voter if no voter is left",
+     TIMES "force_keeps: data, write: majority, replicas: [a, b, c, x, " FOLLOWER(
+		 "y") ", " FOLLOWER("z") ", p]",
+     "kill b c x p then accept s then kill a", "writes no, leader a"},
+	{"elect_after_cut: a standby that starts doesn't make the voters look for each other",
+     TIMES "elect_after_cut: 50s, replicas: [a, x, " STANDBY("p") "]",
+     "kill p then cut a x then join a x and heal p", "writes yes, rto 50s"},
+	{"without a leader, a member that only lacks a dependency keeps its writes in a forced recovery",
+     TIMES "leader: none, needs: {dep: {mode: down, in: dc}}, replicas: [a, " STANDBY(
+		 "x") "]" AND_SERVICE("dep", "write: any, read: any, leader: none, replicas: [c, z]"),
+     "drain c and accept s", "writes yes, data tail"},
+	{"a drained leader hands over no fragment, so that is gone with its disk",
+     TIMES "rebuild: 2, replicas: [a, x, " STANDBY("p") "]", "drain a then replace a",
+     "writes no, data stale"},
+	{"after_split: discard: a witness in sync doesn't keep a stale copy from starting a new history",
+     TIMES "write: any, leader: none, fencing: none, after_split: discard, "
+           "replicas: [a, " WITNESS("x") ", " STANDBY("p") "]",
+     "kill a then heal a", "writes yes, data stale"},
+
 	/* ---- empty, restart, partial ---- */
 	{"empty: waits: an empty majority stops the group", TIMES THREE, "kill a b then replace a b",
      "writes no, data tail, live 1, empty 2"},

@@ -114,6 +114,13 @@ static const struct sentence rows[] = {
 	{"the death of some one more replica would stop it: none would, as the side promotes its standby",
      TIMES "write: 2, rebuild: 2, fencing: none, replicas: [a, b, p, " STANDBY("x") "]",
      "isolate d1 then isolate d3 and join d1", "split no, writes yes, status degraded, live 3"},
+	{"min_standbys: an old primary only counts the stale replicas that it reaches",
+     TIMES "write: any, fencing: none, old_leader: rebuilt, min_standbys: 1, unclean: auto, "
+           "replicas: [a, " STANDBY("x") ", " STANDBY("p") "]",
+     "kill a p then isolate a then heal a p", "split no, rpo 1s"},
+	{"detector: coordinator: without a leader, it keeps no side from writing",
+     TIMES "write: any, read: any, leader: none, fencing: none, detector: coordinator, " THREE,
+     "isolate x", "split yes"},
 };
 
 int main(void)
