@@ -56,7 +56,13 @@ static void wrong_faults__are_noticed(void **state)
 	expect_violation(&x, "killed or drained stays so");
 	evaluate(&x, "etcd", "isolate a")->serving.faults_seen[A] |= GONE_LOST;
 	expect_violation(&x, "a view only hides");
+	evaluate(&x, "etcd", "kill a and isolate b")->serving.faults_seen[A] = 0;
+	expect_violation(&x, "a view only hides");
 	evaluate(&x, "etcd", "isolate a")->settled.faults[A] = 0;
+	expect_violation(&x, "settling only starts");
+	evaluate(&x, "etcd", "kill a")->settled.faults[A] = 0;
+	expect_violation(&x, "settling only starts");
+	evaluate(&x, "etcd", "kill a")->settled.faults[B] = GONE_DOWN;
 	expect_violation(&x, "settling only starts");
 	evaluate(&x, "etcd", "kill a")->serving.replicas.unready[B] = UNREADY_EMPTY;
 	expect_violation(&x, "an empty replica only counts");
@@ -77,6 +83,8 @@ static void wrong_leadership__is_noticed(void **state)
 	expect_violation(&x, "wait for an election");
 	evaluate(&x, "etcd", "kill a")->serving.leader = A;
 	expect_violation(&x, "through a leader");
+	evaluate(&x, "etcd", "kill a")->serving.members[B] = ROLE_STANDBY;
+	expect_violation(&x, "through a leader");
 	evaluate(&x, "etcd", "kill a b")->settled.resynced = true;
 	expect_violation(&x, "resyncs");
 }
@@ -94,6 +102,10 @@ static void wrong_sides__are_noticed(void **state)
 
 	ev->split.sides[0].quorum.viewpoint = ev->serving.view.viewpoint;
 	expect_violation(&x, "don't reach each other");
+	ev = evaluate(&x, "multi-master", "isolate a");
+	ev->serving.writes = AVAILABLE_NO;
+	ev->settled.resynced = false;
+	expect_violation(&x, "writes on the reported side");
 }
 
 static void data_without_a_source__is_noticed(void **state)
@@ -109,6 +121,13 @@ static void data_without_a_source__is_noticed(void **state)
 	expect_violation(&x, "enough replicas have their disks");
 	evaluate(&x, "etcd", "kill a")->serving.how.restored = true;
 	expect_violation(&x, "loses data for good");
+	evaluate(&x, "etcd", "kill a")->serving.how.overwritten = true;
+	expect_violation(&x, "loses data for good");
+	struct eval *ev = evaluate(&x, "etcd", "replace a b c");
+
+	ev->settled.unready[A] = 0;
+	ev->data.all.verdict = DATA_SAFE;
+	expect_violation(&x, "without a source");
 }
 
 static void losses_that_contradict_each_other__are_noticed(void **state)
@@ -118,9 +137,19 @@ static void losses_that_contradict_each_other__are_noticed(void **state)
 	(void)state;
 	evaluate(&x, "etcd", "kill a b then accept s then heal")->data.permanent.verdict = DATA_SAFE;
 	expect_violation(&x, "never shrinks");
+	evaluate(&x, "etcd", "kill a b then accept s then heal")->data.permanent.rpo = 0;
+	expect_violation(&x, "never shrinks");
+	evaluate(&x, "etcd", "kill a b then accept s then heal")->data.permanent_if_moved.rpo = 0;
+	expect_violation(&x, "never shrinks");
 	evaluate(&x, "etcd", "kill a")->data.step_verdict = DATA_STALE;
 	expect_violation(&x, "includes its permanent part");
+	evaluate(&x, "etcd", "kill a")->data.pending_verdict = DATA_STALE;
+	expect_violation(&x, "includes its permanent part");
+	evaluate(&x, "etcd", "kill a b then accept s then heal")->data.all.rpo = 0;
+	expect_violation(&x, "includes its permanent part");
 	evaluate(&x, "etcd", "kill a b")->data.all_if_moved.verdict = DATA_SAFE;
+	expect_violation(&x, "not knowing the leader");
+	evaluate(&x, "etcd", "kill a b then accept s")->data.permanent_if_moved.rpo = 0;
 	expect_violation(&x, "not knowing the leader");
 	struct eval *ev = evaluate(&x, "etcd", "kill a");
 
@@ -129,6 +158,9 @@ static void losses_that_contradict_each_other__are_noticed(void **state)
 	evaluate(&x, "etcd", "kill a b")->data.pending.n = 0;
 	expect_violation(&x, "are remembered");
 	evaluate(&x, "etcd", "kill a")->outcome.loss.final_verdict = DATA_LOST;
+	expect_violation(&x, "when all return");
+	evaluate(&x, "etcd", "kill a b then accept s then heal")->outcome.loss.final_verdict =
+		DATA_SAFE;
 	expect_violation(&x, "when all return");
 	evaluate(&x, "etcd", "kill a")->outcome.is_cut_short = true;
 	expect_violation(&x, "can't be tracked");
