@@ -12,15 +12,39 @@
 #define SHARD_MEMORY(FIELD) \
 	FIELD(roles) \
 	FIELD(in_sync) \
-	FIELD(following) FIELD(electorate) FIELD(unflushed) FIELD(empty) FIELD(stopped) FIELD(paused) \
-		FIELD(failed_earlier) FIELD(forgot) FIELD(caught_up) FIELD(unsynced) FIELD(deposed) \
-			FIELD(missed_backups) FIELD(last_copies) FIELD(gap_writers) FIELD(added) \
-				FIELD(old_leaders) FIELD(missed_late) FIELD(joining) FIELD(blaming) FIELD(blamed) \
-					FIELD(aborted) FIELD(left) FIELD(blocked) FIELD(uncommitted) \
-						FIELD(lost_quorum) FIELD(other_sides) FIELD(permanent_verdict) \
-							FIELD(permanent_rpo) FIELD(permanent_rpo_if_moved) FIELD(earlier_rpo) \
-								FIELD(in_sync_elsewhere) FIELD(leaders_elsewhere) \
-									FIELD(pending_holders)
+	FIELD(following) \
+	FIELD(electorate) \
+	FIELD(unflushed) \
+	FIELD(empty) \
+	FIELD(stopped) \
+	FIELD(paused) \
+	FIELD(failed_earlier) \
+	FIELD(forgot) \
+	FIELD(caught_up) \
+	FIELD(unsynced) \
+	FIELD(deposed) \
+	FIELD(missed_backups) \
+	FIELD(last_copies) \
+	FIELD(gap_writers) \
+	FIELD(added) \
+	FIELD(old_leaders) \
+	FIELD(missed_late) \
+	FIELD(joining) \
+	FIELD(blaming) \
+	FIELD(blamed) \
+	FIELD(aborted) \
+	FIELD(left) \
+	FIELD(blocked) \
+	FIELD(uncommitted) \
+	FIELD(lost_quorum) \
+	FIELD(other_sides) \
+	FIELD(permanent_verdict) \
+	FIELD(permanent_rpo) \
+	FIELD(permanent_rpo_if_moved) \
+	FIELD(earlier_rpo) \
+	FIELD(in_sync_elsewhere) \
+	FIELD(leaders_elsewhere) \
+	FIELD(pending_holders)
 
 #define SHARD_MEMORY_MEMBER(name) uint64_t name;
 struct shard_memory {
