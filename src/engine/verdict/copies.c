@@ -479,6 +479,24 @@ static bool has_all_orders(const struct kind_split *s, const struct shard_state 
 	return true;
 }
 
+/*
+ * Returns whether a placement has fragments on two kinds that aren't alike. Comparing placements
+ * can't show that, because is_like_next() has left out other orders of fragments.
+ */
+static bool have_unlike_fragments(const struct kind_split *s, const struct shard_state *states,
+                                  uint8_t one, uint8_t other)
+{
+	for (size_t p = 0; p < s->states.len && s->class->sem->min_fragments > 1; p++) {
+		const uint8_t *kinds = s->kinds.at + p * s->ncopies;
+		const uint8_t *a = memchr(kinds, one, s->ncopies), *b = memchr(kinds, other, s->ncopies);
+
+		if (a && b &&
+		    !is_like(&states[s->states.at[p]], (uint16_t)(a - kinds), (uint16_t)(b - kinds)))
+			return true;
+	}
+	return false;
+}
+
 struct placements kinds_end_step(struct kind_split *s, const struct shard_state *states,
                                  struct arena *arena)
 {
@@ -488,8 +506,8 @@ struct placements kinds_end_step(struct kind_split *s, const struct shard_state 
 	for (uint8_t from = 1; from < mergeable; from++)
 		for (uint8_t to = 0; to < from; to++)
 			if (class_copy_group(k, s->quorum_levels, s->example[from]) ==
-			            class_copy_group(k, s->quorum_levels, s->example[to]) &&
-			    merge_kinds(s, states, from, to))
+			        class_copy_group(k, s->quorum_levels, s->example[to]) &&
+			    !have_unlike_fragments(s, states, from, to) && merge_kinds(s, states, from, to))
 				break;
 	renumber_kinds(s);
 	merge_kinds(s, states, 0, 0); /* sorts the placements by the new numbers */

@@ -30,6 +30,7 @@ static const struct cluster clusters[] = {
 	{"leader: one", 4, 3},
 	{"leader: one, write: any, read: any, ack: leader", 4, 2},
 	{"leader: one, write: 2, read: 2, ack: 2, rebuild: 2", 5, 4},
+	{"leader: one, write: 3, read: 2, ack: insync, rebuild: 2", 5, 4},
 };
 
 static void sb_add_machines(struct strbuf *sb, const uint32_t *machines, uint32_t n)
