@@ -25,12 +25,12 @@ static uint32_t most_in_one_domain(const struct kind_split *s, const uint8_t *ki
 		if (k->roles[i] == ROLE_BACKUP)
 			continue;
 		uint32_t *here = &placed[domains[i]];
-		uint16_t copy = 0;
 
-		while (copy < s->ncopies && (kinds[copy] != s->kind_of[i] || (*here >> copy & 1)))
-			copy++;
-		if (copy < s->ncopies)
-			*here |= 1u << copy;
+		for (uint16_t copy = 0; copy < s->ncopies; copy++)
+			if (kinds[copy] == s->kind_of[i] && !(*here >> copy & 1)) {
+				*here |= 1u << copy;
+				break;
+			}
 		const uint32_t together = (uint32_t)__builtin_popcount(*here);
 		most = together > most ? together : most;
 	}
