@@ -597,6 +597,7 @@ static void switches_of_other_racks__are_not_tried(void **state)
 		{"system: etcd, needs: {registry: down}", "drain n2"},
 		{"system: etcd", "kill n2"},
 		{"system: mysql-semisync", "kill spares"},
+		{"system: mysql-semisync", "drain n2"},
 	};
 
 	(void)state;
