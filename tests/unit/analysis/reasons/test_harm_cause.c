@@ -142,6 +142,13 @@ static void the_only_voter__is_a_primary_if_it_has_standbys(void **state)
 	static const struct known_cause known[] = {
 		{"db: {system: primary-standby, " THREE "}", "kill a", "primary, awaits promotion @a"},
 		{"db: {system: primary-standby, failover: none, " THREE "}", "kill a", "primary @a"},
+		/* its failover isn't manual, but skips the member that is left */
+		{"db: {system: patroni, replicas: [a1, {at: b1, role: nofailover}]}", "kill a",
+	     "primary @a"},
+		/* a witness votes, but is no primary */
+		{"db: {system: primary-standby, "
+	     "replicas: [a1, {at: b1, role: standby}, {at: c1, role: witness}]}",
+	     "kill a c", "all: 2 of 2 voters @a @c"},
 		{"db: {system: primary-standby, " THREE "}", "kill a b c", "all: 3 of 3 replicas @a @b @c"},
 		{"db: {system: primary-backup, replicas: [a1, {at: b1, role: backup}]}", "kill a",
 	     "primary @a"},
