@@ -39,6 +39,9 @@
 	ZONES "  db: {system: primary-standby, failover: quorum, fencing: quorum, may_lose: 5m, " \
 		  "replicas: [a1, b1, c1], survive: {data: [shared]}}\n" \
 		  "shared: {sw: {kind: switch, members: [a1]}}\ndoubts:\n"
+#define BESIDE_FEED(member) \
+	ZONES "  db: {system: etcd, replicas: [a1, b, c1, d1, e1], survive: {writes: [shared]}}\n" \
+		  "shared: {feed: {members: [a1, " member "]}}\ndoubts:\n" VALUE(four, db, "write: 4")
 #define MASTERS(third) \
 	"  fs: {system: seaweedfs, survive: {data: [zone]}, replicas: [a2, b2, c2, " \
 	"{at: a1, role: master}, {at: b1, role: master}, {at: " third ", role: master}]}\n"
@@ -95,6 +98,9 @@ static const struct example {
      "topology: {eu: {a: [a1], b: [b1], c: [c1], unknown: [u1]}}\n"
      "services: {db: {system: etcd, replicas: [a1, b1, c1, u1, eu], survive: [zone]}}\n",
      "db 1 writes: placement unknown-zone"},
+	{"a replica on a wider domain that may share a feed, and a larger quorum", BESIDE_FEED("b2"),
+     "db 1 writes: four placement"},
+	{"but not if the feed is in other zones", BESIDE_FEED("c2"), ""},
 	{"a switch that may leave a leader running, and a leader that may not be fenced",
      BEHIND_SWITCH VALUE(unfenced, db, "fencing: none"), "db 1 data: unfenced network-effect"},
 	{"guessed levels, under which a zone has two members, and a larger quorum", GUESSED_LEVELS,
