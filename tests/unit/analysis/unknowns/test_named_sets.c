@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "analysis/unknowns/answer_basis.h"
+#include "base/work_meter.h"
 #include "doubtful_files.h"
 #include "lib/analysed.h"
 
@@ -40,6 +41,26 @@ static void assert_named(const struct analysed *f, const struct named_unknown *n
 	assert_string_equal(sb_text(&found), expected);
 }
 
+static bool doubts_shard(const struct answer_basis *basis, uint32_t shard)
+{
+	return basis->doubts.of_shard && basis->doubts.of_shard[shard];
+}
+
+/* A question about one service doubts those of its shards that one about all does, and no other. */
+static void assert_each_service_agrees(const struct analysed *f, struct basis_question q,
+                                       const struct answer_basis *of_all)
+{
+	for (q.service = 0; q.service < f->model->nservices; q.service++) {
+		CLEANUP(answer_basis_release) struct answer_basis of_one;
+
+		answer_basis_find(f->start, q, &of_one);
+		for (uint32_t shard = 0; shard < f->model->nshards; shard++)
+			assert_int_equal(
+				doubts_shard(&of_one, shard),
+				model_service_of(f->model, shard) == q.service && doubts_shard(of_all, shard));
+	}
+}
+
 static void assert_answer(const char *yaml, const char *actions, struct basis_question q,
                           const char *expected)
 {
@@ -50,6 +71,8 @@ static void assert_answer(const char *yaml, const char *actions, struct basis_qu
 
 	answer_basis_find(f.start, q, &basis);
 	assert_named(&f, &basis.doubts, expected);
+	if (q.service == NO_SERVICE)
+		assert_each_service_agrees(&f, q, &basis);
 }
 
 static void assert_doubts(const char *yaml, const char *actions, const char *expected)
@@ -220,6 +243,77 @@ static void some_unknowns__are_only_blamed_for_harm_that_needs_them(void **state
 	assert_among("down-d1", yaml, "drain b1 c1", "down-d1: db");
 }
 
+/* Returns the work to find that the unknown `value` doesn't harm the first service. */
+static uint64_t work_to_clear_first_service(const char *yaml)
+{
+	CLEANUP(analysed_end) struct analysed f;
+	CLEANUP(vec_release) unknown_list open = {0}, some = {0};
+	CLEANUP(named_unknown_release) struct named_unknown named = {0};
+
+	analysed_after(&f, yaml, "drain b1");
+	unknowns_list_open(f.model, &open);
+	unknowns_list_with_id(&open, "value", &some);
+	const uint64_t before = work_done.total;
+
+	named_unknown_find_among(f.start, &some, (struct harm_filter){.service = 0}, &named);
+	assert_named(&f, &named, "");
+	return work_done.total - before;
+}
+
+#define BESIDE_OTHER FIVE ETCD("other", "a1, b1, c1") DOUBTS VALUE("other", "write: all")
+
+/* All searches share one allowance, so needless ones could make others give up. */
+static void a_service_that_some_unknowns_do_not_reach__is_not_tried_with_the_rest(void **state)
+{
+	(void)state;
+	assert_int_equal(work_to_clear_first_service(BESIDE_OTHER DOWN("d1") DOWN("e1")),
+	                 work_to_clear_first_service(BESIDE_OTHER));
+}
+
+/* The first topic goes on without the controllers, which are on the three brokers. */
+#define TOPICS \
+	ZONES "  log: {system: kafka, min_insync: 1, replicas: [a1]}\n" \
+		  "  wide: {system: kafka, min_insync: 1, replicas: [a1, b1, c1]}\n" \
+		  "  web: {system: stateless, replicas: [x1, x2]}\n" DOUBTS
+
+static void an_unlisted_quorum__is_a_doubt_of_its_users_if_an_unknown_machine_ends_it(void **state)
+{
+	static const char of_both[] = "+down-c1: log wide; +kafka-controllers of log: log wide";
+
+	(void)state;
+	assert_doubts(TOPICS DOWN("c1"), "drain b1", of_both);
+	assert_doubts_of(0, TOPICS DOWN("c1"), "drain b1",
+	                 "+down-c1: log; +kafka-controllers of log: log");
+	/* it keeps its majority */
+	assert_doubts(TOPICS DOWN("c1"), "drain x1", "");
+	assert_doubts(TOPICS DOWN("b1"), "drain b1", "");
+	/* it ends without any unknown machine */
+	assert_doubts_of(0, TOPICS DOWN("x1"), "drain b1 c1", "");
+	assert_doubts_of(0, TOPICS DOWN("c1"), "drain b1 c1", "");
+	/* the topic has stopped anyway */
+	assert_doubts_of(0, TOPICS DOWN("c1"), "drain a1", "");
+}
+
+/* Returns whether the first service is in doubt for a question about some targets, or about all. */
+static bool is_first_in_doubt(const char *yaml, const char *actions, uint8_t targets)
+{
+	CLEANUP(analysed_end) struct analysed f;
+	CLEANUP(vec_release) unknown_list open = {0};
+	CLEANUP(named_unknown_release) struct named_unknown named = {0};
+
+	analysed_after(&f, yaml, actions);
+	unknowns_list_open(f.model, &open);
+	named_unknown_find_among(f.start, &open, (struct harm_filter){0, targets}, &named);
+	return named.about.len;
+}
+
+static void an_unlisted_quorum__is_no_doubt_about_a_target_that_holds_without_it(void **state)
+{
+	(void)state;
+	assert_true(is_first_in_doubt(TOPICS DOWN("c1"), "drain b1", 0));
+	assert_false(is_first_in_doubt(TOPICS DOWN("c1"), "drain b1", 1 << TARGET_WRITES));
+}
+
 /* ---- partitions ---- */
 
 static void an_unlisted_quorum__can_be_on_the_other_side_of_a_partition(void **state)
@@ -252,6 +346,9 @@ int main(void)
 		cmocka_unit_test(a_set__can_have_an_unknown_that_harms_another_service_alone),
 		cmocka_unit_test(a_location__needs_no_other_unknown_for_a_pause),
 		cmocka_unit_test(some_unknowns__are_only_blamed_for_harm_that_needs_them),
+		cmocka_unit_test(a_service_that_some_unknowns_do_not_reach__is_not_tried_with_the_rest),
+		cmocka_unit_test(an_unlisted_quorum__is_a_doubt_of_its_users_if_an_unknown_machine_ends_it),
+		cmocka_unit_test(an_unlisted_quorum__is_no_doubt_about_a_target_that_holds_without_it),
 		cmocka_unit_test(an_unlisted_quorum__can_be_on_the_other_side_of_a_partition),
 	};
 
