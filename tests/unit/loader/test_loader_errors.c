@@ -794,6 +794,67 @@ static void mistakes_beyond_the_cap__are_counted(void **state)
 
 /* ---- files of other programs ---- */
 
+#define PROSE "Members: 3: all up\n"
+
+static void load_wrong_file(const char *name, const char *text, struct diag_list *dl)
+{
+	struct source source;
+	struct model *m = NULL;
+
+	source_from_text(&source, name, text, strlen(text));
+	assert_int_equal(load_model(&source, dl, &m), LOAD_FAILED);
+	source_release(&source);
+}
+
+static bool calls_text_unreadable(const struct diag *d)
+{
+	return strstr(d->message, "neither YAML nor a known export");
+}
+
+static void a_syntax_error__is_reworded_if_nothing_suggests_yaml(void **state)
+{
+	static const struct {
+		const char *name, *text;
+		bool is_reworded;
+	} files[] = {
+		{"status.txt", PROSE, true},
+		{"status", PROSE, true},
+		{"status.yaml", PROSE, false},
+		{"status.yml", PROSE, false},
+		{"status.json", PROSE, false},
+		{"status.txt", PROSE "faultline: 1\n", false},
+		{"status.txt", PROSE "apiVersion: v1\n", false},
+		{"status.txt", PROSE "racks: 3\n", false},
+		{"status.txt", PROSE "# for faultline\n", false},
+	};
+
+	(void)state;
+	ARRAY_EACH(file, files, COUNT_OF(files)) {
+		CLEANUP(diag_release) struct diag_list dl = {0};
+
+		load_wrong_file(file->name, file->text, &dl);
+		assert_string_equal(dl.all.at[0]->code, "FL001");
+		assert_int_equal(calls_text_unreadable(dl.all.at[0]), file->is_reworded);
+	}
+}
+
+static void a_syntax_error_beyond_the_cap__rewords_no_other_message(void **state)
+{
+	CLEANUP(diag_release) struct diag_list dl = {0};
+
+	(void)state;
+	load_wrong_file("kept.yaml", PROSE, &dl);
+	load_wrong_file("removed.yaml", PROSE, &dl);
+	const struct diag *kept = dl.all.at[0], *removed = dl.all.at[1];
+
+	DIAG_REMOVE(d, &dl, d != kept);
+	dl.cap = 1;
+	load_wrong_file("status.txt", PROSE, &dl);
+	assert_int_equal(dl.dropped, 1);
+	assert_false(calls_text_unreadable(kept));
+	assert_false(calls_text_unreadable(removed));
+}
+
 static void files_without_the_key__are_foreign_and_say_nothing(void **state)
 {
 	static const char *const texts[] = {
@@ -861,6 +922,8 @@ int main(void)
 		cmocka_unit_test(names_around_a_rule__are_compared),
 		cmocka_unit_test(a_mistake_under_an_anchor__is_reported_once),
 		cmocka_unit_test(mistakes_beyond_the_cap__are_counted),
+		cmocka_unit_test(a_syntax_error__is_reworded_if_nothing_suggests_yaml),
+		cmocka_unit_test(a_syntax_error_beyond_the_cap__rewords_no_other_message),
 		cmocka_unit_test(files_without_the_key__are_foreign_and_say_nothing),
 		cmocka_unit_test(a_foreign_file_named_by_hand__is_explained),
 	};
