@@ -43,6 +43,19 @@ static const struct theme themes[] = {
 		.verbs = MARKS "|drain|drain|replace|accept|" CUTS,
 	},
 	{
+		.name = "leaving_members",
+		.keys =
+			{
+				"electorate: live|live|leaving",
+				"floor: 1|2|2|3",
+				"write: majority|majority|all",
+				"leader: one|one|none",
+			},
+		.sizes = "3|4|4|5",
+		.roles = "voter|voter|learner|backup|arbiter",
+		.verbs = "kill|drain|drain|drain|heal|heal|heal|isolate|join",
+	},
+	{
 		.name = "paused_members",
 		.keys =
 			{

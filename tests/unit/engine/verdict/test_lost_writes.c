@@ -92,6 +92,21 @@ static const struct theme themes[] = {
 		.roles = "voter",
 		.verbs = MARKS "|kill|kill|heal|reboot",
 	},
+	{
+		.name = "clean_shutdowns",
+		.keys =
+			{
+				"write: any|any|2",
+				"read: any",
+				"ack: 1|1|2",
+				"leader: none",
+				"handover: lossy||||",
+				"fencing: none|||",
+			},
+		.sizes = "2|3|3|4",
+		.roles = "voter|voter|voter|voter|learner|witness",
+		.verbs = MARKS "|drain|drain|replace|isolate|" CUTS,
+	},
 };
 
 int main(void)

@@ -87,6 +87,21 @@ static const struct theme themes[] = {
 		.verbs = MARKS "|drain|stop|flip|cut|" CUTS,
 	},
 	{
+		.name = "unclean_leaders_below_quorum",
+		.keys =
+			{
+				"write: 2|3|3",
+				"read: any",
+				"ack: insync|insync|leader",
+				"unclean: auto|auto|failure|voters",
+				"failover: none|none|manual|auto",
+				"rebuild: 1|1|1|2",
+			},
+		.sizes = "4|5|5|6",
+		.roles = "voter|voter|voter|standby",
+		.verbs = MARKS "|kill|drain",
+	},
+	{
 		.name = "own_shards",
 		.keys =
 			{
