@@ -208,6 +208,8 @@ static const struct sentence rows[] = {
 	{"electorate: voting replicas that come to be drained: of a group that took writes before it: it did not",
      TIMES LIVE "write: all, read: any, replicas: [a, b]", "kill a then drain b then heal a",
      "writes no, live 1"},
+	{"electorate: a drained learner was never in it, so it doesn't count toward floor",
+     TIMES LIVE "replicas: [" LEARNER("p") ", a, x]", "drain p a", "writes yes, leader x, live 1"},
 	{"electorate: data is still judged with the one from before the step", TIMES LIVE FIVE,
      "drain x y and kill b c", "writes no, data safe, live 1"},
 	{"electorate: a voting replica outside it has no vote", TIMES LIVE THREE,
@@ -284,6 +286,14 @@ static const struct sentence rows[] = {
 	{"unclean: auto: that takes no learner: a standby will do",
      TIMES UNCLEAN "failover: manual, replicas: [a, " STANDBY("b") "]", "kill a",
      "unclean yes, writes yes, leader b, data stale, rpo 1s, rto 100s"},
+#define BELOW_QUORUM \
+	TIMES "write: 3, ack: insync, unclean: auto, failover: none, " \
+		  "replicas: [a, " STANDBY("b") ", x, y, p]"
+	{"unclean: auto: below the quorum, a standby leads if no voter is up", BELOW_QUORUM,
+     "kill a x y p", "unclean yes, writes no, leader b"},
+	{"unclean: auto: below the quorum, a stale voter leads, and the standby gets no seat",
+     BELOW_QUORUM, "drain x then kill a y p and heal x",
+     "unclean yes, writes no, leader x, rpo unbounded"},
 	{"unclean: auto: and strikes no seat", TIMES "unclean: auto, " THREE, "kill a b",
      "unclean no, writes no"},
 	{"unclean: auto: not while a need freezes it",

@@ -14,6 +14,15 @@ static const struct sentence rows[] = {
 	{"a member of E that is cut off and loses its seat: the seat that an accept gave it in the same step",
      TIMES "write: majority in most dc, replicas: [a, b, " LEARNER("p") ", " STANDBY("c") "]",
      "isolate c then kill a b and accept s", "accepted yes, leader p, rto 0"},
+	{"a drained member sends its last writes to a copy that it reaches",
+     TIMES "write: any, read: any, ack: 1, leader: none, replicas: [a, x]",
+     "drain a then replace a", "data safe"},
+	{"a drained member that reaches none takes them with it",
+     TIMES "write: any, read: any, ack: 1, leader: none, replicas: [a, x]",
+     "isolate a and drain a then replace a", "data tail, rpo 1s"},
+	{"nor can it send them to one that is drained with it",
+     TIMES "write: any, read: any, ack: 1, leader: none, replicas: [a, b, x]",
+     "isolate d1 and drain a b then replace a", "data tail, rpo 1s"},
 
 	/* ---- the side that writes ---- */
 	{"without a leader, the side that reaches the most domains comes first: so others still reach it",
@@ -105,6 +114,14 @@ static const struct sentence rows[] = {
      TIMES APART LIVE "replicas: [a, x, p]",
      "isolate a and isolate x then join a and join x then drain a x",
      "split no, writes yes, live 1"},
+	/* p votes on one side and follows on the other; later, c is promoted and writes with q */
+	{"frozen: members: a voter that was down already stops no writes, even if it followed another side",
+     TIMES "write: 2, read: any, ack: insync, leader: none, fencing: none, frozen: members, "
+           "needs: {ctl: freeze}, replicas: [a, p, b, q, " STANDBY("c") ", " STANDBY(
+			   "x") ", " STANDBY("y") "]" AND_SERVICE("ctl", APART "replicas: [a, z]"),
+     "drain c p q then isolate d1 then heal p then join d1 and drain a z "
+     "then drain b p x y and heal z c q then drain z",
+     "split no, writes yes, live 2"},
 
 	/* ---- status ---- */
 	{"degraded if writes or reads are partial and were yes at the start: of that group, not of one like it",

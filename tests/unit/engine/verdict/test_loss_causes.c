@@ -6,6 +6,7 @@
 #define PAIR "replicas: [a, " STANDBY("x") "]"
 #define AS_BEFORE ALONE "restart: as-before, fencing: none, "
 #define SCATTERED TIMES "leader: none, write: 2, read: any, ack: 2, new_writes: elsewhere, "
+#define MACHINE TIMES "rebuild: 0, restart: manual, replicas: [a, " BACKUP("p") "], "
 
 static const struct sentence rows[] = {
 	/* ---- lag and absence ---- */
@@ -23,6 +24,14 @@ static const struct sentence rows[] = {
      "kill a b then replace a b", "causes unlimited, final tail, final_rpo unbounded"},
 	{"without a copy, only the backup is left", TIMES "replicas: [a, " BACKUP("p") "]", "kill a",
      "data backup, causes no-copy, final safe"},
+
+	/* ---- data that isn't on the members ---- */
+	{"a machine that is restored goes back to its own backup", MACHINE "data_in: needs",
+     "kill a then heal a then restore s", "restored yes, data backup, rpo 24h"},
+	{"one that is only started again loses nothing", MACHINE "data_in: needs",
+     "kill a then heal a then accept s", "restored no, writes yes, data safe"},
+	{"one without data has nothing to lose", MACHINE "data_in: none",
+     "kill a then heal a then restore s", "restored yes, data safe, causes none"},
 
 	/* ---- memory ---- */
 	{"a single server has only its own memory to lose", TIMES "flush: 10s, replicas: [a]",

@@ -11,6 +11,8 @@
 	ALONE "never_promotes: unwatched, needs: {w: freeze}, " replicas AND_SERVICE( \
 		"w", "rebuild: 0, replicas: [q]")
 #define BY_HAND ALONE "failover: manual, "
+#define TWO_OF_FOUR \
+	TIMES "write: 2, failover: manual, replicas: [a, x, " STANDBY("p") ", " STANDBY("b") "]"
 
 static const struct sentence rows[] = {
 	/* ---- old-timeline ---- */
@@ -86,6 +88,10 @@ static const struct sentence rows[] = {
 	{"promote on: a standby takes the free seat beside a voter",
      ALONE "failover: operator, replicas: [a, x, " STANDBY("p") "]", "kill a then promote s on p",
      "writes yes, leader p"},
+	{"promote on: a voter that is up keeps its seat", TWO_OF_FOUR,
+     "kill a then promote s on b then kill x", "writes no, leader b"},
+	{"promote on: no other standby gets one", TWO_OF_FOUR, "kill a then promote s on b then kill p",
+     "writes yes, leader b"},
 	{"promote on: a follower never leads",
      ALONE "failover: operator, replicas: [a, x, " FOLLOWER("p") "]", "kill a then promote s on p",
      "writes yes, leader x"},
