@@ -43,6 +43,19 @@
       groups: [{service: s, name: s, data: tail, rpo_s: null, permanent_loss: false}]
       text: [too many cases]
 
+- name: too-many-promoted-sides
+  why: Each promotion starts another side, and the engine evaluates only 64. The split brain stays.
+  files:
+    wide.yaml: |
+      faultline: 1
+      topology: [n(1..66)]
+      services:
+        s: {write: any, ack: leader, failover: manual, fencing: operator, replicas: [n(1..66)]}
+  shell: |
+    faultline whatif wide.yaml -f json isolate 'n(2..66)' $(printf 'then accept s %.0s' $(seq 65)) >answer
+    grep -q '"split_brain": *true' answer
+    not grep -q '"split_brain": *false' answer
+
 - name: split-brain-with-many-shared-replicas
   why: Two quorums of 8 fit into 16 replicas, but two of 9 do not.
   yaml: |
