@@ -18,6 +18,9 @@
 #define PATRONI(name, count, replicas) \
 	"  " name ": {system: patroni, synchronous_mode: true, synchronous_node_count: " count \
 	", replicas: [" replicas "]}\n"
+#define DEPENDENT(read) \
+	"  s1: {leader: none, write: any, read: " read ", needs: {s0: read-only},\n" \
+	"       replicas: [a3, b2, c1]}\n"
 #define SERVICES "services:\n"
 
 static void add_worse_roles(struct strbuf *sb, const struct analysed *f, uint32_t most)
@@ -54,6 +57,10 @@ static void worse_roles__are_listed_with_the_fewest_failures_first(void **state)
 		{HEAD SERVICES PATRONI("s0", "2", "a1, b1, c1, a2") PATRONI("s1", "1", "b1, c1, b2"), 2,
 	     "s1 stops: 1 zone b; s0 stops: 2 zone"},
 		{HEAD SERVICES PATRONI("s0", "3", "a1, b1, c1, d1, a2"), 2, ""},
+		/* a single failure that is an outage with either roles isn't listed */
+		{HEAD SERVICES PATRONI("s0", "1", "a1, b1, a2") DEPENDENT("any"), 1,
+	     "s0 stops: 1 zone a; s1 stops: 1 zone a"},
+		{HEAD SERVICES PATRONI("s0", "1", "a1, b1, a2") DEPENDENT("all"), 1, "s0 stops: 1 zone a"},
 	};
 
 	(void)state;
