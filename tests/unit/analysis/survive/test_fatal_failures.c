@@ -474,6 +474,23 @@ static void sets_beyond_the_limits__are_counted_as_untried(void **state)
 	                of_known_size, "untried: 2; shortfall: 2");
 }
 
+/*
+ * The 3,570 pairs of 85 nodes cost 499,972 units of work with 138 replicas, of the 500,000 that are
+ * allowed. Writes stop if both nodes are among the 53 that have two replicas.
+ */
+static void pairs__have_the_whole_allowance_after_single_failures(void **state)
+{
+	const struct fatal_question q = {.goals = MISSED_AVAILABILITY};
+
+	(void)state;
+	assert_measures(NODES "services: {s: {write: 135, survive: {writes: 2 node}, "
+	                      "replicas: [n(1..85), n(1..53)]}}",
+	                q, "stops-writes node + node: 1378");
+	assert_measures(NODES "services: {s: {write: 136, survive: {writes: 2 node}, "
+	                      "replicas: [n(1..85), n(1..54)]}}",
+	                q, "untried: 1");
+}
+
 static void single_failures__are_tried_however_many_there_are(void **state)
 {
 	(void)state;
@@ -509,6 +526,7 @@ int main(void)
 		cmocka_unit_test(a_large_shard__is_measured_like_a_small_one),
 		cmocka_unit_test(stranded_clients__count_only_if_their_quorum_is_lost),
 		cmocka_unit_test(sets_beyond_the_limits__are_counted_as_untried),
+		cmocka_unit_test(pairs__have_the_whole_allowance_after_single_failures),
 		cmocka_unit_test(single_failures__are_tried_however_many_there_are),
 		cmocka_unit_test(an_interrupted_count__is_untried_and_not_remembered),
 	};
