@@ -104,7 +104,9 @@ static void compare_shortcuts(const struct stack *t, const struct longest *x)
 	struct simulated_times times;
 	duration rpo, rto;
 
-	analysis_simulate_times(t->a, t->service, t->requirement, false, &arena, &times);
+	if (analysis_simulate_times(t->a, t->service, t->requirement, false, &arena, &times))
+		stack_expect(t, times.rpo.time == x->rpo && times.rto.time == x->rto,
+		             "times that replace those of the shards aren't the longest");
 	expect_caused(t, &times.rpo, true);
 	if (!t->sv->vital_shards) /* the failures that pause one shard may stop another */
 		expect_caused(t, &times.rto, false);
@@ -222,11 +224,57 @@ static void the_outage_through_a_dependency__is_a_stop_or_else_the_longest_pause
 	}
 }
 
+static void simulated_times__replace_those_of_the_shards_if_they_cover_them(void **state)
+{
+	static const struct {
+		const char *keys;
+		bool wants_loss, is_interrupted, replaces;
+	} rows[] = {
+		{"needs: {}", true, false, false},
+		/* db only passes a pause on, unless the loss of its data is asked for */
+		{"needs: {db: pass}", true, false, false},
+		{"needs: {db: pass}, data_in: needs", false, false, false},
+		{"needs: {db: pass}, data_in: needs", true, false, true},
+		/* a simulation that ends early covers too little */
+		{"needs: {single: pass}", false, false, true},
+		{"needs: {single: pass}", false, true, false},
+		/* with a local dependency, there are no other times */
+		{"needs: {db: {mode: pass, in: zone}}", false, false, true},
+		{"needs: {db: {mode: pass, in: zone}}", false, true, true},
+	};
+
+	(void)state;
+	ARRAY_EACH(row, rows, COUNT_OF(rows)) {
+		CLEANUP(arena_release) struct arena arena = {0};
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct work_limit ended = {.ended = WORK_INTERRUPTED};
+		struct level_requirement any;
+		struct simulated_times times;
+		struct analysed f;
+
+		sb_addf(&yaml,
+		        "faultline: 1\nlevels: [zone, node]\n"
+		        "topology: {a: [a1], b: [b1], c: [c1]}\nservices:\n"
+		        "  s: {system: stateless, replicas: [a1, b1, c1], %s}\n"
+		        "  db: {replicas: [a1, b1, c1]}\n  single: {replicas: [c1]}\n",
+		        row->keys);
+		analysed_healthy(&f, sb_text(&yaml));
+		analysis_set_work_limit(f.analysis, row->is_interrupted ? &ended : NULL);
+		const bool replaces = analysis_simulate_times(f.analysis, 0, survive_any(&any, 1, 2),
+		                                              row->wants_loss, &arena, &times);
+
+		if (replaces != row->replaces || times.undecided != row->is_interrupted)
+			fail_msg("%s: %d, undecided: %d", row->keys, replaces, times.undecided);
+		analysed_end(&f);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_longest_times__are_what_the_failures_show),
 		cmocka_unit_test(the_outage_through_a_dependency__is_a_stop_or_else_the_longest_pause),
+		cmocka_unit_test(simulated_times__replace_those_of_the_shards_if_they_cover_them),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
