@@ -479,6 +479,31 @@ static void needs_decide_data__if_they_store_it_or_can_stop_a_catching_up(void *
 	}
 }
 
+/* `db` survives any node, but after the cut, `app` reaches only its replica on c1. */
+static void a_dependency_that_survives__can_be_out_of_reach_after_a_cut(void **state)
+{
+	static const struct {
+		const char *actions;
+		bool stops;
+	} cases[] = {{"cut a b", true}, {"cut b c", false}};
+
+	(void)state;
+	ARRAY_EACH(one, cases, COUNT_OF(cases)) {
+		struct analysed f;
+
+		analysed_after(&f,
+		               MACHINES "services:\n"
+		                        "  app: {system: stateless, survive: node, needs: [db],\n"
+		                        "        replicas: [a1, a2]}\n"
+		                        "  db: {write: 1, read: 1, leader: none, fencing: none,\n"
+		                        "       replicas: [b1, c1]}\n",
+		               one->actions);
+		if (finds_stop(&f, 0, f.model->services->survive) != one->stops)
+			fail_msg("%s", one->actions);
+		analysed_end(&f);
+	}
+}
+
 /* The dependency can fail in many ways, and none of them stops the service. */
 #define MANY_WAYS \
 	HEAD "topology: {a: [n(1..12)]}\nservices:\n" \
@@ -536,6 +561,7 @@ int main(void)
 		cmocka_unit_test(rare_cases__follow_the_same_laws),
 		cmocka_unit_test(a_search_with_a_repair__is_not_reused_for_another_question),
 		cmocka_unit_test(needs_decide_data__if_they_store_it_or_can_stop_a_catching_up),
+		cmocka_unit_test(a_dependency_that_survives__can_be_out_of_reach_after_a_cut),
 		cmocka_unit_test(a_search_beyond_its_allowance__is_undecided),
 		cmocka_unit_test(a_search_that_is_interrupted__is_undecided),
 		cmocka_unit_test(a_fallback_in_a_dependency__leaves_a_large_tolerance_exact),
