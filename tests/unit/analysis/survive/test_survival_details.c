@@ -245,6 +245,31 @@ static void a_loss_before_the_failures__meets_only_a_limit_that_covers_it(void *
 	}
 }
 
+/* ---- limits ---- */
+
+/* 128 steps that each choose 63 nodes are 8,192 levels of recursion, and only one sequence. */
+static void a_search_that_would_nest_too_deeply__gives_up_before_any_work(void **state)
+{
+	(void)state;
+	for (int is_too_deep = 0; is_too_deep <= 1; is_too_deep++) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct analysed f;
+		struct survival s;
+
+		sb_add(&yaml, "faultline: 1\nlevels: [zone, node]\ntopology: {a: [n(1..63)]}\n"
+		              "services: {s: {replicas: [n(1..63)], survive: ");
+		for (int step = 1; step < 128; step++)
+			sb_add(&yaml, "63 node then ");
+		sb_add(&yaml, is_too_deep ? "63 node + zone}}" : "63 node}}");
+		analysed_healthy(&f, sb_text(&yaml));
+		analysis_survive(f.analysis, 0, f.model->services->survive, &s);
+		assert_int_equal(s.undecided, is_too_deep);
+		assert_int_equal(s.broken_by[TARGET_WRITES].found, !is_too_deep);
+		assert_int_equal(f.analysis->work == 0, is_too_deep);
+		analysed_end(&f);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -252,6 +277,7 @@ int main(void)
 		cmocka_unit_test(each_field_for_a_large_shard__is_what_the_failures_show),
 		cmocka_unit_test(clients__are_stranded_by_failures_inside_their_domain),
 		cmocka_unit_test(a_loss_before_the_failures__meets_only_a_limit_that_covers_it),
+		cmocka_unit_test(a_search_that_would_nest_too_deeply__gives_up_before_any_work),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
