@@ -245,6 +245,41 @@ static void a_loss_before_the_failures__meets_only_a_limit_that_covers_it(void *
 	}
 }
 
+/* The data of the first shard is within the limit after the actions, but not a step later. */
+static void a_loss_that_grows_without_a_failure__does_not_meet_its_limit(void **state)
+{
+	static const struct {
+		const char *services, *actions;
+		duration may_lose;
+	} rows[] = {
+		{"s: {write: 1 in most node, rebuild: 2, leader: none, lag: 5s,\n"
+	     "    fallback: {after: 45s, write: any}, replicas: [a2, a2, a1, b1]}",
+	     "isolate a1 then drain a2 and kill a1", 5000000},
+		/* its storage gets a second leader */
+		{"s: {system: stateless, data_in: needs, needs: [db], replicas: [b2]},\n"
+	     "  db: {write: any, rebuild: 0, partial: pause, electorate: leaving, fencing: none,\n"
+	     "       replicas: [a1, b1, a2]}",
+	     "cut a1 a2", 0},
+	};
+
+	(void)state;
+	ARRAY_EACH(row, rows, COUNT_OF(rows)) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct analysed f;
+
+		sb_addf(&yaml, HEAD "services: {%s}\n", row->services);
+		analysed_after(&f, sb_text(&yaml), row->actions);
+		const struct placement_class *class = placement_class_of(f.analysis, 0);
+		struct state *later = analysed_after_failures(&f, NULL, 0);
+
+		assert_false(misses_target(state_outcome(f.start, 0), TARGET_DATA, row->may_lose));
+		assert_true(misses_target(state_outcome(later, 0), TARGET_DATA, row->may_lose));
+		assert_false(placement_class_meets(f.analysis, class, TARGET_DATA, row->may_lose));
+		state_free(later);
+		analysed_end(&f);
+	}
+}
+
 /* ---- limits ---- */
 
 /* 128 steps that each choose 63 nodes are 8,192 levels of recursion, and only one sequence. */
@@ -277,6 +312,7 @@ int main(void)
 		cmocka_unit_test(each_field_for_a_large_shard__is_what_the_failures_show),
 		cmocka_unit_test(clients__are_stranded_by_failures_inside_their_domain),
 		cmocka_unit_test(a_loss_before_the_failures__meets_only_a_limit_that_covers_it),
+		cmocka_unit_test(a_loss_that_grows_without_a_failure__does_not_meet_its_limit),
 		cmocka_unit_test(a_search_that_would_nest_too_deeply__gives_up_before_any_work),
 	};
 
