@@ -211,6 +211,19 @@ static void clients__are_stranded_by_failures_inside_their_domain(void **state)
 	}
 }
 
+static void clients__are_stranded_only_for_a_target_with_a_local_quorum(void **state)
+{
+	const struct survival some_fail = {.partial_by = {{.found = true}, {.found = true}}};
+	CLEANUP(sb_release) struct strbuf stranded = {0};
+	struct analysed f;
+
+	(void)state;
+	analysed_healthy(&f, HEAD "services: {s: {" LOCAL("any", TWO) ", survive: node}}\n");
+	add_stranded(&stranded, &some_fail, f.model->services);
+	assert_string_equal(sb_text(&stranded), "-r-");
+	analysed_end(&f);
+}
+
 /* ---- the start ---- */
 
 static void a_loss_before_the_failures__meets_only_a_limit_that_covers_it(void **state)
@@ -311,6 +324,7 @@ int main(void)
 		cmocka_unit_test(each_field_of_a_survival__is_what_the_failures_show),
 		cmocka_unit_test(each_field_for_a_large_shard__is_what_the_failures_show),
 		cmocka_unit_test(clients__are_stranded_by_failures_inside_their_domain),
+		cmocka_unit_test(clients__are_stranded_only_for_a_target_with_a_local_quorum),
 		cmocka_unit_test(a_loss_before_the_failures__meets_only_a_limit_that_covers_it),
 		cmocka_unit_test(a_loss_that_grows_without_a_failure__does_not_meet_its_limit),
 		cmocka_unit_test(a_search_that_would_nest_too_deeply__gives_up_before_any_work),
