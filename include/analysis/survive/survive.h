@@ -45,6 +45,11 @@ struct survival {
 	bool undecided; /* search limit reached: `holds` may be wrongly true */
 };
 
+/*
+ * Returns the level in which clients need a local quorum for a target, or 0. If the usual quorums
+ * aren't local, it is the level of the fallback mode.
+ */
+uint8_t survive_level_of_clients(const struct semantics *sem, enum target t);
 /* Returns whether clients lose their local quorum for a target although their domain is up. */
 bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
                               const struct survive_requirement *requirement, enum target t);

@@ -604,6 +604,15 @@ bool placement_class_meets(const struct analysis *a, const struct placement_clas
 	return target_is_met(t, now, may_lose) && target_is_met(t, &settled, may_lose);
 }
 
+uint8_t survive_level_of_clients(const struct semantics *sem, enum target t)
+{
+	const uint8_t usual = semantics_local_quorum_level(sem, t);
+
+	if (usual || !sem->has_fallback)
+		return usual;
+	return semantics_local_quorum_level(&(struct semantics){.quorums = sem->fallback}, t);
+}
+
 /* ---- tolerance ---- */
 
 /* Finds the fewest failures of a level that break a service; the tolerance is one less. */
@@ -746,7 +755,7 @@ bool placement_class_tolerance_at(struct analysis *a, const struct placement_cla
 
 	for (enum target t = 0; t < TARGETS; t++) {
 		const bool holds = placement_class_holds(f, t);
-		const uint8_t local = view == VIEW_OF_CLIENTS ? semantics_local_quorum_level(sem, t) : 0;
+		const uint8_t local = view == VIEW_OF_CLIENTS ? survive_level_of_clients(sem, t) : 0;
 
 		ret[t] = holds ? TOLERANCE_UNBREAKABLE : TOLERANCE_NOT_EVEN_HEALTHY;
 		search.found[t] = holds ? &ret[t] : NULL;
@@ -795,7 +804,7 @@ void tolerance_of_own_replicas(struct analysis *a, uint32_t service, enum tolera
 bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
                               const struct survive_requirement *requirement, enum target t)
 {
-	const uint8_t local = t == TARGET_DATA ? 0 : semantics_local_quorum_level(sem, t);
+	const uint8_t local = t == TARGET_DATA ? 0 : survive_level_of_clients(sem, t);
 
 	if (!local || !s->partial_by[t].found)
 		return false;
@@ -816,7 +825,7 @@ void analysis_find_stranded_clients(struct analysis *a, uint32_t class,
 	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
 		struct survival own;
 
-		if (!semantics_local_quorum_level(&sv->sem, t))
+		if (!survive_level_of_clients(&sv->sem, t))
 			continue;
 		analysis_survive(a, class, requirement, &own);
 		if (own.holds[TARGET_WRITES] && own.holds[TARGET_READS])

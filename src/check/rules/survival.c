@@ -160,7 +160,7 @@ static void describe_stranded(const struct check *c, uint32_t shard, struct find
 {
 	const uint32_t class = analysis_class_of(c->a, shard);
 	const enum target t = target_of_stranded_clients(c, class);
-	const uint8_t local = semantics_local_quorum_level(&c->sv->sem, t);
+	const uint8_t local = survive_level_of_clients(&c->sv->sem, t);
 
 	describe_failure(c, shard, &survival_of(c, class)->partial_by[t], "fails some requests", ret);
 	sb_add_phrase(&ret->why, c->m, "clients in that {kind %u} lose their local quorum for %s", local,

@@ -160,6 +160,7 @@ static void each_field_for_a_large_shard__is_what_the_failures_show(void **state
 	"leader: none, replicas: [a1, a2, a3, b1, b2, b3], write: " write ", read: " read
 #define TWO "2 in local zone"
 #define ONE "1 in local zone"
+#define FALLS_BACK(quorums) LOCAL("all", "any") ", fallback: {" quorums "}"
 
 /* Appends "w" and "r" for the targets whose clients are stranded, and "-" for the others. */
 static void add_stranded(struct strbuf *sb, const struct survival *s, const struct service *sv)
@@ -178,6 +179,11 @@ static void clients__are_stranded_by_failures_inside_their_domain(void **state)
 		{LOCAL(ONE, TWO) ", survive: 2 node", "-r-", "-r-"},
 		{LOCAL(TWO, ONE) ", survive: 3 node", "wr-", "wr-"},
 		{LOCAL("any", TWO) ", survive: node then node", "-r-", "-r-"},
+		/* the local quorum is that of the fallback mode */
+		{FALLS_BACK("write: " TWO) ", survive: node", "---", "---"},
+		{FALLS_BACK("write: " TWO) ", survive: 2 node", "w--", "w--"},
+		{FALLS_BACK("write: any, read: " TWO) ", survive: 2 node", "-r-", "-r-"},
+		{FALLS_BACK("write: " TWO) ", survive: zone", "---", "---"},
 		/* these may take the clients along */
 		{LOCAL(TWO, ONE) ", survive: zone", "---", "---"},
 		{LOCAL(TWO, ONE) ", survive: shared", "---", "---"},
