@@ -264,6 +264,23 @@ static void a_loss_before_the_failures__meets_only_a_limit_that_covers_it(void *
 	}
 }
 
+static void a_loss_of_the_storage__counts_against_the_limit_of_its_user(void **state)
+{
+	struct analysed f;
+
+	(void)state;
+	analysed_after(&f,
+	               HEAD "services: {s: {system: stateless, data_in: needs, needs: [db], "
+	                    "replicas: [b2]},\n  db: {write: any, read: any, failover: auto, lag: 5s, "
+	                    "replicas: [a1, {at: b1, role: standby}]}}\n",
+	               "kill a1");
+	const struct placement_class *class = placement_class_of(f.analysis, 0);
+
+	assert_false(placement_class_meets(f.analysis, class, TARGET_DATA, 4999999));
+	assert_true(placement_class_meets(f.analysis, class, TARGET_DATA, 5000000));
+	analysed_end(&f);
+}
+
 /* The data of the first shard is within the limit after the actions, but not a step later. */
 static void a_loss_that_grows_without_a_failure__does_not_meet_its_limit(void **state)
 {
@@ -332,6 +349,7 @@ int main(void)
 		cmocka_unit_test(clients__are_stranded_by_failures_inside_their_domain),
 		cmocka_unit_test(clients__are_stranded_only_for_a_target_with_a_local_quorum),
 		cmocka_unit_test(a_loss_before_the_failures__meets_only_a_limit_that_covers_it),
+		cmocka_unit_test(a_loss_of_the_storage__counts_against_the_limit_of_its_user),
 		cmocka_unit_test(a_loss_that_grows_without_a_failure__does_not_meet_its_limit),
 		cmocka_unit_test(a_search_that_would_nest_too_deeply__gives_up_before_any_work),
 	};
