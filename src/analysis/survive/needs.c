@@ -14,6 +14,7 @@ struct failure_query {
 	bool any_cause; /* accept any cause, not only an unmet dependency */
 	struct arena *arena;
 	struct need_failure *ret;
+	bool has_other_cause; /* some failure broke a shard, but without an unmet dependency */
 };
 
 /* Returns whether the failures broke the target of a shard that the requirement is for. */
@@ -103,7 +104,7 @@ static bool is_simulated_for_implied_needs(const struct analysis *a, const struc
 /* Looks for a shard that the failures broke, by an unmet dependency or by any cause. */
 static bool find_broken_shard(struct failure_sequence *q)
 {
-	const struct failure_query *f = q->context;
+	struct failure_query *f = q->context;
 	const struct service *sv = &q->a->model->services[q->service];
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
@@ -113,8 +114,10 @@ static bool find_broken_shard(struct failure_sequence *q)
 			continue;
 		if (!f->any_cause)
 			state_why(q->state, shard, &why);
-		if (!f->any_cause && (why.unmet.service == NO_SERVICE || why.unmet.met))
+		if (!f->any_cause && (why.unmet.service == NO_SERVICE || why.unmet.met)) {
+			f->has_other_cause = true;
 			continue;
+		}
 		*f->ret = (struct need_failure){.found = true, .needed = why.unmet.service};
 		ARRAY_EACH(need, sv->needs, f->any_cause ? sv->nneeds : 0)
 			if (!f->ret->stopped && is_stopped_by(q, shard, f->target, need))
@@ -217,12 +220,31 @@ static bool outlasts_person(struct analysis *a, uint32_t service, enum target ta
 	return does;
 }
 
+/*
+ * Returns whether a stop without an unmet dependency would go unreported. In a partition, those are
+ * listed for one side of a shard, but the shard may have served on another.
+ */
+static bool may_hide_unmet_need(struct analysis *a, uint32_t service, enum target target,
+                                const struct survive_requirement *requirement)
+{
+	if (!a->partitioned || target == TARGET_DATA)
+		return false;
+	CLASSES_EACH(i, a, service) {
+		struct survival s;
+
+		analysis_survive(a, i, requirement, &s);
+		if (!s.holds[target] && placement_class_holds(analysis_placement_class(a, i), target))
+			return false;
+	}
+	return true;
+}
+
 void find_failure_of_requirement(struct analysis *a, uint32_t service, enum target target,
                                  const struct survive_requirement *requirement, bool any_cause,
                                  struct arena *arena, struct need_failure *ret)
 {
 	uint32_t nsimulated = any_cause ? steps_until_repaired(a, service, requirement) : 0;
-	struct failure_query query = {target, 0, any_cause, arena, ret};
+	struct failure_query query = {target, 0, any_cause, arena, ret, false};
 	struct failure_sequence q = {.a = a,
 	                     .service = service,
 	                     .requirement = requirement,
@@ -251,6 +273,8 @@ void find_failure_of_requirement(struct analysis *a, uint32_t service, enum targ
 		if (nsimulated && !a->model->services[service].nneeds && !requirement->by_hand_within)
 			a->last = (struct last_search){requirement->steps, service, requirement->min_replicas,
 			                               (uint8_t)~query.broken, q.gave_up};
+		if (query.has_other_cause && may_hide_unmet_need(a, service, target, requirement))
+			find_failure_of_requirement(a, service, target, requirement, true, arena, ret);
 	}
 }
 

@@ -13,6 +13,7 @@
 #include "analysis/survive/survive_p.h"
 #include "lib/analysed.h"
 #include "lib/given.h"
+#include "lib/stacks.h"
 #include "model/names.h"
 #include "reference/each_failure.h"
 
@@ -397,6 +398,52 @@ static void rare_cases__follow_the_same_laws(void **state)
 			check_model(*yaml, first_target);
 }
 
+/* ---- after a drain or a partition ---- */
+
+struct stops {
+	const struct stack *t;
+	bool of[TARGET_DATA];
+};
+
+static void note_stops(const struct state *s, void *context)
+{
+	struct stops *x = context;
+
+	STACK_SHARDS_EACH(shard, x->t)
+	for (enum target g = TARGET_WRITES; g <= TARGET_READS; g++)
+		x->of[g] |= stack_requires(x->t, shard) && holds_at_start(x->t->a, shard, g) &&
+		            misses_target(state_outcome(s, shard), g, 0);
+}
+
+static void compare_after_damage(struct stack *t)
+{
+	if (!t->f.start || !t->sv->nneeds || t->sv->vital_shards)
+		return;
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct survive_requirement automatic = survive_by_hand_within(t->requirement, 0);
+	const struct question q = {&t->f, t->service, &automatic};
+	struct stops x = {t};
+
+	each_failure_try(t->state, &automatic, note_stops, &x);
+	for (enum target g = TARGET_WRITES; g <= TARGET_READS; g++) {
+		struct need_failure by;
+
+		if (!automatic.targets[g])
+			continue;
+		analysis_find_need_failure(t->a, t->service, g, &automatic, &arena, &by);
+		stack_expect(t, !by.undecided, "a small search gave up");
+		stack_expect(t, !by.found || x.of[g], "no failure stops %s", target_names[g]);
+		stack_expect(t, by.found || !x.of[g] || breaks_by_own_replicas(&q, g),
+		             "a failure that stops %s is missed", target_names[g]);
+	}
+}
+
+static void stops_through_needs_after_damage__are_those_of_taking_each_failure(void **state)
+{
+	(void)state;
+	for_random_stacks(30000, STACK_NEEDS | STACK_DAMAGE, compare_after_damage);
+}
+
 /* ---- known results ---- */
 
 static struct need_failure find_for_first_service(const struct analysed *f, enum target t)
@@ -559,6 +606,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(failures_through_needs__are_those_of_taking_each),
 		cmocka_unit_test(rare_cases__follow_the_same_laws),
+		cmocka_unit_test(stops_through_needs_after_damage__are_those_of_taking_each_failure),
 		cmocka_unit_test(a_search_with_a_repair__is_not_reused_for_another_question),
 		cmocka_unit_test(needs_decide_data__if_they_store_it_or_can_stop_a_catching_up),
 		cmocka_unit_test(a_dependency_that_survives__can_be_out_of_reach_after_a_cut),
