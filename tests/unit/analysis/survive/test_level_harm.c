@@ -284,7 +284,7 @@ static void an_interrupted_search__is_incomplete(void **state)
 {
 	struct work_limit ended = {.ended = WORK_INTERRUPTED};
 	struct analysed f;
-	struct level_harm harm;
+	struct level_harm harm = {0};
 
 	(void)state;
 	analysed_healthy(&f, APP("survive: zone, replicas: [a1]"));
