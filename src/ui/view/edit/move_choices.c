@@ -101,10 +101,12 @@ static void rank_edits_of_row(const struct ui *ui, enum move_task task, place_id
 	CLEANUP(vec_release) selected_shards shards = {0};
 
 	grid_list_selected_shards(ui, &shards);
-	if (shards.len > 1) /* each has its own machine in the column */
-		p = column_of_selection(ui, p);
 	VEC_EACH(shard, &shards)
 		rank_edits_of(ui, task, *shard, p, ret);
+	if (ret->len || shards.len == 1)
+		return;
+	VEC_EACH(shard, &shards) /* each has its own machine in the column */
+		rank_edits_of(ui, task, *shard, column_of_selection(ui, p), ret);
 }
 
 static bool has_replica_at(const struct model *m, uint32_t shard, place_id p)
