@@ -168,6 +168,7 @@ struct followed_steps {
 	uint64_t version; /* of the state that the grid has seen last, plus 1 */
 	size_t position;  /* of that state */
 	bool is_news;     /* the steps from `first_new` on have yet to be brought onto the screen */
+	bool did_lines_fit; /* when those steps were brought there */
 	size_t first_new;
 	VEC(struct earlier_view) views;
 };

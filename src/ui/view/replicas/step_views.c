@@ -58,7 +58,7 @@ static void follow_undo(struct ui *ui, size_t position)
 {
 	struct followed_steps *steps = &REPLICAS(ui)->steps;
 
-	steps->is_news = false;
+	steps->is_news = steps->did_lines_fit = false;
 	VEC_EACH(view, &steps->views)
 		if (view->position == position && view->was_changed)
 			restore_view(ui, view);
@@ -228,13 +228,30 @@ static void note_change(struct replicas *v, bool has_zoomed)
 	view->selected_after = v->cursor.place;
 }
 
+/* Shows the first lines if all had fit after a step, until the headline or the pane grew. */
+static bool show_late_news(struct ui *ui)
+{
+	struct replicas *v = REPLICAS(ui);
+
+	if (!v->steps.did_lines_fit || !v->has_harm_first)
+		return false;
+	v->steps.did_lines_fit = false;
+	if (v->cursor.moved_at == state_version(ui->state) + 1)
+		return false;
+	show_first_lines(ui);
+	note_change(v, false);
+	return true;
+}
+
 bool show_news_of_steps(struct ui *ui)
 {
 	struct replicas *v = REPLICAS(ui);
 	CLEANUP(vec_release) place_list failed = {0};
 
-	if (!v->steps.is_news || !v->is_filled)
+	if (!v->is_filled)
 		return false;
+	if (!v->steps.is_news)
+		return show_late_news(ui);
 	const place_id acted_on = ui->acted_on;
 
 	ui->acted_on = NO_PLACE;
@@ -253,6 +270,7 @@ bool show_news_of_steps(struct ui *ui)
 	const bool has_scrolled = has_any_inside_zoom(ui, &failed) && show_failed_columns(ui, &failed);
 
 	v->steps.is_news = false;
+	v->steps.did_lines_fit = !v->has_harm_first;
 	if (v->has_harm_first)
 		show_first_lines(ui);
 	if (has_scrolled || v->has_harm_first)
