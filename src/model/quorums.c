@@ -206,7 +206,8 @@ uint32_t quorums_resolve(const struct model *m, const struct quorum_texts *texts
 	resolve_rebuild(&r, sem);
 	if (sem->has_fallback)
 		resolve_fallback(&r, sem);
-	if (semantics_can_lower_quorum(sem) && !r.nerrors)
+	/* a fallback rules out lowering, but the loader may still drop it */
+	if ((sem->lowering || semantics_can_lower_quorum(sem)) && !r.nerrors)
 		resolve_lowered(&r, sem);
 	resolve_sites(&r, sem);
 	resolve_manager(counts, sem);

@@ -574,3 +574,22 @@
       exit: 0
       text: ['^outage']
       not_text: [recounted]
+
+- name: one-site-without-its-fallback-can-be-lowered
+  why: With all data in one site, the fallback is dropped. A person can then lower the quorum, as without a fallback.
+  yaml: |
+    faultline: 1
+    levels: [site, node]
+    topology: {a: [a1, a2, a3], b: [b1]}
+    services:
+      s:
+        write: majority
+        ack: any in 2 site
+        stretched_over: site
+        lower_quorum: accept
+        fallback: {after: 45s, ack: any}
+        replicas: [a1, a2, a3]
+  run: whatif FILE accept s --format json
+  exit: 0
+  groups: [{service: s, name: s, writes: 'yes'}]
+  text: ["an operator has lowered its quorum: .*relaxed to '1'"]
