@@ -479,6 +479,8 @@ bool semantics_elect_leader(const struct semantics *sem);
 bool semantics_need_majority(const struct semantics *sem);
 /* Returns the deepest level in which a target has a local quorum, as in "any in local dc", or 0. */
 uint8_t semantics_local_quorum_level(const struct semantics *sem, enum target t);
+/* The same for the fallback mode. Returns 0 if there is none. */
+uint8_t semantics_local_fallback_level(const struct semantics *sem, enum target t);
 
 /* Returns whether the service has anything to lose, on its members or in its storage. */
 static inline bool semantics_have_state(const struct semantics *sem)

@@ -164,18 +164,28 @@ static inline const char *service_product(const struct service *sv)
 	return sv->product ? sv->product : sv->sem.system;
 }
 
-/* Returns the level of the local quorum that the writes of a dependent need, or 0. */
-static inline uint8_t need_local_write_level(const struct model *m, const struct need *need)
+/* The levels of a local quorum in each mode of a service, or 0. */
+struct local_levels {
+	uint8_t usual, fallback;
+};
+
+/* Returns the levels of the local quorums that the writes of a dependent need. */
+static inline struct local_levels need_local_write_levels(const struct model *m,
+                                                          const struct need *need)
 {
+	const struct semantics *sem = &m->services[need->service].sem;
+
 	if (need->origin != NEED_LISTED || (need->mode != NEED_PASS && need->mode != NEED_READ_ONLY))
-		return 0;
-	return semantics_local_quorum_level(&m->services[need->service].sem, TARGET_WRITES);
+		return (struct local_levels){0};
+	return (struct local_levels){semantics_local_quorum_level(sem, TARGET_WRITES),
+	                             semantics_local_fallback_level(sem, TARGET_WRITES)};
 }
 
 /* Returns whether it matters where the dependent runs, even without a partition. */
 static inline bool need_depends_on_location(const struct model *m, const struct need *need)
 {
-	const uint8_t level = need_local_write_level(m, need);
+	const struct local_levels levels = need_local_write_levels(m, need);
+	const uint8_t level = MAX(levels.usual, levels.fallback);
 
 	return need->level || (level && m->level_count[level] > 1);
 }

@@ -52,14 +52,22 @@ static uint8_t deepest_local_level(const struct expr *e, uint8_t level)
 	return level;
 }
 
-uint8_t semantics_local_quorum_level(const struct semantics *sem, enum target t)
+static uint8_t local_level_of(const struct quorums *q, enum target t)
 {
-	const struct quorums *q = &sem->quorums;
-
 	if (t != TARGET_WRITES)
 		return t == TARGET_READS ? deepest_local_level(&q->read, 0) : 0;
 	uint8_t level = deepest_local_level(&q->write, 0);
 	return q->ack_rule == ACK_EXPR ? deepest_local_level(&q->ack, level) : level;
+}
+
+uint8_t semantics_local_quorum_level(const struct semantics *sem, enum target t)
+{
+	return local_level_of(&sem->quorums, t);
+}
+
+uint8_t semantics_local_fallback_level(const struct semantics *sem, enum target t)
+{
+	return sem->has_fallback ? local_level_of(&sem->fallback, t) : 0;
 }
 
 /* ---- semantics by roles ---- */

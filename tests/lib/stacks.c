@@ -47,6 +47,8 @@ static const struct design {
 	{"write: majority in local region, read: 1 in local zone, leader: none",
      {"vvvvv", "vvvvvv", "vvv"}},
 	{"write: 1 in local zone, read: 2 in local region, leader: none", {"vvvvv", "vvvvvv", "vvvv"}},
+	{"write: all, read: any, leader: none, fallback: {write: 2 in local region}",
+     {"vvvvv", "vvvvvv", "vvvv"}},
 };
 
 static const char *role_named(char letter)

@@ -926,6 +926,20 @@ static bool serves_survivor(const struct work *k, uint32_t shard, uint32_t need,
 	return sc.up & ~sc.unserved;
 }
 
+static bool takes_writes_away(const struct work *k, uint32_t shard, uint32_t need, bool over_cuts)
+{
+	struct shard_facts s = shard_facts_of(k->m, shard);
+	const struct dependency_assumptions how = {only(need), over_cuts, false};
+
+	return scene_of(&s, k->w, &k->found[shard], how).from[0].left.no_writes;
+}
+
+/* Without a partition, `over_cuts` only lets an instance use the quorum of another domain. */
+static bool only_lacks_local_quorum(const struct work *k, uint32_t shard, uint32_t need)
+{
+	return takes_writes_away(k, shard, need, false) && !takes_writes_away(k, shard, need, true);
+}
+
 static bool prevents_start(const struct work *k, uint32_t shard, uint32_t need)
 {
 	struct shard_facts s = shard_facts_of(k->m, shard);
@@ -977,6 +991,8 @@ static struct held find_held_by(const struct work *k, uint32_t shard)
 	for (uint32_t i = 0; i < nneeds && held.by_needs; i++)
 		held.by_cut |= has(held.needs, i) && (partition_stops_writes(k, shard, i) ||
 		                                      absence_stops_writes(k, shard, i));
+	for (uint32_t i = 0; i < nneeds && !is_partitioned(k->m, k->w); i++)
+		held.by_cut |= has(held.needs, i) && only_lacks_local_quorum(k, shard, i);
 	return held;
 }
 

@@ -263,6 +263,7 @@ void twin_pause(const struct shard_facts *s, struct shard_condition *g, struct s
 
 /* Returns whether no partition separates two domains. */
 bool can_reach_each_other(const struct model *m, const struct snapshot *w, domain_id x, domain_id y);
+bool is_partitioned(const struct model *m, const struct snapshot *w);
 
 /* ---- twin_members.c: changes of members ---- */
 

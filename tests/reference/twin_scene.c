@@ -99,7 +99,7 @@ bool can_reach_each_other(const struct model *m, const struct snapshot *w, domai
 	return true;
 }
 
-static bool is_partitioned(const struct model *m, const struct snapshot *w)
+bool is_partitioned(const struct model *m, const struct snapshot *w)
 {
 	bool partitioned = w->ncuts > 0;
 
@@ -205,6 +205,18 @@ static bool serves_locally(const struct asker *a, uint32_t shard, domain_id d, b
 static set inside_domain(const struct model *m, uint32_t shard, domain_id d);
 static set reachable_live_members(const struct asker *a, uint32_t shard);
 
+/* Each mode binds the clients to its own level. With several sides or placements, both may. */
+static bool binds_clients(const struct asker *a, uint32_t shard, enum target t, uint8_t level)
+{
+	const struct semantics *sem = shard_semantics(a->m, shard);
+	const bool in_fallback = sem->has_fallback && a->w->shards[shard].outcome.fallback;
+	const bool in_usual_mode = !in_fallback || is_partitioned(a->m, a->w) ||
+	                           shard_copies(a->m, shard) < shard_size(a->m, shard);
+
+	return (in_usual_mode && level == semantics_local_quorum_level(sem, t)) ||
+	       (in_fallback && level == semantics_local_fallback_level(sem, t));
+}
+
 /* Returns whether a shard has voters in the asker's domain, but it reaches none of `serving`. */
 static bool refuses_here(struct asker a, uint32_t shard, uint8_t level, set serving)
 {
@@ -222,6 +234,7 @@ static bool has_local_quorum(const struct asker *a, const struct need *need)
 {
 	const struct service *sv = &a->m->services[need->service];
 	const domain_id d = twin_domain_of_level(a->m, a->place, need->level);
+	const enum target t = need->mode == NEED_PASS ? TARGET_WRITES : TARGET_READS;
 	uint32_t there = 0, refusing = 0;
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
@@ -230,7 +243,8 @@ static bool has_local_quorum(const struct asker *a, const struct need *need)
 		                                              g->local_reads;
 
 		there += d != NO_DOMAIN && inside_domain(a->m, shard, d);
-		refusing += refuses_here(*a, shard, need->level, serving);
+		refusing += binds_clients(a, shard, t, need->level) &&
+		            refuses_here(*a, shard, need->level, serving);
 	}
 	return !refusing || (!need->all && refusing < there);
 }
@@ -257,15 +271,16 @@ static bool reach_the_same(const struct asker *a, domain_id other)
 	return true;
 }
 
-static bool cannot_write_from(struct asker a, const struct need *need, domain_id place)
+static bool cannot_write_from(struct asker a, const struct need *need, uint8_t level,
+                              domain_id place)
 {
 	const struct service *sv = &a.m->services[need->service];
 	uint32_t refusing = 0;
 
 	a.place = place;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		refusing += refuses_here(a, shard, need_local_write_level(a.m, need),
-		                         a.w->shards[shard].local_writes);
+		refusing += binds_clients(&a, shard, TARGET_WRITES, level) &&
+		            refuses_here(a, shard, level, a.w->shards[shard].local_writes);
 	return need->all ? refusing > 0 : refusing == sv->nshards;
 }
 
@@ -278,12 +293,13 @@ static bool has_uneven_quorums(const struct asker *a, const struct service *sv)
 }
 
 /* Stops writes if no instance on this side of the partitions has a local quorum for them. */
-static void add_refused_writes(const struct asker *a, const struct service *client,
-                               const struct need *need, struct dependency_limits *left)
+static void add_writes_refused_in(const struct asker *a, const struct service *client,
+                                  const struct need *need, uint8_t level,
+                                  struct dependency_limits *left)
 {
 	uint32_t asking = 0, refused = 0;
 
-	if (!need_local_write_level(a->m, need) || a->how.all_well || a->how.over_cuts ||
+	if (!level || a->how.all_well || a->how.over_cuts ||
 	    !has_uneven_quorums(a, &a->m->services[need->service]))
 		return;
 	for (uint32_t shard = client->first_shard; shard < client->first_shard + client->nshards;
@@ -294,10 +310,19 @@ static void add_refused_writes(const struct asker *a, const struct service *clie
 			if (!sends_requests(*a, client, shard, i) || !reach_the_same(a, place))
 				continue;
 			asking++;
-			refused += cannot_write_from(*a, need, place);
+			refused += cannot_write_from(*a, need, level, place);
 		}
 	left->no_writes |= refused && refused == asking;
 	left->some_writes |= refused && refused < asking;
+}
+
+static void add_refused_writes(const struct asker *a, const struct service *client,
+                               const struct need *need, struct dependency_limits *left)
+{
+	const struct local_levels levels = need_local_write_levels(a->m, need);
+
+	add_writes_refused_in(a, client, need, levels.usual, left);
+	add_writes_refused_in(a, client, need, levels.fallback, left);
 }
 
 /* A missing local quorum only matters where the client has a replica that is up. */
@@ -467,7 +492,9 @@ static bool lets_start(const struct asker *a, const struct need *need)
 static bool needs_local_writes_to_start(const struct model *m, const struct service *service,
                                         const struct need *need)
 {
-	return service->sem.coordinator >= COORDINATOR_BOTH && need_local_write_level(m, need);
+	const struct local_levels levels = need_local_write_levels(m, need);
+
+	return service->sem.coordinator >= COORDINATOR_BOTH && (levels.usual || levels.fallback);
 }
 
 bool needs_to_start(const struct model *m, const struct service *service)

@@ -41,3 +41,120 @@
   steps:
     - {run: check FILE --verbose, exit: 1, text: ['✓ app +node', '✕ app +2 node']}
     - {run: whatif FILE kill west, exit: 0, text: [db], not_text: [WAITS]}
+
+- name: instances-follow-the-local-quorum-of-the-fallback
+  why: >
+    The first failure starts the fallback. After a second one in zone a, only zone b has the two
+    replicas that it needs.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3, a4, a5, a6], b: [b1, b2, b3]}
+    services:
+      writes: {leader: none, write: all, read: any, fallback: {write: 2 in local zone}, replicas: [a1, a2, a3, b1, b2, b3]}
+      reads: {leader: none, write: all, read: any, fallback: {write: any, read: 2 in local zone}, replicas: [a1, a2, a3, b1, b2, b3]}
+      writer: {system: stateless, replicas: [a4, a5, a6], needs: [writes], survive: {writes: 2 node}}
+      reader: {system: stateless, replicas: [a4], needs: [reads]}
+      both: {system: stateless, replicas: [a4, b1], needs: [reads]}
+  steps:
+    - run: whatif FILE kill a1 --format json
+      groups: [{service: writer, name: writer, writes: "yes"}, {service: reader, name: reader, reads: "yes"}]
+    - run: whatif FILE kill a1 a2 --format json
+      groups:
+        - {service: writer, name: writer, writes: "no", reads: "yes"}
+        - {service: reader, name: reader, writes: "no", reads: "no"}
+        - {service: both, name: both, writes: "yes"}
+    - run: whatif FILE kill a1 a2
+      text: [writer +each replica needs the local quorum of writes, reader +each replica needs the local quorum of reads]
+    - {run: check FILE, exit: 1, text: ["'writer' stops if a1 and a2 fail", writes has no local quorum in a]}
+
+- name: the-fallback-binds-no-client-before-it-starts
+  why: A majority of all replicas is left, so the instance in zone a uses those in zone b.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3]}
+    services:
+      db: {leader: none, write: majority, read: majority, replicas: [a1, a2, b1, b2, b3],
+           fallback: {write: 2 in local zone, read: 2 in local zone}}
+      app: {system: stateless, replicas: [a3], needs: [db]}
+  steps:
+    - run: whatif FILE kill a1 a2 --format json
+      groups: [{service: db, name: db, writes: "yes"}]
+    - {run: whatif FILE kill a1 a2, exit: 0, text: [db], not_text: [no local quorum]}
+    - run: whatif FILE kill a1 a2 b1 --format json
+      groups: [{service: app, name: app, writes: "no", reads: "no"}]
+
+- name: local-quorums-of-two-levels
+  why: Rack r1 has lost its quorum for reads, so its instance of app stops, although zone a can still write.
+  yaml: |
+    faultline: 1
+    levels: [zone, rack, node]
+    topology: {a: {r1: [a1, a2, a3], r2: [a4, a5]}, b: {r3: [b1, b2]}}
+    services:
+      db: {leader: none, write: 2 in local zone, read: 2 in local rack, replicas: [a1, a2, a4, a5, b1, b2]}
+      app: {system: stateless, replicas: [a3, a4], needs: [db]}
+      front: {system: stateless, replicas: [a2], needs: {app: {in: rack}}}
+  steps:
+    - run: whatif FILE kill a1 --format json
+      groups: [{service: front, name: front, writes: "no", reads: "no"}]
+
+- name: a-fallback-without-a-local-quorum-frees-the-clients
+  why: No zone has two replicas left, so the fallback accepts a write from anywhere.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2]}
+    services:
+      db: {leader: none, write: 2 in local zone, read: 2 in local zone, replicas: [a1, a2, b1, b2],
+           fallback: {write: any, read: any}}
+      app: {system: stateless, replicas: [a3], needs: [db]}
+  steps:
+    - run: whatif FILE kill a1 a2 --format json
+      groups: [{service: app, name: app, writes: "no"}]
+    - run: whatif FILE kill a1 a2 b1 --format json
+      groups: [{service: app, name: app, writes: "yes", reads: "yes"}]
+
+- name: a-lost-local-quorum-is-not-a-pause
+  why: Cassandra goes on in the west after 2 s. The instances in the east can't write until e1 is back.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, rack, node]
+    topology: {east: {e1: [a, b], e2: [c]}, west: {w1: [d], w2: [e], w3: [f]}}
+    services:
+      db: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_ONE, replicas: [a, b, c, d, e, f]}
+      app: {system: stateless, replicas: [a, c], needs: [db], survive: {reads: rack}, rto: 5m}
+  steps:
+    - {run: check FILE, exit: 1, text: [FL302, "'app' stays down if e1 fails"]}
+    - run: whatif FILE kill e1 --format json
+      groups: [{service: app, name: app, writes: "no", reads: "yes", rto_s: null}]
+
+- name: a-fallback-keeps-the-local-quorum-for-reads
+  why: The fallback accepts a write from anywhere, but zone a can't read any more.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2]}
+    services:
+      db: {leader: none, write: 2 in local zone, read: any in local zone, replicas: [a1, a2, b1, b2], fallback: {write: any}}
+      app: {system: stateless, replicas: [a3, b2], needs: [db]}
+      front: {system: stateless, replicas: [a3], needs: {app: {in: zone}}}
+  steps:
+    - run: whatif FILE kill a1 a2 b1 --format json
+      groups: [{service: front, name: front, writes: "no", reads: "no"}]
+
+- name: placed-copies-follow-the-local-quorum-of-the-fallback
+  why: Two of east's four nodes hold two of the three copies of some data, and one node never does.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, node]
+    topology: {east: [a, b, c, d, x], west: [e, f, g, h]}
+    services:
+      db: {system: cassandra, write_consistency: ALL, read_consistency: ONE, replicas: [a, b, c, d, e, f, g, h],
+           replication: {class: NetworkTopologyStrategy, east: 3, west: 3}, fallback: {write: majority in local datacenter}}
+      app: {system: stateless, replicas: [x], needs: [db]}
+  steps:
+    - run: whatif FILE kill a --format json
+      groups: [{service: app, name: app, writes: "yes"}]
+    - run: whatif FILE kill a b --format json
+      groups: [{service: app, name: app, writes: "no"}]

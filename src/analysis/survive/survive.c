@@ -608,9 +608,7 @@ uint8_t survive_level_of_clients(const struct semantics *sem, enum target t)
 {
 	const uint8_t usual = semantics_local_quorum_level(sem, t);
 
-	if (usual || !sem->has_fallback)
-		return usual;
-	return semantics_local_quorum_level(&(struct semantics){.quorums = sem->fallback}, t);
+	return usual ? usual : semantics_local_fallback_level(sem, t);
 }
 
 /* ---- tolerance ---- */

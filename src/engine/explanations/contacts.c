@@ -239,9 +239,10 @@ static void add_placement_availability(const uint8_t *contacts, const struct kin
 
 /* Returns the domain of each machine for the local quorum of a target, or NULL without one. */
 static const uint16_t *domains_of_quorum(const struct engine *e, const struct shard_class *k,
-                                         enum target target)
+                                         enum target target, bool in_fallback)
 {
-	const uint8_t level = semantics_local_quorum_level(k->sem, target);
+	const uint8_t level = in_fallback ? semantics_local_fallback_level(k->sem, target) :
+	                                    semantics_local_quorum_level(k->sem, target);
 	const struct term term = {.scope = level ? SCOPE_LOCAL : SCOPE_WHOLE, .level = level};
 
 	return class_local_domains(k, quorum_levels_of_class(e, k), &term);
@@ -280,9 +281,12 @@ static bool lacks_local_contact(const struct placed_contacts *c, const uint16_t 
 static void remove_local_contacts(const struct engine *e, const struct shard_class *k,
                                   const struct placed_contacts *c, uint8_t *local)
 {
+	const struct outcome *o = transition_outcome(e, c->split->states.at[c->placement]);
+	const bool in_fallback = o->fallback && k->sem->has_fallback;
+
 	for (enum target target = TARGET_WRITES; target <= TARGET_READS; target++) {
 		const uint8_t bit = contact_for(target);
-		const uint16_t *domains = domains_of_quorum(e, k, target);
+		const uint16_t *domains = domains_of_quorum(e, k, target, in_fallback);
 
 		for (uint16_t i = 0; domains && i < k->n; i++)
 			if (local[i] & bit && lacks_local_contact(c, domains, i, bit))

@@ -20,34 +20,66 @@ static bool *find_locally_needed(const struct loader *l)
 	return is_needed;
 }
 
-/*
- * Returns the need for a local quorum that `need` implies, with level 0 if there is none. An
- * instance stops when it can't read. For those who need it nearby, it must be able to write, too.
- */
-static struct need implied_by(const struct loader *l, const struct need *need, bool must_write)
+typedef VEC(struct need) need_list;
+
+static bool is_implied_already(const need_list *needs, const struct need *implied)
 {
-	const struct service *needed = &l->services.at[need->service];
-	const uint8_t of_writes = semantics_local_quorum_level(&needed->sem, TARGET_WRITES);
-	struct need implied = {
+	VEC_EACH(other, needs)
+		if (other->origin == NEED_FOR_LOCAL_QUORUM && other->service == implied->service &&
+		    other->level == implied->level && other->mode == implied->mode &&
+		    other->all == implied->all)
+			return true;
+	return false;
+}
+
+/* Adds the need for a dependency's local quorum in a level, if that can stop an instance. */
+static void imply(const struct loader *l, const struct need *need, enum need_mode mode,
+                  uint8_t level, need_list *needs)
+{
+	const struct need implied = {
 		.service = need->service,
-		.mode = NEED_DOWN,
+		.mode = mode,
+		.advised = mode,
 		.all = need->all,
-		.level = semantics_local_quorum_level(&needed->sem, TARGET_READS),
+		.level = level,
 		.pos = need->pos,
 		.origin = NEED_FOR_LOCAL_QUORUM,
 	};
 
-	if (need->mode != NEED_PASS && need->mode != NEED_DOWN)
-		return (struct need){0};
-	if (must_write && need->mode == NEED_PASS && of_writes) {
-		implied.mode = NEED_PASS;
-		implied.level = of_writes;
-	}
-	implied.advised = implied.mode;
 	/* the quorum of an only datacenter takes the whole service with it anyway */
-	if (implied.level && !service_spans_level(&l->builder, needed, implied.level))
-		implied.level = 0;
-	return implied;
+	if (level && service_spans_level(&l->builder, &l->services.at[need->service], level) &&
+	    !is_implied_already(needs, &implied))
+		vec_push(needs, implied);
+}
+
+/* The levels of a dependency's local quorums in one of its modes, or 0. */
+struct levels_of_mode {
+	uint8_t writes, reads;
+};
+
+/*
+ * Adds the needs for local quorums that `need` implies. An instance stops when it can't read. For
+ * those who need it nearby, it must be able to write, too.
+ */
+static void add_needs_implied_by(const struct loader *l, const struct need *need, bool must_write,
+                                 need_list *needs)
+{
+	const struct semantics *sem = &l->services.at[need->service].sem;
+	const struct levels_of_mode usual = {semantics_local_quorum_level(sem, TARGET_WRITES),
+	                                     semantics_local_quorum_level(sem, TARGET_READS)};
+	const struct levels_of_mode fallback = {semantics_local_fallback_level(sem, TARGET_WRITES),
+	                                        semantics_local_fallback_level(sem, TARGET_READS)};
+	const struct levels_of_mode modes[] = {usual, fallback};
+
+	if (need->mode != NEED_PASS && need->mode != NEED_DOWN)
+		return;
+	ARRAY_EACH(mode, modes, COUNT_OF(modes)) {
+		const uint8_t of_writes = must_write && need->mode == NEED_PASS ? mode->writes : 0;
+
+		imply(l, need, NEED_PASS, of_writes, needs);
+		if (mode->reads != of_writes) /* NEED_PASS includes the reads */
+			imply(l, need, NEED_DOWN, mode->reads, needs);
+	}
 }
 
 /* Returns whether an instance elsewhere may not be enough: it is a standby, or several must run. */
@@ -65,16 +97,12 @@ static bool counts_its_writers(const struct loader *l, const struct service *s)
 
 static void add_implied_needs(struct loader *l, struct service *s, bool must_write)
 {
-	CLEANUP(vec_release) VEC(struct need) all = {0};
+	CLEANUP(vec_release) need_list all = {0};
 
 	ARRAY_EACH(need, s->needs, s->nneeds)
 		vec_push(&all, *need);
-	ARRAY_EACH(need, s->needs, service_count_distinct_needs(s)) {
-		const struct need implied = implied_by(l, need, must_write);
-
-		if (implied.level)
-			vec_push(&all, implied);
-	}
+	ARRAY_EACH(need, s->needs, service_count_distinct_needs(s))
+		add_needs_implied_by(l, need, must_write, &all);
 	if (all.len == s->nneeds)
 		return;
 	s->needs = ARENA_COPY(&l->builder.model->arena, &all);
