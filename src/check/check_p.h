@@ -458,8 +458,12 @@ bool is_plain_need(const struct need *need);
 /*
  * Reports the first target of a requirement that is missed because a dependency fails, or for any
  * cause if analysis_needs_simulation() is true. Also reports searches that reached their limit.
+ * Returns whether it reported anything.
  */
-void evaluate_needs(const struct check *c, const struct survive_requirement *requirement);
+bool evaluate_needs(const struct check *c, const struct survive_requirement *requirement);
+/* Reports FL411 for a simulation that reached its limit. */
+void report_undecided_need(const struct check *c, const struct survive_requirement *requirement,
+                           enum target target);
 
 /* ---- times.c ---- */
 

@@ -158,3 +158,26 @@
       groups: [{service: app, name: app, writes: "yes"}]
     - run: whatif FILE kill a b --format json
       groups: [{service: app, name: app, writes: "no"}]
+
+- name: a-dependency-ends-a-local-quorum
+  why: Rack e4 has no replica of db, but the only storage of the three in the east.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, rack, node]
+    topology:
+      east: {e1: [a], e2: [b], e3: [c], e4: [s1]}
+      west: {w1: [d], w2: [e], w3: [f], w4: [s2], w5: [s3]}
+    services:
+      san: {system: stateless, replicas: [s1, s2, s3]}
+      pairs: {system: stateless, replicas: [a, s1, s2, s3]}
+      db: &db {system: cassandra, consistency: LOCAL_QUORUM, replicas: [a, b, c, d, e, f], needs: {san: {in: datacenter}}, survive: [rack]}
+      spared: {<<: *db, needs: {pairs: {in: datacenter}}}
+      whole: {<<: *db, survive: {writes: datacenter}}
+      data: {<<: *db, survive: {data: rack}}
+      twice: {<<: *db, survive: {writes: 2 node}, replicas: [a, b, c, d, e, f], needs: {pairs: {in: datacenter}}}
+  steps:
+    - run: check FILE --verbose
+      exit: 0
+      text: ["FL206. 'db' fails some requests if e4 fails", its replicas there need san, '✕ db ', '✓ spared', '✓ whole', '✓ data']
+      not_text: [its replicas there need pairs]
+    - {run: check FILE --fail-on=warning, exit: 1, text: [2 warnings]}

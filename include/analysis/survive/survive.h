@@ -50,17 +50,6 @@ struct survival {
  * aren't local, it is the level of the fallback mode.
  */
 uint8_t survive_level_of_clients(const struct semantics *sem, enum target t);
-/* Returns whether clients lose their local quorum for a target although their domain is up. */
-bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
-                              const struct survive_requirement *requirement, enum target t);
-
-/*
- * Sets only ret->partial_by, for a requirement that needs a simulation, which doesn't look at
- * single clients. Finds nothing if the shard stops anyway, or if a repair replaces its replicas.
- */
-void analysis_find_stranded_clients(struct analysis *a, uint32_t class,
-                                    const struct survive_requirement *requirement,
-                                    struct survival *ret);
 /* Adds the levels that the `survive` requirements of a service name. */
 void survive_levels(const struct service *sv, struct level_set *ret);
 

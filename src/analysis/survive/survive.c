@@ -798,35 +798,3 @@ void tolerance_of_own_replicas(struct analysis *a, uint32_t service, enum tolera
 				ret->at[t][level] = MIN(ret->at[t][level], one.at[t][level]);
 	}
 }
-
-bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
-                              const struct survive_requirement *requirement, enum target t)
-{
-	const uint8_t local = t == TARGET_DATA ? 0 : survive_level_of_clients(sem, t);
-
-	if (!local || !s->partial_by[t].found)
-		return false;
-	SURVIVE_TERMS_EACH(term, requirement)
-		if (term->level == LEVEL_SHARED || term->level <= local)
-			return false;
-	return true;
-}
-
-void analysis_find_stranded_clients(struct analysis *a, uint32_t class,
-                                    const struct survive_requirement *requirement,
-                                    struct survival *ret)
-{
-	const struct service *sv = &a->model->services[analysis_placement_class(a, class)->service];
-
-	if (requirement->repairs && sv->repair.happens)
-		return;
-	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
-		struct survival own;
-
-		if (!survive_level_of_clients(&sv->sem, t))
-			continue;
-		analysis_survive(a, class, requirement, &own);
-		if (own.holds[TARGET_WRITES] && own.holds[TARGET_READS])
-			ret->partial_by[t] = own.partial_by[t];
-	}
-}

@@ -6,6 +6,7 @@
 #include "analysis/analysis_p.h"
 #include "analysis/survive/cut_off_services.h"
 #include "analysis/survive/needs.h"
+#include "analysis/survive/stranded_clients.h"
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/trials_p.h"
 
@@ -57,6 +58,9 @@ static bool is_met(struct analysis *a, uint32_t service, const struct survive_re
 
 	if (simulated || depends)
 		analysis_find_need_failure(a, service, target, requirement, &arena, &through_needs);
+	if (!through_needs.found && !through_needs.undecided)
+		through_needs =
+			analysis_find_stranding_need(a, service, target, requirement, &arena).failure;
 	return !through_needs.found && !through_needs.undecided;
 }
 

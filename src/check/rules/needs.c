@@ -128,8 +128,8 @@ static void report_need(const struct check *c, const struct survive_requirement 
 	report_text(c, code_of(target, f), requirement->pos, NULL, &w);
 }
 
-static void report_undecided_need(const struct check *c,
-                                  const struct survive_requirement *requirement, enum target target)
+void report_undecided_need(const struct check *c, const struct survive_requirement *requirement,
+                           enum target target)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.requirement = requirement->text};
 	const bool needs = c->sv->nneeds != 0;
@@ -145,16 +145,17 @@ static void report_undecided_need(const struct check *c,
 	report_text(c, "FL411", requirement->pos, NULL, &w)->is_undecided = true;
 }
 
-void evaluate_needs(const struct check *c, const struct survive_requirement *requirement)
+bool evaluate_needs(const struct check *c, const struct survive_requirement *requirement)
 {
 	bool simulated = analysis_needs_simulation(c->a, c->service, requirement);
 	const enum target last = covers_data(c, requirement) ? TARGET_DATA : TARGET_READS;
 	/* FL302 reports a person who takes too long */
 	const struct survive_requirement untimed = survive_by_hand_within(requirement, DURATION_NONE);
 	enum target undecided = TARGETS;
+	bool gave_up = false;
 
 	if (!simulated && !c->sv->nneeds)
-		return;
+		return false;
 	for (enum target t = TARGET_WRITES; t <= last; t++) {
 		struct need_failure f;
 
@@ -162,6 +163,7 @@ void evaluate_needs(const struct check *c, const struct survive_requirement *req
 			continue;
 		analysis_find_need_failure(c->a, c->service, t, &untimed, &c->diags->arena, &f);
 		/* the search found no failure but was stopped */
+		gave_up |= f.undecided;
 		if (f.undecided && c->sv->nneeds)
 			report_undecided_need(c, requirement, t);
 		else if (f.undecided && undecided == TARGETS)
@@ -170,8 +172,9 @@ void evaluate_needs(const struct check *c, const struct survive_requirement *req
 		if (!f.found || !f.nfailed)
 			continue;
 		report_need(c, requirement, t, &f);
-		return; /* other targets would have the same cause */
+		return true; /* other targets would have the same cause */
 	}
 	if (undecided != TARGETS)
 		report_undecided_need(c, requirement, undecided);
+	return gave_up;
 }

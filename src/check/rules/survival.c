@@ -1,6 +1,7 @@
 /* survival - checks whether services survive required failures, FL201 to FL203 */
 #include <stdlib.h>
 
+#include "analysis/survive/stranded_clients.h"
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "output/words/phrases.h"
@@ -49,12 +50,11 @@ static void identify_loss(const struct check *c, struct finding_text *w, enum da
 	identify(c, w, "%s", losses[data]);
 }
 
-/* Sets the failures, the headline and the result. `harm` is a predicate, such as "stops". */
-static void describe_failure(const struct check *c, uint32_t shard, const struct counterexample *w,
-                             const char *harm, struct finding_text *ret)
+/* Sets the headline and the result of the failures. `harm` is a predicate, such as "stops". */
+static void describe_harm(const struct check *c, uint32_t shard, const char *harm,
+                          struct finding_text *ret)
 {
 	ret->requirement = requirement_of(c)->text;
-	set_counterexample(c, shard, w, ret);
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' %s if %s", shard, harm, sb_text(&ret->when));
 	set_result(c, survive_item(c, requirement_of(c)), REQUIREMENT_MISSED, "%s if %s", harm,
 	           sb_text(&ret->when));
@@ -82,7 +82,8 @@ static void describe_stop(const struct check *c, uint32_t shard, struct finding_
 
 	evaluate_why(c->engine, shard, counterexample_transition(c->a, shard, &s->broken_by[target]),
 	             &why);
-	describe_failure(c, shard, &s->broken_by[target], "stops", ret);
+	set_counterexample(c, shard, &s->broken_by[target], ret);
+	describe_harm(c, shard, "stops", ret);
 	add_failure_reason(&ret->why, c, ret, &why, TARGET_WRITES);
 	note_fixed_votes(c, &(root_cause_list){0}, ret);
 	set_fault(c, ret, AILMENT_OUTAGE, requirement_of(c));
@@ -108,7 +109,8 @@ static void describe_loss(const struct check *c, uint32_t shard, struct finding_
 		why.outcome.loss.verdict = why.step_data = why.outcome.loss.verdict_if_moved;
 		sb_add(&ret->further_why, "the leader may have moved there");
 	}
-	describe_failure(c, shard, w, harm, ret);
+	set_counterexample(c, shard, w, ret);
+	describe_harm(c, shard, harm, ret);
 	add_failure_reason(&ret->why, c, ret, &why, TARGET_DATA);
 	struct fault *fault = set_fault(c, ret, AILMENT_LOSS, requirement_of(c));
 	fault->limit = LIMIT_MAY_LOSE;
@@ -156,19 +158,66 @@ static bool strands_clients(const struct check *c, uint32_t class)
 	return target_of_stranded_clients(c, class) != TARGETS;
 }
 
-static void describe_stranded(const struct check *c, uint32_t shard, struct finding_text *ret)
+/* Writes the texts of FL206 for the failures in `ret`. */
+static void describe_lost_quorum(const struct check *c, uint32_t shard, enum target t,
+                                 struct finding_text *ret)
 {
-	const uint32_t class = analysis_class_of(c->a, shard);
-	const enum target t = target_of_stranded_clients(c, class);
 	const uint8_t local = survive_level_of_clients(&c->sv->sem, t);
 
-	describe_failure(c, shard, &survival_of(c, class)->partial_by[t], "fails some requests", ret);
+	describe_harm(c, shard, "fails some requests", ret);
 	sb_add_phrase(&ret->why, c->m, "clients in that {kind %u} lose their local quorum for %s", local,
 	              target_names[t]);
 	set_fault(c, ret, AILMENT_OUTAGE, requirement_of(c));
 	identify(c, ret, ID_SOME_CLIENTS, shard, requirement_of(c)->text);
 	identify_failures(c, ret);
 	identify(c, ret, ID_CLIENTS_STOP, target_names[t], local);
+}
+
+static void describe_stranded(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const uint32_t class = analysis_class_of(c->a, shard);
+	const enum target t = target_of_stranded_clients(c, class);
+
+	set_counterexample(c, shard, &survival_of(c, class)->partial_by[t], ret);
+	describe_lost_quorum(c, shard, t, ret);
+}
+
+static void report_stranding(const struct check *c, const struct stranding *found, enum target t)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {0};
+
+	set_need_failures(c, &found->failure, &w);
+	describe_lost_quorum(c, found->shard, t, &w);
+	if (found->failure.needed != NO_SERVICE)
+		sb_add_phrase(&w.further_why, c->m, "its replicas there need {service %u}",
+		              found->failure.needed);
+	w.extent = measure_failures(
+		c, (struct fatal_question){
+			   .shard = NO_SHARD, .requirement = requirement_of(c), .goals = MISSED_CLIENTS});
+	report_text(c, "FL206", requirement_of(c)->pos, NULL, &w);
+}
+
+/* Reports a local quorum that ends through a dependency, unless a finding already says as much. */
+static void evaluate_stranding_needs(const struct check *c)
+{
+	for (uint32_t class = c->first; class < c->end; class ++)
+		if (causes_outage(c, class) || strands_clients(c, class))
+			return;
+	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
+		if (!requirement_of(c)->targets[t])
+			continue;
+		const struct stranding found = analysis_find_stranding_need(
+			c->a, c->service, t, requirement_of(c), &c->diags->arena);
+
+		if (found.failure.found) {
+			report_stranding(c, &found, t);
+			return;
+		}
+		if (found.failure.undecided) {
+			report_undecided_need(c, requirement_of(c), t);
+			return;
+		}
+	}
 }
 
 /* ---- shards that are broken without a failure ---- */
@@ -333,7 +382,9 @@ void evaluate_survival(const struct check *c)
 	uint32_t n = c->end - c->first;
 	struct survive_results v = {.of = xcalloc(n + 1, sizeof(*v.of))};
 	struct times times = {.of = xcalloc(n + 1, sizeof(*times.of))};
+	struct check with_results = *c;
 
+	with_results.context = &v;
 	report_finding(c, &(struct finding){"FL203", c->sv->quorum_pos, broken_when_healthy,
 	                                    .describe = describe_healthy, .measure = measure_healthy});
 	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive) {
@@ -353,7 +404,8 @@ void evaluate_survival(const struct check *c)
 		report_finding(c, &(struct finding){"FL411", v.requirement->pos, is_undecided,
 		                                    .describe = describe_undecided, .context = &v,
 		                                    .is_undecided = true});
-		evaluate_needs(c, v.requirement);
+		if (!evaluate_needs(c, v.requirement))
+			evaluate_stranding_needs(&with_results);
 		if (v.requirement->targets[TARGET_DATA])
 			evaluate_lagging(c, requirement, v.of);
 		times_add(c, &times, v.requirement, v.of);

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "analysis/analysis_p.h"
+#include "analysis/survive/stranded_clients.h"
 #include "lib/stacks.h"
 #include "reference/each_failure.h"
 
