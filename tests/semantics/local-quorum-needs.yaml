@@ -181,3 +181,50 @@
       text: ["FL206. 'db' fails some requests if e4 fails", its replicas there need san, '✕ db ', '✓ spared', '✓ whole', '✓ data']
       not_text: [its replicas there need pairs]
     - {run: check FILE --fail-on=warning, exit: 1, text: [2 warnings]}
+
+- name: some-placements-keep-their-local-quorum-beside-a-fallback
+  why: >
+    Data with copies on e and f falls back. Other data keeps its quorum in the west, so it still binds the
+    clients in the east, who have none.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, node]
+    topology: {east: [a, b, c, d, x], west: [e, f, g, h]}
+    services:
+      db: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: ONE, replicas: [a, b, c, d, e, f, g, h],
+           replication: {class: NetworkTopologyStrategy, east: 3, west: 3}, fallback: {write: any}}
+      app: {system: stateless, replicas: [x], needs: [db]}
+  steps:
+    - run: whatif FILE kill a b --format json
+      groups: [{service: app, name: app, writes: "no"}]
+    - run: whatif FILE kill a b e f --format json
+      groups: [{service: app, name: app, writes: "no"}]
+
+- name: a-repair-restores-a-local-quorum-before-the-next-failure
+  why: Only the service that replaces its first lost replica has two of three left after the second failure.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3, a4, a5, a6], b: [b1, b2, b3, b4, b5, b6]}
+    services:
+      near: {system: stateless, replicas: [a1, a2, a3, b1, b2, b3]}
+      stays: &db {leader: none, write: 2 in local zone, read: 2 in local zone, replicas: [a4, a5, a6, b4, b5, b6],
+                  needs: {near: {in: zone}}, survive: {writes: node then repair then node}, repair: none}
+      heals: {<<: *db, repair: {after: 5m}}
+  steps:
+    - {run: check FILE --verbose, text: ['✕ stays', '✓ heals']}
+
+- name: each-dependency-has-its-own-local-quorum
+  why: Only the second dependency loses its quorum in zone a, where it still has a replica.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3, a4], b: [b1, b2]}
+    services:
+      first: &db {leader: none, write: 2 in local zone, read: 2 in local zone, replicas: [a2, a3, b1, b2]}
+      second: {<<: *db, replicas: [a1, a2, b1, b2]}
+      app: {system: stateless, replicas: [a4], needs: {first: down, second: down}}
+      near: {system: stateless, replicas: [a4], needs: {second: {mode: down, in: zone}}}
+  steps:
+    - run: whatif FILE kill a1 --format json
+      groups: [{service: app, name: app, reads: "no"}, {service: near, name: near, reads: "no"}]
