@@ -125,10 +125,17 @@ struct worst_case_search {
 	struct worst_case worst;
 };
 
+uint8_t level_of_local_clients(const struct semantics *sem, enum target t)
+{
+	const uint8_t usual = semantics_local_quorum_level(sem, t);
+
+	return usual ? usual : semantics_local_fallback_level(sem, t);
+}
+
 /* The failure of a datacenter, or of anything as wide, takes its clients along. */
 static bool spares_clients(const struct worst_case_search *x, enum target t)
 {
-	const uint8_t local = t == TARGET_DATA ? 0 : semantics_local_quorum_level(&x->sv->sem, t);
+	const uint8_t local = level_of_local_clients(&x->sv->sem, t);
 
 	ARRAY_EACH(step, x->requirement->steps, x->requirement->nsteps)
 		ARRAY_EACH(term, step->terms, step->nterms)

@@ -38,4 +38,7 @@ struct worst_case {
 struct worst_case worst_case_of(struct state *s, uint32_t service,
                                 const struct survive_requirement *requirement);
 
+/* Returns the level whose domains have their own clients, in the usual mode or else the fallback. */
+uint8_t level_of_local_clients(const struct semantics *sem, enum target t);
+
 #endif

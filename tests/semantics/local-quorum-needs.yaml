@@ -228,3 +228,47 @@
   steps:
     - run: whatif FILE kill a1 --format json
       groups: [{service: app, name: app, reads: "no"}, {service: near, name: near, reads: "no"}]
+
+- name: an-instance-that-only-reads-needs-no-quorum-for-writes
+  why: Zone a can still read. Only the instance that passes writes on is of no use to its neighbor.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2]}
+    services:
+      db: {leader: none, write: 2 in local zone, read: any in local zone, replicas: [a1, a2, b1, b2]}
+      reader: {system: stateless, replicas: [a3, b1], needs: {db: down}}
+      writer: {system: stateless, replicas: [a3, b1], needs: {db: pass}}
+      of-reader: {system: stateless, replicas: [a3], needs: {reader: {in: zone}}}
+      of-writer: {system: stateless, replicas: [a3], needs: {writer: {in: zone}}}
+  steps:
+    - run: whatif FILE kill a1 --format json
+      groups: [{service: of-reader, name: of-reader, writes: "yes"}, {service: of-writer, name: of-writer, writes: "no"}]
+
+- name: a-fallback-can-narrow-the-local-quorum
+  why: In fallback mode, rack r1 needs two replicas of its own to read, and its zone's are no help.
+  yaml: |
+    faultline: 1
+    levels: [zone, rack, node]
+    topology: {a: {r1: [a1, a2, a3], r2: [a4, a5]}, b: {r3: [b1, b2]}}
+    services:
+      db: {leader: none, write: all, read: 2 in local zone, replicas: [a1, a2, a4, a5, b1, b2],
+           fallback: {write: any, read: 2 in local rack}}
+      app: {system: stateless, replicas: [a3], needs: {db: down}}
+  steps:
+    - run: whatif FILE kill a1 --format json
+      groups: [{service: app, name: app, reads: "no"}]
+
+- name: an-exempt-shard-strands-no-clients
+  why: Only the small shard has a replica in zone a, which has the only instance of its dependency there.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      near: {system: stateless, replicas: [a3, b1, b2, c1, c2]}
+      all: &db {leader: none, write: any in local zone, read: any in local zone, needs: {near: {in: zone}},
+                shards: {small: [a1, a2, b1, b2], large: [b1, b2, b3, c1, c2, c3]}, survive: {writes: node}}
+      large: {<<: *db, survive: {writes: node, min_replicas: 5}}
+  steps:
+    - {run: check FILE --verbose, text: ['✕ all', '✓ large']}

@@ -22,7 +22,7 @@ struct fewest {
 static bool strands_clients(const struct fewest *x, uint32_t shard, enum target g,
                             const struct outcome *o)
 {
-	const uint8_t local = semantics_local_quorum_level(&x->t->sv->sem, g);
+	const uint8_t local = level_of_local_clients(&x->t->sv->sem, g);
 	const struct outcome *was = state_outcome(x->start, shard);
 	const uint64_t stranded = g == TARGET_WRITES ? o->unserved_writes & ~was->unserved_writes :
 	                                               o->unserved_reads & ~was->unserved_reads;
