@@ -15,11 +15,13 @@
 /* A set of results, each of all shards of the service. */
 struct results {
 	const struct stack *t;
+	bool has_times;
 	struct table seen;
 };
 
-static uint64_t hash_result(const struct stack *t, const struct state *s)
+static uint64_t hash_result(const struct results *x, const struct state *s)
 {
+	const struct stack *t = x->t;
 	uint64_t hash = 0;
 
 	STACK_SHARDS_EACH(shard, t)
@@ -27,7 +29,7 @@ static uint64_t hash_result(const struct stack *t, const struct state *s)
 		const struct outcome *o = state_outcome(s, shard);
 
 		hash = hash_mix(hash + hash_pair(o->writes, o->reads)) + o->loss.verdict_if_moved;
-		hash = hash_mix(hash) + (uint64_t)o->rto;
+		hash = hash_mix(hash) + (x->has_times ? (uint64_t)o->rto : 0);
 	}
 	return hash_mix(hash);
 }
@@ -36,7 +38,7 @@ static void add_result(const struct state *s, void *context)
 {
 	struct results *x = context;
 
-	table_find_or_add(&x->seen, hash_result(x->t, s), 0);
+	table_find_or_add(&x->seen, hash_result(x, s), 0);
 }
 
 static bool fails_with(const struct model *m, place_id p, place_id other)
@@ -68,20 +70,33 @@ static bool add_visited_result(struct failure_sequence *q)
 	if (x->seen.len == known)
 		return false;
 	stack_take_failures(x->t, &by);
-	stack_expect(x->t, hash_result(x->t, x->t->state) == hash_result(x->t, q->state),
+	stack_expect(x->t, hash_result(x, x->t->state) == hash_result(x, q->state),
 	             "the named failures have another result");
 	stack_undo_failures(x->t);
 	return false;
 }
 
+static bool has_need_to_start(const struct model *m)
+{
+	ARRAY_EACH(sv, m->services, m->nservices)
+		ARRAY_EACH(need, sv->needs, sv->nneeds)
+			if (need->mode == NEED_START)
+				return true;
+	return false;
+}
+
+/* A recovery by hand waits for what is needed to start, so its time needs `fails_start_needs`. */
 static void compare_results(struct stack *t)
 {
-	struct results visited = {t}, all = {t};
+	const bool fails_start_needs = rng_percent(&t->rng, 50);
+	const bool has_times = fails_start_needs || !has_need_to_start(t->f.model);
+	struct results visited = {t, has_times}, all = {t, has_times};
 	struct failure_sequence q = {.a = t->a,
 	                             .service = t->service,
 	                             .requirement = t->requirement,
 	                             .visit = add_visited_result,
-	                             .context = &visited};
+	                             .context = &visited,
+	                             .fails_start_needs = fails_start_needs};
 
 	stack_expect(t, !simulate_sequence(&q) && !q.gave_up, "a simulation ended early");
 	const size_t nvisited = visited.seen.len;
