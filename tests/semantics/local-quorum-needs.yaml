@@ -272,3 +272,18 @@
       large: {<<: *db, survive: {writes: node, min_replicas: 5}}
   steps:
     - {run: check FILE --verbose, text: ['✕ all', '✓ large']}
+
+- name: removing-an-instance-changes-what-all-shards-get
+  why: Once its instance in the west is gone, app only has instances without a quorum for writes.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, node]
+    topology: {east: [a, b, c, x], west: [d, e, f]}
+    services:
+      db: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_ONE, replicas: [a, b, c, d, e, f]}
+      app: {system: stateless, shards: {one: [x], two: [c, e]}, needs: [db]}
+  steps:
+    - run: whatif FILE kill a b --format json
+      groups: [{service: app, name: one, writes: partial}]
+    - run: whatif FILE kill a b then remove app/two e --format json
+      groups: [{service: app, name: one, writes: "no"}, {service: app, name: two, writes: "no"}]

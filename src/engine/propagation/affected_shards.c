@@ -235,6 +235,15 @@ void find_affected_shards(struct state *s, struct step_record *r)
 	}
 }
 
+/* Returns whether the limits of a service depend on where all of its instances are. */
+static bool is_limited_by_location(const struct model *m, uint32_t service)
+{
+	ARRAY_EACH(need, m->services[service].needs, m->services[service].nneeds)
+		if (need_depends_on_location(m, need))
+			return true;
+	return false;
+}
+
 /*
  * Visits all dependents too, as the previous availabilities of these shards may be wrong for them.
  */
@@ -251,6 +260,8 @@ void find_shards_affected_by_members(struct state *s, struct step_record *r, con
 		visit_shard(s, shards[i]);
 		if (i && service == state_service_of(s, shards[i - 1]))
 			continue;
+		if (is_limited_by_location(s->model, service))
+			visit_all_shards(s, service);
 		for (uint32_t k = needs->first_dependent[service]; k < needs->first_dependent[service + 1];
 		     k++)
 			visit_all_shards(s, needs->dependents[k]);
