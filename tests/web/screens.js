@@ -34,7 +34,8 @@ const SIZES = ['80x24', '140x40', '60x20', '44x40', '40x12'];
  */
 const KEYS = [...'KDXZRAu]bx=.,wpdWmtnvP1234567jklhgGev>cf/', '<Space>', '<Tab>', '<S-Tab>', '<Up>',
   '<Down>', '<Left>', '<Right>', '<PgDn>', '<Enter>', '<Enter>', '<Esc>'];
-const FIRST_KEYS = ['', '', 'S', 'S<Enter>', 'jjM', 'jjMl<Enter>', 'jj+l<Enter>', 'jj<Del><Enter>'];
+const REMOVAL = 'jj<Del><Enter>';
+const FIRST_KEYS = ['', '', 'S', 'S<Enter>', 'jjM', 'jjMl<Enter>', 'jj+l<Enter>', REMOVAL];
 const KEY_ENTER = 13, CELLS = 1;
 const TITLE_LINES = 2; /* its text and its styles; the title counts edits */
 
@@ -139,11 +140,17 @@ function checkSlides(file) {
   }
 }
 
-/* A page lacks the file's text, so its `S` can't offer the settings that the terminal does. */
+/*
+ * A page lacks the file's text, so its `S` can't offer the settings that the terminal does. It also
+ * lacks the instructions of products, and with them the downtime of a fix.
+ */
 function firstKeysFor(folder, name) {
-  const offersSetting = render(folder, name, [], '200x60', 'S').includes("set '");
+  const shows = (keys, text) => render(folder, name, [], '200x60', keys).includes(text);
+  const offersSetting = shows('S', "set '");
+  const differs = (keys) => keys.startsWith('S') ? offersSetting :
+    keys === REMOVAL && shows(keys, 'downtime:');
 
-  return FIRST_KEYS.map((keys) => offersSetting && keys.startsWith('S') ? '' : keys);
+  return FIRST_KEYS.map((keys) => differs(keys) ? '' : keys);
 }
 
 /* On a slide, `n` shows the same notes as `i`. */

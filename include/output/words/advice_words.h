@@ -48,6 +48,8 @@ void fix_step_list_instructions(struct arena *arena, const struct fix_step *step
 void advice_list_notes(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
 /* Adds the steps and the notes on one line, for formats that have a single text. */
 void sb_add_advice(struct strbuf *sb, const struct advice *a);
+/* The same without the instructions, but with the downtime that they cause. */
+void sb_add_brief_advice(struct strbuf *sb, const struct advice *a);
 /* Adds `n` values of one service: "'k: 4' and 'm: 2'". */
 void sb_add_setting_values(struct strbuf *sb, const struct model *m, const struct setting_edit *all,
                            size_t n);

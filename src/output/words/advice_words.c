@@ -410,6 +410,16 @@ void sb_add_advice(struct strbuf *sb, const struct advice *a)
 	add_advice_with_steps(sb, a, &steps);
 }
 
+void sb_add_brief_advice(struct strbuf *sb, const struct advice *a)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) advice_lines steps = {0};
+
+	advice_list_steps(&arena, a, STEPS_SHOWN, &steps);
+	VEC_KEEP(line, &steps, !line->label || !strcmp(line->label, ADVICE_DOWNTIME));
+	add_advice_with_steps(sb, a, &steps);
+}
+
 void document_add_advice_notes(struct document *doc, const struct advice *a)
 {
 	CLEANUP(vec_release) advice_lines notes = {0};

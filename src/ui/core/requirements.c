@@ -13,7 +13,9 @@
 #include "base/prose.h"
 #include "check/close_replicas.h"
 #include "check/level_table.h"
+#include "model/advice.h"
 #include "model/names.h"
+#include "output/words/advice_words.h"
 #include "output/words/name_words.h"
 #include "output/words/requirement_words.h"
 
@@ -177,7 +179,10 @@ static int run_adviser(void *context, FILE *out)
 	DIAG_EACH(d, &found) {
 		struct strbuf fix = {0};
 
-		sb_add(&fix, d->hint ? d->hint : "");
+		if (d->advice && d->advice->n) /* the view of `S` has the instructions */
+			sb_add_brief_advice(&fix, d->advice->at);
+		else if (d->hint)
+			sb_add(&fix, d->hint);
 		query_write_row(out, NULL, 0, &fix, 1);
 	}
 	analysis_free(a);

@@ -841,6 +841,16 @@
   exit: 0
   text: ['fix: +add an instance']
 
+- name: explorer-fix-leaves-instructions-to-suggest
+  why: The pane says what to change and whether that stops the service. The commands are one key away.
+  steps:
+    - run: render ../../../topologies/zookeeper-three-regions.yaml --size 200x50 --keys 'jj<Del><Enter>'
+      exit: 0
+      text: ['fix: +add a replica of flat on zk-1.; downtime: reconfig is off']
+      not_text: ['how:', 'see:']
+    - run: render ../../../topologies/zookeeper-three-regions.yaml --size 200x50 --keys 'jj<Del><Enter>S'
+      text: ['how: start the server', 'see: the Apache ZooKeeper documentation']
+
 - name: explorer-doubt
   why: A row whose result rests on an unknown has a mark.
   yaml: |
