@@ -18,6 +18,12 @@ static bool spares_clients(const struct semantics *sem,
 	return true;
 }
 
+static bool repair_moves_replicas(const struct service *sv,
+                                  const struct survive_requirement *requirement)
+{
+	return requirement->repairs && sv->repair.happens;
+}
+
 /* ---- by a shard's own replicas ---- */
 
 bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
@@ -32,7 +38,7 @@ void analysis_find_stranded_clients(struct analysis *a, uint32_t class,
 {
 	const struct service *sv = &a->model->services[analysis_placement_class(a, class)->service];
 
-	if (requirement->repairs && sv->repair.happens)
+	if (repair_moves_replicas(sv, requirement))
 		return;
 	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
 		struct survival own;
@@ -113,9 +119,8 @@ struct stranding analysis_find_stranding_need(struct analysis *a, uint32_t servi
                                               struct arena *arena)
 {
 	const struct service *sv = &a->model->services[service];
-	const bool moves_replicas = requirement->repairs && sv->repair.happens;
 
-	if (!service_has_local_need(sv) || moves_replicas ||
+	if (!service_has_local_need(sv) || repair_moves_replicas(sv, requirement) ||
 	    !spares_clients(&sv->sem, requirement, target))
 		return (struct stranding){.failure.needed = NO_SERVICE};
 	return simulate_stranding(a, service, target, requirement, arena);

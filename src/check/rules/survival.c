@@ -200,8 +200,8 @@ static void report_stranding(const struct check *c, const struct stranding *foun
 /* Reports a local quorum that ends through a dependency, unless a finding already says as much. */
 static void evaluate_stranding_needs(const struct check *c)
 {
-	for (uint32_t class = c->first; class < c->end; class ++)
-		if (causes_outage(c, class) || strands_clients(c, class))
+	for (uint32_t k = c->first; k < c->end; k++)
+		if (causes_outage(c, k) || strands_clients(c, k))
 			return;
 	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
 		if (!requirement_of(c)->targets[t])
