@@ -851,6 +851,20 @@
     - run: render ../../../topologies/zookeeper-three-regions.yaml --size 200x50 --keys 'jj<Del><Enter>S'
       text: ['how: start the server', 'see: the Apache ZooKeeper documentation']
 
+- name: explorer-local-quorum-has-a-short-caption
+  why: The column is too narrow for "1 of 2 datacenters", and must not stay blank.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, node]
+    topology: {east: [a, b, c], west: [d, e, f]}
+    services:
+      cass: {system: cassandra, consistency: LOCAL_QUORUM, replicas: [a, b, c, d, e, f]}
+      etcd: {system: etcd, replicas: [a, d, e]}
+  steps:
+    - run: render FILE kill a b --panel map --size 80x24
+      exit: 0
+      text: ['cass .*● +local ']
+
 - name: explorer-doubt
   why: A row whose result rests on an unknown has a mark.
   yaml: |

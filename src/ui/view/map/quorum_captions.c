@@ -131,14 +131,31 @@ static void offer_outside(struct quorum_captions *t, const struct ui *ui,
 		offer_text(t, ui, "inside");
 }
 
-static void offer_other_units(struct quorum_captions *t, const struct ui *ui,
-                              const struct shard_snapshot *now)
+/* Each of several domains has a quorum of its own, and one is enough to write. */
+static void offer_domain_quorums(struct quorum_captions *t, const struct ui *ui,
+                                 const struct shown_quorum *shown)
 {
+	const struct quorum_count *q = &shown->now->quorum;
+	const enum target target = q->for_reads ? TARGET_READS : TARGET_WRITES;
+
+	offer_text(t, ui, "%u of {count %u} [quorum|quorums]", q->up, q->of);
+	if (semantics_local_quorum_level(shard_semantics(ui->m, shown->shard), target))
+		offer_text(t, ui, "local");
+}
+
+static void offer_other_units(struct quorum_captions *t, const struct ui *ui,
+                              const struct shown_quorum *shown)
+{
+	const struct shard_snapshot *now = shown->now;
 	const struct quorum_count *q = &now->quorum;
 
 	offer_usual_text(t, ui, now, WORDING_FULL);
-	if (now->outcome.split || q->unit == UNIT_LEADER || (q->unit == UNIT_DOMAINS && q->needed == 1))
+	if (now->outcome.split || q->unit == UNIT_LEADER)
 		return;
+	if (q->unit == UNIT_DOMAINS && q->needed == 1) {
+		offer_domain_quorums(t, ui, shown);
+		return;
+	}
 	end_optional_texts(t);
 	if (q->unit == UNIT_PRIMARY) {
 		offer_text(t, ui, q->up ? "a primary" : "no primary");
@@ -187,7 +204,7 @@ struct quorum_captions list_quorum_captions(const struct ui *ui, const struct sh
 	if (is_cut_off)
 		offer_outside(&t, ui, now);
 	else if (!counts_single_replicas(now))
-		offer_other_units(&t, ui, now);
+		offer_other_units(&t, ui, shown);
 	else if (shard_has_chosen_machines(ui->m, shown->shard))
 		offer_chosen_machines(&t, ui, shown);
 	else
