@@ -29,13 +29,13 @@ enum sandbox_how {
 	SANDBOX_DONE,    /* the function returned */
 	SANDBOX_LATE,    /* CPU time limit reached */
 	SANDBOX_LARGE,   /* memory or output limit reached */
-	SANDBOX_CRASHED, /* ended by a signal */
+	SANDBOX_KILLED,  /* ended by a signal from outside: a person, the terminal or the system */
+	SANDBOX_CRASHED, /* ended by a signal that means a bug */
 };
 struct sandbox_end {
 	enum sandbox_how how;
-	int status;       /* for SANDBOX_DONE: the return value of the function, 0 to 99 */
-	int signal;       /* for SANDBOX_CRASHED */
-	bool is_by_system; /* that signal comes from a limit on memory or time, and not from a bug */
+	int status; /* for SANDBOX_DONE: the return value of the function, 0 to 99 */
+	int signal; /* for SANDBOX_KILLED and SANDBOX_CRASHED */
 };
 
 /* Writes its results to `out` and returns a status. */

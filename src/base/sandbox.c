@@ -158,6 +158,25 @@ bool sandbox_read(struct sandboxed_child *c, int ms, struct strbuf *ret)
 	return !c->ended && !c->large;
 }
 
+/* Tells a crash from a signal that someone sent, often to the parent's whole process group. */
+static enum sandbox_how meaning_of_signal(int sig)
+{
+	switch (sig) {
+	case SIGPROF:
+		return SANDBOX_LATE;
+	case SIGABRT:
+	case SIGBUS:
+	case SIGFPE:
+	case SIGILL:
+	case SIGSEGV:
+	case SIGSYS:
+	case SIGTRAP:
+		return SANDBOX_CRASHED;
+	default:
+		return SANDBOX_KILLED;
+	}
+}
+
 struct sandbox_end sandbox_finish(struct sandboxed_child *c)
 {
 	struct sandbox_end end = {.how = SANDBOX_DONE};
@@ -175,8 +194,7 @@ struct sandbox_end sandbox_finish(struct sandboxed_child *c)
 		end.how = end.status == STATUS_OVER_LIMIT ? SANDBOX_LARGE : SANDBOX_DONE;
 	} else {
 		end.signal = WTERMSIG(status);
-		end.is_by_system = end.signal == SIGKILL || end.signal == SIGXCPU;
-		end.how = end.signal == SIGPROF ? SANDBOX_LATE : SANDBOX_CRASHED;
+		end.how = meaning_of_signal(end.signal);
 	}
 	if (c->large)
 		end.how = SANDBOX_LARGE;

@@ -96,7 +96,7 @@ static int run_query(void *context, FILE *out)
 /* Returns the exit status if the child process was killed. */
 static int report_killed_query(const struct sandbox_end *end)
 {
-	if (end->how == SANDBOX_CRASHED) {
+	if (end->how == SANDBOX_KILLED || end->how == SANDBOX_CRASHED) {
 		signal(end->signal, SIG_DFL);
 		raise(end->signal); /* end in the same way, for example by SIGPIPE */
 		return EXIT_IO;

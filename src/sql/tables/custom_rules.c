@@ -123,7 +123,9 @@ static void handle_messages(struct rule_reporter *t, const struct strbuf *writte
 static void report_exit(struct rule_reporter *t, const struct sandbox_end *end)
 {
 	static const char *const why[] = {
-		[SANDBOX_LATE] = "it takes too long", [SANDBOX_LARGE] = "it takes too much memory",
+		[SANDBOX_LATE] = "it takes too long",
+		[SANDBOX_LARGE] = "it takes too much memory",
+		[SANDBOX_KILLED] = "the system has ended it",
 		[SANDBOX_CRASHED] = "SQLite crashed",
 	};
 	struct rule_message started = {
@@ -135,8 +137,9 @@ static void report_exit(struct rule_reporter *t, const struct sandbox_end *end)
 }
 
 /* Reports all rules that didn't run in one finding. */
-static void report_not_run(struct rule_reporter *t)
+static void report_not_run(struct rule_reporter *t, const struct sandbox_end *end)
 {
+	const bool is_by_signal = end->how == SANDBOX_KILLED || end->how == SANDBOX_CRASHED;
 	uint32_t first = t->started == NO_RULE ? 0 : t->started + 1, others = t->m->nrules - first - 1;
 	const struct custom_rule *rule = &t->m->rules[first];
 	CLEANUP(sb_release) struct strbuf also = {0};
@@ -146,12 +149,16 @@ static void report_not_run(struct rule_reporter *t)
 		return;
 	if (others)
 		sb_add_phrase(&also, NULL, " and {count %u} [other|others]", others);
-	d = diag_error(t->diags, CODE_STOPPED, rule->sql_pos,
-	               "custom rule '%s'%s %s not run: the rules before it used up the limit for the file",
-	               rule->name, sb_text(&also), others ? "were" : "was");
+	d = diag_error(t->diags, CODE_STOPPED, rule->sql_pos, "custom rule '%s'%s %s not run: %s",
+	               rule->name, sb_text(&also), others ? "were" : "was",
+	               is_by_signal ? "a signal ended the process for the rules" :
+	                              "the rules before it used up the limit for the file");
 	diag_identity(t->diags, d, ID_RULE_NOT_RUN, rule->name, sb_text(&also),
 	              others ? "were" : "was");
-	diag_hint(t->diags, d, "simplify the rules, or raise --rules-time or --rules-memory");
+	diag_hint(t->diags, d, "%s",
+	          end->how == SANDBOX_KILLED ?
+	              "check again, with enough memory and CPU time (see `ulimit -a`)" :
+	              "simplify the rules, or raise --rules-time or --rules-memory");
 	d->rule = rule->name;
 }
 
@@ -177,5 +184,5 @@ void query_check_rules(struct analysis *a, const struct sql_limits *limits, stru
 	end = sandbox_finish(c);
 	handle_messages(&t, &written);
 	report_exit(&t, &end);
-	report_not_run(&t);
+	report_not_run(&t, &end);
 }

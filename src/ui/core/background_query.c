@@ -119,17 +119,16 @@ static void finish_query(struct ui *ui, struct background_query *q)
 	static const char *const why[] = {
 		[SANDBOX_LATE] = "it takes too long",
 		[SANDBOX_LARGE] = "it takes too much memory",
+		[SANDBOX_KILLED] = "the system has ended it",
 		[SANDBOX_CRASHED] = "it was ended by a mistake in the program",
 	};
 	struct sandbox_end end = sandbox_finish(q->working);
 
 	if (end.how == SANDBOX_DONE && end.status) /* a sanitizer exits without a signal */
 		end.how = SANDBOX_CRASHED;
-	const bool was_killed = end.how == SANDBOX_CRASHED && end.is_by_system;
-
-	q->why = was_killed ? "the system has ended it" : why[end.how];
+	q->why = why[end.how];
 	q->working = NULL;
-	if (end.how == SANDBOX_CRASHED && !was_killed)
+	if (end.how == SANDBOX_CRASHED)
 		report_crash(ui);
 }
 

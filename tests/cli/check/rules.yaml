@@ -151,6 +151,21 @@
         custom rule 'hungry' was not run: the rules before it used up the limit for the file
         simplify the rules, or raise --rules-time or --rules-memory
 
+- name: rules-that-the-system-ends
+  why: the rules are not to blame, and the file doesn't pass
+  files:
+    input.yaml: |
+      faultline: 1
+      topology: [a]
+      rules:
+        endless: {sql: "WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t) SELECT max(n) FROM t"}
+        next: {sql: "SELECT 1 WHERE 0"}
+  shell: |
+    (ulimit -c 0 -t 1; run 1 check input.yaml --quiet --rules-time 10m)
+    says "custom rule 'endless' was stopped: the system has ended it"
+    says "custom rule 'next' was not run: a signal ended the process for the rules"
+    says "check again, with enough memory and CPU time"
+
 - name: check-rules-after
   why: rules see everything up, but the changed members
   files:

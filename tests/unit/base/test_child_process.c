@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "base/platform.h"
@@ -55,10 +56,11 @@ static int ask_for_all(void *context, FILE *out)
 	return 0;
 }
 
-static int crash(void *context, FILE *out)
+static int raise_signal(void *context, FILE *out)
 {
-	(void)context, (void)out;
-	abort();
+	(void)out;
+	setrlimit(RLIMIT_CORE, &(struct rlimit){0});
+	return raise(*(const int *)context);
 }
 
 static int change(void *context, FILE *out)
@@ -145,7 +147,7 @@ static void whoever_does_not_wait__ends_it(void **state)
 	while (!text.len)
 		assert_true(sandbox_read(c, 1, &text));
 	assert_true(sandbox_read(c, 0, &text));
-	assert_int_equal(sandbox_finish(c).how, SANDBOX_CRASHED);
+	assert_int_equal(sandbox_finish(c).how, SANDBOX_KILLED);
 	sb_release(&text);
 }
 
@@ -165,15 +167,50 @@ static void what_takes_all_memory__is_ended(void **state)
 	sb_release(&text);
 }
 
+/* Returns how a child ends that gets `sig`, while its parent has `in_parent` for that signal. */
+static struct sandbox_end run_with_signal(int sig, void (*in_parent)(int))
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+	struct sigaction before;
+
+	assert_int_equal(sigaction(sig, &(struct sigaction){.sa_handler = in_parent}, &before), 0);
+	struct sandbox_end end = run((struct sandbox_limits){5, 0}, raise_signal, &sig, &text);
+
+	sigaction(sig, &before, NULL);
+	return end;
+}
+
 static void a_crash__is_told_with_its_signal(void **state)
 {
-	struct strbuf text = {0};
-	struct sandbox_end end = run((struct sandbox_limits){5, 0}, crash, NULL, &text);
+	static const int signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
 
 	(void)state;
-	assert_int_equal(end.how, SANDBOX_CRASHED);
-	assert_int_equal(end.signal, SIGABRT);
-	sb_release(&text);
+	ARRAY_EACH(sig, signals, COUNT_OF(signals)) {
+		struct sandbox_end end = run_with_signal(*sig, SIG_DFL);
+
+		assert_int_equal(end.how, SANDBOX_CRASHED);
+		assert_int_equal(end.signal, *sig);
+	}
+}
+
+static const int signals_from_outside[] = {SIGTERM, SIGHUP,  SIGINT,  SIGQUIT,
+                                           SIGPIPE, SIGXCPU, SIGXFSZ, SIGUSR1};
+
+static void do_nothing(int sig)
+{
+	(void)sig;
+}
+
+/* The handler of the parent doesn't keep the child alive. */
+static void a_signal_from_outside__is_no_crash(void **state)
+{
+	(void)state;
+	ARRAY_EACH(sig, signals_from_outside, COUNT_OF(signals_from_outside)) {
+		struct sandbox_end end = run_with_signal(*sig, do_nothing);
+
+		assert_int_equal(end.how, SANDBOX_KILLED);
+		assert_int_equal(end.signal, *sig);
+	}
 }
 
 static void nothing__is_changed_by_it(void **state)
@@ -215,6 +252,7 @@ int main(void)
 		cmocka_unit_test(whoever_does_not_wait__ends_it),
 		cmocka_unit_test(what_takes_all_memory__is_ended),
 		cmocka_unit_test(a_crash__is_told_with_its_signal),
+		cmocka_unit_test(a_signal_from_outside__is_no_crash),
 		cmocka_unit_test(nothing__is_changed_by_it),
 		cmocka_unit_test(inherited_signals__change_nothing),
 	};

@@ -26,10 +26,16 @@ static int exit_like_a_sanitizer(void *ui, FILE *out)
 	_exit(1);
 }
 
-static int die_of_a_signal(void *ui, FILE *out)
+static int die_of_a_bug(void *ui, FILE *out)
 {
 	(void)ui, (void)out;
-	return raise(SIGUSR1);
+	return raise(SIGSEGV);
+}
+
+static int die_of_a_request(void *ui, FILE *out)
+{
+	(void)ui, (void)out;
+	return raise(SIGTERM);
 }
 
 static int die_of_a_limit(void *ui, FILE *out)
@@ -70,8 +76,9 @@ static void crash__fails_a_test(void **state)
 	(void)state;
 	assert_false(aborts_with_message(succeed));
 	assert_false(aborts_with_message(die_of_a_limit));
+	assert_false(aborts_with_message(die_of_a_request));
 	assert_true(aborts_with_message(exit_like_a_sanitizer));
-	assert_true(aborts_with_message(die_of_a_signal));
+	assert_true(aborts_with_message(die_of_a_bug));
 }
 
 int main(void)
