@@ -68,7 +68,17 @@ static void limit_memory(size_t bytes)
 #endif
 }
 
-/* The signal handlers and the mask are only for the parent. */
+static bool is_ignored(int sig)
+{
+	struct sigaction action;
+
+	return !sigaction(sig, NULL, &action) && action.sa_handler == SIG_IGN;
+}
+
+/*
+ * Removes the parent's signal handlers and mask. Ignored signals stay ignored, as `nohup` expects,
+ * but the time limit needs SIGPROF.
+ */
 static void reset_signals(void)
 {
 	struct sigaction usual = {.sa_handler = SIG_DFL};
@@ -76,7 +86,8 @@ static void reset_signals(void)
 
 	sigemptyset(&usual.sa_mask);
 	for (int sig = 1; sig < NSIG; sig++)
-		sigaction(sig, &usual, NULL);
+		if (sig == SIGPROF || !is_ignored(sig))
+			sigaction(sig, &usual, NULL);
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }

@@ -831,3 +831,13 @@
   run: sql f.yaml "SELECT 'a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b a  b c' AS long, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29"
   exit: 0
   text: ['\Along .*\n[- ]+\n(a  b ){100}c(  +\d+){29} +29\n\Z']
+
+- name: sql-reports-a-limit-for-files
+  why: The query runs in a child process, which must report a failed write as the program does.
+  fixture: three-sites
+  shell: |
+    rows='WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t WHERE n < 5000) SELECT n FROM t'
+    status=0
+    (ulimit -c 0 -f 1; faultline sql f.yaml "$rows" >rows.txt 2>errors.txt) || status=$?
+    [ $status = 3 ]
+    grep 'File too large' errors.txt

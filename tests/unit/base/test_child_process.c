@@ -213,6 +213,13 @@ static void a_signal_from_outside__is_no_crash(void **state)
 	}
 }
 
+static void an_ignored_signal__stays_ignored(void **state)
+{
+	(void)state;
+	ARRAY_EACH(sig, signals_from_outside, COUNT_OF(signals_from_outside))
+		assert_int_equal(run_with_signal(*sig, SIG_IGN).how, SANDBOX_DONE);
+}
+
 static void nothing__is_changed_by_it(void **state)
 {
 	int value = 1;
@@ -225,7 +232,7 @@ static void nothing__is_changed_by_it(void **state)
 }
 
 /* The parent process may have blocked or ignored signals. */
-static void inherited_signals__change_nothing(void **state)
+static void inherited_signals__keep_the_limits(void **state)
 {
 	struct strbuf text = {0};
 	sigset_t all, before;
@@ -253,8 +260,9 @@ int main(void)
 		cmocka_unit_test(what_takes_all_memory__is_ended),
 		cmocka_unit_test(a_crash__is_told_with_its_signal),
 		cmocka_unit_test(a_signal_from_outside__is_no_crash),
+		cmocka_unit_test(an_ignored_signal__stays_ignored),
 		cmocka_unit_test(nothing__is_changed_by_it),
-		cmocka_unit_test(inherited_signals__change_nothing),
+		cmocka_unit_test(inherited_signals__keep_the_limits),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
