@@ -287,3 +287,32 @@
       groups: [{service: app, name: one, writes: partial}]
     - run: whatif FILE kill a b then remove app/two e --format json
       groups: [{service: app, name: one, writes: "no"}, {service: app, name: two, writes: "no"}]
+
+- name: an-unknown-setting-can-strand-clients
+  why: If the quorum for writes is local, zone a has none once a3 takes the only instance of near there.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3, b4]}
+    services:
+      near: {system: stateless, replicas: [a3, b3, b4]}
+      db: {leader: none, write: 2, read: 3, replicas: [a1, a2, b1, b2], needs: {near: {in: zone}}, survive: {writes: node}}
+      own: {leader: none, write: 2, read: 3, replicas: [a1, b1, b2, b3], survive: {writes: node}}
+    doubts:
+      local: {text: the quorum may be local, reading: value, services: [db, own], else: {write: any in local zone}}
+  steps:
+    - {run: check FILE --verbose, text: ['\? db +node \(writes\) +may fail some requests', '\? own +node \(writes\) +may fail some requests']}
+
+- name: an-unknown-rack-can-strand-clients
+  why: If u is in rack e1, that rack has two of the three replicas in the east. Of the other service, it has all.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, rack, node]
+    topology: {east: {e1: [a], e2: [b], e3: [u]}, west: {w1: [d], w2: [e], w3: [f]}}
+    services:
+      db: {system: cassandra, consistency: LOCAL_QUORUM, replicas: [a, b, u, d, e, f], survive: {writes: rack}}
+      small: {leader: none, write: any in local datacenter, read: all, replicas: [a, u], survive: {writes: rack}}
+    doubts:
+      rack: {text: the rack of u is unknown, reading: location, level: rack, machines: [u]}
+  steps:
+    - {run: check FILE --verbose, text: ['\? db +rack \(writes\) +may fail some requests', '\? small +rack \(writes\) +may stop']}

@@ -5,6 +5,16 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
 
+/*
+ * Returns whether a requirement asks that each local quorum for a target lasts. It doesn't if the
+ * failures may take the clients along, or a repair moves replicas.
+ */
+bool requirement_protects_clients(const struct service *sv,
+                                  const struct survive_requirement *requirement, enum target t);
+/* Returns whether an outcome lacks a local quorum that the shard has at the start. */
+bool has_lost_local_quorum(struct analysis *a, uint32_t shard, enum target target,
+                           const struct outcome *o);
+
 /* Returns whether clients lose their local quorum for a target although their domain is up. */
 bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
                               const struct survive_requirement *requirement, enum target t);
@@ -28,7 +38,7 @@ struct stranding simulate_stranding(struct analysis *a, uint32_t service, enum t
                                     struct arena *arena);
 /*
  * The same where the service's own replicas don't show it, because a dependency in their domain can
- * stop them. Finds nothing if the failures may take the clients along, or a repair moves replicas.
+ * stop them. Finds nothing unless requirement_protects_clients().
  */
 struct stranding analysis_find_stranding_need(struct analysis *a, uint32_t service,
                                               enum target target,

@@ -39,6 +39,7 @@ struct uncertain_requirement {
 	/* if it takes several unknowns: all of them, with `unknown` first. The analysis owns them */
 	const struct unknown **together;
 	uint32_t ntogether;
+	bool only_strands_clients; /* for UNCERTAIN_TARGET: just some clients lose their local quorum */
 };
 typedef VEC(struct uncertain_requirement) uncertain_requirements;
 

@@ -24,6 +24,12 @@ static bool repair_moves_replicas(const struct service *sv,
 	return requirement->repairs && sv->repair.happens;
 }
 
+bool requirement_protects_clients(const struct service *sv,
+                                  const struct survive_requirement *requirement, enum target t)
+{
+	return spares_clients(&sv->sem, requirement, t) && !repair_moves_replicas(sv, requirement);
+}
+
 /* ---- by a shard's own replicas ---- */
 
 bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
@@ -64,17 +70,25 @@ static uint64_t lacking_local_quorum(const struct outcome *o, enum target target
 	return target == TARGET_WRITES ? o->unserved_writes : o->unserved_reads;
 }
 
+bool has_lost_local_quorum(struct analysis *a, uint32_t shard, enum target target,
+                           const struct outcome *o)
+{
+	const uint64_t is = lacking_local_quorum(o, target);
+	const struct outcome *before = evaluate_outcome(a->engine, placement_class_of(a, shard)->start);
+
+	return target_holds(target, before) && is & ~lacking_local_quorum(before, target);
+}
+
 /* Returns whether the failures end a local quorum of a shard that the requirement is for. */
 static bool ends_local_quorum(struct failure_sequence *q, uint32_t shard, enum target target)
 {
 	const struct placement_class *f = placement_class_of(q->a, shard);
-	const struct outcome *before = evaluate_outcome(q->a->engine, f->start);
-	const uint64_t was = lacking_local_quorum(before, target);
 
 	q->evaluated += f->n;
-	if (placement_class_is_exempt(f, q->requirement) || !target_holds(target, before))
+	if (placement_class_is_exempt(f, q->requirement))
 		return false;
-	return lacking_local_quorum(outcome_without_times(q->state, q->service, shard), target) & ~was;
+	return has_lost_local_quorum(q->a, shard, target,
+	                             outcome_without_times(q->state, q->service, shard));
 }
 
 static bool find_stranding_shard(struct failure_sequence *q)
@@ -120,8 +134,7 @@ struct stranding analysis_find_stranding_need(struct analysis *a, uint32_t servi
 {
 	const struct service *sv = &a->model->services[service];
 
-	if (!service_has_local_need(sv) || repair_moves_replicas(sv, requirement) ||
-	    !spares_clients(&sv->sem, requirement, target))
+	if (!service_has_local_need(sv) || !requirement_protects_clients(sv, requirement, target))
 		return (struct stranding){.failure.needed = NO_SERVICE};
 	return simulate_stranding(a, service, target, requirement, arena);
 }

@@ -10,10 +10,13 @@
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/trials_p.h"
 
+/* How well a requirement is kept, from worst to best. */
+enum keeping { KEEPING_MISSED, KEEPING_STRANDS_CLIENTS, KEEPING_MET };
+
 /* A simulation only finds the failures that break a shard which was fine before. */
-static bool is_met_by_own_replicas(struct analysis *a, uint32_t class,
-                                   const struct survive_requirement *requirement,
-                                   enum target target, bool is_simulated)
+static enum keeping keeping_by_own_replicas(struct analysis *a, uint32_t class,
+                                            const struct survive_requirement *requirement,
+                                            enum target target, bool is_simulated)
 {
 	const struct placement_class *f = analysis_placement_class(a, class);
 	struct survive_requirement only = *requirement;
@@ -31,16 +34,19 @@ static bool is_met_by_own_replicas(struct analysis *a, uint32_t class,
 	} else {
 		analysis_survive(a, class, &only, &s);
 	}
-	return s.holds[target] && !s.undecided &&
-	       !survival_strands_clients(&s, &a->model->services[f->service].sem, requirement, target);
+	if (!s.holds[target] || s.undecided)
+		return KEEPING_MISSED;
+	if (survival_strands_clients(&s, &a->model->services[f->service].sem, requirement, target))
+		return KEEPING_STRANDS_CLIENTS;
+	return KEEPING_MET;
 }
 
 /*
- * Returns whether a service keeps the target in all failures of the requirement. A search that
+ * Returns how well a service keeps the target in all failures of the requirement. A search that
  * gives up doesn't confirm anything.
  */
-static bool is_met(struct analysis *a, uint32_t service, const struct survive_requirement *stated,
-                   enum target target)
+static enum keeping keeping_of(struct analysis *a, uint32_t service,
+                               const struct survive_requirement *stated, enum target target)
 {
 	/* the time of a person is judged with the `rto` */
 	const struct survive_requirement untimed = survive_by_hand_within(stated, DURATION_NONE);
@@ -49,19 +55,32 @@ static bool is_met(struct analysis *a, uint32_t service, const struct survive_re
 	const bool simulated = analysis_needs_simulation(a, service, requirement);
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct need_failure through_needs = {.found = false};
+	enum keeping worst = KEEPING_MET;
 
-	CLASSES_EACH(class, a, service)
-		if (!is_met_by_own_replicas(a, class, requirement, target, simulated))
-			return false;
+	CLASSES_EACH(class, a, service) {
+		const enum keeping own = keeping_by_own_replicas(a, class, requirement, target, simulated);
+
+		if (own == KEEPING_MISSED)
+			return own;
+		worst = MIN(worst, own);
+	}
 	const bool depends = target == TARGET_DATA ?
 	                         analysis_needs_decide_data(a, service, requirement) : sv->nneeds > 0;
 
 	if (simulated || depends)
 		analysis_find_need_failure(a, service, target, requirement, &arena, &through_needs);
-	if (!through_needs.found && !through_needs.undecided)
-		through_needs =
-			analysis_find_stranding_need(a, service, target, requirement, &arena).failure;
-	return !through_needs.found && !through_needs.undecided;
+	if (through_needs.found || through_needs.undecided)
+		return KEEPING_MISSED;
+	if (worst != KEEPING_MET)
+		return worst;
+	through_needs = analysis_find_stranding_need(a, service, target, requirement, &arena).failure;
+	return through_needs.found || through_needs.undecided ? KEEPING_STRANDS_CLIENTS : KEEPING_MET;
+}
+
+static bool is_met(struct analysis *a, uint32_t service, const struct survive_requirement *stated,
+                   enum target target)
+{
+	return keeping_of(a, service, stated, target) == KEEPING_MET;
 }
 
 /* Adds the first target of r.requirement that only the stated model meets. */
@@ -69,13 +88,17 @@ static void compare_targets(const struct interpreted_analysis *under,
                             const struct survive_requirement *as_read,
                             struct uncertain_requirement r, uncertain_requirements *ret)
 {
-	for (r.target = 0; r.target < TARGETS; r.target++)
-		if (r.requirement->targets[r.target] &&
-		    !is_met(under->read, r.service, as_read, r.target) &&
-		    is_met(under->stated, r.service, r.requirement, r.target)) {
-			vec_push(ret, r);
-			return;
-		}
+	for (r.target = 0; r.target < TARGETS; r.target++) {
+		if (!r.requirement->targets[r.target])
+			continue;
+		const enum keeping then = keeping_of(under->read, r.service, as_read, r.target);
+
+		if (then == KEEPING_MET || !is_met(under->stated, r.service, r.requirement, r.target))
+			continue;
+		r.only_strands_clients = then == KEEPING_STRANDS_CLIENTS;
+		vec_push(ret, r);
+		return;
+	}
 }
 
 /* Adds a requirement that is met, but leaves the service cut off under the interpretation. */

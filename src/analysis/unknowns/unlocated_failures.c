@@ -1,19 +1,27 @@
 /* unlocated_failures - plays the required failures together with machines of unknown location */
 #include <string.h>
 
+#include "analysis/survive/stranded_clients.h"
 #include "analysis/survive/survive_p.h"
 #include "analysis/unknowns/trials_p.h"
 #include "engine/sweep.h"
 #include "model/level_names.h"
+
+/* The first target that only the interpretation misses, in each of two ways; or TARGETS. */
+struct misses {
+	enum target outright;
+	enum target locally; /* some clients lose their local quorum */
+};
+#define NO_MISSES ((struct misses){TARGETS, TARGETS})
 
 struct unlocated_trial {
 	struct round round;  /* with all unknown locations */
 	service_list needed; /* the current service, and its dependencies */
 	/* if the failures are those of bare domains: the unknown about a replica on one; or NULL */
 	const struct unknown *bare;
-	enum target missed; /* or TARGETS */
-	duration rpo, rto;  /* the longest that the interpretation makes longer */
-	bool is_joint;      /* replicas on wider domains are tried together with the locations */
+	struct misses missed;
+	duration rpo, rto; /* the longest that the interpretation makes longer */
+	bool is_joint;     /* replicas on wider domains are tried together with the locations */
 };
 
 static bool meets_requirement(const struct failure_sequence *q, enum target t,
@@ -25,22 +33,34 @@ static bool meets_requirement(const struct failure_sequence *q, enum target t,
 	return target_is_met(t, o, survive_accepts_loss(q->a->model, q->service, q->requirement));
 }
 
-static enum target find_missed_target(const struct failure_sequence *q, const struct state *then)
+static void record_misses_of_shard(const struct failure_sequence *q, uint32_t shard,
+                                   const struct state *then, struct misses *ret)
+{
+	const struct service *sv = &q->a->model->services[q->service];
+
+	for (enum target t = 0; t < TARGETS && ret->outright == TARGETS; t++) {
+		if (!q->requirement->targets[t])
+			continue;
+		if (!q->fails_bare_domains && !meets_requirement(q, t, state_outcome(q->state, shard)))
+			continue;
+		if (!meets_requirement(q, t, state_outcome(then, shard)))
+			ret->outright = t;
+		else if (requirement_protects_clients(sv, q->requirement, t) &&
+		         has_lost_local_quorum(q->a, shard, t, state_outcome(then, shard)))
+			ret->locally = MIN(ret->locally, t);
+	}
+}
+
+/* Records what the failures miss in `then`, the state under the interpretation. */
+static void record_misses(const struct failure_sequence *q, const struct state *then,
+                          struct misses *ret)
 {
 	const struct model *m = engine_model(state_engine(then));
 	const struct service *sv = &m->services[q->service];
 
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		if (shard_size(m, shard) < q->requirement->min_replicas)
-			continue;
-		for (enum target t = 0; t < TARGETS; t++)
-			if (q->requirement->targets[t] &&
-			    (q->fails_bare_domains ||
-			     meets_requirement(q, t, state_outcome(q->state, shard))) &&
-			    !meets_requirement(q, t, state_outcome(then, shard)))
-				return t;
-	}
-	return TARGETS;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (shard_size(m, shard) >= q->requirement->min_replicas)
+			record_misses_of_shard(q, shard, then, ret);
 }
 
 static void keep_if_longer(duration *longest, duration is, duration then)
@@ -134,10 +154,9 @@ static bool try_with_unlocated(struct failure_sequence *q)
 			spare_lasting_replicas(x, &read);
 		state_step(x->round.state, &(struct step){read.at, (uint32_t)read.len}, NULL);
 	}
-	if (x->missed == TARGETS)
-		x->missed = find_missed_target(q, x->round.state);
+	record_misses(q, x->round.state, &x->missed);
 	record_longer_times(x, q);
-	return x->missed != TARGETS && !sv->rpo.set && !sv->rto.set;
+	return x->missed.outright != TARGETS && !sv->rpo.set && !sv->rto.set;
 }
 
 static bool has_unlocated_replica(const struct model *m, const service_list *services,
@@ -192,6 +211,21 @@ static enum target first_target(const struct survive_requirement *requirement)
 	return t;
 }
 
+/* Adds the requirement of a finished search if it is missed, in the worse of the two ways. */
+static void add_if_missed(const struct failure_sequence *q, const struct unknown *u,
+                          struct misses missed, uncertain_requirements *ret)
+{
+	struct uncertain_requirement r = {u, q->service, q->requirement, .target = missed.outright};
+
+	if (r.target == TARGETS && q->gave_up)
+		r.target = first_target(q->requirement); /* an untried failure may miss it */
+	r.only_strands_clients = r.target == TARGETS;
+	if (r.only_strands_clients)
+		r.target = missed.locally;
+	if (r.target != TARGETS)
+		vec_push(ret, r);
+}
+
 static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t service,
                         uncertain_requirements *ret)
 {
@@ -208,16 +242,12 @@ static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t 
 
 		if (!u)
 			continue;
-		x->missed = TARGETS;
+		x->missed = NO_MISSES;
 		x->rpo = x->rto = 0;
 		x->round.relevant = &q.candidates;
 		simulate_sequence(&q);
 		x->round.relevant = NULL;
-		if (q.gave_up && x->missed == TARGETS)
-			x->missed = first_target(requirement); /* an untried failure may miss it */
-		if (x->missed != TARGETS)
-			vec_push(ret,
-			         (struct uncertain_requirement){u, service, requirement, .target = x->missed});
+		add_if_missed(&q, u, x->missed, ret);
 		if (time_exceeds(x->rto, &sv->rto))
 			vec_push(ret, (struct uncertain_requirement){u, service, requirement, TARGET_WRITES,
 			                                             UNCERTAIN_TIME, .time = x->rto});
@@ -284,7 +314,7 @@ static void try_unknown_machines(const struct unlocated_trial *x, struct analysi
 /* The dependencies of a service that can be on any machine in their domains. */
 struct vague_needs {
 	struct round round;
-	enum target missed; /* or TARGETS */
+	struct misses missed;
 };
 
 /* Replays a failure with these replicas where it hurts most. Returns true if a target is missed. */
@@ -297,15 +327,23 @@ static bool try_with_needs_at_worst(struct failure_sequence *q)
 		vec_push(&kills, action_on(VERB_KILL, failure->place, NO_PLACE));
 	round_begin(&x->round, trial_start_at(q->state),
 	            &(struct aim){q->state, &(struct step){kills.at, (uint32_t)kills.len}, false});
-	x->missed = find_missed_target(q, x->round.state);
+	record_misses(q, x->round.state, &x->missed);
 	round_end(&x->round);
-	return x->missed != TARGETS;
+	return x->missed.outright != TARGETS;
+}
+
+/* Returns whether a service has a local quorum, whose end vague_class_missed_target() can't see. */
+static bool has_local_quorum(const struct service *sv)
+{
+	return survive_level_of_clients(&sv->sem, TARGET_WRITES) ||
+	       survive_level_of_clients(&sv->sem, TARGET_READS);
 }
 
 /* Returns whether it matters to a requirement where in their domains a service's replicas are. */
 static bool may_hit_vague_replica(struct analysis *a, uint32_t service,
                                   const struct survive_requirement *requirement)
 {
+	const struct service *sv = &a->model->services[service];
 	CLEANUP(vec_release) vague_class_list classes = {0};
 	struct survive_requirement strict = survive_by_hand_within(requirement, 0);
 
@@ -314,10 +352,10 @@ static bool may_hit_vague_replica(struct analysis *a, uint32_t service,
 		list_vague_classes(a, service, term->level, &classes);
 		VEC_EACH(v, &classes)
 			if (term->level == LEVEL_SHARED || !survive_only_level(requirement) ||
-			    vague_class_missed_target(a, *v, &strict) != TARGETS)
+			    has_local_quorum(sv) || vague_class_missed_target(a, *v, &strict) != TARGETS)
 				return true;
 	}
-	return may_lose_vague_supply(a, &a->model->services[service], requirement);
+	return may_lose_vague_supply(a, sv, requirement);
 }
 
 /* Adds a requirement if replicas on wider domains, also those of dependencies, can make it fail. */
@@ -325,7 +363,11 @@ static void try_vague_needs(const struct unlocated_trial *trial, struct analysis
                             uint32_t service, const struct survive_requirement *requirement,
                             uncertain_requirements *ret)
 {
-	struct vague_needs x = {.missed = TARGETS};
+	const struct service *sv = &a->model->services[service];
+	/* try_unknown_machines() has the service's own replicas, for one level without pairs */
+	const bool are_own_tried = survive_only_level(requirement) && !has_local_quorum(sv) &&
+	                           !may_lose_vague_supply(a, sv, requirement);
+	struct vague_needs x = {.missed = NO_MISSES};
 	struct failure_sequence q = {.a = a,
 	                             .service = service,
 	                             .requirement = requirement,
@@ -334,10 +376,7 @@ static void try_vague_needs(const struct unlocated_trial *trial, struct analysis
 
 	VEC_EACH(other, &trial->needed) {
 		const struct unknown *u = service_unknown_machines(a->model, *other);
-
-		/* try_unknown_machines() has the service's own replicas, for one level without pairs */
-		const bool is_tried = *other == service && survive_only_level(requirement) &&
-		                      !may_lose_vague_supply(a, &a->model->services[service], requirement);
+		const bool is_tried = *other == service && are_own_tried;
 
 		if (u && !is_tried && may_hit_vague_replica(a, *other, requirement))
 			vec_push(&x.round.unknowns, u);
@@ -345,13 +384,10 @@ static void try_vague_needs(const struct unlocated_trial *trial, struct analysis
 	if (x.round.unknowns.len && trial->is_joint)
 		VEC_EACH(location, &trial->round.unknowns)
 			vec_push(&x.round.unknowns, *location);
-	if (x.round.unknowns.len)
+	if (x.round.unknowns.len) {
 		simulate_sequence(&q);
-	if (q.gave_up && x.missed == TARGETS)
-		x.missed = first_target(requirement);
-	if (x.missed != TARGETS)
-		vec_push(ret, (struct uncertain_requirement){*x.round.unknowns.at, service, requirement,
-		                                             .target = x.missed});
+		add_if_missed(&q, *x.round.unknowns.at, x.missed, ret);
+	}
 	vec_free(&x.round.unknowns);
 }
 
