@@ -1065,3 +1065,16 @@
   exit: 0
   text: [A step has changed the members]
   not_text: [MOVING]
+
+- name: explorer-quorum-of-several-domains-says-how-many
+  why: The column is too narrow for "needs 2 datacenters", and one of them has no quorum by itself.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, node]
+    topology: {east: [a, b, c], west: [d, e, f], far: [g, h, i]}
+    services:
+      wide: {leader: none, write: 2 in 2 datacenter, read: any, replicas: [a, b, d, e, g, h]}
+  steps:
+    - run: render FILE kill a b --panel map --size 80x24
+      exit: 0
+      text: ['wide .*● 2 of 3 domains ']

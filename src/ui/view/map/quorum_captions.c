@@ -163,6 +163,7 @@ static void offer_other_units(struct quorum_captions *t, const struct ui *ui,
 		offer_text(t, ui, "needs {count %u} [standby|standbys]", q->needed);
 	} else if (q->unit == UNIT_DOMAINS) {
 		offer_text(t, ui, "needs %u {kinds %u}", q->needed, q->level);
+		offer_text(t, ui, "%u of {count %u} [domain|domains]", q->up, q->of);
 	} else {
 		offer_text(t, ui, "needs %u per {kind %u}", q->needed, q->level);
 		end_optional_texts(t);
