@@ -201,7 +201,7 @@ static void report_stranding(const struct check *c, const struct stranding *foun
 static void evaluate_stranding_needs(const struct check *c)
 {
 	for (uint32_t k = c->first; k < c->end; k++)
-		if (causes_outage(c, k) || strands_clients(c, k))
+		if (strands_clients(c, k))
 			return;
 	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
 		if (!requirement_of(c)->targets[t])

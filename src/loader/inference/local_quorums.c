@@ -26,8 +26,7 @@ static bool is_implied_already(const need_list *needs, const struct need *implie
 {
 	VEC_EACH(other, needs)
 		if (other->origin == NEED_FOR_LOCAL_QUORUM && other->service == implied->service &&
-		    other->level == implied->level && other->mode == implied->mode &&
-		    other->all == implied->all)
+		    other->level == implied->level && other->mode == implied->mode)
 			return true;
 	return false;
 }
