@@ -841,3 +841,13 @@
     (ulimit -c 0 -f 1; faultline sql f.yaml "$rows" >rows.txt 2>errors.txt) || status=$?
     [ $status = 3 ]
     grep 'File too large' errors.txt
+
+- name: sql-ends-quietly-with-its-reader
+  why: The child process gets SIGPIPE, and the program passes that on, as other filters do.
+  fixture: three-sites
+  shell: |
+    rows='WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t WHERE n < 9000) SELECT n, n * 1000000007, n * 1000000009, n * 1000000021 FROM t'
+    { status=0; faultline sql f.yaml "$rows" --format csv 2>errors.txt || status=$?; echo $status >status.txt; } | head -1 >first.txt
+    [ "$(cat status.txt)" = 141 ]
+    grep '^n,' first.txt
+    [ ! -s errors.txt ]

@@ -316,3 +316,44 @@
       rack: {text: the rack of u is unknown, reading: location, level: rack, machines: [u]}
   steps:
     - {run: check FILE --verbose, text: ['\? db +rack \(writes\) +may fail some requests', '\? small +rack \(writes\) +may stop']}
+
+- name: a-cut-link-ends-the-local-quorum-of-a-dependent
+  why: Zone b has two replicas, which no longer reach each other. Zone a still writes, so db runs.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2]}
+    services:
+      db: {leader: none, write: 2 in local zone, read: any, replicas: [a1, a2, a3, b1, b2]}
+      app: {system: stateless, replicas: [b2], needs: {db: {in: zone}}}
+  steps:
+    - run: whatif FILE cut b1 b2 --format json
+      groups: [{service: app, name: app, writes: "no"}]
+
+- name: a-dependent-waits-for-the-failover-of-a-local-quorum
+  why: Zone a keeps two replicas, so its clients write again once the operator has replaced the leader.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3, a4], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {leader: one, failover: operator, write: 2 in local zone, read: any in local zone, replicas: [a1, a2, a3, b1, b2, c1, c2]}
+      app: {system: stateless, replicas: [a4], needs: {db: read-only}}
+  steps:
+    - run: whatif FILE kill a1 c --format json
+      groups: [{service: app, name: app, writes: "no", rto_s: 1801}]
+    - run: whatif FILE kill a1 c then promote db --format json
+      groups: [{service: app, name: app, writes: "yes"}]
+
+- name: a-stop-is-not-also-reported-as-stranded-clients
+  why: A failure of the leader stops all writes. That a3 would end only a local quorum adds nothing.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3, b4]}
+    services:
+      near: {system: stateless, replicas: [a3, b3, b4]}
+      db: {leader: one, failover: operator, write: any in local zone, read: any in local zone, replicas: [b1, b2, a1, a2],
+           needs: {near: {in: zone}}, survive: {writes: node}}
+  steps:
+    - {run: check FILE --format json, exit: 1, codes: [FL201], not_codes: [FL206]}

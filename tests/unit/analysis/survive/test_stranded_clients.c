@@ -8,6 +8,7 @@
 
 #include "analysis/analysis_p.h"
 #include "analysis/survive/stranded_clients.h"
+#include "lib/analysed.h"
 #include "lib/stacks.h"
 #include "reference/each_failure.h"
 
@@ -50,10 +51,54 @@ static void a_local_need__strands_the_clients_that_the_failures_show(void **stat
 	assert_true(strandings || cases_are_overridden());
 }
 
+/* The local quorums of the first service survive one failure, which only a simulation shows. */
+static const char with_neighbors[] =
+	"faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\nservices:\n"
+	"  db: {leader: none, write: any in local zone, read: any in local zone,\n"
+	"       replicas: [a1, a2, b1, b2], needs: {near: {in: zone}}, survive: {writes: node}}\n"
+	"  near: {system: stateless, replicas: [a2, a3, b2, b3]}\n";
+
+static void a_search_that_is_interrupted__is_undecided(void **state)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(analysed_end) struct analysed f;
+	struct work_limit ended = {.ended = WORK_INTERRUPTED};
+
+	(void)state;
+	analysed_healthy(&f, with_neighbors);
+	const struct survive_requirement *requirement = f.model->services->survive;
+	struct stranding found = simulate_stranding(f.analysis, 0, TARGET_WRITES, requirement, &arena);
+
+	assert_false(found.failure.found || found.failure.undecided);
+	analysis_set_work_limit(f.analysis, &ended);
+	found = simulate_stranding(f.analysis, 0, TARGET_WRITES, requirement, &arena);
+	assert_false(found.failure.found);
+	assert_true(found.failure.undecided);
+}
+
+static bool loses_quorum_after(const char *actions)
+{
+	CLEANUP(analysed_end) struct analysed f;
+	const struct outcome partial = {.writes = AVAILABLE_PARTIAL, .unserved_writes = 3};
+
+	analysed_after(&f, with_neighbors, actions);
+	return has_lost_local_quorum(f.analysis, 0, TARGET_WRITES, &partial);
+}
+
+static void a_local_quorum__is_only_lost_if_it_held_at_the_start(void **state)
+{
+	(void)state;
+	assert_true(loses_quorum_after("kill a1"));
+	assert_false(loses_quorum_after("kill a1 a2"));
+	assert_false(loses_quorum_after("kill a1 a2 b1 b2"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_local_need__strands_the_clients_that_the_failures_show),
+		cmocka_unit_test(a_search_that_is_interrupted__is_undecided),
+		cmocka_unit_test(a_local_quorum__is_only_lost_if_it_held_at_the_start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
