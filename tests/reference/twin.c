@@ -886,6 +886,8 @@ static bool dependency_stops_writes(const struct work *k, uint32_t shard, uint32
  */
 static bool partition_stops_writes(const struct work *k, uint32_t shard, uint32_t need)
 {
+	if (!is_partitioned(k->m, k->w))
+		return false;
 	return (dependency_stops_writes(k, shard, need, false, false) &&
 	        !dependency_stops_writes(k, shard, need, true, false)) ||
 	       (dependency_stops_writes(k, shard, need, false, true) &&
@@ -926,18 +928,36 @@ static bool serves_survivor(const struct work *k, uint32_t shard, uint32_t need,
 	return sc.up & ~sc.unserved;
 }
 
-static bool takes_writes_away(const struct work *k, uint32_t shard, uint32_t need, bool over_cuts)
+/* Returns a shard as it is at the end of its RTO, unless that takes a restore. */
+static struct shard_condition when_back(const struct work *k, uint32_t shard)
 {
-	struct shard_facts s = shard_facts_of(k->m, shard);
-	const struct dependency_assumptions how = {only(need), over_cuts, false};
+	if (k->w->shards[shard].outcome.writes != AVAILABLE_NO)
+		return k->w->shards[shard];
+	const struct shard_condition met = evaluate_assuming(k, shard, ALL_MET);
 
-	return scene_of(&s, k->w, &k->found[shard], how).from[0].left.no_writes;
+	if (met.outcome.way == WAY_NONE || met.outcome.way == WAY_RESTORE)
+		return met;
+	return after_accept(k, shard, ALL_MET, &met);
 }
 
-/* Without a partition, `over_cuts` only lets an instance use the quorum of another domain. */
-static bool only_lacks_local_quorum(const struct work *k, uint32_t shard, uint32_t need)
+/* Returns whether a dependency serves the writes of no instance, even when it is back. */
+static bool stays_without_local_quorum(const struct work *k, uint32_t shard, uint32_t need)
 {
-	return takes_writes_away(k, shard, need, false) && !takes_writes_away(k, shard, need, true);
+	const struct service *client = &k->m->services[model_service_of(k->m, shard)];
+	const struct service *sv = &k->m->services[client->needs[need].service];
+	const struct local_levels levels = need_local_write_levels(k->m, &client->needs[need]);
+	struct snapshot back = *k->w;
+
+	if (!levels.usual && !levels.fallback)
+		return false;
+	back.shards = xcalloc(k->m->nshards, sizeof(*back.shards));
+	for (uint32_t i = sv->first_shard; i < sv->first_shard + sv->nshards; i++)
+		back.shards[i] = when_back(k, i);
+	const bool stays = no_instance_writes(k->w, &back, client, need, levels.usual) ||
+	                   no_instance_writes(k->w, &back, client, need, levels.fallback);
+
+	free(back.shards);
+	return stays;
 }
 
 static bool prevents_start(const struct work *k, uint32_t shard, uint32_t need)
@@ -991,8 +1011,8 @@ static struct held find_held_by(const struct work *k, uint32_t shard)
 	for (uint32_t i = 0; i < nneeds && held.by_needs; i++)
 		held.by_cut |= has(held.needs, i) && (partition_stops_writes(k, shard, i) ||
 		                                      absence_stops_writes(k, shard, i));
-	for (uint32_t i = 0; i < nneeds && !is_partitioned(k->m, k->w); i++)
-		held.by_cut |= has(held.needs, i) && only_lacks_local_quorum(k, shard, i);
+	for (uint32_t i = 0; i < nneeds; i++)
+		held.by_cut |= has(held.needs, i) && stays_without_local_quorum(k, shard, i);
 	return held;
 }
 
@@ -1009,14 +1029,19 @@ static duration rto_of_service(const struct work *k, const struct held *held, bo
 	return largest;
 }
 
-/* Reads of a service that accepts writes don't return by themselves. */
+/* Reads of a service that accepts writes, now or when it is back, don't return by themselves. */
 static bool waits_for_reads(const struct work *k, const struct need *need)
 {
 	const struct service *sv = &k->m->services[need->service];
 
-	for (uint32_t shard = sv->first_shard; (need->mode == NEED_DOWN || need->level) && shard < sv->first_shard + sv->nshards; shard++)
-		if (k->w->shards[shard].outcome.writes != AVAILABLE_NO && !availability_serves(k->w->shards[shard].outcome.reads))
+	for (uint32_t shard = sv->first_shard;
+	     (need->mode == NEED_DOWN || need->level) && shard < sv->first_shard + sv->nshards;
+	     shard++) {
+		const struct outcome back = when_back(k, shard).outcome;
+
+		if (back.writes != AVAILABLE_NO && !availability_serves(back.reads))
 			return true;
+	}
 	return false;
 }
 

@@ -250,6 +250,12 @@ domain_id twin_domain_of_level(const struct model *m, domain_id d, unsigned leve
 bool may_start_by(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
                   struct dependency_assumptions how);
 bool may_start(const struct shard_facts *s, const struct snapshot *w, uint32_t replica);
+/*
+ * Returns whether a service has instances that run `now`, and `later` a dependency accepts writes
+ * only from other domains of a level.
+ */
+bool no_instance_writes(const struct snapshot *now, const struct snapshot *later,
+                        const struct service *client, uint32_t need, uint8_t level);
 bool need_lets_start(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
                      uint32_t need);
 bool needs_to_start(const struct model *m, const struct service *service);

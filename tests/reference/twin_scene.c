@@ -325,6 +325,42 @@ static void add_refused_writes(const struct asker *a, const struct service *clie
 	add_writes_refused_in(a, client, need, levels.fallback, left);
 }
 
+/* Like cannot_write_from(), but a shard that has stopped everywhere doesn't count. */
+static bool only_others_can_write(struct asker a, const struct need *need, uint8_t level)
+{
+	const struct service *sv = &a.m->services[need->service];
+	uint32_t refusing = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct shard_condition *g = &a.w->shards[shard];
+
+		if (g->outcome.writes == AVAILABLE_PARTIAL ||
+		    (g->outcome.writes != AVAILABLE_NO && is_partitioned(a.m, a.w)))
+			refusing += binds_clients(&a, shard, TARGET_WRITES, level) &&
+			            refuses_here(a, shard, level, g->local_writes);
+	}
+	return need->all ? refusing > 0 : refusing == sv->nshards;
+}
+
+bool no_instance_writes(const struct snapshot *now, const struct snapshot *later,
+                        const struct service *client, uint32_t need, uint8_t level)
+{
+	const struct model *m = now->m;
+	uint32_t asking = 0, refused = 0;
+
+	for (uint32_t shard = client->first_shard; shard < client->first_shard + client->nshards;
+	     shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			const struct asker then = {m, later, shard_places(m, shard)[i], AS_IT_IS};
+
+			if (!level || !sends_requests((struct asker){m, now, 0, AS_IT_IS}, client, shard, i))
+				continue;
+			asking++;
+			refused += only_others_can_write(then, &client->needs[need], level);
+		}
+	return refused && refused == asking;
+}
+
 /* A missing local quorum only matters where the client has a replica that is up. */
 static enum availability service_for_client(const struct asker *a, const struct service *client, const struct need *need, bool reads)
 {

@@ -196,3 +196,19 @@
   run: whatif FILE kill k1 --format json
   exit: 0
   groups: [{service: orders, name: orders, writes: 'yes', rto_s: 0}]
+
+- name: a-dependency-that-comes-back-without-reads-is-no-help
+  why: After the promotion, two of the four replicas are enough for writes, but not for reads.
+  yaml: |
+    faultline: 1
+    levels: [rack, node]
+    topology: {r1: [a, b], r2: [c, x], r3: [d, y]}
+    services:
+      db: {leader: one, failover: operator, write: any, read: majority, replicas: [a, b, c, d]}
+      reader: {system: stateless, replicas: [x, y], needs: {db: down}}
+      writer: {system: stateless, replicas: [x, y], needs: {db: read-only}}
+  steps:
+    - run: whatif FILE kill r1 --format json
+      groups: [{service: reader, name: reader, writes: "no", rto_s: null}, {service: writer, name: writer, writes: "no", rto_s: 1801}]
+    - run: whatif FILE kill r1 then promote db --format json
+      groups: [{service: reader, name: reader, writes: "no"}, {service: writer, name: writer, writes: "yes"}]

@@ -357,3 +357,39 @@
            needs: {near: {in: zone}}, survive: {writes: node}}
   steps:
     - {run: check FILE --format json, exit: 1, codes: [FL201], not_codes: [FL206]}
+
+- name: a-failover-restores-no-local-quorum
+  why: Rack r1 has the leader and two of the three replicas in zone a. A new leader helps only the instance in zone b.
+  yaml: |
+    faultline: 1
+    levels: [zone, rack, node]
+    topology: {a: {r1: [a1, a2], r2: [a3], r3: [a4]}, b: {r4: [b1, b2]}, c: {r5: [c1, c2]}}
+    services:
+      db: {leader: one, failover: operator, write: 2 in local zone, read: any in local zone, replicas: [a1, a2, a3, b1, b2, c1, c2]}
+      app: {system: stateless, replicas: [a3, a4], needs: [db], survive: {reads: rack}, rto: 1h}
+      wide: {system: stateless, replicas: [a4, b1], needs: [db]}
+  steps:
+    - {run: check FILE, exit: 1, text: [FL302, "'app' stays down if r1 fails"]}
+    - run: whatif FILE kill r1 --format json
+      groups: [{service: app, name: app, writes: "no", rto_s: null}, {service: wide, name: wide, writes: "no", rto_s: 1801}]
+    - run: whatif FILE kill r1 then promote db --format json
+      groups: [{service: app, name: app, writes: "no"}, {service: wide, name: wide, writes: partial}]
+    - run: whatif FILE kill r1 and isolate c --format json
+      groups: [{service: app, name: app, writes: "no", rto_s: null}]
+
+- name: the-failover-of-a-further-dependency-restores-no-local-quorum
+  why: Cassandra waits for store. Once that is back, the east still has only one of its three replicas.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, rack, node]
+    topology: {east: {e1: [a, b], e2: [c], e3: [x]}, west: {w1: [d], w2: [e], w3: [f]}}
+    services:
+      store: {leader: one, failover: operator, write: any, read: any, replicas: [a, d]}
+      db: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_ONE, replicas: [a, b, c, d, e, f], needs: [store]}
+      app: {system: stateless, replicas: [c, x], needs: [db], survive: {reads: rack}, rto: 1h}
+  steps:
+    - {run: check FILE, exit: 1, text: [FL302, "'app' stays down if e1 fails"]}
+    - run: whatif FILE kill a --format json
+      groups: [{service: app, name: app, writes: "no", rto_s: 1803}]
+    - run: whatif FILE kill e1 then promote store --format json
+      groups: [{service: db, name: db, writes: partial}, {service: app, name: app, writes: "no"}]

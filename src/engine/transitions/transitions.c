@@ -453,6 +453,23 @@ transition_id transition_with_needs_met(struct engine *e, transition_id s)
 	return e->transitions.at[s]->needs_met - 1;
 }
 
+transition_id transition_when_back(struct engine *e, transition_id s)
+{
+	if (transition_outcome(e, s)->writes != AVAILABLE_NO)
+		return s;
+	const transition_id met = transition_with_needs_met(e, s);
+	const enum way_back way = transition_outcome(e, met)->way;
+
+	if (way == WAY_NONE || way == WAY_RESTORE)
+		return met;
+	struct step_input accept = transition_input(e, met);
+
+	accept.accept = true;
+	accept.restore = false;
+	accept.events = NULL;
+	return transition_after(e, met, accept);
+}
+
 const struct eval *transition_eval(struct engine *e, transition_id s)
 {
 	const struct shard_state *before = &e->shard_states.at[e->transitions.at[s]->before];

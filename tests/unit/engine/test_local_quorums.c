@@ -1,6 +1,6 @@
 /*
  * Compares the engine with its twin for the dependents of a service whose quorums are local to
- * different levels: for writes, for reads, and in its fallback mode.
+ * different levels: for writes, for reads, and in its fallback mode. Some wait for a failover.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -33,6 +33,22 @@ static void add_dependency(struct strbuf *sb, struct rng *r)
 	sb_addf(sb, ", read: %s", PICK(r, quorums));
 	sb_addf(sb, ", fallback: {write: %s", PICK(r, quorums));
 	sb_addf(sb, ", read: %s}}\n", PICK(r, quorums));
+}
+
+/* A person brings it back, by promoting one of its replicas or one of its own dependency. */
+static void add_dependency_with_failover(struct strbuf *sb, struct rng *r)
+{
+	static const char *const kinds[] = {"leader: one, failover: operator",
+	                                    "leader: none, needs: [store]"};
+	static const char *const replicas[] = {
+		"replicas: [a1, a2, a4, a5, b1, b2]", "replicas: [a2, a1, a4, b1, b2]",
+		"shards: {p: [a1, a2, a4, b1, b2], q: [a4, a5, a1, b1, b2]}"};
+
+	sb_add(sb, "  store: {write: any, read: any, failover: operator, replicas: [a1, b1]}\n");
+	sb_addf(sb, "  db: {%s", PICK(r, kinds));
+	sb_addf(sb, ", %s", PICK(r, replicas));
+	sb_addf(sb, ", write: %s", PICK(r, quorums));
+	sb_addf(sb, ", read: %s}\n", PICK(r, quorums));
 }
 
 static void add_dependents(struct strbuf *sb, struct rng *r)
@@ -79,9 +95,8 @@ static void play_histories(const char *yaml, struct rng *r)
 	model_free(m);
 }
 
-static void dependents_of_mixed_levels__agree_with_the_twin(void **state)
+static void play_random_files(void (*add_db)(struct strbuf *, struct rng *))
 {
-	(void)state;
 	for (uint32_t i = 0; i < random_cases(200); i++) {
 		CLEANUP(sb_release) struct strbuf yaml = {0};
 		struct rng r = rng_seeded(first_seed(1) + i);
@@ -89,16 +104,29 @@ static void dependents_of_mixed_levels__agree_with_the_twin(void **state)
 		sb_add(&yaml, "faultline: 1\nlevels: [zone, rack, node]\n"
 		              "topology: {a: {r1: [a1, a2, a3], r2: [a4, a5]}, b: {r3: [b1, b2, b3]}}\n"
 		              "services:\n");
-		add_dependency(&yaml, &r);
+		add_db(&yaml, &r);
 		add_dependents(&yaml, &r);
 		play_histories(sb_text(&yaml), &r);
 	}
+}
+
+static void dependents_of_mixed_levels__agree_with_the_twin(void **state)
+{
+	(void)state;
+	play_random_files(add_dependency);
+}
+
+static void dependents_of_a_failover__agree_with_the_twin(void **state)
+{
+	(void)state;
+	play_random_files(add_dependency_with_failover);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(dependents_of_mixed_levels__agree_with_the_twin),
+		cmocka_unit_test(dependents_of_a_failover__agree_with_the_twin),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
