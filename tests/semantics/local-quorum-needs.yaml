@@ -393,3 +393,33 @@
       groups: [{service: app, name: app, writes: "no", rto_s: 1803}]
     - run: whatif FILE kill e1 then promote store --format json
       groups: [{service: db, name: db, writes: partial}, {service: app, name: app, writes: "no"}]
+
+- name: a-replica-anywhere-in-a-datacenter-can-end-its-local-quorum
+  why: If the replica on east is in rack e1, that rack has three of the five in the east. Either quorum is enough for a doubt.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, rack, node]
+    topology: {east: {e1: [a1, a2], e2: [b1], e3: [c1], e4: [d1], e5: [f1]}, west: {w1: [x1], w2: [y1], w3: [z1]}}
+    services:
+      writer: &db {leader: none, write: majority in local datacenter, read: any, replicas: [d1, a2, c1, a1, east, x1, y1, z1],
+                   survive: {writes: rack}}
+      reader: {<<: *db, write: any, read: majority in local datacenter, survive: {reads: rack}}
+      global: {<<: *db, write: majority}
+  steps:
+    - {run: check FILE --verbose, text: ['\? writer +rack \(writes\) +may fail some requests', '\? reader +rack \(reads\) +may fail some requests', '✓ global']}
+
+- name: an-unknown-place-strands-no-clients-that-fail-anyway
+  why: The clients of a datacenter fail with it, wherever u is. Only the small shard could lose a quorum with a rack.
+  yaml: |
+    faultline: 1
+    levels: [datacenter, rack, node]
+    topology: {east: {e1: [a], e2: [b], e3: [u], e4: [g], e5: [h]}, west: {w1: [d], w2: [e], w3: [f]}}
+    services:
+      whole: {leader: none, write: majority in local datacenter, read: any, replicas: [a, b, east, d, e, f], survive: {writes: datacenter}}
+      exempt: &sharded {leader: none, write: majority in local datacenter, read: any,
+                        shards: {small: [a, b, u, d, e, f], large: [a, b, u, g, h, d, e, f]}, survive: {writes: rack, min_replicas: 7}}
+      bound: {<<: *sharded, survive: {writes: rack, min_replicas: 6}}
+    doubts:
+      rack: {text: the rack of u is unknown, reading: location, level: rack, machines: [u]}
+  steps:
+    - {run: check FILE --verbose, text: ['✓ whole', '✓ exempt', '\? bound +rack .* may fail some requests']}
