@@ -90,12 +90,17 @@ _work: Callable[[int], Any]
 
 
 def _work_on(index: int) -> Any:
-    return _work(index)
+    """Does one item. Only then is SIGTERM handled: an idle worker can block before its handler runs."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    try:
+        return _work(index)
+    finally:
+        signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
 def _start_worker() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
 def in_workers(function: Callable[[T], R], items: Sequence[T], jobs: int) -> Iterator[R]:

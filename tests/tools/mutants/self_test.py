@@ -11,7 +11,7 @@ from pathlib import Path
 from .bugs import Bug, find_bugs
 from .catalog import Test, run_command
 from .harmless import parse_harmless, vanished_keys
-from .processes import Limits, run_limited
+from .processes import Limits, in_workers, run_limited
 from .report import print_report
 from .selection import changed_since, git, sample
 from .trials import Experiment
@@ -97,6 +97,15 @@ def check_limits() -> None:
     expect("an endless loop", run_limited(loop, Limits(1, 600)).failure, f"exit status -{signal.SIGXCPU}")
 
 
+def start_and_end_workers() -> None:
+    for _ in range(100):
+        expect("results of workers", set(in_workers(str.upper, "abc", jobs=4)), set("ABC"))
+
+
+def check_workers() -> None:
+    expect("the end of workers", run_limited(start_and_end_workers, Limits(60, 60)).failure, None)
+
+
 def check_experiment(top: Path, bugs: list[Bug]) -> None:
     workspace = Workspace(top, top / "build/copy")
     planted = workspace.build(bugs, ["a"], jobs=1)
@@ -131,6 +140,7 @@ def self_test() -> int:
     check_keys(bugs)
     check_samples(bugs)
     check_limits()
+    check_workers()
     with tempfile.TemporaryDirectory() as folder, contextlib.redirect_stdout(io.StringIO()):
         top = Path(folder)
         (top / "src").mkdir()
