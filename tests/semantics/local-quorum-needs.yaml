@@ -157,7 +157,7 @@
     - run: whatif FILE kill a --format json
       groups: [{service: app, name: app, writes: "yes"}]
     - run: whatif FILE kill a b --format json
-      groups: [{service: app, name: app, writes: "no"}]
+      groups: [{service: app, name: app, writes: "no", rto_s: null}]
 
 - name: a-dependency-ends-a-local-quorum
   why: Rack e4 has no replica of db, but the only storage of the three in the east.
@@ -423,3 +423,32 @@
       rack: {text: the rack of u is unknown, reading: location, level: rack, machines: [u]}
   steps:
     - {run: check FILE --verbose, text: ['✓ whole', '✓ exempt', '\? bound +rack .* may fail some requests']}
+
+- name: a-restore-brings-back-every-local-quorum
+  why: A restore builds all of db again, so its dependents wait for that. So does one that needs a restore, too.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3, a4], b: [b1, b2], vault: [v]}
+    services:
+      db: {leader: none, write: 2 in local zone, read: any in local zone, replicas: [a1, a2, b1, b2, {at: v, role: backup}]}
+      writer: {system: stateless, replicas: [a3], needs: {db: read-only}}
+      store: {replicas: [a4, {at: v, role: backup}], needs: {db: read-only}}
+  steps:
+    - run: whatif FILE kill a1 a2 a4 b1 b2 --format json
+      groups: [{service: db, name: db, rto_s: 16201}, {service: writer, name: writer, rto_s: 16201}, {service: store, name: store, rto_s: 32402}]
+
+- name: a-promotion-that-drops-a-zone-frees-its-clients
+  why: The promotion goes on with a4 alone. Zone b then has no replicas, so its instance uses zone a.
+  yaml: |
+    faultline: 1
+    levels: [zone, rack, node]
+    topology: {a: {r1: [a1, a2], r2: [a4]}, b: {r3: [b1, b2, b3]}}
+    services:
+      db: {leader: one, failover: operator, replicas: [a2, a1, a4, b1, b2], write: all in local zone, read: majority}
+      app: {system: stateless, replicas: [b3], needs: {db: read-only}}
+  steps:
+    - run: whatif FILE kill b1 b2 r1 --format json
+      groups: [{service: app, name: app, writes: "no", rto_s: 1801}]
+    - run: whatif FILE kill b1 b2 r1 then promote db --format json
+      groups: [{service: app, name: app, writes: "yes"}]
