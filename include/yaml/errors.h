@@ -42,7 +42,6 @@ void load_error_also(struct diag *d, struct src_pos also, const char *message);
 /* Adds the hint "did you mean 'x'?" if a similar name was found. */
 void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_you_mean *s);
 #define load_error_hint(f, d, ...) diag_hint((f)->diags, (d), __VA_ARGS__)
-#define load_error_identity(f, d, ...) diag_identity((f)->diags, (d), __VA_ARGS__)
 
 /* Returns the first stored message at this position, of any severity, or NULL. */
 struct diag *load_error_at(const struct load_errors *f, struct src_pos pos);

@@ -3,8 +3,6 @@
  *
  * libyaml buffers a whole scalar before it returns an event. To limit that, it gets no more text
  * once a scalar would be too long.
- *
- * Lines such as "orders-0: [n1, n2, n3]", which are most of a large file, are read without libyaml.
  */
 #ifndef YAML_READER_H
 #define YAML_READER_H

@@ -52,7 +52,7 @@ struct left_out_services {
 
 /* The text of a file, and the files that it includes. */
 struct source {
-	const char *name;       /* as given by the user, or "<stdin>" or "<example>" */
+	const char *name;       /* as given by the user, or "<stdin>" or "<demo>" */
 	char *text;             /* owned, in UTF-8; NULL if it can't be read */
 	size_t len;
 	const char *encoding; /* original encoding, "UTF-16" or "UTF-32"; NULL for UTF-8 */

@@ -54,7 +54,6 @@ static bool check_directives(struct load_errors *f, const struct source *s)
 
 static void report_bad_byte(struct load_errors *f, const struct source *s, size_t at)
 {
-	CLEANUP(sb_release) struct strbuf advice = {0};
 	struct diag *d;
 
 	if (s->encoding) { /* a byte added by source.c because the rest can't be converted */
@@ -63,8 +62,7 @@ static void report_bad_byte(struct load_errors *f, const struct source *s, size_
 		return;
 	}
 	d = load_error(f, BAD_ENCODING, place_of(s, at), MSG_FILE_NOT_UTF8, (unsigned char)s->text[at]);
-	sb_add_conversion(&advice, s->name, s->text, s->len, at);
-	load_error_hint(f, d, "%s", sb_text(&advice));
+	load_error_hint(f, d, SAVE_AS_UTF8);
 }
 
 bool encoding_check(struct load_errors *f, const struct source *source)

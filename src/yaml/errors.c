@@ -131,8 +131,6 @@ void load_errors_finish(struct load_errors *f)
 	DIAG_EACH(from, &f->hidden) {
 		struct diag *d = diag_error(f->diags, from->code, from->pos, "%s", from->message);
 
-		if (from->identity)
-			diag_identity(f->diags, d, "%s", from->identity);
 		d->hint = from->hint; /* in `diags` already */
 		d->also = from->also;
 		d->also_message = from->also_message;

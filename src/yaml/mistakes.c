@@ -202,7 +202,6 @@ static void syntax_at(struct line_reader *r, struct src_pos pos, const char *hin
 	sb_vaddf(&text, fmt, ap);
 	va_end(ap);
 	r->found = load_error(r->errors, YAML_SYNTAX, pos, "%s", sb_text(&text));
-	load_error_identity(r->errors, r->found, "%s", r->problem->what);
 	if (hint)
 		load_error_hint(r->errors, r->found, "%s", hint);
 }
@@ -657,7 +656,6 @@ static void check_indent(struct line_reader *r, size_t at)
 		       "a tab in the indentation");
 	} else if (cp_is_odd_blank(cp)) {
 		r->found = yaml_report_odd_blank(r->errors, position_in(r, *l, at, bytes), cp);
-		load_error_identity(r->errors, r->found, "%s", r->problem->what);
 	}
 }
 
@@ -787,8 +785,6 @@ static void report_mistake(struct load_errors *errors, const struct source *sour
 	struct line_reader r = {.errors = errors, .source = source, .problem = problem,
 	                        .found = yaml_report_merge_conflict(errors, source)};
 
-	if (r.found)
-		load_error_identity(errors, r.found, "%s", problem->what);
 	read_lines(&r);
 	if (!r.found)
 		report_problem(&r);

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/escapes.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "base/text.h"
@@ -44,19 +45,10 @@ static void advance_to(struct json_writing *w, uint32_t line, uint32_t col)
 
 static void write_string(struct json_writing *w, const char *text, size_t len)
 {
-	write_bytes(w, "\"", 1);
-	for (size_t i = 0, plain; i < len; i = plain + 1) {
-		for (plain = i; plain < len && (unsigned char)text[plain] >= ' ' && text[plain] != '"' &&
-		                text[plain] != '\\';)
-			plain++;
-		write_bytes(w, text + i, plain - i);
-		if (plain == len)
-			break;
-		char escape[8];
-		int n = snprintf(escape, sizeof(escape), "\\u%04x", (unsigned char)text[plain]);
-		write_bytes(w, escape, (size_t)n);
-	}
-	write_bytes(w, "\"", 1);
+	const size_t start = w->out.len;
+
+	sb_add_json_string(&w->out, text, len);
+	w->col += (uint32_t)utf8_count(w->out.text + start, w->out.len - start);
 }
 
 /* Writes null and booleans. Numbers stay text until an importer converts them. */

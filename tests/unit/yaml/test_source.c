@@ -140,12 +140,12 @@ static char *write_file(const struct strbuf *text)
 }
 
 /* Returns "zürich 🦊" in units of two or four bytes. */
-static struct strbuf wide_text(size_t unit, bool big, bool marked)
+static struct strbuf wide_text(size_t unit, bool big)
 {
 	static const uint32_t text[] = {0xfeff, 'z', 0xfc, 'r', 'i', 'c', 'h', '\n', 0x1f98a, '\n'};
 	struct strbuf sb = {0};
 
-	for (size_t i = !marked; i < sizeof(text) / sizeof(*text); i++) {
+	for (size_t i = 0; i < sizeof(text) / sizeof(*text); i++) {
 		int units = unit == 2 && text[i] > 0xffff ? 2 : 1;
 		uint32_t low = 0xdc00 + (text[i] & 0x3ff);
 
@@ -162,8 +162,8 @@ static struct strbuf wide_text(size_t unit, bool big, bool marked)
 static void utf16_and_utf32__are_converted(void **state)
 {
 	(void)state;
-	for (unsigned i = 0; i < 8; i++) {
-		struct strbuf text = wide_text(i & 1 ? 2 : 4, i & 2, i & 4);
+	for (unsigned i = 0; i < 4; i++) {
+		struct strbuf text = wide_text(i & 1 ? 2 : 4, i & 2);
 		char *path = write_file(&text);
 		struct source read, given;
 		const char *why;
@@ -186,23 +186,9 @@ static void utf16_and_utf32__are_converted(void **state)
 	}
 }
 
-static void utf16_without_mark__may_begin_with_any_letter(void **state)
-{
-	static const char little[] = "\xdc\0b\0e\0r\0:\0 \0" "1\0", big[] = "\0\xdc\0b\0e\0r\0:\0 \0" "1";
-	struct source s;
-
-	(void)state;
-	for (int i = 0; i < 2; i++) {
-		source_from_text(&s, "test", i ? big : little, 14);
-		assert_string_equal(s.text, "\xc3\x9c" "ber: 1");
-		source_release(&s);
-	}
-}
-
-/* A different shell can append ASCII text with '>>'. */
 static void ascii_appended_to_utf16__ends_the_text(void **state)
 {
-	struct strbuf text = wide_text(2, false, true);
+	struct strbuf text = wide_text(2, false);
 	struct source s;
 
 	(void)state;
@@ -215,9 +201,15 @@ static void ascii_appended_to_utf16__ends_the_text(void **state)
 
 static void zero_bytes_in_other_text__are_kept(void **state)
 {
-	static const struct { const char *text; size_t len; } texts[] = {
-		{"a: b\0c\n", 7}, {"\0\0\0\0\0\0\0\0", 8}, {"\x7f" "ELF\2\1\1\0\0\0", 10},
+	static const struct { const char *text; size_t len;
+	} texts[] = {
+		{"a: b\0c\n", 7},
+		{"\0\0\0\0\0\0\0\0", 8},
+		{"\x7f"
+	     "ELF\2\1\1\0\0\0",
+	     10},
 		{"a\0\0b\0\0", 6},
+		{"a\0:\0\n\0", 6},
 	};
 
 	(void)state;
@@ -430,7 +422,6 @@ int main(void)
 		cmocka_unit_test(an_empty_text__has_empty_lines),
 		cmocka_unit_test(a_file__is_read_whole_and_ends_with_nul),
 		cmocka_unit_test(utf16_and_utf32__are_converted),
-		cmocka_unit_test(utf16_without_mark__may_begin_with_any_letter),
 		cmocka_unit_test(ascii_appended_to_utf16__ends_the_text),
 		cmocka_unit_test(zero_bytes_in_other_text__are_kept),
 		cmocka_unit_test(a_large_file__loads_as_its_text_does),
