@@ -11,24 +11,17 @@ enum text_encoding {
 	TEXT_UTF8, TEXT_UTF16_LITTLE, TEXT_UTF16_BIG, TEXT_UTF32_LITTLE, TEXT_UTF32_BIG,
 };
 
-/*
- * Detects the encoding by a byte order mark, or by zero bytes near the start. Returns TEXT_UTF8 for
- * everything else, including binary data.
- */
+/* What to do about a text that has no byte order mark, and isn't UTF-8. */
+#define SAVE_AS_UTF8 "save the file as UTF-8, or convert it: iconv -f ENCODING -t UTF-8 FILE"
+
+/* Returns the encoding that a byte order mark names, or else TEXT_UTF8. */
 enum text_encoding text_encoding_of(const char *text, size_t len);
 /* Returns a name without the byte order: "UTF-16". */
 const char *text_encoding_name(enum text_encoding encoding);
 /*
- * Adds the text as UTF-8 without the byte order mark. Returns false at the first invalid character;
- * the text before it is added.
+ * Adds a text in UTF-16 or UTF-32 as UTF-8, without its byte order mark. Returns false at the first
+ * invalid character; the text before it is added.
  */
 bool sb_add_decoded(struct strbuf *sb, enum text_encoding encoding, const char *text, size_t len);
-
-/*
- * Adds advice for a text that is not valid UTF-8 from byte `bad` on: a command to convert the file,
- * or another way. Guesses the encoding from the bytes that letters have.
- */
-void sb_add_conversion(struct strbuf *sb, const char *file, const char *text, size_t len,
-                       size_t bad);
 
 #endif

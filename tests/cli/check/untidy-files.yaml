@@ -31,7 +31,7 @@
     levels: [zone, node]
     topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
     services:
-      s: {system: kafka, image: "acme/broker:1.4", replicas: [a1, b1, c1], survive: [zone]}
+      s: {system: kafka, replication_factor: 3, min_insync: 2, image: "acme/broker:1.4", replicas: [a1, b1, c1], survive: [zone]}
   run: check --fail-on=warning FILE
   exit: 0
   text: ["passed"]

@@ -26,7 +26,8 @@
         stops: service=galera name=galera harm=repair
         behind: domain=/10.0.0.1,/10.0.0.2,/10.0.0.3 service=galera
         doubts: id=galera-failed-members reading=none run="mariadb -e \"SHOW VARIABLES LIKE 'wsrep_cluster_address'\""
-        doubts: id=galera-quorum reading=more run="mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
+        doubts: id=galera-quorum reading=more
+            run="mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
       mentions: |
         galera 0 2 | 10.0.0.1 galera | 10.0.0.2 galera | 10.0.0.3 galera | 2 | galera
       says: |
@@ -312,7 +313,7 @@
           state-127.0.0.13:
             reading: state
             machines: [127.0.0.13]
-            run: mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+            run: mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
       mentions: |
         1 2 | 1 2 | wsrep_cluster_address | 127.0.0.13 as-found 2 | wsrep_cluster_address 127.0.0.13
       says: |
@@ -485,13 +486,13 @@
       facts: |
         printed: error[FL090]
       mentions: |
-        0xfc UTF-8 | WINDOWS-1252 UTF-8 halls-utf8.csv
+        0xfc UTF-8 | UTF-8 UTF-8
     - run: import halls-dos.csv
       exit: 1
       facts: |
         printed: error[FL090]
       mentions: |
-        0x81 UTF-8 | CP850 UTF-8 halls-dos-utf8.csv
+        0x81 UTF-8 | UTF-8 UTF-8
 
 - name: import-prefixed
   fixture: import-prefixed

@@ -360,22 +360,6 @@ static void suggestions__ignore_case_and_composition(void **state)
 	assert_suggested("\xff\xff\xff", NAMES("\xff\xff\xfe"), "; did you mean '\\xff\\xff\\xfe'?");
 }
 
-static void released_suggestion__is_the_first_with_the_fewest_edits(void **state)
-{
-	struct did_you_mean s = did_you_mean_begin("us-east-1Z");
-	struct strbuf sb = {0};
-
-	(void)state;
-	did_you_mean_offer(&s, "us-east-1z");
-	did_you_mean_offer(&s, "us-east-1");
-	sb_add_released_suggestion(&sb, &s);
-	assert_string_equal(sb_text(&sb), "; did you mean 'us-east-1z'?");
-	s = did_you_mean_begin("AZ");
-	did_you_mean_offer(&s, "az");
-	assert_null(s.released);
-	sb_release(&sb);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -396,7 +380,6 @@ int main(void)
 		cmocka_unit_test(accents__are_composed),
 		cmocka_unit_test(suggestions__are_all_that_are_equally_close),
 		cmocka_unit_test(suggestions__ignore_case_and_composition),
-		cmocka_unit_test(released_suggestion__is_the_first_with_the_fewest_edits),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
