@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/escapes.h"
 #include "base/text.h"
 #include "model/names.h"
 #include "output/json.h"
 
-#define REPLACEMENT 0xfffd
 #define MICROSECONDS 1000000
 
 /* Writes buffered text to the file if there are at least `min_bytes` bytes. */
@@ -21,85 +21,9 @@ static void write_buffered(struct json *j, size_t min_bytes)
 		sb_flush(&j->text, j->out, min_bytes);
 }
 
-static void put_escaped(struct strbuf *out, int32_t cp)
-{
-	if (cp > 0xffff) {
-		cp -= 0x10000;
-		sb_addf(out, "\\u%04x\\u%04x", 0xd800 + (unsigned)(cp >> 10),
-		        0xdc00 + (unsigned)(cp & 0x3ff));
-	} else {
-		sb_addf(out, "\\u%04x", (unsigned)cp);
-	}
-}
-
-#define BLOCK 16 /* block size for a loop that the compiler vectorizes */
-
-static bool is_plain_block(const char *text)
-{
-	unsigned char odd = 0;
-
-	for (size_t i = 0; i < BLOCK; i++) {
-		unsigned char c = (unsigned char)text[i];
-
-		odd |= (unsigned char)((c < ' ') | (c > '~') | (c == '"') | (c == '\\'));
-	}
-	return !odd;
-}
-
-/* Returns the number of leading bytes without escapes. This is fast for nearly all text. */
-static size_t unescaped_length(const char *text, size_t len)
-{
-	size_t n = 0;
-
-	while (n + BLOCK <= len && is_plain_block(text + n))
-		n += BLOCK;
-	while (n < len && text[n] >= ' ' && text[n] <= '~' && text[n] != '"' && text[n] != '\\')
-		n++;
-	return n;
-}
-
-static void put_character(struct strbuf *out, const char *text, size_t bytes, int32_t cp)
-{
-	if (cp == '"' || cp == '\\') {
-		sb_addc(out, '\\');
-		sb_addc(out, (char)cp);
-	} else if (cp == '\n') {
-		sb_add(out, "\\n");
-	} else if (cp == '\t') {
-		sb_add(out, "\\t");
-	} else if (cp < 0) {
-		put_escaped(out, REPLACEMENT);
-	} else if (cp < 0x20 || cp == 0x2028 || cp == 0x2029 || cp_is_hostile(cp)) {
-		put_escaped(out, cp);
-	} else {
-		sb_addn(out, text, bytes);
-	}
-}
-
 static void put_string(struct strbuf *out, const char *text)
 {
-	size_t left = strlen(text), bracket = text_ci_command_bracket(text, left);
-
-	sb_addc(out, '"');
-	while (left) {
-		size_t bytes = unescaped_length(text, bracket);
-		int32_t cp;
-
-		if (!bracket) {
-			put_escaped(out, *text);
-			bytes = 1;
-			bracket = 1 + text_ci_command_bracket(text + 1, left - 1);
-		} else if (bytes) {
-			sb_addn(out, text, bytes);
-		} else {
-			bytes = utf8_next(text, left, &cp);
-			put_character(out, text, bytes, cp);
-		}
-		text += bytes;
-		left -= bytes;
-		bracket -= bytes;
-	}
-	sb_addc(out, '"');
+	sb_add_json_string(out, text, strlen(text));
 }
 
 /* Writes what precedes a value: a comma after the previous one, and the key. */

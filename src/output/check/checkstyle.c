@@ -4,6 +4,7 @@
  */
 #include <stdio.h>
 
+#include "base/escapes.h"
 #include "output/check/check_report_p.h"
 
 static const char *const checkstyle_severities[] = {
@@ -27,18 +28,18 @@ static void checkstyle_file(struct report *r, const struct checked_file *file)
 	uint16_t open_file = file->imported;
 
 	sb_add(&text, "  <file");
-	sb_add_attribute(&text, "name", path_at_position(r, file, (struct src_pos){0}));
+	sb_add_xml_attribute(&text, "name", path_at_position(r, file, (struct src_pos){0}));
 	DIAG_EACH(d, file->diags) {
 		if (d->pos.file != open_file) {
 			sb_add(&text, ">\n  </file>\n  <file");
-			sb_add_attribute(&text, "name", path_at_position(r, file, d->pos));
+			sb_add_xml_attribute(&text, "name", path_at_position(r, file, d->pos));
 			open_file = d->pos.file;
 		}
 		/* only the message: an attribute has a single line, so details and help don't fit */
 		struct src_pos pos = complete_position(d->pos);
 		sb_addf(&text, ">\n    <error line=\"%u\" column=\"%u\" severity=\"%s\"", pos.line, pos.col,
 		        checkstyle_severities[d->severity]);
-		sb_add_attribute(&text, "message", d->message);
+		sb_add_xml_attribute(&text, "message", d->message);
 		sb_addf(&text, " source=\"faultline.%s\"/", d->code);
 		sb_flush(&text, r->set.out, FLUSH_SIZE);
 	}

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/escapes.h"
 #include "output/check/check_report_p.h"
 #include "output/words/requirement_words.h"
 
@@ -104,10 +105,10 @@ static void begin_test(struct suite *s, const char *name, const char *path, stru
 	if (n > 1)
 		sb_addf(&key, " (%u)", n);
 	sb_add(&s->cases, "    <testcase");
-	sb_add_attribute(&s->cases, "classname", s->stem);
-	sb_add_attribute(&s->cases, "name", sb_text(&key));
+	sb_add_xml_attribute(&s->cases, "classname", s->stem);
+	sb_add_xml_attribute(&s->cases, "name", sb_text(&key));
 	if (!s->r->format->xunit) {
-		sb_add_attribute(&s->cases, "file", path);
+		sb_add_xml_attribute(&s->cases, "file", path);
 		if (pos.line)
 			sb_addf(&s->cases, " line=\"%u\"", pos.line);
 	}
@@ -118,7 +119,7 @@ static void begin_test(struct suite *s, const char *name, const char *path, stru
 static void add_reason_element(struct suite *s, const char *element, const char *message)
 {
 	sb_addf(&s->cases, ">\n      <%s", element);
-	sb_add_attribute(&s->cases, "message", message);
+	sb_add_xml_attribute(&s->cases, "message", message);
 	sb_add(&s->cases, "/>\n    </testcase>\n");
 }
 
@@ -143,8 +144,8 @@ static void add_finding_test(struct suite *s, const struct checked_file *file,
 	begin_test(s, sb_text(&name), path, pos);
 	sb_addf(&s->cases, ">\n      <%s", fails ? "failure" : "system-out");
 	if (fails) {
-		sb_add_attribute(&s->cases, "message", d->message);
-		sb_add_attribute(&s->cases, "type", d->code);
+		sb_add_xml_attribute(&s->cases, "message", d->message);
+		sb_add_xml_attribute(&s->cases, "type", d->code);
 	}
 	sb_addc(&s->cases, '>');
 	sb_add_xml(&s->cases, path);
@@ -220,10 +221,10 @@ static void end_suite(struct suite *s)
 	struct report_counts *sum = &s->r->state->counts;
 
 	sb_add(out, "  <testsuite");
-	sb_add_attribute(out, "name", s->path);
+	sb_add_xml_attribute(out, "name", s->path);
 	add_counts(out, &s->counts, true);
 	if (!s->r->format->xunit)
-		sb_add_attribute(out, "file", s->path);
+		sb_add_xml_attribute(out, "file", s->path);
 	sb_add(out, ">\n");
 	sb_addn(out, sb_text(&s->cases), s->cases.len);
 	sb_add(out, "  </testsuite>\n");

@@ -2,6 +2,7 @@
  * svg - recordings as SVG. Box-drawing characters become paths, so that they connect in every font.
  * All other characters are text at the position of their cell.
  */
+#include "base/escapes.h"
 #include "ui/widget/screen_recording_p.h"
 
 #include <string.h>
@@ -12,18 +13,6 @@ enum { CELL_W = 9, CELL_H = 18, BASELINE = 13, FONT = 15, MARGIN = 9 }; /* pixel
 #define BLOCK 0x2588
 #define UPPER_HALF 0x2580
 #define LOWER_HALF 0x2584
-
-static void add_xml_character(struct strbuf *sb, int32_t cp)
-{
-	char bytes[4];
-
-	if (cp == '&' || cp == '<' || cp == '>' || cp == '[') /* "##[" is a command in the logs of CI */
-		sb_add(sb, cp == '&' ? "&amp;" : cp == '<' ? "&lt;" : cp == '>' ? "&gt;" : "&#91;");
-	else if (cp == 0xfffe || cp == 0xffff) /* XML can't represent them */
-		sb_add(sb, "\xef\xbf\xbd");
-	else
-		sb_addn(sb, bytes, utf8_put(cp, bytes));
-}
 
 /* ---- colors of cells ---- */
 
@@ -232,9 +221,9 @@ static void add_words(struct strbuf *sb, const struct screen_recording *r, const
 	for (; x < end; x++) {
 		const struct cell *c = grid_at(g, x, y);
 
-		add_xml_character(sb, c->cp);
+		sb_add_xml_character(sb, c->cp);
 		for (int i = 0; i < CELL_MARKS && c->marks[i]; i++)
-			add_xml_character(sb, c->marks[i]);
+			sb_add_xml_character(sb, c->marks[i]);
 	}
 	sb_add(sb, "</text>\n");
 }
@@ -275,7 +264,7 @@ void svg_add_all(struct strbuf *sb, const struct screen_recording *r)
 	             strlen(r->title ? r->title : "faultline"));
 	for (size_t i = 0; i < clean.len;) {
 		i += utf8_next(clean.text + i, clean.len - i, &cp);
-		add_xml_character(sb, cp);
+		sb_add_xml_character(sb, cp);
 	}
 	sb_addf(sb, "</title>\n<rect width=\"%d\" height=\"%d\" rx=\"6\" fill=\"#%06x\"/>\n", w, h,
 	        shade_background(r->theme));
