@@ -82,5 +82,13 @@ bool git_run_once(const struct git_repository *r, const char *const *arguments, 
                   struct strbuf *ret_why);
 const char *git_ask_once(const struct git_repository *r, const char *const *arguments,
                          struct arena *a);
+/* Keeps the output that a command would have. */
+void git_keep_answer(const struct git_repository *r, const char *const *arguments, const char *text,
+                     size_t len);
+
+/* ---- prefetch.c ---- */
+
+/* Makes git_show() fast for many files of one repository. It changes no result. */
+void git_prefetch(const char *revision, const word_list *names);
 
 #endif

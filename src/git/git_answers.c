@@ -55,6 +55,16 @@ static void keep_git_answer(struct git_answer answer)
 	vec_push(&git_answers.all, answer);
 }
 
+void git_keep_answer(const struct git_repository *r, const char *const *arguments, const char *text,
+                     size_t len)
+{
+	CLEANUP(sb_release) struct strbuf question = {0};
+
+	sb_add_git_question(&question, r, arguments);
+	if (!find_git_answer(sb_text(&question)))
+		keep_git_answer((struct git_answer){question.text, true, text, len});
+}
+
 bool git_run_once(const struct git_repository *r, const char *const *arguments, struct strbuf *ret,
                   struct strbuf *ret_why)
 {

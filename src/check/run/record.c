@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "analysis/survive/survive.h"
-#include "base/repository.h"
 #include "base/timestamp.h"
 #include "check/run/check_run_p.h"
+#include "git/git.h"
 #include "io/error_messages.h"
 #include "output/streams/findings_output.h"
 #include "output/words/phrases.h"
@@ -78,6 +78,18 @@ static const char *first_reason(const struct diag *d)
 	return d->details && !d->template && !d->overlay ? *d->details : NULL;
 }
 
+/* Returns the current commit of the repository that has a file, or "". */
+static const char *find_commit(const char *path, struct arena *arena)
+{
+	CLEANUP(sb_release) struct strbuf why = {0};
+	struct git_repository r;
+	const char *commit = NULL;
+
+	if (git_repository_of(path, arena, &r, &why))
+		commit = git_ask_once(&r, (const char *[]){"rev-parse", "--verify", "HEAD", NULL}, arena);
+	return commit ? commit : "";
+}
+
 void record_check(struct check_run *run, const struct checked_file *file)
 {
 	struct journal *j = run->findings.journal;
@@ -91,7 +103,7 @@ void record_check(struct check_run *run, const struct checked_file *file)
 	};
 
 	saved_file_set_hash(&c.file);
-	c.commit = *c.file.path ? repository_commit(c.file.path, &arena) : "";
+	c.commit = *c.file.path ? find_commit(c.file.path, &arena) : "";
 	DIAG_EACH(d, file->diags) {
 		const char *service = d->service ? d->service : "", *severity = severity_name(d->severity);
 		uint64_t shards = d->count > 1 ? d->count : 1;
