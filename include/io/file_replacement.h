@@ -34,7 +34,13 @@ bool replacement_commit(struct replacement *r);
 /* Deletes the new file unless it was committed. Keeps errno. */
 void replacement_release(struct replacement *r);
 
-/* The same for several files. replacements_commit() returns the path that has failed, or NULL. */
+/*
+ * Writes a new file that only its owner can read and write, whatever the umask is. It replaces even
+ * a link, and gets nothing from the old file. Returns false with errno.
+ */
+bool replace_with_private_file(const char *path, const struct strbuf *text);
+
+/* Replaces several files. replacements_commit() returns the path that has failed, or NULL. */
 typedef VEC(struct replacement) replacements;
 bool replacements_add(replacements *all, const char *path, const char *text, size_t len);
 /*

@@ -70,14 +70,9 @@ static bool set_usual_mode(int fd)
 	return fchmod(fd, 0666 & ~mask) == 0;
 }
 
-bool replacement_begin(struct replacement *r, const char *path)
+/* Opens `out` beside `path`. Returns false with errno. */
+static bool open_temporary(struct replacement *r)
 {
-	struct stat old;
-	const bool exists = stat(path, &old) == 0;
-
-	*r = (struct replacement){.path = path_written_to(path)};
-	if (!r->path)
-		return false;
 	sb_addf(&r->temporary, "%s.XXXXXX", r->path);
 	const int fd = mkstemp(r->temporary.text);
 
@@ -90,6 +85,19 @@ bool replacement_begin(struct replacement *r, const char *path)
 		unlink(r->temporary.text);
 		out_of_memory(0);
 	}
+	return true;
+}
+
+bool replacement_begin(struct replacement *r, const char *path)
+{
+	struct stat old;
+	const bool exists = stat(path, &old) == 0;
+
+	*r = (struct replacement){.path = path_written_to(path)};
+	if (!r->path || !open_temporary(r))
+		return false;
+	const int fd = fileno(r->out);
+
 	if (!exists)
 		return set_usual_mode(fd);
 	platform_copy_extended_attributes(r->path, fd);
@@ -139,6 +147,15 @@ void replacement_release(struct replacement *r)
 		unlink(r->temporary.text);
 	free_all(r->path, r->temporary.text);
 	errno = error;
+}
+
+bool replace_with_private_file(const char *path, const struct strbuf *text)
+{
+	CLEANUP(replacement_release) struct replacement r = {.path = xstrdup(path)};
+
+	return open_temporary(&r) && fchmod(fileno(r.out), S_IRUSR | S_IWUSR) == 0 &&
+	       fwrite(sb_text(text), 1, text->len, r.out) == text->len && replacement_finish(&r) &&
+	       replacement_commit(&r);
 }
 
 /* ---- several files ---- */

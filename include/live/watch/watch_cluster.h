@@ -23,7 +23,7 @@ struct watch_options {
 	const char *every;  /* the polling interval, such as "10s" */
 	const char *keep;   /* a directory for copies of the first outputs */
 	bool once;          /* check the first outputs instead of opening the explorer */
-	int fail_on;        /* enum fail_on, for that check */
+	int fail_on;        /* enum fail_on + 1, for that check; 0 if not set */
 	const char *output; /* write a placement to this file instead of opening the explorer */
 	bool force;         /* replace that file if it exists */
 };

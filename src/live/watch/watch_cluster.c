@@ -1,8 +1,6 @@
 /* watch_cluster - runs `watch` and `connect`: reads a cluster again and again, or once */
 #include "live/watch/watch_cluster.h"
 
-#include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -13,11 +11,10 @@
 #include "input/read_files.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
-#include "io/input_file.h"
-#include "io/output_file.h"
 #include "live/connection.h"
 #include "live/poll/import_poller.h"
 #include "live/poll/known_members.h"
+#include "live/watch/kept_outputs.h"
 
 #define SECOND 1000000 /* a duration of one second */
 
@@ -122,32 +119,6 @@ static int show(const struct watch_sources *w, struct input_request in, const wo
 	return explorer_run_files(&in, &explorer, &(struct files){files->at, files->len}, l);
 }
 
-/* Copies the outputs to the directory of --keep. */
-static int keep_outputs(const char *directory, const word_list *files)
-{
-	int status = EXIT_OK;
-
-	if (mkdir(directory, 0777) && errno != EEXIST)
-		return report_write_error(directory, errno);
-	for (size_t i = 0; i < files->len && status == EXIT_OK; i++) {
-		CLEANUP(sb_release) struct strbuf to = {0};
-		CLEANUP(source_release) struct source output = {0};
-		struct output_file file;
-		const char *why;
-
-		sb_addf(&to, "%s%s", directory, strrchr(files->at[i], '/'));
-		if (!input_file_read(&output, files->at[i], &why))
-			return report_read_error(files->at[i], why);
-		bool ok = output_file_begin(&file, sb_text(&to));
-		if (ok) {
-			fwrite(output.text, 1, output.len, file.out);
-			ok = output_file_end(&file);
-		}
-		status = ok ? EXIT_OK : report_write_error(sb_text(&to), errno);
-	}
-	return status;
-}
-
 /* Watches the outputs of all commands, which describe one cluster together with the files. */
 static int watch_commands(const struct watch_sources *w, struct input_request in, duration every)
 {
@@ -170,7 +141,7 @@ static int watch_commands(const struct watch_sources *w, struct input_request in
 		return status;
 	import_poller_add_outputs(l, &files);
 	if (w->set->keep)
-		status = keep_outputs(w->set->keep, &files);
+		status = keep_outputs(w->set->keep, &files, c ? c->kind : NULL);
 	for (size_t i = 0; i < w->files.len; i++)
 		vec_push(&files, w->files.at[i]);
 	import_poller_fill_input(l, &in.live);
