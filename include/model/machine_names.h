@@ -15,7 +15,7 @@ void model_add_other_name(struct model *m, const char *name, const char *domain)
 /*
  * Finds a machine by something other than its domain's name: an added name, its host name with or
  * without the DNS domain, or its number. Returns false if no machine matches, or several do. `name`
- * can have a port, or be a URL.
+ * can have a port, or be a URL, or a path of first DNS labels.
  */
 bool model_find_other_name(const struct model *m, const char *name, place_id *ret);
 

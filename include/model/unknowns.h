@@ -42,6 +42,9 @@ struct unknown_value {
 	const struct changed_semantics *otherwise; /* what the service does then; NULL if it is set */
 	uint32_t roles; /* if `has_other_roles`: the number of the roles that its only shard has then */
 	bool has_other_roles;
+	/* if `norder` isn't 0: the listed member that has each position of that shard then */
+	uint16_t *order;
+	uint32_t norder;
 	/* It is a default `lag` or `every`, which matters wherever it keeps a loss within a limit. */
 	bool bounds_loss;
 	uint8_t levels; /* for UNKNOWN_LEVELS, the other reading: see model/guessed_levels.h */
@@ -52,6 +55,7 @@ struct unknown_pods {
 	/* How many a step may take down. If it isn't 0, `machines` has a machine once for each pod. */
 	uint32_t spare;
 	bool is_movable; /* evicted pods have no data, and start wherever there is room */
+	bool is_of_from; /* only services with `may_lack_shards` can have its shards */
 	/*
 	 * The name of a service with a single replica, or NULL. A drain only restarts this service
 	 * elsewhere, and the unknown decides whether it may.
@@ -81,6 +85,7 @@ struct suspected_need {
 struct unknown_location {
 	uint8_t level;         /* can be LEVEL_SHARED */
 	bool is_skipped_level; /* its machines are hidden siblings, which can only join each other */
+	bool has_alike_names;  /* each of its machines can only be another: see model/alike_names.h */
 };
 
 /* Where the replicas of a service are. */
@@ -98,6 +103,7 @@ struct unknown {
 	const char *worse;   /* the worse case: "min_insync is 2"; NULL: that of its kind */
 	const char *run;     /* the command that settles it, or NULL */
 	const char *fix;     /* what to write in the file, or NULL */
+	const char *group; /* the group of its machines in a table, which no service imports; or NULL */
 	enum interpretation interpretation;
 	/*
 	 * The input has evidence for the interpretation, or it is the usual setup, so a yes must hold
@@ -181,6 +187,11 @@ domain_id unknown_area(const struct model *m, const struct unknown *u, domain_id
 /* For a location: returns whether one of its machines can be in a place that lacks it. */
 bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id machine,
                        place_id p);
+/* For a location: returns whether its machines can only join each other. */
+static inline bool unknown_only_joins(const struct unknown *u)
+{
+	return unknown_location(u)->is_skipped_level || unknown_location(u)->has_alike_names;
+}
 /* Returns the open unknown about which machines a service uses in its wider domains, or NULL. */
 const struct unknown *service_unknown_machines(const struct model *m, uint32_t service);
 

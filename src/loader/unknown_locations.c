@@ -7,7 +7,7 @@
 #include "model/short_branches.h"
 #include "model/unknowns.h"
 
-static struct unknown location_of_domains(struct model *m, const domain_id *domains, size_t n)
+struct unknown location_of_domains(struct model *m, const domain_id *domains, size_t n)
 {
 	return (struct unknown){
 		.interpretation = INTERPRET_LOCATION,
@@ -56,7 +56,9 @@ static void add_unknown_location(struct loader *l, const domain_id *domains, siz
 	u.id = arena_printf(&m->arena, "unknown-%s", level);
 	u.text = arena_printf(&m->arena, "the %s of %s is unknown", level,
 	                      name_used_machines(l, domains, n));
-	u.fix = "add their locations to the topology, or import them with --topology";
+	u.fix = l->imported_levels.n ?
+	            "fill in their locations in a table that the topology's 'from' lists" :
+	            "add their locations to the topology, or import them with --topology";
 	vec_push(&l->unknowns, u);
 }
 

@@ -57,6 +57,8 @@ static bool extend_known_unknown(struct loader *l, const struct stated_unknown *
 		if (!is_same_unknown(known, again))
 			continue;
 		known->is_repeated = true;
+		if (unknown_pods(&known->unknown)->is_of_from)
+			known->unknown.pods.is_of_from = again->unknown.pods.is_of_from;
 		if (unknown_pods(&known->unknown)->spare) /* its pods would be counted twice */
 			return true;
 		if (known->unknown.nmachines && again->unknown.nmachines)
@@ -101,6 +103,7 @@ static struct unknown copy_stated(struct arena *arena, const struct unknown *fro
 	u.assumes = copy_text(arena, from->assumes);
 	u.run = copy_text(arena, from->run);
 	u.fix = copy_text(arena, from->fix);
+	u.group = copy_text(arena, from->group);
 	u.is_plausible = changes_outcomes(from);
 	u.is_listed = from->text != NULL;
 	u.service = NO_SERVICE;
@@ -218,6 +221,9 @@ void collect_unknowns(struct loader *l)
 	VEC_EACH(stated, &l->stated_unknowns)
 		if (!stated->is_withdrawn || stated->is_repeated)
 			list_stated(l, stated);
+	VEC_EACH(service, &l->partial_services)
+		if (*service < m->nservices)
+			m->services[*service].may_lack_shards = true;
 	suspect_saved_plan(l);
 	vec_sort(&l->unknowns, by_service);
 	m->nunknowns = (uint32_t)l->unknowns.len;

@@ -15,7 +15,7 @@ struct other_value {
 struct stated_unknown {
 	/*
 	 * It must have `id`, `text` and `interpretation`, and can have `assumes`, `run`, `fix`,
-	 * `machines`, `pos`, and `location` or `pods`.
+	 * `group`, `machines`, `pos`, and `location` or `pods`.
 	 */
 	struct unknown unknown;
 	/* The name of the service that it is about, or NULL. INTERPRET_VALUE needs one. */
@@ -43,6 +43,14 @@ void collect_unknowns(struct loader *l);
 
 /* Adds the unknowns about domains called `unknown`, and about siblings that skip a level. */
 void add_unknown_locations(struct loader *l);
+/* Returns an unknown without texts about where some sorted domains of one level are. */
+struct unknown location_of_domains(struct model *m, const domain_id *domains, size_t n);
+
+/* ---- alike_domains.c ---- */
+
+/* Adds an unknown for each group of domains that may be one: see model/alike_names.h. */
+void add_alike_domains(struct loader *l);
+
 /* ---- network_doubts.c ---- */
 
 void add_network_doubts(struct loader *l);

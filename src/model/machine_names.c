@@ -84,10 +84,52 @@ static domain_id find_similar_name(const struct model *m, const char *name, size
 	return found;
 }
 
+/* Adds the only name that begins with these DNS labels, or else the labels themselves. */
+static void add_whole_name(struct strbuf *sb, const struct model *m, const char *labels, size_t len)
+{
+	const char *whole = NULL;
+	size_t n = 0;
+
+	VEC_EACH(id, &m->names->names) {
+		const char *name = str_text(m->strings, *id);
+
+		if (len && !ascii_ncasecmp(name, labels, len) && (!name[len] || name[len] == '.')) {
+			whole = name;
+			n++;
+		}
+	}
+	sb_addn(sb, n == 1 ? whole : labels, n == 1 ? strlen(whole) : len);
+}
+
+static void add_whole_names(struct strbuf *sb, const struct model *m, const char *path, size_t len)
+{
+	for (const char *end = path + len; path < end;) {
+		const char *slash = memchr(path, '/', (size_t)(end - path));
+
+		add_whole_name(sb, m, path, (size_t)((slash ? slash : end) - path));
+		sb_add(sb, slash ? "/" : "");
+		path = slash ? slash + 1 : end;
+	}
+}
+
+/* Finds a domain by the names that answers print for it: see model/labels.h. */
+static bool find_by_labels(const struct model *m, const char *path, place_id *ret)
+{
+	CLEANUP(sb_release) struct strbuf whole = {0};
+
+	if (strspn(path, "0123456789.:") == strlen(path)) /* the start of an address names nothing */
+		return false;
+	add_whole_names(&whole, m, path, strlen(path));
+	return place_resolve(m, sb_text(&whole), whole.len, ret, NULL, 0, NULL) == RESOLVE_OK;
+}
+
 bool model_find_other_name(const struct model *m, const char *name, place_id *ret)
 {
 	const char *scheme = strstr(name, "://");
 
+	if (!scheme && find_added_name(m, name, strlen(name)) == NO_DOMAIN &&
+	    find_by_labels(m, name, ret))
+		return true;
 	name = scheme ? scheme + 3 : name;
 	size_t len = strcspn(name, "/");
 	const char *colon = text_find_last_byte(name, ':', len);

@@ -7,6 +7,7 @@
 
 #include "base/bisect.h"
 #include "base/glob.h"
+#include "model/alike_names.h"
 #include "model/assumed_setting.h"
 #include "model/model.h"
 #include "model/names.h"
@@ -240,6 +241,15 @@ domain_id unknown_area(const struct model *m, const struct unknown *u, domain_id
 	return domain_known_around(m, above);
 }
 
+static bool has_alike_domain_in(const struct model *m, const struct unknown *u, domain_id machine,
+                                place_id p)
+{
+	ARRAY_EACH(other, u->machines, u->nmachines)
+		if (place_covers(m, p, *other) && domains_may_be_one(m, machine, *other))
+			return true;
+	return false;
+}
+
 bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id machine,
                        place_id p)
 {
@@ -250,6 +260,8 @@ bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id
 		return false;
 	if (u->location.level == LEVEL_SHARED)
 		return p >= m->ndomains;
+	if (u->location.has_alike_names)
+		return has_alike_domain_in(m, u, machine, p);
 	const domain_id area = unknown_area(m, u, machine);
 
 	if (u->location.is_skipped_level &&

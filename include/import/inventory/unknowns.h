@@ -25,7 +25,7 @@ struct unknown_form {
 	const char *id;      /* "pages"; the ID for --assume is then "netbox-pages" */
 	/*
 	 * What is true if the unknown turns out badly: INTERPRET_NONE for skipped input, or any
-	 * interpretation that a placement file can state. INTERPRET_LOCATION is about the last level.
+	 * interpretation that a placement file can state.
 	 */
 	enum interpretation interpretation;
 	const char *text;    /* what is unknown; completes "can't tell, because ..." */
@@ -40,6 +40,9 @@ struct unknown_form {
 	const char *code;
 	bool is_always_named; /* INTERPRET_NONE: `text` is what results about its services assume */
 	bool starts_down;     /* INTERPRET_STATE: the machines are more likely down than up */
+	/* INTERPRET_MORE: whole shards or machines are missing, but the listed locations are right */
+	bool lacks_only_rows;
+	bool is_about_shared; /* INTERPRET_LOCATION: it is about shared domains, not the last level */
 };
 
 /* Returns what differs from the exports if such an unknown turns out badly. */

@@ -226,6 +226,21 @@ static struct diag *report_unknown_text(struct inventory *inv, const struct foun
 	return finding;
 }
 
+/* Adds what settles an unknown to its finding, unless the message says so already. */
+static void add_settling_hint(struct inventory *inv, const struct found_unknown *u,
+                              struct diag *finding)
+{
+	const char *advice = u->run ? u->run : u->fix;
+
+	if (advice && strstr(finding->message, advice))
+		return;
+	if (advice)
+		diag_hint(inv->diags, finding, "%s%s", u->run ? "add the output of: " : "", advice);
+	else if (finding->severity == SEVERITY_WARNING && u->kind)
+		diag_hint(inv->diags, finding, "export it again, as 'faultline import --how %s' shows",
+		          u->kind->name);
+}
+
 static void report_unknown(struct inventory *inv, const struct found_unknown *u)
 {
 	const struct unknown_form *form = u->form;
@@ -236,12 +251,8 @@ static void report_unknown(struct inventory *inv, const struct found_unknown *u)
 		report_unknown_text(inv, u, code_of(form), form->message ? form->message : form->text);
 
 	finding->unknown = arena_strdup(&inv->diags->arena, u->id);
-	if (form->message) /* it has its own advice */
-		return;
-	if (u->run)
-		diag_hint(inv->diags, finding, "add the output of: %s", u->run);
-	else if (u->fix)
-		diag_hint(inv->diags, finding, "%s", u->fix);
+	if (!form->message || finding->severity == SEVERITY_WARNING)
+		add_settling_hint(inv, u, finding);
 }
 
 static void report_unknowns_and_notes(struct inventory *inv)

@@ -276,7 +276,7 @@ static const char *choose_machine_level_name(struct inventory *inv)
 			word = !word || !strcmp(word, m->word) ? m->word : "node";
 	}
 	for (size_t i = 0; word && i < inv->levels.len; i++)
-		if (inv->levels.at[i].machines &&
+		if ((inv->levels.at[i].machines || inv->levels.at[i].is_expected) &&
 		    (!strcmp(inv->levels.at[i].name, word) ||
 		     (!strcmp(word, "node") && !strcmp(inv->levels.at[i].name, "host"))))
 			return "member";
@@ -424,7 +424,7 @@ static void keep_used_levels(struct inventory *inv, const struct ordering *o)
 	uint32_t last = NOTHING;
 	VEC_EACH(at, &o->levels) {
 		struct found_level *level = &inv->levels.at[*at];
-		if (!level->machines)
+		if (!level->machines && !level->is_expected)
 			continue;
 		if (last != NOTHING && are_same_level(inv, last, *at)) {
 			renumbered.at[*at] = renumbered.at[last];
@@ -642,7 +642,7 @@ static void report_no_locations(const struct inventory *inv)
 
 /* ---- machines in 'unknown' ---- */
 
-static void report_partial_locations(const struct inventory *inv)
+static void report_partial_locations(struct inventory *inv)
 {
 	CLEANUP(sb_release) struct strbuf names = {0};
 	size_t n = 0;
@@ -654,6 +654,7 @@ static void report_partial_locations(const struct inventory *inv)
 			sb_addf(&names, "%s%s", n > 1 ? ", " : "", inv->machines.at[d->machine].name);
 	if (!n)
 		return;
+	withdraw_note(&(struct reader){.inv = inv}, MSG_LOCATION_PLACEHOLDER); /* this one says more */
 	if (n > 3)
 		sb_addf(&names, " and %zu more", n - 3);
 	struct diag *d = diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, (struct src_pos){0},

@@ -13,6 +13,7 @@
 #include "import/inventory/inventory_p.h"
 #include "import/reader_p.h"
 #include "import/text/natural_order_p.h"
+#include "import/text/placeholders_p.h"
 
 uint32_t inv_shared(struct reader *r, struct slice key, const char *kind, struct slice where)
 {
@@ -66,6 +67,34 @@ void copy_shared_links(struct inventory *inv, uint32_t machine, uint32_t host)
 
 /* ---- members ---- */
 
+/* Adds a machine whose shared domain has a placeholder for its name. It can be in any other. */
+static void suspect_shared_domain(struct inventory *inv, uint32_t machine, struct src_pos pos)
+{
+	static const struct unknown_form unnamed = {
+		.id = "shared",
+		.interpretation = INTERPRET_LOCATION,
+		.is_about_shared = true,
+		.code = NOTE_GUESSED,
+		.text = MSG_SHARED_PLACEHOLDER,
+		.fix = "replace the placeholder with its name, or remove it if there is none",
+	};
+	struct found_unknown *u = add_unknown(inv,
+	                                      (struct found_unknown){.form = &unnamed, .pos = pos});
+
+	vec_push(&u->machines, machine);
+}
+
+static void add_shared_member(struct inventory *inv, const struct shared_link *link,
+                              uint32_t domain, bool has_other_feed)
+{
+	struct found_shared *s = &inv->shared.at[link->shared];
+
+	if (is_placeholder(slice_of(s->name)))
+		suspect_shared_domain(inv, inv->domains.at[domain].machine, s->pos);
+	else if (!has_other_feed || !link->feeds)
+		vec_push(&s->members, domain);
+}
+
 static void add_shared_members(struct inventory *inv)
 {
 	for (size_t d = 0; d < inv->domains.len; d++) {
@@ -80,9 +109,7 @@ static void add_shared_members(struct inventory *inv)
 		if (twice)
 			count_note_at(inv, m->pos, NOTE_SKIPPED, MSG_SEVERAL_POWER_PANELS);
 		for (uint32_t t = m->shared_links; t != NOTHING; t = inv->work->shared_links.at[t].next)
-			if (!twice || !inv->work->shared_links.at[t].feeds)
-				vec_push(&inv->shared.at[inv->work->shared_links.at[t].shared].members,
-				         (uint32_t)d);
+			add_shared_member(inv, &inv->work->shared_links.at[t], (uint32_t)d, twice);
 	}
 }
 

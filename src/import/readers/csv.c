@@ -19,6 +19,7 @@
 #include "import/reader_p.h"
 #include "import/text/csv_p.h"
 #include "import/text/lines_p.h"
+#include "import/text/placeholders_p.h"
 #include "import/text_table_p.h"
 
 static const char separators[] = ",;\t|";
@@ -82,6 +83,22 @@ static struct slice fixed_cell(const struct table_of *t, enum fixed_column colum
 	return csv_cell(&t->csv, t->fixed[column]);
 }
 
+/* Returns a cell, or an empty one for a placeholder. */
+static struct slice known_value(struct slice cell)
+{
+	return is_placeholder(cell) ? (struct slice){cell.at, 0} : cell;
+}
+
+/* The same for a machine. Placements have a meaning for the names "unknown" and "unassigned". */
+static struct slice known_machine(struct slice cell)
+{
+	const struct slice name = slice_after_last(cell, '/');
+
+	if (slice_is_any(name, "unknown|unassigned"))
+		return cell;
+	return is_placeholder(name) ? (struct slice){cell.at, 0} : known_value(cell);
+}
+
 /* ---- the values of a column ---- */
 
 #define MAX_COMPARED_CELLS ((size_t)1 << 22) /* cells to compare */
@@ -108,7 +125,7 @@ static size_t read_values(struct table_of *t)
 		if (rows.cells.len != width)
 			continue;
 		VEC_EACH(cell, &rows.cells)
-			vec_push(&t->values, cell->len ? slice_hash(*cell) | 1 : 0);
+			vec_push(&t->values, known_value(*cell).len ? slice_hash(*cell) | 1 : 0);
 		t->rows++;
 	}
 	return t->rows;
@@ -152,7 +169,9 @@ static bool is_true_in_all_rows(const struct table_of *t, size_t a, size_t b,
 	CLEANUP(csv_release) struct csv rows = rows_below(t, &arena);
 
 	while (csv_next(&rows)) {
-		struct slice x = csv_cell(&rows, a), y = csv_cell(&rows, b);
+		struct slice x = known_value(csv_cell(&rows, a)), y = csv_cell(&rows, b);
+		if (!has_template_variable(y)) /* it can stand for any name */
+			y = known_value(y);
 		if (rows.cells.len == t->columns.len && x.len && y.len &&
 		    !test(arena_strndup(&arena, x.at, x.len), arena_strndup(&arena, y.at, y.len)))
 			return false;
@@ -449,6 +468,7 @@ static void match_own_levels(struct table_of *t, bool by_meaning)
 		t->columns.at[i].level = level;
 		t->columns.at[i].number = inv_exact_level(t->r, level);
 		t->r->inv->levels.at[t->columns.at[i].number].set_by_user = true;
+		t->r->inv->levels.at[t->columns.at[i].number].is_expected = true;
 	}
 }
 
@@ -501,7 +521,7 @@ static enum table_state read_state(struct slice cell)
 	first = (struct slice){state.at, 0};
 	while (first.len < state.len && ascii_is_letter(state.at[first.len]))
 		first.len++;
-	if (!cell.len || slice_is_any(cell, "-|?|n/a|N/A"))
+	if (!cell.len || slice_is_any(cell, "-|?|n/a|N/A|\\N"))
 		return STATE_EMPTY;
 	if (first.len < 2 && state.len > 1) /* a number, or a name such as "n17" */
 		return STATE_OTHER;
@@ -855,7 +875,8 @@ static void add_path_labels(struct table_of *t, uint32_t machine, struct slice p
 
 	if (slice_begins(path, "/"))
 		path = slice_from(path, 1);
-	if (!path.len)
+	if (!path.len || slice_is_like(path, "n/a") ||
+	    (!slice_count(path, '/') && is_placeholder(path)))
 		return;
 	size_t parts = slice_count(path, '/') + 1;
 	if (parts >= MAX_LEVELS) {
@@ -897,7 +918,9 @@ static uint32_t read_machine(struct table_of *t)
 	struct slice node = csv_cell(&t->csv, t->machine), shared = fixed_cell(t, SHARED), one;
 	uint64_t number;
 
-	if (!node.len)
+	if (node.len && !known_machine(node).len && t->fixed[GROUP] == SIZE_MAX)
+		count_note(t->r, node, NOTE_SKIPPED, MSG_MACHINE_PLACEHOLDER);
+	if (!known_machine(node).len)
 		return NOTHING;
 	uint32_t machine = inv_machine(t->r, node, node);
 	inv_set_flags(t->r, machine, FOUND_IN_LIST | FOUND_CAN_HOST);
@@ -905,7 +928,8 @@ static uint32_t read_machine(struct table_of *t)
 		struct slice cell = csv_cell(&t->csv, i);
 		if (t->columns.at[i].number != NOTHING)
 			inv_add_label(t->r, machine, t->columns.at[i].number, cell);
-		else if (t->columns.at[i].use == COLUMN_ALIAS && slice_cut(&cell, '/', &one) &&
+		else if (t->columns.at[i].use == COLUMN_ALIAS && !is_placeholder(cell) &&
+		         slice_cut(&cell, '/', &one) &&
 		         !slice_uint(one, &number)) /* "10.0.0.11/24"; a number could identify anything */
 			inv_add_alias(t->r, machine, one);
 	}
@@ -919,8 +943,9 @@ static uint32_t read_machine(struct table_of *t)
 		if (one.len)
 			inv_link_shared(t->r, machine, inv_shared(t->r, one, NULL, one), false);
 	}
-	double capacity = read_disk_size(t->r, fixed_cell(t, CAPACITY), false);
-	inv_set_disk(t->r, machine, capacity, read_disk_size(t->r, fixed_cell(t, USED), false));
+	double capacity = read_disk_size(t->r, known_value(fixed_cell(t, CAPACITY)), false);
+	inv_set_disk(t->r, machine, capacity,
+	             read_disk_size(t->r, known_value(fixed_cell(t, USED)), false));
 	return machine;
 }
 
@@ -965,10 +990,13 @@ static void add_row_replica(struct table_of *t, uint32_t shard, uint32_t machine
 	inv_set_instance(t->r, rank);
 	if (usual)
 		inv_mark_usual_role(t->r);
+	if (role == ROLE_VOTER && !leads && !order.len)
+		inv_mark_unordered(t->r);
 }
 
 /* Adds the replicas in "n1|n2|n3". A machine that one list names twice has two of them. */
-static void add_listed_replicas(struct reader *r, uint32_t shard, struct slice list)
+static void add_listed_replicas(struct reader *r, uint32_t shard, struct slice name,
+                                struct slice list)
 {
 	CLEANUP(table_release) struct table named = {0};
 	struct slice one;
@@ -979,6 +1007,10 @@ static void add_listed_replicas(struct reader *r, uint32_t shard, struct slice l
 		one = slice_trim(one);
 		if (!one.len)
 			continue;
+		if (!known_machine(one).len) {
+			report_error(r, one, MSG_CSV_REPLICA_WITHOUT_MACHINE, SLICE_ARGS(name));
+			continue;
+		}
 		const uint32_t machine = inv_machine(r, slice_after_last(one, '/'), one);
 
 		inv_add_replica(r, shard, machine, ROLE_VOTER, rank);
@@ -995,13 +1027,16 @@ static void add_listed_replicas(struct reader *r, uint32_t shard, struct slice l
 static void read_table_row(struct table_of *t)
 {
 	uint32_t machine = read_machine(t);
-	struct slice name = fixed_cell(t, GROUP), full = name, domain = fixed_cell(t, DOMAIN),
-				 group = fixed_cell(t, SERVICE), system = fixed_cell(t, SYSTEM);
+	struct slice name = fixed_cell(t, GROUP), full = name,
+				 domain = known_machine(fixed_cell(t, DOMAIN)), group = fixed_cell(t, SERVICE),
+				 system = fixed_cell(t, SYSTEM);
 	uint64_t number;
 
 	if (!name.len)
 		return;
 	uint32_t service = inv_service(t->r, group, name);
+	t->r->inv->services.at[service].is_of_table = true;
+	t->r->inv->services.at[service].is_unnamed = !group.len;
 	if (system.len)
 		t->r->inv->services.at[service].system = inv_copy_text(t->r, system);
 	for (size_t i = 0; i < t->columns.len; i++)
@@ -1011,7 +1046,7 @@ static void read_table_row(struct table_of *t)
 		full = inv_printf(t->r, "%.*s-%.*s", SLICE_ARGS(group), SLICE_ARGS(name));
 	uint32_t shard = inv_shard(t->r, service, full, name);
 	if (t->fixed[REPLICAS] != SIZE_MAX) {
-		add_listed_replicas(t->r, shard, fixed_cell(t, REPLICAS));
+		add_listed_replicas(t->r, shard, name, fixed_cell(t, REPLICAS));
 		return;
 	}
 	if (domain.len)

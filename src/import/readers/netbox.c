@@ -218,17 +218,18 @@ static void finish_devices(struct devices *devices)
 
 /* ---- pages of the API ---- */
 
-#define PAGES_FORM(name) \
+#define PAGES_FORM(name, is_of_machines) \
 	{ \
-		.id = (name), .interpretation = INTERPRET_MORE, \
+		.id = (name), .interpretation = INTERPRET_MORE, .lacks_only_rows = (is_of_machines), \
 		.text = "{file} has only some pages of its list", \
 		.fix = \
 			"import all pages together: 'faultline import --how netbox' has a loop that gets them", \
 		.message = \
 			"this is one page of the list: 'next' has the address of the following one; import all pages together", \
 	}
-static const struct unknown_form device_pages = PAGES_FORM("devices"),
-                                 site_pages = PAGES_FORM("sites"), feed_pages = PAGES_FORM("feeds");
+static const struct unknown_form device_pages = PAGES_FORM("devices", true),
+								 site_pages = PAGES_FORM("sites", false),
+								 feed_pages = PAGES_FORM("feeds", false);
 
 struct page_rows { void (*read)(struct jr *j, void *target); void *target; uint64_t n; };
 

@@ -21,7 +21,7 @@
       b: {system: stateless, replicas: [h3], apart_from: {a: rack}}
       c: {system: stateless, replicas: [h1, h4], anti_affinity: rack}
   steps:
-    - {run: check FILE --fail-on=warning, exit: 1, text: [the rule is broken, "1 warning .2 of 3 requirements are in doubt"]}
+    - {run: check FILE --fail-on=warning, exit: 1, text: [the rule is broken, "2 of 3 requirements are in doubt .a and b.; 1 warning"]}
 
 - name: guessed-levels-decide-a-yes
   why: RDS fails over between zones by itself, but not between regions.
