@@ -9,6 +9,7 @@
 struct affected_options {
 	const char *baseline; /* overrides the baseline in the settings; or NULL */
 	bool has_manifests;   /* manifests count even if no nodes are set for them */
+	bool has_excluded;    /* excluded files count if their settings have changed */
 	bool follows_commit;  /* in a plain git hook, the commit's other changes count, too */
 	/* "check" or "diff". For the first, a change of the hook affects all placements that it admits */
 	const char *command;

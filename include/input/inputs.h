@@ -25,7 +25,12 @@ struct inputs {
 	VEC(struct input) all; /* without duplicates */
 	struct table seen;     /* index in `all`, by device and inode */
 	size_t found;          /* number of files in directories, with duplicates */
-	word_list json_files;  /* found in directories, where only YAML is checked */
+	bool ignores_errors;   /* set by the caller: a directory that can't be read is left out */
+	/* what the search of directories has left out */
+	word_list other_files; /* named like exports or JSON */
+	word_list hidden;      /* YAML files and directories, except for git's own */
+	word_list outside_links, linked_directories;
+	word_list empty_directories; /* the named ones without any YAML file */
 };
 
 /*
@@ -34,6 +39,8 @@ struct inputs {
  * without one the directory. Returns an exit status, after a message if there was an error.
  */
 int inputs_add(struct inputs *in, const char *word);
+/* Prints a note for each link to the outside, and for each named directory without YAML files. */
+void inputs_note_skipped(struct inputs *in);
 /*
  * Combines the exports named by the user into one input, because they describe one cluster. It
  * takes the place of the first one.

@@ -345,7 +345,10 @@ static bool is_affected(struct affected_search *s, const char *path)
 	const struct settings_file *nearest = visit_folder_of(s, path)->nearest, *who;
 	const char *why;
 
-	if (settings_exclude(nearest, path, &who) || !input_file_read(&source, path, &why))
+	if (settings_exclude(nearest, path, &who) &&
+	    !(s->set->has_excluded && has_changed_settings(s, path)))
+		return false;
+	if (!input_file_read(&source, path, &why))
 		return false;
 	const bool is_due = has_changed_settings(s, path) || has_changed_baseline(s, nearest) ||
 	                    (s->has_unnamed_changes && is_changed(s, path));
@@ -381,6 +384,7 @@ static void search_directories(const struct affected_search *s, word_list *ret)
 	CLEANUP(inputs_release) struct inputs found = {0};
 
 	inputs_add(&found, s->repository.top);
+	inputs_note_skipped(&found);
 	VEC_EACH(input, &found.all)
 		vec_push(ret, arena_strdup(s->arena, input->path));
 }

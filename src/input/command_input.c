@@ -141,9 +141,8 @@ int command_input_open(struct command_input *s, const struct input_request *in,
 {
 	struct read_error unread;
 
-	if (!files->n)
-		return command_input_open_embedded(s, in, &embedded_example);
-	if (files->n == 1 && !strcmp(*files->paths, embedded_demo.name)) /* as the explorer copies it */
+	/* the explorer copies commands that name the demo */
+	if (!files->n || (files->n == 1 && !strcmp(*files->paths, embedded_demo.name)))
 		return command_input_open_embedded(s, in, &embedded_demo);
 	if (files->n == 1 && !strcmp(*files->paths, embedded_shop.name))
 		return command_input_open_embedded(s, in, &embedded_shop);

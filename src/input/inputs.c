@@ -11,6 +11,7 @@
 #include "base/path.h"
 #include "base/repository.h"
 #include "base/shell_words.h"
+#include "base/text.h"
 #include "import/setting_output.h"
 #include "input/file_arguments.h"
 #include "io/error_messages.h"
@@ -19,9 +20,14 @@
 #include "loader/loader.h"
 #include "model/model.h"
 
-static int not_hidden(const struct dirent *entry)
+static int is_searched(const struct dirent *entry)
 {
-	return entry->d_name[0] != '.';
+	return !text_is_any_of(entry->d_name, ".", "..", ".git");
+}
+
+static bool is_yaml_name(const char *name)
+{
+	return fnmatch("*.yaml", name, 0) == 0 || fnmatch("*.yml", name, 0) == 0;
 }
 
 static int compare_names(const struct dirent **a, const struct dirent **b)
@@ -55,23 +61,35 @@ static void add_input(struct inputs *in, struct input input)
 
 static int add_directory(struct inputs *in, const char *dir, const char *root);
 
+static int add_subdirectory(struct inputs *in, const char *path, bool is_link, const char *root)
+{
+	if (!is_link)
+		return add_directory(in, path, root);
+	vec_push(&in->linked_directories, path);
+	return EXIT_OK;
+}
+
 static int add_entry(struct inputs *in, const char *dir, const char *name, const char *root)
 {
 	const char *slash = dir[strlen(dir) - 1] == '/' ? "" : "/";
 	char *path = arena_printf(&in->arena, "%s%s%s", dir, slash, name);
-	bool is_yaml = fnmatch("*.yaml", name, 0) == 0 || fnmatch("*.yml", name, 0) == 0;
 	struct stat st;
-	bool is_link = lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+	const mode_t type = lstat(path, &st) == 0 ? st.st_mode & S_IFMT : 0;
 
-	if (input_file_has_type(path, S_IFDIR))
-		return is_link ? EXIT_OK : add_directory(in, path, root);
-	if (!is_link && fnmatch("*.json", name, 0) == 0 && input_file_has_type(path, S_IFREG))
-		vec_push(&in->json_files, path);
-	if (!is_yaml || input_file_is_pipe(path)) /* reading it could block forever */
+	if (*name == '.') {
+		if (type == S_IFDIR || (type == S_IFREG && is_yaml_name(name)))
+			vec_push(&in->hidden, path);
 		return EXIT_OK;
-	if (is_link && path_leads_outside(path, root))
-		print_note("skipped '%s': it is a link that leads outside the repository or directory; "
-		           "name it to check it", path);
+	}
+	if (input_file_has_type(path, S_IFDIR))
+		return add_subdirectory(in, path, type == S_IFLNK, root);
+	if (type == S_IFREG && !is_yaml_name(name) &&
+	    (argument_looks_like_file(name) || fnmatch("*.json", name, 0) == 0))
+		vec_push(&in->other_files, path);
+	if (!is_yaml_name(name) || input_file_is_pipe(path)) /* reading it could block forever */
+		return EXIT_OK;
+	if (type == S_IFLNK && path_leads_outside(path, root))
+		vec_push(&in->outside_links, path);
 	else
 		add_input(in, (struct input){.path = path});
 	in->found++;
@@ -82,12 +100,12 @@ static int add_entry(struct inputs *in, const char *dir, const char *name, const
 static int add_directory(struct inputs *in, const char *dir, const char *root)
 {
 	struct dirent **entries;
-	int n = scandir(dir, &entries, not_hidden, compare_names), status = EXIT_OK;
+	int n = scandir(dir, &entries, is_searched, compare_names), status = EXIT_OK;
 
 	if (n < 0)
 		check_memory();
 	if (n < 0)
-		return report_read_error(dir, strerror(errno));
+		return in->ignores_errors ? EXIT_OK : report_read_error(dir, strerror(errno));
 	for (int i = 0; i < n; i++) {
 		status = worse_status(status, add_entry(in, dir, entries[i]->d_name, root));
 		free(entries[i]);
@@ -107,7 +125,7 @@ static bool has_exports(struct inputs *in, const char *dir)
 		const char *path = arena_printf(&in->arena, "%s/%s", dir, entry->d_name);
 		struct stat st;
 
-		has = not_hidden(entry) && argument_looks_like_file(entry->d_name) &&
+		has = *entry->d_name != '.' && argument_looks_like_file(entry->d_name) &&
 		      lstat(path, &st) == 0 && S_ISREG(st.st_mode) && argument_is_export(path);
 	}
 	if (folder)
@@ -141,8 +159,18 @@ int inputs_add(struct inputs *in, const char *word)
 	CLEANUP(free_pointer) char *repository = repository_above(real);
 	int status = add_directory(in, word, repository ? repository : real);
 	if (status == EXIT_OK && in->found == before)
-		note_no_placements(in, word);
+		vec_push(&in->empty_directories, word);
 	return status;
+}
+
+void inputs_note_skipped(struct inputs *in)
+{
+	VEC_EACH(path, &in->outside_links)
+		print_note("skipped '%s': it is a link that leads outside the repository or directory; "
+		           "name it to check it",
+		           *path);
+	VEC_EACH(path, &in->empty_directories)
+		note_no_placements(in, *path);
 }
 
 static bool is_setting_file(const struct input *input)
@@ -211,7 +239,8 @@ struct input *inputs_find(const struct inputs *in, const char *path)
 
 void inputs_release(struct inputs *in)
 {
-	vec_free(&in->json_files);
+	free_all(in->other_files.at, in->hidden.at, in->outside_links.at, in->linked_directories.at,
+	         in->empty_directories.at);
 	for (size_t i = 0; i < in->all.len; i++)
 		free_all(in->all.at[i].more.at, in->all.at[i].settings.at);
 	vec_free(&in->all);

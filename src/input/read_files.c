@@ -35,7 +35,11 @@ bool files_read_one(const struct input_request *in, const char *path, struct sou
 	ret_error->path = path;
 	if (!input_file_read(ret, path, &ret_error->why))
 		return false;
-	ret->name = display_name(in, ret->name);
+	const char *name = display_name(in, ret->name);
+
+	if (name != ret->name)
+		ret->stamp = 0; /* a command's output: no file has this name */
+	ret->name = name;
 	return true;
 }
 
@@ -139,7 +143,8 @@ static int read_manifests(const struct input_request *in, const struct files *fi
 		if (!files_read_one(in, files->paths[n], &sources[n], ret_error))
 			status = EXIT_IO;
 	if (status == EXIT_OK)
-		status = manifest_nodes_place(in, NULL, true, sources, n, ret, ret_imported, ret_error);
+		status = manifest_nodes_place(in, &(struct manifest_version){.is_named = true}, sources, n,
+		                              ret, ret_imported, ret_error);
 	else
 		for (size_t i = 1; i + 1 < n; i++)
 			source_release(&sources[i]);

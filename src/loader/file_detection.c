@@ -200,9 +200,18 @@ uint32_t find_version_line(const struct source *source)
 	return 0;
 }
 
+/* Such a file can't be read, but a hook must say so, and not skip it. */
+static bool has_key_in_unmarked_utf16(const struct source *source)
+{
+	static const char key[] = "f\0a\0u\0l\0t\0l\0i\0n\0e\0:";
+
+	return source->len > 1 && !(source->text[0] && source->text[1]) &&
+	       memmem(source->text, source->len, key, sizeof(key) - 1);
+}
+
 bool load_is_placement_file(const struct source *source)
 {
-	return has_key(source) || find_version_line(source);
+	return has_key(source) || find_version_line(source) || has_key_in_unmarked_utf16(source);
 }
 
 bool load_may_include(const struct source *source)

@@ -152,10 +152,10 @@ static bool can_lose_more(const struct check *c, uint32_t service,
                           const struct survive_requirement *failures,
                           const struct loss_limit *limit)
 {
-	duration lost;
+	struct survive_requirement limited = *failures;
 
-	return !analysis_longest_time(c->a, service, failures, true, &lost) ||
-	       time_exceeds(lost, &limit->most);
+	limited.rpo = limit->most;
+	return !analysis_meets_limit(c->a, service, &limited, true, NULL);
 }
 
 /*

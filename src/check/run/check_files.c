@@ -6,6 +6,7 @@
 #include "check/run/baseline_p.h"
 #include "check/run/check_run_p.h"
 #include "check/run/manifest_inputs_p.h"
+#include "check/run/nothing_checked_p.h"
 #include "check/run/pipeline_p.h"
 #include "check/run/show_settings_p.h"
 #include "check/run/stages_p.h"
@@ -129,6 +130,7 @@ static void check_input(struct check_run *c, struct input *input)
 	/* results that are there are reported after the time limit, too */
 	if (c->nchecked && work_read_clock(&c->task.work_limit) && !has_result)
 		return;
+	c->has_checked |= is_named_by_user(c, input);
 	c->has_kustomization |= is_kustomization(input) && is_named_by_user(c, input);
 	c->nearest = settings_of_input(c, c->in->live.outputs_directory ? "-" : input->path);
 	find_baseline(c);
@@ -159,12 +161,17 @@ static int check_all_inputs(struct check_run *c)
 			check_input(c, &c->inputs->all.at[c->nchecked]);
 	if (status == EXIT_OK)
 		report_other_manifests(c);
+	const bool has_said_why = report_if_nothing_checked(c);
+
+	if (!has_said_why)
+		inputs_note_skipped(c->inputs);
 	c->fails_in_files = findings_have_failed(&c->findings);
 	finish_baselines(c);
 	c->findings.was_stopped = work_ended(&c->task.work_limit);
 	status = findings_end(&c->findings);
 	if (!c->in->output.quiet) {
-		print_unchecked(c);
+		if (!has_said_why)
+			print_unchecked(c);
 		print_baseline_advice(c);
 	}
 	return status;
@@ -205,8 +212,10 @@ static int check_for_hook(struct check_run *c)
 	return status;
 }
 
-static void print_refusal(const struct check_run *c)
+/* Says how to go on after a refusal, or after a pass that has left the baseline outdated. */
+static void print_next_steps(const struct check_run *c, bool has_passed)
 {
+	const bool has_stale_baseline = has_passed ? c->has_stale_entry : c->fails_by_stale_entry;
 	/* whoever is about to commit a new finding should fix it, or accept it with a reason */
 	const bool baseline_helps = !c->may_have_regression && !c->has_invalid_file &&
 	                            !c->set->new_only && !c->set->write_baseline;
@@ -219,8 +228,8 @@ static void print_refusal(const struct check_run *c)
 		.warning = c->failing_warning,
 		.has_error = c->has_failing_error,
 		.has_invalid_file = c->has_invalid_file,
-		.has_stale_baseline = c->fails_by_stale_entry,
-		.is_only_stale = c->fails_by_stale_entry && !c->fails_in_files,
+		.has_stale_baseline = has_stale_baseline,
+		.is_only_stale = has_stale_baseline && !c->fails_in_files,
 	};
 
 	hook_refusal_print(c->in, &refusal);
@@ -241,6 +250,7 @@ static int show_settings_of_inputs(struct check_run *c, const shown_options *opt
 		.format = find_format_settings(c, c->inputs),
 	};
 
+	inputs_note_skipped(c->inputs);
 	return worse_status(status, show_settings(&shown, c->inputs));
 }
 
@@ -261,13 +271,13 @@ int check_files_run(const struct input_request *in, const struct check_options *
 	else if (status == EXIT_OK)
 		status = is_run_by_hook(&c) ? check_for_hook(&c) : check_all_inputs(&c);
 	status = long_task_end(&c.task, status);
-	if (status == EXIT_FINDINGS && is_run_by_hook(&c))
-		print_refusal(&c);
+	if (is_run_by_hook(&c) && (status == EXIT_FINDINGS || (status == EXIT_OK && c.has_stale_entry)))
+		print_next_steps(&c, status == EXIT_OK);
 	journal_close(c.findings.journal);
 	release_baselines(&c);
 	manifest_check_end(&c.manifests);
 	selection_release(&c.selection);
-	free_all(c.outputs.at, c.skipped_manifests.at, c.unchecked.at);
+	free_all(c.outputs.at, c.skipped_manifests.at, c.unseen_workloads.at, c.unchecked.at);
 	affected_files_release(&c.affected);
 	root_files_release(&c.roots);
 	git_text_filter_release(&c.old_placements);

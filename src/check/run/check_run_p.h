@@ -34,14 +34,17 @@ struct check_run {
 	/* what a hook lists as not checked; `why` is the kind of file, such as "Helm templates" */
 	VEC(struct unchecked_file) unchecked;
 	size_t ninputs, nchecked;
+	bool has_checked; /* a placement, a workload or a file that a person has named */
 	bool is_alone; /* a person checks a single file */
 	word_list skipped_manifests; /* paths of manifests that were skipped for lack of nodes */
+	word_list unseen_workloads;  /* paths of manifests with a resource that is not checked */
 	bool skipped_templates; /* Helm templates were skipped */
 	bool checked_manifests, has_kustomization;
 	bool skipped_load; /* --load went unchecked for a service without `survive` */
 	bool fails_by_edits;      /* in a hook: a file fails only by findings that the change adds */
 	bool may_have_regression; /* in a hook: some finding that fails isn't known to be older */
 	bool has_invalid_file; /* no baseline can make the run pass */
+	bool has_stale_entry;
 	bool fails_in_files, fails_by_stale_entry; /* a finding of an input fails the run; FL450 does */
 	bool has_failing_error;
 	const char *failing_warning;               /* the code of a warning that fails it, or NULL */

@@ -28,14 +28,31 @@ static bool has_top_key(const struct source *source, const char *key)
 	return false;
 }
 
+static bool has_services_and_topology(const struct source *source)
+{
+	return has_top_key(source, "services:") &&
+	       (has_top_key(source, "topology:") || has_top_key(source, "levels:"));
+}
+
+/* A Compose file has `services`, too, but they have images. */
+static bool has_replicated_services(const struct source *source)
+{
+	return has_top_key(source, "services:") && !strstr(source->text, "image:") &&
+	       (strstr(source->text, "replicas") || strstr(source->text, "system:"));
+}
+
+bool looks_like_placement(const struct source *source)
+{
+	return has_services_and_topology(source) || has_replicated_services(source);
+}
+
 /* Asks git only about files that have some key of a placement. */
 static bool has_lost_its_key(struct check_run *c, const char *path, const struct source *source)
 {
 	CLEANUP(git_file_release) struct git_file file = {0};
 	CLEANUP(source_release) struct source before = {0};
 
-	if (has_top_key(source, "services:") &&
-	    (has_top_key(source, "topology:") || has_top_key(source, "levels:")))
+	if (has_services_and_topology(source))
 		return true;
 	if (!source->text || !(strstr(source->text, "services") || has_top_key(source, "include:") ||
 	                       has_top_key(source, "from:")))
@@ -47,12 +64,9 @@ static bool has_lost_its_key(struct check_run *c, const char *path, const struct
 	return load_is_placement_file(&before);
 }
 
-/* A Compose file has `services`, too, but they have images. */
 static bool looks_like_team_file(struct check_run *c, const char *path, const struct source *source)
 {
-	return has_top_key(source, "services:") && !strstr(source->text, "image:") &&
-	       (strstr(source->text, "replicas") || strstr(source->text, "system:")) &&
-	       root_files_include_neighbor(&c->roots, path);
+	return has_replicated_services(source) && root_files_include_neighbor(&c->roots, path);
 }
 
 void note_skipped_file(struct check_run *c, const char *path, const struct source *source)
@@ -92,7 +106,7 @@ static void note_skipped_manifests(const word_list *paths, const char *advice)
 static bool is_skipped_manifest(struct check_run *c, const char *path)
 {
 	c->nearest = settings_of_input(c, path);
-	return wants_manifests(c) && !is_excluded(c, path) &&
+	return !fnmatch("*.json", path, 0) && wants_manifests(c) && !is_excluded(c, path) &&
 	       !manifest_check_find(&c->manifests, path) && argument_is_manifest(path, false);
 }
 
@@ -101,7 +115,7 @@ static void note_json_manifests(struct check_run *c)
 {
 	CLEANUP(vec_release) word_list skipped = {0};
 
-	VEC_EACH(path, &c->inputs->json_files)
+	VEC_EACH(path, &c->inputs->other_files)
 		if (is_skipped_manifest(c, *path))
 			vec_push(&skipped, *path);
 	note_skipped_manifests(&skipped, "to check JSON files, name them");
@@ -109,7 +123,7 @@ static void note_json_manifests(struct check_run *c)
 
 static void print_advice(struct check_run *c)
 {
-	note_skipped_manifests(&c->skipped_manifests, "to check them, add --nodes 3x3, or "
+	note_skipped_manifests(&c->skipped_manifests, "to check them, add --kubernetes, or "
 	                                              "'nodes: 3x3' in " SETTINGS_NAME);
 	note_json_manifests(c);
 	if (c->skipped_templates)
@@ -134,7 +148,7 @@ static void note_committed_json(struct check_run *c)
 		if (is_skipped_manifest(c, name))
 			note_unchecked_file(c, name, "JSON manifests");
 	}
-	VEC_EACH(path, &c->inputs->json_files)
+	VEC_EACH(path, &c->inputs->other_files)
 		if (is_skipped_manifest(c, *path))
 			note_unchecked_file(c, *path, "JSON manifests");
 }

@@ -100,24 +100,32 @@
   fixture: check-empty-directory
   steps:
     - run: check nothing
-      exit: 0
+      exit: 1
       stdout: |
-        no files checked
-      stderr: |
-        faultline: no *.yaml or *.yml files in 'nothing'
+        nothing: error[FL017] nothing was checked: no placement or workload was found
+          = fix: check the path; if it may have no placements, add --if-ours
+
+          more:  faultline explain FL017
+
+        failed: no files checked
+      stderr: ""
     - run: check --format json nothing
-      exit: 0
+      exit: 1
       stdout: |
-        {"faultline": 1, "files": [], "summary": {"errors": 0, "warnings": 0, "notes": 0}}
-      stderr: |
-        faultline: no *.yaml or *.yml files in 'nothing'
+        {"faultline": 1, "files": [
+          {"file": "nothing", "diagnostics": [
+            {"code": "FL017", "severity": "error", "message": "nothing was checked: no placement or workload was found", "hint": "check the path; if it may have no placements, add --if-ours"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+      stderr: ""
     # exports are checked only if they are named
     - run: check ../exports-with-all-up
-      exit: 0
+      exit: 1
       stdout: |
-        no files checked
-      stderr: |
-        faultline: no *.yaml or *.yml files in '../exports-with-all-up'; to check the exports in it, name them: faultline check ../exports-with-all-up/*
+        ../exports-with-all-up: error[FL017] nothing was checked: exports must be named
+          = note: exports: ../exports-with-all-up/brokers.txt and ../exports-with-all-up/topics.txt
+          = fix: name the exports of one cluster: faultline check ../exports-with-all-up/brokers.txt ../exports-with-all-up/topics.txt
+
+        failed: no files checked
+      stderr: ""
 
 - name: check-foreign-by-hand
   fixture: check-foreign-by-hand
@@ -416,7 +424,7 @@
             {"ruleId": "FL302", "ruleIndex": 5, "level": "error", "message": {"text": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nwould need: a faster failover for db\nor: to accept the risk, set 'rto: 2s' for db"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 10, "endLine": 7, "endColumn": 12}}}], "partialFingerprints": {"faultlineFinding/v1": "0de00306e29431da10eb5e78c2d2942c4330f297b38e9aa5a0c891067aefd1df"}, "properties": {"service": "db", "group": "db", "domains": ["/us-east-1/us-east-1a/n1"]}},
             {"ruleId": "FL413", "ruleIndex": 6, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
-              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 35, "endLine": 7, "endColumn": 59}}}], "partialFingerprints": {"faultlineFinding/v1": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5"}}], "tool": {"driver": {"name": "faultline", "version": "0.13.0", "semanticVersion": "0.13.0", "rules": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 35, "endLine": 7, "endColumn": 59}}}], "partialFingerprints": {"faultlineFinding/v1": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5"}}], "tool": {"driver": {"name": "faultline", "version": "0.14.0", "semanticVersion": "0.14.0", "rules": [
               {"id": "FL406", "name": "LevelWithSingleDomain", "shortDescription": {"text": "a level with a single domain"}, "fullDescription": {"text": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one."}, "help": {"text": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one.\n\nFor example:\n\ntopology:\n  us-east-1: …   # the only region\nservices:\n  orders: {survive: [region], …}\n\nWhat to do: If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add another domain at this level.", "markdown": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one.\n\nFor example:\n\n```yaml\ntopology:\n  us-east-1: …   # the only region\nservices:\n  orders: {survive: [region], …}\n```\n\nWhat to do: If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add another domain at this level."}, "helpUri": "https://example.org/docs/reference/codes.md#fl406", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
               {"id": "FL501", "name": "CustomRuleMatched", "shortDescription": {"text": "a custom rule matched"}, "fullDescription": {"text": "A query under 'rules' returned a row. The finding starts with the rule's name, and has the rule's severity. See docs/sql.md#custom-rules."}, "help": {"text": "A query under 'rules' returned a row. The finding starts with the rule's name, and has the rule's severity. See docs/sql.md#custom-rules.\n\nFor example:\n\nrules:\n  no-leader-in-b:\n    sql: \"SELECT grp, az FROM replicas WHERE leader AND az = '/us/b'\"\n    message: \"it leads from {az}\"\n\nWhat to do: Follow the message, which the rule's author wrote.", "markdown": "A query under 'rules' returned a row. The finding starts with the rule's name, and has the rule's severity. See docs/sql.md#custom-rules.\n\nFor example:\n\n```yaml\nrules:\n  no-leader-in-b:\n    sql: \"SELECT grp, az FROM replicas WHERE leader AND az = '/us/b'\"\n    message: \"it leads from {az}\"\n```\n\nWhat to do: Follow the message, which the rule's author wrote."}, "helpUri": "https://example.org/docs/reference/codes.md#fl501", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["own-rules"]}},
               {"id": "FL201", "name": "ServiceDoesNotSurviveRequiredFailure", "shortDescription": {"text": "a service does not survive a required failure"}, "fullDescription": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md."}, "help": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available.", "markdown": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\n```yaml\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n```\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available."}, "helpUri": "https://example.org/docs/reference/codes.md#fl201", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
@@ -795,3 +803,13 @@
         groups: service=s name=g replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=11
       mentions: |
         s | s 2 2 0 11s | 2 3 | 11s | 9s 2s
+
+- name: manifest-in-json-must-be-named
+  why: "A search skips JSON, and says so for a workload as for a placement."
+  files:
+    deploy/web.json: |
+      {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"},
+       "spec": {"replicas": 2, "template": {"spec": {"containers": [{"image": "nginx"}]}}}}
+  run: check deploy
+  exit: 1
+  text: ["name it: faultline check deploy/web.json"]

@@ -11,7 +11,7 @@
       web: {system: stateless, replicas: [a1, b1, c1], needs: [db], survive: [zone], rto: 10s}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['FL430.*''web'' meets its ''rto''', '1 of 2 requirements is in doubt']
     - run: render FILE
       exit: 0
@@ -41,7 +41,7 @@
       db: {system: cassandra, replicas: [a1, b1, c1], write_consistency: ANY, survive: [zone], may_lose: 1m}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['FL430', '1 requirement is in doubt']
 
 - name: doubts-apply-after-steps
@@ -54,7 +54,7 @@
       mq: {system: rabbitmq, replicas: [a1, b1, c1], survive: [zone]}
   steps:
     - run: check FILE --after 'kill a2'
-      exit: 0
+      exit: 1
       text: ['FL430', '1 requirement is in doubt']
 
 - name: dependency-of-unknown-location
@@ -69,7 +69,7 @@
       free: {system: stateless, replicas: [a1, b1, c1], survive: [zone]}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['FL430.*''web''', '1 of 2 requirements is in doubt']
 
 - name: doubt-about-data-outlives-its-step
@@ -104,7 +104,7 @@
       spare: {system: single, replicas: [a1], survive: none, may_lose: 1m}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['FL410. ''db''', 'add ''data: \[zone\]''', '1 of 3 requirements is in doubt']
 
 - name: rpo-of-an-app-whose-database-loses-more
@@ -120,7 +120,7 @@
       loose: {system: stateless, replicas: [a1, b1, c1], needs: [db], survive: [zone], rpo: 1h}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['FL430.*''strict''', '1 of 4 requirements is in doubt']
 
 - name: rpo-of-an-app-with-its-data-in-a-database
@@ -148,7 +148,7 @@
       db: {system: etcd, replicas: [a1], survive: {writes: [zone], min_replicas: 2}}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['FL410', '1 requirement is in doubt']
 
 - name: replica-above-the-level-of-its-rule
@@ -162,7 +162,7 @@
       apart: {system: etcd, replicas: [a, b1, c1], anti_affinity: node}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['warning\[FL409.*close', 'note\[FL409.*apart', '1 of 2 requirements is in doubt']
 
 - name: usual-copies-are-too-few-for-the-rule
@@ -175,7 +175,7 @@
       index: {system: elasticsearch, replicas: [a1, b1, c1, a2, b2, c2], anti_affinity: {zone: at least 3}}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['FL430', 'the usual 2']
 
 - name: setting-that-confirms-a-rule
@@ -190,7 +190,7 @@
   steps:
     - run: check FILE --fail-on warning
       exit: 0
-      text: ['2 of 4 requirements are met \(2 taken on trust']
+      text: ['2 of 4 requirements are met \(.*2 taken on trust']
     - run: check FILE --format junit
       exit: 0
       text: ['skipped.*taken on trust']
@@ -223,7 +223,7 @@
       v200: {system: seaweedfs, replicas: [a1, b1, c1, a2, b2, c2], replication: "200", anti_affinity: dc}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['FL430. ''v010''', 'FL430. ''v110''', 'FL106.*''v200''']
 
 - name: rto-includes-the-detector-of-a-dependency
@@ -262,7 +262,7 @@
       redis: {replicas: [n1]}
       oracle: {replicas: [n1, {at: n2, role: standby}], failover: manual}
   run: check FILE --select FL439 --format gcc
-  exit: 0
+  exit: 1
   text: [postgres, mysql, mongodb]
   not_text: [redis, oracle]
 
@@ -275,7 +275,7 @@
     services:
       s: {system: kraft, replicas: [a1, b1, c1], survive: [zone], controller.quorum.voters: '1@a1:9093,2@a2:9093,3@b1:9093'}
   run: check FILE --format json
-  exit: 0
+  exit: 1
   codes: [FL430]
 
 - name: unchecked-some-controllers
@@ -287,7 +287,7 @@
     services:
       s: {system: kafka, replicas: [a1, b1, c1], survive: [zone], controller.quorum.voters: '1@a1:9093,2@a2:9093,3@x9:9093'}
   run: check FILE --format json
-  exit: 0
+  exit: 1
   codes: [FL430]
 
 - name: unchecked-looser-limit-of-a-dependency
@@ -300,7 +300,7 @@
       app: {system: stateless, replicas: [a1, b1, c1], needs: [db], survive: [zone], rpo: 0s}
       db: {system: patroni, replicas: [a1, b1, c1], may_lose: 1h, survive: [zone]}
   run: check FILE --format json
-  exit: 0
+  exit: 1
   codes: [FL430]
 
 - name: unchecked-search-that-gives-up
@@ -314,8 +314,8 @@
       for i in {0..113}; do echo "      p$i: [n($i..$((i + 6)))]"; done
       echo '      last: [n(120..125), u]'
     } >f.yaml
-    run 0 check f.yaml
-    says "^can't tell"
+    run 1 check f.yaml
+    says "^failed: 1 requirement is in doubt"
 
 - name: rpo-of-a-service-whose-storage-isnt-listed
   why: Pacemaker's resources keep their data in storage, although the system has neither a lag nor a time to recreate it.
@@ -324,8 +324,8 @@
     topology: [n1, n2, n3]
     services: {db: {system: pacemaker, rpo: 1s, survive: [node], replicas: [n1, n2, n3]}}
   run: check FILE
-  exit: 0
-  text: ["FL430. can't tell whether 'db' meets its 'rpo'", "(?m)^can't tell:"]
+  exit: 1
+  text: ["FL430. can't tell whether 'db' meets its 'rpo'", "(?m)^failed:"]
 
 - name: rpo-depends-on-an-unknown-location
   why: The writes survive wherever x is, but if it shares the primary's zone, only the asynchronous standby is left.
@@ -336,8 +336,8 @@
     services:
       db: {write: 1, read: 1, ack: insync, lag: 5s, replicas: [a1, x, {at: b1, role: standby}], survive: {writes: [zone]}, rpo: 0s}
   run: check FILE
-  exit: 0
-  text: ["FL430. can't tell whether 'db' meets its 'rpo'", "lose 5 s of writes", "(?m)^can't tell:"]
+  exit: 1
+  text: ["FL430. can't tell whether 'db' meets its 'rpo'", "lose 5 s of writes", "(?m)^failed:"]
 
 - name: doubt-breaks-a-simulated-service-from-the-start
   why: The first broker has no disk in its zone, so with acks=0, writes are unsafe before anything fails.
@@ -350,5 +350,5 @@
       log: {system: kafka, replicas: [b1, a1, a2], needs: {disks: {mode: down, in: zone}}, survive: {data: [node]}}
     doubts: {acks: {text: nobody knows the producers' acks, reading: value, services: [log], else: {acks: 0}}}
   run: check FILE
-  exit: 0
-  text: ["FL430. can't tell whether 'log' survives 'node'", "(?m)^can't tell:"]
+  exit: 1
+  text: ["FL430. can't tell whether 'log' survives 'node'", "(?m)^failed:"]

@@ -1,0 +1,13 @@
+/* nothing_checked - fails a run that has checked no file, and says what would have worked */
+#ifndef CHECK_RUN_NOTHING_CHECKED_P_H
+#define CHECK_RUN_NOTHING_CHECKED_P_H
+
+#include "check/run/check_run_p.h"
+
+/*
+ * Reports FL017 if the run would pass without having checked anything, and returns whether it did.
+ * A hook may do that, because most commits change no placement. Call it after the last input.
+ */
+bool report_if_nothing_checked(struct check_run *c);
+
+#endif
