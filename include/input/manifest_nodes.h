@@ -36,14 +36,23 @@ void manifest_nodes_release(struct manifest_nodes *n);
 /* Whether --nodes names a file, and not a size such as 3x3. `nodes` can be NULL. */
 bool manifest_nodes_is_file(const char *nodes);
 
+/* What manifests are to a command. Each pointer can be NULL. */
+struct manifest_version {
+	const char *path; /* they are a git version of this file, so they may lack workloads */
+	bool is_named;    /* by the user */
+	/* `survive` comes from `survive_from`, the settings of their revision, not from today's */
+	bool is_of_revision;
+	const workload_setting_list *survive_from;
+	const struct placed_workloads *sizes; /* see struct manifest_options */
+	struct placed_workloads *ret_workloads;
+};
+
 /*
  * Creates the worst placement that `n` manifests permit with their nodes and settings, and takes
- * ownership of `sources`. If they are a git version of a file, `path` is that file, and they may
- * lack workloads; otherwise it is NULL. Returns EXIT_OK; EXIT_FINDINGS with errors in
- * `ret_imported`; EXIT_IO with `ret_error`, which is valid as long as `ret_imported`; or EXIT_USAGE
- * after a message.
+ * ownership of `sources`. Returns EXIT_OK; EXIT_FINDINGS with errors in `ret_imported`; EXIT_IO
+ * with `ret_error`, which is valid as long as `ret_imported`; or EXIT_USAGE after a message.
  */
-int manifest_nodes_place(const struct input_request *in, const char *path, bool named_by_user,
+int manifest_nodes_place(const struct input_request *in, const struct manifest_version *version,
                          struct source *sources, size_t n, struct source *ret,
                          struct imported *ret_imported, struct read_error *ret_error);
 

@@ -82,7 +82,7 @@ static bool ask_for_removed(const struct git_repository *r, const char *revision
 		revision, "--",          NULL,
 	};
 
-	return git_run(r, arguments, ret, &why);
+	return git_run_once(r, arguments, ret, &why);
 }
 
 /* Lists those that have the same extension as r->path. */

@@ -143,18 +143,34 @@ static int take_settings_errors(struct settings_file *f, struct source *ret,
 	return EXIT_FINDINGS;
 }
 
-int manifest_nodes_place(const struct input_request *in, const char *path, bool named_by_user,
+/* Joins today's `system` with the `survive` of another revision. Both lists can be NULL. */
+static void join_workload_settings(const workload_setting_list *today,
+                                   const workload_setting_list *then, workload_setting_list *ret)
+{
+	for (size_t i = 0; today && i < today->len; i++)
+		vec_push(ret,
+		         (struct workload_setting){today->at[i].pattern, .system = today->at[i].system});
+	for (size_t i = 0; then && i < then->len; i++)
+		vec_push(ret,
+		         (struct workload_setting){then->at[i].pattern, .survive = then->at[i].survive});
+}
+
+int manifest_nodes_place(const struct input_request *in, const struct manifest_version *version,
                          struct source *sources, size_t n, struct source *ret,
                          struct imported *ret_imported, struct read_error *ret_error)
 {
 	CLEANUP(repository_settings_release) struct repository_settings settings = {0};
 	CLEANUP(manifest_nodes_release) struct manifest_nodes nodes = {0};
 	CLEANUP(free_pointer) struct manifest_settings *files = xcalloc(n, sizeof(*files));
+	CLEANUP(vec_release) workload_setting_list joined = {0};
+	const char *path = version->path;
 	const struct manifest_options set = {
 		.files = files,
 		.survive = in->exports.survive,
 		.may_be_empty = path,
 		.needs_values = !path,
+		.sizes = version->sizes,
+		.ret_placed = version->ret_workloads,
 	};
 	const struct settings_file *first = NULL; /* that sets nodes */
 	const char *first_name = NULL;
@@ -166,7 +182,7 @@ int manifest_nodes_place(const struct input_request *in, const char *path, bool 
 		struct settings_file *nearest = in->input.no_settings ? NULL :
 		                                                        settings_for(&settings, name);
 
-		files[i] = settings_of_manifest(nearest, name, named_by_user);
+		files[i] = settings_of_manifest(nearest, name, version->is_named);
 		if (!first) {
 			first = settings_of_nodes(nearest);
 			first_name = name;
@@ -177,6 +193,10 @@ int manifest_nodes_place(const struct input_request *in, const char *path, bool 
 		else if (settings_of_nodes(nearest) && !manifest_nodes_are_same(in, first, nearest))
 			status = report_argument_error("'%s' and '%s' have different 'nodes' in " SETTINGS_NAME
 			                               "; to use them together, add --nodes", first_name, name);
+	}
+	if (version->is_of_revision) { /* only the first file has workloads */
+		join_workload_settings(files->workloads, version->survive_from, &joined);
+		files->workloads = &joined;
 	}
 	if (status == EXIT_OK)
 		status = read_nodes(&nodes, in, first);

@@ -211,7 +211,7 @@ def findings_point_at_the_override(r: Repository) -> None:
 
 @Case
 def long_reports_fold(r: Repository) -> None:
-    """Hundreds of findings take two screens, and warnings for pods without data are one entry."""
+    """Hundreds of findings take two screens, and notes for pods without data are one entry."""
     weak = {"topologySpreadConstraints": [{"topologyKey": ZONE, "maxSkew": 1, "whenUnsatisfiable": "ScheduleAnyway",
                                            "labelSelector": {"matchLabels": {"app": "b"}}}]}
     r.check("-", 0, "also: b", "another fix", no=r"FL601\] 'b'", pipe=workload("a", "nginx") + workload("b", "nginx", 3, **weak))

@@ -20,10 +20,11 @@ struct deleted_placements {
 	struct git_text_filter *filter; /* for the placements at range.base */
 	bool is_loaded;
 	VEC(struct deleted_placement) all;
+	word_list paths; /* of all deleted YAML files, also those that were no placements */
 	struct arena arena;
 };
 
-/* Fills `all`, once. It stays empty if git fails. */
+/* Fills `all` and `paths`, once. They stay empty if git fails. */
 void deleted_placements_load(struct deleted_placements *d);
 
 /*

@@ -6,8 +6,10 @@
 #include "base/work_limit.h"
 #include "git/git.h"
 #include "import/placement/imported.h"
+#include "input/manifest_nodes.h"
 #include "input/read_files.h"
 #include "loader/loader.h"
+#include "model/implied.h"
 
 /*
  * A version of a file, current or from a git revision. Both are checked in the same way, so that
@@ -37,6 +39,10 @@ struct file_version {
 	const char *read_error;             /* why git failed to read an included file, or NULL */
 	word_list wanted;    /* private: the paths that were looked up there, its own first */
 	unsigned steps_back; /* see file_version_step_back() */
+	/* for a manifest, whose companions are the further files of `source` */
+	struct manifest_version placed_as;
+	struct placed_workloads workloads;
+	bool lacks_neighbors; /* other files can have workloads that its selectors are meant for */
 };
 
 /*
@@ -59,6 +65,13 @@ bool file_version_step_back(struct file_version *v, struct arena *arena);
 bool file_version_load_last_valid(struct file_version *v, struct arena *arena);
 /* Returns the path and the borrowed text of its file, for file_version_at(). */
 struct source file_version_as_written(const struct file_version *v);
+
+/* Returns the workload behind a service of a manifest. */
+static inline const struct placed_workload *file_version_workload(const struct file_version *v,
+                                                                  uint32_t service)
+{
+	return &v->workloads.all.at[service_owner(v->model, service)];
+}
 
 /* Loads `v->source` into `v->model`. Errors go to `v->diags`. */
 static inline enum load_result file_version_load(struct file_version *v)

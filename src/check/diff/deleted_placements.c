@@ -30,13 +30,11 @@ static void add_deleted_file(struct deleted_placements *d, const char *path)
 
 void deleted_placements_load(struct deleted_placements *d)
 {
-	CLEANUP(vec_release) word_list paths = {0};
-
 	if (d->is_loaded)
 		return;
 	d->is_loaded = true;
-	git_list_changed(d->any_file, d->range.base, d->range.tip, GIT_DELETED, &d->arena, &paths);
-	VEC_EACH(path, &paths)
+	git_list_changed(d->any_file, d->range.base, d->range.tip, GIT_DELETED, &d->arena, &d->paths);
+	VEC_EACH(path, &d->paths)
 		if (git_text_may_match(d->filter, *path))
 			add_deleted_file(d, *path);
 }
@@ -80,6 +78,6 @@ void deleted_placements_release(struct deleted_placements *d)
 {
 	VEC_EACH(old, &d->all)
 		model_free(old->model);
-	vec_free(&d->all);
+	free_all(d->all.at, d->paths.at);
 	arena_release(&d->arena);
 }

@@ -13,6 +13,7 @@ struct compared_estate {
 	struct diff_run *c;
 	struct file_version *new;
 	bool has_neighbors;   /* services can come from other files, or go there */
+	bool has_other_manifests; /* the same for workloads */
 	const char **origins; /* [service] the other file that had it, or NULL */
 };
 
@@ -110,6 +111,33 @@ static void leave_out_our_changes(struct diff_run *c, struct reported_diff *r)
 	diff_leave_out(r->d, &omissions);
 }
 
+static void leave_out_omitted(struct reported_diff *r, bool has_rest)
+{
+	diff_leave_out(r->d, &(struct diff_omissions){
+							 .services = {r->omitted[DIFF_OLD], r->omitted[DIFF_NEW]},
+							 .has_topology = has_rest,
+							 .has_rest = has_rest,
+						 });
+}
+
+/* Leaves out the workloads of two manifests that aren't compared, or have only gained pods. */
+static void leave_out_workloads(struct compared_estate *e, struct reported_diff *r)
+{
+	struct diff_run *c = e->c;
+	const struct compared_workloads w = {r->d, r->versions, r->omitted};
+	const char *path = path_of_version(e->new);
+	const bool assumes_nodes = c->by_git && !diff_has_nodes(c, path);
+
+	if (assumes_nodes && diff_omit_uncritical_workloads(&w) && !c->gets_other_yaml &&
+	    !c->only_changes && !r->is_of_moved)
+		print_note("%s: stateless workloads are skipped; add --nodes 3x3 to compare them", path);
+	if (diff_omit_grown_workloads(c, &w) && !c->is_quiet_hook && !c->only_changes)
+		print_note("%s: a stateless workload that only gains pods is never worse", path);
+	leave_out_omitted(r, r->is_of_moved);
+	c->has_assumed_nodes |= assumes_nodes && !c->is_newly_excluded &&
+	                        diff_senses(r->d) & DIFF_WORSE;
+}
+
 void diff_print_moved(const struct diff_run *c, const struct former_file *file)
 {
 	FILE *out = c->set->format == DIFF_JSON ? error_output() : c->task.out;
@@ -145,6 +173,12 @@ static int report_diff(struct compared_estate *e, struct reported_diff *r)
 
 	if (c->parent)
 		diff_excuse_other_sides(c, r->d, r->versions[DIFF_OLD], e->new);
+	if (c->is_newly_excluded && !r->is_of_moved) {
+		diff_drop_requirements(r->d, r->versions[DIFF_OLD]);
+		leave_out_omitted(r, false);
+	}
+	if (e->new->imported.manifests && r->versions[DIFF_OLD]->imported.manifests)
+		leave_out_workloads(e, r);
 	if (diff_is_of_other_parent(c))
 		leave_out_our_changes(c, r);
 	if (e->has_neighbors)
@@ -168,15 +202,37 @@ static int report_diff(struct compared_estate *e, struct reported_diff *r)
 
 /* ---- the comparisons of an estate ---- */
 
-/* Sets `origins` for the services that `d` hasn't matched. `d` can be NULL. */
-static void find_origins(struct compared_estate *e, const struct diff *d)
+/* Returns the other file that had a service of the new version, or NULL. */
+static const char *find_origin(struct compared_estate *e, uint32_t service)
 {
 	const struct file_version *v = e->new;
 
-	for (uint32_t i = 0, n = model_count_own_services(v->model); i < n; i++)
+	if (e->has_other_manifests)
+		return diff_find_workload_elsewhere(e->c, DIFF_OLD, path_of_version(v),
+		                                    file_version_workload(v, service)->name);
+	return estates_find_origin(&e->c->estates, path_of_version(v),
+	                           identity_of_service(v->model, v->prefix, service));
+}
+
+static struct lost_service find_fate(struct compared_estate *e, const struct file_version *old,
+                                     uint32_t service)
+{
+	if (!e->has_other_manifests)
+		return estates_find_fate(&e->c->estates, path_of_version(old),
+		                         identity_of_service(old->model, old->prefix, service));
+	return (struct lost_service){
+		.moved_to = diff_find_workload_elsewhere(e->c, DIFF_NEW, path_of_version(e->new),
+	                                             file_version_workload(old, service)->name),
+		.is_reorganized = true, /* a manifest is no estate, so its pods stay where they are */
+	};
+}
+
+/* Sets `origins` for the services that `d` hasn't matched. `d` can be NULL. */
+static void find_origins(struct compared_estate *e, const struct diff *d)
+{
+	for (uint32_t i = 0, n = model_count_own_services(e->new->model); i < n; i++)
 		if (!d || d->services[DIFF_NEW][i] == NO_MATCH)
-			e->origins[i] = estates_find_origin(&e->c->estates, path_of_version(v),
-			                                    identity_of_service(v->model, v->prefix, i));
+			e->origins[i] = find_origin(e, i);
 }
 
 /* Names the services that went to other estates, and omits those, and the ones that came. */
@@ -192,8 +248,7 @@ static void set_aside_moved_services(struct compared_estate *e, struct reported_
 	for (uint32_t i = 0, n = model_count_own_services(old->model); i < n; i++) {
 		if (r->d->services[DIFF_OLD][i] != NO_MATCH)
 			continue;
-		fates[i] = estates_find_fate(&e->c->estates, path_of_version(old),
-		                             identity_of_service(old->model, old->prefix, i));
+		fates[i] = find_fate(e, old, i);
 		r->omitted[DIFF_OLD][i] = fates[i].moved_to;
 	}
 	if (!diff_is_of_other_parent(e->c))
@@ -229,7 +284,7 @@ static int compare_with_old_version(struct compared_estate *e, struct file_versi
 	CLEANUP(release_reported_diff)
 	struct reported_diff r = begin_reported_diff(diff_new(files), old, e->new);
 
-	if (e->has_neighbors)
+	if (e->has_neighbors || e->has_other_manifests)
 		set_aside_moved_services(e, &r);
 	return report_diff(e, &r);
 }
@@ -269,6 +324,8 @@ int diff_estate(struct diff_run *c, struct file_version *old, struct file_versio
 		.c = c,
 		.new = new,
 		.has_neighbors = c->set->revision && !new->imported.any && !(old && old->imported.any),
+		.has_other_manifests = c->set->revision &&new->imported.manifests &&
+	                           (!old || old->imported.manifests),
 		.origins = xcalloc(new->model->nservices + 1ul, sizeof(*e.origins)),
 	};
 	int status = EXIT_OK;
@@ -276,7 +333,7 @@ int diff_estate(struct diff_run *c, struct file_version *old, struct file_versio
 	long_task_catch_interrupts(&c->task);
 	if (old)
 		status = compare_with_old_version(&e, old);
-	else if (e.has_neighbors)
+	else if (e.has_neighbors || e.has_other_manifests)
 		find_origins(&e, NULL);
 	ARRAY_EACH(origin, e.origins, new->model->nservices)
 		if (*origin)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "check/diff/diff_run_p.h"
+#include "input/file_arguments.h"
 #include "input/hook_refusal.h"
 #include "input/read_files.h"
 #include "io/environment.h"
@@ -24,19 +25,32 @@ bool diff_files_is_driver(const struct input_request *in, const struct diff_opti
 
 /* ---- two files ---- */
 
+/* Reads a placement, or makes one of a manifest or an export. Errors come up when it is loaded. */
+static int read_named_file(struct diff_run *c, const char *path, struct file_version *ret)
+{
+	struct read_error unread;
+
+	if (!c->in->exports.from.len && argument_is_manifest(path, c->in->input.nodes))
+		return files_read_one(c->in, path, &ret->source, &unread) ?
+		           diff_place_manifest(c, ret, NULL) :
+		           report_read_error(unread.path, unread.why);
+	const int status = files_read(c->in, &(struct files){&path, 1}, &ret->source, &ret->imported,
+	                              &unread);
+
+	if (status == EXIT_IO)
+		return report_read_error(unread.path, unread.why);
+	return status == EXIT_USAGE ? status : EXIT_OK;
+}
+
 static int compare_files(struct diff_run *c, const char *const paths[DIFF_SIDES])
 {
 	CLEANUP(diff_versions_release) struct file_version versions[DIFF_SIDES] = {0};
 
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 		struct file_version *v = &versions[side];
-		struct read_error unread;
-		int status = files_read(c->in, &(struct files){&paths[side], 1}, &v->source, &v->imported,
-		                        &unread);
+		const int status = read_named_file(c, paths[side], v);
 
-		if (status == EXIT_IO)
-			return report_read_error(unread.path, unread.why);
-		if (status == EXIT_USAGE)
+		if (status != EXIT_OK)
 			return status;
 		v->name = v->source.name;
 	}
@@ -109,6 +123,9 @@ int diff_files_run(const struct input_request *in, const struct diff_options *se
 	long_task_begin(&c.task, in->budget.value, "comparing");
 	int status = long_task_end(&c.task, compare_all(&c));
 
+	if (c.has_assumed_nodes)
+		print_note(
+			"manifests were compared on 3 zones of 3 nodes; if yours differ, set 'nodes' in " SETTINGS_NAME);
 	if (status == EXIT_FINDINGS && set->revision && !c.is_refused_by_check &&
 	    (c.has_worse || !c.invalid_files.len))
 		hook_refusal_print(
@@ -116,7 +133,8 @@ int diff_files_run(const struct input_request *in, const struct diff_options *se
 		                               .remote_without_head = c.parents.remote_without_head});
 	hook_parents_release(&c.parents);
 	repository_settings_release(&c.settings);
-	free_all(c.skipped_manifests.at, c.invalid_files.at);
+	revision_views_release(&c.revisions);
+	vec_free(&c.invalid_files);
 	table_release(&c.printed);
 	arena_release(&c.arena);
 	return status;

@@ -1,41 +1,18 @@
-/* diff_revision - finds the files that `diff --git` compares, and both versions of each */
+/* diff_revision - reads both versions of each file that `diff --git` compares */
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/path.h"
 #include "check/diff/diff_run_p.h"
-#include "git/changed_files.h"
 #include "git/removed_files.h"
-#include "input/affected_files.h"
-#include "input/manifest_nodes.h"
 #include "io/environment.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/input_file.h"
+#include "loader/load_quietly.h"
 #include "model/implied.h"
 #include "output/diff/diff_report.h"
 
 /* ---- one file ---- */
-
-/* Files that no person has named can be excluded, as in `check`. Their directory may be deleted. */
-static bool is_excluded_from_diff(struct diff_run *c, const char *path)
-{
-	if (!c->gets_other_yaml)
-		return false;
-	CLEANUP(free_pointer) char *start = xstrdup(path);
-	CLEANUP(free_pointer) char *real_start = path_in_real_directory(start);
-	const struct settings_file *who;
-
-	while (!real_start && strchr(start, '/')) {
-		*strrchr(start, '/') = '\0';
-		real_start = path_in_real_directory(start);
-	}
-	if (!real_start)
-		return false;
-	const char *real_path = arena_printf(&c->arena, "%s%s", real_start, path + strlen(start));
-
-	return settings_exclude(settings_for(&c->settings, start), real_path, &who);
-}
 
 /* Reads the version before the change, even if the file was renamed and rewritten since. */
 static enum git_result read_old_version(struct diff_run *c, const char *path,
@@ -49,8 +26,7 @@ static enum git_result read_old_version(struct diff_run *c, const char *path,
 
 	if (answer != GIT_ABSENT)
 		return answer;
-	if (!load_is_placement_file(now) &&
-	    !(diff_compares_manifests(c, path) && manifest_is_recognized(now, true)))
+	if (!load_is_placement_file(now) && !manifest_is_recognized(now, true))
 		return GIT_ABSENT;
 	const struct source text = {.name = path, .text = now->text, .len = now->len};
 	const char *similar = git_find_renamed(base, &text, &c->arena);
@@ -73,23 +49,40 @@ static enum git_result read_new_version(struct diff_run *c, const char *path,
 	return GIT_FAILED;
 }
 
-/* Returns whether a file is for another tool, and was so before. Notes skipped manifests. */
-static bool is_other_yaml(struct diff_run *c, const char *path)
+/* Returns whether a version is a placement that loads. It stays as it is. */
+static bool is_loadable(struct diff_run *c, const struct file_version *v)
 {
-	CLEANUP(source_release) struct source now = {0};
-	const bool has_manifests = diff_compares_manifests(c, path);
-	struct git_text_filter *filters = has_manifests ? c->manifests : c->placements;
-	const char *why;
+	CLEANUP(source_release) struct source copy;
 
-	if (c->range.tip)
-		return !git_text_may_match(&filters[DIFF_NEW], path) &&
-		       !git_text_may_match(&filters[DIFF_OLD], path);
-	if (!input_file_has_type(path, S_IFREG) || !input_file_read(&now, path, &why) ||
-	    load_is_placement_file(&now) || (has_manifests && manifest_is_recognized(&now, true)))
-		return false;
-	if (!c->check.has_run && !diff_is_of_other_parent(c) && manifest_is_recognized(&now, false))
-		vec_push(&c->skipped_manifests, arena_strdup(&c->arena, path));
-	return !git_text_may_match(&filters[DIFF_OLD], path);
+	source_from_text(&copy, v->source.name, v->source.text, v->source.len);
+	copy.provider = v->source.provider;
+	copy.usual_load = share_given(&c->in->input.load);
+	struct model *m = load_quietly(&copy);
+
+	model_free(m);
+	return m;
+}
+
+/*
+ * Compares a newly excluded file for the last time. Files are often excluded because they don't
+ * load, so that is no error: the old text then stands for the new one, as it does for a manifest.
+ */
+static int compare_newly_excluded(struct diff_run *c, const char *path)
+{
+	CLEANUP(diff_versions_release) struct file_version versions[DIFF_SIDES] = {0};
+	struct file_version *old = &versions[DIFF_OLD], *new = &versions[DIFF_NEW];
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	if (file_version_read(old, c->range.base, path, &c->arena, &why) != GIT_FOUND ||
+	    !(manifest_is_recognized(&old->source, false) || is_loadable(c, old)))
+		return EXIT_OK;
+	if (read_new_version(c, path, new, &why) != GIT_FOUND || !is_loadable(c, new)) {
+		file_version_release(new);
+		*new = (struct file_version){0};
+		file_version_read(new, c->range.base, path, &c->arena, &why);
+		new->name = path;
+	}
+	return diff_versions(c, versions);
 }
 
 static int compare_with_revision(struct diff_run *c, const char *path)
@@ -101,6 +94,8 @@ static int compare_with_revision(struct diff_run *c, const char *path)
 
 	if (estates_is_part(&c->estates, DIFF_NEW, path))
 		return EXIT_OK;
+	if (c->is_newly_excluded)
+		return compare_newly_excluded(c, path);
 	const enum git_result answer = read_new_version(c, path, new, &why);
 
 	if (answer == GIT_FAILED)
@@ -159,27 +154,12 @@ static bool is_in_merge_base(struct diff_run *c, const char *path)
 	       git_show(c->parent->merge_base, path, &c->arena, &file) == GIT_FOUND;
 }
 
-/* Returns whether a file was in a named directory or that of a named file, or below. */
-static bool was_among_named(struct diff_run *c, const char *path)
-{
-	ARRAY_EACH(word, c->in->words, c->in->nwords) {
-		CLEANUP(free_pointer)
-		char *folder = input_file_has_type(*word, S_IFDIR) ? path_real(*word) :
-		                                                     path_directory(*word);
-
-		if (folder && git_path_of(&(struct git_repository){.top = folder}, path, &c->arena))
-			return true;
-	}
-	return false;
-}
-
 static bool is_deleted_estate(struct diff_run *c, const struct deleted_placement *file)
 {
-	if (file->has_successor || is_excluded_from_diff(c, file->path) ||
-	    is_in_merge_base(c, file->path))
+	if (file->has_successor || is_in_merge_base(c, file->path) ||
+	    (c->gets_other_yaml && diff_find_exclusion(c, file->path) == STILL_EXCLUDED))
 		return false;
-	return (hook_is_pre_commit() || hook_is_git() || was_among_named(c, file->path)) &&
-	       !estates_is_part(&c->estates, DIFF_OLD, file->path);
+	return diff_sees_deletion(c, file->path) && !estates_is_part(&c->estates, DIFF_OLD, file->path);
 }
 
 /* Nobody can name a deleted file. Like a removed service, one is a change, but isn't worse. */
@@ -208,19 +188,7 @@ static bool is_asked_about(struct diff_run *c, const word_list *named, const cha
 	return false;
 }
 
-/* pre-commit only names files that the working tree has, even if another branch is pushed. */
-static void add_files_only_in_tip(struct diff_run *c, word_list *paths)
-{
-	CLEANUP(vec_release) word_list changed = {0};
-
-	git_list_changed(SETTINGS_NAME, c->range.base, c->range.tip, GIT_ADDED_OR_EDITED, &c->arena,
-	                 &changed);
-	VEC_EACH(path, &changed)
-		if (!input_file_has_type(*path, S_IFREG))
-			word_list_add_once(paths, *path);
-}
-
-static void begin_parent(struct diff_run *c, const struct hook_parent *parent, const char *any_file)
+static void begin_parent(struct diff_run *c, const struct hook_parent *parent)
 {
 	c->parent = parent;
 	c->range.base = parent->revision;
@@ -233,7 +201,7 @@ static void begin_parent(struct diff_run *c, const struct hook_parent *parent, c
 	}
 	c->deleted = (struct deleted_placements){
 		.range = c->range,
-		.any_file = any_file,
+		.any_file = c->revisions.any_file,
 		.usual_load = share_given(&c->in->input.load),
 		.filter = &c->placements[DIFF_OLD],
 	};
@@ -243,6 +211,8 @@ static void begin_parent(struct diff_run *c, const struct hook_parent *parent, c
 static void end_parent(struct diff_run *c)
 {
 	estates_release(&c->estates);
+	free_all(c->unpaired.on[DIFF_OLD].at, c->unpaired.on[DIFF_NEW].at);
+	c->unpaired = (struct unpaired_workloads){0};
 	deleted_placements_release(&c->deleted);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 		git_text_filter_release(&c->placements[side]);
@@ -253,30 +223,20 @@ static void end_parent(struct diff_run *c)
 /* Compares the files that `in` names, and those that the changes since c->parent affect. */
 static int compare_with_parent(struct diff_run *c, const struct input_request *in)
 {
-	const struct affected_options options = {
-		.follows_commit = true,
-		.command = "diff",
-		.other_parent = diff_is_of_other_parent(c) ? c->parent->revision : NULL,
-	};
-	CLEANUP(affected_files_release) struct affected_files affected = {0};
-	CLEANUP(vec_release) word_list paths = {0}, named = {0};
+	CLEANUP(selected_files_release) struct selected_files selected = {0};
 	int status = EXIT_OK;
 
-	affected_files_find(in, &options, &c->settings, &affected);
-	if (c->range.tip)
-		add_files_only_in_tip(c, &affected.words);
-	VEC_EACH(path, &affected.words) {
-		if (c->gets_other_yaml && (is_excluded_from_diff(c, *path) || is_other_yaml(c, *path)))
-			continue;
-		vec_push(&paths, *path);
-		estates_add_file(&c->estates, *path);
-		if (path < affected.words.at + in->nwords && !options.other_parent)
-			vec_push(&named, *path);
-	}
+	diff_select_files(c, in, &selected);
+	VEC_EACH(file, &selected.all)
+		estates_add_file(&c->estates, file->path);
 	estates_find_parts(&c->estates);
-	for (size_t i = 0; i < paths.len && !work_read_clock(&c->task.work_limit); i++) {
-		c->only_changes = !is_asked_about(c, &named, paths.at[i]);
-		status = worse_status(status, compare_with_revision(c, paths.at[i]));
+	for (size_t i = 0; i < selected.all.len && !work_read_clock(&c->task.work_limit); i++) {
+		const struct selected_file *file = &selected.all.at[i];
+
+		c->only_changes = !is_asked_about(c, &selected.named, file->path);
+		c->is_newly_excluded = file->is_newly_excluded;
+		c->is_used_as_companion = file->is_used_as_companion;
+		status = worse_status(status, compare_with_revision(c, file->path));
 	}
 	return work_ended(&c->task.work_limit) ? status : worse_status(status, report_deleted_files(c));
 }
@@ -292,6 +252,7 @@ static int add_named_files(struct diff_run *c, const char *word, word_list *ret)
 	}
 	const int status = inputs_add(&found, word);
 
+	inputs_note_skipped(&found);
 	c->gets_other_yaml = true;
 	VEC_EACH(input, &found.all) {
 		const size_t here = strncmp(input->path, "./", 2) ? 0 : 2;
@@ -299,16 +260,6 @@ static int add_named_files(struct diff_run *c, const char *word, word_list *ret)
 		vec_push(ret, arena_strdup(&c->arena, input->path + here));
 	}
 	return status;
-}
-
-static void note_manifests_without_nodes(const word_list *paths)
-{
-	if (paths->len == 1)
-		print_note("%s is a Kubernetes manifest: skipped; add --nodes 3x3 to compare it",
-		           *paths->at);
-	else if (paths->len)
-		print_note("%zu Kubernetes manifests were skipped; add --nodes 3x3 to compare them",
-		           paths->len);
 }
 
 int diff_changed_files(struct diff_run *c)
@@ -328,13 +279,13 @@ int diff_changed_files(struct diff_run *c)
 	if (c->is_quiet_hook && !c->range.tip) /* `check` reads the files that are checked out */
 		c->check = hook_config_find_check();
 	hook_parents_find(c->set->revision, c->range.base, &c->parents);
+	c->revisions.any_file = files.len ? *files.at : SETTINGS_NAME;
 	VEC_EACH(parent, &c->parents.all) {
-		begin_parent(c, parent, files.len ? *files.at : SETTINGS_NAME);
+		begin_parent(c, parent);
 		status = worse_status(status, compare_with_parent(c, &named));
 		end_parent(c);
 	}
 	if (c->invalid_files.len)
 		diff_text_invalid(c->task.out, &c->invalid_files);
-	note_manifests_without_nodes(&c->skipped_manifests);
 	return status;
 }

@@ -7,11 +7,17 @@
 #include "check/diff/diff_files.h"
 #include "check/diff/estates_p.h"
 #include "check/diff/file_version.h"
+#include "check/diff/revisions_p.h"
 #include "check/settings/repository_settings.h"
+#include "input/affected_files.h"
 #include "input/hook_config.h"
 #include "input/hook_parents.h"
 #include "input/inputs.h"
 #include "io/long_task.h"
+
+struct unpaired_workload {
+	const char *name, *path;
+};
 
 struct diff_run {
 	const struct input_request *in;
@@ -27,7 +33,10 @@ struct diff_run {
 	word_list invalid_files; /* those whose errors are left to `check` */
 	bool has_worse;
 	bool is_refused_by_check;    /* that hook has said how to go on deliberately */
-	word_list skipped_manifests; /* among other YAML, for lack of nodes */
+	bool is_newly_excluded;      /* the current file is */
+	bool is_used_as_companion; /* the current file is compared with the workloads that it is for */
+	bool has_assumed_nodes;    /* a manifest without nodes is worse */
+	struct revision_views revisions;
 	struct table printed; /* the services and topologies whose changes were printed */
 	struct hook_parents parents;
 	/* with --git: the revision that is being compared with, and what is known about it */
@@ -36,6 +45,10 @@ struct diff_run {
 	struct git_text_filter placements[DIFF_SIDES], manifests[DIFF_SIDES];
 	struct deleted_placements deleted;
 	struct estates estates;
+	struct unpaired_workloads { /* those that a changed file has on only one side */
+		VEC(struct unpaired_workload) on[DIFF_SIDES];
+		bool is_listed;
+	} unpaired;
 	struct arena arena;
 };
 
@@ -53,13 +66,60 @@ static inline bool diff_lists_removals(const struct diff_run *c)
 
 /* ---- diff_versions.c ---- */
 
-/* Returns whether there are nodes on which the manifests at a path can be placed. */
-bool diff_compares_manifests(struct diff_run *c, const char *path);
 /* Compares two versions, whose sources were read. */
 int diff_versions(struct diff_run *c, struct file_version versions[DIFF_SIDES]);
 /* A file without an old version fails only if it is invalid. */
 int diff_new_file(struct diff_run *c, struct file_version versions[DIFF_SIDES]);
 void diff_versions_release(struct file_version (*versions)[DIFF_SIDES]);
+
+/* ---- manifest_versions.c ---- */
+
+/* Returns whether an option or a setting names the nodes. Only then are all workloads compared. */
+bool diff_has_nodes(struct diff_run *c, const char *path);
+/*
+ * Replaces a manifest by the worst placement that it and its companions permit. `path` selects the
+ * settings, and is NULL unless git has chosen the file.
+ */
+int diff_place_manifest(struct diff_run *c, struct file_version *v, const char *path);
+/* Makes the worst placement of `like` in `ret`, which can be the same version. */
+int diff_place_version(struct diff_run *c, const struct file_version *like,
+                       struct manifest_version how, struct file_version *ret);
+/* Returns whether a placed manifest has anything to compare without nodes. */
+bool diff_has_critical_workload(const struct file_version *v);
+
+/* ---- compared_workloads.c ---- */
+
+/* A comparison of two manifests, and the services that it leaves out. */
+struct compared_workloads {
+	const struct diff *d;
+	struct file_version *const *versions; /* [side] */
+	bool *const *omitted;                 /* [side][service] */
+};
+
+/* Omits the workloads that are critical in neither version. Returns whether there are any. */
+bool diff_omit_uncritical_workloads(const struct compared_workloads *w);
+/* Omits stateless workloads that only seem worse with more pods. Returns whether it did. */
+bool diff_omit_grown_workloads(struct diff_run *c, const struct compared_workloads *w);
+
+/* ---- manifest_changes.c ---- */
+
+/* Reads both versions of many files at once, which saves time later. */
+void diff_prefetch(const struct diff_run *c, const word_list *paths);
+/* Returns false if a manifest has the same text and the same `survive` settings on both sides. */
+bool diff_may_have_changed(struct diff_run *c, const char *path);
+/* If a file is a companion that has changed, adds the manifests that it applies or applied to. */
+void diff_list_accompanied(struct diff_run *c, const char *path, word_list *ret);
+/* Returns another file than `path` that has a workload on this side alone, or NULL. */
+const char *diff_find_workload_elsewhere(struct diff_run *c, enum diff_side side, const char *path,
+                                         const char *name);
+
+/* ---- exclusions.c ---- */
+
+/* An exclusion isn't new if another side of a merge answers for it. */
+enum exclusion { NOT_EXCLUDED, NEWLY_EXCLUDED, STILL_EXCLUDED };
+enum exclusion diff_find_exclusion(struct diff_run *c, const char *path);
+/* Adds each requirement of `old` to a comparison as dropped. diff_leave_out() then judges it. */
+void diff_drop_requirements(struct diff *d, const struct file_version *old);
 
 /* ---- other_versions.c ---- */
 
@@ -92,6 +152,28 @@ void diff_print_moved(const struct diff_run *c, const struct former_file *file);
  * services come from. Prints the changes.
  */
 int diff_estate(struct diff_run *c, struct file_version *old, struct file_version *new);
+
+/* ---- selected_files.c ---- */
+
+struct selected_file {
+	const char *path;
+	bool is_newly_excluded, is_used_as_companion;
+};
+
+/* The files to compare with one revision. */
+struct selected_files {
+	VEC(struct selected_file) all;
+	word_list named;    /* those that are printed even if nothing has changed */
+	struct table index; /* by identity_of_path() */
+	struct affected_files affected;
+};
+
+/* Selects among the files that `in` names, and those that the changes since c->parent affect. */
+void diff_select_files(struct diff_run *c, const struct input_request *in,
+                       struct selected_files *ret);
+void selected_files_release(struct selected_files *s);
+/* Returns whether a deleted file counts, although nobody can name it. */
+bool diff_sees_deletion(struct diff_run *c, const char *path);
 
 /* ---- diff_revision.c ---- */
 

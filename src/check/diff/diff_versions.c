@@ -5,7 +5,6 @@
 #include "check/diff/diff_run_p.h"
 #include "check/rule_list.h"
 #include "input/command_input.h"
-#include "input/manifest_nodes.h"
 #include "input/read_files.h"
 #include "input/root_files.h"
 #include "input/unstaged_files.h"
@@ -125,78 +124,85 @@ static bool has_budget(const struct source *manifest)
 	return manifest->text && strstr(manifest->text, "PodDisruptionBudget");
 }
 
-static bool affects_pods(const struct source *source)
-{
-	if (manifest_is_recognized(source, false))
-		return true;
-	return manifest_is_recognized(source, true) && manifest_has_custom_workload(source);
-}
-
 static const char without_workloads[] = "has no workloads: skipped";
 static const char without_key[] = "has no 'faultline' key: skipped";
-static const char without_nodes[] =
-	"is a Kubernetes manifest: skipped; add --nodes 3x3 to compare it";
+static const char only_stateless[] =
+	"has only stateless workloads: skipped; add --nodes 3x3 to compare them";
+static const char compared_elsewhere[] = "is compared together with the workloads beside it";
 
-static bool is_worth_a_note(const struct diff_run *c, const char *skipped)
+/* Among other YAML, only a gap is news. Without nodes, the hook `check` has listed those. */
+static bool is_worth_a_note(struct diff_run *c, const char *path, const char *skipped)
 {
-	return !c->gets_other_yaml ||
-	       (skipped != without_workloads && skipped != without_key && skipped != without_nodes);
+	if (!c->gets_other_yaml)
+		return true;
+	if (skipped == without_workloads || skipped == without_key || skipped == only_stateless ||
+	    skipped == compared_elsewhere)
+		return false;
+	return !c->check.has_run || diff_has_nodes(c, path);
 }
 
-bool diff_compares_manifests(struct diff_run *c, const char *path)
+/* Returns why there is nothing to compare if neither version of a manifest has pods, or NULL. */
+static const char *explain_lack_of_pods(const struct diff_run *c, const struct file_version *new,
+                                        const char *path, bool has_findings)
 {
-	struct settings_file *nearest = settings_for(&c->settings, path);
+	const struct source *written = source_file(&new->source, 1);
 
-	/* invalid settings were perhaps meant to set nodes */
-	return c->in->input.nodes || settings_of_nodes(nearest) || settings_with_errors(nearest);
+	if (settings_of_manifest(NULL, path, false).is_patch)
+		return "is listed as a patch in a kustomization: skipped";
+	if (c->is_used_as_companion)
+		return compared_elsewhere;
+	if (has_budget(written))
+		return "has a budget without its workload: skipped; 'faultline check --new-only' checks "
+			   "several files together";
+	if (has_findings)
+		return NULL;
+	return manifest_has_custom_workload(written) ? "has no known workloads: skipped" :
+	                                               without_workloads;
+}
+
+/* Returns why two versions aren't compared, of which neither is a placement file. Or NULL. */
+static const char *explain_skipping(struct diff_run *c, const struct file_version *old,
+                                    const struct file_version *new, const char *path)
+{
+	const struct imported *was = &old->imported, *is = &new->imported;
+	const bool has_pods = was->nservices || was->diags.errors || is->nservices || is->diags.errors;
+	const bool has_findings = was->findings.all.len || is->findings.all.len;
+	const char *skipped = NULL;
+
+	if (is->any && !settings_with_errors(settings_for(&c->settings, path)) &&
+	    manifest_is_template(source_file(&new->source, 1), &is->diags))
+		return "is a Helm template: skipped";
+	if (!has_pods && is->any)
+		skipped = explain_lack_of_pods(c, new, path, has_findings);
+	else if (!has_pods && !has_findings)
+		skipped = without_key;
+	if (skipped || diff_has_nodes(c, path) || diff_has_critical_workload(old) ||
+	    diff_has_critical_workload(new) || (is->diags.errors && !c->gets_other_yaml))
+		return skipped;
+	return has_pods ? only_stateless : without_workloads;
 }
 
 /*
- * Replaces versions of a Kubernetes manifest in git by the worst placements that they permit. Git
- * names every file that changed, so this needs nodes. Returns why the file is skipped in
- * `ret_skipped`, if it is.
+ * Replaces versions of a Kubernetes manifest in git by the worst placements that they permit.
+ * Returns why the file is skipped in `ret_skipped`, if it is.
  */
 static int place_versions(struct diff_run *c, struct file_version versions[DIFF_SIDES],
                           const char **ret_skipped)
 {
 	const struct file_version *old = &versions[DIFF_OLD], *new = &versions[DIFF_NEW];
 	const char *path = new->source.name + new->prefix;
-	bool invalid = settings_with_errors(settings_for(&c->settings, path));
-	bool has_nodes = diff_compares_manifests(c, path);
-	bool ours = load_is_placement_file(&old->source) || load_is_placement_file(&new->source);
-	bool has_content = ours, has_pods = ours, named = c->set->revision && !hook_is_pre_commit();
+	const bool ours = load_is_placement_file(&old->source) || load_is_placement_file(&new->source);
 
-	for (struct file_version *v = versions; v < versions + DIFF_SIDES && has_nodes; v++) {
-		struct source manifest = v->source;
-		struct read_error unread;
+	ARRAY_EACH(v, versions, DIFF_SIDES) {
+		const int status = manifest_is_recognized(&v->source, !ours) ?
+		                       diff_place_manifest(c, v, path) :
+		                       EXIT_OK;
 
-		if (!manifest_is_recognized(&manifest, !ours))
-			continue;
-		int status = manifest_nodes_place(c->in, path, named, &manifest, 1, &v->source,
-		                                  &v->imported, &unread);
-		if (status == EXIT_IO)
-			return report_read_error(unread.path, unread.why);
-		if (status == EXIT_USAGE)
+		if (status != EXIT_OK)
 			return status;
-		has_pods |= v->imported.nservices || v->imported.diags.errors;
-		has_content |= has_pods || v->imported.findings.all.len;
 	}
-	if (!ours && !invalid && new->imported.any &&
-	    manifest_is_template(source_file(&new->source, 1), &new->imported.diags))
-		*ret_skipped = "is a Helm template: skipped";
-	else if (!has_pods && new->imported.any && settings_of_manifest(NULL, path, named).is_patch)
-		*ret_skipped = "is listed as a patch in a kustomization: skipped";
-	else if (!has_pods && new->imported.any && has_budget(source_file(&new->source, 1)))
-		*ret_skipped = "has a budget without its workload: skipped; 'faultline check --new-only' "
-		               "checks several files together";
-	else if (!has_content && new->imported.any)
-		*ret_skipped = manifest_has_custom_workload(source_file(&new->source, 1)) ?
-		                   "has no known workloads: skipped" :
-		                   without_workloads;
-	else if (!has_content && (affects_pods(&new->source) || affects_pods(&old->source)))
-		*ret_skipped = without_nodes;
-	else if (!has_content)
-		*ret_skipped = without_key;
+	if (!ours)
+		*ret_skipped = explain_skipping(c, old, new, path);
 	return EXIT_OK;
 }
 
@@ -232,11 +238,11 @@ static void note_limits(struct diff_run *c, const struct file_version *old,
 int diff_versions(struct diff_run *c, struct file_version versions[DIFF_SIDES])
 {
 	struct file_version *old = &versions[DIFF_OLD], *new = &versions[DIFF_NEW];
-	const char *skipped = NULL;
+	const char *skipped = NULL, *path = new->source.name + new->prefix;
 	int status = c->by_git ? place_versions(c, versions, &skipped) : EXIT_OK;
 	bool is_usable = false;
 
-	if (skipped && !c->only_changes && is_worth_a_note(c, skipped))
+	if (skipped && !c->only_changes && is_worth_a_note(c, path, skipped))
 		print_note("%s %s", new->name, skipped);
 	/* the new version first, because its errors matter more */
 	if (status == EXIT_OK && !skipped)

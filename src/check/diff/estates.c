@@ -16,8 +16,7 @@ struct surveyed_file {
 
 /* ---- identities ---- */
 
-/* Returns a hash that is the same for all spellings of a path, even if the file is deleted. */
-static uint64_t identity_of_path(const char *path)
+uint64_t identity_of_path(const char *path)
 {
 	CLEANUP(free_pointer) char *real = path_real(path);
 	CLEANUP(free_pointer) char *here = real || *path == '/' ? NULL : path_real(".");
@@ -263,8 +262,7 @@ static bool is_same_definition(const struct service_identity *a, const struct se
 	return a->file == b->file && a->topology == b->topology;
 }
 
-/* Returns how alike two paths are at both ends, where the name of an environment usually is. */
-static size_t likeness_of_paths(const char *a, const char *b)
+size_t likeness_of_paths(const char *a, const char *b)
 {
 	size_t start = 0;
 

@@ -53,5 +53,9 @@ struct lost_service estates_find_fate(struct estates *e, const char *former,
 /* The names of the model's files begin with `prefix` bytes, such as "HEAD:". */
 struct service_identity identity_of_service(const struct model *m, size_t prefix, uint32_t service);
 uint64_t identity_of_topology(const struct model *m, size_t prefix);
+/* Returns a hash that is the same for all spellings of a path, even if the file is deleted. */
+uint64_t identity_of_path(const char *path);
+/* Returns how alike two paths are at both ends, where the name of an environment usually is. */
+size_t likeness_of_paths(const char *a, const char *b);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/path.h"
+#include "base/text.h"
 #include "check/rule_list.h"
 #include "check/settings/suppressed_findings.h"
 #include "git/git.h"
@@ -118,17 +119,45 @@ struct source file_version_as_written(const struct file_version *v)
 
 /* ---- checking ---- */
 
-/* Adds the findings about the manifest of which the version is the worst placement. */
-static void add_manifest_findings(struct file_version *v)
+/* Returns whether a finding would be the same if all files of the repository were read. */
+static bool is_certain_finding(const struct file_version *v, const struct diag *d)
 {
-	const struct source *kept = source_file(&v->source, 1);
-	CLEANUP(source_release) struct source manifest = {0}; /* comments in exports don't count */
+	if (d->pos.file > 1) /* a companion can also have resources for other workloads */
+		return text_is_any_of(d->code, "FL602", "FL606");
+	return !v->lacks_neighbors || strcmp(d->code, "FL604") != 0;
+}
 
-	source_from_text(&manifest, kept->name, kept->text, kept->len);
+/* Adds the findings in one of the manifests of which the version is the worst placement. */
+static void add_findings_of_manifest(struct file_version *v, uint16_t file)
+{
+	const struct source *kept = source_file(&v->source, file);
+	CLEANUP(source_release) struct source manifest = {0}; /* comments in exports don't count */
+	CLEANUP(diag_release) struct diag_list own = {0};
+
 	DIAG_EACH(d, &v->imported.findings)
+		if (MAX(d->pos.file, 1) == file && is_certain_finding(v, d))
+			diag_add_copy(&own, d);
+	if (!own.all.len)
+		return;
+	DIAG_EACH(d, &own)
 		d->pos.file = 0;
-	suppressed_findings_remove(&manifest, v->prefix, !v->no_settings, &v->imported.findings);
-	diag_append(&v->diags, &v->imported.findings, 0);
+	source_from_text(&manifest, kept->name, kept->text, kept->len);
+	suppressed_findings_remove(&manifest, v->prefix, !v->no_settings, &own);
+	DIAG_EACH(d, &own) /* the comments can be for findings that only `check` has */
+		if (!text_is_any_of(d->code, "FL413", "FL414"))
+			diag_add_copy(&v->diags, d);
+}
+
+/*
+ * Replaces the findings about a generated placement by those that `check` has for its manifests.
+ * No edit or comment could settle the former. They still show that a requirement is missed.
+ */
+static void use_findings_of_manifests(struct file_version *v)
+{
+	diag_append(&v->suppressed, &v->diags, 0);
+	DIAG_REMOVE(d, &v->diags, true);
+	for (uint16_t file = 1; file < source_nfiles(&v->source); file++)
+		add_findings_of_manifest(v, file);
 }
 
 void file_version_check(struct file_version *v, const bool *skipped_shards,
@@ -141,9 +170,10 @@ void file_version_check(struct file_version *v, const bool *skipped_shards,
 	check_model(v->analysis, CHECK_MEASURED, skipped_shards, &v->diags);
 	query_check_rules(v->analysis, &sql_limits_of_rules, &v->diags);
 	imported_set_positions(&v->imported, v->model, &v->diags);
-	suppressed_findings_move(&v->source, v->prefix, !v->no_settings, &v->diags, &v->suppressed);
-	if (v->imported.findings.all.len)
-		add_manifest_findings(v);
+	suppressed_findings_move(&v->source, v->prefix, !v->no_settings,
+	                         v->imported.any ? NULL : v->model, &v->diags, &v->suppressed);
+	if (v->imported.manifests)
+		use_findings_of_manifests(v);
 }
 
 void file_version_release(struct file_version *v)
@@ -155,6 +185,7 @@ void file_version_release(struct file_version *v)
 	diag_release(&v->diags);
 	diag_release(&v->suppressed);
 	imported_release(&v->imported);
+	placed_workloads_release(&v->workloads);
 	source_release(&v->source);
 	vec_free(&v->wanted);
 }

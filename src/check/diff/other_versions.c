@@ -3,7 +3,6 @@
 
 #include "check/diff/diff_run_p.h"
 #include "input/command_input.h"
-#include "input/manifest_nodes.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "model/names.h"
@@ -39,12 +38,8 @@ struct diff_file diff_check_version(struct diff_run *c, struct file_version *v,
 /* Replaces a manifest by its worst placement. Returns false if that fails. */
 static bool place_if_manifest(struct diff_run *c, struct file_version *v)
 {
-	struct source manifest = v->source;
-	struct read_error unread;
-
-	return load_is_placement_file(&manifest) || !manifest_is_recognized(&manifest, true) ||
-	       manifest_nodes_place(c->in, manifest.name + v->prefix, false, &manifest, 1, &v->source,
-	                            &v->imported, &unread) == EXIT_OK;
+	return load_is_placement_file(&v->source) || !manifest_is_recognized(&v->source, true) ||
+	       diff_place_manifest(c, v, v->source.name + v->prefix) == EXIT_OK;
 }
 
 bool diff_load_last_valid(struct diff_run *c, struct file_version *v)

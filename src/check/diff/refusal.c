@@ -31,8 +31,8 @@ static bool mark_refused_by_check(struct diff_run *c, const struct diff *d, cons
 	const struct settings_file *nearest = settings_for(&c->settings, path);
 	const struct settings_file *strictness = settings_of_fail_on(nearest);
 	const struct settings_file *with_baseline = settings_of_baseline(nearest);
-	const int usual = strictness ? strictness->fail_on : FAIL_ON_ERROR;
-	const int fail_on = c->check.fails_on_warnings ? FAIL_ON_WARNING : usual;
+	const int usual = strictness ? strictness->fail_on : DEFAULT_FAIL_ON;
+	const int fail_on = c->check.passes_warnings ? FAIL_ON_ERROR : usual;
 	const enum severity least = fail_on == FAIL_ON_ERROR ? SEVERITY_ERROR : SEVERITY_WARNING;
 	bool has_any = false;
 
@@ -93,14 +93,17 @@ void diff_print_refusal(struct diff_run *c, const struct diff *d, const struct f
 		matters[v] = d->service_senses[v] & DIFF_WORSE;
 	find_edits_of_diff(d, old, new, &edits);
 	text_edits_keep_causes(&edits, new->model, matters);
-	if (c->check.has_run && !diff_is_of_other_parent(c) && !old->steps_back)
+	if (c->check.has_run && !diff_is_of_other_parent(c) && !old->steps_back &&
+	    !c->is_newly_excluded)
 		skip_edits_told_by_check(c, d, new->source.name, &edits);
 	VEC_EACH(edit, &edits.all)
 		vec_push(&lines, edit->line);
 	const struct refusal_form form = {
-		.has_rows = mark_newly_edited(c, d, &edits, is_edited) ? is_edited : NULL,
+		.has_rows = !c->is_newly_excluded && mark_newly_edited(c, d, &edits, is_edited) ?
+	                    is_edited :
+	                    NULL,
 		.lists_changes = !lines.len,
-		.quotes_findings = !c->check.may_run || new->imported.any,
+		.quotes_findings = !c->check.may_run || c->is_newly_excluded || new->imported.any,
 	};
 
 	if (edit_lines_print(c->task.out, &lines, &c->printed) || !lines.len)

@@ -291,7 +291,7 @@
       items:
       - {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: etcd}, spec: {replicas: 1}}
   run: check --nodes 3x3 .
-  exit: 0
+  exit: 1
   text: ['Kustomize may change|FL605']
   not_text: ['\b1 workload checked']
 

@@ -117,7 +117,7 @@
     hook 0 diff --git HEAD -f markdown
     says_once 'is new'
     says_once 'p.yaml'
-    says_once 'web.yaml is a Kubernetes manifest'
+    lacks web.yaml
     rm new.yaml web.yaml
     merged 0 '' '' "$s" ''
     says_once p.yaml

@@ -64,6 +64,9 @@
     says '^| s | survive az'
     run 1 diff --git HEAD --fail-on any
     echo 'exclude: [in/p.yaml]' >.faultline.yaml
+    run 1 diff --git HEAD --fail-on any
+    git add .faultline.yaml
+    git commit -qm exclude .faultline.yaml
     run 0 diff --git HEAD --fail-on any
 
 - name: hook-compares-a-renamed-and-rewritten-file

@@ -326,6 +326,7 @@
   shell: |
     repository
     echo 'exclude: [in]' >.faultline.yaml
+    commit
     bad in/p.yaml
     worse in/p.yaml
     export PRE_COMMIT=1
