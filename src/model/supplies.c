@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/bisect.h"
 #include "base/text.h"
 #include "model/level_names.h"
+#include "model/members.h"
 #include "model/names.h"
 #include "model/topology.h"
 
@@ -85,6 +87,46 @@ bool *find_unfed_domains(const struct model *m)
 	return is_unfed;
 }
 
+/* Adds the unfed domains at the sites of a feed to its members. */
+static void connect_unfed_domains(struct model *m, place_id feed, const domain_list *unfed)
+{
+	struct shared *s = &m->shared[feed - m->ndomains];
+	const uint8_t sites = level_of_fed_sites(m);
+	CLEANUP(vec_release) domain_list members = {0};
+	uint32_t n;
+	const domain_id *listed = place_listed_domains(m, &feed, &n);
+
+	ARRAY_EACH(d, s->members, s->nmembers)
+		vec_push(&members, *d);
+	VEC_EACH(d, unfed) {
+		const domain_id site = domain_at_level(m, *d, sites);
+		bool is_at_site = false;
+
+		ARRAY_EACH(fed, listed, n)
+			is_at_site |= domain_contains(m, site, *fed);
+		if (is_at_site)
+			vec_push(&members, *d);
+	}
+	vec_sort(&members, bisect_compare);
+	s->members = ARENA_COPY(&m->arena, &members);
+	s->nmembers = (uint32_t)members.len;
+}
+
+struct model *model_with_shared_feeds(const struct model *m, const bool *unfed)
+{
+	struct model *ret = model_with_own_services(m);
+	CLEANUP(vec_release) domain_list widest = {0};
+
+	for (domain_id d = 1; d < m->ndomains; d++)
+		if (unfed[d] && !(widest.len && domain_contains(m, widest.at[widest.len - 1], d)))
+			vec_push(&widest, d);
+	ret->shared = arena_copy(&ret->arena, m->shared, m->nshared * sizeof(*m->shared));
+	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
+		if (is_feed(m, p))
+			connect_unfed_domains(ret, p, &widest);
+	return ret;
+}
+
 /* What the file says about the power of a site. */
 struct site_power {
 	uint32_t feeds, leaves, fed_leaves;
@@ -140,11 +182,18 @@ bool site_has_power_plan(const struct model *m, domain_id d)
 	return has_plan[d];
 }
 
+bool survive_has_shared(const struct survive_requirement *requirement)
+{
+	SURVIVE_TERMS_EACH(term, requirement)
+		if (term->level == LEVEL_SHARED)
+			return true;
+	return false;
+}
+
 bool service_requires_shared(const struct service *sv)
 {
 	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
-		SURVIVE_TERMS_EACH(term, requirement)
-			if (term->level == LEVEL_SHARED)
-				return true;
+		if (survive_has_shared(requirement))
+			return true;
 	return false;
 }

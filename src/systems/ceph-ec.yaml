@@ -108,11 +108,16 @@ offers:
       against: [outage, loss]
       how: copy the data to a new pool with k=2 and m=2
       cost: disk space for 2 times the data
-    - set: {min_size: 4}
+    - set: {min_size: "$($k + 1)"}
       against: [lag]
-      how: ceph osd pool set POOL min_size 4
-      cost: I/O stops with fewer than 4 chunks
-    - set: {min_size: 6}
+      cure: recommended
+      how: ceph osd pool set POOL min_size $($k + 1)
+      cost: I/O stops with fewer than $($k + 1) chunks
+    - set: {min_size: "$($k + 2)"}
       against: [lag]
-      how: ceph osd pool set POOL min_size 6
-      cost: I/O stops with fewer than 6 chunks
+      how: ceph osd pool set POOL min_size $($k + 2)
+      cost: I/O stops with fewer than $($k + 2) chunks
+    - set: {min_size: "$($k + 3)"}
+      against: [lag]
+      how: ceph osd pool set POOL min_size $($k + 3)
+      cost: I/O stops with fewer than $($k + 3) chunks

@@ -110,6 +110,7 @@ offers:
       cost: disk space for three copies
     - set: {min_size: 2}
       against: [loss, lag]
+      cure: recommended
       how: ceph osd pool set POOL min_size 2
       cost: I/O stops with a single copy
     - set: {size: 4}

@@ -26,9 +26,11 @@ assumes:
     members: 3
     run: "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
   - {text: "a copy on each of the $(replicas) machines; Kafka usually keeps 3 (replication_factor)", copies: 3}
-  - text: "$(replicas = 3 ? topics with 3 replicas instead of the default of 1 : )"
-    instead: "write the 'replication_factor' of its topics"
-    unless: [replication_factor, shards, min_insync]
+  - text: "$(voters > 1 and standbys = 0 ? its topics have several replicas : )"
+    else: {replication_factor: 1}
+    effect: its topics have the default of 1 replica
+    instead: "write the 'replication_factor' of its topics, such as 'replication_factor: $(min(replicas, 3))'"
+    unless: [replication_factor, shards]
   - text: producers wait only for the leader, with acks=1
     run: "grep -h 'acks = ' LOG   # the log of each producer; it prints its settings when it starts"
     setting: acks
@@ -55,15 +57,15 @@ offers:
   source: "Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
   see: the Apache Kafka documentation, "Basic Kafka Operations"
   drilled_for: [kafka-acks1]
-  prepare: start a broker on each new host that has none
-  move: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
-  add: add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until --verify reports it as completed
-  move_shard: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
-  replace: run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, and wait until --verify reports it as completed; do the same for __consumer_offsets
+  prepare: start a broker on each new host that has none, and add it to the bootstrap.servers of clients
+  move: run kafka-reassign-partitions.sh --execute for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  add: with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  move_shard: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for unlisted partitions with these brokers, in every topic, including internal ones such as __consumer_offsets and __transaction_state
+  replace: run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   changes:
     - set: {acks: all, min.insync.replicas: 2}
       against: [loss, lag]
-      how: set acks=all in the producers, and min.insync.replicas to 2
+      how: set acks=all in the producers; reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
       cost: writes wait for the followers, and stop without one
     - set: {acks: all}
       against: [loss]
@@ -71,5 +73,5 @@ offers:
       cost: writes wait for the followers
     - set: {replication_factor: 3}
       against: [outage, loss]
-      how: assign 3 replicas with kafka-reassign-partitions.sh, and wait until that is completed
+      how: with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed
       cost: disk space for three copies

@@ -44,23 +44,24 @@ offers:
       cost: writes wait for the followers
     - set: {min.insync.replicas: 2}
       against: [loss, lag]
-      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
+      cure: recommended
+      how: "reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2"
       cost: writes stop with fewer than two replicas in sync
     - set: {replication_factor: 3}
       against: [outage, loss]
-      how: assign 3 replicas with kafka-reassign-partitions.sh
+      how: with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed
       cost: disk space for three copies
     - set: {unclean.leader.election.enable: false}
       against: [loss]
-      how: set unclean.leader.election.enable to false
+      how: set unclean.leader.election.enable to false for every topic, including the internal ones
       cost: a partition waits for a replica that was in sync
     - set: {min.insync.replicas: 2}
       against: [outage]
-      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
+      how: "lower it for every topic, including the internal ones: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2"
       cost: new writes may have only two copies
       weakens: true
     - set: {min.insync.replicas: 1}
       against: [outage]
-      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=1
+      how: "lower it for every topic, including the internal ones: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=1"
       cost: new writes may have a single copy
       weakens: true

@@ -11,9 +11,11 @@ like: raft
 assumes:
   - {text: "", service: controller, system: raft, mode: no-new-members} # it is in the brokers
   - {text: "a copy on each of the $(replicas) machines; Redpanda usually keeps 3 (replication_factor)", copies: 3}
-  - text: "$(replicas = 3 ? topics with 3 replicas instead of the default of 1 : )"
-    instead: "write the 'replication_factor' of its topics"
-    unless: [replication_factor, shards, min_insync]
+  - text: "$(voters > 1 and standbys = 0 ? its topics have several replicas : )"
+    else: {replication_factor: 1}
+    effect: its topics have the default of 1 replica
+    instead: "write the 'replication_factor' of its topics, such as 'replication_factor: $(min(replicas, 3))'"
+    unless: [replication_factor, shards]
   - text: producers wait for a majority, with acks=all
     run: "grep -h 'acks = ' LOG   # the log of each producer written in Java"
     setting: acks

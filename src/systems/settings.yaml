@@ -31,6 +31,7 @@
 #              `serves_as` is the dependency in `assumes` of a system that the service then is
 #              With `stays_on_host`, each listed host has its own part of the service, which only needs their quorum to start
 #              `doubt` is a doubt beside the changes. `says` replaces "which isn't modeled" in its text
+#              With `until_listed`, a doubt ends once the file has a service of that name on the same machines
 #              With `of: needs`, a doubt with `during` only applies once half of the members of the service's database are down
 #              In a formula, `<KEY|DEFAULT>` is the value of another setting. Of several times for one field, the longest counts
 #   assumes    for each topic, the `text` of a fact that no manual confirms, and the `fix` that settles it. A pass names it
@@ -38,6 +39,7 @@
 #              or all), the role that `also` counts, and the doubt if fewer are left
 #   doubts     doubts that every service of the row gets, under the key that they are about. They are written as in `effects`
 #   harms      for settings and parameters: patterns of values that can lose acknowledged writes, and when. They get a note
+#   dangers    the same for switches where a single failure, lag or a partition is enough. That is a warning if the data has to survive
 #   placeholders  keys with their sections, and the value that the product prints whether or not it applies
 #   yields     defaults of a cluster, which a setting of the topic, pool or queue overrides
 #   oldest     the oldest version that the model describes. Answers mention an older one
@@ -49,7 +51,7 @@
 #              The oldest comes first
 #   defaults   the same for any version
 #   uneven     for a setting of single replicas, patterns of values and their doubts
-#   members    settings of one replica, with the roles that their values mean
+#   members    settings of one replica, with the roles that their values mean, or `read` if the loader reads the value
 #   unlisted   patterns for the keys that no row has, with their doubts. Keys without changes, and those near a known one, are errors.
 #              `counts` are accepted if they are the number of listed replicas.
 #              `harmless` has those that decide no failure, such as sizes and ports. A product where one does has it in its own row.
@@ -199,7 +201,7 @@
     primary_start_timeout: {"0": {if: a primary that crashes is replaced at once, after_crash: rejoins}, "*": {}}
     failover_priority: {0 -*: {if: all standbys have this tag, failover: operator, unclean: manual}, "[1-9]*": {}}
     sync_priority: {0 -*: {if: all standbys have this tag, ack: leader}, "[1-9]*": {}}
-    standby_cluster: {"*": {if: it only follows another cluster, write: all, failover: operator, unclean: manual}}
+    standby_cluster: {"*": {writes_from: primary-cluster}}
     nofailover: {"false": {}, "true": {if: all standbys have this tag, failover: operator, unclean: manual}}
     nosync: {"false": {}, "true": {if: all standbys have this tag, ack: leader}}
     replicatefrom: {"?*": {says: makes a standby follow another one, if: "it can't be synchronous", ack: leader, fix: "give that standby 'nosync: true' instead"}, "*": {}}
@@ -271,8 +273,9 @@
 - systems: [postgres-patroni, postgres-sync, repmgr]
   names: *postgres
   source: "postgresql.conf.sample of PostgreSQL 15: write-ahead log, replication, and the timeouts"
-  harms:
+  dangers:
     fsync: {"off": "a power loss can corrupt the data of a server"}
+  harms:
     synchronous_commit: {"off": &power-loss "if all members lose power, the last writes are lost"}
   sections: [postgresql, parameters]
   tuning: [wal_log_hints, wal_keep_size, wal_keep_segments, wal_compression, wal_buffers, wal_sync_method, wal_writer_delay,
@@ -346,7 +349,7 @@
     group_replication_member_weight: {"[0-9]*": ""}
 - systems: [galera]
   source: "codership/documentation galera-parameters.rst; the options in Galera 26.4; mariadbd --help --verbose of MariaDB 10.11; read 2026-12"
-  harms:
+  dangers:
     pc.ignore_sb: &split-brain {"true": "a partition causes a split brain, and one side's writes are lost"}
     pc.ignore_quorum: *split-brain
   lists: [wsrep_provider_options]
@@ -652,7 +655,7 @@
     zookeeper.connect: {"*,* localhost*": {}, "*": {says: names one host, if: it is the only ZooKeeper, write: all, fix: "add the ensemble as a service, and to 'needs'"}}
 - systems: [kafka]
   source: "apache/kafka config/server.properties, the classes of its settings from 0.8 to 4.1, and EligibleLeaderReplicasVersion.java; confluentinc/librdkafka CONFIGURATION.md; read 2026-12"
-  harms:
+  dangers:
     unclean.leader.election.enable: {"true": "a replica that is behind can become the leader, and what it lacks is lost"}
   sections: [producer]
   same: {request.required.acks: acks, zookeeper.session.timeout.ms: broker.session.timeout.ms, flush.ms: log.flush.interval.ms,
@@ -798,7 +801,7 @@
 # ---- etcd, ZooKeeper, Consul and Vault ----
 - systems: [etcd]
   source: "etcd-io/etcd etcd.conf.yml.sample, server/embed/config.go and pkg/flags/flag.go; read 2026-12"
-  harms:
+  dangers:
     --unsafe-no-fsync: {"true": *power-loss}
   sections: [environment]
   variables: {ETCD_: "-"}
@@ -1315,14 +1318,14 @@
 - names: [bigquery]
   source: "BigQuery locations: a multi-region has no regional redundancy; read 2027-01"
   hints: {location: "list one region in 'replicas': even US and EU keep a dataset in a single region"}
-- names: [oracle-data-guard, data-guard, oracle]
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
   source: "Oracle Data Guard Broker, Managing Data Protection Modes; read 2027-01"
-  with: {protection_mode: Max*Availability, FastStartFailoverThreshold: absent}
+  with: {protection_mode: Max*Availability}
   effects:
     protection_mode: {Max*Availability: {write: 1}}
-- names: [oracle-data-guard, data-guard, oracle]
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
   source: "Oracle Data Guard Broker, Fast-Start Failover; read 2027-01"
-  with: {protection_mode: Max*Protection}
+  with: {protection_mode: Max*Protection Max*Availability}
   effects:
     FastStartFailoverThreshold: {"[1-9]*": {detect: $value, failover: auto, fencing: quorum}}
 - names: [oracle-data-guard, data-guard, oracle, oracle-db]
@@ -1330,7 +1333,7 @@
     target standby stalls, and by default shuts down; read 2027-01"
   with: {failover: auto automatic quorum}
   implies: {fencing: quorum}
-- names: [oracle-data-guard, data-guard, oracle]
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
   source: *isolated-primary
   with: {failover: absent, FastStartFailoverThreshold: "[1-9]*", witnesses: "[1-9]*"}
   implies: {failover: auto, fencing: quorum}
@@ -1340,17 +1343,22 @@
   doubts:
     failover: {if: its observer runs fast-start failover, fencing: quorum, fix: "write 'failover: auto' or 'failover: manual'"}
 - names: [oracle-data-guard, data-guard, oracle, oracle-db]
+  source: "Oracle Data Guard Broker, The Master Observer and Backup Observers; read 2027-01"
+  with: {witnesses: "[1-9]*"}
+  implies: {promoted_by: observer}
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
   source: *isolated-primary
-  with: {failover: absent auto automatic quorum, witnesses: "[1-9]*", servers: "[3-9] [1-9][0-9]*"}
-  assumes:
-    target: {text: "all its standbys vote, although only the target of a fast-start failover does",
-      fix: "give the other standbys 'role: learner'"}
-- names: [oracle-data-guard, data-guard, oracle]
-  source: "Oracle Data Guard Broker, FastStartFailoverThreshold and LogXptMode; read 2027-01"
+  with: {servers: "!absent 1"}
+  implies: {stale: standbys}
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
+  source: "Oracle Data Guard Broker, FastStartFailoverThreshold, LogXptMode and SHOW OBSERVER; read 2027-01"
+  members:
+    master_observer: {true false: read}
+  hints: {master_observer: "write it on the observer, as in '{at: DOMAIN, role: witness, master_observer: true}'"}
   units: {FastStartFailoverThreshold: s}
   effects:
     FastStartFailoverThreshold: {"[1-9]*": {detect: $value}}
-    FastStartFailoverPmyShutdown: {true false: assumed} # without it, the primary only stalls
+    FastStartFailoverPmyShutdown: {"true": assumed, "false": {stale: serve}} # without it, the primary only stalls
     protection_mode: {Max*Availability Max*Performance: assumed, Max*Protection: {write: 2, ack: 2}}
     LogXptMode: {SYNC: {follower_flush: 0s}, FASTSYNC: {follower_flush: 1s}, ASYNC: {ack: leader}}
 - names: [hyper-v-replica]
@@ -1385,6 +1393,11 @@
 - names: [vsan, vsan-stretched, vsan-stretched-cluster]
   source: "vSAN Planning and Deployment, Introduction to Stretched Clusters; read 2027-01"
   recounts: since 7.0 Update 3, vSAN can lose its witness after a site
+- names: [vsan-stretched, vsan-stretched-cluster]
+  source: "Broadcom, Understanding vSAN Stretched Cluster Failure Scenarios: the policy's secondary failures to tolerate; read 2027-01"
+  implies: {site_tolerates: unknown}
+  effects:
+    failures_to_tolerate: {0 1 2 3: {site_tolerates: $value}}
 - names: [activecluster]
   source: "Pure Storage's community forum, on pre-election in ActiveCluster; read 2027-01"
   recounts: ActiveCluster elects a surviving array once it has lost its mediator
@@ -1392,12 +1405,16 @@
   source: "SQL Server, Failover and failover modes: both partners must be automatic; NodeWeight; read 2027-01"
   effects:
     failover_mode: {AUTOMATIC EXTERNAL: assumed, MANUAL: {failover: operator}}
-    required_synchronized_secondaries_to_commit:
-      1 2: {doubt: {says: doesn't count the witness, if: too few secondaries are left, write: "$(min($value + 1 + arbiters, votes))", fix: "add a synchronous secondary, or lower it"}}
     availability_mode: {ASYNCHRONOUS_COMMIT: {failover: operator, unclean: manual}} # it has only the forced failover
   members:
     availability_mode: {SYNCHRONOUS_COMMIT: "", ASYNCHRONOUS_COMMIT: standby, CONFIGURATION_ONLY: arbiter}
-    NodeWeight: {"0": standby, "1": ""}
+    NodeWeight: {0 1: read}
+- systems: [sqlserver-ag]
+  source: "SQL Server on Linux, High availability and data protection for availability group configurations; read 2027-01"
+  with: {cluster_type: EXTERNAL}
+  effects:
+    required_synchronized_secondaries_to_commit:
+      1 2: {doubt: {says: doesn't count the witness, if: too few secondaries are left, write: "$(min($value + 1 + arbiters, votes))", fix: "add a synchronous secondary, or lower it"}}
 - systems: [vm-cluster]
   source: "vSphere Availability, Admission Control: it reserves capacity; read 2027-01"
   effects:
@@ -1497,10 +1514,18 @@
   tuning: [raft_protocol, heartbeat_grace, last_contact_threshold, max_trailing_logs, server_stabilization_time]
   effects:
     bootstrap_expect: {"1": *elect-themselves, "*": {}}
+- systems: [scylladb]
+  source: "scylladb/scylladb, auth-v2: since 6.0, and so Enterprise 2024.2, Raft copies the roles to every node; read 2027-01"
+  with: {version: "![0-5] [0-5].* 201* 202[0-3]* 2024.1 2024.1.*"}
+  effects:
+    authenticator: {"*": assumed}
 - systems: [cassandra]
   source: "Apache Cassandra, Configuring authentication; read 2027-01"
   effects:
-    authenticator: {"*PasswordAuthenticator": {idle: "logins need system_auth, which has one copy by default; list it as a service"}, "*": {}}
+    authenticator:
+      "*PasswordAuthenticator": {says: makes logins need system_auth, if: that keyspace has its default of one copy, write: all, read: all,
+        until_listed: system_auth, fix: "add the service system_auth, with the same machines and that keyspace's replication_factor"}
+      "*": {}
 - names: [active-directory, ad, ad-ds]
   source: "Microsoft Learn, Determining the Interval; read 2027-01"
   with: {lag: absent}

@@ -88,7 +88,7 @@ def check(e, stopped=None):
     for name, places in dict(e.shards).items():
         e.shards = {name: places}
         for requirement, all_sets in failures.items():
-            same(e.run("check", survive={"writes": [requirement]}).status, any(map(stopped or e.stopped, all_sets)), requirement)
+            same(e.run("check", "--fail-on=error", survive={"writes": [requirement]}).status, any(map(stopped or e.stopped, all_sets)), requirement)
 
 
 def put_replica_on_a_rack(e):

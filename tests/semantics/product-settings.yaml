@@ -94,7 +94,7 @@
     - run: whatif FILE kill a1 --verbose
       text: ["that setting matters in a failure"]
     - run: check FILE --format json
-      exit: 0
+      exit: 1
       codes: [FL423, FL430]
       not_codes: [FL020]
 

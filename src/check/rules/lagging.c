@@ -2,45 +2,107 @@
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "model/members.h"
+#include "model/unknowns.h"
 #include "output/words/phrases.h"
 
-static bool falls_back_to_leader(const struct semantics *sem)
+/* ---- the model with lagging replicas ---- */
+
+/* Returns the votes of a shard's members that confirm no write, such as arbiters. */
+static uint32_t count_idle_votes(const struct roleset *roles, uint32_t *ret_votes)
 {
-	return sem->has_fallback && sem->fallback.ack_rule == ACK_LEADER;
+	uint32_t idle = 0;
+
+	*ret_votes = 0;
+	ARRAY_EACH(role, roles->roles, roles->len) {
+		*ret_votes += role_info[*role].votes;
+		idle += role_info[*role].votes && !role_info[*role].acknowledges;
+	}
+	return idle;
 }
 
-static bool drops_lagging_replicas(const struct semantics *sem)
+/* Returns the copies in a quorum for writes, if all arbiters are in it. */
+static struct expr copies_in_quorum(struct model *m, struct expr write, const struct roleset *roles)
 {
-	return sem->quorums.ack_rule == ACK_INSYNC || falls_back_to_leader(sem);
+	uint32_t votes;
+	const uint32_t idle = count_idle_votes(roles, &votes);
+	struct term *terms = arena_copy(&m->arena, write.terms, write.nterms * sizeof(*terms));
+
+	ARRAY_EACH(t, terms, idle ? write.nterms : 0)
+		if (t->scope == SCOPE_WHOLE && !t->site_level)
+			*t = (struct term){COUNT_NUMBER, .number = MAX(term_votes(t, votes), idle + 1) - idle};
+	write.terms = terms;
+	return write;
 }
 
 /* Lets as few replicas acknowledge a write as do when the others lag. */
-static void shrink_in_sync_set(struct semantics *sem)
+static void shrink_in_sync_set(struct model *m, struct semantics *sem, const struct roleset *roles)
 {
+	const struct quorums weakest = sem->has_fallback ? sem->fallback : sem->quorums;
 	struct quorums *q = &sem->quorums;
 
-	if (falls_back_to_leader(sem))
-		q->ack_rule = ACK_LEADER;
-	if (q->ack_rule != ACK_INSYNC)
+	if (!semantics_drop_lagging(sem) || q->ack_rule == ACK_LEADER)
 		return;
-	q->ack_rule = ACK_EXPR;
-	q->ack = q->write;
+	q->ack_rule = weakest.ack_rule == ACK_LEADER ? ACK_LEADER : ACK_EXPR;
+	q->ack = weakest.ack_rule == ACK_INSYNC ? copies_in_quorum(m, weakest.write, roles) :
+	                                          weakest.ack;
+}
+
+/* Gives a service lagging semantics for each list of roles that its shards have. */
+static void let_replicas_lag(struct model *m, struct service *sv)
+{
+	CLEANUP(free_pointer) bool *is_used = xcalloc(m->nrolesets, sizeof(*is_used));
+	CLEANUP(vec_release) VEC(struct roleset_semantics) all = {0};
+
+	ARRAY_EACH(shard, m->shards + sv->first_shard, sv->nshards)
+		is_used[shard->roles] = true;
+	for (uint32_t roles = 0; roles < m->nrolesets; roles++) {
+		if (!is_used[roles])
+			continue;
+		struct roleset_semantics own = {.roles = roles, .sem = *semantics_of_roles(sv, roles)};
+
+		shrink_in_sync_set(m, &own.sem, &m->rolesets[roles]);
+		vec_push(&all, own);
+	}
+	sv->by_roles = ARENA_COPY(&m->arena, &all);
+	sv->nby_roles = (uint32_t)all.len;
+	sv->sem = *semantics_of_roles(sv, m->shards[sv->first_shard].roles);
+}
+
+static bool has_fewer_usual_copies(const struct model *m, uint32_t service)
+{
+	const struct unknown *u = service_unknown_copies(m, service);
+
+	return u && u->is_plausible && m->services[service].with_usual_copies;
+}
+
+void assume_usual_copies(const struct model *m, uint32_t service, struct service *ret)
+{
+	if (!has_fewer_usual_copies(m, service))
+		return;
+	ret->sem.copies = m->services[service].usual_copies;
+	ret->nby_roles = 0; /* it has one shard */
+}
+
+const struct model *model_before_steps(const struct check *c)
+{
+	const struct state *start = analysis_start(c->a);
+
+	return start ? engine_model(state_first_engine(start)) : c->m;
 }
 
 static struct analysis *lagging_analysis(const struct check *c)
 {
-	const struct state *start = analysis_start(c->a);
 	struct lagging_model *lagging = c->lagging;
 
 	if (lagging->analysis)
 		return lagging->analysis;
-	struct model *m = model_with_own_services(start ? engine_model(state_first_engine(start)) :
-	                                                  c->m);
-	ARRAY_EACH(sv, m->services, m->nservices) {
-		sv->by_roles = arena_copy(&m->arena, sv->by_roles, sv->nby_roles * sizeof(*sv->by_roles));
-		ARRAY_EACH(own, sv->by_roles, sv->nby_roles)
-			shrink_in_sync_set(&own->sem);
-		shrink_in_sync_set(&sv->sem);
+	struct model *m = model_with_own_services(model_before_steps(c));
+
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		if (!m->services[v].nshards || !semantics_drop_lagging(&m->services[v].sem))
+			continue;
+		assume_usual_copies(m, v, &m->services[v]);
+		let_replicas_lag(m, &m->services[v]);
 	}
 	lagging->model = m;
 	lagging->engine = engine_new(m);
@@ -54,6 +116,8 @@ void lagging_model_release(struct lagging_model *lagging)
 	engine_free(lagging->engine);
 	model_free_members(lagging->model);
 }
+
+/* ---- findings ---- */
 
 struct lagging_results {
 	const struct survive_requirement *requirement;
@@ -114,30 +178,111 @@ static void describe_lag(const struct check *c, uint32_t shard, struct finding_t
 		              shard);
 	sb_add(&ret->why, "it keeps accepting writes when too few replicas are in sync");
 	sb_add(&ret->assumption, "can lose writes in a failure while replicas lag");
-	set_fault(c, ret, AILMENT_LAG, requirement);
+	/* advice would be tried with a copy on each machine */
+	if (has_setting_against_lag(c->sv) && !has_fewer_usual_copies(c->m, c->service))
+		set_fault(c, ret, AILMENT_LAG, requirement);
 	share_note(ret, ret->rounds.len);
 	identify(c, ret, ID_SAFE_ONLY_IN_SYNC, shard, requirement->text);
 	identify_failures(c, ret);
 	identify(c, ret, ", %s", "its newest writes may be gone");
 }
 
+/* Records the findings from `first` on as one risk, if there are any. */
+static void add_risk(const struct check *c, const struct survive_requirement *requirement,
+                     uint32_t source, size_t first)
+{
+	const uint32_t n = (uint32_t)(c->diags->all.len - first);
+
+	if (!n)
+		return;
+	vec_push(c->lag_risks,
+	         (struct lag_risk){c->service, survive_index(c, requirement), source, .nfindings = n,
+	                           .findings = arena_copy(&c->diags->arena, c->diags->all.at + first,
+	                                                  n * sizeof(*c->diags->all.at))});
+	if (c->results)
+		requirement_result_of(c->results, c->service, survive_item(c, requirement))
+			->is_only_in_sync = true;
+}
+
+/* Returns the result for the data of each placement class of a service, to be freed. */
+static struct survival *survive_data(struct analysis *a, uint32_t service,
+                                     const struct survive_requirement *requirement,
+                                     uint32_t *ret_first)
+{
+	const uint32_t end = analysis_end_of_classes(a, service, ret_first);
+	struct survival *all = xcalloc(end - *ret_first + 1, sizeof(*all));
+	struct survive_requirement data_only = *requirement;
+
+	data_only.targets[TARGET_WRITES] = data_only.targets[TARGET_READS] = false;
+	for (uint32_t i = *ret_first; i < end; i++)
+		analysis_survive(a, i, &data_only, &all[i - *ret_first]);
+	return all;
+}
+
+static void evaluate_own_lag(const struct check *c, const struct survive_requirement *requirement,
+                             const struct survival *of)
+{
+	struct lagging_results r = {.requirement = requirement, .in_sync = of};
+	const size_t first = c->diags->all.len;
+
+	r.lagging = survive_data(lagging_analysis(c), c->service, requirement, &r.first);
+	report_finding(c, &(struct finding){"FL408", requirement->pos, is_safe_only_in_sync,
+	                                    loses_data_with_lag, describe_lag, .context = &r});
+	add_risk(c, requirement, c->service, first);
+	free(r.lagging);
+}
+
+static bool keeps_data(struct analysis *a, uint32_t service,
+                       const struct survive_requirement *requirement)
+{
+	uint32_t first;
+	CLEANUP(free_pointer) struct survival *all = survive_data(a, service, requirement, &first);
+
+	CLASSES_EACH(i, a, service)
+		if (!all[i - first].holds[TARGET_DATA])
+			return false;
+	return true;
+}
+
+/* Returns whether a service has the failure in its own `survive`, and so its own finding. */
+static bool states_failure(const struct service *sv, const struct survive_requirement *requirement)
+{
+	ARRAY_EACH(own, sv->survive, sv->nsurvive)
+		if (own->targets[TARGET_DATA] && !strcmp(own->text, requirement->text))
+			return true;
+	return false;
+}
+
+static void evaluate_lag_of_storage(const struct check *c,
+                                    const struct survive_requirement *requirement, uint32_t storage)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {.requirement = requirement->text};
+	const size_t first = c->diags->all.len;
+
+	if (!semantics_drop_lagging(&c->m->services[storage].sem) ||
+	    states_failure(&c->stated->services[storage], requirement) ||
+	    keeps_data(lagging_analysis(c), storage, requirement) ||
+	    !keeps_data(c->a, storage, requirement))
+		return;
+	sb_add_phrase(&w.message, c->m, "'{name %u}' can lose writes while replicas of {service %u} lag",
+	              c->sv->name, storage);
+	sb_add(&w.why, "its storage keeps accepting writes when too few replicas are in sync");
+	sb_add(&w.assumption, "can lose writes in a failure while replicas lag");
+	share_note(&w, storage);
+	identify(c, &w, ID_LAGGING_STORAGE, storage);
+	report_text(c, "FL408", requirement->pos, NULL, &w);
+	add_risk(c, requirement, storage, first);
+}
+
 void evaluate_lagging(const struct check *c, const struct survive_requirement *requirement,
                       const struct survival *of)
 {
-	struct lagging_results r = {.requirement = requirement, .in_sync = of};
-	struct survive_requirement data_only = *requirement;
-
-	if (!drops_lagging_replicas(&c->sv->sem) || !has_setting_against_lag(c->sv) ||
-	    c->has_other_roles)
+	if (c->has_other_roles)
 		return;
-	struct analysis *a = lagging_analysis(c);
-	const uint32_t end = analysis_end_of_classes(a, c->service, &r.first);
-
-	r.lagging = xcalloc(end - r.first + 1, sizeof(*r.lagging));
-	data_only.targets[TARGET_WRITES] = data_only.targets[TARGET_READS] = false;
-	for (uint32_t i = r.first; i < end; i++)
-		analysis_survive(a, i, &data_only, &r.lagging[i - r.first]);
-	report_finding(c, &(struct finding){"FL408", requirement->pos, is_safe_only_in_sync,
-	                                    loses_data_with_lag, describe_lag, .context = &r});
-	free(r.lagging);
+	if (semantics_drop_lagging(&c->sv->sem) && c->sv->sem.min_fragments &&
+	    c->sv->sem.replicas_are != REPLICAS_ARE_INSTANCES)
+		evaluate_own_lag(c, requirement, of);
+	ARRAY_EACH(need, c->sv->needs, service_count_distinct_needs(c->sv))
+		if (need_is_storage(c->sv, need))
+			evaluate_lag_of_storage(c, requirement, need->service);
 }

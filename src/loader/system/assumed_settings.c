@@ -128,9 +128,8 @@ struct system *system_with_settings(struct loader *l, struct system *s, paramete
 	return s;
 }
 
-/* Replaces parameters and formulas in a text. Returns it unchanged if that fails. */
-static const char *expanded(struct loader *l, const parameter_list *params,
-                            const struct role_counts *counts, const char *text)
+const char *text_with_values(struct loader *l, const parameter_list *params,
+                        const struct role_counts *counts, const char *text)
 {
 	struct scalar s = expand_setting(l, params, (struct scalar){text, {0}});
 	CLEANUP(sb_release) struct strbuf sb = {0};
@@ -147,7 +146,8 @@ static bool is_expected_value(struct loader *l, const parameter_list *params,
 {
 	for (uint32_t i = 0; i < premise->expect.n; i++) {
 		const char *pattern = premise->expect.at[i];
-		const char *text = strchr(pattern, '$') ? expanded(l, params, NULL, pattern) : pattern;
+		const char *text = strchr(pattern, '$') ? text_with_values(l, params, NULL, pattern) :
+		                                          pattern;
 
 		/* a formula about replicas has no value yet, so it may be the same */
 		if (strstr(text, "$(") || is_one_of(&(struct text_array){&text, 1}, p->value.text, p->unit))
@@ -159,7 +159,7 @@ static bool is_expected_value(struct loader *l, const parameter_list *params,
 /* Returns "ANY 1 (...)" for the pattern "ANY $($copies - 1) (*". */
 static const char *as_example(struct loader *l, const parameter_list *params, const char *pattern)
 {
-	const char *text = expanded(l, params, NULL, pattern), *list = strstr(text, "(*");
+	const char *text = text_with_values(l, params, NULL, pattern), *list = strstr(text, "(*");
 
 	return list ? arena_printf(&l->arena, "%.*s(...)", (int)(list - text), text) : text;
 }
@@ -410,7 +410,7 @@ static void expect_usual_values(const struct settings_search *x, const struct sy
 	const char **expect = arena_alloc(x->arena, (p->expect.n + 1ul) * sizeof(*expect));
 
 	for (uint32_t i = 0; i < p->expect.n; i++)
-		expect[i] = expanded(x->l, x->params, &x->counts, p->expect.at[i]);
+		expect[i] = text_with_values(x->l, x->params, &x->counts, p->expect.at[i]);
 	a->expect = expect;
 	a->nexpect = p->expect.n;
 }
@@ -444,7 +444,7 @@ static const struct assumed_setting *describe_setting(const struct settings_sear
 		.run = arena_strdup(x->arena, p->run.text),
 		.unit = copy_if_set(x->arena, unit),
 		.effect = copy_if_set(x->arena, p->effect.text),
-		.other = p->other.n ? expanded(x->l, x->params, &x->counts, p->other.at[0]) : NULL,
+		.other = p->other.n ? text_with_values(x->l, x->params, &x->counts, p->other.at[0]) : NULL,
 		.limits_reads = p->notherwise == 1 && !strcmp(p->otherwise->name, "read"),
 		.fixed = fixed,
 	};
@@ -512,7 +512,7 @@ void add_assumed_settings(struct loader *l, const struct system *system, const p
 		if (!find_setting_use(&x, p, &use))
 			continue;
 		const struct assumed_setting *a = describe_setting(&x, &use);
-		add_setting_unknown(l, system, a, expanded(l, &all, &x.counts, p->text.text));
+		add_setting_unknown(l, system, a, text_with_values(l, &all, &x.counts, p->text.text));
 	}
 	VEC_EACH(set, own)
 		if (!set->is_implied && is_unknown_setting(system, params, set))

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "loader/system/system_p.h"
 #include "model/actions.h"
 #include "model/assumed_setting.h"
@@ -28,6 +29,9 @@ void suspect_setting(struct service_draft *draft, const struct parameter *p,
 		if (!strcmp(known->key.name, p->name) && known->changes == changes &&
 		    (is_setting_doubt(changes) || !strcmp(setting_text(&known->key), setting_text(p))))
 			return;
+	if (yaml_get(changes, "until_listed"))
+		draft->facts.unlisted = (struct unlisted_part){yaml_get(changes, "until_listed")->text,
+		                                               p->key};
 	draft->facts.doubts_servers |= yaml_is(yaml_get(changes, "of"), "needs");
 	vec_push(&draft->doubtful_settings, (struct doubtful_setting){.key = *p, .changes = changes});
 }
@@ -176,7 +180,7 @@ static void add_setting_doubt(const struct system_use *u, const struct service_d
 		return;
 	}
 	YAML_EACH(change, setting->changes)
-		if (!yaml_is(change, "if") && !yaml_is(change, "fix") && !yaml_is(change, "says"))
+		if (!text_is_any_of(change->text, "if", "fix", "says", "until_listed"))
 			vec_push(&values, (struct other_value){
 								  change->text, changed_value(u->l, draft, &setting->key, change)});
 	if (values.len || !d.has_unknown_effect) {

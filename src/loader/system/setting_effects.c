@@ -109,7 +109,7 @@ static bool take_changes(struct loader *l, struct service_draft *draft, const st
 
 	if (is_setting_doubt(changes)) {
 		suspect_setting(draft, p, changes);
-		return false;
+		return yaml_get(changes, "until_listed"); /* it must not be offered to be ignored */
 	}
 	YAML_EACH(change, changes) {
 		if (yaml_is(change, "idle")) {
@@ -244,7 +244,7 @@ void take_product_settings(struct loader *l, struct service_draft *draft,
 	drop_overridden_defaults(l, draft, system);
 	add_conditional_rows(l, draft, system);
 	take_awareness(l, draft, system);
-	note_harmful_settings(l, draft, system);
+	keep_harmful_settings(l, draft, system);
 	add_implied_settings(draft, system);
 	take_implied_fields(draft, system);
 	take_doubts_of_rows(draft);

@@ -13,7 +13,7 @@
       wiki: {system: single, replicas: [c2], survive: none, may_lose: all}
       feed: {system: patroni, replicas: [a1, b1, c1], may_lose: 1m}
   run: check FILE
-  exit: 0
+  exit: 1
   text: ['ledger +no .survive. +down, may lose all if one node fails\n +orders +no .survive. +loses up to 30 s if one node fails\n +api +no .survive. +down if one zone fails',
          'votes +no .survive. +no outage or loss if one zone fails']
   not_text: [wiki, feed +no .survive., region]

@@ -15,7 +15,7 @@
   text: [^no, CUT OFF]
 
 - name: outside-shared
-  why: As the manual advises, only the single-corded machine is listed. db survives that feed, so this is no error.
+  why: db survives the one feed that is listed, so this is no error. But nothing says that its machines are on others.
   yaml: |
     faultline: 1
     levels: [rack, node]
@@ -26,8 +26,9 @@
       db: {system: etcd, replicas: [n1, n2, n3], survive: [rack, shared]}
       nfs: {system: single, replicas: [nfs1]}
   run: check FILE
-  exit: 0
-  text: [FL448]
+  exit: 1
+  text: [FL448, warning.FL451]
+  not_text: [error]
 
 - name: pair-holds
   why: Either feed powers all three racks.
@@ -121,7 +122,7 @@
   steps:
     - {run: can FILE kill tor-a, exit: 0}
     - {run: can FILE --after 'kill tor-b' kill tor-a, exit: 1, text: [CUT OFF]}
-    - {run: check FILE --verbose, exit: 0, text: ['✓ one', '\? two']}
+    - {run: check FILE --verbose, exit: 1, text: ['✓ one', '\? two']}
 
 - name: searches-show-what-two-switches-cut-off
   why: whatif says that these pairs cut a service off, so no search over pairs may call them harmless.

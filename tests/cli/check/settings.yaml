@@ -70,7 +70,7 @@
         faultline explain: --commands needs a file, not the code 'FL202'
         try 'faultline explain --help'
     - run: check input.yaml settings.txt --quiet
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL096]*4
         files: file=input.yaml
@@ -173,7 +173,7 @@
         run: etcdctl member list -w json
         --assume postgres-patroni-sync-etcd
     - run: check input.yaml other-name.txt --quiet --select FL099
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL099]
         files: file=input.yaml
@@ -185,7 +185,7 @@
         shop
     # topics of a service that names none
     - run: check machines.yaml topics.txt --quiet --select FL096
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL096]*2
         files: file=machines.yaml
@@ -238,8 +238,8 @@
 
         Assumptions:
           orders (kafka):
+            - its topics have several replicas
             - a majority of controllers (add them with the system kraft, and needs: {controllers: freeze})
-            - topics with 3 replicas instead of the default of 1
             - producers wait for all in-sync replicas, with acks=all: acks is -1 or all
             - no replica that lacks records becomes leader: unclean.leader.election.enable is false
             - min.insync.replicas is 2, as in the file
@@ -249,12 +249,14 @@
           faultline explain own-default.yaml --commands > ask.sh
           sh ask.sh > settings.txt
           faultline check own-default.yaml settings.txt
+
+          assumes:  its topics have several replicas
     - run: check own-default.yaml brokers.txt --quiet
       exit: 0
       stdout: ''
     # a value in nanoseconds, in JSON with a line for each key
     - run: check streams.yaml streams.txt --quiet --select FL096
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL096]*2
         files: file=streams.yaml
@@ -269,7 +271,7 @@
         a stream in memory is empty after most of its servers have restarted at once
         if most servers lose power, they lose more or fewer messages; the value is in nanoseconds
     - run: check ../import-nats/quay-1.json ../import-nats/quay-2.json streams.txt --quiet --select FL096
-      exit: 0
+      exit: 1
       facts: |
         printed: note[FL093] warning[FL096]
         files: file="../import-nats/quay-1.json ../import-nats/quay-2.json streams.txt"
@@ -553,7 +555,7 @@
             {"ruleId": "FL401", "ruleIndex": 5, "level": "note", "message": {"text": "'y' has an even number of voters\n2 voters tolerate no more failures than 1\nit has no 'system', so it counts as a Raft group\nfix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 27, "startColumn": 3, "endLine": 27, "endColumn": 4}}}], "partialFingerprints": {"faultlineFinding/v1": "1b6a76883964adb46d85b7ba74c7599b36df5362f24c6db0c401e814128722b8"}, "properties": {"service": "y", "group": "y"}},
             {"ruleId": "FL414", "ruleIndex": 4, "level": "note", "message": {"text": "unused ignore comment: there is no FL501 on line 30\nfix: remove FL501 from the comment"}, "locations": [
-              {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 30, "startColumn": 13, "endLine": 30, "endColumn": 61}}}], "partialFingerprints": {"faultlineFinding/v1": "7c5af0191680c45e55849329028ef18445c9fbb0b7a259a17dba3bdd26fa0625"}}], "tool": {"driver": {"name": "faultline", "version": "0.13.0", "semanticVersion": "0.13.0", "rules": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 30, "startColumn": 13, "endLine": 30, "endColumn": 61}}}], "partialFingerprints": {"faultlineFinding/v1": "7c5af0191680c45e55849329028ef18445c9fbb0b7a259a17dba3bdd26fa0625"}}], "tool": {"driver": {"name": "faultline", "version": "0.14.0", "semanticVersion": "0.14.0", "rules": [
               {"id": "FL201", "name": "ServiceDoesNotSurviveRequiredFailure", "shortDescription": {"text": "a service does not survive a required failure"}, "fullDescription": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md."}, "help": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available.", "markdown": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\n```yaml\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n```\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available."}, "helpUri": "https://example.org/docs/reference/codes.md#fl201", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
               {"id": "FL202", "name": "AcknowledgedWritesCanBeLostInRequiredFailure", "shortDescription": {"text": "acknowledged writes can be lost in a required failure"}, "fullDescription": {"text": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md."}, "help": {"text": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md.\n\nFor example:\n\nwrite: 1\nsurvive: {data: [node]}   # a write acknowledged by one node is lost with it\n\nWhat to do: Require more replicas to acknowledge writes ('ack', 'write', 'min_insync'), or spread them over more domains. Standbys and learners are asynchronous, so they can lack the last writes. To accept a loss, set 'may_lose'.", "markdown": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md.\n\nFor example:\n\n```yaml\nwrite: 1\nsurvive: {data: [node]}   # a write acknowledged by one node is lost with it\n```\n\nWhat to do: Require more replicas to acknowledge writes ('ack', 'write', 'min_insync'), or spread them over more domains. Standbys and learners are asynchronous, so they can lack the last writes. To accept a loss, set 'may_lose'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl202", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
               {"id": "FL413", "name": "IgnoreCommentThatHasNoEffect", "shortDescription": {"text": "an ignore comment that has no effect"}, "fullDescription": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments."}, "help": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'.", "markdown": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\n```yaml\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n```\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl413", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
@@ -609,7 +611,7 @@
               {"kind": "inSource", "justification": "beside a key"}], "properties": {"service": "four", "group": "four"}},
             {"ruleId": "FL401", "ruleIndex": 5, "level": "note", "message": {"text": "'even' has an even number of voters\n2 voters tolerate no more failures than 1\nit has no 'system', so it counts as a Raft group\nfix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 25, "startColumn": 3, "endLine": 25, "endColumn": 7}}}], "partialFingerprints": {"faultlineFinding/v1": "7534b7a931fe712ed52ea1f4d40afec4273bee09f5a74d752751730b2bb9ceab"}, "suppressions": [
-              {"kind": "inSource", "justification": "a pair; # faultline:ignore FL402 -- not this"}], "properties": {"service": "even", "group": "even"}}], "tool": {"driver": {"name": "faultline", "version": "0.13.0", "semanticVersion": "0.13.0", "rules": [
+              {"kind": "inSource", "justification": "a pair; # faultline:ignore FL402 -- not this"}], "properties": {"service": "even", "group": "even"}}], "tool": {"driver": {"name": "faultline", "version": "0.14.0", "semanticVersion": "0.14.0", "rules": [
               {"id": "FL201", "name": "ServiceDoesNotSurviveRequiredFailure", "shortDescription": {"text": "a service does not survive a required failure"}, "fullDescription": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md."}, "help": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available.", "markdown": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\n```yaml\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n```\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available."}, "helpUri": "https://example.org/docs/reference/codes.md#fl201", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
               {"id": "FL202", "name": "AcknowledgedWritesCanBeLostInRequiredFailure", "shortDescription": {"text": "acknowledged writes can be lost in a required failure"}, "fullDescription": {"text": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md."}, "help": {"text": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md.\n\nFor example:\n\nwrite: 1\nsurvive: {data: [node]}   # a write acknowledged by one node is lost with it\n\nWhat to do: Require more replicas to acknowledge writes ('ack', 'write', 'min_insync'), or spread them over more domains. Standbys and learners are asynchronous, so they can lack the last writes. To accept a loss, set 'may_lose'.", "markdown": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md.\n\nFor example:\n\n```yaml\nwrite: 1\nsurvive: {data: [node]}   # a write acknowledged by one node is lost with it\n```\n\nWhat to do: Require more replicas to acknowledge writes ('ack', 'write', 'min_insync'), or spread them over more domains. Standbys and learners are asynchronous, so they can lack the last writes. To accept a loss, set 'may_lose'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl202", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
               {"id": "FL413", "name": "IgnoreCommentThatHasNoEffect", "shortDescription": {"text": "an ignore comment that has no effect"}, "fullDescription": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments."}, "help": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'.", "markdown": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\n```yaml\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n```\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl413", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
@@ -742,7 +744,7 @@
       mentions: |
         even FL401 y | survive | four survive | 1 | no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | survive no-reason
       says: |
-        failed: 3 of 4 requirements are missed (one, two and no-reason); 4 suppressed
+        failed: 1 of 4 requirements is missed (no-reason); 4 suppressed
 
 - name: check-options-of-environment
   files:
@@ -1226,7 +1228,7 @@
           verbose           no                        default
           color             auto                      default
         site.yaml:
-          fail-on           error                     default
+          fail-on           warning                   default
       stderr: |
         faultline: cannot read '.faultline.yaml': Is a directory
     - run: check --no-settings --quiet site.yaml
@@ -1396,7 +1398,7 @@
   fixture: settings-against-export
   steps:
     - run: check --quiet --select FL096 topics.txt settings-3.txt
-      exit: 0
+      exit: 1
       facts: |
         printed: note[FL093] warning[FL096]
         files: file="topics.txt settings-3.txt"
@@ -1493,6 +1495,7 @@
             - ttl in the file has no effect
             - synchronous_mode in the file has no effect
           audit (kafka-acks1):
+            - its topics have several replicas
             - a majority of controllers (add them with the system kraft, and needs: {controllers: freeze})
             - acks is 1, as in the file
             - no replica that lacks records becomes leader: unclean.leader.election.enable is false
@@ -1503,8 +1506,10 @@
           faultline explain input.yaml --commands > ask.sh
           sh ask.sh > settings.txt
           faultline check input.yaml settings.txt
+
+          assumes:  for audit, its topics have several replicas
     - run: check input.yaml settings.txt --quiet
-      exit: 0
+      exit: 1
       facts: |
         printed: note[FL423]*4 warning[FL096]
         files: file=input.yaml
@@ -1529,7 +1534,7 @@
         pc.weight 1 2 | 6 100 | 1 | pc.weight shop | 1 | write | cluster.no_master_block logs | write | write | ttl crm
         synchronous_mode crm | cloudnative-pg
       says: |
-        results are those for 1: setting it here has no effect
+        change it to 1 in the cluster: setting it here has no effect
     - run: check modeled.yaml
       exit: 0
       facts: |

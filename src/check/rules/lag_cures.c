@@ -1,0 +1,258 @@
+/*
+ * lag_cures - finds the risks of lag that a setting should remove, which are warnings: FL408
+ *
+ * A cure is tried on all services at once, so that the work doesn't grow with their square. Only
+ * those that may be to blame for another service's new miss are tried again alone.
+ */
+#include "check/check_p.h"
+#include "model/members.h"
+#include "model/unknowns.h"
+#include "output/words/phrases.h"
+
+/* The search, and the cures that one trial applies. */
+struct cure_search {
+	const struct check *c;
+	const struct offered_change **tried; /* [nservices] NULL for a service that stays as it is */
+	struct variant_results stated;       /* valid if `has_stated` */
+	bool has_stated;
+};
+
+static const struct survive_requirement *failure_of_risk(const struct check *c,
+                                                         const struct lag_risk *risk)
+{
+	return &c->m->services[risk->service].survive[risk->failure];
+}
+
+/* Returns whether a risk has to be removed by this change, provided that the change works. */
+static bool calls_for(const struct check *c, const struct lag_risk *risk,
+                      const struct offered_change *change)
+{
+	const struct survive_requirement *failure = failure_of_risk(c, risk);
+	struct check of = *c;
+
+	select_service(&of, risk->service);
+	if (risk->cure || !change->then || !(change->against & 1u << AILMENT_LAG) ||
+	    !failure_must_keep_all(&of, failure))
+		return false;
+	return change->cure == CURE_RECOMMENDED ||
+	       (change->cure == CURE_OPTIONAL && (failure->rpo.set || of.sv->may_lose_pos.line));
+}
+
+/* ---- one trial ---- */
+
+/* Returns [nservices], to be freed: whether a service is changed. */
+static bool *mark_tried(const struct cure_search *s)
+{
+	bool *is_tried = xcalloc(s->c->m->nservices + 1ul, sizeof(*is_tried));
+
+	for (uint32_t v = 0; v < s->c->m->nservices; v++)
+		is_tried[v] = s->tried[v];
+	return is_tried;
+}
+
+/* Gives a shard other roles in a copy of a model, unless an edit has changed its size. */
+static void replace_roles(struct model *copy, const struct model *m, uint32_t shard, uint32_t roles)
+{
+	if (m->rolesets[roles].len != shard_size(m, shard))
+		return;
+	if (copy->shards == m->shards)
+		copy->shards = arena_copy(&copy->arena, m->shards, m->nshards * sizeof(*m->shards));
+	copy->shards[shard].roles = roles;
+}
+
+/* Returns a copy of the model with the cures, for model_free_members(). */
+static struct model *model_with_cures(const struct cure_search *s)
+{
+	const struct model *before = model_before_steps(s->c);
+	struct model *m = model_with_own_services(before);
+
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		if (!s->tried[v])
+			continue;
+		service_use_semantics(&m->services[v], s->tried[v]->then);
+		assume_usual_copies(before, v, &m->services[v]);
+		if (s->tried[v]->voters == VOTERS_ALL)
+			replace_roles(m, before, m->services[v].first_shard, s->tried[v]->roles);
+	}
+	return m;
+}
+
+static bool has_miss(const struct variant_results *r)
+{
+	VEC_EACH(result, &r->results.all)
+		if (result->status == REQUIREMENT_MISSED)
+			return true;
+	return false;
+}
+
+/* Marks the services that miss a requirement only with the cures. */
+static void mark_new_misses(struct cure_search *s, const struct variant_results *cured, bool *ret)
+{
+	if (!has_miss(cured))
+		return;
+	if (!s->has_stated)
+		check_variant(s->c, model_before_steps(s->c), WHEN_HEALTHY, NULL, &s->stated);
+	s->has_stated = true;
+	for (size_t i = 0; i < cured->results.all.len; i++)
+		if (cured->results.all.at[i].status == REQUIREMENT_MISSED &&
+		    s->stated.results.all.at[i].status != REQUIREMENT_MISSED)
+			ret[cured->results.all.at[i].service] = true;
+}
+
+static uint64_t key_of_risk(const struct lag_risk *risk)
+{
+	return hash_mix(hash_pair(risk->service, risk->failure)) ^ risk->source;
+}
+
+static uint64_t key_of_stop(const char *service, const char *failure)
+{
+	return hash_text(hash_text(0, service), failure);
+}
+
+/*
+ * Records the cure of each risk that the trial has removed, unless its service is `blamed`. If the
+ * service stops in that failure anyway, nothing shows that it can afford the cure.
+ */
+static void keep_cures(const struct cure_search *s, const struct variant_results *cured,
+                       const lag_risks *remaining, const bool *blamed)
+{
+	CLEANUP(table_release) struct table left = {0};
+
+	VEC_EACH(risk, remaining)
+		table_add(&left, key_of_risk(risk), 0);
+	DIAG_EACH(d, &cured->findings)
+		if (!strcmp(d->code, "FL201"))
+			table_add(&left, key_of_stop(d->service, d->requirement), 0);
+	VEC_EACH(risk, s->c->lag_risks) {
+		const struct offered_change *change = s->tried[risk->source];
+		const uint64_t stop = key_of_stop(
+			str_text(s->c->m->strings, s->c->m->services[risk->service].name),
+			failure_of_risk(s->c, risk)->text);
+
+		if (change && !blamed[risk->source] && calls_for(s->c, risk, change) &&
+		    table_first(&left, key_of_risk(risk)) == TABLE_END &&
+		    table_first(&left, stop) == TABLE_END)
+			risk->cure = change;
+	}
+}
+
+static bool needs_marked(const struct service *sv, const bool *marked)
+{
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (marked[need->service])
+			return true;
+	return false;
+}
+
+/* Tries s->tried. Marks the services in `ret_unsure` that may not be to blame for a new miss. */
+static void try_cures(struct cure_search *s, bool *ret_unsure)
+{
+	const struct model *m = s->c->m;
+	CLEANUP(free_pointer) bool *concerned = mark_tried(s);
+	CLEANUP(free_pointer) bool *misses = xcalloc(m->nservices + 1ul, sizeof(*misses));
+	CLEANUP(free_pointer) bool *blamed = xcalloc(m->nservices + 1ul, sizeof(*blamed));
+	CLEANUP(variant_results_release) struct variant_results cured, after_steps = {.lag_risks = {0}};
+	struct model *changed = model_with_cures(s);
+	const bool has_steps = analysis_start(s->c->a);
+
+	services_mark_dependents(m, concerned);
+	/* steps can make a service miss a requirement anyway, which would hide what a cure costs */
+	check_variant(s->c, changed, WHEN_HEALTHY, concerned, &cured);
+	if (has_steps)
+		check_variant(s->c, changed, AFTER_SAME_STEPS, concerned, &after_steps);
+	mark_new_misses(s, &cured, misses);
+	memcpy(blamed, misses, m->nservices * sizeof(*blamed));
+	services_mark_dependencies(m, blamed);
+	keep_cures(s, &cured, has_steps ? &after_steps.lag_risks : &cured.lag_risks, blamed);
+	model_free_members(changed);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		ret_unsure[v] = s->tried[v] && blamed[v] &&
+		                (!misses[v] || needs_marked(&m->services[v], concerned));
+}
+
+/* ---- all trials ---- */
+
+/* Sets s->tried to the change with this index of each service that calls for it. Counts them. */
+static uint32_t choose_cures(const struct cure_search *s, uint32_t index)
+{
+	uint32_t n = 0;
+
+	memset(s->tried, 0, s->c->m->nservices * sizeof(*s->tried));
+	VEC_EACH(risk, s->c->lag_risks) {
+		const struct offers *offers = offers_of(&s->c->m->services[risk->source]);
+
+		if (index >= offers->nchanges || !calls_for(s->c, risk, &offers->changes[index]))
+			continue;
+		n += !s->tried[risk->source];
+		s->tried[risk->source] = &offers->changes[index];
+	}
+	return n;
+}
+
+static void try_changes_at(struct cure_search *s, uint32_t index)
+{
+	const struct model *m = s->c->m;
+	const uint32_t n = choose_cures(s, index);
+
+	if (!n)
+		return;
+	CLEANUP(free_pointer) bool *is_unsure = xcalloc(m->nservices, sizeof(*is_unsure));
+	CLEANUP(free_pointer) bool *unused = xcalloc(m->nservices, sizeof(*unused));
+
+	try_cures(s, is_unsure);
+	for (uint32_t v = 0; v < m->nservices && n > 1; v++) {
+		if (!is_unsure[v])
+			continue;
+		memset(s->tried, 0, m->nservices * sizeof(*s->tried));
+		s->tried[v] = &offers_of(&m->services[v])->changes[index];
+		try_cures(s, unused);
+	}
+}
+
+/* ---- warnings ---- */
+
+/* Adds "set 'min_size: 2' for rbd". A shared page has no settings. */
+static void add_cure(struct strbuf *sb, const struct model *m, const struct lag_risk *risk)
+{
+	sb_add(sb, risk->cure->nsettings ? "set " : "require more replicas in sync");
+	ARRAY_EACH(setting, risk->cure->settings, risk->cure->nsettings)
+		sb_add_phrase(sb, m, "%s'{text %s}: {text %s}'",
+		              setting == risk->cure->settings ? "" : " and ",
+		              setting->replaces ? setting->replaces : setting->key, setting->value);
+	sb_add_phrase(sb, m, " for {service %u}", risk->source);
+}
+
+static void warn_of_risk(const struct check *c, const struct lag_risk *risk)
+{
+	const char *hint = TEXT(&c->diags->arena, add_cure, c->m, risk);
+	struct check of = *c;
+
+	select_service(&of, risk->service);
+	suspect_data(&of, failure_of_risk(c, risk), "can lose writes while replicas lag");
+	ARRAY_EACH(finding, risk->findings, risk->nfindings) {
+		diag_discount(c->diags, (*finding)->severity);
+		diag_count(c->diags, (*finding)->severity = SEVERITY_WARNING);
+		(*finding)->assumption = NULL;
+		(*finding)->hint = hint;
+	}
+}
+
+void evaluate_lag_cures(const struct check *c)
+{
+	struct cure_search s = {c, .has_stated = false};
+	uint32_t most = 0;
+
+	VEC_EACH(risk, c->lag_risks)
+		most = MAX(most, offers_of(&c->m->services[risk->source])->nchanges);
+	if (!most)
+		return;
+	s.tried = xcalloc(c->m->nservices, sizeof(*s.tried));
+	for (uint32_t index = 0; index < most; index++)
+		try_changes_at(&s, index);
+	VEC_EACH(risk, c->lag_risks)
+		if (risk->cure)
+			warn_of_risk(c, risk);
+	if (s.has_stated)
+		variant_results_release(&s.stated);
+	free(s.tried);
+}
