@@ -19,6 +19,7 @@
 
 /* The lowest severity that fails a run. */
 enum fail_on { FAIL_ON_ERROR, FAIL_ON_WARNING, FAIL_ON_NOTE, FAIL_ON_NEVER };
+#define DEFAULT_FAIL_ON FAIL_ON_WARNING
 extern const char *const fail_words[]; /* by enum fail_on */
 
 /*
@@ -47,6 +48,11 @@ struct settings_file {
 
 /* Cache of settings files. A zeroed one is empty. */
 struct repository_settings {
+	/* if set, it stands for the file system; `read` returns false if there is no such file */
+	struct settings_reader {
+		bool (*read)(void *context, const char *path, const char *name, struct source *ret);
+		void *context;
+	} reader;
 	struct arena arena;
 	VEC(struct settings_file *) files;
 	VEC(struct settings_folder { const char *folder; struct settings_file *nearest; }) folders;

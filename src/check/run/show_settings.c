@@ -144,7 +144,7 @@ static void show_file(const struct shown_settings *s, const char *name)
 		show_setting_in_file("fail-on", fail_words[f->fail_on], f->source.name,
 		                     f->parsed.fail_on.pos.line);
 	else if (!s->set->has_fail_on)
-		show_setting("fail-on", fail_words[FAIL_ON_ERROR], source_names[SOURCE_NONE]);
+		show_setting("fail-on", fail_words[DEFAULT_FAIL_ON], source_names[SOURCE_NONE]);
 	f = settings_of_baseline(nearest);
 	if (f && !s->set->baseline)
 		show_setting_in_file("baseline", f->baseline, f->source.name, f->parsed.baseline.pos.line);

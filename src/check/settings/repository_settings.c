@@ -60,7 +60,6 @@ static int parse_format(struct settings_file *f)
 		return parse_choice(f, "format", said, findings_format_names);
 	struct diag *d = diag_error(&f->diags, CODE_WORD, said->pos,
 	                            ".faultline.yaml can't set an output file");
-	diag_identity(&f->diags, d, ID_SETTING_WRITES_FILE);
 	diag_hint(&f->diags, d, "use --format FORMAT=FILE on the command line or in FAULTLINE_OPTIONS");
 	return -1;
 }
@@ -91,9 +90,8 @@ static bool is_code(struct settings_file *f, const struct scalar *code)
 
 	if (!known) {
 		const char *unknown = TEXT(&f->diags.arena, sb_add_unknown_code, code->text, len);
-		struct diag *d = diag_error(&f->diags, CODE_WORD, code->pos, "unknown rule code %s", unknown);
 
-		diag_identity(&f->diags, d, ID_UNKNOWN_CODE, unknown);
+		diag_error(&f->diags, CODE_WORD, code->pos, "unknown rule code %s", unknown);
 	} else if (fixed) {
 		diag_hint(
 			&f->diags, diag_error(&f->diags, CODE_WORD, code->pos, MSG_ALWAYS_AN_ERROR, code->text),
@@ -167,6 +165,18 @@ static bool is_top(const char *folder)
 	return top ? !strcmp(top, folder) : !here || !path_relative_to(folder, here);
 }
 
+/* Sets f->source to a text of at most `most` bytes. Without one, sets f->why if the file exists. */
+static bool read_settings_text(const struct repository_settings *s, const char *path,
+                               const char *name, size_t most, struct settings_file *f)
+{
+	if (!s->reader.read)
+		return settings_read_file(&f->source, path, name, most, &f->why);
+	if (s->reader.read(s->reader.context, path, name, &f->source) && f->source.len <= most)
+		return true;
+	source_release(&f->source);
+	return false;
+}
+
 /* Reads the settings in a directory. Returns `parent` if there are none. */
 static struct settings_file *read_settings_in(struct repository_settings *s, const char *folder,
                                               struct settings_file *parent)
@@ -177,7 +187,7 @@ static struct settings_file *read_settings_in(struct repository_settings *s, con
 	const char *name = settings_display_name(&s->arena, folder);
 	struct settings_file f = {.folder = folder, .parent = parent, .format = -1, .fail_on = -1},
 						 *kept;
-	bool read = settings_read_file(&f.source, path, name, MAX_SETTINGS_BYTES - bytes, &f.why);
+	bool read = read_settings_text(s, path, name, MAX_SETTINGS_BYTES - bytes, &f);
 
 	if (!read && !f.why)
 		return parent;
