@@ -104,6 +104,26 @@ struct manifest_settings {
  */
 typedef bool members_needed_fn(const char *system, uint32_t replicas, uint32_t *ret);
 
+/* A workload that manifests_placement() has written as a service. */
+struct placed_workload {
+	const char *name, *namespace;
+	uint32_t replicas, peak; /* `peak` is the most pods that it or its autoscaler permits */
+	bool is_stateless;       /* its pods neither vote nor keep data */
+	bool is_critical;        /* it isn't stateless, or has `survive` */
+};
+
+/* In the order of the services. */
+struct placed_workloads {
+	VEC(struct placed_workload) all;
+	struct arena arena;
+};
+
+static inline void placed_workloads_release(struct placed_workloads *w)
+{
+	vec_free(&w->all);
+	arena_release(&w->arena);
+}
+
 struct manifest_options {
 	members_needed_fn *members_needed;     /* for systems that an annotation or setting names */
 	const struct manifest_settings *files; /* in the order of manifests_add; or NULL */
@@ -118,10 +138,13 @@ struct manifest_options {
 	bool has_tried_build;              /* --kustomize didn't build the files with `changes` */
 	/* Kustomize would have built those files, but isn't installed */
 	bool lacks_kustomize;
+	bool cannot_build; /* --new-only rules out --kustomize */
 	/* a baseline is in use, so each workload needs its own finding */
 	bool has_baseline;
 	bool needs_values; /* a variable without a value is an error, not a note */
 	bool may_be_empty; /* a placement without workloads isn't an error */
+	const struct placed_workloads *sizes; /* these get other numbers of pods; or NULL */
+	struct placed_workloads *ret_placed;  /* manifests_placement() adds to it; or NULL */
 };
 
 /* ---- results ---- */

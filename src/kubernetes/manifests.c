@@ -249,6 +249,19 @@ static void drop_idle_workloads(struct manifests *m)
 	VEC_KEEP(w, &m->workloads, w->result.replicas);
 }
 
+static void apply_other_size(const struct manifests *m, struct workload *w)
+{
+	for (size_t i = 0; m->set.sizes && i < m->set.sizes->all.len; i++) {
+		const struct placed_workload *size = &m->set.sizes->all.at[i];
+
+		if (strcmp(size->name, w->result.name) != 0 ||
+		    strcmp(size->namespace, w->result.namespace) != 0)
+			continue;
+		w->result.replicas = size->replicas;
+		w->peak = size->peak;
+	}
+}
+
 /* Adds what workloads get from other resources, once all files are read, and sorts them. */
 static void complete_workloads(struct manifests *m)
 {
@@ -257,8 +270,10 @@ static void complete_workloads(struct manifests *m)
 		read_operator_resource(r);
 	}
 	assign_scopes(m);
-	VEC_EACH(w, &m->workloads)
+	VEC_EACH(w, &m->workloads) {
 		apply_autoscaler(m, w);
+		apply_other_size(m, w);
+	}
 	mark_affected_workloads(m);
 	const bool names_patched = set_changed_aside(m);
 

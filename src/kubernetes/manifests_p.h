@@ -50,6 +50,7 @@ struct manifests {
 	VEC(struct resource) claims, limit_ranges, secrets, config_maps;
 	const struct storage_class *classes;
 	const struct autoscaler *autoscalers;
+	struct zone_set *zone_sets; /* the StatefulSets of sharded systems */
 	VEC(struct daemon_set) daemon_sets;
 	VEC(struct other_pods) other_pods;
 	struct table other_kinds;      /* from what pods of an export have in common to `other_pods` */

@@ -136,6 +136,18 @@ static void add_service(struct placement_text *t, size_t number)
 		sb_addf(&t->sb, "    write: %u\n", w->result.needs);
 }
 
+static void add_placed_workload(const struct workload *w, struct placed_workloads *ret)
+{
+	vec_push(&ret->all, (struct placed_workload){
+							.name = arena_strdup(&ret->arena, w->result.name),
+							.namespace = arena_strdup(&ret->arena, w->result.namespace),
+							.replicas = w->result.replicas,
+							.peak = MAX(w->peak, w->result.replicas),
+							.is_stateless = is_stateless(w),
+							.is_critical = severity_for(w) > SEVERITY_NOTE,
+						});
+}
+
 bool has_placed_pods(const struct manifests *m, const struct workload *w)
 {
 	for (size_t i = 0; i < m->cluster->nodes.len; i++)
@@ -158,6 +170,8 @@ bool manifests_placement(const struct manifests *m, const char *command, FILE *o
 		if (!has_placed_pods(m, &m->workloads.at[i]))
 			continue;
 		add_service(&t, i);
+		if (m->set.ret_placed)
+			add_placed_workload(&m->workloads.at[i], m->set.ret_placed);
 		any = true;
 	}
 	if (!any && m->set.may_be_empty) {

@@ -6,6 +6,7 @@
 #include "kubernetes/manifests_p.h"
 #include "kubernetes/pods/workload_kinds.h"
 #include "kubernetes/workloads_p.h"
+#include "systems/catalog.h"
 
 bool may_be_in_namespace(const struct workload *w, const char *namespace, bool is_guess)
 {
@@ -83,17 +84,39 @@ bool has_disks(const struct workload *w)
 	return yaml_first(w->claims) || (!restarts_at_once(w) && mounts_disk(w));
 }
 
-/*
- * Many Deployments are web pages and tools, for which an outage matters less, and so does that of
- * a cache. Those of a known system, or with a setting, are as important as a database.
- */
+/* Returns whether an annotation or a setting names a system of which any instance is enough. */
+static bool is_declared_stateless(const struct workload *w)
+{
+	const struct embedded *system = w->system_is_set ? system_meant_by(w->result.system) : NULL;
+
+	return system && text_is_any_of(system->name, "stateless", "load-balancer");
+}
+
+/* Returns whether the pods are members of a system with data or votes, or have their own disks. */
+static bool may_be_database(const struct workload *w)
+{
+	if (is_declared_stateless(w))
+		return !w->has_no_data && has_disks(w);
+	return w->system_is_set || w->result.needs > 1 ||
+	       (!w->has_no_data && (w->result.system || has_disks(w)));
+}
+
+bool is_stateless(const struct workload *w)
+{
+	return !may_be_database(w) && !w->is_arbiter && !w->shared_claim.name;
+}
+
+static bool has_stated_survive(const struct workload *w)
+{
+	return w->survive && strcmp(w->survive, "none") != 0;
+}
+
+/* Many Deployments are web pages, tools and caches, whose outage ends when their pods restart. */
 enum severity severity_for(const struct workload *w)
 {
-	const bool may_have_data = !w->has_no_data && (w->result.system || has_disks(w));
-
-	if (w->survive || w->system_is_set || w->result.needs > 1 || may_have_data)
+	if (has_stated_survive(w) || may_be_database(w))
 		return SEVERITY_ERROR;
-	return SEVERITY_WARNING;
+	return is_stateless(w) ? SEVERITY_NOTE : SEVERITY_WARNING;
 }
 
 bool surely_differs(const struct selector *s, const struct workload *w)

@@ -64,6 +64,7 @@ struct workload {
 	bool has_host_ports;                  /* two of its pods can't run on the same node */
 	bool starts_in_order;                 /* a StatefulSet: each pod waits for the one before */
 	struct update_strategy update;
+	const char *service_name;           /* of a StatefulSet, or NULL */
 	const struct yaml_node *claims;     /* volumeClaimTemplates, or NULL */
 	const struct yaml_node *containers; /* the pod template's containers, or NULL */
 	const struct yaml_node *mounted;    /* volumes of the pod template, or NULL */
@@ -80,6 +81,7 @@ struct workload {
 	const char *survive;       /* "zone", "node" or "none" if set for this workload, or NULL */
 	bool is_survive_own;       /* `survive` is set for this workload by name, not by a pattern */
 	struct src_pos system_pos; /* position of the annotation that sets the system */
+	bool is_zone_aware;        /* its cluster is said to keep copies in different zones */
 	bool system_is_set;        /* an annotation or setting names the system, not an image */
 
 	/* ---- resources: what other resources say about it, once all files are read ---- */
@@ -111,6 +113,7 @@ struct workload {
 	struct selector group_selector; /* matches the pods of all workloads with that job */
 	struct pool_group *group;       /* NULL unless several workloads have that job */
 	bool has_one_copy;              /* it holds one copy of its group's data */
+	const struct zone_set *zone_set; /* set if the group is a StatefulSet for each zone */
 	struct workload *next_pool;     /* the next workload in `group`, or NULL */
 
 	/* ---- scheduler ---- */
@@ -206,11 +209,18 @@ static inline bool should_restart_elsewhere(const struct workload *w)
 bool restarts_at_once(const struct workload *w);
 /* Returns whether the pods of a workload have data that is lost with all of them. */
 bool has_data(const struct workload *w);
+/* Returns whether the pods neither vote nor keep data, as far as the manifests show. */
+bool is_stateless(const struct workload *w);
 /*
- * Returns the severity of a workload's findings: an error if its pods may have data or the user has
- * set what it must survive, and otherwise a warning.
+ * Returns the severity of a workload's findings: an error for a database, or if the user has set
+ * what it must survive. Otherwise, a note if it is stateless, and a warning if it isn't.
  */
 enum severity severity_for(const struct workload *w);
+/* The same, but at most a warning: for what is less grave or less certain than an outage. */
+static inline enum severity mild_severity_for(const struct workload *w)
+{
+	return MIN(severity_for(w), SEVERITY_WARNING);
+}
 /*
  * Whether a selector can't match the pods, whichever labels an operator adds: app=web can't match
  * pods with app=db, but tier=data might.

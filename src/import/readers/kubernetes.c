@@ -208,6 +208,7 @@ static uint32_t add_pod_for_drains(const struct kube_object *o, uint32_t node, b
 			.is_member = is_member,
 			.is_leaving = o->deleted.len > 0,
 			.has_scratch = o->scratch.at != NULL,
+			.has_shards_on_host = !is_member && o->system.is_sharded && has_data_on_host(o),
 			.is_healthy = state_of_pod(o) != SEEN_DOWN,
 			.asks_budget = !stays_in_drain(o) && !o->deleted.len &&
 	                       !slice_is_any(o->phase, "Pending|Succeeded|Failed"),
@@ -430,7 +431,7 @@ static void read_object(struct jr *j, void *target)
 	if (!o.kind.len && o.containers.at)
 		o.kind = slice_of("Pod"); /* items of a PodList have no 'kind' */
 	/* the containers are most of an export, and those of other pods don't matter */
-	if (slice_is(o.kind, "Pod") && (is_in_set(&o) || has_operator(&o)))
+	if (slice_is(o.kind, "Pod") && (is_in_set(&o) || has_operator(&o) || has_data_on_host(&o)))
 		o.system = kube_read_system(o.r, o.containers, labels_of(&o), &o.claims);
 	if (!o.name.len)
 		jr_fail(j, o.where, "an object without 'metadata.name'");
@@ -448,7 +449,11 @@ static void read_object(struct jr *j, void *target)
 static void read_objects(struct reader *r)
 {
 	static const struct unknown_form pages = {
-		"pages", INTERPRET_MORE, MSG_KUBERNETES_PAGES, .run = "kubectl get nodes,pods -A -o json",
+		"pages",
+		INTERPRET_MORE,
+		MSG_KUBERNETES_PAGES,
+		.run = "kubectl get nodes,pods -A -o json",
+		.lacks_only_rows = true,
 	};
 	bool whole = !r->endless;
 	struct slice next = {0};

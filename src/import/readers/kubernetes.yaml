@@ -18,6 +18,7 @@ labels:
   topology.rook.io/pdu: pdu
   topology.rook.io/rack: rack
   topology.rook.io/chassis: chassis
+sharded: "ceph osd|hadoop|hadoop-datanode|hdfs|hbase|pulsar|pulsar-all|seaweedfs|garage|glusterfs|gluster-centos|foundationdb|fdb-kubernetes-monitor"
 per: workload
 up: "true|ready"
 down: "false|unknown|notready"

@@ -21,6 +21,7 @@ struct kube_pod {
 	bool is_member;      /* it is a replica of an imported service */
 	bool is_leaving;     /* it is terminating */
 	bool has_scratch;    /* it has an emptyDir volume */
+	bool has_shards_on_host; /* it is no member, but keeps data of a sharded system on its node */
 	bool is_healthy;
 	bool asks_budget;     /* a drain evicts it, and only if its budget permits that */
 	bool is_movable;      /* its owner replaces it, and it has no volume that ties it to a place */

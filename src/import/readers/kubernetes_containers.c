@@ -7,62 +7,104 @@ const struct kube_system kube_etcd = {.members = "etcd", .explains_data = true};
 
 /* Its texts are only needed while a pod is read. */
 struct container_reader {
+	const struct reader *r;
 	struct arena arena;
-	struct container now;
 	struct pod_system all;
 	struct data_copies erasure_sets;
 	bool has_main, is_main_known; /* the first container that isn't the proxy of a service mesh */
+	bool has_sharded_image;
 };
 
-static const char *copy_of(struct container_reader *c, struct slice text)
+static const char *copy_of(struct arena *arena, struct slice text)
 {
-	return arena_strndup(&c->arena, text.len ? text.at : "", text.len);
+	return arena_strndup(arena, text.len ? text.at : "", text.len);
 }
+
+/* A container that is being read, and the memory for its texts. */
+struct container_draft {
+	struct container container;
+	struct arena *arena;
+};
 
 static void read_variable(struct jr *j, void *target)
 {
-	struct container_reader *c = target;
+	struct container_draft *draft = target;
 	struct slice name = {0}, value = {0};
 
 	jr_read(j, NULL, {"name", .text = &name}, {"value", .text = &value});
-	if (value.at)
-		vec_push(&c->now.variables, (struct container_variable){
-			.name = copy_of(c, name), .value = copy_of(c, value),
-		});
+	if (!value.at)
+		return;
+	const struct container_variable variable = {copy_of(draft->arena, name),
+	                                            copy_of(draft->arena, value)};
+
+	vec_push(&draft->container.variables, variable);
+}
+
+struct container kube_read_container(struct jr *j, struct arena *arena, size_t *ret_ncommand)
+{
+	struct container_draft draft = {.arena = arena};
+	struct container *c = &draft.container;
+	struct slice name = {0}, image = {0};
+	CLEANUP(vec_release) slice_list command = {0}, arguments = {0}, ports = {0};
+
+	jr_read(j, &draft, {"args[]", .texts = &arguments}, {"command[]", .texts = &command},
+	        {"env[]", .call = read_variable}, {"image", .text = &image}, {"name", .text = &name},
+	        {"ports[].containerPort", .texts = &ports}, {"ports[].name", .texts = &ports});
+	c->name = copy_of(arena, name);
+	c->image = copy_of(arena, image);
+	c->has_command = command.len > 0;
+	VEC_EACH(word, &command)
+		vec_push(&c->words, copy_of(arena, *word));
+	VEC_EACH(word, &arguments)
+		vec_push(&c->words, copy_of(arena, *word));
+	VEC_EACH(port, &ports)
+		vec_push(&c->ports, copy_of(arena, *port));
+	*ret_ncommand = command.len;
+	return *c;
+}
+
+struct text_array kube_claim_names(const slice_list *claims, struct arena *arena)
+{
+	const char **names = arena_alloc(arena, (claims->len + 1) * sizeof(*names));
+
+	for (size_t i = 0; i < claims->len; i++)
+		names[i] = copy_of(arena, claims->at[i]);
+	return (struct text_array){names, (uint32_t)claims->len};
+}
+
+/* Returns "kafka" for "docker.io/bitnami/kafka:3.7". */
+static struct slice name_of_image(struct slice image)
+{
+	return slice_before(slice_before(slice_after_last(image, '/'), ":"), "@");
 }
 
 /* Sidecars follow the main container. Only these proxies come first, so that they start first. */
 static bool is_mesh_proxy(struct slice image)
 {
-	struct slice name = slice_before(slice_before(slice_after_last(image, '/'), ":"), "@");
+	return slice_is_any(name_of_image(image), "proxyv2|proxy|envoy|consul-dataplane|kuma-dp");
+}
 
-	return slice_is_any(name, "proxyv2|proxy|envoy|consul-dataplane|kuma-dp");
+/* Returns whether the key `sharded` lists the image, alone or with this container. */
+static bool is_listed_as_sharded(struct container_reader *c, const struct container *container)
+{
+	const char *listed = kind_text(c->r, "sharded");
+	const char *name = copy_of(&c->arena, name_of_image(slice_of(container->image)));
+
+	return slice_is_any(slice_of(name), listed) ||
+	       slice_is_any(slice_of(arena_printf(&c->arena, "%s %s", name, container->name)), listed);
 }
 
 static void read_container(struct jr *j, void *target)
 {
 	struct container_reader *c = target;
-	struct slice name = {0}, image = {0};
-	CLEANUP(vec_release) slice_list command = {0}, arguments = {0}, ports = {0};
+	size_t ncommand;
+	CLEANUP(container_release) struct container now = kube_read_container(j, &c->arena, &ncommand);
 
-	c->now = (struct container){0};
-	jr_read(j, c, {"args[]", .texts = &arguments}, {"command[]", .texts = &command},
-	        {"env[]", .call = read_variable}, {"image", .text = &image}, {"name", .text = &name},
-	        {"ports[].containerPort", .texts = &ports}, {"ports[].name", .texts = &ports});
-	c->now.name = copy_of(c, name);
-	c->now.image = copy_of(c, image);
-	c->now.has_command = command.len > 0;
-	VEC_EACH(word, &command)
-		vec_push(&c->now.words, copy_of(c, *word));
-	VEC_EACH(word, &arguments)
-		vec_push(&c->now.words, copy_of(c, *word));
-	VEC_EACH(port, &ports)
-		vec_push(&c->now.ports, copy_of(c, *port));
-	pod_system_add_container(&c->all, &c->now);
+	pod_system_add_container(&c->all, &now);
 	if (c->all.divided.name && c->all.divided.signs->has_erasure_sets)
-		erasure_sets_add(&c->arena, &c->now, &c->erasure_sets);
-	container_release(&c->now);
-	if (!c->has_main && !is_mesh_proxy(image)) {
+		erasure_sets_add(&c->arena, &now, &c->erasure_sets);
+	c->has_sharded_image |= is_listed_as_sharded(c, &now);
+	if (!c->has_main && !is_mesh_proxy(slice_of(now.image))) {
 		c->has_main = true;
 		c->is_main_known = c->all.product.name != NULL;
 	}
@@ -87,9 +129,12 @@ static struct kube_system describe_pod(const struct container_reader *c)
 	const struct pod_system *s = &c->all;
 	const struct data_copies *sets = &c->erasure_sets;
 	struct kube_system ret = {
-		.members = system_of_members(s), .divided = s->divided.name,
-		.data = pods_usual_copies(s->divided), .is_arbiter = s->is_arbiter,
+		.members = system_of_members(s),
+		.divided = s->divided.name,
+		.data = pods_usual_copies(s->divided),
+		.is_arbiter = s->is_arbiter,
 		.has_no_data = s->has_no_data,
+		.is_sharded = s->divided.name || c->has_sharded_image,
 	};
 
 	if (sets->quorum)
@@ -111,13 +156,10 @@ static struct kube_system describe_pod(const struct container_reader *c)
 struct kube_system kube_read_system(const struct reader *r, struct slice containers,
                                     struct slice labels, const slice_list *claims)
 {
-	struct container_reader c = {.all.own = r->inv->options.own_systems};
-	const char **names = arena_alloc(&c.arena, (claims->len + 1) * sizeof(*names));
+	struct container_reader c = {.r = r, .all.own = r->inv->options.own_systems};
 	struct jr j;
 
-	for (size_t i = 0; i < claims->len; i++)
-		names[i] = copy_of(&c, claims->at[i]);
-	c.all.claims = (struct text_array){names, (uint32_t)claims->len};
+	c.all.claims = kube_claim_names(claims, &c.arena);
 	jr_reopen(r->json, containers, &j);
 	jr_each(&j, read_container, &c);
 	c.is_main_known |= !c.all.product.name;

@@ -46,12 +46,29 @@ static void state_unmanaged_pod(const struct kube_pod *pod)
 	vec_push(&u->machines, pod->node);
 }
 
+/* Such a pod, like an OSD of Rook, belongs to a Deployment, but its data can't move with it. */
+static void suspect_shards_on_host(const struct kube_pod *pod)
+{
+	static const struct unknown_form shards = {
+		.id = "shards-on-nodes",
+		.interpretation = INTERPRET_MORE,
+		.text = "pods such as {detail} keep shards on their nodes, and don't show their copies",
+		.fix = KUBE_CHECK_SHARDS,
+		.message = "",
+	};
+
+	inv_add_detail(pod->r, inv_unknown_add_machine(pod->r, pod->where, &shards, pod->node),
+	               slice_of(name_of_workload(pod)));
+}
+
 static void state_pod(const struct kube_pod *pod)
 {
 	if (pod->node == NOTHING || pod->stays)
 		return;
 	if (pod->has_scratch)
 		kube_add_drain_fact(pod->r, pod->node, DRAIN_SCRATCH, name_of_workload(pod));
+	if (pod->has_shards_on_host && pod->is_healthy)
+		suspect_shards_on_host(pod);
 	if (!pod->has_controller)
 		state_unmanaged_pod(pod);
 }

@@ -24,8 +24,11 @@ struct kube_system {
 	const struct pod_signs *grouped; /* set if the system's workloads can form a group */
 	enum cordon_reaction on_cordon;
 	bool explains_data;  /* the rules of `members` cover all that the pod keeps */
+	bool is_sharded;     /* it has `divided`, or an image that kubernetes.yaml lists as sharded */
 	bool is_arbiter, has_no_data;
 };
+#define KUBE_CHECK_SHARDS \
+	"check with its own tools that each shard has enough healthy copies on other nodes"
 extern const struct kube_system kube_etcd; /* the etcd of a control plane */
 
 /*
@@ -34,6 +37,14 @@ extern const struct kube_system kube_etcd; /* the etcd of a control plane */
  */
 struct kube_system kube_read_system(const struct reader *r, struct slice containers,
                                     struct slice labels, const slice_list *claims);
+
+/*
+ * Reads the container that has just begun, for the caller to release. Its texts are in the arena.
+ * The first *ret_ncommand of its words are its command.
+ */
+struct container kube_read_container(struct jr *j, struct arena *arena, size_t *ret_ncommand);
+/* Returns a copy of the names in the arena. */
+struct text_array kube_claim_names(const slice_list *claims, struct arena *arena);
 
 /* A pod of a workload that is imported. */
 struct kube_member {

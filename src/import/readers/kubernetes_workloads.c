@@ -306,6 +306,20 @@ static const struct unknown_form *form_for(const struct pod_set *w, struct unkno
 	return arena_copy(&w->r->inv->arena, &form, sizeof(form));
 }
 
+static bool workload_has_volumes(const struct pod_set *w)
+{
+	ARRAY_EACH(m, w->pods, w->n)
+		if (m->volumes || m->pod.has_data_on_host)
+			return true;
+	return false;
+}
+
+/* Systems such as Pulsar also have pods without any data. */
+static bool keeps_shards(const struct pod_set *w)
+{
+	return w->system.divided || (w->system.is_sharded && workload_has_volumes(w));
+}
+
 /* Returns what the workload's budget permits, if all of its pods on nodes have the same one. */
 static struct kube_allowance find_allowance(const struct pod_set *w)
 {
@@ -325,14 +339,16 @@ static struct kube_allowance find_allowance(const struct pod_set *w)
 
 /*
  * Returns how many more pods may be down, in the opinion of the workload's owner. That is at most
- * one in all if other pods count for the budget, too, or if two pods can have most copies of a
- * shard.
+ * one in all if other pods count for the budget, too. For a sharded system it is none, because a
+ * budget can't see a shard whose only good copy is in one pod.
  */
 static uint32_t count_spare_pods(const struct pod_set *w, struct kube_allowance allowance)
 {
 	uint32_t down = w->missing;
 
-	if (allowance.pods <= w->n && !w->system.divided)
+	if (keeps_shards(w))
+		return 0;
+	if (allowance.pods <= w->n)
 		return allowance.evictions;
 	ARRAY_EACH(m, w->pods, w->n)
 		down += m->pod.state == SEEN_DOWN || !m->pod.is_scheduled;
@@ -343,6 +359,8 @@ static const char *describe_copies(const struct pod_set *w, bool has_budget, uin
 {
 	if (w->system.on_cordon == CORDON_CHECKS_COPIES)
 		return "{detail} is evicted only if other nodes have a healthy copy of all of its data";
+	if (has_budget && keeps_shards(w))
+		return "pods don't show how {detail} replicates its data, and its disruption budget can't see shards";
 	if (w->n == 1 && !w->system.members)
 		return spare ? "{detail} is down while its only pod restarts, which its disruption budget permits" :
 		               "{detail} has a single pod, and no disruption budget lets it restart";
@@ -362,6 +380,8 @@ static const char *how_to_settle_copies(const struct pod_set *w, bool has_budget
 		return inv_printf(w->r, "add its own exports: see 'faultline import --how %s'", kind).at;
 	if (w->system.on_cordon == CORDON_CHECKS_COPIES)
 		return "check that all volumes are healthy, and have several replicas";
+	if (keeps_shards(w))
+		return KUBE_CHECK_SHARDS;
 	if (has_budget)
 		return "import the pods into a file, and set the system of the service";
 	return "add its disruption budget to the exports, or import the pods into a file and set the system of the service";
@@ -564,14 +584,6 @@ static const char *comment_on(const struct pod_set *w)
 	return w->system.members ? NULL : "not known from its image: set the system";
 }
 
-static bool workload_has_volumes(const struct pod_set *w)
-{
-	ARRAY_EACH(m, w->pods, w->n)
-		if (m->volumes || m->pod.has_data_on_host)
-			return true;
-	return false;
-}
-
 static uint32_t count_zones(const struct inventory *inv)
 {
 	CLEANUP(table_release) struct table seen = {0};
@@ -704,6 +716,7 @@ static void add_to_system(struct kube_system *all, const struct kube_system *pod
 	}
 	if (!all->data.quorum)
 		all->data = pod->data;
+	all->is_sharded |= pod->is_sharded;
 	all->explains_data &= !all->divided;
 	all->is_arbiter &= pod->is_arbiter;
 	all->has_no_data &= pod->has_no_data;

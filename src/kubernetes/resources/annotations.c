@@ -27,6 +27,10 @@ void read_annotations(const struct resource *r, const struct yaml_node *metadata
 			w->is_survive_own = true;
 		} else if (yaml_is(k, "faultline/survive")) {
 			add_resource_error(r, "FL043", k->value, MSG_BAD_SURVIVE_ANNOTATION);
+		} else if (yaml_is(k, "faultline/zone-aware") && text_is_any_of(value, "true", "false")) {
+			w->is_zone_aware = !strcmp(value, "true");
+		} else if (yaml_is(k, "faultline/zone-aware")) {
+			add_resource_error(r, "FL043", k->value, MSG_BAD_ZONE_AWARE_ANNOTATION);
 		} else {
 			add_resource_error(r, "FL020", k, MSG_UNKNOWN_ANNOTATION, k->text);
 		}

@@ -10,6 +10,7 @@
 #include "kubernetes/manifests_p.h"
 #include "kubernetes/resources/resources_p.h"
 #include "kubernetes/rules/manifest_finding_p.h"
+#include "kubernetes/rules/requirements_p.h"
 #include "kubernetes/workloads_p.h"
 
 #define MAX_NAMED 4u
@@ -99,14 +100,29 @@ static void add_reason(struct manifests *m, struct diag *d, const changed_list *
 	        has_others ? "several kustomizations" : first->change->by, sb_text(&text));
 }
 
+/* It is a warning only if a build would check them, and could find more than a note. */
+static enum severity severity_of_changed(const struct manifests *m, const changed_list *all)
+{
+	enum severity worst = SEVERITY_NOTE;
+
+	if (m->set.has_tried_build)
+		return worst;
+	VEC_EACH(c, all) {
+		apply_workload_settings(m, c->w);
+		worst = MAX(worst, mild_severity_for(c->w));
+	}
+	return worst;
+}
+
 static void report_changed(struct manifests *m, const changed_list *all)
 {
 	const struct workload *first = all->at->w;
 	struct diag_list *diags = m->files.at[first->result.file].diags;
-	struct diag *d = diag_add(diags, "FL605", SEVERITY_WARNING, first->pos,
-	                          all->len == 1 ? "%zu workload is not checked, because Kustomize may change it" :
-	                                          "%zu workloads are not checked, because Kustomize may change them",
-	                          all->len);
+	struct diag *d = diag_add(
+		diags, "FL605", severity_of_changed(m, all), first->pos,
+		all->len == 1 ? "%zu workload is not checked, because Kustomize may change it" :
+						"%zu workloads are not checked, because Kustomize may change them",
+		all->len);
 
 	diag_identity(diags, d, ID_KUSTOMIZE_MAY_CHANGE);
 	VEC_EACH(c, all)
@@ -116,6 +132,10 @@ static void report_changed(struct manifests *m, const changed_list *all)
 		diag_hint(diags, d, "install kustomize or kubectl, to check what the overlays build");
 	else if (m->set.has_tried_build)
 		diag_hint(diags, d, "build them yourself: kustomize build DIR | faultline check -");
+	else if (m->set.cannot_build)
+		diag_hint(diags, d,
+		          "replace --new-only with --kustomize and a baseline, to check what the "
+		          "overlays build");
 	else
 		diag_hint(diags, d, "add --kustomize, to check what the overlays build");
 	d->cause = m->set.has_baseline ? d->hint : NULL;

@@ -123,6 +123,7 @@ static void read_pod_template(const struct resource *r)
 	w->selector = selector ? read_selector(&m->arena, selector) :
 		read_label_selector(&m->arena, yaml_path(template, "metadata.labels"));
 	read_pod_rules(&m->arena, yaml_get(template, "spec"), &w->rules);
+	w->service_name = yaml_text(yaml_get(r->spec, "serviceName"));
 	w->claims = yaml_get(r->spec, "volumeClaimTemplates");
 	w->containers = yaml_path(template, "spec.containers");
 	w->mounted = yaml_path(template, "spec.volumes");

@@ -136,8 +136,11 @@ static const char *advice_for_outage(struct manifests *m, const struct budget *b
 	if (e.needs >= e.replicas)
 		return arena_printf(&m->arena, "use more replicas: %s needs all %u", e.name, e.replicas);
 	if (b->is_fixed)
-		return arena_printf(&m->arena, "the operator has no setting for it; drain at most %u of their "
-		                    "nodes at once", e.replicas - e.needs);
+		return arena_printf(
+			&m->arena,
+			"the operator has no setting for it; drain at most %u of their nodes at "
+			"once, and say so here: # faultline:ignore FL602 -- REASON",
+			e.replicas - e.needs);
 	const char *limit =
 		arena_printf(&m->arena, "%s maxUnavailable: %u", limit_verb(b), e.replicas - e.needs);
 	if (pods->other)
@@ -151,7 +154,7 @@ static struct diag *add_outage(struct manifests *m, const struct budget *b,
                                const struct workload *w)
 {
 	return add_budget_finding(
-		m, b, w, "FL602", b->is_fixed ? SEVERITY_WARNING : severity_for(w),
+		m, b, w, "FL602", b->is_fixed ? mild_severity_for(w) : severity_for(w),
 		arena_printf(&m->arena, "a budget permits drains to stop '%s'", evicted_members(w).name));
 }
 
@@ -187,7 +190,7 @@ static void report_unscaled_pods(struct manifests *m, const struct budget *b,
                                  const struct workload *w, const struct other_pods *other)
 {
 	struct diag *d = add_budget_finding(
-		m, b, w, "FL606", SEVERITY_WARNING,
+		m, b, w, "FL606", SEVERITY_NOTE,
 		arena_printf(&m->arena, "this budget permits no eviction of '%s' while it also matches a pod of "
 		             "%s '%s', which has no number of replicas", w->result.name, other->kind,
 		             other->name));
@@ -209,7 +212,7 @@ static void report_blocked_drain(struct manifests *m, const struct budget *b,
 		return;
 	sb_addf(&text, several ? "several budgets match the pods of '%s', so that none can be evicted" :
 	                         "this budget never permits to evict a pod of '%s'", w->result.name);
-	struct diag *d = add_budget_finding(m, b, w, "FL606", SEVERITY_WARNING, sb_text(&text));
+	struct diag *d = add_budget_finding(m, b, w, "FL606", SEVERITY_NOTE, sb_text(&text));
 	if (several)
 		diag_hint(diags, d, "a drain of their nodes never ends; keep one of the budgets");
 	else if (e.replicas > 1 && e.needs == e.replicas)
@@ -228,7 +231,7 @@ static void report_blocked_last_pod(struct manifests *m, const struct budget *b,
 
 	sb_addf(&text, "this budget permits no eviction while '%s' has one pod, as its autoscaler permits",
 	        w->result.name);
-	struct diag *d = add_budget_finding(m, b, w, "FL606", SEVERITY_WARNING, sb_text(&text));
+	struct diag *d = add_budget_finding(m, b, w, "FL606", SEVERITY_NOTE, sb_text(&text));
 	diag_hint(m->files.at[b->file].diags, d, "a drain of its node waits until there are more pods; "
 	          "set %s: 2 in the autoscaler, or %s maxUnavailable: 1", w->autoscaler->least_key,
 	          limit_verb(b));
@@ -487,6 +490,16 @@ static bool report_unknown_cluster(struct manifests *m, const struct budget *b)
 	return false;
 }
 
+/* `w` is the workload that the budget seems to be for. A second budget would block its drains. */
+static const char *advice_for_unused_budget(struct manifests *m, const struct workload *w,
+                                            bool has_budget)
+{
+	if (has_budget || !budget_selector(w)->first)
+		return "remove it, or check it together with its workload";
+	return arena_printf(&m->arena, "if it is for '%s', set selector: %s", w->result.name,
+	                    TEXT(&m->arena, sb_add_selector_yaml, budget_selector(w)));
+}
+
 void check_unused_budget(struct manifests *m, struct pod_index *index,
                          const struct budget *b, const uint32_t *covering)
 {
@@ -520,4 +533,6 @@ void check_unused_budget(struct manifests *m, struct pod_index *index,
 	sb_add_difference(&text, &b->selector, first->rules.labels, sb_text(&name));
 	struct diag *d = add_budget_finding(m, b, first, "FL604", SEVERITY_WARNING, sb_text(&text));
 	diag_identity(m->files.at[b->file].diags, d, ID_BUDGET_MATCHES_NOTHING, b->name);
+	diag_hint(m->files.at[b->file].diags, d, "%s",
+	          advice_for_unused_budget(m, first, covering[first - m->workloads.at]));
 }

@@ -294,7 +294,7 @@ static void add_replica_change(struct strbuf *sb, const struct manifest_fix_sear
 }
 
 /* "set whenUnsatisfiable: DoNotSchedule and minDomains: 3". No fix if nothing changes. */
-static struct manifest_fix change_text(const struct manifest_fix_search *r, unsigned changes)
+static struct manifest_fix fix_with_changes(const struct manifest_fix_search *r, unsigned changes)
 {
 	const char *names[MAX_FIX_KEYS];
 	CLEANUP(sb_release) struct strbuf sb = {0};
@@ -330,7 +330,7 @@ static struct manifest_fix try_changes(const struct manifest_fix_search *r, unsi
 		/* after a failure, fewer domains are left, and its pods could not restart there */
 		if ((*more & ALL_DOMAINS) && (always || should_restart_elsewhere(r->w)))
 			continue;
-		struct manifest_fix fix = change_text(r, changes);
+		struct manifest_fix fix = fix_with_changes(r, changes);
 		struct pod_rules rules = changed_rules(r, changes);
 		if (fix.text && rules_work(r, &rules))
 			return fix;

@@ -117,6 +117,7 @@ void find_pool_groups(struct manifests *m)
 {
 	CLEANUP(table_release) struct table clusters = {0};
 
+	find_zone_sets(m);
 	for (size_t i = 0; i < m->workloads.len; i++) {
 		struct workload *w = &m->workloads.at[i], *last = NULL;
 
@@ -143,7 +144,7 @@ void find_pool_groups(struct manifests *m)
 			continue;
 		w->group->needs = w->group->drain_needs =
 			pods_needed(m, w, w->group->replicas, FAILURE_OF_NOTHING);
-		if ((w->has_one_copy || is_set_of_voters(w)) && w->group->first == w)
+		if ((w->has_one_copy || w->zone_set || is_set_of_voters(w)) && w->group->first == w)
 			w->group->selector = common_labels(&m->arena, w->group);
 	}
 }
@@ -255,17 +256,9 @@ static bool has_rules_for_all(const struct group_check *c)
 /* Whether each pool can run in one zone only. */
 static bool are_bound(const struct group_check *c)
 {
-	for (const struct workload *w = c->group->first; w; w = w->next_pool) {
-		uint32_t zone = UINT32_MAX;
-
-		VEC_EACH(node, &c->m->cluster->nodes) {
-			if (!node_is_selected(&w->rules, node))
-				continue;
-			if (zone != UINT32_MAX && zone != node->zone)
-				return false;
-			zone = node->zone;
-		}
-	}
+	for (const struct workload *w = c->group->first; w; w = w->next_pool)
+		if (only_zone_of(c->m, w) == NO_ZONE)
+			return false;
 	return true;
 }
 
@@ -315,6 +308,9 @@ static const char *find_change_for_pool(const struct group_check *c)
 static const char *find_advice(const struct group_check *c)
 {
 	const struct workload *first = c->group->first;
+
+	if (first->zone_set)
+		return advice_for_zone_sets(c->m, c->group, c->level);
 	const char *change = find_change_for_pool(c);
 
 	if (!change)
@@ -381,6 +377,7 @@ static void report_group(struct group_check *c)
 	measure_group(c, d);
 	if (advice)
 		diag_hint(c->m->files.at[last->result.file].diags, d, "%s", advice);
+	offer_to_require_nothing(c->m, last, d);
 }
 
 /* For pools that their own rules don't keep apart. */
@@ -459,6 +456,7 @@ static void report_shared_domain(const struct group_check *c, const struct workl
 	set_advice(c->m, b, d, zone ?
 	           "give each of them a nodeSelector for another value of " ZONE_LABEL :
 	           "give each of them a required podAntiAffinity to the others, for " HOST_LABEL);
+	offer_to_require_nothing(c->m, b, d);
 }
 
 static void check_copies_apart(struct group_check *c)
@@ -496,9 +494,12 @@ static enum failure_level find_group_level(const struct manifests *m,
 static uint32_t needed_of_group(const struct manifests *m, const struct pool_group *group,
                                 enum failure_level level)
 {
+	const struct workload *first = group->first;
 	uint32_t most = 0;
 
-	for (const struct workload *w = group->first; w; w = w->next_pool) {
+	if (first->zone_set && level == FAILURE_OF_ZONE) /* other zones have none of their copies */
+		most = pods_for_copies(&first->data, group->replicas, count_zones_of_sets(group));
+	for (const struct workload *w = first; w; w = w->next_pool) {
 		uint32_t needs = pods_needed(m, w, group->replicas, level);
 
 		most = needs > most ? needs : most;
@@ -538,6 +539,8 @@ void check_pool_groups(struct manifests *m)
 			check_copies_apart(&c);
 		else if (w->group->replicas - c.pods[c.worst] < w->group->needs)
 			check_common_rules(&c);
+		else if (w->zone_set)
+			check_zone_sets(m, w->group, c.level);
 		free(c.pods);
 		if (c.level == FAILURE_OF_HOST)
 			report_stretched_group(m, w->group);

@@ -11,8 +11,10 @@ struct pod_index;
 
 /* Returns the setting that decides how many pods a workload needs: " (max-replicas = 1)". */
 const char *reason_of_need(struct arena *a, const struct workload *w);
-/* Like severity_for(), but a warning in a single-node cluster unless `survive` is set. */
+/* Like severity_for(), but at most a warning in a single-node cluster unless `survive` is set. */
 enum severity failure_severity(const struct manifests *m, const struct workload *w);
+/* Adds the edit that settles a warning FL601 for which no rule is enough. Call it after its fix. */
+void offer_to_require_nothing(const struct manifests *m, const struct workload *w, struct diag *d);
 /*
  * Reports pods of several workloads that can gather in one zone while another is gone. `q` is about
  * all of them, with the rules of `w`.
@@ -37,6 +39,22 @@ void report_two_zones(struct manifests *m, const struct workload *w, const char 
 void find_pool_groups(struct manifests *m);
 /* Checks each group of pools as a whole, once each workload has a result. */
 void check_pool_groups(struct manifests *m);
+
+/* ---- zone_sets.c ---- */
+
+#define NO_ZONE UINT32_MAX
+
+/* Returns the zone of all nodes that a workload selects, or NO_ZONE. */
+uint32_t only_zone_of(const struct manifests *m, const struct workload *w);
+/* Makes the StatefulSets of a sharded cluster pools, if each can run in only one zone. */
+void find_zone_sets(struct manifests *m);
+/* Returns in how many zones the sets of such a group run. */
+uint32_t count_zones_of_sets(const struct pool_group *group);
+/* Returns what to do if a failure leaves too few of their pods. It never unpins a set. */
+const char *advice_for_zone_sets(const struct manifests *m, const struct pool_group *group,
+                                 enum failure_level level);
+/* For sets that keep enough pods: reports copies of a shard that may still fail together. */
+void check_zone_sets(struct manifests *m, const struct pool_group *group, enum failure_level level);
 
 /* ---- selector_findings.c ---- */
 

@@ -10,8 +10,17 @@
 
 /* ---- selectors that match no pod ---- */
 
-static void report_no_match(struct manifests *m, struct workload *w, const struct selector *s,
-                            struct src_pos pos, const char *what, const char *mistake)
+static void advise_own_selector(struct manifests *m, const struct workload *w, struct diag *d)
+{
+	if (w->selector.first)
+		set_manifest_fix(m, w, d, (struct manifest_fix){"set labelSelector: ", &w->selector, NULL});
+	else
+		set_advice(m, w, d, "set labelSelector to labels that its pods have");
+}
+
+static struct diag *report_no_match(struct manifests *m, struct workload *w,
+                                    const struct selector *s, struct src_pos pos, const char *what,
+                                    const char *mistake)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	struct diag_list *diags = m->files.at[w->result.file].diags;
@@ -22,6 +31,8 @@ static void report_no_match(struct manifests *m, struct workload *w, const struc
 	d = add_manifest_finding(m, w, "FL604", SEVERITY_WARNING, pos, "this %s %s", what, mistake);
 	add_why(m, d, "%s", sb_text(&text));
 	diag_identity(diags, d, ID_SELECTOR_MATCHES_NOTHING, what, w->result.name);
+	advise_own_selector(m, w, d);
+	return d;
 }
 
 static void add_namespaces(struct strbuf *sb, const struct domain_rule *t)
@@ -52,8 +63,9 @@ static void check_namespaces(struct manifests *m, struct pod_index *index, struc
 	            "the manifest names no namespace, so the pods count as in '%s'" :
 	            "the pods are in '%s'",
 	        w->result.namespace);
-	if (w->names_no_namespace)
-		set_advice(m, w, d, NAMESPACE_ADVICE);
+	set_advice(
+		m, w, d,
+		w->names_no_namespace ? NAMESPACE_ADVICE : "remove 'namespaces' from the anti-affinity");
 	diag_identity(m->files.at[w->result.file].diags, d, ID_AFFINITY_MATCHES_NOTHING,
 	              w->result.name);
 }
@@ -65,9 +77,8 @@ static void report_assumed_namespace(struct manifests *m, struct workload *w,
 	CLEANUP(sb_release) struct strbuf names = {0};
 
 	add_namespaces(&names, t);
-	struct diag *d = add_manifest_finding(
-		m, w, "FL604", SEVERITY_WARNING, t->pos,
-		"this anti-affinity may match no pod");
+	struct diag *d = add_manifest_finding(m, w, "FL604", mild_severity_for(w), t->pos,
+	                                      "this anti-affinity may match no pod");
 	add_why(m, d, "it is only about the namespace %s", sb_text(&names));
 	add_why(m, d, "'%s' names none, and is assumed to be installed there", w->result.name);
 	diag_identity(m->files.at[w->result.file].diags, d, ID_AFFINITY_MATCHES_NOTHING,
@@ -84,8 +95,7 @@ static void report_empty_selector(struct manifests *m, struct workload *w,
 
 	w->result.found[FINDING_NO_MATCH] = true;
 	diag_identity(m->files.at[w->result.file].diags, d, ID_SPREAD_MATCHES_NOTHING, w->result.name);
-	if (w->selector.first)
-		set_manifest_fix(m, w, d, (struct manifest_fix){"set labelSelector: ", &w->selector, NULL});
+	advise_own_selector(m, w, d);
 }
 
 /* Reports a term of anti-affinity that matches no pod. */
@@ -101,9 +111,13 @@ static void check_anti_affinity(struct manifests *m, struct pod_index *index, st
 	if (d->own || d->other_namespaces || !surely_differs(&d->selector, w))
 		return;
 	find_pods(index, &d->selector, w->result.namespace, w->result.file);
-	if (!index->matches.len && !has_unread_pods(m, w->result.namespace) &&
-	    !matches_other_pods(m, &d->selector, w->result.namespace, w->result.file))
-		report_no_match(m, w, &d->selector, d->pos, "anti-affinity", "matches no pod");
+	if (index->matches.len || has_unread_pods(m, w->result.namespace) ||
+	    matches_other_pods(m, &d->selector, w->result.namespace, w->result.file))
+		return;
+	struct diag *finding = report_no_match(m, w, &d->selector, d->pos, "anti-affinity",
+	                                       "matches no pod");
+
+	finding->alternative = "if it is for the pods of another workload, check both together";
 }
 
 static void check_selectors(struct manifests *m, struct pod_index *index, struct workload *w)

@@ -202,12 +202,26 @@ static void explain_failure(struct manifests *m, const struct workload *w, struc
 	        prose_is_or_are(left), r->needs, reason);
 }
 
+/* A cluster with one node is usually for development, and no rule can help there. */
+static bool may_be_for_development(const struct manifests *m, const struct workload *w)
+{
+	return m->cluster->nodes.len == 1 && !w->survive && !m->set.survive;
+}
+
 enum severity failure_severity(const struct manifests *m, const struct workload *w)
 {
-	/* a cluster with one node is for development, where no rule can help */
-	if (m->cluster->nodes.len == 1 && !w->survive && !m->set.survive)
-		return SEVERITY_WARNING;
-	return severity_for(w);
+	return may_be_for_development(m, w) ? mild_severity_for(w) : severity_for(w);
+}
+
+void offer_to_require_nothing(const struct manifests *m, const struct workload *w, struct diag *d)
+{
+	if (d->severity != SEVERITY_WARNING || (d->hint && !may_be_for_development(m, w)))
+		return;
+	*(d->hint ? &d->alternative : &d->hint) =
+		may_be_for_development(m, w) ?
+			"if this cluster is for development, add 'workloads: {\"*\": {survive: none}}' to "
+			".faultline.yaml" :
+			"if it may stop, set the annotation faultline/survive: none";
 }
 
 /* Pods can land anywhere, so it counts the fatal domains that one placement can have at most. */
@@ -237,7 +251,7 @@ static void report_failure(struct manifests *m, const struct workload *w)
 	const struct manifest_fix fix =
 		is_guess ? (struct manifest_fix){.text = NAMESPACE_ADVICE} : choose_fix(m, w);
 	struct diag *d = add_manifest_finding(
-		m, w, "FL601", is_guess ? SEVERITY_WARNING : failure_severity(m, w), weak.pos,
+		m, w, "FL601", is_guess ? mild_severity_for(w) : failure_severity(m, w), weak.pos,
 		MSG_WORKLOAD_MAY_FAIL, w->result.name, w->required == FAILURE_OF_ZONE ? "zone" : "node");
 
 	if (!(weak.pos.file & INHERITED_POSITION))
@@ -250,8 +264,8 @@ static void report_failure(struct manifests *m, const struct workload *w)
 	if (is_guess)
 		add_why(m, d, "this assumes the namespace 'default', because the manifest names none");
 	set_manifest_fix(m, w, d, fix);
-	if (!is_guess && w->required == FAILURE_OF_ZONE && severity_for(w) == SEVERITY_WARNING &&
-	    !w->shared_claim.name)
+	offer_to_require_nothing(m, w, d);
+	if (!is_guess && w->required == FAILURE_OF_ZONE && severity_for(w) == SEVERITY_NOTE)
 		d->topic = "pods without data";
 }
 
@@ -271,6 +285,8 @@ static void add_gathering(struct manifests *m, const struct workload *w, const c
 	        is_cordoned ? "drained or deleted" : "deleted",
 	        may_have_disks ? ", unless their disks hold them back" : "");
 	add_why(m, d, "one more zone failure then stops it");
+	if (!fix.text && d->severity == SEVERITY_WARNING)
+		fix.text = "remove nodeTaintsPolicy: Honor, so that a drained zone still counts";
 	set_manifest_fix(m, w, d, fix);
 }
 
@@ -445,7 +461,7 @@ static bool can_update_with_one_less(struct manifests *m, const struct workload 
 /* matchLabelKeys would help a new workload, but the rules of old pods keep new ones out, too. */
 static void report_stuck_update(struct manifests *m, const struct workload *w)
 {
-	struct diag *d = add_manifest_finding(m, w, "FL603", SEVERITY_WARNING,
+	struct diag *d = add_manifest_finding(m, w, "FL603", mild_severity_for(w),
 	                                      first_pos(w->replicas_pos, w->pos), MSG_UPDATE_NEVER_ENDS,
 	                                      w->result.name);
 	const char *advice = "add nodes, or prefer different nodes instead of requiring them";

@@ -90,6 +90,7 @@ static struct manifests *new_set(const struct manifest_check *m, const struct ma
 											   .work_limit = m->work_limit,
 											   .has_tried_build = m->builds,
 											   .lacks_kustomize = m->lacks_kustomize,
+											   .cannot_build = m->new_only,
 											   .has_baseline = m->has_baseline,
 										   });
 }

@@ -305,11 +305,11 @@ struct overlay_plan {
 	enum overlay_content content;
 };
 
-/* With --kubernetes, a build depends on what is installed, so that it doesn't block a commit. */
+/* An overlay that we refuse to build may be fine, and no edit would settle a warning about it. */
 static enum severity severity_of_unbuilt(const struct manifest_check *m,
                                          const struct overlay_plan *plan)
 {
-	if (plan->content < CONTENT_WORKLOADS)
+	if (plan->content < CONTENT_WORKLOADS || (plan->refused && !plan->refused->is_broken))
 		return SEVERITY_NOTE;
 	return plan->refused || !m->kustomize ? SEVERITY_WARNING : SEVERITY_ERROR;
 }
@@ -356,6 +356,8 @@ static int report_unbuilt(struct manifest_check *m, const struct overlay_plan *p
 	if (refused && !refused->is_broken)
 		diag_hint(&f->diags, d, "if you trust it, build it yourself: kustomize build DIR | "
 		                        "faultline check -");
+	else
+		diag_hint(&f->diags, d, "correct the overlay, so that 'kustomize build' accepts it");
 	d->cause = refused ? refused->obstacle_kind : kind_of_failure(&m->arena, why);
 	return EXIT_OK;
 }

@@ -543,7 +543,7 @@
         matchLabels: {app: old}
       maxUnavailable: 1
   run: check --nodes 3x3 FILE
-  exit: 0
+  exit: 1
   text: ['FL604.*app=old']
 
 - name: manifest-budget-without-workload

@@ -2,19 +2,21 @@
   why: a patch alone has no findings
   fixture: manifests-kustomize
   run: check --nodes 3x3 prod
-  exit: 0
+  exit: 1
   facts: |
-    verdict: passed
-    printed: note[FL605]
+    verdict: failed
+    printed: error[FL017] note[FL605]
     files: file=prod/kustomization.yaml
     files: file=prod/patch.yaml
       diagnostics: code=FL605 severity=note line=3 column=18 service=web
+    files: file=prod
+      diagnostics: code=FL017 severity=error
   mentions: |
     web
   says: |
     Deployment 'web' is not checked: a kustomization lists its file as a patch
     check the result: faultline check --kustomize DIR
-    passed: no findings (1 resource not checked, 2 files checked)
+    failed: 1 error (1 resource not checked, 2 files checked)
 
 - name: manifests-overlays
   fixture: manifests-overlays
@@ -22,9 +24,9 @@
   steps:
     # without a build, the base isn't final
     - run: check --nodes 3x3 base prod
-      exit: 0
+      exit: 1
       facts: |
-        verdict: passed
+        verdict: failed
         printed: warning[FL605]
         files: file=base/etcd.yaml
           diagnostics: code=FL605 severity=warning line=3 column=18
@@ -37,7 +39,7 @@
         1 workload is not checked, because Kustomize may change it
         'patches' in prod/kustomization.yaml may change etcd
         add --kustomize, to check what the overlays build
-        passed: 1 warning (4 files checked)
+        failed: 1 warning (4 files checked)
     # the finding is in the patch that sets the number
     - run: check --kustomize prod
       exit: 1
@@ -72,17 +74,17 @@
         apply it yourself, and pipe the result to: faultline check -
         failed: 1 error (1 resource not checked, 2 files checked)
     - run: check --kustomize refused --verbose
-      exit: 0
+      exit: 1
       facts: |
-        verdict: passed
-        printed: note[FL611]*6 warning[FL611]*2
+        verdict: failed
+        printed: note[FL611]*7 warning[FL611]
         files: file=refused/generator/kustomization.yaml
           diagnostics: code=FL611 severity=note line=1 column=40 service=refused/generator
         files: file=refused/helm/kustomization.yaml
           diagnostics: code=FL611 severity=note line=1 column=13 service=refused/helm
         files: file=refused/nested/kustomization.yaml
         files: file=refused/outside/kustomization.yaml
-          diagnostics: code=FL611 severity=warning line=1 column=13 service=refused/outside
+          diagnostics: code=FL611 severity=note line=1 column=13 service=refused/outside
         files: file=refused/patch/kustomization.yaml
           diagnostics: code=FL611 severity=note line=1 column=18 service=refused/patch
         files: file=refused/plugin/kustomization.yaml
@@ -103,7 +105,7 @@
         it names a path outside the repository: /srv/app
         it uses a plugin: generators
         it names a path that isn't a file or directory here: app.yaml
-        passed: 2 warnings (6 notes, 9 files checked)
+        failed: 1 warning (7 notes, 9 files checked)
     - run: check --kustomize --new-only HEAD prod
       exit: 2
       stderr: |
@@ -162,8 +164,8 @@
       patches:
       - {path: spread.yaml}
   run: check --nodes 3x3 k8s
-  exit: 0
-  text: ['(?m)^passed:']
+  exit: 1
+  text: ['(?m)^failed: . warning']
 
 - name: kustomize-base-2
   why: An overlay sets the number of pods.
@@ -202,7 +204,7 @@
       resources: [../base]
       replicas: [{name: etcd, count: 5}]
   run: check --nodes 3x3 k8s
-  exit: 0
+  exit: 1
   text: ["'replicas' in k8s/prod/kustomization.yaml may change etcd"]
 
 - name: kustomize-base-3
@@ -282,7 +284,7 @@
       resources: [../base]
       patches: [{target: {kind: PodDisruptionBudget}, patch: "[]"}]
   run: check --nodes 3x3 k8s
-  exit: 0
+  exit: 1
   text: [may change etcd]
 
 - name: hooks-unbuilt-overlays
@@ -296,8 +298,8 @@
         remote/kustomization.yaml: |
           resources: [https://example.invalid/crds.yaml]
       run: check --kubernetes --kustomize --fail-on warning .
-      exit: 0
-      text: ['note\[FL611\] ''remote''']
+      exit: 1
+      text: ['note\[FL611\] ''remote''', FL017]
       not_text: [empty]
     - files:
         a/kustomization.yaml: |
@@ -327,7 +329,7 @@
       text: ['error\[FL611\].*''a''', 'also: b']
       not_text: ["check --kustomize|build 'b'"]
     - run: check --kubernetes .
-      exit: 0
+      exit: 1
       text: ['warning\[FL611']
     - run: check --kubernetes --kustomize --ignore FL611 .
       exit: 0
@@ -363,7 +365,7 @@
           resources: [db.yaml]
           Replicas: [{Name: db, count: 1}]
       run: check --nodes 3x3 .
-      exit: 0
+      exit: 1
       text: [Kustomize may change]
       not_text: [workload checked]
     - files:
@@ -371,7 +373,7 @@
           resources: [db.yaml]
           labels: [{includeSelectors: yes}]
       run: check --nodes 3x3 .
-      exit: 0
+      exit: 1
       text: [Kustomize may change]
       not_text: [workload checked]
     - files:
@@ -379,7 +381,7 @@
           resources: [db.yaml]
           labels: [{IncludeTemplates: True}]
       run: check --nodes 3x3 .
-      exit: 0
+      exit: 1
       text: [Kustomize may change]
       not_text: [workload checked]
     - files:
@@ -387,7 +389,7 @@
           resources: [db.yaml]
           future: 1
       run: check --nodes 3x3 .
-      exit: 0
+      exit: 1
       text: [Kustomize may change]
       not_text: [workload checked]
     - files:
@@ -395,7 +397,7 @@
           resources: [db.yaml]
           patches: [{patch: 'kind: StatefulSetList'}]
       run: check --nodes 3x3 .
-      exit: 0
+      exit: 1
       text: [Kustomize may change]
       not_text: [workload checked]
     - files:

@@ -984,7 +984,7 @@
             matchLabels: {v1.min.io/tenant: t}
           minDomains: 3
   run: check --nodes 3x3 FILE
-  exit: 0
+  exit: 1
   text: ['warning\[FL602\]', at most 4 of their nodes]
 
 - name: manifest-tidb-copies-in-a-mapping

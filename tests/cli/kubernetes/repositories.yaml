@@ -21,10 +21,10 @@
     repository
     workload StatefulSet db 3 db | sed 's/^metadata:/&\n  namespace: ledger/' >db.yaml
     echo 'workloads: {ledger: {survive: none}}' >.faultline.yaml
-    run 1 check --fail-on warning db.yaml
+    run 1 check --fail-on note db.yaml
     for pattern in 'ledger/*' ledger/db 'd*'; do
       echo "workloads: {'$pattern': {survive: none}}" >.faultline.yaml
-      run 0 check --fail-on warning db.yaml
+      run 0 check --fail-on note db.yaml
     done
 
 - name: manifests-have-their-nearest-settings
@@ -40,7 +40,7 @@
     run 1 check --nodes 3x3 prod web
     says "FL601. 'ledger'"
     run 0 check --nodes 3x3 --no-settings prod web
-    run 0 check dev/e.yaml web/w.yaml
+    run 0 check --fail-on error dev/e.yaml web/w.yaml
     run 1 check --nodes 3x3 dev/e.yaml web/w.yaml
     run 0 import prod/l.yaml
     says 'system: raft'
@@ -56,7 +56,7 @@
     says FL602
     commit
     workload Deployment new 1 nginx >prod/a.yaml
-    run 0 check --new-only HEAD .
+    run 0 check --fail-on error --new-only HEAD .
 
 - name: patches-of-a-kustomization-are-skipped
   needs: [git]
@@ -66,7 +66,9 @@
     workload StatefulSet etcd 3 etcd >prod/patches/etcd.yaml
     printf 'apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: q}\nspec: {replicas: 3}\n' >prod/q.yaml
     printf 'patches: [{path: ./patches/etcd.yaml}]\npatchesStrategicMerge: [q.yaml]\n' >prod/kustomization.yaml
-    run 0 check --nodes 3x3 prod
+    run 1 check --nodes 3x3 prod
+    says FL017
+    lacks FL601
     run 0 check prod/q.yaml
     says 'check --kustomize'
     for text in 'resources: [q.yaml]' 'patches: [a/q.yaml, [], {path: {}}]' 'patches: [q.yaml' q.yaml; do
@@ -81,7 +83,7 @@
     repository
     etcd() { workload StatefulSet etcd $1 etcd; spread etcd; budget etcd $2; }
     etcd 3 1 >e.yaml
-    budget etcd 1 >b.yaml
+    budget other 1 >b.yaml
     printf 'apiVersion: v1\nkind: Service\nmetadata: {name: a}\n' >s.yaml
     workload Deployment web '{{.Values.n}}' nginx >t.yaml
     cp e.yaml old.yaml
@@ -93,8 +95,7 @@
     worse --nodes 3x3 e.yaml
     run 1 diff old.yaml e.yaml
     says 'error FL602'
-    run 0 diff --git HEAD e.yaml
-    says '--nodes 3x3 to compare it'
+    worse e.yaml
     echo 'nodes: 3x3' >.faultline.yaml
     worse e.yaml
     sed -i.old '$s/$/ # faultline:ignore FL602 -- known/' e.yaml
@@ -385,5 +386,6 @@
     says '^### e.yaml is new'
     says FL601
     [ $(grep -c '^###' "$out") = 1 ]
-    run 0 diff --git HEAD --format markdown e.yaml
-    lacks '^###'
+    workload Deployment web 3 nginx >t.yaml
+    run 0 diff --git HEAD --format markdown e.yaml t.yaml
+    says_once '^###'

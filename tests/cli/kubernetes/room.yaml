@@ -7,9 +7,9 @@
       exit: 0
       facts: |
         verdict: passed
-        printed: note[FL608] warning[FL601]
+        printed: note[FL601] note[FL608]
         files: file=spread.yaml
-          diagnostics: code=FL601 severity=warning line=6 column=13 service=web
+          diagnostics: code=FL601 severity=note line=6 column=13 service=web
           diagnostics: code=FL608 severity=note line=24 column=9 service=api
           workloads: name=web kind=Deployment namespace=default replicas=20 needs=1 first={zone=20 host=1} worst={zone=20 host=1} exact=true
               findings=zone
@@ -22,14 +22,14 @@
         the failed zone still counts
         set nodeTaintsPolicy: Honor
         Deployment
-        passed: 1 warning (1 note, 2 workloads checked)
+        passed: 2 notes (2 workloads checked)
     - run: check --nodes 30x30 spread.yaml
       exit: 0
       facts: |
         verdict: passed
-        printed: note[FL608] warning[FL601]
+        printed: note[FL601] note[FL608]
         files: file=spread.yaml
-          diagnostics: code=FL601 severity=warning line=6 column=13 service=web
+          diagnostics: code=FL601 severity=note line=6 column=13 service=web
           diagnostics: code=FL608 severity=note line=24 column=9 service=api
           workloads: name=web kind=Deployment namespace=default replicas=20 needs=1 first={zone=20 host=1} worst={zone=20 host=1} exact=true
               findings=zone
@@ -94,9 +94,9 @@
         cluster.json:76:3: note: at least 2 of 10 pods stay Pending if zone a fails [FL607]
     # control plane, DaemonSet, static pod, sidecars, overhead, and a pod without requests
     - run: check cluster.yaml
-      exit: 0
+      exit: 1
       facts: |
-        verdict: passed
+        verdict: failed
         printed: note[FL607] note[FL608] warning[FL099]
         files: file=cluster.yaml
           diagnostics: code=FL099 severity=warning file=cluster.yaml line=86 column=2
@@ -162,7 +162,7 @@
       says: |
         app.yaml: most pods in one place that Kubernetes permits (4 nodes in 3 zones)
     - run: check --quiet --nodes cluster.yaml wrong.yaml
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL043]*2
         files: file=wrong.yaml
@@ -206,9 +206,9 @@
       says: |
         'faultline check' shows whether these pods have room after a failure
     - run: check --nodes cluster.yaml --tolerance app.yaml wrong.yaml
-      exit: 0
+      exit: 1
       facts: |
-        verdict: passed
+        verdict: failed
         printed: note[FL607] warning[FL043]*2
         files: file=app.yaml
           diagnostics: code=FL607 severity=note line=7 column=13 service=web
@@ -247,10 +247,10 @@
       exit: 0
       facts: |
         verdict: passed
-        printed: note[FL607] warning[FL603]*2
+        printed: note[FL603]*2 note[FL607]
         files: file=never.yaml
-          diagnostics: code=FL603 severity=warning line=5 column=13 service=large
-          diagnostics: code=FL603 severity=warning line=17 column=13 service=edge
+          diagnostics: code=FL603 severity=note line=5 column=13 service=large
+          diagnostics: code=FL603 severity=note line=17 column=13 service=edge
           diagnostics: code=FL607 severity=note line=17 column=13 service=edge
           workloads: name=large kind=Deployment namespace=default replicas=2 needs=1 first={zone=0 host=0} worst={zone=0 host=0} exact=true
               findings=pending
@@ -270,12 +270,12 @@
         host ports exclude the other nodes
     # enough for one pod, but not for all of them
     - run: check --nodes cluster.yaml many.yaml
-      exit: 0
+      exit: 1
       facts: |
-        verdict: passed
-        printed: note[FL607] warning[FL601] warning[FL607]
+        verdict: failed
+        printed: note[FL601] note[FL607] warning[FL607]
         files: file=many.yaml
-          diagnostics: code=FL601 severity=warning line=5 column=13 service=large
+          diagnostics: code=FL601 severity=note line=5 column=13 service=large
           diagnostics: code=FL607 severity=warning line=5 column=13 service=large
           diagnostics: code=FL607 severity=note line=5 column=13 service=large
           workloads: name=large kind=Deployment namespace=default replicas=20 needs=1 first={zone=20 host=20} worst={zone=20 host=20}
@@ -358,7 +358,7 @@
         "status": "True"}]}}]}
   run: check --nodes nodes.json m.yaml
   exit: 0
-  text: ['(?m)^passed:']
+  text: ['(?m)^passed: . note']
   not_text: [any zone +yes]
 
 - name: kube-room-only-node-of-zone

@@ -570,7 +570,7 @@
               matchLabels: {app: db}
             nodeTaintsPolicy: Honor
   run: check --nodes 3x3 FILE
-  exit: 0
+  exit: 1
   text: ['warning\[FL609\].*\n(?:.+\n)*?.*drained']
 
 - name: manifest-spread-counts-job
@@ -721,7 +721,7 @@
           containers:
           - {name: main, image: etcd}
   run: check --nodes 1x1 FILE
-  exit: 0
+  exit: 1
   text: ['warning\[FL601\]']
 
 - name: manifest-other-pods-close-a-zone
@@ -807,6 +807,6 @@
         "spec": {"taints": []}, "status": {"capacity": {"cpu": "4", "memory": "16Gi", "pods": "110"},
         "allocatable": {"cpu": "4", "memory": "16Gi", "pods": "110"}, "conditions": [{"type": "Ready",
         "status": "True"}]}}], "kind": "List"}
-  run: check --fail-on warning --nodes nodes.json FILE
-  exit: 1
+  run: check --nodes nodes.json FILE
+  exit: 0
   text: [FL603. 'web', 'for kubernetes.io/hostname also counts.*set labelSelector']

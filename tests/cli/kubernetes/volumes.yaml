@@ -512,7 +512,7 @@
       storageClassName: gp3
       accessModes: [ReadWriteOnce]
   run: check --nodes 3x3 FILE
-  exit: 0
+  exit: 1
   text: [mount the claim 'data']
   not_text: [add a topologySpread]
 

@@ -75,8 +75,10 @@
         add a topologySpreadConstraint for kubernetes.io/hostname with whenUnsatisfiable: DoNotSchedule, maxSkew: 1 and labelSelector: {matchLabels: {app.kubernetes.io/name: etcd}}; any node may then fail
     # nobody named it, and no nodes are set
     - run: check .
-      exit: 0
+      exit: 1
       facts: |
+        verdict: failed
+        printed: error[FL017]
         files: file=./agent.yaml
         files: file=./budgets.yaml
         files: file=./list.yaml
@@ -88,16 +90,17 @@
         files: file=./static-pod.yaml
         files: file=./template-values.yaml
         files: file=./template.yaml
+        files: file=.
+          diagnostics: code=FL017 severity=error
       mentions: |
-        faultline 4 3x3 3x3 | 8 faultline
+        4 | 3x3
       says: |
-        faultline: Kubernetes manifests were skipped: ./agent.yaml, ./budgets.yaml, ./list.yaml and 4 more; to check them, add --nodes 3x3, or 'nodes: 3x3' in .faultline.yaml
-        ./agent.yaml, ./budgets.yaml, ./list.yaml and 8 more (no 'faultline' key)
+        Kubernetes manifests: ./agent.yaml, ./budgets.yaml, ./list.yaml and 4 more
     - run: check --nodes 3x3 .
       exit: 1
       facts: |
         verdict: failed
-        printed: error[FL601] error[FL602]*2 warning[FL601] warning[FL604] warning[FL606]
+        printed: error[FL601] error[FL602]*2 note[FL601] note[FL606] warning[FL604]
         files: file=./agent.yaml
         files: file=./budgets.yaml
           diagnostics: code=FL602 severity=error line=7 column=26 service=zk
@@ -106,8 +109,8 @@
               exact=true findings=budget
         files: file=./nodes.yaml
         files: file=./rollout.yaml
-          diagnostics: code=FL601 severity=warning line=5 column=13 service=front
-          diagnostics: code=FL606 severity=warning line=17 column=17 service=front
+          diagnostics: code=FL601 severity=note line=5 column=13 service=front
+          diagnostics: code=FL606 severity=note line=17 column=17 service=front
           workloads: name=front kind=Rollout namespace=default replicas=4 needs=1 first={zone=4 host=4} worst={zone=4 host=4} exact=true
               findings=zone
         files: file=./service.yaml
@@ -129,7 +132,7 @@
         add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, nodeTaintsPolicy: Honor, matchLabelKeys: [rollouts-pod-template-hash] and labelSelector: {matchLabels: {app: front}}; any zone may then fail
         this budget never permits to evict a pod of 'front'
         a drain of their nodes never ends; replace minAvailable with maxUnavailable: 1
-        failed: 3 errors (3 warnings, 3 workloads checked, 8 files checked)
+        failed: 3 errors (1 warning, 2 notes, 3 workloads checked, 8 files checked)
     - run: import shop.yaml
       exit: 0
       stdout: |
@@ -157,7 +160,7 @@
         advice: service=etcd kind=change actions="heal zone-1"
       mentions: |
         etcd 0 2 | 2 | zone-1
-    - run: render --ascii --nodes 2x2 shop.yaml
+    - run: render --panel replicas --ascii --nodes 2x2 shop.yaml
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
@@ -226,9 +229,9 @@
       mentions: |
         zk | 2 2 3 zk 2 | 1
     - run: check --select FL604 shop.yaml
-      exit: 0
+      exit: 1
       facts: |
-        verdict: passed
+        verdict: failed
         printed: warning[FL604]
         files: file=shop.yaml
           diagnostics: code=FL604 severity=warning line=22 column=13 service=etcd
@@ -237,7 +240,7 @@
       mentions: |
         etcd etcd | 3 3 | etcd 3 2 3 3
       says: |
-        passed: 1 warning (1 workload checked)
+        failed: 1 warning (1 workload checked)
     - run: explain FL601
       exit: 0
       stdout: |
@@ -246,7 +249,8 @@
         The workload's scheduling rules permit a placement in which too few pods are left when
         one zone fails, or one node if there are fewer than three zones. Preferred rules, such
         as ScheduleAnyway, permit every placement. This is also reported for settings that leave
-        no spare copy, such as a Kafka topic whose min.insync.replicas equals its replicas. See
+        no spare copy, such as a Kafka topic whose min.insync.replicas equals its replicas. It
+        is a note for pods without data, votes or 'survive'. See
         docs/reference/kubernetes.md#how-the-worst-placement-arises.
 
         For example:
@@ -267,17 +271,17 @@
       exit: 0
       facts: |
         verdict: passed
-        printed: warning[FL601] warning[FL606]
+        printed: note[FL601] note[FL606]
         files: file=rollout.yaml
-          diagnostics: code=FL601 severity=warning line=5 column=13 service=front
-          diagnostics: code=FL606 severity=warning line=17 column=17 service=front
+          diagnostics: code=FL601 severity=note line=5 column=13 service=front
+          diagnostics: code=FL606 severity=note line=17 column=17 service=front
           workloads: name=front kind=Rollout namespace=default replicas=4 needs=1 first={zone=4 host=4} worst={zone=4 host=4} exact=true
               findings=zone
       mentions: |
         front | 4 zone-1 | 1 front | front | 1 | 3 3 | front 4 1 4 4
       says: |
         Rollout
-        passed: 2 warnings (1 workload checked)
+        passed: 2 notes (1 workload checked)
     # beside a workload, a file without one is no error
     - run: check --quiet service.yaml budgets.yaml
       exit: 0
@@ -431,7 +435,7 @@
           verbose           no                        default
           color             auto                      default
         app/ledger.yaml:
-          fail-on           error                     default
+          fail-on           warning                   default
           nodes             3x3                       .faultline.yaml:1
           workload          ledger survive zone       app/.faultline.yaml:2
           workload          ledger system raft survive node  .faultline.yaml:3
@@ -817,7 +821,7 @@
   text: ['(?m)^yes:']
 
 - name: dataless-error-1
-  why: The manual promises a warning for pods without data. A StatefulSet of two caches without volumes gets an error.
+  why: A StatefulSet of two caches without volumes has no data, so its finding is a note.
   yaml: |
     apiVersion: apps/v1
     kind: StatefulSet
@@ -834,7 +838,7 @@
           - {name: main, image: 'memcached:1.6'}
   run: check --nodes 3x3 FILE
   exit: 0
-  text: ['(?m)^passed:']
+  text: ['(?m)^passed: . note']
 
 - name: not-a-workload-1
   why: A Certificate creates no pods. The size of its key is no number of replicas.
@@ -1170,7 +1174,7 @@
   not_text: [error]
 
 - name: ring-quorum-3
-  why: One of three ingesters may go.
+  why: Two of three ingesters are a quorum, but their budget doesn't show that all data has three copies.
   files:
     c.json: |
       {"apiVersion":"v1","items":[{"kind":"Node","metadata":{"name":"a1",
@@ -1198,10 +1202,14 @@
         "metadata":{"name":"ingester","namespace":"x"},
         "spec":{"selector":{"matchLabels":{"rollout-group":"ingester"}}},"status":{"currentHealthy":3,
         "desiredHealthy":1,"disruptionsAllowed":2,"expectedPods":3}}],"kind":"List"}
-  run: can c.json drain a1
-  exit: 0
-  text: ['(?m)^yes:']
-  not_text: [error]
+  steps:
+    - run: can c.json drain a1
+      exit: 1
+      text: ["(?m)^no: can't tell", '2 up, needs 2']
+    - run: can c.json drain a1 --assume kubernetes-ingester.x
+      exit: 0
+      text: ['(?m)^yes:']
+      not_text: [error]
 
 - name: ring-quorum-4
   why: Each StatefulSet has a zone of its own.
@@ -1449,8 +1457,8 @@
                     matchLabels: {app: etcd}
                   namespaces: [prod]
   run: check --nodes 3x3 m.yaml
-  exit: 0
-  text: ['(?m)^passed:']
+  exit: 1
+  text: ['(?m)^failed: . warning']
   not_text: ["(?m)the pods are in 'default'$"]
 
 - name: kube-no-namespace-default
@@ -1623,7 +1631,7 @@
             - {name: REDIS_REPLICATION_MODE, value: replica}
   run: check --nodes 3x3 FILE
   exit: 0
-  text: ['warning\[FL601\] ''r''', "'m' is a single pod"]
+  text: ['note\[FL601\] ''r''', "'m' is a single pod"]
   not_text: [lose]
 
 - name: manifest-helm-test-pod
@@ -1693,7 +1701,7 @@
                   matchLabels: {app: db}
                 namespaces: [prod]
   run: check --nodes 3x3 FILE
-  exit: 0
+  exit: 1
   text: ['warning\[FL601\].*\n(?:.+\n)*?.*assumes the namespace ''default''']
 
 - name: manifest-unknown-image-no-promise
@@ -1712,8 +1720,8 @@
         spec:
           containers:
           - {name: main, image: own}
-  run: check --fail-on warning --nodes 3x3 FILE
-  exit: 1
+  run: check --nodes 3x3 FILE
+  exit: 0
   text: ['may then fail, if one pod is enough']
 
 - name: manifest-arbiter-gathers
@@ -1925,8 +1933,8 @@
           containers:
           - {name: main, image: etcd}
   run: check .
-  exit: 0
-  text: ['manifests were skipped: \./case.yaml; .*''nodes: 3x3''']
+  exit: 1
+  text: ['Kubernetes manifests: \./case.yaml', '--kubernetes, or ''nodes: 3x3''']
 
 - name: manifest-directory-names-json
   why: Directories are searched only for YAML.
@@ -2032,7 +2040,7 @@
         kind: PersistentVolumeClaim
         metadata: {"name": "a"}
         spec: {"accessModes": ["ReadWriteOnce"]}
-      exit: 0
+      exit: 1
       text: [keeps them together]
     - run: check --kubernetes -
       stdin: |
@@ -2046,7 +2054,7 @@
         kind: PersistentVolumeClaim
         metadata: {"name": "a"}
         spec: {"accessModes": ["ReadWriteOncePod"]}
-      exit: 0
+      exit: 1
       text: [only 1 of 3]
     - run: check --kubernetes -
       stdin: |

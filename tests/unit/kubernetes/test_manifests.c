@@ -1064,8 +1064,8 @@ static void jetstream__needs_a_majority(void **state)
 			assert_silent(all[i].text, "3x1");
 }
 
-/* Only a Deployment of an unknown system is a warning, unless something is required of it. */
-static void failures_of_deployments__are_warnings(void **state)
+/* Pods without data or votes get a note, unless something is required of them. */
+static void failures_of_stateless_pods__are_notes(void **state)
 {
 	(void)state;
 #define DEPLOYMENT(kind, image, annotation) kind "\nmetadata: {name: web, annotations: {" annotation "}}\nspec:\n  replicas: 3\n" \
@@ -1073,14 +1073,15 @@ static void failures_of_deployments__are_warnings(void **state)
 	image "}]}\n"
 	static const char apps[] = "apiVersion: apps/v1\nkind: ";
 	static const struct { const char *text; enum severity severity; } all[] = {
-		{DEPLOYMENT("Deployment", "nginx", ""), SEVERITY_WARNING}, {DEPLOYMENT("Deployment", "own", ""), SEVERITY_WARNING},
+		{DEPLOYMENT("Deployment", "nginx", ""), SEVERITY_NOTE}, {DEPLOYMENT("Deployment", "own", ""), SEVERITY_NOTE},
 		{DEPLOYMENT("Deployment", "redis", ""), SEVERITY_ERROR},
 		{DEPLOYMENT("StatefulSet", "redis", ""), SEVERITY_ERROR},
-		{DEPLOYMENT("StatefulSet", "nginx", ""), SEVERITY_WARNING},
+		{DEPLOYMENT("StatefulSet", "nginx", ""), SEVERITY_NOTE},
 		{DEPLOYMENT("StatefulSet", "own", "") "  volumeClaimTemplates: [{metadata: {name: a}}]\n",
 		 SEVERITY_ERROR},
 		{DEPLOYMENT("Deployment", "nginx", "faultline/survive: zone"), SEVERITY_ERROR},
-		{DEPLOYMENT("Deployment", "nginx", "faultline/system: load-balancer"), SEVERITY_ERROR},
+		{DEPLOYMENT("Deployment", "nginx", "faultline/system: load-balancer"), SEVERITY_NOTE},
+		{DEPLOYMENT("Deployment", "own", "faultline/system: multi-master"), SEVERITY_ERROR},
 	};
 
 	for (size_t i = 0; i < sizeof(all) / sizeof(*all); i++) {
@@ -1378,7 +1379,7 @@ int main(void)
 		cmocka_unit_test(room__stops_with_the_work_limit),
 		cmocka_unit_test(programs__show_the_system),
 		cmocka_unit_test(jetstream__needs_a_majority),
-		cmocka_unit_test(failures_of_deployments__are_warnings),
+		cmocka_unit_test(failures_of_stateless_pods__are_notes),
 		cmocka_unit_test(arbiters__vote),
 		cmocka_unit_test(disks__keep_pods_in_a_zone),
 		cmocka_unit_test(patches__are_no_workloads),
