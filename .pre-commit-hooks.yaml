@@ -29,7 +29,7 @@
 
 - id: faultline-no-worse
   name: faultline, no worse than before
-  description: Compare placements with their version before the commit, merge or push, and fail if they got worse.
+  description: Compare placements and manifests with their version before the commit, merge or push, and fail if they got worse.
   entry: faultline diff --git HEAD # for a range of commits, HEAD stands for its merge base
   args: [--]
   language: python

@@ -30,6 +30,8 @@ typedef VEC(struct policy_rule) policy;
  */
 const struct policy_rule *policy_find(const policy *p, const char *code, bool wanted,
                                       const char *path);
+/* Returns whether a rule gives this very code a severity in that file, and not just its prefix. */
+bool policy_names_code(const policy *p, const char *code, const char *path);
 /*
  * Changes severities and removes ignored findings in both lists. `paths` has the real path of each
  * file, by the file number in positions. Codes in `selection` are not ignored.

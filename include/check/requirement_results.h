@@ -32,6 +32,8 @@ struct requirement_result {
 	/* for a failure in `survive`: the worse result of `rpo` and `rto` in it, and its reason */
 	enum requirement_status of_limits;
 	const char *reason_of_limits;
+	uint32_t reported_for;    /* the service whose finding states it: several can share a doubt */
+	bool is_only_in_sync;  /* for a failure in `survive`: lagging replicas can lose writes in it */
 	bool is_with_other_roles; /* the listed roles do better: see analysis/survive/role_choices.h */
 	/* `may_lose`, or a load requirement that the file doesn't list: only counts if it isn't met */
 	bool is_implicit;
@@ -46,6 +48,7 @@ struct requirement_results {
 	bool reports_unseen_of_exports; /* those of exports have findings, too */
 	VEC(struct manual_recovery)
 	by_hand;       /* of the services that need a person to meet their `rto` */
+	bool is_of_present_state; /* set by the caller if the check starts from what is down now */
 	uint8_t *ways; /* for these, as in analysis_find_manual_recovery(); or NULL */
 	struct arena arena;
 };

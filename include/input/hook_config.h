@@ -21,7 +21,7 @@ const char *hook_config_find_id(const char *command, const char *usual_id, struc
 struct check_hook {
 	bool may_run; /* pre-commit runs us, and nothing says that it leaves `check` out */
 	bool has_run; /* it comes before `diff`, and git has started both */
-	bool fails_on_warnings;
+	bool passes_warnings; /* it may have --fail-on=error */
 };
 struct check_hook hook_config_find_check(void);
 

@@ -13,6 +13,7 @@
 #include "model/guessed_levels.h"
 
 static rule_fn *const file_functions[] = {
+	evaluate_partial_exports,        /* FL099 */
 	evaluate_untested,               /* FL205 */
 	evaluate_traffic,                /* FL310 to FL312 */
 	evaluate_room,                   /* FL313 */
@@ -26,7 +27,6 @@ static rule_fn *const file_functions[] = {
 	evaluate_guessed_rules,          /* FL430 */
 	evaluate_long_pauses,            /* FL435 */
 	evaluate_redundant_pairs,        /* FL447 */
-	evaluate_unfed_replicas,         /* FL451 */
 };
 static rule_fn *const service_functions[] = {
 	evaluate_spread,          /* FL101 to FL103, FL105, FL106, FL409, FL422, FL430 */
@@ -57,12 +57,6 @@ static rule_fn *const service_functions[] = {
 static rule_fn *const last_functions[] = {
 	evaluate_other_roles, /* as evaluate_survival */
 	evaluate_role_drift,  /* FL441 */
-};
-
-enum rule_scope {
-	ALL_RULES,
-	ADVICE_RULES,      /* without a costly note that no advice depends on */
-	REQUIREMENT_RULES, /* those that report errors about requirements */
 };
 
 static bool is_in_scope(rule_fn *rule, enum rule_scope scope)
@@ -195,25 +189,33 @@ static void drop_repeated_findings(struct diag_list *diags, size_t first)
 	diags->all.len = kept;
 }
 
-/* `only` is as for check_services(). */
-static void run_checks(struct analysis *a, enum rule_scope scope, enum check_detail detail,
-                       const bool *left_out, const bool *only, struct diag_list *diags,
-                       struct requirement_results *results)
+static void run_closing_rule(struct check c, struct analysis *a, rule_fn *closing)
 {
-	assert(!left_out || detail != CHECK_MERGED);
+	c.a = a;
+	c.engine = analysis_engine(a);
+	c.m = c.stated;
+	closing(&c);
+}
+
+void run_all_passes(struct analysis *a, const struct check_request *request, lag_risks *ret_risks)
+{
+	assert(!request->left_out || request->detail != CHECK_MERGED);
+	struct diag_list *diags = request->diags;
 	const struct model *m = engine_model(analysis_engine(a));
 	struct rtts *rtts = rtts_new(m, NULL);
 	struct shared_texts texts = {.paths = NULL};
 	CLEANUP(separate_failures_release) struct separate_failures separate;
-	struct check_pass pass = {scope, only, .separate = &separate};
+	struct check_pass pass = {request->scope, request->only, .separate = &separate};
 	struct check c = {
 		.stated = m,
-		.detail = detail,
-		.left_out = left_out,
+		.detail = request->detail,
+		.left_out = request->left_out,
 		.diags = diags,
+		.only = request->only,
+		.lag_risks = ret_risks,
 		.texts = &texts,
 		.apart = apart_index_new(m),
-		.results = results,
+		.results = request->results,
 		.rtts = rtts,
 		.prices = model_sets_traffic(m) ? leader_prices_new(a) : NULL,
 	};
@@ -229,35 +231,44 @@ static void run_checks(struct analysis *a, enum rule_scope scope, enum check_det
 		run_pass(c, &pass, separate_failure_analysis(&separate, one));
 		drop_repeated_findings(diags, first);
 	}
+	if (request->closing)
+		run_closing_rule(c, a, request->closing);
 	apart_index_free(c.apart);
 	rtts_free(rtts);
 	leader_prices_free(c.prices);
 	free(texts.paths);
 }
 
-void check_requirements(struct analysis *a, enum check_detail detail, const bool *left_out,
-                        struct diag_list *diags, struct requirement_results *results)
+void check_variant(const struct check *c, const struct model *variant, enum variant_start start,
+                   const bool *only, struct variant_results *ret)
 {
-	run_checks(a, ALL_RULES, detail, left_out, NULL, diags, results);
+	struct engine *e = engine_new(variant);
+	/* borrows no placement classes, because a variant can have other shared domains */
+	const bool has_steps = start == AFTER_SAME_STEPS && analysis_start(c->a);
+	struct analysis *a = has_steps ? analysis_with_engine(c->a, e) : analysis_new(e);
+
+	analysis_set_work_limit(a, analysis_work_limit(c->a));
+	*ret = (struct variant_results){.lag_risks = {0}};
+	requirement_results_begin(&ret->results, variant);
+	const struct check_request request = {REQUIREMENT_RULES, CHECK_MERGED, .only = only,
+	                                      .diags = &ret->findings, .results = &ret->results};
+
+	run_all_passes(a, &request, &ret->lag_risks);
+	analysis_free(a);
+	engine_free(e);
 }
 
-void check_model(struct analysis *a, enum check_detail detail, const bool *left_out,
-                 struct diag_list *diags)
+void variant_results_release(struct variant_results *r)
 {
-	run_checks(a, ALL_RULES, detail, left_out, NULL, diags, NULL);
-}
-
-void check_services(struct analysis *a, const bool *only, struct diag_list *diags)
-{
-	run_checks(a, ADVICE_RULES, CHECK_MERGED, NULL, only, diags, NULL);
-}
-
-void check_measure_services(struct analysis *a, const bool *only, struct diag_list *diags)
-{
-	run_checks(a, ALL_RULES, CHECK_MEASURED, NULL, only, diags, NULL);
+	requirement_results_release(&r->results);
+	diag_release(&r->findings);
+	vec_free(&r->lag_risks);
 }
 
 void check_only_requirements(struct analysis *a, struct diag_list *diags)
 {
-	run_checks(a, REQUIREMENT_RULES, CHECK_MERGED, NULL, NULL, diags, NULL);
+	CLEANUP(vec_release) lag_risks risks = {0};
+
+	run_all_passes(a, &(struct check_request){REQUIREMENT_RULES, CHECK_MERGED, .diags = diags},
+	               &risks);
 }

@@ -31,6 +31,16 @@ struct lagging_model {
 	struct analysis *analysis;
 };
 
+/* A failure in `survive` that loses writes while replicas lag, and its findings. */
+struct lag_risk {
+	uint32_t service, failure; /* the index in its `survive` */
+	uint32_t source;           /* the service whose replicas lag: the same one, or its storage */
+	const struct offered_change *cure; /* the setting that should remove it, or NULL */
+	struct diag **findings;            /* in the arena of the findings */
+	uint32_t nfindings;
+};
+typedef VEC(struct lag_risk) lag_risks;
+
 /* Texts that many findings share, in the arena of the findings. */
 struct shared_texts {
 	/* details and hints, by hash; a new one replaces an old one. `list` has only this text */
@@ -48,10 +58,12 @@ struct check {
 	bool is_of_one_failure; /* `m` is from analysis/survive/separate_failures.h */
 	enum check_detail detail;
 	const bool *left_out; /* indexed by shard; NULL to check all */
+	const bool *only;     /* [nservices] those that are checked; NULL for all */
 	const bool *must_survive; /* [nservices] whether the service is checked, and has `survive` */
 	bool has_other_roles;     /* `m` has another choice of roles than the file: see other_roles.c */
 	struct diag_list *diags;       /* receives the findings; its arena owns their texts */
 	struct lagging_model *lagging; /* created on demand */
+	lag_risks *lag_risks;          /* of all passes */
 	struct shared_texts *texts;
 	struct apart_index *apart;
 	const struct rtts *rtts;      /* round-trip times between domains */
@@ -70,8 +82,40 @@ struct check {
 
 /* ---- check.c ---- */
 
+enum rule_scope {
+	ALL_RULES,
+	ADVICE_RULES,      /* without a costly note that no advice depends on */
+	REQUIREMENT_RULES, /* those that report errors about requirements */
+};
+
+struct check_request {
+	enum rule_scope scope;
+	enum check_detail detail;
+	const bool *left_out, *only; /* as in struct check */
+	struct diag_list *diags;
+	struct requirement_results *results;    /* can be NULL */
+	void (*closing)(const struct check *c); /* runs once, after all passes; can be NULL */
+};
+/* Runs the rules in its scope. Adds the risks of lag to `ret_risks`. */
+void run_all_passes(struct analysis *a, const struct check_request *request, lag_risks *ret_risks);
+
 /* Like check_model() with CHECK_MERGED, but skips the rules that only report FL4xx. */
 void check_only_requirements(struct analysis *a, struct diag_list *diags);
+
+/* The results of the requirements in a variant of the checked model. */
+struct variant_results {
+	struct requirement_results results;
+	struct diag_list findings;
+	lag_risks lag_risks;
+};
+enum variant_start { AFTER_SAME_STEPS, WHEN_HEALTHY };
+/*
+ * Checks the requirements of the services in `only`, [nservices] or NULL for all, in a model that
+ * has the same services and requirements as model_before_steps().
+ */
+void check_variant(const struct check *c, const struct model *variant, enum variant_start start,
+                   const bool *only, struct variant_results *ret);
+void variant_results_release(struct variant_results *r);
 
 /* ---- findings.c ---- */
 
@@ -216,6 +260,11 @@ void set_result_of_limits(const struct check *c, const struct survive_requiremen
 void suspect_limit(const struct check *c, bool is_rpo, const char *reason);
 /* Marks `survive`, `rpo` and `rto` of the current service as uncertain where they are still met. */
 void suspect_survival(const struct check *c, const char *reason);
+/* Returns whether a failure in `survive` must lose no data, by its `may_lose` and `rpo`. */
+bool failure_must_keep_all(const struct check *c, const struct survive_requirement *failure);
+/* Marks a failure in `survive` and the `rpo` as uncertain, because writes can be lost after all. */
+void suspect_data(const struct check *c, const struct survive_requirement *failure,
+                  const char *reason);
 /*
  * Returns whether other services need this one and must survive failures, and none of these exceeds
  * a limit for its loss or its pause. Explains one that may in `w`.
@@ -285,12 +334,21 @@ void explain_quorum_of_primary(struct finding_text *ret);
 
 /*
  * Reports data that survives the failures of a requirement only while all replicas are in sync
- * (FL408). `of` has the requirement's result for each placement class of the service. Skips a
- * service that has no setting against lag.
+ * (FL408), also in the storage of the service. `of` has the requirement's result for each placement
+ * class of the service.
  */
 void evaluate_lagging(const struct check *c, const struct survive_requirement *requirement,
                       const struct survival *of);
 void lagging_model_release(struct lagging_model *lagging);
+/* Returns the model from which the steps of `--after` begin, or else the stated one. */
+const struct model *model_before_steps(const struct check *c);
+/* Lets a service have the copies that it probably has, if the file doesn't say how many. */
+void assume_usual_copies(const struct model *m, uint32_t service, struct service *ret);
+
+/* ---- lag_cures.c ---- */
+
+/* Turns the notes about lag into warnings where a setting should remove the risk. */
+void evaluate_lag_cures(const struct check *c);
 
 /* ---- untested.c ---- */
 
@@ -354,13 +412,17 @@ rule_fn evaluate_generated, evaluate_need_modes, evaluate_missing_needs,
         evaluate_assumptions, evaluate_assumed_spread, evaluate_unused_settings, evaluate_nesting;
 rule_fn evaluate_apart, evaluate_product_limits, evaluate_locations, evaluate_unmodeled_data;
 rule_fn evaluate_cut_off;
-rule_fn evaluate_unfed_replicas;
+rule_fn evaluate_unfed_replicas, evaluate_harmful_settings;
 /* guessed_data.c: returns whether it has reported that the service may have data after all. */
 bool doubt_guessed_data(const struct check *c);
 rule_fn evaluate_loss_limit, evaluate_exemption, evaluate_namesake, evaluate_quick_restart;
 rule_fn evaluate_stated_quorum;
 /* Rules for the whole file. */
 rule_fn evaluate_guessed_rules;
+/* Makes each FL099 of the loader a note, unless what the export lacks could change a verdict. */
+rule_fn evaluate_partial_exports;
+/* Returns whether a requirement depends on the shards that an unknown says may be missing. */
+bool unseen_shards_may_miss(const struct model *m, const struct unknown *u);
 rule_fn evaluate_uncertain_requirements, evaluate_unseen_shards;
 rule_fn evaluate_long_pauses, evaluate_redundant_pairs;
 rule_fn evaluate_levels, evaluate_traffic, evaluate_untested, evaluate_room;
@@ -458,7 +520,7 @@ bool is_plain_need(const struct need *need);
 /*
  * Reports the first target of a requirement that is missed because a dependency fails, or for any
  * cause if analysis_needs_simulation() is true. Also reports searches that reached their limit.
- * Returns whether it reported anything.
+ * Returns whether it reported that the service stops, or may.
  */
 bool evaluate_needs(const struct check *c, const struct survive_requirement *requirement);
 /* Reports FL411 for a simulation that reached its limit. */
@@ -469,7 +531,7 @@ void report_undecided_need(const struct check *c, const struct survive_requireme
 
 /* The worst RPO and RTO of the current service over all its requirements. */
 struct times {
-	struct survival *of;          /* [class - check.first] only the times are set */
+	struct survival *of;          /* [class - check.first] only the times, and `missed` for them */
 	struct longest_time rpo, rto; /* including dependencies and networks */
 	bool undecided;               /* the real times may be longer */
 	bool has_untried; /* like `undecided`, but a `survive` requirement reports that itself */

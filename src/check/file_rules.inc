@@ -26,7 +26,7 @@
 	 "kind: Service",
 	 "If it is a faultline file, add 'faultline: 1' at the top. Otherwise remove it from the command line."},
 	{"FL005", SEVERITY_ERROR, "invalid text encoding",
-	 "The file has bytes that are invalid in its encoding, which must be UTF-8, UTF-16 or UTF-32.",
+	 "The file isn't valid UTF-8, or UTF-16 or UTF-32 with a byte order mark.",
 	 "title: Zürich       # saved as Latin-1",
 	 "Save the file as UTF-8."},
 	{"FL006", SEVERITY_ERROR, "character not allowed",
@@ -89,6 +89,11 @@
 	 "status is 3.",
 	 "faultline check no-such-file.yaml",
 	 "Check the path. If a hook passes the file names, make sure that it leaves out deleted files."},
+	{"FL017", SEVERITY_ERROR, "nothing was checked",
+	 "The directories that you named have no placement file, and no workload that was checked. A search skips hidden and "
+	 "excluded files, exports, and Kubernetes manifests unless they are turned on. A hook doesn't report this.",
+	 "faultline check deploy/      # which only has manifests",
+	 "Add --kubernetes for manifests, and name other files. If there may be nothing to check, add --if-ours."},
 	{"FL020", SEVERITY_ERROR, "unknown key",
 	 "The key is usually a typo, or belongs one level higher or lower. 'check' skips the service "
 	 "and those that refer to it. See docs/reference/file-format.md#text-names-and-references.",
@@ -221,12 +226,6 @@
 	 "  orders: {system: kafak, replicas: [n1]}",
 	 "Fix the name, or add 'like' with the pattern that the product follows, such as 'like: raft'. "
 	 "The finding lists the patterns. If none fits, define the system under 'systems'."},
-	{"FL051", SEVERITY_ERROR, "system name is already used by a built-in system",
-	 "No longer reported. A system in your file takes precedence over the built-in one, which "
-	 "'like' can still name. See docs/reference/custom-systems.md#your-own-system.",
-	 "systems:\n"
-	 "  raft: {like: raft, write: 1}",
-	 "No action is needed."},
 	{"FL052", SEVERITY_ERROR, "circular 'like'",
 	 "A system is based on itself, through a chain of 'like'.",
 	 "systems:\n"
@@ -442,9 +441,11 @@
 	 "finding shows the assumed value.",
 	 "Topic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,12\tIsr: 1     # no list has broker 12",
 	 "Add an export that contains it, or set it in the file."},
-	{"FL099", SEVERITY_WARNING, "partial export",
+	{"FL099", SEVERITY_NOTE, "partial export",
 	 "The export was filtered, is one page of several, contains an error message, lacks fields "
 	 "or machine states, or has settings for differently named services. Anything missing from "
-	 "it is not checked, and 'faultline can' says yes only if the answer doesn't depend on it.",
+	 "it is not checked, and 'faultline can' says yes only if the answer doesn't depend on it. "
+	 "It is a warning if what is missing could change a verdict: if a requirement depends on the "
+	 "missing shards, or if the present state of a cluster is checked.",
 	 "kafka-topics.sh --describe --under-replicated-partitions",
 	 "Export it without the filter, or include all pages."},

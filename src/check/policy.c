@@ -42,6 +42,15 @@ const struct policy_rule *policy_find(const policy *p, const char *code, bool wa
 	return best;
 }
 
+bool policy_names_code(const policy *p, const char *code, const char *path)
+{
+	VEC_EACH(r, p)
+		if (r->severity != POLICY_IGNORE && strlen(r->code) == strlen(code) &&
+		    applies_to(r, code, path))
+			return true;
+	return false;
+}
+
 /* Sets the severity of a finding. Returns false if the policy ignores it. */
 static bool apply_policy(const policy *p, const struct selection *selection,
                          const char *const *paths, struct diag *d)

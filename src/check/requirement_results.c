@@ -16,11 +16,15 @@ static void list_requirements(struct requirement_results *r, const struct model 
 
 	for (uint32_t item = 0; item < n + sv->nload_requirements; item++)
 		vec_push(&r->all, (struct requirement_result){
-			.service = service, .item = item,
-			.is_implicit = item >= n && !sv->load_requirements_pos.line});
+							  .service = service,
+							  .item = item,
+							  .reported_for = service,
+							  .is_implicit = item >= n && !sv->load_requirements_pos.line});
 	if (sv->may_lose_pos.line)
-		vec_push(&r->all, (struct requirement_result){
-			.service = service, .item = n + sv->nload_requirements, .is_implicit = true});
+		vec_push(&r->all, (struct requirement_result){.service = service,
+		                                              .item = n + sv->nload_requirements,
+		                                              .reported_for = service,
+		                                              .is_implicit = true});
 }
 
 void requirement_results_begin(struct requirement_results *ret, const struct model *m)
@@ -122,6 +126,25 @@ void suspect_limit(const struct check *c, bool is_rpo, const char *reason)
 	set_result(c, time_item(c, is_rpo), REQUIREMENT_UNCERTAIN, "%s", reason);
 	ARRAY_EACH(failure, c->sv->survive, c->sv->nsurvive)
 		set_result_of_limits(c, failure, REQUIREMENT_UNCERTAIN, reason);
+}
+
+bool failure_must_keep_all(const struct check *c, const struct survive_requirement *failure)
+{
+	const bool has_rpo = failure->rpo.set;
+
+	return (failure->targets[TARGET_DATA] || has_rpo) && !c->sv->may_lose &&
+	       !(has_rpo && failure->rpo.limit);
+}
+
+void suspect_data(const struct check *c, const struct survive_requirement *failure,
+                  const char *reason)
+{
+	if (failure->targets[TARGET_DATA])
+		set_result(c, survive_item(c, failure), REQUIREMENT_UNCERTAIN, "%s", reason);
+	if (!failure->rpo.set)
+		return;
+	set_result(c, time_item(c, true), REQUIREMENT_UNCERTAIN, "%s", reason);
+	set_result_of_limits(c, failure, REQUIREMENT_UNCERTAIN, reason);
 }
 
 void suspect_survival(const struct check *c, const char *reason)

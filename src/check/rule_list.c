@@ -140,7 +140,7 @@ const struct rule rules[] = {
      "# with 1 Gbps between zones: when a fails, b sends to c for both shards",
      "Leave enough spare bandwidth on each link for failover traffic. 'faultline traffic' lists "
      "the worst failure for each link."},
-	{"FL312", SEVERITY_WARNING, "domains fail faster than their data can be re-replicated",
+	{"FL312", SEVERITY_NOTE, "domains fail faster than their data can be re-replicated",
      "Domains at a level listed in 'survive' fail so often (their combined 'mtbf') that, on "
      "average, the next one fails before the data of the previous one has been re-replicated. "
      "Some shards are therefore always missing a replica.",
@@ -225,12 +225,14 @@ const struct rule rules[] = {
 	{"FL408", SEVERITY_NOTE, "data that is safe only while every replica is in sync",
      "With 'ack: insync', a write is stored on every in-sync replica. The data survives the "
      "failure while all replicas are in sync, but not when only the minimum number required for a "
-     "write is in sync. The same goes for a primary that commits alone after a timeout. "
-     "Reported only if the system has a setting that prevents this.",
+     "write is in sync. The same goes for a primary that commits alone after a timeout. An "
+     "arbiter doesn't help, because it has no data. It is a warning if a setting removes the risk "
+     "while all requirements still hold, and the file says 'rpo: 0' or the vendor recommends that "
+     "setting. A 'may_lose' or 'rpo' above 0 keeps it a note.",
      "ack: insync\n"
      "write: 2   # of three: two failures are safe only while all three are in sync",
-     "Require more in-sync replicas for writes. For "
-     "Patroni, use 'system: postgres-patroni-sync' with 'synchronous_mode_strict: true'."},
+     "Require more in-sync replicas for writes, as with Kafka's 'min.insync.replicas: 2', or "
+     "Patroni's 'synchronous_mode_strict: true'."},
 	{"FL409", SEVERITY_NOTE, "a replica placed above the level of an anti-affinity rule",
      "A replica is placed on a wider domain than 'anti_affinity' refers to, so the rule can't "
      "count it. If the rule may be broken, this is a warning.",
@@ -322,7 +324,7 @@ const struct rule rules[] = {
      "Add the missing service with its machines, and name it in 'needs' with the mode that the "
      "finding shows. Here, that is a service 'sentinels' with 'system: redis-sentinels', and "
      "'needs: {sentinels: freeze}' in 'cache'. If it runs outside of your topology, add '# "
-     "faultline:ignore FL420 -- REASON'."},
+     "faultline:ignore FL420, FL430 -- REASON'."},
 	{"FL421", SEVERITY_NOTE, "an app that needs no other service",
      "No longer reported, because a file doesn't show whether an app uses a service that it doesn't "
      "list. If it does, it stops with that service, although the results show it running.",
@@ -480,10 +482,11 @@ const struct rule rules[] = {
      "If the service does depend on a feed or a switch, add its machines to the members."},
 	{"FL449", SEVERITY_NOTE, "a setting that can lose acknowledged writes",
      "The setting does its harm in a partition, in a power loss of all members, or while replicas "
-     "lag. 'survive' tries none of these, so a requirement can be met anyway.",
+     "lag. 'survive' tries none of these. Unclean elections, an ignored split brain and turning "
+     "fsync off are warnings if the data has to survive, and no 'may_lose' or 'rpo' allows a loss.",
      "db: {system: galera, pc.ignore_sb: true, replicas: [n1, n2, n3]}",
-     "Use the product's default. 'whatif' shows the harm, for example with 'isolate'."},
-	{"FL450", SEVERITY_WARNING, "a baseline entry that matches no finding",
+     "Use the product's safe value. 'whatif' shows the harm, for example with 'isolate'."},
+	{"FL450", SEVERITY_NOTE, "a baseline entry that matches no finding",
      "The finding was fixed or has changed, or its file is gone. While the entry stays in the "
      "baseline, the finding could come back unnoticed. See docs/reference/settings.md#baselines.",
      "faultline-baseline: 2\n"
@@ -492,13 +495,21 @@ const struct rule rules[] = {
      "Delete the entry, or run the check again with --tighten-baseline."},
 	{"FL451", SEVERITY_NOTE, "a replica on no power feed",
      "The service must survive the failure of a shared domain. One of its machines is on no power "
-     "feed, although others at its site are, so no simulated power cut reaches it.",
+     "feed, although others at its site are, so no simulated power cut reaches it. It is a "
+     "warning if the requirement is missed in case the machine shares one of their feeds.",
      "shared:\n"
      "  pdu-a: {kind: power, members: [n1]}\n"
      "  pdu-b: {kind: power, members: [n2]}   # n3 is missing\n"
      "services:\n"
      "  db: {survive: [shared], replicas: [n1, n2, n3]}",
      "Add the machine to the 'members' of its feed."},
+	{"FL452", SEVERITY_NOTE, "a service without 'survive'",
+     "No failure is checked for this service. This is only reported if 'severity' in "
+     ".faultline.yaml or --select names this code. To forbid such services in a repository, write "
+     "'severity: {FL452: error}'.",
+     "services:\n"
+     "  db: {system: etcd, replicas: [n1, n2, n3]}",
+     "List the failures that it must survive. If it may stop, write 'survive: none'."},
 	{"FL501", SEVERITY_ERROR, "a custom rule matched",
      "A query under 'rules' returned a row. The finding starts with the rule's name, and has the "
      "rule's severity. See docs/sql.md#custom-rules.",
@@ -518,7 +529,8 @@ const struct rule rules[] = {
      "The workload's scheduling rules permit a placement in which too few pods are left when one "
      "zone fails, or one node if there are fewer than three zones. Preferred rules, such as "
      "ScheduleAnyway, permit every placement. This is also reported for settings that leave no "
-     "spare copy, such as a Kafka topic whose min.insync.replicas equals its replicas. See "
+     "spare copy, such as a Kafka topic whose min.insync.replicas equals its replicas. It is a "
+     "note for pods without data, votes or 'survive'. See "
      "docs/reference/kubernetes.md#how-the-worst-placement-arises.",
      "topologySpreadConstraints:\n"
      "- maxSkew: 1\n"
@@ -531,7 +543,8 @@ const struct rule rules[] = {
 	{"FL602", SEVERITY_ERROR, "a disruption budget permits an outage",
      "A PodDisruptionBudget lets drains evict so many pods at once that fewer are left than the "
      "system needs. Percentages are rounded up, so that 50% of three pods are two. Pods of Jobs "
-     "and DaemonSets count toward minAvailable if the selector matches them. See "
+     "and DaemonSets count toward minAvailable if the selector matches them. It is a note for "
+     "pods without data, votes or 'survive'. See "
      "docs/reference/kubernetes.md#how-many-pods-are-needed.",
      "kind: PodDisruptionBudget\n"
      "spec:\n"
@@ -541,8 +554,8 @@ const struct rule rules[] = {
      "The required rules of the workload, the size of the nodes or their ports exclude all nodes for "
      "some of its pods, at least in one order in which pods can be placed. These pods stay pending. "
      "So do pods whose StorageClass has no disks for their zone, or whose shared disk is elsewhere. "
-     "It is a warning if only the extra pod of a rolling update finds no node, or if the pods "
-     "have no data.",
+     "It is a warning if only the extra pod of a rolling update finds no node, and a note for "
+     "pods without data, votes or 'survive'.",
      "replicas: 5             # with three zones\n"
      "affinity:\n"
      "  podAntiAffinity:\n"
@@ -568,10 +581,11 @@ const struct rule rules[] = {
      "budgets there are not checked.",
      "image: apache/kafka:4.0",
      "Import the shards from the running cluster: see 'faultline import --how KIND'."},
-	{"FL606", SEVERITY_WARNING, "a disruption budget that blocks drains",
+	{"FL606", SEVERITY_NOTE, "a disruption budget that blocks drains",
      "No pod can ever be evicted, because the budget keeps all of them, or because several "
      "budgets match the same pods. The same happens if maxUnavailable or a percentage also counts "
-     "a pod of a Job or a DaemonSet. Draining their nodes never finishes.",
+     "a pod of a Job or a DaemonSet. Draining their nodes never finishes. No failure does "
+     "more harm, so this is a note, but 'faultline diff' refuses a new one.",
      "kind: PodDisruptionBudget\n"
      "spec:\n"
      "  maxUnavailable: 0",
@@ -611,9 +625,10 @@ const struct rule rules[] = {
      "kind: StatefulSet        # of three etcd members, and no budget matches its pods",
      "Add a PodDisruptionBudget with 'maxUnavailable: 1'. If there is one in another file, check "
      "both files together."},
-	{"FL611", SEVERITY_WARNING, "an overlay that is not built",
+	{"FL611", SEVERITY_NOTE, "an overlay that is not built",
      "Kustomize failed, or it wasn't run because the overlay uses a URL, a plugin or Helm. What "
-     "the overlay deploys is not checked. This is a note if none of its files has a workload. "
+     "the overlay deploys is not checked. If the overlay has workloads and is broken, this is a "
+     "warning, or an error if its build fails with --kustomize. "
      "Ignoring FL605 also ignores this code. See docs/manifests.md#kustomize.",
      "kind: Kustomization\n"
      "resources: [etcd.yaml, https://example.org/operator.yaml]",

@@ -33,18 +33,34 @@ bool code_has_prefix(const char *code, const char *prefix)
 	       !ascii_ncasecmp(code_former_name(code), prefix, strlen(prefix));
 }
 
+/* Returns the first code with the fewest edits, or NULL. Baselines hash it as a part of FL413. */
+static const char *closest_code(const char *word)
+{
+	unsigned limit = (unsigned)MAX(strlen(word), strlen(rules->code)) / 3;
+	const char *closest = NULL;
+
+	for (const struct rule *r = rules; r->code && limit; r++) {
+		const unsigned distance = edit_distance(word, r->code, limit);
+
+		if (distance && distance <= limit) {
+			closest = r->code;
+			limit = distance - 1;
+		}
+	}
+	return closest;
+}
+
 /* Appends a text such as "'FL4O1'; did you mean 'FL401'?". Returns whether it has a guess. */
 static bool add_unknown(struct strbuf *sb, const char *word, size_t len, bool compare)
 {
 	size_t nshown = len < MAX_SHOWN_BYTES ? len : MAX_SHOWN_BYTES;
 	CLEANUP(free_pointer) char *shown = xstrndup(word, nshown);
-	struct did_you_mean s = did_you_mean_begin(shown);
+	const char *guess = compare ? closest_code(shown) : NULL;
 
-	for (const struct rule *r = rules; compare && r->code; r++)
-		did_you_mean_offer(&s, r->code);
 	sb_add_quoted(sb, shown, strlen(shown));
-	sb_add_released_suggestion(sb, &s);
-	return s.released;
+	if (guess)
+		sb_addf(sb, "; did you mean '%s'?", guess);
+	return guess;
 }
 
 /* ---- selections ---- */
@@ -167,6 +183,8 @@ static struct ignore_entry *entry_for(const struct ignore_entries *o, const stru
 {
 	struct ignore_entry *entry = entry_for_code(o, d->code, d->pos);
 
+	if (!entry && d->former.pos.line)
+		entry = entry_for_code(o, d->former.code, d->former.pos);
 	return entry ? entry : entry_for_code(o, code_former_name(d->code), d->pos);
 }
 

@@ -145,7 +145,7 @@ struct check_hook hook_config_find_check(void)
 			return (struct check_hook){
 				.may_run = true,
 				.has_run = is_first && hook_is_git() && reports_all_errors(&config, *hook),
-				.fails_on_warnings = hook_mentions(*hook, "warning"),
+				.passes_warnings = hook_mentions(*hook, "error"),
 			};
 	}
 	return (struct check_hook){.may_run = !config.hooks.len};

@@ -39,7 +39,7 @@ static void add_tightening(struct document *doc, const struct hook_refusal *r, c
 	                         "--tighten-baseline" :
 	                         document_text(doc, "--tighten-baseline --baseline=%s", file);
 
-	document_line(doc, LABEL_FIX, "take the fixed findings out of the baseline, and try again:");
+	document_line(doc, LABEL_FIX, "take the fixed findings out of the baseline:");
 	add_check_command(doc, r, id, option);
 	document_detail(doc, "git add %s", file);
 }

@@ -4,7 +4,7 @@
   steps:
     # a member that was there and is missing now is down, until it is back
     - run: watch --once --run 'members galera'
-      exit: 0
+      exit: 1
       stdout: |2
             Service  Requirement           Worst case
           ✓ galera   node (writes, reads)  pauses 5 s
@@ -24,9 +24,9 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        passed: 2 of 2 requirements are met (1 warning, 2 notes)
+        failed: 1 warning (2 notes, 2 of 2 requirements are met)
     - run: watch --once --run 'members galera'
-      exit: 0
+      exit: 1
       stdout: |
         already down: db3
         now: all shards accept writes and reads
@@ -56,9 +56,9 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        passed anyway: 1 of 2 requirements is missed (galera); 2 warnings, 3 notes
+        failed: 1 of 2 requirements is missed (galera); 2 warnings, 3 notes
     - run: watch --once --run 'members galera'
-      exit: 0
+      exit: 1
       stdout: |
         already down: db3
         now: all shards accept writes and reads
@@ -88,9 +88,9 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        passed anyway: 1 of 2 requirements is missed (galera); 2 warnings, 3 notes
+        failed: 1 of 2 requirements is missed (galera); 2 warnings, 3 notes
     - run: watch --once --run 'members galera'
-      exit: 0
+      exit: 1
       stdout: |2
             Service  Requirement           Worst case
           ✓ galera   node (writes, reads)  pauses 5 s
@@ -110,10 +110,10 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        passed: 2 of 2 requirements are met (1 warning, 2 notes)
+        failed: 1 warning (2 notes, 2 of 2 requirements are met)
     # it was removed on purpose
     - run: watch --once --forget --run 'members galera'
-      exit: 0
+      exit: 1
       stdout: |
         members: no requirements are set. Single points of failure:
           node db1 stops galera
@@ -140,9 +140,9 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        passed: no requirements are set (1 warning, 3 notes)
+        failed: 1 warning (3 notes)
     - run: watch --once --run 'members galera'
-      exit: 0
+      exit: 1
       stdout: |
         members: no requirements are set. Single points of failure:
           node db1 stops galera
@@ -169,7 +169,7 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        passed: no requirements are set (1 warning, 3 notes)
+        failed: 1 warning (3 notes)
     # one has come, and one has gone
     - run: watch --once --run 'members galera'
       exit: 1
@@ -206,7 +206,7 @@
         failed: 1 of 2 requirements is missed (galera); 1 warning, 4 notes
     # another cluster
     - run: watch --once --run 'members galera'
-      exit: 0
+      exit: 1
       stdout: |
         members: no requirements are set. Single points of failure:
           node db7 stops galera
@@ -233,14 +233,14 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        passed: no requirements are set (1 warning, 3 notes)
+        failed: 1 warning (3 notes)
 
 - name: watch-once
   needs: [explorer]
   fixture: watch-once
   steps:
     - run: watch --once -- cat topics.txt
-      exit: 0
+      exit: 1
       stdout: |
         already down: broker-3
         now: all shards accept writes and reads
@@ -266,7 +266,7 @@
 
           more:  faultline explain FL093 FL098
 
-        passed anyway: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
+        failed: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
     - run: watch --once --topology machines.csv --fail-on note -- cat topics.txt
       exit: 1
       stdout: |
@@ -339,7 +339,7 @@
         faultline watch: the explorer needs a terminal; without one, use: faultline watch --once -- cat topics.txt
     # files that somebody else prints anew: an export, a placement
     - run: watch --once topics.txt --topology machines.csv
-      exit: 0
+      exit: 1
       stdout: |
         already down: broker-3
         now: all shards accept writes and reads
@@ -369,7 +369,7 @@
 
           more:  faultline explain FL098
 
-        passed anyway: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
+        failed: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
     - run: watch --once topics.txt missing.txt
       exit: 3
       stdout: |
@@ -394,7 +394,7 @@
 
           more:  faultline explain FL093 FL098
 
-        incomplete: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
+        failed: 1 of 2 requirements is missed (kafka-min2); 1 warning, 2 notes
       stderr: |
         faultline: cannot read 'missing.txt': No such file or directory
     - run: watch --once cluster.yaml
@@ -478,7 +478,7 @@
 
         passed: 3 of 3 requirements are met
     - run: watch --once --run 'members state'
-      exit: 0
+      exit: 1
       stdout: |
         already down: n3
         now: all shards accept writes and reads
@@ -502,10 +502,10 @@
 
           more:  --verbose shows each finding in its file
 
-        passed anyway: 2 of 3 requirements are missed (masters and shards); 2 warnings, 2 notes
+        failed: 2 of 3 requirements are missed (masters and shards); 2 warnings, 2 notes
     # this one is back, and another one is down
     - run: watch --once --run 'members state'
-      exit: 0
+      exit: 1
       stdout: |
         already down: n1
         now: all shards accept writes and reads
@@ -529,7 +529,7 @@
 
           more:  --verbose shows each finding in its file
 
-        passed anyway: 2 of 3 requirements are missed (masters and shards); 2 warnings, 2 notes
+        failed: 2 of 3 requirements are missed (masters and shards); 2 warnings, 2 notes
     - run: watch --once --run 'members state'
       exit: 0
       stdout: |2

@@ -54,7 +54,7 @@ static void a_command__may_ask_on_the_terminal(void **state)
 	harness_send(h, "sesame\n");
 	assert_true(harness_wait(h, "requirements is missed", PATIENCE));
 	assert_true(harness_wait_exit(h, PATIENCE));
-	assert_int_equal(harness_stop(h), 0);
+	assert_int_equal(harness_stop(h), 1);
 	harness_free(h);
 }
 
@@ -90,6 +90,19 @@ static void a_later_look__does_not_disturb_the_screen(void **state)
 	char again[64];
 	snprintf(again, sizeof(again), "%s/again", folder);
 	unlink(again);
+}
+
+/* The output has the name of its command, which isn't a file. */
+static void the_output_of_a_command__is_no_missing_file(void **state)
+{
+	struct harness *h = watch("--every=1h", "cat " TOPICS);
+
+	(void)state;
+	assert_true(harness_wait(h, "kafka-min2", PATIENCE));
+	assert_false(harness_wait(h, "file is missing", 1500));
+	harness_send(h, "q");
+	assert_int_equal(harness_stop(h), 0);
+	harness_free(h);
 }
 
 #define BROKER(id, rack) "k" id ":9092 (id: " id " rack: " rack ") -> (\n\tProduce(0): 0 to 9 [usable: 9]\n)\n"
@@ -247,6 +260,7 @@ int main(void)
 		cmocka_unit_test(a_command__may_ask_on_the_terminal),
 		cmocka_unit_test(an_interrupt__ends_the_command_and_leaves_no_file),
 		cmocka_unit_test(a_later_look__does_not_disturb_the_screen),
+		cmocka_unit_test(the_output_of_a_command__is_no_missing_file),
 		cmocka_unit_test(what_goes_down__is_the_first_step),
 		cmocka_unit_test(a_server_without_a_first_answer__is_down_until_it_answers),
 		cmocka_unit_test(a_command_that_fails_at_first__is_tried_again),

@@ -3,6 +3,7 @@
 #define CHECK_SETTINGS_SUPPRESSED_FINDINGS_H
 
 #include "base/diag.h"
+#include "model/ids.h"
 #include "yaml/source.h"
 
 /*
@@ -12,9 +13,13 @@
  */
 void suppressed_findings_remove(const struct source *source, size_t prefix, bool settings,
                                 struct diag_list *diags);
-/* The same, and appends them to `ret`. Their texts stay in `diags`. */
+/*
+ * The same, and appends them to `ret`. Their texts stay in `diags`. With the file's model, it first
+ * adds the findings that only settings ask for.
+ */
 void suppressed_findings_move(const struct source *source, size_t prefix, bool settings,
-                              struct diag_list *diags, struct diag_list *ret);
+                              const struct model *m, struct diag_list *diags,
+                              struct diag_list *ret);
 /*
  * A callback that removes the suppressed findings of a file. `with` is its struct source. Settings
  * don't apply to standard input and built-in files.

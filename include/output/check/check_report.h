@@ -59,6 +59,7 @@ struct checked_file {
 	const struct requirement_results *results; /* or NULL */
 	/* for text only; JSON always has the workloads, the room and the tolerances */
 	bool show_tables, show_tolerance;
+	bool is_directory; /* in which nothing was checked, so it doesn't count as a file */
 	bool is_alone; /* no other file is checked, so the text lists its requirements */
 	/* for a hook's text: the edits behind the findings, and how many services they are about */
 	word_list edits;

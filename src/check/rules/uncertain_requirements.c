@@ -31,6 +31,11 @@ static const char *possible_harm(const struct check *c, const struct uncertain_r
 	            is_loss ? "lose {exact %jd} of writes" : "pause {about %jd}", r->time);
 }
 
+static bool is_about_default_copies(const struct unknown *u)
+{
+	return !u->is_listed && strstr(u->id, "-replication_factor");
+}
+
 /* Returns the note that earlier versions had for an unknown, which baselines may still list. */
 static struct former_note note_replaced_by(const struct check *c, const struct unknown *u)
 {
@@ -40,10 +45,24 @@ static struct former_note note_replaced_by(const struct check *c, const struct u
 
 	if (unknown_row(u)->changes == CHANGES_COPIES)
 		return (struct former_note){"FL428", .service = name};
+	if (is_about_default_copies(u))
+		return (struct former_note){"FL429", .service = name, .pos = u->pos};
+	if (strstr(u->id, "-authenticator"))
+		return (struct former_note){"FL423", name, "authenticator", u->pos};
 	if (strstr(u->id, UNKNOWN_STATED "failover"))
 		return (struct former_note){
 			"FL423", .message = arena_printf(&c->diags->arena, MSG_MANUAL_WITHOUT_STANDBY, name)};
 	return (struct former_note){0};
+}
+
+/* On more machines than copies, their number also raises the question of how they are spread. */
+static const struct unknown *unknown_with_whole_fix(const struct check *c, const struct unknown *u)
+{
+	const struct unknown *usual = is_about_default_copies(u) ?
+	                                  service_unknown_copies(c->m, u->service) :
+	                                  NULL;
+
+	return usual ? usual : u;
 }
 
 /* Says what is unknown, one line each, what happens if it turns out badly, and what to do. */
@@ -54,7 +73,7 @@ static void explain_doubt(const struct check *c, struct uncertain_requirement *r
 	CLEANUP(sb_release) struct strbuf interpretation = {0};
 
 	add_unknown_of_service(&w->why, c, r->unknown);
-	add_hint_to_settle(&w->hint, c->m, r->unknown);
+	add_hint_to_settle(&w->hint, c->m, unknown_with_whole_fix(c, r->unknown));
 	sb_add_interpretation(&interpretation, c->m, r->unknown, NULL);
 	ARRAY_EACH(u, unknowns.at + 1, unknowns.len - 1) {
 		vec_push(&w->causes, TEXT(&c->diags->arena, add_unknown_of_service, c, *u));
@@ -91,7 +110,11 @@ static void report_requirement(const struct check *c, struct uncertain_requireme
 	              "can't tell whether '{name %u}' survives '{text %s}'", c->sv->name, w.requirement);
 	explain_doubt(c, r, &w);
 	identify(c, &w, ID_REQUIREMENT_IN_DOUBT, w.requirement, join_ids(c, r));
-	report_text(c, "FL430", pos, NULL, &w)->former = note_replaced_by(c, r->unknown);
+	struct diag *d = report_text(c, "FL430", pos, NULL, &w);
+
+	d->former = note_replaced_by(c, r->unknown);
+	if (is_about_default_copies(r->unknown)) /* which no move settles, unlike other doubts */
+		d->unknown = r->unknown->id;
 }
 
 /* The times of a service are unknown for a failure that it may not survive. */
@@ -114,32 +137,67 @@ static void suspect_results(const struct check *c, const struct uncertain_requir
 		                     arena_printf(&c->diags->arena, "may %s", harm));
 }
 
-/*
- * Records an unknown, and returns whether it is new. One fix settles all unknowns with an ID, but
- * each managed service has its own zones.
- */
-static bool add_reported(const struct check *c, const struct unknown *u, struct table *reported)
-{
-	const uint64_t hash = hash_text(unknown_place(u)->is_zonal ? u->service : NO_SERVICE, u->id);
+/* The unknowns that findings have named, each with the service of its finding. */
+struct reported_unknowns {
+	struct table index;
+	VEC(struct reported_unknown {
+		const char *id;
+		uint32_t service;
+	})
+	all;
+};
 
-	TABLE_EACH(at, reported, hash)
-		if (!strcmp(c->m->unknowns[table_value(reported, at)].id, u->id))
-			return false;
-	table_add(reported, hash, (uint32_t)(u - c->m->unknowns));
-	return true;
+/* Returns whether a key of its own service settles an unknown, and so none of another service. */
+static bool is_settled_for_each_service(const struct unknown *u)
+{
+	const enum interpretation_change changes = unknown_row(u)->changes;
+
+	return unknown_place(u)->is_zonal ||
+	       (!u->is_listed && (changes == CHANGES_SEMANTICS || changes == CHANGES_COPIES));
 }
 
-/* Reports a requirement if no finding has named one of its unknowns yet. */
-static void report_once(const struct check *c, struct uncertain_requirement *r,
-                        struct table *reported)
+/* Records an unknown for the current service unless one fix settles it and a known one. */
+static struct reported_unknown add_reported(const struct check *c, const struct unknown *u,
+                                            struct reported_unknowns *reported)
+{
+	const char *id = unknown_counts_copies(u) || is_about_default_copies(u) ? "copies" : u->id;
+	const uint64_t hash = hash_text(is_settled_for_each_service(u) ? u->service : NO_SERVICE, id);
+
+	TABLE_EACH(at, &reported->index, hash)
+		if (!strcmp(reported->all.at[table_value(&reported->index, at)].id, id))
+			return reported->all.at[table_value(&reported->index, at)];
+	table_add(&reported->index, hash, (uint32_t)reported->all.len);
+	vec_push(&reported->all, (struct reported_unknown){id, c->service});
+	return reported->all.at[reported->all.len - 1];
+}
+
+/*
+ * Reports a requirement if no finding has named one of its unknowns yet. Returns the service whose
+ * finding covers it.
+ */
+static uint32_t report_once(const struct check *c, struct uncertain_requirement *r,
+                            struct reported_unknowns *reported)
 {
 	const unknown_list unknowns = unknowns_behind(r);
-	bool is_new = false;
+	const size_t known = reported->all.len;
+	uint32_t service = c->service;
 
 	VEC_EACH(u, &unknowns)
-		is_new |= add_reported(c, *u, reported);
-	if (is_new)
-		report_requirement(c, r);
+		service = add_reported(c, *u, reported).service;
+	if (reported->all.len == known)
+		return service;
+	report_requirement(c, r);
+	return c->service;
+}
+
+/* Lets the doubts of the current service point to the finding of another one. */
+static void refer_to_finding(const struct check *c, uint32_t service)
+{
+	if (!c->results || service == c->service)
+		return;
+	for (uint32_t i = c->results->first[c->service]; i < c->results->first[c->service + 1]; i++)
+		if (c->results->all.at[i].status == REQUIREMENT_UNCERTAIN)
+			c->results->all.at[i].reported_for = service;
 }
 
 /* Returns whether FL422 or FL439 reports the doubt. */
@@ -172,11 +230,12 @@ static void report_unseen_shards(const struct check *c, const struct unknown *u)
 	report_text(c, "FL430", u->pos, NULL, &w);
 }
 
-/* Returns whether reading the exports has already given a warning about the unknown. */
+/* Returns whether exports that are checked without a file have a warning about the unknown. */
 static bool has_warning_from_exports(const struct check *c, const struct unknown *u)
 {
 	DIAG_EACH(d, c->diags)
-		if (d->severity == SEVERITY_WARNING && d->unknown && !strcmp(d->unknown, u->id))
+		if (c->m->is_imported && d->severity == SEVERITY_WARNING && d->unknown &&
+		    !strcmp(d->unknown, u->id))
 			return true;
 	return false;
 }
@@ -201,7 +260,7 @@ static void doubt_unseen_shards(const struct check *c, const struct unknown *u)
 }
 
 static void doubt_requirement(const struct check *c, struct uncertain_requirement *r,
-                              struct table *reported)
+                              struct reported_unknowns *reported)
 {
 	const unknown_list unknowns = unknowns_behind(r);
 	struct check of = *c;
@@ -211,32 +270,40 @@ static void doubt_requirement(const struct check *c, struct uncertain_requiremen
 	ARRAY_EACH(u, unknowns.at, c->results ? unknowns.len : 0)
 		vec_push(&c->results->doubted, *u);
 	if (!has_own_finding(&of, r))
-		report_once(&of, r, reported);
+		refer_to_finding(&of, report_once(&of, r, reported));
 }
 
-/* An unknown that decides alone is reported for itself, before any set that has it. */
+/*
+ * An unknown that decides alone is reported for itself, before any set that has it. A product's
+ * default number of copies comes late, because the fix for the usual number settles it, too.
+ */
 static int compare_doubts(const void *a, const void *b)
 {
 	const struct uncertain_requirement *x = a, *y = b;
 
-	return order_by(ORDER(x->ntogether > 0, y->ntogether > 0), ORDER(x->kind, y->kind));
+	const int by_default = ORDER(is_about_default_copies(x->unknown),
+	                             is_about_default_copies(y->unknown));
+
+	return order_by(ORDER(x->ntogether > 0, y->ntogether > 0),
+	                order_by(by_default, ORDER(x->kind, y->kind)));
 }
 
 void evaluate_uncertain_requirements(const struct check *c)
 {
 	CLEANUP(vec_release) uncertain_requirements found = {0};
-	CLEANUP(table_release) struct table reported = {0};
+	struct reported_unknowns reported = {.all = {0}};
 
 	uncertain_requirements_find(c->a, c->must_survive, &found);
 	vec_sort(&found, compare_doubts);
 	VEC_EACH(r, &found)
 		doubt_requirement(c, r, &reported);
+	free_all(reported.index.slots, reported.all.at);
 }
 
 void evaluate_unseen_shards(const struct check *c)
 {
 	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns)
 		if (unknown_row(u)->changes == CHANGES_SHARDS && unknown_is_open(u) &&
-		    has_requirement(c->m))
+		    has_requirement(c->m) && unseen_shards_may_miss(c->m, u))
 			doubt_unseen_shards(c, u);
 }

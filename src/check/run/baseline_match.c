@@ -297,7 +297,8 @@ static bool accept_other_form(struct file_match *m, size_t i)
 		if (!(found->overlay ? is_built_from(found, e) : is_built_from(e, found)))
 			continue;
 		b->is_used[number] = true;
-		if (e->severity >= found->severity && !extent_is_worse(found->extent, e->extent))
+		if (baseline_accepted_severity(e) >= found->severity &&
+		    !extent_is_worse(found->extent, e->extent))
 			return true;
 		exceeded = e->extent;
 	}
@@ -311,8 +312,10 @@ static bool is_entry_of_note(const struct baseline_entry *e, const struct former
 {
 	if (strcmp(e->code, note->code) != 0)
 		return false;
-	return note->service ? text_is_any_of(e->service, note->service) :
-	                       text_is_any_of(e->message, note->message);
+	if (!note->service)
+		return text_is_any_of(e->message, note->message);
+	return text_is_any_of(e->service, note->service) &&
+	       (!note->message || strstr(e->message, note->message));
 }
 
 /* Accepts a doubt if the baseline has the note that it replaces. */
@@ -332,12 +335,6 @@ static bool accept_former_note(struct file_match *m, size_t i)
 			}
 	}
 	return false;
-}
-
-/* Earlier versions recorded these doubts as notes. */
-static bool is_same_doubt(const struct baseline_entry *e, const struct diag *d)
-{
-	return d->severity == SEVERITY_WARNING && text_is_any_of(e->code, "FL409", "FL410", "FL422");
 }
 
 /* ---- the findings of a file ---- */
@@ -363,7 +360,7 @@ static bool accept_if_no_worse(const struct check_run *c, struct file_match *m, 
 		return accept_former_note(m, i) || accept_other_form(m, i);
 	const struct baseline_entry *e = &m->b->entries.at[found->partner];
 
-	if (found->match == FINDING_WORSE && !is_same_doubt(e, m->diags->all.at[i])) {
+	if (found->match == FINDING_WORSE) {
 		extent_explain(m->diags, m->diags->all.at[i], e->extent, "in the baseline");
 		return false;
 	}

@@ -80,6 +80,12 @@ static bool is_stale_item(const struct check_run *c, struct open_baseline *b, si
 	return stale == n;
 }
 
+/* Hooks are silent about notes. Newer versions settle some, which must not fail an upgrade. */
+static bool is_stale_note_reported(const struct check_run *c, const struct baseline_entry *e)
+{
+	return !is_run_by_hook(c) && !text_is_any_of(e->code, "FL410", "FL428");
+}
+
 static void report_stale(struct check_run *c, struct open_baseline *b)
 {
 	CLEANUP(diag_release) struct diag_list diags = {0};
@@ -90,15 +96,13 @@ static void report_stale(struct check_run *c, struct open_baseline *b)
 
 		if (!is_stale_item(c, b, &i))
 			continue;
-		/* newer versions settle some of these notes, and an upgrade must not fail a check */
-		if (e->severity == SEVERITY_NOTE && text_is_any_of(e->code, "FL410", "FL428")) {
+		if (e->severity == SEVERITY_NOTE && !is_stale_note_reported(c, e)) {
 			b->has_slack = true;
 			continue;
 		}
 		const char *input = e->overlay ? e->overlay : e->template ? e->template : e->file;
-		struct diag *d = diag_add(&diags, "FL450", MIN(e->severity, SEVERITY_WARNING), e->pos,
-		                          MSG_BASELINE_STALE, e->code,
-		                          strcmp(input, PIPED_FILE) ? input : "standard input");
+		struct diag *d = diag_add(&diags, "FL450", SEVERITY_NOTE, e->pos, MSG_BASELINE_STALE,
+		                          e->code, strcmp(input, PIPED_FILE) ? input : "standard input");
 
 		diag_hint(
 			&diags, d,
@@ -117,6 +121,7 @@ static void report_stale(struct check_run *c, struct open_baseline *b)
 		settings_apply(c->nearest, &b->source, 0, &c->selection, &diags, &suppressed);
 	DIAG_EACH(d, &diags)
 		c->fails_by_stale_entry |= (int)d->severity >= file.fail_severity;
+	c->has_stale_entry |= diags.all.len > 0;
 	if (diags.all.len)
 		findings_file(&c->findings, &file, &file);
 }

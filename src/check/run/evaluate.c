@@ -1,6 +1,7 @@
 /* evaluate - the stage of `check` that runs the rules on a loaded placement */
 #include "check/run/degraded_cluster.h"
 #include "check/run/stages_p.h"
+#include "check/settings/missing_survive.h"
 #include "sql/tables/query.h"
 
 int evaluation_begin(struct check_run *c, struct evaluation *e)
@@ -62,6 +63,7 @@ void evaluate_rules(struct check_run *c, struct evaluation *e, const bool *skipp
                     struct file_findings *ret)
 {
 	requirement_results_begin(&e->results, e->model);
+	e->results.is_of_present_state = c->set->once;
 	if (compares_findings(c)) { /* the filter merges those that are left */
 		run_builtin_rules(e, CHECK_MEASURED, skipped, &ret->forms[FORM_BY_SHARD]);
 	} else {
@@ -72,6 +74,9 @@ void evaluate_rules(struct check_run *c, struct evaluation *e, const bool *skipp
 			run_builtin_rules(e, CHECK_UNIDENTIFIED, NULL, &ret->forms[FORM_BY_SHARD]);
 	}
 	query_check_rules(e->analysis, &c->rules, &e->custom_diags);
+	if (!e->imported->any)
+		add_missing_survive(&(struct survive_policy){c->nearest, .selection = &c->selection},
+		                    e->source, e->model, &e->custom_diags);
 	ARRAY_EACH(list, ret->forms, FINDING_FORMS) {
 		if (!list->exists)
 			continue;

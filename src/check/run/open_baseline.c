@@ -30,6 +30,14 @@ uint64_t baseline_key(const struct baseline_entry *e)
 	return key;
 }
 
+enum severity baseline_accepted_severity(const struct baseline_entry *e)
+{
+	const struct rule *rule = rule_by_code(e->code);
+
+	return rule && rule->severity < SEVERITY_ERROR ? SEVERITY_ERROR :
+	                                                 MAX(e->severity, SEVERITY_WARNING);
+}
+
 uint64_t baseline_loose_key(const struct baseline_entry *e)
 {
 	return hash_text(hash_text(!e->overlay, e->file), e->code);
@@ -114,8 +122,10 @@ static void index_entries(struct open_baseline *b)
 	b->is_used = arena_alloc(&b->arena, b->entries.len + 1);
 	for (uint32_t i = 0; i < b->entries.len; i++) {
 		const struct baseline_entry *e = &b->entries.at[i];
-		const struct compared_finding known = {baseline_key(e), e->requirement,    e->severity,
-		                                       e->extent,       FINDING_UNMATCHED, 0};
+		const struct compared_finding known = {.key = baseline_key(e),
+		                                       .requirement = e->requirement,
+		                                       .severity = baseline_accepted_severity(e),
+		                                       .extent = e->extent};
 
 		known_findings_add(&b->known, known);
 		if (e->resource && !e->shard)

@@ -44,6 +44,11 @@ uint64_t baseline_input(const struct baseline_entry *e);
 uint64_t baseline_key(const struct baseline_entry *e);
 /* Returns a hash of its file, its code, and whether it is from an overlay. */
 uint64_t baseline_loose_key(const struct baseline_entry *e);
+/*
+ * Returns the highest severity at which an entry accepts its finding. An upgrade or the settings
+ * can raise that of the same finding. Only one that its rule turns into an error has become worse.
+ */
+enum severity baseline_accepted_severity(const struct baseline_entry *e);
 /* Returns the path from the directory of the baseline to a file. */
 const char *baseline_path_to(struct open_baseline *b, const char *name);
 /* Sets `is_in_git` and `successors`, the first time. */

@@ -69,10 +69,28 @@ void check_placement_file(struct check_run *c, struct input *input)
 
 	if (!load_input(c, input, &loaded))
 		return;
+	c->has_checked = true;
 	if (loaded.model)
 		findings_raise_status(&c->findings, check_model_of_file(c, &loaded, NULL));
 	else
 		report_invalid_file(c, &loaded);
+}
+
+/* Returns whether a manifest has a workload, or a finding that the user must fix or accept. */
+static bool has_checked_resource(const struct checked_manifest *m)
+{
+	DIAG_EACH(d, &m->diags)
+		if (d->severity > SEVERITY_NOTE)
+			return true;
+	return m->workloads.n > 0;
+}
+
+static bool has_unchecked_resource(const struct diag_list *diags)
+{
+	DIAG_EACH(d, diags)
+		if (d->units || d->is_undecided)
+			return true;
+	return false;
 }
 
 void check_manifest_file(struct check_run *c, struct checked_manifest *m)
@@ -88,11 +106,14 @@ void check_manifest_file(struct check_run *c, struct checked_manifest *m)
 		return;
 	}
 	c->checked_manifests = true;
+	c->has_checked |= has_checked_resource(m);
 	c->has_kustomization |= m->is_patch && m->is_named;
 	findings.forms[FORM_MERGED] = (struct finding_list){.exists = true, .diags = m->diags};
 	m->diags = (struct diag_list){0};
 	filter_manifest(c, &file, m, &findings);
 	file.diags = &findings.forms[FORM_MERGED].diags;
+	if (has_unchecked_resource(file.diags))
+		vec_push(&c->unseen_workloads, m->path);
 	suspect_regression(c, &file);
 	render_file(c, &file, &findings);
 }

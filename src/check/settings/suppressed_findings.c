@@ -2,12 +2,13 @@
  * suppressed_findings - removes suppressed findings for the explorer and for other versions of a
  * file
  */
+#include "check/settings/missing_survive.h"
 #include "check/settings/repository_settings.h"
 #include "check/settings/suppressed_findings.h"
 #include "yaml/ignore_comments.h"
 
 void suppressed_findings_move(const struct source *source, size_t prefix, bool settings,
-                              struct diag_list *diags, struct diag_list *ret)
+                              const struct model *m, struct diag_list *diags, struct diag_list *ret)
 {
 	struct selection all = {0};
 	CLEANUP(vec_release) ignore_comment_list ignore_comments = {0};
@@ -16,6 +17,8 @@ void suppressed_findings_move(const struct source *source, size_t prefix, bool s
 	const struct settings_file *nearest =
 		settings ? settings_for(&files, source->name + prefix) : NULL;
 
+	if (m)
+		add_missing_survive(&(struct survive_policy){nearest, .prefix = prefix}, source, m, diags);
 	ignore_comments_find(source, &diags->arena, &ignore_comments);
 	if (ignore_comments.len) /* suppress_findings() sorts the findings, and there may be millions */
 		suppress_findings(diags, &ignore_comments, &all, &suppressed);
@@ -28,7 +31,7 @@ void suppressed_findings_move(const struct source *source, size_t prefix, bool s
 void suppressed_findings_remove(const struct source *source, size_t prefix, bool settings,
                                 struct diag_list *diags)
 {
-	suppressed_findings_move(source, prefix, settings, diags, NULL);
+	suppressed_findings_move(source, prefix, settings, NULL, diags, NULL);
 }
 
 void suppressed_findings_filter(void *with, struct diag_list *diags)

@@ -87,7 +87,7 @@ static void write_file(struct report *r, const struct checked_file *file)
 
 static void add_file(struct report *r, const struct checked_file *file)
 {
-	r->files++;
+	r->files += !file->is_directory;
 	r->errors += file->diags->errors;
 	r->warnings += file->diags->warnings;
 	r->notes += file->diags->notes;
@@ -144,7 +144,10 @@ void report_end(struct report *r)
 		sb_release(&state->lines[i]);
 	arena_release(&state->paths.arena);
 	document_release(&state->closing);
-	free_all(state->printed_codes.at, state->missing.at, state->doubted.at);
+	free(state->printed_codes.at);
+	for (int i = 0; i < REQUIREMENT_STATUSES; i++)
+		free_all(state->requirements.services[i].at, state->open.services[i].at,
+		         state->failing.services[i].at);
 	sb_release(&state->assumed);
 	free_all(r->skipped.at, r->unread.at, r->codes.at, state->results.text.text,
 	         state->suggest_command.text, state->results.all.at, state->paths.index.slots,

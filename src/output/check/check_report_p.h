@@ -52,14 +52,6 @@ struct annotated_place place_to_annotate(struct report *r, const struct checked_
 
 #define MANUAL_URL_VARIABLE "FAULTLINE_MANUAL_URL"
 
-/* ---- xml.c ---- */
-
-/* Adds ` name="text"` on a single line. */
-void sb_add_attribute(struct strbuf *sb, const char *name, const char *text);
-
-/* Adds escaped text. Characters that XML 1.0 doesn't allow are written as visible escapes. */
-void sb_add_xml(struct strbuf *sb, const char *text);
-
 /* ---- data that a report keeps until its end ---- */
 
 #define MAX_HARMED_NAMED 50u /* services in one list of the text */
@@ -101,6 +93,11 @@ struct brief_findings {
 	bool has_excerpts;
 };
 
+struct requirement_counts {
+	size_t of[REQUIREMENT_STATUSES];
+	word_list services[REQUIREMENT_STATUSES]; /* of those that are missed or in doubt */
+};
+
 struct report_state {
 	struct json json;
 	/* by severity, also the entries of the text; formats without an order use only the first */
@@ -114,9 +111,11 @@ struct report_state {
 	bool has_text;               /* something is printed already */
 	size_t without_requirements; /* number of files without any */
 	size_t without_services;     /* the same */
-	size_t requirements[REQUIREMENT_STATUSES], workloads;
-	word_list missing, doubted;  /* the services with requirements that are missed, or in doubt */
+	size_t workloads;
+	/* all requirements, those that the user hasn't accepted, and those that fail the run */
+	struct requirement_counts requirements, open, failing;
 	size_t left_out;             /* services that weren't checked, because of errors */
+	size_t only_in_sync;         /* met requirements that lagging replicas would miss */
 	size_t by_hand;              /* services that need a person to meet their `rto` */
 	bool lacks_shards;           /* a file may not show all that its requirements are about */
 	bool has_open_doubt; /* that, or an uncertain requirement, and the user hasn't accepted it */
@@ -293,10 +292,10 @@ bool diagnostics_text_by_cause(struct strbuf *by_severity, const struct source *
                                const struct diag_list *diags, struct text_look look,
                                bool is_verbose);
 
-/* ---- requirement_summary.c ---- */
+/* ---- requirement_counts.c ---- */
 
-/* Returns what a finding says about its requirement. Most notes say nothing. */
-enum requirement_status status_of_finding(const struct diag *d);
+/* Adds the requirements of a file to the counts of the verdict. */
+void count_requirements_of_file(struct report *r, const struct checked_file *file);
 
 /* ---- last_line.c ---- */
 

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/cuts/single_points.h"
-#include "base/path.h"
 #include "base/prose.h"
 #include "model/advice.h"
 #include "model/unknowns.h"
@@ -190,53 +189,6 @@ static void remember_code(struct report_state *state, const char *code)
 		vec_push(&state->printed_codes, rule->code);
 }
 
-static uint64_t hash_file_at(uint64_t hash, const struct checked_file *file, struct src_pos pos)
-{
-	CLEANUP(free_pointer) char *path = path_simplified(file_at_position(file, pos)->name);
-
-	return hash_text(hash, path);
-}
-
-/* Returns false if an earlier file had the requirement, because both include its service. */
-static bool is_first_result(struct report *r, const struct checked_file *file,
-                            const struct requirement_result *result)
-{
-	const struct model *m = file->model;
-	const struct service *sv = &m->services[result->service];
-	uint64_t key = hash_text(hash_pair(result->item, result->status),
-	                         str_text(m->strings, sv->name));
-
-	key = hash_file_at(key, file, sv->pos);
-	key = hash_file_at(key, file, model_topology_pos(m));
-	return table_find_or_add(&r->state->reported, key, (uint32_t)r->files) == r->files;
-}
-
-static void count_result(struct report_state *state, const struct model *m,
-                         const struct requirement_result *result)
-{
-	const char *name = str_text(m->strings, m->services[result->service].name);
-	const uint64_t key = hash_text(result->status, name);
-
-	state->requirements[result->status]++;
-	if (result->status < REQUIREMENT_UNCERTAIN || table_first(&state->reported, key) != TABLE_END)
-		return;
-	table_add(&state->reported, key, 0);
-	vec_push(result->status == REQUIREMENT_MISSED ? &state->missing : &state->doubted,
-	         arena_strdup(&state->closing.arena, name));
-}
-
-/* Returns whether the user has accepted every finding that leaves a requirement in doubt. */
-static bool are_doubts_accepted(const struct checked_file *file)
-{
-	DIAG_EACH(d, file->diags)
-		if (status_of_finding(d) == REQUIREMENT_UNCERTAIN)
-			return false;
-	for (size_t i = 0; file->suppressed && i < file->suppressed->len; i++)
-		if (status_of_finding(&file->suppressed->at[i].diag) == REQUIREMENT_UNCERTAIN)
-			return true;
-	return file->has_only_new;
-}
-
 static void count_file(struct report *r, const struct checked_file *file,
                        const struct diag_list *printed)
 {
@@ -256,15 +208,8 @@ static void count_file(struct report *r, const struct checked_file *file,
 	                           !file->imported;
 	if (!file->results)
 		return;
-	state->lacks_shards |= file->results->unseen.len > 0;
 	state->by_hand += file->results->by_hand.len;
-	const size_t doubts_before = state->requirements[REQUIREMENT_UNCERTAIN];
-
-	VEC_EACH(result, &file->results->all)
-		if (requirement_counts(result) && is_first_result(r, file, result))
-			count_result(state, file->model, result);
-	if (state->requirements[REQUIREMENT_UNCERTAIN] > doubts_before || file->results->unseen.len)
-		state->has_open_doubt |= !are_doubts_accepted(file);
+	count_requirements_of_file(r, file);
 }
 
 static void print_start(struct report *r, const struct checked_file *file, bool is_brief)
@@ -391,7 +336,7 @@ static void add_skipped(struct report *r)
 	for (; shown < r->skipped.len && shown < SKIPPED_NAMED; shown++)
 		skipped[shown] = r->skipped.at[shown].name;
 	sb_add_names(&names, skipped, shown, r->skipped.len);
-	if (shown)
+	if (shown && (r->files || !r->errors)) /* otherwise, FL017 has the better reasons */
 		document_line(&r->state->closing, LABEL_NOT_CHECKED, "%s (no 'faultline' key)", sb_text(&names));
 }
 

@@ -6,7 +6,7 @@ static size_t count_requirements(const struct report_state *s)
 {
 	size_t sum = 0;
 
-	ARRAY_EACH(n, s->requirements, REQUIREMENT_STATUSES)
+	ARRAY_EACH(n, s->requirements.of, REQUIREMENT_STATUSES)
 		sum += *n;
 	return sum;
 }
@@ -16,17 +16,15 @@ bool has_passed(const struct report *r)
 	return !r->failed && !r->is_incomplete && !r->state->has_open_doubt;
 }
 
-/* Returns whether requirements in doubt decide the verdict, because no missed one fails the run. */
-static bool leads_with_doubts(const struct report *r)
+static bool has_unmet(const struct requirement_counts *counts)
 {
-	return !r->failed && !r->is_incomplete && r->state->has_open_doubt &&
-	       r->state->requirements[REQUIREMENT_UNCERTAIN];
+	return counts->of[REQUIREMENT_MISSED] || counts->of[REQUIREMENT_UNCERTAIN];
 }
 
 static void set_verdict(struct document *doc, const struct report *r)
 {
-	const bool has_fault = r->errors || r->state->requirements[REQUIREMENT_MISSED] ||
-	                       r->state->requirements[REQUIREMENT_UNCERTAIN] || r->state->lacks_shards;
+	const bool has_fault = r->errors || has_unmet(&r->state->requirements) ||
+	                       r->state->lacks_shards;
 
 	doc->tone = has_passed(r) && !has_fault ? TONE_STRONG : TONE_WARNING;
 	if (r->failed) {
@@ -41,33 +39,58 @@ static void set_verdict(struct document *doc, const struct report *r)
 	}
 }
 
+#define WHILE_IN_SYNC " while replicas are in sync"
+
 /* The counts of the line. The first one is the answer. */
 typedef VEC(const char *) count_list;
+
+/* Returns the requirements that the verdict counts. A failure isn't blamed on accepted ones. */
+static const struct requirement_counts *counted_requirements(const struct report *r)
+{
+	return r->failed ? &r->state->open : &r->state->requirements;
+}
+
+/* Returns the result that the verdict begins with: the worst one that decides it. */
+static enum requirement_status leading_status(const struct report *r)
+{
+	const struct report_state *s = r->state;
+	const size_t *of = r->failed && has_unmet(&s->failing) ? s->failing.of :
+	                                                         counted_requirements(r)->of;
+
+	if (!r->failed && !r->is_incomplete && s->has_open_doubt && of[REQUIREMENT_UNCERTAIN])
+		return REQUIREMENT_UNCERTAIN;
+	if (of[REQUIREMENT_MISSED])
+		return REQUIREMENT_MISSED;
+	if (of[REQUIREMENT_UNCERTAIN])
+		return REQUIREMENT_UNCERTAIN;
+	return of[REQUIREMENT_TRUSTED] && !of[REQUIREMENT_MET] ? REQUIREMENT_TRUSTED : REQUIREMENT_MET;
+}
 
 static void add_requirement_counts(struct document *doc, const struct report *r, count_list *ret)
 {
 	static const char *const words[REQUIREMENT_STATUSES] = {"met", "taken on trust", "in doubt",
 	                                                        "missed"};
-	const size_t *of = r->state->requirements, all = count_requirements(r->state);
-	int worst = REQUIREMENT_MISSED;
+	const size_t *of = counted_requirements(r)->of, all = count_requirements(r->state);
+	const enum requirement_status first = leading_status(r);
+	const size_t n = r->state->failing.of[first] ? r->state->failing.of[first] : of[first];
+	const size_t in_sync = r->failed ? 0 : r->state->only_in_sync;
+	const char *condition = in_sync == all ? WHILE_IN_SYNC : "";
 
-	while (!of[worst])
-		worst--;
-	if (leads_with_doubts(r))
-		worst = REQUIREMENT_UNCERTAIN;
-	if (worst == REQUIREMENT_TRUSTED && of[REQUIREMENT_MET])
-		worst = REQUIREMENT_MET;
+	if (!n) /* all are accepted */
+		return;
 	if (all == 1)
-		vec_push(ret, document_text(doc, "1 requirement is %s", words[worst]));
+		vec_push(ret, document_text(doc, "1 requirement is %s%s", words[first], condition));
 	else
-		vec_push(ret, document_text(doc, "%zu of %zu requirements %s %s", of[worst], all,
-		                            of[worst] == 1 ? "is" : "are", words[worst]));
-	if (worst == REQUIREMENT_MISSED && of[REQUIREMENT_UNCERTAIN])
+		vec_push(ret, document_text(doc, "%zu of %zu requirements %s %s%s", n, all,
+		                            n == 1 ? "is" : "are", words[first], condition));
+	if (in_sync && in_sync < all)
+		vec_push(ret, document_text(doc, "{count %zu} [is|are] met only" WHILE_IN_SYNC, in_sync));
+	if (first == REQUIREMENT_MISSED && of[REQUIREMENT_UNCERTAIN])
 		vec_push(ret,
 		         document_text(doc, "{count %zu} [is|are] in doubt", of[REQUIREMENT_UNCERTAIN]));
-	if (worst == REQUIREMENT_UNCERTAIN && of[REQUIREMENT_MISSED])
+	if (first == REQUIREMENT_UNCERTAIN && of[REQUIREMENT_MISSED])
 		vec_push(ret, document_text(doc, "{count %zu} [is|are] missed", of[REQUIREMENT_MISSED]));
-	if (worst != REQUIREMENT_TRUSTED && of[REQUIREMENT_TRUSTED] && !r->state->brief.is_used)
+	if (first != REQUIREMENT_TRUSTED && of[REQUIREMENT_TRUSTED] && !r->state->brief.is_used)
 		vec_push(ret, document_text(doc, "%zu taken on trust", of[REQUIREMENT_TRUSTED]));
 }
 
@@ -78,16 +101,33 @@ static void add_count(struct document *doc, size_t n, const char *one, const cha
 		vec_push(ret, document_text(doc, "%zu %s", n, n == 1 ? one : many));
 }
 
+/* Returns whether the verdict is about shards that the input may lack. */
+static bool is_about_unseen_shards(const struct report *r)
+{
+	const struct report_state *s = r->state;
+
+	if (!r->failed)
+		return s->lacks_shards && !has_unmet(&s->requirements);
+	return s->lacks_shards && s->has_open_doubt && !has_unmet(&s->failing) && !r->errors;
+}
+
+static bool begins_with_requirements(const struct report *r)
+{
+	const size_t *failing = r->state->failing.of;
+
+	if (!r->failed)
+		return count_requirements(r->state);
+	return failing[REQUIREMENT_MISSED] || (failing[REQUIREMENT_UNCERTAIN] && !r->errors);
+}
+
 /* What fails the run comes first. */
 static void list_counts(struct document *doc, const struct report *r, count_list *ret)
 {
 	const struct report_state *s = r->state;
 	const bool has_requirements = count_requirements(s);
-	const bool tells_requirements_first =
-		has_requirements && (!r->failed || s->requirements[REQUIREMENT_MISSED]);
+	const bool tells_requirements_first = begins_with_requirements(r);
 
-	if (s->lacks_shards && !r->failed && !s->requirements[REQUIREMENT_UNCERTAIN] &&
-	    !s->requirements[REQUIREMENT_MISSED])
+	if (is_about_unseen_shards(r))
 		vec_push(ret, "the input doesn't show everything");
 	if (tells_requirements_first) {
 		add_requirement_counts(doc, r, ret);
@@ -125,11 +165,10 @@ static void list_counts(struct document *doc, const struct report *r, count_list
 /* Returns the services that the first count is about, or NULL if it blames none. */
 static const word_list *find_blamed_services(const struct report *r)
 {
-	const struct report_state *s = r->state;
+	const struct requirement_counts *blamed = r->failed ? &r->state->failing : &r->state->open;
+	const word_list *services = &blamed->services[leading_status(r)];
 
-	if (s->missing.len && !leads_with_doubts(r))
-		return &s->missing;
-	return s->doubted.len && !r->failed ? &s->doubted : NULL;
+	return services->len && begins_with_requirements(r) ? services : NULL;
 }
 
 /* The other counts stand in parentheses, unless the names of services do. */
@@ -159,6 +198,8 @@ void print_last_line(const struct report *r)
 		set_verdict(&doc, r);
 		list_counts(&doc, r, &counts);
 	} else {
+		if (r->failed)
+			set_verdict(&doc, r);
 		vec_push(&counts, "no files checked");
 	}
 	add_count_list(&line, &counts, find_blamed_services(r));

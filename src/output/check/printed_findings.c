@@ -27,12 +27,18 @@ static bool is_note_with_fix_of_error(const struct diag_list *all, const struct 
 	return false;
 }
 
+/* Returns whether a hook prints a finding that doesn't fail it. */
+static bool is_for_hooks(const struct diag *d)
+{
+	return d->severity > SEVERITY_NOTE || d->is_undecided || !strcmp(d->code, "FL450");
+}
+
 static bool is_printed(const struct report *r, const struct checked_file *file,
                        const struct diag *d)
 {
 	if (r->set.verbose || fails_run(file, d))
 		return true;
-	if (file->edits.len || (r->set.is_hook && d->severity == SEVERITY_NOTE && !d->is_undecided))
+	if (file->edits.len || (r->set.is_hook && !is_for_hooks(d)))
 		return false;
 	return !is_shown_as_assumption(r, file, d) && !is_implied_by_error(file->diags, d) &&
 	       !is_note_with_fix_of_error(file->diags, d);

@@ -4,7 +4,7 @@
 #include "analysis/survive/survive.h"
 #include "base/sort.h"
 #include "base/text.h"
-#include "check/missed_requirements.h"
+#include "check/result_findings.h"
 #include "check/unrequired_risks.h"
 #include "model/objectives.h"
 #include "output/check/summary_p.h"
@@ -25,49 +25,8 @@ struct summarized_service {
 
 /* ---- results that a finding has ---- */
 
-static bool is_failure_of(const struct service *sv, const char *requirement)
-{
-	ARRAY_EACH(failure, sv->survive, sv->nsurvive)
-		if (!strcmp(failure->text, requirement))
-			return true;
-	return false;
-}
-
-/* A finding names "rpo", "rto", or such a limit "for" one failure. */
-static bool is_time_limit(const char *requirement)
-{
-	return !strncmp(requirement, "rpo", strlen("rpo")) ||
-	       !strncmp(requirement, "rto", strlen("rto"));
-}
-
-enum requirement_status status_of_finding(const struct diag *d)
-{
-	if (finding_is_missed_requirement(d) && !d->is_undecided)
-		return REQUIREMENT_MISSED;
-	if (d->severity > SEVERITY_NOTE || d->is_undecided)
-		return REQUIREMENT_UNCERTAIN;
-	return strcmp(d->code, "FL106") ? REQUIREMENT_MET : REQUIREMENT_TRUSTED;
-}
-
-/* `failure` is NULL for a result about something else. */
-static bool is_about_result(const struct service *sv, const struct diag *d,
-                            const struct requirement_result *r,
-                            const struct survive_requirement *failure)
-{
-	const enum requirement_status status = result_with_limits(r);
-
-	if (status_of_finding(d) != status)
-		return false;
-	if (!failure)
-		return !is_failure_of(sv, d->requirement) &&
-		       !(sv->nsurvive && is_time_limit(d->requirement));
-	return !strcmp(d->requirement, failure->text) ||
-	       (r->of_limits == status && is_time_limit(d->requirement));
-}
-
 static bool has_printed_finding(const struct summarized_service *s,
-                                const struct requirement_result *r,
-                                const struct survive_requirement *failure)
+                                const struct requirement_result *r)
 {
 	const char *name = str_text(s->table->model->strings, s->sv->name);
 
@@ -75,7 +34,7 @@ static bool has_printed_finding(const struct summarized_service *s,
 		return false;
 	DIAG_EACH(d, s->printed)
 		if (d->requirement && text_is_any_of(d->service, name) &&
-		    is_about_result(s->sv, d, r, failure))
+		    finding_states_result(s->sv, d, r, result_with_limits(r)))
 			return true;
 	return false;
 }
@@ -142,14 +101,13 @@ static void describe_failure(const struct summarized_service *s, const struct re
 static struct summary_line describe_result(const struct summarized_service *s,
                                            const struct requirement_result *r)
 {
-	const uint32_t nth = r->item - service_count_anti_affinity(s->sv);
-	const struct survive_requirement *failure = nth < s->sv->nsurvive ? &s->sv->survive[nth] : NULL;
+	const struct survive_requirement *failure = failure_of_result(s->sv, r);
 	struct summary_line line = {.service = r->service,
 	                            .mark = level_mark_of(r->status),
 	                            .requirements = name_requirement(s->doc, r),
 	                            .limits = "",
 	                            .worst = r->reason ? r->reason : "met",
-	                            .has_finding = has_printed_finding(s, r, failure)};
+	                            .has_finding = has_printed_finding(s, r)};
 
 	if (failure)
 		describe_failure(s, r, failure, &line);

@@ -245,7 +245,8 @@ static bool join_same(finding_entries *all, const struct diag *d)
 }
 
 /*
- * Adds a broken rule to the entry about a failure of the same service that the same change fixes.
+ * Adds a broken rule or a warning to the entry about a failure of the same service that the same
+ * change fixes.
  */
 static bool join_fix(finding_entries *all, const struct diag *d)
 {
@@ -340,7 +341,8 @@ static bool join_entry(finding_entries *all, const struct diag *d, bool folds)
 	if (folds && join_note(all, d))
 		return true;
 	if (is_about_failure(d))
-		return folds && join_causes(all, d);
+		return folds &&
+		       (join_causes(all, d) || (d->severity == SEVERITY_WARNING && join_fix(all, d)));
 	return (folds && join_fix(all, d)) || join_same(all, d);
 }
 

@@ -285,7 +285,7 @@
       web: {system: stateless, replicas: [us-c], apart_from: {db: az}}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text:
         - 'FL422'
         - 'in doubt'
@@ -410,7 +410,7 @@
         - 'db +>L!n1 +\. +R n4'
         - 'batch ! +R!n2 +R n3'
         - 'shares r1 with ''db'''
-    - run: render FILE --panel map --ascii
+    - run: render FILE --panel map --ascii --keys e
       exit: 0
       text:
         - 'n1!'

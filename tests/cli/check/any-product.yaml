@@ -264,7 +264,7 @@
     services:
       db: {system: postgres-patroni, synchronous_standby_names: b, replicas: [a, b, c], survive: [zone], rto: 1m, may_lose: 30s}
   steps:
-    - {run: check FILE, exit: 0, text: ["can't tell whether 'db' meets its 'rto'"], not_text: ["passed:"]}
+    - {run: check FILE, exit: 1, text: ["can't tell whether 'db' meets its 'rto'"], not_text: ["passed:"]}
 
 - name: backups-beside-sites
   why: A backup is no site. It neither stands in for a site's quorum, nor keeps the sites from having one.

@@ -12,7 +12,7 @@
     run 1 check g.yaml --fail-on warning --baseline b.yaml
     says FL430
 
-- name: only-former-doubts-may-become-warnings
+- name: entry-of-a-note-accepts-its-warning
   shell: |
     as_note() { # STATUS CODE
       run 0 check p.yaml --write-baseline "$2.yaml"
@@ -25,4 +25,4 @@
     change p.yaml 's/b1, c1/b1, c2/' # the same doubt, about another machine
     run 0 check p.yaml --fail-on warning --baseline FL422.yaml
     design 's: {system: cockroachdb, replication_factor: 3, replicas: [a1, b1, c1, a2, b2, c2], survive: [az]}' >p.yaml
-    as_note 1 FL430
+    as_note 0 FL430

@@ -113,7 +113,7 @@
         'n2' has no 'load', but other machines of the service have one
         set it under 'domains', for 'n2' or for the level 'node'
     - run: check standbys.yaml --quiet --select FL314
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL314]
         files: file=standbys.yaml
@@ -144,7 +144,7 @@
         add them with the system etcd, and needs: {etcd: read-only}
     # with 'replication_factor', the system chooses the followers, so no other order is suggested
     - run: check chosen.yaml --quiet --select FL314
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL314]
         files: file=chosen.yaml
@@ -182,14 +182,15 @@
         faultline: --load was not checked for services without 'survive'; to check them, list failures, such as 'survive: {load: [node]}'
     # what the note suggests
     - run: check required.yaml --load 60%
-      exit: 0
+      exit: 1
       facts: |
+        verdict: failed
         printed: warning[FL314]
         files: file=required.yaml
           diagnostics: code=FL314 severity=warning line=5 column=49 service=web domains=/web-1,/web-2
           services: name=web groups=1 tolerance={writes={node=1} reads={node=1} data={node=null}}
       mentions: |
-        web-2 120% web-1 | 60% 100% | web 6s | web 100% web-2 120% web-1 | 1 1
+        web 6s | web 100% web-2 120% web-1 | web-2 120% web-1 | 60% 100%
       says: |
         web-2 at 120% if web-1 fails
 

@@ -40,7 +40,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 2 of 2 requirements are missed (db and app); 2 notes
+    failed: 2 of 2 requirements are missed (db and app); 1 warning, 2 notes
     can't tell whether 'db' survives 'node'
     more zones for app, or a system that can lose more of its replicas
 
@@ -138,9 +138,9 @@
       db: {system: control-plane, replicas: [a2]}
       app: {system: postgres-patroni-strict, replicas: [a2, b2, x1], survive: [node], rpo: 2s}
   run: check FILE
-  exit: 0
+  exit: 1
   says: |
-    can't tell: 1 of 2 requirements is in doubt (app); 1 warning
+    failed: 1 of 2 requirements is in doubt (app); 1 warning
 
 - name: loss-limit-for-instances-that-are-recreated
   why: Instances that the provider recreates keep their data somewhere else.
@@ -209,9 +209,9 @@
       db: {system: minio, replicas: [unknown, a1, a2], survive: [node], needs: {app: pass}}
       app: {system: redis-sentinel, replicas: [a1, b1]}
   run: check FILE
-  exit: 0
+  exit: 1
   says: |
-    can't tell: 1 requirement is in doubt (db); 1 warning
+    failed: 1 requirement is in doubt (db); 1 warning
     app needs a majority of sentinels, which the file lacks
   not_text: ['for db, replicas that']
 
@@ -368,9 +368,9 @@
     services:
       b: {system: s3, replicas: [us, eu], survive: [region], rpo: 30s}
   run: check FILE
-  exit: 0
+  exit: 1
   says: |
-    can't tell: 2 of 2 requirements are in doubt (b); 1 warning
+    failed: 2 of 2 requirements are in doubt (b); 1 warning
 
 - name: zone-of-a-failed-region-isnt-named
   why: A zone that has failed with its region isn't a second failure.
@@ -396,9 +396,9 @@
       db: {replicas: [a2], apart_from: {app: node}}
       app: {replicas: [a, unknown]}
   run: check FILE
-  exit: 0
+  exit: 1
   says: |
-    can't tell: 1 requirement is in doubt (db); 1 warning, 2 notes
+    failed: 1 requirement is in doubt (db); 1 warning, 2 notes
     the file doesn't say where app runs in a
 
 - name: reads-overlap-with-a-witness
@@ -464,11 +464,11 @@
     levels: [zone, node]
     topology: {a: [a1, a2], b: [b1]}
     services:
-      log: {system: kafka, replicas: [b1, a1, a2], survive: {data: [node]}}
+      log: {system: kafka, replication_factor: 3, replicas: [b1, a1, a2], survive: {data: [node]}}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   says: |
-    passed: 1 requirement is met (3 notes)
+    failed: 1 requirement is in doubt (log); 1 warning, 1 note
     'log' can lose writes if b1 fails while replicas lag
 
 - name: own-outage-outranks-a-passed-pause
@@ -695,7 +695,7 @@
   run: check FILE
   exit: 0
   says: |
-    passed: 1 requirement is met (2 notes)
+    passed: 1 requirement is met while replicas are in sync (2 notes)
     app then survives only 1 of its nodes failing, instead of 2
   not_text: ['app then stops if']
 
@@ -769,7 +769,7 @@
     'batch' stops if az a and n4 fail
 
 - name: two-zones-take-a-replica-on-a-zone
-  why: Two terms need a simulation, which reports only the first target that is missed.
+  why: Two terms need a simulation, which reports both the outage and the loss.
   yaml: |
     faultline: 1
     levels: [zone, node]
@@ -780,7 +780,7 @@
   exit: 1
   says: |
     failed: 1 requirement is missed
-  not_text: ['''db'' may lose all']
+  text: ['FL201.*''db'' stops', 'FL202.*''db'' may lose all']
 
 - name: usual-copies-have-their-own-finding
   why: The assumption about the number of copies isn't listed again.
@@ -822,7 +822,7 @@
   run: check FILE
   exit: 1
   says: |
-    failed: 1 of 2 requirements is missed (db); 1 is in doubt, 1 note
+    failed: 1 of 2 requirements is missed (db); 1 is in doubt, 1 warning, 1 note
 
 - name: first-of-equally-busy-machines
   why: Of machines with the same load, the first is named.
@@ -836,9 +836,9 @@
       backend: {system: minio, replicas: [c2, a1, c1]}
     domains: {node: {load: 70%}}
   run: check FILE
-  exit: 0
+  exit: 1
   says: |
-    passed anyway: 1 of 2 requirements is missed (store); 1 warning, 1 note
+    failed: 1 of 2 requirements is missed (store); 1 warning, 1 note
     a1 would run at 105% of capacity if b2 fails
 
 - name: standby-and-a-dependency-that-stops
@@ -1028,7 +1028,7 @@
   run: check FILE --after 'kill c1'
   exit: 1
   says: |
-    failed: 1 requirement is missed (db); 1 note
+    failed: 1 requirement is missed (db); 1 warning, 1 note
     'db' stops if zone b fails
 
 - name: generated-shards-on-machines-of-a-coordinator

@@ -188,7 +188,7 @@
       mentions: |
         1 as-found heal | orders-0 1 2 0 | orders-1 3 2 0 0 | orders-0 1 2 | orders-0 b2 b3 | orders-0 0 2 0 | orders-1 2 2 0 0 | orders-0 2
         orders-1 2 3 | orders | 9092 | orders-0 b1 b2
-    - run: render input.yaml --size 80x12
+    - run: render input.yaml --size 80x12 --panel replicas
       exit: 0
       text: [READ-ONLY]
       not_text: [DOWN, LOST]
@@ -255,7 +255,7 @@
   fixture: exports-with-all-up
   steps:
     - run: check topics.txt brokers.txt --load 60% --quiet --select FL314
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL314]
         files: file="topics.txt brokers.txt"
@@ -306,7 +306,7 @@
       stdout: ''
     # the cluster replicates in another way now; no export shows whether it is strict
     - run: check systems.yaml --quiet --select FL096
-      exit: 0
+      exit: 1
       facts: |
         printed: warning[FL096]*2
         files: file=systems.yaml
@@ -325,7 +325,7 @@
         'system' is postgres-patroni, but postgres-patroni-sync in the export
     # other ways to run the same product
     - run: check postgres.yaml group.yaml sentinel.yaml --format gcc --select FL096
-      exit: 0
+      exit: 1
       facts: |
         printed: note*3 warning*3
         files: file=postgres.yaml
@@ -349,9 +349,9 @@
   fixture: from-kafka
   steps:
     - run: check cluster.yaml
-      exit: 0
+      exit: 1
       facts: |
-        verdict: can't tell
+        verdict: failed
         printed: warning[FL422]
         files: file=cluster.yaml
           diagnostics: code=FL422 severity=warning line=8 column=15 service=orders group=orders-0,orders-1
@@ -363,7 +363,7 @@
         as-found broker-3 as-found | orders-0 az | 2 orders-0 orders-1 | az broker-3
       says: |
         the az of broker-3 is unknown
-        can't tell: 1 requirement is in doubt (orders); 1 warning, 3 suppressed
+        failed: 1 requirement is in doubt (orders); 1 warning, 3 suppressed
     - run: whatif --verbose cluster.yaml --scenario as-found
       exit: 0
       facts: |
@@ -393,9 +393,9 @@
       stderr: |
         faultline: cluster.yaml: this ignores the scenario 'as-found' (down: broker-3); to start from there, add --after as-found
     - run: check by-hand.yaml
-      exit: 0
+      exit: 1
       facts: |
-        verdict: can't tell
+        verdict: failed
         printed: warning[FL096] warning[FL430]*2
         files: file=by-hand.yaml
           diagnostics: code=FL096 severity=warning line=7 column=3 also={file=topics.txt line=1 column=8}
@@ -409,7 +409,7 @@
       says: |
         'min_insync' is 1 by default, but 2 in the export
         if min_insync is 2, orders can stop
-        can't tell: 1 requirement is in doubt (orders); 3 warnings
+        failed: 1 requirement is in doubt (orders); 3 warnings
     - run: check wrong.yaml
       exit: 1
       facts: |
@@ -462,9 +462,9 @@
         remove 'levels' to use the levels from the exports, or map their labels in 'from': 'levels: {rack: LABEL}'
         racks have the names of cloud zones, and are imported as zones; 'levels: {rack: rack}' keeps racks
     - run: check by-hand.yaml --ignore FL096,FL408
-      exit: 0
+      exit: 1
       facts: |
-        verdict: can't tell
+        verdict: failed
         printed: warning[FL430]*2
         files: file=by-hand.yaml
           diagnostics: code=FL420 severity=note line=7 column=3 service=orders
@@ -584,3 +584,87 @@
           services: name=b groups=1 tolerance={writes={rack=2 broker=2} reads={rack=2 broker=2} data={rack=2 broker=2}}
       mentions: |
         kafka-min3
+
+- name: partial-export-fails-only-if-it-matters
+  why: FL099 is a warning while a requirement depends on the missing shards, or the present state is checked.
+  files: &partial
+    topics.txt: "\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n"
+    partial.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [broker-1], b: [broker-2], c: [broker-3]}
+      services:
+        orders:
+          system: kafka
+          shards:
+            from: topics.txt
+        locks: {system: etcd, replicas: [broker-1, broker-2, broker-3]}
+  shell: |
+    is() { # SEVERITY STATUS SCRIPT [OPTION...]
+      sed "$3" partial.yaml >edited.yaml
+      run "$2" check edited.yaml "${@:4}"
+      says "$1\[FL099\]"
+    }
+    is note 0 ''
+    is note 0 '/locks/s/}/, survive: [zone]}/'
+    is warning 1 's/^    system: kafka/&\n    survive: [zone]/'
+    says 'fix: add the output of: kafka-topics.sh'
+    is warning 1 's/^    system: kafka/&\n    anti_affinity: {zone: 1}/'
+    is warning 1 '/locks/s/}/, survive: [zone], needs: [orders]}/'
+    is warning 1 's/^    system: kafka/&\n    rto: 1h/'
+    is warning 1 '/locks/s/}/, apart_from: {orders: node}}/'
+    is warning 1 '$a rules: {few: {sql: "SELECT name FROM shards WHERE 0"}}'
+    is note 0 's/^    system: kafka/&\n    anti_affinity: {zone: 1}/' --assume kafka-partitions
+    run 1 watch --once partial.yaml
+    says 'warning\[FL099\]'
+    run 1 check topics.txt
+    says 'warning\[FL099\]'
+    run 0 check topics.txt --assume kafka-partitions --select FL099
+    says 'note\[FL099\]'
+
+- name: partial-export-stays-accepted
+  why: faultline 0.13.0 wrote this baseline, when the finding was a warning.
+  files: *partial
+  shell: |
+    run 1 check partial.yaml --select FL099 --fail-on note
+    cp "$baselines/partial-export.yaml" known.yaml
+    run 0 check partial.yaml --select FL099,FL450 --fail-on note --baseline known.yaml
+    says '1 suppressed'
+    change partial.yaml 's/from: topics.txt/& # faultline:ignore FL099 -- only these matter/'
+    run 0 check partial.yaml --select FL099 --fail-on note
+    says '1 suppressed'
+
+- name: page-of-machines-is-enough-for-a-topology
+  why: A machine on another page would be an error. A missing page of feeds can hide a shared domain.
+  fixture: import-netbox
+  shell: |
+    host=$(faultline import page1.json 2>/dev/null | sed -n 's/.*: \[\([^],]*\).*/\1/p' | sed -n 2p)
+    write() { printf 'faultline: 1\ntopology: {from: [%s]}\nservices: {s: {system: stateless, replicas: [%s], anti_affinity: {rack: 1}}}\n' "$1" "$host" >p.yaml; }
+    write page1.json
+    run 0 check p.yaml
+    says 'note\[FL099\]'
+    change feeds.json 's/"count": 6/"count": 9/; s/"next": null/"next": "more"/'
+    write 'devices.json, feeds.json'
+    run 1 check p.yaml
+    says 'warning\[FL099\]'
+
+- name: missing-states-can-be-assumed
+  why: The warning about exports without states goes with its unknown.
+  fixture: from-changed-exports
+  steps:
+    - run: check members.json
+      exit: 1
+      text: ['warning\[FL099\].*etcdctl endpoint status']
+    - run: check members.json --assume etcd-states
+      exit: 0
+      text: ['note\[FL099\]']
+
+- name: fix-for-another-system-settles-it
+  why: A warning fails the check, so its fix must end it.
+  fixture: from-changed-exports
+  shell: |
+    run 1 check systems.yaml --select FL096
+    says "change 'system' to postgres-patroni,"
+    says "change 'system' to postgres-patroni-sync,"
+    change systems.yaml '/was-sync/s/patroni-sync/patroni/; /was-async/s/patroni/patroni-sync/'
+    run 0 check systems.yaml --select FL096

@@ -261,13 +261,13 @@
         {"faultline": 1, "file": "input.yaml", "killed": [], "drained": [], "cuts": [], "services": [
           {"name": "s", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
           {"service": "s", "name": "s", "replicas": 3, "live": 3, "leader": "/a", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}
-    - run: render input.yaml --size 120x14 --ascii
+    - run: render input.yaml --size 120x14 --ascii --panel replicas
       exit: 0
       stdout: |2
          \x1b]0;owned\x07\x0d\x0a::error::forged<U+202E><U+200B>\x9b31m (simulation)           Map  Replicas  Shards  Timeline
           ALL SERVICES UP
                     >a<      b       c       Quorum               If a fails
-         s           L       R       R       3 up, needs 2        no spare, pauses 2 s
+         s           L       R       R       3 up, needs 2        would have no spare, pause 2 s
          would stop  0       0       0       services if that node fails
          may lose    0       0       0
          shared      f (po\x1b[31mwer\x0a::error::x)
@@ -419,7 +419,7 @@
           :\x3aadd-mask::s  removed service  1 shard                                -
           topology       removed domains  ::error::a, ::error::b and ##\x5berror]c  -
           topology       new domains      -                                      us-east-1, eu-west-1 and vault
-    - run: render --ascii input.yaml
+    - run: render --ascii input.yaml --panel replicas
       exit: 0
       stdout: |2
          :\x3aerror::title (simulation)                   Map  Replicas  Shards  Timeline
@@ -427,7 +427,7 @@
           ALL SERVICES UP   1 requirement is missed.
 
                          >..a<   ..b    ##\x5berror]c  Quorum         If ::error::a fails
-         :\x3aadd-mask::s !  L      R      R           3 up, needs 2  no spare, pauses 2 s
+         :\x3aadd-mask::s !  L      R      R           3 up, needs 2  would have no spare
          would stop       0      0      0           services
          may lose data    0      0      0
          L leader  R replica  ! weak spot

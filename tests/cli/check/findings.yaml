@@ -166,8 +166,10 @@
               domains=/eu-west-1/eu-west-1b/b-2,/eu-west-1/eu-west-1c/b-6
           diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-5
               domains=/eu-west-1/eu-west-1c/b-3,/eu-west-1/eu-west-1a/b-4
-          diagnostics: code=FL408 severity=note line=48 column=15 service=audit group=audit-0
-          diagnostics: code=FL408 severity=note line=48 column=15 service=audit group=audit-1 domains=/eu-west-1/eu-west-1a
+          suppressed: code=FL408 severity=warning line=48 column=15 service=audit group=audit-0
+              reason="'one-after-the-other' shows this risk"
+          suppressed: code=FL408 severity=warning line=48 column=15 service=audit group=audit-1 domains=/eu-west-1/eu-west-1a
+              reason="'one-after-the-other' shows this risk"
           services: name=controllers groups=1
               tolerance={writes={region=0 az=1 broker=1} reads={region=0 az=1 broker=1} data={region=0 az=1 broker=1}}
           services: name=payments groups=6
@@ -177,8 +179,8 @@
           services: name=clicks groups=2
               tolerance={writes={region=0 az=1 broker=2} reads={region=0 az=1 broker=2} data={region=0 az=0 broker=0}}
       mentions: |
-        b-1 | payments 0 | payments 2 0 30s | payments 0 | clicks 15s 30s 12s | clicks 2 15s 30s 12s | 2 2 12s | clicks | payments audit
-        3 13 payments
+        b-1 | payments 0 | payments 2 0 30s | audit | payments 0 | clicks 15s 30s 12s | clicks 2 15s 30s 12s | 1 3 3s | clicks | payments
+        3 13 1 1
       says: |
         down, may lose part, loses up to 30 s
 
@@ -332,12 +334,16 @@
   stdout: |
     input.yaml:15:3: note[FL401] 'sentinels' has an even number of voters
 
+    input.yaml:9:14: warning[FL430] can't tell whether 'asynchronous' survives 'az'
+      = why: asynchronous needs a majority of the servers of its consensus store, which the file lacks
+             if they run on the same machines, asynchronous can stop
+      = fix: add them with the system etcd, and needs: {etcd: read-only}
+
     input.yaml:9:14: error[FL202] 'asynchronous' loses up to 30 s of writes if eu-a fails
       = why: its primary is there, and the other copies can lag by 30 s
       = fix: set 'synchronous_mode: true' for asynchronous
       = cost: commits wait for a standby
       = or: to accept the risk, set 'may_lose: 30s' for asynchronous
-      = even then: can't tell whether 'asynchronous' survives 'az'
 
     input.yaml:21:15: error[FL404] 'objects' can never satisfy 'write: 4'
        = why: it has 3 voting replicas
@@ -355,7 +361,7 @@
        = fix: add a replica of synchronous on c3
        = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
        = if: a recovery by hand is good enough
-       = even then: can't tell whether 'synchronous' survives 'az'
+       = even then: can't tell whether 'synchronous' survives 'az'; add them with the system etcd, and needs: {etcd: read-only}
 
     input.yaml:29:14: error[FL204] 'web' stops if eu-a fails
        = why: it needs shop
@@ -642,7 +648,7 @@
         add 'levels: [region, az, rack, node]'
         cache may lose all data if one rack fails
         nothing to test
-        failed: 2 of 5 requirements are missed (sessions); 3 are in doubt, 1 note
+        failed: 2 of 5 requirements are missed (sessions); 2 are in doubt, 1 note
     - run: check input.yaml --format json
       exit: 1
       facts: |
@@ -865,19 +871,18 @@
         files: file=with-spare.yaml
           diagnostics: code=FL101 severity=error line=6 column=56 service=pg group=pg domains=/a
             advice: kind=change
-              edits: do=move service=pg shard=pg from=/a/pg-4 new_machine_in=/c role=voter
+              edits: do=move service=pg shard=pg from=/a/pg-4 to=/c/spare role=voter
           services: name=etcd groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
           services: name=pg groups=1 tolerance={writes={zone=0 node=1} reads={zone=1 node=2} data={zone=0 node=1}}
       mentions: |
-        pg 2 | 1 | pg-1 pg-4 | pg pg-4 c | may_use
+        pg 2 | 1 | pg-1 pg-4 | pg pg-4 spare | spare
     - run: suggest with-spare.yaml
       exit: 0
       facts: |
-        impossible: service=pg name=pg proven=true
-        advice: kind=change
-          edits: do=move service=pg shard=pg from=/a/pg-4 new_machine_in=/c role=voter
+        moves: service=pg group=pg from=/a/pg-4 to=/c/spare
+        groups: service=pg name=pg moves=1 fewest=true
       mentions: |
-        1 | pg pg-4 c | may_use | pg 2
+        1 | 1 pg pg pg-4 spare c | spare | pg 2
     - run: can with-spare.yaml kill pg-1
       exit: 1
       facts: |
@@ -1008,7 +1013,7 @@
         6 racks unknown unknown
       says: |
         unknown: the az of u1 and u2 is unknown
-    - run: render input.yaml --size 80x12
+    - run: render input.yaml --size 80x12 --panel replicas
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
@@ -1057,8 +1062,8 @@
     services:
       db: {system: cockroachdb, replicas: [n1, n2, n3, n4, n5], survive: [2 node]}
   run: check FILE
-  exit: 0
-  text: ['(?m)^can''t tell:']
+  exit: 1
+  text: ['(?m)^failed:']
   not_text: ['(?m)^passed']
 
 - name: bad-advice-3
@@ -1099,11 +1104,11 @@
       db: {system: cockroachdb, replicas: [a1, a2, b1, b2, c1], survive: [2 node]}
       app: {system: stateless, replicas: [a1, b1, c1], needs: [db], survive: [2 node]}
   run: check FILE
-  exit: 0
+  exit: 1
   text:
     - "can't tell whether 'db' survives '2 node'"
     - '[?] app +2 node +may stop'
-    - "\ncan't tell: 2 of 2 requirements are in doubt"
+    - "\nfailed: 2 of 2 requirements are in doubt"
   not_text: ['assumes:']
 
 - name: doubt-stays-if-ignored
@@ -1116,8 +1121,8 @@
       db: {system: cockroachdb, replicas: [n1, n2, n3, n4, n5], survive: [2 node]}
   run: check FILE --ignore FL430
   exit: 0
-  text: ['[?] db +2 node']
-  not_text: ['(?m)^passed', FL430]
+  text: ['[?] db +2 node', '(?m)^passed anyway: 1 requirement is in doubt']
+  not_text: [FL430]
 
 - name: doubt-in-a-hook
   why: A hook is silent only if it passes.
@@ -1128,10 +1133,10 @@
     services:
       db: {system: cockroachdb, replicas: [n1, n2, n3, n4, n5], survive: [2 node]}
   run: check FILE --if-ours
-  exit: 0
+  exit: 1
   text:
     - FL430
-    - "\ncan't tell:"
+    - "\nfailed:"
 
 - name: doubt-of-a-location
   why: n3 may be in a or b.
@@ -1142,7 +1147,7 @@
     services:
       db: {system: etcd, replicas: [n1, n2, n3], survive: [zone]}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   text: [FL422, '[?] db +zone +may stop']
   not_text: ['(?m)^passed']
 
@@ -1157,7 +1162,7 @@
     doubts:
       moved: {text: c1 may have moved, reading: location, level: zone, machines: [c1]}
   run: check FILE
-  exit: 0
+  exit: 1
   text: [FL422, c1 may have moved]
   not_text: ['(?m)^passed']
 
@@ -1170,7 +1175,7 @@
     services:
       db: {system: etcd, replicas: [a1, b1, c1], rto: 30s}
   run: check FILE
-  exit: 0
+  exit: 1
   text: ['warning\[FL410', '1 requirement is in doubt']
   not_text: ['(?m)^passed']
 
@@ -1183,7 +1188,7 @@
     topology: {a: [n-(1..60)], b: [m1]}
     services: {s: {write: all, survive: {data: node then 20 node}, replicas: [n-(1..60)]}}
   run: check FILE
-  exit: 0
+  exit: 1
   text: [FL411, too many combinations, 1 requirement is in doubt]
   not_text: ['(?m)^passed']
 
@@ -1209,7 +1214,7 @@
       db: {system: etcd, replicas: [a1, a2, b1], survive: [zone]}  # faultline:ignore FL201,FL202 -- planned
   run: check FILE
   exit: 0
-  text: [✕ db +zone +down, '\(db\); 2 suppressed']
+  text: [✕ db +zone +down, 'passed anyway: 1 requirement is missed \(2 suppressed']
 
 - name: missed-before-any-failure
   why: The only finding is at the quorum, not at the requirement.
@@ -1224,17 +1229,16 @@
   text: [✕ db +zone +read-only]
 
 - name: implied-findings-are-not-printed
-  why: The error says it all.
+  why: The error says it all, unless the other finding would still fail the run after its fix.
   yaml: |
     faultline: 1
     levels: [rack, node]
     topology: {a: [k1, k2], b: [k3]}
     services:
       kafka: {system: kafka, min.insync.replicas: 2, replicas: [k1, k2, k3], survive: [rack]}
-  run: check FILE
-  exit: 1
-  text: [FL201]
-  not_text: [FL430, FL408]
+  steps:
+    - {run: check FILE --fail-on error, exit: 1, text: [FL201], not_text: [FL430, FL408]}
+    - {run: check FILE, exit: 1, text: [FL201, FL430], not_text: [FL408]}
 
 - name: assumption-is-a-line
   why: A missing quorum is no note.
@@ -1333,7 +1337,7 @@
     services:
       db: {system: cockroachdb, replicas: [n1, n2, n3, n4, n5], survive: [2 node]}
   run: check FILE -f junit
-  exit: 0
+  exit: 1
   text: [FL430]
   not_text: ['name="db: survive']
 
@@ -1429,8 +1433,8 @@
       db: {system: primary-backup, replicas: [us-east-1]}
       web: {system: stateless, replicas: [a, b], needs: [db], survive: [az]}
   run: check FILE
-  exit: 0
-  text: ['(?m)^can''t tell:']
+  exit: 1
+  text: ['(?m)^failed:']
   not_text: ['(?m)^passed']
 
 - name: bracket-range-1
@@ -1502,7 +1506,7 @@
     services:
       b: {system: gcs, replicas: [us, eu], survive: [zone, region]}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   text: [FL430, '\? b +region +may lose data\s+✓ b +zone +ok']
 
 - name: two-regions-settled
@@ -1689,7 +1693,7 @@
       + kubectl -n longhorn-system get settings.longhorn.io engine-replica-timeout
       engine-replica-timeout   {"v1":"8","v2":"30"}   true   9d
   run: check FILE settings.txt --format json
-  exit: 0
+  exit: 1
   codes: [FL096]
   text: [is 30]
   not_text: ['(?i)9d']
@@ -1790,7 +1794,7 @@
     services:
       ks: {system: cassandra, replicas: [a1, a2, a3, b1, b2, b3], survive: {writes: [node then repair then node]}}
   run: check FILE
-  exit: 0
+  exit: 1
   text: ["FL206. 'ks' fails some requests if a1 fails and"]
 
 - name: rack-and-nodes-take-a-replica-on-a-whole-zone

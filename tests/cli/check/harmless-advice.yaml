@@ -26,7 +26,7 @@
     topology: {us: {us-a: [r1, r2], us-b: [r3], us-c: [r4]}, eu: {eu-a: [r5]}}
     services:
       zk:    {system: zookeeper, replicas: [r1, r3, r4], survive: [zone]}
-      log:   {system: kafka, replicas: [r1, r3, r4], min.insync.replicas: 2, survive: [rack]}
+      log:   {system: kafka, replication_factor: 3, replicas: [r1, r3, r4], min.insync.replicas: 2, survive: [rack]}
       files: {system: single, replicas: [r1, {at: r3, role: backup}], survive: {data: [zone]}, may_lose: 24h}
       db:    {system: rds-multi-az, replicas: [us-a, us-b], survive: [zone], rto: 2m}
       web:   {system: stateless, replicas: [r1, r5], needs: [db], survive: [zone]}
@@ -149,8 +149,8 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ["move log from a. to b1", "move log from a. to c1"]
-      not_text: ["remains"]
+      text: ["move log from a. to b1", "move log from a. to c1", "after this fix: can't tell .*; write the 'replication_factor'"]
+      not_text: ["remains", "add them with the system kraft"]
 
 - name: no-swap-of-assigned-roles
   why: Patroni chooses its synchronous standby itself.
@@ -198,7 +198,7 @@
       exit: 1
       text: ["set 'raft_multiplier: 1' for own", "set 'detect: 3s'.* for stated"]
 
-- name: lower-consistency-is-the-first-way-out
+- name: lower-consistency-comes-before-removing-nodes
   why: Clients can go on without removing any node.
   yaml: |
     faultline: 1
@@ -212,7 +212,7 @@
       text: ["'consistency: LOCAL_QUORUM'"]
     - run: whatif FILE kill DC2
       exit: 0
-      text: ["way out: +read and write with LOCAL_QUORUM"]
+      text: ['way out: +bring back DC2\n +or read and write with LOCAL_QUORUM']
     - run: revive FILE kill DC2
       exit: 0
       text: ["read and write with LOCAL_QUORUM"]
@@ -259,3 +259,30 @@
       exit: 1
       text: ["fix: set 'ttl: 30s' for", "fix: set 'electionTimeoutMillis: 10000' for", "fix: set 'election-timeout: 1000' for", "fix: set 'automatic_failover_enabled: true' for", "fix: set 'quorum: 2' for"]
       not_text: ["set 'boot"]
+
+- name: loss-excuses-no-new-outage
+  why: "More copies of store would let etcd run, and then stop it in failures that it must survive."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      store: {system: cassandra, replicas: [b1], survive: [node]}
+      etcd: {system: etcd, replicas: [a1, c1, b2], survive: [2 node], needs: {store: {in: zone}}}
+  run: check FILE
+  exit: 1
+  text: ["would need: a new node in b for store"]
+  not_text: ["after this fix", "will refuse this fix"]
+
+- name: mirror-is-not-merged-by-a-third-zone
+  why: "Brokers in three zones would load as one cluster, but the real ones remain two."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      mirror: {system: mirrormaker, replicas: [a1, a2, b1, b2], survive: [zone]}
+  run: check FILE
+  exit: 1
+  text: ["would need: automatic failover for mirror"]
+  not_text: ["add a replica"]

@@ -40,10 +40,10 @@
         files: file=latin1.yaml
           diagnostics: code=FL005 severity=error line=5 column=15
       mentions: |
-        0xfc UTF-8 | WINDOWS-1252 UTF-8 latin1.yaml latin1-utf8.yaml
+        0xfc UTF-8 | UTF-8 UTF-8
       says: |
         byte 0xfc is not UTF-8
-        convert the file: iconv -f WINDOWS-1252 -t UTF-8 latin1.yaml > latin1-utf8.yaml
+        save the file as UTF-8, or convert it: iconv -f ENCODING -t UTF-8 FILE
     - run: check quoted.yaml
       exit: 1
       facts: |
@@ -91,10 +91,9 @@
       exit: 1
       facts: |
         verdict: failed
-        printed: error[FL022] note[FL449]
+        printed: error[FL022]
         files: file=dashes.yaml
           diagnostics: code=FL022 severity=error line=6 column=5
-          diagnostics: code=FL449 severity=note line=13 column=5 service=orders
       says: |
         expected the domains inside: a mapping, or a list of names, found text
         begin each item of a list with '- ', not with '–'
@@ -102,10 +101,9 @@
       exit: 1
       facts: |
         verdict: failed
-        printed: error[FL020] note[FL449]
+        printed: error[FL020]
         files: file=case.yaml
           diagnostics: code=FL020 severity=error line=7 column=1
-          diagnostics: code=FL449 severity=note line=11 column=5 service=orders
       mentions: |
         Services | services
 
@@ -507,22 +505,24 @@
     - run: check input.yaml --quiet
       exit: 1
       facts: |
-        printed: error[FL201]*3 note[FL405] note[FL407] note[FL408]
+        printed: error[FL201]*3 note[FL405] note[FL407] note[FL408] warning[FL408] warning[FL430]*3
         files: file=input.yaml
           diagnostics: code=FL420 severity=note line=6 column=3 service=kafka-too-many
           diagnostics: code=FL201 severity=error line=6 column=69 service=kafka-too-many group=kafka-too-many domains=/a
             advice: kind=change
               edits: do=set service=kafka-too-many key=min.insync.replicas value=2
+          diagnostics: code=FL430 severity=warning line=6 column=69 service=kafka-too-many
           diagnostics: code=FL420 severity=note line=7 column=3 service=kafka-too-few
-          diagnostics: code=FL429 severity=note line=7 column=3 service=kafka-too-few
-          diagnostics: code=FL408 severity=note line=7 column=44 service=kafka-too-few group=kafka-too-few domains=/a
+          diagnostics: code=FL408 severity=warning line=7 column=44 service=kafka-too-few group=kafka-too-few domains=/a
             advice: kind=change
               edits: do=set service=kafka-too-few key=min.insync.replicas value=2
+          diagnostics: code=FL430 severity=warning line=7 column=44 service=kafka-too-few
           diagnostics: code=FL420 severity=note line=8 column=3 service=kafka-of-two
           diagnostics: code=FL408 severity=note line=8 column=43 service=kafka-of-two group=kafka-of-two domains=/a
             advice: kind=change
               edits: do=set service=kafka-of-two key=min.insync.replicas value=2
               edits: do=add service=kafka-of-two shard=kafka-of-two to=/d/k4
+          diagnostics: code=FL430 severity=warning line=8 column=43 service=kafka-of-two
           diagnostics: code=FL420 severity=note line=9 column=3 service=ceph
           diagnostics: code=FL426 severity=note line=9 column=3 service=ceph
           diagnostics: code=FL201 severity=error line=9 column=47 service=ceph group=ceph domains=/a
@@ -537,6 +537,7 @@
             advice: kind=change
               edits: do=set service=sync key=synchronous_mode_strict value=true
               edits: do=role service=sync shard=sync from=/c/k3 to=/c/k3 role=voter
+          diagnostics: code=FL408 severity=note line=17 column=45 service=galera group=galera domains=/a,/b
           diagnostics: code=FL420 severity=note line=18 column=3 service=twice
           diagnostics: code=FL405 severity=note line=18 column=38 service=twice group=twice domains=/a/k1
             advice: kind=change
@@ -566,8 +567,11 @@
         impossible: service=kafka-too-many name=kafka-too-many proven=true
         impossible: service=ceph name=ceph proven=true
         impossible: service=mongo name=mongo proven=true
+        impossible: service=kafka-too-few name=kafka-too-few
         advice: kind=change
           edits: do=set service=kafka-too-many key=min.insync.replicas value=2
+        advice: kind=change
+          edits: do=set service=kafka-too-few key=min.insync.replicas value=2
         advice: kind=change
           edits: do=add service=ceph shard=ceph new_machine_in=/a
           edits: do=add service=ceph shard=ceph new_machine_in=/b
@@ -576,7 +580,7 @@
       mentions: |
         4 1 | 2 kafka-too-many | kafka-too-many | 9092 2 | ceph | ceph b | ceph | ceph | mongo k4 | mongo
       says: |
-        how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
+        how: lower it for every topic, including the internal ones: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
         cost: new writes may have only two copies
         after this fix: can't tell whether 'ceph' survives 'zone'
         rs.add() one member at a time
@@ -1049,3 +1053,17 @@
   exit: 1
   text: ['yaml:6:', 'yaml:7:', 'yaml:8:']
   not_text: [max_load]
+
+- name: utf16-without-a-mark-is-refused
+  why: Nothing guesses its encoding, and no hook skips it.
+  shell: |
+    for order in LE BE; do
+      design 's: {system: etcd, replicas: [a1, b1, c1]}' | iconv -t UTF-16$order >p.yaml
+      run 1 check --if-ours p.yaml
+      says 'save the file as UTF-8'
+      printf 'zone,node\na,n1\n' | iconv -t UTF-16$order >m.csv
+      run 1 import m.csv
+      says 'save the file as UTF-8'
+    done
+    printf '\0GITCRYPT\0' >secret.yaml
+    run 0 check --if-ours secret.yaml

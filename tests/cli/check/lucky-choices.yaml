@@ -62,7 +62,7 @@
       sql: {system: stateless, replicas: [a3, b3], needs: [kv], survive: [node]}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ["whether 'pool' survives", "whether 'sql' survives", "2 of 2 requirements are in doubt"]
     - run: check FILE --assume ceph-clients --assume tikv-clients
       exit: 0
@@ -207,7 +207,7 @@
     services:
       etcd: {system: etcd, replicas: [a1, b1, c1]}
       s0: {system: elasticsearch, xpack.security.enabled: true, xpack.ml.use_auto_machine_memory_percent: true, thread_pool.write.queue_size: 9, replicas: [a1, b1, c1], survive: [zone]}
-      log: {system: kafka, offsets.retention.minutes: 9, log.message.format.version: "2.3", replicas: [a1, b1, c1], survive: [zone], rto: 1m}
+      log: {system: kafka, replication_factor: 3, min_insync: 2, offsets.retention.minutes: 9, log.message.format.version: "2.3", replicas: [a1, b1, c1], survive: [zone], rto: 1m}
       pg: {system: patroni, postgresql: {parameters: {pg_stat_statements.max: 9, auto_explain.log_timing: "off", made_up: 1}}, needs: [etcd], replicas: [a1, b1, c1]}
   steps:
     - run: check FILE --fail-on warning
@@ -229,7 +229,7 @@
       s5: {system: elasticsearch, index.routing.allocation.require.zone: a, replicas: [a1, b1, c1], survive: [zone]}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ["6 of 6 requirements are in doubt"]
 
 - name: our-own-keys-stay-errors

@@ -59,7 +59,7 @@
     apart() { # STATUS PLACE
       printf '%s\n' 'faultline: 1' 'topology: {fra: {r1: [db1, db2]}, ams: {r2: [db3]}}' services: \
         '  s: {system: single, replicas: [db1]}' "  t: {system: single, replicas: [$2], apart_from: {s: dc}}" >p.yaml
-      run "$1" check p.yaml
+      run "$1" check --fail-on error p.yaml
     }
     apart 1 db1
     lacks FL430

@@ -33,7 +33,7 @@
       idx: {system: elasticsearch, number_of_replicas: 1, cluster.routing.allocation.awareness.attributes: rack, replicas: [n1, n2, n3, n4, n5, n6], survive: [rack]}
   run: check FILE
   exit: 0
-  text: ["(?m)^passed: 1 requirement is met$"]
+  text: ["(?m)^passed: 1 requirement is met while replicas are in sync$"]
 
 - name: failover-setting
   why: "an unmodeled setting that forbids this failover must leave the requirement in doubt, as it does for mysql-semisync"
@@ -170,7 +170,7 @@
   text: ["the same machines"]
 
 - name: silent-danger
-  why: "A setting that loses acknowledged writes in a partition or power loss must at least be mentioned."
+  why: "A setting that loses acknowledged writes in a partition or power loss fails a service whose data has to survive."
   yaml: |
     faultline: 1
     levels: [zone, node]
@@ -178,7 +178,7 @@
     services:
       db: {system: galera, replicas: [a1, b1], pc.ignore_sb: true, survive: [zone]}
   run: check --fail-on=warning FILE
-  exit: 0
+  exit: 1
   text: ["FL449.*split brain"]
 
 - name: dotted-own-key
@@ -346,7 +346,7 @@
   steps:
     - run: check FILE --fail-on=warning
       exit: 0
-      text: ["(?m)^passed: 6 of 6 requirements are met$"]
+      text: ["(?m)^passed: 6 of 6 requirements are met .1 is met only while replicas are in sync.$"]
 
 - name: semisync-without-a-wait
   why: With a timeout of 0, the source never waits for a replica.
@@ -663,7 +663,7 @@
   shell: |
     echo 'index shard prirep ip node' >no-states.txt
     cut -d ' ' -f 1-3,7,8 shards.txt >>no-states.txt
-    faultline check kube.json no-states.txt >answer
+    faultline check kube.json no-states.txt >answer && exit 1
     grep -q 'warning.FL099' answer
     test "$(grep -c "can't tell whether all shards" answer)" = 1
     faultline check --fail-on=warning --ignore FL099 kube.json no-states.txt >answer && exit 1

@@ -134,7 +134,7 @@
       db: {system: stateless, replicas: [a1, b1], needs: [zk], survive: [zone]}
       other: {system: stateless, replicas: [u2, u3]}
   run: check FILE
-  exit: 0
+  exit: 1
   text: ['why: the zone of u1 is unknown']
 
 - name: doubted-setting-is-not-assumed-harmless
@@ -146,7 +146,7 @@
     services:
       k: {system: kafka, replicas: [a, b, c], min_insync: 2, transaction.state.log.replication.factor: 1, retention.ms: 5, survive: [node]}
   run: check FILE
-  exit: 0
+  exit: 1
   text: ["why: k has 'transaction.state.log.replication.factor: 1'"]
   not_text: ['same without[^\n]*transaction']
 

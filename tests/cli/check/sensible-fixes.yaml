@@ -63,11 +63,11 @@
         kv: {system: etcd, replicas: [a1, a2, b1], anti_affinity: zone}
   steps:
     - run: check none.yaml --verbose
-      exit: 0
+      exit: 1
       text: ["write 'anti_affinity: \\{zone: 1\\}'"]
       not_text: ["'spread"]
     - run: check spread.yaml --verbose
-      exit: 0
+      exit: 1
       text: ["write 'spread: \\{zone: 1\\}'"]
       not_text: ['anti_affinity']
     - run: suggest both.yaml

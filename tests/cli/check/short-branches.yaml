@@ -141,7 +141,7 @@
       apart: {system: etcd, replicas: [s1, s3, vm1], survive: [rack], anti_affinity: rack}
       close: {system: etcd, replicas: [s1, s2, s3], survive: [shared], anti_affinity: rack}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   text: ['\? close +1 per rack', '\? close +shared']
   not_text: ['\? apart']
 

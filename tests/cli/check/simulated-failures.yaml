@@ -50,7 +50,7 @@
       groups: [{service: app, name: app, writes: 'no', rto_s: null}]
     - run: check FILE
       exit: 1
-      text: ['FL302.* if n1 and n2 fail']
+      text: ['FL204.* if n1 and n2 fail', 'it needs registry', '2 of 2 requirements are missed']
 
 - name: check-may-lose-of-a-dependency-counts-what-its-storage-loses
   why: A failover of the disk loses 30 s of what files keeps there, so the failures that app must survive exceed its 5 s.

@@ -72,7 +72,7 @@
     topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
     services:
       kv: {system: etcd, replicas: [e1, w1, n1], lag: 6h, survive: [region], rpo: 1h}
-      log: {system: kafka, min_insync: 2, replicas: [e1, w1, n1], lag: 6h, survive: {data: [region]}, rpo: 1h}
+      log: {system: kafka, replication_factor: 3, min_insync: 2, replicas: [e1, w1, n1], lag: 6h, survive: {data: [region]}, rpo: 1h}
       pair: {system: postgres-sync, replicas: [e1, {at: w1, role: standby}], survive: {data: [region]}}
   steps:
     - {run: check FILE --fail-on=warning, exit: 0, text: [passed]}
@@ -211,4 +211,4 @@
       stated: {system: nats-jetstream, num_replicas: 3, replicas: [a2, b2, c2], survive: [zone]}
       vms: {system: vsphere-ha, replicas: [a3, b3], survive: [zone]}
   steps:
-    - {run: check FILE, exit: 0, text: ["whether 'bus' survives", "vms always has shared storage"], not_text: ["whether 'stated'"]}
+    - {run: check FILE, exit: 1, text: ["whether 'bus' survives", "vms always has shared storage"], not_text: ["whether 'stated'"]}

@@ -132,7 +132,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
     services:
-      k: {system: kafka, replicas: [e1, e2, w1, w2, n1, n2], replication_factor: 3, anti_affinity: region, survive: {data: [zone]}}
+      k: {system: kafka, replicas: [e1, e2, w1, w2, n1, n2], replication_factor: 3, min_insync: 2, anti_affinity: region, survive: {data: [zone]}}
   steps:
     - {run: check FILE, text: ['1 of 2 requirements is met .1 taken on trust']}
     - {run: suggest FILE, text: ['1 of 2 requirements is met .1 taken on trust']}

@@ -166,7 +166,7 @@
       not_text: [FL450]
     - run: check --kubernetes .
       exit: 0
-      text: ['known.yaml:\d+:\d+: warning\[FL450\].*FL601 in a.yaml']
+      text: ['known.yaml:\d+:\d+: note\[FL450\].*FL601 in a.yaml']
     - run: check --kubernetes --write-baseline known.yaml .
       exit: 0
       text: [wrote]
@@ -181,8 +181,8 @@
         commit
         rm b.yaml
     - hook: check --kubernetes
-      exit: 0
-      text: ['FL450.* in b.yaml']
+      exit: 1
+      text: ['FL450.* in b.yaml', FL604]
 
 - name: hooks-helm-on-a-pipe
   why: Charts share a baseline, and annotations point at their templates.

@@ -139,7 +139,7 @@
     GIT_TRACE=$folder/.compared hook 1 diff --git HEAD
     says '^q.yaml is worse than HEAD:p.yaml'
     says in/p.yaml
-    says_once manifest
+    lacks app
     for trace in .checked .compared; do test "$(grep -c 'built-in: git' "$folder/$trace")" -lt 60; done
 
 - name: hooks-leave-a-checkout-alone

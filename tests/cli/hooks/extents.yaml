@@ -224,8 +224,8 @@
     - shell: |
         change locks.yaml 's/replicas: 3/replicas: 2/'
     - hook: diff --git HEAD
-      exit: 0
-      text: ['locks.yaml is a Kubernetes manifest: skipped']
+      exit: 1
+      text: ['locks.yaml is worse than HEAD:locks.yaml']
     - shell: |
         change locks.yaml 's/replicas: 2/replicas: 1/'
     - hook: check --kubernetes

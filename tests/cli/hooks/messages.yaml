@@ -11,8 +11,8 @@
     export GIT_INDEX_FILE=.git/index
     refused() { echo "$1" >.faultline.yaml; hook 1 diff --git HEAD; }
     change p.yaml 's/ orchestrator: true,//'
-    refused '{}'; says edit:
-    refused 'fail-on: warning'; lacks edit:
+    refused 'fail-on: error'; says edit:
+    refused '{}'; lacks edit:
     change p.yaml 's/, b1, c1//'
     refused '{}'; lacks edit:
     refused 'fail-on: never'; says edit:

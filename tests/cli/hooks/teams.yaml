@@ -128,7 +128,7 @@
     run 0 check .
 
 - name: hook-says-how-to-go-on-after-a-warning
-  why: With --fail-on=warning, a doubt and a fixed finding of the baseline stop a commit.
+  why: A doubt stops a commit. A fixed finding of the baseline doesn't, but the hook says what to do.
   needs: [git]
   shell: |
     repository
@@ -137,18 +137,19 @@
     echo 'baseline: known.yaml' >.faultline.yaml
     commit
     good p.yaml
-    hook 1 check --fail-on=warning
+    hook 0 check
+    says 'note.FL450'
     says 'FAULTLINE_OPTIONS=--tighten-baseline pre-commit run faultline --all-files'
     says 'git add .*known.yaml'
     lacks 'correct what\|write-baseline'
-    FAULTLINE_OPTIONS=--tighten-baseline hook 0 check --fail-on=warning
-    hook 0 check --fail-on=warning
+    FAULTLINE_OPTIONS=--tighten-baseline hook 0 check
+    hook 0 check
     { topology '[a1, a2], b: [b1], c: [c1]'; echo 'services:'; } >q.yaml
     echo '  etcd: {system: etcd, replicas: [a1, a2, b1]}' >>q.yaml
     echo '  pg: {system: patroni, replicas: [a1, b1, c1], survive: [az], may_lose: 1m}' >>q.yaml
-    hook 0 check
-    hook 1 check --fail-on=warning
+    hook 0 check --fail-on=error
+    hook 1 check
     says 'warning.FL430'
     says '# faultline:ignore'
     change q.yaml '$s/$/ # faultline:ignore FL430 -- it has its own etcd/'
-    hook 0 check --fail-on=warning
+    hook 0 check

@@ -106,7 +106,8 @@ static bool shows(const char *example, const char *code)
  */
 static bool is_only_hinted_at(const char *code)
 {
-	static const char *const hinted[] = { "FL005", "FL008", "FL009", "FL010", "FL011", "FL015", "FL016", "FL051", "FL081", "FL082" };
+	static const char *const hinted[] = {"FL005", "FL008", "FL009", "FL010", "FL011",
+	                                     "FL015", "FL016", "FL017", "FL081", "FL082"};
 
 	for (size_t i = 0; i < sizeof(hinted) / sizeof(*hinted); i++)
 		if (!strcmp(hinted[i], code))

@@ -172,8 +172,6 @@ static void expect_survival(struct state *s, uint32_t service,
 	}
 	expect(x, misses ? ANSWER_MISSED : ANSWER_MET);
 	x->only_needs_person[x->n - 1] = misses && !misses_with_person;
-	if (!misses && worst.person_waits_forever)
-		x->of[x->n - 1] = ANSWER_OPEN;
 	if (strands)
 		x->of[x->n - 1] = ANSWER_MISSED;
 	x->rpo = is_longer_than(worst.rpo, x->rpo) ? worst.rpo : x->rpo;
@@ -264,6 +262,9 @@ static bool has_finding(const struct checked_estate *c, uint32_t service, const 
 /* Returns whether a finding says why a requirement that no failure misses still isn't confirmed. */
 static bool explains_doubt(const struct checked_estate *c, uint32_t service)
 {
+	DIAG_EACH(d, &c->findings) /* these can be about a dependency */
+		if (d->severity == SEVERITY_WARNING && strstr("FL408 FL449 FL451", d->code))
+			return true;
 	return has_finding(c, NO_SERVICE, "FL205") ||
 	       has_finding(c, service, BROKEN_CODES "FL105 FL409 FL410 FL422 FL424 FL430");
 }
