@@ -487,3 +487,20 @@
   exit: 0
   text: ['slow +90 s if', 'strict +26 s if', 'wiki and web']
   not_text: [brief, waits for]
+
+- name: worst-names-the-longest-outage-through-dependencies
+  why: Zone a stops the app until a promotion, but zone b until a restore.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1], c: [c1]}
+    services:
+      db: {system: postgres-streaming, lag: 5s, replicas: [a1, c1]}
+      files: {system: single, replicas: [b1, {at: c1, role: backup}]}
+      app: {system: stateless, replicas: [a1, b1, c1], needs: [db, files]}
+  steps:
+    - run: whatif FILE kill b --format json
+      groups: [{service: app, name: app, rto_s: 16506}]
+    - run: worst FILE --level zone --format json
+      exit: 0
+      text: ['"service": "app", "domain": "/b", "no_writes_s": 16506']

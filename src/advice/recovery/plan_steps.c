@@ -220,7 +220,7 @@ static struct recovery_step *new_alternative(struct planner *x, const struct rec
 	};
 	set_instructions(x, other, p);
 	leave_to_provider(x, other);
-	set_step_time(other, shard_semantics(x->m, group->sample), group->before.way);
+	set_step_time(other, shard_semantics(x->m, group->sample), &group->before);
 	if (step->nshards == 1 && continues_on_places(p->recovery_action))
 		list_survivors(planned_state(x), group->sample, p, &other->places);
 	return other;
@@ -280,6 +280,20 @@ static void list_left_behind(struct planner *x, struct recovery_step *step,
 	}
 }
 
+/* Whoever has just forced the quorum of a service's votes promotes its standby at once. */
+static void count_operator_once(const struct planner *x, struct recovery_step *step)
+{
+	const struct service *sv = &x->m->services[step->service];
+
+	ARRAY_EACH(need, sv->needs, step->recovery_action == RECOVERY_PROMOTE ? sv->nneeds : 0) {
+		if (!x->m->services[need->service].sem.plans_forced_quorum ||
+		    !x->services[need->service].has_steps)
+			continue;
+		step->takes -= sv->sem.operator;
+		step->parts &= (uint16_t)~(1u << RTO_OPERATOR);
+	}
+}
+
 static void add_recovery_action_step(struct planner *x, const struct stopped_group *first)
 {
 	const struct planned_service *own = &x->services[first->service];
@@ -291,7 +305,9 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 		give_up_on_like(x, first, FATE_NOT_TRIED);
 		return;
 	}
-	const size_t nstand_ins = p->nnew ? choose_new_homes(&x->homes, first->sample, p, &homes) : 0;
+	const size_t nstand_ins = p->nnew ? choose_new_homes(&x->homes, planned_state(x), first->sample,
+	                                                     p, &homes) :
+	                                    0;
 
 	if (p->nnew && !homes.len) {
 		give_up_on_like(x, first, FATE_NO_ROOM);
@@ -337,7 +353,8 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 			list_targets(x, group, &group->next, step);
 	/* whoever has just promoted a replica lowers its quorum at once */
 	if (p->recovery_action != RECOVERY_LOWER || !own->has_steps)
-		set_step_time(step, shard_semantics(x->m, first->sample), first->before.way);
+		set_step_time(step, shard_semantics(x->m, first->sample), &first->before);
+	count_operator_once(x, step);
 }
 
 void add_recovery_action_steps(struct planner *x, uint32_t service)

@@ -71,16 +71,6 @@ static void find_side_effects(struct planner *x)
 	}
 }
 
-/* An alternative would begin when its step does. */
-static void finish_alternative(struct recovery_plan *plan, const struct recovery_step *step)
-{
-	struct recovery_step *other = step->alternative;
-	const duration begins = step->after == NO_SERVICE ? 0 : plan->services[step->after].done_after;
-
-	other->done_after = duration_add(begins, other->takes);
-	add_step_notes(&plan->arena, other);
-}
-
 /* Returns the loss of a step. If the survivors should lack writes after all, a backup limits it. */
 static struct recovery_loss loss_with_alternative(const struct recovery_step *step)
 {
@@ -105,8 +95,10 @@ static void conclude_plan(struct planner *x)
 		own->loss = greater_loss(own->loss, loss_with_alternative(step));
 		plan->done_after = duration_max(plan->done_after, step->done_after);
 		add_step_notes(&plan->arena, step);
-		if (step->alternative)
-			finish_alternative(plan, step);
+		if (!step->alternative)
+			continue;
+		set_alternative_time(x, step);
+		add_step_notes(&plan->arena, step->alternative);
 	}
 	for (uint32_t v = 0; v < x->m->nservices; v++) {
 		const struct service *sv = &x->m->services[v];
@@ -189,14 +181,6 @@ static void find_groups(struct planner *x)
 			x->services[group->service].groups = group;
 }
 
-static bool is_open(const struct planned_service *own)
-{
-	ARRAY_EACH(group, own->groups, own->ngroups)
-		if (group->is_open)
-			return true;
-	return false;
-}
-
 static bool is_down(const struct planned_service *own)
 {
 	ARRAY_EACH(group, own->groups, own->ngroups)
@@ -207,54 +191,11 @@ static bool is_down(const struct planned_service *own)
 
 /* ---- dependencies ---- */
 
-static bool is_only_to_start(const struct need *need)
-{
-	return need->mode == NEED_START || need->mode == NEED_NO_NEW_MEMBERS;
-}
-
-/* Returns whether some of its shards need members that have yet to start. */
-static bool has_to_start(const struct planner *x, uint32_t service)
-{
-	const struct planned_service *own = &x->services[service];
-	const struct semantics *sem = &x->m->services[service].sem;
-
-	ARRAY_EACH(group, own->groups, own->ngroups) {
-		const struct outcome *o = &group->before;
-
-		if (o->starting || !o->live || o->loss.verdict >= DATA_BACKUP ||
-		    way_starts_instances(sem, o->way) || (!sem->min_fragments && !o->held))
-			return true;
-	}
-	return false;
-}
-
 static bool next_action_starts_members(const struct planner *x, const struct stopped_group *group)
 {
 	return group->next.nnew ||
 	       (group->next.recovery_action == RECOVERY_PROMOTE &&
 	        way_starts_instances(&x->m->services[group->service].sem, WAY_PROMOTE));
-}
-
-/* Returns whether the service only reads from a dependency, and can do so before the plan. */
-static bool can_read_already(const struct planner *x, const struct need *need)
-{
-	struct summary sum;
-
-	if (need->mode != NEED_DOWN || need->level || state_partitioned(x->start))
-		return false;
-	state_service_summary(x->start, need->service, &sum);
-	return !sum.reads[AVAILABLE_NO] && (need->accepts_stale || !sum.reads[AVAILABLE_STALE]);
-}
-
-static bool has_open_dependency(const struct planner *x, uint32_t service, bool also_to_start)
-{
-	const struct service *sv = &x->m->services[service];
-
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if ((also_to_start || !is_only_to_start(need)) && is_open(&x->services[need->service]) &&
-		    !can_read_already(x, need))
-			return true;
-	return false;
 }
 
 /* An accept overrides a coordinator that is down, but the tools of most products need it. */
@@ -379,7 +320,7 @@ static void treat_service(struct planner *x, uint32_t service)
 static void treat_ready_services(struct planner *x)
 {
 	ARRAY_EACH(v, engine_service_order(state_engine(x->start)), x->m->nservices)
-		if (is_open(&x->services[*v]) && !has_open_dependency(x, *v, has_to_start(x, *v)))
+		if (is_open(&x->services[*v]) && !has_open_dependency(x, *v, true))
 			treat_service(x, *v);
 }
 
@@ -469,51 +410,6 @@ static void note_result(struct planner *x, struct stopped_group *group)
 	step->takes = duration_max(step->takes, state_pause_after_needs(x->start, group->sample));
 }
 
-/* Returns the dependency that the plan has brought back last, or NO_SERVICE. */
-static uint32_t last_dependency(const struct planner *x, uint32_t service)
-{
-	const struct service *sv = &x->m->services[service];
-	uint32_t last = NO_SERVICE;
-	duration latest = 0;
-
-	ARRAY_EACH(need, sv->needs, sv->nneeds) {
-		const duration done = x->plan->services[need->service].done_after;
-
-		if (!x->services[need->service].has_steps || duration_max(done, latest) != done ||
-		    (is_only_to_start(need) && !has_to_start(x, service)) || can_read_already(x, need))
-			continue;
-		last = need->service;
-		latest = done;
-	}
-	return last;
-}
-
-/* The steps of a service begin after its dependencies, and after its own earlier steps. */
-static void schedule_service(struct planner *x, uint32_t service)
-{
-	struct planned_service *own = &x->services[service];
-	duration *done = &x->plan->services[service].done_after;
-	const uint32_t after = last_dependency(x, service);
-	const duration begins = duration_max(
-		*done, after == NO_SERVICE ? 0 : x->plan->services[after].done_after);
-
-	ARRAY_EACH(group, own->groups, own->ngroups) {
-		if (group->step == NO_PLAN_STEP)
-			continue;
-		struct recovery_step *step = &x->plan->steps.at[group->step];
-
-		step->after = after;
-		step->done_after = duration_max(duration_add(begins, step->takes),
-		                                state_shared_pause(x->start, service));
-		*done = duration_max(*done, step->done_after);
-		own->has_steps = true;
-	}
-	/* shards that have only stopped with another one are back with it */
-	ARRAY_EACH(group, own->groups, own->ngroups)
-		if (group->step != NO_PLAN_STEP && !group->next.recovery_action)
-			x->plan->steps.at[group->step].done_after = *done;
-}
-
 static void take_stage(struct planner *x, size_t first)
 {
 	CLEANUP(vec_release) action_list all = {0}, taken = {0};
@@ -529,7 +425,7 @@ static void take_stage(struct planner *x, size_t first)
 		ARRAY_EACH(group, x->services[*v].groups, x->services[*v].ngroups)
 			if (group->fate != FATE_RECOVERS)
 				note_result(x, group);
-		schedule_service(x, *v);
+		set_service_times(x, *v);
 	}
 	vec_push(&x->stages, (struct step){ARENA_COPY(&x->plan->arena, &all), (uint32_t)all.len});
 }
@@ -544,6 +440,7 @@ static void attempt_plan(struct planner *x)
 	x->homes = (struct new_homes){.s = x->start};
 	VEC_EACH(group, &x->groups) {
 		group->taken = 0;
+		group->done_after = 0;
 		group->is_open = true;
 		group->fate = FATE_NOT_TRIED;
 		x->services[group->service].has_steps = x->services[group->service].is_sampled = false;
@@ -582,6 +479,7 @@ void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret
 
 	x.services = xcalloc(x.m->nservices + 1ul, sizeof(*x.services));
 	find_groups(&x);
+	find_awaited(&x);
 	x.most_stages = FEWEST_STAGES + STAGE_ALLOWANCE / (x.groups.len + 1);
 	attempt_plan(&x);
 	while (exclude_useless(&x)) {
@@ -592,6 +490,8 @@ void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret
 	}
 	conclude_plan(&x);
 	end_attempt(&x);
+	VEC_EACH(group, &x.groups)
+		vec_free(&group->awaited);
 	free_all(x.services, x.groups.at);
 }
 

@@ -107,7 +107,7 @@ static enum recovery_action recovery_action_with_majority(const struct remnant *
 		return RECOVERY_PROMOTE;
 	/* to go on with a voter of a minority is no promotion, whoever joins it */
 	if (left->standbys && semantics_fail_over_by_hand(left->sem) &&
-	    (has_majority || !left->voters_up || !left->sem->min_fragments))
+	    (has_majority || !left->voters_up || (!left->sem->min_fragments && !left->sv->implied)))
 		return RECOVERY_PROMOTE;
 	return RECOVERY_FORCE;
 }
@@ -117,13 +117,22 @@ static bool has_live_leader(const struct shard_why *why)
 	return why->outcome.leader < why->nreplicas && why->replicas[why->outcome.leader].live;
 }
 
-/* Returns whether the primary is down, and too few votes are left to replace it. */
-static bool needs_new_primary(const struct remnant *left)
+/* Returns whether too few votes are left to keep the primary, or to replace it. */
+static bool lacks_manager_votes(const struct shard_why *why)
+{
+	return why->manager_votes && 2 * why->manager_votes_up <= why->manager_votes;
+}
+
+/* Returns whether the accept lets the same primary run with fewer members. */
+static bool lowers_quorum(const struct remnant *left, const struct outcome *after)
 {
 	const struct shard_why *why = left->why;
 
-	return why->manager_votes && 2 * why->manager_votes_up <= why->manager_votes &&
-	       !has_live_leader(why);
+	if (lacks_manager_votes(why) && !has_live_leader(why))
+		return false;
+	/* with an observer, the primary needs no lower quorum once it has run alone */
+	return (after->is_lowered && !why->outcome.is_lowered) ||
+	       (left->sem->has_observer && lacks_manager_votes(why));
 }
 
 static enum recovery_action recovery_action_of_accept(const struct remnant *left,
@@ -131,7 +140,7 @@ static enum recovery_action recovery_action_of_accept(const struct remnant *left
 {
 	if (after->overwritten)
 		return RECOVERY_EMPTY;
-	if (after->is_lowered && !left->why->outcome.is_lowered && !needs_new_primary(left))
+	if (lowers_quorum(left, after))
 		return RECOVERY_LOWER;
 	if (semantics_need_majority(left->sem))
 		return recovery_action_with_majority(left, after);
@@ -494,6 +503,14 @@ struct prescription prescribe(const struct state *s, uint32_t shard, recovery_ac
 	return p;
 }
 
+static bool has_surviving_voter(const struct state *s, const struct shard_why *why)
+{
+	ARRAY_EACH(r, why->replicas, why->nreplicas)
+		if (r->role == ROLE_VOTER && is_survivor(s, r))
+			return true;
+	return false;
+}
+
 void list_survivors(const struct state *s, uint32_t shard, const struct prescription *p,
                     place_list *ret)
 {
@@ -508,9 +525,15 @@ void list_survivors(const struct state *s, uint32_t shard, const struct prescrip
 		vec_push(ret, why.replicas[leader].place);
 		return;
 	}
+	/* standbys only follow the group whose quorum is forced, as a replica cluster does */
+	const bool skips_standbys = p->recovery_action == RECOVERY_FORCE &&
+	                            has_surviving_voter(s, &why);
+
 	ARRAY_EACH(r, why.replicas, why.nreplicas) {
 		const bool is_listed = ret->len && ret->at[ret->len - 1] == r->place;
 
+		if (skips_standbys && r->role == ROLE_STANDBY)
+			continue;
 		if (is_survivor(s, r) && !is_listed && !(promotes && role_info[r->role].votes))
 			vec_push(ret, r->place);
 	}
@@ -563,20 +586,25 @@ void list_surviving_copies(const struct state *s, uint32_t shard, place_list *re
 }
 
 /* Returns the way whose time an action takes. Filling a new member takes as long as a restore. */
-static enum way_back way_of_action(enum recovery_action action)
+enum way_back way_of_action(enum recovery_action action)
 {
 	if (action == RECOVERY_RESTORE || action == RECOVERY_ADD || action == RECOVERY_REFILL)
 		return WAY_RESTORE;
 	return action == RECOVERY_PROMOTE ? WAY_PROMOTE : WAY_NONE;
 }
 
-void set_step_time(struct recovery_step *step, const struct semantics *sem, enum way_back planned)
+void set_step_time(struct recovery_step *step, const struct semantics *sem,
+                   const struct outcome *before)
 {
 	const enum way_back way = way_of_action(step->recovery_action);
 	const bool only_copies = way == WAY_RESTORE && step->recovery_action != RECOVERY_RESTORE;
 
-	if (only_copies && !sem->states_restore && planned != WAY_RESTORE) {
+	if (only_copies && !sem->states_restore && before->way != WAY_RESTORE) {
 		step->takes = DURATION_NONE;
+		return;
+	}
+	if (is_left_to_provider(step, before)) {
+		step->takes = sem->recreate;
 		return;
 	}
 	step->takes = time_of_way_back(sem, way);

@@ -73,10 +73,11 @@ struct prescription;
 /*
  * Appends domains for the new members of a shard until `ret` has p->nnew, or there is no room.
  * Counts them in homes->survey, so that later shards go elsewhere. Breaks `apart_from` only if
- * there is no other room. Returns how many of them, the last ones, only stand for new machines.
+ * there is no other room. Prefers domains whose local dependencies serve in the state `now`.
+ * Returns how many of them, the last ones, only stand for new machines.
  */
-size_t choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
-                        place_list *ret);
+size_t choose_new_homes(struct new_homes *homes, const struct state *now, uint32_t shard,
+                        const struct prescription *p, place_list *ret);
 void new_homes_release(struct new_homes *homes);
 
 /* ---- recovery_actions.c ---- */
@@ -115,8 +116,16 @@ void list_outsiders(const struct state *s, uint32_t shard, const struct prescrip
                     place_list *ret);
 /* Appends the domains of the members that are up with data. */
 void list_surviving_copies(const struct state *s, uint32_t shard, place_list *ret);
-/* Sets `takes` and `assumed_parts`. `planned` is the way that the engine has chosen. */
-void set_step_time(struct recovery_step *step, const struct semantics *sem, enum way_back planned);
+/* Returns WAY_NONE for an emergency step. Adding members counts as a restore. */
+enum way_back way_of_action(enum recovery_action action);
+/* Sets `takes` and `assumed_parts` for a shard with this outcome before the step. */
+void set_step_time(struct recovery_step *step, const struct semantics *sem,
+                   const struct outcome *before);
+/* Returns whether a step stands for the new members that a provider starts without being asked. */
+static inline bool is_left_to_provider(const struct recovery_step *step, const struct outcome *o)
+{
+	return step->recovery_action == RECOVERY_DEPLOY && !o->way && o->rto != DURATION_NONE;
+}
 
 /* ---- choice.c ---- */
 
@@ -139,6 +148,8 @@ struct stopped_group {
 	enum fate fate;
 	struct outcome before; /* its outcome before the current stage */
 	struct prescription next, other; /* as in struct recovery_choice */
+	awaited_services awaited;        /* on the engine's way, if that has a time */
+	duration done_after;             /* its last step so far */
 	size_t step; /* its step in the current stage, or NO_PLAN_STEP */
 };
 #define NO_PLAN_STEP SIZE_MAX
@@ -151,6 +162,14 @@ struct planned_service {
 	/* its recovery actions are evaluated for the samples, and not taken on the state */
 	bool is_sampled;
 };
+
+static inline bool is_open(const struct planned_service *own)
+{
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->is_open)
+			return true;
+	return false;
+}
 
 struct planner {
 	const struct state *start;
@@ -173,6 +192,17 @@ static inline const struct state *planned_state(const struct planner *x)
 
 /* Like recovery_plan_find(). `may_sample`: for large services, try only one shard of each group. */
 void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret);
+
+/* ---- waits.c ---- */
+
+/* Sets `awaited` of all groups. */
+void find_awaited(struct planner *x);
+/* Returns whether a service has to wait for a dependency that is neither back nor given up. */
+bool has_open_dependency(const struct planner *x, uint32_t service, bool also_to_start);
+/* Sets the times of a service's steps in the current stage, and what they come after. */
+void set_service_times(struct planner *x, uint32_t service);
+/* Sets the time of a step's alternative, when all stages are done. */
+void set_alternative_time(const struct planner *x, const struct recovery_step *step);
 
 /* ---- plan_steps.c ---- */
 

@@ -39,7 +39,7 @@ static bool record_manual_recovery(struct failure_sequence *q)
 		const struct outcome *o = state_outcome(q->state, shard);
 
 		if (!outcome_is_back_by_hand(o) ||
-		    placement_class_is_exempt(placement_class_of(q->a, shard), q->requirement))
+		    judge_excused(q->a, placement_class_of(q->a, shard), q->requirement) & MISSES_RTO)
 			continue;
 		keep_longer_recovery(x, shard, o);
 		is_by_hand = true;
@@ -50,12 +50,10 @@ static bool record_manual_recovery(struct failure_sequence *q)
 	return false;
 }
 
-/* Returns whether the failure of the service's own members can need a person. */
-static bool search_own_recoveries(struct analysis *a, const struct survive_requirement *requirement,
+/* Records the failures of the service's own members that need a person. */
+static void search_own_recoveries(struct analysis *a, const struct survive_requirement *requirement,
                                   struct manual_search *x)
 {
-	bool is_found = false;
-
 	CLASSES_EACH(i, a, x->service) {
 		const uint32_t shard = a->classes.at[i].first_shard;
 		struct survival s;
@@ -68,23 +66,7 @@ static bool search_own_recoveries(struct analysis *a, const struct survive_requi
 		keep_longer_recovery(x, shard, evaluate_outcome(a->engine, then));
 		if (x->ways)
 			x->ways[x->service] |= s.ways;
-		is_found = true;
 	}
-	return is_found;
-}
-
-bool may_wait_for_needs(struct analysis *a, uint32_t service,
-                        const struct survive_requirement *requirement)
-{
-	CLEANUP(arena_release) struct arena arena = {0};
-	const struct survive_requirement automatic = survive_by_hand_within(requirement, 0);
-	struct manual_search own = {service, .longest = &(struct manual_recovery){0}};
-	struct need_failure stop;
-
-	if (!a->model->services[service].nneeds)
-		return false;
-	analysis_find_need_failure(a, service, TARGET_WRITES, &automatic, &arena, &stop);
-	return stop.found || stop.undecided || search_own_recoveries(a, requirement, &own);
 }
 
 void analysis_find_manual_recovery(struct analysis *a, uint32_t service,
@@ -95,9 +77,10 @@ void analysis_find_manual_recovery(struct analysis *a, uint32_t service,
 	struct failure_sequence q = {.a = a,
 	                             .service = service,
 	                             .requirement = requirement,
+	                             .asked = MISSES_RTO,
 	                             .visit = record_manual_recovery,
 	                             .context = &x,
-	                             .fails_start_needs = true};
+	                             .wants_whole_sets = true};
 
 	if (!analysis_needs_simulation(a, service, requirement) &&
 	    !may_wait_for_needs(a, service, requirement)) {

@@ -1,8 +1,8 @@
 /*
  * write_outages - finds the worst failure for each service that can't write because of a dependency
  *
- * First finds a failure for each service, without a simulation if possible. Many services have the
- * same dependency, so these are few. Each is then applied to a state.
+ * If dependencies only pause a service, one failure is enough to try. Otherwise, each failure of a
+ * dependency can be the longest. All of these are applied to a state.
  */
 #include "analysis/analysis_p.h"
 #include "analysis/survive/needs.h"
@@ -15,24 +15,51 @@
 /* Limit of affected shards, which allows about a second for each level. */
 #define MAX_SHARDS_AFFECTED ((uint64_t)1 << 22)
 
-/* Adds a failure that stops or pauses the service, or all that may do so. */
-static void add_candidates(struct analysis *a, uint32_t service, uint8_t level, place_list *ret)
+/* Adds the failure that pauses a service the longest. Returns false if others may matter, too. */
+static bool add_longest_pause(struct analysis *a, uint32_t service, uint8_t level, place_list *ret)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct level_requirement any;
-	struct level_set levels = {{false}};
-	struct need_failure f = {.found = false};
-	CLEANUP(vec_release) service_list services = {0};
+	struct need_failure f;
 
-	if (analysis_find_write_outage(a, service, survive_any(&any, 1, level), &arena, &f)) {
-		for (uint32_t i = 0; f.found && i < f.nfailed; i++)
-			vec_push(ret, f.failed[i]);
-		return;
+	if (!analysis_find_passed_pause(a, service, survive_any(&any, 1, level), &arena, &f))
+		return false;
+	ARRAY_EACH(p, f.failed, f.nfailed)
+		vec_push(ret, *p);
+	return true;
+}
+
+static bool has_stopped_class(const struct analysis *a)
+{
+	VEC_EACH(f, &a->classes)
+		if (f->broken & MISSES_REQUESTS)
+			return true;
+	return false;
+}
+
+/* Lists the failures of a level that can cause the longest outage of some service. */
+static void list_candidates(struct analysis *a, uint8_t level, place_list *ret)
+{
+	const struct model *m = a->model;
+	CLEANUP(free_pointer) bool *is_tried = xcalloc(m->nservices + 1ul, sizeof(*is_tried));
+	CLEANUP(vec_release) service_list tried = {0};
+	const bool starts_with_outage = has_stopped_class(a);
+	struct level_set levels = {{false}};
+
+	for (uint32_t v = 0; v < m->nservices && !work_ended(a->work_limit); v++) {
+		if (!m->services[v].nneeds || (!starts_with_outage && add_longest_pause(a, v, level, ret)))
+			continue;
+		/* its own failure can make it wait for a dependency that is elsewhere, or down already */
+		is_tried[v] |= must_simulate(a, v) || starts_with_outage;
+		ARRAY_EACH(need, m->services[v].needs, m->services[v].nneeds)
+			is_tried[need->service] = true;
 	}
+	services_mark_dependencies(m, is_tried);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (is_tried[v])
+			vec_push(&tried, v);
 	levels.has[level_index(level)] = true;
-	list_needed(a, service, &services);
-	services.len--; /* the service itself */
-	places_around_services(a, &levels, &services, ret);
+	places_around_services(a, &levels, &tried, ret);
 }
 
 /* ---- all services ---- */
@@ -109,10 +136,7 @@ void worst_add_write_outages(struct analysis *a, uint8_t level, struct write_out
 		for (uint32_t v = 0; v < a->model->nservices; v++)
 			w->of[v].place = w->waiting[v].place = NO_PLACE;
 	}
-	for (uint32_t v = 0; v < a->model->nservices && !work_ended(a->work_limit); v++)
-		if (a->model->services[v].nneeds)
-			add_candidates(a, v, level, &places);
-	place_list_unique(&places);
+	list_candidates(a, level, &places);
 	if (places.len)
 		simulate_candidates(w, a, &places);
 }

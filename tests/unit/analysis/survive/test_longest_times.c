@@ -46,7 +46,8 @@ static void keep_longest(const struct state *s, void *context)
 
 		if (!stack_requires(x->t, shard))
 			continue;
-		if (holds_at_start(x->t->a, shard, TARGET_DATA))
+		if (placement_class_meets(x->t->a, placement_class_of(x->t->a, shard), TARGET_DATA,
+		                          survive_loss_of_service(x->t->f.model, x->t->service)))
 			x->rpo = duration_max(x->rpo, o->loss.rpo_if_moved);
 		if (holds_at_start(x->t->a, shard, TARGET_WRITES))
 			x->rto = duration_max(x->rto, o->rto);
@@ -81,8 +82,11 @@ static void expect_caused(const struct stack *t, const struct longest_time *l, b
 	stack_expect(t, model_service_of(t->f.model, l->shard) == t->service, "a foreign shard");
 	stack_expect(t, stack_requires(t, l->shard), "the shard of a time is exempt");
 	stack_expect(t, time_in(&l->outcome, is_rpo) == l->time, "the outcome has another time");
-	stack_expect(t, time_in(&o, is_rpo) == l->time, "the failures cause another %s",
-	             is_rpo ? "rpo" : "rto");
+	/* a shortcut only names the failures that reach one shard, and the others may stop a slower one */
+	const bool is_part = !l->by.requirement && l->by.nfailed < t->requirement->steps->terms->count;
+
+	stack_expect(t, time_in(&o, is_rpo) == l->time || (is_part && is_longer_than(o.rto, l->time)),
+	             "the failures cause another %s", is_rpo ? "rpo" : "rto");
 }
 
 static void compare_simulation(const struct stack *t, const struct longest *x)
@@ -177,7 +181,8 @@ static void the_longest_times__are_what_the_failures_show(void **state)
 }
 
 /* `db` has its leader on a1, and elects another one in 5 s. */
-static void the_outage_through_a_dependency__is_a_stop_or_else_the_longest_pause(void **state)
+static void the_outage_through_a_dependency__is_its_longest_pause_or_needs_a_simulation(
+	void **state)
 {
 	static const struct {
 		const char *keys;
@@ -185,12 +190,13 @@ static void the_outage_through_a_dependency__is_a_stop_or_else_the_longest_pause
 		const char *failed;
 	} rows[] = {
 		{"needs: {db: pass}", true, "a1"},
-		{"needs: {db: pass, single: pass}", true, "c2"},
+		{"needs: {db: pass, single: pass}", false, ""},
 		{"needs: {slow: pass, db: pass}", true, "b2"},
 		{"needs: {db: pass, slow: pass}", true, "b2"},
 		{"needs: {db: down}", true, ""},
-		{"needs: {db: read-only}, detect: 4s", true, "a1"},
-		{"needs: {db: read-only}, detect: 5s", true, ""}, /* over before it is noticed */
+		{"needs: {db: read-only}, detect: 1s, elect: 1s", true, "a1"},
+		{"needs: {db: pass}, detect: 5s, elect: 1s", false, ""}, /* its own pause is longer */
+		{"needs: {db: read-only}, detect: 5s", true, ""},        /* over before it is noticed */
 		{"needs: {single: start}", true, ""},
 		{"needs: {db: freeze}, detector: coordinator", false, ""},
 		{"needs: {local: {mode: pass, in: zone}}", false, ""},
@@ -213,10 +219,10 @@ static void the_outage_through_a_dependency__is_a_stop_or_else_the_longest_pause
 		        "  single: {replicas: [c2]}\n  local: {shards: {p: [a1], q: [b1], r: [c1]}}\n",
 		        row->keys);
 		analysed_healthy(&f, sb_text(&yaml));
-		const bool is_decided = analysis_find_write_outage(f.analysis, 0, survive_any(&any, 1, 2),
+		const bool is_decided = analysis_find_passed_pause(f.analysis, 0, survive_any(&any, 1, 2),
 		                                                   &arena, &by);
 
-		ARRAY_EACH(p, by.failed, by.found ? by.nfailed : 0)
+		ARRAY_EACH(p, by.failed, is_decided && by.found ? by.nfailed : 0)
 			sb_add(&failed, place_name(f.model, *p));
 		if (is_decided != row->is_decided || strcmp(sb_text(&failed), row->failed) != 0)
 			fail_msg("%s: %d, '%s'", row->keys, is_decided, sb_text(&failed));
@@ -273,7 +279,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_longest_times__are_what_the_failures_show),
-		cmocka_unit_test(the_outage_through_a_dependency__is_a_stop_or_else_the_longest_pause),
+		cmocka_unit_test(
+			the_outage_through_a_dependency__is_its_longest_pause_or_needs_a_simulation),
 		cmocka_unit_test(simulated_times__replace_those_of_the_shards_if_they_cover_them),
 	};
 
