@@ -496,8 +496,8 @@
           Worse   What                          Before  Now
           orders  in-sync replicas for a write  2       1
 
-          New                  Finding
-          note FL408, 2 times  'orders-0' can lose writes if az a fails while replicas lag
+          New                     Finding
+          warning FL408, 2 times  'orders-0' can lose writes if az a fails while replicas lag
 
           Better  What                             Before     Now
           orders  if one shared domain fails       READ-ONLY  pauses 9 s

@@ -139,7 +139,8 @@ def has_other_reason(answer: Json) -> bool:
     tolerances = [level for service in answer["services"] for levels in service["tolerance"].values()
                   for level in levels.values()]
     return bool(answer["goals_loosened"]
-                or any(one["worse"] for key in ("worst_roles", "quick_restarts", "only_backups") for one in answer.get(key, []))
+                or any(one["worse"] for key in ("worst_roles", "quick_restarts", "only_backups", "harmful_failures")
+                       for one in answer.get(key, []))
                 or any(service["groups"]["weaker"] for service in answer["services"])
                 or any(one["new"] is not None and (one["old"] is None or one["new"] < one["old"]) for one in tolerances)
                 or any(finding["severity"] != "note" or finding["code"] == "FL402" for finding in answer["findings"]["new"]))

@@ -59,8 +59,8 @@ bool diff_align_standbys(struct model *old, const struct model *now);
  */
 bool diff_align_limits(struct model *old, const struct model *now);
 /*
- * Returns whether a finding makes the only side that has it worse. Of the notes, FL402 and FL449
- * do.
+ * Returns whether a finding makes the only side that has it worse. Of the notes, FL312, FL402,
+ * FL449 and FL606 do.
  */
 bool diff_finding_counts(const struct diff *d, enum diff_side side, const struct diag *f);
 /*

@@ -33,6 +33,46 @@ struct result_change {
 };
 typedef VEC(struct result_change) result_changes;
 
+/* what one failure does to the shards of a service that both files have */
+struct failure_harm {
+	struct level_harm worst;
+	duration wait; /* the longest outage or long pause; DURATION_NONE if nothing ends it */
+	uint32_t nstopped, nat_risk; /* shards whose requests fail, and shards that can lose data */
+};
+
+/* The ways in which one failure can do seriously more harm, the gravest first. */
+enum harm_growth {
+	GROWTH_NO_RECOVERY, /* a person could end the outage, and no longer can */
+	GROWTH_REQUESTS,
+	GROWTH_LOSS,
+	GROWTH_SHARDS_STOPPED,
+	GROWTH_SHARDS_AT_RISK,
+	GROWTH_WAIT,
+	GROWTH_NONE
+};
+
+/* a failure that does seriously more harm to a service in one of the files */
+struct harm_change {
+	uint32_t service;    /* service and level of the new file */
+	uint8_t level;       /* or LEVEL_SHARED */
+	enum diff_side side; /* the one with more harm */
+	place_id place;      /* of that side */
+	enum harm_growth kind;
+	struct failure_harm at[DIFF_SIDES];
+	bool is_news; /* no other change of the service has its sense */
+};
+
+static inline unsigned diff_sense_of_harm(const struct harm_change *c)
+{
+	return c->side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
+}
+
+/* all single failures that do more harm to a service in one of the files */
+struct harm_summary {
+	bool has_more;                     /* there is one, serious or not */
+	const struct harm_change *gravest; /* NULL if none is serious */
+};
+
 /* a level whose single failures break another number of the shards that both files have */
 struct breakage_change {
 	uint32_t service; /* service and level of the new file */
@@ -119,6 +159,7 @@ struct diff {
 	bool *is_more_doubtful;            /* [new service] what looks better may only be less known */
 	bool *is_compared;       /* [service of the new file] it has a match, and isn't left out */
 	bool *is_edited;         /* [service of the new file] its replicas or their behavior differ */
+	bool *is_shard_edited;   /* [shard of the new file] the same */
 	uint8_t *service_senses; /* [service of the new file] enum diff_sense bits of its changes */
 	/* number of shards that exist only in one file, by service, and whether there are none */
 	uint64_t *shards_only[DIFF_SIDES];
@@ -139,6 +180,8 @@ struct diff {
 	compared_events tried_partitions;                /* in the order of services and levels */
 	result_changes results[DESIGN_EVENTS];           /* in the same order */
 	VEC(struct breakage_change) breakages;           /* in the order of services */
+	struct harm_summary *harms[DIFF_SIDES];          /* [service of the new file] */
+	VEC(struct harm_change) harm_changes;    /* those that count, in the order of services */
 	VEC(struct tolerance_change) tolerances; /* in the order of services */
 	size_t *first_tolerance;                 /* for diff_tolerances_of() */
 	uint8_t *shard_senses;                   /* [shard of the new file] enum diff_sense */

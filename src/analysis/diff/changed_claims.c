@@ -39,3 +39,14 @@ void diff_find_changed_claims(struct diff *d)
 		if (d->is_compared[v])
 			add_claims_of_service(d, v);
 }
+
+bool *diff_find_claimants(const struct diff *d)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	bool *rests_on_claim = xcalloc(m->nservices + 1ul, sizeof(*rests_on_claim));
+
+	VEC_EACH(claim, &d->claims)
+		rests_on_claim[claim->service] = true;
+	services_mark_dependents(m, rests_on_claim);
+	return rests_on_claim;
+}

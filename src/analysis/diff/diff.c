@@ -57,9 +57,11 @@ static void conclude_diff(struct diff *d)
 	}
 	diff_find_spare_tolerance(d);
 	vec_clear(&d->breakages);
+	vec_clear(&d->harm_changes);
 	diff_judge(d);
 	diff_find_breakages(d);
 	VEC_KEEP(c, &d->breakages, c->sense != DIFF_BETTER || !d->is_more_doubtful[c->service]);
+	diff_find_harm_changes(d);
 	diff_judge(d);
 }
 
@@ -88,6 +90,7 @@ struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bo
 	diff_find_copies(d);
 	diff_find_shared_failures(d);
 	diff_drop_harmless_shared(d);
+	diff_compare_failure_harms(d);
 	diff_excuse_stated_delays(d);
 	diff_withdraw_doubtful_gains(d);
 	diff_find_total_losses(d);
@@ -145,7 +148,7 @@ void diff_free(struct diff *d)
 		         d->own_findings[side].at, d->extents[side].at, d->doubts[side].at);
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		vec_free(results);
-	free_all(d->tried_partitions.at, d->breakages.at);
+	free_all(d->tried_partitions.at, d->breakages.at, d->harm_changes.at);
 	free_all(d->service_renames.at, d->shard_renames.at, d->reduced_shared.at);
 	table_release(&d->renamed);
 	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->requirements.at,

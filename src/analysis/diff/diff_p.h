@@ -115,13 +115,48 @@ void diff_drop_harmless_shared(struct diff *d);
 
 /* ---- edited_services.c ---- */
 
-/* Sets `is_edited`. It needs `parameters`. */
+/* Sets `is_edited` and `is_shard_edited`. It needs `parameters`. */
 void diff_find_edited_services(struct diff *d);
 
 /* ---- single_events.c ---- */
 
 /* Sets `tried_partitions`, for the edited services and those that need one. */
 void diff_try_partitions(struct diff *d);
+
+/* ---- changed_failures.c ---- */
+
+/* A place that fails in one file. The parts of one failure have the same number. */
+struct failure_part {
+	uint32_t failure;
+	enum diff_side side;
+	place_id place;
+};
+typedef VEC(struct failure_part) failure_parts;
+/* Lists them by failure, with a domain before those inside it. */
+void diff_list_changed_failures(struct diff *d, failure_parts *ret);
+
+/* ---- harm_growth.c ---- */
+
+/* Returns whether `more` is worse in any way, however little. */
+bool failure_harm_exceeds(const struct failure_harm *more, const struct failure_harm *less);
+
+/* Set `d`, and zero the rest. */
+struct harm_judge {
+	const struct diff *d;
+	/* the places around the replicas and shards that only a side has, when they are first needed */
+	struct table additions[DIFF_SIDES];
+	bool has_additions[DIFF_SIDES];
+};
+/* Sets c->kind to the gravest serious growth before `below`, or to GROWTH_NONE. */
+void harm_judge_growth(struct harm_judge *j, struct harm_change *c, enum harm_growth below);
+void harm_judge_release(struct harm_judge *j);
+
+/* ---- failure_harms.c ---- */
+
+/* Sets `harms`. It needs `worst` and `has_harmless_shared`. */
+void diff_compare_failure_harms(struct diff *d);
+/* Sets `harm_changes` from `harms`. It needs `is_more_doubtful`. */
+void diff_find_harm_changes(struct diff *d);
 
 /* ---- broken_shards.c ---- */
 
@@ -178,6 +213,8 @@ void diff_find_extents(struct diff *d);
 
 /* Lets a `lag` or `every` pass that was assumed before, and is within the service's limit. */
 void diff_excuse_stated_delays(struct diff *d);
+/* Returns whether that applies to the loss of one change. */
+bool diff_is_excused_delay(const struct diff *d, const struct result_change *c);
 
 /* ---- idle_instances.c ---- */
 
@@ -192,6 +229,8 @@ bool diff_were_instances_idle(const struct diff *d, uint32_t shard,
 
 /* Sets `claims`. */
 void diff_find_changed_claims(struct diff *d);
+/* Returns [service] whether it has a changed claim, or needs one that has. The caller frees it. */
+bool *diff_find_claimants(const struct diff *d);
 
 /* ---- doubtful_gains.c ---- */
 

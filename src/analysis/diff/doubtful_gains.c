@@ -72,11 +72,8 @@ static void doubt_vaguer_services(const struct gain_review *r, uint8_t level)
 /* Takes all gains from the services with a changed claim, and from those that need them. */
 static void doubt_claimed_gains(const struct gain_review *r)
 {
-	CLEANUP(free_pointer) bool *rests_on_claim = xcalloc(r->m->nservices + 1ul, sizeof(bool));
+	CLEANUP(free_pointer) bool *rests_on_claim = diff_find_claimants(r->d);
 
-	VEC_EACH(claim, &r->d->claims)
-		rests_on_claim[claim->service] = true;
-	services_mark_dependents(r->m, rests_on_claim);
 	for (uint32_t v = 0; v < r->m->nservices; v++) {
 		if (!rests_on_claim[v])
 			continue;

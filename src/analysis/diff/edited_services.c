@@ -61,14 +61,29 @@ static bool has_same_replicas(const struct diff *d, uint32_t shard, const bool *
 	       own_delays_equal(shard_own_delays(old, was), shard_own_delays(new, shard));
 }
 
-static bool has_same_shards(const struct diff *d, uint32_t service, const bool *is_rearranged)
+/* Marks the shards whose replicas differ. Returns whether there is none, and none is gone. */
+static bool compare_shards(struct diff *d, uint32_t service, const bool *is_rearranged)
 {
 	const struct service *sv = &diff_model(d, DIFF_NEW)->services[service];
+	bool *is_edited = d->is_shard_edited + sv->first_shard;
 
 	for (uint32_t i = 0; i < sv->nshards; i++)
-		if (!has_same_replicas(d, sv->first_shard + i, is_rearranged))
+		is_edited[i] |= !has_same_replicas(d, sv->first_shard + i, is_rearranged);
+	return !memchr(is_edited, true, sv->nshards) &&
+	       !d->shards_only[DIFF_OLD][d->services[DIFF_NEW][service]];
+}
+
+/* `anti_affinity` is a requirement, but it also says where a system puts its copies. */
+static bool has_same_copy_limits(const struct diff *d, uint32_t service)
+{
+	const struct copies *old = &diff_service_on(d, DIFF_OLD, service)->sem.copies;
+	const struct copies *new = &diff_service_on(d, DIFF_NEW, service)->sem.copies;
+
+	for (uint8_t i = 0; i < MIN(old->nlimits, new->nlimits); i++)
+		if (d->new_level[old->limits[i].level] != new->limits[i].level ||
+		    old->limits[i].most != new->limits[i].most)
 			return false;
-	return !d->shards_only[DIFF_OLD][d->services[DIFF_NEW][service]];
+	return old->nlimits == new->nlimits && old->fill_limits == new->fill_limits;
 }
 
 static void mark_edited(struct diff *d, uint32_t service)
@@ -77,19 +92,30 @@ static void mark_edited(struct diff *d, uint32_t service)
 		d->is_edited[service_owner(diff_model(d, DIFF_NEW), service)] = true;
 }
 
+static void mark_all_shards(struct diff *d, const bool *has_other_behavior)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (has_other_behavior[v])
+			memset(d->is_shard_edited + m->services[v].first_shard, true, m->services[v].nshards);
+}
+
 void diff_find_edited_services(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
 	CLEANUP(free_pointer) bool *is_rearranged = find_rearranged_domains(d);
 
 	d->is_edited = arena_alloc(&d->arena, m->nservices + 1ul);
-	for (uint32_t v = 0; v < m->nservices; v++) {
-		/* `parameters` only has the quorums of the first shard */
-		const bool may_differ = m->services[v].nby_roles > 1;
-
-		if (d->is_compared[v] && (may_differ || !has_same_shards(d, v, is_rearranged)))
-			mark_edited(d, v);
-	}
+	d->is_shard_edited = arena_alloc(&d->arena, m->nshards + 1ul);
 	VEC_EACH(c, &d->parameters)
 		mark_edited(d, diff_service_named(d, c->service));
+	/* `parameters` only has the quorums of the first shard */
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (d->is_compared[v] && (m->services[v].nby_roles > 1 || !has_same_copy_limits(d, v)))
+			mark_edited(d, v);
+	mark_all_shards(d, d->is_edited);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (d->is_compared[v] && !compare_shards(d, v, is_rearranged))
+			mark_edited(d, v);
 }

@@ -99,6 +99,20 @@ static bool is_excused_breakage(const struct excusing *x, const struct breakage_
 	return is_excused(x, (struct aspect){senses_of_breakage, c->service, .level = c->level});
 }
 
+static unsigned senses_of_harm(const struct diff *d, const struct aspect *a)
+{
+	unsigned senses = 0;
+
+	VEC_EACH(c, &d->harm_changes)
+		senses |= c->service == a->service ? diff_sense_of_harm(c) : 0;
+	return senses;
+}
+
+static bool is_excused_harm(const struct excusing *x, const struct harm_change *c)
+{
+	return is_excused(x, (struct aspect){senses_of_harm, c->service, .level = c->level});
+}
+
 /* ---- shards ---- */
 
 enum shard_aspect { OF_TOLERANCE, OF_SHARED_DOMAINS, OF_COPIES, SHARD_ASPECTS };
@@ -224,6 +238,7 @@ void diff_excuse(struct diff *d, const struct diff_excuse *excuse)
 	excuse_shards(&x);
 	excuse_findings(&x);
 	VEC_KEEP(c, &d->breakages, c->sense != DIFF_WORSE || !is_excused_breakage(&x, c));
+	VEC_KEEP(c, &d->harm_changes, c->side == DIFF_OLD || !is_excused_harm(&x, c));
 	VEC_KEEP(c, &d->requirements, c->sense != DIFF_WORSE || !is_excused_requirement(&x, c));
 	diff_judge(d);
 }

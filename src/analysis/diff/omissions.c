@@ -82,6 +82,7 @@ void diff_leave_out(struct diff *d, const struct diff_omissions *o)
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		VEC_KEEP(c, results, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->breakages, is_kept(d, o, c->service));
+	VEC_KEEP(c, &d->harm_changes, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->claims, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->tolerances, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->service_renames, is_kept(d, o, c->at[DIFF_NEW]));

@@ -1,9 +1,9 @@
 /*
  * spare_tolerance - finds the services that may survive fewer failures at once than before
  *
- * A stateless one may shrink to what its `survive` asks for: its instances come and go with the
- * load, and it has no data to lose. Any other may pay for a fix with tolerance that nobody has
- * asked for. The same goes for the services that need them.
+ * A stateless one may shrink to what its `survive` asks for, or until it survives two failures: its
+ * instances come and go with the load, and it has no data to lose. Any other may pay for a fix with
+ * tolerance that nobody has asked for. The same goes for the services that need them.
  */
 #include <string.h>
 
@@ -11,6 +11,37 @@
 #include "analysis/fault.h"
 #include "analysis/survive/survive.h"
 #include "base/text.h"
+
+enum { AMPLE_TOLERANCE = 2 };
+
+/* ---- a lower tolerance ---- */
+
+/* Returns whether a target survives fewer failures than before, and fewer than `least`. */
+static bool falls_below(const struct tolerance_change *c, int32_t least)
+{
+	for (enum target t = 0; t < TARGETS; t++)
+		if (c->at[DIFF_NEW][t] < least && c->at[DIFF_NEW][t] < c->at[DIFF_OLD][t])
+			return true;
+	return false;
+}
+
+static bool shard_falls_below(const struct diff *d, uint32_t shard, int32_t least)
+{
+	struct analysis *old = d->files[DIFF_OLD].analysis, *new = d->files[DIFF_NEW].analysis;
+	const uint32_t service = model_service_of(diff_model(d, DIFF_NEW), shard);
+	struct tolerance before, now;
+
+	placement_class_tolerance(old, analysis_class_of(old, d->shards[DIFF_NEW][shard]), &before);
+	placement_class_tolerance(new, analysis_class_of(new, shard), &now);
+	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
+		struct tolerance_change c = {.service = service, .level = level};
+
+		if (diff_compare_at_level(d, &before, &now, &c) && falls_below(&c, least) &&
+		    !diff_were_instances_idle(d, shard, &c))
+			return true;
+	}
+	return false;
+}
 
 /* ---- stateless services ---- */
 
@@ -27,18 +58,38 @@ static bool meets_requirement(struct analysis *a, uint32_t service,
 	return requirement->targets[TARGET_WRITES] || requirement->targets[TARGET_READS];
 }
 
-static bool may_shrink(const struct diff *d, uint32_t service)
+static bool meets_survive(const struct diff *d, uint32_t service)
 {
-	const struct service *now = &diff_model(d, DIFF_NEW)->services[service];
-	const struct service *before =
-		&diff_model(d, DIFF_OLD)->services[d->services[DIFF_NEW][service]];
+	const struct service *sv = diff_service_on(d, DIFF_NEW, service);
 
-	if (before->sem.min_fragments || now->sem.min_fragments || now->sem.has_leader)
-		return false;
-	ARRAY_EACH(requirement, now->survive, now->nsurvive)
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
 		if (!meets_requirement(d->files[DIFF_NEW].analysis, service, requirement))
 			return false;
-	return now->nsurvive > 0;
+	return sv->nsurvive > 0;
+}
+
+static bool keeps_ample_tolerance(const struct diff *d, uint32_t service)
+{
+	const struct service *sv = diff_service_on(d, DIFF_NEW, service);
+	const struct tolerance_changes changes = diff_tolerances_of(d, service);
+
+	VEC_EACH(c, &changes)
+		if (falls_below(c, AMPLE_TOLERANCE))
+			return false;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (d->shard_senses[shard] & DIFF_WORSE && shard_falls_below(d, shard, AMPLE_TOLERANCE))
+			return false;
+	return true;
+}
+
+static bool may_shrink(const struct diff *d, uint32_t service)
+{
+	const struct service *now = diff_service_on(d, DIFF_NEW, service);
+
+	if (diff_service_on(d, DIFF_OLD, service)->sem.min_fragments || now->sem.min_fragments ||
+	    now->sem.has_leader)
+		return false;
+	return meets_survive(d, service) || keeps_ample_tolerance(d, service);
 }
 
 /* ---- fixes ---- */
@@ -121,33 +172,6 @@ static void mark_dependents(const struct diff *d, bool *has_spare)
 	}
 }
 
-/* These two return whether a single failure is fatal now that wasn't before. */
-static bool fails_with_one_domain(const struct tolerance_change *c)
-{
-	for (enum target t = 0; t < TARGETS; t++)
-		if (c->at[DIFF_NEW][t] <= 0 && c->at[DIFF_NEW][t] < c->at[DIFF_OLD][t])
-			return true;
-	return false;
-}
-
-static bool shard_fails_with_one_domain(const struct diff *d, uint32_t shard)
-{
-	struct analysis *old = d->files[DIFF_OLD].analysis, *new = d->files[DIFF_NEW].analysis;
-	const uint32_t service = model_service_of(diff_model(d, DIFF_NEW), shard);
-	struct tolerance before, now;
-
-	placement_class_tolerance(old, analysis_class_of(old, d->shards[DIFF_NEW][shard]), &before);
-	placement_class_tolerance(new, analysis_class_of(new, shard), &now);
-	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
-		struct tolerance_change c = {.service = service, .level = level};
-
-		if (diff_compare_at_level(d, &before, &now, &c) && fails_with_one_domain(&c) &&
-		    !diff_were_instances_idle(d, shard, &c))
-			return true;
-	}
-	return false;
-}
-
 void diff_find_spare_tolerance(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
@@ -164,12 +188,12 @@ void diff_find_spare_tolerance(struct diff *d)
 	VEC_KEEP(c, &d->requirements,
 	         !gives_up_spare_copies(c) || !has_spare[diff_service_named(d, c->service)]);
 	VEC_EACH(c, &d->tolerances)
-		c->is_spare = has_spare[c->service] && !fails_with_one_domain(c);
+		c->is_spare = has_spare[c->service] && !falls_below(c, 1);
 	for (uint32_t v = 0; v < m->nservices; v++)
 		for (uint32_t i = 0; has_spare[v] && i < m->services[v].nshards; i++) {
 			const uint32_t shard = m->services[v].first_shard + i;
 
-			if (d->shard_senses[shard] & DIFF_WORSE && !shard_fails_with_one_domain(d, shard))
+			if (d->shard_senses[shard] & DIFF_WORSE && !shard_falls_below(d, shard, 1))
 				d->shard_senses[shard] &= (uint8_t)~DIFF_WORSE;
 		}
 }

@@ -90,7 +90,7 @@ static bool is_assumed_within_limit(const struct diff *d, enum diff_side side,
 	return !duration_exceeds(loss, service_strictest_loss(m, service));
 }
 
-static bool is_excused_delay(const struct diff *d, const struct result_change *c)
+bool diff_is_excused_delay(const struct diff *d, const struct result_change *c)
 {
 	if (c->loss_sense == DIFF_WORSE && is_stated_within_limit(d, c))
 		return true;
@@ -101,6 +101,6 @@ void diff_excuse_stated_delays(struct diff *d)
 {
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		VEC_EACH(c, results)
-			if (c->loss_sense && is_excused_delay(d, c))
+			if (c->loss_sense && diff_is_excused_delay(d, c))
 				c->loss_sense = DIFF_CHANGED;
 }

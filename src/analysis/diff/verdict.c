@@ -3,6 +3,7 @@
 
 #include "analysis/diff/diff_p.h"
 #include "analysis/quorum_overlap.h"
+#include "base/text.h"
 #include "model/names.h"
 
 static void count_senses(struct diff *d, uint32_t service, unsigned senses)
@@ -79,7 +80,7 @@ bool diff_finding_counts(const struct diff *d, enum diff_side side, const struct
 
 		return !is_only_larger(d, side, service) && !can_all_reads_miss(d, !side, service);
 	}
-	return f->severity > SEVERITY_NOTE || !strcmp(f->code, "FL449");
+	return f->severity > SEVERITY_NOTE || text_is_any_of(f->code, "FL312", "FL449", "FL606");
 }
 
 /* Counts a finding that only this side has, or in which it is worse. */
@@ -127,4 +128,8 @@ void diff_judge(struct diff *d)
 	}
 	VEC_EACH(c, &d->requirements)
 		count_senses(d, diff_service_named(d, c->service), c->sense);
+	VEC_EACH(c, &d->harm_changes) {
+		c->is_news = !(d->service_senses[c->service] & diff_sense_of_harm(c));
+		count_senses(d, c->service, diff_sense_of_harm(c));
+	}
 }

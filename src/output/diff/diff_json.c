@@ -75,8 +75,8 @@ static void json_services(struct json *j, const struct diff *d)
 
 /* ---- worst results ---- */
 
-static void json_worst_result(struct json *j, const char *key, const struct level_harm *r,
-                              bool has_requests)
+/* Adds members to an open object. */
+static void json_worst_result(struct json *j, const struct level_harm *r, bool has_requests)
 {
 	static const char *const requests[HEALTH_LEVELS] = {
 		[HEALTH_RUNNING] = "running",     [HEALTH_PAUSE] = "pause",
@@ -90,12 +90,10 @@ static void json_worst_result(struct json *j, const char *key, const struct leve
 		[AMOUNT_PART] = "part",       [AMOUNT_ALL] = "all",
 	};
 
-	json_open_object(j, key);
 	json_add(j, "requests: ?%s, loses: %s", has_requests ? requests[r->requests] : NULL,
 	         losses[harm_loss(r).kind]);
 	json_seconds(j, "rpo_s",
 	             harm_loss(r).kind > AMOUNT_LIMITED ? DURATION_NONE : harm_loss(r).limit);
-	json_close(j);
 }
 
 static void json_breakages(struct json *j, const struct diff *d)
@@ -107,6 +105,37 @@ static void json_breakages(struct json *j, const struct diff *d)
 		         target_names[c->target], c->is_sum ? "sum" : "most", c->shards[DIFF_OLD],
 		         c->shards[DIFF_NEW]);
 	json_close(j);
+}
+
+static void json_harm_change(struct json *j, const struct diff *d, const struct harm_change *c)
+{
+	json_add(j, "{service: name %u", j->model->services[c->service].name);
+	json_path(j, "domain", diff_model(d, c->side), c->place);
+	json_add(j, "worse: !%d", c->side == DIFF_NEW);
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		json_open_object(j, side_names[side]);
+		json_worst_result(j, &c->at[side].worst, true);
+		json_seconds(j, "rto_s", duration_max(c->at[side].wait, c->at[side].worst.pause));
+		json_add(j, "stopped: %jd, at_risk: %jd}", (intmax_t)c->at[side].nstopped,
+		         (intmax_t)c->at[side].nat_risk);
+	}
+	json_close(j);
+}
+
+static void json_harm_changes(struct json *j, const struct diff *d)
+{
+	bool any = false;
+
+	VEC_EACH(c, &d->harm_changes) {
+		if (!c->is_news)
+			continue;
+		if (!any)
+			json_open_array(j, "harmful_failures");
+		any = true;
+		json_harm_change(j, d, c);
+	}
+	if (any)
+		json_close(j);
 }
 
 static void json_result_changes(struct json *j, const char *key, const struct diff *d,
@@ -125,8 +154,11 @@ static void json_result_changes(struct json *j, const char *key, const struct di
 		         j->model->services[c->service].name,
 		         has_levels || c->level != LEVEL_SHARED ? level_label(j->model, c->level) : NULL,
 		         senses & DIFF_WORSE, senses & DIFF_BETTER);
-		for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-			json_worst_result(j, side_names[side], &c->at[side], has_levels);
+		for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+			json_open_object(j, side_names[side]);
+			json_worst_result(j, &c->at[side], has_levels);
+			json_close(j);
+		}
 		json_close(j);
 	}
 	json_close(j);
@@ -261,6 +293,7 @@ void diff_json(FILE *out, const struct diff *d)
 	json_result_changes(&j, "only_backups", d, ON_ONLY_BACKUPS);
 	if (d->breakages.len)
 		json_breakages(&j, d);
+	json_harm_changes(&j, d);
 	json_renames(&j, d);
 	json_open_array(&j, "deaths");
 	VEC_EACH(c, &d->failures) {

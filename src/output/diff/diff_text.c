@@ -431,6 +431,42 @@ static void add_breakage_rows(struct diff_rows *r)
 	end_topic(r);
 }
 
+static const char *name_harm(struct document *doc, const struct failure_harm *harm,
+                             enum harm_growth kind)
+{
+	if (kind == GROWTH_REQUESTS || (kind == GROWTH_WAIT && !harm->nstopped))
+		return name_requests(doc, &harm->worst);
+	if (kind == GROWTH_LOSS)
+		return name_loss(doc, &harm->worst);
+	if (kind == GROWTH_SHARDS_STOPPED || kind == GROWTH_SHARDS_AT_RISK)
+		return document_text(doc, "%u",
+		                     kind == GROWTH_SHARDS_STOPPED ? harm->nstopped : harm->nat_risk);
+	return harm->wait == DURATION_NONE ? "none" : document_text(doc, "{time %jd}", harm->wait);
+}
+
+static const char *name_measure_of_harm(const struct harm_change *c)
+{
+	if (c->kind == GROWTH_SHARDS_STOPPED)
+		return "shards that stop ";
+	if (c->kind == GROWTH_SHARDS_AT_RISK)
+		return "shards with data at risk ";
+	return c->kind == GROWTH_NO_RECOVERY || (c->kind == GROWTH_WAIT && c->at[c->side].nstopped) ?
+	           "recovery " :
+	           "";
+}
+
+static void add_harm_rows(struct diff_rows *r)
+{
+	VEC_EACH(c, &r->d->harm_changes)
+		if (c->is_news && diff_sense_of_harm(c) == r->sense && begin_row_about(r, c->service))
+			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service),
+			         document_text(r->a, "%sif %s fails", name_measure_of_harm(c),
+			                       name_of(r, c->side, sb_add_place, c->place)),
+			         name_harm(r->a, &c->at[DIFF_OLD], c->kind),
+			         name_harm(r->a, &c->at[DIFF_NEW], c->kind));
+	end_topic(r);
+}
+
 static bool has_other_count(const struct failure_change *c, enum target t)
 {
 	return c->shards[DIFF_OLD][t] != c->shards[DIFF_NEW][t];
@@ -529,6 +565,7 @@ void diff_describe_sense(const struct diff *d, unsigned sense, struct document *
 		add_shard_rows(&r, s);
 	end_topic(&r);
 	add_breakage_rows(&r);
+	add_harm_rows(&r);
 
 	VEC_EACH(c, &d->extents[sense == DIFF_WORSE ? DIFF_NEW : DIFF_OLD])
 		if (c->finding->severity > SEVERITY_NOTE)

@@ -32,6 +32,7 @@ struct edited_estate {
 	struct estate estates[DIFF_SIDES];
 	struct loaded_estate l[DIFF_SIDES];
 	bool edits_requirement;
+	bool edits_limit; /* which chooses among the ways to recover, but changes nothing that runs */
 	struct compared_files files;
 };
 
@@ -41,7 +42,7 @@ static void edit_at_random(struct edited_estate *c)
 	const uint32_t service = rng_below(&c->rng, e->nservices);
 	const enum estate_key key = rng_percent(&c->rng, 45) ? ESTATE_SHARDS : rng_below(&c->rng, ESTATE_KEYS);
 
-	c->edits_requirement = false;
+	c->edits_requirement = c->edits_limit = false;
 	if (rng_percent(&c->rng, 10)) {
 		estate_change_shared(e, &c->rng);
 	} else if (key == ESTATE_SHARDS && rng_percent(&c->rng, 75)) {
@@ -49,6 +50,7 @@ static void edit_at_random(struct edited_estate *c)
 	} else {
 		estate_change(e, service, key, &c->rng);
 		c->edits_requirement = key >= ESTATE_SURVIVE;
+		c->edits_limit = key >= ESTATE_SURVIVE && key <= ESTATE_RTO;
 	}
 }
 
@@ -203,6 +205,111 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 	return found & WORSE_OR_BETTER;
 }
 
+/* ---- each single failure ---- */
+
+static void add_shard_result(struct failure_harm *harm, const struct state *s, uint32_t shard,
+                             duration accepted)
+{
+	const struct outcome *o = state_outcome(s, shard);
+	const enum health requests = health_of_requests(shard_flags_of(o) & ~RESERVE_FLAGS);
+
+	harm->worst.requests = health_worse(harm->worst.requests, requests);
+	missing_data_merge(&harm->worst.missing, state_missing_data(s, shard));
+	if (requests != HEALTH_RUNNING || is_longer_than(o->rto, accepted))
+		harm->wait = duration_max(harm->wait, o->rto);
+}
+
+/* Tries a failure on all shards that both files have. What is wrong at the start stays wrong. */
+static struct failure_harm harm_of_failure(const struct edited_estate *c, enum diff_side side,
+                                           uint32_t service, place_id p)
+{
+	const struct service *sv = &c->l[side].m->services[service];
+	const struct service *other = &c->l[!side].m->services[service];
+	const duration accepted = sv->rto.set != other->rto.set ?
+	                              service_accepted_pause(sv->rto.set ? sv : other) :
+	                              MIN(service_accepted_pause(sv), service_accepted_pause(other));
+	struct action kill = action_on(VERB_KILL, p, NO_PLACE);
+	struct state *s = state_new(c->l[side].engine), *start = state_new(c->l[side].engine);
+	struct failure_harm harm = {0};
+
+	state_step(s, &(struct step){&kill, 1}, NULL);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct failure_harm own = {0};
+
+		if (c->files.diff->shards[side][shard] == NO_MATCH)
+			continue;
+		add_shard_result(&own, start, shard, accepted);
+		add_shard_result(&own, s, shard, accepted);
+		level_harm_merge(&harm.worst, &own.worst);
+		harm.wait = duration_max(harm.wait, own.wait);
+		harm.nstopped += own.worst.requests != HEALTH_RUNNING;
+		harm.nat_risk += harm_loss(&own.worst).kind != AMOUNT_NOTHING;
+	}
+	state_free(s);
+	state_free(start);
+	return harm;
+}
+
+static bool stops_more(const struct failure_harm *a, const struct failure_harm *b)
+{
+	return a->worst.requests > b->worst.requests || a->nstopped > b->nstopped;
+}
+
+static bool is_more_harm(const struct failure_harm *a, const struct failure_harm *b)
+{
+	return stops_more(a, b) || a->nat_risk > b->nat_risk ||
+	       data_amount_compare(harm_loss(&a->worst), harm_loss(&b->worst)) < 0 ||
+	       (!a->nstopped == !b->nstopped && is_longer_than(a->wait, b->wait));
+}
+
+static bool is_broken_anyway(const struct compared_side *side)
+{
+	DIAG_EACH(d, &side->findings)
+		if (!strcmp(d->code, "FL203") || !strcmp(d->code, "FL404"))
+			return true;
+	return false;
+}
+
+static bool is_provider(const struct model *m, place_id p)
+{
+	ARRAY_EACH(sv, m->services, m->nservices)
+		if (sv->outside == p)
+			return true;
+	return false;
+}
+
+/* Both files must have the same places. `side` is the one with more harm. */
+static void compare_each_failure(const struct edited_estate *c, enum diff_side side,
+                                 uint32_t service)
+{
+	const struct model *m = c->l[side].m;
+	const struct harm_summary *found = &c->files.diff->harms[side][service];
+	bool has_more = false, has_new_stop = false;
+
+	if (m->services[service].outside || c->edits_limit)
+		return;
+	for (place_id p = 1; p < m->ndomains + m->nshared; p++) {
+		if (place_is_hidden(m, p) || is_provider(m, p))
+			continue;
+		const struct failure_harm more = harm_of_failure(c, side, service, p);
+		const struct failure_harm less = harm_of_failure(c, !side, service,
+		                                                 c->files.diff->places[side][p]);
+
+		has_more |= is_more_harm(&more, &less);
+		has_new_stop |= stops_more(&more, &less);
+		if (found->gravest && found->gravest->place == p &&
+		    (is_more_harm(&more, &found->gravest->at[side]) ||
+		     is_more_harm(&found->gravest->at[side], &more)))
+			fail_edit(c, service, "a failure has another result");
+	}
+	if (has_more != found->has_more)
+		fail_edit(
+			c, service,
+			has_more ? "it misses a failure that does more harm" : "no failure does more harm");
+	if (has_new_stop && c->files.diff->same_shards && !found->gravest && !is_broken_anyway(&c->files.side[side]))
+		fail_edit(c, service, "a failure that stops more isn't serious");
+}
+
 /* ---- failure tolerance ---- */
 
 static void find_tolerance(const struct loaded_estate *l, uint32_t service, uint8_t level, int32_t ret[TARGETS])
@@ -302,14 +409,6 @@ static bool misses_required_failure(const struct loaded_estate *l, uint32_t serv
 	return misses;
 }
 
-static bool is_broken_anyway(const struct compared_side *side)
-{
-	DIAG_EACH(d, &side->findings)
-		if (!strcmp(d->code, "FL203") || !strcmp(d->code, "FL404"))
-			return true;
-	return false;
-}
-
 /* Returns whether only this side has a service's `rpo` or `rto`. These both require and excuse. */
 static bool has_extra_limit(const struct edited_estate *c, enum diff_side side)
 {
@@ -354,6 +453,8 @@ static unsigned senses_of_rows(const struct diff *d)
 			senses |= diff_sense_of_tolerance(change, t);
 	VEC_EACH(change, &d->breakages)
 		senses |= change->sense;
+	VEC_EACH(change, &d->harm_changes)
+		senses |= change->is_news ? diff_sense_of_harm(change) : 0;
 	for (uint32_t shard = 0; shard < diff_model(d, DIFF_NEW)->nshards; shard++)
 		senses |= diff_senses_of_shard(d, shard);
 	VEC_EACH(change, &d->requirements)
@@ -379,6 +480,8 @@ static unsigned compare_service(const struct edited_estate *c, uint32_t service)
 		senses |= compare_worst_results(c, service, level);
 	if (c->l[DIFF_OLD].m->nshared || c->l[DIFF_NEW].m->nshared)
 		senses |= compare_worst_results(c, service, LEVEL_SHARED);
+	for (enum diff_side side = 0; side < DIFF_SIDES && !edits_shared_domain(c->files.diff); side++)
+		compare_each_failure(c, side, service);
 	/* tolerances don't know `may_lose` */
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		c->l[side].m->services[service].may_lose = 0;
@@ -460,7 +563,7 @@ static bool may_have_spare_tolerance(const struct diff *d)
 	const struct model *m = diff_model(d, DIFF_NEW);
 
 	for (uint32_t v = 0; v < m->nservices; v++)
-		if (d->is_edited[v] && !m->services[v].sem.min_fragments && m->services[v].nsurvive)
+		if (d->is_edited[v] && !m->services[v].sem.min_fragments)
 			return true;
 	return d->tolerances.len && d->own_findings[DIFF_OLD].len + d->own_findings[DIFF_NEW].len;
 }
