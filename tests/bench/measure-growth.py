@@ -15,6 +15,7 @@ import sys
 import tempfile
 
 sys.dont_write_bytecode = True
+import estate_inputs as estates
 import growth_inputs as inputs
 from processor_time import shortest_seconds
 
@@ -25,6 +26,12 @@ CHECK, SUGGEST, ODDS, BATCHES, WORST, COMPARE, SCREEN = (
 
 HEADROOM = f"{BATCHES} --headroom 1"
 FLEET = [CHECK, CAN, SCREEN, WORST, DIFF, BATCHES, HEADROOM]
+
+
+def every_command(site: str, machine: str) -> list[str]:
+    return [CHECK, f"whatif main.yaml kill {site}", f"can main.yaml drain {machine}", BATCHES, WORST, "cuts main.yaml",
+            SUGGEST, DIFF, ODDS, COMPARE, f"revive main.yaml kill {site}", KEYS]
+
 
 # what grows, the function that writes the input, its usual size, and the commands
 AXES = [
@@ -48,6 +55,9 @@ AXES = [
     ("nodes of a Redis Cluster that no move fixes", inputs.redis_in_two_zones, 6, [SUGGEST]),
     ("services on 48 machines, each needed on its node", inputs.sidecars, 3, [CHECK, "cuts main.yaml", WORST, ODDS, COMPARE]),
     ("steps of a scenario with 20,000 shards", inputs.steps, 20, ["render main.yaml -s roll -f animation"]),
+    ("stores with two servers behind an uplink", estates.stores, 30, every_command("hq1", "s0a")),
+    ("tenants with three services on nine VMs", estates.tenants, 30, every_command("a", "pg0-a")),
+    ("machines of a store that repairs its ranges", estates.self_healing, 30, every_command("az-0", "n0")),
 ]
 
 

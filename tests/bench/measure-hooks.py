@@ -12,7 +12,7 @@ from pathlib import Path
 
 from processor_time import shortest_seconds
 
-HOOKS = (["check", "--fail-on=warning", "--"], ["diff", "--git", "HEAD", "--"])
+HOOKS = (["check", "--"], ["diff", "--git", "HEAD", "--"])
 FILES_IN_FOLDER = 100
 FILES_IN_BATCH = 4000  # pre-commit splits its arguments at 128 KiB
 PLACEMENT = """faultline: 1

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Measures the commands that search, each against a command that only answers one question about the same input.
+"""Measures the commands that search, each against a command that only answers one question about the same input,
+or against the same command on an easier input.
 
     measure-searches.py [--runs N] PROGRAM
 
@@ -11,14 +12,17 @@ import sys
 import tempfile
 
 sys.dont_write_bytecode = True
+import estate_inputs as estates
 import growth_inputs as inputs
 from processor_time import shortest_seconds
 
 WHATIF, CAN = "whatif main.yaml kill az-0", "can main.yaml drain n0"
 CHECK, SUGGEST, BATCHES = (f"{name} main.yaml" for name in ("check", "suggest", "batches"))
 JSON = " --format json"
+CUTS, DIFF, LOSE_DC = "cuts main.yaml", "diff main.yaml new.yaml", "whatif main.yaml kill a"
+ASSUME = "".join(f" --assume={unknown}" for unknown in estates.DRAFT_UNKNOWNS)
 
-# the input, the function that writes it, its size, the command, and the one to compare it with
+# the input, the function that writes it, its size, the command, the one to compare it with, and its input if that differs
 SEARCHES = [
     ("300 services, of which 10 need a move", inputs.red_company, 300, CHECK, WHATIF),
     ("100,000 shards, most of them misplaced", inputs.misplaced, 100000, CHECK, WHATIF),
@@ -27,15 +31,32 @@ SEARCHES = [
     ("a 17+3 pool on 40 hosts", inputs.wide_pool, 10, BATCHES, CAN),
     ("300 racks with a switch each", inputs.switched_racks, 300, "cuts main.yaml", "whatif main.yaml kill r0"),
     ("local quorums in 12 datacenters", inputs.local_quorums, 12, CHECK + JSON, CHECK),
+    ("2,000 partitions, with switches or not", estates.kafka_switches, 2000, CUTS, CUTS, estates.kafka_alone),
+    ("the same with paired feeds", estates.kafka_feeds, 2000, CUTS, CUTS, estates.kafka_alone),
+    ("90 services with open unknowns", estates.draft, 30, BATCHES, BATCHES + ASSUME),
+    ("40 apps, above local quorums or not", estates.tiers, 40, DIFF, DIFF, estates.global_tiers),
+    *(("300 services in a local chain", estates.local_chain, 300, command, LOSE_DC)
+      for command in (CHECK, SUGGEST, "render main.yaml")),
 ]
+
+
+def label_of(command: str) -> str:
+    for words, shorter in ((" main.yaml", ""), (" new.yaml", ""), (JSON, " as JSON"), (ASSUME, " --assume")):
+        command = command.replace(words, shorter)
+    return command
+
+
+def seconds_on(kind, size: int, words: list[str], runs: int) -> float:
+    inputs.write_input(kind, size)
+    return shortest_seconds(words, ".", runs)
 
 
 def measure(program: str, runs: int) -> None:
     print(f"{'Searches, in processor time':<98}ratio")
-    for what, kind, size, *commands in SEARCHES:
-        inputs.write_input(kind, size)
-        search, base = (shortest_seconds([program, *command.split()], ".", runs) for command in commands)
-        names = [command.replace(" main.yaml", "").replace("--format json", "as JSON") for command in commands]
+    for what, kind, size, hard, easy, *easy_kind in SEARCHES:
+        search = seconds_on(kind, size, [program, *hard.split()], runs)
+        base = seconds_on(easy_kind[0] if easy_kind else kind, size, [program, *easy.split()], runs)
+        names = [label_of(hard), label_of(easy)]
         print(f"  {what:<40}{names[0]:<14}{search * 1e3:>6.0f} ms   {names[1]:<18}{base * 1e3:>6.0f} ms"
               f"{search / base:>8.1f}", flush=True)
 

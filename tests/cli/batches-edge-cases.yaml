@@ -271,3 +271,17 @@
   run: batches FILE --level shared --pause 1h
   exit: 0
   text: ['4 shared domains can be drained, in 3 batches', '1 +fa, ga ']
+
+- name: batches-name-a-loss-through-storage
+  why: "Only the storage accepts what its handover loses."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      store: {system: raft, write: 1, read: 1, lag: 5s, handover: lossy, replicas: [b1, a2], may_lose: 5s}
+      vm: {system: vm-cluster, manager: vmware, replicas: [a1, c1], needs: [store]}
+  run: batches FILE
+  exit: 0
+  text: ["b1 +vm would lose"]
+  not_text: ["would keep running"]

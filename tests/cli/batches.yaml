@@ -225,10 +225,10 @@
         All 14 nodes can be drained, in 4 batches.
 
           Batch  Nodes                   Without a spare
-          1      a4, d1                  sessions and orders
+          1      a4, d1                  sessions, orders and billing
           2      all of zone-b           config, sessions, orders and carts
-          3      all of zone-c           config, orders and carts
-          4      all of rack-a1, a3, d2  config, sessions, orders and carts
+          3      all of zone-c           config, orders, carts and billing
+          4      all of rack-a1, a3, d2  config, sessions, orders, carts and billing
 
           why:       the plan is cautious, because something is unknown
           unknown:   orders needs a majority of controllers, which the file lacks
@@ -300,8 +300,9 @@
   steps:
     # exports that are named together are one cluster, which starts from what was down
     - run: check topics.txt brokers.txt
-      exit: 0
+      exit: 1
       facts: |
+        verdict: failed
         printed: note[FL098] warning[FL201] warning[FL422]
         files: file="topics.txt brokers.txt"
             now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}}
@@ -317,9 +318,9 @@
         broker-13 | 2 broker-12 | orders-0 hall-1 | 2 orders-0 orders-1 | 1 3 2 | broker-13 | broker-13 | broker-13 unknown | orders-0
         2 orders-0 orders-1 | broker-13 unknown | kafka-min2
     - run: check topics.txt brokers.txt --after heal
-      exit: 0
+      exit: 1
       facts: |
-        verdict: can't tell
+        verdict: failed
         printed: note[FL098] warning[FL422]
         files: file="topics.txt brokers.txt" after=heal
           diagnostics: code=FL098 severity=note file=topics.txt
@@ -329,7 +330,7 @@
       mentions: |
         heal | kafka-min2 9s | broker-13 unknown | orders-0 | 2 orders-0 orders-1 | broker-13 unknown
       says: |
-        can't tell: 1 of 2 requirements is in doubt (kafka-min2); 1 warning, 1 note
+        failed: 1 of 2 requirements is in doubt (kafka-min2); 1 warning, 1 note
     - run: check topics.txt brokers.txt --after "drain broker-12" --select FL203
       exit: 1
       facts: |
@@ -349,7 +350,7 @@
         failed: 1 of 2 requirements is missed (kafka-min2); 1 other error
     # placement files keep their meaning
     - run: check brokers.txt cluster.yaml topics.txt --quiet
-      exit: 0
+      exit: 1
       facts: |
         printed: note[FL098] warning[FL201] warning[FL422]
         files: file="brokers.txt topics.txt"
@@ -672,7 +673,7 @@
           faultline explain topics.txt brokers.txt --commands > ask.sh
           sh ask.sh > settings.txt
           faultline check topics.txt brokers.txt settings.txt
-    - run: render topics.txt brokers.txt --size 70x16
+    - run: render topics.txt brokers.txt --size 70x16 --panel replicas
       exit: 0
       stdout: |2
          Kafka, from topics.txt and…         Map  Replicas  Shards  Timeline
@@ -707,10 +708,10 @@
          orders-0 then meets its requirements.
          fix:  move orders-0 of kafka-min2 from broker-13 to broker-14
                  how: run kafka-reassign-partitions.sh --execute with the new broker in
-                 place of the failed one, and wait until --verify reports it as
-                 completed; do the same for __consumer_offsets
+                 place of the failed one, for every topic, including internal ones such
+                 as __consumer_offsets and __transaction_state, and wait until --verify
+                 reports it as completed
                  see: the Apache Kafka documentation, "Basic Kafka Operations"
-
 
 
 

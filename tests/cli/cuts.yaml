@@ -211,9 +211,10 @@
           cuts: domains=/us-east-1
         groups: service=billing name=billing
       mentions: |
-        6 us-east-1 4 | us-east-1 13 13 14 | catalogue catalogue catalogue | orders carts orders orders carts | carts billing | feed-7 2 1 1
-        orders carts carts carts | us-east-1a us-east-1 billing | us-east-1 billing | a-rack-2 us-east-1 billing | a3 us-east-1 billing
-        catalogue us-east-1 | us-east-1 | orders feed-7 1 3 2 | us-east-1 | carts feed-7 1 3 2 | feed-7 | billing a3 1s
+        7 us-east-1 4 | us-east-1 13 13 14 | catalogue catalogue catalogue | orders carts orders orders | carts carts | billing
+        feed-7 2 1 1 | orders carts carts carts | us-east-1a us-east-1 billing | us-east-1 billing | a-rack-2 us-east-1 billing
+        a3 us-east-1 billing | feed-8 billing | catalogue us-east-1 | us-east-1 | orders feed-7 1 3 2 | us-east-1 | carts feed-7 1 3 2
+        feed-7 | billing feed-8 1s
       says: |
         dc-a in us-east-1
         if us-east-1 fails: runs nowhere else
@@ -429,14 +430,14 @@
         a larger --top names up to 1 more that pause
     - run: check ../../../topologies/copysets.yaml
       exit: 0
-      text: ["(?m)^can't tell:", FL430]
+      text: ["(?m)^passed anyway:"]
       mentions: |
-        2 | scattered | 1 | scattered | scattered 2 | scattered | scattered
+        2 | 1 | 3 6 4
       says: |
-        scattered needs a majority of journal nodes, which the file lacks
-        add them with the system raft, and needs: {journal: down}
+        each of scattered, copysets and ring can lose writes in a failure while replicas lag
+        --verbose shows all failures and details
         may stop
-        can't tell: 3 of 6 requirements are in doubt (scattered, copysets and ring); 1 warning, 3 suppressed
+        passed anyway: 3 of 6 requirements are in doubt (4 suppressed)
     # which groups sit where does not change from version to version
     - run: whatif --format json input.yaml kill a1
       exit: 0

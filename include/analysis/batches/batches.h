@@ -77,6 +77,7 @@ struct drain_loss {
 	duration pause;           /* for HARM_PAUSE */
 	domain_id machine;        /* for LOST_TO_LOAD */
 	const struct unknown *unknown; /* for LOST_TO_BUDGET and LOST_UNCERTAIN */
+	shard_flags missing; /* the step's LOSS_FLAGS, with those of its storage, unlike `transition` */
 };
 
 /* A domain that can't be drained, not even alone. */

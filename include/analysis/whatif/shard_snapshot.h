@@ -33,6 +33,8 @@ struct shard_snapshot {
 	shard_flags flags;
 	struct missing_data missing; /* from state_missing_data() */
 	struct quorum_count quorum;
+	uint32_t local_need; /* if it counts local quorums, the votes of each; otherwise 0 */
+	bool omits_witnesses; /* one is up, but only the voters with data count */
 	uint32_t waits_for; /* the dependency that keeps it from working, or NO_SERVICE */
 	uint32_t limited_by; /* the dependency because of which some requests fail, or NO_SERVICE */
 	enum handicap handicap;
@@ -44,7 +46,7 @@ struct shard_snapshot {
 	uint16_t voters_apart; /* they are up, but not on the reported side */
 };
 
-/* `why` is the result of state_explain_shard for a shard of the state. */
+/* `why` is the result of state_explain_closest_side() for a shard of the state. */
 struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why *why);
 /* Like snapshot_of(), but explains the shard itself. */
 struct shard_snapshot snapshot_of_shard(const struct state *s, uint32_t shard);

@@ -119,6 +119,11 @@ struct batch_planner {
 
 	struct state *before;           /* before the first batch */
 	struct unknown_check *unknowns; /* from `before`; NULL if no unknown is open */
+	struct state *later; /* after the batches of the last question that depends on them */
+	uint64_t later_hash; /* of its steps */
+	struct unknown_check *later_unknowns; /* from `later` */
+	struct table refusal_of;              /* index in `refusals`, by earlier steps and batch */
+	VEC(const struct unknown *) refusals; /* NULL for a batch that is allowed */
 
 	/* ---- results ---- */
 	struct table margin_of; /* index in `margins` by transition */
@@ -237,12 +242,33 @@ void find_batch_partition(struct batch_planner *p);
  */
 bool renumber_batches(struct batch_planner *p);
 
+/* ---- large_batches.c ---- */
+
+/*
+ * Returns [n], to be freed: why each place can't stay with those before it that do. Those without a
+ * loss have been simulated together. Returns NULL if they have to be added one by one.
+ */
+struct drain_loss *find_losses_in_large_batch(struct batch_planner *p, const uint32_t *places,
+                                              uint32_t n);
+
+/* ---- batch_unknowns.c ---- */
+
+/* Sets `unknowns`, once `before` is set. */
+void batch_unknowns_begin(struct batch_planner *p);
+void batch_unknowns_end(struct batch_planner *p);
+/* Adds an unknown to those that the result names, unless one has its ID. */
+void note_batch_unknown(struct batch_planner *p, const struct unknown *u);
+/*
+ * Notes the unknowns under which the step of `question` does harm after the steps of `settled`.
+ * Returns NULL if there are none. Otherwise, for a single place, returns the first of them.
+ */
+const struct unknown *find_unknown_against_batch(struct batch_planner *p,
+                                                 const struct state *settled);
+
 /* ---- batch_simulation.c ---- */
 
 /* Undoes all batches. */
 void return_to_start(struct batch_planner *p);
-/* Returns what unknown_check_new() does for the planner's question. */
-struct unknown_check *check_unknowns_from(const struct batch_planner *p, const struct state *start);
 /*
  * Returns the loss while these places are drained, or after they are back. `further` includes
  * further failures. The state doesn't change.

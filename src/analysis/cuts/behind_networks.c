@@ -30,13 +30,15 @@ static bool has_start_need(const struct service *sv)
 	return false;
 }
 
-void network_reach_begin(struct network_reach *r, struct analysis *a,
-                         const struct level_set *levels, uint32_t service)
+static void begin_reach_of_service(struct network_reach *r, struct analysis *a,
+                                   const struct level_set *levels, uint32_t service)
 {
+	const struct service *sv = &a->model->services[service];
 	CLEANUP(vec_release) service_list services = {0};
 	bool may_wait = false;
 
-	*r = (struct network_reach){.is_partitioned = a->start && state_partitioned(a->start)};
+	network_reach_release(r);
+	*r = (struct network_reach){sv, .is_partitioned = a->start && state_partitioned(a->start)};
 	if (!a->simulates_shared || must_simulate(a, service))
 		return;
 	list_needed(a, service, &services);
@@ -45,12 +47,32 @@ void network_reach_begin(struct network_reach *r, struct analysis *a,
 		may_wait |= a->start && has_start_need(&a->model->services[*v]);
 	}
 	r->applies = !may_wait && !r->is_partitioned;
+	if (!sv->vital_shards && !sv->unlisted_quorum) /* or else its other shards matter, too */
+		VEC_KEEP(v, &services, *v != service);
 	if (r->applies)
-		places_around_services(a, levels, &services, &r->around);
+		places_around_services(a, levels, &services, &r->common);
+}
+
+void network_reach_select(struct network_reach *r, struct analysis *a,
+                          const struct level_set *levels, uint32_t shard)
+{
+	const uint32_t service = placement_class_of(a, shard)->service;
+
+	if (r->of != &a->model->services[service])
+		begin_reach_of_service(r, a, levels, service);
+	if (!r->applies)
+		return;
+	vec_clear(&r->around);
+	VEC_EACH(p, &r->common)
+		vec_push(&r->around, *p);
+	ARRAY_EACH(at, shard_places(a->model, shard), shard_size(a->model, shard))
+		places_around(a, levels, *at, &r->around);
+	place_list_unique(&r->around);
 }
 
 void network_reach_release(struct network_reach *r)
 {
+	vec_free(&r->common);
 	vec_free(&r->around);
 }
 

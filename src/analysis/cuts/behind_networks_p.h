@@ -1,7 +1,7 @@
 /*
  * behind_networks - the further failures that can affect a service after that of a switch or a pair
  *
- * Only a real step shows what those do, so relevant_to_shard() lists every place. But a service is
+ * Only a real step shows what those do, so relevant_to_shard() lists every place. But a shard is
  * only affected where it or a dependency has replicas, or if further networks change which side of
  * the partition is larger, which decides who takes over where no votes do.
  */
@@ -10,16 +10,18 @@
 
 #include "analysis/analysis_p.h"
 
-/* What is constant for one service. */
+/* What is constant for one shard. Zeroed at first. */
 struct network_reach {
+	const struct service *of;
 	bool applies;        /* otherwise, every place can matter */
 	bool is_partitioned; /* before any failure of a trial */
 	bool sizes_decide;   /* which side of a partition is larger can change a result */
-	place_list around;   /* the places around its replicas and those of its dependencies */
+	place_list common;   /* the places that can affect all shards of its service */
+	place_list around;   /* these, and the places around its own replicas */
 };
 
-void network_reach_begin(struct network_reach *r, struct analysis *a,
-                         const struct level_set *levels, uint32_t service);
+void network_reach_select(struct network_reach *r, struct analysis *a,
+                          const struct level_set *levels, uint32_t shard);
 void network_reach_release(struct network_reach *r);
 /*
  * Adds the places of which one has to fail, among at most `more` further failures, to change the

@@ -17,6 +17,7 @@
 #include "analysis/analysis_p.h"
 #include "analysis/cuts/behind_networks_p.h"
 #include "analysis/cuts/chain_verdicts_p.h"
+#include "analysis/cuts/shard_verdicts_p.h"
 #include "analysis/survive/needs.h"
 #include "analysis/symmetry_p.h"
 #include "base/bisect.h"
@@ -36,6 +37,7 @@
 typedef VEC(struct cut_set) set_list; /* members in ascending order */
 
 #define MAX_FAMILY_SETS ((size_t)8 << 20) /* sets in all families, about 400 MB */
+#define MAX_FOUND ((size_t)1 << 20)       /* sets for a shard */
 
 /* Minimal cut sets: none of them contains another. */
 struct cut_family {
@@ -77,11 +79,13 @@ struct cut_finder {
 	bool *simple; /* [service] see is_simple(); NULL: no family was needed yet */
 	/* [service] sets that stop a dependency; NULL: unknown, or not simple */
 	struct cut_family **of_needed;
+	struct cut_family **of_any_shard; /* the same for those who need all of its shards */
 	VEC(struct cut_family *) families;
 	size_t total_sets; /* sets in all families */
 
 	struct cut_family **spreading; /* [service] see spreading_sets(); NULL: not known yet */
-	bool finds_outages; /* instead of the target, outcome_serves_nothing() breaks a shard */
+	struct network_reach reach;
+	struct shard_verdicts verdicts;
 	struct symmetry symmetry;
 	struct chain_verdicts chain;
 };
@@ -165,6 +169,25 @@ static struct cut_family *unite_families(struct cut_finder *f, struct cut_family
 	return both;
 }
 
+static int smallest_first(const void *a, const void *b)
+{
+	return ORDER(((const struct cut_set *)a)->size, ((const struct cut_set *)b)->size);
+}
+
+static void add_minimal_sets(struct cut_family *family, set_list *sets)
+{
+	vec_sort(sets, smallest_first);
+	VEC_EACH(set, sets)
+		if (set->size <= family->complete && !has_subset_of(family, set))
+			add_cut_set(&family->sets, &family->index, set);
+}
+
+/* Returns the sets that stop what a service needs, or NULL if they aren't known. */
+static struct cut_family *family_of_need(const struct cut_finder *f, const struct need *need)
+{
+	return need->all ? f->of_any_shard[need->service] : f->of_needed[need->service];
+}
+
 /* Returns the sets that stop a shard of a simple service. */
 static struct cut_family *family_of_shard(struct cut_finder *f, uint32_t shard)
 {
@@ -173,7 +196,7 @@ static struct cut_family *family_of_shard(struct cut_finder *f, uint32_t shard)
 	CLEANUP(vec_release) set_list own = {0};
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds) {
-		struct cut_family *needed = f->of_needed[need->service];
+		struct cut_family *needed = family_of_need(f, need);
 
 		/* failures start and add nothing, so these dependencies don't matter */
 		if (need->mode == NEED_START || need->mode == NEED_NO_NEW_MEMBERS)
@@ -188,12 +211,33 @@ static struct cut_family *family_of_shard(struct cut_finder *f, uint32_t shard)
 	return unite_families(f, family ? family : new_family(f, f->max), &own, complete);
 }
 
+/* The same for any of its shards. Returns NULL if that takes a search, or too much memory. */
+static struct cut_family *family_of_any_shard(struct cut_finder *f, const struct service *sv)
+{
+	CLEANUP(vec_release) set_list sets = {0};
+	uint32_t complete = f->max;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		if (sv->vital_shards || !holds_at_start(f->a, shard, f->target) || sets.len > MAX_FOUND ||
+		    work_spend(f->a->work_limit, 8))
+			return NULL;
+		const uint32_t size = add_shard_cuts(f, shard, true, &sets).complete;
+
+		complete = MIN(complete, size);
+	}
+	struct cut_family *own = new_family(f, complete);
+
+	add_minimal_sets(own, &sets);
+	f->total_sets += own->sets.len;
+	return unite_families(f, family_of_shard(f, sv->first_shard), &own->sets, complete);
+}
+
 /* ---- simple services ---- */
 
 /*
  * Returns whether a service stops exactly when its own replicas or one of its dependencies stop.
  * That isn't so if more failures can recover something, or if the effect of a dependency depends on
- * the leader. It is also not so if a dependency has several shards.
+ * the leader. It is also not so if any of several shards of a dependency is enough.
  */
 static bool is_simple(const struct cut_finder *f, uint32_t service)
 {
@@ -201,7 +245,7 @@ static bool is_simple(const struct cut_finder *f, uint32_t service)
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
 		if (need->mode != NEED_START && need->mode != NEED_NO_NEW_MEMBERS &&
-		    (need->mode == NEED_FREEZE || !f->of_needed[need->service] ||
+		    (need->mode == NEED_FREEZE || !family_of_need(f, need) ||
 		     analysis_target_needed(need, f->target) != f->target))
 			return false;
 	return !service_may_recover(f->a, service) && !needs_are_limited(f->a, service);
@@ -215,6 +259,7 @@ static void combine_families(struct cut_finder *f)
 
 	f->simple = xcalloc(a->model->nservices + 1, sizeof(*f->simple));
 	f->of_needed = xcalloc(a->model->nservices + 1, sizeof(struct cut_family *));
+	f->of_any_shard = xcalloc(a->model->nservices + 1, sizeof(struct cut_family *));
 	if (f->target != TARGET_DATA && !a->partitioned && !a->simulates_shared &&
 	    !a->any_must_simulate)
 		list_needed(a, NO_SERVICE, &order);
@@ -224,7 +269,9 @@ static void combine_families(struct cut_finder *f)
 
 		f->simple[service] = is_simple(f, service);
 		if (f->simple[service] && sv->nshards == 1 && holds_at_start(a, sv->first_shard, f->target))
-			f->of_needed[service] = family_of_shard(f, sv->first_shard);
+			f->of_any_shard[service] = f->of_needed[service] = family_of_shard(f, sv->first_shard);
+		else if (f->simple[service] && sv->nshards > 1 && is_needed_whole(a, service))
+			f->of_any_shard[service] = family_of_any_shard(f, sv);
 	}
 }
 
@@ -267,7 +314,6 @@ static bool add_family_of(struct cut_finder *f, uint32_t shard, uint32_t *ret_co
 /* evaluated replicas, and listed and tried domains; takes some seconds */
 #define MAX_WORK_A_SHARD ((uint64_t)1 << 25)
 #define MAX_WORK_IN_ALL ((uint64_t)1 << 31)
-#define MAX_FOUND ((size_t)1 << 20) /* sets for a shard */
 #define MANY_REPLICAS 6 /* above this, a search for the tolerated losses saves time */
 
 struct cut_search {
@@ -280,7 +326,6 @@ struct cut_search {
 	uint64_t most_taken; /* upper limit for the replicas that the current set takes down */
 	uint32_t most_covered;
 	struct failure_trial trial;
-	struct network_reach reach;
 	place_list excluded;
 	set_list *found;
 	struct table index; /* of `found`, by members in ascending order */
@@ -307,22 +352,24 @@ static bool contains_known_set(const struct cut_search *h, const place_id *part,
 	return false;
 }
 
-static bool is_broken(struct cut_search *h)
+static bool is_broken(struct cut_search *h, const struct cut_set *set)
 {
-	uint32_t service = model_service_of(h->f->a->model, h->shard);
+	const uint32_t service = placement_class_of(h->f->a, h->shard)->service;
+
+	if (trial_must_simulate(&h->trial, service))
+		return verdicts_simulate(&h->f->verdicts, h->shard, set->domains, set->size,
+		                         &h->trial.evaluated);
 	uint8_t dependency_limits = h->ignore_needs ? 0 : trial_dependency_limits(&h->trial, service);
 	struct outcome o = trial_outcome(&h->trial, h->shard, dependency_limits);
 
-	if (h->f->finds_outages)
-		return outcome_serves_nothing(&o);
-	return !target_holds(h->f->target, &o);
+	return verdicts_is_broken_outcome(&h->f->verdicts, &o);
 }
 
 /* `set` has the failed places of the trial. */
 static bool is_cut(struct cut_search *h, const struct cut_set *set)
 {
 	if (!h->uses_symmetry)
-		return is_broken(h);
+		return is_broken(h, set);
 	const uint64_t key = symmetry_key(&h->f->symmetry, set->domains, set->size);
 	const uint32_t at = table_first(&h->verdicts, key);
 
@@ -330,7 +377,7 @@ static bool is_cut(struct cut_search *h, const struct cut_set *set)
 		return table_value(&h->verdicts, at);
 	const bool breaks = h->uses_chain ?
 	                        chain_is_broken(&h->f->chain, &h->trial, h->shard, h->f->target) :
-	                        is_broken(h);
+	                        is_broken(h, set);
 
 	table_add(&h->verdicts, key, breaks);
 	return breaks;
@@ -381,13 +428,13 @@ static void list_relevant_places(struct cut_search *h, place_list *ret)
 {
 	const uint32_t service = model_service_of(h->f->a->model, h->shard);
 
-	if (h->reach.applies && trial_must_simulate(&h->trial, service)) {
-		relevant_behind_networks(&h->reach, &h->trial, h->size - (uint32_t)h->trial.failed.len,
+	if (h->f->reach.applies && trial_must_simulate(&h->trial, service)) {
+		relevant_behind_networks(&h->f->reach, &h->trial, h->size - (uint32_t)h->trial.failed.len,
 		                         ret);
 		return;
 	}
 	relevant_to_shard(&h->trial, h->shard, ret);
-	relevant_to_partition(&h->reach, &h->trial, ret);
+	relevant_to_partition(&h->f->reach, &h->trial, ret);
 	if (!h->ignore_needs)
 		relevant_to_needs(&h->trial, service, ret);
 }
@@ -468,9 +515,7 @@ static void prepare_simulation(struct cut_search *h)
 	struct analysis *a = h->f->a;
 	const uint32_t service = model_service_of(a->model, h->shard);
 
-	network_reach_begin(&h->reach, a, &h->f->levels, service);
-	if (h->reach.applies)
-		trial_follow(&h->trial, service);
+	network_reach_select(&h->f->reach, a, &h->f->levels, h->shard);
 	h->uses_symmetry = must_simulate(a, service);
 	if (!h->uses_symmetry)
 		return;
@@ -478,8 +523,9 @@ static void prepare_simulation(struct cut_search *h)
 		symmetry_release(&h->f->symmetry);
 		symmetry_begin(&h->f->symmetry, a, service, ANY_LEVEL);
 	}
-	h->uses_chain = !h->f->finds_outages && chain_select(&h->f->chain, a, service);
-	trial_follow(&h->trial, h->uses_chain ? h->f->chain.top : service);
+	h->uses_chain = !h->f->verdicts.finds_outages && chain_select(&h->f->chain, a, service);
+	if (h->uses_chain)
+		trial_follow(&h->trial, h->f->chain.top);
 }
 
 static void search_cut_sets(struct cut_finder *f, uint32_t shard, bool ignore_needs,
@@ -495,7 +541,7 @@ static void search_cut_sets(struct cut_finder *f, uint32_t shard, bool ignore_ne
 	ret->known = true;
 	ret->shard = shard;
 	ret->complete = f->max;
-	ret->broken_at_start = !f->finds_outages && !holds_at_start(f->a, shard, f->target);
+	ret->broken_at_start = !f->verdicts.finds_outages && !holds_at_start(f->a, shard, f->target);
 	if (!ret->broken_at_start && shard_size(f->a->model, shard) > MANY_REPLICAS)
 		find_tolerated_losses(&h);
 	if (!ret->broken_at_start)
@@ -513,7 +559,6 @@ static void search_cut_sets(struct cut_finder *f, uint32_t shard, bool ignore_ne
 	f->work += h.work + h.trial.evaluated;
 	vec_free(&h.excluded);
 	failure_trial_release(&h.trial);
-	network_reach_release(&h.reach);
 	table_release(&h.index);
 	table_release(&h.verdicts);
 }
@@ -675,6 +720,7 @@ struct cut_finder *cut_finder_new(struct analysis *a, enum target target,
 	f->target = target;
 	f->levels = *levels;
 	f->max = max;
+	f->verdicts = (struct shard_verdicts){.a = a, .target = target};
 	f->of_class = xcalloc(analysis_class_count(a) + 1, sizeof(*f->of_class));
 	f->spreading = xcalloc(a->model->nservices + 1, sizeof(struct cut_family *));
 	uint32_t n = a->model->ndomains + a->model->nshared;
@@ -697,10 +743,12 @@ void cut_finder_free(struct cut_finder *f)
 	free_families_from(f, 0);
 	symmetry_release(&f->symmetry);
 	chain_release(&f->chain);
+	network_reach_release(&f->reach);
+	verdicts_release(&f->verdicts);
 	ARRAY_EACH(pattern, f->of_class, analysis_class_count(f->a))
 		free_all(pattern->first.sets.at, pattern->members.at, pattern->counts.at);
-	free_all(f->families.at, f->simple, f->of_needed, f->of_class, f->rank, f->replicas_covered,
-	         f->sets.at, f->counts.at, f->spreading, f);
+	free_all(f->families.at, f->simple, f->of_needed, f->of_any_shard, f->of_class, f->rank,
+	         f->replicas_covered, f->sets.at, f->counts.at, f->spreading, f);
 }
 
 static struct class_cuts add_shard_cuts(struct cut_finder *f, uint32_t shard, bool ignore_needs,
@@ -751,19 +799,6 @@ static bool breaks_with_others(const struct cut_finder *f, uint32_t shard)
 	return sv->vital_shards && sv->nshards > 1;
 }
 
-static int smallest_first(const void *a, const void *b)
-{
-	return ORDER(((const struct cut_set *)a)->size, ((const struct cut_set *)b)->size);
-}
-
-static void add_minimal_sets(struct cut_family *family, set_list *sets)
-{
-	vec_sort(sets, smallest_first);
-	VEC_EACH(set, sets)
-		if (set->size <= family->complete && !has_subset_of(family, set))
-			add_cut_set(&family->sets, &family->index, set);
-}
-
 /* Returns the sets that make any shard of a service lose data, or that stop all of them. */
 static const struct cut_family *spreading_sets(struct cut_finder *f, uint32_t service)
 {
@@ -776,7 +811,7 @@ static const struct cut_family *spreading_sets(struct cut_finder *f, uint32_t se
 	struct cut_family *family = new_family(f, f->max);
 	struct cut_finder *finder = cut_finder_new(f->a, f->target, &f->levels, f->max);
 
-	finder->finds_outages = f->target != TARGET_DATA;
+	finder->verdicts.finds_outages = f->target != TARGET_DATA;
 	for (uint32_t i = 0; i < MIN(nshards, sv->nshards); i++) {
 		const uint32_t size = add_shard_cuts(finder, sv->first_shard + i, false, &sets).complete;
 

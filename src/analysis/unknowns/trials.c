@@ -22,7 +22,7 @@ static enum round_kind round_kind_of(const struct unknown *u)
 
 /*
  * Lists the nth unknown of each service. With `only_values`, only other values are counted, from 1,
- * and all others are listed beside them. Returns whether any service has an nth one.
+ * and all others, such as orders, are listed beside them. Returns whether any has an nth one.
  */
 static bool choose_nth(const unknown_list *all, uint32_t nth, bool only_values, unknown_list *ret)
 {
@@ -30,7 +30,8 @@ static bool choose_nth(const unknown_list *all, uint32_t nth, bool only_values, 
 	bool has_nth = false;
 
 	VEC_EACH(u, all) {
-		const bool is_counted = !only_values || round_kind_of(*u) == ROUND_VALUES;
+		const bool is_counted = !only_values ||
+		                        (round_kind_of(*u) == ROUND_VALUES && !unknown_value(*u)->norder);
 
 		if (u > all->at && u[-1]->service != (*u)->service)
 			n = 0;
@@ -58,6 +59,35 @@ static void add_numbered_rounds(round_list *rounds, const unknown_list *all, boo
 	}
 }
 
+/* Lists all unknowns, but only the nth order of each service. Returns whether any has an nth. */
+static bool choose_nth_order(const unknown_list *all, uint32_t nth, unknown_list *ret)
+{
+	uint32_t n = 0;
+	bool has_nth = false;
+
+	vec_clear(ret);
+	VEC_EACH(u, all) {
+		const bool is_order = unknown_value(*u)->norder;
+
+		if (u > all->at && u[-1]->service != (*u)->service)
+			n = 0;
+		n += is_order;
+		has_nth |= is_order && n == nth;
+		if (!is_order || n == nth)
+			vec_push(ret, *u);
+	}
+	return has_nth;
+}
+
+/* Adds a round for each other value with each order of the members, as both can differ. */
+static void add_rounds_together(round_list *rounds, const unknown_list *all, enum strength strength)
+{
+	CLEANUP(vec_release) unknown_list with_order = {0};
+
+	for (uint32_t nth = 0; choose_nth_order(all, nth, &with_order) || !nth; nth++)
+		add_numbered_rounds(rounds, &with_order, true, strength);
+}
+
 static void add_rounds_by_id(round_list *rounds, const unknown_list *all, enum strength strength)
 {
 	CLEANUP(vec_release) unknown_list ids = {0}, same_id = {0};
@@ -65,7 +95,7 @@ static void add_rounds_by_id(round_list *rounds, const unknown_list *all, enum s
 	unknowns_list_first_of_each_id(all, &ids);
 	VEC_EACH(first, &ids) {
 		unknowns_list_with_id(all, (*first)->id, &same_id);
-		add_numbered_rounds(rounds, &same_id, true, strength);
+		add_rounds_together(rounds, &same_id, strength);
 	}
 }
 
@@ -90,8 +120,10 @@ void rounds_add(round_list *rounds, const unknown_list *all, enum grouping group
 		add_rounds_by_id(rounds, all, strength);
 	else if (grouping == GROUP_BY_KIND)
 		add_rounds_by_kind(rounds, all, strength);
+	else if (grouping == GROUP_TOGETHER)
+		add_rounds_together(rounds, all, strength);
 	else
-		add_numbered_rounds(rounds, all, grouping == GROUP_TOGETHER, strength);
+		add_numbered_rounds(rounds, all, false, strength);
 }
 
 void rounds_add_other_side(round_list *rounds, const unknown_list *all)
@@ -243,6 +275,7 @@ static void replay_start(struct round *r, struct trial_start from, const struct 
 		read_states(r, next, up, &kills);
 	for (size_t i = 0; i < nfound; i++)
 		replay_as_found(r, state_step_at(from.state, i), up);
+	r->nadded = kills.len > 0;
 	if (kills.len)
 		state_step(r->state, &(struct step){kills.at, (uint32_t)kills.len}, NULL);
 	for (size_t i = nfound; i < from.nsteps; i++)
@@ -280,6 +313,14 @@ void round_begin(struct round *r, struct trial_start from, const struct aim *aim
 		next = round_read_step(r, aim->state, aim->step, &actions);
 	if (from.state)
 		replay_start(r, from, &next);
+}
+
+void round_restart(struct round *r, struct trial_start from, size_t ncommon)
+{
+	while (state_position(r->state) > ncommon + r->nadded)
+		state_undo(r->state);
+	for (size_t i = ncommon; i < from.nsteps; i++)
+		round_take_step(r, from.state, state_step_at(from.state, i));
 }
 
 void round_end(struct round *r)

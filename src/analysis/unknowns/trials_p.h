@@ -52,6 +52,7 @@ struct round {
 	const struct model *stated;
 	struct model *model; /* NULL if the unknowns change only steps */
 	struct state *state;
+	size_t nadded; /* steps at its beginning that the stated state doesn't have */
 	/* for each unknown: the quorum that its machines of unknown location form, or NO_SHARD */
 	VEC(uint32_t) quorums;
 };
@@ -101,6 +102,11 @@ struct aim {
  * replica if the model changes. `aim` can be NULL.
  */
 void round_begin(struct round *r, struct trial_start from, const struct aim *aim);
+/*
+ * Moves a round that has begun without an aim to another start, with the same places down. The
+ * first `ncommon` steps of the two are the same, and include those of 'as-found'.
+ */
+void round_restart(struct round *r, struct trial_start from, size_t ncommon);
 /* Frees the model and the state, if the round has begun. It can begin again. */
 void round_end(struct round *r);
 /* Ends a round, and frees its list. */

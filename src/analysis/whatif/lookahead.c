@@ -26,6 +26,19 @@ struct forecast_total lookahead_total(struct state *s, const place_id *failed, u
 	return delta.harm;
 }
 
+uint32_t lookahead_service_harm(struct state *s, place_id failed)
+{
+	const struct model *m = engine_model(state_engine(s));
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(s);
+	CLEANUP(free_pointer) struct step_delta *deltas = xcalloc(m->nservices + 1ul, sizeof(*deltas));
+	uint32_t n = 0;
+
+	state_last_service_deltas(sweep_fail(&sweep, &failed, 1), deltas);
+	ARRAY_EACH(delta, deltas, model_count_own_services(m))
+		n += (delta->harm.count[IMPACT_STOP] > 0) + (delta->harm.count[IMPACT_UNSAFE] > 0);
+	return n;
+}
+
 struct outcome lookahead_outcome(struct state *s, uint32_t shard, const place_id *failed,
                                  uint32_t n)
 {
@@ -78,7 +91,7 @@ bool lookahead_broken_shard(struct state *s, const struct suspected_cut *cut,
 
 	if (broken == NO_SHARD)
 		return false;
-	*ret_why = state_explain_shard(then, broken);
+	*ret_why = state_explain_closest_side(then, broken);
 	*ret_snapshot = snapshot_of(then, ret_why);
 	return true;
 }

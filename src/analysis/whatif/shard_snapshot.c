@@ -19,7 +19,7 @@ static bool decides_about_replica(const struct model *m, uint32_t part_shard, ui
 /* Counts the domains inside of a replica: "2 AZs, needs 2". */
 static struct quorum_count count_inside(const struct state *s, uint32_t part_shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, part_shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_closest_side(s, part_shard);
 	struct quorum_count count = quorum_count_of(s, &why);
 
 	count.unit = UNIT_FRAGMENTS;
@@ -111,6 +111,60 @@ static uint16_t count_voters_apart(const struct shard_why *w)
 	return n;
 }
 
+/* Returns whether `q` counts the voters with data that are up, although a witness is up, too. */
+static bool omits_witnesses(const struct shard_why *w, const struct quorum_count *q)
+{
+	uint32_t with_data = 0, without = 0;
+
+	ARRAY_EACH(r, w->replicas, w->nreplicas) {
+		if (!r->live || r->role >= ROLES || !role_info[r->role].votes)
+			continue;
+		with_data += role_info[r->role].holds_data;
+		without += !role_info[r->role].holds_data;
+	}
+	return q->unit == UNIT_VOTES && without && q->up == with_data;
+}
+
+/* Returns the votes that clients need in their own domain, if that is what `q` counts, or 0. */
+static uint32_t find_local_need(const struct shard_why *w, const struct quorum_count *q)
+{
+	const struct verdict_why *quorum = q->for_reads ? &w->read : &w->write;
+	uint32_t need = 0;
+
+	if (q->unit != UNIT_IN_EACH && q->unit != UNIT_DOMAINS)
+		return 0;
+	ARRAY_EACH(t, quorum->tallies, quorum->ntallies) {
+		if (t->term->scope == SCOPE_WHOLE || t->term->level != q->level)
+			continue;
+		if (t->term->scope != SCOPE_LOCAL)
+			return 0;
+		need = MAX(need, t->scarce_need);
+	}
+	return need;
+}
+
+/*
+ * Replaces a count for each site with that of the fallback mode, if the shard would switch to it
+ * rather than stop.
+ */
+static void count_for_fallback(struct quorum_count *q, const struct shard_why *w)
+{
+	const struct semantics *sem = shard_semantics(w->model, w->shard);
+	const struct expr *write = &sem->fallback.write;
+	struct quorum_count whole = {.unit = UNIT_VOTES, .margin = q->margin, .standbys = q->standbys};
+
+	if (q->unit != UNIT_IN_EACH || !sem->has_fallback || w->need_freezes ||
+	    q->margin != QUORUM_SPARE || write->nterms != 1 || write->terms->scope != SCOPE_WHOLE ||
+	    write->terms->count != COUNT_NUMBER || shard_copies(w->model, w->shard) < w->nreplicas)
+		return;
+	whole.needed = write->terms->number;
+	ARRAY_EACH(r, w->replicas, w->nreplicas) {
+		whole.of += r->role < ROLES && role_info[r->role].votes;
+		whole.up += r->role < ROLES && role_info[r->role].votes && r->live;
+	}
+	*q = whole;
+}
+
 struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why *why)
 {
 	const struct outcome *o = &why->outcome;
@@ -128,6 +182,9 @@ struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why 
 	};
 
 	now.flags |= missing_data_part_flag(now.missing);
+	count_for_fallback(&now.quorum, why);
+	now.local_need = find_local_need(why, &now.quorum);
+	now.omits_witnesses = omits_witnesses(why, &now.quorum);
 	now.limited_by = find_limiting_service(why);
 	now.waits_for = find_awaited_service(why, &now.quorum);
 	if (now.waits_for != NO_SERVICE)
@@ -142,7 +199,7 @@ struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why 
 
 struct shard_snapshot snapshot_of_shard(const struct state *s, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_closest_side(s, shard);
 
 	return snapshot_of(s, &why);
 }
@@ -167,7 +224,15 @@ uint64_t snapshot_key(const struct state *s, const struct service *sv, uint32_t 
 
 /* ---- replicas ---- */
 
-/* An elected leader steps down without its quorum. */
+static bool has_votes_to_lead(const struct shard_why *w)
+{
+	ARRAY_EACH(t, w->write.tallies, w->write.ntallies)
+		if (!t->holds)
+			return false;
+	return !w->manager_votes || w->manager_votes_up > w->manager_votes / 2;
+}
+
+/* An elected leader steps down without its votes, but not if only acknowledgments are missing. */
 static bool is_leader(const struct shard_why *w, const struct shard_snapshot *now, uint32_t i)
 {
 	const struct semantics *sem = shard_semantics(w->model, w->shard);
@@ -179,7 +244,7 @@ static bool is_leader(const struct shard_why *w, const struct shard_snapshot *no
 			return true;
 	return w->outcome.leader == i &&
 	       (now->quorum.margin != QUORUM_LOST || now->quorum.for_reads ||
-	        !semantics_elect_leader(sem));
+	        !semantics_elect_leader(sem) || (has_votes_to_lead(w) && !w->nobody_leads));
 }
 
 static enum replica_state state_of_serving(const struct shard_why *w,
@@ -241,6 +306,8 @@ uint64_t snapshot_hash(const struct shard_snapshot *now)
 		q->level,
 		q->for_reads,
 		q->omits_nonvoters,
+		now->local_need,
+		now->omits_witnesses,
 		now->waits_for,
 		now->limited_by,
 		now->handicap,

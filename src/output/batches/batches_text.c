@@ -194,7 +194,7 @@ static const char *why_harmed(struct document *doc, struct engine *e,
                               const struct drain_loss *loss)
 {
 	const uint32_t service = service_owner(doc->model, model_service_of(doc->model, loss->shard));
-	const shard_flags flags = shard_flags_of(evaluate_outcome(e, loss->transition));
+	const shard_flags flags = shard_flags_of(evaluate_outcome(e, loss->transition)) | loss->missing;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (loss->when == LOST_TO_FAILURES)

@@ -1,12 +1,13 @@
 /*
- * state_report - asks about the current state as `whatif` does; for many shards, in a child
- * process.
+ * state_report - asks about the current state as `whatif` does; for many shards or unknowns, in
+ * a child process.
  */
 #include "ui/core/core_p.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/unknowns/unknown_lists.h"
 #include "model/lesson.h"
 #include "model/unknowns.h"
 #include "output/words/damage_words.h"
@@ -156,6 +157,18 @@ static int write_report(void *ui, FILE *out)
 
 /* ---- following the state ---- */
 
+enum { TRIED_SERVICES_IN_FRAME = 200, SHARDS_LIKE_A_SERVICE = 25 };
+
+/* Each ID of an open unknown can take several copies of the model, with all steps so far. */
+static bool has_slow_unknowns(const struct model *m)
+{
+	CLEANUP(vec_release) unknown_list open = {0}, ids = {0};
+
+	unknowns_list_open(m, &open);
+	unknowns_list_first_of_each_id(&open, &ids);
+	return ids.len * (m->nservices + m->nshards / SHARDS_LIKE_A_SERVICE) > TRIED_SERVICES_IN_FRAME;
+}
+
 static void take_totals(struct ui *ui)
 {
 	struct state_report *r = &ui->report;
@@ -193,9 +206,10 @@ void state_report_update(struct ui *ui)
 	state_report_release(ui);
 	ui->report = (struct state_report){
 		.version = state_version(ui->state) + 1,
+		.is_slow = is_too_large_for_frame(ui) || has_slow_unknowns(ui->m),
 		.uncertain = xcalloc(ui->m->nservices + 1ul, sizeof(bool)),
 		.flags = xcalloc(ui->m->nservices + 1ul, sizeof(shard_flags))};
-	if (is_too_large_for_frame(ui)) {
+	if (ui->report.is_slow) {
 		take_totals(ui);
 		return;
 	}
@@ -294,7 +308,7 @@ bool is_shard_in_doubt(const struct ui *ui, uint32_t shard)
 
 bool awaits_doubts(const struct ui *ui)
 {
-	if (ui->report.is_complete || !state_position(ui->state))
+	if (ui->report.is_complete)
 		return false;
 	ARRAY_EACH(unknown, ui->m->unknowns, ui->m->nunknowns)
 		if (unknown_is_open(unknown))
@@ -302,7 +316,14 @@ bool awaits_doubts(const struct ui *ui)
 	return false;
 }
 
+bool state_report_is_pending(const struct ui *ui)
+{
+	return awaits_doubts(ui) && !health_is_failing(ui->report.worst);
+}
+
 const char *state_report_badge(const struct ui *ui)
 {
+	if (state_report_is_pending(ui))
+		return glyph(ui->ascii, GLYPH_PENDING);
 	return state_report_is_open(ui) ? "UNKNOWN" : health_terms[ui->report.worst].badge;
 }

@@ -9,14 +9,15 @@
 #include "ui/core/background_query_p.h"
 #include "ui/core/packed_losses_p.h"
 
-/* The rows that the lists of a report take in a pane. Every layout asks for them. */
+/* The rows that the lists of a report take below the grid, which asks for them in each frame. */
 struct report_rows {
 	int width; /* of that pane; 0 until they are measured */
 	bool is_of_complete;
-	int vital, vital_with_causes, with_all_causes;
+	int vital;
 };
 
 struct state_report {
+	bool is_slow;      /* a child process completes it, and computes the forecasts */
 	uint64_t version;  /* state_version() that the report is for, plus 1 */
 	bool is_complete;  /* until then, only what the totals of the state show is known */
 	bool is_uncertain; /* something unknown decides the result */
@@ -38,7 +39,7 @@ struct state_report {
 };
 
 /*
- * Starts a new report if the state has changed. With many shards, state_report_work() has to
+ * Starts a new report if the state has changed. If that is slow, state_report_work() has to
  * complete it in a child process.
  */
 void state_report_update(struct ui *ui);
@@ -50,7 +51,9 @@ bool state_report_work(struct ui *ui, uint32_t budget);
 void state_report_release(struct ui *ui);
 /* Returns is_result_open() for the present. */
 bool state_report_is_open(const struct ui *ui);
-/* Returns the word for the state of everything: "OUTAGE". */
+/* Returns whether nothing fails as stated, but the unknowns are still being tried. */
+bool state_report_is_pending(const struct ui *ui);
+/* Returns the word for the state of everything: "OUTAGE", or `…` while it is pending. */
 const char *state_report_badge(const struct ui *ui);
 
 /* Returns whether a shard may be worse off than its outcome. It is never called healthy or safe. */

@@ -459,6 +459,110 @@ static void racks_with_switches__have_the_cut_sets_of_brute_force(void **state)
 	}
 }
 
+/* So many shards that some failures are simulated for each alone, and then for all at once. */
+static void add_shards_behind_switches(struct strbuf *yaml, struct rng *r)
+{
+	static const char *const systems[] = {"kafka, min.insync.replicas: 2",
+	                                      "kafka",
+	                                      "raft",
+	                                      "raft, shard_outage: all",
+	                                      "stateless",
+	                                      "galera",
+	                                      "primary-standby, failover: auto, fencing: quorum"};
+	static const char *const needs[] = {"", "v0: pass", "v0: freeze", "v0: {in: rack}"};
+
+	add_racks_with_switches(yaml, r);
+	sb_addf(yaml, "  many:\n    {system: %s, ", systems[rng_below(r, COUNT_OF(systems))]);
+	sb_addf(yaml, "needs: {%s}, shards: {", needs[rng_below(r, COUNT_OF(needs))]);
+	for (uint32_t i = 0, n = 40 + rng_below(r, 160); i < n; i++) {
+		const uint32_t first = rng_below(r, 3), nodes = rng_below(r, 8);
+
+		sb_addf(yaml, "p%u: [n%u-%u, n%u-%u", i, first, nodes & 1, (first + 1) % 3, nodes >> 1 & 1);
+		sb_addf(yaml, rng_percent(r, 80) ? ", n%u-%u], " : "], ", (first + 2) % 3, nodes >> 2);
+	}
+	sb_add(yaml, "}}\n");
+}
+
+static void many_shards_behind_switches__have_the_cut_sets_of_brute_force(void **state)
+{
+	const uint64_t seed = first_seed(52000);
+
+	(void)state;
+	for (uint32_t i = 0, models = random_cases(40); i < models; i++) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct rng r = rng_seeded(seed + i);
+		struct analysed f;
+		struct brute b = {.f = &f, .max = 2, .target = (enum target)rng_below(&r, TARGETS)};
+		struct cut_sets unused;
+
+		add_shards_behind_switches(&yaml, &r);
+		analysed_healthy(&f, sb_text(&yaml));
+		b.levels = every_level(f.model);
+		struct cut_finder *finder = cut_finder_new(f.analysis, b.target, &b.levels, b.max);
+
+		for (b.shard = 0; b.shard < f.model->nshards; b.shard++)
+			if (b.shard < 6 || rng_percent(&r, 5))
+				compare_shard(&b, finder, seed + i);
+			else
+				cut_finder_shard(finder, b.shard, &unused);
+		cut_finder_free(finder);
+		analysed_end(&f);
+	}
+}
+
+/* With `freeze`, or with standbys, the app needs its own search. Otherwise, sets are combined. */
+static void add_app_on_all_shards(struct strbuf *yaml, struct rng *r)
+{
+	static const char *const stores[] = {
+		"system: raft", "system: raft, needs: [ctl]", "system: kafka, needs: {ctl: freeze}",
+		"system: primary-standby, failover: auto", "system: raft, shard_outage: all"};
+	static const char *const modes[] = {"pass", "pass", "down", "read-only"};
+	const uint32_t stride = 1 + rng_below(r, 4);
+
+	sb_add(yaml, "faultline: 1\nlevels: [rack, node]\n"
+	             "topology: {a: [n(0..3)], b: [n(4..7)], c: [n(8..11)]}\n"
+	             "shared: {feed: {members: [n1, n6]}}\nservices:\n"
+	             "  ctl: {system: raft, replicas: [n0, n4, n8]}\n");
+	sb_addf(yaml, "  kv: {%s, shards: {", stores[rng_below(r, COUNT_OF(stores))]);
+	for (uint32_t i = 0, n = 64 + rng_below(r, 30); i < n; i++) {
+		const uint32_t first = rng_below(r, 12);
+		const uint32_t last = first + 2 * stride + (rng_percent(r, 3) ? 1 : 0);
+
+		sb_addf(yaml, "p%u: [n%u, n%u, n%u], ", i, first, (first + stride) % 12, last % 12);
+	}
+	sb_addf(
+		yaml,
+		"}}\n  app: {system: stateless, replicas: [n2, n7], needs: {kv: {mode: %s, of: all}}}\n",
+		modes[rng_below(r, COUNT_OF(modes))]);
+}
+
+static void an_app_on_all_of_many_shards__has_the_cut_sets_of_brute_force(void **state)
+{
+	static const char *const starts[] = {"kill n5", "drain n9", "kill n2 n3"};
+	const uint64_t seed = first_seed(57000);
+
+	(void)state;
+	for (uint32_t i = 0, models = random_cases(100); i < models; i++) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct rng r = rng_seeded(seed + i);
+		struct analysed f;
+		struct brute b = {.f = &f, .max = 2, .target = (enum target)rng_below(&r, TARGET_DATA)};
+
+		add_app_on_all_shards(&yaml, &r);
+		if (rng_percent(&r, 30))
+			analysed_after(&f, sb_text(&yaml), starts[rng_below(&r, COUNT_OF(starts))]);
+		else
+			analysed_healthy(&f, sb_text(&yaml));
+		b.levels = every_level(f.model);
+		b.shard = f.model->services[2].first_shard;
+		struct cut_finder *finder = cut_finder_new(f.analysis, b.target, &b.levels, b.max);
+
+		compare_shard(&b, finder, seed + i);
+		cut_finder_free(finder);
+		analysed_end(&f);
+	}
+}
+
 #define PRIMARY_AND_STANDBY \
 	"services: {db: {system: primary-standby, failover: auto, fencing: quorum, replicas: [n0, n1]}}\n"
 
@@ -785,6 +889,8 @@ int main(void)
 		cmocka_unit_test(local_dependencies__have_the_tolerance_of_all_sets),
 		cmocka_unit_test(machines_that_are_alike__are_simulated_once),
 		cmocka_unit_test(racks_with_switches__have_the_cut_sets_of_brute_force),
+		cmocka_unit_test(an_app_on_all_of_many_shards__has_the_cut_sets_of_brute_force),
+		cmocka_unit_test(many_shards_behind_switches__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(networks_without_replicas__count_if_they_decide_the_larger_side),
 		cmocka_unit_test(quorums_that_two_sides_can_have__depend_on_other_networks),
 		cmocka_unit_test(a_partition_at_the_start__depends_on_other_networks),
