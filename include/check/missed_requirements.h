@@ -7,6 +7,10 @@
 
 /* Returns whether a finding is a missed requirement: FL1xx to FL3xx, except for warnings. */
 bool finding_is_missed_requirement(const struct diag *d);
+/* Returns whether a finding leaves a requirement open, and only its own hint settles that. */
+bool finding_is_doubt(const struct diag *d);
+/* Returns whether it is such a doubt about a setting or a power feed that the file has. */
+bool finding_is_known_danger(const struct diag *d);
 /* Returns a key that is equal for the findings about one requirement of a service. */
 uint64_t requirement_of_finding(const struct diag *d);
 /* Returns a key that is equal for the same problem in an edited placement. */

@@ -3,6 +3,7 @@
 
 #include "base/bisect.h"
 #include "base/table.h"
+#include "model/alike_names.h"
 #include "model/moves.h"
 #include "model/names.h"
 #include "model/topology.h"
@@ -51,6 +52,7 @@ struct apart_index {
 	place_list destinations;
 	VEC(struct shared_member) memberships; /* sorted by member */
 	struct table unlocated; /* has a domain and a level if its location at that level is unknown */
+	struct table alike;     /* from a domain to the unknown that says that it may be another one */
 	struct table footprint_index; /* from a service and a level */
 	VEC(struct footprint *) footprints;
 	VEC(struct trace) traces; /* the result of find_traces() */
@@ -79,10 +81,15 @@ static void index_memberships(struct apart_index *x)
 
 static void index_unknown_locations(struct apart_index *x)
 {
-	UNKNOWNS_EACH(u, x->m, NO_SERVICE)
-		if (unknown_row(u)->changes == CHANGES_LOCATIONS && unknown_is_open(u))
-			ARRAY_EACH(d, u->machines, u->nmachines)
+	UNKNOWNS_EACH(u, x->m, NO_SERVICE) {
+		if (unknown_row(u)->changes != CHANGES_LOCATIONS || !unknown_is_open(u))
+			continue;
+		ARRAY_EACH(d, u->machines, u->nmachines)
+			if (u->location.has_alike_names)
+				table_add(&x->alike, hash_mix(*d), (uint32_t)(u - x->m->unknowns));
+			else
 				table_find_or_add(&x->unlocated, hash_pair(*d, u->location.level), 0);
+	}
 }
 
 static void index_rules(struct apart_index *x)
@@ -118,6 +125,7 @@ void apart_index_free(struct apart_index *x)
 	}
 	table_release(&x->moved);
 	table_release(&x->unlocated);
+	table_release(&x->alike);
 	table_release(&x->footprint_index);
 	free_all(x->services, x->destinations.at, x->memberships.at, x->footprints.at, x->traces.at, x);
 }
@@ -256,6 +264,29 @@ static void trace_topology(struct apart_index *x, domain_id d, uint8_t level)
 	}
 }
 
+/* Adds that a replica may be where a domain is that may be the same as one of its own. */
+static void trace_alike_domain(struct apart_index *x, domain_id other, uint8_t level)
+{
+	if (level == x->m->domains[other].level)
+		add_trace(x, other, MAY_BE_IN);
+	if (level != LEVEL_SHARED)
+		return;
+	for (domain_id around = other; around != ROOT; around = x->m->domains[around].parent)
+		trace_members(x, around, around + 1, MAY_BE_IN);
+}
+
+static void trace_alike_domains(struct apart_index *x, domain_id d, uint8_t level)
+{
+	for (; x->alike.len && d != ROOT; d = x->m->domains[d].parent)
+		TABLE_EACH(at, &x->alike, hash_mix(d)) {
+			const struct unknown *u = &x->m->unknowns[table_value(&x->alike, at)];
+
+			ARRAY_EACH(other, u->machines, u->nmachines)
+				if (domains_may_be_one(x->m, d, *other))
+					trace_alike_domain(x, *other, level);
+		}
+}
+
 /* Sets x->traces for a replica on `d`. */
 static void find_traces(struct apart_index *x, domain_id d, uint8_t level)
 {
@@ -264,6 +295,7 @@ static void find_traces(struct apart_index *x, domain_id d, uint8_t level)
 		trace_shared_domains(x, d);
 	else
 		trace_topology(x, d, level);
+	trace_alike_domains(x, d, level);
 }
 
 /* ---- where a service is ---- */

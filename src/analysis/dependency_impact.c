@@ -120,6 +120,26 @@ static void stop_all_shards(struct needed_view *v, bool stops_reads)
 	v->reader = NO_SHARD;
 }
 
+/* Includes all shards by evaluating those in the failed places. Returns false if it can't. */
+static bool include_failed_shards(struct failure_trial *t, uint32_t service, struct needed_view *v)
+{
+	CLEANUP(vec_release) shard_numbers touched = {0};
+
+	if (v->limits || t->a->model->services[service].vital_shards)
+		return false;
+	const struct outcome *others = list_shards_in_failures(t, service, &touched);
+
+	if (!others)
+		return false;
+	include_availability(&v->answers, others);
+	VEC_EACH(shard, &touched) {
+		const struct outcome o = trial_outcome(t, *shard, 0);
+
+		include_availability(&v->answers, &o);
+	}
+	return true;
+}
+
 /*
  * `limits` are those from its dependencies. If no service needs all of its shards, it stops after
  * the first one that works.
@@ -137,6 +157,8 @@ static struct needed_view evaluate_service(const struct needed_services *n, stru
 
 	if (!n->of[service].needed)
 		return v;
+	const bool must_visit_all = all && !include_failed_shards(t, service, &v);
+
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		struct outcome o = trial_outcome(t, shard, v.limits);
 
@@ -147,7 +169,7 @@ static struct needed_view evaluate_service(const struct needed_services *n, stru
 			v.writer = shard;
 		if (v.reader == NO_SHARD && availability_serves(o.reads))
 			v.reader = shard;
-		if (!all && v.writer != NO_SHARD && v.reader != NO_SHARD)
+		if (!must_visit_all && v.writer != NO_SHARD && v.reader != NO_SHARD)
 			break;
 	}
 	if (!all) {

@@ -84,19 +84,32 @@ void relevant_to_shard(struct failure_trial *t, uint32_t shard, place_list *ret)
 			places_around(t->a, t->levels, shard_places(m, shard)[i], ret);
 }
 
+static void relevant_to_all_shards(struct failure_trial *t, uint32_t service, place_list *ret)
+{
+	const struct service *sv = &t->a->model->services[service];
+	const place_list *domains = domains_of_whole_service(t, service);
+
+	if (!domains) {
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+			relevant_to_shard(t, shard, ret);
+		return;
+	}
+	VEC_EACH(d, domains)
+		if (!trial_has_failed(t, *d))
+			places_around(t->a, t->levels, *d, ret);
+}
+
 /*
  * A service that works stops only if its first working shard does. If all of its shards are needed,
  * or more failures may bring one back, all of them matter.
  */
 static void relevant_to_needed(struct failure_trial *t, uint32_t service, place_list *ret)
 {
-	const struct service *sv = &t->a->model->services[service];
 	struct needed_view v = evaluate_needed(t->a, &t->failed, service, &t->evaluated);
 	bool stopped = v.writer == NO_SHARD || v.reader == NO_SHARD;
 
 	if (is_needed_whole(t->a, service) || (stopped && service_may_recover(t->a, service))) {
-		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-			relevant_to_shard(t, shard, ret);
+		relevant_to_all_shards(t, service, ret);
 		return;
 	}
 	if (v.writer != NO_SHARD)

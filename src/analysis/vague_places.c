@@ -5,6 +5,7 @@
 
 #include "analysis/analysis_p.h"
 #include "analysis/spread.h"
+#include "model/alike_names.h"
 #include "model/level_names.h"
 #include "model/names.h"
 
@@ -91,6 +92,9 @@ static bool can_join(const struct model *m, const struct whereabouts *guest,
 		return !host->unknown && guest->area == host->area;
 	if (unknown_location(guest->unknown)->is_skipped_level)
 		return guest->unknown == host->unknown;
+	if (unknown_location(guest->unknown)->has_alike_names)
+		return guest->unknown == host->unknown &&
+		       domains_may_be_one(m, guest->subject, host->subject);
 	return domain_contains(m, guest->area, host->area);
 }
 

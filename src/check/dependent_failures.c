@@ -19,11 +19,9 @@ static bool *find_dependents_of_service(const struct check *c)
 static bool holds_limit(const struct check *c, struct survive_requirement failures,
                         const struct time_requirement *limit, bool is_loss)
 {
-	duration longest;
-
 	failures.min_replicas = 0; /* which is about the shards of the dependent */
-	return analysis_longest_time(c->a, c->service, &failures, is_loss, &longest) &&
-	       !time_exceeds(longest, limit);
+	*(is_loss ? &failures.rpo : &failures.rto) = *limit;
+	return analysis_meets_limit(c->a, c->service, &failures, is_loss, NULL);
 }
 
 bool is_limit_met_for_dependents(const struct check *c, const struct time_requirement *limit,

@@ -5,7 +5,6 @@
  * which knows why each shard stops.
  */
 #include "analysis/reasons/reasons.h"
-#include "analysis/survive/rival_leaders.h"
 #include "analysis/unknowns/fixed_votes.h"
 #include "check/check_p.h"
 #include "engine/sweep.h"
@@ -55,10 +54,10 @@ static uint32_t first_broken_shard(const struct state *s, const struct service *
 	return NO_SHARD;
 }
 
-static uint32_t first_with_rival_leaders(const struct state *s, const struct service *sv)
+static uint32_t first_split_shard(const struct state *s, const struct service *sv)
 {
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (has_rival_leaders(&sv->sem, state_outcome(s, shard), 0))
+		if (shard_flags_of(state_outcome(s, shard)) & SHARD_SPLIT)
 			return shard;
 	return NO_SHARD;
 }
@@ -169,7 +168,7 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
 	                         .shard = first_broken_shard(search.state, c->sv, target)};
 
 	if (own.shard == NO_SHARD && target == TARGET_DATA)
-		own.shard = first_with_rival_leaders(search.state, c->sv);
+		own.shard = first_split_shard(search.state, c->sv);
 	if (own.shard != NO_SHARD) {
 		state_why(search.state, own.shard, &own.why);
 		follow_dependencies(&search, &own);

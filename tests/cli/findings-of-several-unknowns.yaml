@@ -12,7 +12,7 @@
       tuned: {text: it may be tuned, reading: value, services: [db], else: {write: 5}, run: cat db.conf}
       moved: {text: f1 may have moved, reading: location, level: zone, machines: [f1], run: ask around}
   run: check FILE
-  exit: 0
+  exit: 1
   text:
     - "why: it may be tuned\\n +f1 may have moved\\n +the file doesn't say where db runs"
     - "fix: find out with: cat db.conf\\n += or: find out with: ask around; or list where it runs"
@@ -29,11 +29,11 @@
     doubts:
       tuned: {text: it may be tuned, reading: value, services: [db, wide], else: {detect: 5m, write: 4}}
   run: check FILE
-  exit: 0
+  exit: 1
   text: ["whether 'db' meets its 'rto'", "whether 'wide' survives 'zone'"]
 
 - name: set-is-reported-once
-  why: The same two unknowns leave both services open, and the first finding has their fixes.
+  why: Two unknowns leave each service open together. Each has its own number of copies to write.
   yaml: |
     faultline: 1
     levels: [region, zone, node]
@@ -42,6 +42,6 @@
       db: {system: cockroachdb, survive: [zone], replicas: [a1, b1, c1, d1, eu]}
       twin: {system: cockroachdb, survive: [zone], replicas: [a1, b1, c1, d1, eu]}
   run: check FILE
-  exit: 0
-  text: ["whether 'db' survives 'zone'", '2 of 2 requirements are in doubt']
-  not_text: ["whether 'twin' survives"]
+  exit: 1
+  text: ["whether 'db' survives 'zone'", "whether 'twin' survives", '2 of 2 requirements are in doubt']
+  not_text: ['3 warnings']

@@ -265,7 +265,7 @@
       resolved: {<<: *pair, needs: [dns]}
       trio: {<<: *pair, replicas: [a, b, c]}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   text: ['✓ frozen', '\? started', '\? resolved', '✓ trio']
 
 - name: witness-is-no-second-copy

@@ -11,7 +11,7 @@
   steps:
     - run: check FILE --fail-on warning
       exit: 1
-      text: ["how many copies db keeps.*\\n +the zone of n5 is unknown\\n +if it keeps the usual 3 copies and that is the same zone, db can stop", "failed: 1 warning"]
+      text: ["how many copies db keeps.*\\n +the zone of n5 is unknown\\n +if it keeps the usual 3 copies and that is the same zone, db can stop", "failed: 1 requirement is in doubt"]
     - run: check FILE --fail-on warning --assume unknown-zone
       exit: 0
     - run: check FILE --fail-on warning --assume cockroachdb-copies

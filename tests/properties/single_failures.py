@@ -141,7 +141,7 @@ def compare_can(answer: Any, place: str, new: Facts, then: Facts) -> None:
     require(not (answer["can"] and (harmed or new.pauses)), place, "can says yes")
 
 
-def compare_grid(screen: str, place: str, then: Facts) -> None:
+def compare_grid(screen: str, place: str, before: Facts, then: Facts) -> None:
     """Reads the column with the forecast for a step that is being typed."""
     heading = re.search(r"^(.*\bQuorum\b.*)(If you press|After) Enter.*\n((?s:.*?))^ (would|also) (also )?stop ", screen, re.MULTILINE)
     if not heading:
@@ -152,13 +152,13 @@ def compare_grid(screen: str, place: str, then: Facts) -> None:
     def services_with(words: str) -> set[str]:
         return {service for service, cell in cells if re.search(words, cell, re.IGNORECASE)}
 
-    stopped = services_with(STOPS)
+    stopped = services_with(STOPS) | services_of(before.stopped() & then.stopped())  # these cells only have the news
     require(stopped == services_of(then.stopped()), place, "the grid has other stops")
-    require(services_with(FAILS_SOME + "|some fail") - stopped == services_of(then.partial) - stopped, place,
+    require(services_with(FAILS_SOME + "|would fail") - stopped == services_of(then.partial) - stopped, place,
             "the grid has other lost clients")
     worse = stopped | services_with("lose|fail")
     require(worse >= services_of(then.broken["data"]), place, "the grid misses a loss")
-    require(worse | services_with("pauses") >= then.pauses, place, "the grid misses a pause")
+    require(worse | services_with("pause") >= then.pauses, place, "the grid misses a pause")
 
 
 class Trial:
@@ -187,7 +187,7 @@ class Trial:
             compare_worst_text(worst_text, place, new, then)
             compare_can(ask(program, "can", "kill", place, *after), place, new, then)
             screen = program.run("render", FILE, "--panel=replicas", "--size=200x50", f"--keys=:kill {place}", *steps)[1]
-            compare_grid(screen, place, then)
+            compare_grid(screen, place, before, then)
 
 
 GENERATED = [Trial(seed) for seed in seeds(40)]

@@ -116,6 +116,114 @@ bool misses_target(const struct outcome *o, enum target t, duration may_lose)
 	return !may_lose || o->split || is_longer_than(o->loss.rpo_if_moved, may_lose);
 }
 
+uint8_t level_of_local_clients(const struct semantics *sem, enum target t)
+{
+	const uint8_t usual = semantics_local_quorum_level(sem, t);
+
+	return usual ? usual : semantics_local_fallback_level(sem, t);
+}
+
+/* The failure of a datacenter, or of anything as wide, takes its clients along. */
+static bool spares_clients(const struct service *sv, const struct survive_requirement *requirement,
+                           enum target t)
+{
+	const uint8_t local = level_of_local_clients(&sv->sem, t);
+
+	ARRAY_EACH(step, requirement->steps, requirement->nsteps)
+		ARRAY_EACH(term, step->terms, step->nterms)
+			if (term->level == LEVEL_SHARED || term->level <= local)
+				return false;
+	return local != 0;
+}
+
+static duration allowed_loss(const struct service *sv,
+                             const struct survive_requirement *requirement)
+{
+	if (requirement->rpo_allows_loss)
+		return requirement->rpo.limit;
+	return requirement->accepts_loss ? sv->may_lose : 0;
+}
+
+bool is_ended_by_hand(const struct survive_requirement *requirement, const struct outcome *o)
+{
+	return requirement->by_hand_within && outcome_is_back_by_hand(o) &&
+	       !is_longer_than(o->rto, requirement->by_hand_within);
+}
+
+miss_set misses_of_outcome(const struct model *m, uint32_t shard,
+                           const struct survive_requirement *requirement, const struct outcome *was,
+                           const struct outcome *is)
+{
+	const struct service *sv = &m->services[model_service_of(m, shard)];
+	const duration may_lose = allowed_loss(sv, requirement);
+	const uint64_t unserved[] = {is->unserved_writes & ~was->unserved_writes,
+	                             is->unserved_reads & ~was->unserved_reads};
+	const bool gets_second_leader = sv->sem.has_leader && is->split && !was->split &&
+	                                may_lose != DURATION_NONE;
+	const bool moves_replicas = requirement->repairs && sv->repair.happens;
+	miss_set missed = 0;
+
+	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
+		if (!requirement->targets[t] || is_ended_by_hand(requirement, is))
+			continue;
+		if (misses_target(is, t, 0))
+			missed |= t == TARGET_WRITES ? MISSES_WRITES : MISSES_READS;
+		else if (unserved[t] && !misses_target(was, t, 0) && !moves_replicas &&
+		         spares_clients(sv, requirement, t))
+			missed |= t == TARGET_WRITES ? MISSES_LOCAL_WRITES : MISSES_LOCAL_READS;
+	}
+	if (requirement->targets[TARGET_DATA] &&
+	    (misses_target(is, TARGET_DATA, may_lose) || gets_second_leader))
+		missed |= MISSES_DATA;
+	if (requirement->rpo.set && is_longer_than(is->loss.rpo_if_moved, requirement->rpo.limit))
+		missed |= MISSES_RPO;
+	if (requirement->rto.set && is_longer_than(is->rto, requirement->rto.limit))
+		missed |= MISSES_RTO;
+	return shard_size(m, shard) < requirement->min_replicas ? 0 : missed;
+}
+
+/* ---- all that a requirement misses ---- */
+
+struct miss_collection {
+	const struct service *sv;
+	const struct survive_requirement *requirement;
+	const struct state *start;
+	miss_set missed;
+};
+
+static void collect_misses(const struct state *s, void *context)
+{
+	struct miss_collection *x = context;
+	const struct model *m = engine_model(state_engine(x->start));
+
+	for (uint32_t shard = x->sv->first_shard; shard < x->sv->first_shard + x->sv->nshards;
+	     shard++) {
+		const struct outcome was = *state_outcome(x->start, shard);
+		miss_set missed = misses_of_outcome(m, shard, x->requirement, &was,
+		                                    state_outcome(s, shard));
+
+		if (misses_target(&was, TARGET_WRITES, 0))
+			missed &= ~(miss_set)(MISSES_WRITES | MISSES_RTO);
+		if (misses_target(&was, TARGET_READS, 0))
+			missed &= ~(miss_set)MISSES_READS;
+		if (misses_target(&was, TARGET_DATA, allowed_loss(x->sv, x->requirement)))
+			missed &= ~(miss_set)(MISSES_DATA | MISSES_RPO);
+		x->missed |= missed;
+	}
+}
+
+miss_set misses_of_failures(struct state *s, uint32_t service,
+                            const struct survive_requirement *requirement)
+{
+	struct state *start = state_clone(s);
+	struct miss_collection x = {&engine_model(state_engine(s))->services[service], requirement,
+	                            start};
+
+	each_failure_try(s, requirement, collect_misses, &x);
+	state_free(start);
+	return x.missed;
+}
+
 /* ---- the worst case of a requirement ---- */
 
 struct worst_case_search {
@@ -125,25 +233,6 @@ struct worst_case_search {
 	struct worst_case worst;
 };
 
-uint8_t level_of_local_clients(const struct semantics *sem, enum target t)
-{
-	const uint8_t usual = semantics_local_quorum_level(sem, t);
-
-	return usual ? usual : semantics_local_fallback_level(sem, t);
-}
-
-/* The failure of a datacenter, or of anything as wide, takes its clients along. */
-static bool spares_clients(const struct worst_case_search *x, enum target t)
-{
-	const uint8_t local = level_of_local_clients(&x->sv->sem, t);
-
-	ARRAY_EACH(step, x->requirement->steps, x->requirement->nsteps)
-		ARRAY_EACH(term, step->terms, step->nterms)
-			if (term->level == LEVEL_SHARED || term->level <= local)
-				return false;
-	return local != 0;
-}
-
 /* A `survive` with `writes` or `reads` is strict, and so are failures that the file does not list. */
 static bool is_strict(const struct service *sv, const struct survive_requirement *tried)
 {
@@ -151,14 +240,6 @@ static bool is_strict(const struct service *sv, const struct survive_requirement
 		if (!requirement->targets[TARGET_DATA])
 			return true;
 	return !tried->pos.line;
-}
-
-static bool has_need_to_start(const struct service *sv)
-{
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (need->mode == NEED_START)
-			return true;
-	return false;
 }
 
 static void keep_worst_of_shard(struct worst_case_search *x, struct outcome was, struct outcome is)
@@ -174,19 +255,16 @@ static void keep_worst_of_shard(struct worst_case_search *x, struct outcome was,
 	const bool is_by_hand = !is_strict(x->sv, x->requirement) && x->sv->rto.set &&
 	                        x->sv->rto.limit && outcome_is_back_by_hand(&is);
 
-	const bool waits_forever = x->requirement->by_hand_within && is.rto == DURATION_NONE &&
-	                           is.backup_age != DURATION_NONE && has_need_to_start(x->sv);
-
-	x->worst.person_waits_forever |= waits_forever;
 	for (enum target t = 0; t < TARGETS; t++) {
-		const bool is_excused = (is_by_hand || waits_forever) && t != TARGET_DATA;
+		const bool is_excused = is_by_hand && t != TARGET_DATA;
 		const bool misses = (misses_target(&is, t, may_lose) && !is_excused) ||
 		                    (t == TARGET_DATA && gets_second_leader);
 
 		x->worst.misses[t] |= misses || misses_target(&was, t, may_lose);
 		x->worst.misses_with_person[t] |= misses &&
 		                                  (t == TARGET_DATA || !outcome_is_back_by_hand(&is));
-		x->worst.strands[t] |= !misses && !is_excused && unserved[t] && spares_clients(x, t);
+		x->worst.strands[t] |= !misses && !is_excused && unserved[t] &&
+		                       spares_clients(x->sv, x->requirement, t);
 	}
 	if (!misses_target(&was, TARGET_DATA, may_lose) &&
 	    is_longer_than(is.loss.rpo_if_moved, x->worst.rpo))

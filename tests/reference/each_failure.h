@@ -6,6 +6,7 @@
 #ifndef TESTS_EACH_FAILURE_H
 #define TESTS_EACH_FAILURE_H
 
+#include "analysis/survive/judge.h"
 #include "engine/state.h"
 
 /*
@@ -24,10 +25,21 @@ bool is_longer_than(duration time, duration limit);
 /* Returns whether a shard misses a target. `may_lose` is as in struct service. */
 bool misses_target(const struct outcome *o, enum target t, duration may_lose);
 
+/* Returns whether a person ends an outage within the time that a requirement allows. */
+bool is_ended_by_hand(const struct survive_requirement *requirement, const struct outcome *o);
+/*
+ * Returns what the outcome `is` of a shard misses of a requirement, like judge_outcome(). `was` is
+ * its outcome at the start.
+ */
+miss_set misses_of_outcome(const struct model *m, uint32_t shard,
+                           const struct survive_requirement *requirement, const struct outcome *was,
+                           const struct outcome *is);
+/* Returns all that the failures of a requirement add to what a service misses at the start. */
+miss_set misses_of_failures(struct state *s, uint32_t service,
+                            const struct survive_requirement *requirement);
+
 /* The worst that the failures of a requirement do to a service. */
 struct worst_case {
-	bool
-		person_waits_forever; /* for a dependency: that misses the `rto`, and maybe `survive`, too */
 	bool misses[TARGETS];
 	bool misses_with_person[TARGETS]; /* even after a recovery by hand, however long it takes */
 	/* clients lose their local quorum, although their own domain is up */

@@ -177,7 +177,7 @@
       twice: {<<: *db, survive: {writes: 2 node}, replicas: [a, b, c, d, e, f], needs: {pairs: {in: datacenter}}}
   steps:
     - run: check FILE --verbose
-      exit: 0
+      exit: 1
       text: ["FL206. 'db' fails some requests if e4 fails", its replicas there need san, '✕ db ', '✓ spared', '✓ whole', '✓ data']
       not_text: [its replicas there need pairs]
     - {run: check FILE --fail-on=warning, exit: 1, text: [2 warnings]}

@@ -8,23 +8,14 @@
 #ifndef ANALYSIS_SURVIVE_FATAL_FAILURES_H
 #define ANALYSIS_SURVIVE_FATAL_FAILURES_H
 
-#include "analysis/analysis.h"
+#include "analysis/survive/judge.h"
 #include "base/extent.h"
-
-/* What a failure can miss, as bits. The first three count only for the requirement's targets. */
-enum missed_goal {
-	MISSED_AVAILABILITY = 1,
-	MISSED_CLIENTS = 2, /* for some of the clients */
-	MISSED_DATA = 4,
-	MISSED_RPO = 8,
-	MISSED_RTO = 16,
-};
 
 struct fatal_question {
 	uint32_t service;
 	uint32_t shard; /* by its own replicas; NO_SHARD: any shard, also through dependencies */
 	const struct survive_requirement *requirement;
-	unsigned goals;     /* enum missed_goal */
+	miss_set asked;     /* with MISSES_CLIENTS, an outage counts as a loss of clients, too */
 	bool counts_shards; /* also sets MEASURE_SHARDS */
 	uint32_t fewest;    /* the size of a set that is known to miss it, or 0 */
 };

@@ -49,11 +49,11 @@ void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum targ
                                  const struct survive_requirement *requirement, bool *ret);
 
 /*
- * Finds the failures of a requirement that stop writes of a service through a dependency, or else
- * those that pause them the longest. ret->found stays false if there are none. Returns false if the
- * failures have to be simulated.
+ * Finds the failures of a requirement that pause a service the longest through a dependency.
+ * ret->found stays false if there are none. Returns false if only a simulation can tell: because
+ * failures may stop the service, or its own pause may hide that one.
  */
-bool analysis_find_write_outage(struct analysis *a, uint32_t service,
+bool analysis_find_passed_pause(struct analysis *a, uint32_t service,
                                 const struct survive_requirement *requirement, struct arena *arena,
                                 struct need_failure *ret);
 
@@ -82,6 +82,7 @@ bool analysis_reads_continue(struct analysis *a, uint32_t service,
  */
 struct longest_time {
 	duration time;
+	bool is_too_long; /* it misses the `rpo` or `rto` of the requirement */
 	uint32_t shard; /* NO_SHARD: the time is 0 for all shards */
 	struct outcome outcome;
 	struct need_failure by; /* `failed` and `failed_in_step` are in the caller's arena */
@@ -116,6 +117,13 @@ bool analysis_simulate_times(struct analysis *a, uint32_t service,
  */
 bool analysis_longest_time(struct analysis *a, uint32_t service,
                            const struct survive_requirement *requirement, bool rpo, duration *ret);
+/*
+ * Returns whether a service surely meets the `rpo` or `rto` of a requirement. Unless it is NULL,
+ * sets *ret_longest to the longest time, or to DURATION_NONE if that is unknown.
+ */
+bool analysis_meets_limit(struct analysis *a, uint32_t service,
+                          const struct survive_requirement *requirement, bool rpo,
+                          duration *ret_longest);
 
 /* Returns the target that a dependency has to keep so that the service keeps `target`. */
 enum target analysis_target_needed(const struct need *need, enum target target);

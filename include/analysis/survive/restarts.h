@@ -2,13 +2,14 @@
 #ifndef ANALYSIS_SURVIVE_RESTARTS_H
 #define ANALYSIS_SURVIVE_RESTARTS_H
 
+#include "analysis/survive/judge.h"
 #include "analysis/survive/needs.h"
 
 /* A restart that moves roles for good, and failures that the service then no longer survives. */
 struct role_drift {
 	place_id restarted;
 	struct need_failure then;
-	enum target target; /* what these failures break */
+	miss_set missed; /* by these failures, and by none with the listed roles */
 };
 
 /* Returns whether a failover can leave the service with roles that survive less. */

@@ -6,20 +6,6 @@
 #include "analysis/survive/survive.h"
 
 /*
- * Returns whether a requirement asks that each local quorum for a target lasts. It doesn't if the
- * failures may take the clients along, or a repair moves replicas.
- */
-bool requirement_protects_clients(const struct service *sv,
-                                  const struct survive_requirement *requirement, enum target t);
-/* Returns whether an outcome lacks a local quorum that the shard has at the start. */
-bool has_lost_local_quorum(struct analysis *a, uint32_t shard, enum target target,
-                           const struct outcome *o);
-
-/* Returns whether clients lose their local quorum for a target although their domain is up. */
-bool survival_strands_clients(const struct survival *s, const struct semantics *sem,
-                              const struct survive_requirement *requirement, enum target t);
-
-/*
  * Sets only ret->partial_by, for a requirement that needs a simulation, which doesn't look at
  * single clients. Finds nothing if the shard stops anyway, or if a repair replaces its replicas.
  */

@@ -13,6 +13,7 @@
 #define ANALYSIS_SURVIVE_SURVIVE_H
 
 #include "analysis/analysis.h"
+#include "analysis/survive/judge.h"
 #include "analysis/vague_places.h"
 #include "engine/harm.h"
 #include "model/recovery_limits.h"
@@ -28,12 +29,13 @@ struct counterexample {
 };
 
 struct survival {
+	miss_set missed; /* by any failure of the requirement; also what is missed at the start */
 	/* whether each target survives all failures of the requirement; true if it wasn't requested */
 	bool holds[TARGETS];
 	struct counterexample broken_by[TARGETS];
 	/* outcome_unserved_clients() of each requested target, for all of these failures together */
 	uint64_t unserved[TARGETS];
-	/* failures after which the target still holds, but for fewer clients than at the start */
+	/* failures after which the target still holds, but miss_of_clients() is missed */
 	struct counterexample partial_by[TARGETS];
 	duration rpo, rto; /* worst times after any of the failures */
 	struct counterexample rpo_by, rto_by;
@@ -45,11 +47,6 @@ struct survival {
 	bool undecided; /* search limit reached: `holds` may be wrongly true */
 };
 
-/*
- * Returns the level in which clients need a local quorum for a target, or 0. If the usual quorums
- * aren't local, it is the level of the fallback mode.
- */
-uint8_t survive_level_of_clients(const struct semantics *sem, enum target t);
 /* Adds the levels that the `survive` requirements of a service name. */
 void survive_levels(const struct service *sv, struct level_set *ret);
 
@@ -68,50 +65,6 @@ const struct survive_requirement *survive_any(struct level_requirement *g, uint3
 /* Like survive_any(), but `may_lose` applies, as it does to requirements in the file. */
 const struct survive_requirement *survive_require_any(struct level_requirement *g, uint32_t count,
                                                       uint8_t level);
-
-/* Returns the span of recent writes that a service may lose without missing a requirement. */
-static inline duration survive_accepts_loss(const struct model *m, uint32_t service,
-                                            const struct survive_requirement *requirement)
-{
-	if (requirement->rpo_allows_loss && requirement->rpo.is_by_failure)
-		return requirement->rpo.limit;
-	if (requirement->rpo_allows_loss)
-		return service_recovery_limits(m, service).loss;
-	return requirement->accepts_loss ? service_accepted_loss(m, service) : 0;
-}
-/* Returns the same for the first requirement in a service's own `survive`. */
-static inline duration survive_loss_of_service(const struct model *m, uint32_t service)
-{
-	const struct service *sv = &m->services[service];
-
-	return sv->nsurvive ? survive_accepts_loss(m, service, sv->survive) : sv->may_lose;
-}
-/* Returns whether a requirement lets a person end this outage. */
-static inline bool survive_allows_outage(const struct survive_requirement *requirement,
-                                         const struct outcome *o)
-{
-	return requirement->by_hand_within && outcome_is_back_by_hand(o) &&
-	       !duration_exceeds(o->rto, requirement->by_hand_within);
-}
-/* Returns a copy of a requirement with another time for a person, if it has one. */
-static inline struct survive_requirement survive_by_hand_within(
-	const struct survive_requirement *requirement, duration time)
-{
-	struct survive_requirement other = *requirement;
-
-	other.by_hand_within = other.by_hand_within ? time : 0;
-	return other;
-}
-/* The same as placement_class_holds(), but also true if all that is lost is within `may_lose`. */
-bool placement_class_meets(const struct analysis *a, const struct placement_class *f, enum target t,
-                           duration may_lose);
-
-/* Returns whether a requirement doesn't apply to a shard because it has too few replicas. */
-static inline bool placement_class_is_exempt(const struct placement_class *f,
-                                             const struct survive_requirement *requirement)
-{
-	return f->n < requirement->min_replicas;
-}
 
 /*
  * Evaluates one requirement for one placement class. The result is exact unless `undecided` is set.

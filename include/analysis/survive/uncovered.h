@@ -14,9 +14,9 @@ struct uncovered_harm {
 typedef VEC(struct uncovered_harm) uncovered_harms;
 
 /*
- * Lists the services that stop or miss data in `now` but not in `before`, an earlier state of it,
- * although no requirement has those failures. Domains that are shut down or cut off count as
- * failed. Failures are tried on `before`. The texts belong to the arena.
+ * Lists the services that are harmed in `now` but not in `before`, an earlier state of it, or are
+ * in doubt, although no requirement has those failures. Domains that are shut down or cut off count
+ * as failed. Failures are tried on `before`. The texts belong to the arena.
  */
 void find_uncovered_harms(struct state *before, const struct state *now, struct arena *arena,
                           uncovered_harms *ret);

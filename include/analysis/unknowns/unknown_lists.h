@@ -23,6 +23,9 @@ void unknowns_list_reported(const struct model *m, unknown_list *ret);
  */
 void unknowns_list_unchecked(const struct state *before, const struct step *step,
                              unknown_list *ret);
+/* That list lacks the groups that no service imports. This appends those that a step takes. */
+void unknowns_list_taken_groups(const struct state *before, const struct step *step,
+                                unknown_list *ret);
 /* Lists one unknown for each ID. Those about the input come before those about systems. */
 void unknowns_list_first_of_each_id(const unknown_list *all, unknown_list *ret);
 void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret);

@@ -53,6 +53,12 @@ struct unknown_check;
  */
 struct unknown_check *unknown_check_new(const struct state *start,
                                         const struct maintenance_question *q);
+/*
+ * The same, but frees `earlier`, which can be NULL, and takes over its trials. The two starts must
+ * continue the same state, and have the same places down.
+ */
+struct unknown_check *unknown_check_move(struct unknown_check *earlier, const struct state *start,
+                                         const struct maintenance_question *q);
 void unknown_check_free(struct unknown_check *c);
 
 /*
@@ -61,6 +67,8 @@ void unknown_check_free(struct unknown_check *c);
  * step, or as all steps from the start if it takes a machine of unknown state.
  */
 bool unknown_check_allows(struct unknown_check *c, const struct step *step);
+/* Returns whether a list has all IDs that unknown_check_explain() can name. `c` can be NULL. */
+bool unknown_check_ids_are_in(const struct unknown_check *c, const unknown_list *list);
 /* Returns whether the return of machines can put a later step in doubt. `c` can be NULL. */
 bool unknown_check_minds_returns(const struct unknown_check *c);
 /*

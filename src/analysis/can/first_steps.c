@@ -55,10 +55,9 @@ static bool is_allowed_after(const struct maintenance *x, const struct step *ste
 /* ---- leaders that hand over first ---- */
 
 /* Returns the place that a shard's leader has to avoid because of an action. */
-static place_id place_to_leave(const struct maintenance *x, const struct action *a, uint32_t shard)
+static place_id place_to_leave(const struct maintenance *x, const struct action *a, uint32_t shard,
+                               uint16_t leader)
 {
-	const uint16_t leader = state_outcome(x->settled, shard)->leader;
-
 	if (leader >= shard_size(x->m, shard))
 		return a->place;
 	return action_end_at(x->m, a, shard_places(x->m, shard)[leader]);
@@ -67,8 +66,11 @@ static place_id place_to_leave(const struct maintenance *x, const struct action 
 /* Returns whether the step stops a replica of a shard. */
 static bool stops_replica(const struct maintenance *x, uint32_t shard, uint16_t replica)
 {
+	const uint16_t leader = state_outcome(x->settled, shard)->leader;
+	const domain_id at = shard_places(x->m, shard)[replica];
+
 	ARRAY_EACH(a, x->q->step->actions, x->q->step->nactions)
-		if (place_covers(x->m, place_to_leave(x, a, shard), shard_places(x->m, shard)[replica]))
+		if (place_covers(x->m, place_to_leave(x, a, shard, leader), at))
 			return true;
 	return false;
 }
@@ -155,9 +157,10 @@ static void promote_others(const struct maintenance *x, struct state *s, const h
 void hand_over_leaders(const struct maintenance *x, const harmed_list *harmed, struct state *s)
 {
 	CLEANUP(vec_release) place_list places = {0};
+	const uint16_t leader = harmed->len ? state_outcome(x->settled, harmed->at->shard)->leader : 0;
 
 	ARRAY_EACH(a, x->q->step->actions, x->q->step->nactions)
-		vec_push(&places, harmed->len ? place_to_leave(x, a, harmed->at->shard) : a->place);
+		vec_push(&places, harmed->len ? place_to_leave(x, a, harmed->at->shard, leader) : a->place);
 	state_step_on(s, VERB_DRAIN, places.at, (uint32_t)places.len);
 	promote_others(x, s, harmed);
 	state_bring_back(s, places.at, (uint32_t)places.len);

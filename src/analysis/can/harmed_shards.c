@@ -32,6 +32,7 @@ void maintenance_begin(struct maintenance *x, const struct maintenance_question 
 	ARRAY_EACH(sv, x->m->services, x->m->nservices) {
 		x->some_may_stop |= sv->may_stop;
 		x->has_local_needs |= service_has_local_need(sv);
+		x->has_storage |= service_first_storage(x->m, sv) != NULL;
 	}
 }
 
@@ -149,7 +150,8 @@ static const uint32_t *list_all_shards(struct maintenance *x, size_t *ret_n)
 
 /*
  * Returns the shards that the last step of `after` can have harmed. Those that only pause with a
- * dependency are included if a service accepts no such pause.
+ * dependency are included if a service accepts no such pause. Those that only lose data with their
+ * storage are always included, because the storage may accept a loss that they don't.
  */
 static const uint32_t *list_candidates(struct maintenance *x, const struct step *step,
                                        const struct state *after, size_t *ret_n)
@@ -159,6 +161,8 @@ static const uint32_t *list_candidates(struct maintenance *x, const struct step 
 	/* a shard that is isolated as a whole doesn't notice */
 	if (step_cuts_network(x->m, step))
 		return list_all_shards(x, ret_n);
+	if (x->has_storage)
+		return state_affected(after, ret_n);
 	for (uint32_t v = 0; passed && v < x->m->nservices; v++)
 		if (passed[v].shared.length &&
 		    duration_max(passed[v].shared.length, longest_accepted(x, v)) != longest_accepted(x, v))

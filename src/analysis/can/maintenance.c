@@ -232,15 +232,15 @@ static bool is_among_harmed(const harmed_list *harmed, uint32_t shard)
 	return false;
 }
 
-static bool has_skipped_level(const deciding_list *unknowns)
+static bool has_joining_domains(const deciding_list *unknowns)
 {
 	VEC_EACH(deciding, unknowns)
-		if (unknown_location(deciding->unknown)->is_skipped_level)
+		if (unknown_only_joins(deciding->unknown))
 			return true;
 	return false;
 }
 
-/* Removes the skipped levels whose shard has no headroom even if its machines share nothing. */
+/* Removes the domains that may be one if their shard has no headroom even while they differ. */
 static void drop_blameless_levels(const struct maintenance *x, struct maintenance_result *ret)
 {
 	struct maintenance_question with_headroom = *x->q;
@@ -252,7 +252,7 @@ static void drop_blameless_levels(const struct maintenance *x, struct maintenanc
 	list_harmed_shards(&stricter, x->q->step, ret->after, false, &as_stated);
 	maintenance_end(&stricter);
 	VEC_KEEP(deciding, &ret->spare_unknowns,
-	         !unknown_location(deciding->unknown)->is_skipped_level ||
+	         !unknown_only_joins(deciding->unknown) ||
 	             !is_among_harmed(&as_stated, deciding->harm.shard));
 }
 
@@ -268,7 +268,7 @@ static void find_uncertain_spares(const struct maintenance *x, struct maintenanc
 	unknown_check_explain(check, x->q->step, &ret->spare_unknowns);
 	unknown_check_free(check);
 	VEC_KEEP(deciding, &ret->spare_unknowns, shows_uncertain_spare(ret->after, deciding));
-	if (has_skipped_level(&ret->spare_unknowns))
+	if (has_joining_domains(&ret->spare_unknowns))
 		drop_blameless_levels(x, ret);
 }
 

@@ -22,6 +22,7 @@ struct maintenance {
 	uint32_t *all_shards;     /* 0 to nshards - 1, created on demand */
 	bool some_may_stop;       /* some service has `may_stop` */
 	bool has_local_needs;     /* some service needs another in its own domain */
+	bool has_storage;         /* some service keeps its data in a dependency */
 	bool has_unknown_leaders; /* some unknown is about who leads */
 	struct state *healthy;   /* the state with everything up, created on demand */
 	struct loads *loads;

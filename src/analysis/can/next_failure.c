@@ -8,7 +8,7 @@ void keep_worse_failure(const struct state *s, domain_id d, struct next_failure 
 {
 	const struct forecast_total total = forecast_total_if_marked(s, d, MARK_KILLED);
 
-	if (forecast_compare(&total, &ret->total, BY_NEXT_FAILURE) <= 0)
+	if (!forecast_is_worse(&total, &ret->total))
 		return;
 	ret->worst = d;
 	ret->total = total;

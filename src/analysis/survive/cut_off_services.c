@@ -15,7 +15,7 @@ static bool find_cutting_network(struct failure_sequence *q)
 			continue;
 		q->evaluated += sv->nshards;
 		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-			if (shard_copies(q->a->model, shard) >= q->requirement->min_replicas &&
+			if (!placement_class_is_exempt(placement_class_of(q->a, shard), q->requirement) &&
 			    shard_is_cut_off_by(q->state, shard, failure->place))
 				*found = failure->place;
 	}

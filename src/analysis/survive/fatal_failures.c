@@ -3,7 +3,6 @@
 
 #include "analysis/analysis_p.h"
 #include "analysis/known_results.h"
-#include "analysis/survive/rival_leaders.h"
 #include "analysis/survive/survive_p.h"
 #include "engine/sweep.h"
 #include "model/names.h"
@@ -54,45 +53,20 @@ static void raise_time(struct fatal_search *s, enum measure_kind kind, duration 
 	s->values[kind] = MAX(s->values[kind], time == DURATION_NONE ? MEASURE_UNBOUNDED : time);
 }
 
-static unsigned judge_availability(const struct fatal_search *s, const struct placement_class *f,
-                                   const struct outcome *o)
+static unsigned measure_requests(const struct fatal_search *s, miss_set missed)
 {
-	unsigned bits = 0;
+	const miss_set asked = missed & s->q->asked;
+	const bool stops_clients = s->q->asked & MISSES_CLIENTS &&
+	                           missed & (MISSES_CLIENTS | MISSES_REQUESTS);
 
-	if (survive_allows_outage(s->q->requirement, o))
-		return 0;
-	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
-		if (!s->q->requirement->targets[t] || !placement_class_holds(f, t))
-			continue;
-		if ((s->q->goals & MISSED_AVAILABILITY) && !target_holds(t, o))
-			bits |= 1u << (t == TARGET_WRITES ? MEASURE_STOPS_WRITES : MEASURE_STOPS_READS);
-		if ((s->q->goals & MISSED_CLIENTS) &&
-		    outcome_loses_clients(t, evaluate_outcome(s->a->engine, f->start), o))
-			bits |= 1u << MEASURE_STOPS_CLIENTS;
-	}
-	return bits;
-}
-
-static bool loses_too_much(const struct fatal_search *s, const struct outcome *o)
-{
-	const struct fatal_question *q = s->q;
-	const duration rpo = s->a->model->services[q->service].rpo.limit;
-
-	if (q->goals & MISSED_RPO)
-		return duration_max(o->loss.rpo_if_moved, rpo) != rpo;
-	if (!(q->goals & MISSED_DATA) || !q->requirement->targets[TARGET_DATA])
-		return false;
-	const duration may_lose = survive_accepts_loss(s->a->model, q->service, q->requirement);
-
-	return !target_is_met(TARGET_DATA, o, may_lose) ||
-	       has_rival_leaders(&s->a->model->services[q->service].sem, o, may_lose);
+	return (asked & MISSES_WRITES ? 1u << MEASURE_STOPS_WRITES : 0) |
+	       (asked & MISSES_READS ? 1u << MEASURE_STOPS_READS : 0) |
+	       (stops_clients ? 1u << MEASURE_STOPS_CLIENTS : 0);
 }
 
 /* Domains to which the leader may only have moved aren't counted, or each new replica would be. */
-static unsigned judge_loss(struct fatal_search *s, const struct outcome *o)
+static unsigned measure_loss(struct fatal_search *s, const struct outcome *o)
 {
-	if (!loses_too_much(s, o))
-		return 0;
 	const struct outcome moved = {.loss.verdict = o->loss.verdict_if_moved,
 	                              .loss.rpo = o->loss.rpo_if_moved};
 	const struct data_amount loss = missing_data_amount(missing_data_of(&moved), LOSS_FLAGS);
@@ -103,26 +77,24 @@ static unsigned judge_loss(struct fatal_search *s, const struct outcome *o)
 	return 1u << (o->loss.verdict == DATA_SAFE && !o->split ? MEASURE_LOSS : MEASURE_LOSES_WRITES);
 }
 
-static unsigned judge_pause(struct fatal_search *s, const struct outcome *o)
+static unsigned measure_pause(struct fatal_search *s, const struct outcome *o)
 {
-	const duration rto = s->a->model->services[s->q->service].rto.limit;
-
-	if (!(s->q->goals & MISSED_RTO) || duration_max(o->rto, rto) == rto)
-		return 0;
 	if (o->rto == DURATION_NONE)
 		return 1u << MEASURE_STAYS_DOWN | 1u << MEASURE_STOPS_WRITES;
 	raise_time(s, MEASURE_PAUSE, o->rto);
 	return 1u << (availability_serves(o->writes) ? MEASURE_PAUSE : MEASURE_STOPS_WRITES);
 }
 
-static unsigned judge_outcome(struct fatal_search *s, uint32_t shard, const struct outcome *o)
+static unsigned measure_outcome(struct fatal_search *s, uint32_t shard, struct outcome o)
 {
-	const struct placement_class *f = placement_class_of(s->a, shard);
+	const miss_set missed = judge_failure(s->a, placement_class_of(s->a, shard), s->q->requirement,
+	                                      &o);
+	unsigned bits = measure_requests(s, missed);
 
-	if (placement_class_is_exempt(f, s->q->requirement))
-		return 0;
-	const unsigned bits = judge_availability(s, f, o) | judge_loss(s, o) | judge_pause(s, o);
-
+	if (missed & s->q->asked & (MISSES_DATA | MISSES_RPO))
+		bits |= measure_loss(s, &o);
+	if (missed & s->q->asked & MISSES_RTO)
+		bits |= measure_pause(s, &o);
 	if (bits && s->q->counts_shards)
 		table_find_or_add(&s->shards, shard, 0);
 	return bits;
@@ -142,7 +114,7 @@ static unsigned fail_one_domain(struct fatal_search *s, domain_id d)
 		vec_push(&lost, (struct fault_change){each->replica, GONE_DOWN | GONE_LOST});
 	const struct outcome o = outcome_after_changes(s->a->engine, start, &lost, LIMITS_AS_BEFORE);
 
-	return judge_outcome(s, s->q->shard, &o);
+	return measure_outcome(s, s->q->shard, o);
 }
 
 static unsigned fail_own_replicas(struct fatal_search *s)
@@ -162,7 +134,7 @@ static unsigned fail_own_replicas(struct fatal_search *s)
 	}
 	const struct outcome o = outcome_after(s->a->engine, before, lost, LIMITS_AS_BEFORE);
 
-	return judge_outcome(s, s->q->shard, &o);
+	return measure_outcome(s, s->q->shard, o);
 }
 
 static void take_step_of_set(struct fatal_search *s, uint32_t step)
@@ -179,11 +151,13 @@ static void take_step_of_set(struct fatal_search *s, uint32_t step)
 		state_step_on(s->state, VERB_REPAIR, &(place_id){NO_PLACE}, 1);
 }
 
-static unsigned judge_in_state(struct fatal_search *s, uint32_t shard)
+static unsigned measure_in_state(struct fatal_search *s, uint32_t shard)
 {
-	if ((s->q->goals & MISSED_RTO) || s->q->requirement->by_hand_within)
-		return judge_outcome(s, shard, state_outcome(s->state, shard));
-	return judge_outcome(s, shard, outcome_without_times(s->state, s->q->service, shard));
+	const struct fatal_question *q = s->q;
+	const miss_set asked = q->asked | (q->asked & MISSES_CLIENTS ? MISSES_REQUESTS : 0);
+
+	return measure_outcome(s, shard,
+	                       *outcome_to_judge(s->state, q->service, shard, q->requirement, asked));
 }
 
 static unsigned fail_in_state(struct fatal_search *s)
@@ -196,9 +170,9 @@ static unsigned fail_in_state(struct fatal_search *s)
 	for (uint32_t step = s->slots->step; step <= s->slots[s->size - 1].step; step++)
 		take_step_of_set(s, step);
 	if (s->q->shard != NO_SHARD)
-		return judge_in_state(s, s->q->shard);
+		return measure_in_state(s, s->q->shard);
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		bits |= judge_in_state(s, shard);
+		bits |= measure_in_state(s, shard);
 	return bits;
 }
 
@@ -389,17 +363,17 @@ static void prepare_service(struct fatal_search *s, place_list *ret)
 {
 	const struct model *m = s->a->model;
 	CLEANUP(vec_release) service_list services = {0};
+	const struct fatal_question *q = s->q;
+	const bool with_start_needs = may_wait_for_start_needs(s->a, q->service, q->requirement,
+	                                                       q->asked);
 
 	s->state = state_at_start(s->a);
-	if (s->q->requirement->repairs) { /* replicas can move anywhere */
-		for (place_id p = 1; p < m->ndomains + m->nshared; p++)
-			if (place_can_fail(s->a, p))
-				vec_push(ret, p);
+	list_candidate_failures(s->a, q->service, q->requirement, with_start_needs, ret);
+	if (q->requirement->repairs) {
 		s->trial_cost = s->a->step_cost;
 		return;
 	}
-	list_needed(s->a, s->q->service, &services);
-	places_around_services(s->a, NULL, &services, ret);
+	list_services_behind(s->a, q->service, with_start_needs, &services);
 	state_follow(s->state, &s->q->service, 1);
 	VEC_EACH(v, &services) {
 		const uint32_t *first = &m->first_replica[m->services[*v].first_shard];
@@ -449,7 +423,7 @@ static void search_fatal_failures(struct analysis *a, const struct fatal_questio
 static struct result_key key_of_fatal_question(const struct fatal_question *q)
 {
 	const struct survive_requirement *r = q->requirement;
-	const int64_t parts[] = {q->shard,           q->goals,          q->counts_shards,
+	const int64_t parts[] = {q->shard,           q->asked,          q->counts_shards,
 	                         q->fewest,          r->min_replicas,   r->accepts_loss,
 	                         r->rpo_allows_loss, r->by_hand_within, r->rpo.set,
 	                         r->rpo.limit,       r->rto.set,        r->rto.limit};

@@ -9,8 +9,7 @@ struct failure_search {
 	struct failure_trial trial;
 	uint32_t service;
 	enum target target;
-	uint32_t min_replicas;          /* smaller shards are exempt */
-	duration may_lose;
+	struct survive_requirement requirement; /* no person helps, as these outcomes have no waits */
 	/* [level] further failures that are allowed; [0]: shared domains */
 	uint32_t allowed[MAX_LEVELS + 1];
 	place_list own;                 /* places whose failure can affect the service's own replicas */
@@ -31,11 +30,13 @@ static bool stops_shard(struct failure_search *h, uint8_t dependency_limits)
 	const struct service *sv = &h->trial.a->model->services[h->service];
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		if ((h->min_replicas && shard_copies(h->trial.a->model, shard) < h->min_replicas) ||
-		    !holds_at_start(h->trial.a, shard, h->target))
+		const struct placement_class *f = placement_class_of(h->trial.a, shard);
+
+		if (judge_excused(h->trial.a, f, &h->requirement) & miss_of_target(h->target))
 			continue;
-		struct outcome o = trial_outcome(&h->trial, shard, dependency_limits);
-		if (!target_is_met(h->target, &o, h->may_lose))
+		const struct outcome o = trial_outcome(&h->trial, shard, dependency_limits);
+
+		if (judge_outcome(h->trial.a, f, &h->requirement, &o) & miss_of_target(h->target))
 			return true;
 	}
 	return false;
@@ -112,8 +113,7 @@ void find_need_failure(struct analysis *a, uint32_t service, enum target target,
 	struct failure_search h = {.trial = {.a = a, .levels = &levels},
 	                           .service = service,
 	                           .target = target,
-	                           .min_replicas = requirement->min_replicas,
-	                           .may_lose = survive_accepts_loss(a->model, service, requirement),
+	                           .requirement = survive_by_hand_within(requirement, 0),
 	                           .max_evaluated = search_allowance(a) / TRIAL_COST};
 
 	for (uint32_t i = 0; i < requirement->steps[0].nterms; i++) {

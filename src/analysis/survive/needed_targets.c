@@ -180,7 +180,8 @@ bool needs_survive(struct analysis *a, uint32_t service, enum target target,
 /* ---- the failures that are known to break a dependency ---- */
 
 /* Returns whether these failures stop a shard of the service, and its dependencies limit it. */
-static bool stops_dependent(struct failure_trial *t, const struct dependent *d)
+static bool stops_dependent(struct failure_trial *t, const struct dependent *d,
+                            const struct survive_requirement *requirement)
 {
 	const struct service *sv = &t->a->model->services[d->service];
 	uint8_t limits = trial_dependency_limits(t, d->service);
@@ -190,7 +191,8 @@ static bool stops_dependent(struct failure_trial *t, const struct dependent *d)
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		struct outcome o = trial_outcome(t, shard, limits);
 
-		if (holds_at_start(t->a, shard, d->target) && !target_holds(d->target, &o))
+		if (judge_failure(t->a, placement_class_of(t->a, shard), requirement, &o) &
+		    miss_of_target(d->target))
 			return true;
 	}
 	return false;
@@ -210,7 +212,7 @@ static bool try_counterexample(struct analysis *a, struct dependent needed,
 	if (s.holds[needed.target])
 		return false;
 	counterexample_add_places(a, sv->first_shard, &s.broken_by[needed.target], 0, &trial.failed);
-	const bool stops = stops_dependent(&trial, dependent);
+	const bool stops = stops_dependent(&trial, dependent, requirement);
 	a->work += trial.evaluated * TRIAL_COST;
 	return stops;
 }

@@ -5,7 +5,6 @@
 
 #include "analysis/analysis_p.h"
 #include "analysis/survive/needs.h"
-#include "analysis/survive/rival_leaders.h"
 #include "analysis/survive/survive_p.h"
 
 struct failure_query {
@@ -17,81 +16,6 @@ struct failure_query {
 	bool has_other_cause; /* some failure broke a shard, but without an unmet dependency */
 };
 
-/* Returns whether the failures broke the target of a shard that the requirement is for. */
-static bool is_broken(struct failure_sequence *q, uint32_t shard, enum target target)
-{
-	const struct placement_class *f = placement_class_of(q->a, shard);
-	const duration may_lose = survive_accepts_loss(q->a->model, f->service, q->requirement);
-
-	q->evaluated += f->n;
-	if (target != TARGET_DATA && q->requirement->by_hand_within &&
-	    survive_allows_outage(q->requirement, state_outcome(q->state, shard)))
-		return false;
-	if (placement_class_is_exempt(f, q->requirement) ||
-	    !placement_class_meets(q->a, f, target, may_lose))
-		return false;
-	const struct outcome *o = outcome_without_times(q->state, f->service, shard);
-
-	if (!target_is_met(target, o, may_lose))
-		return true;
-	return target == TARGET_DATA &&
-	       has_rival_leaders(&q->a->model->services[f->service].sem, o, may_lose) &&
-	       !evaluate_outcome(q->a->engine, f->start)->split;
-}
-
-/* Returns whether a dependency is down in all domains, and that stops a broken shard. */
-static bool is_stopped_by(struct failure_sequence *q, uint32_t shard, enum target target,
-                          const struct need *need)
-{
-	const struct service *needed = &q->a->model->services[need->service];
-	struct shard_why why = {.frozen_stop = false};
-	uint32_t working = 0;
-
-	if (need->mode == NEED_FREEZE)
-		state_why(q->state, shard, &why);
-	if (target == TARGET_DATA ||
-	    !(need->mode == NEED_PASS || need->mode == NEED_DOWN || why.frozen_stop ||
-	      (need->mode == NEED_READ_ONLY && target == TARGET_WRITES)))
-		return false;
-	q->evaluated += needed->nshards;
-	for (uint32_t other = needed->first_shard; other < needed->first_shard + needed->nshards;
-	     other++)
-		working += target_holds(analysis_target_needed(need, target),
-		                        outcome_without_times(q->state, need->service, other));
-	return need->all ? working < needed->nshards : !working;
-}
-
-struct stopped_query { enum target target; bool *stopped; };
-
-/* Marks the dependencies that stop the first broken shard. Returns whether all are marked. */
-static bool mark_stopped_needs(struct failure_sequence *q)
-{
-	const struct stopped_query *f = q->context;
-	const struct service *sv = &q->a->model->services[q->service];
-	uint32_t shard = sv->first_shard, end = shard + sv->nshards;
-
-	while (shard < end && !is_broken(q, shard, f->target))
-		shard++;
-	for (uint32_t i = 0; shard < end && i < sv->nneeds; i++)
-		f->stopped[i] = f->stopped[i] || is_stopped_by(q, shard, f->target, &sv->needs[i]);
-	for (uint32_t i = 0; i < sv->nneeds; i++)
-		if (!f->stopped[i])
-			return false;
-	return true;
-}
-
-void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum target target,
-                                 const struct survive_requirement *requirement, bool *ret)
-{
-	struct stopped_query query = {target, ret};
-
-	simulate_sequence(&(struct failure_sequence){.a = a,
-	                                             .service = service,
-	                                             .requirement = requirement,
-	                                             .visit = mark_stopped_needs,
-	                                             .context = &query});
-}
-
 /* Returns whether the file lists only plain dependencies, and the loader has added local ones. */
 static bool is_simulated_for_implied_needs(const struct analysis *a, const struct service *sv)
 {
@@ -101,6 +25,18 @@ static bool is_simulated_for_implied_needs(const struct analysis *a, const struc
 	return service_count_distinct_needs(sv) < sv->nneeds;
 }
 
+/* Returns the dependency that stops a shard, or keeps a person from bringing it back. */
+static uint32_t find_unmet_need(const struct failure_sequence *q, uint32_t shard)
+{
+	struct shard_why why = {.unmet = {.service = NO_SERVICE}};
+
+	state_why(q->state, shard, &why);
+	ARRAY_EACH(unmet, why.all_unmet, why.nunmet)
+		if (!unmet->met && (unmet->mode != NEED_START || why.outcome.held))
+			return unmet->service;
+	return q->may_wait_to_start && why.outcome.blocked_way ? why.outcome.wait.through : NO_SERVICE;
+}
+
 /* Looks for a shard that the failures broke, by an unmet dependency or by any cause. */
 static bool find_broken_shard(struct failure_sequence *q)
 {
@@ -108,19 +44,17 @@ static bool find_broken_shard(struct failure_sequence *q)
 	const struct service *sv = &q->a->model->services[q->service];
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		struct shard_why why = {.unmet = {.service = NO_SERVICE}};
-
-		if (!is_broken(q, shard, f->target))
+		if (!judge_visited_shard(q, shard))
 			continue;
-		if (!f->any_cause)
-			state_why(q->state, shard, &why);
-		if (!f->any_cause && (why.unmet.service == NO_SERVICE || why.unmet.met)) {
+		const uint32_t needed = f->any_cause ? NO_SERVICE : find_unmet_need(q, shard);
+
+		if (!f->any_cause && needed == NO_SERVICE) {
 			f->has_other_cause = true;
 			continue;
 		}
-		*f->ret = (struct need_failure){.found = true, .needed = why.unmet.service};
+		*f->ret = (struct need_failure){.found = true, .needed = needed};
 		ARRAY_EACH(need, sv->needs, f->any_cause ? sv->nneeds : 0)
-			if (!f->ret->stopped && is_stopped_by(q, shard, f->target, need))
+			if (!f->ret->stopped && is_stopped_by_need(q, shard, f->target, need))
 				f->ret->stopped = need;
 		if (f->ret->stopped && is_simulated_for_implied_needs(q->a, sv))
 			f->ret->needed = f->ret->stopped->service;
@@ -140,9 +74,8 @@ static bool find_own_failure(struct failure_sequence *q, const struct later_fail
 
 		analysis_survive(later->analysis, i, &later->requirement, &s);
 		q->gave_up |= s.undecided;
-		for (enum target t = 0; t < TARGETS; t++)
-			f->broken |= (uint8_t)(!s.holds[t] << t);
-		uint32_t shard = s.holds[f->target] ? NO_SHARD : first_that_held(q, later, i, f->target);
+		f->broken |= (uint8_t)(s.missed & MISSES_TARGETS);
+		uint32_t shard = s.missed & q->asked ? first_that_held(q, later, i, q->asked) : NO_SHARD;
 		if (shard == NO_SHARD)
 			continue;
 		*f->ret = (struct need_failure){.found = true, .needed = NO_SERVICE};
@@ -180,9 +113,8 @@ static bool later_reads_continue(struct failure_sequence *q, const struct later_
 	CLASSES_EACH(i, later->analysis, q->service) {
 		const struct placement_class *f = analysis_placement_class(later->analysis, i);
 
-		if (!placement_class_holds(f, TARGET_READS) &&
-		    !placement_class_is_exempt(f, q->requirement) &&
-		    first_that_held(q, later, i, TARGET_READS) != NO_SHARD)
+		if (judge_start(later->analysis, f, &later->requirement) & MISSES_READS &&
+		    first_that_held(q, later, i, MISSES_READS) != NO_SHARD)
 			return false;
 	}
 	return analysis_reads_continue(later->analysis, q->service, &later->requirement);
@@ -210,12 +142,15 @@ static bool outlasts_person(struct analysis *a, uint32_t service, enum target ta
                             const struct need_failure *f)
 {
 	const struct service *sv = &a->model->services[service];
-	struct failure_sequence q = {.a = a, .requirement = requirement, .state = state_at_start(a)};
+	struct failure_sequence q = {.a = a,
+	                             .requirement = requirement,
+	                             .asked = miss_of_target(target),
+	                             .state = state_at_start(a)};
 	bool does = false;
 
 	state_step_on(q.state, VERB_KILL, f->failed, f->nfailed);
 	for (uint32_t i = 0; i < sv->nshards && !does; i++)
-		does = is_broken(&q, sv->first_shard + i, target);
+		does = judge_visited_shard(&q, sv->first_shard + i);
 	state_free(q.state);
 	return does;
 }
@@ -239,23 +174,63 @@ static bool may_hide_unmet_need(struct analysis *a, uint32_t service, enum targe
 	return true;
 }
 
+/* Returns whether the failure of the service's own members can need a person, or new members. */
+static bool may_need_start(struct analysis *a, uint32_t service,
+                           const struct survive_requirement *requirement)
+{
+	const duration recreate = a->model->services[service].sem.recreate;
+
+	CLASSES_EACH(i, a, service) {
+		struct survival s;
+
+		analysis_survive(a, i, requirement, &s);
+		if (s.ways || (recreate != DURATION_NONE && !duration_exceeds(recreate, s.rto)))
+			return true;
+	}
+	return false;
+}
+
+bool may_wait_for_needs(struct analysis *a, uint32_t service,
+                        const struct survive_requirement *requirement)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct survive_requirement automatic = survive_by_hand_within(requirement, 0);
+	struct need_failure stop;
+
+	if (!a->model->services[service].nneeds)
+		return false;
+	analysis_find_need_failure(a, service, TARGET_WRITES, &automatic, &arena, &stop);
+	return stop.found || stop.undecided || may_need_start(a, service, requirement);
+}
+
+/* Returns whether a failure may need a person, who then waits for what is only needed to start. */
+static bool may_block_person(struct analysis *a, uint32_t service, enum target target,
+                             const struct survive_requirement *requirement)
+{
+	return may_wait_for_start_needs(a, service, requirement, miss_of_target(target)) &&
+	       may_wait_for_needs(a, service, requirement);
+}
+
 void find_failure_of_requirement(struct analysis *a, uint32_t service, enum target target,
-                                 const struct survive_requirement *requirement, bool any_cause,
+                                 const struct survive_requirement *failures, bool any_cause,
                                  struct arena *arena, struct need_failure *ret)
 {
+	const struct survive_requirement *requirement = requirement_with_target(failures, target,
+	                                                                        arena);
 	uint32_t nsimulated = any_cause ? steps_until_repaired(a, service, requirement) : 0;
 	struct failure_query query = {target, 0, any_cause, arena, ret, false};
 	struct failure_sequence q = {.a = a,
-	                     .service = service,
-	                     .requirement = requirement,
-	                     .nsimulated = nsimulated,
-	                     .visit = nsimulated ? find_later_failure : find_broken_shard,
-	                     .context = &query};
-
+	                             .service = service,
+	                             .requirement = requirement,
+	                             .asked = miss_of_target(target),
+	                             .nsimulated = nsimulated,
+	                             .visit = nsimulated ? find_later_failure : find_broken_shard,
+	                             .context = &query};
 	const struct survive_requirement automatic = survive_by_hand_within(requirement, 0);
+	const bool may_block = !any_cause && may_block_person(a, service, target, requirement);
 
 	*ret = (struct need_failure){.needed = NO_SERVICE};
-	if (!any_cause && needs_survive(a, service, target, &automatic))
+	if (!any_cause && !may_block && needs_survive(a, service, target, &automatic))
 		return;
 	if (any_cause && a->last.steps == requirement->steps && a->last.service == service &&
 	    a->last.min_replicas == requirement->min_replicas && a->last.kept >> target & 1) {
@@ -264,8 +239,10 @@ void find_failure_of_requirement(struct analysis *a, uint32_t service, enum targ
 	}
 	if (!any_cause && requirement->nsteps == 1 && failures_only_harm(a, service)) {
 		find_need_failure(a, service, target, requirement, arena, ret);
-		if (!ret->found || !requirement->by_hand_within ||
-		    outlasts_person(a, service, target, requirement, ret))
+		if (!ret->found && !may_block)
+			return;
+		if (ret->found &&
+		    (!requirement->by_hand_within || outlasts_person(a, service, target, requirement, ret)))
 			return;
 	}
 	if (!simulate_sequence(&q)) {
@@ -285,9 +262,10 @@ bool analysis_needs_decide_data(struct analysis *a, uint32_t service,
 
 	if (service_first_storage(a->model, sv))
 		return true;
-	/* if writes are required, the stop itself misses the requirement */
-	if (!sv->nneeds || !sv->sem.min_fragments || requirement->nsteps == 1 ||
-	    (requirement->targets[TARGET_WRITES] && !requirement->by_hand_within))
+	if (!sv->nneeds || !sv->sem.min_fragments || requirement->nsteps == 1)
+		return false;
+	if (requirement->targets[TARGET_WRITES] && !requirement->by_hand_within &&
+	    needs_survive(a, service, TARGET_WRITES, requirement))
 		return false;
 	CLASSES_EACH(i, a, service) {
 		struct survival s;

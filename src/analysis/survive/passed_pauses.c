@@ -43,6 +43,18 @@ static struct needed_pause own_pause(struct analysis *a, uint32_t service,
 	return a->needed_pauses.at[i];
 }
 
+/* Returns whether failures may keep a service from failing over, so that it stops instead. */
+static bool may_freeze(struct analysis *a, uint32_t service,
+                       const struct survive_requirement *requirement)
+{
+	const struct survive_requirement automatic = survive_by_hand_within(requirement, 0);
+
+	ARRAY_EACH(need, a->model->services[service].needs, a->model->services[service].nneeds)
+		if (need->mode == NEED_FREEZE)
+			return !needs_survive(a, service, TARGET_WRITES, &automatic);
+	return false;
+}
+
 /*
  * Finds the longest pause that reaches the service, and the dependency where it begins. Returns
  * false if the failures of the requirement have to be simulated for a dependency.
@@ -66,8 +78,10 @@ static bool find_longest_pause(struct analysis *a, uint32_t service,
 
 		pauses[s] = (struct needed_pause){.shard = NO_SHARD};
 		/* a service that waits for its detector adds two pauses */
-		possible = !evaluate_has_detector(sv) &&
-		           (s == service || !analysis_needs_simulation(a, s, &any_shard));
+		possible = !evaluate_has_detector(sv);
+		if (s != service && possible)
+			possible = !analysis_needs_simulation(a, s, &any_shard) &&
+			           !may_freeze(a, s, &any_shard);
 		if (s != service && possible)
 			pauses[s] = own_pause(a, s, &any_shard);
 		ARRAY_EACH(need, sv->needs, sv->nneeds) {
@@ -143,16 +157,19 @@ bool find_passed_pause(struct analysis *a, uint32_t service,
 	copy_failures(a, &pause, requirement, arena, &ret->by);
 	CLASSES_EACH(i, a, service) {
 		const struct placement_class *f = &a->classes.at[i];
+
+		if (judge_excused(a, f, requirement) & MISSES_RTO)
+			continue;
 		const struct outcome *o = outcome_after_steps(a, f->first_shard, &ret->by);
 
-		if (placement_class_is_exempt(f, requirement) || !placement_class_holds(f, TARGET_WRITES) ||
-		    !availability_serves(o->writes))
+		if (!availability_serves(o->writes))
 			continue;
 		const uint32_t cause = model_service_of(a->model, pause.shard);
 		const struct pause shared = {pause.length, cause, cause};
 		ret->shard = f->first_shard;
 		ret->outcome = evaluate_with_pauses(o, (struct passed_pauses){.shared = shared});
 		ret->time = ret->outcome.rto;
+		ret->is_too_long = judge_outcome(a, f, requirement, &ret->outcome) & MISSES_RTO;
 		break;
 	}
 	return true;

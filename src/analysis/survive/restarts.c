@@ -66,35 +66,41 @@ static void list_places_of_voters(const struct model *m, const struct service *s
 struct drift_search {
 	struct arena *arena;
 	struct role_drift *ret;
-	bool holds[TARGETS]; /* the targets that are compared */
+	miss_set as_listed;     /* what the listed roles miss */
+	miss_set after_restart; /* what the restart alone has left missing */
 };
 
-static bool misses_target(struct failure_sequence *q, const struct state *s, enum target target)
+static miss_set judge_visited_service(struct failure_sequence *q)
 {
 	const struct service *sv = &q->a->model->services[q->service];
-	const duration may_lose = survive_accepts_loss(q->a->model, q->service, q->requirement);
+	miss_set missed = 0;
 
 	q->evaluated += sv->nshards;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (!placement_class_is_exempt(placement_class_of(q->a, shard), q->requirement) &&
-		    !target_is_met(target, state_outcome(s, shard), may_lose))
-			return true;
-	return false;
+		missed |= judge_outcome(q->a, placement_class_of(q->a, shard), q->requirement,
+		                        state_outcome(q->state, shard));
+	return missed;
 }
 
-static bool record_missed_target(struct failure_sequence *q)
+/* Returns true to stop, because even the listed roles don't survive. */
+static bool record_misses_as_listed(struct failure_sequence *q)
+{
+	struct drift_search *search = q->context;
+
+	search->as_listed |= judge_visited_service(q);
+	return search->as_listed & MISSES_TARGETS;
+}
+
+static bool record_new_misses(struct failure_sequence *q)
 {
 	const struct drift_search *search = q->context;
 
-	for (enum target t = 0; t < TARGETS; t++) {
-		if (!search->holds[t] || !misses_target(q, q->state, t))
-			continue;
-		search->ret->target = t;
-		search->ret->then = (struct need_failure){.found = true, .needed = NO_SERVICE};
-		copy_failed_places(q, search->arena, &search->ret->then);
-		return true;
-	}
-	return false;
+	search->ret->missed = judge_visited_service(q) & ~(search->as_listed | search->after_restart);
+	if (!search->ret->missed)
+		return false;
+	search->ret->then = (struct need_failure){.found = true, .needed = NO_SERVICE};
+	copy_failed_places(q, search->arena, &search->ret->then);
+	return true;
 }
 
 /*
@@ -110,13 +116,14 @@ static bool restart_place(struct failure_sequence *q)
 
 	state_step(q->state, &(struct step){&drain, 1}, NULL);
 	state_step(q->state, &(struct step){&heal, 1}, NULL);
-	search->holds[TARGET_DATA] = q->requirement->targets[TARGET_DATA];
+	search->after_restart = 0;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		const struct outcome *o = state_outcome(q->state, shard);
 
 		if (!outcome_is_running(o) || o->incomplete || o->starting)
 			return false;
-		search->holds[TARGET_DATA] &= target_holds(TARGET_DATA, o);
+		if (broken_targets(o) & MISSES_DATA)
+			search->after_restart = MISSES_DATA | MISSES_RPO;
 	}
 	return true;
 }
@@ -129,13 +136,14 @@ bool analysis_find_role_drift(struct analysis *a, uint32_t service,
 	const struct failure_sequence failures = {.a = a,
 	                                          .service = service,
 	                                          .requirement = requirement,
-	                                          .visit = record_missed_target,
+	                                          .asked = MISSES_ANYTHING,
+	                                          .visit = record_new_misses,
 	                                          .context = &search};
 	struct failure_sequence q = failures;
 	CLEANUP(vec_release) place_list places = {0};
 	uint64_t work = 0;
 
-	memcpy(search.holds, requirement->targets, sizeof(search.holds));
+	q.visit = record_misses_as_listed;
 	if (simulate_sequence(&q) || q.gave_up)
 		return false;
 	if (q.evaluated * MAX_RESTARTS < MAX_DRIFT_WORK)

@@ -53,18 +53,6 @@ bool analysis_needs_simulation(const struct analysis *a, uint32_t service,
 
 #define MAX_STEP_FAILURES 2048u /* failures in a step; each is a recursion */
 
-/* After a repair, replicas can be anywhere, and all services compete for room. */
-static void begin_with_all_services(struct failure_sequence *q)
-{
-	const struct model *m = q->a->model;
-
-	for (place_id p = 1; p < m->ndomains + m->nshared; p++)
-		if (place_can_fail(q->a, p))
-			vec_push(&q->candidates, p);
-	q->step_cost = q->a->step_cost;
-	state_follow(q->state, NULL, 0);
-}
-
 /* Drops the halves of pairs whose failure nobody notices, if only one shared domain fails. */
 static void drop_covered_candidates(struct failure_sequence *q)
 {
@@ -84,35 +72,33 @@ static bool may_fail_network(const struct failure_sequence *q)
 	return false;
 }
 
-/* Only the service and its dependencies matter, and the places that take down their replicas. */
-static void begin_with_dependencies(struct failure_sequence *q)
+static void choose_candidates(struct failure_sequence *q, bool with_start_needs)
+{
+	list_candidate_failures(q->a, q->service, q->requirement, with_start_needs, &q->candidates);
+	if (!q->requirement->repairs)
+		drop_covered_candidates(q);
+	memcpy(q->irrelevant, q->a->nfailable, sizeof(q->irrelevant));
+	VEC_EACH(p, &q->candidates)
+		q->irrelevant[level_index(place_level(q->a->model, *p))]--;
+}
+
+/* Returns the cost of a step. A repair or a partition has an effect on all services. */
+static uint64_t find_step_cost(const struct failure_sequence *q)
 {
 	const struct model *m = q->a->model;
-	CLEANUP(vec_release) service_list services = {0};
 	uint64_t replicas = 0;
-
-	state_follow(q->state, &q->service, 1);
 	size_t n;
 	const uint32_t *followed = state_followed(q->state, &n);
 
-	if (q->fails_start_needs)
-		ARRAY_EACH(service, followed, n)
-			vec_push(&services, *service);
-	else
-		list_needed(q->a, q->service, &services);
-	places_around_services(q->a, NULL, &services, &q->candidates);
-	drop_covered_candidates(q);
+	if (q->requirement->repairs || q->a->partitioned || may_fail_network(q))
+		return q->a->step_cost;
 	ARRAY_EACH(service, followed, n) {
 		const struct service *sv = &m->services[*service];
 
 		replicas += m->first_replica[sv->first_shard + sv->nshards] -
 		            m->first_replica[sv->first_shard];
 	}
-	/* a partition has an effect on the counts of all services */
-	if (q->a->partitioned || may_fail_network(q))
-		q->step_cost = q->a->step_cost;
-	else
-		q->step_cost = cost_of_step(replicas, n > 1 ? n : 0);
+	return cost_of_step(replicas, n > 1 ? n : 0);
 }
 
 static bool counts_at_level(const struct failure_sequence *q, place_id p, uint8_t level)
@@ -146,7 +132,16 @@ static uint32_t failures_in_step(struct failure_sequence *q, const struct surviv
 	return n < available ? n : available;
 }
 
-#define MANY_CANDIDATES 32u
+#define MANY_CANDIDATES 12u
+
+static size_t count_candidates_at(const struct failure_sequence *q, uint8_t level)
+{
+	size_t n = 0;
+
+	VEC_EACH(p, &q->candidates)
+		n += counts_at_level(q, *p, level);
+	return n;
+}
 
 /* Services that are always simulated have no placement classes to say which failures are alike. */
 static void begin_symmetry(struct failure_sequence *q)
@@ -156,7 +151,7 @@ static void begin_symmetry(struct failure_sequence *q)
 	if (!q->a->must_simulate[q->service] || q->requirement->repairs || q->requirement->nsteps > 1 ||
 	    first->nterms != 1)
 		return;
-	if (first->terms->count > 1 || q->candidates.len > MANY_CANDIDATES)
+	if (first->terms->count > 1 || count_candidates_at(q, first->terms->level) > MANY_CANDIDATES)
 		symmetry_begin(&q->symmetry, q->a, q->service, first->terms->level);
 }
 
@@ -208,25 +203,54 @@ static bool choose_places(struct failure_sequence *q, uint32_t step, uint32_t te
 	                 choose_term_of_step(q, step, term + 1));
 }
 
+/* Returns whether a stopped shard is brought back, by a person or with new members. */
+static bool has_shard_to_start(const struct failure_sequence *q)
+{
+	const struct service *sv = &q->a->model->services[q->service];
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *o = state_outcome(q->state, shard);
+
+		if (o->writes == AVAILABLE_NO && o->rto != DURATION_NONE)
+			return true;
+	}
+	return false;
+}
+
+static bool visit_combination(struct failure_sequence *q)
+{
+	if (q->may_wait_to_start && !q->needs_start)
+		q->needs_start = has_shard_to_start(q);
+	return q->visit(q);
+}
+
 /* Applies the chosen step, continues with the next one or the visit, and undoes the step. */
 static bool apply_step(struct failure_sequence *q, uint32_t step)
 {
 	action_list chosen = q->step;
+	const struct step kills = {chosen.at, (uint32_t)chosen.len};
+	struct state *own = q->state, *kept = find_kept_state_for(q, &kills);
+	const uint64_t cost = kept ? cost_of_step(0, 0) : q->step_cost;
 	size_t failed = q->failed.len;
 
-	q->evaluated += q->step_cost;
-	q->gave_up |= q->evaluated > q->max_evaluated || work_spend(q->a->work_limit, q->step_cost);
+	q->evaluated += cost;
+	q->gave_up |= q->evaluated > q->max_evaluated || work_spend(q->a->work_limit, cost);
 	if (q->gave_up)
 		return false;
 	for (size_t i = 0; i < chosen.len && chosen.at[i].place != NO_PLACE; i++)
 		vec_push(&q->failed, (struct step_failure){chosen.at[i].place, step});
 	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(q->state);
 
-	sweep_try(&sweep, &(struct step){chosen.at, (uint32_t)chosen.len});
+	if (kept)
+		q->state = kept;
+	else
+		sweep_try(&sweep, &kills);
 	q->step = (action_list){0};
-	bool ended = step + 1 < q->nsimulated ? choose_term_of_step(q, step + 1, 0) : q->visit(q);
+	const bool ended = step + 1 < q->nsimulated ? choose_term_of_step(q, step + 1, 0) :
+	                                              visit_combination(q);
 	vec_free(&q->step);
 	q->step = chosen;
+	q->state = own;
 	q->failed.len = failed;
 	return ended;
 }
@@ -270,28 +294,79 @@ static bool try_combinations(struct failure_sequence *q)
 	return is_found;
 }
 
-bool simulate_sequence(struct failure_sequence *q)
+void sequence_select_candidates(struct failure_sequence *q, bool with_start_needs)
 {
-	assert(q->requirement->nsteps > 0);
-	q->state = q->a->scratch ? q->a->scratch : state_at_start(q->a);
-	q->a->scratch = NULL;
-	q->max_evaluated = find_limit(q->a);
-	q->nsimulated = q->nsimulated ? q->nsimulated : q->requirement->nsteps;
-	if (q->requirement->repairs)
-		begin_with_all_services(q);
-	else
-		begin_with_dependencies(q);
-	memcpy(q->irrelevant, q->a->nfailable, sizeof(q->irrelevant));
-	for (size_t i = 0; i < q->candidates.len; i++)
-		q->irrelevant[level_index(place_level(q->a->model, q->candidates.at[i]))]--;
+	choose_candidates(q, with_start_needs);
+	q->step_cost = find_step_cost(q);
+	q->max_evaluated = q->evaluated + find_limit(q->a);
+}
+
+/* Tries all combinations of the candidates, with a new allowance. Returns as try_combinations(). */
+static bool try_candidates(struct failure_sequence *q, bool with_start_needs)
+{
+	sequence_select_candidates(q, with_start_needs);
 	const bool ended = try_combinations(q);
+
 	symmetry_release(&q->symmetry);
 	table_release(&q->chosen);
+	return ended;
+}
+
+void sequence_begin(struct failure_sequence *q)
+{
+	assert(q->requirement->nsteps > 0);
+	const bool repairs = q->requirement->repairs; /* all services then compete for room */
+
+	q->state = q->a->scratch ? q->a->scratch : state_at_start(q->a);
+	q->a->scratch = NULL;
+	q->nsimulated = q->nsimulated ? q->nsimulated : q->requirement->nsteps;
+	q->may_wait_to_start = !repairs &&
+	                       may_wait_for_start_needs(q->a, q->service, q->requirement, q->asked);
+	state_follow(q->state, &q->service, repairs ? 0 : 1);
+}
+
+void sequence_end(struct failure_sequence *q)
+{
 	q->a->work += q->evaluated * TRIAL_COST;
 	state_free(q->a->scratch); /* of a search during a visit */
 	q->a->scratch = q->state;
 	free_all(q->candidates.at, q->failed.at, q->step.at);
+}
+
+bool simulate_sequence(struct failure_sequence *q)
+{
+	if (work_ended(q->a->work_limit)) {
+		q->gave_up = true;
+		return false;
+	}
+	sequence_begin(q);
+	bool ended = try_candidates(q, q->may_wait_to_start && q->wants_whole_sets);
+
+	if (!ended && !q->gave_up && q->needs_start && !q->wants_whole_sets)
+		ended = try_candidates(q, true);
+	sequence_end(q);
 	return ended;
+}
+
+const struct survive_requirement *requirement_with_target(
+	const struct survive_requirement *requirement, enum target target, struct arena *arena)
+{
+	if (requirement->targets[target])
+		return requirement;
+	struct survive_requirement *wider = arena_copy(arena, requirement, sizeof(*wider));
+
+	wider->targets[target] = true;
+	return wider;
+}
+
+miss_set judge_visited_shard(struct failure_sequence *q, uint32_t shard)
+{
+	const struct placement_class *f = placement_class_of(q->a, shard);
+	const struct outcome *o = outcome_to_judge(q->state, f->service, shard, q->requirement,
+	                                           q->asked);
+
+	q->evaluated += f->n;
+	return judge_failure(q->a, f, q->requirement, o) & q->asked;
 }
 
 /*
@@ -376,14 +451,14 @@ void add_later_failures(struct failure_sequence *q, const struct later_failures 
 }
 
 uint32_t first_that_held(const struct failure_sequence *q, const struct later_failures *later,
-                         uint32_t class, enum target target)
+                         uint32_t class, miss_set miss)
 {
 	const struct service *sv = &q->a->model->services[q->service];
 	uint32_t shard = analysis_placement_class(later->analysis, class)->first_shard;
 
 	for (; shard < sv->first_shard + sv->nshards; shard++)
 		if (analysis_class_of(later->analysis, shard) == class &&
-		    holds_at_start(q->a, shard, target))
+		    !(judge_excused(q->a, placement_class_of(q->a, shard), q->requirement) & miss))
 			return shard;
 	return NO_SHARD;
 }

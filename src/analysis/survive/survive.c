@@ -433,19 +433,26 @@ static void record_worst_time(struct set_search *s, duration seen, duration *wor
 
 struct survival_search {
 	const struct survive_requirement *requirement;
-	struct outcome start;
 	struct survival *ret;
-	duration may_lose;
 };
 
-static void record_unserved(struct set_search *s, enum target g, const struct outcome *o)
+/* Records the first set that misses a target, outright or for some clients. */
+static void record_target(struct set_search *s, enum target t, miss_set missed,
+                          const struct outcome *o, struct survival *ret)
 {
-	struct survival_search *t = s->context;
+	if (missed & miss_of_target(t)) {
+		if (ret->holds[t])
+			record_counterexample(s, &ret->broken_by[t]);
+		ret->holds[t] = false;
+		ret->unserved[t] = UINT64_MAX;
+		return;
+	}
+	if (missed & miss_of_clients(t) && !ret->partial_by[t].found)
+		record_counterexample(s, &ret->partial_by[t]);
+	const uint64_t unserved = outcome_unserved_clients(t, o);
 
-	t->ret->unserved[g] |= outcome_unserved_clients(g, o);
-	if (!t->ret->partial_by[g].found && target_holds(g, o) &&
-	    outcome_loses_clients(g, &t->start, o))
-		record_counterexample(s, &t->ret->partial_by[g]);
+	if (unserved != UINT64_MAX) /* otherwise, the requirement allows this outage or loss */
+		ret->unserved[t] |= unserved;
 }
 
 static void record_way_back(struct set_search *s, const struct outcome *o, struct survival *ret)
@@ -459,18 +466,12 @@ static void record_way_back(struct set_search *s, const struct outcome *o, struc
 static bool record_survival(struct set_search *s, const struct outcome *o)
 {
 	struct survival_search *t = s->context;
+	const miss_set missed = judge_outcome(s->a, s->f, t->requirement, o);
 
-	for (enum target g = 0; g < TARGETS; g++) {
-		if (!t->requirement->targets[g] || (g == TARGET_DATA && target_is_met(g, o, t->may_lose)))
-			continue;
-		if (g != TARGET_DATA && survive_allows_outage(t->requirement, o))
-			continue;
-		record_unserved(s, g, o);
-		if (!t->ret->holds[g] || target_holds(g, o))
-			continue;
-		t->ret->holds[g] = false;
-		record_counterexample(s, &t->ret->broken_by[g]);
-	}
+	t->ret->missed |= missed;
+	for (enum target g = 0; g < TARGETS; g++)
+		if (t->requirement->targets[g])
+			record_target(s, g, missed, o, t->ret);
 	record_worst_time(s, o->loss.rpo_if_moved, &t->ret->rpo, &t->ret->rpo_by);
 	record_worst_time(s, o->rto, &t->ret->rto, &t->ret->rto_by);
 	if (outcome_is_back_by_hand(o))
@@ -505,8 +506,7 @@ static void add_untried_clients(const struct set_search *s, struct survival *ret
 void placement_class_survive(struct analysis *a, const struct placement_class *f,
                              const struct survive_requirement *requirement, struct survival *ret)
 {
-	struct survival_search search = {requirement, *evaluate_outcome(a->engine, f->start), ret,
-	                                 survive_accepts_loss(a->model, f->service, requirement)};
+	struct survival_search search = {requirement, ret};
 	struct set_search s;
 
 	memset(ret, 0, sizeof(*ret));
@@ -590,27 +590,6 @@ const struct survive_requirement *survive_require_any(struct level_requirement *
 	return &g->requirement;
 }
 
-bool placement_class_meets(const struct analysis *a, const struct placement_class *f, enum target t,
-                           duration may_lose)
-{
-	if (placement_class_holds(f, t))
-		return true;
-	if (t != TARGET_DATA || !may_lose)
-		return false;
-	const struct outcome settled = outcome_after(a->engine, f->start, f->gone, LIMITS_AS_BEFORE);
-	const struct outcome *now = a->start ? state_outcome(a->start, f->first_shard) :
-	                                       evaluate_outcome(a->engine, f->start);
-
-	return target_is_met(t, now, may_lose) && target_is_met(t, &settled, may_lose);
-}
-
-uint8_t survive_level_of_clients(const struct semantics *sem, enum target t)
-{
-	const uint8_t usual = semantics_local_quorum_level(sem, t);
-
-	return usual ? usual : semantics_local_fallback_level(sem, t);
-}
-
 /* ---- tolerance ---- */
 
 /* Finds the fewest failures of a level that break a service; the tolerance is one less. */
@@ -618,18 +597,15 @@ uint8_t survive_level_of_clients(const struct semantics *sem, enum target t)
 struct tolerance_search {
 	int32_t *found[TARGETS]; /* [target] where to store the result; NULL: known already */
 	int32_t size;            /* of the sets that are currently tried */
-	bool counts_clients[TARGETS]; /* [target] it also breaks if a local quorum ends */
-	struct outcome start;
+	struct level_requirement any; /* of the level, for all targets */
+	miss_set asked;               /* with MISSES_CLIENTS, it also breaks if a local quorum ends */
 };
 
-/* Returns whether an outcome breaks a target whose tolerance isn't known yet. */
+/* Returns whether these misses break a target whose tolerance isn't known yet. */
 static bool breaks_open_target(const struct tolerance_search *search, enum target t,
-                               const struct outcome *o)
+                               miss_set missed)
 {
-	if (!search->found[t])
-		return false;
-	return !target_holds(t, o) ||
-	       (search->counts_clients[t] && outcome_loses_clients(t, &search->start, o));
+	return search->found[t] && missed & search->asked & (miss_of_target(t) | miss_of_clients(t));
 }
 
 static bool has_open_targets(const struct tolerance_search *search)
@@ -641,9 +617,10 @@ static bool has_open_targets(const struct tolerance_search *search)
 static bool record_broken_targets(struct set_search *s, const struct outcome *o)
 {
 	struct tolerance_search *search = s->context;
+	const miss_set missed = judge_outcome(s->a, s->f, &search->any.requirement, o);
 
 	for (enum target t = 0; t < TARGETS; t++)
-		if (breaks_open_target(search, t, o)) {
+		if (breaks_open_target(search, t, missed)) {
 			*search->found[t] = search->size - 1;
 			search->found[t] = NULL;
 		}
@@ -668,9 +645,11 @@ static void drop_unbreakable(struct analysis *a, const struct placement_class *f
 		    placement_class_closing(f, level, i))
 			lost[i] = GONE_DOWN | GONE_LOST;
 	}
-	struct outcome o = outcome_after(a->engine, f->start, lost, LIMITS_AS_BEFORE);
+	const struct outcome o = outcome_after(a->engine, f->start, lost, LIMITS_AS_BEFORE);
+	const miss_set missed = judge_outcome(a, f, &search->any.requirement, &o);
+
 	for (enum target t = 0; t < TARGETS; t++)
-		if (target_holds(t, &o) && !standby && (t == TARGET_DATA || !fallback))
+		if (!breaks_open_target(search, t, missed) && !standby && (t == TARGET_DATA || !fallback))
 			search->found[t] = NULL;
 }
 
@@ -687,9 +666,10 @@ static int32_t most_relevant_failures(const struct placement_class *f, uint8_t l
 static bool keeps_open_targets(struct set_search *s, const struct outcome *o)
 {
 	const struct tolerance_search *search = s->context;
+	const miss_set missed = judge_outcome(s->a, s->f, &search->any.requirement, o);
 
 	for (enum target t = 0; t < TARGETS; t++)
-		if (breaks_open_target(search, t, o))
+		if (breaks_open_target(search, t, missed))
 			return false;
 	return true;
 }
@@ -748,16 +728,15 @@ static bool search_sizes(struct analysis *a, const struct placement_class *f, ui
 bool placement_class_tolerance_at(struct analysis *a, const struct placement_class *f,
                                   uint8_t level, enum tolerance_view view, int32_t ret[TARGETS])
 {
-	const struct semantics *sem = &a->model->services[f->service].sem;
-	struct tolerance_search search = {.start = *evaluate_outcome(a->engine, f->start)};
+	struct tolerance_search search = {.asked = MISSES_TARGETS |
+	                                           (view == VIEW_OF_CLIENTS ? MISSES_CLIENTS : 0)};
 
+	survive_any(&search.any, 1, level);
 	for (enum target t = 0; t < TARGETS; t++) {
 		const bool holds = placement_class_holds(f, t);
-		const uint8_t local = view == VIEW_OF_CLIENTS ? survive_level_of_clients(sem, t) : 0;
 
 		ret[t] = holds ? TOLERANCE_UNBREAKABLE : TOLERANCE_NOT_EVEN_HEALTHY;
 		search.found[t] = holds ? &ret[t] : NULL;
-		search.counts_clients[t] = local && level > local;
 	}
 	return search_sizes(a, f, level, &search);
 }

@@ -1,6 +1,8 @@
 /* uncovered - the harm in a simulated state that no `survive` forbids, and the one that would */
 #include "analysis/survive/uncovered.h"
 
+#include "analysis/unknowns/answer_basis.h"
+#include "analysis/whatif/outcome_table.h"
 #include "engine/harm.h"
 #include "engine/sweep.h"
 #include "model/names.h"
@@ -14,6 +16,7 @@ struct miss_search {
 	enum target target;
 	place_list places; /* whose failure misses the target, in the order of the steps */
 	bool is_in_turn;   /* only if they fail one after the other */
+	bool is_in_doubt;  /* it only misses the target under an unknown */
 };
 
 static bool meets_target(const struct state *s, uint32_t service, enum target target)
@@ -36,6 +39,28 @@ static enum target find_lost_target(const struct state *before, const struct sta
 	while (t < TARGETS && (meets_target(now, service, t) || !meets_target(before, service, t)))
 		t++;
 	return t;
+}
+
+/* Returns whether a service has a harm now that no target stands for, such as a split brain. */
+static bool has_other_harm(const struct state *before, const struct state *now, uint32_t service)
+{
+	const struct service *sv = &engine_model(state_engine(before))->services[service];
+	struct summary was, is;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (shard_is_cut_off(now, shard) && !shard_is_cut_off(before, shard))
+			return true;
+	state_service_summary(before, service, &was);
+	state_service_summary(now, service, &is);
+	return is.flags & ~was.flags & (SHARD_SPLIT | SHARD_SOME_CLIENTS);
+}
+
+static bool has_doubtful_shard(const struct service *sv, const struct named_unknown *doubts)
+{
+	for (uint32_t i = 0; doubts->of_shard && i < sv->nshards; i++)
+		if (doubts->of_shard[sv->first_shard + i])
+			return true;
+	return false;
 }
 
 /* ---- which failures cause it ---- */
@@ -96,6 +121,8 @@ static void drop_needless_places(struct miss_search *c)
 /* Reduces c->places to a cause of the harm. Returns false if their failure isn't one. */
 static bool find_cause(struct miss_search *c)
 {
+	if (c->is_in_doubt)
+		return c->places.len;
 	c->is_in_turn = !causes_harm(c, &c->places);
 	if (c->is_in_turn && !causes_harm(c, &c->places))
 		return false;
@@ -223,13 +250,18 @@ void find_uncovered_harms(struct state *before, const struct state *now, struct 
                           uncovered_harms *ret)
 {
 	const struct model *m = engine_model(state_engine(before));
+	CLEANUP(answer_basis_release) struct answer_basis basis;
 
+	answer_basis_find(now, BASIS_OF_ALL(BASIS_DOUBTS), &basis);
 	for (uint32_t service = 0; service < model_count_own_services(m); service++) {
 		struct miss_search c = {
 			.m = m, .service = service, .target = find_lost_target(before, now, service)};
+		const bool is_harmed = c.target != TARGETS || has_other_harm(before, now, service);
 
-		if (c.target == TARGETS)
+		c.is_in_doubt = !is_harmed && has_doubtful_shard(&m->services[service], &basis.doubts);
+		if (!is_harmed && !c.is_in_doubt)
 			continue;
+		c.target = c.target == TARGETS ? TARGET_WRITES : c.target;
 		list_failures(before, now, &c.places);
 		c.sweep = sweep_begin(before);
 		sweep_follow(&c.sweep, service);

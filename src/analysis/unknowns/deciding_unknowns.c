@@ -20,6 +20,8 @@ struct unknown_set {
 	unknown_list untried;
 	round_list rounds;
 	struct maintenance *asked; /* [round] has begun if its `settled` is set */
+	bool is_behind;            /* its rounds are at an earlier start of the check */
+	size_t ncommon;            /* then: the steps that the two starts share */
 };
 
 struct unknown_check {
@@ -116,13 +118,28 @@ static struct unknown_set *set_new(const struct unknown_check *c, const unknown_
 	return set;
 }
 
+static void end_questions(struct unknown_set *set)
+{
+	ARRAY_EACH(x, set->asked, set->rounds.len) {
+		if (x->settled)
+			maintenance_end(x);
+		*x = (struct maintenance){0};
+	}
+}
+
+static void catch_up_with_start(const struct unknown_check *c, struct unknown_set *set)
+{
+	end_questions(set);
+	VEC_EACH(r, &set->rounds)
+		round_restart(r, trial_start_at(c->start), set->ncommon);
+	set->is_behind = false;
+}
+
 static void set_free(struct unknown_set *set)
 {
 	if (!set)
 		return;
-	ARRAY_EACH(x, set->asked, set->rounds.len)
-		if (x->settled)
-			maintenance_end(x);
+	end_questions(set);
 	rounds_release(&set->rounds);
 	free_all(set->asked, set->untried.at, set);
 }
@@ -274,6 +291,8 @@ static bool set_harms(struct unknown_check *c, struct unknown_set *set, const st
                       struct harm_list *ret)
 {
 	vec_clear(&ret->all);
+	if (set->is_behind)
+		catch_up_with_start(c, set);
 	add_untried_harms(c, set, step, ret);
 	VEC_EACH(r, &set->rounds)
 		if (!has_enough(ret))
@@ -359,6 +378,45 @@ void unknown_check_free(struct unknown_check *c)
 	free_all(c->is_reached, c->open.at, c->ids.at, c);
 }
 
+static struct unknown_set *take_over_set(struct unknown_set **from, size_t ncommon)
+{
+	struct unknown_set *set = *from;
+
+	*from = NULL;
+	if (!set)
+		return NULL;
+	set->ncommon = set->is_behind ? MIN(set->ncommon, ncommon) : ncommon;
+	set->is_behind = true;
+	return set;
+}
+
+static size_t count_common_steps(const struct state *a, const struct state *b)
+{
+	size_t n = 0;
+
+	while (n < MIN(state_position(a), state_position(b)) &&
+	       step_equals(state_step_at(a, n), state_step_at(b, n)))
+		n++;
+	return n;
+}
+
+struct unknown_check *unknown_check_move(struct unknown_check *earlier, const struct state *start,
+                                         const struct maintenance_question *q)
+{
+	struct unknown_check *c = unknown_check_new(start, q);
+
+	if (c && earlier && c->open.len == earlier->open.len &&
+	    !memcmp(c->open.at, earlier->open.at, c->open.len * sizeof(*c->open.at))) {
+		const size_t ncommon = count_common_steps(earlier->start, start);
+
+		c->all = take_over_set(&earlier->all, ncommon);
+		for (size_t id = 0; id < KEPT_ALONE; id++)
+			c->alone[id] = take_over_set(&earlier->alone[id], ncommon);
+	}
+	unknown_check_free(earlier);
+	return c;
+}
+
 static struct unknown_set *all_unknowns(struct unknown_check *c)
 {
 	if (!c->all)
@@ -373,6 +431,19 @@ bool unknown_check_allows(struct unknown_check *c, const struct step *step)
 	if (c && model_find_saved_plan(c->m))
 		return false;
 	return !c || !set_harms(c, all_unknowns(c), step, &unused);
+}
+
+bool unknown_check_ids_are_in(const struct unknown_check *c, const unknown_list *list)
+{
+	for (size_t i = 0; c && i < c->ids.len; i++) {
+		size_t at = 0;
+
+		while (at < list->len && strcmp(list->at[at]->id, c->ids.at[i]->id) != 0)
+			at++;
+		if (at == list->len)
+			return false;
+	}
+	return true;
 }
 
 bool unknown_check_minds_returns(const struct unknown_check *c)
@@ -445,7 +516,7 @@ static void list_deciding_alone(struct explanation *x, bool *ret)
 		struct deciding_unknown deciding = {.harm = summarize(&x->harms), .alone = true};
 
 		mark_harmed(c->m, &x->harms, ret);
-		if (unknown_value(same_id.at[0])->has_other_roles)
+		if (unknown_value(same_id.at[0])->has_other_roles || unknown_value(same_id.at[0])->norder)
 			find_harmful_setup(c, &same_id, x->step, &deciding);
 		else
 			deciding.unknown = suspect_behind(c->m, &same_id, &deciding.harm);

@@ -14,6 +14,7 @@
 #include "base/bisect.h"
 #include "model/copy_limits.h"
 #include "model/level_names.h"
+#include "model/local_quorums.h"
 #include "model/machines.h"
 #include "model/missing_services.h"
 #include "model/names.h"
@@ -205,6 +206,18 @@ static void tighten_need(struct model *m, struct service *sv, const struct unkno
 	}
 }
 
+/* Gives the members of the unknown's service their other order, unless an edit has changed them. */
+static void reorder_members(struct model *m, const struct model *stated, const struct unknown *u)
+{
+	const uint32_t shard = m->services[u->service].first_shard;
+
+	if (u->value.norder != shard_size(m, shard))
+		return;
+	service_use_semantics(&m->services[u->service], u->value.otherwise);
+	for (uint32_t i = 0; i < u->value.norder; i++)
+		m->replicas[m->first_replica[shard] + i] = shard_places(stated, shard)[u->value.order[i]];
+}
+
 static void change_service(struct model *m, const struct unknown *u, enum strength strength)
 {
 	struct service *sv = &m->services[u->service];
@@ -259,18 +272,22 @@ struct model *interpreted_model(const struct model *m, const unknown_list *unkno
 	                                                x.needs.at, x.needs.len);
 	/* these replace all semantics, so they come first */
 	VEC_EACH(u, unknowns)
+		if (unknown_value(*u)->norder)
+			reorder_members(ret, m, *u);
+	VEC_EACH(u, unknowns)
 		if ((*u)->interpretation == INTERPRET_COPIES &&
 		    m->services[(*u)->service].with_usual_copies)
 			service_use_semantics(&ret->services[(*u)->service],
 			                      m->services[(*u)->service].with_usual_copies);
 	VEC_EACH(u, unknowns)
-		if (unknown_value(*u)->otherwise)
+		if (unknown_value(*u)->otherwise && !unknown_value(*u)->norder)
 			service_use_semantics(&ret->services[(*u)->service], (*u)->value.otherwise);
 	VEC_EACH(u, unknowns)
 		if (unknown_changes_service(*u))
 			change_service(ret, *u, strength);
 		else if ((*u)->interpretation == INTERPRET_APART)
 			read_switches_as_networks(ret);
+	model_tie_to_local_quorums(ret);
 	free_all(x.services.at, x.needs.at);
 	arena_release(&x.arena);
 	return ret;

@@ -50,6 +50,18 @@ static void note_worsening(const struct unknown_search *c, const struct round *r
 		*worst = added & (STOP_FLAGS | DATA_FLAGS | SHARD_SPLIT) ? WORSE_IN_KIND : WORSE_IN_DEGREE;
 }
 
+/* Names the unknown that reaches a client. One whose own service is worse can replace it. */
+static void blame_for_client(struct unknown_search *c, const struct round *r, uint32_t shard)
+{
+	CLEANUP(vec_release) unknown_list reaching = {0};
+
+	if (c->found)
+		return;
+	list_reaching_ids(c->m, &r->unknowns, model_service_of(c->m, shard), &reaching);
+	if (reaching.len)
+		c->found = reaching.at[0];
+}
+
 static void blame_for_shard(struct unknown_search *c, const struct round *r,
                             const struct worse_shard *w)
 {
@@ -58,8 +70,10 @@ static void blame_for_shard(struct unknown_search *c, const struct round *r,
 	/* a setting isn't to blame if the assumption of a dependency has stopped the service */
 	if (c->worsenings && u && !(unknown_value(u)->otherwise && w->is_newly_held))
 		note_worsening(c, r, w->shard, &c->worsenings[u - c->m->unknowns]);
-	if (!u && c->only.service == NO_SERVICE) /* its dependency is worse, too */
+	if (!u && c->only.service == NO_SERVICE) {
+		blame_for_client(c, r, w->shard);
 		return;
+	}
 	u = u ? u : r->unknowns.at[0];
 	if (u->interpretation == INTERPRET_LOCATION && w->by > c->worst) {
 		const struct unknown *own = location_of_shard(r, w->shard);
@@ -144,7 +158,7 @@ static void try_open_unknown(struct unknown_search *c, const unknown_list *open,
 		if (!c->found && state_reaches_unknown(c->s, *untried))
 			c->found = *untried;
 	try_rounds(c, &same_id, GROUP_TOGETHER, STRENGTH_PLAUSIBLE);
-	if (unknown_is_unlisted_quorum(u) && !c->found && may_have_had_partition(c->s))
+	if (unknown_is_unlisted_quorum(u) && !c->worst && may_have_had_partition(c->s))
 		try_rounds(c, &same_id, GROUP_TOGETHER, STRENGTH_OTHER_SIDE);
 }
 

@@ -9,6 +9,7 @@
 #include "analysis/survive/stranded_clients.h"
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/trials_p.h"
+#include "model/objectives.h"
 
 /* How well a requirement is kept, from worst to best. */
 enum keeping { KEEPING_MISSED, KEEPING_STRANDS_CLIENTS, KEEPING_MET };
@@ -25,20 +26,15 @@ static enum keeping keeping_by_own_replicas(struct analysis *a, uint32_t class,
 	for (enum target t = 0; t < TARGETS; t++)
 		only.targets[t] = t == target;
 	if (is_simulated) {
-		const duration may_lose = survive_accepts_loss(a->model, f->service, requirement);
-
 		s = (struct survival){0};
-		s.holds[target] = placement_class_is_exempt(f, requirement) ||
-		                  placement_class_meets(a, f, target, may_lose);
+		s.holds[target] = !judge_start(a, f, &only);
 		analysis_find_stranded_clients(a, class, &only, &s);
 	} else {
 		analysis_survive(a, class, &only, &s);
 	}
 	if (!s.holds[target] || s.undecided)
 		return KEEPING_MISSED;
-	if (survival_strands_clients(&s, &a->model->services[f->service].sem, requirement, target))
-		return KEEPING_STRANDS_CLIENTS;
-	return KEEPING_MET;
+	return s.partial_by[target].found ? KEEPING_STRANDS_CLIENTS : KEEPING_MET;
 }
 
 /*
@@ -111,24 +107,11 @@ static void compare_reachability(const struct interpreted_analysis *under,
 		vec_push(ret, r);
 }
 
-/* Returns the `rto`, or for TARGET_DATA the `rpo`. */
-static const struct time_requirement *limit_of(struct analysis *a,
-                                               const struct uncertain_requirement *r)
-{
-	const struct service *sv = &engine_model(analysis_engine(a))->services[r->service];
-
-	return r->target == TARGET_DATA ? &sv->rpo : &sv->rto;
-}
-
 bool is_met_as_stated(struct analysis *a, const struct uncertain_requirement *r)
 {
-	duration longest;
-
 	if (r->kind != UNCERTAIN_TIME)
 		return is_met(a, r->service, r->requirement, r->target);
-	return analysis_longest_time(a, r->service, r->requirement, r->target == TARGET_DATA,
-	                             &longest) &&
-	       !time_exceeds(longest, limit_of(a, r));
+	return analysis_meets_limit(a, r->service, r->requirement, r->target == TARGET_DATA, NULL);
 }
 
 static bool accepts_writes_at_start(struct analysis *a, uint32_t service)
@@ -151,16 +134,18 @@ static void compare_times(const struct interpreted_analysis *under,
                           const struct survive_requirement *as_read, struct uncertain_requirement r,
                           enum target target, uncertain_requirements *ret)
 {
+	const bool is_rpo = target == TARGET_DATA;
+
+	if (!failure_limit(r.requirement, is_rpo)->set)
+		return;
 	r.kind = UNCERTAIN_TIME;
 	r.target = target;
-	const struct time_requirement *limit = limit_of(under->stated, &r);
+	r.time = DURATION_NONE;
+	const bool is_met_as_read = (is_rpo || !is_stopped_by_reading(under, r.service)) &&
+	                            analysis_meets_limit(under->read, r.service, as_read, is_rpo,
+	                                                 &r.time);
 
-	if (!limit->set)
-		return;
-	if ((target == TARGET_WRITES && is_stopped_by_reading(under, r.service)) ||
-	    !analysis_longest_time(under->read, r.service, as_read, target == TARGET_DATA, &r.time))
-		r.time = DURATION_NONE;
-	if (time_exceeds(r.time, limit) && is_met_as_stated(under->stated, &r))
+	if (!is_met_as_read && is_met_as_stated(under->stated, &r))
 		vec_push(ret, r);
 }
 

@@ -73,10 +73,33 @@ void unknowns_list_unchecked(const struct state *before, const struct step *step
 	CLEANUP(vec_release) unknown_list all = {0};
 
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (u->interpretation == INTERPRET_NONE && u->text && !u->is_assumed &&
+		if (u->interpretation == INTERPRET_NONE && u->text && !u->is_assumed && !u->group &&
 		    (!step || !u->nmachines || step_takes_uncertain(before, step, u)))
 			vec_push(&all, u);
 	unknowns_list_first_of_each_id(&all, ret);
+}
+
+/* A guest isn't a part of the job that its host has. */
+static bool takes_whole_machine(const struct model *m, const struct step *step,
+                                const struct unknown *u)
+{
+	ARRAY_EACH(a, step->actions, step->nactions)
+		ARRAY_EACH(machine, u->machines, u->nmachines)
+			if (action_takes_down(a) && place_covers(m, a->place, *machine))
+				return true;
+	return false;
+}
+
+void unknowns_list_taken_groups(const struct state *before, const struct step *step,
+                                unknown_list *ret)
+{
+	const struct model *m = engine_model(state_engine(before));
+	CLEANUP(vec_release) read_actions actions = {0};
+	const struct step whole = step_with_lost_supplies(before, step, &actions);
+
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (u->group && !u->is_assumed && takes_whole_machine(m, &whole, u))
+			vec_push(ret, u);
 }
 
 void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret)

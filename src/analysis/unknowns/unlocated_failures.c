@@ -1,18 +1,16 @@
 /* unlocated_failures - plays the required failures together with machines of unknown location */
 #include <string.h>
 
-#include "analysis/survive/stranded_clients.h"
 #include "analysis/survive/survive_p.h"
 #include "analysis/unknowns/trials_p.h"
 #include "engine/sweep.h"
 #include "model/level_names.h"
 
-/* The first target that only the interpretation misses, in each of two ways; or TARGETS. */
+/* What only the interpretation misses. */
 struct misses {
-	enum target outright;
-	enum target locally; /* some clients lose their local quorum */
+	miss_set all;
+	duration rpo, rto; /* the longest times that are missed */
 };
-#define NO_MISSES ((struct misses){TARGETS, TARGETS})
 
 struct unlocated_trial {
 	struct round round;  /* with all unknown locations */
@@ -20,69 +18,43 @@ struct unlocated_trial {
 	/* if the failures are those of bare domains: the unknown about a replica on one; or NULL */
 	const struct unknown *bare;
 	struct misses missed;
-	duration rpo, rto; /* the longest that the interpretation makes longer */
-	bool is_joint;     /* replicas on wider domains are tried together with the locations */
+	bool is_joint; /* replicas on wider domains are tried together with the locations */
 };
-
-static bool meets_requirement(const struct failure_sequence *q, enum target t,
-                              const struct outcome *o)
-{
-	/* the time of a person is judged with the `rto` */
-	if (t != TARGET_DATA && q->requirement->by_hand_within && outcome_is_back_by_hand(o))
-		return true;
-	return target_is_met(t, o, survive_accepts_loss(q->a->model, q->service, q->requirement));
-}
-
-static void record_misses_of_shard(const struct failure_sequence *q, uint32_t shard,
-                                   const struct state *then, struct misses *ret)
-{
-	const struct service *sv = &q->a->model->services[q->service];
-
-	for (enum target t = 0; t < TARGETS && ret->outright == TARGETS; t++) {
-		if (!q->requirement->targets[t])
-			continue;
-		if (!q->fails_bare_domains && !meets_requirement(q, t, state_outcome(q->state, shard)))
-			continue;
-		if (!meets_requirement(q, t, state_outcome(then, shard)))
-			ret->outright = t;
-		else if (requirement_protects_clients(sv, q->requirement, t) &&
-		         has_lost_local_quorum(q->a, shard, t, state_outcome(then, shard)))
-			ret->locally = MIN(ret->locally, t);
-	}
-}
 
 /* Records what the failures miss in `then`, the state under the interpretation. */
 static void record_misses(const struct failure_sequence *q, const struct state *then,
                           struct misses *ret)
 {
-	const struct model *m = engine_model(state_engine(then));
-	const struct service *sv = &m->services[q->service];
-
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (shard_size(m, shard) >= q->requirement->min_replicas)
-			record_misses_of_shard(q, shard, then, ret);
-}
-
-static void keep_if_longer(duration *longest, duration is, duration then)
-{
-	if (duration_max(is, then) != is)
-		*longest = duration_max(*longest, then);
-}
-
-static void record_longer_times(struct unlocated_trial *x, const struct failure_sequence *q)
-{
-	const struct model *m = engine_model(state_engine(x->round.state));
-	const struct service *sv = &m->services[q->service];
+	const struct service *sv = &q->a->model->services[q->service];
+	/* the time of a person is judged with the `rto` */
+	const struct survive_requirement untimed = survive_by_hand_within(q->requirement,
+	                                                                  DURATION_NONE);
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		if (shard_size(m, shard) < q->requirement->min_replicas)
-			continue;
-		const struct outcome is = x->bare ? (struct outcome){0} : *state_outcome(q->state, shard);
-		const struct outcome then = *state_outcome(x->round.state, shard);
+		const struct placement_class *f = placement_class_of(q->a, shard);
+		const struct outcome *o = state_outcome(then, shard);
+		miss_set missed = judge_outcome(q->a, f, &untimed, o);
 
-		keep_if_longer(&x->rpo, is.loss.rpo_if_moved, then.loss.rpo_if_moved);
-		keep_if_longer(&x->rto, is.rto, then.rto);
+		if (missed && !q->fails_bare_domains)
+			missed &= ~judge_outcome(q->a, f, &untimed, state_outcome(q->state, shard));
+		ret->all |= missed;
+		if (missed & MISSES_RPO)
+			ret->rpo = duration_max(ret->rpo, o->loss.rpo_if_moved);
+		if (missed & MISSES_RTO)
+			ret->rto = duration_max(ret->rto, o->rto);
 	}
+}
+
+/* Returns whether further failures can add nothing: a target is missed, and no time is limited. */
+static bool is_settled(const struct failure_sequence *q, const struct misses *missed)
+{
+	return missed->all & MISSES_TARGETS && !q->requirement->rpo.set && !q->requirement->rto.set;
+}
+
+/* Returns the misses that a requirement can have. */
+static miss_set possible_misses(const struct survive_requirement *requirement)
+{
+	return requirement->rto.set ? MISSES_ANYTHING : MISSES_ANYTHING & ~(miss_set)MISSES_RTO;
 }
 
 /* Returns whether a backup or a managed replica is on a domain. These outlive any part of it. */
@@ -133,11 +105,10 @@ static bool has_failed_bare_domain(const struct failure_sequence *q)
 	return false;
 }
 
-/* Returns true to stop, because a target is missed and no time is limited. */
+/* Returns true to stop. */
 static bool try_with_unlocated(struct failure_sequence *q)
 {
 	struct unlocated_trial *x = q->context;
-	const struct service *sv = &q->a->model->services[q->service];
 	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(x->round.state);
 	CLEANUP(vec_release) action_list stated = {0};
 	CLEANUP(vec_release) read_actions read = {0};
@@ -155,8 +126,7 @@ static bool try_with_unlocated(struct failure_sequence *q)
 		state_step(x->round.state, &(struct step){read.at, (uint32_t)read.len}, NULL);
 	}
 	record_misses(q, x->round.state, &x->missed);
-	record_longer_times(x, q);
-	return x->missed.outright != TARGETS && !sv->rpo.set && !sv->rto.set;
+	return is_settled(q, &x->missed);
 }
 
 static bool has_unlocated_replica(const struct model *m, const service_list *services,
@@ -211,19 +181,25 @@ static enum target first_target(const struct survive_requirement *requirement)
 	return t;
 }
 
-/* Adds the requirement of a finished search if it is missed, in the worse of the two ways. */
+/* Adds what a finished search has missed: a target in the worse of the two ways, and the times. */
 static void add_if_missed(const struct failure_sequence *q, const struct unknown *u,
                           struct misses missed, uncertain_requirements *ret)
 {
-	struct uncertain_requirement r = {u, q->service, q->requirement, .target = missed.outright};
+	struct uncertain_requirement r = {u, q->service, q->requirement,
+	                                  .target = first_missed_target(missed.all)};
 
-	if (r.target == TARGETS && q->gave_up)
+	if (!(missed.all & MISSES_TARGETS) && q->gave_up)
 		r.target = first_target(q->requirement); /* an untried failure may miss it */
-	r.only_strands_clients = r.target == TARGETS;
-	if (r.only_strands_clients)
-		r.target = missed.locally;
+	else
+		r.only_strands_clients = !(missed.all & MISSES_TARGETS);
 	if (r.target != TARGETS)
 		vec_push(ret, r);
+	if (missed.all & MISSES_RTO)
+		vec_push(ret, (struct uncertain_requirement){u, q->service, q->requirement, TARGET_WRITES,
+		                                             UNCERTAIN_TIME, .time = missed.rto});
+	if (missed.all & MISSES_RPO)
+		vec_push(ret, (struct uncertain_requirement){u, q->service, q->requirement, TARGET_DATA,
+		                                             UNCERTAIN_TIME, .time = missed.rpo});
 }
 
 static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t service,
@@ -236,24 +212,18 @@ static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t 
 		struct failure_sequence q = {.a = a,
 		                             .service = service,
 		                             .requirement = requirement,
+		                             .asked = possible_misses(requirement),
 		                             .visit = try_with_unlocated,
 		                             .context = x,
 		                             .fails_bare_domains = x->bare};
 
 		if (!u)
 			continue;
-		x->missed = NO_MISSES;
-		x->rpo = x->rto = 0;
+		x->missed = (struct misses){0};
 		x->round.relevant = &q.candidates;
 		simulate_sequence(&q);
 		x->round.relevant = NULL;
 		add_if_missed(&q, u, x->missed, ret);
-		if (time_exceeds(x->rto, &sv->rto))
-			vec_push(ret, (struct uncertain_requirement){u, service, requirement, TARGET_WRITES,
-			                                             UNCERTAIN_TIME, .time = x->rto});
-		if (time_exceeds(x->rpo, &sv->rpo))
-			vec_push(ret, (struct uncertain_requirement){u, service, requirement, TARGET_DATA,
-			                                             UNCERTAIN_TIME, .time = x->rpo});
 	}
 }
 
@@ -317,7 +287,7 @@ struct vague_needs {
 	struct misses missed;
 };
 
-/* Replays a failure with these replicas where it hurts most. Returns true if a target is missed. */
+/* Replays a failure with these replicas where it hurts most. Returns true to stop. */
 static bool try_with_needs_at_worst(struct failure_sequence *q)
 {
 	struct vague_needs *x = q->context;
@@ -329,7 +299,7 @@ static bool try_with_needs_at_worst(struct failure_sequence *q)
 	            &(struct aim){q->state, &(struct step){kills.at, (uint32_t)kills.len}, false});
 	record_misses(q, x->round.state, &x->missed);
 	round_end(&x->round);
-	return x->missed.outright != TARGETS;
+	return is_settled(q, &x->missed);
 }
 
 /* Returns whether a service has a local quorum, whose end vague_class_missed_target() can't see. */
@@ -367,10 +337,11 @@ static void try_vague_needs(const struct unlocated_trial *trial, struct analysis
 	/* try_unknown_machines() has the service's own replicas, for one level without pairs */
 	const bool are_own_tried = survive_only_level(requirement) && !has_local_quorum(sv) &&
 	                           !may_lose_vague_supply(a, sv, requirement);
-	struct vague_needs x = {.missed = NO_MISSES};
+	struct vague_needs x = {.missed = {0}};
 	struct failure_sequence q = {.a = a,
 	                             .service = service,
 	                             .requirement = requirement,
+	                             .asked = possible_misses(requirement),
 	                             .visit = try_with_needs_at_worst,
 	                             .context = &x};
 
@@ -395,7 +366,7 @@ static void try_vague_places(struct unlocated_trial *x, struct analysis *a, uint
                              uncertain_requirements *ret)
 {
 	vec_clear(&x->needed);
-	list_needed(a, service, &x->needed);
+	list_services_behind(a, service, a->model->services[service].rto.set, &x->needed);
 	x->bare = NULL;
 	try_service(x, a, service, ret);
 	try_unknown_machines(x, a, service, ret);

@@ -7,6 +7,7 @@
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 #include "output/words/requirement_words.h"
+#include "output/words/unknown_words.h"
 
 #define MAX_NAMED 3 /* domains in a list */
 
@@ -116,6 +117,22 @@ static void explain_unknown_place(const struct check *c, uint32_t service, domai
 	sb_add_phrase(&ret->hint, c->m, "add the location of {place %u} to the file", at);
 }
 
+/* Returns the unknown if two replicas may be together only because of alike names, or NULL. */
+static const struct unknown *find_alike_names(const struct model *m,
+                                              const struct nearest_replica *nearest)
+{
+	const domain_id at = nearest->is_own_unknown ? nearest->own : nearest->at;
+
+	UNKNOWNS_EACH(u, m, NO_SERVICE) {
+		if (!unknown_location(u)->has_alike_names || !unknown_is_open(u))
+			continue;
+		ARRAY_EACH(d, u->machines, u->nmachines)
+			if (domain_contains(m, *d, at) && unknown_can_be_in(m, u, *d, nearest->common))
+				return u;
+	}
+	return NULL;
+}
+
 void describe_uncertain_apart(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
 	const struct apart_requirement *rule = c->context;
@@ -127,10 +144,16 @@ void describe_uncertain_apart(const struct check *c, uint32_t shard, struct find
 	sb_add_phrase(&ret->message, c->m,
 	              "can't tell whether '{shard %u}' meets its anti-affinity to '{service %u}'",
 	              shard, rule->other);
-	if (nearest.is_own_unknown)
+	const struct unknown *alike = find_alike_names(c->m, &nearest);
+
+	if (alike) {
+		sb_add_unknown(&ret->why, c->m, alike);
+		add_hint_to_settle(&ret->hint, c->m, alike);
+	} else if (nearest.is_own_unknown) {
 		explain_unknown_place(c, c->service, nearest.own, rule->level, ret);
-	else
+	} else {
 		explain_unknown_place(c, rule->other, nearest.at, rule->level, ret);
+	}
 	set_result(c, apart_item(c, rule), REQUIREMENT_UNCERTAIN, "unknown {kind %u}", rule->level);
 	identify(c, ret, ID_MAYBE_NOT_APART, shard, rule->other, rule->level);
 }

@@ -1,4 +1,6 @@
 /* needs - checks for failures that break a service through its dependencies, FL204 */
+#include <string.h>
+
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "output/words/phrases.h"
@@ -16,13 +18,30 @@ static bool is_network_failure(const struct check *c, const struct need_failure 
 	return false;
 }
 
+/* Returns whether the failure takes the service's own votes, which is an outage of its own. */
+static bool takes_own_votes(const struct check *c, const struct need_failure *f)
+{
+	return f->needed != NO_SERVICE && f->needed == service_own_votes(c->m, c->sv);
+}
+
+/* Identifies the finding as survival.c does for any other lack of votes. */
+static void identify_lost_votes(const struct check *c,
+                                const struct survive_requirement *requirement,
+                                struct finding_text *w)
+{
+	identify(c, w, ID_NOT_SURVIVED, c->sv->first_shard, requirement->text);
+	identify_failures(c, w);
+	identify(c, w, ", ");
+	identify(c, w, ID_ALL_REQUESTS_STOP);
+}
+
 static void identify_need(const struct check *c, const struct survive_requirement *requirement,
                           enum target target, const struct need_failure *f, struct finding_text *w)
 {
 	identify(c, w, ID_NEED_NOT_SURVIVED, target_names[target], c->sv->name,
 	         target == TARGET_DATA ? "does" : "do", requirement->text);
 	identify_failures(c, w);
-	if (f->needed != NO_SERVICE)
+	if (f->needed != NO_SERVICE && !takes_own_votes(c, f))
 		identify(c, w, ID_NEED_STOPS, c->m->services[f->needed].name);
 	else if (target != TARGET_DATA)
 		identify(c, w, ", %s stop", target_names[target]);
@@ -76,9 +95,9 @@ static void explain_need(const struct check *c, const struct survive_requirement
 		              c->sv->sem.system ? service_product(c->sv) : "the system");
 }
 
-static const char *code_of(enum target target, const struct need_failure *f)
+static const char *code_of(const struct check *c, enum target target, const struct need_failure *f)
 {
-	if (f->needed != NO_SERVICE)
+	if (f->needed != NO_SERVICE && !takes_own_votes(c, f))
 		return "FL204";
 	return target == TARGET_DATA ? "FL202" : "FL201";
 }
@@ -89,15 +108,14 @@ static bool covers_data(const struct check *c, const struct survive_requirement 
 	       analysis_needs_decide_data(c->a, c->service, requirement);
 }
 
-/* The finding names only the first target that is missed, so its extent has the others, too. */
 static const struct extent *measure_need(const struct check *c,
                                          const struct survive_requirement *requirement,
-                                         const struct need_failure *f)
+                                         enum target target, const struct need_failure *f)
 {
 	const struct fatal_question q = {
 		.shard = NO_SHARD,
 		.requirement = requirement,
-		.goals = MISSED_AVAILABILITY | (covers_data(c, requirement) ? MISSED_DATA : 0),
+		.asked = target == TARGET_DATA ? MISSES_DATA : MISSES_REQUESTS,
 		.counts_shards = f->needed == NO_SERVICE && c->sv->nshards > 1,
 	};
 
@@ -109,9 +127,14 @@ static void report_need(const struct check *c, const struct survive_requirement 
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.requirement = requirement->text};
 	CLEANUP(vec_release) root_cause_list causes = {0};
+	const bool is_of_shard = takes_own_votes(c, f) &&
+	                         !analysis_needs_simulation(c->a, c->service, requirement);
 
 	set_need_failures(c, f, &w);
-	identify_need(c, requirement, target, f, &w);
+	if (is_of_shard)
+		identify_lost_votes(c, requirement, &w);
+	else
+		identify_need(c, requirement, target, f, &w);
 	find_root_causes(c, &w, target, &causes);
 	struct missing_data missing = {0};
 	VEC_EACH(cause, &causes)
@@ -124,8 +147,9 @@ static void report_need(const struct check *c, const struct survive_requirement 
 	           sb_text(&w.when));
 	explain_need(c, requirement, target, f, &causes, &w);
 	note_fixed_votes(c, &causes, &w);
-	w.extent = measure_need(c, requirement, f);
-	report_text(c, code_of(target, f), requirement->pos, NULL, &w);
+	w.extent = measure_need(c, requirement, target, f);
+	report_text(c, code_of(c, target, f), requirement->pos,
+	            is_of_shard ? &c->sv->first_shard : NULL, &w);
 }
 
 void report_undecided_need(const struct check *c, const struct survive_requirement *requirement,
@@ -145,36 +169,64 @@ void report_undecided_need(const struct check *c, const struct survive_requireme
 	report_text(c, "FL411", requirement->pos, NULL, &w)->is_undecided = true;
 }
 
-bool evaluate_needs(const struct check *c, const struct survive_requirement *requirement)
+/* What the searches for one requirement have given up on. */
+struct undecided_targets {
+	bool has_any;
+	enum target unreported; /* the first, for a service without dependencies; or TARGETS */
+};
+
+/* Returns whether the service's own replicas have missed the requirement with an outage. */
+static bool has_reported_outage(const struct check *c,
+                                const struct survive_requirement *requirement)
 {
-	bool simulated = analysis_needs_simulation(c->a, c->service, requirement);
-	const enum target last = covers_data(c, requirement) ? TARGET_DATA : TARGET_READS;
+	const char *name = str_text(c->m->strings, c->sv->name);
+
+	for (size_t i = c->diags->all.len; i-- > 0 && c->diags->all.at[i]->service == name;) {
+		const struct diag *d = c->diags->all.at[i];
+
+		if (!strcmp(d->code, "FL201") && !memcmp(&d->pos, &requirement->pos, sizeof(d->pos)))
+			return true;
+	}
+	return false;
+}
+
+/* Reports failures that miss a target. Returns whether there are any. */
+static bool evaluate_target(const struct check *c, const struct survive_requirement *requirement,
+                            enum target target, struct undecided_targets *undecided)
+{
 	/* FL302 reports a person who takes too long */
 	const struct survive_requirement untimed = survive_by_hand_within(requirement, DURATION_NONE);
-	enum target undecided = TARGETS;
-	bool gave_up = false;
+	struct need_failure f;
 
-	if (!simulated && !c->sv->nneeds)
+	if (!requirement->targets[target])
 		return false;
-	for (enum target t = TARGET_WRITES; t <= last; t++) {
-		struct need_failure f;
+	analysis_find_need_failure(c->a, c->service, target, &untimed, &c->diags->arena, &f);
+	undecided->has_any |= f.undecided;
+	if (f.undecided && c->sv->nneeds)
+		report_undecided_need(c, requirement, target);
+	else if (f.undecided)
+		undecided->unreported = MIN(undecided->unreported, target);
+	if (!f.found || !f.nfailed) /* if it is broken with everything up, so is the dependency */
+		return false;
+	if (!takes_own_votes(c, &f) || !has_reported_outage(c, requirement))
+		report_need(c, requirement, target, &f);
+	return true;
+}
 
-		if (!requirement->targets[t])
-			continue;
-		analysis_find_need_failure(c->a, c->service, t, &untimed, &c->diags->arena, &f);
-		/* the search found no failure but was stopped */
-		gave_up |= f.undecided;
-		if (f.undecided && c->sv->nneeds)
-			report_undecided_need(c, requirement, t);
-		else if (f.undecided && undecided == TARGETS)
-			undecided = t;
-		/* broken even with everything up, which is reported for the dependency */
-		if (!f.found || !f.nfailed)
-			continue;
-		report_need(c, requirement, t, &f);
-		return true; /* other targets would have the same cause */
-	}
-	if (undecided != TARGETS)
-		report_undecided_need(c, requirement, undecided);
-	return gave_up;
+bool evaluate_needs(const struct check *c, const struct survive_requirement *requirement)
+{
+	struct undecided_targets undecided = {.unreported = TARGETS};
+
+	if (!c->sv->nneeds && !analysis_needs_simulation(c->a, c->service, requirement))
+		return false;
+	/* one finding stands for writes and reads, and its extent has both */
+	const bool stops = evaluate_target(c, requirement, TARGET_WRITES, &undecided) ||
+	                   evaluate_target(c, requirement, TARGET_READS, &undecided);
+	const bool may_stop = stops || undecided.has_any;
+
+	if (requirement->targets[TARGET_DATA] && covers_data(c, requirement))
+		evaluate_target(c, requirement, TARGET_DATA, &undecided);
+	if (undecided.unreported != TARGETS)
+		report_undecided_need(c, requirement, undecided.unreported);
+	return may_stop;
 }

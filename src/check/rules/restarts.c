@@ -10,13 +10,11 @@
 /* ---- a leader that is back before its failover ---- */
 
 /* Returns whether the required failures themselves lose no more than a limit. */
-static bool keeps_limit(const struct check *c, const struct survive_requirement *requirement,
+static bool keeps_limit(const struct check *c, struct survive_requirement requirement,
                         const struct time_requirement *limit)
 {
-	duration lost;
-
-	return analysis_longest_time(c->a, c->service, requirement, true, &lost) &&
-	       !time_exceeds(lost, limit);
+	requirement.rpo = *limit;
+	return analysis_meets_limit(c->a, c->service, &requirement, true, NULL);
 }
 
 static void report_restart_loss(const struct check *c, const struct restart_loss *loss,
@@ -62,7 +60,7 @@ static void compare_with_limit(const struct check *c, const struct restart_loss 
 		return;
 	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive) {
 		if ((kind != LIMIT_RPO && !requirement->targets[TARGET_DATA]) ||
-		    !keeps_limit(c, requirement, limit))
+		    !keeps_limit(c, *requirement, limit))
 			continue;
 		set_result(c, kind == LIMIT_RPO ? time_item(c, true) : survive_item(c, requirement),
 		           REQUIREMENT_UNCERTAIN, "a quick restart loses more");
@@ -102,6 +100,7 @@ static void add_inherited(requirement_list *list, struct survive_requirement req
 			return;
 	requirement.targets[TARGET_READS] = requirement.targets[TARGET_DATA] = false;
 	requirement.min_replicas = 0;
+	requirement.rpo.set = requirement.rto.set = false;
 	vec_push(list, requirement);
 }
 
@@ -129,6 +128,16 @@ static bool has_voting_masters(const struct check *c)
 	return false;
 }
 
+/* Returns the worst of some misses, as a predicate. */
+static const char *name_drift_harm(miss_set missed)
+{
+	if (missed & MISSES_REQUESTS)
+		return "stops";
+	if (missed & (MISSES_DATA | MISSES_RPO))
+		return "can lose writes";
+	return missed & MISSES_CLIENTS ? "fails some requests" : "misses its 'rto'";
+}
+
 static void report_drift(const struct check *c, const struct survive_requirement *requirement,
                          const struct role_drift *drift)
 {
@@ -140,8 +149,8 @@ static void report_drift(const struct check *c, const struct survive_requirement
 	              c->sv->name, requirement->text, roles);
 	sb_add_phrase(&w.why, c->m, "a restart of {place %u} causes a failover, and nothing undoes it",
 	              drift->restarted);
-	sb_add_phrase(&w.further_why, c->m, "after that, it %s if %s",
-	              drift->target == TARGET_DATA ? "can lose writes" : "stops", sb_text(&w.when));
+	sb_add_phrase(&w.further_why, c->m, "after that, it %s if %s", name_drift_harm(drift->missed),
+	              sb_text(&w.when));
 	sb_addf(&w.hint, "move the %s back after each failover", roles);
 	if (has_voting_masters(c) && c->sv->sem.handover_command)
 		sb_add_phrase(&w.hint, NULL, ": {text %s}", c->sv->sem.handover_command);

@@ -60,7 +60,7 @@ static void describe_ack_of_primary(const struct check *c, uint32_t shard, struc
 {
 	sb_add_phrase(&ret->message, c->m, "the 'ack' of '{shard %u}' counts only its primary", shard);
 	sb_add(&ret->why, "the other replicas are standbys, and a write never waits for those");
-	sb_add(&ret->hint, c->sv->sem.names_manager ?
+	sb_add(&ret->hint, c->sv->sem.promoted_by ?
 	                       "for a synchronous standby, write 'system: sync-standby' instead" :
 	                       "write 'role: voter' for each replica that is synchronous");
 	sb_add(&ret->alternative, "remove 'ack' if replication is asynchronous");

@@ -148,7 +148,7 @@ static void describe_undecided(const struct check *c, uint32_t shard, struct fin
 static enum target target_of_stranded_clients(const struct check *c, uint32_t class)
 {
 	for (enum target t = TARGET_WRITES; t <= TARGET_READS && !causes_outage(c, class); t++)
-		if (survival_strands_clients(survival_of(c, class), &c->sv->sem, requirement_of(c), t))
+		if (survival_of(c, class)->partial_by[t].found)
 			return t;
 	return TARGETS;
 }
@@ -193,7 +193,7 @@ static void report_stranding(const struct check *c, const struct stranding *foun
 		              found->failure.needed);
 	w.extent = measure_failures(
 		c, (struct fatal_question){
-			   .shard = NO_SHARD, .requirement = requirement_of(c), .goals = MISSED_CLIENTS});
+			   .shard = NO_SHARD, .requirement = requirement_of(c), .asked = MISSES_CLIENTS});
 	report_text(c, "FL206", requirement_of(c)->pos, NULL, &w);
 }
 
@@ -298,10 +298,10 @@ static void describe_healthy(const struct check *c, uint32_t shard, struct findi
 static void miss_broken_targets(const struct check *c, uint32_t class,
                                 const struct survive_requirement *requirement)
 {
-	if (placement_class_is_exempt(analysis_placement_class(c->a, class), requirement))
-		return;
+	const miss_set missed = judge_start(c->a, analysis_placement_class(c->a, class), requirement);
+
 	for (enum target t = 0; t < TARGETS; t++)
-		if (requirement->targets[t] && !is_met_when_healthy(c, class, t))
+		if (missed & miss_of_target(t))
 			set_result(c, survive_item(c, requirement), REQUIREMENT_MISSED, "%s",
 			           t == TARGET_DATA ? "data is unsafe already" : "stops already");
 }
@@ -328,9 +328,11 @@ static void evaluate_class(const struct check *c, const struct survive_results *
 static const struct extent *measure_stop(const struct check *c, uint32_t shard,
                                          const struct finding_text *w)
 {
-	return measure_failures(c, (struct fatal_question){.shard = shard,
+	const bool includes_votes = service_own_votes(c->m, c->sv) != NO_SERVICE;
+
+	return measure_failures(c, (struct fatal_question){.shard = includes_votes ? NO_SHARD : shard,
 	                                                   .requirement = requirement_of(c),
-	                                                   .goals = MISSED_AVAILABILITY,
+	                                                   .asked = MISSES_REQUESTS,
 	                                                   .fewest = w->ndomains});
 }
 
@@ -339,7 +341,7 @@ static const struct extent *measure_loss(const struct check *c, uint32_t shard,
 {
 	return measure_failures(c, (struct fatal_question){.shard = shard,
 	                                                   .requirement = requirement_of(c),
-	                                                   .goals = MISSED_DATA,
+	                                                   .asked = MISSES_DATA,
 	                                                   .fewest = w->ndomains});
 }
 
@@ -348,7 +350,7 @@ static const struct extent *measure_stranded(const struct check *c, uint32_t sha
 {
 	return measure_failures(c, (struct fatal_question){.shard = shard,
 	                                                   .requirement = requirement_of(c),
-	                                                   .goals = MISSED_CLIENTS,
+	                                                   .asked = MISSES_CLIENTS,
 	                                                   .fewest = w->ndomains});
 }
 

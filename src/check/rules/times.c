@@ -17,13 +17,14 @@ static void update_longer(duration *worst, struct counterexample *by, duration s
 	*by = *seen_by;
 }
 
-/* Records a time of one failure that exceeds its limit. */
-static void compare_with_objective(const struct check *c, const struct survive_requirement *failure,
-                                   bool is_rpo, duration time)
+/* Records the limits that the failures of one requirement miss. */
+static void record_missed_limits(const struct check *c, const struct survive_requirement *failure,
+                                 miss_set missed)
 {
-	if (time_exceeds(time, service_limit(c->sv, is_rpo)))
-		set_result_of_limits(c, failure, REQUIREMENT_MISSED,
-		                     is_rpo ? "loses too much" : "takes too long");
+	if (missed & MISSES_RPO)
+		set_result_of_limits(c, failure, REQUIREMENT_MISSED, "loses too much");
+	if (missed & MISSES_RTO)
+		set_result_of_limits(c, failure, REQUIREMENT_MISSED, "takes too long");
 }
 
 void times_add(const struct check *c, struct times *t,
@@ -41,27 +42,24 @@ void times_add(const struct check *c, struct times *t,
 	if (duration_max(t->rto.time, simulated.rto.time) != t->rto.time)
 		t->rto = simulated.rto;
 	t->undecided |= simulated.undecided;
-	compare_with_objective(c, requirement, true, simulated.rpo.time);
-	compare_with_objective(c, requirement, false, simulated.rto.time);
+	record_missed_limits(c, requirement,
+	                     (simulated.rpo.is_too_long ? MISSES_RPO : 0u) |
+	                         (simulated.rto.is_too_long ? MISSES_RTO : 0u));
 	for (uint32_t i = 0; i < c->end - c->first && !all; i++) {
+		const struct placement_class *f = analysis_placement_class(c->a, c->first + i);
+		const miss_set counted = MISSES_TIMES & ~judge_excused(c->a, f, requirement);
+
 		t->has_untried |= of[i].undecided;
-		if (is_met_when_healthy(c, c->first + i, TARGET_DATA)) {
+		t->of[i].missed |= of[i].missed & counted;
+		record_missed_limits(c, requirement, of[i].missed & counted);
+		if (counted & MISSES_RPO)
 			update_longer(&t->of[i].rpo, &t->of[i].rpo_by, of[i].rpo, &of[i].rpo_by);
-			compare_with_objective(c, requirement, true, of[i].rpo);
-		}
-		if (is_met_when_healthy(c, c->first + i, TARGET_WRITES)) {
+		if (counted & MISSES_RTO)
 			update_longer(&t->of[i].rto, &t->of[i].rto_by, of[i].rto, &of[i].rto_by);
-			compare_with_objective(c, requirement, false, of[i].rto);
-		}
 	}
 }
 
 /* ---- messages ---- */
-
-static bool is_too_long(const struct time_finding *t, duration seen)
-{
-	return seen == DURATION_NONE || seen > t->requirement->limit;
-}
 
 static duration time_of(const struct check *c, const struct time_finding *t, uint32_t class)
 {
@@ -72,7 +70,9 @@ static duration time_of(const struct check *c, const struct time_finding *t, uin
 
 static bool too_long(const struct check *c, uint32_t class)
 {
-	return is_too_long(c->context, time_of(c, c->context, class));
+	const struct time_finding *t = c->context;
+
+	return t->times->of[class - c->first].missed & miss_of_limit(t->rpo);
 }
 
 /* Returns a hint at the setting that limits an unbounded time, or NULL. */
@@ -241,7 +241,7 @@ static const struct extent *measure_times(const struct check *c, const struct ti
                                           uint32_t shard)
 {
 	struct extent *extent = extent_new(&c->diags->arena);
-	struct fatal_question q = {.service = c->service, .goals = t->rpo ? MISSED_RPO : MISSED_RTO};
+	struct fatal_question q = {.service = c->service, .asked = miss_of_limit(t->rpo)};
 	const bool is_whole_service = c->sv->nshards == 1 && c->sv->nneeds;
 
 	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive) {
@@ -396,13 +396,13 @@ void evaluate_time(const struct check *c, const struct time_finding *t)
 		return;
 	if (!c->sv->nsurvive)
 		report_unchecked(c, t);
-	else if (is_too_long(t, l->time) && is_longest(c, t, l))
+	else if (l->is_too_long && is_longest(c, t, l))
 		report_simulated(c, t, l);
 	else
 		report_finding(
 			c, &(struct finding){t->rpo ? "FL301" : "FL302", t->requirement->pos, too_long,
 		                         .describe = describe_time, .measure = measure_time, .context = t});
-	if (t->times->undecided && !is_too_long(t, l->time))
+	if (t->times->undecided && !l->is_too_long)
 		report_undecided(c, t);
 	suspect_missing_times(c, t);
 	if (!t->rpo)

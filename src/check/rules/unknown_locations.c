@@ -54,7 +54,7 @@ void add_unknown_of_service(struct strbuf *why, const struct check *c, const str
 	const struct model *m = c->m;
 	CLEANUP(vec_release) place_list hosts = {0};
 
-	if (unknown_row(u)->changes == CHANGES_LOCATIONS && !u->location.is_skipped_level)
+	if (unknown_row(u)->changes == CHANGES_LOCATIONS && !unknown_only_joins(u))
 		list_unlocated_hosts(c, u, &hosts);
 	if (!hosts.len) {
 		sb_add_unknown(why, m, u);

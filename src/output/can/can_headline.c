@@ -99,6 +99,16 @@ static bool is_unused(const struct can_parts *c, const struct outcome_table *t)
 	       !takes_unsimulated_member(c) && !takes_zone_of_replica(c);
 }
 
+static void add_unchecked_groups(struct strbuf *sb, const name_list *groups, bool is_one)
+{
+	enum { MAX_NAMES = 3 };
+
+	sb_add(sb, is_one ? "It runs " : "They run ");
+	sb_add_names(sb, groups->at, groups->len > MAX_NAMES + 1 ? MAX_NAMES : groups->len,
+	             groups->len);
+	sb_add(sb, groups->len == 1 ? ", which isn't checked" : ", which aren't checked");
+}
+
 static void add_what_runs(struct strbuf *sb, struct can_parts *c,
                           const struct outcome_table *t)
 {
@@ -114,6 +124,8 @@ static void add_what_runs(struct strbuf *sb, struct can_parts *c,
 		sb_add(sb, is_one ? "It is down already" : "They are down already");
 	else if (stopped.len)
 		add_allowed_stops(sb, &stopped);
+	else if (is_unused(c, t) && c->groups.len)
+		add_unchecked_groups(sb, &c->groups, is_one);
 	else if (is_unused(c, t))
 		sb_add(sb, is_one ? "No service uses it" : "No service uses them");
 	else if (!running.n)

@@ -115,6 +115,7 @@ static void json_verdict(struct json *j, const struct can_report *r)
 	if (a->unknowns.len)
 		sb_add_unknown(&incomplete, j->model, a->unknowns.at[0].unknown);
 	unknowns_list_unchecked(r->question->start, NULL, &unchecked);
+	unknowns_list_taken_groups(r->question->start, r->question->step, &unchecked);
 	VEC_EACH(d, &unchecked) {
 		sb_add(&skipped, d == unchecked.at ? "" : "; ");
 		sb_add_unknown(&skipped, j->model, *d);

@@ -16,6 +16,8 @@ struct can_parts {
 	struct caveats caveats;
 	struct answer_basis basis;      /* what a yes assumes, or what explains a no */
 	name_list drained[DRAIN_FACTS]; /* for a yes: the names with each fact on the drained nodes */
+	name_list
+		groups; /* for a yes: those that no service imports, and whose machines the step takes */
 	struct document form;           /* the answer */
 };
 

@@ -1,4 +1,5 @@
 /* can_report - puts the answer of `faultline can` together, and prints it */
+#include "base/prose.h"
 #include "output/can/can_p.h"
 
 #include "analysis/can/network_steps.h"
@@ -47,10 +48,36 @@ static void add_age(struct can_parts *c)
 	              (uintmax_t)(oldest->seconds / units[unit].seconds), units[unit].name);
 }
 
+static void find_unchecked_groups(struct can_parts *c)
+{
+	CLEANUP(vec_release) unknown_list unknowns = {0};
+
+	unknowns_list_taken_groups(c->question->start, c->question->step, &unknowns);
+	VEC_EACH(u, &unknowns)
+		vec_push(&c->groups, (*u)->group);
+}
+
+static void add_unchecked_groups_line(struct can_parts *c)
+{
+	enum { MAX_GROUPS = 12 };
+	const size_t n = c->groups.len;
+	CLEANUP(sb_release) struct strbuf names = {0};
+
+	if (!n)
+		return;
+	sb_add_names(&names, c->groups.at,
+	             c->report->detail == DETAIL_ALL || n <= MAX_GROUPS + 1 ? n : MAX_GROUPS, n);
+	document_line(&c->form, LABEL_NOT_CHECKED,
+	              n == 1 ? "the group %s has machines there, but no service imports it" :
+	                       "the groups %s have machines there, but no service imports them",
+	              sb_text(&names));
+}
+
 static void add_unchecked(struct can_parts *c)
 {
 	CLEANUP(vec_release) unknown_list unknowns = {0};
 
+	add_unchecked_groups_line(c);
 	unknowns_list_unchecked(c->question->start, c->question->step, &unknowns);
 	VEC_EACH(u, &unknowns) {
 		CLEANUP(sb_release) struct strbuf text = {0};
@@ -115,8 +142,10 @@ static void can_parts_begin(struct can_parts *c, const struct can_report *r)
 		answer_basis_find(a->after,
 		                  (struct basis_question){parts, r->question->pause, NO_SERVICE, false},
 		                  &c->basis);
-	if (a->allowed)
+	if (a->allowed) {
 		find_drained_pods(c);
+		find_unchecked_groups(c);
+	}
 	add_table(c, &t);
 	set_can_headline(c, &t);
 	add_lines(c, &t);
@@ -127,6 +156,7 @@ static void can_parts_release(struct can_parts *c)
 {
 	for (int fact = 0; fact < DRAIN_FACTS; fact++)
 		vec_free(&c->drained[fact]);
+	vec_free(&c->groups);
 	caveats_release(&c->caveats);
 	answer_basis_release(&c->basis);
 	document_release(&c->form);

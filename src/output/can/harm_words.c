@@ -85,7 +85,7 @@ void sb_add_question(struct strbuf *sb, const struct maintenance_question *q, bo
 
 void sb_add_why_harmed(struct strbuf *sb, const struct state *after, const struct harmed_shard *h)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(after, h->shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_closest_side(after, h->shard);
 	const bool is_about_either = h->harm == HARM_PARTIAL || h->harm == HARM_UNUSABLE;
 	const bool lacks_writes = why.outcome.writes != AVAILABLE_YES;
 

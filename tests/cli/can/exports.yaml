@@ -456,7 +456,7 @@
       case $1 in *topics*) cat t;; *versions*) cat b;; *) echo "org.apache.kafka.common.errors.TimeoutException: Call(callName=describeMetadataQuorum) timed out" >&2; exit 1;; esac
   run: connect kafka k1 --via 'sh mock.sh' --once
   exit: 3
-  text: ['(?m)^can''t tell:']
+  text: ['(?m)^failed:']
 
 - name: up-beats-down-1
   why: One status says that n3 doesn't answer, an older one beside it that it does. If n3 is down, draining n1 ends the quorum.

@@ -115,9 +115,9 @@
       says: |
         volumes.json: Kubernetes, kubectl get: 3 shards, no machines
     - run: check nodes.json volumes.json
-      exit: 0
+      exit: 1
       facts: |
-        verdict: can't tell
+        verdict: failed
         printed: warning[FL430]*2
         files: file="nodes.json volumes.json"
           diagnostics: code=FL430 severity=warning file=nodes.json times=2
@@ -222,9 +222,9 @@
         if an evicted pod doesn't become ready elsewhere, the drain would never end
         --assume kubernetes-budget-ledger.db
     - run: check cluster.json
-      exit: 0
+      exit: 1
       facts: |
-        verdict: can't tell
+        verdict: failed
         printed: warning[FL430]
         files: file=cluster.json
           diagnostics: code=FL430 severity=warning file=cluster.json
@@ -245,7 +245,7 @@
         not counted: pods that wait for their disks until a failed zone or node returns
         StatefulSets replace a pod only after its failed Node is deleted
         pods without a request for CPU or memory: 5 of 7; these need more room than is shown
-        can't tell: the input doesn't show everything (1 requirement is met, 1 warning)
+        failed: the input doesn't show everything (1 warning, 1 requirement is met)
     # imported.yaml is this output; it has the budgets, but not the room on nodes
     - run: import cluster.json pdb.json
       exit: 0

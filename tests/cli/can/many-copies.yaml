@@ -16,7 +16,7 @@
     - run: can FILE drain dc13/n5
       exit: 0
     - run: check FILE --format json
-      exit: 0
+      exit: 1
       codes: [FL430]
 
 - name: too-many-fragments
@@ -37,7 +37,7 @@
     - run: can FILE drain dc13/n5
       exit: 0
     - run: check FILE --format json
-      exit: 0
+      exit: 1
       codes: [FL430]
 
 - name: too-many-copies-with-backups
@@ -58,5 +58,5 @@
     - run: can FILE drain dc13/n5
       exit: 0
     - run: check FILE --format json
-      exit: 0
+      exit: 1
       codes: [FL430]

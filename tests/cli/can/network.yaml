@@ -226,7 +226,7 @@
       text: ['drain\s+a1\s+and\s+promote\s+db']
     - run: whatif FILE drain a1 and promote db
       exit: 0
-      text: ['db keeps running']
+      text: ['db has no spare']
 
 - name: network-inline-attribute
   why: A list would turn the attribute into a domain.

@@ -37,6 +37,7 @@
             advice: kind=change
               edits: do=set service=sync key=synchronous_mode_strict value=true
               edits: do=role service=sync shard=sync from=/zc/c2 to=/zc/c2 role=voter
+          diagnostics: code=FL408 severity=note line=20 column=83 service=minio group=minio domains=/za
           services: name=etcd,sync groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
           services: name=default groups=1 tolerance={writes={zone=1 node=1} reads={zone=2 node=2} data={zone=0 node=0}}
           services: name=minio groups=1 tolerance={writes={zone=1 node=2} reads={zone=1 node=2} data={zone=1 node=2}}
@@ -443,7 +444,7 @@
       says: |
         no: b2 can't be drained. Too little headroom would be left.
         orders would not survive 1 more failure
-        how: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
+        how: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for unlisted partitions with these brokers, in every topic, including internal ones such as __consumer_offsets and __transaction_state
     # archive survives one further failure now, but not two: the answer is no, as with --headroom 1
     - run: can all-up.yaml drain b6 --headroom 2
       exit: 1
@@ -1046,7 +1047,7 @@
       mentions: |
         shop 1
       says: |
-        yes: disk can be drained. shop keeps running.
+        yes: disk can be drained. shop would have no spare.
 
 - name: can-next-loss
   why: the loss of all data of one shard is worse than that of recent writes of two
@@ -1109,12 +1110,14 @@
       exit: 1
       facts: |
         verdict: no
-        instead=/b settled=true answer=no
+        settled=true answer=no
         stops: service=s name=g harm=writes
         first: do=hand-over service=s name=g shards=1
             command="stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it"
+        assumes: service=s
+        doubts: id=primary service=s reading=value
       mentions: |
-        s | g | b
+        s | g
 
 - name: standby-without-system
   why: a standby without a system takes over by itself, and the answer says so
@@ -1668,3 +1671,30 @@
     - run: can all.yaml kill sw
       exit: 1
       text: ['(?m)^no:', '(?i)split brain']
+
+- name: loss-that-only-the-storage-accepts
+  why: "The virtual machines lose those writes, too, although none of them is on b1."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      store: {system: raft, write: 1, read: 1, lag: 5s, replicas: [b1, a2], may_lose: 5s}
+      vm: {system: vm-cluster, replicas: [a1, c1], needs: [store]}
+  run: can FILE kill b1
+  exit: 1
+  text: ["^no: b1 can't be killed. vm would lose data"]
+
+- name: doubtful-loss-that-only-the-storage-accepts
+  why: "The same holds under a doubt."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      store: {system: raft, replicas: [b1, a2, c2], may_lose: 5s}
+      vm: {system: vm-cluster, replicas: [a1, c1], needs: [store]}
+    doubts: {own: {text: nobody has looked, reading: value, services: [store], else: {write: 1, read: 1, lag: 5s}}}
+  run: can FILE kill b1
+  exit: 1
+  text: ["^no: can't tell", "vm may lose writes"]

@@ -21,3 +21,22 @@
       text: [FL206, a1 and a2, clients in that zone]
     - run: check FILE --tolerance
       text: ['s +1 +1/5/5\n']
+
+- name: doubt-about-a-local-quorum-reaches-clients
+  why: "If the quorum is local, each instance of app needs the one in its own zone."
+  yaml: |
+    faultline: 1
+    levels: [region, zone, node]
+    topology: {r1: {a: [a1, a2], b: [b1, b2], c: [c1]}, r2: {d: [d1, d2]}}
+    services:
+      store: {system: ceph-stretch, replicas: [a2, b2, d2]}
+      app: {system: vm-cluster, replicas: [b1, c1, d1, a1, b2], needs: {store: pass}, survive: [2 node]}
+    doubts:
+      own:
+        text: nobody has looked
+        reading: value
+        services: [store]
+        else: {write: majority in local zone, read: 1 in local zone, leader: none}
+  run: check FILE --assume ceph-stretch-monitors
+  exit: 1
+  text: ["can't tell whether 'app' survives '2 node'", "why: nobody has looked"]

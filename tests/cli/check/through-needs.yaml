@@ -60,3 +60,29 @@
     - run: check f.yaml --baseline accepted.json
       exit: 0
       text: ['suppressed']
+
+- name: new-members-wait-for-a-start-dependency
+  why: "The provider's replacement starts only after the registry is back."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      lb: {system: stateless, recreate: 5m, replicas: [a1], survive: [2 node], rto: 10m, needs: {registry: start}}
+      registry: {system: primary-standby, replicas: [b1, c1]}
+  run: check FILE
+  exit: 1
+  text: ["FL302. 'lb' stops for 36 min 30 s if a1 and b1 fail"]
+
+- name: namenodes-need-zookeeper-only-to-fail-over-by-themselves
+  why: Automatic failover adds ZooKeeper to a deployment (Apache Hadoop, HDFS High Availability Using the Quorum Journal Manager).
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1]}
+    services:
+      nn: {system: hdfs-namenodes, replicas: [a1, b1], automatic_failover: false, survive: [zone], rto: 5h}
+  steps:
+    - {run: check FILE, exit: 0, text: [recovers by hand], not_text: [ZooKeeper]}
+    - shell: change case.yaml 's/false/true/; s/, rto. 5h//'
+    - {run: check case.yaml, exit: 1, text: [needs ZooKeeper servers]}

@@ -140,9 +140,11 @@ static void other_values__are_tried_one_at_a_time(void **state)
 static void healthy_kafka__keeps_its_yes_for_a_zone(void **state)
 {
 	(void)state;
-	assert_answer(ZONES KAFKA(""), "drain a", "yes");
+	assert_answer(ZONES KAFKA(""), "drain a", "kafka-replication_factor");
+	assert_assuming(ZONES KAFKA(""), "drain a", "kafka-replication_factor", "yes");
 	assert_answer(ZONES KAFKA("replication_factor: 6, "), "drain a1 b1", "kafka-controllers");
-	assert_assuming(ZONES KAFKA(""), "drain a1 b1 c1", "kafka-controllers", "kafka-copies");
+	assert_assuming(ZONES KAFKA(""), "drain a1 b1 c1", "kafka-controllers",
+	                "kafka-replication_factor or kafka-copies");
 }
 
 static void two_machines__cannot_keep_an_unlisted_majority(void **state)
@@ -358,11 +360,14 @@ static void assert_uncertain(const char *yaml, const char *expected)
 static void requirements__are_uncertain_only_if_the_reading_breaks_them(void **state)
 {
 	(void)state;
-	assert_uncertain(ZONES KAFKA("survive: {writes: [zone]}, "), "");
+	assert_uncertain(ZONES KAFKA("survive: {writes: [zone]}, "), "kafka-replication_factor");
+	assert_uncertain(ZONES KAFKA("replication_factor: 6, survive: {writes: [zone]}, "), "");
 	assert_uncertain(ZONES KAFKA("replication_factor: 6, survive: {writes: [2 zone]}, "), "kafka-controllers");
 	assert_uncertain(ZONES KAFKA("replication_factor: 6, survive: {writes: [3 zone]}, "), "");
-	assert_uncertain(ZONES "services:\n  log: {system: kafka, replicas: [a1, a2, b1]}\n"
-	                 "  app: {system: load-balancer, needs: [log], survive: [zone], replicas: [a1, b1]}\n", "kafka-controllers");
+	assert_uncertain(
+		ZONES "services:\n  log: {system: kafka, replication_factor: 3, replicas: [a1, a2, b1]}\n"
+			  "  app: {system: load-balancer, needs: [log], survive: [zone], replicas: [a1, b1]}\n",
+		"kafka-controllers");
 }
 
 int main(void)

@@ -85,18 +85,19 @@ static bool has_need_to_start(const struct model *m)
 	return false;
 }
 
-/* A recovery by hand waits for what is needed to start, so its time needs `fails_start_needs`. */
+/* A recovery by hand waits for what is needed to start, so its time needs MISSES_RTO. */
 static void compare_results(struct stack *t)
 {
-	const bool fails_start_needs = rng_percent(&t->rng, 50);
-	const bool has_times = fails_start_needs || !has_need_to_start(t->f.model);
+	const bool asks_for_time = rng_percent(&t->rng, 50);
+	const bool has_times = asks_for_time || !has_need_to_start(t->f.model);
 	struct results visited = {t, has_times}, all = {t, has_times};
 	struct failure_sequence q = {.a = t->a,
 	                             .service = t->service,
 	                             .requirement = t->requirement,
 	                             .visit = add_visited_result,
 	                             .context = &visited,
-	                             .fails_start_needs = fails_start_needs};
+	                             .asked = asks_for_time ? MISSES_RTO : 0,
+	                             .wants_whole_sets = true};
 
 	stack_expect(t, !simulate_sequence(&q) && !q.gave_up, "a simulation ended early");
 	const size_t nvisited = visited.seen.len;

@@ -53,18 +53,20 @@ static void keep_longest(int64_t *longest, duration time)
 	*longest = MAX(*longest, time == DURATION_NONE ? MEASURE_UNBOUNDED : time);
 }
 
-static bool count_stops(const struct slow_count *c, const struct outcome *was,
+static bool count_stops(const struct slow_count *c, uint32_t shard, const struct outcome *was,
                         const struct outcome *is, struct set_result *ret)
 {
+	const miss_set missed = misses_of_outcome(c->m, shard, c->q->requirement, was, is);
 	static const enum measure_kind kinds[] = {MEASURE_STOPS_WRITES, MEASURE_STOPS_READS};
 	bool counts = false;
 
 	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
 		if (!c->q->requirement->targets[t] || misses_target(was, t, 0) ||
-		    survive_allows_outage(c->q->requirement, is))
+		    is_ended_by_hand(c->q->requirement, is))
 			continue;
-		const bool stops = c->q->goals & MISSED_AVAILABILITY && misses_target(is, t, 0);
-		const bool strands = c->q->goals & MISSED_CLIENTS && outcome_loses_clients(t, was, is);
+		const bool stops = c->q->asked & MISSES_REQUESTS && misses_target(is, t, 0);
+		const bool strands = c->q->asked & MISSES_CLIENTS &&
+		                     missed & (miss_of_target(t) | miss_of_clients(t));
 
 		ret->of[kinds[t]] |= stops;
 		ret->of[MEASURE_STOPS_CLIENTS] |= strands;
@@ -79,9 +81,9 @@ static bool misses_data_goal(const struct slow_count *c, const struct outcome *o
 	const duration may_lose = survive_accepts_loss(c->m, c->q->service, c->q->requirement);
 	const bool has_two_leaders = o->split && sv->sem.has_leader && may_lose != DURATION_NONE;
 
-	if (c->q->goals & MISSED_RPO)
-		return is_longer_than(o->loss.rpo_if_moved, sv->rpo.limit);
-	return c->q->goals & MISSED_DATA && c->q->requirement->targets[TARGET_DATA] &&
+	if (c->q->asked & MISSES_RPO)
+		return sv->rpo.set && is_longer_than(o->loss.rpo_if_moved, sv->rpo.limit);
+	return c->q->asked & MISSES_DATA && c->q->requirement->targets[TARGET_DATA] &&
 	       (misses_target(o, TARGET_DATA, may_lose) || has_two_leaders);
 }
 
@@ -99,7 +101,7 @@ static bool count_loss(const struct slow_count *c, const struct outcome *o, stru
 
 static bool count_pause(const struct slow_count *c, const struct outcome *o, struct set_result *ret)
 {
-	if (!(c->q->goals & MISSED_RTO) ||
+	if (!(c->q->asked & MISSES_RTO) || !c->q->requirement->rto.set ||
 	    !is_longer_than(o->rto, c->m->services[c->q->service].rto.limit))
 		return false;
 	const bool stays_down = o->rto == DURATION_NONE;
@@ -123,9 +125,9 @@ static struct set_result judge_state(const struct slow_count *c)
 			continue;
 		const struct outcome was = *state_outcome(c->start, shard);
 		const struct outcome is = *state_outcome(c->state, shard);
-		const bool stops = count_stops(c, &was, &is, &result);
+		const bool stops = count_stops(c, shard, &was, &is, &result);
 		const bool loses = count_loss(c, &is, &result);
-		const bool pauses = count_pause(c, &is, &result);
+		const bool pauses = !misses_target(&was, TARGET_WRITES, 0) && count_pause(c, &is, &result);
 
 		result.harmed_shards |= (uint32_t)(stops || loses || pauses) << i;
 	}
@@ -356,13 +358,13 @@ static const char *measured_slowly(struct analysis *a, const struct fatal_questi
 static struct fatal_question random_question(struct analysis *a, uint32_t service, struct rng *r)
 {
 	static const unsigned goals[] = {
-		MISSED_AVAILABILITY, MISSED_CLIENTS, MISSED_DATA, MISSED_AVAILABILITY | MISSED_DATA,
-		MISSED_RPO,          MISSED_RTO,
+		MISSES_REQUESTS, MISSES_CLIENTS, MISSES_DATA, MISSES_REQUESTS | MISSES_DATA,
+		MISSES_RPO,      MISSES_RTO,
 	};
 	const struct service *sv = &engine_model(analysis_engine(a))->services[service];
 	struct fatal_question q = {service, NO_SHARD, &sv->survive[rng_below(r, sv->nsurvive)]};
 
-	q.goals = goals[rng_below(r, COUNT_OF(goals))];
+	q.asked = goals[rng_below(r, COUNT_OF(goals))];
 	q.counts_shards = rng_percent(r, 50);
 	if (!sv->nneeds && !sv->vital_shards && !analysis_needs_simulation(a, service, q.requirement))
 		q.shard = sv->first_shard + rng_below(r, sv->nshards);
@@ -381,7 +383,7 @@ static void compare_question(const struct loaded_estate *l, struct analysis *a,
 
 		if (strcmp(found, expected) != 0)
 			estate_fail(l, seed, "s%u, shard %d, '%s', goals %u:\n%s\ninstead of\n%s", q->service,
-			            (int)q->shard, q->requirement->text, q->goals, found, expected);
+			            (int)q->shard, q->requirement->text, q->asked, found, expected);
 	}
 }
 
@@ -432,7 +434,7 @@ static void assert_measures(const char *yaml, struct fatal_question q, const cha
 
 static void a_large_shard__is_measured_like_a_small_one(void **state)
 {
-	const struct fatal_question q = {.goals = MISSED_AVAILABILITY};
+	const struct fatal_question q = {.asked = MISSES_REQUESTS};
 
 	(void)state;
 	/* any 2 of 70 */
@@ -454,14 +456,14 @@ static void stranded_clients__count_only_if_their_quorum_is_lost(void **state)
 	/* zone a can spare one of three, and zone b none of two */
 	assert_measures(ZONES "services: {s: {write: majority in local zone, leader: none, "
 	                      "survive: {writes: node}, replicas: [a1, a2, a3, b1, b2]}}",
-	                (struct fatal_question){.goals = MISSED_CLIENTS},
+	                (struct fatal_question){.asked = MISSES_CLIENTS},
 	                "stops-clients node: 2 (b1, b2)");
 }
 
 static void sets_beyond_the_limits__are_counted_as_untried(void **state)
 {
-	const struct fatal_question q = {.goals = MISSED_AVAILABILITY, .counts_shards = true};
-	const struct fatal_question of_known_size = {.goals = MISSED_AVAILABILITY, .fewest = 2};
+	const struct fatal_question q = {.asked = MISSES_REQUESTS, .counts_shards = true};
+	const struct fatal_question of_known_size = {.asked = MISSES_REQUESTS, .fewest = 2};
 
 	(void)state;
 	assert_measures(NODES "services: {s: {survive: {writes: 8 node}, replicas: [n1, n2, n3]}}", q,
@@ -480,7 +482,7 @@ static void sets_beyond_the_limits__are_counted_as_untried(void **state)
  */
 static void pairs__have_the_whole_allowance_after_single_failures(void **state)
 {
-	const struct fatal_question q = {.goals = MISSED_AVAILABILITY};
+	const struct fatal_question q = {.asked = MISSES_REQUESTS};
 
 	(void)state;
 	assert_measures(NODES "services: {s: {write: 135, survive: {writes: 2 node}, "
@@ -496,8 +498,7 @@ static void single_failures__are_tried_however_many_there_are(void **state)
 	(void)state;
 	assert_measures(NODES "services: {s: {write: all, survive: {writes: node}, "
 	                      "replicas: [n(1..800)]}}",
-	                (struct fatal_question){.goals = MISSED_AVAILABILITY},
-	                "stops-writes node: 800");
+	                (struct fatal_question){.asked = MISSES_REQUESTS}, "stops-writes node: 800");
 }
 
 static void an_interrupted_count__is_untried_and_not_remembered(void **state)
@@ -508,7 +509,7 @@ static void an_interrupted_count__is_untried_and_not_remembered(void **state)
 
 	(void)state;
 	analysed_healthy(&f, NODES "services: {s: {survive: {writes: node}, replicas: [n1]}}");
-	const struct fatal_question q = {0, 0, f.model->services->survive, MISSED_AVAILABILITY};
+	const struct fatal_question q = {0, 0, f.model->services->survive, MISSES_REQUESTS};
 	struct work_limit ended = {.ended = WORK_INTERRUPTED};
 
 	analysis_share_results(f.analysis, &known, 0);

@@ -135,7 +135,7 @@ static uint32_t first_broken_shard(const struct question *q, const struct state 
 		const struct outcome was = *state_outcome(q->start, shard), is = *state_outcome(s, shard);
 
 		if (shard_size(q->f->model, shard) >= q->requirement->min_replicas && !misses(q, &was, t) &&
-		    misses(q, &is, t) && (t == TARGET_DATA || !survive_allows_outage(q->requirement, &is)))
+		    misses(q, &is, t) && (t == TARGET_DATA || !is_ended_by_hand(q->requirement, &is)))
 			return shard;
 	}
 	return NO_SHARD;
@@ -506,8 +506,8 @@ static void needs_decide_data__if_they_store_it_or_can_stop_a_catching_up(void *
 		{"survive: {data: node then node}", false},
 		{"needs: [db], survive: {data: node}", false},
 		{"needs: [db], system: stateless, survive: {data: node then node}", false},
-		/* these are missed anyway: by the stop, and by the service's own replicas */
-		{"needs: [db], survive: node then node", false},
+		{"needs: [db], survive: node then node", true},
+		/* the service's own replicas miss this anyway */
 		{"needs: [db], survive: {data: 2 zone then zone}", false},
 	};
 

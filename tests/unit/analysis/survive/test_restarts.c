@@ -59,28 +59,30 @@ static void roles__can_drift_only_if_a_failover_moves_them_for_good(void **state
 
 struct missed {
 	const struct stack *t;
-	bool targets[TARGETS];
+	miss_set all;
 };
 
 static void add_missed(const struct state *s, void *context)
 {
 	struct missed *x = context;
 	const struct stack *t = x->t;
-	const duration may_lose = survive_accepts_loss(t->f.model, t->service, t->requirement);
 
 	STACK_SHARDS_EACH(shard, t)
-	for (enum target g = 0; g < TARGETS; g++)
-		x->targets[g] |= t->requirement->targets[g] && stack_requires(t, shard) &&
-		                 misses_target(state_outcome(s, shard), g, may_lose);
+	{
+		const struct outcome was = *evaluate_outcome(t->f.engine,
+		                                             evaluate_healthy(t->f.engine, shard));
+
+		x->all |= misses_of_outcome(t->f.model, shard, t->requirement, &was,
+		                            state_outcome(s, shard));
+	}
 }
 
-static bool misses_requirement(const struct stack *t, bool data_counts)
+static miss_set find_missed(const struct stack *t)
 {
 	struct missed x = {t};
 
 	each_failure_try(t->state, t->requirement, add_missed, &x);
-	return x.targets[TARGET_WRITES] || x.targets[TARGET_READS] ||
-	       (data_counts && x.targets[TARGET_DATA]);
+	return x.all;
 }
 
 static void restart(const struct stack *t, place_id p)
@@ -98,7 +100,8 @@ static void undo_restart(const struct stack *t)
 /* What the restart itself has cost isn't due to the roles. */
 static bool drifts_by_restart(const struct stack *t, place_id p)
 {
-	bool is_whole = true, has_data = true;
+	miss_set known = find_missed(t);
+	bool is_whole = true;
 
 	restart(t, p);
 	STACK_SHARDS_EACH(shard, t)
@@ -106,9 +109,9 @@ static bool drifts_by_restart(const struct stack *t, place_id p)
 		const struct outcome *o = state_outcome(t->state, shard);
 
 		is_whole &= outcome_is_running(o) && !o->incomplete && !o->starting;
-		has_data &= !misses_target(o, TARGET_DATA, 0);
+		known |= misses_target(o, TARGET_DATA, 0) ? MISSES_DATA | MISSES_RPO : 0;
 	}
-	const bool drifts = is_whole && misses_requirement(t, has_data);
+	const bool drifts = is_whole && find_missed(t) & ~known;
 
 	undo_restart(t);
 	return drifts;
@@ -118,7 +121,7 @@ static bool drifts_by_any_restart(const struct stack *t, uint8_t level)
 {
 	const struct model *m = t->f.model;
 
-	if (misses_requirement(t, true))
+	if (find_missed(t) & MISSES_TARGETS)
 		return false;
 	STACK_SHARDS_EACH(shard, t)
 	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
@@ -141,7 +144,8 @@ static void expect_drift_misses_target(const struct stack *t, const struct role_
 	restart(t, drift->restarted);
 	stack_take_failures(t, &drift->then);
 	add_missed(t->state, &x);
-	stack_expect(t, x.targets[drift->target], "the failures after the restart miss no target");
+	stack_expect(t, drift->missed && !(drift->missed & ~x.all),
+	             "the failures after the restart miss less");
 	stack_undo_failures(t);
 	undo_restart(t);
 }

@@ -39,8 +39,8 @@ static void compare_strandings(struct stack *t)
 		if (found.failure.found)
 			expect_clients_lost(t, &found, g);
 		else
-			stack_expect(t, worst.misses[g] || !worst.strands[g], "clients lose %s",
-			             target_names[g]);
+			stack_expect(t, !t->requirement->targets[g] || worst.misses[g] || !worst.strands[g],
+			             "clients lose %s", target_names[g]);
 	}
 }
 
@@ -82,7 +82,9 @@ static bool loses_quorum_after(const char *actions)
 	const struct outcome partial = {.writes = AVAILABLE_PARTIAL, .unserved_writes = 3};
 
 	analysed_after(&f, with_neighbors, actions);
-	return has_lost_local_quorum(f.analysis, 0, TARGET_WRITES, &partial);
+	return judge_outcome(f.analysis, analysis_placement_class(f.analysis, 0),
+	                     f.model->services->survive, &partial) &
+	       MISSES_LOCAL_WRITES;
 }
 
 static void a_local_quorum__is_only_lost_if_it_held_at_the_start(void **state)

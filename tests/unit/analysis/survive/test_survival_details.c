@@ -18,22 +18,17 @@ struct tally {
 	struct survival sum;
 };
 
-static bool is_ended_by_hand(const struct outcome *o, duration within)
-{
-	return within && outcome_is_back_by_hand(o) && !is_longer_than(o->rto, within);
-}
-
 static void add_target(struct tally *x, enum target g, const struct outcome *o)
 {
 	const struct survive_requirement *requirement = x->t->requirement;
-	const duration may_lose = survive_accepts_loss(x->t->f.model, x->t->service, requirement);
-	const bool misses = misses_target(o, g, may_lose);
+	const bool misses = misses_of_outcome(x->t->f.model, x->shard, requirement, &x->start, o) &
+	                    miss_of_target(g);
 
-	if (g == TARGET_DATA ? !misses : is_ended_by_hand(o, requirement->by_hand_within))
+	if (g == TARGET_DATA ? !misses : is_ended_by_hand(requirement, o))
 		return;
 	x->sum.holds[g] &= !misses;
-	x->sum.unserved[g] |= outcome_unserved_clients(g, o);
-	x->sum.partial_by[g].found |= !misses && outcome_loses_clients(g, &x->start, o);
+	x->sum.unserved[g] |= misses ? UINT64_MAX : outcome_unserved_clients(g, o);
+	x->sum.partial_by[g].found = x->sum.missed & miss_of_clients(g);
 }
 
 static void add_outcome(const struct state *s, void *context)
@@ -41,6 +36,7 @@ static void add_outcome(const struct state *s, void *context)
 	struct tally *x = context;
 	const struct outcome *o = state_outcome(s, x->shard);
 
+	x->sum.missed |= misses_of_outcome(x->t->f.model, x->shard, x->t->requirement, &x->start, o);
 	for (enum target g = 0; g < TARGETS; g++)
 		if (x->t->requirement->targets[g])
 			add_target(x, g, o);
@@ -97,7 +93,8 @@ static void compare_target(const struct tally *x, const struct survival *s, enum
 	if (!s->holds[g]) {
 		const struct outcome o = outcome_of(x, &s->broken_by[g]);
 
-		stack_expect(t, misses_target(&o, g, 0), "%s: broken_by breaks nothing", target_names[g]);
+		stack_expect(t, misses_target(&o, g, 0) || o.split, "%s: broken_by breaks nothing",
+		             target_names[g]);
 	}
 	if (s->partial_by[g].found) {
 		const struct outcome o = outcome_of(x, &s->partial_by[g]);
@@ -134,6 +131,7 @@ static void compare_survival(struct stack *t)
 			each_failure_try(t->state, t->requirement, add_outcome, &x);
 		analysis_survive(t->a, analysis_class_of(t->a, shard), t->requirement, &s);
 		stack_expect(t, !s.undecided, "a search of few sets gave up");
+		stack_expect(t, s.missed == x.sum.missed, "it misses %u, not %u", x.sum.missed, s.missed);
 		for (enum target g = 0; g < TARGETS; g++)
 			compare_target(&x, &s, g);
 		compare_times(&x, &s);
@@ -164,10 +162,10 @@ static void each_field_for_a_large_shard__is_what_the_failures_show(void **state
 #define FALLS_BACK(quorums) LOCAL("all", "any") ", fallback: {" quorums "}"
 
 /* Appends "w" and "r" for the targets whose clients are stranded, and "-" for the others. */
-static void add_stranded(struct strbuf *sb, const struct survival *s, const struct service *sv)
+static void add_stranded(struct strbuf *sb, const struct survival *s)
 {
 	for (enum target g = 0; g < TARGETS; g++)
-		sb_addf(sb, "%c", survival_strands_clients(s, &sv->sem, sv->survive, g) ? "wrd"[g] : '-');
+		sb_addf(sb, "%c", s->partial_by[g].found ? "wrd"[g] : '-');
 }
 
 static void clients__are_stranded_by_failures_inside_their_domain(void **state)
@@ -194,7 +192,7 @@ static void clients__are_stranded_by_failures_inside_their_domain(void **state)
 		{LOCAL(ONE, TWO) ", survive: 4 node", "wr-", "---"},
 		/* only a real repair replaces the first node */
 		{LOCAL(TWO, ONE) ", survive: node then repair then node, repair: none", "w--", "w--"},
-		{LOCAL(TWO, ONE) ", survive: node then repair then node, repair: {after: 5m}", "w--",
+		{LOCAL(TWO, ONE) ", survive: node then repair then node, repair: {after: 5m}", "---",
 	     "---"},
 		{LOCAL(TWO, ONE) ", survive: node then node, repair: {after: 5m}", "w--", "w--"},
 	};
@@ -209,8 +207,8 @@ static void clients__are_stranded_by_failures_inside_their_domain(void **state)
 		analysed_healthy(&f, sb_text(&yaml));
 		analysis_survive(f.analysis, 0, f.model->services->survive, &own);
 		analysis_find_stranded_clients(f.analysis, 0, f.model->services->survive, &simulated);
-		add_stranded(&by_classes, &own, f.model->services);
-		add_stranded(&for_simulation, &simulated, f.model->services);
+		add_stranded(&by_classes, &own);
+		add_stranded(&for_simulation, &simulated);
 		if (strcmp(sb_text(&by_classes), row->by_classes) != 0 ||
 		    strcmp(sb_text(&for_simulation), row->for_simulation) != 0)
 			fail_msg("%s: %s, %s", row->keys, sb_text(&by_classes), sb_text(&for_simulation));
@@ -220,14 +218,18 @@ static void clients__are_stranded_by_failures_inside_their_domain(void **state)
 
 static void clients__are_stranded_only_for_a_target_with_a_local_quorum(void **state)
 {
-	const struct survival some_fail = {.partial_by = {{.found = true}, {.found = true}}};
-	CLEANUP(sb_release) struct strbuf stranded = {0};
+	const struct outcome some_fail = {.writes = AVAILABLE_PARTIAL,
+	                                  .reads = AVAILABLE_PARTIAL,
+	                                  .unserved_writes = 1,
+	                                  .unserved_reads = 1};
 	struct analysed f;
 
 	(void)state;
 	analysed_healthy(&f, HEAD "services: {s: {" LOCAL("any", TWO) ", survive: node}}\n");
-	add_stranded(&stranded, &some_fail, f.model->services);
-	assert_string_equal(sb_text(&stranded), "-r-");
+	const struct placement_class *class = analysis_placement_class(f.analysis, 0);
+
+	assert_int_equal(judge_outcome(f.analysis, class, f.model->services->survive, &some_fail),
+	                 MISSES_LOCAL_READS);
 	analysed_end(&f);
 }
 

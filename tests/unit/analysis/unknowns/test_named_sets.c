@@ -272,9 +272,10 @@ static void a_service_that_some_unknowns_do_not_reach__is_not_tried_with_the_res
 
 /* The first topic goes on without the controllers, which are on the three brokers. */
 #define TOPICS \
-	ZONES "  log: {system: kafka, min_insync: 1, replicas: [a1]}\n" \
-		  "  wide: {system: kafka, min_insync: 1, replicas: [a1, b1, c1]}\n" \
-		  "  web: {system: stateless, replicas: [x1, x2]}\n" DOUBTS
+	ZONES \
+		"  log: {system: kafka, min_insync: 1, replicas: [a1]}\n" \
+		"  wide: {system: kafka, min_insync: 1, replication_factor: 3, replicas: [a1, b1, c1]}\n" \
+		"  web: {system: stateless, replicas: [x1, x2]}\n" DOUBTS
 
 static void an_unlisted_quorum__is_a_doubt_of_its_users_if_an_unknown_machine_ends_it(void **state)
 {

@@ -76,7 +76,8 @@ static void a_missing_service__fails_with_the_same_machines(void **state)
 	(void)state;
 	assert_premise(FIVE "  log: {system: kafka, session_timeout: 9s, replicas: [a, b, c]}\n",
 	               "kill b", controllers);
-	assert_premise(FIVE "  log: {system: kafka, replicas: [a, b, c]}\n", "kill b c",
+	assert_premise(FIVE "  log: {system: kafka, replication_factor: 3, replicas: [a, b, c]}\n",
+	               "kill b c",
 	               "unknown: log needs a majority of controllers, which the file lacks");
 	assert_premise(FIVE "  log: {system: tikv, replicas: [a, b, c]}\n", "kill d", "");
 }
@@ -114,7 +115,8 @@ static void copies__are_spread_over_racks(void **state)
 		FIVE
 		"  c: {system: kraft, replicas: [a, b, c, d, e]}\n"
 		"  log: {system: kafka, min_insync: 2, needs: {c: freeze}, replicas: [a, b, c, d, e]}\n",
-		"drain a b", "unknown: the file doesn't say how many copies log keeps on its 5 machines");
+		"drain a b",
+		"unknown: the file doesn't confirm for log that its topics have several replicas");
 }
 
 static void a_service_in_the_file__is_no_premise(void **state)
@@ -192,12 +194,13 @@ static void a_setting__matters_only_where_it_would_change_the_answer(void **stat
 static void what_the_file_lacks__comes_before_settings(void **state)
 {
 	(void)state;
-	assert_premise(FIVE "  log: {system: kafka, replicas: [a, b, c]}\n", "kill a",
-	               "assumes: log keeps a majority of controllers");
-	assert_premise(FIVE "  c: {system: kraft, replicas: [c, d, e]}\n"
-	                    "  log: {system: kafka, needs: {c: freeze}, replicas: [a, b, c]}\n",
-	               "kill a",
-	               "assumes: for log, topics with 3 replicas instead of the default of 1");
+	assert_premise(FIVE "  log: {system: kafka, replication_factor: 3, replicas: [a, b, c]}\n",
+	               "kill a", "assumes: log keeps a majority of controllers");
+	assert_premise(
+		FIVE
+		"  c: {system: kraft, replicas: [c, d, e]}\n"
+		"  log: {system: kafka, replication_factor: 3, needs: {c: freeze}, replicas: [a, b, c]}\n",
+		"kill a", "assumes: for log, producers wait for all in-sync replicas, with acks=all");
 }
 
 /* A dependency that stops longer isn't the setting of the service that waits for it. */
