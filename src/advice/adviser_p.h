@@ -56,6 +56,7 @@ struct open_problem {
 	uint64_t requirement; /* equal for the problems with one requirement of a service */
 	enum severity severity;
 	const char *text;
+	const char *settling;      /* for a doubt: what settles it; or NULL */
 	const struct fault *fault; /* NULL if no edit is tried against it */
 	const uint32_t *shards;
 	uint32_t nshards;  /* 0: it is about the whole service */
@@ -63,6 +64,12 @@ struct open_problem {
 	bool is_by_lag;    /* see is_loss_by_lag() */
 };
 typedef VEC(struct open_problem) open_problems;
+
+static inline bool problem_is_lag(const struct open_problem *p)
+{
+	return p->fault && p->fault->ailment == AILMENT_LAG;
+}
+
 typedef VEC(struct advice_note) advice_notes;
 typedef VEC(struct advice) advice_list;
 
@@ -282,6 +289,7 @@ struct layout_plan {
 	const struct step *vacated; /* if not NULL, move replicas off this step's domains instead */
 	/* if its level isn't 0, move the replicas that break this rule instead */
 	struct apart_requirement apart;
+	const bool *gets_no_data; /* [domain], or NULL */
 	bool may_leave_region;
 	bool swaps;           /* a follower may change places with the leader */
 	bool spreads_quorum;  /* `shards` has the service's own quorum, whose members move */
@@ -519,6 +527,16 @@ bool is_fit_for_note(struct adviser *adviser, const struct trial *t);
 /* Returns whether a trial automates a failover without a third domain of the level to decide. */
 bool lacks_third_domain(const struct model *m, const struct trial *t, uint8_t level);
 
+/* ---- tiebreaker_sites.c ---- */
+
+/*
+ * Returns [ndomains], to be freed: whether it is in a domain of the level that has only a vote of a
+ * coordinator. Returns NULL if there is none, or the service is a coordinator or has no data.
+ */
+bool *find_tiebreaker_sites(struct adviser *adviser, uint32_t service, uint8_t level);
+/* `is_inside` is [domain], or NULL for none. */
+bool edits_put_data_in(const edit_list *edits, const bool *is_inside);
+
 /* ---- new_failover.c ---- */
 
 /* Returns whether only a person replaces the primary of a service, or nothing does. */
@@ -639,6 +657,20 @@ const char *limit_with_time(struct adviser *adviser, const struct service *sv, b
 /* Returns the mapping without the entry for a failure, or "" if nothing is left. */
 const char *limit_without_failure(struct adviser *adviser, const struct service *sv, bool is_rpo,
                                   const struct survive_requirement *failure);
+
+/* ---- survive_values.c ---- */
+
+/* A `survive` in which one failure takes the place of another, or that has one more. */
+struct changed_survive {
+	const struct service *sv;
+	const char *missed,
+		*instead;      /* each can be NULL; without `instead`, the missed one is dropped */
+	bool keeps_data;   /* the data must still survive the missed failure */
+	const char *added; /* for all targets, or NULL */
+};
+
+/* Returns the value in YAML. */
+const char *changed_survive_text(struct arena *arena, const struct changed_survive *to);
 
 /* ---- lower_requirements.c ---- */
 

@@ -271,6 +271,19 @@ static void add_worse_measure(struct strbuf *sb, const struct setting_change *c)
 		              c->at[DIFF_NEW], c->at[DIFF_OLD]);
 }
 
+/* The regressions of a fix have the other ways in which a failure does more harm. */
+static void add_lost_recovery(struct strbuf *sb, const struct model *m, const struct harm_change *c)
+{
+	if (c->side != DIFF_NEW || !c->at[DIFF_NEW].nstopped)
+		return;
+	if (c->kind == GROWTH_NO_RECOVERY)
+		sb_add_phrase(sb, m, "{service %u} then has no planned recovery if {place %u} fails",
+		              c->service, c->place);
+	else if (c->kind == GROWTH_WAIT && c->at[DIFF_NEW].wait != DURATION_NONE)
+		sb_add_phrase(sb, m, "{service %u} then takes {time %jd} to recover if {place %u} fails",
+		              c->service, c->at[DIFF_NEW].wait, c->place);
+}
+
 const char *name_lesser_cost(struct adviser *adviser, const struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
@@ -287,5 +300,7 @@ const char *name_lesser_cost(struct adviser *adviser, const struct diff *d)
 		add_grown_breakage(&text, m, &d->breakages.at[i]);
 	for (size_t i = 0; i < d->requirements.len && !text.len; i++)
 		add_worse_measure(&text, &d->requirements.at[i]);
+	for (size_t i = 0; i < d->harm_changes.len && !text.len; i++)
+		add_lost_recovery(&text, m, &d->harm_changes.at[i]);
 	return text.len ? arena_strdup(adviser->results, sb_text(&text)) : NULL;
 }

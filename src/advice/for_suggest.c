@@ -13,11 +13,6 @@ static bool is_about_requirement(const struct diag *d)
 	       !strcmp(d->code, "FL314");
 }
 
-static bool is_unknown(const struct diag *d)
-{
-	return !strcmp(d->code, "FL430") || !strcmp(d->code, "FL422") || !strcmp(d->code, "FL439");
-}
-
 static bool is_about_shard(const struct diag *d, uint32_t shard)
 {
 	return !d->shards ||
@@ -53,7 +48,7 @@ static void list_missed(const struct model *m, struct work_limit *limit, struct 
 
 	analysis_set_work_limit(a, limit);
 	check_and_count(a, s);
-	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d) && !is_unknown(d));
+	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d) && !finding_is_doubt(d));
 	DIAG_EACH(d, &s->missed) {
 		d->service = kept_name(arena, d->service);
 		d->shard = kept_name(arena, d->shard);
@@ -86,6 +81,12 @@ static void check_after_moves(struct adviser *adviser, struct suggestions *s, ed
 	list_missed(moved.model ? moved.model : adviser->origin, adviser->work_limit, s);
 }
 
+/* Returns what is unknown. A known danger says that in its message, and any other as its reason. */
+static const char *describe_doubt(const struct diag *d)
+{
+	return d->details && !finding_is_known_danger(d) ? d->details[0] : d->message;
+}
+
 /* Keeps the findings that the question is about, and takes out those that are only uncertain. */
 static void select_missed(const struct model *m, const struct suggest_question *q,
                           struct suggestions *s)
@@ -103,10 +104,10 @@ static void select_missed(const struct model *m, const struct suggest_question *
 		DIAG_REMOVE(d, &s->missed, !is_about_shard(d, *q->shard));
 	diag_sort(&s->missed);
 	DIAG_EACH(d, &s->missed) {
-		if (!is_unknown(d))
+		if (!finding_is_doubt(d))
 			continue;
 		vec_push(&doubts, d);
-		vec_push(&uncertain, d->details ? d->details[0] : d->message);
+		vec_push(&uncertain, describe_doubt(d));
 	}
 	s->doubts = ARENA_COPY(&s->missed.arena, &doubts);
 	s->unknowns = ARENA_COPY(&s->missed.arena, &uncertain);

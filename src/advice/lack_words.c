@@ -19,6 +19,30 @@ static const char *find_small_quorum(const struct model *m, const struct service
 	return NULL;
 }
 
+/* Returns whether one domain of a level has half of a service's own votes, or more. */
+static bool has_crowded_votes(const struct model *m, const struct service *sv, uint8_t level)
+{
+	const uint32_t votes = service_own_votes(m, sv);
+
+	if (votes == NO_SERVICE || !level || level == LEVEL_SHARED)
+		return false;
+	const uint32_t shard = m->services[votes].first_shard;
+	const domain_id *places = shard_places(m, shard);
+
+	ARRAY_EACH(one, places, shard_size(m, shard)) {
+		int lead = 0;
+
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			if (role_info[shard_roles(m, shard)[i]].votes)
+				lead += domain_at_level(m, places[i], level) == domain_at_level(m, *one, level) ?
+				            1 :
+				            -1;
+		if (lead >= 0)
+			return true;
+	}
+	return false;
+}
+
 bool is_bound_to_region(const struct model *m, const struct service *sv, uint8_t level)
 {
 	if (!level || level > level_of_regions(m))
@@ -75,6 +99,12 @@ static void add_lack_of_system(struct strbuf *sb, const struct model *m, uint32_
 		sb_add_phrase(sb, m,
 		              "a system for {service %u} that fails over between {kinds %u} automatically",
 		              service, fault->level);
+	else if (fault->ailment == AILMENT_OUTAGE && has_crowded_votes(m, sv, fault->level))
+		sb_add_phrase(
+			sb, m,
+			"votes for {service %u} of which no {kind %u} has half; 'NodeWeight: 0' takes "
+			"a node's vote, and the witness only votes beside an even number",
+			service, fault->level);
 	else if (fault->ailment == AILMENT_OUTAGE && waits_for_person)
 		sb_add_phrase(sb, m, "automatic failover for {service %u}", service);
 	else if (fault->ailment == AILMENT_OUTAGE && find_small_quorum(m, sv))

@@ -42,46 +42,6 @@ const struct trial *accept_even_spread(struct adviser *adviser, const struct ope
 
 /* ---- survive ---- */
 
-/* A `survive` in which one failure takes the place of another. */
-struct lower_survive {
-	const struct service *sv;
-	const char *missed, *instead; /* `instead` is NULL to drop it */
-	bool keeps_data;              /* the data must still survive the missed failure */
-};
-
-/* Adds the failures that a target must survive, with commas between them. */
-static void add_failures(struct strbuf *sb, const struct lower_survive *lower, enum target target)
-{
-	CLEANUP(table_release) struct table listed = {0};
-
-	ARRAY_EACH(own, lower->sv->survive, lower->sv->nsurvive) {
-		const bool stays = strcmp(own->text, lower->missed) != 0 ||
-		                   (target == TARGET_DATA && lower->keeps_data);
-		const char *text = stays ? own->text : lower->instead;
-		const uint32_t n = (uint32_t)listed.len;
-
-		if (own->targets[target] && text && table_find_or_add(&listed, hash_text(0, text), n) == n)
-			sb_addf(sb, n ? ", %s" : "%s", text);
-	}
-}
-
-static void add_survive(struct strbuf *sb, struct arena *arena, const struct lower_survive *lower)
-{
-	const char *of[TARGETS];
-
-	for (enum target t = 0; t < TARGETS; t++)
-		of[t] = TEXT(arena, add_failures, lower, t);
-	if (!strcmp(of[TARGET_WRITES], of[TARGET_READS]) &&
-	    !strcmp(of[TARGET_WRITES], of[TARGET_DATA])) {
-		sb_addf(sb, "[%s]", of[TARGET_WRITES]);
-		return;
-	}
-	for (enum target t = 0; t < TARGETS; t++)
-		if (*of[t])
-			sb_addf(sb, "%s%s: [%s]", sb->len ? ", " : "{", target_names[t], of[t]);
-	sb_addc(sb, '}');
-}
-
 static bool is_doubt(const struct open_problem *p)
 {
 	return p->severity == SEVERITY_WARNING && !p->fault;
@@ -134,9 +94,9 @@ static bool draft_shorter_limit(struct adviser *adviser, const struct open_probl
 }
 
 static const struct trial *try_survive(struct adviser *adviser, const struct open_problem *problem,
-                                       const struct lower_survive *lower)
+                                       const struct changed_survive *lower)
 {
-	const char *survive = TEXT(&adviser->arena, add_survive, &adviser->arena, lower);
+	const char *survive = changed_survive_text(&adviser->arena, lower);
 	struct trial with_limits = {.base = adviser->unchanged}; /* only its draft is used */
 	const struct trial *t = NULL;
 
@@ -155,7 +115,7 @@ static const struct trial *find_smaller_failure(struct adviser *adviser,
 {
 	const struct model *m = adviser->m;
 	const struct service *sv = &m->services[problem->service];
-	struct lower_survive lower = {
+	struct changed_survive lower = {
 		sv, sv->survive[problem->fault->requirement].text,
 		.keeps_data = sv->sem.min_fragments && !has_error_at_level(adviser, problem, AILMENT_LOSS)};
 	const bool has_spare = sv->nshards && !shard_has_one_server(m, sv->first_shard);

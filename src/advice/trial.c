@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "analysis/survive/survive.h"
+#include "base/text.h"
 #include "base/work_scale.h"
 #include "check/missed_requirements.h"
 #include "model/names.h"
@@ -70,6 +71,27 @@ static void close_subject(struct subject_of_trial *s)
 	free(s);
 }
 
+/*
+ * Returns whether new places make the loader guess another level for a service's clusters.
+ * That would turn standbys into voters, but only in the model.
+ */
+static bool regroups_clusters(const struct model *old, const struct model *new,
+                              const struct model_change *change)
+{
+	ARRAY_EACH(edit, change->edits, change->nedits) {
+		const uint32_t service = model_service_of(old, edit->shard);
+
+		if (service >= model_count_own_services(old))
+			continue;
+		const struct service *was = &old->services[service], *is = &new->services[service];
+
+		if (was->default_roles.outside && is->default_roles.outside != was->default_roles.outside &&
+		    text_is_any_of(is->sem.system, was->sem.system))
+			return true;
+	}
+	return false;
+}
+
 /* Returns NULL if the trial's draft doesn't apply, or the allowance isn't enough. */
 static struct subject_of_trial *open_subject(struct adviser *adviser, const struct trial *t)
 {
@@ -83,7 +105,8 @@ static struct subject_of_trial *open_subject(struct adviser *adviser, const stru
 	draft_drop_replaced_edits(adviser->origin, &all);
 	const struct model_change change = change_of_draft(&all);
 	struct subject_of_trial *s = xcalloc(1, sizeof(*s));
-	if (!change_model(adviser->origin, adviser->text, &change, &s->changed)) {
+	if (!change_model(adviser->origin, adviser->text, &change, &s->changed) ||
+	    regroups_clusters(adviser->origin, s->changed.model, &change)) {
 		close_subject(s);
 		return NULL;
 	}
@@ -160,6 +183,8 @@ static struct open_problem problem_of_finding(struct arena *arena, const struct 
 	if (!strcmp(d->code, CODE_BEYOND_PRODUCT) || !strcmp(d->code, CODE_DISJOINT_QUORUMS) ||
 	    !strcmp(d->code, "FL314"))
 		p.severity = SEVERITY_ERROR;
+	if (finding_is_doubt(d) && d->hint)
+		p.settling = arena_strdup(arena, d->hint);
 	p.shards = arena_copy(arena, d->shards, p.nshards * sizeof(*d->shards));
 	if (d->fault) {
 		struct fault *fault = arena_copy(arena, d->fault, sizeof(*fault));
@@ -270,6 +295,13 @@ static bool has_more_shards(const struct open_problem *old, const struct open_pr
 	return !is_for_all && p->nshards > old->nshards;
 }
 
+/* An outage hides any other problem of its requirement, and a loss hides one that takes lag. */
+static bool could_hide(const struct open_problem *old, const struct open_problem *p)
+{
+	return old->fault && (old->fault->ailment == AILMENT_OUTAGE ||
+	                      (old->fault->ailment == AILMENT_LOSS && problem_is_lag(p)));
+}
+
 /* Returns whether a problem is no worse than what its requirement had before. */
 static bool was_as_bad(const struct trial *before, const struct open_problem *p)
 {
@@ -278,8 +310,7 @@ static bool was_as_bad(const struct trial *before, const struct open_problem *p)
 			continue;
 		if (old->key == p->key && problem_is_longer(old, p) && p->fault->time == DURATION_NONE)
 			continue;
-		if (old->key == p->key ? !has_more_shards(old, p) :
-		                         old->fault && old->fault->ailment == AILMENT_OUTAGE)
+		if (old->key == p->key ? !has_more_shards(old, p) : could_hide(old, p))
 			return true;
 	}
 	return false;

@@ -78,6 +78,14 @@ static bool is_news(const struct adviser *adviser, const struct open_problem *p)
 	return !old || (p->fault && old->fault && p->fault->ailment != old->fault->ailment);
 }
 
+/* A doubt that only shows after a fix has no finding yet, so this says what settles it. */
+static const char *text_of_remaining(struct adviser *adviser, const struct open_problem *p)
+{
+	if (!p->settling || !is_news(adviser, p))
+		return p->text;
+	return arena_printf(&adviser->arena, "%s; %s", p->text, p->settling);
+}
+
 /* Other problems have their own advice, so they only count if they are new. */
 static void note_problems(struct adviser *adviser, const struct trial *t,
                           const struct open_problem *asked, const struct joint_fixes *all,
@@ -91,7 +99,7 @@ static void note_problems(struct adviser *adviser, const struct trial *t,
 		if (!is_part_of_question(p, asked) && !is_news(adviser, p) && !is_unaccepted)
 			continue;
 		const bool stays = !all || find_problem(all->together, p->key);
-		const char *text = stays ? p->text :
+		const char *text = stays ? text_of_remaining(adviser, p) :
 		                           arena_printf(&adviser->arena, ADVICE_IF_ALONE "%s", p->text);
 		struct advice_note note = {stays ? NOTE_REMAINS : NOTE_MINOR_REMAINS, text, p->key,
 		                           .is_if_alone = !stays};

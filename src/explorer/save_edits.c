@@ -91,7 +91,7 @@ static void add_name_of_copy(struct strbuf *name, const struct command_input *s)
 	else if (!strcmp(file, "<shop>"))
 		sb_add(&stem, "shop");
 	else
-		sb_add(&stem, strcmp(file, "<example>") ? "placement" : "example");
+		sb_add(&stem, "placement");
 	add_free_name(name, sb_text(&stem), "yaml");
 }
 

@@ -6,6 +6,8 @@
 #include "base/shell_words.h"
 #include "output/suggest/numbered_steps.h"
 
+struct survival_plan;
+
 struct suggest_facts {
 	bool can_write;                  /* --write would work for this input */
 	const struct analysis *analysis; /* starts from the state before the moves */
@@ -13,6 +15,8 @@ struct suggest_facts {
 	/* what `check` reports until the domains that are shut down are back */
 	const char *const *missed;
 	size_t nmissed;
+	/* for --survive, whose requirements `analysis` has; or NULL */
+	const struct survival_plan *survival;
 };
 
 /*

@@ -389,6 +389,20 @@ static bool load_varied(const struct source *source, const struct text_variation
 	return ret->model;
 }
 
+static bool load_edited(const struct source *source, const struct model *m,
+                        const struct model_change *change, struct varied_text *ret)
+{
+	CLEANUP(rewritten_release) struct rewritten r = {0};
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	if (!rewrite_change(source, m, change, &r, &why))
+		return false;
+	ret->own_source = xcalloc(1, sizeof(*ret->own_source));
+	ret->model = rewritten_take_model(&r, source, ret->own_source);
+	ret->text = rewrite_text_of_model(ret->own_source);
+	return ret->model;
+}
+
 static void release_varied(struct varied_text *varied)
 {
 	model_free(varied->model);
@@ -402,6 +416,7 @@ struct model_text rewrite_text_of_model(const struct source *source)
 	struct model_text text = {.source = source,
 	                          .bytes = source->len,
 	                          .load = load_changed,
+	                          .edit = load_edited,
 	                          .vary = load_varied,
 	                          .release_varied = release_varied,
 	                          .find_heirs = find_heirs_of_change};

@@ -104,6 +104,9 @@ static void write_key(struct key_writer *w, const struct setting_edit *setting)
 
 	if (!old && *setting->replaces)
 		old = find_own_key(w->fields, setting->replaces);
+	if (old && !strcmp(setting->key, "survive") &&
+	    extend_survive(w->source, old->next, setting->value, &w->ret->arena, &w->changes))
+		return;
 	sb_addf(&text, "%s: %s", key_to_write(w->fields, setting), setting->value);
 	if (old) {
 		change.start = old->start;

@@ -42,6 +42,15 @@ bool rewrite_keys(const struct source *source, const struct model *m,
 bool change_removes_lag_on(const struct model *m, const struct model_change *change,
                            uint32_t service, domain_id d);
 
+/* ---- extend_survive.c ---- */
+
+/*
+ * Adds the changes that give `old`, a value of `survive`, the further failures of a new value.
+ * Returns false if the new one isn't only longer. The texts are in the arena.
+ */
+bool extend_survive(const struct source *source, const struct text_node *old, const char *value,
+                    struct arena *arena, text_changes *ret);
+
 /* ---- inheritance.c ---- */
 
 typedef VEC(struct text_entry) text_entries;

@@ -1,6 +1,8 @@
 /* marked_edits - writes a session's edits, with the steps of its fixes as comments */
 #include "output/suggest/marked_edits.h"
 
+#include <string.h>
+
 #include "advice/new_leaders.h"
 #include "model/shard.h"
 #include "output/words/advice_words.h"
@@ -36,6 +38,18 @@ static struct edit_log with_removed_roles(const struct model *m, const struct ed
 	return copy;
 }
 
+/* A new requirement is no step on any server. */
+static struct model_change without_survive(struct arena *arena, struct model_change change)
+{
+	CLEANUP(vec_release) setting_edits others = {0};
+
+	ARRAY_EACH(setting, change.settings, change.nsettings)
+		if (strcmp(setting->key, "survive") != 0)
+			vec_push(&others, *setting);
+	return (struct model_change){change.edits, change.nedits, ARENA_COPY(arena, &others),
+	                             others.len};
+}
+
 /* Returns the fixes among the edits as one. */
 static struct advice join_fixes(struct arena *arena, const struct model *m,
                                 const struct edit_log *edits)
@@ -45,7 +59,8 @@ static struct advice join_fixes(struct arena *arena, const struct model *m,
 	for (size_t i = 0; i < edits->made; i++)
 		if (edits->groups.at[i].is_fix)
 			vec_push(&fixes, (struct advice){m, .change = edit_log_change(edits, i, i + 1)});
-	return (struct advice){m, .change = advice_join_changes(arena, fixes.at, fixes.len)};
+	return (struct advice){
+		m, .change = without_survive(arena, advice_join_changes(arena, fixes.at, fixes.len))};
 }
 
 bool marked_edits_write(const struct source *source, const struct model *m,

@@ -11,6 +11,7 @@
 #include "output/output_p.h"
 #include "output/suggest/suggest_report.h"
 #include "output/suggest/suggest_words.h"
+#include "output/suggest/survival_words.h"
 #include "output/words/advice_words.h"
 #include "output/words/phrases.h"
 
@@ -60,6 +61,16 @@ static void add_omitted_steps(struct strbuf *sb, const struct suggestions *s)
 		sb_addf(sb, "this format omits: %s\n", *text);
 }
 
+static void add_survival_notes(struct strbuf *sb, const struct suggest_report *r)
+{
+	CLEANUP(document_release) struct document doc = {.model = model_of(r)};
+
+	document_add_new_requirements(&doc, r->facts.survival, false);
+	document_add_unmet_wishes(&doc, r->facts.survival);
+	VEC_EACH(line, &doc.lines)
+		sb_addf(sb, line->label == LABEL_REQUIRES ? "this format omits: %s\n" : "%s\n", line->text);
+}
+
 void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 {
 	const struct model *m = model_of(r);
@@ -75,6 +86,8 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 	if (s->missed.all.len && !s->unsolved.len)
 		sb_addf(sb, "%s, even after the moves; see --format text\n", s->missed.all.at[0]->message);
 	add_omitted_steps(sb, s);
+	if (r->facts.survival)
+		add_survival_notes(sb, r);
 	VEC_EACH(shard, &s->shards)
 		fewest &= shard->fewest;
 	sb_add(sb, fewest ? "" : "fewer moves may be enough: the search limit was reached\n");
@@ -296,6 +309,19 @@ static void json_costs(struct json *j, const struct suggestions *s)
 	json_close(j);
 }
 
+static void json_survival(struct json *j, const struct model *m, const struct survival_plan *plan)
+{
+	json_open_array(j, "survive");
+	VEC_EACH(wish, &plan->met)
+		json_add(j, "{service: %s, failure: %s, added: !%d}",
+		         str_text(m->strings, m->services[wish->service].name), wish->failure, true);
+	VEC_EACH(u, &plan->unmet)
+		json_add(j, "{service: %s, failure: %s, added: !%d, lacks: %s, why: ?%s, fix: ?%s}",
+		         str_text(m->strings, m->services[u->wish.service].name), u->wish.failure, false,
+		         u->lacks, u->why, u->fix);
+	json_close(j);
+}
+
 static void suggest_json(FILE *out, const struct suggest_report *r)
 {
 	const struct model *m = model_of(r);
@@ -324,6 +350,8 @@ static void suggest_json(FILE *out, const struct suggest_report *r)
 		}
 		rows_done(&rows);
 	}
+	if (r->facts.survival)
+		json_survival(&j, m, r->facts.survival);
 	json_costs(&j, s);
 	json_warnings(&j, r);
 	json_stopped_early(&j, r->facts.analysis);

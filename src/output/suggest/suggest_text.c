@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "model/offers.h"
 #include "output/suggest/suggest_words.h"
+#include "output/suggest/survival_words.h"
 #include "output/words/load_words.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
@@ -370,6 +371,29 @@ static void add_way_to_empty(const struct suggest_facts *f, struct document *doc
 	}
 }
 
+/* Adds the lines for --survive, and replaces a headline that doesn't tell how that went. */
+static void describe_survival(const struct suggest_facts *f, struct plan_extent own,
+                              struct document *doc)
+{
+	const struct survival_plan *plan = f->survival;
+	const struct suggestions *s = f->suggestions;
+	const uint64_t edits = count_moves(s) + own.nsteps;
+
+	document_add_new_requirements(doc, plan, false);
+	document_add_unmet_wishes(doc, plan);
+	VEC_EACH(u, &plan->unmet)
+		own.nunfixed += !own.nunfixed || !suggest_has_finding(s, u->wish.service);
+	if (plan->unmet.len && edits)
+		headline_with_fixes(s, own, doc);
+	else if (plan->unmet.len)
+		document_headline(doc, "not fixable by edits", TONE_BAD,
+		                  "{count %zu} [service needs|services need] more to survive '{text %s}'.",
+		                  plan->unmet.len, plan->unmet.at->wish.failure);
+	else if (!edits && !own.nunfixed && !s->nuncertain && !s->nunknowns && !was_stopped(f))
+		document_headline(doc, "nothing to move", TONE_STRONG,
+		                  "that failure harms no service, beyond what the file accepts.");
+}
+
 void suggest_describe(const struct suggest_facts *f, struct step_numbers *numbers,
                       struct document *doc, planned_lines *ret)
 {
@@ -391,6 +415,8 @@ void suggest_describe(const struct suggest_facts *f, struct step_numbers *number
 		headline_with_fixes(s, plan, doc);
 	else
 		headline_without_obstacles(f, doc);
+	if (f->survival)
+		describe_survival(f, plan, doc);
 	ARRAY_EACH(cost, s->costs, s->ncosts)
 		document_line(doc, LABEL_COST, "%s", cost->text);
 	add_bytes_to_copy(doc, s);

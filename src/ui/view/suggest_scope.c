@@ -1,7 +1,6 @@
 /* suggest_scope - which failures `S` takes as real, and what it says about the simulated ones. */
 #include "ui/view/suggest_scope_p.h"
 
-#include "analysis/survive/uncovered.h"
 #include "model/changed_model.h"
 #include "model/scenario.h"
 
@@ -52,6 +51,20 @@ static const char *value_of_survive(struct document *doc, const struct uncovered
 	                    harm->survive);
 }
 
+/* Exports and shared pages have no file for a new requirement. */
+static bool can_add_requirements(const struct ui *ui)
+{
+	return ui->requirements.checker.text.edit && !ui->m->is_imported;
+}
+
+static bool can_describe_any(const uncovered_harms *harms)
+{
+	VEC_EACH(harm, harms)
+		if (harm->survive)
+			return true;
+	return false;
+}
+
 /* Adds a line for each requirement to add, and empties `harms`. */
 static void add_missing_requirements(struct document *doc, uncovered_harms *harms)
 {
@@ -95,35 +108,86 @@ static void drop_rescued_services(uncovered_harms *harms, const struct ui *ui,
 	engine_free(e);
 }
 
-bool describe_simulated_steps(struct document *doc, const struct ui *ui, struct state *real,
-                              const struct model_change *plan)
+bool describe_simulated_steps(struct document *doc, const struct ui *ui, const struct state *real,
+                              const struct model_change *plan, struct uncovered_failure *f)
 {
-	CLEANUP(vec_release) uncovered_harms harms = {0};
+	uncovered_harms *harms = &f->harms;
 
-	if (state_position(real) == state_position(ui->state))
-		return false;
 	if (state_count_marks(ui->state, MARK_KILLED) > state_count_marks(real, MARK_KILLED))
 		add_way_to_evacuate(doc, ui);
-	find_uncovered_harms(real, ui->state, &doc->arena, &harms);
-	if (harms.len && plan->nedits + plan->nsettings)
-		drop_rescued_services(&harms, ui, plan);
-	if (!harms.len)
-		return false;
-	document_line(doc, LABEL_RISK, "no requirement covers what happens to %s",
-	              name_services_in_scope(doc, &harms, NULL));
-	add_missing_requirements(doc, &harms);
-	return true;
+	if (f->is_planned)
+		VEC_KEEP(harm, harms, !harm->survive);
+	else if (harms->len && plan->nedits + plan->nsettings)
+		drop_rescued_services(harms, ui, plan);
+	const bool has_harm = harms->len;
+
+	if (can_describe_any(harms))
+		document_line(doc, LABEL_RISK, "no requirement covers what happens to %s",
+		              name_services_in_scope(doc, harms, NULL));
+	if (can_describe_any(harms) && can_add_requirements(ui) && !f->plan.is_incomplete) {
+		document_line(doc, LABEL_FIX, "apply these changes, then press %s again for a plan",
+		              ui_key(ui, "suggest"));
+		VEC_KEEP(harm, harms, !harm->survive);
+	}
+	add_missing_requirements(doc, harms);
+	return has_harm;
 }
 
-void find_suggestions(const struct ui *ui, const struct state *real, uint32_t shard,
+void uncovered_failure_find(const struct ui *ui, struct state *real, uint32_t service,
+                            struct uncovered_failure *ret)
+{
+	if (state_position(real) == state_position(ui->state))
+		return;
+	const struct model *m = engine_model(state_engine(real));
+	CLEANUP(free_pointer) bool *is_needed = survival_services_in_scope(m, service);
+
+	find_uncovered_harms(real, ui->state, &ret->arena, &ret->harms);
+	VEC_KEEP(harm, &ret->harms, is_needed[harm->service]);
+}
+
+void uncovered_failure_plan(const struct ui *ui, const struct state *real, struct work_limit *limit,
+                            struct uncovered_failure *f)
+{
+	const struct survival_question q = {engine_model(state_first_engine(real)),
+	                                    &ui->requirements.checker.text,
+	                                    state_position(real) ? real : NULL, limit};
+	CLEANUP(vec_release) survival_wishes wishes = {0};
+
+	VEC_EACH(harm, &f->harms)
+		if (harm->survive)
+			vec_push(&wishes, (struct survival_wish){harm->service, harm->survive});
+	if (!wishes.len || !can_add_requirements(ui))
+		return;
+	survival_plan_find(&q, &wishes, &f->plan);
+	f->is_planned = !f->plan.is_incomplete;
+}
+
+void uncovered_failure_release(struct uncovered_failure *f)
+{
+	survival_plan_release(&f->plan);
+	vec_free(&f->harms);
+	arena_release(&f->arena);
+}
+
+struct suggest_scope selected_scope(const struct ui *ui)
+{
+	const struct view *front = ui->views[ui_in_panel(ui, ui_front_id(ui))];
+	const uint32_t service = front->service ? front->service(ui) : NO_SERVICE;
+	const uint32_t shard = ui->subject == VIEW_SHARDS ? ui_shard_in(ui, VIEW_SHARDS) : NO_SHARD;
+
+	if (service != NO_SERVICE || shard == NO_SHARD)
+		return (struct suggest_scope){service, NO_SHARD};
+	return (struct suggest_scope){model_service_of(ui->m, shard), shard};
+}
+
+void find_suggestions(const struct ui *ui, const struct state *real, struct suggest_scope scope,
                       struct work_limit *limit, struct suggestions *ret)
 {
 	const struct ui_checker *checker = &ui->requirements.checker;
-	struct suggest_question q = {.service = NO_SERVICE};
+	const struct suggest_question q = {scope.service,
+	                                   .shard = scope.shard == NO_SHARD ? NULL : &scope.shard};
 	struct analysis *a = analysis_after(real);
 
-	if (shard != NO_SHARD)
-		q = (struct suggest_question){.service = model_service_of(ui->m, shard), .shard = &shard};
 	analysis_set_work_limit(a, limit);
 	advise_moves(a, &checker->text, &q, (struct finding_filter){checker->suppress, checker->with},
 	             ret);

@@ -1,7 +1,7 @@
 /*
- * suggest_view - the answer of `suggest` for the selected shard, or for the whole file if a domain
- * is selected: the moves, and then other changes for what they leave. A background process tries
- * them. It fixes the design, so simulated failures don't change the answer.
+ * suggest_view - the answer of `suggest` for the selected shard or service, or else for the whole
+ * file: the moves, and then other changes for what they leave. A background process tries them.
+ * Simulated failures don't change that plan. Once it is applied, they get one of their own.
  */
 #include "ui/view/overlay_p.h"
 
@@ -15,46 +15,20 @@
 #include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
 #include "output/words/phrases.h"
+#include "ui/view/suggest_rows_p.h"
 #include "ui/view/suggest_scope_p.h"
 
-#define FIX_STEPS_SHOWN 6
 #define MAX_SECONDS 20.0 /* time limit for the whole file */
 
 struct proposal {
 	struct list list;
-	uint32_t shard; /* or NO_SHARD for the whole file */
+	struct suggest_scope scope;
 };
 #define PROPOSAL(of) VIEW_STATE(of, struct proposal, VIEW_SUGGEST)
 
 /* ---- in the background process ---- */
 
 enum { COL_SHARD, COL_APPLIED, COL_MOVE, SUGGESTION_COLUMNS };
-
-enum change_role {
-	CHANGE_MOVE,    /* such rows come first, and are always applied */
-	CHANGE_PLANNED, /* the rest of the plan, applied as a whole if one of them is selected */
-	CHANGE_OTHER,   /* an alternative, or a risk to accept */
-};
-
-/* The settings and the edits of a row follow this. A row that Enter can't apply has no record. */
-struct change_record {
-	uint32_t nsettings, nedits;
-	enum change_role role;
-};
-
-static void write_change_row(FILE *out, struct document *doc, const struct model_change *change,
-                             enum change_role role)
-{
-	const struct change_record head = {(uint32_t)change->nsettings, (uint32_t)change->nedits, role};
-	CLEANUP(sb_release) struct strbuf record = {0};
-
-	sb_addn(&record, (const char *)&head, sizeof(head));
-	ARRAY_EACH(setting, change->settings, change->nsettings)
-		sb_addn(&record, (const char *)setting, sizeof(*setting));
-	ARRAY_EACH(edit, change->edits, change->nedits)
-		sb_addn(&record, (const char *)edit, sizeof(*edit));
-	overlay_write_row(out, doc, record.text, record.len);
-}
 
 static const struct diag *first_miss_of(const struct suggestions *s, uint32_t service)
 {
@@ -87,18 +61,6 @@ static void explain_moves(struct document *doc, const struct state *real,
 		document_line(doc, LABEL_NOT_CHECKED, "fewer moves: the search limit was reached");
 }
 
-static void add_fix_steps(struct document *doc, const struct advice *advice)
-{
-	CLEANUP(vec_release) advice_lines lines = {0};
-
-	advice_list_steps(&doc->arena, advice, FIX_STEPS_SHOWN, &lines);
-	VEC_EACH(line, &lines)
-		if (line->label)
-			document_detail(doc, "%s: %s", line->label, line->text);
-		else
-			document_line(doc, LABEL_FIX, "%s", line->text);
-}
-
 static void write_moves(FILE *out, const struct state *real, const struct suggestions *s)
 {
 	const struct model *m = engine_model(state_engine(real));
@@ -113,13 +75,8 @@ static void write_moves(FILE *out, const struct state *real, const struct sugges
 	VEC_EACH(step, &steps) {
 		const struct replica_edit *move = step->part.change.edits;
 		const uint32_t found = table_value(&of_shard, table_first(&of_shard, move->shard));
-		const char *member = name_special_member(move->role);
 
-		document_row(&doc);
-		document_cell(&doc, TONE_STRONG, "{name %u}", m->shards[move->shard].name);
-		document_cell(&doc, TONE_PLAIN, "%s from {place %u} to {place %u}",
-		              member ? document_text(&doc, "move the %s", member) : "move", move->from,
-		              move->to);
+		add_move_cells(&doc, move);
 		explain_moves(&doc, real, s, &s->shards.at[found]);
 		add_fix_steps(&doc, &step->part);
 		write_change_row(out, &doc, &step->part.change, CHANGE_MOVE);
@@ -135,32 +92,26 @@ static void add_reason(struct document *doc, const struct suggestions *s,
 		document_line(doc, LABEL_WHY, "%s", d->message);
 }
 
-/* Names the other services that a change reaches through the file's anchors, or returns NULL. */
-static const char *name_heirs(struct document *doc, const struct ui *ui,
-                              const struct model_change *change)
+static bool has_advice(const struct diag *d, const struct advice *advice)
 {
-	enum { HEIRS_NAMED = 8 };
-	const struct model_text *text = &ui->requirements.checker.text;
-	CLEANUP(vec_release) heir_list heirs = {0};
-
-	if (text->find_heirs)
-		text->find_heirs(text->source, ui->m, change, &heirs);
-	return heirs.len ?
-	           document_list(doc, heirs.at, heirs.len, HEIRS_NAMED, sb_add_name_of_service) :
-	           NULL;
+	for (size_t i = 0; d->advice && i < d->advice->n; i++)
+		if (suggest_is_same_advice(&d->advice->at[i], advice))
+			return true;
+	return false;
 }
 
-/* Names each service that a change edits. Advice without edits has the service that it is about. */
-static const char *name_edited_services(struct document *doc, const struct advice *advice)
+/* Names the services that miss a requirement for lack of something, which can be a dependency's. */
+static void add_waiting_services(struct document *doc, const struct suggestions *s,
+                                 const struct advice *lack)
 {
-	enum { EDITED_NAMED = 3 };
-	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+	CLEANUP(table_release) struct table said = {0};
 
-	vec_push(&services, advice_service(advice));
-	for (uint32_t service = 0; service < doc->model->nservices; service++)
-		if (service != services.at[0] && model_change_touches(doc->model, &advice->change, service))
-			vec_push(&services, service);
-	return document_list(doc, services.at, services.len, EDITED_NAMED, sb_add_name_of_service);
+	DIAG_EACH(d, &s->missed) {
+		const uint32_t n = (uint32_t)said.len;
+
+		if (has_advice(d, lack) && table_find_or_add(&said, d->fault->service, n) == n)
+			document_line(doc, LABEL_WHY, "%s", d->message);
+	}
 }
 
 static enum change_role role_of_advice(const struct advice *advice)
@@ -184,33 +135,16 @@ static void write_advice(FILE *out, const struct ui *ui, const struct suggestion
                          const struct advice *tried, const planned_changes *plan)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	CLEANUP(vec_release) advice_lines steps = {0};
 	const struct advice advice = without_planned_steps(&arena, *tried, plan);
 	struct document doc = {.model = advice.model};
-	const char *heirs = name_heirs(&doc, ui, &advice.change);
 
-	advice_list_edits(&arena, &advice, FIX_STEPS_SHOWN, &steps);
-	document_row(&doc);
-	if (heirs)
-		document_cell(&doc, TONE_STRONG, "%s, %s", name_edited_services(&doc, &advice), heirs);
-	else
-		document_cell(&doc, TONE_STRONG, "%s", name_edited_services(&doc, &advice));
+	add_advice_cells(&doc, ui, &advice);
 	if (advice.kind == ADVICE_LACKS) {
-		document_cell(&doc, TONE_WARNING, advice.is_alternative ? "or, get %s" : "lacks %s",
-		              steps.at->text);
 		document_headline(&doc, NULL, TONE_PLAIN, "No edit helps without that.");
+		add_waiting_services(&doc, s, tried);
 		overlay_write_row(out, &doc, NULL, 0);
 		return;
 	}
-	/* a new coordinator comes first, but the step after it says what it is for */
-	const size_t title = steps.len > 1 && model_change_count_new_services(&advice.change);
-
-	document_cell(&doc, advice.kind == ADVICE_ACCEPTS ? TONE_WARNING : TONE_PLAIN,
-	              steps.len > 1 ? "%s%s, and more" : "%s%s", advice.is_alternative ? "or, " : "",
-	              steps.at[title].text);
-	if (heirs)
-		document_headline(&doc, NULL, TONE_WARNING,
-		                  "This also changes %s: the file shares the setting.", heirs);
 	add_reason(&doc, s, tried);
 	add_fix_steps(&doc, &advice);
 	document_add_advice_notes(&doc, &advice);
@@ -226,19 +160,55 @@ static void write_advice(FILE *out, const struct ui *ui, const struct suggestion
 	write_advice(out, ui, s, &on_listed, plan);
 }
 
+static bool edits_listed_shards(const struct model *m, const struct model_change *change)
+{
+	ARRAY_EACH(edit, change->edits, change->nedits)
+		if (shard_why_unmovable(m, edit->shard))
+			return false;
+	return true;
+}
+
+/* The groups of rows for advice, in their order. Enter only applies those of the first at once. */
+enum advice_group { GROUP_READY, GROUP_WAITING, GROUP_LACKS, GROUP_ACCEPTS };
+
+static enum advice_group group_of_advice(const struct advice *advice)
+{
+	if (advice->kind != ADVICE_CHANGES)
+		return advice->kind == ADVICE_LACKS ? GROUP_LACKS : GROUP_ACCEPTS;
+	return advice_needs_new_machine(advice) ||
+	               !edits_listed_shards(advice->model, &advice->change) ?
+	           GROUP_WAITING :
+	           GROUP_READY;
+}
+
+/* Returns whether Enter can apply any of the plan for the file's own requirements. */
+static bool has_ready_changes(const struct model *m, const struct suggestions *s)
+{
+	CLEANUP(vec_release) suggested_advice all = {0};
+
+	VEC_EACH(moves, &s->shards)
+		if (!shard_why_unmovable(m, moves->shard))
+			return true;
+	suggest_list_advice(s, NO_SERVICE, &all);
+	VEC_EACH(advice, &all)
+		if (!advice->is_alternative && group_of_advice(advice) == GROUP_READY)
+			return true;
+	return false;
+}
+
 /* Each piece is followed by its alternatives, which can be of any kind. */
-static void write_advice_of_kind(FILE *out, const struct ui *ui, const struct suggestions *s,
-                                 enum advice_kind kind)
+static void write_advice_group(FILE *out, const struct ui *ui, const struct suggestions *s,
+                               enum advice_group group)
 {
 	CLEANUP(vec_release) suggested_advice all = {0};
 	CLEANUP(vec_release) planned_changes plan = {0};
-	bool is_of_kind = false;
+	bool is_in_group = false;
 
 	suggest_list_advice(s, NO_SERVICE, &all);
 	VEC_EACH(advice, &all) {
 		if (!advice->is_alternative)
-			is_of_kind = advice->kind == kind;
-		if (is_of_kind)
+			is_in_group = group_of_advice(advice) == group;
+		if (is_in_group)
 			write_advice(out, ui, s, advice, &plan);
 		if (role_of_advice(advice) == CHANGE_PLANNED && !advice_needs_new_machine(advice))
 			vec_push(&plan, advice->change);
@@ -330,11 +300,12 @@ static struct model_change join_plan(struct arena *arena, const struct model *m,
 }
 
 static void write_summary(FILE *out, const struct ui *ui, struct state *real,
-                          const struct suggestions *s, bool is_late)
+                          const struct suggestions *s, struct uncovered_failure *failure,
+                          bool is_late)
 {
 	struct document doc = {.model = ui->m};
 	const struct model_change plan = join_plan(&doc.arena, engine_model(state_engine(real)), s);
-	const bool is_uncovered = describe_simulated_steps(&doc, ui, real, &plan);
+	const bool is_uncovered = describe_simulated_steps(&doc, ui, real, &plan, failure);
 
 	if (is_late)
 		document_headline(&doc, NULL, TONE_PLAIN, "Nothing was found in time.");
@@ -349,9 +320,13 @@ static void write_summary(FILE *out, const struct ui *ui, struct state *real,
 	else if (is_uncovered)
 		document_headline(&doc, NULL, TONE_PLAIN,
 		                  "Nothing has to change for the current requirements.");
-	else if (PROPOSAL(ui)->shard != NO_SHARD)
+	else if (PROPOSAL(ui)->scope.shard != NO_SHARD)
 		document_headline(&doc, NULL, TONE_PLAIN, "Nothing has to change for {shard %u}%s.",
-		                  PROPOSAL(ui)->shard,
+		                  PROPOSAL(ui)->scope.shard,
+		                  TEXT(&doc.arena, sb_add_wait_for_drained, real, NULL));
+	else if (PROPOSAL(ui)->scope.service != NO_SERVICE)
+		document_headline(&doc, NULL, TONE_PLAIN, "Nothing has to change for {service %u}%s.",
+		                  PROPOSAL(ui)->scope.service,
 		                  TEXT(&doc.arena, sb_add_wait_for_drained, real, NULL));
 	else
 		document_headline(&doc, NULL, TONE_PLAIN,
@@ -370,21 +345,27 @@ static int write_suggestions(void *context, FILE *out)
 	struct work_limit work_limit = {.deadline = monotonic_now() + MAX_SECONDS};
 	struct state *real = state_after_first_steps(ui->state, count_real_steps(ui));
 	CLEANUP(suggestions_release) struct suggestions s = {0};
+	CLEANUP(uncovered_failure_release) struct uncovered_failure failure = {0};
 
-	find_suggestions(ui, real, PROPOSAL(ui)->shard, &work_limit, &s);
+	find_suggestions(ui, real, PROPOSAL(ui)->scope, &work_limit, &s);
+	uncovered_failure_find(ui, real, PROPOSAL(ui)->scope.service, &failure);
+	if (!has_ready_changes(engine_model(state_engine(real)), &s))
+		uncovered_failure_plan(ui, real, &work_limit, &failure);
+	write_survival_rows(out, ui, &failure.plan);
 	write_moves(out, real, &s);
-	write_advice_of_kind(out, ui, &s, ADVICE_CHANGES);
-	write_advice_of_kind(out, ui, &s, ADVICE_LACKS);
+	write_advice_group(out, ui, &s, GROUP_READY);
+	write_advice_group(out, ui, &s, GROUP_WAITING);
+	write_advice_group(out, ui, &s, GROUP_LACKS);
 	write_dead_ends(out, ui->m, &s);
-	write_advice_of_kind(out, ui, &s, ADVICE_ACCEPTS);
-	write_summary(out, ui, real, &s, work_ended(&work_limit));
+	write_advice_group(out, ui, &s, GROUP_ACCEPTS);
+	write_summary(out, ui, real, &s, &failure, work_ended(&work_limit));
 	state_free(real);
 	return 0;
 }
 
 static uint64_t subject_of_moves(const struct ui *ui)
 {
-	return PROPOSAL(ui)->shard;
+	return hash_pair(PROPOSAL(ui)->scope.service, PROPOSAL(ui)->scope.shard);
 }
 
 /* ---- what Enter applies ---- */
@@ -427,6 +408,8 @@ static const struct change_record *record_to_apply(const struct ui *ui, size_t r
 
 	if (!overlay_record(ui, row).size)
 		return NULL;
+	if (selected->role == CHANGE_SURVIVAL)
+		return record->role == CHANGE_SURVIVAL ? record : NULL;
 	if (record == selected || record->role == CHANGE_MOVE)
 		return record;
 	if (record->role != CHANGE_PLANNED || selected->role == CHANGE_OTHER)
@@ -456,8 +439,10 @@ static void add_moves_question(const struct ui *ui, struct strbuf *sb)
 
 	list_real_failures(ui, &failed);
 	sb_add(sb, "What should change");
-	if (PROPOSAL(ui)->shard != NO_SHARD)
-		sb_add_phrase(sb, ui->m, " for {shard %u}", PROPOSAL(ui)->shard);
+	if (PROPOSAL(ui)->scope.shard != NO_SHARD)
+		sb_add_phrase(sb, ui->m, " for {shard %u}", PROPOSAL(ui)->scope.shard);
+	else if (PROPOSAL(ui)->scope.service != NO_SERVICE)
+		sb_add_phrase(sb, ui->m, " for {service %u}", PROPOSAL(ui)->scope.service);
 	if (failed.len == 1)
 		sb_add_phrase(sb, ui->m, " to evacuate {place %u}, which has failed", failed.at[0]);
 	else if (failed.len)
@@ -522,7 +507,7 @@ static bool open_moves(struct ui *ui)
 		ui_say(ui, "This is an exercise, so the fix is yours to find.");
 		return false;
 	}
-	p->shard = ui->subject == VIEW_SHARDS ? ui_shard_in(ui, VIEW_SHARDS) : NO_SHARD;
+	p->scope = selected_scope(ui);
 	p->list = (struct list){0};
 	return true;
 }
@@ -557,9 +542,8 @@ static void apply_selected(struct ui *ui)
 	CLEANUP(vec_release) VEC(struct setting_edit) settings = {0};
 
 	if (!moves_can_be_tried(ui)) {
-		ui_say(ui, overlay_is_complete(ui) ?
-		               "There is no edit to apply here. In the grid, M moves a replica" :
-		               "Still trying changes: wait until all are known");
+		ui_say(ui, overlay_is_complete(ui) ? "This row has no edit to apply" :
+		                                     "Still trying changes: wait until all are known");
 		return;
 	}
 	for (size_t row = 0; row < overlay_count_rows(ui); row++) {

@@ -24,7 +24,9 @@
           # planned: move orders-5 from b2 to b4 (step 6)
           #   how: run kafka-reassign-partitions.sh --execute,
           #     and wait until --verify reports it as completed;
-          #     do the same for __consumer_offsets
+          #     do the same for unlisted partitions with these brokers, in every topic,
+          #     including internal ones such as __consumer_offsets and
+          #     __transaction_state
           #   see: the Apache Kafka documentation, "Basic Kafka Operations"
           orders:
             system: kafka
@@ -57,7 +59,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -8,20 +8,29 @@
+        @@ -8,20 +8,31 @@
            c: [b4]
          
          x-sets:
@@ -73,7 +75,9 @@
         +  # planned: move orders-5 from b2 to b4 (step 6)
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
-        +  #     do the same for __consumer_offsets
+        +  #     do the same for unlisted partitions with these brokers, in every topic,
+        +  #     including internal ones such as __consumer_offsets and
+        +  #     __transaction_state
         +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  orders:
              system: kafka
@@ -93,15 +97,16 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -1,7 +1,13 @@
+        @@ -1,7 +1,14 @@
          faultline: 1
          services:
         -  events:
         +  # planned: move events-0 from b1 to b3 (step 1)
-        +  #   how: start a broker on each new host that has none
-        +  #   how: run kafka-reassign-partitions.sh --execute,
-        +  #     and wait until --verify reports it as completed;
-        +  #     do the same for __consumer_offsets
+        +  #   how: start a broker on each new host that has none,
+        +  #     and add it to the bootstrap.servers of clients
+        +  #   how: run kafka-reassign-partitions.sh --execute for every topic,
+        +  #     including internal ones such as __consumer_offsets and
+        +  #     __transaction_state, and wait until --verify reports it as completed
         +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  events:
              system: kafka
@@ -217,7 +222,7 @@
       stdout: |
         --- a/kafka.yaml
         +++ b/kafka.yaml
-        @@ -10,12 +10,18 @@
+        @@ -10,12 +10,20 @@
              eu-west-3c: [broker-3, broker-6]
          
          services:
@@ -226,7 +231,9 @@
         +  # planned: move orders-2 of kafka-min2 from broker-6 to broker-5 (step 2)
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
-        +  #     do the same for __consumer_offsets
+        +  #     do the same for unlisted partitions with these brokers, in every topic,
+        +  #     including internal ones such as __consumer_offsets and
+        +  #     __transaction_state
         +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  kafka-min2:                         # topics with min.insync.replicas=2
              spread: {az: 1}
