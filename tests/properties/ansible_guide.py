@@ -1,36 +1,93 @@
-"""Follows the guide's example that takes machines from an Ansible inventory, with the real ansible-inventory."""
+"""Follows the guide's example that takes machines and groups from an Ansible inventory, with the real ansible-inventory."""
 import re
 import shutil
 
+import yaml
+
 from runner.program import TOP, Miss, Program, Skip, check_text
+
+VAULT = "!vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  62313365396662343061393464336163383764373764613633653634306231386433626436623361\n"
+ETCD = "[etcd]\ndb1\ndb2\ndb3\n"
+
+
+def write_files_of_guide(program, edit=("", "")):
+    if not shutil.which("ansible-inventory") or not shutil.which("jq"):
+        raise Skip("it needs ansible-inventory and jq")
+    section = (TOP / "docs/import.md").read_text().split("## Take machines from Ansible")[1].split("\n## ")[0]
+    for text in re.findall(r"(?ms)^```\w*\n(.*?)^```", section):
+        name = re.search(r"(?m)^# (\S+)$", text)[1]
+        program.write(name, text.replace(*edit) if name == "hosts.ini" else text)
+
+
+def must_run(program, script):
+    result = program.spawn(["sh", "-ec", script])
+    if result.status:
+        raise Miss(f"'{script}' fails: {result.out}{result.err}")
+
+
+def expect(result, status, wanted):
+    check_text(result.out + result.err, [wanted], [r"error\[FL0"])
+    if result.status != status:
+        raise Miss(f"the exit status is {result.status}")
 
 
 class Guide:
     is_compared = False
 
-    def __init__(self, name: str, why: str, edit: tuple[str, str], status: int, wanted: str) -> None:
+    def __init__(self, name, why, status, wanted, edit=("", ""), files=None, command="check estate.yaml"):
         self.name, self.why = f"ansible-guide-{name}", why
-        self.edit, self.status, self.wanted = edit, status, wanted
+        self.edit, self.status, self.wanted, self.files, self.command = edit, status, wanted, files or {}, command
 
     def check(self, program: Program) -> None:
-        if not shutil.which("ansible-inventory") or not shutil.which("jq"):
-            raise Skip("it needs ansible-inventory and jq")
-        section = (TOP / "docs/import.md").read_text().split("## Take machines from Ansible")[1].split("\n## ")[0]
-        blocks = dict(re.findall(r"(?ms)^```(\w+)\n(.*?)^```", section))
-        program.write("hosts.ini", blocks["ini"].replace(*self.edit))
-        program.write("estate.yaml", blocks["yaml"])
-        made = program.spawn(["bash", "-o", "pipefail", "-c", blocks["sh"]])
-        if made.status:
-            raise Miss(f"the command fails: {made.err}")
-        result = program.run("check", "estate.yaml", "--fail-on=warning")
-        check_text(result.out + result.err, [self.wanted], [r"error\[FL0"])
-        if result.status != self.status:
-            raise Miss(f"the exit status is {result.status}")
+        write_files_of_guide(program, self.edit)
+        for name, text in self.files.items():
+            program.write(name, text)
+        must_run(program, "sh tables.sh")
+        expect(program.run(*self.command.split()), self.status, self.wanted)
+
+
+class EditedGroup:
+    is_compared = False
+    name = "ansible-guide-hook-refuses-edit-of-group"
+    why = "The commit changes only hosts.ini, so the guide's hook has to write the tables before ours can see it."
+
+    def check(self, program: Program) -> None:
+        write_files_of_guide(program)
+        must_run(program, "sh tables.sh; git init -q; git add -A; git -c user.name=a -c user.email=a@example.org commit -qm first")
+        write_files_of_guide(program, (ETCD, ETCD.replace("db3", "web1")))
+        must_run(program, "git add hosts.ini")
+        hook = yaml.safe_load(program.spawn(["cat", ".pre-commit-config.yaml"]).out)["repos"][0]["hooks"][0]
+        must_run(program, hook["entry"])
+        for command in (["check"], ["diff", "--git", "HEAD"]):
+            expect(program.run(*command, "--", variables={"PRE_COMMIT": "1"}), 1, "stops if pve1 fails")
+
+
+class BrokenInventory:
+    is_compared = False
+    name = "ansible-guide-broken-inventory"
+    why = "ansible-inventory only warns about a file that it can't parse, and prints an empty inventory."
+    allows_silence = True  # only the guide's script runs
+
+    def check(self, program: Program) -> None:
+        write_files_of_guide(program, ("[etcd]", "[etcd"))
+        program.write("groups.csv", "kept")
+        if not program.spawn(["sh", "tables.sh"]).status or program.spawn(["cat", "groups.csv"]).out != "kept":
+            raise Miss("the script must fail, and keep the tables")
 
 
 CASES = [
-    Guide("as-written", "Two of three members are on one hypervisor.", ("", ""), 1, "'db' stops if pve1 fails"),
-    Guide("moved", "A change of the inventory alone changes the result.", ("db2 hypervisor=pve1", "db2 hypervisor=pve2"), 0, "passed"),
+    Guide("as-written", "The members are on three hypervisors.", 0, "passed"),
+    Guide("moved", "A change of the inventory alone changes the result.", 1, "'etcd' stops if pve1 fails",
+          ("db2 hypervisor=pve2", "db2 hypervisor=pve1")),
     Guide("without-variables", "Ansible leaves a host without variables out of hostvars. It must have an unknown location.",
-          ("db2 hypervisor=pve1\n", "[other]\ndb2\n[fra]\n"), 1, "can't tell whether 'db' survives"),
+          1, "can't tell whether 'etcd' survives", ("db3 hypervisor=pve3\n", "[other]\ndb3\n[fra]\n")),
+    Guide("other-group", "The guide says that 'can' names it.", 0, "It runs postgres", command="can estate.yaml drain db4"),
+    Guide("child-groups", "A group has the hosts of its children.", 1, "'etcd' stops if pve1 fails",
+          (ETCD, "[etcd:children]\nold\nnew\n[old]\ndb1\ndb2\n[new]\nweb1\n")),
+    Guide("encrypted", "An encrypted location is unknown, and an unsafe one is plain text.", 1, "can't tell whether 'etcd' survives",
+          files={"host_vars/db3.yml": f"hypervisor: {VAULT}", "host_vars/db1.yml": f"hypervisor: !unsafe pve1\npassword: {VAULT}"}),
+    Guide("listed-hypervisors", "A hypervisor is a domain, and not also a machine with the same name.", 0, "if pve1 fails",
+          (ETCD, ETCD + "[hypervisors]\npve1\npve2.example.org\n"), command="whatif estate.yaml kill pve1"),
+    EditedGroup(),
+    BrokenInventory(),
 ]

@@ -9,55 +9,27 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/glob.h"
 #include "base/messages.h"
+#include "base/path.h"
 #include "import/exports.h"
 #include "import/inventory/found_domains.h"
 #include "loader/files_p.h"
 #include "loader/mappings_p.h"
 #include "loader/records_p.h"
+#include "loader/sections/export_contents_p.h"
 #include "loader/sections/from_p.h"
+#include "loader/sections/groups_p.h"
 #include "loader/sections/sections_p.h"
 #include "loader/system/system_p.h"
 #include "loader/unknowns_p.h"
 #include "loader/values_p.h"
 #include "model/names.h"
 
-/* The shards of a service, which are consecutive. `taken`: a `from` has imported some of them. */
-struct service_shards { uint32_t service, first, end; bool taken; };
-
 /*
  * The cache is emptied before the next export if the cached ones have more bytes. Their contents
  * need about as much memory again.
  */
 #define MAX_CACHED_BYTES ((uint64_t)256 << 20)
-
-/*
- * The contents of the exports of a `from`. They are cached because most files import several
- * services from one export. Filters such as `only` are applied later.
- */
-struct export_contents {
-	struct strbuf cache_key;   /* everything that the contents depend on */
-	struct diag_list diags;
-	struct inventory inv;
-	VEC(struct service_shards) services;
-	struct src_pos selected;   /* the last `from` that selects one of the services, or line 0 */
-	bool has_topology;         /* the topology is from these exports */
-	bool states_checked;
-	/* with `has_topology`: by domain of the model, the kinds that know its state */
-	struct table known_states;
-};
-
-struct imported_export {
-	struct src_pos pos;        /* position of the key `from` */
-	struct scalar names, service;
-	struct text_array only, except; /* patterns for names of shards */
-	bool topology;
-	struct export_contents *contents;
-	/* index in contents->services of the service with the last returned shard */
-	size_t at;
-	domain_id *domains;        /* by machine; ROOT if not resolved yet */
-};
 
 /* ---- fields of 'from' ---- */
 
@@ -164,9 +136,11 @@ static void forward_diag(struct loader *l, const struct imported_export *t, cons
 			load_error_also(own, d->pos, "here");
 	}
 	if (d->identity)
-		load_error_identity(&l->errors, own, "%s", d->identity);
+		diag_identity(l->errors.diags, own, "%s", d->identity);
 	if (d->hint)
 		add_hint(l, own, "%s", d->hint);
+	if (d->unknown)
+		own->unknown = arena_strdup(&l->errors.diags->arena, d->unknown);
 }
 
 static bool read_export(struct loader *l, struct export_contents *r, const char *kind,
@@ -218,6 +192,7 @@ static bool read_inventory(struct loader *l, struct export_contents *r,
 			});
 		r->services.at[r->services.len - 1].end = shard + 1;
 	}
+	r->is_taken = xcalloc(r->inv.shards.len + 1, sizeof(*r->is_taken));
 	return ok;
 }
 
@@ -230,7 +205,7 @@ void release_cached_exports(struct loader *l)
 
 		inventory_release(&r->inv);
 		diag_release(&r->diags);
-		vec_free(&r->services);
+		free_all(r->services.at, r->is_taken);
 		table_release(&r->known_states);
 		sb_release(&r->cache_key);
 	}
@@ -347,26 +322,6 @@ static void check_states(struct loader *l, const struct imported_export *t)
 
 /* ---- filters and parameters ---- */
 
-static bool is_service_selected(const struct imported_export *t, uint32_t service)
-{
-	return !t->service.text ||
-	       !strcmp(t->contents->inv.services.at[service].name, t->service.text);
-}
-
-/* Returns the index of the first shard from `next` on that matches the filters, or `end`. */
-static uint32_t next_selected(const struct imported_export *t, uint32_t next, uint32_t end)
-{
-	const struct found_shard *shards = t->contents->inv.shards.at;
-
-	if (!t->only.n && !t->except.n)
-		return next;
-	while (next < end &&
-	       ((t->only.n && !glob_matches_any(t->only.at, t->only.n, shards[next].name)) ||
-	        glob_matches_any(t->except.at, t->except.n, shards[next].name)))
-		next++;
-	return next;
-}
-
 static void store_settings(struct loader *l, const struct found_service *s)
 {
 	VEC_EACH(set, &s->settings) {
@@ -439,50 +394,11 @@ static void store_service_settings(struct loader *l, const struct imported_expor
 		         shown(l, inv->services.at[*inv->service_order.at].name));
 }
 
-/* Returns whether a `from` with other files has imported a service with this name. */
-static bool is_name_taken(const struct loader *l, const char *service)
-{
-	VEC_EACH(taken, &l->taken_services)
-		if (!strcmp(*taken, service))
-			return true;
-	return false;
-}
-
-void report_services_left_out(struct loader *l)
-{
-	VEC_EACH(contents, &l->cached_contents) {
-		const struct export_contents *r = *contents;
-		const char *first = NULL;
-		uint32_t n = 0;
-
-		if (!r->selected.line)
-			continue;
-		VEC_EACH(shards, &r->services) {
-			const char *name = r->inv.services.at[shards->service].name;
-
-			if (shards->taken || is_name_taken(l, name))
-				continue;
-			vec_push(&l->taken_services, arena_strdup(&l->arena, name)); /* reported once */
-			first = first ? first : name;
-			n++;
-		}
-		if (!n)
-			continue;
-		const char *more = n == 1 ? "" : arena_printf(&l->arena, " and %u more", n - 1);
-		struct diag *d = diag_add(l->errors.diags, load_codes[LEFT_OUT_OF_EXPORT].code,
-		                          SEVERITY_NOTE, r->selected, MSG_EXPORT_HAS_MORE, shown(l, first),
-		                          more);
-		add_hint(l, d, "add a service with 'service: %s'", shown(l, first));
-		add_stated_unknown(l, &(struct stated_unknown){.unknown = {
-			.id = arena_printf(&l->arena, "left-out-%u", r->selected.line), .text = d->message,
-			.fix = d->hint, .interpretation = INTERPRET_NONE, .pos = r->selected,
-		}});
-	}
-}
-
 /* ---- taking ---- */
 
-struct imported_export *import_exports(struct loader *l, bool topology, struct src_pos pos)
+/* `service` is set for the key `replicas`. */
+static struct imported_export *read_from(struct loader *l, bool topology, const char *service,
+                                         struct src_pos pos)
 {
 	struct imported_export *t = xcalloc(1, sizeof(*t));
 	struct src_pos seen[FROM_FIELDS] = {{0}};
@@ -512,7 +428,7 @@ struct imported_export *import_exports(struct loader *l, bool topology, struct s
 	bool ok = l->errors.count == errors && !is_at(l, EVENT_STOP) && find_contents(l, t, &from);
 	vec_free(&from.files);
 	vec_free(&from.levels);
-	if (!ok) {
+	if (!ok || (service && !select_own_rows(l, t, service))) {
 		import_release(t);
 		return NULL;
 	}
@@ -521,7 +437,19 @@ struct imported_export *import_exports(struct loader *l, bool topology, struct s
 		check_states(l, t);
 		store_service_settings(l, t);
 	}
+	if (t->names.text)
+		t->contents->names = t->names;
 	return t;
+}
+
+struct imported_export *import_exports(struct loader *l, bool topology, struct src_pos pos)
+{
+	return read_from(l, topology, NULL, pos);
+}
+
+struct imported_export *import_members(struct loader *l, const char *service, struct src_pos pos)
+{
+	return read_from(l, false, service, pos);
 }
 
 void import_release(struct imported_export *t)
@@ -545,59 +473,14 @@ bool import_is_one_service(const struct imported_export *t)
 const struct found_shard *import_next_shard(struct imported_export *t,
                                             const struct found_shard *last)
 {
-	const struct export_contents *r = t->contents;
-	const struct found_shard *shards = r->inv.shards.at;
-	uint32_t next = last ? (uint32_t)(last - shards) + 1 : 0;
+	const struct found_shard *shard = next_selected_shard(t, last);
 
-	for (t->at = last ? t->at : 0; t->at < r->services.len; t->at++) {
-		const struct service_shards *s = &r->services.at[t->at];
-
-		if (next >= s->end || !is_service_selected(t, s->service))
-			continue;
-		next = next_selected(t, next > s->first ? next : s->first, s->end);
-		if (next < s->end)
-			return shards + next;
-	}
-	return NULL;
+	if (shard)
+		t->contents->is_taken[shard - t->contents->inv.shards.at] = true;
+	return shard;
 }
 
 /* ---- mapping machines to domains ---- */
-
-/* Replaces "{}" in the `names` pattern with the machine's number, or else its name. */
-static const char *mapped_name(struct loader *l, const struct imported_export *t,
-                               const struct found_machine *m)
-{
-	const char *form = t->names.text, *hole = strstr(form, "{}");
-	const char *own = m->number ? m->number : m->name;
-
-	return hole ? arena_printf(&l->arena, "%.*s%s%s", (int)(hole - form), form, own, hole + 2) :
-	              form;
-}
-
-static domain_id domain_named(const struct loader *l, const char *name)
-{
-	const struct model *m = l->builder.model;
-	place_id found;
-
-	if (!name || place_resolve(m, name, strlen(name), &found, NULL, 0, NULL) != RESOLVE_OK ||
-	    found == ROOT || found >= m->ndomains)
-		return NO_DOMAIN;
-	return found;
-}
-
-static domain_id look_up_machine(struct loader *l, const struct imported_export *t,
-                                 const struct found_machine *m)
-{
-	const struct found_domain *own = &t->contents->inv.domains.at[m->domain];
-	const char *names[] = {own->reference, own->name, m->number, m->host};
-	domain_id found = NO_DOMAIN;
-
-	if (t->names.text)
-		return domain_named(l, mapped_name(l, t, m));
-	for (size_t i = 0; i < COUNT_OF(names) && found == NO_DOMAIN; i++)
-		found = domain_named(l, names[i]);
-	return found;
-}
 
 static domain_id find_machine(struct loader *l, const struct imported_export *t,
                               const struct found_machine *m)
@@ -673,9 +556,13 @@ static void add_exported_unknown(struct loader *l, const struct imported_export 
 	};
 
 	if (unknown_row(&exported)->details == DETAILS_PODS)
-		exported.pods = (struct unknown_pods){.spare = u->spare, .is_movable = u->is_movable};
+		exported.pods = (struct unknown_pods){
+			.spare = u->spare, .is_movable = u->is_movable, .is_of_from = !t->topology};
 	else if (unknown_row(&exported)->details == DETAILS_LOCATION)
-		exported.location.level = level_of_machines(l, machines);
+		exported.location.level = u->form->is_about_shared ? LEVEL_SHARED :
+		                                                     level_of_machines(l, machines);
+	if (unknown_row(&exported)->changes == CHANGES_SHARDS && !t->topology)
+		vec_push(&l->partial_services, (uint32_t)l->services.len);
 	add_stated_unknown(l, &(struct stated_unknown){.unknown = exported});
 }
 
@@ -699,6 +586,8 @@ void import_topology_unknowns(struct loader *l, struct imported_export *t, const
 	VEC_EACH(u, &inv->unknowns) {
 		CLEANUP(vec_release) domain_list machines = {0};
 
+		if (u->form->lacks_only_rows) /* naming a machine that is missing is an error */
+			continue;
 		VEC_EACH(machine, &u->machines) {
 			const struct found_machine *m = &inv->machines.at[*machine];
 			bool matters = form_changes(u->form) != CHANGES_STATES ||

@@ -33,8 +33,16 @@ struct found_effect { uint32_t shard, replica; enum stop_effect effect; };
  * The caller frees the result with import_release().
  */
 struct imported_export *import_exports(struct loader *l, bool topology, struct src_pos pos);
+/*
+ * The same for the `replicas` of a service. If that leaves several shards of a table, selects the
+ * rows with the name of the service.
+ */
+struct imported_export *import_members(struct loader *l, const char *service, struct src_pos pos);
 void import_release(struct imported_export *t); /* `t` can be NULL */
 const struct inventory *import_inventory(const struct imported_export *t);
+/* Returns the name of the export that has a shard. The loader's source owns it. */
+const char *import_file_name(const struct loader *l, const struct imported_export *t,
+                             const struct found_shard *shard);
 /* Returns the selected shard after `last`, or the first if `last` is NULL. NULL at the end. */
 const struct found_shard *import_next_shard(struct imported_export *t,
                                             const struct found_shard *last);
