@@ -26,12 +26,12 @@ enum machine_fit {
 	FIT_GOOD,
 	FIT_LAST_CHOICE, /* it belongs to another cluster of the same system, or to a provider */
 	/* From here on, advice asks for a new machine if it can. */
-	FIT_OTHER_JOB, /* its name says so. That doesn't count for a backup or a witness */
+	FIT_OTHER_JOB, /* its name says so. It may still take a backup or a witness */
 	FIT_DEDICATED,
 	FIT_OF_OTHERS,
 	FIT_BACKUP_SERVER,
 	FIT_UNLISTED, /* `may_use` lacks it, but would allow a new machine beside it */
-	FIT_CLOSED,   /* `may_use` rules out all of its place, or it is on no power feed */
+	FIT_CLOSED, /* `may_use` rules out all of its place, it is on no feed, or its place is vague */
 };
 
 /* How likely a machine is meant for a service, from most to least. */
@@ -96,6 +96,7 @@ struct machine_survey {
 	uint8_t *family_use; /* [family] which kinds of the service's members are on such hosts */
 	uint32_t service;
 	uint32_t *backups; /* [domain] */
+	uint8_t *vacancy;  /* [domain] what its name says, if the file lists nothing on its machine */
 	bool *is_provided; /* [domain] it is inside a domain that only has replicas as a whole */
 };
 

@@ -1,9 +1,10 @@
 /* fix_rank - the one order among fixes that were tried */
 #include "advice/adviser_p.h"
 
+/* A warning about lag doesn't count, because the plan goes on with the setting that ends it. */
 static bool is_new_doubt(const struct trial *t, const struct open_problem *p)
 {
-	return p->severity == SEVERITY_WARNING && !find_problem(t->base, p->key);
+	return p->severity == SEVERITY_WARNING && !problem_is_lag(p) && !find_problem(t->base, p->key);
 }
 
 /* Returns whether a failure stops the service or loses data, as none of its level did before. */

@@ -94,6 +94,8 @@ static bool goes_too_far(const struct fix_search *s, const struct advice_draft *
 
 	if (draft->settings.len && draft->edits.len > MAX_COMBINED_EDITS)
 		return true;
+	if (edits_put_data_in(&draft->edits, s->layout.gets_no_data))
+		return true;
 	if (s->best && !s->rank.left && grows_to_even_votes(s->adviser->m, s->q->service, draft))
 		return true;
 	if (!(s->ailments & 1u << AILMENT_LAYOUT) &&
@@ -195,10 +197,22 @@ static const struct trial *without_stale_lag(struct fix_search *s, const struct 
 	return without && is_fixed_in(s, without) ? without : t;
 }
 
-/* Ranks a fix with the coordinator that it needs: one of the file, or else a new one. */
+static bool brings_doubt(const struct trial *t, uint32_t service)
+{
+	VEC_EACH(p, &t->problems)
+		if (p->service == service && p->severity == SEVERITY_WARNING && !p->fault &&
+		    !find_problem(t->base, p->key))
+			return true;
+	return false;
+}
+
+/*
+ * Ranks a fix with the coordinator that it needs: one of the file, or else a new one. If each would
+ * break a requirement, leaving it out would only hide that behind a doubt.
+ */
 static void keep_whole_fix(struct fix_search *s, const struct trial *t)
 {
-	bool has_coordinator = false;
+	bool has_coordinator = false, needs_one = false;
 
 	for (enum coordinator_origin origin = 0; origin < COORDINATOR_ORIGINS && !is_done(s);
 	     origin++) {
@@ -208,12 +222,13 @@ static void keep_whole_fix(struct fix_search *s, const struct trial *t)
 			continue;
 		const struct trial *whole = try_draft(s->adviser, &draft, s->q->demand);
 
+		needs_one = true;
 		if (!whole || !is_fixed_in(s, whole))
 			continue;
 		keep_if_better(s, whole);
 		has_coordinator = true;
 	}
-	if (!has_coordinator)
+	if (!has_coordinator && !(needs_one && brings_doubt(t, s->q->service)))
 		keep_if_better(s, t);
 }
 
@@ -567,6 +582,43 @@ static void consider_more_copies(struct fix_search *s)
 	}
 }
 
+/* Returns the product's change to `n` copies. Without one, another number lends it its key. */
+static struct offered_change offer_of_copies(const struct fix_search *s, uint32_t n)
+{
+	struct arena *arena = &s->adviser->arena;
+	struct offered_setting factor = {"replication_factor", .value = arena_printf(arena, "%u", n)};
+
+	ARRAY_EACH(change, s->offers->changes, s->offers->nchanges) {
+		if (change->nsettings != 1 || !(change->against & 1u << AILMENT_OUTAGE) || change->weakens)
+			continue;
+		if (!strcmp(change->settings->value, factor.value))
+			return *change;
+		if (!strcmp(change->settings->key, factor.key))
+			factor.replaces = change->settings->replaces;
+	}
+	return (struct offered_change){arena_copy(arena, &factor, sizeof(factor)), 1,
+	                               .against = 1u << AILMENT_LOSS | 1u << AILMENT_OUTAGE,
+	                               .cost = arena_printf(arena, "disk space for %u copies", n)};
+}
+
+/* Tries the next numbers of copies that the domains in use can share evenly. */
+static void consider_even_copies(struct fix_search *s)
+{
+	enum { MOST_COPIES = 6 };
+
+	if (!can_rule_help(s) || s->sv->sem.min_fragments != 1)
+		return;
+	const uint32_t domains = count_used_domains(s->adviser, s->q->service, s->layout.level);
+
+	for (uint32_t n = s->sv->sem.copies.n + 1; n <= MOST_COPIES && domains > 1; n++) {
+		const struct offered_change change = offer_of_copies(s, n);
+		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+		if (n % domains == 0 && draft_offer(s, &change, &draft))
+			consider_with_spread(s, &draft, n);
+	}
+}
+
 static bool has_room_for_voter(const struct model *m, const struct service *sv)
 {
 	const struct default_roles *usual = &sv->default_roles;
@@ -847,6 +899,46 @@ static unsigned find_conditions(const struct fix_search *s)
 	return holding;
 }
 
+/* Returns whether a fix puts data into one of these domains, also by a new list of machines. */
+static bool fix_puts_data_in(const struct fix_search *s, const struct trial *t,
+                             const bool *is_inside)
+{
+	const struct engine *e = is_inside ? engine_of_trial(s->adviser, t) : NULL;
+
+	if (!e)
+		return false;
+	const struct model *m = engine_model(e);
+	const struct service *sv = &m->services[s->q->service];
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			if (is_inside[shard_places(m, shard)[i]] &&
+			    role_info[shard_roles(m, shard)[i]].holds_data)
+				return true;
+	return false;
+}
+
+/* If the best fix puts data beside a tiebreaker, prefers more copies in the other sites. */
+static const struct trial *keep_data_from_tiebreakers(const struct fix_search *first)
+{
+	if (!first->best || first->q->vacated || first->layout.apart.level)
+		return first->best;
+	struct fix_search s = begin_fix(first->adviser, first->q);
+	CLEANUP(free_pointer)
+	bool *is_inside = find_tiebreaker_sites(s.adviser, s.q->service, s.layout.level);
+
+	if (!fix_puts_data_in(first, first->best, is_inside))
+		return first->best;
+	s.layout.gets_no_data = is_inside;
+	if (!s.offers->never_moves)
+		consider_all_moves(&s);
+	consider_even_copies(&s);
+	if (!s.sv->sem.copies.n)
+		consider_more_replicas(&s);
+	end_fix(&s);
+	return s.best && s.rank.left <= first->rank.left ? s.best : first->best;
+}
+
 const struct trial *find_fix(struct adviser *adviser, const struct fix_question *q)
 {
 	struct fix_search s = begin_fix(adviser, q);
@@ -863,7 +955,8 @@ const struct trial *find_fix(struct adviser *adviser, const struct fix_question 
 	ARRAY_EACH(kind, candidate_kinds, COUNT_OF(candidate_kinds))
 		if (!is_done(&s) && (kind->conditions & holding) == kind->conditions)
 			kind->consider(&s);
-	return end_fix(&s);
+	end_fix(&s);
+	return keep_data_from_tiebreakers(&s);
 }
 
 const struct trial *find_distant_fix(struct adviser *adviser, const struct fix_question *q)

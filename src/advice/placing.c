@@ -346,6 +346,8 @@ static bool can_take(const struct shard_layout *l, const struct replica_edit *ed
 
 	if (l->room->is_closed[edit->to] || (has_data && l->room->only_witnesses[edit->to]))
 		return false;
+	if (has_data && l->plan->gets_no_data && l->plan->gets_no_data[edit->to])
+		return false;
 	if (place_is_hidden(l->m, edit->to) || is_ruled_out_by_may_use(l, edit->to))
 		return false;
 	if (!domain_contains(l->m, l->within, edit->to) || takes_voter_abroad(l, edit))

@@ -67,6 +67,15 @@ static bool breaks_layout_rule(const struct adviser *adviser, uint32_t service)
 	return false;
 }
 
+/* find_fix() makes these moves, too, but only if more copies don't help. */
+static bool go_to_tiebreaker(struct adviser *adviser, uint32_t service, const edit_list *moves,
+                             const struct fault *fault)
+{
+	CLEANUP(free_pointer) bool *is_inside = find_tiebreaker_sites(adviser, service, fault->level);
+
+	return edits_put_data_in(moves, is_inside) && !breaks_layout_rule(adviser, service);
+}
+
 static bool are_moves_unwise(struct adviser *adviser, const struct trial *t, uint32_t service,
                              const edit_list *moves)
 {
@@ -88,6 +97,8 @@ static bool are_moves_unwise(struct adviser *adviser, const struct trial *t, uin
 		    (takes_last_spare(m, moves, p->fault) && !breaks_layout_rule(adviser, service)) ||
 		    (crowds_third_domain(adviser, moves, p->fault->level) &&
 		     !breaks_layout_rule(adviser, service)))
+			return true;
+		if (go_to_tiebreaker(adviser, service, moves, p->fault))
 			return true;
 		may_go_far |= may_leave_region(adviser, &q);
 	}

@@ -6,13 +6,16 @@
 #include "analysis/latency/latency.h"
 #include "analysis/latency/round_trips.h"
 #include "base/work_meter.h"
+#include "model/alike_names.h"
 #include "model/implied.h"
+#include "model/job_names.h"
 #include "model/level_names.h"
 #include "model/may_use.h"
 #include "model/names.h"
 #include "model/offers.h"
 #include "model/service.h"
 #include "model/supplies.h"
+#include "model/unknowns.h"
 
 static void count_replicas(struct machine_survey *s)
 {
@@ -44,6 +47,30 @@ static void find_provided_domains(struct machine_survey *s)
 			memset(s->is_provided + d + 1, true, m->domains[d].end - d - 1);
 }
 
+enum vacancy { NOT_VACANT, VACANT_AND_FREE, VACANT_WITH_JOB };
+
+/* A file rarely lists all that runs on its hosts, so only a name can tell that one is free. */
+static void find_vacant_hosts(struct machine_survey *s)
+{
+	const struct model *m = s->m;
+	CLEANUP(free_pointer) bool *is_used = xcalloc(m->ndomains, sizeof(*is_used));
+
+	for (domain_id d = m->ndomains - 1; d > ROOT; d--) {
+		is_used[d] |= s->load[d] > 0;
+		is_used[m->domains[d].parent] |= is_used[d];
+	}
+	for (domain_id d = 1; d < m->ndomains; d++) {
+		const domain_id host = s->machines.is_machine[d] ? domain_machine(m, d) : ROOT;
+
+		if (host == ROOT || is_used[host])
+			continue;
+		if (host != d)
+			s->vacancy[d] = s->vacancy[host];
+		else
+			s->vacancy[d] = host_name_tells_no_job(m, d) ? VACANT_AND_FREE : VACANT_WITH_JOB;
+	}
+}
+
 struct machine_survey survey_begin(const struct model *m)
 {
 	struct machine_survey s = {
@@ -57,6 +84,7 @@ struct machine_survey survey_begin(const struct model *m)
 		.service = NO_SERVICE,
 		.rtts = m->nlinks ? rtts_new(m, NULL) : NULL,
 		.backups = xcalloc(m->ndomains, sizeof(*s.backups)),
+		.vacancy = xcalloc(m->ndomains, sizeof(*s.vacancy)),
 		.is_provided = xcalloc(m->ndomains, sizeof(*s.is_provided)),
 	};
 
@@ -65,6 +93,7 @@ struct machine_survey survey_begin(const struct model *m)
 	machines_count_disks(&s.machines);
 	count_replicas(&s);
 	find_provided_domains(&s);
+	find_vacant_hosts(&s);
 	return s;
 }
 
@@ -74,7 +103,7 @@ void survey_end(struct machine_survey *s)
 	rtts_free(s->rtts);
 	host_families_release(&s->families);
 	free_all(s->load, s->fit, s->kinship, s->region_unlikeness, s->family_use, s->backups,
-	         s->is_provided);
+	         s->vacancy, s->is_provided);
 	*s = (struct machine_survey){0};
 }
 
@@ -178,8 +207,10 @@ static void weigh_names(struct machine_survey *s)
 			s->kinship[d] = is_pool ? KIN_OWN : KIN_ALIKE;
 		else if (!sv->has_may_use && !(s->family_use[s->families.of[d]] & alike))
 			s->kinship[d] = KIN_UNRELATED;
-		if (s->kinship[d] == KIN_UNRELATED && fit_is_offered(s->fit[d]) &&
-		    (tell_jobs || is_lone_tiebreaker(s, d)))
+		if (s->kinship[d] != KIN_UNRELATED || !fit_is_offered(s->fit[d]) ||
+		    s->vacancy[d] == VACANT_AND_FREE)
+			continue;
+		if (tell_jobs || s->vacancy[d] == VACANT_WITH_JOB || is_lone_tiebreaker(s, d))
 			s->fit[d] = FIT_OTHER_JOB;
 	}
 }
@@ -258,6 +289,54 @@ static void close_unfed_domains(struct machine_survey *s)
 			s->fit[d] = FIT_CLOSED;
 }
 
+static void close_domain(struct machine_survey *s, domain_id d)
+{
+	memset(s->fit + d, FIT_CLOSED, s->m->domains[d].end - d);
+}
+
+/* Returns for each domain whether the service has a replica in it. The caller frees the result. */
+static bool *find_used_domains(const struct model *m, const struct service *sv)
+{
+	bool *is_used = xcalloc(m->ndomains, sizeof(*is_used));
+	const uint32_t *first = &m->first_replica[sv->first_shard];
+
+	for (uint32_t i = *first; i < first[sv->nshards]; i++)
+		for (domain_id d = m->replicas[i]; d != ROOT && !is_used[d]; d = m->domains[d].parent)
+			is_used[d] = true;
+	return is_used;
+}
+
+static void close_alike_domains(struct machine_survey *s, const struct unknown *u,
+                                const bool *is_used)
+{
+	ARRAY_EACH(d, u->machines, u->nmachines)
+		ARRAY_EACH(other, u->machines, u->nmachines)
+			if (is_used[*other] && domains_may_be_one(s->m, *d, *other))
+				close_domain(s, *d);
+}
+
+/* Closes the domains in an unknown place, and those that may be one that the service has. */
+static void close_vague_domains(struct machine_survey *s)
+{
+	const struct model *m = s->m;
+	CLEANUP(free_pointer) bool *is_used = NULL;
+
+	UNKNOWNS_EACH(u, m, NO_SERVICE) {
+		const struct unknown_location *location = unknown_location(u);
+
+		if (!location->level || !unknown_is_open(u))
+			continue;
+		ARRAY_EACH(d, u->machines, u->nmachines)
+			if (location->level == LEVEL_SHARED || domain_is_unknown(m, *d))
+				close_domain(s, *d);
+		if (!location->has_alike_names)
+			continue;
+		if (!is_used)
+			is_used = find_used_domains(m, &m->services[s->service]);
+		close_alike_domains(s, u, is_used);
+	}
+}
+
 /* A process that serves one shard can't take another, but its host can run a new one. */
 static void reserve_processes(struct machine_survey *s)
 {
@@ -285,6 +364,7 @@ void survey_select(struct machine_survey *s, uint32_t service)
 		reserve_processes(s);
 	if (service_requires_shared(&s->m->services[service]))
 		close_unfed_domains(s);
+	close_vague_domains(s);
 	compare_regions(s);
 	if (!s->earlier)
 		return;
@@ -305,12 +385,24 @@ void survey_plan(struct machine_survey *s, domain_id from, domain_id to, bool cl
 		machines_claim(&s->machines, s->service, to);
 }
 
+/* Returns whether a host with another job can also keep a backup or be a witness. */
+static bool takes_helper(const struct machine_survey *s, uint8_t role, domain_id d)
+{
+	const uint32_t family = s->families.of[d];
+
+	return (s->earlier ? s->earlier : s)->vacancy[d] != VACANT_WITH_JOB ||
+	       (family && s->family_use[family] & FOR_HELPERS) ||
+	       host_name_tells_role(s->m, domain_machine(s->m, d), (enum role)role);
+}
+
 /* Adjusts `fit` of the survey for a replica with an enum role, or ROLES. */
 static enum machine_fit survey_fit_for(const struct machine_survey *s, uint8_t role, domain_id d)
 {
 	if (role == ROLE_BACKUP && s->fit[d] == FIT_BACKUP_SERVER)
 		return FIT_GOOD;
-	return is_helper(role) && s->fit[d] == FIT_OTHER_JOB ? FIT_GOOD : s->fit[d];
+	if (is_helper(role) && s->fit[d] == FIT_OTHER_JOB && takes_helper(s, role, d))
+		return FIT_GOOD;
+	return s->fit[d];
 }
 
 bool survey_needs_new_machine(const struct machine_survey *s, uint8_t role, domain_id d)

@@ -3,23 +3,18 @@
 
 #include "base/ascii.h"
 #include "base/table.h"
+#include "model/host_words_p.h"
 #include "model/level_names.h"
 #include "model/names.h"
 
 enum { LETTERS_OF_ROLE = 2 };
-
-struct name_word {
-	const char *at;
-	size_t len;
-};
 
 static bool is_in_word(char c)
 {
 	return ascii_is_letter(c) || (unsigned char)c >= 0x80;
 }
 
-/* Moves to the next run of letters before `end`. Returns false if there is none. */
-static bool next_name_word(struct name_word *w, const char *end)
+bool next_name_word(struct name_word *w, const char *end)
 {
 	w->at += w->len;
 	while (w->at < end && !is_in_word(*w->at))
@@ -30,7 +25,7 @@ static bool next_name_word(struct name_word *w, const char *end)
 	return w->len;
 }
 
-static bool is_word_of_places(const struct model *m, domain_id host, struct name_word word)
+bool is_word_of_places(const struct model *m, domain_id host, struct name_word word)
 {
 	for (domain_id d = domain_written_parent(m, host); d != ROOT; d = domain_written_parent(m, d)) {
 		struct name_word other = {place_name(m, d), 0};

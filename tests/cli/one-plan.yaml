@@ -16,10 +16,10 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
     services:
-      db: {system: sqlserver-ag, replicas: [e1, e2, {at: w1, role: standby}], lag: 5s, survive: [region], rpo: 2h, rto: 8h}
+      db: {system: sqlserver-ag, replicas: [e1, e2, {at: w1, role: standby, NodeWeight: 0}], lag: 5s, survive: [region], rpo: 2h, rto: 8h}
       said: {system: rds-multi-az, replicas: [e1, e2, w1], promote: 0s, lag: 5s, survive: [region], rpo: 2h, rto: 8h}
   steps:
-    - {run: check FILE, exit: 0, text: ["promoting db takes no time", "a person needs 30 min to attend to db and said"]}
+    - {run: check FILE, exit: 0, text: ["promoting db takes no time", "a person needs 30 min to attend to db"]}
     - {run: revive FILE kill east, exit: 0, text: ["promoting db takes no time"]}
 
 - name: plan-freshest-backup
@@ -134,7 +134,7 @@
       app: {system: stateless, replicas: [e1, {at: w1, role: standby}], failover: manual, needs: {vault: start}, survive: [region], rto: 2h}
       db: {system: postgres-streaming, replicas: [e1, w1], needs: {vault: start}, survive: [region], rpo: 2h, rto: 8h}
   steps:
-    - {run: check FILE, exit: 1, text: ["'app' stays down", it needs vault], not_text: ["'db' st"]}
+    - {run: check FILE, exit: 1, text: ["'app' stops if east fails", it needs vault], not_text: ["'db' st"]}
     - {run: revive FILE kill east, exit: 0, text: [promote db, app +it needs vault], not_text: [promote app]}
 
 - name: plan-backup-without-data

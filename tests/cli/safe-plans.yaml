@@ -111,7 +111,7 @@
       db: {system: mysql-async, replicas: [n1, n2], survive: [zone], rpo: 0, rto: 1h}
   run: check FILE
   exit: 1
-  text: [go on alone after a timeout]
+  text: ["timeout: never"]
 
 - name: stale-survivor-is-compared-with-the-backup
   yaml: |
@@ -135,7 +135,7 @@
       pg: {system: postgres-sync, replicas: [a, b]}
       my: {system: mysql-semisync, timeout: never, orchestrator: false, replicas: [a, b]}
   steps:
-    - {run: whatif FILE kill b then accept pg my then drain a then heal a, exit: 0, text: ['pg .*degraded', 'my .*degraded']}
+    - {run: whatif FILE kill b then accept pg my then drain a then heal a, exit: 0, text: ['pg .*no spare', 'my .*no spare']}
     - run: whatif FILE kill b then accept pg my then kill a then heal b then accept pg my
       exit: 0
       text: ['pg .*READ-ONLY', 'my .*READ-ONLY']
@@ -165,6 +165,6 @@
     services:
       db: {system: mysql-semisync, orchestrator: false, replicas: [a, b], survive: [zone], rpo: 0, rto: 1h}
   steps:
-    - {run: check FILE, exit: 0, text: [FL408, 'timeout: never']}
-    - {run: check FILE --format junit, exit: 0, text: ['assumes: a person needs 30 min']}
-    - {run: check FILE --format sarif, exit: 0, text: ['assumes: a person needs 30 min']}
+    - {run: check FILE, exit: 1, text: [FL408, 'timeout: never']}
+    - {run: check FILE --format junit, exit: 1, text: ['assumes: a person needs 30 min']}
+    - {run: check FILE --format sarif, exit: 1, text: ['assumes: a person needs 30 min']}

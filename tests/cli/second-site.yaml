@@ -67,10 +67,9 @@
   text: ["(?i)standby.cluster|promote|follows"]
   facts: |
     verdict: failed
-    printed: error[FL028] note[FL423]
+    printed: error[FL028]
     files: file=case.yaml
       diagnostics: code=FL028 severity=error line=6 column=45
-      diagnostics: code=FL423 severity=note line=6 column=45 service=dr
   exit: 1
 
 - name: second-site-clusterset-hint
@@ -1043,7 +1042,7 @@
       log: {system: postgres-streaming, replicas: [east, west], survive: {data: [region]}, rpo: 1h}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ["a lag of 1 s for db and log; set 'lag'", "Replication Time Control"]
 
 - name: second-site-names-no-default-for-a-missed-limit

@@ -239,9 +239,11 @@
   shell: |
     run 0 check --write-baseline all.yaml p.yaml
     run 0 check --baseline all.yaml p.yaml
-    says '^passed anyway: 1 of 2 requirements is missed (crowded); 1 is in doubt'
+    says '^passed anyway: 1 of 2 requirements is missed (1 is in doubt'
     PRE_COMMIT=1 run 0 check --baseline all.yaml p.yaml
     lacks requirement
     grep -v 'service: vague' all.yaml >errors.yaml
-    run 0 check --baseline errors.yaml p.yaml
+    run 1 check --baseline errors.yaml p.yaml
+    says '^failed: 1 of 2 requirements is in doubt (vague); 1 warning'
+    run 0 check --fail-on error --baseline errors.yaml p.yaml
     says "^can't tell: 1 of 2 requirements is in doubt (vague); 1 is missed"

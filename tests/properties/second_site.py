@@ -1,6 +1,7 @@
 """Rules for a second site, over the catalog: one time for one way of recovering, and backups that are no members."""
 
 import json
+import random
 from typing import Any
 
 import advice
@@ -11,6 +12,8 @@ MEMBERS = ["a1", "b1", "c1"]
 BACKUP = {"at": "x1", "role": "backup"}
 STANDBYS = [{"at": f"{zone}1", "role": "standby"} for zone in "xyz"]
 LIMITS = {"survive": ["region"], "may_lose": "all", "rto": "48h"}
+MODES = [{"mode": mode} for mode in ("pass", "down", "read-only", "freeze", "start", "no-new-members", "optional")]
+MODES += [{"mode": "pass", "of": "all"}, {"mode": "pass", "in": "region"}, {"mode": "down", "in": "region"}]
 LAG_FROM_SETTINGS = ("postgres-patroni", "kafka-acks1", "azure-cosmos-db", "s3-crr")
 
 
@@ -46,6 +49,61 @@ class OneTime:
         advice.require({*stops, *plan} == {recovery["rto_s"]}, "the times differ", [way, recovery, stops, plan])
 
 
+def random_service(rng: random.Random) -> dict[str, Any]:
+    """Returns one that recovers from the loss of the east by itself, by a promotion, by a restore, or shard by shard."""
+    both = {"replicas": ["a1", "x1"]}
+    standby = {"failover": "manual", "replicas": ["a2", STANDBYS[1]]}
+    restored = {"replicas": [*MEMBERS, BACKUP], "every": "1h"}
+    designs: list[dict[str, Any]] = [
+        {"system": "primary-standby"} | both, {"system": "sync-standby"} | both, {"system": "redis-sentinel"} | both,
+        {"system": "primary-standby", "shards": {"p": ["a1", "x1"], "q": ["y1", "b1"]}},
+        {"system": "patroni"} | standby, {"system": "patroni", "replicas": ["x1", "y1"]},
+        {"system": "etcd"} | restored, {"system": "kafka"} | restored, {"system": "etcd", "replicas": ["a1", "x1", "y1"]},
+        {"system": "stateless"} | standby, {"system": "stateless", "cold_start": "3m"} | both,
+        {"system": "route53", "ttl": "1h"} | both]
+    return rng.choice(designs) | rng.choice([{}, {}, {"operator": "5m"}, {"operator": "2h"}]) | LIMITS
+
+
+class OneTimeInStacks:
+    why = "check, whatif, worst and revive give one time for a recovery, whatever the modes of the dependencies."
+
+    def __init__(self, mode: dict[str, str], seed: int) -> None:
+        self.mode = mode
+        self.name = f"one-recovery-time-{'-'.join(mode.values())}-{seed}"
+
+    def check(self, program: Program) -> None:
+        rng = random.Random(self.name)
+        ncompared = 0
+        while ncompared < 25:
+            services = {name: random_service(rng) for name in ("low", "middle", "top")}
+            services["middle"]["needs"] = {"low": rng.choice([self.mode, rng.choice(MODES)])}
+            services["top"]["needs"] = {"middle": self.mode} | rng.choice([{}, {"low": rng.choice(MODES)}])
+            write(program, services)
+            ncompared += self.compare(program, services)
+
+    def compare(self, program: Program, services: dict[str, Any]) -> int:
+        """Returns the number of times that it has compared."""
+        times = {region: times_of_outages(program, region) for region in TOPOLOGY}
+        for region, stopped in times.items():
+            plan = answer(program, "revive", "kill", region).get("plan", {})
+            for name, time in stopped.items():
+                ends = [service["done_after_s"] for service in plan["services"] if service["name"] == name]
+                advice.require(time is None or ends == [time], f"revive differs for {name}", [services, region, time, ends])
+        for outage in answer(program, "worst").get("outages", []):
+            time = times.get(outage["domain"][1:], {}).get(outage["service"], outage["no_writes_s"])
+            advice.require(time == outage["no_writes_s"], "worst differs", [services, outage, time])
+        for recovery in answer(program, "check")["files"][0].get("by_hand", []):
+            found = [stopped.get(recovery["service"]) or 0 for stopped in times.values()]
+            advice.require(max(found) == recovery["rto_s"], "check differs", [services, recovery, found])
+        return sum(time is not None for stopped in times.values() for time in stopped.values())
+
+
+def times_of_outages(program: Program, region: str) -> dict[str, Any]:
+    """Returns the RTO of each service that stops with a region."""
+    services = answer(program, "whatif", "kill", region).get("services", [])
+    return {service["name"]: service["rto_s"] for service in services if service["writes"]["no"] and "/" not in service["name"]}
+
+
 class NamesDefaults:
     why = "A pass names the default of `lag` or `every` if, and only if, a longer time would fail."
 
@@ -57,7 +115,7 @@ class NamesDefaults:
         for key, replicas, level in [("lag", MEMBERS, "zone"), ("lag", MEMBERS + STANDBYS, "region"), ("every", ["a1", BACKUP], "region")]:
             service = {"system": self.system, "replicas": replicas, "survive": {"data": [level]}, "rpo": "48h"}
             write(program, {"s": service})
-            result = program.run("check", "f.yaml")
+            result = program.run("check", "f.yaml", "--fail-on=error")
             if result[0]:
                 advice.require("error[FL" in result.out, "check fails without a finding", [service, result.out])
                 continue
@@ -93,3 +151,4 @@ class BackupIsNoMember:
 
 
 GENERATED = [rule(system) for rule in (OneTime, NamesDefaults, BackupIsNoMember) for system in advice.SYSTEMS]
+GENERATED += [OneTimeInStacks(mode, seed) for mode in MODES for seed in range(3)]

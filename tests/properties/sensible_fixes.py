@@ -120,6 +120,10 @@ def require_spreading_first(program: Program, system: str, key: str) -> None:
         require("how" in fixes[0] or "if" in fixes[0], "it doesn't say what the product needs", fixes)
 
 
+def is_worse(program: Program, old: Placement, new: Placement) -> bool:
+    return program.run("diff", program.write("old.yaml", old.text()), program.write("new.yaml", new.text())).status == 1
+
+
 def require_staying_near(program: Program, system: str, near: list[str], role: dict[str, str]) -> None:
     shard = members(*near) + [member | role for member in members("eua1")]
     placement = Placement(three_zones("us", "eu"), {"db": {"system": system, "survive": "az"}}, {"db": {"db": shard}}, "")
@@ -128,7 +132,8 @@ def require_staying_near(program: Program, system: str, near: list[str], role: d
         if edit["do"] in ("add", "move") and (edit.get("to") or edit["new_machine_in"]).startswith("/eu"):
             nearby = [other if other is not edit else edit | {"to": "/us/usc/usc3"} for other in edits]
             left = problems_of(program, placement.after(edits))
-            require(not problems_of(program, placement.after(nearby)) <= left, "the free zone would do as well", edits)
+            does_as_well = problems_of(program, placement.after(nearby)) <= left and not is_worse(program, placement, placement.after(nearby))
+            require(not does_as_well, "the free zone would do as well", edits)
 
 
 class Choices:

@@ -168,15 +168,34 @@ static bool is_site_without_machines(const struct model *m, domain_id d)
 	return m->domains[d].end == d + 1 && m->domains[d].level < m->nlevels;
 }
 
-size_t choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
-                        place_list *ret)
+/* Returns the usable domains that have the service's local dependencies, or else all of them. */
+static const place_list *keep_served(const struct state *now, uint32_t service,
+                                     const place_list *usable, place_list *served)
+{
+	const struct service *sv = &model_of_state(now)->services[service];
+	bool has_local_need = false;
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		has_local_need |= need->level;
+	if (!has_local_need)
+		return usable;
+	VEC_EACH(d, usable)
+		if (state_has_local_needs_at(now, service, *d))
+			vec_push(served, *d);
+	return served->len ? served : usable;
+}
+
+size_t choose_new_homes(struct new_homes *homes, const struct state *now, uint32_t shard,
+                        const struct prescription *p, place_list *ret)
 {
 	const struct model *m = model_of_state(homes->s);
 	const place_list *usable = &homes->usable[m->domains[first_voter(m, shard)].level];
 	const uint32_t service = model_service_of(m, shard);
+	CLEANUP(vec_release) place_list served = {0};
 
 	if (!homes->survey.m)
 		list_usable(homes);
+	usable = keep_served(now, service, usable, &served);
 	survey_select(&homes->survey, service);
 	vec_clear(&homes->stand_ins);
 	if (apart_restricts(homes->apart, service))

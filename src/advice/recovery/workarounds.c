@@ -33,7 +33,8 @@ const struct offered_change *find_workaround(const struct state *s, uint32_t ser
 	const struct offers *offers = offers_of(&model_of_state(s)->services[service]);
 
 	ARRAY_EACH(change, offers->changes, offers->nchanges)
-		if (change->then && change->how && runs_with(s, service, change->then))
+		if (change->is_in_clients && change->then && change->how &&
+		    runs_with(s, service, change->then))
 			return change;
 	return NULL;
 }

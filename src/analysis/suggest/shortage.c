@@ -132,17 +132,10 @@ static void list_voters(struct voter_sets *v)
 
 static bool violates_requirement(struct voter_sets *v)
 {
-	const struct outcome o = outcome_without(v->checker, v->failures);
-
 	v->sets++;
-	for (v->target = 0; v->target < TARGETS; v->target++)
-		if (v->requirement->targets[v->target] &&
-		    (v->target == TARGET_DATA || !survive_allows_outage(v->requirement, &o)) &&
-		    !target_is_met(v->target, &o,
-		                   v->requirement->rpo_allows_loss ? v->requirement->rpo.limit :
-		                                                     v->checker->service->may_lose))
-			return true;
-	return false;
+	v->target = first_missed_target(judge_without(v->checker, v->failures, v->requirement) &
+	                                MISSES_TARGETS);
+	return v->target != TARGETS;
 }
 
 static size_t end_of_kind(const struct voter_sets *v, size_t first)

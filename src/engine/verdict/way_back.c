@@ -2,7 +2,9 @@
  * way_back - chooses how a person brings back a shard that accepts no writes
  *
  * A design plans to promote a listed standby, to let a primary run without its standbys, and to
- * restore a listed backup. Any other forced or lowered quorum is an emergency step, and has no RTO.
+ * restore a listed backup. In a Windows cluster, a promotion can begin with a forced quorum. Any
+ * other forced or lowered quorum is an emergency step, and has no RTO.
+ *
  * The limits choose between the survivors and the backup, so that a pass never rests on the time of
  * one way and the loss of the other.
  */
@@ -20,11 +22,30 @@ static bool has_successor(const struct serving *sv)
 	       (semantics_replace_leader_by_hand(sem) || !semantics_need_majority(sem));
 }
 
+static bool has_elections(const struct shard_class *k)
+{
+	uint32_t nvoters = 0;
+
+	ARRAY_EACH(role, k->roles, k->n)
+		nvoters += *role == ROLE_VOTER;
+	return k->sem->has_leader && (semantics_promote_automatically(k->sem) ||
+	                              (nvoters > 1 && !semantics_replace_leader_by_hand(k->sem)));
+}
+
+/* A person can bypass a coordinator of elections. Without these, `freeze` is about the person. */
+static bool is_promotion_frozen(const struct serving *sv)
+{
+	return (sv->view.limits & LIMIT_FROZEN) && sv->class->sem->coordinator == COORDINATOR_LEADERS &&
+	       !has_elections(sv->class);
+}
+
 static bool is_promotion_planned(const struct serving *sv)
 {
 	const struct semantics *sem = sv->class->sem;
 
-	if (sem->failover == FAILOVER_NONE || !has_successor(sv))
+	if (sem->plans_forced_quorum)
+		return true;
+	if (sem->failover == FAILOVER_NONE || !has_successor(sv) || is_promotion_frozen(sv))
 		return false;
 	/* a person can stand in for a manager's votes, but not for the tools that it has lost */
 	if (semantics_have_manager(sem) && !(sv->view.limits & LIMIT_FROZEN))
@@ -59,7 +80,8 @@ static enum way_back way_with_survivors(const struct eval *ev, struct serving *t
 	                                  .partition = after.partition};
 
 	serving_evaluate(&after, sv->quorum_levels, &accept, trial);
-	if (trial->how.overwritten || trial->how.forced_minority)
+	if (trial->how.overwritten ||
+	    (trial->how.forced_minority && !sv->class->sem->plans_forced_quorum))
 		return WAY_NONE;
 	if (trial->how.lowered)
 		return may_run_alone ? WAY_ALONE : WAY_NONE;

@@ -237,6 +237,16 @@ void document_add_workaround(struct document *doc, const struct offered_change *
 	              change->how, change->cost);
 }
 
+static void add_workaround_as_choice(struct document *doc, const struct way_context *c,
+                                     const struct offered_change *change)
+{
+	document_add_workaround(doc, change);
+	struct document_line *line = &doc->lines.at[doc->lines.len - 1];
+
+	if (doc->lines.len > 1 || c->has_common_comeback)
+		line->text = document_text(doc, "or %s", line->text);
+}
+
 static const char *name_connective(struct document *doc, const struct recovery_step *step,
                                    bool is_first)
 {
@@ -294,14 +304,26 @@ static void add_plan_steps(struct document *doc, const struct outcome_table *t,
 
 /* ---- all lines ---- */
 
-/* Returns whether another row has its way out: its owner, or the service that it waits for. */
-static bool recovers_with_another(const struct outcome_table *t, const struct outcome_line *line)
+static bool has_plan_step(const struct ways_out *ways, uint32_t service)
+{
+	VEC_EACH(step, &ways->plan.steps)
+		if (step->service == service && step->recovery_action)
+			return true;
+	return false;
+}
+
+/*
+ * Returns whether another row has its way out: its owner, or the service that it waits for. A
+ * quorum that can be forced has its own, so that forcing it never stands alone.
+ */
+static bool recovers_with_another(const struct outcome_table *t, const struct outcome_line *line,
+                                  const struct ways_out *ways)
 {
 	const uint32_t awaited = line->now->waits_for;
 	const uint32_t owner = service_owner(t->model, line->service);
 
 	if (owner != line->service)
-		return t->flags[owner] & STOP_FLAGS;
+		return t->flags[owner] & STOP_FLAGS && !has_plan_step(ways, line->service);
 	return awaited != NO_SERVICE && !t->model->services[awaited].implied &&
 	       t->flags[awaited] & STOP_FLAGS && !line->now->outcome.starting;
 }
@@ -316,15 +338,15 @@ static void explain_way_out(struct document *doc, const struct outcome_table *t,
 		document_add_completion(doc, LABEL_WAY_OUT, line->service);
 	if (!health_is_problem(health_of_snapshot(line->now)))
 		return;
-	if (ways && line->flags & STOP_FLAGS && ways->plan.services[line->service].workaround)
-		document_add_workaround(doc, ways->plan.services[line->service].workaround);
-	if (ways && !recovers_with_another(t, line))
+	if (ways && !recovers_with_another(t, line, ways))
 		add_comebacks(doc, c, line, false);
 	if (!doc->lines.len && !c->has_common_comeback && line->flags & SHARD_CUT_OFF)
 		document_line(doc, LABEL_WAY_OUT, "end the partition");
+	if (ways && line->flags & STOP_FLAGS && ways->plan.services[line->service].workaround)
+		add_workaround_as_choice(doc, c, ways->plan.services[line->service].workaround);
 	if (ways)
 		add_plan_steps(doc, t, line, c);
-	if (ways && !recovers_with_another(t, line))
+	if (ways && !recovers_with_another(t, line, ways))
 		add_comebacks(doc, c, line, true);
 	if (line->flags & SHARD_SPLIT && !(line->flags & SHARD_CONFLICTS))
 		document_line(doc, LABEL_RISK, "when the partition ends, only one side keeps its writes");
@@ -375,8 +397,7 @@ static const char *name_first_comeback(struct document *doc, const struct outcom
 {
 	const comeback_list *own = &ways->comebacks[line->service];
 
-	if (line->now->outcome.incomplete ||
-	    (line->flags & STOP_FLAGS && ways->plan.services[line->service].workaround))
+	if (line->now->outcome.incomplete)
 		return NULL;
 	if (!own->len)
 		return line->flags & SHARD_CUT_OFF ? "end the partition" : NULL;
@@ -401,7 +422,7 @@ static bool add_common_comeback(struct document *doc, const struct outcome_table
 	VEC_EACH(line, &t->lines) {
 		const comeback_list *own = &ways->comebacks[line->service];
 
-		if (!needs_way_out(line) || (own->len && recovers_with_another(t, line)))
+		if (!needs_way_out(line) || (own->len && recovers_with_another(t, line, ways)))
 			continue;
 		const char *first = name_first_comeback(doc, line, ways);
 

@@ -285,18 +285,45 @@
       text: [to build1]
 
 - name: an-unrelated-host-must-be-checked
-  why: Pet names don't tell which hosts are free.
+  why: A generic name doesn't tell whether the host is free.
   yaml: |
     faultline: 1
     levels: [rack, host]
-    topology: {r1: [ash, birch], r2: [cedar]}
+    topology: {r1: [ash, birch], r2: [node7]}
     services:
       db: {system: postgres-streaming, replicas: [ash, birch], anti_affinity: rack}
   steps:
-    - {run: check FILE, exit: 1, text: [check that cedar is free]}
-    - {run: suggest FILE, exit: 0, text: [check that cedar is free]}
-    - {run: suggest FILE --format patch, exit: 0, text: [check that cedar is free]}
-    - {run: suggest FILE --write, exit: 0, text: [check that cedar is free]}
+    - {run: check FILE, exit: 1, text: [check that node7 is free]}
+    - {run: suggest FILE, exit: 0, text: [check that node7 is free]}
+    - {run: suggest FILE --format patch, exit: 0, text: [check that node7 is free]}
+    - {run: suggest FILE --write, exit: 0, text: [check that node7 is free]}
+
+- name: a-host-without-a-listed-job-is-not-free
+  why: A file rarely lists all that runs on its hosts. Fixes, witnesses, backups and recoveries all go by the name.
+  shell: |
+    place() { # OTHER_HOST SERVICE
+      printf 'faultline: 1\nlevels: [site, host]\ntopology: {hel: [sso1, sso2], ams: [sso3], fsn: [%s]}\nservices:\n  sso: {%s}\n' "$1" "$2" >f.yaml
+    }
+    goes_to() { # HOST OTHER_HOST MORE_KEYS
+      place "$2" "system: etcd, replicas: [sso1, sso2, sso3], survive: [site]$3"
+      run 0 suggest f.yaml
+      says "move sso from sso. to $1"
+      place "$2" "system: single, replicas: [sso1, {at: sso3, role: backup}]$3"
+      run 0 whatif f.yaml kill hel
+      says "onto $1"
+    }
+    for host in bastion finance cedar mail-01 free-ipa ns1.fsn.example.org; do
+      goes_to 'a new machine' $host ''
+    done
+    for host in sso4 n7 node07 fsn-srv-2 ip-10-0-3-7 spare db-spare-1 unused3; do
+      goes_to $host $host ''
+    done
+    goes_to finance finance ', may_use: [finance]'
+    for host in bastion:'a new machine' witness1:witness1; do
+      place "${host%:*}" 'system: galera, replicas: [sso1, sso3], survive: [site]'
+      run 0 suggest f.yaml
+      says "add an arbiter.* ${host#*:}"
+    done
 
 - name: each-loss-has-its-own-reason
   why: Equal reasons aren't merged, so none moves to the next line.

@@ -242,6 +242,7 @@
     - run: suggest shop.yaml
       exit: 0
       facts: |
+        verdict: can't tell
         moves: service=orders group=orders-2 from=/us-east-1/us-east-1a/a-rack-1/a1 to=/us-east-1/us-east-1a/a-rack-2/a3
         groups: service=orders name=orders-2 moves=1 fewest=true
       mentions: |
@@ -470,7 +471,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -8,20 +8,29 @@
+        @@ -8,20 +8,31 @@
            c: [b4]
          
          x-sets:
@@ -486,7 +487,9 @@
         +  # planned: move orders-5 from b2 to b4 (step 6)
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
-        +  #     do the same for __consumer_offsets
+        +  #     do the same for unlisted partitions with these brokers, in every topic,
+        +  #     including internal ones such as __consumer_offsets and
+        +  #     __transaction_state
         +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  orders:
              system: kafka
@@ -506,15 +509,16 @@
              spread: {az: 1}
         --- a/groups/topics.yaml
         +++ b/groups/topics.yaml
-        @@ -1,7 +1,13 @@
+        @@ -1,7 +1,14 @@
          faultline: 1
          services:
         -  events:
         +  # planned: move events-0 from b1 to b3 (step 1)
-        +  #   how: start a broker on each new host that has none
-        +  #   how: run kafka-reassign-partitions.sh --execute,
-        +  #     and wait until --verify reports it as completed;
-        +  #     do the same for __consumer_offsets
+        +  #   how: start a broker on each new host that has none,
+        +  #     and add it to the bootstrap.servers of clients
+        +  #   how: run kafka-reassign-partitions.sh --execute for every topic,
+        +  #     including internal ones such as __consumer_offsets and
+        +  #     __transaction_state, and wait until --verify reports it as completed
         +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  events:
              system: kafka
@@ -553,15 +557,21 @@
       facts: |
         moves: service=k group=t-0 from=/r1/b1 to=/r5/b5
         groups: service=k name=t-0 moves=1 fewest=true
+        impossible: service=k name=t-0
+        advice: kind=change
+          edits: do=set service=k key=min.insync.replicas value=2
       mentions: |
         1 | k b1 b5 r1 r5
       says: |
-        fixable: moving 1 replica meets all requirements once everything that is cut off is back.
+        fixable: 2 edits meet all requirements.
     - run: suggest input.yaml --after 'kill b1 and isolate b4'
       exit: 0
       facts: |
         moves: service=k group=t-0 from=/r1/b1 to=/r5/b5
         groups: service=k name=t-0 moves=1 fewest=true
+        impossible: service=k name=t-0
+        advice: kind=change
+          edits: do=set service=k key=min.insync.replicas value=2
       mentions: |
         1 | k b1 b5 r1 r5
     - run: suggest input.yaml --after 'kill b1 and cut r2 r4'
@@ -569,6 +579,9 @@
       facts: |
         moves: service=k group=t-0 from=/r1/b1 to=/r5/b5
         groups: service=k name=t-0 moves=1 fewest=true
+        impossible: service=k name=t-0
+        advice: kind=change
+          edits: do=set service=k key=min.insync.replicas value=2
       mentions: |
         1 | k b1 b5 r1 r5
     - run: suggest input.yaml --after 'kill b1 and isolate b4 and isolate b5'

@@ -56,12 +56,12 @@
     lacks 'then: .*first'
 
 - name: a-fix-that-needs-the-leader-elsewhere-asks-for-that-handover
-  why: With n2 as the primary, the feed would still stop the service.
+  why: With n2 as the primary, the chassis would still stop the service.
   yaml: |
     faultline: 1
     levels: [zone, host]
     topology: {a: [n1, n4], b: [n2]}
-    shared: {feed: {members: [n1, n2]}}
+    shared: {chassis: {members: [n1, n2]}}
     services:
       db: {system: primary-standby, replicas: [n1, n2], survive: [shared], rto: 1m}
   shell: |
