@@ -21,14 +21,14 @@ offers:
   changes:
     - set: {min.insync.replicas: 3}
       against: [loss, lag]
-      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3
+      how: "reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3"
       cost: writes stop with fewer than three replicas in sync
     - set: {unclean.leader.election.enable: false}
       against: [loss]
-      how: set unclean.leader.election.enable to false
+      how: set unclean.leader.election.enable to false for every topic, including the internal ones
       cost: a partition waits for a replica that was in sync
     - set: {min.insync.replicas: 2}
       against: [outage]
-      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
+      how: "lower it for every topic, including the internal ones: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2"
       cost: new writes may have only two copies
       weakens: true

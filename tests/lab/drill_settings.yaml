@@ -11,7 +11,8 @@ kafka*:
   node.id, process.roles, controller.quorum.voters, broker.rack: the file's members and their places
   listeners, listener.security.protocol.map, controller.listener.names: addresses and ports
   log.dirs: a path
-  offsets.topic.num.partitions, log.cleaner.dedupe.buffer.size, num.network.threads, num.io.threads, background.threads: sizes
+  offsets.topic.num.partitions, transaction.state.log.num.partitions: sizes
+  log.cleaner.dedupe.buffer.size, num.network.threads, num.io.threads, background.threads: sizes
 mongodb*:
   --replSet, _id, members._id, members.host: the file's members, if it has several
   members.arbiterOnly, members.priority=0, members.votes=0: the roles in the file

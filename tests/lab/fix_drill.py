@@ -164,6 +164,10 @@ class Fixer:
     def set_up(self) -> None:
         """Called when the new cluster runs."""
 
+    def workloads(self) -> list[str]:
+        """What clients write to: the shards of the file, and whatever else the cluster's `connect` knows."""
+        return self.shards
+
     def ways(self) -> dict[str, Callable[[str], None]]:
         """The method for each `how`, by the words that it begins with. It gets the whole line."""
         raise NotImplementedError

@@ -57,7 +57,7 @@ class Writer(threading.Thread):
 class Run:
     def __init__(self, fixer: Fixer, handover: str) -> None:
         self.fixer, self.cluster, self.handover = fixer, fixer.cluster, handover
-        self.writers = [Writer(fixer, shard) for shard in fixer.shards]
+        self.writers = [Writer(fixer, shard) for shard in fixer.workloads()]
         self.failures: list[float] = []
         self.failed: list[str] = []     # the hosts of the last one
         for writer in self.writers:

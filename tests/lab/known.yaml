@@ -146,7 +146,7 @@
 - system: kafka
   actions: [drain n3]
   differs: writes
-  reason: On a busy machine, writes can stall after a clean shutdown (16 s in NATS).
+  reason: On a busy machine, writes can stall after a clean shutdown.
   remains: Machine speed isn't modeled.
 - system: kafka-acks1
   actions: [drain n1 n3 then kill c1 n2 then heal n3 then heal c1 then kill n3 and heal n1 n2]
@@ -306,7 +306,7 @@
 - system: nats-jetstream
   actions: [drain n1]
   differs: pause
-  reason: On a busy machine, writes can stall after a clean shutdown (16 s in NATS).
+  reason: On a busy machine, writes can stall after a clean shutdown.
   remains: Machine speed isn't modeled.
 - system: pacemaker
   actions:
@@ -401,8 +401,8 @@
     - kill a then replace a then kill b
   differs: data
   reason: >-
-    If a majority is wiped, nothing limits what the remaining node lacks. In the lab, it was keeping
-    up, and lacked nothing.
+    If a majority is wiped, faultline sets no limit on what the remaining node lacks, although it
+    may lack nothing.
 - system: cassandra
   actions: [kill n1 n2 n3]
   differs: writes

@@ -637,7 +637,7 @@
     topology: [n1, n2, n3, n4]
     services:
       ctl: {system: kraft, replicas: [n4]}
-      db: {system: kafka-acks1, min_insync: 2, flush_ms: 0, needs: {ctl: freeze}, replicas: [n1, n2, n3]}
+      db: {system: kafka-acks1, replication_factor: 3, min_insync: 2, flush_ms: 0, needs: {ctl: freeze}, replicas: [n1, n2, n3]}
   run: can FILE drain n2
   exit: 0
   text: ['yes']
@@ -667,3 +667,62 @@
   run: whatif FILE drain n4 n2 n3 then kill n1 then heal --format json
   exit: 0
   groups: [{service: db, name: db, data: tail, rpo_s: null}]
+
+- name: write-below-min-insync-is-refused-before-it-is-stored
+  why: >-
+    With acks=all, the leader throws NotEnoughReplicasException before it appends (apache/kafka, Partition.scala,
+    appendRecordsToLeader). Only a controller shrinks the ISR, so without one the write is appended, and waits.
+  files:
+    noticed.yaml: |
+      faultline: 1
+      levels: [broker]
+      topology: [k1, k2, k3, c1]
+      services:
+        ctl: {system: kraft, replicas: [c1]}
+        topic: {system: kafka, min.insync.replicas: 2, replicas: [k1, k2, k3], needs: [ctl]}
+      lesson:
+        - {say: Followers die., first: kill k2 k3, write: true}
+        - {say: They return., do: heal}
+        - {say: The controller dies after them., first: kill k2 k3 then kill c1, write: true}
+        - {say: They return again., do: heal}
+        - {say: The controller dies before them., first: kill c1 then kill k2 k3, write: true}
+        - {say: All return., do: heal}
+  run: lesson noticed.yaml --notes
+  exit: 0
+  text:
+    - 'k1 #11, k2 #11, k3 #11 \(#12 refused\)'
+    - 'k1 #11, k2 #11, k3 #11 \(#13 refused\)'
+    - '(?s)k1 #14, k2 #11, k3 #11 \(#14 not confirmed\).*k2 #14, k3 #14 \(#14 took effect anyway\)'
+  not_text: ['#1[23] took effect']
+
+- name: quiz-says-maybe-to-a-loss-that-its-run-lacks
+  why: >-
+    Kafka doesn't flush each write (Apache Kafka documentation, Application vs. OS Flush Management), so a crash of all brokers
+    loses recent writes at worst.
+  yaml: |
+    faultline: 1
+    levels: [broker]
+    topology: [k1, k2, k3, c1]
+    services:
+      ctl: {system: kraft, replicas: [c1]}
+      topic: {system: kafka, min.insync.replicas: 2, replicas: [k1, k2, k3], needs: [ctl]}
+    lesson:
+      - {say: A write., write: true}
+      - {say: All come back., first: kill k2 k3 then kill k1, ask: heal, questions: [data]}
+  steps:
+    - {run: lesson FILE --notes, text: ['topic: maybe', 'at worst; none here']}
+    - run: render FILE --panel lesson --size 80x40 --keys '<Space><Down><Right><Right><Space>'
+      text: [maybe, this run lost none]
+
+- name: steps-cover-internal-topics
+  why: >-
+    Transactions and consumer groups keep their state in __transaction_state and __consumer_offsets (apache/kafka, Topic.java), and
+    the first needs two replicas in sync (TransactionLogConfig.java). The lab's drills stop if a move leaves them out.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [n1, n2], b: [n3], c: [n4]}
+    services:
+      db: {system: kafka, min.insync.replicas: 2, replication_factor: 3, replicas: [n1, n2, n3], survive: {writes: [zone]}}
+  run: suggest FILE
+  text: ['every\s+topic,\s+including\s+internal\s+ones\s+such\s+as\s+__consumer_offsets\s+and\s+__transaction_state']

@@ -1,38 +1,17 @@
-"""Kafka with a separate controller. New clients read as a consumer group, so they need __consumer_offsets.
+"""Kafka with a separate controller. New clients commit a transaction and read as a consumer group, so they need the internal topics.
 
 A follower applies nothing. After a crash, though, its last writes are beyond the high watermark that it has saved.
 """
 import glob
 import json
 import re
-import time
-import uuid
 
 from drill import PATIENCE, TOOLS, Drill, Operator, service, wait_until
 from instructions import Instructions
+from kafka_clients import INTERNAL_TOPICS, TransactionalProducer, read_as_group
 from systems.kafka import Kafka, kafka
 
-
-def read_as_group(servers: str, partition: int = 0) -> set[str]:
-    """Reads a partition of the topic with a new consumer group, up to its end or to what was written after the call."""
-    began = time.time() * 1000
-    consumer = kafka.Consumer({'bootstrap.servers': servers, 'group.id': uuid.uuid4().hex, 'log_level': 0,
-                               'auto.offset.reset': 'earliest', 'enable.partition.eof': True})
-    consumer.subscribe(['db'])
-    keys, end = set(), time.monotonic() + 60
-    while time.monotonic() < end:
-        for message in consumer.consume(1000, 0.5):
-            if message.partition() != partition:
-                continue
-            if not message.error():
-                keys.add(message.value().decode())
-                is_last = message.timestamp()[1] > began
-            else:
-                is_last = message.error().code() == kafka.KafkaError._PARTITION_EOF
-            if is_last:
-                consumer.close()
-                return keys
-    raise TimeoutError('the consumer group reads nothing')
+TOPICS = [*INTERNAL_TOPICS, 'db']
 
 
 class Brokers(Kafka):
@@ -65,7 +44,7 @@ class KafkaOperator(Operator):
         self.cluster.install_tools(TOOLS)
         self.going_on = PATIENCE if self.drill.after else 0.0
         self.freshest: dict[str, str] = {}      # by partition
-        wait_until(lambda: self.read('n1') is not None, 'a consumer group reads')
+        wait_until(lambda: self.read('n1') is not None, 'a transaction commits, and a consumer group reads')
 
     def before_loss(self) -> None:
         for member in self.survivors if self.drill.after else []:
@@ -78,7 +57,9 @@ class KafkaOperator(Operator):
         wait_until(lambda: set(client.list_topics(timeout=5).brokers) == up, 'the controller knows who is up')
 
     def read(self, member: str) -> set[str]:
-        return read_as_group(self.cluster.servers(member))
+        servers: str = self.cluster.servers(member)
+        TransactionalProducer(lambda: servers, 'db').commit('transaction')
+        return read_as_group(servers, 'db')
 
     def segment(self, member: str, partition: str) -> str:
         [path] = glob.glob(f'{self.disk(member)}/data/{partition}/*.log')
@@ -100,7 +81,7 @@ class KafkaOperator(Operator):
             batch = dict(re.findall(r'(\w+): (\d+)', self.run(member, text, 'lastOffset', SEGMENT=self.segment(member, partition))))
             return int(batch['partitionLeaderEpoch']), int(batch['lastOffset'])
 
-        for partition in '__consumer_offsets-0', 'db-0':
+        for partition in (f'{topic}-0' for topic in TOPICS):
             self.choose(position)
             self.freshest[partition] = self.chosen
 
@@ -129,4 +110,4 @@ class KafkaOperator(Operator):
             self.start(member)
         self.after_loss()
         self.tool(text, 'their replicas back')
-        wait_until(lambda: self.tool(text, 'is completed').count('is completed') == 2, 'the old brokers catch up')
+        wait_until(lambda: self.tool(text, 'is completed').count('is completed') == len(TOPICS), 'the old brokers catch up')

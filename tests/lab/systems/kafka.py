@@ -32,6 +32,7 @@ controller.listener.names=CONTROLLER
 log.dirs=data
 broker.rack={rack}
 offsets.topic.num.partitions=1
+transaction.state.log.num.partitions=1
 # The defaults are for machines of their own: these save memory and threads.
 log.cleaner.dedupe.buffer.size=2097152
 num.network.threads=1

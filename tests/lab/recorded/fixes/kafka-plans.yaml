@@ -9,16 +9,16 @@ add:
     of: p1 of db
   forecast: 9
   how:
-  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until --verify reports it as completed
-  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until --verify reports it as completed
+  - with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  - with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   leader: null
   missing: 0
-  outage: 8.2
+  outage: 9.5
   pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 168
+  writes: 351
 dead:
   edits:
   - do: move
@@ -31,17 +31,17 @@ dead:
     old: n1
   forecast: 9
   how:
-  - start a broker on each new host that has none
-  - run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, and wait until --verify reports it as completed; do the same for __consumer_offsets
-  - run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, and wait until --verify reports it as completed; do the same for __consumer_offsets
+  - start a broker on each new host that has none, and add it to the bootstrap.servers of clients
+  - run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  - run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   leader: null
   missing: 0
-  outage: 9.5
-  pause: 0.1
+  outage: 10.8
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 294
+  writes: 493
 move-one:
   edits:
   - do: move
@@ -50,12 +50,12 @@ move-one:
     old: n2
   forecast: 9
   how:
-  - run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
+  - run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for unlisted partitions with these brokers, in every topic, including internal ones such as __consumer_offsets and __transaction_state
   leader: null
   missing: 0
-  outage: 9.5
-  pause: 0.2
+  outage: 8.8
+  pause: 0.8
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 117
+  writes: 262

@@ -9,13 +9,13 @@ acks:
     replaces: min_insync
     value: '2'
   how:
-  - set acks=all in the producers, and min.insync.replicas to 2
+  - set acks=all in the producers; reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 48
+  writes: 186
 acks-alone:
   edits:
   - do: set
@@ -28,20 +28,20 @@ acks-alone:
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 35
+  writes: 94
 add:
   edits:
   - do: add
     to: n3
   how:
-  - start a broker on each new host that has none
-  - add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until --verify reports it as completed
+  - start a broker on each new host that has none, and add it to the bootstrap.servers of clients
+  - with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 115
+  writes: 218
 copies-and-in-sync:
   edits:
   - do: set
@@ -51,26 +51,48 @@ copies-and-in-sync:
     key: min.insync.replicas
     value: '2'
   how:
-  - reassign to 3 replicas, wait until that is completed, then set min.insync.replicas to 2
+  - with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
   missing: 0
   pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 95
+  writes: 222
 five-copies:
   edits:
   - do: set
     key: replication_factor
     value: '5'
   how:
-  - assign 5 replicas with kafka-reassign-partitions.sh, including __consumer_offsets, and wait until that is completed
+  - with kafka-reassign-partitions.sh, assign at least 5 replicas to every topic, including the internal ones, and wait until that is completed
   missing: 0
-  pause: 0.2
+  pause: 0.3
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 64
+  writes: 150
+grow:
+  edits:
+  - do: set
+    key: replication_factor
+    value: '3'
+  - do: set
+    key: min.insync.replicas
+    value: '2'
+  - do: add
+    to: n2
+  - do: add
+    to: n3
+  how:
+  - start a broker on each new host that has none, and add it to the bootstrap.servers of clients
+  - with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  - with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+  missing: 0
+  pause: 0.3
+  runs: true
+  should_run: true
+  version: Kafka 4.4.0
+  writes: 381
 lower-in-sync:
   edits:
   - do: set
@@ -78,13 +100,13 @@ lower-in-sync:
     replaces: min_insync
     value: '2'
   how:
-  - kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
+  - 'lower it for every topic, including the internal ones: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2'
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 57
+  writes: 196
 move:
   edits:
   - do: move
@@ -92,27 +114,44 @@ move:
     role: voter
     to: n4
   how:
-  - start a broker on each new host that has none
-  - run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for __consumer_offsets
+  - start a broker on each new host that has none, and add it to the bootstrap.servers of clients
+  - run kafka-reassign-partitions.sh --execute for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   missing: 0
   pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 125
+  writes: 206
+move-control:
+  edits:
+  - do: move
+    from: n2
+    role: voter
+    to: n4
+  how:
+  - start a broker on each new host that has none, and add it to the bootstrap.servers of clients
+  - run kafka-reassign-partitions.sh --execute for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  missing: null
+  runs: false
+  version: Kafka 4.4.0
+  writes: 245
 offsets:
   edits:
   - do: set
     key: offsets.topic.replication.factor
     value: '3'
+  - do: set
+    key: min.insync.replicas
+    value: '2'
   how:
-  - reassign the partitions of __consumer_offsets to three brokers, and wait until that is completed
+  - with kafka-reassign-partitions.sh, assign at least 3 replicas to the internal topics, such as __consumer_offsets and __transaction_state, and wait until that is completed
+  - 'reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2'
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 73
+  writes: 232
 one-in-sync:
   edits:
   - do: set
@@ -120,39 +159,68 @@ one-in-sync:
     replaces: min_insync
     value: '1'
   how:
-  - kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=1
+  - 'lower it for every topic, including the internal ones: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=1'
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 60
+  writes: 163
+one-in-sync-control:
+  edits:
+  - do: set
+    key: min.insync.replicas
+    replaces: min_insync
+    value: '1'
+  how:
+  - 'lower it for every topic, including the internal ones: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=1'
+  missing: null
+  runs: false
+  version: Kafka 4.4.0
+  writes: 127
 raise-in-sync:
   edits:
   - do: set
     key: min.insync.replicas
     value: '2'
   how:
-  - kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
-  missing: 0
-  pause: 0.1
-  runs: true
-  should_run: true
-  version: Kafka 4.4.0
-  writes: 52
-three-copies:
-  edits:
-  - do: set
-    key: replication_factor
-    value: '3'
-  how:
-  - assign 3 replicas with kafka-reassign-partitions.sh, and wait until that is completed
+  - 'reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2'
   missing: 0
   pause: 0.2
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 74
+  writes: 225
+three-copies:
+  edits:
+  - do: set
+    key: replication_factor
+    value: '3'
+  - do: set
+    key: min.insync.replicas
+    value: '2'
+  how:
+  - with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+  missing: 0
+  pause: 0.3
+  runs: true
+  should_run: true
+  version: Kafka 4.4.0
+  writes: 240
+three-copies-control:
+  edits:
+  - do: set
+    key: replication_factor
+    value: '3'
+  - do: set
+    key: min.insync.replicas
+    value: '2'
+  how:
+  - with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+  missing: null
+  runs: false
+  version: Kafka 4.4.0
+  writes: 212
 three-in-sync:
   edits:
   - do: set
@@ -160,10 +228,10 @@ three-in-sync:
     replaces: min_insync
     value: '3'
   how:
-  - kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3
+  - 'reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3'
   missing: 0
-  pause: 0.1
+  pause: 0.3
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 48
+  writes: 261

@@ -64,9 +64,9 @@ texts:
   - 'for each partition, read each survivor''s last .log file that isn''t empty; the freshest has the highest partitionLeaderEpoch, then lastOffset: `kafka-dump-log.sh --files SEGMENT | tail -1`'
   kafka lower:
   - 'list the partitions with too few replicas in sync: `kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-min-isr-partitions`'
-  - 'for each of their topics, including __consumer_offsets, set the size of its smallest Isr: `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=COUNT`'
+  - 'for each of their topics, including the internal ones, set the size of its smallest Isr: `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=COUNT`'
   kafka promote:
-  - 'list the partitions without a leader, including those of __consumer_offsets: `kafka-topics.sh --bootstrap-server HOST:9092 --describe --unavailable-partitions`'
+  - 'list the partitions without a leader, including those of internal topics: `kafka-topics.sh --bootstrap-server HOST:9092 --describe --unavailable-partitions`'
   - 'write them to a FILE, each with its surviving replicas, the freshest first: `{"version": 1, "partitions": [{"topic": "TOPIC", "partition": NUMBER, "replicas": [IDS]}]}`'
   - 'apply that order, because the election takes the first live replica; save the current assignment that this prints as OLD: `kafka-reassign-partitions.sh --bootstrap-server HOST:9092 --reassignment-json-file FILE --execute`'
   - 'elect the leaders: `kafka-leader-election.sh --bootstrap-server HOST:9092 --election-type unclean --path-to-json-file FILE`'
@@ -77,7 +77,7 @@ texts:
   kafka-acks1 freshest:
   - 'for each partition, read each survivor''s last .log file that isn''t empty; the freshest has the highest partitionLeaderEpoch, then lastOffset: `kafka-dump-log.sh --files SEGMENT | tail -1`'
   kafka-acks1 promote:
-  - 'list the partitions without a leader, including those of __consumer_offsets: `kafka-topics.sh --bootstrap-server HOST:9092 --describe --unavailable-partitions`'
+  - 'list the partitions without a leader, including those of internal topics: `kafka-topics.sh --bootstrap-server HOST:9092 --describe --unavailable-partitions`'
   - 'write them to a FILE, each with its surviving replicas, the freshest first: `{"version": 1, "partitions": [{"topic": "TOPIC", "partition": NUMBER, "replicas": [IDS]}]}`'
   - 'apply that order, because the election takes the first live replica; save the current assignment that this prints as OLD: `kafka-reassign-partitions.sh --bootstrap-server HOST:9092 --reassignment-json-file FILE --execute`'
   - 'elect the leaders: `kafka-leader-election.sh --bootstrap-server HOST:9092 --election-type unclean --path-to-json-file FILE`'
