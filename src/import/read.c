@@ -87,7 +87,7 @@ static struct known_format find_printer(struct exporting *x)
  * Reports which command to run instead, if the tool that printed a text is known. Returns false if
  * it is not.
  */
-static bool report_printer(struct exporting *x, struct src_pos pos, const char *identity)
+static bool report_printer(struct exporting *x, struct src_pos pos)
 {
 	struct diag_list *diags = x->r.inv->diags;
 	struct known_format f = x->requested || x->r.inv->options.in_file ? (struct known_format){0} :
@@ -103,7 +103,6 @@ static bool report_printer(struct exporting *x, struct src_pos pos, const char *
 	else
 		d = diag_error(diags, "FL090", pos, "this output of %s is in none of the known formats",
 		               text_of_kind(f.kind->name, "title", NULL));
-	diag_identity(diags, d, "%s", identity);
 	diag_hint(diags, d, "'faultline import --how %s' shows what to run", f.kind->name);
 	return true;
 }
@@ -119,7 +118,7 @@ static void report_broken_json(struct exporting *x, const struct output *out)
 	const char *sentence = x->r.inv->options.in_file && !out->truncated && !x->read ?
 	                           "this begins as JSON does, and is none" : out->fault;
 
-	if (!out->truncated && !x->read && report_printer(x, pos, sentence))
+	if (!out->truncated && !x->read && report_printer(x, pos))
 		return;
 	struct diag *d = diag_error(diags, out->truncated ? "FL092" : "FL090", pos, "%s", sentence);
 	if (out->shell && !x->r.inv->options.in_file)
@@ -144,10 +143,7 @@ static bool report_failure(struct exporting *x, struct src_pos pos)
 			at++;
 		if (at + len > x->clean->len)
 			continue;
-		struct diag *d =
-			diag_error(x->r.inv->diags, "FL090", pos, "%s", known_failures[i + 1].value);
-
-		diag_identity(x->r.inv->diags, d, ID_NOT_AN_EXPORT);
+		diag_error(x->r.inv->diags, "FL090", pos, "%s", known_failures[i + 1].value);
 		return true;
 	}
 	return false;
@@ -207,8 +203,7 @@ static void report_unknown(struct exporting *x)
 			report_empty(x->r.inv, pos, failed);
 		return;
 	}
-	if (report_failure(x, pos) ||
-	    report_printer(x, pos, ID_NOT_AN_EXPORT))
+	if (report_failure(x, pos) || report_printer(x, pos))
 		return;
 	if (x->requested)
 		d = diag_error(diags, "FL090", pos, MSG_OTHER_EXPORT_KIND, x->requested);
@@ -238,7 +233,7 @@ static void report_bad_json(struct reader *r)
 static void report_encoding(struct reader *r, const struct export *e, size_t bad)
 {
 	struct src_pos pos = locate_text(&r->locator, (struct slice){r->locator.text + bad, 1});
-	CLEANUP(sb_release) struct strbuf where = {0}, advice = {0};
+	CLEANUP(sb_release) struct strbuf where = {0};
 	struct diag *d;
 
 	if (r->inv->options.in_file)
@@ -252,9 +247,7 @@ static void report_encoding(struct reader *r, const struct export *e, size_t bad
 	}
 	d = diag_error(r->inv->diags, "FL090", pos, MSG_EXPORT_NOT_UTF8, sb_text(&where),
 	               (unsigned char)r->locator.text[bad]);
-	sb_add_conversion(&advice, e->name, r->locator.text,
-	                  (size_t)(r->locator.end - r->locator.text), bad);
-	diag_hint(r->inv->diags, d, "%s", sb_text(&advice));
+	diag_hint(r->inv->diags, d, SAVE_AS_UTF8);
 }
 
 /* Both versions would be read as one. Returns whether there is a conflict. */
@@ -305,12 +298,10 @@ static const struct usual_paste *find_foreign_paste(const struct cleaned *c)
 static struct diag *report_not_imported(struct exporting *x, const char *what)
 {
 	struct diag_list *diags = x->r.inv->diags;
-	struct diag *d = diag_error(diags, "FL090",
-	                            locate_text(&x->r.locator, (struct slice){x->r.locator.text, 0}),
-	                            "this is %s, which can't be imported", what);
 
-	diag_identity(diags, d, ID_NOT_AN_EXPORT);
-	return d;
+	return diag_error(diags, "FL090",
+	                  locate_text(&x->r.locator, (struct slice){x->r.locator.text, 0}),
+	                  "this is %s, which can't be imported", what);
 }
 
 /* Reports a file of another tool, unless the user has named its format. Returns whether it did. */
@@ -683,7 +674,13 @@ static void reserve_shards(struct inventory *inv, size_t len)
 static bool clean_all(struct cleaned *c, struct slice text, size_t *ret_bad)
 {
 	struct line_filter filter;
+	const char *zero = memchr(text.at, '\0', MIN(text.len, (size_t)2)); /* as in UTF-16 */
 
+	if (zero) {
+		*c = (struct cleaned){0};
+		*ret_bad = (size_t)(zero - text.at);
+		return false;
+	}
 	if (!clean_text(c, text.at, text.len, ret_bad))
 		return false;
 	line_filter_init(&filter);

@@ -415,6 +415,8 @@ void inv_set_level_parameter(struct reader *r, uint32_t service, const char *key
  * copied, and only the kind's first call for a service counts.
  */
 void inv_add_dependency(struct reader *r, const char *service, const char *mode);
+/* Marks a service as a cluster that only follows another one, and accepts no writes. */
+void inv_mark_standby_cluster(struct reader *r, uint32_t service);
 /* Sets the system of a shard's service to the kind's text under `key`, such as "masters". */
 static inline void inv_set_system(struct reader *r, uint32_t shard, const char *key)
 {
@@ -453,6 +455,12 @@ void inv_add_replica(struct reader *r, uint32_t shard, uint32_t machine, enum ro
  * address. Both can be empty. An ID on two machines of one output makes these one machine.
  */
 void inv_identify_member(struct reader *r, struct slice id, struct slice address);
+/* Marks the last added replica as a member whose row has neither an ID nor a port. */
+static inline void inv_mark_without_id(struct reader *r)
+{
+	if (!r->topology)
+		r->inv->replicas.at[r->inv->replicas.len - 1].lacks_id = true;
+}
 /* For several replicas of a shard on a machine that aren't members: numbers the last added one. */
 static inline void inv_set_instance(struct reader *r, uint64_t id)
 {
@@ -464,6 +472,12 @@ static inline void inv_mark_usual_role(struct reader *r)
 {
 	if (!r->topology)
 		r->inv->replicas.at[r->inv->replicas.len - 1].usual = true;
+}
+/* Marks the last added replica as one whose position in the list is unknown. */
+static inline void inv_mark_unordered(struct reader *r)
+{
+	if (!r->topology)
+		r->inv->replicas.at[r->inv->replicas.len - 1].is_unordered = true;
 }
 /* Marks the last added replica as not in sync. It doesn't count until it is: see lagging_votes. */
 static inline void inv_mark_lagging(struct reader *r)

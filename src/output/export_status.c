@@ -42,6 +42,33 @@ static void find_down(const struct scenario *found, const struct state *s,
 		}
 }
 
+static bool has_standby_cluster(const struct model *m)
+{
+	ARRAY_EACH(sv, m->services, m->nservices)
+		if (sv->sem.is_standby_cluster)
+			return true;
+	return false;
+}
+
+/* Returns whether the failure of a domain can stop a service that accepts writes. */
+static bool may_stop_writes(const struct model *m, domain_id d)
+{
+	ARRAY_EACH(sv, m->services, m->nservices)
+		if (sv->nneeds && !sv->sem.is_standby_cluster)
+			return true;
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
+			if (!shard_semantics(m, shard)->is_standby_cluster && domain_contains(m, d, *place))
+				return true;
+	return false;
+}
+
+static bool is_broken_now(const struct model *m, const struct placement_class *class, enum target t)
+{
+	return !placement_class_holds(class, t) &&
+	       !(t == TARGET_WRITES && m->services[class->service].sem.is_standby_cluster);
+}
+
 void export_status_compute(struct analysis *a, const struct scenario *found,
                            struct export_status *ret)
 {
@@ -56,13 +83,16 @@ void export_status_compute(struct analysis *a, const struct scenario *found,
 		ret->nstopped += stopped[i];
 	for (uint32_t i = 0; i < analysis_class_count(a); i++)
 		for (enum target t = 0; t < TARGETS; t++)
-			if (!placement_class_holds(analysis_placement_class(a, i), t))
+			if (is_broken_now(m, analysis_placement_class(a, i), t))
 				ret->broken[t] += analysis_placement_class(a, i)->nshards;
 	/* a level with a single domain is skipped, because its failure says nothing new */
 	uint64_t broken = 0;
 	for (uint8_t level = (uint8_t)m->nlevels; level && !broken; level--) {
 		if (m->level_count[level] > 1)
 			next_failure_find(a, level, &ret->next);
+		if (has_standby_cluster(m) && ret->next.of[TARGET_WRITES].shards &&
+		    !may_stop_writes(m, ret->next.of[TARGET_WRITES].domain))
+			ret->next.of[TARGET_WRITES].shards = 0;
 		for (enum target t = 0; t < TARGETS; t++)
 			broken |= ret->next.of[t].shards;
 	}
@@ -128,15 +158,21 @@ static void add_next(struct strbuf *sb, const struct export_status *n)
 		sb_add(sb, "no single domain breaks more shards");
 }
 
+static const char *healthy_words(const struct model *m)
+{
+	if (model_find_split_brain(m))
+		return "several primaries accept writes";
+	return has_standby_cluster(m) ? "all shards serve reads; a standby cluster accepts no writes" :
+	                                "all shards accept writes and reads";
+}
+
 void sb_add_export_status(struct strbuf *sb, const struct export_status *n)
 {
 	size_t before = sb->len;
 
 	sb_add_all_broken(sb, n->broken);
-	if (sb->len == before && model_find_split_brain(n->model))
-		sb_add(sb, "several primaries accept writes");
-	else if (sb->len == before)
-		sb_add(sb, "all shards accept writes and reads");
+	if (sb->len == before)
+		sb_add(sb, healthy_words(n->model));
 }
 
 void export_split_brain_text(FILE *out, const struct model *m)

@@ -176,6 +176,7 @@ struct found_level {
 	const char *name;
 	bool set_by_user;    /* set by --level */
 	uint32_t machines;   /* final: number of machines that have it */
+	bool is_expected;    /* it stays even if the location of no machine is known there */
 };
 
 #define MAX_LEVEL_LIMITS 12
@@ -204,7 +205,10 @@ struct found_service {
 	VEC(struct found_setting) settings;
 	struct src_pos pos;
 	bool single;        /* has one shard with the name of the service */
+	bool is_of_table;   /* its replicas are rows of a table */
+	bool is_unnamed;    /* that table has no column of services */
 	bool lacks_volumes; /* it counts as stateless only because its pods have no volumes */
+	bool is_standby_cluster; /* it only follows another cluster, and accepts no writes */
 	/* each shard is a cluster of its own in one domain, such as a datacenter of Consul */
 	bool federated;
 	bool superseded;         /* final: skipped, because another export has its shards */
@@ -243,6 +247,8 @@ struct found_replica {
 	bool shows_link : 1;   /* an output would show if it had just been cut off */
 	bool shows_pause : 1;  /* an output would show if it were paused or locked */
 	bool usual : 1;        /* no role is given: it votes, unless its system has another default */
+	bool is_unordered : 1; /* its row has no number, and no role that tells it from the others */
+	bool lacks_id : 1;     /* its row can't be told from that of another member with its name */
 	bool missing : 1;      /* only earlier exports have it: see import_options.earlier */
 	bool stopped : 1;      /* final: was up, but served nothing */
 	bool stops_last : 1;   /* final: see STOPS_LAST */

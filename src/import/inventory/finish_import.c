@@ -525,6 +525,7 @@ static void report_all_notes(struct inventory *inv)
 	suspect_gaps(inv);
 	suspect_members_of_one_host(inv);
 	finish_unknowns(inv);
+	link_missing_states(inv);
 }
 
 static bool has_datacenters_in_zones(const struct inventory *inv)

@@ -14,6 +14,7 @@
 #include "import/inventory/inventory.h"
 #include "import/reader_p.h"
 #include "import/text/natural_order_p.h"
+#include "import/text/placeholders_p.h"
 #include "yaml/quoting.h"
 
 #define MAX_TEXT_BYTES ((size_t)32 << 10) /* bytes; a path in a file can have many such names */
@@ -128,7 +129,6 @@ void report_empty(struct inventory *inv, struct src_pos pos, bool failed)
 {
 	struct diag *d = diag_error(inv->diags, "FL090", pos, "this export is empty");
 
-	diag_identity(inv->diags, d, ID_NOT_AN_EXPORT);
 	diag_hint(inv->diags, d, "%s",
 	          failed ? "the command that wrote it may have failed: run it again, and read its messages" :
 	                   "the command found nothing: check its arguments, or omit this file");
@@ -441,14 +441,26 @@ static bool is_label_replaced(struct reader *r, const struct found_label *label,
 	return same || natural_order(inv_copy_text(r, value), label->value) < 0;
 }
 
+/* Says that a value is ignored. A variable shows that the level exists, unlike "N/A". */
+static void note_placeholder(struct reader *r, uint32_t level, struct slice value)
+{
+	r->inv->levels.at[level].is_expected |= has_template_variable(value);
+	if (!slice_is_like(value, "unknown"))
+		count_note(r, value, NOTE_GUESSED, MSG_LOCATION_PLACEHOLDER);
+}
+
 void inv_add_common_label(struct reader *r, uint32_t machine, uint32_t level, struct slice value,
                           struct src_pos *pos)
 {
 	struct inventory *inv = r->inv;
 
 	value = slice_trim(value);
-	if (level == NOTHING || !value.len || slice_is_like(value, "unknown"))
+	if (level == NOTHING || !value.len)
 		return;
+	if (is_placeholder(value)) {
+		note_placeholder(r, level, value);
+		return;
+	}
 	if (strcmp(inv->levels.at[level].name, "host") != 0)
 		inv->work->sources.at[r->source].located = true;
 	struct found_label *label = find_machine_label(inv, machine, level);
@@ -513,6 +525,16 @@ void inv_set_parameter(struct reader *r, uint32_t service, const char *key, stru
 {
 	set_parameter(&r->inv->services.at[service],
 	              (struct found_setting){.key = key, .value = inv_copy_text(r, value)});
+}
+
+void inv_mark_standby_cluster(struct reader *r, uint32_t service)
+{
+	struct found_service *s = &r->inv->services.at[service];
+
+	s->is_standby_cluster = true;
+	set_parameter(s, (struct found_setting){.key = "writes_from",
+	                                        .value = "primary-cluster",
+	                                        .comment = "a standby cluster: it accepts no writes"});
 }
 
 void inv_set_level_parameter(struct reader *r, uint32_t service, const char *key,

@@ -171,6 +171,8 @@ void release_unknown(struct found_unknown *u);
 #define REMOVE_UNKNOWNS(d, inv, condition) \
 	VEC_KEEP(d, &(inv)->unknowns, !(condition) || (release_unknown(d), false))
 extern const struct unknown_form states_not_shown; /* no output of a kind has states */
+/* Gives the findings about missing states the IDs of their unknowns, after finish_unknowns(). */
+void link_missing_states(struct inventory *inv);
 /* Raises an unknown for each of the kind's `fields` that the text of an output lacks. */
 void check_required_fields(struct reader *r, struct slice text);
 /* Compares the end of a file with its last output, which `r` has just read as text. */

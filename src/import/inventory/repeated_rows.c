@@ -148,15 +148,30 @@ static bool report_disagreement(struct listed_rows *rows)
 
 /* ---- rows that agree ---- */
 
-/* A row between two twins that has none itself may have been gone when the second was printed. */
-static void report_twins(struct listed_rows *rows)
+/* Returns the doubt that a row raises by repeating an earlier one, or NULL. */
+static const struct unknown_form *doubt_about_twin(const struct listed_rows *rows, uint32_t i)
 {
+	static const struct unknown_form without_ids = {
+		.id = "member-ids",
+		.interpretation = INTERPRET_MORE,
+		.text = "{file} lists {detail} more than once without an ID, so it may be several members",
+		.fix = "export the members again with their IDs, as 'faultline import --how' shows",
+	};
 	static const struct unknown_form mixed = {
 		.id = "repeated",
 		.interpretation = INTERPRET_MORE,
 		.text = "{file} lists {detail} twice but other members once, so it may mix different times",
 		.fix = "keep only the rows that show the cluster as it is now, each once",
 	};
+
+	if (rows->inv->replicas.at[i].lacks_id)
+		return &without_ids;
+	/* a row between two twins that has none may have been gone when the second was printed */
+	return rows->at[i].singles == rows->at[rows->at[i].original].singles ? NULL : &mixed;
+}
+
+static void report_twins(struct listed_rows *rows)
+{
 	struct inventory *inv = rows->inv;
 
 	for (uint32_t i = 0; i < rows->n; i++) {
@@ -168,11 +183,13 @@ static void report_twins(struct listed_rows *rows)
 			continue;
 		count_shard_note(inv, shard, NOTE_GUESSED,
 		                 "[replica is|replicas are] listed again, and [counts|count] only once");
-		if (row->singles == rows->at[row->original].singles)
+		const struct unknown_form *doubt = doubt_about_twin(rows, i);
+
+		if (!doubt)
 			continue;
 		struct found_unknown *u = add_unknown(
 			inv, (struct found_unknown){
-					 .form = &mixed,
+					 .form = doubt,
 					 .kind = o->kind,
 					 .file = o->file,
 					 .detail = inv->machines.at[inv->replicas.at[i].machine].name,

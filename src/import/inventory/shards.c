@@ -304,10 +304,8 @@ static bool is_too_large(struct inventory *inv, const struct found_shard *shard,
 {
 	if (replicas <= MAX_REPLICAS)
 		return false;
-	struct diag *d = diag_error(inv->diags, "FL091", position_of_shard(inv, shard),
-	                            MSG_TOO_MANY_REPLICAS, shard->name, MAX_REPLICAS);
-
-	diag_identity(inv->diags, d, ID_TOO_MANY_COPIES, shard->name, MAX_REPLICAS);
+	diag_error(inv->diags, "FL091", position_of_shard(inv, shard), MSG_TOO_MANY_REPLICAS,
+	           shard->name, MAX_REPLICAS);
 	return true;
 }
 
@@ -435,7 +433,6 @@ static void report_conflict(struct inventory *inv, const struct found_shard *sha
 		inv->diags, "FL095", position_of_shard(inv, shard),
 		"shard '%s' is on other machines here than in another export or line", shard->name);
 
-	diag_identity(inv->diags, d, ID_SHARD_MOVED, shard->name);
 	d->also = position_of_shard(inv, first);
 	d->also_message = "first named here";
 	if (are_repeated(inv, shard->source, first->source))

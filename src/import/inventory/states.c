@@ -251,3 +251,15 @@ void inventory_report_unknown_states(const struct inventory *inv,
 		reported = o->kind;
 	}
 }
+
+void link_missing_states(struct inventory *inv)
+{
+	VEC_EACH(u, &inv->unknowns) {
+		if (u->form != &states_not_shown)
+			continue;
+		VEC_EACH(d, &inv->diags->all)
+			if (!(*d)->unknown && !strcmp((*d)->code, NOTE_INCOMPLETE) &&
+			    (*d)->pos.file == u->pos.file && (*d)->pos.line == u->pos.line)
+				(*d)->unknown = arena_strdup(&inv->diags->arena, u->id);
+	}
+}

@@ -179,11 +179,12 @@ const char *check_requirement_level(struct inventory *inv, const char *level)
 static void add_requirement(struct inventory *inv, struct found_service *s, const char *level,
                             bool data, bool exempts)
 {
-	static const char *const targets[] = {"writes", "reads", "data"};
 	struct strbuf sb = {0};
 
-	for (size_t i = 0; i < (data ? 3 : 2); i++) {
-		sb_addf(&sb, "%s%s: [", i ? ", " : "{", targets[i]);
+	for (enum target t = 0; t < TARGETS; t++) {
+		if (s->is_standby_cluster ? t != TARGET_READS : t == TARGET_DATA && !data)
+			continue;
+		sb_addf(&sb, "%s%s: [", sb.len ? ", " : "{", target_names[t]);
 		sb_add_yaml(&sb, level);
 		sb_addc(&sb, ']');
 	}

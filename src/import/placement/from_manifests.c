@@ -6,6 +6,7 @@
 
 #include "analysis/analysis.h"
 #include "analysis/survive/survive.h"
+#include "base/extent.h"
 #include "base/messages.h"
 #include "base/path.h"
 #include "import/placement/from_exports.h"
@@ -77,6 +78,7 @@ static void keep_findings(size_t first, struct imported *ret)
 		struct diag *kept = diag_add(&ret->findings, d->code, d->severity, d->pos, "%s", d->message);
 
 		kept->service = d->service ? arena_strdup(&ret->arena, d->service) : NULL;
+		kept->extent = extent_copy(&ret->arena, d->extent);
 		diag_discount(&ret->diags, d->severity);
 	}
 	ret->diags.all.len = first;

@@ -56,7 +56,10 @@ static void report_unused_setting(struct exports *e, const struct assumed_settin
 	sb_add_expected_setting(&expected, a->expect[0]);
 	struct diag *d = diag_add(&e->diags, "FL096", SEVERITY_WARNING, pos, MSG_SETTING_NOT_IMPORTABLE,
 	                          a->names[0], *is->value ? is->value : "empty", sb_text(&expected));
-	if (!a->fixed)
+	if (a->fixed)
+		diag_hint(&e->diags, d, "change it to %s in the cluster, and run the command again",
+		          sb_text(&expected));
+	else
 		diag_hint(&e->diags, d, "set '%s' in a placement file", a->set_by ? a->set_by : a->names[0]);
 }
 
@@ -176,7 +179,7 @@ static void report_difference(const struct service *sv, const struct assumed_set
 		d->details = details;
 	}
 	if (a->fixed)
-		diag_hint(diags, d, "results are those for %s: setting it here has no effect",
+		diag_hint(diags, d, "change it to %s in the cluster: setting it here has no effect",
 		          sb_text(&expected));
 	else
 		diag_hint(diags, d, "correct it there, or set '%s' here, so that results are right",

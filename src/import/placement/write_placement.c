@@ -374,7 +374,8 @@ static void write_unknown(struct yaml_writer *w, const struct found_unknown *u)
 	write_text(w, 2, "reading", interpretation_row(u->form->interpretation)->name);
 	write_texts(w, 2, "machines", machines.at, machines.len);
 	if (form_changes(u->form) == CHANGES_LOCATIONS)
-		write_text(w, 2, "level", inv->levels.at[inv->levels.len - 1].name);
+		write_text(w, 2, "level",
+		           u->form->is_about_shared ? "shared" : inv->levels.at[inv->levels.len - 1].name);
 	write_texts(w, 2, "services", services.at, services.len);
 	write_pod_keys(w, u);
 	if (form_changes(u->form) == CHANGES_SEMANTICS) {

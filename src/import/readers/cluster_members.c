@@ -35,6 +35,8 @@ static void add_replica(struct reader *r, uint32_t shard, struct cluster_member 
 
 	inv_add_replica(r, shard, m->machine, m->role, m->facts & MEMBER_LEADS ? 0 : 1);
 	inv_identify_member(r, m->key, slice_before(m->addresses, ","));
+	if (!m->key.len && !slice_find(m->addresses, ":"))
+		inv_mark_without_id(r);
 	m->replica = r->inv->replicas.len > replicas ? replicas + 1 : 0;
 }
 

@@ -304,8 +304,12 @@ static void read_index_shards(struct reader *r)
 static void read_shard_page(struct reader *r)
 {
 	static const struct unknown_form pages = {
-		"pages", INTERPRET_MORE, "{file} is one page of the shards", .run = SHARDS_COMMAND,
+		"pages",
+		INTERPRET_MORE,
+		"{file} is one page of the shards",
+		.run = SHARDS_COMMAND,
 		.message = MSG_ELASTICSEARCH_ONE_PAGE,
+		.lacks_only_rows = true,
 	};
 	struct slice next = json_text_at(r, r->text.at, "next_token");
 
@@ -635,6 +639,8 @@ static void read_node_list(struct reader *r)
 		inv_identify_member(
 			r, t.row.cells[CAT_NODE_ID],
 			t.row.cells[t.row.cells[CAT_NODE_HTTP].len ? CAT_NODE_HTTP : CAT_NODE_IP]);
+		if (!t.row.cells[CAT_NODE_ID].len && !t.row.cells[CAT_NODE_HTTP].len)
+			inv_mark_without_id(r);
 		elected |= slice_is(master, "*");
 		masters++;
 	}

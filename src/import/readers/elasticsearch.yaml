@@ -13,7 +13,7 @@ opensearch: opensearch
 managers: opensearch-managers
 per: index
 up: "started|relocating|initializing"
-states: "curl -s 'http://HOST:9200/_cat/nodes?format=json'"
+states: "curl -s 'http://HOST:9200/_cat/nodes?format=json&full_id=true&h=id,ip,name,node.role,master,cluster_manager'"
 agreed_states: "yes"
 idle_members: "yes"
 cluster_id: cluster_uuid
@@ -35,7 +35,7 @@ again:
   shards: "curl -s 'http://HOST:9200/_cat/shards?format=json'"
   lines: "curl -s 'http://HOST:9200/_cat/shards?format=json'"
   attribute-lines: "curl -s 'http://HOST:9200/_cat/nodeattrs?format=json'"
-  node-lines: "curl -s 'http://HOST:9200/_cat/nodes?format=json'"
+  node-lines: "curl -s 'http://HOST:9200/_cat/nodes?format=json&full_id=true&h=id,ip,name,node.role,master,cluster_manager'"
   allocation-lines: "curl -s 'http://HOST:9200/_cat/allocation?format=json&bytes=b'"
 refused:
   health: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
@@ -63,7 +63,7 @@ how: |
   Or, if the state is too large:
     curl -s 'http://HOST:9200/_cat/shards?format=json' > shards.json
     curl -s 'http://HOST:9200/_cat/nodeattrs?format=json' > attributes.json
-    curl -s 'http://HOST:9200/_cat/nodes?format=json' > nodes.json
+    curl -s 'http://HOST:9200/_cat/nodes?format=json&full_id=true&h=id,ip,name,node.role,master,cluster_manager' > nodes.json
     faultline import shards.json attributes.json nodes.json -o cluster.yaml
   nodes.json adds the masters. If an attribute has another name than the level: --level az=zone_id
   The _cat/shards, _cat/nodes and _cat/nodeattrs tables also work, with any columns. Optional:

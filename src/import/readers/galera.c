@@ -149,9 +149,13 @@ static bool is_known_address(struct inventory *inv, const struct cluster_rows *c
 static void add_configured_members(const struct galera *g, size_t members)
 {
 	static const struct unknown_form only_configured = {
-		.id = "configured", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
+		.id = "configured",
+		.interpretation = INTERPRET_STATE,
+		.starts_down = true,
+		.message = "",
 		.text = "only wsrep_cluster_address has {machines}",
-		.run = "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'",
+		.run =
+			"mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'",
 	};
 	CLEANUP(table_release) struct table hosts = {0};
 	uint32_t shard = NOTHING;
@@ -181,16 +185,24 @@ static void add_configured_members(const struct galera *g, size_t members)
 	}
 }
 
-static const struct unknown_form failed_members = {
-	.id = "failed-members", .interpretation = INTERPRET_NONE, .code = NOTE_GUESSED,
-	.text = "failed members disappear from Galera's member list, so some may be missing",
-	.run = "mariadb -e \"SHOW VARIABLES LIKE 'wsrep_cluster_address'\"",
-	.message = MSG_GALERA_MEMBERS_DISAPPEAR,
-}, no_quorum = {
-	.id = "quorum", .interpretation = INTERPRET_MORE,
-	.text = "the member that printed the status has no quorum, and knows only a part of the cluster",
-	.run = "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'",
-	.message = MSG_GALERA_NO_QUORUM,
+static const struct unknown_form
+	failed_members =
+		{
+			.id = "failed-members",
+			.interpretation = INTERPRET_NONE,
+			.code = NOTE_GUESSED,
+			.text = "failed members disappear from Galera's member list, so some may be missing",
+			.run = "mariadb -e \"SHOW VARIABLES LIKE 'wsrep_cluster_address'\"",
+			.message = MSG_GALERA_MEMBERS_DISAPPEAR,
+},
+	no_quorum = {
+		.id = "quorum",
+		.interpretation = INTERPRET_MORE,
+		.text =
+			"the member that printed the status has no quorum, and knows only a part of the cluster",
+		.run =
+			"mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'",
+		.message = MSG_GALERA_NO_QUORUM,
 };
 
 /* Evaluates the status of members, if there is any. */

@@ -5,7 +5,7 @@ not_filters: "where variable_name*|grep wsrep*|grep -i wsrep*"
 about: the members of a MariaDB, MySQL or Percona XtraDB cluster, with the arbitrator
 system: galera
 rules_out:
-  galera: mysql-group-replication mysql-semisync primary-standby master-slave
+  galera: mysql-group-replication mysql-semisync primary-standby
 states: "SHOW STATUS LIKE 'wsrep%'"
 up: synced|donor|joiner|joined|primary|open
 down: destroyed|error
@@ -57,7 +57,7 @@ verifies:
   idle: desynced, not in the primary component, or forming a new one
   misses: a network partition that began in the last 5 s (evs.suspect_timeout)
 how: |
-  mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members' > members.txt
+  mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members' > members.txt
   mariadb -e "SHOW STATUS LIKE 'wsrep%'" > status.txt
   mariadb -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'" > address.txt
   faultline import members.txt status.txt address.txt -o cluster.yaml

@@ -1056,8 +1056,12 @@ static bool is_whole_topic_line(struct slice line)
 static bool check_topics_complete(const struct topics *t)
 {
 	static const struct unknown_form filtered = {
-		"partitions", INTERPRET_MORE, "{file} has only some partitions", .run = DESCRIBE_COMMAND,
+		"partitions",
+		INTERPRET_MORE,
+		"{file} has only some partitions",
+		.run = DESCRIBE_COMMAND,
 		.message = MSG_KAFKA_FILTERED_PARTITIONS,
+		.lacks_only_rows = true,
 	};
 	bool complete = true;
 

@@ -185,7 +185,8 @@ static bool is_blocked(struct slice status)
 	return slice_is_any(status, "NO_QUORUM|OFFLINE|ERROR|FENCED_WRITES");
 }
 
-static void read_shell_cluster(struct reader *r, struct slice name, enum shell_part part)
+/* Returns its shard. */
+static uint32_t read_shell_cluster(struct reader *r, struct slice name, enum shell_part part)
 {
 	struct jr *j = r->json;
 	struct shell_cluster cluster = {r, inv_single_shard(r, name, j->token), .part = part};
@@ -196,6 +197,20 @@ static void read_shell_cluster(struct reader *r, struct slice name, enum shell_p
 	jr_read(j, &cluster, {"topology", .call = read_shell_topology}, {"status", .text = &status});
 	if (part == PART_GROUP && is_blocked(status))
 		inv_mark_unavailable(r, cluster.shard, MAJORITY);
+	return cluster.shard;
+}
+
+/* Reads an InnoDB Cluster, which may be part of a ClusterSet. Its object begins at `status`. */
+static void read_innodb_cluster(struct reader *r, const char *status)
+{
+	const struct slice role = json_text_at(r, status, "clusterRole");
+	const uint32_t shard = read_shell_cluster(r, json_text_at(r, status, "clusterName"),
+	                                          PART_GROUP);
+
+	if (!slice_is(role, "REPLICA"))
+		return;
+	inv_mark_standby_cluster(r, r->inv->shards.at[shard].service);
+	count_note(r, role, NOTE_GUESSED, MSG_MYSQL_REPLICA_CLUSTER);
 }
 
 /* ---- a ClusterSet ---- */
@@ -251,7 +266,7 @@ static void read_shell_status(struct reader *r)
 	const char *begin = j->token.at;
 	for (unsigned in = jr_enter(j, JR_OBJECT); jr_more(j, in);) {
 		if (jr_key_is(j, "defaultReplicaSet"))
-			read_shell_cluster(r, json_text_at(r, begin, "clusterName"), PART_GROUP);
+			read_innodb_cluster(r, begin);
 		else if (jr_key_is(j, "replicaSet"))
 			read_shell_cluster(r, json_text_at(r, j->token.at, "name"), PART_REPLICA_SET);
 		else if (jr_key_is(j, "clusters"))

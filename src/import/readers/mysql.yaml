@@ -8,7 +8,7 @@ states: SELECT * FROM performance_schema.replication_group_members
 replica_set: mysql-async
 pattern: primary-standby
 rules_out:
-  mysql-group-replication: mysql-semisync primary-standby master-slave galera
+  mysql-group-replication: mysql-semisync primary-standby galera
   mysql-async: mysql-group-replication galera
 up: online|recovering
 down: offline|error|unreachable|(missing)|connecting|inconsistent|invalidated
@@ -66,9 +66,10 @@ how: |
   faultline import members.txt -o cluster.yaml
 
   Members that the group expelled are not in this table. MySQL Shell includes them:
-    mysqlsh --uri USER@HOST -e 'print(dba.getCluster().status())' > status.json
+    mysqlsh --js --uri USER@HOST -e 'print(dba.getCluster().status())' > status.json
 
   A ClusterSet becomes one service, with its replica clusters as standbys:
-    mysqlsh --uri USER@HOST -e 'print(dba.getClusterSet().status({extended: 1}))' > set.json
+    mysqlsh --js --uri USER@HOST -e 'print(dba.getClusterSet().status({extended: 1}))' > set.json
+  A replica cluster's own status() becomes a service that accepts no writes, and has to keep its reads.
 
   Not imported: members that were expelled, except in MySQL Shell's output, and the quorum inside a replica cluster.

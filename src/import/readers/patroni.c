@@ -263,6 +263,8 @@ static void describe_cluster(struct patroni_list *list, const struct patroni_mem
 
 	s->system = kind_text(r, has.quorum ? "quorum" : has.named ? "in_step" : "system");
 	s->single = !m->group.len;
+	if (has_role(m, "standby leader"))
+		inv_mark_standby_cluster(r, service);
 	if (list->paused)
 		inv_set_parameter(r, service, "pause", slice_of("true"));
 }

@@ -9,8 +9,8 @@ quorum: postgres-patroni-quorum
 two_sites: patroni-standby-cluster
 rules_out:
   postgres-patroni: postgres-patroni-sync postgres-patroni-strict postgres-patroni-quorum postgres-sync
-  postgres-patroni-sync: postgres-patroni primary-standby master-slave
-  postgres-patroni-quorum: postgres-patroni primary-standby master-slave
+  postgres-patroni-sync: postgres-patroni primary-standby
+  postgres-patroni-quorum: postgres-patroni primary-standby
 service: postgres
 stores:
   etcd: read-only

@@ -9,7 +9,7 @@ asked: "yes"
 synchronous: postgres-sync
 rules_out:
   postgres-streaming: postgres-sync postgres-patroni-sync postgres-patroni-strict postgres-patroni-quorum
-  postgres-sync: primary-standby master-slave postgres-patroni
+  postgres-sync: primary-standby postgres-patroni
 service: postgres
 machine: server
 drops: "yes"

@@ -415,8 +415,12 @@ static void read_queue_tables(struct reader *r)
 static void read_queue_json(struct reader *r)
 {
 	static const struct unknown_form pages = {
-		"pages", INTERPRET_MORE, "{file} is one page of the queues", .run = QUEUES_COMMAND,
+		"pages",
+		INTERPRET_MORE,
+		"{file} is one page of the queues",
+		.run = QUEUES_COMMAND,
 		.message = MSG_RABBITMQ_ONE_PAGE,
+		.lacks_only_rows = true,
 	};
 	struct list_page page = {.rows = read_queues(r, (struct slice){0})};
 	uint64_t number = 1, count = 1;

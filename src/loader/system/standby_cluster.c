@@ -1,14 +1,50 @@
 /*
- * standby_cluster - reports a Patroni standby cluster that is written as a service of its own
+ * standby_cluster - a cluster that only follows another one, written as a service of its own
  *
- * If the file also has the cluster that it follows, every result about the two would be wrong, so
- * that is an error. Otherwise, the setting is a doubt like any other.
+ * It accepts no writes, and only has to keep its reads. If Patroni's setting names a cluster that
+ * is in the file, too, no result would count on a promotion, so that is an error.
  */
 #include <string.h>
 
 #include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/names.h"
+
+/* ---- a service without writes ---- */
+
+void drop_writes_of_standby_cluster(struct semantics *sem)
+{
+	if (!sem->is_standby_cluster)
+		return;
+	sem->data_in = DATA_IN_NONE;
+	sem->detect = sem->detect_member = sem->detect_slow = sem->elect = sem->elect_after_cut = 0;
+	sem->promote = sem->switchover = sem->resume = sem->cold_start = sem->reroute = 0;
+}
+
+static void report_required_writes(struct loader *l, struct src_pos pos)
+{
+	add_hint(l, error_at(l, CLASHING_KEYS, pos, MSG_STANDBY_CLUSTER_WRITES),
+	         "require only 'reads' of it, or list it with its primary cluster in one service");
+}
+
+void require_only_reads_of_standby_cluster(struct loader *l, struct service *s)
+{
+	if (!s->sem.is_standby_cluster)
+		return;
+	if (s->rto.set)
+		report_required_writes(l, s->rto.pos);
+	ARRAY_EACH(requirement, s->survive, s->nsurvive) {
+		bool *targets = requirement->targets;
+
+		/* only a plain list of failures is about writes and data at once */
+		if (targets[TARGET_WRITES] && targets[TARGET_DATA])
+			targets[TARGET_WRITES] = targets[TARGET_DATA] = false;
+		else if (targets[TARGET_WRITES])
+			report_required_writes(l, requirement->pos);
+	}
+}
+
+/* ---- Patroni's setting ---- */
 
 static const char standby_key[] = "standby_cluster";
 
@@ -85,7 +121,7 @@ void report_standby_clusters(struct loader *l)
 		struct diag *d = names_service_or_member(l, followed->text) ?
 		                     error_at(l, CLASHING_KEYS, followed->pos, MSG_STANDBY_CLUSTER) :
 		                     diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, followed->pos,
-		                              MSG_STANDBY_CLUSTER);
+		                              MSG_STANDBY_CLUSTER_ALONE);
 
 		add_hint(l, d,
 		         "list the members of both clusters in one service, the primary first, with "

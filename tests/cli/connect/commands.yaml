@@ -98,7 +98,7 @@
     - run: connect galera --dry-run
       exit: 0
       stdout: |
-        mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         mariadb -e "SHOW STATUS LIKE 'wsrep%'"
         mariadb -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: connect rabbitmq USER=guest PASSWORD=sesame --dry-run
@@ -213,7 +213,7 @@
     - run: connect galera n1:3307 --dry-run
       exit: 0
       stdout: |
-        mariadb -h n1 -P 3307 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        mariadb -h n1 -P 3307 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         mariadb -h n1 -P 3307 -e "SHOW STATUS LIKE 'wsrep%'"
         mariadb -h n1 -P 3307 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: connect mysql n1:3307 --dry-run
@@ -235,13 +235,13 @@
     - run: connect galera --via 'ssh db1' --dry-run
       exit: 0
       stdout: |
-        ssh db1 "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
+        ssh db1 "mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
         ssh db1 'mariadb -e "SHOW STATUS LIKE '\''wsrep%'\''"'
         ssh db1 'mariadb -e "SHOW VARIABLES LIKE '\''wsrep_cluster_address'\''"'
     - run: connect galera --via 'su - mysql -c' --dry-run
       exit: 0
       stdout: |
-        su - mysql -c "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
+        su - mysql -c "mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
         su - mysql -c 'mariadb -e "SHOW STATUS LIKE '\''wsrep%'\''"'
         su - mysql -c 'mariadb -e "SHOW VARIABLES LIKE '\''wsrep_cluster_address'\''"'
     # options for the tool, without secrets on the screen
@@ -264,7 +264,7 @@
     - run: connect galera --dry-run -- --defaults-extra-file=my.cnf --password=sesame -psesame
       exit: 0
       stdout: |
-        mariadb --defaults-extra-file=my.cnf --password=PASSWORD -pPASSWORD -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        mariadb --defaults-extra-file=my.cnf --password=PASSWORD -pPASSWORD -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         mariadb --defaults-extra-file=my.cnf --password=PASSWORD -pPASSWORD -e "SHOW STATUS LIKE 'wsrep%'"
         mariadb --defaults-extra-file=my.cnf --password=PASSWORD -pPASSWORD -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: connect elasticsearch --dry-run -- -k -u elastic:sesame
@@ -336,13 +336,13 @@
     - run: connect galera --via 'sshpass -p sesame ssh -p 2222 db1 MYSQL_PWD=sesame' --dry-run
       exit: 0
       stdout: |
-        sshpass -p PASSWORD ssh -p 2222 db1 MYSQL_PWD=PASSWORD "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
+        sshpass -p PASSWORD ssh -p 2222 db1 MYSQL_PWD=PASSWORD "mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
         sshpass -p PASSWORD ssh -p 2222 db1 MYSQL_PWD=PASSWORD 'mariadb -e "SHOW STATUS LIKE '\''wsrep%'\''"'
         sshpass -p PASSWORD ssh -p 2222 db1 MYSQL_PWD=PASSWORD 'mariadb -e "SHOW VARIABLES LIKE '\''wsrep_cluster_address'\''"'
     - run: connect galera --via 'sshpass -psecret ssh db1' --dry-run
       exit: 0
       stdout: |
-        sshpass -pPASSWORD ssh db1 "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
+        sshpass -pPASSWORD ssh db1 "mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'"
         sshpass -pPASSWORD ssh db1 'mariadb -e "SHOW STATUS LIKE '\''wsrep%'\''"'
         sshpass -pPASSWORD ssh db1 'mariadb -e "SHOW VARIABLES LIKE '\''wsrep_cluster_address'\''"'
     - run: connect redis --via 'docker exec -u 1000:1000 -e REDISCLI_AUTH=sesame r1' --dry-run
@@ -564,12 +564,12 @@
 
         passed: 2 of 2 requirements are met (1 note)
       stderr: |
-        running: mariadb -h n1 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h n1 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h n1 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h n1 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     # n3 is missing, and only its address is configured
     - run: connect galera n2 --once
-      exit: 0
+      exit: 1
       stdout: |
         already down: n3
         now: all shards accept writes and reads
@@ -590,9 +590,9 @@
 
           more:  faultline explain FL093
 
-        passed anyway: 1 of 2 requirements is missed (galera); 1 warning, 1 note
+        failed: 1 of 2 requirements is missed (galera); 1 warning, 1 note
       stderr: |
-        running: mariadb -h n2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h n2 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h n2 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h n2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
 
@@ -716,7 +716,7 @@
 
         passed: no requirements are set
       stderr: |
-        running: mariadb -h a1 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h a1 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h a1 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h a1 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: can drain a1 --connect 'galera a2'
@@ -774,7 +774,7 @@
 
         passed: no requirements are set (1 note)
       stderr: |
-        running: mariadb -h a2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h a2 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h a2 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h a2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     # and it forgets them with connect
@@ -797,7 +797,7 @@
 
         passed: no requirements are set (1 note)
       stderr: |
-        running: mariadb -h a2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h a2 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h a2 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h a2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: can drain a1 --connect 'galera a2'
@@ -806,7 +806,7 @@
       mentions: |
         a2 | a2 | a2 wsrep_cluster_address | a2 wsrep_node_name | 1 1 | a2 | a2 | a1 a2
       says: |
-        yes: a1 can be drained. galera keeps running.
+        yes: a1 can be drained. galera would have no spare.
     # connect knows the members that it saw without these options, and `can` forgets them, too
     - run: connect galera c1 --once --survive none
       exit: 0
@@ -822,7 +822,7 @@
 
         passed: no requirements are set (1 note)
       stderr: |
-        running: mariadb -h c1 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h c1 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h c1 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h c1 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: connect galera c2 --once --survive none --except 'x*'
@@ -847,7 +847,7 @@
 
         passed: no requirements are set (2 notes)
       stderr: |
-        running: mariadb -h c2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h c2 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h c2 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h c2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: connect galera c2 --once --survive none --level rack=rack --topology racks-c.csv
@@ -870,7 +870,7 @@
 
         passed: no requirements are set (1 note)
       stderr: |
-        running: mariadb -h c2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h c2 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h c2 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h c2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: can drain c1 --connect 'galera c2'
@@ -898,7 +898,7 @@
 
         passed: no requirements are set (1 note)
       stderr: |
-        running: mariadb -h d1 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h d1 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h d1 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h d1 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: connect galera d2 --once --survive none --keep kept
@@ -923,7 +923,7 @@
 
         passed: no requirements are set (2 notes)
       stderr: |
-        running: mariadb -h d2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -h d2 -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -h d2 -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -h d2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
         faultline: the outputs in 'kept' lack the members that only earlier outputs had; to keep them, write a placement with -o
@@ -964,15 +964,15 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        can't tell: the input doesn't show everything (2 of 2 requirements are met, 3 warnings, 2 notes)
+        failed: the input doesn't show everything (3 warnings, 2 notes, 2 of 2 requirements are met)
       stderr: |
-        running: mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+        running: mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
         running: mariadb -e "SHOW STATUS LIKE 'wsrep%'"
         running: mariadb -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
         faultline: 'mariadb' failed, with status 1: ERROR 1045 (28000): Access denied for user 'ana'@'localhost'
     # text before the output, a failure after it, a server that doesn't answer, and another one that does
     - run: connect etcd --once
-      exit: 0
+      exit: 1
       stdout: |
         already down: e3
         now: all shards accept writes and reads
@@ -993,7 +993,7 @@
 
           more:  faultline explain FL093
 
-        passed anyway: 1 of 2 requirements is missed (etcd); 1 warning, 1 note
+        failed: 1 of 2 requirements is missed (etcd); 1 warning, 1 note
       stderr: |
         running: etcdctl member list -w json
         running: etcdctl endpoint status --cluster -w json 2>&1
@@ -1050,7 +1050,7 @@
 
           more:  faultline explain FL093 FL099
 
-        can't tell: 1 of 2 requirements is missed (etcd); 2 warnings, 1 note
+        failed: 1 of 2 requirements is missed (etcd); 2 warnings, 1 note
       stderr: |
         running: curl -sS http://localhost:8008/cluster
         running: patronictl list -f json
@@ -1109,7 +1109,7 @@
         running: redis-cli -h 10.0.0.1 -p 7002 CLUSTER NODES
     # the first server is down, and its messages are no answer
     - run: connect etcd e3 e1 --once
-      exit: 0
+      exit: 1
       stdout: |
         already down: e3
         now: all shards accept writes and reads
@@ -1129,14 +1129,14 @@
 
           more:  faultline explain FL093 FL098
 
-        passed anyway: 1 of 2 requirements is missed (etcd); 1 warning, 2 notes
+        failed: 1 of 2 requirements is missed (etcd); 1 warning, 2 notes
       stderr: |
         running: etcdctl --endpoints=e3:2379 member list -w json
         running: etcdctl --endpoints=e1:2379 member list -w json
         running: etcdctl --endpoints=e1:2379 endpoint status --cluster -w json 2>&1
     # all servers are asked whether they are up
     - run: connect zookeeper z1 z2 z3 --once
-      exit: 0
+      exit: 1
       stdout: |
         already down: z3
         now: all shards accept writes and reads
@@ -1156,7 +1156,7 @@
 
           more:  faultline explain FL093 FL098
 
-        passed anyway: 1 of 2 requirements is missed (zookeeper); 1 warning, 2 notes
+        failed: 1 of 2 requirements is missed (zookeeper); 1 warning, 2 notes
       stderr: |
         running: curl -sS gopher://z1:2181/_srvr
         running: curl -sS gopher://z2:2181/_srvr
@@ -1165,7 +1165,7 @@
         faultline: 'curl' failed, with status 7: curl: (7) Failed to connect to localhost port 8008: Connection refused
     # no message and no file name has the password of an address
     - run: connect zookeeper z1 ana:sesame@z3 --once
-      exit: 0
+      exit: 1
       stdout: |
         already down: z3
         now: all shards accept writes and reads
@@ -1196,7 +1196,7 @@
 
           more:  faultline explain FL093 FL098 FL099
 
-        passed anyway: 1 of 2 requirements is missed (zookeeper); 3 warnings, 2 notes
+        failed: 1 of 2 requirements is missed (zookeeper); 3 warnings, 2 notes
       stderr: |
         running: curl -sS gopher://z1:2181/_srvr
         running: curl -sS gopher://ana:PASSWORD@z3:2181/_srvr
@@ -1235,7 +1235,7 @@
         fix: check whether it runs, and can be reached
     # an address with a scheme, and one that is named twice
     - run: connect zookeeper gopher://z1:2181 z2 z3 z3 --once
-      exit: 0
+      exit: 1
       stdout: |
         already down: z3
         now: all shards accept writes and reads
@@ -1255,7 +1255,7 @@
 
           more:  faultline explain FL093 FL098
 
-        passed anyway: 1 of 2 requirements is missed (zookeeper); 1 warning, 2 notes
+        failed: 1 of 2 requirements is missed (zookeeper); 1 warning, 2 notes
       stderr: |
         running: curl -sS gopher://z1:2181/_srvr
         running: curl -sS gopher://z2:2181/_srvr

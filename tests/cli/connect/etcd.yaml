@@ -101,7 +101,7 @@
   why: watch takes them in the same way
   tools: [*prod-2379-endpoint-status, *endpoint-status, *member-list]
   run: watch --once --connect etcd -- --endpoints=prod:2379
-  exit: 0
+  exit: 1
   text: [n3]
 
 - name: gate-other-options

@@ -296,7 +296,7 @@
   tools: [{tool: curl, err: "curl: (7) refused\n", status: 7}, *config]
   run: connect zookeeper z1 z2 z3 --once --survive none
   exit: 3
-  text: ['(?m)^passed:']
+  text: ['(?m)^failed: 4 warnings']
 
 - name: failing-first-server
   why: the second server prints all
@@ -369,7 +369,7 @@
         SQLSTATE: 42501
       status: 1
   run: connect cockroachdb c1 DB=shop --once --survive none
-  exit: 0
+  exit: 1
   text: ['--host=c1.*allow_unsafe_internals']
 
 - name: failing-no-page

@@ -109,7 +109,7 @@
   tools: [*kafka-topics-of-kafka-stops-midway, *kafka-broker-api-versions]
   run: connect kafka b1 --once
   exit: [1, 3]
-  text: ['(?m)^can''t tell:']
+  text: ['(?m)^failed:']
 
 - name: kafka-stops-midway-written
   why: a file with a part of the topics is no success

@@ -778,11 +778,11 @@
   text: [can't tell]
 
 - name: shards-with-budget
-  why: one pod at a time
+  why: a budget counts pods, and can't see a range whose other copies are missing
   tools: [*get-nodes, *get-pods-of-shards-with-budget, *get-poddisruptionbudgets-of-unknown-with-large-budget]
   run: can drain w1 --pause 1m --connect kubernetes
-  exit: 0
-  text: ['(?m)^yes:']
+  exit: [1, 3]
+  text: ["(?m)^no: can't tell", "budget can't see shards", import --how cockroachdb]
 
 - name: shards-with-large-budget
   why: two pods can have most copies of a range
@@ -1149,8 +1149,8 @@
         metadata: {resourceVersion: ''}
     - *get-poddisruptionbudgets
   run: connect kubernetes --once
-  exit: 0
-  text: ['(?m)^can''t tell:']
+  exit: 1
+  text: ['(?m)^failed:']
   not_text: [FL421]
 
 - name: kubernetes-set-is-complete

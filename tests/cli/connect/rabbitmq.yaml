@@ -177,6 +177,6 @@
         jobs	quorum	rabbit@mq1	[rabbit@mq1, rabbit@mq2, rabbit@mq3]	[rabbit@mq1, rabbit@mq2, rabbit@mq3]	<rabbit@mq1.1770000000.900.0>
     - *cluster-status
   run: connect rabbitmq --once -- -p shop
-  exit: 0
-  text: ['(?m)^can''t tell:']
+  exit: 1
+  text: ['(?m)^failed:']
   not_text: ['running: rabbitmqctl list_vhosts']

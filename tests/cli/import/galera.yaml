@@ -140,7 +140,7 @@
     - run: import --how galera
       exit: 0
       stdout: |
-        mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members' > members.txt
+        mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members' > members.txt
         mariadb -e "SHOW STATUS LIKE 'wsrep%'" > status.txt
         mariadb -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'" > address.txt
         faultline import members.txt status.txt address.txt -o cluster.yaml
@@ -409,7 +409,7 @@
             run: mariadb -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
           galera-quorum:
             reading: more
-            run: mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
+            run: mariadb -e 'SELECT node_uuid, node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
       mentions: |
         1 2 | galera as-found 2 | 2 | 6
       says: |

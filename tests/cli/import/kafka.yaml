@@ -385,7 +385,7 @@
       mentions: |
         1 3 | 6 1 | kafka-broker-api-versions.sh | broker-1 as-found 2 | 1 kafka-broker-api-versions.sh 2 | 1 | 2 | broker-1
     - run: check one-down.txt one-down-brokers.txt quorum.txt --quiet
-      exit: 0
+      exit: 1
       facts: |
         printed: note[FL098] warning[FL201]*3
         files: file="one-down.txt one-down-brokers.txt quorum.txt"
