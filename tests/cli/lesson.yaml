@@ -185,11 +185,11 @@
     - run: lesson
       exit: 0
       stdout: |
-        Start here   0  quorum           Why more than half?
-                     1  one-rack         One rack
+        Start here   0  quorum           Why more than half?    (faultline lesson 0)
+                     1  one-rack         One rack               (q twice quits)
                     13  how-far-apart    Rack, datacenter, zone, region
                      7  backup           How much, and how long
-                    e1  three-replicas   Place three replicas
+                    e1  three-replicas   Place three replicas   (lesson e1 --start)
         Partitions   6  split-brain      Split brain
                      8  cap              CAP: consistent or available?
                     11  fencing          Fencing, and life without it
@@ -202,12 +202,12 @@
                     12  dns-failover     DNS failover: why users wait
                     14  distant-users    How long a distant user waits
                     15  cost-of-rpo      What a lower RPO costs
+                    16  in-sync          In-sync replicas
         Exercises   e2  power-feeds      Avoid shared power feeds
                     e3  two-failures     Survive a zone, or any two machines
                     e4  one-writer       Fail over without a split brain
                     e5  whole-stack      Bring a website back within a minute
                     e6  rpo-and-rto      Meet an RPO and an RTO with seven machines
-        Run: faultline lesson 0 (q twice quits). Solve: faultline lesson e1 --start
     - run: lesson 0 --notes
       exit: 0
       stdout: |
@@ -829,7 +829,7 @@
                   Service  Quorum                Now          Data
                   cart     sides 1 and 2         SPLIT BRAIN  conflicts
                   bank     2 on side 1, needs 2  no spare     safe
-                  catalog  side 1: primary + 1   degraded     safe
+                  catalog  side 1: primary + 1   no spare     safe
               The bank refuses the west: it chose C. The cart serves everybody: it chose
               A. The catalog is neither: in the west, reads may be stale and writes
               fail. CAP says that you can't have both, not that you get one.
@@ -1179,7 +1179,7 @@
     - run: lesson 16
       exit: 2
       stderr: |
-        faultline lesson: unknown lesson '16'; run 'faultline lesson' to list them
+        faultline lesson: the explorer needs a terminal; without one, use: faultline lesson --notes 16
     - run: lesson none.yaml
       exit: 3
       stderr: |

@@ -178,21 +178,5 @@ class Figures:
                 raise Miss(f"the notes of {lesson} lack '{answers}'")
 
 
-class FormerNames:
-    name = "slides-former-names"
-    why = "Commands in old handouts still work."
-
-    def check(self, program):
-        for lesson, old, new in (("0-quorum", "add most s4", "add quorum-shop s4"),
-                                 ("1-one-rack", "kill one /rack-2/four and stop together/together",
-                                  "kill m1 m4 and stop packed-db/packed-db"),
-                                 ("7-backup", "replace main then restore nightly",
-                                  "replace main then restore backup-db")):
-            path = os.path.join(LESSONS, lesson + ".yaml")
-            result = program.run("whatif", path, *old.split())
-            if result.status or not result.out or result != program.run("whatif", path, *new.split()):
-                raise Miss(f"'{old}' isn't the same as '{new}'")
-
-
 CASES = [Lesson(path) for path in sorted(glob.glob(os.path.join(glob.escape(LESSONS), "*.yaml")))]
-CASES += [Sides(), Claims(), Figures(), FormerNames()]
+CASES += [Sides(), Claims(), Figures()]

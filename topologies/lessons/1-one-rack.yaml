@@ -13,7 +13,6 @@ topology:
 services:
   packed-db: {system: raft, replicas: [m1, m2, m3]}
   spread-db: {system: raft, replicas: [m1, m4, m5]}
-former_names: {together: packed-db, apart: spread-db, one: m1, two: m2, three: m3, four: m4, five: m5}
 
 lesson:
   - say: >-

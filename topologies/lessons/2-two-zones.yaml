@@ -15,7 +15,6 @@ services:
   large-db: {system: raft, replicas: [a1, a2, a3, b1, b2]}
   even-db: {system: raft, replicas: [a1, a2, a3, b1, b2, b3]}
   witness-db: {system: raft, replicas: [a1, a2, b1, b2, {at: c1, role: witness}]}
-former_names: {three: small-db, five: large-db, third: witness-db}
 
 lesson:
   - say: >-

@@ -15,7 +15,6 @@ services:
   small-db: {system: raft, replicas: [e1, w1, n1]}
   balanced-db: {system: raft, replicas: [e1, e2, w1, w2, n1]}
   east-heavy-db: {system: raft, replicas: [e1, e2, e3, w1, n1]}
-former_names: {three: small-db, five: balanced-db, leaning: east-heavy-db}
 
 lesson:
   - say: >-

@@ -11,7 +11,6 @@ topology: {r1: {}, r2: {}, r3: {}, r4: {}, r5: {}}
 services:
   small-db: {system: raft, replicas: [r1, r2, r3]}
   large-db: {system: raft, replicas: [r1, r2, r3, r4, r5]}
-former_names: {three: small-db, five: large-db}
 
 lesson:
   - say: >-

@@ -17,7 +17,6 @@ services:
     replicas: [e1, {at: w1, role: standby}]
   mirror-db: {system: raft, write: all, read: all, replicas: [e2, w2]}
   quorum-db: {system: raft, replicas: [e3, w3, c1]}
-former_names: {hasty: standby-db, careful: mirror-db, voting: quorum-db}
 
 lesson:
   - say: >-

@@ -25,7 +25,6 @@ services:
     rto: 1m
     replicas: [m2, {at: s2, role: standby}]
   quorum-db: {system: raft, detect: 9s, elect: 1s, rpo: 1m, rto: 1m, replicas: [m3, s3, t1]}
-former_names: {nightly: backup-db, follower: standby-db, majority: quorum-db}
 
 lesson:
   - say: >-
@@ -59,3 +58,4 @@ lesson:
       We follow the plan. backup-db runs again, from #11: a day of writes is gone. Keep backups anyway,
       because when somebody deletes the wrong table, every replica deletes it, too.
     do: restore backup-db on s2
+# faultline:ignore-file FL410 -- the lesson asks which of the targets are met

@@ -8,6 +8,7 @@
 #ifndef ANALYSIS_LESSON_EXPECT_H
 #define ANALYSIS_LESSON_EXPECT_H
 
+#include "analysis/lesson/ledger.h"
 #include "engine/state.h"
 #include "model/lesson.h"
 
@@ -36,6 +37,13 @@ struct expected_answer {
 /* Returns the right answer after the state's last step. Visits each shard of the service. */
 struct expected_answer expect_answer(const struct state *s, uint32_t service,
                                      struct slide_question question);
+
+/*
+ * As expect_answer(), for a lesson that shows its writes. A loss that the verdict has at worst,
+ * and that none of these writes is in, is possible but not certain.
+ */
+struct expected_answer expect_answer_in_run(const struct ledger *l, uint32_t service,
+                                            struct slide_question question);
 
 enum judgment {
 	GUESS_NONE, GUESS_RIGHT, GUESS_WRONG,

@@ -57,6 +57,7 @@ struct shard_ledger {
 	struct ledger_side sides[LEDGER_REPLICAS]; /* the reported one is first */
 	replica_set loggers, backups; /* those that store each write, and those that never do */
 	replica_set empty, failed, stopped;
+	replica_set unnoticed; /* those that left while no coordinator could take them out of sync */
 	replica_set refilling; /* empty ones that get the data before the next step */
 	replica_set caught_up; /* those that copied what they lacked just before the step */
 	replica_set outvoted;  /* voters in the step's election that lacked a write of the winner */

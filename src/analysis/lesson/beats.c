@@ -36,13 +36,27 @@ static void add_committed_write(struct write_beats *b, const struct state *s,
 	b->ncommits = sl->nsides;
 }
 
+/* Returns whether enough replicas count as in sync, because nobody can remove the failed ones. */
+static bool overrates_in_sync(const struct shard_ledger *sl, const struct shard_why *why)
+{
+	uint32_t in_sync = 0;
+
+	for (uint32_t i = 0; i < why->nreplicas; i++)
+		in_sync += why->replicas[i].in_write_set &&
+		           ((sl->sides->members | sl->unnoticed) & only_replica(i));
+	return sl->unnoticed && why->write.ntallies && in_sync >= why->write.tallies[0].need;
+}
+
 /* Returns whether a refused write is sent out at all, and then fails for lack of answers. */
-static bool is_sent_in_vain(const struct state *s, const struct shard_why *why)
+static bool is_sent_in_vain(const struct state *s, const struct shard_ledger *sl,
+                            const struct shard_why *why)
 {
 	const struct semantics *sem = shard_semantics(why->model, why->shard);
 	const struct shard_snapshot now = snapshot_of(s, why);
 	const uint16_t leader = why->outcome.leader;
 
+	if (sem->refuses_unconfirmable && sem->quorums.ack_rule == ACK_INSYNC)
+		return leader != NO_PEER && why->replicas[leader].live && overrates_in_sync(sl, why);
 	if (now.waits_for != NO_SERVICE || sem->quorums.ack_rule == ACK_LEADER)
 		return false;
 	return !sem->has_leader || (leader != NO_PEER && why->replicas[leader].live);
@@ -57,7 +71,7 @@ struct write_beats write_beats_find(const struct ledger *l, const struct shard_l
 
 	if (sl->accepts_writes) {
 		add_committed_write(&b, l->state, sl, voters);
-	} else if (is_sent_in_vain(l->state, &why)) {
+	} else if (is_sent_in_vain(l->state, sl, &why)) {
 		b.proposed = b.acknowledged = voters & sl->sides->members;
 		b.silent = voters & ~b.proposed;
 	}

@@ -232,6 +232,18 @@ struct expected_answer expect_answer(const struct state *s, uint32_t service,
 	}
 }
 
+struct expected_answer expect_answer_in_run(const struct ledger *l, uint32_t service,
+                                            struct slide_question question)
+{
+	const struct expected_answer is = expect_answer(l->state, service, question);
+	const struct shard_ledger *sl = ledger_of_shard(l, service_of(l->state, service)->first_shard);
+
+	if (question.topic == TOPIC_DATA && is.choice == LOSS_CERTAIN && l->has_numbers && sl &&
+	    sl->has_unseen_loss)
+		return expect_choice(LOSS_POSSIBLE);
+	return is;
+}
+
 enum judgment expect_judge_guess(enum question_topic topic, struct expected_answer is,
                                  unsigned guess)
 {

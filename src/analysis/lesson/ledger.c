@@ -308,6 +308,8 @@ static void follow_step(struct shard_ledger *sl, const struct ledger *l)
 	sl->caught_up = carry_over(was.caught_up, &was, sl) & ~sl->empty;
 	const replica_set old_side = carry_over(was.sides->members, &was, sl);
 
+	if (why.need_freezes)
+		sl->unnoticed = (old_side | carry_over(was.unnoticed, &was, sl)) & ~side->members;
 	if (why.outcome.restored || why.outcome.overwritten)
 		lose_all_but(sl, sl->backups);
 	if (why.outcome.restored)

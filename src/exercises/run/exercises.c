@@ -198,6 +198,16 @@ int exercises_run(const struct input_request *in, const struct exercise_options 
 /* ---- the list of lessons and exercises ---- */
 
 /* The heading is printed once, and is "" afterward. */
+/* The list fills a screen of 24 rows, so these hints have no line of their own. */
+static const char *how_to_start(const struct embedded *e)
+{
+	if (e == lessons_find("0"))
+		return "    (faultline lesson 0)";
+	if (e == lessons_find("1"))
+		return "               (q twice quits)";
+	return e == lessons_find_exercise("e1") ? "   (lesson e1 --start)" : "";
+}
+
 static int list_entry(const struct input_request *in, const struct embedded *e,
                       const char **heading)
 {
@@ -207,8 +217,8 @@ static int list_entry(const struct input_request *in, const struct embedded *e,
 
 	if (status != EXIT_OK)
 		return status;
-	printf("%-10s  %2.*s  %-16s %s\n", *heading, number, e->name, e->name + number + 1,
-	       s.model->title);
+	printf("%-10s  %2.*s  %-16s %s%s\n", *heading, number, e->name, e->name + number + 1,
+	       s.model->title, how_to_start(e));
 	*heading = "";
 	return EXIT_OK;
 }
@@ -246,6 +256,5 @@ int exercises_list_course(const struct input_request *in)
 		status = worse_status(status, list_section(in, section));
 	status = worse_status(status, list_others(in, builtin_lessons, "More"));
 	status = worse_status(status, list_others(in, builtin_exercises, "Exercises"));
-	puts("Run: faultline lesson 0 (q twice quits). Solve: faultline lesson e1 --start");
 	return status;
 }

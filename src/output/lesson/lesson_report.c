@@ -27,8 +27,9 @@ static void print_filled(FILE *out, const char *before, const char *text)
 	fprintf(out, "%s\n", sb_text(&line));
 }
 
-static void print_answers(FILE *out, const struct state *s, struct slide_question question)
+static void print_answers(FILE *out, const struct ledger *ledger, struct slide_question question)
 {
+	const struct state *s = ledger->state;
 	const struct model *m = engine_model(state_engine(s));
 	CLEANUP(sb_release) struct strbuf text = {0};
 
@@ -39,13 +40,14 @@ static void print_answers(FILE *out, const struct state *s, struct slide_questio
 			continue;
 		sb_clear(&text);
 		sb_add_phrase(&text, m, "{service %u}: ", service);
-		sb_add_expected(&text, s, service, question.topic, expect_answer(s, service, question));
+		sb_add_expected(&text, s, service, question.topic,
+		                expect_answer_in_run(ledger, service, question));
 		print_filled(out, "          ", sb_text(&text));
 	}
 }
 
 /* Prints the times of the timeline that no question of the slide has asked for. */
-static void print_timeline(FILE *out, const struct state *s, const struct questions *asked)
+static void print_timeline(FILE *out, const struct ledger *ledger, const struct questions *asked)
 {
 	static const enum question_topic topics[] = {TOPIC_RPO, TOPIC_RTO};
 
@@ -55,7 +57,7 @@ static void print_timeline(FILE *out, const struct state *s, const struct questi
 		ARRAY_EACH(question, asked->at, asked->n)
 			is_printed |= question->topic == *topic;
 		if (!is_printed)
-			print_answers(out, s, (struct slide_question){*topic, NO_DOMAIN});
+			print_answers(out, ledger, (struct slide_question){*topic, NO_DOMAIN});
 	}
 }
 
@@ -175,9 +177,9 @@ static void print_slide(FILE *out, struct ledger *ledger, uint32_t number)
 		print_beats(out, ledger);
 	ledger_finish_slide(ledger, slide);
 	ARRAY_EACH(question, questions.at, questions.n)
-		print_answers(out, s, *question);
+		print_answers(out, ledger, *question);
 	if (slide->shows_timeline)
-		print_timeline(out, s, &questions);
+		print_timeline(out, ledger, &questions);
 	if (ledger->shards.len && ledger->last_number > FIRST_WRITE) {
 		fputs("      Last writes:\n", out);
 		VEC_EACH(sl, &ledger->shards)
