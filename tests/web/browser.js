@@ -219,11 +219,12 @@ const tests = {
 
   async 'a thumb can hit tabs and domains'(open) {
     const page = await open(KAFKA, PHONE);
-    const corners = (x, y) =>
-      [[x - 18, y - 20], [x + 18, y - 20], [x - 18, y + 20], [x + 18, y + 20]];
+    /* a tab has three rows; on a phone of this height, a domain has its own and the one above */
+    const corners = (x, y, below) =>
+      [[x - 18, y - 20], [x + 18, y - 20], [x - 18, y + below], [x + 18, y + below]];
     for (let i = 0; i < 4; i++)
       for (const name of ['us-east-1a', 'us-east-1b', 'us-east-1c', 'Replicas', 'Shards', 'Timeline', 'Map']) {
-        await page.touch(corners(...await findName(page, name))[i]);
+        await page.touch(corners(...await findName(page, name), name.startsWith('us-') ? 6 : 20)[i]);
         await expect(page, `${chosen}.split(/[ ,!>]+/).includes('${name}')`, true);
       }
   },

@@ -14,6 +14,7 @@ const OPTIONS = [
 
 const KEYS = { Enter: 13, Escape: 27, Tab: 9, Backspace: 8, ArrowUp: 38, ArrowDown: 40,
   ArrowLeft: 37, ArrowRight: 39 };
+const MODIFIERS = { Control: 2, Shift: 8 };
 
 /* Starts the browser with a new profile. Returns null if it isn't installed. */
 async function startChromium() {
@@ -103,11 +104,12 @@ async function openPage({ send, listeners }, address, { width, height, touch, da
         { name: 'prefers-contrast', value: moreContrast ? 'more' : 'no-preference' },
       ] });
     },
-    /* Presses a key: "a", "Enter", "Shift+Tab". */
+    /* Presses a key: "a", "Enter", "Shift+Tab", "Control+a". */
     async key(name) {
-      const key = name.replace('Shift+', ''), modifiers = key === name ? 0 : 8;
-      const text = key === 'Enter' ? '\r' : key.length === 1 ? key : undefined;
-      const event = { key, modifiers, windowsVirtualKeyCode: KEYS[key] };
+      const [, modifier, key] = /^(?:(Shift|Control)\+)?(.+)/.exec(name), isControl = modifier === 'Control';
+      const text = key === 'Enter' ? '\r' : key.length === 1 && !isControl ? key : undefined;
+      const event = { key, modifiers: MODIFIERS[modifier] ?? 0,
+        windowsVirtualKeyCode: isControl ? key.toUpperCase().charCodeAt(0) : KEYS[key] };
       await call('Input.dispatchKeyEvent',
         { type: text ? 'keyDown' : 'rawKeyDown', text, ...event });
       await call('Input.dispatchKeyEvent', { type: 'keyUp', ...event });

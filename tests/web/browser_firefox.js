@@ -92,7 +92,7 @@ async function startFirefox() {
   };
 }
 
-const KEYS = { Shift: '\uE008', Enter: '\uE007', Escape: '\uE00C', Tab: '\uE004',
+const KEYS = { Shift: '\uE008', Control: '\uE009', Enter: '\uE007', Escape: '\uE00C', Tab: '\uE004',
   Backspace: '\uE003', ArrowUp: '\uE013', ArrowDown: '\uE015', ArrowLeft: '\uE012',
   ArrowRight: '\uE014' };
 
@@ -133,7 +133,7 @@ async function openPage(call, address, { width, height, touch, dark, contrast })
       'ui.useAccessibilityTheme': moreContrast ? 1 : 0,
     }),
     key(name) {
-      const keys = name.length > 1 ? name.split('+').map((key) => KEYS[key]) : [name];
+      const keys = name.length > 1 ? name.split('+').map((key) => KEYS[key] ?? key) : [name];
       return act('key', [...keys.map((value) => ({ type: 'keyDown', value })),
         ...keys.map((value) => ({ type: 'keyUp', value }))]);
     },
@@ -151,6 +151,10 @@ async function openPage(call, address, { width, height, touch, dark, contrast })
       .filter((m) => m instanceof Ci.nsIScriptError && /^(file|blob):/.test(m.sourceName))
       .map((m) => m.errorMessage);`),
   };
+  /* a new tab, because each has its own storage */
+  const { handle } = await call('WebDriver:NewWindow', { type: 'tab', focus: true });
+  await call('WebDriver:CloseWindow', {});
+  await call('WebDriver:SwitchToWindow', { handle });
   await control('Services.console.reset()');
   await set({ 'ui.primaryPointerCapabilities': touch ? COARSE : FINE_AND_HOVER });
   await page.setColors(dark, contrast);

@@ -10,6 +10,8 @@
 const assert = require('assert');
 const path = require('path');
 const { runTests, expect, find, type, LAPTOP, PHONE } = require('./browser_tests.js');
+const { journeys } = require('./play_journeys.js');
+const { textOf, has, sentence, settle, tap, paste, drop } = require('./play_visitor.js');
 
 const [file, pictures] = process.argv.slice(2).map((name) => path.resolve(name));
 const SMALL_PHONE = { width: 360, height: 640, touch: true };
@@ -20,12 +22,6 @@ async function openPlay(browser, options, hash = '') {
   return page;
 }
 
-/* ---- what the page says and does ---- */
-
-const textOf = (id) => `document.getElementById("${id}").textContent`;
-const sentence = textOf('sentence');
-const tap = async (page, selector, text) => page.touch(await find(page, selector, text));
-
 /* ---- what people bring: six brokers in three racks ---- */
 
 const TOPICS = `Topic: pay\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: min.insync.replicas=2
@@ -35,24 +31,13 @@ const TOPICS = `Topic: pay\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: mi
 `;
 const BROKERS = [1, 2, 3, 4, 5, 6].map((id) =>
   `k${id}:9092 (id: ${id} rack: ${'aabbcc'[id - 1]} isFenced: false) -> (\n)\n`).join('');
-const ANSWER = 'If rack a fails, kafka-min2 stops in 1 of 3 partitions.';
+const ANSWER = "A requirement is missed: 'pay-1' stops if rack a fails.";
 
-/* Drops files onto the page. */
-const drop = (page, files) => page.evaluate(`(() => {
-  const dataTransfer = new DataTransfer();
-  for (const [name, text] of ${JSON.stringify(files)})
-    dataTransfer.items.add(new File([text], name));
-  document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-  return true;
-})()`);
-
-/* Pastes into the large field. */
-const paste = (page, text) => page.evaluate(`(() => {
-  const field = document.getElementById('output');
-  field.value = ${JSON.stringify(text)};
-  field.dispatchEvent(new Event('input', { bubbles: true }));
-  return true;
-})()`);
+/* Pastes into the large field, which a system's button opens. */
+async function pasteOutput(page, text) {
+  await tap(page, '#kinds button', 'Kafka');
+  await paste(page, '#output', text);
+}
 
 const tests = {
   async 'a zone fails, the service stops, and Fix it moves a copy'(open) {
@@ -61,8 +46,10 @@ const tests = {
     await tap(page, '#map button', 'A');
     await expect(page, sentence, 'If zone A fails, Orders stops and may lose data.');
     await tap(page, '#fix', 'Fix it');
-    await expect(page, sentence, 'Fixed. Now tap any zone.');
-    for (const zone of ['A', 'B', 'C']) {
+    await expect(page, sentence, 'If zone A fails, Orders has no spare.');
+    await expect(page, textOf('notice'),
+      "Fixed: “'Orders' stops if zone A fails”, and 1 more. A copy of Orders moved from machine-2 to machine-5.");
+    for (const zone of ['B', 'C', 'A']) {
       await tap(page, '#map button .label', zone);
       await expect(page, sentence, `If zone ${zone} fails, Orders has no spare.`);
     }
@@ -78,8 +65,8 @@ const tests = {
       return true;
     })()`);
     await tap(page, '#fix', 'Fix it');
-    await new Promise((resolve) => setTimeout(resolve, 1000)); /* nothing shows that it has ended */
-    await expect(page, sentence, 'Fixed. Now tap any zone.');
+    await settle(page);
+    await expect(page, has('notice', 'Fixed'), true);
   },
 
   async 'the first view fits a small phone'(open) {
@@ -100,11 +87,12 @@ const tests = {
     await page.key('Enter');
     await expect(page, sentence, 'If zone A fails, Orders stops and may lose data.');
     await expect(page, 'document.activeElement.getAttribute("aria-pressed")', 'true');
+    await settle(page);
     await page.evaluate('document.getElementById("fix").focus()');
     await page.key('Enter');
-    await expect(page, sentence, 'Fixed. Now click any zone.');
-    await page.key('Enter'); /* the first zone has the focus */
     await expect(page, sentence, 'If zone A fails, Orders has no spare.');
+    await page.key('Enter'); /* the first zone has the focus */
+    await expect(page, sentence, 'Any one zone can fail, and nothing stops.');
   },
 
   async 'files can be dropped, together or one after another'(open) {
@@ -139,21 +127,22 @@ topology: {A: [m1, m2], B: [m3]}
     const page = await open(PHONE);
     await tap(page, '#kinds button', 'Kafka');
     const line = await page.evaluate(`/echo '([^']*)'/.exec(${textOf('command')})[1]`);
-    await paste(page, `${TOPICS}${line}\n${BROKERS}`);
+    await paste(page, '#output', `${TOPICS}${line}\n${BROKERS}`);
     await expect(page, sentence, ANSWER);
     await expect(page, `${textOf('details')}.includes("pay-1: broker-")`, true);
     await tap(page, '#fix', 'Fix it');
-    await expect(page, `${textOf('reason')}.includes("Your system needs the moves below.")`, true);
+    await expect(page, `${textOf('notice')}.includes("Your system needs the moves below.")`, true);
     await expect(page, `${textOf('details')}.includes("kafka-reassign-partitions")`, true);
   },
 
   async 'moves that the real system needs stay until something else is opened'(open) {
     const page = await open(PHONE);
-    await paste(page, TOPICS + BROKERS);
+    await pasteOutput(page, TOPICS + BROKERS);
     await tap(page, '#fix', 'Fix it');
     for (let i = 0; i < 2; i++) /* opens and closes the text */
       await page.evaluate('document.getElementById("edit").click()');
-    await expect(page, sentence, 'After the moves below, any one rack can fail, and nothing stops.');
+    await expect(page, sentence, 'Any one rack can fail, and nothing stops.');
+    await expect(page, has('notice', 'That was only here.'), true);
     await expect(page, `${textOf('details')}.includes("Your system still needs these moves")`, true);
     await tap(page, '#map button .label', 'a');
     await expect(page, `${textOf('details')}.includes("pay-1: broker-")`, true);
@@ -161,12 +150,12 @@ topology: {A: [m1, m2], B: [m3]}
 
   async 'an output that can\'t be read is explained, and the map stays'(open) {
     const page = await open(PHONE);
-    await paste(page, 'sh: kafka-topics.sh: command not found');
+    await pasteOutput(page, 'sh: kafka-topics.sh: command not found');
     await expect(page, `${textOf('problem')}.includes("not installed")`, true);
     await expect(page, 'document.querySelectorAll("#map > button").length', 3);
   },
 
-  async 'the map follows the typed text, and keeps the last valid one'(open) {
+  async 'the map follows the typed text'(open) {
     const page = await open(LAPTOP);
     await page.click(...await find(page, '#edit', 'Edit'));
     await page.evaluate(`(() => {
@@ -178,7 +167,7 @@ topology: {A: [m1, m2], B: [m3]}
     await expect(page, 'document.querySelectorAll("#map .copy").length', 2);
     await type(page, ', x');
     await expect(page, `${textOf('findings')}.includes("'x'")`, true);
-    await expect(page, 'document.querySelectorAll("#map .copy").length', 2);
+    await expect(page, 'document.querySelectorAll("#map .copy").length', 0);
     await page.key('Backspace');
     await type(page, 'machine-6');
     await expect(page, 'document.querySelectorAll("#map .copy").length', 3);
@@ -188,8 +177,6 @@ topology: {A: [m1, m2], B: [m3]}
     const page = await open(PHONE);
     await drop(page, [['topics.txt', TOPICS], ['brokers.txt', BROKERS]]);
     await expect(page, sentence, ANSWER);
-    await tap(page, '#link', 'Copy link');
-    await expect(page, 'location.hash.endsWith("&fail=a")', true); /* the failure in the answer */
     await tap(page, '#map button .label', 'rack b');
     await expect(page, `${sentence}.startsWith("If rack b fails")`, true);
     await tap(page, '#link', '');
@@ -200,7 +187,7 @@ topology: {A: [m1, m2], B: [m3]}
 
   async 'a damaged link says so'(open) {
     const page = await open(PHONE, '#damaged');
-    await expect(page, textOf('reason'), 'The link is damaged, so this is an example.');
+    await expect(page, textOf('notice'), 'The link is damaged, so this is an example.');
     await expect(page, 'document.querySelectorAll("#map > button").length', 3);
   },
 
@@ -214,8 +201,8 @@ topology: {A: [m1, m2], B: [m3]}
       list.selectedIndex = 1;
       list.dispatchEvent(new Event('change'));
     })()`);
-    await expect(page, `${textOf('title')}`, 'An online shop');
-    await page.click(...await find(page, '#back', 'Back to your system'));
+    await expect(page, `${textOf('title')}`, 'The orders of a shop');
+    await page.click(...await find(page, '#back', 'Back to your text'));
     await expect(page, sentence, ANSWER);
   },
 
@@ -263,4 +250,4 @@ services: {'<img src=x>': {replicas: ['<script>a']}}
 };
 
 assert(file, 'usage: node tests/web/browser_play.js build/play.html [DIR]');
-runTests(tests, openPlay, pictures).then((failed) => process.exit(failed ? 1 : 0));
+runTests({ ...tests, ...journeys }, openPlay, pictures).then((failed) => process.exit(failed ? 1 : 0));

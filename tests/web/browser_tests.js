@@ -4,7 +4,8 @@
  *	runTests(tests, openPage, DIR)
  *
  * Uses Chromium and Firefox if they are installed. With the environment variable ONLY, runs the
- * tests whose names contain it. BROWSERS=Chromium uses only that browser.
+ * tests whose names contain it. BROWSERS=Chromium uses only that browser, and PATIENCE=10 waits
+ * only so many seconds for an answer.
  */
 'use strict';
 
@@ -16,7 +17,8 @@ const { startFirefox } = require('./browser_firefox.js');
 const LAPTOP = { width: 1280, height: 800, dark: true };
 const PHONE = { width: 390, height: 844, touch: true };
 
-const PATIENCE_MS = 120000; /* a busy machine may need a minute to open a page */
+/* A busy machine may need a minute to open a page. */
+const PATIENCE_MS = 1000 * Number(process.env.PATIENCE || 120);
 
 /* Repeats a question to the page until it has the expected answer. At first, it may fail. */
 async function expect(page, question, expected) {

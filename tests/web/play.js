@@ -68,9 +68,9 @@ function drop(files) {
 }
 
 /* Returns the findings about a text in the editor. */
-function checkText(bytes) {
+function checkText(name, bytes) {
   const at = putBytes(calls, bytes);
-  const loaded = readAnswer(calls.play_edit(at, bytes.length));
+  const loaded = readAnswer(calls.play_edit(putText(calls, name), at, bytes.length));
   calls.web_free(at);
   if (loaded.kind !== 'placement')
     return loaded;
@@ -108,14 +108,14 @@ function isSameFinding(got, want) {
     got.split(':')[0] === want.split(':')[0];
 }
 
-const MOST_FINDINGS = 100; /* that the page shows */
+const MOST_FINDINGS = 100; /* the page shows at least so many */
 
 const isLoadError = (finding) => /^FL0\d\d ERROR /.test(finding);
 const isUnknownWord = (finding) => /^FL0[25]0 ERROR /.test(finding);
 const needsNoSql = (finding) => !/^FL50[12] |custom rule '/.test(finding);
 
 function compareFindings(what, { findings }, wanted) {
-  /* after an unknown word, `check` judges the other services, but the page keeps its last valid text */
+  /* after an unknown word, `check` judges the other services, but the page has no answer */
   const isCompared = wanted.some(isUnknownWord) ? isLoadError : needsNoSql;
   /* `check` reports a part of another file with one error, but the page has no repository */
   const isPart = wanted.some((finding) => finding.includes('is only a part of'));
@@ -162,7 +162,7 @@ function checkPlacement(file) {
   drop([[name, bytes]]);
   for (const [other, text] of others)
     calls.play_add_file(putText(calls, other), putBytes(calls, text), text.length);
-  compareFindings(file, checkText(bytes), checkFile(folder, name));
+  compareFindings(file, checkText(name, bytes), checkFile(folder, name));
 }
 
 /* ---- encodings and damage ---- */
@@ -218,7 +218,7 @@ function checkChanged(file) {
     withPage(what, () => {
       const { opened, text } = drop([['cluster.yaml', bytes]]);
       if (opened) /* otherwise, `import` explains it */
-        compareFindings(what, checkText(text), checkFile(scratch, 'cluster.yaml'));
+        compareFindings(what, checkText('cluster.yaml', text), checkFile(scratch, 'cluster.yaml'));
     });
   }
 }

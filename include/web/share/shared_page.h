@@ -38,10 +38,10 @@ void sb_add_shared_page(struct strbuf *sb, const struct command_input *s,
 const char *sb_add_shared_data(struct strbuf *sb, const struct command_input *s,
                                const struct input_request *in, const struct share_options *set,
                                struct arena *arena);
-/* Returns whether the placement in `s` is a built-in lesson or the example. */
+/* Returns whether the placement in `s` is a built-in lesson or the demo. */
 static inline bool shared_page_has_builtin(const struct command_input *s)
 {
-	return !strcmp(s->source.name, "<example>") || lesson_of_source(s->source.name);
+	return !strcmp(s->source.name, "<demo>") || lesson_of_source(s->source.name);
 }
 /* Adds which names and texts of the file the page contains, without a full stop. */
 void sb_add_shared_contents(struct strbuf *sb, const struct command_input *s,

@@ -1,224 +1,109 @@
-/* answer - the sentences above the map: what fails, what stops, and what helps. */
-
-let failed = [];         /* the places that fail, by number */
-let plan = null;         /* the moves that meet all requirements: see play_plan */
-let isIntroduced = true; /* the first view only says what to do */
-let surveyTimer = 0;
-let worst = null;        /* the answer of play_survey */
-let risks = [];          /* [place, whether it does damage, label] of each, also from play_survey */
-let applied = null;      /* the plan whose moves are in the text, but not in the real system */
-let isJustFixed = false; /* nothing was tapped since Fix it */
+/* answer - the sentences above the map: what fails, what stops, and which requirement is missed. */
 
 const tapWord = isTouchScreen ? 'Tap' : 'Click';
 
-/* Screen readers read the sentences when they change. */
-function say(sentence, reason = '') {
-  if (element('sentence').textContent !== sentence)
-    element('sentence').textContent = sentence;
-  element('sentence').classList.toggle('long', sentence.length > 65);
-  element('reason').textContent = reason;
+/* The first example only says what to do, so that a tap can be a surprise. */
+const isIntroduced = () => state.text === examples[0];
+
+const countOf = (n, one) => `${n} ${one}${n === 1 ? '' : 's'}`;
+const capitalized = (text) => text[0].toUpperCase() + text.slice(1);
+
+/* ---- each answer has a sentence, and maybe a reason and the effects of a failure ---- */
+
+function answerWithoutPlacement({ kind, findings }) {
+  const error = findings.find(({ severity }) => severity === 'error');
+  if (kind === 'suspect')
+    return { sentence: 'Your text is back.', reason: 'Change it to see its map.' };
+  if (kind === 'export')
+    return { sentence: 'This is the output of a tool.', reason: 'Paste or drop it as a whole.' };
+  return { sentence: 'The text has an error, so there is no answer.',
+    reason: capitalized(`${error.line ? whereIs(error) + ': ' : ''}${error.message}`) };
 }
 
-function offer({ fix = false, heal = false, own = false }) {
-  element('fix').hidden = !fix;
-  element('heal').hidden = !heal;
-  element('check-own').hidden = !own;
-  element('back').hidden = !ownState;
-}
-
-const canFix = () => (plan?.moves ?? []).length > 0;
-
-/* ---- failures ---- */
-
-function callWithPlaces(places) {
-  const at = putBytes(explorer, new Uint8Array(new Uint32Array(places).buffer));
-  const result = readAnswer(explorer.play_fail(at, places.length));
-  explorer.web_free(at);
-  return result;
-}
-
-function askToTap(before = '') {
-  const { one } = placement.levels[failableLevel - 1], article = /^[aeiou]/i.test(one) ? 'an' : 'a';
-  say(`${before}${tapWord} ${article} ${one} to make it fail.`,
-    'See what stops, before it happens for real.');
+function askToTap() {
+  const { one } = levelThatFails(), article = /^[aeiou]/i.test(one) ? 'an' : 'a';
+  return { sentence: `${known.placement.introduction} ${tapWord} ${article} ${one} to make it fail.`,
+    reason: 'See what stops, before it happens for real.' };
 }
 
 /* The table is below the map, so its first row also stands below the sentence. */
-function describeWorstRow({ rows = [] }) {
-  const [name, quorum, now] = (rows[1]?.cells ?? []).map(({ text }) => text);
-  return now ? `${name}: ${now} (${quorum})` : '';
+function answerOfEffects(effects, isFixable) {
+  const [name, quorum, now] = (effects.rows?.[1]?.cells ?? []).map(({ text }) => text);
+  return { sentence: effects.sentence, reason: now ? `${name}: ${now} (${quorum})` : '', effects, isFixable };
 }
 
-/* Shows what happens if these places fail, or the answer for the whole system. */
-function showAnswer(places) {
-  failed = places;
-  isJustFixed = false;
-  const result = callWithPlaces(places);
-  markFailed(result, places);
-  if (places.length) {
-    say(result.sentence, describeWorstRow(result));
-    offer({ fix: result.hurts && canFix(), heal: true, own: !isOwn && !result.hurts });
-    drawDetails(result);
-  } else if (!placement.services.length && !placement.domains.length) {
-    say('There is nothing here yet.');
-    offer({});
-    drawDetails({});
-  } else if (isIntroduced) {
-    askToTap(placement.introduction + ' ');
-    offer({});
-    drawDetails({});
-  } else {
-    showWorst();
-  }
+/* Returns what fails `check`: first the missed requirements, and of these, those with moves. */
+function failingFindings() {
+  const moved = (canFix() ? known.plan.moves : []).map(({ serviceName }) => serviceName);
+  const rank = ({ missed, service, severity }) =>
+    missed ? Number(!moved.includes(service)) : severity === 'error' ? 2 : 3;
+  return (known.checked?.findings ?? []).filter(({ severity }) => severity !== 'note')
+    .sort((a, b) => rank(a) - rank(b));
 }
 
-/* A second tap brings the place back. */
-function letFail(id) {
-  showAnswer(failed.includes(id) ? [] : [id]);
+function answerOfFinding(finding) {
+  const kind = finding.missed ? 'A requirement is missed' : capitalized(finding.severity);
+  return { sentence: `${kind}: ${finding.message}.`, reason: finding.notes[0] ? capitalized(finding.notes[0]) + '.' : '',
+    effects: known.worst, finding, isFixable: Boolean(finding.missed) };
 }
+
+/* Nothing reassures unless `check` passes. */
+function answerWithoutFailure() {
+  const { worst, checked } = known, [first] = failingFindings();
+  if (!worst || !checked)
+    return { sentence: 'Looking at every failure...' };
+  if (first && (first.missed || !worst.hurts))
+    return answerOfFinding(first);
+  if (checked.hasFailed && !worst.hurts)
+    return { sentence: 'This page couldn’t check the requirements.', reason: 'Download the text, and run faultline check.' };
+  return answerOfEffects(worst, false);
+}
+
+function chooseAnswer() {
+  const { loaded, placement, effects } = known;
+  if (!placement)
+    return answerWithoutPlacement(loaded);
+  if (state.failures.length)
+    return answerOfEffects(effects, effects.isEasedByMoves);
+  if (!placement.services.length && !placement.domains.length)
+    return { sentence: 'There is nothing here yet.' };
+  return isIntroduced() ? askToTap() : answerWithoutFailure();
+}
+
+/* ---- drawing ---- */
+
+/* Screen readers read the sentences when they change. */
+function say(id, text) {
+  if (element(id).textContent !== text)
+    element(id).textContent = text;
+}
+
+let warning = null; /* about what the visitor did last: { state, text } */
+
+/* Shows a message until the state changes. */
+function warn(text) {
+  warning = { state, text };
+  drawAnswer();
+}
+
+function drawAnswer() {
+  const answer = chooseAnswer(), isFailing = Boolean(known.placement) && state.failures.length > 0;
+  say('title', known.placement?.title ?? '');
+  say('sentence', answer.sentence);
+  say('reason', answer.reason ?? '');
+  say('notice', warning?.state === state ? warning.text : describeFix());
+  element('sentence').classList.toggle('long', answer.sentence.length > 65);
+  element('answer').setAttribute('aria-busy', Boolean(known.placement) && !(known.worst && known.checked));
+  element('fix').hidden = !(answer.isFixable && canFix() && known.checked);
+  element('undo').hidden = !state.fix;
+  element('heal').hidden = !isFailing;
+  element('check-own').hidden = !isFailing || state.isOwn || known.effects.hurts;
+  element('correct').hidden = Boolean(known.placement) || !element('side').hidden;
+  drawDetails(answer);
+}
+
 element('heal').onclick = () => {
-  const [id] = failed;
-  showAnswer([]);
-  boxes.get(id)?.focus({ preventScroll: true });
+  const pressed = element('map').querySelector('[aria-pressed=true]');
+  change({ failures: [] });
+  pressed?.focus({ preventScroll: true });
 };
-
-/* ---- the worst failure ---- */
-
-const SURVEY_MS = 12; /* then the page reacts to taps */
-
-function survey() {
-  const result = readAnswer(explorer.play_survey(SURVEY_MS));
-  risks.push(...result.risks);
-  if (!isIntroduced)
-    markRisks(result.risks);
-  if (!result.done) {
-    surveyTimer = setTimeout(survey, 4);
-    return;
-  }
-  worst = result;
-  plan = readAnswer(explorer.play_plan()); /* can take seconds for a large system */
-  if (failed.length)
-    showAnswer(failed);
-  else if (!isIntroduced && placement.domains.length)
-    showWorst();
-  if (isJustFixed) /* the survey has taken longer than the click */
-    sayFixed();
-}
-const ONLY_HERE = 'That was only here. Your system needs the moves below.';
-
-function showWorst() {
-  if (!worst) {
-    say('Looking at every failure...');
-    return;
-  }
-  const { sentence } = worst;
-  if (isOwn && applied && !canFix())
-    say(`After the moves below, ${sentence[0].toLowerCase()}${sentence.slice(1)}`,
-      'So far, they are only on this page.');
-  else
-    say(sentence, describeWorstRow(worst));
-  offer({ fix: worst.hurts && canFix() });
-  drawDetails(worst);
-}
-
-/* ---- details: the answer of whatif, and moves ---- */
-
-function list(title, items, more = 0) {
-  const ul = make('ul', '', ...items.map((item) => make('li', '', item)));
-  if (more > 0)
-    ul.append(make('li', 'more', `and ${more} more`));
-  return [make('h2', '', title), ul];
-}
-
-function drawAnswerRow({ depth, cells }, index) {
-  const drawn = cells.map(({ text, isBad }) => make(index ? 'td' : 'th', isBad ? 'bad' : '', text));
-  drawn[0].style.paddingLeft = `${depth}em`;
-  drawn[0].colSpan = drawn.length === 1 ? 4 : 1;
-  return make('tr', '', ...drawn);
-}
-
-/* A label isn't repeated. */
-function drawAnswerLine({ label, subject, text, command }, index, all) {
-  const said = make('dd', '', subject ? `${subject}: ${text}` : text);
-  if (command)
-    said.append(text ? ': ' : '', make('code', '', command));
-  return all[index - 1]?.label === label ? [said] : [make('dt', '', `${label}:`), said];
-}
-
-function drawDetails({ rows = [], lines = [] }) {
-  const parts = [];
-  if (rows.length)
-    parts.push(make('table', '', ...rows.map(drawAnswerRow)));
-  if (lines.length)
-    parts.push(make('dl', '', ...lines.flatMap(drawAnswerLine)));
-  if (isOwn && (applied || canFix()))
-    parts.push(...drawPlan(canFix() ? plan : applied));
-  else if (plan?.obstacle)
-    parts.push(make('h2', '', plan.instead ? `What helps: ${plan.instead}` : 'Moving copies isn’t enough'),
-      make('p', 'why', plan.obstacle));
-  if (isOwn && plan?.assumes?.length)
-    parts.push(make('p', 'why', `Not in the text, so assumed to be up: ${plan.assumes.join(', ')}.`));
-  element('details').replaceChildren(...parts);
-  element('details').hidden = !parts.length;
-}
-
-function drawPlan({ moves, shards, kafka }) {
-  const parts = list(canFix() ? 'These moves fix it' : 'Your system still needs these moves', moves.map(({ name, text }) => `${name}: ${text}`),
-    shards - moves.length);
-  if (kafka) {
-    const copy = make('button', '', 'Copy for kafka-reassign-partitions');
-    copy.onclick = () => copyText(kafka, copy);
-    parts.push(make('p', '', copy), make('p', 'why', 'Save it as plan.json. Then run: ' +
-      'kafka-reassign-partitions.sh --bootstrap-server HOST --reassignment-json-file plan.json --execute'));
-  }
-  return parts;
-}
-
-/* ---- moves ---- */
-
-function describeMoves({ moves: [{ name, text, places }], shards, count }) {
-  if (isOwn)
-    return ONLY_HERE;
-  if (shards > 1)
-    return `Copies of ${count} moved.`;
-  return places.length > 2 ? `Copies of ${name} moved: ${text}.` : `A copy of ${name} moved from ${text}.`;
-}
-
-function sayFixed() {
-  const { one } = placement.levels[failableLevel - 1];
-  say(`Fixed. Now ${tapWord.toLowerCase()} any ${one}.`, describeMoves(applied));
-  offer({});
-}
-
-element('fix').onclick = () => {
-  const text = getText(explorer, explorer.play_move()), taken = plan;
-  if (!text) {
-    say('The text can’t have these moves.', 'It places copies by a rule.');
-    return;
-  }
-  const flights = rememberPlaces(taken.moves);
-  replaceText(text);
-  applied = taken;
-  showAnswer([]);
-  isJustFixed = true;
-  sayFixed();
-  element('map').querySelector('button').focus({ preventScroll: true });
-  flyCopies(flights);
-};
-
-/* ---- a new placement ---- */
-
-/* Called for each valid text. `fresh`: it is another placement, and not a new version. */
-function showPlacement(fresh) {
-  const names = failed.map((id) => nameOf(id));
-  clearTimeout(surveyTimer);
-  placement = readAnswer(explorer.play_map());
-  worst = plan = null;
-  applied = fresh ? null : applied;
-  risks = [];
-  if (fresh || !placement.levels[failableLevel - 1])
-    failableLevel = placement.level;
-  drawMap();
-  showAnswer(fresh ? [] : names.map(numberOf).filter(Boolean));
-  survey();
-}

@@ -13,7 +13,7 @@ function describePlacement(zones, machines, system, copies) {
   }).join(', ');
   return [
     'faultline: 1',
-    `title: ${zones} zones with ${machines} machines each`,
+    `title: ${countOf(zones, 'zone')} with ${countOf(machines, 'machine')}${zones > 1 ? ' each' : ''}`,
     'levels: [zone, machine]',
     'topology:',
     ...zoneNames.map((name, zone) =>
@@ -28,9 +28,33 @@ function describePlacement(zones, machines, system, copies) {
   ].join('\n');
 }
 
+const NUMBERS = ['zones', 'machines', 'copies'];
+
+/* Returns the field whose number can't be used, and why. */
+function findWrongNumber([zones, machines, copies]) {
+  const field = NUMBERS.map(element).find((one) => !one.checkValidity());
+  if (field)
+    return [field, `the number of ${field.id} must be a whole number from ${field.min} to ${field.max}.`];
+  if (copies > zones * machines)
+    return [element('copies'), `${copies} copies need ${copies} machines, but there are only ${zones * machines}.`];
+  return [];
+}
+
+/* The words beside the numbers follow them: "1 zone". */
+function followNumbers() {
+  for (const word of element('describe').querySelectorAll('[data-one]'))
+    word.textContent = word.dataset[word.previousElementSibling.valueAsNumber === 1 ? 'one' : 'many'];
+}
+element('describe').oninput = followNumbers;
+
 element('describe').onsubmit = (event) => {
+  const numbers = NUMBERS.map((id) => element(id).valueAsNumber), [zones, machines, copies] = numbers;
+  const [field, why] = findWrongNumber(numbers);
   event.preventDefault();
-  const number = (id) => element(id).valueAsNumber;
-  exported = [];
-  showOwn(describePlacement(number('zones'), number('machines'), element('system').value, number('copies')));
+  if (field) {
+    showProblem('This can’t be shown', [why]);
+    field.focus();
+    return;
+  }
+  showOwn({ text: describePlacement(zones, machines, element('system').value, copies) });
 };

@@ -108,12 +108,6 @@ const struct include_provider dropped_files = {.read = read_dropped};
 /* ---- the text that they become ---- */
 
 static struct strbuf opened;
-static const char *opened_name = "cluster.yaml";
-
-const char *opened_file_name(void)
-{
-	return opened_name;
-}
 
 /* Returns how many files belong to a placement file, and marks them. Other files have none. */
 static size_t count_files_of(const struct dropped *d, bool *uses)
@@ -158,7 +152,6 @@ static bool open_placement(struct json *answer)
 	count_files_of(&dropped.at[main], uses);
 	struct source source = source_of(&dropped.at[main]);
 	sb_addn(&opened, source.text, source.len); /* in UTF-8 */
-	opened_name = dropped.at[main].name;
 	source_release(&source);
 	json_add(answer, "main: %zu, unused: [", main);
 	for (size_t i = 0; i < dropped.len; i++)
@@ -234,7 +227,6 @@ const char *EXPORT(play_open_files)(void)
 	struct json *answer = begin_answer();
 
 	sb_clear(&opened);
-	opened_name = "cluster.yaml";
 	bool ok = open_placement(answer);
 	if (!ok && dropped.len) {
 		struct source first = source_of(&dropped.at[0]);

@@ -1,6 +1,12 @@
 /* editor - the text with its findings. It is closed at first. */
 
+const editor = element('text');
+const LARGE = 300000; /* characters; browsers take seconds for larger texts in a text field */
+const LINES_OF_LARGE = 500;
+
 /* ---- findings ---- */
+
+const whereIs = ({ file, line }) => `${file ? file + ':' : 'line '}${line}`;
 
 /* Returns the part of a line that a finding is about. Columns count code points. */
 function markedPart(lines, { line, column, width }) {
@@ -9,13 +15,16 @@ function markedPart(lines, { line, column, width }) {
   return [start, start + characters.slice(column - 1, column - 1 + Math.max(width, 1)).join('').length];
 }
 
+const SEVERITIES = ['error', 'warning', 'note'];
+const byLineAndSeverity = (a, b) => a.line - b.line || SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
+
 function drawMarks(findings) {
   const lines = editor.value.split('\n'), pieces = [];
   let from = 0;
   element('lines').textContent = lines.map((_, i) => i + 1).join('\n');
-  for (const finding of findings) {
+  for (const finding of [...findings].sort(byLineAndSeverity)) {
     if (finding.file || !finding.line || finding.line <= from || finding.line > lines.length)
-      continue; /* one in each line */
+      continue; /* the gravest one in each line */
     const [start, end] = markedPart(lines, finding);
     const mark = Object.assign(document.createElement('mark'),
       { className: finding.severity, textContent: lines[finding.line - 1].slice(start, end) || ' ' });
@@ -47,7 +56,7 @@ function drawFinding(finding) {
   const { severity, code, message, notes, hint, alternative, file, line, column } = finding;
   const item = make('li', severity);
   if (line) {
-    const button = make('button', '', `${file ? file + ':' : 'line '}${line}`);
+    const button = make('button', '', whereIs(finding));
     button.disabled = Boolean(file);
     button.title = `${line}:${column}`;
     button.onclick = () => selectFinding(finding);
@@ -63,70 +72,66 @@ function drawFinding(finding) {
   return item;
 }
 
-function drawFindings({ findings, errors, warnings }, about) {
-  const count = (n, one) => n ? `${n} ${one}${n > 1 ? 's' : ''}` : '';
-  const tally = [count(errors, 'error'), count(warnings, 'warning')].filter(Boolean).join(', ');
-  element('result').textContent = about + (tally || 'no errors');
-  element('findings').replaceChildren(...findings.map(drawFinding));
+function describeResult() {
+  const { errors, warnings, hasFailed } = known.checked ?? known.loaded;
+  if (known.loaded.kind !== 'errors' && !known.placement)
+    return answerWithoutPlacement(known.loaded).reason;
+  if (known.placement && (!known.checked || hasFailed))
+    return hasFailed ? 'the check didn’t finish' : 'checking...';
+  return [errors && countOf(errors, 'error'), warnings && countOf(warnings, 'warning')]
+    .filter(Boolean).join(', ') || 'no errors';
 }
 
-/* ---- the check, which runs in a worker after a pause ---- */
-
-const PAUSE_BEFORE_CHECK = 250; /* ms */
-let checkTimer = 0;
-
-function followCheck() {
-  if (!explorer)
-    return; /* after an error */
-  const at = explorer.play_checked();
-  if (!at) {
-    checkTimer = setTimeout(followCheck, 20);
-    return;
-  }
-  const text = getText(explorer, at);
-  if (!text)
-    return;
-  const result = JSON.parse(text);
-  drawFindings(result, '');
-  drawMarks(result.findings);
-}
-
-function startCheck() {
-  explorer.play_check();
-  followCheck();
-}
-
-/* Called with the result of loading the text. */
-function followText(result) {
-  clearTimeout(checkTimer);
+function drawFindings() {
+  const { findings } = known.checked ?? known.loaded;
   if (element('side').hidden)
     return;
-  drawMarks(result.findings ?? []);
-  if (result.kind === 'restored') {
-    element('result').textContent = 'Your text is back. Change it to see its map.';
-  } else if (result.kind === 'export') {
-    element('result').textContent = 'This is the output of a tool. Paste or drop it as a whole.';
-    element('findings').replaceChildren();
-  } else if (result.kind === 'placement') {
-    element('result').textContent = 'checking...';
-    checkTimer = setTimeout(startCheck, PAUSE_BEFORE_CHECK);
-  } else {
-    drawFindings(result, 'The map shows the last valid text. ');
-  }
+  say('result', describeResult());
+  element('findings').replaceChildren(...findings.map(drawFinding));
+  drawMarks(findings);
+}
+
+/* ---- the text ---- */
+
+let isReplacing = false;
+
+/* Replaces only the part that differs, as if it were typed, so that Ctrl+Z brings it back. */
+function replaceDifference(text) {
+  const old = editor.value, focused = document.activeElement;
+  let start = 0, end = 0;
+  while (start < old.length && old[start] === text[start])
+    start++;
+  while (end < Math.min(old.length, text.length) - start && old.at(-1 - end) === text.at(-1 - end))
+    end++;
+  editor.focus({ preventScroll: true });
+  editor.setSelectionRange(start, old.length - end);
+  isReplacing = true;
+  document.execCommand('insertText', false, text.slice(start, text.length - end));
+  isReplacing = false;
+  focused.focus({ preventScroll: true });
+}
+
+/* Of a large text, the editor shows only the start, and can't change it. */
+function showInEditor(isOtherPlacement) {
+  const text = state.text.length <= LARGE ? state.text : state.text.split('\n', LINES_OF_LARGE).join('\n') +
+    '\n# The rest is too long to be edited here, but counts. Download has all of it.\n';
+  editor.readOnly = text !== state.text;
+  if (editor.value !== text && !isOtherPlacement && !editor.readOnly && editor.clientWidth)
+    replaceDifference(text);
+  if (editor.value === text)
+    return;
+  editor.value = text;
+  editor.setSelectionRange(0, 0);
+  editor.scrollTop = 0;
 }
 
 /* ---- typing ---- */
 
+/* An edited import no longer is what its exports say, so more of them begin anew. */
 editor.addEventListener('input', () => {
-  isIntroduced = false;
-  if (!isReplacing) {
-    isOwn = true;
-    ownState = null;
-  }
-  if (editor.value.length > LARGE)
-    setText(editor.value, true); /* pasted */
-  else
-    showText(false);
+  const hasExports = state.files.length && !state.files.some(({ isMain }) => isMain);
+  if (!isReplacing)
+    change({ ...editedText(editor.value), files: hasExports ? [] : state.files }, 'editor');
 });
 
 /* A new line is indented like the last one. */
@@ -145,31 +150,40 @@ editor.addEventListener('paste', (event) => {
   if (kindOf(encode(text)) !== EXPORT)
     return;
   event.preventDefault();
-  addOutput(text);
+  openOutput(text, false);
 });
 
 /* ---- opening and closing ---- */
 
-function openEditor(open = true) {
+function openEditor(open) {
   element('side').hidden = !open;
   element('edit').setAttribute('aria-expanded', open);
   element('edit').textContent = open ? 'Close text' : 'Edit';
   document.documentElement.classList.toggle('editing', open);
-  if (open)
-    showText(false);
+  drawFindings();
+  drawAnswer();
+  followWindow(); /* the explorer gets the rest of the width */
 }
+
 element('edit').onclick = () => {
   openEditor(element('side').hidden);
   if (!element('side').hidden)
     editor.focus();
 };
 
-function offerExamples(examples) {
-  const title = (text) => /^title: *(.*)/m.exec(text)?.[1] ?? 'Untitled';
-  element('examples').append(...examples.map((text) => new Option(title(text), text)));
+element('correct').onclick = () => {
+  const error = known.loaded.findings.find(({ severity, file, line }) => severity === 'error' && line && !file);
+  openEditor(true);
+  editor.focus();
+  if (error)
+    selectFinding(error);
+};
+
+function offerExamples() {
+  const title = (text) => /^title: *(["']?)(.*)\1$/m.exec(text)[2];
+  element('examples').append(...examples.map((text, i) => new Option(title(text), i)));
   element('examples').onchange = ({ target }) => {
-    isIntroduced = false;
-    setText(target.value, false);
+    replaceState({ text: examples[target.value] });
     target.selectedIndex = 0;
   };
 }

@@ -15,7 +15,6 @@ struct explored_text { struct source source; struct model *model; };
 static struct explored_text unedited; /* as the explorer was opened with it */
 static struct explored_text latest;   /* after the last edit; without a model before the first */
 static char *name;
-static const struct source *typed; /* what the editor has now */
 static struct strbuf edited; /* its text after the last edit */
 
 static void explored_text_release(struct explored_text *t)
@@ -48,10 +47,6 @@ static bool load_edited_text(const struct edit_log *edits, struct explored_text 
 {
 	CLEANUP(rewritten_release) struct rewritten r = {0};
 
-	if (strcmp(typed->text, edited.len ? sb_text(&edited) : unedited.source.text) != 0) {
-		sb_add(why, "the text has changed. When it is valid, press 'All views' to show it here");
-		return false;
-	}
 	if (!rewrite_edited(&unedited.source, unedited.model, edits, &r, why))
 		return false;
 	VEC_EACH(changed, &r.files)
@@ -79,14 +74,14 @@ static bool write_edits(const struct edit_log *edits, struct strbuf *ret_packed,
 	return true;
 }
 
-static struct model_text attach_text(struct model *shown)
+static struct model_text attach_text(struct model *unpacked)
 {
 	const struct explored_text *t = latest.model ? &latest : &unedited;
 
-	if (!t->model || t->model->nservices != shown->nservices)
+	if (!t->model || t->model->nservices != unpacked->nservices)
 		return (struct model_text){0};
-	for (uint32_t v = 0; v < shown->nservices; v++)
-		shown->services[v].offers = t->model->services[v].offers;
+	for (uint32_t v = 0; v < unpacked->nservices; v++)
+		unpacked->services[v].offers = t->model->services[v].offers;
 	return rewrite_text_of_model(&t->source);
 }
 
@@ -123,25 +118,33 @@ const char *EXPORT(play_edited)(void)
 	return sb_text(&edited);
 }
 
+/* Returns the steps that the explorer has taken. */
+const char *EXPORT(play_explored)(void)
+{
+	add_failure_lines(begin_answer(), page_state());
+	return end_answer();
+}
+
 /* ---- opening ---- */
 
-void explore_text(const struct source *text, const step_list *steps, const struct source *current)
+/* Opens the explorer with a copy of the shown placement, after these failures. */
+void EXPORT(play_explore)(const char *lines)
 {
+	CLEANUP(failures_release) struct failures f;
 	struct strbuf packed = {0};
 
 	explored_text_release(&unedited);
 	explored_text_release(&latest);
 	free(name);
-	name = xstrdup(opened_file_name());
-	typed = current;
-	rewritten_source(&(struct rewritten){0}, text, name, &unedited.source);
+	name = xstrdup(shown.text.name);
+	rewritten_source(&(struct rewritten){0}, &shown.text, name, &unedited.source);
 	unedited.model = load_quietly(&unedited.source);
 	sb_clear(&edited);
-	if (!unedited.model)
-		return;
 	page_editor.editor = (struct ui_editor){.preview = preview_edits, .saves_at_once = true};
 	page_editor.write = write_edits;
 	page_editor.attach_text = attach_text;
-	pack_text_model(&unedited, steps, unedited.model->nlesson > 0, &packed);
+	failures_read(unedited.model, lines, &f);
+	/* a lesson would replace the failures by its own */
+	pack_text_model(&unedited, &f.all, unedited.model->nlesson && !*lines, &packed);
 	page_show((unsigned char *)packed.text, packed.len);
 }

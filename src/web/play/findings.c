@@ -1,12 +1,13 @@
 /* findings - what the page gets as JSON */
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/text.h"
-#include "engine/state.h"
+#include "check/missed_requirements.h"
 #include "output/check/diagnostics.h"
 #include "web/play/play_p.h"
 
-#define MAX_FINDINGS 100
+#define MAX_FINDINGS 100 /* of each severity */
 
 static struct json answer;
 
@@ -41,9 +42,13 @@ static void add_text(struct json *j, const char *key, const char *text)
 static void add_finding(struct json *j, const struct source *source, const struct diag *d)
 {
 	CLEANUP(sb_release) struct strbuf shards = {0};
+	CLEANUP(arena_release) struct arena arena = {0};
 
 	sb_add_affected_shards(&shards, d);
 	json_add(j, "{code: %s, severity: %s", d->code, severity_name(d->severity));
+	if (finding_is_missed_requirement(d) && !d->is_undecided)
+		json_add(j, "missed: %s", arena_printf(&arena, "%" PRIx64, key_of_finding(d)));
+	json_add(j, "service: ?%s", d->service);
 	if (d->pos.file)
 		json_text(j, "file", source_file(source, d->pos.file)->name);
 	json_add(j, "line: %u, column: %u, width: %u", d->pos.line, d->pos.col, d->pos.width);
@@ -69,10 +74,13 @@ static void add_finding(struct json *j, const struct source *source, const struc
 
 void add_findings(struct json *j, const struct source *source, struct diag_list *diags)
 {
+	size_t listed[SEVERITY_ERROR + 1] = {0}; /* so that notes can't crowd out an error */
+
 	diag_sort(diags);
 	json_open_array(j, "findings");
-	for (size_t i = 0; i < diags->all.len && i < MAX_FINDINGS; i++)
-		add_finding(j, source, diags->all.at[i]);
+	DIAG_EACH(d, diags)
+		if (listed[d->severity]++ < MAX_FINDINGS)
+			add_finding(j, source, d);
 	json_close(j);
 	json_add(j, "errors: %zu, warnings: %zu", diags->errors, diags->warnings);
 }

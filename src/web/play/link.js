@@ -1,71 +1,89 @@
 /*
- * link - a link contains the text, compressed, and the places that fail: "#TEXT" or
- * "#TEXT&fail=A&fail=feed-7".
+ * link - a link has the state: the text, compressed, then the failures in their order, and the
+ * level. "#TEXT&fail=A&step=drain%20B&level=rack"
  */
 
 const MOST_IN_LINK = 8000; /* characters; chats cut longer ones */
 
-const nameOf = (id) => [...placement.domains, ...placement.shared].find((one) => one.id === id)?.ref;
-const numberOf = (name) => [...placement.domains, ...placement.shared].find(({ ref }) => ref === name)?.id;
-
-/* While the page names the worst failure, the link opens with that one. */
-function failedInLink() {
-  const isWorstShown = !failed.length && !isIntroduced && worst?.hurts;
-  return isWorstShown ? [worst.worst] : failed;
-}
+const pageAddress = () => location.href.split('#')[0];
+const parameter = (key, value) => `&${key}=${encodeURIComponent(value).replaceAll('%2F', '/')}`;
 
 /* Links can't have all characters of base64. */
-async function linkTo(text) {
-  const bytes = await convert(encode(text), new CompressionStream('deflate-raw'));
-  const code = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  return location.href.split('#')[0] + '#' +
-    code.replaceAll('+', '-').replaceAll('/', '_').replace(/=*$/, '') +
-    failedInLink().map((id) => '&fail=' + encodeURIComponent(nameOf(id))).join('');
+async function linkTo({ text, failures, level }) {
+  const code = toBase64(await convert(encode(text), new CompressionStream('deflate-raw')));
+  return pageAddress() + '#' + code.replaceAll('+', '-').replaceAll('/', '_').replace(/=*$/, '') +
+    failures.map((step) => step.startsWith('kill ') ?
+      parameter('fail', step.slice('kill '.length)) : parameter('step', step)).join('') +
+    (level === null ? '' : parameter('level', level));
 }
 
+/* Returns the state in the address, or null if it has none. */
 async function readLink() {
-  const [code, ...rest] = location.hash.slice(1).split('&');
-  const bytes = Uint8Array.from(atob(code.replaceAll('-', '+').replaceAll('_', '/')),
-    (character) => character.charCodeAt(0));
-  const text = new TextDecoder().decode(await convert(bytes, new DecompressionStream('deflate-raw')));
-  return { text, names: rest.map((part) => decodeURIComponent(part.replace('fail=', ''))) };
+  const address = location.href, [code, ...rest] = location.hash.slice(1).split('&');
+  if (!code)
+    return null;
+  try {
+    const bytes = fromBase64(code.replaceAll('-', '+').replaceAll('_', '/'));
+    const text = new TextDecoder().decode(await convert(bytes, new DecompressionStream('deflate-raw')));
+    const parameters = new URLSearchParams(rest.join('&'));
+    const failures = [...parameters].filter(([key]) => key === 'fail' || key === 'step')
+      .map(([key, value]) => key === 'fail' ? 'kill ' + value : value);
+    return { address, state: { text, failures, level: parameters.get('level') } };
+  } catch {
+    return { isDamaged: true };
+  }
 }
 
-/* Shows what the address contains, or an example. */
-async function openLink(example) {
-  if (location.hash.length < 2) {
-    setText(example, false);
+/* An entry of the history without a state is one that the visitor has just opened. */
+const showAddress = (address) => history.replaceState(history.state ?? 0, '', address);
+
+/* The address has a link only as long as the page shows what it says. */
+function leaveLink() {
+  if (location.hash)
+    showAddress(pageAddress());
+}
+
+function openLink(link) {
+  if (!link)
+    return;
+  if (link.isDamaged) {
+    leaveLink();
+    warn(`The link is damaged, so this is ${state.isOwn ? 'your earlier text' : 'an example'}.`);
     return;
   }
-  try {
-    const { text, names } = await readLink();
-    const isValid = setText(text, false); /* with a way back to what was here */
-    isOwn = true;
-    isIntroduced = false;
-    if (!isValid)
-      openEditor();
-    else if (names.length)
-      showAnswer(names.map(numberOf).filter(Boolean));
+  const isOwn = !examples.includes(link.state.text);
+  replaceState({ ...link.state, isOwn, isWork: isOwn });
+  showAddress(link.address);
+  if (!known.placement)
+    openEditor(true);
+  else if (state.failures.length < link.state.failures.length)
+    warn('The link is damaged: its text lacks a place that should fail.');
+}
+
+function followPastedLinks() {
+  addEventListener('hashchange', async () => {
+    if (history.state === null)
+      openLink(await readLink());
     else
-      showPlacement(true);
-  } catch {
-    setText(example, false);
-    element('reason').textContent = 'The link is damaged, so this is an example.';
-  }
+      leaveLink(); /* Back has led to an older one */
+  });
 }
 
 element('link').onclick = async () => {
-  const link = await linkTo(currentText());
-  if (link.length > MOST_IN_LINK) {
+  const linked = state, link = await linkTo(linked);
+  if (known.loaded.hasOtherFiles) {
+    answerOn(element('link'), 'A link can’t have its other files');
+  } else if (link.length > MOST_IN_LINK) {
     answerOn(element('link'), 'Too long for a link');
-    return;
+  } else {
+    if (state === linked)
+      showAddress(link);
+    copyText(link, element('link'));
   }
-  history.replaceState(history.state, '', link);
-  copyText(link, element('link'));
 };
 
 element('download').onclick = () => {
-  const address = URL.createObjectURL(new Blob([currentText()], { type: 'text/yaml' }));
+  const address = URL.createObjectURL(new Blob([state.text], { type: 'text/yaml' }));
   Object.assign(document.createElement('a'), { href: address, download: 'cluster.yaml' }).click();
   setTimeout(URL.revokeObjectURL, 1000, address);
 };

@@ -3,9 +3,7 @@
  * domain fail.
  */
 
-let placement = null;  /* what play_map returned */
 let boxes = new Map(); /* the element of each domain, by its number */
-let failableLevel = 1;
 
 /* Creates an element with a class, texts and other elements. */
 function make(name, className, ...content) {
@@ -15,22 +13,24 @@ function make(name, className, ...content) {
   return made;
 }
 
-const levelOf = ({ level }) => placement.levels[level - 1];
+const levelOf = ({ level }) => known.placement.levels[level - 1];
+
+/* The text can lose the level that the visitor chose. */
+const levelThatFails = () =>
+  known.placement.levels.find(({ name, count }) => name === state.level && count > 1) ?? levelOf(known.placement);
 
 /* ---- copies ---- */
 
-const MOST_TOKENS = 3; /* copies of a service that are drawn one by one */
-
 /* Returns the text for the copies of one service on a machine. */
 function labelCopies([index, copies, votes]) {
-  const service = placement.services[index];
+  const { services } = known.placement, service = services[index];
   const n = copies || votes;
   if (!service)
     return `${n} ${n === 1 ? 'copy' : 'copies'}`;
   if (service.shards === 1)
     return copies ? service.name : service.name + ' (vote)';
   const unit = n === 1 ? service.one : service.many;
-  return placement.services.length > 1 ? `${n} ${service.name}` : `${n} ${unit}`;
+  return services.length > 1 ? `${n} ${service.name}` : `${n} ${unit}`;
 }
 
 function drawCopies(of) {
@@ -42,18 +42,24 @@ function drawCopies(of) {
 
 /* ---- domains ---- */
 
-/* A label such as "can fail", which play_survey finds later. */
-const riskOf = () => make('small', 'risk');
+/* A second tap brings the place back. It also gets a label, which play_survey finds later. */
+function letFailOnClick(box, { failure }) {
+  box.append(make('small', 'risk'));
+  box.type = 'button';
+  box.value = failure;
+  box.onclick = () => change({ failures: state.failures.includes(failure) ?
+    state.failures.filter((other) => other !== failure) : [failure] });
+}
 
 /* "zone A", but "rack-1" */
 function drawName(domain) {
   const { one, count } = levelOf(domain), name = make('b', 'name', domain.name);
   const isClear = count < 2 || domain.name.toLowerCase().startsWith(one.toLowerCase());
-  return isClear || domain.level === placement.levels.length ? [name] : [make('small', 'kind', one), ' ', name];
+  return isClear || domain.level === known.placement.levels.length ? [name] : [make('small', 'kind', one), ' ', name];
 }
 
 function drawDomain(domain, inside) {
-  const isButton = domain.level === failableLevel;
+  const isButton = levelOf(domain) === levelThatFails();
   const box = make(isButton ? 'button' : 'span', 'box', make('span', 'label', ...drawName(domain)));
   const isMachine = !inside.length;
   box.classList.toggle('machine', isMachine);
@@ -63,12 +69,8 @@ function drawDomain(domain, inside) {
     box.append(make('span', 'copies', ...domain.copies.map(drawCopies)));
   if (inside.length)
     box.append(make('span', 'inside', ...inside));
-  if (isButton) {
-    box.append(riskOf());
-    box.type = 'button';
-    box.setAttribute('aria-pressed', false);
-    box.onclick = () => letFail(domain.id);
-  }
+  if (isButton)
+    letFailOnClick(box, domain);
   boxes.set(domain.id, box);
   return box;
 }
@@ -83,69 +85,60 @@ function drawInside(domains, at, end) {
   return drawn;
 }
 
-function drawShared({ id, name, kind }) {
-  const box = make('button', 'box shared', make('b', 'name', name), ' ', make('small', 'kind', kind), riskOf());
-  box.type = 'button';
-  box.setAttribute('aria-pressed', false);
-  box.onclick = () => letFail(id);
-  boxes.set(id, box);
+function drawShared(shared) {
+  const box = make('button', 'box shared', make('b', 'name', shared.name), ' ', make('small', 'kind', shared.kind));
+  letFailOnClick(box, shared);
+  boxes.set(shared.id, box);
   return box;
 }
 
 /* Levels that separate nothing are left out: those with one domain, or with one inside of each. */
 function drawMap() {
-  const { levels, domains, shared } = placement;
-  const shownLevels = levels.map(({ count }, i) =>
-    i + 1 === failableLevel || i + 1 === levels.length || (count > 1 && count !== levels[i + 1].count));
+  const { levels = [], domains = [], shared = [] } = known.placement ?? {};
+  const shownLevels = levels.map((level, i) => level === levelThatFails() || i + 1 === levels.length ||
+    (level.count > 1 && level.count !== levels[i + 1].count));
   const isShown = ({ level }) => shownLevels[level - 1];
   boxes = new Map();
   element('map').className = 'depth-' + Math.min(shownLevels.filter(Boolean).length, 4);
   element('map').replaceChildren(...drawInside(domains.filter(isShown), { next: 0 }, Infinity));
   if (shared.length)
     element('map').append(make('p', 'shared-title', 'Shared by several of these:'), ...shared.map(drawShared));
-  element('title').textContent = placement.title;
-  drawLevels();
+  markRisks(known.risks);
+  drawLevels(levels.filter(({ count }) => count > 1));
 }
 
 /* ---- which level fails ---- */
 
-function drawLevels() {
-  const choices = placement.levels.map((level, i) => ({ ...level, number: i + 1 }))
-    .filter(({ count }) => count > 1);
+function drawLevels(choices) {
   const legend = element('levels').firstElementChild;
   element('levels').hidden = choices.length < 2;
-  element('levels').replaceChildren(legend, ...choices.map(({ many, number }) => {
+  element('levels').replaceChildren(legend, ...choices.map((level) => {
     const input = Object.assign(document.createElement('input'),
-      { type: 'radio', name: 'level', value: number, checked: number === failableLevel });
+      { type: 'radio', name: 'level', value: level.name, checked: level === levelThatFails() });
     input.onchange = () => {
-      failableLevel = number;
-      drawMap();
-      if (!isIntroduced)
-        markRisks(risks);
+      change({ level: level.name });
       element('levels').querySelector(':checked').focus();
-      showAnswer([]);
-      if (!isIntroduced)
-        askToTap();
     };
-    return make('label', '', input, many);
+    return make('label', '', input, level.many);
   }));
 }
 
 /* ---- what has failed ---- */
 
-function markFailed({ gone, stopped = [] }, failed) {
-  element('map').classList.toggle('failing', failed.length > 0); /* risks are those of a single failure */
+function markFailed() {
+  const { gone = [], stopped = [] } = known.effects ?? {};
+  element('map').classList.toggle('failing', state.failures.length > 0); /* risks are those of a single failure */
   for (const [id, box] of boxes) {
     box.classList.toggle('gone', gone.includes(id));
     if (box.localName === 'button')
-      box.setAttribute('aria-pressed', failed.includes(id));
+      box.setAttribute('aria-pressed', state.failures.includes(box.value));
   }
   for (const token of element('map').querySelectorAll('.copy'))
     token.classList.toggle('stopped', stopped.includes(Number(token.dataset.service)));
 }
 
 function markRisks(risks) {
-  for (const [id, doesDamage, label] of risks) {
+  for (const [id, doesDamage, label] of isIntroduced() ? [] : risks) {
     const risk = boxes.get(id)?.querySelector(':scope > .risk');
     if (!risk)
       continue;

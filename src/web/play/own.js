@@ -1,6 +1,6 @@
 /* own - the visitor's system: the command to run, and what its output says. */
 
-const EXPORT = 2, PLACEMENT = 1; /* see enum text_kind */
+const EXPORT = 2; /* see enum text_kind */
 const NEXT_OUTPUT = '---- next output ----';
 
 function kindOf(bytes) {
@@ -68,7 +68,7 @@ function answerOn(button, result) {
 async function copyText(text, button) {
   try {
     await navigator.clipboard.writeText(text);
-    answerOn(button, isOwn && button.id === 'link' ? 'Copied, with your text' : 'Copied');
+    answerOn(button, state.isOwn && button.id === 'link' ? 'Copied, with your text' : 'Copied');
   } catch {
     answerOn(button, button.id === 'link' ? 'It’s in the address' : 'Select it to copy it');
   }
@@ -82,60 +82,72 @@ element('check-own').onclick = () => {
 
 /* ---- outputs: all of them describe one cluster ---- */
 
-/* Opens files together. `isUsed`: the result contains any of the last `added` ones. */
-function openFiles(files, added) {
+let givenFiles = null; /* the program has these */
+
+function giveFiles(files) {
+  if (files === givenFiles)
+    return;
+  givenFiles = files;
   explorer.play_forget_files();
   for (const { name, bytes } of files)
     explorer.play_add_file(putText(explorer, name), putBytes(explorer, bytes), bytes.length);
+}
+
+/* Opens files together. `isUsed`: the result contains any of the last `added` ones. */
+function openFiles(files, added) {
+  giveFiles(files);
   const result = readAnswer(explorer.play_open_files());
   const text = getText(explorer, explorer.play_opened(), explorer.play_opened_size());
+  giveFiles(state.files);
   return { ...result, files, text, isUsed: result.opened && (result.unused ?? []).length < added };
 }
 
-/* Shows why the files can't be read, with the words of `faultline import`. */
-function showProblem({ findings }) {
-  const errors = findings.filter(({ severity }) => severity === 'error');
-  element('problem').replaceChildren(...errors.map(({ message, hint = '' }) =>
-    make('p', '', make('b', '', 'This can’t be read: '), `${message}. ${hint}.`)));
+/* Shows why the visitor's input gave no placement. */
+function showProblem(title, texts) {
+  element('problem').replaceChildren(...texts.map((text) => make('p', '', make('b', '', `${title}: `), text)));
   element('problem').scrollIntoView({ block: 'nearest' });
 }
 
-function showOwn(text) {
+function showOwn(other) {
   element('problem').replaceChildren();
-  if (!setText(text, true)) {
-    openEditor(); /* it has the findings */
-    return;
-  }
-  element('home').scrollTo(0, 0);
+  replaceState({ ...other, isOwn: true });
+  if (known.placement)
+    element('home').scrollTo(0, 0);
+  else
+    openEditor(true); /* it has the findings */
 }
 
-/* New files belong to those that are shown, or else are something else. */
+/* Shows the result of openFiles(), or its errors in the words of `faultline import`. */
+function showOpened({ opened, findings, files, main, text }, isPasted) {
+  if (opened)
+    showOwn({ text, name: files[main]?.name ?? NEW_TEXT.name, isWork: true, isPasted,
+      files: files.map((file, i) => ({ ...file, isMain: i === main })) });
+  else
+    showProblem('This can’t be read', findings.filter(({ severity }) => severity === 'error')
+      .map(({ message, hint }) => hint ? `${message}. ${capitalized(hint)}.` : `${message}.`));
+}
+
+/* New files replace those with their names. They belong to the others, or else are something else. */
 function addFiles(added) {
-  const before = exported.map((file) => file.isMain ? { ...file, bytes: encode(currentText()) } : file);
-  let result = openFiles([...before, ...added], added.length);
-  if (!result.isUsed && before.length)
-    result = openFiles(added, added.length);
-  if (!result.opened) {
-    showProblem(result);
-    return;
-  }
-  exported = result.files.map((file, i) => ({ ...file, isMain: i === result.main }));
-  showOwn(result.text);
+  const before = state.files.filter((file) => !added.some(({ name }) => name === file.name))
+    .map((file) => file.isMain ? { ...file, bytes: encode(state.text) } : file);
+  const together = openFiles([...before, ...added], added.length);
+  showOpened(together.isUsed || !before.length ? together : openFiles(added, added.length), false);
 }
 
 /* Returns the name that the output would have in a file, for the title. */
 const nameOutput = (i) => chosen?.commands[i]?.file ?? `output-${i + 1}.txt`;
 
-/* Takes what somebody pasted: one output, several with the line between them, or a placement. */
-function addOutput(text) {
+/* Opens one output, several with the line between them, or a placement, without any earlier one. */
+function openOutput(text, isInField) {
   const parts = text.split(new RegExp(`^${NEXT_OUTPUT}\\s*$`, 'm')).filter((part) => part.trim());
   if (parts.length)
-    addFiles(parts.map((part, i) => ({ name: nameOutput(i), bytes: encode(part) })));
+    showOpened(openFiles(parts.map((part, i) => ({ name: nameOutput(i), bytes: encode(part) })), parts.length), isInField);
 }
 
 element('output').addEventListener('input', ({ target }) => {
   element('problem').replaceChildren();
-  addOutput(target.value);
+  openOutput(target.value, true);
 });
 
 async function readFiles(files) {

@@ -1,6 +1,7 @@
 /*
- * play - the playground, a page in which people edit a placement and see the results. play.c passes
- * each valid placement to failure_map_set_placement. The functions of the page then return JSON.
+ * play - the playground, a page in which people edit a placement and see the results. The page has
+ * the state (state.js). It passes each new text to play_edit, and then asks questions about that
+ * placement. The answers are JSON.
  *
  * `make play` builds it like the shared page (web/page/page_p.h), and adds libyaml, the loader,
  * imports and manifests. Edits are written into the text: see explored_text.c.
@@ -9,42 +10,61 @@
 #define WEB_PLAY_PLAY_P_H
 
 #include "base/diag.h"
-#include "model/changed_model.h"
-#include "model/moves.h"
+#include "engine/state.h"
 #include "output/json.h"
 #include "yaml/source.h"
 
 /* ---- play.c ---- */
 
-/*
- * Returns the text with these moves, or "" if they can't be written. Valid until the next call.
- * Moves that would change an included file can't be written.
- */
-const char *text_after_moves(const struct replica_move *moves, size_t n);
-
-/* Returns the last valid text, so that advice can try changes to it. */
-struct model_text text_of_placement(void);
+/* The text in the editor, and what was made of it. */
+struct shown_placement {
+	struct source text;
+	struct model *model; /* NULL unless the text is valid. The page then asks nothing else. */
+	struct engine *engine;
+	struct state *found; /* with what the file says is down */
+};
+extern struct shown_placement shown;
 
 /* ---- explored_text.c ---- */
 
 /* Removes the findings that comments in a `struct source` ignore. */
 void suppress_ignored(void *source, struct diag_list *diags);
 
-/*
- * Opens the explorer with a copy of a valid text, after these steps. `current` is borrowed, and
- * follows the editor: an edit never replaces what the user has typed since.
- */
-void explore_text(const struct source *text, const step_list *steps, const struct source *current);
+/* ---- placement_map.c ---- */
 
-/* ---- failure_map.c: a map, and sentences about failures ---- */
+/* Returns the level whose domains can fail at first. */
+uint8_t main_level(const struct model *m);
+uint8_t deepest_shown_level(const struct model *m);
 
-/* Borrows the model until the next call. NULL: there is none. */
-void failure_map_set_placement(const struct model *m);
-/*
- * Appends to `ret` the steps that lead to the state on the map. They are borrowed until the map
- * shows another failure.
- */
-void failure_map_steps(step_list *ret);
+/* ---- failures.c ---- */
+
+/* The steps from the healthy state on. */
+struct failures {
+	step_list all;
+	size_t nfound; /* the first ones are those of the file */
+	struct arena arena;
+};
+/* Reads the page's lines, each with its newline. Skips those that don't fit the model. */
+void failures_read(const struct model *m, const char *lines, struct failures *ret);
+void failures_release(struct failures *f);
+/* The caller frees the state. */
+struct state *state_after_failures(struct engine *e, const struct failures *f);
+/* Adds `failures`, the lines that lead to a state. */
+void add_failure_lines(struct json *answer, const struct state *s);
+/* Adds what happens if one place of the shown placement fails. */
+void add_effects_of_failure(struct json *answer, place_id p);
+
+/* ---- worst_failure.c ---- */
+
+/* The survey borrows the shown placement from its beginning to its end. */
+void worst_failure_begin(void);
+void worst_failure_end(void);
+
+/* ---- moves.c ---- */
+
+void moves_forget(void);
+/* Returns whether the failures that led to `s` do less harm after the planned moves. */
+bool moves_ease_failures(const struct state *s, const char *lines);
 
 /* ---- dropped.c ---- */
 
@@ -54,8 +74,6 @@ enum text_kind kind_of_text(const struct source *source);
 
 /* Resolves a placement's includes from the files that the user dropped on the page. */
 extern const struct include_provider dropped_files;
-/* Returns the name of the file that was opened last, or "cluster.yaml". */
-const char *opened_file_name(void);
 
 /* ---- findings.c: what the page gets as JSON ---- */
 

@@ -108,12 +108,40 @@ static void rename_semantics(struct renaming *r, struct semantics *s)
 	leave_out_own(r, &s->return_command);
 }
 
-/* Drops the workarounds, each of which has the words of a whole service. */
+static const struct changed_semantics *rename_changed(struct renaming *r,
+                                                      const struct changed_semantics *changed)
+{
+	struct changed_semantics *own = arena_copy(&r->to->arena, changed, sizeof(*changed));
+
+	own->by_roles = arena_copy(&r->to->arena, own->by_roles,
+	                           own->nby_roles * sizeof(*own->by_roles));
+	rename_semantics(r, &own->sem);
+	ARRAY_EACH(each, own->by_roles, own->nby_roles)
+		rename_semantics(r, &each->sem);
+	leave_out_own(r, &own->repair.full);
+	return own;
+}
+
+/*
+ * Drops the offered changes, each of which has the words of a whole service. Those of a built-in
+ * system against lag stay, because they decide whether a requirement is in doubt.
+ */
 static void leave_out_workarounds(struct renaming *r, struct service *sv)
 {
 	struct offers kept = *offers_of(sv);
+	CLEANUP(vec_release) VEC(struct offered_change) cures = {0};
 
-	kept.nchanges = 0;
+	ARRAY_EACH(change, kept.changes, kept.nchanges) {
+		if (!change->then || change->is_in_clients || !builtin_system(change->then->sem.system))
+			continue;
+		vec_push(&cures, (struct offered_change){.against = change->against,
+		                                         .cure = change->cure,
+		                                         .voters = change->voters,
+		                                         .roles = change->roles,
+		                                         .then = rename_changed(r, change->then)});
+	}
+	kept.changes = ARENA_COPY(&r->to->arena, &cures);
+	kept.nchanges = (uint32_t)cures.len;
 	sv->offers = arena_copy(&r->to->arena, &kept, sizeof(kept));
 }
 
@@ -165,7 +193,7 @@ static bool rename_unknown(struct renaming *r, struct unknown *u, uint32_t numbe
 		return false;
 	u->id = arena_printf(&r->to->arena, "doubt-%u", number);
 	u->text = u->text ? "something about the cluster is unknown" : NULL;
-	u->worse = NULL;
+	u->worse = u->group = NULL;
 	if (unknown_row(u)->details == DETAILS_PODS)
 		u->pods.restarts = u->pods.workload = NULL;
 	leave_out_own(r, &u->run);
@@ -195,6 +223,8 @@ static void shorten_positions(struct renaming *r, struct service *sv)
 	shorten_position(&sv->quorum_pos, 0);
 	shorten_position(&sv->ack_share_pos, 0);
 	shorten_position(&sv->anywhere, 0);
+	ARRAY_EACH(setting, sv->harmful_settings, sv->nharmful_settings)
+		shorten_position(&setting->pos, 0);
 	for (uint32_t i = 0; i < sv->nneeds; i++)
 		shorten_position(&sv->needs[i].pos, 0);
 	for (uint32_t i = 0; i < sv->noptional_needs; i++)
@@ -301,6 +331,10 @@ struct model *neutral_names_copy_model(const struct model *m)
 		sv->root_parameter = NULL;
 		leave_out_own(&r, &sv->repair.full);
 		rename_semantics(&r, &sv->sem);
+		ARRAY_EACH(setting, sv->harmful_settings, sv->nharmful_settings) {
+			setting->key = "setting"; /* a section or a value can have a name */
+			setting->value = "value";
+		}
 		leave_out_own_procedures(&r, sv);
 		leave_out_workarounds(&r, sv);
 		leave_out_own_word(&r, &sv->shard_name);

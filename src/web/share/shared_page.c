@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/escapes.h"
 #include "base/path.h"
 #include "base/prose.h"
 #include "base/text.h"
@@ -221,19 +222,6 @@ const char *sb_add_shared_data(struct strbuf *sb, const struct command_input *s,
 
 /* ---- HTML ---- */
 
-/* For text and attributes. */
-static void add_html(struct strbuf *sb, const char *text)
-{
-	CLEANUP(sb_release) struct strbuf clean = {0};
-
-	sb_add_clean(&clean, text, strlen(text));
-	for (text = sb_text(&clean); *text; text++)
-		if (strchr("&<>\"'[", *text))
-			sb_addf(sb, "&#%d;", *text);
-		else
-			sb_addc(sb, *text);
-}
-
 /* 32-bit FNV-1a, as in web/page/page.js */
 static uint32_t checksum_of(const struct strbuf *data)
 {
@@ -257,7 +245,7 @@ void sb_add_shared_page(struct strbuf *sb, const struct command_input *s,
 	CLEANUP(arena_release) struct arena arena = {0};
 	const char *at = embedded_page, *next;
 
-	add_html(&title, sb_add_shared_data(&data, s, in, set, &arena));
+	sb_add_xml(&title, sb_add_shared_data(&data, s, in, set, &arena));
 	sb_add_shared_contents(&contents, s, set);
 	sb_add_base64(&file, sb_text(&data), data.len);
 	sb_addf(&checksum, "%08" PRIx32, checksum_of(&data));
