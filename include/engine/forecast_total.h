@@ -86,10 +86,6 @@ struct forecast_total forecast_effects_on(const struct forecast_total *total, un
 /* Masks of the impacts that count, for forecast_compare(). */
 #define BY_ALL_IMPACTS ((1u << IMPACTS) - 1)
 #define BY_PROBLEMS ((1u << IMPACT_NO_SPARE) - 1) /* what somebody would notice */
-/* The released order of `next` in the JSON of `can`. */
-#define BY_NEXT_FAILURE \
-	(1u << IMPACT_NO_DATA | 1u << IMPACT_STOP | 1u << IMPACT_RECENT_WRITES | \
-	 1u << IMPACT_SOME_REQUESTS | 1u << IMPACT_PAUSE)
 
 /* Returns more than 0 if `a` is worse. The worst counted impact with different numbers decides. */
 int forecast_compare(const struct forecast_total *a, const struct forecast_total *b,

@@ -81,8 +81,7 @@ static void print_next_step(const struct explorer_session *s)
 	const char *name = s->current->subject.source.name;
 
 	if (isatty(STDOUT_FILENO) &&
-	    (!strcmp(name, embedded_example.name) || !strcmp(name, embedded_demo.name) ||
-	     !strcmp(name, embedded_shop.name)))
+	    (!strcmp(name, embedded_demo.name) || !strcmp(name, embedded_shop.name)))
 		puts("This was an example. Your own cluster: faultline connect kafka HOST:PORT\n"
 		     "'faultline connect --help' lists the other systems.");
 }
@@ -301,12 +300,6 @@ int explorer_run_lesson(const struct input_request *in, const struct explorer_op
 	return run_screen(&s);
 }
 
-/* Actions, scenarios and scripts without a file are written for the other example. */
-static bool opens_demo(const struct input_request *in, const struct files *files)
-{
-	return !files->n && !in->input.after && !in->input.scenario && isatty(STDIN_FILENO);
-}
-
 /* After a file was read from a pipe, keys come from the terminal that shows the screen. */
 static int take_keys_from_terminal(void)
 {
@@ -346,9 +339,7 @@ int explorer_run_files(const struct input_request *in, const struct explorer_opt
 
 	explorer_keep_files(w, files);
 	show_reading(files->n ? *files->paths : NULL);
-	int status = opens_demo(in, files) ?
-	                 command_input_open_embedded(&w->subject, in, &embedded_demo) :
-	                 command_input_open(&w->subject, in, &w->files);
+	int status = command_input_open(&w->subject, in, &w->files);
 	if (status == EXIT_OK && !set->plain && !isatty(STDIN_FILENO))
 		status = take_keys_from_terminal();
 	if (status == EXIT_OK)

@@ -122,12 +122,9 @@ static int print_film(struct explorer_session *session, const struct render_opti
 
 /* ---- a single screen ---- */
 
-/* Keys without a panel start on the map, as in earlier versions. */
 static bool opens_on_grid(const struct render_options *set)
 {
-	if (set->panel)
-		return !strcmp(render_panel_names[set->panel - 1], "replicas");
-	return !set->keys;
+	return set->panel && !strcmp(render_panel_names[set->panel - 1], "replicas");
 }
 
 static bool is_animated(const struct render_options *set)

@@ -280,7 +280,7 @@ bool ui_can_leave(const struct ui *ui)
 	       move_is_pending(ui) || ui->focus != ui->subject ||
 	       (ui->focus == VIEW_SHARDS && shards_are_filtered(ui)) ||
 	       (ui_shows_grid(ui) && (grid_is_zoomed(ui) || ui->lasting.grid_mode != GRID_REPLICAS)) ||
-	       (is_on_map(ui) && (map_has_subject(ui) || MAP(ui)->shown_domain != ROOT));
+	       (is_on_map(ui) && (map_has_subject(ui) || MAP(ui)->view.top != ROOT));
 }
 
 bool ui_can_go_back(const struct ui *ui)
@@ -437,19 +437,19 @@ enum {
 /* Lowercase keys only look. Uppercase keys change the simulated state. */
 const struct ui_command ui_commands[] = {
 	{"toggle-kill",
-     MODE_ACTIONS,
+     MODE_ACTIONS | MODE_STAGE,
      {'K'},
      "kill the selected domain; again: heal it",
      .run_with = actions_toggle,
      VERB_KILL},
 	{"toggle-drain",
-     MODE_ACTIONS,
+     MODE_ACTIONS | MODE_STAGE,
      {'D'},
      "drain it: an orderly shutdown, no replica moves",
      .run_with = actions_toggle,
      VERB_DRAIN},
 	{"toggle-cut",
-     MODE_ACTIONS,
+     MODE_ACTIONS | MODE_STAGE,
      {'X'},
      "cut it off; 2 marked: cut them from each other",
      .run = actions_cut},
@@ -751,13 +751,13 @@ const struct ui_command ui_commands[] = {
 	{"first", MODE_ALL, {K_HOME, 'g'}, "to the first one", .run_with = run_first_or_last, -1},
 	{"last", MODE_ALL, {K_END, 'G'}, "to the last one", .run_with = run_first_or_last, 1},
 	{"fold",
-     MODE_DOMAINS | MODE_WORST | MODE_SQL | MODE_TOGETHER,
+     MODE_DOMAINS | MODE_WORST | MODE_SQL | MODE_TOGETHER | MODE_STAGE,
      {K_LEFT, 'h'},
      "left; fold a domain; in an answer, the level above",
      .run_with = run_sideways,
      -1},
 	{"unfold",
-     MODE_DOMAINS | MODE_WORST | MODE_SQL | MODE_TOGETHER,
+     MODE_DOMAINS | MODE_WORST | MODE_SQL | MODE_TOGETHER | MODE_STAGE,
      {K_RIGHT, 'l'},
      "right; open a domain; in an answer, the level below",
      .run_with = run_sideways,
@@ -815,7 +815,9 @@ void ui_run_command(struct ui *ui, const struct ui_command *c, int with)
 {
 	if (move_takes_command(ui, c))
 		return;
-	if (c->run)
+	if (ui->open == VIEW_STAGE && ui_marks_domains(c))
+		presentation_act(ui, c);
+	else if (c->run)
 		c->run(ui);
 	else
 		c->run_with(ui, with);

@@ -24,6 +24,7 @@ static void reopen_view(struct ui *ui, enum view_id view)
 	const unsigned current = MODE_LESSON | MODE_SERVICES | MODE_WORST | MODE_TOGETHER |
 	                         MODE_REVIVE | MODE_SESSIONS;
 
+	ui->lasting.stage.detour.is_on = false; /* its step belongs to the other history */
 	if (view == VIEW_STAGE && ui->lasting.stage.shows_lesson)
 		ui->open = ui->views[VIEW_LESSON]->open(ui) ? VIEW_STAGE : VIEW_NONE;
 	else if (view == VIEW_STAGE)

@@ -34,7 +34,7 @@ static const char *const bars[VIEWS][20] = {
 	[VIEW_SAVE] = {"reload"},
 	[VIEW_HELP] = {"page-down", "search"},
 	[VIEW_LESSON] = {"next-slide", "slide-before", "answer", "try", "hands", "hint", "notes"},
-	[VIEW_STAGE] = {"next-slide", "slide-before", "black", "notes"},
+	[VIEW_STAGE] = {"next-slide", "slide-before", "toggle-kill", "black", "notes", "unfold"},
 };
 
 static const char *const *keys_in_bar(const struct ui *ui)
@@ -75,7 +75,8 @@ static bool is_selection_cut(const struct ui *ui)
 /* Returns the command that ends a drain or a cut of the selection, or NULL. */
 static const char *find_way_back(const struct ui *ui)
 {
-	if (!(ui_command_named(ui, "toggle-drain")->modes & ui_mode(ui)) || ui_place(ui) == NO_PLACE)
+	if (!(ui_command_named(ui, "toggle-drain")->modes & ui_mode(ui)) || ui_place(ui) == NO_PLACE ||
+	    ui->open == VIEW_STAGE)
 		return NULL;
 	if (state_mark(ui->state, ui_place(ui)) == MARK_DRAINED)
 		return "toggle-drain";
@@ -85,7 +86,7 @@ static const char *find_way_back(const struct ui *ui)
 static bool is_zoomed(const struct ui *ui)
 {
 	if (ui->domains == VIEW_MAP)
-		return MAP(ui)->shown_domain != ROOT;
+		return MAP(ui)->view.top != ROOT;
 	return grid_is_zoomed(ui) || ui->lasting.grid_mode != GRID_REPLICAS;
 }
 
@@ -100,6 +101,8 @@ static bool can_do_something(const struct ui *ui, const char *command)
 		return false;
 	if (!strcmp(command, "enter"))
 		return can_enter(ui);
+	if (ui->open == VIEW_STAGE && (!strcmp(command, "toggle-kill") || !strcmp(command, "unfold")))
+		return has_target && !ui->touch;
 	if (!strcmp(command, "toggle-kill"))
 		return has_target && !(ui->touch && is_selection_down_by_others(ui, MARK_KILLED));
 	if (!strcmp(command, "toggle-drain")) {

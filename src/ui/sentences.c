@@ -22,6 +22,8 @@ static enum text_style style_of_badge(const struct ui *ui)
 	const enum health worst = ui->report.worst;
 	const enum check_progress progress = ui->requirements.progress;
 
+	if (state_report_is_pending(ui))
+		return STYLE_STRONG;
 	if (state_report_is_open(ui))
 		return STYLE_BADGE_RISK;
 	if (health_terms[worst].tone == TONE_LOSS)
@@ -36,35 +38,41 @@ static enum text_style style_of_badge(const struct ui *ui)
 	return STYLE_BADGE_OK;
 }
 
-/* Adds "2 of 5 services stop; db lost data." */
-static void add_count(struct strbuf *sb, const struct ui *ui, bool is_brief)
+static bool has_two_rows(const struct ui *ui)
 {
+	return ui_is_narrow(ui) && ui->h >= SHORT_H;
+}
+
+/* Adds "2 of 5 services stop; db lost data." */
+static void add_count(struct strbuf *sb, const struct ui *ui, struct headline_form form)
+{
+	form.is_past = true;
 	if (state_report_is_open(ui) && !damage_count(&ui->report.damage).of[DAMAGE_IN_DOUBT])
 		sb_add(sb, "As far as is known, ");
-	sb_add_damage(sb, &ui->report.damage, (struct headline_form){is_brief, .is_past = true});
+	sb_add_damage(sb, &ui->report.damage, form);
 	sb_addc(sb, '.');
 	capitalize_sentence(sb, ui);
 }
 
 /*
- * Names the services that are alone in their kind, unless that takes a further row. `room` is what
- * the first row has left. Returns the cells that are left in the last one.
+ * Names the services that are alone in their kind, unless that takes a further row, and leaves out
+ * details rather than take a third. `room` is what the first row has left. Returns the cells that
+ * are left in the last one.
  */
 static int add_fitting_count(struct strbuf *sb, const struct ui *ui, int room)
 {
-	CLEANUP(sb_release) struct strbuf brief = {0};
+	static const struct headline_form forms[] = {
+		{.is_brief = false}, {.is_brief = true}, {.is_brief = true, .is_terse = true}};
 
-	add_count(sb, ui, false);
-	if (text_cells(sb_text(sb)) <= room)
-		return room - text_cells(sb_text(sb)) - GAP;
-	add_count(&brief, ui, true);
-	while (MIN(text_cells(sb_text(sb)), text_cells(sb_text(&brief))) > room)
+	for (int rows = has_two_rows(ui) ? 2 : 1;; rows++) {
+		ARRAY_EACH(form, forms, COUNT_OF(forms) - (rows == 1)) {
+			sb_clear(sb);
+			add_count(sb, ui, *form);
+			if (text_cells(sb_text(sb)) <= room)
+				return room - text_cells(sb_text(sb)) - GAP;
+		}
 		room += larger(ui->w - 2 - LOST_TO_WRAPPING, 1);
-	if (text_cells(sb_text(sb)) > room) {
-		sb_clear(sb);
-		sb_add(sb, sb_text(&brief));
 	}
-	return room - text_cells(sb_text(sb)) - GAP;
 }
 
 /* Adds "1 requirement is missed.", or how far the check is. Returns its style. */
@@ -129,7 +137,7 @@ static void write_result(struct ui *ui, int room)
 {
 	CLEANUP(sb_release) struct strbuf count = {0}, cause = {0};
 
-	add_cause(&cause, ui, add_fitting_count(&count, ui, room));
+	add_cause(&cause, ui, state_report_is_pending(ui) ? room : add_fitting_count(&count, ui, room));
 	write_sentence(ui, STYLE_STRONG, &count, &room);
 	write_sentence(ui, STYLE_PLAIN, &cause, &room);
 }
@@ -184,11 +192,6 @@ static void write_design(struct ui *ui, int room)
 		shorten_count_for_rules(&requirements, &rules, ui, room);
 	write_sentence(ui, style, &requirements, &room);
 	write_sentence(ui, STYLE_AT_RISK, &rules, &room);
-}
-
-static bool has_two_rows(const struct ui *ui)
-{
-	return ui_is_narrow(ui) && ui->h >= SHORT_H;
 }
 
 static void write_headline(struct ui *ui)

@@ -97,17 +97,14 @@ void sb_add_state_command(struct strbuf *sb, const struct ui *ui)
 {
 	CLEANUP(sb_release) struct strbuf actions = {0}, other = {0};
 	bool is_lesson = !strncmp(ui->name, "<lesson ", 8);
-	bool is_builtin = is_lesson || !strcmp(ui->name, "<example>"); /* `whatif` needs a file */
-	bool compares = ui->open == VIEW_COMPARE && !is_builtin;
+	bool compares = ui->open == VIEW_COMPARE && !is_lesson;
 
 	add_steps(&actions, ui->m, compares ? compare_state(ui, 0) : ui->state);
 	if (is_lesson)
 		sb_addf(sb, "faultline %.*s", (int)strlen(ui->name) - 2, ui->name + 1);
-	else if (is_builtin)
-		sb_add(sb, "faultline");
 	else
 		add_command(sb, ui, "whatif");
-	if (is_builtin && actions.len)
+	if (is_lesson && actions.len)
 		sb_add_command(sb, " --after", sb_text(&actions), "");
 	else
 		sb_add_command(sb, "", NULL, sb_text(&actions));

@@ -35,7 +35,7 @@ static void add_hint_at_sessions(struct strbuf *sb, const struct ui *ui)
 {
 	if (ui->journal && ui->journal->knows_file) {
 		sb_addf(sb, " To resume an earlier session, press %s.", ui_key(ui, "explorations"));
-	} else if (ui->m->nscenarios && strcmp(ui->name, "<example>") != 0) {
+	} else if (ui->m->nscenarios) {
 		sb_add(sb, " The file has ");
 		sb_add_count(sb, ui->m->nscenarios, "scenario", "scenarios");
 		sb_addf(sb, ": press %s.", ui_key(ui, "explorations"));

@@ -472,6 +472,18 @@ static bool work_on_search(struct ui *ui, uint32_t *budget)
 	return more;
 }
 
+/* The headline waits for them in every view. Once they are known, the views may have more to do. */
+static bool work_on_doubts(struct ui *ui, uint32_t budget)
+{
+	if (!awaits_doubts(ui))
+		return false;
+	if (state_report_work(ui, budget))
+		return true;
+	if (ui->report.is_complete)
+		ui_prepare_frame(ui);
+	return ui->report.is_complete;
+}
+
 #define QUERY_WAIT_MS 4 /* ms to wait for a background query if there is nothing else to do */
 
 static bool shows_fixes(const struct ui *ui)
@@ -502,7 +514,7 @@ static bool wait_for_answers(struct ui *ui, bool idle)
 bool ui_work(struct ui *ui, uint32_t budget)
 {
 	bool more = work_on_search(ui, &budget) || forecasts_work_on_selection(ui, &budget) ||
-	            work_on_views(ui, &budget);
+	            work_on_views(ui, &budget) || work_on_doubts(ui, budget);
 
 	if (!more && !ui->is_urgent) /* no view waits for the rest of its forecasts */
 		background_query_end(&ui->forecasts.query);

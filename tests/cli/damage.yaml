@@ -12,7 +12,7 @@
       config: {system: etcd, replicas: [r1, r2, r3]}
       locks: {system: zookeeper, replicas: [r1, r2, r5]}
       ledger: {system: raft, replicas: [r1, r2, r4]}
-      log: {system: kafka, replicas: [r1, r2]}
+      log: {system: kafka, replication_factor: 2, replicas: [r1, r2]}
       billing: {system: primary-standby, replicas: [r1, r3], lag: 5s}
       files: {system: single, replicas: [r2, {at: r5, role: backup}], every: 6h}
       shop: {system: stateless, replicas: [r1, r3, r5], needs: [billing]}
@@ -24,27 +24,27 @@
          case.yaml (simulation)                        Map  Replicas  Shards  Timeline
           OUTAGE   All 7 services stop; log lost data;
          6 may lose data, 1 of them everything.  us-a failed.
-         If killed  Stop Lose │ Service  Quorum          Now
-         ▾ us          -   5* │ config ! ✕ ✕ ● needs 2   DOWN, may lose writes
-        >  ▸ us-a   DEAD      │ locks !  ✕ ✕ ● needs 2   DOWN, may lose writes
-           ▾ us-b      -   3* │ ledger ! ✕ ✕ ● needs 2   DOWN, may lose writes
-             ▾ dc2     -   3* │ log      ✕ ✕   needs 1   DOWN, LOST 30 s, may lose all
-                 r3    -   2* │ billing  ✕  ○ no primary STALE READ-ONLY, may lose 5 s
-                 r4    -   1* │ files    ✕  ◇ no primary DOWN, may lose up to 6 h
-           ▾ us-c      -   2* │ shop     ✕ ● ● 2 of 3 up WAITS FOR billing
-             ▸ dc3     -   2* │ ○ standby  ◇ backup  ✕ dead  * may lose all  ! weak spot
-         region›az›dc›rack    │
+         If killed  Stop Lose │ Service   Quorum           Now
+         ▾ us          -   5* │ config !  ✕ ✕ ● needs 2    DOWN, may lose writes
+        >  ▾ us-a   DEAD      │ locks !   ✕ ✕ ● needs 2    DOWN, may lose writes
+             ▾ dc1  DEAD      │ ledger !  ✕ ✕ ● needs 2    DOWN, may lose writes
+                 r1 DEAD      │ log       ✕ ✕   needs 1    DOWN, LOST 30 s, may lose all
+                 r2 DEAD      │ billing   ✕  ○  no primary STALE READ-ONLY, may lose 5 s
+           ▾ us-b      -   3* │ files     ✕  ◇  no primary DOWN, may lose up to 6 h
+             ▸ dc2     -   3* │ shop      ✕ ● ● needs 1+   WAITS FOR billing
+           ▾ us-c      -   2* │
+             ▾ dc3     -   2* │ ● replica  ○ standby  ◇ backup  ✕ dead
+                 r5    -   2* │ Stop, Lose = how many services  * may lose all
+         region›az›dc›rack    │ ! weak spot
          ─ Now ────────────────────────────────────────────────── press 3 for details ─
          lost:     log (up to 30 s)
-         why:      log: both of its replicas were in us-a
-                   config, locks, ledger: 2 of its 3 replicas were in us-a, and it
-                     needs 2
-                   files: its primary was in us-a, and nothing takes over
+         may lose: data of log, config and 4 more, but only if us-a never returns
+         why:      log, config, locks, ledger: too many replicas were in us-a
+                   files, billing: the primary was in us-a
          way out:  bring back us-a
                    or for billing, promote r3 (loses up to 5 s, takes 31 min 30 s)
-                   or press W for a plan with 5 steps
          ─ start › kill us-a ──────────────────────────────────────────────────────────
-         K heal us-a   W recover   u undo   A promote r3   → open   ? help   q quit
+         K heal us-a   W recover   u undo   A promote r3   → services   ? help   q quit
 
 - name: damage-shared-reason-is-said-once
   why: Five databases lose their primary in the same way.
@@ -110,7 +110,7 @@
   steps:
     - run: render case.yaml --panel map --size 80x24 isolate za
       exit: 0
-      text: ['1 outside, needs 2 +CUT OFF', 'primary inside +CUT OFF', '\n why: +locks, db: only clients inside za can write']
+      text: ['1 outside, needs 2 +CUT OFF', 'needs 1 outside +CUT OFF', '\n why: +locks, db: only clients inside za can write']
 
 - name: damage-recoveries-on-new-machines
   why: Two services need the same kind of step, and one of them has no machine for it.
@@ -166,7 +166,7 @@
     topology: {za: [a1], zb: [b1], zc: [c1]}
     services:
       zk: {system: zookeeper, replicas: [a1, b1, c1]}
-      events: {system: kafka, replicas: [a1, b1, c1], needs: {zk: freeze}}
+      events: {system: kafka, replication_factor: 3, replicas: [a1, b1, c1], needs: {zk: freeze}}
       docs: {system: mongodb, replicas: [a1, b1, c1]}
   steps:
     - run: whatif case.yaml kill za

@@ -331,7 +331,7 @@
   exit: 0
   text: ['pool']
   mentions: |
-    5 18 | 1 r1 | 2 r2 r3 r4
+    15 18 | 1 r1 | 2 r2 r3 r4
 
 - name: never-runs-summary
   why: "A service that can never run must not be summarized as surviving every single failure"
@@ -399,6 +399,7 @@
     shared:
       sw1: {kind: ToR Switch, effect: down, members: [r1]}
       sw2: {kind: transfer switch, members: [r2]}
+      pdu: {kind: power, members: [r1]}
     services:
       disk: {system: drbd, replicas: [r1, r2], survive: [shared]}
   run: check FILE --fail-on warning

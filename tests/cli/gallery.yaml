@@ -12,6 +12,7 @@
 
           met:          2 services; the longest pause is 2 min
           other risks:  cache can have a split brain if one AZ is cut off
+          risk:         db can lose writes in a failure while replicas lag
           assumes:      for db, clients reconnect after a failover
                         for events, producers wait for all in-sync replicas, with acks=all
 
@@ -285,7 +286,8 @@
             No 'survive'  Worst case
             f5            no outage or loss if one datacenter fails
 
-          met:  1 service; the longest pause is 45 s
+          met:   1 service; the longest pause is 45 s
+          risk:  san can lose writes in a failure while replicas lag
 
         bank.yaml:26:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
            = why: the replica there can acknowledge a write before the others have it
@@ -293,9 +295,9 @@
            = cost: the hook faultline-no-worse refuses a lower requirement
 
         bank.yaml:17:15: error[FL201] 'core-db' stops if fra fails
-           = why: it has 2 of 4 votes left, and needs 3 to write
+           = why: it loses the quorum of its cluster
            = also stops: online-banking
-           = fix: add an arbiter of core-db on a new machine in rack muc-r2
+           = fix: add a replica of core-db on a new machine in rack muc-r2
            = or: to accept the risk, set 'survive: {data: [datacenter]}' for core-db
            = even then: 'online-banking' stops if fra fails
            = even then: 'online-banking' stays down if fra fails
@@ -319,9 +321,10 @@
 
           Service           Quorum              Then
           san               2 up, needs 2       pauses 30 s
-          core-db           3 in sync, needs 3  no spare
           active-directory  1 up, needs 1       no spare
           payments-queue    2 up, needs 2       no spare
+          core-db           2 in sync, needs 1  degraded
+            its cluster     2 up, needs 2       no spare
           f5                2 of 3 up           degraded
           online-banking    2 of 4 up           degraded
 
@@ -340,33 +343,38 @@
         yes: sql01 can be drained. core-db would have no spare.
 
           Service         Quorum              Then
-          core-db         3 in sync, needs 3  no spare
+          core-db         2 in sync, needs 1  degraded
+            its cluster   2 up, needs 2       no spare
           online-banking  4 of 4 up           running
 
-          must stay up:  sql02, sql03 and fsw01
+          must stay up:  sql02 and sql03
           pauses:        core-db         5 s
                          online-banking  5 s, because of core-db
-          assumes:       for core-db, replicas commit synchronously (availability_mode)
+          assumes:       for core-db, its Windows cluster has 3 voting nodes, so the witness has no vote
+                         for core-db, replicas commit synchronously (availability_mode)
     - run: whatif bank.yaml kill fra
       exit: 0
       stdout: |
         outage: if fra fails, 3 of 6 services stop; 2 may lose data.
 
-          Service           Quorum              Now                Data
-          payments-queue    1 up, needs 2       DOWN               may lose writes
-          core-db           2 in sync, needs 3  DOWN               safe
-          └ online-banking  2 of 4 up           WAITS FOR core-db  -
-          active-directory  1 up, needs 1       no spare           may lose up to 1 s
-          san               2 up, needs 2       no spare           safe
-          f5                1 of 3 up           no spare           -
+          Service           Quorum              Now                    Data
+          payments-queue    1 up, needs 2       DOWN                   may lose writes
+          core-db           1 in sync, needs 1  WAITS FOR its cluster  safe
+            its cluster     1 up, needs 2       DOWN                   -
+          └ online-banking  2 of 4 up           WAITS FOR core-db      -
+          active-directory  1 up, needs 1       no spare               may lose up to 1 s
+          san               2 up, needs 2       no spare               safe
+          f5                1 of 3 up           no spare               -
 
           why:      payments-queue    may lose acknowledged writes that hadn't reached mq03, usually few
                     active-directory  may lose acknowledged writes that hadn't reached esx03 yet
                     online-banking    it also waits for payments-queue
           way out:  bring back fra
-                    core-db  or force a quorum on sql03 (can lose writes if a lagging member takes over)
+                    or, if fra never returns:
+                    cluster of core-db  force a quorum on sql03
           pauses:   san 45 s; 2 others up to 10 s
-          assumes:  for core-db, replicas commit synchronously (availability_mode)
+          assumes:  for core-db, its Windows cluster has 3 voting nodes, so the witness has no vote
+                    for core-db, replicas commit synchronously (availability_mode)
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif bank.yaml cut fra muc
       exit: 0
@@ -375,39 +383,41 @@
 
           Service           Quorum                Now          Data
           active-directory  on both sides         SPLIT BRAIN  conflicts
-          core-db           3 in sync, needs 3    no spare     safe
           san               2 reachable, needs 2  no spare     safe
           payments-queue    2 reachable, needs 2  no spare     safe
+          core-db           2 in sync, needs 1    degraded     safe
+            its cluster     2 reachable, needs 2  no spare     -
           f5                2 of 3 reachable      degraded     -
           online-banking    2 of 4 reachable      degraded     -
 
-          sides:    core-db         requests to sql03 fail, if they need the leader
-                    san             requests to esx03 fail, if they need the leader
+          sides:    san             requests to esx03 fail, if they need the leader
                     payments-queue  requests to mq03 fail, if they need the leader
           way out:  active-directory  end the partition
           pauses:   san and online-banking 30 s; core-db 10 s
+          assumes:  for core-db, its Windows cluster has 3 voting nodes, so the witness has no vote
+                    give a node without a vote 'NodeWeight: 0'
     - run: batches bank.yaml
       exit: 0
       stdout: |
-        12 of 14 hosts can be drained, in 4 batches.
+        12 of 14 hosts can be drained, in 3 batches.
 
           Batch  Hosts                         Writes pause  Without a spare
           1      sql02, mq02, f5-b1                       -  core-db and payments-queue
           2      sql03, mq03                              -  core-db and payments-queue
-          3      fsw01                                    -  core-db and san
-          4      sql01, mq01, f5-a1, esx02,             5 s  core-db,
-                 f5-a2, esx04                                payments-queue and f5
+          3      sql01, mq01, f5-a1, esx02,             5 s  core-db, san,
+                 f5-a2, esx04, fsw01                         payments-queue and f5
 
           never:    esx01 and esx03  for any one of them, san would pause for 30 s
                     to accept that, add: --pause 30s
           then:     let the replicas of each batch catch up before the next one
-          assumes:  for core-db, replicas commit synchronously (availability_mode)
+          assumes:  for core-db, its Windows cluster has 3 voting nodes, so the witness has no vote
+                    for core-db, replicas commit synchronously (availability_mode)
     - run: suggest bank.yaml
       exit: 0
       stdout: |
         partly fixable: 1 edit helps, but 3 services need more.
 
-          1  core-db           add an arbiter of core-db on a new machine in rack muc-r2
+          1  core-db           add a replica of core-db on a new machine in rack muc-r2
                                see: the SQL Server documentation
                                why: 'core-db' stops if fra fails
           2  payments-queue    get one more datacenter for payments-queue, to move 1 replica
@@ -428,7 +438,7 @@
   fixture: gallery-gke-shop
   steps:
     - run: check gke-shop.yaml
-      exit: 0
+      exit: 1
       stdout: |2
             Service             Requirement   Worst case
           ? checkout            zone          may stop, because of sessions
@@ -438,6 +448,7 @@
             pubsub              no 'survive'  no outage or loss if one zone fails
 
           other risks:  sessions can have a split brain if one zone is cut off
+          risk:         each of orders-db and search can lose writes in a failure while replicas lag
           assumes:      for orders-db, clients reconnect after a failover
                         for search, its masters are on the 3 nodes of its cluster, as by default
 
@@ -448,21 +459,17 @@
            = why: it counts as up until all machines there fail
            = fix: list the machine that has it, such as gke-b-1
 
-        gke-shop.yaml:34:15: note[FL408] 'search' can lose writes if europe-west1-b fails while replicas lag
-           = why: it keeps accepting writes when too few replicas are in sync
-           = fix: set 'index.write.wait_for_active_shards: 2' for search
-           = cost: writes stop with a single copy
-           = cost: search can then stop writing if 2 zones fail; today that takes 3
-           = cost: the hook faultline-no-worse will refuse this fix
-
         gke-shop.yaml:13:15: warning[FL430] can't tell whether 'frontend' survives 'zone'
+           |
+        13 |     survive: [zone]
+           |               ^~~~
            = why: sessions needs a majority of sentinels, which the file lacks
                   if they run on the same machines, frontend can stop
            = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
 
           more:  faultline explain FL427 FL430
 
-        can't tell: 2 of 5 requirements are in doubt (frontend and checkout); 1 warning, 2 notes
+        failed: 2 of 5 requirements are in doubt (frontend and checkout); 1 warning, 1 note
     - run: can gke-shop.yaml drain gke-b-1
       exit: 1
       stdout: |
@@ -903,7 +910,7 @@
            = and: move vault from use1c to euw1c
            = cost: vault replicates to another region
            = cost: vault then takes an assumed 80 ms for a write
-           = after this fix: can't tell whether 'dns' survives 'region'
+           = after this fix: can't tell whether 'dns' survives 'region'; write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'anti_affinity: {region: 1}'
 
         saas.yaml:34:15: error[FL201] 'billing-db' stops if us-east-1 fails
            = why: it has only standbys left, and failover is manual
@@ -1168,8 +1175,8 @@
           Service    Quorum              Now                Data
           scratch    4 nodes, needs 5    DOWN               safe
           └ compute  16 up, needs 16     WAITS FOR scratch  -
+          slurmctld  primary only        no spare           safe
           home       1 in sync, needs 1  no spare           safe
-          slurmctld  primary only        degraded           safe
           login      2 of 2 up           running            -
           and 2 more: running
 
@@ -1193,8 +1200,8 @@
           3      osd4                                 scratch
           4      osd5                                 scratch
           5      osd6                                 scratch
-          6      login1, osd1, cn01, cn02, cn03,      ldap, home, scratch,
-                 cn04, cn05, cn06, cn07, cn08, cn09,  login and compute
+          6      login1, osd1, cn01, cn02, cn03,      slurmctld, ldap, home,
+                 cn04, cn05, cn06, cn07, cn08, cn09,  scratch and 2 more
                  cn10, cn11, cn12, cn13, cn14, cn15,
                  cn16, head2, ldap2
 

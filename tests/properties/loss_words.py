@@ -67,7 +67,7 @@ class SameWords:
         worst = program.run("worst", FILE, "--level", "shared")[1]
         revive = program.run("revive", FILE, "--after", "kill feed")[1]
         now, forecast, services = (program.run("render", FILE, "--size", "240x60", *more)[1] for more in
-                                   (["kill feed"], ["-p", "replicas", "--keys", ":kill feed"], ["-p", "services"]))
+                                   (["kill feed", "-p", "replicas"], ["-p", "replicas", "--keys", ":kill feed"], ["-p", "services"]))
         shards = {shard["name"]: shard for shard in json.loads(program.run("whatif", FILE, "kill feed", "-f", "json")[1])["groups"]}
         for name in placement["services"]:
             words = losses_in(row_of(name, whatif.split("\n\n")[1]))
@@ -77,7 +77,7 @@ class SameWords:
                 "worst": first_match(rf"  ((?:may lose(?! writes\*)|LOST)[^:\n]*): .*\b{name}\b", worst),
                 "revive": self.loss_in_revive(revive, name),
                 "the grid": self.column(now, name, "Data"),
-                "the forecast": self.column(forecast, name, "If you press Enter").replace("loses ", "lost "),
+                "the forecast": re.sub(r"(?<!may )\bloses? ", "lost ", self.column(forecast, name, "If you press Enter")),
                 "the table of services": re.split("  +", row_of(name, services).strip())[-1].replace("loses ", "lost "),
             }
             if "other roles" in worst:  # these two show the worst roles that the product may choose

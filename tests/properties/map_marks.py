@@ -32,6 +32,7 @@ def draw_service(rng: random.Random, nodes: list[str]) -> Service:
         {"system": "etcd", "shards": {f"p{i}": rng.sample(nodes, 3) for i in range(3)}},
         {"system": "zookeeper", "replicas": [a, b, c, {"at": d, "role": "learner"}]},
         {"system": "mongodb", "replicas": [a, b, {"at": c, "role": "arbiter"}]},
+        {"system": "mongodb", "w": "majority", "replicas": [a, b, c, d, {"at": e, "role": "arbiter"}]},
         {"system": "raft", "replicas": [a, b, c, {"at": d, "role": "witness"}, {"at": e, "role": "witness"}]},
         {"system": "galera", "replicas": [a, b, c, d, e]},
         {"system": "kafka", "replicas": [a, b, c]},
@@ -99,7 +100,7 @@ class Screen:
                 self.rows[names[0]] = found[2] + ("" if has_marks else below)
 
     def has_in_tree(self, zone: str) -> bool:
-        labels = re.findall(r"(?m)^[ >▾▸]*([^\s!│]+)[^│\n]*│", self.text)
+        labels = re.findall(r"(?m)^[ >▾▸]*([^\s!│[]+)[^│\n]*│", self.text)
         return any(is_label_of(label, zone) for label in labels)
 
 
@@ -123,15 +124,29 @@ def check_marks(estate: Estate, screen: Screen, dead_zones: list[str]) -> None:
 def check_forecast(screen: Screen, harm: Harm) -> None:
     """Before the kill, a row says that its service would stop if it would, and only then."""
     for name, row in screen.rows.items():
-        says_stop = "would stop" in row
+        says_stop = bool(re.search("would stop|stops,", row))
         expect(says_stop == (name in harm.stopped), f"the forecast of {name} is wrong", screen.text)
 
 
 def check_present(screen: Screen, harm: Harm) -> None:
     """After it, a row has an outage in capitals if its service has stopped, and only then."""
     for name, row in screen.rows.items():
-        says_stop = bool(re.search("DOWN|READ-ONLY|STOPPED|NO READS", row))
+        says_stop = bool(re.search("DOWN|READ-ONLY|STOPPED|STOPS|NO READS", row))
         expect(says_stop == (name in harm.stopped), f"the state of {name} is wrong", screen.text)
+
+
+def check_losses(screen: Screen, harm: Harm) -> None:
+    """However narrow a cell is, it says that data is missing."""
+    for name in harm.missing_data & set(screen.rows):
+        expect(re.search("LOST|may lose", screen.rows[name]), f"the row of {name} drops its loss", screen.text)
+
+
+def check_list_of_stops(screen: Screen, harm: Harm) -> None:
+    """A list in the pane is whole, or counts the rest."""
+    topic = re.search(r"(?m)^ (?:would stop|stopped):(.*(?:\n {3}.*)*)", screen.text)
+    if topic:
+        counts = [*map(int, re.findall(r"(\d+) (?:more|services?)\b", topic[1])), len(re.findall(r"\dx\b", topic[1]))]
+        expect(sum(counts) == len(harm.stopped), "the pane's list of stops isn't whole", screen.text)
 
 
 def check_harm_is_named(screen: Screen, harm: Harm) -> None:
@@ -164,10 +179,13 @@ class Kill:
             check_marks(estate, before, dead_zones[1:])
             check_marks(estate, after, dead_zones)
             check_present(after, harm)
+            check_losses(after, harm)
+            check_list_of_stops(after, harm)
             check_order(estate, before, after)
             expect(all(map(after.has_in_tree, estate.zones)), "the tree lacks a zone", after.text)
             if not earlier:
                 check_forecast(before, harm)
+                check_list_of_stops(before, harm)
             if len(harm.stopped | harm.missing_data) <= MOST_NAMED and not (estate.has_long_names and size == SIZES[0]):
                 check_harm_is_named(after, harm)
                 if not earlier:
@@ -189,7 +207,7 @@ class BareQuorum:
         screen = Screen(program, estate, "80x24", steps, "")
         expect(screen.rows, "no service has a row", screen.text)
         for name, row in screen.rows.items():
-            bare = re.search(rf"[{SIGNS}] +needs (\d+)(?! (?:per|voting|in sync|with data|reachable|serving))", row)
+            bare = re.search(rf"[{SIGNS}] +needs (\d+)(?!\+| (?:per|of|voting|in sync|in each|with data|reachable|serving|outside))", row)
             if bare:
                 is_up = steps != [f"kill {zone}"] and steps != [f"drain {zone}"]
                 living = [machine for machine in estate.machines_of(name) if is_up or not is_in(machine, [zone])]

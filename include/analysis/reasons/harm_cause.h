@@ -11,11 +11,11 @@ enum harm_cause_kind {
 	HARM_PRIMARY_FAILED,
 	HARM_WRITES_FAILED, /* it runs, but only replicas that are down had its newest writes */
 	HARM_IS_ISOLATED,   /* it works only inside `places` */
-	HARM_NO_SIDE,       /* no side of a partition has `needed` members */
+	HARM_NO_SIDE,       /* no side of a partition has `needed` members, or if that is 0, a quorum */
 };
 
 /* Which replicas the numbers count. */
-enum member_set { COUNT_REPLICAS, COUNT_INSTANCES, COUNT_VOTERS, COUNT_ACKNOWLEDGERS };
+enum member_set { COUNT_REPLICAS, COUNT_INSTANCES, COUNT_VOTERS, COUNT_VOTERS_WITH_DATA };
 
 enum { MAX_CAUSE_PLACES = 3 };
 

@@ -86,6 +86,8 @@ REASON(UNWATCHED, "its coordinator restarted after the leader failed, and skips 
 REASON(OLD_TIMELINE, "the members that are up missed an earlier failover, so none is promoted")
 REASON(PRIMARY_MINORITY, "a primary needs {need} of the {of} votes, and has {have}")
 REASON(MANAGER_MINORITY, "an automatic failover needs {need} of the {of} votes, and has {have}")
+REASON(PRIMARY_ISOLATED, "its primary has lost its standby and its master observer at once")
+REASON(NOT_OBSERVED, "an automatic failover needs the master observer, and a standby that is up to date")
 REASON(STANDBY_MINORITY, "no standby takes over without a majority of the standbys and witnesses")
 REASON(LOCAL_NEED_DOWN, "{have} {member}[ is|s are] not serving: service {any service} is unavailable "
        "in [its|their] own {level}")
@@ -284,6 +286,7 @@ REASON(NO_COPY_UP, "no copy is up, and it has no backup")
 
 /* ---- in a finding, whose headline names the failures: "there" ---- */
 
+REASON(IS_OUTSIDE, "{it} is outside the topology, and fails as a whole")
 REASON(RUNS_ONLY_ON, "{it} runs only on {plain place}")
 REASON(ALL_THERE, "{it} has all its {member}s there")
 REASON(ONLY_BACKUP_ELSEWHERE, "{it} has only a backup elsewhere, {age}")

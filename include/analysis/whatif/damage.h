@@ -90,11 +90,15 @@ static inline bool service_damage_stops_more(const struct service_damage *s)
 }
 /* Returns how much a service of the kind DAMAGE_LOST or DAMAGE_MAY_LOSE misses. */
 struct data_amount service_damage_amount(const struct service_damage *s, enum damage_kind kind);
+/* Returns whether the `may_lose` of a service covers an amount. */
+bool service_accepts_amount(const struct model *m, uint32_t service, struct data_amount amount);
+/* Returns whether a kind is a loss, is present, and is accepted by all services that have it. */
+bool damage_is_accepted(const struct damage *d, enum damage_kind kind);
 /* Returns whether only some shards of a service are known to have stopped. */
 bool damage_stops_partly(const struct damage *d, uint32_t service);
 
 typedef VEC(uint32_t) damaged_services;
-/* Lists the services of a kind: the largest loss first, and those that only wait last. */
+/* Lists the services of a kind: the largest loss first, and accepted losses and waits last. */
 damaged_services damage_list(const struct damage *d, enum damage_kind kind);
 /* The same in the order of the file, for callers that only count them. */
 damaged_services damage_list_unsorted(const struct damage *d, enum damage_kind kind);

@@ -69,6 +69,8 @@ enum document_label {
 	LABEL_FIND_OUT,  /* how to settle what is unknown */
 	LABEL_WAY_OUT,   /* what ends an outage */
 	LABEL_FIX,       /* a change to the file or to the cluster */
+	LABEL_REQUIRES,  /* a requirement that a plan adds */
+	LABEL_LEFT_OUT,  /* a service that doesn't get it, and what it lacks */
 	LABEL_NOT_SAVED, /* why a fix is left to a person */
 	LABEL_FIRST,     /* what to do before the step */
 	LABEL_HOW,       /* the procedure of a product */

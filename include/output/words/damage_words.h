@@ -9,6 +9,7 @@
 
 struct headline_form {
 	bool is_brief;    /* it counts a service that is alone in its kind, and no shards */
+	bool is_terse;    /* each kind has one count, without "(2 partly)" or "2 of them everything" */
 	bool is_past;     /* "lost data" on a screen, and not "loses data" after "if a fails" */
 	unsigned omitted; /* 1 << enum damage_kind, for those that are said elsewhere */
 };

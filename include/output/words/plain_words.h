@@ -21,5 +21,8 @@ void sb_add_introduction(struct strbuf *sb, const struct model *m);
  */
 void document_describe_failure(struct document *doc, const struct outcome_table *t,
                                const struct ways_out *ways, const place_id *failed, uint32_t n);
+/* The same after any steps, which `story` tells: "A fails. Then B fails. Now orders stops." */
+void document_describe_story(struct document *doc, const struct outcome_table *t,
+                             const struct ways_out *ways, const char *story);
 
 #endif

@@ -46,7 +46,9 @@ static void add_nothing_left(struct reason_list *list)
 {
 	const struct shard_why *why = list->why;
 
-	if (shard_size(why->model, why->shard) == 1)
+	if (shard_size(why->model, why->shard) == 1 && place_of(why, 0) == ROOT)
+		add_reason(list, REASON_IS_OUTSIDE, .place = NO_PLACE);
+	else if (shard_size(why->model, why->shard) == 1)
 		add_reason(list, REASON_RUNS_ONLY_ON, .place = place_of(why, 0));
 	else if (why->outcome.loss.verdict == DATA_BACKUP)
 		add_reason(list, REASON_ONLY_BACKUP_ELSEWHERE, .time = why->outcome.backup_age);

@@ -8,11 +8,16 @@ static bool is_replica_down(const struct state *s, const struct shard_why *why, 
 	return state_gone(s, place_of(why, replica)) & GONE_DOWN;
 }
 
-static bool is_in_member_set(enum member_set members, uint8_t role)
+/* Goes by the role that a replica has now, which a promotion may have changed. */
+static bool is_in_member_set(const struct shard_why *why, enum member_set members, uint32_t replica)
 {
-	if (members == COUNT_ACKNOWLEDGERS)
-		return role_info[role].acknowledges;
-	return members != COUNT_VOTERS || role_info[role].votes;
+	const uint8_t role = why->replicas[replica].role;
+
+	if (members == COUNT_REPLICAS || members == COUNT_INSTANCES)
+		return true;
+	if (role >= ROLES || !role_info[role].votes)
+		return false;
+	return members == COUNT_VOTERS || role_info[role].holds_data;
 }
 
 static struct harm_cause count_down_members(const struct state *s, const struct shard_why *why,
@@ -20,8 +25,8 @@ static struct harm_cause count_down_members(const struct state *s, const struct 
 {
 	struct harm_cause cause = {.members = members};
 
-	for (uint32_t i = 0; i < shard_size(why->model, why->shard); i++) {
-		if (!is_in_member_set(members, shard_roles(why->model, why->shard)[i]))
+	for (uint32_t i = 0; i < why->nreplicas; i++) {
+		if (!is_in_member_set(why, members, i))
 			continue;
 		cause.of++;
 		cause.ndown += is_replica_down(s, why, i);
@@ -34,7 +39,7 @@ static struct harm_cause explain_lost_quorum(const struct state *s, const struct
                                              const struct quorum_count *q)
 {
 	const enum member_set candidates[] = {why->min_fragments ? COUNT_REPLICAS : COUNT_INSTANCES,
-	                                      COUNT_VOTERS, COUNT_ACKNOWLEDGERS};
+	                                      COUNT_VOTERS, COUNT_VOTERS_WITH_DATA};
 	const bool counts_members = q->unit == UNIT_VOTES || q->unit == UNIT_IN_SYNC ||
 	                            q->unit == UNIT_FRAGMENTS;
 
@@ -48,7 +53,7 @@ static struct harm_cause explain_lost_quorum(const struct state *s, const struct
 		         !shard_has_chosen_machines(why->model, why->shard))
 			cause.kind = HARM_TOO_MANY_FAILED;
 		if (cause.kind == HARM_ALL_FAILED && cause.of == 1 && q->unit == UNIT_PRIMARY &&
-		    *members == COUNT_VOTERS)
+		    members != candidates)
 			cause.kind = HARM_PRIMARY_FAILED;
 		if (cause.kind != HARM_HAS_OTHER_CAUSE && cause.ndown)
 			return cause;
@@ -67,9 +72,9 @@ static bool lacks_only_uncopied_writes(const struct shard_why *why)
 static bool has_replica_that_failed_with(const struct state *s, const struct shard_why *why,
                                          enum member_set members, place_id p)
 {
-	for (uint32_t i = 0; i < shard_size(why->model, why->shard); i++)
-		if (is_in_member_set(members, shard_roles(why->model, why->shard)[i]) &&
-		    is_replica_down(s, why, i) && state_place_covers(s, p, place_of(why, i)))
+	for (uint32_t i = 0; i < why->nreplicas; i++)
+		if (is_in_member_set(why, members, i) && is_replica_down(s, why, i) &&
+		    state_place_covers(s, p, place_of(why, i)))
 			return true;
 	return false;
 }
@@ -85,6 +90,24 @@ static void find_failed_places(struct harm_cause *cause, const struct state *s,
 		cause->places.at[cause->places.len++] = *p;
 }
 
+/* A side that has its votes lacks acknowledgments, which the reasons of the shard explain. */
+static struct harm_cause explain_closest_side(const struct shard_why *why,
+                                              const struct quorum_count *q)
+{
+	struct harm_cause cause = {.kind = HARM_HAS_OTHER_CAUSE};
+
+	ARRAY_EACH(t, why->write.tallies, why->write.ntallies) {
+		if (t->holds)
+			continue;
+		cause.kind = HARM_NO_SIDE;
+		cause.members = q->unit == UNIT_VOTES ? COUNT_VOTERS : COUNT_REPLICAS;
+		if (why->write.ntallies == 1 && t->term->scope == SCOPE_WHOLE && !t->counts_sites &&
+		    t->need == q->needed && t->need > 1)
+			cause.needed = t->need;
+	}
+	return cause;
+}
+
 static struct harm_cause explain_partition(const struct state *s, const struct outcome_line *line,
                                            const struct shard_why *why)
 {
@@ -93,9 +116,8 @@ static struct harm_cause explain_partition(const struct state *s, const struct o
 	if (health_of_requests(line->flags) == HEALTH_CUT_OFF && shard_is_cut_off(s, why->shard))
 		return (struct harm_cause){HARM_IS_ISOLATED,
 		                           .places = {{shard_isolated_place(s, why->shard)}, 1}};
-	if (q->margin == QUORUM_LOST && q->unit == UNIT_VOTES && line->now->voters_apart &&
-	    line->now->waits_for == NO_SERVICE)
-		return (struct harm_cause){HARM_NO_SIDE, .needed = q->needed};
+	if (why->is_closest_side && line->now->voters_apart && line->now->waits_for == NO_SERVICE)
+		return explain_closest_side(why, q);
 	return (struct harm_cause){.kind = HARM_HAS_OTHER_CAUSE};
 }
 

@@ -159,6 +159,10 @@ bool add_manager_minority(struct reason_list *list)
 
 	if (!why->manager_votes || why->manager_votes_up >= majority)
 		return false;
+	if (semantics_of(why)->has_observer) {
+		add_reason(list, why->frozen_stop ? REASON_NOT_OBSERVED : REASON_PRIMARY_ISOLATED);
+		return true;
+	}
 	add_reason(list, is_fenced ? REASON_PRIMARY_MINORITY : REASON_MANAGER_MINORITY,
 	           .have = why->manager_votes_up, .need = majority, .of = why->manager_votes);
 	return true;

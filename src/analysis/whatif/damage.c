@@ -1,6 +1,8 @@
 /* damage - sorts the services of a state or a forecast into the kinds of harm */
 #include "analysis/whatif/damage.h"
 
+#include "engine/harm.h"
+
 void damage_release(struct damage *d)
 {
 	vec_free(&d->services);
@@ -44,6 +46,35 @@ bool service_damage_is(const struct service_damage *s, enum damage_kind kind)
 	default:
 		return s->is_in_doubt;
 	}
+}
+
+bool service_accepts_amount(const struct model *m, uint32_t service, struct data_amount amount)
+{
+	const duration accepted = service_accepted_loss(m, service);
+
+	if (amount.kind == AMOUNT_NOTHING || !accepted)
+		return false;
+	return accepted == DURATION_NONE || (amount.kind == AMOUNT_LIMITED && amount.limit <= accepted);
+}
+
+static bool accepts_its_loss(const struct damage *d, uint32_t service, enum damage_kind kind)
+{
+	return service_accepts_amount(d->model, service,
+	                              service_damage_amount(&d->services.at[service], kind));
+}
+
+bool damage_is_accepted(const struct damage *d, enum damage_kind kind)
+{
+	bool has_any = false;
+
+	for (uint32_t v = 0; v < d->services.len && kind <= DAMAGE_MAY_LOSE; v++) {
+		if (!service_damage_is(&d->services.at[v], kind))
+			continue;
+		if (!accepts_its_loss(d, v, kind))
+			return false;
+		has_any = true;
+	}
+	return has_any;
 }
 
 bool damage_stops_partly(const struct damage *d, uint32_t service)
@@ -274,6 +305,9 @@ static int worst_damage_first(const void *pa, const void *pb, void *context)
 	switch (order->kind) {
 	case DAMAGE_LOST:
 	case DAMAGE_MAY_LOSE:
+		if (accepts_its_loss(order->d, a, order->kind) !=
+		    accepts_its_loss(order->d, b, order->kind))
+			return accepts_its_loss(order->d, a, order->kind) ? 1 : -1;
 		return order_by(data_amount_compare(service_damage_amount(x, order->kind),
 		                                    service_damage_amount(y, order->kind)),
 		                ORDER(y->missing.whole_shard, x->missing.whole_shard));

@@ -84,7 +84,7 @@ const uint8_t *replica_table_states(const struct replica_table *t, uint32_t shar
 static void add_snapshot(struct replica_table *t, uint32_t shard)
 {
 	const struct state *s = t->source.state;
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_closest_side(s, shard);
 	uint8_t *states = arena_alloc(&t->filler->arena, why.nreplicas);
 	struct known_snapshot k = {.snapshot = snapshot_of(s, &why), .states = states};
 

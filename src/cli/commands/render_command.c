@@ -9,7 +9,6 @@
 #include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
-#include "loader/builtin_systems.h"
 #include "ui/ui.h"
 
 static const char *const format_names[] = {"text", "cells", "svg", "animation", "cast", NULL};
@@ -22,8 +21,7 @@ static const struct option_row render_option_rows[] = {
                .help = "screen size in columns and rows (default: 80x24)"),
 	OPTION_ROW('p', "panel", OPTION_CHOICE, panel, .choices = render_panel_names, .first = 1,
                .argument = "PANEL",
-               .help = "panel to show; the default is 'replicas', or 'map' "
-                       "if you pass --keys. The choices are"),
+               .help = "panel to show instead of the explorer's first one. The choices are"),
 	OPTION_ROW('k', "keys", OPTION_TEXT, keys, .argument = "KEYS",
                .help = "keys to press before printing: 'jjK', '<Down>', '<C-r>', '<lt>'"),
 	OPTION_ROW('f', "format", OPTION_CHOICE, format, .choices = format_names,
@@ -61,19 +59,6 @@ static int validate_render_usage(const struct invocation *call)
 	return EXIT_OK;
 }
 
-/* As in the explorer, names without a file are those of the other example. */
-static int open_for_render(struct command_input *s, const struct input_request *in,
-                           const void *options, const struct files *files)
-{
-	const struct render_options *set = options;
-	const bool has_names = in->input.after || in->input.scenario ||
-	                       (set->keys && strpbrk(set->keys, "/:"));
-
-	if (files->n || has_names)
-		return command_input_open(s, in, files);
-	return command_input_open_embedded(s, in, &embedded_demo);
-}
-
 static int answer_render(const struct input_request *in, const void *options,
                          struct command_input *s)
 {
@@ -90,11 +75,11 @@ const struct command render_command = {
 	.examples = "  faultline render cluster.yaml kill us-1 --format svg > outage.svg\n",
 	.about =
 		"Prints the explorer's screen after the given actions and keys. FILE can be '-';\n"
-		"without it, the explorer's demo is shown. Names in --after, --scenario and --keys then\n"
-		"select the built-in example of the other commands. The screen starts from the failures\n"
-		"that the exports or the file's scenario 'as-found' record. To start with everything up,\n"
-		"make 'heal' the first action. The output is deterministic. Keys can edit the placement\n"
-		"and show the patch, but no file is written.\n\n"
+		"without it, the explorer's demo is shown. The screen starts from the failures that the\n"
+		"exports or the file's scenario 'as-found' record. To start with everything up, make\n"
+		"'heal' the first action.\n"
+		"The output is deterministic. Keys can edit the placement and show the patch, but no file\n"
+		"is written.\n\n"
 		"Formats: text; cells (text with the meaning of each cell); svg (an image); animation (an\n"
 		"animated SVG with one frame per step and key); cast (for asciinema).\n\n" ABOUT_ACTIONS,
 	.traits.allows_no_shards = true,
@@ -105,6 +90,5 @@ const struct command render_command = {
 	.traits.needs = NEEDS_STEPS,
 	.traits.more_words = true,
 	.check = validate_render_usage,
-	.open = open_for_render,
 	.answer = answer_render,
 };

@@ -3,7 +3,10 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "engine/explanations/closest_side_p.h"
 #include "engine/state/state_p.h"
+#include "engine/verdict/replicas/before_step_p.h"
+#include "engine/verdict/serving/stages_p.h"
 #include "engine/verdict/step_p.h"
 #include "model/service.h"
 
@@ -63,9 +66,12 @@ static void tally_quorum_terms(const struct explained *x, const struct serving *
 /* Returns whether the replica has a voting role, but no vote in the current electorate. */
 static bool is_outside(const struct serving *sv, uint16_t i)
 {
-	bool tie = sv->class->sem->arbiters_break_ties && member_role(sv->members[i]) == ROLE_ARBITER;
+	const struct semantics *sem = sv->class->sem;
+	const bool has_own_rule = member_role(sv->members[i]) == ROLE_ARBITER &&
+	                          (sem->arbiter_votes != ARBITERS_VOTE || sem->has_observer);
 
-	return member_info(sv->members[i])->votes && !tie && !member_in_electorate(sv->members[i]);
+	return member_info(sv->members[i])->votes && !has_own_rule &&
+	       !member_in_electorate(sv->members[i]);
 }
 
 /* Returns whether the replica can start the shard alone, because it was shut down in order. */
@@ -266,11 +272,19 @@ static void explain_needs(const struct serving *sv, struct shard_why *ret)
 /* Counts the votes for a failover manager, if the leader or its replacement depends on them. */
 static void explain_manager(const struct serving *sv, struct shard_why *ret)
 {
-	const struct manager_votes votes = count_manager_votes(sv->class, sv->view.faults);
-	const bool is_fenced = semantics_fence_by_witness(sv->class->sem) && sv->mode != MODE_LOWERED;
+	const struct shard_class *k = sv->class;
+	const uint8_t *faults = sv->view.faults;
+	const bool is_fenced = semantics_fence_by_witness(k->sem) && sv->mode != MODE_LOWERED;
+	const bool cant_promote = manager_cant_promote(k, sv->members, faults, sv->leader);
 
-	if (!is_fenced && !manager_cant_promote(sv->class, sv->view.faults, sv->leader))
+	if (!is_fenced && !cant_promote)
 		return;
+	const bool is_stopped = cant_promote || !manager_lets_leader_run(k, sv->members, faults);
+	const struct manager_votes votes = k->sem->has_observer ?
+	                                       count_observed_parties(k, sv->members, faults,
+	                                                              is_stopped) :
+	                                       count_manager_votes(k, faults);
+
 	ret->manager_votes_up = votes.up;
 	ret->manager_votes = votes.all;
 }
@@ -458,13 +472,9 @@ static void name_replicas(const struct explained *x, struct shard_why *ret)
 
 static void count_votes(const struct explained *x, const struct serving *sv, struct shard_why *ret)
 {
-	uint8_t live[MAX_REPLICAS], votes[MAX_REPLICAS], acks[MAX_REPLICAS];
+	uint8_t votes[MAX_REPLICAS], acks[MAX_REPLICAS];
 
-	for (uint16_t i = 0; i < sv->class->n; i++) {
-		live[i] = !sv->view.faults[i];
-		acks[i] = live[i] && member_acknowledges(sv->members[i]);
-	}
-	find_votes(sv->class, sv->members, live, votes);
+	find_votes_and_acks(sv, sv->view.faults, votes, acks);
 	tally_quorum_terms(x, sv, &quorums_in_force(sv)->write, votes, &ret->write);
 	tally_quorum_terms(x, sv, &quorums_in_force(sv)->read, votes, &ret->read);
 	if (quorums_in_force(sv)->ack_rule == ACK_EXPR)
@@ -485,10 +495,34 @@ static void count_seated(const struct eval *ev, struct shard_why *ret)
 	}
 }
 
-void evaluate_why(struct engine *e, uint32_t shard, transition_id s, struct shard_why *ret)
+/*
+ * Returns a copy of an evaluation with the view of another replica, for the caller to free. Returns
+ * NULL if the dependencies differ there, since only those of the reported side are known.
+ */
+static struct eval *look_from(const struct eval *ev, uint16_t viewpoint)
+{
+	if (viewpoint == NO_VIEWPOINT || viewpoint == ev->serving.view.viewpoint ||
+	    limits_at(&ev->serving.replicas, viewpoint) != ev->serving.view.limits)
+		return NULL;
+	struct eval *seen = xmalloc(sizeof(*seen));
+
+	*seen = *ev;
+	serving_copy(&seen->serving, &ev->serving);
+	viewpoint_set(&seen->serving, viewpoint);
+	return seen;
+}
+
+enum explained_side { SIDE_REPORTED, SIDE_CLOSEST };
+
+static void explain_transition(struct engine *e, uint32_t shard, transition_id s,
+                               enum explained_side side, struct shard_why *ret)
 {
 	const bool side_is_guessed = is_side_guessed(e, s); /* first, as it overwrites the evaluation */
-	const struct eval *ev = transition_eval(e, s);
+	const struct eval *reported = transition_eval(e, s);
+	const uint16_t closest = side == SIDE_CLOSEST ? find_closest_side(&reported->serving) :
+	                                                NO_VIEWPOINT;
+	CLEANUP(free_pointer) struct eval *other = look_from(reported, closest);
+	const struct eval *ev = other ? other : reported;
 	const struct serving *sv = &ev->serving;
 	const struct shard_state *after = state_after(e, s);
 	struct explained x = {e->model, shard, after->placements ? e->copies : NULL};
@@ -514,6 +548,7 @@ void evaluate_why(struct engine *e, uint32_t shard, transition_id s, struct shar
 	ret->nreplicas = after->class->n;
 	ret->unmet.service = NO_SERVICE;
 	ret->side_is_guessed = side_is_guessed;
+	ret->is_closest_side = closest != NO_VIEWPOINT && closest == sv->view.viewpoint;
 	explain_needs(sv, ret);
 	explain_manager(&ev->serving, ret);
 	explain_returns(ev, ret);
@@ -529,6 +564,11 @@ void evaluate_why(struct engine *e, uint32_t shard, transition_id s, struct shar
 		name_replicas(&x, ret);
 }
 
+void evaluate_why(struct engine *e, uint32_t shard, transition_id s, struct shard_why *ret)
+{
+	explain_transition(e, shard, s, SIDE_REPORTED, ret);
+}
+
 /* A returning replica votes one step later. Shows that step if the outcome is the same. */
 static transition_id with_returned_votes(struct engine *e, transition_id s)
 {
@@ -539,22 +579,39 @@ static transition_id with_returned_votes(struct engine *e, transition_id s)
 	           s;
 }
 
-void state_why(const struct state *s, uint32_t shard, struct shard_why *ret)
+static void explain_state(const struct state *s, uint32_t shard, enum explained_side side,
+                          struct shard_why *ret)
 {
-	evaluate_why(s->engine, shard, with_returned_votes(s->engine, s->at[shard]), ret);
+	explain_transition(s->engine, shard, with_returned_votes(s->engine, s->at[shard]), side, ret);
 	ret->outcome = *state_outcome(s, shard);
 	ret->stopping_shard = state_stopping_shard(s, state_service_of(s, shard)).shard;
 	if (s->availability_counts && s->model->services[state_service_of(s, shard)].nneeds)
 		find_unmet_needs(s, ret);
 }
 
-struct shard_why state_explain_shard(const struct state *s, uint32_t shard)
+void state_why(const struct state *s, uint32_t shard, struct shard_why *ret)
+{
+	explain_state(s, shard, SIDE_REPORTED, ret);
+}
+
+static struct shard_why explain_with_replicas(const struct state *s, uint32_t shard,
+                                              enum explained_side side)
 {
 	uint32_t n = shard_size(engine_model(state_engine(s)), shard);
 	struct shard_why why = {.replicas = xcalloc(n + 1ul, sizeof(*why.replicas))};
 
-	state_why(s, shard, &why);
+	explain_state(s, shard, side, &why);
 	return why;
+}
+
+struct shard_why state_explain_shard(const struct state *s, uint32_t shard)
+{
+	return explain_with_replicas(s, shard, SIDE_REPORTED);
+}
+
+struct shard_why state_explain_closest_side(const struct state *s, uint32_t shard)
+{
+	return explain_with_replicas(s, shard, SIDE_CLOSEST);
 }
 
 domain_id shard_why_backup(const struct shard_why *why)

@@ -80,7 +80,7 @@ static void json_members_only_in(struct json *j, const char *key, const struct m
 
 static void add_explanation(struct strbuf *sb, const struct state *s, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why w = state_explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why w = state_explain_closest_side(s, shard);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &w};
 
 	reasons_for_outcome(&reasons);
@@ -93,6 +93,7 @@ void json_outcome(struct json *j, const struct state *s, uint32_t shard)
 	const struct model *first = engine_model(state_first_engine(s));
 	const struct model *m = engine_model(state_engine(s));
 	const struct outcome *o = state_outcome(s, shard);
+	const uint8_t writes = shard_semantics(m, shard)->is_standby_cluster ? AVAILABLE_NO : o->writes;
 	bool leads = shard_semantics(m, shard)->has_leader && o->leader < shard_size(m, shard);
 	CLEANUP(sb_release) struct strbuf why = {0};
 
@@ -107,7 +108,7 @@ void json_outcome(struct json *j, const struct state *s, uint32_t shard)
 	json_add(j,
 	         "status: %s, writes: %s, reads: %s, data: %s, fallback: !%d, unclean: !%d, "
 	         "split_brain: !%d",
-	         status_names[o->status], availability_names[o->writes], availability_names[o->reads],
+	         status_names[o->status], availability_names[writes], availability_names[o->reads],
 	         data_names[o->loss.verdict], o->fallback, o->unclean, o->split);
 	if (o->split)
 		json_sides(j, s, shard);
@@ -178,7 +179,10 @@ void json_state_summary(struct json *j, const struct state *s)
 		state_service_summary(s, i, &sum);
 		json_add(j, "{name: name %u, status: %s, groups: %u", m->services[i].name,
 		         status_names[sum.worst], sum.shards);
-		json_availability(j, "writes", sum.writes, false);
+		const uint32_t none[AVAILABILITIES] = {[AVAILABLE_NO] = sum.shards};
+
+		json_availability(j, "writes", m->services[i].sem.is_standby_cluster ? none : sum.writes,
+		                  false);
 		json_availability(j, "reads", sum.reads, true);
 		json_open_object(j, "data");
 		for (int d = 0; d < DATA_VERDICTS; d++)

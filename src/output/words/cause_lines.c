@@ -68,7 +68,7 @@ static void explain_decisive(struct document *doc, const struct outcome_table *t
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 
 	if (health_is_problem(health_of_snapshot(line->now)) || line->now->outcome.incomplete) {
-		why = state_explain_shard(t->state, why.shard);
+		why = state_explain_closest_side(t->state, why.shard);
 		reasons_for_problem(&reasons, t->state, line->now);
 		reasons_for_missing_data(&reasons, &losses->pasts, line);
 		drop_survivors(&reasons, losses);
@@ -114,7 +114,7 @@ static void explain_fully(struct document *doc, const struct outcome_table *t,
 	if (!line->now->flags)
 		return;
 	CLEANUP(shard_why_release)
-	struct shard_why w = state_explain_shard(t->state, line->examples[0]);
+	struct shard_why w = state_explain_closest_side(t->state, line->examples[0]);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &w};
 
 	add_shards_of_line(doc, t, line);

@@ -2,6 +2,7 @@
 #include "output/words/harm_cause_lines.h"
 
 #include "analysis/reasons/harm_cause.h"
+#include "analysis/whatif/damage.h"
 #include "output/words/name_words.h"
 #include "output/words/outcome_text.h"
 #include "output/words/reason_words.h"
@@ -22,7 +23,7 @@ static const char *name_members(enum member_set members, uint32_t n)
 		[COUNT_REPLICAS] = {"replica", "replicas"},
 		[COUNT_INSTANCES] = {"instance", "instances"},
 		[COUNT_VOTERS] = {"voter", "voters"},
-		[COUNT_ACKNOWLEDGERS] = {"replica with data", "replicas with data"},
+		[COUNT_VOTERS_WITH_DATA] = {"voter with data", "voters with data"},
 	};
 
 	return nouns[members][n != 1];
@@ -91,10 +92,10 @@ static const char *name_usual_cause(struct document *doc, const struct harm_caus
 	case HARM_IS_ISOLATED:
 		return document_text(doc, "only clients inside {place %u} can write", cause->places.at[0]);
 	case HARM_NO_SIDE:
-		if (wording->form == CAUSES_IN_GROUPS)
+		if (wording->form == CAUSES_IN_GROUPS || !cause->needed)
 			return "no side of the partition has a quorum";
-		return document_text(doc, "no side of the partition has the %u votes that it needs",
-		                     cause->needed);
+		return document_text(doc, "no side of the partition has the %u %s that it needs",
+		                     cause->needed, cause->members == COUNT_VOTERS ? "votes" : "replicas");
 	default:
 		return name_failed_members(doc, cause, wording);
 	}
@@ -128,7 +129,7 @@ static const char *name_cause_of_line(struct document *doc, const struct outcome
                                       const struct cause_wording *wording)
 {
 	CLEANUP(shard_why_release)
-	struct shard_why why = state_explain_shard(t->state, *line->examples);
+	struct shard_why why = state_explain_closest_side(t->state, *line->examples);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 	const struct harm_cause cause = harm_cause_of(t->state, line, &why);
 
@@ -181,6 +182,12 @@ static void keep_worst_of_services(const struct model *m, outcome_line_list *lin
 	VEC_KEEP(line, lines, nlines[(*line)->service]++ == 0);
 }
 
+static bool has_accepted_loss(const struct model *m, const struct outcome_line *line)
+{
+	return service_accepts_amount(m, line->service,
+	                              missing_data_amount(line->now->missing, LOSS_FLAGS));
+}
+
 void document_add_harm_causes(struct document *doc, const struct outcome_table *t,
                               const shard_flags *added, enum cause_form form)
 {
@@ -190,6 +197,8 @@ void document_add_harm_causes(struct document *doc, const struct outcome_table *
 	outcome_table_worst_lines(t, &lines);
 	VEC_KEEP(line, &lines, needs_cause(*line, added ? added[*line - t->lines.at] : (*line)->flags));
 	keep_worst_of_services(t->model, &lines);
-	ARRAY_EACH(line, lines.at, lines.len <= MAX_HARMED_SERVICES ? lines.len : 0)
-		add_cause_of_line(doc, t, *line, &wording);
+	for (int is_accepted = 0; is_accepted < 2 && lines.len <= MAX_HARMED_SERVICES; is_accepted++)
+		VEC_EACH(line, &lines)
+			if (has_accepted_loss(t->model, *line) == is_accepted)
+				add_cause_of_line(doc, t, *line, &wording);
 }

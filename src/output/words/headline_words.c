@@ -124,7 +124,7 @@ static struct verb_phrase verb_of_stops(struct headline *h, const damaged_servic
 
 	VEC_EACH(v, services) {
 		all |= h->d->services.at[*v].flags & STOP_FLAGS;
-		partly += damage_stops_partly(h->d, *v);
+		partly += damage_stops_partly(h->d, *v) && !h->form.is_terse;
 	}
 	struct verb_phrase verb = conjugate(
 		all == SHARD_NO_READS ? &no_reads : predicate_of(HEALTH_DOWN), services->len, h->mood);
@@ -159,6 +159,8 @@ static struct verb_phrase verb_of_losses(struct headline *h, const damaged_servi
 		verb = (struct verb_phrase){AUXILIARY_NONE, "lost"};
 	VEC_EACH(v, services)
 		nall += misses_all_data(h, *v, kind);
+	if (nall < services->len && h->form.is_terse)
+		nall = 0;
 	if (nall && nall < services->len)
 		verb.words = arena_printf(&h->arena, "%s data, %zu of them everything", verb.words, nall);
 	else
@@ -299,21 +301,28 @@ static enum damage_kind find_first_kind(const struct damage *d)
 	return kind_of_health(worst);
 }
 
+/* Losses that their services accept come last. */
 static void add_clauses_of_harm(struct headline *h)
 {
 	const enum damage_kind order[] = {find_first_kind(h->d), DAMAGE_STOPPED, DAMAGE_LOST,
 	                                  DAMAGE_MAY_LOSE,       DAMAGE_SPLIT,   DAMAGE_CUT_OFF,
 	                                  DAMAGE_IMPAIRED,       DAMAGE_IN_DOUBT};
+	CLEANUP(vec_release) VEC(enum damage_kind) accepted = {0};
 	unsigned said = h->form.omitted;
 
 	ARRAY_EACH(kind, order, COUNT_OF(order)) {
 		if (said >> *kind & 1)
 			continue;
 		said |= 1u << *kind;
-		add_clauses_of_kind(h, *kind);
+		if (damage_is_accepted(h->d, *kind))
+			vec_push(&accepted, *kind);
+		else
+			add_clauses_of_kind(h, *kind);
 		if (*kind == DAMAGE_STOPPED)
 			add_clause_of_further_stops(h);
 	}
+	VEC_EACH(kind, &accepted)
+		add_clauses_of_kind(h, *kind);
 }
 
 /* Counts the services that pause, are slower or have no spare, or else all of them. */

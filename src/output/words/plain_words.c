@@ -95,3 +95,14 @@ void document_describe_failure(struct document *doc, const struct outcome_table 
 	document_add_state(doc, t, ways, DETAIL_DECISIVE);
 	document_order_lines(doc);
 }
+
+void document_describe_story(struct document *doc, const struct outcome_table *t,
+                             const struct ways_out *ways, const char *story)
+{
+	CLEANUP(sb_release) struct strbuf count = {0};
+
+	sb_add_damage_of_table(&count, t);
+	document_headline(doc, NULL, TONE_PLAIN, "%s Now %s.", story, sb_text(&count));
+	document_add_state(doc, t, ways, DETAIL_DECISIVE);
+	document_order_lines(doc);
+}

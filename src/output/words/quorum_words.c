@@ -47,9 +47,11 @@ static void add_available(struct strbuf *sb, const struct model *m, const struct
 }
 
 /* `up` is the word for the replicas that count. */
-static void add_quorum_count(struct strbuf *sb, const struct model *m, const struct quorum_count *q,
-                             enum wording form, const char *up)
+static void add_quorum_count(struct strbuf *sb, const struct model *m,
+                             const struct shard_snapshot *now, enum wording form, const char *up)
 {
+	const struct quorum_count *q = &now->quorum;
+
 	if (q->unit == UNIT_PRIMARY) {
 		add_primary(sb, q);
 	} else if (q->unit == UNIT_LEADER) {
@@ -60,10 +62,13 @@ static void add_quorum_count(struct strbuf *sb, const struct model *m, const str
 		sb_addf(sb, "%u of ", q->up);
 		add_domains(sb, m, q->of, q->level);
 	} else {
-		add_available(sb, m, q, form, up);
+		add_available(sb, m, q, form,
+		              now->omits_witnesses && form == WORDING_FULL ? "with data" : up);
 		sb_addf(sb, ", needs %u", q->needed);
 	}
-	if (q->unit == UNIT_IN_EACH && form == WORDING_FULL)
+	if (q->unit == UNIT_IN_EACH && form == WORDING_FULL && now->local_need)
+		sb_add(sb, " locally");
+	else if (q->unit == UNIT_IN_EACH && form == WORDING_FULL)
 		sb_add_phrase(sb, m, " per {kind %u}", q->level);
 	if (q->for_reads && form == WORDING_FULL)
 		sb_add(sb, " to read");
@@ -94,12 +99,12 @@ static bool spares_only_new_replicas(const struct shard_snapshot *now)
 
 /* Adds "2 on side 1, needs 2" or "side 1: primary only". More replicas are up than it counts. */
 static void add_quorum_of_side(struct strbuf *sb, const struct model *m,
-                               const struct quorum_count *q, uint16_t side)
+                               const struct shard_snapshot *now, uint16_t side)
 {
 	CLEANUP(sb_release) struct strbuf where = {0}, count = {0};
 
 	sb_addf(&where, "on side %u", side);
-	add_quorum_count(&count, m, q, WORDING_FULL, sb_text(&where));
+	add_quorum_count(&count, m, now, WORDING_FULL, sb_text(&where));
 	if (!strstr(sb_text(&count), sb_text(&where)))
 		sb_addf(sb, "side %u: ", side);
 	sb_add(sb, sb_text(&count));
@@ -134,11 +139,11 @@ void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_
 		sb_addf(sb, "%u up, %u %s", q->up, now->outcome.empty,
 		        form == WORDING_FULL ? "copying" : "new");
 	} else if (names_side) {
-		add_quorum_of_side(sb, m, q, sides[0]);
+		add_quorum_of_side(sb, m, now, sides[0]);
 	} else if (q->unit == UNIT_PRIMARY && !q->up && is_partitioned) {
 		sb_add(sb, "no primary"); /* it may be up on another side */
 	} else {
-		add_quorum_count(sb, m, q, form, is_partitioned ? "reachable" : "up");
+		add_quorum_count(sb, m, now, form, is_partitioned ? "reachable" : "up");
 	}
 }
 

@@ -267,7 +267,7 @@ bool forecasts_work(struct ui *ui, const struct forecast_request *requests, size
 		return false;
 	if (ui->forecasts.known.len > MAX_UNUSED + n)
 		forecasts_forget(ui);
-	else if (!is_too_large_for_frame(ui))
+	else if (!ui->report.is_slow)
 		compute_here(ui, &missing, budget);
 	else if (must_wait(ui, UINT64_MAX, *budget))
 		return false;

@@ -28,6 +28,8 @@ struct selected_step {
 void selected_step_set(struct ui *ui, const char *typed);
 void selected_step_release(struct ui *ui);
 bool has_selected_step(const struct ui *ui);
+/* Returns whether the selected step is a failure or is typed, and isn't hidden by a quiz. */
+bool has_step_to_forecast(const struct ui *ui);
 /* Returns whether the selected step is neither typed nor a heal. */
 bool selects_failure(const struct ui *ui);
 

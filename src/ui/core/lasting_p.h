@@ -47,12 +47,20 @@ struct lesson_progress {
 	struct score quiz_score;  /* of all questions about the user's own steps */
 };
 
+/* Actions of the presenter that aren't among the slides. */
+struct stage_detour {
+	bool is_on;
+	size_t position;    /* of the state before them */
+	uint32_t next_step; /* of a scenario, in the history; START in a lesson */
+};
+
 /* How slides are presented to an audience. */
 struct stage_mode {
 	bool shows_lesson; /* shows a lesson instead of the timeline */
 	enum view_id return_to;
 	bool has_audience_screen; /* the audience has a screen of its own */
 	bool has_explorer_keys;   /* see presentation_has_explorer_keys */
+	struct stage_detour detour;
 	bool black, notes;        /* the screen is blacked out; the speaker's notes are shown */
 };
 

@@ -12,7 +12,7 @@ enum {
 	FULL_H = 20,   /* smaller screens show a view and little else */
 	DETAILS_H = 8, /* rows that a list leaves for details about the selection */
 	NARROW_DETAILS_H = 12,
-	NARROW_HEADLINE_H = 2,
+	HEADLINE_H = 2, /* above the Map, whether it wraps or not */
 	FEW_SERVICES = 6,
 	TABS_W = 44, /* minimum screen width for names of all tabs */
 };
@@ -57,43 +57,42 @@ static void layout_list(struct layout *l, const struct ui *ui, enum view_id focu
 		l->panel[VIEW_DETAILS].h = 0;
 }
 
-/* The details of a shard replace the pane below its map. */
-static void layout_mapped_shard(struct layout *l, const struct ui *ui)
+void layout_put_details_below_map(struct layout *l, int y)
 {
-	const struct rect r = l->body;
-	const int h = r.h - r.h / 3;
-
-	l->panel[VIEW_DOMAINS] = skip_marker_column(ui, VIEW_DOMAINS, (struct rect){r.x, r.y, r.w, h});
-	l->panel[VIEW_DETAILS] = (struct rect){r.x, r.y + h, r.w, r.h - h};
-}
-
-void layout_end_map_at(struct layout *l, int y)
-{
-	struct rect *details = &l->panel[VIEW_DETAILS];
-
-	if (!details->h || y > details->y)
+	if (!layout_has(l, VIEW_DETAILS))
 		return;
-	l->panel[VIEW_DOMAINS].h -= details->y - y;
-	details->h += details->y - y;
-	details->y = y;
+	l->panel[VIEW_DOMAINS].h = y - l->body.y;
+	l->panel[VIEW_DETAILS] = (struct rect){l->body.x, y, l->body.w, l->body.y + l->body.h - y};
 }
 
 /* ---- the rows above the view ---- */
 
+/* Places the view below the headline, whose further rows take the blank one first. */
+static void place_body(struct layout *l, const struct ui *ui, int reserved, int bottom_gap)
+{
+	const int below = larger((int)ui->sentences.all.len, reserved);
+
+	l->sentences = larger((int)ui->sentences.all.len - 1, 0);
+	l->overflow = below - reserved;
+	l->body = (struct rect){0, l->headline_y + below, ui->w - 1,
+	                        l->steps_y - bottom_gap - l->headline_y - below};
+}
+
+static bool shows_map(const struct ui *ui)
+{
+	return ui_shows_domains(ui) && ui->domains == VIEW_MAP;
+}
+
 static void place_narrow_body(struct layout *l, const struct ui *ui)
 {
 	const int gap = ui->h >= ROOMY_H;
-	const bool is_fixed = ui_shows_domains(ui) && ui->h >= SHORT_H;
-	const int headline = larger((int)ui->sentences.all.len, is_fixed ? NARROW_HEADLINE_H : 1);
+	const bool is_fixed = shows_map(ui) || (ui_shows_domains(ui) && ui->h >= SHORT_H);
 	const bool has_tabs = ui->h >= SHORT_H && ui->w >= TABS_W;
 
 	l->tabs_pad = has_tabs && ui->touch ? FINGER_H / 2 : 0;
 	l->tabs_y = has_tabs ? 1 + l->tabs_pad : 0;
 	l->headline_y = 1 + has_tabs + 2 * l->tabs_pad + gap;
-	l->sentences = headline - 1;
-	const int top = l->headline_y + headline + gap;
-
-	l->body = (struct rect){0, top, ui->w - 1, l->steps_y - gap - top};
+	place_body(l, ui, (is_fixed ? HEADLINE_H : larger((int)ui->sentences.all.len, 1)) + gap, gap);
 }
 
 static void place_wide_body(struct layout *l, const struct ui *ui)
@@ -103,10 +102,7 @@ static void place_wide_body(struct layout *l, const struct ui *ui)
 	                (ui->h >= SHORT_H && model_count_own_services(ui->m) <= FEW_SERVICES);
 
 	l->headline_y = 1 + gap;
-	l->sentences = larger((int)ui->sentences.all.len - 1, 0); /* they take the blank row first */
-	const int top = l->headline_y + 1 + larger(gap, l->sentences);
-
-	l->body = (struct rect){0, top, ui->w - 1, l->steps_y - top};
+	place_body(l, ui, shows_map(ui) ? HEADLINE_H : 1 + gap, 0);
 }
 
 static enum layout_kind kind_of_layout(const struct ui *ui)
@@ -130,8 +126,8 @@ void layout_make(struct layout *l, const struct ui *ui, enum view_id focus)
 	if (l->kind == LAYOUT_TINY)
 		return;
 	if (has_details && focus == VIEW_DOMAINS && ui->domains == VIEW_MAP && ui->mapped != NO_SHARD)
-		layout_mapped_shard(l, ui);
-	else if (has_details && focus != VIEW_DOMAINS && focus != VIEW_DETAILS)
+		l->panel[VIEW_DETAILS] = l->body; /* the details of a shard replace the Map's pane */
+	if (has_details && focus != VIEW_DOMAINS && focus != VIEW_DETAILS)
 		layout_list(l, ui, focus, ui->h >= (ui_is_narrow(ui) ? ROOMY_H : FULL_H + 2));
 	else
 		l->panel[focus] = skip_marker_column(ui, focus, l->body);

@@ -28,13 +28,14 @@ struct layout {
 	struct rect panel[PANELS]; /* h is 0 if not shown */
 	struct rect body;          /* all rows between the sentences and the steps */
 	int headline_y, sentences; /* row of the headline, and number of sentences below it */
+	int overflow;              /* rows of the headline beyond those that are reserved for it */
 	int steps_y, keys_y;
 };
 #define LONG_NAME 16 /* on narrow screens, the text about a longer name is in the next row */
 /* Computes the layout for the ui's size, with the focus in the panel `focus`. */
 void layout_make(struct layout *l, const struct ui *ui, enum view_id focus);
 /* Gives the rows from `y` on to the details below the map, if there are any. */
-void layout_end_map_at(struct layout *l, int y);
+void layout_put_details_below_map(struct layout *l, int y);
 static inline bool layout_has(const struct layout *l, enum view_id panel)
 {
 	return l->panel[panel].h > 0;

@@ -55,3 +55,9 @@ void selected_step_release(struct ui *ui)
 	free_all(o->typed, o->actions.at, o->steps.at);
 	arena_release(&o->arena);
 }
+
+bool has_step_to_forecast(const struct ui *ui)
+{
+	return has_selected_step(ui) && !ui->lasting.forecasts_hidden &&
+	       (ui->step.typed || !ui->step.heals);
+}

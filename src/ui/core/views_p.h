@@ -87,6 +87,7 @@ struct view {
 	place_id (*place)(const struct ui *ui);
 	size_t (*places)(const struct ui *ui, place_id ret[2]);
 	uint32_t (*shard)(const struct ui *ui);
+	uint32_t (*service)(const struct ui *ui); /* the selected one, or NO_SERVICE */
 	const struct view_names *names;
 	/* The table that the view shows, or a function that returns it. */
 	const struct ui_table *table;

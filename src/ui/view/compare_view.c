@@ -238,7 +238,7 @@ static void add_change_sentence(const struct ui *ui, size_t row, struct strbuf *
 			sb_add_phrase(sb, m, "led by {place %u}; ",
 			              shard_places(m, d->first[0])[leaders.known[0]]);
 		CLEANUP(shard_why_release)
-		struct shard_why why = state_explain_shard(c->cursors[i].state, d->first[0]);
+		struct shard_why why = state_explain_closest_side(c->cursors[i].state, d->first[0]);
 		why_sentence(sb, &why);
 		sb_addc(sb, '.');
 	}

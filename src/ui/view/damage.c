@@ -38,21 +38,37 @@ static void brief_further_stops(struct briefing *b, const struct damage *d)
 			                    TEXT(&b->arena, sb_add_name_of_service, d->model, v), "");
 }
 
-/* Lists the services of a kind, but not those whose loss is told. */
+static void brief_listed_service(struct briefing *b, const struct damage *d, enum damage_kind kind,
+                                 uint32_t v)
+{
+	const bool has_note = !d->is_forecast || kind != DAMAGE_STOPPED;
+
+	if (b->topics.at[b->topics.len - 1].items.len >= MAX_ITEMS_WRITTEN)
+		briefing_noted_item(b, "", "", ""); /* it is only counted */
+	else
+		briefing_noted_item(b, "", TEXT(&b->arena, sb_add_name_of_service, d->model, v),
+		                    has_note ? TEXT(&b->arena, sb_add_damage_note, d, v, kind) : "");
+}
+
+static enum item_urgency urgency_of(const struct told_of_service *told, enum damage_kind kind)
+{
+	if (!told->state)
+		return ITEM_UNTOLD;
+	return kind <= DAMAGE_MAY_LOSE && !told->loss ? ITEM_PARTLY_TOLD : ITEM_TOLD;
+}
+
+/* Lists all services of a kind. If the list is cut, it begins with those that the table hides. */
 static void brief_list(struct briefing *b, const struct damage *d, enum damage_kind kind,
                        const struct told_of_service *told)
 {
 	CLEANUP(vec_release) damaged_services services = damage_list(d, kind);
-	const bool has_notes = !d->is_forecast || kind != DAMAGE_STOPPED;
 
 	briefing_topic(b, damage_title(d, kind), TOPIC_HARM, style_of_kind(d, kind));
-	VEC_KEEP(v, &services, !told || !told[*v].loss);
-	VEC_EACH(v, &services)
-		if (v - services.at >= MAX_ITEMS_WRITTEN)
-			briefing_noted_item(b, "", "", ""); /* it is only counted */
-		else
-			briefing_noted_item(b, "", TEXT(&b->arena, sb_add_name_of_service, d->model, *v),
-			                    has_notes ? TEXT(&b->arena, sb_add_damage_note, d, *v, kind) : "");
+	VEC_EACH(v, &services) {
+		brief_listed_service(b, d, kind, *v);
+		if (told && v - services.at < MAX_ITEMS_WRITTEN)
+			briefing_urge_item(b, urgency_of(&told[*v], kind));
+	}
 	if (kind == DAMAGE_STOPPED)
 		brief_further_stops(b, d);
 }
@@ -284,16 +300,60 @@ void brief_present(struct briefing *b, const struct ui *ui, enum damage_form for
 	brief_surroundings(b, ui, true);
 }
 
-/* ---- below a table that shows every harmed service ---- */
+/* ---- below the Map's table ---- */
+
+static bool tells_all_of_kind(const struct damage *d, enum damage_kind kind,
+                              const struct told_of_service *told)
+{
+	for (uint32_t v = 0; v < d->services.len; v++)
+		if (urgency_of(&told[v], kind) != ITEM_TOLD &&
+		    (service_damage_is(&d->services.at[v], kind) ||
+		     (kind == DAMAGE_STOPPED && service_damage_stops_more(&d->services.at[v]))))
+			return false;
+	return true;
+}
 
 void brief_causes(struct briefing *b, const struct damage *d, const struct document *causes,
                   const struct document *answer, const struct told_of_service *told, int width)
 {
-	brief_list(b, d, DAMAGE_LOST, NULL);
+	/* alone, a list of doubts would be read as that of the stops */
+	const bool lists_doubts = !tells_all_of_kind(d, DAMAGE_IN_DOUBT, told);
+
+	for (enum damage_kind kind = 0; kind < DAMAGE_KINDS; kind++)
+		if (kind == DAMAGE_LOST || (kind == DAMAGE_STOPPED && lists_doubts) ||
+		    !tells_all_of_kind(d, kind, told))
+			brief_list(b, d, kind, told);
 	briefing_topic(b, document_labels[LABEL_WHY], TOPIC_SENTENCES, STYLE_PLAIN);
 	brief_shared_lines(b, causes, LABEL_WHY, width - USUAL_LABEL_W);
 	brief_more_lines(b, answer, LABEL_WHY);
-	brief_list(b, d, DAMAGE_MAY_LOSE, told);
+}
+
+void sort_topics_of_map(struct briefing *b, const struct damage *d)
+{
+	const bool is_accepted = damage_is_accepted(d, DAMAGE_LOST) &&
+	                         !damage_is_accepted(d, DAMAGE_MAY_LOSE);
+	const char *const labels[] = {"also now",
+	                              "services",
+	                              damage_title(d, is_accepted ? DAMAGE_MAY_LOSE : DAMAGE_LOST),
+	                              damage_title(d, is_accepted ? DAMAGE_LOST : DAMAGE_MAY_LOSE),
+	                              damage_title(d, DAMAGE_SPLIT),
+	                              damage_title(d, DAMAGE_STOPPED),
+	                              damage_title(d, DAMAGE_CUT_OFF),
+	                              damage_title(d, DAMAGE_IMPAIRED),
+	                              damage_title(d, DAMAGE_IN_DOUBT),
+	                              document_labels[LABEL_WHY],
+	                              document_labels[LABEL_STATUS],
+	                              document_labels[LABEL_UNKNOWN],
+	                              document_labels[LABEL_RISK],
+	                              document_labels[LABEL_WAY_OUT],
+	                              document_labels[LABEL_SIDES],
+	                              "",
+	                              "weak spot",
+	                              document_labels[LABEL_PAUSES],
+	                              "also",
+	                              "holds"};
+
+	briefing_sort_topics(b, labels, COUNT_OF(labels));
 }
 
 void brief_unknowns(struct briefing *b, const struct document *answer)
@@ -307,40 +367,33 @@ void brief_unknowns(struct briefing *b, const struct document *answer)
 
 	briefing_topic(b, document_labels[LABEL_UNKNOWN], TOPIC_REMINDER, STYLE_PLAIN);
 	b->topics.at[b->topics.len - 1].summary = summary;
-	if (n < 2)
-		brief_more_lines(b, answer, LABEL_UNKNOWN);
-	else
-		briefing_item(b, summary);
+	brief_more_lines(b, answer, LABEL_UNKNOWN);
 }
 
-/* Says what "may lose" means, and for whom, if the topic of that name has nothing else to say. */
-static void brief_condition_of_loss(struct briefing *b, const struct ui *ui)
+/* Says what "may lose" means, and for whom, if the table has all amounts and one row suffices. */
+static void brief_condition_of_loss(struct briefing *b, const struct ui *ui,
+                                    const struct told_of_service *told, int width)
 {
-	enum { MAX_NAMED = 3 };
 	const struct damage *d = &ui->report.damage;
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
 	CLEANUP(vec_release) damaged_services all = damage_list(d, DAMAGE_MAY_LOSE);
 
-	if (b->topics.at[b->topics.len - 1].items.len || !all.len)
+	if (!all.len || !tells_all_of_kind(d, DAMAGE_MAY_LOSE, told))
 		return;
-	const char *names = TEXT(&b->arena, sb_add_list_of, ui->m, all.at, all.len, MAX_NAMED,
-	                         sb_add_name_of_service);
+	const char *condition = document_loss_condition(&doc, ui->state);
 
-	briefing_topic(b, damage_title(d, DAMAGE_MAY_LOSE), TOPIC_INVENTORY, STYLE_LOSES);
-	briefing_item(b, document_text(&doc, "data of %s, but only if %s", names,
-	                               document_loss_condition(&doc, ui->state)));
-}
+	for (size_t n = MIN(all.len, (size_t)width); n >= MIN(all.len, (size_t)2); n--) {
+		const char *text = document_text(
+			&doc, "data of %s, but only if %s",
+			document_list(&doc, all.at, all.len, n, sb_add_name_of_service), condition);
 
-static void brief_causes_and_risks(struct briefing *b, const struct ui *ui, enum cause_form form,
-                                   const struct told_of_service *told, int width)
-{
-	const struct state_report *r = &ui->report;
-
-	brief_causes(b, &r->damage, &r->causes[form], &r->answer, told, width);
-	brief_condition_of_loss(b, ui);
-	if (damage_count(&r->damage).of[DAMAGE_IN_DOUBT])
-		brief_unknowns(b, &r->answer);
-	brief_risks(b, ui);
+		if (text_cells(text) > width - text_cells("may lose: "))
+			continue;
+		briefing_topic(b, damage_title(d, DAMAGE_MAY_LOSE), TOPIC_REMINDER, STYLE_LOSES);
+		briefing_item(b, text);
+		return;
+	}
+	brief_list(b, d, DAMAGE_MAY_LOSE, told);
 }
 
 /* Names the shards with a kind of loss, if their service has others. No cell does. */
@@ -359,9 +412,15 @@ static void add_losing_shards(struct briefing *b, const struct ui *ui, shard_fla
 void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_form form,
                           const struct told_of_service *told, int width)
 {
-	brief_causes_and_risks(b, ui, form, told, width);
+	const struct state_report *r = &ui->report;
+
+	brief_causes(b, &r->damage, &r->causes[form], &r->answer, told, width);
+	brief_condition_of_loss(b, ui, told, width);
+	if (damage_count(&r->damage).of[DAMAGE_IN_DOUBT])
+		brief_unknowns(b, &r->answer);
+	brief_risks(b, ui);
 	brief_way_and_its_risks(b, ui);
-	briefing_topic(b, "shards", TOPIC_EXTRA, STYLE_PLAIN);
+	briefing_topic(b, "shards", TOPIC_FILLER, STYLE_PLAIN);
 	add_losing_shards(b, ui, PERMANENT_LOSS_FLAGS);
 	add_losing_shards(b, ui, PENDING_LOSS_FLAGS);
 	brief_surroundings(b, ui, false);
@@ -385,52 +444,40 @@ static int count_rows_of_way_out(const struct ui *ui, int width)
 			.vital);
 }
 
-/* Measures both forms of the report, once for each width. */
-static struct report_rows measure_report(struct ui *ui, int width)
+/* Measures the vital lines of the report, once for each width. */
+static int count_rows_of_report(struct ui *ui, int width)
 {
 	struct state_report *r = &ui->report;
-	CLEANUP(briefing_release) struct briefing lists = {.topics = {0}}, causes = {.topics = {0}};
+	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 
 	if (r->rows.width == width && r->rows.is_of_complete == r->is_complete)
-		return r->rows;
-	brief_kinds_and_risks(&lists, ui, DAMAGE_IN_LISTS);
-	brief_surroundings(&lists, ui, true);
-	brief_causes_and_risks(&causes, ui, CAUSES_WITH_NUMBERS, NULL, width);
-	brief_surroundings(&causes, ui, false);
-	const struct briefing_rows of_causes = briefing_measure(&causes, ui->m, width);
-
-	r->rows = (struct report_rows){width, r->is_complete,
-	                               briefing_measure(&lists, ui->m, width).vital, of_causes.vital,
-	                               of_causes.essential};
-	return r->rows;
+		return r->rows.vital;
+	brief_kinds_and_risks(&b, ui, DAMAGE_IN_LISTS);
+	brief_surroundings(&b, ui, true);
+	r->rows = (struct report_rows){width, r->is_complete, briefing_measure(&b, ui->m, width).vital};
+	return r->rows.vital;
 }
 
-struct damage_rows count_damage_rows(struct ui *ui, int width, bool may_have_causes)
+int count_damage_rows(struct ui *ui, int width)
 {
-	enum { TITLE_H = 1, MAX_STATUS_ROWS = 2, WHY_H = 1 };
-	enum { OTHER_WAY_H = 1 };
+	enum { TITLE_H = 1, MAX_STATUS_ROWS = 2 };
 	int nstatus = 0;
 
 	if (!damage_count_kinds(&ui->report.damage) || ui->h < SHORT_H || ui_is_narrow(ui))
-		return (struct damage_rows){0, 0};
-	const struct report_rows rows = measure_report(ui, width);
-
+		return 0;
 	VEC_EACH(line, &ui->report.answer.lines)
 		nstatus += line->label == LABEL_STATUS;
-	const int frame = TITLE_H + least(nstatus, MAX_STATUS_ROWS) +
-	                  (ui->lasting.forecasts_hidden ? 0 : count_rows_of_way_out(ui, width));
-
-	return (struct damage_rows){
-		frame + larger(rows.vital, may_have_causes ? rows.vital_with_causes + WHY_H : 0),
-		frame + rows.with_all_causes + OTHER_WAY_H};
+	return TITLE_H + least(nstatus, MAX_STATUS_ROWS) + count_rows_of_report(ui, width) +
+	       (ui->lasting.forecasts_hidden ? 0 : count_rows_of_way_out(ui, width));
 }
 
 void write_losses(struct pane *p, const struct ui *ui, const struct told_of_service *told, int rows)
 {
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 
-	brief_list(&b, &ui->report.damage, DAMAGE_LOST, told);
-	brief_list(&b, &ui->report.damage, DAMAGE_MAY_LOSE, told);
+	for (enum damage_kind kind = DAMAGE_LOST; kind <= DAMAGE_MAY_LOSE; kind++)
+		if (!told || !tells_all_of_kind(&ui->report.damage, kind, told))
+			brief_list(&b, &ui->report.damage, kind, told);
 	pane_add_briefing(p, &b, rows);
 }
 

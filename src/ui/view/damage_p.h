@@ -36,24 +36,19 @@ void brief_ways_out(struct briefing *b, const struct ui *ui, const struct docume
 
 /* Adds one vital line about what an answer doesn't know. Several facts are only counted. */
 void brief_unknowns(struct briefing *b, const struct document *answer);
-/*
- * Below a table that shows every harmed service, adds what is lost, why, and the possible losses
- * that aren't told.
- */
+/* Below the Map's table, adds what is lost, each other kind unless it is all told, and why. */
 void brief_causes(struct briefing *b, const struct damage *d, const struct document *causes,
                   const struct document *answer, const struct told_of_service *told, int width);
 /* Like brief_present(), but with these topics instead of the lists. */
 void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_form form,
                           const struct told_of_service *told, int width);
-/* The rows of a pane about the present, with its title. They don't depend on the selection. */
-struct damage_rows {
-	int needed; /* for the vital lines; 0 without any harm */
-	int wanted; /* to give each cause with its numbers */
-};
-struct damage_rows count_damage_rows(struct ui *ui, int width, bool may_have_causes);
+/* Gives the topics their one order below the Map, whether `d` is the present or a forecast. */
+void sort_topics_of_map(struct briefing *b, const struct damage *d);
+/* Returns the rows for the vital lines about the present and a title, or 0 without any harm. */
+int count_damage_rows(struct ui *ui, int width);
 /* Writes the long form, with everything else that is known about the present. */
 void write_damage(struct pane *p, const struct ui *ui);
-/* Writes the missing data that isn't told, until the pane has `rows` rows. */
+/* Lists each kind of loss that isn't all told, until the pane has `rows` rows. */
 void write_losses(struct pane *p, const struct ui *ui, const struct told_of_service *told,
                   int rows);
 
@@ -70,12 +65,8 @@ void write_future_damage(struct pane *p, const struct cached_forecast *f);
 
 /* ---- unshown_harm.c ---- */
 
-/*
- * Sets `sb` to "2 stopped; db LOST 5 s" for the harm that isn't told, in a form that fits. Returns
- * whether that has a stop.
- */
-bool add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_of_service *told,
-                      int cells);
+/* Adds the topic `also now`: "db (LOST 5 s); api, web (stopped)", for the harm that isn't told. */
+void brief_untold_harm(struct briefing *b, const struct ui *ui, const struct told_of_service *told);
 /* Returns "orders", or "events (2 of 3 partitions)". The text belongs to the document. */
 const char *name_loser(struct document *doc, const struct service_loss *loss);
 

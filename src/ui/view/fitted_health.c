@@ -14,21 +14,21 @@ enum { SHORTEST_AWAITED_W = 4 };
 enum state_form {
 	STATE_WHOLE,   /* "STALE READ-ONLY" */
 	STATE_BRIEF,   /* "READ-ONLY"; the name of a dependency may be cut */
-	STATE_GENERIC, /* "stops": only in a forecast, where no pane may have the loss */
+	STATE_WORD,    /* "WAITS", "PART STOPS", or in a forecast "stops"; only beside a loss */
+	STATE_GENERIC, /* "STOPS" for any outage; only beside a loss */
 	STATE_OMITTED, /* only if nothing fails */
+	STATE_DROPPED, /* the loss takes the whole cell, and the pane has the state */
 };
 
+/* No form is without a word about the loss, and none about the present without LOST. */
 enum data_form {
 	LOSS_SENTENCE,       /* "may lose up to 30 s of writes" */
 	LOSS_SHORT_SENTENCE, /* "may lose 30 s of writes" */
 	LOSS_WHOLE,          /* "LOST up to 30 s, may lose all" */
 	LOSS_NARROW,         /* "LOST 30 s, may lose all" */
-	LOSS_LARGER,         /* "may lose all"; from here on, the pane has the rest */
-	LOSS_PERMANENT,      /* "LOST 30 s", if the larger one has no room */
+	LOSS_LARGER,         /* "LOST, may lose all"; from here on, the pane has the rest */
 	LOSS_WITHOUT_AMOUNT, /* "may lose data" */
-	LOSS_AS_RISK,        /* "data at risk" */
-	LOSS_AS_NOUN,        /* "data risk" or "data loss" */
-	LOSS_OMITTED,        /* only beside failing requests */
+	LOSS_AS_VERB,        /* "may lose" */
 };
 
 /* "2 of 6 shards", "2 shards", or for an outage "partly" */
@@ -51,19 +51,18 @@ static const struct wording_form {
 	{STATE_BRIEF, PART_COUNTED, LOSS_NARROW},
 	{STATE_OMITTED, PART_UNCOUNTED, LOSS_NARROW},
 	{STATE_BRIEF, PART_UNCOUNTED, LOSS_NARROW},
-	{STATE_GENERIC, PART_COUNTED, LOSS_NARROW},
 	{STATE_OMITTED, PART_UNCOUNTED, LOSS_LARGER},
 	{STATE_BRIEF, PART_COUNTED, LOSS_LARGER},
-	{STATE_GENERIC, PART_COUNTED, LOSS_LARGER},
-	{STATE_BRIEF, PART_COUNTED, LOSS_PERMANENT},
+	{STATE_WORD, PART_UNCOUNTED, LOSS_NARROW},
+	{STATE_WORD, PART_UNCOUNTED, LOSS_LARGER},
 	{STATE_OMITTED, PART_UNCOUNTED, LOSS_WITHOUT_AMOUNT},
 	{STATE_BRIEF, PART_COUNTED, LOSS_WITHOUT_AMOUNT},
-	{STATE_GENERIC, PART_COUNTED, LOSS_WITHOUT_AMOUNT},
-	{STATE_BRIEF, PART_COUNTED, LOSS_AS_RISK},
-	{STATE_BRIEF, PART_COUNTED, LOSS_AS_NOUN},
-	{STATE_GENERIC, PART_UNCOUNTED, LOSS_AS_NOUN},
-	{STATE_BRIEF, PART_COUNTED, LOSS_OMITTED},
-	{STATE_BRIEF, PART_UNCOUNTED, LOSS_OMITTED},
+	{STATE_OMITTED, PART_UNCOUNTED, LOSS_AS_VERB},
+	{STATE_BRIEF, PART_COUNTED, LOSS_AS_VERB},
+	{STATE_WORD, PART_UNCOUNTED, LOSS_WITHOUT_AMOUNT},
+	{STATE_WORD, PART_UNCOUNTED, LOSS_AS_VERB},
+	{STATE_GENERIC, PART_UNCOUNTED, LOSS_AS_VERB},
+	{STATE_DROPPED, PART_UNCOUNTED, LOSS_AS_VERB},
 };
 
 /* One wording while it is written. */
@@ -82,7 +81,8 @@ void fitted_health_release(struct fitted_health *fitted)
 
 static bool says_would(const struct wording_trial *t)
 {
-	return t->room.mood == MOOD_WOULD && t->room.stands_alone;
+	return t->room.mood == MOOD_WOULD && t->room.stands_alone && t->form.state != STATE_WORD &&
+	       t->form.state != STATE_GENERIC;
 }
 
 /* Adds words about an outage: in capitals if it has happened. */
@@ -118,11 +118,11 @@ static const struct {
 	const char *whole, *brief;
 } future_states[HEALTH_LEVELS] = {
 	[HEALTH_DEGRADED] = {"would be degraded", "would degrade"},
-	[HEALTH_NO_SPARE] = {"would have no spare", "no spare then"},
+	[HEALTH_NO_SPARE] = {"would have no spare", "no spare"},
 	[HEALTH_SLOW] = {"would be slower", NULL},
-	[HEALTH_PAUSE] = {"would pause", NULL},
+	[HEALTH_PAUSE] = {"would pause", "pauses"},
 	[HEALTH_OVERLOADED] = {"would be overloaded", "would overload"},
-	[HEALTH_CUT_OFF] = {"would be cut off", "cut off then"},
+	[HEALTH_CUT_OFF] = {"would be cut off", "cut off"},
 	[HEALTH_SOME_REQUESTS_FAIL] = {"would fail some requests", "part would fail"},
 	[HEALTH_NO_READS] = {"would stop reads", "would stop"},
 	[HEALTH_READ_ONLY] = {"would stop writes", "would stop"},
@@ -131,14 +131,28 @@ static const struct {
 	[HEALTH_SPLIT_BRAIN] = {"would have a split brain", "would split"},
 };
 
+/* Returns whether the amount of a loss says more than the whole state does. */
+static bool is_amount_worth_state(const struct wording_trial *t)
+{
+	const enum amount_kind amount = missing_data_amount(t->health->missing, LOSS_FLAGS).kind;
+
+	if (amount == AMOUNT_ALL || t->health->requests == HEALTH_WAITS)
+		return true;
+	return amount == AMOUNT_LIMITED && t->room.mood == MOOD_WOULD;
+}
+
 static bool can_word_state(const struct wording_trial *t)
 {
 	const struct service_health *c = t->health;
 
 	switch (t->form.state) {
+	case STATE_WORD:
+		return c->missing.flags && health_is_failing(c->requests) &&
+		       (t->form.loss >= LOSS_WITHOUT_AMOUNT || is_amount_worth_state(t));
 	case STATE_GENERIC:
-		return t->room.mood == MOOD_WOULD && !t->room.stands_alone && c->missing.flags &&
-		       health_is_outage(c->requests) && c->requests != HEALTH_SPLIT_BRAIN;
+		return c->missing.flags && health_is_failing(c->requests);
+	case STATE_DROPPED:
+		return c->missing.flags;
 	case STATE_OMITTED:
 		return c->missing.flags && !health_is_failing(c->requests);
 	default:
@@ -149,7 +163,7 @@ static bool can_word_state(const struct wording_trial *t)
 /* Returns whether the form leaves nothing about the requests for the pane to say. */
 static bool tells_whole_state(enum health requests, enum state_form form)
 {
-	return form <= STATE_BRIEF || !health_is_problem(requests);
+	return form <= STATE_GENERIC || !health_is_problem(requests);
 }
 
 /* Adds the name of the dependency. It is only cut once the cell has nothing else to give up. */
@@ -158,8 +172,7 @@ static void add_awaited(const struct wording_trial *t)
 	const struct model *m = t->ui->m;
 	const uint32_t service = t->health->waits_for;
 	const char *quorum_name = m->services[service].quorum_name;
-	const bool is_last_resort = t->form.state == STATE_BRIEF &&
-	                            (t->form.loss == LOSS_OMITTED || !t->health->missing.flags) &&
+	const bool is_last_resort = t->form.state == STATE_BRIEF && !t->health->missing.flags &&
 	                            t->form.part != PART_OF_ALL;
 	const int room = larger(t->room.cells - text_cells(sb_text(t->sb)), SHORTEST_AWAITED_W);
 
@@ -186,7 +199,7 @@ static void add_future_state(const struct wording_trial *t)
 	const char *brief = future_states[c->requests].brief;
 
 	sb_add(t->sb, t->form.state == STATE_BRIEF && brief ? brief : future_states[c->requests].whole);
-	if (c->requests == HEALTH_PAUSE && c->pause > 0 && t->form.state == STATE_WHOLE)
+	if (c->requests == HEALTH_PAUSE && c->pause > 0)
 		sb_add_phrase(t->sb, t->ui->m, " {rough %jd}", c->pause);
 }
 
@@ -198,7 +211,7 @@ static void add_state_word(const struct wording_trial *t, bool is_plural)
 
 	if (c->requests == HEALTH_WAITS)
 		add_wait(t, is_plural);
-	else if (c->requests == HEALTH_RUNNING && t->room.stands_alone)
+	else if (c->requests == HEALTH_RUNNING && says_would(t))
 		sb_add(t->sb, "ok");
 	else if (says_would(t))
 		add_future_state(t);
@@ -228,6 +241,18 @@ static void add_mixed_stops(const struct wording_trial *t)
 	add_in_mood(t, says_would(t) ? "would stop" : "stopped");
 }
 
+/* Adds "WAITS", "PART STOPS" or "STOPS". */
+static void add_outage_in_a_word(const struct wording_trial *t)
+{
+	const struct service_health *c = t->health;
+	const bool is_generic = t->form.state == STATE_GENERIC;
+
+	if (c->stopped < c->nshards && !is_generic)
+		add_in_mood(t, "part stops");
+	else
+		add_in_mood(t, c->requests == HEALTH_WAITS && !is_generic ? "waits" : "stops");
+}
+
 /* Adds "DOWN", "1 SHARD DOWN" or "PARTLY STOPPED". */
 static void add_outage(const struct wording_trial *t)
 {
@@ -235,8 +260,8 @@ static void add_outage(const struct wording_trial *t)
 	const struct service_health *c = t->health;
 	const bool is_partial = c->stopped < c->nshards;
 
-	if (t->form.state == STATE_GENERIC) {
-		sb_add(t->sb, t->form.loss == LOSS_AS_NOUN ? "stop" : is_partial ? "some stop" : "stops");
+	if (t->form.state >= STATE_WORD) {
+		add_outage_in_a_word(t);
 	} else if (is_partial && t->form.part == PART_UNCOUNTED) {
 		add_in_mood(t, says_would(t) ? "part would stop" : "partly stopped");
 	} else if (c->stopped > c->nrequests) {
@@ -253,13 +278,16 @@ static bool add_state(const struct wording_trial *t)
 {
 	const struct service_health *c = t->health;
 
-	if (t->form.state == STATE_OMITTED || (c->missing.flags && c->requests == HEALTH_RUNNING))
+	if (t->form.state >= STATE_OMITTED || (c->missing.flags && c->requests == HEALTH_RUNNING))
 		return false;
 	if (health_is_outage(c->requests) && c->requests != HEALTH_SPLIT_BRAIN) {
 		add_outage(t);
 		return true;
 	}
-	add_state_word(t, false);
+	if (c->requests == HEALTH_SPLIT_BRAIN && t->form.state >= STATE_WORD)
+		sb_add(t->sb, t->room.mood == MOOD_IS ? "SPLIT" : "splits");
+	else
+		add_state_word(t, false);
 	if (health_is_failing(c->requests))
 		add_part_behind(t, c->nrequests);
 	return health_is_failing(c->requests);
@@ -277,12 +305,9 @@ static bool can_word_loss(const struct wording_trial *t)
 	const struct missing_data missing = t->health->missing;
 	const struct data_words words = data_words_of(missing);
 
-	if (t->form.loss == LOSS_OMITTED)
-		return health_is_failing(t->health->requests);
-	if (t->form.loss == LOSS_AS_RISK)
-		return !missing_data_is_permanent(missing);
-	if (t->form.loss == LOSS_AS_NOUN) /* what has happened says LOST */
-		return t->room.mood == MOOD_WOULD || !missing_data_is_permanent(missing);
+	if (t->form.loss == LOSS_AS_VERB && says_would(t) && words.len &&
+	    is_permanent_loss(words.at[0]))
+		return false; /* "would stop, lose" */
 	if (t->form.loss > LOSS_SHORT_SENTENCE || !words.len)
 		return true;
 	if ((t->room.mood == MOOD_IS && !t->room.stands_alone) || words.len > 1)
@@ -311,21 +336,16 @@ static const char *noun_of_amount(struct data_amount amount)
 	return amount.kind == AMOUNT_ALL ? " data" : "";
 }
 
-static void add_loss(const struct wording_trial *t, struct missing_data missing, enum health word)
+static void add_loss(const struct wording_trial *t, struct missing_data missing, enum health word,
+                     enum data_form form)
 {
-	const enum data_form form = t->form.loss;
 	const struct data_amount amount = missing_data_amount(
 		missing, is_permanent_loss(word) ? PERMANENT_LOSS_FLAGS : PENDING_LOSS_FLAGS);
 
-	if (word == HEALTH_CONFLICTS || form == LOSS_AS_RISK) {
-		sb_add(t->sb, word == HEALTH_CONFLICTS ? health_word(word) : "data at risk");
+	sb_add(t->sb, word == HEALTH_CONFLICTS ? health_word(word) : verb_of_loss(t, word));
+	if (word == HEALTH_CONFLICTS || form == LOSS_AS_VERB)
 		return;
-	}
-	if (form == LOSS_AS_NOUN) {
-		sb_add(t->sb, is_permanent_loss(word) ? "data loss" : "data risk");
-		return;
-	}
-	sb_addf(t->sb, "%s ", verb_of_loss(t, word));
+	sb_addc(t->sb, ' ');
 	if (form == LOSS_WITHOUT_AMOUNT)
 		sb_add(t->sb, "data");
 	else
@@ -336,19 +356,24 @@ static void add_loss(const struct wording_trial *t, struct missing_data missing,
 		sb_add(t->sb, noun_of_amount(amount));
 }
 
-/* Adds both losses, or one of them. Returns where the words for a permanent one end, or 0. */
+/*
+ * Adds both losses. In the short forms, the smaller one is only a verb, and a forecast leaves it to
+ * the pane. Returns where the words for a permanent one end, or 0.
+ */
 static size_t add_losses(const struct wording_trial *t, struct missing_data missing)
 {
-	struct data_words words = data_words_of_cell(missing);
+	const struct data_words words = data_words_of_cell(missing);
+	const enum health larger_loss = data_words_of(missing).at[0];
+	const size_t start = t->sb->len;
 	size_t lost_end = 0;
 
-	if (t->form.loss == LOSS_LARGER)
-		words = data_words_of(missing);
-	if (t->form.loss >= LOSS_LARGER)
-		words.len = 1;
 	VEC_EACH(word, &words) {
-		sb_add(t->sb, word == words.at ? "" : ", ");
-		add_loss(t, missing, *word);
+		const bool is_lesser = t->form.loss >= LOSS_LARGER && *word != larger_loss;
+
+		if (is_lesser && t->room.mood == MOOD_WOULD)
+			continue;
+		sb_add(t->sb, t->sb->len > start ? ", " : "");
+		add_loss(t, missing, *word, is_lesser ? LOSS_AS_VERB : t->form.loss);
 		if (is_permanent_loss(*word))
 			lost_end = t->sb->len;
 	}
@@ -361,7 +386,7 @@ static size_t add_losses(const struct wording_trial *t, struct missing_data miss
 static void write_form(struct fitted_health *ret, const struct wording_trial *t)
 {
 	const struct service_health *c = t->health;
-	const bool has_loss = c->missing.flags && t->form.loss != LOSS_OMITTED;
+	const bool has_loss = c->missing.flags;
 
 	sb_clear(t->sb);
 	const bool counts_state = add_state(t);
@@ -371,7 +396,7 @@ static void write_form(struct fitted_health *ret, const struct wording_trial *t)
 	ret->state_len = t->sb->len;
 	ret->lost_end = 0;
 	ret->has_own_state = tells_whole_state(c->requests, t->form.state);
-	ret->has_whole_loss = t->form.loss <= LOSS_NARROW || !c->missing.flags;
+	ret->has_whole_loss = t->form.loss <= LOSS_NARROW || !has_loss;
 	if (!has_loss)
 		return;
 	const struct missing_data missing = missing_data_in_shards(c->missing, c->ndata, c->nshards);

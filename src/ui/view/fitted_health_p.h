@@ -6,8 +6,8 @@
 #include "ui/core/core_p.h"
 
 enum {
-	NARROWEST_HEALTH_W = 15, /* "DOWN, LOST data", "may lose writes" */
-	USUAL_HEALTH_W = 21,     /* "DOWN, may lose writes", "loses 30 s of writes" */
+	NARROWEST_HEALTH_W = 15, /* "DOWN, LOST data", "stops, may lose" */
+	USUAL_HEALTH_W = 21,     /* "DOWN, may lose writes", "STOPS, LOST, may lose" */
 };
 
 struct health_room {

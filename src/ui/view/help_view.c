@@ -108,13 +108,13 @@ static void link_spans(struct ui *ui, size_t first, const struct ui_command *c)
 
 enum { KEY_W = 6, SHORT_COLUMN_W = 26 };
 
-/* A heading has no command. A label has at most SHORT_COLUMN_W - KEY_W - 1 cells. */
+/* A heading has no command. A label has at most SHORT_COLUMN_W - KEY_W - 2 cells. */
 static const struct short_help { const char *command, *label;
 } short_helps[] = {
 	{NULL, "Make it fail"},
 	{"toggle-kill", "kill, or heal"},
 	{"toggle-drain", "shut down cleanly"},
-	{"toggle-cut", "cut off the network"},
+	{"toggle-cut", "cut its network"},
 	{"toggle-slow", "slow down"},
 	{"mark", "mark several"},
 	{"restore", "heal"},
@@ -130,14 +130,14 @@ static const struct short_help { const char *command, *label;
 	{"remove-replica", "remove a replica"},
 	{"make-leader", "make it the leader"},
 	{"save", "save your edits"},
-	{"reload", "read the file again"},
+	{"reload", "reload the file"},
 	{NULL, "Ask"},
 	{"why", "all problems"},
 	{"services", "what survives what"},
 	{"hurts", "worst failures"},
 	{"pairs", "two at once"},
 	{"matrix", "each column's harm"},
-	{"together", "maintenance batches"},
+	{"together", "plan maintenance"},
 	{"revive", "how to recover"},
 	{"rank-by", "other effects"},
 	{NULL, "Timeline"},
@@ -147,7 +147,7 @@ static const struct short_help { const char *command, *label;
 	{"branch", "branch from here"},
 	{"drop-branch", "delete a branch"},
 	{"later-moment", "later in recovery"},
-	{"earlier-moment", "earlier in recovery"},
+	{"earlier-moment", "back in recovery"},
 	{NULL, "Look around"},
 	{"enter", "zoom in, or open"},
 	{"back", "go back"},
@@ -172,7 +172,7 @@ static const struct short_help { const char *command, *label;
 	{"lesson", "lesson"},
 	{"predict", "quiz mode"},
 	{"present", "present"},
-	{"explorations", "scenarios, sessions"},
+	{"explorations", "saved scenarios"},
 	{"about", "about this file"},
 	{"copy", "copy the command"},
 	{"picture", "save a picture"},

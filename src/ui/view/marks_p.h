@@ -1,4 +1,4 @@
-/* marks - the marks of replicas, as the Replicas view draws them for itself and for the Map */
+/* marks - the marks of replicas and their legend, which the Replicas view and the Map share */
 #ifndef UI_VIEW_MARKS_P_H
 #define UI_VIEW_MARKS_P_H
 
@@ -28,19 +28,25 @@ struct strip_mark {
 	unsigned side;   /* of a partition, or 0 */
 	bool votes, is_lit, is_strained;
 };
-typedef VEC(struct strip_mark) mark_strip;
 
-/* Lists them by side, voters first, and then in the order of the tree. Many are counted. */
-mark_strip mark_strip_of_shard(const struct ui *ui, uint32_t shard);
-/* Replaces the marks that look alike with their count. */
-void mark_strip_count(mark_strip *strip);
-int mark_strip_width(const struct ui *ui, const mark_strip *strip, bool is_spaced);
+/* "★ a1  ● b1", "★ ● ●  ◇", "★●● ◇", and for counts also "3✕★3●◇" */
+enum strip_form { STRIP_NAMED, STRIP_SPACED, STRIP_TIGHT, STRIP_PACKED, STRIP_FORMS };
+
+struct mark_strip {
+	VEC(struct strip_mark) marks; /* by side, voters first, and then in the order of the tree */
+	enum strip_form form;
+	bool is_cut; /* it ends in an ellipsis */
+};
+void mark_strip_release(struct mark_strip *strip);
+
+/* Returns the marks of a shard in `form`, or in the fullest shorter one that fits. */
+struct mark_strip fit_mark_strip(const struct ui *ui, uint32_t shard, enum strip_form form,
+                                 int cells);
 /* Returns the width to plan for a shard, whatever its state is. */
-int usual_strip_width(const struct model *m, uint32_t shard, bool is_spaced);
-/* Draws "★ ● ●  ◇", "★●● ◇" or "3✕ 3● ▲". */
-void put_mark_strip(const struct ui *ui, struct pen *p, const mark_strip *strip, bool is_spaced);
+int usual_strip_width(const struct model *m, uint32_t shard, enum strip_form form);
+void put_mark_strip(const struct ui *ui, struct pen *p, const struct mark_strip *strip);
 /* Returns the place of the replica whose mark is in cell `x` of the strip, or NO_PLACE. */
-place_id place_in_mark_strip(const struct ui *ui, const mark_strip *strip, bool is_spaced, int x);
+place_id place_in_mark_strip(const struct ui *ui, const struct mark_strip *strip, int x);
 
 /* ---- replicas/legend.c ---- */
 
@@ -63,36 +69,9 @@ struct legend {
 };
 
 void legend_add_strip(struct legend *legend, const struct ui *ui, uint32_t shard,
-                      const mark_strip *strip);
+                      const struct mark_strip *strip);
 /* Explains the signs, in at most `rows` rows. */
 void write_legend(struct lines *ls, const struct ui *ui, const struct legend *legend, int width,
                   int rows);
-
-/* ---- a line of cells for each service (replicas/service_grid.c) ---- */
-
-struct replicas;
-
-struct service_grid_room {
-	uint8_t level;
-	int w, w_for_names; /* with the second one, its cells name the machines */
-	int header_h;
-};
-
-struct service_grid_size {
-	int w, header_h;
-}; /* `w` is 0 if its columns don't all fit */
-
-/* Returns the level of the columns for a selected place, or 0 if there is none. */
-uint8_t level_of_service_grid(const struct model *m, place_id p);
-/* Returns the cells that the headers of a level need, or UI_MAX_W if it can't have a grid. */
-int least_service_grid_width(const struct ui *ui, uint8_t level);
-/* `grid` is from grid_picture_new(). It has to be laid out again for each state. */
-struct service_grid_size lay_out_service_grid(struct ui *ui, struct replicas *grid,
-                                              const struct service_grid_room *room);
-/* Draws the headers and the cells of `n` services into `ret`, after a margin of one cell. */
-void draw_service_grid(struct ui *ui, struct replicas *grid, const struct service_row *rows,
-                       size_t n, struct grid *ret, struct legend *legend);
-/* Returns the domain of the header or the column at a cell of that drawing, or NO_PLACE. */
-place_id place_in_service_grid(struct ui *ui, struct replicas *grid, int x, int y);
 
 #endif

@@ -9,7 +9,6 @@ struct service_row {
 	uint32_t position;     /* in the order of the file */
 	uint32_t first, nrows; /* its range of the grid's table */
 	uint32_t shard;        /* the worst one; among equals, one with a weak spot */
-	struct shard_snapshot worst;
 	struct service_health now; /* of all shards */
 	bool is_weak, is_close, is_uncertain;
 };
@@ -23,7 +22,7 @@ void list_service_rows(const struct ui *ui, service_rows *ret);
 struct service_change change_of_service_row(const struct service_row *row,
                                             const struct cached_forecast *f);
 
-/* ---- the text of a cell (replicas/verdict_texts.c) ---- */
+/* ---- the text of a cell (service_verdicts.c) ---- */
 
 enum verdict_column {
 	VERDICT_QUORUM,
@@ -42,7 +41,21 @@ void verdict_release(struct verdict *verdict);
 void put_verdict(struct grid *g, int x, int y, int cells, const struct verdict *verdict);
 /* Takes ownership of the text. */
 struct verdict plain_verdict(struct strbuf text, enum text_style style);
+struct verdict verdict_of_text(const char *text, enum text_style style);
 /* Returns whether a service may be worse off now than shown. It is never called healthy or safe. */
 bool is_in_doubt_now(const struct ui *ui, uint32_t service);
+
+enum cell_part { CELL_STATE_AND_DATA, CELL_STATE, CELL_DATA }; /* a cell can have two rows */
+struct verdict_cell {
+	struct health_room room;
+	enum cell_part part;
+	bool is_in_doubt; /* see is_in_doubt_now() */
+};
+/* Return the fullest wording that fits, or else the shortest. */
+struct verdict verdict_of_present(const struct ui *ui, const struct service_health *now,
+                                  const struct verdict_cell *cell);
+struct verdict verdict_of_future(const struct ui *ui, const struct service_health *now,
+                                 const struct service_change *change,
+                                 const struct verdict_cell *cell);
 
 #endif

@@ -297,6 +297,13 @@ static void open_service_details(struct ui *ui)
 		explain_service_shards(ui, record->service, NULL, VIEW_SERVICES);
 }
 
+static uint32_t service_of_selected_row(const struct ui *ui)
+{
+	const struct service_record *record = overlay_selected_record(ui).at;
+
+	return record ? record->service : NO_SERVICE;
+}
+
 const struct view services_view = {
 	.size = sizeof(struct services),
 	.release = release_titles,
@@ -304,5 +311,6 @@ const struct view services_view = {
 	OVERLAY_VIEW,
 	.arrange = arrange_services,
 	.query = write_services,
+	.service = service_of_selected_row,
 	.enter = open_service_details,
 };

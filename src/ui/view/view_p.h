@@ -52,8 +52,6 @@ const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p)
 /* Returns what the selected step would do, or NULL if that isn't known yet, and in quiz mode. */
 const struct cached_forecast *forecast_of_selection(const struct ui *ui);
 
-/* Returns whether the selected step is a failure or is typed, and isn't hidden by a quiz. */
-bool has_step_to_forecast(const struct ui *ui);
 /* Adds "If zone-a fails". The name is shortened if the text doesn't fit into `cells` columns. */
 void add_forecast_title(struct strbuf *sb, const struct ui *ui, int cells);
 /* Returns the number of a domain's side of a partition, or 0 if it has none. */
@@ -96,30 +94,38 @@ struct tree_row {
 	bool is_open; /* its children follow */
 };
 enum tree_folding { TREE_FITTED, TREE_FOLDED, TREE_UNFOLDED, TREE_BY_HAND };
-/* What the tree showed before a zoom: see struct map. */
+/* The part of the tree that is shown, and how far it is open. A zoom begins another. */
 struct tree_view {
-	domain_id shown_domain;
-	place_id revealed;
+	domain_id top;
 	enum tree_folding folding;
-	place_list opened;
+	bool *is_open;       /* [ndomains] */
+	uint64_t opened_for; /* identifies the window that it was opened for; 0: it has yet to be */
+	int names_w, least_names_w; /* of the rows then, and of those that were opened by hand since */
+};
+struct tree_zoom {
+	struct tree_view view;
 	struct list list;
 };
-enum lone_harm { HARM_UNTRIED, HARM_ABSENT, HARM_DONE };
 
 /* Widths in cells. A column with 0 isn't shown. */
 struct tree_columns {
 	int indent; /* for each level */
-	int names_w, level_w, harm_w, hosted_w;
+	int names_w, level_w, harm_w;
 };
-/* Widths in cells, without gaps. */
+
+enum map_column {
+	MAP_COLUMN_NAME,
+	MAP_COLUMN_SHARD,
+	MAP_COLUMN_MARKS,
+	MAP_COLUMN_QUORUM,
+	MAP_COLUMN_VERDICT, /* the present, or while all is healthy, the forecast */
+	MAP_COLUMN_NEXT,    /* the forecast beside the present */
+	MAP_COLUMNS
+};
 struct service_columns {
-	int names_w, now_w;
-	int cell_w, marks_w; /* the marks and the quorum; and the part of it before most of its texts */
-	int forecast_w;      /* beside the present; 0 if there is no room for both */
-	int gap;
-	int pitch, header_h; /* rows for each service, and above them */
-	bool is_grid;        /* the marks have a column for each domain */
-	bool is_spaced;      /* marks that stand together have blanks between them */
+	struct rect cells[MAP_COLUMNS]; /* `y` counts from a service's first row; `w` is 0 if unused */
+	enum strip_form marks_form;     /* the fullest one that every row has room for */
+	int pitch;                      /* rows for each service */
 };
 
 struct replica_tally {
@@ -133,15 +139,10 @@ struct hosted_service {
 };
 /* The services with a replica in a domain, in the order of the file. */
 struct hosted_services {
-	const struct hosted_service *at;
-	uint32_t len;
-	bool is_known;
-};
-struct hosted_cache {
-	const struct model *model;             /* that the lists are for */
-	uint64_t version;                      /* of the grid's table */
-	struct hosted_services (*of_place)[2]; /* for a folded row, and for an open one */
-	struct arena arena;
+	VEC(struct hosted_service) all;
+	const struct model *model; /* NULL until they are known */
+	uint64_t version;          /* of the grid's table */
+	place_id place;
 };
 
 /* Numbers of the marked replicas by domain and state (map_replicas.c). */
@@ -157,19 +158,7 @@ struct shown_quorum {
 	const struct shard_snapshot *now;
 	struct replica_tally marks;
 	enum sufficiency sufficiency; /* of as many living replicas as it needs */
-};
-
-/* What the rows on the screen say about the present, or about the forecast (table_rows.c). */
-struct table_story {
-	struct told_of_service *of; /* [nservices] */
-	bool hides_harm;            /* a harmed service has no row there */
-};
-
-/* The columns of the table while it is a grid. */
-struct map_grid {
-	struct replicas *state; /* or NULL */
-	struct grid cells;      /* of the rows on the screen */
-	struct legend legend;
+	bool tells_election;          /* its row says that a new leader was elected */
 };
 
 struct map {
@@ -178,27 +167,29 @@ struct map {
 	service_rows services;
 
 	place_id selected;         /* the target of actions, also while the cursor is on a service */
+	place_id proposed;         /* by the grid, until the selection is pinned */
+	bool is_proposed_for_miss; /* a requirement was known to be missed then */
 	uint32_t selected_service; /* or NO_SERVICE */
 	bool is_on_services;
 	bool has_moved; /* the user has selected something since the last step */
 	bool is_pinned; /* the selection is no longer the grid's proposal */
 
-	domain_id shown_domain; /* the top of the tree */
-	place_id revealed;      /* a search or a step has opened the way to it; or NO_PLACE */
-	enum tree_folding folding;
-	place_list opened;           /* with TREE_BY_HAND, all open domains */
-	VEC(struct tree_view) zooms; /* that Esc returns to */
-	uint8_t *harms; /* [ndomains] enum lone_harm: whether its failure stops or loses anything */
+	struct tree_view view;
+	VEC(struct tree_zoom) zooms; /* that Esc returns to */
+	uint32_t *harms; /* [ndomains] 1 + lookahead_service_harm() with everything up, or 0 */
 
-	/* these identify what the parts, the table's columns, its order and its shown rows depend on */
-	uint64_t laid_out_for, planned_for, ordered_for, shown_for;
+	/* these identify what the frame, the order of the services and their shown rows depend on */
+	uint64_t laid_out_for, ordered_for, shown_for;
 	struct rect tree, table, pane; /* h is 0 if it isn't shown */
 	struct tree_columns tree_columns;
 	struct service_columns service_columns;
+	VEC(uint32_t) order;              /* the services of the table; it outlasts `services` */
+	bool is_order_provisional;        /* it was chosen before the doubts were known */
+	VEC(uint32_t) last_page;          /* the first services of the last order that wasn't */
 	VEC(struct shown_quorum) quorums; /* for each service on the screen */
-	struct table_story told_now, told_then;
-	struct hosted_cache hosted;
-	struct map_grid grid;
+	/* [nservices] what the rows on the screen say about the present, and about the forecast */
+	struct told_of_service *told_now, *told_then;
+	struct hosted_services hosted;
 	/* the service whose replicas stay marked wherever the cursor is, or NO_SERVICE */
 	uint32_t service;
 	struct replica_counts replica_counts;
@@ -236,6 +227,8 @@ void map_show_selected_shard(struct ui *ui);
 void map_show_service(struct ui *ui, uint32_t service);
 /* Adds the topic `holds`: the replicas in the selected place. */
 void brief_holdings(struct briefing *b, const struct ui *ui);
+/* Adds what the rows have no room to say about their marks: whose they are, and elections. */
+void brief_marks(struct briefing *b, const struct ui *ui);
 
 /* ---- the grid as a picture (replicas/grid_picture.c) ---- */
 
@@ -246,7 +239,6 @@ struct picture_request {
 	int w, h;       /* the picture takes as many rows as it needs, up to about `h` */
 	bool may_grow;  /* its slide scrolls, so a few more rows are better than missing services */
 	bool is_dense;  /* without blank rows and boxes */
-	bool is_bare;   /* it has only the headers and the cells, for the Map */
 	bool is_asking; /* a question is open, so it shows no state and no loss */
 	enum beat beat; /* it shows this beat of a write, instead of the state */
 	place_id lit;   /* the place to highlight, or NO_PLACE */
@@ -257,6 +249,9 @@ void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *tab
 /* Return whether the last picture has all of its lines, and each service's state beside them. */
 bool grid_picture_is_whole(const struct replicas *picture);
 bool grid_picture_has_answers(const struct replicas *picture);
+/* Returns the domain `by` columns after that of `p` in a picture, or for NO_PLACE the first. */
+place_id grid_picture_column(const struct replicas *picture, const struct model *m, place_id p,
+                             int by);
 /* Writes the missing data that the last picture had no room for. */
 void write_losses_beside_picture(struct lines *ls, const struct ui *ui,
                                  const struct replicas *picture, int width);
@@ -324,6 +319,8 @@ void lesson_type_votes(struct ui *ui, int digit);
 void presentation_follow(struct ui *ui);
 /* Turns to the next slide (1) or the previous one (-1). On a black screen, only ends that. */
 void presentation_turn(struct ui *ui, int by);
+/* Takes an action such as a kill on the chosen domain, and goes on presenting its result. */
+void presentation_act(struct ui *ui, const struct ui_command *c);
 /* Returns whether the audience should see a black screen now. */
 bool presentation_is_black(const struct ui *ui);
 void presentation_toggle_black(struct ui *ui);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/sort.h"
 #include "base/text.h"
 #include "model/labels.h"
 
@@ -31,7 +32,7 @@ void briefing_topic(struct briefing *b, const char *label, enum topic_kind kind,
 void briefing_noted_item(struct briefing *b, const char *before, const char *name, const char *note)
 {
 	vec_push(&b->topics.at[b->topics.len - 1].items,
-	         (struct briefing_item){before, name, note, false});
+	         (struct briefing_item){before, name, note, .urgency = ITEM_TOLD});
 }
 
 void briefing_item(struct briefing *b, const char *text)
@@ -45,6 +46,38 @@ void briefing_alternative(struct briefing *b, const char *text)
 
 	briefing_item(b, text);
 	topic->items.at[topic->items.len - 1].is_alternative = true;
+}
+
+void briefing_urge_item(struct briefing *b, enum item_urgency urgency)
+{
+	struct briefing_topic *topic = &b->topics.at[b->topics.len - 1];
+
+	topic->items.at[topic->items.len - 1].urgency = urgency;
+}
+
+struct label_order {
+	const char *const *labels;
+	size_t n;
+};
+
+static size_t rank_of_label(const struct label_order *order, const char *label)
+{
+	for (size_t i = 0; i < order->n; i++)
+		if (!strcmp(order->labels[i], label))
+			return i;
+	return *label ? rank_of_label(order, "") : order->n;
+}
+
+static int compare_labels(const void *a, const void *b, void *order)
+{
+	const struct briefing_topic *x = a, *y = b;
+
+	return ORDER(rank_of_label(order, x->label), rank_of_label(order, y->label));
+}
+
+void briefing_sort_topics(struct briefing *b, const char *const *labels, size_t n)
+{
+	vec_sort_with(&b->topics, compare_labels, (&(struct label_order){labels, n}));
 }
 
 void briefing_keep_items(struct briefing *b, size_t n)
@@ -76,7 +109,7 @@ static void write_topic_label(struct lines *ls, const struct briefing_topic *top
 static bool is_list_of_names(const struct briefing_topic *topic)
 {
 	return topic->kind == TOPIC_HARM || topic->kind == TOPIC_NAMES ||
-	       topic->kind == TOPIC_INVENTORY;
+	       topic->kind == TOPIC_INVENTORY || topic->kind == TOPIC_FOOTNOTE;
 }
 
 static bool are_in_one_group(const struct briefing_item *a, const struct briefing_item *b)
@@ -176,6 +209,28 @@ static size_t count_further_steps(const struct briefing_topic *topic, size_t n)
 	return end - n;
 }
 
+/* Counts the sentences that are left out, or without room for that, hints at them. */
+static void end_with_rest(struct lines *ls, enum topic_kind kind, size_t n, struct item_room room)
+{
+	const struct line *last = &ls->all.at[ls->all.len - 1];
+	CLEANUP(sb_release) struct strbuf rest = {0};
+	int x = 0;
+
+	ARRAY_EACH(span, ls->spans.at + last->first_span, last->nspans) {
+		sb_addn(&rest, ls->text.text + span->start, span->len);
+		x = larger(span->column, x) + text_cells(sb_text(&rest));
+		sb_clear(&rest);
+	}
+	if (kind == TOPIC_REMINDER) /* such a sentence may end with names itself */
+		sb_addf(&rest, " (%zu more line%s)", n, n == 1 ? "" : "s");
+	else
+		sb_addf(&rest, "; and %zu more", n);
+	if (x + text_cells(sb_text(&rest)) <= room.width)
+		lines_add(ls, STYLE_FAINT, sb_text(&rest));
+	else if (x + text_cells(room.ascii ? " ..." : " …") <= room.width)
+		lines_add(ls, STYLE_FAINT, room.ascii ? " ..." : " …");
+}
+
 static void write_first_items(struct lines *ls, const struct briefing_topic *topic, size_t n,
                               struct item_room room)
 {
@@ -197,6 +252,8 @@ static void write_first_items(struct lines *ls, const struct briefing_topic *top
 			begin_item_row(ls, room.tab);
 		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width, sb_text(&text));
 	}
+	if (n && n < topic->items.len && !topic->is_procedure)
+		end_with_rest(ls, topic->kind, topic->items.len - n, room);
 }
 
 static void write_whole_topic(struct lines *ls, const struct briefing_topic *topic,
@@ -245,18 +302,49 @@ static int count_vital_rows(const struct briefing_topic *topic, struct item_room
 	return topic->kind == TOPIC_HARM;
 }
 
-/* Writes a topic in at most its rows. Returns whether it is complete. */
-static bool write_topic(struct lines *ls, const struct briefing_topic *topic, struct item_room room)
+static int most_urgent_first(const void *a, const void *b)
 {
-	if (topic->rows >= topic->wanted_rows) {
-		write_whole_topic(ls, topic, room);
-		return true;
-	}
+	const struct briefing_item *x = a, *y = b;
+
+	return ORDER(y->urgency, x->urgency);
+}
+
+/* Returns a copy of a topic in the order in which it is cut. The caller frees its items. */
+static struct briefing_topic order_by_urgency(const struct briefing_topic *topic)
+{
+	struct briefing_topic copy = *topic;
+
+	memset(&copy.items, 0, sizeof(copy.items));
+	VEC_EACH(item, &topic->items)
+		vec_push(&copy.items, *item);
+	vec_sort(&copy.items, most_urgent_first);
+	return copy;
+}
+
+/* Returns the rows in which a topic names all that the rest of the screen doesn't. */
+static int count_urgent_rows(const struct briefing_topic *topic, struct item_room room)
+{
+	struct briefing_topic urgent = order_by_urgency(topic);
+	size_t n = 0;
+
+	while (n < MIN(urgent.items.len, (size_t)MAX_ITEMS_WRITTEN) &&
+	       urgent.items.at[n].urgency == ITEM_UNTOLD)
+		n++;
+	const int rows = n ? count_rows_of_first(&urgent, n, room) : 0;
+
+	vec_free(&urgent.items);
+	return least(rows, topic->wanted_rows);
+}
+
+/* Writes the first items of a topic that has too few rows. Returns how many these are. */
+static size_t write_cut_topic(struct lines *ls, const struct briefing_topic *topic,
+                              struct item_room room)
+{
 	const size_t n = count_fitting_items(topic, room);
 
 	if (n) {
 		write_first_items(ls, topic, n, room);
-	} else if (topic->rows && (topic->kind == TOPIC_NAMES || is_vital(topic))) {
+	} else if (topic->rows && topic->kind != TOPIC_FILLER) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
 		if (topic->summary)
@@ -266,6 +354,20 @@ static bool write_topic(struct lines *ls, const struct briefing_topic *topic, st
 		write_topic_label(ls, topic, room.tab);
 		lines_add(ls, topic->style, sb_text(&text));
 	}
+	return n;
+}
+
+/* Writes a topic in at most its rows. Returns whether it is complete. */
+static bool write_topic(struct lines *ls, const struct briefing_topic *topic, struct item_room room)
+{
+	if (topic->rows >= topic->wanted_rows) {
+		write_whole_topic(ls, topic, room);
+		return true;
+	}
+	struct briefing_topic urgent = order_by_urgency(topic);
+	const size_t n = write_cut_topic(ls, &urgent, room);
+
+	vec_free(&urgent.items);
 	return n == topic->items.len;
 }
 
@@ -322,7 +424,13 @@ static void deal_rows_up_to(struct briefing_topic *topic, int wanted, int *left)
 	*left -= more;
 }
 
-/* Each vital topic gets a row before any gets a second. */
+static void deal_first_rows(struct briefing *b, enum topic_kind last, int *left)
+{
+	VEC_EACH(topic, &b->topics)
+		deal_rows_up_to(topic, topic->kind <= last, left);
+}
+
+/* Each vital or essential topic gets a row before any but a warning gets a second. */
 static void deal_vital_rows(struct briefing *b, struct item_room room, int *left)
 {
 	enum { WORST_HARMS = 3 }; /* lost, may lose and stopped; the way out precedes the others */
@@ -337,38 +445,42 @@ static void deal_vital_rows(struct briefing *b, struct item_room room, int *left
 	VEC_EACH(topic, &b->topics)
 		if (topic->kind <= TOPIC_WARNING)
 			deal_rows_up_to(topic, count_vital_rows(topic, room), left);
+	deal_first_rows(b, TOPIC_SENTENCES, left);
 	VEC_EACH(topic, &b->topics)
 		deal_rows_up_to(topic, count_vital_rows(topic, room), left);
 }
 
-/* Gives each essential topic that has no row those for its first item, if they are left. */
-static void deal_first_items(struct briefing *b, struct item_room room, int *left)
+/* Lets the lists name the services that the screen has nowhere else, a row at a time. */
+static void deal_urgent_rows(struct briefing *b, struct item_room room, int *left)
 {
-	VEC_EACH(topic, &b->topics) {
-		if (topic->rows || topic->kind > TOPIC_REMINDER)
-			continue;
-		const int wanted = is_list_of_names(topic) ? 1 : count_rows_of_first(topic, 1, room);
-
-		if (wanted <= *left)
-			deal_rows_up_to(topic, wanted, left);
+	for (int before = -1; *left > 0 && *left != before;) {
+		before = *left;
+		VEC_EACH(topic, &b->topics)
+			if (topic->kind == TOPIC_HARM && *left > 0)
+				deal_rows_up_to(topic, least(topic->rows + 1, count_urgent_rows(topic, room)),
+				                left);
 	}
 }
 
-/* The way out gets its alternative before the lists of harm wrap, and they before what is held. */
+/* Sentences get their ends, and the way out its alternative, before the lists of harm wrap. */
 static void share_rows(struct briefing *b, struct item_room room, int left)
 {
 	deal_vital_rows(b, room, &left);
-	deal_first_items(b, room, &left);
+	deal_first_rows(b, TOPIC_REMINDER, &left);
+	deal_urgent_rows(b, room, &left);
+	complete_first_items(b, TOPIC_SENTENCES, 1, room, &left); /* its end has the cause */
+	deal_first_rows(b, TOPIC_EXTRA, &left);
 	complete_first_items(b, TOPIC_SENTENCES, 2, room, &left);
 	complete_first_items(b, TOPIC_WAY, 2, room, &left);
 	complete_first_items(b, TOPIC_REMINDER, 1, room, &left);
+	complete_first_items(b, TOPIC_EXTRA, 1, room, &left);
 	deal_all_rows(b, TOPIC_HARM, &left);
-	deal_rows(b, TOPIC_INVENTORY, TOPIC_INVENTORY, &left);
 	deal_all_rows(b, TOPIC_NAMES, &left);
 	deal_all_rows(b, TOPIC_SENTENCES, &left);
 	for (enum topic_kind kind = TOPIC_WAY; kind <= TOPIC_EXTRA; kind++)
 		deal_all_rows(b, kind, &left);
 	complete_first_items(b, TOPIC_FILLER, MAX_ITEMS_WRITTEN, room, &left);
+	deal_all_rows(b, TOPIC_FOOTNOTE, &left);
 }
 
 /* Offers each topic the rows that those before it can't fill. Returns those that are left. */
@@ -418,7 +530,9 @@ struct briefing_rows briefing_measure(struct briefing *b, const struct model *la
 		const int vital = count_vital_rows(topic, room);
 
 		rows.vital += vital;
-		rows.essential += topic->kind == TOPIC_SENTENCES ? topic->wanted_rows : vital;
+		rows.essential += topic->kind == TOPIC_SENTENCES ?
+		                      topic->wanted_rows :
+		                      larger(vital, topic->kind <= TOPIC_EXTRA);
 		rows.all += topic->wanted_rows;
 	}
 	return rows;
@@ -440,7 +554,7 @@ void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
 		const bool is_complete = write_topic(&p->lines, topic, room);
 		const int written = (int)(p->lines.all.len - before);
 
-		if (!is_complete && topic->kind != TOPIC_FILLER)
+		if (!is_complete && topic->kind < TOPIC_FILLER)
 			p->withheld += (size_t)(topic->wanted_rows - written);
 	}
 }

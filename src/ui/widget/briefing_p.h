@@ -5,9 +5,8 @@
  *	way out:  bring back zone-a
  *	          or for billing, promote d1
  *
- * The vital topics get their rows first. Then each essential one gets a row before any gets a
- * second, and the others get what is left. No name is ever cut. A sentence is whole or absent; only
- * a vital one that is longer than the pane ends early.
+ * The vital topics get their rows first. Then each essential one gets a row, and then each minor
+ * one, before any gets a second. No name is ever cut, and a topic that leaves out items says so.
  */
 #ifndef UI_WIDGET_BRIEFING_P_H
 #define UI_WIDGET_BRIEFING_P_H
@@ -23,16 +22,21 @@ enum topic_kind {
 	TOPIC_WARNING,   /* all of its rows are vital */
 	TOPIC_NAMES,     /* essential, and separated by commas */
 	TOPIC_SENTENCES, /* essential, and each on its own line */
-	TOPIC_REMINDER,  /* like that, but only its first row is essential */
-	TOPIC_INVENTORY, /* separated by commas; its first row comes after those of the above */
-	TOPIC_EXTRA,     /* each on its own line, and not essential */
+	TOPIC_REMINDER,  /* like that, but its further items come after those of the above */
+	TOPIC_INVENTORY, /* minor, and separated by commas */
+	TOPIC_EXTRA,     /* minor, and each on its own line */
 	TOPIC_FILLER,    /* like that, but only whole, in the rows that all others leave */
+	TOPIC_FOOTNOTE,  /* separated by commas, in the rows that are left then */
 };
+
+/* How much the rest of the screen says about a name. A list that is cut begins with the last. */
+enum item_urgency { ITEM_TOLD, ITEM_PARTLY_TOLD, ITEM_UNTOLD };
 
 /* Neighbors with the same `before` and `note` share them. Both are empty in most topics. */
 struct briefing_item {
 	const char *before, *text, *note;
 	bool is_alternative; /* of a way out: it and what follows replace the items before it */
+	enum item_urgency urgency;
 };
 
 struct briefing_topic {
@@ -63,6 +67,10 @@ void briefing_noted_item(struct briefing *b, const char *before, const char *nam
 
 /* Adds a copy of a clean text as another way out. */
 void briefing_alternative(struct briefing *b, const char *text);
+/* Sets the urgency of the last item. Names that are untold get rows before the minor topics do. */
+void briefing_urge_item(struct briefing *b, enum item_urgency urgency);
+/* Orders the topics as these labels are. An empty one stands for all others. */
+void briefing_sort_topics(struct briefing *b, const char *const *labels, size_t n);
 /* Puts the items of the last topic on one line, if they fit into `cells`. */
 void briefing_join_items(struct briefing *b, int cells);
 /* Makes the first `n` items of the last topic vital. */

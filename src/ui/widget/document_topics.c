@@ -111,7 +111,7 @@ void brief_shared_lines(struct briefing *b, const struct document *doc, enum doc
 		if (line->label != label || repeats_earlier_text(doc, line))
 			continue;
 		list_subjects(doc, line, &subjects);
-		for (int room = cells; !text; room += larger(cells * 3 / 4, 1)) /* it has to wrap */
+		for (int room = cells; !text; room += larger(cells / 2, 1)) /* it has to wrap */
 			text = fit_subjects(b, *line, &subjects, room);
 		briefing_item(b, text);
 	}

@@ -223,3 +223,17 @@
       text: ['First, clients send a write']
       exit: 0
       not_text: [Site b fails]
+
+- name: only-in-sync-replicas-make-a-leader-refuse
+  why: "Without a list of them, it sends the write, and counts the answers."
+  yaml: |
+    faultline: 1
+    levels: [site]
+    topology: [a, b, c]
+    services:
+      db: {write: all, too_few: refuses, replicas: [a, b, c]}
+    lesson:
+      - {say: One., do: kill c, beats: true}
+  run: lesson FILE --notes
+  exit: 0
+  text: ["db: reaches a, b; 2 acks: too few"]

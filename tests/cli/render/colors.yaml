@@ -14,57 +14,52 @@
       exit: 0
       stdout: |
         <svg xmlns="http://www.w3.org/2000/svg" width="378" height="234" viewBox="0 0 378 234" role="img">
-        <title>a\x1b&#91;31m &lt;b&gt;&amp;&lt;U+202E&gt;</title>
+        <title>a\x1b[31m &lt;b&gt;&amp;&lt;U+202E&gt;</title>
         <rect width="378" height="234" rx="6" fill="#fbfaf7"/>
         <style>text{white-space:pre}</style>
         <g transform="translate(9 9)" fill="#24262b" xml:space="preserve" font-family="DejaVu Sans Mono, Menlo, Consolas, monospace" font-size="15">
         <rect x="306" y="0" width="45" height="18" fill="#005faf"/>
-        <text x="9" y="13" textLength="198" font-weight="bold">a\x1b&#91;31m &lt;b&gt;&amp;&lt;U+202E&gt;</text>
+        <text x="9" y="13" textLength="198" font-weight="bold">a\x1b[31m &lt;b&gt;&amp;&lt;U+202E&gt;</text>
         <text x="315" y="13" textLength="27" fill="#ffffff" font-weight="bold">Map</text>
         <rect x="9" y="18" width="72" height="18" fill="#af0000"/>
         <text x="18" y="31" textLength="54" fill="#ffffff">OUTAGE</text>
         <text x="99" y="31" font-weight="bold">注</text>
         <text x="117" y="31" font-weight="bold">文</text>
         <text x="144" y="31" textLength="207" font-weight="bold">stops; 1 may lose data.</text>
-        <text x="9" y="49" textLength="81" fill="#626262">If killed</text>
-        <text x="117" y="49" textLength="45" fill="#626262">Level</text>
-        <text x="189" y="49" textLength="81" fill="#626262">Stop Lose</text>
-        <rect x="27" y="54" width="36" height="18" fill="#005faf"/>
-        <rect x="189" y="54" width="36" height="18" fill="#d70000"/>
-        <text x="0" y="67" fill="#005faf" font-weight="bold">&gt;</text>
-        <text x="9" y="67" fill="#626262">▾</text>
-        <text x="27" y="67" fill="#ffffff" font-weight="bold">東</text>
-        <text x="45" y="67" fill="#ffffff" font-weight="bold">京</text>
-        <text x="117" y="67" fill="#626262">地</text>
-        <text x="135" y="67" fill="#626262">域</text>
-        <text x="189" y="67" textLength="36" fill="#ffffff" font-weight="bold">DEAD</text>
-        <text x="45" y="85" fill="#626262">一</text>
-        <text x="117" y="85" fill="#626262">機</text>
-        <text x="135" y="85" fill="#626262">械</text>
-        <text x="189" y="85" textLength="36" fill="#af0000">DEAD</text>
-        <text x="45" y="103" fill="#626262">二</text>
+        <text x="9" y="67" textLength="81" fill="#626262">If killed</text>
+        <text x="117" y="67" textLength="45" fill="#626262">Level</text>
+        <text x="189" y="67" textLength="81" fill="#626262">Stop Lose</text>
+        <rect x="27" y="72" width="36" height="18" fill="#005faf"/>
+        <rect x="189" y="72" width="36" height="18" fill="#d70000"/>
+        <text x="0" y="85" fill="#005faf" font-weight="bold">&gt;</text>
+        <text x="9" y="85" fill="#626262">▾</text>
+        <text x="27" y="85" fill="#ffffff" font-weight="bold">東</text>
+        <text x="45" y="85" fill="#ffffff" font-weight="bold">京</text>
+        <text x="117" y="85" fill="#626262">地</text>
+        <text x="135" y="85" fill="#626262">域</text>
+        <text x="189" y="85" textLength="36" fill="#ffffff" font-weight="bold">DEAD</text>
+        <text x="45" y="103" fill="#626262">一</text>
         <text x="117" y="103" fill="#626262">機</text>
         <text x="135" y="103" fill="#626262">械</text>
         <text x="189" y="103" textLength="36" fill="#af0000">DEAD</text>
-        <text x="9" y="121" fill="#626262">▾</text>
-        <text x="27" y="121" font-weight="bold">大</text>
-        <text x="45" y="121" font-weight="bold">阪</text>
-        <text x="117" y="121" fill="#626262">地</text>
-        <text x="135" y="121" fill="#626262">域</text>
-        <text x="216" y="121" fill="#626262">-</text>
-        <text x="252" y="121" textLength="18" fill="#8700af" font-weight="bold">1*</text>
-        <text x="45" y="139">三</text>
-        <text x="117" y="139" fill="#626262">機</text>
-        <text x="135" y="139" fill="#626262">械</text>
+        <text x="45" y="121" fill="#626262">二</text>
+        <text x="117" y="121" fill="#626262">機</text>
+        <text x="135" y="121" fill="#626262">械</text>
+        <text x="189" y="121" textLength="36" fill="#af0000">DEAD</text>
+        <text x="9" y="139" fill="#626262">▾</text>
+        <text x="27" y="139" font-weight="bold">大</text>
+        <text x="45" y="139" font-weight="bold">阪</text>
+        <text x="117" y="139" fill="#626262">地</text>
+        <text x="135" y="139" fill="#626262">域</text>
         <text x="216" y="139" fill="#626262">-</text>
         <text x="252" y="139" textLength="18" fill="#8700af" font-weight="bold">1*</text>
-        <text x="9" y="157" fill="#005faf" font-weight="bold">→</text>
-        <text x="27" y="157" textLength="72" fill="#005faf" font-weight="bold">services</text>
-        <path d="M9 171.5h9" fill="none" stroke="#8a8a8a"/>
-        <text x="27" y="175" textLength="27" fill="#005faf" font-weight="bold">Now</text>
-        <path d="M63 171.5h90" fill="none" stroke="#8a8a8a"/>
-        <text x="162" y="175" textLength="171" fill="#626262">press 3 for details</text>
-        <path d="M342 171.5h9" fill="none" stroke="#8a8a8a"/>
+        <text x="45" y="157">三</text>
+        <text x="117" y="157" fill="#626262">機</text>
+        <text x="135" y="157" fill="#626262">械</text>
+        <text x="216" y="157" fill="#626262">-</text>
+        <text x="252" y="157" textLength="18" fill="#8700af" font-weight="bold">1*</text>
+        <text x="9" y="175" fill="#005faf" font-weight="bold">→</text>
+        <text x="27" y="175" textLength="72" fill="#005faf" font-weight="bold">services</text>
         <path d="M9 189.5h9" fill="none" stroke="#8a8a8a"/>
         <text x="27" y="193" textLength="45">start</text>
         <text x="81" y="193" fill="#626262">›</text>
@@ -86,43 +81,40 @@
       exit: 0
       stdout: |
         {"version": 2, "width": 40, "height": 12, "duration": 10.2, "title": "a\\x1b[31m <b>&<U+202E>", "theme": {"fg": "#d8dce4", "bg": "#16181d", "palette": "#000000:#cd0000:#00cd00:#cdcd00:#1e90ff:#cd00cd:#00cdcd:#e5e5e5"}}
-        [0, "o", "\u001b[?25l\u001b[2J\u001b[1;1H\u001b[0m \u001b[0;1ma\\x1b[31m <b>&<U+202E>\u001b[0m           \u001b[0;1;38;5;16;48;5;117m Map \u001b[0m\u001b[K\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;79m ALL SERVICES UP \u001b[0;38;5;221m  1 requirement is m…\u001b[0m\u001b[K\u001b[3;1H\u001b[0m \u001b[0;38;5;246mIf killed\u001b[0m   \u001b[0;38;5;246mLevel\u001b[0m   \u001b[0;38;5;246mStop Lose\u001b[0m\u001b[K\u001b[4;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;1;38;5;177m1\u001b[0m\u001b[K\u001b[5;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m一      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[6;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[9;1H\u001b[0m \u001b[0;1;38;5;117m→ services  \u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m If 東京 fails \u001b[0;38;5;242m─────────────\u001b[0;38;5;246m 6 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m \u001b[0;38;5;246mNothing real is touched.\u001b[0m \u001b[0;38;5;242m───────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 東京\u001b[0m   \u001b[0;1;38;5;117m→\u001b[0;38;5;246m services\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
-        [3.5, "o", "\u001b[4;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;1;38;5;177m1\u001b[0m\u001b[K\u001b[5;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m If 一 fails \u001b[0;38;5;242m───────────────\u001b[0;38;5;246m 2 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 一\u001b[0m   \u001b[0;1;38;5;117m→\u001b[0;38;5;246m services\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help"]
+        [0, "o", "\u001b[?25l\u001b[2J\u001b[1;1H\u001b[0m \u001b[0;1ma\\x1b[31m <b>&<U+202E>\u001b[0m           \u001b[0;1;38;5;16;48;5;117m Map \u001b[0m\u001b[K\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;79m ALL SERVICES UP \u001b[0;38;5;221m  1 requirement is m…\u001b[0m\u001b[K\u001b[3;1H\u001b[0m\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;246mIf killed\u001b[0m   \u001b[0;38;5;246mLevel\u001b[0m   \u001b[0;38;5;246mStop Lose\u001b[0m\u001b[K\u001b[5;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;1;38;5;177m1\u001b[0m\u001b[K\u001b[6;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m一      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[7;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[9;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;1;38;5;117m→ services  \u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m \u001b[0;38;5;246mNothing real is touched.\u001b[0m \u001b[0;38;5;242m───────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 東京\u001b[0m   \u001b[0;1;38;5;117m→\u001b[0;38;5;246m services\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
+        [3.5, "o", "\u001b[5;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;1;38;5;177m1\u001b[0m\u001b[K\u001b[6;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 一\u001b[0m   \u001b[0;1;38;5;117m→\u001b[0;38;5;246m services\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help"]
         [4.2, "m", "kill 一"]
-        [4.2, "o", "\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;221m NO SPARE \u001b[0;1m  注文 has no spare.\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[5;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m      \u001b[0;38;5;246m機械\u001b[0m    \u001b[0;1;38;5;231;48;5;160mDEAD\u001b[0m\u001b[K\u001b[6;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m Now \u001b[0;38;5;242m───────────────────────\u001b[0;38;5;246m 3 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m start\u001b[0;38;5;246m › \u001b[0;1mkill 一\u001b[0m \u001b[0;38;5;242m────────────────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m heal 一\u001b[0m   \u001b[0;1;38;5;117mu\u001b[0;38;5;246m undo\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
+        [4.2, "o", "\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;221m NO SPARE \u001b[0;1m  注文 has no spare.\u001b[0m\u001b[K\u001b[5;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[6;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m      \u001b[0;38;5;246m機械\u001b[0m    \u001b[0;1;38;5;231;48;5;160mDEAD\u001b[0m\u001b[K\u001b[7;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[9;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m start\u001b[0;38;5;246m › \u001b[0;1mkill 一\u001b[0m \u001b[0;38;5;242m────────────────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m heal 一\u001b[0m   \u001b[0;1;38;5;117mu\u001b[0;38;5;246m undo\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
         [10.2, "o", "\u001b[0m"]
     - run: render input.yaml 'kill 一 then heal' --size 40x12 --format animation --color never --ascii
       exit: 0
       stdout: |
         <svg xmlns="http://www.w3.org/2000/svg" width="378" height="234" viewBox="0 0 378 234" role="img">
-        <title>a\x1b&#91;31m &lt;b&gt;&amp;&lt;U+202E&gt;</title>
+        <title>a\x1b[31m &lt;b&gt;&amp;&lt;U+202E&gt;</title>
         <rect width="378" height="234" rx="6" fill="#16181d"/>
         <style>text{white-space:pre}</style>
         <g transform="translate(9 9)" fill="#d8dce4" xml:space="preserve" font-family="DejaVu Sans Mono, Menlo, Consolas, monospace" font-size="15">
         <g display="none">
         <animate attributeName="display" calcMode="discrete" values="none;inline;none" keyTimes="0;0.0000;0.2692" dur="13000ms" repeatCount="indefinite"/>
         <rect x="306" y="0" width="45" height="18" fill="#d8dce4"/>
-        <text x="9" y="13" textLength="198" font-weight="bold">a\x1b&#91;31m &lt;b&gt;&amp;&lt;U+202E&gt;</text>
+        <text x="9" y="13" textLength="198" font-weight="bold">a\x1b[31m &lt;b&gt;&amp;&lt;U+202E&gt;</text>
         <text x="315" y="13" textLength="27" fill="#16181d">Map</text>
         <text x="18" y="31" textLength="135" font-weight="bold">ALL SERVICES UP</text>
         <text x="180" y="31" textLength="171">1 requirement is ..</text>
-        <text x="9" y="49" textLength="261">If killed   Level   Stop Lose</text>
-        <rect x="27" y="54" width="36" height="18" fill="#d8dce4"/>
-        <text x="0" y="67" font-weight="bold">&gt;</text>
-        <text x="9" y="67">-</text>
-        <text x="27" y="67" textLength="36" fill="#16181d">????</text>
-        <text x="117" y="67" textLength="108">????       1</text>
-        <text x="261" y="67" font-weight="bold">1</text>
-        <text x="45" y="85" textLength="225">??      ????       -    -</text>
+        <text x="9" y="67" textLength="261">If killed   Level   Stop Lose</text>
+        <rect x="27" y="72" width="36" height="18" fill="#d8dce4"/>
+        <text x="0" y="85" font-weight="bold">&gt;</text>
+        <text x="9" y="85">-</text>
+        <text x="27" y="85" textLength="36" fill="#16181d">????</text>
+        <text x="117" y="85" textLength="108">????       1</text>
+        <text x="261" y="85" font-weight="bold">1</text>
         <text x="45" y="103" textLength="225">??      ????       -    -</text>
-        <text x="9" y="121">-</text>
-        <text x="27" y="121" textLength="36" font-weight="bold">????</text>
-        <text x="117" y="121" textLength="153">????       -    -</text>
-        <text x="45" y="139" textLength="225">??      ????       -    -</text>
-        <text x="9" y="157" textLength="99" font-weight="bold">-&gt; services</text>
-        <text x="9" y="175">-</text>
-        <text x="27" y="175" textLength="117" font-weight="bold">If ???? fails</text>
-        <text x="153" y="175" textLength="198">------------- 6 more -</text>
+        <text x="45" y="121" textLength="225">??      ????       -    -</text>
+        <text x="9" y="139">-</text>
+        <text x="27" y="139" textLength="36" font-weight="bold">????</text>
+        <text x="117" y="139" textLength="153">????       -    -</text>
+        <text x="45" y="157" textLength="225">??      ????       -    -</text>
+        <text x="9" y="175" textLength="99" font-weight="bold">-&gt; services</text>
         <text x="9" y="193" textLength="342">- Nothing real is touched. -----------</text>
         <text x="9" y="211" font-weight="bold">K</text>
         <text x="27" y="211" textLength="81">kill ????</text>
@@ -134,26 +126,23 @@
         <g display="none">
         <animate attributeName="display" calcMode="discrete" values="none;inline;none" keyTimes="0;0.2692;0.5385" dur="13000ms" repeatCount="indefinite"/>
         <rect x="306" y="0" width="45" height="18" fill="#d8dce4"/>
-        <text x="9" y="13" textLength="198" font-weight="bold">a\x1b&#91;31m &lt;b&gt;&amp;&lt;U+202E&gt;</text>
+        <text x="9" y="13" textLength="198" font-weight="bold">a\x1b[31m &lt;b&gt;&amp;&lt;U+202E&gt;</text>
         <text x="315" y="13" textLength="27" fill="#16181d">Map</text>
         <text x="18" y="31" textLength="261" font-weight="bold">NO SPARE   ???? has no spare.</text>
-        <text x="9" y="49" textLength="261">If killed   Level   Stop Lose</text>
-        <rect x="27" y="54" width="36" height="18" fill="#d8dce4"/>
-        <text x="0" y="67" font-weight="bold">&gt;</text>
-        <text x="9" y="67">-</text>
-        <text x="27" y="67" textLength="36" fill="#16181d">????</text>
-        <text x="117" y="67" textLength="153">????       1    -</text>
-        <text x="45" y="85" textLength="108">??      ????</text>
-        <text x="189" y="85" textLength="36" font-weight="bold" text-decoration="underline">DEAD</text>
-        <text x="45" y="103" textLength="225">??      ????       1    -</text>
-        <text x="9" y="121">-</text>
-        <text x="27" y="121" textLength="36" font-weight="bold">????</text>
-        <text x="117" y="121" textLength="153">????       1    -</text>
-        <text x="45" y="139" textLength="225">??      ????       1    -</text>
-        <text x="9" y="157" textLength="99" font-weight="bold">-&gt; services</text>
-        <text x="9" y="175">-</text>
-        <text x="27" y="175" textLength="153" font-weight="bold">If ???? fails too</text>
-        <text x="189" y="175" textLength="162">--------- 2 more -</text>
+        <text x="9" y="67" textLength="261">If killed   Level   Stop Lose</text>
+        <rect x="27" y="72" width="36" height="18" fill="#d8dce4"/>
+        <text x="0" y="85" font-weight="bold">&gt;</text>
+        <text x="9" y="85">-</text>
+        <text x="27" y="85" textLength="36" fill="#16181d">????</text>
+        <text x="117" y="85" textLength="153">????       1    -</text>
+        <text x="45" y="103" textLength="108">??      ????</text>
+        <text x="189" y="103" textLength="36" font-weight="bold" text-decoration="underline">DEAD</text>
+        <text x="45" y="121" textLength="225">??      ????       1    -</text>
+        <text x="9" y="139">-</text>
+        <text x="27" y="139" textLength="36" font-weight="bold">????</text>
+        <text x="117" y="139" textLength="153">????       1    -</text>
+        <text x="45" y="157" textLength="225">??      ????       1    -</text>
+        <text x="9" y="175" textLength="99" font-weight="bold">-&gt; services</text>
         <text x="9" y="193" textLength="81">- start &gt;</text>
         <text x="99" y="193" textLength="63" font-weight="bold">kill ??</text>
         <text x="171" y="193" textLength="180">--------------------</text>
@@ -169,27 +158,24 @@
         <g display="inline">
         <animate attributeName="display" calcMode="discrete" values="none;inline;none" keyTimes="0;0.5385;1.0000" dur="13000ms" repeatCount="indefinite"/>
         <rect x="306" y="0" width="45" height="18" fill="#d8dce4"/>
-        <text x="9" y="13" textLength="198" font-weight="bold">a\x1b&#91;31m &lt;b&gt;&amp;&lt;U+202E&gt;</text>
+        <text x="9" y="13" textLength="198" font-weight="bold">a\x1b[31m &lt;b&gt;&amp;&lt;U+202E&gt;</text>
         <text x="315" y="13" textLength="27" fill="#16181d">Map</text>
         <text x="18" y="31" textLength="135" font-weight="bold">ALL SERVICES UP</text>
         <text x="180" y="31" textLength="171">1 requirement is ..</text>
-        <text x="9" y="49" textLength="261">If killed   Level   Stop Lose</text>
-        <rect x="27" y="54" width="36" height="18" fill="#d8dce4"/>
-        <text x="0" y="67" font-weight="bold">&gt;</text>
-        <text x="9" y="67">-</text>
-        <text x="27" y="67" textLength="36" fill="#16181d">????</text>
-        <text x="117" y="67" textLength="108">????       1</text>
-        <text x="261" y="67" font-weight="bold">1</text>
-        <text x="45" y="85" textLength="225">??      ????       -    -</text>
+        <text x="9" y="67" textLength="261">If killed   Level   Stop Lose</text>
+        <rect x="27" y="72" width="36" height="18" fill="#d8dce4"/>
+        <text x="0" y="85" font-weight="bold">&gt;</text>
+        <text x="9" y="85">-</text>
+        <text x="27" y="85" textLength="36" fill="#16181d">????</text>
+        <text x="117" y="85" textLength="108">????       1</text>
+        <text x="261" y="85" font-weight="bold">1</text>
         <text x="45" y="103" textLength="225">??      ????       -    -</text>
-        <text x="9" y="121">-</text>
-        <text x="27" y="121" textLength="36" font-weight="bold">????</text>
-        <text x="117" y="121" textLength="153">????       -    -</text>
-        <text x="45" y="139" textLength="225">??      ????       -    -</text>
-        <text x="9" y="157" textLength="99" font-weight="bold">-&gt; services</text>
-        <text x="9" y="175">-</text>
-        <text x="27" y="175" textLength="117" font-weight="bold">If ???? fails</text>
-        <text x="153" y="175" textLength="198">------------- 6 more -</text>
+        <text x="45" y="121" textLength="225">??      ????       -    -</text>
+        <text x="9" y="139">-</text>
+        <text x="27" y="139" textLength="36" font-weight="bold">????</text>
+        <text x="117" y="139" textLength="153">????       -    -</text>
+        <text x="45" y="157" textLength="225">??      ????       -    -</text>
+        <text x="9" y="175" textLength="99" font-weight="bold">-&gt; services</text>
         <text x="9" y="193" textLength="171">- start &gt; kill ?? &gt;</text>
         <text x="189" y="193" textLength="36" font-weight="bold">heal</text>
         <text x="234" y="193" textLength="117">-------------</text>
@@ -257,10 +243,10 @@
 
           OUTAGE   All 3 services stop (1 partly); archive may lose data.
 
-         If killed    Stop Lose | Service      Quorum         Now
-         - eu-west    more   2* | ledger (3) ! XRX needs 2    DOWN
-          + eu-west-a 1 DEAD    | events (2)   XXL needs 2    1 OF 2 SHARDS READ-ONLY
-          + eu-west-b DEAD      | archive      X S no primary DOWN, may lose writes
+         If killed    Stop Lose | Service     Quorum           Now
+         - eu-west    more   2* | ledger (3)! X R X needs 2    DOWN
+          + eu-west-a 1 DEAD    | events (2)  X X L needs 2    1 OF 2 SHARDS READ-ONLY
+          + eu-west-b DEAD      | archive     X  S  no primary DOWN, may lose writes
           + eu-west-c more    2 |
          - us-east       -   1* | L leader  R replica  S learner  X dead
           + us-east-a    -   1* | (3) worst of 3 shards  Stop, Lose = how many services
@@ -269,12 +255,12 @@
            kernel-6.1 more   2* |
          region>az>rack>node    |
          - Now -------------------------------------------------- press 3 for details -
+         may lose: data of archive, but only if what failed never returns
          why:      archive: its primary was on feed-9, and nothing takes over
                    ledger, events (1 of 2 partitions): 2 of its 3 replicas were in
                      rack-3 and feed-9, and it needs 2
-         may lose: data of archive, but only if what failed never returns
          way out:  bring back feed-9
-                   or press W for a plan with 3 steps
+         marks of: shard ledger-2, events-1
          - start > drain rack-3 > kill feed-9 -----------------------------------------
          K heal feed-9   W recover   u undo   -> services   Tab view   ? help   q quit
     - run: render --panel domains --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
@@ -369,20 +355,20 @@
           1-8 stopped, 9-59 strong
         |
 
-        | If killed    Stop Lose │ Service      Quorum         Now
-          1-9 faint, 14-22 faint, 24-24 frame, 26-32 faint, 39-44 faint, 54-56 faint
-        | ▾ eu-west      +1   2* │ ledger (3) ! ✕✕● needs 2    1 SHARD DOWN, data at risk
-          1-1 faint, 2-2 focus, 3-9 strong, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-31 strong, 32-35 faint, 37-37 at-risk, 39-40 stops, 41-41 chosen, 43-49 stops, 54-65 stopped, 66-67 faint, 68-79 loses
-        |  ▸ eu-west-a DEAD      │ events (2)   ✕★● needs 2    no spare
-          2-2 faint, 3-3 focus, 4-12 faint, 14-17 killed, 24-24 frame, 26-31 strong, 32-35 faint, 39-39 stops, 40-40 chosen, 41-41 ok, 54-61 at-risk
-        |> ▾ eu-west-b   +1    1 │ archive      ✕ □ no primary DOWN, may lose writes
-          0-0 focus, 2-2 faint, 3-3 focus, 4-12 chosen, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-32 strong, 39-39 stops, 41-41 strong, 43-52 stops, 54-57 stopped, 58-59 faint, 60-74 loses
-        |   ▸ rack-3     +1    1 │
-          3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 loses, 24-24 frame
-        |  ▸ eu-west-c   +1    - │ ★ leader  ● replica  □ shut down  ✕ dead
-          2-2 faint, 3-3 focus, 16-17 at-risk, 22-22 faint, 24-24 frame, 26-26 ok, 27-33 faint, 36-36 ok, 37-44 faint, 47-47 strong, 48-57 faint, 60-60 stops, 61-65 faint
-        | ▸ us-east    SHUT DOWN │ (3) worst of 3 shards  ● in eu-west-b
-          1-1 faint, 2-2 focus, 3-9 faint, 14-22 drained, 24-24 frame, 29-46 faint, 49-49 chosen, 50-62 faint
+        | If killed    Stop Lose │ Service     Quorum           Now
+          1-9 faint, 14-22 faint, 24-24 frame, 26-32 faint, 38-43 faint, 55-57 faint
+        | ▾ eu-west      +1   2* │ ledger (3)! ✕ ✕ ● needs 2    1 SHARD DOWN, may lose
+          1-1 faint, 2-2 focus, 3-9 strong, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-31 strong, 32-35 faint, 36-36 at-risk, 38-38 stops, 40-40 stops, 42-42 chosen, 44-50 stops, 55-66 stopped, 67-68 faint, 69-76 loses
+        |  ▸ eu-west-a DEAD      │ events (2)  ✕ ★ ● needs 2    no spare
+          2-2 faint, 3-3 focus, 4-12 faint, 14-17 killed, 24-24 frame, 26-31 strong, 32-35 faint, 38-38 stops, 40-40 chosen, 42-42 ok, 55-62 at-risk
+        |> ▸ eu-west-b   +1    1 │ archive     ✕  □  no primary DOWN, may lose writes
+          0-0 focus, 2-2 faint, 3-3 focus, 4-12 chosen, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-32 strong, 38-38 stops, 41-41 strong, 44-53 stops, 55-58 stopped, 59-60 faint, 61-75 loses
+        |  ▸ eu-west-c   +1    - │
+          2-2 faint, 3-3 focus, 16-17 at-risk, 22-22 faint, 24-24 frame
+        | ▾ us-east    SHUT DOWN │ ★ leader  ● replica  □ shut down  ✕ dead
+          1-1 faint, 2-2 focus, 3-9 faint, 14-22 drained, 24-24 frame, 26-26 ok, 27-33 faint, 36-36 ok, 37-44 faint, 47-47 strong, 48-57 faint, 60-60 stops, 61-65 faint
+        |  ▸ us-east-a SHUT DOWN │ (3) worst of 3 shards  ● in eu-west-b
+          2-2 faint, 3-3 focus, 4-12 faint, 14-22 faint, 24-24 frame, 29-46 faint, 49-49 chosen, 50-62 faint
         | Shared                 │ Stop, Lose = how many services  * may lose all
           1-6 faint, 24-24 frame, 26-55 faint, 58-58 loses, 59-71 faint
         |   feed-9       +1    1 │ ! weak spot
@@ -391,24 +377,24 @@
           1-1 faint, 2-2 focus, 16-17 at-risk, 21-22 loses, 24-24 frame
         | region›az›rack›node    │
           1-19 faint, 24-24 frame
-        | ─ If eu-west-b fails too ─────────────────────────────────────────────────────
-          1-1 frame, 2-25 focus, 26-78 frame
-        | holds:      ledger (3 replicas), events (2 replicas)
-          1-12 faint
-        | also now:   ledger (1 of 3 shards) may lose writes
-          1-12 faint, 13-50 loses
+        | ─ If eu-west-b fails too ─────────────────────────────── press 3 for details ─
+          1-1 frame, 2-25 focus, 26-56 frame, 57-77 faint, 78-78 frame
+        | also now:   ledger (may lose writes)
+          1-12 faint, 13-36 loses
         | may lose:   ledger (whole shards)
           1-12 faint, 13-33 loses
         | would stop: events; more shards of ledger
           1-12 faint, 13-41 at-risk
+        | why:        ledger, events: too many replicas are in eu-west-a and eu-west-b
+          1-12 faint
         | unknown:    events needs a majority of controllers, which the file lacks
           1-12 faint
-        |
-
+        | holds:      ledger (3 replicas), events (2 replicas)
+          1-12 faint
         | ─ start › kill eu-west-a and drain d1 ────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-37 strong, 39-78 frame
-        | K kill eu-west-b   W recover   u undo   → services   Tab view   ? help   q quit
-          1-1 key, 2-16 faint, 20-20 key, 21-28 faint, 32-32 key, 33-37 faint, 41-41 key, 42-50 faint, 54-56 key, 57-61 faint, 65-65 key, 66-70 faint, 74-74 key, 75-79 faint
+        | K kill eu-west-b   W recover   u undo   → open   Tab view   ? help   q quit
+          1-1 key, 2-16 faint, 20-20 key, 21-28 faint, 32-32 key, 33-37 faint, 41-41 key, 42-46 faint, 50-52 key, 53-57 faint, 61-61 key, 62-66 faint, 70-70 key, 71-75 faint
     - run: render --panel domains --format cells --size 80x24 --keys ':kill eu-west<Enter>2' input.yaml
       exit: 0
       stdout: |
@@ -479,14 +465,14 @@
           12-17 frame, 19-26 strong, 28-34 frame, 36-42 strong
         |           >zone-a    zone-b zone-c zone-d  Quorum         If zone-a fails
           11-11 focus, 12-20 chosen, 22-27 strong, 29-34 strong, 36-41 strong, 44-49 faint, 59-73 focus
-        | config     ★ a1      ● b1   ● c1   ·       3 up, needs 2  no spare, pauses 2 s
-          1-6 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame
-        | sessions ! ★!a2 ●!a4 ● b2   ·      ·       3 up, needs 2  down, may lose writes
-          1-8 strong, 9-10 at-risk, 12-15 at-risk selected, 16-16 plain selected, 17-20 at-risk selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 59-62 at-risk, 63-64 faint, 65-79 loses
-        | orders (6) ● 4 nodes ●      ●      ·       3 up, needs 2  no spare, pauses 9 s
-          1-6 strong, 7-10 faint, 12-12 ok selected, 13-20 faint selected, 22-22 ok, 29-29 ok, 36-36 frame
-        | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  no spare, pauses 2 s
-          1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame
+        | config     ★ a1      ● b1   ● c1   ·       3 up, needs 2  would have no spare
+          1-6 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-77 faint
+        | sessions ! ★!a2 ●!a4 ● b2   ·      ·       3 up, needs 2  would stop, may lose
+          1-8 strong, 9-10 at-risk, 12-15 at-risk selected, 16-16 plain selected, 17-20 at-risk selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 59-68 at-risk, 69-70 faint, 71-78 loses
+        | orders (6) ● 4 nodes ●      ●      ·       3 up, needs 2  would have no spare
+          1-6 strong, 7-10 faint, 12-12 ok selected, 13-20 faint selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-77 faint
+        | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  would have no spare
+          1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-77 faint
         | billing    ★ a3      ·      ◇ c4   ○ d1    primary + 1    stops, may lose 1 s
           1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 59-63 at-risk, 64-65 faint, 66-77 loses
         | would stop 2         0      0      0       services if that AZ fails
@@ -538,8 +524,8 @@
           1-6 strong, 7-10 faint, 12-20 killed-body selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-66 at-risk
         | carts      ✕ a3      ● b4   ● c3   ·       2 up, needs 2  no spare
           1-5 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   READ-ONLY, data risk
-          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-55 stops, 59-67 stopped, 68-69 faint, 70-78 loses
+        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   READ-ONLY, may lose
+          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-55 stops, 59-67 stopped, 68-69 faint, 70-77 loses
         | also stop            3      3      0       services if that AZ fails too
           1-9 faint, 22-22 at-risk, 29-29 at-risk, 36-36 faint, 44-72 faint
         | may lose             1      0      1
@@ -560,8 +546,8 @@
 
         |           or press W for a plan with 2 steps
 
-        | pauses:   orders: 9 s
-          1-10 faint
+        | pauses:   orders: 9 s; and 1 more
+          1-10 faint, 22-33 faint
         | ─ start › kill zone-a ────────────────────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-21 strong, 23-78 frame
         | K heal zone-a   W recover   u undo   A promote d1   S fix   ? help   q quit
@@ -577,38 +563,38 @@
           1-17 badge-ok, 18-77 at-risk
         |
 
-        | If killed  Stop Lose │ Service    Quorum            If zone-a fails
-          1-9 faint, 12-20 faint, 22-22 frame, 24-30 faint, 35-40 faint, 53-67 focus
-        | ▾ virginia    5   5* │ config     ★ ● ●  needs 2    would have no spare
-          1-1 faint, 2-2 focus, 3-10 strong, 15-15 at-risk, 19-20 loses, 22-22 frame, 24-29 strong, 35-35 chosen, 37-37 ok, 39-39 ok, 53-71 faint
-        |> ▾ zone-a     2    2 │ sessions ! ★ ● ●  needs 2    would stop, may lose writes
-          0-0 focus, 2-2 faint, 3-3 focus, 4-9 chosen, 15-15 at-risk, 20-20 loses, 22-22 frame, 24-31 strong, 33-33 at-risk, 35-35 chosen, 37-37 chosen, 39-39 ok, 53-62 at-risk, 63-64 faint, 65-79 loses
-        |   ▸ dc-a1!    -    - │ orders (6) ★ ● ●  needs 2    would have no spare
-          3-3 faint, 4-4 focus, 10-10 at-risk, 15-15 faint, 20-20 faint, 22-22 frame, 24-29 strong, 30-33 faint, 35-35 chosen, 37-37 ok, 39-39 ok, 53-71 faint
-        |   ▸ dc-a2!    1    1 │ carts      ● ● ●  needs 2    would have no spare
-          3-3 faint, 4-4 focus, 10-10 at-risk, 15-15 at-risk, 20-20 loses, 22-22 frame, 24-28 strong, 35-35 chosen, 37-37 ok, 39-39 ok, 53-71 faint
-        |  ▾ zone-b     -    - │ billing    ★  ◇ ○ a primary  would stop, may lose 1 s
-          2-2 faint, 3-3 focus, 4-9 strong, 15-15 faint, 20-20 faint, 22-22 frame, 24-30 strong, 35-35 chosen, 38-38 ok, 40-40 ok, 53-62 at-risk, 63-64 faint, 65-76 loses
-        |   ▸ dc-b1     -    - │
-          3-3 faint, 4-4 focus, 15-15 faint, 20-20 faint, 22-22 frame
-        |  ▾ zone-c     -    - │ ★ leader  ● replica  ○ standby  ◇ backup
-          2-2 faint, 3-3 focus, 4-9 strong, 15-15 faint, 20-20 faint, 22-22 frame, 24-24 ok, 25-31 faint, 34-34 ok, 35-42 faint, 45-45 ok, 46-53 faint, 56-56 ok, 57-63 faint
-        |   ▸ dc-c1     -    - │ (6) worst of 6 shards  ● in zone-a
-          3-3 faint, 4-4 focus, 15-15 faint, 20-20 faint, 22-22 frame, 27-44 faint, 47-47 chosen, 48-57 faint
-        | ▾ ireland     -    - │ Stop, Lose = how many services  * may lose all
-          1-1 faint, 2-2 focus, 3-9 strong, 15-15 faint, 20-20 faint, 22-22 frame, 24-53 faint, 56-56 loses, 57-69 faint
-        |  ▸ zone-d     -    - │ ! weak spot
-          2-2 faint, 3-3 focus, 15-15 faint, 20-20 faint, 22-22 frame, 24-24 at-risk, 25-34 faint
-        | region›az›dc›rack    │
-          1-17 faint, 22-22 frame
+        | If killed   Stop Lose │ Service     Quorum            If zone-a fails
+          1-9 faint, 13-21 faint, 23-23 frame, 25-31 faint, 37-42 faint, 55-69 focus
+        | ▾ virginia     5   5* │ config      ★ ● ●  needs 2    would have no spare
+          1-1 faint, 2-2 focus, 3-10 strong, 16-16 at-risk, 20-21 loses, 23-23 frame, 25-30 strong, 37-37 chosen, 39-39 ok, 41-41 ok, 55-73 faint
+        |> ▾ zone-a      2    2 │ sessions !  ★ ● ●  needs 2    would stop, may lose data
+          0-0 focus, 2-2 faint, 3-3 focus, 4-9 chosen, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-32 strong, 34-34 at-risk, 37-37 chosen, 39-39 chosen, 41-41 ok, 55-64 at-risk, 65-66 faint, 67-79 loses
+        |   ▸ dc-a1!     -    - │ orders (6)  ★ ● ●  needs 2    would have no spare
+          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 faint, 21-21 faint, 23-23 frame, 25-30 strong, 31-34 faint, 37-37 chosen, 39-39 ok, 41-41 ok, 55-73 faint
+        |   ▸ dc-a2!     1    1 │ carts       ● ● ●  needs 2    would have no spare
+          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-29 strong, 37-37 chosen, 39-39 ok, 41-41 ok, 55-73 faint
+        |  ▾ zone-b      -    - │ billing     ★  ◇ ○ a primary  would stop, may lose 1 s
+          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-31 strong, 37-37 chosen, 40-40 ok, 42-42 ok, 55-64 at-risk, 65-66 faint, 67-78 loses
+        |   ▸ dc-b1      -    - │
+          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame
+        |  ▸ zone-c      -    - │ ★ leader  ● replica  ○ standby  ◇ backup
+          2-2 faint, 3-3 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 ok, 26-32 faint, 35-35 ok, 36-43 faint, 46-46 ok, 47-54 faint, 57-57 ok, 58-64 faint
+        | ▾ ireland      -    - │ (6) worst of 6 shards  ● in zone-a
+          1-1 faint, 2-2 focus, 3-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 28-45 faint, 48-48 chosen, 49-58 faint
+        |  ▸ zone-d      -    - │ Stop, Lose = how many services  * may lose all
+          2-2 faint, 3-3 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-54 faint, 57-57 loses, 58-70 faint
+        | region›az›dc›rack     │ ! weak spot
+          1-17 faint, 23-23 frame, 25-25 at-risk, 26-35 faint
         | ─ If zone-a fails ────────────────────────────────────── press 3 for details ─
           1-1 frame, 2-18 focus, 19-56 frame, 57-77 faint, 78-78 frame
+        | may lose:  sessions (writes); billing (up to 1 s)
+          1-11 faint, 12-49 loses
         | why:       sessions: 2 of its 3 replicas are in zone-a, and it needs 2
           1-11 faint
         |            billing: its primary is in zone-a, and failover is manual
 
-        | weak spot: 'sessions' breaks anti-affinity: 2 replicas in zone-a
-          1-11 faint
+        | weak spot: 'sessions' breaks anti-affinity: 2 replicas in zone-a; and 1 more
+          1-11 faint, 65-76 faint
         | pauses:    orders: 9 s; config and carts: 2 s
           1-11 faint
         | holds:     config (leader), sessions ! (2 replicas) and 3 more

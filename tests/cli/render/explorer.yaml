@@ -112,26 +112,26 @@
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-         If killed  Stop Lose │ Service    Quorum        If zone-a fails
-        >▾ zone-a      -    - │ postgres   ★ ● ● needs 2 would pause 40 s
-             a1        -    - │ cache      ★ ● ● needs 2 would have no spare, pause 20 s
-             a2        -    - │ app        ● ●   needs 1 would pause 40 s
-         ▾ zone-b      -    - │ shop (2) ! ● ●   needs 1 would pause 40 s
-             b1        -    - │ slow       ● ●   needs 1 would pause 40 s
-             b2        -    - │ reader     ● ●   needs 1 ok
-         ▾ zone-c      -    - │ frozen     ● ●   needs 1 ok
+
+         If killed  Stop Lose │ Service    Quorum           If zone-a fails
+        >▾ zone-a      -    - │ postgres   ★ ● ● needs 2    would pause 40 s
+             a1        -    - │ cache      ★ ● ● needs 2    would have no spare
+             a2        -    - │ app        ● ●   needs 1    would pause 40 s
+         ▾ zone-b      -    - │ shop (2) ! ● ●   needs 1    would pause 40 s
+             b1        -    - │ slow       ● ●   needs 1    would pause 40 s
+             b2        -    - │ reader     ● ●   needs 1    ok
+         ▾ zone-c      -    - │ frozen     ● ●   needs 1    ok
              c1        -    - │
              c2        -    - │ ★ leader  ● replica  (2) worst of 2 shards  ● in zone-a
          zone › node          │ Stop, Lose = how many services  ! weak spot
          ─ If zone-a fails ────────────────────────────────────── press 3 for details ─
          would stop: nothing
+         marks of:   shard shop-1
          weak spot:  shop-1 must be back within 15 s, but if zone-a fails, shop would
                        pause
          pauses:     shop: 40 s, because of postgres (its rto is 15 s)
                      postgres, slow and app 40 s; cache 20 s
          holds:      postgres (leader), cache (leader), shop, slow
-
-
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill zone-a   → services   S fix   Tab view   ? help   q quit
     - run: render input.yaml --keys 6jjj
@@ -188,13 +188,13 @@
       store: {system: cassandra, replication_factor: 3, replicas: [a1, a2, a3, b1, b2, b3, c1, c2, c3], survive: [rack]}
   steps:
     - run: render FILE kill r1 --panel map
-      text: ['(?m)store \? .* in doubt *$', '(?m)kv .* no spare *$']
+      text: ['(?m)store \? .* in doubt *$', '(?m)kv .* no spare, new leader *$']
     - run: render FILE kill r1 --panel replicas --size 120x30
       text: ['(?m)store \? .* in doubt *$', 'kv .* no spare +safe']
     - run: render FILE --panel map
-      text: ['(?m)store .* in doubt *$']
+      text: ['store .* in doubt, pause 2 s']
     - run: render FILE --panel map --keys '/r1<Enter>K<Esc>u:accept '
-      text: ['(?m)store .* ok *$']
+      text: ['(?m)store .* running *$']
 
 - name: render-doubt
   files:
@@ -206,7 +206,7 @@
         cache: {system: redis-sentinel, replicas: [r1, r2, r3]}
   steps:
     # the sentinels could be in dc1, so the failover is in doubt
-    - run: render input.yaml kill dc1
+    - run: render input.yaml kill dc1 --panel replicas
       exit: 0
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
@@ -215,7 +215,7 @@
 
                      ╭───>dc1 ✕ ───╮ ╭ dc2 ╮
                      r1 ✕    r2 ✕    r3      Quorum         Now
-         cache ?     ✕       ✕       ★       primary only   no spare, LOST up to 1 s
+         cache ?     ✕       ✕       ★       primary only   LOST up to 1 s of writes
          would stop                  1       services if that host fails too
          may lose                    1
          ★ leader  ✕ dead  ? in doubt
@@ -234,7 +234,7 @@
          ─ start › kill dc1 ───────────────────────────────────────────────────────────
          K heal dc1   W recover   u undo   Enter zoom in   Tab view   ? help   q quit
     # one host can have only one of them
-    - run: render input.yaml kill r1
+    - run: render input.yaml kill r1 --panel replicas
       exit: 0
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
@@ -243,7 +243,7 @@
 
                      ╭──── dc1 ────╮ ╭ dc2 ╮
                     >r1 ✕    r2      r3      Quorum         Now
-         cache ?     ✕       ★       ○       primary + 1    degraded, LOST up to 1 s
+         cache ?     ✕       ★       ○       primary + 1    LOST up to 1 s of writes
          would stop          ?       0       services if that host fails too
          may lose            1       0
          ★ leader  ○ standby  ✕ dead  ? in doubt
@@ -618,8 +618,7 @@
       region-outage: [kill virginia, accept billing, heal virginia]
   run: render FILE --panel replicas --keys '<Enter>'
   exit: 0
-  text: [ALL SERVICES UP]
-  not_text: ['(?s)\A(?!.*\d +no spare).*would have no spare']
+  text: [ALL SERVICES UP, 'needs \d +would have no spare']
 
 - name: add-starts-full-1
   why: + must start on a column that can take the replica.
@@ -742,7 +741,7 @@
   text: ['(?m)^.*\b(?:X|R|K) (?:heal|join|rejoin|reconnect|connect|restore|bring|end|back).*\n*\Z']
 
 - name: narrow-start-1
-  why: At 60x20, render must show the grid.
+  why: At 60x20, the grid still has its marks.
   yaml: |
     faultline: 1
     title: An online shop
@@ -797,7 +796,7 @@
     scenarios:
       az-outage: [kill zone-a, heal zone-a]
       region-outage: [kill virginia, accept billing, heal virginia]
-  run: render FILE --size 60x20
+  run: render FILE --size 60x20 --panel replicas
   exit: 0
   text: ['(?m)^ ?(?:carts|config)\b.*[●★]']
 
@@ -863,7 +862,7 @@
   steps:
     - run: render FILE kill a b --panel map --size 80x24
       exit: 0
-      text: ['cass .*● +local ']
+      text: ['cass .*● needs 2 locally ']
 
 - name: explorer-doubt
   why: A row whose result rests on an unknown has a mark.
@@ -1077,4 +1076,4 @@
   steps:
     - run: render FILE kill a b --panel map --size 80x24
       exit: 0
-      text: ['wide .*● 2 of 3 domains ']
+      text: ['wide .*● needs 2 domains ']

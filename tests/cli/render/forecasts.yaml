@@ -22,7 +22,7 @@
   steps:
     - run: render FILE --keys '/kleyer<Enter>'
       exit: 0
-      text: ['> +▾ fra-kleyer +7 +8\*', 'Quorum +If fra-kleyer fails', 'builds \(all data\)', 'configuration-etcd breaks']
+      text: ['> +▸ …kleyer! +7 +8\*', 'Quorum +If fra-kleyer fails', 'builds .* stops, may lose all', 'configuration-etcd breaks']
       not_text: [DOWN, LOST]
     - run: render FILE --size 120x36 --keys '/a1<Enter>'
       text: ['pauses: +orders:? 40 s', 'would lose: +orders \(up to 30 s\)']
@@ -34,7 +34,7 @@
       not_text: ['a1!']
     - run: render FILE --size 80x13 --keys ':kill fra-kleyer<Enter>'
       exit: 0
-      text: ['↓ 3 more: 1 stopped, 1 lost data, 1 may lose data']
+      text: ['↓ 3 more: 2 stopped, 2 may lose data']
     - run: render FILE --keys ':cut germany america<Enter>'
       exit: 0
       text: ['germany .1. +LINK CUT', 'america .2. +LINK CUT']
@@ -55,7 +55,7 @@
     levels: [az, node]
     topology: {a: [a1, a2], b: [b1], c: [c1]}
     services:
-      events: {system: kafka, anti_affinity: az, replicas: [a1, a2, b1]}
+      events: {system: kafka, replication_factor: 3, anti_affinity: az, replicas: [a1, a2, b1]}
   exit: 0
   text: ['would stop: unknown', 'unknown: +events needs', 'breaks anti-affinity']
   not_text: ['find out:']
@@ -88,10 +88,10 @@
       text: ['thumbnails', '★ leader']
     - run: render aws.yaml --panel replicas --format cells
       exit: 0
-      text: ['nat .* down\n.* at-risk\n']
+      text: ['nat .* would stop\n.* at-risk\n']
       not_text: ['\d-\d+ (stops|stopped|lost)']
     - run: render aws.yaml --panel replicas --keys ':kill us-east-1<Enter>/us-west-2<Enter>'
-      text: ['✕ dead', 'events .* DOWN, may lose all', 'also now: .*events LOST 30 s', 'may lose: +orders-db \(all data\)']
+      text: ['✕ dead', 'events .* DOWN, LOST, may lose', 'also now: +events \(LOST 30 s, may lose all\)', 'may lose: +orders-db \(all data\)']
     - run: render bank.yaml --panel replicas --keys Kl
       text: ['may lose 1 s', '─ If dc2 fails too ─']
     - run: render bank.yaml --panel replicas --keys K
@@ -100,3 +100,16 @@
       text: ['logs.*pauses']
     - run: render aws.yaml --size 140x36 --keys '/us-east-1a<Enter>'
       text: ['orders-db .* pause 2 min', 'events .* no spare']
+
+- name: stopped-service-in-doubt-has-no-new-doubt
+  why: "Zone b has only a dead replica of db, which has stopped."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: redpanda, replicas: [a1, b1, c1]}
+      etcd: {system: etcd, replicas: [a2, b2, c2]}
+  run: render FILE kill a1 b1 --size 140x30 --keys "<Down><Down>"
+  exit: 0
+  text: ["If b fails too", "db .*DOWN.* no change"]

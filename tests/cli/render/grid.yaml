@@ -10,10 +10,10 @@
       1-7 badge-risk, 8-18 strong
     |
 
-    | If killed  Stop Lose │ Service Quorum        Now
-      1-9 faint, 12-20 faint, 22-22 frame, 24-30 faint, 32-37 faint, 46-48 faint
-    |>▾ a        DEAD      │ s       ✕ ● ● needs 2 no spare
-      0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 12-15 killed, 22-22 frame, 24-24 strong, 32-32 killed, 34-34 ok, 36-36 ok, 46-53 at-risk
+    | If killed  Stop Lose │ Service  Quorum              Now
+      1-9 faint, 12-20 faint, 22-22 frame, 24-30 faint, 33-38 faint, 53-55 faint
+    |>▾ a        DEAD      │ s        ✕ ● ● 2 up, needs 2 no spare, new leader
+      0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 12-15 killed, 22-22 frame, 24-24 strong, 33-33 killed, 35-35 ok, 37-37 ok, 53-60 at-risk, 61-72 faint
     |     n1     DEAD      │
       3-3 faint, 4-4 focus, 5-6 faint, 12-15 stops, 22-22 frame
     | ▾ b           1    - │ ● replica  ✕ dead  Stop, Lose = how many services
@@ -53,7 +53,7 @@
 
 - name: render-sizes
   steps:
-    - run: render ../shop/input.yaml
+    - run: render ../shop/input.yaml --panel replicas
       exit: 0
       stdout: |2
          Shop (simulation)                             Map  Replicas  Shards  Timeline
@@ -62,9 +62,9 @@
 
                     ╭──────── eu ─────────╮ ╭ us ─╮
                    >eu-1    eu-2    eu-3    us-1    Quorum         If eu-1 fails
-         orders (3) ★       ● n4,n5 ● n6    ·       3 up, needs 2  no spare, pauses 7 s
-         carts !    ★ ● ●   ·       ·       ·       3 up, needs 2  down, may lose all
-         archive    ·       ·       ★ n6    ○ ◇     primary only   running
+         orders (3) ★       ● n4,n5 ● n6    ·       3 up, needs 2  would have no spare
+         carts !    ★ ● ●   ·       ·       ·       3 up, needs 2  stops, may lose all
+         archive    ·       ·       ★ n6    ○ ◇     primary only   ok
          would stop 1       0       1       0       services if that AZ fails
          may lose   1       0       1       0
          shared     feed-7 (power) would stop 2
@@ -80,7 +80,7 @@
 
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ←↑↓→ choose   K kill eu-1   S fix   M move   Enter zoom in   ? help   q quit
-    - run: render ../shop/input.yaml kill eu-1 --size 120x30 --ascii
+    - run: render ../shop/input.yaml kill eu-1 --size 120x30 --ascii --panel replicas
       exit: 0
       stdout: |2
          Shop (simulation)                                                                     Map  Replicas  Shards  Timeline
@@ -118,15 +118,15 @@
       stdout: |2
          Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and may lose all data.  eu-1 failed.
-         If killed   Level    Stop Lose  Services
-         ▾ eu        region     +2   2*
-           ▸ eu-1    az       DEAD       orders, carts
-           ▸ eu-2    az         +1    -  orders
-        >  ▸ eu-3    az         +2    1  orders, archive
-         ▾ us        region      -    -
-           ▸ us-1    az          -    -  archive
+
+         If killed       Level    Stop Lose
+         ▾ eu            region     +2   2*
+           ▸ eu-1        az       DEAD
+           ▸ eu-2        az         +1    -
+        >  ▸ eu-3        az         +2    1
+         ▸ us            region      -    -
          Shared
-           feed-7    power      +1    -  orders, carts
+           feed-7        power      +1    -
          → services
          ─ start › kill eu-1 ──────────────────────────────────────
          K kill eu-3   W recover   u undo   → open   S fix   ? help
@@ -246,34 +246,34 @@
 
           NO SPARE   2 of 6 services have no spare.  n11 failed.
 
-         If killed  Stop Lose │ Service           Quorum                           Now
-         ▾ az-1        1   1* │ alone !           ★          1 up, needs 1         ok
-           ▾ rack-1    1   1* │ one-rack          ✕ ● ●      2 up, needs 2         no spare
-        >      n11  DEAD      │ three-zones       ✕ ● ●      2 up, needs 2         no spare
-               n12     1    - │ five-two-two-one  ✕ ● ● ● ●  4 up, needs 3         degraded
-               n13     1    - │ five-on-a-feed    ✕ ● ● ● ●  4 up, needs 3         degraded
-           ▾ rack-2    -    - │ website           ● ●        2 of 2 up             ok
-               n14     -    - │
-           ▾ rack-3    -    - │ ★ leader  ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
-               n15     -    - │
-         ▾ az-2        4    - │
-           ▾ rack-4    2    - │
-               n21     2    - │
-           ▾ rack-5    -    - │
-               n22     -    - │
-           ▸ rack-6    -    - │
-         ▾ az-3        3   1* │
-           ▸ rack-7    3   1* │
-           ▸ rack-8    -    - │
-         Shared               │
-           feed        1    1 │
-         az › rack › node     │
+         If killed    Level   Stop Lose │ Service             Quorum                         Now
+         ▾ az-1       az         1   1* │ alone !             ★          1 up, needs 1       running
+           ▾ rack-1   rack       1   1* │ one-rack            ✕ ● ●      2 up, needs 2       no spare, new leader
+        >      n11    node    DEAD      │ three-zones         ✕ ● ●      2 up, needs 2       no spare, new leader
+               n12    node       1    - │ five-two-two-one    ✕ ● ● ● ●  4 up, needs 3       degraded, new leader
+               n13    node       1    - │ five-on-a-feed      ✕ ● ● ● ●  4 up, needs 3       degraded, new leader
+           ▸ rack-2   rack       -    - │ website             ● ●        2 up, needs 1       running
+           ▸ rack-3   rack       -    - │
+         ▾ az-2       az         4    - │ ★ leader  ● replica  ✕ dead  Stop, Lose = how many services  * may lose all
+           ▸ rack-4   rack       2    - │ ! weak spot
+           ▸ rack-5   rack       -    - │
+           ▸ rack-6   rack       -    - │
+         ▾ az-3       az         3   1* │
+           ▾ rack-7   rack       3   1* │
+               n31    node       3   1* │
+           ▸ rack-8   rack       -    - │
+         Shared                         │
+           feed       power      1    1 │
+                                        │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          services: all are up
          pauses:   one-rack, three-zones and 2 more: 2 s
                    website: 2 s, because of three-zones
          holds:    one-rack (dead replica), three-zones (dead replica), five-two-two-one (dead replica),
                    five-on-a-feed (dead replica)
+
+
+
 
 
          ─ start › kill n11 ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -312,24 +312,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose │ Service          Quorum        If az-1 fails
-        >▾ az-1        1   1* │ alone !          ★     needs 1 ok
-           ▸ rack-1    1   1* │ one-rack         ★●●   needs 2 would stop, may lose all
-           ▸ rack-2    -    - │ three-zones      ★●●   needs 2 would have no spare
-           ▸ rack-3    -    - │ five-two-two-one ★●●●● needs 3 would have no spare
-         ▸ az-2        -    - │ five-on-a-feed   ★●●●● needs 3 would have no spare
-         ▾ az-3        1   1* │ website          ●●    needs 1 would have no spare
-           ▸ rack-7    1   1* │
-           ▸ rack-8    -    - │ ★ leader  ● replica  ● in az-1
+         If killed  Stop Lose │ Service           Quorum           If az-1 fails
+        >▾ az-1        1   1* │ alone !           ★     needs 1    ok
+          ▸ rack-1     1   1* │ one-rack          ★●●   needs 2    stops, may lose all
+          ▸ rack-2     -    - │ three-zones       ★●●   needs 2    would have no spare
+          ▸ rack-3     -    - │ five-two-two-one  ★●●●● needs 3    would have no spare
+         ▸ az-2        -    - │ five-on-a-feed    ★●●●● needs 3    would have no spare
+         ▾ az-3        1   1* │ website           ●●    needs 1    would have no spare
+          ▸ rack-7     1   1* │
+          ▸ rack-8     -    - │ ★ leader  ● replica  ● in az-1
          Shared               │ Stop, Lose = how many services  * may lose all
-           feed        1    - │ ! weak spot
-         az › rack › node     │
+         ↓ 1 more  az›rack    │ ! weak spot
          ─ If az-1 fails ──────────────────────────────────────── press 3 for details ─
          why:    one-rack: all 3 of its replicas are in az-1
-         also:   the file requires nothing of one-rack
          pauses: three-zones and 2 more: 2 s; website: 2 s, because of three-zones
+         also:   the file requires nothing of one-rack
          holds:  one-rack (3 replicas), three-zones (leader),
                  five-two-two-one (2 replicas), five-on-a-feed (2 replicas), website
+
          no column 'cost': latency, odds, traffic, or none
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
     # the system chooses the machines of each shard, so the traffic between them is unknown
@@ -373,22 +373,22 @@
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
          If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
-         catalogue (4)  no spare        no spare        no spare        running
-         orders-2 !     no spare        no spare        no spare        running
-         orders (5)     no spare        no spare        no spare        running
-         carts (3)      no spare        no spare        no spare        running
-         billing        loses 1 s       running         degraded        no spare
+         catalogue (4)  no spare        no spare        no spare        ok
+         orders-2 !     no spare        no spare        no spare        ok
+         orders (5)     no spare        no spare        no spare        ok
+         carts (3)      no spare        no spare        no spare        ok
+         billing        would lose 1 s  ok              would degrade   no spare
          would stop     0               0               0               0
          may lose data  1               0               0               0
-         shared        >feed-7 (power) would stop 2
+         shared        >feed-7 (power) would stop 2   feed-8 (power)   feed-9 (power)
 
 
-         ─ If this AZ fails ──────────────────────── 1 more line: press 3 for details ─
+
+         ─ If this AZ fails ───────────────────────────────────────────────────────────
          If feed-7 fails, 2 services would stop partly; carts may lose data.
          may lose:   carts (writes)
          would stop: orders, carts
-         why:        carts-0: down (1 up, needs 2)
-                     orders-2: read-only (1 in sync, needs 2)
+         ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   ? help   q quit
     - run: render --panel matrix --size 120x24 --keys c ../../../topologies/example.yaml
@@ -399,26 +399,26 @@
           ALL SERVICES UP   1 requirement is missed.
 
          If killed             us-east-1        eu-west-1
-         catalogue (4 shards)  down, data risk  running
-         orders-2 !            down, data risk  running
-         orders (5 shards)     down, data risk  running
-         carts (3 shards)      down, data risk  running
-         billing               loses 1 s        no spare
+         catalogue (4 shards)  stops, may lose  ok
+         orders-2 !            stops, may lose  ok
+         orders (5 shards)     stops, may lose  ok
+         carts (3 shards)      stops, may lose  ok
+         billing               would lose 1 s   no spare
          would stop            3                0                services if that region fails
          may lose data         4                0
-         shared               >feed-7 (power) would stop 2
+         shared               >feed-7 (power) would stop 2   feed-8 (power)   feed-9 (power)
 
 
-         ─ If this region fails ───────────────────────────────────────────────────────────────────────────────────────────────
+
+         ─ If this region fails ──────────────────────────────────────────────────────────── 1 more line: press 3 for details ─
          If feed-7 fails, 2 services would stop partly; carts may lose data.
          may lose:   carts (writes)
          would stop: orders, carts
          why:        carts-0: down (1 up, needs 2)
                      orders-2: read-only (1 in sync, needs 2)
-         ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   S fix   M move   Enter its shards   Tab view   ? help   q quit
-    - run: render --panel matrix --keys 'jt<Right>' ../../../topologies/example.yaml kill feed-7
+    - run: render --panel matrix --keys 'jt' ../../../topologies/example.yaml kill feed-7
       exit: 0
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
@@ -427,18 +427,18 @@
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
          If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
-         catalogue (4)  2 shards down   2 shards down   down            running
-         orders-2 !     read-only       read-only       down            read-only
-         orders (5)     partly stopped  partly stopped  partly stopped  running
-         carts (3)      1 shard down    1 shard down    1 shard down    1 shard down
-         billing        pauses 3 min    running         running         running
+         catalogue (4)  part would stop part would stop would stop      ok
+         orders-2 !     no change       no change       would stop      no change
+         orders (5)     part would stop part would stop part would stop ok
+         carts (3)      no change       no change       no change       no change
+         billing        pauses 2 min 3… ok              ok              ok
          also stop      1               1               1               0
          may lose data  1               0               2               0
-         shared        >feed-7 (power)  DEAD
+         shared        >feed-7 (power)  DEAD    feed-8 (power) would stop 1 more
+                        feed-9 (power) would stop 1 more
 
 
          ─ If this AZ fails too: writes ───────────────────────────────────────────────
-
 
 
 
@@ -453,7 +453,7 @@
           ALL SERVICES UP   All requirements are met.
 
          If killed  >us-east-1<       eu-west-1        vault
-         shop-db     loses 1 s        degraded         degraded
+         shop-db     would lose 1 s   would degrade    would degrade
          would stop  0                0                0                services
          may lose    1                0                0
 
@@ -544,10 +544,10 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed    Stop Lose │ Service      Quorum         Now
-         ▾ eu-west      +1   2* │ ledger (3) ! ✕✕● needs 2    1 SHARD DOWN, data at risk
-        > ▸ eu-west-a DEAD      │ events (2)   ✕★● needs 2    no spare
-          ▸ eu-west-b   +1    1 │ archive      ✕ ○ no primary DOWN, may lose writes
+         If killed    Stop Lose │ Service     Quorum           Now
+         ▾ eu-west      +1   2* │ ledger (3)! ✕ ✕ ● needs 2    1 SHARD DOWN, may lose
+        > ▸ eu-west-a DEAD      │ events (2)  ✕ ★ ● needs 2    no spare
+          ▸ eu-west-b   +1    1 │ archive     ✕  ○  no primary DOWN, may lose writes
           ▸ eu-west-c   +1    - │
          ▾ us-east       -   1* │ ★ leader  ● replica  ○ learner  ✕ dead
           ▸ us-east-a    -   1* │ (3) worst of 3 shards  Stop, Lose = how many services
@@ -556,12 +556,12 @@
            kernel-6.1   +1   1* │
          region›az›rack›node    │
          ─ Now ────────────────────────────────────────────────── press 3 for details ─
-         why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and
-                     it needs 2
-                   archive: its primary was in eu-west-a, and nothing takes over
-         may lose: ledger (writes)
+         may lose: ledger, archive (writes)
+         why:      ledger: too many replicas were in eu-west-a
+                   archive: the primary was in eu-west-a
          way out:  bring back eu-west-a
-                   or press W for a plan with 2 steps
+         marks of: shard ledger-2, events-0
+         pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
          K heal eu-west-a   W recover   u undo   → open   Tab view   ? help   q quit
     - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -571,10 +571,10 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed    Stop Lose │ Service       Quorum                           Now
-         ▾ eu-west      +1   2* │ ledger (3) !  ✕ ✕ ●  1 up, needs 2             1 OF 3 SHARDS DOWN, may lose writes
-        > ▾ eu-west-a DEAD      │ events (2)    ✕ ★ ●  2 in sync, needs 2        no spare
-           ▾ rack-1   DEAD      │ archive       ✕  ○   primary down              DOWN, may lose writes
+         If killed    Stop Lose │ Service       Shard     Quorum                     Now
+         ▾ eu-west      +1   2* │ ledger (3) !  ledger-2  ✕ ✕ ●  1 up, needs 2       1 OF 3 SHARDS DOWN, may lose writes
+        > ▾ eu-west-a DEAD      │ events (2)    events-0  ✕ ★ ●  2 in sync, needs 2  no spare
+           ▾ rack-1   DEAD      │ archive                 ✕  ○   no primary          DOWN, may lose writes
               a1      DEAD      │
               a2      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
            ▾ rack-2   DEAD      │ * may lose all  ! weak spot
@@ -589,20 +589,20 @@
               c2        +1    - │
          ▾ us-east       -   1* │
           ▾ us-east-a    -   1* │
-           ▾ rack-5      -   1* │
-              d1         -   1* │
+           ▸ rack-5      -   1* │
          Shared                 │
            feed-9       +1    1 │
            kernel-6.1   +1   1* │
          region›az›rack›node    │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+         may lose: data of ledger and archive, but only if eu-west-a never returns
          why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
                    archive: its primary was in eu-west-a, and nothing takes over
-         may lose: data of ledger and archive, but only if eu-west-a never returns
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
          shards:   ledger may lose acknowledged writes in ledger-2
          pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+
 
 
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────
@@ -614,34 +614,34 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed      Level     Stop Lose  Services                │               ╭───────── eu-west ─────────╮ ╭us-east╮
-         ▾ eu-west      region      +1   2*                          │ Service      >eu-west-a eu-west-b eu-west-c us-east-a  Quorum            Now
-        >  ▾ eu-west-a  az        DEAD                               │ ledger (3) !  4✕        3●        2●        ·          1 up, needs 2     1 OF 3 SHARDS DOWN, may lose writes
-             ▾ rack-1   rack      DEAD                               │ events (2)    ✕ a1,a3   ★ b1,b2   ● c1,c2   ·          2 up, needs 2     no spare
-                 a1     node      DEAD       ledger, events          │ archive       ✕ a2      ·         ·         ○ d1       primary down      DOWN, may lose writes
-                 a2     node      DEAD       ledger, archive         │
-             ▾ rack-2   rack      DEAD                               │ ★ leader  ● replica  ○ learner  ✕ dead  3● = 3 replicas  (3) = 3 shards  Stop, Lose = how many services  * may lose all  ! weak spot
-                 a3     node      DEAD       ledger, events          │
-           ▾ eu-west-b  az          +1    1                          │
-             ▾ rack-3   rack        +1    1                          │
-                 b1     node        +1    1  ledger, events          │
-                 b2     node        +1    -  ledger, events          │
-           ▾ eu-west-c  az          +1    -                          │
-             ▾ rack-4   rack        +1    -                          │
-                 c1     node        +1    -  ledger, events          │
-                 c2     node        +1    -  ledger, events          │
-         ▾ us-east      region       -   1*                          │
-           ▾ us-east-a  az           -   1*                          │
-             ▾ rack-5   rack         -   1*                          │
-                 d1     node         -   1*  archive                 │
-         Shared                                                      │
-           feed-9       power       +1    1  ledger, events, archive │
-           kernel-6.1   release     +1   1*  ledger, events, archive │
-                                                                     │
+         If killed      Level     Stop Lose │ Service       Shard     Quorum                                Now
+         ▾ eu-west      region      +1   2* │ ledger (3) !  ledger-2  ✕ a1  ✕ a3  ● b1  1 up, needs 2       1 OF 3 SHARDS DOWN, may lose writes
+        >  ▾ eu-west-a  az        DEAD      │ events (2)    events-0  ✕ a3  ★ b2  ● c1  2 in sync, needs 2  no spare
+             ▾ rack-1   rack      DEAD      │ archive                 ✕ a2  ○ d1        no primary          DOWN, may lose writes
+                 a1     node      DEAD      │
+                 a2     node      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services  * may lose all  ! weak spot
+             ▾ rack-2   rack      DEAD      │
+                 a3     node      DEAD      │
+           ▾ eu-west-b  az          +1    1 │
+             ▾ rack-3   rack        +1    1 │
+                 b1     node        +1    1 │
+                 b2     node        +1    - │
+           ▾ eu-west-c  az          +1    - │
+             ▾ rack-4   rack        +1    - │
+                 c1     node        +1    - │
+                 c2     node        +1    - │
+         ▾ us-east      region       -   1* │
+           ▾ us-east-a  az           -   1* │
+             ▾ rack-5   rack         -   1* │
+                 d1     node         -   1* │
+         Shared                             │
+           feed-9       power       +1    1 │
+           kernel-6.1   release     +1   1* │
+                                            │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+         may lose: data of ledger and archive, but only if eu-west-a never returns
          why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
                    archive: its primary was in eu-west-a, and nothing takes over
-         may lose: data of ledger and archive, but only if eu-west-a never returns
          way out:  bring back eu-west-a
                    or press W for a plan with 2 steps
          shards:   ledger may lose acknowledged writes in ledger-2
@@ -720,9 +720,9 @@
 
           OUTAGE   secrets stops.
 
-         If killed  Stop Lose │ Service Quorum        Now
-        >▾ a           -    - │ secrets ⊖⊖⊖ 0 serving DOWN
-             n1        -    - │ shop    ● ● ● needs 2 ok
+         If killed  Stop Lose │ Service   Quorum           Now
+        >▾ a           -    - │ secrets   ⊖ ⊖ ⊖ 0, needs 2 DOWN
+             n1        -    - │ shop      ● ● ● needs 2    running
          ▾ b           -    - │
              n2        -    - │ ● replica  ⊖ not serving  ● in a
          ▾ c           -    - │ Stop, Lose = how many services
@@ -730,8 +730,8 @@
          az › node            │
          ─ Now ────────────────────────────────────────────────── press 3 for details ─
          why:     secrets: 3 replicas are back, but sealed, and have no vote
-         way out: let the restarted members of secrets vote again
          status:  secrets has sealed replicas: press T to unseal them
+         way out: let the restarted members of secrets vote again
 
 
 
@@ -1045,6 +1045,31 @@
       billing: {system: postgres-streaming, replicas: [r2, r7], lag: 5s}
       events: {system: kafka, shards: {p0: [r1, r2, r5], p1: [r3, r4, r6]}}
       api: {system: stateless, replicas: [r1, r4, r6], needs: [billing]}
-  run: render FILE kill dc1 --size 100x24
+  run: render FILE kill dc1 --size 100x24 --panel replicas
   exit: 0
   text: ['api .* WAITS FOR billing']
+
+- name: narrow-grid-keeps-two-rows-for-the-headline
+  why: "The grid doesn't move when a later headline wraps."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: pacemaker, replicas: [b2, c1]}
+  run: render FILE kill a --size 50x30 -p replicas
+  exit: 0
+  text: ["a failed\\.\\n\\n +>?a "]
+
+- name: quiz-hides-replicas-that-are-too-close
+  why: "The marks would give the answer away."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: raft, replicas: [a1, a2, b1], anti_affinity: zone}
+  run: render FILE --panel replicas --keys p
+  exit: 0
+  text: ["db .* a1 . a2"]
+  not_text: ["!a1", "weak spot"]

@@ -37,11 +37,11 @@
          them, and that zone must not fail. With an even split, neither may.
 
 
-                    zone-a ✕       zone-b         zone-c Quorum         Now
-         small-db   ✕ a1 ✕ a2      ● b1           ·      1 up, needs 2  DOWN, data risk
-         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·      2 up, needs 3  DOWN, data risk
-         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·      3 up, needs 4  DOWN
-         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1   3 up, needs 3  runs, no spare
+                    zone-a ✕       zone-b         zone-c   Quorum         Now
+         small-db   ✕ a1 ✕ a2      ● b1           ·        1 up, needs 2  DOWN, may lose
+         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·        2 up, needs 3  DOWN, may lose
+         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·        3 up, needs 4  DOWN
+         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1     3 up, needs 3  runs, no spare
          ★ leader  ● replica  ▲ witness  ✕ dead
 
          may lose: small-db, large-db (writes)
@@ -128,21 +128,21 @@
 
           ALL SERVICES UP
 
-         Domain               | Service    Quorum            Now
-         - eu                 | orders (3) L R R  needs 2    ok
-        >  - eu-1             | carts      L R R  needs 2    ok
-             + dc-a           | archive    L  S B a primary  ok
-           - eu-2             |
-             + dc-b           | L leader  R replica  S learner  B backup
-           + eu-3             | (3) worst of 3 shards  R in eu-1
-         - us                 |
-           + us-1             |
+         Domain               | Service     Quorum            Now
+         - eu                 | orders (3)  L R R  needs 2    running
+        > - eu-1              | carts       L R R  needs 2    running
+           + dc-a             | archive     L  S B a primary  running
+          + eu-2              |
+          - eu-3              | L leader  R replica  S learner  B backup
+           + dc-c             | (3) worst of 3 shards  R in eu-1
+         + us                 |
          Shared               |
            feed-7             |
          region>az>dc>rack    |
          - Now ------------------------------------------------------------------------
          services: all are up
          holds:    orders (3 replicas), carts (3 replicas)
+
 
 
          Quiz mode: forecasts are hidden, and you say first what will happen. p ends
@@ -202,7 +202,7 @@
 
 
 
-         Space next   PgUp back   . black   n notes   ? help   Esc leave
+         Space next   PgUp back   K kill east   . black   n notes   ? help   Esc leave
     - run: render ../../../topologies/lessons/3-three-regions.yaml --panel lesson --keys 'P<Space>' --ascii
       exit: 0
       stdout: |2
@@ -229,7 +229,7 @@
 
 
 
-         Space next   PgUp back   . black   n notes   ? help   Esc leave
+         Space next   PgUp back   K heal east   . black   n notes   ? help   Esc leave
     - run: render ../../../topologies/lessons/3-three-regions.yaml --panel lesson --keys 'P<Space>n' --size 160x48
       exit: 0
       stdout: |2
@@ -280,7 +280,7 @@
 
 
 
-         Space next   PgUp back   . black   n notes   ? help   Esc leave
+         Space next   PgUp back   K heal east   . black   n notes   ←→ choose   ? help   Esc leave
     - run: render ../shop/input.yaml kill eu-1 --panel stage --size 40x12
       exit: 0
       stdout: |2
@@ -321,8 +321,8 @@
           1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-33 faint, 35-36 ok, 37-38 faint, 40-40 frame, 65-72 at-risk
         |
           12-25 killed-body
-        | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2  DOWN, data risk
-          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-70 faint, 71-79 loses
+        | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2  DOWN, may lose
+          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-70 faint, 71-78 loses
         |
           12-25 killed-body
         | archive    .              .       L n6 S n7 B n8 primary only   running
@@ -345,8 +345,8 @@
 
         |
 
-        | Space next   PgUp back   . black   n notes   ? help   Esc explore
-          1-5 key, 6-10 faint, 14-17 key, 18-22 faint, 26-26 key, 27-32 faint, 36-36 key, 37-42 faint, 46-46 key, 47-51 faint, 55-57 key, 58-65 faint
+        | Space next   PgUp back   K heal eu-1   . black   n notes   ? help   Esc explore
+          1-5 key, 6-10 faint, 14-17 key, 18-22 faint, 26-26 key, 27-36 faint, 40-40 key, 41-46 faint, 50-50 key, 51-56 faint, 60-60 key, 61-65 faint, 69-71 key, 72-79 faint
     - run: render ../../../topologies/example.yaml kill feed-7 --panel stage
       exit: 0
       stdout: |2
@@ -360,9 +360,9 @@
          az             1a    1b    1c    1a        Quorum         Now
          catalogue (4)  ◒     ◒     ●     ·         2 up, needs 2  no spare
          orders (6)     ◒     ◒     ●     ·         1 up, needs 2  1 SHARD READ-ONLY
-         carts (3)      ◒     ◒     ●     ·         1 up, needs 2  1 SHARD DOWN
+         carts (3)      ◒     ◒     ●     ·         1 up, needs 2  PART STOPS, may lose
          billing        ★ a3  ·     ◇ c4  ○ d1      primary + 1    running
-         shared         feed-7 (power)  DEAD
+         shared         feed-7 (power)  DEAD    feed-8 (power)   feed-9 (power)
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
 
          may lose: carts (writes)
@@ -373,7 +373,7 @@
                         few
 
 
-         Space next   PgUp back   . black   n notes   ? help   Esc explore
+         Space next   PgUp back   K heal feed-7   . black   n notes   ? help
     - run: render ../../../topologies/example.yaml kill feed-7 c-rack-1 --panel stage --size 40x12
       exit: 0
       stdout: |2
@@ -383,7 +383,7 @@
          az         ╭1a─╮ ╭1b─╮ ╭1c─╮ ╭─ 1a ──╮
          rack       1✕ 2  1✕ 2  1✕ 2  d-rack-1
          carts (3)  1✕ 2● 1✕ 2● 1✕ 2● ·
-          0 up, needs 2 1 SHARD DOWN, data risk
+          0 up, needs 2 1 SHARD DOWN, may lose
          ↓ 3 more, 2 hurt
          shared     feed-7 (power)  DEAD
          ● replica  ✕ dead  2● = 2 replicas
@@ -492,11 +492,11 @@
 
 
          site       ╭── strasbourg ───╮ roubaix gravelines
-         building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum        Now
-         intranet   ✕    ✕    ·    ·    ·       ·          primary down  DOWN, data risk
-         forum      ·    ✕    ·    ·    ◇       ·          primary down  DOWN, data risk
-         shop       ·    ✕    ·    ·    ·       ★          primary only  LOST 1 s
-         webs       ●    ·    ●    ●    ·       ·          3 of 3 up     running
+         building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum         Now
+         intranet   ✕    ✕    ·    ·    ·       ·          primary down   DOWN, may lose
+         forum      ·    ✕    ·    ·    ◇       ·          primary down   DOWN, may lose
+         shop       ·    ✕    ·    ·    ·       ★          primary only   LOST 1 s
+         webs       ●    ·    ●    ●    ·       ·          3 of 3 up      running
          ★ leader  ● replica  ◇ backup  ✕ dead
 
          may lose: intranet (all data); forum (up to 24 h)

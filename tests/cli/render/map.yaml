@@ -17,24 +17,24 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
-         If killed   Stop Lose │ Service      Quorum               Now
-        >▾ east [1]  CUT OFF   │ orchestrator ⊖┊● ●    2 reachable no spare
-           ▸ east-dc    -    1 │ mysql (4)    ★ ○┊★○ on both sides SPLIT BRAIN
-         ▾ west [2]     1    1 │
-           ▸ west-dc    1    1 │ ★ leader  ● replica  ○ standby  ⊖ not serving
-         ▸ cloud [2]    1    - │ ┊ partition  (4) worst of 4 shards  ● in east
-         [1] side  coast›site  │ Stop, Lose = how many services
+         If killed  Stop Lose │ Service       Quorum               Now
+        >▾ east [1] CUT OFF   │ orchestrator  ⊖┊●●   2, needs 2    no spare, new leader
+          ▸ east-dc    -    1 │ mysql (4)     ★ ○┊★○ 2 leaders     SPLIT BRAIN, LOST
+         ▾ west [2]    1    1 │
+          ▸ west-dc    1    1 │ ★ leader  ● replica  ○ standby  ⊖ not counted
+         ▸ cloud [2]   1    - │ ┊ partition  (4) worst of 4 shards  ● in east
+                              │ Stop, Lose = how many services
+                              │
+                              │
+                              │
+         [1] side  coast›site │
          ─ Now ────────────────────────────────────────────────── press 3 for details ─
-         lost:    mysql (writes)
-         why:     mysql: mysql-e1 and mysql-w1 both lead
-         risk:    mysql: when the partition ends, only one side keeps its writes
-         way out: end the partition
-         sides:   1: east: clients can write only to mysql
-                  2: west and cloud: clients can write
-         pauses:  orchestrator: 10 s
-
-
-
+         lost:     mysql (writes)
+         why:      mysql: mysql-e1 and mysql-w1 both lead
+         risk:     mysql: when the partition ends, only one side keeps its writes
+         way out:  end the partition
+         sides:    1: east: clients can write only to mysql (1 more line)
+         pauses:   orchestrator: 10 s
          ─ start › isolate east ───────────────────────────────────────────────────────
          X reconnect   K kill east   W recover   u undo   → services   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
@@ -222,11 +222,11 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut off.
 
-         If killed       Stop Lose │ Service      Quorum                         Now
-        >▾ east [1]      CUT OFF   │ orchestrator ⊖┊● ●     2 reachable, needs 2 no spare
-          ▾ east-dc         -    1 │ mysql (4)    ★  ○┊★ ○  on both sides        SPLIT BRAIN, LOST writes
+         If killed       Stop Lose │ Service        Quorum                        Now
+        >▾ east [1]      CUT OFF   │ orchestrator   ⊖┊● ●    2 reachable, needs 2 no spare, new leader
+          ▾ east-dc         -    1 │ mysql (4)      ★  ○┊★ ○ 2 leaders, needs 1   SPLIT BRAIN, LOST writes
              mysql-e1       -    1 │
-             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not serving  ┊ partition
+             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not counted  ┊ partition
              orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop, Lose = how many services
          ▾ west [2]         1    1 │
           ▾ west-dc         1    1 │
@@ -238,14 +238,14 @@
              orch-c1        1    - │
          [1] side  coast›site›node │
          ─ Now ────────────────────────────────────────────────────────────────────── press 3 for details ─
-         lost:    mysql (writes)
-         why:     mysql: mysql-e1 and mysql-w1 both lead
-         risk:    mysql: when the partition ends, only one side keeps its writes
-         way out: end the partition
-         sides:   1: east: clients can write only to mysql
-                  2: west and cloud: clients can write
-         pauses:  orchestrator: 10 s
-
+         lost:     mysql (writes)
+         why:      mysql: mysql-e1 and mysql-w1 both lead
+         risk:     mysql: when the partition ends, only one side keeps its writes
+         way out:  end the partition
+         sides:    1: east: clients can write only to mysql
+                   2: west and cloud: clients can write
+         marks of: shard mysql/cluster-1
+         pauses:   orchestrator: 10 s
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
     - run: render --keys '' --size 100x30 ../../../topologies/github-2018.yaml cut east west and cut east cloud
@@ -255,11 +255,11 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut from west.
 
-         If killed       Stop Lose │ Service      Quorum                         Now
-        >▾ east [1]      LINK CUT  │ orchestrator ⊖┊● ●     2 reachable, needs 2 no spare
-          ▾ east-dc         -    1 │ mysql (4)    ★  ○┊★ ○  on both sides        SPLIT BRAIN, LOST writes
+         If killed       Stop Lose │ Service        Quorum                        Now
+        >▾ east [1]      LINK CUT  │ orchestrator   ⊖┊● ●    2 reachable, needs 2 no spare, new leader
+          ▾ east-dc         -    1 │ mysql (4)      ★  ○┊★ ○ 2 leaders, needs 1   SPLIT BRAIN, LOST writes
              mysql-e1       -    1 │
-             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not serving  ┊ partition
+             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not counted  ┊ partition
              orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop, Lose = how many services
          ▾ west [2]      LINK CUT  │
           ▾ west-dc         1    1 │
@@ -271,14 +271,14 @@
              orch-c1        1    - │
          [1] side  coast›site›node │
          ─ Now ────────────────────────────────────────────────────────────────────── press 3 for details ─
-         lost:    mysql (writes)
-         why:     mysql: mysql-e1 and mysql-w1 both lead
-         risk:    mysql: when the partition ends, only one side keeps its writes
-         way out: end the partition
-         sides:   1: east: clients can write only to mysql
-                  2: west and cloud: clients can write
-         pauses:  orchestrator: 10 s
-
+         lost:     mysql (writes)
+         why:      mysql: mysql-e1 and mysql-w1 both lead
+         risk:     mysql: when the partition ends, only one side keeps its writes
+         way out:  end the partition
+         sides:    1: east: clients can write only to mysql
+                   2: west and cloud: clients can write
+         marks of: shard mysql/cluster-1
+         pauses:   orchestrator: 10 s
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
     # without leaders, both sides accept writes
@@ -287,14 +287,14 @@
       stdout: |2
          Cassandra, 3 + 3 and 3 + 2 (simulation)                           Map  Replicas  Shards  Timeline
           SPLIT BRAIN   sessions accepts writes on several sides; 2 stop; reports is cut off.
-         If killed        Stop Lose │ Service      Quorum                        Now
-        >▾ eu-west [1]    CUT OFF   │ sessions (2) ● ● ●┊● ● ●  on both sides    SPLIT BRAIN, conflicts
-           ▸ west-rack-1    +1    - │ accounts     ⊖⊖⊖┊⊖⊖⊖  3 reachable, needs 4 DOWN
-           ▸ west-rack-2    +1    - │ ledger       ● ● ●┊⊖ ⊖ ⊖  2 per datacenter READ-ONLY
-           ▸ west-rack-3    +1    - │ reports      ● ● ●┊⊖ ⊖  2 outside, needs 3 CUT OFF
-         ▸ eu-central [2]    -    1 │
-                                    │ ● replica  ⊖ not serving  ┊ partition  (2) worst of 2 shards
-         [1] side  dc › rack › node │ ● in eu-west  Stop, Lose = how many services
+
+         If killed       Stop Lose │ Service        Quorum                           Now
+        >▾ eu-west [1]   CUT OFF   │ sessions (2)   ● ● ●┊● ● ● 2 quorums, needs 1   SPLIT BRAIN, conflicts
+          ▸ west-rack-1    +1    - │ accounts       ⊖ ⊖ ⊖┊⊖ ⊖ ⊖ 3 reachable, needs 4 DOWN
+          ▸ west-rack-2    +1    - │ ledger         ● ● ●┊⊖ ⊖ ⊖ needs 2 in each      READ-ONLY
+          ▸ west-rack-3    +1    - │ reports        ● ● ●┊⊖ ⊖   2 outside, needs 3   CUT OFF
+         ▸ eu-central [2]   -    1 │ ● replica  ⊖ not counted  ┊ partition  (2) worst of 2 shards
+         [1] side  dc›rack›node    │ ● in eu-west  Stop, Lose = how many services
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill eu-west   W recover   u undo   → services   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -303,14 +303,14 @@
       stdout: |2
          network.yaml (simulation)                                         Map  Replicas  Shards  Timeline
           SPLIT BRAIN   cache accepts writes on several sides and lost data.  sw (switch) failed.
-         If killed  Stop Lose │ Service  Quorum                        Now
-         ▸ az-1        -    1 │ cache    ★┊★ ○   on both sides         SPLIT BRAIN, LOST writes
+
+         If killed  Stop Lose │ Service   Quorum                        Now
+             n2 [2]    -    - │ cache     ★┊★ ○   2 leaders, needs 1    SPLIT BRAIN, LOST writes
          ▸ az-2 [3]    -    1 │
          ▸ az-3 [3]    -    - │ ★ leader  ○ standby  ┊ partition  ● in sw  Stop, Lose = how many services
          Shared               │
         >  sw       DEAD      │
-         [1] side  az › node  │
-         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for details ─
+         ↑ 2 more  [1] side   │
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal sw   W recover   u undo   → services   Enter its shards   ? help   q quit
 
@@ -336,24 +336,24 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-         If killed     Stop Lose │ Service       Quorum          If feed-7 fails
-         ▾ us-east-1      3   4* │ catalogue (4) ★●●  needs 2    would have no spare
-          ▾ us-east-1a    -    1 │ orders (6) !  ●●★  needs 2    1 shard would stop
-           ▸ dc-a         -    1 │ carts (3)     ●●●  needs 2    1 shard would stop
-          ▾ us-east-1b    -    - │ billing       ★ ◇○ a primary  ok
-           ▸ dc-b         -    - │
-          ▸ us-east-1c    -    - │ ★ leader  ● replica  ○ standby  ◇ backup
-         ▾ eu-west-1      -    - │ (4) worst of 4 shards  ● in feed-7
-          ▸ eu-west-1a    -    - │ Stop, Lose = how many services  * may lose all
-         Shared                  │ ! weak spot
-        >  feed-7         2    1 │
-         region›az›dc›rack›node  │
+         If killed      Stop Lose │ Service        Quorum          If feed-7 fails
+         ▾ us-east-1       3   4* │ catalogue (4)  ★●●  needs 2    would have no spare
+          ▾ us-east-1a     -    1 │ orders (6) !   ●●★  needs 2    1 shard would stop
+           ▸ dc-a          -    1 │ carts (3)      ●●●  needs 2    part stops, may lose
+          ▸ us-east-1b     -    - │ billing        ★ ◇○ a primary  ok
+          ▸ us-east-1c     -    - │
+         ▸ eu-west-1       -    - │ ★ leader  ● replica  ○ standby  ◇ backup
+         Shared                   │ (4) worst of 4 shards  ● in feed-7
+        >  feed-7          2    1 │ Stop, Lose = how many services  * may lose all
+           feed-8          -    1 │ ! weak spot
+         ↓ 1 more  region›az›dc   │
          ─ If feed-7 fails ────────────────────────────────────── press 3 for details ─
-         why:       carts (1 of 3 shards), orders (1 of 6 shards): 2 of its 3 replicas
-                      are on feed-7, and it needs 2
          may lose:  carts (writes)
-         weak spot: orders-2 must survive feed-7 (power), but 2 of its 3 replicas are
-                      on feed-7
+         why:       carts, orders: too many replicas are on feed-7
+         marks of:  shard orders-2, carts-0, catalogue-0
+         weak spot: orders-2 must survive feed-7 (power), but 2 of its 3 replicas are …
+         pauses:    orders, 3 of 6 shards: 9 s; catalogue: up to 2 s
+         holds:     catalogue (4 replicas), orders (5 replicas), carts (2 replicas)
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ↑↓ choose   K kill feed-7   → services   S fix   / search   ? help   q quit
     - run: render --panel map ../../../topologies/example.yaml kill feed-7 and drain us-east-1c
@@ -363,24 +363,24 @@
 
           OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed     Stop Lose │ Service       Quorum          Now
-         ▾ us-east-1   more   4* │ catalogue (4) ✕●□  needs 2    DOWN
-          ▸ us-east-1a 1 DEAD    │ orders (6) !  ✕✕□  needs 2    4 OF 6 SHARDS STOPPED
-          ▸ us-east-1b 1 DEAD    │ carts (3)     ✕✕□  needs 2    1 SHARD DOWN, data risk
-          ▸ us-east-1c SHUT DOWN │ billing       ★ □○ a primary  degraded
-         ▾ eu-west-1      -    - │
-          ▸ eu-west-1a    -    - │ ★ leader  ● replica  ○ standby  □ shut down  ✕ dead
-         Shared                  │ (4) worst of 4 shards  Stop, Lose = how many services
-        >  feed-7      DEAD      │ * may lose all  ! weak spot
-         region›az›dc›rack›node  │
+         If killed      Stop Lose │ Service        Quorum          Now
+         ▾ us-east-1    more   4* │ catalogue (4)  ✕●□  needs 2    DOWN
+          ▾ us-east-1a  more    2 │ orders (6) !   ✕✕□  needs 2    4 OF 6 SHARDS STOPPED
+           ▸ dc-a       1 DEAD    │ carts (3)      ✕✕□  needs 2    PART STOPS, may lose
+          ▸ us-east-1b  1 DEAD    │ billing        ★ □○ a primary  degraded
+          ▸ us-east-1c  SHUT DOWN │
+         ▸ eu-west-1       -    - │ ★ leader  ● replica  ○ standby  □ shut down  ✕ dead
+         Shared                   │ (4) worst of 4 shards
+        >  feed-7       DEAD      │ Stop, Lose = how many services  * may lose all
+           feed-8       more    2 │ ! weak spot
+         ↓ 1 more  region›az›dc   │
          ─ Now ────────────────────────────────────────────────── press 3 for details ─
-         why:      carts (1 of 3 shards), orders (1 of 6 shards): all 3 of its replicas
-                     were in us-east-1c and feed-7
-                   catalogue: 2 of its 3 replicas were in us-east-1c and feed-7, and it
-                     needs 2
          may lose: carts (writes)
+         why:      carts and 2 more: too many replicas were in us-east-1c and feed-7
          way out:  bring back feed-7
                    or press W for a plan with 3 steps
+         shards:   carts may lose acknowledged writes in carts-0
+         marks of: shard catalogue-0, orders-2, carts-0
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K heal feed-7   W recover   u undo   → services   S fix   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -390,24 +390,24 @@
 
           OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed        Stop Lose | Service      Quorum          Now
-         - us-east-1      more   4* | catalo.. (4) X_:_            DOWN
-          + ..east-1a [1] 1 DEAD    | orders (6) ! XX:L  needs 2   4 SHARDS READ-ONLY
-          + ..east-1b [1] 1 DEAD    | carts (3)    XX:R  needs 2   1 SHARD DOWN
-          + ..east-1c [2] CUT OFF   | billing      L S:_ a primary degraded
-         - eu-west-1 [1]     -    - |
-          + eu-west-1a       -    - | L leader  R replica  S standby  _ not serving
-         Shared                     | X dead  : partition  (4) worst of 4 shards
-        >  feed-7         DEAD      | Stop, Lose = how many services  * may lose all
-         [1] side  region>az>dc     | ! weak spot
+         If killed      Stop Lose | Service        Quorum          Now
+         - us-east-1    more   4* | catalogue (4)  X_:_ 1, needs 2 DOWN
+          - us-east-1a  more    2 | orders (6) !   XXL  needs 2    4 SHARDS READ-ONLY
+           + dc-a       1 DEAD    | carts (3)      XXR  needs 2    PART STOPS, may lose
+          + us-east-1b  1 DEAD    | billing        LS:_ a primary  degraded
+          + us-east-1c  CUT OFF   |
+         + eu-west-1 [1]   -    - | L leader  R replica  S standby  _ not counted
+         Shared                   | X dead  : partition  (4) worst of 4 shards
+        >  feed-7       DEAD      | Stop, Lose = how many services  * may lose all
+           feed-8       more    2 | ! weak spot
+         v 1 more  [1] side       |
          - Now -------------------------------------------------- press 3 for details -
-         why:      carts, orders: it has 1 of 3 replicas left, and needs 2 to write
-                   catalogue: no side of the partition has a quorum
          may lose: carts (writes)
+         why:      carts has 1 of 3 replicas left, and needs 2 to write; and 1 more
          way out:  bring back feed-7
          sides:    1: us-east-1a, us-east-1b and eu-west-1: clients can write to
-                     billing
-                   clients can write to a part of orders and carts
+                     billing (2 more lines)
+         marks of: shard catalogue-0, orders-2, carts-0
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
          K heal feed-7   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
@@ -417,42 +417,42 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed          Level    Stop Lose │ Service      us-east1  us-central1 us-west1  Quorum                    If us-east1 fails
-        >▾ us-east1         region      1    1 │ system       ★ e1 ● e3 ● c1 ● c3   ● w1      5 up, needs 3             would have no spare, pause 9 s
-           ▾ us-east1-b     az          -    - │ ledger (3)   6●        5●          4●        5 up, needs 3             would have no spare, pause 9 s
-               e1           node        -    - │ catalog (2)  ★ ● ●     ○ c2,c4     ○ w2,w6   3 voting, needs 2         would stop, may lose writes
-               e2           node        -    - │
-           ▾ us-east1-c     az          -    - │ ★ leader  ● replica  ○ learner  6● = 6 replicas  (3) = 3 shards  Stop, Lose = how many services
-               e3           node        -    - │
-               e4           node        -    - │
-           ▾ us-east1-d     az          -    - │
-               e5           node        -    - │
-               e6           node        -    - │
-         ▾ us-central1      region      -    - │
-           ▾ us-central1-a  az          -    - │
-               c1           node        -    - │
-               c2           node        -    - │
-           ▾ us-central1-b  az          -    - │
-               c3           node        -    - │
-               c4           node        -    - │
-           ▾ us-central1-c  az          -    - │
-               c5           node        -    - │
-               c6           node        -    - │
-         ▾ us-west1         region      -    - │
-           ▾ us-west1-a     az          -    - │
-               w1           node        -    - │
-               w2           node        -    - │
-           ▾ us-west1-b     az          -    - │
-               w3           node        -    - │
-               w4           node        -    - │
-           ▾ us-west1-c     az          -    - │
-               w5           node        -    - │
-               w6           node        -    - │
-                                               │
+         If killed         Stop Lose │ Service        Shard     Quorum                          If us-east1 fails
+        >▾ us-east1           1    1 │ system                   ★ ● ● ● ●   5 up, needs 3       would have no spare, pause 9 s
+          ▾ us-east1-b        -    - │ ledger (3)     range-10  ★ ● ● ● ●   5 up, needs 3       would have no spare, pause 9 s
+             e1               -    - │ catalog (2)    range-20  ★ ● ●  ○ ○  3 voting, needs 2   would stop, may lose writes
+             e2               -    - │
+          ▾ us-east1-c        -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards  ● in us-east1  Stop, Lose = how many services
+             e3               -    - │
+             e4               -    - │
+          ▾ us-east1-d        -    - │
+             e5               -    - │
+             e6               -    - │
+         ▾ us-central1        -    - │
+          ▾ us-central1-a     -    - │
+             c1               -    - │
+             c2               -    - │
+          ▾ us-central1-b     -    - │
+             c3               -    - │
+             c4               -    - │
+          ▾ us-central1-c     -    - │
+             c5               -    - │
+             c6               -    - │
+         ▾ us-west1           -    - │
+          ▾ us-west1-a        -    - │
+             w1               -    - │
+             w2               -    - │
+          ▾ us-west1-b        -    - │
+             w3               -    - │
+             w4               -    - │
+          ▸ us-west1-c        -    - │
+                                     │
+         region › az › node          │
          ─ If us-east1 fails ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
          why:    catalog: all 3 of its voters are in us-east1
          pauses: system: 9 s; ledger: up to 9 s
          holds:  system (2 replicas), ledger (6 replicas), catalog (6 replicas)
+
 
 
 
@@ -466,14 +466,14 @@
       stdout: |2
          An online shop (simulation)       Map
           ALL SERVICES UP   1 requirement is m…
-         If killed       Level    Stop Lose
-         ▸ us-east-1     region      3   4*
-         ▾ eu-west-1     region      -    -
-           ▾ eu-west-1a  az          -    -
-             ▸ dc-d      dc          -    -
+
+         If killed          Level    Stop Lose
+           ▸ us-east-1b     az          -    -
+           ▸ us-east-1c     az          -    -
+         ▸ eu-west-1        region      -    -
          Shared
-        >  feed-7        power       2    1
-         → services
+        >  feed-7           power       2    1
+         ↑↓ 4 more  → services
          ─ Nothing real is touched. ───────────
          K kill feed-7   → services   ? help
     # the replicas of the group that was looked at
@@ -484,24 +484,24 @@
 
           OUTAGE   2 of 4 services stop partly; carts may lose data.
 
-         Domain        Replicas  │ Service       Quorum          Now
-         ▾ us-east-1             │ catalogue (4) ✕●●  needs 2    no spare
-          ▸ us-east-1a ✕ a1      │ orders (6) !  ✕✕★  needs 2    1 OF 6 SHARDS READ-ONLY
-          ▸ us-east-1b ✕ b1      │ carts (3)     ✕✕●  needs 2    1 SHARD DOWN, data risk
-          ▾ us-east-1c           │ billing       ★ ◇○ a primary  ok
-           ▾ dc-c                │
-            ▸ c-rack-1           │ ★ leader  ● replica  ○ standby  ◇ backup  ✕ dead
-            ▾ c-rack-2           │ (4) worst of 4 shards  ● in c3  ! weak spot
-        >      c3      ★         │
-               c4                │
-         ▸ eu-west-1             │
-         ↓ 2 more                │
-         ─ orders-2 ───────────────────────────────────── lines 1 to 5 of 14: press 3 ─
+         Domain         Replicas  │ Service        Quorum          Now
+         ▾ us-east-1              │ catalogue (4)  ✕●●  needs 2    no spare, new leader
+          ▾ us-east-1a            │ orders (6) !   ✕✕★  needs 2    1 SHARD READ-ONLY
+           ▸ dc-a       ✕ a1      │ carts (3)      ✕✕●  needs 2    PART STOPS, may lose
+          ▸ us-east-1b  ✕ b1      │ billing        ★ ◇○ a primary  running
+          ▾ us-east-1c            │
+           ▾ dc-c                 │ ★ leader  ● replica  ○ standby  ◇ backup  ✕ dead
+            ▸ c-rack-1            │ (4) worst of 4 shards  ● in c3  ! weak spot
+            ▾ c-rack-2            │
+        >      c3       ★         │
+         ↓ 6 more                 │
+         ─ orders-2 ───────────────────────────────────── lines 1 to 6 of 14: press 3 ─
           Quorum              Now        Data  RPO  RTO
           1 in sync, needs 2  READ-ONLY  safe  0    unbounded
           c3  up    leader, in c-rack-2
           a1  DEAD  replica, in a-rack-1, which lost feed-7 (power)
           b1  DEAD  replica, in b-rack-1, which lost feed-7 (power)
+          why:      only 1 of the 2 in-sync replicas needed to write is available
          ─ start › kill feed-7 ────────────────────────────────────────────────────────
          K kill c3   W recover   u undo   → services   S fix   ? help   q quit
     # what has no room is counted, and Enter makes some
@@ -512,21 +512,21 @@
 
           NO SPARE   kv has no spare.  rack-39 failed.
 
-         If killed    Stop Lose │ Service Quorum        Now
-             rack-30     -    - │ kv !    ★ ✕ ● needs 2 no spare
-             rack-31     -    - │
-             rack-32     -    - │ ★ leader  ● replica  ✕ dead
-             rack-33     -    - │ Stop, Lose = how many services  ! weak spot
-             rack-34     -    - │
+         If killed    Stop Lose │ Service  Quorum           Now
+             rack-31     -    - │ kv !     ★ ✕ ● needs 2    no spare
+             rack-32     -    - │
+             rack-33     -    - │ ★ leader  ● replica  ✕ dead
+             rack-34     -    - │ Stop, Lose = how many services  ! weak spot
              rack-35     -    - │
              rack-36     -    - │
              rack-37     -    - │
              rack-38     -    - │
         >    rack-39  DEAD      │
-         ↑↓ 396 more  rack      │
+         ↑↓ 397 more  rack      │
          ─ Now ────────────────────────────────────────────────────────────────────────
          services: all are up
          holds:    kv (dead replica)
+
 
 
 
@@ -565,14 +565,14 @@
       stdout: |2
          zones.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP
-         Domain     Replicas  │ Service Quorum        If az-1 fails
-        >▾ az-1     ★         │ db      ★ ● ● needs 2 would have no spare, pause 2 s
+
+         Domain     Replicas  │ Service  Quorum              If az-1 fails
+        >▾ az-1     ★         │ db       ★ ● ● 3 up, needs 2 would have no spare
              a1               │
              a2               │ ★ leader  ● replica  ● in az-1
          ▸ az-2     ●         │
          ▸ az-3     ●         │
          az › node            │
-         ─ If az-1 fails ──────────────────────────────────────── press 3 for details ─
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
 
@@ -586,17 +586,17 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed     Stop Lose │ Service       Quorum                       If edge fails
-         ▾ prineville     -    - │ database      ★ ● ●  3 up, needs 2         ok
-           ▸ prn          -    - │ web           ● ● ●  3 of 3 up             ok
-         ▾ forest-city    -    - │ name-servers  ● ● ●  3 of 3 up             would stop
-           ▸ frc          -    - │ tools         ● ● ●  3 of 3 up             would wait for name-servers
-         ▾ lulea          -    - │
-           ▸ lla          -    - │ ★ leader  ● replica  ● in edge  Stop, Lose = how many services
-        >▸ edge           2    - │
-         Shared                  │
-           backbone       4    - │
-         region › site › node    │
+         If killed          Stop Lose │ Service         Quorum                     If edge fails
+         ▸ prineville          -    - │ database        ★ ● ●  3 up, needs 2       ok
+         ▸ forest-city         -    - │ web             ● ● ●  3 up, needs 1       ok
+         ▸ lulea               -    - │ name-servers    ● ● ●  3 up, needs 1       would stop
+        >▾ edge                2    - │ tools           ● ● ●  3 up, needs 1       would wait for name-servers
+           ▸ pop-ams           -    - │
+           ▸ pop-iad           -    - │ ★ leader  ● replica  ● in edge  Stop, Lose = how many services
+           ▸ pop-sin           -    - │
+         Shared                       │
+           backbone            4    - │
+         region › site › node         │
          ─ If edge fails ────────────────────────────────────────────────────────────────────── press 3 for details ─
          why:   name-servers: all 3 of its instances are in edge
          holds: name-servers (3 replicas)
@@ -605,7 +605,7 @@
 
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
-         ↑↓ choose   K kill edge   → open   Enter zoom in   Tab next view   D shut it down   w worst   ? help   q quit
+         ↑↓ choose   K kill edge   → services   Enter zoom in   Tab next view   D shut it down   ? help   q quit
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys G
       exit: 0
       stdout: |2
@@ -613,17 +613,17 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed     Stop Lose │ Service       Quorum                       If backbone fails
-         ▾ prineville     -    - │ database      ★ ● ●  3 up, needs 2         would stop
-           ▸ prn          -    - │ web           ● ● ●  3 of 3 up             would wait for database
-         ▾ forest-city    -    - │ name-servers  ● ● ●  3 of 3 up             would wait for web
-           ▸ frc          -    - │ tools         ● ● ●  3 of 3 up             would wait for name-servers
-         ▾ lulea          -    - │
-           ▸ lla          -    - │ ★ leader  ● replica  ● in backbone  Stop, Lose = how many services
-         ▸ edge           2    - │
-         Shared                  │
-        >  backbone       4    - │
-         region › site › node    │
+         If killed          Stop Lose │ Service         Quorum                     If backbone fails
+         ▸ prineville          -    - │ database        ★ ● ●  3 up, needs 2       would stop
+         ▸ forest-city         -    - │ web             ● ● ●  3 up, needs 1       would wait for database
+         ▸ lulea               -    - │ name-servers    ● ● ●  3 up, needs 1       would wait for web
+         ▾ edge                2    - │ tools           ● ● ●  3 up, needs 1       would wait for name-servers
+           ▸ pop-ams           -    - │
+           ▸ pop-iad           -    - │ ★ leader  ● replica  ● in backbone  Stop, Lose = how many services
+           ▸ pop-sin           -    - │
+         Shared                       │
+        >  backbone            4    - │
+         region › site › node         │
          ─ If backbone fails ────────────────────────────────────────────────────────────────── press 3 for details ─
          why:   database: no side of the partition has the 2 votes that it needs
          holds: database (3 replicas), web (3 replicas), name-servers (3 replicas), tools (3 replicas)
@@ -640,17 +640,17 @@
 
           OUTAGE   All 4 services stop.  backbone (network) failed.
 
-         If killed         Stop Lose │ Service       Quorum                       Now
-         ▾ prineville [1]     -    - │ database      ⊖┊⊖┊⊖  1 reachable, needs 2  DOWN
-           ▸ prn              -    - │ web           ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR database
-         ▾ forest-city [2]    -    - │ name-servers  ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR web
-           ▸ frc              -    - │ tools         ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR name-servers
-         ▾ lulea [3]          -    - │
-           ▸ lla              -    - │ ● replica  ⊖ not serving  ┊ partition  ● in backbone
-         ▸ edge               -    - │ Stop, Lose = how many services
-         Shared                      │
-        >  backbone        DEAD      │
-         [1] side  region›site›node  │
+         If killed          Stop Lose │ Service         Quorum                       Now
+         ▸ prineville [1]      -    - │ database        ⊖┊⊖┊⊖  1 reachable, needs 2  DOWN
+         ▸ forest-city [2]     -    - │ web             ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR database
+         ▸ lulea [3]           -    - │ name-servers    ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR web
+         ▾ edge                -    - │ tools           ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR name-servers
+           ▸ pop-ams [4]       -    - │
+           ▸ pop-iad [5]       -    - │ ● replica  ⊖ not counted  ┊ partition  ● in backbone
+           ▸ pop-sin [6]       -    - │ Stop, Lose = how many services
+         Shared                       │
+        >  backbone         DEAD      │
+         [1] side  region›site›node   │
          ─ Now ──────────────────────────────────────────────────────────────────────────────── press 3 for details ─
          why:     database: no side of the partition has the 2 votes that it needs
          way out: database: bring back backbone
@@ -707,3 +707,64 @@
       web-4: {system: stateless, replicas: [zone-a, zone-c]}
   steps:
     - {run: render FILE --panel map --size 80x24 --keys '/zone-b<Enter>', exit: 0, text: ['holds: +zk, etcd, db \(standby\), files \(backup\)', '● in zone-b']}
+
+- name: map-says-only-what-is-true-of-each-service
+  why: A service without data has no conflicts, a provider runs on no domain, and doubts alone would be read as the stops.
+  shell: |
+    cat >p.yaml <<'END'
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      vip: {system: keepalived, replicas: [a1, b1]}
+      bank: {system: external}
+      queue: {system: kafka, replicas: [a1, b1, b2], survive: [site]}
+      disk: {system: single, replicas: [a2]}
+    END
+    run 0 render p.yaml isolate b
+    says 'vip .*SPLIT BRAIN$'
+    run 0 render p.yaml --keys '/bank<Enter>' --size 120x30
+    says 'outside the topology'
+    for n in $(seq 12); do echo "  q$n: {system: kafka, replicas: [a1, b1, b2], survive: [site]}" >>p.yaml; done
+    run 0 render p.yaml kill a
+    says 'in doubt: '
+    says 'stopped: .*disk'
+
+- name: observed-primary-says-that-it-needs-two
+  why: "Without its standby, the primary depends on its observer."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: data-guard, failover: auto, replicas: [a1, b1, {at: c1, role: witness}]}
+  run: render FILE kill b
+  exit: 0
+  text: ["db .* needs 2 +no spare"]
+
+- name: witness-outside-is-no-quorum
+  why: "One vote outside would be enough by count, but it has no data."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: cloud-sql, replicas: [b1, b2, {at: a2, role: witness}]}
+  run: render FILE isolate b --size 50x30
+  exit: 0
+  text: ["db .* outside +CUT OFF"]
+
+- name: first-selection-does-not-depend-on-timing
+  why: The check runs in the background, and may end before or after the tree has chosen the more harmful zone.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      s0: {system: tikv, replicas: [c1, b2, c2, b1]}
+      s1: {system: stretch-cluster, replicas: [a2, b1, c2, c1, a1], survive: [2 node], rto: 10s, needs: {s0: start}}
+  shell: |
+    for _ in $(seq 15); do
+      run 0 render case.yaml --size 50x30
+      says '^>. a '
+    done

@@ -83,14 +83,14 @@
       stdout: |2
          cluster.yaml (simulation)                                                                                 Map  Replicas  Shards  Timeline
           OVERLOAD   kv is overloaded.  az-1 failed.
-         If killed   Level   Stop Lose │ Service >az-1 az-2 az-3  Quorum            Now
-        >▾ az-1      az      DEAD      │ kv       ✕ n1 ●^n3 ●^n4  2 up, needs 2     OVERLOADED
-             n1      node    DEAD      │
-             n2      node    DEAD      │ ● replica  ✕ dead  ^ overloaded  Stop, Lose = how many services
-         ▾ az-2      az         1    - │
-             n3      node    160%      │
-         ▸ az-3      az      n4 160%   │
-                                       │
+
+         If killed      Stop Lose │ Service   Quorum                     Now
+        >▾ az-1         DEAD      │ kv        ✕ ● ●  2 up, needs 2       OVERLOADED, new leader
+             n1         DEAD      │
+             n2         DEAD      │ ● replica  ✕ dead  Stop, Lose = how many services
+         ▸ az-2         n3 160%   │
+         ▸ az-3         n4 160%   │
+         az › node                │
          faultline whatif cluster.yaml kill az-1 --load 80%   (sent to the terminal's clipboard)
          ↑↓ choose   K heal az-1   u undo   → services   Enter zoom in   Tab next view   w worst failures   ? help   q quit
     - run: render etcd.yaml --nodes 2x2 --keys Ky --size 140x12
@@ -98,30 +98,30 @@
       stdout: |2
          Worst permitted placements (simulation)                                                                   Map  Replicas  Shards  Timeline
           OUTAGE   etcd stops and may lose data.  node-1-1 failed.
-         If killed    Stop Lose │          ╭─── zone-1 ────╮ ╭─── zone-2 ────╮
-         ▾ zone-1        -    - │ Service >node-1-1 node-1-2 node-2-1 node-2-2  Quorum                Now
-        >    node-1-1 DEAD      │ etcd !   ✕ ✕      ·        ●        ·         1 up, needs 2         DOWN, may lose writes
-             node-1-2    -    - │
-         ▾ zone-2        -   1* │ ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
-             node-2-1    -   1* │
-             node-2-2    -    - │
-         az › node              │
+
+         If killed        Stop Lose │ Service   Quorum                     Now
+         ▾ zone-1            -    - │ etcd !    ✕ ✕ ●  1 up, needs 2       DOWN, may lose writes
+        >    node-1-1     DEAD      │
+             node-1-2        -    - │ ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
+         ▸ zone-2            -   1* │
+                                    │
+         az › node                  │
          faultline whatif etcd.yaml kill node-1-1 --nodes 2x2   (sent to the terminal's clipboard)
          ↑↓ choose   K heal node-1-1   W recover   u undo   → services   S fix   Enter its shards   Tab next view   w worst   ? help   q quit
-    - run: render --load 80% --after 'kill us-east-1a' --keys y --size 140x12
+    - run: render ../../../topologies/example.yaml --load 80% --after 'kill us-east-1a' --keys y --size 140x12
       exit: 0
       stdout: |2
          An online shop (simulation)                                                                               Map  Replicas  Shards  Timeline
           DATA LOSS   billing lost data; all 4 are overloaded.  us-east-1a failed.
-         If killed     Stop Lose │                ╭───────── us-east-1 ──────────╮ eu-west-1
-         ▾ us-east-1      3   3* │ Service       >us-east-1a us-east-1b us-east-1c eu-west-1a  Quorum            Now
-        > ▸ us-east-1a DEAD      │ catalogue (4)  ✕ 4 nodes  ●^ 4 nodes ●^ 4 nodes ·           2 up, needs 2     OVERLOADED
-          ▸ us-east-1b b2 147%   │ orders (6) !   ✕ 4 nodes  ●^ 4 nodes ●^ 4 nodes ·           2 up, needs 2     OVERLOADED
-          ▸ us-east-1c c1 120%   │ carts (3)      ✕ 3 nodes  ●^ 3 nodes ●^ 3 nodes ·           2 up, needs 2     OVERLOADED
-         ▸ eu-west-1   d1 120%   │ billing        ✕ a3       ·          ◇^c4       ★^d1        primary only      LOST up to 1 s of writes
-         Shared                  │ ★ leader  ● replica  ◇ backup  ✕ dead  ^ overloaded  (4) = 4 shards  Stop, Lose = how many services
-         ↓ 1 more  region›az›dc  │ * may lose all  ! weak spot
-         faultline --after 'kill us-east-1a' --load 80%   (sent to the terminal's clipboard)
+
+         If killed             Stop Lose │ Service          Shard        Quorum                      Now
+         ▾ us-east-1              3   3* │ catalogue (4)    catalogue-0  ✕ ● ●   2 up, needs 2       OVERLOADED, new leader
+        >  ▸ us-east-1a        DEAD      │ orders (6) !     orders-2     ✕ ● ★   2 in sync, needs 2  OVERLOADED
+           ▸ us-east-1b        b2 147%   │ carts (3)        carts-0      ✕ ● ●   2 up, needs 2       OVERLOADED
+           ▸ us-east-1c        c1 120%   │ billing                       ✕  ◇ ★  needs a primary     OVERLOADED, LOST up to 1 s of writes
+         ▸ eu-west-1           d1 120%   │ ★ leader  ● replica  ◇ backup  ✕ dead  (4) worst of 4 shards  Stop, Lose = how many services
+         ↓ 4 more  region›az›dc›rack     │ * may lose all  ! weak spot
+         faultline whatif ../../../topologies/example.yaml kill us-east-1a --load 80%   (sent to the terminal's clipboard)
          ↑↓ choose   K heal us-east-1a   W recover   u undo   → open   S fix   / search   Enter zoom in   Tab next view   w worst   ? help   q quit
 
 - name: render-scenario
@@ -132,23 +132,23 @@
 
       OUTAGE   2 of 3 services stop; 2 may lose data, 1 of them everything.
 
-     If killed  Stop Lose | Service    Quorum            Now
-     - eu         +1   2* | orders (3) X X R  needs 2    DOWN, may lose writes
-    >  - eu-1   DEAD      | carts !    X X X  needs 2    DOWN, may lose all data
-         + dc-a DEAD      | archive    L  S B a primary  ok
-       - eu-2   DEAD      |
-         + dc-b DEAD      | L leader  R replica  S learner  B backup  X dead
-       + eu-3     +1   2* | (3) worst of 3 shards  Stop, Lose = how many services
-     - us          -    - | * may lose all  ! weak spot
-       + us-1      -    - |
+     If killed  Stop Lose | Service     Quorum            Now
+     - eu         +1   2* | orders (3)  X X R  needs 2    DOWN, may lose writes
+    > - eu-1    DEAD      | carts !     X X X  needs 2    DOWN, may lose all data
+       + dc-a   DEAD      | archive     L  S B a primary  running
+      + eu-2    DEAD      |
+      - eu-3      +1   2* | L leader  R replica  S learner  B backup  X dead
+       + dc-c     +1   2* | (3) worst of 3 shards  Stop, Lose = how many services
+     + us          -    - | * may lose all  ! weak spot
      Shared               |
        feed-7      -    - |
      region>az>dc>rack    |
      - Now -------------------------------------------------- press 3 for details -
+     may lose: data of carts and orders, but only if what failed never returns
      why:      carts: all 3 of its replicas were in eu-1
                orders: 2 of its 3 replicas were in eu-1 and eu-2, and it needs 2
-     may lose: data of carts and orders, but only if what failed never returns
      way out:  bring back eu-1
                or press W for a plan with 1 step
+     marks of: shard orders-0
      - start > kill eu-1 eu-2 -----------------------------------------------------
      K heal eu-1   P present   W recover   u undo   -> services   ? help   q quit

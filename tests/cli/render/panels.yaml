@@ -150,22 +150,22 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed   Stop Lose │ Service      Quorum           If us-east-1 fails
-        >▾ us-east-1    -    - │ accounts (4) ★●●●●   needs 3  would have no spare
-           ▸ use1-a     -    - │
-           ▸ use1-b     -    - │ ★ leader  ● replica  (4) worst of 4 shards
-         ▾ us-east-2    -    - │ ● in us-east-1  Stop, Lose = how many services
-           ▸ use2-a     -    - │
-           ▸ use2-b     -    - │
-         ▾ us-west-2    -    - │
-           ▸ usw2-a     -    - │
-           ▸ usw2-b     -    - │
-         region›az›dc›rack     │
+         If killed    Stop Lose │ Service       Quorum             If us-east-1 fails
+        >▾ us-east-1     -    - │ accounts (4)  ★●●●●   needs 3    would have no spare
+          ▸ use1-a       -    - │
+          ▸ use1-b       -    - │ ★ leader  ● replica  (4) worst of 4 shards
+         ▾ us-east-2     -    - │ ● in us-east-1  Stop, Lose = how many services
+          ▸ use2-a       -    - │
+          ▸ use2-b       -    - │
+         ▾ us-west-2     -    - │
+          ▸ usw2-a       -    - │
+          ▸ usw2-b       -    - │
+         region›az›dc›rack›node │
          ─ If us-east-1 fails ─────────────────────────────────── press 3 for details ─
          would stop: nothing
+         marks of:   shard accounts/range-0
          pauses:     9 s
          holds:      accounts (8 replicas)
-
 
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
@@ -255,14 +255,14 @@
 
           OVERLOAD   o is overloaded.  b1 failed.
 
-         If killed  Stop Lose │          a✕ b  c
-         ▾ a        DEAD      │ Service >b1 b2 b3  Quorum                    Now
-        >    b1     DEAD      │ o (3)    ✕  ●^ ●   2 in sync, needs 1        OVERLOADED
-         ▾ b           ?    - │
-             b2     120%      │ ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  Stop, Lose = how many services
-         ▾ c           ?    - │
-             b3        ?    - │
-         az › node            │
+         If killed   Level   Stop Lose │ Service   Shard  Quorum                     Now
+         ▾ a         az      DEAD      │ o (3)     s0     ✕ ★ ●  2 in sync, needs 1  OVERLOADED
+        >    b1      node    DEAD      │
+         ▾ b         az         ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
+             b2      node    120%      │
+         ▾ c         az         ?    - │
+             b3      node       ?    - │
+                                       │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
          why:  writes wait for b2
                no failover starts while b2 answers within 9 s
@@ -294,26 +294,26 @@
 
           ALL SERVICES UP   2 requirements are missed.  orders breaks anti-affinity.
 
-         If killed     Stop Lose │ Service       Quorum      If us-east-1b fails
-         ▾ us-east-1      1   1* │ orders (60) ! ★●● needs 2 1 shard would stop writes
-          ▾ us-east-1a   impairs │
-           ▸ a-rack-1    impairs │ ★ leader  ● replica  (60) worst of 60 shards
-           ▸ a-rack-2    impairs │ ● in us-east-1b  Stop, Lose = how many services
-        > ▾ us-east-1b    1    - │ * may lose all  ! weak spot
-           ▸ b-rack-1!    1    - │
-           ▸ b-rack-2    impairs │
-          ▾ us-east-1c   impairs │
-           ▸ c-rack-1    impairs │
-           ▸ c-rack-2    impairs │
-         region›az›rack›broker   │
+         If killed      Stop Lose │ Service      Quorum         If us-east-1b fails
+         ▾ us-east-1       1   1* │ orders (60)! ★●● needs 2    1 shard would stop
+          ▸ us-east-1a    impairs │
+        > ▸ us-east-1b!    1    - │ ★ leader  ● replica  (60) worst of 60 shards
+          ▸ us-east-1c    impairs │ ● in us-east-1b  Stop, Lose = how many services
+                                  │ * may lose all  ! weak spot
+                                  │
+                                  │
+                                  │
+                                  │
+         region›az›rack›broker    │
          ─ If us-east-1b fails ────────────────────────────────── press 3 for details ─
-         why:       orders (1 of 60 partitions): 2 of its 3 replicas are in us-east-1b,
-                      and it needs 2
-         weak spot: 'orders-37' breaks anti-affinity: 2 replicas in us-east-1b
+         why:       orders: too many replicas are in us-east-1b
+         load:      b09 is the busiest: 60% before, at least 132% afterward; and 1 more
+         marks of:  shard orders-37
+         weak spot: 'orders-37' breaks anti-affinity: 2 replicas in us-east-1b …
          pauses:    orders, 59 of 60 partitions: 9 s
          holds:     orders ! (61 replicas)
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
-         ↑↓ choose   K kill us-east-1b   → services   S fix   Tab view   ? help   q quit
+         ↑↓ choose   K kill us-east-1b   → open   S fix   Tab view   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
       exit: 0
       stdout: |2
@@ -323,35 +323,35 @@
           OVERLOAD   orders is overloaded.
           us-east-1a failed.
 
-         If killed       Level    Stop Lose
-         ▾ us-east-1     region      1   1*
-        >  ▾ us-east-1a  az       DEAD
-             ▾ a-rack-1  rack     DEAD
-                 b01     broker   DEAD
-                 b02     broker   DEAD
-             ▾ a-rack-2  rack     DEAD
-                 b03     broker   DEAD
-                 b04     broker   DEAD
-           ▾ us-east-1b  az          1    -
-             ▾ b-rack-1  rack        1    -
-                 b05!    broker   120%
-                 b06!    broker   120%
-             ▾ b-rack-2  rack        1    -
-                 b07     broker   120%
-                 b08     broker   120%
-           ▾ us-east-1c  az          1    -
-             ▸ c-rack-1  rack        1    -
-             ▸ c-rack-2  rack        1    -
+         If killed        Level    Stop Lose
+         ▾ us-east-1      region      1   1*
+        >  ▾ us-east-1a   az       DEAD
+             ▾ a-rack-1   rack     DEAD
+                 b01      broker   DEAD
+                 b02      broker   DEAD
+             ▾ a-rack-2   rack     DEAD
+                 b03      broker   DEAD
+                 b04      broker   DEAD
+           ▾ us-east-1b   az          1    -
+             ▾ b-rack-1   rack        1    -
+                 b05!     broker   120%
+                 b06!     broker   120%
+             ▸ b-rack-2   rack     b07 120%
+           ▾ us-east-1c   az          1    -
+             ▸ c-rack-1   rack        1    -
+             ▸ c-rack-2   rack        1    -
+
 
           Service        Now
           orders (60) !  OVERLOADED
-          ✕ ★ ● needs 2
+          ✕★● needs 2
           ✕ dead  * may lose all  ! weak spot
          ─ Now ────────────── press 3 for details ─
-         load:   b05 is the busiest: 60% before, at
-                   least 120% afterward
-                 3 others are over capacity
-         pauses: orders, 59 of 60 partitions: 9 s
+         load:     b05 is the busiest: 60% before,
+                     at least 120% afterward
+                   3 others are over capacity
+         marks of: shard orders-0
+         pauses:   orders, 59 of 60 partitions: 9 s
 
 
 
@@ -366,7 +366,7 @@
 
           Services   What is the worst if one fails?
          Service  broker                  rack       AZ           region
-        >orders   overloaded, pauses 9 s  read-only  ✕ read-only  down, data loss
+        >orders   overloaded, pauses 9 s  read-only  ✕ read-only  down, may lose
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -393,7 +393,7 @@
 
           Services   What is the worst if one more fails?
          Service  Now         broker     rack       AZ         region
-        >orders   OVERLOADED  read-only  read-only  read-only  down, data loss
+        >orders   OVERLOADED  read-only  read-only  read-only  down, may lose
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -535,12 +535,12 @@
       exit: 0
       stdout: |2
          cluster.yaml (simulation)
-          OUTAGE   Both services stop; 2 may
-         lose data, 1 of them everything.
-          a and b failed.
+          OUTAGE   Both services stop;
+         2 may lose data.  a and b failed.
           Moves
         >kv-0 1 edit
            move from a2 to c2
+
 
 
 
@@ -589,8 +589,8 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose │ Service Quorum               If a fails
-         ▾ r           1   1* │ db      ★● ○  needs 1 voting would pause 40 s
+         If killed  Stop Lose │ Service Quorum                 If a fails
+         ▾ r           1   1* │ db      ★ ●  ○ needs 1 voting  would pause 40 s
         >  ▾ a         -    - │
                n1      -    - │ ★ leader  ● replica  ○ standby  ● in a
            ▾ b         -    - │ Stop, Lose = how many services  * may lose all
@@ -624,8 +624,8 @@
 
          ─ db ─────────────────────────────────────────────────────────────────────────
          No edit helps without that.
+         why:      'db' pauses 40 s if az a fails
          unknown:  'levels' is not set, so this is a guess: region r > az a > node n1
-
 
 
 
@@ -681,17 +681,17 @@
          Make it fail              Repair the file           Look around
          K     kill, or heal       S     suggest a fix       Enter zoom in, or open
          D     shut down cleanly   M     move a replica      Esc   go back
-         X     cut off the network E     save your edits     e     smaller domains
-         Z     slow down           r     read the file again c     larger domains
+         X     cut its network     E     save your edits     e     smaller domains
+         Z     slow down           r     reload the file     c     larger domains
          Space mark several                                  /     find a name
          R     heal                Ask                       f     filter shards
          A     promote a standby   3     all problems        v     pin its replicas
          T     let time pass       6     what survives what  Tab   next view
          u     undo                w     worst failures
          :     type an action      m     each column's harm  Show and keep
-                                   d     maintenance batches p     quiz mode
+                                   d     plan maintenance    p     quiz mode
                                    W     how to recover      P     present
-                                                             o     scenarios, sessions
+                                                             o     saved scenarios
                                                              y     copy the command
                                                              Y     save a picture
 
@@ -762,23 +762,23 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service      Quorum         Now
-         ▾ eu-west       3   3* │ ledger (3) ! ★●● needs 2    ok
-        > ▸ eu-west-a    2    2 │ events (2)   ★●● needs 2    ok
-          ▾ eu-west-b    -    - │ archive      ★ ○ a primary  ok
-           ▸ rack-3      -    - │
-          ▸ eu-west-c    -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
-         ▾ us-east       -    - │ Stop, Lose = how many services  * may lose all
-          ▸ us-east-a    -    - │ ! weak spot
-         Shared                 │
+         If killed    Stop Lose │ Service     Quorum           Now
+         ▾ eu-west       3   3* │ ledger (3)! ★ ● ● needs 2    running
+        > ▸ eu-west-a    2    2 │ events (2)  ★ ● ● needs 2    running
+          ▸ eu-west-b    -    - │ archive     ★  ○  a primary  running
+          ▸ eu-west-c    -    - │
+         ▾ us-east       -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
+          ▸ us-east-a    -    - │ Stop, Lose = how many services  * may lose all
+         Shared                 │ ! weak spot
            feed-9        3    2 │
            kernel-6.1    -    - │
          region›az›rack›node    │
          ─ Now ────────────────────────────────────────────────────────────────────────
          services:  all are up
-         holds:     ledger (4 replicas), events (2 replicas), archive (leader)
          weak spot: ledger-2 can lose its quorum at once: 2 of its 3 replicas are in
                       eu-west-a
+         holds:     ledger (4 replicas), events (2 replicas), archive (leader)
+
 
          :  kill rack-
          rack-1  rack-2  rack-3  rack-4  rack-5
@@ -935,23 +935,23 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service      Quorum         If a1 and b1 fail
-         ▾ eu-west       3   3* │ ledger (3) ! ★●● needs 2    2 shards would stop
-          ▾ eu-west-a    2    2 │ events (2)   ●★● needs 2    1 shard would stop writes
-           ▾ rack-1      1    1 │ archive      ★ ○ a primary  ok
+         If killed    Stop Lose │ Service     Quorum           If a1 and b1 fail
+         ▾ eu-west       3   3* │ ledger (3)! ★ ● ● needs 2    part stops, may lose data
+          ▾ eu-west-a    2    2 │ events (2)  ● ★ ● needs 2    1 shard would stop writes
+           ▾ rack-1      1    1 │ archive     ★  ○  a primary  ok
         >    *a1         -    - │
               a2         1    1 │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
            ▸ rack-2      -    - │ ● selected  Stop, Lose = how many services
           ▸ eu-west-b    -    - │ * may lose all  ! weak spot
           ▸ eu-west-c    -    - │
-         ▸ us-east       -    - │
-         Shared                 │
-         ↓ 2 more               │
+         ▾ us-east       -    - │
+         ↓ 4 more               │
          ─ If a1 and b1 fail ──────────────────────────────────── press 3 for details ─
-         why:       ledger (2 of 3 shards), events (1 of 2 partitions): 2 of its 3
-                      replicas are on a1 and b1, and it needs 2
          may lose:  ledger (writes)
+         why:       ledger, events: too many replicas are on a1 and b1
          unknown:   events needs a majority of controllers, which the file lacks
+         marks of:  shard ledger-0, events-1
+         weak spot: ledger-2 can lose its quorum at once: 2 of its 3 replicas are in …
          also:      the file requires nothing of ledger
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill the 2 marked   → services   Tab next view   ? help   q quit
@@ -1107,23 +1107,23 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service      Quorum         If these 2 fail
-         ▾ eu-west       3   3* │ ledger (3) ! ★●● needs 2    2 of 3 shards would stop
-          ▸ eu-west-a    2    2 │ events (2)   ★●● needs 2    would stop writes
-          ▾*eu-west-b    -    - │ archive      ★ ○ a primary  ok
-           ▸ rack-3      -    - │
-        > ▸*eu-west-c    -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
-         ▾ us-east       -    - │ ● selected  Stop, Lose = how many services
-          ▸ us-east-a    -    - │ * may lose all  ! weak spot
-         Shared                 │
+         If killed    Stop Lose │ Service     Quorum           If these 2 fail
+         ▾ eu-west       3   3* │ ledger (3)! ★ ● ● needs 2    2 of 3 shards would stop
+          ▸ eu-west-a    2    2 │ events (2)  ★ ● ● needs 2    would stop writes
+          ▸*eu-west-b    -    - │ archive     ★  ○  a primary  ok
+        > ▸*eu-west-c    -    - │
+         ▾ us-east       -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
+          ▸ us-east-a    -    - │ ● selected  Stop, Lose = how many services
+         Shared                 │ * may lose all  ! weak spot
            feed-9        3    2 │
            kernel-6.1    -    - │
          region›az›rack›node    │
          ─ If eu-west-b and eu-west-c fail ────────────────────── press 3 for details ─
-         why:     ledger (2 of 3 shards), events: 2 of its 3 replicas are in eu-west-b
-                    and eu-west-c, and it needs 2
-         unknown: events needs a majority of controllers, which the file lacks
-         also:    the file requires nothing of ledger
+         why:      ledger (2 of 3 shards), events: 2 of its 3 replicas are in eu-west-b
+                     and eu-west-c, and it needs 2
+         unknown:  events needs a majority of controllers, which the file lacks
+         marks of: shard ledger-0, events-0
+         also:     the file requires nothing of ledger
 
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill the 2 marked   → open   Enter zoom in   ? help   q quit
@@ -1137,9 +1137,10 @@
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-         If killed  Stop Lose | Service Quorum            If z1 fails
-        >- z1          1    2 | db      L  S S a primary  would lose 30 s of writes
-             k1        -    1 | kv !    L R R  needs 2    would stop, may lose writes
+
+         If killed  Stop Lose | Service  Quorum            If z1 fails
+        >- z1          1    2 | db       L  S S a primary  would lose 30 s of writes
+             k1        -    1 | kv !     L R R  needs 2    would stop, may lose writes
              k4        -    - |
          - z2          -    - | L leader  R replica  S standby  R in z1
              k2        -    - | Stop, Lose = how many services  ! weak spot
@@ -1148,8 +1149,7 @@
          az > node            |
          - If z1 fails ------------------------------------------ press 3 for details -
          would lose: db (up to 30 s)
-         why:        kv: 2 of its 3 replicas are in z1, and it needs 2
-                     db: the only copies of the newest writes are in z1
+         why:        kv: 2 of its 3 replicas are in z1, and it needs 2; and 1 more
          weak spot:  kv must survive any one AZ, but 2 of its 3 replicas are in z1
          pauses:     db: 40 s
          holds:      db (leader), kv (2 replicas)
@@ -1183,14 +1183,14 @@
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           OUTAGE   kv stops; db lost data; kv may lose data.  z1 failed.
-         If killed  Stop Lose | Service Quorum            Now
-        >- z1       DEAD      | db      X  L S a primary  LOST up to 30 s of writes
-             k1     DEAD      | kv !    X X R  needs 2    DOWN, may lose writes
+
+         If killed  Stop Lose | Service  Quorum            Now
+        >- z1       DEAD      | db       X  L S a primary  LOST up to 30 s of writes
+             k1     DEAD      | kv !     X X R  needs 2    DOWN, may lose writes
              k4     DEAD      |
-         - z2          ?   2* | L leader  R replica  S standby  X dead
-             k2        ?   2* | Stop, Lose = how many services  * may lose all
-         + z3          ?    - | ! weak spot
-         az > node            |
+         + z2          ?   2* | L leader  R replica  S standby  X dead
+         + z3          ?    - | Stop, Lose = how many services  * may lose all
+         az > node            | ! weak spot
          - start > kill z1 ------------------------------------------------------------
          K heal z1   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --ascii --size 80x14 --panel services input.yaml
@@ -1216,13 +1216,13 @@
       stdout: |2
          accepted/by-comment.yaml (simulation)         Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
-         If killed  Stop Lose | Service Quorum            If z1 fails
-        >- z1          1    2 | db      L  S S a primary  would lose 30 s of writes
-             k1        -    1 | kv      L R R  needs 2    would stop, may lose writes
+
+         If killed  Stop Lose | Service  Quorum            If z1 fails
+        >- z1          1    2 | db       L  S S a primary  would lose 30 s of writes
+             k1        -    1 | kv       L R R  needs 2    would stop, may lose writes
              k4        -    - |
-         - z2          -    - | L leader  R replica  S standby  R in z1
-             k2        -    - | Stop, Lose = how many services
-         + z3          -    - |
+         + z2          -    - | L leader  R replica  S standby  R in z1
+         + z3          -    - | Stop, Lose = how many services
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
@@ -1231,13 +1231,13 @@
       stdout: |2
          accepted/by-settings.yaml (simulation)        Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
-         If killed  Stop Lose | Service Quorum            If z1 fails
-        >- z1          1    2 | db      L  S S a primary  would lose 30 s of writes
-             k1        -    1 | kv      L R R  needs 2    would stop, may lose writes
+
+         If killed  Stop Lose | Service  Quorum            If z1 fails
+        >- z1          1    2 | db       L  S S a primary  would lose 30 s of writes
+             k1        -    1 | kv       L R R  needs 2    would stop, may lose writes
              k4        -    - |
-         - z2          -    - | L leader  R replica  S standby  R in z1
-             k2        -    - | Stop, Lose = how many services
-         + z3          -    - |
+         + z2          -    - | L leader  R replica  S standby  R in z1
+         + z3          -    - | Stop, Lose = how many services
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
@@ -1413,26 +1413,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed       Stop Lose │ Service    Quorum         If it fails
-         ▾ AZ-1             2    2 │ orders (4) ★●●  needs 2   would have no spare
-          ▾ DATACENTER-1    2    2 │ catalogue  ★●●● needs 3   would have no spare
-           ▸ RACK1          -    - │ sessions   ★ ○  a primary would lose 1 s of writes
-        >  ▾ RACK2          -    1 │
-              a3            -    - │ ★ leader  ● replica  ○ standby
-              a4            -    1 │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
-         ▾ AZ-2             1    - │ Stop, Lose = how many services
-          ▾ DATACENTER-2    1    - │
-           ▸ RACK1          -    - │
-           ▸ RACK2          -    - │
-         az›datacenter›rack›node   │
+         If killed        Stop Lose │ Service     Quorum          If DATAC…1/RACK2 fails
+         ▾ AZ-1              2    2 │ orders (4)  ★●●  needs 2    would have no spare
+          ▾ DATACENTER-1     2    2 │ catalogue   ★●●● needs 3    would have no spare
+           ▸ RACK1           -    - │ sessions    ★ ○  a primary  would lose 1 s
+        >  ▸ RACK2           -    1 │
+         ▾ AZ-2              1    - │ ★ leader  ● replica  ○ standby
+          ▾ DATACENTER-2     1    - │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
+           ▸ RACK1           -    - │ Stop, Lose = how many services
+           ▸ RACK2           -    - │
+                                    │
+         az›datacenter›rack›node    │
          ─ If DATACENTER-1/RACK2 fails ────────────────────────── press 3 for details ─
          would lose: sessions (up to 1 s)
+         would stop: nothing
          why:        sessions: the only copies of the newest writes are in
                        DATACENTER-1/RACK2
-         would stop: nothing
          pauses:     sessions: 30 s
+         holds:      orders (4 replicas), catalogue, sessions (leader)
          sql: a value in it becomes too long
-         ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
+         ↑↓ choose   K kill DATACENTER-1/RACK2   → open   Tab view   ? help   q quit
     - run: render --panel domains --size 80x24 --keys ':sq<Tab> SELECT 1<Enter>q:sql <Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
@@ -1440,26 +1440,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed       Stop Lose │ Service    Quorum         If it fails
-         ▾ AZ-1             2    2 │ orders (4) ★●●  needs 2   would have no spare
-          ▾ DATACENTER-1    2    2 │ catalogue  ★●●● needs 3   would have no spare
-           ▸ RACK1          -    - │ sessions   ★ ○  a primary would lose 1 s of writes
-        >  ▾ RACK2          -    1 │
-              a3            -    - │ ★ leader  ● replica  ○ standby
-              a4            -    1 │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
-         ▾ AZ-2             1    - │ Stop, Lose = how many services
-          ▾ DATACENTER-2    1    - │
-           ▸ RACK1          -    - │
-           ▸ RACK2          -    - │
-         az›datacenter›rack›node   │
+         If killed        Stop Lose │ Service     Quorum          If DATAC…1/RACK2 fails
+         ▾ AZ-1              2    2 │ orders (4)  ★●●  needs 2    would have no spare
+          ▾ DATACENTER-1     2    2 │ catalogue   ★●●● needs 3    would have no spare
+           ▸ RACK1           -    - │ sessions    ★ ○  a primary  would lose 1 s
+        >  ▸ RACK2           -    1 │
+         ▾ AZ-2              1    - │ ★ leader  ● replica  ○ standby
+          ▾ DATACENTER-2     1    - │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
+           ▸ RACK1           -    - │ Stop, Lose = how many services
+           ▸ RACK2           -    - │
+                                    │
+         az›datacenter›rack›node    │
          ─ If DATACENTER-1/RACK2 fails ────────────────────────── press 3 for details ─
          would lose: sessions (up to 1 s)
+         would stop: nothing
          why:        sessions: the only copies of the newest writes are in
                        DATACENTER-1/RACK2
-         would stop: nothing
          pauses:     sessions: 30 s
+         holds:      orders (4 replicas), catalogue, sessions (leader)
          sql: there is no query
-         ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
+         ↑↓ choose   K kill DATACENTER-1/RACK2   → open   Tab view   ? help   q quit
 
 - name: slow-screen
   steps:
@@ -1470,14 +1470,14 @@
 
           SLOW   3 of 4 services are slower.
 
-         If killed  Stop Lose │ Service  a b c  Quorum                  Now
-        >▾ a           -    - │ db       ★ ● ●  3 up, needs 2           200 ms slower
-             n1     SLOW      │ app      ● ● ·  2 of 2 up               200 ms slower
-             n2        -    - │ log (3)  ● ● ●  3 in sync, needs 2      ok
-         ▾ b           -    - │ pg       ● ★ ○  2 voting, needs 1       200 ms slower
+         If killed  Stop Lose │ Service   Shard Quorum                    Now
+        >▾ a           -    - │ db              ★ ● ●  3 up, needs 2      200 ms slower
+             n1     SLOW      │ app             ● ●    2 up, needs 1      200 ms slower
+             n2        -    - │ log (3)   p0    ★ ● ●  3 in sync, needs 2 running
+         ▾ b           -    - │ pg              ● ★  ○ 2 voting, needs 1  200 ms slower
              n3        -    - │
-             n4        -    - │ ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  Stop, Lose = how many services
-         ▾ c           -    - │
+             n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
+         ▾ c           -    - │ Stop, Lose = how many services
              n5        -    - │
              n6        -    - │
          Shared               │
@@ -1544,24 +1544,24 @@
 
           SLOW   All 4 services are slower.
 
-         If killed  Stop Lose │ Service  Quorum              Now
-        >▾ a           -    - │ db       ★ ● ●  needs 2      4 s slower
-             n1     SLOW      │ app      ● ●    2 of 2 up    4 s slower
-             n2        -    - │ log (3)  ★ ● ●  needs 2      6 s slower
-         ▾ b           -    - │ pg       ●★ ○ needs 1 voting 6 s slower
-             n3     SLOW      │
-             n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards
-         ▸ c           -    - │ ● in a  Stop, Lose = how many services
-         Shared               │
-           switch      2    - │
+         If killed  Stop Lose │ Service  Quorum               Now
+        >▾ a           -    - │ db       ★●●  3 up, needs 2   4 s slower
+             n1     SLOW      │ app      ●●   2 up, needs 1   4 s slower
+             n2        -    - │ log (3)  ★●●  3 up, needs 2   6 s slower
+         ▸ b        n3 SLOW   │ pg       ●★ ○ needs 1 voting  6 s slower
+         ▸ c           -    - │
+         Shared               │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards
+           switch      2    - │ ● in a  Stop, Lose = how many services
            net         -    - │
+                              │
          az › node            │
-         ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
-         why:  db: n1 is slow, and leads
-               app: db is slower
-               log: n1 is slow, and leads
-               no failover starts while n1 answers within 9 s
-               pg: n3 is slow, and leads
+         ─ Now ───────────────────────────────────── 1 more line: press 3 for details ─
+         why:      db: n1 is slow, and leads
+                   app: db is slower
+                   log: n1 is slow, and leads
+                   no failover starts while n1 answers within 9 s
+                   pg: n3 is slow, and leads (1 more line)
+         then:     db: the others replace n1 after about 1 s
          ─ start › slow n1 n3 2s ──────────────────────────────────────────────────────
          K kill a   u undo   → services   Enter zoom in   Tab view   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms --size 44x36
@@ -1577,29 +1577,29 @@
         >▾ a         az         -    -
              n1      node    SLOW
              n2      node       -    -
-         ▾ b         az         -    -
-             n3      node       -    -
-             n4      node       -    -
-         ▾ c         az         -    -
-             n5      node       -    -
-             n6      node       -    -
+         ▸ b         az         -    -
+         ▸ c         az         -    -
          Shared
            switch               2    -
            net                  -    -
 
-          Service Quorum       Now
-          db      ★●●  needs 2 400 ms slower
-          app     ●●   needs 1 400 ms slower
-          log (3) ★●●  needs 2 400 ms slower
-          pg      ●★ ○         200 ms slower
+          Service, quorum Now
+          db              400 ms slower
+          ★●●  needs 2
+          app             400 ms slower
+          ●●   needs 1
+          log (3)         400 ms slower
+          ★●●  needs 2
+          pg              200 ms slower
+          ●★ ○ 2, needs 1
           ★ leader  ○ standby  (3) worst of 3 shards
          ─ Now ─────────────────────────── 5 more ─
-         why: db: n1 is slow, and leads
-              no failover starts while n1 answers
-                within 1 s
-              app: db is slower
-              log: n1 is slow, and leads
-
+         why:      db: n1 is slow, and leads
+                   no failover starts while n1
+                     answers within 1 s
+                   app: db is slower
+                   log: n1 is slow, and leads …
+         marks of: shard log/p0
 
          ─ start › slow n1 200ms ──────────────────
          K kill a   u undo   → services   ? help
@@ -1610,14 +1610,14 @@
 
           SLOW   All 4 services are slower.
 
-         If killed  Stop Lose │ Service  a b c  Quorum                  Now
-        >▾ a        SLOW      │ db       ★ ● ●  3 up, needs 2           400 ms slower
-             n1        -    - │ app      ● ● ·  2 of 2 up               400 ms slower
-             n2        -    - │ log (3)  ● ● ●  3 in sync, needs 2      400 ms slower
-         ▾ b           -    - │ pg       ● ★ ○  2 voting, needs 1       200 ms slower
+         If killed  Stop Lose │ Service   Shard Quorum                    Now
+        >▾ a        SLOW      │ db              ★ ● ●  3 up, needs 2      400 ms slower
+             n1        -    - │ app             ● ●    2 up, needs 1      400 ms slower
+             n2        -    - │ log (3)   p0    ★ ● ●  3 in sync, needs 2 400 ms slower
+         ▾ b           -    - │ pg              ● ★  ○ 2 voting, needs 1  200 ms slower
              n3        -    - │
-             n4        -    - │ ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  Stop, Lose = how many services
-         ▾ c           -    - │
+             n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
+         ▾ c           -    - │ Stop, Lose = how many services
              n5        -    - │
              n6        -    - │
          Shared               │
@@ -1647,20 +1647,20 @@
 
           PAUSE   All 4 services pause.  n1 failed.
 
-         If killed  Stop Lose │ Service  Quorum              Now
-         ▾ a           -    - │ db       ✕ ● ●  needs 2      no spare
-        >    n1     DEAD      │ app      ● ●    2 of 2 up    ok
-             n2        -    - │ log (3)  ✕ ★ ●  needs 2      no spare
-         ▾ b           3    - │ pg       ✕ ★  ● needs 1      degraded
-             n3        3    - │
-             n4        ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
-         ▸ c           3    - │ Stop, Lose = how many services
-         Shared               │
-           switch      2    - │
+         If killed  Stop Lose │ Service  Quorum               Now
+         ▾ a           -    - │ db       ✕●●  2 up, needs 2   no spare, new leader
+        >    n1     DEAD      │ app      ●●   2 up, needs 1   running
+             n2        -    - │ log (3)  ✕★●  2 up, needs 2   no spare
+         ▸ b           3    - │ pg       ✕★ ● 2 up, needs 1   degraded
+         ▸ c           3    - │
+         Shared               │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
+           switch      2    - │ Stop, Lose = how many services
            net         -    - │
+                              │
          az › node            │
          ─ Now ────────────────────────────────────────────────────────────────────────
-         pauses: pg 40 s; 3 others up to 9 s
+         marks of: shard log/p0
+         pauses:   pg 40 s; 3 others up to 9 s
 
 
 

@@ -98,8 +98,9 @@
     - {run: render FILE -k K --size 200x50, text: ['\bc failed']}
 
 - name: render-without-a-file-shows-the-demo
-  why: It is what the explorer opens. Scripts that name a domain were written for the other example.
+  why: It is what the explorer opens, whatever the keys and the actions name.
   steps:
+    - {run: render, text: ['If killed', 'If zone-a fails']}
     - {run: render -k K, text: ['zone-a failed']}
-    - {run: render --after 'kill us-east-1a', text: ['us-east-1a failed']}
-    - {run: "render -k ':kill us-east-1a<Enter>'", text: ['us-east-1a failed']}
+    - {run: render --after 'kill zone-b', text: ['zone-b failed']}
+    - {run: "render -k ':kill zone-b<Enter>'", text: ['zone-b failed']}

@@ -94,17 +94,18 @@ static void an_uncovered_outage__names_the_requirement_that_forbids_it(void **st
 		journey_begin(&j, text.text, false);
 		for (int i = 0; i < 3; i++)
 			journey_type(&j, arena_printf(&j.arena, ":kill %s<Enter>", places[rng_below(&r, 9)]));
-		const char *shown = after(&j, "S"), *add = strstr(shown, "no requirement covers");
+		const char *shown = after(&j, "S");
+		const char *add = strstr(shown, "survive '");
 
 		if (!strstr(shown, "stop"))
 			continue;
+		if (!add)
+			add = strstr(shown, "survives '");
 		if (add) {
-			assert_shows(add,
-			             strstr(text.text, "survive: []") ? "add 'survive: " : "merge 'survive: ");
-			add = strstr(add, "survive: ");
-			after_change(&j, arena_printf(&j.arena, "%s], %.*s}\n", start.text,
+			add = strchr(add, '\'') + 1;
+			after_change(&j, arena_printf(&j.arena, "%s], survive: [%.*s]}\n", start.text,
 			                              (int)strcspn(add, "'"), add));
-			assert_hides(after(&j, "S"), "no requirement covers");
+			assert_hides(after(&j, "S"), "require 'survive");
 		}
 		assert_shows(journey_run(&j, "faultline check -q p.yaml; echo status $?"), "status 1");
 		named += add != NULL;
@@ -163,8 +164,73 @@ static void a_missing_requirement__is_merged_only_where_there_is_one(void **stat
 	              HEAD "  db: {system: etcd, replicas: [a1, a2, b1], survive: [node]}\n"
 	                   "  kv: {system: etcd, replicas: [a1, a2, b1]}\n",
 	              false);
-	assert_shows(after(&j, ":kill a<Enter>S"), "merge 'survive: [az]' into that of db");
-	assert_shows(journey_screen(&j), "add 'survive: [az]' to kv");
+	assert_shows(after(&j, ":kill a<Enter>S"), "db and kv survive 'az'");
+	assert_hides(after(&j, "<Enter>Ey"), "OUTAGE");
+	assert_shows(journey_read(&j, j.placement), "survive: [node, az]}");
+	assert_shows(journey_read(&j, j.placement), "kv: {system: etcd, survive: [az], ");
+	assert_hides(journey_read(&j, j.placement), "planned: set 'survive");
+	assert_shows(journey_run(&j, "faultline check -q p.yaml; echo status $?"), "status 0");
+}
+
+static void a_plan_for_the_failure__comes_after_the_files_own_and_is_undone_at_once(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j,
+	              HEAD "  db: {system: etcd, survive: [az], replicas: [a1, a2, b1]}\n"
+	                   "  kv: {system: etcd, replicas: [a1, a2, b1]}\n"
+	                   "  files: {system: single, replicas: [a1]}\n",
+	              false);
+	assert_shows(after(&j, ":kill a<Enter>S"),
+	             "apply these changes, then press S again for a plan");
+	assert_shows(after(&j, "<Enter>S"), "kv survives 'az'");
+	assert_shows(journey_screen(&j), "lacks a replicated system for files");
+	journey_type(&j, "<Enter>");
+	assert_shows(edits_of(&j), "kv: moved");
+	assert_hides(edits_of(&j), "files");
+	assert_shows(after(&j, "S<Enter>"), "This row has no edit to apply");
+	journey_type(&j, "<Esc>u");
+	assert_string_equal(edits_of(&j), "db: moved from a2 to c1\n");
+}
+
+static void a_selected_service__limits_the_plan_to_what_it_needs(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j,
+	              HEAD "  db: {system: etcd, replicas: [a1, a2, b1]}\n"
+	                   "  other: {system: etcd, replicas: [a1, a2, b1]}\n"
+	                   "  shop: {system: stateless, replicas: [b2, c2], needs: [db]}\n",
+	              false);
+	assert_shows(after(&j, ":kill a<Enter>/shop<Enter>S"), "What should change for shop?");
+	assert_shows(journey_screen(&j), "db and shop survive 'az'");
+	journey_type(&j, "<Enter>");
+	assert_hides(edits_of(&j), "other");
+}
+
+static void other_steps__get_the_matching_requirement_or_none(void **state)
+{
+	static const struct {
+		const char *replicas, *steps, *shown;
+	} examples[] = {
+		{"a1, b1, c1", "kill a1 then kill b1", "require 'survive: [2 node]'"},
+		{"a1, a2, b1", "drain a", "require 'survive: [az]'"},
+		{"a1, a2, b1", "isolate a", "require 'survive: [az]'"},
+		{"a1, b1, c1", "kill a b", "To survive '2 az', db lacks"},
+		{"a1, b1, c1", "cut a b and cut b c and cut a c", "'survive' can't describe what happened"},
+	};
+
+	(void)state;
+	ARRAY_EACH(x, examples, COUNT_OF(examples)) {
+		CLEANUP(journey_end) struct journey j;
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		sb_addf(&text, HEAD "  db: {system: etcd, replicas: [%s]}\n", x->replicas);
+		journey_begin(&j, text.text, false);
+		assert_shows(after(&j, arena_printf(&j.arena, ":%s<Enter>S", x->steps)), x->shown);
+	}
 }
 
 static void a_shared_setting__names_the_services_that_inherit_it(void **state)
@@ -512,7 +578,7 @@ static void a_fix__lists_its_moves_and_then_what_they_leave(void **state)
 	const char *move = strstr(after(&j, ":kill a<Enter>S"), "move from a2");
 
 	assert_non_null(move);
-	assert_shows(move, "add 'survive: [zone]' to wiki\n");
+	assert_shows(move, "no requirement covers what happens to wiki\n");
 }
 
 int main(void)
@@ -524,6 +590,9 @@ int main(void)
 		cmocka_unit_test(a_plan__shows_each_service_that_it_edits),
 		cmocka_unit_test(one_fix_for_two_dependencies__names_both),
 		cmocka_unit_test(a_missing_requirement__is_merged_only_where_there_is_one),
+		cmocka_unit_test(a_plan_for_the_failure__comes_after_the_files_own_and_is_undone_at_once),
+		cmocka_unit_test(a_selected_service__limits_the_plan_to_what_it_needs),
+		cmocka_unit_test(other_steps__get_the_matching_requirement_or_none),
 		cmocka_unit_test(a_shared_setting__names_the_services_that_inherit_it),
 		cmocka_unit_test(an_anchor__lets_replicas_move_that_nobody_inherits),
 		cmocka_unit_test(paging__keeps_a_fix),

@@ -348,7 +348,7 @@ static bool shows_losses_of_kind(const struct fixture *f, const struct outcome_t
 	const unsigned nlost = count_before(rest, " LOST") + count_before(rest, " lost data");
 
 	return unnamed <= (is_permanent ? nlost : count_before(rest, " may lose")) ||
-	       unnamed <= sum_counts(sb_text(&topic));
+	       unnamed <= sum_counts(sb_text(&topic)) + sum_counts(rest);
 }
 
 /* Returns whether the pane's line with this label names or counts each service with these flags. */
@@ -373,15 +373,16 @@ static bool pane_has_kind(const struct fixture *f, const struct outcome_table *t
 	return unnamed <= sum_counts(sb_text(&topic));
 }
 
-/* Each stop has a row, or is counted in `rest`. */
+/* Each stop has a row, or is named or counted in `rest`. */
 static bool shows_all_stops(const struct fixture *f, const struct outcome_table *t,
                             const char *rows, const char *rest)
 {
 	unsigned stopped = 0;
 
 	for (uint32_t v = 0; v < model_count_own_services(f->m); v++)
-		stopped += t->flags[v] & STOP_FLAGS && !has_in_rows(rows, v, "");
-	return stopped <= count_before(rest, " stopped");
+		stopped += t->flags[v] & STOP_FLAGS && !has_in_rows(rows, v, "") &&
+		           !strstr(rest, service_name(f->ui, v));
+	return stopped <= MAX(count_before(rest, " stopped"), sum_counts(rest));
 }
 
 static bool pane_has_all_harm(const struct fixture *f, const struct outcome_table *t,
@@ -398,7 +399,7 @@ static bool pane_has_all_harm(const struct fixture *f, const struct outcome_tabl
 
 /* Each stop and each loss has a row, or else is in the line at `y` or in `pane`. */
 static bool shows_all_harm(const struct fixture *f, const struct outcome_table *t, const char *rows,
-                           int y, struct rect pane, struct tally *tally)
+                           int y, struct rect pane, bool reads_lists, struct tally *tally)
 {
 	CLEANUP(sb_release) struct strbuf rest = {0}, cells = {0};
 
@@ -406,7 +407,7 @@ static bool shows_all_harm(const struct fixture *f, const struct outcome_table *
 	add_topic(&rest, sb_text(&cells), "|also now:");
 	sb_addc(&rest, ' ');
 	sb_add_row(&rest, &f->grid, y);
-	const struct harm_texts texts = {rows, sb_text(&rest), sb_text(&cells)};
+	const struct harm_texts texts = {rows, sb_text(&rest), reads_lists ? sb_text(&cells) : ""};
 
 	return shows_all_stops(f, t, rows, texts.rest) &&
 	       shows_losses_of_kind(f, t, texts, true, tally) &&
@@ -418,7 +419,7 @@ static int y_of_map_foot(const struct ui *ui)
 {
 	const struct list *l = &MAP(ui)->service_list;
 
-	return list_row_y(l, rect_of_service_rows(ui), list_end(l));
+	return list_row_y(l, rect_of_entries(MAP(ui)->table), list_end(l));
 }
 
 /* Adds the Map's rows like add_service_rows(). Returns whether each has its worst shard. */
@@ -430,7 +431,7 @@ static bool add_map_table(struct strbuf *sb, const struct fixture *f, const stru
 	for (size_t i = l->top; i < list_end(l); i++) {
 		const struct service_row *row = &map->services.at[i];
 		const struct shard_snapshot *now = outcome_line_of(t, row->shard)->now;
-		const int y = list_row_y(l, rect_of_service_rows(f->ui), i);
+		const int y = list_row_y(l, rect_of_entries(map->table), i);
 
 		VEC_EACH(line, &t->lines)
 			if (line->service == row->service &&
@@ -449,6 +450,7 @@ static const char *find_fault(struct fixture *f, domain_id killed, struct tally 
 {
 	CLEANUP(sb_release) struct strbuf rows = {0};
 	CLEANUP(outcome_table_release) struct outcome_table t;
+	const struct rect pane = REPLICAS(f->ui)->layout.pane;
 
 	outcome_table_init(&t, &(struct outcome_source){.state = f->s});
 	if (!all_rows_show_quorum(f, &t, tally))
@@ -458,16 +460,14 @@ static const char *find_fault(struct fixture *f, domain_id killed, struct tally 
 	if (!shows_column_of(f, killed))
 		return "the dead column";
 	add_service_rows(&rows, f);
-	if (is_about_present(f->ui) ?
-	        !pane_has_all_harm(f, &t, tally) :
-	        !shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, (struct rect){0},
-	                        tally))
+	if (is_about_present(f->ui) ? !pane_has_all_harm(f, &t, tally) :
+	                              !shows_all_harm(f, &t, rows.text, pane.y + 1, pane, false, tally))
 		return "a loss in the grid";
 	press(f, "1");
 	sb_clear(&rows);
 	if (!add_map_table(&rows, f, &t))
 		return "the worst shard on the map";
-	if (!shows_all_harm(f, &t, rows.text, y_of_map_foot(f->ui), MAP(f->ui)->pane, tally))
+	if (!shows_all_harm(f, &t, rows.text, y_of_map_foot(f->ui), MAP(f->ui)->pane, true, tally))
 		return "a loss on the map";
 	press(f, "7");
 	return NULL;

@@ -39,13 +39,11 @@ static void blank_rows__go_on_short_screens(void **state)
 
 /* ---- the tree ---- */
 
-static void the_tree__gives_up_services_and_then_its_column_of_levels(void **state)
+static void the_tree__gives_up_its_column_of_levels(void **state)
 {
-	struct fixture f = open_text(shop, 250, 50, false);
+	struct fixture f = open_text(shop, 200, 50, false);
 
 	(void)state;
-	assert_shows(row(&f, "  a1 "), "a1 node - - catalogue, orders ");
-	ui_render(f.ui, 200, 50, &f.grid);
 	assert_shows(row(&f, "  a1 "), "a1 node - - │");
 	ui_render(f.ui, 80, 50, &f.grid);
 	assert_shows(row(&f, "  a1 "), "a1 - - │");
@@ -74,7 +72,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(blank_rows__go_on_short_screens),
 		cmocka_unit_test(very_many_nodes__leave_their_racks),
-		cmocka_unit_test(the_tree__gives_up_services_and_then_its_column_of_levels),
+		cmocka_unit_test(the_tree__gives_up_its_column_of_levels),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -61,7 +61,7 @@ struct editor {
 	struct fixture f;
 	unsigned nedits;
 	struct strbuf positions;
-	int pane_y;
+	int pane_y, body_y;
 	bool is_partitioned, did_fit;
 };
 
@@ -130,10 +130,11 @@ static void remember_positions(struct editor *e)
 static bool is_pane_in_place(const struct editor *e)
 {
 	const int y = REPLICAS(e->f.ui)->layout.pane.y;
+	const int pushed = e->pane_y + e->f.ui->layout.body.y - e->body_y; /* by a longer headline */
 
 	if (REPLICAS(e->f.ui)->has_harm_first)
 		return !e->did_fit && !is_all_healthy(e->f.ui);
-	return e->f.ui->report.losses.len ? y <= e->pane_y : y == e->pane_y;
+	return y == pushed || (e->f.ui->report.losses.len ? y <= e->pane_y : y == e->pane_y);
 }
 
 static void press_and_compare(struct editor *e, const char *keys)
@@ -209,6 +210,7 @@ static unsigned try_seed(uint64_t seed)
 	show_with_edits(&e, &(struct edit_log){0});
 	remember_positions(&e);
 	e.pane_y = REPLICAS(e.f.ui)->layout.pane.y;
+	e.body_y = e.f.ui->layout.body.y;
 	for (int i = 0; i < 40; i++)
 		press_and_compare(&e, choose_keys(e.f.ui, &r));
 	sb_release(&e.positions);

@@ -36,10 +36,11 @@ static bool is_cut_off(const struct grid *g, int x, int y)
 	return grid_at(g, x, y)->cp == dots && (next == ' ' || next == 0x2500 || next == 0x2502);
 }
 
-/* Returns whether the ellipsis stands for earlier steps on the timeline. */
+/* Returns whether the ellipsis follows a whole word, or stands for earlier steps on the timeline. */
 static bool leads_on(const struct grid *g, int x, int y)
 {
-	return x + 2 < g->w && grid_at(g, x + 2, y)->cp == 0x203a;
+	return (x && grid_at(g, x - 1, y)->cp == ' ') ||
+	       (x + 2 < g->w && grid_at(g, x + 2, y)->cp == 0x203a);
 }
 
 /* Returns whether the ellipsis ends the prefix that the grid's columns leave out: "us-…  east". */
@@ -63,7 +64,8 @@ static bool ends_label(const struct fixture *f, int x, int y)
 		first--;
 	for (; first < x; first++)
 		sb_addc(&start, (char)grid_at(&f->grid, first, y)->cp);
-	for (uint32_t i = 0; start.len > 2 && i < f->m->nservices + f->m->ndomains; i++) {
+	for (uint32_t i = 0; start.len > 2 && i < f->m->nservices + f->m->ndomains + f->m->nshared;
+	     i++) {
 		const char *name = i < f->m->nservices ? str_text(f->m->strings, f->m->services[i].name) :
 		                                         place_name(f->m, i - f->m->nservices);
 		const char *at = strstr(name, start.text);

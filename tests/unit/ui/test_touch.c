@@ -109,6 +109,7 @@ static uint32_t tap_all_nodes(struct fixture *f)
 	uint32_t nodes = 0;
 
 	press(f, "e");
+	assert_true(map->list.item_rows >= FINGER_H - 1);
 	for (size_t i = 0; i < map->rows.len; i++) {
 		const place_id p = map->rows.at[i].place;
 
@@ -118,7 +119,7 @@ static uint32_t tap_all_nodes(struct fixture *f)
 			const int y = 1 + list_row_y(&map->list, map->tree, i);
 
 			tap(f, map->tree.x + (corner % 2 ? FINGER_W - 1 : 0),
-			    y + (corner / 2 ? FINGER_H - 1 : 0));
+			    y + (corner / 2 ? map->list.item_rows - 1 : 0));
 			assert_false(map->is_on_services);
 			assert_int_equal(ui_place(f->ui), p);
 		}

@@ -22,7 +22,7 @@ static void first_screen__answers_before_it_is_asked(void **state)
 	(void)state;
 	struct fixture f = open_example();
 
-	assert_shows(row(&f, "solo !"), "would stop, may lose all data");
+	assert_shows(row(&f, "solo !"), "would stop, may lose all");
 	const char *s = screen(&f);
 
 	assert_shows(s, " ALL SERVICES UP\n");
@@ -330,7 +330,7 @@ static void a_key_without_effect__says_so(void **state)
 	assert_shows(press(&f, "7v"), "v works in Shards: press Tab to get there.");
 	assert_shows(press(&f, "x"), "x works in Timeline: press Tab to get there.");
 	assert_shows(press(&f, "J"), "J does nothing. Press ? for help.");
-	assert_shows(press(&f, "PK"), "K works in Replicas and Map: press Esc first.");
+	assert_shows(press(&f, "PZ"), "Z works in Replicas and Map: press Esc first.");
 	assert_shows(press(&f, "1"), "1 doesn't work here: press Esc first.");
 	assert_shows(press(&f, "?K"), "K works in Replicas and Map");
 	assert_shows(press(&f, "j"), "Esc back");
@@ -344,7 +344,7 @@ static void cut__is_told_of(void **state)
 	struct fixture f = open_example();
 
 	assert_shows(press(&f, ":isolate eu-1<Enter>j"), "Both services are cut off.  eu-1 is cut off.\n");
-	assert_shows(row(&f, "- eu-1 "), "CUT OFF");
+	assert_shows(row(&f, " eu-1  "), "CUT OFF");
 	assert_shows(press(&f, "2/g1<Enter>"), "a  CUT OFF ");
 	release(&f);
 	f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n"

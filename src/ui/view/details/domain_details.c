@@ -89,7 +89,8 @@ static uint32_t visit_shard(struct ui *ui, uint32_t shard)
 	if (service_is_part(&ui->m->services[model_service_of(ui->m, shard)]))
 		return 1;
 	if (partitioned) {
-		CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
+		CLEANUP(shard_why_release)
+		struct shard_why why = state_explain_closest_side(ui->state, shard);
 		struct side_tally *side = &WHY(ui)->sides[side_of_shard(ui, &why, WHY(ui)->place)];
 
 		if (!side->n++)

@@ -134,6 +134,8 @@ bool details_work_shard(struct ui *ui, uint32_t shard, uint32_t *budget)
 	}
 	if (!*budget)
 		return true;
+	if (ui->report.is_slow && must_wait(ui, UINT64_MAX, *budget)) /* the rest tries the unknowns */
+		return false;
 	next_failures_end(&w->failures);
 	w->knows_failures = true;
 	record_caveats(ui, shard);
@@ -307,7 +309,7 @@ static void add_role(struct strbuf *sb, const struct ui *ui, const struct replic
 
 static void describe_replicas(struct document *doc, const struct ui *ui, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_closest_side(ui->state, shard);
 	const struct shard_snapshot now = snapshot_of(ui->state, &why);
 	const struct leaders leaders = leaders_of(ui->state, &why);
 

@@ -227,7 +227,8 @@ domain_id find_first_target(struct ui *ui)
 		struct work_limit limit = {.deadline = monotonic_now() + MAX_SECONDS_FOR_KEY};
 		struct state *real = state_after_first_steps(ui->state, count_real_steps(ui));
 
-		find_suggestions(ui, real, shard, &limit, &found);
+		find_suggestions(ui, real, (struct suggest_scope){model_service_of(ui->m, shard), shard},
+		                 &limit, &found);
 		state_free(real);
 	}
 	return homes_find_other(move->homes, &found);

@@ -3,12 +3,17 @@
 
 #include <string.h>
 
+#include "model/machine_names.h"
 #include "model/names.h"
 #include "output/words/phrases.h"
 
 static bool find_domain(const struct ui *ui, const char *name, size_t len, place_id *ret)
 {
-	return place_resolve(ui->m, name, len, ret, NULL, 0, NULL) == RESOLVE_OK &&
+	CLEANUP(sb_release) struct strbuf word = {0};
+
+	sb_addn(&word, name, len);
+	return (place_resolve(ui->m, name, len, ret, NULL, 0, NULL) == RESOLVE_OK ||
+	        model_find_other_name(ui->m, sb_text(&word), ret)) &&
 	       *ret < ui->m->ndomains;
 }
 

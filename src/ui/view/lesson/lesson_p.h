@@ -46,6 +46,7 @@ void slide_layout_draw(const struct slide_layout *layout, int top, struct grid *
 struct presentation {
 	struct list list;
 	struct slide_layout layout;
+	place_id chosen; /* by the presenter, as the target of an action; or NO_PLACE */
 };
 #define PRESENTATION(of) VIEW_STATE(of, struct presentation, VIEW_STAGE)
 

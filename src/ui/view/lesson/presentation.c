@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "ui/core/commands_p.h"
 #include "ui/core/ui_actions_p.h"
 
 static const struct lesson_step *shown_slide(const struct ui *ui)
@@ -60,6 +61,85 @@ void presentation_toggle_notes(struct ui *ui)
 	ui->lasting.stage.notes = !ui->lasting.stage.notes;
 }
 
+/* ---- actions of the presenter ---- */
+
+/* Returns the domain that was chosen, or else that of the slide, the explorer or the picture. */
+static place_id target_of_presenter(const struct ui *ui)
+{
+	const struct presentation *p = PRESENTATION(ui);
+	const struct lesson_step *slide = shown_slide(ui);
+	const place_id given = slide ? slide->show : ui_place_in(ui, VIEW_DOMAINS);
+
+	if (p->chosen != NO_PLACE)
+		return p->chosen;
+	return given != NO_PLACE ? given : grid_picture_column(p->layout.picture, ui->m, NO_PLACE, 0);
+}
+
+/* The first press only shows which one is the target. */
+static void choose_target(struct ui *ui, int by)
+{
+	struct presentation *p = PRESENTATION(ui);
+
+	p->chosen = p->chosen == NO_PLACE ?
+	                target_of_presenter(ui) :
+	                grid_picture_column(p->layout.picture, ui->m, p->chosen, by);
+}
+
+/* An action leaves the slides of a lesson, or the steps that are still to come. */
+static struct stage_detour plan_detour(const struct ui *ui)
+{
+	const size_t at = state_position(ui->state);
+
+	if (ui->lasting.stage.shows_lesson)
+		return (struct stage_detour){true, at, START};
+	if (at < ui->history.line.len && !step_history_step(ui, ui->history.line.at[at])->taken)
+		return (struct stage_detour){true, at, ui->history.line.at[at]};
+	return (struct stage_detour){.is_on = false};
+}
+
+void presentation_act(struct ui *ui, const struct ui_command *c)
+{
+	struct stage_mode *st = &ui->lasting.stage;
+	const place_id target = target_of_presenter(ui);
+	const struct stage_detour detour = st->detour.is_on ? st->detour : plan_detour(ui);
+
+	ui->lasting.lesson.was_presented |= st->shows_lesson;
+	while (ui_close(ui))
+		continue;
+	ui_go(ui, target);
+	ui_toggle(ui, VIEW_STAGE);
+	st->detour = detour;
+	PRESENTATION(ui)->chosen = target;
+	if (c->run)
+		c->run(ui);
+	else
+		c->run_with(ui, c->with);
+	if (detour.is_on)
+		ui_say(ui, "This is a detour. The next slide continues the %s.",
+		       detour.next_step == START ? "lesson" : "scenario");
+}
+
+/* Returns to the slide that was left, or with `goes_on` to the next step of a scenario. */
+static void end_detour(struct ui *ui, bool goes_on)
+{
+	const uint32_t next_step = ui->lasting.stage.detour.next_step;
+
+	ui->lasting.stage.detour.is_on = false;
+	if (next_step == START) {
+		ui_close(ui);
+		ui_toggle(ui, VIEW_LESSON);
+		ui_toggle(ui, VIEW_STAGE);
+		ui->lasting.lesson.was_presented = false;
+		return;
+	}
+	actions_go(ui, next_step);
+	if (!goes_on)
+		actions_undo(ui);
+	sb_clear(&ui->message);
+}
+
+/* ---- slides ---- */
+
 static void turn_step(struct ui *ui, int by)
 {
 	const size_t before = state_position(ui->state);
@@ -79,8 +159,13 @@ void presentation_turn(struct ui *ui, int by)
 {
 	struct stage_mode *st = &ui->lasting.stage;
 
-	if (st->black)
+	if (st->black) {
 		st->black = false;
+		return;
+	}
+	PRESENTATION(ui)->chosen = NO_PLACE;
+	if (st->detour.is_on && (by > 0 || state_position(ui->state) <= st->detour.position + 1))
+		end_detour(ui, by > 0);
 	else if (st->shows_lesson)
 		lesson_turn(ui, by);
 	else
@@ -127,6 +212,8 @@ static bool open_presentation(struct ui *ui)
 	ui->lasting.stage.return_to = ui->open;
 	ui->lasting.stage.black = false;
 	ui->lasting.stage.has_explorer_keys = false;
+	ui->lasting.stage.detour.is_on = false;
+	PRESENTATION(ui)->chosen = NO_PLACE;
 	return true;
 }
 
@@ -144,12 +231,15 @@ static void add_label(const struct ui *ui, const char *command, struct strbuf *s
 		sb_add(sb, ui->lasting.stage.shows_lesson ? "leave" : "explore");
 	else if (!strcmp(command, "undo"))
 		sb_add(sb, "back");
+	else if (!strcmp(command, "unfold"))
+		sb_add(sb, "choose");
 }
 
 static void init_presentation(struct ui *ui)
 {
 	slide_layout_init(&PRESENTATION(ui)->layout);
 	PRESENTATION(ui)->layout.is_for_audience = true;
+	PRESENTATION(ui)->chosen = NO_PLACE;
 	ui->lasting.stage.return_to = VIEW_NONE;
 }
 
@@ -166,6 +256,8 @@ const struct view stage_view = {
 	.title = draw_presentation_title,
 	.draw = draw_presentation,
 	.whole = true,
+	.place = target_of_presenter,
+	.aside = choose_target,
 	.word = add_label,
 	.open = open_presentation,
 	.closed = close_presentation,

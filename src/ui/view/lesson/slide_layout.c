@@ -73,16 +73,18 @@ static void draw_slide_picture(struct ui *ui, struct slide_layout *layout,
                                struct rect r)
 {
 	const int kept = form.is_dense ? 0 : count_kept_rows(ui, layout, slide) + form.spare_rows;
+	const place_id chosen = ui->open == VIEW_STAGE ? PRESENTATION(ui)->chosen : NO_PLACE;
 
 	layout->cells.ascii = ui->ascii;
-	grid_picture_draw(ui, layout->picture, &layout->cells,
-	                  &(struct picture_request){.w = r.w,
-	                                            .h = r.h - least(kept, r.h / 2),
-	                                            .may_grow = !form.hides_lines,
-	                                            .is_dense = form.is_dense,
-	                                            .is_asking = slide && lesson_is_asking(ui),
-	                                            .beat = slide ? lesson_beat(ui) : NO_BEAT,
-	                                            .lit = slide ? slide->show : NO_PLACE});
+	grid_picture_draw(
+		ui, layout->picture, &layout->cells,
+		&(struct picture_request){.w = r.w,
+	                              .h = r.h - least(kept, r.h / 2),
+	                              .may_grow = !form.hides_lines,
+	                              .is_dense = form.is_dense,
+	                              .is_asking = slide && lesson_is_asking(ui),
+	                              .beat = slide ? lesson_beat(ui) : NO_BEAT,
+	                              .lit = chosen != NO_PLACE || !slide ? chosen : slide->show});
 	if (form.hides_picture)
 		grid_reset(&layout->cells, r.w, 0);
 }

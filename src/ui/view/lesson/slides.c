@@ -191,9 +191,15 @@ void lesson_update_answers(struct ui *ui, const struct questions *questions)
 	l->version = state_version(ui->state) + 1;
 	l->answered = *questions;
 	l->reasons_form = REASONS_OUTDATED;
+	CLEANUP(ledger_release) struct ledger run = {0};
+
+	if (lesson_has_writes(ui->m))
+		ledger_replay(&run, ui->state, l->progress->slide, &(typed_writes){0});
 	VEC_EACH(row, &l->rows)
 		for (uint32_t i = 0; i < questions->n; i++)
-			row->answers[i] = expect_answer(ui->state, row->service, questions->at[i]);
+			row->answers[i] = run.state ?
+			                      expect_answer_in_run(&run, row->service, questions->at[i]) :
+			                      expect_answer(ui->state, row->service, questions->at[i]);
 }
 
 unsigned lesson_count_votes(const struct quiz_answer *g)

@@ -1,6 +1,7 @@
 /* map - the Map's selection, its keys, and the order of its work. */
 #include "ui/view/map/map_p.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/whatif/leaders.h"
@@ -14,8 +15,6 @@ static void select_in_tree(struct ui *ui, place_id p)
 	struct map *map = MAP(ui);
 
 	map->selected = place_written(ui->m, p);
-	map->selected_service = NO_SERVICE; /* the table begins with the harm of that place */
-	list_to_start(&map->service_list);
 	map->is_on_services = false;
 	map->is_pinned = map->has_moved = true;
 }
@@ -27,11 +26,10 @@ static void reveal_in_tree(struct ui *ui, place_id p)
 
 	if (p == NO_PLACE || p == ROOT)
 		return;
-	while (p < ui->m->ndomains && !domain_contains(ui->m, map->shown_domain, p))
+	while (p < ui->m->ndomains && !domain_contains(ui->m, map->view.top, p))
 		zoom_out_of_tree(ui);
 	map->selected = place_written(ui->m, p);
-	if (find_tree_row(ui, p) == map->rows.len)
-		map->revealed = p;
+	open_way_to(ui, p);
 }
 
 static void go_to_place_on_map(struct ui *ui, place_id p)
@@ -54,7 +52,6 @@ void map_open(struct ui *ui, place_id selected)
 
 	while (zoom_out_of_tree(ui))
 		continue;
-	map->revealed = selected;
 	map->is_on_services = false;
 	map->is_pinned = true;
 	reveal_in_tree(ui, selected);
@@ -127,8 +124,7 @@ static void move_map_cursor_aside(struct ui *ui, int by)
 		follow_service_cursor(ui);
 	else if (map->is_on_services)
 		select_in_tree(ui, p);
-	else if (p < ui->m->ndomains && p != map->shown_domain &&
-	         domain_written_parent(ui->m, p) != ROOT)
+	else if (p < ui->m->ndomains && p != map->view.top && domain_written_parent(ui->m, p) != ROOT)
 		select_in_tree(ui, domain_written_parent(ui->m, p));
 }
 
@@ -226,7 +222,7 @@ static bool click_map(struct ui *ui, int x, int y)
 		go_to_place_on_map(ui, in_table);
 		return true;
 	}
-	if (click_list(&map->service_list, rect_of_service_rows(ui), x, y)) {
+	if (click_list(&map->service_list, rect_of_entries(map->table), x, y)) {
 		follow_service_cursor(ui);
 		return true;
 	}
@@ -342,15 +338,20 @@ void map_show_next(struct ui *ui)
 
 /* ---- the view ---- */
 
-/* Finds what the rows hold, and where the marked replicas are. */
+/* Finds what the selection holds, and where the marked replicas are. */
 static void find_shown_placement(struct ui *ui)
+{
+	hosted_services_find(ui);
+	replica_counts_work(ui, &(uint32_t){UINT32_MAX});
+}
+
+/* The tree may choose a more harmful sibling, but not once a requirement is known to be missed. */
+static bool is_new_proposal(const struct ui *ui, place_id proposed)
 {
 	const struct map *map = MAP(ui);
 
-	hosted_services_find(ui, (struct tree_row){.place = map->selected});
-	for (size_t i = map->list.top; map->tree_columns.hosted_w && i < list_end(&map->list); i++)
-		hosted_services_find(ui, map->rows.at[i]);
-	replica_counts_work(ui, &(uint32_t){UINT32_MAX});
+	return !map->is_pinned && (map->proposed != proposed ||
+	                           map->is_proposed_for_miss != (ui->requirements.missed != 0));
 }
 
 /* Follows the grid's proposal until the user selects something, and then typed steps. */
@@ -364,13 +365,18 @@ static void prepare_map(struct ui *ui, struct rect r)
 		ui->acted_on = NO_PLACE;
 	}
 	replicas_prepare_unseen(ui);
-	if (!map->is_pinned || map->selected == NO_PLACE)
-		map->selected = map->revealed = place_written(ui->m, ui_place_in(ui, VIEW_REPLICAS));
+	const place_id proposed = place_written(ui->m, ui_place_in(ui, VIEW_REPLICAS));
+
+	if (map->selected == NO_PLACE ? proposed != NO_PLACE : is_new_proposal(ui, proposed)) {
+		map->selected = map->proposed = proposed;
+		map->is_proposed_for_miss = ui->requirements.missed != 0;
+		map->view.opened_for = 0;
+	}
 	selected_step_set(ui, ui->step.typed);
 	map_lay_out(ui, r);
 	if (!is_too_large_for_frame(ui))
 		find_shown_placement(ui);
-	layout_end_map_at(&ui->layout, map->pane.y);
+	layout_put_details_below_map(&ui->layout, map->pane.y);
 }
 
 static void draw_map(const struct ui *ui, struct grid *g, struct rect r, bool focused)
@@ -384,23 +390,22 @@ static void draw_map(const struct ui *ui, struct grid *g, struct rect r, bool fo
 		draw_tree(ui, g);
 	if (map->table.h > 0)
 		draw_service_table(ui, g);
-	put_grid_pane(ui, g, map->pane);
+	if (!layout_has(&ui->layout, VIEW_DETAILS))
+		put_grid_pane(ui, g, map->pane);
 }
 
 /* The grid computes the verdicts and the forecasts, which can change its proposal. */
 static bool compute_map(struct ui *ui, uint32_t *budget)
 {
-	const struct map *map = MAP(ui);
-
 	if (replica_counts_work(ui, budget))
 		return true;
 	if (must_wait(ui, ui->m->nshards, *budget))
 		return false;
-	if (!map->is_pinned && map->selected != ui_place_in(ui, VIEW_REPLICAS)) {
+	if (is_new_proposal(ui, place_written(ui->m, ui_place_in(ui, VIEW_REPLICAS)))) {
 		prepare_map(ui, panel_inside(ui, VIEW_DOMAINS));
 		selected_step_set(ui, ui->step.typed);
 	}
-	hosted_services_find(ui, (struct tree_row){.place = map->selected});
+	hosted_services_find(ui);
 	return ui->views[VIEW_REPLICAS]->work(ui, budget) || replica_counts_work(ui, budget);
 }
 
@@ -408,12 +413,12 @@ static void init_map(struct ui *ui)
 {
 	struct map *map = MAP(ui);
 
-	map->selected = map->revealed = NO_PLACE;
+	map->selected = map->proposed = NO_PLACE;
 	map->service = map->selected_service = NO_SERVICE;
 	map->harms = xcalloc(ui->m->ndomains, sizeof(*map->harms));
-	map->told_now.of = xcalloc(ui->m->nservices + 1ul, sizeof(*map->told_now.of));
-	map->told_then.of = xcalloc(ui->m->nservices + 1ul, sizeof(*map->told_then.of));
-	grid_init(&map->grid.cells, ui->ascii);
+	map->view.is_open = xcalloc(ui->m->ndomains, sizeof(*map->view.is_open));
+	map->told_now = xcalloc(ui->m->nservices + 1ul, sizeof(*map->told_now));
+	map->told_then = xcalloc(ui->m->nservices + 1ul, sizeof(*map->told_then));
 }
 
 static uint32_t same_service(const struct ui *ui, const struct ui *other, uint32_t service)
@@ -430,11 +435,11 @@ static void inherit_map(struct ui *ui, const struct ui *other)
 	const place_id selected = same_place(ui, other, was->selected);
 
 	inherit_tree_views(ui, other);
-	const place_id revealed = map->revealed;
-
-	reveal_in_tree(ui, selected == NO_PLACE ? map->shown_domain : selected);
-	map->revealed = revealed;
-	map->laid_out_for = 0;
+	list_tree_rows(ui);
+	reveal_in_tree(ui, selected == NO_PLACE ? map->view.top : selected);
+	map->laid_out_for = map->ordered_for = 0;
+	vec_clear(&map->order);
+	map->is_order_provisional = false;
 	map->service_list = was->service_list;
 	map->has_moved = was->has_moved;
 	map->is_pinned = was->is_pinned;
@@ -452,27 +457,23 @@ static void pin_map(struct ui *ui)
 
 static void release_map(struct ui *ui)
 {
-	hosted_services_release(&MAP(ui)->hosted);
-	if (MAP(ui)->grid.state)
-		grid_picture_free(MAP(ui)->grid.state);
-	grid_release(&MAP(ui)->grid.cells);
-	VEC_EACH(view, &MAP(ui)->zooms)
-		vec_free(&view->opened);
-	free_all(MAP(ui)->zooms.at, MAP(ui)->opened.at, MAP(ui)->quorums.at, MAP(ui)->told_now.of,
-	         MAP(ui)->told_then.of);
+	vec_free(&MAP(ui)->hosted.all);
+	VEC_EACH(zoom, &MAP(ui)->zooms)
+		free(zoom->view.is_open);
+	free_all(MAP(ui)->zooms.at, MAP(ui)->view.is_open, MAP(ui)->order.at, MAP(ui)->last_page.at,
+	         MAP(ui)->quorums.at, MAP(ui)->told_now, MAP(ui)->told_then);
 }
 
-/* After a step, the table begins with the worst services again. */
 static void follow_step_on_map(struct ui *ui, enum ui_moved how)
 {
-	struct map *map = MAP(ui);
-
 	(void)how;
-	map->has_moved = false;
-	map->is_pinned |= ui->domains == VIEW_MAP;
-	list_to_start(&map->service_list);
-	if (!map->is_on_services)
-		map->selected_service = NO_SERVICE;
+	MAP(ui)->has_moved = false;
+	MAP(ui)->is_pinned |= ui->domains == VIEW_MAP;
+}
+
+static uint32_t selected_map_service(const struct ui *ui)
+{
+	return map_selected_service(ui) ? map_selected_service(ui)->service : NO_SERVICE;
 }
 
 const struct view map_view = {
@@ -490,6 +491,7 @@ const struct view map_view = {
 	.work = compute_map,
 	.place = selected_map_place,
 	.shard = shard_to_recover,
+	.service = selected_map_service,
 	.go = go_to_place_on_map,
 	.names = &map_names,
 	.move = move_map_cursor,

@@ -12,7 +12,7 @@
 
 static bool is_told_by_parent(const struct ui *ui, place_id p, const struct domain_status *status)
 {
-	if (status->origin == ORIGIN_OWN || p == MAP(ui)->shown_domain)
+	if (status->origin == ORIGIN_OWN || p == MAP(ui)->view.top)
 		return false;
 	if (status->origin != ORIGIN_WITHIN)
 		return status->origin == ORIGIN_ABOVE;
@@ -137,18 +137,6 @@ static bool has_close_replica(const struct ui *ui, domain_id first, domain_id en
 		if (service == NO_SERVICE || spots[i].service == service)
 			return true;
 	return false;
-}
-
-bool may_have_close_sign(const struct ui *ui, const struct tree_row *row)
-{
-	const struct close_spot *spots = ui->requirements.close_spots.at;
-	const size_t n = ui->requirements.close_spots.len;
-
-	if (row->place >= ui->m->ndomains)
-		return false;
-	const size_t i = bisect_first_from(spots, n, sizeof(*spots), row->place);
-
-	return i < n && spots[i].at < end_of_tree_row(ui->m, row);
 }
 
 const char *map_close_sign(const struct ui *ui, const struct tree_row *row)

@@ -1,20 +1,10 @@
-/* map_services - what each domain of the map holds, whether it is up or not */
+/* map_services - what the selected domain of the map holds, whether it is up or not */
 #include "ui/view/map/map_p.h"
 
-#include <stdlib.h>
-
 #include "base/bisect.h"
-#include "base/text.h"
 #include "output/words/phrases.h"
 
 /* ---- finding it ---- */
-
-void hosted_services_release(struct hosted_cache *cache)
-{
-	free(cache->of_place);
-	arena_release(&cache->arena);
-	*cache = (struct hosted_cache){.model = NULL};
-}
 
 /* Returns the grid's table that the marks come from, or 0 if services are only named. */
 static uint64_t version_of_marks(const struct ui *ui)
@@ -53,59 +43,30 @@ static void mark_services_on(const struct ui *ui, domain_id d, struct hosted_ser
 	}
 }
 
-static struct hosted_services list_services(struct ui *ui, struct tree_row row)
+/* Leaves out the services that the loader has added. */
+void hosted_services_find(struct ui *ui)
 {
 	const struct model *m = ui->m;
+	struct hosted_services *hosted = &MAP(ui)->hosted;
+	const place_id p = MAP(ui)->selected;
+
+	if (p == NO_PLACE ||
+	    (hosted->model == m && hosted->version == version_of_marks(ui) && hosted->place == p))
+		return;
 	CLEANUP(free_pointer) struct hosted_service *all = xcalloc(m->nservices + 1ul, sizeof(*all));
-	CLEANUP(vec_release) VEC(struct hosted_service) there = {0};
 	uint32_t n;
-	const domain_id *members = place_listed_domains(m, &row.place, &n);
+	const domain_id *members = place_listed_domains(m, &p, &n);
 
+	vec_free(&hosted->all);
+	*hosted = (struct hosted_services){.model = m, .version = version_of_marks(ui), .place = p};
 	ARRAY_EACH(member, members, n)
-		for (domain_id d = *member; d < (row.is_open ? *member + 1 : m->domains[*member].end); d++)
+		for (domain_id d = *member; d < m->domains[*member].end; d++)
 			mark_services_on(ui, d, all);
-	for (uint32_t service = 0; service < m->nservices; service++) {
+	for (uint32_t service = 0; service < model_count_own_services(m); service++) {
 		all[service].service = service;
-		if (all[service].is_there || m->services[service].outside == row.place)
-			vec_push(&there, all[service]);
+		if (all[service].is_there || m->services[service].outside == p)
+			vec_push(&hosted->all, all[service]);
 	}
-	return (struct hosted_services){ARENA_COPY(&MAP(ui)->hosted.arena, &there), (uint32_t)there.len,
-	                                true};
-}
-
-void hosted_services_find(struct ui *ui, struct tree_row row)
-{
-	const struct model *m = ui->m;
-	struct hosted_cache *cache = &MAP(ui)->hosted;
-
-	if (cache->model != m || cache->version != version_of_marks(ui)) {
-		hosted_services_release(cache);
-		cache->model = m;
-		cache->version = version_of_marks(ui);
-		cache->of_place = xcalloc((size_t)m->ndomains + m->nshared, sizeof(*cache->of_place));
-	}
-	if (row.place != NO_PLACE && !cache->of_place[row.place][row.is_open].is_known)
-		cache->of_place[row.place][row.is_open] = list_services(ui, row);
-}
-
-/* Until they are known, there are none. */
-static struct hosted_services services_of(const struct ui *ui, struct tree_row row)
-{
-	const struct hosted_cache *cache = &MAP(ui)->hosted;
-
-	if (cache->model != ui->m || row.place == NO_PLACE)
-		return (struct hosted_services){.len = 0};
-	return cache->of_place[row.place][row.is_open];
-}
-
-/* The same, without the services that the loader has added. */
-static struct hosted_services own_services_of(const struct ui *ui, struct tree_row row)
-{
-	struct hosted_services all = services_of(ui, row);
-
-	all.len = (uint32_t)bisect_first_from(all.at, all.len, sizeof(*all.at),
-	                                      model_count_own_services(ui->m));
-	return all;
 }
 
 /* ---- showing it ---- */
@@ -144,47 +105,21 @@ static void brief_pair(struct briefing *b, const struct ui *ui, const struct sha
 void brief_holdings(struct briefing *b, const struct ui *ui)
 {
 	const place_id p = MAP(ui)->selected;
-	const struct hosted_services all = own_services_of(ui, (struct tree_row){.place = p});
+	const struct hosted_services *known = &MAP(ui)->hosted;
 
 	if (place_partner(ui->m, p)) {
 		brief_pair(b, ui, &ui->m->shared[p - ui->m->ndomains]);
 		return;
 	}
-	if (!all.is_known || place_is_external(ui->m, p))
+	if (known->model != ui->m || known->place != p || place_is_external(ui->m, p))
 		return;
 	briefing_topic(b, "holds", TOPIC_INVENTORY, STYLE_PLAIN);
-	ARRAY_EACH(hosted, all.at, all.len) {
+	VEC_EACH(hosted, &known->all) {
 		CLEANUP(free_pointer)
 		char *text = ui_clean(TEXT(&b->arena, add_hosted_service, ui, hosted));
 
 		briefing_item(b, text);
 	}
-	if (!all.len)
+	if (!known->all.len)
 		briefing_item(b, "no replicas");
-}
-
-int measure_hosted_services(const struct ui *ui, const struct tree_row *row)
-{
-	const struct hosted_services all = own_services_of(ui, *row);
-	int cells = 0;
-
-	ARRAY_EACH(hosted, all.at, all.len)
-		cells += text_cells(service_name(ui, hosted->service)) + (cells ? text_cells(", ") : 0);
-	return cells;
-}
-
-void put_hosted_services(const struct ui *ui, struct pen *pen, const struct tree_row *row)
-{
-	const struct hosted_services all = own_services_of(ui, *row);
-	const bool fits = measure_hosted_services(ui, row) <= pen_room(pen);
-
-	for (uint32_t i = 0; i < all.len; i++) {
-		const char *name = service_name(ui, all.at[i].service);
-
-		if (!fits && text_cells(name) + text_cells(", 100 more") > pen_room(pen)) {
-			pen_hint(pen, i ? "%u more" : "%u", all.len - i);
-			return;
-		}
-		pen_putf(pen, STYLE_FAINT, "%s%s", name, i + 1 < all.len ? ", " : "");
-	}
 }

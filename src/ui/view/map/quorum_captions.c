@@ -2,43 +2,79 @@
  * quorum_captions - what a row says about its quorum, from the fullest wording to the shortest.
  *
  * Readers count the marks beside it. So it only says a bare "needs 2" if any two of the living ones
- * suffice, and otherwise says what counts.
+ * suffice, and otherwise says what counts. Each wording says what is needed, and the last one of
+ * each kind fits LEAST_QUORUM_W.
  */
 #include "ui/view/map/map_p.h"
 
 #include "analysis/reasons/reasons.h"
+#include "base/text.h"
 #include "output/words/phrases.h"
 #include "output/words/quorum_words.h"
 
-__attribute__((format(printf, 3, 4))) static void offer_text(struct quorum_captions *t,
-                                                             const struct ui *ui,
-                                                             const char *phrase, ...)
+/* Keeps the first wording that fits, or else the last. */
+struct caption {
+	struct strbuf *sb;
+	const struct model *m;
+	const struct shown_quorum *shown;
+	const struct quorum_count *q;
+	int cells;
+};
+
+/* Makes room for another wording. Returns false if there is one that fits. */
+static bool wants_shorter(const struct caption *c)
 {
-	struct strbuf text = {0};
+	if (c->sb->len && text_cells(sb_text(c->sb)) <= c->cells)
+		return false;
+	sb_clear(c->sb);
+	return true;
+}
+
+__attribute__((format(printf, 2, 3))) static void offer(const struct caption *c, const char *phrase,
+                                                        ...)
+{
 	va_list ap;
 
 	va_start(ap, phrase);
-	sb_vadd_phrase(&text, ui->m, phrase, &ap);
+	if (wants_shorter(c))
+		sb_vadd_phrase(c->sb, c->m, phrase, &ap);
 	va_end(ap);
-	vec_push(&t->all, sb_to_arena(&text, &t->arena));
 }
 
 /* Offers the words of `whatif`. */
-static void offer_usual_text(struct quorum_captions *t, const struct ui *ui,
-                             const struct shard_snapshot *now, enum wording form)
+static void offer_usual_text(const struct caption *c, enum wording form)
 {
 	static const uint16_t unnumbered_sides[2];
 
-	vec_push(&t->all, TEXT(&t->arena, sb_add_quorum, ui->m, now, unnumbered_sides, form));
+	if (wants_shorter(c))
+		sb_add_quorum(c->sb, c->m, c->shown->now, unnumbered_sides, form);
 }
 
-/* The texts so far are only for a column with room to spare. */
-static void end_optional_texts(struct quorum_captions *t)
+/* Offers the last resort, which only says that not all marks count. */
+static void offer_numbers(const struct caption *c, uint32_t have)
 {
-	t->noptional = t->all.len;
+	offer(c, "has %u, needs %u", have, c->q->needed);
+	offer(c, "%u, needs %u", have, c->q->needed);
+	offer(c, "needs %u+", c->q->needed);
+}
+
+/* Offers "1 in sync, needs 2" and "needs 2 in sync". */
+static void offer_what_counts(const struct caption *c, uint32_t have, const char *what)
+{
+	offer(c, "%u %s, needs %u", have, what, c->q->needed);
+	offer(c, "needs %u %s", c->q->needed, what);
+	offer_numbers(c, have);
 }
 
 /* ---- quorums that count replicas ---- */
+
+static bool counts_single_replicas(const struct shard_snapshot *now)
+{
+	const enum quorum_unit unit = now->quorum.unit;
+
+	return !now->outcome.split && (unit == UNIT_VOTES || unit == UNIT_IN_SYNC ||
+	                               unit == UNIT_FRAGMENTS || unit == UNIT_INSTANCES);
+}
 
 static uint32_t count_living(const struct replica_tally *marks)
 {
@@ -46,10 +82,14 @@ static uint32_t count_living(const struct replica_tally *marks)
 }
 
 /* Returns what tells the replicas that count from the other living ones. */
-static const char *name_what_counts(const struct replica_tally *marks, const struct quorum_count *q)
+static const char *name_what_counts(const struct shown_quorum *shown)
 {
+	const struct replica_tally *marks = &shown->marks;
+	const struct quorum_count *q = &shown->now->quorum;
 	const uint32_t nonvoters = marks->of[REPLICA_FOLLOWS] + marks->of[REPLICA_BACKS_UP];
 
+	if (shown->now->omits_witnesses)
+		return "with data";
 	if (marks->of[REPLICA_CUT_OFF])
 		return "reachable";
 	if (marks->of[REPLICA_WAITS])
@@ -61,125 +101,136 @@ static const char *name_what_counts(const struct replica_tally *marks, const str
 	return marks->of[REPLICA_WITNESSES] ? "with data" : "in sync";
 }
 
-static void offer_what_counts(struct quorum_captions *t, const struct ui *ui,
-                              const struct shown_quorum *shown)
+/* "needs 2+" leaves open what else it takes: a dependency, or among very many, the right ones. */
+static void offer_counted_replicas(const struct caption *c)
 {
-	const struct quorum_count *q = &shown->now->quorum;
-	const char *what = name_what_counts(&shown->marks, q);
-
-	offer_text(t, ui, "%u %s, needs %u", q->up, what, q->needed);
-	offer_text(t, ui, "needs %u %s", q->needed, what);
-	offer_text(t, ui, "%u %s", q->up, what);
-}
-
-static void offer_counted_replicas(struct quorum_captions *t, const struct ui *ui,
-                                   const struct shown_quorum *shown)
-{
-	const struct quorum_count *q = &shown->now->quorum;
+	const struct shown_quorum *shown = c->shown;
+	const struct quorum_count *q = c->q;
 
 	if (q->up != count_living(&shown->marks)) {
-		offer_what_counts(t, ui, shown);
+		offer_what_counts(c, q->up, name_what_counts(shown));
 		return;
 	}
-	if (shown->sufficiency == SOME_FALL_SHORT && outcome_is_running(&shown->now->outcome) &&
-	    q->unit != UNIT_INSTANCES) {
-		offer_text(t, ui, "needs %u, but not any %u", q->needed, q->needed);
-		offer_text(t, ui, "not any %u", q->needed);
+	if (shown->sufficiency == SOME_FALL_SHORT && outcome_is_running(&shown->now->outcome)) {
+		offer(c, "needs %u, but not any %u", q->needed, q->needed);
+		offer(c, "needs %u, not any", q->needed);
+		offer(c, "not any %u", q->needed);
 		return;
 	}
-	offer_usual_text(t, ui, shown->now, WORDING_FULL);
-	offer_usual_text(t, ui, shown->now, WORDING_SHORT);
-	if (shown->sufficiency != SUFFICIENCY_UNTRIED)
-		end_optional_texts(t);
-	if (shown->sufficiency == ANY_SUFFICE)
-		offer_text(t, ui, "needs %u", q->needed);
-	else
-		offer_text(t, ui, "%u up", q->up);
+	if (q->unit != UNIT_INSTANCES)
+		offer_usual_text(c, WORDING_FULL);
+	offer(c, "%u up, needs %u", q->up, q->needed);
+	offer(c, "needs %u%s", q->needed, shown->sufficiency == ANY_SUFFICE ? "" : "+");
 }
 
 /* The marks are machines, of which the system chooses some for each part of the data. */
-static void offer_chosen_machines(struct quorum_captions *t, const struct ui *ui,
-                                  const struct shown_quorum *shown)
+static void offer_chosen_machines(const struct caption *c)
 {
-	const struct quorum_count *q = &shown->now->quorum;
-	const uint32_t copies = shard_copies(ui->m, shown->shard);
-	const uint32_t machines = shard_size(ui->m, shown->shard);
+	const struct quorum_count *q = c->q;
+	const uint32_t copies = shard_copies(c->m, c->shown->shard);
+	const uint32_t machines = shard_size(c->m, c->shown->shard);
+	const bool is_whole = q->up == q->of && count_living(&c->shown->marks) == machines;
 
-	if (q->up < q->of || count_living(&shown->marks) < machines) {
-		const char *noun = q->up == 1 ? "copy" : "copies";
-
-		offer_text(t, ui, "%u %s, needs %u", q->up, noun, q->needed);
-		offer_text(t, ui, "%u %s left", q->up, noun);
-		offer_text(t, ui, "%u %s", q->up, noun);
-		return;
-	}
-	offer_text(t, ui, "%u of %u hold it, needs %u", copies, machines, q->needed);
-	end_optional_texts(t);
-	offer_text(t, ui, "%u of %u hold it", copies, machines);
-	offer_text(t, ui, "%u %s", copies, copies == 1 ? "copy" : "copies");
+	if (is_whole)
+		offer(c, "%u of %u hold it, needs %u", copies, machines, q->needed);
+	offer(c, "%u %s, needs %u", q->up, q->up == 1 ? "copy" : "copies", q->needed);
+	if (is_whole)
+		offer(c, "needs %u of %u", q->needed, copies);
+	offer_numbers(c, q->up);
 }
 
 /* ---- other quorums ---- */
 
-static void offer_outside(struct quorum_captions *t, const struct ui *ui,
-                          const struct shard_snapshot *now)
+/* The quorum is in an isolated domain. */
+static void offer_outside(const struct caption *c)
 {
-	vec_push(&t->all, TEXT(&t->arena, sb_add_quorum_outside, now));
-	if (now->voters_apart < now->quorum.needed)
-		offer_text(t, ui, "%u outside", now->voters_apart);
-	else
-		offer_text(t, ui, "inside");
-}
+	const struct shard_snapshot *now = c->shown->now;
 
-/* Each of several domains has a quorum of its own, and one is enough to write. */
-static void offer_domain_quorums(struct quorum_captions *t, const struct ui *ui,
-                                 const struct shown_quorum *shown)
-{
-	const struct quorum_count *q = &shown->now->quorum;
-	const enum target target = q->for_reads ? TARGET_READS : TARGET_WRITES;
-
-	offer_text(t, ui, "%u of {count %u} [quorum|quorums]", q->up, q->of);
-	if (semantics_local_quorum_level(shard_semantics(ui->m, shown->shard), target))
-		offer_text(t, ui, "local");
-}
-
-static void offer_other_units(struct quorum_captions *t, const struct ui *ui,
-                              const struct shown_quorum *shown)
-{
-	const struct shard_snapshot *now = shown->now;
-	const struct quorum_count *q = &now->quorum;
-
-	offer_usual_text(t, ui, now, WORDING_FULL);
-	if (now->outcome.split || q->unit == UNIT_LEADER)
-		return;
-	if (q->unit == UNIT_DOMAINS && q->needed == 1) {
-		offer_domain_quorums(t, ui, shown);
-		return;
-	}
-	end_optional_texts(t);
-	if (q->unit == UNIT_PRIMARY) {
-		offer_text(t, ui, q->up ? "a primary" : "no primary");
-	} else if (q->unit == UNIT_STANDBYS) {
-		offer_text(t, ui, "needs {count %u} [standby|standbys]", q->needed);
-	} else if (q->unit == UNIT_DOMAINS) {
-		offer_text(t, ui, "needs %u {kinds %u}", q->needed, q->level);
-		offer_text(t, ui, "%u of {count %u} [domain|domains]", q->up, q->of);
+	if (counts_single_replicas(now) && now->voters_apart < c->q->needed) {
+		offer_what_counts(c, now->voters_apart, "outside");
+	} else if (now->outcome.leader != NO_PEER &&
+	           shard_semantics(c->m, c->shown->shard)->has_leader) {
+		offer(c, "needs a primary outside");
+		offer(c, "needs 1 outside");
+		offer(c, "0 outside");
 	} else {
-		offer_text(t, ui, "needs %u per {kind %u}", q->needed, q->level);
-		end_optional_texts(t);
-		offer_text(t, ui, "%u per {kind %u}", q->needed, q->level);
+		offer(c, "needs a quorum outside");
+		offer(c, "no quorum outside");
+		offer(c, "no quorum");
+	}
+}
+
+static void offer_split(const struct caption *c)
+{
+	const struct outcome *o = &c->shown->now->outcome;
+
+	if (shard_semantics(c->m, c->shown->shard)->has_leader) {
+		offer(c, "%u leaders, needs 1", o->sides);
+		offer(c, "%u leaders", o->sides);
+	} else {
+		offer(c, "%u quorums, needs 1", o->sides);
+		offer(c, "%u quorums", o->sides);
+	}
+}
+
+/* Each client needs the quorum of its own domain. */
+static void offer_local_quorums(const struct caption *c)
+{
+	const struct quorum_count *q = c->q;
+	const uint32_t needed = c->shown->now->local_need;
+
+	if (q->unit == UNIT_IN_EACH)
+		offer_usual_text(c, WORDING_FULL);
+	else
+		offer(c, "needs %u locally; %u of %u do", needed, q->up, q->of);
+	offer(c, "needs %u locally", needed);
+	offer(c, "needs %u local", needed);
+	offer(c, "%u local", needed);
+}
+
+static void offer_domains(const struct caption *c)
+{
+	const struct quorum_count *q = c->q;
+
+	offer(c, "%u of %u {kinds %u}, needs %u", q->up, q->of, q->level, q->needed);
+	offer(c, q->needed == 1 ? "needs %u {kind %u}" : "needs %u {kinds %u}", q->needed, q->level);
+	offer(c, "needs {count %u} [domain|domains]", q->needed);
+	offer(c, "in {count %u} [domain|domains]", q->needed);
+	offer(c, "{count %u} [domain|domains]", q->needed);
+}
+
+static void offer_other_units(const struct caption *c)
+{
+	const struct quorum_count *q = c->q;
+
+	switch (q->unit) {
+	case UNIT_PRIMARY:
+		offer(c, q->up ? "needs a primary" : "no primary, needs 1");
+		offer(c, q->up ? "needs primary" : "no primary");
+		offer(c, q->up ? "a primary" : "no primary");
+		break;
+	case UNIT_LEADER:
+		offer(c, "no leader, needs 1");
+		offer(c, "no leader");
+		break;
+	case UNIT_STANDBYS:
+		offer_usual_text(c, WORDING_FULL);
+		offer(c, "needs {count %u} [standby|standbys]", q->needed);
+		offer_numbers(c, q->up);
+		break;
+	case UNIT_DOMAINS:
+		offer_domains(c);
+		break;
+	default:
+		offer_usual_text(c, WORDING_FULL);
+		offer(c, "needs %u per {kind %u}", q->needed, q->level);
+		offer(c, "needs %u in each", q->needed);
+		offer(c, "needs %u each", q->needed);
+		offer(c, "%u in each", q->needed);
 	}
 }
 
 /* ---- all of them ---- */
-
-static bool counts_single_replicas(const struct shard_snapshot *now)
-{
-	const enum quorum_unit unit = now->quorum.unit;
-
-	return !now->outcome.split && (unit == UNIT_VOTES || unit == UNIT_IN_SYNC ||
-	                               unit == UNIT_FRAGMENTS || unit == UNIT_INSTANCES);
-}
 
 struct shown_quorum find_shown_quorum(const struct ui *ui, uint32_t shard)
 {
@@ -194,29 +245,28 @@ struct shown_quorum find_shown_quorum(const struct ui *ui, uint32_t shard)
 	return shown;
 }
 
-struct quorum_captions list_quorum_captions(const struct ui *ui, const struct shown_quorum *shown)
+enum text_style add_quorum_caption(struct strbuf *sb, const struct ui *ui,
+                                   const struct shown_quorum *shown, int cells)
 {
 	const struct shard_snapshot *now = shown->now;
 	const bool is_cut_off = health_of_requests(now->flags) < HEALTH_CUT_OFF &&
 	                        shard_is_cut_off(ui->state, shown->shard);
-	const bool is_lost = is_cut_off || now->outcome.split || now->quorum.margin == QUORUM_LOST;
-	struct quorum_captions t = {.style = is_lost ? STYLE_STOPS : STYLE_PLAIN};
+	const struct caption c = {sb, ui->m, shown, &now->quorum, cells};
 
 	if (is_cut_off)
-		offer_outside(&t, ui, now);
+		offer_outside(&c);
+	else if (now->outcome.split)
+		offer_split(&c);
+	else if (now->local_need)
+		offer_local_quorums(&c);
 	else if (!counts_single_replicas(now))
-		offer_other_units(&t, ui, shown);
+		offer_other_units(&c);
 	else if (shard_has_chosen_machines(ui->m, shown->shard))
-		offer_chosen_machines(&t, ui, shown);
+		offer_chosen_machines(&c);
 	else
-		offer_counted_replicas(&t, ui, shown);
-	return t;
-}
-
-void quorum_captions_release(struct quorum_captions *t)
-{
-	vec_free(&t->all);
-	arena_release(&t->arena);
+		offer_counted_replicas(&c);
+	return is_cut_off || now->outcome.split || now->quorum.margin == QUORUM_LOST ? STYLE_STOPS :
+	                                                                               STYLE_PLAIN;
 }
 
 static uint32_t count_acknowledgers(const struct model *m, uint32_t shard)
@@ -228,9 +278,14 @@ static uint32_t count_acknowledgers(const struct model *m, uint32_t shard)
 	return n;
 }
 
-bool shard_has_primary(const struct model *m, uint32_t shard)
+static bool spans_several(const struct model *m, uint32_t shard, uint8_t level)
 {
-	return shard_size(m, shard) > 1 && count_acknowledgers(m, shard) == 1;
+	const domain_id *places = shard_places(m, shard);
+
+	ARRAY_EACH(d, places, shard_size(m, shard))
+		if (domain_at_level(m, *d, level) != domain_at_level(m, *places, level))
+			return true;
+	return false;
 }
 
 bool needs_long_quorum_text(const struct model *m, uint32_t shard)
@@ -240,7 +295,8 @@ bool needs_long_quorum_text(const struct model *m, uint32_t shard)
 	if (shard_has_chosen_machines(m, shard))
 		return true;
 	ARRAY_EACH(term, write->terms, write->nterms)
-		if (term->scope == SCOPE_EACH || term->scope == SCOPE_MOST || term->scope == SCOPE_NUMBER)
+		if (term->scope != SCOPE_WHOLE && spans_several(m, shard, term->level))
 			return true;
-	return !shard_has_primary(m, shard) && count_acknowledgers(m, shard) < shard_size(m, shard);
+	return count_acknowledgers(m, shard) > 1 &&
+	       count_acknowledgers(m, shard) < shard_size(m, shard);
 }

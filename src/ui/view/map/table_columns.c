@@ -1,42 +1,31 @@
-/*
- * table_columns - the widths of the table, and whether it is a grid. They follow from the file, the
- * window and the selected level, so that no step moves a column.
- */
+/* table_columns - the widths of the table. They follow from the file and the window alone. */
 #include "ui/view/map/map_p.h"
 
 #include "base/text.h"
 #include "model/labels.h"
 #include "model/shown_services.h"
-#include "model/unknowns.h"
 
-enum { MEASURED_SERVICES = 200, MEASURED_SHARDS = 20 };
+enum { MEASURED_SERVICES = 500, MEASURED_SHARDS = 20 };
 
 /* Widths of texts, without gaps. */
 enum {
 	SHORTEST_LABEL_W = 9,
 	LONGEST_LABEL_W = 44,
-	LEAST_CELL_W = 15, /* of marks and quorum; the table plans for no more, unless it has room */
-	BARE_QUORUM_W = 7, /* "needs 2" */
-	PRIMARY_QUORUM_W = 10,  /* "no primary" */
-	USUAL_QUORUM_W = 14,    /* "2 up, needs 2", "3 of 6 hold it" */
-	OUTSIDE_QUORUM_W = 18,  /* "1 outside, needs 2" */
-	LONG_QUORUM_W = 20,     /* "2 reachable, needs 2" */
-	FULL_QUORUM_W = 24,     /* "3 of 6 hold it, needs 2" */
-	STOP_AND_DATA_W = 25,   /* "would stop, may lose data" */
-	STOP_AND_WRITES_W = 27, /* "would stop, may lose writes" */
-	SHARD_AND_DATA_W = 35,  /* "1 shard would stop, may lose writes" */
-	WHOLE_VERDICT_W = 46,   /* "1 OF 6 SHARDS DOWN, LOST 30 s, may lose part" */
+	LONGEST_SHARD_W = 24,
+	SHORT_MARKS_W = 7,       /* "3✕ ★ 3●"; longer ones don't make a table take two rows */
+	USUAL_QUORUM_W = 13,     /* "2 up, needs 2" */
+	QUALIFIED_QUORUM_W = 15, /* "needs 2 in each", "needs 2 domains" */
+	LONG_QUORUM_W = 18,      /* "2 in sync, needs 2", "needs 3 with data" */
+	REACHABLE_QUORUM_W = 20, /* "2 reachable, needs 2" */
+	FULL_QUORUM_W = 28,      /* "3 up, needs 2 per datacenter" */
+	STOP_AND_DATA_W = 25,    /* "would stop, may lose data" */
+	STOP_AND_WRITES_W = 27,  /* "would stop, may lose writes" */
+	WHOLE_VERDICT_W = 35,    /* "would stop writes, may lose 30 min" */
+	SHARDS_VERDICT_W = 43,   /* "1 SHARD DOWN, 2 READ-ONLY, may lose 1 shard" */
+	SENTENCE_VERDICT_W = 59, /* "1 OF 4 SHARDS DOWN, LOST up to 30 s, may lose 1 of 4 shards" */
 };
 
 /* ---- what the file needs ---- */
-
-struct table_needs {
-	int names_w, least_names_w; /* with the second one, the names still differ */
-	int doubted_names_w;        /* with a sign for each service that can be in doubt */
-	int marks_w, spaced_marks_w;
-	int cell_w, spaced_cell_w; /* these marks, and the shortest text beside them */
-	bool has_long_quorums;
-};
 
 void add_shards_of_service(struct strbuf *sb, const struct service *sv)
 {
@@ -46,274 +35,268 @@ void add_shards_of_service(struct strbuf *sb, const struct service *sv)
 		sb_addf(sb, " (%s)", short_number(sv->nshards, number));
 }
 
-static void measure_label(const struct ui *ui, const struct service_row *row, struct table_needs *n)
+/* Signs come and go, so each label has a cell for one. */
+static void measure_label(const struct ui *ui, uint32_t service, struct table_needs *n)
 {
-	const struct service *sv = &ui->m->services[row->service];
+	const struct service *sv = &ui->m->services[service];
 	CLEANUP(sb_release) struct strbuf shards = {0};
 
 	add_shards_of_service(&shards, sv);
-	const int after_w = (int)shards.len + (has_weak_sign(row) ? text_cells(" !") : 0);
+	const int after_w = (int)shards.len + 1;
 	const int name_w = sv->quorum_name ?
 	                       text_cells(" its ") + text_cells(sv->quorum_name) :
-	                       text_cells(service_label_in(ui->m, row->service, UI_MAX_W, ui->ascii));
-	const int least_w = sv->quorum_name ? 0 :
-	                                      service_label_least_cells(ui->m, row->service, ui->ascii);
+	                       text_cells(service_label_in(ui->m, service, UI_MAX_W, ui->ascii));
+	const int least_w = sv->quorum_name ? 0 : service_label_least_cells(ui->m, service, ui->ascii);
 
 	n->names_w = larger(n->names_w, least(name_w + after_w, LONGEST_LABEL_W));
 	n->least_names_w = larger(n->least_names_w, least_w + after_w);
-	UNKNOWNS_EACH(unknown, ui->m, row->service)
-		if (unknown_is_open(unknown))
-			n->doubted_names_w = larger(n->doubted_names_w,
-			                            least(name_w + after_w, LONGEST_LABEL_W) + 1);
 }
 
-static void measure_shard(const struct model *m, uint32_t shard, struct table_needs *n)
+static void measure_shard(const struct model *m, const struct service *sv, uint32_t shard,
+                          struct table_needs *n)
 {
-	const int marks_w = usual_strip_width(m, shard, false);
-	const int spaced_w = usual_strip_width(m, shard, true);
-	const int text_w = shard_has_primary(m, shard) ? PRIMARY_QUORUM_W : BARE_QUORUM_W;
-
-	n->marks_w = larger(n->marks_w, marks_w);
-	n->spaced_marks_w = larger(n->spaced_marks_w, spaced_w);
-	n->cell_w = larger(n->cell_w, marks_w + 1 + text_w);
-	n->spaced_cell_w = larger(n->spaced_cell_w, spaced_w + 1 + text_w);
+	for (enum strip_form form = 0; form < STRIP_FORMS; form++)
+		n->marks_w[form] = larger(n->marks_w[form], usual_strip_width(m, shard, form));
 	n->has_long_quorums |= needs_long_quorum_text(m, shard);
+	if (sv->nshards == 1)
+		return;
+	n->shard_w = larger(
+		larger(n->shard_w, text_cells("Shard")),
+		least(text_cells(str_text(m->strings, m->shards[shard].name)), LONGEST_SHARD_W));
+	n->verdict_w = larger(n->verdict_w, SHARDS_VERDICT_W);
 }
 
-static struct table_needs measure_table(const struct ui *ui)
+/* Measures the members in the file, because a step can change them. Many shards are sampled. */
+static void measure_service(const struct ui *ui, uint32_t service, struct table_needs *n)
 {
-	struct table_needs needs = {.names_w = text_cells("Service"), SHORTEST_LABEL_W};
+	const struct model *m = engine_model(state_first_engine(ui->state));
+	const struct service *sv = &m->services[service];
+	const uint32_t stride = is_too_large_for_frame(ui) ? 1 + sv->nshards / MEASURED_SHARDS : 1;
 
-	VEC_EACH(row, &MAP(ui)->services) {
-		const struct service *sv = &ui->m->services[row->service];
+	measure_label(ui, service, n);
+	for (uint32_t i = 0; i < sv->nshards; i += stride)
+		measure_shard(m, sv, sv->first_shard + sv->nshards - 1 - i, n);
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		n->verdict_w = larger(n->verdict_w, least(text_cells("would wait for ") +
+		                                              text_cells(service_name(ui, need->service)),
+		                                          SHARDS_VERDICT_W));
+}
 
-		if (row->position >= MEASURED_SERVICES)
-			continue;
-		measure_label(ui, row, &needs);
-		for (uint32_t i = 0; i < MIN(sv->nshards, (uint32_t)MEASURED_SHARDS); i++)
-			measure_shard(ui->m, sv->first_shard + i, &needs);
-	}
+struct table_needs measure_table(const struct ui *ui)
+{
+	CLEANUP(free_pointer) uint32_t *shown = model_list_shown_services(ui->m);
+	struct table_needs n = {.names_w = text_cells("Service"),
+	                        .least_names_w = SHORTEST_LABEL_W,
+	                        .verdict_w = WHOLE_VERDICT_W};
+
+	ARRAY_EACH(service, shown, MIN(model_count_shown_services(ui->m), (uint32_t)MEASURED_SERVICES))
+		measure_service(ui, *service, &n);
 	/* nobody recognizes a name that has lost more than a third */
-	needs.least_names_w = least(larger(needs.least_names_w, needs.names_w * 2 / 3), needs.names_w);
-	if (state_partitioned(ui->state)) { /* for the line between the sides, and what counts */
-		needs.marks_w++;
-		needs.cell_w = larger(needs.cell_w, needs.marks_w + 1 + PRIMARY_QUORUM_W);
-		needs.has_long_quorums = true;
-	}
-	return needs;
+	n.least_names_w = least(larger(n.least_names_w, n.names_w * 2 / 3), n.names_w);
+	return n;
 }
 
-/* Returns the width of a table with these columns, and the least gaps between them. */
-static int sum_of_columns(int names_w, int cell_w, int verdict_w)
+/* Returns the width of a table with the fewest columns, and the least gaps between them. */
+static int sum_of_columns(const struct table_needs *n, int names_w, int verdict_w)
 {
-	return SERVICE_SIGN_W + names_w + 1 + cell_w + 1 + verdict_w;
+	return SERVICE_SIGN_W + names_w + 1 + least(n->marks_w[STRIP_TIGHT], SHORT_MARKS_W) + 1 +
+	       LEAST_QUORUM_W + 1 + verdict_w;
 }
 
-static int width_beside_grid(const struct table_needs *n, int quorum_w, int verdict_w)
+int least_table_width(const struct table_needs *n)
 {
-	return sum_of_columns(n->names_w, 1 + quorum_w, verdict_w);
+	return sum_of_columns(n, n->least_names_w, USUAL_HEALTH_W);
 }
 
-/* Returns the width of the widest grid whose headers fit into `room` cells, or 0. */
-static int measure_widest_grid(const struct ui *ui, int room)
+int usual_table_width(const struct table_needs *n)
 {
-	int widest = 0;
-
-	for (uint8_t level = 1; level <= ui->m->nlevels; level++) {
-		const int w = least_service_grid_width(ui, level);
-
-		if (w <= room && ui->m->level_count[level] > 1)
-			widest = larger(widest, w);
-	}
-	return widest;
-}
-
-struct table_widths measure_table_widths(const struct ui *ui, int most)
-{
-	const struct table_needs n = measure_table(ui);
-	const int grid_w = measure_widest_grid(
-		ui, most - width_beside_grid(&n, USUAL_QUORUM_W, STOP_AND_WRITES_W));
-	struct table_widths w = {
-		.least = sum_of_columns(n.names_w, least(n.cell_w, LEAST_CELL_W), STOP_AND_WRITES_W),
-		.wanted = sum_of_columns(n.names_w, n.spaced_marks_w + 2 + LONG_QUORUM_W, SHARD_AND_DATA_W),
-		.may_be_grid = grid_w > 0};
-
-	if (ui->w >= MAP_FORECAST_W)
-		w.wanted += STOP_AND_WRITES_W + 2;
-	if (w.may_be_grid) /* some cells are wider than their headers */
-		w.wanted = larger(
-			w.wanted, grid_w + grid_w / 4 + width_beside_grid(&n, LONG_QUORUM_W, SHARD_AND_DATA_W));
-	return w;
+	return sum_of_columns(n, n->names_w, STOP_AND_WRITES_W);
 }
 
 /* ---- sharing the width ---- */
 
-static void widen_column(int *width, int wanted, int *left)
+/* A width that a column wants. It takes a part of that, unless that would be of no use. */
+struct column_wish {
+	enum map_column column;
+	int w;
+	bool is_all_or_nothing;
+};
+
+struct table_plan {
+	int w[MAP_COLUMNS];
+	int gap, left;
+};
+
+static void grant_wishes(struct table_plan *p, const struct column_wish *wishes, size_t n)
 {
-	const int more = larger(least(wanted - *width, *left), 0);
+	ARRAY_EACH(wish, wishes, n) {
+		int *w = &p->w[wish->column];
+		const int gap = *w ? 0 : p->gap;
+		const int more = least(wish->w - *w, p->left - gap);
 
-	*width += more;
-	*left -= more;
-}
-
-/* Widens a column only if it gets all that it wants. Returns whether it has. */
-static bool try_column_width(int *width, int wanted, int *left)
-{
-	if (wanted - *width > *left)
-		return false;
-	widen_column(width, wanted, left);
-	return true;
-}
-
-/* Spends the cells that the names, the marks and the usual words have left. */
-static void spend_spare_cells(const struct ui *ui, struct service_columns *c, int left)
-{
-	enum { FORECAST_COLUMN_W = STOP_AND_WRITES_W + 2, GAPS = 2 };
-
-	if (ui->w >= MAP_FORECAST_W && left >= FORECAST_COLUMN_W + SHARD_AND_DATA_W - c->now_w)
-		widen_column(&c->forecast_w, FORECAST_COLUMN_W, &left);
-	widen_column(&c->now_w, SHARD_AND_DATA_W, &left);
-	if (left >= GAPS) {
-		c->gap++;
-		left -= GAPS;
+		if (more <= 0 || (wish->is_all_or_nothing && *w + more < wish->w))
+			continue;
+		*w += more;
+		p->left -= more + gap;
 	}
-	widen_column(&c->cell_w, c->marks_w + 1 + LONG_QUORUM_W, &left);
-	if (c->forecast_w)
-		widen_column(&c->forecast_w, SHARD_AND_DATA_W + c->gap, &left);
-	widen_column(&c->now_w, WHOLE_VERDICT_W, &left);
-	widen_column(&c->cell_w, c->marks_w + 1 + FULL_QUORUM_W, &left);
 }
 
-static void widen_strip_columns(const struct ui *ui, struct service_columns *c,
-                                const struct table_needs *n, int left)
+/* Widens the columns that every table has, until each can say all that it has to. */
+static void complete_columns(struct table_plan *p, const struct table_needs *n)
 {
-	widen_column(&c->names_w, n->names_w, &left);
-	if (state_partitioned(ui->state))
-		widen_column(&c->cell_w, n->marks_w + 1 + OUTSIDE_QUORUM_W, &left);
-	widen_column(&c->now_w, STOP_AND_DATA_W, &left);
-	widen_column(&c->cell_w, n->cell_w, &left);
-	if (n->has_long_quorums)
-		widen_column(&c->cell_w, n->marks_w + 1 + USUAL_QUORUM_W, &left);
-	widen_column(&c->now_w, STOP_AND_WRITES_W, &left);
-	c->is_spaced = try_column_width(&c->cell_w, n->spaced_cell_w, &left);
-	c->marks_w = least(c->is_spaced ? n->spaced_marks_w : n->marks_w,
-	                   c->cell_w - 1 - BARE_QUORUM_W);
-	widen_column(&c->names_w, n->doubted_names_w, &left);
-	if (try_column_width(&c->cell_w, c->marks_w + 2 + USUAL_QUORUM_W, &left))
-		c->marks_w++;
-	if (n->has_long_quorums)
-		widen_column(&c->cell_w, c->marks_w + 1 + LONG_QUORUM_W, &left);
-	spend_spare_cells(ui, c, left);
+	const struct column_wish wishes[] = {
+		{MAP_COLUMN_NAME, n->names_w, false},
+		{MAP_COLUMN_MARKS, n->marks_w[STRIP_TIGHT], false},
+		{MAP_COLUMN_VERDICT, STOP_AND_DATA_W, false},
+		{MAP_COLUMN_QUORUM, n->has_long_quorums ? QUALIFIED_QUORUM_W : 0, false},
+		{MAP_COLUMN_MARKS, n->marks_w[STRIP_SPACED], true},
+		{MAP_COLUMN_VERDICT, STOP_AND_WRITES_W, false},
+		{MAP_COLUMN_NAME, n->names_w + 1, false},
+		{MAP_COLUMN_QUORUM, n->has_long_quorums ? LONG_QUORUM_W : 0, false},
+		{MAP_COLUMN_QUORUM, USUAL_QUORUM_W, true},
+		{MAP_COLUMN_VERDICT, n->verdict_w, false},
+		{MAP_COLUMN_QUORUM, LONG_QUORUM_W, true},
+	};
+
+	grant_wishes(p, wishes, COUNT_OF(wishes));
+}
+
+static void widen_gaps(struct table_plan *p)
+{
+	int ngaps = -1;
+
+	ARRAY_EACH(w, p->w, MAP_COLUMNS)
+		ngaps += *w > 0;
+	if (ngaps > p->left)
+		return;
+	p->gap++;
+	p->left -= ngaps;
+}
+
+/* Spends what is left on the next forecast, the name of the shard, and those of the machines. */
+static int add_optional_columns(struct table_plan *p, const struct table_needs *n)
+{
+	const bool has_next = p->left > STOP_AND_WRITES_W;
+	const struct column_wish columns[] = {{MAP_COLUMN_NEXT, STOP_AND_WRITES_W, true},
+	                                      {MAP_COLUMN_SHARD, n->shard_w, true}};
+	const struct column_wish words[] = {
+		{MAP_COLUMN_NEXT, has_next ? WHOLE_VERDICT_W : 0, false},
+		{MAP_COLUMN_QUORUM, n->has_long_quorums ? FULL_QUORUM_W : 0, true}};
+	const struct column_wish last[] = {{MAP_COLUMN_MARKS, n->marks_w[STRIP_NAMED], true},
+	                                   {MAP_COLUMN_NEXT, has_next ? n->verdict_w : 0, false},
+	                                   {MAP_COLUMN_VERDICT, SENTENCE_VERDICT_W, false}};
+
+	grant_wishes(p, columns, COUNT_OF(columns));
+	widen_gaps(p);
+	grant_wishes(p, words, COUNT_OF(words));
+	const int before_machines = p->left;
+
+	grant_wishes(p, last, COUNT_OF(last));
+	return before_machines;
+}
+
+/* The last column gets the cells that are left. */
+static void place_in_one_row(struct service_columns *c, const struct table_plan *p, struct rect r)
+{
+	struct rect *last = c->cells;
+	int x = r.x + SERVICE_SIGN_W;
+
+	for (enum map_column column = 0; column < MAP_COLUMNS; column++) {
+		c->cells[column] = (struct rect){x, 0, p->w[column], 1};
+		if (!p->w[column])
+			continue;
+		last = &c->cells[column];
+		x += last->w + p->gap;
+	}
+	last->w = r.x + r.w - last->x;
 }
 
 /* Two rows for each service: its name and its state, above its marks and its data. */
-static void plan_double_rows(struct service_columns *c, const struct table_needs *n, int width)
+static void place_in_two_rows(struct service_columns *c, const struct table_needs *n, struct rect r)
 {
-	const int room = width - SERVICE_SIGN_W - 1;
+	const int x = r.x + SERVICE_SIGN_W, room = r.w - SERVICE_SIGN_W - 1;
+	const int least_w = least(n->marks_w[STRIP_TIGHT], SHORT_MARKS_W) + 1 + LEAST_QUORUM_W;
+	const int w = larger(larger(least_w, least(n->names_w + 1, room - NARROWEST_HEALTH_W)),
+	                     least(room - STOP_AND_WRITES_W, 2 * REACHABLE_QUORUM_W));
+	const bool is_spaced = n->marks_w[STRIP_SPACED] + 1 + USUAL_QUORUM_W <= w;
+	const int marks_w = least(n->marks_w[is_spaced ? STRIP_SPACED : STRIP_TIGHT],
+	                          w - 1 - LEAST_QUORUM_W);
 
 	c->pitch = 2;
-	c->names_w = larger(c->cell_w, least(n->names_w, room - NARROWEST_HEALTH_W));
-	c->names_w = larger(c->names_w, least(room - STOP_AND_WRITES_W, 2 * LONG_QUORUM_W));
-	c->cell_w = c->names_w;
-	c->is_spaced = n->spaced_cell_w <= c->cell_w;
-	c->marks_w = least(c->is_spaced ? n->spaced_marks_w : n->marks_w,
-	                   c->cell_w - 1 - BARE_QUORUM_W);
-	c->now_w = larger(room - c->names_w, 0);
+	c->cells[MAP_COLUMN_NAME] = (struct rect){x, 0, w, 1};
+	c->cells[MAP_COLUMN_MARKS] = (struct rect){x, 1, marks_w, 1};
+	c->cells[MAP_COLUMN_QUORUM] = (struct rect){x + marks_w + 1, 1, w - marks_w - 1, 1};
+	c->cells[MAP_COLUMN_VERDICT] = (struct rect){x + w + 1, 0, larger(room - w, 0), 2};
 }
 
-static void plan_strips(const struct ui *ui, struct service_columns *c, const struct table_needs *n,
-                        int width)
+int plan_service_columns(struct service_columns *ret, const struct table_needs *n, struct rect r)
 {
-	*c = (struct service_columns){.names_w = n->least_names_w,
-	                              .cell_w = least(n->cell_w, LEAST_CELL_W),
-	                              .now_w = USUAL_HEALTH_W,
-	                              .gap = 1,
-	                              .pitch = 1,
-	                              .header_h = 1};
-	const int left = width - sum_of_columns(c->names_w, c->cell_w, c->now_w);
+	int spare = 0;
+	struct table_plan p = {.w = {[MAP_COLUMN_NAME] = n->least_names_w,
+	                             [MAP_COLUMN_MARKS] = least(n->marks_w[STRIP_TIGHT], SHORT_MARKS_W),
+	                             [MAP_COLUMN_QUORUM] = LEAST_QUORUM_W,
+	                             [MAP_COLUMN_VERDICT] = USUAL_HEALTH_W},
+	                       .gap = 1,
+	                       .left = r.w - least_table_width(n)};
 
-	if (left < 0)
-		plan_double_rows(c, n, width);
-	else
-		widen_strip_columns(ui, c, n, left);
+	*ret = (struct service_columns){.pitch = 1};
+	if (p.left < 0) {
+		place_in_two_rows(ret, n, r);
+	} else {
+		complete_columns(&p, n);
+		spare = add_optional_columns(&p, n);
+		place_in_one_row(ret, &p, r);
+	}
+	while (ret->marks_form < STRIP_TIGHT &&
+	       n->marks_w[ret->marks_form] > ret->cells[MAP_COLUMN_MARKS].w)
+		ret->marks_form++;
+	return spare;
 }
 
-/* Returns false if the columns of the selected level don't all fit. */
-static bool plan_grid_columns(struct ui *ui, struct service_columns *c, const struct table_needs *n,
-                              struct rect r)
+void widen_for_partition(struct service_columns *c, const struct table_needs *n)
 {
-	const int rows = (int)model_count_shown_services(ui->m);
-	const int quorum_w = n->has_long_quorums ? LONG_QUORUM_W : USUAL_QUORUM_W;
-	const struct service_grid_room room = {
-		.level = level_of_service_grid(ui->m, MAP(ui)->selected),
-		.w = r.w - width_beside_grid(n, USUAL_QUORUM_W, STOP_AND_WRITES_W),
-		.w_for_names = r.w - width_beside_grid(n, quorum_w, SHARD_AND_DATA_W),
-		.header_h = larger(r.h - rows - ROOMY_FOOT_H, GRID_HEADER_H)};
+	struct rect *marks = &c->cells[MAP_COLUMN_MARKS], *quorum = &c->cells[MAP_COLUMN_QUORUM];
+	struct rect *verdict = &c->cells[MAP_COLUMN_VERDICT];
+	const int gap = quorum->x - marks->x - marks->w, walled_w = n->marks_w[STRIP_TIGHT] + 1;
+	const int spare = c->pitch == 1 ? larger(verdict->w - USUAL_HEALTH_W, 0) : 0;
+	const int room = marks->w + quorum->w + spare;
 
-	if (ui_is_narrow(ui) || r.h < LEAST_GRID_H || !MAP(ui)->services.len)
-		return false;
-	if (!MAP(ui)->grid.state)
-		MAP(ui)->grid.state = grid_picture_new();
-	const struct service_grid_size size = lay_out_service_grid(ui, MAP(ui)->grid.state, &room);
-	int left = room.w - size.w;
+	if (c->marks_form == STRIP_SPACED && room < marks->w + REACHABLE_QUORUM_W)
+		c->marks_form = STRIP_TIGHT;
+	const int marks_w = c->marks_form == STRIP_TIGHT ? least(walled_w, room - LEAST_QUORUM_W) :
+	                                                   marks->w;
+	const int taken = larger(least(marks_w + REACHABLE_QUORUM_W, room) - marks->w - quorum->w, 0);
 
-	*c = (struct service_columns){.names_w = n->names_w,
-	                              .marks_w = size.w,
-	                              .cell_w = size.w + 1 + USUAL_QUORUM_W,
-	                              .now_w = STOP_AND_WRITES_W,
-	                              .gap = 1,
-	                              .pitch = 1,
-	                              .header_h = size.header_h,
-	                              .is_grid = true};
-	spend_spare_cells(ui, c, left);
-	return size.w > 0;
-}
-
-void plan_service_columns(struct ui *ui, struct rect r)
-{
-	struct service_columns *c = &MAP(ui)->service_columns;
-	const struct table_needs n = measure_table(ui);
-
-	if (!plan_grid_columns(ui, c, &n, r))
-		plan_strips(ui, c, &n, r.w);
-}
-
-int pitch_of_table(const struct ui *ui, int width)
-{
-	const struct table_needs n = measure_table(ui);
-	struct service_columns c;
-
-	plan_strips(ui, &c, &n, width);
-	return c.pitch;
+	quorum->w += marks->w + taken - marks_w;
+	quorum->x = marks->x + marks_w + gap;
+	marks->w = marks_w;
+	verdict->x += taken;
+	verdict->w -= taken;
 }
 
 /* ---- positions ---- */
 
-struct table_cells find_table_cells(const struct ui *ui, int y)
+/* While all is healthy, the forecast has the room of both verdicts. */
+struct rect find_table_cell(const struct ui *ui, enum map_column column, int y)
 {
-	const struct service_columns *c = &MAP(ui)->service_columns;
-	const struct rect r = MAP(ui)->table;
-	const bool has_both = table_shows_present(ui) && table_shows_forecast(ui);
-	struct table_cells cells = {.name = {r.x + SERVICE_SIGN_W, y, c->names_w, 1}};
+	const struct map *map = MAP(ui);
+	struct rect cell = map->service_columns.cells[column];
 
-	cells.marks = (struct rect){cells.name.x, y + 1, c->names_w, 1};
-	if (c->pitch == 1)
-		cells.marks = (struct rect){cells.name.x + c->names_w + c->gap, y, c->cell_w, 1};
-	const int x = cells.marks.x + cells.marks.w + c->gap, end = r.x + r.w;
-
-	cells.now = cells.forecast = (struct rect){x, y, larger(end - x, 0), c->pitch};
-	if (has_both) {
-		cells.now.w = c->now_w;
-		cells.forecast.x += c->now_w + c->gap;
-		cells.forecast.w = larger(end - cells.forecast.x, 0);
-	}
-	return cells;
+	cell.y += y;
+	if (column == MAP_COLUMN_VERDICT && !table_shows_present(ui))
+		cell.w = larger(map->table.x + map->table.w - cell.x, 0);
+	if (column == MAP_COLUMN_NEXT && !(table_shows_present(ui) && table_shows_forecast(ui)))
+		cell.w = 0;
+	return cell;
 }
 
-struct rect rect_of_service_rows(const struct ui *ui)
+bool table_shows_present(const struct ui *ui)
 {
-	const struct rect r = MAP(ui)->table;
-	const int header_h = MAP(ui)->service_columns.header_h;
+	return !is_all_healthy(ui) || !has_step_to_forecast(ui);
+}
 
-	return (struct rect){r.x, r.y + header_h, r.w, larger(r.h - header_h - 1, 1)};
+bool table_shows_forecast(const struct ui *ui)
+{
+	return has_step_to_forecast(ui) &&
+	       (is_all_healthy(ui) || MAP(ui)->service_columns.cells[MAP_COLUMN_NEXT].w);
 }

@@ -1,18 +1,20 @@
-/* table_draw - draws a row for each service: its name, its marks, its quorum and its verdicts */
+/* table_draw - draws a row for each service: a list of columns, and a loop over it */
 #include "ui/view/map/map_p.h"
 
 #include "base/text.h"
 #include "model/labels.h"
+#include "output/words/outcome_text.h"
 
-static struct table_cells cells_of_service(const struct ui *ui, size_t at)
-{
-	return find_table_cells(ui, list_row_y(&MAP(ui)->service_list, rect_of_service_rows(ui), at));
-}
-
-static struct pen pen_in(struct grid *g, struct rect r)
-{
-	return pen_at(g, r.x, r.y, r.w);
-}
+/* One row of the screen in a cell. */
+struct map_cell {
+	const struct ui *ui;
+	enum map_column column;
+	size_t at; /* the index of the service */
+	const struct shown_quorum *quorum;
+	int line; /* 1 in the second row of a cell */
+	struct pen pen;
+	struct legend *legend;
+};
 
 /* ---- labels ---- */
 
@@ -60,245 +62,216 @@ static void add_signs_of_service(struct strbuf *sb, const struct ui *ui,
 }
 
 /* Draws "orders (6) !". The sign of a doubt can take the gap after it, so that it cuts no name. */
-static void put_service_label(const struct ui *ui, struct pen p, size_t at)
+static void put_service_label(struct map_cell *cell)
 {
-	const struct service_row *row = &MAP(ui)->services.at[at];
+	const struct ui *ui = cell->ui;
+	const struct service_row *row = &MAP(ui)->services.at[cell->at];
 	const bool is_selected = row == map_selected_service(ui);
+	struct pen *p = &cell->pen;
 	CLEANUP(sb_release) struct strbuf shards = {0}, signs = {0};
 
 	add_shards_of_service(&shards, &ui->m->services[row->service]);
 	add_signs_of_service(&signs, ui, row);
-	const int name_w = pen_room(&p) - (int)shards.len - (has_weak_sign(row) ? 2 : 0);
-	CLEANUP(free_pointer) char *name = name_service_row(ui, at, name_w);
+	CLEANUP(free_pointer)
+	char *name = name_service_row(ui, cell->at, pen_room(p) - (int)shards.len - (signs.len > 0));
 
 	if (is_selected) {
-		grid_put(p.g, p.x - 1, p.y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
-		p.g->cursor_x = p.x;
-		p.g->cursor_y = p.y;
+		grid_put(p->g, p->x - 1, p->y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
+		p->g->cursor_x = p->x;
+		p->g->cursor_y = p->y;
 	}
-	pen_put(&p, is_selected ? STYLE_CHOSEN : STYLE_STRONG, name);
-	pen_put(&p, STYLE_FAINT, sb_text(&shards));
-	if (pen_room(&p) < (int)signs.len && health_is_failing(row->now.worst))
-		p.end++; /* any other row says "in doubt" */
-	pen_skip(&p, pen_room(&p) > (int)signs.len);
-	pen_put(&p, STYLE_AT_RISK, sb_text(&signs));
+	pen_put(p, is_selected ? STYLE_CHOSEN : STYLE_STRONG, name);
+	pen_put(p, STYLE_FAINT, sb_text(&shards));
+	if (pen_room(p) < (int)signs.len && health_is_failing(row->now.worst))
+		p->end++; /* any other row says "in doubt" */
+	pen_skip(p, pen_room(p) > (int)signs.len);
+	pen_put(p, STYLE_AT_RISK, sb_text(&signs));
+	cell->legend->has_weak_rows |= has_weak_sign(row);
+	cell->legend->has_unknowns |= row->is_uncertain;
+	if (!cell->legend->shards && row->now.nshards > 1)
+		cell->legend->shards = row->now.nshards;
 }
 
-/* ---- marks that stand together, and the quorum ---- */
+/* ---- the other cells ---- */
 
-/* The marks and the text that share their cell. */
-struct strip_cell {
-	mark_strip strip;
-	bool is_spaced;
-	const char *text;
-	int text_x; /* from the start of the cell */
+static const char *name_of_shard(const struct ui *ui, uint32_t shard)
+{
+	return str_text(ui->m->strings, ui->m->shards[shard].name);
+}
+
+static void put_shard_name(struct map_cell *cell)
+{
+	const struct pen *p = &cell->pen;
+
+	if (MAP(cell->ui)->services.at[cell->at].now.nshards > 1)
+		names_put(p->g, p->x, p->y, pen_room(p), STYLE_FAINT,
+		          name_of_shard(cell->ui, cell->quorum->shard));
+}
+
+static struct mark_strip fit_marks(const struct ui *ui, uint32_t shard)
+{
+	const struct service_columns *c = &MAP(ui)->service_columns;
+
+	return fit_mark_strip(ui, shard, c->marks_form, c->cells[MAP_COLUMN_MARKS].w);
+}
+
+static void put_marks(struct map_cell *cell)
+{
+	CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(cell->ui, cell->quorum->shard);
+
+	put_mark_strip(cell->ui, &cell->pen, &strip);
+	legend_add_strip(cell->legend, cell->ui, cell->quorum->shard, &strip);
+}
+
+static void put_quorum(struct map_cell *cell)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+	const enum text_style style = add_quorum_caption(&text, cell->ui, cell->quorum,
+	                                                 pen_room(&cell->pen));
+
+	pen_put(&cell->pen, style, sb_text(&text));
+}
+
+static void put_service_verdict(struct map_cell *cell)
+{
+	const struct ui *ui = cell->ui;
+	struct pen *p = &cell->pen;
+	CLEANUP(verdict_release)
+	struct verdict v = verdict_in_table(ui, &MAP(ui)->services.at[cell->at], cell->column,
+	                                    cell->line);
+
+	put_verdict(p->g, p->x, p->y, pen_room(p), &v);
+	pen_skip(p, text_cells(sb_text(&v.words.text)));
+	if (cell->quorum->tells_election && cell->column == MAP_COLUMN_VERDICT &&
+	    cell->line + 1 == MAP(ui)->service_columns.pitch)
+		pen_putf(p, STYLE_FAINT, "%s" NEW_LEADER, v.words.text.len ? ", " : "");
+}
+
+/* ---- the table ---- */
+
+static const struct {
+	const char *title; /* NULL for a verdict, which is the present or a forecast */
+	void (*put)(struct map_cell *cell);
+} map_columns[MAP_COLUMNS] = {
+	[MAP_COLUMN_NAME] = {"Service", put_service_label},
+	[MAP_COLUMN_SHARD] = {"Shard", put_shard_name},
+	[MAP_COLUMN_MARKS] = {"Quorum", put_marks},
+	[MAP_COLUMN_QUORUM] = {"", put_quorum},
+	[MAP_COLUMN_VERDICT] = {NULL, put_service_verdict},
+	[MAP_COLUMN_NEXT] = {NULL, put_service_verdict},
 };
 
-static void strip_cell_release(struct strip_cell *cell)
+/* A title can go on above the next column. In a table of two rows, the first stands for both. */
+static void put_column_title(const struct ui *ui, struct grid *g, enum map_column column)
 {
-	vec_free(&cell->strip);
-}
-
-/* Puts a text in its column, or else as near to it as the cell allows. Returns whether it fits. */
-static bool place_quorum_text(const struct ui *ui, struct strip_cell *cell, const char *text,
-                              int cells)
-{
-	const int marks_w = mark_strip_width(ui, &cell->strip, cell->is_spaced);
-
-	cell->text = text;
-	cell->text_x = larger(least(MAP(ui)->service_columns.marks_w + 1, cells - text_cells(text)),
-	                      marks_w + 1);
-	return cell->text_x + text_cells(text) <= cells + !*text;
-}
-
-static void replace_with_counts(const struct ui *ui, struct strip_cell *cell, uint32_t shard)
-{
-	mark_strip counts = mark_strip_of_shard(ui, shard);
-
-	mark_strip_count(&counts);
-	if (mark_strip_width(ui, &counts, false) < mark_strip_width(ui, &cell->strip, false)) {
-		vec_free(&cell->strip);
-		cell->strip = counts;
-	} else {
-		vec_free(&counts);
-	}
-}
-
-/* Joins the counts that only the selection keeps apart. Returns whether the text then fits. */
-static bool fits_without_highlight(const struct ui *ui, struct strip_cell *cell, int cells)
-{
-	VEC_EACH(mark, &cell->strip)
-		mark->is_lit = false;
-	mark_strip_count(&cell->strip);
-	return place_quorum_text(ui, cell, cell->text, cells);
-}
-
-/* The marks lose their blanks, and then become counts, before a text that says what counts goes. */
-static struct strip_cell fit_strip_cell(const struct ui *ui, uint32_t shard,
-                                        const struct quorum_captions *texts, int cells)
-{
-	const struct service_columns *c = &MAP(ui)->service_columns;
-
-	for (size_t i = 0;; i++) {
-		const char *text = i < texts->all.len ? texts->all.at[i] : "";
-		struct strip_cell cell = {mark_strip_of_shard(ui, shard), c->is_spaced, NULL, 0};
-
-		if (i >= texts->noptional || c->marks_w + 1 + text_cells(text) <= cells) {
-			if (place_quorum_text(ui, &cell, text, cells))
-				return cell;
-		}
-		if (i >= texts->noptional) {
-			cell.is_spaced = false;
-			if (place_quorum_text(ui, &cell, text, cells))
-				return cell;
-			replace_with_counts(ui, &cell, shard);
-			if (place_quorum_text(ui, &cell, text, cells) || !*text)
-				return cell;
-			if (i + 1 == texts->all.len && fits_without_highlight(ui, &cell, cells))
-				return cell;
-		}
-		strip_cell_release(&cell);
-	}
-}
-
-static void put_strip_and_quorum(const struct ui *ui, struct pen p,
-                                 const struct shown_quorum *shown, struct legend *legend)
-{
-	CLEANUP(quorum_captions_release) struct quorum_captions texts = list_quorum_captions(ui, shown);
-	CLEANUP(strip_cell_release)
-	struct strip_cell cell = fit_strip_cell(ui, shown->shard, &texts, pen_room(&p));
-
-	grid_put(p.g, p.x + cell.text_x, p.y, pen_room(&p) - cell.text_x, texts.style, cell.text);
-	put_mark_strip(ui, &p, &cell.strip, cell.is_spaced);
-	legend_add_strip(legend, ui, shown->shard, &cell.strip);
-}
-
-/* ---- the grid, and the quorum ---- */
-
-static void put_grid_row(const struct ui *ui, struct grid *g, int x, int y)
-{
-	grid_copy_row(g, x - 1, y, &MAP(ui)->grid.cells, y - MAP(ui)->table.y);
-}
-
-static void put_cells_and_quorum(const struct ui *ui, struct pen p,
-                                 const struct shown_quorum *shown)
-{
-	CLEANUP(quorum_captions_release) struct quorum_captions texts = list_quorum_captions(ui, shown);
-
-	put_grid_row(ui, p.g, p.x, p.y);
-	pen_skip(&p, MAP(ui)->service_columns.marks_w + 1);
-	VEC_EACH(text, &texts.all)
-		if (text_cells(*text) <= pen_room(&p)) {
-			pen_put(&p, texts.style, *text);
-			return;
-		}
-}
-
-/* ---- rows ---- */
-
-static void put_verdict_cell(const struct ui *ui, struct grid *g, const struct service_row *row,
-                             struct rect cell, verdict_of_service_fn *verdict_of)
-{
-	static const enum cell_part parts[2][2] = {{CELL_STATE_AND_DATA}, {CELL_STATE, CELL_DATA}};
-
-	for (int y = 0; y < cell.h; y++) {
-		CLEANUP(verdict_release)
-		struct verdict v = verdict_of(ui, row, parts[cell.h - 1][y], cell.w);
-
-		put_verdict(g, cell.x, cell.y + y, cell.w, &v);
-	}
-}
-
-static void put_service_row(const struct ui *ui, struct grid *g, size_t at, struct legend *legend)
-{
-	const struct map *map = MAP(ui);
-	const struct service_row *row = &map->services.at[at];
-	const struct shown_quorum *quorum = &map->quorums.at[at - map->service_list.top];
-	const struct table_cells cells = cells_of_service(ui, at);
-
-	if (map->service_columns.is_grid)
-		put_cells_and_quorum(ui, pen_in(g, cells.marks), quorum);
-	else
-		put_strip_and_quorum(ui, pen_in(g, cells.marks), quorum, legend);
-	put_service_label(ui, pen_in(g, cells.name), at);
-	if (table_shows_present(ui))
-		put_verdict_cell(ui, g, row, cells.now, present_of_service);
-	if (table_shows_forecast(ui))
-		put_verdict_cell(ui, g, row, cells.forecast, future_of_service);
-	legend->has_weak_rows |= has_weak_sign(row);
-	legend->has_unknowns |= row->is_uncertain;
-	if (!legend->shards && row->now.nshards > 1)
-		legend->shards = row->now.nshards;
-}
-
-static void put_service_headings(const struct ui *ui, struct grid *g)
-{
-	const struct service_columns *c = &MAP(ui)->service_columns;
 	static const char both[] = "Service, quorum";
-	const int top = MAP(ui)->table.y, y = top + c->header_h - 1;
-	const struct table_cells cells = find_table_cells(ui, y);
-	CLEANUP(sb_release) struct strbuf title = {0};
+	const struct rect r = find_table_cell(ui, column, MAP(ui)->table.y);
+	const char *title = map_columns[column].title;
+	CLEANUP(sb_release) struct strbuf forecast = {0};
 
-	for (int band = 0; c->is_grid && band < c->header_h; band++)
-		put_grid_row(ui, g, cells.marks.x, top + band);
-	grid_put(g, cells.name.x, y, cells.name.w, STYLE_FAINT,
-	         c->pitch > 1 && text_cells(both) <= cells.name.w ? both : "Service");
-	if (c->pitch == 1)
-		grid_put(g, cells.marks.x + (c->is_grid ? c->marks_w + 1 : 0), y, cells.marks.w,
-		         STYLE_FAINT, verdict_titles[VERDICT_QUORUM]);
-	if (table_shows_present(ui))
-		grid_put(g, cells.now.x, y, cells.now.w, STYLE_FAINT, verdict_titles[VERDICT_NOW]);
-	if (!table_shows_forecast(ui))
+	if (column == MAP_COLUMN_VERDICT && table_shows_present(ui))
+		title = verdict_titles[VERDICT_NOW];
+	if (column == MAP_COLUMN_NAME && MAP(ui)->service_columns.pitch > 1 && text_cells(both) <= r.w)
+		title = both;
+	if (!r.w || r.y > MAP(ui)->table.y)
 		return;
-	add_forecast_title(&title, ui, cells.forecast.w);
-	grid_put(g, cells.forecast.x, y, cells.forecast.w, STYLE_FOCUS, sb_text(&title));
+	if (!title)
+		add_forecast_title(&forecast, ui, r.w);
+	grid_put(g, r.x, r.y, column == MAP_COLUMN_MARKS ? r.w + LEAST_QUORUM_W : r.w,
+	         title ? STYLE_FAINT : STYLE_FOCUS, title ? title : sb_text(&forecast));
+}
+
+static struct rect cell_of_service(const struct ui *ui, size_t at, enum map_column column)
+{
+	return find_table_cell(ui, column,
+	                       list_row_y(&MAP(ui)->service_list, rect_of_entries(MAP(ui)->table), at));
 }
 
 void draw_service_table(const struct ui *ui, struct grid *g)
 {
 	const struct map *map = MAP(ui);
-	const struct list *l = &map->service_list;
-	struct legend legend = map->grid.legend;
+	struct legend legend = {.cuts.bridge = NO_DOMAIN};
 
 	if (!map->services.len) {
 		grid_put(g, map->table.x + SERVICE_SIGN_W, map->table.y, map->table.w, STYLE_FAINT,
 		         ui->m->nshards ? glyph(ui->ascii, GLYPH_PENDING) : "No services");
 		return;
 	}
-	put_service_headings(ui, g);
-	for (size_t i = l->top; i < list_end(l); i++)
-		put_service_row(ui, g, i, &legend);
+	for (enum map_column column = 0; column < MAP_COLUMNS; column++) {
+		put_column_title(ui, g, column);
+		VEC_EACH(quorum, &map->quorums) {
+			const size_t at = map->service_list.top + (size_t)(quorum - map->quorums.at);
+			const struct rect r = cell_of_service(ui, at, column);
+
+			for (int line = 0; r.w && line < r.h; line++)
+				map_columns[column].put(&(struct map_cell){
+					ui, column, at, quorum, line, pen_at(g, r.x, r.y + line, r.w), &legend});
+		}
+	}
 	put_table_foot(ui, g, &legend);
+}
+
+/* ---- what the pane adds ---- */
+
+/* Adds "shard users/3". A long name of a service is left to its row. */
+static void brief_marked_shard(struct briefing *b, const struct ui *ui, uint32_t shard)
+{
+	enum { LONGEST_NAME_W = 48 };
+	const char *name = TEXT(&b->arena, sb_add_shard_brief, ui, shard);
+	CLEANUP(free_pointer) char *own = ui_clean(name_of_shard(ui, shard));
+
+	briefing_noted_item(
+		b, "shard ", text_cells(name) > LONGEST_NAME_W ? arena_strdup(&b->arena, own) : name, "");
+}
+
+/* Names the shards of the harmed services, and if there is room, those of the others. */
+static void brief_marked_shards(struct briefing *b, const struct ui *ui)
+{
+	const struct map *map = MAP(ui);
+	const struct cached_forecast *f = table_shows_present(ui) ? NULL : forecast_of_selection(ui);
+
+	briefing_topic(b, "marks of", TOPIC_FOOTNOTE, STYLE_PLAIN);
+	for (int is_harmed = 1; is_harmed >= 0; is_harmed--) {
+		VEC_EACH(quorum, &map->quorums) {
+			const struct service_row *row =
+				&map->services.at[map->service_list.top + (size_t)(quorum - map->quorums.at)];
+			const enum health worst = f ? change_of_service_row(row, f).then.worst : row->now.worst;
+
+			if (row->now.nshards > 1 && worst != HEALTH_RUNNING &&
+			    health_is_failing(worst) == is_harmed)
+				brief_marked_shard(b, ui, quorum->shard);
+		}
+		if (is_harmed && b->topics.at[b->topics.len - 1].items.len)
+			b->topics.at[b->topics.len - 1].kind = TOPIC_NAMES;
+	}
+}
+
+void brief_marks(struct briefing *b, const struct ui *ui)
+{
+	if (!MAP(ui)->service_columns.cells[MAP_COLUMN_SHARD].w)
+		brief_marked_shards(b, ui);
+	briefing_topic(b, NEW_LEADER, TOPIC_NAMES, STYLE_PLAIN);
+	VEC_EACH(quorum, &MAP(ui)->quorums)
+		if (has_unknown_leader(quorum->now) && !quorum->tells_election)
+			briefing_item(
+				b, TEXT(&b->arena, sb_add_row_name, ui->m, model_service_of(ui->m, quorum->shard)));
 }
 
 /* ---- the mouse ---- */
 
-static place_id place_in_strip_cell(const struct ui *ui, size_t at, int x, int y)
-{
-	const struct shown_quorum *shown = &MAP(ui)->quorums.at[at - MAP(ui)->service_list.top];
-	const struct rect r = cells_of_service(ui, at).marks;
-
-	if (!rect_contains(r, x, y))
-		return NO_PLACE;
-	CLEANUP(quorum_captions_release) struct quorum_captions texts = list_quorum_captions(ui, shown);
-	CLEANUP(strip_cell_release)
-	struct strip_cell cell = fit_strip_cell(ui, shown->shard, &texts, r.w);
-
-	return place_in_mark_strip(ui, &cell.strip, cell.is_spaced, x - r.x);
-}
-
-place_id place_in_table(struct ui *ui, int x, int y)
+place_id place_in_table(const struct ui *ui, int x, int y)
 {
 	const struct map *map = MAP(ui);
-	const struct list *l = &map->service_list;
-	place_id found = NO_PLACE;
 
-	if (!rect_contains(map->table, x, y) || !map->services.len)
-		return NO_PLACE;
-	if (map->service_columns.is_grid && y - map->table.y < map->grid.cells.h)
-		return place_in_service_grid(ui, map->grid.state, x - find_table_cells(ui, y).marks.x + 1,
-		                             y - map->table.y);
-	for (size_t i = l->top; i < list_end(l) && found == NO_PLACE && !ui->touch; i++)
-		found = place_in_strip_cell(ui, i, x, y);
-	return found;
+	VEC_EACH(quorum, &map->quorums) {
+		const struct rect r = cell_of_service(
+			ui, map->service_list.top + (size_t)(quorum - map->quorums.at), MAP_COLUMN_MARKS);
+
+		if (ui->touch || !map->table.h || !rect_contains(r, x, y))
+			continue;
+		CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, quorum->shard);
+
+		return place_in_mark_strip(ui, &strip, x - r.x);
+	}
+	return NO_PLACE;
 }

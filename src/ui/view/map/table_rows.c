@@ -1,73 +1,48 @@
 /*
  * table_rows - which services the table has on the screen, and what their rows tell.
  *
- * They keep the order of the file. If they don't all fit, the first page has the worst ones, in
- * that order, and the others follow it.
+ * They keep the order of the file. If they don't all fit, the first page has those with weak spots,
+ * and the others follow it. Only a step changes that page: harmed services replace healthy ones.
  */
 #include "ui/view/map/map_p.h"
 
 #include "base/sort.h"
+#include "base/text.h"
 
-/* ---- how bad a row is ---- */
+/* ---- the order ---- */
 
-enum row_harm { ROW_OWN_HARM, ROW_WAITS, ROW_IN_DOUBT, ROW_STRAINED, ROW_UNHARMED };
-
-struct row_rank {
-	enum row_harm harm;
-	enum health worst;
-	struct missing_data missing;
-};
+/* The claim of a service to a row of the first page, from the best to the least. */
+enum row_claim { ROW_STAYS, ROW_OWN_HARM, ROW_WAITS, ROW_IN_DOUBT, ROW_WEAK, ROW_HEALTHY };
 
 struct ranked_service {
-	struct row_rank now, then;
+	enum row_claim claim;
 	const struct service_row *row;
 };
 
-static struct row_rank rank_health(const struct service_health *c, bool is_in_doubt)
+static enum row_claim claim_of_harm(const struct service_health *c, bool is_in_doubt)
 {
-	struct row_rank rank = {ROW_OWN_HARM, c->worst, c->missing};
-
-	if (c->missing.flags || (health_is_failing(c->requests) && c->requests != HEALTH_WAITS))
-		return rank;
+	if (c->missing.flags || (c->requests >= HEALTH_OVERLOADED && c->requests != HEALTH_WAITS))
+		return ROW_OWN_HARM;
 	if (c->requests == HEALTH_WAITS)
-		rank.harm = ROW_WAITS;
-	else if (is_in_doubt)
-		rank = (struct row_rank){.harm = ROW_IN_DOUBT};
-	else if (health_is_problem(c->requests))
-		rank.harm = ROW_STRAINED;
-	else
-		rank = (struct row_rank){.harm = ROW_UNHARMED};
-	return rank;
+		return ROW_WAITS;
+	return is_in_doubt ? ROW_IN_DOUBT : ROW_HEALTHY;
 }
 
-/* Returns the forecast that the table has a column for, or NULL. */
-static const struct cached_forecast *forecast_in_table(const struct ui *ui)
+static bool is_harmed_now(const struct ui *ui, const struct service_row *row)
 {
-	return table_shows_forecast(ui) ? forecast_of_selection(ui) : NULL;
+	return claim_of_harm(&row->now, is_in_doubt_now(ui, row->service)) != ROW_HEALTHY;
 }
 
-static struct ranked_service rank_service(const struct ui *ui, const struct service_row *row,
-                                          const struct cached_forecast *f)
+static enum row_claim claim_of_row(const struct ui *ui, const struct service_row *row,
+                                   bool was_shown)
 {
-	struct ranked_service ranked = {
-		rank_health(&row->now, is_in_doubt_now(ui, row->service)), {.harm = ROW_UNHARMED}, row};
+	const bool is_selected = MAP(ui)->is_on_services && MAP(ui)->selected_service == row->service;
 
-	if (f) {
-		const struct service_change change = change_of_service_row(row, f);
-
-		if (health_is_problem(health_of(change.added)) || change.is_in_doubt)
-			ranked.then = rank_health(&change.then, change.is_in_doubt);
-	}
-	return ranked;
-}
-
-static int compare_ranks(const struct row_rank *x, const struct row_rank *y)
-{
-	if (x->harm != y->harm || x->harm == ROW_UNHARMED)
-		return ORDER(x->harm, y->harm);
-	return order_by(order_by(ORDER(health_is_outage(y->worst), health_is_outage(x->worst)),
-	                         missing_data_compare(x->missing, y->missing)),
-	                ORDER(y->worst, x->worst));
+	if (was_shown && (is_selected || is_harmed_now(ui, row)))
+		return ROW_STAYS;
+	if (is_harmed_now(ui, row))
+		return claim_of_harm(&row->now, true);
+	return has_weak_sign(row) ? ROW_WEAK : ROW_HEALTHY;
 }
 
 static int first_service_first(const void *a, const void *b)
@@ -77,37 +52,95 @@ static int first_service_first(const void *a, const void *b)
 	return ORDER(x->row->position, y->row->position);
 }
 
-static int worst_service_first(const void *a, const void *b)
+static int best_claim_first(const void *a, const void *b)
 {
 	const struct ranked_service *x = a, *y = b;
+	const struct service_health *of_x = &x->row->now, *of_y = &y->row->now;
 
-	return order_by(
-		order_by(compare_ranks(&x->now, &y->now), compare_ranks(&x->then, &y->then)),
-		order_by(ORDER(has_weak_sign(y->row), has_weak_sign(x->row)), first_service_first(a, b)));
+	if (x->claim != y->claim || x->claim >= ROW_IN_DOUBT)
+		return order_by(ORDER(x->claim, y->claim), first_service_first(a, b));
+	return order_by(order_by(ORDER(health_is_outage(of_y->worst), health_is_outage(of_x->worst)),
+	                         missing_data_compare(of_x->missing, of_y->missing)),
+	                order_by(ORDER(of_y->worst, of_x->worst), first_service_first(a, b)));
 }
 
+/* A page that was chosen before the doubts were known gives no service a claim to stay. */
+static void note_last_page(struct ui *ui)
+{
+	struct map *map = MAP(ui);
+
+	if (!map->is_order_provisional) {
+		vec_clear(&map->last_page);
+		ARRAY_EACH(service, map->order.at, MIN(map->order.len, map->service_list.rows))
+			vec_push(&map->last_page, *service);
+	}
+	map->is_order_provisional = awaits_doubts(ui);
+}
+
+/* Sets map->order for the present state. */
+static void choose_first_page(struct ui *ui, const service_rows *rows, size_t room)
+{
+	struct map *map = MAP(ui);
+	CLEANUP(free_pointer) bool *was_shown = xcalloc(ui->m->nservices + 1ul, sizeof(*was_shown));
+	CLEANUP(vec_release) VEC(struct ranked_service) ranked = {0};
+	const size_t n = MIN(room, rows->len);
+
+	note_last_page(ui);
+	VEC_EACH(service, &map->last_page)
+		was_shown[*service] = true;
+	VEC_EACH(row, rows)
+		vec_push(&ranked,
+		         (struct ranked_service){claim_of_row(ui, row, was_shown[row->service]), row});
+	vec_sort(&ranked, best_claim_first);
+	sort_stable(ranked.at, n, sizeof(*ranked.at), first_service_first);
+	sort_stable(ranked.at + n, ranked.len - n, sizeof(*ranked.at), first_service_first);
+	vec_clear(&map->order);
+	VEC_EACH(one, &ranked)
+		vec_push(&map->order, one->row->service);
+}
+
+/* A table that the user has scrolled keeps its order. */
 void order_service_rows(struct ui *ui, size_t room)
 {
-	const struct cached_forecast *f = forecast_in_table(ui);
-	service_rows *rows = &MAP(ui)->services;
-	CLEANUP(vec_release) VEC(struct ranked_service) ranked = {0};
-	service_rows ordered = {0};
+	struct map *map = MAP(ui);
+	CLEANUP(vec_release) service_rows rows = {0};
+	CLEANUP(free_pointer) uint32_t *row_of = xcalloc(ui->m->nservices + 1ul, sizeof(*row_of));
 
-	VEC_EACH(row, rows)
-		vec_push(&ranked, rank_service(ui, row, f));
-	if (room < ranked.len)
-		vec_sort(&ranked, worst_service_first);
-	if (ranked.len)
-		sort_stable(ranked.at, MIN(room, ranked.len), sizeof(*ranked.at), first_service_first);
-	VEC_EACH(one, &ranked)
-		vec_push(&ordered, *one->row);
-	vec_free(rows);
-	*rows = ordered;
+	vec_clear(&map->services);
+	list_service_rows(ui, &rows);
+	if (!rows.len)
+		return;
+	if (!map->service_list.top || map->order.len != rows.len)
+		choose_first_page(ui, &rows, room);
+	VEC_EACH(row, &rows)
+		row_of[row->service] = row->position;
+	VEC_EACH(service, &map->order)
+		vec_push(&map->services, rows.at[row_of[*service]]);
+}
+
+/* ---- the verdicts ---- */
+
+struct verdict verdict_in_table(const struct ui *ui, const struct service_row *row,
+                                enum map_column column, int line)
+{
+	const struct rect r = find_table_cell(ui, column, 0);
+	const enum cell_part part = r.h == 1 ? CELL_STATE_AND_DATA : line ? CELL_DATA : CELL_STATE;
+	const struct verdict_cell cell = {
+		{r.w, .stands_alone = true}, part, is_in_doubt_now(ui, row->service)};
+	const struct cached_forecast *f = forecast_of_selection(ui);
+
+	if (column == MAP_COLUMN_VERDICT && table_shows_present(ui))
+		return verdict_of_present(ui, &row->now, &cell);
+	if (!f)
+		return verdict_of_text(line ? "" : glyph(ui->ascii, GLYPH_PENDING), STYLE_FAINT);
+	const struct service_change change = change_of_service_row(row, f);
+
+	return verdict_of_future(ui, &row->now, &change, &cell);
 }
 
 /* ---- the rows on the screen ---- */
 
-/* Returns the shard that the last column is about. Without a forecast, that is the worst one. */
+/* Returns the shard that the first verdict is about. Without a forecast, that is the worst one. */
 static uint32_t find_marked_shard(const struct ui *ui, const struct service_row *row)
 {
 	const struct cached_forecast *f = table_shows_present(ui) ? NULL : forecast_of_selection(ui);
@@ -119,74 +152,74 @@ static uint32_t find_marked_shard(const struct ui *ui, const struct service_row 
 	return worst && worst->health > HEALTH_RUNNING ? worst->shard : row->shard;
 }
 
-static void find_shown_quorums(struct ui *ui)
+/* Returns whether the last row of a service's present has room for the words about an election. */
+static bool has_room_for_election(const struct ui *ui, const struct service_row *row)
 {
-	struct map *map = MAP(ui);
+	const struct rect r = find_table_cell(ui, MAP_COLUMN_VERDICT, 0);
+	CLEANUP(verdict_release)
+	struct verdict v = verdict_in_table(ui, row, MAP_COLUMN_VERDICT, r.h - 1);
 
-	vec_clear(&map->quorums);
-	for (size_t i = map->service_list.top; i < list_end(&map->service_list); i++)
-		vec_push(&map->quorums, find_shown_quorum(ui, find_marked_shard(ui, &map->services.at[i])));
+	return table_shows_present(ui) &&
+	       text_cells(sb_text(&v.words.text)) + text_cells(", " NEW_LEADER) <= r.w;
 }
 
-/* ---- what they tell ---- */
-
-static bool tells_whole_loss(const struct ui *ui, const struct service_row *row, struct rect cell,
-                             verdict_of_service_fn *verdict_of)
+static bool is_harmed_then(const struct service_row *row, const struct cached_forecast *f)
 {
-	CLEANUP(verdict_release)
-	struct verdict v = verdict_of(ui, row, cell.h > 1 ? CELL_DATA : CELL_STATE_AND_DATA, cell.w);
+	const struct service_change change = change_of_service_row(row, f);
 
-	return v.words.has_whole_loss;
+	return (health_is_problem(health_of(change.added)) || change.is_in_doubt) &&
+	       claim_of_harm(&change.then, change.is_in_doubt) != ROW_HEALTHY;
 }
 
 /* What is wrong with an inferred quorum counts for its owner. */
-static void add_to_told(struct table_story *story, uint32_t owner, struct row_rank rank,
-                        bool is_shown, bool has_whole_loss)
+static void add_to_told(struct told_of_service *told, const struct ui *ui, size_t at,
+                        enum map_column column)
 {
-	const bool is_hidden = !is_shown && rank.harm < ROW_STRAINED;
+	const struct service_row *row = &MAP(ui)->services.at[at];
+	const struct list *l = &MAP(ui)->service_list;
 
-	story->hides_harm |= is_hidden;
-	story->of[owner].state &= !is_hidden;
-	story->of[owner].loss &= !rank.missing.flags || has_whole_loss;
-}
+	told += service_owner(ui->m, row->service);
+	if (at < l->top || at >= list_end(l)) {
+		*told = (struct told_of_service){.state = false};
+		return;
+	}
+	CLEANUP(verdict_release)
+	struct verdict v = verdict_in_table(ui, row, column, MAP(ui)->service_columns.pitch - 1);
 
-static void begin_story(struct table_story *story, uint32_t nservices, bool is_shown)
-{
-	story->hides_harm = !is_shown;
-	ARRAY_EACH(told, story->of, nservices)
-		*told = (struct told_of_service){is_shown, is_shown};
+	told->loss &= v.words.has_whole_loss;
 }
 
 static void find_told_harm(struct ui *ui)
 {
 	struct map *map = MAP(ui);
-	const struct cached_forecast *f = forecast_in_table(ui);
-	const struct table_cells cells = find_table_cells(ui, 0);
+	const struct cached_forecast *f = table_shows_forecast(ui) ? forecast_of_selection(ui) : NULL;
+	const bool has_rows = map->table.h && map->services.len;
 
-	begin_story(&map->told_now, ui->m->nservices, map->table.h && map->services.len);
-	begin_story(&map->told_then, ui->m->nservices, map->table.h && f);
+	for (uint32_t v = 0; v < ui->m->nservices; v++) {
+		map->told_now[v] = (struct told_of_service){has_rows, has_rows};
+		map->told_then[v] = (struct told_of_service){has_rows && f, has_rows && f};
+	}
 	for (size_t i = 0; i < map->services.len; i++) {
-		const struct service_row *row = &map->services.at[i];
-		const struct ranked_service ranked = rank_service(ui, row, f);
-		const uint32_t owner = service_owner(ui->m, row->service);
-		const bool is_shown = i >= map->service_list.top && i < list_end(&map->service_list);
-
-		add_to_told(&map->told_now, owner, ranked.now, is_shown,
-		            is_shown && tells_whole_loss(ui, row, cells.now, present_of_service));
-		add_to_told(&map->told_then, owner, ranked.then, is_shown,
-		            is_shown && f && tells_whole_loss(ui, row, cells.forecast, future_of_service));
+		if (is_harmed_now(ui, &map->services.at[i]))
+			add_to_told(map->told_now, ui, i, MAP_COLUMN_VERDICT);
+		if (f && is_harmed_then(&map->services.at[i], f))
+			add_to_told(map->told_then, ui, i,
+			            table_shows_present(ui) ? MAP_COLUMN_NEXT : MAP_COLUMN_VERDICT);
 	}
 }
 
 void prepare_shown_services(struct ui *ui)
 {
 	struct map *map = MAP(ui);
-	const struct list *l = &map->service_list;
 
-	find_shown_quorums(ui);
+	vec_clear(&map->quorums);
+	for (size_t i = map->service_list.top; i < list_end(&map->service_list) && map->services.len;
+	     i++) {
+		const struct service_row *row = &map->services.at[i];
+		struct shown_quorum shown = find_shown_quorum(ui, find_marked_shard(ui, row));
+
+		shown.tells_election = has_unknown_leader(shown.now) && has_room_for_election(ui, row);
+		vec_push(&map->quorums, shown);
+	}
 	find_told_harm(ui);
-	map->grid.legend = (struct legend){.cuts.bridge = NO_DOMAIN};
-	if (map->service_columns.is_grid)
-		draw_service_grid(ui, map->grid.state, map->services.at + l->top, list_end(l) - l->top,
-		                  &map->grid.cells, &map->grid.legend);
 }

@@ -1,6 +1,7 @@
 /* tree_draw - draws the topology: each domain's name, and its state or what its failure would do */
 #include "ui/view/map/map_p.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -8,7 +9,7 @@
 #include "model/names.h"
 #include "output/words/name_words.h"
 
-enum { SIDE_LABEL_W = 4, COUNT_W = 5, SHORTEST_LEVEL_W = 4, MEASURED_TREE_ROWS = 500 };
+enum { COUNT_W = 5, SHORTEST_LEVEL_W = 4, SHORTEST_NAME_W = 3, MEASURED_TREE_ROWS = 500 };
 
 /* ---- names ---- */
 
@@ -26,57 +27,61 @@ static unsigned side_label_of(const struct ui *ui, place_id p)
 		return 0;
 	const unsigned side = grid_side_of(ui, p);
 	const domain_id parent = domain_written_parent(ui->m, p);
-	const bool is_top = p == MAP(ui)->shown_domain || parent == ROOT;
+	const bool is_top = p == MAP(ui)->view.top || parent == ROOT;
 
 	return is_top || grid_side_of(ui, parent) != side ? side : 0;
 }
 
-/* Returns the cells after a name: for its side, and for the sign of replicas that are too close. */
-static int width_after_name(const struct ui *ui, const struct tree_row *row)
+/* Any replica with a rule of anti-affinity may turn out to be too close to another. */
+int width_around_tree_name(const struct ui *ui)
 {
-	return (side_label_of(ui, row->place) ? SIDE_LABEL_W : 0) + may_have_close_sign(ui, row);
+	ARRAY_EACH(sv, ui->m->services, ui->m->nservices)
+		if (sv->nspread)
+			return FOLD_SIGN_W + 1;
+	return FOLD_SIGN_W;
 }
 
-int measure_tree_names(const struct ui *ui, int indent)
+void measure_tree_rows(struct ui *ui)
 {
-	int cells = 0;
+	struct tree_view *view = &MAP(ui)->view;
+	const int around = width_around_tree_name(ui);
 
-	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS))
-		if (row->place != NO_PLACE)
-			cells = larger(cells, row->depth * indent + text_cells(place_label(ui->m, row->place)) +
-			                          width_after_name(ui, row));
-	return FOLD_SIGN_W + cells;
+	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS)) {
+		if (row->place == NO_PLACE)
+			continue;
+		view->names_w = larger(view->names_w,
+		                       around + row->depth + text_cells(place_label(ui->m, row->place)));
+		view->least_names_w = larger(
+			view->least_names_w,
+			around + row->depth + place_label_least_cells(ui->m, row->place, ui->ascii));
+	}
 }
 
-int least_tree_names_width(const struct ui *ui)
+int measure_all_tree_names(const struct ui *ui, int indent)
 {
+	const struct model *m = ui->m;
+	const domain_id top = MAP(ui)->view.top, first = place_written(m, top + (top == ROOT));
 	int cells = 0;
 
-	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS))
-		if (row->place != NO_PLACE)
-			cells = larger(cells, row->depth + width_after_name(ui, row) +
-			                          place_label_least_cells(ui->m, row->place, ui->ascii));
-	return FOLD_SIGN_W + cells;
+	for (domain_id d = first; d < MIN(m->domains[top].end, first + MEASURED_TREE_ROWS); d++) {
+		const int depth = (int)domain_written_depth(m, d) - (int)domain_written_depth(m, first);
+
+		if (!place_is_hidden(m, d))
+			cells = larger(cells, depth * indent + text_cells(place_label(m, d)));
+	}
+	return width_around_tree_name(ui) + cells;
 }
 
 int measure_tree_levels(const struct ui *ui)
 {
-	int cells = 0;
+	const struct model *m = ui->m;
+	int cells = text_cells("Level");
 
-	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS))
-		if (row->place != NO_PLACE)
-			cells = larger(cells, text_cells(level_of_place(ui->m, row->place)));
-	return larger(cells, text_cells("Level")) + 4;
-}
-
-static const char *name_of_tree_row(const struct ui *ui, const struct tree_row *row)
-{
-	const struct tree_columns *c = &MAP(ui)->tree_columns;
-	/* a row that a step has folded can get the sign of its children, which then takes the gap */
-	const int cells = c->names_w - FOLD_SIGN_W - row->depth * c->indent -
-	                  (side_label_of(ui, row->place) ? width_after_name(ui, row) : 0);
-
-	return place_label_in(ui->m, row->place, larger(cells, 3), ui->ascii);
+	for (uint8_t level = 1; level <= m->nlevels; level++)
+		cells = larger(cells, m->level_count[level] ? text_cells(level_label(m, level)) : 0);
+	for (uint32_t i = 0; i < MIN(m->nshared, (uint32_t)MEASURED_TREE_ROWS); i++)
+		cells = larger(cells, text_cells(level_of_place(m, m->ndomains + i)));
+	return cells + 4;
 }
 
 static const char *sign_before_name(const struct ui *ui, const struct tree_row *row)
@@ -195,28 +200,44 @@ static enum text_style style_of_tree_name(const struct ui *ui, const struct tree
 	return row->is_open ? STYLE_STRONG : STYLE_PLAIN;
 }
 
-static void put_tree_row(const struct ui *ui, struct pen p, const struct tree_row *row,
-                         const char *name)
+/* Draws " [1]" in the blank cells before the next text, if they suffice. */
+static void put_side_label(struct pen p, unsigned side)
+{
+	char label[16];
+	const int cells = snprintf(label, sizeof(label), "[%u]", side);
+
+	p.x += grid_is_blank(p.g, p.x, p.y, cells + 2);
+	if (grid_is_blank(p.g, p.x, p.y, cells + 1))
+		grid_put(p.g, p.x, p.y, cells, STYLE_AT_RISK, label);
+}
+
+/* Draws "zone-a! [1]". */
+static void put_tree_name(const struct ui *ui, struct pen p, const struct tree_row *row)
+{
+	const bool is_down = domain_status_of(ui, row->place).mark != MARK_NONE;
+	const int cells = larger(pen_room(&p), SHORTEST_NAME_W);
+
+	p.end = larger(p.end + 1, p.x + SHORTEST_NAME_W); /* a sign can take the gap */
+	pen_put(&p, style_of_tree_name(ui, row, is_down),
+	        place_label_in(ui->m, row->place, cells, ui->ascii));
+	pen_put(&p, STYLE_AT_RISK, is_down ? "" : map_close_sign(ui, row));
+	if (side_label_of(ui, row->place))
+		put_side_label(p, side_label_of(ui, row->place));
+}
+
+static void put_tree_row(const struct ui *ui, struct pen p, const struct tree_row *row)
 {
 	const struct tree_columns *c = &MAP(ui)->tree_columns;
-	const bool is_down = domain_status_of(ui, row->place).mark != MARK_NONE;
 	const int level_x = p.x + c->names_w, harm_x = level_x + c->level_w;
-	struct pen hosted = pen_at(p.g, harm_x + c->harm_w + 2, p.y, larger(c->hosted_w - 2, 0));
 
 	put_state_or_forecast(ui, pen_at(p.g, harm_x, p.y, c->harm_w), row);
 	if (c->level_w)
 		grid_put(p.g, level_x + 2, p.y, c->level_w - 2, STYLE_FAINT,
 		         level_of_place(ui->m, row->place));
-	if (c->hosted_w)
-		put_hosted_services(ui, &hosted, row);
 	pen_skip(&p, row->depth * c->indent);
 	pen_put(&p, STYLE_FAINT, sign_before_name(ui, row));
 	pen_put(&p, STYLE_FOCUS, ui_is_marked(ui, row->place) ? glyph(ui->ascii, GLYPH_MARKED) : " ");
-	pen_put(&p, style_of_tree_name(ui, row, is_down), name);
-	if (!is_down)
-		pen_put(&p, STYLE_AT_RISK, map_close_sign(ui, row));
-	if (side_label_of(ui, row->place))
-		pen_putf(&p, STYLE_AT_RISK, " [%u]", side_label_of(ui, row->place));
+	put_tree_name(ui, pen_at(p.g, p.x, p.y, level_x + (c->level_w > 0) - p.x), row);
 }
 
 static void put_pointer(const struct ui *ui, struct pen p)
@@ -245,7 +266,7 @@ static void put_zoom_path(const struct ui *ui, struct pen p)
 	p.end++; /* into the gap before the divider */
 	do {
 		sb_clear(&path);
-		add_zoom_path(&path, ui, MAP(ui)->shown_domain, names);
+		add_zoom_path(&path, ui, MAP(ui)->view.top, names);
 	} while (text_cells(sb_text(&path)) > pen_room(&p) && --names);
 	pen_put(&p, STYLE_FOCUS, sb_text(&path));
 }
@@ -260,8 +281,8 @@ static void put_tree_rows(const struct ui *ui, struct grid *g, struct rect r)
 		struct pen p = pen_at(g, r.x, list_row_y(l, r, l->top + i) + l->item_rows / 2, r.w);
 
 		if (rows[i].place != NO_PLACE)
-			put_tree_row(ui, p, &rows[i], name_of_tree_row(ui, &rows[i]));
-		else if (l->top + i == 0 && MAP(ui)->shown_domain != ROOT)
+			put_tree_row(ui, p, &rows[i]);
+		else if (l->top + i == 0 && MAP(ui)->view.top != ROOT)
 			put_zoom_path(ui, p);
 		else
 			pen_put(&p, STYLE_FAINT, "Shared");
@@ -288,8 +309,6 @@ static void put_tree_headings(const struct ui *ui, struct grid *g, struct rect r
 		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT, "Stop Lose");
 	else if (shows_replicas(ui))
 		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT, "Replicas");
-	if (c->hosted_w)
-		grid_put(g, harm_x + c->harm_w + 2, r.y, c->hosted_w, STYLE_FAINT, "Services");
 }
 
 /*

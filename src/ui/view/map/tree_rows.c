@@ -1,11 +1,9 @@
 /*
  * tree_rows - which domains of the tree are open.
  *
- * The way to the selection is always open. Then, as far as the room allows: the ways to what has
- * failed, the levels above the grid's columns, the ways to domains that do harm alone, and the rest
- * from the top. Harm is judged with everything up, so that killing a visible domain moves no row.
- * If a step leaves less room, the branches that are down fold first. Once the user has opened or
- * folded a row, only the user and searches open others.
+ * It is opened once for a window: the way to the selection, and then the most harmful branches, as
+ * far as the room allows. Harm is judged with everything up. After that, a search or a step only
+ * opens the way to a domain that it names, and nothing but the user folds one.
  */
 #include "ui/view/map/map_p.h"
 
@@ -14,17 +12,9 @@
 #include "model/labels.h"
 
 /* Limits for the failures that are tried: their number, and that times the size of the model. */
-enum { MAX_FORECASTS = 600, MAX_FORECAST_WORK = 12000000 };
+enum { MAX_FORECASTS = 600, MAX_FORECAST_WORK = 12000000, MAX_SIBLINGS_TRIED = 50 };
 
-enum { ZOOM_ROWS = 2 }; /* the path, and the domain itself */
-
-struct tree_opening {
-	struct ui *ui;
-	bool *is_open;         /* [ndomains] */
-	int left;              /* rows; negative if the tree scrolls */
-	int names_w;           /* rows that would be wider are only opened if they must be */
-	struct state *healthy; /* made when it is needed */
-};
+/* ---- the rows ---- */
 
 static int count_children(const struct model *m, domain_id d)
 {
@@ -35,255 +25,185 @@ static int count_children(const struct model *m, domain_id d)
 	return n;
 }
 
-/* Opens a domain and those around it, if that fits or `must` be. */
-static void open_domain(struct tree_opening *o, domain_id d, bool must)
-{
-	const struct model *m = o->ui->m;
-	int rows = 0;
-
-	if (!domain_contains(m, MAP(o->ui)->shown_domain, d) || (o->left <= 0 && !must))
-		return;
-	for (domain_id above = d; !o->is_open[above]; above = domain_written_parent(m, above))
-		rows += count_children(m, above);
-	if (rows > o->left && !must)
-		return;
-	o->left -= rows;
-	for (; !o->is_open[d]; d = domain_written_parent(m, d))
-		o->is_open[d] = true;
-}
-
-/* Returns whether the names of a domain's children fit beside the table. */
-static bool are_children_narrow(const struct tree_opening *o, domain_id d)
-{
-	const struct model *m = o->ui->m;
-	const domain_id top = MAP(o->ui)->shown_domain;
-	const int depth = (int)domain_written_depth(m, d) - (int)domain_written_depth(m, top) +
-	                  (top != ROOT);
-
-	if (count_children(m, d) > o->left)
-		return true; /* they have no room anyway */
-	for (domain_id child = d + 1; child < m->domains[d].end; child = m->domains[child].end)
-		if (FOLD_SIGN_W + depth + text_cells(place_label(m, place_written(m, child))) > o->names_w)
-			return false;
-	return true;
-}
-
-static void open_way_to(struct tree_opening *o, place_id p, bool must)
-{
-	if (p != ROOT && p < o->ui->m->ndomains)
-		open_domain(o, domain_written_parent(o->ui->m, p), must);
-}
-
-static void open_ways_to_failures(struct tree_opening *o)
-{
-	for (size_t i = state_position(o->ui->state); i-- > 0;) {
-		CLEANUP(vec_release) place_list places = step_places(state_step_at(o->ui->state, i));
-
-		VEC_EACH(p, &places)
-			if (*p != NO_PLACE && domain_status_of(o->ui, *p).origin == ORIGIN_OWN)
-				open_way_to(o, *p, false);
-	}
-}
-
-static void open_ways_to_replicas(struct tree_opening *o, uint32_t shard)
-{
-	ARRAY_EACH(d, shard_places(o->ui->m, shard), shard_size(o->ui->m, shard))
-		open_way_to(o, *d, false);
-}
-
-/* ---- harm ---- */
-
-static bool does_harm_alone(struct tree_opening *o, domain_id d)
-{
-	uint8_t *known = &MAP(o->ui)->harms[d];
-
-	if (*known != HARM_UNTRIED)
-		return *known == HARM_DONE;
-	if (!o->healthy)
-		o->healthy = state_new(state_first_engine(o->ui->state));
-	const struct forecast_total total = lookahead_total(o->healthy, &d, 1);
-
-	*known = total.count[IMPACT_STOP] || total.count[IMPACT_UNSAFE] ? HARM_DONE : HARM_ABSENT;
-	return *known == HARM_DONE;
-}
-
-/* An only child is no smaller than its parent, so this looks at the first domains that are. */
-static void open_if_part_does_harm(struct tree_opening *o, domain_id d)
-{
-	const struct model *m = o->ui->m;
-
-	while (count_children(m, d) == 1)
-		d++;
-	if (count_children(m, d) > o->left || !are_children_narrow(o, d))
-		return;
-	for (domain_id child = d + 1; child < m->domains[d].end; child = m->domains[child].end)
-		if (does_harm_alone(o, child)) {
-			open_domain(o, d, false);
-			return;
-		}
-}
-
-/* ---- all domains ---- */
-
-static domain_id next_visible(const struct tree_opening *o, domain_id d)
-{
-	return place_written(o->ui->m, o->is_open[d] ? d + 1 : o->ui->m->domains[d].end);
-}
-
-static void open_if_it_fits(struct tree_opening *o, domain_id d)
-{
-	open_domain(o, d, MAP(o->ui)->folding == TREE_UNFOLDED);
-}
-
-static void open_if_it_is_narrow(struct tree_opening *o, domain_id d)
-{
-	if (MAP(o->ui)->folding == TREE_UNFOLDED || are_children_narrow(o, d))
-		open_if_it_fits(o, d);
-}
-
-/* Offers each closed row above the level `end` to `open`, the widest first. */
-static void open_levels(struct tree_opening *o, unsigned end,
-                        void (*open)(struct tree_opening *o, domain_id d))
-{
-	const struct model *m = o->ui->m;
-	const domain_id top = MAP(o->ui)->shown_domain;
-
-	for (unsigned level = 1; level < end; level++)
-		for (domain_id d = top; d < m->domains[top].end; d = next_visible(o, d))
-			if (m->domains[d].level == level && !o->is_open[d] && domain_has_children(m, d))
-				open(o, d);
-}
-
-static void fill_room(struct tree_opening *o)
-{
-	const struct ui *ui = o->ui;
-
-	open_ways_to_failures(o);
-	if (shard_on_map(ui) != NO_SHARD)
-		open_ways_to_replicas(o, shard_on_map(ui));
-	open_levels(o, ui_widest_level(ui), open_if_it_fits);
-	if (!ui->lasting.forecasts_hidden && !is_too_large_for_frame(ui))
-		open_levels(o, ui->m->nlevels, open_if_part_does_harm);
-	open_levels(o, ui->m->nlevels, open_if_it_is_narrow);
-}
-
-static void list_visible_domains(const struct tree_opening *o)
-{
-	const struct model *m = o->ui->m;
-	struct map *map = MAP(o->ui);
-	const domain_id top = map->shown_domain;
-
-	const domain_id first = place_written(m, top + (top == ROOT));
-
-	for (domain_id d = first; d < m->domains[top].end; d = next_visible(o, d)) {
-		struct tree_row row = {.place = d, .is_open = o->is_open[d]};
-
-		row.depth = (uint8_t)(domain_written_depth(m, d) - domain_written_depth(m, first));
-		vec_push(&map->rows, row);
-	}
-}
-
-void make_tree_rows(struct ui *ui, int room, int names_w)
+void list_tree_rows(struct ui *ui)
 {
 	const struct model *m = ui->m;
 	struct map *map = MAP(ui);
-	const int shared_rows = m->nshared ? least(1 + (int)m->nshared, room / 3) : 0;
-	CLEANUP(free_pointer) bool *is_open = xcalloc(m->ndomains, sizeof(*is_open));
-	struct tree_opening o = {
-		ui, is_open, .left = room - shared_rows - (map->shown_domain != ROOT ? ZOOM_ROWS : 0),
-		.names_w = names_w};
+	const domain_id top = map->view.top, first = place_written(m, top + (top == ROOT));
 
-	is_open[map->shown_domain] = true;
-	o.left -= count_children(m, map->shown_domain);
-	open_way_to(&o, map->revealed, true);
-	if (map->folding == TREE_BY_HAND) {
-		VEC_EACH(d, &map->opened)
-			open_domain(&o, *d, true);
-	} else if (map->folding != TREE_FOLDED) {
-		fill_room(&o);
-	}
-	open_way_to(&o, map->selected, true);
-	state_free(o.healthy);
 	vec_clear(&map->rows);
-	if (map->shown_domain != ROOT)
+	if (top != ROOT)
 		vec_push(&map->rows, (struct tree_row){.place = NO_PLACE});
-	list_visible_domains(&o);
+	for (domain_id d = first; d < m->domains[top].end;) {
+		const int depth = (int)(domain_written_depth(m, d) - domain_written_depth(m, first));
+		const bool is_open = d == top || map->view.is_open[d];
+
+		vec_push(&map->rows, (struct tree_row){d, depth, is_open});
+		d = place_written(m, is_open ? d + 1 : m->domains[d].end);
+	}
 	if (m->nshared)
 		vec_push(&map->rows, (struct tree_row){.place = NO_PLACE});
 	for (uint32_t i = 0; i < m->nshared; i++)
 		vec_push(&map->rows, (struct tree_row){.place = m->ndomains + i});
 }
 
-/* ---- less room ---- */
-
-/* From the first row to fold to the last one. */
-enum fold_order { FOLD_DOWN, FOLD_UNTOUCHED, FOLD_WITH_FAILURE, FOLD_NEVER };
-
-static enum fold_order fold_order_of(const struct ui *ui, const struct tree_row *row)
+int count_all_tree_rows(const struct ui *ui)
 {
-	const struct map *map = MAP(ui);
-	const struct tree_row *end = map->rows.at + map->rows.len;
-	enum fold_order order = FOLD_UNTOUCHED;
-
-	if (!row->is_open || !can_fold_row(ui, row))
-		return FOLD_NEVER;
-	for (const struct tree_row *child = row + 1; child < end && child->depth > row->depth;
-	     child++) {
-		if (child->is_open || child->place == map->selected)
-			return FOLD_NEVER;
-		if (domain_status_of(ui, child->place).origin == ORIGIN_OWN)
-			order = FOLD_WITH_FAILURE;
-	}
-	return domain_status_of(ui, row->place).mark != MARK_NONE ? FOLD_DOWN : order;
-}
-
-/* Returns the next row to fold, or NULL. Among equals, that is the deepest, and then the last. */
-static struct tree_row *find_row_to_fold(const struct ui *ui)
-{
-	struct tree_row *found = NULL;
-	enum fold_order first = FOLD_NEVER;
-
-	VEC_EACH(row, &MAP(ui)->rows) {
-		const enum fold_order order = fold_order_of(ui, row);
-
-		if (order < first || (found && order == first && row->depth >= found->depth)) {
-			found = row;
-			first = order;
-		}
-	}
-	return found;
-}
-
-int count_upper_tree_rows(const struct ui *ui)
-{
-	const struct map *map = MAP(ui);
 	const struct model *m = ui->m;
-	const uint8_t level = ui_widest_level(ui);
-	int n = 0;
+	int n = m->nshared ? 1 + (int)m->nshared : 0;
+
+	for (domain_id d = ROOT + 1; d < m->ndomains && n < UI_MAX_H; d++)
+		n += !place_is_hidden(m, d);
+	return n + (MAP(ui)->view.top != ROOT);
+}
+
+void open_way_to(struct ui *ui, place_id p)
+{
+	const struct tree_view *view = &MAP(ui)->view;
+
+	while (p < ui->m->ndomains && p != view->top && domain_contains(ui->m, view->top, p)) {
+		p = domain_written_parent(ui->m, p);
+		view->is_open[p] = true;
+	}
+	list_tree_rows(ui);
+}
+
+/* ---- the most harmful branches first ---- */
+
+struct folded_row {
+	domain_id domain;
+	int depth;
+	uint32_t harm;
+};
+
+struct tree_opening {
+	struct ui *ui;
+	VEC(struct folded_row) candidates;
+	int left;              /* rows; negative if the tree scrolls */
+	int shared_rows;       /* that are kept for the shared domains, besides these */
+	int names_w;           /* wider rows aren't opened below the top */
+	int harm_depth;        /* of the highest domain that does harm, and had to stay folded */
+	struct state *healthy; /* made when it is needed */
+};
+
+static uint32_t harm_of_domain(struct tree_opening *o, domain_id d)
+{
+	uint32_t *known = &MAP(o->ui)->harms[d];
+
+	if (o->ui->lasting.forecasts_hidden || is_too_large_for_frame(o->ui))
+		return 0;
+	if (!*known && !o->healthy)
+		o->healthy = state_new(state_first_engine(o->ui->state));
+	if (!*known)
+		*known = 1 + lookahead_service_harm(o->healthy, d);
+	return *known - 1;
+}
+
+static void offer_row(struct tree_opening *o, domain_id d, int depth)
+{
+	if (domain_has_children(o->ui->m, d) && o->candidates.len < MAX_FORECASTS)
+		vec_push(&o->candidates, (struct folded_row){d, depth, harm_of_domain(o, d)});
+}
+
+/* Removes the most harmful candidate, and returns it. Among equals, that is the highest. */
+static struct folded_row take_worst_row(struct tree_opening *o)
+{
+	struct folded_row *worst = o->candidates.at;
+
+	VEC_EACH(row, &o->candidates)
+		if (order_by(order_by(ORDER(worst->harm, row->harm), ORDER(row->depth, worst->depth)),
+		             ORDER(row->domain, worst->domain)) < 0)
+			worst = row;
+	const struct folded_row taken = *worst;
+
+	*worst = o->candidates.at[--o->candidates.len];
+	return taken;
+}
+
+/* Returns whether the names of a domain's children fit beside the table. */
+static bool are_children_narrow(const struct tree_opening *o, struct folded_row row)
+{
+	const struct model *m = o->ui->m;
+	const int cells = o->names_w - width_around_tree_name(o->ui);
+
+	for (domain_id child = row.domain + 1; child < m->domains[row.domain].end;
+	     child = m->domains[child].end)
+		if (row.depth + 1 + text_cells(place_label(m, place_written(m, child))) > cells)
+			return false;
+	return true;
+}
+
+/* No harmless domain is open beside a harmful one that is folded. Harm outranks shared domains. */
+static bool should_open(const struct tree_opening *o, struct folded_row row)
+{
+	const struct model *m = o->ui->m;
+	const bool is_top = m->domains[row.domain].level < ui_widest_level(o->ui) ||
+	                    (row.harm && !row.depth);
+
+	if (count_children(m, row.domain) > o->left + (row.harm && !row.depth ? o->shared_rows : 0))
+		return false;
+	return (row.harm || row.depth < o->harm_depth) && (is_top || are_children_narrow(o, row));
+}
+
+static void open_harmful_branches(struct tree_opening *o)
+{
+	const struct model *m = o->ui->m;
+	struct map *map = MAP(o->ui);
 
 	VEC_EACH(row, &map->rows)
-		n += map->folding != TREE_FITTED || row->place >= m->ndomains ||
-		     m->domains[row->place].level <= level ||
-		     (map->selected < m->ndomains &&
-		      domain_contains(m, domain_written_parent(m, row->place), map->selected) &&
-		      domain_written_parent(m, row->place) != map->selected);
-	return n;
+		if (row->place < m->ndomains && !row->is_open && o->left + o->shared_rows > 0)
+			offer_row(o, row->place, row->depth);
+	while (o->candidates.len && o->left + o->shared_rows > 0) {
+		const struct folded_row row = take_worst_row(o);
+
+		if (!should_open(o, row)) {
+			o->harm_depth = row.harm ? least(o->harm_depth, row.depth) : o->harm_depth;
+			continue;
+		}
+		map->view.is_open[row.domain] = true;
+		o->left -= count_children(m, row.domain);
+		for (domain_id child = row.domain + 1; child < m->domains[row.domain].end && o->left > 0;
+		     child = m->domains[child].end)
+			offer_row(o, place_written(m, child), row.depth + 1);
+	}
 }
 
-void fold_tree_rows(struct ui *ui, int room)
+/* The grid only proposes a domain that it has on the screen, which may be a harmless one. */
+static void select_worst_sibling(struct tree_opening *o)
 {
+	const struct model *m = o->ui->m;
+	struct map *map = MAP(o->ui);
+
+	if (map->is_pinned || map->selected >= m->ndomains || !all_is_up(o->ui) ||
+	    o->ui->requirements.missed || harm_of_domain(o, map->selected))
+		return;
+	const domain_id parent = domain_written_parent(m, map->selected);
+	int tried = 0;
+
+	for (domain_id d = parent + 1; d < m->domains[parent].end && tried++ < MAX_SIBLINGS_TRIED;
+	     d = m->domains[d].end)
+		if (harm_of_domain(o, place_written(m, d)) > harm_of_domain(o, map->selected))
+			map->selected = place_written(m, d);
+}
+
+void open_tree(struct ui *ui, int room, int names_w)
+{
+	const struct model *m = ui->m;
 	struct map *map = MAP(ui);
+	const int all_shared = m->nshared ? 1 + (int)m->nshared : 0;
+	struct tree_opening o = {ui, .shared_rows = least(all_shared, room / 3), .names_w = names_w,
+	                         .harm_depth = MAX_LEVELS};
 
-	while (map->folding == TREE_FITTED && (int)map->rows.len > room) {
-		struct tree_row *folded = find_row_to_fold(ui);
-
-		if (!folded)
-			return;
-		const domain_id d = folded->place;
-
-		folded->is_open = false;
-		VEC_KEEP(row, &map->rows, row->place <= d || row->place >= ui->m->domains[d].end);
-	}
+	for (domain_id d = 0; d < m->ndomains && map->view.folding != TREE_BY_HAND; d++)
+		map->view.is_open[d] = map->view.folding == TREE_UNFOLDED && domain_has_children(m, d);
+	select_worst_sibling(&o);
+	open_way_to(ui, map->selected);
+	o.left = room - o.shared_rows - ((int)map->rows.len - all_shared);
+	if (map->view.folding == TREE_FITTED)
+		open_harmful_branches(&o);
+	list_tree_rows(ui);
+	state_free(o.healthy);
+	vec_free(&o.candidates);
 }
 
 size_t find_tree_row(const struct ui *ui, place_id p)

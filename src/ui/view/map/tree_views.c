@@ -1,11 +1,13 @@
 /* tree_views - how the user changes the tree: by folding rows, and by zooming in and back out */
 #include "ui/view/map/map_p.h"
 
+#include <stdlib.h>
+
 /* ---- folding ---- */
 
 bool can_fold_row(const struct ui *ui, const struct tree_row *row)
 {
-	return row->place < ui->m->ndomains && row->place != MAP(ui)->shown_domain &&
+	return row->place < ui->m->ndomains && row->place != MAP(ui)->view.top &&
 	       domain_has_children(ui->m, row->place);
 }
 
@@ -13,31 +15,28 @@ void toggle_tree_row(struct ui *ui, const struct tree_row *toggled)
 {
 	struct map *map = MAP(ui);
 
-	vec_clear(&map->opened);
-	VEC_EACH(row, &map->rows)
-		if (row->is_open && !domain_contains(ui->m, toggled->place, row->place))
-			vec_push(&map->opened, row->place);
-	if (!toggled->is_open)
-		vec_push(&map->opened, toggled->place);
-	map->folding = TREE_BY_HAND;
-	map->revealed = toggled->place;
+	for (domain_id d = toggled->place; d < ui->m->domains[toggled->place].end; d++)
+		map->view.is_open[d] = d == toggled->place && !toggled->is_open;
+	map->view.folding = TREE_BY_HAND;
 	map->is_pinned = true;
-	map->laid_out_for = 0;
+	list_tree_rows(ui);
+	measure_tree_rows(ui);
 }
 
 void unfold_whole_tree(struct ui *ui, bool opens)
 {
 	struct map *map = MAP(ui);
+	struct tree_view *view = &map->view;
 
 	map->is_pinned = true;
 	if (opens)
-		map->folding = map->folding == TREE_FOLDED ? TREE_FITTED : TREE_UNFOLDED;
+		view->folding = view->folding == TREE_FOLDED ? TREE_FITTED : TREE_UNFOLDED;
 	else
-		map->folding = map->folding == TREE_UNFOLDED ? TREE_FITTED : TREE_FOLDED;
-	while (map->folding == TREE_FOLDED && map->selected < ui->m->ndomains &&
-	       domain_written_parent(ui->m, map->selected) > map->shown_domain)
+		view->folding = view->folding == TREE_UNFOLDED ? TREE_FITTED : TREE_FOLDED;
+	while (view->folding == TREE_FOLDED && map->selected < ui->m->ndomains &&
+	       domain_written_parent(ui->m, map->selected) > view->top)
 		map->selected = domain_written_parent(ui->m, map->selected);
-	map->revealed = map->selected;
+	view->opened_for = 0;
 }
 
 /* ---- zooming ---- */
@@ -45,14 +44,12 @@ void unfold_whole_tree(struct ui *ui, bool opens)
 void zoom_into_tree(struct ui *ui, domain_id d)
 {
 	struct map *map = MAP(ui);
+	const enum tree_folding folding = map->view.folding;
 
-	vec_push(&map->zooms, (struct tree_view){map->shown_domain, map->revealed, map->folding,
-	                                         map->opened, map->list});
-	map->opened = (place_list){0};
-	if (map->folding == TREE_BY_HAND)
-		map->folding = TREE_FITTED;
-	map->shown_domain = d;
-	map->selected = map->revealed = place_written(ui->m, d + 1);
+	vec_push(&map->zooms, (struct tree_zoom){map->view, map->list});
+	map->view = (struct tree_view){d, folding == TREE_BY_HAND ? TREE_FITTED : folding,
+	                               .is_open = xcalloc(ui->m->ndomains, sizeof(bool))};
+	map->selected = place_written(ui->m, d + 1);
 	list_to_start(&map->list);
 }
 
@@ -62,15 +59,13 @@ bool zoom_out_of_tree(struct ui *ui)
 
 	if (!map->zooms.len)
 		return false;
-	const struct tree_view earlier = map->zooms.at[--map->zooms.len];
+	const struct tree_zoom earlier = map->zooms.at[--map->zooms.len];
 
-	vec_free(&map->opened);
-	map->selected = map->shown_domain;
-	map->shown_domain = earlier.shown_domain;
-	map->revealed = earlier.revealed;
-	map->folding = earlier.folding;
-	map->opened = earlier.opened;
+	free(map->view.is_open);
+	map->selected = map->view.top;
+	map->view = earlier.view;
 	map->list = earlier.list;
+	open_way_to(ui, map->selected);
 	return true;
 }
 
@@ -81,23 +76,35 @@ static bool can_be_open(const struct model *m, place_id p)
 	return p < m->ndomains && domain_has_children(m, p);
 }
 
-/* Returns false if the top of the view is gone, or has moved. */
-static bool inherit_tree_view(struct ui *ui, const struct ui *other, const struct tree_view *was)
+static bool has_same_branches(const struct ui *ui, const struct ui *other)
+{
+	for (domain_id d = ROOT + 1; d < other->m->ndomains; d++)
+		if (can_be_open(other->m, d) && same_place(ui, other, d) == NO_PLACE)
+			return false;
+	return ui->m->ndomains == other->m->ndomains;
+}
+
+/* Returns false if the top of the view is gone, or has moved. Other domains open it anew. */
+static bool inherit_tree_view(struct ui *ui, const struct ui *other, const struct tree_zoom *was)
 {
 	struct map *map = MAP(ui);
-	const place_id top = same_place(ui, other, was->shown_domain);
+	const place_id top = same_place(ui, other, was->view.top);
 
-	if (was->shown_domain != ROOT) {
-		if (!can_be_open(ui->m, top) || !domain_contains(ui->m, map->shown_domain, top))
+	if (was->view.top != ROOT) {
+		if (!can_be_open(ui->m, top) || !domain_contains(ui->m, map->view.top, top))
 			return false;
 		zoom_into_tree(ui, top);
 	}
-	map->revealed = same_place(ui, other, was->revealed);
-	map->folding = was->folding;
+	map->view.folding = was->view.folding;
+	map->view.opened_for = has_same_branches(ui, other) ? was->view.opened_for : 0;
+	map->view.names_w = was->view.names_w;
+	map->view.least_names_w = was->view.least_names_w;
 	map->list = was->list;
-	VEC_EACH(d, &was->opened)
-		if (can_be_open(ui->m, same_place(ui, other, *d)))
-			vec_push(&map->opened, same_place(ui, other, *d));
+	for (domain_id d = ROOT + 1; d < ui->m->ndomains; d++)
+		map->view.is_open[d] = false;
+	for (domain_id d = ROOT + 1; d < other->m->ndomains; d++)
+		if (was->view.is_open[d] && can_be_open(ui->m, same_place(ui, other, d)))
+			map->view.is_open[same_place(ui, other, d)] = true;
 	return true;
 }
 
@@ -105,10 +112,8 @@ void inherit_tree_views(struct ui *ui, const struct ui *other)
 {
 	const struct map *was = MAP(other);
 
-	VEC_EACH(view, &was->zooms)
-		if (!inherit_tree_view(ui, other, view))
+	VEC_EACH(zoom, &was->zooms)
+		if (!inherit_tree_view(ui, other, zoom))
 			return;
-	inherit_tree_view(ui, other,
-	                  &(struct tree_view){was->shown_domain, was->revealed, was->folding,
-	                                      was->opened, was->list});
+	inherit_tree_view(ui, other, &(struct tree_zoom){was->view, was->list});
 }

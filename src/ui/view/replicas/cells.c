@@ -74,9 +74,6 @@ static enum text_style style_of_mark(const struct cell_writer *w, const struct r
 	const struct replicas *v = REPLICAS(w->ui);
 	const place_id crowd = v->crowds[v->line_rows.at[w->line->first]].domain;
 
-	VEC_EACH(p, &v->lit)
-		if (has_mark(w, *p, mark))
-			return style_of_lit_replica(mark->state);
 	if ((v->cursor.part == ON_SHARED || v->cursor.part == ON_MARKS) &&
 	    has_mark(w, v->cursor.place, mark) && mark->state != REPLICA_FAILED)
 		return STYLE_CHOSEN;
@@ -85,8 +82,7 @@ static enum text_style style_of_mark(const struct cell_writer *w, const struct r
 		return STYLE_AT_RISK;
 	if (w->line->is_weak && all_is_up(w->ui) && crowd != NO_DOMAIN && has_mark(w, crowd, mark))
 		return STYLE_AT_RISK;
-	if (mark->state == REPLICA_LEADS && looks_like_slide(v) && !v->picture.is_bare &&
-	    v->box_h < LABELED_BOX_H)
+	if (mark->state == REPLICA_LEADS && looks_like_slide(v) && v->box_h < LABELED_BOX_H)
 		return STYLE_BADGE_OK;
 	return style_of_replica(mark->state);
 }
@@ -387,26 +383,6 @@ static int width_in_form(struct cell_writer w, enum cell_form form)
 	return w.x;
 }
 
-/* Returns the numbers that a counted cell needs room for. On the Map, no role is ever merged. */
-static int count_numbers_of_cell(const struct cell_writer *w)
-{
-	const uint32_t shard = row_of_line(REPLICAS(w->ui), w->line)->first;
-	const struct model *m = w->ui->m;
-	unsigned roles = 0;
-	int n = 1; /* for the dead ones */
-
-	if (!REPLICAS(w->ui)->picture.is_bare)
-		return 2;
-	for (uint32_t i = 0; i < shard_size(m, shard); i++)
-		if (REPLICAS(w->ui)->columns.of[shard_places(m, shard)[i]].first == w->column)
-			roles |= 1u << shard_roles(m, shard)[i];
-	for (unsigned role = 0; role < ROLES; role++)
-		n += roles >> role & 1;
-	n += shard_semantics(m, shard)->has_leader && !is_summary(w->line) &&
-	     !counts_machines(w->ui, w->line);
-	return larger(n, 2);
-}
-
 int cell_width(const struct ui *ui, const struct shown_line *line, uint32_t column,
                enum cell_form form)
 {
@@ -414,7 +390,7 @@ int cell_width(const struct ui *ui, const struct shown_line *line, uint32_t colu
 
 	w.is_measured = true;
 	if (w.nmarks && is_counted(&w, form) && form != CELL_DENSE)
-		return count_numbers_of_cell(&w) * (width_in_form(w, form) + 1) - 1;
+		return 2 * width_in_form(w, form) + 1; /* the living ones, and the dead ones */
 	return width_in_form(w, form);
 }
 

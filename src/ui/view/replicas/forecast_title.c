@@ -5,6 +5,8 @@
 #include "model/labels.h"
 #include "output/words/name_words.h"
 
+enum { SHORTEST_SUBJECT_W = 10 }; /* of a name that is cut */
+
 /* Adds "zone-a", "zone-a and zone-b", or without room for that "it" or "these 3". */
 static void add_subject_of_step(struct strbuf *sb, const struct ui *ui, int cells)
 {
@@ -12,7 +14,8 @@ static void add_subject_of_step(struct strbuf *sb, const struct ui *ui, int cell
 	CLEANUP(sb_release) struct strbuf names = {0};
 
 	if (n == 1) {
-		sb_add_fitted_place(&names, ui->m, ui->step.actions.at->place, UI_MAX_W, ui->ascii);
+		sb_add_fitted_place(&names, ui->m, ui->step.actions.at->place,
+		                    cells < SHORTEST_SUBJECT_W ? UI_MAX_W : cells, ui->ascii);
 		sb_add(sb, text_cells(sb_text(&names)) <= cells ? sb_text(&names) : "it");
 		return;
 	}

@@ -32,12 +32,6 @@ static void write_present(struct pane *p, const struct ui *ui)
 
 /* ---- the forecast ---- */
 
-bool has_step_to_forecast(const struct ui *ui)
-{
-	return has_selected_step(ui) && !ui->lasting.forecasts_hidden &&
-	       (ui->step.typed || !ui->step.heals);
-}
-
 static bool has_forecast(const struct ui *ui)
 {
 	return has_step_to_forecast(ui) && REPLICAS(ui)->lines.len;
@@ -307,7 +301,7 @@ static void brief_weak_spots(struct briefing *b, const struct ui *ui, place_id p
 
 	if (is_all_healthy(ui))
 		document_add_weak_spots(&doc, ui, p, f);
-	brief_findings(b, &doc);
+	brief_findings(b, &doc, TOPIC_EXTRA);
 }
 
 static void describe_service(struct pane *p, struct briefing *b, const struct ui *ui, int rows)
@@ -324,7 +318,7 @@ static void describe_service(struct pane *p, struct briefing *b, const struct ui
 	brief_shard(b, ui, row_of_line(REPLICAS(ui), &line)->first);
 	document_add_weak_spots_of_line(&findings, ui, &line);
 	add_fix_and_unknowns(&findings, ui, &line);
-	brief_findings(b, &findings);
+	brief_findings(b, &findings, TOPIC_REMINDER);
 	pane_add_briefing(p, b, rows);
 }
 
@@ -340,12 +334,6 @@ static void brief_side_notes(struct briefing *b, const struct ui *ui,
 			briefing_item(b, *note);
 }
 
-/* Returns whether the Map's table has every service that is harmed now, or in the forecast. */
-static bool is_harm_on_map(const struct ui *ui, const struct table_story *story)
-{
-	return ui->domains == VIEW_MAP && !story->hides_harm;
-}
-
 /* Right after a step, the rows are for its result. The grid shows its replicas itself. */
 static bool wants_holdings(const struct ui *ui)
 {
@@ -354,20 +342,29 @@ static bool wants_holdings(const struct ui *ui)
 	        !health_is_problem(ui->report.worst));
 }
 
-/* Adds what the pane has above a service or a forecast. */
-static void brief_context(struct briefing *b, const struct ui *ui, int width)
+/* Adds what the pane has besides a service or a forecast. */
+static void brief_context(struct briefing *b, const struct ui *ui)
 {
+	brief_unshown_harm(b, ui);
 	if (wants_holdings(ui))
 		brief_holdings(b, ui);
-	if (!is_all_healthy(ui))
-		brief_unshown_harm(b, ui, width);
+}
+
+/* Adds the topics about the harm `d` to the pane. Below the Map, they have one order. */
+static void add_topics(struct pane *p, struct briefing *b, const struct ui *ui,
+                       const struct damage *d, int rows)
+{
+	if (ui->domains == VIEW_MAP)
+		sort_topics_of_map(b, d);
+	pane_add_briefing(p, b, rows);
 }
 
 typedef void brief_causes_fn(struct briefing *b, const struct ui *ui, enum cause_form form,
                              int width);
 
 /* The causes keep their numbers, unless those take rows that the pane lacks. */
-static void describe_causes(struct pane *p, const struct ui *ui, brief_causes_fn *brief, int rows)
+static void describe_causes(struct pane *p, const struct ui *ui, brief_causes_fn *brief,
+                            const struct damage *d, int rows)
 {
 	CLEANUP(briefing_release) struct briefing exact = {.topics = {0}}, grouped = {.topics = {0}};
 
@@ -377,7 +374,7 @@ static void describe_causes(struct pane *p, const struct ui *ui, brief_causes_fn
 	                        briefing_measure(&grouped, p->labels, p->width).essential);
 	const bool fits = briefing_measure(&exact, p->labels, p->width).essential <= room;
 
-	pane_add_briefing(p, fits ? &exact : &grouped, rows);
+	add_topics(p, fits ? &exact : &grouped, ui, d, rows);
 	p->omits_reasons = true;
 }
 
@@ -397,14 +394,13 @@ static void brief_future_causes(struct briefing *b, const struct ui *ui, enum ca
 {
 	const struct cached_forecast *f = forecast_of_selection(ui);
 
-	if (!is_all_healthy(ui))
-		brief_unshown_harm(b, ui, width);
+	brief_context(b, ui);
 	brief_causes_of_failure(b, ui, f, form, width);
 	brief_after_failure(b, ui, f);
-	brief_lines(b, &f->causes[form], LABEL_PAUSES, TOPIC_REMINDER);
+	brief_lines(b, &f->causes[form], LABEL_PAUSES, TOPIC_EXTRA);
 	briefing_join_items(b, width - USUAL_LABEL_W);
-	if (wants_holdings(ui))
-		brief_holdings(b, ui);
+	if (is_all_healthy(ui))
+		brief_marks(b, ui);
 }
 
 static void describe_failure(struct pane *p, const struct ui *ui, int rows)
@@ -413,20 +409,20 @@ static void describe_failure(struct pane *p, const struct ui *ui, int rows)
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 
 	if (!f || !f->answer.headline) {
-		brief_context(&b, ui, p->width);
+		brief_context(&b, ui);
 		pane_add_briefing(p, &b, rows);
 		write_forecast(p, ui, rows);
 		return;
 	}
 	add_forecast_title(&p->title, ui, UI_MAX_W);
-	if (is_harm_on_map(ui, &MAP(ui)->told_then)) {
-		describe_causes(p, ui, brief_future_causes, rows);
+	if (ui->domains == VIEW_MAP && (int)damage_count_kinds(&f->damage) < rows) {
+		describe_causes(p, ui, brief_future_causes, &f->damage, rows);
 		return;
 	}
-	brief_context(&b, ui, p->width);
+	brief_context(&b, ui);
 	brief_failure(&b, ui, f, rows);
 	brief_after_failure(&b, ui, f);
-	pane_add_briefing(p, &b, rows);
+	add_topics(p, &b, ui, &f->damage, rows);
 }
 
 /* ---- the present ---- */
@@ -434,7 +430,8 @@ static void describe_failure(struct pane *p, const struct ui *ui, int rows)
 static void brief_causes_now(struct briefing *b, const struct ui *ui, enum cause_form form,
                              int width)
 {
-	brief_present_causes(b, ui, form, MAP(ui)->told_now.of, width);
+	brief_present_causes(b, ui, form, MAP(ui)->told_now, width);
+	brief_marks(b, ui);
 	if (wants_holdings(ui))
 		brief_holdings(b, ui);
 }
@@ -451,6 +448,8 @@ static void brief_now(struct briefing *b, const struct ui *ui, enum damage_form 
 	else if (is_all_running(ui))
 		briefing_item(b, "all are up");
 	brief_present(b, ui, form, true);
+	if (ui->domains == VIEW_MAP)
+		brief_marks(b, ui);
 	if (wants_holdings(ui))
 		brief_holdings(b, ui);
 	brief_weak_spots(b, ui, NO_PLACE, NULL);
@@ -461,24 +460,24 @@ static void describe_present(struct pane *p, const struct ui *ui, int rows)
 {
 	CLEANUP(briefing_release)
 	struct briefing in_detail = {.topics = {0}}, in_lists = {.topics = {0}};
+	const struct damage *d = &ui->report.damage;
 	const int room = rows - (int)p->lines.all.len;
 
 	sb_add(&p->title, "Now");
-	if (is_harm_on_map(ui, &MAP(ui)->told_now) && ui->report.is_complete &&
-	    damage_count_kinds(&ui->report.damage)) {
-		describe_causes(p, ui, brief_causes_now, rows);
+	if (ui->domains == VIEW_MAP && ui->report.is_complete && damage_count_kinds(d)) {
+		describe_causes(p, ui, brief_causes_now, d, rows);
 		return;
 	}
 	if (may_fit_in_detail(ui, room)) {
 		brief_now(&in_detail, ui, DAMAGE_IN_DETAIL);
 		if (briefing_measure(&in_detail, p->labels, p->width).all <= room) {
-			pane_add_briefing(p, &in_detail, rows);
+			add_topics(p, &in_detail, ui, d, rows);
 			return;
 		}
 	}
 	brief_now(&in_lists, ui, DAMAGE_IN_LISTS);
-	pane_add_briefing(p, &in_lists, rows);
-	p->omits_reasons = damage_count_kinds(&ui->report.damage) > 0;
+	add_topics(p, &in_lists, ui, d, rows);
+	p->omits_reasons = damage_count_kinds(d) > 0;
 }
 
 static void describe_selection(struct pane *p, const struct ui *ui, int rows)
@@ -486,7 +485,7 @@ static void describe_selection(struct pane *p, const struct ui *ui, int rows)
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 
 	if (map_selected_service(ui) || line_in_pane(ui)) {
-		brief_context(&b, ui, p->width);
+		brief_context(&b, ui);
 		describe_service(p, &b, ui, rows);
 	} else if (is_about_present(ui)) {
 		describe_present(p, ui, rows);

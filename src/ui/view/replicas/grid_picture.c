@@ -29,7 +29,8 @@ void grid_picture_free(struct replicas *picture)
 	free_all(picture->told, picture);
 }
 
-void highlight_place(struct ui *ui, place_id lit)
+/* Puts the cursor of a picture on a place, or on nothing for NO_PLACE. */
+static void highlight_place(struct ui *ui, place_id lit)
 {
 	struct replicas *v = REPLICAS(ui);
 
@@ -177,6 +178,18 @@ bool grid_picture_has_answers(const struct replicas *picture)
 		if (line->kind == LINE_SINGLES || line->kind == LINE_FOLD)
 			return false;
 	return grid_picture_is_whole(picture) && !picture->layout.plan.is_stacked;
+}
+
+place_id grid_picture_column(const struct replicas *picture, const struct model *m, place_id p,
+                             int by)
+{
+	const struct replica_columns *c = &picture->columns;
+
+	if (!c->all.len)
+		return p;
+	const int n = (int)c->all.len - (c->all.at[c->all.len - 1] == NO_DOMAIN);
+
+	return c->all.at[p < m->ndomains ? ((int)c->of[p].first + n + by) % n : 0];
 }
 
 const struct ledger *grid_picture_ledger(const struct replicas *picture)

@@ -90,7 +90,7 @@ static void place_pane(struct ui *ui, struct grid_layout *l)
 	if (!l->plan.nlines)
 		y = end - pane_height(l->r.h);
 	if (!looks_like_slide(REPLICAS(ui)))
-		y = least(y, end - count_damage_rows(ui, l->r.w, false).needed);
+		y = least(y, end - count_damage_rows(ui, l->r.w));
 	if (y < l->matrix_y + matrix_h)
 		l->matrix_y = -1;
 	y = least(larger(y, l->r.y + count_frame_rows(ui) + l->pitch), end);

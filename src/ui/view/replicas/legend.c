@@ -68,7 +68,9 @@ static void add_roles_to_legend(struct legend *legend, const struct model *m, ui
 		legend->roles[*role] = true;
 }
 
-void legend_add_cells(struct legend *legend, const struct ui *ui, const struct shown_line *line)
+/* Adds the signs in the cells of a line that are on the screen. */
+static void legend_add_cells(struct legend *legend, const struct ui *ui,
+                             const struct shown_line *line)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 
@@ -78,12 +80,12 @@ void legend_add_cells(struct legend *legend, const struct ui *ui, const struct s
 }
 
 void legend_add_strip(struct legend *legend, const struct ui *ui, uint32_t shard,
-                      const mark_strip *strip)
+                      const struct mark_strip *strip)
 {
-	VEC_EACH(mark, strip) {
+	VEC_EACH(mark, &strip->marks) {
 		legend->states[mark->state == REPLICA_CUT_OFF ? REPLICA_WAITS : mark->state] = true;
 		legend->has_lit_marks |= mark->is_lit && mark->state != REPLICA_FAILED;
-		legend->has_walls |= mark->side != strip->at->side;
+		legend->has_walls |= mark->side != strip->marks.at->side;
 	}
 	add_roles_to_legend(legend, ui->m, shard);
 }
@@ -105,6 +107,8 @@ static const char *legend_word(const struct legend *legend, enum replica_state s
 
 	if (state == REPLICA_WAITS && legend->has_writes) /* it may still serve old ones */
 		return "gets no writes";
+	if (state == REPLICA_WAITS && legend->has_walls) /* it may serve clients on its own side */
+		return "not counted";
 	if (state == REPLICA_FOLLOWS && has[ROLE_LEARNER])
 		return has[ROLE_STANDBY] ? "standby or learner" : "learner";
 	if (state == REPLICA_WITNESSES && has[ROLE_ARBITER])

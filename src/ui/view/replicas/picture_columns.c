@@ -51,7 +51,8 @@ static void fit_upper_headers(const struct ui *ui, uint32_t column, int *widths)
 	}
 }
 
-void measure_fitted_columns(const struct ui *ui, enum cell_form form, int *ret)
+/* Sets the width of each column to what its headers and its listed cells need, and a gap. */
+static void measure_fitted_columns(const struct ui *ui, enum cell_form form, int *ret)
 {
 	for (uint32_t i = 0; i < REPLICAS(ui)->columns.all.len; i++) {
 		ret[i] = width_of_content(ui, i, form);

@@ -223,7 +223,6 @@ struct replicas {
 	bool is_unfolded;                 /* the user wants a line for each single replica */
 
 	unsigned effects; /* what the matrix shows: enum target plus 1, or 0 for all */
-	place_list lit;   /* on the Map: the places whose marks are highlighted */
 	struct grid_cursor cursor;
 	struct followed_steps steps;
 	struct grid_layout layout;
@@ -313,8 +312,6 @@ void release_grid_state(struct replicas *v);
 void set_grid_columns(struct ui *ui, domain_id within, uint8_t level);
 /* Returns the next level below (1) or above (-1) that divides `within`, or 0 if there is none. */
 uint8_t next_dividing_level(const struct model *m, domain_id within, uint8_t level, int by);
-/* Gives a band to each level that divides something, or to the lowest `most` of them. */
-void find_bands(struct replicas *v, const struct model *m, int most);
 /* Starts the table again if it is outdated. */
 void renew_grid_table(struct ui *ui);
 /* Renews the table, and fills it. Returns whether there is more to do. */
@@ -494,20 +491,8 @@ void follow_story(struct ui *ui);
 /* Returns NULL if the line shows no writes. */
 const struct shard_ledger *ledger_of_line(const struct replicas *v, const struct shown_line *line);
 
-/* ---- grid_picture.c ---- */
-
-/* Puts the cursor of a picture on a place, or on nothing for NO_PLACE. */
-void highlight_place(struct ui *ui, place_id lit);
-
-/* ---- legend.c ---- */
-
-/* Adds the signs in the cells of a line that are on the screen. */
-void legend_add_cells(struct legend *legend, const struct ui *ui, const struct shown_line *line);
-
 /* ---- picture_columns.c ---- */
 
-/* Sets the width of each column to what its headers and its listed cells need, and a gap. */
-void measure_fitted_columns(const struct ui *ui, enum cell_form form, int *ret);
 /* Replaces the even columns of the layout, if all headers then fit in full. */
 void fit_picture_columns(struct ui *ui);
 
@@ -616,18 +601,18 @@ void lay_out_grid(struct ui *ui, struct rect r);
 
 /* ---- selection_topics.c: these add topics to a briefing ---- */
 
-/* The stops and losses that the grid has no room for. The Map has them below its table. */
-void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width);
+/* The stops and losses that the grid or the Map's table has no room for. */
+void brief_unshown_harm(struct briefing *b, const struct ui *ui);
 /* What a failure would stop and lose, for a pane with so many rows. */
 void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
                    int rows);
-/* Why it would, below a Map that shows every service that it harms. */
+/* Why it would, below the Map, with the lists of what its table leaves out. */
 void brief_causes_of_failure(struct briefing *b, const struct ui *ui,
                              const struct cached_forecast *f, enum cause_form form, int width);
 /* What it would stop and lose, below the headline of a forecast. */
 void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows);
 /* The weak spots in a document, their doubts and their fixes. */
-void brief_findings(struct briefing *b, const struct document *doc);
+void brief_findings(struct briefing *b, const struct document *doc, enum topic_kind kind);
 /* Where a shard's replicas are. */
 void brief_replicas(struct briefing *b, const struct ui *ui, uint32_t shard);
 /* How many replicas all shards of a service have in each column. */

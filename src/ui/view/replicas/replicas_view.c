@@ -245,7 +245,7 @@ static bool renew_lines(struct ui *ui, struct rect r)
 	struct replicas *v = REPLICAS(ui);
 	const int room = room_for_lines(ui, r);
 	const int inputs[] = {r.w, r.h, ui->lasting.forecasts_hidden, shows_matrix(ui),
-	                      is_all_healthy(ui) || ui->report.is_complete};
+	                      (is_all_healthy(ui) && !awaits_doubts(ui)) || ui->report.is_complete};
 	const uint64_t lines_for = hash_bytes(inputs, sizeof(inputs));
 
 	if (!v->is_filled || (v->lines_room == room && v->lines_for == lines_for))

@@ -8,37 +8,33 @@
 
 /* ---- what stays in view, whatever is selected ---- */
 
-void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width)
+void brief_unshown_harm(struct briefing *b, const struct ui *ui)
 {
-	enum { LONGEST_LABEL_W = 14 };
 	const struct list *lines = &REPLICAS(ui)->list;
 	CLEANUP(free_pointer)
 	struct told_of_service *in_grid = find_told_facts(ui, lines->top, list_end(lines));
-	const struct told_of_service *told = ui->domains == VIEW_MAP ? MAP(ui)->told_now.of : in_grid;
-	CLEANUP(sb_release) struct strbuf harm = {0};
-	const bool has_stops = told && add_unshown_harm(&harm, ui, told, width - LONGEST_LABEL_W);
+	const struct told_of_service *told = ui->domains == VIEW_MAP ? MAP(ui)->told_now : in_grid;
 
-	briefing_topic(b, "also now", TOPIC_WARNING, has_stops ? STYLE_STOPS : STYLE_LOSES);
-	if (harm.len)
-		briefing_item(b, sb_text(&harm));
+	if (told && !is_all_healthy(ui))
+		brief_untold_harm(b, ui, told);
 }
 
-void brief_findings(struct briefing *b, const struct document *doc)
+void brief_findings(struct briefing *b, const struct document *doc, enum topic_kind kind)
 {
-	briefing_topic(b, "weak spot", TOPIC_REMINDER, STYLE_PLAIN);
+	briefing_topic(b, "weak spot", kind, STYLE_PLAIN);
 	VEC_EACH(line, &doc->lines)
 		if (line->label == LABEL_RISK || line->label == LABEL_WHY)
 			briefing_item(b, line->text);
 	for (enum document_label label = 0; label < DOCUMENT_LABELS; label++)
 		if (label != LABEL_RISK && label != LABEL_WHY)
-			brief_lines(b, doc, label, TOPIC_REMINDER);
+			brief_lines(b, doc, label, kind);
 }
 
 /* ---- a living domain ---- */
 
 /* Names the outages that get worse, and the pauses that are longer than their services accept. */
 static void brief_lesser_harm(struct briefing *b, const struct ui *ui,
-                              const struct cached_forecast *f)
+                              const struct cached_forecast *f, bool has_pauses)
 {
 	CLEANUP(vec_release) service_rows rows = {0};
 
@@ -49,7 +45,7 @@ static void brief_lesser_harm(struct briefing *b, const struct ui *ui,
 		const struct service_change change = change_of_service_row(row, f);
 		const struct service_health then = service_health_of_requests(&change.then);
 
-		if ((then.worst == HEALTH_PAUSE && f->impacted.all.count[IMPACT_PAUSE]) ||
+		if ((has_pauses && then.worst == HEALTH_PAUSE && f->impacted.all.count[IMPACT_PAUSE]) ||
 		    (change.worsens_outage && !(change.added & STOP_FLAGS)))
 			briefing_item(
 				b, arena_printf(&b->arena, "%s %s",
@@ -89,16 +85,19 @@ void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_
 	brief_around_failure(b, ui, f);
 	brief_forecast_reasons(b, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
-	brief_lesser_harm(b, ui, f);
+	brief_lesser_harm(b, ui, f, true);
 }
 
 void brief_causes_of_failure(struct briefing *b, const struct ui *ui,
                              const struct cached_forecast *f, enum cause_form form, int width)
 {
-	brief_causes(b, &f->damage, &f->causes[form], &f->answer, MAP(ui)->told_then.of, width);
+	brief_causes(b, &f->damage, &f->causes[form], &f->answer, MAP(ui)->told_then, width);
 	brief_around_failure(b, ui, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
-	briefing_topic(b, "also", TOPIC_EXTRA, STYLE_PLAIN);
+	if (MAP(ui)->service_columns.cells[MAP_COLUMN_NEXT].w || is_all_healthy(ui))
+		briefing_topic(b, "also", TOPIC_EXTRA, STYLE_PLAIN);
+	else
+		brief_lesser_harm(b, ui, f, false); /* no cell has it, and pauses have their own line */
 }
 
 void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows)
@@ -154,7 +153,7 @@ void brief_replica_counts(struct briefing *b, const struct ui *ui, const struct 
 
 void document_add_reasons_of_shard(struct document *doc, const struct ui *ui, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_closest_side(ui->state, shard);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 
 	reasons_for_outcome(&reasons);

@@ -51,11 +51,8 @@ static void add_row_to_service(const struct ui *ui, struct service_row *sum, uin
 
 	if (!sum->nrows)
 		sum->first = at;
-	if (!sum->nrows || is_worse_row(v, at, worst) ||
-	    (is_first_weak && !is_worse_row(v, worst, at))) {
+	if (!sum->nrows || is_worse_row(v, at, worst) || (is_first_weak && !is_worse_row(v, worst, at)))
 		sum->shard = row->first;
-		sum->worst = *replica_row_snapshot(&v->table, row);
-	}
 	sum->nrows++;
 	sum->is_weak |= is_first_weak;
 	service_health_merge(&sum->now, &health);

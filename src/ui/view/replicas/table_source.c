@@ -18,13 +18,13 @@ uint8_t next_dividing_level(const struct model *m, domain_id within, uint8_t lev
 	return 0;
 }
 
-void find_bands(struct replicas *v, const struct model *m, int most)
+/* Gives a band to each level that divides something, or to the lowest MAX_BANDS of them. */
+static void find_bands(struct replicas *v, const struct model *m)
 {
 	domain_id within = v->columns.within;
 	uint8_t upward[MAX_BANDS], level = v->columns.level;
 
-	for (v->nbands = 0; level && v->nbands < least(most, MAX_BANDS) - (within != ROOT);
-	     v->nbands++) {
+	for (v->nbands = 0; level && v->nbands < MAX_BANDS - (within != ROOT); v->nbands++) {
 		upward[v->nbands] = level;
 		level = next_dividing_level(m, within, level, -1);
 	}
@@ -54,7 +54,7 @@ void release_grid_state(struct replicas *v)
 	pane_release(&v->pane);
 	ledger_release(&v->lesson.ledger);
 	forget_kept_lines(v);
-	free_all(v->zooms.at, v->layout.columns.at, v->steps.views.at, v->lit.at, v->crowding);
+	free_all(v->zooms.at, v->layout.columns.at, v->steps.views.at, v->crowding);
 }
 
 void set_grid_columns(struct ui *ui, domain_id within, uint8_t level)
@@ -64,7 +64,7 @@ void set_grid_columns(struct ui *ui, domain_id within, uint8_t level)
 	forget_table(v);
 	replica_columns_release(&v->columns);
 	replica_columns_init(&v->columns, ui->m, within, level);
-	find_bands(v, ui->m, MAX_BANDS);
+	find_bands(v, ui->m);
 	forget_kept_lines(v);
 	v->layout.plan.is_final = v->layout.earlier_plan.is_final = false;
 	v->layout.first_column = 0;
@@ -100,12 +100,6 @@ static uint8_t *find_strains(const struct ui *ui)
 	return strains;
 }
 
-/* On the Map, the tree has the signs of replicas that are too close. */
-static const bool *close_replicas_in_grid(const struct ui *ui)
-{
-	return REPLICAS(ui)->picture.is_bare ? NULL : shown_close_replicas(ui);
-}
-
 static void begin_table(struct ui *ui)
 {
 	struct replicas *v = REPLICAS(ui);
@@ -123,7 +117,7 @@ static void begin_table(struct ui *ui)
 	replica_table_begin(&v->table, &(struct replica_source){.state = ui->state,
 	                                                        .columns = &v->columns,
 	                                                        .flagged = ui->requirements.shards,
-	                                                        .is_close = close_replicas_in_grid(ui),
+	                                                        .is_close = shown_close_replicas(ui),
 	                                                        .strains = v->strains,
 	                                                        .crowding = v->crowding,
 	                                                        .sides = v->sides,
@@ -136,7 +130,7 @@ void renew_grid_table(struct ui *ui)
 	struct replicas *v = REPLICAS(ui);
 	bool has_new_findings = (ui->requirements.progress == CHECK_DONE) !=
 	                            (v->progress == CHECK_DONE) ||
-	                        v->table.source.is_close != close_replicas_in_grid(ui);
+	                        v->table.source.is_close != shown_close_replicas(ui);
 
 	if (v->version != state_version(ui->state) + 1 || has_new_findings)
 		begin_table(ui);

@@ -8,74 +8,13 @@
 #include "output/words/quorum_words.h"
 #include "ui/view/health_cells_p.h"
 
-const char *const verdict_titles[VERDICT_FORECAST] = {
-	[VERDICT_QUORUM] = "Quorum", [VERDICT_NOW] = "Now", [VERDICT_DATA] = "Data"};
-
-void verdict_release(struct verdict *verdict)
+static struct verdict_cell cell_of_line(const struct ui *ui, const struct shown_line *line,
+                                        int cells)
 {
-	fitted_health_release(&verdict->words);
-}
-
-void put_verdict(struct grid *g, int x, int y, int cells, const struct verdict *verdict)
-{
-	const struct fitted_health *words = &verdict->words;
-	const char *text = sb_text(&words->text);
-	const size_t comma = words->state_len && words->state_len < words->text.len ? strlen(", ") : 0;
-	const size_t lost_end = MAX(words->lost_end, words->state_len);
-	struct pen p = pen_at(g, x, y, cells);
-
-	pen_putf(&p, verdict->style, "%.*s", (int)(words->state_len - comma), text);
-	pen_put(&p, STYLE_FAINT, comma ? ", " : "");
-	pen_putf(&p, verdict->loss_style, "%.*s", (int)(lost_end - words->state_len),
-	         text + words->state_len);
-	pen_put(&p, verdict->loss_style == STYLE_LOST ? STYLE_LOSES : verdict->loss_style,
-	        text + lost_end);
-}
-
-struct verdict plain_verdict(struct strbuf text, enum text_style style)
-{
-	return (struct verdict){{text, text.len, 0, true, true}, style, style};
-}
-
-static struct fitted_health fit_line_health(const struct ui *ui, const struct shown_line *line,
-                                            const struct service_health *c, enum mood mood,
-                                            int cells)
-{
-	return fit_health(
-		ui, c, (struct health_room){cells, mood, .counts_services = line->kind == LINE_SINGLES});
-}
-
-/* Returns "in doubt", followed by the pause if there is one and it fits. */
-static struct verdict verdict_of_doubt(const struct ui *ui, struct service_health then, int cells)
-{
-	struct strbuf text = {0};
-
-	sb_add(&text, text_cells("in doubt") <= cells ? "in doubt" : "?");
-	if (then.pause) {
-		CLEANUP(sb_release) struct strbuf pause = {0};
-
-		then.worst = HEALTH_PAUSE;
-		sb_add(&pause, ", ");
-		sb_add_service_word(&pause, ui->m, &then, MOOD_WOULD);
-		if (text_cells(sb_text(&text)) + text_cells(sb_text(&pause)) <= cells)
-			sb_add(&text, sb_text(&pause));
-	}
-	return plain_verdict(text, STYLE_AT_RISK);
-}
-
-bool is_in_doubt_now(const struct ui *ui, uint32_t service)
-{
-	return !ui->lasting.forecasts_hidden && ui->report.uncertain[service];
-}
-
-static bool is_line_in_doubt_now(const struct ui *ui, const struct shown_line *line)
-{
-	return is_of_one_service(line) && is_in_doubt_now(ui, row_of_line(REPLICAS(ui), line)->service);
-}
-
-static bool looks_healthy(const struct service_health *now)
-{
-	return !health_is_problem(now->requests) && !now->missing.flags;
+	return (struct verdict_cell){
+		{cells, .stands_alone = true, .counts_services = line->kind == LINE_SINGLES},
+		.is_in_doubt = is_of_one_service(line) &&
+	                   is_in_doubt_now(ui, row_of_line(REPLICAS(ui), line)->service)};
 }
 
 /* ---- the quorum ---- */
@@ -179,14 +118,14 @@ static struct verdict state_of_line(const struct ui *ui, const struct shown_line
 	const struct service_health now = has_data || has_yet_to_diverge(ui, line) ?
 	                                      service_health_of_requests(&all) :
 	                                      all;
+	struct verdict_cell cell = cell_of_line(ui, line, cells);
 
-	if (is_line_in_doubt_now(ui, line) && looks_healthy(&now))
-		return verdict_of_doubt(ui, (struct service_health){0}, cells);
-	struct fitted_health words = fit_line_health(ui, line, &now, MOOD_IS, cells);
+	cell.room.stands_alone = !looks_like_slide(REPLICAS(ui));
+	struct verdict verdict = verdict_of_present(ui, &now, &cell);
 
-	if (REPLICAS(ui)->lesson.is_on)
-		say_that_it_runs(&words, now.requests, cells);
-	return (struct verdict){words, health_styles[now.requests], style_of_missing_data(now.missing)};
+	if (REPLICAS(ui)->lesson.is_on && !cell.is_in_doubt)
+		say_that_it_runs(&verdict.words, now.requests, cells);
+	return verdict;
 }
 
 static struct verdict beat_of_line(const struct ui *ui, const struct shown_line *line)
@@ -201,6 +140,7 @@ static struct verdict data_of_line(const struct ui *ui, const struct shown_line 
 {
 	const struct service_health all = present_of_line(ui, line);
 	const struct service_health data = service_health_of_data(&all);
+	struct verdict_cell cell = cell_of_line(ui, line, cells);
 	struct strbuf text = {0};
 
 	if (has_yet_to_diverge(ui, line)) {
@@ -209,10 +149,10 @@ static struct verdict data_of_line(const struct ui *ui, const struct shown_line 
 		sb_add(&text, merges ? "no conflict yet" : "same so far");
 		return plain_verdict(text, STYLE_AT_RISK);
 	}
+	cell.room.stands_alone = false; /* it has a heading */
 	if (data.missing.flags)
-		return (struct verdict){fit_line_health(ui, line, &data, MOOD_IS, cells),
-		                        .loss_style = style_of_missing_data(data.missing)};
-	if (is_line_in_doubt_now(ui, line))
+		return verdict_of_present(ui, &data, &cell);
+	if (cell.is_in_doubt || awaits_doubts(ui))
 		return plain_verdict(text, STYLE_FAINT);
 	if (is_of_one_service(line))
 		sb_add_data(&text, snapshot_of_line(REPLICAS(ui), line));
@@ -246,6 +186,7 @@ struct service_change future_of_line(const struct ui *ui, const struct shown_lin
 		if (shown == ALL_SHARD_FLAGS || f->changes[*row].then.flags & shown)
 			service_change_merge(&sum, &f->changes[*row]);
 	sum.then.nshards = line->nshards;
+	sum.added &= shown;
 	if (shown == DATA_FLAGS)
 		sum.then = service_health_of_data(&sum.then);
 	else if (shown != ALL_SHARD_FLAGS)
@@ -253,77 +194,20 @@ struct service_change future_of_line(const struct ui *ui, const struct shown_lin
 	return sum;
 }
 
-/* What is so already, or what nobody would notice, is faint. */
-static enum text_style style_of_change(enum health then, shard_flags added)
-{
-	if (then == HEALTH_NO_SPARE)
-		return STYLE_PLAIN;
-	return health_is_problem(health_of(added)) ? style_of_forecast(then) : STYLE_FAINT;
-}
-
-/* Adds "no spare, pauses 2 s": what lasts comes first. Returns false if it adds nothing. */
-static bool add_state_and_pause(struct strbuf *sb, const struct ui *ui, struct service_health c,
-                                int cells)
-{
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	if (!c.pause || c.worst > HEALTH_PAUSE || shown_effects(ui) != ALL_SHARD_FLAGS)
-		return false;
-	const bool is_long = c.worst == HEALTH_PAUSE;
-
-	c.worst = health_of(c.flags & ~(SHARD_PAUSE | DATA_FLAGS));
-	if (c.worst != HEALTH_RUNNING) {
-		sb_add_service_word(&text, ui->m, &c, MOOD_WOULD);
-		sb_add(&text, ", ");
-	}
-	const size_t lasting = text.len;
-
-	c.worst = HEALTH_PAUSE;
-	sb_add_service_word(&text, ui->m, &c, MOOD_WOULD);
-	if (text_cells(sb_text(&text)) > cells && is_long && lasting) {
-		text.len = lasting;
-		sb_add(&text, "pause");
-	}
-	if (text_cells(sb_text(&text)) > cells)
-		return false;
-	sb_add(sb, sb_text(&text));
-	return true;
-}
-
-static struct verdict faint_sign(const struct ui *ui, enum glyph sign)
-{
-	struct strbuf text = {0};
-
-	sb_add(&text, glyph(ui->ascii, sign));
-	return plain_verdict(text, STYLE_FAINT);
-}
-
-static struct verdict verdict_of_change(const struct ui *ui, const struct shown_line *line,
-                                        const struct service_change *change, int cells)
-{
-	const struct service_health then = service_change_news(change); /* what is lost is in Data */
-	const enum text_style style = style_of_change(then.requests, change->added);
-	struct strbuf text = {0};
-
-	if (service_change_is_only_doubt(change))
-		return verdict_of_doubt(ui, then, cells);
-	if (add_state_and_pause(&text, ui, then, cells))
-		return plain_verdict(text, style);
-	return (struct verdict){
-		fit_line_health(ui, line, &then, MOOD_WOULD, cells), style,
-		health_is_problem(health_of(change->added)) ? STYLE_LOSES : STYLE_FAINT};
-}
-
 struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *line,
                                 const struct cached_forecast *f, int cells)
 {
 	if (!f)
-		return faint_sign(ui, GLYPH_PENDING);
+		return verdict_of_text(glyph(ui->ascii, GLYPH_PENDING), STYLE_FAINT);
+	const struct verdict_cell cell = cell_of_line(ui, line, cells);
+	const struct service_health now = present_of_line(ui, line);
 	struct service_change change = future_of_line(ui, line, f);
 
 	if (line->kind == LINE_FOLD) /* its label counts services, and not shards */
 		change.then.nshards = 0;
-	return verdict_of_change(ui, line, &change, cells);
+	if (shown_effects(ui) != ALL_SHARD_FLAGS && !(shown_effects(ui) & SHARD_PAUSE))
+		change.then.pause = 0;
+	return verdict_of_future(ui, &now, &change, &cell);
 }
 
 struct verdict verdict_of_line(const struct ui *ui, const struct shown_line *line,

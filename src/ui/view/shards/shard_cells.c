@@ -16,7 +16,7 @@
 
 struct shard_row shard_row_of(const struct ui *ui, uint32_t shard)
 {
-	struct shard_row row = {shard, .why = state_explain_shard(ui->state, shard)};
+	struct shard_row row = {shard, .why = state_explain_closest_side(ui->state, shard)};
 
 	row.now = snapshot_of(ui->state, &row.why);
 	row.leaders = leaders_of(ui->state, &row.why);

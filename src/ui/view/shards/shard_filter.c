@@ -89,7 +89,7 @@ static bool has_live(const struct ui *ui, const struct filter_term *t, uint32_t 
 
 static bool has_reason(const struct ui *ui, const struct filter_term *t, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_closest_side(ui->state, shard);
 	CLEANUP(sb_release) struct strbuf sentence = {0};
 
 	why_sentence(&sentence, &why);

@@ -28,7 +28,7 @@ static void add_cause(struct strbuf *sb, const struct model *m, const struct har
 	static const char *const members[] = {[COUNT_REPLICAS] = "replicas",
 	                                      [COUNT_INSTANCES] = "instances",
 	                                      [COUNT_VOTERS] = "voters",
-	                                      [COUNT_ACKNOWLEDGERS] = "acknowledgers"};
+	                                      [COUNT_VOTERS_WITH_DATA] = "voters with data"};
 
 	sb_add(sb, kinds[cause->kind]);
 	if (cause->kind == HARM_ALL_FAILED || cause->kind == HARM_TOO_MANY_FAILED)
@@ -48,7 +48,7 @@ static void add_cause_of_last_service(struct strbuf *sb, const struct analysed *
 
 	outcome_table_init(&t, &(struct outcome_source){.state = f->start});
 	CLEANUP(shard_why_release)
-	struct shard_why why = state_explain_shard(f->start, sv->first_shard);
+	struct shard_why why = state_explain_closest_side(f->start, sv->first_shard);
 	const struct harm_cause cause = harm_cause_of(f->start, outcome_line_of(&t, why.shard), &why);
 
 	add_cause(sb, f->model, &cause);
@@ -93,7 +93,7 @@ static void a_lost_quorum__counts_the_members_that_it_is_made_of(void **state)
 		{ETCD, "kill a b c", "all: 3 of 3 replicas @a @b @c"},
 		{WITH_LEARNER, "kill a b", "too many: 2 of 3 voters, needs 2 @a @b"},
 		{WITH_LEARNER, "kill a b c1", "all: 3 of 3 voters @a @b @c1"},
-		{WITH_ARBITERS, "kill a1", "all: 1 of 1 acknowledgers @a1"},
+		{WITH_ARBITERS, "kill a1", "all: 1 of 1 voters with data @a1"},
 		{"db: {system: kafka, min_insync: 2, " THREE "}", "kill b c",
 	     "too many: 2 of 3 replicas, needs 2 @b @c"},
 		{"db: {system: minio, " THREE "}", "kill b c", "too many: 2 of 3 replicas, needs 2 @b @c"},
@@ -209,7 +209,11 @@ static void a_partition__is_the_cause_if_it_isolates_the_shard_or_divides_its_vo
 		/* the voters that are up reach each other */
 		{ETCD, "isolate c2 then kill a b", "other"},
 		/* it counts zones */
-		{"db: {write: majority in most az, " THREE "}", "isolate a then isolate b", "other"},
+		{"db: {write: majority in most az, " THREE "}", "isolate a then isolate b",
+	     "no side, needs 0"},
+		/* a side has the votes, but too few of them acknowledge */
+		{"db: {system: mongodb, w: majority, replicas: [a1, a2, b1, b2, {at: c1, role: arbiter}]}",
+	     "isolate a", "other"},
 		/* the members reach each other, but not their dependency */
 		{"dep: {system: stateless, replicas: [a1, b2]}, "
 	     "db: {system: etcd, needs: {dep: {mode: pass, in: az}}, " THREE "}",

@@ -48,7 +48,7 @@ static void help__of_a_touch_screen_names_no_keys(void **state)
 		struct fixture f = open_page(widths[i], 300, true);
 
 		assert_shows(press(&f, "?"), " More\n");
-		assert_shows(screen(&f), "\n cut off the network");
+		assert_shows(screen(&f), "\n cut its network");
 		assert_shows(screen(&f), "\n In the Timeline\n go to the selected step");
 		assert_shows(screen(&f), "what survives what");
 		assert_hides(screen(&f), "next view"); /* Tab */
@@ -66,7 +66,7 @@ static void commands_in_the_help__can_be_clicked(void **state)
 	struct fixture f = open_page(44, 70, true);
 
 	press(&f, "?");
-	click(&f, "cut off the network");
+	click(&f, "cut its network");
 	assert_int_equal(f.ui->open, VIEW_NONE);
 	assert_int_equal(state_position(f.s), 1);
 	press(&f, "?");

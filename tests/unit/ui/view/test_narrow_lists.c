@@ -111,7 +111,7 @@ static void steps__have_results_and_links_to_moments(void **state)
 	release(&f);
 }
 
-/* Only the title of the file may be cut, and keys are only named in the last row. */
+/* Only the title of the file may be cut within a word, and keys are only named in the last row. */
 static void texts__are_whole_and_name_no_keys(void **state)
 {
 	(void)state;
@@ -128,7 +128,8 @@ static void texts__are_whole_and_name_no_keys(void **state)
 				press(&f, views[i]);
 				while (ui_work(f.ui, 100000))
 					;
-				assert_hides(strchr(screen(&f), '\n'), "…");
+				for (const char *at = strchr(screen(&f), '\n'); (at = strstr(at + 1, "…"));)
+					assert_int_equal(at[-1], ' ');
 				if (!strstr(screen(&f), "lines: press Space"))
 					assert_hides(screen(&f), "ress ");
 				release(&f);

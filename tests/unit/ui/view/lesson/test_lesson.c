@@ -227,7 +227,7 @@ static void lessons__ask_what_is_worth_asking(void **state)
 			fail_msg("%s: no question has answers that differ", e->name);
 		release(&f);
 	}
-	assert_int_equal(n, 16);
+	assert_int_equal(n, 17);
 }
 
 /* test_slides_fit.c has the small screen. */
@@ -352,6 +352,38 @@ static void a_scenario__plays_as_slides_with_the_keys_of_the_explorer(void **sta
 	assert_int_equal(state_position(f.s), 1);
 	assert_shows(press(&f, "u]"), "Step 1 of 2: It burns.");
 	assert_shows(press(&f, "P<Space>"), "step 2 of 2");
+	release(&f);
+}
+
+static void a_presenter__kills_a_domain_and_returns_to_the_scenario(void **state)
+{
+	struct fixture f = open_text("faultline: 1\nlevels: [zone, rack]\n"
+	                             "topology: {east: [e1], north: [n1], west: [w1]}\n"
+	                             "services: {db: {replicas: [e1, n1, w1]}}\n"
+	                             "scenarios: {outage: [kill east, heal east]}\n",
+	                             80, 24, true);
+
+	(void)state;
+	assert_shows(press(&f, "o<Enter>P<Space><Right><Right>"), "K kill north");
+	assert_shows(press(&f, "K"), "This is a detour.");
+	assert_shows(row(&f, " db "), "1 up, needs 2 DOWN");
+	assert_shows(press(&f, "<PgUp>"), "east fails.");
+	assert_shows(row(&f, " db "), "2 up, needs 2");
+	assert_shows(press(&f, "<Right><Right>K<Space>"), "east comes back.");
+	assert_true(all_is_up(f.ui));
+	release(&f);
+}
+
+static void a_presenter__kills_a_domain_and_returns_to_the_lesson(void **state)
+{
+	struct fixture f = open_lesson(&builtin_lessons[0], 80, 24);
+	CLEANUP(sb_release) struct strbuf slide = {0};
+
+	(void)state;
+	sb_add(&slide, press(&f, "P"));
+	assert_shows(press(&f, "K"), "The next slide continues the lesson.");
+	assert_false(all_is_up(f.ui));
+	assert_string_equal(press(&f, "<Space>"), sb_text(&slide));
 	release(&f);
 }
 
@@ -750,6 +782,8 @@ int main(void)
 		cmocka_unit_test(writes__are_in_the_cells),
 		cmocka_unit_test(votes__outlast_the_explorer_and_other_slides),
 		cmocka_unit_test(a_scenario__plays_as_slides_with_the_keys_of_the_explorer),
+		cmocka_unit_test(a_presenter__kills_a_domain_and_returns_to_the_scenario),
+		cmocka_unit_test(a_presenter__kills_a_domain_and_returns_to_the_lesson),
 		cmocka_unit_test(the_projector__has_a_grid_of_its_own),
 		cmocka_unit_test(a_lesson__goes_back_as_it_came),
 		cmocka_unit_test(predict__covers_and_asks_first),

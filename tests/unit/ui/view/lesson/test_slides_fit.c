@@ -259,7 +259,7 @@ static void the_next_lesson__follows_the_list(void **state)
 	(void)state;
 	for (const struct embedded *e = lessons_find("0"); e; e = lesson_after(e))
 		sb_addf(&order, "%.*s ", (int)strcspn(e->name, "-"), e->name);
-	assert_string_equal(sb_text(&order), "0 1 13 7 6 8 11 2 3 4 5 9 10 12 14 15 ");
+	assert_string_equal(sb_text(&order), "0 1 13 7 6 8 11 2 3 4 5 9 10 12 14 15 16 ");
 }
 
 /* ---- detours ---- */

@@ -44,7 +44,7 @@ static void the_first_selection__is_the_grids_and_is_opened_to_its_harm(void **s
 	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	assert_shows(row(&f, " db "), "would stop writes, may lose 5 s");
+	assert_shows(row(&f, " db "), "would stop, may lose 5 s");
 	assert_shows(row(&f, " web "), "would wait for db");
 	assert_string_equal(selected_name(&f), "west");
 	assert_shows(row(&f, " w2 "), " 2 1 │");
@@ -62,7 +62,7 @@ static void the_table__shows_the_present_whatever_is_selected(void **state)
 	assert_shows(screen(&f), "bring back west");
 	assert_shows(row(&f, "│ web"), "WAITS FOR db");
 	press(&f, "/east<Enter>");
-	assert_shows(row(&f, "│ db"), "primary down STALE READ-ONLY, may lose");
+	assert_shows(row(&f, "│ db"), "no primary STALE READ-ONLY, may lose");
 	assert_shows(row(&f, "│ db"), "may lose all");
 	assert_shows(row(&f, "│ config"), "2 up, needs 2 no spare would stop");
 	assert_shows(row(&f, "+1   1*"), "east");
@@ -74,17 +74,17 @@ static void a_kill__crosses_out_marks_and_moves_no_cell(void **state)
 	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	assert_shows(row(&f, " config "), "★ ● ● needs 2 would have no spare");
+	assert_shows(row(&f, " config "), "★ ● ● 3 up, needs 2 would have no spare");
 	const struct service_columns before = MAP(f.ui)->service_columns;
 	const int x = MAP(f.ui)->table.x;
 
 	press(&f, "K");
-	assert_shows(row(&f, " config "), "★ ● ✕ needs 2 no spare");
+	assert_shows(row(&f, " config "), "★ ● ✕ 2 up, needs 2 no spare");
 	assert_int_equal(MAP(f.ui)->table.x, x);
-	assert_int_equal(MAP(f.ui)->service_columns.names_w, before.names_w);
-	assert_int_equal(MAP(f.ui)->service_columns.cell_w, before.cell_w);
+	assert_memory_equal(MAP(f.ui)->service_columns.cells, before.cells, sizeof(before.cells));
 	press(&f, "u/east<Enter>K");
-	assert_shows(row(&f, " config "), "✕ ● ● needs 2"); /* either could win the election */
+	/* either could win the election */
+	assert_shows(row(&f, " config "), "✕ ● ● 2 up, needs 2 no spare, new leader");
 	release(&f);
 }
 
@@ -96,19 +96,20 @@ static void quiz_mode__shows_marks_but_no_answer(void **state)
 	assert_hides(press(&f, "p"), "would");
 	assert_hides(screen(&f), "lose");
 	assert_hides(screen(&f), "why:");
-	assert_shows(row(&f, " config "), "★ ● ● needs 2");
+	assert_shows(row(&f, " config "), "★ ● ● 3 up, needs 2");
 	release(&f);
 }
 
-static void dead_branches__fold_before_living_domains_leave(void **state)
+static void a_kill__folds_nothing(void **state)
 {
 	struct fixture f = open_text(SHOP, 80, 16, false);
 
 	(void)state;
-	press(&f, "K");
-	assert_true(has_row(&f, "east") && has_row(&f, "north") && has_row(&f, "west"));
-	assert_true(MAP(f.ui)->list.n <= MAP(f.ui)->list.rows);
-	assert_false(has_row(&f, "w1"));
+	assert_true(has_row(&f, "w1") && !has_row(&f, "e1"));
+	press(&f, "KgK");
+	assert_true(has_row(&f, "w1") && !has_row(&f, "e1"));
+	assert_shows(press(&f, "uu:kill e1<Enter>"), "e1 failed");
+	assert_true(has_row(&f, "w1") && has_row(&f, "e1"));
 	release(&f);
 }
 
@@ -133,16 +134,19 @@ static void too_many_services__have_the_worst_first_and_the_rest_counted(void **
 	struct fixture f = open_crowded(80, 24);
 
 	(void)state;
-	assert_shows(press(&f, ":kill n3<Enter>"), "20 more: 17 stopped, 17 may lose data");
+	assert_shows(screen(&f), "23 more: 2 would stop, 1 may lose data");
+	assert_shows(screen(&f), "would stop: db, web\n");
+	assert_shows(press(&f, ":kill n3<Enter>"), "23 more: 20 stopped, 20 may lose data");
+	assert_shows(screen(&f), "stopped:  files10, ");
 	assert_hides(screen(&f), "config");
 	press(&f, "u:kill w2<Enter>l");
 	assert_shows(screen(&f), ">web");
-	assert_shows(screen(&f), "20 more, all running");
+	assert_shows(screen(&f), "23 more, all running");
 	for (uint32_t i = 0; i < f.m->nservices; i++) {
 		assert_ptr_equal(map_selected_service(f.ui), &MAP(f.ui)->services.at[i]);
 		press(&f, "j");
 	}
-	assert_shows(screen(&f), "20 more: 2 stopped, 1 may lose data");
+	assert_shows(screen(&f), "23 more: 2 stopped, 1 may lose data");
 	release(&f);
 }
 
@@ -189,8 +193,8 @@ static void the_mouse__selects_and_scrolls_each_list(void **state)
 	assert_string_equal(selected_name(&f), "east");
 	ui_update(f.ui, &(struct event){.kind = EVENT_WHEEL, .x = 50, .y = 6, .delta = 30});
 	assert_string_equal(selected_name(&f), "east");
-	click(&f, "config");
-	assert_shows(screen(&f), "─ config ─");
+	click(&f, "files25");
+	assert_shows(screen(&f), "─ files25 ─");
 	release(&f);
 }
 
@@ -249,7 +253,7 @@ static void service__has_its_replicas_on_the_map(void **state)
 
 static void a_domain__says_what_it_holds_and_only_its_own_findings(void **state)
 {
-	struct fixture f = open_crowded(80, 24);
+	struct fixture f = open_crowded(80, 48);
 
 	(void)state;
 	assert_shows(press(&f, "/east<Enter>"), "config (leader), web, db (standby)");
@@ -326,20 +330,45 @@ static void the_layout__stays_when_the_cursor_moves_or_a_zoom_is_undone(void **s
 	}
 }
 
-static void the_table__is_the_grid_if_its_columns_fit(void **state)
+static void spare_width__goes_to_the_next_forecast_and_then_to_the_machines(void **state)
 {
-	struct fixture f = open_text(SHOP, 120, 36, false);
+	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	press(&f, "/west<Enter>");
-	assert_shows(row(&f, "★ e1"), "config ★ e1 ● n1 ● w1");
-	press(&f, "K");
-	assert_shows(row(&f, "○ e3"), "db ○ e3 · ✕ w2");
-	click_in(&f, "Quorum", "north", false);
-	assert_string_equal(selected_name(&f), "north");
-	ui_render(f.ui, 80, 24, &f.grid);
-	assert_hides(screen(&f), "○ e3");
+	assert_hides(press(&f, "K/east<Enter>"), "○ e3");
 	assert_shows(row(&f, "│ db"), "✕ ○ no primary");
+	ui_render(f.ui, 160, 36, &f.grid);
+	assert_shows(row(&f, "Quorum"), "Now If east fails too");
+	assert_shows(row(&f, "│ db"), "✕ w2 ○ e3 no primary");
+	release(&f);
+}
+
+static void the_shard_of_the_marks__is_named_in_the_row_or_in_the_pane(void **state)
+{
+	static const char text[] = SHOP
+		"  kv: {system: etcd, shards: {safe: [e1, n1, w1], crowded: [w1, w2, w3]}}\n";
+	struct fixture f = open_text(text, 80, 24, false);
+
+	(void)state;
+	assert_shows(press(&f, ":kill west<Enter>"), "marks of: shard kv/crowded");
+	assert_shows(row(&f, "│ kv"), "✕ ✕ ✕");
+	ui_render(f.ui, 200, 50, &f.grid);
+	assert_hides(screen(&f), "marks of");
+	assert_shows(row(&f, "│ kv"), "crowded ✕ w1 ✕ w2 ✕ w3");
+	release(&f);
+}
+
+static void an_accepted_loss__comes_last(void **state)
+{
+	struct fixture f = open_text(
+		"faultline: 1\nlevels: [zone, rack]\ntopology: {east: [e1], west: [w1]}\nservices:\n"
+		"  cache: {system: single, replicas: [e1], may_lose: all}\n"
+		"  db: {system: primary-standby, replicas: [e1, w1], lag: 5s}\n",
+		80, 24, false);
+
+	(void)state;
+	press(&f, ":kill east<Enter>");
+	assert_shows(row(&f, "why:"), "db: ");
 	release(&f);
 }
 
@@ -349,10 +378,12 @@ int main(void)
 		cmocka_unit_test(a_domain__says_what_it_holds_and_only_its_own_findings),
 		cmocka_unit_test(arrows_and_clicks__open_and_fold_one_row),
 		cmocka_unit_test(the_layout__stays_when_the_cursor_moves_or_a_zoom_is_undone),
-		cmocka_unit_test(the_table__is_the_grid_if_its_columns_fit),
+		cmocka_unit_test(spare_width__goes_to_the_next_forecast_and_then_to_the_machines),
+		cmocka_unit_test(the_shard_of_the_marks__is_named_in_the_row_or_in_the_pane),
+		cmocka_unit_test(an_accepted_loss__comes_last),
 		cmocka_unit_test(a_kill__crosses_out_marks_and_moves_no_cell),
 		cmocka_unit_test(quiz_mode__shows_marks_but_no_answer),
-		cmocka_unit_test(dead_branches__fold_before_living_domains_leave),
+		cmocka_unit_test(a_kill__folds_nothing),
 		cmocka_unit_test(the_first_selection__is_the_grids_and_is_opened_to_its_harm),
 		cmocka_unit_test(the_table__shows_the_present_whatever_is_selected),
 		cmocka_unit_test(a_service__has_its_replicas_its_reason_and_its_way_out),

@@ -92,16 +92,19 @@ static void check_opening(struct fixture *f, struct rng *r)
 	const struct map *map = MAP(f->ui);
 	const int room = 1 + (int)rng_below(r, 60);
 
-	make_tree_rows(f->ui, room, UI_MAX_W);
+	open_tree(f->ui, room, UI_MAX_W);
+	const bool shows_replica = find_tree_row(f->ui, f->m->replicas[0]) < map->rows.len;
+
 	for (domain_id d = 1; d < f->m->ndomains; d++) {
 		const bool has_row = find_tree_row(f->ui, d) < map->rows.len;
+		const bool has_replica = domain_contains(f->m, d, f->m->replicas[0]);
 		size_t children = 0;
 
 		for (domain_id other = 1; other < f->m->ndomains; other++)
 			children += f->m->domains[other].parent == d;
 		assert_int_equal(has_row,
 		                 !place_is_hidden(f->m, d) && is_open(f, domain_written_parent(f->m, d)));
-		if (has_row && children && !is_open(f, d))
+		if (has_row && children && !is_open(f, d) && (has_replica || shows_replica))
 			assert_true(map->rows.len + children > (size_t)room);
 		if (is_open(f, d) && !domain_contains(f->m, d, map->selected))
 			assert_true(map->rows.len - 1 - f->m->nshared <= (size_t)room);
@@ -141,15 +144,12 @@ static void arrows__reach_every_row_and_move_none(void **state)
 static void kill_a_row(struct fixture *f, struct rng *r)
 {
 	const struct map *map = MAP(f->ui);
-	const int h = map->tree.h;
 	CLEANUP(vec_release) place_list before = {0};
 
 	VEC_EACH(row, &map->rows)
 		vec_push(&before, row->place);
 	ui_go(f->ui, before.at[rng_below(r, (uint32_t)before.len)]);
 	assert_shows(press(f, "K"), "DEAD");
-	if (ui_is_narrow(f->ui) || map->tree.h < h) /* the headline or the pane has taken rows */
-		return;
 	assert_int_equal(map->rows.len, before.len);
 	for (size_t i = 0; i < before.len; i++)
 		assert_int_equal(map->rows.at[i].place, before.at[i]);

@@ -231,7 +231,7 @@ static void while_all_is_healthy__a_row_has_only_the_forecast(void **state)
 		struct fixture f = open_grid(patroni, *w, 30, true);
 
 		assert_shows(row(&f, "Quorum"), "Quorum If r1 fails");
-		assert_shows(row(&f, " orders "), "loses up to 30 s of writes");
+		assert_shows(row(&f, " orders "), " 30 s of writes");
 		assert_hides(screen(&f), "safe");
 		assert_hides(screen(&f), "lost");
 		press(&f, "K");

@@ -244,8 +244,8 @@ static void compare_marks(const struct claim *c, struct compared *n)
 	const bool is_level = state_partitioned(c->w->s) &&
 	                      !strcmp(json_string_value(json_object_get(c->answer, "writes")), "no");
 
-	MUST(c,
-	     sum_of(marks, "LRWSB") <= live && live <= sum_of(marks, is_level ? "LRWSBN_" : "LRWSBN"));
+	MUST(c, is_level || sum_of(marks, "LRWSB") <= live); /* or else it may mark another side */
+	MUST(c, live <= sum_of(marks, is_level ? "LRWSBN_" : "LRWSBN"));
 	if (c->line->nshards == 1 && is(c, "writes", "yes") && *text_of(c, "leader") &&
 	    shard_semantics(c->w->ui->m, c->shard)->min_fragments &&
 	    !snapshot_of_shard(c->w->s, c->shard).leader_is_guessed) {
@@ -295,7 +295,8 @@ static void compare_quorum(const struct claim *c, struct compared *n)
 	bool works = is(c, "status", "ok") || is(c, "status", "degraded") || is(c, "status", "at-risk");
 
 	MUST(c, holds == (style != STYLE_STOPS));
-	MUST(c, up <= json_integer_value(json_object_get(c->answer, "live")) || has(why, "arbiter"));
+	MUST(c, up <= json_integer_value(json_object_get(c->answer, "live")) || has(why, "arbiter") ||
+	            (!holds && has(why, "unreachable"))); /* it may count another side */
 	if (works)
 		MUST(c, holds);
 	if (is(c, "writes", "no") && holds) /* nothing stops without a visible reason */
@@ -339,8 +340,8 @@ static void compare_now(const struct claim *c, struct compared *n)
 	else if (!strcmp(cell, "in doubt"))
 		MUST(c, has_deciding_unknown(c));
 	else if (!has(cell, "CUT OFF") && !has(cell, "slower"))
-		MUST(c, !strcmp(cell, is(c, "status", "ok")         ? "running"
-		                      : is(c, "status", "degraded") ? "degraded" : SAYS_NO_SPARE));
+		MUST(c, !strcmp(cell, is(c, "status", "ok") ? "running" : SAYS_NO_SPARE) ||
+		            (is(c, "status", "degraded") && !strcmp(cell, "degraded")));
 }
 
 static void compare_data(const struct claim *c, struct compared *n)

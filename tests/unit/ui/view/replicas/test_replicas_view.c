@@ -50,9 +50,10 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 	(void)state;
 	assert_string_equal(selected_name(&f), "zone-b"); /* does the most harm */
 	assert_shows(row(&f, "sessions !"),
-	             "sessions ! ● a2 ★ b2 ● b4 · · " SAYS_QUORUM(3, 2) " down, " SAYS_MAY_LOSE);
+	             "sessions ! ● a2 ★ b2 ● b4 · · " SAYS_QUORUM(3, 2) " would stop, " SAYS_MAY_LOSE);
 	assert_shows(row(&f, "orders"), "orders (3 shards) ● a1,a2 ● b1,b3 ● 3 nodes ·");
-	assert_shows(row(&f, SAYS_WOULD_STOP), SAYS_WOULD_STOP " 0 2 0 0 services if that AZ fails");
+	assert_shows(row(&f, SAYS_WOULD_STOP "  "),
+	             SAYS_WOULD_STOP " 0 2 0 0 services if that AZ fails");
 	assert_shows(row(&f, "may lose data"), "may lose data 0 2 0 0");
 	assert_shows(screen(&f), "sessions can lose its quorum at once: 2 of its 3 replicas");
 	assert_hides(screen(&f), "✕"); /* not even in the legend */
@@ -162,7 +163,7 @@ static void matrix__is_the_grid_mode(void **state)
 	(void)state;
 	assert_shows(press(&f, "5m"), "If this AZ fails");
 	assert_true(ui_shows_grid(f.ui));
-	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " down, data risk running running");
+	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " stops, may lose ok ok");
 	assert_shows(press(&f, "ttt"), "If this AZ fails: data");
 	assert_hides(row(&f, "sessions !"), "down");
 	assert_shows(press(&f, "<Esc>"), SAYS_WOULD_STOP);
@@ -191,7 +192,7 @@ static void twelve_racks__fit_80_columns(void **state)
 
 	(void)state;
 	assert_shows(row(&f, "rack-…"), "10 11 12 13 14 15 16 17 18 19 20>21 Quorum");
-	assert_shows(row(&f, SAYS_WOULD_STOP), "0 1 0 0 0 0 0 0 0 0 0 1");
+	assert_shows(row(&f, "services if that"), "0 1 0 0 0 0 0 0 0 0 0 1");
 	assert_shows(row(&f, "may lose "), "0 1 0 0 0 0 0 0 0 0 0 0");
 	assert_shows(press(&f, "3"), "one has only one copy of its data.");
 	release(&f);
@@ -226,7 +227,7 @@ static void workloads__have_quorums_first_and_single_pods_folded(void **state)
 	assert_string_equal(selected_name(&f), "zone-c");
 	assert_shows(screen(&f), "store/");
 	assert_hides(screen(&f), "★");
-	assert_shows(row(&f, SAYS_WOULD_STOP), "20 0 1");
+	assert_shows(row(&f, SAYS_WOULD_STOP "  "), "20 0 1");
 	press(&f, "j");
 	assert_shows(selected_row(&f), "nats !");
 	press(&f, "jjk"); /* over the next heading and back */
@@ -437,7 +438,7 @@ static void many_shards__have_forecasts_and_problems(void **state)
 	(void)state;
 	assert_true(is_too_large_for_frame(f.ui));
 	assert_shows(screen(&f), SAYS_WOULD_STOP ": svc0");
-	assert_shows(row(&f, SAYS_WOULD_STOP), "1 0 0");
+	assert_shows(row(&f, SAYS_WOULD_STOP "  "), "1 0 0");
 	assert_null(f.ui->forecasts.query.working);
 	press(&f, "K");
 	assert_shows(row(&f, "svc0/p777"), SAYS_QUORUM(1, 2) " DOWN");
