@@ -14,7 +14,7 @@
 
 enum shard_flag {
 	SHARD_REPLICA_SHORT = 1 << 0, /* a replica is missing */
-	SHARD_NO_SPARE = 1 << 1,      /* it has less to spare than with everything up */
+	SHARD_NO_SPARE = 1 << 1,      /* it lacks a replica, and one more failure could stop it */
 	SHARD_SOME_CLIENTS = 1 << 2,  /* writes or reads work, but not for everybody */
 	SHARD_STALE_READS = 1 << 3,
 	SHARD_NO_READS = 1 << 4,
@@ -29,11 +29,11 @@ enum shard_flag {
 	 * An outcome alone doesn't show these: see shard_flags_of_pause() and
 	 * analysis/whatif/outcome_table.h.
 	 */
-	SHARD_PAUSE = 1 << 12,    /* writes pause for longer than accepted, and resume */
-	SHARD_WAITS = 1 << 13,    /* it has stopped only because a dependency has */
-	SHARD_SLOW = 1 << 14,     /* writes wait for a slow machine */
-	SHARD_OVERLOAD = 1 << 15, /* a machine with one of its replicas is over capacity */
-	SHARD_CUT_OFF = 1 << 16,  /* it accepts writes only inside an isolated domain */
+	SHARD_PAUSE = 1 << 12,        /* writes pause for longer than accepted, and resume */
+	SHARD_WAITS = 1 << 13,        /* it has stopped only because a dependency has */
+	SHARD_SLOW = 1 << 14,         /* writes wait for a slow machine */
+	SHARD_OVERLOAD = 1 << 15,     /* a machine with one of its replicas is over capacity */
+	SHARD_CUT_OFF = 1 << 16,      /* it accepts writes only inside an isolated domain */
 	SHARD_PART_REMAINS = 1 << 17, /* what is offline or lost is only a part of its service's data */
 };
 typedef uint32_t shard_flags;

@@ -160,8 +160,8 @@ const uint32_t *state_touched(const struct state *s, size_t *ret_n);
  */
 const struct passed_pauses *state_passed_pauses(const struct state *s);
 /*
- * The same as state_touched(), followed by the shards that pause with a dependency, stop with
- * another shard, or miss data with their storage.
+ * The same as state_touched(), followed by the shards that pause with a dependency, pause or stop
+ * with another shard, or miss data with their storage.
  */
 const uint32_t *state_affected(const struct state *s, size_t *ret_n);
 /*
@@ -244,6 +244,15 @@ bool state_reach_alike(const struct state *s, domain_id a, domain_id b);
  * repaired, or NO_SERVICE.
  */
 uint32_t state_need_of_members(const struct state *s, uint32_t shard);
+/* Returns whether a new member in `d` would find the dependencies that it needs `in` its domain. */
+bool state_has_local_needs_at(const struct state *s, uint32_t service, domain_id d);
+/*
+ * Appends the dependencies that must be back before a person can take `way` for a stopped shard.
+ * If only dependencies stop it, appends these, unless the way does without them.
+ */
+typedef VEC(uint32_t) awaited_services;
+void state_list_awaited(const struct state *s, uint32_t shard, enum way_back way,
+                        awaited_services *ret);
 
 /*
  * Returns the outcome of a shard, with the effects of its dependencies. It stays valid until this
@@ -430,6 +439,7 @@ struct shard_why {
 	bool apart;
 	/* the replica whose view is reported, or NO_PEER if there is no partition */
 	uint16_t viewpoint;
+	bool is_closest_side; /* no side has the numbers for a write, and none lacks less than this */
 	/*
 	 * A replica for each side of a split brain: its leader, or its first member if the service has
 	 * no leaders. The reported side is the first.
@@ -447,6 +457,11 @@ struct shard_why {
 void state_why(const struct state *s, uint32_t shard, struct shard_why *ret);
 /* The same, but allocates `replicas`. Release the result with shard_why_release(). */
 struct shard_why state_explain_shard(const struct state *s, uint32_t shard);
+/*
+ * The same, for a text that says why a shard has stopped. If no side of a partition has the numbers
+ * for a write, it explains the side that comes closest, instead of the one that reads best.
+ */
+struct shard_why state_explain_closest_side(const struct state *s, uint32_t shard);
 /* Returns the place of the backup that a restore uses, or NO_DOMAIN. Needs `replicas`. */
 domain_id shard_why_backup(const struct shard_why *why);
 void shard_why_release(struct shard_why *why);

@@ -40,6 +40,8 @@ KEY(STALE, "stale", BEHAVIOR_WORD, MEMBER(stale), .preset = "none", .is_reserved
 		{"none", STALE_NONE, "They don't."},
 		{"leader", STALE_LEADER, "As with 'none', and reads also need a member that can lead."},
 		{"serve", STALE_SERVE, "They do, if no current replica can."},
+		{"standbys", STALE_STANDBYS,
+		 "As with 'serve', but a leader that lacks the members to accept writes shuts down."},
 		{"synced", STALE_SYNCED,
 		 "As with 'serve', but only those that have heard from a leader since they started."},
 		{"committed", STALE_COMMITTED,
@@ -66,14 +68,22 @@ KEY(FAILOVER, "failover", BEHAVIOR_WORD, MEMBER(failover), .preset = "auto", .is
 		 "As with 'quorum', for voters that are also shard leaders of a dependent service, as in "
 		 "Redis Cluster: only a standby from the same shard can take over."}))
 
-KEY(PROMOTED_BY, "promoted_by", BEHAVIOR_WORD, MEMBER(names_manager), .preset = "system",
+KEY(PROMOTED_BY, "promoted_by", BEHAVIOR_WORD, MEMBER(promoted_by), .preset = "system",
+	.may_recover = {[PROMOTED_BY_OBSERVER] = RECOVERY_MEMBERSHIP,
+	                [PROMOTED_BY_FIRST_OBSERVER] = RECOVERY_MEMBERSHIP},
 	.help = "Who replaces a leader that no majority in 'write' elects.",
 	CHOICES(
-		{"system", false, "A voter that is in sync takes over. 'failover' is about standbys."},
-		{"manager", true,
+		{"system", PROMOTED_BY_SYSTEM,
+		 "A voter that is in sync takes over. 'failover' is about standbys."},
+		{"manager", PROMOTED_BY_MANAGER,
 		 "A person or a failover manager, as 'failover' says. With a witness, the manager needs a "
 		 "majority of the voters, standbys and witnesses. With 'fencing: quorum', so does the "
-		 "leader."}))
+		 "leader."},
+		{"observer", PROMOTED_BY_OBSERVER,
+		 "As with 'manager', but the arbiters are observers, and only their master fails over. With "
+		 "'fencing: quorum', a leader stops if it loses that one and its standby in the same step."},
+		{"first-observer", PROMOTED_BY_FIRST_OBSERVER,
+		 "As with 'observer', and the master is the first one, until it fails."}))
 
 KEY(SWITCHES, "switches", BEHAVIOR_WORD, MEMBER(switches), .preset = "nothing",
 	.help = "What a person switches if a service has 'failover: manual', but lists no standby.",
@@ -218,6 +228,14 @@ KEY(MIN_STANDBYS, "min_standbys", BEHAVIOR_NUMBER, MEMBER(min_standbys), .preset
 
 /* ---- writes and reads ---- */
 
+KEY(WRITES_FROM, "writes_from", BEHAVIOR_WORD, MEMBER(is_standby_cluster), .preset = "clients",
+	.help = "Where the writes come from.",
+	CHOICES(
+		{"clients", false, "From its own clients."},
+		{"primary-cluster", true,
+		 "From another cluster, which has the data. This standby cluster accepts no writes, so "
+		 "none pause or get lost, and 'survive' requires only reads."}))
+
 KEY(CONFIRM, "confirm", BEHAVIOR_WORD, MEMBER(confirm), .preset = "any",
 	.help = "Which members confirm a write, if 'ack' is a number of them.",
 	CHOICES(
@@ -233,6 +251,13 @@ KEY(CONFIRM, "confirm", BEHAVIOR_WORD, MEMBER(confirm), .preset = "any",
 		{"listed", CONFIRM_LISTED,
 		 "As with 'chosen', but they are the first ones in the list, so a later one can fail "
 		 "without a pause."}))
+
+KEY(TOO_FEW, "too_few", BEHAVIOR_WORD, MEMBER(refuses_unconfirmable), .preset = "waits",
+	.help = "With 'ack: insync', what the leader does with a write while too few replicas are in "
+	        "sync. Lessons show the difference.",
+	CHOICES(
+		{"waits", false, "It keeps the write, which can take effect later."},
+		{"refuses", true, "It refuses the write before storing it."}))
 
 KEY(DISK, "disk", BEHAVIOR_WORD, MEMBER(disk),
 	.help = "Whose disks a write waits for, if 'flush' is 0.",
@@ -411,17 +436,27 @@ KEY(NEXT_LEADER, "next_leader", BEHAVIOR_WORD, MEMBER(leads_in_order), .preset =
 		{"any", false, "It can't be predicted."},
 		{"first", true, "The first listed voter that is up and in sync."}))
 
-KEY(ARBITER_VOTES, "arbiter_votes", BEHAVIOR_WORD, MEMBER(arbiters_break_ties), .preset = "always",
+KEY(ARBITER_VOTES, "arbiter_votes", BEHAVIOR_WORD, MEMBER(arbiter_votes), .preset = "always",
 	.help = "When arbiters vote.",
 	CHOICES(
-		{"always", false, "Each has a vote."},
-		{"ties", true,
+		{"always", ARBITERS_VOTE, "Each has a vote."},
+		{"never", ARBITERS_ABSTAIN,
+		 "They only vote in a quorum that the service needs. This needs 'electorate: configured'."},
+		{"ties", ARBITERS_BREAK_TIES,
 		 "They break ties: if the number of other votes is even, a majority of the arbiters "
 		 "casts one vote. This needs 'electorate: configured'."}))
 
 KEY(STRETCHED_OVER, "stretched_over", BEHAVIOR_LEVEL, MEMBER(stretched_over),
 	.help = "The level of two sites that mirror each other. 'majority' in 'write' and 'read' then "
 	        "means both sites, or one site and the witness.")
+
+KEY(SITE_TOLERATES, "site_tolerates", BEHAVIOR_WORD, MEMBER(site_tolerates), .preset = "votes",
+	.help = "With 'stretched_over', how many hosts of a site can fail before it loses its copy.",
+	CHOICES(
+		{"votes", SITE_HAS_NO_POLICY, "The site has no such number, and its hosts count as votes."},
+		{"unknown", SITE_POLICY_UNKNOWN, "A result that depends on the number is in doubt."},
+		{"0", SITE_TOLERATES_0, "None."}, {"1", SITE_TOLERATES_1, "One."},
+		{"2", SITE_TOLERATES_2, "Two."}, {"3", SITE_TOLERATES_3, "Three."}))
 
 KEY(START_EMPTY, "start_empty", BEHAVIOR_WORD, MEMBER(starts_empty), .preset = "never",
 	.help = "Whether a shard can start again after all of its data is lost.",

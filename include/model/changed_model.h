@@ -42,17 +42,20 @@ struct model_text {
 	/* Lists the services that would get a setting of the change, although it doesn't name them. */
 	void (*find_heirs)(const struct source *source, const struct model *m,
 	                   const struct model_change *change, heir_list *ret);
+	/* Like `load`, but keeps the changed text, for further changes. Returns false if it fails. */
+	bool (*edit)(const struct source *source, const struct model *m,
+	             const struct model_change *change, struct varied_text *ret);
 	/* Loads a copy of the text with a variation, which it borrows. Returns false if that fails. */
 	bool (*vary)(const struct source *source, const struct text_variation *variation,
 	             struct varied_text *ret);
 	void (*release_varied)(struct varied_text *varied);
 };
 
-/* A model with a variation, and a text that loads with the same one. */
+/* A model with a variation or with edits, and a text that loads as that model. */
 struct varied_text {
 	struct model *model;
 	struct model_text text;
-	struct source *own_source; /* private */
+	struct source *own_source; /* that of `text` */
 };
 
 /* Does nothing if it is zeroed. */
@@ -77,5 +80,11 @@ struct changed_model {
 bool change_model(const struct model *m, const struct model_text *text,
                   const struct model_change *change, struct changed_model *ret);
 void changed_model_release(struct changed_model *c);
+/*
+ * Like change_model(), but writes all of the change into a copy of the text. Returns false, and
+ * leaves `ret` zeroed, if the text can't express it.
+ */
+bool change_text(const struct model *m, const struct model_text *text,
+                 const struct model_change *change, struct varied_text *ret);
 
 #endif

@@ -28,6 +28,13 @@ struct offered_setting {
 /* Who becomes a voter: nobody, one standby or learner, all of them, or the arbiters. */
 enum new_voters { VOTERS_SAME, VOTERS_ONE_MORE, VOTERS_ALL, VOTERS_ARBITERS };
 
+/* How much speaks for a change against lag. */
+enum cure {
+	CURE_OPTIONAL,    /* it removes the risk, for those who can't lose a write */
+	CURE_RECOMMENDED, /* the vendor recommends it to everybody */
+	CURE_PARTIAL,     /* it only makes the loss less likely */
+};
+
 /* A change of the configuration that advice can propose. */
 struct offered_change {
 	struct offered_setting *settings;
@@ -36,8 +43,10 @@ struct offered_change {
 	ailment_set against;      /* what it may help against */
 	bool weakens;             /* it trades safety for availability */
 	bool is_in_clients;       /* only requests change, so it also works during an outage */
-	const struct changed_semantics
-		*then;                /* in a service, if `is_in_clients`: the result, or NULL */
+	enum cure cure;
+	/* in a service, if `is_in_clients` or it only sets keys against lag: the result, or NULL */
+	const struct changed_semantics *then;
+	uint32_t roles; /* with `then` and VOTERS_ALL: the number of its first shard's new roles */
 	bool follows_members; /* it changes the system, but to one that only waits for more members */
 	bool spans_zones;         /* it is the vendor's option for several zones */
 	/* the instruction for the real system, and what gets worse; each can be NULL */

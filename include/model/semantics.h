@@ -41,6 +41,7 @@ enum stale {
 	STALE_SYNCED,    /* the same, but only if they have had a leader since they started */
 	STALE_COMMITTED, /* they serve none, and reads don't see writes that too few members have */
 	STALE_LEADER,    /* they serve none, and reads need a member that can lead */
+	STALE_STANDBYS,  /* as STALE_SERVE, but a leader that lacks the members to write shuts down */
 };
 /* Whether a stale replica can become leader without an operator. */
 enum unclean {
@@ -148,6 +149,28 @@ enum coordinator {
 	COORDINATOR_BOTH, /* both, and starting a member also waits for all dependencies */
 	/* the same, and a leader keeps its role while it reaches its coordinators */
 	COORDINATOR_DECIDES,
+};
+/* Who replaces a leader that no majority elects. */
+enum promoted_by {
+	PROMOTED_BY_SYSTEM,
+	PROMOTED_BY_MANAGER,        /* see semantics_have_manager() */
+	PROMOTED_BY_OBSERVER,       /* a manager that is one of the arbiters: see shard/observers.c */
+	PROMOTED_BY_FIRST_OBSERVER, /* the same, and at first it is the first one */
+};
+/* When arbiters vote. */
+enum arbiter_votes {
+	ARBITERS_VOTE,
+	ARBITERS_BREAK_TIES, /* they have one vote together, if the number of other votes is even */
+	ARBITERS_ABSTAIN,
+};
+/* How many hosts of a site can fail before it loses its copy. n hosts are SITE_TOLERATES_0 + n. */
+enum site_tolerates {
+	SITE_HAS_NO_POLICY, /* its hosts are counted as votes */
+	SITE_POLICY_UNKNOWN,
+	SITE_TOLERATES_0,
+	SITE_TOLERATES_1,
+	SITE_TOLERATES_2,
+	SITE_TOLERATES_3,
 };
 /* What a person switches in a manual failover without listed standbys. */
 enum switches { SWITCHES_NOTHING, SWITCHES_LEADER, SWITCHES_SITE };
@@ -292,23 +315,25 @@ struct semantics {
 	const char *handover_command, *start_command;
 	const char *move_command; /* what moves the leadership of a running leader away; or NULL */
 	bool pauses;            /* `partial: pause`: members that see too few others stop */
-	/*
-	 * `arbiter_votes: ties`: arbiters have one vote together, and only with an even number of other
-	 * votes
-	 */
-	bool arbiters_break_ties;
+	enum arbiter_votes arbiter_votes;
 	/* the level of two sites that vote as a whole, or 0: see engine/verdict/shard/two_sites.c */
 	uint8_t stretched_over;
-	/* where hosts and sites disagree, either count is enough. An unknown has the other case. */
+	enum site_tolerates site_tolerates;
+	/* where the ways to count sites disagree, either is enough. An unknown has the other case. */
 	bool trusts_either_count;
 	/* `catch_up: new`: a replica that returns gets only new writes, so it lacks the others */
 	bool keeps_gaps;
 	enum empty_start starts_empty;
 	enum lowering lowering;
 	struct quorums lowered; /* if semantics_can_lower_quorum() */
-	bool names_manager;     /* `promoted_by: manager`: see semantics_have_manager() */
+	enum promoted_by promoted_by;
 	/* with a manager: the shard lists a witness or an arbiter; it lists more than one voter */
 	bool has_witness, has_second_voter;
+	bool has_observer; /* the manager is an observer, and the shard lists one */
+	/* any observer is the master, and any standby its target. An unknown has the other case. */
+	bool trusts_any_observer;
+	/* it is the votes of a group with a standby, so forcing a minority is a planned recovery */
+	bool plans_forced_quorum;
 	bool names_quorum; /* `write` is from a built-in system that the file names */
 	/* `force_keeps: data`: a forced quorum drops the arbiters, and a follower can lead it */
 	bool force_keeps_data;
@@ -365,7 +390,10 @@ struct semantics {
 	enum read_from read_from;
 	/* only one side of a split brain keeps its writes: with a leader, or `after_split: discard` */
 	bool discards_side;
+	bool refuses_unconfirmable; /* `too_few: refuses` */
 	enum data_in data_in;
+	/* it accepts no writes from clients. For the engine, its writes are those that it copies. */
+	bool is_standby_cluster;
 	enum returns_without returns_without;
 	/* what an operator runs to give a returning member what it lacks; or NULL */
 	const char *return_command;
@@ -386,6 +414,12 @@ static inline bool semantics_plan_to_run_alone(const struct semantics *sem)
 {
 	return sem->lowering == LOWERING_PLANNED || sem->lowering == LOWERING_ON_LEADER;
 }
+/* Returns whether writes go on with fewer copies when some replicas lag. */
+static inline bool semantics_drop_lagging(const struct semantics *sem)
+{
+	return sem->quorums.ack_rule == ACK_INSYNC || sem->has_fallback;
+}
+
 /* Returns whether a person can lower the quorums. A fallback mode replaces the emergency step. */
 static inline bool semantics_can_lower_quorum(const struct semantics *sem)
 {
@@ -401,7 +435,7 @@ static inline const struct quorums *semantics_quorums_in(const struct semantics 
 /* Returns whether lagging replicas can serve reads. */
 static inline bool semantics_serve_stale(const struct semantics *sem)
 {
-	return sem->stale == STALE_SERVE || sem->stale == STALE_SYNCED;
+	return sem->stale == STALE_SERVE || sem->stale == STALE_SYNCED || sem->stale == STALE_STANDBYS;
 }
 
 /* Returns how long a member can have an acknowledged write only in memory. */
@@ -524,7 +558,7 @@ static inline bool semantics_rebuild_unfenced_leader(const struct semantics *sem
 /* Returns whether a person or a failover manager chooses the leader, and not an election. */
 static inline bool semantics_have_manager(const struct semantics *sem)
 {
-	return sem->names_manager && sem->has_leader && !semantics_need_majority(sem);
+	return sem->promoted_by && sem->has_leader && !semantics_need_majority(sem);
 }
 
 /* Returns whether a standby is promoted without a person when writes would stop. */

@@ -38,6 +38,14 @@ enum unlisted_quorum {
 /* What a product calls a shard: "partition", "partitions". NULL if it has no word of its own. */
 struct shard_name { const char *one, *many; };
 
+/* A setting that can lose acknowledged writes in an event that `survive` doesn't try. */
+struct harmful_setting {
+	const char *key, *value; /* as written */
+	const char *harm;        /* a clause: "a power loss can corrupt the data of a server" */
+	bool is_danger;          /* see `dangers` in settings.yaml */
+	struct src_pos pos;
+};
+
 struct service {
 	uint32_t first_shard, nshards; /* a contiguous range */
 	str_id name;
@@ -135,9 +143,12 @@ struct service {
 	enum unlisted_quorum unlisted_quorum;
 	bool is_storage; /* a service with `data_in: needs` needs it */
 	bool is_stateless_by_name; /* only a name such as wordpress says that it has no data */
+	bool may_lack_shards;      /* an export in its `from` is partial */
 	const char *like;          /* its system as `like` names it, or NULL */
 	/* the name in `system` if that is only a label for `sem.system`, as nginx is; or NULL */
 	const char *product;
+	struct harmful_setting *harmful_settings;
+	uint32_t nharmful_settings;
 };
 
 /* Counts the requirements in `spread` and `apart_from`. */
@@ -241,6 +252,11 @@ bool *services_behind_requirements(const struct model *m);
 uint32_t model_count_own_services(const struct model *m);
 /* Returns the service in the file that an implied one belongs to, or else the service itself. */
 uint32_t service_owner(const struct model *m, uint32_t service);
+/*
+ * Returns the implied quorum in which the members of a service cast their votes, as in the Windows
+ * cluster of an availability group; or NO_SERVICE.
+ */
+uint32_t service_own_votes(const struct model *m, const struct service *sv);
 /* Returns whether the file lists a standby in any shard of a service. */
 bool service_has_standby(const struct model *m, const struct service *sv);
 /*

@@ -26,6 +26,7 @@
 #include "loader/unknowns_p.h"
 #include "loader/values_p.h"
 #include "model/guessed_levels.h"
+#include "model/local_quorums.h"
 #include "model/names.h"
 #include "yaml/encoding.h"
 #include "yaml/mistakes.h"
@@ -510,6 +511,7 @@ static void read_other_sections(struct loader *l)
 	read_domains(l);
 	settle_guessed_levels(l);
 	add_unknown_locations(l);
+	add_alike_domains(l);
 	add_network_doubts(l);
 	collect_unknowns(l);
 	read_links(l);
@@ -525,6 +527,7 @@ static void release_loader(struct loader *l)
 		file_free(l->opened.at[i]);
 	include_root_free(l->include_root);
 	release_systems(l);
+	vec_free(&l->partial_services);
 	free_all(l->apart_rules.at, l->rule_attempts.at, l->wrong_shapes.at, l->unknown_services.at,
 	         l->unknown_keys.at, l->leftovers.at, l->stated_levels.at);
 	table_release(&l->referrers);
@@ -542,7 +545,8 @@ static void release_loader(struct loader *l)
 	         l->found_effects.at, l->load_entries.at, l->services.at, l->needs.at, l->facts.at,
 	         l->replica_services.at, l->places.at, l->roles.at, l->role_words.at, l->role_uses.at,
 	         l->member_keys.at, l->stray_settings.at, l->backups.at, l->delays.at,
-	         l->standby_clusters.at, l->upper_replicas.all.at);
+	         l->member_values.at, l->standby_clusters.at, l->upper_replicas.all.at,
+	         l->unordered_members.at);
 	load_errors_release(&l->errors);
 }
 
@@ -601,6 +605,8 @@ static enum load_result read_source(struct source *source, struct load_request h
 			store_file_names(l.builder.model, source);
 			l.builder.model->is_imported = source->is_imported;
 			l.model = model_seal(&l.builder);
+			if (!l.errors.count)
+				model_tie_to_local_quorums(l.model);
 			check_loads(&l);
 			if (how.ret_is_misread && !l.reviewed && !l.errors.count)
 				*how.ret_is_misread = review_short_branches(&l);
@@ -677,7 +683,6 @@ static void explain_other_text(const struct source *source, struct diag_list *di
 
 	if (!d || strcmp(d->code, load_codes[YAML_SYNTAX].code) != 0 || !is_other_text(source))
 		return;
-	d->identity = d->identity ? d->identity : d->message;
 	d->message = "faultline can't read this text, which is neither YAML nor a known export";
 	d->hint = "'faultline import' lists the supported exports, and what to run for each";
 }

@@ -130,6 +130,7 @@ struct loader {
 	const char *ambiguous_name; /* ambiguous name that was already reported, or NULL */
 	VEC(struct stated_unknown) stated_unknowns;
 	struct table stated_unknown_index;
+	VEC(uint32_t) partial_services; /* those that get `may_lack_shards` */
 	VEC(struct rule_attempt) rule_attempts;
 	VEC(struct wrong_shape) wrong_shapes;
 	struct src_pos plain_mistake; /* the last error whose fix is the user's own line, corrected */
@@ -189,6 +190,9 @@ struct loader {
 	VEC(struct role_word) role_words;   /* its role names that aren't built in */
 	VEC(struct role_use) role_uses;
 	struct upper_level_replicas upper_replicas;
+	/* its members whose rows in a table leave their order open, and the name of that table */
+	domain_list unordered_members;
+	const char *table_of_members;
 	bool leaderless;     /* one of its shards has no possible leader */
 	bool lacks_replicas; /* errors have left out some of its replicas, so its counts are wrong */
 
@@ -204,6 +208,7 @@ struct loader {
 	VEC(struct service_facts) facts; /* by service: see facts_of() */
 	VEC(struct replica_service) replica_services;
 	VEC(struct member_key) member_keys;       /* of the current service */
+	VEC(struct member_value) member_values;   /* of the current service, by shard */
 	VEC(struct stray_setting) stray_settings; /* of the current service */
 	VEC(struct scalar) unknown_keys;          /* of the current service: see unknown_keys.c */
 	VEC(struct leftover_setting) leftovers;   /* of all services: see leftover_settings.c */

@@ -126,3 +126,15 @@ void changed_model_release(struct changed_model *c)
 	sb_release(&c->why);
 	*c = (struct changed_model){0};
 }
+
+bool change_text(const struct model *m, const struct model_text *text,
+                 const struct model_change *change, struct varied_text *ret)
+{
+	*ret = (struct varied_text){0};
+	if (!text->edit || !text->edit(text->source, m, change, ret)) {
+		varied_text_release(ret);
+		return false;
+	}
+	keep_options(m, ret->model);
+	return true;
+}

@@ -102,6 +102,14 @@ bool place_supplies(const struct model *m, place_id p, domain_id d)
 	return false;
 }
 
+uint32_t service_own_votes(const struct model *m, const struct service *sv)
+{
+	ARRAY_EACH(need, sv->needs, sv->sem.arbiter_votes == ARBITERS_ABSTAIN ? sv->nneeds : 0)
+		if (m->services[need->service].quorum_name)
+			return need->service;
+	return NO_SERVICE;
+}
+
 uint32_t service_owner(const struct model *m, uint32_t service)
 {
 	return m->services[service].implied ? m->services[service].owner : service;

@@ -135,6 +135,8 @@ static void resolve_manager(const struct role_counts *counts, struct semantics *
 	const bool has_manager = semantics_have_manager(sem);
 
 	sem->has_witness = has_manager && counts->of[ROLE_WITNESS] + counts->of[ROLE_ARBITER] > 0;
+	sem->has_observer = has_manager && sem->promoted_by >= PROMOTED_BY_OBSERVER &&
+	                    counts->of[ROLE_ARBITER];
 	sem->has_second_voter = has_manager && counts->of[ROLE_VOTER] > 1;
 	/* a witness votes, but `quorum: 2` asks for two copies */
 	if (sem->has_witness && sem->quorums.ack_rule == ACK_INSYNC &&

@@ -336,11 +336,14 @@
 - {systems: [traffic-manager], with: {ttl: "*"}, becomes: route53}
 - {systems: [bigtable], with: {multi_cluster_routing_use_any: true}, becomes: multi-master}
 - {systems: [azure-cosmos-db], with: {enableMultipleWriteLocations: true}, becomes: multi-master}
-- {systems: [oracle, data-guard, oracle-data-guard], with: {protection_mode: Max*Availability, FastStartFailoverThreshold: "*"}, becomes: stretch-cluster}
-- {systems: [oracle, data-guard, oracle-data-guard], with: {protection_mode: Max*Availability}, becomes: sync-standby}
-- {systems: [oracle, data-guard, oracle-data-guard], with: {protection_mode: Max*Protection}, becomes: sync-standby}
-- {systems: [oracle, data-guard, oracle-data-guard], with: {LogXptMode: SYNC}, becomes: sync-standby}
-- {systems: [oracle, data-guard, oracle-data-guard], with: {LogXptMode: FASTSYNC}, becomes: sync-standby}
+- {systems: [sqlserver, mssql], with: {failover_mode: "*"}, becomes: sqlserver-ag}
+- {systems: [sqlserver, mssql], with: {availability_mode: "*"}, becomes: sqlserver-ag}
+- {systems: [sqlserver, mssql], with: {cluster_type: "*"}, becomes: sqlserver-ag}
+- {systems: [sqlserver, mssql], with: {required_synchronized_secondaries_to_commit: "*"}, becomes: sqlserver-ag}
+- {systems: [oracle, oracle-db, data-guard, oracle-data-guard], with: {protection_mode: Max*Availability}, becomes: sync-standby}
+- {systems: [oracle, oracle-db, data-guard, oracle-data-guard], with: {protection_mode: Max*Protection}, becomes: sync-standby}
+- {systems: [oracle, oracle-db, data-guard, oracle-data-guard], with: {LogXptMode: SYNC}, becomes: sync-standby}
+- {systems: [oracle, oracle-db, data-guard, oracle-data-guard], with: {LogXptMode: FASTSYNC}, becomes: sync-standby}
 - {systems: [db2, db2-hadr], with: {hadr_syncmode: SYNC}, becomes: sync-standby}
 - {systems: [db2, db2-hadr], with: {hadr_syncmode: NEARSYNC}, becomes: sync-standby}
 - {systems: [memorydb], with: {alone: true}, becomes: aurora} # MemoryDB, Consistency: its transaction log spans zones

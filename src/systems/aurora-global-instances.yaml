@@ -17,6 +17,7 @@ role_names: {reader: usual, secondary: standby}
 remote: {outside: region, role: standby}
 write: "$(voters < 3 ? 1 : majority)" # of whole zones; 1 if the volume is added
 read: "$(voters < 3 ? 1 : majority)"
+replicas_are: instances
 ack: insync             # the instances of a region share its volume
 detect: 30s
 detect_member: 0s       # the writer doesn't wait for readers

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Generates a C file with embedded data: systems and their comparisons with real clusters, the example
-# topology, lessons, exercises, import formats and JSON schemas.
+# Generates a C file with embedded data: systems and their comparisons with real clusters, the demo,
+# lessons, exercises, import formats and JSON schemas.
 #
 #	embed.sh OUT.c
 set -eu
@@ -13,7 +13,6 @@ ambiguous=$here/ambiguous.yaml
 zone_options=$here/zone_options.yaml
 awareness=$here/awareness.yaml
 settings=$here/settings.yaml
-example=$here/../../topologies/example.yaml
 import=$here/../import
 
 # Prints the bytes of a file as elements of an array initializer. The od of macOS pads its lines.
@@ -78,8 +77,6 @@ numbered() {
 	printf 'const struct embedded embedded_demo = %s;\n\n' "$(entry '<demo>' demo)"
 	array shop "$here/../../topologies/shop.yaml"
 	printf 'const struct embedded embedded_shop = %s;\n\n' "$(entry '<shop>' shop)"
-	array example "$example"
-	printf 'const struct embedded embedded_example = %s;\n\n' "$(entry '<example>' example)"
 	awk -f "$import/kinds.awk" "$import/failures.yaml" "$import"/readers/*.yaml >"$out.kinds"
 	texts known_failures "$(grep '"failures/' "$out.kinds")"
 	texts kind_texts "$(grep '"readers/' "$out.kinds" | sort -t '"' -k 2,2)"

@@ -15,7 +15,7 @@ notes:
   - The namenodes hold no data. The edit log is on the journal nodes, a majority of which must be up.
   - Observer namenodes serve reads and never become active.
 assumes:
-  - {text: ZooKeeper servers for automatic failover, service: zookeeper, system: zookeeper, mode: freeze, members: 3} # only failovers need it
+  - {text: ZooKeeper servers for automatic failover, service: zookeeper, system: zookeeper, mode: freeze, members: 3, of: failovers}
 role_names: {standby: "$($automatic_failover ? voter : standby)", observer: learner}
 roles: "$($automatic_failover ? voter : voter standby)"
 write: 1

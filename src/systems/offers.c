@@ -38,12 +38,12 @@ static ailment_set read_ailments(struct product_reader *r, const struct yaml_nod
 static void read_change_key(struct product_reader *r, const struct yaml_node *key,
                             struct offered_change *ret)
 {
-	enum { SET, AGAINST, HOW, COST, VOTERS, FOR, WEAKENS, IN_CLIENTS, MEMBERS_FIRST };
+	enum { SET, AGAINST, HOW, COST, VOTERS, FOR, WEAKENS, IN_CLIENTS, MEMBERS_FIRST, CURE };
 	const struct yaml_node *value = key->value;
 
 	switch (index_of_key(r, key,
 	                     WORDS("set", "against", "how", "cost", "voters", "for", "weakens",
-	                           "in_clients", "members_first"))) {
+	                           "in_clients", "members_first", "cure"))) {
 	case SET:
 		ret->nsettings = read_settings(r, value, &ret->settings);
 		break;
@@ -68,6 +68,10 @@ static void read_change_key(struct product_reader *r, const struct yaml_node *ke
 		break;
 	case MEMBERS_FIRST:
 		ret->follows_members = product_flag(r, "members_first", value);
+		break;
+	case CURE:
+		ret->cure = CURE_RECOMMENDED +
+		            product_word(r, "cure", value, WORDS("recommended", "partial"));
 		break;
 	case WEAKENS:
 		ret->weakens = product_flag(r, "weakens", value);

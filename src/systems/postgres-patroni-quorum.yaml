@@ -73,6 +73,10 @@ offers:
       against: [loss]
       how: patronictl edit-config --set synchronous_node_count=2
       cost: commits wait for two standbys, or for fewer if fewer are left
+    - set: {synchronous_mode_strict: true}
+      against: [loss, lag]
+      how: patronictl edit-config --set synchronous_mode_strict=true
+      cost: writes stop without a standby
     - set: {ttl: 20s, loop_wait: 5s}
       against: [pause]
       how: "patronictl edit-config: ttl 20, loop_wait 5, retry_timeout 5"

@@ -27,6 +27,15 @@ offers:
   source: "a pattern, not a product; Oracle Data Guard Broker, Fast-Start Failover"
   tiebreaker: arbiter
   changes:
+    - set: {failover: auto}
+      for: [data-guard, oracle-data-guard, oracle, oracle-db]
+      against: [outage, pause]
+      how: enable fast-start failover, with an observer
     - set: {failover: auto, fencing: quorum}
       against: [outage, pause]
       how: let a failover manager with a quorum fence the primary, and promote the standby
+    - set: {without_standby: stop}
+      for: [sync-standby]   # products have their own settings
+      against: [lag]
+      how: make the primary wait for its standby without a timeout
+      cost: writes stop without a standby

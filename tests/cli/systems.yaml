@@ -108,7 +108,6 @@
     kraft                     docs-only   a log's controllers, a Raft group
     load-balancer             docs-only   instances behind a load balancer with health checks
     longhorn                  docs-only   a volume, written to every replica that answers
-    master-slave              docs-only   former name of primary-standby
     memorystore               docs-only   Google's managed Redis, in the Standard Tier
     minio                     lab-tested  an erasure set that raises parity when it must
     minio-site-replication    lab-tested  whole sites that copy each other asynchronously
@@ -156,6 +155,7 @@
     serverless                docs-only   provider-managed instances, in zones or a region
     spanner                   docs-only   a split of a SQL database, Paxos with witnesses
     sqlserver-ag              docs-only   SQL Server availability group, synchronous or not
+    sqlserver-votes           docs-only   the votes of the cluster below an availability group
     tidb-dr-auto-sync         docs-only   two synchronous zones; async after 60 s without the other
     tikv                      docs-only   a region of a key-value store, a Raft group
     two-phase-commit          docs-only   every copy prepares a write, and then all commit it

@@ -30,7 +30,7 @@ static void add_members(const struct shard_state *c, struct shard_memory *memory
 	                    (memory->in_sync | memory->following);
 	for (uint16_t i = 0; i < c->class->n; i++) {
 		memory->roles |= (uint64_t)member_role(members[i]) << 3 * i;
-		if (!c->class->sem->arbiters_break_ties)
+		if (c->class->sem->arbiter_votes != ARBITERS_BREAK_TIES)
 			memory->electorate |= (uint64_t)member_in_electorate(members[i]) << i;
 	}
 }

@@ -369,7 +369,10 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		        sb->len % 4      ? "on-leader" :
 		                           "never");
 	if (plays(p, PLAY_SEATS) && r->state % 5 < 2)
-		sb_add(sb, "    promoted_by: manager\n");
+		sb_addf(sb, "    promoted_by: %s\n",
+		        r->state % 3 ? "manager" :
+		        r->state % 2 ? "observer" :
+		                       "first-observer");
 	if (plays(p, PLAY_FOLLOWERS) && r->state % 3 == 0)
 		sb_add(sb, "    force_keeps: data\n");
 	if (plays(p, PLAY_SEATS) && r->state % 4 == 0)

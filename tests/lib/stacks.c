@@ -123,6 +123,9 @@ static void add_needs(struct strbuf *sb, struct rng *r, uint32_t service)
 	                                    "freeze",
 	                                    "freeze",
 	                                    "start",
+	                                    "start",
+	                                    "no-new-members",
+	                                    "optional",
 	                                    "{mode: pass, of: all}",
 	                                    "{mode: down, in: region}",
 	                                    "{mode: pass, in: zone}"};

@@ -102,7 +102,7 @@ def ack_of_primary(program):
                              ("leader", "standby", False), ("1", "standby", False)):
         file = placement(program, f"system: primary-standby, ack: {ack}", 1, f", {{at: n2, role: {role}}}")
         output = program.run("check", file)[1]
-        if "passed" not in output or ("[FL443] the 'ack'" in output) != warns:
+        if ("failed: 1 warning" if warns else "passed") not in output or ("[FL443] the 'ack'" in output) != warns:
             raise Miss(f"wrong for 'ack: {ack}' with a {role}")
 
 

@@ -517,6 +517,21 @@ static set members_waiting(const struct work *k, const struct shard_facts *s, ui
 	}
 }
 
+/* With observers, a primary that starts waits until it reaches one of them, or a standby. */
+static set unconfirmed_primary(const struct work *k, const struct shard_facts *s, uint32_t shard,
+                               const struct shard_condition *g, struct dependency_assumptions how)
+{
+	const struct config *c = &g->now.config;
+	const set on = members_up(k->m, k->w, shard), leader = only(g->now.leader);
+	const set others =
+		(in_role(c, ROLE_ARBITER) | in_role(c, ROLE_VOTER) | in_role(c, ROLE_STANDBY)) & ~leader;
+
+	if (!s->sem->has_observer || !semantics_fence_by_witness(s->sem) ||
+	    others & on & scene_of(s, k->w, g, how).from[g->now.leader].reach)
+		return 0;
+	return leader & on & (k->waits[shard] | k->restarted[shard]) & ~g->stopped;
+}
+
 /* Finds the members that wait for others. An accept starts them. */
 static void find_waiting(const struct work *k, const struct shard_facts *s, uint32_t shard, struct shard_condition *g,
                          struct dependency_assumptions how, bool accept)
@@ -527,6 +542,8 @@ static void find_waiting(const struct work *k, const struct shard_facts *s, uint
 	g->joining &= ~g->empty;
 	g->blaming &= ~g->empty;
 	g->waiting = members_waiting(k, s, shard, g, how, accept);
+	if (!accept)
+		g->waiting |= unconfirmed_primary(k, s, shard, g, how);
 	if (s->sem->returns_without == WITHOUT_VOTE && !accept && !has_repair(k->step))
 		g->waiting |= (k->returns[shard] | k->restarted[shard]) & members_up(k->m, k->w, shard) & ~g->stopped;
 	sc = scene_of(s, k->w, g, how);
@@ -588,33 +605,50 @@ static struct shard_condition play_shard(const struct work *k, uint32_t shard, s
 	return g;
 }
 
-/* Returns a shard that accepts no writes as it is after an accept in the next step. */
-static struct shard_condition after_accept(const struct work *k, uint32_t shard,
-                                           struct dependency_assumptions how,
-                                           const struct shard_condition *is)
+/* Returns a shard that accepts no writes as it is after a next step, with an accept or without. */
+static struct shard_condition after_next_step(const struct work *k, uint32_t shard,
+                                              struct dependency_assumptions how,
+                                              const struct shard_condition *is, bool accept)
 {
 	struct work next = *k;
 	struct shard_facts s = shard_facts_of(k->m, shard);
 	struct shard_condition *found = xcalloc(k->m->nshards, sizeof(*found)), then;
 	set *waits = xcalloc(k->m->nshards, sizeof(*waits)), *restarted = xcalloc(k->m->nshards, sizeof(*restarted));
+	set *returns = xcalloc(k->m->nshards, sizeof(*returns));
 
 	found[shard] = *is;
+	returns[shard] = is->down | is->stopped | is->waiting | is->behind;
 	waits[shard] = is->down | is->stopped | is->empty | is->starting | is->waiting | is->behind;
 	note_component(&s, &found[shard]);
 	found[shard].stopped = 0;
 	next.found = found;
-	next.waits = next.started = next.returns = waits;
+	next.waits = next.started = waits;
+	next.returns = returns;
 	next.step = NULL;
 	next.restarted = restarted;
 	next.number++;
-	then = play_shard(&next, shard, how, true, false);
+	then = play_shard(&next, shard, how, accept, false);
 	free(found);
 	free(waits);
+	free(returns);
 	free(restarted);
 	return then;
 }
 
 static bool is_longer(duration a, duration b);
+
+static bool has_elections(const struct model *m, uint32_t shard)
+{
+	const struct semantics *sem = shard_facts_of(m, shard).sem;
+	uint32_t nvoters = 0;
+
+	for (uint32_t i = 0; i < shard_size(m, shard); i++)
+		nvoters += shard_roles(m, shard)[i] == ROLE_VOTER;
+	if (!sem->has_leader)
+		return false;
+	return semantics_promote_automatically(sem) ||
+	       (nvoters > 1 && !semantics_replace_leader_by_hand(sem));
+}
 
 static enum way_back way_with_survivors(const struct work *k, uint32_t shard,
                                         struct dependency_assumptions how,
@@ -632,16 +666,18 @@ static enum way_back way_with_survivors(const struct work *k, uint32_t shard,
 	    !k->m->services[model_service_of(k->m, shard)].default_roles.outside)
 		return WAY_NONE;
 	const bool has_learner = sem->promotes_learners && is->now.live & in_role(c, ROLE_LEARNER);
-	const bool may_promote = sem->failover != FAILOVER_NONE && is->now.live & successors &&
-	                         (semantics_fail_over_by_hand(sem) || has_learner ||
-	                          (semantics_have_manager(sem) && !is->is_frozen));
+	const bool is_planned = sem->failover != FAILOVER_NONE && is->now.live & successors &&
+	                        !(is->lacks_freeze_need && !has_elections(k->m, shard)) &&
+	                        (semantics_fail_over_by_hand(sem) || has_learner ||
+	                         (semantics_have_manager(sem) && !is->is_frozen));
+	const bool may_promote = is_planned || sem->plans_forced_quorum;
 	const bool may_run_alone = semantics_plan_to_run_alone(sem) && sem->min_fragments;
 
 	if (!may_promote && !may_run_alone)
 		return WAY_NONE;
-	const struct shard_condition then = after_accept(k, shard, how, is);
+	const struct shard_condition then = after_next_step(k, shard, how, is, true);
 
-	if (then.outcome.overwritten || then.was_minority_forced)
+	if (then.outcome.overwritten || (then.was_minority_forced && !sem->plans_forced_quorum))
 		return WAY_NONE;
 	if (then.lowered)
 		return may_run_alone ? WAY_ALONE : WAY_NONE;
@@ -861,6 +897,7 @@ static duration pause_of_service(const struct work *k, uint32_t service)
 /* Why the writes of a shard wait for dependencies. */
 struct held {
 	bool by_needs, by_cut; /* by_cut: also if the domain has no replica of a local dependency */
+	bool lacks_provider;   /* its provider would replace the members, but their zones are down */
 	uint32_t needs; /* bit k: dependency k stops the writes */
 	duration own;   /* RTO of the shard if all dependencies were available */
 };
@@ -937,7 +974,7 @@ static struct shard_condition when_back(const struct work *k, uint32_t shard)
 
 	if (met.outcome.way == WAY_NONE || met.outcome.way == WAY_RESTORE)
 		return met;
-	return after_accept(k, shard, ALL_MET, &met);
+	return after_next_step(k, shard, ALL_MET, &met, true);
 }
 
 /* Returns whether a dependency serves the writes of no instance, even when it is back. */
@@ -970,6 +1007,18 @@ static bool prevents_start(const struct work *k, uint32_t shard, uint32_t need)
 	return false;
 }
 
+static bool prevents_new_members(const struct work *k, uint32_t shard, uint32_t need)
+{
+	struct shard_facts s = shard_facts_of(k->m, shard);
+	const struct scene sc = scene_of(&s, k->w, &k->found[shard],
+	                                 (struct dependency_assumptions){only(need), false, false});
+
+	for (uint32_t i = 0; i < s.n; i++)
+		if (sc.from[i].left.no_members)
+			return true;
+	return false;
+}
+
 /*
  * Finds the dependencies that stop a shard: those that would do so by themselves, or all
  * unavailable ones if none would. The RTO is the highest of theirs, and unbounded if a partition or
@@ -985,16 +1034,39 @@ static struct held find_held_by(const struct work *k, uint32_t shard)
 		return held;
 	met = evaluate_assuming(k, shard, ALL_MET);
 	held.own = met.outcome.rto;
+	ARRAY_EACH(need, k->m->services[model_service_of(k->m, shard)].needs, nneeds) {
+		const struct service *votes = &k->m->services[need->service];
+
+		if (met.outcome.way == WAY_PROMOTE && votes->sem.plans_forced_quorum &&
+		    k->w->shards[votes->first_shard].outcome.way)
+			held.own -= shard_semantics(k->m, shard)->operator;
+	}
 	held.by_needs = met.outcome.writes != AVAILABLE_NO;
-	if (!k->step && held.by_needs) /* an outage at the start ends like any other */
+	const bool is_recreated = !met.outcome.way && !shard_semantics(k->m, shard)->min_fragments &&
+	                          met.outcome.writes == AVAILABLE_NO &&
+	                          met.outcome.rto != DURATION_NONE;
+	const bool has_new_members = met.outcome.way == WAY_RESTORE || is_recreated;
+
+	held.lacks_provider = is_recreated;
+	for (uint32_t i = 0; i < shard_size(k->m, shard); i++)
+		held.lacks_provider &= twin_awaited_domain(k->w, model_service_of(k->m, shard),
+		                                           shard_places(k->m, shard)[i]) != NO_DOMAIN;
+	if (!k->step &&
+	    held.by_needs) /* an outage at the start ends like any other, but without an election */
 		held.own = duration_max(held.own, shard_semantics(k->m, shard)->resume);
+	else if (held.by_needs) /* it has to serve again */
+		held.own = duration_max(
+			held.own, after_next_step(k, shard, ALL_MET, &k->w->shards[shard], false).outcome.rto);
 	for (uint32_t i = 0; i < nneeds; i++) {
 		const struct need *need = &k->m->services[model_service_of(k->m, shard)].needs[i];
 
 		/* a shard that needs an operator, too, waits for plain dependencies first */
 		if (is_unmet(k, shard, i) && (held.by_needs || (!need->level && need->mode != NEED_START)))
 			unmet |= only(i);
-		if ((met.outcome.way == WAY_RESTORE ||
+		if (has_new_members && !need->level && need->mode == NEED_NO_NEW_MEMBERS &&
+		    prevents_new_members(k, shard, i))
+			unmet |= only(i);
+		if ((has_new_members ||
 		     (met.outcome.way && !shard_semantics(k->m, shard)->min_fragments)) &&
 		    !need->level && need->mode == NEED_START && prevents_start(k, shard, i))
 			unmet |= only(i);
@@ -1066,7 +1138,7 @@ static duration rto_of_shard(const struct work *k, const struct held *held, bool
 
 	if (k->w->shards[shard].outcome.writes != AVAILABLE_NO)
 		return duration_max(own_pause(k, shard), shared);
-	if (asked[shard])
+	if (asked[shard] || h->lacks_provider)
 		return DURATION_NONE;
 	if (h->by_cut)
 		return duration_max(shared, sooner_by_operator(&k->w->shards[shard], DURATION_NONE));
@@ -1344,7 +1416,8 @@ struct shard_memory twin_memory(const struct twin *t, uint32_t shard)
 	struct shard_memory memory = {
 		.in_sync = b->write_set,
 		.following = b->followers,
-		.electorate = s.sem->arbiters_break_ties ? 0 : twin_electorate(&s, &b->config),
+		.electorate = s.sem->arbiter_votes == ARBITERS_BREAK_TIES ? 0 :
+	                                                                twin_electorate(&s, &b->config),
 		.unflushed = s.sem->min_fragments ? b->old & (b->write_set | b->followers) : 0,
 		.empty = g->empty,
 		.stopped = g->stopped,

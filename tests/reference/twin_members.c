@@ -301,6 +301,7 @@ static struct basis carried_basis(const struct shard_facts *was, const struct sh
 
 	next.write_set = (carried(r, b->write_set) & ~listed) | (ready & members_with(&next.config, ACKNOWLEDGES));
 	next.followers = (carried(r, b->followers) & ~listed) | (ready & following(&next.config));
+	next.config.masters = carried(r, b->config.masters) & ~listed;
 	next.config.electorate = (carried(r, b->config.electorate) & ~listed) | (ready & members_with(&next.config, VOTES));
 	return next;
 }
@@ -328,6 +329,7 @@ static struct basis carried_memory(const struct basis *b, const struct member_li
 	struct basis next = {
 		.config.n = r->n,
 		.config.electorate = carried(r, b->config.electorate),
+		.config.masters = carried(r, b->config.masters),
 		.electorate_then = carried(r, b->electorate_then),
 		.write_set = carried(r, b->write_set),
 		.followers = carried(r, b->followers),

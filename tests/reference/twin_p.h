@@ -58,6 +58,7 @@ struct config {
 	uint32_t n;
 	uint8_t roles[TWIN_MAX_REPLICAS];
 	set electorate; /* members whose votes count, with electorate: live */
+	set masters;    /* observers that can be the master */
 	bool no_ties;   /* with arbiter_votes: ties, they can't restore a quorum that was lost */
 };
 
@@ -164,8 +165,8 @@ struct shard_condition {
 	struct verdict if_moved, final_if_moved; /* the losses if the leadership had moved, and permanent ones */
 	struct outcome outcome; /* of the last step */
 	/* for the way back: */
-	bool was_minority_forced, is_frozen, lacks_coordinator, cannot_start, has_backup,
-		has_lost_member;
+	bool was_minority_forced, is_frozen, lacks_coordinator, lacks_freeze_need, cannot_start,
+		has_backup, has_lost_member;
 	duration loss_by_promotion, loss_by_restore;
 	duration own_rto;       /* without its dependencies */
 	/* Whether each replica accepts writes and reads from services that reach it. */
@@ -296,6 +297,11 @@ struct model *twin_change_members(const struct snapshot *w, const struct step *s
 
 /* ---- twin_repair.c: both return the same as twin_with_members; `file` has the first members ---- */
 
+/*
+ * Returns the widest failed domain that has the machine, if it is at the level `except` or above it.
+ * Returns NO_DOMAIN if there is none.
+ */
+domain_id twin_awaited_domain(const struct snapshot *w, uint32_t service, domain_id machine);
 /* Replaces the replicas of failed machines. */
 struct model *twin_repair(const struct model *file, struct snapshot *w, bool *ret_changed);
 /* After a `heal`, gives replicas back to the machines that they were on, with `choose: hash`. */
@@ -349,6 +355,7 @@ struct rules {
 	bool leads; /* the leader is up */
 	set followers; /* are promoted before those that were away */
 	set write_set;
+	set leader;
 };
 
 /* Arguments for finding a replica that can write, with the normal expressions or the fallback's. */

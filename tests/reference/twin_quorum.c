@@ -102,7 +102,11 @@ set twin_electorate(const struct shard_facts *s, const struct config *c)
 {
 	set arbiters = in_role(c, ROLE_ARBITER), others = members_with(c, VOTES) & ~arbiters;
 
-	if (s->sem->arbiters_break_ties)
+	if (s->sem->arbiter_votes == ARBITERS_ABSTAIN)
+		return others;
+	if (s->sem->has_observer)
+		return others | (arbiters & c->masters);
+	if (s->sem->arbiter_votes == ARBITERS_BREAK_TIES)
 		return others | (arbiters && !c->no_ties && size_of(others) % 2 == 0 ? only(first_of(arbiters)) : 0);
 	return members_with(c, VOTES) &
 	       (semantics_count_current_members(s->sem) ? c->electorate : ~(set)0);
@@ -116,6 +120,9 @@ struct config listed_config(const struct shard_facts *s)
 	for (uint32_t i = 0; i < s->n; i++)
 		c.roles[i] = s->listed_roles[i] == ROLE_FOLLOWER && !s->sem->has_leader ? ROLE_VOTER : s->listed_roles[i];
 	c.electorate = members_with(&c, VOTES);
+	c.masters = s->sem->has_observer ? in_role(&c, ROLE_ARBITER) : 0;
+	if (c.masters && s->sem->promoted_by == PROMOTED_BY_FIRST_OBSERVER)
+		c.masters = only(first_of(c.masters));
 	return c;
 }
 
@@ -155,6 +162,42 @@ static set inside(const struct shard_facts *s, set members, domain_id domain, un
 	return in;
 }
 
+/* Returns whether the parties agree by their votes. `parties` are the two sites and the witnesses. */
+static bool parties_agree(const struct shard_facts *s, const set parties[3], set have,
+                          bool by_hosts)
+{
+	bool by_sites = false, has_two = false;
+
+	for (int i = 0; i < 3; i++) {
+		const set a = parties[i], b = parties[(i + 1) % 3];
+
+		if (a && b && !((a | b) & ~have))
+			return true;
+		has_two |= (a & have) && (b & have);
+		by_sites |= 2 * size_of(a & have) > size_of(a) && 2 * size_of(b & have) > size_of(b);
+	}
+	if (!has_two)
+		return false;
+	if (size_of(parties[0]) == size_of(parties[1]) || by_hosts == by_sites)
+		return by_hosts;
+	return s->sem->trusts_either_count;
+}
+
+/* A site that has failed hosts answers for `failed` of them, and needs 2 * failed + 1 for that. */
+static bool policy_covers(uint32_t policy, const set parties[3], set have)
+{
+	const bool has_witness = size_of(parties[2] & have) > size_of(parties[2] & ~have);
+	uint32_t covered = 0;
+
+	for (int i = 0; i < 2; i++) {
+		const uint32_t failed = size_of((has_witness ? parties[i] : parties[0] | parties[1]) &
+		                                ~have);
+
+		covered += !(parties[i] & ~have) || (failed <= policy && 2 * failed < size_of(parties[i]));
+	}
+	return covered >= (has_witness ? 1 : 2);
+}
+
 /* Applies the rules for two sites and a witness in docs/reference/custom-systems.md. */
 static bool sites_agree(const struct shard_facts *s, unsigned level, set with_data, set witnesses,
                         set have, bool by_hosts)
@@ -171,21 +214,15 @@ static bool sites_agree(const struct shard_facts *s, unsigned level, set with_da
 	if (one == NO_DOMAIN || other == NO_DOMAIN || inside(s, second, other, level) != second)
 		return by_hosts;
 	const set parties[] = {first, second, witnesses};
-	bool by_sites = false, has_two = false;
+	const bool by_votes = parties_agree(s, parties, have, by_hosts);
 
-	for (int i = 0; i < 3; i++) {
-		const set a = parties[i], b = parties[(i + 1) % 3];
-
-		if (a && b && !((a | b) & ~have))
-			return true;
-		has_two |= (a & have) && (b & have);
-		by_sites |= 2 * size_of(a & have) > size_of(a) && 2 * size_of(b & have) > size_of(b);
-	}
-	if (!has_two)
-		return false;
-	if (size_of(first) == size_of(second) || by_hosts == by_sites)
-		return by_hosts;
-	return s->sem->trusts_either_count;
+	if (s->sem->site_tolerates == SITE_HAS_NO_POLICY)
+		return by_votes;
+	if (s->sem->site_tolerates != SITE_POLICY_UNKNOWN)
+		return policy_covers(s->sem->site_tolerates - SITE_TOLERATES_0, parties, have);
+	if (s->sem->trusts_either_count)
+		return by_votes || policy_covers(3, parties, have) || ((first & have) && (second & have));
+	return by_votes && policy_covers(1, parties, have);
 }
 
 /* Counts the domains that have enough of their own replicas. */
@@ -252,7 +289,7 @@ enum availability twin_satisfied(const struct shard_facts *s, const struct expr 
 	set counted = twin_electorate(s, c), arbiters = in_role(c, ROLE_ARBITER);
 	enum availability answer = AVAILABLE_YES;
 
-	if (s->sem->arbiters_break_ties)
+	if (s->sem->arbiter_votes == ARBITERS_BREAK_TIES)
 		have = 2 * size_of(have & arbiters) > size_of(arbiters) ? have | arbiters : have & ~arbiters;
 
 	for (uint32_t i = 0; i < e->nterms; i++) {

@@ -201,11 +201,7 @@ static bool *given_up(const struct snapshot *w, uint32_t service, domain_id d)
 	return &w->given_up[(size_t)service * w->m->ndomains + d];
 }
 
-/*
- * Returns the widest failed domain that has the machine, if it is at the level `except` or above it.
- * Returns NO_DOMAIN if there is none.
- */
-static domain_id awaited_domain(const struct snapshot *w, uint32_t service, domain_id machine)
+domain_id twin_awaited_domain(const struct snapshot *w, uint32_t service, domain_id machine)
 {
 	for (domain_id d = 1; d <= machine; d++)
 		if (domain_lies_in(w->m, machine, d) && w->m->domains[d].level <= w->m->services[service].repair.except
@@ -226,8 +222,9 @@ static void give_up_machines_of_level(const struct repairing *r, uint32_t servic
 		in += !*given_up(r->w, service, d);
 	}
 	for (domain_id d = 1; d < m->ndomains; d++) {
-		if (!is_machine_of(r->file, service, level, d) || is_up(r->w, d) || *given_up(r->w, service, d)
-		    || awaited_domain(r->w, service, d) != NO_DOMAIN || in * 100 < m->services[service].repair.least * all)
+		if (!is_machine_of(r->file, service, level, d) || is_up(r->w, d) ||
+		    *given_up(r->w, service, d) || twin_awaited_domain(r->w, service, d) != NO_DOMAIN ||
+		    in * 100 < m->services[service].repair.least * all)
 			continue;
 		*given_up(r->w, service, d) = true;
 		in--;
@@ -552,7 +549,7 @@ static enum repair_wait why_waits(const struct repairing *r, uint32_t shard, dom
 	if (!s.service->repair.happens)
 		return s.service->repair.is_described ? WAITS_SYSTEM : WAITS_UNKNOWN;
 	if (!*given_up(r->w, service, machine))
-		return awaited_domain(r->w, service, machine) == NO_DOMAIN ? WAITS_LEAST : WAITS_LEVEL;
+		return twin_awaited_domain(r->w, service, machine) == NO_DOMAIN ? WAITS_LEAST : WAITS_LEVEL;
 	return why_unchangeable(&s, r->w, &r->w->shards[shard]);
 }
 
@@ -573,10 +570,17 @@ static bool repair_group(struct repairing *r, uint32_t shard)
 		wait = why_waits(r, shard, from);
 		if (!wait)
 			wait = find_machine(r, shard, i, &before, &to);
-		vec_push(&r->w->lost, (struct lost_replica){
-			.shard = shard, .replica = (uint16_t)i, .wait = wait, .from = from, .to = wait ? NO_DOMAIN : to,
-			.awaited = wait == WAITS_LEVEL ? awaited_domain(r->w, model_service_of(s.m, shard), from) : NO_DOMAIN,
-			.bytes = (double)size_at(r->file, &s, members->roles[i], members->homes[i])});
+		vec_push(&r->w->lost,
+		         (struct lost_replica){
+					 .shard = shard,
+					 .replica = (uint16_t)i,
+					 .wait = wait,
+					 .from = from,
+					 .to = wait ? NO_DOMAIN : to,
+					 .awaited = wait == WAITS_LEVEL ?
+		                            twin_awaited_domain(r->w, model_service_of(s.m, shard), from) :
+		                            NO_DOMAIN,
+					 .bytes = (double)size_at(r->file, &s, members->roles[i], members->homes[i])});
 		if (wait)
 			continue;
 		roles[i] = role_of_new(&s, roles, i);

@@ -40,15 +40,62 @@ static bool is_majority_for_manager(const struct shard_facts *s, set live)
 	return size_of(all & live) > size_of(all & ~live);
 }
 
-static bool manager_is_outvoted(const struct shard_facts *s, set live)
+/* Returns the primary and the standbys that can be the target of an observer. */
+static set partners_of(const struct shard_facts *s, const struct config *c, set current)
 {
-	return semantics_promote_with_majority(s->sem) && !is_majority_for_manager(s, live);
+	return current &
+	       (in_role(c, ROLE_VOTER) | (s->sem->has_second_voter ? 0 : in_role(c, ROLE_STANDBY)));
 }
 
-static bool is_fenced(const struct shard_facts *s, const struct rules *r)
+static set masters_of(const struct config *c)
+{
+	return in_role(c, ROLE_ARBITER) & c->masters;
+}
+
+static bool has_master(const struct shard_facts *s, const struct config *c, set live)
+{
+	return s->sem->trusts_any_observer ? masters_of(c) & live : !(masters_of(c) & ~live);
+}
+
+/* `current` are the members that are in sync or follow. */
+static bool manager_trusts_leader(const struct shard_facts *s, const struct config *c, set current,
+                                  set live)
+{
+	const set partners = partners_of(s, c, current);
+
+	if (!s->sem->has_observer)
+		return is_majority_for_manager(s, live);
+	return !masters_of(c) || size_of(partners) < 2 || has_master(s, c, live) ||
+	       (s->sem->trusts_any_observer ? size_of(partners & live) > 1 : !(partners & ~live));
+}
+
+static bool manager_is_outvoted(const struct shard_facts *s, const struct basis *b, set live)
+{
+	const set partners = partners_of(s, &b->config, b->write_set | b->followers);
+
+	if (!semantics_promote_with_majority(s->sem))
+		return false;
+	if (!s->sem->has_observer)
+		return !is_majority_for_manager(s, live);
+	return !masters_of(&b->config) || size_of(partners) < 2 || !has_master(s, &b->config, live) ||
+	       (s->sem->trusts_any_observer ? !(partners & live) : size_of(partners & ~live) > 1);
+}
+
+/* The master observer stays, or the primary and its target choose one of those that are up. */
+static void choose_masters(const struct shard_facts *s, struct basis *b, set live)
+{
+	const set masters = masters_of(&b->config);
+	const bool can_choose = size_of(partners_of(s, &b->config, b->write_set | b->followers) &
+	                                live) > 1;
+
+	if (s->sem->has_observer && (!masters || masters & ~live))
+		b->config.masters = can_choose ? in_role(&b->config, ROLE_ARBITER) & live : 0;
+}
+
+static bool is_fenced(const struct shard_facts *s, const struct rules *r, const struct config *c)
 {
 	return semantics_fence_by_witness(s->sem) && r->q != &s->sem->lowered &&
-	       !is_majority_for_manager(s, r->sight.live);
+	       !manager_trusts_leader(s, c, r->write_set | r->followers, r->sight.live);
 }
 
 /* Frozen shards with a leader can't make decisions. Without a leader, there are none to make. */
@@ -68,7 +115,8 @@ static bool is_stuck(const struct shard_facts *s, const struct basis *b, const s
 	bool insync = twin_quorums_of(s, b->mode)->ack_rule == ACK_INSYNC ||
 	              s->sem->frozen == FROZEN_MEMBERS;
 
-	if (s->sem->has_leader && (person_replaces_leader(s) || manager_is_outvoted(s, sight->live)) &&
+	if (s->sem->has_leader &&
+	    (person_replaces_leader(s) || manager_is_outvoted(s, b, sight->live)) &&
 	    !has(sight->live, b->leader))
 		return true;
 	for (uint32_t i = 0; i < s->n && s->sem->frozen == FROZEN_FAILSAFE; i++)
@@ -86,7 +134,8 @@ struct rules rules_of(const struct shard_facts *s, const struct basis *b, const 
 	                      is_stuck(s, b, sight, stuck_before),
 	                      has(sight->live, b->leader),
 	                      b->followers,
-	                      b->write_set};
+	                      b->write_set,
+	                      only(b->leader)};
 }
 
 /* Writes are partial if only some shards of a dependency are available, or only in part. */
@@ -128,7 +177,7 @@ static enum availability allowed_to_write(const struct shard_facts *s, const str
 {
 	uint32_t standbys = r->q == &s->sem->lowered ? 0 : s->sem->min_standbys;
 
-	if (r->stuck || is_fenced(s, r) || r->sight.left.no_writes ||
+	if (r->stuck || is_fenced(s, r, c) || r->sight.left.no_writes ||
 	    size_of(r->sight.live & following(c)) < standbys)
 		return AVAILABLE_NO;
 	return limited(twin_quorum_to_write(s, r->q, c, r->sight.live), r->sight.left.some_writes);
@@ -181,11 +230,17 @@ static enum availability can_read_alone(const struct shard_facts *s, const struc
 
 	if (s->sem->stale == STALE_LEADER && !(live & in_role(c, ROLE_VOTER)))
 		return AVAILABLE_NO;
-	if (s->sem->stale == STALE_COMMITTED && !is_fenced(s, r) &&
+	if (s->sem->stale == STALE_STANDBYS && s->sem->has_leader &&
+	    (is_fenced(s, r, c) || twin_quorum_to_write(s, r->q, c, live) == AVAILABLE_NO))
+		return size_of(live & members_with(c, IS_COPY) & ~r->leader) >=
+		               twin_at_least_one(s->sem->min_fragments) ?
+		           AVAILABLE_STALE :
+		           AVAILABLE_NO;
+	if (s->sem->stale == STALE_COMMITTED && !is_fenced(s, r, c) &&
 	    size_of(live & readable) >= twin_at_least_one(s->sem->min_fragments) &&
 	    (quorum == AVAILABLE_NO || (missing && is_frozen(s, &r->sight))))
 		return AVAILABLE_STALE;
-	if (quorum != AVAILABLE_NO && !is_fenced(s, r) &&
+	if (quorum != AVAILABLE_NO && !is_fenced(s, r, c) &&
 	    size_of(live & readable) >= s->sem->min_fragments)
 		return quorum;
 	if (semantics_serve_stale(s->sem) && size_of(live & members_with(c, IS_COPY)) >= twin_at_least_one(s->sem->min_fragments))
@@ -378,7 +433,7 @@ bool twin_keeps_leader(const struct search *f, uint32_t i)
 
 	if (semantics_promote_with_majority(f->s->sem) && i != f->b->leader &&
 	    has(f->sc->live, f->b->leader) && !leader->left.frozen && !leader->left.no_writes &&
-	    is_majority_for_manager(f->s, leader->live))
+	    manager_trusts_leader(f->s, &f->b->config, f->b->write_set | f->b->followers, leader->live))
 		return true;
 	if (f->s->sem->coordinator != COORDINATOR_DECIDES || !f->s->sem->has_leader || i == f->b->leader
 	    || !has(f->sc->live, f->b->leader) || leader->left.frozen)
@@ -717,6 +772,7 @@ static void keep_live_members(const struct shard_facts *s, struct basis *b, set 
 	b->config.electorate = live & members_with(&b->config, VOTES);
 	b->write_set = live & members_with(&b->config, ACKNOWLEDGES);
 	b->followers = next_followers(s, b, live);
+	choose_masters(s, b, live);
 	b->old &= ~(b->write_set | b->followers);
 }
 
@@ -1054,7 +1110,7 @@ static bool find_lagging_leader(const struct shard_facts *s, const struct scene 
 		standbys = live & in_role(&b->config, ROLE_STANDBY);
 
 	*ret = b->config;
-	if (person_replaces_leader(s) || cannot_elect(s, r, ret) || manager_is_outvoted(s, live) ||
+	if (person_replaces_leader(s) || cannot_elect(s, r, ret) || manager_is_outvoted(s, b, live) ||
 	    (s->sem->unclean == UNCLEAN_FAILURE && has(sc->drained & sc->present, b->leader)))
 		return false;
 	if (!s->sem->has_leader || is_frozen(s, &r->sight) || has(live, b->leader) || twin_candidates(s, b, live))
@@ -1377,6 +1433,7 @@ bool twin_settle(const struct shard_facts *s, struct basis *b, const struct scen
 	b->write_set = in_sync;
 	b->followers = next_followers(s, b, filled);
 	b->old &= ~(b->write_set | b->followers);
+	choose_masters(s, b, filled);
 	return true;
 }
 
@@ -2209,7 +2266,7 @@ static bool overrule_witness(struct judging *h, struct shard_condition *g,
 	struct judging tried = *h;
 	struct shard_condition then = *g;
 
-	if (!is_fenced(h->s, &h->v.r) || !semantics_can_lower_quorum(h->s->sem) ||
+	if (!is_fenced(h->s, &h->v.r, &g->now.config) || !semantics_can_lower_quorum(h->s->sem) ||
 	    filling_seats_helps(h, g))
 		return false;
 	tried.v.r.q = twin_quorums_of(h->s, MODE_LOWERED);
@@ -2269,7 +2326,7 @@ static bool elects_early(const struct judging *h, const struct basis *b)
 	bool decided = (h->s->sem->coordinator == COORDINATOR_DECIDES || promotes_any) && h->s->sem->has_leader;
 
 	return h->answers.writes == AVAILABLE_NO && (twin_elects(h->s) || decided) &&
-	       !person_replaces_leader(h->s) && !manager_is_outvoted(h->s, live) &&
+	       !person_replaces_leader(h->s) && !manager_is_outvoted(h->s, b, live) &&
 	       !has(live, b->leader) && !is_frozen(h->s, &h->v.r.sight) &&
 	       (decided || has_votes(h->s, &h->v.r, &b->config)) &&
 	       live & b->write_set & in_role(&b->config, ROLE_VOTER) &&
@@ -2878,6 +2935,8 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	g->was_minority_forced = h->minority;
 	g->cannot_start = !may_start_by(h->s, h->t->w, (uint32_t)(sight_of(h) - h->sc.from), h->t->how);
 	g->is_frozen = h->v.r.sight.left.frozen;
+	g->lacks_freeze_need = h->v.r.sight.left.frozen &&
+	                       h->s->sem->coordinator == COORDINATOR_LEADERS;
 	g->lacks_coordinator = h->v.r.sight.left.frozen &&
 	                       h->s->sem->coordinator != COORDINATOR_LEADERS;
 	if (!h->s->sem->discards_side || !g->nrivals) {

@@ -426,6 +426,7 @@ void twin_start_old_leaders(const struct shard_facts *s, struct shard_condition 
 		side.config.roles[g->now.leader] = side.config.roles[i];
 		side.config.roles[i] = ROLE_VOTER;
 		side.config.electorate = side.electorate_then = only(s->n) - 1;
+		side.config.masters = in_role(&side.config, ROLE_ARBITER);
 		g->now.chosen = MAX(g->now.chosen, 1u); /* it wins even if it has led from the start */
 		if (has(sc->live, i))
 			g->rivals[g->nrivals++] = side;

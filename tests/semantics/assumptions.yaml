@@ -199,7 +199,7 @@
     - run: whatif FILE kill h1
       text: ["^unknown", "h3 votes"]
     - run: check FILE --format json
-      exit: 0
+      exit: 1
       codes: [FL430]
       not_codes: [FL201]
 
@@ -247,7 +247,7 @@
     topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
     services:
       q: {system: kraft, replicas: [a2, b2, c2]}
-      k: {system: kafka, needs: [q], survive: [zone], replicas: [a1, b1, c1]}
+      k: {system: kafka, replication_factor: 3, min_insync: 2, needs: [q], survive: [zone], replicas: [a1, b1, c1]}
   steps:
     - run: check FILE
       exit: 0

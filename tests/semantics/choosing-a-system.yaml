@@ -368,8 +368,8 @@
       db: {system: rabbitmq, replicas: [n1, n2, n3]}
       app: {system: app, replicas: [n4, n5], needs: [db], survive: [node]}
   run: check FILE
-  exit: 0
-  text: [doesn't say how db is set up, "(?m)^can't tell"]
+  exit: 1
+  text: [doesn't say how db is set up, "(?m)^failed"]
 
 - name: guessed-sqlserver
   why: The name is accepted, but a guessed setup meets nothing.
@@ -381,8 +381,8 @@
       db: {system: sqlserver, replicas: [n1, n2, n3]}
       app: {system: app, replicas: [n4, n5], needs: [db], survive: [node]}
   run: check FILE
-  exit: 0
-  text: [doesn't say how db is set up, "(?m)^can't tell"]
+  exit: 1
+  text: [doesn't say how db is set up, "(?m)^failed"]
 
 - name: guessed-clickhouse
   why: The name is accepted, but a guessed setup meets nothing.
@@ -394,8 +394,8 @@
       db: {system: clickhouse, replicas: [n1, n2, n3]}
       app: {system: app, replicas: [n4, n5], needs: [db], survive: [node]}
   run: check FILE
-  exit: 0
-  text: [doesn't say how db is set up, "(?m)^can't tell"]
+  exit: 1
+  text: [doesn't say how db is set up, "(?m)^failed"]
 
 - name: guessed-nats
   why: Every setup that the name can mean meets the requirement.
@@ -420,8 +420,8 @@
       db: {system: ec2, replicas: [n1, n2, n3]}
       app: {system: app, replicas: [n4, n5], needs: [db], survive: [node]}
   run: check FILE
-  exit: 0
-  text: [doesn't say how db is set up, "(?m)^can't tell"]
+  exit: 1
+  text: [doesn't say how db is set up, "(?m)^failed"]
 
 - name: guessed-nat
   why: Every setup that the name can mean meets the requirement.
@@ -446,8 +446,8 @@
       db: {system: influxdb, replicas: [n1, n2, n3]}
       app: {system: app, replicas: [n4, n5], needs: [db], survive: [node]}
   run: check FILE
-  exit: 0
-  text: [doesn't say how db is set up, "(?m)^can't tell"]
+  exit: 1
+  text: [doesn't say how db is set up, "(?m)^failed"]
 
 - name: guessed-data
   why: A guessed setup keeps no data for certain.
@@ -458,8 +458,8 @@
     services:
       g: {system: gitlab, replicas: [n1, n2], survive: {data: [node]}}
   run: check FILE
-  exit: 0
-  text: ["(?m)^can't tell"]
+  exit: 1
+  text: ["(?m)^failed"]
 
 - name: hint-corosync
   why: >-

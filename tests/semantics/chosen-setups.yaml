@@ -46,7 +46,7 @@
       levels: [zone]
       topology: [a, b, c]
       services:
-        db: {system: postgres, like: sync-standby, synchronous_commit: local, replicas: [b, c], survive: [zone], rpo: 0, rto: 2h}
+        db: {system: postgres, like: sync-standby, synchronous_commit: local, without_standby: stop, replicas: [b, c], survive: [zone], rpo: 0, rto: 2h}
   steps:
     - run: check local.yaml --fail-on warning
       exit: 1

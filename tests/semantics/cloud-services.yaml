@@ -820,7 +820,7 @@
     services:
       b: {system: s3, replicas: [us, eu], survive: [zone, region]}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   text: [FL430, '\? b +region +may lose data\s+✓ b +zone +ok']
 
 - name: two-regions-sqs
@@ -832,7 +832,7 @@
     services:
       b: {system: sqs, replicas: [us, eu], survive: [zone, region]}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   text: [FL430, '\? b +region +may lose data\s+✓ b +zone +ok']
 
 - name: two-keys-accept

@@ -55,7 +55,7 @@
         "volumes":[{"persistentVolumeClaim":{"claimName":"data-db-2"}}]},"status":{"phase":"Running",
         "conditions":[{"type":"Ready","status":"True"}]}}],"kind":"List"}
   run: check --format json cluster.json
-  exit: 0
+  exit: 1
   json: {summary: {errors: 0}}
   not_codes: [FL201, FL408]
 

@@ -394,3 +394,26 @@
   run: can FILE drain rack-2
   exit: 1
   text: ['^no: ']
+
+- name: masters-of-one-name-need-their-ids
+  why: >-
+    By default, _cat/nodes has neither an ID nor a port, and full_id=true gives the whole ID (RestNodesAction.java). Columns that a
+    product lacks are left out (RestTable.java). Three of five masters are on es1.
+  files:
+    plain.json: |
+      [{"ip": "192.0.2.1", "node.role": "dm", "master": "-", "name": "es1"}, {"ip": "192.0.2.1", "node.role": "dm", "master": "-", "name": "es1"},
+       {"ip": "192.0.2.1", "node.role": "dm", "master": "-", "name": "es1"}, {"ip": "192.0.2.2", "node.role": "dm", "master": "*", "name": "es2"},
+       {"ip": "192.0.2.3", "node.role": "dm", "master": "-", "name": "es3"}]
+    ids.json: |
+      [{"id": "A", "ip": "192.0.2.1", "name": "es1", "node.role": "dm", "master": "-", "cluster_manager": "-"},
+       {"id": "B", "ip": "192.0.2.1", "name": "es1", "node.role": "dm", "master": "-", "cluster_manager": "-"},
+       {"id": "C", "ip": "192.0.2.1", "name": "es1", "node.role": "dm", "master": "-", "cluster_manager": "-"},
+       {"id": "D", "ip": "192.0.2.2", "name": "es2", "node.role": "dm", "master": "*", "cluster_manager": "*"},
+       {"id": "E", "ip": "192.0.2.3", "name": "es3", "node.role": "dm", "master": "-", "cluster_manager": "-"}]
+    shards.json: |
+      [{"index": "logs", "shard": "0", "prirep": "p", "state": "STARTED", "ip": "192.0.2.2", "node": "es2"},
+       {"index": "logs", "shard": "0", "prirep": "r", "state": "STARTED", "ip": "192.0.2.3", "node": "es3"}]
+  steps:
+    - {run: import --how elasticsearch, text: ['_cat/nodes\?format=json&full_id=true&h=id,']}
+    - {run: can plain.json shards.json drain es1, exit: 1, text: ["can't tell", more than once without an ID], not_text: ['(?m)^yes']}
+    - {run: can ids.json shards.json drain es1, exit: 1, text: ['2 up, needs 3']}

@@ -111,7 +111,7 @@
     services:
       e: {system: etcd, failover: manual, replicas: [a, b, c], survive: [node]}
   run: check FILE --format json
-  exit: 0
+  exit: 1
   codes: [FL430]
 
 - name: restore-keeps-the-last-copy

@@ -416,3 +416,15 @@
   run: whatif FILE kill a c --format json
   exit: 0
   groups: [{service: s, name: s, writes: 'no'}]
+
+- name: members-of-one-name-need-their-ids
+  why: >-
+    Names need not be unique, and the address can be AUTO (MariaDB documentation, wsrep_node_name and wsrep_node_incoming_address).
+    Only node_uuid tells the rows of mysql.wsrep_cluster_members apart.
+  files:
+    plain.txt: "node_name\tnode_incoming_address\ndb1\tAUTO\ndb1\tAUTO\ndb1\tAUTO\ndb2\tAUTO\ndb3\tAUTO\n"
+    ids.txt: "node_uuid\tnode_name\tnode_incoming_address\nu1\tdb1\tAUTO\nu2\tdb1\tAUTO\nu3\tdb1\tAUTO\nu4\tdb2\tAUTO\nu5\tdb3\tAUTO\n"
+  steps:
+    - {run: import --how galera, text: ['SELECT node_uuid, node_name']}
+    - {run: can plain.txt drain db1 --assume galera-states, text: ["can't tell", more than once without an ID]}
+    - {run: whatif ids.txt kill db1 --assume galera-states, text: ['2 up, needs 3']}

@@ -219,3 +219,37 @@
   run: whatif FILE kill e1 --format json
   exit: 0
   groups: [{service: s, name: s, writes: 'yes', data: safe}]
+
+- name: replica-cluster-accepts-no-writes
+  why: >-
+    A replica cluster of a ClusterSet is read-only, also on its primary (MySQL Shell manual, MySQL InnoDB ClusterSet), and its
+    status() has the clusterRole REPLICA.
+  files:
+    status.json: |
+      {"clusterName": "dr", "clusterRole": "REPLICA", "clusterSetReplicationStatus": "OK",
+       "defaultReplicaSet": {"name": "default", "primary": "m1:3306", "status": "OK", "topology": {
+         "m1:3306": {"address": "m1:3306", "memberRole": "PRIMARY", "mode": "R/O", "status": "ONLINE"},
+         "m2:3306": {"address": "m2:3306", "memberRole": "SECONDARY", "mode": "R/O", "status": "ONLINE"},
+         "m3:3306": {"address": "m3:3306", "memberRole": "SECONDARY", "mode": "R/O", "status": "ONLINE"}}}}
+  steps:
+    - {run: check status.json, exit: 0, text: ['node \(reads\)', this replica cluster accepts no writes]}
+    - {run: can status.json drain m1, exit: 0}
+    - {run: can status.json drain m1 m2 m3, exit: 1}
+    - run: whatif status.json kill m1 --format json
+      groups: [{service: dr, name: dr, writes: 'no', reads: 'yes'}]
+
+- name: shell-commands-name-their-language
+  why: The AdminAPI needs JavaScript or Python, and --js selects it in every version (mysql/mysql-shell, shell_options.cc).
+  run: import --how mysql
+  text: ['mysqlsh --js .*dba.getCluster\(', 'mysqlsh --js .*dba.getClusterSet\(']
+
+- name: forced-quorum-stays-in-its-cluster
+  why: Each cluster of a ClusterSet is a group with its own quorum (MySQL Shell manual, InnoDB ClusterSet Repair and Rejoin).
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [p1, p2, p3], b: [s1, s2]}
+    services:
+      db: {system: innodb-cluster, failover: manual, replicas: [p1, p2, p3, {at: s1, role: standby}, {at: s2, role: standby}]}
+  run: revive FILE kill p1 p2
+  text: ['force a quorum of db on p3  ']

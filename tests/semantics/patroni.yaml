@@ -9,8 +9,8 @@
     services:
       db: {system: patroni, replicas: [n1, n2], survive: {writes: [node]}}
   run: check FILE
-  exit: 0
-  text: ['warning\[FL430\]', "(?m)^can't tell"]
+  exit: 1
+  text: ['warning\[FL430\]', "(?m)^failed"]
   not_text: ['FL0[0-5]\d']
 
 - name: patroni-quorum
@@ -598,3 +598,49 @@
   run: whatif FILE kill n1 then kill n2 then heal n1 --format json
   exit: 0
   groups: [{service: db, name: db, writes: "no"}]
+
+- name: standby-cluster-only-has-to-serve-reads
+  why: >-
+    Its standby leader replicates from a remote server, and the other members from that leader (Patroni documentation, Standby
+    cluster). So none accepts writes, and a change of the leader pauses none.
+  files:
+    list.txt: |
+      + Cluster: spare (7000000000000000001) -----------+----+-----------+
+      | Member | Host      | Role           | State     | TL | Lag in MB |
+      +--------+-----------+----------------+-----------+----+-----------+
+      | far1   | 192.0.2.1 | Standby Leader | streaming |  4 |           |
+      | far2   | 192.0.2.2 | Replica        | streaming |  4 |         0 |
+      | far3   | 192.0.2.3 | Replica        | streaming |  4 |        48 |
+      +--------+-----------+----------------+-----------+----+-----------+
+  steps:
+    - run: check list.txt
+      exit: 0
+      text: ['now: all shards serve reads; a standby cluster accepts no writes', 'node \(reads\)']
+      not_text: [accept writes, writes stop, may lose]
+    - run: import list.txt
+      text: ['writes_from: primary-cluster', 'survive: \{reads: \[node\]\}']
+    - {run: can list.txt drain far1 --assume postgres-patroni-etcd --assume patroni-ttl, exit: 0}
+    - {run: can list.txt drain far1 far2 --assume postgres-patroni-etcd --assume patroni-ttl, exit: 1}
+    - run: whatif list.txt kill far1 --format json
+      groups: [{service: spare, name: spare, writes: 'no', reads: 'yes', rto_s: 0}]
+
+- name: standby-cluster-never-passes-for-writes
+  why: It only follows another cluster (Patroni documentation, Standby cluster). A plain list of failures is about its reads.
+  files:
+    list.yaml: |
+      faultline: 1
+      levels: [zone]
+      topology: [a, b, c]
+      services:
+        db: {system: patroni, standby_cluster: {host: far}, replicas: [a, b], needs: [etcd], survive: [zone]}
+        etcd: {system: etcd, replicas: [a, b, c]}
+    writes.yaml: |
+      faultline: 1
+      levels: [zone]
+      topology: [a, b, c]
+      services:
+        db: {system: patroni, standby_cluster: {host: far}, replicas: [a, b], survive: {writes: [zone]}}
+        timed: {system: patroni, writes_from: primary-cluster, replicas: [a, b], survive: [zone], rto: 1m}
+  steps:
+    - {run: check list.yaml, exit: 0, text: ['zone \(reads\)']}
+    - {run: check writes.yaml --verbose, exit: 1, text: ['5:\d+: error.FL028. a standby cluster accepts no writes', '6:\d+: error.FL028']}

@@ -95,7 +95,7 @@
     levels: [zone, node]
     topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
     services:
-      s: {system: sync-standby, replicas: [a1, b1], survive: [zone], rpo: 0s, rto: 1h}
+      s: {system: sync-standby, replicas: [a1, b1], survive: [zone], rto: 1h}
   steps:
     - run: check FILE --fail-on warning
       exit: 0
@@ -125,7 +125,7 @@
       text: ['READ-ONLY']
     - run: whatif FILE kill b then accept s
       exit: 0
-      text: [keeps running]
+      text: [has no spare]
     - run: whatif FILE kill b then accept s then heal b then kill b
       exit: 0
       text: ['READ-ONLY']
@@ -156,7 +156,7 @@
       ag: {system: sqlserver-ag, required_synchronized_secondaries_to_commit: 1, replicas: [a1, b1], survive: [zone], rpo: 0s, rto: 1h}
   steps:
     - run: check FILE
-      exit: 0
+      exit: 1
       text: ['by hand']
       not_text: ['error']
 

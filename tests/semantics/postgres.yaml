@@ -47,8 +47,7 @@
 
 - name: operator-rto-while-frozen
   why: >-
-    accept brings the writes back although c is down (concepts, freeze), so the RTO is that of the operator (changelog):
-    detect 30 s + operator 10 min + promote 60 s.
+    Only a person fails db over, and `freeze` says that this needs c (concepts). Nothing brings c back, so there is no RTO.
   yaml: |
     faultline: 1
     levels: [node]
@@ -57,7 +56,7 @@
       c: {replicas: [n3]}
       db: {system: primary-standby, operator: 10m, needs: {c: freeze}, replicas: [n1, n2]}
   run: whatif FILE kill n1 n3 --format json
-  groups: [{service: db, name: db, writes: 'no', rto_s: 690}]
+  groups: [{service: db, name: db, writes: 'no', rto_s: null}]
 
 - name: need-beside-the-leader-dies
   why: >-

@@ -175,7 +175,7 @@
     services:
       db: {system: redis-cluster, shards: {a: [n1, n2], b: [n3, n4]}, survive: [node], may_lose: all}
   run: check FILE
-  exit: 0
+  exit: 1
   text: [too few masters]
   not_text: [always has]
 

@@ -8,7 +8,7 @@
       db: {system: sqlserver-ag, replicas: [n1, n2, n3]}
   run: can FILE drain dc1 --pause 5m
   exit: 1
-  text: [can't tell]
+  text: ["can't be drained", 'has 3 voting nodes']
 
 - name: accept-after-failover-promotes-isolated-leader
   why: >-
@@ -88,3 +88,199 @@
   run: whatif FILE kill b --format json
   exit: 0
   groups: [{service: db, name: db, rto_s: 10}]
+
+- name: asynchronous-replicas-vote-in-windows
+  why: >-
+    By default, each node of the cluster has a vote (SQL Server documentation, WSFC Quorum Modes and Voting Configuration, Voting
+    and Non-Voting Nodes). Four nodes and the witness are five votes.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {main: [p, s], dr: [d1, d2, w]}
+    services:
+      db:
+        system: sqlserver-ag
+        failover_mode: AUTOMATIC
+        replicas: [p, s, {at: d1, role: asynchronous}, {at: d2, availability_mode: ASYNCHRONOUS_COMMIT}, {at: w, role: witness}]
+      pair: {system: sqlserver-ag, replicas: [d1, {at: p, role: asynchronous}, {at: s, role: witness}]}
+  steps:
+    - run: whatif FILE kill dr --format json
+      groups: [{service: db, name: db, writes: 'no', reads: 'no', data: safe}]
+    - run: whatif FILE kill d1 d2 --format json
+      groups: [{service: db, name: db, writes: 'yes'}]
+    - run: whatif FILE kill s --format json
+      groups: [{service: pair, name: pair, writes: 'yes'}]
+
+- name: witness-of-an-odd-cluster-has-no-vote
+  why: >-
+    With an odd number of voting nodes, the witness doesn't vote (Windows Server documentation, Understanding cluster and pool
+    quorum, Dynamic Witness).
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [p], b: [s, d], c: [w]}
+    services:
+      db: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [p, s, {at: d, role: asynchronous}, {at: w, role: witness}], survive: [site]}
+  steps:
+    - run: check FILE
+      exit: 1
+      text: ["'db' stops if site b fails", 'quorum of its cluster', 'NodeWeight: 0']
+      not_text: ['automatic failover']
+    - run: whatif FILE kill b
+      text: ['^outage', 'so the witness has no vote']
+    - run: whatif FILE kill w s --format json
+      groups: [{service: db, name: db, writes: 'yes'}]
+
+- name: node-weight-changes-only-votes
+  why: >-
+    A node without a vote still hosts its applications (Windows Server documentation, Configure and manage quorum, Node vote
+    assignment). Without that vote, the nodes are even again, so the witness has one.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [p], b: [s, d], c: [w]}
+    services:
+      db:
+        system: sqlserver-ag
+        failover_mode: AUTOMATIC
+        replicas: [p, {at: s, NodeWeight: 0}, {at: d, role: asynchronous, NodeWeight: 1}, {at: w, role: witness}]
+        survive: [site]
+  steps:
+    - run: whatif FILE kill p --format json
+      groups: [{service: db, name: db, writes: 'yes', data: safe, leader: /b/s}]
+    - run: whatif FILE kill d w --format json
+      groups: [{service: db, name: db, writes: 'no'}]
+    - run: check FILE
+      exit: 0
+      text: ['passed']
+      not_text: [FL423]
+
+- name: half-of-a-windows-cluster-is-in-doubt
+  why: >-
+    Without a witness, an even cluster takes the vote of one node, and survives the loss of half of them by chance (Windows Server
+    documentation, Understanding cluster and pool quorum, Examples).
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [n1, n2], b: [n3, n4]}
+    services:
+      db: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [n1, n2, n3, n4], survive: [site]}
+  steps:
+    - run: check FILE
+      exit: 1
+      text: [FL430, 'role: witness']
+    - run: whatif FILE kill n4
+      exit: 0
+      text: ['^pause']
+      not_text: [doubt]
+    - run: whatif FILE kill n2 b
+      text: ['^outage']
+
+- name: groups-on-one-node-share-a-windows-cluster
+  why: >-
+    The votes are those of all nodes of the cluster, whichever groups they host (SQL Server documentation, WSFC Quorum Modes and
+    Voting Configuration). A cluster has only one witness, so a group with another one is in another cluster.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [n1, n2, n3, w, w2]
+    services:
+      one: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [n1, n2, {at: w, role: witness}]}
+      two: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [n2, n3, {at: w, role: witness}]}
+      other: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [n1, n2, {at: w2, role: witness}]}
+  run: whatif FILE kill n1 n3 --format json
+  groups: [{service: one, name: one, writes: 'no'}, {service: two, name: two, writes: 'no'}, {service: other, name: other, writes: 'yes'}]
+
+- name: shards-of-two-windows-clusters-count-their-own-votes
+  why: One quorum can't stand for both, and an asynchronous replica's vote would be missing from their own count.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [host]\ntopology: [p, s, p2, s2, d, w]\nservices:\n  db: {system: sqlserver-ag, failover_mode: AUTOMATIC, survive: [host], shards: {a: [p, s, {at: w, role: witness}], b: [p2, s2, %s{at: w, role: witness}]}}\n' "$1" >case.yaml; }
+    with ''
+    run 0 check case.yaml
+    run 0 whatif case.yaml kill p w
+    says '^outage'
+    with '{at: d, role: asynchronous}, '
+    run 1 check case.yaml
+    says "aren't one Windows cluster"
+
+- name: witness-is-no-required-secondary
+  why: >-
+    REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT counts secondary replicas (SQL Server documentation, CREATE AVAILABILITY GROUP), and
+    the witness belongs to the cluster.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [p, s, w]
+    services:
+      db: {system: sqlserver-ag, failover_mode: AUTOMATIC, required_synchronized_secondaries_to_commit: 1, replicas: [p, s, {at: w, role: witness}]}
+  steps:
+    - run: whatif FILE kill s --format json
+      groups: [{service: db, name: db, writes: 'no', reads: 'no'}]
+    - run: can FILE drain w
+      exit: 0
+      text: ['^yes']
+
+- name: pacemaker-groups-count-their-members
+  why: >-
+    Under Pacemaker, the cluster type and the failover mode are EXTERNAL, and the third member is a configuration-only replica (SQL
+    Server on Linux, High availability and data protection for availability group configurations). Windows' rules don't apply.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [site, host]\ntopology: {a: [p], b: [s, d], c: [w]}\nservices:\n  db: {system: sqlserver-ag, %s, replicas: [p, s, {at: d, role: asynchronous}, {at: w, %s}]}\n' "$1" "$2" >case.yaml; }
+    runs() { with "$@"; run 0 whatif case.yaml kill b; lacks '^outage'; lacks 'Windows'; run 0 whatif case.yaml kill s w; says '^outage'; }
+    runs 'failover_mode: EXTERNAL' 'role: arbiter'
+    runs 'cluster_type: EXTERNAL, failover_mode: AUTOMATIC' 'role: arbiter'
+    runs 'failover_mode: AUTOMATIC' 'role: configuration-only'
+    runs 'failover_mode: AUTOMATIC' 'availability_mode: CONFIGURATION_ONLY'
+
+- name: listed-windows-cluster-has-the-votes
+  why: The file knows better which nodes vote.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [p], b: [s, d], c: [w]}
+    services:
+      wsfc: {system: sqlserver-votes, replicas: [p, s, {at: w, role: witness}]}
+      listed: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [p, s, {at: d, role: asynchronous}], needs: [wsfc]}
+  run: whatif FILE kill b --format json
+  groups: [{service: listed, name: listed, writes: 'yes'}]
+
+- name: removed-witness-is-in-doubt
+  why: The step changes the members of the group, and not those of its cluster.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [p, s, x, w]
+    services:
+      db: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [p, s, {at: w, role: witness}]}
+  run: whatif FILE remove db w then kill p
+  text: ['unknown: +the witness of db belongs to its Windows cluster']
+
+- name: sql-server-with-a-failover-mode-is-a-group
+  why: Only the replicas of an availability group have that setting (SQL Server documentation, Failover and Failover Modes).
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [p, s, w]
+    services:
+      db: {system: sql-server, failover_mode: AUTOMATIC, replicas: [p, s, {at: w, role: witness}], survive: [host]}
+  run: check FILE
+  exit: 0
+  text: [passed]
+  not_text: ["doesn't say how"]
+
+- name: forced-quorum-is-part-of-a-planned-failover
+  why: >-
+    If the first site had the majority, an administrator forces the quorum on a surviving node, and then the failover (SQL Server
+    documentation, WSFC Disaster Recovery through Forced Quorum). One person does both.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {main: [p, s], dr: [d]}
+    services:
+      db: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [p, s, {at: d, role: asynchronous}], operator: 5m, lag: 5s,
+           survive: [site], rpo: 1m, rto: 10m}
+  steps:
+    - {run: check FILE, exit: 0, text: ['by hand, 5 min 20 s']}
+    - {run: revive FILE kill main, text: ['(?s)can run again, in 5 min 20 s.*force a quorum of cluster of db on d.*promote db on d']}
+    - run: whatif FILE kill main --format json
+      groups: [{service: db, name: db, writes: 'no'}]

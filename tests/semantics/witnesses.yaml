@@ -15,7 +15,7 @@
       groups: [{service: store, name: store, writes: 'yes', leader: '/b/h5'}]
     - run: whatif FILE kill b c --verbose
       text: ['^outage', '1 site, needs 2', 'needs both sites, or one site and the witness']
-    - run: check FILE --fail-on note
+    - run: check FILE --fail-on note --ignore FL408
       exit: 0
       text: ['2 of 2 requirements are met']
 
@@ -40,6 +40,54 @@
       exit: 0
       text: ['^yes']
 
+- name: vsan-without-its-witness-and-two-hosts-is-in-doubt
+  why: >-
+    The witness has a third of an object's votes, so the storage policy decides (Broadcom, Understanding vSAN Stretched Cluster
+    Failure Scenarios; the votes are counted in Duncan Epping's articles on SFTT). Other stretched clusters count their hosts.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [w]}
+    services:
+      store: {system: vsan-stretched, replicas: [a(1..3), b(1..3), {at: w, role: witness}], survive: [3 host]}
+      other: {system: metrocluster, replicas: [a(1..3), b(1..3), {at: w, role: witness}]}
+  steps:
+    - run: whatif FILE kill w a1 b1
+      text: ['^unknown: .*; store is in doubt']
+    - run: can FILE drain w a1 a2 --pause 5m
+      exit: 1
+      text: ["can't tell", 'storage policy']
+    - run: can FILE drain w a1 --pause 5m
+      exit: 0
+      text: ['^yes']
+    - run: whatif FILE kill a b1
+      exit: 0
+      text: ['store .*in doubt']
+      not_text: [LOST]
+    - run: check FILE
+      exit: 1
+      text: [FL430, 'failures_to_tolerate: 1']
+
+- name: vsan-storage-policy-settles-the-doubt
+  why: >-
+    Beside the loss of a site, an object tolerates its secondary failures in the other one. Without the witness, those of both sites
+    add up (Broadcom, Understanding vSAN Stretched Cluster Failure Scenarios).
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a(1..5)], b: [b(1..5)], c: [w]}
+    services:
+      one: {system: vsan-stretched, failures_to_tolerate: 1, replicas: [a(1..5), b(1..5), {at: w, role: witness}]}
+      two: {system: vsan-stretched, failures_to_tolerate: 2, replicas: [a(1..5), b(1..5), {at: w, role: witness}], survive: [3 host]}
+  steps:
+    - run: whatif FILE kill w a1 b1 --format json
+      groups: [{service: one, name: one, writes: 'no', data: safe}, {service: two, name: two, writes: 'yes', data: safe}]
+    - run: whatif FILE kill a then kill b1 --format json
+      groups: [{service: one, name: one, writes: 'yes', data: safe}]
+    - run: check FILE
+      exit: 0
+      text: [passed]
+
 - name: odd-sites-with-a-witness-have-no-even-vote
   why: >-
     Three and two hosts with a witness are six voters, but three parties.
@@ -50,7 +98,7 @@
     services:
       store: {system: stretch-cluster, replicas: [h(1..5), {at: w, role: witness}], survive: [site]}
   steps:
-    - run: check FILE --fail-on note
+    - run: check FILE --fail-on note --ignore FL408
       exit: 0
       text: ['passed']
 
@@ -225,7 +273,12 @@
       db: {system: data-guard, failover: auto, replicas: [p, s, s2, {at: w, role: witness}]}
   steps:
     - run: whatif FILE kill s
-      text: ['only the target']
+      exit: 0
+      text: ['^degraded']
+    - run: whatif FILE kill s w
+      text: ['^unknown', "give each standby but the target 'role: learner'"]
+    - run: whatif FILE kill p s
+      text: ['in doubt', 'only the target']
 
 - name: db2-primary-needs-the-majority-of-its-cluster
   why: >-
@@ -550,11 +603,14 @@
   shell: |
     with() { printf 'faultline: 1\nlevels: [site, host]\ntopology: {a: [p], b: [s, s2], c: [w]}\nservices:\n  db: {system: data-guard, failover: auto, replicas: [p, s, {at: s2, role: %s}, {at: w, role: witness}]}\n' "$1" >case.yaml; }
     with standby
-    run 0 whatif case.yaml kill s
+    run 0 whatif case.yaml kill s w
     says 'only the target'
-    with backup
-    run 0 whatif case.yaml kill s
-    lacks 'only the target'
+    for role in backup learner; do
+      with $role
+      run 0 whatif case.yaml kill s w
+      says '^outage'
+      lacks 'only the target'
+    done
 
 - name: only-products-that-recount-are-said-to
   why: Raft keeps its votes. Where the file has the votes follow the members, the answer has recounted them already.

@@ -44,6 +44,8 @@ static uint8_t member_in_role(const struct conversion *c, uint8_t was, uint8_t r
 
 	if (semantics_count_current_members(c->class->sem) && role_info[role].votes && !has_data)
 		is |= MEMBER_NONVOTING;
+	if (c->class->sem->has_observer && role == ROLE_ARBITER) /* it isn't the master */
+		is |= MEMBER_NONVOTING;
 	if (has_data && role_info[role].acknowledges)
 		is |= MEMBER_IN_SYNC;
 	if (has_data && (role == ROLE_LEARNER || role == ROLE_STANDBY))

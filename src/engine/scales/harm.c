@@ -82,6 +82,19 @@ static shard_flags flags_of_transition(struct engine *e, transition_id was, tran
 	return shard_flags_between(transition_outcome(e, was), &if_idle, &now, accepted);
 }
 
+/* Returns the flags of data that a shard misses anew with its storage, which no transition has. */
+static shard_flags flags_from_storage(const struct state *was, const struct state *is,
+                                      uint32_t shard)
+{
+	if (!was->engine->needs.storage ||
+	    !service_first_storage(is->model, &is->model->services[state_service_of(is, shard)]))
+		return 0;
+	const struct outcome before = *state_outcome(was, shard);
+
+	return shard_flags_between(&before, &before, state_outcome(is, shard), DURATION_NONE) &
+	       LOSS_FLAGS;
+}
+
 shard_flags shard_flags_between_states(const struct state *was, const struct state *is,
                                        uint32_t shard, duration pause)
 {
@@ -94,9 +107,10 @@ shard_flags shard_flags_between_states(const struct state *was, const struct sta
 	const transition_id idle = transition_steady(e, from);
 	const shard_flags found = flags_of_transition(
 		e, from, to, passed_pause_between(was, is, state_service_of(was, shard)), pause);
+	const shard_flags of_time = shard_flags_of_time(
+		transition_outcome(e, from), transition_outcome(e, idle), transition_outcome(e, to));
 
-	return found & ~shard_flags_of_time(transition_outcome(e, from), transition_outcome(e, idle),
-	                                    transition_outcome(e, to));
+	return (found & ~of_time) | flags_from_storage(was, is, shard);
 }
 
 enum shard_harm shard_harm_between(const struct state *was, const struct state *is, uint32_t shard,

@@ -50,12 +50,14 @@ static shard_flags flags_of_writes(const struct outcome *o)
 	return by_answer[o->writes];
 }
 
+/* A shard that has lost a replica has no spare, even if it never had one. Its status differs. */
 static shard_flags flags_of_reserves(const struct outcome *o)
 {
 	static const shard_flags by_status[STATUSES] = {
 		[STATUS_DEGRADED] = SHARD_REPLICA_SHORT, [STATUS_AT_RISK] = SHARD_NO_SPARE};
 
-	return by_status[o->status];
+	return o->status == STATUS_DEGRADED && o->spare == SPARE_NONE ? SHARD_NO_SPARE :
+	                                                                by_status[o->status];
 }
 
 static shard_flags flags_of_split(const struct outcome *o)

@@ -35,7 +35,7 @@ static void list_affected(struct state *s)
 	for (uint32_t v = 0; v < s->model->nservices; v++) {
 		const struct service *sv = &s->model->services[v];
 		const bool stops = find_stopping_shard(s, v).shard != NO_SHARD;
-		const bool pauses = passed && passed[v].shared.length;
+		const bool pauses = (passed && passed[v].shared.length) || stalls_all_pools(s, v);
 		const struct shard_loss *storage = s->availability_counts ? state_storage_loss(s, v) : NULL;
 		const bool loses = storage && storage->verdict_if_moved != DATA_SAFE;
 

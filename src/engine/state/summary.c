@@ -14,9 +14,20 @@ static void add_missing_data(struct summary *sum, struct missing_data more)
 	sum->missing.whole = whole;
 }
 
-static void summary_add(struct summary *sum, const struct outcome *o, uint32_t shards)
+static struct missing_data missing_data_in_service(const struct service *sv,
+                                                   const struct outcome *o)
 {
-	add_missing_data(sum, missing_data_of(o));
+	struct missing_data missing = missing_data_of(o);
+
+	if (!sv->sem.min_fragments) /* it has no writes to merge */
+		missing.flags &= ~SHARD_CONFLICTS;
+	return missing;
+}
+
+static void summary_add(struct summary *sum, const struct service *sv, const struct outcome *o,
+                        uint32_t shards)
+{
+	add_missing_data(sum, missing_data_in_service(sv, o));
 	sum->shards += shards;
 	sum->writes[o->writes] += shards;
 	sum->reads[o->reads] += shards;
@@ -93,13 +104,14 @@ static void summarize(const struct state *s)
 		const uint32_t service = transition_class(e, (transition_id)i)->service;
 		const struct shard_loss *storage = s->availability_counts ? state_storage_loss(s, service) :
 		                                                            NULL;
+		const struct service *sv = &s->model->services[service];
 		struct outcome o = e->transitions.at[i]->outcome;
 
 		if (storage)
 			shard_loss_merge(&o.loss, storage);
 		stop_with_shard(&o, state_stopping_shard(s, service));
-		summary_add(&cache->summaries[service], &o, s->population.shards.at[i]);
-		summary_add(&cache->summaries[all], &o, s->population.shards.at[i]);
+		summary_add(&cache->summaries[service], sv, &o, s->population.shards.at[i]);
+		summary_add(&cache->summaries[all], sv, &o, s->population.shards.at[i]);
 	}
 	hide_parts(s->model, cache->summaries);
 	if (s->availability_counts)
@@ -115,9 +127,10 @@ void state_service_summary(const struct state *s, uint32_t service, struct summa
 struct missing_data state_missing_data(const struct state *s, uint32_t shard)
 {
 	const uint32_t service = state_service_of(s, shard);
-	struct missing_data missing = missing_data_of(state_outcome(s, shard));
+	const struct service *sv = &s->model->services[service];
+	struct missing_data missing = missing_data_in_service(sv, state_outcome(s, shard));
 
-	if (missing.whole && s->model->services[service].nshards > 1) {
+	if (missing.whole && sv->nshards > 1) {
 		summarize(s);
 		missing.whole = s->summaries[service].missing.whole;
 	}

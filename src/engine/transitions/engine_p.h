@@ -296,6 +296,8 @@ struct outcome evaluate_input(struct engine *e, uint32_t before, const struct st
 void keep_completed_commands(const struct engine *e, transition_id s, struct step_input *input);
 /* Returns the transition that the same step would have with all dependencies available. */
 transition_id transition_with_needs_met(struct engine *e, transition_id s);
+/* Returns the transition of a next step, in which all dependencies become available. */
+transition_id transition_after_needs_return(struct engine *e, transition_id s);
 /*
  * Returns the transition at the end of a shard's RTO: its dependencies are available, and a person
  * has gone on with the survivors if that is its way back. A restore is not played.

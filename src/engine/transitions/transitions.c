@@ -420,7 +420,8 @@ void keep_completed_commands(const struct engine *e, transition_id s, struct ste
 	input->restore = e->transitions.at[s]->outcome.restored;
 }
 
-static transition_id evaluate_with_needs_met(struct engine *e, transition_id s)
+/* Evaluates the step of `s` with all dependencies available: in its place, or after it. */
+static transition_id evaluate_with_needs_met(struct engine *e, transition_id s, bool afterward)
 {
 	static const uint8_t nothing_left_out[MAX_REPLICAS];
 	struct step_input input = transition_input(e, s);
@@ -440,17 +441,26 @@ static transition_id evaluate_with_needs_met(struct engine *e, transition_id s)
 	}
 	input.code = input.partition ? partition_code(faults, input.partition, n) :
 	                               faults_code(faults, n);
-	return transition_with_input(e, s, input);
+	if (!afterward)
+		return transition_with_input(e, s, input);
+	input.accept = input.restore = false;
+	input.events = NULL;
+	return transition_after(e, s, input);
 }
 
 transition_id transition_with_needs_met(struct engine *e, transition_id s)
 {
 	if (!e->transitions.at[s]->needs_met) {
-		const transition_id met = evaluate_with_needs_met(e, s); /* can move the transitions */
+		const transition_id met = evaluate_with_needs_met(e, s, false); /* moves transitions */
 
 		e->transitions.at[s]->needs_met = met + 1;
 	}
 	return e->transitions.at[s]->needs_met - 1;
+}
+
+transition_id transition_after_needs_return(struct engine *e, transition_id s)
+{
+	return evaluate_with_needs_met(e, s, true);
 }
 
 transition_id transition_when_back(struct engine *e, transition_id s)

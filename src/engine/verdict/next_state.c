@@ -17,6 +17,7 @@ void step_healthy(const struct shard_class *k, uint8_t *members, uint8_t *faults
 		members[i] |= MEMBER_ASYNC;
 	update_in_sync_members(k, members, faults);
 	assign_tie_vote(k, members, true);
+	choose_first_master(k, members);
 	*ret = (struct shard_state){
 		.class = k,
 		.config =

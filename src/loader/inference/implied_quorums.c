@@ -10,14 +10,9 @@
 #include "loader/inference/inference_p.h"
 #include "loader/system/service_facts_p.h"
 #include "loader/system/system_p.h"
+#include "model/level_names.h"
 #include "model/names.h"
 
-/* A service that lacks its quorum. */
-struct lacking_service {
-	uint32_t service;
-	const struct system_premise *premise;
-	uint32_t cluster; /* index of the first such service of its cluster, or of an earlier one */
-};
 typedef VEC(struct lacking_service) lacking_list;
 
 struct quorum_members {
@@ -59,6 +54,21 @@ static int compare_clusters(const void *a, const void *b)
 	return (x->service > y->service) - (x->service < y->service);
 }
 
+/*
+ * A machine is a node of only one Windows cluster. Groups with different witnesses are in different
+ * ones, so their nodes are guests of that machine.
+ */
+static void join_windows_nodes(const struct loader *l, lacking_list *all, uint32_t i,
+                               struct table *first_on_machine)
+{
+	const struct windows_votes *votes = &facts_of(l, all->at[i].service)->windows;
+
+	ARRAY_EACH(node, votes->nodes.places, votes->nodes.n)
+		if (domain_is_machine_or_part(l->builder.model, *node))
+			join_clusters(all, i,
+			              table_find_or_add(first_on_machine, hash_pair(*node, votes->witness), i));
+}
+
 /* Sorts the services by cluster, with union-find. One whose shards vote is a cluster alone. */
 static void find_clusters(const struct loader *l, lacking_list *all)
 {
@@ -70,6 +80,10 @@ static void find_clusters(const struct loader *l, lacking_list *all)
 		const char *system = all->at[i].premise->system.text;
 		const uint64_t hash = hash_bytes(system, strlen(system));
 
+		if (all->at[i].premise->runs_in == RUNS_IN_REPLICAS) {
+			join_windows_nodes(l, all, i, &first_on_machine);
+			continue;
+		}
 		if (all->at[i].premise->runs_in == RUNS_IN_SHARDS ||
 		    (all->at[i].premise->runs_in != RUNS_IN_HOSTS && has_stated_voters(l, &all->at[i])))
 			continue;
@@ -195,38 +209,6 @@ static void add_unknown_about_nodes(struct loader *l, const struct lacking_servi
 	vec_push(&l->unknowns, d);
 }
 
-static void add_need(struct loader *l, const struct lacking_service *lacking, uint32_t quorum,
-                     enum need_mode mode)
-{
-	struct service *s = &l->services.at[lacking->service];
-	VEC(struct need) needs = {0};
-
-	ARRAY_EACH(need, s->needs, s->nneeds)
-		vec_push(&needs, *need);
-	vec_push(&needs,
-	         (struct need){.service = quorum, .mode = mode, .advised = mode, .pos = s->pos});
-	s->needs = ARENA_MOVE(&l->builder.model->arena, &needs, &s->nneeds);
-}
-
-/* Returns the number of the new service. */
-static uint32_t add_quorum_service(struct loader *l, const struct lacking_service *owner,
-                                   const struct quorum_members *q)
-{
-	const struct system_premise *p = owner->premise;
-	const struct service first = l->services.at[owner->service];
-	const uint32_t quorum = (uint32_t)l->services.len;
-	const char *name = arena_printf(
-		&l->arena, "%s (%s)", str_text(l->builder.model->strings, first.name), p->service.text);
-	struct service s = begin_implied_service(l, name, first.pos);
-
-	s.owner = owner->service;
-	s.quorum_name = arena_strdup(&l->builder.model->arena, p->service.text);
-	builder_add_shard(&l->builder, s.name, first.pos, q->places.at, q->roles.at,
-	                  (uint32_t)q->places.len);
-	end_implied_service(l, &s, p->system.text, facts_of(l, owner->service)->quorum);
-	return quorum;
-}
-
 /* Adds the quorum of the `n` services of a cluster, unless they can't be all of it. */
 static void add_quorum(struct loader *l, const struct lacking_service *cluster, size_t n)
 {
@@ -241,10 +223,10 @@ static void add_quorum(struct loader *l, const struct lacking_service *cluster, 
 	const uint32_t size = (uint32_t)q.places.len;
 	if (size > MAX_REPLICAS || q.voters < (p->runs_in == RUNS_IN_SHARDS ? FEWEST_MASTERS : 1))
 		return;
-	const uint32_t quorum = add_quorum_service(l, cluster, &q);
+	const uint32_t quorum = add_quorum_service(l, cluster, q.places.at, q.roles.at, size);
 
 	ARRAY_EACH(lacking, cluster, n) {
-		add_need(l, lacking, quorum, premise_mode(lacking->premise));
+		add_quorum_need(l, lacking, quorum, premise_mode(lacking->premise));
 		if (has_stated_voters(l, lacking) || (p->runs_in == RUNS_IN_NODES && size > 1))
 			add_unknown_about_nodes(l, lacking, quorum, size);
 	}
@@ -358,8 +340,8 @@ static void add_quorum_of_hosts(struct loader *l, const struct lacking_service *
 		if (q.voters == (facts->stays_on_host ? 1 : count_own_hosts(l, guest)))
 			continue;
 		if (quorum == NO_SERVICE)
-			quorum = add_quorum_service(l, guest, &q);
-		add_need(l, guest, quorum, mode);
+			quorum = add_quorum_service(l, guest, q.places.at, q.roles.at, (uint32_t)q.places.len);
+		add_quorum_need(l, guest, quorum, mode);
 		facts = facts_of(l, guest->service);
 		const struct changed_semantics *alone = swap_semantics(l, &l->services.at[guest->service],
 		                                                       facts->with_dependency);
@@ -431,6 +413,8 @@ void add_implied_quorums(struct loader *l)
 			end++;
 		if (all.at[first].premise->runs_in == RUNS_IN_HOSTS)
 			add_quorum_of_hosts(l, &all.at[first], end - first);
+		else if (all.at[first].premise->runs_in == RUNS_IN_REPLICAS)
+			add_windows_cluster(l, &all.at[first], end - first);
 		else
 			add_quorum(l, &all.at[first], end - first);
 	}

@@ -20,6 +20,26 @@ struct system_premise;
  */
 void add_implied_quorums(struct loader *l);
 
+/* A service that lacks its quorum. */
+struct lacking_service {
+	uint32_t service;
+	const struct system_premise *premise;
+	uint32_t cluster; /* index of the first such service of its cluster, or of an earlier one */
+};
+
+/* ---- quorum_services.c ---- */
+
+/* Adds a quorum with these `n` members, and returns the number of its service. */
+uint32_t add_quorum_service(struct loader *l, const struct lacking_service *owner,
+                            const domain_id *places, const uint8_t *roles, uint32_t n);
+void add_quorum_need(struct loader *l, const struct lacking_service *lacking, uint32_t quorum,
+                     enum need_mode mode);
+
+/* ---- windows_clusters.c ---- */
+
+/* Adds the quorum of `n` availability groups that are in one Windows cluster. */
+void add_windows_cluster(struct loader *l, const struct lacking_service *groups, size_t n);
+
 /* ---- missing_needs.c ---- */
 
 /*
@@ -53,13 +73,6 @@ void learn_from_needs(struct loader *l, uint32_t service);
  * whose clients nothing routes. Call it after find_premises().
  */
 void infer_routing(struct loader *l);
-/* Returns whether members of a service are in several domains of a level. Backups don't count. */
-bool service_spans_level(const struct builder *b, const struct service *s, unsigned level);
-
-/* ---- local_quorums.c ---- */
-
-/* Adds the needs with NEED_FOR_LOCAL_QUORUM. Call it after infer_routing(). */
-void tie_instances_to_local_quorums(struct loader *l);
 
 /* ---- default_losses.c ---- */
 
@@ -93,6 +106,18 @@ enum fit premise_fit(struct loader *l, uint32_t service, const struct system_pre
 
 /* Adds the unknowns that count once a coordinator of the service is down, or has lost its data. */
 void suspect_coordinators(struct loader *l, uint32_t service, const struct system *system);
+
+/* ---- listed_parts.c ---- */
+
+#define MAX_NEED_STEPS 4
+/* Returns whether a service is `needed`, or depends on it within so many steps. */
+bool service_depends_on(const struct loader *l, const struct service *s,
+                        const struct service *needed, int steps);
+/*
+ * Ends the doubt about a part of a service, such as Cassandra's system_auth, if the file lists it.
+ * If `needs` lacks it, what remains is a doubt about the failures that stop that part.
+ */
+void settle_listed_part(struct loader *l, uint32_t service);
 
 /* ---- tiebreakers.c ---- */
 

@@ -212,17 +212,6 @@ static bool has_dependency(struct loader *l, const struct service *s,
 	return false;
 }
 
-/* Returns whether a service is `needed`, or depends on it within a few steps. */
-static bool depends_on(const struct loader *l, const struct service *s,
-                       const struct service *needed, int steps)
-{
-	bool depends = s == needed;
-
-	for (uint32_t i = 0; i < s->nneeds && steps && !depends; i++)
-		depends = depends_on(l, &l->services.at[s->needs[i].service], needed, steps - 1);
-	return depends;
-}
-
 /* Returns the dependency that `needs` lacks, or NO_SERVICE. Those that need `s` itself are none. */
 static uint32_t find_unneeded(struct loader *l, const struct service *s, struct system_premise *p)
 {
@@ -231,13 +220,14 @@ static uint32_t find_unneeded(struct loader *l, const struct service *s, struct 
 
 		for (enum fit fit = FITS; fit > FITS_PERHAPS; fit--)
 			for (uint32_t i = 0; i < l->services.len; i++)
-				if (premise_fit(l, i, p) == fit)
+				if (premise_fit(l, i, p) == fit &&
+				    !(p->runs_in == RUNS_IN_REPLICAS && l->services.at[i].implied))
 					vec_push(&found, i);
 		p->candidates = ARENA_MOVE(&l->arena, &found, &p->ncandidates);
 		p->searched = true;
 	}
 	ARRAY_EACH(candidate, p->candidates, p->ncandidates)
-		if (!depends_on(l, &l->services.at[*candidate], s, 4))
+		if (!service_depends_on(l, &l->services.at[*candidate], s, MAX_NEED_STEPS))
 			return *candidate;
 	return NO_SERVICE;
 }
@@ -489,6 +479,18 @@ static bool has_quorum_elsewhere(const struct loader *l, const struct service *s
 	return false;
 }
 
+/* Returns whether a person has to replace the leader of a service. */
+static bool fails_over_by_hand(const struct loader *l, const struct service *s)
+{
+	const struct listed_members listed = listed_members_of(&l->builder, s->first_shard);
+	uint32_t voters = 0;
+
+	ARRAY_EACH(role, listed.roles, listed.n)
+		voters += *role == ROLE_VOTER;
+	return s->sem.failover == FAILOVER_OPERATOR ||
+	       (s->sem.failover == FAILOVER_MANUAL && voters == 1 && s->nshards == 1);
+}
+
 /* Returns whether the file says nothing about what the system assumes. */
 static bool lacks_premise(struct loader *l, const struct service *s, const struct system *system,
                           struct system_premise *p)
@@ -499,6 +501,8 @@ static bool lacks_premise(struct loader *l, const struct service *s, const struc
 		return false;
 	if (p->instead.text)
 		return is_open(l, s, system, p);
+	if (p->is_of_failovers && fails_over_by_hand(l, s))
+		return false;
 	if (is_about_storage(p) && (needs_storage(s) || has_own_disks(s)))
 		return false;
 	if (p->members.text && p->service.text && has_quorum_elsewhere(l, s) &&
@@ -639,6 +643,17 @@ static void find_missing(struct loader *l, const struct service *s, const struct
 		vec_push(&l->unknowns, describe_spread(l, s, system));
 }
 
+/* A dependency that could be anything only counts as the cluster if it has a majority to lose. */
+static bool lists_windows_cluster(struct loader *l, const struct service *s,
+                                  struct system_premise *p)
+{
+	ARRAY_EACH(need, s->needs, s->nneeds)
+		if (premise_fit(l, need->service, p) &&
+		    semantics_need_majority(&l->services.at[need->service].sem))
+			return true;
+	return !has_dependency(l, s, p, true) && find_unneeded(l, s, p) != NO_SERVICE;
+}
+
 static bool lacks_quorum(struct loader *l, const struct service *s, const struct system *system,
                          struct system_premise *p)
 {
@@ -646,6 +661,9 @@ static bool lacks_quorum(struct loader *l, const struct service *s, const struct
 
 	if (p->runs_in == RUNS_IN_HOSTS)
 		return facts->with_dependency;
+	if (p->runs_in == RUNS_IN_REPLICAS) /* a listed witness has no other quorum to vote in */
+		return facts->windows.nodes.places &&
+		       (facts->windows.witness != NO_DOMAIN || !lists_windows_cluster(l, s, p));
 	if (facts->voters.places)
 		return p->members.text && lacks_premise(l, s, system, p);
 	return p->runs_in && lacks_premise(l, s, system, p) && find_unneeded(l, s, p) == NO_SERVICE;
@@ -677,10 +695,12 @@ static void warn_of_other_systems(struct loader *l)
 		    (strcmp(e->rules_out, own->name) != 0 && !is_listed_name(e->rules_out, own->name)))
 			continue;
 		const struct embedded *exported = system_meant_by(e->name);
+		const char *name = exported ? exported->name : e->name;
 		struct diag *d = diag_add(l->errors.diags, load_codes[DIFFERS_FROM_EXPORT].code,
 		                          SEVERITY_WARNING, s->pos, MSG_SYSTEM_DIFFERS,
-		                          shown(l, s->sem.system), exported ? exported->name : e->name);
+		                          shown(l, s->sem.system), name);
 		load_error_also(d, e->pos, "shown here");
+		add_hint(l, d, "change 'system' to %s, or change the cluster and export it again", name);
 	}
 }
 
@@ -716,5 +736,6 @@ void find_premises(struct loader *l)
 		ARRAY_EACH(p, system->assumes, system->nassumes)
 			follow_dependency(l, s, system, p);
 		find_missing(l, s, system);
+		settle_listed_part(l, (uint32_t)i);
 	}
 }

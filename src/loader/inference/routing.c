@@ -10,23 +10,18 @@
 #include "loader/system/system_p.h"
 #include "model/guessed_levels.h"
 #include "model/level_names.h"
+#include "model/local_quorums.h"
 
-bool service_spans_level(const struct builder *b, const struct service *s, unsigned level)
+/* Returns whether members of a service are in several domains of a level. */
+static bool service_spans_level(const struct builder *b, const struct service *s, unsigned level)
 {
-	domain_id first = NO_DOMAIN;
+	struct level_span span = {level, NO_DOMAIN};
 
 	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++) {
 		const struct listed_members listed = listed_members_of(b, shard);
 
-		for (uint32_t i = 0; i < listed.n; i++) {
-			const domain_id d = domain_at_level(b->model, listed.places[i], level);
-
-			if (d == NO_DOMAIN || listed.roles[i] == ROLE_BACKUP)
-				continue;
-			if (first != NO_DOMAIN && d != first)
-				return true;
-			first = d;
-		}
+		if (level_span_add(&span, b->model, listed.places, listed.roles, listed.n))
+			return true;
 	}
 	return false;
 }

@@ -321,9 +321,11 @@ static void forget_replicas(struct loader *l)
 	vec_clear(&l->role_words);
 	vec_clear(&l->role_uses);
 	vec_clear(&l->member_keys);
+	vec_clear(&l->member_values);
 	vec_clear(&l->stray_settings);
 	vec_clear(&l->backups);
 	vec_clear(&l->delays);
+	vec_clear(&l->unordered_members);
 	l->backup_without_interval = (struct src_pos){0};
 }
 
@@ -354,6 +356,7 @@ void read_services(struct loader *l)
 		if (!is_at(l, EVENT_STOP)) {
 			apply_system(l, &draft);
 			apply_objectives(l, &draft);
+			require_only_reads_of_standby_cluster(l, &draft.service);
 			check_voters(l, &draft.service);
 			check_leaders(l, &draft.service);
 			check_needs(l, (uint32_t)l->services.len);
@@ -406,7 +409,6 @@ void finish_services(struct loader *l)
 	set_roles_of_voters(l);
 	find_premises(l);
 	infer_routing(l);
-	tie_instances_to_local_quorums(l);
 	settle_wide_replicas(l);
 	check_unused_systems(l);
 	m->nservices = (uint32_t)l->services.len;

@@ -183,6 +183,7 @@ static void read_replica_mapping(struct loader *l)
 	if (!replica.lag.text && role != ROLE_BACKUP && role != ROLE_ARBITER)
 		replica.lag = replica.by_settings.delay;
 	place_stray_settings(l, settings);
+	place_member_values(l);
 	note_replica_times(
 		l, &(struct replica_times){l->roles.len, role, replica.every, replica.lag, pos});
 	set_missing_roles(l, role, pos);
@@ -278,6 +279,8 @@ static void import_replicas(struct loader *l, struct imported_export *imported,
 
 	vec_clear(&l->places);
 	vec_clear(&l->roles);
+	vec_clear(&l->unordered_members);
+	l->table_of_members = import_file_name(l, imported, shard);
 	bool found = import_domains_of(l, imported, shard, &l->places);
 	vec_reserve(&l->roles, l->places.len);
 	for (uint32_t i = 0; i < l->places.len; i++) {
@@ -289,6 +292,8 @@ static void import_replicas(struct loader *l, struct imported_export *imported,
 		l->places.at[at] = l->places.at[i];
 		l->roles.at[at] = copies[i].usual ? ROLE_UNSET : copies[i].role;
 		record_upper_level(l, l->places.at[at], copies[i].role, pos);
+		if (copies[i].is_unordered)
+			vec_push(&l->unordered_members, l->places.at[at]);
 		if (effect != KEEPS_RUNNING)
 			vec_push(&l->found_effects,
 			         (struct found_effect){(uint32_t)l->builder.shards.len, at, effect});
@@ -445,14 +450,14 @@ struct src_pos read_shards(struct loader *l, const char *service, struct generat
 
 /* ---- the key 'replicas' ---- */
 
-/* Imports the only shard of a service. */
+/* Imports the only shard of a service. `target` points to its name. */
 static void import_single_shard(struct loader *l, void *target, const struct field *field)
 {
 	struct src_pos pos = current_event(l)->pos;
-	struct imported_export *imported = import_exports(l, false, pos);
+	struct imported_export *imported = import_members(l, *(const char **)target, pos);
 	const struct found_shard *shard = imported ? import_next_shard(imported, NULL) : NULL;
 
-	(void)target, (void)field;
+	(void)field;
 	if (shard && import_next_shard(imported, shard)) {
 		struct diag *d = error_at(l, TOO_MANY_REPLICAS, pos, MSG_SEVERAL_EXPORTED_SHARDS);
 		add_hint(l, d,
@@ -468,13 +473,13 @@ RECORD(only_group, "a list of replicas, or 'from' and an export", NULL,
 	{"from", import_single_shard, 0});
 
 /* A mapping such as {count: 3, zones: [a, b]} is one mistake, which its first key reports. */
-static void read_mapping_of_replicas(struct loader *l)
+static void read_mapping_of_replicas(struct loader *l, const char *service)
 {
 	struct diag_list *diags = l->errors.diags;
 	const size_t first = diags->all.len;
 	struct src_pos from = {0};
 
-	record_read(l, &only_group_record, NULL, &from);
+	record_read(l, &only_group_record, &service, &from);
 	if (from.line || diags->all.len <= first || is_at(l, EVENT_STOP) || has_single_fix(l, first))
 		return;
 	remove_unknown_keys(l, first + 1);
@@ -492,7 +497,7 @@ void read_replicas(struct loader *l, const char *shard, struct src_pos pos)
 
 		vec_clear(&l->places);
 		vec_clear(&l->roles);
-		read_mapping_of_replicas(l);
+		read_mapping_of_replicas(l, shard);
 		check_replicas(l, shard, strlen(shard), pos, l->errors.count != before);
 	} else {
 		read_replica_list(l, shard, strlen(shard), pos);

@@ -463,7 +463,9 @@ void apply_system(struct loader *l, struct service_draft *draft)
 		suspect_values_of_usual_pattern(l, draft);
 	if (draft->label)
 		suspect_settings_behind_like(draft, named);
+	find_windows_votes(l, draft, named);
 	take_product_settings(l, draft, named);
+	put_master_observer_first(l, draft, named);
 	struct system *written = choose_system(l, draft, named);
 	const bool adds_volume = lacks_volume(l, draft, named, written);
 	note_copies_by_name(l, draft, named);

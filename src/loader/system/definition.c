@@ -302,7 +302,7 @@ static void read_otherwise(struct loader *l, void *target, const struct field *f
 
 static void read_runs_in(struct loader *l, void *target, const struct field *field)
 {
-	static const char *const words[] = {"nodes", "shards", "hosts", NULL};
+	static const char *const words[] = {"nodes", "shards", "hosts", "replicas", NULL};
 	struct system_premise *p = target;
 	struct scalar s = take_text(l, "nodes or shards");
 	int word = s.text ? parse_word(l, UNKNOWN_WORD, "value for 'runs_in'", s, words) : -1;
@@ -313,7 +313,8 @@ static void read_runs_in(struct loader *l, void *target, const struct field *fie
 
 static void read_subject(struct loader *l, void *target, const struct field *field)
 {
-	static const char *const words[] = {"clients", "disks", "restarts", "readers", NULL};
+	static const char *const words[] = {"clients", "disks",     "restarts",
+	                                    "readers", "failovers", NULL};
 	struct system_premise *p = target;
 	struct scalar s = take_text(l, "clients");
 	const int word = s.text ? parse_word(l, UNKNOWN_WORD, "value for 'of'", s, words) : -1;
@@ -323,6 +324,7 @@ static void read_subject(struct loader *l, void *target, const struct field *fie
 	p->is_about_disks = word == 1;
 	p->is_about_restarts = word == 2;
 	p->is_of_readers = word == 3;
+	p->is_of_failovers = word == 4;
 }
 
 static void read_during(struct loader *l, void *target, const struct field *field)

@@ -313,7 +313,6 @@ static void report_factors(struct loader *l, struct src_pos pos)
 	struct diag *d = error_at(l, WRONG_TYPE, pos,
 	                          "'replication_factor' is a single number, not a mapping");
 
-	load_error_identity(&l->errors, d, ID_MAPPING_FOR_TEXT);
 	add_hint(l, d,
 	         "write one number. If the numbers differ, list the replicas under "
 	         "'shards'");

@@ -5,11 +5,13 @@
  */
 #include <string.h>
 
+#include "base/bisect.h"
 #include "base/messages.h"
 #include "base/text.h"
 #include "loader/records_p.h"
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
+#include "model/assumed_setting.h"
 
 /* An arbiter also has priority 0, and so does a member without a vote. */
 static int rank_of_role(const char *role)
@@ -41,7 +43,8 @@ static void take_member_value(struct loader *l, const struct yaml_node *setting,
 {
 	const struct yaml_node *meant = value.text ? product_setting_meaning(setting, value.text) :
 	                                             NULL;
-	const bool sets_role = meant && meant->len;
+	const bool is_read = yaml_is(meant, "read");
+	const bool sets_role = meant && meant->len && !is_read;
 
 	if (value.text && !meant)
 		report_setting_value(l, setting, value);
@@ -50,6 +53,7 @@ static void take_member_value(struct loader *l, const struct yaml_node *setting,
 	const struct product_settings all = product_settings_of_all();
 	struct member_key key = {.name = {setting->text, pos},
 	                         .sets_role = sets_role,
+	                         .is_read = is_read,
 	                         .doubt = doubt_of_uneven_setting(&all, setting->text, value.text)};
 
 	if (yaml_is(meant, "delayed") && is_whole_number(value.text))
@@ -57,6 +61,38 @@ static void take_member_value(struct loader *l, const struct yaml_node *setting,
 	if (key.delay.text)
 		ret->delay = key.delay;
 	remember_key(l, key);
+	if (is_read || yaml_is(meant, "arbiter"))
+		vec_push(&l->member_values,
+		         (struct member_value){.shard = (uint32_t)l->builder.shards.len,
+		                               .key = setting->text,
+		                               .value = arena_strdup(&l->arena, value.text)});
+}
+
+void place_member_values(struct loader *l)
+{
+	const size_t n = l->places.len - MIN(l->roles.len, l->places.len);
+
+	for (size_t i = l->member_values.len; n && i-- > 0 && !l->member_values.at[i].places;) {
+		l->member_values.at[i].places = arena_copy(&l->arena, &l->places.at[l->roles.len],
+		                                           n * sizeof(domain_id));
+		l->member_values.at[i].nplaces = n;
+	}
+}
+
+uint32_t count_members_with(const struct loader *l, uint32_t shard, domain_id place,
+                            const char *key, const char *value)
+{
+	const struct member_value *all = l->member_values.at;
+	uint32_t n = 0;
+
+	for (size_t i = bisect_first_from(all, l->member_values.len, sizeof(*all), shard);
+	     i < l->member_values.len && all[i].shard == shard; i++) {
+		if (strcmp(all[i].key, key) != 0 || !setting_value_fits_any(value, all[i].value, NULL))
+			continue;
+		ARRAY_EACH(at, all[i].places, all[i].nplaces)
+			n += *at == place;
+	}
+	return n;
 }
 
 /* Reads a mapping such as Patroni's `tags`. */
@@ -143,7 +179,7 @@ void take_member_settings(struct loader *l, struct service_draft *draft)
 			                          key->name.text);
 
 			hint_replica(l, key->name.text, d);
-		} else if (!key->sets_role) {
+		} else if (!key->sets_role && !key->is_read) {
 			vec_push(&draft->unmodeled, key->name);
 		}
 	}

@@ -106,12 +106,11 @@ static void set_service_parameter(struct loader *l, parameter_list *params,
 		report_no_parameter(l, own, system, settings);
 	} else if (!own->value.text) {
 		const char *name = shown(l, own->name);
-		struct diag *d = own->found ? error_at(l, WRONG_TYPE, own->value.pos,
-		                                       MSG_PARAMETER_NOT_TEXT, name, own->found) :
-		                              error_at(l, WRONG_TYPE, own->value.pos,
-		                                       "parameter '%s' has no value", name);
 
-		load_error_identity(&l->errors, d, ID_PARAMETER_NOT_TEXT, name);
+		if (own->found)
+			error_at(l, WRONG_TYPE, own->value.pos, MSG_PARAMETER_NOT_TEXT, name, own->found);
+		else
+			error_at(l, WRONG_TYPE, own->value.pos, "parameter '%s' has no value", name);
 	} else if (p) {
 		set_parameter(l, p, own, with_unit(l, own->value.text, unit_of(p->name, p->unit)));
 	}

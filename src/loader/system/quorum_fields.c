@@ -240,7 +240,7 @@ void resolve_quorum_fields(const struct system_use *u, struct service *s)
 	q.texts.fencing = text_by_roles(u, fields[SYSTEM_FENCING]);
 	q.texts.flush = text_by_roles(u, fields[SYSTEM_FLUSH]);
 	q.texts.switchover = text_by_roles(u, fields[SYSTEM_SWITCHOVER]);
-	q.formulas |= q.texts.fencing || q.texts.flush || q.texts.switchover || s->sem.names_manager;
+	q.formulas |= q.texts.fencing || q.texts.flush || q.texts.switchover || s->sem.promoted_by;
 	memcpy(s->set_by, q.set_by, sizeof s->set_by);
 	if (!q.texts.of[QUORUM_ACK])
 		s->set_by[QUORUM_ACK] = s->set_by[QUORUM_WRITE];

@@ -124,7 +124,11 @@ static void reconcile_keys(struct semantics *sem, const struct layer *layer)
 	sem->states_every = is_stated_or_derived(layer->fields[SYSTEM_EVERY]);
 	sem->discards_side |= sem->has_leader;
 	sem->leads_in_order &= sem->has_leader;
-	sem->arbiters_break_ties &= !semantics_count_current_members(sem);
+	/* each of these decides who is in the electorate */
+	if (semantics_count_current_members(sem))
+		sem->arbiter_votes = ARBITERS_VOTE;
+	if (semantics_count_current_members(sem) || sem->arbiter_votes != ARBITERS_VOTE)
+		sem->promoted_by = MIN(sem->promoted_by, PROMOTED_BY_MANAGER);
 	/* under a leader, a member that lacks writes is out of sync, which `catch_up` says */
 	if (sem->returns_without == WITHOUT_WRITES && sem->has_leader) {
 		sem->returns_without = WITHOUT_NOTHING;
@@ -256,11 +260,13 @@ void resolve_semantics(const struct system_use *u)
 		if (!behavior_keys[field].has_own_reader)
 			read_behavior(&same_for_all, field);
 	reconcile_keys(&s->sem, &same_for_all.layer);
+	drop_writes_of_standby_cluster(&s->sem);
 	s->sem.names_quorum = names_quorum(u);
 	check_copies_apart(&same_for_all);
 	resolve_repair(&same_for_all, &s->repair);
 	is_mapping_set(&same_for_all, SYSTEM_REMOTE); /* the roles are already set */
-	s->sem.trusts_either_count = has_unequal_sites(u);
+	s->sem.trusts_either_count = has_uncertain_sites(u);
 	resolve_quorum_fields(u, s);
 	drop_permanent_fallback(u);
+	apply_storage_policy(u);
 }

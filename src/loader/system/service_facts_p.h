@@ -20,6 +20,14 @@ struct stated_voters {
 	struct src_pos key; /* of the setting that lists them, if there is one */
 };
 
+/* The members of the Windows cluster below an availability group. */
+struct windows_votes {
+	/* those without a vote are standbys; `places` is NULL if its members count their own votes */
+	struct stated_voters nodes;
+	domain_id witness;    /* or NO_DOMAIN */
+	bool has_wrong_count; /* it is on Windows, and its members count other votes */
+};
+
 /* What is kept about a service until all others are known. */
 struct service_facts {
 	/* a bit for each entry of `assumes` that the file settles with a key in `unless` */
@@ -39,6 +47,9 @@ struct service_facts {
 	const struct yaml_node *by_coordinator; /* `coordinators` in settings.yaml, or NULL */
 	uint32_t coordinator_quorum; /* its parameter `quorum`: coordinators that must agree; or 0 */
 	struct stated_voters voters;
+	struct windows_votes windows;
+	/* for `until_listed` in settings.yaml: the service's name or NULL, and where the setting is */
+	struct unlisted_part { const char *name; struct src_pos key; } unlisted;
 	bool stays_on_host;   /* see that key in settings.yaml */
 	struct layer *quorum; /* what the service's settings change in its implied quorum, or NULL */
 	/* its semantics under `else` of the entry of `assumes` that names a `service`, or NULL */

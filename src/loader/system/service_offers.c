@@ -32,10 +32,13 @@ static const struct own_change {
 };
 
 /* A field that follows from a product's setting has the position of that setting. */
-static bool is_described_in_file(const struct system_use *u, enum system_field field)
+static bool is_described_in_file(const struct system_use *u, const struct service_draft *draft,
+                                 enum system_field field)
 {
 	const struct src_pos at = u->layer.fields[field].pos;
 
+	if (draft->by_settings.fields[field].text && !draft->layer.fields[field].text)
+		return false;
 	VEC_EACH(p, &u->params)
 		if (p->value.pos.file == at.file && p->value.pos.line == at.line &&
 		    p->value.pos.col == at.col)
@@ -61,7 +64,8 @@ static bool is_default_of_system(const struct system_use *u, const struct own_ch
 	return usual.text ? strstr(usual.text, own->value) != NULL : own->field == SYSTEM_FAILOVER;
 }
 
-static void add_own_changes(const struct system_use *u, bool is_product, offered_changes *ret)
+static void add_own_changes(const struct system_use *u, const struct service_draft *draft,
+                            bool is_product, offered_changes *ret)
 {
 	ARRAY_EACH(own, own_changes, COUNT_OF(own_changes)) {
 		const bool by_quorum = is_set_by_quorum(u->s, own->field);
@@ -70,7 +74,7 @@ static void add_own_changes(const struct system_use *u, bool is_product, offered
 		/* without data, the quorum is the capacity that the service needs */
 		const bool is_requirement = by_quorum && !u->s->sem.min_fragments;
 
-		if (is_requirement || !is_described_in_file(u, own->field))
+		if (is_requirement || !is_described_in_file(u, draft, own->field))
 			continue;
 		/*
 		 * a product can get its majorities back, but can't learn to fail over or to drop standbys
@@ -167,17 +171,27 @@ static bool replaces_wider_alias(const struct system_use *u, const struct offere
 	return alias && next_alias(u->system, setting->replaces, alias);
 }
 
+/* Like kept(), with the values of formulas about the service's parameters. */
+static const char *kept_with_values(const struct system_use *u, const char *text)
+{
+	if (!text || !strstr(text, "$($") || !u->s->nshards)
+		return kept(u, text);
+	const struct role_counts counts = count_first_shard(&u->l->builder, u->s);
+
+	return kept(u, text_with_values(u->l, &u->params, &counts, text));
+}
+
 static struct offered_change keep_change(const struct system_use *u, struct offered_change change)
 {
 	CLEANUP(vec_release) offered_settings settings = {0};
 
-	change.how = kept(u, change.how);
-	change.cost = kept(u, change.cost);
+	change.how = kept_with_values(u, change.how);
+	change.cost = kept_with_values(u, change.cost);
 	change.names = NULL;
 	if (change.nsettings == 1 && is_written_already(u, change.settings))
 		change.nsettings = 0;
 	ARRAY_EACH(s, change.settings, change.nsettings)
-		vec_push(&settings, (struct offered_setting){kept(u, s->key), kept(u, s->value),
+		vec_push(&settings, (struct offered_setting){kept(u, s->key), kept_with_values(u, s->value),
 		                                             kept(u, written_name(u, s->key))});
 	for (size_t i = 0; i < settings.len; i++)
 		if (replaces_wider_alias(u, &settings.at[i]))
@@ -388,17 +402,42 @@ static bool has_written_standby(const struct system_use *u, const struct service
 	return false;
 }
 
-/* Returns how the service behaves with a change, or NULL if its file doesn't allow that. */
-static const struct changed_semantics *resolve_change(const struct system_use *u,
-                                                      const struct service_draft *draft,
-                                                      struct system *written,
-                                                      const struct offered_change *change)
+/* Returns the number of a list of roles in which the standbys have become voters. */
+static uint32_t with_standbys_as_voters(struct builder *b, uint32_t number)
 {
+	const struct roleset old = b->rolesets.at[number];
+	uint8_t roles[old.len];
+
+	for (uint32_t i = 0; i < old.len; i++)
+		roles[i] = old.roles[i] == ROLE_STANDBY ? ROLE_VOTER : old.roles[i];
+	return builder_roles(b, roles, old.len);
+}
+
+/* Sets how the service behaves with a change. That stays NULL if its file doesn't allow it. */
+static void resolve_change(const struct system_use *u, const struct service_draft *draft,
+                           struct system *written, struct offered_change *change)
+{
+	struct builder *b = &u->l->builder;
 	CLEANUP(vec_release) VEC(struct other_value) values = {0};
 
 	ARRAY_EACH(setting, change->settings, change->nsettings)
 		vec_push(&values, (struct other_value){setting->key, setting->value});
-	return resolve_otherwise(u->l, draft, written, values.at, (uint32_t)values.len);
+	if (!u->s->nshards)
+		return;
+	uint32_t *roles = &b->shards.at[u->s->first_shard].roles;
+	const uint32_t stated_roles = *roles;
+
+	if (change->voters == VOTERS_ALL)
+		*roles = change->roles = with_standbys_as_voters(b, stated_roles);
+	change->then = resolve_otherwise(u->l, draft, written, values.at, (uint32_t)values.len);
+	*roles = stated_roles;
+}
+
+/* Returns whether a change can end a service's risk of lag without other servers or copies. */
+static bool is_setting_against_lag(const struct system_use *u, const struct offered_change *change)
+{
+	return change->against & LAG && change->nsettings && semantics_drop_lagging(&u->s->sem) &&
+	       !changes_key(change, "system") && !changes_key(change, REPLICATION_FACTOR);
 }
 
 static bool waits_for_all(const struct quorums *q)
@@ -497,12 +536,12 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	add_higher_factors(u, draft, &changes);
 	add_larger_keyspace(u, &draft->keyspace, &changes);
 	if (!u->l->source->is_imported)
-		add_own_changes(u, has_rule_of_product(u->l, written, draft->system.text), &changes);
+		add_own_changes(u, draft, has_rule_of_product(u->l, written, draft->system.text), &changes);
 	VEC_EACH(change, &changes) {
 		if (change->against & OVERLAP && waits_for_all(&u->s->sem.quorums))
 			change->against |= OUTAGE; /* a majority is then the smaller quorum */
-		if (change->is_in_clients)
-			change->then = resolve_change(u, draft, written, change);
+		if (change->is_in_clients || is_setting_against_lag(u, change))
+			resolve_change(u, draft, written, change);
 		if (changes_key(change, "system") && !has_written_standby(u, draft))
 			change->voters = VOTERS_SAME; /* the new system gives out its own roles */
 		if (draft->like.text && changes_key(change, "system"))
@@ -519,7 +558,7 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	offers->generate = draft->generate;
 	offers->has_local_factors = draft->keyspace.pos.line;
 	VEC_EACH(key, &u->l->member_keys)
-		offers->has_member_priorities |= !key->sets_role;
+		offers->has_member_priorities |= !key->sets_role && !key->is_read;
 	offers->states_interval = u->layer.fields[SYSTEM_EVERY].pos.line != 0;
 	offers->changes = ARENA_COPY(arena, &changes);
 	offers->nchanges = (uint32_t)changes.len;

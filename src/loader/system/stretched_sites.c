@@ -1,5 +1,6 @@
 /* stretched_sites - the sites of a service with `stretched_over`, and their sizes */
 #include "loader/system/system_p.h"
+#include "model/level_names.h"
 
 /* ---- who makes a site ---- */
 
@@ -49,10 +50,69 @@ bool has_data_in_two_domains(const struct loader *l, const struct system *system
 	return false;
 }
 
-/* ---- sites of unequal size ---- */
+/* ---- the copies in a site ---- */
 
-/* Returns the sites of the first shard that has two of unequal size. Otherwise, `n` is 0. */
-static struct data_sites find_unequal_sites(const struct system_use *u)
+/* Returns the hosts of the smallest site, or 0 if a shard doesn't have two. */
+static uint32_t size_of_smallest_site(const struct system_use *u)
+{
+	uint32_t fewest = UINT32_MAX;
+
+	for (uint32_t i = 0; i < u->s->nshards; i++) {
+		const struct data_sites sites = find_data_sites(u->l, u->system, u->s->first_shard + i,
+		                                                u->s->sem.stretched_over);
+
+		fewest = MIN(fewest, sites.n == 2 ? MIN(sites.hosts[0], sites.hosts[1]) : 0);
+	}
+	return u->s->nshards ? fewest : 0;
+}
+
+static void set_copies_in_site(struct model *m, struct semantics *sem, uint32_t copies)
+{
+	/* under an unknown policy, one host in each site may be enough to run */
+	const bool is_unknown = sem->site_tolerates == SITE_POLICY_UNKNOWN;
+	const char *in_one = arena_printf(&m->arena, "%u", is_unknown ? MIN(copies, 2u) : copies);
+	const char *in_both = arena_printf(&m->arena, "%u in 2 %s", copies,
+	                                   level_label(m, sem->stretched_over));
+	const char *why;
+
+	expr_parse(in_both, m->levels, m->nlevels, &m->arena, &sem->quorums.ack, &why);
+	expr_parse(in_one, m->levels, m->nlevels, &m->arena, &sem->fallback.ack, &why);
+}
+
+/* Puts each write on one more host of each site than the site tolerates, if it has the hosts. */
+static void keep_copies_for(const struct system_use *u, enum site_tolerates tolerated)
+{
+	struct service *s = u->s;
+
+	if (!s->sem.stretched_over || !s->sem.has_fallback || u->layer.fields[SYSTEM_ACK].pos.line ||
+	    size_of_smallest_site(u) < 2)
+		return;
+	const uint32_t policy = tolerated - SITE_TOLERATES_0;
+	const uint32_t copies = MIN(policy, (size_of_smallest_site(u) - 1) / 2) + 1;
+
+	set_copies_in_site(u->l->builder.model, &s->sem, copies);
+	ARRAY_EACH(by_roles, s->by_roles, s->nby_roles)
+		set_copies_in_site(u->l->builder.model, &by_roles->sem, copies);
+}
+
+void apply_storage_policy(const struct system_use *u)
+{
+	if (u->s->sem.site_tolerates >= SITE_TOLERATES_0)
+		keep_copies_for(u, u->s->sem.site_tolerates);
+}
+
+/* ---- sites whose votes are uncertain ---- */
+
+/* Returns whether it is unknown how the sites count if only some hosts of one fail. */
+static bool is_count_uncertain(const struct semantics *sem, struct data_sites sites)
+{
+	if (sem->site_tolerates == SITE_POLICY_UNKNOWN)
+		return sites.hosts[0] > 1 || sites.hosts[1] > 1;
+	return sem->site_tolerates == SITE_HAS_NO_POLICY && sites.hosts[0] != sites.hosts[1];
+}
+
+/* Returns the sites of the first shard that has two such ones. Otherwise, `n` is 0. */
+static struct data_sites find_uncertain_sites(const struct system_use *u)
 {
 	const uint8_t level = u->s->sem.stretched_over;
 
@@ -60,15 +120,15 @@ static struct data_sites find_unequal_sites(const struct system_use *u)
 		const struct data_sites sites = find_data_sites(u->l, u->system, u->s->first_shard + i,
 		                                                level);
 
-		if (sites.n == 2 && sites.hosts[0] != sites.hosts[1])
+		if (sites.n == 2 && is_count_uncertain(&u->s->sem, sites))
 			return sites;
 	}
 	return (struct data_sites){0};
 }
 
-bool has_unequal_sites(const struct system_use *u)
+bool has_uncertain_sites(const struct system_use *u)
 {
-	return find_unequal_sites(u).n;
+	return find_uncertain_sites(u).n;
 }
 
 static const struct changed_semantics *with_both_counts(struct arena *arena,
@@ -83,26 +143,35 @@ static const struct changed_semantics *with_both_counts(struct arena *arena,
 	return arena_copy(arena, &other, sizeof(other));
 }
 
-void suspect_unequal_sites(const struct system_use *u, const struct service_draft *draft)
+void suspect_uncertain_sites(const struct system_use *u, const struct service_draft *draft)
 {
 	struct arena *arena = &u->l->builder.model->arena;
-	const struct data_sites sites = find_unequal_sites(u);
+	const struct data_sites sites = find_uncertain_sites(u);
+	const char *name = draft->entry.name;
 
 	if (!sites.n)
 		return;
-	vec_push(&u->l->unknowns,
-	         (struct unknown){
-				 .id = arena_printf(arena, "%s-unequal-sites", draft->entry.name),
-				 .text = arena_printf(arena, "the sites of %s are unequal, with %u and %u hosts",
-	                                  draft->entry.name, sites.hosts[0], sites.hosts[1]),
-				 .worse = "it needs a majority of both its hosts and its sites",
-				 .fix = "list the hosts that have one volume's copies, as many in each site",
-				 .interpretation = INTERPRET_VALUE,
-				 .is_plausible = true,
-				 .service = (uint32_t)u->l->services.len,
-				 .value.otherwise = with_both_counts(arena, u->s),
-				 .pos = u->s->pos,
-			 });
+	const bool are_equal = sites.hosts[0] == sites.hosts[1];
+	struct unknown d = {
+		.id = arena_printf(arena, are_equal ? "%s-storage-policy" : "%s-unequal-sites", name),
+		.text = are_equal ? arena_printf(arena, "%s doesn't state its storage policy", name) :
+	                        arena_printf(arena, "the sites of %s are unequal, with %u and %u hosts",
+	                                     name, sites.hosts[0], sites.hosts[1]),
+		.worse = "it needs a majority of both its hosts and its sites",
+		.fix = "list the hosts that have one volume's copies, as many in each site",
+		.interpretation = INTERPRET_VALUE,
+		.is_plausible = true,
+		.service = (uint32_t)u->l->services.len,
+		.value.otherwise = with_both_counts(arena, u->s),
+		.pos = u->s->pos,
+	};
+
+	if (u->s->sem.site_tolerates == SITE_POLICY_UNKNOWN) {
+		keep_copies_for(u, SITE_TOLERATES_3);
+		d.worse = "its policy tolerates too few failures in a site";
+		d.fix = "write the policy's number for each site, such as 'failures_to_tolerate: 1'";
+	}
+	vec_push(&u->l->unknowns, d);
 }
 
 /* ---- a rule that never holds ---- */

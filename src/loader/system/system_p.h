@@ -147,7 +147,7 @@ struct role_name { const char *word; struct scalar role; };
 #define NON_MEMBER "none" /* instead of a role: the machine isn't a member */
 
 /* Where the members of a needed service are by default: `runs_in`. */
-enum runs_in { RUNS_ELSEWHERE, RUNS_IN_NODES, RUNS_IN_SHARDS, RUNS_IN_HOSTS };
+enum runs_in { RUNS_ELSEWHERE, RUNS_IN_NODES, RUNS_IN_SHARDS, RUNS_IN_HOSTS, RUNS_IN_REPLICAS };
 #define FEWEST_MASTERS 3u /* with RUNS_IN_SHARDS; fewer shards are only a part of a cluster */
 
 /*
@@ -168,6 +168,7 @@ struct system_premise {
 	bool is_of_clients;
 	bool is_about_restarts; /* it says how members behave while they wait to start */
 	bool is_of_readers;     /* the system only reads from databases, and accepts old data */
+	bool is_of_failovers;   /* only an automatic failover needs `service` */
 	struct scalar copies; /* it only applies if `replicas` lists more members than this */
 	/* names of a setting in the output of `run`; the first one is a parameter or an alias */
 	struct text_array settings;
@@ -267,7 +268,16 @@ struct member_key {
 	const struct yaml_node *doubt; /* see doubt_of_uneven_setting() */
 	struct scalar name;
 	bool sets_role;
+	bool is_read;        /* it sets no role, but the loader reads its values */
 	struct scalar delay; /* the longest, if the setting delays replicas */
+};
+
+/* The value of such a setting for some replicas of a shard. */
+struct member_value {
+	uint32_t shard; /* first, for bisect_first_from() */
+	const char *key, *value;
+	const domain_id *places; /* NULL until their entry has been read */
+	size_t nplaces;
 };
 
 /* What such settings mean for one replica. */
@@ -372,6 +382,10 @@ static inline bool has_usual_values(const struct system_premise *p)
 }
 
 /* ---- assumed_settings.c ---- */
+
+/* Replaces parameters and formulas in a text. Returns it unchanged if that fails. */
+const char *text_with_values(struct loader *l, const parameter_list *params,
+                        const struct role_counts *counts, const char *text);
 
 /*
  * Sets `used` of the parameters of a service: whether its system, or a field in `own`, depends on
@@ -584,8 +598,8 @@ void apply_system(struct loader *l, struct service_draft *draft);
 
 /* ---- harmful_settings.c ---- */
 
-/* Adds a note for each setting in draft->params that `harms` of settings.yaml lists. */
-void note_harmful_settings(struct loader *l, const struct service_draft *draft,
+/* Keeps the settings in draft->params that `harms` or `dangers` of settings.yaml list. */
+void keep_harmful_settings(struct loader *l, struct service_draft *draft,
                            const struct system *system);
 
 /* ---- unsimulated_members.c ---- */
@@ -736,6 +750,30 @@ void take_member_settings(struct loader *l, struct service_draft *draft);
 bool read_member_setting(struct loader *l, struct member_effects *ret);
 /* Returns the role that allows a replica less. Either text can be NULL. */
 struct scalar role_of_member(struct scalar written, struct scalar by_settings);
+
+/* Gives the values of the entry that was just read their replicas. */
+void place_member_values(struct loader *l);
+/* Returns how many replicas of a shard in a place have a value. It can be a list of patterns. */
+uint32_t count_members_with(const struct loader *l, uint32_t shard, domain_id place,
+                            const char *key, const char *value);
+
+/* ---- windows_votes.c ---- */
+
+/*
+ * For a system with `runs_in: replicas`, finds the votes of the Windows cluster. If the members
+ * count their own votes instead, as with Pacemaker, it sets the parameter `cluster_type`.
+ */
+void find_windows_votes(struct loader *l, struct service_draft *draft, const struct system *system);
+/* Adds an unknown if the shards aren't one Windows cluster, and their own count may be wrong. */
+void suspect_votes_of_shards(const struct system_use *u, const struct service_draft *draft);
+
+/* ---- observers.c ---- */
+
+/* Lists the observer with `master_observer: true` before the others, and tells the engine so. */
+void put_master_observer_first(struct loader *l, struct service_draft *draft,
+                               const struct system *system);
+/* Adds an unknown if several observers can be the master, or several standbys its target. */
+void suspect_observers(const struct system_use *u, const struct service_draft *draft);
 
 /* ---- stray_settings.c ---- */
 
@@ -1081,10 +1119,12 @@ void check_bounds(struct loader *l, const parameter_list *params, const struct r
 /* Returns whether a shard has voters with data in several domains of a level. */
 bool has_data_in_two_domains(const struct loader *l, const struct system *system,
                              const struct service *s, unsigned level);
-/* Returns whether a shard has two sites with different numbers of hosts. */
-bool has_unequal_sites(const struct system_use *u);
-/* Raises the doubt about failures on which counting their hosts and counting sites disagree. */
-void suspect_unequal_sites(const struct system_use *u, const struct service_draft *draft);
+/* Returns whether a shard has two sites of unequal size, or with an unknown storage policy. */
+bool has_uncertain_sites(const struct system_use *u);
+/* Raises the doubt about failures on which the ways to count such sites disagree. */
+void suspect_uncertain_sites(const struct system_use *u, const struct service_draft *draft);
+/* Lets a number in `site_tolerates` decide how many hosts of each site have a write. */
+void apply_storage_policy(const struct system_use *u);
 /*
  * Removes the fallback of a stretched cluster whose `ack` fails even with everything up. It would
  * always be in that mode, and seem to lose writes in any failure.
@@ -1189,6 +1229,12 @@ bool add_plausible(struct loader *l, const struct service_draft *draft, struct s
 
 /* Returns what the service does with `usual_copies`, or NULL. Call it after resolve_semantics(). */
 const struct changed_semantics *resolve_with_usual_copies(const struct system_use *u);
+
+/* ---- unordered_members.c ---- */
+
+/* Adds the unknowns about who leads, and has which role, if the rows of a table leave that open. */
+void suspect_order_of_members(const struct system_use *u, const struct service_draft *draft,
+                              struct system *written);
 
 /* ---- unknown_values.c ---- */
 
@@ -1308,6 +1354,10 @@ void suspect_second_cluster(struct loader *l, const struct service_draft *draft,
 
 /* ---- standby_cluster.c ---- */
 
+/* Removes what only writes have, if it is a standby cluster: pauses, and data to lose. */
+void drop_writes_of_standby_cluster(struct semantics *sem);
+/* Narrows a standby cluster's list of failures to reads, and reports requirements for writes. */
+void require_only_reads_of_standby_cluster(struct loader *l, struct service *s);
 /* Remembers what the current service follows, if it has Patroni's `standby_cluster`. */
 void note_standby_cluster(struct loader *l, const struct service_draft *draft);
 /* Reports those services. Call it after the last service. */

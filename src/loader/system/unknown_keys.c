@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "base/ascii.h"
-#include "base/messages.h"
 #include "base/prose.h"
 #include "base/shell_words.h"
 #include "base/text.h"
@@ -326,13 +325,9 @@ static void offer_settings(struct did_you_mean *s, const struct product_settings
 			did_you_mean_offer(s, section->text);
 }
 
-static struct diag *report_key(struct loader *l, struct scalar key, const struct system *system)
+static struct diag *report_key(struct loader *l, struct scalar key)
 {
-	const char *text = shown(l, key.text);
-	struct diag *d = error_at(l, UNKNOWN_KEY, key.pos, "unknown key '%s'", text);
-
-	load_error_identity(&l->errors, d, ID_UNKNOWN_SERVICE_KEY, text, shown(l, system->name));
-	return d;
+	return error_at(l, UNKNOWN_KEY, key.pos, "unknown key '%s'", shown(l, key.text));
 }
 
 /* For a service that may have chosen the wrong pattern. */
@@ -364,7 +359,7 @@ void report_no_parameter(struct loader *l, const struct parameter *p, const stru
 	const bool is_typo = s.best && (text_is_same_word(p->name, s.best) ||
 	                                edit_distance(p->name, s.best, 2) <= 2);
 	const struct scalar key = {name_as_written(p), p->key};
-	struct diag *d = report_key(l, key, system);
+	struct diag *d = report_key(l, key);
 
 	l->errors.incomplete |= !p->value.text && !p->found; /* the next lines may belong to it */
 	if (hint_from_catalog(l, d, p, settings) || hint_generate(l, d, p) || hint_acks(l, d, p) ||

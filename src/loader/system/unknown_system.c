@@ -126,7 +126,6 @@ static void report_system(struct loader *l, const char *name, struct src_pos pos
 	                                        "'%s' can be set up in several ways", text) :
 	                               error_at(l, UNKNOWN_SYSTEM, pos, MSG_UNKNOWN_SYSTEM, text);
 
-	load_error_identity(&l->errors, d, message_identity(MSG_UNKNOWN_SYSTEM), text);
 	if (!load_may_suggest(&l->errors, 1) ||
 	    (!choices.len && !list_for_unknown_name(l, d, name, &choices)))
 		return;

@@ -148,6 +148,8 @@ static void compare_with_export(const struct system_use *u, const struct service
 	diag_identity(l->errors.diags, warning, ID_VALUE_DIFFERS, p->name,
 	              p->is_set ? "" : "not said, which means ", here, there);
 	load_error_also(warning, exported->pos, "set here");
+	add_hint(l, warning, "%s '%s: %s', or change the cluster and export it again",
+	         p->is_set ? "change it to" : "add", p->name, there);
 	if (p->is_set || l->errors.count)
 		return;
 	struct arena *arena = &l->builder.model->arena;
@@ -235,7 +237,7 @@ static void add_usual_values(const struct system_use *u, struct service_draft *d
 	struct unknown d = system_unknown(l, u->system, NO_SERVICE, p->id.text ? p->id.text : topic);
 	d.assumes = arena_strdup(arena, sb_text(&text));
 	d.worse = p->effect.text ? arena_strdup(arena, p->effect.text) : NULL;
-	d.fix = arena_strdup(arena, p->instead.text);
+	d.fix = arena_strdup(arena, text_with_values(l, &u->params, &counts, p->instead.text));
 	d.pos = u->s->pos;
 	add_plausible(l, draft, written, d, values.at, (uint32_t)values.len);
 }
@@ -407,9 +409,12 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 	add_stated_values(l, draft, written);
 	add_setting_doubts(u, draft, written);
 	add_keyspace_unknowns(u, draft);
+	suspect_order_of_members(u, draft, written);
 	add_misread_backup(l, draft);
 	suspect_second_cluster(l, draft, written);
-	suspect_unequal_sites(u, draft);
+	suspect_uncertain_sites(u, draft);
+	suspect_observers(u, draft);
+	suspect_votes_of_shards(u, draft);
 	add_idle_data_fields(u, draft);
 	add_guesses(u, draft, written);
 	if (draft->guess)

@@ -94,13 +94,13 @@
   steps:
     - run: whatif FILE drain n2 n1 then heal n2 then promote db
       exit: 0
-      text: ['(?s)degraded +LOST.*drain n1 first in step 1']
+      text: ['(?s)no spare +LOST.*drain n1 first in step 1']
     - run: can FILE drain a
       exit: 1
       text: ['drain n1 first, or a later failover of db loses writes']
     - run: whatif FILE drain n1 then drain n2 then heal n2 then promote db
       exit: 0
-      text: ['degraded +safe']
+      text: ['no spare +safe']
       not_text: ['(?m)^  risk:']
 
 - name: conditions-old-primary

@@ -34,7 +34,7 @@
     levels: [az, node]
     topology: {az-a: [g1], az-b: [g2], az-c: [g3]}
     services:
-      log: {system: kafka, replicas: [g1, g2], needs: {store: {mode: down, in: az}}}
+      log: {system: kafka, replication_factor: 2, replicas: [g1, g2], needs: {store: {mode: down, in: az}}}
       store: {replicas: [g1, g2, g3]}
   run: whatif FILE isolate g2
   exit: 0
@@ -759,7 +759,7 @@
         replicas: [a1, {at: a2, role: arbiter}, b1, c1, {at: c2, role: arbiter}]
   run: whatif FILE cut a c
   exit: 0
-  text: ['2 reachable, needs 2']
+  text: ['2 with data, needs 2']
   not_text: ['(?i)split brain']
 
 - name: clients-only-use-copies-that-they-reach

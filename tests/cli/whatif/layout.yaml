@@ -166,7 +166,7 @@
         groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=degraded writes=yes reads=yes
             data=safe rpo_s=0 rto_s=0
       mentions: |
-        d1 5 | billing | 4
+        d1 billing | billing | 4
     - run: whatif ../../../topologies/shop.yaml isolate virginia
       exit: 0
       facts: |
@@ -1176,7 +1176,7 @@
           Service           Quorum         Now       Data             RPO        RTO
           orders, 3 shards  0 up, needs 2  DOWN      may lose all     unbounded  unbounded
           carts             0 up, needs 2  DOWN      may lose all     unbounded  unbounded
-          archive           primary only   degraded  LOST up to 30 s  30 s       0
+          archive           primary only   no spare  LOST up to 30 s  30 s       0
 
           may lose:  orders  all data in orders-0, orders-1 and orders-2
           why:       orders and carts  none of the 2 replicas needed to read or write is available

@@ -5,7 +5,7 @@
       levels: [zone, node]
       topology: {a: [n1, n2, n3], b: [n4]}
       services:
-        db: {system: kafka, replicas: [n1, n2, n3]}
+        db: {system: kafka, replication_factor: 3, replicas: [n1, n2, n3]}
       scenarios:
         rebuild: [replace a]
   steps:
@@ -72,7 +72,7 @@
     - run: revive input.yaml --after 'kill n1 then accept db then kill n2 n3'
       exit: 0
       text: ['db +LOST up to 1 s, may lose all', 'cost. +db loses up to 1 s']
-    - run: render input.yaml kill n1 then accept db then kill n2
+    - run: render input.yaml kill n1 then accept db then kill n2 --panel replicas
       exit: 0
       text: ['lost. +db. the last 1 s of writes.*\s+may lose. db. the last 24 h.*backup']
 

@@ -86,7 +86,7 @@
         shards: {s1: [a, b], s2: [a, c], s3: [b, c]}
   run: render FILE --size 160x40 --keys ':kill a b<Enter>'
   exit: 0
-  text: ['1 OF 3 SHARDS DOWN, 2 READ-ONLY']
+  text: ['1 SHARD DOWN, 2 READ-ONLY']
 
 - name: stops-more
   why: The only service has stopped, so no domain stops one more service

@@ -6,7 +6,7 @@
       levels: [rack, node]
       topology: {a: [n1], b: [n2], c: [n3, n4, n5]}
       services:
-        db: {system: kafka, min_insync: 2, replicas: [n1, n2, n3]}
+        db: {system: kafka, replication_factor: 3, min_insync: 2, replicas: [n1, n2, n3]}
   steps:
     - run: whatif --verbose input.yaml kill n3 then add db n4
       exit: 0

@@ -1050,3 +1050,54 @@
       exit: 0
       text: [DOWN]
       not_text: [other data]
+
+- name: running-members-need-no-start-dependency
+  why: "Lowering the quorum starts nothing, so it waits for nothing."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      pd: {system: pd, replicas: [a2, c1, {at: a1, role: learner}]}
+      store: {system: ceph, replicas: [a1, c1, b1, a2], needs: {pd: start}}
+  run: whatif FILE kill a b
+  exit: 0
+  text: ["store +lower its quorum"]
+  not_text: ["after pd"]
+
+- name: only-changes-in-clients-are-workarounds
+  why: "Changing a topic's settings is a fix for the file, and no way out of an outage."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: kafka, replicas: [a1, b1, c1], replication_factor: 3, min_insync: 3}
+  run: whatif FILE kill a
+  exit: 0
+  text: ["way out: +bring back a"]
+  not_text: ["reassign"]
+
+- name: service-without-a-quorum-has-no-such-name
+  why: "Only a service with a quorum of its own is also called 'QUORUM of SERVICE'."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: etcd, replicas: [a1, b1, c1]}
+  run: whatif FILE "accept ' of db'"
+  exit: 2
+  text: ["no service is named ' of db'"]
+
+- name: count-for-each-zone-does-not-mention-data
+  why: "'with data' only explains a count of all votes that leaves out a witness."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: oracle-data-guard, replicas: [a1, b2, {at: c1, role: witness}], write: 1 in each zone}
+  run: whatif FILE kill a
+  exit: 0
+  text: ["0 up, needs 1 per zone"]

@@ -19,7 +19,7 @@
   mentions: |
     n1 n2 s | s 1 0 0 | 2 3 1 | s s | s 0 | n1 n2 | s | n1 2 3 1
   says: |
-    degraded: if n1 is cut from n2, s keeps running.
+    at risk: if n1 is cut from n2, s has no spare.
     split brain: after 'accept s', s accepts writes on several sides and loses data.
     an operator promoted a replica, although another side accepts writes
 
@@ -32,11 +32,11 @@
       topology: {a: [n1], b: [n2], c: [n3], x: [c1, c2, c3]}
       services:
         ctl: {system: kraft, replicas: [c1, c2, c3]}
-        one: {system: kafka, min_insync: 1, replicas: [n1, n2, n3], needs: {ctl: freeze}}
-        two: {system: kafka, min_insync: 2, replicas: [n1, n2, n3], needs: {ctl: freeze}}
-        fast: {system: kafka, replica.lag.time.max.ms: 10000, replicas: [n1, n2, n3], needs: {ctl: freeze}}
-        alone: {system: kafka, replicas: [n1, n2, n3]}
-        pair: {system: kafka, replicas: [n1, n2]}
+        one: {system: kafka, replication_factor: 3, min_insync: 1, replicas: [n1, n2, n3], needs: {ctl: freeze}}
+        two: {system: kafka, replication_factor: 3, min_insync: 2, replicas: [n1, n2, n3], needs: {ctl: freeze}}
+        fast: {system: kafka, replication_factor: 3, replica.lag.time.max.ms: 10000, replicas: [n1, n2, n3], needs: {ctl: freeze}}
+        alone: {system: kafka, replication_factor: 3, replicas: [n1, n2, n3]}
+        pair: {system: kafka, replication_factor: 2, replicas: [n1, n2]}
         observed:
           system: kafka-observers
           min_insync: 2
@@ -59,8 +59,7 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=45
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=46
-        assumes: service=fast
-        assumes: service=alone times=2
+        assumes: service=alone
         assumes: service=pair
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
@@ -101,8 +100,7 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
-        assumes: service=fast
-        assumes: service=alone times=2
+        assumes: service=alone
         assumes: service=pair
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
@@ -144,8 +142,7 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
         groups: service=observed name=observed replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
-        assumes: service=fast
-        assumes: service=alone times=2
+        assumes: service=alone
         assumes: service=pair
         assumes: service=one run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
@@ -186,8 +183,7 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=45
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
-        assumes: service=fast
-        assumes: service=alone times=2
+        assumes: service=alone
         assumes: service=pair
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
@@ -391,9 +387,9 @@
         groups: service=shop name=shop replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=files name=files replicas=2 live=1 leader=/d1/a3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        d2 db | db 1 2 2 0 0 | files 1 0 0 | shop 2 2 0 0 | 1 d1 d3 | 2 d2 | db 2 3 1 | files 1 2 1
+        d2 2 3 | db 2 1 2 0 0 | files 1 0 0 | shop 2 2 0 0 | 1 d1 d3 | 2 d2 | db 2 3 1 | files 1 2 1
       says: |
-        at risk: if d2 is isolated, db has no spare.
+        at risk: if d2 is isolated, 2 of 3 services have no spare.
 
 - name: whatif-merged-sides
   why: no write is lost yet, so a note explains the exit status

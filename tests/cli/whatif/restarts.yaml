@@ -9,9 +9,9 @@
         unnoticed: {like: kafka, after_crash: resumes}
       services:
         ctl: {system: kraft, replicas: [n1, n2, n3]}
-        db: {system: kafka, min_insync: 2, replicas: [n1, n2, n3], needs: {ctl: freeze}}
-        fast: {system: kafka-acks1, replicas: [n1, n2, n3], needs: {ctl: freeze}}
-        old: {system: unnoticed, replicas: [n1, n2, n3]}
+        db: {system: kafka, replication_factor: 3, min_insync: 2, replicas: [n1, n2, n3], needs: {ctl: freeze}}
+        fast: {system: kafka-acks1, replication_factor: 3, replicas: [n1, n2, n3], needs: {ctl: freeze}}
+        old: {system: unnoticed, replication_factor: 3, replicas: [n1, n2, n3]}
   steps:
     - run: whatif --format json input.yaml kill n1 and heal n1
       exit: 0
@@ -65,8 +65,7 @@
         groups: service=db name=db replicas=3 live=2 leader=/c/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=10
         groups: service=fast name=fast replicas=3 live=2 leader=/c/n3 status=degraded writes=yes reads=yes data=tail rpo_s=30 rto_s=10
         groups: service=old name=old replicas=3 live=2 leader=/c/n3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
-        assumes: service=old times=2
-        assumes: service=fast
+        assumes: service=old
         assumes: service=db run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         assumes: service=old run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=unnoticed-controllers service=old reading=service
@@ -273,7 +272,7 @@
       topology: [b1, b2, b3, c1]
       services:
         controllers: {system: kraft, replicas: [c1]}
-        orders: {system: kafka, min_insync: 2, needs: {controllers: freeze}, replicas: [b1, b2, b3]}
+        orders: {system: kafka, replication_factor: 3, min_insync: 2, needs: {controllers: freeze}, replicas: [b1, b2, b3]}
   steps:
     # they were stopped in order, so none of them waits for b3
     - run: whatif --verbose input.yaml drain b1 b2 b3 then drain c1 then heal b1 b2 then heal c1

@@ -100,10 +100,10 @@ static const struct sentence rows[] = {
      TIMES "needs: {db: {mode: down, in: dc}}, replicas: [a]" AND_SERVICE(
 		 "db", TIMES "replicas: [b, x, p]"),
      "isolate b", "writes no, rto unbounded"},
-	{"the largest RTO of the needed services that hold it: one that takes over there",
+	{"the largest RTO of the needed services that hold it: one that takes over there, and then its own election",
      TIMES "needs: {db: {mode: down, in: dc}}, replicas: [a]" AND_SERVICE(
 		 "db", TIMES "failover: manual, write: 1, read: 1, replicas: [x, " STANDBY("b") "]"),
-     "kill x", "writes no, rto 1900s"},
+     "kill x", "writes no, rto 1902s"},
 	{"takes no writes until the needed service is back: who is frozen waits for that one, whatever else holds it",
      TIMES "needs: {ctl: freeze, db: {mode: down, in: dc}}, replicas: [a]" AND_SERVICE(
 		 "ctl", "write: 2, replicas: [x]") AND_SERVICE("db", "replicas: [b]"),

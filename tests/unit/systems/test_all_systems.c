@@ -123,7 +123,8 @@ static void sb_add_semantics(struct strbuf *sb, const struct semantics *s)
 	        s->fencing, s->unclean != UNCLEAN_MANUAL);
 	sb_addf(sb, "electorate %d %u, flush %lld, ", s->electorate, s->floor, (long long)s->flush);
 	sb_addf(sb, "empty %d, restart %d, partial %d, ", s->empty, s->restart, s->pauses);
-	sb_addf(sb, "catch_up %d, arbiter_votes %d, start_empty %d, ", s->keeps_gaps, s->arbiters_break_ties, s->starts_empty);
+	sb_addf(sb, "catch_up %d, arbiter_votes %d, start_empty %d, ", s->keeps_gaps, s->arbiter_votes,
+	        s->starts_empty);
 	sb_addf(sb, "handover %d, unflushed %d, standbys %u, confirm %d, frozen %d, ",
 	        semantics_hand_over_first(s) ? HANDOVER_BEFORE : s->handover, s->unflushed,
 	        s->min_standbys, s->confirm, s->frozen);

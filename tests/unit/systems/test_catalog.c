@@ -9,7 +9,7 @@
 #include "kubernetes/pods/pod_system.h"
 #include "loader/builtin_systems.h"
 
-#define FIRST_RELEASE_SYSTEMS 97
+#define FIRST_RELEASE_SYSTEMS 96
 
 static void a_new_system__is_late(void **state)
 {

@@ -132,10 +132,87 @@ static void every_failure__follows_the_rule_of_two_sites(void **state)
 		}
 }
 
+/*
+ * Counts the votes of vSAN's worst object, in 210ths of a party. It has 2n + 1 components in a site
+ * that tolerates n failures, and needs most of them in one site, and half of all votes.
+ */
+static bool is_each_object_accessible(const struct census *c, uint32_t policy)
+{
+	enum { PARTY = 210 };
+	uint32_t votes = c->up[2] * PARTY;
+	bool has_copy = false;
+
+	for (int i = 0; i < 2; i++) {
+		const uint32_t components = 2 * MIN(policy, (c->hosts[i] - 1) / 2) + 1;
+		const uint32_t left = components - MIN(components, c->hosts[i] - c->up[i]);
+
+		votes += left * PARTY / components;
+		has_copy |= 2 * left > components;
+	}
+	return has_copy && 2 * votes > 3 * PARTY;
+}
+
+static enum answer answer_for_vsan(const struct census *c, const char *policy)
+{
+	CLEANUP(sb_release) struct strbuf yaml = {0};
+	place_id dead[11];
+	uint32_t n = 0;
+	struct analysed f;
+
+	sb_addf(&yaml,
+	        "faultline: 1\nlevels: [site, host]\n"
+	        "topology: {a: [a(1..%u)], b: [b(1..%u)], c: [w]}\n"
+	        "services: {s: {system: vsan-stretched, %s\n"
+	        "  replicas: [a(1..%u), b(1..%u), {at: w, role: witness}]}}\n",
+	        c->hosts[0], c->hosts[1], policy, c->hosts[0], c->hosts[1]);
+	analysed_healthy(&f, sb_text(&yaml));
+	for (uint32_t site = 0, i = 0; site < 3; site++)
+		for (uint32_t k = 0; k < c->hosts[site]; k++, i++)
+			if (k >= c->up[site])
+				dead[n++] = shard_places(f.model, 0)[i];
+	struct state *s = analysed_after_failures(&f, dead, n);
+	const enum answer found = answer_in(s);
+
+	state_free(s);
+	analysed_end(&f);
+	return found;
+}
+
+static void try_policies(const struct census *c)
+{
+	const enum answer unstated = answer_for_vsan(c, "");
+	const uint32_t lost = c->hosts[0] - c->up[0] + c->hosts[1] - c->up[1];
+
+	for (uint32_t policy = 0; policy <= 2; policy++) {
+		CLEANUP(sb_release) struct strbuf key = {0};
+		const enum answer expected = is_each_object_accessible(c, policy) ? RUNS : STOPS;
+
+		sb_addf(&key, "failures_to_tolerate: %u,", policy);
+		/* without a policy, one tolerated failure is assumed */
+		if (answer_for_vsan(c, sb_text(&key)) != expected ||
+		    (policy && unstated != IN_DOUBT && unstated != expected))
+			fail_msg("%u and %u of %u hosts, and %u witness, with %s", c->up[0], c->up[1],
+			         c->hosts[0], c->up[2], sb_text(&key));
+	}
+	if (!c->up[2] && c->up[0] && c->up[1] && lost >= 2)
+		assert_int_equal(unstated, IN_DOUBT);
+}
+
+static void vsan__counts_the_votes_of_its_objects(void **state)
+{
+	(void)state;
+	for (uint32_t hosts = 2; hosts <= 5; hosts++)
+		for (uint32_t a = 0; a <= hosts; a++)
+			for (uint32_t b = 0; b <= a; b++)
+				for (uint32_t w = 0; w <= 1; w++)
+					try_policies(&(struct census){{hosts, hosts, 1}, {a, b, w}});
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_failure__follows_the_rule_of_two_sites),
+		cmocka_unit_test(vsan__counts_the_votes_of_its_objects),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -109,6 +109,7 @@ void continue_with_live(struct serving *sv, bool by_operator)
 	memcpy(set, sv->members, k->n);
 	update_electorate(k, sv->members, sv->view.faults, 0);
 	update_in_sync_members(k, sv->members, sv->view.faults);
+	replace_lost_master(k, sv->members, sv->view.faults);
 	if (semantics_elect_leader(k->sem) && by_operator)
 		prefer_former_roles(sv, set);
 	else if (semantics_elect_leader(k->sem))
@@ -270,7 +271,7 @@ static bool overrule_witness(struct serving *sv)
 {
 	const struct criteria criteria = criteria_of(sv);
 
-	if (!is_fenced_by_witness(sv->class, &criteria) ||
+	if (!is_fenced_by_witness(sv->class, sv->members, &criteria) ||
 	    !semantics_can_lower_quorum(sv->class->sem) || recovery_helps_anywhere(sv))
 		return false;
 	sv->mode = MODE_LOWERED;

@@ -48,7 +48,7 @@ bool try_fallback(const struct serving *sv, struct evaluated_side *side);
  * place that both reach, unless i reaches more domains. A failover manager with a witness keeps a
  * leader that has its majority.
  */
-bool coordinator_keeps(const struct serving *sv, uint16_t leader, uint16_t i);
+bool coordinator_keeps(const struct serving *sv, const struct evaluated_side *side, uint16_t i);
 /*
  * Without fencing: returns whether a coordinator that detects failures, and that the file lacks,
  * counts as being with the leader instead of replica i, because that side is larger. A quorum

@@ -74,7 +74,7 @@ static bool elect_unclean_leader(struct serving *sv)
 	if (!sv->class->sem->has_leader || semantics_replace_leader_by_hand(sv->class->sem) ||
 	    is_frozen(sv->class, sv->view.limits) || can_lead_cleanly(sv) ||
 	    lacks_eligible_member(sv) || lacks_votes_to_elect(&scope, &criteria) ||
-	    manager_cant_promote(sv->class, sv->view.faults, sv->leader) ||
+	    manager_cant_promote(sv->class, sv->members, sv->view.faults, sv->leader) ||
 	    (sv->class->sem->unclean == UNCLEAN_FAILURE &&
 	     is_drained(sv->replicas.faults, sv->leader)) ||
 	    !(sv->class->sem->unclean || arbiters_elect(sv)))

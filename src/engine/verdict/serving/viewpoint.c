@@ -110,20 +110,23 @@ static bool has_dependencies(const struct serving *sv, uint16_t i)
 }
 
 /* Returns whether a failover manager leaves the leader alone, because most members reach it. */
-static bool manager_keeps(const struct serving *sv, uint16_t leader)
+static bool manager_keeps(const struct serving *sv, const struct evaluated_side *side)
 {
 	uint8_t memory[sv->class->n];
 
-	return semantics_promote_with_majority(sv->class->sem) && has_dependencies(sv, leader) &&
-	       has_manager_majority(sv->class, view_of(sv, leader, memory).faults);
+	return semantics_promote_with_majority(sv->class->sem) && has_dependencies(sv, side->leader) &&
+	       manager_lets_leader_run(sv->class, side->members,
+	                               view_of(sv, side->leader, memory).faults);
 }
 
-bool coordinator_keeps(const struct serving *sv, uint16_t leader, uint16_t i)
+bool coordinator_keeps(const struct serving *sv, const struct evaluated_side *side, uint16_t i)
 {
+	const uint16_t leader = side->leader;
+
 	if (!sv->class->sem->has_leader || !sv->replicas.partition || i == leader ||
 	    !is_live(sv->replicas.faults, leader))
 		return false;
-	if (manager_keeps(sv, leader))
+	if (manager_keeps(sv, side))
 		return true;
 	if (sv->class->sem->coordinator != COORDINATOR_DECIDES)
 		return false;
@@ -175,7 +178,7 @@ static bool can_write_as(const struct serving *sv, const struct evaluated_side *
 	uint8_t members[sv->class->n];
 
 	if ((taken && taken[i]) || !option.may(sv, side->members, i) ||
-	    coordinator_keeps(sv, side->leader, i) || shares_coordinator(sv, side, i))
+	    coordinator_keeps(sv, side, i) || shares_coordinator(sv, side, i))
 		return false;
 	if (i != side->leader && (!add_view(tried, &sv->replicas, i) || members_keep_leader(sv, side)))
 		return false;

@@ -108,4 +108,5 @@ void resync_side(const struct serving *sv, const struct replica_view *view, uint
 	leave_out_returned(k, view->limits, before, members);
 	if (k->sem->keeps_gaps && k->sem->min_fragments)
 		exclude_returned_members(&sv->replicas, before, members);
+	replace_lost_master(k, members, ret_faults);
 }

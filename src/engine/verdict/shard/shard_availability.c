@@ -7,10 +7,12 @@ void assign_tie_vote(const struct shard_class *k, uint8_t *members, bool may)
 {
 	uint32_t others = 0;
 
-	for (uint16_t i = 0; i < k->n && k->sem->arbiters_break_ties; i++)
+	if (k->sem->arbiter_votes == ARBITERS_VOTE)
+		return;
+	for (uint16_t i = 0; i < k->n; i++)
 		others += member_info(members[i])->votes && member_role(members[i]) != ROLE_ARBITER;
-	may = may && others % 2 == 0;
-	for (uint16_t i = 0; i < k->n && k->sem->arbiters_break_ties; i++) {
+	may = may && k->sem->arbiter_votes == ARBITERS_BREAK_TIES && others % 2 == 0;
+	for (uint16_t i = 0; i < k->n; i++) {
 		if (member_role(members[i]) != ROLE_ARBITER)
 			continue;
 		members[i] = (uint8_t)((members[i] & ~MEMBER_NONVOTING) | (may ? 0 : MEMBER_NONVOTING));
@@ -21,14 +23,15 @@ void assign_tie_vote(const struct shard_class *k, uint8_t *members, bool may)
 void find_votes(const struct shard_class *k, const uint8_t *members, const uint8_t *live,
                 uint8_t *ret)
 {
+	const bool break_ties = k->sem->arbiter_votes == ARBITERS_BREAK_TIES;
 	uint32_t arbiters = 0, live_arbiters = 0;
 
-	for (uint16_t i = 0; i < k->n && k->sem->arbiters_break_ties; i++) {
+	for (uint16_t i = 0; i < k->n && break_ties; i++) {
 		arbiters += member_role(members[i]) == ROLE_ARBITER;
 		live_arbiters += member_role(members[i]) == ROLE_ARBITER && live[i];
 	}
 	for (uint16_t i = 0; i < k->n; i++) {
-		bool tie = k->sem->arbiters_break_ties && member_role(members[i]) == ROLE_ARBITER;
+		bool tie = break_ties && member_role(members[i]) == ROLE_ARBITER;
 
 		ret[i] = member_in_electorate(members[i]) &&
 		         (tie ? 2 * live_arbiters > arbiters : live[i] != 0);
@@ -186,7 +189,7 @@ enum availability evaluate_writes(const struct vote_scope *scope, const struct c
 	bool has_data;
 
 	if (availability == AVAILABLE_NO || !has_enough_standbys(k, scope->members, criteria) ||
-	    is_fenced_by_witness(k, criteria))
+	    is_fenced_by_witness(k, scope->members, criteria))
 		return AVAILABLE_NO;
 	/*
 	 * The `write` expression decides how many replicas are needed. With a leader, they must be able
@@ -242,6 +245,14 @@ static bool lacks_leader_for_reads(const struct vote_scope *scope, const struct 
 	return true;
 }
 
+/* Returns whether a leader that is up would shut down: `stale: standbys`. */
+static bool shuts_leader_down(const struct vote_scope *scope, const struct criteria *criteria)
+{
+	return scope->class->sem->stale == STALE_STANDBYS && scope->class->sem->has_leader &&
+	       (is_fenced_by_witness(scope->class, scope->members, criteria) ||
+	        count_writes(scope, criteria) == AVAILABLE_NO);
+}
+
 enum availability evaluate_reads(const struct vote_scope *scope, const struct criteria *criteria,
                                  uint16_t leader, bool allow_stale)
 {
@@ -262,11 +273,13 @@ enum availability evaluate_reads(const struct vote_scope *scope, const struct cr
 	if (sem->stale == STALE_COMMITTED && holders >= replicas_to_run(sem->min_fragments) &&
 	    (availability == AVAILABLE_NO || waits_for_removal(scope, criteria)))
 		availability = AVAILABLE_STALE;
+	const bool lacks_leader = shuts_leader_down(scope, criteria);
+
 	/* at best, reads are stale: a live copy is any replica with data that is not a backup */
-	if (availability == AVAILABLE_NO || holders < sem->min_fragments ||
-	    is_fenced_by_witness(k, criteria)) {
+	if (availability == AVAILABLE_NO || holders < sem->min_fragments || lacks_leader ||
+	    is_fenced_by_witness(k, scope->members, criteria)) {
 		for (uint16_t i = 0; i < k->n; i++)
-			copies += is_live(criteria->faults, i) &&
+			copies += is_live(criteria->faults, i) && !(lacks_leader && i == leader) &&
 			          member_info(scope->members[i])->holds_live_copy;
 		availability = semantics_serve_stale(sem) && copies >= replicas_to_run(sem->min_fragments) ?
 		                   AVAILABLE_STALE :
@@ -312,7 +325,7 @@ bool is_blocked_by_freeze(const struct shard_class *k, const struct quorums *q,
 {
 	bool needs_all = q->ack_rule == ACK_INSYNC || k->sem->frozen == FROZEN_MEMBERS;
 
-	if (waits_for_new_leader(k, faults, leader) || manager_cant_promote(k, faults, leader))
+	if (waits_for_new_leader(k, faults, leader) || manager_cant_promote(k, members, faults, leader))
 		return true;
 	if (!is_frozen(k, limits))
 		return false;

@@ -282,7 +282,7 @@ void count_site_votes(const struct vote_scope *scope, const struct term *t, cons
 /*
  * With `arbiter_votes: ties`, the arbiters have a single vote, which the first one has in the
  * electorate. They only have it if the number of other votes is even, and if they `may` vote: they
- * keep a quorum, but can't restore it.
+ * keep a quorum, but can't restore it. With `arbiter_votes: never`, they have none.
  */
 void assign_tie_vote(const struct shard_class *k, uint8_t *members, bool may);
 /* Writes a byte for each replica: whether it votes and is nonzero in `live`. */
@@ -414,11 +414,30 @@ struct manager_votes {
 	uint32_t up, all;
 };
 struct manager_votes count_manager_votes(const struct shard_class *k, const uint8_t *faults);
-bool has_manager_majority(const struct shard_class *k, const uint8_t *faults);
+/* Returns whether a leader that sees these faults knows that it hasn't been replaced. */
+bool manager_lets_leader_run(const struct shard_class *k, const uint8_t *members,
+                             const uint8_t *faults);
 /* Returns whether the leader is down, and the manager lacks the majority to replace it. */
-bool manager_cant_promote(const struct shard_class *k, const uint8_t *faults, uint16_t leader);
+bool manager_cant_promote(const struct shard_class *k, const uint8_t *members,
+                          const uint8_t *faults, uint16_t leader);
 /* Returns whether any leader stops for lack of a majority, until a person lets it run alone. */
-bool is_fenced_by_witness(const struct shard_class *k, const struct criteria *criteria);
+bool is_fenced_by_witness(const struct shard_class *k, const uint8_t *members,
+                          const struct criteria *criteria);
+
+/* ---- observers.c: a primary, its target standby and their master observer ---- */
+
+/* Returns whether a failover is possible, and a primary reaches neither of the other two. */
+bool is_isolated_primary(const struct shard_class *k, const uint8_t *members,
+                         const uint8_t *faults);
+/* Returns whether the master observer can replace a primary that is down. */
+bool can_observer_fail_over(const struct shard_class *k, const uint8_t *members,
+                            const uint8_t *faults);
+/* Counts those of the three that can act together. Counts nothing if the primary runs alone. */
+struct manager_votes count_observed_parties(const struct shard_class *k, const uint8_t *members,
+                                            const uint8_t *faults, bool is_stopped);
+/* These two say which observers can be the master: at first, and after members have caught up. */
+void choose_first_master(const struct shard_class *k, uint8_t *members);
+void replace_lost_master(const struct shard_class *k, uint8_t *members, const uint8_t *faults);
 
 /* ---- promotion.c: promotion of standbys, and the choice of the leader ---- */
 

@@ -9,6 +9,12 @@
  * 3. Products weigh the hosts of unequal sites in their own ways. The hosts may need a majority, or
  *    two parties may each need most of their members. `trusts_either_count` says which holds if the
  *    two counts disagree.
+ * 4. With `site_tolerates`, as in vSAN, each party has a third of an object's votes, and a site
+ *    spreads its third over the hosts with the object. Beside the witness, one site must keep its
+ *    copy. Without the witness, both together can only lose as many hosts as one tolerates.
+ *    Source: Broadcom, Understanding vSAN Stretched Cluster Failure Scenarios.
+ * 5. If that number is unknown, the shard surely runs if both rules 1 to 3 and one tolerated
+ *    failure let it. It may run if any rule does, or while both sites have a host left.
  *
  * With any other number of sites, only hosts count.
  */
@@ -70,8 +76,8 @@ static struct party_counts count_parties(const struct party parties[PARTIES])
 	return n;
 }
 
-static bool has_quorum(const struct semantics *sem, struct party_counts n, bool are_equal,
-                       bool by_hosts)
+static bool has_votes_of_parties(const struct semantics *sem, struct party_counts n, bool are_equal,
+                                 bool by_hosts)
 {
 	const bool by_sites = n.most >= PARTIES_NEEDED;
 
@@ -80,6 +86,37 @@ static bool has_quorum(const struct semantics *sem, struct party_counts n, bool 
 	if (are_equal)
 		return by_hosts;
 	return sem->trusts_either_count ? by_hosts || by_sites : by_hosts && by_sites;
+}
+
+/* Tolerating n failures takes at least 2n + 1 hosts. */
+static bool tolerates(const struct party *site, uint32_t policy, uint32_t failed)
+{
+	return failed <= MIN(policy, (site->members - 1) / 2);
+}
+
+static bool is_within_policy(const struct party parties[PARTIES], enum site_tolerates tolerated)
+{
+	const uint32_t policy = tolerated - SITE_TOLERATES_0;
+	const uint32_t first = parties[0].members - parties[0].up;
+	const uint32_t second = parties[1].members - parties[1].up;
+
+	if (2 * parties[WITNESSES].up > parties[WITNESSES].members)
+		return tolerates(&parties[0], policy, first) || tolerates(&parties[1], policy, second);
+	return (!first || tolerates(&parties[0], policy, first + second)) &&
+	       (!second || tolerates(&parties[1], policy, first + second));
+}
+
+static bool has_quorum(const struct semantics *sem, const struct party parties[PARTIES],
+                       bool by_votes)
+{
+	if (sem->site_tolerates == SITE_HAS_NO_POLICY)
+		return by_votes;
+	if (sem->site_tolerates != SITE_POLICY_UNKNOWN)
+		return is_within_policy(parties, sem->site_tolerates);
+	if (!sem->trusts_either_count)
+		return by_votes && is_within_policy(parties, SITE_TOLERATES_1);
+	return by_votes || is_within_policy(parties, SITE_TOLERATES_3) ||
+	       (parties[0].up && parties[1].up);
 }
 
 void count_site_votes(const struct vote_scope *scope, const struct term *t, const uint8_t *have,
@@ -91,12 +128,14 @@ void count_site_votes(const struct vote_scope *scope, const struct term *t, cons
 		return;
 	const struct party_counts n = count_parties(parties);
 	const bool are_equal = parties[0].members == parties[1].members;
-	const bool holds = has_quorum(scope->class->sem, n, are_equal, count->holds);
+	const struct semantics *sem = scope->class->sem;
+	const bool by_votes = has_votes_of_parties(sem, n, are_equal, count->holds);
+	const bool holds = has_quorum(sem, parties, by_votes);
 	const bool has_partial_failure = n.all < n.any;
 
 	if (holds == count->holds && (are_equal || has_partial_failure))
 		return; /* the count of hosts explains the result */
-	count->have = n.most;
+	count->have = holds ? MAX(n.most, PARTIES_NEEDED) : MIN(n.most, PARTIES_NEEDED - 1);
 	count->need = PARTIES_NEEDED;
 	count->of = n.of;
 	count->holds = holds;

@@ -117,7 +117,7 @@ static enum write_path can_write_independently(const struct serving *sv,
 {
 	const bool candidate = is_candidate(sv, side->members, i) || writes_while_stale(sv, side, i);
 
-	if ((!candidate && !may_take_over(sv, side, i)) || coordinator_keeps(sv, side->leader, i) ||
+	if ((!candidate && !may_take_over(sv, side, i)) || coordinator_keeps(sv, side, i) ||
 	    detector_stays_with_leader(sv, side->leader, i) || shares_coordinator(sv, side, i) ||
 	    (candidate && !add_view(tried, &sv->replicas, i)))
 		return CANT_WRITE;

@@ -8,7 +8,7 @@ static const struct theme themes[] = {
 		.keys =
 			{
 				"ack: leader|leader|1|insync|",
-				"arbiter_votes: ties||",
+				"arbiter_votes: ties|ties|never|||",
 				"force_keeps: data|",
 				"after_crash: rejoins|",
 				"flush: 10s|",

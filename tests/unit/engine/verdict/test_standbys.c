@@ -4,6 +4,24 @@
 
 static const struct theme themes[] = {
 	{
+		.name = "observers",
+		.keys =
+			{
+				"promoted_by: observer|first-observer",
+				"write: 1|1|1|2",
+				"read: 1",
+				"ack: leader|insync",
+				"failover: auto|auto|auto|manual",
+				"fencing: quorum|quorum|none",
+				"stale: standbys|standbys|serve|",
+				"lower_quorum: on-leader|on-leader|",
+				"old_leader: rebuilt|",
+			},
+		.sizes = "3|3|4|5",
+		.roles = "standby|standby|voter|arbiter|arbiter|arbiter|learner",
+		.verbs = MARKS "|reboot|replace|accept|add|remove|" CUTS,
+	},
+	{
 		.name = "managers",
 		.keys =
 			{
