@@ -113,11 +113,13 @@ VALUES = {
     "--topology": ("racks.csv",), "--journal": ("other.db",), "--output": ("new.html",), "--keep": ("kept", "reads", "data"),
     "--assume": ("redis-sentinel-sentinels",), "--format": ("json", "svg"), "--connect": ("kafka",), "--via": ("false",), "--timeout": ("100ms",),
     "--run": ("cat racks.csv",), "--from": ("etcd",), "NAME=KEY": ("line=row",), "NAME": ("named",), "--per": ("topic",), "--how": ("etcd",),
-    "--shard": ("db",), "--size": ("2", "100x30"), "--panel": ("map",), "--keys": ("?",), "--lesson": ("1",), "ID": ("1",),
+    "--shard": ("db",), "--size": ("2", "100x30"), "--panel": ("replicas",), "--keys": ("?",), "--lesson": ("1",), "ID": ("1",),
     "--file": ("other.yaml",), "--export": ("exported.yaml",), "AGE": ("1s", "0s"), "--projector": ("SECOND",), "--wait": ("2s",),
     "--every": ("1s",), "--baseline": ("known.yaml",), "--write-baseline": ("known.yaml",),
 }
 QUIET = 0.3         # seconds without output, after which a screen is complete
+REDRAW, LEAVE_SCREEN = b"\x0c", b"\x1b[?1049l"
+KEYS = REDRAW, b" ", REDRAW, *[b"\x03"] * 5
 WATCHED = 2.5       # seconds for which a cluster is followed
 
 
@@ -127,8 +129,36 @@ class Result(NamedTuple):
     files: dict[str, bytes]
 
 
-def run_in_terminal(words: list[str], folder: str, environment: dict[str, str], seconds: float) -> tuple[int, bytes]:
-    """Opens the program, kills what is selected, and quits."""
+def play_keys(terminal: int, seconds: float, quiet: float) -> list[tuple[bytes, bytes]]:
+    """Types the first key after `seconds` without output, and the others after `quiet`. Returns each key with the reply to it."""
+    replies, keys = [(b"", b"")], list(KEYS)
+    try:
+        while select.select([terminal], [], [], seconds if replies[0][1] else LIMIT)[0] or keys:
+            if not select.select([terminal], [], [], 0)[0]:
+                replies.append((keys.pop(0), b""))
+                os.write(terminal, replies[-1][0])
+                seconds = quiet
+            elif part := os.read(terminal, 1 << 16):
+                replies[-1] = replies[-1][0], replies[-1][1] + part
+            else:
+                break
+    except OSError:     # it has closed the terminal
+        pass
+    return replies
+
+
+def settled_output(replies: list[tuple[bytes, bytes]]) -> bytes:
+    """Returns the terminal's modes, the redrawn screens, and what is printed at the end.
+
+    The frames between them depend on the speed of the machine, because the explorer draws what is ready.
+    """
+    everything = b"".join(reply for _, reply in replies)
+    modes = sorted(set(re.findall(rb"\x1b\[\?\d+h|\x1b\]\d+;\?", everything)))
+    return b"".join([*modes, *(reply for key, reply in replies if key == REDRAW), everything.rpartition(LEAVE_SCREEN)[2]])
+
+
+def run_in_terminal(words: list[str], folder: str, environment: dict[str, str], quiet: float) -> tuple[int, bytes]:
+    """Opens the program, marks what is selected, and quits."""
     ours, theirs = pty.openpty()
     second = pty.openpty()
     fcntl.ioctl(second[1], termios.TIOCSWINSZ, struct.pack("4H", 24, 80, 0, 0))
@@ -136,18 +166,7 @@ def run_in_terminal(words: list[str], folder: str, environment: dict[str, str], 
     process = subprocess.Popen(words, cwd=folder, env={**environment, "TERM": "xterm-256color", "LINES": "24", "COLUMNS": "80"},
                                stdin=theirs, stdout=theirs, stderr=theirs, start_new_session=True)
     os.close(theirs)
-    screen, keys = b"", [b" "] + [b"\x03"] * 5
-    try:
-        while select.select([ours], [], [], seconds if screen else LIMIT)[0] or keys:
-            if select.select([ours], [], [], 0)[0]:
-                screen += os.read(ours, 1 << 16) or b"\0"
-                if screen.endswith(b"\0"):
-                    break
-            else:
-                os.write(ours, keys.pop(0))
-                seconds = QUIET
-    except OSError:     # it has closed the terminal
-        pass
+    screen = settled_output(play_keys(ours, max(WATCHED, quiet) if "--every" in words else quiet, quiet))
     if select.select([second[0]], [], [], 0)[0]:
         screen += b"the second terminal shows something"
     for descriptor in ours, *second:
@@ -187,7 +206,7 @@ class Probe:
                        "PATH": f"{folder}/bin:{self.environment['PATH']}"}
         command = [self.program.path, *(word for word in words if word != "TERMINAL")]
         if "TERMINAL" in words:
-            return run_in_terminal(command, folder, environment, max(WATCHED, self.quiet) if "--every" in words else self.quiet)
+            return run_in_terminal(command, folder, environment, self.quiet)
         inner = Program(self.program.path, folder)
         inner.environment = environment
         status, out, err = inner.spawn(command)
@@ -247,12 +266,13 @@ class OptionsCase(NamedTuple):
             return probe.run(self.command, line) == plain[line]     # otherwise, the difference can be chance
 
         unread = dict(options_of(program, self.command))
-        for factor in 1, 3, 8, 12, 16, 20:      # on a busy machine, a screen can be quiet before it is complete
+        for factor in 1, 1, 2, 4, 8, 16:      # on a busy machine, a screen can be quiet before it is complete
             probe.quiet = factor * QUIET
             plain.clear()
             unread = {name: ways for name, ways in unread.items()
                       if not any(has_effect(line, option) for line in lines if name not in line.split(";")[-1].split() for option in ways)}
         if unread:
+            program.transcript = ""     # the help, which would bury the reason
             raise Miss(f"no command line shows an effect of {', '.join(unread)}")
 
 

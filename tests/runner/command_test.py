@@ -146,7 +146,8 @@ class CommandTest:
 
 
 def _run_script(program: Program, script: str) -> Result:
-    variables = {"PATH": INHERITED["PATH"], "FAULTLINE": program.environment.get("FAULTLINE", program.path)}
+    mocks = os.path.join(program.folder, "bin")  # first, so that a script never reaches a real cluster's tool
+    variables = {"PATH": f"{mocks}:{INHERITED['PATH']}", "FAULTLINE": program.environment.get("FAULTLINE", program.path)}
     return program.spawn(["bash", "-c", f'. "$0"; {script}', str(TESTS / "runner/functions.sh")], variables=variables)
 
 

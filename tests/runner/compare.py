@@ -98,7 +98,7 @@ def tour(program: Program, file: str) -> None:
     if not found:
         return
     machine, outermost = found.groups()
-    attempt(program, "render", file, "--size", "80x24", "kill", machine)
+    attempt(program, "render", file, "--panel", "replicas", "--size", "80x24", "kill", machine)
     for form in "text", "json":
         attempt(program, "whatif", file, "kill", machine, "then", "kill", outermost, "--format", form)
         attempt(program, "can", file, "drain", machine, "--format", form)

@@ -70,6 +70,11 @@ spread() { # NAME: a rule to append to a workload
 	printf 'whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: %s}}}]\n' "$1"
 }
 
+one_per_node() { # NAME: another such rule
+	printf '      affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: '
+	printf '[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: %s}}}]}}\n' "$1"
+}
+
 budget() { # NAME MAX-UNAVAILABLE
 	printf -- '---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: %s}\n' "$1"
 	printf 'spec: {maxUnavailable: %s, selector: {matchLabels: {app: %s}}}\n' "$2" "$1"
@@ -186,7 +191,7 @@ says_once() { [ "$(grep -c -- "$1" "$out")" = 1 ] || fail "not one line matches 
 
 # Makes git run both hooks for commits and merges, as pre-commit does with the README's configuration.
 install_hooks() {
-	echo 'repos: [{hooks: [{id: faultline, args: [--fail-on=warning]}, {id: faultline-no-worse}]}]' \
+	echo 'repos: [{hooks: [{id: faultline}, {id: faultline-no-worse}]}]' \
 		>.pre-commit-config.yaml
 	commit
 	mkdir -p .git/hooks
@@ -194,7 +199,7 @@ install_hooks() {
 		#!/bin/sh
 		export PRE_COMMIT=1
 		files=$(git diff --cached --name-only --diff-filter=d -- '*.yaml') status=0
-		"$FAULTLINE" check --fail-on=warning -- $files || status=1
+		"$FAULTLINE" check -- $files || status=1
 		"$FAULTLINE" diff --git HEAD -- $files || status=1
 		exit $status
 	END

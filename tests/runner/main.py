@@ -100,7 +100,7 @@ def report(entry: Entry, outcome: Outcome, program: str) -> None:
         command = command_for(entry, program)
         details = "\n".join(filter(None, [entry.test.why, outcome.transcript, f"=> {outcome.reason}", f"run it again: {command}"]))
         print(f"FAILED {entry.test.name} in {os.path.relpath(entry.path)}\n{textwrap.indent(visible(details), '    ')}\n")
-        tally("failed", command)
+        tally("failed", f"{command}  # {textwrap.shorten(visible(outcome.reason), 200)}")
     elif outcome.transcript:
         print(f"passed {entry.test.name}\n{textwrap.indent(visible(outcome.transcript), '    ')}")
 
