@@ -25,7 +25,7 @@ services:
     write_consistency: LOCAL_QUORUM
     read_consistency: LOCAL_QUORUM
     anti_affinity: {dc: 3, rack: 1}
-    survive: {writes: [dc, 2 rack], reads: [dc, 2 rack], data: [rack, node]}
+    survive: {writes: [dc, rack], reads: [dc, rack], data: [rack, node]}
     shards:
       sessions-0: [west-rack-(1..3)/cw1, central-rack-(1..3)/cc1]
       sessions-1: [west-rack-(1..3)/cw2, central-rack-(1..3)/cc2]
@@ -44,7 +44,7 @@ services:
     write_consistency: EACH_QUORUM
     read_consistency: LOCAL_QUORUM
     anti_affinity: {dc: 3, rack: 1}
-    survive: {writes: [rack], reads: [dc, 2 rack], data: [dc, 3 rack]}
+    survive: {writes: [rack], reads: [dc, rack], data: [dc, 3 rack]}
     shards:
       ledger-0: [west-rack-(1..3)/cw2, central-rack-(1..3)/cc1]
 

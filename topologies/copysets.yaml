@@ -42,4 +42,4 @@ services:
     shards:
       generate: {count: 1000, replicas: 3, spread: [az], method: round-robin}
 
-# faultline:ignore-file FL420 -- only the placement of blocks matters here
+# faultline:ignore-file FL420, FL430 -- only the placement of blocks matters here

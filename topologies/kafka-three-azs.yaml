@@ -45,7 +45,7 @@ services:
     system: kafka
     needs: {controllers: freeze}
     anti_affinity: {az: 1}
-    survive: [az]
+    survive: [az]              # faultline:ignore FL408 -- 'one-after-the-other' shows this risk
     shards:
       audit-0: [b-1, b-2, b-3]
       audit-1: [b-4, b-8, b-6]

@@ -23,7 +23,7 @@ services:
     system: mysql-semisync
     promote_asynchronous: false    # the operator decides if recent writes may be missing
     anti_affinity: {az: 1}
-    survive: [az]
+    survive: [az]                  # faultline:ignore FL408 -- 'the-promise-ends' shows this risk
     rpo: 0
     rto: 30s
     replicas: [carts-1, carts-2, carts-3]

@@ -45,7 +45,7 @@ services:
     replicas: [presence-1, presence-2, presence-3]
 
   tickets:
-    system: master-slave
+    system: primary-standby
     failover: auto
     survive: {writes: [site], reads: [site]}
     rto: 2m

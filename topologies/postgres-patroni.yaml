@@ -43,7 +43,7 @@ services:
     system: postgres-patroni-sync
     needs: {etcd: read-only}
     anti_affinity: {az: 1}
-    survive: [az]
+    survive: [az]   # faultline:ignore FL408 -- 'one-after-the-other' shows this risk
     rpo: 0
     rto: 60s
     shards:

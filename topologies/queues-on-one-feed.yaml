@@ -32,6 +32,7 @@ services:
 
   events:
     system: nats-jetstream
+    num_replicas: 3
     anti_affinity: {zone: 1}
     survive: [zone]
     rpo: 0s
@@ -40,6 +41,7 @@ services:
 
   events-always:
     system: nats-jetstream
+    num_replicas: 3
     sync_interval: 0s
     anti_affinity: {zone: 1}
     survive: [zone]
@@ -52,6 +54,7 @@ services:
 
   log:
     system: kafka
+    replication_factor: 3
     min_insync: 2
     needs: {controllers: freeze}
     anti_affinity: {zone: 1}

@@ -21,4 +21,4 @@ scenarios:
     - {do: kill h2, say: "The next failure does no more harm than the first one."}
     - {do: repair, say: "This time, the disks have no room for all of the replicas."}
 
-# faultline:ignore-file FL420 -- the monitors are on other machines
+# faultline:ignore-file FL420, FL430 -- the monitors are on other machines
