@@ -166,5 +166,8 @@ bench: $(BENCHES) $(PROGRAM) ## measure time and memory with a million shards, a
 	@$(B)/tests/bench/make_million --groups 6000 --services 2000 > $(B)/services.yaml
 	@if command -v python3 >/dev/null; then echo 'With 2,000 services:'; \
 		tests/bench/measure-keys.py --grid $(PROGRAM) $(B)/services.yaml; fi
+	@if command -v python3 >/dev/null; then echo 'With 300 services, and 30 hosts of unknown state:'; \
+		tests/bench/estate_inputs.py silent_draft 100 $(B)/draft && \
+		tests/bench/measure-keys.py --grid $(PROGRAM) $(B)/draft/main.yaml; fi
 screenshots: $(PROGRAM) ## create the images in screenshots/
 	@sh tests/tools/screenshots $<

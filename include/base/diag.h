@@ -49,9 +49,10 @@ struct diag {
 	/* The note that earlier versions reported instead, by its service or its message. */
 	struct former_note {
 		const char *code; /* NULL if there was none */
-		const char *service, *message;
+		const char *service, *message; /* with a service, a part of the message is enough */
+		struct src_pos pos;            /* for ignore comments; line 0 if they don't apply */
 	} former;
-	const char *unknown;      /* ID of the unknown of the exports that it reports, or NULL */
+	const char *unknown;      /* ID of the unknown that tells it from like findings, or NULL */
 	const char *label;        /* shown beside the marker under the line, or NULL */
 	const char *identity;     /* text for fingerprints instead of the message, or NULL */
 	const char *hint;         /* what to do next, or NULL */
@@ -141,7 +142,7 @@ void diag_hint(struct diag_list *dl, struct diag *d, const char *fmt, ...);
 
 /*
  * Sets the text that fingerprints hash instead of the message, so that a new wording is not a new
- * finding. Released findings keep their first released wording here. New ones get a short text
+ * finding. One that baselines may hold keeps its first released wording. New ones get a short text
  * without numbers. By default, the message itself is used, or its row in messages.inc.
  */
 __attribute__((format(printf, 3, 4)))

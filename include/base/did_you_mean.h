@@ -25,13 +25,11 @@ struct did_you_mean {
 	const char *wanted, *best; /* best is the first of `close`, or NULL */
 	const char *close[5];      /* the closest candidates, limited to this number; borrowed */
 	size_t nclose;             /* total number of closest candidates */
-	const char *released;      /* what the first release would suggest, for fingerprints; or NULL */
-	unsigned distance, length_difference, released_distance; /* private */
+	unsigned distance, length_difference; /* private */
 };
 static inline struct did_you_mean did_you_mean_begin(const char *wanted)
 {
-	return (struct did_you_mean){.wanted = wanted, .distance = UINT32_MAX,
-	                             .released_distance = UINT32_MAX};
+	return (struct did_you_mean){.wanted = wanted, .distance = UINT32_MAX};
 }
 /* Considers one valid name. Borrows it. A name that equals `wanted` is never suggested. */
 void did_you_mean_offer(struct did_you_mean *s, const char *candidate);
@@ -39,7 +37,5 @@ void did_you_mean_offer(struct did_you_mean *s, const char *candidate);
 void sb_add_close(struct strbuf *sb, const struct did_you_mean *s);
 /* Adds "; did you mean 'kill' or 'kilo'?", or nothing if no name is close. */
 void sb_add_suggestion(struct strbuf *sb, const struct did_you_mean *s);
-/* The same in the first released wording, for the identity of a message (base/diag.h). */
-void sb_add_released_suggestion(struct strbuf *sb, const struct did_you_mean *s);
 
 #endif

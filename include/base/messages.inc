@@ -5,20 +5,15 @@
  *	REWORDED(name, text, identity)   both have the same arguments
  *	IDENTITY(name, identity)         for diag_identity() and identify(); nobody reads it
  *
- * An identity never changes. To reword a MESSAGE, make it REWORDED, with the old text last.
+ * Baselines store these hashes, so an identity never changes. To reword a MESSAGE, make it
+ * REWORDED, with the old text last. File errors are exempt, because no baseline can hold them.
  */
 
 /* ---- base ---- */
 
-REWORDED(MSG_RANGE_FORM,
-         "write a range as '(a..b)' with two whole numbers",
-         "a range is written '(a..b)' with two whole numbers")
-REWORDED(MSG_RANGE_REVERSED,
-         "the first number of a range can't be larger than the last",
-         "a range counts upwards: its first number is larger than its last")
-REWORDED(MSG_RANGE_TOO_LARGE,
-         "this range expands to too many names",
-         "this range stands for too many names")
+MESSAGE(MSG_RANGE_FORM, "write a range as '(a..b)' with two whole numbers")
+MESSAGE(MSG_RANGE_REVERSED, "the first number of a range can't be larger than the last")
+MESSAGE(MSG_RANGE_TOO_LARGE, "this range expands to too many names")
 
 /* ---- check/run, check/settings and kubernetes/run ---- */
 
@@ -26,26 +21,19 @@ MESSAGE(MSG_FILE_EMPTY, "the file is empty")
 MESSAGE(MSG_OVERLAY_NOT_BUILT, "'%s' is not built")
 MESSAGE(MSG_OVERLAY_FAILS, "Kustomize can't build '%s'")
 MESSAGE(MSG_BASELINE_DAMAGED, "this baseline is damaged: %s")
-REWORDED(MSG_BASELINE_VERSION,
-         "this baseline has version '%s', but this faultline reads only versions 1 and 2",
-         "this baseline has version '%s', but this faultline reads only version 1")
+MESSAGE(MSG_BASELINE_VERSION,
+        "this baseline has version '%s', but this faultline reads only versions 1 and 2")
 MESSAGE(MSG_BASELINE_OUTSIDE, "'baseline' must name a file below this directory")
 MESSAGE(MSG_BASELINE_STALE, "this entry matches no finding: %s in %s")
 MESSAGE(MSG_SETTING_CHOICE, "%s is %s, not %s")
-IDENTITY(ID_SETTING_WRITES_FILE, "a repository's settings name no file to write")
-IDENTITY(ID_UNKNOWN_CODE, "there is no code %s")
 MESSAGE(MSG_ALWAYS_AN_ERROR, "%s is always an error")
 MESSAGE(MSG_NEGATED_PATTERN, "patterns can't begin with '!'")
 
 /* ---- import ---- */
 
 MESSAGE(MSG_EXPORT_HAS_ERROR, "{file} has an error, and can be incomplete: {detail}")
-REWORDED(MSG_OTHER_EXPORT_KIND,
-         "this is not an export of the kind '%s'",
-         "this is no export of the kind '%s'")
-REWORDED(MSG_UNSUPPORTED_EXPORT,
-         "this is not in a supported export format",
-         "this is none of the exports that can be read")
+MESSAGE(MSG_OTHER_EXPORT_KIND, "this is not an export of the kind '%s'")
+MESSAGE(MSG_UNSUPPORTED_EXPORT, "this is not in a supported export format")
 MESSAGE(MSG_EXPORT_ENCODING, "%sfrom here on, the file is not %s")
 MESSAGE(MSG_EXPORT_NOT_UTF8, "%sbyte 0x%02x is not UTF-8")
 MESSAGE(MSG_MERGE_CONFLICT, "'%.*s' marks a merge conflict that was left in the file")
@@ -92,7 +80,6 @@ MESSAGE(MSG_VALUE_HAS_NUL, "a name or a value with a NUL in it")
 MESSAGE(MSG_VALUE_TOO_MANY_CHARACTERS, "a name or a value of more than %u characters")
 MESSAGE(MSG_OUTPUT_FILTERED,
         "{file} is filtered by '{detail}', so it can lack a part of the cluster")
-IDENTITY(ID_NOT_AN_EXPORT, "this is none of the exports that can be read")
 MESSAGE(MSG_TOO_MANY_MACHINES, "more than %u machines")
 REWORDED(MSG_LOCATION_OVERRIDDEN,
          "[machine has another location|machines have other locations] in [its|their] own "
@@ -131,11 +118,7 @@ MESSAGE(MSG_DIFFERENT_TIMES, "{file} and {detail} are from different times")
 REWORDED(MSG_SHARD_WITHOUT_VOTER_SKIPPED,
          "[shard has|shards have] no voting replica, and [is|are] skipped",
          "[group has|groups have] no copy that counts, and [is|are] left out")
-REWORDED(MSG_TOO_MANY_REPLICAS,
-         "shard '%s' has more than %u replicas",
-         "the group '%s' has more than %u replicas")
-IDENTITY(ID_TOO_MANY_COPIES, "the group '%s' has more than %u copies")
-IDENTITY(ID_SHARD_MOVED, "the group '%s' stands here on other machines than before")
+MESSAGE(MSG_TOO_MANY_REPLICAS, "shard '%s' has more than %u replicas")
 REWORDED(MSG_SEVERAL_POWER_PANELS,
          "[machine has|machines have] power from several panels; their simultaneous failure is "
          "not imported",
@@ -146,6 +129,10 @@ MESSAGE(MSG_NO_STATE_IN_EXPORT, "{machines} [has|have] no state in {file}")
 MESSAGE(MSG_NO_STATE_ANYWHERE, "no output has the [state|states] of {machines}")
 MESSAGE(MSG_UNLISTED_MEMBERS,
         "the outputs count [a member|members] that they don't list: {machines}")
+MESSAGE(MSG_LOCATION_PLACEHOLDER,
+        "[location is a placeholder|locations are placeholders], and [counts|count] as unknown")
+MESSAGE(MSG_MACHINE_PLACEHOLDER, "[row has|rows have] a placeholder for [its|their] machine: skipped")
+MESSAGE(MSG_SHARED_PLACEHOLDER, "a shared domain of {machines} is unknown")
 MESSAGE(MSG_STATES_MISSING,
         "machines of %s that were down can count as up; this shows their states: %s")
 
@@ -242,9 +229,7 @@ REWORDED(MSG_CSV_DRAINED,
          "[machine is|machines are] drained, and imported as up",
          "[machine is|machines are] drained, and taken as if [it|they] were not")
 MESSAGE(MSG_CSV_UNKNOWN_ROLE, "there is no role '%s'%s")
-REWORDED(MSG_CSV_BAD_REPLICA_NUMBER,
-         "'replica' must be a number",
-         "'replica' is the number of a copy in its group")
+MESSAGE(MSG_CSV_BAD_REPLICA_NUMBER, "'replica' must be a number")
 MESSAGE(MSG_CSV_REPLICA_WITHOUT_MACHINE, "this replica of '%.*s' has no machine")
 MESSAGE(MSG_CSV_OPEN_QUOTES, "the text ends inside quotes")
 REWORDED(MSG_CSV_LINES_SKIPPED,
@@ -294,9 +279,8 @@ MESSAGE(MSG_GALERA_MEMBERS_DISAPPEAR,
 REWORDED(MSG_GALERA_NO_QUORUM,
          "the member that printed this has no quorum, and knows only a part of the cluster",
          "the member that printed this is in no primary component: others are missing")
-REWORDED(MSG_GALERA_NO_ADDRESSES,
-         "the members have no addresses here: run SELECT * FROM mysql.wsrep_cluster_members",
-         "the members have no addresses here: mysql.wsrep_cluster_members has their names")
+MESSAGE(MSG_GALERA_NO_ADDRESSES,
+        "the members have no addresses here: run SELECT * FROM mysql.wsrep_cluster_members")
 MESSAGE(MSG_GLUSTERFS_BAD_BRICK, "a brick must have a host and a path, below 'Number of Bricks'")
 MESSAGE(MSG_GLUSTERFS_BAD_QUORUM_COUNT, "'cluster.quorum-count' can't be '%.*s'")
 MESSAGE(MSG_GLUSTERFS_BAD_QUORUM_TYPE, "'cluster.quorum-type' can't be '%.*s'")
@@ -320,25 +304,19 @@ REWORDED(MSG_HDFS_UNCOUNTED_REPLICAS,
 MESSAGE(MSG_HDFS_NO_HOST, "the location has no host before the port")
 MESSAGE(MSG_HDFS_LAST_LINE_CUT, "the last line is not complete")
 MESSAGE(MSG_HDFS_DATANODES_CUT, "the list of this block's datanodes does not end in its line")
-REWORDED(MSG_HDFS_NO_DATANODES,
-         "the datanodes of the blocks are missing: add -racks to fsck",
-         "the datanodes of the blocks are not in it: fsck lists them with -racks")
+MESSAGE(MSG_HDFS_NO_DATANODES, "the datanodes of the blocks are missing: add -racks to fsck")
 REWORDED(MSG_HDFS_BAD_REPLICAS,
          "[replica is|replicas are] corrupt, in excess or on [a decommissioned datanode, and "
          "is|decommissioned datanodes, and are] skipped",
          "[copy is|copies are] corrupt, in excess or on [a decommissioned datanode|decommissioned"
          " datanodes], and left out")
-REWORDED(MSG_HDFS_NO_ADDRESS,
-         "a replica of this block has no address",
-         "a copy of this block has no address")
+MESSAGE(MSG_HDFS_NO_ADDRESS, "a replica of this block has no address")
 REWORDED(MSG_HDFS_UNDER_REPLICATED,
          "[block has|blocks have] fewer replicas than [its file asks|their files ask] for",
          "[block has|blocks have] fewer copies than [it|they] should: those that are missing are "
          "left out")
 MESSAGE(MSG_HDFS_FSCK_CUT, "the text ends before fsck does")
-REWORDED(MSG_HDFS_NO_BLOCKS,
-         "there are no blocks: run fsck with -files -blocks -racks",
-         "no blocks are in it: fsck lists them with -files -blocks -racks")
+MESSAGE(MSG_HDFS_NO_BLOCKS, "there are no blocks: run fsck with -files -blocks -racks")
 MESSAGE(MSG_HDFS_SAFE_MODE, "the namenode was in safe mode, in which it accepts no writes")
 REWORDED(MSG_HDFS_DATANODES_MISSING,
          "the report lists fewer datanodes than it counts",
@@ -378,10 +356,9 @@ MESSAGE(MSG_KAFKA_WRAPPED_LINE, "this belongs to the line above: write the outpu
 MESSAGE(MSG_KAFKA_LAST_LINE_CUT, "the last line is incomplete")
 MESSAGE(MSG_KAFKA_BAD_PARTITION,
         "a partition must have 'Partition', 'Replicas' and 'Isr' in one line")
-REWORDED(MSG_KAFKA_NO_PARTITIONS,
-         "these are topics without their partitions: 'kafka-topics.sh --bootstrap-server "
-         "HOST:9092 --describe' prints both",
-         "these are topics without their partitions: omit --topics-with-overrides")
+MESSAGE(MSG_KAFKA_NO_PARTITIONS,
+        "these are topics without their partitions: 'kafka-topics.sh --bootstrap-server "
+        "HOST:9092 --describe' prints both")
 MESSAGE(MSG_KAFKA_BAD_BROKER, "a broker must have its number and its address")
 MESSAGE(MSG_KAFKA_UNQUOTED_TOPIC, "a topic must have its name in quotes")
 MESSAGE(MSG_KAFKA_BAD_KCAT_PARTITION,
@@ -419,6 +396,9 @@ MESSAGE(MSG_MONGODB_CONFIG_DIFFERS,
         "[member|members] of rs.status() [is|are] missing in rs.conf(): export both again")
 MESSAGE(MSG_MYSQL_NOT_RUNNING,
         "Group Replication is not running on this server: ask another member")
+MESSAGE(MSG_MYSQL_REPLICA_CLUSTER,
+        "this replica cluster accepts no writes, so only its reads are checked; to check a "
+        "failover to it, import clusterSet.status({extended: 1})")
 MESSAGE(MSG_MYSQL_OUTSIDE_GROUP,
         "this server is outside of the group, and lists only itself: ask another member")
 MESSAGE(MSG_NATS_ONE_SERVER,
@@ -444,8 +424,8 @@ MESSAGE(MSG_PATRONI_MEMBERS_DISAPPEAR,
         "a member that fails disappears from this list after the 'ttl' (default: 30 s): check "
         "that all are in it")
 REWORDED(MSG_PATRONI_STANDBY_CLUSTER,
-         "this standby cluster accepts no writes; list it with its primary cluster in one service, "
-         "as patroni-standby-cluster",
+         "this standby cluster accepts no writes, so only its reads are checked; to check a "
+         "failover to it, import its primary cluster, too",
          "this cluster follows another one, whose file tells the rest")
 MESSAGE(MSG_PATRONI_MAINTENANCE_MODE,
         "maintenance mode is on: Patroni fails over only after 'patronictl resume'")
@@ -565,47 +545,28 @@ IDENTITY(ID_SETTING_DIFFERS, "the setting '%s' differs from the export")
 
 MESSAGE(MSG_BAD_PROBABILITY, "'%s' is not a probability from 0 to 1")
 MESSAGE(MSG_ZERO_VALUE, "'%s' can't be 0")
-REWORDED(MSG_A_PRICE, "a price per GB, as a decimal number", "a price: a decimal, for a GB")
-REWORDED(MSG_BAD_PRICE,
-         "'%s' is not a price per GB from 0 to %d",
-         "'%s' is not a price of a GB, from 0 to %d")
+MESSAGE(MSG_A_PRICE, "a price per GB, as a decimal number")
+MESSAGE(MSG_BAD_PRICE, "'%s' is not a price per GB from 0 to %d")
 MESSAGE(MSG_IS_SHARED_DOMAIN, "'%s' is a shared domain")
-REWORDED(MSG_A_RULE_MAPPING,
-         "a mapping from rule names to rules",
-         "a mapping from rules to what they ask")
-REWORDED(MSG_RULE_WITHOUT_SQL,
-         "a custom rule requires 'sql', a query whose rows are findings",
-         "a rule needs 'sql', the question whose rows are its findings")
-REWORDED(MSG_A_DEPENDENCY_MODE, "dependency mode", "mode of a need")
-REWORDED(MSG_NEED_IN_SHARED,
-         "'in' does not support shared domains",
-         "a need is asked in domains of the tree, not in shared ones")
-REWORDED(MSG_NEED_MODE_WITHOUT_IN,
-         "mode '%s' does not support 'in'",
-         "a need that is '%s' takes no 'in'")
-REWORDED(MSG_A_NEED_LIST,
-         "a list of services, or a mapping from services to dependency modes",
-         "a list of services, or a mapping from services to how they are needed")
-REWORDED(MSG_REPLICA_ABOVE_NEED,
-         "replica on '%s' is above the level '%s' used by a dependency",
-         "a replica on '%s', above the level '%s' that a need is asked in")
-REWORDED(MSG_UNKNOWN_SERVICE, "unknown service '%s'", "there is no service '%s'")
-REWORDED(MSG_CIRCULAR_DEPENDENCY, "circular dependency: %s", "a circle of needs: %s")
+MESSAGE(MSG_A_RULE_MAPPING, "a mapping from rule names to rules")
+MESSAGE(MSG_RULE_WITHOUT_SQL, "a custom rule requires 'sql', a query whose rows are findings")
+MESSAGE(MSG_A_DEPENDENCY_MODE, "dependency mode")
+MESSAGE(MSG_NEED_IN_SHARED, "'in' does not support shared domains")
+MESSAGE(MSG_NEED_MODE_WITHOUT_IN, "mode '%s' does not support 'in'")
+MESSAGE(MSG_A_NEED_LIST, "a list of services, or a mapping from services to dependency modes")
+MESSAGE(MSG_REPLICA_ABOVE_NEED, "replica on '%s' is above the level '%s' used by a dependency")
+MESSAGE(MSG_UNKNOWN_SERVICE, "unknown service '%s'")
+MESSAGE(MSG_CIRCULAR_DEPENDENCY, "circular dependency: %s")
 MESSAGE(MSG_DOUBT_UNKNOWN_SERVICE, "no service is named '%s'")
-REWORDED(MSG_DOUBT_SPARE,
-         "'spare' requires 'reading' to be 'more', 'budget' or 'eviction'",
-         "'spare' requires the reading 'more', 'budget' or 'eviction'")
-REWORDED(MSG_DOUBT_RESTARTS,
-         "'restarts' requires 'reading: more'",
-         "'restarts' requires the reading 'more'")
-REWORDED(MSG_DOUBT_INCOMPLETE,
-         "an entry in 'doubts' requires 'text' (what is unknown) and 'reading' (the worst case)",
-         "a doubt requires 'text', what is unknown, and 'reading', what could be the case")
-REWORDED(MSG_READING_INCOMPLETE, "'reading: %s' requires %s", "the reading '%s' requires %s")
+MESSAGE(MSG_DOUBT_SPARE, "'spare' requires 'reading' to be 'more', 'budget' or 'eviction'")
+MESSAGE(MSG_DOUBT_RESTARTS, "'restarts' requires 'reading: more'")
+MESSAGE(MSG_DOUBT_INCOMPLETE,
+        "an entry in 'doubts' requires 'text' (what is unknown) and 'reading' (the worst case)")
+MESSAGE(MSG_READING_INCOMPLETE, "'reading: %s' requires %s")
 MESSAGE(MSG_CHOOSE_REPLICAS, "'%s' doesn't belong in 'choose': students always place the replicas")
 MESSAGE(MSG_CHOOSE_COMPOUND, "each choice for '%s' must be a single value, not a mapping or a list")
 MESSAGE(MSG_CHOOSE_WITHOUT_VALUES, "'%s' requires a list of allowed values")
-REWORDED(MSG_EMPTY_STEP, "step without actions", "a step without actions")
+MESSAGE(MSG_EMPTY_STEP, "step without actions")
 MESSAGE(MSG_TOO_MANY_CASES,
         "this entry has more than %d cases: use 'any' with a level that has fewer domains")
 MESSAGE(MSG_TOO_MANY_ANY, "an entry can have 'any' at most %d times")
@@ -614,239 +575,129 @@ MESSAGE(MSG_ANY_LACKS_DOMAINS,
 MESSAGE(MSG_TOO_MANY_RUNS_AFTER, "'runs_after' can have at most %d entries")
 MESSAGE(MSG_EXERCISE_LACKS_SERVICE, "the exercise needs a service '%s' in 'services'")
 MESSAGE(MSG_EXERCISE_INCOMPLETE, "an exercise requires 'task' and 'services'")
-IDENTITY(ID_NO_VERSION, "the file has no key 'faultline' at its top level")
-REWORDED(MSG_NEWER_VERSION,
-         "'faultline: %s' requires a newer version of faultline; this one supports version 1",
-         "'faultline: %s' needs a newer faultline: this one reads version 1")
+MESSAGE(MSG_NEWER_VERSION,
+        "'faultline: %s' requires a newer version of faultline; this one supports version 1")
 MESSAGE(MSG_BAD_VERSION, "'%s' is not a format version")
 MESSAGE(MSG_VERSION_NOT_FIRST, "'faultline' is not in the first document")
 MESSAGE(MSG_VERSION_MISSPELLED, "'%s' is not the key 'faultline'")
-REWORDED(MSG_A_LEVEL_MAPPING,
-         "a mapping from levels to labels or columns",
-         "a mapping from levels to the labels or columns that tell them")
-REWORDED(MSG_A_FROM_MAPPING,
-         "a mapping with 'file', the exported file",
-         "a mapping with 'file', what a system printed")
-REWORDED(MSG_UNKNOWN_EXPORT_KIND, "unknown export kind '%s'", "there is no kind '%s' of exports")
+MESSAGE(MSG_A_LEVEL_MAPPING, "a mapping from levels to labels or columns")
+MESSAGE(MSG_A_FROM_MAPPING, "a mapping with 'file', the exported file")
+MESSAGE(MSG_UNKNOWN_EXPORT_KIND, "unknown export kind '%s'")
 MESSAGE(MSG_EXPORT_LACKS_SERVICE, "the export has no service '%s'")
 MESSAGE(MSG_EXPORT_HAS_MORE, "the export also has '%s'%s, which no service here imports")
-REWORDED(MSG_FROM_WITHOUT_FILE,
-         "'from' requires 'file', the exported file",
-         "'from' needs 'file', what a system printed")
-REWORDED(MSG_FROM_KEY_MISPLACED, "'%s' is valid only for %s", "'%s' is for what %s takes")
-REWORDED(MSG_FROM_DOMAIN_UNCLEAR,
-         "'%s' matches no domain or several domains in the topology",
-         "'%s' names no domain of the topology, or several")
-REWORDED(MSG_A_REPLICA_LIST,
-         "a list of replicas, or 'generate'",
-         "a list of replicas, or a rule that places groups")
-REWORDED(MSG_GENERATE_WITHOUT_COUNT,
-         "'generate' requires 'count', the number of shards",
-         "a rule needs 'count', how many groups there are")
-REWORDED(MSG_GENERATE_WITHOUT_REPLICAS,
-         "'generate' requires 'replicas', the number of replicas per shard",
-         "a rule needs 'replicas', how many a group has")
-REWORDED(MSG_GENERATE_REPLICA_COUNT,
-         "'generate' supports 1 to %u replicas per shard, not %u",
-         "a rule places from 1 to %u replicas a group, not %u")
-REWORDED(MSG_GENERATE_ROLE_COUNT,
-         "%u roles for %u replicas; list one role per replica",
-         "%u roles for %u replicas: name the role of each, in order")
-REWORDED(MSG_GENERATE_WITHOUT_VOTER,
-         "the generated shards have no voter",
-         "a group that is placed so has no voter")
-REWORDED(MSG_SCATTER_WITHOUT_COPYSET,
-         "'scatter' is valid only with 'method: copyset', not '%s'",
-         "'scatter' says how 'method: copyset' places, not '%s'")
-REWORDED(MSG_GENERATE_SHARED_SPREAD,
-         "'generate' can't spread over shared domains",
-         "a rule spreads over the levels of the tree, not over shared domains")
-REWORDED(MSG_GENERATE_SPREAD_NUMBER,
-         "'generate' requires a number here: the maximum number of replicas per domain",
-         "a rule needs to know how many replicas a domain may have: a number")
-REWORDED(MSG_GENERATE_ON_SHARED,
-         "'generate' can't place replicas on shared domains",
-         "a rule places replicas on domains of the tree, not on shared ones")
-REWORDED(MSG_GENERATE_NO_ROOM,
-         "%s%s%u replicas per shard don't fit on %u domains; only %u can be placed",
-         "%s%s%u replicas of a group can't be placed on %u domains: there is room for %u")
-REWORDED(MSG_SCATTER_IMPOSSIBLE,
-         "a scatter width of %u is impossible with %u domains; the maximum is %u",
-         "a scatter width of %u on %u domains: each has %u others")
-REWORDED(MSG_SCATTER_TOO_EXPENSIVE,
-         "this scatter width is too expensive for so many domains",
-         "copysets of so wide a scatter over so many domains are too much")
-REWORDED(MSG_RING_EXCLUDED,
-         "'spread' excludes most domains of the ring for most shards",
-         "most domains of the ring are ruled out for most groups")
-REWORDED(MSG_TOO_MANY_FILES, "there are more than 4096 files", "too many files are included")
-IDENTITY(ID_FILE_REFUSED, "'%s' can't be %s: %s")
-REWORDED(MSG_OUTSIDE_REPOSITORY,
-         "it is outside the repository",
-         "it lies outside of the repository")
-REWORDED(MSG_OUTSIDE_DIRECTORY,
-         "it is outside the file's directory",
-         "it lies outside of the file's folder")
-REWORDED(MSG_NOT_REGULAR_FILE, "it is not a regular file", "it is no regular file")
-REWORDED(MSG_NO_DIRECTORY,
-         "can't find this file's directory",
-         "the folder of this file is not to be found")
-REWORDED(MSG_PARENT_DIRECTORY,
-         "'..' is not allowed: the file must be in this directory or below it",
-         "there is no way up: it lies beside this file, or in a folder beneath")
-REWORDED(MSG_ABSOLUTE_PATH,
-         "paths are relative to the file that contains them",
-         "a path is written from the folder of the file that names it")
-REWORDED(MSG_ABSOLUTE_INCLUDE,
-         "paths are relative to the including file",
-         "a path is written from the folder of the file that includes")
-REWORDED(MSG_INCLUDE_FROM_STDIN,
-         "standard input has no directory to include files from",
-         "this text is no file, so there is none beside it")
-REWORDED(MSG_LINK_DOMAIN_COUNT,
-         "a link needs exactly two domains, not %zu",
-         "a link joins two domains, not %zu")
-REWORDED(MSG_LINK_NESTED,
-         "one of the two domains contains the other",
-         "one end of the link contains the other")
-REWORDED(MSG_DUPLICATE_LINK,
-         "duplicate link between these domains",
-         "these two domains are linked twice")
-REWORDED(MSG_LINK_WITHOUT_BETWEEN, "a link requires 'between'", "a link needs 'between'")
-REWORDED(MSG_LINK_WITHOUT_VALUE,
-         "a link requires 'rtt', 'bandwidth' or 'price'",
-         "a link needs 'rtt', 'bandwidth' or 'price'")
-REWORDED(MSG_OTHER_CURRENCY, "other files use the currency %s", "prices are in %s elsewhere")
+MESSAGE(MSG_FROM_WITHOUT_FILE, "'from' requires 'file', the exported file")
+MESSAGE(MSG_FROM_KEY_MISPLACED, "'%s' is valid only for %s")
+MESSAGE(MSG_FROM_DOMAIN_UNCLEAR, "'%s' matches no domain or several domains in the topology")
+MESSAGE(MSG_A_REPLICA_LIST, "a list of replicas, or 'generate'")
+MESSAGE(MSG_GENERATE_WITHOUT_COUNT, "'generate' requires 'count', the number of shards")
+MESSAGE(MSG_GENERATE_WITHOUT_REPLICAS,
+        "'generate' requires 'replicas', the number of replicas per shard")
+MESSAGE(MSG_GENERATE_REPLICA_COUNT, "'generate' supports 1 to %u replicas per shard, not %u")
+MESSAGE(MSG_GENERATE_ROLE_COUNT, "%u roles for %u replicas; list one role per replica")
+MESSAGE(MSG_GENERATE_WITHOUT_VOTER, "the generated shards have no voter")
+MESSAGE(MSG_SCATTER_WITHOUT_COPYSET, "'scatter' is valid only with 'method: copyset', not '%s'")
+MESSAGE(MSG_GENERATE_SHARED_SPREAD, "'generate' can't spread over shared domains")
+MESSAGE(MSG_GENERATE_SPREAD_NUMBER,
+        "'generate' requires a number here: the maximum number of replicas per domain")
+MESSAGE(MSG_GENERATE_ON_SHARED, "'generate' can't place replicas on shared domains")
+MESSAGE(MSG_GENERATE_NO_ROOM,
+        "%s%s%u replicas per shard don't fit on %u domains; only %u can be placed")
+MESSAGE(MSG_SCATTER_IMPOSSIBLE,
+        "a scatter width of %u is impossible with %u domains; the maximum is %u")
+MESSAGE(MSG_SCATTER_TOO_EXPENSIVE, "this scatter width is too expensive for so many domains")
+MESSAGE(MSG_RING_EXCLUDED, "'spread' excludes most domains of the ring for most shards")
+MESSAGE(MSG_TOO_MANY_FILES, "there are more than 4096 files")
+MESSAGE(MSG_OUTSIDE_REPOSITORY, "it is outside the repository")
+MESSAGE(MSG_OUTSIDE_DIRECTORY, "it is outside the file's directory")
+MESSAGE(MSG_NOT_REGULAR_FILE, "it is not a regular file")
+MESSAGE(MSG_NO_DIRECTORY, "can't find this file's directory")
+MESSAGE(MSG_PARENT_DIRECTORY, "'..' is not allowed: the file must be in this directory or below it")
+MESSAGE(MSG_ABSOLUTE_PATH, "paths are relative to the file that contains them")
+MESSAGE(MSG_ABSOLUTE_INCLUDE, "paths are relative to the including file")
+MESSAGE(MSG_INCLUDE_FROM_STDIN, "standard input has no directory to include files from")
+MESSAGE(MSG_LINK_DOMAIN_COUNT, "a link needs exactly two domains, not %zu")
+MESSAGE(MSG_LINK_NESTED, "one of the two domains contains the other")
+MESSAGE(MSG_DUPLICATE_LINK, "duplicate link between these domains")
+MESSAGE(MSG_LINK_WITHOUT_BETWEEN, "a link requires 'between'")
+MESSAGE(MSG_LINK_WITHOUT_VALUE, "a link requires 'rtt', 'bandwidth' or 'price'")
+MESSAGE(MSG_OTHER_CURRENCY, "other files use the currency %s")
 MESSAGE(MSG_SECTION_INDENTED, "'%s' is indented, so it belongs to the section above it")
-REWORDED(MSG_INCLUDE_WITHOUT_VERSION,
-         "the included file has no top-level key 'faultline'",
-         "the included file has no key 'faultline' at its top level")
-REWORDED(MSG_CIRCULAR_INCLUDE,
-         "'%s' includes this file, or is this file",
-         "'%s' includes this file, or is it")
-REWORDED(MSG_INCLUDES_TOO_DEEP,
-         "includes are nested more than %d levels deep",
-         "more than %d files, each included by the one before")
+MESSAGE(MSG_INCLUDE_WITHOUT_VERSION, "the included file has no top-level key 'faultline'")
+MESSAGE(MSG_CIRCULAR_INCLUDE, "'%s' includes this file, or is this file")
+MESSAGE(MSG_INCLUDES_TOO_DEEP, "includes are nested more than %d levels deep")
 MESSAGE(MSG_BAD_LOAD, "'%s' is not a load")
 MESSAGE(MSG_ZERO_MAX_LOAD, "'max_load' can't be 0")
 MESSAGE(MSG_LOAD_NOT_ON_MACHINE, "'%s' is not a machine: replicas are on domains inside it")
 MESSAGE(MSG_LOAD_UNITS_DIFFER, "this load is %s, and another one is %s")
 MESSAGE(MSG_LOAD_INCOMPLETE, "'%s' has no '%s'%s")
 MESSAGE(MSG_NO_LOADS, "'load' is required here, but no machine has one")
-REWORDED(MSG_DUPLICATE_KEY, "duplicate key '%s'", "'%s' is given twice")
-REWORDED(MSG_BAD_MERGE,
-         "'<<' requires a mapping or a list of mappings",
-         "'<<' merges a mapping or a list of mappings")
+MESSAGE(MSG_DUPLICATE_KEY, "duplicate key '%s'")
+MESSAGE(MSG_BAD_MERGE, "'<<' requires a mapping or a list of mappings")
 MESSAGE(MSG_KEY_NOT_TEXT, "a key must be text")
 MESSAGE(MSG_SYSTEM_DIFFERS, "'system' is %s, but %s in the export")
 MESSAGE(MSG_RANGE_IS_ONE_NAME, "'%s' is the name of a single domain")
 MESSAGE(MSG_UNKNOWN_KEY, "unknown key '%s'")
-IDENTITY(ID_UNKNOWN_DOMAIN, "no domain is named '%s'")
-REWORDED(MSG_SEVERAL_MATCHES, "'%s' matches %s", "'%s' names %s")
-REWORDED(MSG_NOT_TOPOLOGY_DOMAIN,
-         "'%s' is %s, but a topology domain is required here",
-         "'%s' is %s: a domain of the tree is meant here")
+MESSAGE(MSG_SEVERAL_MATCHES, "'%s' matches %s")
+MESSAGE(MSG_NOT_TOPOLOGY_DOMAIN, "'%s' is %s, but a topology domain is required here")
 MESSAGE(MSG_UNKNOWN_LEVEL, "'%s' is not a level")
-REWORDED(MSG_BAD_SPREAD, "'%s' is not an anti-affinity rule", "'%s' is not a spread")
+MESSAGE(MSG_BAD_SPREAD, "'%s' is not an anti-affinity rule")
 MESSAGE(MSG_SPREAD_TWICE, "'%s' is another name for '%s'")
 MESSAGE(MSG_MAY_USE_NO_MATCH, "'%s' in 'may_use' matches no domain")
 MESSAGE(MSG_MAY_USE_TOO_LONG, "'may_use' has more than %d globs")
 MESSAGE(MSG_APART_FROM_ITSELF, "'%s' can't be apart from itself")
 MESSAGE(MSG_APART_WITHOUT_LEVEL, "'apart_from' has no level for '%s'")
-IDENTITY(ID_IN_REQUIREMENT, "in '%s': %s")
-REWORDED(MSG_JOIN_LEVELS, "join levels with '+' or 'then'", "levels are joined by '+' or 'then'")
-IDENTITY(ID_UNKNOWN_KEY, "unknown key '%s'")
+MESSAGE(MSG_JOIN_LEVELS, "join levels with '+' or 'then'")
 MESSAGE(MSG_NONE_WITH_FAILURE,
         "'none' lets the service stop, so it can't be combined with a failure")
-REWORDED(MSG_BAD_ROLE, "'%s' is not a valid role", "'%s' is no role")
+MESSAGE(MSG_BAD_ROLE, "'%s' is not a valid role")
 MESSAGE(MSG_TOO_MANY_ACTIONS, "the ranges in steps expand to more than %u actions")
-REWORDED(MSG_STEP_WITHOUT_DO, "a step requires 'do', its actions", "a step needs 'do', its actions")
+MESSAGE(MSG_STEP_WITHOUT_DO, "a step requires 'do', its actions")
 MESSAGE(MSG_TOO_MANY_FORMER_NAMES, "more than %d former names")
 MESSAGE(MSG_UNKNOWN_NAME, "no service or domain is named '%s'")
-REWORDED(MSG_LESSON_STEP_MIXED,
-         "a lesson step can contain only one of 'show', 'ask' and 'do'",
-         "a step of a lesson shows, asks or does one thing")
-REWORDED(MSG_LESSON_STEP_EMPTY,
-         "a lesson step requires 'say', 'show', 'ask' or 'do'",
-         "a step of a lesson needs say, show, ask or do")
+MESSAGE(MSG_LESSON_STEP_MIXED, "a lesson step can contain only one of 'show', 'ask' and 'do'")
+MESSAGE(MSG_LESSON_STEP_EMPTY, "a lesson step requires 'say', 'show', 'ask' or 'do'")
 MESSAGE(MSG_CLIENTS_OUTSIDE_TOPOLOGY, "clients must be in a domain of the topology")
 MESSAGE(MSG_UNKNOWN_QUESTION, "unknown question '%s'")
 MESSAGE(MSG_TOO_MANY_QUESTIONS, "a lesson step can have at most %u questions")
 MESSAGE(MSG_SHARDS_AND_GROUPS, "'shards' is another name of 'groups': use only one of them")
-IDENTITY(ID_MAPPING_FOR_TEXT, "expected text, found a mapping")
-REWORDED(MSG_VOTER_ABOVE_LEVEL,
-         "voting replica on '%s' is above the level '%s' used by a quorum expression",
-         "a voting replica on '%s', above the level '%s' that an expression counts")
-REWORDED(MSG_ONLY_FOLLOWERS,
-         "no replica of shard '%s' can lead: all voting replicas are followers",
-         "no replica of the group '%s' may lead: those that vote are followers")
-REWORDED(MSG_SHARDS_AND_REPLICAS,
-         "a service can have 'shards' or 'replicas', not both",
-         "a service has either 'groups' or 'replicas'")
-REWORDED(MSG_SERVICE_WITHOUT_REPLICAS,
-         "service '%s' has no replicas: add 'replicas' or 'shards'",
-         "the service '%s' has no groups")
+MESSAGE(MSG_VOTER_ABOVE_LEVEL,
+        "voting replica on '%s' is above the level '%s' used by a quorum expression")
+MESSAGE(MSG_ONLY_FOLLOWERS, "no replica of shard '%s' can lead: all voting replicas are followers")
+MESSAGE(MSG_SHARDS_AND_REPLICAS, "a service can have 'shards' or 'replicas', not both")
+MESSAGE(MSG_SERVICE_WITHOUT_REPLICAS, "service '%s' has no replicas: add 'replicas' or 'shards'")
 MESSAGE(MSG_FIELD_AS_SERVICE, "'%s' is a field, not a service")
-REWORDED(MSG_SETTINGS_RULE_TIME,
-         ".faultline.yaml can't set the time limit of custom rules",
-         "a repository does not say how long its own rules may take")
-REWORDED(MSG_SETTINGS_RULE_MEMORY,
-         ".faultline.yaml can't set the memory limit of custom rules",
-         "a repository does not say how much memory its own rules may take")
-REWORDED(MSG_SETTINGS_FILE_RESERVED,
-         "this file is reserved for the settings of 'faultline check'",
-         "this file is for settings of 'faultline check', not for a placement")
-REWORDED(MSG_REPLICA_WITHOUT_AT,
-         "a replica requires 'at', its domain",
-         "a replica needs 'at', the domain that it is on")
-REWORDED(MSG_SHARD_WITHOUT_REPLICAS, "shard '%s' has no replicas", "the group '%s' has no replicas")
-REWORDED(MSG_SHARD_WITHOUT_VOTER, "shard '%s' has no voter", "the group '%s' has no voter")
-REWORDED(MSG_A_SHARD_MAPPING,
-         "a mapping from shards to lists of replicas",
-         "a mapping from groups to lists of replicas")
-REWORDED(MSG_GENERATE_WITH_SHARDS,
-         "'generate' can't be combined with listed shards",
-         "groups are listed or placed by a rule, not both")
-REWORDED(MSG_SEVERAL_EXPORTED_SHARDS,
-         "the exports contain more than one shard",
-         "the exports have more than one group")
-REWORDED(MSG_SHARED_IS_TOPOLOGY,
-         "'%s' is also a topology domain",
-         "'%s' is also a domain of the tree")
-REWORDED(MSG_DUPLICATE_MEMBER, "duplicate member '%s'", "'%s' is a member twice")
-REWORDED(MSG_SHARED_WITHOUT_MEMBERS,
-         "shared domain '%s' has no members",
-         "the shared domain '%s' has no members")
+MESSAGE(MSG_SETTINGS_RULE_TIME, ".faultline.yaml can't set the time limit of custom rules")
+MESSAGE(MSG_SETTINGS_RULE_MEMORY, ".faultline.yaml can't set the memory limit of custom rules")
+MESSAGE(MSG_SETTINGS_FILE_RESERVED, "this file is reserved for the settings of 'faultline check'")
+MESSAGE(MSG_REPLICA_WITHOUT_AT, "a replica requires 'at', its domain")
+MESSAGE(MSG_SHARD_WITHOUT_REPLICAS, "shard '%s' has no replicas")
+MESSAGE(MSG_SHARD_WITHOUT_VOTER, "shard '%s' has no voter")
+MESSAGE(MSG_A_SHARD_MAPPING, "a mapping from shards to lists of replicas")
+MESSAGE(MSG_GENERATE_WITH_SHARDS, "'generate' can't be combined with listed shards")
+MESSAGE(MSG_SEVERAL_EXPORTED_SHARDS, "the exports contain more than one shard")
+MESSAGE(MSG_SHARED_IS_TOPOLOGY, "'%s' is also a topology domain")
+MESSAGE(MSG_DUPLICATE_MEMBER, "duplicate member '%s'")
+MESSAGE(MSG_SHARED_WITHOUT_MEMBERS, "shared domain '%s' has no members")
 MESSAGE(MSG_UNKNOWN_PARTNER, "'%s' is not a shared domain")
 MESSAGE(MSG_BAD_PAIR, "'%s' can't be paired with '%s'")
-REWORDED(MSG_EXPORT_LEVELS_DIFFER,
-         "the exports use the levels %s, not %s",
-         "the exports have the levels %s, not %s")
+MESSAGE(MSG_EXPORT_LEVELS_DIFFER, "the exports use the levels %s, not %s")
 MESSAGE(MSG_LEVELS_INDENTED, "'levels' is indented, so it is a domain of the topology")
 MESSAGE(MSG_BAD_LEVEL_NAME, "the level's name '%s' %s")
-REWORDED(MSG_NO_LEVELS, "at least one level is required", "at least one level is needed")
-REWORDED(MSG_INCLUDED_LEVELS_DIFFER,
-         "'levels' differs from the other included files",
-         "the levels are not those of the file that this one is loaded with")
-REWORDED(MSG_TOPOLOGY_TOO_DEEP,
-         "the topology is more than %d levels deep",
-         "domains nest deeper than %d levels")
-REWORDED(MSG_BELOW_LAST_LEVEL,
-         "domain below the last level, '%s'",
-         "a domain below the last level, '%s'")
+MESSAGE(MSG_NO_LEVELS, "at least one level is required")
+MESSAGE(MSG_INCLUDED_LEVELS_DIFFER, "'levels' differs from the other included files")
+MESSAGE(MSG_TOPOLOGY_TOO_DEEP, "the topology is more than %d levels deep")
+MESSAGE(MSG_BELOW_LAST_LEVEL, "domain below the last level, '%s'")
 MESSAGE(MSG_TEXT_HAS_NUL, "text can't contain the character U+0000")
 MESSAGE(MSG_BAD_NAME, "the %s's name '%s' %s")
 MESSAGE(MSG_BAD_DURATION, "'%s' is not a duration: %s")
 MESSAGE(MSG_BAD_NUMBER, "'%s' is not a whole number from %u to %u")
-IDENTITY(ID_BAD_WORD, "'%s' is no %s")
-IDENTITY(ID_WRONG_TYPE, "expected %s, found %s")
 
 /* ---- loader/system ---- */
 
 MESSAGE(MSG_SHARDS_NOT_MAPPING, "'shards' requires a mapping from names to replicas, not '%s'")
 MESSAGE(MSG_COPIES_WITH_SCOPED_QUORUM,
         "'%s' is less than the number of replicas, but a quorum counts votes by %s")
-REWORDED(MSG_BAD_CHOICE, "'%s' is not a valid value for '%s'", "'%s' is no choice for '%s'")
+MESSAGE(MSG_BAD_CHOICE, "'%s' is not a valid value for '%s'")
 MESSAGE(MSG_ELSE_KEY, "'else' can't set '%s': it sets parameters, and fields with a single value")
 MESSAGE(MSG_BAD_COPIES, "'%s' is not a number of copies")
 MESSAGE(MSG_COPIES_DIFFER, "'%s: %s', but shard '%s' lists %u replicas")
@@ -871,36 +722,27 @@ MESSAGE(MSG_LAG_OF_MEMBER, "only an asynchronous copy has its own 'lag'")
 MESSAGE(MSG_SECOND_CLUSTER, "the members of '%s' in its second site may only follow the first")
 MESSAGE(MSG_STANDBY_CLUSTER,
         "a standby cluster follows another one, so it isn't a service of its own")
+REWORDED(MSG_STANDBY_CLUSTER_ALONE,
+         "a standby cluster accepts no writes, so only its reads are checked, and no failover to it",
+         "a standby cluster follows another one, so it isn't a service of its own")
+MESSAGE(MSG_STANDBY_CLUSTER_WRITES,
+        "a standby cluster accepts no writes, so they can't be required of it")
 MESSAGE(MSG_UNKNOWN_DELAY,
         "the delay of this member isn't known, and writes that need its answer wait for it")
-REWORDED(MSG_A_FALLBACK_MAPPING,
-         "none, or a mapping of after, write, read, ack and after_restart",
-         "none, or a mapping of after, write, read and ack")
-REWORDED(MSG_A_CHOICE_MAPPING,
-         "a mapping from choices to values",
-         "a mapping from each choice to what it stands for")
-REWORDED(MSG_PARAMETER_IS_FIELD,
-         "parameter '%s' has the name of a field",
-         "the parameter '%s' has the name of a field")
-REWORDED(MSG_BAD_PARAMETER_NAME,
-         "parameter name '%s' can contain only letters, digits, '_' and '-'",
-         "the parameter '%s' is not a word of letters, digits, '_' and '-'")
-REWORDED(MSG_PARAMETER_WITHOUT_DEFAULT,
-         "parameter '%s' has no default",
-         "the parameter '%s' has no default")
+MESSAGE(MSG_A_FALLBACK_MAPPING, "none, or a mapping of after, write, read, ack and after_restart")
+MESSAGE(MSG_A_CHOICE_MAPPING, "a mapping from choices to values")
+MESSAGE(MSG_PARAMETER_IS_FIELD, "parameter '%s' has the name of a field")
+MESSAGE(MSG_BAD_PARAMETER_NAME, "parameter name '%s' can contain only letters, digits, '_' and '-'")
+MESSAGE(MSG_PARAMETER_WITHOUT_DEFAULT, "parameter '%s' has no default")
 MESSAGE(MSG_TOO_MANY_PARAMETERS, "more than %d parameters")
-REWORDED(MSG_ALIAS_IS_FIELD,
-         "alias '%s' has the name of a field",
-         "the alias '%s' has the name of a field")
+MESSAGE(MSG_ALIAS_IS_FIELD, "alias '%s' has the name of a field")
 MESSAGE(MSG_TOO_MANY_ALIASES, "more than %d aliases")
 MESSAGE(MSG_BAD_ASSUMED_MODE, "'%s' is not a mode of 'needs'")
 MESSAGE(MSG_ASSUMED_SERVICE_INCOMPLETE, "'service' also needs 'system' and 'mode'")
 MESSAGE(MSG_ASSUMED_GAP_INCOMPLETE, "'gap' also needs 'during' and 'effect'")
 MESSAGE(MSG_ASSUMED_SETTING_INCOMPLETE, "'setting' also needs 'run' and 'expect'")
-REWORDED(MSG_UNKNOWN_PARAMETER, "unknown parameter '$%s'", "there is no parameter '$%s'")
-REWORDED(MSG_CIRCULAR_PARAMETERS,
-         "circular parameter references",
-         "parameters stand for each other without end")
+MESSAGE(MSG_UNKNOWN_PARAMETER, "unknown parameter '$%s'")
+MESSAGE(MSG_CIRCULAR_PARAMETERS, "circular parameter references")
 MESSAGE(MSG_IN_VALUE, "in '%s': %s")
 MESSAGE(MSG_EXTERNAL_WITH_REPLICAS, "an external service has no replicas")
 MESSAGE(MSG_EXTERNAL_IS_DOMAIN, "'%s' is also a domain")
@@ -910,25 +752,16 @@ MESSAGE(MSG_ONE_REPLICA_KIND, "the system '%s' has only one kind of replica")
 MESSAGE(MSG_BAD_QUORUM, "invalid value for 'quorum'")
 MESSAGE(MSG_QUORUM_SET_TWICE, "'quorum' and '%s' set the same thing")
 MESSAGE(MSG_QUORUM_DIFFERS, "the quorum is '%s', but %s needs %s to %s")
-IDENTITY(ID_UNKNOWN_SERVICE_KEY,
-         "unknown key '%s': neither a field of services nor a parameter of '%s'")
 MESSAGE(MSG_PARAMETER_SET_TWICE, "'%s' and '%s' set the same parameter")
 MESSAGE(MSG_PARAMETER_NOT_TEXT, "parameter '%s' must be text, not %s")
-IDENTITY(ID_PARAMETER_NOT_TEXT, "the parameter '%s' is set to text")
-REWORDED(MSG_ACK_WITHOUT_LEADER,
-         "'ack: leader' requires a leader",
-         "'ack: leader' where there is no leader")
+MESSAGE(MSG_ACK_WITHOUT_LEADER, "'ack: leader' requires a leader")
 MESSAGE(MSG_NEEDS_TOPOLOGY_LEVEL, "'%s' requires a topology level")
 MESSAGE(MSG_BAD_PERCENTAGE, "'%s' is not a percentage from %u%% to 100%%")
 MESSAGE(MSG_BAD_BEHAVIOR_VALUE, "'%s' is not valid for '%s'")
-REWORDED(MSG_LIKE_TOO_DEEP,
-         "'like' is nested more than %d systems deep",
-         "more than %d systems, each like the next")
+MESSAGE(MSG_LIKE_TOO_DEEP, "'like' is nested more than %d systems deep")
 MESSAGE(MSG_SETS_UNKNOWN_PARAMETER, "'%s' sets the unknown parameter '%s'")
-REWORDED(MSG_CIRCULAR_LIKE,
-         "circular 'like': system '%s' is based on itself",
-         "'%s' is like itself, in a circle")
-REWORDED(MSG_UNKNOWN_SYSTEM, "unknown system '%s'", "there is no system '%s'")
+MESSAGE(MSG_CIRCULAR_LIKE, "circular 'like': system '%s' is based on itself")
+MESSAGE(MSG_UNKNOWN_SYSTEM, "unknown system '%s'")
 MESSAGE(MSG_LIKE_BESIDE_MODEL, "'%s' has its own model, so 'like' can't replace it")
 MESSAGE(MSG_LIMIT_WITHOUT_ENTRIES, "'%s' lists no failure")
 MESSAGE(MSG_LIMIT_OUTSIDE_SURVIVE, "'%s' has a limit for '%s', which isn't in 'survive'")
@@ -943,8 +776,11 @@ MESSAGE(MSG_FIRST_POOL_TOO_LARGE, "'first_pool' is more than the number of shard
 /* ---- kubernetes ---- */
 
 MESSAGE(MSG_BAD_SURVIVE_ANNOTATION, "'faultline/survive' is zone, node or none")
-MESSAGE(MSG_UNKNOWN_ANNOTATION,
-        "unknown annotation '%s'; there are faultline/system and faultline/survive")
+MESSAGE(MSG_BAD_ZONE_AWARE_ANNOTATION, "'faultline/zone-aware' is true or false")
+REWORDED(MSG_UNKNOWN_ANNOTATION,
+         "unknown annotation '%s'; there are faultline/system, faultline/survive and "
+         "faultline/zone-aware",
+         "unknown annotation '%s'; there are faultline/system and faultline/survive")
 IDENTITY(ID_UNKNOWN_NODE_LABELS,
          "'%s' has rules for labels of nodes that are not known: %s. They are taken to permit all"
          " nodes")
@@ -957,6 +793,8 @@ MESSAGE(MSG_TEMPLATE_EXPRESSION, "'{{' begins an expression of a template")
 MESSAGE(MSG_IGNORED_KEY, "unknown key '%s', which Kubernetes ignores")
 MESSAGE(MSG_MISPLACED_KEY, "'%s' has no effect here")
 MESSAGE(MSG_POOLS_MAY_FAIL, "the pools of '%s' may not survive the failure of a %s")
+MESSAGE(MSG_ZONES_UNKNOWN_TO_PRODUCT,
+        "'%s' survives the failure of a %s only if it keeps its copies in different zones")
 MESSAGE(MSG_REFUSED_MISSING_KEY, "Kubernetes refuses this %s: it has no %s")
 MESSAGE(MSG_REFUSED_CHOICE, "%s is %s or %s, not '%s'")
 MESSAGE(MSG_REFUSED_NUMBER, "Kubernetes refuses '%s': %s is a whole number without quotes")
@@ -1064,6 +902,8 @@ IDENTITY(ID_REQUIREMENT_IN_DOUBT, "'{text %s}' depends on the doubt {text %s}")
 IDENTITY(ID_LONG_PAUSE, "'{text %s}' is survived after a long pause")
 IDENTITY(ID_RPO_WITHOUT_DATA, "'rpo' is about data that isn't modeled")
 IDENTITY(ID_UNFED_REPLICA, "a replica is on no power feed")
+IDENTITY(ID_LAGGING_STORAGE, "the replicas of its storage {service %u} can lag")
+MESSAGE(MSG_NO_SURVIVE, "'%s' has no 'survive'")
 IDENTITY(ID_UNSEEN_SHARDS, "shards are unseen because of the doubt {text %s}")
 IDENTITY(ID_LOCATION_IN_DOUBT,
          "'{shard %u}' may not survive '{text %s}': the {level %u} of some replicas is unknown, "
@@ -1158,40 +998,18 @@ MESSAGE(MSG_NO_REASON, "the file can't be loaded, but no reason was found")
 MESSAGE(MSG_TOO_MANY_NODES, "more than %u nodes after expanding aliases, ranges and rules")
 MESSAGE(MSG_TOO_MUCH_TEXT, "more than %zu MiB of text by expanding aliases, ranges and rules")
 MESSAGE(MSG_NESTED_TOO_DEEP, "nested more than %d deep")
-REWORDED(MSG_TOO_MUCH_BUFFERED,
-         "more than %u values must be buffered",
-         "more than %u values have to be kept for later")
-REWORDED(MSG_UNDEFINED_ALIAS,
-         "undefined alias: there is no anchor '&%s' before it",
-         "no anchor '&%s' before this alias")
-REWORDED(MSG_RECURSIVE_ALIAS,
-         "alias '*%s' refers to itself",
-         "'*%s' stands inside what it stands for")
-REWORDED(MSG_SECOND_DOCUMENT,
-         "a second YAML document starts here; a file must contain only one",
-         "a second document begins here: a file is one document")
+MESSAGE(MSG_TOO_MUCH_BUFFERED, "more than %u values must be buffered")
+MESSAGE(MSG_UNDEFINED_ALIAS, "undefined alias: there is no anchor '&%s' before it")
+MESSAGE(MSG_RECURSIVE_ALIAS, "alias '*%s' refers to itself")
+MESSAGE(MSG_SECOND_DOCUMENT, "a second YAML document starts here; a file must contain only one")
 MESSAGE(MSG_BAD_INDENTATION, "U+%04X in the indentation")
-REWORDED(MSG_TOKEN_TOO_LONG,
-         "a name, value or comment of more than %zu bytes starts near here",
-         "a name, value or comment of more than %zu bytes begins here or right after")
+MESSAGE(MSG_TOKEN_TOO_LONG, "a name, value or comment of more than %zu bytes starts near here")
 MESSAGE(MSG_TOO_MANY_VALUES, "more than %u values in one file, counted with aliases expanded")
 MESSAGE(MSG_UNKNOWN_ANCHOR, "no complete value before here has the anchor '%s'")
 MESSAGE(MSG_TREE_TOO_DEEP, "nested more than %u deep")
 
 /* ---- whole texts that are filled in first, or that are in the YAML of an importer ---- */
 
-REWORDED(MSG_CONSUL_AUTOPILOT_TEXT,
-         "faultline can't read autopilot's state as text: run 'vault operator raft autopilot state -format=json', or 'operator raft list-peers' of consul or nomad",
-         "this output does not say which servers vote: run 'operator raft list-peers' of consul, nomad or vault")
-REWORDED(MSG_ELASTICSEARCH_UNREAD_LIST,
-         "faultline can't read lists of segments or recoveries: run curl -s 'http://HOST:9200/_cat/shards?format=json'",
-         "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'")
-REWORDED(MSG_NATS_TEXT,
-         "faultline can't read what the nats tool prints: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server",
-         "this is text for people: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server")
-REWORDED(MSG_RELAY_WITHOUT_LEVEL,
-         "'relay' requires a topology level",
-         "writes are relayed within a level of the tree")
 REWORDED(MSG_PODS_WITHOUT_NODE,
          "[pod is|pods are] on no node, and [is|are] skipped",
          "[pod is|pods are] on no node, and left out")
@@ -1200,18 +1018,3 @@ REWORDED(MSG_ZOOKEEPER_STATES_MISSING,
          " gopher://HOST:2181/_srvr > state-HOST.txt, for each server",
          "machines of ZooKeeper that were down can count as up; this shows their states: echo "
          "conf | nc HOST 2181, for each server")
-REWORDED(MSG_REDIS_ADDRESSES_MISSING,
-         "this doesn't have the addresses of all replicas: with Sentinel, 'redis-cli -h HOST -p "
-         "26379 SENTINEL MASTERS' and 'SENTINEL REPLICAS NAME' print them; otherwise, 'faultline "
-         "import --how csv' shows how to import a table",
-         "this is a primary without its address, and no cluster: 'faultline import --how csv' "
-         "shows how to import a table of the replicas")
-REWORDED(MSG_ZOOKEEPER_SERVERS_MISSING,
-         "this doesn't have the other servers: import zoo.cfg, or the output of 'zkCli.sh -server"
-         " HOST:2181 config', too",
-         "this doesn't have the other servers: import zoo.cfg, or what all servers reply to 'echo"
-         " conf | nc HOST 2181'")
-REWORDED(MSG_ELASTICSEARCH_NODES_MISSING,
-         "this output does not list the nodes of each shard: run curl -s "
-         "'http://HOST:9200/_cat/shards?format=json'",
-         "this counts shards, and does not say on which nodes they are")

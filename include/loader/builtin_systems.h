@@ -10,8 +10,7 @@
 #include "systems/catalog.h"
 
 /* These tables are generated. They end with a NULL name. */
-extern const struct embedded embedded_example;   /* used when no file is given */
-extern const struct embedded embedded_demo; /* the explorer's default, instead of the example */
+extern const struct embedded embedded_demo; /* used when no file is given */
 extern const struct embedded embedded_shop; /* saved sessions and commands can name it */
 /* from topologies/lessons, in order, with names such as "1-one-rack" */
 extern const struct embedded builtin_lessons[];

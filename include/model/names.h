@@ -24,7 +24,6 @@ struct name_error {
 	const char *headline; /* with suggestions or candidates */
 	const char *examples; /* some names that exist, if there is no suggestion; or NULL */
 	const char *message;  /* both together */
-	const char *identity; /* the text for a finding's fingerprint: see base/diag.h */
 };
 /* Explains why place_resolve() failed. The texts are in the arena. */
 struct name_error place_resolve_why(const struct model *m, const char *ref, size_t len,

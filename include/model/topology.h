@@ -60,7 +60,7 @@ struct domain {
 	uint8_t evidence; /* what the services say about its level; private to the loader */
 	bool is_list_item;      /* the file has it in a list, and not as a key */
 	bool has_guessed_level; /* it is such an item in a short branch, and its name tells nothing */
-	bool is_occupied;       /* it has a replica of a service that the file was loaded without */
+	bool is_occupied;       /* it has a job that the model lacks, such as a group of a table */
 	struct src_pos pos;
 };
 

@@ -113,20 +113,6 @@ unsigned edit_distance(const char *a, const char *b, unsigned limit)
 	return count_edits(a, b, limit, false, &difference);
 }
 
-/* Keeps the first candidate with the fewest edits, as in the first released version. */
-static void offer_as_released(struct did_you_mean *s, const char *candidate, unsigned limit)
-{
-	unsigned distance;
-
-	if (s->released_distance <= limit)
-		limit = s->released_distance - 1;
-	distance = limit ? edit_distance(s->wanted, candidate, limit) : 0;
-	if (!distance || distance > limit)
-		return;
-	s->released = candidate;
-	s->released_distance = distance;
-}
-
 static void add_close(struct did_you_mean *s, const char *candidate, unsigned distance,
                       unsigned length_difference)
 {
@@ -163,7 +149,6 @@ void did_you_mean_offer(struct did_you_mean *s, const char *candidate)
 
 	if (apart > 4 * (size_t)limit + 3 || !strcmp(s->wanted, candidate))
 		return;
-	offer_as_released(s, candidate, limit);
 	limit = most_edits(utf8_count(s->wanted, wanted), utf8_count(candidate, offered));
 	limit = fewer(limit, s->distance);
 	unsigned distance = count_edits(s->wanted, candidate, limit, true, &difference);
@@ -189,14 +174,5 @@ void sb_add_suggestion(struct strbuf *sb, const struct did_you_mean *s)
 		return;
 	sb_add(sb, "; did you mean ");
 	sb_add_close(sb, s);
-	sb_addc(sb, '?');
-}
-
-void sb_add_released_suggestion(struct strbuf *sb, const struct did_you_mean *s)
-{
-	if (!s->released)
-		return;
-	sb_add(sb, "; did you mean ");
-	sb_add_quoted(sb, s->released, strlen(s->released));
 	sb_addc(sb, '?');
 }

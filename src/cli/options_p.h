@@ -21,9 +21,9 @@ enum option_kind {
 };
 
 enum option_group {
-	OPTION_OWN, /* listed under the command's own options */
+	OPTION_OWN,    /* listed under the command's own options */
 	OPTION_COMMON, /* means the same in all commands */
-	OPTION_OLD,    /* an earlier spelling, which only the full help lists */
+	OPTION_OLD,    /* an earlier spelling, which no help lists */
 	OPTION_IDLE,   /* a common option without a meaning in this command; no help lists it */
 };
 
@@ -40,8 +40,6 @@ struct option_row {
 	const char *help;
 	uint64_t least, most; /* the valid range, for numbers and times */
 	enum option_group group;
-	/* the number of earlier spellings at the end of `choices`, which the help omits */
-	size_t old_choices;
 };
 
 #define OPTIONS_END \

@@ -28,7 +28,7 @@
 	OPTION_ROW(0, "failures", OPTION_NUMBER, failures, .argument = "N", .least = 1, \
 	           .most = (most_), .help = (help_)), \
 		OPTION_ROW(old_letter, old_name, OPTION_NUMBER, failures, .argument = "N", .least = 1, \
-	               .most = (most_), .help = "the same as --failures", .group = OPTION_OLD)
+	               .most = (most_), .group = OPTION_OLD)
 #define SCENARIO_ROW \
 	SHARED_ROW('s', "scenario", OPTION_TEXT, input.scenario, .argument = "SCENARIO", \
 	           .help = "start with this scenario from the file")

@@ -195,7 +195,7 @@ static bool lacks_only_names(const struct diag_list *diags)
 	return diags->errors;
 }
 
-/* Keeps the first error, with its fingerprint, and gives it another message. */
+/* Keeps the first error, and gives it another message. */
 static struct diag *keep_one_error(struct diag_list *diags, const char *message)
 {
 	DIAG_REMOVE(d, diags, d->severity != SEVERITY_ERROR);
@@ -203,11 +203,7 @@ static struct diag *keep_one_error(struct diag_list *diags, const char *message)
 
 	diags->all.len = diags->errors = 1;
 	diags->dropped = 0;
-	*d = (struct diag){.code = d->code,
-	                   .severity = d->severity,
-	                   .pos = d->pos,
-	                   .identity = d->identity ? d->identity : d->message,
-	                   .message = message};
+	*d = (struct diag){.code = d->code, .severity = d->severity, .pos = d->pos, .message = message};
 	return d;
 }
 

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/messages.h"
 #include "base/path.h"
 #include "base/repository.h"
 #include "base/text.h"
@@ -112,7 +111,6 @@ static void report_unstaged_path(struct used_paths *u, const struct source *load
 	struct diag *d = diag_error(diags, "FL080", pos, "'%s' isn't in the commit%s", used->path,
 	                            is_ignored ? ", because git ignores it" : "");
 
-	diag_identity(diags, d, ID_FILE_REFUSED, used->path, "included", "it isn't in the commit");
 	diag_hint(diags, d, "git add %s%s%s", is_ignored ? "-f " : "", dashes, quoted);
 }
 

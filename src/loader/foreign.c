@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/messages.h"
 #include "import/exports.h"
 #include "loader/files_p.h"
 #include "loader/hints_p.h"
@@ -50,10 +49,7 @@ static const char *find_format(const struct source *s)
 
 static struct diag *explain(struct load_errors *f, const char *text)
 {
-	struct diag *d = load_error(f, FOREIGN_FILE, (struct src_pos){0}, "%s", text);
-
-	diag_identity(f->diags, d, ID_NO_VERSION);
-	return d;
+	return load_error(f, FOREIGN_FILE, (struct src_pos){0}, "%s", text);
 }
 
 static void explain_manifest(struct load_errors *f, const struct source *s)

@@ -154,10 +154,8 @@ static void report_not_included(const struct include_request *a, const char *why
 {
 	const char *name = shown(a->l, a->written.text);
 	const char *verb = a->export ? "read" : "included";
-	struct diag *d = error_at(a->l, BAD_INCLUDE, a->written.pos, "'%s' can't be %s: %s", name, verb,
-	                          why);
 
-	load_error_identity(&a->l->errors, d, ID_FILE_REFUSED, name, verb, message_identity(why));
+	error_at(a->l, BAD_INCLUDE, a->written.pos, "'%s' can't be %s: %s", name, verb, why);
 }
 
 /* Returns the real path of the file. If it isn't allowed, reports an error and returns NULL. */

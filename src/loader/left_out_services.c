@@ -52,9 +52,9 @@ void mark_hosts_of_left_out(struct loader *l)
 	for (domain_id d = 1; all && all->hosts.len && d < m->ndomains; d++) {
 		const uint64_t key = key_of_domain(m, d);
 
-		m->domains[d].is_occupied = bsearch(&key, all->hosts.at, all->hosts.len, sizeof(key),
-		                                    compare_keys) &&
-		                            !m->domains[d].is_hidden;
+		m->domains[d].is_occupied |= bsearch(&key, all->hosts.at, all->hosts.len, sizeof(key),
+		                                     compare_keys) &&
+		                             !m->domains[d].is_hidden;
 	}
 }
 

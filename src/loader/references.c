@@ -46,7 +46,6 @@ struct diag *report_place(struct loader *l, const struct model *m, enum load_cod
 	const char *listed = code == UNKNOWN_DOMAIN ? names_with_commas(l, name) : NULL;
 	const char *range = code == UNKNOWN_DOMAIN ? with_own_ranges(l, text, len) : NULL;
 
-	load_error_identity(&l->errors, d, "%s", error.identity);
 	if (d && code == UNKNOWN_DOMAIN)
 		d->missing_name = arena_strdup(&l->errors.diags->arena, name);
 	if (range)
@@ -73,7 +72,6 @@ static bool report_missing_commas(struct loader *l, const char *text, size_t len
 		if (is_listed_name(all, name)) {
 			struct diag *found = error_at(l, UNKNOWN_DOMAIN, m->domains[d].pos,
 			                              "'%s' is the name of one domain", shown(l, all));
-			load_error_identity(&l->errors, found, ID_UNKNOWN_DOMAIN, name);
 			add_hint(l, found, "are commas missing? Write [%s]", names_with_commas(l, all));
 			return true;
 		}

@@ -82,9 +82,7 @@ bool parse_range_name(struct loader *l, struct range *range, const char *text, s
 
 	if (range_parse(range, text, len, &why))
 		return true;
-	const char *name = load_shown_name(&l->errors, text, len);
-	struct diag *d = error_at(l, BAD_RANGE, pos, "'%s': %s", name, why);
-	load_error_identity(&l->errors, d, "'%s': %s", name, message_identity(why));
+	error_at(l, BAD_RANGE, pos, "'%s': %s", load_shown_name(&l->errors, text, len), why);
 	return false;
 }
 
@@ -128,7 +126,6 @@ static void offer_words(struct loader *l, enum load_code code, const char *what,
 	}
 	const char *text = shown(l, s.text);
 	struct diag *d = error_at(l, code, s.pos, "'%s' is not a valid %s", text, what);
-	load_error_identity(&l->errors, d, ID_BAD_WORD, text, message_identity(what));
 	if (close.best)
 		load_error_suggest(&l->errors, d, &close);
 	else

@@ -255,7 +255,6 @@ void report_wrong_type(struct loader *l, const char *expected, unsigned shapes)
 		is_at(l, EVENT_SCALAR) && !is_empty_value(l) && is_whole_number(current_event(l)->text);
 	struct diag *d = error_at(l, WRONG_TYPE, current_event(l)->pos, "expected %s, found %s",
 	                          expected, number ? "a number" : found);
-	load_error_identity(&l->errors, d, ID_WRONG_TYPE, message_identity(expected), found);
 	if (shapes & SHAPE_OF_REPLICAS && (number || is_at(l, EVENT_MAPPING)))
 		mark_wrong_shape(l, current_event(l)->pos, PART_REPLICA);
 	if (is_at(l, EVENT_MAPPING) && shapes & SHAPE_OF_NAMES) {

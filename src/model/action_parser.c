@@ -36,8 +36,6 @@ struct parser {
 	size_t nwords, at;
 	VEC(struct action) actions; /* of the current step */
 	struct arena *arena;
-	enum verb nverbs; /* that messages know */
-	bool released; /* use the first released wording in messages, for the identity of findings */
 	bool single_step; /* the text is from sb_add_step(), which names no scenarios */
 	uint64_t expanded; /* number of names that ranges have expanded to */
 	const char *why;
@@ -63,14 +61,6 @@ static bool complain_of(struct parser *p, const char *word, const char *fmt, ...
 	sb_vaddf(&sb, fmt, ap);
 	va_end(ap);
 	return complain(p, &sb);
-}
-
-static void add_suggestion(const struct parser *p, struct strbuf *sb, const struct did_you_mean *s)
-{
-	if (p->released)
-		sb_add_released_suggestion(sb, s);
-	else
-		sb_add_suggestion(sb, s);
 }
 
 /* Returns the action that people mean by another word, or VERBS. */
@@ -109,9 +99,6 @@ static enum verb verb_meant_by(const char *word)
 	return VERBS;
 }
 
-/* Number of actions when the first wording was released. */
-#define RELEASED_VERBS VERB_ADD
-
 /* Returns whether the two words after the current one name places. */
 static bool has_two_places_after(const struct parser *p)
 {
@@ -140,17 +127,17 @@ static bool complain_of_verb(struct parser *p, const char *word)
 	struct strbuf sb = {0};
 
 	sb_add_quoted(&sb, word, strlen(word));
-	for (enum verb v = 0; v < p->nverbs; v++)
+	for (enum verb v = 0; v < VERBS; v++)
 		did_you_mean_offer(&s, verb_names[v]);
-	for (uint32_t i = 0; i < p->m->nscenarios && !p->released; i++)
+	for (uint32_t i = 0; i < p->m->nscenarios; i++)
 		did_you_mean_offer(&s, p->m->scenarios[i].name);
-	bool close = p->released ? s.released : s.best;
-	enum verb meant = p->released ? VERBS : verb_meant_by(word);
+	bool close = s.best;
+	enum verb meant = verb_meant_by(word);
 
 	if (meant == VERB_ISOLATE && has_two_places_after(p))
 		meant = VERB_CUT;
-	sb_add(&sb, p->released ? " is not an action" : " is not a valid action");
-	if (!p->released && !close && is_word_for_switchover(word)) {
+	sb_add(&sb, " is not a valid action");
+	if (!close && is_word_for_switchover(word)) {
 		sb_add(&sb, "; for a planned switchover, write 'drain PRIMARY and promote SERVICE'");
 		return complain(p, &sb);
 	}
@@ -159,9 +146,9 @@ static bool complain_of_verb(struct parser *p, const char *word)
 		return complain(p, &sb);
 	}
 	sb_add(&sb, close ? "" : ": ");
-	add_suggestion(p, &sb, &s);
+	sb_add_suggestion(&sb, &s);
 	if (!close)
-		sb_add_list(&sb, verb_names, p->nverbs, "or");
+		sb_add_list(&sb, verb_names, VERBS, "or");
 	return complain(p, &sb);
 }
 
@@ -209,22 +196,18 @@ static bool parse_place(struct parser *p, const char *word, place_id *ret)
 	if (found == RESOLVE_UNKNOWN &&
 	    (find_renamed_place(p, word, ret) || model_find_other_name(p->m, word, ret)))
 		return true;
-	const struct name_error error = place_resolve_why(p->m, word, len, p->arena);
-
-	p->why = p->released ? error.identity : error.message;
-	if (found == RESOLVE_UNKNOWN && !p->released) {
+	p->why = place_resolve_why(p->m, word, len, p->arena).message;
+	if (found == RESOLVE_UNKNOWN) {
 		const char *whole = TEXT(p->arena, sb_add_places_with_part, p->m, word);
 
 		if (*whole)
 			p->why = arena_printf(p->arena, "no domain is named %s; did you mean %s?",
 			                      TEXT(p->arena, sb_add_quoted, word, len), whole);
 	}
-	if (found == RESOLVE_UNKNOWN && verb_named(word) < p->nverbs)
-		p->why = arena_printf(p->arena,
-		                      p->released ? "no domain is named '%s'; did you forget 'and' before it?" :
-		                                    "unknown domain '%s'; did you forget 'and' before it?",
+	if (found == RESOLVE_UNKNOWN && verb_named(word) < VERBS)
+		p->why = arena_printf(p->arena, "unknown domain '%s'; did you forget 'and' before it?",
 		                      word);
-	else if (found == RESOLVE_UNKNOWN && !p->released && strcspn(word, ",") + 1 < len)
+	else if (found == RESOLVE_UNKNOWN && strcspn(word, ",") + 1 < len)
 		p->why = arena_printf(p->arena, "no domain is named '%s'; separate names with spaces", word);
 	return false;
 }
@@ -236,12 +219,12 @@ static bool complain_of_service(struct parser *p, const char *word, size_t len)
 	struct strbuf sb = {0};
 
 	for (uint32_t i = 0; i < p->m->nservices; i++)
-		if (p->released || !service_is_part(&p->m->services[i]))
+		if (!service_is_part(&p->m->services[i]))
 			did_you_mean_offer(&s, str_text(p->m->strings, p->m->services[i].name));
 	sb_add(&sb, "no service is named ");
 	sb_add_quoted(&sb, word, len);
-	add_suggestion(p, &sb, &s);
-	if (!(p->released ? s.released : s.best) && verb_named(wanted) < p->nverbs)
+	sb_add_suggestion(&sb, &s);
+	if (!s.best && verb_named(wanted) < VERBS)
 		sb_add(&sb, "; did you forget 'and' before it?");
 	return complain(p, &sb);
 }
@@ -273,9 +256,9 @@ static bool parse_service(struct parser *p, const char *word, struct action *ret
 		did_you_mean_offer(&close, str_text(p->m->strings, p->m->shards[shard].name));
 	sb_add(&sb, "service ");
 	sb_add_quoted(&sb, service_name, strlen(service_name));
-	sb_add(&sb, p->released ? " has no group named " : " has no shard named ");
+	sb_add(&sb, " has no shard named ");
 	sb_add_quoted(&sb, name, strlen(name));
-	add_suggestion(p, &sb, &close);
+	sb_add_suggestion(&sb, &close);
 	return complain(p, &sb);
 }
 
@@ -358,7 +341,7 @@ static bool parse_role(struct parser *p, uint8_t *ret)
 		return complain_of(p, word, " is not a role; did you forget 'and' before it?");
 	sb_add_quoted(&sb, word, strlen(word));
 	sb_add(&sb, close.best ? " is not a role" : " is not a role: ");
-	add_suggestion(p, &sb, &close);
+	sb_add_suggestion(&sb, &close);
 	if (!close.best)
 		sb_add_list(&sb, names, ROLES, "or");
 	return complain(p, &sb);
@@ -497,8 +480,8 @@ static bool is_at_range(const struct parser *p, enum verb verb, size_t n)
 {
 	const char *word = p->words[p->at];
 
-	return !p->released && operand_at(verb, n) != OPERAND_SERVICE && strchr(word, '(') &&
-	       strstr(word, "..") && !names_place(p, word);
+	return operand_at(verb, n) != OPERAND_SERVICE && strchr(word, '(') && strstr(word, "..") &&
+	       !names_place(p, word);
 }
 
 /* Adds an action for each domain of the range in the current word. */
@@ -544,13 +527,6 @@ static bool parse_each_operand(struct parser *p, struct action empty, size_t nop
 	return true;
 }
 
-/* The released wording doesn't know of external services. */
-static bool add_fault_of_operands(struct strbuf *sb, const struct parser *p, const struct action *a)
-{
-	return p->released ? add_nesting_fault(sb, p->m, a->verb, a->place, a->other) :
-	                     sb_add_pair_fault(sb, p->m, a->verb, a->place, a->other);
-}
-
 /* Adds one action with all operands, as in "cut a b". */
 static bool parse_all_operands(struct parser *p, struct action a, size_t noperands)
 {
@@ -561,7 +537,7 @@ static bool parse_all_operands(struct parser *p, struct action a, size_t noperan
 		if (!parse_operand(p, i, &a))
 			return false;
 	p->at = first + 1; /* the second operand can be wrong for the first one */
-	if (a.other != NO_PLACE && add_fault_of_operands(&fault, p, &a))
+	if (a.other != NO_PLACE && sb_add_pair_fault(&fault, p->m, a.verb, a.place, a.other))
 		return complain(p, &fault);
 	if (a.verb == VERB_ADD && noperands == 2)
 		a.role = role_without_name(p->m, a.service);
@@ -576,7 +552,7 @@ static bool is_at_destinations(const struct parser *p, size_t noperands)
 {
 	uint32_t service, shard;
 
-	if (p->released || noperands < 2 || strcmp(p->words[p->at + 1], on_word) != 0)
+	if (noperands < 2 || strcmp(p->words[p->at + 1], on_word) != 0)
 		return false;
 	ARRAY_EACH(word, p->words + p->at + 1, noperands - 1)
 		if (!find_service_or_shard(p->m, *word, 0, &service, &shard))
@@ -619,13 +595,6 @@ static bool parse_operands(struct parser *p, enum verb verb, size_t noperands)
 	return ok;
 }
 
-static const char *operands_of(const struct parser *p, enum verb verb)
-{
-	if (p->released && verb_forms[verb].takes == service_or_shard)
-		return "a service, or a service, a slash and a group";
-	return verb_forms[verb].takes;
-}
-
 /* Reports the first operand too many. The current word is the first operand. */
 static bool complain_of_extra_word(struct parser *p, enum verb verb)
 {
@@ -636,13 +605,12 @@ static bool complain_of_extra_word(struct parser *p, enum verb verb)
 	if (operand_at(verb, most - 1) == OPERAND_ROLE && verb_named(p->words[p->at - 1]) < VERBS)
 		p->at--;
 	const char *word = p->words[p->at];
-	if (verb_named(word) < p->nverbs)
-		return complain_of(p, word, p->released ?
-		                       " is one too many for '%s'; did you forget 'and' before it?" :
-		                       " is an extra argument to '%s'; did you forget 'and' before it?",
+	if (verb_named(word) < VERBS)
+		return complain_of(p, word,
+		                   " is an extra argument to '%s'; did you forget 'and' before it?",
 		                   verb_names[verb]);
 	return complain_of(p, word, " is one too many: '%s' takes %s", verb_names[verb],
-	                   operands_of(p, verb));
+	                   verb_forms[verb].takes);
 }
 
 static bool parse_action(struct parser *p)
@@ -656,15 +624,15 @@ static bool parse_action(struct parser *p)
 		p->at -= after;
 		return false;
 	}
-	enum verb verb = (p->released ? verb_named : verb_beginning_with)(p->words[p->at]);
-	if (verb == VERBS || (p->released && verb > VERB_REMOVE))
+	enum verb verb = verb_beginning_with(p->words[p->at]);
+	if (verb == VERBS)
 		return complain_of_verb(p, p->words[p->at]);
 	const struct verb_form *form = &verb_forms[verb];
 	p->at++;
 	while (p->at + noperands < p->nwords && !is_connective(p->words[p->at + noperands]))
 		noperands++;
 	if (noperands < form->least && verb != VERB_SLOW)
-		return complain_of(p, p->words[--p->at], " takes %s", operands_of(p, verb));
+		return complain_of(p, p->words[--p->at], " takes %s", verb_forms[verb].takes);
 	if (noperands > form->most)
 		return complain_of_extra_word(p, verb);
 	const bool is_promote = !strcmp(p->words[p->at - 1], promote_word);
@@ -746,7 +714,7 @@ bool actions_parse_words(const struct model *m, const char *const *words, size_t
                          struct arena *arena, step_list *ret, const char **ret_why,
                          size_t *ret_word)
 {
-	struct parser p = {.m = m, .words = words, .nwords = nwords, .arena = arena, .nverbs = VERBS};
+	struct parser p = {.m = m, .words = words, .nwords = nwords, .arena = arena};
 
 	return parse_words(&p, ret, ret_why, ret_word);
 }
@@ -758,7 +726,7 @@ static bool parse_text(struct parser p, const char *text, step_list *ret, const 
 	CLEANUP(vec_release) word_vec words = {0};
 
 	if (!split_action_words(text, p.arena, &words)) {
-		*ret_why = p.released ? "a quote is not closed" : "unclosed quote";
+		*ret_why = "unclosed quote";
 		return false;
 	}
 	p.words = words.at;
@@ -769,22 +737,12 @@ static bool parse_text(struct parser p, const char *text, step_list *ret, const 
 bool actions_parse_text(const struct model *m, const char *text, struct arena *arena,
                         step_list *ret, const char **ret_why)
 {
-	return parse_text((struct parser){.m = m, .arena = arena, .nverbs = VERBS}, text, ret, ret_why);
+	return parse_text((struct parser){.m = m, .arena = arena}, text, ret, ret_why);
 }
 
 bool actions_parse_step(const struct model *m, const char *text, struct arena *arena,
                         step_list *ret, const char **ret_why)
 {
-	return parse_text((struct parser){.m = m, .arena = arena, .nverbs = VERBS, .single_step = true},
-	                  text, ret, ret_why);
-}
-
-const char *actions_released_why(const struct model *m, const char *text, struct arena *arena)
-{
-	CLEANUP(vec_release) step_list unused = {0};
-	const char *why = "";
-
-	parse_text((struct parser){.m = m, .arena = arena, .nverbs = RELEASED_VERBS, .released = true},
-	           text, &unused, &why);
-	return why;
+	return parse_text((struct parser){.m = m, .arena = arena, .single_step = true}, text, ret,
+	                  ret_why);
 }

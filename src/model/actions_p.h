@@ -17,7 +17,6 @@ enum operand { OPERAND_PLACE, OPERAND_SERVICE, OPERAND_ROLE };
 
 extern const struct verb_form verb_forms[VERBS];
 extern const char and_word[], then_word[], disk_word[], on_word[], promote_word[];
-extern const char service_or_shard[]; /* `takes` of the verbs with such operands */
 extern const char word_separators[];
 
 /* Returns the type of operand n, from 0. */

@@ -77,7 +77,7 @@ static const char *closest_word(const char *wanted, const struct number_word *wo
 
 	for (; words->word; words++)
 		did_you_mean_offer(&s, words->word);
-	return s.released;
+	return s.best;
 }
 
 static const char *closest_of(const char *wanted, const char *const *words, size_t nwords)
@@ -86,7 +86,7 @@ static const char *closest_of(const char *wanted, const char *const *words, size
 
 	for (size_t i = 0; i < nwords; i++)
 		did_you_mean_offer(&s, words[i]);
-	return s.released;
+	return s.best;
 }
 
 static bool read_whole_number(struct expr_reader *r, uint32_t *ret)

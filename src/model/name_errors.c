@@ -63,13 +63,10 @@ static struct did_you_mean correct_part(const struct model *m, place_id above, c
 	struct did_you_mean s = did_you_mean_begin(part);
 	size_t kept = 0;
 
-	if (is_name(m, above, part, strlen(part))) {
-		s.close[s.nclose++] = s.released = part;
-	} else {
+	if (is_name(m, above, part, strlen(part)))
+		s.close[s.nclose++] = part;
+	else
 		offer_names(m, above, &s);
-	}
-	if (s.released)
-		s.released = arena_printf(arena, "%s%s", before, s.released);
 	for (size_t i = 0; i < s.nclose && i < COUNT_OF(s.close); i++) {
 		s.close[kept] = arena_printf(arena, "%s%s", before, s.close[i]);
 		kept += is_known(m, s.close[kept]);
@@ -80,15 +77,12 @@ static struct did_you_mean correct_part(const struct model *m, place_id above, c
 	return s;
 }
 
-/*
- * Corrects a reference part by part from the top, and suggests complete references. With
- * `released`, only the field `released` of the result is valid.
- */
+/* Corrects a reference part by part from the top, and suggests complete references. */
 static struct did_you_mean correct_reference(const struct model *m, const char *ref,
-                                             struct arena *arena, bool released)
+                                             struct arena *arena)
 {
 	place_id above = *ref == '/' ? ROOT : NO_PLACE;
-	const char *before = *ref == '/' ? "/" : "", *good;
+	const char *before = *ref == '/' ? "/" : "";
 
 	ref += *ref == '/';
 	for (unsigned parts = 1;; parts++) {
@@ -96,14 +90,11 @@ static struct did_you_mean correct_reference(const struct model *m, const char *
 		struct did_you_mean s = correct_part(m, above, before, arena_strndup(arena, ref, len),
 		                                     arena);
 
-		good = released ? s.released : s.best;
-		if (!good || !ref[len] || parts == MAX_LEVELS) {
-			s.released = s.released && is_known(m, s.released) ? s.released : NULL;
+		if (!s.best || !ref[len] || parts == MAX_LEVELS)
 			return s;
-		}
-		if (place_resolve(m, good, strlen(good), &above, NULL, 0, NULL) != RESOLVE_OK)
+		if (place_resolve(m, s.best, strlen(s.best), &above, NULL, 0, NULL) != RESOLVE_OK)
 			above = NO_PLACE;
-		before = arena_printf(arena, "%s/", good);
+		before = arena_printf(arena, "%s/", s.best);
 		ref += len + 1;
 	}
 }
@@ -139,14 +130,14 @@ static domain_id find_with_gaps(const struct model *m, const char *ref, size_t l
 
 /* Returns suggestions for an unknown reference. */
 static struct did_you_mean suggest_places(const struct model *m, const char *ref, size_t len,
-                                          struct arena *arena, bool released)
+                                          struct arena *arena)
 {
 	domain_id gapped = find_with_gaps(m, ref, len);
 	struct did_you_mean s = {0};
 
 	if (gapped == NO_DOMAIN)
-		return correct_reference(m, arena_strndup(arena, ref, len), arena, released);
-	s.close[s.nclose++] = s.released = place_path(m, gapped, arena);
+		return correct_reference(m, arena_strndup(arena, ref, len), arena);
+	s.close[s.nclose++] = place_path(m, gapped, arena);
 	return s;
 }
 
@@ -208,32 +199,25 @@ struct name_error place_resolve_why(const struct model *m, const char *ref, size
 {
 	place_id unused, candidates[MAX_LISTED];
 	size_t n = 0;
-	struct strbuf sb = {0}, identity = {0}, examples = {0};
+	struct strbuf sb = {0}, examples = {0};
 
 	if (place_resolve(m, ref, len, &unused, candidates, MAX_LISTED, &n) == RESOLVE_AMBIGUOUS) {
 		sb_add_quoted(&sb, ref, len);
 		add_candidates(&sb, m, candidates, n);
-		sb_add(&identity, sb_text(&sb));
 	} else {
-		struct did_you_mean s = suggest_places(m, ref, len, arena, false);
+		struct did_you_mean s = suggest_places(m, ref, len, arena);
 
 		sb_add(&sb, "no domain is named ");
 		sb_add_quoted(&sb, ref, len);
-		sb_add(&identity, sb_text(&sb));
 		struct did_you_mean whole = {0};
 
 		sb_add_suggestion(&sb, suggest_whole_names(m, ref, len, &whole) ? &whole : &s);
 		if (!s.nclose && !whole.nclose)
 			add_examples(&examples, m);
-		/* identities keep the wording of earlier releases */
-		if (memchr(ref, '/', len))
-			s = suggest_places(m, ref, len, arena, true);
-		sb_add_released_suggestion(&identity, &s);
 	}
 	struct name_error error = {.headline = sb_to_arena(&sb, arena)};
 
 	error.message = error.headline;
-	error.identity = sb_to_arena(&identity, arena);
 	if (examples.len) {
 		error.examples = sb_to_arena(&examples, arena);
 		error.message =

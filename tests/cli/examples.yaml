@@ -117,12 +117,11 @@
         verdict: failed
         printed: error[FL201]
         files: file=../../../topologies/example.yaml
-          diagnostics: code=FL451 severity=note line=59 column=3 service=orders
-          diagnostics: code=FL201 severity=error line=62 column=19 service=orders group=orders-2 domains=feed-7
+          diagnostics: code=FL201 severity=error line=64 column=19 service=orders group=orders-2 domains=feed-7
             advice: kind=change
               edits: do=move service=orders shard=orders-2 from=/us-east-1/us-east-1b/dc-b/b-rack-1/b1 to=/us-east-1/us-east-1b/dc-b/b-rack-2/b4
                   role=voter
-          diagnostics: code=FL408 severity=note line=62 column=19 service=orders group=orders-2 domains=feed-7
+          diagnostics: code=FL408 severity=note line=64 column=19 service=orders group=orders-2 domains=feed-7
             advice: kind=change
               edits: do=move service=orders shard=orders-2 from=/us-east-1/us-east-1b/dc-b/b-rack-1/b1 to=/us-east-1/us-east-1b/dc-b/b-rack-2/b4
                   role=voter

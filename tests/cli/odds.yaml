@@ -126,11 +126,11 @@
     - run: odds input.yaml --format csv
       exit: 0
       stdout: |
-        service,name,writes_down,reads_down,data_unsafe,exact,at_least_writes_down,at_least_reads_down,at_least_data_unsafe
-        kv,one,0.58984375,0.58984375,0.58984375,,,,
-        kv,two,0.8385009765625,0.8385009765625,0.4232177734375,,,,
-        kv,three,0.439239501953125,0.439239501953125,0.439239501953125,,,,
-        web,web,0.42914581298828125,0.133544921875,0,,,,
+        service,name,writes_down,reads_down,data_unsafe,exact,at_least_writes_down,at_least_reads_down,at_least_data_unsafe,failover_s_year,downtime_s_year
+        kv,one,0.58984375,0.58984375,0.58984375,,,,,0,18614053.125
+        kv,two,0.8385009765625,0.8385009765625,0.4232177734375,,,,,0,26461078.41796875
+        kv,three,0.439239501953125,0.439239501953125,0.439239501953125,,,,,,
+        web,web,0.42914581298828125,0.133544921875,0,,,,,,
 
 - name: odds-kill
   steps:

@@ -115,7 +115,7 @@
     services:
       s: {system: glusterfs, replication_factor: 2, replicas: [a1, a2, b1, b2], survive: [zone]}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   text: ["if you pick the machines by zone"]
   not_text: ["replication_factor: 4"]
 

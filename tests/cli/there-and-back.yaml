@@ -110,7 +110,7 @@
     - {run: check FILE --verbose, exit: 1, text: ["5:\\d+: error.FL028", "6:\\d+: error.FL028", "7:\\d+: error.FL028", "8:\\d+: error.FL028"]}
 
 - name: standby-cluster-of-another-file
-  why: It accepts no writes, so a pass is in doubt.
+  why: It accepts no writes, so it can't pass for them.
   yaml: |
     faultline: 1
     levels: [region, zone]
@@ -119,7 +119,7 @@
       db: {system: patroni, replicas: [w1, w2], needs: [etcd], standby_cluster: {host: far}, survive: {writes: [zone]}}
       etcd: {system: etcd, replicas: [e2, w3, n2]}
   steps:
-    - {run: check FILE --fail-on=warning, exit: 1, text: [FL430, follows another]}
+    - {run: check FILE --fail-on=warning, exit: 1, text: [FL028, accepts no writes]}
 
 - name: old-cluster-after-a-restore
   why: The old members would elect a leader of their own.

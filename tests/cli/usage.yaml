@@ -194,15 +194,15 @@
 
         To accept a finding, put '# faultline:ignore FL201 -- REASON' on its line.
 
-        Exit status: 0 no findings at or above --fail-on; 1 findings; 2 usage error; 3
-        read or write error; 4 stopped by --budget or Ctrl-C. Use --fail-on=warning in
-        hooks, so that a requirement in doubt fails.
+        Exit status: 0 passed; 1 an error or a warning, such as a requirement that is
+        missed or in doubt; 2 usage error; 3 read or write error; 4 stopped by --budget
+        or Ctrl-C.
 
         A FILE is a placement, an export or a Kubernetes manifest; '-' is standard
         input. Directories are searched for *.yaml and *.yml files, without hidden ones
         or linked directories. A file found there or passed by pre-commit is skipped if
         it has no 'faultline' key. A hook, or --if-ours, also checks the files that
-        include the ones you pass.
+        include the ones you pass. Any other run fails if it finds nothing to check.
 
         --kubernetes adds manifests, and what your overlays build if Kustomize is
         installed. With --kustomize, a failed build is an error. Overlays that use a
@@ -213,7 +213,7 @@
                                       reports: text, json, gcc, github, gitlab, sarif,
                                       junit, xunit, checkstyle or rdjson
               --fail-on error|warning|note|never
-                                      lowest severity that fails
+                                      lowest severity that fails (default: warning)
               --select CODES          report only these codes or code prefixes:
                                       FL2,FL301 (file errors are always reported)
               --ignore CODES          don't report these codes
@@ -425,12 +425,10 @@
         usage: faultline render [OPTIONS] [FILE... [ACTIONS...]]
 
         Prints the explorer's screen after the given actions and keys. FILE can be '-';
-        without it, the explorer's demo is shown. Names in --after, --scenario and
-        --keys then select the built-in example of the other commands. The screen starts
-        from the failures that the exports or the file's scenario 'as-found' record. To
-        start with everything up, make 'heal' the first action. The output is
-        deterministic. Keys can edit the placement and show the patch, but no file is
-        written.
+        without it, the explorer's demo is shown. The screen starts from the failures
+        that the exports or the file's scenario 'as-found' record. To start with
+        everything up, make 'heal' the first action. The output is deterministic. Keys
+        can edit the placement and show the patch, but no file is written.
 
         Formats: text; cells (text with the meaning of each cell); svg (an image);
         animation (an animated SVG with one frame per step and key); cast (for
@@ -450,10 +448,10 @@
 
         options:
               --size WxH              screen size in columns and rows (default: 80x24)
-          -p, --panel PANEL           panel to show; the default is 'replicas', or 'map'
-                                      if you pass --keys. The choices are: domains,
-                                      groups, why, timeline, map, services, matrix,
-                                      lesson, stage, replicas or shards
+          -p, --panel PANEL           panel to show instead of the explorer's first one.
+                                      The choices are: domains, groups, why, timeline,
+                                      map, services, matrix, lesson, stage, replicas or
+                                      shards
           -k, --keys KEYS             keys to press before printing: 'jjK', '<Down>',
                                       '<C-r>', '<lt>'
           -f, --format text|cells|svg|animation|cast
@@ -572,8 +570,7 @@
         Shows help for a command, or the list of commands.
 
         options:
-              --all                   list every command; with COMMAND, also show the
-                                      older names of its options
+              --all                   list every command
           -h, --help                  show this help
 
 - name: cli-hostile-words

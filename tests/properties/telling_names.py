@@ -55,7 +55,7 @@ def assumed_values():
 
 def like_hides_no_setting(program: Program):
     def passes(**keys):
-        return check(program, ["zone"], list("abc"), replicas=["a", "b"], survive=["zone"], rpo=0, rto="1h", **keys)
+        return check(program, ["zone"], list("abc"), replicas=["a", "b"], survive=["zone"], rto="1h", **keys)
 
     decided = 0
     for product, key, value in assumed_values():

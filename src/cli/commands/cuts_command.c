@@ -28,8 +28,7 @@ static const struct option_row cuts_option_rows[] = {
                .help = "only this service"),
 	OPTION_ROW(0, "shard", OPTION_TEXT, shard, .argument = "SHARD",
                .help = "only shards with this name"),
-	OPTION_ROW('g', "group", OPTION_TEXT, shard, .argument = "SHARD", .group = OPTION_OLD,
-               .help = "the same as --shard"),
+	OPTION_ROW('g', "group", OPTION_TEXT, shard, .argument = "SHARD", .group = OPTION_OLD),
 	OPTION_ROW(
 		't', "target", OPTION_CHOICE, target, .choices = target_words, .first = 1,
 		.help = "what must break (default: writes; with --failures 1, text and CSV cover all "

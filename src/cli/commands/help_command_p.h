@@ -5,8 +5,8 @@
 #include "cli/command_p.h"
 
 /*
- * Prints a command's help, or the overview if `command` is NULL. `is_full` adds earlier spellings
- * of options, or the less common commands.
+ * Prints a command's help, or the overview if `command` is NULL. `is_full` adds the less common
+ * commands to the overview.
  */
 void print_help(const struct command *const *all, const struct command *command, bool is_full);
 /*

@@ -14,13 +14,13 @@
 
 #define MAX_ROWS 1000000000u
 
-/* by enum rows_format, and then the earlier name of the first */
-static const char *const rows_words[] = {"text", "csv", "json", "table", NULL};
+/* by enum rows_format */
+static const char *const rows_words[] = {"text", "csv", "json", NULL};
 
 #define OWN_OPTIONS struct sql_options
 
 static const struct option_row sql_option_rows[] = {
-	OPTION_ROW('f', "format", OPTION_CHOICE, format, .choices = rows_words, .old_choices = 1,
+	OPTION_ROW('f', "format", OPTION_CHOICE, format, .choices = rows_words,
                .help = "output format"),
 	OPTION_ROW('r', "rows", OPTION_NUMBER, rows, .argument = "N", .least = 1, .most = MAX_ROWS,
                .help = "maximum number of rows (default: 1000000)"),
@@ -36,8 +36,6 @@ static int validate_sql_usage(const struct invocation *call)
 	struct sql_options *set = call->options;
 	size_t nfiles = arguments_count_files(in);
 
-	if (!strcmp(rows_words[set->format], "table"))
-		set->format = ROWS_TABLE;
 	/* the query's own process watches the time */
 	set->time = in->budget;
 	in->budget = (struct time_option){0};

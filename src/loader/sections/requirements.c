@@ -124,7 +124,6 @@ static bool report_failure(struct failure *f, const char *why)
 	const char *text = shown(f->l, f->text.text);
 	struct diag *d = error_at(f->l, BAD_SURVIVE, f->text.pos, "in '%s': %s", text, why);
 
-	load_error_identity(&f->l->errors, d, ID_IN_REQUIREMENT, text, message_identity(why));
 	add_hint(f->l, d, "write a failure as 'az', '2 rack', 'az + node', 'node then az' or "
 	         "'node then repair then node'");
 	return false;
@@ -386,7 +385,6 @@ static void report_levels(struct loader *l, const struct survive_draft *draft)
 	struct diag *d =
 		error_at(l, UNKNOWN_KEY, draft->level.pos, "'%s' is not a key of 'survive'", name);
 
-	load_error_identity(&l->errors, d, ID_UNKNOWN_KEY, name);
 	add_hint(l, d, "write 'survive: [%s]'", shown(l, sb_text(&draft->levels)));
 }
 

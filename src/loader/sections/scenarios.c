@@ -55,8 +55,7 @@ static bool parse_steps(struct loader *l, struct scenario_reader *p, struct scal
 		return false;
 	}
 	if (!actions_parse_text(p->m, s.text, &p->m->arena, steps, &why)) {
-		struct diag *d = error_at(l, code, s.pos, "%s", why);
-		load_error_identity(&l->errors, d, "%s", actions_released_why(p->m, s.text, &l->arena));
+		error_at(l, code, s.pos, "%s", why);
 	} else if (steps->len == before) {
 		error_at(l, code, s.pos, MSG_EMPTY_STEP);
 	} else {

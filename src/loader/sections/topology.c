@@ -524,8 +524,6 @@ static bool report_headings(struct loader *l)
 	struct diag *d = error_at(l, BELOW_LEVELS, first,
 	                          "the topology is too deep, because headings count as domains");
 
-	load_error_identity(&l->errors, d, message_identity(MSG_BELOW_LAST_LEVEL),
-	                    shown(l, level_label(m, m->nlevels)));
 	add_hint(l, d, "remove %s, and keep the domains inside",
 	         TEXT(&l->arena, sb_add_list, headings.at, headings.len, "and"));
 	mark_wrong_shape(l, first, PART_TOPOLOGY);

@@ -222,7 +222,7 @@ void sb_add_file_changes(struct strbuf *sb, const struct saved_session *e)
 
 	sb_add_file_name(sb, e->about.file);
 	if (!*e->about.path && *e->about.file == '<' && strcmp(e->about.file, "<stdin>") != 0)
-		sb_add(sb, " is built in"); /* "<example>" or a lesson */
+		sb_add(sb, " is built in"); /* "<demo>" or a lesson */
 	else if (*e->about.path && !saved_file_read(&current, e->about.path, &why))
 		sb_addf(sb, " is no longer readable (%s)", why);
 	else if (*e->about.path && load_is_placement_file(&current))

@@ -54,7 +54,6 @@ static const struct report_column shard_columns[] = {
 	[COL_FAILOVER] = {.key = "failover_s_year"},
 	[COL_DOWNTIME] = {.key = "downtime_s_year"},
 };
-#define JSON_ONLY_COLUMNS 2 /* at the end; CSV keeps its released columns */
 
 struct shard_rows {
 	struct rows_out *rows;
@@ -142,12 +141,11 @@ static void odds_rows(FILE *out, struct json *j, struct analysis *a, const struc
 	const struct model *m = engine_model(analysis_engine(a));
 	struct odds *o = odds_new(a, r->seed);
 	struct rows_out rows = j ? rows_json(j, "groups", shard_columns, COUNT_OF(shard_columns)) :
-	                           rows_csv(out, shard_columns,
-	                                    COUNT_OF(shard_columns) - JSON_ONLY_COLUMNS);
+	                           rows_csv(out, shard_columns, COUNT_OF(shard_columns));
 	CLEANUP(failover_times_release) struct failover_times failovers = {0};
 	CLEANUP(fleet_odds_release) struct fleet_odds f;
 
-	if (j && model_has_failure_rates(m))
+	if (model_has_failure_rates(m))
 		failover_times_find(a, &failovers);
 	struct shard_rows shards = {&rows, m, failovers.undecided ? NULL : failovers.of};
 

@@ -123,7 +123,7 @@ const char *saved_file_name_from_here(const char *name, const char *path, struct
 	CLEANUP(free_pointer) char *relative = here ? path_from(path, here) : NULL;
 	const bool is_shorter = relative && strlen(relative) < strlen(path);
 
-	/* "-" and "<example>" aren't files */
+	/* "-" and "<demo>" aren't files */
 	return is_shorter && !strchr("-<", *relative) ? arena_strdup(a, relative) : path;
 }
 

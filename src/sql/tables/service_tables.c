@@ -1,4 +1,5 @@
 /* service_tables - the tables `services`, `needs` and `scenarios` */
+#include "base/escapes.h"
 #include "model/names.h"
 #include "model/scenario.h"
 #include "sql/tables/query_p.h"
@@ -61,10 +62,9 @@ static void give_limits_by_failure(const struct service *sv, bool is_rpo, struct
 	ARRAY_EACH(failure, sv->survive, sv->nsurvive) {
 		if (!failure_is_entry(sv, failure, is_rpo))
 			continue;
-		sb_add(&object, object.len ? ",\"" : "{\"");
-		for (const unsigned char *c = (const unsigned char *)failure->text; *c; c++)
-			sb_addf(&object, *c == '"' || *c == '\\' || *c < ' ' ? "\\u%04x" : "%c", *c);
-		sb_addf(&object, "\":%.15g", (double)failure_limit(failure, is_rpo)->limit / 1e6);
+		sb_addc(&object, object.len ? ',' : '{');
+		sb_add_json_string(&object, failure->text, strlen(failure->text));
+		sb_addf(&object, ":%.15g", (double)failure_limit(failure, is_rpo)->limit / 1e6);
 	}
 	if (!object.len)
 		return;

@@ -30,9 +30,8 @@ static uint32_t service_of(struct sql_cursor *c, const struct model *m, uint32_t
 static void give_why(const struct query *q, uint32_t shard, struct sql_out *out)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
-	struct shard_why why = {0};
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_closest_side(q->state, shard);
 
-	state_why(q->state, shard, &why);
 	why_sentence(&sb, &why);
 	sql_give_text(out, sb_text(&sb), sb.len);
 }

@@ -171,12 +171,14 @@ static void rewording__identifies_a_message_by_its_first_wording(void **state)
 {
 	struct diag_list *dl = *state;
 
-	diag_error(dl, "FL001", at(1, 1), "duplicate member '%s'", "n1");
-	diag_error(dl, "FL001", at(1, 1), "%s", "at least one level is required");
+	diag_error(dl, "FL001", at(1, 1), MSG_UNKNOWN_ANNOTATION, "x");
+	diag_error(dl, "FL001", at(1, 1), "%s", "fsck checked only one path: other files are missing");
 	diag_error(dl, "FL001", at(1, 1), "a message that never changed");
-	assert_string_equal(dl->all.at[0]->message, "duplicate member 'n1'");
-	assert_string_equal(dl->all.at[0]->identity, "'n1' is a member twice");
-	assert_string_equal(dl->all.at[1]->identity, "at least one level is needed");
+	assert_non_null(strstr(dl->all.at[0]->message, "unknown annotation 'x'"));
+	assert_string_equal(dl->all.at[0]->identity,
+	                    "unknown annotation 'x'; there are faultline/system and faultline/survive");
+	assert_string_equal(dl->all.at[1]->identity,
+	                    "fsck was asked about one path: all other files are not in it");
 	assert_null(dl->all.at[2]->identity);
 }
 

@@ -144,10 +144,10 @@ static void every_builtin_system__loads_with_its_defaults(void **state)
 	}
 }
 
-static void the_embedded_example__loads(void **state)
+static void the_embedded_demo__loads(void **state)
 {
 	(void)state;
-	model_free(load_valid(embedded_example.text));
+	model_free(load_valid(embedded_demo.text));
 }
 
 int main(void)
@@ -159,7 +159,7 @@ int main(void)
 		cmocka_unit_test(scalars__are_text_as_written),
 		cmocka_unit_test(a_file_without_sections__is_an_empty_model),
 		cmocka_unit_test(every_builtin_system__loads_with_its_defaults),
-		cmocka_unit_test(the_embedded_example__loads),
+		cmocka_unit_test(the_embedded_demo__loads),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

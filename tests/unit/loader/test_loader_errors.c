@@ -905,8 +905,6 @@ static void a_foreign_file_named_by_hand__is_explained(void **state)
 		assert_string_equal(dl.all.at[0]->code, "FL004");
 		assert_string_equal(dl.all.at[0]->message, files[i].message);
 		assert_non_null(strstr(dl.all.at[0]->hint, files[i].hint));
-		assert_string_equal(dl.all.at[0]->identity,
-		                    "the file has no key 'faultline' at its top level");
 		source_release(&source);
 		diag_release(&dl);
 	}

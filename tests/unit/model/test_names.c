@@ -128,26 +128,24 @@ static void candidates__are_given_as_far_as_there_is_room(void **state)
 static void reason__suggests_or_lists(void **state)
 {
 	static const struct {
-		const char *ref, *why, *identity; /* NULL if it is the same as `why` */
+		const char *ref, *why;
 	} reasons[] = {
-		{ "us-c", "no domain is named 'us-c'; did you mean 'us-a' or 'us-b'?",
-		  "no domain is named 'us-c'; did you mean 'us-a'?" },
-		{ "/us/us-c", "no domain is named '/us/us-c'; did you mean '/us/us-a' or '/us/us-b'?",
-		  "no domain is named '/us/us-c'; did you mean '/us/us-a'?" },
-		{ "US-A/DC-A", "no domain is named 'US-A/DC-A'; did you mean 'us-a/dc-a'?",
-		  "no domain is named 'US-A/DC-A'" },
-		{ "nothing-like-it", "no domain is named 'nothing-like-it'" EXAMPLES, "no domain is named 'nothing-like-it'" },
-		{ "fed-7", "no domain is named 'fed-7'; did you mean 'feed-7'?" },
-		{ "dc-a/rakc-2", "no domain is named 'dc-a/rakc-2'; did you mean 'dc-a/rack-2'?" },
-		{ "dca/rack-2", "no domain is named 'dca/rack-2'; did you mean 'dc-a/rack-2'?" },
-		{ "/us/us-a/dc-b/rack-2",
-		  "no domain is named '/us/us-a/dc-b/rack-2'; did you mean '/us/us-a/dc-a/rack-2'?" },
-		{ "us-b/rack-1", "no domain is named 'us-b/rack-1'; did you mean '/us/us-b/dc-b/rack-1'?" },
-		{ "/us-b", "no domain is named '/us-b'; did you mean '/us/us-b'?" },
-		{ "us-a/", "no domain is named 'us-a/'" EXAMPLES, "no domain is named 'us-a/'" },
-		{ "", "no domain is named ''" EXAMPLES, "no domain is named ''" },
-		{ "x\x1b", "no domain is named 'x\\x1b'" EXAMPLES, "no domain is named 'x\\x1b'" },
-		{ "rack-1", "'rack-1' could be any of 2 domains: '/us/us-a/dc-a/rack-1' and '/us/us-b/dc-b/rack-1'" },
+		{"us-c", "no domain is named 'us-c'; did you mean 'us-a' or 'us-b'?"},
+		{"/us/us-c", "no domain is named '/us/us-c'; did you mean '/us/us-a' or '/us/us-b'?"},
+		{"US-A/DC-A", "no domain is named 'US-A/DC-A'; did you mean 'us-a/dc-a'?"},
+		{"nothing-like-it", "no domain is named 'nothing-like-it'" EXAMPLES},
+		{"fed-7", "no domain is named 'fed-7'; did you mean 'feed-7'?"},
+		{"dc-a/rakc-2", "no domain is named 'dc-a/rakc-2'; did you mean 'dc-a/rack-2'?"},
+		{"dca/rack-2", "no domain is named 'dca/rack-2'; did you mean 'dc-a/rack-2'?"},
+		{"/us/us-a/dc-b/rack-2",
+	     "no domain is named '/us/us-a/dc-b/rack-2'; did you mean '/us/us-a/dc-a/rack-2'?"},
+		{"us-b/rack-1", "no domain is named 'us-b/rack-1'; did you mean '/us/us-b/dc-b/rack-1'?"},
+		{"/us-b", "no domain is named '/us-b'; did you mean '/us/us-b'?"},
+		{"us-a/", "no domain is named 'us-a/'" EXAMPLES},
+		{"", "no domain is named ''" EXAMPLES},
+		{"x\x1b", "no domain is named 'x\\x1b'" EXAMPLES},
+		{"rack-1",
+	     "'rack-1' could be any of 2 domains: '/us/us-a/dc-a/rack-1' and '/us/us-b/dc-b/rack-1'"},
 	};
 	struct arena a = {0};
 
@@ -155,7 +153,6 @@ static void reason__suggests_or_lists(void **state)
 		struct name_error error = place_resolve_why(*state, reasons[i].ref, strlen(reasons[i].ref),
 		                                            &a);
 		assert_string_equal(error.message, reasons[i].why);
-		assert_string_equal(error.identity, reasons[i].identity ? reasons[i].identity : error.message);
 	}
 	arena_release(&a);
 }
