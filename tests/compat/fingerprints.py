@@ -1,8 +1,8 @@
-"""Findings of every code keep the fingerprints that they were released with.
+"""Findings that a baseline can hold keep the fingerprints that they were released with.
 
 Each line of tests/compat/released/findings.jsonl has `files`, the arguments of `check`, and the `findings`: a code and the first
-16 digits of its fingerprint. "@2 MiB@" in a file stands for that many letters. Only append to the list. A finding that was
-wrong gets a line in tests/compat/released/corrected.
+16 digits of its fingerprint. Only append to the list. A finding that was wrong gets a line in
+tests/compat/released/corrected.
 """
 import json
 import re
@@ -17,8 +17,8 @@ RECORDS = [json.loads(line) for line in (RELEASED / "findings.jsonl").read_text(
 CORRECTED = set(re.findall(r"^([0-9a-f]{16}) \S", (RELEASED / "corrected").read_text(encoding="utf-8"), re.MULTILINE))
 FILES = re.findall(r"(?m)^([^#\s]+).*\n((?:\t.*\n)*)", (RELEASED / "fingerprints").read_text(encoding="utf-8"))
 RECORDED_IN = "tests/released"  # a fingerprint depends on the path of its file
-# FL015 takes 30 million values, so only its identity is recorded. The others are no longer reported.
-WITHOUT_RECORD = {"FL015", "FL051", "FL421"}
+WITHOUT_RECORD = {"FL421"}  # it is no longer reported
+FILE_ERROR = r"FL0\d\d +error"  # no baseline can hold one
 AT_WORK_LIMIT = "FL411"
 
 
@@ -26,7 +26,7 @@ def lost_findings(program: Program, record: dict[str, Any]) -> list[str]:
     for name, text in record["files"].items():
         path = Path(program.folder, name)
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_bytes(text.replace("@2 MiB@", "x" * 2**21).encode(errors="surrogateescape"))
+        path.write_bytes(text.encode(errors="surrogateescape"))
     if any(finding.startswith(AT_WORK_LIMIT) for finding in record["findings"]):
         program.environment["FAULTLINE_WORK_DIVISOR"] = "100"
     _, out, _ = program.run("check", "--format", "gitlab", *record["check"])
@@ -67,10 +67,12 @@ class EveryCodeIsRecorded:
     why = "Only a recorded fingerprint is protected."
 
     def check(self, program: Program) -> None:
-        codes = set(re.findall(r"^FL\d+", program.run("rules")[1], re.MULTILINE))
+        codes = set(re.findall(rf"^(?!{FILE_ERROR})FL\d+", program.run("rules")[1], re.MULTILINE))
         recorded = {finding.split()[0] for record in RECORDS for finding in record["findings"]}
-        if differing := codes ^ (recorded | WITHOUT_RECORD):
-            raise Miss(f"findings.jsonl and 'faultline rules' differ in {', '.join(sorted(differing))}")
+        if not codes:
+            raise Miss("'faultline rules' lists no code")
+        if missing := codes - recorded - WITHOUT_RECORD:
+            raise Miss(f"findings.jsonl has no case for {', '.join(sorted(missing))}")
 
 
 VALID_LINES = [line for line, record in enumerate(RECORDS, 1) if any(finding[-16:] not in CORRECTED for finding in record["findings"])]

@@ -12,11 +12,13 @@ Without --accept, fails if a part is outdated. The parts:
 
     synopsis              the SYNOPSIS of all commands, from their help         (mdoc)
     commands              descriptions and options, from the help               (mdoc)
+    common-option-list    the options that commands share                       (mdoc)
     tables                the tables of `faultline sql`                         (mdoc)
     page FILE [HEADING]   a Markdown page, or one section of it                 (mdoc)
     codes                 what `faultline explain` says about each code         (Markdown)
-    command-reference     the help of each command                              (Markdown)
+    command-reference     the examples and options of each command              (Markdown)
     common-options        the options that commands share                       (Markdown)
+    shared-options        other options that several commands have              (Markdown)
     idle-sources          what it sees without writes                           (Markdown)
     live-sources          what `can --connect` verifies                         (Markdown)
     sources               what `faultline import` reads                         (Markdown)
@@ -191,7 +193,7 @@ def commands() -> List[str]:
 def usage(command: str) -> Tuple[str, str, List[List[str]]]:
     """Returns the arguments, paragraphs and options in the help of a command. The examples are the first paragraph."""
     examples, arguments, about, listed = search(
-        r"(?s)\Aexamples:\n(.*?)\nusage: faultline [a-z]+ \[OPTIONS\] ?(.*?)\n(.*?)\noptions:\n(.*)", run("help", command, "--all")).groups()
+        r"(?s)\Aexamples:\n(.*?)\nusage: faultline [a-z]+ \[OPTIONS\] ?(.*?)\n(.*?)\noptions:\n(.*)", run("help", command)).groups()
     return arguments.replace('"SELECT ..."', "SELECT"), (examples + about).strip("\n"), listed_options(listed)
 
 
@@ -245,10 +247,24 @@ def part_synopsis() -> Iterator[str]:
     yield ".Fl -version"
 
 
+def option_list(options: List[List[str]]) -> Iterator[str]:
+    if options:
+        yield ".Bl -tag -width Ds"
+        for option, meaning in options:
+            short = re.match(r"-(.), ", option)
+            yield ".It " + ("Fl %s , " % short[1] if short else "") + option_macros(option)
+            yield from filled(escaped(meaning))
+        yield ".El"
+
+
 def part_commands() -> Iterator[str]:
     yield ".Bl -tag -width Ds"
+    common, has_actions = common_options(), False
     for command in commands():
         arguments, about, options = usage(command)
+        if has_actions:
+            about = re.sub(r"(?m)^Actions: (?:.+\n?)+", "The actions are those of whatif.\n", about).strip("\n")
+        has_actions |= "\nActions: " in about
         yield ".It Cm " + command + (" " + words(arguments) if arguments else "")
         before = None
         for paragraph in about.split("\n\n"):
@@ -261,14 +277,12 @@ def part_commands() -> Iterator[str]:
                     yield ".Pp"
                 yield from filled(escaped(paragraph))
             before = paragraph
-        if options:
-            yield ".Bl -tag -width Ds"
-            for option, meaning in options:
-                short = re.match(r"-(.), ", option)
-                yield ".It " + ("Fl %s , " % short[1] if short else "") + option_macros(option)
-                yield from filled(escaped(meaning))
-            yield ".El"
+        yield from option_list([option for option in options if option not in common])
     yield ".El"
+
+
+def part_common_option_list() -> Iterator[str]:
+    return option_list(common_options())
 
 
 def part_tables() -> Iterator[str]:
@@ -423,7 +437,7 @@ def parameters(definition: str) -> Iterator[str]:
 
 def system_section(name: str, basis: str, about: str) -> Iterator[str]:
     definition = run("systems", name)
-    facts = ["%s. It is %s." % (about[0].upper() + about[1:], basis)]
+    facts = [about[0].upper() + about[1:] + (". It is lab-tested." if basis == "lab-tested" else ".")]
     if "# Known differences" in definition:
         anchor = compared_product(definition).lower().replace(" ", "-")
         facts.append("See its [known differences](differences.md#%s)." % anchor)
@@ -431,14 +445,11 @@ def system_section(name: str, basis: str, about: str) -> Iterator[str]:
         facts.append("Other names: %s." % ", ".join(map(code, names[1].split(", "))))
     if like := re.search(r"^like: (\S+)", definition, flags=re.M):
         facts.append("It extends [%s](#%s)." % (code(like[1]), like[1]))
-    yield from ["", "## " + name, "", *facts, *parameters(definition)]
+    yield from ["## " + name, "", *facts, *parameters(definition)]
 
 
 def part_systems() -> Iterator[str]:
-    yield from textwrap.wrap(", ".join("[%s](#%s)" % (code(name), name) for name, _, _ in listed_systems()), 120,
-                             break_on_hyphens=False, break_long_words=False)
-    for system in listed_systems():
-        yield from system_section(*system)
+    yield "\n\n".join("\n".join(system_section(*system)) for system in listed_systems())
 
 
 def lab_figures() -> Dict[str, Any]:
@@ -566,15 +577,32 @@ def part_common_options() -> Iterator[str]:
     return option_table(common_options())
 
 
-def part_command_reference() -> Iterator[str]:
+def shared_options() -> List[List[str]]:
+    """The options that at least three commands describe alike, beginning with the common ones."""
+    every = [option for command in commands() for option in usage(command)[2]]
+    shared = common_options()
+    for option in every:
+        if every.count(option) >= 3 and option not in shared and "--format" not in option[0]:
+            shared.append(option)
+    return shared
+
+
+def part_shared_options() -> Iterator[str]:
     common = common_options()
+    return option_table([option for option in shared_options() if option not in common])
+
+
+def part_command_reference() -> Iterator[str]:
+    shared = shared_options()
+    summaries = dict(re.findall(r"^  ([a-z]+) +(.+(?:\n {8,}.+)*)", run("help", "--all"), flags=re.M))
     yield from textwrap.wrap(", ".join("[%s](#%s)" % (code(name), name) for name in commands()), 120)
     for command in commands():
         arguments, about, options = usage(command)
-        yield from ["", "## " + command, "", code(("faultline %s [OPTIONS] %s" % (command, arguments)).strip()).replace("\\|", "|"), ""]
-        yield from indented_as_code(about)
-        yield from option_table([option for option in options if option not in common])
-        if names := [code(search(r"--\S+", option[0])[0]) for option in options if option in common]:
+        summary = " ".join(summaries[command].split())
+        yield from ["", "## " + command, "", "%s: %s" % (code(("faultline %s %s" % (command, arguments)).strip()).replace("\\|", "|"), summary), ""]
+        yield from indented_as_code(about.split("\n\n")[0])
+        yield from option_table([option for option in options if option not in shared])
+        if names := [code(search(r"--\S+", option[0])[0]) for option in options if option in shared]:
             yield from ["", "[Common options](#common-options): %s." % ", ".join(names)]
 
 
@@ -727,7 +755,8 @@ def part_limits() -> Iterator[str]:
 
 
 PARTS: Dict[str, Callable[..., Iterator[str]]] = {"codes": part_codes, "command-reference": part_command_reference,
-         "common-options": part_common_options, "live-sources": part_live_sources, "idle-sources": part_idle_sources,
+         "common-options": part_common_options, "shared-options": part_shared_options, "common-option-list": part_common_option_list,
+         "live-sources": part_live_sources, "idle-sources": part_idle_sources,
          "sources": part_sources, "synopsis": part_synopsis, "commands": part_commands, "tables": part_tables, "page": page,
          "comparisons": part_comparisons, "keys": part_keys, "limits": part_limits,
          "choices": part_choices, "other-service-keys": part_other_service_keys, "patterns": part_patterns,

@@ -84,6 +84,8 @@ SAME = [(r"^(steps\[\]|a|b)\.(?=(killed|drained|slow|cuts|services|repair|leader
         (r"^levels\[\]\.(?=(level|size|proven|worst)\b)", ""), # worst without --level
         (r"^fleet\.some_group\.(writes|reads|data)\.", "some_group."),
         (r"^files\[\]\.suppressed\[\]\.(?!reason)", "files[].diagnostics[].")]
+# Lists that several commands have, and the one whose section describes their members.
+DESCRIBED_BY = {"doubts": "can", "assumes": "can", "keep_off": "whatif"}
 # Keys that are names from the file, or words of a result.
 NAMES = [(r"((?:^|\.)tolerance\.(?:writes|reads|data)\.)[^.]+", r"\1LEVEL"),
          (r"(\.r[pt]o_targets_s\.).+", r"\1FAILURE"),
@@ -231,12 +233,18 @@ def in_order(found: Iterable[str]) -> List[str]:
     return sorted(found, key=key)
 
 
+def is_described_elsewhere(program: str, command: str, path: str) -> bool:
+    name, _, member = path.partition("[].")
+    owner = DESCRIBED_BY.get(name, command)
+    return bool(member) and owner != command and path in examples(program)[owner][0]
+
+
 def members(program: str, command: str) -> Iterator[Tuple[str, str]]:
     """Yields the members of a command's JSON, except those that all documents have, and their types."""
     found, seen = examples(program)[command]
     rows: Dict[str, List[str]] = {}
     for path in in_order(found):
-        if path not in ("faultline", "file"):
+        if path not in ("faultline", "file") and not is_described_elsewhere(program, command, path):
             rows.setdefault(alike(path), []).append(path)
     for paths in rows.values():
         types = dict.fromkeys(name for path in paths for name in found[path])
