@@ -285,3 +285,16 @@
   exit: 0
   text: ["b1 +vm would lose"]
   not_text: ["would keep running"]
+
+- name: batches-fail-on-a-loss-through-storage
+  why: The loss that the answer names also decides the exit status.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      store: {system: raft, write: 1, read: 1, lag: 5s, handover: lossy, replicas: [b1, a2], may_lose: 5s}
+      vm: {system: vm-cluster, manager: vmware, replicas: [a1, c1], needs: [store]}
+  run: batches FILE --fail-on=loss
+  exit: 1
+  text: ["b1 +vm would lose"]

@@ -78,6 +78,7 @@ struct drain_loss {
 	domain_id machine;        /* for LOST_TO_LOAD */
 	const struct unknown *unknown; /* for LOST_TO_BUDGET and LOST_UNCERTAIN */
 	shard_flags missing; /* the step's LOSS_FLAGS, with those of its storage, unlike `transition` */
+	bool loses_data;     /* the shard then lacks more data than its service accepts */
 };
 
 /* A domain that can't be drained, not even alone. */
@@ -124,6 +125,6 @@ struct batches {
 void analysis_batches(struct analysis *a, const struct batches_question *q, struct batches *ret);
 void batches_release(struct batches *b);
 /* Returns whether draining one of the undrainable domains may lose data, or we can't tell. */
-bool batches_may_lose_data(const struct batches *b, struct engine *e);
+bool batches_may_lose_data(const struct batches *b);
 
 #endif

@@ -53,7 +53,7 @@ static const struct option_row batches_option_rows[] = {
 static bool fails(const struct batches_options *set, const struct batches_facts *f)
 {
 	if (set->fail_on == FAIL_ON_LOSS)
-		return batches_may_lose_data(f->batches, f->engine);
+		return batches_may_lose_data(f->batches);
 	return set->fail_on == FAIL_ON_OUTAGE && f->batches->nundrainable;
 }
 
