@@ -298,3 +298,29 @@
   run: batches FILE --fail-on=loss
   exit: 1
   text: ["b1 +vm would lose"]
+
+- name: batches-name-a-loss-on-return-first
+  why: "When a1 is back, db waits for an operator, and the empty primary of store wipes the disks of vm."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: raft, restart: manual, replicas: [a1]}
+      store: {system: redis, flush: never, replicas: [a1, b2], may_lose: all}
+      vm: {system: vm-cluster, manager: vmware, replicas: [c1, c2], needs: [store]}
+  run: batches FILE --may-stop db --may-stop store --may-stop vm --fail-on=loss
+  exit: 1
+  text: ["a1 +vm would lose data when it is back"]
+
+- name: batches-count-a-stop-on-return-as-no-loss
+  why: A service that waits for an operator still has its data.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      db: {system: raft, restart: manual, replicas: [a1]}
+  run: batches FILE --may-stop db --fail-on=loss
+  exit: 0
+  text: ["a1 +db wouldn't recover when it is back"]

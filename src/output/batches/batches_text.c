@@ -199,6 +199,8 @@ static const char *why_harmed(struct document *doc, struct engine *e,
 
 	if (loss->when == LOST_TO_FAILURES)
 		return document_text(doc, "{service %u} would survive fewer further failures", service);
+	if (loss->when == LOST_ON_RETURN && loss->loses_data)
+		return document_text(doc, "{service %u} would lose data when it is back", service);
 	if (loss->when == LOST_ON_RETURN)
 		return document_text(doc, "{service %u} wouldn't recover when it is back", service);
 	if (loss->harm == HARM_UNUSABLE)
