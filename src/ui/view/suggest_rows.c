@@ -32,6 +32,27 @@ void add_fix_steps(struct document *doc, const struct advice *advice)
 			document_line(doc, LABEL_FIX, "%s", line->text);
 }
 
+void add_fix_costs(struct document *doc, const struct advice_note *notes, size_t n)
+{
+	ARRAY_EACH(note, notes, n)
+		if (note->kind == NOTE_COST)
+			document_line(doc, LABEL_COST, "%s", note->text);
+	document_pin_lines(doc);
+}
+
+void add_other_fix_notes(struct document *doc, const struct advice *advice)
+{
+	CLEANUP(vec_release) VEC(struct advice_note) notes = {0};
+	struct advice rest = *advice;
+
+	ARRAY_EACH(note, advice->notes, advice->nnotes)
+		if (note->kind != NOTE_COST)
+			vec_push(&notes, *note);
+	rest.notes = notes.at;
+	rest.nnotes = notes.len;
+	document_add_advice_notes(doc, &rest);
+}
+
 const char *name_heirs(struct document *doc, const struct ui *ui, const struct model_change *change)
 {
 	enum { HEIRS_NAMED = 8 };

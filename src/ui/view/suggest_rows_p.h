@@ -28,8 +28,12 @@ void write_change_row(FILE *out, struct document *doc, const struct model_change
 void add_move_cells(struct document *doc, const struct replica_edit *move);
 /* Adds the cells of any other advice, and a warning if it reaches further services. */
 void add_advice_cells(struct document *doc, const struct ui *ui, const struct advice *advice);
+/* Begins the pane with what a change makes worse, because its instructions can fill the pane. */
+void add_fix_costs(struct document *doc, const struct advice_note *notes, size_t n);
 /* Adds the steps and their instructions to the pane. */
 void add_fix_steps(struct document *doc, const struct advice *advice);
+/* Adds the notes that aren't costs below the steps. */
+void add_other_fix_notes(struct document *doc, const struct advice *advice);
 /* Names the other services that a change reaches through the file's anchors, or returns NULL. */
 const char *name_heirs(struct document *doc, const struct ui *ui,
                        const struct model_change *change);

@@ -53,8 +53,6 @@ static void explain_moves(struct document *doc, const struct state *real,
 		if (change->service == model_service_of(m, moves->shard))
 			document_line(doc, LABEL_THEN, "%s",
 			              TEXT(&doc->arena, sb_add_latency_change, m, change));
-	ARRAY_EACH(cost, s->costs, s->ncosts)
-		document_line(doc, LABEL_COST, "%s", cost->text);
 	if (suggest_has_nothing_to_copy(real, moves->shard))
 		document_line(doc, LABEL_RISK, "the moves don't bring back its data");
 	if (!moves->fewest)
@@ -77,6 +75,7 @@ static void write_moves(FILE *out, const struct state *real, const struct sugges
 		const uint32_t found = table_value(&of_shard, table_first(&of_shard, move->shard));
 
 		add_move_cells(&doc, move);
+		add_fix_costs(&doc, s->costs, s->ncosts);
 		explain_moves(&doc, real, s, &s->shards.at[found]);
 		add_fix_steps(&doc, &step->part);
 		write_change_row(out, &doc, &step->part.change, CHANGE_MOVE);
@@ -145,9 +144,10 @@ static void write_advice(FILE *out, const struct ui *ui, const struct suggestion
 		overlay_write_row(out, &doc, NULL, 0);
 		return;
 	}
+	add_fix_costs(&doc, advice.notes, advice.nnotes);
 	add_reason(&doc, s, tried);
 	add_fix_steps(&doc, &advice);
-	document_add_advice_notes(&doc, &advice);
+	add_other_fix_notes(&doc, &advice);
 	if (!advice_needs_new_machine(&advice)) {
 		write_change_row(out, &doc, &advice.change, role_of_advice(&advice));
 		return;

@@ -45,12 +45,10 @@ static void write_requirement(FILE *out, const struct ui *ui, const struct survi
 	                  services->len == 1 ? "With these changes, %s survives '{text %s}'." :
 	                                       "With these changes, %s survive '{text %s}'.",
 	                  name_row_services(&doc, services, NAMED_IN_PANE), failure);
+	add_fix_costs(&doc, whole->notes, whole->nnotes);
 	if (heirs)
 		document_line(&doc, LABEL_REQUIRES, "this also applies to %s: the file shares the setting",
 		              heirs);
-	ARRAY_EACH(note, whole->notes, whole->nnotes)
-		if (note->kind == NOTE_COST)
-			document_line(&doc, LABEL_COST, "%s", note->text);
 	write_change_row(out, &doc, &change, CHANGE_SURVIVAL);
 }
 
@@ -71,8 +69,9 @@ static void write_each_move(FILE *out, const struct advice *fix)
 
 	VEC_EACH(step, &steps) {
 		add_move_cells(&doc, step->part.change.edits);
+		add_fix_costs(&doc, fix->notes, fix->nnotes);
 		add_fix_steps(&doc, &step->part);
-		document_add_advice_notes(&doc, fix);
+		add_other_fix_notes(&doc, fix);
 		write_change_row(out, &doc, &step->part.change, CHANGE_SURVIVAL);
 	}
 }
@@ -82,8 +81,9 @@ static void write_survival_fix(FILE *out, const struct ui *ui, const struct advi
 	struct document doc = {.model = fix->model};
 
 	add_advice_cells(&doc, ui, fix);
+	add_fix_costs(&doc, fix->notes, fix->nnotes);
 	add_fix_steps(&doc, fix);
-	document_add_advice_notes(&doc, fix);
+	add_other_fix_notes(&doc, fix);
 	write_change_row(out, &doc, &fix->change, CHANGE_SURVIVAL);
 }
 

@@ -176,3 +176,43 @@
   run: suggest FILE --survive zone
   exit: 0
   text: ["db lacks your confirmation that its backup is really taken that often", "set 'every: 1h' for db"]
+
+- name: costs-of-a-move-precede-its-steps
+  why: "ZooKeeper's instructions fill a small pane, and Enter makes the failure on the screen an outage."
+  yaml: |
+    faultline: 1
+    levels: [az, dc, rack]
+    topology: {a: {dc1: [r1, r2]}, b: {dc2: [r3], dc3: [r4]}}
+    services:
+      zk: {system: zookeeper, replicas: [r1, r2, r4], anti_affinity: dc}
+  run: render FILE kill b --keys S --size 80x20
+  exit: 0
+  text: ['cost: +zk then stops if az b fails\s+fix: +move zk']
+
+- name: costs-of-a-setting-precede-its-steps
+  why: "The pane says a cost once, and before the instructions."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: patroni, replicas: [a1, b1], needs: [etcd], survive: [zone]}
+      etcd: {system: etcd, replicas: [a2, b2, c2]}
+  run: render FILE --keys S --size 80x24
+  exit: 0
+  text: ['(?s)cost: +commits wait for a standby.*fix: +set']
+  not_text: ['(?s)cost:.*cost:']
+
+- name: costs-of-a-survival-fix-precede-its-steps
+  why: "The plan for the failure on the screen has the same order."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: patroni, replicas: [a1, b1], needs: [etcd]}
+      etcd: {system: etcd, replicas: [a2, b2, c2]}
+  run: render FILE kill a --keys Sj --size 80x24
+  exit: 0
+  text: ['cost: +commits wait for a standby\s+fix: +set']
+  not_text: ['(?s)cost:.*cost:']
