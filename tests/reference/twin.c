@@ -1102,17 +1102,40 @@ static duration rto_of_service(const struct work *k, const struct held *held, bo
 }
 
 /* Reads of a service that accepts writes, now or when it is back, don't return by themselves. */
-static bool waits_for_reads(const struct work *k, const struct need *need)
+static bool stays_without_reads(const struct work *k, uint32_t service)
 {
-	const struct service *sv = &k->m->services[need->service];
+	const struct service *sv = &k->m->services[service];
 
-	for (uint32_t shard = sv->first_shard;
-	     (need->mode == NEED_DOWN || need->level) && shard < sv->first_shard + sv->nshards;
-	     shard++) {
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		const struct outcome back = when_back(k, shard).outcome;
 
 		if (back.writes != AVAILABLE_NO && !availability_serves(back.reads))
 			return true;
+	}
+	return false;
+}
+
+static bool waits_for_reads(const struct work *k, const struct need *need)
+{
+	return (need->mode == NEED_DOWN || need->level) && stays_without_reads(k, need->service);
+}
+
+/* Returns whether a shard passes its reads on to a dependency that won't answer them again. */
+static bool passes_on_lost_reads(const struct work *k, uint32_t shard)
+{
+	const struct service *sv = &k->m->services[model_service_of(k->m, shard)];
+	const struct shard_facts s = shard_facts_of(k->m, shard);
+
+	for (uint32_t i = 0; i < sv->nneeds; i++) {
+		if (sv->needs[i].mode != NEED_PASS || sv->needs[i].level)
+			continue;
+		const struct scene with = scene_of(&s, k->w, &k->found[shard],
+		                                   (struct dependency_assumptions){only(i), false, false});
+
+		for (uint32_t r = 0; r < s.n; r++)
+			if ((with.from[r].left.no_reads || with.from[r].left.stale_reads) &&
+			    stays_without_reads(k, sv->needs[i].service))
+				return true;
 	}
 	return false;
 }
@@ -1138,7 +1161,7 @@ static duration rto_of_shard(const struct work *k, const struct held *held, bool
 
 	if (k->w->shards[shard].outcome.writes != AVAILABLE_NO)
 		return duration_max(own_pause(k, shard), shared);
-	if (asked[shard] || h->lacks_provider)
+	if (asked[shard] || h->lacks_provider || passes_on_lost_reads(k, shard))
 		return DURATION_NONE;
 	if (h->by_cut)
 		return duration_max(shared, sooner_by_operator(&k->w->shards[shard], DURATION_NONE));

@@ -195,12 +195,17 @@ bool may_wait_for_needs(struct analysis *a, uint32_t service,
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	const struct survive_requirement automatic = survive_by_hand_within(requirement, 0);
+	const enum target last = requirement->rto.set ? TARGET_READS : TARGET_WRITES;
 	struct need_failure stop;
 
 	if (!a->model->services[service].nneeds)
 		return false;
-	analysis_find_need_failure(a, service, TARGET_WRITES, &automatic, &arena, &stop);
-	return stop.found || stop.undecided || may_need_start(a, service, requirement);
+	for (enum target t = TARGET_WRITES; t <= last; t++) {
+		analysis_find_need_failure(a, service, t, &automatic, &arena, &stop);
+		if (stop.found || stop.undecided)
+			return true;
+	}
+	return may_need_start(a, service, requirement);
 }
 
 /* Returns whether a failure may need a person, who then waits for what is only needed to start. */
