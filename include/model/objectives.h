@@ -38,8 +38,6 @@ uint32_t failure_count_earlier_mentions(const struct service *sv,
  */
 bool failure_is_entry(const struct service *sv, const struct survive_requirement *failure,
                       bool is_rpo);
-/* Returns the failure with the largest value of a mapping, or NULL for a single value. */
-const struct survive_requirement *failure_with_largest_limit(const struct service *sv, bool is_rpo);
 /*
  * Returns the smallest `rto`. A failure without one, or a service without any, counts as `usual`.
  */

@@ -46,15 +46,6 @@ bool failure_is_entry(const struct service *sv, const struct survive_requirement
 	return limit->is_by_failure && !limit->is_cap && !failure_count_earlier_mentions(sv, failure);
 }
 
-const struct survive_requirement *failure_with_largest_limit(const struct service *sv, bool is_rpo)
-{
-	ARRAY_EACH(failure, sv->survive, sv->nsurvive)
-		if (failure_is_entry(sv, failure, is_rpo) &&
-		    failure_limit(failure, is_rpo)->limit == service_limit(sv, is_rpo)->limit)
-			return failure;
-	return NULL;
-}
-
 duration service_smallest_rto(const struct service *sv, duration usual)
 {
 	duration smallest = sv->rto.set ? sv->rto.limit : usual;

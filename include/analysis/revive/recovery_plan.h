@@ -6,6 +6,7 @@
 #define ANALYSIS_REVIVE_RECOVERY_PLAN_H
 
 #include "analysis/apart.h"
+#include "analysis/survive/failure_limits.h"
 #include "analysis/unknowns/unknown_lists.h"
 #include "engine/evaluate.h"
 #include "model/advice.h"
@@ -148,8 +149,9 @@ struct service_fate {
 	struct recovery_loss loss; /* the total, including what automatic failovers lose */
 	/* time from the failure until it runs; DURATION_NONE if that is unknown, or it stays down */
 	duration done_after;
+	struct failure_limits limits; /* for what has failed */
 	bool misses_may_lose;        /* loss.bound exceeds the `may_lose` that it sets */
-	bool misses_rpo, misses_rto; /* loss.bound exceeds its `rpo`, or `done_after` its `rto` */
+	bool misses_rpo, misses_rto; /* loss.bound or `done_after` exceeds these limits */
 };
 
 /* Borrows its model. recovery_plan_release() frees the rest. Durations are in microseconds. */

@@ -45,8 +45,6 @@ enum requirement_form {
 /* Adds a requirement. If `shown` isn't NO_PLACE, names this place instead of "any one AZ". */
 void sb_add_requirement(struct strbuf *sb, const struct model *m, struct service_requirement r,
                         enum requirement_form form, place_id shown);
-/* Adds the limit that plans use: "rto of 8 h", or for a mapping "rto of 8 h for 'region'". */
-void sb_add_largest_limit(struct strbuf *sb, const struct service *sv, bool is_rpo);
 /* Adds "apart_from: {orders: rack}". Baselines depend on this wording. */
 void sb_add_apart_rule(struct strbuf *sb, const struct model *m,
                        const struct apart_requirement *rule);

@@ -111,10 +111,12 @@ static void conclude_plan(struct planner *x)
 		                    !service_is_disposable(x->m, v) && coordinator_can_start_empty(x->m, v);
 		if (own->fate >= FATE_RECOVERS)
 			own->workaround = find_workaround(x->start, v);
-		own->misses_rpo = time_exceeds(own->loss.bound, &sv->rpo);
+		if (own->done_after || own->loss.extent)
+			own->limits = failure_limits_in(x->start, v);
+		own->misses_rpo = time_exceeds(own->loss.bound, &own->limits.rpo);
 		own->misses_may_lose = sv->may_lose_pos.line &&
 		                       duration_exceeds(own->loss.bound, sv->may_lose);
-		own->misses_rto = time_exceeds(own->done_after, &sv->rto);
+		own->misses_rto = time_exceeds(own->done_after, &own->limits.rto);
 		plan->nstopped += !sv->implied && own->fate >= FATE_RECOVERS;
 		plan->nrecovered += !sv->implied && own->fate == FATE_RECOVERS;
 	}

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "engine/evaluate.h"
-#include "model/objectives.h"
 #include "model/service.h"
 
 /* Sets the service's own parts. For the rest of the outage, it waits for others. */
@@ -23,36 +22,10 @@ static void split_outage(struct outage_span *span, const struct semantics *sem, 
 	span->parts[RTO_NEEDS] = rest;
 }
 
-/* Returns the level of the largest domain that is down, or 0. */
-static uint8_t widest_failed_level(const struct state *s)
+static void set_objectives(struct outage_span *span, struct failure_limits limits)
 {
-	const struct model *m = engine_model(state_engine(s));
-	uint8_t level = 0;
-
-	for (domain_id d = 1; d < m->ndomains; d++)
-		if (state_gone_by_marks(s, d) && (!level || m->domains[d].level < level))
-			level = m->domains[d].level;
-	return level;
-}
-
-/* Returns the `rpo` or `rto` for the failure of one domain. Of a mapping, that is its entry. */
-static struct time_requirement objective_at_level(const struct service *sv, uint8_t level,
-                                                  bool is_rpo)
-{
-	ARRAY_EACH(failure, sv->survive, sv->nsurvive) {
-		const struct survive_term *term = failure->steps->terms;
-
-		if (failure->nsteps == 1 && failure->steps->nterms == 1 && term->count == 1 &&
-		    term->level == level && failure_limit(failure, is_rpo)->set)
-			return *failure_limit(failure, is_rpo);
-	}
-	return *service_limit(sv, is_rpo);
-}
-
-static void set_objectives(struct outage_span *span, const struct service *sv, uint8_t level)
-{
-	span->rpo = objective_at_level(sv, level, true);
-	span->rto = objective_at_level(sv, level, false);
+	span->rpo = limits.rpo;
+	span->rto = limits.rto;
 }
 
 static bool loses_only_by_lag(const struct state *s, const struct service *sv)
@@ -115,12 +88,11 @@ static void keep_ended_outage(struct outage_span *span, const struct state *s)
 
 struct outage_span outage_span_in_state(const struct state *s, uint32_t service)
 {
-	const struct service *sv = &engine_model(state_engine(s))->services[service];
 	struct outage_span span = span_after_last_step(s, service);
 
 	if (!span.down && is_after_recovery_by_hand(s))
 		keep_ended_outage(&span, s);
-	set_objectives(&span, sv, service_has_limits_by_failure(sv) ? widest_failed_level(s) : 0);
+	set_objectives(&span, failure_limits_in(s, service));
 	return span;
 }
 
@@ -132,7 +104,6 @@ struct outage_span outage_span_in_plan(const struct model *m, const struct recov
 		.service = step->service, .lost = loss.extent ? loss.bound : 0, .down = step->done_after};
 
 	split_outage(&span, &m->services[step->service].sem, step->parts);
-	if (!service_has_limits_by_failure(&m->services[step->service]))
-		set_objectives(&span, &m->services[step->service], 0);
+	set_objectives(&span, plan->services[step->service].limits);
 	return span;
 }

@@ -211,6 +211,19 @@ static const char *describe_outage(struct document *doc, const struct service_fa
 	return document_text(doc, "it takes {recovery %jd}", own->done_after);
 }
 
+/* Returns "rto of 8 h", or for an entry of a mapping "rto of 8 h for 'region'". */
+static const char *name_limit(struct document *doc, const struct failure_limits *limits,
+                              bool is_rpo)
+{
+	const struct time_requirement *limit = is_rpo ? &limits->rpo : &limits->rto;
+	const char *key = is_rpo ? "rpo" : "rto";
+
+	if (limit->is_by_failure && limit_is_stated(limit))
+		return document_text(doc, "%s of {exact %jd} for '{text %s}'", key, limit->limit,
+		                     limits->failure);
+	return document_text(doc, "%s of {exact %jd}", key, limit->limit);
+}
+
 static void add_missed(struct document *doc, uint32_t service, const struct service_fate *own)
 {
 	const struct service *sv = &doc->model->services[service];
@@ -218,7 +231,7 @@ static void add_missed(struct document *doc, uint32_t service, const struct serv
 
 	if (own->misses_rpo || own->misses_may_lose) {
 		const char *limit = own->misses_rpo ?
-		                        TEXT(&doc->arena, sb_add_largest_limit, sv, true) :
+		                        name_limit(doc, &own->limits, true) :
 		                        document_text(doc, "may_lose of {exact %jd}", sv->may_lose);
 
 		document_line(doc, LABEL_MISSED, "%s: it %s%s", limit,
@@ -227,21 +240,21 @@ static void add_missed(struct document *doc, uint32_t service, const struct serv
 		document_subject(doc, "{service %u}", service);
 	}
 	if (own->misses_rto) {
-		document_line(doc, LABEL_MISSED, "%s: %s",
-		              TEXT(&doc->arena, sb_add_largest_limit, sv, false),
+		document_line(doc, LABEL_MISSED, "%s: %s", name_limit(doc, &own->limits, false),
 		              describe_outage(doc, own));
 		document_subject(doc, "{service %u}", service);
 	}
 }
 
 /* Names the failure whose limit a recovery meets, since those for other failures can be lower. */
-static void add_met_limit(struct document *doc, uint32_t service, bool is_rpo)
+static void add_met_limit(struct document *doc, uint32_t service,
+                          const struct failure_limits *limits, bool is_rpo)
 {
-	const struct service *sv = &doc->model->services[service];
+	const struct time_requirement *limit = is_rpo ? &limits->rpo : &limits->rto;
 
-	if (!service_limit(sv, is_rpo)->is_by_failure)
+	if (!limit->is_by_failure || !limit_is_stated(limit))
 		return;
-	document_line(doc, LABEL_WITHIN, "the %s", TEXT(&doc->arena, sb_add_largest_limit, sv, is_rpo));
+	document_line(doc, LABEL_WITHIN, "the %s", name_limit(doc, limits, is_rpo));
 	document_subject(doc, "{service %u}", service);
 }
 
@@ -251,9 +264,9 @@ static void add_met_limits(struct document *doc, const struct recovery_plan *pla
 		const struct service_fate *own = &plan->services[v];
 
 		if (own->loss.extent && !own->misses_rpo)
-			add_met_limit(doc, v, true);
+			add_met_limit(doc, v, &own->limits, true);
 		if (own->fate == FATE_RECOVERS && !own->misses_rto)
-			add_met_limit(doc, v, false);
+			add_met_limit(doc, v, &own->limits, false);
 	}
 }
 

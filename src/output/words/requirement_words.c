@@ -180,16 +180,6 @@ static void add_limits(struct strbuf *sb, const struct service *sv, bool is_rpo)
 	}
 }
 
-void sb_add_largest_limit(struct strbuf *sb, const struct service *sv, bool is_rpo)
-{
-	const struct survive_requirement *failure = failure_with_largest_limit(sv, is_rpo);
-
-	sb_add_phrase(sb, NULL, "%s of {exact %jd}", is_rpo ? "rpo" : "rto",
-	              service_limit(sv, is_rpo)->limit);
-	if (failure)
-		sb_add_phrase(sb, NULL, " for '{text %s}'", failure->text);
-}
-
 static void add_time(struct strbuf *sb, const struct service *sv, bool rpo, bool must)
 {
 	if (rpo && !sv->rpo.limit) {
