@@ -1,6 +1,7 @@
 /* role_lines - says that a product may choose roles that do worse than the listed ones */
 #include "output/words/role_lines.h"
 
+#include "analysis/whatif/other_standbys.h"
 #include "output/words/phrases.h"
 
 enum { ROLE_LINES = 3 };
@@ -19,6 +20,19 @@ void sb_add_worse_roles(struct strbuf *sb, const struct model *m, const struct w
 			w->service, harm, w->failures, w->level);
 }
 
+/* Ends the lines about other roles, and limits a headline that gives the all-clear. */
+static void conclude_worse_roles(struct document *doc, size_t nhidden)
+{
+	if (nhidden)
+		document_line(doc, LABEL_RISK, "other roles are also worse for %zu more", nhidden);
+	document_line(doc, LABEL_TERMS,
+	              "other roles: any restart can change the primary and synchronous standbys");
+	if (doc->verdict && doc->tone < TONE_BAD) {
+		doc->verdict = document_text(doc, "%s with the listed roles", doc->verdict);
+		doc->tone = TONE_WARNING;
+	}
+}
+
 void document_add_worse_roles(struct document *doc, struct analysis *a, uint32_t most)
 {
 	CLEANUP(vec_release) worse_roles_list all = {0};
@@ -31,12 +45,30 @@ void document_add_worse_roles(struct document *doc, struct analysis *a, uint32_t
 	ARRAY_EACH(one, all.at, shown)
 		document_line(doc, LABEL_RISK, "%s",
 		              TEXT(&doc->arena, sb_add_worse_roles, doc->model, one));
-	if (shown < all.len)
-		document_line(doc, LABEL_RISK, "other roles are also worse for %zu more", all.len - shown);
-	document_line(doc, LABEL_TERMS,
-	              "other roles: any restart can change the primary and synchronous standbys");
-	if (doc->verdict && doc->tone < TONE_BAD) {
-		doc->verdict = document_text(doc, "%s with the listed roles", doc->verdict);
-		doc->tone = TONE_WARNING;
+	conclude_worse_roles(doc, all.len - shown);
+}
+
+void document_add_worse_standbys(struct document *doc, const struct state *s)
+{
+	CLEANUP(vec_release) worse_standby_list all = {0};
+
+	worse_standbys_find(s, &all);
+	if (!all.len)
+		return;
+	const size_t shown = document_limit(doc, all.len, ROLE_LINES);
+
+	ARRAY_EACH(one, all.at, shown) {
+		const char *harm = !one->stops          ? "risks more data" :
+		                   one->risks_more_data ? "stops and risks more data" :
+		                                          "stops";
+
+		if (one->standby == NO_DOMAIN)
+			document_line(doc, LABEL_RISK, "with other roles, {service %u} %s", one->service, harm);
+		else
+			document_line(
+				doc, LABEL_RISK,
+				"with other roles, {service %u} %s: {place %u} can be its synchronous standby",
+				one->service, harm, one->standby);
 	}
+	conclude_worse_roles(doc, all.len - shown);
 }
