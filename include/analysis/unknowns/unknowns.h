@@ -102,11 +102,14 @@ unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pau
 struct harm_filter {
 	uint32_t service; /* or NO_SERVICE for all */
 	uint8_t targets;  /* only the loss of these counts, 1 << enum target; 0: every harm counts */
+	bool only_loss;   /* only a loss of data counts, unless `may_lose` accepts it */
 };
-#define ANY_HARM ((struct harm_filter){NO_SERVICE, 0})
+#define ANY_HARM ((struct harm_filter){.service = NO_SERVICE})
 /* Finds those of some open unknowns that make a state worse, and the others that it takes. */
 void named_unknown_find_among(const struct state *s, const unknown_list *some,
                               struct harm_filter only, struct named_unknown *ret);
+/* Finds all open unknowns that make a state worse in that way. */
+void named_unknown_find(const struct state *s, struct harm_filter only, struct named_unknown *ret);
 void named_unknown_release(struct named_unknown *d);
 
 #endif

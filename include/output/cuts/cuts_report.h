@@ -33,7 +33,7 @@ static inline struct harm_filter cuts_harm_filter(const struct cuts_report *r)
 {
 	const unsigned targets = r->all_targets ? (1u << TARGETS) - 1 : 1u << r->target;
 
-	return (struct harm_filter){r->service, (uint8_t)targets};
+	return (struct harm_filter){r->service, .targets = (uint8_t)targets};
 }
 
 /* Searches for cut sets from the start state of the analysis, and prints them. */

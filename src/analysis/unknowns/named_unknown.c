@@ -24,7 +24,7 @@ static struct unknown_search search_in(const struct state *s, struct basis_quest
 	return (struct unknown_search){s,
 	                               engine_model(state_first_engine(s)),
 	                               q.pause,
-	                               {q.service, 0},
+	                               {.service = q.service},
 	                               .ignores_past = q.ignores_past};
 }
 
@@ -359,16 +359,31 @@ void named_unknown_find_among(const struct state *s, const unknown_list *some,
 	try_together(&c, some, &open, ret);
 }
 
+static void find_all_doubts(struct unknown_search *c, struct named_unknown *ret)
+{
+	CLEANUP(vec_release) unknown_list open = {0};
+
+	name_opened_by_steps(c, ret);
+	unknowns_list_open(c->m, &open);
+	try_each_id(c, &open, ret);
+	try_together(c, &open, &open, ret);
+}
+
+void named_unknown_find(const struct state *s, struct harm_filter only, struct named_unknown *ret)
+{
+	struct unknown_search c = search_in(s, BASIS_OF_ALL(BASIS_DOUBTS));
+
+	c.only = only;
+	*ret = (struct named_unknown){0};
+	find_all_doubts(&c, ret);
+}
+
 void find_unknowns_of_state(const struct state *s, struct basis_question q,
                             struct named_unknown *ret)
 {
 	struct unknown_search c = search_in(s, q);
-	CLEANUP(vec_release) unknown_list open = {0};
 
-	name_opened_by_steps(&c, ret);
-	unknowns_list_open(c.m, &open);
-	try_each_id(&c, &open, ret);
-	try_together(&c, &open, &open, ret);
+	find_all_doubts(&c, ret);
 }
 
 void try_assumptions_in_state(const struct state *s, struct basis_question q,

@@ -463,6 +463,8 @@ int round_worsens(const struct round *r, const struct trial_question *c, uint32_
 	                           service_accepted_pause(&r->stated->services[service]) :
 	                           c->pause;
 
+	if (c->only.only_loss)
+		return shard_harm_unaccepted(r->stated, service, then) >= HARM_RECENT_WRITES;
 	if (c->only.targets)
 		return loses_any_target(c->only.targets, &is, then);
 	if (u->is_choice && r->strength == STRENGTH_WORST)
@@ -520,7 +522,8 @@ static bool needs_service(const struct service *sv, uint32_t needed)
 static void add_if_quorum_is_lost(const struct round *r, const struct trial_question *c,
                                   uint32_t shard, worse_list *ret)
 {
-	if (c->only.targets || outcome_is_running(state_outcome(r->state, shard)) ||
+	if (c->only.targets || c->only.only_loss ||
+	    outcome_is_running(state_outcome(r->state, shard)) ||
 	    !has_lost_further_member(r, c->stated, shard))
 		return;
 	for (uint32_t v = 0; v < r->stated->nservices; v++) {

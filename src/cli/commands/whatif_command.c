@@ -20,6 +20,7 @@ static const struct option_row whatif_option_rows[] = {
 	FORMAT_ROW,
 	SCENARIO_ROW,
 	FAIL_ON_OUTAGE_ROW("a shard stops, pauses too long, or may lose data, as in a split brain. "
+                       "It also does if a doubt or a '# planned:' step could hide that. "
                        "Too long means more than its 'rto', or 10s or more if it has none"),
 	OPTION_ROW(0, "against", OPTION_TEXT, against, .argument = "ACTIONS",
                .help = "compare with the state after these actions or this scenario"),
@@ -65,16 +66,20 @@ static int answer_against(const struct input_request *in, const struct whatif_op
 }
 
 /*
- * Returns EXIT_FINDINGS if the state after any step meets the condition. Without steps, checks the
- * healthy state.
+ * Returns EXIT_FINDINGS if the state after any step meets the condition, or may do so. Without
+ * steps, checks the healthy state.
  */
 static int status_after(const struct whatif_options *set, const struct command_input *s)
 {
 	if (set->fail_on != FAIL_ON_OUTAGE && set->fail_on != FAIL_ON_LOSS)
 		return EXIT_OK;
-	const bool failed = step_harm_any(s->engine, &s->steps, s->nas_found_steps,
-	                                  set->fail_on == FAIL_ON_LOSS);
-	return failed ? EXIT_FINDINGS : EXIT_OK;
+	const struct step_harm harm = step_harm_find(s->engine, &s->steps, s->nas_found_steps,
+	                                             set->fail_on == FAIL_ON_LOSS);
+
+	if (harm.doubt && harm.nsteps < s->steps.len) /* the answer only shows the last step's doubts */
+		print_note("--fail-on can't rule out harm after step %zu; end the actions there to see why",
+		           harm.nsteps);
+	return harm.is_possible ? EXIT_FINDINGS : EXIT_OK;
 }
 
 static int answer_whatif(const struct input_request *in, const void *options,
