@@ -565,7 +565,9 @@ const struct rule rules[] = {
 	{"FL604", SEVERITY_WARNING, "a selector that matches no pod",
      "An anti-affinity term, a spread constraint or a disruption budget selects labels that the "
      "pods don't have, so it has no effect. A spread constraint with an empty selector counts no "
-     "pod either. A manifest without a namespace is assumed to be in 'default'.",
+     "pod either. This is a warning for a required rule of a workload with several pods, and for "
+     "a budget that permits evictions. Otherwise, it is a note. A manifest without a namespace is "
+     "assumed to be in 'default'.",
      "labelSelector: {matchLabels: {app: etcd}}   # the pods have app.kubernetes.io/name: etcd",
      "Use the labels in 'template.metadata.labels'."},
 	{"FL605", SEVERITY_NOTE, "a workload that is only partly checked",

@@ -443,6 +443,17 @@ static bool report_unknown_labels(struct manifests *m, const struct budget *b)
 	return any;
 }
 
+/*
+ * Returns whether a budget would let a drain evict a pod of a workload. One that wouldn't is for
+ * pods that must finish, such as jobs that start later, and would block every drain of this one.
+ */
+static bool would_permit_evictions(const struct budget *b, const struct workload *w)
+{
+	return b->is_unknown || allowed_evictions(b, w->result.replicas, 0);
+}
+
+#define ADVICE_FOR_STRICT_BUDGET "remove it, unless its pods start later or are in other files"
+
 /* A budget only counts pods of its own namespace. Returns whether others match. */
 static bool report_other_namespace(struct manifests *m, struct pod_index *index,
                                    const struct budget *b)
@@ -452,8 +463,9 @@ static bool report_other_namespace(struct manifests *m, struct pod_index *index,
 		return false;
 	struct workload *w = &m->workloads.at[*index->matches.at];
 	struct diag_list *diags = m->files.at[b->file].diags;
+	const bool is_for_it = would_permit_evictions(b, w);
 	struct diag *d = add_budget_finding(
-		m, b, w, "FL604", SEVERITY_WARNING,
+		m, b, w, "FL604", is_for_it ? SEVERITY_WARNING : SEVERITY_NOTE,
 		arena_printf(&m->arena,
 	                 "this budget matches no pod: it is %sin the namespace '%s', and the pods of "
 	                 "'%s' are %sin '%s'",
@@ -461,8 +473,9 @@ static bool report_other_namespace(struct manifests *m, struct pod_index *index,
 	                 w->names_no_namespace ? "assumed to be " : "", w->result.namespace));
 
 	diag_identity(diags, d, ID_BUDGET_MATCHES_NOTHING, b->name);
-	diag_hint(diags, d, "give both the same metadata.namespace");
-	w->has_unused_budget = true;
+	diag_hint(diags, d,
+	          is_for_it ? "give both the same metadata.namespace" : ADVICE_FOR_STRICT_BUDGET);
+	w->has_unused_budget |= is_for_it;
 	return true;
 }
 
@@ -491,9 +504,11 @@ static bool report_unknown_cluster(struct manifests *m, const struct budget *b)
 }
 
 /* `w` is the workload that the budget seems to be for. A second budget would block its drains. */
-static const char *advice_for_unused_budget(struct manifests *m, const struct workload *w,
-                                            bool has_budget)
+static const char *advice_for_unused_budget(struct manifests *m, const struct budget *b,
+                                            const struct workload *w, bool has_budget)
 {
+	if (!would_permit_evictions(b, w))
+		return ADVICE_FOR_STRICT_BUDGET;
 	if (has_budget || !budget_selector(w)->first)
 		return "remove it, or check it together with its workload";
 	return arena_printf(&m->arena, "if it is for '%s', set selector: %s", w->result.name,
@@ -514,8 +529,9 @@ void check_unused_budget(struct manifests *m, struct pod_index *index,
 
 		if (!is_beside(m, b, w))
 			continue;
-		any = any ? any : w;
-		if (covering[i])
+		if (!any || (!would_permit_evictions(b, any) && would_permit_evictions(b, w)))
+			any = w;
+		if (covering[i] || !would_permit_evictions(b, w))
 			continue;
 		w->result.found[FINDING_NO_MATCH] = w->has_unused_budget = true;
 		first = first ? first : w;
@@ -531,8 +547,11 @@ void check_unused_budget(struct manifests *m, struct pod_index *index,
 	sb_addf(&name, " of '%s'", first->result.name);
 	sb_add(&text, "this budget matches no pod: ");
 	sb_add_difference(&text, &b->selector, first->rules.labels, sb_text(&name));
-	struct diag *d = add_budget_finding(m, b, first, "FL604", SEVERITY_WARNING, sb_text(&text));
+	struct diag *d = add_budget_finding(
+		m, b, first, "FL604", would_permit_evictions(b, first) ? SEVERITY_WARNING : SEVERITY_NOTE,
+		sb_text(&text));
+
 	diag_identity(m->files.at[b->file].diags, d, ID_BUDGET_MATCHES_NOTHING, b->name);
 	diag_hint(m->files.at[b->file].diags, d, "%s",
-	          advice_for_unused_budget(m, first, covering[first - m->workloads.at]));
+	          advice_for_unused_budget(m, b, first, covering[first - m->workloads.at]));
 }

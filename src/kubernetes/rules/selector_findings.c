@@ -10,6 +10,12 @@
 
 /* ---- selectors that match no pod ---- */
 
+/* A rule without effect only fails the check if it was to keep several pods apart for certain. */
+static enum severity severity_of_idle_rule(const struct workload *w, const struct domain_rule *rule)
+{
+	return rule->required && w->result.replicas > 1 ? SEVERITY_WARNING : SEVERITY_NOTE;
+}
+
 static void advise_own_selector(struct manifests *m, const struct workload *w, struct diag *d)
 {
 	if (w->selector.first)
@@ -19,7 +25,7 @@ static void advise_own_selector(struct manifests *m, const struct workload *w, s
 }
 
 static struct diag *report_no_match(struct manifests *m, struct workload *w,
-                                    const struct selector *s, struct src_pos pos, const char *what,
+                                    const struct domain_rule *rule, const char *what,
                                     const char *mistake)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
@@ -27,8 +33,9 @@ static struct diag *report_no_match(struct manifests *m, struct workload *w,
 	struct diag *d;
 
 	w->result.found[FINDING_NO_MATCH] = true;
-	sb_add_difference(&text, s, w->rules.labels, "");
-	d = add_manifest_finding(m, w, "FL604", SEVERITY_WARNING, pos, "this %s %s", what, mistake);
+	sb_add_difference(&text, &rule->selector, w->rules.labels, "");
+	d = add_manifest_finding(m, w, "FL604", severity_of_idle_rule(w, rule), rule->pos, "this %s %s",
+	                         what, mistake);
 	add_why(m, d, "%s", sb_text(&text));
 	diag_identity(diags, d, ID_SELECTOR_MATCHES_NOTHING, what, w->result.name);
 	advise_own_selector(m, w, d);
@@ -55,7 +62,7 @@ static void check_namespaces(struct manifests *m, struct pod_index *index, struc
 			return;
 	w->result.found[FINDING_NO_MATCH] = true;
 	add_namespaces(&names, t);
-	d = add_manifest_finding(m, w, "FL604", SEVERITY_WARNING, t->pos,
+	d = add_manifest_finding(m, w, "FL604", severity_of_idle_rule(w, t), t->pos,
 	                         "this anti-affinity matches no pod");
 	add_why(m, d, "it is only about the namespace %s", sb_text(&names));
 	add_why(m, d,
@@ -77,7 +84,8 @@ static void report_assumed_namespace(struct manifests *m, struct workload *w,
 	CLEANUP(sb_release) struct strbuf names = {0};
 
 	add_namespaces(&names, t);
-	struct diag *d = add_manifest_finding(m, w, "FL604", mild_severity_for(w), t->pos,
+	const enum severity severity = MIN(mild_severity_for(w), severity_of_idle_rule(w, t));
+	struct diag *d = add_manifest_finding(m, w, "FL604", severity, t->pos,
 	                                      "this anti-affinity may match no pod");
 	add_why(m, d, "it is only about the namespace %s", sb_text(&names));
 	add_why(m, d, "'%s' names none, and is assumed to be installed there", w->result.name);
@@ -90,8 +98,9 @@ static void report_assumed_namespace(struct manifests *m, struct workload *w,
 static void report_empty_selector(struct manifests *m, struct workload *w,
                                   const struct domain_rule *s)
 {
-	struct diag *d = add_manifest_finding(m, w, "FL604", SEVERITY_WARNING, s->pos,
-	                                      "this spread constraint counts no pod: its selector is empty");
+	struct diag *d = add_manifest_finding(
+		m, w, "FL604", severity_of_idle_rule(w, s), s->pos,
+		"this spread constraint counts no pod: its selector is empty");
 
 	w->result.found[FINDING_NO_MATCH] = true;
 	diag_identity(m->files.at[w->result.file].diags, d, ID_SPREAD_MATCHES_NOTHING, w->result.name);
@@ -114,8 +123,7 @@ static void check_anti_affinity(struct manifests *m, struct pod_index *index, st
 	if (index->matches.len || has_unread_pods(m, w->result.namespace) ||
 	    matches_other_pods(m, &d->selector, w->result.namespace, w->result.file))
 		return;
-	struct diag *finding = report_no_match(m, w, &d->selector, d->pos, "anti-affinity",
-	                                       "matches no pod");
+	struct diag *finding = report_no_match(m, w, d, "anti-affinity", "matches no pod");
 
 	finding->alternative = "if it is for the pods of another workload, check both together";
 }
@@ -128,8 +136,7 @@ static void check_selectors(struct manifests *m, struct pod_index *index, struct
 		if (d->kind == RULE_SPREAD && !d->own && !d->selector.missing && !d->selector.first)
 			report_empty_selector(m, w, d);
 		else if (d->kind == RULE_SPREAD && surely_differs(&d->selector, w))
-			report_no_match(m, w, &d->selector, d->pos, "spread constraint",
-			                "doesn't match its own pods");
+			report_no_match(m, w, d, "spread constraint", "doesn't match its own pods");
 		if (d->kind == RULE_APART)
 			check_anti_affinity(m, index, w, d);
 	}
