@@ -135,6 +135,7 @@ struct manifest_options {
 	 */
 	bool running;
 	const char *missing_pods;          /* with `running`: why some can be missing; or NULL */
+	bool has_assumed_nodes;            /* no option or setting describes the cluster */
 	bool has_tried_build;              /* --kustomize didn't build the files with `changes` */
 	/* Kustomize would have built those files, but isn't installed */
 	bool lacks_kustomize;

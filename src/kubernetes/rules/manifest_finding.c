@@ -102,3 +102,11 @@ void set_advice(struct manifests *m, const struct workload *w, struct diag *d, c
 	diag_hint(m->files.at[w->result.file].diags, d, "%s", advice);
 	d->cause = d->hint;
 }
+
+void add_assumed_zones(struct manifests *m, struct diag *d)
+{
+	if (m->set.has_assumed_nodes)
+		add_why(m, d,
+		        "this assumes 3 zones; if yours differ, set 'nodes' in .faultline.yaml, "
+		        "such as 'nodes: 1x3'");
+}

@@ -30,5 +30,7 @@ void add_measure(struct manifests *m, struct diag *d, enum measure_kind kind, co
 /* Adds a reason to a finding. */
 __attribute__((format(printf, 3, 4)))
 void add_why(struct manifests *m, struct diag *d, const char *fmt, ...);
+/* Ends the reasons of a finding that depends on zones, if these were only assumed. */
+void add_assumed_zones(struct manifests *m, struct diag *d);
 
 #endif

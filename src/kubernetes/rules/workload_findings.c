@@ -263,6 +263,8 @@ static void report_failure(struct manifests *m, const struct workload *w)
 		measure_failure(m, w, level, d);
 	if (is_guess)
 		add_why(m, d, "this assumes the namespace 'default', because the manifest names none");
+	if (w->required == FAILURE_OF_ZONE)
+		add_assumed_zones(m, d);
 	set_manifest_fix(m, w, d, fix);
 	offer_to_require_nothing(m, w, d);
 	if (!is_guess && w->required == FAILURE_OF_ZONE && severity_for(w) == SEVERITY_NOTE)
@@ -285,6 +287,7 @@ static void add_gathering(struct manifests *m, const struct workload *w, const c
 	        is_cordoned ? "drained or deleted" : "deleted",
 	        may_have_disks ? ", unless their disks hold them back" : "");
 	add_why(m, d, "one more zone failure then stops it");
+	add_assumed_zones(m, d);
 	if (!fix.text && d->severity == SEVERITY_WARNING)
 		fix.text = "remove nodeTaintsPolicy: Honor, so that a drained zone still counts";
 	set_manifest_fix(m, w, d, fix);
@@ -438,11 +441,14 @@ static void report_pending(struct manifests *m, const struct workload *w)
 	add_measure(m, d, MEASURE_PENDING, "", (int64_t)r->replicas - w->worst.fewest);
 	explain_pending(m, w, &reason);
 	if (!lacks_assumed_nodes(m, w)) {
+		add_assumed_zones(m, d);
 		diag_hint(diags, d, "%s", sb_text(&reason));
 		return;
 	}
-	diag_hint(diags, d, "if the cluster has more than %zu nodes, set them with --nodes",
-	          m->cluster->nodes.len);
+	diag_hint(
+		diags, d,
+		"if the cluster has more than %zu nodes, set them with --nodes, or 'nodes' in .faultline.yaml",
+		m->cluster->nodes.len);
 	d->alternative = arena_strdup(&diags->arena, sb_text(&reason));
 }
 

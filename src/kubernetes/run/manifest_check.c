@@ -88,6 +88,7 @@ static struct manifests *new_set(const struct manifest_check *m, const struct ma
 											   .members_needed = members_needed,
 											   .files = files,
 											   .work_limit = m->work_limit,
+											   .has_assumed_nodes = g->nodes.assumed,
 											   .has_tried_build = m->builds,
 											   .lacks_kustomize = m->lacks_kustomize,
 											   .cannot_build = m->new_only,

@@ -135,3 +135,43 @@
     says 'warning\[FL601'
     sed -n "s/.*for development, add '\(.*\)' to .faultline.yaml/\1/p" "$out" >.faultline.yaml
     run 0 check --nodes 1x1 a.yaml
+
+- name: idle-selector-fails-only-if-required-for-several-pods
+  why: A preferred rule, or one of a single pod, changes the end of no failure. Argo CD's install has one.
+  shell: |
+    with() { { workload Deployment a "$1" app; echo "      $2"; } >a.yaml; }
+    term='topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: other}}'
+    required="affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{$term}]}}"
+    preferred="affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 5, podAffinityTerm: {$term}}]}}"
+    spread="topologySpreadConstraints: [{maxSkew: 1, $term, whenUnsatisfiable:"
+    for rule in "$required" "$spread DoNotSchedule}]"; do
+      with 2 "$rule"; run 1 check a.yaml; says 'warning\[FL604'
+      with 1 "$rule"; run 0 check a.yaml; says 'note\[FL604'
+    done
+    for rule in "$preferred" "$spread ScheduleAnyway}]"; do
+      with 2 "$rule"; run 0 check a.yaml; says 'note\[FL604'
+    done
+
+- name: budget-without-evictions-is-never-retargeted
+  why: It protects pods that a runner starts later. On the runner, it would block every drain.
+  shell: |
+    with() {
+      { workload Deployment runner 2 app; printf -- '---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: jobs%s}\nspec: {%s, selector: {matchLabels: {app: %s}}}\n' "$@"; } >a.yaml
+    }
+    for limit in 'maxUnavailable: 0' 'minAvailable: 100%' 'minAvailable: 2'; do
+      with '' "$limit" job; run 0 check a.yaml; says 'note\[FL604'; says 'unless its pods start later'
+      with ', namespace: ci' "$limit" runner; run 0 check a.yaml; says 'note\[FL604'; says 'unless its pods start later'
+    done
+    with '' 'maxUnavailable: 1' job; run 1 check a.yaml; says 'warning\[FL604'; says "if it is for 'runner', set selector"
+    with ', namespace: ci' 'minAvailable: 1' runner; run 1 check a.yaml; says 'give both the same metadata.namespace'
+
+- name: assumed-zones-name-the-setting
+  why: Without zone labels, the printed constraint leaves pods pending. So the finding offers the real nodes.
+  shell: |
+    workload StatefulSet a 3 etcd >a.yaml
+    run 1 check --kubernetes .
+    says "this assumes 3 zones; if yours differ, set 'nodes' in .faultline.yaml"
+    echo 'nodes: 3x3' >.faultline.yaml
+    faultline check --kubernetes . >out || true
+    grep -q FL601 out
+    not grep -q 'assumes 3 zones' out
