@@ -12,7 +12,9 @@ enum text_encoding {
 };
 
 /* What to do about a text that has no byte order mark, and isn't UTF-8. */
-#define SAVE_AS_UTF8 "save the file as UTF-8, or convert it: iconv -f ENCODING -t UTF-8 FILE"
+#define SAVE_AS_UTF8 \
+	"save the file as UTF-8 (in Excel, \"CSV UTF-8\"), or convert it, for example from " \
+	"Windows-1252: iconv -f WINDOWS-1252 -t UTF-8 FILE"
 
 /* Returns the encoding that a byte order mark names, or else TEXT_UTF8. */
 enum text_encoding text_encoding_of(const char *text, size_t len);

@@ -43,7 +43,7 @@
         0xfc UTF-8 | UTF-8 UTF-8
       says: |
         byte 0xfc is not UTF-8
-        save the file as UTF-8, or convert it: iconv -f ENCODING -t UTF-8 FILE
+        save the file as UTF-8 (in Excel, "CSV UTF-8"), or convert it, for example from Windows-1252: iconv -f WINDOWS-1252 -t UTF-8 FILE
     - run: check quoted.yaml
       exit: 1
       facts: |
