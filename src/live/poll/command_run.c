@@ -284,6 +284,10 @@ static bool is_not_found(int exit_status, const char *why)
 
 static void take_output(struct command_run *run, const struct poll_round *round)
 {
+	const char *server = variant_of_run(run)->server;
+
+	if (server) /* it may have refused another form of the command */
+		VEC_KEEP(failed, &run->failed_servers, strcmp(*failed, server) != 0);
 	run->has_output = true;
 	run->took = monotonic_now() - run->variant_start;
 	run->longest = MAX(run->longest, run->took);

@@ -369,8 +369,9 @@
         SQLSTATE: 42501
       status: 1
   run: connect cockroachdb c1 DB=shop --once --survive none
-  exit: 1
+  exit: 0
   text: ['--host=c1.*allow_unsafe_internals']
+  not_text: [did not answer]
 
 - name: failing-no-page
   why: all three pages are read
