@@ -1,5 +1,6 @@
 """Follows the guide's example that takes machines and groups from an Ansible inventory, with the real ansible-inventory."""
 import re
+import shlex
 import shutil
 
 import yaml
@@ -8,6 +9,7 @@ from runner.program import TOP, Miss, Program, Skip, check_text
 
 VAULT = "!vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  62313365396662343061393464336163383764373764613633653634306231386433626436623361\n"
 ETCD = "[etcd]\ndb1\ndb2\ndb3\n"
+RENAMED = "faultline: 1\ntopology: {from: machines.csv}\nservices: {etcd: {replicas: {from: {file: groups.csv, service: etcd_nodes}}}}\n"
 
 
 def write_files_of_guide(program, edit=("", "")):
@@ -43,7 +45,7 @@ class Guide:
         for name, text in self.files.items():
             program.write(name, text)
         must_run(program, "sh tables.sh")
-        expect(program.run(*self.command.split()), self.status, self.wanted)
+        expect(program.run(*shlex.split(self.command)), self.status, self.wanted)
 
 
 class EditedGroup:
@@ -88,6 +90,14 @@ CASES = [
           files={"host_vars/db3.yml": f"hypervisor: {VAULT}", "host_vars/db1.yml": f"hypervisor: !unsafe pve1\npassword: {VAULT}"}),
     Guide("listed-hypervisors", "A hypervisor is a domain, and not also a machine with the same name.", 0, "if pve1 fails",
           (ETCD, ETCD + "[hypervisors]\npve1\npve2.example.org\n"), command="whatif estate.yaml kill pve1"),
+    Guide("bare-metal", "A host that is its own hypervisor stays a machine.", 0, "passed",
+          ("db3 hypervisor=pve3", "db3 hypervisor=db3")),
+    Guide("member-is-hypervisor", "It is listed by its full name, and fails with the machines that it runs.", 1, "'etcd' stops if pve2 fails",
+          (ETCD, ETCD.replace("db3", "pve2.example.org"))),
+    Guide("roles-of-other-groups", "No service imports these groups, so their variables can mean anything.", 0, "passed",
+          (ETCD, ETCD + "[mon]\nweb1 mon_role=prometheus\n[logs]\nweb2 logs_role=\"['a', 'b']\"\n")),
+    Guide("role-of-longer-group", "The variable is named after the product, and the group after its nodes.", 0, r"witness +1",
+          (ETCD, ETCD.replace("etcd", "etcd_nodes").replace("db3", "db3 etcd_role=witness")), {"e.yaml": RENAMED}, "sql e.yaml 'SELECT role, count(*) FROM replicas GROUP BY role'"),
     EditedGroup(),
     BrokenInventory(),
 ]

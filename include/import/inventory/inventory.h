@@ -306,6 +306,14 @@ struct inventory {
 		const char *name;
 	})
 	drain_facts;
+	/* with options.in_file: errors in rows, which only count if the file imports that shard */
+	VEC(struct row_error {
+		uint32_t service;
+		const char *shard;
+		const char *message;
+		struct src_pos pos;
+	})
+	row_errors;
 	VEC(struct found_unknown) unknowns;  /* all that the exports leave unknown */
 	/* final, with options.in_memory: what a yes from `can` assumes, because no output shows it */
 	VEC(const char *) trusted;

@@ -56,7 +56,7 @@ void inventory_release(struct inventory *inv)
 	free_all(inv->machines.at, inv->labels.at, inv->levels.at, inv->services.at, inv->shards.at,
 	         inv->replicas.at, inv->domains.at, inv->stops.at, inv->shared.at,
 	         inv->service_order.at, inv->other_names.at, inv->unknowns.at, inv->drain_facts.at,
-	         inv->trusted.at);
+	         inv->trusted.at, inv->row_errors.at);
 	if (inv->work)
 		release_work(inv->work);
 	arena_release(&inv->arena);

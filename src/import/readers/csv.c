@@ -951,8 +951,8 @@ static uint32_t read_machine(struct table_of *t)
 
 /* ---- replicas ---- */
 
-/* Reports an unknown role. */
-static void report_role(struct reader *r, struct slice word)
+/* Reports an unknown role. In a placement file, that waits until a service imports the shard. */
+static void report_role(struct reader *r, uint32_t shard, struct slice word)
 {
 	CLEANUP(sb_release) struct strbuf close = {0};
 	const char *name = inv_copy_text(r, word);
@@ -961,7 +961,15 @@ static void report_role(struct reader *r, struct slice word)
 	for (int i = 0; i < ROLES; i++)
 		did_you_mean_offer(&near, role_info[i].name);
 	sb_add_suggestion(&close, &near);
-	report_error(r, word, MSG_CSV_UNKNOWN_ROLE, name, sb_text(&close));
+	if (!r->inv->options.in_file) {
+		report_error(r, word, MSG_CSV_UNKNOWN_ROLE, name, sb_text(&close));
+		return;
+	}
+	const struct found_shard *own = &r->inv->shards.at[shard];
+	const char *message = arena_printf(&r->inv->arena, MSG_CSV_UNKNOWN_ROLE, name, sb_text(&close));
+
+	vec_push(&r->inv->row_errors,
+	         (struct row_error){own->service, own->name, message, locate_text(&r->locator, word)});
 }
 
 #define RANK_WITHOUT_NUMBER 5000u /* greater than all numbers in 'replica' */
@@ -980,8 +988,8 @@ static void add_row_replica(struct table_of *t, uint32_t shard, uint32_t machine
 	int role = word.len ? find_replica_role(word) : ROLE_VOTER;
 
 	if (role == ROLES) {
-		report_role(t->r, word);
-		return;
+		report_role(t->r, shard, word);
+		role = ROLE_VOTER;
 	}
 	if (order.len && !slice_uint(order, &rank))
 		report_error(t->r, order, MSG_CSV_BAD_REPLICA_NUMBER);

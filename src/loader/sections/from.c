@@ -362,6 +362,27 @@ static void store_datacenters(struct loader *l, const struct inventory *inv,
 	l->exported_datacenters.n = MAX(l->exported_datacenters.n, n);
 }
 
+/* Reports the errors in the rows of these shards, if they are selected. */
+static void report_row_errors(struct loader *l, const struct imported_export *t,
+                              const struct service_shards *shards)
+{
+	const struct inventory *inv = &t->contents->inv;
+
+	VEC_EACH(e, &inv->row_errors) {
+		uint32_t at = e->service == shards->service ? next_selected(t, shards->first, shards->end) :
+		                                              shards->end;
+
+		while (at < shards->end && strcmp(inv->shards.at[at].name, e->shard) != 0)
+			at = next_selected(t, at + 1, shards->end);
+		if (at < shards->end)
+			forward_diag(l, t,
+			             &(struct diag){.code = "FL091",
+			                            .severity = SEVERITY_ERROR,
+			                            .pos = e->pos,
+			                            .message = e->message});
+	}
+}
+
 static void store_service_settings(struct loader *l, const struct imported_export *t)
 {
 	const struct inventory *inv = &t->contents->inv;
@@ -377,6 +398,7 @@ static void store_service_settings(struct loader *l, const struct imported_expor
 			continue;
 		any = shards->taken = true;
 		vec_push(&l->taken_services, arena_strdup(&l->arena, found->name));
+		report_row_errors(l, t, shards);
 		store_settings(l, found);
 		store_system(l, found);
 		store_datacenters(l, inv, shards);

@@ -212,3 +212,15 @@
   run: check FILE
   exit: 0
   text: ["passed: 1 requirement is met"]
+
+- name: roles-only-matter-in-imported-groups
+  why: An inventory has variables such as mon_role for its own purposes.
+  shell: |
+    for column in service group; do
+      printf '%s,node,role\netcd,n1,\netcd,n2,\netcd,n3,\nmon,n4,prometheus\n' $column >groups.csv
+      printf 'faultline: 1\ntopology: [n1, n2, n3, n4]\nservices:\n  etcd: {system: etcd, replicas: {from: groups.csv}}\n' >p.yaml
+      run 0 check p.yaml
+      echo '  mon: {system: stateless, replicas: {from: groups.csv}}' >>p.yaml
+      run 1 check p.yaml
+      says "groups.csv:5:8: error\[FL091\] there is no role 'prometheus'"
+    done
