@@ -86,3 +86,23 @@
     - run: revive FILE kill a
       exit: [0, 1]
       text: ["rto of (1 h|60 min): it stays down"]
+
+- name: forced-quorum-with-every-write-meets-rpo
+  why: Each majority of four has a member in the other zone. The plan still says to continue with the right one.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      kv: {system: etcd, replicas: [a1, a2, b1, b2], survive: {data: [zone]}, rpo: 1m}
+  steps:
+    - run: check FILE
+      exit: 0
+      text: [passed]
+    - run: revive FILE kill a
+      exit: [0, 1]
+      text: [maybe recent writes]
+      not_text: [missed]
+    - run: revive FILE kill a b1
+      exit: [0, 1]
+      text: [rpo of 60 s]

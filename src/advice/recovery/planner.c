@@ -81,6 +81,22 @@ static struct recovery_loss loss_with_alternative(const struct recovery_step *st
 	return loss;
 }
 
+/*
+ * Returns the loss that a service's limits judge. A forced quorum always warns that it may pick a
+ * survivor that lags. If the failure has left one with every write, `check` counts none as lost.
+ */
+static duration loss_to_judge(const struct planner *x, uint32_t service)
+{
+	const struct recovery_loss loss = x->plan->services[service].loss;
+	duration at_risk = 0;
+
+	if (loss.extent != LOSES_MAYBE)
+		return loss.bound;
+	ARRAY_EACH(group, x->services[service].groups, x->services[service].ngroups)
+		at_risk = duration_max(at_risk, state_outcome(x->start, group->sample)->loss.rpo_if_moved);
+	return at_risk ? loss.bound : 0;
+}
+
 /* Fills in what becomes of each service, the totals, and the notes of the advice. */
 static void conclude_plan(struct planner *x)
 {
@@ -113,9 +129,9 @@ static void conclude_plan(struct planner *x)
 			own->workaround = find_workaround(x->start, v);
 		if (own->done_after || own->loss.extent)
 			own->limits = failure_limits_in(x->start, v);
-		own->misses_rpo = time_exceeds(own->loss.bound, &own->limits.rpo);
+		own->misses_rpo = time_exceeds(loss_to_judge(x, v), &own->limits.rpo);
 		own->misses_may_lose = sv->may_lose_pos.line &&
-		                       duration_exceeds(own->loss.bound, sv->may_lose);
+		                       duration_exceeds(loss_to_judge(x, v), sv->may_lose);
 		own->misses_rto = time_exceeds(own->done_after, &own->limits.rto);
 		plan->nstopped += !sv->implied && own->fate >= FATE_RECOVERS;
 		plan->nrecovered += !sv->implied && own->fate == FATE_RECOVERS;
