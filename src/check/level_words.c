@@ -21,10 +21,8 @@ static const char *name_health(struct document *doc, const struct level_harm *ha
 	if (c == HEALTH_WAITS && form != LEVEL_FORM_FULL)
 		return "waits";
 	if (c == HEALTH_WAITS && harm->waits_for != NO_SERVICE)
-		return document_text(doc, "down without %s",
+		return document_text(doc, "waits for %s",
 		                     TEXT(&doc->arena, sb_add_row_name, doc->model, harm->waits_for));
-	if (c == HEALTH_SOME_REQUESTS_FAIL && form != LEVEL_FORM_FULL)
-		return "some fail";
 	return TEXT(&doc->arena, sb_add_future_health, doc->model, c, &details);
 }
 

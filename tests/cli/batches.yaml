@@ -681,7 +681,7 @@
         >broker-13           ha…1 ha…2 ha…3 unk… Quorum        Now
          …min2/orders-0 ?    ★    ●    ·    ✕    2 up, needs 2 no spare
          …min2/orders-1 ?    ·    ★    ●    ✕    2 up, needs 2 no spare
-         …min2/orders-2 ?    ●    ●    ★    ·    3 up, needs 2 running
+         …min2/orders-2 ?    ●    ●    ★    ·    3 up, needs 2 ok
          would stop          1    1    1         services
          may lose data       0    0    0
          ★ leader  ● replica  ✕ dead  ? in doubt

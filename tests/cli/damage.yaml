@@ -66,12 +66,12 @@
       stdout: |
         outage: if main fails, all 5 services stop; 5 may lose data.
 
-          Service  Quorum        Now              Data
-          orders   primary down  STALE READ-ONLY  may lose up to 1 s
-          users    primary down  STALE READ-ONLY  may lose up to 1 s
-          stock    primary down  STALE READ-ONLY  may lose up to 1 s
-          billing  primary down  STALE READ-ONLY  may lose up to 1 s
-          search   primary down  STALE READ-ONLY  may lose up to 1 s
+          Service  Quorum      Now              Data
+          orders   no primary  STALE READ-ONLY  may lose up to 1 s
+          users    no primary  STALE READ-ONLY  may lose up to 1 s
+          stock    no primary  STALE READ-ONLY  may lose up to 1 s
+          billing  no primary  STALE READ-ONLY  may lose up to 1 s
+          search   no primary  STALE READ-ONLY  may lose up to 1 s
 
           way out:  bring back main
                     or, if main never returns:
@@ -205,7 +205,7 @@
         for i in $(seq 12); do echo "  web$i: {system: stateless, replicas: [r1, s1]}"; done >> many.yaml
     - run: whatif many.yaml kill s1 s2
       exit: 0
-      text: ["\\n  cache +primary \\+ 2 +can't fail over", '12 others keep running']
+      text: ["\\n  cache +primary up \\+ 2 +can't fail over", '12 others keep running']
 
 - name: cut-off-instances-count-those-outside
   why: The rest of the world has none of them. One that is drained doesn't count.

@@ -18,7 +18,7 @@
       mentions: |
         us-east-1 shop-db | shop-db 1s 1s 2min 30s | 2 4 | 1s | 2min 30s | 30s 60s 60s | us-east-1 shop-db | shop-db 2 1s 1s 0 | 4
       says: |
-        primary only
+        primary up
     - run: whatif --verbose ../../../topologies/active-passive.yaml --scenario planned-switch
       exit: 0
       facts: |

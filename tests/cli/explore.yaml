@@ -49,8 +49,8 @@
     and then | and | and | and | and and | and | then | and | and | kill us-1
   says: |
     ALL SERVICES UP: 1 requirement is missed.
-    . Now: running. Data: safe. In eu-1: 1 leader. In eu-2: 1 replica. In eu-3: 1 replica.
-    archive. Quorum: primary only. Now: running. Data: safe. In eu-3: n6 leader. In us-1: n7 standby, n8 backup.
+    orders, 3 shards. Quorum: 3 up, needs 2. Now: ok. Data: safe. In eu-1: 1 leader. In eu-2: 1 replica. In eu-3: 1 replica.
+    archive. Quorum: primary up. Now: ok. Data: safe. In eu-3: n6 leader. In us-1: n7 standby, n8 backup.
     may lose all
     Type suggest for a fix, or move to move a replica yourself.
     Selected: eu-1 (AZ): up. If it fails: carts would stop and may lose all data.
@@ -63,8 +63,8 @@
     Selected: eu-1 (AZ): DEAD.
     Selected: carts-0. Data: may lose all. Now: DOWN. Quorum: 0 up, needs 2. Stopped (RTO): until back. Leader: none (was n1).
     orders-0. Data: safe. Now: no spare. Quorum: 2 up, needs 2. Stopped (RTO): for 7 s. Leader: elected.
-    archive-0. Data: safe. Now: running. Quorum: primary only. Stopped (RTO): no. Leader: n6.
-    Selected: carts-0. Data: safe. Now: running. Quorum: 3 up, needs 2. Stopped (RTO): no. Leader: n1, requirement missed.
+    archive-0. Data: safe. Now: ok. Quorum: primary up. Stopped (RTO): no. Leader: n6.
+    Selected: carts-0. Data: safe. Now: ok. Quorum: 3 up, needs 2. Stopped (RTO): no. Leader: n1, requirement missed.
     no shard passes the filter: back ends it
     filtered: 0 of 5 (stopped)
     Worst failures. Which single failure does the most damage?

@@ -46,7 +46,7 @@
           db        1 in sync, needs 1  pauses 90 s
           └ alb     2 of 3 up           pauses 90 s
           └ api     2 of 3 up           pauses 90 s
-          cache     primary only        pauses 32 s
+          cache     primary up          pauses 32 s
           events    2 in sync, needs 2  no spare
           uploads   2 AZs, needs 2      no spare
 
@@ -82,7 +82,7 @@
           Service   Quorum              Now            Data
           nat       0 of 1 up           DOWN           -
           └ worker  1 of 2 up           WAITS FOR nat  -
-          cache     primary only        in doubt       LOST up to 1 s
+          cache     primary up          in doubt       LOST up to 1 s
           db        1 in sync, needs 1  no spare       safe
           events    2 in sync, needs 2  no spare       safe
           uploads   2 AZs, needs 2      no spare       safe
@@ -102,7 +102,7 @@
         outage: if us-east-1a and us-east-1b fail, all 8 services stop; cache loses data; 2 may lose all data.
 
           Service  Quorum              Now            Data
-          cache    primary down        DOWN           LOST up to 1 h, may lose all
+          cache    no primary          DOWN           LOST up to 1 h, may lose all
           db       0 in sync, needs 1  DOWN           may lose all
           └ api    1 of 3 up           WAITS FOR db   -
             └ alb  1 of 3 up           WAITS FOR api  -
@@ -168,7 +168,7 @@
       stdout: |2
             No 'survive'        Worst case
             blobs and keyvault  down, may lose all if one region fails
-            redis               loses up to 1 s if one zone fails
+            redis               would lose up to 1 s if one zone fails
 
           met:          1 service; the longest pause is 35 s
           other risks:  redis may lose all data if one region fails
@@ -230,7 +230,7 @@
         data loss: if westeurope/1 fails, redis loses data; 3 in doubt.
 
           Service     Quorum            Now       Data
-          redis       primary only      in doubt  LOST up to 1 s
+          redis       primary up        in doubt  LOST up to 1 s
           sql         2 up, needs 2     no spare  safe
           blobs       2 up, needs 2     no spare  safe
           keyvault    2 zones, needs 2  no spare  safe
@@ -248,7 +248,7 @@
         outage: if westeurope fails, all 6 services stop; redis loses data; 4 may lose data, 3 of them everything.
 
           Service         Quorum                Now              Data
-          redis           primary down          DOWN             LOST up to 1 h, may lose all
+          redis           no primary            DOWN             LOST up to 1 h, may lose all
           └ web           1 of 3 up             WAITS FOR redis  -
             └ front-door  1 of 2 up             WAITS FOR web    -
           blobs           0 up, needs 2         DOWN             may lose all
@@ -345,7 +345,7 @@
           Service         Quorum              Then
           core-db         2 in sync, needs 1  degraded
             its cluster   2 up, needs 2       no spare
-          online-banking  4 of 4 up           running
+          online-banking  4 of 4 up           ok
 
           must stay up:  sql02 and sql03
           pauses:        core-db         5 s
@@ -382,7 +382,7 @@
         split brain: if fra is cut from muc, active-directory accepts writes on several sides.
 
           Service           Quorum                Now          Data
-          active-directory  on both sides         SPLIT BRAIN  conflicts
+          active-directory  2 quorums             SPLIT BRAIN  conflicts
           san               2 reachable, needs 2  no spare     safe
           payments-queue    2 reachable, needs 2  no spare     safe
           core-db           2 in sync, needs 1    degraded     safe
@@ -444,7 +444,7 @@
           ? checkout            zone          may stop, because of sessions
           ✓ catalog and search  zone          pauses 65 s
           ✓ orders-db           zone          pauses 2 min
-            sessions            no 'survive'  loses up to 1 s if one zone fails
+            sessions            no 'survive'  would lose up to 1 s if one zone fails
             pubsub              no 'survive'  no outage or loss if one zone fails
 
           other risks:  sessions can have a split brain if one zone is cut off
@@ -475,10 +475,10 @@
       stdout: |
         no: can't tell whether gke-b-1 can be drained.
 
-          Service   Quorum       Then      In doubt
-          catalog   1 of 2 up    no spare  -
-          frontend  2 of 3 up    degraded  yes
-          sessions  primary + 1  running   yes
+          Service   Quorum          Then      In doubt
+          catalog   1 of 2 up       no spare  -
+          frontend  2 of 3 up       degraded  yes
+          sessions  primary up + 1  ok        yes
 
           unknown:   the file doesn't say where sessions runs in its zone
           risk:      if it runs there, frontend would pause
@@ -496,7 +496,7 @@
           search         1 in sync, needs 1  WAITS FOR its masters
             its masters  1 up, needs 2       DOWN
           └ catalog      2 of 2 up           WAITS FOR search
-          sessions       primary + 1         running
+          sessions       primary up + 1      ok
 
           why:      frontend  it also waits for catalog
           first:    move search from gke-c-2 to gke-c-1
@@ -513,7 +513,7 @@
         data loss: if europe-west1-b fails, sessions loses data; 3 in doubt.
 
           Service        Quorum              Now       Data
-          sessions       primary only        in doubt  LOST up to 1 s
+          sessions       primary up          in doubt  LOST up to 1 s
           checkout       1 of 2 up           in doubt
           catalog        1 of 2 up           no spare  -
           orders-db      1 in sync, needs 1  no spare  safe
@@ -538,8 +538,8 @@
           search         1 in sync, needs 1  WAITS FOR its masters, in doubt (2)
             its masters  1 up, needs 2       DOWN                                 safe
           └ catalog      2 of 2 up           WAITS FOR search, in doubt (2)
-          sessions       primary + 1         in doubt (1)
-          and 2 more: running
+          sessions       primary up + 1      in doubt (1)
+          and 2 more: ok
 
           why:      frontend  it also waits for catalog
           unknown:  (1)  the file doesn't say where sessions runs in its zone; list where it runs, such as gke-b-1 instead of europe-west1-b
@@ -578,7 +578,7 @@
       stdout: |2
             No 'survive'  Worst case
             pgbackrest    down, may lose all if one server fails
-            redis         down, may lose all, loses up to 1 h if one server fails
+            redis         down, may lose all, would lose up to 1 h if one server fails
             grafana       down if one server fails
 
           met:  2 services; the longest pause is 6 s
@@ -614,8 +614,8 @@
           Service     Quorum         Then
           etcd        2 up, needs 2  no spare
           postgres    1 up, needs 1  no spare
-          pgbackrest  1 up, needs 1  running
-          rails       2 of 2 up      running
+          pgbackrest  1 up, needs 1  ok
+          rails       2 of 2 up      ok
 
           risk:          if db2 fails meanwhile, no copy of postgres would be up
           optional:      postgres  switch over first, to choose when it pauses:
@@ -661,8 +661,8 @@
           postgres    1 up, needs 1  no spare         LOST up to 30 s
           etcd        2 up, needs 2  no spare         safe
           haproxy     1 of 2 up      no spare         -
-          pgbackrest  1 up, needs 1  running          safe
-          grafana     1 of 1 up      running          -
+          pgbackrest  1 up, needs 1  ok               safe
+          grafana     1 of 1 up      ok               -
 
           why:      redis     no copy of the data is up, and there is no backup
                               lost the writes not yet flushed to disk
@@ -681,7 +681,7 @@
           redis     0 outside, needs 1    CUT OFF             safe
           etcd      2 on side 2, needs 2  no spare            safe
           haproxy   1 of 2 on side 2      degraded            -
-          and 2 more: running
+          and 2 more: ok
 
           no effect:  'heal': 'heal' doesn't end a network partition; use 'join fsn1'
           sides:      1: fsn1           clients can write only to haproxy and redis
@@ -740,7 +740,7 @@
           ✓ home-assistant  node          pauses 2 min
           ✓ pihole          node          pauses 4 s
             media           no 'survive'  down, may lose all if one node fails
-            jellyfin        no 'survive'  down without media if one node fails
+            jellyfin        no 'survive'  waits for media if one node fails
             ceph-mon        no 'survive'  no outage or loss if one node fails
 
           assumes:  home-assistant has guests that are HA resources
@@ -788,7 +788,7 @@
           └ jellyfin      1 of 2 up           WAITS FOR k3s  -
           home-assistant  1 up, needs 2       DOWN           -
           pihole          0 of 2 up           DOWN           -
-          media           1 up, needs 1       running        safe
+          media           1 up, needs 1       ok             safe
 
           way out:  bring back pve1 or pve2
                     or, if what failed never returns:
@@ -1001,7 +1001,7 @@
           └ billing   1 of 2 up           WAITS FOR billing-db  -
           sessions    2 of 3 regions      SOME REQUESTS FAIL    may lose up to 1 s
           main-db     3 up, needs 3       in doubt
-          stripe      1 of 1 up           running               -
+          stripe      1 of 1 up           ok                    -
 
           why:      events    lost the writes not yet flushed to disk
                     sessions  clients in us-east-1 have no local quorum
@@ -1022,7 +1022,7 @@
           dns       3 of 3 up       600 ms slower  -
           api       6 of 6 up       600 ms slower  -
           sessions  3 of 3 regions  600 ms slower  safe
-          and 6 more: running
+          and 6 more: ok
 
           why:      dns       api is slower
                     api       sessions is slower
@@ -1059,7 +1059,7 @@
       stdout: |2
             No 'survive'  Worst case
             slurmdb       down, may lose all if one node fails
-            compute       down without slurmctld if one node fails
+            compute       waits for slurmctld if one node fails
 
           met:          2 services; the longest pause is 16 s
           other risks:  slurmctld, home and scratch may lose all data if one room fails
@@ -1128,7 +1128,7 @@
         no: head1 can't be drained. 3 services would stop.
 
           Service    Quorum              Then
-          slurmctld  primary down        DOWN
+          slurmctld  no primary          DOWN
           └ compute  32 up, needs 16     WAITS FOR slurmctld
           slurmdb    0 up, needs 1       DOWN
           home       1 in sync, needs 1  pauses 10 s
@@ -1154,7 +1154,7 @@
         outage: if basement fails, 6 of 7 services stop; 5 may lose data, 4 of them everything.
 
           Service    Quorum              Now             Data
-          slurmctld  primary down        DOWN            may lose all
+          slurmctld  no primary          DOWN            may lose all
           slurmdb    0 up, needs 1       DOWN            may lose all
           home       0 in sync, needs 1  DOWN            may lose all
           └ login    1 of 2 up           WAITS FOR home  -
@@ -1175,10 +1175,10 @@
           Service    Quorum              Now                Data
           scratch    4 nodes, needs 5    DOWN               safe
           └ compute  16 up, needs 16     WAITS FOR scratch  -
-          slurmctld  primary only        no spare           safe
+          slurmctld  primary up          no spare           safe
           home       1 in sync, needs 1  no spare           safe
-          login      2 of 2 up           running            -
-          and 2 more: running
+          login      2 of 2 up           ok                 -
+          and 2 more: ok
 
           way out:  scratch  bring back rack2
                              or lower its quorum (new writes have fewer copies)

@@ -268,10 +268,10 @@
                   strict-shop: s1 #13, s2 #13, s3 #13
                   quorum-shop: s1 #13, s2 #13, s3 #13
               Why?
-                  Service      Quorum                Now          Data
-                  quick-shop   sides 1 and 2         SPLIT BRAIN  LOST writes
-                  strict-shop  2 reachable, needs 3  READ-ONLY    safe
-                  quorum-shop  2 on side 1, needs 2  no spare     safe
+                  Service      Quorum                    Now          Data
+                  quick-shop   2 quorums, sides 1 and 2  SPLIT BRAIN  LOST writes
+                  strict-shop  2 reachable, needs 3      READ-ONLY    safe
+                  quorum-shop  2 on side 1, needs 2      no spare     safe
                   why:  quick-shop  lost all writes since step 3 on the losing side
               quick-shop needs only 1 server, so both sides keep selling. This is called
               a split brain. quorum-shop needs 2: the left has them, and the right
@@ -306,10 +306,10 @@
                   strict-shop: s1 #14, s2 #14, s3 #14
                   quorum-shop: s1 #14, s2 #14, s3 #14, s4 #14
               Why?
-                  Service      Quorum                Now          Data
-                  quick-shop   sides 1 and 2         SPLIT BRAIN  LOST writes
-                  quorum-shop  2 reachable, needs 3  DOWN         safe
-                  strict-shop  2 reachable, needs 3  READ-ONLY    safe
+                  Service      Quorum                    Now          Data
+                  quick-shop   2 quorums, sides 1 and 2  SPLIT BRAIN  LOST writes
+                  quorum-shop  2 reachable, needs 3      DOWN         safe
+                  strict-shop  2 reachable, needs 3      READ-ONLY    safe
                   why:  quick-shop  lost all writes since step 3 on the losing side
               2 of 4 are not more than half, so quorum-shop stops on both sides. Nor
               does a fourth server help against crashes: with 3 or 4, it can lose only
@@ -430,7 +430,7 @@
               Why?
                   Service     Quorum         Now       Data
                   witness-db  4 up, needs 3  degraded  safe
-                  and 3 more: running
+                  and 3 more: ok
               With the odd vote in a third place, each zone has less than half of the
               votes. Any one of the three may fail, and the third can be small and
               cheap.
@@ -641,7 +641,7 @@
                   quorum-db: e3 #12, w3 #12, c1 #12
               Why?
                   Service     Quorum                Now          Data
-                  standby-db  on both sides         SPLIT BRAIN  LOST writes
+                  standby-db  2 primaries           SPLIT BRAIN  LOST writes
                   mirror-db   1 reachable, needs 2  DOWN         safe
                   quorum-db   2 reachable, needs 2  no spare     safe
                   why:  standby-db  e1 and w1 both lead
@@ -671,9 +671,9 @@
                   mirror-db: e2 #14, w2 #14 (#13, #14 took effect anyway)
                   quorum-db: e3 #14, w3 #14, c1 #14
               Why?
-                  Service     Quorum       Now      Data
-                  standby-db  primary + 1  running  LOST writes
-                  and 2 more: running
+                  Service     Quorum          Now  Data
+                  standby-db  primary up + 1  ok   LOST writes
+                  and 2 more: ok
                   why:  standby-db  lost all writes since step 1 on the losing side
               standby-db had two histories, and must give up one. The newer leader wins.
               What the east wrote after the cut is lost, though it was confirmed to
@@ -694,10 +694,10 @@
                   mirror-db: e2 #14, w2 #14 (#13, #14 took effect anyway)
                   quorum-db: e3 #14, w3 #14, c1 #14
               Why?
-                  Service     Quorum         Now       Data
-                  standby-db  primary + 1    running   LOST writes
-                  quorum-db   2 up, needs 2  no spare  safe
-                  mirror-db   2 up, needs 2  running   safe
+                  Service     Quorum          Now       Data
+                  standby-db  primary up + 1  ok        LOST writes
+                  quorum-db   2 up, needs 2   no spare  safe
+                  mirror-db   2 up, needs 2   ok        safe
                   why:  standby-db  lost all writes since step 1 on the losing side
               East and west are still two of three. Two places can't tell a failure from
               a cut cable. A third vote is cheap, and as a witness, it needs no full
@@ -736,8 +736,8 @@
                   quorum-db: m3 #13, s3 #13, t1 #12
               Why?
                   Service     Quorum         Now       Data
-                  backup-db   primary down   DOWN      may lose up to 24 h
-                  standby-db  primary only   no spare  LOST up to 1 s
+                  backup-db   no primary     DOWN      may lose up to 24 h
+                  standby-db  primary up     no spare  LOST up to 1 s
                   quorum-db   2 up, needs 2  no spare  safe
                   why:    backup-db   may lose all writes since the last backup
                           standby-db  lost acknowledged writes that hadn't reached s2
@@ -826,10 +826,10 @@
                   catalog: e2 #12, n2 #12, w2 #12
                   cart: e3 #12, n3 #12, w3 #12
               Why?
-                  Service  Quorum                Now          Data
-                  cart     sides 1 and 2         SPLIT BRAIN  conflicts
-                  bank     2 on side 1, needs 2  no spare     safe
-                  catalog  side 1: primary + 1   no spare     safe
+                  Service  Quorum                    Now          Data
+                  cart     2 quorums, sides 1 and 2  SPLIT BRAIN  conflicts
+                  bank     2 on side 1, needs 2      no spare     safe
+                  catalog  side 1: primary up + 1    no spare     safe
               The bank refuses the west: it chose C. The cart serves everybody: it chose
               A. The catalog is neither: in the west, reads may be stale and writes
               fail. CAP says that you can't have both, not that you get one.
@@ -927,8 +927,8 @@
                   consensus: 2 s
               Why?
                   Service       Quorum         Now              Data
-                  backup        primary down   DOWN             may lose up to 24 h
-                  standby       primary down   STALE READ-ONLY  may lose up to 1 s
+                  backup        no primary     DOWN             may lose up to 24 h
+                  standby       no primary     STALE READ-ONLY  may lose up to 1 s
                   two-phase     2 up, needs 3  DOWN             safe
                   coordinator   0 of 1 up      DOWN             -
                   multi-master  2 up, needs 1  degraded         may lose up to 1 s
@@ -992,7 +992,7 @@
               Why?
                   Service    Quorum         Now           Data
                   stretched  3 up, needs 2  20 ms slower  safe
-                  and 2 more: running
+                  and 2 more: ok
               The stretch cluster pays the round trip on every write, so it suits sites
               that are close. The other two never wait for the second site, and work
               across an ocean.
@@ -1010,7 +1010,7 @@
                   active-active: p3 #13, l3 #12 (#13 at risk)
               Why?
                   Service         Quorum         Now       Data
-                  active-passive  primary only   no spare  LOST up to 1 s
+                  active-passive  primary up     no spare  LOST up to 1 s
                   active-active   1 up, needs 1  no spare  may lose up to 1 s
                   stretched       2 up, needs 2  no spare  safe
                   why:    active-passive  lost acknowledged writes that hadn't reached
@@ -1075,10 +1075,10 @@
                   unfenced-db: yes
                   fenced-db: partly: reads only
               Why?
-                  Service      Quorum         Now              Data
-                  lease        0 up, needs 1  DOWN             may lose all
-                  └ fenced-db  primary + 1    WAITS FOR lease  safe
-                  unfenced-db  primary + 1    running          safe
+                  Service      Quorum          Now              Data
+                  lease        0 up, needs 1   DOWN             may lose all
+                  └ fenced-db  primary up + 1  WAITS FOR lease  safe
+                  unfenced-db  primary up + 1  ok               safe
                   why:    lease  no copy of the data is up, and there is no backup
                   terms:  'may lose' means lost if cloud never returns
               That is the price of a lease: nobody can renew it, so a healthy fenced-db
@@ -1099,10 +1099,10 @@
                   unfenced-db: e1 #12, w1 #11
                   fenced-db: e2 #12, w2 #11 (#12 LOST)
               Why?
-                  Service      Quorum                Now          Data
-                  unfenced-db  sides 1 and 2         SPLIT BRAIN  LOST writes
-                  fenced-db    side 2: primary only  no spare     LOST up to 31 s
-                  lease        1 up, needs 1         running      safe
+                  Service      Quorum                      Now          Data
+                  unfenced-db  2 primaries, sides 1 and 2  SPLIT BRAIN  LOST writes
+                  fenced-db    side 2: primary up          no spare     LOST up to 31 s
+                  lease        1 up, needs 1               ok           safe
                   why:  unfenced-db  e1 and w1 both lead
                                      lost all writes since step 3 on the losing side
                         fenced-db    lost what the old leader accepted until it noticed

@@ -190,7 +190,7 @@
       app: {system: stateless, replicas: [e1, w1], needs: [db, ldap], survive: [region], rto: 8h}
       local: {system: stateless, replicas: [e1], needs: [db], survive: [region], rto: 8h}
   steps:
-    - {run: check FILE --verbose, exit: 1, text: ["✕ app .* down without ldap"], not_text: [needs db, db loses its primary]}
+    - {run: check FILE --verbose, exit: 1, text: ["✕ app .* waits for ldap"], not_text: [needs db, db loses its primary]}
 
 - name: plan-longest-part
   why: A wait has the name of the direct dependency, and the longest part can be further away.

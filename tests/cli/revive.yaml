@@ -749,7 +749,7 @@
       app: {system: stateless, replicas: [a1, b1], needs: [cache, vip]}
   run: whatif FILE 'kill a then restore cache on b and restore files on b1'
   exit: 0
-  text: ['cache .*running +LOST', 'restore files on b1.*no backup']
+  text: ['cache .* ok +LOST', 'restore files on b1.*no backup']
 
 - name: revive-in-the-order-of-the-work
   why: People follow a plan from the top. All that is gone is named, and each step has all of its own commands.

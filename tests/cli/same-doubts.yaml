@@ -132,7 +132,7 @@
       gw: {system: kong, replicas: [k1, k2], needs: [pg]}
   run: whatif FILE kill db1
   exit: 0
-  text: [gw .*running]
+  text: [gw .* ok]
 
 - name: hidden-assumption
   why: A yes that needs a setting other than the product's default must be a doubt, or at least name it.

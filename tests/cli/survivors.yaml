@@ -78,7 +78,7 @@
       text: ['LOST up to 1 h']
     - run: whatif FILE kill a c then promote s on c1
       exit: 0
-      text: ['primary down']
+      text: ['no primary']
 
 - name: standby-cluster-fails-over-locally
   why: Patroni replaces its leader in each site. Only a person changes the site.

@@ -555,8 +555,8 @@
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
             Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
+          ✕ kafka-min2  broker (writes, reads)  down, may lose all, would lose up to 30 s
+          ✕ kafka-min2  broker (data)           down, may lose all, would lose up to 30 s
 
           other risks:  kafka-min2 may lose all data if one rack fails
 
@@ -580,8 +580,8 @@
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
             Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
+          ✕ kafka-min2  broker (writes, reads)  down, may lose all, would lose up to 30 s
+          ✕ kafka-min2  broker (data)           down, may lose all, would lose up to 30 s
 
           other risks:  kafka-min2 may lose all data if one rack fails
 
@@ -605,8 +605,8 @@
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
             Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
+          ✕ kafka-min2  broker (writes, reads)  down, may lose all, would lose up to 30 s
+          ✕ kafka-min2  broker (data)           down, may lose all, would lose up to 30 s
 
           other risks:  kafka-min2 may lose all data if one rack fails
 
@@ -630,8 +630,8 @@
         worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
 
             Service     Requirement             Worst case
-          ✕ kafka-min2  broker (writes, reads)  down, may lose all, loses up to 30 s
-          ✕ kafka-min2  broker (data)           down, may lose all, loses up to 30 s
+          ✕ kafka-min2  broker (writes, reads)  down, may lose all, would lose up to 30 s
+          ✕ kafka-min2  broker (data)           down, may lose all, would lose up to 30 s
 
           other risks:  kafka-min2 may lose all data if one rack fails
 

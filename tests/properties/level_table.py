@@ -71,8 +71,7 @@ def without_limit(text: str) -> str:
 def in_capitals(text: str) -> str:
     """Turns the words of a forecast into those that `whatif` has for the same result."""
     words = r"\b(down|waits( for)?|stale|read-only|no reads|some (requests )?fail|split brain|cut off)\b"
-    text = text.replace("down without", "waits for".ljust(len("down without")))
-    return re.sub(words, lambda found: found[0].upper(), text).replace("loses", "LOST ")
+    return re.sub(words, lambda found: found[0].upper(), text).replace("would lose", "LOST      ")
 
 
 def read_table(text: str) -> dict[tuple[str, str], str]:

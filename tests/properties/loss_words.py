@@ -78,7 +78,7 @@ class SameWords:
                 "revive": self.loss_in_revive(revive, name),
                 "the grid": self.column(now, name, "Data"),
                 "the forecast": re.sub(r"(?<!may )\bloses? ", "lost ", self.column(forecast, name, "If you press Enter")),
-                "the table of services": re.split("  +", row_of(name, services).strip())[-1].replace("loses ", "lost "),
+                "the table of services": re.split("  +", row_of(name, services).strip())[-1].replace("would lose ", "lost "),
             }
             if "other roles" in worst:  # these two show the worst roles that the product may choose
                 del views["check"], views["the table of services"]

@@ -95,7 +95,7 @@
       db: {system: elasticache, multi_az_enabled: true, replicas: [a, b], lag: 5s, survive: [zone], rto: 5m, may_lose: 5s}
   run: check FILE
   exit: 0
-  text: [✓ db .* loses up to 5 s]
+  text: [✓ db .* would lose up to 5 s]
 
 - name: may-lose-5s-can
   why: may_lose decides the exit status, and the loss is reported either way.
@@ -131,7 +131,7 @@
       db: {system: elasticache, multi_az_enabled: true, replicas: [a, b], lag: 5s, survive: [zone], rto: 5m, may_lose: 4s}
   run: check FILE --verbose
   exit: 1
-  text: [✕ db .* loses up to 5 s]
+  text: [✕ db .* would lose up to 5 s]
 
 - name: may-lose-4s-can
   why: may_lose decides the exit status, and the loss is reported either way.
@@ -167,7 +167,7 @@
       db: {system: elasticache, multi_az_enabled: true, replicas: [a, b], lag: 5s, survive: [zone], rto: 5m, may_lose: all}
   run: check FILE
   exit: 0
-  text: [✓ db .* loses up to 5 s]
+  text: [✓ db .* would lose up to 5 s]
 
 - name: may-lose-all-can
   why: may_lose decides the exit status, and the loss is reported either way.

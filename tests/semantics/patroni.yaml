@@ -77,7 +77,7 @@
       db: {system: patroni, needs: [e], failsafe_mode: true, replicas: [n3, n4, {at: n2, role: learner}], survive: {writes: [node, rack]}}
   run: check FILE --verbose
   exit: 1
-  text: ["'db' stops if r1", '✕ db +rack.* down without.*[^.]  ✓ db +node']
+  text: ["'db' stops if r1", '✕ db +rack.* waits for.*[^.]  ✓ db +node']
 
 - name: patroni-strict-four
   why: Only a synchronous standby is promoted (Patroni manual, Replication modes).

@@ -54,7 +54,7 @@
       text: ['SPLIT BRAIN']
     - run: whatif FILE kill b c
       exit: 0
-      text: ['primary only']
+      text: ['primary up  ']
     - run: whatif FILE kill a c --verbose
       exit: 0
       text: ['automatic failover needs 2']

@@ -38,7 +38,7 @@ struct shard_snapshot {
 	uint32_t waits_for; /* the dependency that keeps it from working, or NO_SERVICE */
 	uint32_t limited_by; /* the dependency because of which some requests fail, or NO_SERVICE */
 	enum handicap handicap;
-	bool is_stateless;
+	bool is_stateless, has_leader;
 	bool leader_is_guessed; /* an election has chosen it, and another replica could have won */
 	bool side_is_guessed; /* as in struct shard_why */
 	/* in a partition, a replica on the reported side, and one on a second side that writes */

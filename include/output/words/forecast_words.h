@@ -41,7 +41,7 @@ void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t se
 void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
                            const struct service_change *change, int cells);
 
-/* Adds "waits for DB" for the phrase "WAITS FOR DB", or "loses all" for "LOST all". */
+/* Adds "waits for DB" for the phrase "WAITS FOR DB", or "would lose all" for "LOST all". */
 void sb_add_as_forecast(struct strbuf *sb, const char *phrase);
 
 #endif

@@ -9,7 +9,7 @@
 enum wording { WORDING_FULL, WORDING_SHORT };
 
 /*
- * Adds "2 up, needs 2", "12 drives, needs 12", "primary down" or "1 of 2 up". `sides` has the sides
+ * Adds "2 up, needs 2", "12 drives, needs 12", "no primary" or "1 of 2 up". `sides` has the sides
  * of the partition that now->speakers are on, or 0 if they aren't known: see
  * engine/network/partition_sides.h.
  */

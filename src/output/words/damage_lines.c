@@ -151,21 +151,26 @@ static void add_state_of_line(struct strbuf *sb, const struct outcome_table *t,
 		sb_addf(sb, "%u of them can only be written inside", line->ncut_off);
 		return;
 	}
+	if (kind == DAMAGE_SPLIT) {
+		const unsigned nsides = line->now->outcome.sides;
+
+		sb_addf(sb, nsides > 2 ? "accepts writes on %u sides" : "accepts writes on both sides",
+		        nsides);
+		return;
+	}
 	if (kind == DAMAGE_CUT_OFF)
 		sb_add_phrase(sb, t->model, "only {place %u} can write", inside);
-	else if (kind == DAMAGE_SPLIT)
-		sb_add(sb, "accepts writes ");
 	else
 		sb_add_future_health(sb, t->model, now,
 		                     &(struct health_details){.waits_for = line->now->waits_for});
 	if (now == HEALTH_WAITS)
 		return;
-	sb_add(sb, kind == DAMAGE_SPLIT ? "" : " (");
+	sb_add(sb, " (");
 	if (kind == DAMAGE_CUT_OFF)
 		sb_add_quorum_outside(sb, line->now);
 	else
 		sb_add_quorum(sb, t->model, line->now, unnumbered_sides, WORDING_FULL);
-	sb_add(sb, kind == DAMAGE_SPLIT ? "" : ")");
+	sb_add(sb, ")");
 }
 
 /* No cell shows why replicas that are back don't start, so that reason is a `status` of its own. */

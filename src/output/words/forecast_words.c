@@ -208,7 +208,7 @@ void sb_add_as_forecast(struct strbuf *sb, const char *phrase)
 			phrase += strcspn(name, ",");
 			name = NULL;
 		} else if (!strncmp(phrase, "LOST", strlen("LOST"))) {
-			sb_add(sb, "loses");
+			sb_add(sb, "would lose");
 			phrase += strlen("LOST");
 		} else {
 			sb_addc(sb, ascii_lower(*phrase++));

@@ -16,14 +16,11 @@ static void add_domains(struct strbuf *sb, const struct model *m, uint32_t n, ui
 	sb_add_level_word(sb, m, level, n != 1);
 }
 
-static void add_primary(struct strbuf *sb, const struct quorum_count *q)
+static void add_primary(struct strbuf *sb, const struct quorum_count *q, enum wording form)
 {
-	if (!q->up)
-		sb_add(sb, "primary down");
-	else if (!q->standbys)
-		sb_add(sb, "primary only");
-	else
-		sb_addf(sb, "primary + %u", q->standbys);
+	sb_add(sb, q->up ? "primary up" : "no primary");
+	if (q->up && q->standbys && form == WORDING_FULL)
+		sb_addf(sb, " + %u", q->standbys);
 }
 
 /* Adds the first number with its unit: "2 in sync". */
@@ -53,7 +50,7 @@ static void add_quorum_count(struct strbuf *sb, const struct model *m,
 	const struct quorum_count *q = &now->quorum;
 
 	if (q->unit == UNIT_PRIMARY) {
-		add_primary(sb, q);
+		add_primary(sb, q, form);
 	} else if (q->unit == UNIT_LEADER) {
 		sb_add(sb, "no leader");
 	} else if (q->unit == UNIT_INSTANCES) {
@@ -74,18 +71,15 @@ static void add_quorum_count(struct strbuf *sb, const struct model *m,
 		sb_add(sb, " to read");
 }
 
+/* Adds "2 primaries", or without a leader "2 quorums", and the sides if there are just two. */
 static void add_split_quorum(struct strbuf *sb, const struct shard_snapshot *now,
                              const uint16_t sides[2])
 {
-	uint16_t low = sides[0] < sides[1] ? sides[0] : sides[1];
-	uint16_t high = sides[0] < sides[1] ? sides[1] : sides[0];
+	const uint16_t low = MIN(sides[0], sides[1]), high = MAX(sides[0], sides[1]);
 
-	if (now->outcome.sides > 2)
-		sb_addf(sb, "on %u sides", now->outcome.sides);
-	else if (low && low != high)
-		sb_addf(sb, "sides %u and %u", low, high);
-	else
-		sb_add(sb, "on both sides");
+	sb_addf(sb, "%u %s", now->outcome.sides, now->has_leader ? "primaries" : "quorums");
+	if (now->outcome.sides == 2 && low && low != high)
+		sb_addf(sb, ", sides %u and %u", low, high);
 }
 
 /* Empty replicas count as a spare, because they have the data before the next step. */
@@ -97,7 +91,7 @@ static bool spares_only_new_replicas(const struct shard_snapshot *now)
 	       now->quorum.up == now->quorum.needed;
 }
 
-/* Adds "2 on side 1, needs 2" or "side 1: primary only". More replicas are up than it counts. */
+/* Adds "2 on side 1, needs 2" or "side 1: primary up". More replicas are up than it counts. */
 static void add_quorum_of_side(struct strbuf *sb, const struct model *m,
                                const struct shard_snapshot *now, uint16_t side)
 {
@@ -140,8 +134,6 @@ void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_
 		        form == WORDING_FULL ? "copying" : "new");
 	} else if (names_side) {
 		add_quorum_of_side(sb, m, now, sides[0]);
-	} else if (q->unit == UNIT_PRIMARY && !q->up && is_partitioned) {
-		sb_add(sb, "no primary"); /* it may be up on another side */
 	} else {
 		add_quorum_count(sb, m, now, form, is_partitioned ? "reachable" : "up");
 	}

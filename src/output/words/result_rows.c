@@ -86,12 +86,12 @@ static void add_to_sum(struct service_sum *sum, const struct outcome_line *line)
 	missing_data_merge(&sum->missing, line->now->missing);
 }
 
-/* Returns "DOWN in 2 of 6", or "STOPPED" if the shards have stopped in different ways. */
+/* Returns "PARTLY DOWN: 2 of 6", "PARTLY DOWN: 2 of 6 READ-ONLY" or "CUT OFF in 2 of 6". */
 static struct document_cell state_of_sum(struct result_table *r, const struct service_sum *sum)
 {
 	const enum health now = health_of_requests(shown_flags(&sum->worst, r->form.tense));
 	const uint32_t nshards = r->t->model->services[sum->worst.service].nshards;
-	const uint32_t n = MAX(sum->nworst, sum->nstopped);
+	const uint32_t nmore = sum->nstopped - (sum->worst.flags & STOP_FLAGS ? sum->nworst : 0);
 	struct outcome_line sure = sum->worst;
 
 	if (!health_is_problem(now))
@@ -99,10 +99,18 @@ static struct document_cell state_of_sum(struct result_table *r, const struct se
 	sure.unknowns = 0;
 	struct document_cell cell = cell_of_state(r->doc, &sure, &r->form);
 
-	if (sum->nstopped > sum->nworst)
-		cell.text = "STOPPED";
-	if (n < nshards)
-		cell.text = document_text(r->doc, "%s in %u of %u", cell.text, n, nshards);
+	if (sum->nstopped && sum->nstopped < nshards && now != HEALTH_SPLIT_BRAIN) {
+		const bool names_outage = now != HEALTH_DOWN && !nmore;
+
+		cell.text = document_text(
+			r->doc, "%s: %u of %u%s%s", r->form.tense == TENSE_NOW ? "PARTLY DOWN" : "partly down",
+			sum->nstopped, nshards, names_outage ? " " : "", names_outage ? cell.text : "");
+		return cell;
+	}
+	if (sum->nworst < nshards)
+		cell.text = document_text(r->doc, "%s in %u of %u", cell.text, sum->nworst, nshards);
+	if (nmore)
+		cell.text = document_text(r->doc, "%s, {count %u} more [stops|stop]", cell.text, nmore);
 	return cell;
 }
 

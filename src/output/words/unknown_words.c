@@ -65,7 +65,7 @@ void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unkno
 		sb_add_phrase(sb, m, "the file doesn't confirm for {service %u} that {text %s}", u->service,
 		              u->assumes);
 	} else if (u->need.service != NO_SERVICE) {
-		sb_add_phrase(sb, m, "{service %u} depends on {text %s}, but has no 'needs' for them",
+		sb_add_phrase(sb, m, "{service %u} needs {text %s}, but the file doesn't link them",
 		              u->service, u->assumes);
 	} else {
 		sb_add_phrase(sb, m, "{service %u} needs {text %s}, which %s", u->service, u->assumes,

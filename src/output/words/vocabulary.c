@@ -11,7 +11,7 @@
 #define WITHOUT_LAG "in-flight writes"
 
 const struct health_term health_terms[HEALTH_LEVELS] = {
-	[HEALTH_RUNNING] = {"running", "it serves all requests, and all replicas are up", "ok", ALL_UP,
+	[HEALTH_RUNNING] = {"ok", "it serves all requests, and all replicas are up", "ok", ALL_UP,
                         TONE_PLAIN},
 	[HEALTH_DEGRADED] = {"degraded", "it serves all requests, but a replica is missing", "degraded",
                          ALL_UP, TONE_PLAIN},
@@ -103,7 +103,7 @@ static void add_loss(struct strbuf *sb, shard_flags loss, const struct health_de
                      enum mood mood)
 {
 	if (loss & PERMANENT_LOSS_FLAGS)
-		sb_add(sb, mood == MOOD_IS ? "LOST " : "loses ");
+		sb_add(sb, mood == MOOD_IS ? "LOST " : "would lose ");
 	else
 		sb_add(sb, "may lose ");
 	sb_add_data_amount(sb, missing_data_amount(details->missing, loss), details->limit_style);

@@ -26,7 +26,7 @@
   exit: 0
   says: |
     passed: no requirements are set
-    down, may lose all, loses up to 30 s
+    would lose up to 30 s
 
 - name: fix-leaves-a-replica-on-a-zone-in-doubt
   why: A replica on a whole zone may be on the same machine as another one, also after the fix.
@@ -196,7 +196,7 @@
   exit: 1
   says: |
     failed: 1 requirement is missed (db); 1 other error
-    down, loses all
+    down, would lose all
   not_text: ['db has all replicas']
 
 - name: settled-assumptions-arent-listed
@@ -723,7 +723,7 @@
       db: {system: cassandra, replicas: [b1, d1, b2]}
   run: check FILE
   exit: 0
-  text: ['zone, region', 'some requests fail, loses up to 1 s']
+  text: ['zone, region', 'some requests fail, would lose up to 1 s']
 
 - name: one-untested-failure-leaves-the-others-met
   why: Only the requirement without any domain to fail is in doubt.

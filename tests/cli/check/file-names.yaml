@@ -251,8 +251,8 @@
       stdout: |
         ok: with everything up, s keeps running.
 
-          Service  Quorum         Now      Data  RPO  RTO
-          s        3 up, needs 2  running  safe  0    0
+          Service  Quorum         Now  Data  RPO  RTO
+          s        3 up, needs 2  ok   safe  0    0
 
           assumes:  Raft for s, since no 'system' is set
     - run: whatif --format json input.yaml

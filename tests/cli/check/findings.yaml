@@ -182,7 +182,7 @@
         b-1 | payments 0 | payments 2 0 30s | audit | payments 0 | clicks 15s 30s 12s | clicks 2 15s 30s 12s | 1 3 3s | clicks | payments
         3 13 1 1
       says: |
-        down, may lose part, loses up to 30 s
+        down, may lose part, would lose up to 30 s
 
 - name: check-after-scenario
   why: '--after takes the name of a scenario: all of its steps'

@@ -6,7 +6,7 @@
     design 'db: {system: primary-standby, replicas: [a1, b1]}' 'cache: {system: stateless, replicas: [a1, b3]}' \
       'web: {system: stateless, replicas: [a2, b2], needs: {db: pass, cache: {in: az}}, survive: [az]}' >p.yaml
     run 1 check p.yaml --verbose
-    says 'web .*down without db'
+    says 'web .*waits for db'
     for case in 'a1:db' 'a1 b3:cache' 'a1 b2:cache'; do
       run 0 whatif p.yaml kill ${case%:*}
       grep -qi "web .*waits for ${case#*:}" "$out" || fail "$case"

@@ -14,7 +14,7 @@
       feed: {system: patroni, replicas: [a1, b1, c1], may_lose: 1m}
   run: check FILE
   exit: 1
-  text: ['ledger +no .survive. +down, may lose all if one node fails\n +orders +no .survive. +loses up to 30 s if one node fails\n +api +no .survive. +down if one zone fails',
+  text: ['ledger +no .survive. +down, may lose all if one node fails\n +orders +no .survive. +would lose up to 30 s if one node fails\n +api +no .survive. +down if one zone fails',
          'votes +no .survive. +no outage or loss if one zone fails']
   not_text: [wiki, feed +no .survive., region]
 
@@ -127,7 +127,7 @@
       db-20: *db
       cache: {system: primary-standby, failover: auto, replicas: [a, b]}
   steps:
-    - {run: check FILE, exit: 0, text: ['db-19 and db-20\n.* stale read-only, may lose up to 1 s if', 'cache +no .survive. +loses up to 1 s if']}
+    - {run: check FILE, exit: 0, text: ['db-19 and db-20\n.* stale read-only, may lose up to 1 s if', 'cache +no .survive. +would lose up to 1 s if']}
 
 - name: a-pass-names-the-storage-that-it-assumes
   yaml: |

@@ -107,7 +107,7 @@
       log: {system: multi-master, write: 2, read: 1, replicas: [r1, r2, r4, r5]}
   run: check FILE
   exit: 1
-  text: ['\n  cache +loses up to 1 s', '2 services survive any one rack; in a wider failure, 1 can lose data']
+  text: ['\n  cache +would lose up to 1 s', '2 services survive any one rack; in a wider failure, 1 can lose data']
 
 - name: shared-note-points-to-verbose-if-it-hides-a-service
   shell: |

@@ -607,7 +607,7 @@
         patroni.json members.json status.json: no requirements are set. No single failure stops a service.
 
           If one fails  node
-          db            loses up to 30 s, pauses 40 s
+          db            would lose up to 30 s, pauses 40 s
           etcd          pauses 2 s
 
         patroni.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
@@ -630,7 +630,7 @@
         patroni.json members.json status.json: no requirements are set. No single failure stops a service.
 
           If one fails  node
-          db            loses up to 30 s, pauses 40 s
+          db            would lose up to 30 s, pauses 40 s
           etcd          pauses 2 s
 
         patroni.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
@@ -653,7 +653,7 @@
         patroni.json members.json status.json: no requirements are set. No single failure stops a service.
 
           If one fails  node
-          db            loses up to 30 s, pauses 40 s
+          db            would lose up to 30 s, pauses 40 s
           etcd          pauses 2 s
 
         patroni.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
@@ -681,7 +681,7 @@
         patroni.json members.json status.json: no requirements are set. No single failure stops a service.
 
           If one fails  node
-          db            loses up to 30 s, pauses 40 s
+          db            would lose up to 30 s, pauses 40 s
           etcd          pauses 2 s
 
         patroni.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
@@ -1009,7 +1009,7 @@
 
           If one fails  node
           masters       down
-          shards        down, may lose all, loses up to 1 h
+          shards        down, may lose all, would lose up to 1 h
 
           assumes:  shards has shards that continue without the others
           terms:    'may lose' means lost if what failed never returns
@@ -1092,7 +1092,7 @@
 
           If one fails  member, host
           masters       down
-          shards        down, may lose all, loses up to 1 h
+          shards        down, may lose all, would lose up to 1 h
 
           assumes:  shards has shards that continue without the others
           terms:    'may lose' means lost if what failed never returns

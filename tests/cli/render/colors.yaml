@@ -271,7 +271,7 @@
           OUTAGE   All 3 services stop (1 partly); archive may lose data.  feed-9 (power) failed, rack-3 is shut down.
 
          Shard     Data             Now                           Quorum                 Stopped (RTO)   Leader
-        >archive   may lose writes   DOWN                         primary down           until back      none (was a2)
+        >archive   may lose writes   DOWN                         no primary             until back      none (was a2)
          ledger-0  safe              DOWN                         1 up, needs 2          until back      none (was a1)
          ledger-1  safe              DOWN                         1 up, needs 2          until back      none (was a2)
          ledger-2  safe              DOWN                         1 up, needs 2          until back      none (was a1)
@@ -473,7 +473,7 @@
           1-6 strong, 7-10 faint, 12-12 ok selected, 13-20 faint selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-77 faint
         | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  would have no spare
           1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-77 faint
-        | billing    ★ a3      ·      ◇ c4   ○ d1    primary + 1    stops, may lose 1 s
+        | billing    ★ a3      ·      ◇ c4   ○ d1    primary up + 1 stops, may lose 1 s
           1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 59-63 at-risk, 64-65 faint, 66-77 loses
         | would stop 2         0      0      0       services if that AZ fails
           1-10 faint, 12-12 at-risk, 22-22 faint, 29-29 faint, 36-36 faint, 44-68 faint
@@ -524,8 +524,8 @@
           1-6 strong, 7-10 faint, 12-20 killed-body selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-66 at-risk
         | carts      ✕ a3      ● b4   ● c3   ·       2 up, needs 2  no spare
           1-5 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   READ-ONLY, may lose
-          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-55 stops, 59-67 stopped, 68-69 faint, 70-77 loses
+        | billing    ✕ a3      ·      ◇ c4   ○ d1    no primary     READ-ONLY, may lose
+          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-53 stops, 59-67 stopped, 68-69 faint, 70-77 loses
         | also stop            3      3      0       services if that AZ fails too
           1-9 faint, 22-22 at-risk, 29-29 at-risk, 36-36 faint, 44-72 faint
         | may lose             1      0      1
@@ -618,8 +618,8 @@
           1-5 faint, 11-14 faint, 31-33 faint, 58-63 faint
         |>sessions  may lose writes      DOWN                      1 up, needs 2
           0-0 strong selected, 1-8 chosen selected, 9-10 plain selected, 11-25 at-risk selected, 26-30 plain selected, 31-36 stopped selected, 37-57 plain selected, 58-70 stops selected, 71-78 plain selected
-        | billing   may lose up to 1 s   STALE READ-ONLY           primary down
-          1-7 strong, 11-28 at-risk, 31-47 stopped, 58-69 stops
+        | billing   may lose up to 1 s   STALE READ-ONLY           no primary
+          1-7 strong, 11-28 at-risk, 31-47 stopped, 58-67 stops
         | config    safe                no spare                   2 up, needs 2
           1-6 strong, 11-14 faint, 31-38 at-risk
         | orders-0  safe                no spare                   2 in sync, needs 2

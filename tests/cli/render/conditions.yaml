@@ -60,4 +60,4 @@
     - run: render FILE --panel replicas --keys ':kill a then kill b then kill c then heal a b<Enter>'
       text: ['status: +kafka: 2 replicas wait to start', 'vault has sealed replicas: press T']
     - run: render FILE --panel replicas --keys ':kill a b c then heal<Enter>T'
-      text: ['vault .* running']
+      text: ['vault .* ok']

@@ -194,7 +194,7 @@
     - run: render FILE --panel map
       text: ['store .* in doubt, pause 2 s']
     - run: render FILE --panel map --keys '/r1<Enter>K<Esc>u:accept '
-      text: ['(?m)store .* running *$']
+      text: ['(?m)store .* ok *$']
 
 - name: render-doubt
   files:
@@ -215,7 +215,7 @@
 
                      ╭───>dc1 ✕ ───╮ ╭ dc2 ╮
                      r1 ✕    r2 ✕    r3      Quorum         Now
-         cache ?     ✕       ✕       ★       primary only   LOST up to 1 s of writes
+         cache ?     ✕       ✕       ★       primary up     LOST up to 1 s of writes
          would stop                  1       services if that host fails too
          may lose                    1
          ★ leader  ✕ dead  ? in doubt
@@ -243,7 +243,7 @@
 
                      ╭──── dc1 ────╮ ╭ dc2 ╮
                     >r1 ✕    r2      r3      Quorum         Now
-         cache ?     ✕       ★       ○       primary + 1    LOST up to 1 s of writes
+         cache ?     ✕       ★       ○       primary up + 1 LOST up to 1 s of writes
          would stop          ?       0       services if that host fails too
          may lose            1       0
          ★ leader  ○ standby  ✕ dead  ? in doubt
@@ -923,7 +923,7 @@
   steps:
     - run: render FILE --panel replicas --keys jK
       exit: 0
-      text: [K heal stripe, 'dns .*running']
+      text: [K heal stripe, 'dns .* ok']
     - run: render FILE --panel replicas --keys jX
       exit: 0
       text: [K heal stripe, 'stripe .*DOWN']

@@ -64,7 +64,7 @@
                    >eu-1    eu-2    eu-3    us-1    Quorum         If eu-1 fails
          orders (3) ★       ● n4,n5 ● n6    ·       3 up, needs 2  would have no spare
          carts !    ★ ● ●   ·       ·       ·       3 up, needs 2  stops, may lose all
-         archive    ·       ·       ★ n6    ○ ◇     primary only   ok
+         archive    ·       ·       ★ n6    ○ ◇     primary up     ok
          would stop 1       0       1       0       services if that AZ fails
          may lose   1       0       1       0
          shared     feed-7 (power) would stop 2
@@ -91,7 +91,7 @@
                     >eu-1 X<        eu-2           eu-3           us-1           Quorum         Now             Data
          orders (3)  X 3 nodes      R n4,n5        R n6           .              2 up, needs 2  no spare        safe
          carts !     X n1 X n2 X n3 .              .              .              0 up, needs 2  DOWN            may lose all
-         archive     .              .              L n6           S n7 B n8      primary only   running         safe
+         archive     .              .              L n6           S n7 B n8      primary up     ok              safe
          also stop                  1              2              0              services if that AZ fails too
          may lose                   0              1              0
          shared      feed-7 (power) would stop 1 more
@@ -220,12 +220,12 @@
           ALL SERVICES UP   All requirements are met.
 
          Shard             Data             Now                     Latency   Odds
-        >alone             safe             running                 0         0.0159
-         one-rack          safe             running                 100 us    0.00629
-         three-zones       safe             running                 1.5 ms    0.000754
-         five-two-two-one  safe             running                 1.5 ms    0.000125
-         five-on-a-feed    safe             running                 1.5 ms    0.00112
-         website           -                running                 0         0.000999
+        >alone             safe             ok                      0         0.0159
+         one-rack          safe             ok                      100 us    0.00629
+         three-zones       safe             ok                      1.5 ms    0.000754
+         five-two-two-one  safe             ok                      1.5 ms    0.000125
+         five-on-a-feed    safe             ok                      1.5 ms    0.00112
+         website           -                ok                      0         0.000999
          ─ alone ──────────────────────────────────────────────────────────────────────
           Quorum: 1 up, needs 1
           n31  up  leader, in rack-7
@@ -247,12 +247,12 @@
           NO SPARE   2 of 6 services have no spare.  n11 failed.
 
          If killed    Level   Stop Lose │ Service             Quorum                         Now
-         ▾ az-1       az         1   1* │ alone !             ★          1 up, needs 1       running
+         ▾ az-1       az         1   1* │ alone !             ★          1 up, needs 1       ok
            ▾ rack-1   rack       1   1* │ one-rack            ✕ ● ●      2 up, needs 2       no spare, new leader
         >      n11    node    DEAD      │ three-zones         ✕ ● ●      2 up, needs 2       no spare, new leader
                n12    node       1    - │ five-two-two-one    ✕ ● ● ● ●  4 up, needs 3       degraded, new leader
                n13    node       1    - │ five-on-a-feed      ✕ ● ● ● ●  4 up, needs 3       degraded, new leader
-           ▸ rack-2   rack       -    - │ website             ● ●        2 up, needs 1       running
+           ▸ rack-2   rack       -    - │ website             ● ●        2 up, needs 1       ok
            ▸ rack-3   rack       -    - │
          ▾ az-2       az         4    - │ ★ leader  ● replica  ✕ dead  Stop, Lose = how many services  * may lose all
            ▸ rack-4   rack       2    - │ ! weak spot
@@ -286,12 +286,12 @@
           ALL SERVICES UP   All requirements are met.
 
          Shard             Data             Now                           Latency
-        >alone             safe             running                       0
-         one-rack          safe             running                       100 us
-         three-zones       safe             running                       1.5 ms
-         five-two-two-one  safe             running                       1.5 ms
-         five-on-a-feed    safe             running                       1.5 ms
-         website           -                running                       0
+        >alone             safe             ok                            0
+         one-rack          safe             ok                            100 us
+         three-zones       safe             ok                            1.5 ms
+         five-two-two-one  safe             ok                            1.5 ms
+         five-on-a-feed    safe             ok                            1.5 ms
+         website           -                ok                            0
          - alone ----------------------------------------------------------------------
           Quorum: 1 up, needs 1
           n31  up  leader, in rack-7
@@ -341,7 +341,7 @@
           ALL SERVICES UP
 
          Shard     Data             Now                   Quorum              Traffic
-        >db        safe             running               3 up, needs 2       -
+        >db        safe             ok                    3 up, needs 2       -
          ─ db ─────────────────────────────────────────────────────────────────────────
           n1  up  replica, in rack-1
           n2  up  replica, in rack-1
@@ -722,7 +722,7 @@
 
          If killed  Stop Lose │ Service   Quorum           Now
         >▾ a           -    - │ secrets   ⊖ ⊖ ⊖ 0, needs 2 DOWN
-             n1        -    - │ shop      ● ● ● needs 2    running
+             n1        -    - │ shop      ● ● ● needs 2    ok
          ▾ b           -    - │
              n2        -    - │ ● replica  ⊖ not serving  ● in a
          ▾ c           -    - │ Stop, Lose = how many services
@@ -749,7 +749,7 @@
 
          Shard     Data             Now                           Quorum
         >secrets   safe              DOWN                         0 up, needs 2
-         shop      safe             running                       3 up, needs 2
+         shop      safe             ok                            3 up, needs 2
          ─ secrets ────────────────────────────────────────────────────────────────────
           n1  waits  replica, in a
           n2  waits  replica, in b
@@ -837,7 +837,7 @@
           Service           Quorum         Now       Data
           carts             0 up, needs 2  DOWN      may lose all
           orders, 3 shards  2 up, needs 2  no spare  safe
-          archive           primary only   running   safe
+          archive           primary up     ok        safe
           why:      carts  no copy of the data is up, and there is no backup
           way out:  carts  bring back eu-1
 
@@ -877,7 +877,7 @@
           Service           Quorum         Now       Data
           carts             0 up, needs 2  DOWN      may lose all
           orders, 3 shards  2 up, needs 2  no spare  safe
-          archive           primary only   running   safe
+          archive           primary up     ok        safe
           why:      carts  no copy of the data is up, and there is no backup
           way out:  carts  bring back eu-1
 

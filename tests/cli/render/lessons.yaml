@@ -129,9 +129,9 @@
           ALL SERVICES UP
 
          Domain               | Service     Quorum            Now
-         - eu                 | orders (3)  L R R  needs 2    running
-        > - eu-1              | carts       L R R  needs 2    running
-           + dc-a             | archive     L  S B a primary  running
+         - eu                 | orders (3)  L R R  needs 2    ok
+        > - eu-1              | carts       L R R  needs 2    ok
+           + dc-a             | archive     L  S B a primary  ok
           + eu-2              |
           - eu-3              | L leader  R replica  S learner  B backup
            + dc-c             | (3) worst of 3 shards  R in eu-1
@@ -160,7 +160,7 @@
 
          carts      L n1 R n2 R n3 .       .    .         3 up, needs 2
 
-         archive    .              .       L n6 S n7 B n8 primary only
+         archive    .              .       L n6 S n7 B n8 primary up
 
          L leader  R replica  S learner  B backup  (3) = 3 shards
 
@@ -325,8 +325,8 @@
           1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-70 faint, 71-78 loses
         |
           12-25 killed-body
-        | archive    .              .       L n6 S n7 B n8 primary only   running
-          1-7 strong, 12-25 killed-body, 27-27 frame, 35-38 badge-ok, 40-41 ok, 42-43 faint, 45-46 ok, 47-48 faint, 65-71 faint
+        | archive    .              .       L n6 S n7 B n8 primary up     ok
+          1-7 strong, 12-25 killed-body, 27-27 frame, 35-38 badge-ok, 40-41 ok, 42-43 faint, 45-46 ok, 47-48 faint, 65-66 faint
         |
           12-25 killed-body
         | L leader  R replica  S learner  B backup  X dead  (3) = 3 shards
@@ -361,7 +361,7 @@
          catalogue (4)  ◒     ◒     ●     ·         2 up, needs 2  no spare
          orders (6)     ◒     ◒     ●     ·         1 up, needs 2  1 SHARD READ-ONLY
          carts (3)      ◒     ◒     ●     ·         1 up, needs 2  PART STOPS, may lose
-         billing        ★ a3  ·     ◇ c4  ○ d1      primary + 1    running
+         billing        ★ a3  ·     ◇ c4  ○ d1      primary up + 1 ok
          shared         feed-7 (power)  DEAD    feed-8 (power)   feed-9 (power)
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
 
@@ -403,7 +403,7 @@
 
                      ╔═══════════╗   ╔═══════════╗
                      ║           ║   ║           ║
-         standby-db  ║ ★ e1 #13a ║   ║ ★ w1 #13b ║   ·               on both sides         SPLIT BRAIN          LOST writes
+         standby-db  ║ ★ e1 #13a ║   ║ ★ w1 #13b ║   ·               2 primaries           SPLIT BRAIN          LOST writes
                      ║  LEADER   ║   ║  LEADER   ║                   #13a, #13b confirmed
                      ║           ║   ║           ║
                      ╚═══════════╝   ╚═══════════╝
@@ -468,10 +468,10 @@
          zone       ╭─── az-1 ───╮ az-2 az-3 az-4 az-5
          datacenter ╭ dc-1 ─╮ dc-2 dc-3 dc-4 dc-5 dc-6
          rack       r1   r2   r3   r4   r5   r6   r7   Quorum         Now
-         by-rack    ★ m1 ● m2 ● m3 ·    ·    ·    ·    3 up, needs 2  running
-         by-dc      ★ m1 ·    ● m3 ● m4 ·    ·    ·    3 up, needs 2  running
-         by-zone    ★ m1 ·    ·    ● m4 ● m5 ·    ·    3 up, needs 2  running
-         by-region  ★ m1 ·    ·    ·    ·    ● m6 ● m7 3 up, needs 2  running
+         by-rack    ★ m1 ● m2 ● m3 ·    ·    ·    ·    3 up, needs 2  ok
+         by-dc      ★ m1 ·    ● m3 ● m4 ·    ·    ·    3 up, needs 2  ok
+         by-zone    ★ m1 ·    ·    ● m4 ● m5 ·    ·    3 up, needs 2  ok
+         by-region  ★ m1 ·    ·    ·    ·    ● m6 ● m7 3 up, needs 2  ok
          ★ leader  ● replica
 
                     Write latency
@@ -493,10 +493,10 @@
 
          site       ╭── strasbourg ───╮ roubaix gravelines
          building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum         Now
-         intranet   ✕    ✕    ·    ·    ·       ·          primary down   DOWN, may lose
-         forum      ·    ✕    ·    ·    ◇       ·          primary down   DOWN, may lose
-         shop       ·    ✕    ·    ·    ·       ★          primary only   LOST 1 s
-         webs       ●    ·    ●    ●    ·       ·          3 of 3 up      running
+         intranet   ✕    ✕    ·    ·    ·       ·          no primary     DOWN, may lose
+         forum      ·    ✕    ·    ·    ◇       ·          no primary     DOWN, may lose
+         shop       ·    ✕    ·    ·    ·       ★          primary up     LOST 1 s
+         webs       ●    ·    ●    ●    ·       ·          3 of 3 up      ok
          ★ leader  ● replica  ◇ backup  ✕ dead
 
          may lose: intranet (all data); forum (up to 24 h)

@@ -45,10 +45,10 @@
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
          Shard            Data             Now                    Quorum
-        >mysql/cluster-1  LOST writes       SPLIT BRAIN           on both sides
-         mysql/cluster-2  LOST writes       SPLIT BRAIN           on both sides
-         mysql/cluster-3  LOST writes       SPLIT BRAIN           on both sides
-         mysql/cluster-4  LOST writes       SPLIT BRAIN           on both sides
+        >mysql/cluster-1  LOST writes       SPLIT BRAIN           2 primaries
+         mysql/cluster-2  LOST writes       SPLIT BRAIN           2 primaries
+         mysql/cluster-3  LOST writes       SPLIT BRAIN           2 primaries
+         mysql/cluster-4  LOST writes       SPLIT BRAIN           2 primaries
          orchestrator     -                no spare               2 reachable, needs 2
          ─ mysql/cluster-1 ───────────────────────── lines 1 to 11 of 19: press Enter ─
           mysql-e1  up  leader, in east-dc, accepts writes on side 1
@@ -81,8 +81,8 @@
           way out:     mysql  end the partition
           pauses:      orchestrator  10 s
 
-          Quorum         Now          Data         RPO        RTO
-          on both sides  SPLIT BRAIN  LOST writes  unbounded  0
+          Quorum       Now          Data         RPO        RTO
+          2 primaries  SPLIT BRAIN  LOST writes  unbounded  0
           mysql-e1  up  leader, in east-dc, accepts writes on side 1
           mysql-e2  up  standby, in east-dc
           mysql-w1  up  leader, in west-dc, accepts writes on side 2
@@ -118,8 +118,8 @@
           pauses:  mysql         35 s
                    orchestrator  10 s
 
-          Quorum       Now       Data            RPO  RTO
-          primary + 1  degraded  LOST up to 1 s  1 s  35 s
+          Quorum          Now       Data            RPO  RTO
+          primary up + 1  degraded  LOST up to 1 s  1 s  35 s
           mysql-e1  DEAD  replica, in east, which failed
           mysql-e2  DEAD  standby, in east, which failed
           mysql-w1  up    leader, in west-dc
@@ -196,9 +196,9 @@
 
          Shard     Data             Now                           Quorum
         >shop      may lose writes   STALE READ-ONLY              0 in sync, needs 1
-         etcd      safe             running                       3 up, needs 2
-         wiki      safe             running                       primary + 1
-         bank      safe             running                       3 up, needs 2
+         etcd      safe             ok                            3 up, needs 2
+         wiki      safe             ok                            primary up + 1
+         bank      safe             ok                            3 up, needs 2
          ─ shop ──────────────────────────────────── lines 1 to 12 of 18: press Enter ─
           shop-a  DEAD    replica, in eu-central-1a
           shop-b  behind  replica, in eu-central-1b
@@ -488,7 +488,7 @@
          ▾ us-east-1              │ catalogue (4)  ✕●●  needs 2    no spare, new leader
           ▾ us-east-1a            │ orders (6) !   ✕✕★  needs 2    1 SHARD READ-ONLY
            ▸ dc-a       ✕ a1      │ carts (3)      ✕✕●  needs 2    PART STOPS, may lose
-          ▸ us-east-1b  ✕ b1      │ billing        ★ ◇○ a primary  running
+          ▸ us-east-1b  ✕ b1      │ billing        ★ ◇○ a primary  ok
           ▾ us-east-1c            │
            ▾ dc-c                 │ ★ leader  ● replica  ○ standby  ◇ backup  ✕ dead
             ▸ c-rack-1            │ (4) worst of 4 shards  ● in c3  ! weak spot

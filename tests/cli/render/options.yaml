@@ -135,7 +135,7 @@
      If killed  Stop Lose | Service     Quorum            Now
      - eu         +1   2* | orders (3)  X X R  needs 2    DOWN, may lose writes
     > - eu-1    DEAD      | carts !     X X X  needs 2    DOWN, may lose all data
-       + dc-a   DEAD      | archive     L  S B a primary  running
+       + dc-a   DEAD      | archive     L  S B a primary  ok
       + eu-2    DEAD      |
       - eu-3      +1   2* | L leader  R replica  S learner  B backup  X dead
        + dc-c     +1   2* | (3) worst of 3 shards  Stop, Lose = how many services

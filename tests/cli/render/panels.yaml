@@ -12,7 +12,7 @@
          orders-0   safe             no spare                     2 up, needs 2
          orders-1   safe             no spare                     2 up, needs 2
          orders-2   safe             no spare                     2 up, needs 2
-         archive-0  safe             running                      primary only
+         archive-0  safe             ok                           primary up
          - carts-0 --------------------------------------------------------------------
           n1  DEAD  replica, in eu-1, which failed
           n2  DEAD  replica, in eu-1, which failed
@@ -180,8 +180,8 @@
          ─ Problems ───────────────────────────────────────────────────────────────────
         > Nothing is down or at risk.
 
-          Quorum         Now      Data  RPO  RTO
-          5 up, needs 3  running  safe  0    0
+          Quorum         Now  Data  RPO  RTO
+          5 up, needs 3  ok   safe  0    0
           e1  up  leader, in rack-1
           e3  up  replica, in rack-1
           o1  up  replica, in rack-1
@@ -207,8 +207,8 @@
          Shard             Data             Now                           Quorum                 Stopped (RTO)   Leader
         >accounts/range-0  safe             degraded                      4 up, needs 3          no              e1
          accounts/range-2  safe             degraded                      4 up, needs 3          no              e3
-         accounts/range-1  safe             running                       5 up, needs 3          no              e2
-         accounts/range-3  safe             running                       5 up, needs 3          no              e4
+         accounts/range-1  safe             ok                            5 up, needs 3          no              e2
+         accounts/range-3  safe             ok                            5 up, needs 3          no              e4
          ─ accounts/range-0 ───────────────────────────────────────────────────────────────────────────────────────────────────
           e1  up    leader, in rack-1
           e3  up    replica, in rack-1
@@ -377,7 +377,7 @@
          risk:    if b01 fails: pauses 9 s
                   if b-rack-1 fails: read-only
                   if us-east-1b fails: read-only
-                  if us-east-1 fails: down, may lose all, loses up to 30 s
+                  if us-east-1 fails: down, may lose all, would lose up to 30 s
          terms:   'may lose' means lost if what failed never returns
 
 
@@ -404,7 +404,7 @@
          risk:    if b10 fails: read-only
                   if c-rack-1 fails: read-only
                   if us-east-1c fails: read-only
-                  if us-east-1 fails: down, may lose all, loses up to 30 s
+                  if us-east-1 fails: down, may lose all, would lose up to 30 s
          terms:   'may lose' means lost if what failed never returns
 
 
@@ -707,7 +707,7 @@
          Help   lines 22 to 43 of 188                                         Esc back
 
          Words: capitals need action now
-         running         it serves all requests, and all replicas are up
+         ok              it serves all requests, and all replicas are up
          degraded        it serves all requests, but a replica is missing
          no spare        it serves all requests, but one more failure could now stop it
          slower          writes wait for a slow machine
@@ -763,9 +763,9 @@
           ALL SERVICES UP
 
          If killed    Stop Lose │ Service     Quorum           Now
-         ▾ eu-west       3   3* │ ledger (3)! ★ ● ● needs 2    running
-        > ▸ eu-west-a    2    2 │ events (2)  ★ ● ● needs 2    running
-          ▸ eu-west-b    -    - │ archive     ★  ○  a primary  running
+         ▾ eu-west       3   3* │ ledger (3)! ★ ● ● needs 2    ok
+        > ▸ eu-west-a    2    2 │ events (2)  ★ ● ● needs 2    ok
+          ▸ eu-west-b    -    - │ archive     ★  ○  a primary  ok
           ▸ eu-west-c    -    - │
          ▾ us-east       -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
           ▸ us-east-a    -    - │ Stop, Lose = how many services  * may lose all
@@ -798,10 +798,10 @@
          16 others                   no outage
 
          ─ eu-west (region) ───────────────────────────────────────────────────────────────────────────────────────────────────
-         loses up to 30 s, may lose all  events
-         may lose all                    ledger
-         may lose writes                 archive
-         down                            ledger, events and archive
+         would lose up to 30 s, may lose all  events
+         may lose all                         ledger
+         may lose writes                      archive
+         down                                 ledger, events and archive
          terms:  'may lose' means lost if what failed never returns
 
 
@@ -883,8 +883,8 @@
 
          ─ b1 and c2 ──────────────────────────────────────────────────────────────────
          1 service is hurt only if both fail.
-         loses up to 30 s, may lose part  events
-         down                             ledger and events
+         would lose up to 30 s, may lose part  events
+         down                                  ledger and events
          terms:  'may lose' means lost if what failed never returns
 
          ─ start › kill a1 ────────────────────────────────────────────────────────────
@@ -1005,7 +1005,7 @@
          ledger-2  safe             no spare                      2 up, needs 2
          events-0  safe             no spare                      2 in sync, needs 2
          events-1  safe             no spare                      2 in sync, needs 2
-         archive   safe             running                       primary only
+         archive   safe             ok                            primary up
          ─ ledger-0 ──────────────────────────────── lines 1 to 10 of 12: press Enter ─
           a1  up    leader, in rack-1
           b1  DEAD  replica, in rack-3, which failed
@@ -1029,8 +1029,8 @@
          ─ Problems ───────────────────────────────────────────────────────────────────
         > pauses:  events  9 s
 
-          Quorum        Now      Data  RPO  RTO
-          primary only  running  safe  0    0
+          Quorum      Now  Data  RPO  RTO
+          primary up  ok   safe  0    0
           a2  up  leader, in rack-1
           d1  up  learner, in rack-5
 
@@ -1062,7 +1062,7 @@
           Service               Quorum              Now       Data
           ledger, 3 shards      2 up, needs 2       no spare  safe
           events, 2 partitions  2 in sync, needs 2  no spare  safe
-          archive               primary only        running   safe
+          archive               primary up          ok        safe
 
           Recovery: right after the step, 2 of 3 services accepted all writes
           events  ━━━━━━━━  9 s  detect 9 s
@@ -1161,8 +1161,8 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   Both services keep running.  z3 failed.
          Shard     Data             Now                           Quorum
-        >db        safe             degraded                      primary + 1
-         kv        safe             running                       3 up, needs 2
+        >db        safe             degraded                      primary up + 1
+         kv        safe             ok                            3 up, needs 2
          - db -------------------------------------------------------------------------
           k1  up    leader, in z1
           k2  up    standby, in z2
@@ -1172,7 +1172,7 @@
                     add them with the system etcd, and needs: {etcd: read-only}
 
           Next failures that would hurt:
-          node k1  loses up to 30 s, pauses 40 s
+          node k1  would lose up to 30 s, pauses 40 s
           node k2  in doubt
 
 
@@ -1199,14 +1199,14 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
           Services   What is the worst if one fails?
-         Service  node                       AZ
-        >db       loses <=30 s, pauses 40 s  loses <=30 s, pauses 40 s
-         kv       pauses 2 s                 x down, may lose writes
+         Service  node                            AZ
+        >db       would lose <=30 s, pauses 40 s  would lose <=30 s, pauses 40 s
+         kv       pauses 2 s                      x down, may lose writes
 
          - db -------------------------------------------------------------------------
          It has no requirements.
-         risk:  if k1 fails: loses up to 30 s, pauses 40 s
-                if z1 fails: loses up to 30 s, pauses 40 s
+         risk:  if k1 fails: would lose up to 30 s, pauses 40 s
+                if z1 fails: would lose up to 30 s, pauses 40 s
 
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   Enter details   S fix   ? help   Esc back
@@ -1473,7 +1473,7 @@
          If killed  Stop Lose │ Service   Shard Quorum                    Now
         >▾ a           -    - │ db              ★ ● ●  3 up, needs 2      200 ms slower
              n1     SLOW      │ app             ● ●    2 up, needs 1      200 ms slower
-             n2        -    - │ log (3)   p0    ★ ● ●  3 in sync, needs 2 running
+             n2        -    - │ log (3)   p0    ★ ● ●  3 in sync, needs 2 ok
          ▾ b           -    - │ pg              ● ★  ○ 2 voting, needs 1  200 ms slower
              n3        -    - │
              n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
@@ -1508,12 +1508,12 @@
           SLOW   All 4 services are slower.
 
          Shard     Data             Now                           Quorum              Stopped (RTO)   Leader
-        >db        safe             running                       3 up, needs 2       no              n1
-         app       -                running                       2 of 2 up           no
-         log/p0    safe             running                       3 in sync, needs 2  no              n1
-         log/p1    safe             running                       3 in sync, needs 2  no              n3
-         log/p2    safe             running                       3 in sync, needs 2  no              n6
-         pg        safe             running                       2 in sync, needs 1  no              n3
+        >db        safe             ok                            3 up, needs 2       no              n1
+         app       -                ok                            2 of 2 up           no
+         log/p0    safe             ok                            3 in sync, needs 2  no              n1
+         log/p1    safe             ok                            3 in sync, needs 2  no              n3
+         log/p2    safe             ok                            3 in sync, needs 2  no              n6
+         pg        safe             ok                            2 in sync, needs 1  no              n3
          ─ db ───────────────────────────────────────────────────────────────────────────────────────────────────────
           n1  up  leader, in a
           n3  up  replica, in b
@@ -1649,7 +1649,7 @@
 
          If killed  Stop Lose │ Service  Quorum               Now
          ▾ a           -    - │ db       ✕●●  2 up, needs 2   no spare, new leader
-        >    n1     DEAD      │ app      ●●   2 up, needs 1   running
+        >    n1     DEAD      │ app      ●●   2 up, needs 1   ok
              n2        -    - │ log (3)  ✕★●  2 up, needs 2   no spare
          ▸ b           3    - │ pg       ✕★ ● 2 up, needs 1   degraded
          ▸ c           3    - │
@@ -1683,9 +1683,9 @@
           Service                 Quorum              Now       Data
           db                      2 up, needs 2       no spare  safe
           log, partition p0       2 in sync, needs 2  no spare  safe
-          log, 2 of 3 partitions  3 in sync, needs 2  running   safe
+          log, 2 of 3 partitions  3 in sync, needs 2  ok        safe
           pg                      2 in sync, needs 1  degraded  safe
-          app                     2 of 2 up           running   -
+          app                     2 of 2 up           ok        -
 
           Recovery: right after the step, 0 of 4 services accepted all writes
           pg      ━━━━━━━━  40 s  detect 30 s, elect 10 s

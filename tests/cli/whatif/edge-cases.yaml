@@ -185,7 +185,7 @@
   exit: 0
   says: |
     no effect: 'stop store a1' changed nothing, and both services keep running.
-    db 1 up, needs 1 running safe
+    1 up, needs 1
 
 - name: whatif-assumed-controllers-at-worst
   why: At worst, the controllers that the file lacks are on all of its brokers.
@@ -384,7 +384,7 @@
   exit: 0
   says: |
     no effect: 'heal' changed nothing, and db keeps running.
-    db 2 up, needs 2 running safe
+    2 up, needs 2
 
 - name: whatif-returned-member-waits-for-an-operator
   why: The member doesn't also wait for the one that failed last.

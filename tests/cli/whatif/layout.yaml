@@ -123,7 +123,7 @@
 
           ‹1b›[2mService‹1b›[0m               ‹1b›[2mQuorum‹1b›[0m              ‹1b›[2mNow‹1b›[0m              ‹1b›[2mData‹1b›[0m
           sessions              1 up, needs 2       ‹1b›[1;31mDOWN‹1b›[0m             ‹1b›[1;33mmay lose writes‹1b›[0m
-          billing               primary down        ‹1b›[1;31mSTALE READ-ONLY‹1b›[0m  ‹1b›[1;33mmay lose up to 1 s‹1b›[0m
+          billing               no primary          ‹1b›[1;31mSTALE READ-ONLY‹1b›[0m  ‹1b›[1;33mmay lose up to 1 s‹1b›[0m
           config                2 up, needs 2       ‹1b›[1;33mno spare‹1b›[0m         safe
           orders, 6 partitions  2 in sync, needs 2  ‹1b›[1;33mno spare‹1b›[0m         safe
           carts                 2 up, needs 2       ‹1b›[1;33mno spare‹1b›[0m         safe
@@ -659,7 +659,7 @@
       ‹1b›[2mService‹1b›[0m           ‹1b›[2mQuorum‹1b›[0m         ‹1b›[2mNow‹1b›[0m       ‹1b›[2mData‹1b›[0m          ‹1b›[2mRPO‹1b›[0m        ‹1b›[2mRTO‹1b›[0m
       carts             0 up, needs 2  ‹1b›[1;31mDOWN‹1b›[0m      ‹1b›[1;33mmay lose all‹1b›[0m  unbounded  unbounded
       orders, 3 shards  2 up, needs 2  ‹1b›[1;33mno spare‹1b›[0m  safe          0          7 s
-      archive           primary only   running   safe          0          0
+      archive           primary up     ok        safe          0          0
 
       ‹1b›[1mwhy‹1b›[0m‹1b›[1m:‹1b›[0m      carts   none of the 2 replicas needed to read or write is available
                         no copy of the data is up, and there is no backup
@@ -749,7 +749,7 @@
 
           Service               Quorum         Now       Data  RPO  RTO
           log, 30 of 60 shards  2 up, needs 2  no spare  safe  0    2 s
-          log, 30 of 60 shards  3 up, needs 2  running   safe  0    0
+          log, 30 of 60 shards  3 up, needs 2  ok        safe  0    0
 
           why:      log, 30 of 60 shards  these are log-0, log-4, log-5 and 27 more
                                           2 of 3 replicas are up
@@ -769,7 +769,7 @@
           log, 10 of 60 shards  1 up, needs 2  DOWN      may lose writes  unbounded  unbounded
           log, 5 of 60 shards   1 up, needs 2  DOWN      safe             0          unbounded
           log, 30 of 60 shards  2 up, needs 2  no spare  safe             0          2 s
-          log, 15 of 60 shards  3 up, needs 2  running   safe             0          0
+          log, 15 of 60 shards  3 up, needs 2  ok        safe             0          0
 
           may lose:  log  acknowledged writes in log-0, log-6, log-12, log-18, log-24, log-30, log-36, log-42, log-48 and log-54
           why:       log, 10 of 60 shards  these are log-0, log-6, log-12 and 7 more
@@ -866,67 +866,67 @@
       stdout: |
         outage: if a fails, 4 of 60 services stop.
 
-          Service  Quorum         Now      Data  RPO  RTO
-          s15      1 up, needs 2  DOWN     safe  0    unbounded
-          s30      1 up, needs 2  DOWN     safe  0    unbounded
-          s45      1 up, needs 2  DOWN     safe  0    unbounded
-          s60      1 up, needs 2  DOWN     safe  0    unbounded
-          s1       3 up, needs 2  running  safe  0    0
-          s2       3 up, needs 2  running  safe  0    0
-          s3       3 up, needs 2  running  safe  0    0
-          s4       3 up, needs 2  running  safe  0    0
-          s5       3 up, needs 2  running  safe  0    0
-          s6       3 up, needs 2  running  safe  0    0
-          s7       3 up, needs 2  running  safe  0    0
-          s8       3 up, needs 2  running  safe  0    0
-          s9       3 up, needs 2  running  safe  0    0
-          s10      3 up, needs 2  running  safe  0    0
-          s11      3 up, needs 2  running  safe  0    0
-          s12      3 up, needs 2  running  safe  0    0
-          s13      3 up, needs 2  running  safe  0    0
-          s14      3 up, needs 2  running  safe  0    0
-          s16      3 up, needs 2  running  safe  0    0
-          s17      3 up, needs 2  running  safe  0    0
-          s18      3 up, needs 2  running  safe  0    0
-          s19      3 up, needs 2  running  safe  0    0
-          s20      3 up, needs 2  running  safe  0    0
-          s21      3 up, needs 2  running  safe  0    0
-          s22      3 up, needs 2  running  safe  0    0
-          s23      3 up, needs 2  running  safe  0    0
-          s24      3 up, needs 2  running  safe  0    0
-          s25      3 up, needs 2  running  safe  0    0
-          s26      3 up, needs 2  running  safe  0    0
-          s27      3 up, needs 2  running  safe  0    0
-          s28      3 up, needs 2  running  safe  0    0
-          s29      3 up, needs 2  running  safe  0    0
-          s31      3 up, needs 2  running  safe  0    0
-          s32      3 up, needs 2  running  safe  0    0
-          s33      3 up, needs 2  running  safe  0    0
-          s34      3 up, needs 2  running  safe  0    0
-          s35      3 up, needs 2  running  safe  0    0
-          s36      3 up, needs 2  running  safe  0    0
-          s37      3 up, needs 2  running  safe  0    0
-          s38      3 up, needs 2  running  safe  0    0
-          s39      3 up, needs 2  running  safe  0    0
-          s40      3 up, needs 2  running  safe  0    0
-          s41      3 up, needs 2  running  safe  0    0
-          s42      3 up, needs 2  running  safe  0    0
-          s43      3 up, needs 2  running  safe  0    0
-          s44      3 up, needs 2  running  safe  0    0
-          s46      3 up, needs 2  running  safe  0    0
-          s47      3 up, needs 2  running  safe  0    0
-          s48      3 up, needs 2  running  safe  0    0
-          s49      3 up, needs 2  running  safe  0    0
-          s50      3 up, needs 2  running  safe  0    0
-          s51      3 up, needs 2  running  safe  0    0
-          s52      3 up, needs 2  running  safe  0    0
-          s53      3 up, needs 2  running  safe  0    0
-          s54      3 up, needs 2  running  safe  0    0
-          s55      3 up, needs 2  running  safe  0    0
-          s56      3 up, needs 2  running  safe  0    0
-          s57      3 up, needs 2  running  safe  0    0
-          s58      3 up, needs 2  running  safe  0    0
-          s59      3 up, needs 2  running  safe  0    0
+          Service  Quorum         Now   Data  RPO  RTO
+          s15      1 up, needs 2  DOWN  safe  0    unbounded
+          s30      1 up, needs 2  DOWN  safe  0    unbounded
+          s45      1 up, needs 2  DOWN  safe  0    unbounded
+          s60      1 up, needs 2  DOWN  safe  0    unbounded
+          s1       3 up, needs 2  ok    safe  0    0
+          s2       3 up, needs 2  ok    safe  0    0
+          s3       3 up, needs 2  ok    safe  0    0
+          s4       3 up, needs 2  ok    safe  0    0
+          s5       3 up, needs 2  ok    safe  0    0
+          s6       3 up, needs 2  ok    safe  0    0
+          s7       3 up, needs 2  ok    safe  0    0
+          s8       3 up, needs 2  ok    safe  0    0
+          s9       3 up, needs 2  ok    safe  0    0
+          s10      3 up, needs 2  ok    safe  0    0
+          s11      3 up, needs 2  ok    safe  0    0
+          s12      3 up, needs 2  ok    safe  0    0
+          s13      3 up, needs 2  ok    safe  0    0
+          s14      3 up, needs 2  ok    safe  0    0
+          s16      3 up, needs 2  ok    safe  0    0
+          s17      3 up, needs 2  ok    safe  0    0
+          s18      3 up, needs 2  ok    safe  0    0
+          s19      3 up, needs 2  ok    safe  0    0
+          s20      3 up, needs 2  ok    safe  0    0
+          s21      3 up, needs 2  ok    safe  0    0
+          s22      3 up, needs 2  ok    safe  0    0
+          s23      3 up, needs 2  ok    safe  0    0
+          s24      3 up, needs 2  ok    safe  0    0
+          s25      3 up, needs 2  ok    safe  0    0
+          s26      3 up, needs 2  ok    safe  0    0
+          s27      3 up, needs 2  ok    safe  0    0
+          s28      3 up, needs 2  ok    safe  0    0
+          s29      3 up, needs 2  ok    safe  0    0
+          s31      3 up, needs 2  ok    safe  0    0
+          s32      3 up, needs 2  ok    safe  0    0
+          s33      3 up, needs 2  ok    safe  0    0
+          s34      3 up, needs 2  ok    safe  0    0
+          s35      3 up, needs 2  ok    safe  0    0
+          s36      3 up, needs 2  ok    safe  0    0
+          s37      3 up, needs 2  ok    safe  0    0
+          s38      3 up, needs 2  ok    safe  0    0
+          s39      3 up, needs 2  ok    safe  0    0
+          s40      3 up, needs 2  ok    safe  0    0
+          s41      3 up, needs 2  ok    safe  0    0
+          s42      3 up, needs 2  ok    safe  0    0
+          s43      3 up, needs 2  ok    safe  0    0
+          s44      3 up, needs 2  ok    safe  0    0
+          s46      3 up, needs 2  ok    safe  0    0
+          s47      3 up, needs 2  ok    safe  0    0
+          s48      3 up, needs 2  ok    safe  0    0
+          s49      3 up, needs 2  ok    safe  0    0
+          s50      3 up, needs 2  ok    safe  0    0
+          s51      3 up, needs 2  ok    safe  0    0
+          s52      3 up, needs 2  ok    safe  0    0
+          s53      3 up, needs 2  ok    safe  0    0
+          s54      3 up, needs 2  ok    safe  0    0
+          s55      3 up, needs 2  ok    safe  0    0
+          s56      3 up, needs 2  ok    safe  0    0
+          s57      3 up, needs 2  ok    safe  0    0
+          s58      3 up, needs 2  ok    safe  0    0
+          s59      3 up, needs 2  ok    safe  0    0
 
           why:      s15, s30, s45 and s60  only 1 of the 2 replicas needed to read or write is available
           way out:  bring back a
@@ -1027,7 +1027,7 @@
           Service           Quorum         Now       Data          RPO        RTO
           carts             0 up, needs 2  DOWN      may lose all  unbounded  unbounded
           orders, 3 shards  2 up, needs 2  no spare  safe          0          7 s
-          archive           primary only   running   safe          0          0
+          archive           primary up     ok        safe          0          0
 
           why:      carts   none of the 2 replicas needed to read or write is available
                             no copy of the data is up, and there is no backup
@@ -1047,7 +1047,7 @@
           Service           Quorum         Now       Data          RPO        RTO
           carts             0 up, needs 2  DOWN      may lose all  unbounded  unbounded
           orders, 3 shards  2 up, needs 2  no spare  safe          0          7 s
-          archive           primary only   running   safe          0          0
+          archive           primary up     ok        safe          0          0
 
           why:      carts   none of the 2 replicas needed to read or write is available
                             no copy of the data is up, and there is no backup
@@ -1061,10 +1061,10 @@
 
         outage: if eu-2 fails, 2 of 3 services stop; carts may lose all data.
 
-          Service           Quorum         Now      Data          RPO        RTO
-          carts             0 up, needs 2  DOWN     may lose all  unbounded  unbounded
-          orders, 3 shards  1 up, needs 2  DOWN     safe          0          unbounded
-          archive           primary only   running  safe          0          0
+          Service           Quorum         Now   Data          RPO        RTO
+          carts             0 up, needs 2  DOWN  may lose all  unbounded  unbounded
+          orders, 3 shards  1 up, needs 2  DOWN  safe          0          unbounded
+          archive           primary up     ok    safe          0          0
 
           why:      carts   none of the 2 replicas needed to read or write is available
                             no copy of the data is up, and there is no backup
@@ -1075,10 +1075,10 @@
 
         recovered: after 'heal', all 3 services keep running.
 
-          Service           Quorum         Now      Data  RPO  RTO
-          orders, 3 shards  3 up, needs 2  running  safe  0    2 s
-          carts             3 up, needs 2  running  safe  0    1 s
-          archive           primary only   running  safe  0    0
+          Service           Quorum         Now  Data  RPO  RTO
+          orders, 3 shards  3 up, needs 2  ok   safe  0    2 s
+          carts             3 up, needs 2  ok   safe  0    1 s
+          archive           primary up     ok   safe  0    0
 
           pauses:  orders  2 s
                            elect 2 s
@@ -1090,10 +1090,10 @@
       stdout: |
         outage: if eu-1 and eu-2 fail, 2 of 3 services stop; 2 may lose data, 1 of them everything.
 
-          Service           Quorum         Now      Data             RPO        RTO
-          carts             0 up, needs 2  DOWN     may lose all     unbounded  unbounded
-          orders, 3 shards  1 up, needs 2  DOWN     may lose writes  unbounded  unbounded
-          archive           primary only   running  safe             0          0
+          Service           Quorum         Now   Data             RPO        RTO
+          carts             0 up, needs 2  DOWN  may lose all     unbounded  unbounded
+          orders, 3 shards  1 up, needs 2  DOWN  may lose writes  unbounded  unbounded
+          archive           primary up     ok    safe             0          0
 
           may lose:  orders  acknowledged writes in orders-0, orders-1 and orders-2
           why:       carts   none of the 2 replicas needed to read or write is available
@@ -1110,10 +1110,10 @@
       stdout: |
         outage: if feed-7 fails, 2 of 3 services stop; 2 may lose data, 1 of them everything.
 
-          Service           Quorum         Now      Data             RPO        RTO
-          carts             0 up, needs 2  DOWN     may lose all     unbounded  unbounded
-          orders, 3 shards  1 up, needs 2  DOWN     may lose writes  unbounded  unbounded
-          archive           primary only   running  safe             0          0
+          Service           Quorum         Now   Data             RPO        RTO
+          carts             0 up, needs 2  DOWN  may lose all     unbounded  unbounded
+          orders, 3 shards  1 up, needs 2  DOWN  may lose writes  unbounded  unbounded
+          archive           primary up     ok    safe             0          0
 
           may lose:  orders  acknowledged writes in orders-0, orders-1 and orders-2
           why:       carts   none of the 2 replicas needed to read or write is available
@@ -1132,7 +1132,7 @@
           Service           Quorum         Now       Data  RPO  RTO
           carts             0 up, needs 2  DOWN      safe  0    unbounded
           orders, 3 shards  2 up, needs 2  no spare  safe  0    0
-          archive           primary only   running   safe  0    0
+          archive           primary up     ok        safe  0    0
 
           why:      carts   none of the 2 replicas needed to read or write is available
                     orders  2 of 3 replicas are up
@@ -1143,10 +1143,10 @@
 
         outage: if eu-2 fails, 2 of 3 services stop.
 
-          Service           Quorum         Now      Data  RPO  RTO
-          orders, 3 shards  1 up, needs 2  DOWN     safe  0    unbounded
-          carts             0 up, needs 2  DOWN     safe  0    unbounded
-          archive           primary only   running  safe  0    0
+          Service           Quorum         Now   Data  RPO  RTO
+          orders, 3 shards  1 up, needs 2  DOWN  safe  0    unbounded
+          carts             0 up, needs 2  DOWN  safe  0    unbounded
+          archive           primary up     ok    safe  0    0
 
           why:      orders  only 1 of the 2 replicas needed to read or write is available
                     carts   none of the 2 replicas needed to read or write is available
@@ -1160,7 +1160,7 @@
           Service           Quorum         Now   Data                 RPO        RTO
           orders, 3 shards  0 up, needs 2  DOWN  may lose all         unbounded  unbounded
           carts             0 up, needs 2  DOWN  may lose all         unbounded  unbounded
-          archive           primary down   DOWN  may lose up to 30 s  30 s       unbounded
+          archive           no primary     DOWN  may lose up to 30 s  30 s       unbounded
 
           may lose:  orders  all data in orders-0, orders-1 and orders-2
           why:       orders and carts  none of the 2 replicas needed to read or write is available
@@ -1176,7 +1176,7 @@
           Service           Quorum         Now       Data             RPO        RTO
           orders, 3 shards  0 up, needs 2  DOWN      may lose all     unbounded  unbounded
           carts             0 up, needs 2  DOWN      may lose all     unbounded  unbounded
-          archive           primary only   no spare  LOST up to 30 s  30 s       0
+          archive           primary up     no spare  LOST up to 30 s  30 s       0
 
           may lose:  orders  all data in orders-0, orders-1 and orders-2
           why:       orders and carts  none of the 2 replicas needed to read or write is available
@@ -1196,7 +1196,7 @@
           Service           Quorum         Now   Data          RPO        RTO
           orders, 3 shards  0 up, needs 2  DOWN  may lose all  unbounded  unbounded
           carts             0 up, needs 2  DOWN  may lose all  unbounded  unbounded
-          archive           primary down   DOWN  may lose all  unbounded  unbounded
+          archive           no primary     DOWN  may lose all  unbounded  unbounded
 
           may lose:  orders  all data in orders-0, orders-1 and orders-2
           why:       orders and carts  none of the 2 replicas needed to read or write is available

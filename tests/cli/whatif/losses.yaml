@@ -87,11 +87,11 @@
   steps:
     - run: whatif FILE kill a
       exit: 0
-      text: [(LOST|loses) up to 1 s]
+      text: [(LOST|would lose) up to 1 s]
       not_text: [may lose]
     - run: check FILE
       exit: 0
-      text: [(LOST|loses) up to 1 s]
+      text: [(LOST|would lose) up to 1 s]
       not_text: [may lose up to 1 s]
 
 - name: whatif-folded-rows-keep-their-losses

@@ -417,7 +417,7 @@
          input.yaml (simulation)                                           Map  Replicas  Shards  Timeline
           OUTAGE   2 of 3 services stop; db may lose data.  a1 and a3 failed.
          Shard     Data                Now                           Quorum                 Stopped (RTO)
-        >db        may lose up to 1 s   DOWN                         primary down           until promoted
+        >db        may lose up to 1 s   DOWN                         no primary             until promoted
          web       safe                 WAITS FOR db                 2 up, needs 1          while it waits
          store     safe                no spare                      1 up, needs 1          for 70 s
 

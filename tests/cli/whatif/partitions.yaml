@@ -467,7 +467,7 @@
         mirrored 60s | 60s
       says: |
         split brain: if prineville, forest-city, lulea and 3 more are isolated, 2 of 3 services accept writes on several sides; database stops; mirrored loses data.
-        on 6 sides
+        sides:
         it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'
     - run: whatif --verbose input.yaml --scenario october-4 join prineville
       exit: 0

@@ -180,8 +180,8 @@ static void must_hold(const struct world *w, bool holds, const char *claim, plac
 static bool begins_with_no_copy(const char *text)
 {
 	static const char *const words[] = {
-		"may lose all",  "may lose part", "loses all",  "loses part", "may lose 1 of",
-		"may lose 2 of", "may lose 3 of", "loses 1 of", "loses 2 of", "loses 3 of"};
+		"may lose all",  "may lose part", "would lose all",  "would lose part", "may lose 1 of",
+		"may lose 2 of", "may lose 3 of", "would lose 1 of", "would lose 2 of", "would lose 3 of"};
 
 	ARRAY_EACH(word, words, COUNT_OF(words))
 		if (!strncmp(text, *word, strlen(*word)))

@@ -166,7 +166,7 @@ static void a_missed_requirement__is_told_with_its_shard_and_its_help(void **sta
 	assert_shows(press(&o.f, "2"), ">kv "); /* listed before other services that are up */
 	assert_shows(screen(&o.f), "missed:  if any one AZ fails, kv must keep running");
 	assert_shows(screen(&o.f), "a third AZ");
-	assert_string_equal(row(&o.f, NULL), ">kv safe running 3 up, needs 2 no e1");
+	assert_string_equal(row(&o.f, NULL), ">kv safe ok 3 up, needs 2 no e1");
 	assert_shows(press(&o.f, "6j"), "x down");
 	assert_shows(screen(&o.f), "missed:  survive az");
 	assert_shows(screen(&o.f), "1 requirement is missed");

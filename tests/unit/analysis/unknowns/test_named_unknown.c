@@ -131,7 +131,7 @@ static void a_service_in_the_file__is_no_premise(void **state)
 	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [a, b]}\n"
 	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n",
 	               "kill a",
-	               "unknown: db depends on a majority of sentinels, but has no 'needs' for them");
+	               "unknown: db needs a majority of sentinels, but the file doesn't link them");
 	/* a dependency of a dependency */
 	assert_premise(FIVE "  edits: {system: raft, replicas: [a, b, c]}\n"
 	                    "  namenodes: {system: load-balancer, needs: {edits: down}, replicas: [a, b]}\n"

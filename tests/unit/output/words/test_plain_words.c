@@ -112,7 +112,7 @@ static void a_lost_primary_stops_its_service(void **state)
 	(void)state;
 	assert_failure("services: {crm: {system: primary-standby, replicas: [a1, b1]}}\n", "A",
 	               "If zone A fails, crm stops and may lose data.",
-	               "crm | primary down | STALE READ-ONLY | may lose up to 1 s");
+	               "crm | no primary | STALE READ-ONLY | may lose up to 1 s");
 }
 
 int main(void)

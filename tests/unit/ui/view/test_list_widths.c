@@ -286,7 +286,7 @@ static void shards__say_who_leads(void **state)
 
 	(void)state;
 	press(&f, "2");
-	assert_string_equal(row(&f, NULL), ">kv/g1 safe running " SAYS_QUORUM(3, 2) " no a");
+	assert_string_equal(row(&f, NULL), ">kv/g1 safe ok " SAYS_QUORUM(3, 2) " no a");
 	assert_shows(press(&f, ":kill a c<Enter>"), "none (was a)");
 	release(&f);
 }

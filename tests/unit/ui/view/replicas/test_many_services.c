@@ -107,7 +107,7 @@ static void the_fold__opens_and_closes(void **state)
 	assert_shows(row(&f, NULL), "+ 21 untouched services");
 	assert_string_equal(selected_name(&f), "");
 	assert_shows(press(&f, "<Enter>"), "- 21 untouched services");
-	assert_shows(row(&f, "etcd-0"), "running");
+	assert_shows(row(&f, "etcd-0"), " ok");
 	assert_hides(press(&f, "<Enter>"), "etcd-0");
 	assert_shows(screen(&f), "etcd-7");
 	click(&f, "untouched");

@@ -340,7 +340,7 @@ static void compare_now(const struct claim *c, struct compared *n)
 	else if (!strcmp(cell, "in doubt"))
 		MUST(c, has_deciding_unknown(c));
 	else if (!has(cell, "CUT OFF") && !has(cell, "slower"))
-		MUST(c, !strcmp(cell, is(c, "status", "ok") ? "running" : SAYS_NO_SPARE) ||
+		MUST(c, !strcmp(cell, is(c, "status", "ok") ? "ok" : SAYS_NO_SPARE) ||
 		            (is(c, "status", "degraded") && !strcmp(cell, "degraded")));
 }
 

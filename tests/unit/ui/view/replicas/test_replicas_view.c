@@ -332,7 +332,7 @@ static void quorum__is_in_the_terms_of_the_system(void **state)
 	     SAYS_COUNT(2, "nodes", 3) " READ-ONLY"},
 		{"write: majority in each az, replicas: [a1, a2, a3, b1, b2, b3]", "kill a1",
 	     SAYS_QUORUM(2, 2) " per AZ"},
-		{"system: primary-standby, replicas: [a1, b1]", "kill a1", "✕ a1 ○ b1 · primary down"},
+		{"system: primary-standby, replicas: [a1, b1]", "kill a1", "✕ a1 ○ b1 · no primary"},
 		{"system: galera, replicas: [a1, a2, b1, b2, c1]", "kill zone-a", SAYS_QUORUM(3, 2)},
 		{"replicas: [a1, b1, {at: c1, role: witness}]", "drain a1",
 	     "□ a1 ★ b1 ▲ c1 " SAYS_QUORUM(2, 2)},
@@ -367,7 +367,7 @@ static void split_brain__names_both_sides(void **state)
 	(void)state;
 	ui_run_text(f.ui, "isolate east");
 	screen(&f);
-	assert_shows(row(&f, " db   "), "★ e1 ┊★ w1 · on both sides SPLIT BRAIN");
+	assert_shows(row(&f, " db   "), "★ e1 ┊★ w1 · 2 primaries SPLIT BRAIN");
 	assert_shows(screen(&f), "e1 and w1 both lead");
 	assert_hides(screen(&f), "network side");
 	release(&f);

@@ -81,9 +81,9 @@ static void columns__are_switched_by_key_and_by_name(void **state)
 	assert_hides(press(&f, "2"), "Latency");
 	assert_shows(press(&f, "v"), "latency: how long a write takes");
 	assert_hides(screen(&f), "Odds");
-	assert_string_equal(row(&f, NULL), ">kv/g1 safe running " SAYS_QUORUM(3, 2) " 1.5 ms");
+	assert_string_equal(row(&f, NULL), ">kv/g1 safe ok " SAYS_QUORUM(3, 2) " 1.5 ms");
 	assert_shows(press(&f, "v"), "odds: how likely writes are stopped");
-	assert_string_equal(row(&f, "only"), "solo/only safe running 0.011");
+	assert_string_equal(row(&f, "only"), "solo/only safe ok 0.011");
 	assert_hides(press(&f, "vv<Down>"), "Odds");
 	assert_shows(press(&f, ":columns odds latency<Enter>"), "Latency   Odds");
 	assert_shows(press(&f, ":columns cost<Enter>"),
@@ -108,7 +108,7 @@ static void columns__are_pending_until_they_are_known(void **state)
 	ui_update(f.ui, &(struct event){.kind = EVENT_KEY, .key = 'v'});
 	ui_view(f.ui, &f.grid);
 	assert_int_equal(shards_columns(f.ui)->values.len, 0);
-	assert_string_equal(row(&f, NULL), ">kv/g1 safe running " SAYS_QUORUM(3, 2) " ..");
+	assert_string_equal(row(&f, NULL), ">kv/g1 safe ok " SAYS_QUORUM(3, 2) " ..");
 	assert_true(ui_work(f.ui, 1));
 	assert_int_equal(shards_columns(f.ui)->values.len, 1);
 	release(&f);
@@ -169,11 +169,11 @@ static void a_word__matches_the_rows_that_show_it(void **state)
 		{80, "waits", "front "},
 		{80, "ledger", "ledger front "},
 		{80, "no spare", "calm "},
-		{80, "running", "the-catalog-of-products/prices "},
+		{80, " ok ", "the-catalog-of-products/prices "},
 		{80, "not lost not safe", "ledger "},
 		{80, "restored", ""}, /* its column isn't shown */
 		{180, "restored", "ledger "},
-		{180, "primary down", "ledger "},
+		{180, "no primary", "ledger "},
 		{180, "r2", "orders sessions calm the-catalog-of-products/prices "},
 	};
 
@@ -259,7 +259,7 @@ static void selected_shard__stays_selected_when_the_order_changes(void **state)
 	press(&f, "g");
 	assert_non_null(strstr(row(&f, NULL), "solo/only may lose all"));
 	press(&f, ":heal<Enter>:kill us<Enter>");
-	assert_non_null(strstr(row(&f, NULL), "solo/only safe running"));
+	assert_non_null(strstr(row(&f, NULL), "solo/only safe ok"));
 	release(&f);
 }
 
