@@ -74,6 +74,7 @@ struct member_choice {
 	const struct model *m;
 	uint32_t shard;       /* of the service that needs it */
 	uint8_t level;        /* each member gets its own domain of this level */
+	domain_id within;     /* the region that all members are in, or ROOT */
 	const uint32_t *load; /* [domain] */
 	place_list chosen;
 	const struct machine_room *room;
@@ -83,7 +84,7 @@ static bool is_free_for_member(const struct member_choice *c, domain_id d)
 {
 	if (c->m->domains[d].level != c->m->domains[place_of_first_voter(c->m, c->shard)].level ||
 	    place_written(c->m, d) != d || c->room->is_closed[d] ||
-	    c->room->survey.fit[d] >= FIT_UNLISTED)
+	    c->room->survey.fit[d] >= FIT_UNLISTED || !domain_contains(c->m, c->within, d))
 		return false;
 	VEC_EACH(other, &c->chosen)
 		if (domain_at_level(c->m, *other, c->level) == domain_at_level(c->m, d, c->level))
@@ -91,21 +92,31 @@ static bool is_free_for_member(const struct member_choice *c, domain_id d)
 	return true;
 }
 
-/* Returns less for a better place: near the primary, then like its machines, then the emptiest. */
+/* Counts the levels at which a place shares a domain with the closest member so far. */
+static uint64_t count_shared_levels(const struct member_choice *c, domain_id d)
+{
+	uint64_t most = 0;
+
+	VEC_EACH(other, &c->chosen)
+		most = MAX(most, c->m->domains[d].level - rank_distance(c->m, d, *other));
+	return most;
+}
+
+/*
+ * Returns less for a better place: apart from the other members, then near the primary, then like
+ * the service's machines, and then the emptiest.
+ */
 static uint64_t cost_of_member(const struct member_choice *c, domain_id d)
 {
 	const domain_id *places = shard_places(c->m, c->shard);
-	uint64_t distance = 0;
+	const uint64_t distance = rank_distance(c->m, place_of_first_voter(c->m, c->shard), d);
 	bool is_foreign = true;
 
-	for (domain_id around = place_of_first_voter(c->m, c->shard); !domain_contains(c->m, around, d);
-	     around = c->m->domains[around].parent)
-		distance++;
 	for (uint32_t i = 0; i < shard_size(c->m, c->shard); i++)
 		is_foreign &= places[i] != d || shard_roles(c->m, c->shard)[i] == ROLE_BACKUP;
 	const uint64_t strangeness = is_foreign ? 1u + c->room->survey.kinship[d] : 0;
 
-	return (distance << 8 | strangeness) << 32 | c->load[d];
+	return (count_shared_levels(c, d) << 16 | distance << 8 | strangeness) << 32 | c->load[d];
 }
 
 static domain_id choose_member(const struct member_choice *c)
@@ -120,15 +131,20 @@ static domain_id choose_member(const struct member_choice *c)
 	return best;
 }
 
-/* Returns three places in different domains of a level, or fewer if the file lacks them. */
+/*
+ * Returns three places in different domains of a level, or fewer if the file lacks them. They only
+ * leave the service's region if the level is that of regions, or a wider one.
+ */
 static place_list choose_members(const struct model *m, const struct machine_room *room,
                                  uint32_t service, uint8_t level)
 {
 	CLEANUP(free_pointer) uint32_t *load = xcalloc(m->ndomains, sizeof(*load));
 	struct member_choice c = {m, m->services[service].first_shard, .load = load, .room = room};
-	const uint8_t own_level = m->domains[place_of_first_voter(m, c.shard)].level;
+	const domain_id home = place_of_first_voter(m, c.shard);
+	const uint8_t own_level = m->domains[home].level;
 
 	c.level = level ? MIN(level, own_level) : own_level;
+	c.within = c.level > level_of_regions(m) ? domain_at_level(m, home, level_of_regions(m)) : ROOT;
 	ARRAY_EACH(place, m->replicas, m->nreplicas)
 		load[*place]++;
 	while (c.chosen.len < DOMAINS_FOR_MAJORITY) {
