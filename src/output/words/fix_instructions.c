@@ -266,8 +266,16 @@ static bool is_replacement_covered(const struct instruction_writer *w, uint32_t 
 	return w->step->offers->how_to_replace != NULL;
 }
 
+/* Returns whether the service has no data and no votes, so that its members change in any order. */
+static bool is_stateless(const struct instruction_writer *w)
+{
+	return !w->sv->sem.min_fragments && !semantics_need_majority(&w->sv->sem);
+}
+
 static void give_safe_order(struct instruction_writer *w, const struct replica_edit *edit)
 {
+	if (is_stateless(w))
+		return;
 	instruct(w, INSTRUCTION_SAFE_ORDER,
 	         has_member_failed(w->step, edit) ? order_of_replacement : order_of_move);
 }
@@ -507,7 +515,7 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 		explain_backup_interval(&w);
 	if (step->kind == FIX_CONVERSION)
 		instruct_to_convert(&w);
-	if (step->kind == FIX_SETTINGS && moves_members_unaided(&w))
+	if (step->kind == FIX_SETTINGS && moves_members_unaided(&w) && !is_stateless(&w))
 		instruct(&w, INSTRUCTION_SAFE_ORDER, order_of_move);
 	if (changes_servers(step))
 		refer_to_manual(&w);

@@ -32,7 +32,7 @@
     valkey-sentinel Valkey
     zookeeper-hierarchical ZooKeeper
     END
-    for pattern in raft primary-standby stateless multi-master; do
+    for pattern in raft primary-standby multi-master; do
       with "system: $pattern, replicas: [n1, n2, n3], anti_affinity: {zone: 1}"
       run 0 suggest case.yaml
       says_once 'how: unless'
