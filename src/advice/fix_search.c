@@ -416,7 +416,7 @@ static void consider_second_region(struct fix_search *s, const struct advice_dra
 	domain_id other = 1;
 
 	if (!s->sv->regional || !shard_has_derived_members(m, shard) || s->layout.level != level ||
-	    home == NO_DOMAIN || s->q->vacated)
+	    home == NO_DOMAIN || s->q->vacated || service_is_deployed_by_region(s->sv))
 		return;
 	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
 		if (!domain_contains(m, home, *place))

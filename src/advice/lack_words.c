@@ -82,6 +82,9 @@ static void add_lack_of_system(struct strbuf *sb, const struct model *m, uint32_
 	if (fault->ailment == AILMENT_RESTART)
 		sb_add_phrase(sb, m, "a setting with which {service %u} writes to its disk sooner",
 		              service);
+	else if (is_bound && service_is_deployed_by_region(sv))
+		sb_add_phrase(sb, m, "a second {service %u} in another {kind %u}, with failover by DNS",
+		              service, fault->level);
 	else if (service_only_adds_backups(sv) && !sv->regional)
 		sb_add_phrase(sb, m, "a replicated system for {service %u}, such as sync-standby or raft",
 		              service);

@@ -522,7 +522,9 @@ static unsigned level_to_stay_in(const struct model *m, const struct layout_plan
 
 	if (local && local < plan->level)
 		return local;
-	return plan->may_leave_region ? 0 : level_of_regions(m);
+	if (plan->may_leave_region && !service_is_deployed_by_region(&m->services[plan->service]))
+		return 0;
+	return level_of_regions(m);
 }
 
 static struct shard_layout begin_layout(struct adviser *adviser, const struct layout_plan *plan)

@@ -175,6 +175,15 @@ struct suggestions {
 	struct machine_load load;
 };
 
+/*
+ * Returns whether a provider runs a service's instances, as for a load balancer or a NAT gateway.
+ * Those in another region would be a second service, which clients don't switch to by themselves.
+ */
+static inline bool service_is_deployed_by_region(const struct service *sv)
+{
+	return sv->regional && !sv->sem.min_fragments;
+}
+
 /* Returns whether the replicas that haven't failed are too few to have the data of the shard. */
 bool suggest_has_nothing_to_copy(const struct state *s, uint32_t shard);
 

@@ -128,7 +128,9 @@ uint8_t home_level(const struct model *m, const struct service *sv)
 {
 	if (sv->default_roles.outside)
 		return sv->default_roles.outside;
-	return offers_of(sv)->is_in_one_region ? (uint8_t)level_of_regions(m) : 0;
+	const bool stays = offers_of(sv)->is_in_one_region || service_is_deployed_by_region(sv);
+
+	return stays ? (uint8_t)level_of_regions(m) : 0;
 }
 
 /* Excludes the domains of a level in which the service has no voter. */
