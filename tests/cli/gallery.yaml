@@ -53,7 +53,6 @@
           first:    hand over cache:
                       stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow
                     move nat from us-east-1a to us-east-1c
-                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                     that isn't enough, because:
                       db would pause
           instead:  us-east-1c can be drained
@@ -647,7 +646,6 @@
           etcd     2 up, needs 2  no spare
 
           first:    move grafana from mon1 to a new machine in location nbg1
-                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
           instead:  db1, lb1 or nbg1 can be drained
                     to accept the outage, ask again with: --may-stop grafana
     - run: whatif hetzner.yaml kill fsn1
