@@ -13,6 +13,13 @@
 #define MODEL_CHANGED_MODEL_H
 
 #include "model/edits.h"
+#include "model/service.h"
+
+/* A setting that takes the place of the written one. A NULL value removes that. */
+struct setting_override {
+	uint32_t service;
+	struct written_setting setting;
+};
 
 /* How to load a text for a trial that no edit can express. */
 struct text_variation {
@@ -20,6 +27,8 @@ struct text_variation {
 	uint8_t level;
 	uint32_t new_domains;
 	const struct model *original; /* its domains keep their numbers */
+	const struct setting_override *settings;
+	size_t nsettings;
 };
 struct varied_text;
 
@@ -86,5 +95,11 @@ void changed_model_release(struct changed_model *c);
  */
 bool change_text(const struct model *m, const struct model_text *text,
                  const struct model_change *change, struct varied_text *ret);
+/*
+ * Loads the text of `m` with a variation, which it borrows. Returns false, and leaves `ret` zeroed,
+ * if there is no text, or it doesn't load as a model with the same domains.
+ */
+bool vary_text(const struct model *m, const struct model_text *text,
+               const struct text_variation *variation, struct varied_text *ret);
 
 #endif

@@ -49,6 +49,7 @@ struct need {
 	bool accepts_stale;     /* for NEED_DOWN: old data is good enough, as for name servers */
 	bool holds_replica; /* its machines in a domain of `level` have the data of the replica there */
 	bool says_any;          /* the file has `of: any`, which accepts that some requests fail */
+	bool is_coordinator;    /* it is the quorum that `assumes` of the system describes */
 	uint8_t origin;         /* enum need_origin */
 };
 

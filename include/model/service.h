@@ -46,6 +46,12 @@ struct harmful_setting {
 	struct src_pos pos;
 };
 
+/* A key that says how a service behaves, and its text. A key in a section has its whole path. */
+#define SETTING_PATH_SEPARATOR '\n'
+struct written_setting {
+	const char *key, *value;
+};
+
 struct service {
 	uint32_t first_shard, nshards; /* a contiguous range */
 	str_id name;
@@ -149,6 +155,9 @@ struct service {
 	const char *product;
 	struct harmful_setting *harmful_settings;
 	uint32_t nharmful_settings;
+	/* with `system`, but without requirements and lists; a shared page has none */
+	const struct written_setting *settings;
+	uint32_t nsettings;
 };
 
 /* Counts the requirements in `spread` and `apart_from`. */

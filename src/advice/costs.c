@@ -90,7 +90,8 @@ static bool has_worse_event(const struct diff *d)
 
 /*
  * Sets `lesser` and `is_refused`. It only adds the findings to the comparison if they can change
- * its verdict: one that remains can have grown, and one that is resolved excuses a lower tolerance.
+ * its verdict: one that remains can have grown, and one that is resolved excuses a lower tolerance,
+ * or the cost of a setting.
  */
 static void judge_trial(struct adviser *adviser, const struct trial *t, struct diff *d,
                         const bool *concerned)
@@ -100,7 +101,7 @@ static void judge_trial(struct adviser *adviser, const struct trial *t, struct d
 
 	if (needs_lesser)
 		t->costs->lesser = name_lesser_cost(adviser, d);
-	if (!has_worse_event(d) &&
+	if ((!has_worse_event(d) || t->draft.settings.len) &&
 	    (diff_senses(d) & DIFF_WORSE || leaves_concerned_findings(t, concerned))) {
 		check_measure_services(d->files[DIFF_OLD].analysis, concerned, &old);
 		check_measure_services(d->files[DIFF_NEW].analysis, concerned, &new);
@@ -113,12 +114,20 @@ static void judge_trial(struct adviser *adviser, const struct trial *t, struct d
 	                       !adviser_ran_out(adviser);
 }
 
-/* `t` is NULL for the placement before it. */
-static struct diff_file begin_compared_file(struct adviser *adviser, const struct trial *t)
+/* `t` is NULL for the placement before it. The result borrows from `edits`, which must be empty. */
+static struct diff_file begin_compared_file(struct adviser *adviser, const struct trial *t,
+                                            struct advice_draft *edits)
 {
 	struct analysis *a = analysis_to_compare(adviser, t);
 
-	return (struct diff_file){.model = engine_model(analysis_engine(a)), .analysis = a};
+	draft_append_change(edits, &adviser->made);
+	draft_append(edits, &adviser->adopted);
+	if (t)
+		draft_append(edits, &t->draft);
+	draft_drop_replaced_edits(adviser->origin, edits);
+	return (struct diff_file){.model = engine_model(analysis_engine(a)),
+	                          .analysis = a,
+	                          .origin = {adviser->origin, *adviser->text, change_of_draft(edits)}};
 }
 
 static void compute_costs(struct adviser *adviser, const struct trial *t, struct trial_costs *ret)
@@ -129,8 +138,9 @@ static void compute_costs(struct adviser *adviser, const struct trial *t, struct
 	if (!after || adviser_must_stop(adviser))
 		return;
 	CLEANUP(free_pointer) bool *concerned = find_concerned_services(engine_model(after), &t->draft);
-	const struct diff_file files[] = {begin_compared_file(adviser, NULL),
-	                                  begin_compared_file(adviser, t)};
+	CLEANUP(advice_draft_release) struct advice_draft before = {0}, with_trial = {0};
+	const struct diff_file files[] = {begin_compared_file(adviser, NULL, &before),
+	                                  begin_compared_file(adviser, t, &with_trial)};
 	struct diff *d = diff_of_services(files, concerned);
 
 	regressions_list(d, &change, &ret->all);

@@ -58,8 +58,10 @@ static struct plan_version *plan_version_new(const struct source *source,
 static bool is_refused_by_diff(const struct plan_version *old, const struct plan_version *new)
 {
 	const struct diff_file files[] = {
-		{old->source.name, old->model, old->analysis, .findings = &old->findings},
-		{new->source.name, new->model, new->analysis, .findings = &new->findings},
+		{old->source.name, old->model, old->analysis, .findings = &old->findings,
+	     .origin = {old->model, .text = rewrite_text_of_model(&old->source)}},
+		{new->source.name, new->model, new->analysis, .findings = &new->findings,
+	     .origin = {new->model, .text = rewrite_text_of_model(&new->source)}},
 	};
 	struct diff *d = diff_new(files);
 	const bool is_worse = diff_senses(d) & DIFF_WORSE;

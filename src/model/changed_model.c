@@ -138,3 +138,16 @@ bool change_text(const struct model *m, const struct model_text *text,
 	keep_options(m, ret->model);
 	return true;
 }
+
+bool vary_text(const struct model *m, const struct model_text *text,
+               const struct text_variation *variation, struct varied_text *ret)
+{
+	*ret = (struct varied_text){0};
+	if (!text->vary || !text->vary(text->source, variation, ret) ||
+	    ret->model->ndomains != m->ndomains) {
+		varied_text_release(ret);
+		return false;
+	}
+	keep_options(m, ret->model);
+	return true;
+}

@@ -14,7 +14,7 @@
     says 'is worse'
     standbys() { design "s: {system: postgres-streaming, replicas: [a1, b1$1], $limit}" >old.yaml; }
     standbys ', {at: c1, lag: 5s}'
-    edited 1 's/a1, b1/a1, {at: b1, lag: 5s}/'
+    edited 1 's/5s/9s/; s/a1, b1/a1, {at: b1, role: backup, every: 1h}/'
     says 'is worse'
     standbys ', {at: c1, lag: 9s}'
     edited 0 's/a1, b1/a1, {at: b1, lag: 5s}/'

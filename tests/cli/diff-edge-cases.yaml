@@ -1109,7 +1109,7 @@
   run: diff old.yaml new.yaml
   exit: 0
   says: |
-    new.yaml is better than old.yaml
+    new.yaml is neither worse nor better than old.yaml
 
 - name: diff-apart-from-measured-at-each-level
   why: The extent has the rule's level and the narrower ones.

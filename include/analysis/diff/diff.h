@@ -8,7 +8,7 @@
  *
  * Services and shards are matched by name, and domains by path. If they were renamed or moved, they
  * are matched by their replicas. What is worse is better with the files swapped. The reverse
- * holds unless a service gives up tolerance that it can spare.
+ * holds unless a service gives up tolerance that it can spare, or the cost of an edit is accepted.
  *
  * diff_new() does all the work, and borrows both files (struct diff_file). diff_result.h has the
  * members of struct diff, and output/diff prints them.
@@ -18,6 +18,7 @@
 
 #include "analysis/analysis.h"
 #include "base/diag.h"
+#include "model/changed_model.h"
 #include "yaml/source.h"
 
 enum diff_side { DIFF_OLD, DIFF_NEW, DIFF_SIDES };
@@ -34,6 +35,13 @@ void diff_unchanged_shards(const struct source *const sources[DIFF_SIDES],
 struct diff_overlap { uint32_t services, domains; };
 struct diff_overlap diff_find_overlap(const struct model *old, const struct model *now);
 
+/* How to load a version with other settings: it is what `change` makes of `model`. */
+struct diff_origin {
+	const struct model *model; /* as it was loaded from `text` */
+	struct model_text text;
+	struct model_change change;
+};
+
 struct diff_file {
 	const char *name;
 	const struct model *model;
@@ -42,6 +50,8 @@ struct diff_file {
 	const struct diag_list
 		*suppressed; /* further ones, which are hidden but not resolved; or NULL */
 	const struct source *source; /* only for the marks of a saved plan; or NULL */
+	/* Without this and the findings, a needed setting or a named system is a plain edit. */
+	struct diff_origin origin;
 };
 
 struct diff;
@@ -80,7 +90,8 @@ void diff_free(struct diff *d);
 enum diff_sense {
 	DIFF_WORSE = 1,
 	DIFF_BETTER = 2,
-	DIFF_CHANGED = 4, /* any difference that is reported */
+	DIFF_CHANGED = 4,  /* any difference that is reported */
+	DIFF_ACCEPTED = 8, /* it would be worse, but is the cost of an edit that has to pass */
 };
 /* Returns the enum diff_sense bits of all changes. A diff can be both worse and better. */
 unsigned diff_senses(const struct diff *d);

@@ -59,13 +59,9 @@ struct harm_change {
 	place_id place;      /* of that side */
 	enum harm_growth kind;
 	struct failure_harm at[DIFF_SIDES];
+	unsigned sense;
 	bool is_news; /* no other change of the service has its sense */
 };
-
-static inline unsigned diff_sense_of_harm(const struct harm_change *c)
-{
-	return c->side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
-}
 
 /* all single failures that do more harm to a service in one of the files */
 struct harm_summary {
@@ -88,7 +84,8 @@ struct tolerance_change {
 	uint32_t service;  /* service and level of the new file */
 	uint8_t level;
 	int32_t at[DIFF_SIDES][TARGETS]; /* the tolerances, as in struct tolerance */
-	bool is_spare;                   /* nothing asks for the failures that it no longer survives */
+	int32_t enough;                  /* a tolerance may fall to this number */
+	bool is_accepted;                /* see DIFF_ACCEPTED */
 };
 
 /* a shard with all copies in one domain of a level, only now (worse) or only before (better) */
@@ -123,10 +120,27 @@ struct setting_change {
 	uint32_t in_sync; /* if it is the number of in-sync replicas for a write: the new one; else 0 */
 };
 
-/* a dependency whose new mode claims that requests don't need it; services of the new file */
+/* an edit that improves results, but changes nothing that runs; services of the new file */
 struct changed_claim {
-	uint32_t service, needed;
+	uint32_t service;
+	uint32_t needed; /* its requests no longer need this one; NO_SERVICE: it no longer has data */
 };
+
+/* an edit whose cost is accepted */
+struct applied_edit {
+	uint32_t service; /* of the new file */
+	enum { APPLIED_SETTING, APPLIED_FACT, APPLIED_SWITCHOVER } kind;
+	const char *key; /* as in struct written_setting; NULL for a switchover */
+};
+typedef VEC(struct applied_edit) applied_edits;
+
+/* Returns its key without the sections around it, or NULL. */
+static inline const char *applied_edit_key(const struct applied_edit *edit)
+{
+	const char *last = edit->key ? strrchr(edit->key, SETTING_PATH_SEPARATOR) : NULL;
+
+	return last ? last + 1 : edit->key;
+}
 
 /* a finding that both files have, and that is worse in one of them */
 struct extent_change {
@@ -159,6 +173,7 @@ struct diff {
 	bool *is_more_doubtful;            /* [new service] what looks better may only be less known */
 	bool *is_compared;       /* [service of the new file] it has a match, and isn't left out */
 	bool *is_edited;         /* [service of the new file] its replicas or their behavior differ */
+	bool *is_rearranged;     /* [domain of the new file] other domains are around it than before */
 	bool *is_shard_edited;   /* [shard of the new file] the same */
 	uint8_t *service_senses; /* [service of the new file] enum diff_sense bits of its changes */
 	/* number of shards that exist only in one file, by service, and whether there are none */
@@ -185,6 +200,7 @@ struct diff {
 	VEC(struct tolerance_change) tolerances; /* in the order of services */
 	size_t *first_tolerance;                 /* for diff_tolerances_of() */
 	uint8_t *shard_senses;                   /* [shard of the new file] enum diff_sense */
+	bool *falls_to_zero; /* [shard of the new file] one failure breaks it only now */
 	/* [service of the new file][is it worse] the widest change of the first such shard */
 	struct tolerance_change (*shard_examples)[2];
 	struct copies_change *copies;            /* [shard of the new file] */
@@ -194,6 +210,7 @@ struct diff {
 	VEC(struct replica_change) moves;
 	VEC(struct setting_change) requirements, parameters;
 	VEC(struct changed_claim) claims;               /* in the order of services */
+	applied_edits applied;
 	VEC(const struct diag *) findings[DIFF_SIDES];  /* only on this side */
 	/* only on this side, without regard to the domains of their examples */
 	VEC(struct finding_type) finding_types[DIFF_SIDES];
@@ -258,7 +275,9 @@ static inline unsigned diff_sense_of_tolerance(const struct tolerance_change *c,
 {
 	const unsigned sense = diff_sense_of_more(c->at[DIFF_OLD][t], c->at[DIFF_NEW][t], DIFF_BETTER);
 
-	return sense == DIFF_WORSE && c->is_spare ? DIFF_CHANGED : sense;
+	if (sense == DIFF_WORSE && c->at[DIFF_NEW][t] >= c->enough)
+		return DIFF_CHANGED;
+	return sense == DIFF_WORSE && c->is_accepted ? DIFF_ACCEPTED : sense;
 }
 
 /*

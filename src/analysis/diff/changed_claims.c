@@ -1,7 +1,7 @@
 /*
- * changed_claims - finds the dependencies whose new mode says that requests don't need them
+ * changed_claims - finds the edits that improve results without changing anything that runs
  *
- * Such an edit improves results without changing anything that runs.
+ * They say that requests don't need a dependency, or that a service has no data.
  */
 #include "analysis/diff/diff_p.h"
 
@@ -20,11 +20,19 @@ static bool claims_more(const struct need *old, const struct need *now)
 	return old && !now->is_plain && now->mode >= NEED_FREEZE && now->mode > old->mode;
 }
 
+bool diff_drops_data(const struct diff *d, uint32_t service)
+{
+	return semantics_have_state(&diff_service_on(d, DIFF_OLD, service)->sem) &&
+	       !semantics_have_state(&diff_service_on(d, DIFF_NEW, service)->sem);
+}
+
 static void add_claims_of_service(struct diff *d, uint32_t service)
 {
 	const struct service *old = diff_service_on(d, DIFF_OLD, service);
 	const struct service *now = diff_service_on(d, DIFF_NEW, service);
 
+	if (!old->implied && !now->implied && diff_drops_data(d, service))
+		vec_push(&d->claims, (struct changed_claim){service, NO_SERVICE});
 	for (uint32_t i = 0; i < service_count_listed_needs(now); i++) {
 		const struct need *need = service_listed_need(now, i);
 

@@ -65,14 +65,7 @@ static void conclude_diff(struct diff *d)
 	diff_judge(d);
 }
 
-void diff_add_findings(struct diff *d, const struct diag_list *old, const struct diag_list *now)
-{
-	d->files[DIFF_OLD].findings = old;
-	d->files[DIFF_NEW].findings = now;
-	conclude_diff(d);
-}
-
-struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bool *only)
+struct diff *diff_compare(const struct diff_file files[DIFF_SIDES], const bool *only)
 {
 	struct diff *d = diff_begin(files);
 
@@ -91,11 +84,34 @@ struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bo
 	diff_find_shared_failures(d);
 	diff_drop_harmless_shared(d);
 	diff_compare_failure_harms(d);
-	diff_excuse_stated_delays(d);
 	diff_withdraw_doubtful_gains(d);
 	diff_find_total_losses(d);
 	conclude_diff(d);
 	return d;
+}
+
+static void accept_applied_edits(struct diff *d)
+{
+	if (!(d->senses & DIFF_WORSE))
+		return;
+	diff_apply_edits(d);
+	diff_judge(d);
+}
+
+struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bool *only)
+{
+	struct diff *d = diff_compare(files, only);
+
+	accept_applied_edits(d);
+	return d;
+}
+
+void diff_add_findings(struct diff *d, const struct diag_list *old, const struct diag_list *now)
+{
+	d->files[DIFF_OLD].findings = old;
+	d->files[DIFF_NEW].findings = now;
+	conclude_diff(d);
+	accept_applied_edits(d);
 }
 
 struct diff *diff_new(const struct diff_file files[DIFF_SIDES])
@@ -152,7 +168,7 @@ void diff_free(struct diff *d)
 	free_all(d->service_renames.at, d->shard_renames.at, d->reduced_shared.at);
 	table_release(&d->renamed);
 	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->requirements.at,
-	         d->parameters.at, d->claims.at);
+	         d->parameters.at, d->claims.at, d->applied.at);
 	arena_release(&d->arena);
 	free(d);
 }

@@ -15,6 +15,9 @@
 /* Matches the items of two files, and compares nothing yet. The caller frees the result. */
 struct diff *diff_begin(const struct diff_file files[DIFF_SIDES]);
 
+/* Like diff_of_services(), but accepts the cost of no edit. */
+struct diff *diff_compare(const struct diff_file files[DIFF_SIDES], const bool *only);
+
 /* ---- pair_shards.c ---- */
 
 /* Matches services and shards, also renamed ones, and sets `shards_only` and `same_shards`. */
@@ -47,6 +50,9 @@ struct file_level {
 uint8_t diff_level_in(const struct diff *d, enum diff_side side, struct file_level l);
 /* Returns whether each domain of the level `inner` is inside one of `outer`, or is the same. */
 bool diff_level_covers(const struct diff *d, struct file_level outer, struct file_level inner);
+/* Returns how many domains of a level, or of wider ones, fail in a step of one side. */
+uint64_t diff_count_failures(const struct diff *d, enum diff_side side,
+                             const struct survive_step *step, struct file_level level);
 /*
  * Returns whether the failures of `more`, of this side, include those of `less`, of the other, as a
  * zone includes its nodes.
@@ -167,13 +173,15 @@ void diff_find_breakages(struct diff *d);
 
 /* ---- spare_tolerance.c ---- */
 
-/* Sets `is_spare` in `tolerances`, and corrects `shard_senses`. */
+/* Lowers `enough` in `tolerances`, and corrects `shard_senses`. */
 void diff_find_spare_tolerance(struct diff *d);
 
 /* ---- verdict.c ---- */
 
 /* Sets `service_senses` and `senses` from the changes. */
 void diff_judge(struct diff *d);
+/* Drops the changes of a shard of the new file that have one sense. */
+void diff_withdraw_from_shard(struct diff *d, uint32_t shard, unsigned sense);
 
 /* ---- tolerance_changes.c ---- */
 
@@ -183,10 +191,6 @@ void diff_find_tolerances(struct diff *d);
 void diff_find_copies(struct diff *d);
 /* Sets `shared_senses`. */
 void diff_find_shared_failures(struct diff *d);
-struct tolerance;
-/* Fills in the tolerances of ret->service at ret->level. Returns the senses of the changes. */
-unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old,
-                               const struct tolerance *new, struct tolerance_change *ret);
 /* Sets `first_tolerance`, after a change of `tolerances`. */
 void diff_index_tolerances(struct diff *d);
 
@@ -209,12 +213,62 @@ void diff_names_of_finding(const struct diff *d, enum diff_side side, const stru
 /* Sets `extents`. */
 void diff_find_extents(struct diff *d);
 
-/* ---- stated_delays.c ---- */
+/* ---- edited_settings.c ---- */
 
-/* Lets a `lag` or `every` pass that was assumed before, and is within the service's limit. */
-void diff_excuse_stated_delays(struct diff *d);
-/* Returns whether that applies to the loss of one change. */
-bool diff_is_excused_delay(const struct diff *d, const struct result_change *c);
+/* a key of a service whose text differs */
+struct edited_setting {
+	uint32_t service; /* of the new file */
+	const char *key;
+	const char *at[DIFF_SIDES]; /* NULL if it isn't set */
+	enum {
+		SETTING_UNTRIED,
+		SETTING_OPTIONAL,
+		SETTING_NEEDED,
+		SETTING_TIED,    /* the new file doesn't load with its old value */
+		SETTING_ASSUMED, /* it names the system that we had assumed */
+	} need;
+};
+typedef VEC(struct edited_setting) edited_settings;
+
+/* Returns the text of a setting, or NULL. */
+const char *diff_written_value(const struct service *sv, const char *key);
+void diff_list_edited_settings(const struct diff *d, uint32_t service, edited_settings *ret);
+/* Sets `need` of the untried settings. It needs the findings and the origin of the new file. */
+void diff_find_needed_settings(const struct diff *d, edited_settings *all);
+
+/* A version with some edits of the other one. It starts as zeros, and owns all but `model`. */
+struct diff_variant {
+	const struct model *model;
+	struct varied_text text;
+	struct changed_model changed;
+	struct model *own_model; /* from model_with_own_services(), or NULL */
+	struct engine *engine;
+	struct analysis *analysis;
+};
+/* Loads a side with the other side's values of some settings. Returns whether that is valid. */
+bool diff_variant_load(const struct diff *d, enum diff_side side, const edited_settings *settings,
+                       struct diff_variant *ret);
+/* Sets `analysis`, with the start state and the work limit of another one. */
+void diff_variant_analyze(struct diff_variant *v, const struct analysis *like);
+void diff_variant_release(struct diff_variant *v);
+
+/* ---- assumed_facts.c ---- */
+
+struct fact_finding {
+	const struct diff *d;
+	const bool *is_wanted;            /* [service of the new file] */
+	struct model *models[DIFF_SIDES]; /* copies with their own services, which get changed */
+	applied_edits *applied;           /* gets the facts */
+};
+/* Makes both models agree about the times and the coordinators that only the new file states. */
+void diff_apply_facts(struct fact_finding *facts);
+/* Returns whether only the new version of a service has a `system`. */
+bool diff_names_system(const struct diff *d, uint32_t service);
+
+/* ---- applied_edits.c ---- */
+
+/* Sets `applied`, and the senses of its costs. It needs `service_senses`. */
+void diff_apply_edits(struct diff *d);
 
 /* ---- idle_instances.c ---- */
 
@@ -227,6 +281,8 @@ bool diff_were_instances_idle(const struct diff *d, uint32_t shard,
 
 /* ---- changed_claims.c ---- */
 
+/* Returns whether a service of the new file had data, and is now stateless. */
+bool diff_drops_data(const struct diff *d, uint32_t service);
 /* Sets `claims`. */
 void diff_find_changed_claims(struct diff *d);
 /* Returns [service] whether it has a changed claim, or needs one that has. The caller frees it. */

@@ -27,11 +27,10 @@ static void mark_other_members(const struct diff *d, bool *is_rearranged)
 		is_rearranged[i] = differences[i] != 0;
 }
 
-/* Returns for each domain of the new file whether other domains are around it than before. */
-static bool *find_rearranged_domains(const struct diff *d)
+static bool *find_rearranged_domains(struct diff *d)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-	bool *is_rearranged = xcalloc(new->ndomains, sizeof(*is_rearranged));
+	bool *is_rearranged = arena_alloc(&d->arena, new->ndomains * sizeof(*is_rearranged));
 
 	mark_other_members(d, is_rearranged);
 	for (domain_id i = 1; i < new->ndomains; i++) {
@@ -44,7 +43,7 @@ static bool *find_rearranged_domains(const struct diff *d)
 }
 
 /* The order of replicas counts, because it can decide who leads. */
-static bool has_same_replicas(const struct diff *d, uint32_t shard, const bool *is_rearranged)
+static bool has_same_replicas(const struct diff *d, uint32_t shard)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
 	const uint32_t was = d->shards[DIFF_NEW][shard], n = shard_size(new, shard);
@@ -54,7 +53,7 @@ static bool has_same_replicas(const struct diff *d, uint32_t shard, const bool *
 	for (uint32_t i = 0; i < n; i++) {
 		const domain_id at = shard_places(new, shard)[i];
 
-		if (is_rearranged[at] || d->places[DIFF_NEW][at] != shard_places(old, was)[i])
+		if (d->is_rearranged[at] || d->places[DIFF_NEW][at] != shard_places(old, was)[i])
 			return false;
 	}
 	return !memcmp(shard_roles(old, was), shard_roles(new, shard), n) &&
@@ -62,13 +61,13 @@ static bool has_same_replicas(const struct diff *d, uint32_t shard, const bool *
 }
 
 /* Marks the shards whose replicas differ. Returns whether there is none, and none is gone. */
-static bool compare_shards(struct diff *d, uint32_t service, const bool *is_rearranged)
+static bool compare_shards(struct diff *d, uint32_t service)
 {
 	const struct service *sv = &diff_model(d, DIFF_NEW)->services[service];
 	bool *is_edited = d->is_shard_edited + sv->first_shard;
 
 	for (uint32_t i = 0; i < sv->nshards; i++)
-		is_edited[i] |= !has_same_replicas(d, sv->first_shard + i, is_rearranged);
+		is_edited[i] |= !has_same_replicas(d, sv->first_shard + i);
 	return !memchr(is_edited, true, sv->nshards) &&
 	       !d->shards_only[DIFF_OLD][d->services[DIFF_NEW][service]];
 }
@@ -104,8 +103,8 @@ static void mark_all_shards(struct diff *d, const bool *has_other_behavior)
 void diff_find_edited_services(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
-	CLEANUP(free_pointer) bool *is_rearranged = find_rearranged_domains(d);
 
+	d->is_rearranged = find_rearranged_domains(d);
 	d->is_edited = arena_alloc(&d->arena, m->nservices + 1ul);
 	d->is_shard_edited = arena_alloc(&d->arena, m->nshards + 1ul);
 	VEC_EACH(c, &d->parameters)
@@ -116,6 +115,6 @@ void diff_find_edited_services(struct diff *d)
 			mark_edited(d, v);
 	mark_all_shards(d, d->is_edited);
 	for (uint32_t v = 0; v < m->nservices; v++)
-		if (d->is_compared[v] && !compare_shards(d, v, is_rearranged))
+		if (d->is_compared[v] && !compare_shards(d, v))
 			mark_edited(d, v);
 }

@@ -104,7 +104,7 @@ static unsigned senses_of_harm(const struct diff *d, const struct aspect *a)
 	unsigned senses = 0;
 
 	VEC_EACH(c, &d->harm_changes)
-		senses |= c->service == a->service ? diff_sense_of_harm(c) : 0;
+		senses |= c->service == a->service ? c->sense : 0;
 	return senses;
 }
 

@@ -197,6 +197,7 @@ static void compare_failure(struct harm_comparison *x, const struct failure_part
 			c.at[side] = x->on[side].whole[*service];
 		for (c.side = 0; c.side < DIFF_SIDES; c.side++) {
 			c.place = places[c.side];
+			c.sense = c.side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
 			if (c.place != NO_MATCH)
 				note_growth(x, c);
 		}

@@ -137,16 +137,6 @@ static bool has_wait_doubled(const struct diff *d, const struct harm_change *c)
 	       duration_exceeds(more->wait, allowed_wait(d, c));
 }
 
-static bool has_loss_grown(const struct diff *d, const struct harm_change *c)
-{
-	const struct result_change loss = {
-		c->service, c->level, .at = {c->at[DIFF_OLD].worst, c->at[DIFF_NEW].worst},
-		.loss_sense = c->side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER};
-
-	return result_exceeds(&loss.at[c->side], &loss.at[!c->side], RESULT_LOSS) &&
-	       !diff_is_excused_delay(d, &loss);
-}
-
 static bool has_grown(const struct diff *d, const struct harm_change *c)
 {
 	const struct failure_harm *more = &c->at[c->side], *less = &c->at[!c->side];
@@ -159,7 +149,7 @@ static bool has_grown(const struct diff *d, const struct harm_change *c)
 	case GROWTH_REQUESTS:
 		return result_exceeds(&more->worst, &less->worst, RESULT_REQUESTS);
 	case GROWTH_LOSS:
-		return has_loss_grown(d, c);
+		return result_exceeds(&more->worst, &less->worst, RESULT_LOSS);
 	case GROWTH_SHARDS_STOPPED:
 		return more->nstopped > less->nstopped;
 	case GROWTH_SHARDS_AT_RISK:

@@ -55,9 +55,8 @@ static void leave_out_shards(struct diff *d, const struct diff_omissions *o)
 		if (is_kept(d, o, v))
 			continue;
 		d->is_compared[v] = false;
-		memset(&d->shard_senses[sv->first_shard], 0, sv->nshards);
-		memset(&d->shared_senses[sv->first_shard], 0, sv->nshards);
-		memset(&d->copies[sv->first_shard], 0, sv->nshards * sizeof(*d->copies));
+		for (uint32_t i = 0; i < sv->nshards; i++)
+			diff_withdraw_from_shard(d, sv->first_shard + i, DIFF_WORSE | DIFF_BETTER);
 	}
 	VEC_KEEP(c, &d->moves, is_kept(d, o, model_service_of(m, c->shard)));
 	VEC_KEEP(c, &d->shard_renames, is_kept(d, o, model_service_of(m, c->at[DIFF_NEW])));
@@ -84,6 +83,7 @@ void diff_leave_out(struct diff *d, const struct diff_omissions *o)
 	VEC_KEEP(c, &d->breakages, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->harm_changes, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->claims, is_kept(d, o, c->service));
+	VEC_KEEP(c, &d->applied, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->tolerances, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->service_renames, is_kept(d, o, c->at[DIFF_NEW]));
 	VEC_KEEP(c, &d->requirements, is_kept(d, o, diff_service_named(d, c->service)));

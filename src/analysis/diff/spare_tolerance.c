@@ -1,9 +1,9 @@
 /*
  * spare_tolerance - finds the services that may survive fewer failures at once than before
  *
- * A stateless one may shrink to what its `survive` asks for, or until it survives two failures: its
- * instances come and go with the load, and it has no data to lose. Any other may pay for a fix with
- * tolerance that nobody has asked for. The same goes for the services that need them.
+ * A stateless one may shrink to what its `survive` asks for: its instances come and go with the
+ * load, and it has no data to lose. Any other may pay for a fix with tolerance that nobody has
+ * asked for, as when four voters become three. The same goes for the services that need them.
  */
 #include <string.h>
 
@@ -11,37 +11,6 @@
 #include "analysis/fault.h"
 #include "analysis/survive/survive.h"
 #include "base/text.h"
-
-enum { AMPLE_TOLERANCE = 2 };
-
-/* ---- a lower tolerance ---- */
-
-/* Returns whether a target survives fewer failures than before, and fewer than `least`. */
-static bool falls_below(const struct tolerance_change *c, int32_t least)
-{
-	for (enum target t = 0; t < TARGETS; t++)
-		if (c->at[DIFF_NEW][t] < least && c->at[DIFF_NEW][t] < c->at[DIFF_OLD][t])
-			return true;
-	return false;
-}
-
-static bool shard_falls_below(const struct diff *d, uint32_t shard, int32_t least)
-{
-	struct analysis *old = d->files[DIFF_OLD].analysis, *new = d->files[DIFF_NEW].analysis;
-	const uint32_t service = model_service_of(diff_model(d, DIFF_NEW), shard);
-	struct tolerance before, now;
-
-	placement_class_tolerance(old, analysis_class_of(old, d->shards[DIFF_NEW][shard]), &before);
-	placement_class_tolerance(new, analysis_class_of(new, shard), &now);
-	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
-		struct tolerance_change c = {.service = service, .level = level};
-
-		if (diff_compare_at_level(d, &before, &now, &c) && falls_below(&c, least) &&
-		    !diff_were_instances_idle(d, shard, &c))
-			return true;
-	}
-	return false;
-}
 
 /* ---- stateless services ---- */
 
@@ -68,20 +37,6 @@ static bool meets_survive(const struct diff *d, uint32_t service)
 	return sv->nsurvive > 0;
 }
 
-static bool keeps_ample_tolerance(const struct diff *d, uint32_t service)
-{
-	const struct service *sv = diff_service_on(d, DIFF_NEW, service);
-	const struct tolerance_changes changes = diff_tolerances_of(d, service);
-
-	VEC_EACH(c, &changes)
-		if (falls_below(c, AMPLE_TOLERANCE))
-			return false;
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (d->shard_senses[shard] & DIFF_WORSE && shard_falls_below(d, shard, AMPLE_TOLERANCE))
-			return false;
-	return true;
-}
-
 static bool may_shrink(const struct diff *d, uint32_t service)
 {
 	const struct service *now = diff_service_on(d, DIFF_NEW, service);
@@ -89,7 +44,7 @@ static bool may_shrink(const struct diff *d, uint32_t service)
 	if (diff_service_on(d, DIFF_OLD, service)->sem.min_fragments || now->sem.min_fragments ||
 	    now->sem.has_leader)
 		return false;
-	return meets_survive(d, service) || keeps_ample_tolerance(d, service);
+	return meets_survive(d, service);
 }
 
 /* ---- fixes ---- */
@@ -114,17 +69,51 @@ static void set_for_owner(const struct diff *d, uint32_t service, bool value, bo
 }
 
 /* Marks the services whose finding is gone, and the dependencies that had caused it. */
-static void mark_resolved(const struct diff *d, bool *ret)
+static void mark_resolved(const struct diff *d, enum severity least, bool *ret)
 {
 	VEC_EACH(type, &d->finding_types[DIFF_OLD]) {
 		const struct diag *f = type->first;
 
-		if (is_only_hidden(d, f))
+		if (f->severity < least || is_only_hidden(d, f))
 			continue;
 		set_for_owner(d, diff_service_of_finding(d, DIFF_OLD, f), true, ret);
 		for (uint32_t i = 0; f->fault && i < f->fault->ncauses; i++)
 			set_for_owner(d, d->services[DIFF_OLD][f->fault->causes[i].service], true, ret);
 	}
+}
+
+/*
+ * Unmarks the services with several edits, of which one may be the fix and another one the cost.
+ * Only an error or a warning can take several moves.
+ */
+static void unmark_combined_edits(const struct diff *d, bool *ret)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	CLEANUP(free_pointer) bool *was_failing = xcalloc(m->nservices + 1ul, sizeof(*was_failing));
+	CLEANUP(free_pointer) bool *has_members = xcalloc(m->nservices + 1ul, sizeof(*has_members));
+
+	mark_resolved(d, SEVERITY_WARNING, was_failing);
+	VEC_EACH(c, &d->moves) {
+		const uint32_t v = model_service_of(m, c->shard);
+		const bool is_next = c > d->moves.at && c[-1].shard == c->shard;
+
+		has_members[v] = true;
+		ret[v] &= !is_next || (was_failing[v] && c->place[DIFF_NEW] != NO_MATCH &&
+		                       c[-1].place[DIFF_NEW] != NO_MATCH);
+	}
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		CLEANUP(vec_release) edited_settings settings = {0};
+
+		if (!ret[v] || !d->is_compared[v])
+			continue;
+		diff_list_edited_settings(d, v, &settings);
+		ret[v] = settings.len + has_members[v] <= 1;
+		ARRAY_EACH(need, m->services[v].needs, m->services[v].nneeds)
+			ret[v] &= !d->is_edited[need->service];
+	}
+	VEC_EACH(c, &d->parameters)
+		if (!strcmp(c->what, "needs"))
+			set_for_owner(d, diff_service_named(d, c->service), false, ret);
 }
 
 /* Unmarks the services that miss their `survive`. `findings` can be NULL. */
@@ -145,14 +134,15 @@ static bool gives_up_spare_copies(const struct setting_change *c)
 static void mark_fixed_services(struct diff *d, bool *ret)
 {
 	diff_count_finding_types(d);
-	mark_resolved(d, ret);
+	mark_resolved(d, SEVERITY_NOTE, ret);
+	unmark_combined_edits(d, ret);
 	unmark_missed(d, d->files[DIFF_NEW].findings, ret);
 	unmark_missed(d, d->files[DIFF_NEW].suppressed, ret);
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		VEC_EACH(c, results)
 			ret[c->service] &= !((c->requests_sense | c->loss_sense) & DIFF_WORSE);
 	VEC_EACH(c, &d->requirements)
-		if (c->sense == DIFF_WORSE && !gives_up_spare_copies(c))
+		if (c->measure == MEASURES_SETTING && !gives_up_spare_copies(c))
 			set_for_owner(d, diff_service_named(d, c->service), false, ret);
 }
 
@@ -188,12 +178,9 @@ void diff_find_spare_tolerance(struct diff *d)
 	VEC_KEEP(c, &d->requirements,
 	         !gives_up_spare_copies(c) || !has_spare[diff_service_named(d, c->service)]);
 	VEC_EACH(c, &d->tolerances)
-		c->is_spare = has_spare[c->service] && !falls_below(c, 1);
+		c->enough = has_spare[c->service] ? 1 : c->enough;
 	for (uint32_t v = 0; v < m->nservices; v++)
-		for (uint32_t i = 0; has_spare[v] && i < m->services[v].nshards; i++) {
-			const uint32_t shard = m->services[v].first_shard + i;
-
-			if (d->shard_senses[shard] & DIFF_WORSE && !shard_falls_below(d, shard, 1))
-				d->shard_senses[shard] &= (uint8_t)~DIFF_WORSE;
-		}
+		for (uint32_t i = 0; has_spare[v] && i < m->services[v].nshards; i++)
+			if (!d->falls_to_zero[m->services[v].first_shard + i])
+				d->shard_senses[m->services[v].first_shard + i] &= (uint8_t)~DIFF_WORSE;
 }

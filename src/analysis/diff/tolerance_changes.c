@@ -4,7 +4,23 @@
 #include "analysis/survive/survive.h"
 #include "base/mem.h"
 
+enum { AMPLE_TOLERANCE = 2 };
+
 /* ---- services ---- */
+
+/* Returns how many simultaneous failures count at a level: two, or what `survive` asks for. */
+static int32_t count_compared_failures(const struct diff *d, uint32_t service, uint8_t level)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	const struct service *sv = &m->services[service_owner(m, service)];
+	uint64_t most = AMPLE_TOLERANCE;
+
+	ARRAY_EACH(failure, sv->survive, sv->nsurvive)
+		ARRAY_EACH(step, failure->steps, failure->nsteps)
+			most = MAX(
+				most, diff_count_failures(d, DIFF_NEW, step, (struct file_level){DIFF_NEW, level}));
+	return (int32_t)MIN(most, TOLERANCE_UNBREAKABLE);
+}
 
 static bool is_implied_without_data(const struct service *sv)
 {
@@ -20,8 +36,9 @@ static bool is_implied_on_one_side(const struct diff *d, uint32_t service)
 	return is_implied_without_data(was) != is_implied_without_data(is);
 }
 
-unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old,
-                               const struct tolerance *new, struct tolerance_change *ret)
+/* Fills in a change from its `service` and `level`. Returns its senses. */
+static unsigned compare_at_level(const struct diff *d, const struct tolerance *old,
+                                 const struct tolerance *new, struct tolerance_change *ret)
 {
 	unsigned senses = 0;
 
@@ -30,7 +47,9 @@ unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old
 		ret->at[DIFF_NEW][t] = new->at[t][ret->level];
 		if (t == TARGET_DATA && is_implied_on_one_side(d, ret->service))
 			ret->at[DIFF_OLD][t] = ret->at[DIFF_NEW][t];
-		senses |= diff_sense_of_more(ret->at[DIFF_OLD][t], ret->at[DIFF_NEW][t], DIFF_BETTER);
+		if (ret->at[DIFF_NEW][t] < ret->at[DIFF_OLD][t])
+			ret->enough = count_compared_failures(d, ret->service, ret->level);
+		senses |= diff_sense_of_tolerance(ret, t);
 	}
 	return senses;
 }
@@ -58,7 +77,7 @@ static void compare_services(struct diff *d, uint32_t old, uint32_t new)
 	d->undecided |= before.undecided || now.undecided;
 	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
 		struct tolerance_change c = {.service = new, .level = level};
-		unsigned senses = diff_compare_at_level(d, &before, &now, &c);
+		unsigned senses = compare_at_level(d, &before, &now, &c);
 
 		if (senses)
 			vec_push(&d->tolerances, c);
@@ -153,6 +172,7 @@ void diff_find_tolerances(struct diff *d)
 	CLEANUP(vec_release) vague_tolerances old_vague = {0}, new_vague = {0};
 
 	d->shard_examples = arena_alloc(&d->arena, (m->nservices + 1ul) * sizeof(*d->shard_examples));
+	d->falls_to_zero = arena_alloc(&d->arena, m->nshards + 1ul);
 	for (uint32_t s = 0; s < m->nservices; s++)
 		if (d->is_compared[s])
 			compare_services(d, d->services[DIFF_NEW][s], s);
@@ -175,13 +195,15 @@ void diff_find_tolerances(struct diff *d)
 				d->old_level[level], before);
 			const struct tolerance *is = at_worst_reading(
 				d, &new_vague, d->files[DIFF_NEW].analysis, shard, level, now);
-			const unsigned senses = diff_compare_at_level(d, was, is, &c);
+			const unsigned senses = compare_at_level(d, was, is, &c) & ~(unsigned)DIFF_CHANGED;
 
 			if (senses == DIFF_WORSE && diff_were_instances_idle(d, shard, &c))
 				continue;
 			if (senses)
 				keep_example(d, shard, senses, &c);
 			d->shard_senses[shard] |= (uint8_t)senses;
+			for (enum target t = 0; t < TARGETS; t++)
+				d->falls_to_zero[shard] |= c.at[DIFF_NEW][t] < MIN(c.at[DIFF_OLD][t], 1);
 		}
 	}
 }

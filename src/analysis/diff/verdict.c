@@ -32,6 +32,13 @@ static void judge_results(struct diff *d)
 			count_senses(d, v, diff_senses_of_shard(d, m->services[v].first_shard + i));
 }
 
+void diff_withdraw_from_shard(struct diff *d, uint32_t shard, unsigned sense)
+{
+	d->shard_senses[shard] &= (uint8_t)~sense;
+	d->shared_senses[shard] &= (uint8_t)~sense;
+	d->copies[shard].sense &= (uint8_t)~sense;
+}
+
 static uint64_t count_copies(const struct model *m, const struct service *sv)
 {
 	uint64_t n = 0;
@@ -129,7 +136,7 @@ void diff_judge(struct diff *d)
 	VEC_EACH(c, &d->requirements)
 		count_senses(d, diff_service_named(d, c->service), c->sense);
 	VEC_EACH(c, &d->harm_changes) {
-		c->is_news = !(d->service_senses[c->service] & diff_sense_of_harm(c));
-		count_senses(d, c->service, diff_sense_of_harm(c));
+		c->is_news = !(d->service_senses[c->service] & c->sense);
+		count_senses(d, c->service, c->sense);
 	}
 }

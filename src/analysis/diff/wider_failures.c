@@ -23,9 +23,8 @@ bool diff_level_covers(const struct diff *d, struct file_level outer, struct fil
 	return outer.level == LEVEL_SHARED && inner.level == LEVEL_SHARED;
 }
 
-/* Returns how many domains of a level, or of wider ones, fail in a step of one side. */
-static uint64_t count_failures(const struct diff *d, enum diff_side side,
-                               const struct survive_step *step, struct file_level level)
+uint64_t diff_count_failures(const struct diff *d, enum diff_side side,
+                             const struct survive_step *step, struct file_level level)
 {
 	uint64_t n = 0;
 
@@ -43,8 +42,8 @@ bool diff_failure_includes(const struct diff *d, enum diff_side side,
 		for (uint32_t k = 0; k < less->steps[i].nterms; k++) {
 			const struct file_level level = {!side, less->steps[i].terms[k].level};
 
-			if (count_failures(d, side, &more->steps[i], level) <
-			    count_failures(d, !side, &less->steps[i], level))
+			if (diff_count_failures(d, side, &more->steps[i], level) <
+			    diff_count_failures(d, !side, &less->steps[i], level))
 				return false;
 		}
 	return more->nsteps == less->nsteps && more->min_replicas <= less->min_replicas;

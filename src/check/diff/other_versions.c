@@ -5,6 +5,7 @@
 #include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
+#include "loader/rewrite/rewrite.h"
 #include "model/names.h"
 
 int diff_apply_options(struct diff_run *c, struct file_version *v, enum diff_side side)
@@ -29,8 +30,13 @@ struct diff_file diff_check_version(struct diff_run *c, struct file_version *v,
 {
 	if (!v->analysis)
 		file_version_check(v, unchanged, &c->task.work_limit);
-	return (struct diff_file){v->name,   v->model,       v->analysis,
-	                          &v->diags, &v->suppressed, &v->source};
+	return (struct diff_file){v->name,
+	                          v->model,
+	                          v->analysis,
+	                          &v->diags,
+	                          &v->suppressed,
+	                          &v->source,
+	                          .origin = {v->model, .text = rewrite_text_of_model(&v->source)}};
 }
 
 /* ---- versions at other revisions ---- */

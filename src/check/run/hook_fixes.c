@@ -6,6 +6,7 @@
 #include "analysis/fault.h"
 #include "base/prose.h"
 #include "check/diff/file_version.h"
+#include "check/missed_requirements.h"
 #include "check/run/stages_p.h"
 #include "loader/rewrite/rewrite.h"
 #include "model/advice.h"
@@ -31,14 +32,24 @@ static unsigned senses_with_fix(struct check_run *c, const struct checked_file *
 	CLEANUP(free_pointer) bool *only = xcalloc(fixed.model->nservices + 1ul, sizeof(*only));
 	struct engine *e = engine_new(fixed.model);
 	struct analysis *a = analysis_new(e);
+	CLEANUP(diag_release) struct diag_list before = {0}, after = {0};
 
 	analysis_set_work_limit(a, &c->task.work_limit);
 	only[d->fault->service] = true;
 	services_mark_dependencies(fixed.model, only);
 	struct diff *changes = diff_of_services(
-		(struct diff_file[]){{.model = old->model, .analysis = old->analysis},
-	                         {.model = fixed.model, .analysis = a}},
+		(struct diff_file[]){
+			{.model = old->model,
+	         .analysis = old->analysis,
+	         .origin = {old->model, .text = rewrite_text_of_model(&old->source)}},
+			{.model = fixed.model, .analysis = a, .origin = {file->model, text, fix->change}}},
 		only);
+
+	if (diff_senses(changes) & DIFF_WORSE) { /* a needed setting may account for that */
+		check_measure_services(old->analysis, NULL, &before);
+		check_measure_services(a, only, &after);
+		diff_add_findings(changes, &before, &after);
+	}
 	const unsigned senses = diff_senses(changes);
 
 	diff_free(changes);

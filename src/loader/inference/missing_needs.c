@@ -190,6 +190,8 @@ static void set_modes(struct loader *l, struct service *s, const struct system *
 		set_modes_of_parts(l, s, system, p);
 		if (p->is_of_readers)
 			need_only_reads(l, s);
+		ARRAY_EACH(listed, s->needs, p->service.text && p->members.text ? s->nneeds : 0)
+			listed->is_coordinator |= premise_fit(l, listed->service, p) > FITS_PERHAPS;
 	}
 	ARRAY_EACH(need, s->needs, s->nneeds)
 		if (is_whole_dependency(need) && builtin_of(l, &l->services.at[need->service]))

@@ -76,6 +76,13 @@ void check_needs(struct loader *l, uint32_t service);
 /* After the last service: sets `needs` of all services, and reports unknown and circular ones. */
 void resolve_needs(struct loader *l);
 
+/* ---- written_settings.c ---- */
+
+/* Replaces the settings of a draft that source.variation names. */
+void vary_settings(struct loader *l, struct service_draft *draft);
+/* Sets `settings` of its service, before the system takes them. */
+void keep_written_settings(struct loader *l, struct service_draft *draft);
+
 /* ---- machine_loads.c ---- */
 
 /* Sets the load of a service's shards, unless the setting has no text. */

@@ -443,7 +443,6 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	struct service *s = &draft->service;
 
 	work_count(WORK_SYSTEM, 1);
-	infer_usual_interval(l, draft);
 	take_like(l, draft);
 	use_mistyped_system(l, draft);
 	draft->has_leftovers = draft->like.text;

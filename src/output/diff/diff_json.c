@@ -111,7 +111,7 @@ static void json_harm_change(struct json *j, const struct diff *d, const struct 
 {
 	json_add(j, "{service: name %u", j->model->services[c->service].name);
 	json_path(j, "domain", diff_model(d, c->side), c->place);
-	json_add(j, "worse: !%d", c->side == DIFF_NEW);
+	json_add(j, "worse: !%d", c->sense == DIFF_WORSE);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 		json_open_object(j, side_names[side]);
 		json_worst_result(j, &c->at[side].worst, true);
@@ -276,6 +276,22 @@ static void json_extents(struct json *j, const struct diff *d)
 	json_close(j);
 }
 
+static void json_applied_edits(struct json *j, const struct diff *d)
+{
+	static const char *const reasons[] = {[APPLIED_SETTING] = "needed",
+	                                      [APPLIED_FACT] = "assumed",
+	                                      [APPLIED_SWITCHOVER] = "switchover"};
+
+	if (!d->applied.len)
+		return;
+	json_open_array(j, "accepted_edits");
+	VEC_EACH(edit, &d->applied)
+		json_add(j, "{service: name %u, reason: %s, key: ?%s}",
+		         j->model->services[edit->service].name, reasons[edit->kind],
+		         applied_edit_key(edit));
+	json_close(j);
+}
+
 void diff_json(FILE *out, const struct diff *d)
 {
 	struct json j = json_report(out, NULL);
@@ -294,6 +310,7 @@ void diff_json(FILE *out, const struct diff *d)
 	if (d->breakages.len)
 		json_breakages(&j, d);
 	json_harm_changes(&j, d);
+	json_applied_edits(&j, d);
 	json_renames(&j, d);
 	json_open_array(&j, "deaths");
 	VEC_EACH(c, &d->failures) {

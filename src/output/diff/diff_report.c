@@ -12,7 +12,8 @@ void diff_text(FILE *out, const struct diff *d, struct text_look look)
 
 	diff_document_fill(d, look.is_verbose, &a);
 	if (look.width) /* a list of levels can be long; in a log, each row stays on one line */
-		a.parts[DIFF_PART_WORSE].wrapping = a.parts[DIFF_PART_BETTER].wrapping = 1 << 1;
+		a.parts[DIFF_PART_WORSE].wrapping = a.parts[DIFF_PART_COST].wrapping =
+			a.parts[DIFF_PART_BETTER].wrapping = 1 << 1;
 	ARRAY_EACH(part, a.parts, DIFF_PARTS) {
 		if (part->rows.len || (part->lines.len && !part->headline))
 			fputc('\n', out);
@@ -24,16 +25,21 @@ void diff_text(FILE *out, const struct diff *d, struct text_look look)
 void diff_text_for_passing_hook(FILE *out, const struct diff *d, struct text_look look)
 {
 	CLEANUP(document_release) struct document doc = document_for(diff_model(d, DIFF_OLD), look);
+	CLEANUP(document_release) struct document costs = document_for(diff_model(d, DIFF_NEW), look);
 	CLEANUP(document_release) struct document added = document_for(diff_model(d, DIFF_NEW), look);
+	struct document *const parts[] = {&doc, &costs, &added};
+	const char *between = "";
 
 	diff_describe_for_passing_hook(&doc, d);
+	diff_describe_costs(&costs, d);
 	diff_describe_added(&added, d);
-	if (doc.headline)
-		document_print(out, &doc, look);
-	if (doc.headline && added.headline)
-		fputc('\n', out);
-	if (added.headline)
-		document_print(out, &added, look);
+	ARRAY_EACH(part, parts, COUNT_OF(parts)) {
+		if (!(*part)->headline)
+			continue;
+		fputs(between, out);
+		document_print(out, *part, look);
+		between = "\n";
+	}
 }
 
 void diff_text_deleted(FILE *out, const struct former_file *file, struct text_look look)

@@ -157,7 +157,7 @@ static void extend_result_row(struct diff_rows *r, struct result_row *row,
 static bool is_told_by_tolerance(const struct diff_rows *r, const struct result_change *c)
 {
 	const struct tolerance_changes changes = diff_tolerances_of(r->d, c->service);
-	const enum diff_side worse = r->sense == DIFF_WORSE ? DIFF_NEW : DIFF_OLD;
+	const enum diff_side worse = r->sense == DIFF_BETTER ? DIFF_OLD : DIFF_NEW;
 
 	VEC_EACH(other, &changes)
 		for (enum target t = TARGET_WRITES; t <= TARGET_READS && other->level == c->level; t++)
@@ -458,7 +458,7 @@ static const char *name_measure_of_harm(const struct harm_change *c)
 static void add_harm_rows(struct diff_rows *r)
 {
 	VEC_EACH(c, &r->d->harm_changes)
-		if (c->is_news && diff_sense_of_harm(c) == r->sense && begin_row_about(r, c->service))
+		if (c->is_news && c->sense == r->sense && begin_row_about(r, c->service))
 			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service),
 			         document_text(r->a, "%sif %s fails", name_measure_of_harm(c),
 			                       name_of(r, c->side, sb_add_place, c->place)),
@@ -553,7 +553,11 @@ void diff_describe_sense(const struct diff *d, unsigned sense, struct document *
 {
 	struct diff_rows r = {d, doc, sense, .n = 0};
 
-	document_headings(doc, sense == DIFF_WORSE ? "Worse" : "Better", "What", "Before", "Now");
+	document_headings(doc,
+	                  sense == DIFF_WORSE  ? "Worse" :
+	                  sense == DIFF_BETTER ? "Better" :
+	                                         "Cost",
+	                  "What", "Before", "Now");
 	add_partition_rows(&r, RESULT_REQUESTS);
 	add_result_rows(&r, ON_FAILURE);
 	add_result_rows(&r, ON_OTHER_ROLES);
@@ -568,7 +572,7 @@ void diff_describe_sense(const struct diff *d, unsigned sense, struct document *
 	add_harm_rows(&r);
 
 	VEC_EACH(c, &d->extents[sense == DIFF_WORSE ? DIFF_NEW : DIFF_OLD])
-		if (c->finding->severity > SEVERITY_NOTE)
+		if (c->finding->severity > SEVERITY_NOTE && sense != DIFF_ACCEPTED)
 			add_extent_rows(&r, c);
 	end_topic(&r);
 	add_setting_rows(&r, d->requirements.at, d->requirements.len);
@@ -794,20 +798,6 @@ static const char *choose_headline(const struct diff *d)
 	return "{file %s} has no relevant differences from {file %s}";
 }
 
-/* Says which edits only change what the file claims, so that their gains don't count. */
-static void add_changed_claims(struct document *doc, const struct diff *d)
-{
-	const size_t shown = document_limit(doc, d->claims.len, NAMES_SHOWN);
-
-	ARRAY_EACH(c, d->claims.at, shown)
-		document_line(doc, LABEL_ASSUMES,
-		              "requests to {service %u} never touch {service %u}, which is a changed claim "
-		              "and no improvement",
-		              c->service, c->needed);
-	if (shown < d->claims.len)
-		document_line(doc, LABEL_ASSUMES, "and %zu more", d->claims.len - shown);
-}
-
 void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_document *ret)
 {
 	struct document *parts = ret->parts;
@@ -824,6 +814,8 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 	if (have_services_in_common(d)) {
 		diff_describe_sense(d, DIFF_WORSE, &parts[DIFF_PART_WORSE]);
 		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);
+		diff_describe_sense(d, DIFF_ACCEPTED, &parts[DIFF_PART_COST]);
+		diff_add_applied_edits(&parts[DIFF_PART_COST], d);
 		diff_describe_sense(d, DIFF_BETTER, &parts[DIFF_PART_BETTER]);
 		fill_findings(d, DIFF_OLD, &parts[DIFF_PART_RESOLVED]);
 		add_partition_rows(&changes, RESULT_REQUESTS);
@@ -842,7 +834,7 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 	add_service_rows(&changes, DIFF_NEW);
 	add_service_rows(&changes, DIFF_OLD);
 	add_domain_rows(&changes);
-	add_changed_claims(changes.a, d);
+	diff_add_changed_claims(changes.a, d);
 	document_add_guesses(changes.a);
 }
 

@@ -8,15 +8,21 @@
 #include "check/unrequired_risks.h"
 
 enum diff_part {
-	DIFF_PART_HEADLINE, DIFF_PART_WORSE, DIFF_PART_NEW_FINDINGS, DIFF_PART_BETTER,
-	DIFF_PART_RESOLVED, DIFF_PART_CHANGED, DIFF_PARTS
+	DIFF_PART_HEADLINE,
+	DIFF_PART_WORSE,
+	DIFF_PART_NEW_FINDINGS,
+	DIFF_PART_COST,
+	DIFF_PART_BETTER,
+	DIFF_PART_RESOLVED,
+	DIFF_PART_CHANGED,
+	DIFF_PARTS
 };
 /* All parts but the first have a table, which may be empty. The last one says what is assumed. */
 struct diff_document { struct document parts[DIFF_PARTS]; };
 
 void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_document *ret);
 void diff_document_release(struct diff_document *a);
-/* Fills the table of what is worse, or better. Each row has its service, the gravest rows first. */
+/* Fills the table of the changes with one sense. Each row has its service, the gravest first. */
 void diff_describe_sense(const struct diff *d, unsigned sense, struct document *doc);
 /* Fills a table with the replicas, settings and domains that have changed. */
 void diff_describe_edits(const struct diff *d, struct document *doc);
@@ -29,10 +35,19 @@ void diff_describe_deleted(struct document *doc, const struct former_file *file)
 void diff_describe_moved(struct document *doc, const struct former_file *file);
 /* See diff_text_for_passing_hook(). The document has the old model, and may get no headline. */
 void diff_describe_for_passing_hook(struct document *doc, const struct diff *d);
+/* Fills a document for the new model with the gravest accepted costs. It may get no headline. */
+void diff_describe_costs(struct document *doc, const struct diff *d);
 /* Lists the new services without `survive` that one failure harms, the worst first. */
 void diff_list_added_risks(const struct diff *d, first_risks *ret);
 /* Adds a table of those to a document for the new model. It has no headline if there are none. */
 void diff_describe_added(struct document *doc, const struct diff *d);
+
+/* ---- edit_notes.c: these add lines to a document for any model ---- */
+
+/* Says why the cost of each applied edit is accepted. */
+void diff_add_applied_edits(struct document *doc, const struct diff *d);
+/* Says which edits only change what the file claims, so that their gains don't count. */
+void diff_add_changed_claims(struct document *doc, const struct diff *d);
 
 /* ---- reverted_plan.c ---- */
 

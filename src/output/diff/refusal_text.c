@@ -88,6 +88,18 @@ static void keep_gravest_rows(struct document *doc, const bool *wanted, uint8_t 
 	VEC_KEEP(row, &doc->rows, is_kept[row - doc->rows.at]);
 }
 
+void diff_describe_costs(struct document *doc, const struct diff *d)
+{
+	CLEANUP(free_pointer) uint8_t *rows = xcalloc(doc->model->nservices + 1ul, sizeof(*rows));
+
+	diff_describe_sense(d, DIFF_ACCEPTED, doc);
+	keep_gravest_rows(doc, NULL, rows);
+	if (!doc->rows.len)
+		return;
+	document_headline(doc, NULL, TONE_PLAIN, "{file %s} passes at a cost", d->files[DIFF_NEW].name);
+	diff_add_applied_edits(doc, d);
+}
+
 /* Whoever skips the hook after this refusal won't see the usual list of removed services. */
 static void add_removed_row(struct document *doc, const struct diff *d)
 {

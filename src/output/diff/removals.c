@@ -104,7 +104,7 @@ static void add_new_split_brains(struct document *doc, const struct diff *d)
 		const struct level_harm *now = &c->at[DIFF_NEW];
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		if (!c->requests_sense || now->requests != HEALTH_SPLIT_BRAIN ||
+		if (c->requests_sense != DIFF_CHANGED || now->requests != HEALTH_SPLIT_BRAIN ||
 		    now->missing.flags & SHARD_CONFLICTS || c->service == told)
 			continue;
 		told = c->service;
@@ -132,6 +132,7 @@ void diff_describe_for_passing_hook(struct document *doc, const struct diff *d)
 		                  "{place %u} has lost members, which no longer fail with it",
 		              *p);
 	add_new_split_brains(doc, d);
+	diff_add_changed_claims(doc, d);
 	if (d->undecided)
 		document_line(doc, LABEL_NOT_CHECKED,
 		              "some failures, because the search limit was reached");

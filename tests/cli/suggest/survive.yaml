@@ -133,8 +133,7 @@
     levels: [zone, node]
     topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
     services:
-      db: {system: primary-standby, replicas: [b1, c2, a2, c1], survive: [2 node], anti_affinity: zone}
-    shared: {net: {effect: apart, members: [a1, b1]}}
+      db: {system: raft, replicas: [a1, a2, b1], survive: [3 zone]}
   run: suggest FILE --survive zone
   exit: 0
   text: ["require: +add 'zone' to the 'survive' of db"]

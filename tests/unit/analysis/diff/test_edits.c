@@ -18,7 +18,6 @@
 #include "engine/health.h"
 #include "lib/compared.h"
 #include "lib/estates.h"
-#include "model/recovery_limits.h"
 #include "reference/each_failure.h"
 
 #define SEED 20270303u
@@ -138,31 +137,6 @@ static bool edits_shared_domain(const struct diff *d)
 	return false;
 }
 
-/* Returns whether a loss only grows because the edit states a time that the service accepts. */
-static bool states_assumed_delay(const struct edited_estate *c, uint32_t service, duration was,
-                                 duration is)
-{
-	const struct semantics *old = &c->l[DIFF_OLD].m->services[service].sem;
-	const struct semantics *new = &c->l[DIFF_NEW].m->services[service].sem;
-
-	if (!was || is <= was || strcmp(old->system, new->system) != 0 ||
-	    is_longer_than(is, service_strictest_loss(c->l[DIFF_NEW].m, service)))
-		return false;
-	if (!old->states_lag && new->states_lag)
-		return was == old->lag && is == new->lag;
-	return !old->states_every && new->states_every && was == old->backup_interval &&
-	       is == new->backup_interval;
-}
-
-/* Returns whether a loss is a lag that the file doesn't write, and that the service accepts. */
-static bool is_accepted_default_lag(const struct loaded_estate *l, uint32_t service, duration loss)
-{
-	const struct semantics *sem = &l->m->services[service].sem;
-
-	return loss > 0 && loss == sem->lag && (!sem->states_lag || sem->derives_lag) &&
-	       !is_longer_than(loss, service_strictest_loss(l->m, service));
-}
-
 static unsigned compare_worst_results(const struct edited_estate *c, uint32_t service, uint8_t level)
 {
 	const struct service *old = &c->l[DIFF_OLD].m->services[service],
@@ -185,14 +159,11 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 
 	if (was.kind != is.kind)
 		senses |= sense_of(was.kind, is.kind, DIFF_WORSE);
-	else if (states_assumed_delay(c, service, was.limit, is.limit))
-		senses |= DIFF_CHANGED;
-	else if (is_accepted_default_lag(&c->l[DIFF_OLD], service, was.limit) &&
-	         is_accepted_default_lag(&c->l[DIFF_NEW], service, is.limit))
-		senses |= was.limit == is.limit ? 0 : DIFF_CHANGED;
 	else
 		senses |= sense_of(was.limit, is.limit, DIFF_WORSE);
-	const unsigned found = diff_senses_at(&c->files.diff->results[ON_FAILURE], service, level);
+	const unsigned listed = diff_senses_at(&c->files.diff->results[ON_FAILURE], service, level);
+	const unsigned found = listed & DIFF_ACCEPTED ? (listed & WORSE_OR_BETTER) | DIFF_WORSE :
+	                                                listed;
 	unsigned required = senses;
 
 	for (enum diff_side side = 0; side < DIFF_SIDES && level == LEVEL_SHARED; side++)
@@ -202,7 +173,9 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 		required &= ~(unsigned)DIFF_BETTER;
 	if (found & ~senses || required & ~found)
 		fail_edit(c, service, "the worst single failure changes in another way");
-	return found & WORSE_OR_BETTER;
+	if (listed & DIFF_ACCEPTED && !c->files.diff->applied.len)
+		fail_edit(c, service, "a cost is accepted without a reason");
+	return listed & WORSE_OR_BETTER;
 }
 
 /* ---- each single failure ---- */
@@ -367,23 +340,26 @@ static unsigned compare_tolerances(const struct edited_estate *c, uint32_t servi
 	const struct tolerance_changes changes = diff_tolerances_of(c->files.diff, service);
 	int32_t expected[DIFF_SIDES][TARGETS];
 	unsigned senses = 0;
-	bool is_listed = false, has_new_fatal_failure = false;
+	bool is_listed = false;
+	int32_t lowest = TOLERANCE_UNBREAKABLE; /* of those that fall */
 
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		find_tolerance(&c->l[side], service, level, expected[side]);
 	for (enum target t = 0; t < TARGETS; t++)
 		senses |= sense_of(expected[DIFF_OLD][t], expected[DIFF_NEW][t], DIFF_BETTER);
 	for (enum target t = 0; t < TARGETS; t++)
-		has_new_fatal_failure |= expected[DIFF_NEW][t] <= 0 &&
-		                         expected[DIFF_NEW][t] < expected[DIFF_OLD][t];
+		if (expected[DIFF_NEW][t] < expected[DIFF_OLD][t])
+			lowest = MIN(lowest, expected[DIFF_NEW][t]);
 	if (has_doubts_about_tolerance(c, service))
 		return senses_of_doubtful_tolerance(c, service, level, expected[DIFF_NEW]);
 	VEC_EACH(change, &changes) {
 		if (change->level == level && memcmp(change->at, expected, sizeof(expected)) != 0)
 			fail_edit(c, service, "it lists other tolerances");
 		is_listed |= change->level == level;
-		if (change->level == level && change->is_spare && !has_new_fatal_failure)
+		if (change->level == level && (change->is_accepted || lowest >= change->enough))
 			senses &= ~(unsigned)DIFF_WORSE;
+		if (change->level == level && senses & DIFF_WORSE && change->enough < 1)
+			fail_edit(c, service, "a single failure may break it");
 	}
 	if (senses && !is_listed)
 		fail_edit(c, service, "it doesn't list a change of the tolerance");
@@ -454,7 +430,7 @@ static unsigned senses_of_rows(const struct diff *d)
 	VEC_EACH(change, &d->breakages)
 		senses |= change->sense;
 	VEC_EACH(change, &d->harm_changes)
-		senses |= change->is_news ? diff_sense_of_harm(change) : 0;
+		senses |= change->is_news ? change->sense : 0;
 	for (uint32_t shard = 0; shard < diff_model(d, DIFF_NEW)->nshards; shard++)
 		senses |= diff_senses_of_shard(d, shard);
 	VEC_EACH(change, &d->requirements)
@@ -528,15 +504,6 @@ static unsigned senses_between(const char *old, const char *new, enum compared_s
 	return diff_senses(files.diff) & WORSE_OR_BETTER;
 }
 
-/* Such a gain doesn't count, although the loss in the other direction does. */
-static bool has_doubtful_gain(const char *old, const char *new)
-{
-	CLEANUP(compared_files_release) struct compared_files files;
-
-	compare_texts(old, new, CHECK_ALL_SHARDS, &files);
-	return memchr(files.diff->is_more_doubtful, true, diff_model(files.diff, DIFF_NEW)->nservices);
-}
-
 /* Replaces whole words. `names` has pairs of an old and a new one, and ends with NULL. */
 static void add_renamed(struct strbuf *sb, const char *text, const char *const *names)
 {
@@ -557,15 +524,19 @@ static void add_renamed(struct strbuf *sb, const char *text, const char *const *
 	}
 }
 
-/* More instances are better, but fewer needn't be worse. Nor need the tolerance that a fix costs. */
-static bool may_have_spare_tolerance(const struct diff *d)
+/* More tolerance is better, but less needn't be worse. Nor need the cost of an applied edit. */
+static bool may_be_one_way(const char *old, const char *new)
 {
-	const struct model *m = diff_model(d, DIFF_NEW);
+	CLEANUP(compared_files_release) struct compared_files files;
 
-	for (uint32_t v = 0; v < m->nservices; v++)
-		if (d->is_edited[v] && !m->services[v].sem.min_fragments)
+	compare_texts(old, new, CHECK_ALL_SHARDS, &files);
+	const struct diff *d = files.diff;
+
+	for (uint32_t shard = 0; shard < diff_model(d, DIFF_NEW)->nshards; shard++)
+		if (d->shard_senses[shard] & DIFF_BETTER)
 			return true;
-	return d->tolerances.len && d->own_findings[DIFF_OLD].len + d->own_findings[DIFF_NEW].len;
+	return d->applied.len || d->tolerances.len ||
+	       memchr(d->is_more_doubtful, true, diff_model(d, DIFF_NEW)->nservices);
 }
 
 static void names_and_shortcuts__dont_change_the_verdict(void **state)
@@ -591,12 +562,8 @@ static void names_and_shortcuts__dont_change_the_verdict(void **state)
 		const bool toggles_limit = has_extra_limit(&c, DIFF_OLD) || has_extra_limit(&c, DIFF_NEW);
 		const bool relaxes_both_ways = toggles_limit && (senses & undone & DIFF_WORSE);
 
-		const unsigned counted = has_doubtful_gain(old, new) || has_doubtful_gain(new, old) ?
-		                             0 :
-		                             WORSE_OR_BETTER;
-
-		if (!may_have_spare_tolerance(c.files.diff) && !relaxes_both_ways &&
-		    (undone ^ swapped) & counted)
+		if (undone != swapped && !relaxes_both_ways && !may_be_one_way(old, new) &&
+		    !may_be_one_way(new, old))
 			fail_edit(&c, 0, "undoing it, with unchanged shards skipped, isn't the opposite");
 		add_renamed(&renamed, new, renames[rng_below(&c.rng, COUNT_OF(renames))]);
 		if (senses_between(old, sb_text(&renamed), CHECK_ALL_SHARDS) != senses)

@@ -1,0 +1,216 @@
+/*
+ * assumed_facts - takes the facts that the old version left to us out of a comparison
+ *
+ * Stating one changes nothing in the cluster. So the old version gets the stated times, and the new
+ * one loses the coordinator that it names, which the old file may not even have.
+ */
+#include <string.h>
+
+#include "analysis/diff/diff_p.h"
+#include "base/text.h"
+#include "model/behavior.h"
+#include "model/delays.h"
+#include "model/implied.h"
+#include "model/recovery_limits.h"
+#include "model/unknowns.h"
+
+/* A service of the new file, and its copy in the old version, which gets the facts. */
+struct stated_service {
+	struct fact_finding *facts;
+	uint32_t service;
+	const struct service *before, *now; /* as written */
+	struct service *old;
+};
+
+static void note_fact(const struct stated_service *s, const char *key)
+{
+	VEC_EACH(known, s->facts->applied)
+		if (known->service == s->service && text_is_any_of(known->key, key))
+			return;
+	vec_push(s->facts->applied, (struct applied_edit){s->service, APPLIED_FACT, key});
+}
+
+/* ---- times ---- */
+
+static bool is_loss_within_limit(const struct diff *d, enum diff_side side, uint32_t service,
+                                 duration loss)
+{
+	const duration limit = service_strictest_loss(diff_model(d, side),
+	                                              diff_service_number(d, side, service));
+
+	return loss > 0 && loss != DURATION_NONE && !duration_exceeds(loss, limit);
+}
+
+/* Returns whether each outage that a person can end in the new version is within its `rto`. */
+static bool recovers_within_rto(const struct stated_service *s)
+{
+	const struct diff *d = s->facts->d;
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	ARRAY_EACH(harm, d->worst[DIFF_NEW][s->service].at, m->nlevels + 1u)
+		if (harm->by_hand != DURATION_NONE && time_exceeds(harm->by_hand, &s->now->rto))
+			return false;
+	return s->now->rto.set;
+}
+
+/* Returns whether the lag only differs because we assume another one for the new system. */
+static bool is_other_assumed_lag(const struct stated_service *s)
+{
+	const struct semantics *old = &s->before->sem, *new = &s->now->sem;
+
+	return strcmp(old->system, new->system) != 0 && (!old->states_lag || old->derives_lag) &&
+	       (!new->states_lag || new->derives_lag) &&
+	       is_loss_within_limit(s->facts->d, DIFF_OLD, s->service, old->lag);
+}
+
+static void apply_time(const struct stated_service *s, const char *name, bool is_loss)
+{
+	const struct behavior_key *key = behavior_key_named(name);
+	const duration assumed = behavior_value(&s->old->sem, key);
+	const duration time = behavior_value(&s->now->sem, key);
+	const bool is_stated = diff_written_value(s->now, name) && !diff_written_value(s->before, name);
+
+	if (time == assumed || (is_loss && !assumed) ||
+	    !(is_stated || (!strcmp(name, "lag") && is_other_assumed_lag(s))) ||
+	    !(is_loss ? is_loss_within_limit(s->facts->d, DIFF_NEW, s->service, time) :
+	                recovers_within_rto(s)))
+		return;
+	s->old->by_roles = arena_copy(&s->facts->models[DIFF_OLD]->arena, s->old->by_roles,
+	                              s->old->nby_roles * sizeof(*s->old->by_roles));
+	behavior_set(&s->old->sem, key, time);
+	ARRAY_EACH(by_roles, s->old->by_roles, s->old->nby_roles)
+		behavior_set(&by_roles->sem, key, time);
+	note_fact(s, name);
+}
+
+/* ---- the times of single replicas ---- */
+
+/* Returns the time that the new version has for a replica of the old one alone, or USUAL_DELAY. */
+static duration find_stated_delay(const struct diff *d, uint32_t shard, domain_id place,
+                                  uint8_t role)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	for (uint32_t i = 0; i < shard_size(m, shard); i++)
+		if (shard_places(m, shard)[i] == d->places[DIFF_OLD][place] &&
+		    shard_roles(m, shard)[i] == role)
+			return own_delay(shard_own_delays(m, shard), i);
+	return USUAL_DELAY;
+}
+
+/* Returns [replica] the times of an old shard, with those that only the new version states. */
+static duration *apply_delays(const struct stated_service *s, uint32_t former, uint32_t shard)
+{
+	struct model *m = s->facts->models[DIFF_OLD];
+	duration *times = arena_alloc(&m->arena, shard_size(m, former) * sizeof(*times));
+
+	for (uint32_t i = 0; i < shard_size(m, former); i++) {
+		const uint8_t role = shard_roles(m, former)[i];
+		const char *key = role == ROLE_BACKUP ? "every" : "lag";
+		const duration stated = find_stated_delay(s->facts->d, shard, shard_places(m, former)[i],
+		                                          role);
+
+		times[i] = own_delay(shard_own_delays(m, former), i);
+		if (times[i] != USUAL_DELAY || diff_written_value(s->before, key) ||
+		    !is_loss_within_limit(s->facts->d, DIFF_NEW, s->service, stated))
+			continue;
+		times[i] = stated;
+		note_fact(s, key);
+	}
+	return times;
+}
+
+/* ---- the coordinator ---- */
+
+static bool is_new_coordinator(const struct stated_service *s, const struct need *need)
+{
+	const struct diff *d = s->facts->d;
+
+	ARRAY_EACH(known, s->before->needs, s->before->nneeds)
+		if (d->services[DIFF_OLD][known->service] == need->service)
+			return false;
+	return need->is_coordinator && !diff_model(d, DIFF_NEW)->services[need->service].implied;
+}
+
+static void leave_out_coordinator(const struct stated_service *s)
+{
+	struct model *m = s->facts->models[DIFF_NEW];
+	struct service *sv = &m->services[s->service];
+	struct need *kept = arena_alloc(&m->arena, (sv->nneeds + 1ul) * sizeof(*kept));
+
+	sv->needs = kept;
+	sv->nneeds = 0;
+	ARRAY_EACH(need, s->now->needs, s->now->nneeds) {
+		if (!is_new_coordinator(s, need)) {
+			kept[sv->nneeds++] = *need;
+			continue;
+		}
+		sv->unlisted_quorum = s->old->unlisted_quorum;
+		note_fact(s, "needs");
+	}
+}
+
+/* ---- all of them ---- */
+
+static struct stated_service stated_service_of(struct fact_finding *facts, uint32_t service)
+{
+	const struct diff *d = facts->d;
+
+	return (struct stated_service){
+		facts, service, diff_service_on(d, DIFF_OLD, service),
+		diff_service_on(d, DIFF_NEW, service),
+		&facts->models[DIFF_OLD]->services[diff_service_number(d, DIFF_OLD, service)]};
+}
+
+static void apply_delays_of_replicas(struct fact_finding *facts)
+{
+	const struct model *new = diff_model(facts->d, DIFF_NEW);
+	struct model *old = facts->models[DIFF_OLD];
+	CLEANUP(vec_release) VEC(struct own_delays) all = {0};
+
+	for (uint32_t former = 0, n = model_count_own_shards(old); former < n; former++) {
+		const uint32_t shard = facts->d->shards[DIFF_OLD][former];
+
+		if (shard != NO_MATCH && shard_own_delays(new, shard) &&
+		    facts->is_wanted[model_service_of(new, shard)]) {
+			const struct stated_service s = stated_service_of(facts, model_service_of(new, shard));
+
+			vec_push(&all, (struct own_delays){former, shard_size(old, former),
+			                                   apply_delays(&s, former, shard)});
+		} else if (shard_own_delays(old, former)) {
+			vec_push(&all, *shard_own_delays(old, former));
+		}
+	}
+	old->delays = arena_copy(&old->arena, all.at, all.len * sizeof(*all.at));
+	old->ndelays = (uint32_t)all.len;
+}
+
+bool diff_names_system(const struct diff *d, uint32_t service)
+{
+	const struct service *old = diff_service_on(d, DIFF_OLD, service);
+
+	return !diff_written_value(old, "system") && !diff_written_value(old, "like") &&
+	       diff_written_value(diff_service_on(d, DIFF_NEW, service), "system");
+}
+
+void diff_apply_facts(struct fact_finding *facts)
+{
+	const struct diff *d = facts->d;
+
+	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++) {
+		if (!facts->is_wanted[v])
+			continue;
+		const struct stated_service s = stated_service_of(facts, v);
+
+		apply_time(&s, "lag", true);
+		apply_time(&s, "every", true);
+		apply_time(&s, "operator", false);
+		apply_time(&s, "promote", false);
+		apply_time(&s, "restore", false);
+		if (diff_names_system(d, v) ||
+		    first_missing_need(diff_model(d, DIFF_OLD), diff_service_number(d, DIFF_OLD, v)))
+			leave_out_coordinator(&s);
+	}
+	if (diff_model(d, DIFF_NEW)->ndelays)
+		apply_delays_of_replicas(facts);
+}
