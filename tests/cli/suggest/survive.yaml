@@ -133,7 +133,7 @@
     levels: [zone, node]
     topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
     services:
-      db: {system: raft, replicas: [a1, a2, b1], survive: [3 zone]}
+      db: {system: raft, replicas: [a1, a2, b1], survive: [3 node]}
   run: suggest FILE --survive zone
   exit: 0
   text: ["require: +add 'zone' to the 'survive' of db"]
