@@ -68,6 +68,7 @@ struct placement_class {
 };
 
 struct analysis;
+typedef VEC(uint32_t) shard_numbers;
 
 /* Returns an analysis of the healthy state. Borrows the engine. Free it with analysis_free(). */
 struct analysis *analysis_new(struct engine *e);

@@ -12,6 +12,7 @@
 #ifndef ANALYSIS_UNKNOWNS_UNKNOWNS_H
 #define ANALYSIS_UNKNOWNS_UNKNOWNS_H
 
+#include "analysis/analysis.h"
 #include "analysis/unknowns/unknown_lists.h"
 #include "engine/harm.h"
 
@@ -67,8 +68,12 @@ void unknown_check_free(struct unknown_check *c);
  * step, or as all steps from the start if it takes a machine of unknown state.
  */
 bool unknown_check_allows(struct unknown_check *c, const struct step *step);
-/* Returns whether a list has all IDs that unknown_check_explain() can name. `c` can be NULL. */
-bool unknown_check_ids_are_in(const struct unknown_check *c, const unknown_list *list);
+/* Returns the opposite, and appends the shards of the file that the step harms in any trial. */
+bool unknown_check_list_harmed(struct unknown_check *c, const struct step *step,
+                               shard_numbers *ret);
+/* Returns whether an ID that isn't in a list turns the answer alone. `c` can be NULL. */
+bool unknown_check_has_other_id(struct unknown_check *c, const struct step *step,
+                                const unknown_list *known);
 /* Returns whether the return of machines can put a later step in doubt. `c` can be NULL. */
 bool unknown_check_minds_returns(const struct unknown_check *c);
 /*

@@ -87,37 +87,44 @@ static struct unknown_check *check_after_batches(struct batch_planner *p,
 
 /* ---- one batch ---- */
 
-static const struct unknown *ask_about_batch(struct batch_planner *p, struct unknown_check *check)
+static struct batch_refusal ask_about_batch(struct batch_planner *p, struct unknown_check *check)
 {
 	CLEANUP(vec_release) deciding_list deciding = {0};
+	CLEANUP(vec_release) shard_numbers shards = {0};
 	const unknown_list *noted = &p->ret->unknowns;
+	const bool has_several = p->question.step->nactions > 1;
 
+	if (has_several && !unknown_check_list_harmed(check, p->question.step, &shards))
+		return (struct batch_refusal){.unknown = NULL};
 	/* the result only says which unknown refuses a single place */
-	if (p->question.step->nactions > 1 && noted->len && unknown_check_ids_are_in(check, noted))
-		return unknown_check_allows(check, p->question.step) ? NULL : noted->at[0];
-	unknown_check_explain(check, p->question.step, &deciding);
-	VEC_EACH(d, &deciding)
-		note_batch_unknown(p, d->unknown);
-	return deciding.len ? deciding.at[0].unknown : NULL;
+	if (!has_several || !noted->len || unknown_check_has_other_id(check, p->question.step, noted)) {
+		unknown_check_explain(check, p->question.step, &deciding);
+		VEC_EACH(d, &deciding)
+			note_batch_unknown(p, d->unknown);
+		if (!deciding.len)
+			return (struct batch_refusal){.unknown = NULL};
+	}
+	return (struct batch_refusal){deciding.len ? deciding.at[0].unknown : noted->at[0],
+	                              ARENA_COPY(&p->arena, &shards), shards.len};
 }
 
-const struct unknown *find_unknown_against_batch(struct batch_planner *p,
-                                                 const struct state *settled)
+struct batch_refusal find_unknown_against_batch(struct batch_planner *p,
+                                                const struct state *settled)
 {
 	if (!p->unknowns)
-		return NULL;
+		return (struct batch_refusal){.unknown = NULL};
 	const bool is_later = do_earlier_batches_matter(p, settled);
 	const uint64_t earlier = is_later ? hash_earlier_batches(p, settled) : 0;
 	const uint32_t i = table_find_or_add(
 		&p->refusal_of, hash_planned_step(earlier, p->question.step), (uint32_t)p->refusals.len);
 
 	if (i == p->refusals.len) {
-		const struct unknown *u = ask_about_batch(
+		const struct batch_refusal found = ask_about_batch(
 			p, is_later ? check_after_batches(p, settled, earlier) : p->unknowns);
 
-		vec_push(&p->refusals, u);
+		vec_push(&p->refusals, found);
 	}
-	if (p->refusals.at[i]) /* the place goes to the next batch, where it can be refused again */
+	if (p->refusals.at[i].unknown) /* the place goes to the next batch, which can refuse it again */
 		planner_spend(p, (uint64_t)p->m->ndomains * UNKNOWN_WORK);
 	return p->refusals.at[i];
 }

@@ -115,6 +115,8 @@ struct batch_planner {
 	bool has_stand_ins;
 	/* from the last simulate_batch(): the harm without handovers, and those that avoid it */
 	struct maintenance_result unprepared;
+	shard_numbers
+		objecting;      /* from the same: the harmed shards behind its loss, if there are any */
 	uint64_t overtime;  /* replicas that were evaluated after the time limit or Ctrl-C */
 
 	struct state *before;           /* before the first batch */
@@ -123,7 +125,12 @@ struct batch_planner {
 	uint64_t later_hash; /* of its steps */
 	struct unknown_check *later_unknowns; /* from `later` */
 	struct table refusal_of;              /* index in `refusals`, by earlier steps and batch */
-	VEC(const struct unknown *) refusals; /* NULL for a batch that is allowed */
+	VEC(struct batch_refusal {
+		const struct unknown *unknown; /* NULL for a batch that is allowed */
+		const uint32_t *shards;        /* that it harms under the unknowns */
+		size_t nshards;
+	})
+	refusals;
 
 	/* ---- results ---- */
 	struct table margin_of; /* index in `margins` by transition */
@@ -134,6 +141,8 @@ struct batch_planner {
 	uint32_t nearly;  /* number of `early` places */
 	bool repeat;          /* another place became early, so all batches are simulated again */
 	bool puts_leaders_last;
+	bool forbids_splits; /* a batch that needs one ends the simulation, and sets `was_refused` */
+	bool was_refused;
 	uint32_t *current;    /* [nplaces] scratch: the current batch */
 	VEC(struct undrainable) undrainable;
 	VEC(struct batch) batches;
@@ -262,8 +271,8 @@ void note_batch_unknown(struct batch_planner *p, const struct unknown *u);
  * Notes the unknowns under which the step of `question` does harm after the steps of `settled`.
  * Returns NULL if there are none. Otherwise, for a single place, returns the first of them.
  */
-const struct unknown *find_unknown_against_batch(struct batch_planner *p,
-                                                 const struct state *settled);
+struct batch_refusal find_unknown_against_batch(struct batch_planner *p,
+                                                const struct state *settled);
 
 /* ---- batch_simulation.c ---- */
 

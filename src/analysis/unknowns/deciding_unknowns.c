@@ -433,16 +433,15 @@ bool unknown_check_allows(struct unknown_check *c, const struct step *step)
 	return !c || !set_harms(c, all_unknowns(c), step, &unused);
 }
 
-bool unknown_check_ids_are_in(const struct unknown_check *c, const unknown_list *list)
+bool unknown_check_list_harmed(struct unknown_check *c, const struct step *step, shard_numbers *ret)
 {
-	for (size_t i = 0; c && i < c->ids.len; i++) {
-		size_t at = 0;
+	CLEANUP(harm_list_release) struct harm_list harms = {.wants_all = true};
 
-		while (at < list->len && strcmp(list->at[at]->id, c->ids.at[i]->id) != 0)
-			at++;
-		if (at == list->len)
-			return false;
-	}
+	if (!c || model_find_saved_plan(c->m) || !set_harms(c, all_unknowns(c), step, &harms))
+		return c && model_find_saved_plan(c->m);
+	VEC_EACH(h, &harms.all)
+		if (h->harm.shard != NO_SHARD)
+			vec_push(ret, h->harm.shard);
 	return true;
 }
 
@@ -481,15 +480,41 @@ static bool id_harms(struct unknown_check *c, size_t id, const unknown_list *sam
 	return set_harms(c, c->alone[id], step, ret);
 }
 
-/* If one ID stands for several setups of a service, finds the first that does harm. */
+bool unknown_check_has_other_id(struct unknown_check *c, const struct step *step,
+                                const unknown_list *known)
+{
+	CLEANUP(vec_release) unknown_list same_id = {0};
+	CLEANUP(harm_list_release) struct harm_list unused = {0};
+
+	for (size_t i = 0; c && i < c->ids.len; i++) {
+		unknowns_list_with_id(known, c->ids.at[i]->id, &same_id);
+		if (same_id.len)
+			continue;
+		unknowns_list_with_id(&c->open, c->ids.at[i]->id, &same_id);
+		if (id_harms(c, i, &same_id, step, &unused))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * If one ID stands for several setups of a service, finds the first that does harm. `of_id` are the
+ * harms under all of them, so only those services and their dependencies are tried.
+ */
 static void find_harmful_setup(struct unknown_check *c, const unknown_list *same_id,
-                               const struct step *step, struct deciding_unknown *ret)
+                               const struct step *step, const struct harm_list *of_id,
+                               struct deciding_unknown *ret)
 {
 	CLEANUP(harm_list_release) struct harm_list harms = {0};
+	CLEANUP(free_pointer) bool *matters = xcalloc(c->m->nservices + 1ul, sizeof(*matters));
 
+	mark_harmed(c->m, of_id, matters);
+	services_mark_dependencies(c->m, matters);
 	ret->unknown = same_id->at[0];
 	VEC_EACH(u, same_id)
-		if (unknowns_harm(c, &(unknown_list){.at = u, .len = 1}, step, &harms)) {
+		if ((matters[service_slot(c->m, NO_SERVICE)] ||
+		     matters[service_slot(c->m, (*u)->service)]) &&
+		    unknowns_harm(c, &(unknown_list){.at = u, .len = 1}, step, &harms)) {
 			ret->unknown = *u;
 			ret->harm = summarize(&harms);
 			return;
@@ -517,7 +542,7 @@ static void list_deciding_alone(struct explanation *x, bool *ret)
 
 		mark_harmed(c->m, &x->harms, ret);
 		if (unknown_value(same_id.at[0])->has_other_roles || unknown_value(same_id.at[0])->norder)
-			find_harmful_setup(c, &same_id, x->step, &deciding);
+			find_harmful_setup(c, &same_id, x->step, &x->harms, &deciding);
 		else
 			deciding.unknown = suspect_behind(c->m, &same_id, &deciding.harm);
 		vec_push(x->deciding, deciding);

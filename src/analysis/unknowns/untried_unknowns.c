@@ -199,6 +199,22 @@ static void remove_taken(const struct state *before, const struct step *step, un
 	VEC_KEEP(u, left, !whole_step_takes_uncertain(before, &whole, *u));
 }
 
+/* Returns whether a step has an action that could meet one of the unknowns, in whatever state. */
+static bool may_take_any(const struct state *s, const unknown_list *unknowns)
+{
+	const struct model *m = engine_model(state_engine(s));
+	uint32_t verbs = 0;
+
+	VEC_EACH(u, unknowns)
+		verbs |= unknown_gap(*u)->verbs && !unknown_pods(*u)->spare ? unknown_gap(*u)->verbs : ~0u;
+	for (size_t i = 0; i < state_position(s); i++)
+		ARRAY_EACH(a, state_step_at(s, i)->actions, state_step_at(s, i)->nactions)
+			if ((a->place == NO_PLACE ? a->verb == VERB_HEAL : a->place >= m->ndomains) ||
+			    effects_of(s, a) & verbs)
+				return true;
+	return false;
+}
+
 /*
  * The same for all steps of a state, which it replays only once. A machine that an export reports
  * as down may be up, so a step can still take it.
@@ -207,7 +223,7 @@ static void remove_taken_by_any_step(const struct state *s, unknown_list *left)
 {
 	const size_t nfound = state_as_found_steps(s), n = state_position(s);
 
-	if (n <= nfound || !left->len)
+	if (n <= nfound || !left->len || !may_take_any(s, left))
 		return;
 	struct state *before = state_new(state_first_engine(s));
 

@@ -1,4 +1,4 @@
-/* Tests the split of a batch by neighbors, which a low limit turns on, against adding each place. */
+/* Tests the split of a batch by its harmed shards, which a low limit turns on, against adding each place. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "analysis/batches/batches.h"
+#include "base/bisect.h"
 #include "base/work_scale.h"
 #include "lib/analysed.h"
 
@@ -34,7 +35,8 @@ static void add_tenants(struct strbuf *yaml, struct rng *r)
 	}
 }
 
-static void add_plan(struct strbuf *sb, const struct analysed *f, uint32_t divisor)
+/* Lists the places that a plan drains, in their order in the file. Returns the number of batches. */
+static uint32_t plan(const struct analysed *f, uint32_t divisor, place_list *ret)
 {
 	const struct batches_question q = batches_default_question(NODE);
 	CLEANUP(batches_release) struct batches b;
@@ -42,36 +44,39 @@ static void add_plan(struct strbuf *sb, const struct analysed *f, uint32_t divis
 	work_scale_down(divisor);
 	analysis_batches(f->analysis, &q, &b);
 	work_scale_down(1);
-	ARRAY_EACH(batch, b.batches, b.nbatches) {
+	ARRAY_EACH(batch, b.batches, b.nbatches)
 		ARRAY_EACH(d, batch->domains, batch->n)
-			sb_addf(sb, "%u ", *d);
-		sb_add(sb, "| ");
-	}
-	ARRAY_EACH(u, b.undrainable, b.nundrainable)
-		sb_addf(sb, "not %u: %d, ", u->place, (int)u->loss.when);
+			vec_push(ret, *d);
+	vec_sort(ret, bisect_compare);
+	return b.nbatches;
 }
 
-static void a_split_by_neighbors__gives_the_same_plan(void **state)
+static void a_split_by_harmed_shards__drains_the_same_places_in_about_as_many_batches(void **state)
 {
 	(void)state;
 	for (uint64_t seed = first_seed(1), end = seed + random_cases(200); seed < end; seed++) {
-		CLEANUP(sb_release) struct strbuf yaml = {0}, one_by_one = {0}, by_neighbors = {0};
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		CLEANUP(vec_release) place_list one_by_one = {0}, at_once = {0};
 		struct rng r = rng_seeded(seed);
 		struct analysed f;
 
 		add_tenants(&yaml, &r);
 		analysed_healthy(&f, sb_text(&yaml));
-		add_plan(&one_by_one, &f, 1);
-		add_plan(&by_neighbors, &f, 50);
-		if (strcmp(sb_text(&one_by_one), sb_text(&by_neighbors)) != 0)
-			analysed_fail(&f, seed, "the plans differ");
+		const uint32_t fewest = plan(&f, 1, &one_by_one);
+
+		if (plan(&f, 500, &at_once) > fewest + 1)
+			analysed_fail(&f, seed, "the plan has too many batches");
+		if (at_once.len != one_by_one.len ||
+		    (at_once.len && memcmp(at_once.at, one_by_one.at, at_once.len * sizeof(*at_once.at))))
+			analysed_fail(&f, seed, "the plans drain other places");
 		analysed_end(&f);
 	}
 }
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(a_split_by_neighbors__gives_the_same_plan)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(
+		a_split_by_harmed_shards__drains_the_same_places_in_about_as_many_batches)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
