@@ -388,14 +388,19 @@ bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard)
 	return ui->requirements.shards && ui->requirements.shards[shard];
 }
 
-const bool *shown_close_replicas(const struct ui *ui)
+const bool *known_close_replicas(const struct ui *ui)
 {
 	const struct requirements *rs = &ui->requirements;
 
-	if (ui->lasting.forecasts_hidden || !rs->is_close)
+	if (!rs->is_close)
 		return NULL;
 	/* between a step and requirements_follow_members(), they can be for other members */
 	return rs->query.rows.at[rs->all.len].record_bytes == ui->m->nreplicas ? rs->is_close : NULL;
+}
+
+const bool *shown_close_replicas(const struct ui *ui)
+{
+	return ui->lasting.forecasts_hidden ? NULL : known_close_replicas(ui);
 }
 
 struct missed missed_for_shard(const struct ui *ui, const struct missed *m, uint32_t shard)

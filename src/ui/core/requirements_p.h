@@ -63,8 +63,10 @@ bool missed_near(const struct ui *ui, const struct missed *m, place_id p);
 bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard);
 /*
  * Returns which replicas break an anti-affinity rule, by index of model.replicas. Returns NULL if
- * none is known to, and in quiz mode.
+ * none is known to.
  */
+const bool *known_close_replicas(const struct ui *ui);
+/* The same, but NULL in quiz mode. */
 const bool *shown_close_replicas(const struct ui *ui);
 /* Returns a finding. One about anti-affinity gets the texts for this shard, if they are known. */
 struct missed missed_for_shard(const struct ui *ui, const struct missed *m, uint32_t shard);

@@ -100,6 +100,12 @@ static uint8_t *find_strains(const struct ui *ui)
 	return strains;
 }
 
+/* A slide hides all forecasts, but a broken anti-affinity rule is a fact of its placement. */
+static const bool *close_replicas_of_grid(const struct ui *ui)
+{
+	return REPLICAS(ui)->is_picture ? known_close_replicas(ui) : shown_close_replicas(ui);
+}
+
 static void begin_table(struct ui *ui)
 {
 	struct replicas *v = REPLICAS(ui);
@@ -117,7 +123,7 @@ static void begin_table(struct ui *ui)
 	replica_table_begin(&v->table, &(struct replica_source){.state = ui->state,
 	                                                        .columns = &v->columns,
 	                                                        .flagged = ui->requirements.shards,
-	                                                        .is_close = shown_close_replicas(ui),
+	                                                        .is_close = close_replicas_of_grid(ui),
 	                                                        .strains = v->strains,
 	                                                        .crowding = v->crowding,
 	                                                        .sides = v->sides,
@@ -130,7 +136,7 @@ void renew_grid_table(struct ui *ui)
 	struct replicas *v = REPLICAS(ui);
 	bool has_new_findings = (ui->requirements.progress == CHECK_DONE) !=
 	                            (v->progress == CHECK_DONE) ||
-	                        v->table.source.is_close != shown_close_replicas(ui);
+	                        v->table.source.is_close != close_replicas_of_grid(ui);
 
 	if (v->version != state_version(ui->state) + 1 || has_new_findings)
 		begin_table(ui);
