@@ -652,24 +652,17 @@
               back and forth.
 
           3   A customer on each side buys the last ticket. standby-db confirms both,
-              #13a in the east and #13b in the west: its histories diverge. quorum-db
-              confirms one, on e3 and c1.
-              Last writes:
-                  standby-db: e1 #13a, w1 #13b (#13a, #13b confirmed)
-                  mirror-db: e2 #13, w2 #12 (#13 not confirmed)
-                  quorum-db: e3 #13, w3 #12, c1 #13 (#13 confirmed)
-
-          4   Sales go on for an hour. Then the cable is repaired, and every machine is
-              up and connected.
+              #13a in the east and #13b in the west. quorum-db confirms one, on e3 and
+              c1. Then the cable is repaired.
               join east west
               Is data lost?
                   standby-db: yes
                   mirror-db: no
                   quorum-db: no
               Last writes:
-                  standby-db: e1 #14b, w1 #14b (#13a, #14a LOST)
-                  mirror-db: e2 #14, w2 #14 (#13, #14 took effect anyway)
-                  quorum-db: e3 #14, w3 #14, c1 #14
+                  standby-db: e1 #13b, w1 #13b (#13a LOST)
+                  mirror-db: e2 #13, w2 #13 (#13 took effect anyway)
+                  quorum-db: e3 #13, w3 #13, c1 #13
               Why?
                   Service     Quorum          Now  Data
                   standby-db  primary up + 1  ok   LOST writes
@@ -682,7 +675,7 @@
                   assumes:  e1 was rebuilt as a standby of standby-db; otherwise it is a
                             second primary
 
-          5   So quorum-db kept selling thanks to one small machine in the cloud. What
+          4   So quorum-db kept selling thanks to one small machine in the cloud. What
               if that one fails?
               kill cloud
               Does it run?
@@ -690,9 +683,9 @@
                   mirror-db: yes
                   quorum-db: yes
               Last writes:
-                  standby-db: e1 #14b, w1 #14b (#13a, #14a LOST)
-                  mirror-db: e2 #14, w2 #14 (#13, #14 took effect anyway)
-                  quorum-db: e3 #14, w3 #14, c1 #14
+                  standby-db: e1 #13b, w1 #13b (#13a LOST)
+                  mirror-db: e2 #13, w2 #13 (#13 took effect anyway)
+                  quorum-db: e3 #13, w3 #13, c1 #13
               Why?
                   Service     Quorum          Now       Data
                   standby-db  primary up + 1  ok        LOST writes

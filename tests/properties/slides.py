@@ -8,7 +8,7 @@ from runner.program import Miss
 
 LESSONS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../topologies/lessons")
 UNITS = {"ms": 0.001, "s": 1, "min": 60, "h": 3600, "d": 86400}
-COORDINATORS = {"coordinator", "lease"}  # the grid has them, but nobody is asked about them
+COORDINATORS = {"controller", "coordinator", "lease"}  # the grid has them, but nobody is asked about them
 
 
 def read_slides(path):
@@ -16,6 +16,12 @@ def read_slides(path):
     with open(path, encoding="utf-8") as file:
         items = file.read().split("\nlesson:\n")[1].split("  - say:")[1:]
     return [dict(re.findall(r"^    (first|ask|do|questions|beats): (.*)", item, flags=re.M)) for item in items]
+
+
+def count_further_keys(slide):
+    """Returns how often Space has to be pressed from the beginning of a slide to its end."""
+    beats = 2 + ("ask" in slide or "questions" in slide) if "beats" in slide else 0
+    return beats + (slide.get("questions", "runs, data").count(",") + 1 if "ask" in slide else 0)
 
 
 def cells(line):
@@ -115,17 +121,48 @@ class Lesson:
     def check(self, program):
         spaces, steps = -1, []
         for slide in read_slides(self.path):
-            spaces += 1
+            spaces += 1 + count_further_keys(slide)
             goes_on = "ask" in slide or "questions" in slide
-            if "beats" in slide:
-                spaces += 2 + goes_on
-            if "ask" in slide:
-                spaces += slide.get("questions", "runs, data").count(",") + 1
             steps += [slide[key] for key in ("first", "ask", "do") if key in slide]
             if slide and steps and (goes_on or "beats" not in slide):
                 self.compare(program, "<Space>" * spaces, " then ".join(steps).split(), goes_on)
         if not steps:
             raise Miss("the lesson has no steps")
+
+
+class NoSpoiler:
+    why = "A slide that shows a loss must not be followed by the question whether that data is lost."
+
+    def __init__(self, path):
+        self.path = path
+        self.name = "slides-keep-the-answer-" + os.path.basename(path)[:-len(".yaml")]
+
+    def losses(self, program, steps):
+        document = json.loads(program.run("whatif", self.path, *" then ".join(steps).split(), "--format", "json")[1])
+        return {shard["service"] for shard in document["groups"] if shard["data"] != "safe"}
+
+    def check(self, program):
+        spaces, steps = -1, []
+        for slide in read_slides(self.path):
+            before = program.run("render", self.path, "--panel", "lesson", "--size", "152x50", "--keys", "<Space>" * max(spaces, 0))[1]
+            spaces += 1 + count_further_keys(slide)
+            steps += [slide[key] for key in ("first", "ask", "do") if key in slide]
+            if "ask" not in slide or "data" not in slide.get("questions", "runs, data"):
+                continue
+            for name in self.losses(program, steps):
+                if re.search(rf"(?m)^ {name} .*(LOST|may lose)", before):
+                    raise Miss(f"the slide before '{slide['ask']}' shows the loss of {name}")
+
+
+class Marks:
+    name = "slides-mark-a-broken-rule"
+    why = "The lesson on placement breaks an anti-affinity rule, and then obeys it with too few replicas."
+
+    def check(self, program):
+        for spaces, row in (5, "by-zone +✕ m1"), (6, "by-zone +●!m1 +●!m2"), (8, "by-zone +● m1 .*✕ m4 .* DOWN"):
+            screen = program.run("render", os.path.join(LESSONS, "13-how-far-apart.yaml"), "--panel", "lesson", "--keys", "<Space>" * spaces)[1]
+            if not re.search(row, screen):
+                raise Miss(f"no row is /{row}/")
 
 
 class Sides:
@@ -179,4 +216,4 @@ class Figures:
 
 
 CASES = [Lesson(path) for path in sorted(glob.glob(os.path.join(glob.escape(LESSONS), "*.yaml")))]
-CASES += [Sides(), Claims(), Figures()]
+CASES += [Sides(), Marks(), *map(NoSpoiler, (lesson.path for lesson in CASES)), Claims(), Figures()]

@@ -56,3 +56,17 @@ lesson:
       every write: light needs about 1 ms for a round trip through 100 km of fiber.
     do: kill usa
     questions: [runs]
+  - say: >-
+      Everything is back. Then somebody moves a replica of by-zone from m5 to m2. Its rule allows one
+      replica in each zone, and az-1 now has two. Nothing has failed, so only the mark ! shows that.
+    first: heal then add by-zone m2
+    do: remove by-zone m5
+  - say: >-
+      The quickest way to obey the rule is to remove m2. by-zone has two replicas now, each in a zone of
+      its own. Then az-2 fails.
+    first: remove by-zone m2
+    ask: kill az-2
+    questions: [runs]
+    explain: >-
+      A majority of two is both. Anti-affinity only says where replicas may be, and not whether enough of
+      them are left. So also ask whether the service survives the failure.

@@ -35,9 +35,7 @@ lesson:
       Otherwise the lead could swing back and forth.
   - say: >-
       A customer on each side buys the last ticket. standby-db confirms both, #13a in the east and #13b
-      in the west: its histories diverge. quorum-db confirms one, on e3 and c1.
-    write: true
-  - say: Sales go on for an hour. Then the cable is repaired, and every machine is up and connected.
+      in the west. quorum-db confirms one, on e3 and c1. Then the cable is repaired.
     write: true
     ask: join east west
     questions: [data]

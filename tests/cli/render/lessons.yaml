@@ -393,41 +393,41 @@
     - run: render ../../../topologies/lessons/6-split-brain.yaml --panel lesson --size 120x35 --keys '<Space><Space><Space>'
       exit: 0
       stdout: |2
-         Split brain (simulation)                                                                                       3 of 5
+         Split brain (simulation)                                                                                       3 of 4
 
-         A customer on each side buys the last ticket. standby-db confirms both, #13a in the east and #13b in the west:
-         its histories diverge. quorum-db confirms one, on e3 and c1.
+         A customer on each side buys the last ticket. standby-db confirms both, #13a in the east and #13b in the west.
+         quorum-db confirms one, on e3 and c1. Then the cable is repaired.
 
 
-                     east ⊘          west ⊘          cloud           Quorum                Now                  Data
-
+                     east ⊘          west ⊘          cloud           Quorum
                      ╔═══════════╗   ╔═══════════╗
                      ║           ║   ║           ║
-         standby-db  ║ ★ e1 #13a ║   ║ ★ w1 #13b ║   ·               2 primaries           SPLIT BRAIN          LOST writes
+         standby-db  ║ ★ e1 #13a ║   ║ ★ w1 #13b ║   ·               2 primaries
                      ║  LEADER   ║   ║  LEADER   ║                   #13a, #13b confirmed
                      ║           ║   ║           ║
                      ╚═══════════╝   ╚═══════════╝
-
                      ╭───────────╮   ╭───────────╮
                      │           │   │           │
-         mirror-db   │ ⊖ e2 #13  │   │ ⊖ w2 #12  │   ·               1 reachable, needs 2  DOWN                 safe
+         mirror-db   │ ⊖ e2 #13  │   │ ⊖ w2 #12  │   ·               1 reachable, needs 2
                      │  cut off  │   │  cut off  │                   #13 not confirmed
                      │           │   │           │
                      ╰───────────╯   ╰───────────╯
-
                      ╔═══════════╗   ╭───────────╮   ╭───────────╮
                      ║           ║   │           │   │           │
-         quorum-db   ║ ★ e3 #13  ║   │ ⊖ w3 #12  │   │ ● c1 #13  │   2 reachable, needs 2  runs, no spare       safe
+         quorum-db   ║ ★ e3 #13  ║   │ ⊖ w3 #12  │   │ ● c1 #13  │   2 reachable, needs 2
                      ║  LEADER   ║   │  cut off  │   │  replica  │   #13 confirmed
                      ║           ║   │           │   │           │
                      ╚═══════════╝   ╰───────────╯   ╰───────────╯
-
          ★ leader  ● replica  ⊖ gets no writes  ⊘ east is cut from west; cloud reaches both  #N last write
 
+         east can reach west again. Is data lost?
+         > standby-db  ( ) no  ( ) maybe  ( ) yes
+           mirror-db   ( ) no  ( ) maybe  ( ) yes
+           quorum-db   ( ) no  ( ) maybe  ( ) yes
+           Left and Right: answer.   Down: next service
 
 
-
-         Space next   PgUp back   t try it   n notes   ? help
+         Space next   PgUp back   ←→ choose an answer   t try it   0-9 audience votes   i hint   n notes   ? help
     - run: render ../../../topologies/lessons/12-dns-failover.yaml --panel lesson --keys '<Space><Space>'
       exit: 0
       stdout: |2
@@ -458,7 +458,7 @@
     - run: render ../../../topologies/lessons/13-how-far-apart.yaml --panel lesson
       exit: 0
       stdout: |2
-         Rack, datacenter, zone, region (simulation)                            1 of 5
+         Rack, datacenter, zone, region (simulation)                            1 of 7
 
          Racks (r1) stand in a datacenter (dc-1). An availability zone (az-1) is one or
          more datacenters with their own power, and a region (usa) has several zones.
