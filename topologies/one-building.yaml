@@ -33,6 +33,7 @@ services:
       tickets-1: [b-2, c-2, a-2]
 
   archive:                     # the same voters, and a follower in another region
+    system: raft
     lag: 5s
     anti_affinity: {zone: 1}
     survive: [zone]

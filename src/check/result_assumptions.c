@@ -212,12 +212,20 @@ static bool is_primary_with_standbys(const struct model *m, const struct service
 	return voters <= 1 && standbys;
 }
 
+static bool has_warning_about_system(const struct assumption_search *s, uint32_t service)
+{
+	UNKNOWNS_EACH(u, s->m, service)
+		if (unknown_gap(u)->verbs && result_doubts_unknown(s->check->results, u))
+			return true;
+	return service_namesake(s->m, service);
+}
+
 static void assume_default_system(struct assumption_search *s, uint32_t service)
 {
 	const struct service *sv = &s->m->services[service];
 	struct stated_assumption a = assumption_about(s->m, service, "system", s->arena);
 
-	if (!sv->without_system || !sv->nshards || service_namesake(s->m, service)) /* a warning */
+	if (!sv->without_system || !sv->nshards || has_warning_about_system(s, service))
 		return;
 	if (is_primary_with_standbys(s->m, sv)) {
 		a.before = "for ";

@@ -306,6 +306,8 @@
                                                           if it has the leader
 
           not checked:  failures of regions, datacenters, racks, nodes and shared domains
+          assumes:      Raft for archive, since no 'system' is set
+                        set 'system' to what it runs, or to stateless for an app
     - run: cuts --service orders --levels node --max 2 ../shop/input.yaml
       exit: 0
       stdout: |
@@ -322,6 +324,8 @@
                    node n5 + n6               1 of 3  1 of 3 replicas left, needs 2
 
           not checked:  failures of regions, AZs, datacenters, racks and shared domains
+          assumes:      Raft for archive, since no 'system' is set
+                        set 'system' to what it runs, or to stateless for an app
 
 - name: empty-levels
   why: a level without domains must not look as if nothing could break there

@@ -602,6 +602,8 @@
           n7               listed in                 rack c/r1                dc-d/rack-1
           topology         removed domains           a, b and c               -
           topology         new domains               -                        eu and us
+
+          assumes:  Raft for archive, since no 'system' is set
     - run: diff --fail-on never old.yaml elsewhere.yaml
       exit: 0
       stdout: |

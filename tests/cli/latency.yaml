@@ -266,7 +266,8 @@
           carts    100 us  100 us  a quorum
           archive       0       0  the first copy only
 
-          assumes:  round trips of 1.5 ms between AZs, as no 'rtt' is set
+          assumes:  Raft for archive, since no 'system' is set
+                    round trips of 1.5 ms between AZs, as no 'rtt' is set
                     round trips of 100 us between nodes, as no 'rtt' is set
 
           Service  Clients in  Served by                 Write                  Read

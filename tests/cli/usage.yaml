@@ -298,9 +298,11 @@
               --fail-on outage|loss|never
                                       with 'outage', exit with status 1 if a shard
                                       stops, pauses too long, or may lose data, as in a
-                                      split brain. Too long means more than its 'rto',
-                                      or 10s or more if it has none. With 'loss', do so
-                                      only if data may be lost (default: never)
+                                      split brain. It also does if a doubt or a '#
+                                      planned:' step could hide that. Too long means
+                                      more than its 'rto', or 10s or more if it has
+                                      none. With 'loss', do so only if data may be lost
+                                      (default: never)
               --against ACTIONS       compare with the state after these actions or this
                                       scenario
               --topology FILE         a table or export of machine locations; overrides
@@ -823,6 +825,7 @@
       topology: {a: [n1], b: [n2], c: [n3]}
       services:
         s:
+          system: raft
           lag: 1500ms
           detect: 9s
           elect: 2s

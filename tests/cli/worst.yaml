@@ -398,6 +398,8 @@
 
           smallest:  node n6 is enough for an outage
           leaders:   if eu-1 or dc-a/rack-1 fails, n6 leads about 2 shards instead of 1
+          assumes:   Raft for archive, since no 'system' is set
+                     set 'system' to what it runs, or to stateless for an app
           terms:     'may lose' means lost if what failed never returns
     - run: worst --level az --size 2 --top 3 ../shop/input.yaml
       exit: 0
@@ -414,9 +416,11 @@
           AZs eu-2 and eu-3  4 shards of 2 services  may lose up to 30 s: archive
                                                      may lose writes*: 3 shards of orders
 
-          terms:  'may lose' means lost if what failed never returns
-                  * only if its leader has moved there
-          more:   1 more failure does harm; a larger --top lists more
+          assumes:  Raft for archive, since no 'system' is set
+                    set 'system' to what it runs, or to stateless for an app
+          terms:    'may lose' means lost if what failed never returns
+                    * only if its leader has moved there
+          more:     1 more failure does harm; a larger --top lists more
     - run: worst --level shared --size 1 ../shop/input.yaml
       exit: 0
       stdout: |
@@ -426,11 +430,14 @@
           shared domain feed-7  4 shards of 2 services  may lose all: carts
                                                         may lose writes: 3 shards of orders
 
-          terms:  'may lose' means lost if what failed never returns
+          assumes:  Raft for archive, since no 'system' is set
+          terms:    'may lose' means lost if what failed never returns
     - run: worst --level region --size 8 ../shop/input.yaml
       exit: 0
       stdout: |
         nothing to try: too few domains can fail.
+
+          assumes:  Raft for archive, since no 'system' is set
     # n6 leads more shards since eu-1 failed, and no further failure adds any
     - run: worst --level az ../shop/input.yaml --after "kill eu-1"
       exit: 0
@@ -441,7 +448,9 @@
           az eu-3  4 shards of 2 services  may lose up to 30 s: archive
           az eu-2  3 shards of orders      -
 
-          terms:  'may lose' means lost if what failed never returns
+          assumes:  Raft for archive, since no 'system' is set
+                    set 'system' to what it runs, or to stateless for an app
+          terms:    'may lose' means lost if what failed never returns
 
 - name: worst-json-for-all-levels
   why: As in the text, all levels are the default.

@@ -438,6 +438,16 @@ static struct system *find_named_system(struct loader *l, struct service_draft *
 	return other ? find_system(l, other, pos) : named;
 }
 
+/* Returns whether a service only sets times that any system can have: `lag`, but not `elect`. */
+static bool sets_only_times(const struct layer *layer)
+{
+	for (size_t i = 0; i < NSYSTEM_FIELDS; i++)
+		if (layer->fields[i].text &&
+		    (i >= nbehavior_keys || behavior_keys[i].type != BEHAVIOR_DURATION))
+			return false;
+	return !layer->fields[SYSTEM_ELECT].text;
+}
+
 void apply_system(struct loader *l, struct service_draft *draft)
 {
 	struct service *s = &draft->service;
@@ -470,9 +480,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	note_copies_by_name(l, draft, named);
 	if (adds_volume)
 		rely_on_volume(draft, written);
-	s->without_system = !draft->system.text;
-	for (int i = 0; i < NSYSTEM_FIELDS; i++)
-		s->without_system &= !draft->layer.fields[i].text;
+	s->without_system = !draft->system.text && sets_only_times(&draft->layer);
 	const struct stated_quorum quorum = take_quorum(l, draft, written);
 	prefer_parameters(l, draft, written);
 	struct system_use u = combine_system(l, draft, written, pos, s);
@@ -509,7 +517,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	count_facts_in_doubts(&u, draft, written);
 	suspect_unused_facts(&u, draft, written);
 	suspect_ignored_rules(&u, draft);
-	suspect_namesake(l, draft, written);
+	suspect_default_system(l, draft, written);
 	suspect_other_levels(&u, draft, written);
 	keep_facts(&u, draft);
 	written->used = u.system->used = true;

@@ -469,6 +469,8 @@ struct scalar evaluate_setting(const struct system_use *u, struct scalar s);
  * product's own words. One without a role, or with a word that depends on more, counts as a voter.
  */
 enum role role_meant_in(const struct loader *l, const struct system *system, uint8_t written);
+/* Returns whether a shard of a service has a role. Its roles must be complete. */
+bool lists_role(const struct builder *b, const struct service *s, enum role role);
 
 /* ---- default_roles.c ---- */
 
@@ -621,11 +623,11 @@ bool product_knows_level(const struct system_use *u, uint8_t level);
 /* Returns the row of awareness.yaml for a system, or NULL. */
 const struct yaml_node *awareness_of_system(const struct system *system);
 
-/* ---- namesake.c ---- */
+/* ---- default_system.c ---- */
 
-/* Adds an unknown if a service that counts as Raft is named after a product with other rules. */
-void suspect_namesake(struct loader *l, const struct service_draft *draft,
-                      const struct system *system);
+/* Adds the unknowns about the current service if it counts as Raft for lack of a `system`. */
+void suspect_default_system(struct loader *l, const struct service_draft *draft,
+                            struct system *system);
 
 /* ---- setting_rows.c ---- */
 

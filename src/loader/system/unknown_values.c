@@ -318,44 +318,7 @@ static void add_gap(const struct system_use *u, const struct system_premise *p)
 	vec_push(&u->l->unknowns, d);
 }
 
-/* ---- services without a system ---- */
-
-static bool has_role(const struct builder *b, const struct service *s, enum role role)
-{
-	uint32_t checked = UINT32_MAX;
-
-	ARRAY_EACH(shard, b->shards.at + s->first_shard, s->nshards) {
-		const struct roleset *roles = &b->rolesets.at[shard->roles];
-
-		if (shard->roles != checked && memchr(roles->roles, (int)role, roles->len))
-			return true;
-		checked = shard->roles;
-	}
-	return false;
-}
-
-/* Without a system, a service needs a majority, and its standbys take over. Few do both. */
-static void add_unset_system(struct loader *l, const struct service_draft *draft,
-                             struct system *raft)
-{
-	struct unknown d = {
-		.id = "system",
-		.interpretation = INTERPRET_STATED,
-		.service = (uint32_t)l->services.len,
-		.assumes = "the system is raft, which needs a majority, since 'system' is not set",
-		.fix = "set 'system' to what it runs, or to stateless for an app",
-	};
-
-	vec_push(&l->unknowns, d);
-	if (!has_role(&l->builder, &draft->service, ROLE_STANDBY))
-		return;
-	d.id = "standbys";
-	d.assumes = "its standbys take over automatically, since 'system' is not set";
-	d.text = arena_printf(&l->builder.model->arena, "%s has standbys, but no 'system' that says who "
-	                      "promotes them", draft->entry.name);
-	d.fix = "if a person promotes them, set primary-standby; otherwise, set 'failover: auto'";
-	add_plausible(l, draft, raft, d, &(struct other_value){"failover", "manual"}, 1);
-}
+/* ---- roles and keys that may be misread ---- */
 
 /* Some products call the member that takes over "backup". Here, it is a backup of the data. */
 static void add_misread_backup(struct loader *l, const struct service_draft *draft)
@@ -363,8 +326,8 @@ static void add_misread_backup(struct loader *l, const struct service_draft *dra
 	const char *failover = draft->layer.fields[SYSTEM_FAILOVER].text;
 
 	if (!failover || !text_is_same_word(failover, "auto") ||
-	    !has_role(&l->builder, &draft->service, ROLE_BACKUP) ||
-	    has_role(&l->builder, &draft->service, ROLE_STANDBY))
+	    !lists_role(&l->builder, &draft->service, ROLE_BACKUP) ||
+	    lists_role(&l->builder, &draft->service, ROLE_STANDBY))
 		return;
 	vec_push(
 		&l->unknowns,
@@ -422,6 +385,4 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 	ARRAY_EACH(p, u->system->assumes, u->system->nassumes)
 		if (p->gap.text && meets_conditions_of(u, p))
 			add_gap(u, p);
-	if (draft->service.without_system)
-		add_unset_system(l, draft, written);
 }

@@ -1,4 +1,4 @@
-/* written_roles - the role that a word of the file means, before a service's system is resolved */
+/* written_roles - the roles that a service lists, and what the words of the file mean */
 #include <string.h>
 
 #include "base/text.h"
@@ -17,4 +17,18 @@ enum role role_meant_in(const struct loader *l, const struct system *system, uin
 		break;
 	}
 	return ROLE_VOTER;
+}
+
+bool lists_role(const struct builder *b, const struct service *s, enum role role)
+{
+	uint32_t checked = UINT32_MAX;
+
+	ARRAY_EACH(shard, b->shards.at + s->first_shard, s->nshards) {
+		const struct roleset *roles = &b->rolesets.at[shard->roles];
+
+		if (shard->roles != checked && memchr(roles->roles, (int)role, roles->len))
+			return true;
+		checked = shard->roles;
+	}
+	return false;
 }

@@ -124,7 +124,7 @@
       exit: 0
       stdout: |
         {"faultline": 1, "file": "../one-group/input.yaml", "checks": [
-          {"at": "2026-01-01T00:00:00Z", "sha256": "69558a93f8ac140dd9ada1ac011c668dbedffe57502e417eedc4a212642a9e2f", "survivable": true, "errors": 0, "warnings": 0, "notes": 0, "findings": [], "services": [
+          {"at": "2026-01-01T00:00:00Z", "sha256": "9de94bbf126955d9cad69e5bd4b92f3798e1972a0ca455994c09e9511c121c1a", "survivable": true, "errors": 0, "warnings": 0, "notes": 0, "findings": [], "services": [
             {"name": "s", "tolerance": {"writes": {"dc": 1, "node": 1}, "reads": {"dc": 1, "node": 1}, "data": {"dc": 1, "node": 1}}}]}]}
     - run: trend ../check-broken-text/input.yaml
       exit: 0

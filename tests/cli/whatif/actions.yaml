@@ -416,6 +416,7 @@
             rpo_s=null rto_s=null
         groups: service=archive name=archive-0 replicas=3 live=2 leader=/eu/eu-3/dc-c/rack-1/n6 status=down writes=no reads=no data=stale
             rpo_s=30 rto_s=null
+        assumes: service=archive
         advice: service=orders kind=change actions="heal eu-1 eu-2"
         advice: service=carts kind=change actions="heal eu-1"
         advice: service=archive kind=change actions="heal eu-3"

@@ -670,6 +670,7 @@
                         detect 5 s + elect 2 s
       ‹1b›[1mleaders‹1b›[0m‹1b›[1m:‹1b›[0m  3 are re-elected
                 n6 leads about 2 shards instead of 1
+      ‹1b›[1massumes‹1b›[0m‹1b›[1m:‹1b›[0m  Raft for archive, since no 'system' is set
       ‹1b›[1mterms‹1b›[0m‹1b›[1m:‹1b›[0m    pauses are estimates from the products' timers
 
 - name: whatif-many-groups
@@ -1038,6 +1039,7 @@
                             detect 5 s + elect 2 s
           leaders:  3 are re-elected
                     n6 leads about 2 shards instead of 1
+          assumes:  Raft for archive, since no 'system' is set
           terms:    pauses are estimates from the products' timers
     - run: whatif --verbose ../shop/input.yaml kill eu-1 then kill eu-2 then heal
       exit: 0
@@ -1080,11 +1082,12 @@
           carts             3 up, needs 2  ok   safe  0    1 s
           archive           primary up     ok   safe  0    0
 
-          pauses:  orders  2 s
-                           elect 2 s
-                   carts   1 s
-                           elect 1 s
-          terms:   pauses are estimates from the products' timers
+          pauses:   orders  2 s
+                            elect 2 s
+                    carts   1 s
+                            elect 1 s
+          assumes:  Raft for archive, since no 'system' is set
+          terms:    pauses are estimates from the products' timers
     - run: whatif --verbose ../shop/input.yaml kill eu-1 and kill eu-2
       exit: 0
       stdout: |
@@ -1104,6 +1107,7 @@
           way out:   carts   bring back eu-1
                      orders  bring back eu-1 or eu-2
                              or force a quorum on n6, if possible (loses what survivors lack)
+          assumes:   Raft for archive, since no 'system' is set
           more:      'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml kill feed-7
       exit: 0
@@ -1123,6 +1127,7 @@
                              may lose acknowledged writes that hadn't reached the other replicas, usually few
           way out:   bring back feed-7
                      orders  or force a quorum on n6, if possible (loses what survivors lack)
+          assumes:   Raft for archive, since no 'system' is set
           more:      'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml drain eu-1 then kill eu-2
       exit: 0
@@ -1152,6 +1157,7 @@
                     carts   none of the 2 replicas needed to read or write is available
           way out:  orders  bring back eu-1 or eu-2
                     carts   bring back eu-1
+          assumes:  Raft for archive, since no 'system' is set
     - run: whatif --verbose ../shop/input.yaml kill eu then accept archive
       exit: 0
       stdout: |
@@ -1187,6 +1193,7 @@
                                        an operator forced recovery from the remaining replicas
                                        lost acknowledged writes that hadn't reached n7 yet
           way out:   bring back eu
+          assumes:   Raft for archive, since no 'system' is set
           terms:     'may lose' means lost if eu never returns; LOST is final
     - run: whatif --verbose ../shop/input.yaml kill eu us
       exit: 0
@@ -1204,6 +1211,7 @@
                      archive           the primary is unavailable
                                        too few copies of the data are up, and the backup is unavailable too
           way out:   bring back eu
+          assumes:   Raft for archive, since no 'system' is set
 
 - name: own-quorum-follows-its-owner
   why: Below a service that only waits for the cache, "its masters" would seem to be that service's.
