@@ -37,6 +37,7 @@ services:
   files:                       # backup and restore
     system: single
     replicas: [e3, {at: w3, role: backup, every: 24h}]
+    restore: 4h
     survive: [region]
     rpo: 24h
     rto: 8h

@@ -45,8 +45,8 @@ struct unknown_value {
 	/* if `norder` isn't 0: the listed member that has each position of that shard then */
 	uint16_t *order;
 	uint32_t norder;
-	/* It is a default `lag` or `every`, which matters wherever it keeps a loss within a limit. */
-	bool bounds_loss;
+	/* It is a default `lag`, `every` or `restore`, which matters where it keeps a limit. */
+	bool is_default_time;
 	uint8_t levels; /* for UNKNOWN_LEVELS, the other reading: see model/guessed_levels.h */
 };
 

@@ -132,6 +132,10 @@ static void assume_recoveries(struct assumption_search *s)
 
 	for (uint32_t v = 0; v < s->m->nservices; v++)
 		parts[v] = assumed_parts_of_recoveries(s->m, results, v);
+	VEC_EACH(u, &results->doubted)
+		if (unknown_value(*u)->is_default_time &&
+		    (*u)->value.otherwise->sem.restore != s->m->services[(*u)->service].sem.restore)
+			parts[(*u)->service] &= (uint16_t) ~(1u << RTO_RESTORE);
 	assumptions_add_times(s->m, parts, s->arena, s->all);
 	for (uint32_t v = 0; v < s->m->nservices; v++) {
 		if (!takes_way(results, v, WAY_RESTORE))

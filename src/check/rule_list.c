@@ -398,7 +398,8 @@ const struct rule rules[] = {
      "Write what the fix says, or add an ignore comment if the assumption is true."},
 	{"FL430", SEVERITY_WARNING, "a requirement that depends on an unconfirmed assumption",
      "The requirement is met as the file is written, but the file leaves something open, such as "
-     "where the sentinels run or how many copies there are. With the usual setup, or with what an "
+     "where the sentinels run, how many copies there are, or how long a restore takes. "
+     "With the usual setup, or with what an "
      "export suggests, it is missed. This is also reported for levels that were only guessed, and "
      "for a key that the system can't apply. See "
      "docs/reference/file-format.md#keys-that-a-system-doesnt-use.",

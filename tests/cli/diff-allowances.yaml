@@ -35,7 +35,7 @@
       'dns: {system: stateless, replicas: [a3, b3]}' \
       'app: {system: stateless, replicas: [a2, b2], needs: [dns, db], data_in: needs}' >old.yaml
     edited 0 's/72h/&, every: 36h/'
-    says 'neither worse nor better'
+    says 'is better'
     edited 1 '/ db:/{p; s/db/other/; s/72h/&, every: 36h/;}; /app/s/db/other/g'
     says 'app .* 1 d 12 h'
 
@@ -50,7 +50,7 @@
     design 's: {system: single, replicas: [a1, {at: b1, role: backup}]}' >old.yaml
     edited 1 's/single/&, restore: 100h/'
     says 'recovery by hand, without an rto'
-    edited 0 's/single/&, restore: 100h, survive: [az], rpo: 48h, rto: 200h/'
+    edited 0 's/single/&, every: 24h, restore: 100h, survive: [az], rpo: 48h, rto: 200h/'
     edited 0 's/single/&, restore: 1m/'
     run 1 diff new.yaml old.yaml
     says 'recovery by hand, without an rto'

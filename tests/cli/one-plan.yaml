@@ -157,7 +157,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
     services:
-      search: {system: elasticsearch, replication_factor: 3, replicas: [e1, e2, w2, {at: w1, role: backup, every: 1h}], survive: [region], rpo: 2h, rto: 8h}
+      search: {system: elasticsearch, replication_factor: 3, replicas: [e1, e2, w2, {at: w1, role: backup, every: 1h}], survive: [region], rpo: 2h, rto: 8h, restore: 4h}
   steps:
     - {run: check FILE --fail-on=warning, exit: 0, text: [by hand]}
     - {run: revive FILE kill east, exit: 0, text: [force a quorum of masters, "instead: +restore the backup .loses up to 1 h", save the data on w2]}
@@ -172,10 +172,10 @@
     topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
     services:
       etcd: {system: etcd, replicas: [e1, e2, e3]}
-      db: {system: patroni, needs: [etcd], replicas: [e1, e2, {at: w1, role: backup, every: 1h}], survive: [region], rpo: 2h, rto: 8h}
+      db: {system: patroni, needs: [etcd], replicas: [e1, e2, {at: w1, role: backup, every: 1h}], survive: [region], rpo: 2h, rto: 8h, restore: 4h}
   steps:
     - {run: check FILE, exit: 1, text: ["to restore db, back up etcd as well, or spread it"]}
-    - shell: "sed '/etcd:/s/e3]/e3, {at: w1, role: backup, every: 1h}]/' case.yaml | sed s/8h/10h/ >saved.yaml"
+    - shell: "sed '/etcd:/s/e3]/e3, {at: w1, role: backup, every: 1h}], restore: 4h/' case.yaml | sed s/8h/10h/ >saved.yaml"
     - {run: check saved.yaml, exit: 0, text: [wait for etcd]}
 
 - name: plan-blame

@@ -26,7 +26,7 @@
       levels: [zone, node]
       topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
       services:
-        s: {system: etcd, replicas: [a1, a2, a3, {at: b1, role: backup, every: 1h}], survive: [node, zone], rpo: 24h, rto: 8h}
+        s: {system: etcd, replicas: [a1, a2, a3, {at: b1, role: backup, every: 1h}], survive: [node, zone], rpo: 24h, rto: 8h, restore: 4h}
   run: diff FILE new.yaml
   exit: 0
   text: ["is better"]

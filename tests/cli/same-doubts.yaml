@@ -77,7 +77,7 @@
       db: {system: crmd, like: single, backup_schedule: weekly, replicas: [a, {at: b, role: backup}], survive: [zone], rpo: 24h, rto: 8h}
   run: check --fail-on=warning FILE
   exit: 1
-  text: [is only a default.*backup_schedule]
+  text: [how often db is backed up, backup_schedule]
 
 - name: async-becomes-sync
   why: A primary that stops without its only synchronous standby waits for a person.

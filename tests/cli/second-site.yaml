@@ -21,13 +21,13 @@
       services: name=s result=recovers loses=recent rpo_s=null done_after_s=1801 misses_rpo=true
 
 - name: second-site-restore-time
-  why: "A backup elsewhere can be restored: pass with an assumed time, or ask for 'restore'."
+  why: "A backup elsewhere can be restored: it passes with the stated time."
   yaml: |
     faultline: 1
     levels: [region, zone]
     topology: {east: [e1, e2], west: [w1, w2]}
     services:
-      db: {system: rds-multi-az, replicas: [e1, e2, {at: w1, role: backup}], every: 4h, survive: {data: [region]}, may_lose: 6h, rto: 24h}
+      db: {system: rds-multi-az, replicas: [e1, e2, {at: w1, role: backup}], every: 4h, survive: {data: [region]}, may_lose: 6h, rto: 24h, restore: 4h}
   run: check FILE
   exit: 0
   text: ["(?m)^passed|restor"]
@@ -154,7 +154,7 @@
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
       vault: {system: vault, replicas: [e1, e2, e3]}
-      db: {system: single, replicas: [e1, {at: w1, role: backup}], needs: {vault: start}, survive: {data: [region]}, may_lose: 24h, rto: 8h}
+      db: {system: single, replicas: [e1, {at: w1, role: backup}], needs: {vault: start}, survive: {data: [region]}, may_lose: 24h, rto: 8h, every: 24h, restore: 4h}
   run: check --fail-on=warning FILE
   exit: 1
   facts: |
@@ -173,7 +173,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      db: {system: single, replicas: [e1, {at: w1, role: backup}], operator: 3h, restore: 2h, survive: {data: [region]}, may_lose: 24h, rto: 4h}
+      db: {system: single, replicas: [e1, {at: w1, role: backup}], operator: 3h, restore: 2h, survive: {data: [region]}, may_lose: 24h, rto: 4h, every: 24h}
   run: check --fail-on=warning FILE
   exit: 1
   facts: |
@@ -308,7 +308,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      db: {system: single, replicas: [e1, {at: w1, role: backup}], survive: {data: [region]}, may_lose: 24h, rto: 8h}
+      db: {system: single, replicas: [e1, {at: w1, role: backup}], survive: {data: [region]}, may_lose: 24h, rto: 8h, every: 24h, restore: 4h}
   run: check --fail-on=warning FILE
   text: ["\\b4 h"]
   facts: |
@@ -400,7 +400,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      db: {system: single, replicas: [e1, {at: w1, role: backup}], every: 24h, survive: [region], may_lose: 24h, rto: 8h}
+      db: {system: single, replicas: [e1, {at: w1, role: backup}], every: 24h, survive: [region], may_lose: 24h, rto: 8h, restore: 4h}
   run: check --fail-on=warning FILE
   exit: 0
   facts: |
@@ -415,7 +415,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      db: {system: single, replicas: [e1, {at: w1, role: backup}], every: 24h, survive: [region], rpo: 4h, rto: 8h}
+      db: {system: single, replicas: [e1, {at: w1, role: backup}], every: 24h, survive: [region], rpo: 4h, rto: 8h, restore: 4h}
   run: check --fail-on=warning FILE
   exit: 1
   text: ["24 h"]
@@ -443,7 +443,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      db: {system: rds-multi-az, replicas: [e1, e2, {at: w1, role: backup}], every: 4h, survive: [region], rpo: 6h, rto: 24h}
+      db: {system: rds-multi-az, replicas: [e1, e2, {at: w1, role: backup}], every: 4h, survive: [region], rpo: 6h, rto: 24h, restore: 4h}
   run: check --fail-on=warning FILE
   exit: 0
   facts: |
@@ -480,7 +480,7 @@
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
       etcd: {system: etcd, replicas: [e1, e2, e3, {at: w3, role: backup}], every: 1h, restore: 30m}
-      db: {system: patroni, replicas: [e1, e2, {at: e3, role: backup}, {at: w1, role: backup}], every: 24h, needs: [etcd], survive: {data: [region]}, rpo: 15m, rto: 8h}
+      db: {system: patroni, replicas: [e1, e2, {at: e3, role: backup}, {at: w1, role: backup}], every: 24h, needs: [etcd], survive: {data: [region]}, rpo: 15m, rto: 8h, restore: 4h}
   run: check --fail-on=warning FILE
   exit: 1
   text: ["24 h"]
@@ -509,7 +509,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      files: {system: single, replicas: [e1, {at: e2, role: backup}, {at: w1, role: backup}], every: 24h, survive: {data: [region]}, may_lose: 24h, rto: 12h}
+      files: {system: single, replicas: [e1, {at: e2, role: backup}, {at: w1, role: backup}], every: 24h, survive: {data: [region]}, may_lose: 24h, rto: 12h, restore: 4h}
   run: check --fail-on=warning FILE
   exit: 0
   facts: |
@@ -885,7 +885,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      db: {system: etcd, replicas: [e1, e2, w1, w2, {at: e3, role: backup}, {at: w3, role: backup}], every: 1h, survive: [region], rpo: 2h, rto: 8h}
+      db: {system: etcd, replicas: [e1, e2, w1, w2, {at: e3, role: backup}, {at: w3, role: backup}], every: 1h, survive: [region], rpo: 2h, rto: 8h, restore: 4h}
   steps:
     - {run: check FILE --fail-on=warning, exit: 0, text: ["by hand, 4 h 30 min, may lose up to 1 h"]}
     - shell: "sed 's/rpo: 2h/rpo: 5m/' case.yaml >other.yaml"
@@ -911,7 +911,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      db: {system: cockroachdb, num_replicas: 3, replicas: [{at: west, role: backup, every: 1h}, e1, e1, e2, e2, e3], survive: [region], rpo: 1h, rto: 8h}
+      db: {system: cockroachdb, num_replicas: 3, replicas: [{at: west, role: backup, every: 1h}, e1, e1, e2, e2, e3], survive: [region], rpo: 1h, rto: 8h, restore: 4h}
   steps:
     - {run: check FILE, exit: 0, text: ["by hand, 4 h 30 min"]}
     - {run: revive FILE kill east, exit: 0, text: ["restore db"]}
@@ -966,7 +966,7 @@
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
       kms: {system: stateless, replicas: [e1, e2]}
-      db: {system: single, replicas: [e1, {at: w1, role: backup}], needs: {kms: {mode: pass, in: region}}, survive: [region], rpo: 24h, rto: 8h}
+      db: {system: single, replicas: [e1, {at: w1, role: backup}], needs: {kms: {mode: pass, in: region}}, survive: [region], rpo: 24h, rto: 8h, every: 24h, restore: 4h}
   steps:
     - {run: check FILE --fail-on=warning, exit: 1, text: ["'db' stops"]}
     - shell: "sed 's/e1, e2]}/e1, w2]}/' case.yaml >other.yaml"
@@ -992,7 +992,7 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      files: {system: single, replicas: [e1, {at: w1, role: backup}], survive: [region], rpo: 24h, rto: 8h}
+      files: {system: single, replicas: [e1, {at: w1, role: backup}], survive: [region], rpo: 24h, rto: 8h, every: 24h, restore: 4h}
       db: {system: postgres-streaming, replicas: [e1, w1], survive: [region], rpo: 1m, rto: 1h}
       log: {system: postgres-streaming, replicas: [e1, w1], survive: {data: [region]}, may_lose: 1m}
       disk: {system: active-passive, replicas: [east, west]}
@@ -1002,7 +1002,9 @@
   steps:
     - run: check FILE
       exit: 0
-      text: ["a backup every 24 h for files; set 'every'", "a lag of 1 s for db, log, disk and users; set 'lag'"]
+      text: ["a lag of 1 s for db, log, disk and users; set 'lag'"]
+    - shell: "sed 's/, every: 24h//' case.yaml >other.yaml"
+    - {run: check other.yaml, exit: 1, text: ["how often files is backed up"]}
 
 - name: second-site-names-no-default-that-decides-nothing
   why: These services state their times, lose nothing, or have no limit.
@@ -1011,11 +1013,11 @@
     levels: [region, zone]
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
-      files: {system: single, replicas: [e1, {at: w1, role: backup, every: 24h}], survive: [region], rpo: 24h, rto: 8h}
+      files: {system: single, replicas: [e1, {at: w1, role: backup, every: 24h}], survive: [region], rpo: 24h, rto: 8h, restore: 4h}
       db: {system: postgres-streaming, replicas: [e1, w1], lag: 1s, survive: [region], rpo: 1m, rto: 1h}
       zk: {system: zookeeper, replicas: [e1, e2, e3], survive: [zone], rpo: 1m}
       cache: {system: postgres-streaming, replicas: [e1, w1], survive: [region], may_lose: all, rto: 1h}
-      dump: {system: postgres-streaming, replicas: [e1, {at: w1, role: backup, every: 1h}], survive: {data: [region]}, rpo: 1h}
+      dump: {system: postgres-streaming, replicas: [e1, {at: w1, role: backup, every: 1h}], survive: {data: [region]}, rpo: 1h, restore: 4h}
   steps:
     - {run: check FILE, exit: 0, text: ["passed"], not_text: ["set 'every'", "set 'lag'"]}
 
@@ -1063,7 +1065,7 @@
         - "'bucket-missed' may lose up to 15 min"
         - "'dump-missed' may lose up to 24 h"
         - "bucket-met that Replication Time Control"
-        - "a backup every 24 h for dump-met; set 'every'"
+        - "how often dump-met is backed up"
 
 - name: second-site-whole-cluster-takes-over
   why: A promoted cluster of three survives the loss of any one member.

@@ -400,12 +400,14 @@ static int compare_harm(const struct service *sv, const struct outcome *is,
 	return after == before && after >= HARM_RECENT_WRITES && loses_more(sv, is, then);
 }
 
-/* Returns whether a loss is within the limit of a service only in the first outcome. */
-static bool leaves_loss_limit(const struct model *m, uint32_t service, const struct outcome *is,
-                              const struct outcome *then)
+/* Returns whether a loss or a recovery is within a service's limit only in the first outcome. */
+static bool leaves_limit(const struct model *m, uint32_t service, const struct outcome *is,
+                         const struct outcome *then)
 {
+	const struct time_requirement *rto = &m->services[service].rto;
+
 	if (is->loss.rpo_if_moved == then->loss.rpo_if_moved)
-		return false;
+		return !time_exceeds(is->rto, rto) && time_exceeds(then->rto, rto);
 	const duration limit = service_strictest_loss(m, service);
 
 	return !duration_exceeds(is->loss.rpo_if_moved, limit) &&
@@ -418,8 +420,8 @@ static int unknown_worsens(const struct unknown *u, const struct model *m, uint3
 {
 	const struct service *sv = &m->services[service];
 
-	if (unknown_value(u)->bounds_loss)
-		return leaves_loss_limit(m, service, is, then);
+	if (unknown_value(u)->is_default_time)
+		return leaves_limit(m, service, is, then);
 	const bool can_pause = unknown_value(u)->otherwise || u->interpretation == INTERPRET_PLACE;
 	const int worse = can_pause ? compare_harm(sv, is, then, pause) :
 	                              compare_availability(is, then);

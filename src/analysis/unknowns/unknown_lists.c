@@ -143,8 +143,8 @@ static int compare_weights(const void *a, const void *b)
 
 	if (x->is_choice != y->is_choice)
 		return ORDER(y->is_choice, x->is_choice);
-	if (of_x->bounds_loss != of_y->bounds_loss)
-		return ORDER(of_y->bounds_loss, of_x->bounds_loss);
+	if (of_x->is_default_time != of_y->is_default_time)
+		return ORDER(of_y->is_default_time, of_x->is_default_time);
 	const bool are_of_clients[] = {x->interpretation == INTERPRET_CLIENTS,
 	                               y->interpretation == INTERPRET_CLIENTS};
 

@@ -23,6 +23,8 @@ static const char *possible_harm(const struct check *c, const struct uncertain_r
 
 	if (r->kind == UNCERTAIN_GAP || r->unknown->has_unknown_effect)
 		return "do worse than simulated";
+	if (unknown_value(r->unknown)->is_default_time)
+		return is_loss ? "lose more than allowed" : "stay down too long";
 	if (r->only_strands_clients)
 		return "fail some requests";
 	if (r->kind == UNCERTAIN_TARGET || r->time == DURATION_NONE)

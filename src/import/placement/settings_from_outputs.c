@@ -97,7 +97,7 @@ static void take_setting(struct exports *e, struct found_service *s, const struc
 		enum setting_lookup result =
 			setting_output_find(output->text, output->len, m, service, a, &is);
 		/* a lag that is small at one moment is no limit */
-		if (!is.line || (unknown_value(u)->bounds_loss && result == SETTING_EXPECTED))
+		if (!is.line || (unknown_value(u)->is_default_time && result == SETTING_EXPECTED))
 			continue;
 		if (!is_valid_setting(s, a->names[0], is.value)) {
 			if (result == SETTING_DIFFERS)

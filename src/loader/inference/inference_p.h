@@ -74,10 +74,10 @@ void learn_from_needs(struct loader *l, uint32_t service);
  */
 void infer_routing(struct loader *l);
 
-/* ---- default_losses.c ---- */
+/* ---- default_times.c ---- */
 
-/* Adds the assumptions about a default `lag` and `every`. The model must have its services. */
-void assume_default_losses(struct loader *l);
+/* Adds the unknowns about a default `lag`, `every` and `restore`. The model needs its services. */
+void suspect_default_times(struct loader *l);
 
 /* ---- wide_replicas.c ---- */
 

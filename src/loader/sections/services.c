@@ -418,7 +418,7 @@ void finish_services(struct loader *l)
 	m->services = ARENA_COPY(&m->arena, &l->services);
 	report_standby_clusters(l);
 	report_unreadable_writes(l);
-	assume_default_losses(l);
+	suspect_default_times(l);
 	doubt_defaults_beside_leftovers(l);
 	doubt_missing_tiebreakers(l);
 }

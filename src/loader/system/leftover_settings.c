@@ -313,7 +313,7 @@ static void doubt_default(struct loader *l, size_t index, const char *keys)
 	d.worse = "they say otherwise";
 	d.is_plausible = d.has_unknown_effect = true;
 	d.pos = s->pos;
-	if (unknown_value(&d)->bounds_loss) {
+	if (unknown_value(&d)->is_default_time) {
 		d.value.setting = NULL;
 		l->unknowns.at[index] = d;
 		return;
@@ -351,7 +351,8 @@ void doubt_defaults_beside_leftovers(struct loader *l)
 		return;
 	for (size_t i = 0, n = l->unknowns.len; i < n && l->leftovers.len; i++) {
 		const struct unknown *u = &l->unknowns.at[i];
-		const bool is_default = unknown_value(u)->bounds_loss || is_default_parity(u);
+		const bool is_default = (unknown_value(u)->is_default_time && !u->is_plausible) ||
+		                        is_default_parity(u);
 		const char *keys = is_default ? list_leftovers(l, u->service) : "";
 
 		if (*keys)

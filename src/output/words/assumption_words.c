@@ -28,8 +28,8 @@ struct stated_assumption assumption_of_unknown(const struct model *m, const stru
 
 	a.unknown = u;
 	a.fix = u->fix;
-	a.shows_fix = unknown_value(u)->bounds_loss;
-	if (unknown_value(u)->bounds_loss) {
+	a.shows_fix = unknown_value(u)->is_default_time;
+	if (unknown_value(u)->is_default_time) {
 		a.before = arena_printf(arena, "%s for ", text);
 	} else if (unknown_counts_copies(u)) {
 		a.before = "each machine of ";

@@ -229,7 +229,7 @@ void document_add_way_to_check(struct document *doc, const struct unknown *u, en
 {
 	if (!unknown_is_unwritten_need(u) && add_command(doc, LABEL_ASSUMES, u))
 		return;
-	if ((detail == DETAIL_ALL && !unknown_value(u)->bounds_loss) || unknown_is_unstated(u))
+	if ((detail == DETAIL_ALL && !unknown_value(u)->is_default_time) || unknown_is_unstated(u))
 		add_fix(doc, LABEL_ASSUMES, u, false);
 }
 
@@ -283,7 +283,7 @@ static void add_assumption_with_key(struct document *doc, const unknown_list *ab
 {
 	const struct unknown *u = about->at[0];
 
-	if (unknown_value(u)->setting && !unknown_value(u)->bounds_loss) {
+	if (unknown_value(u)->setting && !unknown_value(u)->is_default_time) {
 		const char *text = document_assumption(doc, about);
 
 		/* "writes wait, with LOCAL_QUORUM" names what to look for itself */

@@ -197,7 +197,7 @@ static bool rename_unknown(struct renaming *r, struct unknown *u, uint32_t numbe
 	if (unknown_row(u)->details == DETAILS_PODS)
 		u->pods.restarts = u->pods.workload = NULL;
 	leave_out_own(r, &u->run);
-	if (!v->bounds_loss) { /* whose texts only have a time and a key */
+	if (!v->is_default_time) { /* whose texts only have a time and a key */
 		leave_out_own(r, &u->assumes);
 		leave_out_own(r, &u->fix);
 	}
@@ -391,7 +391,7 @@ struct own_texts neutral_names_find_own_texts(const struct model *m)
 		own.texts |= sv->repair.full && !is_builtin_text(&r, sv->repair.full);
 	}
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		own.texts |= u->assumes && !unknown_value(u)->bounds_loss &&
+		own.texts |= u->assumes && !unknown_value(u)->is_default_time &&
 		             !m->services[u->service].without_system && !is_builtin_text(&r, u->assumes);
 	table_release(&r.known);
 	return own;

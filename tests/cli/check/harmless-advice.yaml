@@ -27,7 +27,7 @@
     services:
       zk:    {system: zookeeper, replicas: [r1, r3, r4], survive: [zone]}
       log:   {system: kafka, replication_factor: 3, replicas: [r1, r3, r4], min.insync.replicas: 2, survive: [rack]}
-      files: {system: single, replicas: [r1, {at: r3, role: backup}], survive: {data: [zone]}, may_lose: 24h}
+      files: {system: single, replicas: [r1, {at: r3, role: backup}], survive: {data: [zone]}, every: 24h, may_lose: 24h}
       db:    {system: rds-multi-az, replicas: [us-a, us-b], survive: [zone], rto: 2m}
       web:   {system: stateless, replicas: [r1, r5], needs: [db], survive: [zone]}
   steps:

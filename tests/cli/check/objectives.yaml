@@ -9,6 +9,7 @@
         s:
           system: raft
           replicas: [a1, b1, c1, {at: d1, role: backup, every: 1h}]
+          restore: 4h
           survive: [zone, region]
           rpo: {region: 1h}
           rto: {zone: 1m, region: 8h}

@@ -18,7 +18,7 @@
     run 1 check two.yaml
 
 - name: recipe-a-second-site
-  why: The guide goes from a backup to a standby, and then states what check has assumed.
+  why: The guide goes from a backup to a standby, and states what check has asked for or assumed.
   needs: [git]
   shell: |
     repository
@@ -27,7 +27,8 @@
     step() { design "s: {$1}" >p.yaml; hooks 0 p.yaml; commit; }
     backup='{at: c1, role: backup}'
     step "system: single, replicas: [a1, $backup]"
-    step "system: single, replicas: [a1, $backup], survive: [az], rpo: 48h, rto: 24h"
+    design "s: {system: single, replicas: [a1, $backup], survive: [az], rpo: 48h, rto: 24h}" >p.yaml
+    run 1 check p.yaml
     step "system: single, replicas: [a1, $backup], survive: [az], rpo: 48h, rto: 24h, every: 36h, restore: 12h"
     pair="system: postgres-streaming, replicas: [a1, b1, $backup], survive: [az], every: 36h, restore: 12h, rpo: 1m, rto: 1h"
     step "$pair"
