@@ -28,14 +28,14 @@
          ▾ us          -   5* │ config !  ✕ ✕ ● needs 2    DOWN, may lose writes
         >  ▾ us-a   DEAD      │ locks !   ✕ ✕ ● needs 2    DOWN, may lose writes
              ▾ dc1  DEAD      │ ledger !  ✕ ✕ ● needs 2    DOWN, may lose writes
-                 r1 DEAD      │ log       ✕ ✕   needs 1    DOWN, LOST 30 s, may lose all
+                 r1 DEAD      │ log ?     ✕ ✕   needs 1    DOWN, LOST 30 s, may lose all
                  r2 DEAD      │ billing   ✕  ○  no primary STALE READ-ONLY, may lose 5 s
            ▾ us-b      -   3* │ files     ✕  ◇  no primary DOWN, may lose up to 6 h
              ▸ dc2     -   3* │ shop      ✕ ● ● needs 1+   WAITS FOR billing
            ▾ us-c      -   2* │
              ▾ dc3     -   2* │ ● replica  ○ standby  ◇ backup  ✕ dead
                  r5    -   2* │ Stop, Lose = how many services  * may lose all
-         region›az›dc›rack    │ ! weak spot
+         region›az›dc›rack    │ ! weak spot  ? in doubt
          ─ Now ────────────────────────────────────────────────── press 3 for details ─
          lost:     log (up to 30 s)
          may lose: data of log, config and 4 more, but only if us-a never returns

@@ -497,6 +497,15 @@ bool unknown_check_has_other_id(struct unknown_check *c, const struct step *step
 	return false;
 }
 
+static bool has_several_setups(const unknown_list *same_id)
+{
+	const struct unknown *first = same_id->at[0];
+
+	if (unknown_is_missing_need(first))
+		return same_id->len > 1 && same_id->at[1]->service == first->service;
+	return unknown_value(first)->has_other_roles || unknown_value(first)->norder;
+}
+
 /*
  * If one ID stands for several setups of a service, finds the first that does harm. `of_id` are the
  * harms under all of them, so only those services and their dependencies are tried.
@@ -541,7 +550,7 @@ static void list_deciding_alone(struct explanation *x, bool *ret)
 		struct deciding_unknown deciding = {.harm = summarize(&x->harms), .alone = true};
 
 		mark_harmed(c->m, &x->harms, ret);
-		if (unknown_value(same_id.at[0])->has_other_roles || unknown_value(same_id.at[0])->norder)
+		if (has_several_setups(&same_id))
 			find_harmful_setup(c, &same_id, x->step, &x->harms, &deciding);
 		else
 			deciding.unknown = suspect_behind(c->m, &same_id, &deciding.harm);

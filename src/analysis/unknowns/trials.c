@@ -79,11 +79,27 @@ static bool choose_nth_order(const unknown_list *all, uint32_t nth, unknown_list
 	return has_nth;
 }
 
-/* Adds a round for each other value with each order of the members, as both can differ. */
+/* Returns whether all unknowns are about the same dependency, which can be several services. */
+static bool are_choices_of_need(const unknown_list *all)
+{
+	VEC_EACH(u, all)
+		if (!unknown_is_missing_need(*u) || !unknowns_are_alike(*u, all->at[0]))
+			return false;
+	return all->len;
+}
+
+/*
+ * Adds a round for each other value with each order of the members, as both can differ. The choices
+ * for one dependency also get a round each, so that an answer names the one that does harm.
+ */
 static void add_rounds_together(round_list *rounds, const unknown_list *all, enum strength strength)
 {
 	CLEANUP(vec_release) unknown_list with_order = {0};
 
+	if (are_choices_of_need(all)) {
+		add_numbered_rounds(rounds, all, false, strength);
+		return;
+	}
 	for (uint32_t nth = 0; choose_nth_order(all, nth, &with_order) || !nth; nth++)
 		add_numbered_rounds(rounds, &with_order, true, strength);
 }

@@ -246,16 +246,17 @@ static uint32_t number_of(const struct loader *l, const struct service *s)
 	return (uint32_t)(s - l->services.at);
 }
 
-/* A service that the file lacks, or that `needs` lacks. */
+/* A service that `needs` lacks, or with NO_SERVICE one that the file lacks. */
 static struct unknown describe_service(struct loader *l, const struct service *s,
-                                       const struct system *system, struct system_premise *p)
+                                       const struct system *system, const struct system_premise *p,
+                                       uint32_t needed)
 {
 	struct model *m = l->builder.model;
 	struct unknown d = system_unknown(l, system, number_of(l, s), p->service.text);
 
 	d.interpretation = INTERPRET_SERVICE;
 	d.need.mode = p->is_of_clients ? NEED_DOWN : mode_of_coordinator(s, premise_mode(p));
-	d.need.service = find_unneeded(l, s, p);
+	d.need.service = needed;
 	d.need.name = str_intern(m->strings, p->service.text, strlen(p->service.text));
 	if (p->system.text)
 		d.need.system = str_intern(m->strings, p->system.text, strlen(p->system.text));
@@ -288,7 +289,7 @@ static struct unknown describe(struct loader *l, const struct service *s,
 		d.interpretation = INTERPRET_COPIES;
 		d.is_plausible = s->usual_copies.all;
 	} else if (p->service.text) {
-		d = describe_service(l, s, system, p);
+		d = describe_service(l, s, system, p, find_unneeded(l, s, p));
 	} else if (p->is_of_clients) {
 		d = system_unknown(l, system, number_of(l, s), "clients");
 		d.interpretation = INTERPRET_CLIENTS;
@@ -553,6 +554,64 @@ static bool update_unknown_about_instances(struct loader *l, const struct servic
 	return has_unknown;
 }
 
+/* Adds the unknown for one more service that `first` can be about, or for an unlisted one. */
+static void add_other_coordinator(struct loader *l, const struct system *system,
+                                  const struct system_premise *p, const struct unknown *first,
+                                  uint32_t other)
+{
+	struct model *m = l->builder.model;
+	const struct service *s = &l->services.at[first->service];
+	struct unknown d = describe_service(l, s, system, p, other);
+
+	if (!d.is_plausible)
+		return;
+	d.pos = first->pos;
+	d.text = arena_printf(&m->arena, "%s depends on %s, but has no 'needs' for them",
+	                      str_text(m->strings, s->name), first->assumes);
+	d.fix = arena_printf(&m->arena, "if it uses %s, %s; otherwise, %s",
+	                     str_text(m->strings, l->services.at[first->need.service].name), first->fix,
+	                     d.fix);
+	vec_push(&l->unknowns, d);
+}
+
+/*
+ * Adds the other coordinators that a service can have, if only its system suggests the one in
+ * `first`. Patroni may use the etcd of Kubernetes, a second one in the file, or one of its own.
+ */
+static void add_other_coordinators(struct loader *l, const struct system *system,
+                                   const struct system_premise *p, const struct unknown *first)
+{
+	enum { MAX_TRIED = 8 };
+	const struct service *s = &l->services.at[first->service];
+
+	if (p->ncandidates > MAX_TRIED) {
+		struct unknown d = *first;
+
+		d.text = arena_printf(&l->builder.model->arena, "%u services can be the coordinator of %s",
+		                      p->ncandidates, str_text(l->builder.model->strings, s->name));
+		d.assumes = NULL;
+		d.worse = "its own fails, too";
+		d.fix = "name it in 'needs'";
+		suspect_every_machine(l, s, d);
+		return;
+	}
+	ARRAY_EACH(other, p->candidates, p->ncandidates)
+		if (*other != first->need.service &&
+		    !service_depends_on(l, &l->services.at[*other], s, MAX_NEED_STEPS))
+			add_other_coordinator(l, system, p, first, *other);
+	if (!has_quorum_elsewhere(l, s))
+		add_other_coordinator(l, system, p, first, NO_SERVICE);
+}
+
+/* Exports that are named together are those of one cluster, so their coordinator is no guess. */
+static bool guesses_coordinator(const struct loader *l, const struct unknown *d)
+{
+	const struct suspected_need *need = unknown_need(d);
+
+	return need->service != NO_SERVICE && !l->source->is_imported &&
+	       (need->members || need->mode == NEED_FREEZE || need->mode == NEED_READ_ONLY);
+}
+
 static void add_system_premises(struct loader *l, const struct service *s,
                                 const struct system *system, bool imported)
 {
@@ -572,11 +631,13 @@ static void add_system_premises(struct loader *l, const struct service *s,
 			continue;
 		struct unknown d = describe(l, s, system, p);
 		d.assumes = arena_strdup(&l->builder.model->arena, sb_text(&text));
-		d.is_of_exports = imported;
+		d.is_of_exports = imported && !guesses_coordinator(l, &d);
 		d.pos = s->pos;
 		if (unknown_is_unlisted_quorum(&d))
 			l->services.at[d.service].unlisted_quorum = UNLISTED_BY_DOMAINS;
 		vec_push(&l->unknowns, d);
+		if (guesses_coordinator(l, &d))
+			add_other_coordinators(l, system, p, &d);
 	}
 }
 

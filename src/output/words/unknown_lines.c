@@ -253,7 +253,7 @@ static const char *name_settlement(struct document *doc, const struct unknown *u
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	if (unknown_is_unwritten_need(u) && u->need.service == NO_SERVICE)
+	if (unknown_is_unwritten_need(u) && u->need.service == NO_SERVICE && !u->text)
 		return "add them, and set 'needs'";
 	if (sb_add_unknown_fix(&text, doc->model, u))
 		return document_text(doc, "%s", sb_text(&text));
