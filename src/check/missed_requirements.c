@@ -14,7 +14,8 @@ bool finding_is_missed_requirement(const struct diag *d)
 
 bool finding_is_known_danger(const struct diag *d)
 {
-	return d->severity > SEVERITY_NOTE && text_is_any_of(d->code, "FL449", "FL451");
+	return d->severity > SEVERITY_NOTE &&
+	       text_is_any_of(d->code, "FL105", "FL428", "FL449", "FL451");
 }
 
 bool finding_is_doubt(const struct diag *d)

@@ -33,7 +33,8 @@ const struct rule rules[] = {
      "Move the replicas of either service out of that domain, or name a narrower level."},
 	{"FL105", SEVERITY_NOTE, "an anti-affinity rule that tests nothing",
      "The rule is met, but it keeps nothing apart. The service may have only one replica, because "
-     "backups don't count, or the rule may allow all replicas in one domain. See "
+     "backups don't count. It is a warning if the rule allows all of several replicas in one "
+     "domain, or names an external service. See "
      "docs/reference/file-format.md#anti-affinity.",
      "anti_affinity: rack\n"
      "replicas: [r1/n1, {at: r1/n2, role: backup}]",
@@ -386,7 +387,8 @@ const struct rule rules[] = {
 	{"FL428", SEVERITY_NOTE, "a requirement that depends on how copies are spread",
      "The system spreads its copies over racks or zones only if it is configured to, as with "
      "Kafka's 'broker.rack'. Otherwise, all copies of some data can end up in one place. If that "
-     "alone decides a requirement, the finding is FL430. See "
+     "alone decides a requirement, the finding is FL430. A rule that allows all copies in one "
+     "domain is a warning. See "
      "docs/reference/file-format.md#more-machines-than-copies.",
      "rbd: {system: ceph, replication_factor: 3, survive: [rack], replicas: ['osd-(1..9)']}",
      "Write the rule as in the fix. The 3 in 'anti_affinity: {az: 3}' is the most copies in one "

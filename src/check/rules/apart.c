@@ -162,9 +162,10 @@ void describe_uncertain_apart(const struct check *c, uint32_t shard, struct find
 
 static void report_idle_apart_rule(const struct check *c, const struct apart_requirement *rule)
 {
-	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+	CLEANUP(finding_text_release)
+	struct finding_text w = {.is_doubt = c->sv->outside || c->m->services[rule->other].outside};
 
-	if (c->sv->outside || c->m->services[rule->other].outside)
+	if (w.is_doubt)
 		sb_add_phrase(&w.why, c->m, "{service %u} is external, and in none of your domains",
 		              c->sv->outside ? c->service : rule->other);
 	else if (!apart_is_at_level(c->apart, c->service, rule->level) &&
@@ -174,6 +175,8 @@ static void report_idle_apart_rule(const struct check *c, const struct apart_req
 	else
 		return;
 	w.requirement = rule_as_written(c, rule);
+	if (w.is_doubt)
+		set_result(c, apart_item(c, rule), REQUIREMENT_UNCERTAIN, "it tests nothing");
 	sb_add(&w.hint, "remove the rule");
 	report_idle_rule(c, rule->level, rule->pos, &w);
 }

@@ -137,10 +137,11 @@ static void report_useless_spread(const struct check *c)
 	const struct copies *copies = &c->sv->sem.copies;
 
 	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread) {
-		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+		CLEANUP(finding_text_release) struct finding_text w = {.is_doubt = true};
 
 		if (!spread_allows_all_copies(c, requirement))
 			continue;
+		set_result(c, spread_item(c, requirement), REQUIREMENT_UNCERTAIN, "it tests nothing");
 		uint32_t domains =
 			spread_fullest_domain(class_of(c, c->sv->first_shard), requirement->level).distinct;
 		sb_add_phrase(&w.message, c->m, ALLOWS_ALL_COPIES, service_spread_key(c->sv),

@@ -102,8 +102,9 @@ static bool report_if_idle(const struct check *c, const struct spread_requiremen
 			return false;
 		copies = MAX(copies, count_copies(f));
 	}
-	if (copies > 1 && rule->level != LEVEL_SHARED && c->m->level_count[rule->level] == 1)
-		return true; /* reported as FL406 */
+	w.is_doubt = copies > 1;
+	if (w.is_doubt)
+		set_result(c, spread_item(c, rule), REQUIREMENT_UNCERTAIN, "it tests nothing");
 	explain_idle(c, rule, copies, &w);
 	report_idle_rule(c, rule->level, rule->pos, &w);
 	return true;

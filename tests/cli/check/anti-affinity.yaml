@@ -154,7 +154,7 @@
         - 'FL102. ''log'''
 
 - name: anti-affinity-proves-nothing
-  why: A rule that can't fail, or that the file can't confirm, is met with a note.
+  why: A rule that can't fail is a warning, except for a single replica. One that the file can't confirm gets a note.
   yaml: |
     faultline: 1
     levels: [az, rack, node]
@@ -168,16 +168,16 @@
       web: {system: stateless, replicas: [n1, n4], apart_from: {pay: az}}
   steps:
     - run: check FILE --format gcc
-      exit: 0
+      exit: 1
       text:
-        - '''files''.*FL105'
-        - '''wide''.*FL105'
+        - 'note.*''files''.*FL105'
+        - 'warning.*''wide''.*FL105'
         - '''log''.*FL106'
-        - '''web''.*FL105'
+        - 'warning.*''web''.*FL105'
       not_text:
         - '''each''.*FL10'
     - run: check FILE
-      exit: 0
+      exit: 1
       text:
         - 'FL106.*log.* on trust'
 

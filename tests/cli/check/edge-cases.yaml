@@ -354,9 +354,9 @@
     services:
       db: {replicas: [b1, d2], anti_affinity: {region: 2}}
   run: check FILE --verbose
-  exit: 0
+  exit: 1
   says: |
-    passed: 1 requirement is met (2 notes)
+    failed: 1 requirement is in doubt (db); 1 warning, 1 note
     to use 2 regions, write '{region: at least 2}'
 
 - name: doubt-about-data-leaves-the-rpo-open
@@ -650,9 +650,9 @@
     services:
       web: {replicas: [a1, b1], anti_affinity: {node: 2}}
   run: check FILE
-  exit: 0
+  exit: 1
   says: |
-    passed: 1 requirement is met (2 notes)
+    failed: 1 requirement is in doubt (web); 1 warning, 1 note
     to use 2 nodes, write '{node: at least 2}'
 
 - name: missed-requirement-has-no-doubt-about-location

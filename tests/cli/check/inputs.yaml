@@ -282,7 +282,7 @@
       exit: 1
       facts: |
         verdict: failed
-        printed: error[FL201] error[FL202] error[FL204] error[FL302] note[FL406] note[FL413] note[FL501]*2
+        printed: error[FL201] error[FL202] error[FL204] error[FL302] note[FL406] note[FL413] note[FL501]*2 warning[FL105]
         files: file=all.yaml
           diagnostics: code=FL406 severity=note file=topology.yaml line=4 column=3
           diagnostics: code=FL501 severity=note file=services/orders.yaml line=3 column=3 rule=far service=orders group=orders
@@ -306,12 +306,13 @@
             advice: kind=accept
               edits: do=set service=db key=rto value=2s
           diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
+          diagnostics: code=FL105 severity=warning file=services/db.yaml line=8 column=22 service=db
           suppressed: code=FL407 severity=note file=services/db.yaml line=4 column=3 service=db group=db
               reason="two zones are all there are"
           services: name=orders,db groups=1
               tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
       mentions: |
-        1 | 0 | 1 | us-east-1 | db 2s n1 | rto 1s | 1s 1s | db | rto 2s db | orders us-east-1a | orders us-east-1a | 1 3 2 | 2 | orders 1
+        0 | 1 | us-east-1 | db | db 2s n1 | rto 1s | 1s 1s | db | rto 2s db | orders us-east-1a | orders us-east-1a | 1 3 2 | 2 | orders 1
         orders | orders us-east-1a | db | db 1 3 2 | db 1 | orders
       says: |
         'rto' allows 1 s
@@ -319,7 +320,7 @@
     - run: check --format gcc all.yaml topology.yaml
       exit: 1
       facts: |
-        printed: error*4 note*4
+        printed: error*4 note*4 warning
         files: file=all.yaml
           diagnostics: code=FL406 severity=note file=topology.yaml line=4 column=3
           diagnostics: code=FL501 severity=note file=services/orders.yaml line=3 column=3 rule=far service=orders group=orders
@@ -343,6 +344,7 @@
             advice: kind=accept
               edits: do=set service=db key=rto value=2s
           diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
+          diagnostics: code=FL105 severity=warning file=services/db.yaml line=8 column=22 service=db
           suppressed: code=FL407 severity=note file=services/db.yaml line=4 column=3 service=db group=db
               reason="two zones are all there are"
           services: name=orders,db groups=1
@@ -377,6 +379,7 @@
             advice: kind=accept
               edits: do=set service=db key=rto value=2s
           diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
+          diagnostics: code=FL105 severity=warning file=services/db.yaml line=8 column=22 service=db
           suppressed: code=FL407 severity=note file=services/db.yaml line=4 column=3 service=db group=db
               reason="two zones are all there are"
           services: name=orders,db groups=1
@@ -388,6 +391,7 @@
         ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL202 acknowledged writes can be lost in a required failure::check-include/services/orders.yaml:4:15: FL202 'orders' may lose writes if us-east-1a fails%0Athe 2 replicas there can acknowledge a write before the others have it%0Awould need: a third AZ for orders, to move 1 replica%0Aor: to accept the risk, set 'survive: [node]' for orders
         ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL204 a dependency does not survive a required failure::check-include/services/orders.yaml:4:15: FL204 'orders' stops if us-east-1a fails%0Ait needs db%0Adb has 1 of 3 replicas left, and needs 2 to write%0Awould need: a third AZ for db, to move 1 replica%0Aor: to accept the risk, set 'survive: [node]' for orders
         ::error file=check-include/services/db.yaml,line=7,endLine=7,col=10,endColumn=12,title=FL302 recovery takes longer than the RTO target::check-include/services/db.yaml:7:10: FL302 'db' pauses 2 s if n1 fails%0A'rto' allows 1 s%0Athe pause is detect 1 s + elect 1 s%0Awould need: a faster failover for db%0Aor: to accept the risk, set 'rto: 2s' for db
+        ::warning file=check-include/services/db.yaml,line=8,endLine=8,col=22,endColumn=23,title=FL105 an anti-affinity rule that tests nothing::check-include/services/db.yaml:8:22: FL105 an anti-affinity rule of 'db' tests nothing%0Ait allows all of its replicas in one region%0Afix: remove the rule
         ::notice file=check-include/topology.yaml,line=4,endLine=4,col=3,endColumn=12,title=FL406 a level with a single domain::check-include/topology.yaml:4:3: FL406 us-east-1 is the only region%0Anothing in it can survive its failure%0Afix: add another region to the topology%0Aor: require only narrower levels
         ::notice file=check-include/services/orders.yaml,line=3,endLine=3,col=3,endColumn=4,title=FL501 a custom rule matched::check-include/services/orders.yaml:3:3: FL501 far: 0 has a far one
         ::notice file=check-include/services/db.yaml,line=4,endLine=4,col=3,endColumn=4,title=FL501 a custom rule matched::check-include/services/db.yaml:4:3: FL501 far: 1 has a far one
@@ -403,7 +407,8 @@
          {"description": "FL204: 'orders' stops if us-east-1a fails", "check_name": "FL204", "fingerprint": "03af3ff4715ba13cec35766f659c90545ca5d8048724db358145723494211111", "severity": "major", "location": {"path": "check-include/services/orders.yaml", "lines": {"begin": 4}}},
          {"description": "FL501: far: 1 has a far one", "check_name": "FL501", "fingerprint": "33f08f80932ac8597d7d65b8f3b94873e05e9b618e7ff3203518b1b7170f7728", "severity": "info", "location": {"path": "check-include/services/db.yaml", "lines": {"begin": 4}}},
          {"description": "FL302: 'db' pauses 2 s if n1 fails", "check_name": "FL302", "fingerprint": "0de00306e29431da10eb5e78c2d2942c4330f297b38e9aa5a0c891067aefd1df", "severity": "major", "location": {"path": "check-include/services/db.yaml", "lines": {"begin": 7}}},
-         {"description": "FL413: ignore comment has no effect: no reason given", "check_name": "FL413", "fingerprint": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5", "severity": "info", "location": {"path": "check-include/services/db.yaml", "lines": {"begin": 7}}}]
+         {"description": "FL413: ignore comment has no effect: no reason given", "check_name": "FL413", "fingerprint": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5", "severity": "info", "location": {"path": "check-include/services/db.yaml", "lines": {"begin": 7}}},
+         {"description": "FL105: an anti-affinity rule of 'db' tests nothing", "check_name": "FL105", "fingerprint": "d9a1afaa37009faa1dc3d5ea0552a14acdb2407c2b6e2214ba3b51951b20e5de", "severity": "minor", "location": {"path": "check-include/services/db.yaml", "lines": {"begin": 8}}}]
     - run: check --format sarif all.yaml
       exit: 1
       stdout: |
@@ -424,24 +429,26 @@
             {"ruleId": "FL302", "ruleIndex": 5, "level": "error", "message": {"text": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nwould need: a faster failover for db\nor: to accept the risk, set 'rto: 2s' for db"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 10, "endLine": 7, "endColumn": 12}}}], "partialFingerprints": {"faultlineFinding/v1": "0de00306e29431da10eb5e78c2d2942c4330f297b38e9aa5a0c891067aefd1df"}, "properties": {"service": "db", "group": "db", "domains": ["/us-east-1/us-east-1a/n1"]}},
             {"ruleId": "FL413", "ruleIndex": 6, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
-              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 35, "endLine": 7, "endColumn": 59}}}], "partialFingerprints": {"faultlineFinding/v1": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5"}}], "tool": {"driver": {"name": "faultline", "version": "0.14.0", "semanticVersion": "0.14.0", "rules": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 35, "endLine": 7, "endColumn": 59}}}], "partialFingerprints": {"faultlineFinding/v1": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5"}},
+            {"ruleId": "FL105", "ruleIndex": 7, "level": "warning", "message": {"text": "an anti-affinity rule of 'db' tests nothing\nit allows all of its replicas in one region\nfix: remove the rule"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 8, "startColumn": 22, "endLine": 8, "endColumn": 23}}}], "partialFingerprints": {"faultlineFinding/v1": "d9a1afaa37009faa1dc3d5ea0552a14acdb2407c2b6e2214ba3b51951b20e5de"}, "properties": {"service": "db"}}], "tool": {"driver": {"name": "faultline", "version": "0.14.0", "semanticVersion": "0.14.0", "rules": [
               {"id": "FL406", "name": "LevelWithSingleDomain", "shortDescription": {"text": "a level with a single domain"}, "fullDescription": {"text": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one."}, "help": {"text": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one.\n\nFor example:\n\ntopology:\n  us-east-1: …   # the only region\nservices:\n  orders: {survive: [region], …}\n\nWhat to do: If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add another domain at this level.", "markdown": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one.\n\nFor example:\n\n```yaml\ntopology:\n  us-east-1: …   # the only region\nservices:\n  orders: {survive: [region], …}\n```\n\nWhat to do: If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add another domain at this level."}, "helpUri": "https://example.org/docs/reference/codes.md#fl406", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
               {"id": "FL501", "name": "CustomRuleMatched", "shortDescription": {"text": "a custom rule matched"}, "fullDescription": {"text": "A query under 'rules' returned a row. The finding starts with the rule's name, and has the rule's severity. See docs/sql.md#custom-rules."}, "help": {"text": "A query under 'rules' returned a row. The finding starts with the rule's name, and has the rule's severity. See docs/sql.md#custom-rules.\n\nFor example:\n\nrules:\n  no-leader-in-b:\n    sql: \"SELECT grp, az FROM replicas WHERE leader AND az = '/us/b'\"\n    message: \"it leads from {az}\"\n\nWhat to do: Follow the message, which the rule's author wrote.", "markdown": "A query under 'rules' returned a row. The finding starts with the rule's name, and has the rule's severity. See docs/sql.md#custom-rules.\n\nFor example:\n\n```yaml\nrules:\n  no-leader-in-b:\n    sql: \"SELECT grp, az FROM replicas WHERE leader AND az = '/us/b'\"\n    message: \"it leads from {az}\"\n```\n\nWhat to do: Follow the message, which the rule's author wrote."}, "helpUri": "https://example.org/docs/reference/codes.md#fl501", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["own-rules"]}},
               {"id": "FL201", "name": "ServiceDoesNotSurviveRequiredFailure", "shortDescription": {"text": "a service does not survive a required failure"}, "fullDescription": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md."}, "help": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available.", "markdown": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\n```yaml\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n```\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available."}, "helpUri": "https://example.org/docs/reference/codes.md#fl201", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
               {"id": "FL202", "name": "AcknowledgedWritesCanBeLostInRequiredFailure", "shortDescription": {"text": "acknowledged writes can be lost in a required failure"}, "fullDescription": {"text": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md."}, "help": {"text": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md.\n\nFor example:\n\nwrite: 1\nsurvive: {data: [node]}   # a write acknowledged by one node is lost with it\n\nWhat to do: Require more replicas to acknowledge writes ('ack', 'write', 'min_insync'), or spread them over more domains. Standbys and learners are asynchronous, so they can lack the last writes. To accept a loss, set 'may_lose'.", "markdown": "The domains of a failure listed in 'survive' can hold the only copies of acknowledged writes. The failure is assumed to be permanent. Two leaders of a single-leader system also count, even if it has no data. See docs/reference/requirements.md.\n\nFor example:\n\n```yaml\nwrite: 1\nsurvive: {data: [node]}   # a write acknowledged by one node is lost with it\n```\n\nWhat to do: Require more replicas to acknowledge writes ('ack', 'write', 'min_insync'), or spread them over more domains. Standbys and learners are asynchronous, so they can lack the last writes. To accept a loss, set 'may_lose'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl202", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
               {"id": "FL204", "name": "DependencyDoesNotSurviveRequiredFailure", "shortDescription": {"text": "a dependency does not survive a required failure"}, "fullDescription": {"text": "The service itself would stay available, but a dependency in 'needs' fails and takes it down. See docs/reference/file-format.md#dependencies."}, "help": {"text": "The service itself would stay available, but a dependency in 'needs' fails and takes it down. See docs/reference/file-format.md#dependencies.\n\nFor example:\n\napp:\n  needs: [db]\n  survive: [az]\ndb:\n  replicas: [a/n1, a/n2, b/n1]   # az a stops it\n\nWhat to do: Make the dependency survive the same failure. If the service needs it only for some things, give it a weaker mode, such as 'read-only' or 'freeze'.", "markdown": "The service itself would stay available, but a dependency in 'needs' fails and takes it down. See docs/reference/file-format.md#dependencies.\n\nFor example:\n\n```yaml\napp:\n  needs: [db]\n  survive: [az]\ndb:\n  replicas: [a/n1, a/n2, b/n1]   # az a stops it\n```\n\nWhat to do: Make the dependency survive the same failure. If the service needs it only for some things, give it a weaker mode, such as 'read-only' or 'freeze'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl204", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
               {"id": "FL302", "name": "RecoveryTakesLongerThanRTOTarget", "shortDescription": {"text": "recovery takes longer than the RTO target"}, "fullDescription": {"text": "In a failure listed in 'survive', a shard takes longer than 'rto' to accept writes again, or recovers neither automatically nor by an allowed manual step. See docs/reference/requirements.md#recovery-by-hand."}, "help": {"text": "In a failure listed in 'survive', a shard takes longer than 'rto' to accept writes again, or recovers neither automatically nor by an allowed manual step. See docs/reference/requirements.md#recovery-by-hand.\n\nFor example:\n\nrto: 30s\ndetect: 10s\nelect: 5s\nreroute: 60s\n\nWhat to do: Shorten failure detection, reroute clients faster (for example with a shorter TTL), or enable automatic failover.", "markdown": "In a failure listed in 'survive', a shard takes longer than 'rto' to accept writes again, or recovers neither automatically nor by an allowed manual step. See docs/reference/requirements.md#recovery-by-hand.\n\nFor example:\n\n```yaml\nrto: 30s\ndetect: 10s\nelect: 5s\nreroute: 60s\n```\n\nWhat to do: Shorten failure detection, reroute clients faster (for example with a shorter TTL), or enable automatic failover."}, "helpUri": "https://example.org/docs/reference/codes.md#fl302", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["targets"]}},
-              {"id": "FL413", "name": "IgnoreCommentThatHasNoEffect", "shortDescription": {"text": "an ignore comment that has no effect"}, "fullDescription": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments."}, "help": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'.", "markdown": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\n```yaml\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n```\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl413", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}}]}}, "invocations": [
+              {"id": "FL413", "name": "IgnoreCommentThatHasNoEffect", "shortDescription": {"text": "an ignore comment that has no effect"}, "fullDescription": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments."}, "help": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'.", "markdown": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\n```yaml\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n```\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl413", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
+              {"id": "FL105", "name": "AntiAffinityRuleThatTestsNothing", "shortDescription": {"text": "an anti-affinity rule that tests nothing"}, "fullDescription": {"text": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity."}, "help": {"text": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity.\n\nFor example:\n\nanti_affinity: rack\nreplicas: [r1/n1, {at: r1/n2, role: backup}]\n\nWhat to do: Tighten the rule, or remove it. To check where a backup is, write 'survive: {data: [rack]}'.", "markdown": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity.\n\nFor example:\n\n```yaml\nanti_affinity: rack\nreplicas: [r1/n1, {at: r1/n2, role: backup}]\n```\n\nWhat to do: Tighten the rule, or remove it. To check where a backup is, write 'survive: {data: [rack]}'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl105", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["anti-affinity"]}}]}}, "invocations": [
             {"executionSuccessful": true, "toolExecutionNotifications": [
               {"level": "note", "message": {"text": "check-include/all.yaml assumes: Raft for orders, since no 'system' is set; an app needs 'system: stateless'\ncheck-include/all.yaml assumes: Raft for db, since no 'system' is set; an app needs 'system: stateless'"}}]}]}]}
     - run: check --format junit all.yaml
       exit: 1
       stdout: |
         <?xml version="1.0" encoding="UTF-8"?>
-        <testsuites name="faultline check" tests="12" failures="4" errors="0" skipped="1">
-          <testsuite name="check-include/all.yaml" tests="12" failures="4" errors="0" skipped="1" file="check-include/all.yaml">
+        <testsuites name="faultline check" tests="12" failures="5" errors="0" skipped="1">
+          <testsuite name="check-include/all.yaml" tests="12" failures="5" errors="0" skipped="1" file="check-include/all.yaml">
             <testcase classname="check-include/all" name="the file loads" file="check-include/all.yaml" line="1"/>
-            <testcase classname="check-include/all" name="db: spread region at most 3" file="check-include/services/db.yaml" line="8"/>
             <testcase classname="check-include/all" name="db: survive node" file="check-include/services/db.yaml" line="5"/>
             <testcase classname="check-include/all" name="FL406" file="check-include/topology.yaml" line="4">
               <system-out>check-include/topology.yaml:4:3: note: us-east-1 is the only region
@@ -485,6 +492,11 @@
               <system-out>check-include/services/db.yaml:7:35: note: ignore comment has no effect: no reason given
         fix: add a reason: &apos;-- reason&apos;</system-out>
             </testcase>
+            <testcase classname="check-include/all" name="FL105 db: spread region at most 3" file="check-include/services/db.yaml" line="8">
+              <failure message="an anti-affinity rule of &apos;db&apos; tests nothing" type="FL105">check-include/services/db.yaml:8:22: warning: an anti-affinity rule of &apos;db&apos; tests nothing
+        it allows all of its replicas in one region
+        fix: remove the rule</failure>
+            </testcase>
             <testcase classname="check-include/all" name="FL407 db" file="check-include/services/db.yaml" line="4">
               <skipped message="two zones are all there are"/>
             </testcase>
@@ -512,6 +524,7 @@
             <error line="4" column="3" severity="info" message="far: 1 has a far one" source="faultline.FL501"/>
             <error line="7" column="10" severity="error" message="&apos;db&apos; pauses 2 s if n1 fails" source="faultline.FL302"/>
             <error line="7" column="35" severity="info" message="ignore comment has no effect: no reason given" source="faultline.FL413"/>
+            <error line="8" column="22" severity="warning" message="an anti-affinity rule of &apos;db&apos; tests nothing" source="faultline.FL105"/>
           </file>
         </checkstyle>
     - run: check --format rdjson all.yaml
@@ -525,7 +538,8 @@
           {"message": "'orders' stops if us-east-1a fails\nit needs db\ndb has 1 of 3 replicas left, and needs 2 to write\nwould need: a third AZ for db, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for orders", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL204"}},
           {"message": "far: 1 has a far one", "location": {"path": "services/db.yaml", "range": {"start": {"line": 4, "column": 3}, "end": {"line": 4, "column": 4}}}, "severity": "INFO", "code": {"value": "FL501"}},
           {"message": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nwould need: a faster failover for db\nor: to accept the risk, set 'rto: 2s' for db", "location": {"path": "services/db.yaml", "range": {"start": {"line": 7, "column": 10}, "end": {"line": 7, "column": 12}}}, "severity": "ERROR", "code": {"value": "FL302"}},
-          {"message": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'", "location": {"path": "services/db.yaml", "range": {"start": {"line": 7, "column": 35}, "end": {"line": 7, "column": 59}}}, "severity": "INFO", "code": {"value": "FL413"}}]}
+          {"message": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'", "location": {"path": "services/db.yaml", "range": {"start": {"line": 7, "column": 35}, "end": {"line": 7, "column": 59}}}, "severity": "INFO", "code": {"value": "FL413"}},
+          {"message": "an anti-affinity rule of 'db' tests nothing\nit allows all of its replicas in one region\nfix: remove the rule", "location": {"path": "services/db.yaml", "range": {"start": {"line": 8, "column": 22}, "end": {"line": 8, "column": 23}}}, "severity": "WARNING", "code": {"value": "FL105"}}]}
     # errors stand in their own file, and show where the other one is
     - run: check twice.yaml
       exit: 1
@@ -735,6 +749,7 @@
         topology: {a: [n1], b: [n2], c: [n3]}
         services:
           s:
+            system: raft
             lag: 1500ms
             detect: 9s
             elect: 2s
@@ -756,6 +771,7 @@
         topology: {a: [n1], b: [n2], c: [n3]}
         services:
           s:
+            system: raft
             lag: 1500ms
             detect: 9s
             elect: 2s
@@ -772,6 +788,7 @@
         topology: {a: [n1], b: [n2], c: [n3]}
         services:
           s:
+            system: raft
             lag: 1500ms
             detect: 9s
             elect: 2s
@@ -791,6 +808,7 @@
         topology: {a: [n1], b: [n2], c: [n3]}
         services:
           s:
+            system: raft
             lag: 1500ms
             detect: 9s
             elect: 2s

@@ -449,7 +449,7 @@
       exit: 1
       facts: |
         verdict: failed
-        printed: error[FL201] error[FL202] note[FL401] note[FL407] note[FL413]*4 note[FL414]*2
+        printed: error[FL201] error[FL202] note[FL401] note[FL407] note[FL413]*4 note[FL414]*2 warning[FL105]
         files: file=input.yaml
           diagnostics: code=FL201 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
             advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
@@ -469,6 +469,7 @@
           diagnostics: code=FL401 severity=note line=26 column=3 service="x # faultline:ignore FL401 -- in a scalar"
               group="x # faultline:ignore FL401 -- in a scalar"
           diagnostics: code=FL401 severity=note line=27 column=3 service=y group=y
+          diagnostics: code=FL105 severity=warning line=27 column=42 service=y
           diagnostics: code=FL414 severity=note line=30 column=13
           suppressed: code=FL406 severity=note line=5 column=3
               reason="the second region comes in May: # faultline:ignore FL201 -- is a part of the reason"
@@ -486,8 +487,8 @@
           services: name=even,"x # faultline:ignore FL401 -- in a scalar",y groups=1
               tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
-        even FL401 y | survive | four survive | 1 | FL4O1 FL401 | four | FL401 | FL020 | FL201 25 | FL201 | FL401 even | y | FL501 30
-        FL501 | no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | survive no-reason
+        even FL401 y | survive | four survive | FL4O1 FL401 | four | FL401 | FL020 | FL201 25 | FL201 | FL401 even | y | FL501 30 | FL501
+        y | no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | survive no-reason
       says: |
         'x # faultline:ignore FL401 -- in a scalar' has an even number of voters
         Raft for one, two and no-reason, since no 'system' is set; an app needs 'system: stateless'
@@ -513,6 +514,7 @@
           diagnostics: code=FL401 severity=note line=26 column=3 service="x # faultline:ignore FL401 -- in a scalar"
               group="x # faultline:ignore FL401 -- in a scalar"
           diagnostics: code=FL401 severity=note line=27 column=3 service=y group=y
+          diagnostics: code=FL105 severity=warning line=27 column=42 service=y
           diagnostics: code=FL414 severity=note line=30 column=13
           suppressed: code=FL406 severity=note line=5 column=3
               reason="the second region comes in May: # faultline:ignore FL201 -- is a part of the reason"
@@ -554,6 +556,8 @@
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 26, "startColumn": 3, "endLine": 26, "endColumn": 46}}}], "partialFingerprints": {"faultlineFinding/v1": "f507c8367f99f6543327274c9c57154c8211a571ec1c2d111c0156537f257e25"}, "properties": {"service": "x # faultline:ignore FL401 -- in a scalar", "group": "x # faultline:ignore FL401 -- in a scalar"}},
             {"ruleId": "FL401", "ruleIndex": 5, "level": "note", "message": {"text": "'y' has an even number of voters\n2 voters tolerate no more failures than 1\nit has no 'system', so it counts as a Raft group\nfix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 27, "startColumn": 3, "endLine": 27, "endColumn": 4}}}], "partialFingerprints": {"faultlineFinding/v1": "1b6a76883964adb46d85b7ba74c7599b36df5362f24c6db0c401e814128722b8"}, "properties": {"service": "y", "group": "y"}},
+            {"ruleId": "FL105", "ruleIndex": 6, "level": "warning", "message": {"text": "an anti-affinity rule of 'y' tests nothing\nit allows all of its replicas in one region\nfix: remove the rule"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 27, "startColumn": 42, "endLine": 27, "endColumn": 43}}}], "partialFingerprints": {"faultlineFinding/v1": "79ebd12c4afceccd095bc2a2ac8ecbd66d51e4a39adb7a7718f7f176f1e85d26"}, "properties": {"service": "y"}},
             {"ruleId": "FL414", "ruleIndex": 4, "level": "note", "message": {"text": "unused ignore comment: there is no FL501 on line 30\nfix: remove FL501 from the comment"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 30, "startColumn": 13, "endLine": 30, "endColumn": 61}}}], "partialFingerprints": {"faultlineFinding/v1": "7c5af0191680c45e55849329028ef18445c9fbb0b7a259a17dba3bdd26fa0625"}}], "tool": {"driver": {"name": "faultline", "version": "0.14.0", "semanticVersion": "0.14.0", "rules": [
               {"id": "FL201", "name": "ServiceDoesNotSurviveRequiredFailure", "shortDescription": {"text": "a service does not survive a required failure"}, "fullDescription": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md."}, "help": {"text": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available.", "markdown": "A failure listed in 'survive' stops the writes or reads of a shard. The finding names the domains and the reason. See docs/reference/requirements.md.\n\nFor example:\n\n```yaml\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n```\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover, allow the time with 'rto', or require only what stays available."}, "helpUri": "https://example.org/docs/reference/codes.md#fl201", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
@@ -561,7 +565,8 @@
               {"id": "FL413", "name": "IgnoreCommentThatHasNoEffect", "shortDescription": {"text": "an ignore comment that has no effect"}, "fullDescription": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments."}, "help": {"text": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'.", "markdown": "The comment has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. See docs/ci.md#ignore-comments.\n\nFor example:\n\n```yaml\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n```\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl413", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
               {"id": "FL407", "name": "ShardThatSpansOnlyTwoDomains", "shortDescription": {"text": "a shard that spans only two domains"}, "fullDescription": {"text": "A shard's voters are in only two domains, and losing one of them stops writes. With two sites, a majority always depends on one of them; a third site is needed as a tiebreaker."}, "help": {"text": "A shard's voters are in only two domains, and losing one of them stops writes. With two sites, a majority always depends on one of them; a third site is needed as a tiebreaker.\n\nFor example:\n\ng: [a/n1, a/n2, b/n1]\n\nWhat to do: Place a voting replica or a witness in a third domain.", "markdown": "A shard's voters are in only two domains, and losing one of them stops writes. With two sites, a majority always depends on one of them; a third site is needed as a tiebreaker.\n\nFor example:\n\n```yaml\ng: [a/n1, a/n2, b/n1]\n```\n\nWhat to do: Place a voting replica or a witness in a third domain."}, "helpUri": "https://example.org/docs/reference/codes.md#fl407", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
               {"id": "FL414", "name": "UnusedIgnoreComment", "shortDescription": {"text": "an unused ignore comment"}, "fullDescription": {"text": "An ignore comment matches no finding on its line. The finding was fixed or has moved."}, "help": {"text": "An ignore comment matches no finding on its line. The finding was fixed or has moved.\n\nFor example:\n\n# faultline:ignore FL401 -- the fourth is for maintenance\norders-0: [n1, n2, n3]\n\nWhat to do: Remove the code, or move the comment to the line of the finding or the line above it.", "markdown": "An ignore comment matches no finding on its line. The finding was fixed or has moved.\n\nFor example:\n\n```yaml\n# faultline:ignore FL401 -- the fourth is for maintenance\norders-0: [n1, n2, n3]\n```\n\nWhat to do: Remove the code, or move the comment to the line of the finding or the line above it."}, "helpUri": "https://example.org/docs/reference/codes.md#fl414", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
-              {"id": "FL401", "name": "EvenNumberOfVoters", "shortDescription": {"text": "an even number of voters"}, "fullDescription": {"text": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy."}, "help": {"text": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy.\n\nFor example:\n\norders-0: [n1, n2, n3, n4]   # survives one failure, as three do\n\nWhat to do: Add a voter to tolerate one more failure, or keep it as it is if you want the extra copy.", "markdown": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy.\n\nFor example:\n\n```yaml\norders-0: [n1, n2, n3, n4]   # survives one failure, as three do\n```\n\nWhat to do: Add a voter to tolerate one more failure, or keep it as it is if you want the extra copy."}, "helpUri": "https://example.org/docs/reference/codes.md#fl401", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}}]}}, "invocations": [
+              {"id": "FL401", "name": "EvenNumberOfVoters", "shortDescription": {"text": "an even number of voters"}, "fullDescription": {"text": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy."}, "help": {"text": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy.\n\nFor example:\n\norders-0: [n1, n2, n3, n4]   # survives one failure, as three do\n\nWhat to do: Add a voter to tolerate one more failure, or keep it as it is if you want the extra copy.", "markdown": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy.\n\nFor example:\n\n```yaml\norders-0: [n1, n2, n3, n4]   # survives one failure, as three do\n```\n\nWhat to do: Add a voter to tolerate one more failure, or keep it as it is if you want the extra copy."}, "helpUri": "https://example.org/docs/reference/codes.md#fl401", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
+              {"id": "FL105", "name": "AntiAffinityRuleThatTestsNothing", "shortDescription": {"text": "an anti-affinity rule that tests nothing"}, "fullDescription": {"text": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity."}, "help": {"text": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity.\n\nFor example:\n\nanti_affinity: rack\nreplicas: [r1/n1, {at: r1/n2, role: backup}]\n\nWhat to do: Tighten the rule, or remove it. To check where a backup is, write 'survive: {data: [rack]}'.", "markdown": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity.\n\nFor example:\n\n```yaml\nanti_affinity: rack\nreplicas: [r1/n1, {at: r1/n2, role: backup}]\n```\n\nWhat to do: Tighten the rule, or remove it. To check where a backup is, write 'survive: {data: [rack]}'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl105", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["anti-affinity"]}}]}}, "invocations": [
             {"executionSuccessful": true, "toolExecutionNotifications": [
               {"level": "note", "message": {"text": "check-ignores/input.yaml assumes: Raft for one, since no 'system' is set; an app needs 'system: stateless'\ncheck-ignores/input.yaml assumes: Raft for two, since no 'system' is set; an app needs 'system: stateless'\ncheck-ignores/input.yaml assumes: Raft for no-reason, since no 'system' is set; an app needs 'system: stateless'"}}]}]}]}
     - run: check --format sarif --suppressed input.yaml
@@ -589,9 +594,11 @@
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 26, "startColumn": 3, "endLine": 26, "endColumn": 46}}}], "partialFingerprints": {"faultlineFinding/v1": "f507c8367f99f6543327274c9c57154c8211a571ec1c2d111c0156537f257e25"}, "properties": {"service": "x # faultline:ignore FL401 -- in a scalar", "group": "x # faultline:ignore FL401 -- in a scalar"}},
             {"ruleId": "FL401", "ruleIndex": 5, "level": "note", "message": {"text": "'y' has an even number of voters\n2 voters tolerate no more failures than 1\nit has no 'system', so it counts as a Raft group\nfix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 27, "startColumn": 3, "endLine": 27, "endColumn": 4}}}], "partialFingerprints": {"faultlineFinding/v1": "1b6a76883964adb46d85b7ba74c7599b36df5362f24c6db0c401e814128722b8"}, "properties": {"service": "y", "group": "y"}},
+            {"ruleId": "FL105", "ruleIndex": 6, "level": "warning", "message": {"text": "an anti-affinity rule of 'y' tests nothing\nit allows all of its replicas in one region\nfix: remove the rule"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 27, "startColumn": 42, "endLine": 27, "endColumn": 43}}}], "partialFingerprints": {"faultlineFinding/v1": "79ebd12c4afceccd095bc2a2ac8ecbd66d51e4a39adb7a7718f7f176f1e85d26"}, "properties": {"service": "y"}},
             {"ruleId": "FL414", "ruleIndex": 4, "level": "note", "message": {"text": "unused ignore comment: there is no FL501 on line 30\nfix: remove FL501 from the comment"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 30, "startColumn": 13, "endLine": 30, "endColumn": 61}}}], "partialFingerprints": {"faultlineFinding/v1": "7c5af0191680c45e55849329028ef18445c9fbb0b7a259a17dba3bdd26fa0625"}},
-            {"ruleId": "FL406", "ruleIndex": 6, "level": "note", "message": {"text": "r is the only region\nnothing in it can survive its failure\nfix: add another region to the topology\nor: require only narrower levels"}, "locations": [
+            {"ruleId": "FL406", "ruleIndex": 7, "level": "note", "message": {"text": "r is the only region\nnothing in it can survive its failure\nfix: add another region to the topology\nor: require only narrower levels"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 5, "startColumn": 3, "endLine": 5, "endColumn": 4}}}], "partialFingerprints": {"faultlineFinding/v1": "f596b2b011fc40badf5d46e4f2f9ffd774171ba5669c127bf75c0c7f454290c2"}, "suppressions": [
               {"kind": "inSource", "justification": "the second region comes in May: # faultline:ignore FL201 -- is a part of the reason"}]},
             {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'one' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write"}, "locations": [
@@ -618,6 +625,7 @@
               {"id": "FL407", "name": "ShardThatSpansOnlyTwoDomains", "shortDescription": {"text": "a shard that spans only two domains"}, "fullDescription": {"text": "A shard's voters are in only two domains, and losing one of them stops writes. With two sites, a majority always depends on one of them; a third site is needed as a tiebreaker."}, "help": {"text": "A shard's voters are in only two domains, and losing one of them stops writes. With two sites, a majority always depends on one of them; a third site is needed as a tiebreaker.\n\nFor example:\n\ng: [a/n1, a/n2, b/n1]\n\nWhat to do: Place a voting replica or a witness in a third domain.", "markdown": "A shard's voters are in only two domains, and losing one of them stops writes. With two sites, a majority always depends on one of them; a third site is needed as a tiebreaker.\n\nFor example:\n\n```yaml\ng: [a/n1, a/n2, b/n1]\n```\n\nWhat to do: Place a voting replica or a witness in a third domain."}, "helpUri": "https://example.org/docs/reference/codes.md#fl407", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
               {"id": "FL414", "name": "UnusedIgnoreComment", "shortDescription": {"text": "an unused ignore comment"}, "fullDescription": {"text": "An ignore comment matches no finding on its line. The finding was fixed or has moved."}, "help": {"text": "An ignore comment matches no finding on its line. The finding was fixed or has moved.\n\nFor example:\n\n# faultline:ignore FL401 -- the fourth is for maintenance\norders-0: [n1, n2, n3]\n\nWhat to do: Remove the code, or move the comment to the line of the finding or the line above it.", "markdown": "An ignore comment matches no finding on its line. The finding was fixed or has moved.\n\nFor example:\n\n```yaml\n# faultline:ignore FL401 -- the fourth is for maintenance\norders-0: [n1, n2, n3]\n```\n\nWhat to do: Remove the code, or move the comment to the line of the finding or the line above it."}, "helpUri": "https://example.org/docs/reference/codes.md#fl414", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
               {"id": "FL401", "name": "EvenNumberOfVoters", "shortDescription": {"text": "an even number of voters"}, "fullDescription": {"text": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy."}, "help": {"text": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy.\n\nFor example:\n\norders-0: [n1, n2, n3, n4]   # survives one failure, as three do\n\nWhat to do: Add a voter to tolerate one more failure, or keep it as it is if you want the extra copy.", "markdown": "An even number of voters tolerates no more failures than the next lower odd number. If the extra voter holds data, it still adds a copy.\n\nFor example:\n\n```yaml\norders-0: [n1, n2, n3, n4]   # survives one failure, as three do\n```\n\nWhat to do: Add a voter to tolerate one more failure, or keep it as it is if you want the extra copy."}, "helpUri": "https://example.org/docs/reference/codes.md#fl401", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
+              {"id": "FL105", "name": "AntiAffinityRuleThatTestsNothing", "shortDescription": {"text": "an anti-affinity rule that tests nothing"}, "fullDescription": {"text": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity."}, "help": {"text": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity.\n\nFor example:\n\nanti_affinity: rack\nreplicas: [r1/n1, {at: r1/n2, role: backup}]\n\nWhat to do: Tighten the rule, or remove it. To check where a backup is, write 'survive: {data: [rack]}'.", "markdown": "The rule is met, but it keeps nothing apart. The service may have only one replica, because backups don't count. It is a warning if the rule allows all of several replicas in one domain, or names an external service. See docs/reference/file-format.md#anti-affinity.\n\nFor example:\n\n```yaml\nanti_affinity: rack\nreplicas: [r1/n1, {at: r1/n2, role: backup}]\n```\n\nWhat to do: Tighten the rule, or remove it. To check where a backup is, write 'survive: {data: [rack]}'."}, "helpUri": "https://example.org/docs/reference/codes.md#fl105", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["anti-affinity"]}},
               {"id": "FL406", "name": "LevelWithSingleDomain", "shortDescription": {"text": "a level with a single domain"}, "fullDescription": {"text": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one."}, "help": {"text": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one.\n\nFor example:\n\ntopology:\n  us-east-1: …   # the only region\nservices:\n  orders: {survive: [region], …}\n\nWhat to do: If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add another domain at this level.", "markdown": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a requirement refers to it or a wider one.\n\nFor example:\n\n```yaml\ntopology:\n  us-east-1: …   # the only region\nservices:\n  orders: {survive: [region], …}\n```\n\nWhat to do: If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add another domain at this level."}, "helpUri": "https://example.org/docs/reference/codes.md#fl406", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}}]}}, "invocations": [
             {"executionSuccessful": true, "toolExecutionNotifications": [
               {"level": "note", "message": {"text": "check-ignores/input.yaml assumes: Raft for one, since no 'system' is set; an app needs 'system: stateless'\ncheck-ignores/input.yaml assumes: Raft for two, since no 'system' is set; an app needs 'system: stateless'\ncheck-ignores/input.yaml assumes: Raft for no-reason, since no 'system' is set; an app needs 'system: stateless'"}}]}]}]}
@@ -625,10 +633,9 @@
       exit: 1
       stdout: |
         <?xml version="1.0" encoding="UTF-8"?>
-        <testsuites name="faultline check" tests="20" failures="2" errors="0" skipped="7">
-          <testsuite name="check-ignores/input.yaml" tests="20" failures="2" errors="0" skipped="7" file="check-ignores/input.yaml">
+        <testsuites name="faultline check" tests="20" failures="3" errors="0" skipped="7">
+          <testsuite name="check-ignores/input.yaml" tests="20" failures="3" errors="0" skipped="7" file="check-ignores/input.yaml">
             <testcase classname="check-ignores/input" name="the file loads" file="check-ignores/input.yaml" line="1"/>
-            <testcase classname="check-ignores/input" name="y: spread region at most 2" file="check-ignores/input.yaml" line="27"/>
             <testcase classname="check-ignores/input" name="FL201 no-reason: survive az" file="check-ignores/input.yaml" line="17">
               <failure message="&apos;no-reason&apos; stops if z1 fails" type="FL201">check-ignores/input.yaml:17:15: error: &apos;no-reason&apos; stops if z1 fails
         it has 1 of 3 replicas left, and needs 2 to write
@@ -677,6 +684,11 @@
         2 voters tolerate no more failures than 1
         it has no &apos;system&apos;, so it counts as a Raft group
         fix: set &apos;system: stateless&apos; for an app, or &apos;system: keepalived&apos; for a shared address</system-out>
+            </testcase>
+            <testcase classname="check-ignores/input" name="FL105 y: spread region at most 2" file="check-ignores/input.yaml" line="27">
+              <failure message="an anti-affinity rule of &apos;y&apos; tests nothing" type="FL105">check-ignores/input.yaml:27:42: warning: an anti-affinity rule of &apos;y&apos; tests nothing
+        it allows all of its replicas in one region
+        fix: remove the rule</failure>
             </testcase>
             <testcase classname="check-ignores/input" name="FL414 (2)" file="check-ignores/input.yaml" line="30">
               <system-out>check-ignores/input.yaml:30:13: note: unused ignore comment: there is no FL501 on line 30
@@ -742,7 +754,7 @@
           services: name=even,"x # faultline:ignore FL401 -- in a scalar",y groups=1
               tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
-        even FL401 y | survive | four survive | 1 | no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | survive no-reason
+        y 2 | even FL401 y | survive | four survive | no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | survive no-reason
       says: |
         failed: 1 of 4 requirements is missed (no-reason); 4 suppressed
 
@@ -763,9 +775,10 @@
     - run: check bad.yaml
       exit: 1
       facts: |
-        printed: note
+        printed: note warning
         files: file=bad.yaml
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s
@@ -773,9 +786,10 @@
     - run: check --fail-on error --format gcc bad.yaml
       exit: 0
       facts: |
-        printed: note
+        printed: note warning
         files: file=bad.yaml
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s
@@ -985,13 +999,14 @@
     - run: check .
       exit: 1
       facts: |
-        printed: error note warning*4
+        printed: error note warning*7
         files: file=./bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
         files: file=./labs/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
@@ -999,6 +1014,7 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
         files: file=./sites/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
@@ -1006,6 +1022,7 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s | s | s | s | s
@@ -1015,26 +1032,28 @@
     - run: check sites
       exit: 0
       facts: |
-        printed: warning*2
+        printed: warning*3
         files: file=sites/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=warning line=7 column=15 service=s group=s domains=/r/a
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s
     - run: check labs/bad.yaml
       exit: 1
       facts: |
-        printed: note warning
+        printed: note warning*2
         files: file=labs/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=note line=7 column=15 service=s group=s domains=/r/a
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s
@@ -1042,13 +1061,14 @@
     - run: check sites/old/bad.yaml
       exit: 0
       facts: |
-        printed: warning*2
+        printed: warning*3
         files: file=sites/old/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=warning line=7 column=15 service=s group=s domains=/r/a
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s
@@ -1059,13 +1079,14 @@
     - run: check --fail-on never labs
       exit: 0
       facts: |
-        printed: note warning
+        printed: note warning*2
         files: file=labs/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=note line=7 column=15 service=s group=s domains=/r/a
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s
@@ -1080,10 +1101,9 @@
       exit: 1
       stdout: |
         <?xml version="1.0" encoding="UTF-8"?>
-        <testsuites name="faultline check" tests="5" failures="1" errors="0" skipped="0">
-          <testsuite name="check-settings/labs/bad.yaml" tests="5" failures="1" errors="0" skipped="0" file="check-settings/labs/bad.yaml">
+        <testsuites name="faultline check" tests="5" failures="2" errors="0" skipped="0">
+          <testsuite name="check-settings/labs/bad.yaml" tests="5" failures="2" errors="0" skipped="0" file="check-settings/labs/bad.yaml">
             <testcase classname="check-settings/labs/bad" name="the file loads" file="check-settings/labs/bad.yaml" line="1"/>
-            <testcase classname="check-settings/labs/bad" name="s: spread region at most 2" file="check-settings/labs/bad.yaml" line="9"/>
             <testcase classname="check-settings/labs/bad" name="FL406" file="check-settings/labs/bad.yaml" line="2">
               <system-out>check-settings/labs/bad.yaml:2:12: note: r is the only region
         nothing in it can survive its failure
@@ -1099,6 +1119,11 @@
         it has 1 of 2 replicas left, and needs 2 to write
         would need: more AZs for s, or a system that can lose more of its replicas
         or: to accept the risk, set &apos;survive: {data: [az]}&apos; for s</failure>
+            </testcase>
+            <testcase classname="check-settings/labs/bad" name="FL105 s: spread region at most 2" file="check-settings/labs/bad.yaml" line="9">
+              <failure message="an anti-affinity rule of &apos;s&apos; tests nothing" type="FL105">check-settings/labs/bad.yaml:9:22: warning: an anti-affinity rule of &apos;s&apos; tests nothing
+        it allows all of its replicas in one region
+        fix: remove the rule</failure>
             </testcase>
           </testsuite>
         </testsuites>
@@ -1241,7 +1266,7 @@
     - run: check --quiet bad.yaml
       exit: 1
       facts: |
-        printed: error[FL020]*2 error[FL043]*7 error[FL201] note[FL401] note[FL406]
+        printed: error[FL020]*2 error[FL043]*7 error[FL201] note[FL401] note[FL406] warning[FL105]
         files: file=.faultline.yaml
           diagnostics: code=FL043 severity=error line=1 column=10
           diagnostics: code=FL043 severity=error line=2 column=9
@@ -1259,6 +1284,7 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         warning note warnings | warning | FL4O1 FL401 | FL0 | exclude | FL9 | note warning none | note | exlude | exclude | s | 1 2 2 | s
@@ -1266,7 +1292,7 @@
     - run: check --format gcc .faultline.yaml bad.yaml
       exit: 1
       facts: |
-        printed: error*10 note*2
+        printed: error*10 note*2 warning
         files: file=.faultline.yaml
           diagnostics: code=FL043 severity=error line=1 column=10
           diagnostics: code=FL043 severity=error line=2 column=9
@@ -1284,6 +1310,7 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         warnings | FL4O1 FL401 | FL0 | FL9 | none | exlude | r | s | s
@@ -1302,7 +1329,8 @@
         ::error file=check-settings-wrong/.faultline.yaml,line=5,endLine=5,col=1,endColumn=7,title=FL020 unknown key::check-settings-wrong/.faultline.yaml:5:1: FL020 unknown key 'exlude'%0Afix: did you mean 'exclude'?
         ::error file=check-settings-wrong/.faultline.yaml,line=6,endLine=6,col=1,endColumn=11,title=FL020 unknown key::check-settings-wrong/.faultline.yaml:6:1: FL020 .faultline.yaml can't set the time limit of custom rules%0Afix: use --rules-time on the command line or in FAULTLINE_OPTIONS
         ::error file=check-settings-wrong/.faultline.yaml,line=7,endLine=7,col=17,endColumn=33,title=FL043 invalid value::check-settings-wrong/.faultline.yaml:7:17: FL043 patterns can't begin with '!'%0Afix: use patterns that don't match the exceptions
-        9 errors in 2 files
+        ::warning file=check-settings-wrong/bad.yaml,line=9,endLine=9,col=22,endColumn=23,title=FL105 an anti-affinity rule that tests nothing::check-settings-wrong/bad.yaml:9:22: FL105 an anti-affinity rule of 's' tests nothing%0Ait allows all of its replicas in one region%0Afix: remove the rule
+        9 errors, 1 warning in 2 files
     - run: check --fail-on note --show-settings bad.yaml
       exit: 1
       stdout: |
@@ -1381,7 +1409,7 @@
     - run: check --no-settings --format gcc bad.yaml
       exit: 1
       facts: |
-        printed: error note*2
+        printed: error note*2 warning
         files: file=bad.yaml
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
@@ -1389,6 +1417,7 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         r | s | s
