@@ -91,9 +91,11 @@
 	 "Check the path. If a hook passes the file names, make sure that it leaves out deleted files."},
 	{"FL017", SEVERITY_ERROR, "nothing was checked",
 	 "The directories that you named have no placement file, and no workload that was checked. A search skips hidden and "
-	 "excluded files, exports, and Kubernetes manifests unless they are turned on. A hook doesn't report this.",
+	 "excluded files, exports, and Kubernetes manifests unless they are turned on. A hook doesn't report that. "
+	 "It also fails a file with a topology and no service or custom rule, unless another file includes it.",
 	 "faultline check deploy/      # which only has manifests",
-	 "Add --kubernetes for manifests, and name other files. If there may be nothing to check, add --if-ours."},
+	 "Add --kubernetes for manifests, and name other files. If there may be nothing to check, add --if-ours. "
+	 "Add services to a topology, include it, or list it under 'exclude' in .faultline.yaml."},
 	{"FL020", SEVERITY_ERROR, "unknown key",
 	 "The key is usually a typo, or belongs one level higher or lower. 'check' skips the service "
 	 "and those that refer to it. See docs/reference/file-format.md#text-names-and-references.",

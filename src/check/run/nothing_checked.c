@@ -316,3 +316,28 @@ bool report_if_nothing_checked(struct check_run *c)
 	findings_file(&c->findings, &file, &file);
 	return true;
 }
+
+static bool is_included_elsewhere(struct check_run *c, const struct source *source)
+{
+	CLEANUP(vec_release) word_list includers = {0};
+
+	if (!source->not_on_disk)
+		root_files_list_includers(&c->roots, source->name, &c->arena, &includers);
+	return includers.len;
+}
+
+void report_if_without_services(struct check_run *c, const struct input *input,
+                                struct loaded_file *file)
+{
+	const struct model *m = file->model;
+
+	if (m->nservices || m->nrules || m->ndomains < 2 || file->imported.any || input->is_included ||
+	    is_included_elsewhere(c, &file->source))
+		return;
+	struct diag *d = diag_error(&file->diags, "FL017", m->domains[1].pos,
+	                            "nothing was checked: the file has a topology, but no service");
+
+	diag_identity(&file->diags, d, "nothing was checked");
+	diag_hint(&file->diags, d, "list what runs there under 'services'");
+	d->alternative = "add this file to 'include' in the one that has the services";
+}

@@ -2,12 +2,15 @@
 #ifndef CHECK_RUN_NOTHING_CHECKED_P_H
 #define CHECK_RUN_NOTHING_CHECKED_P_H
 
-#include "check/run/check_run_p.h"
+#include "check/run/stages_p.h"
 
 /*
  * Reports FL017 if the run would pass without having checked anything, and returns whether it did.
  * A hook may do that, because most commits change no placement. Call it after the last input.
  */
 bool report_if_nothing_checked(struct check_run *c);
+/* Adds FL017 to a file with a topology and no service or custom rule, unless another includes it. */
+void report_if_without_services(struct check_run *c, const struct input *input,
+                                struct loaded_file *file);
 
 #endif

@@ -2,6 +2,7 @@
 #include "check/run/pipeline_p.h"
 
 #include "check/run/earlier_version_p.h"
+#include "check/run/nothing_checked_p.h"
 #include "check/run/record_p.h"
 #include "check/run/stages_p.h"
 #include "check/run/unchecked_files_p.h"
@@ -70,10 +71,12 @@ void check_placement_file(struct check_run *c, struct input *input)
 	if (!load_input(c, input, &loaded))
 		return;
 	c->has_checked = true;
-	if (loaded.model)
-		findings_raise_status(&c->findings, check_model_of_file(c, &loaded, NULL));
-	else
+	if (!loaded.model) {
 		report_invalid_file(c, &loaded);
+		return;
+	}
+	report_if_without_services(c, input, &loaded);
+	findings_raise_status(&c->findings, check_model_of_file(c, &loaded, NULL));
 }
 
 /* Returns whether a manifest has a workload, or a finding that the user must fix or accept. */

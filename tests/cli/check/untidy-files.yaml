@@ -84,8 +84,8 @@
     faultline: 1
     topology: [a]
   run: check FILE
-  exit: 0
-  text: [there are no services]
+  exit: 1
+  text: [FL017, but no service]
 
 - name: new-machine-in-a-branch-without-racks
   why: The new machine belongs in the cloud, not in one of its machines.
