@@ -34,7 +34,7 @@ services:
 
   drbd-of-two:
     system: drbd
-    survive: {data: [rack]}        # not writes, not reads
+    survive: {writes: [rack]}      # not data, which a split brain can lose
     replicas: [k2, k4]
 
   shop:

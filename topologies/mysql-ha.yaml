@@ -19,7 +19,7 @@ topology:
     us-west-2c: [carts-3, stock-3]
 
 services:
-  carts:
+  carts:                           # faultline:ignore FL449 -- semi-synchronous replication can't fence an isolated source
     system: mysql-semisync
     promote_asynchronous: false    # the operator decides if recent writes may be missing
     anti_affinity: {az: 1}

@@ -485,8 +485,9 @@ const struct rule rules[] = {
      "If the service does depend on a feed or a switch, add its machines to the members."},
 	{"FL449", SEVERITY_NOTE, "a setting that can lose acknowledged writes",
      "The setting does its harm in a partition, in a power loss of all members, or while replicas "
-     "lag. 'survive' tries none of these. Unclean elections, an ignored split brain and turning "
-     "fsync off are warnings if the data has to survive, and no 'may_lose' or 'rpo' allows a loss.",
+     "lag. 'survive' tries none of these. Unclean elections, an ignored split brain, automatic "
+     "failover without fencing and turning fsync off are warnings if the data has to survive, and "
+     "no 'may_lose' or 'rpo' allows a loss.",
      "db: {system: galera, pc.ignore_sb: true, replicas: [n1, n2, n3]}",
      "Use the product's safe value. 'whatif' shows the harm, for example with 'isolate'."},
 	{"FL450", SEVERITY_NOTE, "a baseline entry that matches no finding",

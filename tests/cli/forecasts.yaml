@@ -401,7 +401,7 @@
       sw2: {kind: transfer switch, members: [r2]}
       pdu: {kind: power, members: [r1]}
     services:
-      disk: {system: drbd, replicas: [r1, r2], survive: [shared]}
+      disk: {system: drbd, replicas: [r1, r2], survive: {writes: [shared]}}
   run: check FILE --fail-on warning
   exit: 0
   text: [passed]

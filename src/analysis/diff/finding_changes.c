@@ -280,17 +280,20 @@ static void list_missed_requirements(const struct diff *d, enum diff_side side,
 void diff_find_uncovered_doubts(struct diff *d)
 {
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		CLEANUP(table_release) struct table missed = {0};
+		CLEANUP(table_release) struct table missed = {0}, listed = {0};
 
 		if (!d->own_findings[side].len)
 			continue;
 		list_missed_requirements(d, !side, d->files[!side].findings, &missed);
 		list_missed_requirements(d, !side, d->files[!side].suppressed, &missed);
 		VEC_EACH(f, &d->own_findings[side]) {
-			if (!text_is_any_of((*f)->code, "FL430", "FL422", "FL411") ||
+			if (!text_is_any_of((*f)->code, "FL430", "FL422", "FL411", "FL449") ||
 			    table_first(&missed, key_of_requirement(d, side, *f)) == TABLE_END)
 				continue;
-			vec_push(&d->doubts[side], *f);
+			const uint32_t next = (uint32_t)d->doubts[side].len;
+
+			if (table_find_or_add(&listed, key_of_requirement(d, side, *f), next) == next)
+				vec_push(&d->doubts[side], *f);
 			*f = NULL;
 		}
 		VEC_KEEP(f, &d->own_findings[side], *f);

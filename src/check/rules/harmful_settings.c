@@ -1,17 +1,25 @@
 /* harmful_settings - reports settings that lose writes in events outside `survive`, FL449 */
+#include "analysis/survive/split_brains.h"
+#include "base/messages.h"
+#include "base/table.h"
+#include "base/text.h"
 #include "check/check_p.h"
 #include "model/assumed_setting.h"
+#include "model/unknowns.h"
 #include "output/words/phrases.h"
 
+#define MUST_KEEP_ALL "the data of {name %u} has to survive, with no loss allowed"
+#define ACCEPT_A_LOSS "to accept the risk, allow a loss, as with 'may_lose: 1m'"
+
 /* Doubts each failure in which the service must keep all data. Returns whether it has one. */
-static bool doubt_data_of_service(const struct check *c)
+static bool doubt_data_of_service(const struct check *c, const char *reason)
 {
 	bool has_any = false;
 
 	ARRAY_EACH(failure, c->sv->survive, c->sv->nsurvive) {
 		if (!failure_must_keep_all(c, failure))
 			continue;
-		suspect_data(c, failure, "a setting can lose writes");
+		suspect_data(c, failure, reason);
 		has_any = true;
 	}
 	return has_any;
@@ -26,16 +34,16 @@ static bool keeps_data_in(const struct service *sv, uint32_t storage)
 }
 
 /* The same for the current service, and for those that keep their data in it. */
-static bool doubt_data(const struct check *c)
+static bool doubt_data(const struct check *c, const char *reason)
 {
-	bool has_any = doubt_data_of_service(c);
+	bool has_any = doubt_data_of_service(c, reason);
 	struct check of = *c;
 
 	for (uint32_t v = 0; v < c->m->nservices && c->sv->is_storage; v++) {
 		if (!keeps_data_in(&c->m->services[v], c->service))
 			continue;
 		select_service(&of, v);
-		has_any |= doubt_data_of_service(&of);
+		has_any |= doubt_data_of_service(&of, reason);
 	}
 	return has_any;
 }
@@ -43,30 +51,98 @@ static bool doubt_data(const struct check *c)
 static void report_harmful_setting(const struct check *c, const struct harmful_setting *setting)
 {
 	CLEANUP(finding_text_release)
-	struct finding_text w = {.is_doubt = setting->is_danger && doubt_data(c)};
+	struct finding_text w = {.is_doubt = setting->is_danger &&
+	                                     doubt_data(c, "a setting can lose writes")};
 
 	sb_addf(&w.message, "with '%s: %s', %s", setting->key, setting->value, setting->harm);
 	if (w.is_doubt) {
-		sb_add_phrase(&w.why, c->m, "the data of {name %u} has to survive, with no loss allowed",
-		              c->sv->name);
+		sb_add_phrase(&w.why, c->m, MUST_KEEP_ALL, c->sv->name);
 		sb_add_phrase(&w.hint, c->m, "set '{text %s}: %s'", setting->key,
 		              setting_value_fits("true", setting->value, NULL) ? "false" : "on");
-		sb_add(&w.alternative, "to accept the risk, allow a loss, as with 'may_lose: 1m'");
+		sb_add(&w.alternative, ACCEPT_A_LOSS);
 	} else {
 		sb_add(&w.hint, "use the product's default, unless you accept that");
 	}
 	report_text(c, "FL449", setting->pos, NULL, &w);
 }
 
+static bool has_dangerous_setting(const struct service *sv)
+{
+	ARRAY_EACH(setting, sv->harmful_settings, sv->nharmful_settings)
+		if (setting->is_danger)
+			return true;
+	return false;
+}
+
+/* Prefers a setting of the product with which a minority stops, such as DRBD's `quorum`. */
+static void hint_fencing(const struct check *c, struct strbuf *hint)
+{
+	const bool can_spare_one = shard_count_members(c->m, c->sv->first_shard) > 2;
+
+	UNKNOWNS_EACH(u, c->m, c->service) {
+		const struct unknown_value *v = unknown_value(u);
+
+		if (!can_spare_one || !v->setting || !v->otherwise ||
+		    !(v->otherwise->sem.pauses || semantics_need_majority(&v->otherwise->sem)))
+			continue;
+		sb_add_phrase(hint, c->m, "set '{text %s}: {text %s}', so that a minority stops",
+		              v->setting->names[0], v->setting->other);
+		return;
+	}
+	sb_add(hint, "fence the old primary before each failover, and write 'fencing: quorum'");
+}
+
+/* Lists the services with an error about their data, by the hash of their names. */
+static void list_losing_services(const struct check *c, struct table *ret)
+{
+	DIAG_EACH(d, c->diags)
+		if (text_is_any_of(d->code, "FL202", "FL301"))
+			table_find_or_add(ret, hash_text(0, d->service), 0);
+}
+
+/* Where no requirement rules out a loss, the line `other risks` has the split brain. */
+static void report_unfenced_failover(const struct check *c, struct split_search *splits)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {.is_doubt = true};
+	const struct semantics *sem = &c->sv->sem;
+
+	if (sem->fencing != FENCING_NONE || !sem->has_leader || has_dangerous_setting(c->sv))
+		return;
+	const uint8_t level = level_of_split_brain(splits, c->service);
+
+	if (!level || !doubt_data(c, "a split brain can lose writes"))
+		return;
+	sb_add_phrase(&w.message, c->m, "'{name %u}' fails over without fencing, and can lose writes",
+	              c->sv->name);
+	sb_add_phrase(&w.why, c->m,
+	              "if one {kind %u} is cut off, both sides accept writes, and one side's are lost",
+	              level);
+	sb_add_phrase(&w.further_why, c->m, MUST_KEEP_ALL, c->sv->name);
+	ARRAY_EACH(failure, c->sv->survive, c->sv->nsurvive)
+		if (!w.requirement && failure_must_keep_all(c, failure))
+			w.requirement = failure->text;
+	hint_fencing(c, &w.hint);
+	sb_add(&w.alternative, ACCEPT_A_LOSS);
+	identify(c, &w, ID_UNFENCED_FAILOVER, c->sv->name);
+	report_text(c, "FL449", c->sv->pos, NULL, &w);
+}
+
 void evaluate_harmful_settings(const struct check *c)
 {
+	CLEANUP(split_search_release) struct split_search splits = {.a = c->a};
+	CLEANUP(table_release) struct table losing = {0};
 	struct check of = *c;
 
+	list_losing_services(c, &losing);
 	for (uint32_t v = 0; v < model_count_own_services(c->m); v++) {
-		if (!c->m->services[v].nharmful_settings || (c->only && !c->only[v]))
+		const struct service *sv = &c->m->services[v];
+
+		if ((!sv->nharmful_settings && sv->sem.fencing != FENCING_NONE) || (c->only && !c->only[v]))
 			continue;
 		select_service(&of, v);
-		ARRAY_EACH(setting, of.sv->harmful_settings, of.sv->nharmful_settings)
+		ARRAY_EACH(setting, sv->harmful_settings, sv->nharmful_settings)
 			report_harmful_setting(&of, setting);
+		if (table_first(&losing, hash_text(0, str_text(c->m->strings, sv->name))) == TABLE_END)
+			report_unfenced_failover(&of, &splits);
 	}
 }

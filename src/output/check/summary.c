@@ -98,7 +98,7 @@ static void add_results(struct report *r, const struct checked_file *file,
 		losses = print_all_failures(r, &t, ret);
 	else
 		losses = add_all_failures(doc, &t, false, r->set.look);
-	add_unrequired_failures(doc, &t);
+	add_unrequired_failures(doc, &t, printed);
 	VEC_EACH(line, ret)
 		losses |= line->harm.missing.flags;
 	if (!r->state->hides_failures)

@@ -50,7 +50,8 @@ void summary_add_table(struct document *doc, summary_lines *lines, bool is_verbo
 /* ---- unrequired_failures.c ---- */
 
 /* Adds the lines `other risks`: total losses and split brains outside the requirements. */
-void add_unrequired_failures(struct document *doc, const struct level_table *t);
+void add_unrequired_failures(struct document *doc, const struct level_table *t,
+                             const struct diag_list *printed);
 
 /* ---- all_failures.c ---- */
 

@@ -1,4 +1,5 @@
 /* unrequired_failures - the total losses and split brains that no requirement is about */
+#include "base/text.h"
 #include "check/unrequired_risks.h"
 #include "output/check/summary_p.h"
 #include "output/words/outcome_text.h"
@@ -22,13 +23,28 @@ static size_t add_same_risks(struct document *doc, const struct grave_risk *all,
 	return services.len;
 }
 
-void add_unrequired_failures(struct document *doc, const struct level_table *t)
+/* Returns whether a warning says that the service fails over without fencing. */
+static bool has_fencing_warning(const struct model *m, uint32_t service,
+                                const struct diag_list *printed)
+{
+	DIAG_EACH(d, printed)
+		if (d->severity > SEVERITY_NOTE && text_is_any_of(d->code, "FL449") &&
+		    text_is_any_of(d->service, str_text(m->strings, m->services[service].name)))
+			return true;
+	return false;
+}
+
+void add_unrequired_failures(struct document *doc, const struct level_table *t,
+                             const struct diag_list *printed)
 {
 	CLEANUP(vec_release) grave_risks risks = {0};
 
 	grave_risks_list(t, &risks);
 	/* without requirements, the table has every loss already */
-	VEC_KEEP(risk, &risks, risk->harm == HAS_SPLIT_BRAIN || model_requires_survival(t->model));
+	VEC_KEEP(risk, &risks,
+	         risk->harm == HAS_SPLIT_BRAIN ?
+	             !has_fencing_warning(t->model, risk->service, printed) :
+	             model_requires_survival(t->model));
 	for (size_t i = 0; i < risks.len;)
 		i += add_same_risks(doc, risks.at + i, risks.len - i);
 }
