@@ -424,6 +424,8 @@ rule_fn evaluate_partial_exports;
 /* Returns whether a requirement depends on the shards that an unknown says may be missing. */
 bool unseen_shards_may_miss(const struct model *m, const struct unknown *u);
 rule_fn evaluate_uncertain_requirements, evaluate_unseen_shards;
+/* Takes "can't tell" out of each doubt about a requirement that an error shows to be missed. */
+rule_fn reword_doubts_beside_errors;
 rule_fn evaluate_long_pauses, evaluate_redundant_pairs;
 rule_fn evaluate_levels, evaluate_traffic, evaluate_untested, evaluate_room;
 rule_fn evaluate_load, evaluate_shared_rtt, evaluate_other_roles, evaluate_role_drift;

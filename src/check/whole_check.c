@@ -6,6 +6,7 @@ static rule_fn *const closing_functions[] = {
 	evaluate_lag_cures,        /* FL408 */
 	evaluate_harmful_settings, /* FL449 */
 	evaluate_unfed_replicas,   /* FL451 */
+	reword_doubts_beside_errors,
 };
 
 static void run_closing_rules(const struct check *c)

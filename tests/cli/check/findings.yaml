@@ -334,7 +334,7 @@
   stdout: |
     input.yaml:15:3: note[FL401] 'sentinels' has an even number of voters
 
-    input.yaml:9:14: warning[FL430] can't tell whether 'asynchronous' survives 'az'
+    input.yaml:9:14: warning[FL430] 'asynchronous' may also miss 'az' for another reason
       = why: asynchronous needs a majority of the servers of its consensus store, which the file lacks
              if they run on the same machines, asynchronous can stop
       = fix: add them with the system etcd, and needs: {etcd: read-only}
@@ -344,6 +344,7 @@
       = fix: set 'synchronous_mode: true' for asynchronous
       = cost: commits wait for a standby
       = or: to accept the risk, set 'may_lose: 30s' for asynchronous
+      = even then: can't tell whether 'asynchronous' survives 'az'
 
     input.yaml:21:15: error[FL404] 'objects' can never satisfy 'write: 4'
        = why: it has 3 voting replicas
