@@ -386,6 +386,8 @@ struct semantics {
 	duration elect_after_cut; /* instead of `elect`, after a partition without a quorum */
 	/* `next_leader: first`: the first listed voter that is up leads; else nobody knows which */
 	bool leads_in_order;
+	/* nothing shows which voter is elected now, so the loss of each pauses writes as if it led */
+	bool has_unknown_leader;
 	duration detect_slow; /* instead of `detect`, for a member that is up, but doesn't keep up */
 	enum read_from read_from;
 	/* only one side of a split brain keeps its writes: with a leader, or `after_split: discard` */

@@ -269,4 +269,5 @@ void resolve_semantics(const struct system_use *u)
 	resolve_quorum_fields(u, s);
 	drop_permanent_fallback(u);
 	apply_storage_policy(u);
+	note_unknown_leader(u);
 }

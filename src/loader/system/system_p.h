@@ -1234,6 +1234,8 @@ const struct changed_semantics *resolve_with_usual_copies(const struct system_us
 
 /* ---- unordered_members.c ---- */
 
+/* Sets `has_unknown_leader` in the resolved semantics of the current service. */
+void note_unknown_leader(const struct system_use *u);
 /* Adds the unknowns about who leads, and has which role, if the rows of a table leave that open. */
 void suspect_order_of_members(const struct system_use *u, const struct service_draft *draft,
                               struct system *written);

@@ -3,7 +3,8 @@
  *
  * A list begins with its leader, and its order decides roles such as that of a synchronous standby.
  * Rows say neither. The model has them sorted by name, and an unknown for each other order that
- * gives another leader or other roles.
+ * gives another leader or other roles. If votes elect the leader, the model already has the longest
+ * pause, so these unknowns only decide what else depends on the order.
  */
 #include <string.h>
 
@@ -210,6 +211,26 @@ static void add_untried_orders(const struct order_search *s, struct unknown d, s
 	vec_push(&l->unknowns, d);
 }
 
+static bool has_open_order(const struct system_use *u)
+{
+	return u->l->unordered_members.len > 1 && u->s->nshards == 1 && !u->s->sem.copies.n;
+}
+
+void note_unknown_leader(const struct system_use *u)
+{
+	if (!has_open_order(u))
+		return;
+	const struct listed_members listed = listed_members_of(&u->l->builder, u->s->first_shard);
+	const domain_id first = listed.places[leading_position(listed.roles, listed.n)];
+	bool is_open = false;
+
+	VEC_EACH(d, &u->l->unordered_members)
+		is_open |= *d == first;
+	u->s->sem.has_unknown_leader = is_open && semantics_elect_leader(&u->s->sem);
+	ARRAY_EACH(by_roles, u->s->by_roles, u->s->nby_roles)
+		by_roles->sem.has_unknown_leader = is_open && semantics_elect_leader(&by_roles->sem);
+}
+
 void suspect_order_of_members(const struct system_use *u, const struct service_draft *draft,
                               struct system *written)
 {
@@ -217,7 +238,7 @@ void suspect_order_of_members(const struct system_use *u, const struct service_d
 	struct builder *b = &l->builder;
 	const uint32_t shard = u->s->first_shard;
 
-	if (l->unordered_members.len < 2 || u->s->nshards != 1 || u->s->sem.copies.n)
+	if (!has_open_order(u))
 		return;
 	const struct listed_members listed = listed_members_of(b, shard);
 	const size_t first = l->unknowns.len;
