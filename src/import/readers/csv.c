@@ -75,7 +75,8 @@ struct table_of { /* the table that is being read */
 	/* hashes of all cells, or 0 for an empty one; they are only computed if needed */
 	VEC(uint64_t) values;
 	size_t rows;
-	uint64_t rows_read; /* so far */
+	uint64_t rows_read;  /* so far */
+	bool names_services; /* one of those has a service */
 };
 
 static struct slice fixed_cell(const struct table_of *t, enum fixed_column column)
@@ -1028,6 +1029,30 @@ static void add_listed_replicas(struct reader *r, uint32_t shard, struct slice n
 	}
 }
 
+/* A spreadsheet saves merged cells as one value, and empty cells below it. */
+static void suspect_row_without_group(struct table_of *t, uint32_t machine, struct slice domain)
+{
+	static const struct unknown_form no_group = {
+		.id = "empty-group",
+		.interpretation = INTERPRET_MORE,
+		.text = "{file} has an empty group in the [row|rows] of {machines}",
+		.fix = "write the group in each row, or 'spare' for none",
+		.lacks_only_rows = true,
+	};
+	struct slice list = fixed_cell(t, REPLICAS), one;
+
+	if (t->fixed[GROUP] == SIZE_MAX || t->r->topology)
+		return;
+	if (!list.len)
+		list = domain;
+	if (!list.len && machine != NOTHING)
+		inv_unknown_add_machine(t->r, t->csv.row, &no_group, machine);
+	while (list.len && slice_cut(&list, '|', &one))
+		if (known_machine(one = slice_trim(one)).len)
+			inv_unknown_add_machine(t->r, t->csv.row, &no_group,
+			                        inv_machine(t->r, slice_after_last(one, '/'), one));
+}
+
 /*
  * Adds the replicas of a row. A machine can have a path, such as "us-east-1/us-east-1a/b11", but
  * its location is set only by tables of machines.
@@ -1040,6 +1065,9 @@ static void read_table_row(struct table_of *t)
 				 system = fixed_cell(t, SYSTEM);
 	uint64_t number;
 
+	if (!name.len || (!group.len && t->names_services))
+		suspect_row_without_group(t, machine, domain);
+	t->names_services |= group.len > 0;
 	if (!name.len)
 		return;
 	uint32_t service = inv_service(t->r, group, name);
