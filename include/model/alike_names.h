@@ -16,7 +16,8 @@ bool names_are_typed_alike(const char *a, const char *b);
 /*
  * Returns whether two domains of one level may be the same: their names differ only in that or in a
  * DNS suffix, as pve1 and pve1.example.com do, and nothing puts them in different places. Equal
- * names count only inside two domains that may be one.
+ * names count only inside two domains that may be one. But if an export has a hypervisor in two
+ * places, one of them may be out of date.
  */
 bool domains_may_be_one(const struct model *m, domain_id a, domain_id b);
 

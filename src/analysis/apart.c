@@ -267,8 +267,8 @@ static void trace_topology(struct apart_index *x, domain_id d, uint8_t level)
 /* Adds that a replica may be where a domain is that may be the same as one of its own. */
 static void trace_alike_domain(struct apart_index *x, domain_id other, uint8_t level)
 {
-	if (level == x->m->domains[other].level)
-		add_trace(x, other, MAY_BE_IN);
+	if (level <= x->m->domains[other].level)
+		add_trace(x, domain_at_level(x->m, other, level), MAY_BE_IN);
 	if (level != LEVEL_SHARED)
 		return;
 	for (domain_id around = other; around != ROOT; around = x->m->domains[around].parent)

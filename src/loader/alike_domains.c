@@ -1,6 +1,6 @@
 /*
  * alike_domains - raises the unknowns about domains that may be one, such as pve1 and
- * pve1.example.com
+ * pve1.example.com, or a hypervisor that a table lists in two zones
  */
 #include <string.h>
 
@@ -109,6 +109,8 @@ static domain_id search_area(const struct alike_search *x, domain_id d)
 {
 	domain_id area = x->m->domains[d].parent;
 
+	if (x->m->domains[d].level == x->m->hypervisor_level)
+		return ROOT;
 	for (domain_id above = area; above != ROOT; above = x->m->domains[above].parent)
 		if (x->is_alike[above] || !is_named(x->m, above))
 			area = x->m->domains[above].parent;
@@ -145,6 +147,8 @@ static void join_alike(struct alike_search *x, domain_id d)
 /* Most files have only ASCII without dots or capitals in their names, and need no search. */
 static bool may_have_alike_names(const struct model *m)
 {
+	if (m->hypervisor_level)
+		return true;
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		const char *name = place_name(m, d);
 
@@ -178,8 +182,17 @@ static domain_id find_respelled(const struct model *m, domain_id a, domain_id b)
 
 static const char *how_to_settle(struct model *m, const domain_list *group)
 {
-	const domain_id d = find_respelled(m, group->at[0], group->at[1]);
+	domain_id d = group->at[0], other = group->at[1];
 
+	if (m->hypervisor_level && m->domains[d].level >= m->hypervisor_level) {
+		d = domain_at_level(m, d, m->hypervisor_level);
+		other = domain_at_level(m, other, m->hypervisor_level);
+		if (m->domains[d].parent != m->domains[other].parent)
+			return arena_printf(&m->arena,
+			                    "give all rows of %s the same location, or each host its own name",
+			                    place_name(m, d));
+	}
+	d = find_respelled(m, group->at[0], group->at[1]);
 	return arena_printf(&m->arena,
 	                    "spell %s the same everywhere, or use names that differ in more than case, "
 	                    "width or a DNS suffix",
@@ -198,6 +211,13 @@ static void add_alike_group(struct loader *l, const domain_list *group)
 	u.worse = "they are the same";
 	u.fix = how_to_settle(m, group);
 	vec_push(&l->unknowns, u);
+	if (u.location.level != m->hypervisor_level)
+		return;
+	/* its guests are then also in one rack and zone; the group is in the order of the tree */
+	while (--u.location.level &&
+	       domain_at_level(m, *group->at, u.location.level) !=
+	           domain_at_level(m, group->at[group->len - 1], u.location.level))
+		vec_push(&l->unknowns, u);
 }
 
 static void add_alike_groups(struct loader *l, const struct alike_search *x)
@@ -218,10 +238,20 @@ static void add_alike_groups(struct loader *l, const struct alike_search *x)
 	}
 }
 
+/* In a tree that a person has written, equal names in two branches are on purpose. */
+static uint8_t find_exported_hypervisors(const struct loader *l)
+{
+	const struct machine_levels levels = levels_of_machines(l->builder.model);
+	const bool is_exported = l->source->is_imported || l->has_exported_topology;
+
+	return is_exported && levels.host < levels.machine ? levels.host : 0;
+}
+
 void add_alike_domains(struct loader *l)
 {
-	const struct model *m = l->builder.model;
+	struct model *m = l->builder.model;
 
+	m->hypervisor_level = find_exported_hypervisors(l);
 	if (l->errors.count || !may_have_alike_names(m))
 		return;
 	struct alike_search x = {

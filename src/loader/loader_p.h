@@ -108,6 +108,7 @@ struct loader {
 	struct include_root *include_root; /* private to included_files.c */
 	bool assumes_version;              /* the main file is read although it has no `faultline` */
 	bool sealed;                       /* domains can be resolved */
+	bool has_exported_topology;        /* `from` has added domains */
 	const char *const *default_levels; /* names for files without `levels`; NULL: the usual ones */
 	struct load_budget budget;
 	uint64_t expanded_nodes; /* nodes in the shards from `generate` and ranges so far */

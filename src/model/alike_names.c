@@ -68,6 +68,8 @@ bool domains_may_be_one(const struct model *m, domain_id a, domain_id b)
 			continue;
 		if (!are_names_alike(place_name(m, a), place_name(m, b), true))
 			return false;
+		if (m->domains[a].level == m->hypervisor_level)
+			return true;
 		is_respelled |= m->domains[a].name != m->domains[b].name;
 	}
 	return is_respelled;

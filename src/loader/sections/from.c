@@ -455,6 +455,7 @@ static struct imported_export *read_from(struct loader *l, bool topology, const 
 		return NULL;
 	}
 	t->contents->has_topology |= topology;
+	l->has_exported_topology |= topology;
 	if (!topology) {
 		check_states(l, t);
 		store_service_settings(l, t);
