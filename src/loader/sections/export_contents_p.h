@@ -32,6 +32,7 @@ struct export_contents {
 };
 
 struct imported_export {
+	const char *written_files; /* the value of `file`, for messages */
 	struct src_pos pos; /* position of the key `from` */
 	struct scalar names, service;
 	struct text_array only, except; /* patterns for names of shards */

@@ -418,6 +418,16 @@ static void store_service_settings(struct loader *l, const struct imported_expor
 
 /* ---- taking ---- */
 
+/* Returns the value of `file`: "a.csv", or "[a.csv, b.csv]". */
+static const char *files_as_written(struct loader *l, const setting_list *files)
+{
+	CLEANUP(sb_release) struct strbuf names = {0};
+
+	VEC_EACH(file, files)
+		sb_addf(&names, "%s%s", names.len ? ", " : "", shown(l, file->text));
+	return arena_printf(&l->arena, files->len > 1 ? "[%s]" : "%s", sb_text(&names));
+}
+
 /* `service` is set for the key `replicas`. */
 static struct imported_export *read_from(struct loader *l, bool topology, const char *service,
                                          struct src_pos pos)
@@ -443,6 +453,7 @@ static struct imported_export *read_from(struct loader *l, bool topology, const 
 			error_at(l, UNKNOWN_KEY, seen[i], MSG_FROM_KEY_MISPLACED, from_fields[i].name,
 			         t->topology ? "a service" : "the topology");
 	check_kind(l, from.kind);
+	t->written_files = files_as_written(l, &from.files);
 	t->names = from.names;
 	t->service = from.service;
 	t->only = from.only;

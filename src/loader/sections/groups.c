@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/bisect.h"
 #include "base/messages.h"
 #include "loader/references_p.h"
@@ -34,16 +35,59 @@ static const char *group_of(const struct export_contents *r, const struct found_
 	return service_of(r, shard)->is_unnamed ? shard->name : service_of(r, shard)->name;
 }
 
-static void report_missing_group(struct loader *l, const struct imported_export *t,
-                                 const struct found_shard *first, const struct did_you_mean *near,
-                                 const char *service)
+/* Returns the length of the longest text that two names share, in any case. */
+static size_t longest_common_part(const char *a, const char *b)
+{
+	size_t longest = 0;
+
+	for (; *a; a++)
+		for (const char *at = b; *at; at++) {
+			size_t n = 0;
+
+			while (a[n] && ascii_lower(a[n]) == ascii_lower(at[n]))
+				n++;
+			longest = MAX(longest, n);
+		}
+	return longest;
+}
+
+/* Returns a misspelling of the name, or else the group most like it, as postgres_nodes is. */
+static const char *find_nearest_group(struct imported_export *t, const char *service)
+{
+	struct did_you_mean near = did_you_mean_begin(service);
+	const char *nearest = NULL;
+	size_t most = 0;
+
+	for (const struct found_shard *shard = next_selected_shard(t, NULL); shard;
+	     shard = next_selected_shard(t, shard)) {
+		const char *group = group_of(t->contents, shard);
+		const size_t common = longest_common_part(service, group);
+
+		did_you_mean_offer(&near, group);
+		if (!nearest || common > most || (common == most && strlen(group) < strlen(nearest)))
+			nearest = group;
+		most = MAX(most, common);
+	}
+	return near.best ? near.best : nearest;
+}
+
+/* Returns the `from` that takes one group of the table with this shard. */
+static const char *from_with_group(struct loader *l, const struct imported_export *t,
+                                   const struct found_shard *shard, const char *group)
+{
+	return arena_printf(&l->arena, "from: {file: %s, %s: %s}", t->written_files,
+	                    service_of(t->contents, shard)->is_unnamed ? "only" : "service",
+	                    shown(l, group));
+}
+
+static void report_missing_group(struct loader *l, struct imported_export *t,
+                                 const struct found_shard *first, const char *service)
 {
 	struct diag *d = error_at(l, NO_SHARDS, t->pos, "%s has no rows for '%s'",
 	                          shown(l, import_file_name(l, t, first)), shown(l, service));
-	const char *key = service_of(t->contents, first)->is_unnamed ? "only" : "service";
 
-	add_hint(l, d, "add them, or select others with '%s: %s'", key,
-	         shown(l, near->best ? near->best : group_of(t->contents, first)));
+	add_hint(l, d, "add them, or select its group, as in '%s'",
+	         from_with_group(l, t, first, find_nearest_group(t, service)));
 	d->alternative = "if all rows are its shards, write 'shards' instead of 'replicas'";
 }
 
@@ -60,10 +104,8 @@ static bool refuse_respelled_group(struct loader *l, struct imported_export *t, 
 		                          shown(l, import_file_name(l, t, shard)), shown(l, service),
 		                          shown(l, group));
 
-		add_hint(l, d, "spell it in one way, or select it with 'from: {file: %s, %s: %s}'",
-		         shown(l, import_file_name(l, t, shard)),
-		         service_of(t->contents, shard)->is_unnamed ? "only" : "service",
-		         shown(l, service));
+		add_hint(l, d, "spell it in one way, or select it with '%s'",
+		         from_with_group(l, t, shard, service));
 		return true;
 	}
 	return false;
@@ -72,7 +114,6 @@ static bool refuse_respelled_group(struct loader *l, struct imported_export *t, 
 bool select_own_rows(struct loader *l, struct imported_export *t, const char *service)
 {
 	const struct found_shard *first = next_selected_shard(t, NULL), *shard;
-	struct did_you_mean near = did_you_mean_begin(service);
 
 	if (!first || !service_of(t->contents, first)->is_of_table)
 		return true;
@@ -88,9 +129,7 @@ bool select_own_rows(struct loader *l, struct imported_export *t, const char *se
 		t->group = service_of(t->contents, shard)->is_unnamed ? service : NULL;
 		return true;
 	}
-	for (shard = next_selected_shard(t, NULL); shard; shard = next_selected_shard(t, shard))
-		did_you_mean_offer(&near, group_of(t->contents, shard));
-	report_missing_group(l, t, first, &near, service);
+	report_missing_group(l, t, first, service);
 	return false;
 }
 
@@ -247,7 +286,8 @@ void report_services_left_out(struct loader *l)
 		struct export_contents *r = *contents;
 		const struct left_out rest = r->selected.line ? find_left_out(l, r) : (struct left_out){0};
 
-		if (!rest.n)
+		if (!rest.n ||
+		    (rest.is_of_table && l->errors.count)) /* the error may be about that group */
 			continue;
 		const char *more = rest.n == 1 ? "" : arena_printf(&l->arena, " and %u more", rest.n - 1);
 		struct diag *d = diag_add(l->errors.diags, load_codes[LEFT_OUT_OF_EXPORT].code,
