@@ -138,6 +138,8 @@ struct offers {
 	struct offers (*of_system)(const char *name);
 	/* the configuration with which it spreads copies, with LEVEL for the kind of domain; or NULL */
 	const char *spreads_if;
+	/* the setting that confirms the widest spread which is only assumed: "broker.rack: az"; or NULL */
+	const char *spread_setting;
 	bool has_local_factors; /* the file has a number of copies for each datacenter */
 	bool has_member_priorities; /* replicas have settings of the product that aren't roles */
 	bool states_interval;   /* the file sets `every` */

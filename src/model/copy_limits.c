@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "model/model.h"
+#include "model/offers.h"
 
 /* A limit for a zone also holds for each rack in it. */
 static bool is_limit_confirmed(const struct copies *c, struct copy_limit limit)
@@ -36,4 +37,15 @@ void sb_add_copy_limits(struct strbuf *sb, const struct model *m, const struct c
 		sb_addf(sb, "%s: %u%s", level_label(m, c->limits[i].level), (unsigned)c->limits[i].most,
 		        i ? ", " : "");
 	sb_addc(sb, '}');
+}
+
+void sb_add_spread_confirmation(struct strbuf *sb, const struct model *m, const struct service *sv,
+                                const struct copies *c)
+{
+	if (offers_of(sv)->spread_setting) {
+		sb_add(sb, offers_of(sv)->spread_setting);
+		return;
+	}
+	sb_addf(sb, "%s: ", service_spread_key(sv));
+	sb_add_copy_limits(sb, m, c);
 }

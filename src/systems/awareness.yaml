@@ -6,6 +6,7 @@
 #   settings    those that confirm a spread, or contradict one:
 #     keys        the setting, and its other names
 #     is          patterns for its value, or "" for an empty one
+#     example     the value that advice proposes (default: the name of the level)
 #     confirms    it spreads copies over this level. `$value` is each level that the value lists
 #     confirms_first  the same for the first of these levels that the topology has
 #     above       it still keeps copies apart at this level, but not at wider ones. `$value` is the widest level that the value lists
@@ -36,7 +37,7 @@
   source: "redpanda-data/redpanda, the descriptions of rack and enable_rack_awareness; read 2026-12"
   spreads_if: enable_rack_awareness is true, and each broker's rack setting names its LEVEL
   settings:
-    - {keys: [enable_rack_awareness], is: "true", confirms_first: [az, rack], assumes: "each broker's rack setting matches the topology"}
+    - {keys: [enable_rack_awareness], is: "true", example: "true", confirms_first: [az, rack], assumes: "each broker's rack setting matches the topology"}
     - {keys: [enable_rack_awareness], is: "false", above: node}
 - systems: [elasticsearch, opensearch]
   source: "Elasticsearch reference, Enabling shard allocation awareness; read 2026-12"
@@ -63,7 +64,7 @@
     - {keys: [endpoint_snitch], is: "*SimpleSnitch", above: node}
     - {keys: [endpoint_snitch], is: "*Ec2Snitch *Ec2MultiRegionSnitch *GoogleCloudSnitch", confirms_first: [az, rack]}
     - {keys: [endpoint_snitch], is: "*PropertyFileSnitch", confirms_first: [rack, az], # as shipped, every node is in rack1
-       assumes: "each node's rack in the snitch's file matches the topology"}
+       example: GossipingPropertyFileSnitch, assumes: "each node's rack in the snitch's file matches the topology"}
 - systems: [ceph, ceph-ec, ceph-stretch]
   source: "ceph/ceph, the description of osd_crush_chooseleaf_type (0 is osd, 1 is host), and the types in default CRUSH maps; read 2026-12"
   spreads_if: the failure domain of the pool's CRUSH rule is the LEVEL
@@ -87,7 +88,7 @@
   source: "the sources in cockroachdb.yaml"
   spreads_if: each node's --locality has its LEVEL
   settings:
-    - {keys: [--locality, locality], is: "?*", confirms: $value, above: $value, attributes: *attributes}
+    - {keys: [locality, --locality], is: "?*", confirms: $value, above: $value, attributes: *attributes}
 - systems: [yugabytedb]
   source: "the sources in yugabytedb.yaml"
   spreads_if: the placement from yb-admin modify_placement_info lists each LEVEL
@@ -105,7 +106,7 @@
   source: "Grafana Mimir documentation, zone-aware replication; read 2026-12"
   spreads_if: the ring has zone-awareness-enabled, and each ingester is configured with its LEVEL
   settings:
-    - {keys: [zone_awareness_enabled], is: "true", confirms: az, above: az, assumes: "each ingester's zone setting matches the topology"}
+    - {keys: [zone_awareness_enabled], is: "true", example: "true", confirms: az, above: az, assumes: "each ingester's zone setting matches the topology"}
     - *zone-unaware
 - systems: [longhorn]
   source: "Longhorn's settings, its scheduling policy (a new zone comes first) and its test of hard zone anti-affinity; read 2026-12"

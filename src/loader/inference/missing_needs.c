@@ -14,6 +14,7 @@
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
 #include "model/copy_limits.h"
+#include "model/level_names.h"
 #include "model/offers.h"
 
 static const struct embedded *builtin_of(const struct loader *l, const struct service *s)
@@ -320,15 +321,19 @@ static const char *how_to_settle_spread(struct loader *l, const struct service *
 	struct model *m = l->builder.model;
 	const uint32_t machines =
 		l->builder.rolesets.at[l->builder.shards.at[s->first_shard].roles].len;
-	const bool has_setting = offers_of(s)->spreads_if;
+	const char *condition = offers_of(s)->spreads_if;
+	const char *slot = condition ? strstr(condition, "LEVEL") : NULL;
 	struct strbuf fix = {0};
 
-	if (!has_setting && offers_copy_on_each(s, machines))
+	if (!slot && offers_copy_on_each(s, machines))
 		sb_addf(&fix, "keep a copy on each machine, with '%s: %u'; or ", REPLICATION_FACTOR,
 		        machines);
-	sb_addf(&fix, has_setting ? "if it is %s-aware" : "if you pick the machines by %s", level);
-	sb_addf(&fix, ", write '%s: %s'", service_spread_key(s),
-	        TEXT(&l->arena, sb_add_copy_limits, m, &s->sem.copies));
+	if (slot)
+		sb_addf(&fix, "make sure that %.*s%s%s; then ", (int)(slot - condition), condition,
+		        level_noun(level), slot + strlen("LEVEL"));
+	else
+		sb_addf(&fix, "if you pick the machines by %s, ", level);
+	sb_addf(&fix, "write '%s'", TEXT(&l->arena, sb_add_spread_confirmation, m, s, &s->sem.copies));
 	return sb_to_arena(&fix, &m->arena);
 }
 

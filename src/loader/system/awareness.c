@@ -179,6 +179,27 @@ static bool confirm_levels(const struct model *m, const struct yaml_node *entry,
 	return has_any;
 }
 
+const char *setting_that_confirms_spread(const struct system_use *u)
+{
+	struct model *m = u->l->builder.model;
+	const struct copy_limit *assumed = copies_unconfirmed_limit(
+		u->s->sem.copies.n ? &u->s->sem.copies : &u->s->usual_copies);
+
+	if (!assumed)
+		return NULL;
+	YAML_EACH(entry, yaml_get(awareness_of_system(u->system), "settings")) {
+		const char *example = yaml_text(yaml_get(entry, "example"));
+		const char *value = example ? example : level_label(m, assumed->level);
+		struct awareness confirmed = {0};
+
+		if (fits_entry(entry, value) && confirm_levels(m, entry, value, &confirmed) &&
+		    confirmed.names[assumed->level])
+			return arena_printf(&m->arena, "%s: %s", yaml_first(yaml_get(entry, "keys"))->text,
+			                    value);
+	}
+	return NULL;
+}
+
 /* Raises an assumption for a setting that only turns awareness on, and names no rack. */
 static void assume_racks(struct loader *l, const struct service_draft *draft, const char *text)
 {

@@ -564,6 +564,7 @@ void find_offers(const struct system_use *u, const struct service_draft *draft,
 	offers->nchanges = (uint32_t)changes.len;
 	if ((u->s->sem.copies.n || u->s->usual_copies.n) && !has_settings_for_rules(u))
 		offers->spreads_if = yaml_text(yaml_get(awareness_of_system(u->system), "spreads_if"));
+	offers->spread_setting = setting_that_confirms_spread(u);
 	u->s->offers = offers;
 	u->s->procedures = keep_procedures(u, u->system, name);
 	if (variant->program)

@@ -622,6 +622,8 @@ void suspect_ignored_rules(const struct system_use *u, struct service_draft *dra
 bool product_knows_level(const struct system_use *u, uint8_t level);
 /* Returns the row of awareness.yaml for a system, or NULL. */
 const struct yaml_node *awareness_of_system(const struct system *system);
+/* Returns offers.spread_setting of the current service, in the model's arena. */
+const char *setting_that_confirms_spread(const struct system_use *u);
 
 /* ---- default_system.c ---- */
 

@@ -148,8 +148,8 @@ bool sb_add_unknown_fix(struct strbuf *sb, const struct model *m, const struct u
 			sb_addf(sb, "list the machines of each shard under 'shards', or write "
 			        "'replication_factor: %u' if each machine has a copy", listed);
 		if (!sv->nspread && copies_unconfirmed_limit(&sv->usual_copies)) {
-			sb_addf(sb, "; if it spreads them, add '%s: ", service_spread_key(sv));
-			sb_add_copy_limits(sb, m, &sv->usual_copies);
+			sb_add(sb, "; if it spreads them, add '");
+			sb_add_spread_confirmation(sb, m, sv, &sv->usual_copies);
 			sb_addc(sb, '\'');
 		}
 		return true;

@@ -40,8 +40,8 @@
     run 1 check p.yaml
     says "set 'min.insync.replicas: 2'"
     says 'replication_factor: 3'
-    says 'anti_affinity'
-    change p.yaml 's/replicas: .a1/min.insync.replicas: 2, replication_factor: 3, anti_affinity: az, &/'
+    says 'broker.rack: az'
+    change p.yaml 's/replicas: .a1/min.insync.replicas: 2, replication_factor: 3, broker.rack: az, &/'
     run 0 check p.yaml
 
 - name: suggest-writes-no-guess

@@ -46,13 +46,13 @@
       levels: [zone, node]
       topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
       services:
-        index: {system: elasticsearch, replicas: [a1, a2, b1, b2, c1, c2], number_of_replicas: 1, survive: [zone]}
+        index: {system: yugabytedb, replicas: [a1, a2, b1, b2, c1, c2], replication_factor: 3, survive: [zone]}
     spread.yaml: |
       faultline: 1
       levels: [zone, node]
       topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
       services:
-        index: {system: elasticsearch, replicas: [a1, a2, b1, b2, c1, c2], number_of_replicas: 1, survive: [zone]}
+        index: {system: yugabytedb, replicas: [a1, a2, b1, b2, c1, c2], replication_factor: 3, survive: [zone]}
         web: {system: stateless, replicas: [a1, b1], spread: zone}
     both.yaml: |
       faultline: 1

@@ -93,7 +93,7 @@
   exit: 0
   text:
     - "1  store  set 'replication_factor: 3'"
-    - "2  logs   unknown: .*\n +fix: if it is rack-aware, write 'anti_affinity: \\{rack: 1\\}'"
+    - "2  logs   unknown: .*\n +fix: make sure that broker.rack named[^']*'s rack[^']*'broker.rack:\\s+rack'"
   not_text: ['left out']
 
 - name: long-plan-folds-its-middle
