@@ -515,6 +515,11 @@ void note_fixed_votes(const struct check *c, const root_cause_list *causes, stru
 void explain_root_causes(const struct check *c, const struct survive_requirement *requirement,
                          const root_cause_list *causes, struct finding_text *w);
 
+/* ---- guessed_roles.c ---- */
+
+/* Adds a line to w->causes if other roles of a service's members would change what `w` takes. */
+void note_guessed_roles(const struct check *c, uint32_t service, struct finding_text *w);
+
 /* ---- needs.c ---- */
 
 /* Returns whether a dependency has mode 'pass', and neither `all` nor a level. */

@@ -227,6 +227,8 @@ struct diag *report_text(const struct check *c, const char *code, struct src_pos
 	d->requirement = name_requirement_of_pass(c, w->requirement);
 	d->extent = w->extent;
 	d->likeness = w->likeness;
+	if (c->sv && d->severity == SEVERITY_ERROR)
+		note_guessed_roles(c, c->service, w);
 	explain_unknown_location(c, w);
 	d->fault = find_unknown_domain(c, w) == NO_DOMAIN ? w->fault : NULL;
 	d->details = list_details(c, w);

@@ -346,8 +346,11 @@ void explain_root_causes(const struct check *c, const struct survive_requirement
 	}
 	VEC_EACH(cause, causes)
 		name_causes(c, causes, cause, w);
-	ARRAY_EACH(cause, causes->at, explained)
+	ARRAY_EACH(cause, causes->at, explained) {
 		explain_dependency(c, requirement, cause, w);
+		if (cause->service != c->service)
+			note_guessed_roles(c, cause->service, w);
+	}
 	VEC_EACH(cause, causes)
 		vec_push(&all, (struct fault_cause){cause->service, cause->needed, cause->target});
 	w->fault->causes = ARENA_COPY(&c->diags->arena, &all);
