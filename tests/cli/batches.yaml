@@ -102,9 +102,9 @@
         doubts: id=kafka-controllers service=log reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
       mentions: |
-        6 6 | 1 log | 2 b log | 3 c log | 4 d log | 5 e log | 6 f log | log 1 | 1
+        6 6 | 1 log | 2 b log | 3 c log | 4 d log | 5 e log | 6 f log | log 1
       says: |
-        if it is rack-aware, write 'anti_affinity: {rack: 1}'
+        producers wait for all in-sync replicas, with acks=all
     - run: can input.yaml drain r1
       exit: 1
       facts: |
@@ -114,7 +114,7 @@
         doubts: id=kafka-controllers service=log reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
       mentions: |
-        log 2 2 | log 1 | log | 1
+        log 2 2 | log 1 | log
 
 - name: batches-text
   files:
@@ -174,7 +174,8 @@
       stdout: |
         No shared domain can be drained.
 
-          never:  feed-7  orders would stop
+          never:    feed-7  orders would stop
+          assumes:  Raft for archive, since no 'system' is set
     - run: batches ../shop/input.yaml --level rack --service orders --after "kill n4"
       exit: 0
       stdout: |
@@ -184,8 +185,9 @@
           1      dc-b/rack-1          orders
           2      rack-2, dc-d/rack-1  orders
 
-          never:  dc-a/rack-1 and dc-c/rack-1  for any one of them, orders would stop
-          then:   let the replicas of each batch catch up before the next one
+          never:    dc-a/rack-1 and dc-c/rack-1  for any one of them, orders would stop
+          then:     let the replicas of each batch catch up before the next one
+          assumes:  Raft for archive, since no 'system' is set
     - run: batches ../../../topologies/cassandra-two-datacenters.yaml --level dc
       exit: 0
       stdout: |

@@ -889,7 +889,7 @@
         saas.yaml:22:15: warning[FL430] can't tell whether 'main-db' survives 'region'
            = why: the file doesn't say how many copies main-db keeps on its 5 machines
                   if it keeps the usual 3 copies in any regions, main-db can stop
-           = fix: write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'anti_affinity: {region: 1}'
+           = fix: write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'locality: region'
 
         saas.yaml:26:15: error[FL202] 'sessions' may lose up to 1 s of writes if us-east-1 fails
            = why: the replica there can acknowledge a write before the others have it
@@ -908,7 +908,7 @@
            = and: move vault from use1c to euw1c
            = cost: vault replicates to another region
            = cost: vault then takes an assumed 80 ms for a write
-           = after this fix: can't tell whether 'dns' survives 'region'; write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'anti_affinity: {region: 1}'
+           = after this fix: can't tell whether 'dns' survives 'region'; write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'locality: region'
 
         saas.yaml:34:15: error[FL201] 'billing-db' stops if us-east-1 fails
            = why: it has only standbys left, and failover is manual
@@ -1003,7 +1003,7 @@
 
           why:      events    lost the writes not yet flushed to disk
                     sessions  clients in us-east-1 have no local quorum
-          unknown:  the file doesn't say how many copies main-db keeps on its 5 machines; write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'anti_affinity: {region: 1}'
+          unknown:  the file doesn't say how many copies main-db keeps on its 5 machines; write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'locality: region'
           way out:  bring back us-east-1 (events loses up to 30 s)
                     vault       let the restarted members of vault vote again:
                                   vault operator unseal
@@ -1059,9 +1059,8 @@
             slurmdb       down, may lose all if one node fails
             compute       waits for slurmctld if one node fails
 
-          met:          2 services; the longest pause is 16 s
+          met:          1 service; the longest pause is 16 s
           other risks:  slurmctld, home and scratch may lose all data if one room fails
-                        home can have a split brain if one node is cut off
           risk:         home can lose writes in a failure while replicas lag
           assumes:      slurmctld has a person who promotes the passive side
                         for home, a cluster manager that promotes another node
@@ -1069,6 +1068,12 @@
                         for home, writes don't need a majority
 
         university.yaml:28:8: note[FL407] 'scratch' spans only two rooms
+
+        university.yaml:22:3: warning[FL449] 'home' fails over without fencing, and can lose writes
+           = why: if one node is cut off, both sides accept writes, and one side's are lost
+                  the data of home has to survive, with no loss allowed
+           = fix: fence the old primary before each failover, and write 'fencing: quorum'
+           = or: to accept the risk, allow a loss, as with 'may_lose: 1m'
 
         university.yaml:21:15: error[FL202] 'ldap' may lose up to 1 s of writes if basement fails
            = why: the replica there can acknowledge a write before the others have it
@@ -1092,7 +1097,7 @@
 
           more:  for the steps, in a safe order: faultline suggest university.yaml
 
-        failed: 3 of 5 requirements are missed (slurmctld, ldap and scratch); 1 note
+        failed: 3 of 5 requirements are missed (slurmctld, ldap and scratch); 1 is in doubt, 1 warning, 1 note
     - run: can university.yaml drain annex
       exit: 1
       stdout: |

@@ -226,7 +226,7 @@
               {"id": "FL001", "name": "InvalidYAML", "shortDescription": {"text": "invalid YAML"}, "fullDescription": {"text": "The usual causes are an unclosed bracket or quote, wrong indentation, and tabs used for indentation. Parsing stops at the first error, so there may be more."}, "help": {"text": "The usual causes are an unclosed bracket or quote, wrong indentation, and tabs used for indentation. Parsing stops at the first error, so there may be more.\n\nFor example:\n\ntopology:\n  us-east-1: {us-east-1a: [n1, n2]     # the brace is not closed\nservices:\n\nWhat to do: Check the reported position and the line before it; a missing bracket is often detected late.", "markdown": "The usual causes are an unclosed bracket or quote, wrong indentation, and tabs used for indentation. Parsing stops at the first error, so there may be more.\n\nFor example:\n\n```yaml\ntopology:\n  us-east-1: {us-east-1a: [n1, n2]     # the brace is not closed\nservices:\n```\n\nWhat to do: Check the reported position and the line before it; a missing bracket is often detected late."}, "helpUri": "https://example.org/docs/reference/codes.md#fl001", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["file"]}},
               {"id": "FL016", "name": "UnreadableFile", "shortDescription": {"text": "unreadable file"}, "fullDescription": {"text": "The file does not exist, is not readable or is not a text file. CI reports list this as a finding, and the exit status is 3."}, "help": {"text": "The file does not exist, is not readable or is not a text file. CI reports list this as a finding, and the exit status is 3.\n\nFor example:\n\nfaultline check no-such-file.yaml\n\nWhat to do: Check the path. If a hook passes the file names, make sure that it leaves out deleted files.", "markdown": "The file does not exist, is not readable or is not a text file. CI reports list this as a finding, and the exit status is 3.\n\nFor example:\n\n```yaml\nfaultline check no-such-file.yaml\n```\n\nWhat to do: Check the path. If a hook passes the file names, make sure that it leaves out deleted files."}, "helpUri": "https://example.org/docs/reference/codes.md#fl016", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["file"]}}]}}, "invocations": [
             {"executionSuccessful": false, "toolExecutionNotifications": [
-              {"level": "note", "message": {"text": "check-formats/input.yaml assumes: Raft for carts, since no 'system' is set; an app needs 'system: stateless'\ncheck-formats/input.yaml assumes: Raft for 50%, <b>&\"it's\": []]>::, since no 'system' is set; an app needs 'system: stateless'"}},
+              {"level": "note", "message": {"text": "check-formats/input.yaml assumes: Raft for orders, since no 'system' is set; an app needs 'system: stateless'\ncheck-formats/input.yaml assumes: Raft for carts, since no 'system' is set; an app needs 'system: stateless'\ncheck-formats/input.yaml assumes: Raft for 50%, <b>&\"it's\": []]>::, since no 'system' is set; an app needs 'system: stateless'"}},
               {"level": "error", "message": {"text": "cannot read 'nosuch.yaml': No such file or directory"}},
               {"level": "note", "message": {"text": "skipped 'more/foreign.yaml': it has no 'faultline' key"}}]}]}]}
       stderr: |
@@ -283,7 +283,8 @@
         would need: a third AZ for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::, to move 1 replica
         or: to accept the risk, set &apos;survive: [node]&apos; for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::</failure>
             </testcase>
-            <system-out>check-formats/input.yaml assumes: Raft for carts, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;
+            <system-out>check-formats/input.yaml assumes: Raft for orders, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;
+        check-formats/input.yaml assumes: Raft for carts, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;
         check-formats/input.yaml assumes: Raft for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;</system-out>
           </testsuite>
           <testsuite name="check-formats/broken.yaml" tests="1" failures="1" errors="0" skipped="0" file="check-formats/broken.yaml">
@@ -358,7 +359,8 @@
         would need: a third AZ for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::, to move 1 replica
         or: to accept the risk, set &apos;survive: [node]&apos; for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::</failure>
             </testcase>
-            <system-out>check-formats/input.yaml assumes: Raft for carts, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;
+            <system-out>check-formats/input.yaml assumes: Raft for orders, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;
+        check-formats/input.yaml assumes: Raft for carts, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;
         check-formats/input.yaml assumes: Raft for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;</system-out>
           </testsuite>
         </testsuites>
@@ -453,6 +455,10 @@
           = fix: add another region to the topology
           = or: require only narrower levels
 
+        bad.yaml:9:22: warning[FL105] an anti-affinity rule of 's' tests nothing
+          = why: it allows all of its replicas in one region
+          = fix: remove the rule
+
         bad.yaml:7:15: error[FL201] 's' stops if az a fails
           = why: it has 1 of 2 replicas left, and needs 2 to write
           = would need: more AZs for s, or a system that can lose more of its replicas
@@ -464,12 +470,13 @@
             <error line="2" column="12" severity="info" message="r is the only region" source="faultline.FL406"/>
             <error line="5" column="3" severity="info" message="&apos;s&apos; has an even number of voters" source="faultline.FL401"/>
             <error line="7" column="15" severity="error" message="&apos;s&apos; stops if az a fails" source="faultline.FL201"/>
+            <error line="9" column="22" severity="warning" message="an anti-affinity rule of &apos;s&apos; tests nothing" source="faultline.FL105"/>
           </file>
         </checkstyle>
     - run: check --format gcc --format json=/dev/stderr bad.yaml
       exit: 1
       facts: |
-        printed: error note*2
+        printed: error note*2 warning
         files: file=bad.yaml
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
@@ -477,21 +484,23 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
-        1 | FL406 2 12 r | FL401 5 3 s s s 2 1 | FL201 7 15 s s r s 1 2 2 s s | s | s | s 1 0 0 0 0 0 0 0 1 1 1 0 2 | r | s | s
+        1 | FL406 2 12 r | FL401 5 3 s s s 2 1 | FL201 7 15 s s r s 1 2 2 s s | s | s s | FL105 9 22 s s | s 1 0 0 0 0 0 0 0 1 1 1 1 2 | r
+        s | s | s
       says: |
         {"faultline": 1, "files": [
         {"file": "bad.yaml", "diagnostics": [
         {"code": "FL406", "severity": "note", "line": 2, "column": 12, "message": "r is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels"},
         {"code": "FL401", "severity": "note", "line": 5, "column": 3, "service": "s", "group": "s", "message": "'s' has an even number of voters", "details": ["2 voters tolerate no more failures than 1"], "advice": []},
         {"code": "FL201", "severity": "error", "line": 7, "column": 15, "service": "s", "group": "s", "domains": ["/r/a"], "message": "'s' stops if az a fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "hint": "get more AZs for s, or a system that can lose more of its replicas", "alternative": "to accept the risk, set 'survive: {data: [az]}' for s", "advice": [
-        {"do": "set", "service": "s", "key": "survive", "value": "{data: [az]}"}]}], "advice_lacks": "more AZs for s, or a system that can lose more of its replicas"}], "services": [
-        {"name": "s", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 1, "warnings": 0, "notes": 2}}
+        {"do": "set", "service": "s", "key": "survive", "value": "{data: [az]}"}]}], "advice_lacks": "more AZs for s, or a system that can lose more of its replicas"},
+        {"name": "s", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 1, "warnings": 1, "notes": 2}}
     - run: check --format gcc --format json=nosuch/report.json bad.yaml
       exit: 3
       facts: |
-        printed: error note*2
+        printed: error note*2 warning
         files: file=bad.yaml
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
@@ -499,6 +508,7 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         r | s | s
@@ -507,7 +517,7 @@
     - run: check --format gcc --format json=. bad.yaml
       exit: 3
       facts: |
-        printed: error note*2
+        printed: error note*2 warning
         files: file=bad.yaml
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
@@ -515,6 +525,7 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         r | s | s
@@ -524,7 +535,7 @@
     - run: check --format json --format gcc bad.yaml
       exit: 1
       facts: |
-        printed: error note*2
+        printed: error note*2 warning
         files: file=bad.yaml
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
@@ -532,13 +543,14 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         r | s | s
     - run: check --format gcc --format json=/dev/stderr --format text --format gcc bad.yaml
       exit: 1
       facts: |
-        printed: error note*2
+        printed: error note*2 warning
         files: file=bad.yaml
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
@@ -546,9 +558,11 @@
             advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
             advice: kind=accept
               edits: do=set service=s key=survive value="{data: [az]}"
+          diagnostics: code=FL105 severity=warning line=9 column=22 service=s
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
-        1 | FL406 2 12 r | FL401 5 3 s s s 2 1 | FL201 7 15 s s r s 1 2 2 s s | s | s | s 1 0 0 0 0 0 0 0 1 1 1 0 2 | r | s | s
+        1 | FL406 2 12 r | FL401 5 3 s s s 2 1 | FL201 7 15 s s r s 1 2 2 s s | s | s s | FL105 9 22 s s | s 1 0 0 0 0 0 0 0 1 1 1 1 2 | r
+        s | s | s
     - run: check --format gcc --format gcc=a --format json=./a bad.yaml
       exit: 2
       stderr: |
@@ -561,30 +575,31 @@
         try 'faultline check --help'
     # each report has what it would have alone: one finding for both groups, or one for each
     - run: check --format gcc --format json=/dev/stderr groups.yaml
-      exit: 0
+      exit: 1
       facts: |
-        printed: note*5
+        printed: note*5 warning
         files: file=groups.yaml
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=7 column=3 service=s group=one,two
           diagnostics: code=FL414 severity=note line=8 column=20
           diagnostics: code=FL501 severity=note line=10 column=14 rule=small service=s group=one
           diagnostics: code=FL501 severity=note line=10 column=29 rule=small service=s group=two
+          diagnostics: code=FL105 severity=warning line=11 column=22 service=s
           suppressed: code=FL201 severity=error line=9 column=15 service=s group=one domains=/r/a reason="two is enough here"
           suppressed: code=FL201 severity=error line=9 column=15 service=s group=two domains=/r/b reason="two is enough here"
           services: name=s groups=2 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
-        1 | FL406 2 12 r | FL401 7 3 s 2 1 | FL401 7 3 s 2 1 | FL414 8 20 FL401 8 FL401 | FL501 10 14 s | FL501 10 29 s
-        FL201 9 15 s r 1 2 2 | FL201 9 15 s r b b 1 2 2 | s 2 0 0 0 0 0 0 0 1 1 0 0 6 2 | r | 2 | FL401 8
+        1 | FL406 2 12 r | FL401 7 3 s 2 1 | FL401 7 3 s 2 1 | FL414 8 20 FL401 8 FL401 | FL501 10 14 s | FL501 10 29 s | FL105 11 22 s s
+        FL201 9 15 s r 1 2 2 | FL201 9 15 s r b b 1 2 2 | s 2 0 0 0 0 0 0 0 1 1 0 1 6 2 | r | 2 | FL401 8 | s
       says: |
         {"code": "FL414", "severity": "note", "line": 8, "column": 20, "message": "unused ignore comment: there is no FL401 on line 8", "hint": "remove FL401 from the comment"},
         {"code": "FL501", "severity": "note", "line": 10, "column": 14, "rule": "small", "service": "s", "group": "one", "message": "small: one is small"},
-        {"code": "FL501", "severity": "note", "line": 10, "column": 29, "rule": "small", "service": "s", "group": "two", "message": "small: two is small"}], "suppressed": [
+        {"code": "FL501", "severity": "note", "line": 10, "column": 29, "rule": "small", "service": "s", "group": "two", "message": "small: two is small"},
         {"code": "FL201", "severity": "error", "line": 9, "column": 15, "service": "s", "group": "one", "domains": ["/r/a"], "message": "'one' stops if az a fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "reason": "two is enough here"},
         {"code": "FL201", "severity": "error", "line": 9, "column": 15, "service": "s", "group": "two", "domains": ["/r/b"], "message": "'two' stops if az b fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "reason": "two is enough here"}], "services": [
         groups.yaml:7:3: note: 'one' has an even number of voters (2 shards: one and two) [FL401]
     - run: check --format json groups.yaml
-      exit: 0
+      exit: 1
       facts: |
         files: file=groups.yaml
           diagnostics: code=FL406 severity=note line=2 column=12
@@ -592,6 +607,7 @@
           diagnostics: code=FL414 severity=note line=8 column=20
           diagnostics: code=FL501 severity=note line=10 column=14 rule=small service=s group=one
           diagnostics: code=FL501 severity=note line=10 column=29 rule=small service=s group=two
+          diagnostics: code=FL105 severity=warning line=11 column=22 service=s
           suppressed: code=FL201 severity=error line=9 column=15 service=s group=one domains=/r/a reason="two is enough here"
           suppressed: code=FL201 severity=error line=9 column=15 service=s group=two domains=/r/b reason="two is enough here"
           services: name=s groups=2 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
@@ -719,7 +735,7 @@
         fix: bring back broker-13</failure>
             </testcase>
             <testcase classname="exports-formats/topics" name="FL422 kafka-min2: survive rack (writes) (reads)" file="exports-formats/topics.txt" line="2">
-              <failure message="can&apos;t tell whether &apos;orders-0&apos; survives &apos;rack&apos;" type="FL422">exports-formats/topics.txt:2:9: warning: can&apos;t tell whether &apos;orders-0&apos; survives &apos;rack&apos;
+              <failure message="&apos;orders-0&apos; may also miss &apos;rack&apos; for another reason" type="FL422">exports-formats/topics.txt:2:9: warning: &apos;orders-0&apos; may also miss &apos;rack&apos; for another reason
         2 partitions: orders-0 and orders-1
         the rack of broker-13 is unknown
         fix: add their locations to the topology, or import them with --topology</failure>
