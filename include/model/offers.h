@@ -64,6 +64,7 @@ struct product_variant {
 	 * instructions for moving and adding a replica, and a fork's name for the program in commands
 	 */
 	const char *how_to_move, *how_to_add, *program;
+	const char *how_to_copy;      /* for another replication factor */
 	const char *manual;           /* its own vendor's documentation */
 	struct offered_setting *hows; /* for each key, `value` is the instruction for changing it */
 	uint32_t nhows;
@@ -120,6 +121,7 @@ struct offers {
 	const char *how_to_move_shard; /* the whole move, for one of several shards */
 	const char *how_to_replace;   /* the whole move, if the old member has failed */
 	const char *how_to_grow;      /* what a single server needs before others can join it */
+	const char *how_to_copy;      /* any change of the replication factor */
 	const char *how_to_prepare;   /* what comes before the first new copy of a fix */
 	const char *how_to_enable;    /* the restart without which no member can change */
 	/* in place of the three without "named", if the new `standbys` are known */

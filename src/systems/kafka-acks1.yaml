@@ -59,7 +59,8 @@ offers:
   drilled_for: [kafka-acks1]
   prepare: start a broker on each new host that has none, and add it to the bootstrap.servers of clients
   move: run kafka-reassign-partitions.sh --execute for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
-  add: with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  add: &copies with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  copies: *copies
   move_shard: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for unlisted partitions with these brokers, in every topic, including internal ones such as __consumer_offsets and __transaction_state
   replace: run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   changes:
@@ -73,5 +74,4 @@ offers:
       cost: writes wait for the followers
     - set: {replication_factor: 3}
       against: [outage, loss]
-      how: with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed
       cost: disk space for three copies

@@ -37,6 +37,7 @@ offers:
   source: "AWS CloudFormation User Guide, AWS::MSK::Cluster BrokerNodeGroupInfo (other subnets replace the cluster); Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
   see: the Amazon MSK Developer Guide
   within: region
+  copies: with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor and transaction.state.log.replication.factor to that number in the cluster's configuration
   changes:
     - set: {acks: all}
       against: [loss]
@@ -49,7 +50,6 @@ offers:
       cost: writes stop with fewer than two replicas in sync
     - set: {replication_factor: 3}
       against: [outage, loss]
-      how: with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed
       cost: disk space for three copies
     - set: {unclean.leader.election.enable: false}
       against: [loss]

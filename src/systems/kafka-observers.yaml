@@ -18,6 +18,7 @@ promote: 1s             # not published
 offers:
   source: "confluentinc/examples multiregion, tutorial and scripts; Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
   see: the Confluent Platform documentation
+  copies: change the replica placement of every topic, including internal ones such as __consumer_offsets and __transaction_state, and the brokers' defaults for later topics
   changes:
     - set: {min.insync.replicas: 3}
       against: [loss, lag]

@@ -105,9 +105,9 @@ static void read_changes(struct product_reader *r, const struct yaml_node *node,
 static void read_variant_key(struct product_reader *r, const struct yaml_node *key,
                              struct product_variant *ret)
 {
-	enum { FOR, MOVE, ADD, HOW, PROGRAM, SEE };
+	enum { FOR, MOVE, ADD, HOW, PROGRAM, SEE, COPIES };
 
-	switch (index_of_key(r, key, WORDS("for", "move", "add", "how", "program", "see"))) {
+	switch (index_of_key(r, key, WORDS("for", "move", "add", "how", "program", "see", "copies"))) {
 	case FOR:
 		ret->names = product_texts(r, key->value).at;
 		break;
@@ -116,6 +116,9 @@ static void read_variant_key(struct product_reader *r, const struct yaml_node *k
 		break;
 	case ADD:
 		ret->how_to_add = product_text(r, key->value);
+		break;
+	case COPIES:
+		ret->how_to_copy = product_text(r, key->value);
 		break;
 	case HOW:
 		ret->nhows = read_settings(r, key->value, &ret->hows);
@@ -195,7 +198,8 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		MOVE_NAMED,
 		REPLACE_NAMED,
 		ADD_NAMED,
-		SEE_BESIDE_ARBITER
+		SEE_BESIDE_ARBITER,
+		COPIES
 	};
 	static const char *const keys[] = {"changes",
 	                                   "move",
@@ -224,6 +228,7 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 	                                   "replace_named",
 	                                   "add_named",
 	                                   "see_beside_arbiter",
+	                                   "copies",
 	                                   "source",
 	                                   NULL};
 	const struct yaml_node *value = key->value;
@@ -276,6 +281,9 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		break;
 	case GROW:
 		ret->how_to_grow = product_text(r, value);
+		break;
+	case COPIES:
+		ret->how_to_copy = product_text(r, value);
 		break;
 	case PREPARE:
 		ret->how_to_prepare = product_text(r, value);

@@ -342,6 +342,8 @@ void offers_select_instructions(struct offers *offers, const char *name)
 	}
 	if (variant->how_to_add)
 		offers->how_to_add = variant->how_to_add;
+	if (variant->how_to_copy)
+		offers->how_to_copy = variant->how_to_copy;
 	offers->needs_drills = offers->drilled_for != NULL;
 }
 

@@ -13,6 +13,8 @@ kafka*:
   log.dirs: a path
   offsets.topic.num.partitions, transaction.state.log.num.partitions: sizes
   log.cleaner.dedupe.buffer.size, num.network.threads, num.io.threads, background.threads: sizes
+kafka:
+  offsets.topic.replication.factor=1, transaction.state.log.replication.factor=1, transaction.state.log.min.isr=1: the sample server.properties that Kafka ships
 mongodb*:
   --replSet, _id, members._id, members.host: the file's members, if it has several
   members.arbiterOnly, members.priority=0, members.votes=0: the roles in the file

@@ -168,6 +168,10 @@ class Fixer:
         """What clients write to: the shards of the file, and whatever else the cluster's `connect` knows."""
         return self.shards
 
+    def later_workloads(self) -> list[str]:
+        """Starts what clients only use once the advice has been followed."""
+        return []
+
     def ways(self) -> dict[str, Callable[[str], None]]:
         """The method for each `how`, by the words that it begins with. It gets the whole line."""
         raise NotImplementedError

@@ -118,8 +118,9 @@ def check_coverage() -> Iterator[str]:
     for name, system in builtin_systems().items():
         yield from check_members(name, system.get('offers', {}), followed)
     for name, system_name in DRILLED.items():
-        for change in builtin_systems()[system_name]['offers']['changes']:
-            how = change['how']
+        offers = builtin_systems()[system_name]['offers']
+        for change in offers['changes']:
+            how = change.get('how') or offers['copies']
             if name in change.get('for', [name]) and EXEMPT not in how and not any(is_part_of(how, line) for line in followed['']):
                 yield f'{name}: no fix drill has followed "{how}"'
     yield from check_the_check(followed)

@@ -25,6 +25,7 @@ class Writer(threading.Thread):
     def __init__(self, fixer: Fixer, shard: str) -> None:
         super().__init__(daemon=True)
         self.fixer, self.shard = fixer, shard
+        self.created = time.monotonic()
         self.acknowledged: list[tuple[float, str]] = []     # when each write began, and its key
 
     def run(self) -> None:
@@ -50,18 +51,22 @@ class Writer(threading.Thread):
 
     def longest_pause(self, start: float) -> float:
         """Pauses during an announced downtime don't count."""
-        return max((b - a for a, b in itertools.pairwise([start, *self.times_since(start)])
+        return max((b - a for a, b in itertools.pairwise([max(start, self.created), *self.times_since(start)])
                     if not any(a < end and began < b for began, end in self.fixer.downtimes)), default=0)
 
 
 class Run:
     def __init__(self, fixer: Fixer, handover: str) -> None:
         self.fixer, self.cluster, self.handover = fixer, fixer.cluster, handover
-        self.writers = [Writer(fixer, shard) for shard in fixer.workloads()]
+        self.writers: list[Writer] = []
         self.failures: list[float] = []
         self.failed: list[str] = []     # the hosts of the last one
-        for writer in self.writers:
-            writer.start()
+        self.start_writers(fixer.workloads())
+
+    def start_writers(self, shards: list[str]) -> None:
+        for shard in shards:
+            self.writers.append(Writer(self.fixer, shard))
+            self.writers[-1].start()
 
     def accepts_writes(self, seconds: float, count: int = 30) -> bool:
         now = time.monotonic()
@@ -163,6 +168,7 @@ def follow_advice(fixer: Fixer, run: Run) -> bool:
             raise
         traceback.print_exc()
         return False
+    run.start_writers(fixer.later_workloads())
     return run.accepts_writes(fixer.outage, 3)
 
 

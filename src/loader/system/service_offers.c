@@ -499,7 +499,8 @@ static void keep_member_instructions(const struct system_use *u, const char *nam
 	                        &offers->how_to_prepare,   &offers->how_to_move_named,
 	                        &offers->how_to_enable,    &offers->how_to_replace_named,
 	                        &offers->manual,           &offers->manual_beside_arbiter,
-	                        &offers->how_to_add_named, &offers->name};
+	                        &offers->how_to_add_named, &offers->name,
+	                        &offers->how_to_copy};
 	const bool is_own_definition = u->system->pos.line && !u->system->offers_name;
 
 	if (is_own_definition)

@@ -493,6 +493,20 @@ static void instruct_for_setting(struct instruction_writer *w, const char *how)
 	instruct(w, INSTRUCTION_PRODUCT, how);
 }
 
+/* Gives the product's one instruction for a new replication factor, whichever fix has set it. */
+static void instruct_for_copies(struct instruction_writer *w)
+{
+	const struct advice *part = &w->step->part;
+	const char *how = w->step->offers->how_to_copy;
+
+	ARRAY_EACH(own, part->hows, part->nhows)
+		if (how && !strcmp(own->text, how))
+			return;
+	ARRAY_EACH(setting, part->change.settings, part->change.nsettings)
+		if (setting->kind == SETTING_VALUE && !strcmp(setting->key, "replication_factor"))
+			instruct(w, INSTRUCTION_PRODUCT, how);
+}
+
 /* Returns whether a step changes the service's own servers, and not only the file. */
 static bool changes_servers(const struct fix_step *step)
 {
@@ -509,6 +523,7 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 		instruct_for_member(&w, part->change.edits);
 	else if (edits_begin_with_swap(part->change.edits, part->change.nedits))
 		instruct(&w, INSTRUCTION_PRODUCT, how_to_swap(&w));
+	instruct_for_copies(&w);
 	ARRAY_EACH(how, part->hows, part->nhows)
 		instruct_for_setting(&w, how->text);
 	if (!part->nhows)

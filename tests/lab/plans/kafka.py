@@ -39,3 +39,4 @@ class KafkaPlans(PlanFixer, TopicFixer):
         for hosts in lists.values():
             hosts[:] = [step.new if host == step.old else host for host in hosts] if step.old else [*hosts, step.new]
         self.assign('n3', how, lists)
+        self.raise_defaults(how, len(self.brokers[shard]))

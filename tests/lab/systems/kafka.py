@@ -118,6 +118,7 @@ class Kafka(Cluster):
                            'kafka-dump-log.sh': 'org.apache.kafka.tools.DumpLogSegments',
                            'kafka-leader-election.sh': 'org.apache.kafka.tools.LeaderElectionCommand',
                            'kafka-reassign-partitions.sh': 'org.apache.kafka.tools.reassign.ReassignPartitionsCommand',
+                           'kafka-features.sh': 'org.apache.kafka.tools.FeatureCommand',
                            'kafka-cluster.sh': 'org.apache.kafka.tools.ClusterTool',
                            'kafka-metadata-quorum.sh': 'org.apache.kafka.tools.MetadataQuorumCommand'}.items():
             java, *rest = self.java(tool)

@@ -9,16 +9,16 @@ add:
     of: p1 of db
   forecast: 9
   how:
-  - with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
-  - with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
   leader: null
   missing: 0
-  outage: 9.5
-  pause: 0.2
+  outage: 9.6
+  pause: 12.0
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 351
+  writes: 1206
 dead:
   edits:
   - do: move

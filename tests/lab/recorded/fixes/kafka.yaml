@@ -35,13 +35,13 @@ add:
     to: n3
   how:
   - start a broker on each new host that has none, and add it to the bootstrap.servers of clients
-  - with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
   missing: 0
-  pause: 0.2
+  pause: 2.1
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 218
+  writes: 821
 copies-and-in-sync:
   edits:
   - do: set
@@ -51,26 +51,83 @@ copies-and-in-sync:
     key: min.insync.replicas
     value: '2'
   how:
-  - with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  - then raise min.insync.replicas to 2 for every topic, including the internal ones
   missing: 0
-  pause: 0.2
+  pause: 0.9
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 222
+  writes: 964
+first-transaction:
+  edits:
+  - do: set
+    key: replication_factor
+    value: '3'
+  - do: set
+    key: min.insync.replicas
+    value: '2'
+  how:
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  - then raise min.insync.replicas to 2 for every topic, including the internal ones
+  missing: 0
+  pause: 1.3
+  runs: true
+  should_run: true
+  version: Kafka 4.4.0
+  writes: 466
+first-transaction-control:
+  edits:
+  - do: set
+    key: replication_factor
+    value: '3'
+  - do: set
+    key: min.insync.replicas
+    value: '2'
+  how:
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  - then raise min.insync.replicas to 2 for every topic, including the internal ones
+  missing: null
+  runs: false
+  version: Kafka 4.4.0
+  writes: 516
 five-copies:
   edits:
   - do: set
     key: replication_factor
     value: '5'
   how:
-  - with kafka-reassign-partitions.sh, assign at least 5 replicas to every topic, including the internal ones, and wait until that is completed
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
   missing: 0
-  pause: 0.3
+  pause: 1.6
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 150
+  writes: 1080
+four-copies:
+  edits:
+  - do: set
+    key: replication_factor
+    value: '4'
+  how:
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  missing: 0
+  pause: 1.4
+  runs: true
+  should_run: true
+  version: Kafka 4.4.0
+  writes: 867
+four-copies-control:
+  edits:
+  - do: set
+    key: replication_factor
+    value: '4'
+  how:
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  missing: null
+  runs: false
+  version: Kafka 4.4.0
+  writes: 828
 grow:
   edits:
   - do: set
@@ -85,14 +142,14 @@ grow:
     to: n3
   how:
   - start a broker on each new host that has none, and add it to the bootstrap.servers of clients
-  - with kafka-reassign-partitions.sh, add the broker to the replicas of every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
-  - with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  - then raise min.insync.replicas to 2 for every topic, including the internal ones
   missing: 0
-  pause: 0.3
+  pause: 0.8
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 381
+  writes: 1108
 lower-in-sync:
   edits:
   - do: set
@@ -144,14 +201,14 @@ offsets:
     key: min.insync.replicas
     value: '2'
   how:
-  - with kafka-reassign-partitions.sh, assign at least 3 replicas to the internal topics, such as __consumer_offsets and __transaction_state, and wait until that is completed
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
   - 'reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2'
   missing: 0
-  pause: 0.2
+  pause: 1.4
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 232
+  writes: 934
 one-in-sync:
   edits:
   - do: set
@@ -200,13 +257,14 @@ three-copies:
     key: min.insync.replicas
     value: '2'
   how:
-  - with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  - then raise min.insync.replicas to 2 for every topic, including the internal ones
   missing: 0
-  pause: 0.3
+  pause: 1.6
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 240
+  writes: 940
 three-copies-control:
   edits:
   - do: set
@@ -216,11 +274,12 @@ three-copies-control:
     key: min.insync.replicas
     value: '2'
   how:
-  - with kafka-reassign-partitions.sh, assign at least 3 replicas to every topic, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  - then raise min.insync.replicas to 2 for every topic, including the internal ones
   missing: null
   runs: false
   version: Kafka 4.4.0
-  writes: 212
+  writes: 822
 three-in-sync:
   edits:
   - do: set
