@@ -371,7 +371,8 @@ KEY(FALLBACK_BY, "fallback_by", BEHAVIOR_WORD, MEMBER(leader_falls_back), .prese
 	.help = "Who can enter the fallback mode.",
 	CHOICES(
 		{"any", false, "Any members that satisfy its quorums."},
-		{"leader", true, "Only the leader. Replacing it takes the normal quorums."}))
+		{"leader", true, "Only the leader. Replacing it takes the normal quorums, or with dynamic "
+		 "membership only 'write'."}))
 
 /* ---- members that change or return ---- */
 

@@ -23,7 +23,7 @@ enum scope_kind { SCOPE_WHOLE, SCOPE_EACH, SCOPE_MOST, SCOPE_NUMBER, SCOPE_LOCAL
 
 struct term {
 	enum count_kind count;
-	uint32_t number;       /* for COUNT_NUMBER; `any` is 1 */
+	uint32_t number; /* for COUNT_NUMBER; `any` is 1. For COUNT_ALL, those that may lack */
 	/* SCOPE_WHOLE counts all replicas together, as if they were in one domain */
 	enum scope_kind scope;
 	uint32_t scope_number; /* for SCOPE_NUMBER; `any` is 1 */
@@ -48,7 +48,9 @@ bool expr_parse(const char *text, const char *const *levels, uint32_t nlevels, s
 /* Returns the votes that a domain with `n` configured votes needs. */
 static inline uint32_t term_votes(const struct term *t, uint32_t n)
 {
-	return t->count == COUNT_NUMBER ? t->number : t->count == COUNT_ALL ? n : n / 2 + 1;
+	if (t->count == COUNT_ALL)
+		return n > t->number ? n - t->number : n != 0;
+	return t->count == COUNT_NUMBER ? t->number : n / 2 + 1;
 }
 /* Returns how many of `d` domains must have enough votes. It is 1 for SCOPE_WHOLE. */
 static inline uint32_t term_domains(const struct term *t, uint32_t d)

@@ -173,6 +173,18 @@ static bool read_scope(struct expr_reader *r, struct term *t)
 	return true;
 }
 
+/* Reads the number of "all but 1". */
+static bool read_spare(struct expr_reader *r, struct term *t)
+{
+	next_word(r);
+	if (!r->word || r->word[strspn(r->word, "0123456789")])
+		return complain_plainly(r, "a whole number is missing after 'all but'");
+	if (!read_whole_number(r, &t->number))
+		return false;
+	next_word(r);
+	return true;
+}
+
 static bool read_term(struct expr_reader *r, struct term *t)
 {
 	unsigned kind;
@@ -184,6 +196,8 @@ static bool read_term(struct expr_reader *r, struct term *t)
 		return false;
 	t->count = (enum count_kind)kind;
 	next_word(r);
+	if (t->count == COUNT_ALL && text_is_any_of(r->word, "but") && !read_spare(r, t))
+		return false;
 	return !r->word || strcmp(r->word, "in") != 0 || read_scope(r, t);
 }
 

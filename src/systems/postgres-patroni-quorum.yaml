@@ -18,7 +18,7 @@ keywords: [postgres, postgresql, pg, patroni]
 notes:
   - A commit waits for the fastest standby. After the primary fails, the others compare their positions. One of them has every commit if at most synchronous_node_count - 1 standbys are missing.
   - "Three members survive any one failure without loss. If the primary and a standby fail at once, the last standby waits, because the commits may be on the other one."
-  - "If only standbys fail, the primary removes them from the list after a while and continues, unless synchronous_mode_strict is set. Standbys that have left the list aren't promoted until they have followed a primary again."
+  - "If only standbys fail, the primary removes them from the list after a while, and the others can still replace it. It continues without any, unless synchronous_mode_strict is set. Standbys that have left the list aren't promoted until they have followed a primary again."
 assumes:
   - text: a majority of the servers of its consensus store
     service: etcd
@@ -50,7 +50,9 @@ assumes:
     other: ["2"]
     effect: fewer copies than expected when the primary fails
     source: "patroni/patroni docs/dynamic_configuration.rst (synchronous_node_count 1)"
-write: $(max($fewest, voters - $copies + 1))
+# One of the members that Patroni asks must have each commit. It drops standbys that have gone (patroni/quorum.py).
+write: "$($copies < 2 ? all : $($fewest > 1 ? all but $($copies - 1) and 2 : all but $($copies - 1)))"
+electorate: settled
 read: any
 ack: "$($copies >= voters ? insync : $copies)"
 fallback: {after: $loop_wait, write: $fewest, ack: insync} # 38 s after the failure in the lab

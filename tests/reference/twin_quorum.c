@@ -132,7 +132,9 @@ static uint32_t votes_asked(const struct term *t, uint32_t n)
 {
 	if (t->count == COUNT_MAJORITY)
 		return n / 2 + 1;
-	return t->count == COUNT_ALL ? n : t->number;
+	if (t->count == COUNT_ALL)
+		return n ? (uint32_t)MAX((int)n - (int)t->number, 1) : 0;
+	return t->number;
 }
 
 static uint32_t domains_asked(const struct term *t, uint32_t d)

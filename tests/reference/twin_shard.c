@@ -399,7 +399,8 @@ static struct segment_availability evaluate_answers(const struct shard_facts *s,
 	a.mode = b->mode;
 	if (a.writes != AVAILABLE_NO || !s->sem->has_fallback || b->mode)
 		return a;
-	if (s->sem->leader_falls_back && s->sem->has_leader && !r->leads)
+	if (s->sem->leader_falls_back && s->sem->has_leader && !r->leads &&
+	    !(semantics_count_current_members(s->sem) && has_votes(s, r, &b->config)))
 		return a;
 	fallen.q = twin_quorums_of(s, MODE_FALLBACK);
 	with_fallback = evaluate_answers_with(s, &c, b->write_set, &fallen);

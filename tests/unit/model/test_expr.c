@@ -53,12 +53,14 @@ static void check_readings(const struct reading *readings, size_t n)
 static void term__is_a_count_of_the_whole(void **state)
 {
 	static const struct reading readings[] = {
-		{ "2", "number 2 in whole 0 level 0" },
-		{ "any", "number 1 in whole 0 level 0" },
-		{ "majority", "majority 0 in whole 0 level 0" },
-		{ "  all\t", "all 0 in whole 0 level 0" },
-		{ "1000000", "number 1000000 in whole 0 level 0" },
-		{ "007", "number 7 in whole 0 level 0" },
+		{"2", "number 2 in whole 0 level 0"},
+		{"any", "number 1 in whole 0 level 0"},
+		{"majority", "majority 0 in whole 0 level 0"},
+		{"  all\t", "all 0 in whole 0 level 0"},
+		{"1000000", "number 1000000 in whole 0 level 0"},
+		{"all but 2 and 2", "all 2 in whole 0 level 0 + number 2 in whole 0 level 0"},
+		{"all but", "a whole number is missing after 'all but'"},
+		{"007", "number 7 in whole 0 level 0"},
 	};
 
 	(void)state;
@@ -146,6 +148,8 @@ static void thresholds__are_those_of_the_definition(void **state)
 	assert_int_equal(term_votes(&majority_in_most, 4), 3);
 	assert_int_equal(term_domains(&majority_in_most, 4), 3);
 	assert_int_equal(term_votes(&all_in_each, 5), 5);
+	assert_int_equal(term_votes(&(struct term){.count = COUNT_ALL, .number = 2}, 5), 3);
+	assert_int_equal(term_votes(&(struct term){.count = COUNT_ALL, .number = 2}, 2), 1);
 	assert_int_equal(term_domains(&all_in_each, 4), 4);
 	assert_int_equal(term_votes(&two_in_three, 9), 2);
 	assert_int_equal(term_domains(&two_in_three, 9), 3);

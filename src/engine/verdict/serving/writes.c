@@ -47,13 +47,23 @@ static void evaluate_and_promote(struct serving *sv, const struct quorums *quoru
 		sv->writes = evaluate_writes(&scope, &criteria, true);
 }
 
+/* Returns whether the members that are left of a shrunken quorum can replace the leader. */
+static bool has_votes_of_current_members(const struct serving *sv)
+{
+	const struct vote_scope scope = scope_of(sv);
+	const struct criteria criteria = criteria_of(sv);
+
+	return semantics_count_current_members(sv->class->sem) && has_votes(&scope, &criteria);
+}
+
 static bool can_enter_fallback(const struct serving *sv)
 {
 	const struct semantics *sem = sv->class->sem;
 	const bool needs_leader = sem->leader_falls_back && sem->has_leader && !sv->how.recovery_forced;
 
 	return sem->has_fallback && !sv->mode &&
-	       (!needs_leader || is_live(sv->view.faults, sv->config.leader));
+	       (!needs_leader || is_live(sv->view.faults, sv->config.leader) ||
+	        has_votes_of_current_members(sv));
 }
 
 void evaluate_with_fallback(struct serving *sv)
