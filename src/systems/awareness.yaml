@@ -12,6 +12,7 @@
 #     above       it still keeps copies apart at this level, but not at wider ones. `$value` is the widest level that the value lists
 #     attributes  the value lists attributes of nodes, and these usual ones stand for a level. Without it, the value is a rack's name
 #     assumes     for a switch: what else must be set on each node. A result that rests on it says so
+#     how         what to know before changing a value that contradicts a spread
 #     together    how many copies it then puts into one domain (default: all)
 - systems: [kafka]
   source: "apache/kafka, the description of broker.rack; read 2026-12"
@@ -61,7 +62,8 @@
   spreads_if: keyspaces use NetworkTopologyStrategy, and the snitch knows each node's LEVEL
   settings:
     - {keys: [class], is: "*SimpleStrategy", above: node}
-    - {keys: [endpoint_snitch], is: "*SimpleSnitch", above: node}
+    - {keys: [endpoint_snitch], is: "*SimpleSnitch", above: node, # DataStax, Switching snitches
+       how: 'on a ring with data, new racks misplace the replicas, so add a new datacenter, as in DataStax''s "Switching snitches"'}
     - {keys: [endpoint_snitch], is: "*Ec2Snitch *Ec2MultiRegionSnitch *GoogleCloudSnitch", confirms_first: [az, rack]}
     - {keys: [endpoint_snitch], is: "*PropertyFileSnitch", confirms_first: [rack, az], # as shipped, every node is in rack1
        example: GossipingPropertyFileSnitch, assumes: "each node's rack in the snitch's file matches the topology"}

@@ -11,6 +11,7 @@
 #              `on-replicas` is the doubt if only some replicas have it, or `read` for doubts about the parameters that it implies
 #   sections   mappings and prefixes around settings: `dcs: {ttl: 30}` and `dcs.ttl: 30` both set ttl
 #   lists      settings whose value is more settings, as in "a=1; b=2"
+#   classes    settings whose value can be a mapping that has it in `class_name`
 #   last_word  settings whose value can follow names, as in "mymaster 30000"
 #   keyspaces  the setting that has Cassandra's mapping of datacenters
 #   same       other names for settings and parameters
@@ -1520,7 +1521,8 @@
   effects:
     authenticator: {"*": assumed}
 - systems: [cassandra]
-  source: "Apache Cassandra, Configuring authentication; read 2027-01"
+  source: "Apache Cassandra, Configuring authentication, and conf/cassandra_latest.yaml; read 2027-01"
+  classes: [authenticator]
   effects:
     authenticator:
       "*PasswordAuthenticator": {says: makes logins need system_auth, if: that keyspace has its default of one copy, write: all, read: all,

@@ -381,3 +381,25 @@
   run: can FILE kill n4
   exit: 0
   text: ['yes']
+
+- name: authenticator-can-be-a-mapping
+  why: Cassandra 5.0 writes it with class_name (conf/cassandra_latest.yaml), and logins need system_auth just the same.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [az]\ntopology: [a, b, c]\nservices:\n  db: {system: cassandra, replicas: [a, b, c], replication_factor: 3, survive: [az], authenticator: {class_name: %s}}\n' "$1" >case.yaml; }
+    with 'org.apache.cassandra.auth.PasswordAuthenticator, parameters: {a: b}'
+    run 1 check case.yaml
+    says system_auth
+    with AllowAllAuthenticator
+    run 0 check case.yaml
+
+- name: new-snitch-needs-a-new-datacenter
+  why: Giving the nodes of a ring with data other racks misplaces its replicas (DataStax, Switching snitches).
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      ring: {system: cassandra, endpoint_snitch: SimpleSnitch, replication_factor: 3, replicas: [a1, a2, b1, b2, c1, c2], survive: [zone]}
+  steps:
+    - {run: check FILE, exit: 1, text: [add a new datacenter, Switching snitches]}
+    - {run: suggest FILE, text: [Switching snitches]}

@@ -72,7 +72,23 @@
       db: {system: aurora, replicas: [a, b]}
   run: can FILE kill a
   exit: 1
-  text: [can't tell]
+  text: [db would pause, its volume]
+
+- name: aurora-without-a-level-of-regions
+  why: >-
+    The volume has copies in three zones, however few instances there are (Verbitski et al., Amazon Aurora, SIGMOD 2017, section
+    2.1). Racks are no such zones.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [%s, host]\ntopology: {a: [a1], b: [b1], c: [c1]}\nservices:\n  db: {system: aurora, replicas: [%s], survive: {data: [%s]}}\n' "$1" "$2" "$1" >case.yaml; }
+    for level in zone az; do
+      for replicas in a 'a, b' a1; do
+        with $level "$replicas"
+        run 0 check case.yaml
+        lacks 'lose'
+      done
+    done
+    with rack a
+    run 1 check case.yaml
 
 - name: aurora-zones-volume
   why: The name says that these are copies.

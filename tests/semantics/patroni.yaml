@@ -644,3 +644,45 @@
   steps:
     - {run: check list.yaml, exit: 0, text: ['zone \(reads\)']}
     - {run: check writes.yaml --verbose, exit: 1, text: ['5:\d+: error.FL028. a standby cluster accepts no writes', '6:\d+: error.FL028']}
+
+- name: quorum-mode-drops-standbys-that-have-gone
+  why: >-
+    Patroni removes them from its quorum, and a failover then needs all but synchronous_node_count of those that are left
+    (patroni/quorum.py, QuorumStateResolver).
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n(1..6), e1]
+    services:
+      etcd: {system: etcd, replicas: [e1]}
+      three: {system: patroni, synchronous_mode: quorum, replicas: [n1, n2, n3], needs: [etcd]}
+      strict: {system: patroni, synchronous_mode: quorum, synchronous_mode_strict: true, replicas: [n1, n2, n3], needs: [etcd]}
+      six: {system: patroni, synchronous_mode: quorum, replicas: [n(1..6)], needs: [etcd]}
+  steps:
+    - run: whatif FILE kill n2 then kill n1 -f json
+      groups: [{service: three, name: three, writes: 'yes', data: safe, leader: /n3}, {service: strict, name: strict, writes: 'no'},
+        {service: six, name: six, writes: 'yes', data: safe}]
+    - run: whatif FILE kill n1 n2 -f json
+      groups: [{service: three, name: three, writes: 'no'}, {service: six, name: six, writes: 'no'}]
+    - run: whatif FILE kill n5 n6 then kill n1 n2 -f json
+      groups: [{service: six, name: six, writes: 'no'}]
+    - run: whatif FILE kill n2 then heal n2 then kill n1 n3 -f json
+      groups: [{service: three, name: three, writes: 'no'}]
+
+- name: empty-standby-cluster-accepts-writes
+  why: Only a mapping with a host, a port or a restore command makes one (patroni/global_config.py, is_standby_cluster).
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [site, host]\ntopology: {a: [n1, e1], b: [n2, e2], c: [n3, e3]}\nservices:\n  etcd: {system: etcd, replicas: [e1, e2, e3]}\n  db: {system: patroni, replicas: [n1, n2, n3], needs: [etcd], survive: [site], %s}\n' "$1" >case.yaml; }
+    for value in null '~' '' false '{}' '{host: null}' '{create_replica_methods: [basebackup]}'; do
+      for key in "standby_cluster: $value " "bootstrap: {dcs: {standby_cluster: $value }}"; do
+        with "$key"
+        run 1 check case.yaml
+        says FL202
+        lacks 'standby cluster'
+      done
+    done
+    for value in '{host: far}' '{port: 5433}' '{restore_command: cp}'; do
+      with "standby_cluster: $value"
+      run 0 check case.yaml
+      says 'only its reads are checked'
+    done

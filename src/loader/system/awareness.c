@@ -137,7 +137,8 @@ static const char *quote_setting(struct loader *l, const struct parameter *p)
 }
 
 static struct unknown describe_contradiction(struct loader *l, const struct service_draft *draft,
-                                             const struct parameter *p, uint8_t level)
+                                             const struct parameter *p, uint8_t level,
+                                             const char *how)
 {
 	struct model *m = l->builder.model;
 	const char *key = shown(l, p->name);
@@ -149,7 +150,8 @@ static struct unknown describe_contradiction(struct loader *l, const struct serv
 		.assumes = draft->service.nspread ? "it follows its anti-affinity rule" :
 	                                        "it spreads its copies",
 		.worse = "they do",
-		.fix = arena_printf(&m->arena, "change '%s' in the cluster and in the file", key),
+		.fix = arena_printf(&m->arena, "change '%s' in the cluster and in the file%s%s", key,
+	                        how ? "; " : "", how ? how : ""),
 		.interpretation = INTERPRET_SPREAD,
 		.is_plausible = true,
 		.contradicted_level = level,
@@ -227,7 +229,8 @@ static bool apply_entry(struct loader *l, struct service_draft *draft,
 	if (yaml_get(entry, "together"))
 		draft->facts.groups_copies = arena_copy(&l->arena, p, sizeof(*p));
 	if (level > draft->awareness.contradiction.contradicted_level)
-		draft->awareness.contradiction = describe_contradiction(l, draft, p, level);
+		draft->awareness.contradiction = describe_contradiction(l, draft, p, level,
+		                                                        yaml_text(yaml_get(entry, "how")));
 	const bool confirms = confirm_levels(l->builder.model, entry, value, &draft->awareness);
 
 	if (confirms && yaml_get(entry, "assumes"))

@@ -175,6 +175,12 @@ static bool are_machines_of_one_region(const struct model *m, struct replica_lis
 	return true;
 }
 
+/* Returns whether the topology shows the zones of a volume. Without regions, it is one region. */
+static bool shows_zones_of_volume(const struct model *m)
+{
+	return level_of_system(m, "region") || level_of_system(m, "az") == 1;
+}
+
 /* Returns whether the replicas are in one region, and in too few of its zones to be a volume. */
 static bool are_few_zones_of_one_region(const struct model *m, struct replica_list replicas)
 {
@@ -204,7 +210,7 @@ static bool look_like_instances(const struct model *m, struct replica_list repli
 		return look_like_global_instances(m, replicas);
 	if (replicas.n == 1 && is_region_with_zones(m, replicas.at[0]))
 		return true;
-	if (level_of_system(m, "region") && are_few_zones_of_one_region(m, replicas))
+	if (shows_zones_of_volume(m) && are_few_zones_of_one_region(m, replicas))
 		return true;
 	return replicas.n < COPIES_IN_REGION && are_machines_of_one_region(m, replicas);
 }
@@ -301,7 +307,7 @@ bool lacks_volume(struct loader *l, const struct service_draft *draft, const str
 	const struct model *m = l->builder.model;
 	const struct system *instances = find_instances_system(l, draft, named);
 
-	if (!level_of_system(m, "region") || draft->layer.fields[SYSTEM_DATA_IN].text)
+	if (!shows_zones_of_volume(m) || draft->layer.fields[SYSTEM_DATA_IN].text)
 		return false;
 	if (are_global_instances(chosen))
 		return draft->service.nshards &&

@@ -16,7 +16,7 @@
 struct replica_service {
 	uint32_t service;
 	const char *name, *system;
-	uint8_t volume_level; /* if it is the service's storage volume: the level of regions; else 0 */
+	bool is_volume;       /* it is the service's storage, with a shard in each region */
 	bool has_data;        /* otherwise, the service itself reports the losses of data */
 	const domain_list *machines; /* those that the file lists in its sites, or NULL for all */
 };
@@ -174,11 +174,11 @@ void add_volume_need(const struct system_use *u)
 		.service = (uint32_t)l->services.len,
 		.name = arena_printf(&l->arena, "%s (volume)", str_text(m->strings, u->s->name)),
 		.system = "regional-service",
-		.volume_level = (uint8_t)level_of_system(m, "region"),
+		.is_volume = true,
 		.has_data = !are_global_instances(u->system),
 	};
 	/* global instances only need the volume of their own region */
-	const uint8_t level = r.has_data ? 0 : r.volume_level;
+	const uint8_t level = r.has_data ? 0 : (uint8_t)level_of_system(m, "region");
 
 	vec_push(&l->replica_services, r);
 	vec_push(&l->needs, (struct raw_need){.service = r.service, .mode = NEED_DOWN, .level = level,
@@ -305,12 +305,12 @@ static void add_service(struct loader *l, const struct replica_service *r)
 
 	s.owner = r->service;
 	s.quorum_name = r->has_data ? "volume" : NULL;
-	list_places(b, &of, r->volume_level != 0, &places);
+	list_places(b, &of, r->is_volume, &places);
 	for (size_t i = 0; i < places.len; i++) {
 		domain_id d = places.at[i];
 
-		if (r->volume_level)
-			d = domain_at_level(b->model, d, r->volume_level);
+		if (r->is_volume)
+			d = domain_at_level(b->model, d, level_of_system(b->model, "region"));
 		if (table_find_or_add(&seen, d, (uint32_t)i) != i)
 			continue;
 		if (has_self_hosted_sites(l, &of))

@@ -143,6 +143,10 @@ static void add_key(struct key_reader *r, struct parameter p)
 	const char *inner = without_sections(r, p.name), *plain = without_variable(r, inner);
 	const char *known = known_name(r, plain);
 
+	if (known && turns_off_standby_cluster(known, &p))
+		return;
+	if (product_settings_find(r->settings, "classes", plain) && yaml_get(p.tree, "class_name"))
+		p = parameter_with_value((struct scalar){p.name, p.key}, yaml_get(p.tree, "class_name"));
 	if (is_section(r, &p, inner)) {
 		add_section(r, &p);
 	} else if (p.value.text && product_settings_find(r->settings, "lists", inner)) {

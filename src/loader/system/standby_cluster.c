@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "loader/system/system_p.h"
 #include "model/names.h"
 
@@ -48,6 +49,24 @@ void require_only_reads_of_standby_cluster(struct loader *l, struct service *s)
 
 static const char standby_key[] = "standby_cluster";
 
+/* Returns whether a value turns the setting on, as in is_standby_cluster of global_config.py. */
+static bool follows_cluster(const char *text, const struct yaml_node *tree)
+{
+	if (!tree || tree->kind != YAML_MAPPING)
+		return text && !text_is_any_of(text, "", "~") && !text_is_same_word(text, "null") &&
+		       !text_is_same_word(text, "false");
+	YAML_EACH(key, tree)
+		if (text_is_any_of(key->text, "host", "port", "restore_command") &&
+		    follows_cluster(yaml_text(key->value), NULL))
+			return true;
+	return false;
+}
+
+bool turns_off_standby_cluster(const char *key, const struct parameter *p)
+{
+	return !strcmp(key, standby_key) && !follows_cluster(p->value.text, p->tree);
+}
+
 /* Returns the key, wherever it is in a part of Patroni's configuration; or NULL. */
 static const struct yaml_node *find_standby_key(const struct yaml_node *section)
 {
@@ -67,9 +86,10 @@ static struct scalar read_standby_cluster(const struct parameter *p)
 	const struct yaml_node *nested = find_standby_key(p->tree);
 	const char *own = strstr(p->name, standby_key);
 
-	if (nested)
+	if (nested && follows_cluster(yaml_text(nested->value), nested->value))
 		return (struct scalar){.text = followed_name(nested->value), .pos = nested->pos};
-	if (!own || (strcmp(own, standby_key) != 0 && strcmp(own, "standby_cluster.host") != 0))
+	if (!own || !follows_cluster(p->value.text, p->tree) ||
+	    (strcmp(own, standby_key) != 0 && strcmp(own, "standby_cluster.host") != 0))
 		return (struct scalar){0};
 	return (struct scalar){.text = p->tree ? followed_name(p->tree) : p->value.text, .pos = p->key};
 }

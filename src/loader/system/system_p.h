@@ -1366,6 +1366,8 @@ void drop_writes_of_standby_cluster(struct semantics *sem);
 void require_only_reads_of_standby_cluster(struct loader *l, struct service *s);
 /* Remembers what the current service follows, if it has Patroni's `standby_cluster`. */
 void note_standby_cluster(struct loader *l, const struct service_draft *draft);
+/* Returns whether a key is `standby_cluster`, with a value such as null that Patroni ignores. */
+bool turns_off_standby_cluster(const char *key, const struct parameter *p);
 /* Reports those services. Call it after the last service. */
 void report_standby_clusters(struct loader *l);
 

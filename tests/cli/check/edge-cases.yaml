@@ -146,7 +146,7 @@
   why: Instances that the provider recreates keep their data somewhere else.
   yaml: |
     faultline: 1
-    levels: [zone, node]
+    levels: [rack, node]
     topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
     services:
       db: {system: aurora, replicas: [b1], survive: [node then node], may_lose: 0s}

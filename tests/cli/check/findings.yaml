@@ -501,12 +501,12 @@
       facts: |
         verdict: passed
         files: file=aurora.yaml
-          diagnostics: code=FL420 severity=note line=5 column=3 service=orders
-          services: name=orders groups=1 tolerance={writes={az=2 node=2} reads={az=2 node=2} data={az=null node=null}}
+          services: name=orders groups=1 tolerance={writes={az=1 node=2} reads={az=1 node=2} data={az=1 node=null}}
+          services: name="orders (volume)" groups=1 tolerance={writes={az=1 node=null} reads={az=1 node=null} data={az=1 node=null}}
       mentions: |
         orders 60s
       says: |
-        orders always has its storage volume
+        --verbose shows how to verify the assumptions
     - run: check cities.yaml
       exit: 0
       facts: |
