@@ -5,7 +5,7 @@
 #include "systems/catalog.h"
 #include "yaml/tree.h"
 
-#define MAX_SETTING_ROWS 256
+#define MAX_SETTING_ROWS 288
 
 /* What the build knows about a row of settings.yaml without parsing it: see setting_rows.awk. */
 struct setting_row {

@@ -39,6 +39,13 @@ assumes:
     else: {system: kafka}
     effect: the program reports losses that can't happen
     source: "apache/kafka clients ProducerConfig.java (acks) and AbstractConfig.java (logAll)"
+  - text: the cluster has eligible leader replicas, as new ones do since 4.1
+    run: "kafka-features.sh --bootstrap-server HOST:9092 describe | awk '{print $2, $8}'"
+    setting: eligible.leader.replicas.version
+    expect: ["1"]
+    other: ["0"]
+    effect: a partition waits for its last in-sync broker
+    source: "apache/kafka docs/operations/eligible-leader-replicas.md and PartitionChangeBuilder.java"
   - text: followers are at most 30 s behind
     run: kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers
     setting: replica.lag.time.max.ms

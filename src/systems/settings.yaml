@@ -2,7 +2,7 @@
 #   systems    built-in systems, and those that are like them
 #   names      products, as a file writes them
 #   with       patterns for the settings, fields, `version`, `rpo`, `rto`, `needs` and the numbers of `machines`, `regions`,
-#              `witnesses` and `servers` (voters and standbys) that the service must have, or `absent`. `>=1m` fits any longer time.
+#              `sites` (on the widest level with several), `witnesses` and `servers` (voters and standbys) that the service must have, or `absent`. `>=1m` fits any longer time.
 #              Such rows come before the general one
 #   implies    fields that every service of the row has, unless it sets them
 #   recounts   how the product counts its votes anew between failures, which isn't simulated. An outage after several steps says so
@@ -649,6 +649,12 @@
     offsets.topic.replication.factor:
       "3": {doubt: {says: is lower than that of its topics, if: consumers store their offsets in Kafka, read: majority, fix: raise it to theirs}}
 - {systems: [kafka], source: "as above", with: {offsets.topic.replication.factor: "3", default.replication.factor: "[4-9]"}, effects: *few-offsets}
+- systems: [kafka]
+  source: "apache/kafka TransactionLogConfig.java: 3 replicas, of which 2 must be in sync, so one of two sites has too few; read 2027-01"
+  with: {sites: "2", transaction.state.log.replication.factor: absent 3, transaction.state.log.min.isr: "!1"}
+  assumes:
+    transactions: {text: "producers use no transactions, which by default stop with one of its two sites",
+      fix: "give __transaction_state two replicas in each site, and write 'transaction.state.log.replication.factor: 4'"}
 - systems: [kafka]
   source: "Apache Kafka documentation, zookeeper.connect; read 2027-01"
   with: {needs: absent}

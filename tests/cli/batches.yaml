@@ -668,6 +668,7 @@
             - a majority of controllers
             - producers wait for all in-sync replicas, with acks=all: acks is -1 or all
             - no replica that lacks records becomes leader: unclean.leader.election.enable is false
+            - the cluster has eligible leader replicas, as new ones do since 4.1: eligible.leader.replicas.version is 1
             - min.insync.replicas is 2, as in the file
             - a silent broker is replaced after 9 s: broker.session.timeout.ms is 9000 or missing
             - the offsets of consumers have three copies: offsets.topic.replication.factor is 3, 4 or missing

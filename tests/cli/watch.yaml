@@ -278,7 +278,8 @@
           ✓ kafka-min2  broker (data)  read-only
 
           other risks:  kafka-min2 may lose all data if one AZ fails
-          assumes:      producers wait for all in-sync replicas, with acks=all
+          assumes:      producers use no transactions, which by default stop with one of its two sites
+                        producers wait for all in-sync replicas, with acks=all
 
         cat:2:9: note[FL407] 'orders-0' spans only two AZs
           = for: 2 partitions: orders-0 and orders-1
@@ -349,7 +350,8 @@
           ✓ kafka-min2  broker (data)  read-only
 
           other risks:  kafka-min2 may lose all data if one AZ fails
-          assumes:      producers wait for all in-sync replicas, with acks=all
+          assumes:      producers use no transactions, which by default stop with one of its two sites
+                        producers wait for all in-sync replicas, with acks=all
 
         topics.txt:2:9: note[FL407] 'orders-0' spans only two AZs
           = for: 2 partitions: orders-0 and orders-1

@@ -312,7 +312,7 @@ static set members_left(const struct shard_facts *s, const struct shard_conditio
 {
 	set last = last_write_set(s, g);
 
-	return (g->left | (last & ~waits ? last & ~g->present : 0)) & ~g->empty;
+	return (g->left | (last & ~waits ? last & waits : 0)) & ~g->empty;
 }
 
 static uint32_t count_partitions(const struct model *m, const struct snapshot *w)

@@ -726,3 +726,72 @@
       db: {system: kafka, min.insync.replicas: 2, replication_factor: 3, replicas: [n1, n2, n3], survive: {writes: [zone]}}
   run: suggest FILE
   text: ['every\s+topic,\s+including\s+internal\s+ones\s+such\s+as\s+__consumer_offsets\s+and\s+__transaction_state']
+
+- name: partition-waits-for-its-last-in-sync-broker
+  why: >-
+    Without eligible leader replicas, only a member of the in-sync set can lead, and a broker leaves that set when it shuts down
+    (apache/kafka PartitionChangeBuilder.java, isValidNewLeader). Only new clusters have the feature by default, since 4.1
+    (docs/operations/eligible-leader-replicas.md).
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [broker]\ntopology: [k1, k2, k3, c1]\nservices:\n  ctl: {system: kraft, replicas: [c1]}\n  t: {system: kafka, replication_factor: 3, min_insync: 2, replicas: [k1, k2, k3], needs: [ctl], %s}\n' "$1" >case.yaml; }
+    for steps in 'kill k3 then drain k2 then kill k1' 'drain k3 then drain k2 then drain k1'; do
+      for old in 'eligible_leader_replicas: 0' 'version: 3.9'; do
+        with "$old"
+        run 0 whatif case.yaml $steps then heal k2 k3
+        says '^outage'
+        run 0 whatif case.yaml $steps then heal k1 k3
+        lacks '^outage'
+      done
+      with ''
+      run 0 whatif case.yaml $steps then heal k2 k3
+      says '^recovered'
+      says 'eligible leader replicas'
+    done
+    run 0 whatif case.yaml kill k1
+    lacks 'eligible'
+
+- name: every-change-of-copies-covers-internal-and-later-topics
+  why: >-
+    With four copies of one topic alone, transactions stopped on Kafka 4.4.0, and after a reassignment alone, the first transaction
+    got one copy (the drills four-copies-control and first-transaction-control).
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [zone, host]\ntopology: {a: [n1, n2, c1], b: [n3, n4, c2], c: [%s]}\nservices:\n  ctl: {system: kraft, replicas: [c1, c2, c3]}\n  t: {needs: [ctl], %s}\n' "$1" "$2" >case.yaml; }
+    covers() { with "$@"; run 0 suggest case.yaml; says __transaction_state; says 'for later topics'; }
+    covers c3 'system: kafka, replicas: [n1, n2, n3, n4], replication_factor: 3, min_insync: 2, survive: [zone]'
+    covers 'c3, n5' 'system: kafka, replicas: [n1, n3], replication_factor: 2, min_insync: 2, survive: [zone]'
+    covers 'c3, n5' 'system: kafka, replicas: [n1, n3, n5], offsets.topic.replication.factor: 1, replication_factor: 3, survive: {reads: [zone]}'
+    for system in kafka kafka-acks1 confluent strimzi msk; do
+      covers 'c3, n5' "system: $system, replicas: [n1, n3, n5], replication_factor: 1, survive: {writes: [zone]}"
+    done
+
+- name: pass-in-two-zones-names-transactions
+  why: >-
+    __transaction_state has three replicas, of which two must be in sync (apache/kafka TransactionLogConfig.java), so one of two
+    zones has too few.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [zone, host]\ntopology: {a: [n1, n2, c1], b: [n3, n4, c2], c: [n5, c3]}\nservices:\n  ctl: {system: kraft, replicas: [c1, c2, c3]}\n  t: {system: kafka, needs: [ctl], survive: {writes: [zone]}, %s}\n' "$1" >case.yaml; run 0 check case.yaml; }
+    with 'replicas: [n1, n3], replication_factor: 2'
+    says 'producers use no transactions'
+    with 'replicas: [n1, n2, n3, n4], replication_factor: 4, min_insync: 2'
+    says 'producers use no transactions'
+    with 'replicas: [n1, n2, n3, n4], replication_factor: 4, min_insync: 2, transaction.state.log.replication.factor: 4'
+    lacks 'no transactions'
+    with 'replicas: [n1, n3, n5], replication_factor: 3, min_insync: 2'
+    lacks 'no transactions'
+
+- name: stateful-sets-with-one-copy-by-default
+  why: Topics get default.replication.factor replicas (apache/kafka ReplicationControlManager.java), and no rack helps a single one.
+  shell: |
+    brokers() {
+      printf -- '---\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: kafka-%s}\nspec:\n  replicas: %s\n  serviceName: kafka\n  selector: {matchLabels: {app: kafka, set: %s}}\n' "$1" "$2" "$1"
+      printf '  volumeClaimTemplates: [{metadata: {name: data}}]\n  template:\n    metadata: {labels: {app: kafka, set: %s}}\n    spec:\n      %s\n' "$1" "$3"
+      printf '      containers: [{name: kafka, image: apache/kafka, env: [{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_BROKER_RACK, value: %s}, {name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: "%s"}]}]\n' "$1" "$factor"
+    }
+    for factor in 1 3; do
+      for zone in a b c; do brokers $zone 1 "nodeSelector: {topology.kubernetes.io/zone: zone-$zone}"; done >zones.yaml
+      brokers all 3 'affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: kafka}}}]}}' >one.yaml
+      for file in zones.yaml one.yaml; do
+        run $((factor == 1)) check $file
+        if [ $factor = 1 ]; then says 'FL430.*may not survive'; says 'default.replication.factor is 1'; fi
+      done
+    done

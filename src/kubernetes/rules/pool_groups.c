@@ -524,7 +524,7 @@ static void report_stretched_group(struct manifests *m, const struct pool_group 
 void check_pool_groups(struct manifests *m)
 {
 	for (size_t i = 0; i < m->workloads.len && !work_ended(m->set.work_limit); i++) {
-		const struct workload *w = &m->workloads.at[i];
+		struct workload *w = &m->workloads.at[i];
 		struct group_check c = {.m = m, .group = w->group};
 
 		if (!w->group || w->group->first != w)
@@ -534,6 +534,7 @@ void check_pool_groups(struct manifests *m)
 		w->group->drain_needs = needed_of_group(m, w->group, FAILURE_OF_NOTHING);
 		if (c.level == FAILURE_OF_NOTHING)
 			continue;
+		check_default_copies(m, w, c.level);
 		add_pools(&c);
 		if (w->group->has_copy_in_each && w->group->pools > 2)
 			check_copies_apart(&c);

@@ -582,6 +582,8 @@ void report_workload(struct manifests *m, struct workload *w)
 		report_assumed_need(m, w);
 	if (w->has_parts && !w->has_no_data && w->result.replicas > 1)
 		report_unseen_data(m, w);
+	if (!w->group && w->result.replicas > 1)
+		check_default_copies(m, w, w->required);
 	if (w->shared_claim.name && w->shared_claim.scope == VOLUME_ANYWHERE &&
 	    w->required != FAILURE_OF_NOTHING)
 		report_unknown_claim(m, w);

@@ -16,6 +16,8 @@
 #include "systems/catalog.h"
 
 #define AWARENESS "cluster.routing.allocation.awareness.attributes"
+#define KAFKA_DEFAULT_FACTOR \
+	"default.replication.factor KAFKA_DEFAULT_REPLICATION_FACTOR KAFKA_CFG_DEFAULT_REPLICATION_FACTOR"
 
 struct zone_set {
 	struct workload *w;
@@ -452,4 +454,22 @@ void check_zone_sets(struct manifests *m, const struct pool_group *group, enum f
 	set_advice(m, first, d, doubt.fix);
 	d->alternative =
 		"if it already keeps them apart, set the annotation faultline/zone-aware: \"true\"";
+}
+
+void check_default_copies(struct manifests *m, struct workload *first, enum failure_level level)
+{
+	for (struct workload *w = first; w && level != FAILURE_OF_NOTHING; w = w->next_pool) {
+		if (!w->containers || !text_is_any_of(w->result.system, "kafka") ||
+		    !text_is_any_of(find_setting(&m->arena, read_set(m, w), KAFKA_DEFAULT_FACTOR), "1"))
+			continue;
+		struct diag *d = add_manifest_finding(m, w, "FL430", SEVERITY_WARNING, w->pos,
+		                                      MSG_WORKLOAD_MAY_FAIL, w->result.name,
+		                                      level == FAILURE_OF_ZONE ? "zone" : "node");
+
+		add_why(m, d, "its default.replication.factor is 1, so topics can have a single replica");
+		set_advice(m, w, d,
+		           "raise it and the factors of the internal topics on each broker and controller, "
+		           "and give every existing topic as many replicas");
+		return;
+	}
 }

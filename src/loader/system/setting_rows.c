@@ -29,6 +29,16 @@ static const char *count_listed_regions(struct loader *l, const struct service *
 	                    (unsigned)count_domains_above(&l->builder, s, level, MAX_REPLICAS, true));
 }
 
+/* Counts the domains with replicas on the widest level that has several. */
+static const char *count_listed_sites(struct loader *l, const struct service *s)
+{
+	uint32_t n = 1;
+
+	for (unsigned level = 1; s->nshards && n < 2 && level <= l->builder.model->nlevels; level++)
+		n = count_domains_above(&l->builder, s, level, MAX_REPLICAS, true);
+	return arena_printf(&l->arena, "%u", (unsigned)n);
+}
+
 /* Counts the members of the first shard that have one of two roles, as far as the file says so. */
 static const char *count_in_roles(struct loader *l, const struct service *s,
                                   const struct system *system, enum role one, enum role other)
@@ -91,6 +101,8 @@ static const char *written_value(struct loader *l, const struct service_draft *d
 		return listed_machines_text(l, draft);
 	if (!strcmp(key, "regions"))
 		return count_listed_regions(l, &draft->service);
+	if (!strcmp(key, "sites"))
+		return count_listed_sites(l, &draft->service);
 	if (!strcmp(key, "witnesses"))
 		return count_in_roles(l, &draft->service, system, ROLE_WITNESS, ROLE_ARBITER);
 	if (!strcmp(key, "servers"))

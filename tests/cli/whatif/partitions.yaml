@@ -60,7 +60,7 @@
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=46
         assumes: service=alone
-        assumes: service=pair
+        assumes: service=pair times=2
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
         assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
@@ -101,7 +101,7 @@
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
         assumes: service=alone
-        assumes: service=pair
+        assumes: service=pair times=2
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
         assumes: service=two run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
@@ -143,7 +143,7 @@
         groups: service=observed name=observed replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
         assumes: service=alone
-        assumes: service=pair
+        assumes: service=pair times=2
         assumes: service=one run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
@@ -184,7 +184,7 @@
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
         assumes: service=alone
-        assumes: service=pair
+        assumes: service=pair times=2
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
         assumes: service=two run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"

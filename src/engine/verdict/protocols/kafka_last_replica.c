@@ -4,7 +4,7 @@
  * Source: Apache Kafka documentation, unclean.leader.election.enable, and the behavior that KIP-966
  * replaces. With unclean elections, nobody waits.
  *
- * 1. An in-sync replica that fails while another one is up leaves the in-sync set.
+ * 1. An in-sync replica that fails or shuts down while another one is up leaves the in-sync set.
  * 2. After all have failed, such a replica waits for one that failed last.
  * 3. Once one of those is up, nobody waits anymore.
  */
@@ -21,7 +21,7 @@ void kafka_find_earlier_failures(struct replica_states *r)
 	for (uint16_t i = 0; i < r->class->n; i++)
 		up_before |= in_last_set(before, i) && !was_down(before, i);
 	for (uint16_t i = 0; i < r->class->n; i++) {
-		bool leaves = up_before && in_last_set(before, i) && !was_present(before, i);
+		bool leaves = up_before && in_last_set(before, i) && was_down(before, i);
 
 		if ((leaves || (unready_before(before, i) & UNREADY_FAILED_EARLIER)) &&
 		    !(r->unready[i] & UNREADY_EMPTY))
