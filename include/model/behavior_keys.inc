@@ -212,7 +212,9 @@ KEY(HANDOVER, "handover", BEHAVIOR_WORD, MEMBER(handover),
 		 "It just stops: writes pause as long as after a failure. Without a leader, this applies "
 		 "to every member."},
 		{"lossy", HANDOVER_LOSSY,
-		 "As with 'before', but it still acknowledges writes that the next leader lacks."}))
+		 "As with 'before', but it still acknowledges writes that the next leader lacks."},
+		{"operator", HANDOVER_OPERATOR,
+		 "Only a failure starts a failover, so writes stop unless a person hands over first."}))
 
 KEY(PARTIAL, "partial", BEHAVIOR_WORD, MEMBER(pauses), .preset = "serve",
 	.help = "What a member does when it reaches only some of the others.",

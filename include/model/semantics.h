@@ -122,6 +122,7 @@ enum handover {
 	HANDOVER_ANNOUNCED, /* the others elect at once */
 	HANDOVER_NONE,      /* the others notice it as after a failure */
 	HANDOVER_LOSSY,     /* as HANDOVER_BEFORE, but the next leader lacks the last writes */
+	HANDOVER_OPERATOR,  /* only a person replaces it */
 };
 /* What pauses if it needs a member that returned in the same step. */
 enum rejoin {
@@ -553,6 +554,12 @@ static inline bool semantics_recreate_leader(const struct semantics *sem)
 static inline bool semantics_rebuild_unfenced_leader(const struct semantics *sem)
 {
 	return sem->rebuilds_old_leader && sem->fencing != FENCING_QUORUM;
+}
+
+/* With `site_tolerates`: returns how many hosts of a site can fail, at most if that is unknown. */
+static inline uint32_t semantics_site_policy(const struct semantics *sem)
+{
+	return sem->site_tolerates == SITE_POLICY_UNKNOWN ? 3 : sem->site_tolerates - SITE_TOLERATES_0;
 }
 
 /* ---- who takes over ---- */

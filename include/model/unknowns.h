@@ -70,6 +70,7 @@ struct unknown_gap {
 	bool is_about_members; /* they leave more than `spare` of its machines down */
 	uint32_t spare;
 	bool is_about_disks; /* of the actions `slow`, only those for a disk count */
+	bool allows_one_failure; /* they go beyond that: see analysis/unknowns/second_failures.c */
 };
 
 /* A dependency that the service has, or may have. */

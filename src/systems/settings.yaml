@@ -6,6 +6,7 @@
 #              Such rows come before the general one
 #   implies    fields that every service of the row has, unless it sets them
 #   recounts   how the product counts its votes anew between failures, which isn't simulated. An outage after several steps says so
+#   one_failure  the name of a product that the lab can't run. If it runs after more than one failure, that is in doubt
 #   patterns   for each pattern that the names can stand for, the product's own fields and its `flush_like`
 #   parsed     settings whose value has a grammar (`as`: see setting_readers.c), with the doubts that its reader can raise.
 #              `on-replicas` is the doubt if only some replicas have it, or `read` for doubts about the parameters that it implies
@@ -1340,13 +1341,16 @@
     target standby stalls, and by default shuts down; read 2027-01"
   with: {failover: auto automatic quorum}
   implies: {fencing: quorum}
+  one_failure: Data Guard
 - names: [oracle-data-guard, data-guard, oracle, oracle-db]
   source: *isolated-primary
   with: {failover: absent, FastStartFailoverThreshold: "[1-9]*", witnesses: "[1-9]*"}
   implies: {failover: auto, fencing: quorum}
+  one_failure: Data Guard
 - names: [oracle-data-guard, data-guard, oracle, oracle-db]
   source: *isolated-primary
   with: {failover: absent, FastStartFailoverThreshold: absent, witnesses: "[1-9]*"}
+  one_failure: Data Guard
   doubts:
     failover: {if: its observer runs fast-start failover, fencing: quorum, fix: "write 'failover: auto' or 'failover: manual'"}
 - names: [oracle-data-guard, data-guard, oracle, oracle-db]
@@ -1357,6 +1361,10 @@
   source: *isolated-primary
   with: {servers: "!absent 1"}
   implies: {stale: standbys}
+- names: [oracle-data-guard, data-guard, oracle, oracle-db]
+  source: "Oracle Data Guard Broker 26, the command SHUTDOWN: NORMAL and IMMEDIATE prevent a fast-start failover; read 2027-01"
+  with: {servers: "!absent 1"}
+  implies: {handover: operator, handover_command: switch over to the standby with the Data Guard broker}
 - names: [oracle-data-guard, data-guard, oracle, oracle-db]
   source: "Oracle Data Guard Broker, FastStartFailoverThreshold, LogXptMode and SHOW OBSERVER; read 2027-01"
   members:
@@ -1395,6 +1403,7 @@
       fix: "set 'failover_mode' to AUTOMATIC or MANUAL, as in sys.availability_replicas"}
 - systems: [sqlserver-ag]
   source: &dynamic-quorum "Windows Server, Configure and manage quorum: Dynamic quorum management; read 2027-01"
+  with: {cluster_type: "!EXTERNAL"}
   recounts: &windows-recounts Windows' dynamic quorum can keep it running
 - {systems: [vm-cluster], source: *dynamic-quorum, with: {manager: hyper-v}, recounts: *windows-recounts}
 - names: [vsan, vsan-stretched, vsan-stretched-cluster]
@@ -1403,6 +1412,7 @@
 - names: [vsan-stretched, vsan-stretched-cluster]
   source: "Broadcom, Understanding vSAN Stretched Cluster Failure Scenarios: the policy's secondary failures to tolerate; read 2027-01"
   implies: {site_tolerates: unknown}
+  one_failure: vSAN
   effects:
     failures_to_tolerate: {0 1 2 3: {site_tolerates: $value}}
 - names: [activecluster]
@@ -1410,6 +1420,7 @@
   recounts: ActiveCluster elects a surviving array once it has lost its mediator
 - systems: [sqlserver-ag]
   source: "SQL Server, Failover and failover modes: both partners must be automatic; NodeWeight; read 2027-01"
+  one_failure: SQL Server
   effects:
     failover_mode: {AUTOMATIC EXTERNAL: assumed, MANUAL: {failover: operator}}
     availability_mode: {ASYNCHRONOUS_COMMIT: {failover: operator, unclean: manual}} # it has only the forced failover
@@ -1417,7 +1428,13 @@
     availability_mode: {SYNCHRONOUS_COMMIT: "", ASYNCHRONOUS_COMMIT: standby, CONFIGURATION_ONLY: arbiter}
     NodeWeight: {0 1: read}
 - systems: [sqlserver-ag]
-  source: "SQL Server on Linux, High availability and data protection for availability group configurations; read 2027-01"
+  source: &linux-groups "SQL Server on Linux, High availability and data protection for availability group configurations; read 2027-01"
+  with: {cluster_type: EXTERNAL, witnesses: absent 0, servers: "!1 2", required_synchronized_secondaries_to_commit: "0"}
+  effects:
+    required_synchronized_secondaries_to_commit:
+      "0": {doubt: {says: keeps Pacemaker from failing over, if: a person has to fail it over, failover: operator, fix: "remove it, or set it to 1"}}
+- systems: [sqlserver-ag]
+  source: *linux-groups
   with: {cluster_type: EXTERNAL}
   effects:
     required_synchronized_secondaries_to_commit:

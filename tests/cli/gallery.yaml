@@ -398,19 +398,23 @@
     - run: batches bank.yaml
       exit: 0
       stdout: |
-        12 of 14 hosts can be drained, in 3 batches.
+        12 of 14 hosts can be drained, in 4 batches.
 
           Batch  Hosts                         Writes pause  Without a spare
           1      sql02, mq02, f5-b1                       -  core-db and payments-queue
           2      sql03, mq03                              -  core-db and payments-queue
-          3      sql01, mq01, f5-a1, esx02,             5 s  core-db, san,
-                 f5-a2, esx04, fsw01                         payments-queue and f5
+          3      fsw01                                    -  san
+          4      sql01, mq01, f5-a1, esx02,             5 s  core-db,
+                 f5-a2, esx04                                payments-queue and f5
 
-          never:    esx01 and esx03  for any one of them, san would pause for 30 s
-                    to accept that, add: --pause 30s
-          then:     let the replicas of each batch catch up before the next one
-          assumes:  for core-db, its Windows cluster has 3 voting nodes, so the witness has no vote
-                    for core-db, replicas commit synchronously (availability_mode)
+          why:       the plan is cautious, because something is unknown
+          unknown:   core-db runs SQL Server, which is only modeled for one failure or drain from a healthy state
+          find out:  if you know better, add: --assume core-db-several-failures
+          never:     esx01 and esx03  for any one of them, san would pause for 30 s
+                     to accept that, add: --pause 30s
+          then:      let the replicas of each batch catch up before the next one
+          assumes:   for core-db, its Windows cluster has 3 voting nodes, so the witness has no vote
+                     for core-db, replicas commit synchronously (availability_mode)
     - run: suggest bank.yaml
       exit: 0
       stdout: |

@@ -307,7 +307,7 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 	static const char *const seats[] = {"quorum", "refill", "operator", "shard"};
 	static const char *const empties[] = {"votes", "follows", "leads", "wipes", "quorum"};
 	static const char *const restarts[] = {"all", "last", "clean", "manual", "component", "any", "admitted", "meet"};
-	static const char *const handovers[] = {"before", "announced", "none", "lossy"};
+	static const char *const handovers[] = {"before", "announced", "none", "lossy", "operator"};
 	static const char *const frozens[] = {"leader", "stops", "members", "failsafe"};
 	static const char *const changes[] = {"majority", "healthy", "acknowledged", "present", "others"};
 

@@ -517,21 +517,6 @@ static set members_waiting(const struct work *k, const struct shard_facts *s, ui
 	}
 }
 
-/* With observers, a primary that starts waits until it reaches one of them, or a standby. */
-static set unconfirmed_primary(const struct work *k, const struct shard_facts *s, uint32_t shard,
-                               const struct shard_condition *g, struct dependency_assumptions how)
-{
-	const struct config *c = &g->now.config;
-	const set on = members_up(k->m, k->w, shard), leader = only(g->now.leader);
-	const set others =
-		(in_role(c, ROLE_ARBITER) | in_role(c, ROLE_VOTER) | in_role(c, ROLE_STANDBY)) & ~leader;
-
-	if (!s->sem->has_observer || !semantics_fence_by_witness(s->sem) ||
-	    others & on & scene_of(s, k->w, g, how).from[g->now.leader].reach)
-		return 0;
-	return leader & on & (k->waits[shard] | k->restarted[shard]) & ~g->stopped;
-}
-
 /* Finds the members that wait for others. An accept starts them. */
 static void find_waiting(const struct work *k, const struct shard_facts *s, uint32_t shard, struct shard_condition *g,
                          struct dependency_assumptions how, bool accept)
@@ -542,8 +527,6 @@ static void find_waiting(const struct work *k, const struct shard_facts *s, uint
 	g->joining &= ~g->empty;
 	g->blaming &= ~g->empty;
 	g->waiting = members_waiting(k, s, shard, g, how, accept);
-	if (!accept)
-		g->waiting |= unconfirmed_primary(k, s, shard, g, how);
 	if (s->sem->returns_without == WITHOUT_VOTE && !accept && !has_repair(k->step))
 		g->waiting |= (k->returns[shard] | k->restarted[shard]) & members_up(k->m, k->w, shard) & ~g->stopped;
 	sc = scene_of(s, k->w, g, how);

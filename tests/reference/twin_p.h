@@ -212,6 +212,7 @@ struct dependency_limits {
 struct sight {
 	set reach; /* reachable replicas, up or down, including this one */
 	set live;  /* replicas that are reachable and up */
+	set drained; /* replicas that are drained, but not killed */
 	set meets; /* replicas that reach some place that this one reaches, too */
 	uint32_t
 		detector_domains; /* the same as the next, if only a detector prefers the larger side */

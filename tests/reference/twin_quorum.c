@@ -216,15 +216,10 @@ static bool sites_agree(const struct shard_facts *s, unsigned level, set with_da
 	if (one == NO_DOMAIN || other == NO_DOMAIN || inside(s, second, other, level) != second)
 		return by_hosts;
 	const set parties[] = {first, second, witnesses};
-	const bool by_votes = parties_agree(s, parties, have, by_hosts);
 
 	if (s->sem->site_tolerates == SITE_HAS_NO_POLICY)
-		return by_votes;
-	if (s->sem->site_tolerates != SITE_POLICY_UNKNOWN)
-		return policy_covers(s->sem->site_tolerates - SITE_TOLERATES_0, parties, have);
-	if (s->sem->trusts_either_count)
-		return by_votes || policy_covers(3, parties, have) || ((first & have) && (second & have));
-	return by_votes && policy_covers(1, parties, have);
+		return parties_agree(s, parties, have, by_hosts);
+	return policy_covers(semantics_site_policy(s->sem), parties, have);
 }
 
 /* Counts the domains that have enough of their own replicas. */

@@ -662,6 +662,7 @@ static void fill_sight(const struct shard_facts *s, const struct snapshot *w, ui
 	struct sight *sight = &sc->from[i];
 
 	sight->live = sight->reach & sc->live;
+	sight->drained = sc->drained & sc->present;
 	bool is_guided = s->sem->fencing == FENCING_NONE &&
 	                 !s->sem->coordinator_detects; /* or all sides may write */
 	for (uint32_t k = 0; k < s->service->nneeds && s->sem->has_leader; k++)

@@ -32,6 +32,12 @@ static bool person_replaces_leader(const struct shard_facts *s)
 	return semantics_replace_leader_by_hand(s->sem);
 }
 
+static bool awaits_handover(const struct shard_facts *s, const struct basis *b,
+                            const struct sight *sight)
+{
+	return s->sem->handover == HANDOVER_OPERATOR && has(sight->drained, b->leader);
+}
+
 /* For a failover manager, standbys vote as well. */
 static bool is_majority_for_manager(const struct shard_facts *s, set live)
 {
@@ -116,7 +122,8 @@ static bool is_stuck(const struct shard_facts *s, const struct basis *b, const s
 	              s->sem->frozen == FROZEN_MEMBERS;
 
 	if (s->sem->has_leader &&
-	    (person_replaces_leader(s) || manager_is_outvoted(s, b, sight->live)) &&
+	    (person_replaces_leader(s) || awaits_handover(s, b, sight) ||
+	     manager_is_outvoted(s, b, sight->live)) &&
 	    !has(sight->live, b->leader))
 		return true;
 	for (uint32_t i = 0; i < s->n && s->sem->frozen == FROZEN_FAILSAFE; i++)
@@ -1112,7 +1119,8 @@ static bool find_lagging_leader(const struct shard_facts *s, const struct scene 
 
 	*ret = b->config;
 	if (person_replaces_leader(s) || cannot_elect(s, r, ret) || manager_is_outvoted(s, b, live) ||
-	    (s->sem->unclean == UNCLEAN_FAILURE && has(sc->drained & sc->present, b->leader)))
+	    ((s->sem->unclean == UNCLEAN_FAILURE || s->sem->handover == HANDOVER_OPERATOR) &&
+	     has(sc->drained & sc->present, b->leader)))
 		return false;
 	if (!s->sem->has_leader || is_frozen(s, &r->sight) || has(live, b->leader) || twin_candidates(s, b, live))
 		return false;
@@ -2327,9 +2335,9 @@ static bool elects_early(const struct judging *h, const struct basis *b)
 	bool decided = (h->s->sem->coordinator == COORDINATOR_DECIDES || promotes_any) && h->s->sem->has_leader;
 
 	return h->answers.writes == AVAILABLE_NO && (twin_elects(h->s) || decided) &&
-	       !person_replaces_leader(h->s) && !manager_is_outvoted(h->s, b, live) &&
-	       !has(live, b->leader) && !is_frozen(h->s, &h->v.r.sight) &&
-	       (decided || has_votes(h->s, &h->v.r, &b->config)) &&
+	       !person_replaces_leader(h->s) && !awaits_handover(h->s, b, &h->v.r.sight) &&
+	       !manager_is_outvoted(h->s, b, live) && !has(live, b->leader) &&
+	       !is_frozen(h->s, &h->v.r.sight) && (decided || has_votes(h->s, &h->v.r, &b->config)) &&
 	       live & b->write_set & in_role(&b->config, ROLE_VOTER) &&
 	       size_of(live & b->write_set & voters(&b->config)) >= h->s->sem->min_fragments;
 }

@@ -25,6 +25,7 @@
   why: >-
     An unobserved primary continues even if its target standby fails (Oracle Data Guard Broker 21c, What Happens if the Master
     Observer Fails?). Nor can a failover happen once the standby is behind. Once both are back, the primary needs one again.
+    No lab has confirmed that, so it is no yes.
   yaml: &three-sites |
     faultline: 1
     levels: [site, host]
@@ -38,8 +39,8 @@
     - run: whatif FILE kill s then kill w --format json
       groups: *both-write
     - run: can FILE drain s --after "drain w" --pause 5m
-      exit: 0
-      text: ['^yes']
+      exit: 1
+      text: ["can't tell", only modeled for one failure]
     - run: whatif FILE kill w then kill s then heal then kill s w --format json
       groups: &both-stop [{service: db, name: db, writes: 'no'}, {service: sync, name: sync, writes: 'no'}]
 
@@ -82,10 +83,50 @@
     (Oracle Data Guard Broker 21c, Configuring Fast-Start Failover in Observe-only Mode, and ORA-16649).
   yaml: *three-sites
   steps:
-    - run: whatif FILE kill w then kill s then kill p then heal p --format json
+    - run: whatif FILE kill w then kill s then kill p then heal p
+      text: ['^unknown: .*both services are in doubt']
+
+- name: isolated-primary-may-stay-down
+  why: >-
+    A primary that was isolated from both partners shuts down, and a person has to start or open it (Oracle Database Error Messages,
+    OCI-16830 and OCI-16808).
+  yaml: *three-sites
+  steps:
+    - run: can FILE kill w --after "isolate p then join p" --pause 5m
+      exit: 1
+      text: ["can't tell", db-several-failures]
+    - run: can FILE kill w --after "isolate p then join p" --pause 5m --assume '*-several-failures'
+      exit: 0
+      text: ['^yes']
+    - run: whatif FILE kill s w then heal
+      text: ['^unknown: .*both services are in doubt']
+    - run: whatif FILE kill s w
+      exit: 0
+      text: ['^outage']
+      not_text: [doubt]
+
+- name: clean-shutdown-starts-no-fast-start-failover
+  why: >-
+    SHUTDOWN NORMAL and IMMEDIATE prevent a fast-start failover (Oracle Data Guard Broker 26, the command SHUTDOWN), so a
+    switchover has to come first. Rolling reboots are safe with one.
+  yaml: *three-sites
+  steps:
+    - run: whatif FILE drain p --format json
       groups: *both-stop
-    - run: whatif FILE kill w then kill s then kill p then heal p w --format json
+    - run: whatif FILE kill p --format json
       groups: *both-write
+    - run: can FILE drain p --pause 1h
+      exit: 1
+      text: ['hand over .*switch over to the standby']
+    - run: whatif FILE drain p then promote sync --format json
+      groups: [{service: sync, name: sync, writes: 'yes', data: safe, leader: /b/s}]
+    - run: can FILE drain s --after "drain w then heal w then drain s then heal s"
+      exit: 0
+      text: ['^yes']
+    - run: batches FILE
+      exit: 0
+      text: ['All 3 hosts can be drained, in 3 batches', 'hand over']
+      not_text: [unknown]
 
 - name: only-the-master-observer-fails-over
   why: >-

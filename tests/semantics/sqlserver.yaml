@@ -253,7 +253,7 @@
     services:
       db: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [p, s, {at: w, role: witness}]}
   run: whatif FILE remove db w then kill p
-  text: ['unknown: +the witness of db belongs to its Windows cluster']
+  text: ['db is in doubt']
 
 - name: sql-server-with-a-failover-mode-is-a-group
   why: Only the replicas of an availability group have that setting (SQL Server documentation, Failover and Failover Modes).
@@ -284,3 +284,63 @@
     - {run: revive FILE kill main, text: ['(?s)can run again, in 5 min 20 s.*force a quorum of cluster of db on d.*promote db on d']}
     - run: whatif FILE kill main --format json
       groups: [{service: db, name: db, writes: 'no'}]
+
+- name: sql-server-is-only-claimed-for-one-failure
+  why: >-
+    The lab can't run it, and Windows changes votes and limits failovers after the first one (Windows Server documentation,
+    Configure and manage quorum). Only the group's own members count, and a whole domain is one failure.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [n1, n2, x], b: [n3, n4], c: [n5], d: [y]}
+    services:
+      db: {system: sqlserver-ag, failover_mode: AUTOMATIC, replicas: [n1, n2, n3, n4, n5], survive: [site, 2 host]}
+      app: {system: stateless, replicas: [x, y], needs: [db]}
+  steps:
+    - {run: can FILE kill b --pause 5m, exit: 0, text: ['^yes']}
+    - {run: can FILE kill n3 n4 --pause 5m, exit: 0, text: ['^yes']}
+    - {run: can FILE kill n3 x --after "kill y then heal y" --pause 5m, exit: 0, text: ['^yes']}
+    - {run: can FILE drain n4 --after "drain n3 then heal n3" --pause 5m, exit: 0, text: ['^yes']}
+    - {run: can FILE kill n3 n5 --pause 5m, exit: 1, text: ["can't tell"]}
+    - {run: can FILE drain n4 --after "drain n3" --pause 5m, exit: 1, text: ["can't tell"]}
+    - {run: can FILE kill n2 --after "kill n1 then heal n1" --pause 5m, exit: 1, text: ["can't tell"]}
+    - {run: can FILE kill n3 n5 --pause 5m --assume db-several-failures, exit: 0, text: ['^yes']}
+    - {run: whatif FILE kill n3 n5, text: ['db is in doubt']}
+    - {run: check FILE, exit: 1, text: ["can't tell whether 'db' survives '2 host'"], not_text: ["survives 'site'"]}
+    - {run: check FILE --after "kill n5", exit: 1, text: ["survives 'site'|stops if site"]}
+    - {run: check FILE --assume db-several-failures, exit: 0, text: [passed]}
+
+- name: pacemaker-fails-over-only-where-the-manual-says
+  why: >-
+    Three synchronous replicas fail over with their default of one required secondary, but not with none. Two only do so with a
+    configuration-only replica (SQL Server on Linux, High availability and data protection for availability group configurations).
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [site, host]\ntopology: {a: [p], b: [s], c: [t]}\nservices:\n  db: {system: sqlserver-ag, failover_mode: EXTERNAL, survive: {writes: [site]}, %s}\n' "$1" >case.yaml; }
+    with 'replicas: [p, s, t]'
+    run 0 check case.yaml --verbose
+    lacks Windows
+    run 0 whatif case.yaml kill s then kill t
+    says '^outage'
+    lacks Windows
+    with 'replicas: [p, s, t], required_synchronized_secondaries_to_commit: 1'
+    run 0 check case.yaml
+    with 'replicas: [p, s, t], required_synchronized_secondaries_to_commit: 0'
+    run 1 check case.yaml
+    says 'keeps Pacemaker from failing over'
+    with 'replicas: [p, s, {at: t, role: configuration-only}], required_synchronized_secondaries_to_commit: 0'
+    run 0 check case.yaml
+    with 'replicas: [p, s]'
+    run 1 check case.yaml
+    says 'role: configuration-only'
+    run 0 can case.yaml kill s --pause 1m
+
+- name: plan-makes-a-group-synchronous-and-automatic
+  why: An automatic failover needs both settings on both partners (SQL Server documentation, Failover and Failover Modes).
+  shell: |
+    for manual in '' 'failover: manual,' 'failover_mode: MANUAL,'; do
+      printf 'faultline: 1\nlevels: [rack]\ntopology: [a, b, c]\nservices:\n  db: {system: sqlserver, replicas: [a, b, c], availability_mode: asynchronous_commit, %s survive: [rack]}\n' "$manual" >case.yaml
+      run 0 suggest case.yaml --write
+      says 'AVAILABILITY_MODE to SYNCHRONOUS_COMMIT'
+      sed -i.old '/^ *#/d' case.yaml
+      run 0 check case.yaml
+    done

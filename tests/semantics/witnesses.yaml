@@ -21,14 +21,13 @@
 
 - name: unequal-sites-are-in-doubt-after-a-partial-failure
   why: >-
-    Five of seven votes are up, but only one site has most of its hosts. How vSAN weighs them depends on the storage policy
-    (Broadcom, Understanding vSAN Stretched Cluster Failure Scenarios).
+    Five of seven votes are up, but only one site has most of its hosts. Products weigh them in their own ways.
   yaml: |
     faultline: 1
     levels: [site, host]
     topology: {a: [h1, h2, h3, h4], b: [h5, h6], c: [w]}
     services:
-      store: {system: vsan-stretched, replicas: [h1, h2, h3, h4, h5, h6, {at: w, role: witness}]}
+      store: {system: stretch-cluster, replicas: [h1, h2, h3, h4, h5, h6, {at: w, role: witness}]}
   steps:
     - run: can FILE drain h5 w --pause 5m
       exit: 1
@@ -49,17 +48,14 @@
     levels: [site, host]
     topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [w]}
     services:
-      store: {system: vsan-stretched, replicas: [a(1..3), b(1..3), {at: w, role: witness}], survive: [3 host]}
+      store: {system: vsan-stretched, replicas: [a(1..3), b(1..3), {at: w, role: witness}], survive: [2 host]}
       other: {system: metrocluster, replicas: [a(1..3), b(1..3), {at: w, role: witness}]}
   steps:
     - run: whatif FILE kill w a1 b1
-      text: ['^unknown: .*; store is in doubt']
-    - run: can FILE drain w a1 a2 --pause 5m
+      text: ['^outage: .*store stops']
+    - run: can FILE drain w a1 --pause 5m
       exit: 1
       text: ["can't tell", 'storage policy']
-    - run: can FILE drain w a1 --pause 5m
-      exit: 0
-      text: ['^yes']
     - run: whatif FILE kill a b1
       exit: 0
       text: ['store .*in doubt']
@@ -67,6 +63,22 @@
     - run: check FILE
       exit: 1
       text: [FL430, 'failures_to_tolerate: 1']
+
+- name: vsan-without-a-policy-may-have-one-copy-in-each-site
+  why: >-
+    The default policy only tolerates one failure (VMware, About vSAN Policies), and site mirroring can have no redundancy in a site.
+    One host or one site is then tolerated (Broadcom, Understanding vSAN Stretched Cluster Failure Scenarios).
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [w]}
+    services:
+      store: {system: vsan-stretched, replicas: [a(1..3), b(1..3), {at: w, role: witness}], survive: [site, 2 host]}
+  steps:
+    - {run: can FILE drain a1 b1 --pause 5m, exit: 1, text: ["can't tell", 'one copy in each site']}
+    - {run: can FILE drain a1 a2 --pause 5m, exit: 0, text: ['^yes']}
+    - {run: can FILE drain b1 --after "drain a1 then heal a1" --pause 5m, exit: 0, text: ['^yes']}
+    - {run: check FILE, exit: 1, text: ["can't tell whether 'store' survives '2 host'"], not_text: ["survives 'site'"]}
 
 - name: vsan-storage-policy-settles-the-doubt
   why: >-
@@ -84,6 +96,8 @@
       groups: [{service: one, name: one, writes: 'no', data: safe}, {service: two, name: two, writes: 'yes', data: safe}]
     - run: whatif FILE kill a then kill b1 --format json
       groups: [{service: one, name: one, writes: 'yes', data: safe}]
+    - {run: can FILE drain b1 --after "kill a" --pause 5m, exit: 0, text: ['^yes']}
+    - {run: can FILE kill b --after "kill a then heal a" --pause 5m, exit: 1, text: ["can't tell", several-failures]}
     - run: check FILE
       exit: 0
       text: [passed]

@@ -35,7 +35,7 @@ static void add_awaited_replicas(struct reason_list *list)
 		add_manual_start(list);
 		return;
 	}
-	const bool has_choice = (why->awaits_one || semantics_of(why)->has_observer) && awaited.len > 1;
+	const bool has_choice = why->awaits_one && awaited.len > 1;
 
 	add_reason(list, has_choice ? REASON_WAIT_FOR_ANY : REASON_WAIT_FOR_ALL, .have = why->waiting,
 	           .ids = awaited.at, .nids = (uint32_t)awaited.len,

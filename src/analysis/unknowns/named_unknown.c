@@ -172,6 +172,13 @@ static unknown_bits name_unknown(const struct model *m, const struct unknown *u,
 	return unknown_bit(named->about.len - 1);
 }
 
+static void mark_whole_service(const struct service *sv, unknown_bits bit,
+                               struct named_unknown *named)
+{
+	ARRAY_EACH(bits, named->of_shard + sv->first_shard, sv->nshards)
+		*bits |= bit;
+}
+
 static void try_each_id(struct unknown_search *c, const unknown_list *open,
                         struct named_unknown *ret)
 {
@@ -186,6 +193,8 @@ static void try_each_id(struct unknown_search *c, const unknown_list *open,
 
 		VEC_EACH(w, &c->worse)
 			ret->of_shard[w->shard] |= bit;
+		if (unknown_gap(c->found)->allows_one_failure)
+			mark_whole_service(&c->m->services[c->found->service], bit, ret);
 	}
 	vec_free(&c->worse);
 }
@@ -338,11 +347,7 @@ static void name_opened_by_steps(const struct unknown_search *c, struct named_un
 		    (c->only.service != NO_SERVICE && u->service != c->only.service) ||
 		    !state_reaches_unknown(c->s, u))
 			continue;
-		const struct service *sv = &c->m->services[u->service];
-		const unknown_bits bit = name_unknown(c->m, u, ret);
-
-		ARRAY_EACH(bits, ret->of_shard + sv->first_shard, sv->nshards)
-			*bits |= bit;
+		mark_whole_service(&c->m->services[u->service], name_unknown(c->m, u, ret), ret);
 	}
 }
 

@@ -204,6 +204,15 @@ struct step step_with_lost_supplies(const struct state *s, const struct step *st
 /* Returns whether a step of the scenario 'as-found' has taken a machine down. */
 bool was_found_down(const struct state *s, domain_id machine);
 
+/* ---- second_failures.c ---- */
+
+/* Returns whether a step from step_with_lost_supplies() goes beyond one failure of a service. */
+bool step_exceeds_one_failure(const struct state *before, const struct step *whole,
+                              uint32_t service);
+/* The same for the failures of a requirement that something keeps running. */
+bool requirement_exceeds_one_failure(struct analysis *a, const struct survive_requirement *r,
+                                     uint32_t service);
+
 /* ---- untried_unknowns.c ---- */
 
 /*

@@ -382,6 +382,8 @@ static bool may_take_needed_members(const struct model *m,
 static bool reaches_gap(struct analysis *a, const struct survive_requirement *requirement,
                         const struct unknown *u, const unknown_list *locations)
 {
+	if (u->gap.allows_one_failure)
+		return requirement_exceeds_one_failure(a, requirement, u->service);
 	if (u->gap.is_about_members && u->nmachines)
 		return may_take_needed_members(a->model, requirement, u, locations);
 	SURVIVE_TERMS_EACH(term, requirement)

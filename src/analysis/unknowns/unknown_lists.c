@@ -61,8 +61,9 @@ void unknowns_list_reported(const struct model *m, unknown_list *ret)
 	CLEANUP(vec_release) unknown_list all = {0};
 
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if ((u->is_plausible && !unknown_gap(u)->is_about_disks) || u->is_listed ||
-		    (u->is_assumed && u->interpretation != INTERPRET_METADATA))
+		if ((u->is_plausible && !unknown_gap(u)->is_about_disks &&
+		     !unknown_gap(u)->allows_one_failure) ||
+		    u->is_listed || (u->is_assumed && u->interpretation != INTERPRET_METADATA))
 			vec_push(&all, u);
 	unknowns_list_first_of_each_id(&all, ret);
 }

@@ -151,6 +151,8 @@ static bool step_exceeds_spare(const struct state *before, const struct step *st
 bool whole_step_takes_uncertain(const struct state *before, const struct step *whole,
                                 const struct unknown *u)
 {
+	if (unknown_gap(u)->allows_one_failure)
+		return step_exceeds_one_failure(before, whole, u->service);
 	if (unknown_gap(u)->is_about_members && u->nmachines)
 		return step_takes_needed_member(before, whole, u);
 	if (unknown_pods(u)->spare)
@@ -320,11 +322,22 @@ static bool has_missed_promotion(const struct state *stated, const struct unknow
 	return has_missed;
 }
 
+/* Returns whether an unknown only asks if a service runs, and all of that has stopped. */
+static bool is_settled_by_outage(const struct state *s, const struct unknown *u)
+{
+	struct summary now;
+
+	if (!unknown_gap(u)->allows_one_failure)
+		return false;
+	state_service_summary(s, u->service, &now);
+	return now.stopped == engine_model(state_engine(s))->services[u->service].nshards;
+}
+
 bool state_reaches_unknown(const struct state *s, const struct unknown *u)
 {
 	switch (unknown_row(u)->mention) {
 	case MENTION_IF_TAKEN:
-		return any_step_takes_uncertain(s, u);
+		return !is_settled_by_outage(s, u) && any_step_takes_uncertain(s, u);
 	case MENTION_AFTER_DATA_LOSS:
 		return has_lost_data(s, u->need.service);
 	case MENTION_AFTER_MISSED_PROMOTION:

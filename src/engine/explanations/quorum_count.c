@@ -134,7 +134,8 @@ static void count_other_needs(const struct shard_why *w, struct quorum_count *ti
 {
 	const struct semantics *sem = shard_semantics(w->model, w->shard);
 	bool needs_all_data = sem->has_leader || semantics_write_alone(sem);
-	bool waits_for_leader = w->frozen_stop && semantics_replace_leader_by_hand(sem);
+	bool waits_for_leader = w->frozen_stop && (semantics_replace_leader_by_hand(sem) ||
+	                                           sem->handover == HANDOVER_OPERATOR);
 	struct quorum_count holders = count_holders(w);
 
 	if (!needs_all_data && holders.needed)

@@ -11,7 +11,6 @@
 #include "loader/inference/inference_p.h"
 #include "loader/system/service_facts_p.h"
 #include "loader/system/system_p.h"
-#include "model/actions.h"
 
 struct windows_cluster {
 	VEC(domain_id) places;
@@ -114,25 +113,6 @@ static void assume_nodes(struct loader *l, const struct lacking_service *group, 
 	vec_push(&l->unknowns, d);
 }
 
-/* Steps that change the members of a group leave its cluster as it is. */
-static void suspect_removed_witness(struct loader *l, const struct lacking_service *group,
-                                    domain_id witness)
-{
-	struct arena *arena = &l->builder.model->arena;
-	struct unknown d = unknown_about(l, group, "witness");
-
-	d.interpretation = INTERPRET_GAP;
-	d.is_plausible = true;
-	d.gap.verbs = 1u << VERB_REMOVE;
-	d.machines = arena_copy(arena, &witness, sizeof(witness));
-	d.nmachines = 1;
-	d.text = arena_printf(arena, "the witness of %s belongs to its Windows cluster, which keeps it",
-	                      name_of(l, group));
-	d.worse = "the cluster loses that vote";
-	d.fix = "change the witness in 'replicas' instead";
-	vec_push(&l->unknowns, d);
-}
-
 static bool has_standby(const struct builder *b, const struct service *s)
 {
 	const struct listed_members listed = listed_members_of(b, s->first_shard);
@@ -172,8 +152,6 @@ void add_windows_cluster(struct loader *l, const struct lacking_service *groups,
 	ARRAY_EACH(group, groups, n) {
 		add_quorum_need(l, group, quorum, premise_mode(group->premise));
 		assume_nodes(l, group, quorum, &c);
-		if (c.places.len > c.nodes)
-			suspect_removed_witness(l, group, witness);
 	}
 	if (c.voting_nodes % 2 == 0 && witness == NO_DOMAIN)
 		suspect_tie(l, groups, quorum, c.voting_nodes);

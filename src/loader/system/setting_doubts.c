@@ -226,12 +226,39 @@ static void assume_fixed_votes(const struct system_use *u, const struct service_
 	vec_push(&u->l->unknowns, d);
 }
 
+/* Raises the doubt about anything beyond one failure, for a product that the lab can't run. */
+static void suspect_second_failures(const struct system_use *u, const struct service_draft *draft)
+{
+	const char *product = yaml_text(product_settings_part(&draft->settings, "one_failure"));
+
+	if (!product || listed_members_of(&u->l->builder, u->s->first_shard).n < 2)
+		return;
+	struct arena *arena = &u->l->builder.model->arena;
+	const char *name = draft->entry.name;
+	const struct unknown d = {
+		.id = arena_printf(arena, "%s-several-failures", name),
+		.text = arena_printf(arena,
+	                         "%s runs %s, which is only modeled for one failure or drain "
+	                         "from a healthy state",
+	                         name, product),
+		.worse = "it handles this case differently",
+		.interpretation = INTERPRET_GAP,
+		.is_plausible = true,
+		.service = (uint32_t)u->l->services.len,
+		.gap = {VERBS_THAT_TAKE_DOWN, .allows_one_failure = true},
+		.pos = u->s->pos,
+	};
+
+	vec_push(&u->l->unknowns, d);
+}
+
 void add_setting_doubts(const struct system_use *u, const struct service_draft *draft,
                         struct system *written)
 {
 	suspect_delayed_voters(u, draft, written);
 	add_assumptions_of_rows(u, draft);
 	assume_fixed_votes(u, draft);
+	suspect_second_failures(u, draft);
 	for (const struct ignored_setting *each = draft->ignored; each; each = each->next)
 		add_unused_setting(u->l, u->system, &each->key, each->remark)->is_noted = true;
 	VEC_EACH(setting, &draft->doubtful_settings) {

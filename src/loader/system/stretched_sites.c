@@ -68,9 +68,7 @@ static uint32_t size_of_smallest_site(const struct system_use *u)
 
 static void set_copies_in_site(struct model *m, struct semantics *sem, uint32_t copies)
 {
-	/* under an unknown policy, one host in each site may be enough to run */
-	const bool is_unknown = sem->site_tolerates == SITE_POLICY_UNKNOWN;
-	const char *in_one = arena_printf(&m->arena, "%u", is_unknown ? MIN(copies, 2u) : copies);
+	const char *in_one = arena_printf(&m->arena, "%u", copies);
 	const char *in_both = arena_printf(&m->arena, "%u in 2 %s", copies,
 	                                   level_label(m, sem->stretched_over));
 	const char *why;
@@ -80,25 +78,19 @@ static void set_copies_in_site(struct model *m, struct semantics *sem, uint32_t 
 }
 
 /* Puts each write on one more host of each site than the site tolerates, if it has the hosts. */
-static void keep_copies_for(const struct system_use *u, enum site_tolerates tolerated)
+void apply_storage_policy(const struct system_use *u)
 {
 	struct service *s = u->s;
 
-	if (!s->sem.stretched_over || !s->sem.has_fallback || u->layer.fields[SYSTEM_ACK].pos.line ||
-	    size_of_smallest_site(u) < 2)
+	if (!s->sem.site_tolerates || !s->sem.stretched_over || !s->sem.has_fallback ||
+	    u->layer.fields[SYSTEM_ACK].pos.line || size_of_smallest_site(u) < 2)
 		return;
-	const uint32_t policy = tolerated - SITE_TOLERATES_0;
+	const uint32_t policy = semantics_site_policy(&s->sem);
 	const uint32_t copies = MIN(policy, (size_of_smallest_site(u) - 1) / 2) + 1;
 
 	set_copies_in_site(u->l->builder.model, &s->sem, copies);
 	ARRAY_EACH(by_roles, s->by_roles, s->nby_roles)
 		set_copies_in_site(u->l->builder.model, &by_roles->sem, copies);
-}
-
-void apply_storage_policy(const struct system_use *u)
-{
-	if (u->s->sem.site_tolerates >= SITE_TOLERATES_0)
-		keep_copies_for(u, u->s->sem.site_tolerates);
 }
 
 /* ---- sites whose votes are uncertain ---- */
@@ -107,7 +99,7 @@ void apply_storage_policy(const struct system_use *u)
 static bool is_count_uncertain(const struct semantics *sem, struct data_sites sites)
 {
 	if (sem->site_tolerates == SITE_POLICY_UNKNOWN)
-		return sites.hosts[0] > 1 || sites.hosts[1] > 1;
+		return sites.hosts[0] > 2 || sites.hosts[1] > 2;
 	return sem->site_tolerates == SITE_HAS_NO_POLICY && sites.hosts[0] != sites.hosts[1];
 }
 
@@ -143,34 +135,33 @@ static const struct changed_semantics *with_both_counts(struct arena *arena,
 	return arena_copy(arena, &other, sizeof(other));
 }
 
-void suspect_uncertain_sites(const struct system_use *u, const struct service_draft *draft)
+void suspect_uncertain_sites(const struct system_use *u, const struct service_draft *draft,
+                             struct system *written)
 {
 	struct arena *arena = &u->l->builder.model->arena;
 	const struct data_sites sites = find_uncertain_sites(u);
 	const char *name = draft->entry.name;
+	struct unknown d = {.interpretation = INTERPRET_VALUE,
+	                    .is_plausible = true,
+	                    .service = (uint32_t)u->l->services.len,
+	                    .pos = u->s->pos};
 
 	if (!sites.n)
 		return;
-	const bool are_equal = sites.hosts[0] == sites.hosts[1];
-	struct unknown d = {
-		.id = arena_printf(arena, are_equal ? "%s-storage-policy" : "%s-unequal-sites", name),
-		.text = are_equal ? arena_printf(arena, "%s doesn't state its storage policy", name) :
-	                        arena_printf(arena, "the sites of %s are unequal, with %u and %u hosts",
-	                                     name, sites.hosts[0], sites.hosts[1]),
-		.worse = "it needs a majority of both its hosts and its sites",
-		.fix = "list the hosts that have one volume's copies, as many in each site",
-		.interpretation = INTERPRET_VALUE,
-		.is_plausible = true,
-		.service = (uint32_t)u->l->services.len,
-		.value.otherwise = with_both_counts(arena, u->s),
-		.pos = u->s->pos,
-	};
-
-	if (u->s->sem.site_tolerates == SITE_POLICY_UNKNOWN) {
-		keep_copies_for(u, SITE_TOLERATES_3);
-		d.worse = "its policy tolerates too few failures in a site";
+	if (u->s->sem.site_tolerates) {
+		d.id = arena_printf(arena, "%s-storage-policy", name);
+		d.text = arena_printf(arena, "%s doesn't state its storage policy", name);
+		d.worse = "it keeps one copy in each site";
 		d.fix = "write the policy's number for each site, such as 'failures_to_tolerate: 1'";
+		add_plausible(u->l, draft, written, d, &(struct other_value){"site_tolerates", "0"}, 1);
+		return;
 	}
+	d.id = arena_printf(arena, "%s-unequal-sites", name);
+	d.text = arena_printf(arena, "the sites of %s are unequal, with %u and %u hosts", name,
+	                      sites.hosts[0], sites.hosts[1]);
+	d.worse = "it needs a majority of both its hosts and its sites";
+	d.fix = "list the hosts that have one volume's copies, as many in each site";
+	d.value.otherwise = with_both_counts(arena, u->s);
 	vec_push(&u->l->unknowns, d);
 }
 

@@ -1126,7 +1126,8 @@ bool has_data_in_two_domains(const struct loader *l, const struct system *system
 /* Returns whether a shard has two sites of unequal size, or with an unknown storage policy. */
 bool has_uncertain_sites(const struct system_use *u);
 /* Raises the doubt about failures on which the ways to count such sites disagree. */
-void suspect_uncertain_sites(const struct system_use *u, const struct service_draft *draft);
+void suspect_uncertain_sites(const struct system_use *u, const struct service_draft *draft,
+                             struct system *written);
 /* Lets a number in `site_tolerates` decide how many hosts of each site have a write. */
 void apply_storage_policy(const struct system_use *u);
 /*

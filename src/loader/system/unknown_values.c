@@ -375,7 +375,7 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 	suspect_order_of_members(u, draft, written);
 	add_misread_backup(l, draft);
 	suspect_second_cluster(l, draft, written);
-	suspect_uncertain_sites(u, draft);
+	suspect_uncertain_sites(u, draft, written);
 	suspect_observers(u, draft);
 	suspect_votes_of_shards(u, draft);
 	add_idle_data_fields(u, draft);

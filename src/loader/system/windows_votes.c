@@ -123,7 +123,7 @@ static void add_shard(const struct loader *l, const struct system *system, uint3
 		nodes++;
 	}
 	c->is_one_cluster &= is_connected;
-	c->is_plain &= !witnesses || (witnesses == 1 && nodes % 2 == 0);
+	c->is_plain &= witnesses == (nodes % 2 == 0);
 }
 
 void find_windows_votes(struct loader *l, struct service_draft *draft, const struct system *system)

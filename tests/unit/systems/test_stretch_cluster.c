@@ -181,21 +181,19 @@ static enum answer answer_for_vsan(const struct census *c, const char *policy)
 static void try_policies(const struct census *c)
 {
 	const enum answer unstated = answer_for_vsan(c, "");
-	const uint32_t lost = c->hosts[0] - c->up[0] + c->hosts[1] - c->up[1];
 
 	for (uint32_t policy = 0; policy <= 2; policy++) {
 		CLEANUP(sb_release) struct strbuf key = {0};
 		const enum answer expected = is_each_object_accessible(c, policy) ? RUNS : STOPS;
 
 		sb_addf(&key, "failures_to_tolerate: %u,", policy);
-		/* without a policy, one tolerated failure is assumed */
 		if (answer_for_vsan(c, sb_text(&key)) != expected ||
-		    (policy && unstated != IN_DOUBT && unstated != expected))
+		    (unstated != IN_DOUBT && unstated != expected))
 			fail_msg("%u and %u of %u hosts, and %u witness, with %s", c->up[0], c->up[1],
 			         c->hosts[0], c->up[2], sb_text(&key));
 	}
-	if (!c->up[2] && c->up[0] && c->up[1] && lost >= 2)
-		assert_int_equal(unstated, IN_DOUBT);
+	if (is_each_object_accessible(c, 0))
+		assert_int_equal(unstated, RUNS);
 }
 
 static void vsan__counts_the_votes_of_its_objects(void **state)

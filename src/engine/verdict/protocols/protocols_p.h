@@ -80,17 +80,6 @@ bool corosync_waits_for_all(const struct replica_states *r, uint16_t i);
 /* Returns whether replica i is a voter that is down, so that the other one waits for it. */
 bool corosync_awaits(const struct replica_states *r, uint16_t i);
 
-/* ---- data_guard_start.c: `promoted_by: observer` ---- */
-
-static inline bool opens_after_confirmation(const struct semantics *sem)
-{
-	return sem->has_observer && semantics_fence_by_witness(sem);
-}
-/* Returns whether replica i is a primary that starts, and reaches no observer and no standby. */
-bool data_guard_waits_to_open(const struct replica_states *r, uint16_t i);
-/* Returns whether replica i is down, and its return would let the primary open. */
-bool data_guard_awaits(const struct replica_states *r, uint16_t i);
-
 /* ---- gluster_blame.c: `blame: stale` ---- */
 
 /* Records which bricks blame which for missed writes. Call it after settling with writes. */

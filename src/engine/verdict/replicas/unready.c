@@ -127,8 +127,6 @@ bool is_awaited(const struct replica_states *r, uint16_t i)
 		return kafka_awaits(r, i);
 	if (r->class->sem->restart == RESTART_MEET)
 		return corosync_awaits(r, i);
-	if (opens_after_confirmation(r->class->sem))
-		return data_guard_awaits(r, i);
 	return in_last_set(r->before, i) && is_still_missing(r, i);
 }
 
@@ -165,8 +163,6 @@ static uint8_t find_waits(struct replica_states *r, struct restart_rule rule, ui
 	if (waits_for_dependency(r, i))
 		waits |= UNREADY_STARTING;
 	if (waits_for_restart(r, rule, i))
-		waits |= UNREADY_WAITING;
-	if (opens_after_confirmation(r->class->sem) && data_guard_waits_to_open(r, i))
 		waits |= UNREADY_WAITING;
 	if (r->class->sem->returns_without == WITHOUT_VOTE && vault_stays_sealed(r, i))
 		waits |= UNREADY_WAITING;

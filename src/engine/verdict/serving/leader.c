@@ -30,8 +30,8 @@ static bool elects_early(const struct serving *sv, const uint8_t *set)
 {
 	const struct shard_class *k = sv->class;
 
-	if (is_live(sv->view.faults, sv->leader) || semantics_replace_leader_by_hand(k->sem) ||
-	    is_frozen(k, sv->view.limits) ||
+	if (is_live(sv->view.faults, sv->leader) ||
+	    waits_for_new_leader(k, sv->view.faults, sv->leader) || is_frozen(k, sv->view.limits) ||
 	    manager_cant_promote(k, sv->members, sv->view.faults, sv->leader) ||
 	    !(coordinator_decides(sv) || has_votes_to_elect(sv)))
 		return false;

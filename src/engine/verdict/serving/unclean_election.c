@@ -75,7 +75,8 @@ static bool elect_unclean_leader(struct serving *sv)
 	    is_frozen(sv->class, sv->view.limits) || can_lead_cleanly(sv) ||
 	    lacks_eligible_member(sv) || lacks_votes_to_elect(&scope, &criteria) ||
 	    manager_cant_promote(sv->class, sv->members, sv->view.faults, sv->leader) ||
-	    (sv->class->sem->unclean == UNCLEAN_FAILURE &&
+	    ((sv->class->sem->unclean == UNCLEAN_FAILURE ||
+	      sv->class->sem->handover == HANDOVER_OPERATOR) &&
 	     is_drained(sv->replicas.faults, sv->leader)) ||
 	    !(sv->class->sem->unclean || arbiters_elect(sv)))
 		return false;

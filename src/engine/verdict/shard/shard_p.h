@@ -364,6 +364,8 @@ bool has_votes(const struct vote_scope *scope, const struct criteria *criteria);
 static inline bool waits_for_new_leader(const struct shard_class *k, const uint8_t *faults,
                                         uint16_t leader)
 {
+	if (k->sem->handover == HANDOVER_OPERATOR && is_drained(faults, leader))
+		return k->sem->has_leader;
 	return k->sem->has_leader && semantics_replace_leader_by_hand(k->sem) &&
 	       !is_live(faults, leader);
 }

@@ -13,8 +13,7 @@
  *    spreads its third over the hosts with the object. Beside the witness, one site must keep its
  *    copy. Without the witness, both together can only lose as many hosts as one tolerates.
  *    Source: Broadcom, Understanding vSAN Stretched Cluster Failure Scenarios.
- * 5. If that number is unknown, the shard surely runs if both rules 1 to 3 and one tolerated
- *    failure let it. It may run if any rule does, or while both sites have a host left.
+ * 5. An unknown number counts as the largest. The loader adds the doubt that it is 0.
  *
  * With any other number of sites, only hosts count.
  */
@@ -94,9 +93,8 @@ static bool tolerates(const struct party *site, uint32_t policy, uint32_t failed
 	return failed <= MIN(policy, (site->members - 1) / 2);
 }
 
-static bool is_within_policy(const struct party parties[PARTIES], enum site_tolerates tolerated)
+static bool is_within_policy(const struct party parties[PARTIES], uint32_t policy)
 {
-	const uint32_t policy = tolerated - SITE_TOLERATES_0;
 	const uint32_t first = parties[0].members - parties[0].up;
 	const uint32_t second = parties[1].members - parties[1].up;
 
@@ -104,19 +102,6 @@ static bool is_within_policy(const struct party parties[PARTIES], enum site_tole
 		return tolerates(&parties[0], policy, first) || tolerates(&parties[1], policy, second);
 	return (!first || tolerates(&parties[0], policy, first + second)) &&
 	       (!second || tolerates(&parties[1], policy, first + second));
-}
-
-static bool has_quorum(const struct semantics *sem, const struct party parties[PARTIES],
-                       bool by_votes)
-{
-	if (sem->site_tolerates == SITE_HAS_NO_POLICY)
-		return by_votes;
-	if (sem->site_tolerates != SITE_POLICY_UNKNOWN)
-		return is_within_policy(parties, sem->site_tolerates);
-	if (!sem->trusts_either_count)
-		return by_votes && is_within_policy(parties, SITE_TOLERATES_1);
-	return by_votes || is_within_policy(parties, SITE_TOLERATES_3) ||
-	       (parties[0].up && parties[1].up);
 }
 
 void count_site_votes(const struct vote_scope *scope, const struct term *t, const uint8_t *have,
@@ -129,8 +114,8 @@ void count_site_votes(const struct vote_scope *scope, const struct term *t, cons
 	const struct party_counts n = count_parties(parties);
 	const bool are_equal = parties[0].members == parties[1].members;
 	const struct semantics *sem = scope->class->sem;
-	const bool by_votes = has_votes_of_parties(sem, n, are_equal, count->holds);
-	const bool holds = has_quorum(sem, parties, by_votes);
+	const bool holds = sem->site_tolerates ? is_within_policy(parties, semantics_site_policy(sem)) :
+	                                         has_votes_of_parties(sem, n, are_equal, count->holds);
 	const bool has_partial_failure = n.all < n.any;
 
 	if (holds == count->holds && (are_equal || has_partial_failure))
