@@ -170,7 +170,7 @@ static const struct step_history stories[] = {
                   {"accept s", "yes yes stale, unbounded, 0"}}},
 	{.name =
          "aurora: the zones share the volume, also one that is called a standby (Amazon Aurora User Guide, storage)",
-     .yaml = SERVICE("system: aurora, replicas: [a, {at: b, role: standby}]"),
+     .yaml = SERVICE("system: aurora, replicas_are: copies, replicas: [a, {at: b, role: standby}]"),
      .chapters = {{"kill a", "yes yes safe, 0, 0"}, {"heal then kill b", "yes yes safe, 0, 0"}}},
 	{.name =
          "aurora: two machines are instances, one of which takes over (Amazon Aurora User Guide, high availability)",
