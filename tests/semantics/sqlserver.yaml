@@ -301,6 +301,7 @@
     - {run: can FILE kill n3 n4 --pause 5m, exit: 0, text: ['^yes']}
     - {run: can FILE kill n3 x --after "kill y then heal y" --pause 5m, exit: 0, text: ['^yes']}
     - {run: can FILE drain n4 --after "drain n3 then heal n3" --pause 5m, exit: 0, text: ['^yes']}
+    - {run: can FILE drain n4 --headroom 1, exit: 1, text: ["can't tell"]}
     - {run: can FILE kill n3 n5 --pause 5m, exit: 1, text: ["can't tell"]}
     - {run: can FILE drain n4 --after "drain n3" --pause 5m, exit: 1, text: ["can't tell"]}
     - {run: can FILE kill n2 --after "kill n1 then heal n1" --pause 5m, exit: 1, text: ["can't tell"]}

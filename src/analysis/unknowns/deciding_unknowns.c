@@ -257,6 +257,8 @@ static bool reaches_untried(const struct unknown_check *c, const struct state *b
 {
 	if (c->is_reached[u - c->m->unknowns] && step_concerns_service_of(c->m, read, u))
 		return true;
+	if (unknown_gap(u)->allows_one_failure)
+		return step_exceeds_one_failure(before, whole, u->service, c->question.headroom > 0);
 	return unknown_row(u)->mention == MENTION_IF_TAKEN &&
 	       whole_step_takes_uncertain(before, whole, u);
 }

@@ -149,7 +149,8 @@ static bool is_one_failure(const struct watched_shard *w, const struct step *ste
 	return false;
 }
 
-static bool is_beyond_one_failure(const struct watched_shard *w, const struct step *step)
+static bool is_beyond_one_failure(const struct watched_shard *w, const struct step *step,
+                                  bool has_sequel)
 {
 	const struct action *first = NULL;
 	bool has_return = false, fits_policy = shard_semantics(w->m, w->shard)->site_tolerates;
@@ -169,11 +170,11 @@ static bool is_beyond_one_failure(const struct watched_shard *w, const struct st
 		return past.has_failure && !outcome_is_running(state_outcome(w->state, w->shard));
 	if (fits_policy && !past.exceeds_policy && !(has_return && past.has_failure))
 		return false;
-	return past.has_failure || lacks_member(w) || !is_one_failure(w, step, first);
+	return has_sequel || past.has_failure || lacks_member(w) || !is_one_failure(w, step, first);
 }
 
 bool step_exceeds_one_failure(const struct state *before, const struct step *whole,
-                              uint32_t service)
+                              uint32_t service, bool has_sequel)
 {
 	const struct model *m = engine_model(state_engine(before));
 	const struct service *sv = &m->services[service];
@@ -182,7 +183,7 @@ bool step_exceeds_one_failure(const struct state *before, const struct step *who
 		const struct watched_shard w = {before, m, shard, shard_places(m, shard),
 		                                shard_size(m, shard)};
 
-		if (is_beyond_one_failure(&w, whole))
+		if (is_beyond_one_failure(&w, whole, has_sequel))
 			return true;
 	}
 	return false;

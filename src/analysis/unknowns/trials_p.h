@@ -206,9 +206,12 @@ bool was_found_down(const struct state *s, domain_id machine);
 
 /* ---- second_failures.c ---- */
 
-/* Returns whether a step from step_with_lost_supplies() goes beyond one failure of a service. */
+/*
+ * Returns whether a step from step_with_lost_supplies() goes beyond one failure of a service.
+ * `has_sequel`: another failure must be survivable afterward, as with `can --headroom`.
+ */
 bool step_exceeds_one_failure(const struct state *before, const struct step *whole,
-                              uint32_t service);
+                              uint32_t service, bool has_sequel);
 /* The same for the failures of a requirement that something keeps running. */
 bool requirement_exceeds_one_failure(struct analysis *a, const struct survive_requirement *r,
                                      uint32_t service);

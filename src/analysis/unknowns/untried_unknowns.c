@@ -152,7 +152,7 @@ bool whole_step_takes_uncertain(const struct state *before, const struct step *w
                                 const struct unknown *u)
 {
 	if (unknown_gap(u)->allows_one_failure)
-		return step_exceeds_one_failure(before, whole, u->service);
+		return step_exceeds_one_failure(before, whole, u->service, false);
 	if (unknown_gap(u)->is_about_members && u->nmachines)
 		return step_takes_needed_member(before, whole, u);
 	if (unknown_pods(u)->spare)
