@@ -542,22 +542,44 @@ struct state_cells {
 };
 
 /* `is_state`: the heading means a state, so that a mere "no" says that something is down. */
-static struct state_cells read_state_cells(struct table_of *t, size_t column, bool is_state)
+static void note_state_cell(struct state_cells *cells, struct slice cell, bool is_state)
+{
+	bool flag = slice_is_like_any(cell, no_words) || slice_is_like_any(cell, yes_words);
+
+	cells->numbers |= cell.len && ascii_is_digit(*cell.at) && !flag;
+	cells->words |= cell.len && !ascii_is_digit(*cell.at);
+	cells->says_up |= read_state(cell) == STATE_UP;
+	if (!cells->down.len && read_state(cell) == STATE_DOWN && (is_state || !flag))
+		cells->down = cell;
+}
+
+static bool is_state_column(const struct table_of *t, size_t i)
+{
+	return i == t->fixed[STATE] || is_state_heading(t->columns.at[i].heading);
+}
+
+static bool may_be_state_column(const struct table_of *t, size_t i)
+{
+	return t->columns.at[i].use == COLUMN_UNUSED || i == t->fixed[STATE];
+}
+
+/* Returns [columns], to be freed: what the cells of each column that may have states are like. */
+static struct state_cells *read_state_cells(struct table_of *t)
 {
 	CLEANUP(csv_release) struct csv rows = rows_below(t, &t->r->inv->arena);
-	struct state_cells cells = {.words = false};
+	struct state_cells *all = xcalloc(t->columns.len + 1, sizeof(*all));
+	CLEANUP(free_pointer) bool *is_state = xcalloc(t->columns.len + 1, sizeof(*is_state));
+	bool has_any = false;
 
-	while (csv_next(&rows)) {
-		struct slice cell = csv_cell(&rows, column);
-		bool flag = slice_is_like_any(cell, no_words) || slice_is_like_any(cell, yes_words);
-
-		cells.numbers |= cell.len && ascii_is_digit(*cell.at) && !flag;
-		cells.words |= cell.len && !ascii_is_digit(*cell.at);
-		cells.says_up |= read_state(cell) == STATE_UP;
-		if (!cells.down.len && read_state(cell) == STATE_DOWN && (is_state || !flag))
-			cells.down = cell;
+	for (size_t i = 0; i < t->columns.len; i++) {
+		is_state[i] = is_state_column(t, i);
+		has_any |= may_be_state_column(t, i);
 	}
-	return cells;
+	while (has_any && csv_next(&rows))
+		for (size_t i = 0; i < MIN(t->columns.len, rows.cells.len); i++)
+			if (may_be_state_column(t, i) && csv_cell(&rows, i).len)
+				note_state_cell(&all[i], csv_cell(&rows, i), is_state[i]);
+	return all;
 }
 
 /*
@@ -571,15 +593,16 @@ static void find_state_columns(struct table_of *t)
 		.fix = "if it is the state, rename the heading to 'state'",
 		.message = "{detail}; if it is the state, rename the heading to 'state'",
 	};
+	CLEANUP(free_pointer) struct state_cells *of_columns = read_state_cells(t);
 	bool found = false;
 
 	for (size_t i = 0; i < t->columns.len; i++) {
 		struct csv_column *column = &t->columns.at[i];
-		bool is_state = i == t->fixed[STATE] || is_state_heading(column->heading);
+		const struct state_cells cells = of_columns[i];
+		const bool is_state = is_state_column(t, i);
 
-		if (column->use != COLUMN_UNUSED && i != t->fixed[STATE])
+		if (!may_be_state_column(t, i))
 			continue;
-		struct state_cells cells = read_state_cells(t, i, is_state);
 		if (is_state && (cells.words || !cells.numbers)) { /* "Power" can also have watts */
 			column->state = found = true;
 			column->has_states = cells.says_up;
