@@ -53,6 +53,7 @@ enum vacancy { NOT_VACANT, VACANT_AND_FREE, VACANT_WITH_JOB };
 static void find_vacant_hosts(struct machine_survey *s)
 {
 	const struct model *m = s->m;
+	const unsigned hosts = levels_of_machines(m).machine;
 	CLEANUP(free_pointer) bool *is_used = xcalloc(m->ndomains, sizeof(*is_used));
 
 	for (domain_id d = m->ndomains - 1; d > ROOT; d--) {
@@ -60,9 +61,10 @@ static void find_vacant_hosts(struct machine_survey *s)
 		is_used[m->domains[d].parent] |= is_used[d];
 	}
 	for (domain_id d = 1; d < m->ndomains; d++) {
-		const domain_id host = s->machines.is_machine[d] ? domain_machine(m, d) : ROOT;
+		const bool is_part = hosts && m->domains[d].level > hosts;
+		const domain_id host = is_part ? domain_at_level(m, d, hosts) : d;
 
-		if (host == ROOT || is_used[host])
+		if (!s->machines.is_machine[d] || is_used[host])
 			continue;
 		if (host != d)
 			s->vacancy[d] = s->vacancy[host];
