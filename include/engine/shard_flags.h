@@ -75,15 +75,6 @@ static inline bool outcome_is_running(const struct outcome *o)
 	return availability_serves(o->writes) && availability_serves(o->reads);
 }
 
-/*
- * Returns how long it takes until a shard runs again, which is what an `rto` limits. Reads that
- * stop while writes go on don't return by themselves, so the result is DURATION_NONE then.
- */
-static inline duration outcome_downtime(const struct outcome *o)
-{
-	return availability_serves(o->writes) && !outcome_is_running(o) ? DURATION_NONE : o->rto;
-}
-
 /* Returns whether a shard serves nothing current. With `shard_outage`, other shards then stop. */
 static inline bool outcome_serves_nothing(const struct outcome *o)
 {

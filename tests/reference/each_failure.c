@@ -144,12 +144,11 @@ static duration allowed_loss(const struct service *sv,
 	return requirement->accepts_loss ? sv->may_lose : 0;
 }
 
-/* Nothing brings back the reads of a shard that accepts writes. */
-static duration time_until_running(const struct outcome *o)
+duration time_until_running(const struct survive_requirement *requirement, const struct outcome *o)
 {
 	const bool lacks_reads = o->reads == AVAILABLE_NO || o->reads == AVAILABLE_STALE;
 
-	return o->writes != AVAILABLE_NO && lacks_reads ? DURATION_NONE : o->rto;
+	return requirement->rto.set && o->writes != AVAILABLE_NO && lacks_reads ? DURATION_NONE : o->rto;
 }
 
 bool is_ended_by_hand(const struct survive_requirement *requirement, const struct outcome *o)
@@ -185,7 +184,7 @@ miss_set misses_of_outcome(const struct model *m, uint32_t shard,
 		missed |= MISSES_DATA;
 	if (requirement->rpo.set && is_longer_than(is->loss.rpo_if_moved, requirement->rpo.limit))
 		missed |= MISSES_RPO;
-	if (requirement->rto.set && is_longer_than(time_until_running(is), requirement->rto.limit))
+	if (requirement->rto.set && is_longer_than(time_until_running(requirement, is), requirement->rto.limit))
 		missed |= MISSES_RTO;
 	return shard_size(m, shard) < requirement->min_replicas ? 0 : missed;
 }
@@ -278,8 +277,8 @@ static void keep_worst_of_shard(struct worst_case_search *x, struct outcome was,
 	    is_longer_than(is.loss.rpo_if_moved, x->worst.rpo))
 		x->worst.rpo = is.loss.rpo_if_moved;
 	if (!misses_target(&was, TARGET_WRITES, 0) &&
-	    is_longer_than(time_until_running(&is), x->worst.rto))
-		x->worst.rto = time_until_running(&is);
+	    is_longer_than(time_until_running(x->requirement, &is), x->worst.rto))
+		x->worst.rto = time_until_running(x->requirement, &is);
 }
 
 static void keep_worst(const struct state *s, void *context)

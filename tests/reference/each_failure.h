@@ -53,4 +53,7 @@ struct worst_case worst_case_of(struct state *s, uint32_t service,
 /* Returns the level whose domains have their own clients, in the usual mode or else the fallback. */
 uint8_t level_of_local_clients(const struct semantics *sem, enum target t);
 
+/* The time that an `rto` limits. Nothing brings back the reads of a shard that accepts writes. */
+duration time_until_running(const struct survive_requirement *requirement, const struct outcome *o);
+
 #endif

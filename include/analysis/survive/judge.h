@@ -119,4 +119,16 @@ static inline struct survive_requirement survive_by_hand_within(
 	return other;
 }
 
+/*
+ * Returns the time that an `rto` limits: until a shard runs again. Reads that stop while writes go
+ * on don't return by themselves, so that is DURATION_NONE. Without an `rto`, only writes are timed.
+ */
+static inline duration judge_downtime(const struct survive_requirement *requirement,
+                                      const struct outcome *o)
+{
+	const bool lacks_only_reads = availability_serves(o->writes) && !availability_serves(o->reads);
+
+	return requirement->rto.set && lacks_only_reads ? DURATION_NONE : o->rto;
+}
+
 #endif

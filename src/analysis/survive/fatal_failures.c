@@ -79,7 +79,7 @@ static unsigned measure_loss(struct fatal_search *s, const struct outcome *o)
 
 static unsigned measure_pause(struct fatal_search *s, const struct outcome *o)
 {
-	if (outcome_downtime(o) == DURATION_NONE)
+	if (judge_downtime(s->q->requirement, o) == DURATION_NONE)
 		return 1u << MEASURE_STAYS_DOWN | 1u << MEASURE_STOPS_WRITES;
 	raise_time(s, MEASURE_PAUSE, o->rto);
 	return 1u << (availability_serves(o->writes) ? MEASURE_PAUSE : MEASURE_STOPS_WRITES);

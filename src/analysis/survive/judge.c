@@ -130,7 +130,7 @@ static miss_set judge_data(const struct analysis *a, const struct placement_clas
 static miss_set judge_times(const struct survive_requirement *requirement, const struct outcome *o)
 {
 	return (time_exceeds(o->loss.rpo_if_moved, &requirement->rpo) ? MISSES_RPO : 0u) |
-	       (time_exceeds(outcome_downtime(o), &requirement->rto) ? MISSES_RTO : 0u);
+	       (time_exceeds(judge_downtime(requirement, o), &requirement->rto) ? MISSES_RTO : 0u);
 }
 
 miss_set judge_outcome(const struct analysis *a, const struct placement_class *f,

@@ -37,7 +37,7 @@ static bool record_all_times(struct failure_sequence *q)
 		if (!(excused & MISSES_RPO))
 			record_longest(q, true, shard, o->loss.rpo_if_moved, o);
 		if (!(excused & MISSES_RTO))
-			record_longest(q, false, shard, outcome_downtime(o), o);
+			record_longest(q, false, shard, judge_downtime(q->requirement, o), o);
 	}
 	return false;
 }

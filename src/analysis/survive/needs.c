@@ -208,10 +208,19 @@ bool may_wait_for_needs(struct analysis *a, uint32_t service,
 	return may_need_start(a, service, requirement);
 }
 
-/* Returns whether a failure may need a person, who then waits for what is only needed to start. */
+/*
+ * Returns whether a failure may need a person, who then waits for what is only needed to start, or
+ * for the reads of a dependency.
+ */
 static bool may_block_person(struct analysis *a, uint32_t service, enum target target,
                              const struct survive_requirement *requirement)
 {
+	const struct survive_requirement automatic = survive_by_hand_within(requirement, 0);
+
+	if (target != TARGET_DATA && requirement->by_hand_within &&
+	    !needs_survive(a, service, TARGET_READS, &automatic) &&
+	    may_need_start(a, service, requirement))
+		return true;
 	return may_wait_for_start_needs(a, service, requirement, miss_of_target(target)) &&
 	       may_wait_for_needs(a, service, requirement);
 }

@@ -162,7 +162,7 @@ bool find_passed_pause(struct analysis *a, uint32_t service,
 			continue;
 		const struct outcome *o = outcome_after_steps(a, f->first_shard, &ret->by);
 
-		if (!availability_serves(o->writes))
+		if (!availability_serves(o->writes) || judge_downtime(requirement, o) == DURATION_NONE)
 			continue;
 		const uint32_t cause = model_service_of(a->model, pause.shard);
 		const struct pause shared = {pause.length, cause, cause};

@@ -473,7 +473,7 @@ static bool record_survival(struct set_search *s, const struct outcome *o)
 		if (t->requirement->targets[g])
 			record_target(s, g, missed, o, t->ret);
 	record_worst_time(s, o->loss.rpo_if_moved, &t->ret->rpo, &t->ret->rpo_by);
-	record_worst_time(s, outcome_downtime(o), &t->ret->rto, &t->ret->rto_by);
+	record_worst_time(s, judge_downtime(t->requirement, o), &t->ret->rto, &t->ret->rto_by);
 	if (outcome_is_back_by_hand(o))
 		record_way_back(s, o, t->ret);
 	if (availability_serves(o->writes))

@@ -41,7 +41,7 @@ static void record_misses(const struct failure_sequence *q, const struct state *
 		if (missed & MISSES_RPO)
 			ret->rpo = duration_max(ret->rpo, o->loss.rpo_if_moved);
 		if (missed & MISSES_RTO)
-			ret->rto = duration_max(ret->rto, outcome_downtime(o));
+			ret->rto = duration_max(ret->rto, judge_downtime(q->requirement, o));
 	}
 }
 

@@ -50,7 +50,7 @@ static void keep_longest(const struct state *s, void *context)
 		                          survive_loss_of_service(x->t->f.model, x->t->service)))
 			x->rpo = duration_max(x->rpo, o->loss.rpo_if_moved);
 		if (holds_at_start(x->t->a, shard, TARGET_WRITES))
-			x->rto = duration_max(x->rto, o->rto);
+			x->rto = duration_max(x->rto, time_until_running(x->t->requirement, o));
 		if (!outcome_is_back_by_hand(o))
 			continue;
 		x->needs_person = true;
@@ -67,9 +67,9 @@ static struct longest longest_of(const struct stack *t)
 	return x;
 }
 
-static duration time_in(const struct outcome *o, bool is_rpo)
+static duration time_in(const struct stack *t, const struct outcome *o, bool is_rpo)
 {
-	return is_rpo ? o->loss.rpo_if_moved : o->rto;
+	return is_rpo ? o->loss.rpo_if_moved : time_until_running(t->requirement, o);
 }
 
 static void expect_caused(const struct stack *t, const struct longest_time *l, bool is_rpo)
@@ -81,11 +81,11 @@ static void expect_caused(const struct stack *t, const struct longest_time *l, b
 
 	stack_expect(t, model_service_of(t->f.model, l->shard) == t->service, "a foreign shard");
 	stack_expect(t, stack_requires(t, l->shard), "the shard of a time is exempt");
-	stack_expect(t, time_in(&l->outcome, is_rpo) == l->time, "the outcome has another time");
+	stack_expect(t, time_in(t, &l->outcome, is_rpo) == l->time, "the outcome has another time");
 	/* a shortcut only names the failures that reach one shard, and the others may stop a slower one */
 	const bool is_part = !l->by.requirement && l->by.nfailed < t->requirement->steps->terms->count;
 
-	stack_expect(t, time_in(&o, is_rpo) == l->time || (is_part && is_longer_than(o.rto, l->time)),
+	stack_expect(t, time_in(t, &o, is_rpo) == l->time || (is_part && is_longer_than(o.rto, l->time)),
 	             "the failures cause another %s", is_rpo ? "rpo" : "rto");
 }
 

@@ -41,7 +41,7 @@ static void add_outcome(const struct state *s, void *context)
 		if (x->t->requirement->targets[g])
 			add_target(x, g, o);
 	x->sum.rpo = duration_max(x->sum.rpo, o->loss.rpo_if_moved);
-	x->sum.rto = duration_max(x->sum.rto, o->rto);
+	x->sum.rto = duration_max(x->sum.rto, time_until_running(x->t->requirement, o));
 	if (o->writes != AVAILABLE_NO)
 		x->sum.pause = duration_max(x->sum.pause, o->rto);
 	if (outcome_is_back_by_hand(o)) {
@@ -112,7 +112,11 @@ static void compare_times(const struct tally *x, const struct survival *s)
 	stack_expect(t, s->pause == x->sum.pause, "pause");
 	stack_expect(t, s->ways == x->sum.ways && s->by_hand == x->sum.by_hand, "ways or by_hand");
 	stack_expect(t, !s->rpo || outcome_of(x, &s->rpo_by).loss.rpo_if_moved == s->rpo, "rpo_by");
-	stack_expect(t, !s->rto || outcome_of(x, &s->rto_by).rto == s->rto, "rto_by");
+	if (s->rto) {
+		const struct outcome slowest = outcome_of(x, &s->rto_by);
+
+		stack_expect(t, time_until_running(t->requirement, &slowest) == s->rto, "rto_by");
+	}
 	stack_expect(t, !s->pause || outcome_of(x, &s->pause_by).rto == s->pause, "pause_by");
 	stack_expect(t, !s->ways || outcome_of(x, &s->by_hand_after).rto == s->by_hand,
 	             "by_hand_after");
