@@ -241,9 +241,31 @@ static void list_entries(const struct model *m, const struct model_change *chang
 	vec_sort(ret, by_key_position);
 }
 
-/* Returns false if the service isn't a mapping with keys. */
+/* Gives a service that is only an alias keys of its own: `{<<: *web, survive: [az]}`. */
+static bool write_beside_alias(struct key_writer *w, const struct model *m,
+                               const struct model_change *change,
+                               const struct setting_edit *setting)
+{
+	struct strbuf text = {0};
+
+	VEC_EACH(written, &w->changes)
+		if (written->start == w->fields->start)
+			return setting->kind == SETTING_VALUE;
+	sb_addf(&text, "{<<: *%s", w->fields->anchor);
+	ARRAY_EACH(own, change->settings, change->nsettings)
+		if (own->service == setting->service && own->kind == SETTING_VALUE &&
+		    !is_set_again(change, own))
+			sb_addf(&text, ", %s: %s", key_to_write(w->fields->target, own), own->value);
+	sb_addc(&text, '}');
+	vec_push(&w->changes, (struct text_change){w->fields->start, w->fields->end,
+	                                           sb_to_arena(&text, &w->ret->arena)});
+	w->ret->is_shared |= shares_entry(m, setting->service);
+	return setting->kind == SETTING_VALUE;
+}
+
+/* Returns false if the service isn't a mapping with keys, or an alias of one. */
 static bool write_setting(struct key_writer *w, const struct model *m, const text_entries *entries,
-                          const struct setting_edit *setting)
+                          const struct model_change *change, const struct setting_edit *setting)
 {
 	const struct text_entry key = {.key_pos = entry_of_setting(m, setting)};
 	const struct text_entry *entry = bsearch(&key, entries->at, entries->len, sizeof(key),
@@ -254,6 +276,8 @@ static bool write_setting(struct key_writer *w, const struct model *m, const tex
 		return true;
 	}
 	w->fields = entry->value;
+	if (w->fields && w->fields->kind == EVENT_ALIAS && w->fields->target->kind == EVENT_MAPPING)
+		return write_beside_alias(w, m, change, setting);
 	if (!w->fields || w->fields->kind != EVENT_MAPPING || !w->fields->first)
 		return false;
 	w->ret->is_shared |= w->fields->aliases || shares_entry(m, setting->service);
@@ -279,7 +303,7 @@ static bool rewrite_keys_in(const struct source *file, const struct model *m,
 	nodes_read(&nodes, file, entries.at, entries.len);
 	ARRAY_EACH(setting, change->settings, change->nsettings)
 		if (entry_of_setting(m, setting).file == file->file && !is_set_again(change, setting))
-			ok = ok && write_setting(&w, m, &entries, setting);
+			ok = ok && write_setting(&w, m, &entries, change, setting);
 	ok = ok && add_text_changes(ret, file, &w.changes);
 	vec_free(&w.changes);
 	return ok;
