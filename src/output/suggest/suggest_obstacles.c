@@ -59,8 +59,10 @@ static bool are_steps_listed(const suggested_advice *list, const struct advice *
 
 void suggest_add_advice(suggested_advice *list, const struct advice *a)
 {
-	if (find_piece(list, a) == list->len && !are_steps_listed(list, a))
-		vec_push(list, *a);
+	if (find_piece(list, a) < list->len || are_steps_listed(list, a))
+		return;
+	VEC_KEEP(known, list, !known->is_alternative || !suggest_is_same_advice(known, a));
+	vec_push(list, *a);
 }
 
 /* Inserts an alternative after the piece that it replaces, if that is listed. */
