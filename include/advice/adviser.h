@@ -54,7 +54,5 @@ struct finding_filter {
 void advise_moves(struct analysis *a, const struct model_text *text,
                   const struct suggest_question *q, struct finding_filter filter,
                   struct suggestions *ret);
-/* Sets the notes of a change to what it makes worse as a whole, in the arena. */
-void advise_costs(const struct model_text *text, struct arena *arena, struct advice *a);
 
 #endif

@@ -17,13 +17,13 @@ struct leader_question {
 	struct model_change all;   /* everything that is saved */
 	struct model_change steps; /* the part of it that people will carry out */
 	const struct state *start; /* with the members that have failed; or NULL */
-	bool hands_over_to_new;    /* a leader that is up hands over to the member that replaces it */
 };
 
 /*
  * Returns `all`, followed by edits that let each survivor that takes over change places with the
- * new member. If that would miss more requirements, leaders that are up hand over to the new
- * members instead. Wherever another member could lead, it appends a line for the marks to `lines`.
+ * new member. If that would miss more requirements, or make `diff` refuse the change, leaders that
+ * are up hand over to the new members instead. Wherever another member could lead, it appends a
+ * line for the marks to `lines`.
  */
 struct model_change new_leaders_list_first(struct arena *arena, const struct leader_question *q,
                                            planned_lines *lines);

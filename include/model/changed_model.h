@@ -32,8 +32,11 @@ struct text_variation {
 };
 struct varied_text;
 
-/* Services that get a key from another one: by an alias, a merge key, or a range in their name. */
-typedef VEC(uint32_t) heir_list;
+/* A service that gets a setting of another one, through an alias or a merge key. */
+struct inherited_setting {
+	uint32_t from, to;
+};
+typedef VEC(struct inherited_setting) inherited_settings;
 
 /*
  * The text that a model was loaded from, as rewrite_text_of_model() returns it. If it is zeroed, as
@@ -49,11 +52,11 @@ struct model_text {
 	struct model *(*load)(const struct source *source, const struct model *m,
 	                      const struct model_change *change, bool *ret_is_shared);
 	/* Lists the services that would get a setting of the change, although it doesn't name them. */
-	void (*find_heirs)(const struct source *source, const struct model *m,
-	                   const struct model_change *change, heir_list *ret);
-	/* Like `load`, but keeps the changed text, for further changes. Returns false if it fails. */
+	void (*find_inherited)(const struct source *source, const struct model *m,
+	                       const struct model_change *change, inherited_settings *ret);
+	/* Like `load`, but keeps the changed text, for further changes. Returns false with a reason. */
 	bool (*edit)(const struct source *source, const struct model *m,
-	             const struct model_change *change, struct varied_text *ret);
+	             const struct model_change *change, struct varied_text *ret, struct strbuf *why);
 	/* Loads a copy of the text with a variation, which it borrows. Returns false if that fails. */
 	bool (*vary)(const struct source *source, const struct text_variation *variation,
 	             struct varied_text *ret);
@@ -90,11 +93,11 @@ bool change_model(const struct model *m, const struct model_text *text,
                   const struct model_change *change, struct changed_model *ret);
 void changed_model_release(struct changed_model *c);
 /*
- * Like change_model(), but writes all of the change into a copy of the text. Returns false, and
- * leaves `ret` zeroed, if the text can't express it.
+ * Like change_model(), but writes all of the change into a copy of the text. If the text can't
+ * express it, returns false, adds the reason, and leaves `ret` zeroed.
  */
 bool change_text(const struct model *m, const struct model_text *text,
-                 const struct model_change *change, struct varied_text *ret);
+                 const struct model_change *change, struct varied_text *ret, struct strbuf *why);
 /*
  * Loads the text of `m` with a variation, which it borrows. Returns false, and leaves `ret` zeroed,
  * if there is no text, or it doesn't load as a model with the same domains.

@@ -89,9 +89,6 @@ bool model_change_is_among(const struct model_change *change, const struct model
 /* Returns the settings and edits of `change` that none of `n` others has, in the arena. */
 struct model_change model_change_without(struct arena *arena, const struct model_change *change,
                                          const struct model_change *others, size_t n);
-/* Returns whether it changes a setting or a replica of the service. */
-bool model_change_touches(const struct model *m, const struct model_change *change,
-                          uint32_t service);
 bool change_sets_system(const struct model_change *change, uint32_t service);
 /* Returns whether the real system stays as it is. */
 bool change_only_sets_requirements(const struct model_change *change);

@@ -177,8 +177,6 @@ bool ui_take_forget(struct ui *ui);
 void sb_add_state_command(struct strbuf *sb, const struct ui *ui);
 /* Returns whether that command gives the answer on the screen. If not, shows why. */
 bool ui_check_state_command(struct ui *ui);
-/* Adds the command that moves all replicas off what is down: "faultline suggest ... --after". */
-void sb_add_evacuation_command(struct strbuf *sb, const struct ui *ui);
 /* Adds the command that checks the files: "faultline check cluster.yaml". */
 void sb_add_check_command(struct strbuf *sb, const struct ui *ui);
 /* Starts presentation mode in a new explorer, whichever key its command has. */

@@ -245,6 +245,8 @@ static inline bool adviser_ran_out(const struct adviser *adviser)
  * into the old `m` become invalid. Returns false if the allowance isn't enough.
  */
 bool adviser_advance(struct adviser *adviser, const struct trial *t);
+/* Drops what room_for() has found out. */
+void forget_machines(struct adviser *adviser);
 /* Undoes all calls of adviser_advance(). */
 void adviser_rewind(struct adviser *adviser);
 /* Returns the engine with a trial's edits until the next trial, or NULL for lack of allowance. */
@@ -311,6 +313,14 @@ bool plan_layout(struct adviser *adviser, const struct layout_plan *plan, edit_l
  * many shards.
  */
 bool plan_leader_moves(struct adviser *adviser, const struct layout_plan *plan, edit_list *ret);
+/*
+ * Appends edits like those that another service has got, for a service with one shard. Members are
+ * matched by their index, and get their own destinations. Returns false if one has none.
+ */
+bool plan_same_edits(struct adviser *adviser, const struct layout_plan *plan,
+                     const edit_list *pattern, edit_list *ret);
+/* Lets a service's destinations count as taken, until forget_machines(). */
+void reserve_machines(struct adviser *adviser, uint32_t service, const edit_list *edits);
 /* Returns the machines as they are in the file, or NULL if no replica has moved since. */
 struct machine_survey *survey_of_file(struct adviser *adviser);
 /* Returns whether an edit goes to a machine of other services, and so needs a new one beside it. */
@@ -398,6 +408,12 @@ void search_moves(struct adviser *adviser, const struct suggest_question *q,
 bool vet_moves(struct adviser *adviser, struct suggestions *s);
 /* `is_dropped` is [nservices]. */
 void drop_moves_of(const struct model *m, const bool *is_dropped, struct suggestions *s);
+/* Drops the moves that only fix those of `all` findings that aren't `reported`. */
+void drop_ignored_moves(const struct model *m, const struct diag_list *all,
+                        const struct diag_list *reported, struct suggestions *s);
+/* Returns whether a plan has to do something about a finding. */
+bool finding_is_about_requirement(const struct diag *d);
+bool finding_is_about_shard(const struct diag *d, uint32_t shard);
 
 /* ---- fix_search.c ---- */
 
@@ -711,6 +727,11 @@ struct advice advice_of_trial(struct adviser *adviser, const struct trial *t, en
 /* The same for a change that is one of several fixes. Its notes say what depends on the others. */
 struct advice advice_of_share(struct adviser *adviser, const struct trial *t,
                               const struct open_problem *asked, const struct joint_fixes *all);
+/* Returns a draft as advice, with only the notes that follow from its edits. */
+struct advice advice_of_draft(struct adviser *adviser, const struct advice_draft *draft);
+/* Appends advice for each of `n` drafts, with its part of what they cost together. */
+void advice_of_plan(struct adviser *adviser, const struct advice_draft *const *drafts, size_t n,
+                    advice_list *ret);
 /* Returns the advice to add the lacking domains. */
 struct advice advice_of_lack(struct adviser *adviser, const struct lacking_domains *lacking);
 /* Returns the note of one service for a fix that changes several: "for db, ...". */

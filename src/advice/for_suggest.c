@@ -2,22 +2,9 @@
 #include "advice/plan_p.h"
 
 #include "advice/adviser.h"
-#include "base/bisect.h"
 #include "check/missed_requirements.h"
 #include "check/requirement_results.h"
 #include "model/offers.h"
-
-static bool is_about_requirement(const struct diag *d)
-{
-	return finding_is_missed_requirement(d) || (d->severity > SEVERITY_NOTE && d->fault) ||
-	       !strcmp(d->code, "FL314");
-}
-
-static bool is_about_shard(const struct diag *d, uint32_t shard)
-{
-	return !d->shards ||
-	       bsearch(&shard, d->shards, MAX(d->count, 1), sizeof(shard), bisect_compare);
-}
 
 static const char *kept_name(struct arena *arena, const char *name)
 {
@@ -48,7 +35,7 @@ static void list_missed(const struct model *m, struct work_limit *limit, struct 
 
 	analysis_set_work_limit(a, limit);
 	check_and_count(a, s);
-	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d) && !finding_is_doubt(d));
+	DIAG_REMOVE(d, &s->missed, !finding_is_about_requirement(d) && !finding_is_doubt(d));
 	DIAG_EACH(d, &s->missed) {
 		d->service = kept_name(arena, d->service);
 		d->shard = kept_name(arena, d->shard);
@@ -101,7 +88,7 @@ static void select_missed(const struct model *m, const struct suggest_question *
 		s->ntrusted = s->nuncertain = 0; /* they are about the whole file */
 	}
 	if (q->shard)
-		DIAG_REMOVE(d, &s->missed, !is_about_shard(d, *q->shard));
+		DIAG_REMOVE(d, &s->missed, !finding_is_about_shard(d, *q->shard));
 	diag_sort(&s->missed);
 	DIAG_EACH(d, &s->missed) {
 		if (!finding_is_doubt(d))
@@ -112,7 +99,7 @@ static void select_missed(const struct model *m, const struct suggest_question *
 	s->doubts = ARENA_COPY(&s->missed.arena, &doubts);
 	s->unknowns = ARENA_COPY(&s->missed.arena, &uncertain);
 	s->nunknowns = uncertain.len;
-	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d));
+	DIAG_REMOVE(d, &s->missed, !finding_is_about_requirement(d));
 }
 
 /*
@@ -145,52 +132,31 @@ static int by_kind(const void *a, const void *b)
 	return ORDER(x->kind, y->kind);
 }
 
-/* Lists what a change makes worse, the minor costs last. `rest` is what follows it, or NULL. */
-static advice_notes list_costs(struct adviser adviser, const struct model_change *change,
-                               const struct fix_plan *rest)
-{
-	CLEANUP(table_release) struct table real_machines = {0};
-	CLEANUP(advice_draft_release) struct advice_draft own = {0}, whole = {0};
-	advice_notes costs = {0};
-
-	ARRAY_EACH(edit, change->edits, change->nedits)
-		table_find_or_add(&real_machines, hash_pair(edit->shard, edit->to), false);
-	adviser.planned_machines = &real_machines;
-	draft_append_change(&own, change);
-	draft_append_change(&whole, change);
-	if (!adviser_begin(&adviser)) {
-		add_advice_note(&costs, NOTE_COST, UNKNOWN_COST);
-	} else if (rest) {
-		plan_draft(rest, &adviser, NULL, &whole);
-		note_costs_of_moves(&adviser, &own, rest->steps.len ? &whole : NULL, &costs);
-	} else {
-		note_costs(&adviser, unchecked_trial(&adviser, &own), NULL, &costs);
-	}
-	adviser_end(&adviser);
-	vec_sort(&costs, by_kind);
-	return costs;
-}
-
+/* Sets what the moves make worse, the minor costs last. `rest` is what follows them. */
 static void find_costs_of_moves(struct adviser adviser, const edit_list *moves,
                                 const struct fix_plan *rest, struct suggestions *s)
 {
-	const struct model_change change = {.edits = moves->at, .nedits = moves->len};
-	CLEANUP(vec_release) advice_notes costs = list_costs(adviser, &change, rest);
+	CLEANUP(table_release) struct table real_machines = {0};
+	CLEANUP(advice_draft_release) struct advice_draft whole = {0};
+	CLEANUP(vec_release) advice_notes costs = {0};
+	const struct advice_draft own = {.edits = *moves};
 
+	VEC_EACH(edit, moves)
+		table_find_or_add(&real_machines, hash_pair(edit->shard, edit->to), false);
+	adviser.planned_machines = &real_machines;
+	if (adviser_begin(&adviser)) {
+		draft_append(&whole, &own);
+		plan_draft(rest, &adviser, NULL, &whole);
+		note_costs_of_moves(&adviser, &own, rest->steps.len ? &whole : NULL, &costs);
+	} else {
+		add_advice_note(&costs, NOTE_COST, UNKNOWN_COST);
+	}
+	adviser_end(&adviser);
+	vec_sort(&costs, by_kind);
 	s->costs = ARENA_COPY(adviser.results, &costs);
 	VEC_EACH(cost, &costs)
 		s->ncosts += cost->kind == NOTE_COST;
 	s->nminor_costs = costs.len - s->ncosts;
-}
-
-void advise_costs(const struct model_text *text, struct arena *arena, struct advice *a)
-{
-	const struct adviser adviser = {
-		.origin = a->model, .text = text, .allowance = THOROUGH_ALLOWANCE, .results = arena};
-	CLEANUP(vec_release) advice_notes costs = list_costs(adviser, &a->change, NULL);
-
-	a->notes = ARENA_COPY(arena, &costs);
-	a->nnotes = costs.len;
 }
 
 struct move_advice {
@@ -284,44 +250,6 @@ static void find_moves(struct analysis *a, struct suggest_question q, struct sug
 	analysis_suggest(a, &q, ret);
 }
 
-/* Returns whether a finding asks for a change of a shard, or of a service that depends on it. */
-static bool asks_to_change(const struct model *m, const struct diag *d, uint32_t shard)
-{
-	const uint32_t service = model_service_of(m, shard);
-
-	if (!d->fault || !is_about_requirement(d))
-		return false;
-	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
-		if (cause->service == service)
-			return true;
-	if (fault_is_apart(d->fault) && d->fault->apart.other == service)
-		return true;
-	return d->fault->service == service && is_about_shard(d, shard);
-}
-
-static bool has_finding_for(const struct model *m, const struct diag_list *findings, uint32_t shard)
-{
-	DIAG_EACH(d, findings)
-		if (asks_to_change(m, d, shard))
-			return true;
-	return false;
-}
-
-/* Drops the moves that only fix those of `all` findings that the user has chosen to ignore. */
-static void drop_ignored_moves(const struct model *m, const struct diag_list *all,
-                               struct finding_filter filter, struct suggestions *s)
-{
-	CLEANUP(diag_release) struct diag_list reported = {0};
-
-	diag_append(&reported, all, 0);
-	filter.apply(filter.with, &reported);
-	if (reported.errors == all->errors && reported.warnings == all->warnings)
-		return;
-	VEC_KEEP(moves, &s->shards,
-	         has_finding_for(m, &reported, moves->shard) || !has_finding_for(m, all, moves->shard));
-	VEC_KEEP(change, &s->latencies, suggest_moves_service(m, s, change->service));
-}
-
 static bool is_still_missed(const struct suggestions *s, const struct diag *before)
 {
 	DIAG_EACH(d, &s->missed)
@@ -346,7 +274,7 @@ static void find_reasons_of_moves(const struct model *m, const struct diag_list 
 	CLEANUP(vec_release) VEC(const struct diag *) ended = {0};
 
 	DIAG_EACH(d, before)
-		if (d->fault && is_about_requirement(d) && !is_still_missed(s, d))
+		if (d->fault && finding_is_about_requirement(d) && !is_still_missed(s, d))
 			vec_push(&ended, d);
 	VEC_EACH(d, &ended)
 		if (!(*d)->fault->ncauses)
@@ -404,8 +332,12 @@ void advise_moves(struct analysis *a, const struct model_text *text,
 	const bool explains_moves = ret->shards.len && filter.apply && !has_failures(start);
 
 	if (explains_moves) {
+		CLEANUP(diag_release) struct diag_list reported = {0};
+
 		check_services(a, NULL, &before);
-		drop_ignored_moves(m, &before, filter, ret);
+		diag_append(&reported, &before, 0);
+		filter.apply(filter.with, &reported);
+		drop_ignored_moves(m, &before, &reported, ret);
 	}
 	if (work_ended(adviser.work_limit))
 		return;

@@ -1,6 +1,7 @@
 /* new_leaders - puts the survivor that takes over at the head of a saved list */
 #include "advice/new_leaders.h"
 
+#include "advice/edit_plan_p.h"
 #include "base/table.h"
 #include "base/text.h"
 #include "check/missed_requirements.h"
@@ -164,27 +165,28 @@ static struct model_change with_successions(struct arena *arena, const struct mo
 	                             change->nsettings};
 }
 
-static void suppress_nothing(void *with, struct diag_list *findings)
+static size_t count_missed(const struct checked_edit *c)
 {
-	(void)with, (void)findings;
-}
-
-/* Returns SIZE_MAX if the change can't be made. */
-static size_t count_missed_after(const struct leader_question *q, const struct model_change *change)
-{
-	CLEANUP(changed_model_release) struct changed_model then;
-	CLEANUP(diag_release) struct diag_list missed = {0};
 	size_t n = 0;
 
-	if (!change_model(q->model, q->text, change, &then))
-		return SIZE_MAX;
-	struct engine *e = engine_new(then.model);
-
-	check_missed_requirements(e, suppress_nothing, NULL, &missed);
-	DIAG_EACH(d, &missed)
-		n++;
-	engine_free(e);
+	DIAG_EACH(d, &c->findings)
+		n += finding_is_missed_requirement(d);
 	return n;
+}
+
+/* Returns whether `check` or `diff` objects to one change, and less to another. */
+static bool is_worse_change(const struct leader_question *q, const struct model_change *change,
+                            const struct model_change *other)
+{
+	CLEANUP(checked_edit_release) struct checked_edit now = {0}, one = {0}, another = {0};
+
+	if (!checked_edit_begin(&another, q->model, q->text, other, NULL))
+		return false;
+	if (!checked_edit_begin(&one, q->model, q->text, change, NULL) ||
+	    count_missed(&one) > count_missed(&another))
+		return true;
+	checked_edit_begin(&now, q->model, q->text, &(struct model_change){0}, NULL);
+	return is_refused_by_diff(&now, &one) && !is_refused_by_diff(&now, &another);
 }
 
 /* Lets the leaders that are up hand over to the new members. */
@@ -207,11 +209,7 @@ static bool needs_new_members_to_lead(const struct leader_question *q, const suc
 	const struct model_change kept = with_successions(&arena, &q->all, &happened);
 	const struct model_change swapped = with_successions(&arena, &q->all, all);
 
-	if (kept.nedits == swapped.nedits)
-		return false;
-	const size_t nmissed = count_missed_after(q, &swapped);
-
-	return nmissed && nmissed > count_missed_after(q, &kept);
+	return kept.nedits != swapped.nedits && is_worse_change(q, &swapped, &kept);
 }
 
 /* ---- the marks ---- */
@@ -257,7 +255,7 @@ struct model_change new_leaders_list_first(struct arena *arena, const struct lea
 	edits_imply_roles(q->model, &changed);
 	CLEANUP(vec_release) successions all = find_successions(q, &changed);
 
-	if (q->hands_over_to_new || needs_new_members_to_lead(q, &all))
+	if (needs_new_members_to_lead(q, &all))
 		keep_positions(&all);
 	add_reminders(arena, q->model, &all, lines);
 	return with_successions(arena, &q->all, &all);

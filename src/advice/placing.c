@@ -474,6 +474,17 @@ static bool remove_one(const struct shard_layout *l, edit_list *ret)
 	return true;
 }
 
+static void make_move(struct shard_layout *l, struct replica_edit edit, edit_list *ret)
+{
+	struct listed_member *member = &l->members.at[edit.replica];
+
+	count_member(l, member, -1);
+	member->place = edit.to;
+	count_member(l, member, 1);
+	l->arrivals[edit.to]++;
+	vec_push(ret, edit);
+}
+
 static bool move_one(struct shard_layout *l, edit_list *ret)
 {
 	struct replica_edit edit = {.shard = l->shard};
@@ -490,11 +501,7 @@ static bool move_one(struct shard_layout *l, edit_list *ret)
 	const bool must_leave = l->plan->vacated || l->plan->apart.level;
 	if (!must_leave && count_neighbors(l, edit.to, l->plan->level, edit.replica) >= most)
 		return false;
-	count_member(l, member, -1);
-	member->place = edit.to;
-	count_member(l, member, 1);
-	l->arrivals[edit.to]++;
-	vec_push(ret, edit);
+	make_move(l, edit, ret);
 	return true;
 }
 
@@ -579,6 +586,47 @@ bool plan_layout(struct adviser *adviser, const struct layout_plan *plan, edit_l
 			fits = !adviser_must_stop(adviser) && lay_out_shard(&l, ret);
 	}
 	return fits && ret->len > before && !adviser_ran_out(adviser);
+}
+
+static bool repeat_edit(struct shard_layout *l, const struct replica_edit *pattern, edit_list *ret)
+{
+	if (pattern->from == NO_DOMAIN)
+		return add_one(l, pattern->role, ret);
+	const domain_id from = l->members.at[pattern->replica].place;
+	struct replica_edit edit = {l->shard, pattern->replica, from,
+	                            pattern->to == NO_DOMAIN ? NO_DOMAIN : from, pattern->role};
+
+	if (!edit_is_move(pattern)) {
+		vec_push(ret, edit);
+		return true;
+	}
+	edit.to = choose_place(l, edit, from);
+	if (edit.to != NO_DOMAIN)
+		make_move(l, edit, ret);
+	return edit.to != NO_DOMAIN;
+}
+
+bool plan_same_edits(struct adviser *adviser, const struct layout_plan *plan,
+                     const edit_list *pattern, edit_list *ret)
+{
+	CLEANUP(end_layout) struct shard_layout l = begin_layout(adviser, plan);
+
+	l.shard = adviser->m->services[plan->service].first_shard;
+	load_members(&l);
+	VEC_EACH(edit, pattern)
+		if (!repeat_edit(&l, edit, ret))
+			return false;
+	return true;
+}
+
+void reserve_machines(struct adviser *adviser, uint32_t service, const edit_list *edits)
+{
+	VEC_EACH(edit, edits) {
+		if (edit->to == NO_DOMAIN || edit->to == edit->from)
+			continue;
+		room_for(adviser, service);
+		survey_plan(&adviser->room.survey, NO_DOMAIN, edit->to, true);
+	}
 }
 
 /* ---- the leaders of all shards ---- */

@@ -12,6 +12,13 @@ void plan_release(struct fix_plan *plan)
 	*plan = (struct fix_plan){0};
 }
 
+struct goal *planning_goal(const struct planning *p, uint64_t key)
+{
+	const uint32_t at = table_first(&p->index, key);
+
+	return at == TABLE_END ? NULL : p->goals.at[table_value(&p->index, at)];
+}
+
 /* ---- a step that revises another one ---- */
 
 bool plan_is_revised_by(const struct fix_plan *plan, const struct advice_draft *draft)
@@ -83,17 +90,23 @@ void plan_add_steps(struct fix_plan *plan, const struct model *m, const struct a
 		merge_steps(plan, plan->steps.at[first].service);
 }
 
+void plan_add_fix(struct fix_plan *plan, struct adviser *adviser, const struct advice_draft *draft,
+                  uint64_t problem)
+{
+	VEC_EACH(edit, &draft->edits) {
+		const bool is_new = problem != NO_PROBLEM && needs_new_machine(adviser, draft, edit);
+
+		table_find_or_add(&plan->new_machines, hash_pair(edit->shard, edit->to), is_new);
+	}
+	plan_add_steps(plan, adviser->m, draft, problem);
+}
+
 bool plan_adopt(struct fix_plan *plan, struct adviser *adviser, const struct trial *t,
                 uint64_t problem)
 {
 	if (!engine_of_trial(adviser, t))
 		return false;
-	VEC_EACH(edit, &t->draft.edits) {
-		const bool is_new = problem != NO_PROBLEM && needs_new_machine(adviser, &t->draft, edit);
-
-		table_find_or_add(&plan->new_machines, hash_pair(edit->shard, edit->to), is_new);
-	}
-	plan_add_steps(plan, adviser->m, &t->draft, problem);
+	plan_add_fix(plan, adviser, &t->draft, problem);
 	return adviser_advance(adviser, t);
 }
 

@@ -1,9 +1,9 @@
 /*
  * plan - the fixes of one run, each of which was found with the earlier ones in place
  *
- * plan.c keeps the steps, plan_search.c finds them for the problems of `check`, needless_steps.c
- * takes some out again, and plan_shares.c gives each problem the steps that fix it even without the
- * others.
+ * plan.c keeps the steps, plan_search.c finds them for the problems of `check`, alike_services.c
+ * repeats one for other services, needless_steps.c takes some out again, and plan_shares.c gives
+ * each problem the steps that fix it even without the others.
  */
 #ifndef ADVICE_PLAN_P_H
 #define ADVICE_PLAN_P_H
@@ -33,6 +33,9 @@ void plan_release(struct fix_plan *plan);
 /* Adds a step for each service of a draft, which applies to `m` after the earlier steps. */
 void plan_add_steps(struct fix_plan *plan, const struct model *m, const struct advice_draft *draft,
                     uint64_t problem);
+/* The same for one that the adviser is about to advance to. Notes where it needs new machines. */
+void plan_add_fix(struct fix_plan *plan, struct adviser *adviser, const struct advice_draft *draft,
+                  uint64_t problem);
 /* Adds the edits of a trial, and makes its result the placement that the adviser works on. */
 bool plan_adopt(struct fix_plan *plan, struct adviser *adviser, const struct trial *t,
                 uint64_t problem);
@@ -63,6 +66,7 @@ struct goal {
 	bool is_wanted;                     /* false if the user ignores it */
 	bool only_places;                   /* it has a hint that is better than other settings */
 	bool is_cured, ran_out;
+	bool is_withheld;                /* see planning.withholds */
 	size_t nsteps;                   /* later steps do nothing for it */
 	VEC(uint32_t) changed;           /* the services that were changed for it */
 	struct lacking_domains lacking;  /* if it isn't cured */
@@ -81,18 +85,55 @@ struct planning {
 	size_t first_step;         /* earlier ones are from another planning */
 	size_t nrequired;          /* later steps are only for notes */
 	const struct trial *after; /* has the problems that the plan leaves */
+	/* Returns whether a service's fix has to stay out of the plan, with its goals. Can be NULL. */
+	bool (*withholds)(void *with, uint32_t service, const struct advice_draft *fix);
+	void *with;
 };
 
 /* Creates a goal for each problem of the adviser. None is wanted yet. */
 struct planning planning_begin(struct adviser *adviser, struct fix_plan *plan);
 void planning_end(struct planning *p);
-/* Returns NULL if there is none. */
+/* Returns NULL if there is none. It is in plan.c. */
 struct goal *planning_goal(const struct planning *p, uint64_t key);
+/* Finds the moves of `suggest` for the wanted goals, as far as `q` allows them. */
+void planning_find_moves(struct planning *p, struct suggest_question q, struct suggestions *ret);
 /*
  * Extends the plan for the wanted goals, and rewinds the adviser. It begins with `moves`, or with
  * those of `suggest` for NULL.
  */
 void planning_search(struct planning *p, const edit_list *moves);
+
+/* ---- alike_services.c ---- */
+
+/*
+ * Returns a key that is equal for the same question about services with the same product, settings,
+ * requirements and shape. Returns 0 if the question is like no other.
+ */
+uint64_t key_of_kind(const struct model *m, const struct fix_question *q);
+
+/* A fix, as far as it doesn't depend on the service that it was found for. */
+struct fix_pattern {
+	uint64_t kind, needs;
+	uint32_t service;
+	struct advice_draft draft;
+	uint32_t nleft, nnew_machines; /* the problems that it leaves, and the machines that it lacks */
+};
+/* Returns whether other services can have such a fix. Release `ret` in any case. */
+bool fix_pattern_begin(struct fix_pattern *ret, struct adviser *adviser,
+                       const struct fix_question *q, const struct trial *fix);
+void fix_pattern_release(struct fix_pattern *pattern);
+
+struct alike_fix {
+	uint32_t service;
+	struct goal *goal;
+	struct advice_draft draft;
+};
+typedef VEC(struct alike_fix) alike_fixes;
+/* Lists a fix for each other service of the pattern's kind for which it does as much. */
+void alike_fixes_find(struct planning *p, const struct fix_pattern *pattern, alike_fixes *ret);
+/* Returns the trial of all of them, or NULL. */
+const struct trial *alike_fixes_try(struct adviser *adviser, const alike_fixes *fixes);
+void alike_fixes_release(alike_fixes *fixes);
 
 /* ---- plan_shares.c ---- */
 

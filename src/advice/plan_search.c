@@ -6,16 +6,12 @@
  */
 #include "advice/plan_p.h"
 
-enum { MAX_ATTEMPTS = 3 }; /* for one problem, whose service has changed in between */
+enum {
+	MAX_ATTEMPTS = 3,         /* for one problem, whose service has changed in between */
+	MAX_FAILURES_OF_KIND = 3, /* searches without a result, after which alike services get none */
+};
 
 /* ---- goals ---- */
-
-struct goal *planning_goal(const struct planning *p, uint64_t key)
-{
-	const uint32_t at = table_first(&p->index, key);
-
-	return at == TABLE_END ? NULL : p->goals.at[table_value(&p->index, at)];
-}
 
 static struct goal *add_goal(struct planning *p, uint64_t key)
 {
@@ -63,6 +59,18 @@ static void update_goals(struct planning *p)
 	}
 }
 
+static bool is_withheld(const struct planning *p, uint32_t service, const struct advice_draft *fix)
+{
+	return p->withholds && p->withholds(p->with, service, fix);
+}
+
+/* Marks the goals that a trial of withheld fixes would reach. `t` can be NULL. */
+static void withhold_goals(struct planning *p, const struct trial *t)
+{
+	VEC_EACH(goal, &p->goals)
+		(*goal)->is_withheld |= t && !(*goal)->is_cured && !find_problem(t, (*goal)->key);
+}
+
 /* ---- the first moves ---- */
 
 /* Returns [nservices], to be freed: those that miss a requirement, and all that they need. */
@@ -78,38 +86,68 @@ static bool *find_services_at_stake(const struct planning *p)
 	return at_stake;
 }
 
-static void find_first_moves(struct planning *p, edit_list *ret)
+void planning_find_moves(struct planning *p, struct suggest_question q, struct suggestions *ret)
 {
 	struct adviser *adviser = p->adviser;
 	CLEANUP(free_pointer) bool *at_stake = find_services_at_stake(p);
-	CLEANUP(free_pointer) bool *movable = find_movable_services(adviser->m, at_stake);
-	const struct suggest_question q = {
-		.service = NO_SERVICE, .among = movable, .skips_reasons = true};
-	CLEANUP(suggestions_release) struct suggestions found = {0};
 
+	for (uint32_t v = 0; q.among && v < adviser->m->nservices; v++)
+		at_stake[v] &= q.among[service_owner(adviser->m, v)];
+	CLEANUP(free_pointer) bool *movable = find_movable_services(adviser->m, at_stake);
+
+	q.among = movable;
+	q.skips_reasons = true;
 	if (!memchr(movable, true, adviser->m->nservices))
 		return;
-	search_moves(adviser, &q, &found);
-	vet_moves(adviser, &found);
-	suggest_list_edits(adviser->m, &found, NO_SERVICE, ret);
+	if (!adviser_must_stop(adviser))
+		analysis_suggest(adviser->analysis, &q, ret);
+	vet_moves(adviser, ret);
+}
+
+/* Splits the moves, which are sorted by shard, into those that are made and those that aren't. */
+static void withhold_moves(struct planning *p, const edit_list *moves, struct advice_draft *made,
+                           struct advice_draft *withheld)
+{
+	const struct model *m = p->adviser->m;
+
+	for (size_t first = 0, end = 0; first < moves->len; first = end) {
+		const uint32_t service = model_service_of(m, moves->at[first].shard);
+
+		while (end < moves->len && model_service_of(m, moves->at[end].shard) == service)
+			end++;
+		const struct advice_draft own = {.edits = {.at = moves->at + first, .len = end - first}};
+
+		draft_append(is_withheld(p, service, &own) ? withheld : made, &own);
+	}
 }
 
 static void adopt_first_moves(struct planning *p, const edit_list *moves)
 {
-	CLEANUP(vec_release) edit_list found = {0};
+	CLEANUP(suggestions_release) struct suggestions found = {0};
+	CLEANUP(vec_release) edit_list own = {0};
+	CLEANUP(advice_draft_release) struct advice_draft made = {0}, withheld = {0};
 
 	if (!moves) {
-		find_first_moves(p, &found);
-		moves = &found;
+		planning_find_moves(p, (struct suggest_question){.service = NO_SERVICE}, &found);
+		suggest_list_edits(p->adviser->m, &found, NO_SERVICE, &own);
 	}
-	if (!moves->len)
-		return;
-	const struct trial *t = try_draft(p->adviser, &(struct advice_draft){.edits = *moves}, NULL);
+	withhold_moves(p, moves ? moves : &own, &made, &withheld);
+	const struct trial *t = made.edits.len ? try_draft(p->adviser, &made, NULL) : NULL;
+
 	if (t && plan_adopt(p->plan, p->adviser, t, NO_PROBLEM))
 		update_goals(p);
+	if (withheld.edits.len)
+		withhold_goals(p, try_draft(p->adviser, &withheld, NULL));
 }
 
 /* ---- one problem ---- */
+
+/* What is known about the services of one key_of_kind(). */
+struct service_kind {
+	unsigned nfailures; /* searches that have found nothing */
+	bool has_lack;
+	struct lacking_domains lacking;
+};
 
 struct plan_search {
 	struct planning *p;
@@ -118,12 +156,74 @@ struct plan_search {
 	/* by key_of_demand(): those that nothing meets, and indexes into `lacking` */
 	struct table hopeless, lacking_index;
 	VEC(struct lacking_domains) lacking;
+	struct table kind_index;
+	VEC(struct service_kind) kinds;
 };
 
-/* Returns whether the plan has got a step. */
+/* Returns the entry for a question until the next call, or NULL if that is like no other. */
+static struct service_kind *kind_of(struct plan_search *s, const struct fix_question *q)
+{
+	const uint64_t key = key_of_kind(s->adviser->m, q);
+
+	if (!key)
+		return NULL;
+	const uint32_t i = table_find_or_add(&s->kind_index, key, (uint32_t)s->kinds.len);
+
+	if (i == s->kinds.len)
+		vec_push(&s->kinds, (struct service_kind){0});
+	return &s->kinds.at[i];
+}
+
+static const struct trial *find_fix_unless_hopeless(struct plan_search *s,
+                                                    const struct fix_question *q)
+{
+	struct service_kind *kind = kind_of(s, q);
+	const bool is_hopeless = kind && kind->nfailures >= MAX_FAILURES_OF_KIND;
+	const struct trial *t = is_hopeless ? NULL : find_fix(s->adviser, q);
+
+	if (kind && !t && !adviser_ran_out(s->adviser))
+		kind->nfailures++;
+	return t;
+}
+
+static void record_change(struct plan_search *s, struct goal *goal, uint32_t service)
+{
+	s->nchanges[service]++;
+	vec_push(&goal->changed, service);
+}
+
+/* Gives a fix to the other services of its kind, in one step. */
+static void change_alike_services(struct plan_search *s, const struct fix_pattern *pattern)
+{
+	struct planning *p = s->p;
+	CLEANUP(alike_fixes_release) alike_fixes all = {0};
+	CLEANUP(vec_release) alike_fixes made = {0}, withheld = {0};
+
+	alike_fixes_find(p, pattern, &all);
+	VEC_EACH(fix, &all) {
+		if (is_withheld(p, fix->service, &fix->draft))
+			vec_push(&withheld, *fix);
+		else
+			vec_push(&made, *fix);
+	}
+	withhold_goals(p, alike_fixes_try(s->adviser, &withheld));
+	const struct trial *t = alike_fixes_try(s->adviser, &made);
+
+	if (!t || !engine_of_trial(s->adviser, t))
+		return;
+	VEC_EACH(fix, &made) {
+		plan_add_fix(p->plan, s->adviser, &fix->draft, fix->goal->key);
+		record_change(s, fix->goal, fix->service);
+	}
+	adviser_advance(s->adviser, t);
+	update_goals(p);
+}
+
+/* Returns whether a fix was found. */
 static bool change_service(struct plan_search *s, struct goal *goal, const struct fix_question *q)
 {
-	const struct trial *t = find_fix(s->adviser, q);
+	struct planning *p = s->p;
+	const struct trial *t = find_fix_unless_hopeless(s, q);
 
 	if (!t)
 		return false;
@@ -132,13 +232,22 @@ static bool change_service(struct plan_search *s, struct goal *goal, const struc
 	if (goal->only_places && !change_keeps_replication(&change))
 		return false;
 	/* `suggest` has no notes, and must have the same fixes for all else */
-	if (q->problem->severity == SEVERITY_NOTE && plan_is_revised_by(s->p->plan, &t->draft))
+	if (q->problem->severity == SEVERITY_NOTE && plan_is_revised_by(p->plan, &t->draft))
 		return false;
-	if (!plan_adopt(s->p->plan, s->adviser, t, goal->key))
+	CLEANUP(fix_pattern_release) struct fix_pattern pattern;
+	const bool suits_others = fix_pattern_begin(&pattern, s->adviser, q, t);
+
+	if (is_withheld(p, q->service, &t->draft)) {
+		withhold_goals(p, t);
+		goal->is_withheld = true;
+	} else if (plan_adopt(p->plan, s->adviser, t, goal->key)) {
+		record_change(s, goal, q->service);
+		update_goals(p);
+	} else {
 		return false;
-	s->nchanges[q->service]++;
-	vec_push(&goal->changed, q->service);
-	update_goals(s->p);
+	}
+	if (suits_others)
+		change_alike_services(s, &pattern);
 	return true;
 }
 
@@ -187,12 +296,12 @@ static void fix_problem(struct plan_search *s, struct goal *goal,
 	const struct fault_cause *cause;
 
 	/* fixing one cause can show the next */
-	while (problem && (cause = next_cause(&handled, problem->fault))) {
+	while (problem && !goal->is_withheld && (cause = next_cause(&handled, problem->fault))) {
 		table_add(&handled, cause->service, 0);
 		fix_cause(s, goal, problem, cause);
 		problem = find_problem(s->adviser->unchanged, goal->key);
 	}
-	if (!problem || !may_fix_itself(s->adviser->m, problem->fault))
+	if (!problem || goal->is_withheld || !may_fix_itself(s->adviser->m, problem->fault))
 		return;
 	struct fix_question q = {.service = problem->service, .problem = problem};
 	if (change_service(s, goal, &q) || !fault_is_apart(problem->fault))
@@ -224,7 +333,8 @@ static struct goal *wanted_goal(const struct planning *p, const struct open_prob
 {
 	struct goal *goal = problem->fault ? planning_goal(p, problem->key) : NULL;
 
-	if (!goal || !goal->is_wanted || (problem->severity == SEVERITY_NOTE) != for_notes)
+	if (!goal || !goal->is_wanted || goal->is_withheld ||
+	    (problem->severity == SEVERITY_NOTE) != for_notes)
 		return NULL;
 	return goal;
 }
@@ -264,6 +374,20 @@ static void fix_problems(struct plan_search *s, bool for_notes)
 
 /* ---- what is lacking for the rest ---- */
 
+/* Many services of a kind that has no fix all lack the same. */
+static struct lacking_domains lacking_for_kind(struct plan_search *s, const struct fix_question *q)
+{
+	struct service_kind *kind = kind_of(s, q);
+
+	if (!kind || kind->nfailures <= MAX_FAILURES_OF_KIND)
+		return find_lacking_domains(s->adviser, q);
+	if (!kind->has_lack || (kind->lacking.count && kind->lacking.inside != ROOT))
+		kind->lacking = find_lacking_domains(s->adviser, q);
+	kind->has_lack = true;
+	kind->lacking.service = q->service;
+	return kind->lacking;
+}
+
 static struct lacking_domains lacking_for_demand(struct plan_search *s,
                                                  const struct fix_question *q)
 {
@@ -271,7 +395,7 @@ static struct lacking_domains lacking_for_demand(struct plan_search *s,
 	                                     (uint32_t)s->lacking.len);
 
 	if (i == s->lacking.len)
-		vec_push(&s->lacking, find_lacking_domains(s->adviser, q));
+		vec_push(&s->lacking, lacking_for_kind(s, q));
 	return s->lacking.at[i];
 }
 
@@ -281,7 +405,7 @@ static void find_lack(struct plan_search *s, struct goal *goal, const struct ope
 	struct demand demand;
 
 	if (!problem->fault->ncauses)
-		goal->lacking = find_lacking_domains(s->adviser, &q);
+		goal->lacking = lacking_for_kind(s, &q);
 	ARRAY_EACH(cause, problem->fault->causes, problem->fault->ncauses) {
 		if (is_added_by_advice(s->adviser, cause->service))
 			continue;
@@ -300,7 +424,7 @@ static void find_lacks(struct plan_search *s, bool for_notes)
 	VEC_EACH(problem, &s->adviser->unchanged->problems) {
 		struct goal *goal = wanted_goal(s->p, problem, for_notes);
 
-		if (!goal || !goal->problem || goal->lacks || goal->lacking.count)
+		if (!goal || (!goal->problem && !s->p->withholds) || goal->lacks || goal->lacking.count)
 			continue;
 		if (goal->attempts && !adviser_must_stop(s->adviser))
 			find_lack(s, goal, problem);
@@ -359,5 +483,6 @@ void planning_search(struct planning *p, const edit_list *moves)
 	drop_needless_steps(p);
 	table_release(&s.hopeless);
 	table_release(&s.lacking_index);
-	free_all(s.nchanges, s.lacking.at);
+	table_release(&s.kind_index);
+	free_all(s.nchanges, s.lacking.at, s.kinds.at);
 }

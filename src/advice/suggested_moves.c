@@ -1,6 +1,9 @@
 /* suggested_moves - runs the search of `suggest` for the adviser, and tries its moves */
 #include "advice/adviser_p.h"
 
+#include "base/bisect.h"
+#include "check/missed_requirements.h"
+
 bool *find_movable_services(const struct model *m, const bool *among)
 {
 	bool *is_movable = xcalloc(m->nservices + 1ul, sizeof(*is_movable));
@@ -43,6 +46,53 @@ static void keep_harmless_services(struct adviser *adviser, struct suggestions *
 		kept.edits.len = before;
 	}
 	drop_moves_of(m, is_harmful, s);
+}
+
+/* ---- moves for findings that the user ignores ---- */
+
+bool finding_is_about_requirement(const struct diag *d)
+{
+	return finding_is_missed_requirement(d) || (d->severity > SEVERITY_NOTE && d->fault) ||
+	       !strcmp(d->code, "FL314");
+}
+
+bool finding_is_about_shard(const struct diag *d, uint32_t shard)
+{
+	return !d->shards ||
+	       bsearch(&shard, d->shards, MAX(d->count, 1), sizeof(shard), bisect_compare);
+}
+
+/* Returns whether a finding asks for a change of a shard, or of a service that depends on it. */
+static bool asks_to_change(const struct model *m, const struct diag *d, uint32_t shard)
+{
+	const uint32_t service = model_service_of(m, shard);
+
+	if (!d->fault || !finding_is_about_requirement(d))
+		return false;
+	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
+		if (cause->service == service)
+			return true;
+	if (fault_is_apart(d->fault) && d->fault->apart.other == service)
+		return true;
+	return d->fault->service == service && finding_is_about_shard(d, shard);
+}
+
+static bool has_finding_for(const struct model *m, const struct diag_list *findings, uint32_t shard)
+{
+	DIAG_EACH(d, findings)
+		if (asks_to_change(m, d, shard))
+			return true;
+	return false;
+}
+
+void drop_ignored_moves(const struct model *m, const struct diag_list *all,
+                        const struct diag_list *reported, struct suggestions *s)
+{
+	if (reported->errors == all->errors && reported->warnings == all->warnings)
+		return;
+	VEC_KEEP(moves, &s->shards,
+	         has_finding_for(m, reported, moves->shard) || !has_finding_for(m, all, moves->shard));
+	VEC_KEEP(change, &s->latencies, suggest_moves_service(m, s, change->service));
 }
 
 /* ---- moves that find_fix() wouldn't make ---- */

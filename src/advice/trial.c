@@ -450,12 +450,17 @@ const struct trial *try_draft(struct adviser *adviser, const struct advice_draft
 
 /* ---- the placement that drafts apply to ---- */
 
-static void leave_subject(struct adviser *adviser)
+void forget_machines(struct adviser *adviser)
 {
 	survey_end(&adviser->room.survey);
 	survey_end(&adviser->room.in_file);
 	rtts_free(adviser->room.rtts);
 	adviser->room = (struct machine_room){0};
+}
+
+static void leave_subject(struct adviser *adviser)
+{
+	forget_machines(adviser);
 	apart_index_free(adviser->apart);
 	if (adviser->subject != adviser->first)
 		close_subject(adviser->subject);

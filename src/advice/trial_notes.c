@@ -112,29 +112,22 @@ static void note_problems(struct adviser *adviser, const struct trial *t,
 	}
 }
 
-struct advice advice_of_share(struct adviser *adviser, const struct trial *t,
-                              const struct open_problem *asked, const struct joint_fixes *all)
+struct advice advice_of_draft(struct adviser *adviser, const struct advice_draft *draft)
 {
 	struct arena *arena = adviser->results;
-	const struct advice_draft *draft = &t->draft;
 	bool *is_new = arena_alloc(arena, draft->edits.len + 1);
 	CLEANUP(vec_release) advice_notes notes = {0};
+	struct service_how *hows = ARENA_COPY(arena, &draft->hows);
 
 	for (size_t i = 0; i < draft->edits.len; i++)
 		is_new[i] = needs_new_machine(adviser, draft, &draft->edits.at[i]);
 	VEC_EACH(note, &draft->notes)
 		vec_push(&notes, *note);
 	note_new_regions(adviser, draft, &notes);
-	const size_t nstated = notes.len;
-	struct service_how *hows = ARENA_COPY(arena, &draft->hows);
-
-	ARRAY_EACH(how, hows, draft->hows.len)
-		how->text = arena_strdup(arena, how->text);
-	if (!draft_only_sets_requirements(draft))
-		note_costs(adviser, t, all, &notes);
-	note_problems(adviser, t, asked, all, &notes);
 	VEC_EACH(note, &notes)
 		note->text = arena_strdup(arena, note->text);
+	ARRAY_EACH(how, hows, draft->hows.len)
+		how->text = arena_strdup(arena, how->text);
 	return (struct advice){
 		.model = adviser->origin,
 		.kind = ADVICE_CHANGES,
@@ -145,10 +138,74 @@ struct advice advice_of_share(struct adviser *adviser, const struct trial *t,
 		.host_guesses = find_host_guesses(adviser, draft),
 		.hows = hows,
 		.nhows = draft->hows.len,
-		.nstated = nstated,
+		.nstated = notes.len,
 		.notes = ARENA_COPY(arena, &notes),
 		.nnotes = notes.len,
 	};
+}
+
+struct advice advice_of_share(struct adviser *adviser, const struct trial *t,
+                              const struct open_problem *asked, const struct joint_fixes *all)
+{
+	struct advice advice = advice_of_draft(adviser, &t->draft);
+	CLEANUP(vec_release) advice_notes notes = {0};
+
+	ARRAY_EACH(note, advice.notes, advice.nnotes)
+		vec_push(&notes, *note);
+	if (!draft_only_sets_requirements(&t->draft))
+		note_costs(adviser, t, all, &notes);
+	note_problems(adviser, t, asked, all, &notes);
+	ARRAY_EACH(note, notes.at + advice.nstated, notes.len - advice.nstated)
+		note->text = arena_strdup(adviser->results, note->text);
+	advice.notes = ARENA_COPY(adviser->results, &notes);
+	advice.nnotes = notes.len;
+	return advice;
+}
+
+/*
+ * Returns [nservices], to be freed: the draft, counted from 1, that each service's costs belong to.
+ * That is its own, or else the first one that changes something that it needs.
+ */
+static size_t *find_drafts_at_fault(const struct model *m, const struct advice_draft *const *drafts,
+                                    size_t n)
+{
+	size_t *at_fault = xcalloc(m->nservices + 1ul, sizeof(*at_fault));
+
+	for (size_t i = n; i > 0; i--) {
+		CLEANUP(free_pointer) bool *concerned = find_concerned_services(m, drafts[i - 1]);
+
+		for (uint32_t v = 0; v < m->nservices; v++)
+			at_fault[v] = concerned[v] ? i : at_fault[v];
+	}
+	for (size_t i = 1; i <= n; i++)
+		at_fault[advice_service(&(struct advice){m, .change = change_of_draft(drafts[i - 1])})] = i;
+	return at_fault;
+}
+
+void advice_of_plan(struct adviser *adviser, const struct advice_draft *const *drafts, size_t n,
+                    advice_list *ret)
+{
+	CLEANUP(free_pointer) size_t *at_fault = find_drafts_at_fault(adviser->m, drafts, n);
+	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+
+	ARRAY_EACH(draft, drafts, n) {
+		const struct model_change change = change_of_draft(*draft);
+
+		draft_append_change(&all, &change);
+	}
+	adviser_begin_stage(adviser);
+	const struct trial_costs *costs = costs_of(adviser, unchecked_trial(adviser, &all));
+
+	for (size_t i = 0; i < n; i++) {
+		struct trial *part = unchecked_trial(adviser, drafts[i]);
+
+		VEC_EACH(r, &costs->all)
+			if (r->service < adviser->m->nservices && at_fault[r->service] == i + 1)
+				vec_push(&part->costs->all, *r);
+		part->costs->is_known = true;
+		part->costs->is_complete = costs->is_complete || work_ended(adviser->work_limit);
+		vec_push(ret, advice_of_share(adviser, part, NULL, NULL));
+	}
 }
 
 struct advice advice_of_trial(struct adviser *adviser, const struct trial *t, enum advice_kind kind,

@@ -51,11 +51,11 @@ bool plan_files_write(struct saved_plan *plan, const struct source *on_disk, str
 	CLEANUP(vec_release) word_list roots = {0};
 	CLEANUP(vec_release) VEC(size_t) errors = {0};
 
-	source_files_list_changed(on_disk, &plan->current->source, &plan->steps.files);
+	source_files_list_changed(on_disk, plan->source, &plan->steps.files);
 	list_other_roots(plan, on_disk->name, &roots);
 	VEC_EACH(root, &roots)
 		vec_push(&errors, count_errors_of_root(*root));
-	if (!source_files_replace(on_disk, &plan->current->source, why))
+	if (!source_files_replace(on_disk, plan->source, why))
 		return false;
 	for (size_t i = 0; i < roots.len; i++)
 		if (count_errors_of_root(roots.at[i]) > errors.at[i])

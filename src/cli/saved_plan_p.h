@@ -1,35 +1,36 @@
-/* saved_plan - the part of the plan of `suggest` that --write may save, and the text that has it */
+/* saved_plan - the text with the edit plan of `suggest`, and what is left to do after that */
 #ifndef CLI_SAVED_PLAN_P_H
 #define CLI_SAVED_PLAN_P_H
 
-#include "analysis/suggest/suggest.h"
+#include "advice/edit_plan.h"
 #include "output/suggest/suggest_text.h"
 #include "yaml/source.h"
 
-/* A text of the placement, with its includes, and what `check` finds in it. */
-struct plan_version {
-	struct source source;
+struct saved_plan {
+	struct edit_plan plan;
+	const struct source *source; /* with the plan's change; the input's own if that is empty */
+	struct analysis *analysis;   /* likewise */
+	struct suggestions rest;     /* the advice for that text */
+	struct saved_steps steps;    /* only if it is marked */
+	struct arena arena;
+	/* private */
+	struct source changed;
 	struct model *model;
-	struct engine *engine;
-	struct analysis *analysis;
-	struct diag_list findings;
 };
 
-struct saved_plan {
-	struct plan_version *original, *current;
-	struct suggestions rest; /* for `current` */
-	struct edit_log edits;   /* from `original` to `current` */
-	struct saved_steps steps;
-	struct work_limit *work_limit;
-	struct arena arena;
+struct saving_question {
+	const struct source *source;
+	struct analysis *analysis; /* of its model, in the healthy state */
+	struct suggest_question limits;
+	const char *failure; /* that services should survive as well, or NULL */
+	bool marks_steps;    /* the text is going to be written, with its '# planned:' comments */
 };
 
 /*
- * Applies fixes to a copy of the text until none is left that may be saved. Nothing is written to
- * disk. The caller releases `ret`.
+ * Applies the plan to a copy of the text. Nothing is written to disk. Returns whether the plan is
+ * complete. The caller releases `ret` in any case.
  */
-void saved_plan_find(const struct source *source, const struct suggest_question *q,
-                     struct work_limit *limit, struct saved_plan *ret);
+bool saved_plan_find(const struct saving_question *q, struct saved_plan *ret);
 void saved_plan_release(struct saved_plan *p);
 /*
  * Returns whether advise_moves() has found a fix that --write may save. It doesn't try that, which

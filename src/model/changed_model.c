@@ -128,10 +128,10 @@ void changed_model_release(struct changed_model *c)
 }
 
 bool change_text(const struct model *m, const struct model_text *text,
-                 const struct model_change *change, struct varied_text *ret)
+                 const struct model_change *change, struct varied_text *ret, struct strbuf *why)
 {
 	*ret = (struct varied_text){0};
-	if (!text->edit || !text->edit(text->source, m, change, ret)) {
+	if (!text->edit || !text->edit(text->source, m, change, ret, why)) {
 		varied_text_release(ret);
 		return false;
 	}

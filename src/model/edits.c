@@ -198,18 +198,6 @@ bool model_change_is_among(const struct model_change *change, const struct model
 	return !rest.nedits && !rest.nsettings;
 }
 
-bool model_change_touches(const struct model *m, const struct model_change *change,
-                          uint32_t service)
-{
-	ARRAY_EACH(setting, change->settings, change->nsettings)
-		if (setting->service == service)
-			return true;
-	ARRAY_EACH(edit, change->edits, change->nedits)
-		if (model_service_of(m, edit->shard) == service)
-			return true;
-	return false;
-}
-
 static bool is_same_group(const struct edit_log *a, const struct edit_log *b, size_t group)
 {
 	const struct model_change one = edit_log_change(a, group, group + 1);

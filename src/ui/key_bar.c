@@ -55,7 +55,7 @@ static bool is_selection_down_by_others(const struct ui *ui, enum mark mark)
 static bool can_enter(const struct ui *ui)
 {
 	if (ui->open == VIEW_SUGGEST)
-		return moves_can_be_tried(ui);
+		return plan_can_be_applied(ui);
 	if (open_table(ui))
 		return ((const struct list *)ui->own[ui->open])->n > 0; /* each state starts with it */
 	if (ui->open == VIEW_NONE && ui->focus == VIEW_DETAILS)
@@ -211,8 +211,10 @@ static bool was_next_step_taken(const struct ui *ui)
 
 /* Labels of Enter; by default "open". */
 static const char *const enter_labels[VIEWS] = {
-	[VIEW_TIMELINE] = "go there", [VIEW_SERVICES] = "details",     [VIEW_TOGETHER] = "mark them",
-	[VIEW_SUGGEST] = "apply",     [VIEW_REVIVE] = "bring it back",
+	[VIEW_TIMELINE] = "go there",
+	[VIEW_SERVICES] = "details",
+	[VIEW_TOGETHER] = "mark them",
+	[VIEW_REVIVE] = "bring it back",
 };
 
 /* Adds a name that no other domain has. If room is short, it is shortened, but never left out. */
@@ -441,7 +443,8 @@ void key_bar_draw(const struct ui *ui, struct grid *g)
 		        g->ascii                                           ? "arrows" :
 		        ui_front(ui)->aside && ui_front_id(ui) != VIEW_MAP ? "←↑↓→" :
 		                                                             "↑↓");
-		pen_put(&p, STYLE_FAINT, details_only_scroll(ui) ? " scroll   " : " choose   ");
+		pen_put(&p, STYLE_FAINT,
+		        details_only_scroll(ui) || ui->open == VIEW_SUGGEST ? " scroll   " : " choose   ");
 	}
 	if (find_way_back(ui))
 		put_key(ui, &p, find_way_back(ui), reserved);

@@ -306,6 +306,8 @@ void ui_read_out(struct ui *ui, int rows, struct plain_screen *ret)
 		sb_add_spoken_move(&ret->view, ui);
 	else if (ui->open == VIEW_SAVE)
 		sb_add_spoken_offer(&ret->view, ui);
+	else if (ui->open == VIEW_SUGGEST)
+		sb_add_spoken_plan(&ret->view, ui);
 	else if (ui_shows_grid(ui))
 		add_grid(&ret->view, ui, rows);
 	else if (ui->open == VIEW_NONE && ui->focus == VIEW_DOMAINS)

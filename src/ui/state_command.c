@@ -59,25 +59,6 @@ static void add_options(struct strbuf *sb, const struct ui *ui)
 	sb_add_load_option(sb, ui->m);
 }
 
-/* Returns whether the placement is a part of the program, so that no command has a file for it. */
-static bool is_built_in(const struct ui *ui)
-{
-	return *ui->name == '<' && strcmp(ui->name, "<stdin>") != 0 && !ui->exports && !ui->session;
-}
-
-void sb_add_evacuation_command(struct strbuf *sb, const struct ui *ui)
-{
-	CLEANUP(sb_release) struct strbuf actions = {0};
-
-	add_steps(&actions, ui->m, ui->state);
-	if (is_built_in(ui) || (ui->live && !ui->exports))
-		sb_add(sb, "faultline suggest FILE");
-	else
-		add_command(sb, ui, "suggest");
-	sb_add_command(sb, " --after", sb_text(&actions), "");
-	add_options(sb, ui);
-}
-
 bool ui_check_state_command(struct ui *ui)
 {
 	if (!ui_differs_from_files(ui))

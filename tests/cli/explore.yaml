@@ -45,8 +45,8 @@
     carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2 | orders-2 3 2 n3 | 0 5 | carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2
     orders-2 3 2 n3 | archive-0 n6 | 3 5 2 1 | feed-7 2 4 1 1 | eu-1 1 1 | rack-1 1 1 | eu-3 n6 1 1 30s | 15 | and | 30s | and
     carts-0 3 2 n1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | us-1 | eu-1 and | eu-2 | eu-3 and | us-1 | feed-7 2 2 1 | kil kill
-    us-1 | carts-0 3 2 n1 | archive-0 n6 | archive-0 | archive-0 | us-1 | us-1 | kill us-1 | us-1 us-1 | n6 and | n6 and | n6 and | kill
-    and then | and | and | and | and and | and | then | and | and | kill us-1
+    us-1 | carts-0 3 2 n1 | archive-0 n6 | archive-0 | archive-0 | us-1 | us-1 | us-1 us-1 | n6 and | n6 and | n6 and | kill | and then
+    and | and | and | and and | and | then | and | and | kill us-1
   says: |
     ALL SERVICES UP: 1 requirement is missed.
     orders, 3 shards. Quorum: 3 up, needs 2. Now: ok. Data: safe. In eu-1: 1 leader. In eu-2: 1 replica. In eu-3: 1 replica.
@@ -76,7 +76,7 @@
     down orders, carts and archive
     If us-1 fails, archive would have no spare.
     archive would lose its last backup.
-    Moves. What should change for archive-0?
+    Plan. What should change for archive-0?
     NO SPARE: archive has no spare. us-1 failed.
     Selected: us-1 (AZ): up. If it fails: no outage.
     us-1 is already killed: 'heal us-1' brings it back.

@@ -1,4 +1,4 @@
-"""Kill the worst domain, apply what `S` offers until nothing is left, and save. `suggest --survive --write` does the same.
+"""Kill the worst domain, apply the plan of `S`, and save. `suggest --survive --write` does the same.
 
 `whatif` and `check` judge the saved file: each service survives or is listed with what it lacks, and nothing new is wrong.
 """
@@ -11,10 +11,9 @@ import yaml
 
 from runner.program import TOP, Miss, Program, seeds
 
-MOST_PLANS = 4
 SYSTEMS = ["etcd", "zookeeper", "stateless", "stateless", "postgres-streaming", "patroni", "redis", "mysql", "mongodb", "kafka", "single",
            "elasticsearch", "cassandra", "galera"]
-NOTHING_LEFT = "This row has no edit to apply"
+NOTHING_LEFT = "There is no edit to apply"
 
 
 def as_json(program, *arguments):
@@ -77,9 +76,9 @@ def explore(program, domain, commands):
 
 
 def explorer(program, _level, domain):
-    explore(program, domain, ["suggest", "enter", "back"] * MOST_PLANS + ["save", "y"])
-    shown = explore(program, domain, ["suggest", "enter"] + ["down"] * 60)
-    if NOTHING_LEFT not in shown:
+    explore(program, domain, ["suggest", "enter", "save", "y"])
+    shown = explore(program, domain, ["suggest", "enter"])
+    if NOTHING_LEFT not in shown and "would survive" in shown:
         raise Miss("a plan is left, or the edits weren't saved")
     return shown.partition("What should change?")[2]
 

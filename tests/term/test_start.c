@@ -155,7 +155,7 @@ static void suggested_moves__are_tried_and_taken_back(void **state)
 	h = START(path, "--no-journal");
 	assert_true(harness_wait(h, "Timeline", PATIENCE));
 	harness_send(h, "2S");
-	assert_true(harness_wait(h, "kv then ", PATIENCE));
+	assert_true(harness_wait(h, "move kv from ", PATIENCE));
 	assert_true(harness_wait(h, "Enter apply", PATIENCE)); /* all moves are known */
 	harness_send(h, "\r");
 	assert_true(harness_wait(h, "kv: moved from", PATIENCE));
@@ -164,7 +164,7 @@ static void suggested_moves__are_tried_and_taken_back(void **state)
 	harness_send(h, "qu");
 	assert_true(harness_wait(h, "Undone. kv: moved from", PATIENCE));
 	harness_send(h, "S");
-	assert_true(harness_wait(h, "kv then ", PATIENCE));
+	assert_true(harness_wait(h, "move kv from ", PATIENCE));
 	harness_send(h, "q"); /* closes the open view */
 	quit(h);
 	unlink(path);
@@ -177,7 +177,7 @@ static void suggested_moves__are_tried_in_the_example(void **state)
 	(void)state;
 	assert_true(harness_wait(h, "S fix", PATIENCE));
 	harness_send(h, "S");
-	assert_true(harness_wait(h, "sessions then ", PATIENCE));
+	assert_true(harness_wait(h, "move sessions from ", PATIENCE));
 	assert_true(harness_wait(h, "Enter apply", PATIENCE)); /* all moves are known */
 	harness_send(h, "\r");
 	assert_true(harness_wait(h, "sessions: moved from a4 to", PATIENCE));

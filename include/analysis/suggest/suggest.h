@@ -194,7 +194,10 @@ void analysis_suggest(struct analysis *a, const struct suggest_question *q,
 void suggest_list_edits(const struct model *m, const struct suggestions *s, uint32_t service,
                         edit_list *ret);
 bool suggest_moves_service(const struct model *m, const struct suggestions *s, uint32_t service);
-/* Returns all moves as one fix, in the arena. */
+/* Adds moves from elsewhere, for the model of `e`. They replace those of their shards. */
+void suggest_put_moves_first(struct engine *e, const edit_list *edits, struct suggestions *s);
+/* These return moves as one fix, in the arena. */
+struct advice advice_of_moves(struct arena *arena, const struct model *m, const edit_list *moves);
 struct advice suggest_advice_of_moves(struct arena *arena, const struct model *m,
                                       const struct suggestions *s);
 /*

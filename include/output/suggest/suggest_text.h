@@ -6,7 +6,7 @@
 #include "base/shell_words.h"
 #include "output/suggest/numbered_steps.h"
 
-struct survival_plan;
+struct edit_plan;
 
 struct suggest_facts {
 	bool can_write;                  /* --write would work for this input */
@@ -15,8 +15,9 @@ struct suggest_facts {
 	/* what `check` reports until the domains that are shut down are back */
 	const char *const *missed;
 	size_t nmissed;
-	/* for --survive, whose requirements `analysis` has; or NULL */
-	const struct survival_plan *survival;
+	/* for --survive: the plan that `analysis` and `suggestions` come after; otherwise NULL */
+	const struct edit_plan *plan;
+	bool is_saved; /* its steps and requirements have been printed already */
 };
 
 /*
@@ -64,7 +65,7 @@ typedef VEC(struct advice) suggested_advice;
  * selects all services.
  */
 void suggest_list_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret);
-/* Appends a piece, unless the list has it or all of its edits. */
+/* Appends a piece, unless the list has it or all of its edits. It replaces an equal alternative. */
 void suggest_add_advice(suggested_advice *list, const struct advice *a);
 /* Returns the service of a finding in suggestions.missed, or NO_SERVICE. */
 uint32_t suggest_service_of_finding(const struct model *m, const struct diag *d);

@@ -1,4 +1,4 @@
-/* uncovered - the harm in a simulated state that no `survive` forbids, and the one that would */
+/* uncovered - the harm in a simulated state, and the `survive` that would forbid it */
 #include "analysis/survive/uncovered.h"
 
 #include "analysis/unknowns/answer_basis.h"
@@ -231,15 +231,12 @@ static void add_failures_at_once(struct strbuf *sb, const struct miss_search *c)
 	}
 }
 
-static void add_if_uncovered(struct miss_search *c, struct arena *arena, uncovered_harms *ret)
+static void add_harm(struct miss_search *c, struct arena *arena, uncovered_harms *ret)
 {
-	struct uncovered_harm harm = {.service = c->service,
-	                              .target = c->target,
-	                              .has_survive = c->m->services[c->service].nsurvive > 0};
+	struct uncovered_harm harm = {.service = c->service, .target = c->target};
 
 	if (find_cause(c)) {
-		if (is_covered(c))
-			return;
+		harm.is_covered = is_covered(c);
 		harm.survive = c->is_in_turn ? TEXT(arena, add_failures_in_turn, c) :
 		                               TEXT(arena, add_failures_at_once, c);
 	}
@@ -265,26 +262,8 @@ void find_uncovered_harms(struct state *before, const struct state *now, struct 
 		list_failures(before, now, &c.places);
 		c.sweep = sweep_begin(before);
 		sweep_follow(&c.sweep, service);
-		add_if_uncovered(&c, arena, ret);
+		add_harm(&c, arena, ret);
 		sweep_end(&c.sweep);
 		vec_free(&c.places);
 	}
-}
-
-static bool is_service_harmed(const struct state *s, uint32_t service)
-{
-	struct summary sum;
-
-	state_service_summary(s, service, &sum);
-	return sum.flags & (STOP_FLAGS | DATA_FLAGS | SHARD_SPLIT | SHARD_SOME_CLIENTS);
-}
-
-void drop_rescued_harms(uncovered_harms *harms, const struct state *steps, struct engine *changed)
-{
-	struct state *s = state_new(changed);
-
-	for (size_t i = 0; i < state_position(steps); i++)
-		state_step(s, state_step_at(steps, i), NULL);
-	VEC_KEEP(harm, harms, is_service_harmed(s, harm->service));
-	state_free(s);
 }

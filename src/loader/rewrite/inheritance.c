@@ -116,24 +116,58 @@ static bool sets_key(const struct model_change *change, uint32_t service, const 
 	return false;
 }
 
-void find_heirs_of_change(const struct source *source, const struct model *m,
-                          const struct model_change *change, heir_list *ret)
+/* Returns the value that a mapping itself has for a key, or NULL. */
+static const struct text_node *own_value(const struct text_node *mapping, const char *key)
+{
+	const struct text_node *own = mapping && mapping->kind == EVENT_MAPPING ?
+	                                  find_own_key(mapping, key) :
+	                                  NULL;
+
+	return own ? own->next : NULL;
+}
+
+/* Returns whether a service gets a key from `owner`, or has an alias of its value: `*usual`. */
+static bool shares_key(const struct text_node *service, const char *key,
+                       const struct text_node *owner)
+{
+	const struct text_node *giver = find_giver(service, key, owner);
+	const struct text_node *value = own_value(giver, key);
+
+	return giver == owner ||
+	       (value && value->kind == EVENT_ALIAS && value->target == own_value(owner, key));
+}
+
+static void find_inheritors(const struct service_texts *t, const struct model *m,
+                            const struct model_change *change, const struct setting_edit *setting,
+                            inherited_settings *ret)
+{
+	const struct text_node *owner = text_of_service(t, &m->services[setting->service]);
+
+	if (!owner || owner->kind != EVENT_MAPPING)
+		return;
+	const char *key = key_to_write(owner, setting);
+
+	if (!owner->aliases && !(own_value(owner, key) && own_value(owner, key)->aliases))
+		return;
+	for (uint32_t v = 0, n = model_count_own_services(m); v < n; v++) {
+		const struct text_node *other = text_of_service(t, &m->services[v]);
+
+		if (other != owner && shares_key(other, key, owner) && !sets_key(change, v, setting->key))
+			vec_push(ret, (struct inherited_setting){setting->service, v});
+	}
+}
+
+void find_inherited_settings(const struct source *source, const struct model *m,
+                             const struct model_change *change, inherited_settings *ret)
 {
 	CLEANUP(service_texts_release) struct service_texts t = {0};
 
 	ARRAY_EACH(setting, change->settings, change->nsettings) {
-		const struct service *changed = &m->services[setting->service];
+		const struct source *file = source_file(source, m->services[setting->service].pos.file);
 
-		read_services(&t, source_file(source, changed->pos.file), m);
-		const struct text_node *owner = text_of_service(&t, changed);
-
-		for (uint32_t v = 0, n = model_count_own_services(m); owner && v < n; v++) {
-			if (find_giver(text_of_service(&t, &m->services[v]), key_to_write(owner, setting),
-			               owner) != owner ||
-			    sets_key(change, v, setting->key))
-				continue;
-			VEC_KEEP(listed, ret, *listed != v);
-			vec_push(ret, v);
-		}
+		if (setting->kind == SETTING_NEW_SERVICE || !memchr(file->text, '&', file->len))
+			continue;
+		read_services(&t, file, m);
+		find_inheritors(&t, m, change, setting, ret);
 	}
 }

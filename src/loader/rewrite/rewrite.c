@@ -390,12 +390,12 @@ static bool load_varied(const struct source *source, const struct text_variation
 }
 
 static bool load_edited(const struct source *source, const struct model *m,
-                        const struct model_change *change, struct varied_text *ret)
+                        const struct model_change *change, struct varied_text *ret,
+                        struct strbuf *why)
 {
 	CLEANUP(rewritten_release) struct rewritten r = {0};
-	CLEANUP(sb_release) struct strbuf why = {0};
 
-	if (!rewrite_change(source, m, change, &r, &why))
+	if (!rewrite_change(source, m, change, &r, why))
 		return false;
 	ret->own_source = xcalloc(1, sizeof(*ret->own_source));
 	ret->model = rewritten_take_model(&r, source, ret->own_source);
@@ -419,7 +419,7 @@ struct model_text rewrite_text_of_model(const struct source *source)
 	                          .edit = load_edited,
 	                          .vary = load_varied,
 	                          .release_varied = release_varied,
-	                          .find_heirs = find_heirs_of_change};
+	                          .find_inherited = find_inherited_settings};
 	size_t n;
 	const struct inclusion *all = source_inclusions(source, &n);
 

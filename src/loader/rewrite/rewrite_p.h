@@ -58,7 +58,7 @@ typedef VEC(struct text_entry) text_entries;
 int by_key_position(const void *a, const void *b);
 /* Returns a key that a mapping has itself, and not through a merge key; or NULL. */
 const struct text_node *find_own_key(const struct text_node *mapping, const char *name);
-/* Returns the name for a setting. An anchor keeps its spelling, which its heirs may override. */
+/* Returns the name for a setting. An anchor keeps its spelling, which others may override. */
 const char *key_to_write(const struct text_node *service, const struct setting_edit *setting);
 
 /* The text of all services in a file, which is parsed on first use. Starts as zeros. */
@@ -71,9 +71,9 @@ void service_texts_release(struct service_texts *t);
 /* Returns whether a service in another entry of `file` gets this key from `service`. */
 bool is_key_inherited(struct service_texts *t, const struct source *file, const struct model *m,
                       uint32_t service, const char *key);
-/* See model_text.find_heirs. */
-void find_heirs_of_change(const struct source *source, const struct model *m,
-                          const struct model_change *change, heir_list *ret);
+/* See model_text.find_inherited. */
+void find_inherited_settings(const struct source *source, const struct model *m,
+                             const struct model_change *change, inherited_settings *ret);
 
 /* ---- list_layout.c ---- */
 

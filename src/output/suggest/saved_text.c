@@ -5,7 +5,7 @@
 
 #include "base/prose.h"
 #include "model/unknowns.h"
-#include "output/suggest/survival_words.h"
+#include "output/suggest/edit_plan_words.h"
 
 /* Returns the text of a remark, without the service's name at its start. */
 static const char *text_after_subject(const struct model *m, const struct service_remark *remark)
@@ -78,7 +78,6 @@ static void print_work_left(FILE *out, const struct suggest_report *rest, struct
 	CLEANUP(vec_release) planned_lines plan = {0};
 
 	suggest_describe(&rest->facts, &steps->numbers, &doc, &plan);
-	VEC_KEEP(line, &doc.lines, line->label != LABEL_REQUIRES); /* that is done */
 	document_headline(&doc, NULL, TONE_STRONG, "Left to do:");
 	add_lines_about_services(&doc, LABEL_NOT_SAVED, steps->unsaved.at, steps->unsaved.len);
 	fputc('\n', out);
@@ -89,9 +88,9 @@ void suggest_print_saved(FILE *out, const struct suggest_report *rest, struct sa
 {
 	const struct suggestions *s = rest->facts.suggestions;
 	const struct model *m = engine_model(analysis_engine(rest->facts.analysis));
-	const struct survival_plan *survival = rest->facts.survival;
+	const struct edit_plan *plan = rest->facts.plan;
 	const bool is_complete = !s->shards.len && !s->missed.all.len && !s->nunknowns &&
-	                         !(survival && survival->unmet.len);
+	                         !(plan && edit_plan_count_unmet(plan));
 	CLEANUP(document_release)
 	struct document saved = document_for(m, rest->look), warning = {.model = m};
 
@@ -104,8 +103,8 @@ void suggest_print_saved(FILE *out, const struct suggest_report *rest, struct sa
 	else
 		document_headline(&saved, "nothing saved", TONE_WARNING,
 		                  "no fix can be written to {file %s}.", rest->file);
-	if (survival)
-		document_add_new_requirements(&saved, survival, true);
+	if (plan)
+		document_add_new_requirements(&saved, plan, true);
 	add_side_effects(&saved, steps);
 	vec_sort(&steps->saved, by_step_number);
 	suggest_print_with_plan(out, &saved, &steps->saved, "which the comments list", rest->look);

@@ -11,7 +11,7 @@
 #include "output/output_p.h"
 #include "output/suggest/suggest_report.h"
 #include "output/suggest/suggest_words.h"
-#include "output/suggest/survival_words.h"
+#include "output/suggest/edit_plan_words.h"
 #include "output/words/advice_words.h"
 #include "output/words/phrases.h"
 
@@ -42,8 +42,33 @@ static void add_warnings(struct strbuf *sb, const struct suggest_report *r)
 		sb_addf(sb, line->label == LABEL_NOT_CHECKED ? "not checked: %s\n" : "%s\n", line->text);
 }
 
+/* Lists all advice that isn't one of the moves. */
+static void list_further_advice(const struct suggest_facts *f, suggested_advice *ret)
+{
+	for (size_t i = 0; f->plan && i < f->plan->fixes.len; i++)
+		if (!planned_fix_only_moves(&f->plan->fixes.at[i]))
+			vec_push(ret, f->plan->fixes.at[i].advice);
+	suggest_list_advice(f->suggestions, NO_SERVICE, ret);
+}
+
+/* Lists what the moves make worse. */
+static void list_costs_of_moves(const struct suggest_facts *f, bool with_minor, word_list *ret)
+{
+	const struct suggestions *s = f->suggestions;
+
+	for (size_t i = 0; f->plan && i < f->plan->fixes.len; i++) {
+		const struct planned_fix *fix = &f->plan->fixes.at[i];
+
+		ARRAY_EACH(note, fix->advice.notes, planned_fix_only_moves(fix) ? fix->advice.nnotes : 0)
+			if (note->kind == NOTE_COST || (with_minor && note->kind == NOTE_MINOR_COST))
+				vec_push(ret, note->text);
+	}
+	ARRAY_EACH(cost, s->costs, s->ncosts + (with_minor ? s->nminor_costs : 0))
+		vec_push(ret, cost->text);
+}
+
 /* Names each step of the plan that isn't one of the moves. */
-static void add_omitted_steps(struct strbuf *sb, const struct suggestions *s)
+static void add_omitted_steps(struct strbuf *sb, const struct suggest_facts *f)
 {
 	enum { STEPS_NAMED = 6 };
 	CLEANUP(arena_release) struct arena arena = {0};
@@ -51,7 +76,7 @@ static void add_omitted_steps(struct strbuf *sb, const struct suggestions *s)
 	CLEANUP(vec_release) advice_lines steps = {0};
 	CLEANUP(vec_release) word_list texts = {0};
 
-	suggest_list_advice(s, NO_SERVICE, &all);
+	list_further_advice(f, &all);
 	VEC_EACH(advice, &all)
 		if (advice->kind == ADVICE_CHANGES && !advice->is_alternative)
 			advice_list_edits(&arena, advice, STEPS_NAMED, &steps);
@@ -65,8 +90,8 @@ static void add_survival_notes(struct strbuf *sb, const struct suggest_report *r
 {
 	CLEANUP(document_release) struct document doc = {.model = model_of(r)};
 
-	document_add_new_requirements(&doc, r->facts.survival, false);
-	document_add_unmet_wishes(&doc, r->facts.survival);
+	document_add_new_requirements(&doc, r->facts.plan, false);
+	document_add_left_out(&doc, r->facts.plan);
 	VEC_EACH(line, &doc.lines)
 		sb_addf(sb, line->label == LABEL_REQUIRES ? "this format omits: %s\n" : "%s\n", line->text);
 }
@@ -75,6 +100,7 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 {
 	const struct model *m = model_of(r);
 	const struct suggestions *s = r->facts.suggestions;
+	CLEANUP(vec_release) word_list costs = {0};
 	bool proven = true, fewest = true;
 
 	VEC_EACH(u, &s->unsolved)
@@ -85,8 +111,8 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 		              (uint64_t)s->unsolved.len);
 	if (s->missed.all.len && !s->unsolved.len)
 		sb_addf(sb, "%s, even after the moves; see --format text\n", s->missed.all.at[0]->message);
-	add_omitted_steps(sb, s);
-	if (r->facts.survival)
+	add_omitted_steps(sb, &r->facts);
+	if (r->facts.plan)
 		add_survival_notes(sb, r);
 	VEC_EACH(shard, &s->shards)
 		fewest &= shard->fewest;
@@ -96,8 +122,9 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 		sb_add_latency_change(sb, m, c);
 		sb_addc(sb, '\n');
 	}
-	ARRAY_EACH(cost, s->costs, s->ncosts)
-		sb_addf(sb, "cost: %s\n", cost->text);
+	list_costs_of_moves(&r->facts, false, &costs);
+	VEC_EACH(cost, &costs)
+		sb_addf(sb, "cost: %s\n", *cost);
 	add_warnings(sb, r);
 }
 
@@ -287,38 +314,43 @@ static void add_impossible(struct rows_out *rows, const struct suggest_report *r
 	}
 }
 
-static void json_further_advice(struct json *j, const struct suggestions *s)
+static void json_further_advice(struct json *j, const struct suggest_facts *f)
 {
 	CLEANUP(vec_release) suggested_advice all = {0};
 	bool ran_out = false;
 
-	suggest_list_advice(s, NO_SERVICE, &all);
-	DIAG_EACH(d, &s->missed)
+	list_further_advice(f, &all);
+	DIAG_EACH(d, &f->suggestions->missed)
 		ran_out |= d->advice && d->advice->ran_out;
-	if (s->missed.all.len)
+	if (f->suggestions->missed.all.len || all.len)
 		json_advice_set(j, &(struct advice_set){all.at, all.len, .ran_out = ran_out});
 }
 
-static void json_costs(struct json *j, const struct suggestions *s)
+static void json_costs(struct json *j, const struct suggest_facts *f)
 {
-	if (!s->ncosts && !s->nminor_costs)
+	CLEANUP(vec_release) word_list costs = {0};
+
+	list_costs_of_moves(f, true, &costs);
+	if (!costs.len)
 		return;
 	json_open_array(j, "costs");
-	ARRAY_EACH(cost, s->costs, s->ncosts + s->nminor_costs)
-		json_text(j, NULL, cost->text);
+	VEC_EACH(cost, &costs)
+		json_text(j, NULL, *cost);
 	json_close(j);
 }
 
-static void json_survival(struct json *j, const struct model *m, const struct survival_plan *plan)
+static void json_survival(struct json *j, const struct model *m, const struct edit_plan *plan)
 {
 	json_open_array(j, "survive");
-	VEC_EACH(wish, &plan->met)
-		json_add(j, "{service: %s, failure: %s, added: !%d}",
-		         str_text(m->strings, m->services[wish->service].name), wish->failure, true);
-	VEC_EACH(u, &plan->unmet)
-		json_add(j, "{service: %s, failure: %s, added: !%d, lacks: %s, why: ?%s, fix: ?%s}",
-		         str_text(m->strings, m->services[u->wish.service].name), u->wish.failure, false,
-		         u->lacks, u->why, u->fix);
+	VEC_EACH(r, &plan->requirements)
+		json_add(j, "{service: %s, failure: %s, added: !%d, why: ?%s}",
+		         str_text(m->strings, m->services[r->service].name), r->failure,
+		         !r->why_unwritten || m->is_imported, r->why_unwritten);
+	VEC_EACH(one, &plan->left_out)
+		if (one->failure)
+			json_add(j, "{service: %s, failure: %s, added: !%d, lacks: %s, why: ?%s, fix: ?%s}",
+			         str_text(m->strings, m->services[one->service].name), one->failure, false,
+			         one->lacks, one->why, one->fix);
 	json_close(j);
 }
 
@@ -336,7 +368,7 @@ static void suggest_json(FILE *out, const struct suggest_report *r)
 		rows_json(&j, "impossible", unsolved_columns, COUNT_OF(unsolved_columns));
 	add_impossible(&rows, r);
 	rows_done(&rows);
-	json_further_advice(&j, s);
+	json_further_advice(&j, &r->facts);
 	if (s->latencies.len) {
 		rows = rows_json(&j, "write_latency", latency_columns, COUNT_OF(latency_columns));
 		VEC_EACH(c, &s->latencies) {
@@ -350,9 +382,9 @@ static void suggest_json(FILE *out, const struct suggest_report *r)
 		}
 		rows_done(&rows);
 	}
-	if (r->facts.survival)
-		json_survival(&j, m, r->facts.survival);
-	json_costs(&j, s);
+	if (r->facts.plan)
+		json_survival(&j, m, r->facts.plan);
+	json_costs(&j, &r->facts);
 	json_warnings(&j, r);
 	json_stopped_early(&j, r->facts.analysis);
 	json_end(&j);

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "model/offers.h"
 #include "output/suggest/suggest_words.h"
-#include "output/suggest/survival_words.h"
+#include "output/suggest/edit_plan_words.h"
 #include "output/words/load_words.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
@@ -375,23 +375,32 @@ static void add_way_to_empty(const struct suggest_facts *f, struct document *doc
 static void describe_survival(const struct suggest_facts *f, struct plan_extent own,
                               struct document *doc)
 {
-	const struct survival_plan *plan = f->survival;
 	const struct suggestions *s = f->suggestions;
 	const uint64_t edits = count_moves(s) + own.nsteps;
+	const char *failure = NULL;
 
-	document_add_new_requirements(doc, plan, false);
-	document_add_unmet_wishes(doc, plan);
-	VEC_EACH(u, &plan->unmet)
-		own.nunfixed += !own.nunfixed || !suggest_has_finding(s, u->wish.service);
-	if (plan->unmet.len && edits)
+	if (!f->is_saved)
+		document_add_new_requirements(doc, f->plan, false);
+	document_add_left_out(doc, f->plan);
+	VEC_EACH(one, &f->plan->left_out) {
+		failure = one->failure ? one->failure : failure;
+		own.nunfixed += one->failure && (!own.nunfixed || !suggest_has_finding(s, one->service));
+	}
+	if (was_stopped(f))
+		document_headline(doc, "incomplete", TONE_WARNING,
+		                  "the search was stopped after it had found {count %ju} [edit|edits].",
+		                  edits);
+	else if (failure && edits)
 		headline_with_fixes(s, own, doc);
-	else if (plan->unmet.len)
+	else if (failure)
 		document_headline(doc, "not fixable by edits", TONE_BAD,
 		                  "{count %zu} [service needs|services need] more to survive '{text %s}'.",
-		                  plan->unmet.len, plan->unmet.at->wish.failure);
-	else if (!edits && !own.nunfixed && !s->nuncertain && !s->nunknowns && !was_stopped(f))
+		                  edit_plan_count_unmet(f->plan), failure);
+	else if (!edits && !own.nunfixed && !s->nuncertain && !s->nunknowns)
 		document_headline(doc, "nothing to move", TONE_STRONG,
 		                  "that failure harms no service, beyond what the file accepts.");
+	if (f->plan->is_incomplete && edits)
+		document_line(doc, LABEL_NOT_CHECKED, "what these edits cost, and whether they are enough");
 }
 
 void suggest_describe(const struct suggest_facts *f, struct step_numbers *numbers,
@@ -415,7 +424,7 @@ void suggest_describe(const struct suggest_facts *f, struct step_numbers *number
 		headline_with_fixes(s, plan, doc);
 	else
 		headline_without_obstacles(f, doc);
-	if (f->survival)
+	if (f->plan)
 		describe_survival(f, plan, doc);
 	ARRAY_EACH(cost, s->costs, s->ncosts)
 		document_line(doc, LABEL_COST, "%s", cost->text);

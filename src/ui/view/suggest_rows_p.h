@@ -1,46 +1,35 @@
-/* suggest_rows - how the background process of `S` writes rows, and what Enter applies for them */
+/* suggest_rows - the plan that `S` shows, as its background process sends it */
 #ifndef UI_VIEW_SUGGEST_ROWS_P_H
 #define UI_VIEW_SUGGEST_ROWS_P_H
 
 #include <stdio.h>
 
-#include "advice/survival_plan.h"
-#include "ui/core/core_p.h"
+#include "ui/view/suggest_scope_p.h"
 
-enum change_role {
-	CHANGE_MOVE,     /* such rows come first, and are always applied */
-	CHANGE_PLANNED,  /* the rest of the plan, applied as a whole if one of them is selected */
-	CHANGE_SURVIVAL, /* the plan for the failure on the screen, likewise */
-	CHANGE_OTHER,    /* an alternative, or a risk to accept */
+enum plan_row_kind {
+	PLAN_ROW_CHANGE, /* the first row, which isn't shown: see change_of_plan_row() */
+	PLAN_ROW_HEADLINE,
+	PLAN_ROW_EDIT,
+	PLAN_ROW_REASON, /* this and the next one belong to the edits above them */
+	PLAN_ROW_COST,
+	PLAN_ROW_HEADING, /* ends the edits */
+	PLAN_ROW_LACK,
+	PLAN_ROW_ITEM,
+	PLAN_ROW_NOTE, /* belongs to the lack or the item above it */
+	PLAN_ROW_KINDS
 };
 
-/* The settings and the edits of a row follow this. A row that Enter can't apply has no record. */
-struct change_record {
-	uint32_t nsettings, nedits;
-	enum change_role role;
+/* The record of a row. */
+struct plan_row {
+	uint32_t kind;
+	uint32_t nsettings, nedits; /* of PLAN_ROW_CHANGE; they take the place of `text` */
+	char label[12];             /* "cost", or empty */
+	char text[];
 };
 
-/* ---- suggest_rows.c ---- */
-
-void write_change_row(FILE *out, struct document *doc, const struct model_change *change,
-                      enum change_role role);
-/* Adds the cells of a step that moves one replica. */
-void add_move_cells(struct document *doc, const struct replica_edit *move);
-/* Adds the cells of any other advice, and a warning if it reaches further services. */
-void add_advice_cells(struct document *doc, const struct ui *ui, const struct advice *advice);
-/* Begins the pane with what a change makes worse, because its instructions can fill the pane. */
-void add_fix_costs(struct document *doc, const struct advice_note *notes, size_t n);
-/* Adds the steps and their instructions to the pane. */
-void add_fix_steps(struct document *doc, const struct advice *advice);
-/* Adds the notes that aren't costs below the steps. */
-void add_other_fix_notes(struct document *doc, const struct advice *advice);
-/* Names the other services that a change reaches through the file's anchors, or returns NULL. */
-const char *name_heirs(struct document *doc, const struct ui *ui,
-                       const struct model_change *change);
-
-/* ---- survival_rows.c ---- */
-
-/* Writes the new requirements, their fixes, and what the other services lack. */
-void write_survival_rows(FILE *out, const struct ui *ui, const struct survival_plan *plan);
+/* Finds the plan for the selection and the failures on the screen, and writes its rows. */
+void write_plan_rows(FILE *out, const struct ui *ui, struct suggest_scope scope);
+/* Returns what Enter applies. It borrows from the row. */
+struct model_change change_of_plan_row(const struct plan_row *row);
 
 #endif

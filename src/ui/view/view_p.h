@@ -71,10 +71,12 @@ void write_grid_legend(struct lines *ls, const struct ui *ui, int width, int row
 void sb_add_spoken_grid(struct strbuf *sb, struct ui *ui);
 void list_grid_columns(const struct ui *ui, place_list *ret);
 
-/* ---- suggested moves (suggest_view.c) ---- */
+/* ---- the plan of S (suggest_view.c) ---- */
 
-/* Returns whether the suggestions are complete, and Enter can try the selected one. */
-bool moves_can_be_tried(const struct ui *ui);
+/* Returns whether the plan is complete, and has edits. */
+bool plan_can_be_applied(const struct ui *ui);
+/* Adds all of it, for screen readers. */
+void sb_add_spoken_plan(struct strbuf *sb, const struct ui *ui);
 
 /* ---- saving ---- */
 

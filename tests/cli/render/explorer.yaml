@@ -469,7 +469,7 @@
       api-gateway: {system: load-balancer, needs: [checkout, catalog], survive: [az], replicas: [ea22, eb22, wa22, wb22, fa22, fb22]}
   run: render FILE --panel replicas --keys '<Right>S<Enter>'
   exit: 0
-  text: [3 edits not saved]
+  text: [5 edits not saved]
   not_text: [elsewhere]
 
 - name: list-cut-1
@@ -848,7 +848,7 @@
       text: ['fix: +add a replica of flat on zk-1.; downtime: reconfig is off']
       not_text: ['how:', 'see:']
     - run: render ../../../topologies/zookeeper-three-regions.yaml --size 200x50 --keys 'jj<Del><Enter>S'
-      text: ['how: start the server', 'see: the Apache ZooKeeper documentation']
+      text: ['how: +start the server', 'see: +the Apache ZooKeeper documentation']
 
 - name: explorer-local-quorum-has-a-short-caption
   why: The column is too narrow for "1 of 2 datacenters", and must not stay blank.

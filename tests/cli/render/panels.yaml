@@ -485,16 +485,16 @@
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.
-          Moves
-        >orders-1 1 edit
-           move from a3 to b2
+          Plan   What should change for orders-1?
+         These edits meet its requirements.
+         - move orders-1 from a3 to b2 (a to b)
+             cost: writes take 1.5 ms instead of 1 ms (estimated)
 
-         ─ orders-1 ─────────────────── 6 more lines: press Space ─
-         orders-1 then meets its requirements.
-         fix:   move orders-1 from a3 to b2
-
-
-
+         What to do on the servers afterward
+         - orders
+             how:  unless the product's procedure differs, add the
+                   new copy, wait until it has caught up, update
+         lines 1 to 8 of 11
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply 1 edit   ? help   Esc back
     - run: render --keys 2jjS --size 60x14 cluster.yaml
@@ -502,16 +502,16 @@
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.
-          Moves
-        >orders-3 1 edit
-           move from a2 to b2
+          Plan   What should change for orders-3?
+         These edits meet its requirements.
+         - move orders-3 from a2 to b2 (a to b)
 
-         ─ orders-3 ─────────────────── 5 more lines: press Space ─
-         orders-3 then meets its requirements.
-         fix:  move orders-3 from a2 to b2
-
-
-
+         What to do on the servers afterward
+         - orders
+             how:  unless the product's procedure differs, add the
+                   new copy, wait until it has caught up, update
+                   any client or peer that lists the old one, hand
+         lines 1 to 8 of 10
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply 1 edit   ? help   Esc back
     - run: render --keys 2S --size 60x14 cluster.yaml kill a
@@ -519,57 +519,57 @@
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           OUTAGE   Both services stop (1 partly); 2 may lose data.
-          Moves
-        >orders-1 1 edit
-           move from a3 to b2
+          Plan   What should change for orders?
+         With these edits, orders would survive this failure.
+         - move orders-1 from a3 to b2 (a to b)
+         - move orders-2 from b2 to a3 (b to a)
+         - move orders-2 from b3 to c1 (b to c)
+         - move orders-3 from a2 to b2 (a to b)
+             why:  'orders-1' stops if az a fails
+             cost: writes take 1.5 ms instead of 1 ms (estimated)
 
-         ─ orders-1 ─────────────────── 8 more lines: press Space ─
-         orders-1 then meets its requirements.
-         fix:   move orders-1 from a3 to b2
-
-
-
+         lines 1 to 8 of 15
          ─ start › kill a ─────────────────────────────────────────
-         Enter apply 1 edit   ? help   Esc back
+         Enter apply 4 edits   ? help   Esc back
     - run: render --keys 2S --size 40x12 cluster.yaml kill a and kill b
       exit: 0
       stdout: |2
          cluster.yaml (simulation)
           OUTAGE   Both services stop;
          2 may lose data.  a and b failed.
-          Moves
-        >kv-0 1 edit
-           move from a2 to c2
-
-
-
-
+          Plan   What should change for kv?
+         With these edits, kv would survive
+         this failure.
+         - move kv-0 from a2 to c2 (a to c)
+             why:  'kv-0' stops if az a fails
+             cost: writes take 1.5 ms instead
+         lines 1 to 5 of 18
          ─ start › kill a b ───────────────────
-         Enter apply 1 edit   ? help   Esc back
+         Enter next page   ? help   Esc back
     # without a selected shard, for the whole file
     - run: render --keys S --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.
-          Moves
-        >orders-1 1 edit
-           move from a3 to b2
-         orders-2 1 edit
-           move from b2 to a3
-         ↓ 3 more
-         ─ orders-1 ─────────────────── 6 more lines: press Space ─
-         orders-1 then meets its requirements.
-         fix:   move orders-1 from a3 to b2
-
+          Plan   What should change?
+         These edits meet all requirements.
+         - move orders-1 from a3 to b2 (a to b)
+         - move orders-2 from b2 to a3 (b to a)
+         - move orders-2 from b3 to c1 (b to c)
+         - move orders-3 from a2 to b2 (a to b)
+             why:  'orders-1' stops if az a fails
+             cost: writes take 1.5 ms instead of 1 ms (estimated)
+         - move kv-0 from a2 to c2 (a to c)
+         lines 1 to 8 of 18
          ─ Nothing real is touched. ───────────────────────────────
-         Enter apply 5 edits   ? help   Esc back
+         Enter next page   ? help   Esc back
     - run: render --keys 2GS --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.
-          Moves
+          Plan   What should change for orders-0?
          Nothing has to change for orders-0.
 
 
@@ -617,15 +617,15 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-          Moves   What should change?
-         Service  On Enter  Change
-        >db       -         lacks a faster failover for db
-         db       -         or, to accept the risk, set 'rto: 40s' for db
+          Plan   What should change?
+         No edit helps without your decision.
 
-         ─ db ─────────────────────────────────────────────────────────────────────────
-         No edit helps without that.
-         why:      'db' pauses 40 s if az a fails
-         unknown:  'levels' is not set, so this is a guess: region r > az a > node n1
+         Not fixed
+         - db lacks a faster failover for db
+             why:  'db' pauses 40 s if az a fails
+
+
+
 
 
 
@@ -636,7 +636,7 @@
 
 
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ↑↓ choose   ? help   Esc back
+         ↑↓ scroll   ? help   Esc back
 
 - name: screen-overlays
   files:

@@ -54,14 +54,12 @@
     - shell: |
         show() { faultline render case.yaml --size 120x30 -k "$1"; }
         for keys in S 'S<Down>'; do
-          n=$(show "$keys" | sed -nE 's/^[ >][a-z]+ +([0-9]+) edits? .*/\1/p' | awk '{n += $1} END {print n}')
-          show "$keys" | grep -E "Enter apply $n edits?\b"
-          show "$keys<Enter>" | grep -E "\b$n edits? not saved"
+          show "$keys" | grep -E "Enter apply 2 edits"
+          [ "$(show "$keys" | grep -cE '^ - (move|set) ')" = 2 ]
+          show "$keys<Enter>" | grep -E "\b2 edits not saved"
         done
-        test "$n" -gt 1
-        show 'S<Down>' | grep -E '^ etcd +1 edit +move'
-        show 'S<Down><Enter>' | grep -E "^ $n edits made\."
-        show 'S<Down><Enter>u' | grep -E "^ $n edits undone\."
+        show 'S<Down><Enter>' | grep -E "^ 2 edits made\."
+        show 'S<Down><Enter>u' | grep -E "^ 2 edits undone\."
 
 - name: search-prefers-a-whole-name
   why: Each of these names is also the start of one that comes first.

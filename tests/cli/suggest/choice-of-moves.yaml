@@ -32,7 +32,7 @@
   text: ['the backup of x of s from a2', 'the backup of y of s from a3']
 
 - name: moves-rescue-a-dependent
-  why: The move that s needs also keeps app running, but does nothing for lone.
+  why: The fix that s needs also keeps app running, but does nothing for lone.
   needs: [explorer]
   yaml: |
     faultline: 1
@@ -44,4 +44,5 @@
       lone: {system: single, replicas: [a1]}
   run: render FILE --after 'kill a1 a2' --keys S --size 100x30
   exit: 0
-  text: ['covers what happens to lone *\n']
+  text: ['1 service needs more', '(?s)Not fixed.*lone lacks']
+  not_text: [app lacks]

@@ -71,7 +71,8 @@
   exit: 0
   text: ['prod-04']
   mentions: |
-    1 | etcd-prod-02 etcd-prod-04 | etcd-prod-02 etcd-prod-04 | 500us 100us | 1
+    1 platform-etcd-patroni-dcs | platform-etcd-patroni-dcs etcd-prod-02.fra2.example.net | etcd-prod-04.fra2.example.net r1 r3
+    platform-etcd-patroni-dcs 2 r1 | 500us 100us | platform-etcd-patroni-dcs | 10s | 1
 
 - name: details-omit-shards
   why: "The details behind 3 name the shards that have no copy left."

@@ -75,7 +75,7 @@
     becomes '\n      writes: node  # one\n      load: none' '\n      reads: [zone]\n      data: [zone]\n      writes: [node, zone]  # one\n      load: none'
 
 - name: survive-through-anchors-and-ranges
-  why: A service that would inherit the requirement and miss it must keep its ancestor from getting it.
+  why: If another service would only inherit the requirement, the fix is saved, and a person adds the requirement.
   yaml: |
     faultline: 1
     levels: [zone, node]
@@ -84,8 +84,76 @@
       kv: &kv {system: etcd, replicas: [a1, a2, b1]}
       files: {<<: *kv, system: single, replicas: [a3]}
   steps:
-    - {run: suggest FILE --survive zone --write, exit: 0, text: ["kv.* lacks? "]}
+    - run: suggest FILE --survive zone --write
+      exit: 0
+      text: ["move kv from a2 to c1", "add 'zone' to the 'survive' of kv yourself: files would inherit it", "files lacks a replicated"]
+    - shell: not grep survive case.yaml
     - {run: check FILE, exit: 0}
+
+- name: survive-leaves-out-only-services-that-share-their-fix
+  why: An anchor must neither change a service behind the user's back, nor block the fixes of others.
+  shell: |
+    with() {
+      printf 'faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}\nservices:\n' >f.yaml
+      printf '  %s\n' 'kv: {system: etcd, replicas: [a1, a2, b1]}' "$@" >>f.yaml
+      run 0 suggest f.yaml --survive zone --write
+      says 'move kv from a2 to c'
+      faultline check f.yaml
+    }
+    with 'web: &w {system: stateless, replicas: [a3, a2]}' 'web2: *w'
+    says 'web lacks an edit by hand: .*an alias or a merge key'
+    grep -Fx '  web: &w {system: stateless, replicas: [a3, a2]}' f.yaml
+    grep -Fx '  web2: *w' f.yaml
+    with 'db: &db {system: kafka, acks: 1, min.insync.replicas: 2, replication_factor: 3, needs: [kv], replicas: [a3, b3, c3]}' \
+      'log: {<<: *db, replicas: [a2, b2, c2], survive: none}'
+    says 'db lacks an edit by hand: log would inherit the fix of db through an anchor'
+    grep -F 'acks: 1' f.yaml
+    with 'web: &w {system: stateless, replicas: [b2, c2], needs: [kv]}' 'web2: *w'
+    grep -Fx '  web2: {<<: *w, survive: [zone]}' f.yaml
+    with 'web: {system: stateless, replicas: [b2, c2], needs: [kv], survive: &usual [node]}' 'api: {system: stateless, replicas: [b3, c3], survive: *usual}'
+    says "of web yourself: api would inherit it"
+    grep -F '&usual [node]}' f.yaml
+
+- name: survive-asks-the-judge-about-a-smaller-failure
+  why: Surviving a region doesn't imply surviving a zone, if quorums are local or limits differ.
+  shell: |
+    with() {
+      printf 'faultline: 1\nlevels: [region, zone, host]\nservices:\n  db: {%s, survive: [region]}\ntopology:\n' "$1" >f.yaml
+      printf '  %s\n' 'us: {us-a: [u1, u2], us-b: [u3], us-c: [u4]}' 'eu: {eu-a: [e1, e2], eu-b: [e3], eu-c: [e4]}' >>f.yaml
+      run 0 check f.yaml
+      run 0 suggest f.yaml --survive zone
+      lacks 'harms no service'
+    }
+    with 'system: cassandra, replicas: [u1, u2, u3, e1, e2, e3], consistency: LOCAL_QUORUM, may_lose: 1m'
+    says 'move db from u. to u4'
+    with 'system: primary-standby, replicas: [u1, e1], rto: {region: 1h}, rpo: {region: 1m}'
+
+- name: survive-says-why-json-is-not-saved
+  why: The preview is the same as for YAML.
+  files:
+    p.json: |
+      {"faultline": 1, "levels": ["zone", "node"], "topology": {"a": ["n1", "n2"], "b": ["n3"], "c": ["n5"]},
+       "services": {"db": {"system": "etcd", "replicas": ["n1", "n2", "n3"]}}}
+  steps:
+    - shell: cp p.json old.json
+    - {run: suggest p.json --survive zone, exit: 0, text: ["^fixable", move db from n2 to n5], not_text: [--write]}
+    - {run: suggest p.json --survive zone --write, exit: 0, text: ["^nothing saved", "db lacks .*JSON can't have '# planned:' comments"]}
+    - shell: cmp p.json old.json
+
+- name: survive-changes-nothing-only-for-a-service-that-is-left-out
+  why: Moves would spread kv and app, but both would still stop with the single server.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2], c: [c1, c2]}
+    services:
+      files: {system: single, replicas: [a3]}
+      kv: {system: etcd, replicas: [a1, a2, b1], needs: [files]}
+      app: {system: stateless, replicas: [a1, a2], needs: [kv]}
+  run: suggest FILE --survive zone
+  exit: 0
+  text: ["^not fixable", "files, kv and app lack a replicated system for files"]
+  not_text: ["move "]
 
 - name: survive-takes-failures-and-refuses-others
   yaml: *first
@@ -133,7 +201,7 @@
     levels: [zone, node]
     topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
     services:
-      db: {system: raft, replicas: [a1, a2, b1], survive: [3 node]}
+      db: {system: raft, replicas: [a1, a2, b1], survive: [3 zone]}
   run: suggest FILE --survive zone
   exit: 0
   text: ["require: +add 'zone' to the 'survive' of db"]
@@ -152,7 +220,7 @@
   text: ["^partly fixable: .* 1 service needs more"]
 
 - name: survive-names-a-doubt-of-a-dependency-once
-  why: "Both services lack the same answer."
+  why: "Each doubt is about the machines that the file lists, and not those of a fix that was given up."
   yaml: |
     faultline: 1
     levels: [zone, node]
@@ -162,7 +230,7 @@
       s1: {system: rabbitmq-quorum, replicas: [a2, b1, b2, c1, c2], survive: [node], rto: 4h, needs: {s0: {in: zone}}}
   run: suggest FILE --survive zone
   exit: 0
-  text: ["s0 and s1 lack an answer"]
+  text: ["s0 lacks an answer: .* on its 4 machines", "s1 lacks an answer"]
 
 - name: survive-asks-to-confirm-a-backup-interval
   why: "No edit makes a backup run more often."
@@ -176,42 +244,15 @@
   exit: 0
   text: ["db lacks your confirmation that its backup is really taken that often", "set 'every: 1h' for db"]
 
-- name: costs-of-a-move-precede-its-steps
-  why: "ZooKeeper's instructions fill a small pane, and Enter makes the failure on the screen an outage."
+- name: advice-is-listed-once
+  why: A risk that one finding can only accept is no alternative for another.
   yaml: |
     faultline: 1
-    levels: [az, dc, rack]
-    topology: {a: {dc1: [r1, r2]}, b: {dc2: [r3], dc3: [r4]}}
+    levels: [rack]
+    topology: [a, b]
     services:
-      zk: {system: zookeeper, replicas: [r1, r2, r4], anti_affinity: dc}
-  run: render FILE kill b --keys S --size 80x20
+      db: {system: primary-standby, replicas: [a, b], survive: [rack]}
+  run: suggest FILE
   exit: 0
-  text: ['cost: +zk then stops if az b fails\s+fix: +move zk']
-
-- name: costs-of-a-setting-precede-its-steps
-  why: "The pane says a cost once, and before the instructions."
-  yaml: |
-    faultline: 1
-    levels: [zone, node]
-    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
-    services:
-      db: {system: patroni, replicas: [a1, b1], needs: [etcd], survive: [zone]}
-      etcd: {system: etcd, replicas: [a2, b2, c2]}
-  run: render FILE --keys S --size 80x24
-  exit: 0
-  text: ['(?s)cost: +commits wait for a standby.*fix: +set']
-  not_text: ['(?s)cost:.*cost:']
-
-- name: costs-of-a-survival-fix-precede-its-steps
-  why: "The plan for the failure on the screen has the same order."
-  yaml: |
-    faultline: 1
-    levels: [zone, node]
-    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
-    services:
-      db: {system: patroni, replicas: [a1, b1], needs: [etcd]}
-      etcd: {system: etcd, replicas: [a2, b2, c2]}
-  run: render FILE kill a --keys Sj --size 80x24
-  exit: 0
-  text: ['cost: +commits wait for a standby\s+fix: +set']
-  not_text: ['(?s)cost:.*cost:']
+  text: [to accept the risk]
+  not_text: ["(?s)(to accept the risk[^\\n]*\\n).*\\1"]

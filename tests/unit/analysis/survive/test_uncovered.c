@@ -19,7 +19,7 @@
 
 struct example {
 	const char *service, *actions;
-	/* the target and the requirement to add; "?" if there is none, and "" if nothing is listed */
+	/* the target and the requirement to add; "?" if there is none, and "" if none is needed */
 	const char *expected;
 	size_t earlier; /* steps before the state that it is compared with */
 };
@@ -42,10 +42,9 @@ static void add_uncovered(struct strbuf *sb, struct engine *e, const struct exam
 	struct state *now = state_after(e, &steps, steps.len);
 
 	find_uncovered_harms(before, now, &arena, &harms);
-	VEC_EACH(harm, &harms) {
-		sb_addf(sb, "%s: %s", target_names[harm->target], harm->survive ? harm->survive : "?");
-		assert_int_equal(harm->has_survive, strstr(x->service, "survive") != NULL);
-	}
+	VEC_EACH(harm, &harms)
+		if (!harm->is_covered)
+			sb_addf(sb, "%s: %s", target_names[harm->target], harm->survive ? harm->survive : "?");
 	assert_int_equal(state_position(before), x->earlier);
 	state_free(before);
 	state_free(now);

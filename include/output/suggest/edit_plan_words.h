@@ -1,0 +1,29 @@
+/* edit_plan_words - an edit plan, in the same words for `suggest` and the explorer */
+#ifndef OUTPUT_SUGGEST_EDIT_PLAN_WORDS_H
+#define OUTPUT_SUGGEST_EDIT_PLAN_WORDS_H
+
+#include "advice/edit_plan.h"
+#include "model/fix_steps.h"
+#include "output/document/document.h"
+
+/* Labels of the lines below a fix, besides those of its instructions. */
+#define PLAN_WHY "why"
+#define PLAN_COST "cost"
+
+/* Appends the steps of a fix with their instructions, and then its reason and its costs. */
+void planned_fix_list_lines(struct arena *arena, const struct planned_fix *fix, planned_lines *ret);
+/* Adds the wider domains that a step's only move leaves and enters to its text: "(us-a to us-c)". */
+void planned_lines_name_crossings(struct document *doc, const struct advice *fix,
+                                  struct planned_line *lines, size_t n);
+
+/*
+ * Adds a line for each failure: "add 'az' to the 'survive' of db", or with `is_saved` "added".
+ * Those that only a person can add get LABEL_FIX.
+ */
+void document_add_new_requirements(struct document *doc, const struct edit_plan *plan,
+                                   bool is_saved);
+/* Adds what the services lack that don't get their new requirement. */
+void document_add_left_out(struct document *doc, const struct edit_plan *plan);
+size_t edit_plan_count_unmet(const struct edit_plan *plan);
+
+#endif

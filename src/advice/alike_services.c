@@ -1,0 +1,282 @@
+/*
+ * alike_services - gives a fix to all services that are like the one that it was found for
+ *
+ * A trial takes as long as loading the file, so a search for each of 400 databases would take 400
+ * times as long as for one. But an estate has few kinds of services. The others of a kind get the
+ * same settings and their own machines, and one trial checks them all.
+ */
+#include "advice/plan_p.h"
+
+#include "model/level_names.h"
+
+enum { MAX_COMPARED_MEMBERS = 16 };
+
+/* ---- which services are alike ---- */
+
+static uint64_t hash_number(uint64_t hash, int64_t n)
+{
+	return hash_mix(hash ^ hash_mix((uint64_t)n + 1));
+}
+
+static bool has_same_entry(const struct service *a, const struct service *b)
+{
+	return !memcmp(&a->pos, &b->pos, sizeof(a->pos));
+}
+
+/* Returns whether a service's fixes depend on nothing but what key_of_kind() looks at. */
+static bool is_comparable(const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	if ((service && has_same_entry(sv, sv - 1)) ||
+	    (service + 1 < m->nservices && has_same_entry(sv, sv + 1)))
+		return false;
+	return sv->nshards == 1 && shard_size(m, sv->first_shard) <= MAX_COMPARED_MEMBERS &&
+	       !sv->implied && !sv->regional && !sv->sem.copies.n && !sv->napart && !sv->has_may_use &&
+	       !offers_of(sv)->member_key && !shard_has_derived_members(m, sv->first_shard);
+}
+
+/* What a product still offers a service shows which settings it has. */
+static uint64_t hash_product(const struct service *sv)
+{
+	const struct offers *offers = offers_of(sv);
+	uint64_t hash = hash_text(hash_text(0, sv->sem.system), offers->name);
+
+	hash = hash_text(hash_text(hash, sv->sem.quorums.write.text), sv->sem.quorums.read.text);
+	hash = hash_number(hash_number(hash, sv->sem.quorums.ack_rule), sv->sem.failover);
+	hash = hash_number(hash_number(hash, sv->sem.lag), sv->sem.fencing);
+	ARRAY_EACH(key, offers->written_keys, offers->nwritten_keys)
+		hash = hash_text(hash, key->name);
+	ARRAY_EACH(change, offers->changes, offers->nchanges)
+		ARRAY_EACH(setting, change->settings, change->nsettings)
+			hash = hash_text(hash_text(hash, setting->key), setting->value);
+	return hash;
+}
+
+static uint64_t hash_requirements(uint64_t hash, const struct service *sv)
+{
+	ARRAY_EACH(r, sv->survive, sv->nsurvive) {
+		hash = hash_text(hash, r->text) ^ hash_bytes(r->targets, sizeof(r->targets));
+		hash = hash_number(hash_number(hash, r->rpo.limit), r->rto.limit);
+	}
+	ARRAY_EACH(r, sv->spread, sv->nspread)
+		hash = hash_number(hash_number(hash_number(hash, r->level), r->kind), r->count);
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		hash = hash_number(hash_number(hash, need->mode), need->level);
+	return hash_number(hash, sv->may_lose);
+}
+
+/* Hashes each member's role and region, and which members share a domain of the level. */
+static uint64_t hash_layout(uint64_t hash, const struct model *m, uint32_t shard, uint8_t level)
+{
+	const domain_id *places = shard_places(m, shard);
+
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		uint32_t first = 0;
+
+		while (domain_at_level(m, places[first], level) != domain_at_level(m, places[i], level))
+			first++;
+		hash = hash_number(hash_number(hash, first), shard_roles(m, shard)[i]);
+		hash = hash_number(hash, domain_at_level(m, places[i], level_of_regions(m)));
+		hash = hash_number(hash, m->domains[places[i]].level);
+	}
+	return hash;
+}
+
+uint64_t key_of_kind(const struct model *m, const struct fix_question *q)
+{
+	const struct service *sv = &m->services[q->service];
+	const struct fault *fault = q->problem->fault;
+
+	if (!is_comparable(m, q->service) || fault->level == LEVEL_SHARED ||
+	    q->problem->severity == SEVERITY_NOTE || fault_is_apart(fault) ||
+	    (q->problem->service != q->service && !q->demand))
+		return 0;
+	uint64_t hash = hash_layout(hash_requirements(hash_product(sv), sv), m, sv->first_shard,
+	                            fault->level);
+
+	hash = hash_number(hash_number(hash, fault->level), fault->ailment);
+	hash = hash_number(hash_number(hash, fault->limit), q->problem->severity);
+	if (q->demand)
+		return hash_number(hash_text(hash, q->demand->requirement->text), q->demand->target);
+	return hash_number(hash, fault->ncauses ? -1 : (int64_t)fault->requirement);
+}
+
+/* ---- a fix as a pattern ---- */
+
+/* Sets the index of each edited member. Returns false if the edits depend on their very places. */
+static bool index_edited_members(const struct model *m, uint32_t shard, edit_list *edits)
+{
+	VEC_EACH(edit, edits) {
+		edit->replica = ANY_REPLICA;
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			if (shard_places(m, shard)[i] == edit->from)
+				edit->replica = i;
+			else if (shard_places(m, shard)[i] == edit->to)
+				return false;
+		}
+		if (edit->shard != shard || (edit->from != NO_DOMAIN && edit->replica == ANY_REPLICA))
+			return false;
+	}
+	return true;
+}
+
+static bool names_no_place(const struct advice_draft *draft, uint32_t service)
+{
+	VEC_EACH(setting, &draft->settings)
+		if (setting->service != service || !strcmp(setting->key, "replicas") ||
+		    (setting->kind != SETTING_VALUE && *setting->value))
+			return false;
+	VEC_EACH(note, &draft->notes)
+		if (note->kind == NOTE_IF)
+			return false;
+	return true;
+}
+
+/* Returns [nservices], to be freed: the number of each one's errors and warnings after a trial. */
+static uint32_t *count_problems(const struct model *m, const struct trial *t)
+{
+	uint32_t *n = xcalloc(m->nservices + 1ul, sizeof(*n));
+
+	VEC_EACH(p, &t->problems)
+		if (p->service < m->nservices)
+			n[p->service] += p->severity > SEVERITY_NOTE;
+	return n;
+}
+
+static uint64_t hash_needs(const struct service *sv)
+{
+	uint64_t hash = 0;
+
+	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
+		hash = hash_number(hash, service_listed_need(sv, i)->service);
+	return hash;
+}
+
+bool fix_pattern_begin(struct fix_pattern *ret, struct adviser *adviser,
+                       const struct fix_question *q, const struct trial *fix)
+{
+	const struct model *m = adviser->m;
+	const struct service *sv = &m->services[q->service];
+
+	*ret = (struct fix_pattern){.kind = q->demand ? 0 : key_of_kind(m, q), .service = q->service};
+	draft_append(&ret->draft, &fix->draft);
+	if (!ret->kind || !names_no_place(&ret->draft, q->service) ||
+	    !index_edited_members(m, sv->first_shard, &ret->draft.edits))
+		return false;
+	CLEANUP(free_pointer) uint32_t *nproblems = count_problems(m, fix);
+
+	ret->nleft = nproblems[q->service];
+	ret->needs = hash_needs(sv);
+	VEC_EACH(edit, &fix->draft.edits)
+		ret->nnew_machines += needs_new_machine(adviser, &fix->draft, edit);
+	return true;
+}
+
+void fix_pattern_release(struct fix_pattern *pattern)
+{
+	advice_draft_release(&pattern->draft);
+}
+
+/* ---- the same for the others ---- */
+
+/* Drafts a pattern for the service of a problem. Returns false if it finds no machines as good. */
+static bool draft_from_pattern(struct adviser *adviser, const struct fix_pattern *pattern,
+                               const struct open_problem *problem, struct advice_draft *ret)
+{
+	const uint32_t service = problem->service;
+	uint32_t nnew_machines = 0;
+
+	draft_append(ret, &pattern->draft);
+	vec_clear(&ret->edits);
+	VEC_EACH(setting, &ret->settings)
+		setting->service = service;
+	VEC_EACH(how, &ret->hows)
+		how->service = service;
+	if (draft_sets_key(ret, service, "needs") &&
+	    hash_needs(&adviser->m->services[service]) != pattern->needs)
+		return false;
+	if (!pattern->draft.edits.len)
+		return true;
+	const struct layout_plan plan = {
+		.service = service,
+		.level = problem->fault->level,
+		.may_leave_region = may_leave_region(adviser,
+	                                         &(struct fix_question){service, .problem = problem}),
+		.adds_backups = draft_adds_backups(adviser->m, ret, service)};
+	CLEANUP(free_pointer) bool *is_for_votes = find_tiebreaker_sites(adviser, service, plan.level);
+
+	if (!plan_same_edits(adviser, &plan, &pattern->draft.edits, &ret->edits) ||
+	    edits_put_data_in(&ret->edits, is_for_votes))
+		return false;
+	VEC_EACH(edit, &ret->edits)
+		nnew_machines += needs_new_machine(adviser, ret, edit);
+	return nnew_machines == pattern->nnew_machines;
+}
+
+static void draft_for_alike_services(struct planning *p, const struct fix_pattern *pattern,
+                                     alike_fixes *ret)
+{
+	struct adviser *adviser = p->adviser;
+	CLEANUP(table_release) struct table drafted = {0};
+
+	table_add(&drafted, pattern->service, 0);
+	VEC_EACH(problem, &adviser->unchanged->problems) {
+		struct alike_fix fix = {problem->service, .goal = planning_goal(p, problem->key)};
+		const struct fix_question q = {problem->service, .problem = problem};
+
+		if (!problem->fault || !fix.goal || !fix.goal->is_wanted || fix.goal->attempts ||
+		    fix.goal->is_withheld || fix.goal->only_places ||
+		    is_added_by_advice(adviser, q.service) ||
+		    key_of_kind(adviser->m, &q) != pattern->kind ||
+		    table_first(&drafted, q.service) != TABLE_END || adviser_must_stop(adviser))
+			continue;
+		table_add(&drafted, q.service, 0);
+		if (!draft_from_pattern(adviser, pattern, problem, &fix.draft)) {
+			advice_draft_release(&fix.draft);
+			continue;
+		}
+		if (!pattern->nnew_machines)
+			reserve_machines(adviser, q.service, &fix.draft.edits);
+		vec_push(ret, fix);
+	}
+	forget_machines(adviser);
+}
+
+const struct trial *alike_fixes_try(struct adviser *adviser, const alike_fixes *fixes)
+{
+	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+
+	VEC_EACH(fix, fixes) {
+		const struct model_change change = change_of_draft(&fix->draft);
+
+		draft_append_change(&all, &change);
+	}
+	return fixes->len ? try_draft(adviser, &all, NULL) : NULL;
+}
+
+void alike_fixes_release(alike_fixes *fixes)
+{
+	VEC_EACH(fix, fixes)
+		advice_draft_release(&fix->draft);
+	vec_free(fixes);
+}
+
+void alike_fixes_find(struct planning *p, const struct fix_pattern *pattern, alike_fixes *ret)
+{
+	CLEANUP(alike_fixes_release) alike_fixes drafted = {0};
+
+	draft_for_alike_services(p, pattern, &drafted);
+	const struct trial *t = alike_fixes_try(p->adviser, &drafted);
+
+	if (!t)
+		return;
+	CLEANUP(free_pointer) uint32_t *nproblems = count_problems(p->adviser->m, t);
+
+	VEC_EACH(fix, &drafted) {
+		if (find_problem(t, fix->goal->key) || nproblems[fix->service] > pattern->nleft)
+			continue;
+		vec_push(ret, *fix);
+		fix->draft = (struct advice_draft){0};
+	}
+}

@@ -1,0 +1,343 @@
+/*
+ * edit_plan - asks the planner for the fixes that need no decision, and joins them by service
+ *
+ * One search plans for the file's requirements and the new ones. It is only repeated if the review
+ * leaves out a service for whose sake it may have changed something.
+ */
+#include "advice/edit_plan_p.h"
+
+#include "check/missed_requirements.h"
+
+/* A search may take this much, and as much as so many checks of the file. */
+#define PLAN_ALLOWANCE (8 * THOROUGH_ALLOWANCE)
+enum { ALLOWED_CHECKS = 50 };
+
+/* ---- before the search ---- */
+
+/* Finds the moves off the failed domains, and appends those that the text can have. */
+static void plan_evacuation(struct plan_job *job, struct advice_draft *ret)
+{
+	const struct plan_question *q = job->q;
+	CLEANUP(suggestions_release) struct suggestions found = {0};
+	struct analysis *a = analysis_after(q->down);
+
+	analysis_set_work_limit(a, q->work_limit);
+	analysis_suggest(a, &q->moves, &found);
+	analysis_free(a);
+	suggest_list_edits(q->model, &found, NO_SERVICE, &ret->edits);
+	VEC_KEEP(move, &ret->edits, !shard_why_unmovable(q->model, move->shard));
+	VEC_EACH(move, &ret->edits)
+		vec_push(&job->services[model_service_of(q->model, move->shard)].evacuation.edits, *move);
+	leave_out_stranded(job, &found);
+}
+
+static bool is_in_scope(const struct plan_job *job, const struct diag *d)
+{
+	const struct plan_question *q = job->q;
+	const uint32_t v = owner_of_finding(job->before.model, d);
+
+	return v != NO_SERVICE && q->scope[v] &&
+	       (!q->moves.shard || finding_is_about_shard(d, *q->moves.shard));
+}
+
+/* Sets `before`, and what it finds. */
+static void check_before(struct plan_job *job)
+{
+	const struct plan_question *q = job->q;
+	CLEANUP(advice_draft_release) struct advice_draft moves = {0};
+
+	if (q->evacuates)
+		plan_evacuation(job, &moves);
+	const struct model_change change = change_of_draft(&moves);
+	const uint64_t work = work_done.total;
+	static const struct model_text no_text;
+
+	/* the explorer can make moves that the text can't have */
+	if (!checked_edit_begin(&job->before, q->model, q->text, &change, q->work_limit)) {
+		checked_edit_release(&job->before);
+		checked_edit_begin(&job->before, q->model, &no_text, &change, q->work_limit);
+	}
+	job->allowance = PLAN_ALLOWANCE + ALLOWED_CHECKS * (work_done.total - work);
+	diag_append(&job->reported, &job->before.findings, 0);
+	DIAG_REMOVE(d, &job->reported, d->severity == SEVERITY_NOTE);
+	DIAG_EACH(d, &job->reported)
+		table_find_or_add(&job->known, key_of_finding(d), 0);
+	if (q->filter.apply)
+		q->filter.apply(q->filter.with, &job->reported);
+	DIAG_EACH(d, &job->reported)
+		if (is_in_scope(job, d))
+			table_find_or_add(&job->wanted, key_of_finding(d), 0);
+}
+
+/* ---- one search ---- */
+
+/* Wants the file's own problems, and those that the new requirements bring. */
+static void want_goals_of_job(struct plan_job *job)
+{
+	const struct model *m = job->adviser.m;
+	CLEANUP(free_pointer) bool *is_asked = xcalloc(m->nservices + 1ul, sizeof(*is_asked));
+
+	for (uint32_t v = 0; v < job->nservices; v++)
+		is_asked[v] = job->services[v].state == TO_BE_MET;
+	services_mark_dependencies(m, is_asked);
+	VEC_EACH(each, &job->planning.goals) {
+		struct goal *goal = *each;
+
+		if (goal->problem->severity > SEVERITY_NOTE)
+			goal->is_wanted = is_new_finding(job, goal->key) ?
+			                      is_asked[goal->problem->fault->service] :
+			                      is_wanted_finding(job, goal->key);
+	}
+	DIAG_EACH(d, &job->reported) {
+		struct goal *goal = planning_goal(&job->planning, key_of_finding(d));
+
+		if (goal && d->fault)
+			goal->only_places = d->hint && d->fault->limit;
+	}
+}
+
+/* Returns [nservices], to be freed: those in the question's scope, and the causes of its goals. */
+static bool *find_services_to_move(const struct plan_job *job)
+{
+	bool *may_move = xcalloc(job->adviser.m->nservices + 1ul, sizeof(*may_move));
+
+	memcpy(may_move, job->q->scope, job->nservices);
+	VEC_EACH(goal, &job->planning.goals)
+		ARRAY_EACH(cause, (*goal)->problem->fault->causes, (*goal)->problem->fault->ncauses)
+			may_move[service_owner(job->adviser.m, cause->service)] |= (*goal)->is_wanted;
+	return may_move;
+}
+
+/* The search for the fewest moves would take machines that are down. That for other fixes won't. */
+static void find_first_moves(struct plan_job *job, edit_list *ret)
+{
+	CLEANUP(suggestions_release) struct suggestions found = {0};
+	CLEANUP(free_pointer) bool *may_move = find_services_to_move(job);
+	struct suggest_question q = job->q->moves;
+
+	if (job->q->down)
+		return;
+	q.service = q.shard ? q.service : NO_SERVICE;
+	q.among = may_move;
+	planning_find_moves(&job->planning, q, &found);
+	drop_ignored_moves(job->before.model, &job->before.findings, &job->reported, &found);
+	suggest_list_edits(job->adviser.m, &found, NO_SERVICE, ret);
+	if (q.shard && found.shards.len && !found.shards.at->why_incomplete)
+		VEC_EACH(goal, &job->planning.goals) /* they only remain for the other shards */
+			(*goal)->is_withheld = true;
+}
+
+/* Sets `changed`, and the `fix` of those services. */
+static void join_steps_by_service(struct plan_job *job)
+{
+	const struct model *m = job->adviser.m;
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(advice_draft_release) struct advice_draft moves = {0};
+
+	VEC_EACH(step, &job->steps.steps) {
+		draft_merge(&job->services[step->service].fix, &step->draft);
+		if (step->problem == NO_PROBLEM)
+			draft_append(&moves, &step->draft);
+	}
+	CLEANUP(vec_release)
+	advice_parts moving = advice_split_by_service(
+		&arena, &(struct advice){m, .change = change_of_draft(&moves)});
+
+	VEC_EACH(part, &moving)
+		vec_push(&job->changed, advice_service(part));
+	VEC_EACH(step, &job->steps.steps) {
+		if (step->problem == NO_PROBLEM || draft_is_empty(&step->draft))
+			continue;
+		VEC_KEEP(v, &job->changed, *v != step->service);
+		vec_push(&job->changed, step->service);
+	}
+	VEC_KEEP(v, &job->changed, !draft_is_empty(&job->services[*v].fix));
+}
+
+static void end_search(struct plan_job *job)
+{
+	ARRAY_EACH(own, job->services, job->nservices) {
+		advice_draft_release(&own->fix);
+		own->fix = (struct advice_draft){0};
+		if (!own->is_frozen)
+			own->withheld = (struct left_out_service){0};
+	}
+	vec_clear(&job->changed);
+	planning_end(&job->planning);
+	adviser_end(&job->adviser);
+	plan_release(&job->steps);
+	job->planning = (struct planning){0};
+}
+
+static void search(struct plan_job *job)
+{
+	const struct checked_edit *placement = searched_placement(job);
+	CLEANUP(vec_release) edit_list moves = {0};
+
+	job->adviser = (struct adviser){.origin = placement->model,
+	                                .text = placement->text,
+	                                .down = job->q->down,
+	                                .allowance = job->allowance,
+	                                .work_limit = job->q->work_limit,
+	                                .results = &job->ret->arena,
+	                                .planned_machines = &job->steps.new_machines};
+	if (!adviser_begin(&job->adviser))
+		return;
+	job->planning = planning_begin(&job->adviser, &job->steps);
+	job->planning.withholds = withhold_fix;
+	job->planning.with = job;
+	want_goals_of_job(job);
+	find_first_moves(job, &moves);
+	planning_search(&job->planning, &moves);
+	if (work_ended(job->q->work_limit) &&
+	    !job->steps.steps.len) /* they are all that it has found */
+		plan_add_steps(&job->steps, job->adviser.m, &(struct advice_draft){.edits = moves},
+		               NO_PROBLEM);
+	join_steps_by_service(job);
+}
+
+/* ---- the result ---- */
+
+/* Returns [nservices], to be freed: the gravest finding that each service has or causes. */
+static const struct open_problem **find_reasons(const struct plan_job *job)
+{
+	const struct open_problem **all = xcalloc(job->adviser.m->nservices + 1ul, sizeof(*all));
+
+	for (int of_effects = 0; of_effects < 2; of_effects++)
+		VEC_EACH(goal, &job->planning.goals) {
+			const struct open_problem *p = (*goal)->problem;
+
+			if (!p || !(*goal)->is_wanted || !(*goal)->is_cured ||
+			    (p->fault->ncauses > 0) != of_effects)
+				continue;
+			if (!of_effects && (!all[p->service] || p->fault->ailment == AILMENT_OUTAGE))
+				all[p->service] = p;
+			ARRAY_EACH(cause, p->fault->causes, p->fault->ncauses)
+				if (!all[service_owner(job->adviser.m, cause->service)])
+					all[service_owner(job->adviser.m, cause->service)] = p;
+		}
+	return all;
+}
+
+/* Lists the evacuation of each service, with its other fixes if it has any. */
+static void list_evacuation(struct plan_job *job)
+{
+	const struct model *m = job->q->model;
+	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+
+	ARRAY_EACH(own, job->services, job->nservices)
+		draft_append(&all, &own->evacuation);
+	struct advice moves = advice_of_moves(&job->ret->arena, m, &all.edits);
+
+	moves.is_down = adviser_find_failed(&job->adviser);
+	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(&job->ret->arena, &moves);
+
+	VEC_EACH(part, &parts)
+		vec_push(&job->ret->fixes, (struct planned_fix){*part, .why = NULL});
+}
+
+static void list_fixes(struct plan_job *job)
+{
+	struct edit_plan *ret = job->ret;
+	CLEANUP(vec_release) VEC(const struct advice_draft *) drafts = {0};
+	CLEANUP(vec_release) advice_list fixes = {0};
+
+	if (!job->changed.len)
+		return;
+	CLEANUP(free_pointer) const struct open_problem **reasons = find_reasons(job);
+
+	VEC_EACH(v, &job->changed)
+		vec_push(&drafts, &job->services[*v].fix);
+	advice_of_plan(&job->adviser, drafts.at, drafts.len, &fixes);
+	for (size_t i = 0; i < fixes.len; i++) {
+		const struct open_problem *reason = reasons[job->changed.at[i]];
+
+		fixes.at[i].model = job->q->model;
+		vec_push(&ret->fixes,
+		         (struct planned_fix){
+					 fixes.at[i], .why = reason ? arena_strdup(&ret->arena, reason->text) : NULL});
+	}
+}
+
+void edit_plan_list_moves(const struct edit_plan *plan, edit_list *ret)
+{
+	VEC_EACH(fix, &plan->fixes)
+		if (planned_fix_only_moves(fix))
+			ARRAY_EACH(move, fix->advice.change.edits, fix->advice.change.nedits)
+				vec_push(ret, *move);
+}
+
+static void find_latencies(struct plan_job *job)
+{
+	CLEANUP(vec_release) edit_list moves = {0};
+	CLEANUP(suggestions_release) struct suggestions found = {0};
+
+	edit_plan_list_moves(job->ret, &moves);
+	if (!moves.len || job->q->evacuates || job->ret->is_incomplete)
+		return;
+	suggest_put_moves_first(analysis_engine(job->before.analysis), &moves, &found);
+	VEC_EACH(fix, &job->ret->fixes)
+		VEC_EACH(change, &found.latencies)
+			if (change->service == advice_service(&fix->advice))
+				fix->latency = *change;
+}
+
+static void list_results(struct plan_job *job)
+{
+	struct edit_plan *ret = job->ret;
+	CLEANUP(advice_draft_release) struct advice_draft whole = {0};
+
+	ARRAY_EACH(own, job->services, job->nservices) {
+		draft_append(&whole, &own->evacuation);
+		if (own->state == TO_BE_MET && !ret->is_incomplete)
+			vec_push(&ret->requirements, own->requirement);
+		if (own->left_out.lacks)
+			vec_push(&ret->left_out, own->left_out);
+	}
+	draft_whole_plan(job, NULL, &whole);
+	if (!ret->is_incomplete)
+		ret->change = (struct model_change){ARENA_COPY(&ret->arena, &whole.edits), whole.edits.len,
+		                                    ARENA_COPY(&ret->arena, &whole.settings),
+		                                    whole.settings.len};
+}
+
+static void end_job(struct plan_job *job)
+{
+	end_search(job);
+	checked_edit_release(&job->after);
+	checked_edit_release(&job->asked);
+	diag_release(&job->reported);
+	checked_edit_release(&job->before);
+	table_release(&job->known);
+	table_release(&job->wanted);
+	ARRAY_EACH(own, job->services, job->nservices)
+		advice_draft_release(&own->evacuation);
+	free_all(job->services, job->changed.at);
+}
+
+void edit_plan_find(const struct plan_question *q, struct edit_plan *ret)
+{
+	struct plan_job job = {q, ret, .nservices = model_count_own_services(q->model)};
+
+	*ret = (struct edit_plan){0};
+	job.services = xcalloc(job.nservices + 1ul, sizeof(*job.services));
+	check_before(&job);
+	add_new_requirements(&job);
+	for (search(&job); !review_plan(&job) && !work_ended(q->work_limit); search(&job)) {
+		end_search(&job);
+		reload_new_requirements(&job);
+	}
+	list_evacuation(&job);
+	list_fixes(&job);
+	ret->is_incomplete = work_ended(q->work_limit);
+	find_latencies(&job);
+	list_results(&job);
+	end_job(&job);
+}
+
+void edit_plan_release(struct edit_plan *plan)
+{
+	free_all(plan->fixes.at, plan->requirements.at, plan->left_out.at);
+	arena_release(&plan->arena);
+	*plan = (struct edit_plan){0};
+}

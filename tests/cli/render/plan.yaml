@@ -1,0 +1,122 @@
+# S shows one plan, and Enter applies all of it.
+
+- name: plan-of-the-demo
+  why: The first screen leads to it with K and S. Read it as somebody without the manual would.
+  needs: [explorer]
+  steps:
+    - run: render --keys KS --size 80x24
+      stdout: |2
+         An online shop (simulation)                   Map  Replicas  Shards  Timeline
+
+          OUTAGE   2 of 5 services stop; 2 may lose data.  zone-a failed.
+
+          Plan   What should change?
+         With these edits, sessions and billing would survive this failure.
+         - move sessions from a4 to c2 (zone-a to zone-c)
+             why:  'sessions' stops if zone-a fails
+             cost: writes take 1.5 ms instead of 1 ms (estimated)
+         - add an arbiter of billing on b4
+         - set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for
+           billing
+             why:  'billing' stops if zone-a fails
+             cost: commits wait for a standby
+             cost: billing then takes an assumed 80 ms for a write
+         - add 'az' to the 'survive' of billing
+             why:  so that 'faultline check' requires it from now on
+
+         How to make these changes on the servers
+         - sessions
+             how:  unless the product's procedure differs, add the new copy, wait
+         lines 1 to 16 of 22
+         ─ start › kill zone-a ────────────────────────────────────────────────────────
+         ↑↓ scroll   Enter apply 6 edits   ? help   Esc back
+      exit: 0
+    - {run: "render --keys 'KS<Enter>' --size 80x24", exit: 0, text: [6 edits not saved], not_text: [OUTAGE, DOWN]}
+    - {run: "render --keys 'KS<Enter>S' --size 80x24", exit: 0, text: ["Nothing has to change: all requirements are met"]}
+
+- name: plan-has-each-cost-beside-its-edit
+  why: The fix is in a dependency, and Enter on the requirement of its client used to hide that commits can stop.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [az, dc, rack]
+    topology: {a: {dc1: [r1, r2]}, b: {dc2: [r3], dc3: [r4]}, c: {dc4: [r5]}}
+    services:
+      etcd: {system: etcd, replicas: [r1, r3, r5]}
+      db: {system: patroni, replicas: [r1, r3], needs: [etcd]}
+      job: {system: stateless, replicas: [r2, r4], needs: [db]}
+  run: render FILE kill a --keys S --size 80x24
+  exit: 0
+  text: ["- set 'synchronous_mode: true' for db\n +why: .*\n +cost: commits wait for a standby\n", "(?s)cost:.*on the servers.*patronictl"]
+  not_text: ['(?s)cost: commits.*cost: commits', evacuate]
+
+- name: plan-is-paged-before-it-is-applied
+  why: Nobody applies an edit or a cost that the screen had no room for.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a(1..9)], b: [b(1..9)], c: [c(1..9)]}
+    services:
+      db1: {system: primary-standby, replicas: [a1, b1]}
+      db2: {system: primary-standby, replicas: [a2, b2]}
+      db3: {system: primary-standby, replicas: [a3, b3]}
+      db4: {system: primary-standby, replicas: [a4, b4]}
+  steps:
+    - {run: render FILE kill a --keys S --size 80x24, exit: 0, text: [Enter next page], not_text: [Enter apply, "of db1, db2"]}
+    - {run: "render FILE kill a --keys 'S<Enter>' --size 80x24", exit: 0, text: [Enter apply 20 edits, "of db1, db2"], not_text: [not saved]}
+    - {run: "render FILE kill a --keys 'S<Enter><Enter>' --size 80x24", exit: 0, text: [20 edits not saved], not_text: [OUTAGE]}
+
+- name: plan-is-for-the-harmed-services-or-else-the-file
+  why: After a failure, a service that it spares keeps its missed requirement for later.
+  needs: [explorer]
+  yaml: &two |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      one: {system: raft, replicas: [a1, a2, b1]}
+      two: {system: raft, replicas: [b2, b3, c1], survive: [zone]}
+      app: {system: stateless, replicas: [b1, c1], needs: [one]}
+  steps:
+    - {run: render FILE kill a --keys S, exit: 0, text: [move one, "'survive' of one and app"], not_text: [move two]}
+    - {run: render FILE --keys S, exit: 0, text: [move two], not_text: [move one, "'survive' of"]}
+    - {run: render FILE kill c3 --keys S, exit: 0, text: [move two], not_text: [move one]}
+
+- name: plan-leaves-decisions-to-people
+  why: Enter never accepts a risk, states a fact or adds a machine. Each such service is listed once.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [etcd1, etcd2, r1, f1], b: [etcd3, r2, vault], c: [bastion]}
+    services:
+      kv: {system: etcd, replicas: [etcd1, etcd2, etcd3], survive: [zone]}
+      cache: {system: redis, replicas: [r1, r2], survive: [zone], rto: 1h, rpo: 0s}
+      files: {system: single, replicas: [f1, {at: vault, role: backup}], restore: 1h, survive: {data: zone}, may_lose: 1h}
+  steps:
+    - run: render FILE --keys S --size 100x40
+      exit: 0
+      text: [No edit helps without your decision, kv lacks a new machine for kv in c, cache lacks, files lacks]
+      not_text: [Enter apply, accept the risk, "(?s)cache lacks.*cache lacks"]
+    - {run: "render FILE --keys 'S<Enter>' --size 100x40", exit: 0, text: [There is no edit to apply], not_text: [not saved]}
+
+- name: plan-says-what-survive-cannot-describe
+  needs: [explorer]
+  yaml: *two
+  run: render FILE --after 'cut a b then kill a2' --keys S
+  exit: 0
+  text: ["'survive' can't describe what happened to one"]
+
+- name: plan-never-calls-a-doubt-met
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      log: {system: kafka, min.insync.replicas: 2, replicas: [a1, a2, b1, b2, c1, c2], survive: [zone]}
+  run: render FILE --keys S --size 100x30
+  exit: 0
+  text: ["log lacks an answer"]
+  not_text: [Nothing has to]
