@@ -141,8 +141,8 @@ struct batch_planner {
 	uint32_t nearly;  /* number of `early` places */
 	bool repeat;          /* another place became early, so all batches are simulated again */
 	bool puts_leaders_last;
-	bool forbids_splits; /* a batch that needs one ends the simulation, and sets `was_refused` */
-	bool was_refused;
+	bool forbids_splits; /* a batch that needs one ends the simulation */
+	bool was_refused;    /* the last batch needed one */
 	uint32_t *current;    /* [nplaces] scratch: the current batch */
 	VEC(struct undrainable) undrainable;
 	VEC(struct batch) batches;
@@ -254,11 +254,12 @@ bool renumber_batches(struct batch_planner *p);
 /* ---- large_batches.c ---- */
 
 /*
- * Returns [n], to be freed: why each place can't stay with those before it that do. Those without a
- * loss have been simulated together. Returns NULL if they have to be added one by one.
+ * `loss` is that of the last simulate_batch(), which had all places. Returns [n], to be freed: why
+ * each place has to leave. Those without a loss have just been simulated together. Returns NULL if
+ * they have to be added one by one.
  */
 struct drain_loss *find_losses_in_large_batch(struct batch_planner *p, const uint32_t *places,
-                                              uint32_t n);
+                                              uint32_t n, struct drain_loss loss);
 
 /* ---- batch_unknowns.c ---- */
 

@@ -45,7 +45,7 @@ static void list_staying(const uint32_t *places, uint32_t n, const struct drain_
 }
 
 struct drain_loss *find_losses_in_large_batch(struct batch_planner *p, const uint32_t *places,
-                                              uint32_t n)
+                                              uint32_t n, struct drain_loss loss)
 {
 	if ((uint64_t)n * n * p->m->nreplicas / p->nplaces < scaled_limit(LARGE_BATCH) ||
 	    !p->index_of || p->has_large_shards)
@@ -55,16 +55,18 @@ struct drain_loss *find_losses_in_large_batch(struct batch_planner *p, const uin
 	CLEANUP(vec_release) place_list staying = {0};
 
 	list_staying(places, n, losses, &staying, position);
-	for (size_t before = n + 1ul; staying.len < before && !is_overtime_over(p);) {
-		const struct drain_loss loss = simulate_batch(p, staying.at, (uint32_t)staying.len, true);
+	while (loss.when && !is_overtime_over(p)) {
+		const size_t before = staying.len;
 
-		if (!loss.when)
-			return losses;
 		VEC_EACH(shard, &p->objecting)
 			evict_one_place(p, *shard, position, loss, losses);
-		before = staying.len;
 		list_staying(places, n, losses, &staying, position);
+		if (staying.len == before)
+			break;
+		loss = simulate_batch(p, staying.at, (uint32_t)staying.len, true);
 	}
+	if (!loss.when)
+		return losses;
 	free(losses);
 	return NULL;
 }
