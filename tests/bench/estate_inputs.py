@@ -7,7 +7,7 @@ import os
 import sys
 
 sys.dont_write_bytecode = True
-from growth_inputs import HEAD, placement, rnd, service, spread, topology, write, write_input
+from growth_inputs import HEAD, rnd, write, write_input
 
 ZONES = "abc"
 RATES = "domains:\n  site: {mtbf: 5y, mttr: 8h}\n  node: {mtbf: 1y, mttr: 2h}\n"
@@ -114,22 +114,7 @@ def local_chain(size: int) -> None:
     write_services(DATACENTERS, services)
 
 
-# ---- other estates ----
-
-def stores(size: int) -> None:
-    """SIZE stores behind an uplink each, with two servers, a witness at the head office, and a till"""
-    top = "levels: [site, node]\ntopology:\n  hq1: [h1]\n  hq2: [h2]\n  hq3: [h3]\n"
-    top += "".join(f"  store{i}: [s{i}a, s{i}b]\n" for i in range(size)) + RATES + "shared:\n"
-    top += "".join(f"  up{i}: {{kind: network, effect: apart, members: [store{i}], mtbf: 1y, mttr: 4h}}\n"
-                   for i in range(size))
-    services = ["prices: {system: etcd, replicas: [h1, h2, h3], survive: [site]}"]
-    for i in range(size):
-        services.append(f"db{i}: {{system: galera, replicas: [s{i}a, s{i}b, {{at: h{1 + i % 3}, role: witness}}], "
-                        "survive: [node, shared]}")
-        services.append(f"till{i}: {{system: stateless, replicas: [s{i}a, s{i}b], "
-                        f"needs: {{db{i}: pass, prices: start}}, survive: [node], rto: 5m}}")
-    write_services(top, services)
-
+# ---- ordinary estates ----
 
 def tenants(size: int) -> None:
     """SIZE tenants with a database, a cache and an app on their own VMs, which share hypervisors and a Vault"""
@@ -156,15 +141,72 @@ def tenants(size: int) -> None:
     write_services(top, services)
 
 
-def self_healing(size: int) -> None:
-    """A store of 20 ranges for each of SIZE machines, which must survive a zone after it has repaired a node"""
-    top, zones = topology(size)
-    ranges = "".join(f"\n      r{i}: {listed(rnd.choice(zone) for zone in zones)}" for i in range(20 * size))
-    store = ("  kv:\n    system: raft\n    anti_affinity: az\n    repair: {after: 5m}\n"
-             f"    survive: [node then repair then az]\n    shards:{ranges}\n")
-    apps = [service(f"app-{i}", "stateless", spread(zones), "needs: {kv: {mode: pass, of: all}}")
-            for i in range(size // 5)]
-    placement(top, zones, [store, *apps])
+def microservices(size: int) -> None:
+    """SIZE services on shared workers, with a database and a cache for each 20, and Kafka. One in 20 is misplaced."""
+    ndbs = max(2, size // 20)
+    workers, dbs = ({z: [f"{kind}-{z}{i}" for i in range(n)] for z in ZONES} for kind, n in (("worker", max(4, size // 20)), ("db", ndbs + 1)))
+    top = "levels: [zone, node]\ntopology:\n"
+    top += "".join(f"  {z}: {listed(workers[z] + dbs[z] + [f'kafka-{z}0', f'kafka-{z}1'])}\n" for z in ZONES)
+    services = [f"etcd: {{system: etcd, replicas: {listed(dbs[z][-1] for z in ZONES)}",
+                f"kraft: {{system: kraft, replicas: {listed(f'kafka-{z}0' for z in ZONES)}",
+                f"events: {{system: kafka, replicas: {listed(f'kafka-{z}{i}' for z in ZONES for i in '01')}, replication_factor: 3, "
+                "min.insync.replicas: 2, anti_affinity: {zone: 1}, needs: [kraft]"]
+    for i in range(ndbs):
+        zones = rnd.sample(ZONES, 3)
+        members = [dbs[zones[0]][i], dbs[zones[0]][(i + 1) % ndbs]] if i % 10 == 1 else [dbs[z][i] for z in zones]
+        services += [f"pg-{i}: {{system: postgres-patroni-sync, replicas: {listed(members)}, needs: [etcd]",
+                     f"redis-{i}: {{system: elasticache, replicas: {listed(zones[:2])}, automatic_failover_enabled: true, may_lose: all"]
+    for i in range(size):
+        zones = rnd.sample(ZONES, rnd.choice([2, 3, 3]))
+        members = rnd.sample(workers[zones[0]], 2) if rnd.random() < .05 else [rnd.choice(workers[z]) for z in zones]
+        needs = {f"pg-{rnd.randrange(ndbs)}": "pass"}
+        needs.update({name: mode for share, name, mode in ((.4, f"redis-{rnd.randrange(ndbs)}", "optional"), (.3, "events", "pass"))
+                      if rnd.random() < share})
+        for _ in range(rnd.choice([0, 0, 1, 1, 2, 3]) if i > 10 else 0):
+            needs[f"svc-{rnd.randrange(i // 2)}"] = rnd.choice(["pass", "pass", "optional"])
+        services.append(f"svc-{i}: {{system: stateless, replicas: {listed(members)}, needs: {{{', '.join(map(': '.join, needs.items()))}}}")
+    write_services(top, [f"{line}, survive: [zone]}}" for line in services])
+
+
+def on_premises(size: int) -> None:
+    """SIZE hosts in racks of 20 in three datacenters, in two tables. Each application has a database and a web tier."""
+    machines, members = [], []
+
+    def add_group(group: str, sites: list[str], keys: str = "", has_primary: bool = False) -> str:
+        for i, site in enumerate(sites):
+            machines.append(f"{site},{site}-r{rnd.randrange(max(2, size // 60))},{group}{i}.example.com")
+            members.append(f"{group},{group}{i}.example.com,{'primary' if has_primary and not i else ''}")
+        return f"{group}: {{{keys}, replicas: {{from: groups.csv}}, survive: [rack]}}"
+
+    sites = ["fra", "ams", "lon"]
+    services = [add_group("etcd", sites, "system: etcd")]
+    while len(machines) < .8 * size:
+        app, (home, other) = f"app{len(services) // 2}", rnd.sample(sites[:2], 2)
+        system = rnd.choice(["postgres-patroni-sync, needs: [etcd]", "galera", "mongodb", "primary-standby, rto: 1h, rpo: 1m"])
+        places = rnd.choice([[home, home, other], sites, sites, [home] * 3])[:2 if "rto" in system else 3]
+        services += [add_group(f"{app}_db", places, f"system: {system}", system != "galera"),
+                     add_group(f"{app}_web", [home, other] * rnd.choice([1, 1, 2, 3, 5]),
+                               f"system: stateless, needs: [{app}_db]" + ", rto: 1h" * ("rto" in system))]
+    add_group("spare", rnd.choices(sites, k=size - len(machines)))
+    write("machines.csv", "\n".join(["dc,rack,node", *machines, ""]))
+    write("groups.csv", "\n".join(["group,node,role", *members, ""]))
+    write_services("levels: [dc, rack, node]\ntopology: {from: machines.csv}\n", services)
+
+
+def cells(size: int) -> None:
+    """SIZE regions of four cells, each with a database, a queue and an API. One queue in eight is in two zones."""
+    top = "levels: [region, zone, node]\ntopology:\n"
+    services = ["accounts: {system: cockroachdb, replicas: [r0a-0-db, r0b-0-db, r1a-0-db, r1b-0-db, r2a-0-db], replication_factor: 5"]
+    for region in range(size):
+        top += f"  r{region}:\n" + "".join(
+            f"    r{region}{z}: {listed(f'r{region}{z}-{c}-{job}' for c in range(4) for job in ('db', 'mq', 'app'))}\n" for z in ZONES)
+        for c in range(4):
+            name, on = f"r{region}c{c}", lambda job: [f"r{region}{z}-{c}-{job}" for z in ZONES]
+            queue = on("mq") if (4 * region + c) % 8 != 3 else on("mq")[:2] + on("app")[:1]
+            services += [f"{name}-db: {{system: mysql-group-replication, replicas: {listed(on('db'))}",
+                         f"{name}-queue: {{system: rabbitmq-quorum, replicas: {listed(queue)}",
+                         f"{name}-api: {{system: stateless, replicas: {listed(on('app'))}, needs: [{name}-db, {name}-queue, accounts]"]
+    write_services(top, [f"{line}, survive: [zone]}}" for line in services])
 
 
 if __name__ == "__main__":
