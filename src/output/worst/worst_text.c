@@ -197,6 +197,9 @@ static const char *count_outage(struct document *doc, const struct affected_serv
 	}
 	if (all == 1)
 		return document_text(doc, "{service %u} stops", d->stopped.at[0]);
+	if (stopped == all && all == 2)
+		return document_text(doc, "both %s stop",
+		                     model_is_sharded(doc->model) ? "shards" : "services");
 	if (stopped == all)
 		return document_text(doc, "all %s stop", document_count_shards(doc, all));
 	return document_text(doc, "%u of %s %s", stopped, document_count_shards(doc, all),
