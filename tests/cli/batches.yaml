@@ -682,9 +682,9 @@
          Kafka, from topics.txt and…         Map  Replicas  Shards  Timeline
           NO SPARE   kafka-min2 has no spare.  broker-13 failed.
         >broker-13           ha…1 ha…2 ha…3 unk… Quorum        Now
-         …min2/orders-0 ?    ★    ●    ·    ✕    2 up, needs 2 no spare
-         …min2/orders-1 ?    ·    ★    ●    ✕    2 up, needs 2 no spare
-         …min2/orders-2 ?    ●    ●    ★    ·    3 up, needs 2 ok
+         …min2/orders-0 ?    ★    ●    ·    ✕    needs 2       no spare
+         …min2/orders-1 ?    ·    ★    ●    ✕    needs 2       no spare
+         …min2/orders-2 ?    ●    ●    ★    ·    needs 2       ok
          would stop          1    1    1         services
          may lose data       0    0    0
          ★ leader  ● replica  ✕ dead  ? in doubt

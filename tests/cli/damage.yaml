@@ -19,30 +19,30 @@
   steps:
     - run: render case.yaml --panel map --size 80x24 kill us-a
       exit: 0
-      text: ['OUTAGE +All 7 services stop', '\n lost: ', '\n why: ', 'shop .* WAITS FOR billing', '\n way out: +bring back us-a *\n']
+      text: ['OUTAGE +All 7 services stop', 'log .* LOST 30 s, may lose all', '│ why: ', 'shop .* WAITS FOR billing', '│ way out: +bring back us-a *\n']
       stdout: |2
          case.yaml (simulation)                        Map  Replicas  Shards  Timeline
           OUTAGE   All 7 services stop; log lost data;
          6 may lose data, 1 of them everything.  us-a failed.
-         If killed  Stop Lose │ Service   Quorum           Now
-         ▾ us          -   5* │ config !  ✕ ✕ ● needs 2    DOWN, may lose writes
-        >  ▾ us-a   DEAD      │ locks !   ✕ ✕ ● needs 2    DOWN, may lose writes
-             ▾ dc1  DEAD      │ ledger !  ✕ ✕ ● needs 2    DOWN, may lose writes
-                 r1 DEAD      │ log ?     ✕ ✕   needs 1    DOWN, LOST 30 s, may lose all
-                 r2 DEAD      │ billing   ✕  ○  no primary STALE READ-ONLY, may lose 5 s
-           ▾ us-b      -   3* │ files     ✕  ◇  no primary DOWN, may lose up to 6 h
-             ▸ dc2     -   3* │ shop      ✕ ● ● needs 1+   WAITS FOR billing
-           ▾ us-c      -   2* │
-             ▾ dc3     -   2* │ ● replica  ○ standby  ◇ backup  ✕ dead
-                 r5    -   2* │ Stop, Lose = how many services  * may lose all
-         region›az›dc›rack    │ ! weak spot  ? in doubt
-         ─ Now ────────────────────────────────────────────────── press 3 for details ─
-         lost:     log (up to 30 s)
-         may lose: data of log, config and 4 more, but only if us-a never returns
-         why:      log, config, locks, ledger: too many replicas were in us-a
-                   files, billing: the primary was in us-a
-         way out:  bring back us-a
-                   or for billing, promote r3 (loses up to 5 s, takes 31 min 30 s)
+         If killed  Stop Lose │ Service  Quorum            Now         Data
+         ▾ us          -   5* │ config ! ✕✕● 1 up, needs 2 DOWN        may lose writes
+        >  ▾ us-a   DEAD      │ locks !  ✕✕● 1 up, needs 2 DOWN        may lose writes
+             ▾ dc1  DEAD      │ ledger ! ✕✕● 1 up, needs 2 DOWN        may lose writes
+                 r1 DEAD      │ log ?    ✕✕  needs 1       DOWN, LOST 30 s, may lose all
+                 r2 DEAD      │ billing  ✕ ○ no primary    READ-ONLY   may lose 5 s
+           ▾ us-b      -   3* │ files    ✕ ◇ no primary    DOWN        may lose 6 h
+             ▾ dc2     -   3* │ shop     ✕●● 2 of 3 up     WAITS FOR billing
+                 r3    -   2* │ ○ standby  ◇ backup  ✕ dead  * may lose all  ! weak spot
+                 r4    -   1* │ ? in doubt
+           ▾ us-c      -   2* ├── Now ────────────── 1 more line: press 3 for details ─
+             ▾ dc3     -   2* │ may lose: only if us-a never returns
+                 r5    -   2* │ why:      log, config, locks, ledger: too many replicas
+                              │             were in us-a
+                              │           files, billing: the primary was in us-a
+                              │ way out:  bring back us-a
+                              │           or for billing, promote r3 (loses up to 5 s,
+                              │             takes 31 min 30 s)
+         region›az›dc›rack    │ detail:   billing: STALE READ-ONLY
          ─ start › kill us-a ──────────────────────────────────────────────────────────
          K heal us-a   W recover   u undo   A promote r3   → services   ? help   q quit
 
@@ -96,10 +96,10 @@
   steps:
     - run: render case.yaml --panel map --size 100x30 --keys '/zb<Enter>' kill za
       exit: 0
-      text: ['zb +\+1 ', 'would stop: +config[^\n]*; more shards of users']
+      text: ['zb +\+1 ', 'config .* → down', 'users .* → down']
 
 - name: damage-cut-off-services-are-counted
-  why: The table shows what is left outside of an isolated zone.
+  why: The table counts the side with the quorum, and the pane says what is left outside of it.
   yaml: |
     faultline: 1
     levels: [zone, node]
@@ -110,7 +110,7 @@
   steps:
     - run: render case.yaml --panel map --size 80x24 isolate za
       exit: 0
-      text: ['1 outside, needs 2 +CUT OFF', 'needs 1 outside +CUT OFF', '\n why: +locks, db: only clients inside za can write']
+      text: ['2 reachable, needs 2 +CUT OFF', 'primary up +CUT OFF', 'zb: no service accepts writes', '│ why: +locks, db: only clients inside za can write']
 
 - name: damage-recoveries-on-new-machines
   why: Two services need the same kind of step, and one of them has no machine for it.

@@ -103,7 +103,7 @@
   text: ['pg']
   not_text: ['(?m)^[ >▾▸]+b +(zone +)?- +- +[^?\n│]*│']
   mentions: |
-    2 1 30s | 30s | 40s
+    1 2 1 30s 40s | 3 | 40s
 
 - name: move-doubt
   why: "A move that leaves a requirement in doubt gets no yes."
@@ -273,7 +273,7 @@
       db: {system: etcd, replicas: [n1, n2, n3]}
   run: ["render", "FILE", "--size", "80x24", "--panel", "map", "--keys", "/feed-a<Enter>K"]
   exit: 0
-  text: ['(?m)^[^│\n]*feed-b[^│\n]*$']
+  text: ['partner: +feed-b, which is up']
   mentions: |
     r1 1 1 2 | n1 | n2 | n3 | 1 1
 
@@ -488,7 +488,7 @@
       db: {system: raft, write: 3, read: 2, leader: none, replicas: [a, b, c]}
   run: render FILE kill c --panel map --keys '/b<Enter>'
   exit: 0
-  text: ['also: +db down']
+  text: ['db .* → down', 'would stop: nothing else']
 
 - name: check-says-that-it-skipped-the-caveats
   why: The file is too large to search for overloads, so the row of web alone would look too good.

@@ -21,7 +21,7 @@ PART = "(azs)"  # in the name of a service that the loader adds
 CONTROLLERS = "control"  # the slides have them in the grid, and ask nothing about them
 OTHER_WORDS = "other words"
 
-STOPS = r"DOWN|READ-ONLY|NO READS|STALE R|WAIT|STOP"
+STOPS = r"DOWN|READ-ONLY|NO READS|STALE R|WAIT"
 SPLITS = r"SPLIT BRAIN|TWO LEADERS|2 LEADERS|BOTH WRITE"
 FAILS_SOME = r"SOME REQUESTS FAIL|SOME FAIL|some requests fail|partly up"
 CALM_BADGES = r"ALL SERVICES UP|NO SPARE|(?<!DATA )AT RISK|PAUSE"
@@ -136,19 +136,19 @@ def rows_of(text: str, service: str) -> str:
 
 def table_of_map(screen: str) -> str:
     """Returns the table to the right of the tree, without the cursor and the numbers of shards."""
-    lines = screen.split("\n ─ ")[0].splitlines()
+    lines = screen.split("├──")[0].splitlines()
     top = next(i for i, line in enumerate(lines) if "│" in line)
     return "\n".join(re.sub(r" \(\d+\)", "", line[lines[top].index("│") + 2:], count=1) for line in lines[top:])
 
 
 def forecast_in_tree(screen: str, name: str) -> str:
-    """Returns "stops 2", "impairs", "risks" or "·" for the selected row, or nothing if it has a state."""
+    """Returns "stops 2", "stops 0" if others get worse, "risks" or "·" for the selected row, or nothing if it has a state."""
     row = re.search(rf"^> +[▾▸] {name}!?(?: \[\d\])? +\w+ +(\S+) +(\d)?", screen, flags=re.M)
     if not row:
         raise Miss(f"the map has no row for {name}")
     if row[1].lstrip("+").isdigit():
         return f"stops {int(row[1])}"
-    return {"impairs": "impairs", "more": "stops 0", "-": "risks" if row[2] else "·"}.get(row[1], "")
+    return {"+": "stops 0", "-": "risks" if row[2] else "·"}.get(row[1], "")
 
 
 def compare_rows(view: str, text: str, services: list[str], facts: Facts) -> Iterator[Finding]:
@@ -163,10 +163,10 @@ def compare_rows(view: str, text: str, services: list[str], facts: Facts) -> Ite
 
 
 def compare_words(view: str, text: str, whatif: str, services: list[str]) -> Iterator[Finding]:
-    """The word in capitals for a service must be one that `whatif` has for it. STOP sums up several of its rows."""
+    """The word in capitals for a service must be one that `whatif` has for it. PARTLY DOWN sums up several of its rows."""
     words = rf"{STOPS}|{SPLITS}|SOME REQUESTS FAIL"
     for service in services:
-        if other := set(re.findall(words, rows_of(text, service))) - set(re.findall(words, rows_of(whatif, service))) - {"STOP"}:
+        if other := set(re.findall(words, rows_of(text, service).replace("PARTLY DOWN", ""))) - set(re.findall(words, rows_of(whatif, service))):
             yield OTHER_WORDS, f"{view} has {min(other)} for {service}, and whatif doesn't"
 
 

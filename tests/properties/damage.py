@@ -92,15 +92,16 @@ class Screen(Seeded):
         for size in "80x24", "120x40":
             screen = program.run("render", FILE, steps, "--panel", "map", "--size", size).out
             harm.check_headline(screen.split("If killed")[0].split("\n", 1)[1])
-            table, pane = screen[:screen.index("\n ─ ")], screen[screen.index("\n ─ "):]
-            for label, names in (("lost", harm.lost), ("way out", harm.stopped)):
-                expect(not names or f"\n {label}:" in pane, f"at {size}, the pane has no line '{label}'")
-            for label, names, words in (("may lose", harm.missing - harm.lost, "may lose"),
-                                        ("stopped", harm.stopped, "DOWN|READ-ONLY|NO READS|WAIT|STOPPED|SPLIT")):
-                nrows = len(re.findall(f"│.*(?:{words})", table))
-                expect(nrows >= len(names) or f"\n {label}:" in pane, f"at {size}, neither the table nor the pane has '{label}'")
+            table, _, below = screen.partition("├──")
+            pane = re.sub(r"(?m)^.*?│", "", below)
+            expect(not harm.stopped or "\n way out:" in pane, f"at {size}, the pane has no way out")
+            for label, names, words in (("lost", harm.lost, "LOST"), ("may lose", harm.missing - harm.lost, "(?<!\\* )may lose"),
+                                        ("stopped", harm.stopped, "DOWN|READ-ONLY|NO READS|WAIT|SPLIT")):
+                nrows = len(re.findall(f"│ [^↓↑].*(?:{words})", table))
+                has_list = re.search(f"\n {label}: +(?!only if| )", pane)
+                expect(nrows >= len(names) or has_list, f"at {size}, neither the table nor the pane has '{label}'")
             expect(not re.search(r"(?m)^ (?:lost|may lose|stopped|cut off): .*\w…\w", pane), f"at {size}, a list cuts a name")
-            garbled = re.search(r"…[^\s…]*…|\w~\d|\d(more|DEAD|impairs)|\s…\d+\s", screen)
+            garbled = re.search(r"…[^\s…]*…|\w~\d|\d(more|DEAD)|\s…\d+\s", screen)
             expect(not garbled, f"at {size}, the screen has '{garbled and garbled[0]}'")
 
 

@@ -1,4 +1,4 @@
-"""What the Map says about a quorum agrees with its marks, with the mirrored failure, and with the Replicas view."""
+"""What the Map says about a quorum agrees with its marks, and with the mirrored failure."""
 import json
 import random
 import re
@@ -8,7 +8,7 @@ from map_marks import FILE, SIGNS, Estate, Screen, Service, count_marks, expect,
 from runner.program import Program, seeds
 
 WIDE = "250x60"
-COUNTED_SIGNS = {"up": "★●▲○◇◐⊖", "voting": "★●▲◐", "reachable": "★●▲◐", "serving": "★●▲◐", "with data": "★●◐", "in sync": "★●"}
+COUNTED_SIGNS = {"up": "★●▲○◇◐⊖", "voters up": "★●▲◐", "reachable": "★●▲◐", "voters reachable": "★●▲◐", "with data": "★●◐", "in sync": "★●"}
 
 
 class Row(NamedTuple):
@@ -30,7 +30,7 @@ def rows_of(screen: Screen) -> dict[str, Row]:
 
 def reasons_of(screen: Screen) -> dict[str, str]:
     """Returns the first line `why` of each service."""
-    topic = re.search(r"(?m)^ why:(.*(?:\n {3}.*)*)", screen.text)
+    topic = re.search(r"(?m)^ why:(.*(?:\n {3}.*)*)", screen.pane)
     reasons: dict[str, str] = {}
     for line in topic[1].splitlines() if topic else []:
         subject = re.match(r" *((?:\S+x(?: \([^)]*\))?(?:, )?)+):? (.*)", line)
@@ -52,7 +52,10 @@ def count_sides(row: Row) -> list[int]:
 
 
 def check_quorum(name: str, row: Row, screen: Screen) -> None:
-    expect(re.search("needs|no primary|no quorum", row.quorum), f"{name} doesn't say what it needs", screen.text)
+    if row.quorum == "see details":
+        expect(re.search(f"{name}: .*needs", screen.pane), f"the pane lacks the quorum of {name}", screen.text)
+        return
+    expect(re.search(r"needs|primar|quorums|\d of \d", row.quorum), f"{name} doesn't say what it needs", screen.text)
     count = re.match(rf"(\d+) ({'|'.join(COUNTED_SIGNS)}), needs \d+$", row.quorum)
     if not count:
         return
@@ -167,46 +170,10 @@ class Mirror:
         estate = SymmetricEstate(program, rng)
         steps = rng.choice([["kill za"], ["drain za"], ["isolate za"], ["kill za zc"], ["isolate za and kill zc"], ["isolate za and kill zb-n1"]])
         one, other = (Screen(program, estate, WIDE, list(map(turn, steps)), "") for turn in (str, mirror))
-        other.text = mirror(other.text)
+        other.pane = mirror(other.pane)
         texts, mirrored = tell_apart_from_leader(one), tell_apart_from_leader(other)
         for name in estate.services:
             expect(texts[name] == mirrored[name], f"the texts for {name} differ", one.text + other.text)
 
 
-# ---- the two views ----
-
-def verdict_in_grid(grid: str, name: str) -> str:
-    """Returns the forecast, or else the columns Now and Data."""
-    heading = re.search(r"(?m)^(.* Quorum +)(Now +Data *|If .*)(If .*)?$", grid)
-    line = re.search(rf"(?m)^[ >]{name}\b.*", grid)
-    expect(heading and line, f"{name} has no verdict", grid)
-    assert heading and line
-    return line[0][len(heading[1]):heading.start(3) - heading.start() if heading[3] else None]
-
-
-def words_of(verdict: str) -> set[str]:
-    return set(re.findall(r"[\w-]+", verdict.removesuffix(", new leader"))) - {"safe", "-"}
-
-
-class SameWords:
-    why = "The Map and the Replicas view use the same words for the same outcome. The narrower cell may leave some out."
-
-    def __init__(self, seed: int) -> None:
-        self.seed = seed
-        self.name = f"map-same-words-{seed}"
-
-    def check(self, program: Program) -> None:
-        rng = random.Random(self.seed)
-        estate = Estate(program, rng, [8])
-        zone = rng.choice(estate.zones)
-        for keys in f"/{zone}<Enter>", f"/{zone}<Enter>K":
-            screen = Screen(program, estate, WIDE, [], keys)
-            grid = program.run("render", FILE, "--panel", "replicas", "--size", WIDE, "--keys", keys).out
-            rows = rows_of(screen)
-            expect(rows, "the Map has no rows", screen.text)
-            for name in filter(estate.machines_of, rows):
-                fewer, more = sorted((words_of(rows[name].verdict), words_of(verdict_in_grid(grid, name))), key=len)
-                expect(fewer and fewer <= more, f"the grid has other words for {name}", screen.text + grid)
-
-
-GENERATED = [*map(Counts, seeds(150)), *map(Spare, seeds(30)), *map(Mirror, seeds(60)), *map(SameWords, seeds(30))]
+GENERATED = [*map(Counts, seeds(150)), *map(Spare, seeds(30)), *map(Mirror, seeds(60))]

@@ -85,22 +85,22 @@ def is_label_of(label: str, name: str) -> bool:
 
 
 class Screen:
-    """The Map after some steps and keys. `rows` has what follows each service's name, in the order shown."""
+    """The Map after some steps and keys. `rows` has what follows each service's name, in the order shown, and `pane` the rows below."""
 
     def __init__(self, program: Program, estate: Estate, size: str, steps: list[str], keys: str) -> None:
         actions = [" then ".join(steps)] if steps else []
         self.text = program.run("render", FILE, *actions, "--panel", "map", "--size", size, "--keys", keys).out
         self.rows: dict[str, str] = {}
-        lines = [line.partition("│")[2] for line in self.text.partition("\n ─ ")[0].splitlines()]
-        for line, below in zip(lines, [*lines[1:], ""]):
-            found = re.match(r"[> ]([^\s!?(]+)(.*)", line)
+        table, _, pane = self.text.partition("├──")
+        self.pane = "\n".join(line.partition("│")[2] for line in pane.splitlines())
+        for line in table.splitlines():
+            found = re.match(r"[> ]([^\s!?(]+)(.*)", line.partition("│")[2])
             names = [name for name in estate.services if found and is_label_of(found[1], name)]
             if found and len(names) == 1:
-                has_marks = re.search(f"[{SIGNS}]", found[2])
-                self.rows[names[0]] = found[2] + ("" if has_marks else below)
+                self.rows[names[0]] = found[2]
 
     def has_in_tree(self, zone: str) -> bool:
-        labels = re.findall(r"(?m)^[ >▾▸]*([^\s!│[]+)[^│\n]*│", self.text)
+        labels = re.findall(r"(?m)^[ >▾▸]*([^\s!│[]+)[^│\n]*[│├]", self.text)
         return any(is_label_of(label, zone) for label in labels)
 
 
@@ -124,14 +124,14 @@ def check_marks(estate: Estate, screen: Screen, dead_zones: list[str]) -> None:
 def check_forecast(screen: Screen, harm: Harm) -> None:
     """Before the kill, a row says that its service would stop if it would, and only then."""
     for name, row in screen.rows.items():
-        says_stop = bool(re.search("would stop|stops,", row))
+        says_stop = bool(re.search("→ (partly down|down|(stale )?read-only|no reads|waits)", row))
         expect(says_stop == (name in harm.stopped), f"the forecast of {name} is wrong", screen.text)
 
 
 def check_present(screen: Screen, harm: Harm) -> None:
     """After it, a row has an outage in capitals if its service has stopped, and only then."""
     for name, row in screen.rows.items():
-        says_stop = bool(re.search("DOWN|READ-ONLY|STOPPED|STOPS|NO READS", row))
+        says_stop = bool(re.search("DOWN|READ-ONLY|NO READS", row))
         expect(says_stop == (name in harm.stopped), f"the state of {name} is wrong", screen.text)
 
 
@@ -143,7 +143,7 @@ def check_losses(screen: Screen, harm: Harm) -> None:
 
 def check_list_of_stops(screen: Screen, harm: Harm) -> None:
     """A list in the pane is whole, or counts the rest."""
-    topic = re.search(r"(?m)^ (?:would stop|stopped):(.*(?:\n {3}.*)*)", screen.text)
+    topic = re.search(r"(?m)^ (?:would stop|stopped):(.*(?:\n {3}.*)*)", screen.pane)
     if topic:
         counts = [*map(int, re.findall(r"(\d+) (?:more|services?)\b", topic[1])), len(re.findall(r"\dx\b", topic[1]))]
         expect(sum(counts) == len(harm.stopped), "the pane's list of stops isn't whole", screen.text)
@@ -207,7 +207,7 @@ class BareQuorum:
         screen = Screen(program, estate, "80x24", steps, "")
         expect(screen.rows, "no service has a row", screen.text)
         for name, row in screen.rows.items():
-            bare = re.search(rf"[{SIGNS}] +needs (\d+)(?!\+| (?:per|of|voting|in sync|in each|with data|reachable|serving|outside))", row)
+            bare = re.search(rf"[{SIGNS}] +needs (\d+)(?! locally)", row)
             if bare:
                 is_up = steps != [f"kill {zone}"] and steps != [f"drain {zone}"]
                 living = [machine for machine in estate.machines_of(name) if is_up or not is_in(machine, [zone])]

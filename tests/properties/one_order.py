@@ -130,13 +130,13 @@ def check_counts(program: Program, place: str, result: Result) -> None:
     text = program.run("whatif", FILE, "kill", place, "--verbose")[1]
     headline = text.partition("\n")[0]
     screen = screen_of(program, f"/{place}<Enter>")
-    forecast = "\n".join(re.findall(r"│.(s\d) .* would (?:stop|wait)", screen))
+    forecast = "\n".join(re.findall(rf"│.(s\d) .* → (?:partly |stale )?(?:{STOPPED.lower()})", screen))
     stopped = set(re.findall(rf"^[ └├]+(s\d) .*(?:{STOPPED})", text, re.M))
     require(stopped == set(result.stopped), "the rows differ from JSON", place)
     require(set(re.findall(r"s\d", forecast)) == stopped, "the map names other services", forecast)
     require((count_in(headline, "stop") or 0) == len(stopped), "the count of stops differs from the rows", headline)
     require(count_in(headline, "pause") in (None, len(result.pauses)), "the count of pauses differs", headline)
-    for service, shown in re.findall(r"│.(s\d) .* pause ([\d. a-z]+)$", screen, re.M):
+    for service, shown in re.findall(r"│.(s\d) .* pauses ([\d. a-z]+?)(?:,.*)?$", screen, re.M):
         require(is_about(seconds_in(shown), result.pauses.get(service, 0)), "the map has another pause", [place, service])
 
 

@@ -6,7 +6,7 @@
 #define ANALYSIS_WHATIF_SERVICE_HEALTH_H
 
 #include "analysis/load/load.h"
-#include "engine/state.h"
+#include "analysis/whatif/shard_snapshot.h"
 
 /* The state of a service, or of some of its shards. */
 struct service_health {
@@ -17,7 +17,7 @@ struct service_health {
 	/* shards with the health in `requests` and `data`; set by service_health_merge() */
 	uint32_t nrequests, ndata;
 	uint32_t stopped;           /* shards with any outage */
-	uint32_t read_only;         /* those of them that still serve reads; set like `nrequests` */
+	enum handicap handicap;     /* the worst of any shard */
 	shard_flags flags;          /* the flags of all shards together */
 	uint32_t waits_for;         /* for HEALTH_WAITS: the dependency */
 	duration pause;             /* the pause in the last step, however short */
@@ -27,6 +27,8 @@ struct service_health {
 
 /* Returns the health of shards with the same flags, without its times. */
 struct service_health service_health_of_equal_shards(shard_flags flags, uint32_t nshards);
+/* Takes what the flags don't say from the snapshot of one of its shards. */
+void service_health_add_snapshot(struct service_health *c, const struct shard_snapshot *now);
 /* Adds `part` to `sum`, which starts as all zeros. */
 void service_health_merge(struct service_health *sum, const struct service_health *part);
 /* Records a pause of all shards, with SHARD_PAUSE if it is longer than the service accepts. */
@@ -37,8 +39,8 @@ struct service_health service_health_of_data(const struct service_health *c);
 
 enum moment { MOMENT_NOW, MOMENT_OF_STEP /* pauses aren't over yet */ };
 /*
- * Writes ret[nservices], from the totals of the state, so it is cheap for large files. Without
- * `loads`, nothing is overloaded.
+ * Writes ret[nservices]. It only visits the shards of services that are harmed or have
+ * dependencies. Without `loads`, nothing is overloaded.
  */
 void service_health_find_all(const struct state *s, struct loads *loads, enum moment moment,
                              struct service_health *ret);

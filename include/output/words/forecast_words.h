@@ -13,8 +13,6 @@
 /* What they say about a failure that finds only shards with a problem, and adds none. */
 #define NO_CHANGE "no change"
 
-/* ---- all services ---- */
-
 /*
  * Adds the label of a place on a map, such as "would stop 3 services". `total` counts the shards
  * that its failure harms. Adds nothing if everything there is down already.
@@ -24,22 +22,6 @@ void sb_add_failure_label(struct strbuf *sb, const struct model *m,
 /* Adds "8 services stop, 1 may lose up to 1 s, 3 pause up to 30 s", or NO_OUTAGE. */
 void sb_add_damage_tally(struct strbuf *sb, const struct model *m, const struct damage_tally *tally,
                          int cells);
-
-/* ---- a service ---- */
-
-/* Adds the word for the worst health of a service: "READ-ONLY", "waits for vault". */
-void sb_add_service_word(struct strbuf *sb, const struct model *m,
-                         const struct service_health *c, enum mood mood);
-/*
- * Adds what follows the text of sb_add_service_word(): " in 2 of 6 partitions, LOST ≤1 s". With
- * `follows_badge`, that word is drawn as a badge, and gets no comma after it.
- */
-void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
-                           const struct service_health *c, enum mood mood, int cells,
-                           bool follows_badge, enum limit_style limit_style);
-/* Adds the health that a service would have, with its extent; or NO_CHANGE, or "runs again". */
-void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
-                           const struct service_change *change, int cells);
 
 /* Adds "waits for DB" for the phrase "WAITS FOR DB", or "would lose all" for "LOST all". */
 void sb_add_as_forecast(struct strbuf *sb, const char *phrase);

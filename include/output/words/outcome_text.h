@@ -127,6 +127,12 @@ void document_add_workaround(struct document *doc, const struct offered_change *
 
 /* Adds `sides` for a partition: the places of each, and what its clients can write to. */
 void document_add_sides(struct document *doc, const struct outcome_table *t);
+/*
+ * Adds one line for each of a few sides, with the services that accept its writes, or only with
+ * their number. One with `doubts`, which is [nshards] or NULL, doesn't count as accepting.
+ */
+void document_add_writers_of_sides(struct document *doc, const struct outcome_table *t,
+                                   const unknown_bits *doubts, bool only_counts);
 
 /* ---- outcome_text.c ---- */
 

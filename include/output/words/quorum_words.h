@@ -5,7 +5,7 @@
 #include "analysis/whatif/shard_snapshot.h"
 #include "base/strbuf.h"
 
-/* The short wording leaves out what is counted. */
+/* The short wording leaves out details: the standbys, and the number of a side. */
 enum wording { WORDING_FULL, WORDING_SHORT };
 
 /*

@@ -12,6 +12,7 @@
 #ifndef OUTPUT_WORDS_VOCABULARY_H
 #define OUTPUT_WORDS_VOCABULARY_H
 
+#include "analysis/whatif/shard_snapshot.h"
 #include "base/strbuf.h"
 #include "engine/health.h"
 #include "output/document/document.h"
@@ -29,6 +30,14 @@ static inline const char *health_word(enum health c)
 {
 	return health_terms[c].word;
 }
+
+/* Returns that word without its detail: "WAITS" for "WAITS FOR", "READ-ONLY" if it is stale. */
+const char *health_word_alone(enum health c);
+
+/* The states that are no health level. */
+#define WORD_PARTLY_DOWN "PARTLY DOWN" /* some shards have stopped */
+#define WORD_IN_DOUBT "in doubt"       /* it outranks the levels that are no problem */
+extern const char *const handicap_words[HANDICAP_NO_FAILOVER + 1];
 
 /* "up to 30 s", in a narrow cell of `check` "≤30 s" or "<=30 s", and in the explorer "30 s" */
 enum limit_style { LIMIT_IN_WORDS, LIMIT_AS_SIGN, LIMIT_AS_ASCII_SIGN, LIMIT_OMITTED };
@@ -53,6 +62,8 @@ void sb_add_future_health(struct strbuf *sb, const struct model *m, enum health 
 
 /* Whether a text is about the present, or a forecast in the explorer. */
 enum mood { MOOD_IS, MOOD_WOULD };
+/* Returns "may lose", or for a permanent loss "LOST" or "would lose". */
+const char *loss_verb(bool is_permanent, enum mood mood);
 
 /*
  * The words for missing data: the worst that is permanent, and the worst that can be undone, with

@@ -20,6 +20,7 @@ enum glyph {
 	GLYPH_HERE,
 	GLYPH_PENDING,
 	GLYPH_WEAK,
+	GLYPH_FORECAST,
 	GLYPHS
 };
 const char *glyph(bool ascii, enum glyph g);

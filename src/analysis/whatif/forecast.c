@@ -98,7 +98,8 @@ static bool needs_snapshot(const struct model *m, const struct service *sv,
 	if (!outcome_is_running(o))
 		return sv->nneeds > 0;
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (service_is_part(&m->services[need->service]))
+		if (need->mode == NEED_FREEZE || need->mode == NEED_NO_NEW_MEMBERS ||
+		    service_is_part(&m->services[need->service]))
 			return true;
 	return false;
 }
@@ -108,17 +109,14 @@ static struct service_health describe_shard(const struct point_in_time *at, uint
 {
 	const struct outcome o = *state_outcome(at->state, shard);
 	shard_flags flags = shard_flags_of(&o) | strains_of_shard(at, service, shard);
-	uint32_t waits_for = NO_SERVICE;
+	struct shard_snapshot snapshot = {.waits_for = NO_SERVICE};
 
-	if (needs_snapshot(at->model, &at->model->services[service], &o)) {
-		const struct shard_snapshot snapshot = snapshot_of_shard(at->state, shard);
-
-		flags |= snapshot.flags & ~SHARD_PART_REMAINS;
-		waits_for = snapshot.waits_for;
-	}
+	if (needs_snapshot(at->model, &at->model->services[service], &o))
+		snapshot = snapshot_of_shard(at->state, shard);
+	flags |= snapshot.flags & ~SHARD_PART_REMAINS;
 	struct service_health c = service_health_of_equal_shards(flags, 1);
 
-	c.waits_for = waits_for;
+	service_health_add_snapshot(&c, &snapshot);
 	c.missing = state_missing_data(at->state, shard);
 	if (flags & SHARD_SLOW)
 		c.slower = at->slower[service].longer;

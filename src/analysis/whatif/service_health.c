@@ -20,13 +20,16 @@ struct service_health service_health_of_equal_shards(shard_flags flags, uint32_t
 		.nrequests = nshards,
 		.ndata = nshards,
 		.stopped = flags & STOP_FLAGS ? nshards : 0,
-		.read_only = health_of_requests(flags) == HEALTH_READ_ONLY ||
-	                         health_of_requests(flags) == HEALTH_STALE_READS ?
-	                     nshards :
-	                     0,
 		.flags = flags,
 		.waits_for = NO_SERVICE,
 	};
+}
+
+void service_health_add_snapshot(struct service_health *c, const struct shard_snapshot *now)
+{
+	c->missing = now->missing;
+	c->waits_for = now->waits_for;
+	c->handicap = now->handicap;
 }
 
 static void keep_worst(enum health *worst, uint32_t *nworst, enum health c, uint32_t n)
@@ -48,7 +51,7 @@ void service_health_merge(struct service_health *sum, const struct service_healt
 	keep_worst(&sum->data, &sum->ndata, part->data, part->ndata);
 	sum->nshards += part->nshards;
 	sum->stopped += part->stopped;
-	sum->read_only += part->read_only;
+	sum->handicap = MAX(sum->handicap, part->handicap);
 	sum->flags |= part->flags;
 	sum->pause = duration_max(sum->pause, part->pause);
 	missing_data_merge(&sum->missing, part->missing);
@@ -79,32 +82,26 @@ struct service_health service_health_of_data(const struct service_health *c)
 
 /* ---- what the totals of a state don't show ---- */
 
-/*
- * Counts the shards by the health of their snapshot, which knows if they only wait. Returns the
- * service that such shards wait for.
- */
-static uint32_t count_with_waiting(const struct state *s, const struct service *sv,
-                                   uint32_t ret_shards[HEALTH_LEVELS])
+/* Adds up the snapshots of a service's shards, which know if they only wait. */
+static struct service_health sum_up_shards(const struct state *s, const struct service *sv)
 {
 	CLEANUP(table_release) struct table by_transition = {0};
-	uint32_t waits_for = NO_SERVICE;
-	CLEANUP(vec_release) VEC(enum health) found = {0};
+	CLEANUP(vec_release) VEC(struct service_health) found = {0};
+	struct service_health sum = {.waits_for = NO_SERVICE};
 
-	memset(ret_shards, 0, HEALTH_LEVELS * sizeof(*ret_shards));
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		const uint32_t i =
-			table_find_or_add(&by_transition, state_transition(s, shard), (uint32_t)found.len);
+		const uint32_t i = table_find_or_add(&by_transition, snapshot_key(s, sv, shard),
+		                                     (uint32_t)found.len);
 
 		if (i == found.len) {
 			const struct shard_snapshot now = snapshot_of_shard(s, shard);
 
-			vec_push(&found, health_of_snapshot(&now));
-			if (found.at[i] == HEALTH_WAITS)
-				waits_for = now.waits_for;
+			vec_push(&found, service_health_of_equal_shards(now.flags, 1));
+			service_health_add_snapshot(&found.at[i], &now);
 		}
-		ret_shards[found.at[i]]++;
+		service_health_merge(&sum, &found.at[i]);
 	}
-	return waits_for;
+	return sum;
 }
 
 static uint32_t count_cut_off(const struct state *s, const struct service *sv)
@@ -135,6 +132,8 @@ static void add_flag(struct service_health *ret, enum shard_flag flag, uint32_t 
 	if (!shards)
 		return;
 	ret->flags |= flag;
+	if (c > ret->requests)
+		ret->nrequests = shards;
 	ret->requests = health_worse(ret->requests, c);
 	if (c <= ret->worst)
 		return;
@@ -153,20 +152,13 @@ static struct service_health find_health(const struct state *s, uint32_t service
                                          const struct surroundings *around)
 {
 	const struct service *sv = &engine_model(state_engine(s))->services[service];
-	struct service_health ret = {.waits_for = NO_SERVICE};
 	struct summary sum;
 
 	state_service_summary(s, service, &sum);
-	if (sum.stopped && sv->nneeds)
-		ret.waits_for = count_with_waiting(s, sv, sum.by_health);
-	ret.worst = health_of_summary(&sum);
-	ret.nworst = sum.by_health[ret.worst];
-	ret.flags = sum.flags;
-	ret.nshards = sum.shards;
-	ret.stopped = sum.stopped;
-	ret.data = health_of_data(sum.flags);
-	ret.missing = sum.missing;
-	ret.requests = ret.worst == ret.data ? health_of_requests(sum.flags) : ret.worst;
+	struct service_health ret = sum.flags || sv->nneeds ?
+	                                sum_up_shards(s, sv) :
+	                                service_health_of_equal_shards(0, sum.shards);
+
 	if (health_is_outage(ret.worst))
 		return ret;
 	add_flag(&ret, SHARD_CUT_OFF, count_cut_off(s, sv));

@@ -1,5 +1,5 @@
 /*
- * forecast_words - health levels as labels of places, as counts of services, and as cells
+ * forecast_words - health levels as labels of places, and as counts of services
  */
 #include "output/words/forecast_words.h"
 
@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "output/words/phrases.h"
 #include "output/words/rough_time.h"
-#include "output/words/unit_words.h"
 #include <string.h>
 
 /* ---- the label of a place ---- */
@@ -48,13 +47,10 @@ void sb_add_failure_label(struct strbuf *sb, const struct model *m,
 struct fitted_list {
 	struct strbuf *sb;
 	int cells;
-	bool follows_badge; /* the next item needs no comma */
-	enum limit_style limit_style;
 };
 
 static void add_item(struct fitted_list *list, const struct strbuf *item)
 {
-	list->follows_badge = false;
 	list->cells -= text_cells(sb_text(item));
 	if (list->cells >= 0)
 		sb_add(list->sb, sb_text(item));
@@ -214,105 +210,4 @@ void sb_add_as_forecast(struct strbuf *sb, const char *phrase)
 			sb_addc(sb, ascii_lower(*phrase++));
 		}
 	}
-}
-
-/* ---- a service ---- */
-
-static struct missing_data missing_with_shards(const struct service_health *c)
-{
-	return c->worst == c->data ? missing_data_in_shards(c->missing, c->nworst, c->nshards) :
-	                             c->missing;
-}
-
-static void add_word(struct strbuf *sb, const struct model *m, const struct service_health *of,
-                     enum health c, enum mood mood, enum limit_style limit_style)
-{
-	const struct health_details details = {.pause = of->pause,
-	                                       .missing = missing_with_shards(of),
-	                                       .slower = of->slower,
-	                                       .waits_for = of->waits_for,
-	                                       .limit_style = limit_style};
-
-	if (mood == MOOD_IS)
-		sb_add_health(sb, m, c, &details);
-	else
-		sb_add_future_health(sb, m, c, &details);
-}
-
-void sb_add_service_word(struct strbuf *sb, const struct model *m,
-                         const struct service_health *c, enum mood mood)
-{
-	add_word(sb, m, c, c->worst, mood, LIMIT_IN_WORDS);
-}
-
-static void add_shards_with_worst(struct fitted_list *list, const struct service *sv,
-                                  const struct service_health *c)
-{
-	CLEANUP(sb_release) struct strbuf part = {0}, unit = {0}, others = {0};
-	const uint32_t more = c->stopped > c->nworst ? c->stopped - c->nworst : 0;
-
-	if (c->nworst == c->nshards)
-		return;
-	if (c->worst == HEALTH_PAUSE || c->worst == HEALTH_OVERLOADED)
-		return; /* service_health_find_all() knows these only for a whole service */
-	sb_addf(&part, " in %u of %u", c->nworst, c->nshards);
-	sb_add_phrase(&unit, NULL, " {text %s}", unit_word(sv, true));
-	if (more)
-		sb_addf(&others, ", %u more %s", more, more == 1 ? "stops" : "stop");
-	if (!missing_with_shards(c).shards) { /* otherwise, the word has the count */
-		add_item(list, &part);
-		if (text_cells(sb_text(&unit)) + text_cells(sb_text(&others)) <= list->cells)
-			add_item(list, &unit);
-	}
-	add_item(list, &others);
-}
-
-static void add_further_word(struct fitted_list *list, const struct model *m,
-                             const struct service_health *of, enum health c, enum mood mood)
-{
-	CLEANUP(sb_release) struct strbuf item = {0};
-
-	sb_add(&item, list->follows_badge ? " " : ", ");
-	add_word(&item, m, of, c, mood, list->limit_style);
-	add_item(list, &item);
-}
-
-void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
-                           const struct service_health *c, enum mood mood, int cells,
-                           bool follows_badge, enum limit_style limit_style)
-{
-	const struct data_words data = data_words_of_cell(c->missing);
-	struct fitted_list list = {sb, cells, follows_badge, limit_style};
-
-	add_shards_with_worst(&list, &m->services[service], c);
-	VEC_EACH(word, &data)
-		if (health_is_problem(c->data) && *word != c->worst)
-			add_further_word(&list, m, c, *word, mood);
-	if (health_is_problem(c->requests) && c->requests != c->worst)
-		add_further_word(&list, m, c, c->requests, mood);
-	if (c->pause && c->requests != HEALTH_PAUSE && !health_is_outage(c->worst))
-		add_further_word(&list, m, c, HEALTH_PAUSE, mood);
-}
-
-void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
-                           const struct service_change *change, int cells)
-{
-	const struct service_health then = service_change_news(change);
-	const size_t start = sb->len;
-
-	if (service_change_is_only_doubt(change)) {
-		sb_add(sb, "in doubt");
-		return;
-	}
-	if (change->trend == TREND_SAME) {
-		sb_add(sb, NO_CHANGE);
-		return;
-	}
-	if (change->trend == TREND_RUNS_AGAIN && !health_is_problem(then.worst)) {
-		sb_add(sb, "runs again");
-		return;
-	}
-	sb_add_service_word(sb, m, &then, MOOD_WOULD);
-	cells -= text_cells(sb_text(sb) + start);
-	sb_add_service_extent(sb, m, service, &then, MOOD_WOULD, cells, false, LIMIT_IN_WORDS);
 }

@@ -102,10 +102,7 @@ static struct document_cell cell_of_known_state(struct document *doc,
 	struct strbuf text = {0};
 
 	if (line->now->handicap && !health_is_problem(c))
-		return (struct document_cell){line->now->handicap == HANDICAP_NO_FAILOVER ?
-		                                  "can't fail over" :
-		                                  "can't replace members",
-		                              TONE_WARNING};
+		return (struct document_cell){handicap_words[line->now->handicap], TONE_WARNING};
 	if (tense == TENSE_WOULD)
 		sb_add_future_health(&text, doc->model, has_accepted_pause(line, c) ? HEALTH_PAUSE : c,
 		                     &details);

@@ -25,19 +25,17 @@ static void add_primary(struct strbuf *sb, const struct quorum_count *q, enum wo
 
 /* Adds the first number with its unit: "2 in sync". */
 static void add_available(struct strbuf *sb, const struct model *m, const struct quorum_count *q,
-                          enum wording form, const char *up)
+                          const char *up)
 {
-	bool has_unit = form == WORDING_FULL;
-
-	if (q->unit == UNIT_DOMAINS || (q->unit == UNIT_FRAGMENTS && q->level && has_unit))
+	if (q->unit == UNIT_DOMAINS || (q->unit == UNIT_FRAGMENTS && q->level))
 		add_domains(sb, m, q->up, q->level);
-	else if (q->unit == UNIT_FRAGMENTS && has_unit)
+	else if (q->unit == UNIT_FRAGMENTS)
 		sb_addf(sb, "%u %s", q->up, q->up == 1 ? "fragment" : "fragments");
 	else if (q->unit == UNIT_STANDBYS)
 		sb_addf(sb, "%u %s", q->up, q->up == 1 ? "standby" : "standbys");
-	else if (q->unit == UNIT_IN_SYNC && (has_unit || !q->up))
+	else if (q->unit == UNIT_IN_SYNC)
 		sb_addf(sb, "%u in sync", q->up);
-	else if (q->omits_nonvoters && has_unit)
+	else if (q->omits_nonvoters)
 		sb_addf(sb, "%u %s %s", q->up, q->up == 1 ? "voter" : "voters", up);
 	else
 		sb_addf(sb, "%u %s", q->up, up);
@@ -59,15 +57,14 @@ static void add_quorum_count(struct strbuf *sb, const struct model *m,
 		sb_addf(sb, "%u of ", q->up);
 		add_domains(sb, m, q->of, q->level);
 	} else {
-		add_available(sb, m, q, form,
-		              now->omits_witnesses && form == WORDING_FULL ? "with data" : up);
+		add_available(sb, m, q, now->omits_witnesses ? "with data" : up);
 		sb_addf(sb, ", needs %u", q->needed);
 	}
-	if (q->unit == UNIT_IN_EACH && form == WORDING_FULL && now->local_need)
+	if (q->unit == UNIT_IN_EACH && now->local_need)
 		sb_add(sb, " locally");
-	else if (q->unit == UNIT_IN_EACH && form == WORDING_FULL)
+	else if (q->unit == UNIT_IN_EACH)
 		sb_add_phrase(sb, m, " per {kind %u}", q->level);
-	if (q->for_reads && form == WORDING_FULL)
+	if (q->for_reads)
 		sb_add(sb, " to read");
 }
 
@@ -130,8 +127,7 @@ void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_
 	if (now->outcome.split) {
 		add_split_quorum(sb, now, sides);
 	} else if (spares_only_new_replicas(now)) {
-		sb_addf(sb, "%u up, %u %s", q->up, now->outcome.empty,
-		        form == WORDING_FULL ? "copying" : "new");
+		sb_addf(sb, "%u up, %u copying", q->up, now->outcome.empty);
 	} else if (names_side) {
 		add_quorum_of_side(sb, m, now, sides[0]);
 	} else {

@@ -6,7 +6,7 @@
 #include "analysis/whatif/damage.h"
 #include "base/table.h"
 #include "base/text.h"
-#include "output/words/vocabulary.h"
+#include "output/words/forecast_words.h"
 
 enum {
 	MAX_NAMED_WITHOUT_SPARE = 3,
@@ -103,7 +103,9 @@ static struct document_cell state_of_sum(struct result_table *r, const struct se
 		const bool names_outage = now != HEALTH_DOWN && !nmore;
 
 		cell.text = document_text(
-			r->doc, "%s: %u of %u%s%s", r->form.tense == TENSE_NOW ? "PARTLY DOWN" : "partly down",
+			r->doc, "%s: %u of %u%s%s",
+			r->form.tense == TENSE_NOW ? WORD_PARTLY_DOWN :
+										 TEXT(&r->doc->arena, sb_add_as_forecast, WORD_PARTLY_DOWN),
 			sum->nstopped, nshards, names_outage ? " " : "", names_outage ? cell.text : "");
 		return cell;
 	}

@@ -1,6 +1,8 @@
 /* side_lines - the lines `sides`: who is on each side of a partition, and what works there */
 #include "output/words/outcome_text.h"
 
+#include "output/words/vocabulary.h"
+
 enum { MAX_SIDES_SHOWN = 4, MAX_PLACES_PER_SIDE = 4, MAX_SERVICES_PER_SIDE = 6 };
 
 typedef VEC(uint32_t) id_list;
@@ -72,48 +74,148 @@ static void add_line_of_side(struct document *doc, const char *side, const char 
 	document_subject(doc, "%s", side);
 }
 
-/* Adds what the clients on a side can write to. */
-static void add_side(struct document *doc, const struct outcome_table *t, unsigned side)
+/* The services of the file, by what they do with the writes of one side's clients. */
+struct side_writers {
+	id_list whole, locally, partly, none;
+	uint32_t n;
+};
+
+static void side_writers_release(struct side_writers *w)
+{
+	free_all(w->whole.at, w->locally.at, w->partly.at, w->none.at);
+}
+
+static struct side_writers find_writers(const struct outcome_table *t, unsigned side)
 {
 	const struct model *m = t->model;
 	const domain_id clients = find_machine(t, side);
-	const char *name = document_text(doc, "%u: %s", side, name_places(doc, t, side));
-	CLEANUP(vec_release) id_list whole = {0}, locally = {0}, partly = {0};
-	uint32_t nservices = 0;
+	struct side_writers w = {.n = 0};
 
 	for (uint32_t v = 0; v < m->nservices; v++) {
+		const struct service *sv = &m->services[v];
 		bool accepts_some = false;
 
-		if (m->services[v].implied || !m->services[v].nshards)
+		if (sv->implied || !sv->nshards)
 			continue;
-		nservices++;
-		const struct service *sv = &m->services[v];
 		const enum availability worst = worst_writes(t->state, sv, clients, &accepts_some);
 
+		w.n++;
 		if (worst == AVAILABLE_YES)
-			vec_push(&whole, v);
+			vec_push(&w.whole, v);
 		else if (availability_serves(worst) &&
 		         semantics_local_quorum_level(&sv->sem, TARGET_WRITES))
-			vec_push(&locally, v);
-		else if (accepts_some)
-			vec_push(&partly, v);
+			vec_push(&w.locally, v);
+		else
+			vec_push(accepts_some ? &w.partly : &w.none, v);
 	}
-	const bool has_others = locally.len || partly.len;
+	return w;
+}
 
-	if (whole.len == nservices || (!whole.len && !has_others)) {
-		document_line(doc, LABEL_SIDES, whole.len ? "clients can write" : "clients can't write");
+/* Adds what the clients on a side can write to. */
+static void add_side(struct document *doc, const struct outcome_table *t, unsigned side)
+{
+	const char *name = document_text(doc, "%u: %s", side, name_places(doc, t, side));
+	CLEANUP(side_writers_release) struct side_writers w = find_writers(t, side);
+
+	if (w.whole.len == w.n || w.none.len == w.n) {
+		document_line(doc, LABEL_SIDES, w.whole.len ? "clients can write" : "clients can't write");
 		document_subject(doc, "%s", name);
 		return;
 	}
-	if (whole.len)
+	if (w.whole.len)
 		add_line_of_side(doc, name,
-		                 has_others ? "clients can write to %s" : "clients can write only to %s",
-		                 &whole);
-	if (locally.len)
-		add_line_of_side(doc, name, "clients with a local quorum can write to %s", &locally);
-	if (partly.len)
-		add_line_of_side(doc, name, "clients can write to a part of %s", &partly);
+		                 w.locally.len || w.partly.len ? "clients can write to %s" :
+		                                                 "clients can write only to %s",
+		                 &w.whole);
+	if (w.locally.len)
+		add_line_of_side(doc, name, "clients with a local quorum can write to %s", &w.locally);
+	if (w.partly.len)
+		add_line_of_side(doc, name, "clients can write to a part of %s", &w.partly);
 }
+
+/* ---- one line for each side ---- */
+
+static bool is_in_doubt(const struct service *sv, const unknown_bits *doubts)
+{
+	ARRAY_EACH(of_shard, doubts ? doubts + sv->first_shard : NULL, doubts ? sv->nshards : 0)
+		if (*of_shard)
+			return true;
+	return false;
+}
+
+struct noted_services {
+	const id_list *services;
+	const char *note;
+};
+
+/* Returns "db and api; ring (in part)". */
+static const char *name_groups(struct document *doc, const struct noted_services *groups, size_t n)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	ARRAY_EACH(group, groups, n)
+		if (group->services->len)
+			sb_addf(&text, "%s%s%s", text.len ? "; " : "",
+			        document_list(doc, group->services->at, group->services->len,
+			                      MAX_SERVICES_PER_SIDE, sb_add_name_of_service),
+			        group->note);
+	return document_text(doc, "%s", sb_text(&text));
+}
+
+/* Returns the shorter of "all services accept writes, except db" and "only db accepts writes". */
+static const char *name_writers(struct document *doc, const struct side_writers *w,
+                                const id_list *doubted)
+{
+	const struct noted_services exceptions[] = {{&w->none, ""},
+	                                            {&w->locally, " (only with a local quorum)"},
+	                                            {&w->partly, " (only in part)"},
+	                                            {doubted, " (" WORD_IN_DOUBT ")"}};
+	const struct noted_services writers[] = {
+		{&w->whole, ""}, {&w->locally, " (with a local quorum)"}, {&w->partly, " (in part)"}};
+	const size_t nwriters = w->whole.len + w->locally.len + w->partly.len;
+	const char *doubts = doubted->len ?
+	                         document_text(
+								 doc, "; " WORD_IN_DOUBT ": %s",
+								 name_groups(doc, &(struct noted_services){doubted, ""}, 1)) :
+	                         "";
+
+	if (w->whole.len == w->n)
+		return "all services accept writes";
+	if (w->whole.len > w->none.len)
+		return document_text(doc, "all services accept writes, except %s",
+		                     name_groups(doc, exceptions, COUNT_OF(exceptions)));
+	if (!nwriters)
+		return document_text(
+			doc,
+			doubted->len ? "no service surely accepts writes%s" : "no service accepts writes%s",
+			doubts);
+	return document_text(doc, "only %s %s writes%s", name_groups(doc, writers, COUNT_OF(writers)),
+	                     nwriters == 1 ? "accepts" : "accept", doubts);
+}
+
+void document_add_writers_of_sides(struct document *doc, const struct outcome_table *t,
+                                   const unknown_bits *doubts, bool only_counts)
+{
+	const unsigned nsides = t->sides ? count_sides(t) : 0;
+
+	for (unsigned side = 1; side <= nsides && nsides <= MAX_SIDES_SHOWN; side++) {
+		CLEANUP(side_writers_release) struct side_writers w = find_writers(t, side);
+		CLEANUP(vec_release) id_list doubted = {0};
+
+		VEC_EACH(v, &w.whole)
+			if (is_in_doubt(&t->model->services[*v], doubts))
+				vec_push(&doubted, *v);
+		VEC_KEEP(v, &w.whole, !is_in_doubt(&t->model->services[*v], doubts));
+		if (only_counts)
+			document_line(doc, LABEL_SIDES, "[%u] %zu of %u accept writes in %s", side, w.whole.len,
+			              w.n, name_places(doc, t, side));
+		else
+			document_line(doc, LABEL_SIDES, "[%u] %s: %s", side, name_places(doc, t, side),
+			              name_writers(doc, &w, &doubted));
+	}
+}
+
+/* ---- all lines of `whatif` ---- */
 
 static void add_guessed_sides(struct document *doc, const struct outcome_table *t)
 {

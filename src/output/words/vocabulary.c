@@ -55,6 +55,23 @@ const struct health_term health_terms[HEALTH_LEVELS] = {
                           "DATA LOSS", TONE_LOSS},
 };
 
+const char *const handicap_words[HANDICAP_NO_FAILOVER + 1] = {
+	[HANDICAP_NO_NEW_MEMBERS] = "can't replace members",
+	[HANDICAP_NO_FAILOVER] = "can't fail over"};
+
+const char *health_word_alone(enum health c)
+{
+	return c == HEALTH_WAITS ? "WAITS" :
+	                           health_word(c == HEALTH_STALE_READS ? HEALTH_READ_ONLY : c);
+}
+
+const char *loss_verb(bool is_permanent, enum mood mood)
+{
+	if (!is_permanent)
+		return "may lose";
+	return mood == MOOD_IS ? "LOST" : "would lose";
+}
+
 /* ---- names ---- */
 
 void sb_add_needed_service(struct strbuf *sb, const struct model *m, uint32_t service)
@@ -102,10 +119,7 @@ void sb_add_data_amount(struct strbuf *sb, struct data_amount amount, enum limit
 static void add_loss(struct strbuf *sb, shard_flags loss, const struct health_details *details,
                      enum mood mood)
 {
-	if (loss & PERMANENT_LOSS_FLAGS)
-		sb_add(sb, mood == MOOD_IS ? "LOST " : "would lose ");
-	else
-		sb_add(sb, "may lose ");
+	sb_addf(sb, "%s ", loss_verb(loss & PERMANENT_LOSS_FLAGS, mood));
 	sb_add_data_amount(sb, missing_data_amount(details->missing, loss), details->limit_style);
 }
 

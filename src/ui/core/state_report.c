@@ -52,19 +52,24 @@ bool add_unknown_lines(struct document *doc, const struct outcome_table *t,
 	return doubts_decide(&unknown, t);
 }
 
-void find_harm_causes(const struct outcome_table *t, const shard_flags *added, struct document *ret)
+void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
+                      const unknown_bits *doubts, struct document *ret)
 {
 	for (enum cause_form form = 0; form < CAUSE_FORMS; form++) {
 		ret[form] = (struct document){.model = t->model};
+		document_add_writers_of_sides(&ret[form], t, doubts, form == CAUSES_IN_GROUPS);
 		document_add_harm_causes(&ret[form], t, added, form);
+		document_line(&ret[form], LABEL_MAY_LOSE, "only if %s",
+		              document_loss_condition(&ret[form], t->state));
 	}
 }
 
-static void pack_causes_of_state(struct strbuf *sb, const struct outcome_table *t)
+static void pack_causes_of_state(struct strbuf *sb, const struct outcome_table *t,
+                                 const unknown_bits *doubts)
 {
 	struct document causes[CAUSE_FORMS];
 
-	find_harm_causes(t, NULL, causes);
+	find_harm_causes(t, NULL, doubts, causes);
 	pack_causes(sb, causes);
 	ARRAY_EACH(doc, causes, CAUSE_FORMS)
 		document_release(doc);
@@ -118,7 +123,7 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	pack_doubts(sb, ui->m, doubts);
 	pack_losses(sb, &losses);
 	pack_damage(sb, &damage);
-	pack_causes_of_state(sb, &t);
+	pack_causes_of_state(sb, &t, doubts);
 	pack_document(sb, &doc);
 	document_release(&doc);
 	document_add_data_conditions(&doc, ui->state);

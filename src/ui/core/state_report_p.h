@@ -88,9 +88,12 @@ void pack_doubts(struct strbuf *sb, const struct model *m, const unknown_bits *d
 /* Returns the doubts, for the caller to free, and advances past their bytes. */
 unknown_bits *take_doubts(const char **bytes, const struct model *m);
 
-/* Fills ret[CAUSE_FORMS]. `added` is as in document_add_harm_causes(). */
+/*
+ * Fills ret[CAUSE_FORMS] with the lines for the Map's pane: the sides of a partition, the causes,
+ * and the condition of "may lose". `added` is as in document_add_harm_causes().
+ */
 void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
-                      struct document *ret);
+                      const unknown_bits *doubts, struct document *ret);
 
 /* ---- packed_document.c: a document as bytes, to send it from a child process ---- */
 

@@ -9,8 +9,6 @@
 #include "output/words/phrases.h"
 #include "output/words/unit_words.h"
 #include "output/words/why_words.h"
-#include "ui/view/doubt_cells_p.h"
-#include "ui/view/health_cells_p.h"
 #include "ui/view/view_p.h"
 
 enum { COL_COMPARED_SHARD, COL_FIRST, COL_SECOND, COMPARISON_COLUMNS };
@@ -188,27 +186,20 @@ static void add_changed_shards(struct strbuf *sb, const struct ui *ui, const str
 	sb_addf(sb, ", %s", sb_text(&second) + common_stem(sb_text(&first), sb_text(&second)));
 }
 
-/* Draws " DOWN ", or "no spare, LOST 1 s, pauses 9 s". */
+/* Draws "DOWN", or "no spare, LOST 1 s, pauses 9 s". */
 static void put_shard_outcome(const struct ui *ui, struct pen *p, int side, uint32_t shard)
 {
 	const struct state *s = compare_state(ui, side);
 	const struct shard_snapshot now = snapshot_of_shard(s, shard);
-	const struct model *m = engine_model(state_engine(s));
 	const unknown_bits *doubts = result_of_side(ui, side)->doubts;
-	const bool is_in_doubt = doubts && doubts[shard] && !ui->lasting.forecasts_hidden;
-	CLEANUP(sb_release) struct strbuf pause = {0};
-	const int left = p->x;
+	struct verdict_subject subject = {
+		health_of_one_shard(&now), doubts && doubts[shard] && !ui->lasting.forecasts_hidden, NULL};
+	CLEANUP(arena_release) struct arena arena = {0};
+	struct verdict v = verdict_of_present(&arena, ui, &subject);
 
-	if (!is_in_doubt) {
-		put_snapshot(m, p, &now);
-	} else if (!put_doubt_for_health(ui, p, health_of_snapshot(&now), true)) {
-		put_snapshot(m, p, &now);
-		put_further_doubt(p, health_of_snapshot(&now));
-	}
-	if (now.outcome.rto && outcome_is_running(&now.outcome))
-		sb_add_health(&pause, m, HEALTH_PAUSE,
-		              &(struct health_details){.pause = now.outcome.rto});
-	pen_put_clause(p, left, STYLE_FAINT, sb_text(&pause));
+	subject.now.pause = now.outcome.rto;
+	verdict_add_detail(&v, pause_detail(&arena, ui->m, &subject.now));
+	put_verdict(ui, p, &v);
 }
 
 static void draw_change_cell(const struct ui *ui, size_t row, int column, struct pen *p)

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "output/words/loss_lines.h"
 #include "output/words/lost_data.h"
 #include "output/words/damage_words.h"
 #include "output/words/recovery_words.h"
@@ -57,18 +56,25 @@ static enum item_urgency urgency_of(const struct told_of_service *told, enum dam
 	return kind <= DAMAGE_MAY_LOSE && !told->loss ? ITEM_PARTLY_TOLD : ITEM_TOLD;
 }
 
-/* Lists all services of a kind. If the list is cut, it begins with those that the table hides. */
+/* Lists services of a kind. If the list is cut, it begins with those that the table hides. */
+static void brief_services(struct briefing *b, const struct damage *d, enum damage_kind kind,
+                           const damaged_services *services, const struct told_of_service *told)
+{
+	briefing_topic(b, damage_title(d, kind), TOPIC_HARM, style_of_kind(d, kind));
+	VEC_EACH(v, services) {
+		brief_listed_service(b, d, kind, *v);
+		if (told && v - services->at < MAX_ITEMS_WRITTEN)
+			briefing_urge_item(b, urgency_of(&told[*v], kind));
+	}
+}
+
+/* Lists all of them. */
 static void brief_list(struct briefing *b, const struct damage *d, enum damage_kind kind,
                        const struct told_of_service *told)
 {
 	CLEANUP(vec_release) damaged_services services = damage_list(d, kind);
 
-	briefing_topic(b, damage_title(d, kind), TOPIC_HARM, style_of_kind(d, kind));
-	VEC_EACH(v, &services) {
-		brief_listed_service(b, d, kind, *v);
-		if (told && v - services.at < MAX_ITEMS_WRITTEN)
-			briefing_urge_item(b, urgency_of(&told[*v], kind));
-	}
+	brief_services(b, d, kind, &services, told);
 	if (kind == DAMAGE_STOPPED)
 		brief_further_stops(b, d);
 }
@@ -245,13 +251,20 @@ static void brief_kinds_and_risks(struct briefing *b, const struct ui *ui, enum 
 	brief_risks(b, ui);
 }
 
-/* Adds the sides of a partition. */
-static void brief_sides(struct briefing *b, const struct ui *ui)
+void brief_sides(struct briefing *b, const struct document *causes, const struct document *answer)
 {
-	enum { USUAL_SIDES = 2 };
+	const struct document_line *counted = causes[CAUSES_IN_GROUPS].lines.at;
+	const size_t before = b->topics.len;
 
-	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
-	briefing_keep_items(b, USUAL_SIDES);
+	VEC_EACH(line, &causes[CAUSES_WITH_NUMBERS].lines) {
+		if (line->label != LABEL_SIDES)
+			break;
+		briefing_topic(b, document_labels[LABEL_SIDES], TOPIC_WARNING, STYLE_PLAIN);
+		briefing_item(b, line->text);
+		b->topics.at[b->topics.len - 1].summary = counted++->text;
+	}
+	if (b->topics.len == before) /* a cut link leaves no clear sides */
+		brief_lines(b, answer, LABEL_SIDES, TOPIC_REMINDER);
 }
 
 /* Adds the pauses. One that is longer than its service accepts comes first, and always stays. */
@@ -272,7 +285,7 @@ static void brief_surroundings(struct briefing *b, const struct ui *ui, bool say
 	                                              LABEL_REPAIRS};
 
 	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_SENTENCES);
-	brief_sides(b, ui);
+	brief_sides(b, ui->report.causes, &ui->report.answer);
 	brief_other_conditions(b, ui);
 	if (says_why)
 		brief_lines(b, &ui->report.answer, LABEL_WHY, TOPIC_REMINDER);
@@ -313,6 +326,31 @@ static bool tells_all_of_kind(const struct damage *d, enum damage_kind kind,
 	return true;
 }
 
+void brief_untold_kinds(struct briefing *b, const struct damage *d,
+                        const struct told_of_service *told, const struct damage *forecast)
+{
+	for (enum damage_kind kind = 0; kind < DAMAGE_IN_DOUBT; kind++) {
+		CLEANUP(vec_release) damaged_services services = damage_list(d, kind);
+		const bool shares_label = forecast && damage_title(d, kind) == damage_title(forecast, kind);
+
+		if (tells_all_of_kind(d, kind, told))
+			continue;
+		VEC_KEEP(v, &services,
+		         !shares_label || !service_damage_is(&forecast->services.at[*v], kind));
+		brief_services(b, d, kind, &services, told);
+	}
+}
+
+/* Says when "may lose" becomes a loss. */
+static void brief_condition_of_loss(struct briefing *b, const struct damage *d,
+                                    const struct document *causes)
+{
+	if (!damage_count(d).of[DAMAGE_MAY_LOSE])
+		return;
+	brief_lines(b, causes, LABEL_MAY_LOSE, TOPIC_REMINDER);
+	briefing_keep_items(b, 1);
+}
+
 void brief_causes(struct briefing *b, const struct damage *d, const struct document *causes,
                   const struct document *answer, const struct told_of_service *told, int width)
 {
@@ -320,38 +358,39 @@ void brief_causes(struct briefing *b, const struct damage *d, const struct docum
 	const bool lists_doubts = !tells_all_of_kind(d, DAMAGE_IN_DOUBT, told);
 
 	for (enum damage_kind kind = 0; kind < DAMAGE_KINDS; kind++)
-		if (kind == DAMAGE_LOST || (kind == DAMAGE_STOPPED && lists_doubts) ||
-		    !tells_all_of_kind(d, kind, told))
+		if ((kind == DAMAGE_STOPPED && lists_doubts) || !tells_all_of_kind(d, kind, told))
 			brief_list(b, d, kind, told);
+	brief_condition_of_loss(b, d, causes);
 	briefing_topic(b, document_labels[LABEL_WHY], TOPIC_SENTENCES, STYLE_PLAIN);
 	brief_shared_lines(b, causes, LABEL_WHY, width - USUAL_LABEL_W);
 	brief_more_lines(b, answer, LABEL_WHY);
 }
 
-void sort_topics_of_map(struct briefing *b, const struct damage *d)
+void sort_topics_of_map(struct briefing *b)
 {
-	const bool is_accepted = damage_is_accepted(d, DAMAGE_LOST) &&
-	                         !damage_is_accepted(d, DAMAGE_MAY_LOSE);
-	const char *const labels[] = {"also now",
+	const struct damage forecast = {.is_forecast = true};
+	const char *const labels[] = {document_labels[LABEL_SIDES],
+	                              document_labels[LABEL_RISK],
 	                              "services",
-	                              damage_title(d, is_accepted ? DAMAGE_MAY_LOSE : DAMAGE_LOST),
-	                              damage_title(d, is_accepted ? DAMAGE_LOST : DAMAGE_MAY_LOSE),
-	                              damage_title(d, DAMAGE_SPLIT),
-	                              damage_title(d, DAMAGE_STOPPED),
-	                              damage_title(d, DAMAGE_CUT_OFF),
-	                              damage_title(d, DAMAGE_IMPAIRED),
-	                              damage_title(d, DAMAGE_IN_DOUBT),
+	                              document_labels[LABEL_LOST],
+	                              damage_title(&forecast, DAMAGE_LOST),
+	                              document_labels[LABEL_MAY_LOSE],
+	                              document_labels[LABEL_SPLIT_BRAIN],
+	                              document_labels[LABEL_STOPPED],
+	                              damage_title(&forecast, DAMAGE_STOPPED),
+	                              document_labels[LABEL_CUT_OFF],
+	                              document_labels[LABEL_IMPAIRED],
+	                              document_labels[LABEL_UNCERTAIN],
+	                              "waits",
 	                              document_labels[LABEL_WHY],
 	                              document_labels[LABEL_STATUS],
 	                              document_labels[LABEL_UNKNOWN],
-	                              document_labels[LABEL_RISK],
 	                              document_labels[LABEL_WAY_OUT],
-	                              document_labels[LABEL_SIDES],
 	                              "",
 	                              "weak spot",
 	                              document_labels[LABEL_PAUSES],
-	                              "also",
-	                              "holds"};
+	                              "detail",
+	                              "also"};
 
 	briefing_sort_topics(b, labels, COUNT_OF(labels));
 }
@@ -368,32 +407,6 @@ void brief_unknowns(struct briefing *b, const struct document *answer)
 	briefing_topic(b, document_labels[LABEL_UNKNOWN], TOPIC_REMINDER, STYLE_PLAIN);
 	b->topics.at[b->topics.len - 1].summary = summary;
 	brief_more_lines(b, answer, LABEL_UNKNOWN);
-}
-
-/* Says what "may lose" means, and for whom, if the table has all amounts and one row suffices. */
-static void brief_condition_of_loss(struct briefing *b, const struct ui *ui,
-                                    const struct told_of_service *told, int width)
-{
-	const struct damage *d = &ui->report.damage;
-	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	CLEANUP(vec_release) damaged_services all = damage_list(d, DAMAGE_MAY_LOSE);
-
-	if (!all.len || !tells_all_of_kind(d, DAMAGE_MAY_LOSE, told))
-		return;
-	const char *condition = document_loss_condition(&doc, ui->state);
-
-	for (size_t n = MIN(all.len, (size_t)width); n >= MIN(all.len, (size_t)2); n--) {
-		const char *text = document_text(
-			&doc, "data of %s, but only if %s",
-			document_list(&doc, all.at, all.len, n, sb_add_name_of_service), condition);
-
-		if (text_cells(text) > width - text_cells("may lose: "))
-			continue;
-		briefing_topic(b, damage_title(d, DAMAGE_MAY_LOSE), TOPIC_REMINDER, STYLE_LOSES);
-		briefing_item(b, text);
-		return;
-	}
-	brief_list(b, d, DAMAGE_MAY_LOSE, told);
 }
 
 /* Names the shards with a kind of loss, if their service has others. No cell does. */
@@ -415,7 +428,6 @@ void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_fo
 	const struct state_report *r = &ui->report;
 
 	brief_causes(b, &r->damage, &r->causes[form], &r->answer, told, width);
-	brief_condition_of_loss(b, ui, told, width);
 	if (damage_count(&r->damage).of[DAMAGE_IN_DOUBT])
 		brief_unknowns(b, &r->answer);
 	brief_risks(b, ui);

@@ -36,14 +36,19 @@ void brief_ways_out(struct briefing *b, const struct ui *ui, const struct docume
 
 /* Adds one vital line about what an answer doesn't know. Several facts are only counted. */
 void brief_unknowns(struct briefing *b, const struct document *answer);
-/* Below the Map's table, adds what is lost, each other kind unless it is all told, and why. */
+/* Adds each side of a partition from causes[CAUSE_FORMS], or else what `answer` says of a cut. */
+void brief_sides(struct briefing *b, const struct document *causes, const struct document *answer);
+/* Adds the kinds that aren't all told, without what `forecast` lists, unless that is NULL. */
+void brief_untold_kinds(struct briefing *b, const struct damage *d,
+                        const struct told_of_service *told, const struct damage *forecast);
+/* Below the Map's table, adds each kind of harm unless it is all told, and why. */
 void brief_causes(struct briefing *b, const struct damage *d, const struct document *causes,
                   const struct document *answer, const struct told_of_service *told, int width);
 /* Like brief_present(), but with these topics instead of the lists. */
 void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_form form,
                           const struct told_of_service *told, int width);
-/* Gives the topics their one order below the Map, whether `d` is the present or a forecast. */
-void sort_topics_of_map(struct briefing *b, const struct damage *d);
+/* Gives the topics their one order below the Map, for the present and for a forecast. */
+void sort_topics_of_map(struct briefing *b);
 /* Returns the rows for the vital lines about the present and a title, or 0 without any harm. */
 int count_damage_rows(struct ui *ui, int width);
 /* Writes the long form, with everything else that is known about the present. */

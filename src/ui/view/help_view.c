@@ -269,22 +269,24 @@ static void write_signs(struct ui *ui)
 	else if (h->opened_from & MODE_MAP)
 		lines_wrap(&h->lines, NO_PLACE, STYLE_FAINT, 0, h->wrapped_w,
 		           "Stop and Lose count the services that each failure would stop, or cost data. "
-		           "The table has a mark for each replica.");
+		           "The table has a mark for each replica, and an arrow before each forecast.");
 }
 
 /* ---- the other pages ---- */
 
 static const struct { enum text_style style; const char *word, *meaning;
 } glossary[] = {
+	{STYLE_STOPPED, WORD_PARTLY_DOWN, "some of its shards have stopped, and the others run"},
+	{STYLE_AT_RISK, "would lose", "a loss in a forecast that no return would undo"},
 	{STYLE_KILLED, "DEAD", "a domain that failed: it stopped without warning"},
 	{STYLE_DRAINED, "SHUT DOWN", "shut down cleanly: writes are saved, and no replica moves"},
 	{STYLE_CUT, "CUT OFF", "up, but without a network connection to the rest"},
 	{STYLE_CUT, "LINK CUT", "up, but can't reach one of the others"},
 	{STYLE_STRONG, "120%", "up, but it must carry more than it can, because others failed"},
 	{STYLE_STRONG, "SLOW", "up, but it answers later, or its disk does"},
-	{STYLE_STOPPED, "STOPPED", "its shards have stopped in different ways"},
 	{STYLE_AT_RISK, "+2", "under Stop: if it fails too, 2 more services stop"},
-	{STYLE_AT_RISK, "more", "under Stop: more shards of services that have partly stopped"},
+	{STYLE_AT_RISK, SIGN_OF_WORSE,
+     "under Stop: no more services stop, but more shards or requests fail"},
 	{STYLE_LOSES, "2*", "under Lose: 2 services would miss more data, one of them all of it"},
 	{STYLE_AT_RISK, "?", "in doubt: something that the file doesn't say can make it worse"},
 	{STYLE_STRONG, "domain", "what can fail as a whole: a region, a zone, a rack, a machine"},

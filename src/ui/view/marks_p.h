@@ -56,6 +56,9 @@ struct column_cuts {
 	domain_id ends[2], bridge; /* a cut with a third column that reaches both ends; or NO_DOMAIN */
 };
 
+/* Under Stop: no further service stops, but more shards or requests fail. */
+#define SIGN_OF_WORSE "+"
+
 /* The signs that are on the screen. */
 struct legend {
 	bool states[REPLICA_STATES], strains[STRAINS], roles[ROLES];
@@ -65,7 +68,7 @@ struct legend {
 	struct column_cuts cuts;
 	/* only on the Map: */
 	bool has_worst_shards; /* the marks of a row are those of one shard */
-	bool has_lit_marks, has_walls, has_counts_of_tree, has_total_loss;
+	bool has_lit_marks, has_walls, has_counts_of_tree, has_total_loss, has_worse;
 };
 
 void legend_add_strip(struct legend *legend, const struct ui *ui, uint32_t shard,

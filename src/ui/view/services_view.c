@@ -6,13 +6,9 @@
 #include "base/text.h"
 #include "check/level_table.h"
 #include "output/words/caveat_lines.h"
-#include "output/words/forecast_words.h"
 #include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
 #include "output/words/unknown_lines.h"
-#include "ui/view/doubt_cells_p.h"
-#include "ui/view/fitted_health_p.h"
-#include "ui/view/health_cells_p.h"
 
 enum {
 	COL_SERVICE,
@@ -30,9 +26,9 @@ struct services {
 
 #define SERVICES(of) VIEW_STATE(of, struct services, VIEW_SERVICES)
 
-/* What a narrow column shows of a cell: its first phrase, or "down, may lose". */
+/* What a narrow column shows of a cell: its first phrase, or "down, may lose all". */
 struct brief_cell {
-	char text[48];
+	char text[96];
 	enum tone tone;
 	int whole_w;
 };
@@ -90,16 +86,17 @@ static bool has_loss_after_first_phrase(const struct level_harm *harm)
 	return data_words_of(harm->missing).len > (harm->requests ? 0u : 1u);
 }
 
-static const char *shorten_harm(struct document *doc, const struct ui *ui,
-                                const struct level_harm *harm)
+/* Returns the state and the loss, without their details. */
+static const char *name_harm(struct document *doc, const struct level_harm *harm)
 {
 	const struct service_health health = {
-		.requests = harm->requests, .waits_for = harm->waits_for, .missing = harm->missing};
-	CLEANUP(fitted_health_release)
-	struct fitted_health words = fit_health(
-		ui, &health, (struct health_room){.cells = NARROWEST_HEALTH_W, MOOD_WOULD});
+		.requests = harm->requests, .waits_for = NO_SERVICE, .missing = harm->missing};
+	const char *data = data_cell(&doc->arena, &health, MOOD_WOULD).word;
 
-	return document_text(doc, "%s", sb_text(&words.text));
+	if (!harm->requests)
+		return data;
+	return document_text(
+		doc, "%s, %s", state_cell(&doc->arena, doc->model, &health, false, MOOD_WOULD).word, data);
 }
 
 static void add_level(struct document *doc, const struct ui *ui, const struct level_row *row,
@@ -120,7 +117,7 @@ static void add_level(struct document *doc, const struct ui *ui, const struct le
 	                         "";
 
 	snprintf(ret->text, sizeof(ret->text), "%s%s%s", mark, passed,
-	         has_loss_after_first_phrase(&cell->harm) ? shorten_harm(doc, ui, &cell->harm) :
+	         has_loss_after_first_phrase(&cell->harm) ? name_harm(doc, &cell->harm) :
 	                                                    phrases.at[phrases.names_what_passed].text);
 	document_cell(doc, ret->tone, "%s%s", mark, whole);
 	add_worst_failures(doc, row, column);
@@ -213,15 +210,14 @@ static int width_of_brief_cells(const struct ui *ui, int level)
 
 static void draw_present_cell(const struct ui *ui, uint32_t service, struct pen *p)
 {
-	const struct service_health *now = &current_service_health(ui)[service];
-	const bool is_in_doubt = !ui->lasting.forecasts_hidden &&
-	                         ui->report.damage.services.at[service].is_in_doubt;
+	const struct verdict_subject subject = {
+		current_service_health(ui)[service],
+		!ui->lasting.forecasts_hidden && ui->report.damage.services.at[service].is_in_doubt,
+		"shard"};
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct verdict v = verdict_of_present(&arena, ui, &subject);
 
-	if (put_doubt_for_health(ui, p, now->worst, is_in_doubt))
-		return;
-	put_service_health(ui, p, service, now);
-	if (is_in_doubt)
-		put_further_doubt(p, now->worst);
+	put_verdict(ui, p, &v);
 }
 
 static void draw_service_cell(const struct ui *ui, size_t row, int column, struct pen *p)
@@ -266,7 +262,7 @@ static void arrange_services(struct ui *ui)
 	release_titles(ui);
 	s->columns[COL_SERVICE] = (struct ui_table_column){"Service", .max_cells = 24};
 	s->columns[COL_NOW] = (struct ui_table_column){
-		"Now", .max_cells = 20, .narrow = NARROW_BESIDE,
+		"Now", .max_cells = WHOLE_VERDICT_W, .narrow = NARROW_BESIDE,
 		.is_off = ui->report.worst == HEALTH_RUNNING && !ui->report.doubts};
 	for (int i = 0; i < nlevels; i++) {
 		const char *title = TEXT(&s->titles, sb_add_level_word, ui->m, first->levels[i], false);

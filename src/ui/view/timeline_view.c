@@ -167,7 +167,7 @@ void timeline_draw_steps(const struct ui *ui, struct grid *g, struct rect r)
 	struct pen p = pen_at(g, r.x, r.y, r.w);
 
 	pen_skip(&p, 1);
-	if (ui->history.branches > 1) {
+	if (ui->history.branches > 1 && layout_has(&ui->layout, VIEW_TIMELINE)) { /* it names them */
 		const struct step_history *st = &ui->history;
 		CLEANUP(sb_release) struct strbuf name = {0};
 

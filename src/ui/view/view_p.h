@@ -12,7 +12,6 @@
 #ifndef UI_VIEW_P_H
 #define UI_VIEW_P_H
 
-#include "analysis/whatif/any_suffice.h"
 #include "analysis/whatif/damage_tally.h"
 #include "analysis/lesson/beats.h"
 #include "analysis/whatif/failure_caveats.h"
@@ -56,6 +55,8 @@ const struct cached_forecast *forecast_of_selection(const struct ui *ui);
 void add_forecast_title(struct strbuf *sb, const struct ui *ui, int cells);
 /* Returns the number of a domain's side of a partition, or 0 if it has none. */
 unsigned grid_side_of(const struct ui *ui, domain_id d);
+/* Returns whether the subject is what the steps have done, and not the selection. */
+bool is_about_present(const struct ui *ui);
 /* Returns whether a place can be selected without a zoom. */
 bool grid_has_header(const struct ui *ui, place_id p);
 /* Returns whether the user has selected something since the last step. */
@@ -117,11 +118,12 @@ struct tree_columns {
 
 enum map_column {
 	MAP_COLUMN_NAME,
-	MAP_COLUMN_SHARD,
 	MAP_COLUMN_MARKS,
 	MAP_COLUMN_QUORUM,
-	MAP_COLUMN_VERDICT, /* the present, or while all is healthy, the forecast */
-	MAP_COLUMN_NEXT,    /* the forecast beside the present */
+	MAP_COLUMN_STATE, /* these three have the present, and in a narrow table its forecast */
+	MAP_COLUMN_DATA,
+	MAP_COLUMN_DETAIL,
+	MAP_COLUMN_NEXT, /* the forecast beside the present */
 	MAP_COLUMNS
 };
 struct service_columns {
@@ -134,19 +136,6 @@ struct replica_tally {
 	uint32_t of[REPLICA_STATES];
 };
 
-struct hosted_service {
-	uint32_t service;
-	struct replica_tally replicas; /* all zeros in a very large file */
-	bool is_there, is_close;
-};
-/* The services with a replica in a domain, in the order of the file. */
-struct hosted_services {
-	VEC(struct hosted_service) all;
-	const struct model *model; /* NULL until they are known */
-	uint64_t version;          /* of the grid's table */
-	place_id place;
-};
-
 /* Numbers of the marked replicas by domain and state (map_replicas.c). */
 struct replica_counts {
 	uint64_t version; /* of the grid's table */
@@ -154,13 +143,13 @@ struct replica_counts {
 	struct replica_tally *sums; /* [ndomains + 1] of all domains before each one; or NULL */
 };
 
-/* The shard whose quorum a row shows (quorum_captions.c). */
-struct shown_quorum {
+/* The shard whose marks and quorum a row shows (table_cells.c). */
+struct shown_shard {
 	uint32_t shard;
-	const struct shard_snapshot *now;
-	struct replica_tally marks;
-	enum sufficiency sufficiency; /* of as many living replicas as it needs */
-	bool tells_election;          /* its row says that a new leader was elected */
+	struct shard_snapshot now;
+	enum shown_count count;  /* it is only shown if any of the living replicas make a quorum */
+	bool does_choice_matter; /* some of them don't */
+	bool lacks_quorum;       /* its row has no room for it */
 };
 
 struct map {
@@ -188,10 +177,10 @@ struct map {
 	VEC(uint32_t) order;              /* the services of the table; it outlasts `services` */
 	bool is_order_provisional;        /* it was chosen before the doubts were known */
 	VEC(uint32_t) last_page;          /* the first services of the last order that wasn't */
-	VEC(struct shown_quorum) quorums; /* for each service on the screen */
+	VEC(struct shown_shard) shown;    /* for each service on the screen */
+	uint64_t shown_version;           /* of the grid's table then */
 	/* [nservices] what the rows on the screen say about the present, and about the forecast */
 	struct told_of_service *told_now, *told_then;
-	struct hosted_services hosted;
 	/* the service whose replicas stay marked wherever the cursor is, or NO_SERVICE */
 	uint32_t service;
 	struct replica_counts replica_counts;
@@ -227,10 +216,11 @@ void map_open(struct ui *ui, place_id selected);
 void map_show_next(struct ui *ui);
 void map_show_selected_shard(struct ui *ui);
 void map_show_service(struct ui *ui, uint32_t service);
-/* Adds the topic `holds`: the replicas in the selected place. */
-void brief_holdings(struct briefing *b, const struct ui *ui);
-/* Adds what the rows have no room to say about their marks: whose they are, and elections. */
-void brief_marks(struct briefing *b, const struct ui *ui);
+/* Adds the topic `quorum`, in full. */
+void brief_quorum(struct briefing *b, const struct ui *ui, uint32_t shard);
+/* Add what the rows on the screen have no room for: their quorums, or also waits and elections. */
+void brief_hidden_quorums(struct briefing *b, const struct ui *ui);
+void brief_hidden_details(struct briefing *b, const struct ui *ui);
 
 /* ---- the grid as a picture (replicas/grid_picture.c) ---- */
 
@@ -364,6 +354,7 @@ enum shard_order { ORDER_WORST, ORDER_RPO, ORDER_RTO, ORDER_FILE, ORDERS_OF_SHAR
 /* Focuses the list of shards and sorts it, or says that there are too many to sort. */
 void shards_order_by(struct ui *ui, enum shard_order by);
 void shards_order_next(struct ui *ui);
+enum { SHARDS_QUORUM_W = 18 }; /* the least width of that column in the list of shards */
 /* Returns whether the list is on the screen, with its column Quorum. */
 bool shards_show_quorum(const struct ui *ui);
 /* Return whether the order is up to date, and the shard at an index of it, worst first. */

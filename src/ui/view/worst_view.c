@@ -12,7 +12,6 @@
 #include "output/words/role_lines.h"
 #include "output/words/state_words.h"
 #include "output/words/vocabulary.h"
-#include "ui/view/health_cells_p.h"
 
 enum { PAIR = 2, MAX_PAIRS = 100, MAX_SINGLES = 200, MAX_NAMED = 8 };
 
@@ -454,7 +453,8 @@ static void add_harmed_services(struct document *doc, const struct ui *ui)
 		if (!services.len || health_is_loss(c))
 			continue;
 		document_row(doc);
-		document_cell(doc, health_terms[c].tone, "%s", TEXT(&doc->arena, sb_add_brief_health, c, MOOD_WOULD));
+		document_cell(doc, health_terms[c].tone, "%s",
+		              TEXT(&doc->arena, sb_add_as_forecast, health_word_alone(c)));
 		document_cell(
 			doc, TONE_PLAIN, "%s",
 			document_list(doc, services.at, services.len, MAX_NAMED, sb_add_name_of_service));

@@ -103,13 +103,16 @@ void briefing_join_items(struct briefing *b, int cells)
 static void write_topic_label(struct lines *ls, const struct briefing_topic *topic, int tab)
 {
 	lines_begin(ls, NO_PLACE);
-	lines_addf(ls, STYLE_FAINT, "%s:%*s", topic->label, tab - text_cells(topic->label) - 1, "");
+	if (topic->continues)
+		lines_addf(ls, STYLE_FAINT, "%*s", tab, "");
+	else
+		lines_addf(ls, STYLE_FAINT, "%s:%*s", topic->label, tab - text_cells(topic->label) - 1, "");
 }
 
 static bool is_list_of_names(const struct briefing_topic *topic)
 {
 	return topic->kind == TOPIC_HARM || topic->kind == TOPIC_NAMES ||
-	       topic->kind == TOPIC_INVENTORY || topic->kind == TOPIC_FOOTNOTE;
+	       topic->kind == TOPIC_INVENTORY;
 }
 
 static bool are_in_one_group(const struct briefing_item *a, const struct briefing_item *b)
@@ -135,17 +138,6 @@ static void add_name_in_list(struct strbuf *sb, const struct briefing_topic *top
 		sb_addf(sb, "%s and %zu more", *item->note ? ";" : "", topic->items.len - n);
 }
 
-/* Adds what fits of a sentence in whole words, and an ellipsis. */
-static void add_first_words(struct strbuf *sb, const char *text, int cells, bool ascii)
-{
-	const char *dots = ascii ? " ..." : " …";
-	const char *blank = text_find_last_byte(
-		text, ' ', text_fit(text, larger(cells - text_cells(dots), 0)) + 1);
-
-	sb_addn(sb, text, blank ? (size_t)(blank - text) : 0);
-	sb_add(sb, dots + !blank);
-}
-
 /* Adds one row for a topic of which not even the first item fits whole. */
 static void add_cut_topic(struct strbuf *sb, const struct briefing_topic *topic,
                           struct item_room room)
@@ -154,7 +146,7 @@ static void add_cut_topic(struct strbuf *sb, const struct briefing_topic *topic,
 	const int cells = room.width - room.tab;
 
 	if (!is_list_of_names(topic)) {
-		add_first_words(sb, first->text, cells, room.ascii);
+		sb_add_first_words(sb, first->text, cells, room.ascii);
 		return;
 	}
 	sb_addf(sb, "%s%s", first->before, first->text);
@@ -166,7 +158,7 @@ static void add_cut_topic(struct strbuf *sb, const struct briefing_topic *topic,
 	if (topic->kind == TOPIC_HARM)
 		sb_addf(sb, topic->items.len == 1 ? "1 service" : "%zu services", topic->items.len);
 	else
-		add_first_words(sb, first->text, cells, room.ascii);
+		sb_add_first_words(sb, first->text, cells, room.ascii);
 }
 
 static void begin_item_row(struct lines *ls, int tab)
@@ -291,10 +283,10 @@ static bool is_vital(const struct briefing_topic *topic)
 
 static int count_vital_rows(const struct briefing_topic *topic, struct item_room room)
 {
-	if (topic->kind == TOPIC_WARNING)
-		return topic->wanted_rows;
 	if (topic->summary)
 		return 1;
+	if (topic->kind == TOPIC_WARNING)
+		return topic->wanted_rows;
 	if (topic->kind == TOPIC_WAY && count_further_steps(topic, 1) == 1) /* not just counted */
 		return count_rows_of_first(topic, 2, room);
 	if (topic->nvital)
@@ -347,7 +339,9 @@ static size_t write_cut_topic(struct lines *ls, const struct briefing_topic *top
 	} else if (topic->rows && topic->kind != TOPIC_FILLER) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		if (topic->summary)
+		if (topic->summary && text_cells(topic->summary) > room.width - room.tab)
+			sb_add_first_words(&text, topic->summary, room.width - room.tab, room.ascii);
+		else if (topic->summary)
 			sb_add(&text, topic->summary);
 		else
 			add_cut_topic(&text, topic, room);
@@ -445,6 +439,7 @@ static void deal_vital_rows(struct briefing *b, struct item_room room, int *left
 	VEC_EACH(topic, &b->topics)
 		if (topic->kind <= TOPIC_WARNING)
 			deal_rows_up_to(topic, count_vital_rows(topic, room), left);
+	complete_first_items(b, TOPIC_WARNING, 1, room, left);
 	deal_first_rows(b, TOPIC_SENTENCES, left);
 	VEC_EACH(topic, &b->topics)
 		deal_rows_up_to(topic, count_vital_rows(topic, room), left);
@@ -469,9 +464,9 @@ static void share_rows(struct briefing *b, struct item_room room, int left)
 	deal_first_rows(b, TOPIC_REMINDER, &left);
 	deal_urgent_rows(b, room, &left);
 	complete_first_items(b, TOPIC_SENTENCES, 1, room, &left); /* its end has the cause */
+	complete_first_items(b, TOPIC_WAY, 2, room, &left);
 	deal_first_rows(b, TOPIC_EXTRA, &left);
 	complete_first_items(b, TOPIC_SENTENCES, 2, room, &left);
-	complete_first_items(b, TOPIC_WAY, 2, room, &left);
 	complete_first_items(b, TOPIC_REMINDER, 1, room, &left);
 	complete_first_items(b, TOPIC_EXTRA, 1, room, &left);
 	deal_all_rows(b, TOPIC_HARM, &left);
@@ -480,7 +475,6 @@ static void share_rows(struct briefing *b, struct item_room room, int left)
 	for (enum topic_kind kind = TOPIC_WAY; kind <= TOPIC_EXTRA; kind++)
 		deal_all_rows(b, kind, &left);
 	complete_first_items(b, TOPIC_FILLER, MAX_ITEMS_WRITTEN, room, &left);
-	deal_all_rows(b, TOPIC_FOOTNOTE, &left);
 }
 
 /* Offers each topic the rows that those before it can't fill. Returns those that are left. */
@@ -544,16 +538,19 @@ void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
 
 	share_rows(b, room, rows - (int)p->lines.all.len);
 	const int unused = pass_on_unused_rows(b, room, 0);
+	const char *last_label = "";
 
 	if (unused)
 		pass_on_unused_rows(b, room, unused);
 	VEC_EACH(topic, &b->topics) {
 		const size_t before = p->lines.all.len;
 
+		topic->continues = !strcmp(topic->label, last_label);
 		p->lines.section++;
 		const bool is_complete = write_topic(&p->lines, topic, room);
 		const int written = (int)(p->lines.all.len - before);
 
+		last_label = written ? topic->label : last_label;
 		if (!is_complete && topic->kind < TOPIC_FILLER)
 			p->withheld += (size_t)(topic->wanted_rows - written);
 	}

@@ -19,14 +19,13 @@ enum { MAX_ITEMS_WRITTEN = 250 }; /* of a topic; it counts the others */
 enum topic_kind {
 	TOPIC_HARM,      /* its first row is vital; names in groups, each with a note */
 	TOPIC_WAY,       /* its first item is vital; each on its own line */
-	TOPIC_WARNING,   /* all of its rows are vital */
+	TOPIC_WARNING,   /* all of its rows are vital, unless it has a summary */
 	TOPIC_NAMES,     /* essential, and separated by commas */
 	TOPIC_SENTENCES, /* essential, and each on its own line */
 	TOPIC_REMINDER,  /* like that, but its further items come after those of the above */
 	TOPIC_INVENTORY, /* minor, and separated by commas */
 	TOPIC_EXTRA,     /* minor, and each on its own line */
 	TOPIC_FILLER,    /* like that, but only whole, in the rows that all others leave */
-	TOPIC_FOOTNOTE,  /* separated by commas, in the rows that are left then */
 };
 
 /* How much the rest of the screen says about a name. A list that is cut begins with the last. */
@@ -46,6 +45,7 @@ struct briefing_topic {
 	VEC(struct briefing_item) items;
 	const char *summary;   /* one row that stands for a first item without room; or NULL */
 	bool is_procedure;     /* if it is shortened, it says that more steps follow */
+	bool continues;        /* the rows above it have the same label, which isn't repeated */
 	size_t nvital;         /* so many of its first items are vital, whatever its kind is */
 	int rows, wanted_rows; /* that it gets, and that all items need */
 };

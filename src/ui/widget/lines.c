@@ -263,3 +263,13 @@ void pen_put_clause(struct pen *p, int left, enum text_style style, const char *
 	pen_put(p, STYLE_FAINT, gap ? ", " : "");
 	pen_put(p, style, text);
 }
+
+void sb_add_first_words(struct strbuf *sb, const char *text, int cells, bool ascii)
+{
+	const char *dots = ascii ? " ..." : " …";
+	const char *blank = text_find_last_byte(
+		text, ' ', text_fit(text, larger(cells - text_cells(dots), 0)) + 1);
+
+	sb_addn(sb, text, blank ? (size_t)(blank - text) : 0);
+	sb_add(sb, dots + !blank);
+}

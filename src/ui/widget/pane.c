@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "model/labels.h"
 
-enum { GAP = 2 };
+enum { GAP = 2, FRAME_W = 8 /* the lines and blanks around the texts of a title */ };
 
 void pane_begin(struct pane *p, int width)
 {
@@ -128,15 +128,13 @@ void pane_draw(const struct pane *p, struct grid *g, struct rect r, const char *
 	const size_t below = p->lines.all.len - end + p->withheld, hidden = below ? below : top;
 	const char *which = below ? "more" : "earlier";
 
-	if (how && p->omits_reasons)
-		sb_addf(&more, " %s ", how);
-	else if (hidden)
-		sb_addf(&more, " %zu %s %s%s%s ", hidden, which, hidden == 1 ? "line" : "lines",
-		        how ? ": " : "", how ? how : "");
-	if (hidden && text_cells(sb_text(&more)) + text_cells(sb_text(&p->title)) + 5 > r.w) {
-		sb_clear(&more);
-		sb_addf(&more, " %zu %s ", hidden, which);
-	}
+	if (hidden)
+		sb_addf(&more, " %zu %s %s", hidden, which, hidden == 1 ? "line" : "lines");
+	if (how && (hidden || p->omits_reasons) &&
+	    text_cells(sb_text(&more)) + text_cells(how) + text_cells(sb_text(&p->title)) + FRAME_W <=
+	        r.w)
+		sb_addf(&more, "%s %s", hidden ? ":" : "", how);
+	sb_add(&more, more.len ? " " : "");
 	const int cells = text_cells(sb_text(&more)), x = r.x + r.w - 1 - cells;
 
 	put_rule(g, r, STYLE_FRAME, "");

@@ -8,11 +8,11 @@
 static const struct {
 	const char *ascii, *utf8;
 } glyphs[GLYPHS] = {
-	[GLYPH_FOLDED] = {"+", "▸"},         [GLYPH_UNFOLDED] = {"-", "▾"},
-	[GLYPH_MARKED] = {"*", "*"},         [GLYPH_SELECTED] = {">", ">"},
-	[GLYPH_THEN] = {">", "›"},           [GLYPH_NOTHING] = {"-", "-"},
-	[GLYPH_HERE] = {"<here>", "◂ here"}, [GLYPH_PENDING] = {"..", "…"},
-	[GLYPH_WEAK] = {"!", "!"},
+	[GLYPH_FOLDED] = {"+", "▸"},    [GLYPH_UNFOLDED] = {"-", "▾"},
+	[GLYPH_MARKED] = {"*", "*"},    [GLYPH_SELECTED] = {">", ">"},
+	[GLYPH_FORECAST] = {"->", "→"}, [GLYPH_THEN] = {">", "›"},
+	[GLYPH_NOTHING] = {"-", "-"},   [GLYPH_HERE] = {"<here>", "◂ here"},
+	[GLYPH_PENDING] = {"..", "…"},  [GLYPH_WEAK] = {"!", "!"},
 };
 
 const char *glyph(bool ascii, enum glyph g)

@@ -160,6 +160,8 @@ void lines_wrap(struct lines *ls, place_id place, enum text_style style, int ind
  */
 void lines_wrap_on(struct lines *ls, enum text_style style, int from, int indent, int width,
                    const char *text);
+/* Adds what fits of a text in whole words, and an ellipsis. */
+void sb_add_first_words(struct strbuf *sb, const char *text, int cells, bool ascii);
 
 /*
  * Wraps the last line to `width` cells. A row ends after a punctuation mark if it is at

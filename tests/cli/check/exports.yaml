@@ -190,12 +190,12 @@
         orders-1 2 3 | orders | 9092 | orders-0 b1 b2
     - run: render input.yaml --size 80x12 --panel replicas
       exit: 0
-      text: [READ-ONLY]
-      not_text: [DOWN, LOST]
+      text: [PARTLY DOWN]
+      not_text: ['(?<!PARTLY )DOWN', LOST]
       mentions: |
-        1 2 | b2 | 2 b1 b2 b5 b3 b6 1 2 1 2 | 1 0 0 | 2 2 | 3 | 1 2 | b2 b3 | b2
+        1 2 | b2 | 2 b1 b2 b5 b3 b6 1 2 | 1 0 0 | 2 2 | 3 3 | 1 2 | b2 b3 | b2
       says: |
-        1 OF 2 SHARDS READ-ONLY
+        ◒ b2,b5 ◒ b3,b6 1 in sync, needs 2 PARTLY DOWN, in doubt
     - run: whatif --verbose input.yaml heal then drain b1 --fail-on outage
       exit: 0
       facts: |

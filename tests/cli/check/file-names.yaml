@@ -267,7 +267,7 @@
          \x1b]0;owned\x07\x0d\x0a::error::forged<U+202E><U+200B>\x9b31m (simulation)           Map  Replicas  Shards  Timeline
           ALL SERVICES UP
                     >a<      b       c       Quorum               If a fails
-         s           L       R       R       3 up, needs 2        would have no spare, pause 2 s
+         s           L       R       R       3 up, needs 2        -> no spare, pauses 2 s
          would stop  0       0       0       services if that node fails
          may lose    0       0       0
          shared      f (po\x1b[31mwer\x0a::error::x)
@@ -427,7 +427,7 @@
           ALL SERVICES UP   1 requirement is missed.
 
                          >..a<   ..b    ##\x5berror]c  Quorum         If ::error::a fails
-         :\x3aadd-mask::s !  L      R      R           3 up, needs 2  would have no spare
+         :\x3aadd-mask::s !  L      R      R           3 up, needs 2  -> no spare
          would stop       0      0      0           services
          may lose data    0      0      0
          L leader  R replica  ! weak spot

@@ -47,7 +47,7 @@
       text: ['(?m)^.ledger\b.*needs 3']
     - run: render placement.yaml --panel replicas --size 200x55 --keys K
       exit: 0
-      text: ['(?m)^.orders-db\b.*(degraded|no spare|running).*LOST up to 30 s']
+      text: ['(?m)^.orders-db\b.*(degraded|no spare|ok).*LOST 30 s']
     - run: render placement.yaml --panel replicas --size 80x24
       exit: 0
       text: ['us-east']

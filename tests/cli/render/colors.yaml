@@ -243,24 +243,24 @@
 
           OUTAGE   All 3 services stop (1 partly); archive may lose data.
 
-         If killed    Stop Lose | Service     Quorum           Now
-         - eu-west    more   2* | ledger (3)! X R X needs 2    DOWN
-          + eu-west-a 1 DEAD    | events (2)  X X L needs 2    1 OF 2 SHARDS READ-ONLY
-          + eu-west-b DEAD      | archive     X  S  no primary DOWN, may lose writes
-          + eu-west-c more    2 |
-         - us-east       -   1* | L leader  R replica  S learner  X dead
-          + us-east-a    -   1* | (3) worst of 3 shards  Stop, Lose = how many services
-         Shared                 | * may lose all  ! weak spot
+         If killed    Stop Lose | Service     Quorum          Now         Data
+         - eu-west       +   2* | ledger (3)! XRX needs 2     DOWN
+          - eu-west-a    +    1 | events (2)  XXL needs 2     PARTLY DOWN
+           - rack-1   DEAD      | archive     X S no primary  DOWN, may lose writes
+              a1      DEAD      | L leader  S learner  X dead  (3) worst of 3 shards
+              a2      DEAD      | * may lose all  + more requests fail  ! weak spot
+           + rack-2      +    1 +-- Now ------------------------- press 3 for details -
+          - eu-west-b DEAD      | may lose: only if what failed never returns
+           + rack-3   DEAD      | why:      archive: its primary was on feed-9, and
+          - eu-west-c    +    2 |             nothing takes over
+           + rack-4      +    2 |           ledger and 1 more: 2 of its 3 replicas were
+         - us-east       -   1* |             in rack-3 and feed-9, and it needs 2
+          - us-east-a    -   1* | way out:  bring back feed-9
+           + rack-5      -   1* |           or press W for a plan with 3 steps
+         Shared                 | detail:   events: 1 of 2 shards read-only
         >  feed-9     DEAD      |
-           kernel-6.1 more   2* |
+           kernel-6.1    +   2* |
          region>az>rack>node    |
-         - Now -------------------------------------------------- press 3 for details -
-         may lose: data of archive, but only if what failed never returns
-         why:      archive: its primary was on feed-9, and nothing takes over
-                   ledger, events (1 of 2 partitions): 2 of its 3 replicas were in
-                     rack-3 and feed-9, and it needs 2
-         way out:  bring back feed-9
-         marks of: shard ledger-2, events-1
          - start > drain rack-3 > kill feed-9 -----------------------------------------
          K heal feed-9   W recover   u undo   -> services   Tab view   ? help   q quit
     - run: render --panel domains --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
@@ -271,11 +271,11 @@
           OUTAGE   All 3 services stop (1 partly); archive may lose data.  feed-9 (power) failed, rack-3 is shut down.
 
          Shard     Data             Now                           Quorum                 Stopped (RTO)   Leader
-        >archive   may lose writes   DOWN                         no primary             until back      none (was a2)
-         ledger-0  safe              DOWN                         1 up, needs 2          until back      none (was a1)
-         ledger-1  safe              DOWN                         1 up, needs 2          until back      none (was a2)
-         ledger-2  safe              DOWN                         1 up, needs 2          until back      none (was a1)
-         events-1  safe              READ-ONLY                    1 in sync, needs 2     until back      c2
+        >archive   may lose writes  DOWN                          no primary             until back      none (was a2)
+         ledger-0  safe             DOWN                          1 up, needs 2          until back      none (was a1)
+         ledger-1  safe             DOWN                          1 up, needs 2          until back      none (was a2)
+         ledger-2  safe             DOWN                          1 up, needs 2          until back      none (was a1)
+         events-1  safe             READ-ONLY                     1 in sync, needs 2     until back      c2
          events-0  safe             no spare                      2 in sync, needs 2     no              a3
          - archive ------------------------------------------------------------------------------------------------------------
           a2  DEAD  replica, in rack-1, which lost feed-9 (power)
@@ -355,46 +355,46 @@
           1-8 stopped, 9-59 strong
         |
 
-        | If killed    Stop Lose │ Service     Quorum           Now
-          1-9 faint, 14-22 faint, 24-24 frame, 26-32 faint, 38-43 faint, 55-57 faint
-        | ▾ eu-west      +1   2* │ ledger (3)! ✕ ✕ ● needs 2    1 SHARD DOWN, may lose
-          1-1 faint, 2-2 focus, 3-9 strong, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-31 strong, 32-35 faint, 36-36 at-risk, 38-38 stops, 40-40 stops, 42-42 chosen, 44-50 stops, 55-66 stopped, 67-68 faint, 69-76 loses
-        |  ▸ eu-west-a DEAD      │ events (2)  ✕ ★ ● needs 2    no spare
-          2-2 faint, 3-3 focus, 4-12 faint, 14-17 killed, 24-24 frame, 26-31 strong, 32-35 faint, 38-38 stops, 40-40 chosen, 42-42 ok, 55-62 at-risk
-        |> ▸ eu-west-b   +1    1 │ archive     ✕  □  no primary DOWN, may lose writes
-          0-0 focus, 2-2 faint, 3-3 focus, 4-12 chosen, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-32 strong, 38-38 stops, 41-41 strong, 44-53 stops, 55-58 stopped, 59-60 faint, 61-75 loses
-        |  ▸ eu-west-c   +1    - │
-          2-2 faint, 3-3 focus, 16-17 at-risk, 22-22 faint, 24-24 frame
-        | ▾ us-east    SHUT DOWN │ ★ leader  ● replica  □ shut down  ✕ dead
-          1-1 faint, 2-2 focus, 3-9 faint, 14-22 drained, 24-24 frame, 26-26 ok, 27-33 faint, 36-36 ok, 37-44 faint, 47-47 strong, 48-57 faint, 60-60 stops, 61-65 faint
-        |  ▸ us-east-a SHUT DOWN │ (3) worst of 3 shards  ● in eu-west-b
-          2-2 faint, 3-3 focus, 4-12 faint, 14-22 faint, 24-24 frame, 29-46 faint, 49-49 chosen, 50-62 faint
-        | Shared                 │ Stop, Lose = how many services  * may lose all
-          1-6 faint, 24-24 frame, 26-55 faint, 58-58 loses, 59-71 faint
-        |   feed-9       +1    1 │ ! weak spot
-          1-1 faint, 2-2 focus, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-26 at-risk, 27-36 faint
-        |   kernel-6.1   +1   1* │
-          1-1 faint, 2-2 focus, 16-17 at-risk, 21-22 loses, 24-24 frame
-        | region›az›rack›node    │
-          1-19 faint, 24-24 frame
-        | ─ If eu-west-b fails too ─────────────────────────────── press 3 for details ─
-          1-1 frame, 2-25 focus, 26-56 frame, 57-77 faint, 78-78 frame
-        | also now:   ledger (may lose writes)
-          1-12 faint, 13-36 loses
-        | may lose:   ledger (whole shards)
-          1-12 faint, 13-33 loses
-        | would stop: events; more shards of ledger
-          1-12 faint, 13-41 at-risk
-        | why:        ledger, events: too many replicas are in eu-west-a and eu-west-b
-          1-12 faint
-        | unknown:    events needs a majority of controllers, which the file lacks
-          1-12 faint
-        | holds:      ledger (3 replicas), events (2 replicas)
-          1-12 faint
+        | If killed    Stop Lose │ Service     Quorum          Now         Data
+          1-9 faint, 14-22 faint, 24-24 frame, 26-32 faint, 38-43 faint, 54-56 faint, 66-69 faint
+        | ▾ eu-west      +1   2* │ ledger (3)! ✕✕● needs 2   PARTLY DOWN, may lose writes
+          1-1 faint, 2-2 focus, 3-9 strong, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-31 strong, 32-35 faint, 36-36 at-risk, 38-38 killed, 39-39 stops, 40-40 ok, 42-48 stops, 52-62 stopped, 63-64 faint, 65-79 loses
+        |  ▾ eu-west-a DEAD      │ events (2)  ✕★● needs 2     no spare
+          2-2 faint, 3-3 focus, 4-12 faint, 14-17 killed, 24-24 frame, 26-31 strong, 32-35 faint, 38-38 stops, 39-40 ok, 54-61 at-risk
+        |>  ▾ rack-1   DEAD      │ archive     ✕ □ no primary  DOWN, may lose writes
+          0-0 focus, 3-3 faint, 4-4 focus, 5-10 chosen, 14-17 stops, 24-24 frame, 26-32 strong, 38-38 killed, 40-40 strong, 42-51 stops, 54-57 stopped, 58-59 faint, 60-74 loses
+        |      a1      DEAD      │ ★ leader  □ shut down  ✕ dead  (3) worst of 3 shards
+          4-4 faint, 5-5 focus, 6-7 faint, 14-17 stops, 24-24 frame, 26-26 ok, 27-33 faint, 36-36 strong, 37-46 faint, 49-49 stops, 50-54 faint, 60-77 faint
+        |      a2      DEAD      │ * may lose all  ! weak spot
+          4-4 faint, 5-5 focus, 6-7 faint, 14-17 stops, 24-24 frame, 26-26 loses, 27-39 faint, 42-42 at-risk, 43-52 faint
+        |   ▸ rack-2   DEAD      ├── Now ───────────────────────── press 3 for details ─
+          3-3 faint, 4-4 focus, 5-10 faint, 14-17 stops, 24-26 frame, 27-31 focus, 32-56 frame, 57-77 faint, 78-78 frame
+        |  ▾ eu-west-b   +1    1 │ may lose: only if what failed never returns
+          2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-35 faint
+        |   ▸ rack-3     +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas
+          3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-35 faint
+        |  ▾ eu-west-c   +1    - │             were in eu-west-a, and it needs 2
+          2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 faint, 24-24 frame
+        |   ▸ rack-4     +1    - │           archive: both of its replicas were in
+          3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 faint, 24-24 frame
+        | ▾ us-east    SHUT DOWN │             eu-west-a and d1
+          1-1 faint, 2-2 focus, 3-9 faint, 14-22 drained, 24-24 frame
+        |  ▾ us-east-a SHUT DOWN │ way out:  bring back eu-west-a
+          2-2 faint, 3-3 focus, 4-12 faint, 14-22 faint, 24-24 frame, 26-35 faint
+        |   ▸ rack-5   SHUT DOWN │           or press W for a plan with 1 step
+          3-3 faint, 4-4 focus, 5-10 faint, 14-22 faint, 24-24 frame
+        | Shared                 │ shards:   ledger may lose acknowledged writes in
+          1-6 faint, 24-24 frame, 26-35 faint
+        |   feed-9       +1    1 │             ledger-2
+          1-1 faint, 2-2 focus, 16-17 at-risk, 22-22 loses, 24-24 frame
+        |   kernel-6.1   +1   1* │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+          1-1 faint, 2-2 focus, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-35 faint
+        | region›az›rack›node    │ detail:   ledger: 1 of 3 shards stops
+          1-19 faint, 24-24 frame, 26-35 faint
         | ─ start › kill eu-west-a and drain d1 ────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-37 strong, 39-78 frame
-        | K kill eu-west-b   W recover   u undo   → open   Tab view   ? help   q quit
-          1-1 key, 2-16 faint, 20-20 key, 21-28 faint, 32-32 key, 33-37 faint, 41-41 key, 42-46 faint, 50-52 key, 53-57 faint, 61-61 key, 62-66 faint, 70-70 key, 71-75 faint
+        | K keep rack-1 dead   W recover   u undo   → services   ? help   q quit
+          1-1 key, 2-18 faint, 22-22 key, 23-30 faint, 34-34 key, 35-39 faint, 43-43 key, 44-52 faint, 56-56 key, 57-61 faint, 65-65 key, 66-70 faint
     - run: render --panel domains --format cells --size 80x24 --keys ':kill eu-west<Enter>2' input.yaml
       exit: 0
       stdout: |
@@ -406,24 +406,22 @@
           1-8 stopped, 9-48 strong
         | 3 may lose data, 2 of them everything.  eu-west failed.
           1-38 strong
-        | Shard     Data                           Now
-          1-5 faint, 11-14 faint, 42-44 faint
-        |>events-0  LOST up to 30 s, may lose all   DOWN
-          0-0 strong selected, 1-8 chosen selected, 9-10 plain selected, 11-39 loses selected, 40-41 plain selected, 42-47 stopped selected, 48-78 plain selected
-        | events-1  LOST up to 30 s, may lose all   DOWN
-          1-8 strong, 11-39 loses, 42-47 stopped
-        | ledger-0  may lose all                    DOWN
-          1-8 strong, 11-22 at-risk, 42-47 stopped
-        | ledger-1  may lose all                    DOWN
-          1-8 strong, 11-22 at-risk, 42-47 stopped
-        | ledger-2  may lose all                    DOWN
-          1-8 strong, 11-22 at-risk, 42-47 stopped
-        | archive   may lose writes                 DOWN
-          1-7 strong, 11-25 at-risk, 42-47 stopped
-        | ─ events-0 ──────────────────────────────── lines 1 to 10 of 12: press Enter ─
+        | Shard     Data                     Now                   Quorum
+          1-5 faint, 11-14 faint, 36-38 faint, 58-63 faint
+        |>events-0  LOST 30 s, may lose all  DOWN                  0 in sync, needs 2
+          0-0 strong selected, 1-8 chosen selected, 9-10 plain selected, 11-19 lost selected, 20-33 loses selected, 34-35 plain selected, 36-39 stopped selected, 40-57 plain selected, 58-75 stops selected, 76-78 plain selected
+        | events-1  LOST 30 s, may lose all  DOWN                  0 in sync, needs 2
+          1-8 strong, 11-19 lost, 20-33 loses, 36-39 stopped, 58-75 stops
+        | ledger-0  may lose all             DOWN                  0 up, needs 2
+          1-8 strong, 11-22 loses, 36-39 stopped, 58-70 stops
+        | ledger-1  may lose all             DOWN                  0 up, needs 2
+          1-8 strong, 11-22 loses, 36-39 stopped, 58-70 stops
+        | ledger-2  may lose all             DOWN                  0 up, needs 2
+          1-8 strong, 11-22 loses, 36-39 stopped, 58-70 stops
+        | archive   may lose writes          DOWN                  no primary
+          1-7 strong, 11-25 loses, 36-39 stopped, 58-67 stops
+        | ─ events-0 ──────────────────────────────── lines 1 to 10 of 11: press Enter ─
           1-1 frame, 2-11 focus, 12-43 frame, 44-77 faint, 78-78 frame
-        |  Quorum: 0 in sync, needs 2
-          2-8 faint
         |  a3  DEAD  replica, in eu-west, which failed
           2-3 strong, 6-9 stops, 12-44 faint
         |  b2  DEAD  replica, in eu-west, which failed
@@ -442,6 +440,8 @@
           2-9 strong
         |  terms:    'may lose' means lost if eu-west never returns; LOST is final
           2-7 strong
+        |  try:      press R to bring back eu-west
+          2-5 strong, 12-40 link
         | ─ start › kill eu-west ───────────────────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-22 strong, 24-78 frame
         | ↑↓ choose   R heal eu-west   f filter   u undo   > sort   ? help   q quit
@@ -465,16 +465,16 @@
           12-17 frame, 19-26 strong, 28-34 frame, 36-42 strong
         |           >zone-a    zone-b zone-c zone-d  Quorum         If zone-a fails
           11-11 focus, 12-20 chosen, 22-27 strong, 29-34 strong, 36-41 strong, 44-49 faint, 59-73 focus
-        | config     ★ a1      ● b1   ● c1   ·       3 up, needs 2  would have no spare
-          1-6 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-77 faint
-        | sessions ! ★!a2 ●!a4 ● b2   ·      ·       3 up, needs 2  would stop, may lose
-          1-8 strong, 9-10 at-risk, 12-15 at-risk selected, 16-16 plain selected, 17-20 at-risk selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 59-68 at-risk, 69-70 faint, 71-78 loses
-        | orders (6) ● 4 nodes ●      ●      ·       3 up, needs 2  would have no spare
-          1-6 strong, 7-10 faint, 12-12 ok selected, 13-20 faint selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-77 faint
-        | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  would have no spare
-          1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-77 faint
-        | billing    ★ a3      ·      ◇ c4   ○ d1    primary up + 1 stops, may lose 1 s
-          1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 59-63 at-risk, 64-65 faint, 66-77 loses
+        | config     ★ a1      ● b1   ● c1   ·       3 up, needs 2  → no spare
+          1-6 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-68 faint
+        | sessions ! ★!a2 ●!a4 ● b2   ·      ·       needs 2      → down, may lose writes
+          1-8 strong, 9-10 at-risk, 12-15 at-risk selected, 16-16 plain selected, 17-20 at-risk selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 57-62 at-risk, 63-64 faint, 65-79 loses
+        | orders (6) ● 4 nodes ●      ●      ·       needs 2        → no spare
+          1-6 strong, 7-10 faint, 12-12 ok selected, 13-20 faint selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-68 faint
+        | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  → no spare
+          1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-68 faint
+        | billing    ★ a3      ·      ◇ c4   ○ d1    primary up → read-only, may lose 1 s
+          1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 55-65 at-risk, 66-67 faint, 68-79 loses
         | would stop 2         0      0      0       services if that AZ fails
           1-10 faint, 12-12 at-risk, 22-22 faint, 29-29 faint, 36-36 faint, 44-68 faint
         | may lose   2         0      0      0
@@ -520,22 +520,22 @@
           1-6 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
         | sessions ! ✕!a2 ✕!a4 ● b2   ·      ·       1 up, needs 2  DOWN, may lose writes
           1-8 strong, 9-10 at-risk, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 44-56 stops, 59-62 stopped, 63-64 faint, 65-79 loses
-        | orders (6) ✕ 4 nodes ●      ●      ·       2 up, needs 2  no spare
+        | orders (6) ✕ 4 nodes ●      ●      ·       needs 2        no spare
           1-6 strong, 7-10 faint, 12-20 killed-body selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-66 at-risk
         | carts      ✕ a3      ● b4   ● c3   ·       2 up, needs 2  no spare
           1-5 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | billing    ✕ a3      ·      ◇ c4   ○ d1    no primary     READ-ONLY, may lose
-          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-53 stops, 59-67 stopped, 68-69 faint, 70-77 loses
-        | also stop            3      3      0       services if that AZ fails too
-          1-9 faint, 22-22 at-risk, 29-29 at-risk, 36-36 faint, 44-72 faint
+        | billing    ✕ a3      ·      ◇ c4   ○ d1    no primary   READ-ONLY, may lose 1 s
+          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-53 stops, 57-65 stopped, 66-67 faint, 68-79 loses
+        | also stop            3      3      0       services if that AZ also fails
+          1-9 faint, 22-22 at-risk, 29-29 at-risk, 36-36 faint, 44-73 faint
         | may lose             1      0      1
           1-8 faint, 22-22 at-risk, 29-29 faint, 36-36 at-risk
         | ● replica  ○ standby  ◇ backup  ✕ dead  (6) = 6 shards  ! weak spot
           1-1 ok, 2-9 faint, 12-12 ok, 13-20 faint, 23-23 ok, 24-30 faint, 33-33 stops, 34-38 faint, 44-54 faint, 57-57 at-risk, 58-67 faint
         |
 
-        | ─ Now ────────────────────────────────────────────────── press 3 for details ─
-          1-1 frame, 2-6 focus, 7-56 frame, 57-77 faint, 78-78 frame
+        | ─ Now ───────────────────────────────────── 1 more line: press 3 for details ─
+          1-1 frame, 2-6 focus, 7-43 frame, 44-77 faint, 78-78 frame
         | may lose: sessions (writes); billing (up to 1 s)
           1-10 faint, 11-48 loses
         | stopped:  sessions (no quorum); billing (no primary)
@@ -563,42 +563,42 @@
           1-17 badge-ok, 18-77 at-risk
         |
 
-        | If killed   Stop Lose │ Service     Quorum            If zone-a fails
-          1-9 faint, 13-21 faint, 23-23 frame, 25-31 faint, 37-42 faint, 55-69 focus
-        | ▾ virginia     5   5* │ config      ★ ● ●  needs 2    would have no spare
-          1-1 faint, 2-2 focus, 3-10 strong, 16-16 at-risk, 20-21 loses, 23-23 frame, 25-30 strong, 37-37 chosen, 39-39 ok, 41-41 ok, 55-73 faint
-        |> ▾ zone-a      2    2 │ sessions !  ★ ● ●  needs 2    would stop, may lose data
-          0-0 focus, 2-2 faint, 3-3 focus, 4-9 chosen, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-32 strong, 34-34 at-risk, 37-37 chosen, 39-39 chosen, 41-41 ok, 55-64 at-risk, 65-66 faint, 67-79 loses
-        |   ▸ dc-a1!     -    - │ orders (6)  ★ ● ●  needs 2    would have no spare
-          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 faint, 21-21 faint, 23-23 frame, 25-30 strong, 31-34 faint, 37-37 chosen, 39-39 ok, 41-41 ok, 55-73 faint
-        |   ▸ dc-a2!     1    1 │ carts       ● ● ●  needs 2    would have no spare
-          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-29 strong, 37-37 chosen, 39-39 ok, 41-41 ok, 55-73 faint
-        |  ▾ zone-b      -    - │ billing     ★  ◇ ○ a primary  would stop, may lose 1 s
-          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-31 strong, 37-37 chosen, 40-40 ok, 42-42 ok, 55-64 at-risk, 65-66 faint, 67-78 loses
-        |   ▸ dc-b1      -    - │
+        | If killed   Stop Lose │ Service     Quorum           If zone-a fails
+          1-9 faint, 13-21 faint, 23-23 frame, 25-31 faint, 37-42 faint, 54-68 focus
+        | ▾ virginia     5   5* │ config      ★●●  needs 2     → no spare  pauses 2 s
+          1-1 faint, 2-2 focus, 3-10 strong, 16-16 at-risk, 20-21 loses, 23-23 frame, 25-30 strong, 37-37 chosen, 38-39 ok, 54-63 faint, 66-75 faint
+        |> ▾ zone-a      2    2 │ sessions !  ★●●  needs 2     → down, may lose writes
+          0-0 focus, 2-2 faint, 3-3 focus, 4-9 chosen, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-32 strong, 34-34 at-risk, 37-38 chosen, 39-39 ok, 54-59 at-risk, 60-61 faint, 62-76 loses
+        |   ▸ dc-a1!     -    - │ orders (6)  ★●●  needs 2     → no spare  pauses 9 s
+          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 faint, 21-21 faint, 23-23 frame, 25-30 strong, 31-34 faint, 37-37 chosen, 38-39 ok, 54-63 faint, 66-75 faint
+        |   ▸ dc-a2!     1    1 │ carts       ●●●  needs 2     → no spare  pauses 2 s
+          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-29 strong, 37-37 chosen, 38-39 ok, 54-63 faint, 66-75 faint
+        |  ▾ zone-b      -    - │ billing     ★ ◇○ primary up  → read-only → may lose 1 s
+          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-31 strong, 37-37 chosen, 39-40 ok, 54-64 at-risk, 66-79 loses
+        |   ▸ dc-b1      -    - │ ★ leader  ○ standby  ◇ backup  (6) worst of 6 shards
+          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 ok, 26-32 faint, 35-35 ok, 36-43 faint, 46-46 ok, 47-53 faint, 59-76 faint
+        |  ▾ zone-c      -    - │ ● in zone-a  * may lose all  ! weak spot
+          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 chosen, 26-35 faint, 38-38 loses, 39-51 faint, 54-54 at-risk, 55-64 faint
+        |   ▸ dc-c1      -    - ├── If zone-a fails ───────────────────── 2 more lines ─
+          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-25 frame, 26-42 focus, 43-63 frame, 64-77 faint, 78-78 frame
+        | ▾ ireland      -    - │ may lose:  only if zone-a never returns
+          1-1 faint, 2-2 focus, 3-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-35 faint
+        |  ▾ zone-d      -    - │ why:       sessions: 2 of its 3 replicas are in
+          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-35 faint
+        |   ▸ dc-d1      -    - │              zone-a, and it needs 2
           3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame
-        |  ▸ zone-c      -    - │ ★ leader  ● replica  ○ standby  ◇ backup
-          2-2 faint, 3-3 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 ok, 26-32 faint, 35-35 ok, 36-43 faint, 46-46 ok, 47-54 faint, 57-57 ok, 58-64 faint
-        | ▾ ireland      -    - │ (6) worst of 6 shards  ● in zone-a
-          1-1 faint, 2-2 focus, 3-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 28-45 faint, 48-48 chosen, 49-58 faint
-        |  ▸ zone-d      -    - │ Stop, Lose = how many services  * may lose all
-          2-2 faint, 3-3 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-54 faint, 57-57 loses, 58-70 faint
-        | region›az›dc›rack     │ ! weak spot
-          1-17 faint, 23-23 frame, 25-25 at-risk, 26-35 faint
-        | ─ If zone-a fails ────────────────────────────────────── press 3 for details ─
-          1-1 frame, 2-18 focus, 19-56 frame, 57-77 faint, 78-78 frame
-        | may lose:  sessions (writes); billing (up to 1 s)
-          1-11 faint, 12-49 loses
-        | why:       sessions: 2 of its 3 replicas are in zone-a, and it needs 2
-          1-11 faint
-        |            billing: its primary is in zone-a, and failover is manual
-
-        | weak spot: 'sessions' breaks anti-affinity: 2 replicas in zone-a; and 1 more
-          1-11 faint, 65-76 faint
-        | pauses:    orders: 9 s; config and carts: 2 s
-          1-11 faint
-        | holds:     config (leader), sessions ! (2 replicas) and 3 more
-          1-11 faint
+        |                       │            billing: its primary is in zone-a, and
+          23-23 frame
+        |                       │              failover is manual
+          23-23 frame
+        |                       │ weak spot: 'sessions' breaks anti-affinity: 2 replicas
+          23-23 frame, 25-35 faint
+        |                       │              in zone-a; and 1 more
+          23-23 frame, 47-58 faint
+        |                       │ pauses:    orders: 9 s; config and carts: 2 s
+          23-23 frame, 25-35 faint
+        | region›az›dc›rack     │ detail:    billing: stale read-only
+          1-17 faint, 23-23 frame, 25-35 faint
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
           1-1 frame, 3-61 faint, 63-78 frame
         | ↑↓ choose   K kill zone-a   → services   S fix   / search   ? help   q quit
@@ -614,22 +614,22 @@
           1-8 stopped, 9-48 strong
         |
 
-        | Shard     Data                Now                        Quorum
-          1-5 faint, 11-14 faint, 31-33 faint, 58-63 faint
-        |>sessions  may lose writes      DOWN                      1 up, needs 2
-          0-0 strong selected, 1-8 chosen selected, 9-10 plain selected, 11-25 at-risk selected, 26-30 plain selected, 31-36 stopped selected, 37-57 plain selected, 58-70 stops selected, 71-78 plain selected
-        | billing   may lose up to 1 s   STALE READ-ONLY           no primary
-          1-7 strong, 11-28 at-risk, 31-47 stopped, 58-67 stops
-        | config    safe                no spare                   2 up, needs 2
-          1-6 strong, 11-14 faint, 31-38 at-risk
-        | orders-0  safe                no spare                   2 in sync, needs 2
-          1-8 strong, 11-14 faint, 31-38 at-risk
-        | orders-1  safe                no spare                   2 in sync, needs 2
-          1-8 strong, 11-14 faint, 31-38 at-risk
-        | orders-2  safe                no spare                   2 in sync, needs 2
-          1-8 strong, 11-14 faint, 31-38 at-risk
-        | orders-3  safe                no spare                   2 in sync, needs 2
-          1-8 strong, 11-14 faint, 31-38 at-risk
+        | Shard     Data             Now                           Quorum
+          1-5 faint, 11-14 faint, 28-30 faint, 58-63 faint
+        |>sessions  may lose writes  DOWN                          1 up, needs 2
+          0-0 strong selected, 1-8 chosen selected, 9-10 plain selected, 11-25 loses selected, 26-27 plain selected, 28-31 stopped selected, 32-57 plain selected, 58-70 stops selected, 71-78 plain selected
+        | billing   may lose 1 s     STALE READ-ONLY               no primary
+          1-7 strong, 11-22 loses, 28-42 stopped, 58-67 stops
+        | config    safe             no spare                      2 up, needs 2
+          1-6 strong, 11-14 faint, 28-35 at-risk
+        | orders-0  safe             no spare                      2 in sync, needs 2
+          1-8 strong, 11-14 faint, 28-35 at-risk
+        | orders-1  safe             no spare                      2 in sync, needs 2
+          1-8 strong, 11-14 faint, 28-35 at-risk
+        | orders-2  safe             no spare                      2 in sync, needs 2
+          1-8 strong, 11-14 faint, 28-35 at-risk
+        | orders-3  safe             no spare                      2 in sync, needs 2
+          1-8 strong, 11-14 faint, 28-35 at-risk
         | 1 of 10, 3 more below
           1-21 faint
         | ─ sessions ───────────────────────────────── lines 1 to 8 of 16: press Enter ─

@@ -113,25 +113,25 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
 
-         If killed  Stop Lose │ Service    Quorum           If zone-a fails
-        >▾ zone-a      -    - │ postgres   ★ ● ● needs 2    would pause 40 s
-             a1        -    - │ cache      ★ ● ● needs 2    would have no spare
-             a2        -    - │ app        ● ●   needs 1    would pause 40 s
-         ▾ zone-b      -    - │ shop (2) ! ● ●   needs 1    would pause 40 s
-             b1        -    - │ slow       ● ●   needs 1    would pause 40 s
-             b2        -    - │ reader     ● ●   needs 1    ok
-         ▾ zone-c      -    - │ frozen     ● ●   needs 1    ok
-             c1        -    - │
-             c2        -    - │ ★ leader  ● replica  (2) worst of 2 shards  ● in zone-a
-         zone › node          │ Stop, Lose = how many services  ! weak spot
-         ─ If zone-a fails ────────────────────────────────────── press 3 for details ─
-         would stop: nothing
-         marks of:   shard shop-1
-         weak spot:  shop-1 must be back within 15 s, but if zone-a fails, shop would
-                       pause
-         pauses:     shop: 40 s, because of postgres (its rto is 15 s)
-                     postgres, slow and app 40 s; cache 20 s
-         holds:      postgres (leader), cache (leader), shop, slow
+         If killed  Stop Lose │ Service   Quorum            If zone-a fails
+        >▾ zone-a      -    - │ postgres  ★●● 3 up, needs 2 → no spare  pauses 40 s
+             a1        -    - │ cache     ★●● 3 up, needs 2 → no spare  pauses 20 s
+             a2        -    - │ app       ●●  2 of 2 up     ok          pauses 40 s
+         ▾ zone-b      -    - │ shop (2)! ●●  2 of 2 up     → no spare  pauses 40 s
+             b1        -    - │ slow      ●●  2 of 2 up     → no spare  pauses 40 s
+             b2        -    - │ reader    ●●  2 of 2 up     ok
+         ▾ zone-c      -    - │ frozen    ●●  2 of 2 up     ok
+             c1        -    - │ ★ leader  ● replica  (2) worst of 2 shards  ● in zone-a
+             c2        -    - │ Stop, Lose = how many services  ! weak spot
+                              ├── If zone-a fails ─────────────── press 3 for details ─
+                              │ would stop: nothing
+                              │ weak spot:  shop-1 must be back within 15 s, but if
+                              │               zone-a fails, shop would pause
+                              │ pauses:     shop: 40 s, because of postgres (its rto is
+                              │               15 s)
+                              │             postgres, slow and app 40 s; cache 20 s
+                              │
+         zone › node          │
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill zone-a   → services   S fix   Tab view   ? help   q quit
     - run: render input.yaml --keys 6jjj
@@ -188,11 +188,11 @@
       store: {system: cassandra, replication_factor: 3, replicas: [a1, a2, a3, b1, b2, b3, c1, c2, c3], survive: [rack]}
   steps:
     - run: render FILE kill r1 --panel map
-      text: ['(?m)store \? .* in doubt *$', '(?m)kv .* no spare, new leader *$']
+      text: ['(?m)store \? .* in doubt *$', '(?m)kv .* no spare +new leader *$']
     - run: render FILE kill r1 --panel replicas --size 120x30
       text: ['(?m)store \? .* in doubt *$', 'kv .* no spare +safe']
     - run: render FILE --panel map
-      text: ['store .* in doubt, pause 2 s']
+      text: ['store .* in doubt,? +pauses 2 s']
     - run: render FILE --panel map --keys '/r1<Enter>K<Esc>u:accept '
       text: ['(?m)store .* ok *$']
 
@@ -215,8 +215,8 @@
 
                      ╭───>dc1 ✕ ───╮ ╭ dc2 ╮
                      r1 ✕    r2 ✕    r3      Quorum         Now
-         cache ?     ✕       ✕       ★       primary up     LOST up to 1 s of writes
-         would stop                  1       services if that host fails too
+         cache ?     ✕       ✕       ★       primary up     in doubt, LOST 1 s
+         would stop                  1       services if that host also fails
          may lose                    1
          ★ leader  ✕ dead  ? in doubt
 
@@ -243,8 +243,8 @@
 
                      ╭──── dc1 ────╮ ╭ dc2 ╮
                     >r1 ✕    r2      r3      Quorum         Now
-         cache ?     ✕       ★       ○       primary up + 1 LOST up to 1 s of writes
-         would stop          ?       0       services if that host fails too
+         cache ?     ✕       ★       ○       primary up     degraded, LOST 1 s
+         would stop          ?       0       services if that host also fails
          may lose            1       0
          ★ leader  ○ standby  ✕ dead  ? in doubt
 
@@ -618,7 +618,7 @@
       region-outage: [kill virginia, accept billing, heal virginia]
   run: render FILE --panel replicas --keys '<Enter>'
   exit: 0
-  text: [ALL SERVICES UP, 'needs \d +would have no spare']
+  text: [ALL SERVICES UP, 'needs \d +→ no spare']
 
 - name: add-starts-full-1
   why: + must start on a column that can take the replica.
@@ -862,7 +862,7 @@
   steps:
     - run: render FILE kill a b --panel map --size 80x24
       exit: 0
-      text: ['cass .*● needs 2 locally ']
+      text: ['cass .*● see details ', 'quorum: +cass: needs 2 locally; 1 of 2 do']
 
 - name: explorer-doubt
   why: A row whose result rests on an unknown has a mark.
@@ -1066,7 +1066,7 @@
   not_text: [MOVING]
 
 - name: explorer-quorum-of-several-domains-says-how-many
-  why: The column is too narrow for "needs 2 datacenters", and one of them has no quorum by itself.
+  why: The column is too narrow for "2 datacenters, needs 2", and one of them has no quorum by itself.
   yaml: |
     faultline: 1
     levels: [datacenter, node]
@@ -1076,4 +1076,4 @@
   steps:
     - run: render FILE kill a b --panel map --size 80x24
       exit: 0
-      text: ['wide .*● needs 2 domains ']
+      text: ['wide .*● see details ', 'quorum: +wide: 2 datacenters, needs 2']

@@ -22,19 +22,19 @@
   steps:
     - run: render FILE --keys '/kleyer<Enter>'
       exit: 0
-      text: ['> +▸ …kleyer! +7 +8\*', 'Quorum +If fra-kleyer fails', 'builds .* stops, may lose all', 'configuration-etcd breaks']
+      text: ['> +▸ …kleyer! +7 +8\*', 'Quorum +If fra-kleyer fails', 'builds .* → down, may lose all', 'configuration-etcd breaks']
       not_text: [DOWN, LOST]
     - run: render FILE --size 120x36 --keys '/a1<Enter>'
-      text: ['pauses: +orders:? 40 s', 'would lose: +orders \(up to 30 s\)']
+      text: ['pauses: +orders:? 40 s', 'orders .* would lose 30 s']
     - run: render FILE --keys '/kleyer<Enter>K/hanauer<Enter>'
-      text: ['would stop: configuration-etcd', 'builds .* DOWN, may lose all']
+      text: ['configuration.* → down', 'builds .* DOWN, may lose all']
     - run: render FILE --keys ':kill frankfurt<Enter>/kleyer<Enter>'
       exit: 0
       text: ['K keep fra-kleyer dead']
       not_text: ['a1!']
     - run: render FILE --size 80x13 --keys ':kill fra-kleyer<Enter>'
       exit: 0
-      text: ['↓ 3 more: 2 stopped, 2 may lose data']
+      text: ['↓ 3 more \(2 with a loss\): 2 DOWN']
     - run: render FILE --keys ':cut germany america<Enter>'
       exit: 0
       text: ['germany .1. +LINK CUT', 'america .2. +LINK CUT']
@@ -88,18 +88,18 @@
       text: ['thumbnails', '★ leader']
     - run: render aws.yaml --panel replicas --format cells
       exit: 0
-      text: ['nat .* would stop\n.* at-risk\n']
+      text: ['nat .* → down\n.* at-risk\n']
       not_text: ['\d-\d+ (stops|stopped|lost)']
     - run: render aws.yaml --panel replicas --keys ':kill us-east-1<Enter>/us-west-2<Enter>'
       text: ['✕ dead', 'events .* DOWN, LOST, may lose', 'also now: +events \(LOST 30 s, may lose all\)', 'may lose: +orders-db \(all data\)']
     - run: render bank.yaml --panel replicas --keys Kl
-      text: ['may lose 1 s', '─ If dc2 fails too ─']
+      text: ['may lose 1 s', '─ If dc2 also fails ─']
     - run: render bank.yaml --panel replicas --keys K
       text: ['stopped: .*ledger.*primary']
     - run: render platform.yaml --size 80x23 --keys '/rack1<Enter>3'
       text: ['logs.*pauses']
     - run: render aws.yaml --size 140x36 --keys '/us-east-1a<Enter>'
-      text: ['orders-db .* pause 2 min', 'events .* no spare']
+      text: ['orders-db .* pauses 2 min', 'events .* no spare']
 
 - name: stopped-service-in-doubt-has-no-new-doubt
   why: "Zone b has only a dead replica of db, which has stopped."
@@ -112,4 +112,4 @@
       etcd: {system: etcd, replicas: [a2, b2, c2]}
   run: render FILE kill a1 b1 --size 140x30 --keys "<Down><Down>"
   exit: 0
-  text: ["If b fails too", "db .*DOWN.* no change"]
+  text: ["If b also fails", "db .*DOWN.* no change"]

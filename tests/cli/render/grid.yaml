@@ -10,42 +10,42 @@
       1-7 badge-risk, 8-18 strong
     |
 
-    | If killed  Stop Lose │ Service  Quorum              Now
-      1-9 faint, 12-20 faint, 22-22 frame, 24-30 faint, 33-38 faint, 53-55 faint
-    |>▾ a        DEAD      │ s        ✕ ● ● 2 up, needs 2 no spare, new leader
-      0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 12-15 killed, 22-22 frame, 24-24 strong, 33-33 killed, 35-35 ok, 37-37 ok, 53-60 at-risk, 61-72 faint
+    | If killed  Stop Lose │ Service  Quorum            Now         Data
+      1-9 faint, 12-20 faint, 22-22 frame, 24-30 faint, 33-38 faint, 51-53 faint, 63-66 faint
+    |>▾ a        DEAD      │ s        ✕●● 2 up, needs 2 no spare    new leader
+      0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 12-15 killed, 22-22 frame, 24-24 strong, 33-33 killed, 34-35 ok, 51-58 at-risk, 63-72 faint
     |     n1     DEAD      │
       3-3 faint, 4-4 focus, 5-6 faint, 12-15 stops, 22-22 frame
     | ▾ b           1    - │ ● replica  ✕ dead  Stop, Lose = how many services
       1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-22 frame, 24-24 ok, 25-32 faint, 35-35 stops, 36-40 faint, 43-72 faint
     |     n2        1    - │
       3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-22 frame
-    | ▾ c           1    - │
-      1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-22 frame
-    |     n3        1    - │
-      3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-22 frame
+    | ▾ c           1    - ├── Now ─────────────────────────────────────────────────
+      1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-24 frame, 25-29 focus, 30-78 frame
+    |     n3        1    - │ pauses: 11 s
+      3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-22 frame, 24-31 faint
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
+    |                      │
+      22-22 frame
     | dc › node            │
       1-9 faint, 22-22 frame
-    | ─ Now ────────────────────────────────────────────────────────────────────────
-      1-1 frame, 2-6 focus, 7-78 frame
-    | pauses: 11 s
-      1-8 faint
-    |
-
-    |
-
-    |
-
-    |
-
-    |
-
-    |
-
-    |
-
-    |
-
     | ─ start › kill a ─────────────────────────────────────────────────────────────
       1-1 frame, 8-10 faint, 11-16 strong, 18-78 frame
     | K heal a   u undo   → services   Enter zoom in   Tab view   ? help   q quit
@@ -62,8 +62,8 @@
 
                     ╭──────── eu ─────────╮ ╭ us ─╮
                    >eu-1    eu-2    eu-3    us-1    Quorum         If eu-1 fails
-         orders (3) ★       ● n4,n5 ● n6    ·       3 up, needs 2  would have no spare
-         carts !    ★ ● ●   ·       ·       ·       3 up, needs 2  stops, may lose all
+         orders (3) ★       ● n4,n5 ● n6    ·       3 up, needs 2  → no spare
+         carts !    ★ ● ●   ·       ·       ·       3 up, needs 2  → down, may lose all
          archive    ·       ·       ★ n6    ○ ◇     primary up     ok
          would stop 1       0       1       0       services if that AZ fails
          may lose   1       0       1       0
@@ -92,7 +92,7 @@
          orders (3)  X 3 nodes      R n4,n5        R n6           .              2 up, needs 2  no spare        safe
          carts !     X n1 X n2 X n3 .              .              .              0 up, needs 2  DOWN            may lose all
          archive     .              .              L n6           S n7 B n8      primary up     ok              safe
-         also stop                  1              2              0              services if that AZ fails too
+         also stop                  1              2              0              services if that AZ also fails
          may lose                   0              1              0
          shared      feed-7 (power) would stop 1 more
          L leader  R replica  S learner  B backup  X dead  (3) = 3 shards  ! weak spot
@@ -231,7 +231,7 @@
           n31  up  leader, in rack-7
 
           Next failures that would hurt:
-          node n31  may lose all, down
+          node n31  down, may lose all
 
 
 
@@ -246,36 +246,36 @@
 
           NO SPARE   2 of 6 services have no spare.  n11 failed.
 
-         If killed    Level   Stop Lose │ Service             Quorum                         Now
-         ▾ az-1       az         1   1* │ alone !             ★          1 up, needs 1       ok
-           ▾ rack-1   rack       1   1* │ one-rack            ✕ ● ●      2 up, needs 2       no spare, new leader
-        >      n11    node    DEAD      │ three-zones         ✕ ● ●      2 up, needs 2       no spare, new leader
-               n12    node       1    - │ five-two-two-one    ✕ ● ● ● ●  4 up, needs 3       degraded, new leader
-               n13    node       1    - │ five-on-a-feed      ✕ ● ● ● ●  4 up, needs 3       degraded, new leader
-           ▸ rack-2   rack       -    - │ website             ● ●        2 up, needs 1       ok
-           ▸ rack-3   rack       -    - │
-         ▾ az-2       az         4    - │ ★ leader  ● replica  ✕ dead  Stop, Lose = how many services  * may lose all
-           ▸ rack-4   rack       2    - │ ! weak spot
-           ▸ rack-5   rack       -    - │
-           ▸ rack-6   rack       -    - │
-         ▾ az-3       az         3   1* │
-           ▾ rack-7   rack       3   1* │
-               n31    node       3   1* │
-           ▸ rack-8   rack       -    - │
-         Shared                         │
-           feed       power      1    1 │
-                                        │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         services: all are up
-         pauses:   one-rack, three-zones and 2 more: 2 s
-                   website: 2 s, because of three-zones
-         holds:    one-rack (dead replica), three-zones (dead replica), five-two-two-one (dead replica),
-                   five-on-a-feed (dead replica)
-
-
-
-
-
+         If killed  Stop Lose │ Service             Quorum                           Now                Data
+         ▾ az-1        1   1* │ alone !             ★          1 up, needs 1         ok
+          ▾ rack-1     1   1* │ one-rack            ✕ ● ●      2 up, needs 2         no spare           new leader
+        >    n11    DEAD      │ three-zones         ✕ ● ●      2 up, needs 2         no spare           new leader
+             n12       1    - │ five-two-two-one    ✕ ● ● ● ●  4 up, needs 3         degraded           new leader
+             n13       1    - │ five-on-a-feed      ✕ ● ● ● ●  4 up, needs 3         degraded           new leader
+          ▾ rack-2     -    - │ website             ● ●        2 of 2 up             ok
+             n14       -    - │
+          ▾ rack-3     -    - │ ★ leader  ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
+             n15       -    - │
+         ▾ az-2        4    - ├── Now ─────────────────────────────────────────────────────────────────────────────────────────
+          ▾ rack-4     2    - │ services: all are up
+             n21       2    - │ pauses:   one-rack, three-zones and 2 more: 2 s
+          ▾ rack-5     -    - │           website: 2 s, because of three-zones
+             n22       -    - │
+          ▾ rack-6     -    - │
+             n23       -    - │
+         ▾ az-3        3   1* │
+          ▾ rack-7     3   1* │
+             n31       3   1* │
+          ▾ rack-8     -    - │
+             n32       -    - │
+         Shared               │
+           feed        1    1 │
+                              │
+                              │
+                              │
+                              │
+                              │
+         az › rack › node     │
          ─ start › kill n11 ───────────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal n11   u undo   → services   Enter its shards   Tab next view   w worst failures   ? help   q quit
     - run: render --panel domains --keys '2v' --ascii input.yaml
@@ -297,7 +297,7 @@
           n31  up  leader, in rack-7
 
           Next failures that would hurt:
-          node n31  may lose all, down
+          node n31  down, may lose all
 
 
 
@@ -312,24 +312,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose │ Service           Quorum           If az-1 fails
-        >▾ az-1        1   1* │ alone !           ★     needs 1    ok
-          ▸ rack-1     1   1* │ one-rack          ★●●   needs 2    stops, may lose all
-          ▸ rack-2     -    - │ three-zones       ★●●   needs 2    would have no spare
-          ▸ rack-3     -    - │ five-two-two-one  ★●●●● needs 3    would have no spare
-         ▸ az-2        -    - │ five-on-a-feed    ★●●●● needs 3    would have no spare
-         ▾ az-3        1   1* │ website           ●●    needs 1    would have no spare
-          ▸ rack-7     1   1* │
-          ▸ rack-8     -    - │ ★ leader  ● replica  ● in az-1
-         Shared               │ Stop, Lose = how many services  * may lose all
-         ↓ 1 more  az›rack    │ ! weak spot
-         ─ If az-1 fails ──────────────────────────────────────── press 3 for details ─
-         why:    one-rack: all 3 of its replicas are in az-1
-         pauses: three-zones and 2 more: 2 s; website: 2 s, because of three-zones
-         also:   the file requires nothing of one-rack
-         holds:  one-rack (3 replicas), three-zones (leader),
-                 five-two-two-one (2 replicas), five-on-a-feed (2 replicas), website
-
+         If killed  Stop Lose │ Service          Quorum            If az-1 fails
+        >▾ az-1        1   1* │ alone !          ★     needs 1     ok
+          ▾ rack-1     1   1* │ one-rack         ★●●   needs 2     → down, may lose all
+             n11       -    - │ three-zones      ★●●   needs 2     → no spare
+             n12       -    - │ five-two-two-one ★●●●● needs 3     → no spare
+             n13       -    - │ five-on-a-feed   ★●●●● needs 3     → no spare
+          ▾ rack-2     -    - │ website          ●●    2 of 2 up   → no spare
+             n14       -    - │ ★ leader  ● in az-1  Stop, Lose = how many services
+          ▾ rack-3     -    - │ * may lose all  ! weak spot
+             n15       -    - ├── If az-1 fails ───────────────── press 3 for details ─
+         ▸ az-2        -    - │ may lose: only if az-1 never returns
+         ▾ az-3        1   1* │ why:      one-rack: all 3 of its replicas are in az-1
+          ▾ rack-7     1   1* │ pauses:   three-zones and 2 more: 2 s
+             n31       1   1* │           website: 2 s, because of three-zones
+          ▸ rack-8     -    - │ also:     the file requires nothing of one-rack
+         Shared               │
+           feed        1    - │
+         az › rack › node     │
          no column 'cost': latency, odds, traffic, or none
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
     # the system chooses the machines of each shard, so the traffic between them is unknown
@@ -373,22 +373,22 @@
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
          If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
-         catalogue (4)  no spare        no spare        no spare        ok
-         orders-2 !     no spare        no spare        no spare        ok
-         orders (5)     no spare        no spare        no spare        ok
-         carts (3)      no spare        no spare        no spare        ok
-         billing        would lose 1 s  ok              would degrade   no spare
+         orders-2 !     → no spare      → no spare      → no spare      ok
+                        pauses 9 s      pauses 9 s      pauses 9 s
+         orders (5)     → no spare      → no spare      → no spare      ok
+                        pauses 9 s      pauses 9 s      pauses 9 s
+         catalogue (4)  → no spare      → no spare      → no spare      ok
+                        pauses 2 s      pauses 2 s      pauses 2 s
+         carts (3)      → no spare      → no spare      → no spare      ok
+                        pauses 5 s      pauses 5 s      pauses 5 s
+         billing        → no spare      ok              → degraded      → no spare
+                        would lose 1 s
          would stop     0               0               0               0
-         may lose data  1               0               0               0
          shared        >feed-7 (power) would stop 2   feed-8 (power)   feed-9 (power)
-
-
-
-         ─ If this AZ fails ───────────────────────────────────────────────────────────
+         ─ If this AZ fails ──────────────────────── 1 more line: press 3 for details ─
          If feed-7 fails, 2 services would stop partly; carts may lose data.
          may lose:   carts (writes)
          would stop: orders, carts
-         ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   ? help   q quit
     - run: render --panel matrix --size 120x24 --keys c ../../../topologies/example.yaml
@@ -399,23 +399,23 @@
           ALL SERVICES UP   1 requirement is missed.
 
          If killed             us-east-1        eu-west-1
-         catalogue (4 shards)  stops, may lose  ok
-         orders-2 !            stops, may lose  ok
-         orders (5 shards)     stops, may lose  ok
-         carts (3 shards)      stops, may lose  ok
-         billing               would lose 1 s   no spare
+         catalogue (4 shards)  → down           ok
+                               may lose all
+         orders-2 !            → down           ok
+                               may lose all
+         orders (5 shards)     → down           ok
+                               may lose all
+         carts (3 shards)      → down           ok
+                               may lose all
+         billing               → no spare       → no spare
+                               would lose 1 s
          would stop            3                0                services if that region fails
          may lose data         4                0
          shared               >feed-7 (power) would stop 2   feed-8 (power)   feed-9 (power)
-
-
-
          ─ If this region fails ──────────────────────────────────────────────────────────── 1 more line: press 3 for details ─
          If feed-7 fails, 2 services would stop partly; carts may lose data.
          may lose:   carts (writes)
          would stop: orders, carts
-         why:        carts-0: down (1 up, needs 2)
-                     orders-2: read-only (1 in sync, needs 2)
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   S fix   M move   Enter its shards   Tab view   ? help   q quit
     - run: render --panel matrix --keys 'jt' ../../../topologies/example.yaml kill feed-7
@@ -427,19 +427,19 @@
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
          If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
-         catalogue (4)  part would stop part would stop would stop      ok
-         orders-2 !     no change       no change       would stop      no change
-         orders (5)     part would stop part would stop part would stop ok
-         carts (3)      no change       no change       no change       no change
-         billing        pauses 2 min 3… ok              ok              ok
+         orders-2 !     READ-ONLY       READ-ONLY       → down          READ-ONLY
+
+         orders (5)     → partly down   → partly down   → partly down   ok
+
+         catalogue (4)  → partly down   → partly down   → down          ok
+
+         carts (3)      PARTLY DOWN     PARTLY DOWN     PARTLY DOWN     PARTLY DOWN
+
+         billing        → no spare      ok              ok              ok
+                        pauses 2 min …
          also stop      1               1               1               0
-         may lose data  1               0               2               0
-         shared        >feed-7 (power)  DEAD    feed-8 (power) would stop 1 more
-                        feed-9 (power) would stop 1 more
-
-
-         ─ If this AZ fails too: writes ───────────────────────────────────────────────
-
+         shared        >feed-7 (power)  DEAD    +2 more
+         ─ If this AZ also fails: writes ──────────────────────────────────────────────
 
 
 
@@ -453,7 +453,8 @@
           ALL SERVICES UP   All requirements are met.
 
          If killed  >us-east-1<       eu-west-1        vault
-         shop-db     would lose 1 s   would degrade    would degrade
+         shop-db     -> no spare      -> degraded      -> degraded
+                     would lose 1 s
          would stop  0                0                0                services
          may lose    1                0                0
 
@@ -461,7 +462,6 @@
          - If this region fails -------------------------------------------------------
          If us-east-1 fails, shop-db would lose data.
          would lose: shop-db (up to 1 s)
-
 
 
 
@@ -544,26 +544,26 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed    Stop Lose │ Service     Quorum           Now
-         ▾ eu-west      +1   2* │ ledger (3)! ✕ ✕ ● needs 2    1 SHARD DOWN, may lose
-        > ▸ eu-west-a DEAD      │ events (2)  ✕ ★ ● needs 2    no spare
-          ▸ eu-west-b   +1    1 │ archive     ✕  ○  no primary DOWN, may lose writes
-          ▸ eu-west-c   +1    - │
-         ▾ us-east       -   1* │ ★ leader  ● replica  ○ learner  ✕ dead
-          ▸ us-east-a    -   1* │ (3) worst of 3 shards  Stop, Lose = how many services
-         Shared                 │ * may lose all  ! weak spot
-           feed-9       +1    1 │
-           kernel-6.1   +1   1* │
-         region›az›rack›node    │
-         ─ Now ────────────────────────────────────────────────── press 3 for details ─
-         may lose: ledger, archive (writes)
-         why:      ledger: too many replicas were in eu-west-a
-                   archive: the primary was in eu-west-a
-         way out:  bring back eu-west-a
-         marks of: shard ledger-2, events-0
-         pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+         If killed    Stop Lose │ Service     Quorum          Now         Data
+         ▾ eu-west      +1   2* │ ledger (3)! ✕✕● needs 2   PARTLY DOWN, may lose writes
+        > ▾ eu-west-a DEAD      │ events (2)  ✕★● needs 2     no spare
+           ▾ rack-1   DEAD      │ archive     ✕ ○ no primary  DOWN, may lose writes
+              a1      DEAD      │ ★ leader  ○ learner  ✕ dead  (3) worst of 3 shards
+              a2      DEAD      │ * may lose all  ! weak spot
+           ▸ rack-2   DEAD      ├── Now ───────────────────────── press 3 for details ─
+          ▾ eu-west-b   +1    1 │ may lose: only if eu-west-a never returns
+           ▸ rack-3     +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas
+          ▾ eu-west-c   +1    - │             were in eu-west-a, and it needs 2
+           ▸ rack-4     +1    - │           archive: its primary was in eu-west-a, and
+         ▾ us-east       -   1* │             nothing takes over
+          ▾ us-east-a    -   1* │ way out:  bring back eu-west-a
+           ▸ rack-5      -   1* │           or press W for a plan with 2 steps
+         Shared                 │ shards:   ledger may lose acknowledged writes in
+           feed-9       +1    1 │             ledger-2
+           kernel-6.1   +1   1* │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+         region›az›rack›node    │ detail:   ledger: 1 of 3 shards stops
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
-         K heal eu-west-a   W recover   u undo   → open   Tab view   ? help   q quit
+         K heal eu-west-a   W recover   u undo   → services   Tab view   ? help   q quit
     - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
@@ -571,40 +571,40 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed    Stop Lose │ Service       Shard     Quorum                     Now
-         ▾ eu-west      +1   2* │ ledger (3) !  ledger-2  ✕ ✕ ●  1 up, needs 2       1 OF 3 SHARDS DOWN, may lose writes
-        > ▾ eu-west-a DEAD      │ events (2)    events-0  ✕ ★ ●  2 in sync, needs 2  no spare
-           ▾ rack-1   DEAD      │ archive                 ✕  ○   no primary          DOWN, may lose writes
-              a1      DEAD      │
-              a2      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
-           ▾ rack-2   DEAD      │ * may lose all  ! weak spot
-              a3      DEAD      │
-          ▾ eu-west-b   +1    1 │
-           ▾ rack-3     +1    1 │
-              b1        +1    1 │
-              b2        +1    - │
-          ▾ eu-west-c   +1    - │
-           ▾ rack-4     +1    - │
-              c1        +1    - │
-              c2        +1    - │
-         ▾ us-east       -   1* │
-          ▾ us-east-a    -   1* │
-           ▸ rack-5      -   1* │
-         Shared                 │
-           feed-9       +1    1 │
-           kernel-6.1   +1   1* │
-         region›az›rack›node    │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-         may lose: data of ledger and archive, but only if eu-west-a never returns
-         why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
-                   archive: its primary was in eu-west-a, and nothing takes over
-         way out:  bring back eu-west-a
-                   or press W for a plan with 2 steps
-         shards:   ledger may lose acknowledged writes in ledger-2
-         pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
-
-
-
+         If killed     Stop Lose │ Service      Quorum                     Now           Data              Detail
+         ▾ eu-west       +1   2* │ ledger (3) ! ✕ ✕ ● 1 up, needs 2        PARTLY DOWN   may lose writes   1 of 3 shards stops
+        >  ▾ eu-west-a DEAD      │ events (2)   ✕ ★ ● 2 in sync, needs 2   no spare                        worst is events-0
+             ▾ rack-1  DEAD      │ archive      ✕  ○  no primary           DOWN          may lose writes
+                 a1    DEAD      │
+                 a2    DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
+             ▾ rack-2  DEAD      │ * may lose all  ! weak spot
+                 a3    DEAD      ├── Now ──────────────────────────────────────────────────────────────── press 3 for details ─
+           ▾ eu-west-b   +1    1 │ may lose: only if eu-west-a never returns
+             ▾ rack-3    +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
+                 b1      +1    1 │           archive: its primary was in eu-west-a, and nothing takes over
+                 b2      +1    - │ way out:  bring back eu-west-a
+           ▾ eu-west-c   +1    - │           or press W for a plan with 2 steps
+             ▾ rack-4    +1    - │ shards:   ledger may lose acknowledged writes in ledger-2
+                 c1      +1    - │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+                 c2      +1    - │
+         ▾ us-east        -   1* │
+           ▾ us-east-a    -   1* │
+             ▾ rack-5     -   1* │
+                 d1       -   1* │
+         Shared                  │
+           feed-9        +1    1 │
+           kernel-6.1    +1   1* │
+                                 │
+                                 │
+                                 │
+                                 │
+                                 │
+                                 │
+                                 │
+                                 │
+                                 │
+                                 │
+         region›az›rack›node     │
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal eu-west-a   W recover   u undo   → services   Enter zoom in   Tab next view   ? help   q quit
     - run: render --panel domains --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -614,21 +614,21 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed      Level     Stop Lose │ Service       Shard     Quorum                                Now
-         ▾ eu-west      region      +1   2* │ ledger (3) !  ledger-2  ✕ a1  ✕ a3  ● b1  1 up, needs 2       1 OF 3 SHARDS DOWN, may lose writes
-        >  ▾ eu-west-a  az        DEAD      │ events (2)    events-0  ✕ a3  ★ b2  ● c1  2 in sync, needs 2  no spare
-             ▾ rack-1   rack      DEAD      │ archive                 ✕ a2  ○ d1        no primary          DOWN, may lose writes
+         If killed      Level     Stop Lose │ Service       Quorum                                  Now                Data                         Detail
+         ▾ eu-west      region      +1   2* │ ledger (3) !  ✕ a1  ✕ a3  ● b1  1 up, needs 2         PARTLY DOWN        may lose writes              1 of 3 shards stops, worst is ledger-2
+        >  ▾ eu-west-a  az        DEAD      │ events (2)    ✕ a3  ★ b2  ● c1  2 in sync, needs 2    no spare                                        worst is events-0
+             ▾ rack-1   rack      DEAD      │ archive       ✕ a2  ○ d1        no primary            DOWN               may lose writes
                  a1     node      DEAD      │
                  a2     node      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services  * may lose all  ! weak spot
              ▾ rack-2   rack      DEAD      │
-                 a3     node      DEAD      │
-           ▾ eu-west-b  az          +1    1 │
-             ▾ rack-3   rack        +1    1 │
-                 b1     node        +1    1 │
-                 b2     node        +1    - │
-           ▾ eu-west-c  az          +1    - │
-             ▾ rack-4   rack        +1    - │
-                 c1     node        +1    - │
+                 a3     node      DEAD      ├── Now ───────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+           ▾ eu-west-b  az          +1    1 │ may lose: only if eu-west-a never returns
+             ▾ rack-3   rack        +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
+                 b1     node        +1    1 │           archive: its primary was in eu-west-a, and nothing takes over
+                 b2     node        +1    - │ way out:  bring back eu-west-a
+           ▾ eu-west-c  az          +1    - │           or press W for a plan with 2 steps
+             ▾ rack-4   rack        +1    - │ shards:   ledger may lose acknowledged writes in ledger-2
+                 c1     node        +1    - │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
                  c2     node        +1    - │
          ▾ us-east      region       -   1* │
            ▾ us-east-a  az           -   1* │
@@ -638,36 +638,36 @@
            feed-9       power       +1    1 │
            kernel-6.1   release     +1   1* │
                                             │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-         may lose: data of ledger and archive, but only if eu-west-a never returns
-         why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
-                   archive: its primary was in eu-west-a, and nothing takes over
-         way out:  bring back eu-west-a
-                   or press W for a plan with 2 steps
-         shards:   ledger may lose acknowledged writes in ledger-2
-         pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
+                                            │
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal eu-west-a   W recover   u undo   → services   Enter zoom in   Tab next view   w worst failures   ? help   q quit
     - run: render --panel domains --size 40x12 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -720,24 +720,24 @@
 
           OUTAGE   secrets stops.
 
-         If killed  Stop Lose │ Service   Quorum           Now
-        >▾ a           -    - │ secrets   ⊖ ⊖ ⊖ 0, needs 2 DOWN
-             n1        -    - │ shop      ● ● ● needs 2    ok
+         If killed  Stop Lose │ Service  Quorum            Now         Data
+        >▾ a           -    - │ secrets  ⊖⊖⊖ 0 up, needs 2 DOWN
+             n1        -    - │ shop     ●●● 3 up, needs 2 ok
          ▾ b           -    - │
              n2        -    - │ ● replica  ⊖ not serving  ● in a
          ▾ c           -    - │ Stop, Lose = how many services
-             n3        -    - │
+             n3        -    - ├── Now ─────────────────────────── press 3 for details ─
+                              │ why:     secrets: 3 replicas are back, but sealed, and
+                              │            have no vote
+                              │ status:  secrets has sealed replicas: press T to unseal
+                              │            them
+                              │ way out: let the restarted members of secrets vote
+                              │            again
+                              │
+                              │
+                              │
+                              │
          az › node            │
-         ─ Now ────────────────────────────────────────────────── press 3 for details ─
-         why:     secrets: 3 replicas are back, but sealed, and have no vote
-         status:  secrets has sealed replicas: press T to unseal them
-         way out: let the restarted members of secrets vote again
-
-
-
-
-
-
          ─ start › kill n1 n2 n3 › heal ───────────────────────────────────────────────
          K kill a   W recover   u undo   A start it   → services   ? help   q quit
     - run: render --panel groups input.yaml --keys ':kill n1 n2 n3 then heal<Enter>'
@@ -748,7 +748,7 @@
           OUTAGE   secrets stops.
 
          Shard     Data             Now                           Quorum
-        >secrets   safe              DOWN                         0 up, needs 2
+        >secrets   safe             DOWN                          0 up, needs 2
          shop      safe             ok                            3 up, needs 2
          ─ secrets ────────────────────────────────────────────────────────────────────
           n1  waits  replica, in a
@@ -775,9 +775,9 @@
           OUTAGE   Both services stop.
 
           Services   What is the worst if one more fails?
-         Service  Now     node  AZ
-        >secrets   DOWN   down  down
-         shop      DOWN   down  down
+         Service  Now   node  AZ
+        >secrets  DOWN  down  down
+         shop     DOWN  down  down
 
          ─ secrets ────────────────────────────────────────────────────────────────────
          It has no requirements.
@@ -920,7 +920,7 @@
 
           Compare   What differs between step 1 and step 1b?
          Shard             Step 1                Step 1b, here
-        >carts-0            may lose all  DOWN    DOWN
+        >carts-0           DOWN, may lose all    DOWN
          orders, 3 shards  no spare, pauses 7 s  no spare
 
          ─ carts-0 ────────────────────────────────────────────────────────────────────
@@ -947,7 +947,7 @@
 
           Compare   What differs between step 1 and step 1b?
          Shard             Step 1                Step 1b, here
-        >carts-0            may lose all  DOWN    DOWN
+        >carts-0           DOWN, may lose all    DOWN
          orders, 3 shards  no spare, pauses 7 s  no spare
 
          - carts-0 ----------------------------------------------------------------------------------------------------------------------------------------------------

@@ -37,11 +37,11 @@
          them, and that zone must not fail. With an even split, neither may.
 
 
-                    zone-a ✕       zone-b         zone-c   Quorum         Now
-         small-db   ✕ a1 ✕ a2      ● b1           ·        1 up, needs 2  DOWN, may lose
-         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·        2 up, needs 3  DOWN, may lose
-         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·        3 up, needs 4  DOWN
-         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1     3 up, needs 3  runs, no spare
+                    zone-a ✕       zone-b         zone-c Quorum        Now
+         small-db   ✕ a1 ✕ a2      ● b1           ·      1 up, needs 2 DOWN, may lose …
+         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·      2 up, needs 3 DOWN, may lose …
+         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·      3 up, needs 4 DOWN
+         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1   3 up, needs 3 no spare
          ★ leader  ● replica  ▲ witness  ✕ dead
 
          may lose: small-db, large-db (writes)
@@ -77,7 +77,7 @@
 
                          ╭─────────╮       ╔═════════╗       ╭─────────╮
                          │         │       ║         ║       │         │
-             chat        │  ✕ a1   │       ║  ★ b2   ║       │  ● c1   │       2 up, needs 2          runs, no spare       safe
+             chat        │  ✕ a1   │       ║  ★ b2   ║       │  ● c1   │       2 up, needs 2          no spare             safe
                          │  dead   │       ║ LEADER  ║       │ replica │
                          │         │       ║         ║       │         │
                          ╰─────────╯       ╚═════════╝       ╰─────────╯
@@ -128,23 +128,23 @@
 
           ALL SERVICES UP
 
-         Domain               | Service     Quorum            Now
-         - eu                 | orders (3)  L R R  needs 2    ok
-        > - eu-1              | carts       L R R  needs 2    ok
-           + dc-a             | archive     L  S B a primary  ok
-          + eu-2              |
-          - eu-3              | L leader  R replica  S learner  B backup
-           + dc-c             | (3) worst of 3 shards  R in eu-1
-         + us                 |
-         Shared               |
-           feed-7             |
-         region>az>dc>rack    |
-         - Now ------------------------------------------------------------------------
-         services: all are up
-         holds:    orders (3 replicas), carts (3 replicas)
-
-
-
+         Domain                | Service     Quorum           Now         Data
+         - eu                  | orders (3)  LRR  needs 2     ok
+        > - eu-1               | carts       LRR  needs 2     ok
+           - dc-a              | archive     L SB primary up  ok
+            - rack-1           | L leader  R replica  S learner  B backup
+               n1              | (3) worst of 3 shards  R in eu-1
+               n2              +-- Now ------------------------------------------------
+            + rack-2           | services: all are up
+          + eu-2               |
+          - eu-3               |
+           - dc-c              |
+            - rack-1           |
+               n6              |
+         - us                  |
+          + us-1               |
+         Shared                |
+           feed-7              |
          Quiz mode: forecasts are hidden, and you say first what will happen. p ends
          it.
          arrows choose   K kill eu-1   -> services   Enter zoom in   ? help   q quit
@@ -212,13 +212,13 @@
          it. The number of votes was right, but the places were not.
 
 
-                       east X         west      north Quorum         Now
+                       east X         west      north Quorum        Now
 
-         small-db      X e1           L w1      R n1  2 up, needs 2  runs, no spare
+         small-db      X e1           L w1      R n1  2 up, needs 2 no spare
 
-         balanced-db   X e1 X e2      L w1 R w2 R n1  3 up, needs 3  runs, no spare
+         balanced-db   X e1 X e2      L w1 R w2 R n1  3 up, needs 3 no spare
 
-         east-heavy-db X e1 X e2 X e3 R w1      R n1  2 up, needs 3  DOWN, may lose data
+         east-heavy-db X e1 X e2 X e3 R w1      R n1  2 up, needs 3 DOWN, may lose ...
 
          L leader  R replica  X dead
 
@@ -313,20 +313,20 @@
 
         | region     +---------- eu -----------+ +- us --+
           1-6 faint, 12-22 frame, 24-25 strong, 27-38 frame, 40-41 frame, 43-44 strong, 46-48 frame
-        | az         eu-1 X         eu-2    eu-3 us-1      Quorum         Now
-          1-2 faint, 12-25 killed, 27-30 strong, 35-38 strong, 40-43 strong, 50-55 faint, 65-67 faint
+        | az         eu-1 X         eu-2    eu-3 us-1      Quorum        Now
+          1-2 faint, 12-25 killed, 27-30 strong, 35-38 strong, 40-43 strong, 50-55 faint, 64-66 faint
         |
           12-25 killed-body
-        | orders (3) X 3 nodes      R n4,n5 R n6 .         2 up, needs 2  no spare
-          1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-33 faint, 35-36 ok, 37-38 faint, 40-40 frame, 65-72 at-risk
+        | orders (3) X 3 nodes      R n4,n5 R n6 .         2 up, needs 2 no spare
+          1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-33 faint, 35-36 ok, 37-38 faint, 40-40 frame, 64-71 at-risk
         |
           12-25 killed-body
-        | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2  DOWN, may lose
-          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-70 faint, 71-78 loses
+        | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2 DOWN, ..
+          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 64-67 stopped, 68-69 faint, 70-71 loses
         |
           12-25 killed-body
-        | archive    .              .       L n6 S n7 B n8 primary up     ok
-          1-7 strong, 12-25 killed-body, 27-27 frame, 35-38 badge-ok, 40-41 ok, 42-43 faint, 45-46 ok, 47-48 faint, 65-66 faint
+        | archive    .              .       L n6 S n7 B n8 primary up    ok
+          1-7 strong, 12-25 killed-body, 27-27 frame, 35-38 badge-ok, 40-41 ok, 42-43 faint, 45-46 ok, 47-48 faint, 64-65 faint
         |
           12-25 killed-body
         | L leader  R replica  S learner  B backup  X dead  (3) = 3 shards
@@ -356,13 +356,13 @@
 
 
 
-         region         ╭── us-east-1 ──╮ eu-west-1
-         az             1a    1b    1c    1a        Quorum         Now
-         catalogue (4)  ◒     ◒     ●     ·         2 up, needs 2  no spare
-         orders (6)     ◒     ◒     ●     ·         1 up, needs 2  1 SHARD READ-ONLY
-         carts (3)      ◒     ◒     ●     ·         1 up, needs 2  PART STOPS, may lose
-         billing        ★ a3  ·     ◇ c4  ○ d1      primary up + 1 ok
-         shared         feed-7 (power)  DEAD    feed-8 (power)   feed-9 (power)
+         region        ╭── us-east-1 ──╮ eu-west-1
+         az            1a    1b    1c    1a        Quorum          Now
+         catalogue (4) ◒     ◒     ●     ·         2 up, needs 2   no spare
+         orders (6)    ◒     ◒     ●     ·         needs 2         PARTLY DOWN
+         carts (3)     ◒     ◒     ●     ·         1 up, needs 2 PARTLY DOWN, may lose …
+         billing       ★ a3  ·     ◇ c4  ○ d1      primary up      ok
+         shared        feed-7 (power)  DEAD    feed-8 (power)   feed-9 (power)
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
 
          may lose: carts (writes)
@@ -383,7 +383,7 @@
          az         ╭1a─╮ ╭1b─╮ ╭1c─╮ ╭─ 1a ──╮
          rack       1✕ 2  1✕ 2  1✕ 2  d-rack-1
          carts (3)  1✕ 2● 1✕ 2● 1✕ 2● ·
-          0 up, needs 2 1 SHARD DOWN, may lose
+          0 up, needs 2 PARTLY DOWN, may lose …
          ↓ 3 more, 2 hurt
          shared     feed-7 (power)  DEAD
          ● replica  ✕ dead  2● = 2 replicas
@@ -409,13 +409,13 @@
                      ╭───────────╮   ╭───────────╮
                      │           │   │           │
          mirror-db   │ ⊖ e2 #13  │   │ ⊖ w2 #12  │   ·               1 reachable, needs 2
-                     │  cut off  │   │  cut off  │                   #13 not confirmed
+                     │unreachable│   │unreachable│                   #13 not confirmed
                      │           │   │           │
                      ╰───────────╯   ╰───────────╯
                      ╔═══════════╗   ╭───────────╮   ╭───────────╮
                      ║           ║   │           │   │           │
          quorum-db   ║ ★ e3 #13  ║   │ ⊖ w3 #12  │   │ ● c1 #13  │   2 reachable, needs 2
-                     ║  LEADER   ║   │  cut off  │   │  replica  │   #13 confirmed
+                     ║  LEADER   ║   │unreachable│   │  replica  │   #13 confirmed
                      ║           ║   │           │   │           │
                      ╚═══════════╝   ╰───────────╯   ╰───────────╯
          ★ leader  ● replica  ⊖ gets no writes  ⊘ east is cut from west; cloud reaches both  #N last write
@@ -438,9 +438,9 @@
          because the old one is already in the caches.
 
                      us ✕     europe       Quorum                 Now
-         blog        ✕        ●            1 of 2 up              runs, no spare
-         shop        ✕        ●            1 of 2 up              runs, no spare
-         checkout    ✕        ●            1 of 2 up              runs, no spare
+         blog        ✕        ●            1 of 2 up              no spare
+         shop        ✕        ●            1 of 2 up              no spare
+         checkout    ✕        ●            1 of 2 up              no spare
          ● replica  ✕ dead
 
                   FAILURE → down
@@ -492,11 +492,11 @@
 
 
          site       ╭── strasbourg ───╮ roubaix gravelines
-         building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum         Now
-         intranet   ✕    ✕    ·    ·    ·       ·          no primary     DOWN, may lose
-         forum      ·    ✕    ·    ·    ◇       ·          no primary     DOWN, may lose
-         shop       ·    ✕    ·    ·    ·       ★          primary up     LOST 1 s
-         webs       ●    ·    ●    ●    ·       ·          3 of 3 up      ok
+         building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum        Now
+         intranet   ✕    ✕    ·    ·    ·       ·          no primary DOWN, may lose all
+         forum      ·    ✕    ·    ·    ◇       ·          no primary DOWN, may lose …
+         shop       ·    ✕    ·    ·    ·       ★          primary up no spare, LOST 1 s
+         webs       ●    ·    ●    ●    ·       ·          3 of 3 up     ok
          ★ leader  ● replica  ◇ backup  ✕ dead
 
          may lose: intranet (all data); forum (up to 24 h)

@@ -17,24 +17,24 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
-         If killed  Stop Lose │ Service       Quorum               Now
-        >▾ east [1] CUT OFF   │ orchestrator  ⊖┊●●   2, needs 2    no spare, new leader
-          ▸ east-dc    -    1 │ mysql (4)     ★ ○┊★○ 2 leaders     SPLIT BRAIN, LOST
+         If killed  Stop Lose │ Service       Quorum                      Now
+        >▾ east [1] CUT OFF   │ orchestrator  ⊖┊●●   2 reachable, needs 2 no spare
+          ▸ east-dc    -    1 │ mysql (4)     ★ ○┊★○            SPLIT BRAIN, LOST writes
          ▾ west [2]    1    1 │
-          ▸ west-dc    1    1 │ ★ leader  ● replica  ○ standby  ⊖ not counted
-         ▸ cloud [2]   1    - │ ┊ partition  (4) worst of 4 shards  ● in east
-                              │ Stop, Lose = how many services
-                              │
-                              │
+          ▸ west-dc    1    1 │ ★ leader  ○ standby  ⊖ unreachable  ┊ partition
+         ▸ cloud [2]   1    - │ (4) worst of 4 shards  ● in east
+                              ├── Now ─────────────────────────── press 3 for details ─
+                              │ sides:   [1] east: only mysql accepts writes
+                              │          [2] west and cloud: all services accept writes
+                              │ risk:    mysql: when the partition ends, only one side
+                              │            keeps its writes
+                              │ why:     mysql: mysql-e1 and mysql-w1 both lead
+                              │ way out: end the partition
+                              │ quorum:  mysql: 2 primaries
+                              │ pauses:  orchestrator: 10 s
+                              │ detail:  orchestrator: new leader
                               │
          [1] side  coast›site │
-         ─ Now ────────────────────────────────────────────────── press 3 for details ─
-         lost:     mysql (writes)
-         why:      mysql: mysql-e1 and mysql-w1 both lead
-         risk:     mysql: when the partition ends, only one side keeps its writes
-         way out:  end the partition
-         sides:    1: east: clients can write only to mysql (1 more line)
-         pauses:   orchestrator: 10 s
          ─ start › isolate east ───────────────────────────────────────────────────────
          X reconnect   K kill east   W recover   u undo   → services   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
@@ -45,10 +45,10 @@
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
          Shard            Data             Now                    Quorum
-        >mysql/cluster-1  LOST writes       SPLIT BRAIN           2 primaries
-         mysql/cluster-2  LOST writes       SPLIT BRAIN           2 primaries
-         mysql/cluster-3  LOST writes       SPLIT BRAIN           2 primaries
-         mysql/cluster-4  LOST writes       SPLIT BRAIN           2 primaries
+        >mysql/cluster-1  LOST writes      SPLIT BRAIN            2 primaries
+         mysql/cluster-2  LOST writes      SPLIT BRAIN            2 primaries
+         mysql/cluster-3  LOST writes      SPLIT BRAIN            2 primaries
+         mysql/cluster-4  LOST writes      SPLIT BRAIN            2 primaries
          orchestrator     -                no spare               2 reachable, needs 2
          ─ mysql/cluster-1 ───────────────────────── lines 1 to 11 of 19: press Enter ─
           mysql-e1  up  leader, in east-dc, accepts writes on side 1
@@ -172,7 +172,8 @@
          tikv/region-1  safe             no spare                 3 reachable, needs 3
          tikv/region-2  safe             no spare                 3 reachable, needs 3
          tikv/region-3  safe             no spare                 3 reachable, needs 3
-         ─ pd ────────────────────────────────────── lines 1 to 12 of 15: press Enter ─
+         ─ pd ────────────────────────────────────── lines 1 to 12 of 16: press Enter ─
+          Quorum: 3 reachable, needs 3
           pd-1  up       leader, in p-r1
           pd-2  up       replica, in p-r2
           pd-3  up       replica, in p-r3
@@ -182,9 +183,8 @@
                 losing one more can cause an outage
 
           Next failures that would hurt:
-          region cn-east-1  may lose all, down
+          region cn-east-1  down, may lose all
           AZ primary        down, may lose writes
-          node pd-1         down
          ─ start › cut primary dr ─────────────────────────────────────────────────────
          ↑↓ choose   f filter   u undo   > sort   ? help   q quit
     - run: render --panel domains ../../../topologies/postgres-patroni.yaml --keys ':kill shop-b shop-c then kill shop-a then heal shop-b<Enter>2/shop<Enter>A'
@@ -195,9 +195,9 @@
           OUTAGE   shop stops and may lose data.  shop-a and shop-c failed.
 
          Shard     Data             Now                           Quorum
-        >shop      may lose writes   STALE READ-ONLY              0 in sync, needs 1
+        >shop      may lose writes  STALE READ-ONLY               0 in sync, needs 1
          etcd      safe             ok                            3 up, needs 2
-         wiki      safe             ok                            primary up + 1
+         wiki      safe             ok                            primary up
          bank      safe             ok                            3 up, needs 2
          ─ shop ──────────────────────────────────── lines 1 to 12 of 18: press Enter ─
           shop-a  DEAD    replica, in eu-central-1a
@@ -222,30 +222,30 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut off.
 
-         If killed       Stop Lose │ Service        Quorum                        Now
-        >▾ east [1]      CUT OFF   │ orchestrator   ⊖┊● ●    2 reachable, needs 2 no spare, new leader
-          ▾ east-dc         -    1 │ mysql (4)      ★  ○┊★ ○ 2 leaders, needs 1   SPLIT BRAIN, LOST writes
+         If killed       Stop Lose │ Service        Quorum                        Now           Data
+        >▾ east [1]      CUT OFF   │ orchestrator   ⊖┊● ●    2 reachable, needs 2 no spare      new leader
+          ▾ east-dc         -    1 │ mysql (4)      ★  ○┊★ ○ 2 primaries          SPLIT BRAIN   LOST writes
              mysql-e1       -    1 │
-             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not counted  ┊ partition
+             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ unreachable  ┊ partition
              orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop, Lose = how many services
-         ▾ west [2]         1    1 │
-          ▾ west-dc         1    1 │
-             mysql-w1       -    1 │
-             mysql-w2       -    - │
-             orch-w1        1    - │
-         ▾ cloud [2]        1    - │
-          ▾ public-cloud    1    - │
-             orch-c1        1    - │
+         ▾ west [2]         1    1 ├── Now ────────────────────────────────────────── press 3 for details ─
+          ▾ west-dc         1    1 │ sides:   [1] east: only mysql accepts writes
+             mysql-w1       -    1 │          [2] west and cloud: all services accept writes
+             mysql-w2       -    - │ risk:    mysql: when the partition ends, only one side keeps its
+             orch-w1        1    - │            writes
+         ▾ cloud [2]        1    - │ why:     mysql: mysql-e1 and mysql-w1 both lead
+          ▾ public-cloud    1    - │ way out: end the partition
+             orch-c1        1    - │ pauses:  orchestrator: 10 s
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
          [1] side  coast›site›node │
-         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for details ─
-         lost:     mysql (writes)
-         why:      mysql: mysql-e1 and mysql-w1 both lead
-         risk:     mysql: when the partition ends, only one side keeps its writes
-         way out:  end the partition
-         sides:    1: east: clients can write only to mysql
-                   2: west and cloud: clients can write
-         marks of: shard mysql/cluster-1
-         pauses:   orchestrator: 10 s
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
     - run: render --keys '' --size 100x30 ../../../topologies/github-2018.yaml cut east west and cut east cloud
@@ -255,30 +255,30 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut from west.
 
-         If killed       Stop Lose │ Service        Quorum                        Now
-        >▾ east [1]      LINK CUT  │ orchestrator   ⊖┊● ●    2 reachable, needs 2 no spare, new leader
-          ▾ east-dc         -    1 │ mysql (4)      ★  ○┊★ ○ 2 leaders, needs 1   SPLIT BRAIN, LOST writes
+         If killed       Stop Lose │ Service        Quorum                        Now           Data
+        >▾ east [1]      LINK CUT  │ orchestrator   ⊖┊● ●    2 reachable, needs 2 no spare      new leader
+          ▾ east-dc         -    1 │ mysql (4)      ★  ○┊★ ○ 2 primaries          SPLIT BRAIN   LOST writes
              mysql-e1       -    1 │
-             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ not counted  ┊ partition
+             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ unreachable  ┊ partition
              orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop, Lose = how many services
-         ▾ west [2]      LINK CUT  │
-          ▾ west-dc         1    1 │
-             mysql-w1       -    1 │
-             mysql-w2       -    - │
-             orch-w1        1    - │
-         ▾ cloud [2]     LINK CUT  │
-          ▾ public-cloud    1    - │
-             orch-c1        1    - │
+         ▾ west [2]      LINK CUT  ├── Now ────────────────────────────────────────── press 3 for details ─
+          ▾ west-dc         1    1 │ sides:   [1] east: only mysql accepts writes
+             mysql-w1       -    1 │          [2] west and cloud: all services accept writes
+             mysql-w2       -    - │ risk:    mysql: when the partition ends, only one side keeps its
+             orch-w1        1    - │            writes
+         ▾ cloud [2]     LINK CUT  │ why:     mysql: mysql-e1 and mysql-w1 both lead
+          ▾ public-cloud    1    - │ way out: end the partition
+             orch-c1        1    - │ pauses:  orchestrator: 10 s
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
+                                   │
          [1] side  coast›site›node │
-         ─ Now ────────────────────────────────────────────────────────────────────── press 3 for details ─
-         lost:     mysql (writes)
-         why:      mysql: mysql-e1 and mysql-w1 both lead
-         risk:     mysql: when the partition ends, only one side keeps its writes
-         way out:  end the partition
-         sides:    1: east: clients can write only to mysql
-                   2: west and cloud: clients can write
-         marks of: shard mysql/cluster-1
-         pauses:   orchestrator: 10 s
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
     # without leaders, both sides accept writes
@@ -288,13 +288,13 @@
          Cassandra, 3 + 3 and 3 + 2 (simulation)                           Map  Replicas  Shards  Timeline
           SPLIT BRAIN   sessions accepts writes on several sides; 2 stop; reports is cut off.
 
-         If killed       Stop Lose │ Service        Quorum                           Now
-        >▾ eu-west [1]   CUT OFF   │ sessions (2)   ● ● ●┊● ● ● 2 quorums, needs 1   SPLIT BRAIN, conflicts
-          ▸ west-rack-1    +1    - │ accounts       ⊖ ⊖ ⊖┊⊖ ⊖ ⊖ 3 reachable, needs 4 DOWN
-          ▸ west-rack-2    +1    - │ ledger         ● ● ●┊⊖ ⊖ ⊖ needs 2 in each      READ-ONLY
-          ▸ west-rack-3    +1    - │ reports        ● ● ●┊⊖ ⊖   2 outside, needs 3   CUT OFF
-         ▸ eu-central [2]   -    1 │ ● replica  ⊖ not counted  ┊ partition  (2) worst of 2 shards
-         [1] side  dc›rack›node    │ ● in eu-west  Stop, Lose = how many services
+         If killed       Stop Lose │ Service       Quorum                       Now         Data
+        >▾ eu-west [1]   CUT OFF   │ sessions (2)  ●●●┊●●● see details          SPLIT BRAIN conflicts
+          ▸ west-rack-1    +1    - │ accounts      ⊖⊖⊖┊⊖⊖⊖ 3 reachable, needs 4 DOWN
+          ▸ west-rack-2    +1    - │ ledger        ●●●┊⊖⊖⊖ see details          READ-ONLY
+          ▸ west-rack-3    +1    - │ reports       ●●●┊⊖⊖  3 reachable, needs 3 CUT OFF
+         ▸ eu-central [2]   -    1 │ ⊖ unreachable  ┊ partition  (2) worst of 2 shards  ● in eu-west
+         [1] side  dc›rack›node    │
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill eu-west   W recover   u undo   → services   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -304,10 +304,10 @@
          network.yaml (simulation)                                         Map  Replicas  Shards  Timeline
           SPLIT BRAIN   cache accepts writes on several sides and lost data.  sw (switch) failed.
 
-         If killed  Stop Lose │ Service   Quorum                        Now
-             n2 [2]    -    - │ cache     ★┊★ ○   2 leaders, needs 1    SPLIT BRAIN, LOST writes
-         ▸ az-2 [3]    -    1 │
-         ▸ az-3 [3]    -    - │ ★ leader  ○ standby  ┊ partition  ● in sw  Stop, Lose = how many services
+         If killed  Stop Lose │ Service   Quorum                        Now                Data
+             n2 [2]    -    - │ cache     ★┊★ ○   2 primaries           SPLIT BRAIN        LOST writes
+         ▸ az-2 [3]    -    1 │ ★ leader  ○ standby  ┊ partition  ● in sw  Stop, Lose = how many services
+         ▸ az-3 [3]    -    - │
          Shared               │
         >  sw       DEAD      │
          ↑ 2 more  [1] side   │
@@ -336,24 +336,24 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-         If killed      Stop Lose │ Service        Quorum          If feed-7 fails
-         ▾ us-east-1       3   4* │ catalogue (4)  ★●●  needs 2    would have no spare
-          ▾ us-east-1a     -    1 │ orders (6) !   ●●★  needs 2    1 shard would stop
-           ▸ dc-a          -    1 │ carts (3)      ●●●  needs 2    part stops, may lose
-          ▸ us-east-1b     -    - │ billing        ★ ◇○ a primary  ok
-          ▸ us-east-1c     -    - │
-         ▸ eu-west-1       -    - │ ★ leader  ● replica  ○ standby  ◇ backup
-         Shared                   │ (4) worst of 4 shards  ● in feed-7
-        >  feed-7          2    1 │ Stop, Lose = how many services  * may lose all
-           feed-8          -    1 │ ! weak spot
-         ↓ 1 more  region›az›dc   │
-         ─ If feed-7 fails ────────────────────────────────────── press 3 for details ─
-         may lose:  carts (writes)
-         why:       carts, orders: too many replicas are on feed-7
-         marks of:  shard orders-2, carts-0, catalogue-0
-         weak spot: orders-2 must survive feed-7 (power), but 2 of its 3 replicas are …
-         pauses:    orders, 3 of 6 shards: 9 s; catalogue: up to 2 s
-         holds:     catalogue (4 replicas), orders (5 replicas), carts (2 replicas)
+         If killed     Stop Lose │ Service        Quorum           If feed-7 fails
+         ▾ us-east-1      3   4* │ catalogue (4)  ★●●  needs 2     → no spare
+          ▾ us-east-1a    -    1 │ orders (6) !   ●●★  needs 2     → partly down
+           ▸ dc-a         -    1 │ carts (3)      ●●●     → partly down, may lose writes
+          ▾ us-east-1b    -    - │ billing        ★ ◇○ primary up  ok
+           ▸ dc-b         -    - │ ★ leader  ○ standby  ◇ backup  (4) worst of 4 shards
+          ▾ us-east-1c    -    - │ ● in feed-7  * may lose all  ! weak spot
+           ▸ dc-c         -    - ├── If feed-7 fails ──────────────────── 1 more line ─
+         ▾ eu-west-1      -    - │ may lose:  only if feed-7 never returns
+          ▾ eu-west-1a    -    - │ why:       carts (1 of 3 shards), orders (1 of 6
+           ▸ dc-d         -    - │              shards): 2 of its 3 replicas are on
+         Shared                  │              feed-7, and it needs 2
+        >  feed-7         2    1 │ quorum:    carts: 3 up, needs 2
+           feed-8         -    1 │ weak spot: orders-2 must survive feed-7 (power), but
+           feed-9         -    - │              2 of its 3 replicas are on feed-7
+                                 │ pauses:    orders, 3 of 6 shards: 9 s
+                                 │            catalogue: up to 2 s
+         region›az›dc›rack›node  │ detail:    orders: 1 of 6 shards read-only …
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ↑↓ choose   K kill feed-7   → services   S fix   / search   ? help   q quit
     - run: render --panel map ../../../topologies/example.yaml kill feed-7 and drain us-east-1c
@@ -363,24 +363,24 @@
 
           OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed      Stop Lose │ Service        Quorum          Now
-         ▾ us-east-1    more   4* │ catalogue (4)  ✕●□  needs 2    DOWN
-          ▾ us-east-1a  more    2 │ orders (6) !   ✕✕□  needs 2    4 OF 6 SHARDS STOPPED
-           ▸ dc-a       1 DEAD    │ carts (3)      ✕✕□  needs 2    PART STOPS, may lose
-          ▸ us-east-1b  1 DEAD    │ billing        ★ □○ a primary  degraded
-          ▸ us-east-1c  SHUT DOWN │
-         ▸ eu-west-1       -    - │ ★ leader  ● replica  ○ standby  □ shut down  ✕ dead
-         Shared                   │ (4) worst of 4 shards
-        >  feed-7       DEAD      │ Stop, Lose = how many services  * may lose all
-           feed-8       more    2 │ ! weak spot
-         ↓ 1 more  region›az›dc   │
-         ─ Now ────────────────────────────────────────────────── press 3 for details ─
-         may lose: carts (writes)
-         why:      carts and 2 more: too many replicas were in us-east-1c and feed-7
-         way out:  bring back feed-7
-                   or press W for a plan with 3 steps
-         shards:   carts may lose acknowledged writes in carts-0
-         marks of: shard catalogue-0, orders-2, carts-0
+         If killed     Stop Lose │ Service        Quorum           Now         Data
+         ▾ us-east-1      +   4* │ catalogue (4)  ✕●□  needs 2     DOWN
+          ▾ us-east-1a    +    2 │ orders (6) !   ✕✕□  needs 2     PARTLY DOWN
+           ▸ dc-a      1 DEAD    │ carts (3)      ✕✕□       PARTLY DOWN, may lose writes
+          ▾ us-east-1b    +    1 │ billing        ★ □○ primary up  degraded
+           ▸ dc-b      1 DEAD    │ ○ standby  □ shut down  ✕ dead  (4) worst of 4 shards
+          ▾ us-east-1c SHUT DOWN │ * may lose all  + more requests fail  ! weak spot
+           ▸ dc-c      SHUT DOWN ├── Now ─────────── 1 more line: press 3 for details ─
+         ▾ eu-west-1      -    - │ may lose: only if what failed never returns
+          ▾ eu-west-1a    -    - │ why:      carts (1 of 3 shards), orders (1 of 6
+           ▸ dc-d         -    - │             shards): all 3 of its replicas were in
+         Shared                  │             us-east-1c and feed-7
+        >  feed-7      DEAD      │           catalogue: 2 of its 3 replicas were in
+           feed-8         +    2 │             us-east-1c and feed-7, and it needs 2
+           feed-9         +    1 │ way out:  bring back feed-7
+                                 │           or press W for a plan with 3 steps
+                                 │ quorum:   carts: 0 up, needs 2
+         region›az›dc›rack›node  │ detail:   orders: 1 of 6 shards down, 3 more stop …
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K heal feed-7   W recover   u undo   → services   S fix   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -390,24 +390,24 @@
 
           OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed      Stop Lose | Service        Quorum          Now
-         - us-east-1    more   4* | catalogue (4)  X_:_ 1, needs 2 DOWN
-          - us-east-1a  more    2 | orders (6) !   XXL  needs 2    4 SHARDS READ-ONLY
-           + dc-a       1 DEAD    | carts (3)      XXR  needs 2    PART STOPS, may lose
-          + us-east-1b  1 DEAD    | billing        LS:_ a primary  degraded
-          + us-east-1c  CUT OFF   |
-         + eu-west-1 [1]   -    - | L leader  R replica  S standby  _ not counted
-         Shared                   | X dead  : partition  (4) worst of 4 shards
-        >  feed-7       DEAD      | Stop, Lose = how many services  * may lose all
-           feed-8       more    2 | ! weak spot
-         v 1 more  [1] side       |
-         - Now -------------------------------------------------- press 3 for details -
-         may lose: carts (writes)
-         why:      carts has 1 of 3 replicas left, and needs 2 to write; and 1 more
-         way out:  bring back feed-7
-         sides:    1: us-east-1a, us-east-1b and eu-west-1: clients can write to
-                     billing (2 more lines)
-         marks of: shard catalogue-0, orders-2, carts-0
+         If killed     Stop Lose | Service        Quorum                     Now
+         - us-east-1      +   4* | catalogue (4)  X_:_  1 reachable, needs 2 DOWN
+          - us-east-1a[1] +    2 | orders (6) !   XXL   1 in sync, needs 2   PARTLY DOWN
+           + dc-a      1 DEAD    | carts (3)      XXR       PARTLY DOWN, may lose writes
+          - us-east-1b[1] +    1 | billing        L S:_ primary up           degraded
+           + dc-b      1 DEAD    | _ unreachable  X dead  : partition  * may lose all
+          - us-east-1c CUT OFF   | + more requests fail  ! weak spot
+           + dc-c         -    3 +-- Now ---------- 4 more lines: press 3 for details -
+         - eu-west-1 [1]  -    - | sides:    [1] us-east-1a, us-east-1b and eu-west-1:
+          - eu-west-1a    -    - |             only billing; orders and carts (in part)
+           + dc-d         -    - |             accept writes
+         Shared                  |           [2] us-east-1c: no service accepts writes
+        >  feed-7      DEAD      | may lose: only if the failures never end
+           feed-8         +    2 | why:      carts has 1 of 3 replicas left, and needs
+           feed-9         +    1 |             2 to write; and 1 more
+                                 | way out:  bring back feed-7
+                                 | quorum:   carts: 1 reachable, needs 2
+         [1] side  region>az>dc  | pauses:   orders, 2 of 6 shards: 9 s
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
          K heal feed-7   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
@@ -417,17 +417,17 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed         Stop Lose │ Service        Shard     Quorum                          If us-east1 fails
-        >▾ us-east1           1    1 │ system                   ★ ● ● ● ●   5 up, needs 3       would have no spare, pause 9 s
-          ▾ us-east1-b        -    - │ ledger (3)     range-10  ★ ● ● ● ●   5 up, needs 3       would have no spare, pause 9 s
-             e1               -    - │ catalog (2)    range-20  ★ ● ●  ○ ○  3 voting, needs 2   would stop, may lose writes
+         If killed         Stop Lose │ Service        Quorum                                    If us-east1 fails
+        >▾ us-east1           1    1 │ system         ★ ● ● ● ●   5 up, needs 3                 → no spare         pauses 9 s
+          ▾ us-east1-b        -    - │ ledger (3)     ★ ● ● ● ●   5 up, needs 3                 → no spare         pauses 9 s
+             e1               -    - │ catalog (2)    ★ ● ●  ○ ○  3 voters up, needs 2          → down             → may lose writes
              e2               -    - │
           ▾ us-east1-c        -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards  ● in us-east1  Stop, Lose = how many services
              e3               -    - │
-             e4               -    - │
-          ▾ us-east1-d        -    - │
-             e5               -    - │
-             e6               -    - │
+             e4               -    - ├── If us-east1 fails ────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+          ▾ us-east1-d        -    - │ may lose: only if us-east1 never returns
+             e5               -    - │ why:      catalog: all 3 of its voters are in us-east1
+             e6               -    - │ pauses:   system: 9 s; ledger: up to 9 s
          ▾ us-central1        -    - │
           ▾ us-central1-a     -    - │
              c1               -    - │
@@ -445,20 +445,20 @@
           ▾ us-west1-b        -    - │
              w3               -    - │
              w4               -    - │
-          ▸ us-west1-c        -    - │
+          ▾ us-west1-c        -    - │
+             w5               -    - │
+             w6               -    - │
+                                     │
+                                     │
+                                     │
+                                     │
+                                     │
+                                     │
+                                     │
+                                     │
+                                     │
                                      │
          region › az › node          │
-         ─ If us-east1 fails ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-         why:    catalog: all 3 of its voters are in us-east1
-         pauses: system: 9 s; ledger: up to 9 s
-         holds:  system (2 replicas), ledger (6 replicas), catalog (6 replicas)
-
-
-
-
-
-
-
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K kill us-east1   → services   Enter zoom in   Tab next view   D shut it down   w worst failures   ? help   q quit
     - run: render --panel map --size 40x12 ../../../topologies/example.yaml
@@ -484,24 +484,24 @@
 
           OUTAGE   2 of 4 services stop partly; carts may lose data.
 
-         Domain         Replicas  │ Service        Quorum          Now
-         ▾ us-east-1              │ catalogue (4)  ✕●●  needs 2    no spare, new leader
-          ▾ us-east-1a            │ orders (6) !   ✕✕★  needs 2    1 SHARD READ-ONLY
-           ▸ dc-a       ✕ a1      │ carts (3)      ✕✕●  needs 2    PART STOPS, may lose
-          ▸ us-east-1b  ✕ b1      │ billing        ★ ◇○ a primary  ok
-          ▾ us-east-1c            │
-           ▾ dc-c                 │ ★ leader  ● replica  ○ standby  ◇ backup  ✕ dead
-            ▸ c-rack-1            │ (4) worst of 4 shards  ● in c3  ! weak spot
-            ▾ c-rack-2            │
-        >      c3       ★         │
-         ↓ 6 more                 │
-         ─ orders-2 ───────────────────────────────────── lines 1 to 6 of 14: press 3 ─
+         Domain        Replicas  │ Service        Quorum           Now         Data
+          ▾ us-east-1c           │ catalogue (4)  ✕●●  needs 2     no spare
+           ▾ dc-c                │ orders (6) !   ✕✕★  needs 2     PARTLY DOWN
+            ▸ c-rack-1           │ carts (3)      ✕✕●       PARTLY DOWN, may lose writes
+            ▾ c-rack-2           │ billing        ★ ◇○ primary up  ok
+        >      c3      ★         │ ★ leader  ● replica  ○ standby  ◇ backup  ✕ dead
+         ↑↓ 13 more  2✕          │ (4) worst of 4 shards  ● in c3  ! weak spot
+         ─ orders-2 ──────────────────────────────────── lines 1 to 10 of 14: press 3 ─
           Quorum              Now        Data  RPO  RTO
           1 in sync, needs 2  READ-ONLY  safe  0    unbounded
           c3  up    leader, in c-rack-2
           a1  DEAD  replica, in a-rack-1, which lost feed-7 (power)
           b1  DEAD  replica, in b-rack-1, which lost feed-7 (power)
           why:      only 1 of the 2 in-sync replicas needed to write is available
+                    reads continue
+          way out:  bring back feed-7
+                    or add a replica on c4
+          try:      press R to bring back feed-7
          ─ start › kill feed-7 ────────────────────────────────────────────────────────
          K kill c3   W recover   u undo   → services   S fix   ? help   q quit
     # what has no room is counted, and Enter makes some
@@ -512,24 +512,24 @@
 
           NO SPARE   kv has no spare.  rack-39 failed.
 
-         If killed    Stop Lose │ Service  Quorum           Now
-             rack-31     -    - │ kv !     ★ ✕ ● needs 2    no spare
+         If killed    Stop Lose │ Service Quorum            Now         Data
+             rack-24     -    - │ kv !    ★✕● 2 up, needs 2 no spare
+             rack-25     -    - │
+             rack-26     -    - │ ★ leader  ● replica  ✕ dead
+             rack-27     -    - │ Stop, Lose = how many services  ! weak spot
+             rack-28     -    - ├── Now ───────────────────────────────────────────────
+             rack-29     -    - │ services: all are up
+             rack-30     -    - │
+             rack-31     -    - │
              rack-32     -    - │
-             rack-33     -    - │ ★ leader  ● replica  ✕ dead
-             rack-34     -    - │ Stop, Lose = how many services  ! weak spot
+             rack-33     -    - │
+             rack-34     -    - │
              rack-35     -    - │
              rack-36     -    - │
              rack-37     -    - │
              rack-38     -    - │
         >    rack-39  DEAD      │
-         ↑↓ 397 more  rack      │
-         ─ Now ────────────────────────────────────────────────────────────────────────
-         services: all are up
-         holds:    kv (dead replica)
-
-
-
-
+         ↑↓ 390 more  rack      │
          ─ start › kill rack-39 ───────────────────────────────────────────────────────
          K heal rack-39   u undo   → services   / search   Tab view   ? help   q quit
     - run: render --panel map --keys "jlll<Enter>" racks.yaml kill rack-39
@@ -566,10 +566,10 @@
          zones.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP
 
-         Domain     Replicas  │ Service  Quorum              If az-1 fails
-        >▾ az-1     ★         │ db       ★ ● ● 3 up, needs 2 would have no spare
-             a1               │
-             a2               │ ★ leader  ● replica  ● in az-1
+         Domain     Replicas  │ Service  Quorum            If az-1 fails
+        >▾ az-1     ★         │ db       ★●● 3 up, needs 2 → no spare  pauses 2 s
+             a1               │ ★ leader  ● replica  ● in az-1
+             a2               │
          ▸ az-2     ●         │
          ▸ az-3     ●         │
          az › node            │
@@ -586,24 +586,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed          Stop Lose │ Service         Quorum                     If edge fails
-         ▸ prineville          -    - │ database        ★ ● ●  3 up, needs 2       ok
-         ▸ forest-city         -    - │ web             ● ● ●  3 up, needs 1       ok
-         ▸ lulea               -    - │ name-servers    ● ● ●  3 up, needs 1       would stop
-        >▾ edge                2    - │ tools           ● ● ●  3 up, needs 1       would wait for name-servers
-           ▸ pop-ams           -    - │
-           ▸ pop-iad           -    - │ ★ leader  ● replica  ● in edge  Stop, Lose = how many services
-           ▸ pop-sin           -    - │
-         Shared                       │
-           backbone            4    - │
-         region › site › node         │
-         ─ If edge fails ────────────────────────────────────────────────────────────────────── press 3 for details ─
-         why:   name-servers: all 3 of its instances are in edge
-         holds: name-servers (3 replicas)
-
-
-
-
+         If killed      Stop Lose │ Service         Quorum                       If edge fails
+         ▾ prineville      -    - │ database        ★ ● ●  3 up, needs 2         ok
+           ▾ prn           -    - │ web             ● ● ●  3 of 3 up             ok
+               db-prn      -    - │ name-servers    ● ● ●  3 of 3 up             → down
+               web-prn     -    - │ tools           ● ● ●  3 of 3 up             → waits for name-servers
+         ▾ forest-city     -    - │ ★ leader  ● replica  ● in edge  Stop, Lose = how many services
+           ▾ frc           -    - │
+               db-frc      -    - ├── If edge fails ─────────────────────────────────────────── press 3 for details ─
+               web-frc     -    - │ why: name-servers: all 3 of its instances are in edge
+         ▾ lulea           -    - │
+           ▸ lla           -    - │
+        >▾ edge            2    - │
+           ▸ pop-ams       -    - │
+           ▸ pop-iad       -    - │
+           ▸ pop-sin       -    - │
+         Shared                   │
+           backbone        4    - │
+         region › site › node     │
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
          ↑↓ choose   K kill edge   → services   Enter zoom in   Tab next view   D shut it down   ? help   q quit
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys G
@@ -613,24 +613,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed          Stop Lose │ Service         Quorum                     If backbone fails
-         ▸ prineville          -    - │ database        ★ ● ●  3 up, needs 2       would stop
-         ▸ forest-city         -    - │ web             ● ● ●  3 up, needs 1       would wait for database
-         ▸ lulea               -    - │ name-servers    ● ● ●  3 up, needs 1       would wait for web
-         ▾ edge                2    - │ tools           ● ● ●  3 up, needs 1       would wait for name-servers
-           ▸ pop-ams           -    - │
-           ▸ pop-iad           -    - │ ★ leader  ● replica  ● in backbone  Stop, Lose = how many services
-           ▸ pop-sin           -    - │
-         Shared                       │
-        >  backbone            4    - │
-         region › site › node         │
-         ─ If backbone fails ────────────────────────────────────────────────────────────────── press 3 for details ─
-         why:   database: no side of the partition has the 2 votes that it needs
-         holds: database (3 replicas), web (3 replicas), name-servers (3 replicas), tools (3 replicas)
-
-
-
-
+         If killed      Stop Lose │ Service         Quorum                       If backbone fails
+         ▾ prineville      -    - │ database        ★ ● ●  3 up, needs 2         → down
+           ▾ prn           -    - │ web             ● ● ●  3 of 3 up             → waits for database
+               db-prn      -    - │ name-servers    ● ● ●  3 of 3 up             → waits for web
+               web-prn     -    - │ tools           ● ● ●  3 of 3 up             → waits for name-servers
+         ▾ forest-city     -    - │ ★ leader  ● replica  ● in backbone  Stop, Lose = how many services
+           ▾ frc           -    - │
+               db-frc      -    - ├── If backbone fails ─────────────────────────────────────── press 3 for details ─
+               web-frc     -    - │ why: database: no side of the partition has the 2 votes that it needs
+         ▾ lulea           -    - │
+           ▸ lla           -    - │
+         ▾ edge            2    - │
+           ▸ pop-ams       -    - │
+           ▸ pop-iad       -    - │
+           ▸ pop-sin       -    - │
+         Shared                   │
+        >  backbone        4    - │
+         region › site › node     │
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
          ↑↓ choose   K kill backbone   → services   Enter its shards   Tab next view   D shut down   ? help   q quit
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys GK
@@ -640,24 +640,24 @@
 
           OUTAGE   All 4 services stop.  backbone (network) failed.
 
-         If killed          Stop Lose │ Service         Quorum                       Now
-         ▸ prineville [1]      -    - │ database        ⊖┊⊖┊⊖  1 reachable, needs 2  DOWN
-         ▸ forest-city [2]     -    - │ web             ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR database
-         ▸ lulea [3]           -    - │ name-servers    ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR web
-         ▾ edge                -    - │ tools           ●┊⊖┊⊖  1 reachable, needs 1  WAITS FOR name-servers
-           ▸ pop-ams [4]       -    - │
-           ▸ pop-iad [5]       -    - │ ● replica  ⊖ not counted  ┊ partition  ● in backbone
-           ▸ pop-sin [6]       -    - │ Stop, Lose = how many services
-         Shared                       │
-        >  backbone         DEAD      │
-         [1] side  region›site›node   │
-         ─ Now ──────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-         why:     database: no side of the partition has the 2 votes that it needs
-         way out: database: bring back backbone
-         sides:   clients can't write on any of the 6
-
-
-
+         If killed      Stop Lose │ Service         Quorum                       Now                Data
+         ▾ prineville [1]  -    - │ database        ⊖┊⊖┊⊖  1 reachable, needs 2  DOWN
+           ▾ prn           -    - │ web             ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR database
+               db-prn      -    - │ name-servers    ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR web
+               web-prn     -    - │ tools           ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR name-servers
+         ▾ forest-city [2] -    - │ ● replica  ⊖ unreachable  ┊ partition  ● in backbone
+           ▾ frc           -    - │ Stop, Lose = how many services
+               db-frc      -    - ├── Now ───────────────────────────────────────────────────── press 3 for details ─
+               web-frc     -    - │ sides:   clients can't write on any of the 6
+         ▾ lulea [3]       -    - │ why:     database: no side of the partition has the 2 votes that it needs
+           ▸ lla           -    - │ way out: database: bring back backbone
+         ▾ edge            -    - │
+           ▸ pop-ams [4]   -    - │
+           ▸ pop-iad [5]   -    - │
+           ▸ pop-sin [6]   -    - │
+         Shared                   │
+        >  backbone     DEAD      │
+         [1] side  reg.›site›node │
          ─ start › kill backbone ────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal backbone   W recover   u undo   → services   Enter its shards   Tab view   ? help   q quit
 
@@ -691,7 +691,7 @@
       not_text: ['(?m)^.a1 \(rack\)']
 
 - name: map-names-roles-in-words
-  why: What a domain holds needs no legend.
+  why: The legend names the roles and the selection.
   yaml: |
     faultline: 1
     levels: [zone]
@@ -706,7 +706,7 @@
       web-3: {system: stateless, replicas: [zone-a, zone-c]}
       web-4: {system: stateless, replicas: [zone-a, zone-c]}
   steps:
-    - {run: render FILE --panel map --size 80x24 --keys '/zone-b<Enter>', exit: 0, text: ['holds: +zk, etcd, db \(standby\), files \(backup\)', '● in zone-b']}
+    - {run: render FILE --panel map --size 80x24 --keys '/zone-b<Enter>', exit: 0, text: ['○ standby  ◇ backup', '● in zone-b']}
 
 - name: map-says-only-what-is-true-of-each-service
   why: A service without data has no conflicts, a provider runs on no domain, and doubts alone would be read as the stops.
@@ -752,7 +752,7 @@
       db: {system: cloud-sql, replicas: [b1, b2, {at: a2, role: witness}]}
   run: render FILE isolate b --size 50x30
   exit: 0
-  text: ["db .* outside +CUT OFF"]
+  text: ["db .* CUT OFF", "a and c: no service accepts writes"]
 
 - name: first-selection-does-not-depend-on-timing
   why: The check runs in the background, and may end before or after the tree has chosen the more harmful zone.

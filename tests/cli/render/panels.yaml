@@ -8,7 +8,7 @@
           OUTAGE   carts stops and may lose all data.  eu-1 failed.
 
          Shard      Data             Now                          Quorum
-        >carts-0    may lose all      DOWN                        0 up, needs 2
+        >carts-0    may lose all     DOWN                         0 up, needs 2
          orders-0   safe             no spare                     2 up, needs 2
          orders-1   safe             no spare                     2 up, needs 2
          orders-2   safe             no spare                     2 up, needs 2
@@ -150,24 +150,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed    Stop Lose │ Service       Quorum             If us-east-1 fails
-        >▾ us-east-1     -    - │ accounts (4)  ★●●●●   needs 3    would have no spare
-          ▸ use1-a       -    - │
-          ▸ use1-b       -    - │ ★ leader  ● replica  (4) worst of 4 shards
-         ▾ us-east-2     -    - │ ● in us-east-1  Stop, Lose = how many services
-          ▸ use2-a       -    - │
-          ▸ use2-b       -    - │
-         ▾ us-west-2     -    - │
-          ▸ usw2-a       -    - │
-          ▸ usw2-b       -    - │
-         region›az›dc›rack›node │
-         ─ If us-east-1 fails ─────────────────────────────────── press 3 for details ─
-         would stop: nothing
-         marks of:   shard accounts/range-0
-         pauses:     9 s
-         holds:      accounts (8 replicas)
-
-
+         If killed   Stop Lose │ Service       Quorum              If us-east-1 fails
+        >▾ us-east-1    -    - │ accounts (4)  ★●●●●   needs 3     → no spare
+          ▸ use1-a      -    - │
+          ▸ use1-b      -    - │ ★ leader  ● replica  (4) worst of 4 shards
+         ▾ us-east-2    -    - │ ● in us-east-1  Stop, Lose = how many services
+          ▸ use2-a      -    - ├── If us-east-1 fails ─────────── press 3 for details ─
+          ▸ use2-b      -    - │ would stop: nothing
+         ▾ us-west-2    -    - │ pauses:     9 s
+          ▸ usw2-a      -    - │
+          ▸ usw2-b      -    - │
+                               │
+                               │
+                               │
+                               │
+                               │
+                               │
+                               │
+         region›az›dc›rack     │
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
          ↑↓ choose   K kill us-east-1   → services   / search   ? help   q quit
     - run: render --panel domains --keys '23' input.yaml
@@ -255,36 +255,36 @@
 
           OVERLOAD   o is overloaded.  b1 failed.
 
-         If killed   Level   Stop Lose │ Service   Shard  Quorum                     Now
-         ▾ a         az      DEAD      │ o (3)     s0     ✕ ★ ●  2 in sync, needs 1  OVERLOADED
-        >    b1      node    DEAD      │
-         ▾ b         az         ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
-             b2      node    120%      │
-         ▾ c         az         ?    - │
-             b3      node       ?    - │
-                                       │
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-         why:  writes wait for b2
-               no failover starts while b2 answers within 9 s
-         load: b2 is the busiest: 60% before, at least 120% afterward
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
+         If killed  Stop Lose │ Service   Quorum                       Now                Data               Detail
+         ▾ a        DEAD      │ o (3)     ✕ ★ ●  2 in sync, needs 1    OVERLOADED                            worst is s0
+        >    b1     DEAD      │
+         ▾ b           ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
+             b2     120%      │
+         ▾ c           ?    - ├── Now ─────────────────────────────────────────────────────────────────── press 3 for details ─
+             b3        ?    - │ why:  writes wait for b2
+                              │       no failover starts while b2 answers within 9 s
+                              │ load: b2 is the busiest: 60% before, at least 120% afterward
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+         az › node            │
          ─ start › kill b1 › slow b2 200ms ────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal b1   u undo   → services   Enter its shards   Tab next view   w worst failures   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60%
@@ -294,24 +294,24 @@
 
           ALL SERVICES UP   2 requirements are missed.  orders breaks anti-affinity.
 
-         If killed      Stop Lose │ Service      Quorum         If us-east-1b fails
-         ▾ us-east-1       1   1* │ orders (60)! ★●● needs 2    1 shard would stop
-          ▸ us-east-1a    impairs │
-        > ▸ us-east-1b!    1    - │ ★ leader  ● replica  (60) worst of 60 shards
-          ▸ us-east-1c    impairs │ ● in us-east-1b  Stop, Lose = how many services
-                                  │ * may lose all  ! weak spot
-                                  │
-                                  │
-                                  │
-                                  │
-         region›az›rack›broker    │
-         ─ If us-east-1b fails ────────────────────────────────── press 3 for details ─
-         why:       orders: too many replicas are in us-east-1b
-         load:      b09 is the busiest: 60% before, at least 132% afterward; and 1 more
-         marks of:  shard orders-37
-         weak spot: 'orders-37' breaks anti-affinity: 2 replicas in us-east-1b …
-         pauses:    orders, 59 of 60 partitions: 9 s
-         holds:     orders ! (61 replicas)
+         If killed      Stop Lose │ Service      Quorum          If us-east-1b fails
+         ▾ us-east-1       1   1* │ orders (60)! ★●● needs 2     → partly down
+          ▸ us-east-1a     +    - │
+        > ▸ us-east-1b!    1    - │ ★ leader  (60) worst of 60 shards  ● in us-east-1b
+          ▸ us-east-1c     +    - │ * may lose all  + more requests fail  ! weak spot
+                                  ├── If us-east-1b fails ─────── press 3 for details ─
+                                  │ why:       orders (1 of 60 partitions): 2 of its 3
+                                  │              replicas are in us-east-1b, and it
+                                  │              needs 2
+                                  │ load:      b09 is the busiest: 60% before, at least
+                                  │              132% afterward
+                                  │            3 others are over capacity
+                                  │ weak spot: 'orders-37' breaks anti-affinity: 2
+                                  │              replicas in us-east-1b
+                                  │            orders-37 must survive any one AZ, but 2
+                                  │              of its 3 replicas are in us-east-1b
+                                  │ pauses:    orders, 59 of 60 partitions: 9 s
+         region›az›rack›broker    │ detail:    orders: 1 of 60 shards read-only
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ↑↓ choose   K kill us-east-1b   → open   S fix   Tab view   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
@@ -342,16 +342,16 @@
              ▸ c-rack-2   rack        1    -
 
 
-          Service        Now
-          orders (60) !  OVERLOADED
-          ✕★● needs 2
+          Service      Quorum
+          orders (60)! ✕★● 2 in sync, needs 2
+            OVERLOADED
           ✕ dead  * may lose all  ! weak spot
          ─ Now ────────────── press 3 for details ─
-         load:     b05 is the busiest: 60% before,
-                     at least 120% afterward
-                   3 others are over capacity
-         marks of: shard orders-0
-         pauses:   orders, 59 of 60 partitions: 9 s
+         load:   b05 is the busiest: 60% before, at
+                   least 120% afterward
+                 3 others are over capacity
+         pauses: orders, 59 of 60 partitions: 9 s
+
 
 
 
@@ -365,8 +365,8 @@
           ALL SERVICES UP   2 requirements are missed.  orders breaks anti-affinity.
 
           Services   What is the worst if one fails?
-         Service  broker                  rack       AZ           region
-        >orders   overloaded, pauses 9 s  read-only  ✕ read-only  down, may lose
+         Service  broker      rack       AZ           region
+        >orders   overloaded  read-only  ✕ read-only  down, would lose, may lose all
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -392,8 +392,8 @@
           OVERLOAD   orders is overloaded.  b05 failed.
 
           Services   What is the worst if one more fails?
-         Service  Now         broker     rack       AZ         region
-        >orders   OVERLOADED  read-only  read-only  read-only  down, may lose
+         Service  Now         rack       AZ         region
+        >orders   OVERLOADED  read-only  read-only  down, would lose, may lose all
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -589,24 +589,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose │ Service Quorum                 If a fails
-         ▾ r           1   1* │ db      ★ ●  ○ needs 1 voting  would pause 40 s
+         If killed  Stop Lose │ Service Quorum             If a fails
+         ▾ r           1   1* │ db      ★● ○ see details   → degraded  pauses 40 s
         >  ▾ a         -    - │
                n1      -    - │ ★ leader  ● replica  ○ standby  ● in a
            ▾ b         -    - │ Stop, Lose = how many services  * may lose all
-               n2      -    - │
-           ▾ c         -    - │
-               n3      -    - │
+               n2      -    - ├── If a fails ──────────────────── press 3 for details ─
+           ▾ c         -    - │ would stop: nothing
+               n3      -    - │ quorum:     db: 2 in sync, needs 1
+                              │ pauses:     40 s
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
          region › az › node   │
-         ─ If a fails ─────────────────────────────────────────── press 3 for details ─
-         would stop: nothing
-         pauses:     40 s
-         holds:      db (leader)
-
-
-
-
-
          set 'synchronous_mode: true' for db. Press E to save.
          K kill a   E save   u undo   → services   Enter zoom in   ? help   q quit
     # where the requirement is about time, moving replicas doesn't help
@@ -696,7 +696,7 @@
                                                              Y     save a picture
 
          Stop and Lose count the services that each failure would stop, or cost data.
-         The table has a mark for each replica.
+         The table has a mark for each replica, and an arrow before each forecast.
 
 
 
@@ -704,7 +704,7 @@
     - run: render --panel domains --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 188                                         Esc back
+         Help   lines 22 to 43 of 190                                         Esc back
 
          Words: capitals need action now
          ok              it serves all requests, and all replicas are up
@@ -762,24 +762,24 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service     Quorum           Now
-         ▾ eu-west       3   3* │ ledger (3)! ★ ● ● needs 2    ok
-        > ▸ eu-west-a    2    2 │ events (2)  ★ ● ● needs 2    ok
-          ▸ eu-west-b    -    - │ archive     ★  ○  a primary  ok
-          ▸ eu-west-c    -    - │
-         ▾ us-east       -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
-          ▸ us-east-a    -    - │ Stop, Lose = how many services  * may lose all
-         Shared                 │ ! weak spot
+         If killed    Stop Lose │ Service     Quorum          Now         Data
+         ▾ eu-west       3   3* │ ledger (3)! ★●● needs 2     ok
+        > ▾ eu-west-a    2    2 │ events (2)  ★●● needs 2     ok
+           ▾ rack-1      1    1 │ archive     ★ ○ primary up  ok
+              a1         -    - │ ★ leader  ○ learner  (3) worst of 3 shards
+              a2         1    1 │ * may lose all  ! weak spot
+           ▸ rack-2      -    - ├── Now ───────────────────────────────────────────────
+          ▾ eu-west-b    -    - │ services:  all are up
+           ▸ rack-3      -    - │ weak spot: ledger-2 can lose its quorum at once: 2 of
+          ▾ eu-west-c    -    - │              its 3 replicas are in eu-west-a
+           ▸ rack-4      -    - │
+         ▾ us-east       -    - │
+          ▾ us-east-a    -    - │
+           ▸ rack-5      -    - │
+         Shared                 │
            feed-9        3    2 │
            kernel-6.1    -    - │
          region›az›rack›node    │
-         ─ Now ────────────────────────────────────────────────────────────────────────
-         services:  all are up
-         weak spot: ledger-2 can lose its quorum at once: 2 of its 3 replicas are in
-                      eu-west-a
-         holds:     ledger (4 replicas), events (2 replicas), archive (leader)
-
-
          :  kill rack-
          rack-1  rack-2  rack-3  rack-4  rack-5
     - run: render --panel domains --size 120x40 --keys 'w' input.yaml
@@ -935,24 +935,24 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service     Quorum           If a1 and b1 fail
-         ▾ eu-west       3   3* │ ledger (3)! ★ ● ● needs 2    part stops, may lose data
-          ▾ eu-west-a    2    2 │ events (2)  ● ★ ● needs 2    1 shard would stop writes
-           ▾ rack-1      1    1 │ archive     ★  ○  a primary  ok
-        >    *a1         -    - │
-              a2         1    1 │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
-           ▸ rack-2      -    - │ ● selected  Stop, Lose = how many services
-          ▸ eu-west-b    -    - │ * may lose all  ! weak spot
-          ▸ eu-west-c    -    - │
-         ▾ us-east       -    - │
-         ↓ 4 more               │
-         ─ If a1 and b1 fail ──────────────────────────────────── press 3 for details ─
-         may lose:  ledger (writes)
-         why:       ledger, events: too many replicas are on a1 and b1
-         unknown:   events needs a majority of controllers, which the file lacks
-         marks of:  shard ledger-0, events-1
-         weak spot: ledger-2 can lose its quorum at once: 2 of its 3 replicas are in …
-         also:      the file requires nothing of ledger
+         If killed    Stop Lose │ Service     Quorum          If a1 and b1 fail
+         ▾ eu-west       3   3* │ ledger (3)! ★●● needs 2 → partly down, may lose writes
+          ▾ eu-west-a    2    2 │ events (2)  ●★● needs 2     → partly down
+           ▾ rack-1      1    1 │ archive     ★ ○ primary up  ok
+        >    *a1         -    - │ ★ leader  ○ learner  (3) worst of 3 shards  ● selected
+              a2         1    1 │ * may lose all  ! weak spot
+           ▸ rack-2      -    - ├── If a1 and b1 fail ─────────── press 3 for details ─
+          ▾ eu-west-b    -    - │ may lose:  only if what failed never returns
+           ▸ rack-3      -    - │ why:       ledger (2 of 3 shards) and 1 more: 2 of
+          ▾ eu-west-c    -    - │              its 3 replicas are on a1 and b1, and it
+           ▸ rack-4      -    - │              needs 2
+         ▾ us-east       -    - │ unknown:   events needs a majority of controllers,
+          ▾ us-east-a    -    - │              which the file lacks
+           ▸ rack-5      -    - │ weak spot: ledger-2 can lose its quorum at once: 2 of
+         Shared                 │              its 3 replicas are in eu-west-a
+           feed-9        3    2 │ detail:    ledger: 2 of 3 shards stop
+           kernel-6.1    -    - │            events: 1 of 2 shards read-only
+         region›az›rack›node    │ also:      the file requires nothing of ledger
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill the 2 marked   → services   Tab next view   ? help   q quit
 
@@ -1014,7 +1014,7 @@
                 losing one more can cause an outage
 
           Next failures that would hurt:
-          region eu-west            may lose all, down
+          region eu-west            down, may lose all
           node a1                   down
           node c1                   down
          ─ start › kill rack-3 ────────────────────────────────────────────────────────
@@ -1096,7 +1096,7 @@
                 losing one more can cause an outage
 
           Next failures that would hurt:
-          region eu-west            may lose all, down
+          region eu-west            down, may lose all
           node a1                   down
          ─ start › kill rack-3 ────────────────────────────────────────────────────────
          ↑↓ choose   R heal rack-3   f filter   u undo   > sort   ? help   q quit
@@ -1107,26 +1107,26 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service     Quorum           If these 2 fail
-         ▾ eu-west       3   3* │ ledger (3)! ★ ● ● needs 2    2 of 3 shards would stop
-          ▸ eu-west-a    2    2 │ events (2)  ★ ● ● needs 2    would stop writes
-          ▸*eu-west-b    -    - │ archive     ★  ○  a primary  ok
-        > ▸*eu-west-c    -    - │
-         ▾ us-east       -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards
-          ▸ us-east-a    -    - │ ● selected  Stop, Lose = how many services
-         Shared                 │ * may lose all  ! weak spot
+         If killed    Stop Lose │ Service     Quorum     If eu-west-b and eu-west-c fail
+         ▾ eu-west       3   3* │ ledger (3)! ★●● needs 2     → partly down
+          ▾ eu-west-a    2    2 │ events (2)  ★●● needs 2     → read-only
+           ▾ rack-1      1    1 │ archive     ★ ○ primary up  ok
+              a1         -    - │ ★ leader  ○ learner  (3) worst of 3 shards  ● selected
+              a2         1    1 │ * may lose all  ! weak spot
+           ▸ rack-2      -    - ├── If eu-west-b and eu-west-c fail ───────────────────
+          ▾*eu-west-b    -    - │ why:     ledger (2 of 3 shards), events: 2 of its 3
+           ▸ rack-3      -    - │            replicas are in eu-west-b and eu-west-c,
+        > ▾*eu-west-c    -    - │            and it needs 2
+           ▸ rack-4      -    - │ unknown: events needs a majority of controllers,
+         ▾ us-east       -    - │            which the file lacks
+          ▾ us-east-a    -    - │ detail:  ledger: 2 of 3 shards stop
+           ▸ rack-5      -    - │ also:    the file requires nothing of ledger
+         Shared                 │
            feed-9        3    2 │
            kernel-6.1    -    - │
          region›az›rack›node    │
-         ─ If eu-west-b and eu-west-c fail ────────────────────── press 3 for details ─
-         why:      ledger (2 of 3 shards), events: 2 of its 3 replicas are in eu-west-b
-                     and eu-west-c, and it needs 2
-         unknown:  events needs a majority of controllers, which the file lacks
-         marks of: shard ledger-0, events-0
-         also:     the file requires nothing of ledger
-
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ↑↓ choose   K kill the 2 marked   → open   Enter zoom in   ? help   q quit
+         ↑↓ choose   K kill the 2 marked   → services   Enter zoom in   ? help   q quit
 
 - name: screen-requirements
   fixture: screen-requirements
@@ -1138,21 +1138,21 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
 
-         If killed  Stop Lose | Service  Quorum            If z1 fails
-        >- z1          1    2 | db       L  S S a primary  would lose 30 s of writes
-             k1        -    1 | kv !     L R R  needs 2    would stop, may lose writes
-             k4        -    - |
-         - z2          -    - | L leader  R replica  S standby  R in z1
-             k2        -    - | Stop, Lose = how many services  ! weak spot
-         - z3          -    - |
-             k3        -    - |
+         If killed  Stop Lose | Service Quorum             If z1 fails
+        >- z1          1    2 | db      L SS primary up    -> degraded, would lose 30 s
+             k1        -    1 | kv !    LRR  3 up, needs 2 -> down, may lose writes
+             k4        -    - | L leader  R replica  S standby  R in z1
+         - z2          -    - | Stop, Lose = how many services  ! weak spot
+             k2        -    - +-- If z1 fails ------------------- press 3 for details -
+         - z3          -    - | may lose:  only if z1 never returns
+             k3        -    - | why:       kv: 2 of its 3 replicas are in z1, and it
+                              |              needs 2
+                              |            db: the only copies of the newest writes are
+                              |              in z1
+                              | weak spot: kv must survive any one AZ, but 2 of its 3
+                              |              replicas are in z1
+                              | pauses:    db: 40 s
          az > node            |
-         - If z1 fails ------------------------------------------ press 3 for details -
-         would lose: db (up to 30 s)
-         why:        kv: 2 of its 3 replicas are in z1, and it needs 2; and 1 more
-         weak spot:  kv must survive any one AZ, but 2 of its 3 replicas are in z1
-         pauses:     db: 40 s
-         holds:      db (leader), kv (2 replicas)
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   S fix   Tab view   ? help   q quit
     - run: render --ascii --size 80x20 --panel groups input.yaml kill z3
@@ -1161,7 +1161,7 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   Both services keep running.  z3 failed.
          Shard     Data             Now                           Quorum
-        >db        safe             degraded                      primary up + 1
+        >db        safe             degraded                      primary up
          kv        safe             ok                            3 up, needs 2
          - db -------------------------------------------------------------------------
           k1  up    leader, in z1
@@ -1172,7 +1172,7 @@
                     add them with the system etcd, and needs: {etcd: read-only}
 
           Next failures that would hurt:
-          node k1  would lose up to 30 s, pauses 40 s
+          node k1  in doubt, would lose 30 s, pauses 40 s
           node k2  in doubt
 
 
@@ -1184,13 +1184,13 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           OUTAGE   kv stops; db lost data; kv may lose data.  z1 failed.
 
-         If killed  Stop Lose | Service  Quorum            Now
-        >- z1       DEAD      | db       X  L S a primary  LOST up to 30 s of writes
-             k1     DEAD      | kv !     X X R  needs 2    DOWN, may lose writes
-             k4     DEAD      |
-         + z2          ?   2* | L leader  R replica  S standby  X dead
-         + z3          ?    - | Stop, Lose = how many services  * may lose all
-         az > node            | ! weak spot
+         If killed  Stop Lose | Service Quorum             Now         Data
+        >- z1       DEAD      | db      X LS primary up    degraded    LOST 30 s
+             k1     DEAD      | kv !    XXR  1 up, needs 2 DOWN        may lose writes
+             k4     DEAD      | L leader  S standby  X dead  * may lose all  ! weak spot
+         + z2          ?   2* |
+         + z3          ?    - |
+         az > node            |
          - start > kill z1 ------------------------------------------------------------
          K heal z1   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --ascii --size 80x14 --panel services input.yaml
@@ -1217,12 +1217,12 @@
          accepted/by-comment.yaml (simulation)         Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose | Service  Quorum            If z1 fails
-        >- z1          1    2 | db       L  S S a primary  would lose 30 s of writes
-             k1        -    1 | kv       L R R  needs 2    would stop, may lose writes
-             k4        -    - |
-         + z2          -    - | L leader  R replica  S standby  R in z1
-         + z3          -    - | Stop, Lose = how many services
+         If killed  Stop Lose | Service Quorum             If z1 fails
+        >- z1          1    2 | db      L SS primary up    -> degraded, would lose 30 s
+             k1        -    1 | kv      LRR  3 up, needs 2 -> down, may lose writes
+             k4        -    - | L leader  S standby  R in z1
+         + z2          -    - |
+         + z3          -    - |
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
@@ -1232,12 +1232,12 @@
          accepted/by-settings.yaml (simulation)        Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose | Service  Quorum            If z1 fails
-        >- z1          1    2 | db       L  S S a primary  would lose 30 s of writes
-             k1        -    1 | kv       L R R  needs 2    would stop, may lose writes
-             k4        -    - |
-         + z2          -    - | L leader  R replica  S standby  R in z1
-         + z3          -    - | Stop, Lose = how many services
+         If killed  Stop Lose | Service Quorum             If z1 fails
+        >- z1          1    2 | db      L SS primary up    -> degraded, would lose 30 s
+             k1        -    1 | kv      LRR  3 up, needs 2 -> down, may lose writes
+             k4        -    - | L leader  S standby  R in z1
+         + z2          -    - |
+         + z3          -    - |
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
@@ -1413,26 +1413,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed        Stop Lose │ Service     Quorum          If DATAC…1/RACK2 fails
-         ▾ AZ-1              2    2 │ orders (4)  ★●●  needs 2    would have no spare
-          ▾ DATACENTER-1     2    2 │ catalogue   ★●●● needs 3    would have no spare
-           ▸ RACK1           -    - │ sessions    ★ ○  a primary  would lose 1 s
-        >  ▸ RACK2           -    1 │
-         ▾ AZ-2              1    - │ ★ leader  ● replica  ○ standby
-          ▾ DATACENTER-2     1    - │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
-           ▸ RACK1           -    - │ Stop, Lose = how many services
-           ▸ RACK2           -    - │
-                                    │
+         If killed        Stop Lose │ Service     Quorum     If DATACENTER-1/RACK2 fails
+         ▾ AZ-1              2    2 │ orders (4)  ★●●  needs 2     → no spare
+          ▾ DATACENTER-1     2    2 │ catalogue   ★●●● needs 3     → no spare
+           ▾ RACK1           -    - │ sessions    ★ ○         → no spare, would lose 1 s
+              a1             -    - │ ★ leader  ○ standby  (4) worst of 4 shards
+              a2             -    - │ ● in DATACENTER-1/RACK2
+        >  ▾ RACK2           -    1 ├── If DATACENTER-1/RACK2 fails ───────────────────
+              a3             -    - │ would stop: nothing
+              a4             -    1 │ why:        sessions: the only copies of the
+         ▾ AZ-2              1    - │               newest writes are in
+          ▾ DATACENTER-2     1    - │               DATACENTER-1/RACK2
+           ▾ RACK1           -    - │ quorum:     sessions: primary up
+              b1             -    - │ pauses:     sessions: 30 s
+              b2             -    - │
+           ▾ RACK2           -    - │
+              b3             -    - │
+              b4             -    - │
          az›datacenter›rack›node    │
-         ─ If DATACENTER-1/RACK2 fails ────────────────────────── press 3 for details ─
-         would lose: sessions (up to 1 s)
-         would stop: nothing
-         why:        sessions: the only copies of the newest writes are in
-                       DATACENTER-1/RACK2
-         pauses:     sessions: 30 s
-         holds:      orders (4 replicas), catalogue, sessions (leader)
          sql: a value in it becomes too long
-         ↑↓ choose   K kill DATACENTER-1/RACK2   → open   Tab view   ? help   q quit
+         ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
     - run: render --panel domains --size 80x24 --keys ':sq<Tab> SELECT 1<Enter>q:sql <Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
@@ -1440,26 +1440,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed        Stop Lose │ Service     Quorum          If DATAC…1/RACK2 fails
-         ▾ AZ-1              2    2 │ orders (4)  ★●●  needs 2    would have no spare
-          ▾ DATACENTER-1     2    2 │ catalogue   ★●●● needs 3    would have no spare
-           ▸ RACK1           -    - │ sessions    ★ ○  a primary  would lose 1 s
-        >  ▸ RACK2           -    1 │
-         ▾ AZ-2              1    - │ ★ leader  ● replica  ○ standby
-          ▾ DATACENTER-2     1    - │ (4) worst of 4 shards  ● in DATACENTER-1/RACK2
-           ▸ RACK1           -    - │ Stop, Lose = how many services
-           ▸ RACK2           -    - │
-                                    │
+         If killed        Stop Lose │ Service     Quorum     If DATACENTER-1/RACK2 fails
+         ▾ AZ-1              2    2 │ orders (4)  ★●●  needs 2     → no spare
+          ▾ DATACENTER-1     2    2 │ catalogue   ★●●● needs 3     → no spare
+           ▾ RACK1           -    - │ sessions    ★ ○         → no spare, would lose 1 s
+              a1             -    - │ ★ leader  ○ standby  (4) worst of 4 shards
+              a2             -    - │ ● in DATACENTER-1/RACK2
+        >  ▾ RACK2           -    1 ├── If DATACENTER-1/RACK2 fails ───────────────────
+              a3             -    - │ would stop: nothing
+              a4             -    1 │ why:        sessions: the only copies of the
+         ▾ AZ-2              1    - │               newest writes are in
+          ▾ DATACENTER-2     1    - │               DATACENTER-1/RACK2
+           ▾ RACK1           -    - │ quorum:     sessions: primary up
+              b1             -    - │ pauses:     sessions: 30 s
+              b2             -    - │
+           ▾ RACK2           -    - │
+              b3             -    - │
+              b4             -    - │
          az›datacenter›rack›node    │
-         ─ If DATACENTER-1/RACK2 fails ────────────────────────── press 3 for details ─
-         would lose: sessions (up to 1 s)
-         would stop: nothing
-         why:        sessions: the only copies of the newest writes are in
-                       DATACENTER-1/RACK2
-         pauses:     sessions: 30 s
-         holds:      orders (4 replicas), catalogue, sessions (leader)
          sql: there is no query
-         ↑↓ choose   K kill DATACENTER-1/RACK2   → open   Tab view   ? help   q quit
+         ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
 
 - name: slow-screen
   steps:
@@ -1470,34 +1470,34 @@
 
           SLOW   3 of 4 services are slower.
 
-         If killed  Stop Lose │ Service   Shard Quorum                    Now
-        >▾ a           -    - │ db              ★ ● ●  3 up, needs 2      200 ms slower
-             n1     SLOW      │ app             ● ●    2 up, needs 1      200 ms slower
-             n2        -    - │ log (3)   p0    ★ ● ●  3 in sync, needs 2 ok
-         ▾ b           -    - │ pg              ● ★  ○ 2 voting, needs 1  200 ms slower
+         If killed  Stop Lose │ Service    Quorum                                Now                Data
+        >▾ a           -    - │ db         ★ ● ●   3 up, needs 2                 200 ms slower
+             n1     SLOW      │ app        ● ●     2 of 2 up                     200 ms slower
+             n2        -    - │ log (3)    ★ ● ●   3 in sync, needs 2            ok
+         ▾ b           -    - │ pg         ● ★  ○  2 in sync, needs 1            200 ms slower
              n3        -    - │
              n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
          ▾ c           -    - │ Stop, Lose = how many services
-             n5        -    - │
-             n6        -    - │
-         Shared               │
-           switch      2    - │
-           net         -    - │
+             n5        -    - ├── Now ───────────────────────────────────────────────────────────────────────────────
+             n6        -    - │ why: db: n1 is slow, and leads
+         Shared               │      no failover starts while n1 answers within 1 s
+           switch      2    - │      app: db is slower
+           net         -    - │      pg: writes wait for n1
+                              │      no failover starts while n1 answers within 30 s
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
          az › node            │
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
-         why: db: n1 is slow, and leads
-              no failover starts while n1 answers within 1 s
-              app: db is slower
-              pg: writes wait for n1
-              no failover starts while n1 answers within 30 s
-
-
-
-
-
-
-
-
          ─ start › slow n1 200ms disk ───────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K kill a   u undo   → services   Enter zoom in   Tab next view   D shut it down   ? help   q quit
     - run: render ../slow-text/input.yaml heal then slow n1 200ms --size 110x34 --keys 2
@@ -1544,24 +1544,24 @@
 
           SLOW   All 4 services are slower.
 
-         If killed  Stop Lose │ Service  Quorum               Now
-        >▾ a           -    - │ db       ★●●  3 up, needs 2   4 s slower
-             n1     SLOW      │ app      ●●   2 up, needs 1   4 s slower
-             n2        -    - │ log (3)  ★●●  3 up, needs 2   6 s slower
-         ▸ b        n3 SLOW   │ pg       ●★ ○ needs 1 voting  6 s slower
-         ▸ c           -    - │
-         Shared               │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards
-           switch      2    - │ ● in a  Stop, Lose = how many services
-           net         -    - │
+         If killed  Stop Lose │ Service  Quorum             Now         Data
+        >▾ a           -    - │ db       ★●●  3 up, needs 2 4 s slower
+             n1     SLOW      │ app      ●●   2 of 2 up     4 s slower
+             n2        -    - │ log (3)  ★●●  needs 2       6 s slower
+         ▾ b           -    - │ pg       ●★ ○ see details   6 s slower
+             n3     SLOW      │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards
+             n4        -    - │ ● in a  Stop, Lose = how many services
+         ▾ c           -    - ├── Now ─────────────────────────────────────────────────
+             n5        -    - │ why:    db: n1 is slow, and leads
+             n6        -    - │         app: db is slower
+         Shared               │         log: n1 is slow, and leads
+           switch      2    - │         no failover starts while n1 answers within 9 s
+           net         -    - │         pg: n3 is slow, and leads
+                              │         no failover starts while n3 answers within 30 s
+                              │ then:   db: the others replace n1 after about 1 s
+                              │ quorum: pg: 2 in sync, needs 1
                               │
          az › node            │
-         ─ Now ───────────────────────────────────── 1 more line: press 3 for details ─
-         why:      db: n1 is slow, and leads
-                   app: db is slower
-                   log: n1 is slow, and leads
-                   no failover starts while n1 answers within 9 s
-                   pg: n3 is slow, and leads (1 more line)
-         then:     db: the others replace n1 after about 1 s
          ─ start › slow n1 n3 2s ──────────────────────────────────────────────────────
          K kill a   u undo   → services   Enter zoom in   Tab view   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms --size 44x36
@@ -1583,23 +1583,23 @@
            switch               2    -
            net                  -    -
 
-          Service, quorum Now
-          db              400 ms slower
-          ★●●  needs 2
-          app             400 ms slower
-          ●●   needs 1
-          log (3)         400 ms slower
-          ★●●  needs 2
-          pg              200 ms slower
-          ●★ ○ 2, needs 1
+          Service  Quorum
+          db       ★●●  3 up, needs 2
+            400 ms slower
+          app      ●●   2 of 2 up
+            400 ms slower
+          log (3)  ★●●  3 in sync, needs 2
+            400 ms slower
+          pg       ●★ ○ 2 in sync, needs 1
+            200 ms slower
           ★ leader  ○ standby  (3) worst of 3 shards
-         ─ Now ─────────────────────────── 5 more ─
-         why:      db: n1 is slow, and leads
-                   no failover starts while n1
-                     answers within 1 s
-                   app: db is slower
-                   log: n1 is slow, and leads …
-         marks of: shard log/p0
+         ─ Now ───────────────────── 5 more lines ─
+         why: db: n1 is slow, and leads
+              no failover starts while n1 answers
+                within 1 s
+              app: db is slower
+              log: n1 is slow, and leads …
+
 
          ─ start › slow n1 200ms ──────────────────
          K kill a   u undo   → services   ? help
@@ -1610,34 +1610,34 @@
 
           SLOW   All 4 services are slower.
 
-         If killed  Stop Lose │ Service   Shard Quorum                    Now
-        >▾ a        SLOW      │ db              ★ ● ●  3 up, needs 2      400 ms slower
-             n1        -    - │ app             ● ●    2 up, needs 1      400 ms slower
-             n2        -    - │ log (3)   p0    ★ ● ●  3 in sync, needs 2 400 ms slower
-         ▾ b           -    - │ pg              ● ★  ○ 2 voting, needs 1  200 ms slower
+         If killed  Stop Lose │ Service    Quorum                                Now                Data
+        >▾ a        SLOW      │ db         ★ ● ●   3 up, needs 2                 400 ms slower
+             n1        -    - │ app        ● ●     2 of 2 up                     400 ms slower
+             n2        -    - │ log (3)    ★ ● ●   3 in sync, needs 2            400 ms slower
+         ▾ b           -    - │ pg         ● ★  ○  2 in sync, needs 1            200 ms slower
              n3        -    - │
              n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
          ▾ c           -    - │ Stop, Lose = how many services
-             n5        -    - │
-             n6        -    - │
-         Shared               │
-           switch      2    - │
-           net         -    - │
+             n5        -    - ├── Now ───────────────────────────────────────────────────────────────────────────────
+             n6        -    - │ why: db: n1 is slow, and leads
+         Shared               │      no failover starts while n1 answers within 1 s
+           switch      2    - │      app: db is slower
+           net         -    - │      log: writes wait for n1
+                              │      no failover starts while n1 answers within 9 s
+                              │      pg: writes wait for n1
+                              │      no failover starts while n1 answers within 30 s
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
+                              │
          az › node            │
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
-         why: db: n1 is slow, and leads
-              no failover starts while n1 answers within 1 s
-              app: db is slower
-              log: writes wait for n1
-              no failover starts while n1 answers within 9 s
-              pg: writes wait for n1
-              no failover starts while n1 answers within 30 s
-
-
-
-
-
-
          ─ start › slow a 200ms ─────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K kill a   u undo   → services   Enter zoom in   Tab next view   D shut it down   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms then kill n1 --size 80x24
@@ -1647,24 +1647,24 @@
 
           PAUSE   All 4 services pause.  n1 failed.
 
-         If killed  Stop Lose │ Service  Quorum               Now
-         ▾ a           -    - │ db       ✕●●  2 up, needs 2   no spare, new leader
-        >    n1     DEAD      │ app      ●●   2 up, needs 1   ok
-             n2        -    - │ log (3)  ✕★●  2 up, needs 2   no spare
-         ▸ b           3    - │ pg       ✕★ ● 2 up, needs 1   degraded
-         ▸ c           3    - │
-         Shared               │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
-           switch      2    - │ Stop, Lose = how many services
+         If killed  Stop Lose │ Service  Quorum             Now         Data
+         ▾ a           -    - │ db       ✕●●  2 up, needs 2 no spare    new leader
+        >    n1     DEAD      │ app      ●●   2 of 2 up     ok
+             n2        -    - │ log (3)  ✕★●  needs 2       no spare
+         ▾ b           3    - │ pg       ✕★ ● needs 1       degraded
+             n3        3    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
+             n4        ?    - │ Stop, Lose = how many services
+         ▾ c           3    - ├── Now ─────────────────────────────────────────────────
+             n5        3    - │ pauses: pg 40 s; 3 others up to 9 s
+             n6        ?    - │
+         Shared               │
+           switch      2    - │
            net         -    - │
                               │
+                              │
+                              │
+                              │
          az › node            │
-         ─ Now ────────────────────────────────────────────────────────────────────────
-         marks of: shard log/p0
-         pauses:   pg 40 s; 3 others up to 9 s
-
-
-
-
          ─ start › slow n1 200ms › kill n1 ────────────────────────────────────────────
          K heal n1   u undo   → services   Enter its shards   Tab view   ? help   q quit
     - run: render ../slow-text/input.yaml heal then slow n1 200ms then kill n1 --size 110x34 --keys 4

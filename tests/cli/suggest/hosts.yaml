@@ -33,7 +33,7 @@
       db: {system: primary-standby, replicas: [pg-prod-01.fra2.example.net, pg-prod-02.fra2.example.net]}
   run: ["render", "FILE", "--size", "80x24", "--panel", "map", "--keys", "e"]
   exit: 0
-  text: ['(?m)^[^│\n]*pg[^│\n]*01[^│\n]*│', '(?m)^[^│\n]*pg[^│\n]*02[^│\n]*│']
+  text: ['(?m)^[^│\n]*pg[^│\n]*01[^│\n]*│', '(?m)^[^│\n]*pg[^│\n]*02[^│\n]*[│├]']
   mentions: |
     pg-prod-01 | r1 1 1 1s | pg-prod-01 1 1 | web-prod-01 pg-prod-01 | r2 | pg-prod-02 | web-prod-02 | pg-prod-01 3 | pg-prod-01
     pg-prod-01

@@ -42,7 +42,7 @@
       db: {system: patroni, replicas: [a, b, c]}
   run: render FILE --size 120x36 --keys ':kill a<Enter>'
   exit: 0
-  text: ['lost: +db \(up to 30 s\)', 'why: +db: the only copies of the newest writes were in az a']
+  text: ['db .* LOST 30 s', 'why: +db: the only copies of the newest writes were in az a']
 
 - name: whole-shard
   why: The row of a shard without a copy may lose all.
@@ -75,7 +75,7 @@
   text: [bring back a and b\n]
 
 - name: shard-count
-  why: No shard accepts writes, so the row doesn't say only '1 SHARD DOWN'
+  why: No shard accepts writes, so the row doesn't say PARTLY DOWN
   yaml: |
     faultline: 1
     levels: [rack]
@@ -86,7 +86,7 @@
         shards: {s1: [a, b], s2: [a, c], s3: [b, c]}
   run: render FILE --size 160x40 --keys ':kill a b<Enter>'
   exit: 0
-  text: ['1 SHARD DOWN, 2 READ-ONLY']
+  text: ['DOWN .* 1 of 3 shards down, 2 more stop']
 
 - name: stops-more
   why: The only service has stopped, so no domain stops one more service
@@ -103,7 +103,7 @@
           gamma: [a1, b1, c1]
   run: render FILE --size 120x36 --keys ':kill a<Enter>'
   exit: 0
-  text: ['▾ b .* more ']
+  text: ['▾ b +\+ ', '\+ more requests fail']
   not_text: [\+1]
 
 - name: timeline

@@ -416,10 +416,10 @@
       stdout: |2
          input.yaml (simulation)                                           Map  Replicas  Shards  Timeline
           OUTAGE   2 of 3 services stop; db may lose data.  a1 and a3 failed.
-         Shard     Data                Now                           Quorum                 Stopped (RTO)
-        >db        may lose up to 1 s   DOWN                         no primary             until promoted
-         web       safe                 WAITS FOR db                 2 up, needs 1          while it waits
-         store     safe                no spare                      1 up, needs 1          for 70 s
+         Shard     Data             Now                   Quorum              Stopped (RTO)   Leader
+        >db        may lose 1 s     DOWN                  no primary          until promoted  none (was a1)
+         web       safe             WAITS FOR db          2 up, needs 1       while it waits
+         store     safe             no spare              1 up, needs 1       for 70 s        b3, fallback
 
 
 

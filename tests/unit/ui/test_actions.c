@@ -120,7 +120,7 @@ static void lost_writes__are_blamed_on_the_step_that_lost_them(void **state)
 	                             100, 30, true);
 
 	assert_shows(press(&f, "1K"), "db lost data.  n1 failed.");
-	assert_shows(press(&f, "K"), "LOST up to 1 s");
+	assert_shows(press(&f, "K"), "LOST 1 s");
 	for (size_t i = 0; i < sizeof(harmless) / sizeof(*harmless); i++) {
 		assert_hides(press(&f, harmless[i]), "would lose writes");
 	}
@@ -154,10 +154,10 @@ static void next_failure__is_the_first_one_after_a_heal(void **state)
 	struct fixture f = open_example();
 
 	(void)state;
-	assert_shows(press(&f, "jK/eu-2<Enter>"), "fails too");
-	assert_hides(press(&f, "/eu-1<Enter>K"), "fails too");
+	assert_shows(press(&f, "jK/eu-2<Enter>"), "also fails");
+	assert_hides(press(&f, "/eu-1<Enter>K"), "also fails");
 	assert_hides(screen(&f), "next failure");
-	assert_shows(press(&f, "X/eu-2<Enter>"), "fails too");
+	assert_shows(press(&f, "X/eu-2<Enter>"), "also fails");
 	release(&f);
 }
 

@@ -125,16 +125,17 @@ static bool row_has(const struct fixture *f, int y, const char *text)
 	return strstr(sb_text(&row), text) != NULL;
 }
 
+/* A row has the quorum of `whatif`, leaves its count to the marks, or needs the room for a loss. */
 static bool shows_quorum(const struct fixture *f, int y, const struct shard_snapshot *now)
 {
 	static const uint16_t no_sides[2];
 	CLEANUP(arena_release) struct arena a = {0};
-	char numbers[40], bare[40];
 
-	snprintf(bare, sizeof(bare), " %u, needs %u ", now->quorum.up, now->quorum.needed);
-	snprintf(numbers, sizeof(numbers), " %u up, needs %u ", now->quorum.up, now->quorum.needed);
-	return row_has(f, y, TEXT(&a, sb_add_quorum, f->m, now, no_sides, WORDING_FULL)) ||
-	       row_has(f, y, numbers) || row_has(f, y, bare); /* it gets shorter before a name does */
+	return row_has(f, y, TEXT(&a, sb_add_quorum, f->m, now, no_sides, WORDING_SHORT)) ||
+	       row_has(f, y, arena_printf(&a, "  needs %u ", now->quorum.needed)) ||
+	       row_has(f, y, arena_printf(&a, " needs %u  ", now->quorum.needed)) ||
+	       row_has(f, y, SEE_DETAILS) ||
+	       (f->grid.w < 100 && (row_has(f, y, " lose") || row_has(f, y, "LOST")));
 }
 
 static bool all_rows_show_quorum(const struct fixture *f, const struct outcome_table *t,
@@ -253,9 +254,12 @@ static void add_pane_cells(struct strbuf *sb, const struct fixture *f, struct re
 		CLEANUP(sb_release) struct strbuf row = {0};
 
 		sb_add_row(&row, &f->grid, y);
-		for (const char *c = sb_text(&row); *c;) {
+		const char *divider = pane.x > 1 ? strstr(sb_text(&row), "│") : NULL;
+		const char *start = divider ? divider + strlen("│") : sb_text(&row);
+
+		for (const char *c = start; *c;) {
 			const size_t blanks = strspn(c, " ");
-			const bool ends_cell = c == row.text ? blanks == 1 : blanks > 1;
+			const bool ends_cell = c == start ? blanks == 1 : blanks > 1;
 
 			sb_addc(sb, ends_cell ? '|' : *c);
 			c += blanks ? blanks : 1;
@@ -382,7 +386,7 @@ static bool shows_all_stops(const struct fixture *f, const struct outcome_table 
 	for (uint32_t v = 0; v < model_count_own_services(f->m); v++)
 		stopped += t->flags[v] & STOP_FLAGS && !has_in_rows(rows, v, "") &&
 		           !strstr(rest, service_name(f->ui, v));
-	return stopped <= MAX(count_before(rest, " stopped"), sum_counts(rest));
+	return stopped <= sum_counts(rest);
 }
 
 static bool pane_has_all_harm(const struct fixture *f, const struct outcome_table *t,
@@ -404,7 +408,7 @@ static bool shows_all_harm(const struct fixture *f, const struct outcome_table *
 	CLEANUP(sb_release) struct strbuf rest = {0}, cells = {0};
 
 	add_pane_cells(&cells, f, pane);
-	add_topic(&rest, sb_text(&cells), "|also now:");
+	add_topic(&rest, sb_text(&cells), reads_lists ? "|stopped:" : "|also now:");
 	sb_addc(&rest, ' ');
 	sb_add_row(&rest, &f->grid, y);
 	const struct harm_texts texts = {rows, sb_text(&rest), reads_lists ? sb_text(&cells) : ""};

@@ -19,6 +19,7 @@
 #include "lib/randoms.h"
 #include "lib/wording.h"
 #include "model/names.h"
+#include "output/words/cell_words.h"
 #include "output/words/forecast_words.h"
 #include "ui/core/core_p.h"
 
@@ -177,19 +178,12 @@ static void must_hold(const struct world *w, bool holds, const char *claim, plac
 
 /* ---- claims ---- */
 
-static bool begins_with_no_copy(const char *text)
+static bool names_missing_copy(const char *text)
 {
-	static const char *const words[] = {
-		"may lose all",  "may lose part", "would lose all",  "would lose part", "may lose 1 of",
-		"may lose 2 of", "may lose 3 of", "would lose 1 of", "would lose 2 of", "would lose 3 of"};
-
-	ARRAY_EACH(word, words, COUNT_OF(words))
-		if (!strncmp(text, *word, strlen(*word)))
-			return true;
-	return false;
+	return strstr(text, "lose all") || strstr(text, "lose part") || strstr(text, " shard");
 }
 
-/* Returns the health that sb_add_service_change() warns of, or HEALTH_RUNNING. */
+/* Returns the health that a forecast warns of, or HEALTH_RUNNING. */
 static enum health health_of_change(const struct service_change *change)
 {
 	return change->trend == TREND_SAME ? HEALTH_RUNNING : service_change_news(change).worst;
@@ -212,13 +206,13 @@ static unsigned check_table(struct world *w)
 		const enum health c = health_of_change(f);
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		sb_add_service_change(&text, w->m, s, f, UI_MAX_W);
+		sb_add_future_outcome(&text, w->m, &f->then, f->is_in_doubt);
 		if (!health_is_outage(c))
 			must_hold(w, !stops(w, VERB_KILL, p, s), sb_text(&text), p);
 		else if (runs(w, s) && c != HEALTH_SPLIT_BRAIN)
 			must_hold(w, stops(w, VERB_KILL, p, s), sb_text(&text), p);
 		if (losses_of(w, p, s).data)
-			must_hold(w, begins_with_no_copy(sb_text(&text)), sb_text(&text), p);
+			must_hold(w, names_missing_copy(sb_text(&text)), sb_text(&text), p);
 		if (stops(w, VERB_DRAIN, p, s))
 			must_hold(
 				w, health_is_outage(health_of_change(&known_forecast(w->ui, both[1])->changes[s])),

@@ -18,45 +18,40 @@
 
 #define SEED 20251221u
 
-/* Number of shards by health, for one service or all. */
-/* The shards of a service by their health in the table of `whatif`, where pauses are over. */
-struct counts { uint32_t shards, in[HEALTH_LEVELS]; };
+/* The shards of a service by their state in the table of `whatif`, where pauses are over. */
+struct counts {
+	uint32_t shards, stopped, in[HEALTH_LEVELS];
+	shard_flags flags;
+};
 
 static struct counts count(const struct outcome_table *t, uint32_t service)
 {
 	struct counts c = {.shards = 0};
 
 	VEC_EACH(line, &t->lines) {
-		const shard_flags flags = line->flags & ~(SHARD_PAUSE | SHARD_CUT_OFF);
+		const shard_flags flags = line->flags & ~(SHARD_PAUSE | SHARD_CUT_OFF | DATA_FLAGS);
 
 		if (line->service != service)
 			continue;
 		c.shards += line->nshards;
+		c.stopped += flags & STOP_FLAGS ? line->nshards : 0;
+		c.flags |= line->flags;
 		c.in[health_of(flags)] += line->nshards - line->ncut_off;
 		c.in[health_of(flags | SHARD_CUT_OFF)] += line->ncut_off;
 	}
 	return c;
 }
 
-/* Appends the start of a row in the table of services: "s0 READ-ONLY in 1 of 6". */
+/* Appends the start of a row in the table of services: "s0 PARTLY DOWN". */
 static void add_expected_row(struct strbuf *sb, const char *name, const struct counts *c)
 {
 	const enum health now = health_worst(c->in);
-	const bool has_amount = now == HEALTH_MAY_LOSE_WRITES || now == HEALTH_LOST_WRITES;
+	const bool is_partial = c->stopped && c->stopped < c->shards && now != HEALTH_SPLIT_BRAIN;
 
-	if (now >= HEALTH_DATA_OFFLINE && c->in[now] < c->shards) {
-		sb_addf(sb, "%s %s %u of %u ", name, now == HEALTH_DATA_LOST ? "LOST" : "may lose",
-		        c->in[now], c->shards);
+	sb_addf(sb, "%s %s", name, is_partial ? "PARTLY DOWN" : health_word(now));
+	if (!(c->flags & LOSS_FLAGS) || now == HEALTH_WAITS || now == HEALTH_SLOW)
 		return;
-	}
-	if (has_amount)
-		sb_addf(sb, "%s %s", name, now == HEALTH_LOST_WRITES ? "LOST" : "may lose");
-	else if (now >= HEALTH_DATA_OFFLINE)
-		sb_addf(sb, "%s %s", name, now == HEALTH_DATA_LOST ? "LOST" : "may lose");
-	else
-		sb_addf(sb, "%s %s", name, health_word(now));
-	if (c->in[now] < c->shards && !has_amount && now != HEALTH_WAITS)
-		sb_addf(sb, " in %u of %u ", c->in[now], c->shards);
+	sb_add(sb, c->flags & PERMANENT_LOSS_FLAGS ? ", LOST" : ", may lose");
 }
 
 /* Appends the row of a service, starting with its name, with single spaces. */
@@ -92,7 +87,7 @@ static void assert_service_is_so(struct fixture *f, const struct outcome_table *
 	}
 	add_expected_row(&expected, name, &c);
 	add_row_of(&shown, f, name);
-	if (strncmp(sb_text(&shown), sb_text(&expected), expected.len))
+	if (strncmp(sb_text(&shown), sb_text(&expected), expected.len) != 0)
 		fail_msg("'%s' is shown, not '%s':\n%s", sb_text(&shown), sb_text(&expected), screen(f));
 	sb_release(&shown);
 	sb_release(&expected);

@@ -22,7 +22,7 @@ static void first_screen__answers_before_it_is_asked(void **state)
 	(void)state;
 	struct fixture f = open_example();
 
-	assert_shows(row(&f, "solo !"), "would stop, may lose all");
+	assert_shows(row(&f, "solo !"), "-> down -> may lose all");
 	const char *s = screen(&f);
 
 	assert_shows(s, " ALL SERVICES UP\n");

@@ -19,7 +19,6 @@
 #include "output/words/step_lines.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/why_words.h"
-#include "ui/view/health_cells_p.h"
 #include "ui/view/view_p.h"
 
 /* ---- next failures that would hurt ---- */
@@ -157,17 +156,14 @@ static bool are_failures_known(const struct ui *ui, uint32_t shard)
 	return w->shard == shard && w->version == state_version(ui->state) && w->knows_failures;
 }
 
-/* Adds "no writes, may lose 1 s", as the forecast of a service with one shard. */
-static void add_harm(struct strbuf *sb, const struct ui *ui, uint32_t shard,
-                     const struct shard_failure *d)
+/* Adds "read-only, may lose 1 s". */
+static void add_harm(struct strbuf *sb, const struct ui *ui, const struct shard_failure *d)
 {
-	struct service_change forecast = {.then = service_health_of_equal_shards(d->flags, 1),
-	                                  .added = d->flags,
-	                                  .is_in_doubt = d->is_in_doubt};
+	struct service_health then = service_health_of_equal_shards(d->flags, 1);
 
-	forecast.then.missing = d->missing;
-	forecast.then.pause = d->pause;
-	sb_add_service_change(sb, ui->m, model_service_of(ui->m, shard), &forecast, UI_MAX_W);
+	then.missing = d->missing;
+	then.pause = d->pause;
+	sb_add_future_outcome(sb, ui->m, &then, d->is_in_doubt);
 }
 
 /* Begins a row about a place: "rack a-rack-1". */
@@ -200,7 +196,7 @@ static void describe_next_failures(struct document *doc, const struct ui *ui, ui
 	VEC_EACH(d, harmful) {
 		begin_place_row(doc, d->place);
 		document_cell(doc, health_terms[health_of(d->flags)].tone, "%s",
-		              TEXT(&doc->arena, add_harm, ui, shard, d));
+		              TEXT(&doc->arena, add_harm, ui, d));
 	}
 }
 
@@ -420,8 +416,6 @@ static void move_times_below_row(struct document *doc, const struct ui *ui)
 static void describe_outcome(struct document *doc, const struct ui *ui,
                              const struct outcome_table *t)
 {
-	CLEANUP(sb_release) struct strbuf quorum = {0};
-
 	if (!layout_has(&ui->layout, VIEW_SHARDS)) {
 		document_add_outcome_rows(doc, t, TENSE_NOW, DETAIL_ALL);
 		vec_clear(&doc->lines); /* all labeled lines follow the replicas */
@@ -429,10 +423,12 @@ static void describe_outcome(struct document *doc, const struct ui *ui,
 		VEC_EACH(row, &doc->rows)
 			drop_first_cell(row);
 		move_times_below_row(doc, ui);
-	} else if (!shards_show_quorum(ui)) {
-		sb_add_fitting_quorum(&quorum, ui, *t->lines.at->examples, t->lines.at->now, UI_MAX_W);
-		document_headline(doc, "Quorum", TONE_FAINT, "%s", sb_text(&quorum));
+		return;
 	}
+	const char *quorum = quorum_cell(&doc->arena, ui, t->lines.at->now, COUNT_IS_HIDDEN, UI_MAX_W);
+
+	if (!shards_show_quorum(ui) || text_cells(quorum) > SHARDS_QUORUM_W)
+		document_headline(doc, "Quorum", TONE_FAINT, "%s", quorum);
 }
 
 static void write_state(struct ui *ui, uint32_t shard)

@@ -338,13 +338,6 @@ void map_show_next(struct ui *ui)
 
 /* ---- the view ---- */
 
-/* Finds what the selection holds, and where the marked replicas are. */
-static void find_shown_placement(struct ui *ui)
-{
-	hosted_services_find(ui);
-	replica_counts_work(ui, &(uint32_t){UINT32_MAX});
-}
-
 /* The tree may choose a more harmful sibling, but not once a requirement is known to be missed. */
 static bool is_new_proposal(const struct ui *ui, place_id proposed)
 {
@@ -375,7 +368,7 @@ static void prepare_map(struct ui *ui, struct rect r)
 	selected_step_set(ui, ui->step.typed);
 	map_lay_out(ui, r);
 	if (!is_too_large_for_frame(ui))
-		find_shown_placement(ui);
+		replica_counts_work(ui, &(uint32_t){UINT32_MAX});
 	layout_put_details_below_map(&ui->layout, map->pane.y);
 }
 
@@ -390,8 +383,11 @@ static void draw_map(const struct ui *ui, struct grid *g, struct rect r, bool fo
 		draw_tree(ui, g);
 	if (map->table.h > 0)
 		draw_service_table(ui, g);
-	if (!layout_has(&ui->layout, VIEW_DETAILS))
-		put_grid_pane(ui, g, map->pane);
+	if (layout_has(&ui->layout, VIEW_DETAILS))
+		return;
+	put_grid_pane(ui, g, map->pane);
+	if (map->pane.x > r.x && map->pane.h)
+		grid_put(g, map->table.x - 1, map->pane.y, 2, STYLE_FRAME, ui->ascii ? "+-" : "├─");
 }
 
 /* The grid computes the verdicts and the forecasts, which can change its proposal. */
@@ -405,7 +401,6 @@ static bool compute_map(struct ui *ui, uint32_t *budget)
 		prepare_map(ui, panel_inside(ui, VIEW_DOMAINS));
 		selected_step_set(ui, ui->step.typed);
 	}
-	hosted_services_find(ui);
 	return ui->views[VIEW_REPLICAS]->work(ui, budget) || replica_counts_work(ui, budget);
 }
 
@@ -457,11 +452,10 @@ static void pin_map(struct ui *ui)
 
 static void release_map(struct ui *ui)
 {
-	vec_free(&MAP(ui)->hosted.all);
 	VEC_EACH(zoom, &MAP(ui)->zooms)
 		free(zoom->view.is_open);
 	free_all(MAP(ui)->zooms.at, MAP(ui)->view.is_open, MAP(ui)->order.at, MAP(ui)->last_page.at,
-	         MAP(ui)->quorums.at, MAP(ui)->told_now, MAP(ui)->told_then);
+	         MAP(ui)->shown.at, MAP(ui)->told_now, MAP(ui)->told_then);
 }
 
 static void follow_step_on_map(struct ui *ui, enum ui_moved how)

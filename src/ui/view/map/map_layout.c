@@ -10,11 +10,14 @@
 enum {
 	STACKED_H = 15,   /* a narrow view with fewer rows shows one list at a time */
 	PANE_VIEW_H = 12, /* a view with fewer rows has no pane */
+	LEAST_PANE_H = 6, /* five rows, and the title */
+	USUAL_PANE_H = 8, /* the legend only gets a second row if it leaves this much */
 	ROOMY_PANE_H = 11,
 	DIVIDER_W = 2,      /* a gap, and the line */
 	LEAST_NAMES_W = 10, /* of the tree; long names can take up to USUAL_NAMES_W from the table */
 	SHORT_NAMES_W = 11, /* the tree opens rows of this width, whatever the table needs */
 	USUAL_NAMES_W = 16,
+	OVERDRAWN_W = 8,    /* what names that must differ can take from the column Data */
 	SIDE_LABEL_W = 4,   /* " [1]" */
 	TALL_PHONE_H = 54,  /* with fewer rows, a domain gets less than a whole finger's height */
 	TOUCHED_DOMAINS = 4 /* the table leaves room for so many of them */
@@ -71,11 +74,14 @@ static int width_of_tree(const struct tree_columns *c)
 	return c->names_w + c->level_w + c->harm_w;
 }
 
-/* Returns the columns that the tree can't do without. Long names get up to `room` cells. */
-static struct tree_columns plan_tight_tree(const struct ui *ui, int room)
+/*
+ * Returns the columns that the tree can't do without. Long names get up to `room` cells, or up to
+ * `most` if they would otherwise look alike.
+ */
+static struct tree_columns plan_tight_tree(const struct ui *ui, int room, int most)
 {
 	const struct tree_view *view = &MAP(ui)->view;
-	const int names_w = larger(least(view->names_w, room), least(view->least_names_w, ui->w / 2));
+	const int names_w = larger(least(view->names_w, room), least(view->least_names_w, most));
 
 	return (struct tree_columns){
 		.indent = 1, .names_w = larger(names_w, LEAST_NAMES_W), .harm_w = TREE_HARM_W};
@@ -102,12 +108,26 @@ static int height_of_table(const struct ui *ui)
 	       larger((int)model_count_shown_services(ui->m), 1) * MAP(ui)->service_columns.pitch;
 }
 
-/* Returns the rows that the lists leave to the pane, with its title. */
+/* Returns the rows of the pane, with its title, if the lists could use them all. */
 static int height_of_pane(const struct ui *ui, struct rect r)
 {
 	if (r.h < PANE_VIEW_H)
 		return 0;
-	return least(r.h / (ui_is_narrow(ui) ? 4 : 3) + 1, ROOMY_PANE_H);
+	return least(larger(r.h / 4 + 1, ui_is_narrow(ui) ? 0 : LEAST_PANE_H), ROOMY_PANE_H);
+}
+
+/* Shares the rows of `r` among the table, its legend and the pane. Returns those above that. */
+static int share_rows_with_pane(struct ui *ui, struct rect r)
+{
+	const int whole_h = height_of_table(ui), spare = r.h - whole_h;
+	const int pane_h = height_of_pane(ui, r);
+
+	if (spare >= least(pane_h, LEAST_PANE_H)) {
+		MAP(ui)->table.h = whole_h;
+		return pane_h ? whole_h + (spare > USUAL_PANE_H) + (spare > ROOMY_PANE_H + 2) : r.h;
+	}
+	MAP(ui)->table.h = r.h - pane_h - (pane_h > LEAST_PANE_H);
+	return r.h - pane_h;
 }
 
 /* Puts the table beside the tree. Returns the cells that it doesn't need. */
@@ -119,26 +139,27 @@ static int place_table_beside(struct ui *ui, const struct table_needs *needs, st
 	map->tree = (struct rect){r.x, r.y, tree_w, r.h};
 	/* the last text may use the margin of the screen */
 	map->table = (struct rect){x, r.y, r.x + r.w + 1 - x, r.h};
-	return plan_service_columns(&map->service_columns, needs, map->table);
+	return plan_service_columns(&map->service_columns, ui, needs, map->table);
 }
 
-static void place_side_by_side(struct ui *ui, const struct table_needs *needs, struct rect r)
+/* Returns the first row of the pane. */
+static int place_side_by_side(struct ui *ui, const struct table_needs *needs, struct rect r)
 {
 	struct map *map = MAP(ui);
 	struct tree_columns *c = &map->tree_columns;
 	const int room = r.w + 1 - DIVIDER_W - TREE_HARM_W;
 	const int spare_w = room - usual_table_width(needs), most_w = room - least_table_width(needs);
-	int names_w = larger(spare_w, larger(USUAL_NAMES_W, ui->w / 6));
+	const int names_w = least(larger(spare_w, larger(USUAL_NAMES_W, ui->w / 6)), most_w);
 
-	r.h -= height_of_pane(ui, r);
 	fill_tree(ui, r.h, larger(spare_w, r.h >= ROOMY_H ? USUAL_NAMES_W : SHORT_NAMES_W));
-	if (larger(map->view.least_names_w, LEAST_NAMES_W) <= most_w)
-		names_w = least(names_w, most_w); /* or else each service would take two rows */
-	*c = plan_tight_tree(ui, names_w);
+	*c = plan_tight_tree(ui, names_w, most_w + OVERDRAWN_W);
 	widen_tree(ui, c, place_table_beside(ui, needs, r));
 	place_table_beside(ui, needs, r);
-	map->tree.h = map->table.h = least(
-		r.h, larger(height_of_tree(ui), height_of_table(ui) + ROOMY_FOOT_H - 1));
+	const int pane_y = r.y + share_rows_with_pane(ui, r);
+
+	if (layout_has(&ui->layout, VIEW_DETAILS)) /* they take the whole width */
+		map->tree.h = pane_y - r.y;
+	return pane_y;
 }
 
 /* Gives both lists the whole width, and the tree `tree_h` rows or as many as it can fill. */
@@ -147,7 +168,7 @@ static void place_narrow_tree(struct ui *ui, struct rect r, int tree_h)
 	struct tree_columns *c = &MAP(ui)->tree_columns;
 
 	fill_tree(ui, tree_h, UI_MAX_W);
-	*c = plan_tight_tree(ui, r.w - 1 - TREE_HARM_W);
+	*c = plan_tight_tree(ui, r.w - 1 - TREE_HARM_W, ui->w / 2);
 	widen_tree(ui, c, r.w - 1 - width_of_tree(c));
 	MAP(ui)->tree = (struct rect){r.x, r.y, width_of_tree(c), least(tree_h, height_of_tree(ui))};
 }
@@ -173,6 +194,18 @@ static void place_one_list(struct ui *ui, struct rect r)
 	map->table.h = map->is_on_services ? h : 0;
 }
 
+/* Returns the first row of the pane. */
+static int place_narrow_lists(struct ui *ui, struct rect r)
+{
+	const struct map *map = MAP(ui);
+
+	if (r.h >= STACKED_H)
+		place_stacked(ui, r);
+	else
+		place_one_list(ui, r);
+	return larger(map->tree.y + map->tree.h, map->table.y + map->table.h);
+}
+
 /* ---- all parts ---- */
 
 /* A headline that is longer than its rows takes some from the top of a list. */
@@ -189,20 +222,19 @@ static void place_parts(struct ui *ui, struct rect r)
 	struct map *map = MAP(ui);
 	const struct table_needs needs = measure_table(ui);
 	const struct rect whole = {r.x, r.y - ui->layout.overflow, r.w, r.h + ui->layout.overflow};
+	int y = r.y;
 
 	map->table = (struct rect){whole.x, whole.y, whole.w + 1, 0};
-	plan_service_columns(&map->service_columns, &needs, map->table);
+	plan_service_columns(&map->service_columns, ui, &needs, map->table);
 	if (!ui_is_narrow(ui))
-		place_side_by_side(ui, &needs, whole);
-	else if (whole.h >= STACKED_H)
-		place_stacked(ui, whole);
+		y = larger(place_side_by_side(ui, &needs, whole), y);
 	else
-		place_one_list(ui, whole);
+		y = larger(place_narrow_lists(ui, whole), y);
 	if (state_partitioned(ui->state))
-		widen_for_partition(&map->service_columns, &needs);
-	const int y = larger(larger(map->tree.y + map->tree.h, map->table.y + map->table.h), r.y);
+		widen_for_partition(&map->service_columns, &needs, map->table);
+	const int x = ui_is_narrow(ui) ? r.x : map->table.x + SERVICE_SIGN_W;
 
-	map->pane = (struct rect){r.x, y, r.w, r.y + r.h - y};
+	map->pane = (struct rect){x, y, r.x + r.w - x, r.y + r.h - y};
 	give_way_to_headline(&map->tree, r);
 	give_way_to_headline(&map->table, r);
 }
@@ -211,9 +243,12 @@ static bool are_parts_outdated(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
 	const uint64_t inputs[] = {
-		hash_bytes(&r, sizeof(r)), map->view.top,
+		hash_bytes(&r, sizeof(r)),
+		map->view.top,
 		hash_pair((uint32_t)map->view.names_w, (uint32_t)map->view.least_names_w),
-		state_partitioned(ui->state), map->is_on_services && ui_is_narrow(ui)};
+		state_partitioned(ui->state),
+		map->is_on_services && ui_is_narrow(ui),
+		layout_has(&ui->layout, VIEW_DETAILS)};
 
 	return have_inputs_changed(&map->laid_out_for, inputs, COUNT_OF(inputs)) ||
 	       !map->view.opened_for;
@@ -244,7 +279,8 @@ static uint64_t identify_shown_step(const struct ui *ui)
 {
 	const struct cached_forecast *f = forecast_of_selection(ui);
 
-	return hash_pair(MAP(ui)->selected, has_step_to_forecast(ui)) + (f ? f->key : 0);
+	return hash_pair(MAP(ui)->selected, has_step_to_forecast(ui) + table_has_forecast_inside(ui)) +
+	       (f ? f->key : 0);
 }
 
 static void lay_out_table(struct ui *ui)

@@ -1,6 +1,6 @@
 /*
  * map - the view "Map": the topology as a tree, a table with the replicas of each service beside
- * it, and the grid's pane below. Its state is struct map in view_p.h.
+ * it, and the grid's pane below that. Its state is struct map in view_p.h.
  *
  * The tree says what each domain's failure would do. The table has a mark for each replica, side by
  * side, as a "strip". The grid of the Replicas view is kept up to date behind the Map: it has the
@@ -9,9 +9,9 @@
  * The file and the window decide the layout, and keys change only what it says. So nothing that is
  * measured may depend on the selection or the state. Only a partition widens the quorum.
  *
- * map_layout.c divides the screen, tree_rows.c decides which domains are open, table_columns.c and
- * table_rows.c plan the table, and tree_draw.c and table_draw.c draw the two lists. Each list has
- * headings above it, and a foot below.
+ * map_layout.c divides the screen, and tree_rows.c decides which domains are open. table_columns.c,
+ * table_rows.c and table_cells.c plan the table, and tree_draw.c and table_draw.c draw the two
+ * lists. Each list has headings above it, and a foot below.
  */
 #ifndef UI_VIEW_MAP_MAP_P_H
 #define UI_VIEW_MAP_MAP_P_H
@@ -19,11 +19,12 @@
 #include "ui/view/view_p.h"
 
 enum {
-	LIST_FRAME_H = 2,   /* the headings and the foot */
-	TREE_HARM_W = 10,   /* the columns Stop and Lose, with a gap before them */
-	FOLD_SIGN_W = 2,    /* before the name of a domain */
-	SERVICE_SIGN_W = 1, /* before the name of a service */
-	ROOMY_FOOT_H = 3,   /* a blank row, and two for the legend */
+	LIST_FRAME_H = 2,     /* the headings and the foot */
+	TREE_HARM_W = 10,     /* the columns Stop and Lose, with a gap before them */
+	FOLD_SIGN_W = 2,      /* before the name of a domain */
+	SERVICE_SIGN_W = 1,   /* before the name of a service */
+	SHORTEST_LABEL_W = 9, /* a long verdict leaves this much of a name */
+	ROOMY_FOOT_H = 3,     /* a blank row, and two for the legend */
 };
 
 /* Returns the rows of a list without its headings and its foot. */
@@ -43,12 +44,11 @@ static inline bool has_weak_sign(const struct service_row *row)
 	return row->is_weak || row->is_close;
 }
 
-/* Returns whether a shard runs with an elected leader that has no star, as any could have won. */
-static inline bool has_unknown_leader(const struct shard_snapshot *now)
+/* Returns whether clients notice something, data is missing, or either may be so. */
+static inline bool is_harmed(const struct service_health *c, bool is_in_doubt)
 {
-	return now->leader_is_guessed && !(now->flags & (SHARD_NO_WRITES | SHARD_SPLIT));
+	return c->missing.flags || c->requests >= HEALTH_OVERLOADED || is_in_doubt;
 }
-#define NEW_LEADER "new leader"
 
 /* ---- map_layout.c ---- */
 
@@ -95,8 +95,8 @@ int measure_all_tree_names(const struct ui *ui, int indent);
 /* Returns the cells for the longest name of a level, and a gap. */
 int measure_tree_levels(const struct ui *ui);
 bool tree_shows_forecasts(const struct ui *ui);
-/* Returns whether a count on the screen has the sign for a loss of all data. */
-bool tree_shows_total_loss(const struct ui *ui);
+/* Adds the signs under Stop and Lose. */
+void legend_add_tree(struct legend *legend, const struct ui *ui);
 void draw_tree(const struct ui *ui, struct grid *g);
 
 /* ---- table_columns.c ---- */
@@ -104,10 +104,8 @@ void draw_tree(const struct ui *ui, struct grid *g);
 /* What the columns need for the file, in cells and without gaps. */
 struct table_needs {
 	int names_w, least_names_w; /* with the second one, the names still differ */
-	int shard_w;                /* 0 if no service has several shards */
 	int marks_w[STRIP_FORMS];
-	int verdict_w;
-	bool has_long_quorums;
+	bool has_long_quorums, has_shards;
 };
 struct table_needs measure_table(const struct ui *ui);
 /* Return the width for one row of each service: at all, and with whole names and usual words. */
@@ -115,14 +113,16 @@ int least_table_width(const struct table_needs *n);
 int usual_table_width(const struct table_needs *n);
 
 /* Sets the columns for a table in `r`. Returns the cells that only machines' names may need. */
-int plan_service_columns(struct service_columns *ret, const struct table_needs *n, struct rect r);
-/* Widens the marks and the quorum for a partition, at the cost of the first verdict. */
-void widen_for_partition(struct service_columns *c, const struct table_needs *n);
-/* While all is healthy, the forecast takes the place of the present. A wide table has both. */
-bool table_shows_present(const struct ui *ui);
-bool table_shows_forecast(const struct ui *ui);
-/* Returns the cell of a column, for a service that begins in the row `y`. */
-struct rect find_table_cell(const struct ui *ui, enum map_column column, int y);
+int plan_service_columns(struct service_columns *ret, const struct ui *ui,
+                         const struct table_needs *n, struct rect r);
+/* Widens the marks and the quorum for a partition, and moves the columns after them. */
+void widen_for_partition(struct service_columns *c, const struct table_needs *n, struct rect r);
+/*
+ * Return where the forecast of the selected step is: in the cells of the present, or after a
+ * failure in a wide table, in a column of its own.
+ */
+bool table_has_forecast_inside(const struct ui *ui);
+bool table_has_forecast_beside(const struct ui *ui);
 /* Adds " (6)" for a service with several shards. */
 void add_shards_of_service(struct strbuf *sb, const struct service *sv);
 
@@ -130,23 +130,21 @@ void add_shards_of_service(struct strbuf *sb, const struct service *sv);
 
 /* Lists the services, ordered for a page of `room` rows. */
 void order_service_rows(struct ui *ui, size_t room);
-/* Finds the quorums of the rows on the screen, and what their cells tell. */
+
+/* ---- table_cells.c ---- */
+
+/* Finds the shards of the rows on the screen, and what their cells tell. */
 void prepare_shown_services(struct ui *ui);
 
-/* Returns the text of a column of verdicts. Cells of two rows have the state above the data. */
-struct verdict verdict_in_table(const struct ui *ui, const struct service_row *row,
-                                enum map_column column, int line);
-
-/* ---- quorum_captions.c ---- */
-
-enum { LEAST_QUORUM_W = 10 }; /* "no primary", "1, needs 2" */
-
-struct shown_quorum find_shown_quorum(const struct ui *ui, uint32_t shard);
-/* Adds the fullest caption that fits to an empty buffer, and returns its style. */
-enum text_style add_quorum_caption(struct strbuf *sb, const struct ui *ui,
-                                   const struct shown_quorum *shown, int cells);
-/* Returns whether a healthy shard has to say what counts toward its quorum. */
-bool needs_long_quorum_text(const struct model *m, uint32_t shard);
+struct placed_row {
+	struct verdict verdict; /* all that `own` would say with more room */
+	struct placed_verdict own, next;
+	bool has_next;
+	int end_before; /* the name, the marks and the quorum have to end here */
+	const char *quorum;
+};
+/* Returns the texts of the nth row on the screen. They belong to the arena. */
+struct placed_row place_service_row(struct arena *arena, const struct ui *ui, size_t nth);
 
 /* ---- table_draw.c, table_foot.c ---- */
 
@@ -171,11 +169,6 @@ void put_legend_of_marks(const struct ui *ui, struct pen *p);
 /* Draws "↓ 5 more" if a list doesn't fit. */
 void put_scrolled_count(struct pen *p, const struct list *l);
 
-/* ---- map_services.c ---- */
-
-/* Finds the services in the selected domain, unless they are known. */
-void hosted_services_find(struct ui *ui);
-
 /* ---- map_replicas.c ---- */
 
 /* Returns the shard whose replicas are shown, or NO_SHARD. */
@@ -192,6 +185,5 @@ bool put_replica_marks(const struct ui *ui, struct pen p, const struct tree_row 
 void put_marks_out_of_view(const struct ui *ui, struct pen *p);
 /* Counts all replicas that the tree marks, or none while that is still under way. */
 struct replica_tally tally_of_marks(const struct ui *ui);
-uint32_t count_tally(const struct replica_tally *tally);
 
 #endif

@@ -107,7 +107,7 @@ static struct replica_tally tally_of_domains(const struct ui *ui, domain_id firs
 	return tally;
 }
 
-uint32_t count_tally(const struct replica_tally *tally)
+static uint32_t count_tally(const struct replica_tally *tally)
 {
 	uint32_t n = 0;
 

@@ -1,6 +1,7 @@
 /* table_columns - the widths of the table. They follow from the file and the window alone. */
 #include "ui/view/map/map_p.h"
 
+#include "analysis/reasons/reasons.h"
 #include "base/text.h"
 #include "model/labels.h"
 #include "model/shown_services.h"
@@ -9,20 +10,18 @@ enum { MEASURED_SERVICES = 500, MEASURED_SHARDS = 20 };
 
 /* Widths of texts, without gaps. */
 enum {
-	SHORTEST_LABEL_W = 9,
+	CLIPPED_LABEL_W = 14,
 	LONGEST_LABEL_W = 44,
-	LONGEST_SHARD_W = 24,
-	SHORT_MARKS_W = 7,       /* "3✕ ★ 3●"; longer ones don't make a table take two rows */
-	USUAL_QUORUM_W = 13,     /* "2 up, needs 2" */
-	QUALIFIED_QUORUM_W = 15, /* "needs 2 in each", "needs 2 domains" */
-	LONG_QUORUM_W = 18,      /* "2 in sync, needs 2", "needs 3 with data" */
-	REACHABLE_QUORUM_W = 20, /* "2 reachable, needs 2" */
-	FULL_QUORUM_W = 28,      /* "3 up, needs 2 per datacenter" */
-	STOP_AND_DATA_W = 25,    /* "would stop, may lose data" */
-	STOP_AND_WRITES_W = 27,  /* "would stop, may lose writes" */
-	WHOLE_VERDICT_W = 35,    /* "would stop writes, may lose 30 min" */
-	SHARDS_VERDICT_W = 43,   /* "1 SHARD DOWN, 2 READ-ONLY, may lose 1 shard" */
-	SENTENCE_VERDICT_W = 59, /* "1 OF 4 SHARDS DOWN, LOST up to 30 s, may lose 1 of 4 shards" */
+	SHORT_MARKS_W = 7,     /* "3✕ ★ 3●" */
+	USUAL_QUORUM_W = 13,   /* "2 up, needs 2" */
+	LONG_QUORUM_W = 20,    /* "2 reachable, needs 2", "3 voters up, needs 2" */
+	FULL_QUORUM_W = 28,    /* "3 up, needs 2 per datacenter" */
+	WHOLE_STATE_W = 17,    /* "→ stale read-only" */
+	FUTURE_DATA_W = 17,    /* "→ may lose writes" */
+	BOTH_LOSSES_W = 27,    /* "LOST 30 s, may lose 1 shard" */
+	DETAIL_W = 19,         /* "1 of 6 shards stops" */
+	STOP_AND_LOSS_W = 25,  /* "→ read-only, may lose 1 s" */
+	ONE_ROW_SCREEN_W = 60, /* on a narrower screen, a service may take two rows */
 };
 
 /* ---- what the file needs ---- */
@@ -52,18 +51,44 @@ static void measure_label(const struct ui *ui, uint32_t service, struct table_ne
 	n->least_names_w = larger(n->least_names_w, least_w + after_w);
 }
 
-static void measure_shard(const struct model *m, const struct service *sv, uint32_t shard,
-                          struct table_needs *n)
+static uint32_t count_acknowledgers(const struct model *m, uint32_t shard)
+{
+	uint32_t n = 0;
+
+	ARRAY_EACH(role, shard_roles(m, shard), shard_size(m, shard))
+		n += role_info[*role].acknowledges;
+	return n;
+}
+
+static bool spans_several(const struct model *m, uint32_t shard, uint8_t level)
+{
+	const domain_id *places = shard_places(m, shard);
+
+	ARRAY_EACH(d, places, shard_size(m, shard))
+		if (domain_at_level(m, *d, level) != domain_at_level(m, *places, level))
+			return true;
+	return false;
+}
+
+/* Returns whether a healthy shard has to say what counts toward its quorum. */
+static bool needs_long_quorum_text(const struct model *m, uint32_t shard)
+{
+	const struct expr *write = &shard_semantics(m, shard)->quorums.write;
+
+	if (shard_has_chosen_machines(m, shard))
+		return true;
+	ARRAY_EACH(term, write->terms, write->nterms)
+		if (term->scope != SCOPE_WHOLE && spans_several(m, shard, term->level))
+			return true;
+	return count_acknowledgers(m, shard) > 1 &&
+	       count_acknowledgers(m, shard) < shard_size(m, shard);
+}
+
+static void measure_shard(const struct model *m, uint32_t shard, struct table_needs *n)
 {
 	for (enum strip_form form = 0; form < STRIP_FORMS; form++)
 		n->marks_w[form] = larger(n->marks_w[form], usual_strip_width(m, shard, form));
 	n->has_long_quorums |= needs_long_quorum_text(m, shard);
-	if (sv->nshards == 1)
-		return;
-	n->shard_w = larger(
-		larger(n->shard_w, text_cells("Shard")),
-		least(text_cells(str_text(m->strings, m->shards[shard].name)), LONGEST_SHARD_W));
-	n->verdict_w = larger(n->verdict_w, SHARDS_VERDICT_W);
 }
 
 /* Measures the members in the file, because a step can change them. Many shards are sampled. */
@@ -75,24 +100,18 @@ static void measure_service(const struct ui *ui, uint32_t service, struct table_
 
 	measure_label(ui, service, n);
 	for (uint32_t i = 0; i < sv->nshards; i += stride)
-		measure_shard(m, sv, sv->first_shard + sv->nshards - 1 - i, n);
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		n->verdict_w = larger(n->verdict_w, least(text_cells("would wait for ") +
-		                                              text_cells(service_name(ui, need->service)),
-		                                          SHARDS_VERDICT_W));
+		measure_shard(m, sv->first_shard + sv->nshards - 1 - i, n);
+	n->has_shards |= sv->nshards > 1;
 }
 
 struct table_needs measure_table(const struct ui *ui)
 {
 	CLEANUP(free_pointer) uint32_t *shown = model_list_shown_services(ui->m);
-	struct table_needs n = {.names_w = text_cells("Service"),
-	                        .least_names_w = SHORTEST_LABEL_W,
-	                        .verdict_w = WHOLE_VERDICT_W};
+	struct table_needs n = {.names_w = text_cells("Service")};
 
 	ARRAY_EACH(service, shown, MIN(model_count_shown_services(ui->m), (uint32_t)MEASURED_SERVICES))
 		measure_service(ui, *service, &n);
-	/* nobody recognizes a name that has lost more than a third */
-	n.least_names_w = least(larger(n.least_names_w, n.names_w * 2 / 3), n.names_w);
+	n.least_names_w = least(n.least_names_w, n.names_w);
 	return n;
 }
 
@@ -105,18 +124,18 @@ static int sum_of_columns(const struct table_needs *n, int names_w, int verdict_
 
 int least_table_width(const struct table_needs *n)
 {
-	return sum_of_columns(n, n->least_names_w, USUAL_HEALTH_W);
+	return sum_of_columns(n, least(n->names_w, CLIPPED_LABEL_W), USUAL_VERDICT_W);
 }
 
 int usual_table_width(const struct table_needs *n)
 {
-	return sum_of_columns(n, n->names_w, STOP_AND_WRITES_W);
+	return sum_of_columns(n, n->names_w, STOP_AND_LOSS_W);
 }
 
 /* ---- sharing the width ---- */
 
 /* A width that a column wants. It takes a part of that, unless that would be of no use. */
-struct column_wish {
+struct column_claim {
 	enum map_column column;
 	int w;
 	bool is_all_or_nothing;
@@ -127,38 +146,39 @@ struct table_plan {
 	int gap, left;
 };
 
-static void grant_wishes(struct table_plan *p, const struct column_wish *wishes, size_t n)
+static void grant_claims(struct table_plan *p, const struct column_claim *claims, size_t n)
 {
-	ARRAY_EACH(wish, wishes, n) {
-		int *w = &p->w[wish->column];
+	ARRAY_EACH(claim, claims, n) {
+		int *w = &p->w[claim->column];
 		const int gap = *w ? 0 : p->gap;
-		const int more = least(wish->w - *w, p->left - gap);
+		const int more = least(claim->w - *w, p->left - gap);
 
-		if (more <= 0 || (wish->is_all_or_nothing && *w + more < wish->w))
+		if (more <= 0 || (claim->is_all_or_nothing && *w + more < claim->w))
 			continue;
 		*w += more;
 		p->left -= more + gap;
 	}
 }
 
-/* Widens the columns that every table has, until each can say all that it has to. */
+/* Widens the columns that every table has. What is granted last is the first to go. */
 static void complete_columns(struct table_plan *p, const struct table_needs *n)
 {
-	const struct column_wish wishes[] = {
-		{MAP_COLUMN_NAME, n->names_w, false},
+	const struct column_claim claims[] = {
+		{MAP_COLUMN_NAME, n->least_names_w, false},
+		{MAP_COLUMN_DATA, USUAL_VERDICT_W - STATE_W - 1, false},
 		{MAP_COLUMN_MARKS, n->marks_w[STRIP_TIGHT], false},
-		{MAP_COLUMN_VERDICT, STOP_AND_DATA_W, false},
-		{MAP_COLUMN_QUORUM, n->has_long_quorums ? QUALIFIED_QUORUM_W : 0, false},
-		{MAP_COLUMN_MARKS, n->marks_w[STRIP_SPACED], true},
-		{MAP_COLUMN_VERDICT, STOP_AND_WRITES_W, false},
-		{MAP_COLUMN_NAME, n->names_w + 1, false},
-		{MAP_COLUMN_QUORUM, n->has_long_quorums ? LONG_QUORUM_W : 0, false},
+		{MAP_COLUMN_NAME, n->names_w, false},
+		{MAP_COLUMN_DATA, STOP_AND_LOSS_W - STATE_W - 1, false},
 		{MAP_COLUMN_QUORUM, USUAL_QUORUM_W, true},
-		{MAP_COLUMN_VERDICT, n->verdict_w, false},
+		{MAP_COLUMN_QUORUM, n->has_long_quorums ? LONG_QUORUM_W : 0, true},
+		{MAP_COLUMN_DATA, FUTURE_DATA_W, false},
+		{MAP_COLUMN_STATE, n->has_shards ? text_cells("→ " WORD_PARTLY_DOWN) : 0, true},
+		{MAP_COLUMN_MARKS, n->marks_w[STRIP_SPACED], true},
 		{MAP_COLUMN_QUORUM, LONG_QUORUM_W, true},
+		{MAP_COLUMN_NAME, n->names_w + 1, false},
 	};
 
-	grant_wishes(p, wishes, COUNT_OF(wishes));
+	grant_claims(p, claims, COUNT_OF(claims));
 }
 
 static void widen_gaps(struct table_plan *p)
@@ -173,74 +193,71 @@ static void widen_gaps(struct table_plan *p)
 	p->left -= ngaps;
 }
 
-/* Spends what is left on the next forecast, the name of the shard, and those of the machines. */
+/* Spends what is left on details, the next forecast, and the names of the machines. */
 static int add_optional_columns(struct table_plan *p, const struct table_needs *n)
 {
-	const bool has_next = p->left > STOP_AND_WRITES_W;
-	const struct column_wish columns[] = {{MAP_COLUMN_NEXT, STOP_AND_WRITES_W, true},
-	                                      {MAP_COLUMN_SHARD, n->shard_w, true}};
-	const struct column_wish words[] = {
-		{MAP_COLUMN_NEXT, has_next ? WHOLE_VERDICT_W : 0, false},
+	const struct column_claim columns[] = {{MAP_COLUMN_NEXT, WHOLE_VERDICT_W, true},
+	                                       {MAP_COLUMN_DETAIL, DETAIL_W, true}};
+	const struct column_claim details[] = {
+		{MAP_COLUMN_STATE, WHOLE_STATE_W, true},
 		{MAP_COLUMN_QUORUM, n->has_long_quorums ? FULL_QUORUM_W : 0, true}};
-	const struct column_wish last[] = {{MAP_COLUMN_MARKS, n->marks_w[STRIP_NAMED], true},
-	                                   {MAP_COLUMN_NEXT, has_next ? n->verdict_w : 0, false},
-	                                   {MAP_COLUMN_VERDICT, SENTENCE_VERDICT_W, false}};
+	const struct column_claim last[] = {
+		{MAP_COLUMN_MARKS, n->marks_w[STRIP_NAMED], true},
+		{MAP_COLUMN_DATA, BOTH_LOSSES_W, true},
+		{MAP_COLUMN_DETAIL, p->left > WHOLE_VERDICT_W + DETAIL_W + 2 ? 2 * DETAIL_W : 0, false}};
 
-	grant_wishes(p, columns, COUNT_OF(columns));
+	grant_claims(p, columns, COUNT_OF(columns));
 	widen_gaps(p);
-	grant_wishes(p, words, COUNT_OF(words));
-	const int before_machines = p->left;
+	grant_claims(p, details, COUNT_OF(details));
+	const int before_machines = p->w[MAP_COLUMN_DETAIL] ? p->left : 0; /* or details need it */
 
-	grant_wishes(p, last, COUNT_OF(last));
+	grant_claims(p, last, COUNT_OF(last));
 	return before_machines;
 }
 
-/* The last column gets the cells that are left. */
 static void place_in_one_row(struct service_columns *c, const struct table_plan *p, struct rect r)
 {
-	struct rect *last = c->cells;
 	int x = r.x + SERVICE_SIGN_W;
 
 	for (enum map_column column = 0; column < MAP_COLUMNS; column++) {
 		c->cells[column] = (struct rect){x, 0, p->w[column], 1};
-		if (!p->w[column])
-			continue;
-		last = &c->cells[column];
-		x += last->w + p->gap;
+		x += p->w[column] ? p->w[column] + p->gap : 0;
 	}
-	last->w = r.x + r.w - last->x;
 }
 
-/* Two rows for each service: its name and its state, above its marks and its data. */
+/* Two rows for each service: its name, marks and quorum, above its state and its data. */
 static void place_in_two_rows(struct service_columns *c, const struct table_needs *n, struct rect r)
 {
-	const int x = r.x + SERVICE_SIGN_W, room = r.w - SERVICE_SIGN_W - 1;
-	const int least_w = least(n->marks_w[STRIP_TIGHT], SHORT_MARKS_W) + 1 + LEAST_QUORUM_W;
-	const int w = larger(larger(least_w, least(n->names_w + 1, room - NARROWEST_HEALTH_W)),
-	                     least(room - STOP_AND_WRITES_W, 2 * REACHABLE_QUORUM_W));
-	const bool is_spaced = n->marks_w[STRIP_SPACED] + 1 + USUAL_QUORUM_W <= w;
-	const int marks_w = least(n->marks_w[is_spaced ? STRIP_SPACED : STRIP_TIGHT],
-	                          w - 1 - LEAST_QUORUM_W);
+	struct table_plan p = {.w = {[MAP_COLUMN_NAME] = least(n->names_w, CLIPPED_LABEL_W),
+	                             [MAP_COLUMN_MARKS] = least(n->marks_w[STRIP_TIGHT], SHORT_MARKS_W),
+	                             [MAP_COLUMN_QUORUM] = LEAST_QUORUM_W},
+	                       .gap = 1,
+	                       .left = r.w - least_table_width(n) + USUAL_VERDICT_W + 1};
+	const struct column_claim claims[] = {{MAP_COLUMN_NAME, n->least_names_w, false},
+	                                      {MAP_COLUMN_MARKS, n->marks_w[STRIP_TIGHT], false},
+	                                      {MAP_COLUMN_NAME, n->names_w, false},
+	                                      {MAP_COLUMN_QUORUM, FULL_QUORUM_W, false}};
 
+	grant_claims(&p, claims, COUNT_OF(claims));
+	place_in_one_row(c, &p, r);
 	c->pitch = 2;
-	c->cells[MAP_COLUMN_NAME] = (struct rect){x, 0, w, 1};
-	c->cells[MAP_COLUMN_MARKS] = (struct rect){x, 1, marks_w, 1};
-	c->cells[MAP_COLUMN_QUORUM] = (struct rect){x + marks_w + 1, 1, w - marks_w - 1, 1};
-	c->cells[MAP_COLUMN_VERDICT] = (struct rect){x + w + 1, 0, larger(room - w, 0), 2};
+	c->cells[MAP_COLUMN_STATE] = (struct rect){r.x + SERVICE_SIGN_W + 2, 1, STATE_W, 1};
 }
 
-int plan_service_columns(struct service_columns *ret, const struct table_needs *n, struct rect r)
+int plan_service_columns(struct service_columns *ret, const struct ui *ui,
+                         const struct table_needs *n, struct rect r)
 {
 	int spare = 0;
-	struct table_plan p = {.w = {[MAP_COLUMN_NAME] = n->least_names_w,
+	struct table_plan p = {.w = {[MAP_COLUMN_NAME] = least(n->names_w, CLIPPED_LABEL_W),
 	                             [MAP_COLUMN_MARKS] = least(n->marks_w[STRIP_TIGHT], SHORT_MARKS_W),
 	                             [MAP_COLUMN_QUORUM] = LEAST_QUORUM_W,
-	                             [MAP_COLUMN_VERDICT] = USUAL_HEALTH_W},
+	                             [MAP_COLUMN_STATE] = STATE_W,
+	                             [MAP_COLUMN_DATA] = 1},
 	                       .gap = 1,
-	                       .left = r.w - least_table_width(n)};
+	                       .left = r.w - least_table_width(n) + USUAL_VERDICT_W - STATE_W - 2};
 
 	*ret = (struct service_columns){.pitch = 1};
-	if (p.left < 0) {
+	if (ui->w < ONE_ROW_SCREEN_W && r.w < sum_of_columns(n, n->least_names_w, USUAL_VERDICT_W)) {
 		place_in_two_rows(ret, n, r);
 	} else {
 		complete_columns(&p, n);
@@ -253,50 +270,36 @@ int plan_service_columns(struct service_columns *ret, const struct table_needs *
 	return spare;
 }
 
-void widen_for_partition(struct service_columns *c, const struct table_needs *n)
+void widen_for_partition(struct service_columns *c, const struct table_needs *n, struct rect r)
 {
 	struct rect *marks = &c->cells[MAP_COLUMN_MARKS], *quorum = &c->cells[MAP_COLUMN_QUORUM];
-	struct rect *verdict = &c->cells[MAP_COLUMN_VERDICT];
-	const int gap = quorum->x - marks->x - marks->w, walled_w = n->marks_w[STRIP_TIGHT] + 1;
-	const int spare = c->pitch == 1 ? larger(verdict->w - USUAL_HEALTH_W, 0) : 0;
-	const int room = marks->w + quorum->w + spare;
+	int spare = r.x + r.w -
+	            (c->pitch == 1 ? c->cells[MAP_COLUMN_STATE].x + STATE_W : quorum->x + quorum->w);
+	const int wall_w = larger(least(n->marks_w[STRIP_TIGHT] + 1 - marks->w, spare), 0);
 
-	if (c->marks_form == STRIP_SPACED && room < marks->w + REACHABLE_QUORUM_W)
-		c->marks_form = STRIP_TIGHT;
-	const int marks_w = c->marks_form == STRIP_TIGHT ? least(walled_w, room - LEAST_QUORUM_W) :
-	                                                   marks->w;
-	const int taken = larger(least(marks_w + REACHABLE_QUORUM_W, room) - marks->w - quorum->w, 0);
+	spare -= wall_w;
+	const int count_w = LONG_QUORUM_W - quorum->w <= spare ? larger(LONG_QUORUM_W - quorum->w, 0) :
+	                                                         0;
 
-	quorum->w += marks->w + taken - marks_w;
-	quorum->x = marks->x + marks_w + gap;
-	marks->w = marks_w;
-	verdict->x += taken;
-	verdict->w -= taken;
+	marks->w += wall_w;
+	quorum->x += wall_w;
+	quorum->w += count_w;
+	for (enum map_column column = MAP_COLUMN_STATE; column < MAP_COLUMNS && c->pitch == 1; column++)
+		c->cells[column].x += wall_w + count_w;
 }
 
-/* ---- positions ---- */
+/* ---- the present, or a forecast ---- */
 
-/* While all is healthy, the forecast has the room of both verdicts. */
-struct rect find_table_cell(const struct ui *ui, enum map_column column, int y)
+bool table_has_forecast_beside(const struct ui *ui)
 {
-	const struct map *map = MAP(ui);
-	struct rect cell = map->service_columns.cells[column];
-
-	cell.y += y;
-	if (column == MAP_COLUMN_VERDICT && !table_shows_present(ui))
-		cell.w = larger(map->table.x + map->table.w - cell.x, 0);
-	if (column == MAP_COLUMN_NEXT && !(table_shows_present(ui) && table_shows_forecast(ui)))
-		cell.w = 0;
-	return cell;
+	return has_step_to_forecast(ui) && !is_all_healthy(ui) &&
+	       MAP(ui)->service_columns.cells[MAP_COLUMN_NEXT].w;
 }
 
-bool table_shows_present(const struct ui *ui)
+bool table_has_forecast_inside(const struct ui *ui)
 {
-	return !is_all_healthy(ui) || !has_step_to_forecast(ui);
-}
-
-bool table_shows_forecast(const struct ui *ui)
-{
-	return has_step_to_forecast(ui) &&
-	       (is_all_healthy(ui) || MAP(ui)->service_columns.cells[MAP_COLUMN_NEXT].w);
+	if (!has_step_to_forecast(ui) || table_has_forecast_beside(ui))
+		return false;
+	return is_all_healthy(ui) || ui->step.typed ||
+	       !(MAP(ui)->is_on_services || is_about_present(ui));
 }

@@ -1,20 +1,8 @@
-/* table_draw - draws a row for each service: a list of columns, and a loop over it */
+/* table_draw - draws the headings, and a row for each service */
 #include "ui/view/map/map_p.h"
 
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/outcome_text.h"
-
-/* One row of the screen in a cell. */
-struct map_cell {
-	const struct ui *ui;
-	enum map_column column;
-	size_t at; /* the index of the service */
-	const struct shown_quorum *quorum;
-	int line; /* 1 in the second row of a cell */
-	struct pen pen;
-	struct legend *legend;
-};
 
 /* ---- labels ---- */
 
@@ -62,18 +50,16 @@ static void add_signs_of_service(struct strbuf *sb, const struct ui *ui,
 }
 
 /* Draws "orders (6) !". The sign of a doubt can take the gap after it, so that it cuts no name. */
-static void put_service_label(struct map_cell *cell)
+static void put_service_label(const struct ui *ui, struct pen *p, size_t at, struct legend *legend)
 {
-	const struct ui *ui = cell->ui;
-	const struct service_row *row = &MAP(ui)->services.at[cell->at];
+	const struct service_row *row = &MAP(ui)->services.at[at];
 	const bool is_selected = row == map_selected_service(ui);
-	struct pen *p = &cell->pen;
 	CLEANUP(sb_release) struct strbuf shards = {0}, signs = {0};
 
 	add_shards_of_service(&shards, &ui->m->services[row->service]);
 	add_signs_of_service(&signs, ui, row);
 	CLEANUP(free_pointer)
-	char *name = name_service_row(ui, cell->at, pen_room(p) - (int)shards.len - (signs.len > 0));
+	char *name = name_service_row(ui, at, pen_room(p) - (int)shards.len - (signs.len > 0));
 
 	if (is_selected) {
 		grid_put(p->g, p->x - 1, p->y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
@@ -86,105 +72,98 @@ static void put_service_label(struct map_cell *cell)
 		p->end++; /* any other row says "in doubt" */
 	pen_skip(p, pen_room(p) > (int)signs.len);
 	pen_put(p, STYLE_AT_RISK, sb_text(&signs));
-	cell->legend->has_weak_rows |= has_weak_sign(row);
-	cell->legend->has_unknowns |= row->is_uncertain;
-	if (!cell->legend->shards && row->now.nshards > 1)
-		cell->legend->shards = row->now.nshards;
-}
-
-/* ---- the other cells ---- */
-
-static const char *name_of_shard(const struct ui *ui, uint32_t shard)
-{
-	return str_text(ui->m->strings, ui->m->shards[shard].name);
-}
-
-static void put_shard_name(struct map_cell *cell)
-{
-	const struct pen *p = &cell->pen;
-
-	if (MAP(cell->ui)->services.at[cell->at].now.nshards > 1)
-		names_put(p->g, p->x, p->y, pen_room(p), STYLE_FAINT,
-		          name_of_shard(cell->ui, cell->quorum->shard));
-}
-
-static struct mark_strip fit_marks(const struct ui *ui, uint32_t shard)
-{
-	const struct service_columns *c = &MAP(ui)->service_columns;
-
-	return fit_mark_strip(ui, shard, c->marks_form, c->cells[MAP_COLUMN_MARKS].w);
-}
-
-static void put_marks(struct map_cell *cell)
-{
-	CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(cell->ui, cell->quorum->shard);
-
-	put_mark_strip(cell->ui, &cell->pen, &strip);
-	legend_add_strip(cell->legend, cell->ui, cell->quorum->shard, &strip);
-}
-
-static void put_quorum(struct map_cell *cell)
-{
-	CLEANUP(sb_release) struct strbuf text = {0};
-	const enum text_style style = add_quorum_caption(&text, cell->ui, cell->quorum,
-	                                                 pen_room(&cell->pen));
-
-	pen_put(&cell->pen, style, sb_text(&text));
-}
-
-static void put_service_verdict(struct map_cell *cell)
-{
-	const struct ui *ui = cell->ui;
-	struct pen *p = &cell->pen;
-	CLEANUP(verdict_release)
-	struct verdict v = verdict_in_table(ui, &MAP(ui)->services.at[cell->at], cell->column,
-	                                    cell->line);
-
-	put_verdict(p->g, p->x, p->y, pen_room(p), &v);
-	pen_skip(p, text_cells(sb_text(&v.words.text)));
-	if (cell->quorum->tells_election && cell->column == MAP_COLUMN_VERDICT &&
-	    cell->line + 1 == MAP(ui)->service_columns.pitch)
-		pen_putf(p, STYLE_FAINT, "%s" NEW_LEADER, v.words.text.len ? ", " : "");
+	legend->has_weak_rows |= has_weak_sign(row);
+	legend->has_unknowns |= row->is_uncertain;
+	if (!legend->shards && row->now.nshards > 1)
+		legend->shards = row->now.nshards;
 }
 
 /* ---- the table ---- */
 
-static const struct {
-	const char *title; /* NULL for a verdict, which is the present or a forecast */
-	void (*put)(struct map_cell *cell);
-} map_columns[MAP_COLUMNS] = {
-	[MAP_COLUMN_NAME] = {"Service", put_service_label},
-	[MAP_COLUMN_SHARD] = {"Shard", put_shard_name},
-	[MAP_COLUMN_MARKS] = {"Quorum", put_marks},
-	[MAP_COLUMN_QUORUM] = {"", put_quorum},
-	[MAP_COLUMN_VERDICT] = {NULL, put_service_verdict},
-	[MAP_COLUMN_NEXT] = {NULL, put_service_verdict},
-};
-
-/* A title can go on above the next column. In a table of two rows, the first stands for both. */
-static void put_column_title(const struct ui *ui, struct grid *g, enum map_column column)
+static int y_of_shown(const struct ui *ui, size_t nth)
 {
-	static const char both[] = "Service, quorum";
-	const struct rect r = find_table_cell(ui, column, MAP(ui)->table.y);
-	const char *title = map_columns[column].title;
-	CLEANUP(sb_release) struct strbuf forecast = {0};
+	const struct map *map = MAP(ui);
 
-	if (column == MAP_COLUMN_VERDICT && table_shows_present(ui))
-		title = verdict_titles[VERDICT_NOW];
-	if (column == MAP_COLUMN_NAME && MAP(ui)->service_columns.pitch > 1 && text_cells(both) <= r.w)
-		title = both;
-	if (!r.w || r.y > MAP(ui)->table.y)
-		return;
-	if (!title)
-		add_forecast_title(&forecast, ui, r.w);
-	grid_put(g, r.x, r.y, column == MAP_COLUMN_MARKS ? r.w + LEAST_QUORUM_W : r.w,
-	         title ? STYLE_FAINT : STYLE_FOCUS, title ? title : sb_text(&forecast));
+	return list_row_y(&map->service_list, rect_of_entries(map->table), map->service_list.top + nth);
 }
 
-static struct rect cell_of_service(const struct ui *ui, size_t at, enum map_column column)
+/* Returns a pen for a cell, without the room that the row's verdict has taken. */
+static struct pen pen_in_column(const struct ui *ui, struct grid *g, enum map_column column, int y,
+                                const struct placed_row *row)
 {
-	return find_table_cell(ui, column,
-	                       list_row_y(&MAP(ui)->service_list, rect_of_entries(MAP(ui)->table), at));
+	const struct rect r = MAP(ui)->service_columns.cells[column];
+
+	return pen_at(g, r.x, y, larger(least(r.w, row->end_before - r.x), 0));
+}
+
+static struct mark_strip fit_marks(const struct ui *ui, size_t nth, int cells)
+{
+	return fit_mark_strip(ui, MAP(ui)->shown.at[nth].shard, MAP(ui)->service_columns.marks_form,
+	                      cells);
+}
+
+static void put_service_row(const struct ui *ui, struct grid *g, size_t nth, struct legend *legend)
+{
+	const struct map *map = MAP(ui);
+	const struct shown_shard *shown = &map->shown.at[nth];
+	const int y = y_of_shown(ui, nth);
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct placed_row row = place_service_row(&arena, ui, nth);
+	struct pen name = pen_in_column(ui, g, MAP_COLUMN_NAME, y, &row);
+	struct pen marks = pen_in_column(ui, g, MAP_COLUMN_MARKS, y, &row);
+	struct pen quorum = pen_in_column(ui, g, MAP_COLUMN_QUORUM, y, &row);
+	CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, nth, pen_room(&marks));
+
+	put_service_label(ui, &name, map->service_list.top + nth, legend);
+	put_mark_strip(ui, &marks, &strip);
+	legend_add_strip(legend, ui, shown->shard, &strip);
+	pen_put(&quorum, shown->lacks_quorum ? STYLE_FAINT : style_of_quorum(&shown->now), row.quorum);
+	put_placed_verdict(g, y + map->service_columns.cells[MAP_COLUMN_STATE].y, &row.own);
+	put_placed_verdict(g, y, &row.next);
+}
+
+static void put_heading(const struct ui *ui, struct grid *g, enum map_column column,
+                        const char *title)
+{
+	const struct map *map = MAP(ui);
+	const struct rect r = map->service_columns.cells[column];
+
+	if (r.w && !r.y)
+		grid_put(g, r.x, map->table.y, map->table.x + map->table.w - r.x, STYLE_FAINT, title);
+}
+
+/* A long title begins earlier, in the blanks after "Quorum". Above two rows, it replaces that. */
+static void put_title_of_forecast(const struct ui *ui, struct grid *g, enum map_column column)
+{
+	const struct map *map = MAP(ui);
+	const struct rect *cells = map->service_columns.cells;
+	const int end = map->table.x + map->table.w;
+	const int first_x = cells[MAP_COLUMN_MARKS].x + (cells[column].y ? 0 : text_cells("Quorum  "));
+	CLEANUP(sb_release) struct strbuf title = {0};
+
+	add_forecast_title(&title, ui, end - (column == MAP_COLUMN_NEXT ? cells[column].x : first_x));
+	const int x = larger(least(cells[column].x, end - text_cells(sb_text(&title))), first_x);
+
+	grid_fill(g, x, map->table.y, end - x, STYLE_PLAIN, " ");
+	grid_put(g, x, map->table.y, end - x, STYLE_FOCUS, sb_text(&title));
+}
+
+static void put_table_headings(const struct ui *ui, struct grid *g)
+{
+	const struct rect *cells = MAP(ui)->service_columns.cells;
+
+	put_heading(ui, g, MAP_COLUMN_NAME, "Service");
+	put_heading(ui, g, MAP_COLUMN_MARKS, "Quorum");
+	if (table_has_forecast_inside(ui)) {
+		put_title_of_forecast(ui, g, MAP_COLUMN_STATE);
+		return;
+	}
+	put_heading(ui, g, MAP_COLUMN_STATE, "Now");
+	if (cells[MAP_COLUMN_DATA].x + text_cells("Data") <= MAP(ui)->table.x + MAP(ui)->table.w)
+		put_heading(ui, g, MAP_COLUMN_DATA, "Data");
+	put_heading(ui, g, MAP_COLUMN_DETAIL, "Detail");
+	if (table_has_forecast_beside(ui))
+		put_title_of_forecast(ui, g, MAP_COLUMN_NEXT);
 }
 
 void draw_service_table(const struct ui *ui, struct grid *g)
@@ -197,79 +176,25 @@ void draw_service_table(const struct ui *ui, struct grid *g)
 		         ui->m->nshards ? glyph(ui->ascii, GLYPH_PENDING) : "No services");
 		return;
 	}
-	for (enum map_column column = 0; column < MAP_COLUMNS; column++) {
-		put_column_title(ui, g, column);
-		VEC_EACH(quorum, &map->quorums) {
-			const size_t at = map->service_list.top + (size_t)(quorum - map->quorums.at);
-			const struct rect r = cell_of_service(ui, at, column);
-
-			for (int line = 0; r.w && line < r.h; line++)
-				map_columns[column].put(&(struct map_cell){
-					ui, column, at, quorum, line, pen_at(g, r.x, r.y + line, r.w), &legend});
-		}
-	}
+	put_table_headings(ui, g);
+	for (size_t nth = 0; nth < map->shown.len; nth++)
+		put_service_row(ui, g, nth, &legend);
 	put_table_foot(ui, g, &legend);
-}
-
-/* ---- what the pane adds ---- */
-
-/* Adds "shard users/3". A long name of a service is left to its row. */
-static void brief_marked_shard(struct briefing *b, const struct ui *ui, uint32_t shard)
-{
-	enum { LONGEST_NAME_W = 48 };
-	const char *name = TEXT(&b->arena, sb_add_shard_brief, ui, shard);
-	CLEANUP(free_pointer) char *own = ui_clean(name_of_shard(ui, shard));
-
-	briefing_noted_item(
-		b, "shard ", text_cells(name) > LONGEST_NAME_W ? arena_strdup(&b->arena, own) : name, "");
-}
-
-/* Names the shards of the harmed services, and if there is room, those of the others. */
-static void brief_marked_shards(struct briefing *b, const struct ui *ui)
-{
-	const struct map *map = MAP(ui);
-	const struct cached_forecast *f = table_shows_present(ui) ? NULL : forecast_of_selection(ui);
-
-	briefing_topic(b, "marks of", TOPIC_FOOTNOTE, STYLE_PLAIN);
-	for (int is_harmed = 1; is_harmed >= 0; is_harmed--) {
-		VEC_EACH(quorum, &map->quorums) {
-			const struct service_row *row =
-				&map->services.at[map->service_list.top + (size_t)(quorum - map->quorums.at)];
-			const enum health worst = f ? change_of_service_row(row, f).then.worst : row->now.worst;
-
-			if (row->now.nshards > 1 && worst != HEALTH_RUNNING &&
-			    health_is_failing(worst) == is_harmed)
-				brief_marked_shard(b, ui, quorum->shard);
-		}
-		if (is_harmed && b->topics.at[b->topics.len - 1].items.len)
-			b->topics.at[b->topics.len - 1].kind = TOPIC_NAMES;
-	}
-}
-
-void brief_marks(struct briefing *b, const struct ui *ui)
-{
-	if (!MAP(ui)->service_columns.cells[MAP_COLUMN_SHARD].w)
-		brief_marked_shards(b, ui);
-	briefing_topic(b, NEW_LEADER, TOPIC_NAMES, STYLE_PLAIN);
-	VEC_EACH(quorum, &MAP(ui)->quorums)
-		if (has_unknown_leader(quorum->now) && !quorum->tells_election)
-			briefing_item(
-				b, TEXT(&b->arena, sb_add_row_name, ui->m, model_service_of(ui->m, quorum->shard)));
 }
 
 /* ---- the mouse ---- */
 
 place_id place_in_table(const struct ui *ui, int x, int y)
 {
-	const struct map *map = MAP(ui);
+	const struct rect r = MAP(ui)->service_columns.cells[MAP_COLUMN_MARKS];
 
-	VEC_EACH(quorum, &map->quorums) {
-		const struct rect r = cell_of_service(
-			ui, map->service_list.top + (size_t)(quorum - map->quorums.at), MAP_COLUMN_MARKS);
+	for (size_t nth = 0; nth < MAP(ui)->shown.len && !ui->touch && MAP(ui)->table.h; nth++) {
+		CLEANUP(arena_release) struct arena arena = {0};
 
-		if (ui->touch || !map->table.h || !rect_contains(r, x, y))
+		if (y != y_of_shown(ui, nth) || x < r.x)
 			continue;
-		CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, quorum->shard);
+		const int cells = least(r.w, place_service_row(&arena, ui, nth).end_before - r.x);
+		CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, nth, larger(cells, 0));
 
 		return place_in_mark_strip(ui, &strip, x - r.x);
 	}

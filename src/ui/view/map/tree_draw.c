@@ -98,7 +98,14 @@ bool tree_shows_forecasts(const struct ui *ui)
 	return !shows_replicas(ui) && !ui->lasting.forecasts_hidden;
 }
 
-/* Returns the cell Stop: how far the count of the headline would rise, "more", "?" or "-". */
+/* Returns whether a failure stops no further service, but fails requests of some. */
+static bool is_only_worse(const struct damage_counts *counts)
+{
+	return !counts->of[DAMAGE_STOPPED] &&
+	       (counts->stop_more || counts->of[DAMAGE_IMPAIRED] || counts->of[DAMAGE_CUT_OFF]);
+}
+
+/* Returns the cell Stop: how far the count of the headline would rise, "?", "+" or "-". */
 static const char *name_stops(struct arena *arena, const struct ui *ui,
                               const struct cached_forecast *f)
 {
@@ -108,9 +115,9 @@ static const char *name_stops(struct arena *arena, const struct ui *ui,
 	if (n)
 		return arena_printf(arena, "%s%s", n < 1000 && has_stopped_service(ui) ? "+" : "",
 		                    short_number(n, number));
-	if (f->counts.stop_more)
-		return "more";
-	return f->counts.doubted & ~DATA_FLAGS ? "?" : "-";
+	if (f->counts.doubted & ~DATA_FLAGS && !f->counts.stop_more)
+		return "?";
+	return is_only_worse(&f->counts) ? SIGN_OF_WORSE : "-";
 }
 
 /* Returns the cell Lose: how many services would miss more data than now, "?" or "-". */
@@ -133,15 +140,9 @@ static void put_harm_count(struct pen *p, const char *text, enum text_style styl
 static void put_harm(const struct ui *ui, struct pen *p, const struct cached_forecast *f)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	const char *stops = name_stops(&arena, ui, f), *losses = name_losses(&arena, &f->counts);
 
-	if (!strcmp(stops, "-") && !strcmp(losses, "-") &&
-	    (f->counts.of[DAMAGE_IMPAIRED] || f->counts.of[DAMAGE_CUT_OFF])) {
-		pen_right(p, TREE_HARM_W, STYLE_AT_RISK, "impairs");
-		return;
-	}
-	put_harm_count(p, stops, STYLE_AT_RISK);
-	put_harm_count(p, losses, STYLE_LOSES);
+	put_harm_count(p, name_stops(&arena, ui, f), STYLE_AT_RISK);
+	put_harm_count(p, name_losses(&arena, &f->counts), STYLE_LOSES);
 }
 
 /* In a very large file, only some failures are tried unasked. */
@@ -155,17 +156,17 @@ static void put_forecast_of_place(const struct ui *ui, struct pen *p, place_id p
 		pen_right(p, COUNT_W, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 }
 
-bool tree_shows_total_loss(const struct ui *ui)
+void legend_add_tree(struct legend *legend, const struct ui *ui)
 {
 	const struct map *map = MAP(ui);
 
-	for (size_t i = map->list.top; i < list_end(&map->list) && tree_shows_forecasts(ui); i++) {
+	legend->has_counts_of_tree = true;
+	for (size_t i = map->list.top; i < list_end(&map->list); i++) {
 		const struct cached_forecast *f = forecast_of_place(ui, map->rows.at[i].place);
 
-		if (f && f->counts.miss_all)
-			return true;
+		legend->has_total_loss |= f && f->counts.miss_all;
+		legend->has_worse |= f && is_only_worse(&f->counts);
 	}
-	return false;
 }
 
 /* ---- rows ---- */

@@ -2,6 +2,7 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "base/text.h"
+#include "output/words/forecast_words.h"
 #include "output/words/phrases.h"
 #include "ui/view/edit/edit_p.h"
 
@@ -25,16 +26,16 @@ static uint32_t count_harm(const struct cached_forecast *f, const struct counted
 	return harm->kind == DAMAGE_MAY_LOSE ? f->counts.miss_data : f->counts.of[harm->kind];
 }
 
-/* Returns what stands for a count of 0: "more" or "+" for further shards, "?", or NULL. */
+/* Returns what stands for a count of 0: "+" for further shards, "?", or NULL. */
 static const char *sign_instead_of_zero(const struct cached_forecast *f,
-                                        const struct counted_harm *harm, int cells)
+                                        const struct counted_harm *harm)
 {
 	if (harm->kind == DAMAGE_MAY_LOSE)
 		return f->counts.doubted & DATA_FLAGS ? "?" : NULL;
 	if (harm->kind != DAMAGE_STOPPED)
 		return NULL;
 	if (f->counts.stop_more)
-		return cells > text_cells("more") ? "more" : "+";
+		return SIGN_OF_WORSE;
 	return f->counts.doubted & ~DATA_FLAGS ? "?" : NULL;
 }
 
@@ -80,8 +81,8 @@ static void put_counts(const struct ui *ui, struct grid *g, const struct counted
 		const struct cached_forecast *f = forecast_of_place(ui, failing_domain(ui, i));
 		struct pen p = pen_at(g, l->columns.at[i].x, y, l->columns.at[i].w);
 
-		if (f && !count_harm(f, harm) && sign_instead_of_zero(f, harm, pen_room(&p)))
-			pen_put(&p, STYLE_AT_RISK, sign_instead_of_zero(f, harm, pen_room(&p)));
+		if (f && !count_harm(f, harm) && sign_instead_of_zero(f, harm))
+			pen_put(&p, STYLE_AT_RISK, sign_instead_of_zero(f, harm));
 		else if (f)
 			put_count(&p, count_harm(f, harm));
 		else if (failing_domain(ui, i) != NO_PLACE)
@@ -97,8 +98,8 @@ static void put_unit_of_counts(const struct ui *ui, struct grid *g)
 	const int y = l->rest_y == l->forecast_y ? l->other_harm_y : l->forecast_y;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	sb_add_phrase(&text, ui->m, "services if that {kind %u} fails%s", REPLICAS(ui)->columns.level,
-	              all_is_up(ui) ? "" : " too");
+	sb_add_phrase(&text, ui->m, "services if that {kind %u} %sfails", REPLICAS(ui)->columns.level,
+	              all_is_up(ui) ? "" : "also ");
 	const char *unit = text_cells(sb_text(&text)) <= room ? sb_text(&text) : "services";
 
 	if (y >= 0 && text_cells(unit) <= room)
@@ -127,6 +128,33 @@ void put_forecast_rows(const struct ui *ui, struct grid *g)
 
 /* ---- the matrix ---- */
 
+/* Draws State above Data, or above the details. One arrow does for both. */
+static void put_matrix_cell(const struct ui *ui, struct pen upper, struct verdict v)
+{
+	struct pen lower = pen_at(upper.g, upper.x, upper.y + 1, pen_room(&upper));
+	struct verdict state = v, data = v;
+	const bool has_state = *v.state.word;
+	CLEANUP(arena_release) struct arena arena = {0};
+
+	state.data = data.state = (struct cell_text){"", ""};
+	if (v.is_data_forecast && !v.is_state_forecast) {
+		state.state.word = TEXT(&arena, sb_add_as_forecast, v.state.word);
+		state.state.detailed = TEXT(&arena, sb_add_as_forecast, v.state.detailed);
+		state.state_style = STYLE_FAINT;
+		state.is_state_forecast = true;
+	}
+	state.is_data_forecast = data.is_state_forecast = data.is_data_forecast = false;
+	if (!*v.data.word && v.pause) {
+		data.data = (struct cell_text){v.pause, v.pause};
+		data.data_style = STYLE_FAINT;
+		data.ndetails = 0;
+	}
+	state.ndetails = 0;
+	if (has_state)
+		put_verdict(ui, &upper, &state);
+	put_verdict(ui, has_state ? &lower : &upper, &data);
+}
+
 void put_matrix_cells(const struct ui *ui, struct grid *g, const struct shown_line *line, int y)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
@@ -134,13 +162,11 @@ void put_matrix_cells(const struct ui *ui, struct grid *g, const struct shown_li
 
 	for (uint32_t i = 0; i < l->columns.len && line->kind != LINE_HEADING; i++) {
 		const place_id d = failing_domain(ui, i);
+		CLEANUP(arena_release) struct arena arena = {0};
 
-		if (d == NO_PLACE)
-			continue;
-		CLEANUP(verdict_release)
-		struct verdict text = forecast_of_line(ui, line, forecast_of_place(ui, d), cells);
-
-		put_verdict(g, l->columns.at[i].x, y, cells, &text);
+		if (d != NO_PLACE)
+			put_matrix_cell(ui, pen_at(g, l->columns.at[i].x, y, cells),
+			                forecast_of_line(&arena, ui, line, forecast_of_place(ui, d)));
 	}
 }
 
@@ -148,8 +174,8 @@ void add_matrix_title(struct strbuf *sb, const struct ui *ui)
 {
 	const struct replicas *v = REPLICAS(ui);
 
-	sb_add_phrase(sb, ui->m, "If this {kind %u} fails%s", v->columns.level,
-	              all_is_up(ui) ? "" : " too");
+	sb_add_phrase(sb, ui->m, "If this {kind %u} %sfails", v->columns.level,
+	              all_is_up(ui) ? "" : "also ");
 	if (v->effects && shows_matrix(ui))
 		sb_addf(sb, ": %s", target_names[v->effects - 1]);
 }
@@ -164,7 +190,7 @@ void put_lower_matrix(const struct ui *ui, struct grid *g)
 	add_matrix_title(&title, ui);
 	sb_add(&title, move_is_pending(ui) ? ", before this edit" : "");
 	put_rule(g, (struct rect){l->r.x, y++, l->r.w, 1}, STYLE_STRONG, sb_text(&title));
-	for (size_t i = v->list.top; i < list_end(&v->list) && y < l->pane.y; i++, y++) {
+	for (size_t i = v->list.top; i < list_end(&v->list) && y < l->pane.y; i++, y += MATRIX_PITCH) {
 		put_line_label(ui, g, &v->lines.at[i], y);
 		put_matrix_cells(ui, g, &v->lines.at[i], y);
 	}

@@ -1,4 +1,4 @@
-/* forecast_title - names the step that a forecast is about: "If zone-a fails too". */
+/* forecast_title - names the step that a forecast is about: "If zone-a also fails". */
 #include "ui/view/replicas/replicas_p.h"
 
 #include "base/text.h"
@@ -35,7 +35,7 @@ static const char *verb_of_step(const struct ui *ui)
 		return "Enter";
 	if (all_is_up(ui))
 		return ui->step.actions.len > 1 ? "fail" : "fails";
-	return ui->step.actions.len > 1 ? "fail too" : "fails too";
+	return ui->step.actions.len > 1 ? "also fail" : "also fails";
 }
 
 /* Adds the words before these. */

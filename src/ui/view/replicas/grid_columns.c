@@ -1,7 +1,7 @@
 /*
  * grid_columns - the widths of the grid. Names and verdicts always stay. If room is short, it gives
  * up the forecast beside Now, padding, equal widths of columns, the names of machines, all but the
- * telling parts of headers, the longer wordings of Now, and columns.
+ * telling parts of headers, the room for a loss beside Quorum, and columns.
  */
 #include "ui/view/replicas/replicas_p.h"
 
@@ -24,7 +24,6 @@ enum {
 	ROOMY_STATE_W = 22,      /* "no spare, pauses 30 s" */
 	STATE_AND_LOSS_W = 31,   /* "DOWN, LOST 30 s, may lose all" */
 	TWO_LOSSES_W = 30,       /* "LOST up to 30 s, may lose all" */
-	SENTENCE_W = 37,         /* "down, may lose up to 30 s of writes" */
 	ROOMY_QUORUM_W = 21,     /* "2 up, needs 2 per AZ" */
 	LONGEST_QUORUM_W = 36,   /* "needs 2 in each region, one has 1" */
 	LONGEST_AWAITED = 14,    /* cells of a name after "WAITS FOR " that always fit */
@@ -33,7 +32,7 @@ enum {
 enum column_cut {
 	CUT_NOTHING,
 	CUT_BLANKS,        /* a column is only as wide as its own cells need */
-	CUT_VERDICTS,      /* like CUT_BLANKS, and Now has only its shortest wordings */
+	CUT_VERDICTS,      /* like CUT_BLANKS, and a loss has to take the room of Quorum */
 	CUT_CROWDED_CELLS, /* a cell with several replicas loses their names */
 };
 
@@ -62,7 +61,7 @@ static const struct column_form scrolling_form = {CELL_DENSE, CUT_NOTHING, HEADE
 struct needed_widths {
 	int names, long_names, awaited;
 	int least_names; /* only if they may be cut: with this, they still differ */
-	int quorum; /* the widest one that counts domains, which has no short wording */
+	int quorum;      /* the widest one that has to say what it counts */
 	int headers[HEADER_FORMS], upper_headers[HEADER_FORMS];
 	int cells[CELL_DENSE + 1], lone_cells[CELL_DENSE + 1]; /* lone: with one replica */
 	int columns[CELL_DENSE + 1][MEASURED_COLUMNS];         /* the widest cell of each */
@@ -101,7 +100,7 @@ static int width_of_term(const struct model *m, const struct term *term)
 static int width_of_quorum(const struct model *m, const struct service *sv)
 {
 	const struct expr *write = &sv->sem.quorums.write;
-	int widest = 0;
+	int widest = sv->sem.quorums.ack_rule == ACK_INSYNC ? text_cells("2 in sync, needs 2") : 0;
 
 	ARRAY_EACH(term, write->terms, write->nterms)
 		widest = larger(widest, width_of_term(m, term));
@@ -220,7 +219,7 @@ static int narrowest_state(const struct ui *ui, const struct column_form *form)
 {
 	if (ui->w >= DATA_SCREEN_W || looks_like_slide(REPLICAS(ui)))
 		return MIN_STATE_W;
-	return ui_is_narrow(ui) || form->cut == CUT_VERDICTS ? NARROWEST_HEALTH_W : USUAL_HEALTH_W;
+	return ui_is_narrow(ui) || form->cut == CUT_VERDICTS ? DATA_W : USUAL_VERDICT_W;
 }
 
 static void plan_verdicts(struct grid_plan *p, const struct ui *ui, const struct column_form *form)
@@ -397,7 +396,7 @@ static void widen_verdicts(struct grid_plan *p, const struct needed_widths *n, i
 	int *quorum = &p->verdict_w[VERDICT_QUORUM];
 
 	if (!p->is_stacked && !p->verdict_w[VERDICT_DATA])
-		widen(&p->verdict_w[VERDICT_NOW], USUAL_HEALTH_W + 1, left);
+		widen(&p->verdict_w[VERDICT_NOW], USUAL_VERDICT_W + 1, left);
 	widen(quorum, larger(*quorum, n->quorum) + 1, left);
 	widen(&p->names_w, larger(p->names_w + 1, n->names + 2), left);
 	if (!p->is_stacked)
@@ -408,7 +407,7 @@ static void widen_verdicts(struct grid_plan *p, const struct needed_widths *n, i
 /* After a failure, a forecast is beside Now and Data if it has room for a word in each column. */
 static void add_forecast_column(struct grid_plan *p, const struct ui *ui, int *left)
 {
-	const int wanted = USUAL_HEALTH_W + 1;
+	const int wanted = USUAL_VERDICT_W + 1;
 
 	if (!p->verdict_w[VERDICT_DATA] || looks_like_slide(REPLICAS(ui)) || *left < wanted)
 		return;
@@ -439,7 +438,7 @@ static void spend_free_cells(struct grid_plan *p, const struct ui *ui,
 	widen(&p->verdict_w[VERDICT_DATA], TWO_LOSSES_W, &left);
 	widen(now, ROOMY_STATE_W, &left);
 	widen_columns(p, ROOMY_COLUMN_W, &left);
-	widen(&p->verdict_w[VERDICT_FORECAST], SENTENCE_W, &left);
+	widen(&p->verdict_w[VERDICT_FORECAST], WHOLE_VERDICT_W + 1, &left);
 	if (has_data) /* the matrix has the same texts */
 		widen_columns(p, ROOMY_STATE_W + 1, &left);
 	widen(quorum, LONGEST_QUORUM_W, &left);
@@ -464,7 +463,7 @@ static bool cut_headers(struct grid_plan *p, const struct ui *ui, int cells_w, i
 static int narrow_state_for_columns(struct grid_plan *p, int room)
 {
 	const int lacking = least(p->ncolumns, USUAL_COLUMNS) * p->column_w - room;
-	const int spare = p->verdict_w[VERDICT_NOW] - (NARROWEST_HEALTH_W + 1);
+	const int spare = p->verdict_w[VERDICT_NOW] - (DATA_W + 1);
 
 	if (p->is_stacked || lacking <= 0 || spare <= 0)
 		return 0;

@@ -5,16 +5,16 @@
 
 static void put_verdicts(const struct ui *ui, struct grid *g, const struct shown_line *line, int y)
 {
-	const struct grid_layout *l = &REPLICAS(ui)->layout;
+	const struct replicas *v = REPLICAS(ui);
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct placed_line p = place_line(&arena, ui, line);
+	/* before a write is decided, the class is still to guess */
+	const bool is_plain = !is_of_one_service(line) || v->picture.beat == BEAT_PROPOSE;
 
-	for (enum verdict_column c = 0; c < VERDICT_COLUMNS; c++) {
-		if (!l->verdicts[c].w)
-			continue;
-		CLEANUP(verdict_release)
-		struct verdict text = verdict_of_line(ui, line, c, l->verdicts[c].w);
-
-		put_verdict(g, l->verdicts[c].x, y, l->verdicts[c].w, &text);
-	}
+	grid_put(g, v->layout.verdicts[VERDICT_QUORUM].x, y, text_cells(p.quorum),
+	         is_plain ? STYLE_PLAIN : style_of_quorum(snapshot_of_line(v, line)), p.quorum);
+	put_placed_verdict(g, y, &p.now);
+	put_placed_verdict(g, y, &p.forecast);
 }
 
 /* Highlights the columns below the selected header. */

@@ -47,6 +47,7 @@ static void explain_step(struct cached_forecast *ret, const struct ui *ui, const
 	struct document *doc = &ret->answer;
 	CLEANUP(outcome_table_release) struct outcome_table then;
 	CLEANUP(sb_release) struct strbuf count = {0};
+	CLEANUP(free_pointer) unknown_bits *doubts = NULL;
 
 	make_outcome_table(&then, ui, f->then, doc);
 	CLEANUP(free_pointer) shard_flags *added = xcalloc(then.lines.len + 1, sizeof(*added));
@@ -65,12 +66,12 @@ static void explain_step(struct cached_forecast *ret, const struct ui *ui, const
 	if (count.len)
 		document_headline(doc, NULL, TONE_PLAIN, "%s", sb_text(&count));
 	document_add_damage_lines(doc, &then, added);
-	find_harm_causes(&then, added, ret->causes);
-	ARRAY_EACH(causes, ret->causes, CAUSE_FORMS)
-		document_add_longest_pauses(causes, &then);
 	document_add_loss_condition(doc, ret->counts.of[DAMAGE_MAY_LOSE] ? PENDING_LOSS_FLAGS : 0,
 	                            f->then);
-	ret->is_uncertain = add_unknown_lines(doc, &then, NULL);
+	ret->is_uncertain = add_unknown_lines(doc, &then, &doubts);
+	find_harm_causes(&then, added, doubts, ret->causes);
+	ARRAY_EACH(causes, ret->causes, CAUSE_FORMS)
+		document_add_longest_pauses(causes, &then);
 	if (ret->is_uncertain && !damage_count_kinds(&ret->damage))
 		document_headline(doc, NULL, TONE_PLAIN, "the result is unknown");
 	VEC_KEEP(line, &doc->lines, line->label != LABEL_ASSUMES); /* the step itself will say so */

@@ -232,14 +232,14 @@ static bool is_selection_impaired(const struct ui *ui)
 }
 
 /*
- * In a lesson, and if no failed domain could be selected, the result of a step stays the subject
- * until the user selects something.
+ * On the Map, in a lesson, and if no failed domain could be selected, the result of a step stays
+ * the subject until the user selects something.
  */
 bool is_about_present(const struct ui *ui)
 {
 	if (has_forecast(ui) && (ui->step.typed || is_all_healthy(ui)))
 		return false;
-	if (!has_moved_since_step(ui) && (is_detour(ui) || all_is_up(ui)))
+	if (!has_moved_since_step(ui) && (ui->domains == VIEW_MAP || is_detour(ui) || all_is_up(ui)))
 		return true;
 	return !line_in_pane(ui) && (!has_forecast(ui) || is_selection_impaired(ui));
 }
@@ -315,6 +315,7 @@ static void describe_service(struct pane *p, struct briefing *b, const struct ui
 	else
 		add_selected_replica(&p->title, ui, &line);
 	brief_placement(b, ui, &line);
+	brief_quorum(b, ui, row_of_line(REPLICAS(ui), &line)->first);
 	brief_shard(b, ui, row_of_line(REPLICAS(ui), &line)->first);
 	document_add_weak_spots_of_line(&findings, ui, &line);
 	add_fix_and_unknowns(&findings, ui, &line);
@@ -334,28 +335,11 @@ static void brief_side_notes(struct briefing *b, const struct ui *ui,
 			briefing_item(b, *note);
 }
 
-/* Right after a step, the rows are for its result. The grid shows its replicas itself. */
-static bool wants_holdings(const struct ui *ui)
-{
-	return ui->domains == VIEW_MAP && !map_selected_service(ui) && !ui->marked.len &&
-	       (!is_about_present(ui) || has_moved_since_step(ui) ||
-	        !health_is_problem(ui->report.worst));
-}
-
-/* Adds what the pane has besides a service or a forecast. */
-static void brief_context(struct briefing *b, const struct ui *ui)
-{
-	brief_unshown_harm(b, ui);
-	if (wants_holdings(ui))
-		brief_holdings(b, ui);
-}
-
-/* Adds the topics about the harm `d` to the pane. Below the Map, they have one order. */
-static void add_topics(struct pane *p, struct briefing *b, const struct ui *ui,
-                       const struct damage *d, int rows)
+/* Adds the topics to the pane. Below the Map, they have one order. */
+static void add_topics(struct pane *p, struct briefing *b, const struct ui *ui, int rows)
 {
 	if (ui->domains == VIEW_MAP)
-		sort_topics_of_map(b, d);
+		sort_topics_of_map(b);
 	pane_add_briefing(p, b, rows);
 }
 
@@ -363,8 +347,7 @@ typedef void brief_causes_fn(struct briefing *b, const struct ui *ui, enum cause
                              int width);
 
 /* The causes keep their numbers, unless those take rows that the pane lacks. */
-static void describe_causes(struct pane *p, const struct ui *ui, brief_causes_fn *brief,
-                            const struct damage *d, int rows)
+static void describe_causes(struct pane *p, const struct ui *ui, brief_causes_fn *brief, int rows)
 {
 	CLEANUP(briefing_release) struct briefing exact = {.topics = {0}}, grouped = {.topics = {0}};
 
@@ -374,7 +357,7 @@ static void describe_causes(struct pane *p, const struct ui *ui, brief_causes_fn
 	                        briefing_measure(&grouped, p->labels, p->width).essential);
 	const bool fits = briefing_measure(&exact, p->labels, p->width).essential <= room;
 
-	add_topics(p, fits ? &exact : &grouped, ui, d, rows);
+	add_topics(p, fits ? &exact : &grouped, ui, rows);
 	p->omits_reasons = true;
 }
 
@@ -384,6 +367,7 @@ static void brief_after_failure(struct briefing *b, const struct ui *ui,
                                 const struct cached_forecast *f)
 {
 	brief_side_notes(b, ui, f);
+	brief_partner(b, ui);
 	if (!has_moved_since_step(ui))
 		brief_conditions(b, ui);
 	brief_weak_spots(b, ui, ui_place_in(ui, VIEW_DOMAINS), f);
@@ -394,13 +378,12 @@ static void brief_future_causes(struct briefing *b, const struct ui *ui, enum ca
 {
 	const struct cached_forecast *f = forecast_of_selection(ui);
 
-	brief_context(b, ui);
 	brief_causes_of_failure(b, ui, f, form, width);
 	brief_after_failure(b, ui, f);
 	brief_lines(b, &f->causes[form], LABEL_PAUSES, TOPIC_EXTRA);
 	briefing_join_items(b, width - USUAL_LABEL_W);
-	if (is_all_healthy(ui))
-		brief_marks(b, ui);
+	brief_unshown_harm(b, ui, &f->damage);
+	brief_hidden_details(b, ui);
 }
 
 static void describe_failure(struct pane *p, const struct ui *ui, int rows)
@@ -409,20 +392,20 @@ static void describe_failure(struct pane *p, const struct ui *ui, int rows)
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 
 	if (!f || !f->answer.headline) {
-		brief_context(&b, ui);
+		brief_unshown_harm(&b, ui, NULL);
 		pane_add_briefing(p, &b, rows);
 		write_forecast(p, ui, rows);
 		return;
 	}
 	add_forecast_title(&p->title, ui, UI_MAX_W);
 	if (ui->domains == VIEW_MAP && (int)damage_count_kinds(&f->damage) < rows) {
-		describe_causes(p, ui, brief_future_causes, &f->damage, rows);
+		describe_causes(p, ui, brief_future_causes, rows);
 		return;
 	}
-	brief_context(&b, ui);
+	brief_unshown_harm(&b, ui, &f->damage);
 	brief_failure(&b, ui, f, rows);
 	brief_after_failure(&b, ui, f);
-	add_topics(p, &b, ui, &f->damage, rows);
+	add_topics(p, &b, ui, rows);
 }
 
 /* ---- the present ---- */
@@ -431,9 +414,8 @@ static void brief_causes_now(struct briefing *b, const struct ui *ui, enum cause
                              int width)
 {
 	brief_present_causes(b, ui, form, MAP(ui)->told_now, width);
-	brief_marks(b, ui);
-	if (wants_holdings(ui))
-		brief_holdings(b, ui);
+	brief_hidden_details(b, ui);
+	brief_partner(b, ui);
 }
 
 static void brief_now(struct briefing *b, const struct ui *ui, enum damage_form form)
@@ -449,9 +431,8 @@ static void brief_now(struct briefing *b, const struct ui *ui, enum damage_form 
 		briefing_item(b, "all are up");
 	brief_present(b, ui, form, true);
 	if (ui->domains == VIEW_MAP)
-		brief_marks(b, ui);
-	if (wants_holdings(ui))
-		brief_holdings(b, ui);
+		brief_hidden_details(b, ui);
+	brief_partner(b, ui);
 	brief_weak_spots(b, ui, NO_PLACE, NULL);
 }
 
@@ -465,18 +446,18 @@ static void describe_present(struct pane *p, const struct ui *ui, int rows)
 
 	sb_add(&p->title, "Now");
 	if (ui->domains == VIEW_MAP && ui->report.is_complete && damage_count_kinds(d)) {
-		describe_causes(p, ui, brief_causes_now, d, rows);
+		describe_causes(p, ui, brief_causes_now, rows);
 		return;
 	}
 	if (may_fit_in_detail(ui, room)) {
 		brief_now(&in_detail, ui, DAMAGE_IN_DETAIL);
 		if (briefing_measure(&in_detail, p->labels, p->width).all <= room) {
-			add_topics(p, &in_detail, ui, d, rows);
+			add_topics(p, &in_detail, ui, rows);
 			return;
 		}
 	}
 	brief_now(&in_lists, ui, DAMAGE_IN_LISTS);
-	add_topics(p, &in_lists, ui, d, rows);
+	add_topics(p, &in_lists, ui, rows);
 	p->omits_reasons = damage_count_kinds(d) > 0;
 }
 
@@ -485,7 +466,7 @@ static void describe_selection(struct pane *p, const struct ui *ui, int rows)
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
 
 	if (map_selected_service(ui) || line_in_pane(ui)) {
-		brief_context(&b, ui);
+		brief_unshown_harm(&b, ui, NULL);
 		describe_service(p, &b, ui, rows);
 	} else if (is_about_present(ui)) {
 		describe_present(p, ui, rows);
@@ -563,6 +544,7 @@ static void write_whole_pane(struct pane *p, const struct ui *ui)
 {
 	const bool is_present = is_about_present(ui);
 	const bool has_weak_spots_first = !is_present && is_all_healthy(ui) && ui->requirements.missed;
+	CLEANUP(briefing_release) struct briefing quorums = {.topics = {0}};
 
 	if (is_present || (!is_all_healthy(ui) && has_damage(ui)))
 		write_present(p, ui);
@@ -580,6 +562,9 @@ static void write_whole_pane(struct pane *p, const struct ui *ui)
 	}
 	if (!has_weak_spots_first)
 		write_weak_spots(p, ui);
+	if (ui->domains == VIEW_MAP)
+		brief_hidden_quorums(&quorums, ui);
+	pane_add_briefing(p, &quorums, WHOLE_PANE);
 }
 
 void write_grid_pane(struct ui *ui, int width, int rows)

@@ -18,11 +18,14 @@ static int count_frame_rows(const struct ui *ui)
 	return REPLICAS(ui)->nbands + 1 + shows_shared_row(ui);
 }
 
+static int pitch_of_lines(const struct ui *ui)
+{
+	return shows_matrix(ui) ? MATRIX_PITCH : 1 + is_stacked_grid(ui) + shows_writes(REPLICAS(ui));
+}
+
 int room_for_lines(const struct ui *ui, struct rect r)
 {
-	const int pitch = 1 + is_stacked_grid(ui) + shows_writes(REPLICAS(ui));
-
-	return larger((r.h - pane_height(r.h) - count_frame_rows(ui)) / pitch, 1);
+	return larger((r.h - pane_height(r.h) - count_frame_rows(ui)) / pitch_of_lines(ui), 1);
 }
 
 bool do_bands_hide_lines(const struct ui *ui, struct rect r)
@@ -78,7 +81,7 @@ static int plan_pane_height(const struct grid_layout *l, int rows)
 /* Only the plan and the kinds of harm decide, and not the present lines or the selection. */
 static void place_pane(struct ui *ui, struct grid_layout *l)
 {
-	const int end = l->r.y + l->r.h, matrix_h = 2 + l->plan.nlines;
+	const int end = l->r.y + l->r.h, matrix_h = 2 + MATRIX_PITCH * l->plan.nlines;
 	const int rows = count_free_rows(REPLICAS(ui)) - l->plan.shared_h;
 	int y = end - rows + 1 + SPARE_H;
 	const bool has_matrix = l->plan.column_w >= WORD_COLUMN_W && !l->plan.is_stacked &&
@@ -182,7 +185,7 @@ static void lay_out_frame(struct ui *ui, struct rect r)
 	l->r = r;
 	plan_grid(ui);
 	place_columns(ui);
-	l->pitch = 1 + l->plan.is_stacked + shows_writes(v);
+	l->pitch = pitch_of_lines(ui);
 	l->first_line_y = l->lines_y = r.y + v->nbands;
 	l->drop_y = l->forecast_y = l->other_harm_y = l->matrix_y = -1;
 	l->plan.shared_h = plan_shared_rows(ui, l);

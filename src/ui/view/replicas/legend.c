@@ -12,8 +12,7 @@ static const char *const strain_words[STRAINS] = {"", "slow", "overloaded"};
 static void add_signs_of_marks(struct legend *legend, const struct replica_mark *marks, size_t n)
 {
 	ARRAY_EACH(mark, marks, n) {
-		legend->states[mark->state == REPLICA_CUT_OFF ? REPLICA_WAITS : mark->state] |=
-			!mark->is_partial;
+		legend->states[mark->state] |= !mark->is_partial;
 		legend->strains[mark->strain] = true;
 		legend->has_partial |= mark->is_partial;
 		legend->has_close |= mark->is_close && !mark->strain;
@@ -30,7 +29,7 @@ static void add_drawn_signs(struct legend *legend, const struct ui *ui,
 	const char *text = sb_text(&cell);
 
 	for (enum replica_state state = 0; state < REPLICA_STATES; state++)
-		legend->states[state] |= state != REPLICA_CUT_OFF &&
+		legend->states[state] |= (state != REPLICA_CUT_OFF || state_partitioned(ui->state)) &&
 		                         strstr(text, sign_of_replica(ui, state));
 	for (enum strain strain = STRAIN_SLOW; strain < STRAINS; strain++)
 		legend->strains[strain] |= strstr(text, strain_signs[strain]) != NULL;
@@ -83,7 +82,10 @@ void legend_add_strip(struct legend *legend, const struct ui *ui, uint32_t shard
                       const struct mark_strip *strip)
 {
 	VEC_EACH(mark, &strip->marks) {
-		legend->states[mark->state == REPLICA_CUT_OFF ? REPLICA_WAITS : mark->state] = true;
+		legend->states[mark->state] = true;
+		if (mark->state == REPLICA_UP && mark->count > 1 && !legend->replicas && !legend->machines)
+			*(shard_has_chosen_machines(ui->m, shard) ? &legend->machines :
+			                                            &legend->replicas) = mark->count;
 		legend->has_lit_marks |= mark->is_lit && mark->state != REPLICA_FAILED;
 		legend->has_walls |= mark->side != strip->marks.at->side;
 	}
@@ -105,10 +107,10 @@ static const char *legend_word(const struct legend *legend, enum replica_state s
 {
 	const bool *has = legend->roles;
 
-	if (state == REPLICA_WAITS && legend->has_writes) /* it may still serve old ones */
-		return "gets no writes";
-	if (state == REPLICA_WAITS && legend->has_walls) /* it may serve clients on its own side */
-		return "not counted";
+	if ((state == REPLICA_WAITS || state == REPLICA_CUT_OFF) && legend->has_writes)
+		return "gets no writes";                                   /* it may still serve old ones */
+	if (state == REPLICA_WAITS && legend->states[REPLICA_CUT_OFF]) /* they have one sign */
+		return "unreachable or not serving";
 	if (state == REPLICA_FOLLOWS && has[ROLE_LEARNER])
 		return has[ROLE_STANDBY] ? "standby or learner" : "learner";
 	if (state == REPLICA_WITNESSES && has[ROLE_ARBITER])
@@ -261,6 +263,8 @@ static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
 		put_ranked(w, SIGN_OBVIOUS, STYLE_FAINT, "Stop, Lose", "= how many services");
 	if (legend->has_total_loss)
 		put_entry(w, STYLE_LOSES, "*", "may lose all");
+	if (legend->has_worse)
+		put_entry(w, STYLE_AT_RISK, SIGN_OF_WORSE, "more requests fail");
 	if (legend->has_weak_rows || legend->has_close)
 		put_entry(w, STYLE_AT_RISK, glyph(ui->ascii, GLYPH_WEAK), "weak spot");
 	if (legend->has_unknowns)
@@ -273,7 +277,7 @@ void write_legend(struct lines *ls, const struct ui *ui, const struct legend *le
 	struct legend_writer w = {0};
 
 	for (enum replica_state state = 0; state < REPLICA_STATES; state++)
-		if (legend->states[state])
+		if (legend->states[state] && (state != REPLICA_CUT_OFF || !legend->states[REPLICA_WAITS]))
 			put_ranked(&w, rank_of_state(state), style_of_replica(state),
 			           sign_of_replica(ui, state), legend_word(legend, state));
 	for (enum strain strain = STRAIN_SLOW; strain < STRAINS; strain++)

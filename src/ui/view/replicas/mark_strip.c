@@ -155,15 +155,15 @@ place_id place_in_mark_strip(const struct ui *ui, const struct mark_strip *strip
 /* ---- fitting ---- */
 
 /* What marks can differ in, and still be counted together. Each includes those before it. */
-enum strip_merge { MERGE_NONE, MERGE_EQUAL, MERGE_LIT, MERGE_SIDES };
+enum strip_merge { MERGE_NONE, MERGE_EQUAL, MERGE_SIDES };
 
 static bool look_alike(const struct strip_mark *a, const struct strip_mark *b)
 {
 	return a->state == b->state && a->side == b->side && a->votes == b->votes &&
-	       a->is_lit == b->is_lit && a->is_strained == b->is_strained;
+	       a->is_strained == b->is_strained;
 }
 
-/* Replaces the marks that look alike with their count. */
+/* Replaces the marks that look alike with their count, which is lit if all of them are. */
 static void count_marks(struct mark_strip *strip, enum strip_merge merge)
 {
 	struct strip_mark *marks = strip->marks.at;
@@ -172,7 +172,7 @@ static void count_marks(struct mark_strip *strip, enum strip_merge merge)
 	for (size_t i = 0; i < strip->marks.len; i++) {
 		struct strip_mark *same = marks;
 
-		marks[i].is_lit &= merge < MERGE_LIT && marks[i].state != REPLICA_FAILED;
+		marks[i].is_lit &= marks[i].state != REPLICA_FAILED;
 		marks[i].side = merge < MERGE_SIDES ? marks[i].side : 0;
 		while (same < marks + ncounts && !look_alike(same, &marks[i]))
 			same++;
@@ -180,6 +180,7 @@ static void count_marks(struct mark_strip *strip, enum strip_merge merge)
 			marks[ncounts++] = marks[i];
 		} else {
 			same->count += marks[i].count;
+			same->is_lit &= marks[i].is_lit;
 			same->place = NO_DOMAIN;
 		}
 	}
@@ -198,7 +199,6 @@ struct mark_strip fit_mark_strip(const struct ui *ui, uint32_t shard, enum strip
 		{STRIP_TIGHT, MERGE_NONE, true},   {STRIP_SPACED, MERGE_EQUAL, false},
 		{STRIP_TIGHT, MERGE_EQUAL, false}, {STRIP_TIGHT, MERGE_NONE, false},
 		{STRIP_PACKED, MERGE_NONE, false}, {STRIP_PACKED, MERGE_EQUAL, false},
-		{STRIP_TIGHT, MERGE_LIT, false},   {STRIP_PACKED, MERGE_LIT, false},
 		{STRIP_TIGHT, MERGE_SIDES, false}, {STRIP_PACKED, MERGE_SIDES, false},
 	};
 	CLEANUP(mark_strip_release) struct mark_strip all = list_strip_marks(ui, shard);

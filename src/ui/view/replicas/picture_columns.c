@@ -11,15 +11,15 @@
 
 enum {
 	MAX_FITTED_COLUMNS = 40,
-	STATE_W = 14, /* "runs, no spare" */
+	USUAL_NOW_W = 14, /* the answer to a question rarely needs more, so it moves nothing */
 	FULL_QUORUM_W = 23,
-	DATA_W = 16,       /* "may lose ≤15 min" */
 	LOSS_IN_NOW_W = 8, /* what a loss adds to the column Now */
 	MAX_PADDING = 4,
 };
 
 struct picture_widths {
 	int columns[MAX_FITTED_COLUMNS], verdicts[VERDICT_COLUMNS];
+	int whole_now; /* with which Now has room for every loss that it has to tell */
 	int left; /* cells; negative if it doesn't fit */
 };
 
@@ -60,22 +60,35 @@ static void measure_fitted_columns(const struct ui *ui, enum cell_form form, int
 	}
 }
 
-/* Returns the cells of the longest text in a column, if each has `most`. */
-static int width_of_verdicts(const struct ui *ui, enum verdict_column column, int most)
+/* Sets the cells of the longest texts, with a gap after all but the last. */
+static void measure_verdicts(struct picture_widths *p, const struct ui *ui, bool has_data)
 {
 	const struct replicas *v = REPLICAS(ui);
-	int w = text_cells(verdict_titles[column]);
+	int *quorum = &p->verdicts[VERDICT_QUORUM], *now = &p->verdicts[VERDICT_NOW];
+	int *data = &p->verdicts[VERDICT_DATA];
 
+	*quorum = narrowest_quorum(ui);
+	*now = larger(USUAL_NOW_W, text_cells("WAITS FOR ") + v->layout.plan.awaited_w);
+	*data = has_data ? DATA_W : 0;
 	for (size_t i = v->list.top; i < list_end(&v->list); i++) {
-		CLEANUP(verdict_release)
-		struct verdict verdict = verdict_of_line(ui, &v->lines.at[i], column, most);
+		CLEANUP(arena_release) struct arena arena = {0};
+		const struct verdict verdict = verdict_of_line(&arena, ui, &v->lines.at[i], has_data);
+		const int state_w = text_cells(verdict.state.word), data_w = text_cells(verdict.data.word);
+		const bool shares_now = data_w && !has_data;
 
-		w = larger(w, text_cells(sb_text(&verdict.words.text)));
+		*quorum = larger(*quorum,
+		                 text_cells(quorum_of_line(&arena, ui, &v->lines.at[i], UI_MAX_W)) + 1);
+		*now = larger(*now,
+		              state_w + (shares_now ? text_cells(ui->ascii ? ", ..." : ", …") : has_data));
+		*data = larger(*data, has_data ? data_w : 0);
+		p->whole_now = larger(p->whole_now, shares_now ? state_w + text_cells(", ") + data_w : 0);
 	}
-	return w;
+	if (v->picture.beat)
+		*now = BEAT_RESULT_W;
 }
 
-static struct picture_widths measure_picture(const struct ui *ui, enum cell_form form)
+static struct picture_widths measure_picture(const struct ui *ui, enum cell_form form,
+                                             bool has_data)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	struct picture_widths p = {.left = l->r.w + 1 - l->plan.names_w};
@@ -85,14 +98,7 @@ static struct picture_widths measure_picture(const struct ui *ui, enum cell_form
 		p.left -= *w;
 	if (l->plan.is_stacked)
 		return p;
-	p.verdicts[VERDICT_QUORUM] = narrowest_quorum(ui);
-	p.verdicts[VERDICT_DATA] = ui->w >= DATA_SCREEN_W ? DATA_W : 0;
-	p.verdicts[VERDICT_NOW] = larger(larger(STATE_W, text_cells("WAITS FOR ") + l->plan.awaited_w),
-	                                 width_of_verdicts(ui, VERDICT_NOW, NARROWEST_HEALTH_W));
-	if (REPLICAS(ui)->picture.beat) {
-		p.verdicts[VERDICT_NOW] = BEAT_RESULT_W;
-		p.verdicts[VERDICT_DATA] = 0;
-	}
+	measure_verdicts(&p, ui, has_data);
 	ARRAY_EACH(w, p.verdicts, VERDICT_COLUMNS)
 		p.left -= *w;
 	return p;
@@ -123,12 +129,11 @@ static void spend_left_cells(struct picture_widths *p, const struct ui *ui, size
 	int *quorum = &p->verdicts[VERDICT_QUORUM], *now = &p->verdicts[VERDICT_NOW];
 
 	widen_all(p, now, p->verdicts[VERDICT_DATA] > 0, 1);
-	if (*now && !p->verdicts[VERDICT_DATA]) /* a slide has no pane for the amount of a loss */
-		widen_all(p, now, 1, width_of_verdicts(ui, VERDICT_NOW, *now + p->left) - *now);
+	widen_all(p, now, *now > 0, least(p->whole_now - *now, p->left));
 	widen_all(p, quorum, *quorum > 0, 1);
 	make_room_for_signs(p, ui, ncolumns);
 	widen_all(p, now, p->verdicts[VERDICT_DATA] > 0, 1);
-	widen_all(p, now, *now > 0 && !REPLICAS(ui)->picture.beat, larger(USUAL_HEALTH_W - *now, 2));
+	widen_all(p, now, *now > 0 && !REPLICAS(ui)->picture.beat, larger(USUAL_VERDICT_W - *now, 2));
 	widen_all(p, p->columns, ncolumns, 1);
 	widen_all(p, p->columns, ncolumns, STATE_SIGN_W - 1);
 	widen_all(p, quorum, *quorum > 0, FULL_QUORUM_W - *quorum);
@@ -174,13 +179,12 @@ void fit_picture_columns(struct ui *ui)
 
 	REPLICAS(ui)->has_room_for_boxes = false;
 	ARRAY_EACH(form, forms, n <= MAX_FITTED_COLUMNS ? COUNT_OF(forms) : 0) {
-		struct picture_widths p = measure_picture(ui, *form);
+		struct picture_widths p = measure_picture(
+			ui, *form, ui->w >= DATA_SCREEN_W && !REPLICAS(ui)->picture.beat);
 
 		REPLICAS(ui)->has_room_for_boxes = leaves_room_for_loss(ui, &p);
-		if (p.left < 0 && REPLICAS(ui)->lesson.is_on) { /* its text speaks of the machines */
-			p.left += p.verdicts[VERDICT_DATA];
-			p.verdicts[VERDICT_DATA] = 0;
-		}
+		if (p.left < 0 && REPLICAS(ui)->lesson.is_on) /* its text speaks of the machines */
+			p = measure_picture(ui, *form, false);
 		if (p.left < 0)
 			continue;
 		spend_left_cells(&p, ui, n);

@@ -10,9 +10,10 @@ static const struct { const char *utf8, *ascii; enum text_style style;
 	[REPLICA_SHUT_DOWN] = {"□", "#", STYLE_STRONG}, [REPLICA_FAILED] = {"✕", "X", STYLE_STOPS},
 };
 const char *const replica_state_words[REPLICA_STATES] = {
-	[REPLICA_LEADS] = "leader", [REPLICA_UP] = "replica", [REPLICA_WITNESSES] = "witness",
-	[REPLICA_FOLLOWS] = "standby", [REPLICA_BACKS_UP] = "backup", [REPLICA_BEHIND] = "not in sync",
-	[REPLICA_CUT_OFF] = "cut off", [REPLICA_WAITS] = "not serving",
+	[REPLICA_LEADS] = "leader",        [REPLICA_UP] = "replica",
+	[REPLICA_WITNESSES] = "witness",   [REPLICA_FOLLOWS] = "standby",
+	[REPLICA_BACKS_UP] = "backup",     [REPLICA_BEHIND] = "not in sync",
+	[REPLICA_CUT_OFF] = "unreachable", [REPLICA_WAITS] = "not serving",
 	[REPLICA_SHUT_DOWN] = "shut down", [REPLICA_FAILED] = "dead",
 };
 const char *const strain_signs[STRAINS] = {"", "~", "^"};

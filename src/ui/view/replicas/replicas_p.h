@@ -24,7 +24,6 @@
 #include "analysis/lesson/ledger.h"
 #include "analysis/whatif/replica_table.h"
 #include "ui/view/damage_p.h"
-#include "ui/view/fitted_health_p.h"
 #include "ui/view/view_p.h"
 #include "ui/widget/briefing_p.h"
 
@@ -106,7 +105,17 @@ enum header_form { HEADER_FULL, HEADER_SHORT, HEADER_PART, HEADER_FORMS };
 
 struct shown_column { int x, w; }; /* `w` includes the gap after it */
 
-#define WORD_COLUMN_W (NARROWEST_HEALTH_W + 1) /* a forecast, and a gap */
+enum verdict_column {
+	VERDICT_QUORUM,
+	VERDICT_NOW,
+	VERDICT_DATA,
+	VERDICT_FORECAST,
+	VERDICT_COLUMNS
+};
+extern const char *const verdict_titles[VERDICT_FORECAST];
+
+#define MATRIX_PITCH 2                         /* a cell of the matrix has State above Data */
+#define WORD_COLUMN_W (DATA_W + 1)             /* such a cell, and a gap */
 #define STATE_SIGN_W 2                         /* after the name of a domain */
 #define DATA_SCREEN_W 100    /* from this width on, Data is a column */
 #define MEASURED_COLUMNS 300 /* only this many columns are measured to choose the widths */
@@ -429,12 +438,21 @@ struct service_health health_of_row(const struct ui *ui, const struct replica_ro
 
 /* ---- verdict_texts.c ---- */
 
-/* Returns the text of a line in a column, in a wording that fits if there is one. */
-struct verdict verdict_of_line(const struct ui *ui, const struct shown_line *line,
-                               enum verdict_column column, int cells);
-/* The same for what the forecast `f` would do to the line. */
-struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *line,
-                                const struct cached_forecast *f, int cells);
+/* The texts of these belong to the arena. */
+const char *quorum_of_line(struct arena *arena, const struct ui *ui, const struct shown_line *line,
+                           int cells);
+/* Without a column for it, safe data isn't mentioned. */
+struct verdict verdict_of_line(struct arena *arena, const struct ui *ui,
+                               const struct shown_line *line, bool has_data_column);
+struct verdict forecast_of_line(struct arena *arena, const struct ui *ui,
+                                const struct shown_line *line, const struct cached_forecast *f);
+
+struct placed_line {
+	const char *quorum;                  /* "" if a verdict has taken its room */
+	struct placed_verdict now, forecast; /* all zeros without its column */
+};
+struct placed_line place_line(struct arena *arena, const struct ui *ui,
+                              const struct shown_line *line);
 /* Only a prepared line is slow or overloaded. */
 struct service_health present_of_line(const struct ui *ui, const struct shown_line *line);
 /* Returns the state of a line after a step, with the effects that the matrix is set to. */
@@ -550,7 +568,7 @@ void put_forecast_rows(const struct ui *ui, struct grid *g);
 void put_matrix_cells(const struct ui *ui, struct grid *g, const struct shown_line *line, int y);
 /* Draws the matrix cells of all lines below the grid. */
 void put_lower_matrix(const struct ui *ui, struct grid *g);
-/* Adds "If this AZ fails too". */
+/* Adds "If this AZ also fails". */
 void add_matrix_title(struct strbuf *sb, const struct ui *ui);
 
 static inline bool shows_matrix(const struct ui *ui)
@@ -601,8 +619,10 @@ void lay_out_grid(struct ui *ui, struct rect r);
 
 /* ---- selection_topics.c: these add topics to a briefing ---- */
 
-/* The stops and losses that the grid or the Map's table has no room for. */
-void brief_unshown_harm(struct briefing *b, const struct ui *ui);
+/* The present harm that the grid or the Map's table has no room for. `forecast` may be NULL. */
+void brief_unshown_harm(struct briefing *b, const struct ui *ui, const struct damage *forecast);
+/* The partner of a selected feed or switch, and the domains that have only this one. */
+void brief_partner(struct briefing *b, const struct ui *ui);
 /* What a failure would stop and lose, for a pane with so many rows. */
 void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
                    int rows);
@@ -623,8 +643,6 @@ void document_add_reasons_of_shard(struct document *doc, const struct ui *ui, ui
 
 /* ---- grid_pane.c ---- */
 
-/* Returns whether the subject is what the steps have done, and not the selection. */
-bool is_about_present(const struct ui *ui);
 /*
  * Replaces the text of the pane with the facts about the selection, for `rows` rows below its
  * title. WHOLE_PANE adds all problems and weak spots. While a replica is held, it tells the move.

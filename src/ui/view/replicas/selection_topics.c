@@ -2,21 +2,42 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "output/words/damage_words.h"
-#include "output/words/forecast_words.h"
 #include "output/words/outcome_text.h"
+#include "output/words/phrases.h"
 #include "output/words/reason_words.h"
 
 /* ---- what stays in view, whatever is selected ---- */
 
-void brief_unshown_harm(struct briefing *b, const struct ui *ui)
+void brief_unshown_harm(struct briefing *b, const struct ui *ui, const struct damage *forecast)
 {
 	const struct list *lines = &REPLICAS(ui)->list;
 	CLEANUP(free_pointer)
 	struct told_of_service *in_grid = find_told_facts(ui, lines->top, list_end(lines));
-	const struct told_of_service *told = ui->domains == VIEW_MAP ? MAP(ui)->told_now : in_grid;
 
-	if (told && !is_all_healthy(ui))
-		brief_untold_harm(b, ui, told);
+	if (ui->domains == VIEW_MAP)
+		brief_untold_kinds(b, &ui->report.damage, MAP(ui)->told_now, forecast);
+	else if (in_grid && !is_all_healthy(ui))
+		brief_untold_harm(b, ui, in_grid);
+}
+
+void brief_partner(struct briefing *b, const struct ui *ui)
+{
+	const place_id p = ui_place_in(ui, VIEW_DOMAINS);
+
+	if (ui->domains != VIEW_MAP || p == NO_PLACE || ui->marked.len || !place_partner(ui->m, p))
+		return;
+	const struct shared *shared = &ui->m->shared[p - ui->m->ndomains];
+	const bool is_partner_up = state_mark(ui->state, shared->partner) == MARK_NONE;
+
+	briefing_topic(b, "partner", TOPIC_INVENTORY, is_partner_up ? STYLE_PLAIN : STYLE_AT_RISK);
+	briefing_item(b, TEXT(&b->arena, sb_add_phrase, ui->m,
+	                      is_partner_up ? "{place %u}, which is up" : "{place %u}, which is down",
+	                      shared->partner));
+	briefing_topic(b, "only here", TOPIC_INVENTORY, STYLE_PLAIN);
+	ARRAY_EACH(d, shared->members, shared->nmembers)
+		briefing_item(b, TEXT(&b->arena, sb_add_place, ui->m, *d));
+	if (!shared->nmembers)
+		briefing_item(b, "nothing: every member has both");
 }
 
 void brief_findings(struct briefing *b, const struct document *doc, enum topic_kind kind)
@@ -34,7 +55,7 @@ void brief_findings(struct briefing *b, const struct document *doc, enum topic_k
 
 /* Names the outages that get worse, and the pauses that are longer than their services accept. */
 static void brief_lesser_harm(struct briefing *b, const struct ui *ui,
-                              const struct cached_forecast *f, bool has_pauses)
+                              const struct cached_forecast *f)
 {
 	CLEANUP(vec_release) service_rows rows = {0};
 
@@ -45,12 +66,12 @@ static void brief_lesser_harm(struct briefing *b, const struct ui *ui,
 		const struct service_change change = change_of_service_row(row, f);
 		const struct service_health then = service_health_of_requests(&change.then);
 
-		if ((has_pauses && then.worst == HEALTH_PAUSE && f->impacted.all.count[IMPACT_PAUSE]) ||
+		if ((then.worst == HEALTH_PAUSE && f->impacted.all.count[IMPACT_PAUSE]) ||
 		    (change.worsens_outage && !(change.added & STOP_FLAGS)))
 			briefing_item(
-				b, arena_printf(&b->arena, "%s %s",
+				b, arena_printf(&b->arena, "%s: %s",
 			                    TEXT(&b->arena, sb_add_row_name, ui->m, row->service),
-			                    TEXT(&b->arena, sb_add_service_word, ui->m, &then, MOOD_WOULD)));
+			                    TEXT(&b->arena, sb_add_future_outcome, ui->m, &then, false)));
 	}
 }
 
@@ -69,7 +90,7 @@ static void brief_around_failure(struct briefing *b, const struct ui *ui,
 {
 	if (!f->counts.of[DAMAGE_STOPPED] && !f->counts.stop_more)
 		brief_no_stop(b, ui, f);
-	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
+	brief_sides(b, f->causes, &ui->report.answer);
 	brief_unknowns(b, &f->answer);
 	const bool has_unknowns = b->topics.at[b->topics.len - 1].items.len > 0;
 
@@ -85,7 +106,7 @@ void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_
 	brief_around_failure(b, ui, f);
 	brief_forecast_reasons(b, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
-	brief_lesser_harm(b, ui, f, true);
+	brief_lesser_harm(b, ui, f);
 }
 
 void brief_causes_of_failure(struct briefing *b, const struct ui *ui,
@@ -94,10 +115,7 @@ void brief_causes_of_failure(struct briefing *b, const struct ui *ui,
 	brief_causes(b, &f->damage, &f->causes[form], &f->answer, MAP(ui)->told_then, width);
 	brief_around_failure(b, ui, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
-	if (MAP(ui)->service_columns.cells[MAP_COLUMN_NEXT].w || is_all_healthy(ui))
-		briefing_topic(b, "also", TOPIC_EXTRA, STYLE_PLAIN);
-	else
-		brief_lesser_harm(b, ui, f, false); /* no cell has it, and pauses have their own line */
+	briefing_topic(b, "also", TOPIC_EXTRA, STYLE_PLAIN);
 }
 
 void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows)
@@ -174,7 +192,7 @@ void brief_shard(struct briefing *b, const struct ui *ui, uint32_t shard)
 	brief_lines(b, &doc, LABEL_WHY, TOPIC_SENTENCES);
 	brief_ways_out(b, ui, &doc, t.worst);
 	b->topics.at[b->topics.len - 1].kind = TOPIC_SENTENCES; /* the replicas come first */
-	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
+	brief_sides(b, ui->report.causes, &ui->report.answer);
 	if (ui->report.uncertain[model_service_of(ui->m, shard)])
 		brief_doubts(b, ui, true, TOPIC_REMINDER);
 	brief_lines(b, &doc, LABEL_RISK, TOPIC_EXTRA);

@@ -33,9 +33,8 @@ struct service_health health_of_row(const struct ui *ui, const struct replica_ro
 	struct service_health health = service_health_of_equal_shards(flags_of_row(ui, row) | strains,
 	                                                              row->nshards);
 
-	health.missing = now->missing;
+	service_health_add_snapshot(&health, now);
 	health.slower = slower;
-	health.waits_for = now->waits_for;
 	return health;
 }
 

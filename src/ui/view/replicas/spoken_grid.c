@@ -5,8 +5,6 @@
 
 #define MAX_SPOKEN_MARKS 24
 
-static const enum verdict_column spoken_columns[] = {VERDICT_QUORUM, VERDICT_NOW, VERDICT_DATA};
-
 /* Adds "a2 dead" or "1 leader". */
 static void add_spoken_mark(struct strbuf *sb, const struct ui *ui, const struct replica_mark *mark,
                             bool is_named)
@@ -47,6 +45,19 @@ static void add_spoken_cells(struct strbuf *sb, const struct ui *ui, const struc
 		sb_addf(sb, ", and %zu more", marks->len - MAX_SPOKEN_MARKS);
 }
 
+static void add_spoken_verdicts(struct strbuf *sb, const struct ui *ui,
+                                const struct shown_line *line)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct verdict v = verdict_of_line(&arena, ui, line, true);
+
+	sb_addf(sb, ". Quorum: %s. Now: %s", quorum_of_line(&arena, ui, line, UI_MAX_W),
+	        v.state.detailed);
+	ARRAY_EACH(detail, v.details, v.ndetails)
+		sb_addf(sb, ", %s", *detail);
+	sb_addf(sb, ". Data: %s", v.data.detailed);
+}
+
 static void add_spoken_line(struct strbuf *sb, const struct ui *ui, const struct shown_line *line)
 {
 	add_line_name(sb, ui, line);
@@ -56,11 +67,7 @@ static void add_spoken_line(struct strbuf *sb, const struct ui *ui, const struct
 	}
 	if (line->nshards > 1 && line->kind != LINE_SINGLES)
 		sb_addf(sb, ", %u shards%s", line->nshards, is_summary(line) ? " together" : "");
-	ARRAY_EACH(c, spoken_columns, COUNT_OF(spoken_columns)) {
-		CLEANUP(verdict_release) struct verdict verdict = verdict_of_line(ui, line, *c, UI_MAX_W);
-
-		sb_addf(sb, ". %s: %s", verdict_titles[*c], sb_text(&verdict.words.text));
-	}
+	add_spoken_verdicts(sb, ui, line);
 	add_spoken_cells(sb, ui, line);
 	sb_add(sb, ".\n");
 }

@@ -15,12 +15,6 @@ static struct row_facts facts_of_row(const struct ui *ui, uint32_t at)
 	                          replica_row_snapshot(t, &t->rows.at[at])->missing};
 }
 
-/* Returns the column that has the missing data. */
-static enum verdict_column column_of_loss(const struct grid_layout *l)
-{
-	return l->verdicts[VERDICT_DATA].w ? VERDICT_DATA : VERDICT_NOW;
-}
-
 /* Returns whether a lesson names a write below a split brain, whose loss has no amount to add. */
 static bool names_lost_write(const struct replicas *v, const struct shown_line *line)
 {
@@ -38,16 +32,14 @@ static bool names_lost_write(const struct replicas *v, const struct shown_line *
 static struct told_of_service told_by_line(const struct ui *ui, const struct shown_line *line)
 {
 	const struct replicas *v = REPLICAS(ui);
-	const enum verdict_column column = column_of_loss(&v->layout);
-	const int cells = v->layout.verdicts[column].w;
+	CLEANUP(arena_release) struct arena arena = {0};
 
-	if (!cells || !is_of_one_service(line))
+	if (!v->layout.verdicts[VERDICT_NOW].w || !is_of_one_service(line))
 		return (struct told_of_service){.state = false};
-	CLEANUP(verdict_release) struct verdict verdict = verdict_of_line(ui, line, column, cells);
 	const struct row_facts first = facts_of_row(ui, v->line_rows.at[line->first]);
 	struct told_of_service told = {
-		.state = column == VERDICT_DATA || verdict.words.has_own_state,
-		.loss = verdict.words.has_whole_loss || names_lost_write(v, line)};
+		.state = true,
+		.loss = place_line(&arena, ui, line).now.has_whole_loss || names_lost_write(v, line)};
 
 	ARRAY_EACH(row, &v->line_rows.at[line->first], line->nrows) {
 		const struct row_facts facts = facts_of_row(ui, *row);

@@ -8,6 +8,9 @@
 
 #include "ui/view/edit/edit_p.h"
 
+const char *const verdict_titles[VERDICT_FORECAST] = {
+	[VERDICT_QUORUM] = "Quorum", [VERDICT_NOW] = "Now", [VERDICT_DATA] = "Data"};
+
 /* Below its line, a forecast would have no title that tells it from the present. */
 static bool can_show_forecast(const struct ui *ui)
 {

@@ -1,21 +1,10 @@
 /* verdict_texts - what a line of the grid says beside its replicas: now, and in a forecast. */
 #include "ui/view/replicas/replicas_p.h"
 
-#include <string.h>
+#include <limits.h>
 
 #include "base/text.h"
-#include "output/words/forecast_words.h"
 #include "output/words/quorum_words.h"
-#include "ui/view/health_cells_p.h"
-
-static struct verdict_cell cell_of_line(const struct ui *ui, const struct shown_line *line,
-                                        int cells)
-{
-	return (struct verdict_cell){
-		{cells, .stands_alone = true, .counts_services = line->kind == LINE_SINGLES},
-		.is_in_doubt = is_of_one_service(line) &&
-	                   is_in_doubt_now(ui, row_of_line(REPLICAS(ui), line)->service)};
-}
 
 /* ---- the quorum ---- */
 
@@ -32,24 +21,21 @@ static uint32_t count_singles_up(const struct replicas *v, const struct shown_li
 	return n;
 }
 
-static struct verdict quorum_of_line(const struct ui *ui, const struct shown_line *line, int cells)
+const char *quorum_of_line(struct arena *arena, const struct ui *ui, const struct shown_line *line,
+                           int cells)
 {
-	const struct shard_snapshot *now = snapshot_of_line(REPLICAS(ui), line);
-	struct strbuf text = {0};
+	const struct replicas *v = REPLICAS(ui);
+	const struct shard_snapshot *now = snapshot_of_line(v, line);
 
 	if (line->kind == LINE_FOLD)
-		return plain_verdict(text, STYLE_PLAIN);
+		return "";
 	if (line->kind == LINE_SINGLES) {
-		sb_addf(&text, "%u of %u up", count_singles_up(REPLICAS(ui), line), line->nshards);
-		return plain_verdict(text, STYLE_PLAIN);
+		const char *text = arena_printf(arena, "%u of %u up", count_singles_up(v, line),
+		                                line->nshards);
+
+		return text_cells(text) <= cells ? text : "";
 	}
-	enum text_style style = sb_add_fitting_quorum(&text, ui, row_of_line(REPLICAS(ui), line)->first,
-	                                              now, cells);
-
-	if (REPLICAS(ui)->picture.beat == BEAT_PROPOSE) /* the class is still to guess */
-		style = STYLE_PLAIN;
-
-	return plain_verdict(text, style);
+	return quorum_cell(arena, ui, now, count_in_marks(ui, row_of_line(v, line)->first, now), cells);
 }
 
 /* ---- now ---- */
@@ -94,71 +80,64 @@ static bool has_yet_to_diverge(const struct ui *ui, const struct shown_line *lin
 	return sl && sl->nsides > 1 && sl->has_unseen_loss;
 }
 
-/* Makes "runs, degraded" of "degraded", which a student could take for a partial outage. */
-static void say_that_it_runs(struct fitted_health *words, enum health requests, int cells)
+static struct verdict_subject subject_of_line(const struct ui *ui, const struct shown_line *line)
 {
-	static const char runs[] = "runs, ";
-	struct strbuf text = {0};
+	const uint32_t service = row_of_line(REPLICAS(ui), line)->service;
+	struct verdict_subject subject = {present_of_line(ui, line), .unit = NULL};
 
-	if ((requests != HEALTH_NO_SPARE && requests != HEALTH_DEGRADED) || !words->state_len ||
-	    text_cells(runs) + text_cells(sb_text(&words->text)) > cells)
-		return;
-	sb_addf(&text, "%s%s", runs, sb_text(&words->text));
-	sb_release(&words->text);
-	words->text = text;
-	words->state_len += strlen(runs);
-	words->lost_end += words->lost_end ? strlen(runs) : 0;
+	if (is_of_one_service(line)) {
+		/* a picture hides the forecasts, but not that its result is open */
+		subject.is_in_doubt = REPLICAS(ui)->is_picture ? ui->report.uncertain[service] :
+		                                                 is_in_doubt_now(ui, service);
+		subject.unit = "shard";
+	} else if (line->kind == LINE_SINGLES) {
+		subject.unit = "service";
+	}
+	return subject;
 }
 
-/* Without the column Data, Now also has the loss. */
-static struct verdict state_of_line(const struct ui *ui, const struct shown_line *line, int cells)
-{
-	const bool has_data = REPLICAS(ui)->layout.verdicts[VERDICT_DATA].w > 0 || cells == UI_MAX_W;
-	const struct service_health all = present_of_line(ui, line);
-	const struct service_health now = has_data || has_yet_to_diverge(ui, line) ?
-	                                      service_health_of_requests(&all) :
-	                                      all;
-	struct verdict_cell cell = cell_of_line(ui, line, cells);
-
-	cell.room.stands_alone = !looks_like_slide(REPLICAS(ui));
-	struct verdict verdict = verdict_of_present(ui, &now, &cell);
-
-	if (REPLICAS(ui)->lesson.is_on && !cell.is_in_doubt)
-		say_that_it_runs(&verdict.words, now.requests, cells);
-	return verdict;
-}
-
-static struct verdict beat_of_line(const struct ui *ui, const struct shown_line *line)
+static struct verdict beat_of_line(struct arena *arena, const struct ui *ui,
+                                   const struct shown_line *line)
 {
 	struct strbuf text = {0};
 	const enum text_style style = add_beat_of_line(&text, ui, line);
 
-	return plain_verdict(text, style);
+	return verdict_of_text(sb_to_arena(&text, arena), style);
 }
 
-static struct verdict data_of_line(const struct ui *ui, const struct shown_line *line, int cells)
+/* Returns what the column Data has if nothing is missing: "safe", "-", or in doubt "". */
+static const char *name_safe_data(struct arena *arena, const struct ui *ui,
+                                  const struct shown_line *line, bool is_in_doubt)
 {
-	const struct service_health all = present_of_line(ui, line);
-	const struct service_health data = service_health_of_data(&all);
-	struct verdict_cell cell = cell_of_line(ui, line, cells);
-	struct strbuf text = {0};
+	if (is_in_doubt || awaits_doubts(ui))
+		return "";
+	if (is_of_one_service(line))
+		return TEXT(arena, sb_add_data, snapshot_of_line(REPLICAS(ui), line));
+	return TEXT(arena, sb_add_data_health, (struct missing_data){0});
+}
+
+struct verdict verdict_of_line(struct arena *arena, const struct ui *ui,
+                               const struct shown_line *line, bool has_data_column)
+{
+	if (REPLICAS(ui)->picture.beat)
+		return beat_of_line(arena, ui, line);
+	const struct verdict_subject subject = subject_of_line(ui, line);
+	struct verdict v = verdict_of_present(arena, ui, &subject);
+	const char *data;
 
 	if (has_yet_to_diverge(ui, line)) {
 		const bool merges = ledger_of_line(REPLICAS(ui), line)->sides->leader == NO_PEER;
 
-		sb_add(&text, merges ? "no conflict yet" : "same so far");
-		return plain_verdict(text, STYLE_AT_RISK);
+		data = merges ? "no conflict yet" : "same so far";
+		v.data_style = STYLE_AT_RISK;
+	} else if (!subject.now.missing.flags) {
+		data = name_safe_data(arena, ui, line, subject.is_in_doubt);
+		v.data_style = STYLE_FAINT;
+	} else {
+		return v;
 	}
-	cell.room.stands_alone = false; /* it has a heading */
-	if (data.missing.flags)
-		return verdict_of_present(ui, &data, &cell);
-	if (cell.is_in_doubt || awaits_doubts(ui))
-		return plain_verdict(text, STYLE_FAINT);
-	if (is_of_one_service(line))
-		sb_add_data(&text, snapshot_of_line(REPLICAS(ui), line));
-	else
-		sb_add_data_health(&text, data.missing);
-	return plain_verdict(text, STYLE_FAINT);
+	v.data.word = v.data.detailed = has_data_column ? data : "";
+	return v;
 }
 
 /* ---- forecasts ---- */
@@ -176,6 +155,15 @@ static shard_flags shown_effects(const struct ui *ui)
 	                                                         ALL_SHARD_FLAGS;
 }
 
+static struct service_health keep_shown_effects(const struct ui *ui, struct service_health c)
+{
+	if (shown_effects(ui) == ALL_SHARD_FLAGS)
+		return c;
+	c.pause = shown_effects(ui) & SHARD_PAUSE ? c.pause : 0;
+	return shown_effects(ui) == DATA_FLAGS ? service_health_of_data(&c) :
+	                                         service_health_of_requests(&c);
+}
+
 struct service_change future_of_line(const struct ui *ui, const struct shown_line *line,
                                      const struct cached_forecast *f)
 {
@@ -187,40 +175,84 @@ struct service_change future_of_line(const struct ui *ui, const struct shown_lin
 			service_change_merge(&sum, &f->changes[*row]);
 	sum.then.nshards = line->nshards;
 	sum.added &= shown;
-	if (shown == DATA_FLAGS)
-		sum.then = service_health_of_data(&sum.then);
-	else if (shown != ALL_SHARD_FLAGS)
-		sum.then = service_health_of_requests(&sum.then);
+	sum.then = keep_shown_effects(ui, sum.then);
 	return sum;
 }
 
-struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *line,
-                                const struct cached_forecast *f, int cells)
+struct verdict forecast_of_line(struct arena *arena, const struct ui *ui,
+                                const struct shown_line *line, const struct cached_forecast *f)
 {
 	if (!f)
 		return verdict_of_text(glyph(ui->ascii, GLYPH_PENDING), STYLE_FAINT);
-	const struct verdict_cell cell = cell_of_line(ui, line, cells);
-	const struct service_health now = present_of_line(ui, line);
-	struct service_change change = future_of_line(ui, line, f);
+	struct verdict_subject subject = subject_of_line(ui, line);
+	const struct service_change change = future_of_line(ui, line, f);
 
-	if (line->kind == LINE_FOLD) /* its label counts services, and not shards */
-		change.then.nshards = 0;
-	if (shown_effects(ui) != ALL_SHARD_FLAGS && !(shown_effects(ui) & SHARD_PAUSE))
-		change.then.pause = 0;
-	return verdict_of_future(ui, &now, &change, &cell);
+	subject.now = keep_shown_effects(ui, subject.now);
+	if (shown_effects(ui) != ALL_SHARD_FLAGS && !change.then.flags) /* none of them applies */
+		return verdict_of_text(health_word(HEALTH_RUNNING), STYLE_FAINT);
+	struct verdict v = verdict_of_future(arena, ui, &subject, &change);
+
+	if (shown_effects(ui) == DATA_FLAGS) {
+		v.state = (struct cell_text){"", ""};
+		v.is_state_forecast = false;
+	}
+	return v;
 }
 
-struct verdict verdict_of_line(const struct ui *ui, const struct shown_line *line,
-                               enum verdict_column column, int cells)
+/* ---- a line ---- */
+
+static struct placed_verdict place_forecast_of_line(struct arena *arena, const struct ui *ui,
+                                                    const struct shown_line *line)
 {
-	switch (column) {
-	case VERDICT_QUORUM:
-		return quorum_of_line(ui, line, cells);
-	case VERDICT_NOW:
-		return REPLICAS(ui)->picture.beat ? beat_of_line(ui, line) : state_of_line(ui, line, cells);
-	case VERDICT_DATA:
-		return data_of_line(ui, line, cells);
-	default:
-		return forecast_of_line(ui, line, forecast_of_selection(ui), cells);
+	const struct grid_layout *l = &REPLICAS(ui)->layout;
+	const struct cached_forecast *f = forecast_of_selection(ui);
+	const int x = l->verdicts[VERDICT_FORECAST].x;
+	struct verdict v = forecast_of_line(arena, ui, line, f);
+	struct verdict_room room = {l->verdicts[VERDICT_QUORUM].x, x,
+	                            .end = x + l->verdicts[VERDICT_FORECAST].w};
+
+	if (l->verdicts[VERDICT_NOW].w) {
+		v = f ? news_of_verdict(v) : v;
+		room.first_x = least(room.first_x + WHOLE_VERDICT_W + 2, x);
 	}
+	return place_verdict(arena, ui, &v, room);
+}
+
+/* A slide is about its quorums, so it keeps them, and lists a loss without room below them. */
+static struct verdict_room room_for_present(struct arena *arena, const struct ui *ui,
+                                            const struct shown_line *line, int end)
+{
+	const struct grid_layout *l = &REPLICAS(ui)->layout;
+	const enum verdict_column last = l->verdicts[VERDICT_DATA].w ? VERDICT_DATA : VERDICT_NOW;
+	int first_x = l->verdicts[VERDICT_QUORUM].x;
+
+	if (looks_like_slide(REPLICAS(ui)))
+		first_x += text_cells(quorum_of_line(arena, ui, line, l->verdicts[VERDICT_QUORUM].w)) + 1;
+	return (struct verdict_room){first_x, l->verdicts[VERDICT_NOW].x,
+	                             last == VERDICT_DATA ? l->verdicts[last].x : 0,
+	                             .end = least(l->verdicts[last].x + l->verdicts[last].w, end)};
+}
+
+struct placed_line place_line(struct arena *arena, const struct ui *ui,
+                              const struct shown_line *line)
+{
+	const struct grid_layout *l = &REPLICAS(ui)->layout;
+	const bool has_data = l->verdicts[VERDICT_DATA].w > 0;
+	const int quorum_x = l->verdicts[VERDICT_QUORUM].x;
+	struct placed_line p = {.quorum = ""};
+	int end = INT_MAX; /* of the room that the columns to the right leave */
+
+	if (l->verdicts[VERDICT_FORECAST].w) {
+		p.forecast = place_forecast_of_line(arena, ui, line);
+		end = p.forecast.x - 1;
+	}
+	if (l->verdicts[VERDICT_NOW].w) {
+		const struct verdict now = verdict_of_line(arena, ui, line, has_data);
+
+		p.now = place_verdict(arena, ui, &now, room_for_present(arena, ui, line, end));
+		end = p.now.x - 1;
+	}
+	p.quorum = quorum_of_line(arena, ui, line,
+	                          least(l->verdicts[VERDICT_QUORUM].w, end - quorum_x));
+	return p;
 }

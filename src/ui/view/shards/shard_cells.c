@@ -10,9 +10,6 @@
 #include "output/words/phrases.h"
 #include "output/words/quorum_words.h"
 #include "output/words/state_words.h"
-#include "ui/view/doubt_cells_p.h"
-#include "ui/view/fitted_health_p.h"
-#include "ui/view/health_cells_p.h"
 
 struct shard_row shard_row_of(const struct ui *ui, uint32_t shard)
 {
@@ -113,58 +110,49 @@ static void put_leader(const struct ui *ui, struct pen *p, const struct shard_ro
 
 /* ---- the other columns ---- */
 
-static struct service_health health_of_row(const struct shard_row *row)
+static struct verdict verdict_of_shard(struct arena *arena, const struct ui *ui,
+                                       const struct shard_row *row)
 {
-	struct service_health health = service_health_of_equal_shards(row->now.flags, 1);
-
-	health.missing = row->now.missing;
-	health.waits_for = row->now.waits_for;
-	return health;
+	return verdict_of_present(
+		arena, ui,
+		&(struct verdict_subject){health_of_one_shard(&row->now), row->is_in_doubt, NULL});
 }
 
 static void put_data(const struct ui *ui, struct pen *p, const struct shard_row *row)
 {
-	const struct service_health all = health_of_row(row), data = service_health_of_data(&all);
-	CLEANUP(sb_release) struct strbuf safe = {0};
+	CLEANUP(arena_release) struct arena arena = {0};
+	struct verdict v = verdict_of_shard(&arena, ui, row);
 
-	if (data.missing.flags) {
-		CLEANUP(fitted_health_release)
-		struct fitted_health words = fit_health(
-			ui, &data, (struct health_room){.cells = pen_room(p), MOOD_IS});
-
-		pen_put(p, style_of_tone(tone_of_missing_data(data.missing)), sb_text(&words.text));
-	} else if (!row->is_in_doubt && !awaits_doubts(ui) &&
-	           !ui_is_narrow(ui)) { /* without its heading, "safe" would be a riddle */
-		sb_add_data(&safe, &row->now);
-		pen_put(p, STYLE_FAINT, sb_text(&safe));
-	}
+	v.state = (struct cell_text){"", ""};
+	v.ndetails = 0;
+	if (row->now.missing.flags)
+		put_verdict(ui, p, &v);
+	else if (!row->is_in_doubt && !awaits_doubts(ui) && !ui_is_narrow(ui))
+		/* without its heading, "safe" would be a riddle */
+		pen_put(p, STYLE_FAINT, TEXT(&arena, sb_add_data, &row->now));
 }
 
+/* A doubt that has no room beside a worse state is a question mark. */
 static void put_now(const struct ui *ui, struct pen *p, const struct shard_row *row)
 {
-	const struct service_health all = health_of_row(row), now = service_health_of_requests(&all);
-	const int cells = pen_room(p) - 2 * health_is_outage(now.worst);
-	CLEANUP(fitted_health_release)
-	struct fitted_health words = fit_health(ui, &now,
-	                                        (struct health_room){.cells = cells, MOOD_IS});
+	CLEANUP(arena_release) struct arena arena = {0};
+	struct verdict v = verdict_of_shard(&arena, ui, row);
 
-	if (put_doubt_for_health(ui, p, now.worst, row->is_in_doubt))
-		return;
-	if (ui_is_narrow(ui)) /* it is a part of a sentence there */
-		pen_put(p, style_of_tone(health_terms[now.worst].tone), sb_text(&words.text));
-	else
-		put_health_word(p, now.worst, &words.text);
-	if (row->is_in_doubt)
-		put_further_doubt(p, now.worst);
+	v.data = (struct cell_text){"", ""};
+	const struct placed_verdict placed = place_verdict(
+		&arena, ui, &v, (struct verdict_room){p->x, p->x, .end = p->end});
+
+	put_placed_verdict(p->g, p->y, &placed);
+	pen_skip(p, placed.end - p->x);
+	pen_put(p, STYLE_AT_RISK, placed.ndetails < v.ndetails ? "?" : "");
 }
 
 static void put_quorum(const struct ui *ui, struct pen *p, const struct shard_row *row)
 {
-	CLEANUP(sb_release) struct strbuf text = {0};
-	const enum text_style style = sb_add_fitting_quorum(&text, ui, row->shard, &row->now,
-	                                                    pen_room(p));
+	CLEANUP(arena_release) struct arena arena = {0};
 
-	pen_put(p, style, sb_text(&text));
+	pen_put(p, style_of_quorum(&row->now),
+	        quorum_cell(&arena, ui, &row->now, COUNT_IS_HIDDEN, pen_room(p)));
 }
 
 /* Draws "for 9 s" if writes resumed by themselves, otherwise "until promoted". */

@@ -14,7 +14,6 @@
 #include "model/implied.h"
 #include "model/names.h"
 #include "model/shown_services.h"
-#include "ui/view/fitted_health_p.h"
 
 /* ---- extra columns ---- */
 
@@ -332,12 +331,12 @@ void shards_list_in(struct ui *ui, place_id p)
 
 static int width_of_losses(const struct shard_ranking *r)
 {
-	int w = NARROWEST_HEALTH_W;
+	int w = DATA_W;
 
 	VEC_EACH(severity, &r->severities) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		sb_add_missing_data(&text, severity->missing, MOOD_IS);
+		sb_add_narrow_missing_data(&text, severity->missing, MOOD_IS);
 		w = larger(w, text_cells(sb_text(&text)));
 	}
 	return w;
@@ -436,7 +435,7 @@ static void init_shards(struct ui *ui)
 	gs->order = xcalloc(n, sizeof(uint32_t));
 	gs->shown = xcalloc(n, sizeof(uint32_t));
 	gs->next_shown = xcalloc(n, sizeof(uint32_t));
-	gs->data_w = NARROWEST_HEALTH_W;
+	gs->data_w = DATA_W;
 	gs->nown = model_count_own_shards(ui->m);
 	for (uint32_t shard = 0; shard < ui->m->nshards; shard++) {
 		gs->order[shard] = shard;
@@ -473,7 +472,7 @@ static void release_shards(struct ui *ui)
 
 enum {
 	GAP = 2,
-	SHORTEST_NOW_W = 13, /* " SPLIT BRAIN " */
+	SHORTEST_NOW_W = STATE_W + 1, /* with the sign of a doubt */
 };
 
 /* Their widths don't depend on the visible rows, so that they don't jump when these change. */
@@ -482,7 +481,7 @@ static const struct ui_table_column shard_columns[SHARD_COLUMNS] = {
 	[COL_DATA] = {"Data", .link = LINK_ORDER + ORDER_RPO, .shortens = true},
 	[COL_NOW] = {"Now", .cells = 28, .max_cells = 20, .link = LINK_ORDER + ORDER_WORST,
                  .shortens = true},
-	[COL_QUORUM] = {"Quorum", .cells = 21, .max_cells = 18, .rank = 1},
+	[COL_QUORUM] = {"Quorum", .cells = 21, .max_cells = SHARDS_QUORUM_W, .rank = 1},
 	[COL_LATENCY] = {"Latency", .cells = 8, .before = "latency"},
 	[COL_ODDS] = {"Odds", .cells = 9, .before = "odds"},
 	[COL_TRAFFIC] = {"Traffic", .cells = 9, .before = "traffic"},
@@ -510,11 +509,11 @@ static void fit_first_columns(const struct shards *gs, int width, struct ui_tabl
 		if (!columns[c].is_off && !columns[c].rank)
 			width -= columns[c].cells + GAP;
 	width -= 2 * GAP;
-	name->max_cells = larger(width - NARROWEST_HEALTH_W - SHORTEST_NOW_W, name->cells);
+	name->max_cells = larger(width - DATA_W - SHORTEST_NOW_W, name->cells);
 	name->cells = larger(gs->names_w, text_cells("Shard .."));
 	width -= least(name->cells, name->max_cells);
 	data->cells = gs->data_w;
-	data->max_cells = larger(width - SHORTEST_NOW_W, NARROWEST_HEALTH_W);
+	data->max_cells = larger(width - SHORTEST_NOW_W, DATA_W);
 	width -= least(data->cells, data->max_cells);
 	columns[COL_NOW].max_cells = least(columns[COL_NOW].max_cells, larger(width, SHORTEST_NOW_W));
 }

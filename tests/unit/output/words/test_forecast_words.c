@@ -8,6 +8,7 @@
 
 #include "lib/loaded.h"
 #include "model/actions.h"
+#include "output/words/cell_words.h"
 #include "output/words/forecast_words.h"
 
 #define FILE_OF(services) "faultline: 1\nlevels: [dc, node]\n" \
@@ -61,22 +62,17 @@ static void a_service__has_the_words_of_whatif_in_lower_case(void **state)
 {
 	static const struct {
 		const char *file, *before, *next;
-		int cells;
-		const char *says;
+		const char *says, *extent;
 	} all[] = {
-		{ring, "drain a1", "drain a2", 80, "some requests fail"},
-		{chain, "", "drain a", 80, "waits for kv"},
-		{chain, "drain a", "drain a3 c1", 80, "no change"},
-		{chain, "drain a", "heal a", 80, "runs again"},
-		{chain, "", "drain a then heal a", 7, "ok"},
-		{topic, "", "kill a", 80,
-	     "may lose 1 of 3 shards, 1 more stops, would lose up to 30 s, down"},
-		{topic, "", "kill a", 40, "may lose 1 of 3 shards, 1 more stops"},
-		{topic, "", "kill a", 13, "may lose 1 of 3 shards"},
-		{topic, "", "drain c1", 80, "no spare in 1 of 3 partitions"},
-		{primary, "", "kill a1", 80, "would lose up to 1 s, pauses 32 s"},
-		{primary, "kill a1 then heal a1", "kill a1", 80, "degraded"},
-		{primary, "", "drain a1 then heal a1", 80, "pauses 32 s"},
+		{ring, "drain a1", "drain a2", "some requests fail", NULL},
+		{chain, "", "drain a", "waits for kv", NULL},
+		{chain, "drain a", "heal a", "pauses 1 s", NULL},
+		{topic, "", "kill a", "partly down, would lose 30 s, may lose 1 shard",
+	     "1 of 3 shards down, 1 more stops"},
+		{topic, "", "drain a1 a2", "partly down", "2 of 3 shards read-only"},
+		{topic, "", "drain c1", "no spare", NULL},
+		{primary, "", "kill a1", "would lose 1 s, pauses 32 s", NULL},
+		{primary, "", "drain a1 then heal a1", "pauses 32 s", NULL},
 	};
 
 	(void)state;
@@ -87,8 +83,11 @@ static void a_service__has_the_words_of_whatif_in_lower_case(void **state)
 		ask(&q, one->file, one->before, one->next);
 		forecast_init(&f, q.s, NULL);
 		forecast_steps(&f, q.next.at, q.next.len);
-		sb_add_service_change(&q.text, q.m, 0, &f.services[0], one->cells);
+		const char *extent = extent_detail(&q.arena, &f.services[0].then, "shard");
+
+		sb_add_future_outcome(&q.text, q.m, &f.services[0].then, false);
 		assert_string_equal(sb_text(&q.text), one->says);
+		assert_string_equal(extent ? extent : "", one->extent ? one->extent : "");
 	}
 }
 

@@ -339,9 +339,10 @@ static void the_strip__names_the_branch_that_redo_follows(void **state)
 
 	(void)state;
 	press(&f, ":kill a<Enter>u:drain b<Enter>");
-	assert_shows(press(&f, "j"), "branch B: start > drain b");
+	assert_shows(press(&f, "j"), "- start > drain b");
+	assert_shows(press(&f, "4"), "branch B: start > drain b");
 	assert_shows(press(&f, "u"), "branch B: start   ] redo drain b");
-	press(&f, "4gj<Enter>u1");
+	press(&f, "gj<Enter>u");
 	assert_shows(screen(&f), "branch A: start   ] redo kill a");
 	release(&f);
 }
@@ -527,7 +528,7 @@ static void compare__tells_what_differs_and_why(void **state)
 	press(&f, ":kill a<Enter>u:drain a<Enter>4gj=");
 	assert_shows(screen(&f), "What differs between step 1 and step 1b?");
 	assert_shows(row(&f, "Service "), "Service Step 1 Step 1b, here");
-	assert_shows(row(&f, NULL), ">db LOST 1 s, pauses 1 s " SAYS_NO_SPARE);
+	assert_shows(row(&f, NULL), ">db no spare, LOST 1 s, pauses 1 s " SAYS_NO_SPARE);
 	assert_shows(screen(&f), "Step 1 is after kill a. Step 1b is after drain a.");
 	assert_shows(press(&f, "y"), "faultline whatif test.yaml kill a --against 'drain a'");
 	assert_hides(press(&f, "="), "Compare");

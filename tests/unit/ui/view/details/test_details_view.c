@@ -45,7 +45,7 @@ static void next_failure__says_what_it_changes(void **state)
 
 	press(&f, ":kill e1 e2<Enter>");
 	assert_shows(press(&f, "2/pat<Enter><Enter>"), SAYS_WAITS_FOR " etcd");
-	assert_shows(screen(&f), "node a  may lose up to 30 s");
+	assert_shows(screen(&f), "node a  may lose 30 s");
 	assert_shows(press(&f, "2/old<Enter><Enter>"), "node a  stale read-only");
 	assert_shows(press(&f, "2/etcd<Enter><Enter>"), "node e3  " SAYS_DATA_OFFLINE);
 	release(&f);

@@ -413,7 +413,7 @@ static void predict__covers_and_asks_first(void **state)
 	press(&f, "u]");
 	assert_shows(screen(&f), "eu fails. Does each service run? (1 of 2)\n");
 	assert_shows(press(&f, "<Space><Space><Space>p"), "Quiz mode is off");
-	assert_shows(press(&f, "u"), SAYS_WOULD_STOP);
+	assert_shows(press(&f, "u"), "-> down");
 	release(&f);
 }
 
@@ -583,7 +583,7 @@ static void a_lesson__shows_replicas_and_outcomes(void **state)
 	assert_shows(press(&f, "<Space><Space>"), "feed-7 (power)");
 	assert_shows(row(&f, "mail"), "mail | X a1 | | X b1 | | R c1 | " SAYS_QUORUM(1, 2) " DOWN");
 	assert_shows(row(&f, "chat"),
-	             "chat | X a1 | # L b2 # | R c1 | " SAYS_QUORUM(2, 2) " runs, " SAYS_NO_SPARE);
+	             "chat | X a1 | # L b2 # | R c1 | " SAYS_QUORUM(2, 2) " " SAYS_NO_SPARE);
 	assert_hides(screen(&f), SAYS_WAY_OUT ":");
 	assert_shows(press(&f, "n"), SAYS_WAY_OUT ":  mail  " SAYS_BRING_BACK " feed-7");
 	assert_shows(screen(&f), "pauses:   chat  2 s");

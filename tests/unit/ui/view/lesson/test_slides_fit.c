@@ -461,7 +461,7 @@ static void whether_a_service_runs__is_a_column_of_the_picture(void **state)
 	assert_shows(row(&f, "by-rack  "), "3 up, needs 2");
 	press(&f, "<Right><Down><Right><Space>");
 	assert_shows(row(&f, "by-rack  "), "X m1 X m2 R m3 . . . . 1 up, needs 2 DOWN");
-	assert_shows(row(&f, "by-dc  "), "2 up, needs 2 runs, no spare");
+	assert_shows(row(&f, "by-dc  "), "2 up, needs 2 no spare");
 	assert_shows(row(&f, "you said"), "Runs by-rack: no (you said yes) by-dc: yes (right)");
 	release(&f);
 }
@@ -472,7 +472,8 @@ static void a_picture__has_what_is_lost_and_what_is_at_risk(void **state)
 
 	(void)state;
 	press(&f, ":scenario power-cut<Enter>]");
-	assert_shows(row(&f, "thumbnails  X"), "LOST 30 s, may lose writes");
+	assert_shows(row(&f, "thumbnails  X"), "LOST, may lose more");
+	assert_shows(screen(&f), "thumbnails (up to 30 s)");
 	release(&f);
 }
 

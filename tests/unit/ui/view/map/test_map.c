@@ -44,15 +44,14 @@ static void the_first_selection__is_the_grids_and_is_opened_to_its_harm(void **s
 	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	assert_shows(row(&f, " db "), "would stop, may lose 5 s");
-	assert_shows(row(&f, " web "), "would wait for db");
+	assert_shows(row(&f, " db "), "→ read-only → may lose 5 s");
+	assert_shows(row(&f, " web "), "→ waits for db");
 	assert_string_equal(selected_name(&f), "west");
-	assert_shows(row(&f, " w2 "), " 2 1 │");
-	assert_false(has_row(&f, "e1"));
+	assert_shows(row(&f, " w2 "), " 2 1 ");
 	release(&f);
 }
 
-static void the_table__shows_the_present_whatever_is_selected(void **state)
+static void a_wide_table__keeps_the_present_beside_the_forecast(void **state)
 {
 	struct fixture f = open_text(SHOP, 160, 36, false);
 
@@ -62,9 +61,8 @@ static void the_table__shows_the_present_whatever_is_selected(void **state)
 	assert_shows(screen(&f), "bring back west");
 	assert_shows(row(&f, "│ web"), "WAITS FOR db");
 	press(&f, "/east<Enter>");
-	assert_shows(row(&f, "│ db"), "no primary STALE READ-ONLY, may lose");
-	assert_shows(row(&f, "│ db"), "may lose all");
-	assert_shows(row(&f, "│ config"), "2 up, needs 2 no spare would stop");
+	assert_shows(row(&f, "│ db"), "no primary STALE READ-ONLY may lose 5 s → down, may lose all");
+	assert_shows(row(&f, "│ config"), "2 up, needs 2 no spare → down");
 	assert_shows(row(&f, "+1   1*"), "east");
 	release(&f);
 }
@@ -74,17 +72,17 @@ static void a_kill__crosses_out_marks_and_moves_no_cell(void **state)
 	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	assert_shows(row(&f, " config "), "★ ● ● 3 up, needs 2 would have no spare");
+	assert_shows(row(&f, " config "), "★●● 3 up, needs 2 → no spare");
 	const struct service_columns before = MAP(f.ui)->service_columns;
 	const int x = MAP(f.ui)->table.x;
 
 	press(&f, "K");
-	assert_shows(row(&f, " config "), "★ ● ✕ 2 up, needs 2 no spare");
+	assert_shows(row(&f, " config "), "★●✕ 2 up, needs 2 no spare");
 	assert_int_equal(MAP(f.ui)->table.x, x);
 	assert_memory_equal(MAP(f.ui)->service_columns.cells, before.cells, sizeof(before.cells));
 	press(&f, "u/east<Enter>K");
 	/* either could win the election */
-	assert_shows(row(&f, " config "), "✕ ● ● 2 up, needs 2 no spare, new leader");
+	assert_shows(row(&f, " config "), "✕●● 2 up, needs 2 no spare new leader");
 	release(&f);
 }
 
@@ -93,10 +91,10 @@ static void quiz_mode__shows_marks_but_no_answer(void **state)
 	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	assert_hides(press(&f, "p"), "would");
+	assert_hides(press(&f, "p"), "→ no spare");
 	assert_hides(screen(&f), "lose");
 	assert_hides(screen(&f), "why:");
-	assert_shows(row(&f, " config "), "★ ● ● 3 up, needs 2");
+	assert_shows(row(&f, " config "), "★●● 3 up, needs 2");
 	release(&f);
 }
 
@@ -122,7 +120,7 @@ static void a_service__has_its_replicas_its_reason_and_its_way_out(void **state)
 	assert_shows(screen(&f), "or promote e3 (loses up to 5 s");
 	assert_shows(press(&f, "k"), "its dependency db");
 	press(&f, "jAy");
-	assert_shows(row(&f, ">db"), "LOST up to 5 s");
+	assert_shows(row(&f, ">db"), "LOST 5 s");
 	assert_shows(press(&f, "<Enter>"), "needed by:");
 	assert_shows(press(&f, "<Esc>"), ">db");
 	assert_shows(press(&f, "+"), "ADDING");
@@ -134,19 +132,19 @@ static void too_many_services__have_the_worst_first_and_the_rest_counted(void **
 	struct fixture f = open_crowded(80, 24);
 
 	(void)state;
-	assert_shows(screen(&f), "23 more: 2 would stop, 1 may lose data");
+	assert_shows(screen(&f), "more: 1 → read-only, 1 → waits, ");
 	assert_shows(screen(&f), "would stop: db, web\n");
-	assert_shows(press(&f, ":kill n3<Enter>"), "23 more: 20 stopped, 20 may lose data");
-	assert_shows(screen(&f), "stopped:  files10, ");
+	assert_shows(press(&f, ":kill n3<Enter>"), "22 more: 19 DOWN, 3 ok");
+	assert_shows(screen(&f), "stopped:  files11, ");
 	assert_hides(screen(&f), "config");
 	press(&f, "u:kill w2<Enter>l");
 	assert_shows(screen(&f), ">web");
-	assert_shows(screen(&f), "23 more, all running");
+	assert_shows(screen(&f), "22 more: 22 ok");
 	for (uint32_t i = 0; i < f.m->nservices; i++) {
 		assert_ptr_equal(map_selected_service(f.ui), &MAP(f.ui)->services.at[i]);
 		press(&f, "j");
 	}
-	assert_shows(screen(&f), "23 more: 2 stopped, 1 may lose data");
+	assert_shows(screen(&f), "22 more: 1 READ-ONLY, 1 WAITS, 20 ok");
 	release(&f);
 }
 
@@ -156,7 +154,7 @@ static void narrow_screens__stack_the_lists_or_show_one(void **state)
 
 	(void)state;
 	assert_shows(press(&f, "K"), "DEAD");
-	assert_shows(screen(&f), "may lose 5 s of writes");
+	assert_shows(screen(&f), "may lose 5 s");
 	ui_render(f.ui, 40, 12, &f.grid);
 	assert_shows(screen(&f), "→ services");
 	assert_hides(screen(&f), "no primary");
@@ -209,7 +207,7 @@ static void a_partition__numbers_its_sides_and_ends_with_the_same_key(void **sta
 	assert_shows(press(&f, "g"), "sides: ");
 	press(&f, "u");
 	ARRAY_EACH(end, ends, COUNT_OF(ends)) {
-		assert_shows(press(&f, "g<Space>j<Space>X"), "LINK CUT");
+		assert_shows(press(&f, "g<Space>/north<Enter><Space>X"), "LINK CUT");
 		press(&f, *end);
 		assert_true(all_is_up(f.ui));
 	}
@@ -237,7 +235,7 @@ static void selected_shard__has_its_replicas_on_the_map(void **state)
 
 static void service__has_its_replicas_on_the_map(void **state)
 {
-	struct fixture f = open_text(SHOP, 100, 24, false);
+	struct fixture f = open_text(SHOP, 100, 15, false);
 
 	(void)state;
 	assert_hides(press(&f, "/db<Enter>"), "Stop Lose");
@@ -251,21 +249,19 @@ static void service__has_its_replicas_on_the_map(void **state)
 	release(&f);
 }
 
-static void a_domain__says_what_it_holds_and_only_its_own_findings(void **state)
+static void a_domain__has_only_its_own_findings(void **state)
 {
 	struct fixture f = open_crowded(80, 48);
 
 	(void)state;
-	assert_shows(press(&f, "/east<Enter>"), "config (leader), web, db (standby)");
-	assert_hides(screen(&f), "only one copy");
-	assert_shows(press(&f, "/e4<Enter>"), "no replicas");
+	assert_hides(press(&f, "/east<Enter>"), "only one copy");
 	assert_shows(press(&f, "/n3<Enter>"), "weak spot: ");
 	release(&f);
 }
 
 static void arrows_and_clicks__open_and_fold_one_row(void **state)
 {
-	struct fixture f = open_text(SHOP, 80, 24, false);
+	struct fixture f = open_text(SHOP, 80, 15, false);
 
 	(void)state;
 	assert_shows(press(&f, "g"), "→ open");
@@ -336,25 +332,50 @@ static void spare_width__goes_to_the_next_forecast_and_then_to_the_machines(void
 
 	(void)state;
 	assert_hides(press(&f, "K/east<Enter>"), "○ e3");
-	assert_shows(row(&f, "│ db"), "✕ ○ no primary");
-	ui_render(f.ui, 160, 36, &f.grid);
-	assert_shows(row(&f, "Quorum"), "Now If east fails too");
+	assert_shows(row(&f, "│ db"), "✕ ○ no primary → down");
+	ui_render(f.ui, 200, 36, &f.grid);
+	assert_shows(row(&f, "Quorum"), "Now Data Detail If east also fails");
 	assert_shows(row(&f, "│ db"), "✕ w2 ○ e3 no primary");
 	release(&f);
 }
 
-static void the_shard_of_the_marks__is_named_in_the_row_or_in_the_pane(void **state)
+static void the_shard_of_the_marks__is_a_detail(void **state)
 {
 	static const char text[] = SHOP
 		"  kv: {system: etcd, shards: {safe: [e1, n1, w1], crowded: [w1, w2, w3]}}\n";
 	struct fixture f = open_text(text, 80, 24, false);
 
 	(void)state;
-	assert_shows(press(&f, ":kill west<Enter>"), "marks of: shard kv/crowded");
-	assert_shows(row(&f, "│ kv"), "✕ ✕ ✕");
+	assert_hides(press(&f, ":kill west<Enter>"), "worst is");
+	assert_shows(row(&f, "│ kv"), "✕✕✕");
 	ui_render(f.ui, 200, 50, &f.grid);
-	assert_hides(screen(&f), "marks of");
-	assert_shows(row(&f, "│ kv"), "crowded ✕ w1 ✕ w2 ✕ w3");
+	assert_shows(row(&f, "│ kv"), "✕ w1 ✕ w2 ✕ w3");
+	assert_shows(row(&f, "│ kv"), "1 of 2 shards stops, worst is crowded");
+	release(&f);
+}
+
+static void a_second_kill__is_previewed_once_the_cursor_moves(void **state)
+{
+	struct fixture f = open_text(SHOP, 80, 24, false);
+
+	(void)state;
+	assert_shows(press(&f, "K/north<Enter>"), "If north also fails");
+	assert_shows(row(&f, "│ config"), "→ down");
+	assert_shows(row(&f, "│ db"), "no primary READ-ONLY may lose 5 s");
+	assert_hides(press(&f, "KK"), "also fails"); /* the result of the heal comes first */
+	assert_shows(row(&f, "│ config"), "no spare");
+	release(&f);
+}
+
+static void both_sides__have_a_row_in_the_smallest_pane(void **state)
+{
+	struct fixture f = open_crowded(80, 24);
+
+	(void)state;
+	assert_shows(press(&f, ":kill w2 e3<Enter>:isolate north<Enter>"), "sides:");
+	assert_shows(screen(&f), "[1] east and west: only config");
+	assert_shows(screen(&f), "[2] 30 of 33 accept writes in north");
+	assert_shows(screen(&f), "way out:");
 	release(&f);
 }
 
@@ -375,17 +396,19 @@ static void an_accepted_loss__comes_last(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_domain__says_what_it_holds_and_only_its_own_findings),
+		cmocka_unit_test(a_domain__has_only_its_own_findings),
 		cmocka_unit_test(arrows_and_clicks__open_and_fold_one_row),
 		cmocka_unit_test(the_layout__stays_when_the_cursor_moves_or_a_zoom_is_undone),
 		cmocka_unit_test(spare_width__goes_to_the_next_forecast_and_then_to_the_machines),
-		cmocka_unit_test(the_shard_of_the_marks__is_named_in_the_row_or_in_the_pane),
+		cmocka_unit_test(the_shard_of_the_marks__is_a_detail),
+		cmocka_unit_test(a_second_kill__is_previewed_once_the_cursor_moves),
+		cmocka_unit_test(both_sides__have_a_row_in_the_smallest_pane),
 		cmocka_unit_test(an_accepted_loss__comes_last),
 		cmocka_unit_test(a_kill__crosses_out_marks_and_moves_no_cell),
 		cmocka_unit_test(quiz_mode__shows_marks_but_no_answer),
 		cmocka_unit_test(a_kill__folds_nothing),
 		cmocka_unit_test(the_first_selection__is_the_grids_and_is_opened_to_its_harm),
-		cmocka_unit_test(the_table__shows_the_present_whatever_is_selected),
+		cmocka_unit_test(a_wide_table__keeps_the_present_beside_the_forecast),
 		cmocka_unit_test(a_service__has_its_replicas_its_reason_and_its_way_out),
 		cmocka_unit_test(too_many_services__have_the_worst_first_and_the_rest_counted),
 		cmocka_unit_test(narrow_screens__stack_the_lists_or_show_one),

@@ -88,7 +88,7 @@ struct positions {
 	VEC(uint32_t) services; /* from the top */
 	VEC(struct tree_row) tree;
 	size_t tree_top;
-	bool is_harmed[MAX_SERVICES];
+	bool is_harmed[MAX_SERVICES], is_unwell[MAX_SERVICES]; /* the latter also without a spare */
 };
 
 static void positions_release(struct positions *p)
@@ -117,11 +117,7 @@ static void read_frame(const struct grid *g, struct positions *p)
 		assert_true(++p->heading_y < g->h);
 	p->divider_x = find_word(g, 0, p->heading_y, "| Service");
 	p->quorum_x = find_word(g, 0, p->heading_y, "Quorum");
-	p->verdict_x = find_word(g, p->divider_x + 1, p->heading_y, " Now");
-	if (p->verdict_x < 0)
-		p->verdict_x = find_word(g, p->divider_x + 1, p->heading_y, " If ");
-	for (p->pane_y = p->heading_y;
-	     find_word(g, 1, p->pane_y, "- ") != 1 || find_word(g, 1, p->pane_y, "--") < 0;)
+	for (p->pane_y = p->heading_y; find_word(g, 1, p->pane_y, "+--") != p->divider_x;)
 		assert_true(++p->pane_y < g->h);
 }
 
@@ -131,11 +127,16 @@ static struct positions read_positions(struct fixture *f)
 	struct positions p = {.is_partitioned = state_partitioned(f->s), .tree_top = map->list.top};
 
 	read_frame(&f->grid, &p);
+	p.verdict_x = map->service_columns.cells[MAP_COLUMN_STATE].x; /* a long title begins earlier */
 	for (size_t i = map->service_list.top; i < list_end(&map->service_list); i++)
 		vec_push(&p.services, map->services.at[i].service);
 	VEC_EACH(row, &map->services)
-		p.is_harmed[service_owner(f->m, row->service)] |= health_is_failing(row->now.worst) ||
-		                                                  is_in_doubt_now(f->ui, row->service);
+		p.is_harmed[service_owner(f->m, row->service)] |= is_harmed(
+			&row->now, is_in_doubt_now(f->ui, row->service));
+	VEC_EACH(row, &map->services)
+		p.is_unwell[service_owner(f->m, row->service)] |=
+			p.is_harmed[service_owner(f->m, row->service)] || row->now.worst >= HEALTH_NO_SPARE ||
+			row->now.handicap;
 	VEC_EACH(row, &map->rows)
 		vec_push(&p.tree, *row);
 	return p;
@@ -174,8 +175,8 @@ static const char *check_services(const struct model *m, const struct positions 
 		if (!has_service(b, was) && b->is_harmed[was] && was < model_count_own_services(m))
 			return "a harmed service";
 		gone += !has_service(b, was);
-		reasons += !has_service(b, was) && a->is_harmed[service_owner(m, was)];
-		reasons += !has_service(a, is) && b->is_harmed[service_owner(m, is)];
+		reasons += !has_service(b, was) && a->is_unwell[service_owner(m, was)];
+		reasons += !has_service(a, is) && b->is_unwell[service_owner(m, is)];
 	}
 	if (gone && (!is_step || reasons < gone))
 		return "a service";

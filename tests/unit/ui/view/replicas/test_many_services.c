@@ -231,13 +231,13 @@ static void while_all_is_healthy__a_row_has_only_the_forecast(void **state)
 		struct fixture f = open_grid(patroni, *w, 30, true);
 
 		assert_shows(row(&f, "Quorum"), "Quorum If r1 fails");
-		assert_shows(row(&f, " orders "), " 30 s of writes");
+		assert_shows(row(&f, " orders "), "would lose 30 s");
 		assert_hides(screen(&f), "safe");
 		assert_hides(screen(&f), "lost");
 		press(&f, "K");
 		assert_shows(row(&f, "Quorum"), *w < 100 ? "Quorum Now" : "Quorum Now Data");
 		assert_hides(row(&f, "Quorum"), "If");
-		assert_shows(row(&f, " orders  "), "LOST up to 30 s");
+		assert_shows(row(&f, " orders  "), "LOST 30 s");
 		release(&f);
 	}
 }
@@ -248,7 +248,7 @@ static void after_a_failure__a_wide_row_ends_with_the_selected_one(void **state)
 
 	(void)state;
 	press(&f, "Kl");
-	assert_shows(row(&f, "Quorum"), "Quorum Now Data If r2 fails too");
+	assert_shows(row(&f, "Quorum"), "Quorum Now Data If r2 also fails");
 	release(&f);
 }
 
@@ -260,9 +260,9 @@ static void a_forecast__does_not_lose_the_same_writes_again(void **state)
 
 	(void)state;
 	press(&f, "Klll");
-	assert_shows(row(&f, "Quorum"), "If r4 fails too");
-	assert_shows(row(&f, " orders  "), "LOST up to 30 s");
-	assert_hides(row(&f, " orders  "), "loses");
+	assert_shows(row(&f, "Quorum"), "If r4 also fails");
+	assert_shows(row(&f, " orders  "), "LOST 30 s");
+	assert_hides(row(&f, " orders  "), "would lose");
 	release(&f);
 }
 
@@ -314,7 +314,7 @@ static void a_machine__is_named_only_if_that_tells_which_one_it_is(void **state)
 	release(&f);
 }
 
-static void a_quorum_of_domains__keeps_its_unit(void **state)
+static void a_quorum_without_room__is_in_the_pane(void **state)
 {
 	struct fixture f = open_grid(
 		"faultline: 1\nlevels: [dc, node]\ntopology: {x: [x1], y: [y1], z: [z1]}\n"
@@ -323,7 +323,8 @@ static void a_quorum_of_domains__keeps_its_unit(void **state)
 
 	(void)state;
 	press(&f, "K");
-	assert_shows(row(&f, " of 3 "), "2 of 3 data");
+	assert_shows(row(&f, " ring "), "R z1 SOME REQUESTS FAIL, LOST 1 s");
+	assert_shows(press(&f, "j"), "needs 1 locally; 2 of 3 do");
 	release(&f);
 }
 
@@ -362,7 +363,7 @@ int main(void)
 		cmocka_unit_test(the_pane__has_the_harm_that_the_grid_lacks),
 		cmocka_unit_test(counts_below_the_columns__say_what_they_count),
 		cmocka_unit_test(a_machine__is_named_only_if_that_tells_which_one_it_is),
-		cmocka_unit_test(a_quorum_of_domains__keeps_its_unit),
+		cmocka_unit_test(a_quorum_without_room__is_in_the_pane),
 		cmocka_unit_test(the_badge__has_what_is_known_and_the_headline_the_doubt),
 	};
 

@@ -282,15 +282,10 @@ static void compare_quorum(const struct claim *c, struct compared *n)
 	long up = -1, needed = -1, have, need;
 	int end = 0;
 
-	MUST(c, is(c, "status", "split") == (has(cell, "sides")));
-	n->sides += has(cell, "side");
+	MUST(c, is(c, "status", "split") == (has(cell, " primaries") || has(cell, " quorums")));
+	n->sides += is(c, "status", "split");
 	if (is(c, "status", "split"))
 		return;
-	if (has(cell, " outside") || has(cell, " inside")) { /* what the rest of the world has */
-		MUST(c, style == STYLE_STOPS && !is(c, "writes", "no"));
-		MUST(c, has(cell, " inside") || !read_quorum(cell, &up, &needed));
-		return;
-	}
 	bool holds = read_quorum(cell, &up, &needed);
 	bool works = is(c, "status", "ok") || is(c, "status", "degraded") || is(c, "status", "at-risk");
 
@@ -339,6 +334,8 @@ static void compare_now(const struct claim *c, struct compared *n)
 		MUST(c, !strcmp(cell, "SOME REQUESTS FAIL"));
 	else if (!strcmp(cell, "in doubt"))
 		MUST(c, has_deciding_unknown(c));
+	else if (has(cell, "can't "))
+		MUST(c, snapshot_of_shard(c->w->s, c->shard).handicap);
 	else if (!has(cell, "CUT OFF") && !has(cell, "slower"))
 		MUST(c, !strcmp(cell, is(c, "status", "ok") ? "ok" : SAYS_NO_SPARE) ||
 		            (is(c, "status", "degraded") && !strcmp(cell, "degraded")));
@@ -351,7 +348,7 @@ static void compare_data(const struct claim *c, struct compared *n)
 	char time[32];
 
 	if (is(c, "data", "safe")) {
-		if (!*cell)
+		if (!*cell || has(cell, "in doubt"))
 			MUST(c, has_deciding_unknown(c));
 		else
 			MUST(c, !strcmp(cell, "safe") || !strcmp(cell, "-") || !strcmp(cell, "conflicts"));

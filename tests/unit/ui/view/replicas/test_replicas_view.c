@@ -50,7 +50,7 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 	(void)state;
 	assert_string_equal(selected_name(&f), "zone-b"); /* does the most harm */
 	assert_shows(row(&f, "sessions !"),
-	             "sessions ! ● a2 ★ b2 ● b4 · · " SAYS_QUORUM(3, 2) " would stop, " SAYS_MAY_LOSE);
+	             "sessions ! ● a2 ★ b2 ● b4 · · " SAYS_QUORUM(3, 2) " → down, " SAYS_MAY_LOSE);
 	assert_shows(row(&f, "orders"), "orders (3 shards) ● a1,a2 ● b1,b3 ● 3 nodes ·");
 	assert_shows(row(&f, SAYS_WOULD_STOP "  "),
 	             SAYS_WOULD_STOP " 0 2 0 0 services if that AZ fails");
@@ -60,7 +60,7 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 	assert_shows(press(&f, "l"), "billing would lose its last backup");
 	assert_shows(press(&f, "hK"), "2 of 4 services stop; 2 may lose data.");
 	assert_shows(row(&f, "sessions !"), "● a2 ✕ b2 ✕ b4 · · " SAYS_QUORUM(1, 2) " DOWN may lose");
-	assert_shows(row(&f, " billing  "), "may lose up to 1 s");
+	assert_shows(row(&f, " billing  "), "may lose 1 s");
 	assert_shows(screen(&f), SAYS_WAY_OUT ":  bring back zone-b");
 	assert_shows(screen(&f), "W recover");
 	assert_shows(press(&f, "W"), "promote billing on d1");
@@ -107,7 +107,9 @@ static void names__are_whole_whenever_they_fit(void **state)
 
 			if (w >= others + text_cells(sb_text(&cells)) + width_of_verdicts(w))
 				assert_shows(row(&f, "orders !"), sb_text(&cells));
-			assert_shows(row(&f, "orders !"), SAYS_QUORUM(3, 2));
+			assert_shows(row(&f, "orders !"), "→ down, may lose writes");
+			assert_shows(press(&f, "j"), "quorum:");
+			assert_shows(screen(&f), SAYS_QUORUM(3, 2));
 			release(&f);
 		}
 	}
@@ -163,7 +165,8 @@ static void matrix__is_the_grid_mode(void **state)
 	(void)state;
 	assert_shows(press(&f, "5m"), "If this AZ fails");
 	assert_true(ui_shows_grid(f.ui));
-	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " stops, may lose ok ok");
+	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " -> down ok ok");
+	assert_shows(screen(&f), SAYS_MAY_LOSE);
 	assert_shows(press(&f, "ttt"), "If this AZ fails: data");
 	assert_hides(row(&f, "sessions !"), "down");
 	assert_shows(press(&f, "<Esc>"), SAYS_WOULD_STOP);

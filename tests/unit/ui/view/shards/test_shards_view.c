@@ -151,7 +151,7 @@ static void shards__have_whole_names_and_the_largest_losses_first(void **state)
 	assert_string_equal(listed_names(&f), "the-catalog-of-products/reviews-of-2026 ledger orders "
 	                                      "sessions front calm the-catalog-of-products/prices ");
 	assert_string_equal(row(&f, "Data  "), "Shard Data Now");
-	assert_string_equal(row(&f, " orders  "), "orders LOST up to 30 s degraded");
+	assert_string_equal(row(&f, " orders  "), "orders LOST 30 s degraded");
 	assert_shows(screen(&f), "Quorum: " SAYS_QUORUM(0, 1)); /* its column has no room */
 	assert_hides(screen(&f), "RTO");
 	release(&f);

@@ -1,0 +1,130 @@
+/* verdicts - what a row says about a service or a shard: now, and in a forecast */
+#include "ui/view/verdicts_p.h"
+
+#include <string.h>
+
+#include "output/words/forecast_words.h"
+
+bool is_in_doubt_now(const struct ui *ui, uint32_t service)
+{
+	return !ui->lasting.forecasts_hidden && ui->report.uncertain[service];
+}
+
+struct service_health health_of_one_shard(const struct shard_snapshot *now)
+{
+	struct service_health health = service_health_of_equal_shards(now->flags, 1);
+
+	service_health_add_snapshot(&health, now);
+	return health;
+}
+
+struct verdict verdict_of_text(const char *text, enum text_style style)
+{
+	return (struct verdict){.state = {text, text}, .data = {"", ""}, .state_style = style};
+}
+
+void verdict_add_detail(struct verdict *v, const char *detail)
+{
+	if (detail && v->ndetails < MAX_DETAILS)
+		v->details[v->ndetails++] = detail;
+}
+
+/* Adds the details that the present and a forecast have in common. */
+static void add_doubt_and_extent(struct verdict *v, struct arena *arena,
+                                 const struct service_health *c, bool is_in_doubt, const char *unit)
+{
+	if (is_in_doubt && strcmp(v->state.word, WORD_IN_DOUBT) != 0)
+		verdict_add_detail(v, WORD_IN_DOUBT);
+	v->extent = unit ? extent_detail(arena, c, unit) : NULL;
+	verdict_add_detail(v, v->extent);
+}
+
+/* ---- the present ---- */
+
+struct verdict verdict_of_present(struct arena *arena, const struct ui *ui,
+                                  const struct verdict_subject *subject)
+{
+	const struct service_health *now = &subject->now;
+	const enum health state = health_of_state(now);
+	struct verdict v = {.state = state_cell(arena, ui->m, now, subject->is_in_doubt, MOOD_IS),
+	                    .data = data_cell(arena, now, MOOD_IS),
+	                    .state_style = health_styles[state],
+	                    .data_style = style_of_missing_data(now->missing)};
+
+	if (!health_is_problem(state) && (subject->is_in_doubt || now->handicap)) {
+		v.state_style = STYLE_AT_RISK;
+	} else if (!health_is_problem(state) && awaits_doubts(ui)) {
+		v.state.word = v.state.detailed = glyph(ui->ascii, GLYPH_PENDING);
+		v.state_style = STYLE_FAINT;
+	}
+	add_doubt_and_extent(&v, arena, now, subject->is_in_doubt, subject->unit);
+	return v;
+}
+
+/* ---- the forecast ---- */
+
+/* Returns whether a step loses data for good. Otherwise, what says LOST goes on saying so. */
+static bool loses_more(const struct service_health *now, const struct service_change *change)
+{
+	return change->added & PERMANENT_LOSS_FLAGS ||
+	       data_amount_compare(missing_data_amount(now->missing, PERMANENT_LOSS_FLAGS),
+	                           missing_data_amount(change->then.missing, PERMANENT_LOSS_FLAGS));
+}
+
+/* A stop stands out, and a lost spare is dim. */
+static void foretell_state(struct verdict *v, struct arena *arena, const struct ui *ui,
+                           const struct verdict_subject *subject,
+                           const struct service_change *change)
+{
+	const struct service_health *now = &subject->now, *then = &change->then;
+	const bool is_in_doubt = subject->is_in_doubt || change->is_in_doubt;
+
+	if (!strcmp(state_word(now, subject->is_in_doubt), state_word(then, is_in_doubt)) &&
+	    then->stopped == now->stopped && then->slower == now->slower)
+		return;
+	v->state = state_cell(arena, ui->m, then, is_in_doubt, MOOD_WOULD);
+	v->state_style = health_is_problem(health_of_state(then)) || is_in_doubt || then->handicap ?
+	                     STYLE_AT_RISK :
+	                     STYLE_FAINT;
+	v->is_state_forecast = true;
+}
+
+static void foretell_data(struct verdict *v, struct arena *arena, const struct service_health *now,
+                          const struct service_change *change)
+{
+	const struct cell_text then = data_cell(arena, &change->then,
+	                                        loses_more(now, change) ? MOOD_WOULD : MOOD_IS);
+
+	if (!strcmp(then.detailed, v->data.detailed) && !(*then.word && change->added & DATA_FLAGS))
+		return;
+	v->data = *then.word ? then : (struct cell_text){"safe", "safe"};
+	v->data_style = *then.word ? STYLE_LOSES : STYLE_FAINT;
+	v->is_data_forecast = true;
+}
+
+struct verdict verdict_of_future(struct arena *arena, const struct ui *ui,
+                                 const struct verdict_subject *subject,
+                                 const struct service_change *change)
+{
+	struct verdict v = verdict_of_present(arena, ui, subject);
+
+	foretell_state(&v, arena, ui, subject, change);
+	foretell_data(&v, arena, &subject->now, change);
+	v.ndetails = 0;
+	add_doubt_and_extent(&v, arena, &change->then, subject->is_in_doubt || change->is_in_doubt,
+	                     subject->unit);
+	v.pause = pause_detail(arena, ui->m, &change->then);
+	verdict_add_detail(&v, v.pause);
+	return v;
+}
+
+struct verdict news_of_verdict(struct verdict v)
+{
+	if (!v.is_state_forecast && !v.is_data_forecast)
+		return verdict_of_text(v.pause ? v.pause : NO_CHANGE, STYLE_FAINT);
+	if (!v.is_state_forecast)
+		v.state = (struct cell_text){"", ""};
+	if (!v.is_data_forecast)
+		v.data = (struct cell_text){"", ""};
+	return v;
+}
