@@ -1,0 +1,151 @@
+"""At every size and in every view, a service's state and loss have the words that `whatif` has, apart from details."""
+import json
+import random
+import re
+from typing import NamedTuple
+
+from map_marks import ERASURE_CODE, FILE, Service, draw_service, expect, is_label_of
+from runner.program import Program, seeds
+
+SIZES = "44x40", "64x36", "80x24", "100x30", "120x36", "200x50"
+OUTAGES = "DOWN", "READ-ONLY", "NO READS", "WAITS"
+STATES = ("SPLIT BRAIN", *OUTAGES, "PARTLY DOWN", "SOME REQUESTS FAIL", "CUT OFF", "OVERLOADED", "slower", "can't fail over",
+          "can't replace members", "in doubt", "no spare", "degraded", "ok")  # the worst first
+STATE = "|".join(sorted(STATES, key=len, reverse=True))
+AMOUNT = r"(?:[\d.]+ (?:ms|s|min|h|d)\b ?)+|writes|\d+ shards?|part|all|more"
+
+
+class Words(NamedTuple):
+    state: str
+    losses: list[tuple[str, str]]  # each verb with its amount, which can be ""
+
+
+def read_words(cells: str) -> Words:
+    """Drops the details, and turns a forecast into what it foretells."""
+    cells = re.sub(r"up to |in-flight | of \d+(?= shards)|(?i:for) \S+", "", cells).replace("would lose", "LOST")
+    state = re.search(rf"(?i)\b({STATE})\b", cells)
+    losses = re.findall(rf"(LOST|may lose|conflicts)(?: ({AMOUNT}))?", cells)
+    return Words(next(word for word in STATES if word.lower() == state[1].lower()) if state else "",
+                 [(verb, amount.strip()) for verb, amount in losses])
+
+
+# ---- the files ----
+
+def draw_other_service(rng: random.Random, nodes: list[str], earlier: list[str]) -> Service:
+    a, b, c = rng.sample(nodes, 3)
+    kinds: list[Service] = [
+        {"system": "redis-sentinel", "replicas": [a, b, c]},
+        {"system": "multi-master", "replicas": [a, b]},
+        {"system": "primary-standby", "failover": "auto", "replicas": [a, b, {"at": c, "role": "backup"}]},
+        {"system": "stateless", "replicas": [a, b], "needs": earlier[-1:]},
+        {"system": "patroni", "replicas": [a, b], "needs": earlier[:1]},
+    ]
+    return rng.choice(kinds)
+
+
+def write_estate(program: Program, rng: random.Random) -> tuple[dict[str, Service], list[str]]:
+    """Returns the services, and two steps. The last is a kill, and the file's lesson takes both."""
+    zones = ["za", "zb", "zc", "zd"]
+    topology = {zone: [f"{zone}-n{i}" for i in range(1, 4)] for zone in zones}
+    nodes = [node for zone in zones for node in topology[zone]]
+    prefix = rng.choice(["s", "s", "observability-store-"])
+    services: dict[str, Service] = {f"{prefix}0x": {"system": "etcd", "replicas": rng.sample(nodes, 3)}}
+    for i in range(1, rng.choice([3, 6])):
+        services[f"{prefix}{i}x"] = draw_service(rng, nodes) if rng.random() < 0.5 else draw_other_service(rng, nodes, list(services))
+    first, last = rng.sample(zones, 2)
+    steps = rng.choice([[], [f"kill {first}"], [f"kill {first}"], [f"isolate {first}"], [f"drain {first}"]]) + [f"kill {last}"]
+    program.write(FILE, json.dumps({"faultline": 1, "levels": ["zone", "node"], "topology": topology, "services": services,
+                                    "systems": {"erasure-code": ERASURE_CODE}, "lesson": [{"say": "Go.", "do": step} for step in steps]}))
+    return services, steps
+
+
+# ---- what the program says ----
+
+def words_of_whatif(program: Program, names: list[str], steps: list[str]) -> dict[str, list[Words]]:
+    """Returns the words of each service's rows. The long table has a row for each result, and a column for doubts."""
+    blocks = program.run("whatif", FILE, " then ".join(steps), "--verbose").out.split("\n\n")
+    table = [block for block in blocks if block.lstrip().startswith("Service ")][-1].splitlines()
+    state_x, end_x = table[0].index(" Now"), table[0].index(" RPO")
+    doubt_x = table[0].find("In doubt")
+    found: dict[str, list[Words]] = {name: [] for name in names}
+    for line in table[1:]:
+        name = re.match(r"[ └├│]*([\w-]+x)\b", line)
+        if name:
+            words = read_words(line[state_x:end_x])
+            is_in_doubt = doubt_x >= 0 and line[doubt_x:].strip() != "-" and STATES.index(words.state) > STATES.index("in doubt")
+            found[name[1]].append(words._replace(state="in doubt") if is_in_doubt else words)
+    return found
+
+
+def state_of_service(rows: list[Words]) -> str:
+    states = sorted((row.state for row in rows), key=STATES.index)
+    return "PARTLY DOWN" if states[0] in OUTAGES and states[-1] not in OUTAGES else states[0]
+
+
+def rows_on_screen(screen: str, names: list[str]) -> dict[str, str]:
+    """Returns what follows the name of each service that has one row, with the row below it if that is indented."""
+    is_map = " If killed" in screen or " Domain" in screen
+    table = re.split(r"├──|\n ─ ", screen.split("\n", 1)[1])[0].split(" Service ")[-1 if is_map else 0]
+    lines = [line.rpartition("│")[2] if is_map else line for line in table.splitlines()]
+    rows: dict[str, list[str]] = {}
+    for line, below in zip(lines, [*lines[1:], ""]):
+        label = re.match(r"[> ]{1,2}([\w….-]+)(?![:,\w….-])(.*)", line)
+        fitting = [name for name in names if label and is_label_of(label[1], name)]
+        if label and len(fitting) == 1 and not re.match(" (is|has|stops|and|lost|may|fails|breaks)\\b", label[2]):
+            goes_on = not read_words(label[2]).state or below.startswith("   ") and " its " not in below
+            rows.setdefault(fitting[0], []).append(label[2] + ("  " + below if goes_on else ""))
+    return {name: texts[0] for name, texts in rows.items() if len(texts) == 1}
+
+
+# ---- the law ----
+
+def has_same_losses(shown: list[tuple[str, str]], whole: list[tuple[str, str]]) -> bool:
+    """Beside a second loss, an amount is a detail, unless it is all."""
+    if len(whole) == 2 and whole[1][0] == "may lose":
+        return shown in (whole, [("LOST", ""), ("may lose", "all" if whole[1][1] == "all" else "more")])
+    return shown == whole or len(whole) == 2 and shown == [("LOST", ""), whole[1]]
+
+
+def check_row(view: str, name: str, row: str, rows: list[Words], screen: str) -> None:
+    shown = read_words(row)
+    expect(shown.state == state_of_service(rows), f"{view}: {name} is {state_of_service(rows)}, and not {shown.state}", screen)
+    if row.rstrip().endswith("…") and not view.startswith("map"):  # the line of its loss has the rest
+        expect(re.search(rf"(lost|lose|now): [^:]*({name}|\d+ more)", screen), f"{view}: the loss of {name} is cut, and not listed", screen)
+    elif len(rows) == 1 and not shown.losses[:1] == [("may lose", "part")]:
+        expect(has_same_losses(shown.losses, rows[0].losses), f"{view}: {name} has {rows[0].losses}, and not {shown.losses}", screen)
+    else:
+        verbs = {verb for one in rows for verb, _ in one.losses}
+        expect({verb for verb, _ in shown.losses} == verbs, f"{view}: {name} has {verbs}, and not {shown.losses}", screen)
+
+
+class SameWords:
+    why = "At every size and in every view, a service's state and loss have the words of whatif, apart from details."
+
+    def __init__(self, seed: int) -> None:
+        self.seed = seed
+        self.name = f"same-words-{seed}"
+
+    def check(self, program: Program) -> None:
+        rng = random.Random(self.seed)
+        services, steps = write_estate(program, rng)
+        whatif = words_of_whatif(program, list(services), steps)
+        unsharded = [name for name, service in services.items() if "shards" not in service]
+        taken, earlier = [" then ".join(steps)], [" then ".join(steps[:-1])] if steps[:-1] else []
+        select = f"/{steps[-1].split()[1]}<Enter>"
+        for size in rng.sample(SIZES, 3):
+            is_wide = int(size.split("x")[0]) >= 80
+            views = {"map": (list(services), [*taken, "--panel", "map"]),
+                     "replicas": (unsharded, [*taken, "--panel", "replicas"]),
+                     "shards": (unsharded if is_wide else [], [*taken, "--panel", "shards"]),
+                     "slide": (unsharded if is_wide else [], ["--panel", "lesson", "--keys", "<Space>" * (len(steps) - 1)])}
+            if not earlier or size != SIZES[-1]:  # a wide window has only the news beside the present
+                views["map's forecast"] = list(services), [*earlier, "--panel", "map", "--keys", select]
+            for view, (names, arguments) in views.items():
+                screen = program.run("render", FILE, *arguments, "--size", size).out if names else ""
+                rows = rows_on_screen(screen, names) if names else {}
+                expect(rows or not view.startswith("map"), f"{view} at {size} has no rows", screen)
+                for name, row in rows.items():
+                    check_row(f"{view} at {size}", name, row, whatif[name], screen)
+
+
+GENERATED = [*map(SameWords, seeds(100))]
