@@ -323,7 +323,7 @@ static void a_quorum_without_room__is_in_the_pane(void **state)
 
 	(void)state;
 	press(&f, "K");
-	assert_shows(row(&f, " ring "), "R z1 SOME REQUESTS FAIL, LOST 1 s");
+	assert_shows(row(&f, "X x1"), "R z1 SOME REQUESTS FAIL, LOST 1 s");
 	assert_shows(press(&f, "j"), "needs 1 locally; 2 of 3 do");
 	release(&f);
 }
