@@ -71,7 +71,10 @@ bool unknown_check_allows(struct unknown_check *c, const struct step *step);
 /* Returns the opposite, and appends the shards of the file that the step harms in any trial. */
 bool unknown_check_list_harmed(struct unknown_check *c, const struct step *step,
                                shard_numbers *ret);
-/* Returns whether an ID that isn't in a list turns the answer alone. `c` can be NULL. */
+/*
+ * Returns whether unknown_check_explain() may name an ID that isn't in a list. That is certain not
+ * to happen for one that no round tries, unless the step reaches it. `c` can be NULL.
+ */
 bool unknown_check_has_other_id(struct unknown_check *c, const struct step *step,
                                 const unknown_list *known);
 /* Returns whether the return of machines can put a later step in doubt. `c` can be NULL. */

@@ -79,7 +79,7 @@ static bool agrees_with_new_check(struct batch_planner *p, const struct state *s
 		s, &(struct maintenance_question){.pause = p->q->pause, .only = &p->q->protects});
 
 	p->question.step = &step;
-	const struct unknown *found = find_unknown_against_batch(p, s);
+	const struct unknown *found = find_unknown_against_batch(p, s).unknown;
 
 	p->question.step = NULL;
 	unknown_check_explain(check, &step, &deciding);

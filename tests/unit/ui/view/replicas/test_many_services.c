@@ -29,7 +29,7 @@ static struct fixture open_sites(unsigned nsites, int w, int h)
 		snprintf(replicas, sizeof(replicas), "replicas: [n%u-1, n%u-2, n%u-3]", i, i, i);
 		sb_addf(&file, "  web-%u: {system: stateless, %s}\n", i, replicas);
 		sb_addf(&file, "  etcd-%u: {system: etcd, %s}\n", i, replicas);
-		sb_addf(&file, "  pg-%u: {system: patroni, %s}\n", i, replicas);
+		sb_addf(&file, "  pg-%u: {system: patroni, needs: [etcd-%u], %s}\n", i, i, replicas);
 	}
 	return open_grid(file.text, w, h, true);
 }
