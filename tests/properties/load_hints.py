@@ -124,7 +124,8 @@ def load_errors(program: Program, texts: list[str]) -> list[list[Any]]:
     files = json.loads(program.run("check", "--format", "json", *paths).out)["files"]
     if len(files) != len(texts):
         raise Miss(f"only {len(files)} of {len(texts)} files were read")
-    return [[d for d in one["diagnostics"] if d["code"] < "FL100" and d["severity"] == "error"] for one in files]
+    # a file without services loads, although it checks nothing (FL017)
+    return [[d for d in one["diagnostics"] if "FL017" != d["code"] < "FL100" and d["severity"] == "error"] for one in files]
 
 
 def hints_in_sources() -> set[str]:

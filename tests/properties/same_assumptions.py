@@ -8,7 +8,7 @@ BY_HAND = """faultline: 1
 levels: [zone]
 topology: [a, b, c]
 services:
-  files: {system: single, survive: [zone], rpo: 2h, rto: 8h, replicas: [a, {at: b, role: backup, every: 1h}]}
+  files: {system: single, survive: [zone], rpo: 2h, rto: 8h, restore: 4h, replicas: [a, {at: b, role: backup, every: 1h}]}
   db: {system: postgres-streaming, survive: [zone], rpo: 1m, rto: 1h, replicas: [a, b]}
   votes: {survive: [zone], replicas: [a, b, c]}
   git: {system: gitaly, like: raft, survive: [zone], replicas: [a, b, c], cache: 3}
@@ -59,5 +59,5 @@ def is_in_line(entry: dict[str, str], line: str) -> bool:
 
 EXAMPLES = [path for path in sorted(TOP.glob("topologies/**/*.yaml"))
             if re.search(r"(?m)^ .*\bsurvive:", text := path.read_text(encoding="utf-8")) and not re.search("include:|from:", text)]
-CASES = [File("by-hand", BY_HAND, 6)]
+CASES = [File("by-hand", BY_HAND, 5)]
 SWEEP = [File(f"{path.parent.name}-{path.stem}", path.read_text(encoding="utf-8")) for path in EXAMPLES]
