@@ -90,6 +90,8 @@ static void hint_fencing(const struct check *c, struct strbuf *hint)
 		return;
 	}
 	sb_add(hint, "fence the old primary before each failover, and write 'fencing: quorum'");
+	if (!can_spare_one && semantics_have_manager(&c->sv->sem))
+		sb_add(hint, "; list the witness that decides as '{at: DOMAIN, role: witness}'");
 }
 
 /* Lists the services with an error about their data, by the hash of their names. */
