@@ -204,15 +204,36 @@ static void set_modes(struct loader *l, struct service *s, const struct system *
 
 /* ---- what the file lacks ---- */
 
-/* Returns whether the service needs such a dependency, or one of its dependencies does. */
-static bool has_dependency(struct loader *l, const struct service *s,
-                           const struct system_premise *p, bool direct)
+static bool needs_such_a_service(struct loader *l, const struct service *s,
+                                 const struct system_premise *p)
 {
-	for (uint32_t i = 0; i < s->nneeds; i++)
-		if (premise_fit(l, s->needs[i].service, p) ||
-		    (direct && has_dependency(l, &l->services.at[s->needs[i].service], p, false)))
+	ARRAY_EACH(need, s->needs, s->nneeds)
+		if (premise_fit(l, need->service, p))
 			return true;
 	return false;
+}
+
+/* Returns whether a service is a known layer below a system, as HDFS is for HBase. */
+static bool is_layer_of(struct loader *l, const struct system *system, uint32_t service)
+{
+	ARRAY_EACH(p, system->assumes, system->nassumes)
+		if (p->service.text && premise_fit(l, service, p) > FITS_PERHAPS)
+			return true;
+	return false;
+}
+
+/*
+ * Returns whether the service needs such a dependency, or one of its dependencies does. It only
+ * shares a coordinator with its own layers: the etcd behind its DNS needn't be Patroni's.
+ */
+static bool has_dependency(struct loader *l, const struct service *s, const struct system *system,
+                           const struct system_premise *p)
+{
+	ARRAY_EACH(need, s->needs, s->nneeds)
+		if (needs_such_a_service(l, &l->services.at[need->service], p) &&
+		    (!p->members.text || is_layer_of(l, system, need->service)))
+			return true;
+	return needs_such_a_service(l, s, p);
 }
 
 /* Returns the dependency that `needs` lacks, or NO_SERVICE. Those that need `s` itself are none. */
@@ -516,7 +537,7 @@ static bool lacks_premise(struct loader *l, const struct service *s, const struc
 	if (p->members.text && p->service.text && has_quorum_elsewhere(l, s) &&
 	    find_unneeded(l, s, p) == NO_SERVICE)
 		return false;
-	return !p->service.text || !(has_dependency(l, s, p, true) || is_below(l, s, p));
+	return !p->service.text || !(has_dependency(l, s, system, p) || is_below(l, s, p));
 }
 
 /* Returns whether a setting of the servers decides a premise. Lists of replicas lack these. */
@@ -713,13 +734,13 @@ static void find_missing(struct loader *l, const struct service *s, const struct
 
 /* A dependency that could be anything only counts as the cluster if it has a majority to lose. */
 static bool lists_windows_cluster(struct loader *l, const struct service *s,
-                                  struct system_premise *p)
+                                  const struct system *system, struct system_premise *p)
 {
 	ARRAY_EACH(need, s->needs, s->nneeds)
 		if (premise_fit(l, need->service, p) &&
 		    semantics_need_majority(&l->services.at[need->service].sem))
 			return true;
-	return !has_dependency(l, s, p, true) && find_unneeded(l, s, p) != NO_SERVICE;
+	return !has_dependency(l, s, system, p) && find_unneeded(l, s, p) != NO_SERVICE;
 }
 
 static bool lacks_quorum(struct loader *l, const struct service *s, const struct system *system,
@@ -731,7 +752,7 @@ static bool lacks_quorum(struct loader *l, const struct service *s, const struct
 		return facts->with_dependency;
 	if (p->runs_in == RUNS_IN_REPLICAS) /* a listed witness has no other quorum to vote in */
 		return facts->windows.nodes.places &&
-		       (facts->windows.witness != NO_DOMAIN || !lists_windows_cluster(l, s, p));
+		       (facts->windows.witness != NO_DOMAIN || !lists_windows_cluster(l, s, system, p));
 	if (facts->voters.places)
 		return p->members.text && lacks_premise(l, s, system, p);
 	return p->runs_in && lacks_premise(l, s, system, p) && find_unneeded(l, s, p) == NO_SERVICE;
