@@ -9,6 +9,7 @@
 #include "analysis/survive/survive.h"
 #include "base/mem.h"
 #include "base/sort.h"
+#include "base/text.h"
 #include "model/behavior.h"
 #include "model/delays.h"
 #include "output/words/name_words.h"
@@ -100,6 +101,18 @@ static const struct spread_requirement *same_spread(const struct diff *d, enum d
 	return of_other_kind;
 }
 
+/* Returns whether `check` fails a rule of the old version because no placement could break it. */
+static bool was_idle(const struct diff *d, struct src_pos rule)
+{
+	if (!d->files[DIFF_OLD].findings)
+		return false;
+	DIAG_EACH(f, d->files[DIFF_OLD].findings)
+		if (f->severity > SEVERITY_NOTE && text_is_any_of(f->code, "FL105", "FL428") &&
+		    f->pos.file == rule.file && f->pos.line == rule.line && f->pos.col == rule.col)
+			return true;
+	return false;
+}
+
 static const char *spread_words(struct diff *d, const struct spread_requirement *requirement)
 {
 	if (!requirement)
@@ -141,6 +154,7 @@ static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], 
 		bool included = match && match->kind == requirement->kind &&
 		                match->count == requirement->count;
 
+		included |= side == DIFF_OLD && was_idle(d, requirement->pos);
 		ARRAY_EACH(more, there->spread, there->nspread)
 			included |= spread_includes(d, other, more, requirement);
 		if (included)
@@ -186,6 +200,8 @@ static void compare_apart(struct diff *d, const uint32_t services[DIFF_SIDES], e
 		};
 
 		if (other == NO_MATCH && side == DIFF_OLD) /* the rule went with that service */
+			continue;
+		if (side == DIFF_OLD && was_idle(d, rule->pos))
 			continue;
 		if (other != NO_MATCH && (requires_apart(d, there, services[there], other, level) ||
 		                          requires_apart(d, there, other, services[there], level)))

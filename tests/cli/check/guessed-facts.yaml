@@ -503,3 +503,24 @@
     - run: check .
       exit: 0
       text: ["passed"]
+
+- name: coordinator-of-a-dependency-is-a-guess
+  why: The etcd behind DNS needn't be Patroni's, but HBase shares the ZooKeeper of its HDFS.
+  shell: |
+    design 'pg: {system: patroni, replicas: [a1, b1], needs: [dns], survive: [az], rpo: 1m}' \
+      'dns: {system: stateless, replicas: [a3, b3, c3], needs: [kv]}' 'kv: {system: etcd, replicas: [a2, b2, c2]}' >p.yaml
+    run 1 check p.yaml
+    says 'if it uses kv'
+    design 'base: {system: hbase, replicas: [a1, b1], needs: [fs]}' 'zk: {system: zookeeper, replicas: [a2, b2, c2]}' \
+      'fs: {system: hdfs, replicas: [a3, b3, c3], needs: {zk: freeze}}' >p.yaml
+    run 0 check p.yaml --verbose
+    not grep -i 'base.*zookeeper' "$out"
+
+- name: idle-rule-can-be-corrected
+  why: The other hook must accept the fix that 'check' demands, but not the loss of a real rule.
+  shell: |
+    design 's: {system: etcd, replicas: [a1, b1, c1], anti_affinity: {az: 3}}' >old.yaml
+    edited 0 's/az: 3/az: at least 3/'
+    edited 0 's/, anti_affinity: {az: 3}//'
+    design 's: {system: etcd, replicas: [a1, b1, c1], anti_affinity: {az: 2}}' >old.yaml
+    edited 1 's/, anti_affinity: {az: 2}//'
