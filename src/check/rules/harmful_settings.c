@@ -102,6 +102,19 @@ static void list_losing_services(const struct check *c, struct table *ret)
 			table_find_or_add(ret, hash_text(0, d->service), 0);
 }
 
+/* Like level_of_split_brain(). Once that search has given up, any automatic failover counts. */
+static uint8_t level_that_splits(const struct check *c, struct split_search *splits)
+{
+	const uint8_t level = level_of_split_brain(splits, c->service);
+
+	if (level || !splits->sweep.state || !sweep_must_stop(&splits->sweep))
+		return level;
+	const bool fails_over = shard_count_members(c->m, c->sv->first_shard) > 1 &&
+	                        !semantics_fail_over_by_hand(&c->sv->sem);
+
+	return fails_over && c->sv->sem.min_fragments ? model_lowest_level(c->m) : 0;
+}
+
 /* Where no requirement rules out a loss, the line `other risks` has the split brain. */
 static void report_unfenced_failover(const struct check *c, struct split_search *splits)
 {
@@ -110,7 +123,7 @@ static void report_unfenced_failover(const struct check *c, struct split_search 
 
 	if (sem->fencing != FENCING_NONE || !sem->has_leader || has_dangerous_setting(c->sv))
 		return;
-	const uint8_t level = level_of_split_brain(splits, c->service);
+	const uint8_t level = level_that_splits(c, splits);
 
 	if (!level || !doubt_data(c, "a split brain can lose writes"))
 		return;
