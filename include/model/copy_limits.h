@@ -12,8 +12,6 @@ struct service;
 const struct copy_limit *copies_unconfirmed_limit(const struct copies *c);
 /* Replaces the limits with the confirmed ones. */
 void copies_keep_confirmed(struct copies *c);
-/* Adds the limits as a value for `anti_affinity`: "{zone: 2, rack: 1}". */
-void sb_add_copy_limits(struct strbuf *sb, const struct model *m, const struct copies *c);
 /* Adds the key and value that confirm these limits: the product's own setting, or else a rule. */
 void sb_add_spread_confirmation(struct strbuf *sb, const struct model *m, const struct service *sv,
                                 const struct copies *c);

@@ -30,7 +30,8 @@ void copies_keep_confirmed(struct copies *c)
 	memcpy(c->limits, c->confirmed, sizeof(c->limits));
 }
 
-void sb_add_copy_limits(struct strbuf *sb, const struct model *m, const struct copies *c)
+/* Adds the limits as a value for `anti_affinity`: "{zone: 2, rack: 1}". */
+static void sb_add_copy_limits(struct strbuf *sb, const struct model *m, const struct copies *c)
 {
 	sb_addc(sb, '{');
 	for (uint8_t i = c->nlimits; i-- > 0;)

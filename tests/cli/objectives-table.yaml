@@ -4,7 +4,7 @@
   why: The manual once contradicted the program about rpo. This reads each row from the page, so neither can change alone.
   shell: |
     page=${0%/*}/../../docs/reference/requirements.md
-    sed -n '/^# cases.yaml/,/^```/p' "$page" >example
+    sed -n '/^# cases.yaml/,/^```/p' "$page" | sed '/,$/{N; s/\n */ /;}' >example
     sed -n '/^| Service | Keys |/,/^$/p' "$page" | grep '^| ' | tail -n +2 | tr -d '`' | sed 's/ *| */|/g' >rows
     [ -s rows ] || fail 'the page has no table of cases'
     # More cases, which the page's rules settle without a row.

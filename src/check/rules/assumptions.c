@@ -7,6 +7,7 @@
 #include "check/check_p.h"
 #include "model/assumed_setting.h"
 #include "model/copy_limits.h"
+#include "model/offers.h"
 #include "model/unknowns.h"
 #include "output/words/phrases.h"
 #include "output/words/unknown_words.h"
@@ -197,6 +198,10 @@ void evaluate_assumed_spread(const struct check *c)
 	              limit->level, limit->most);
 	explain_spread_condition(c, limit->level, &w);
 	hint_spread(c, limit->level, limit->most, &w);
+	if (offers_of(c->sv)->spread_setting && limit == copies_unconfirmed_limit(copies)) {
+		sb_clear(&w.hint);
+		sb_add_phrase(&w.hint, c->m, "if so, write '{text %s}'", offers_of(c->sv)->spread_setting);
+	}
 	if (copies == &c->sv->usual_copies) {
 		sb_addf(&w.hint, " and 'replication_factor: %u'", copies->n);
 		sb_addf(&w.alternative, " and 'replication_factor: %u'", copies->n);

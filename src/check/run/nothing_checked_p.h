@@ -9,7 +9,7 @@
  * A hook may do that, because most commits change no placement. Call it after the last input.
  */
 bool report_if_nothing_checked(struct check_run *c);
-/* Adds FL017 to a file with a topology and no service or custom rule, unless another includes it. */
+/* Adds FL017 to a topology without a service or a custom rule, unless another file includes it. */
 void report_if_without_services(struct check_run *c, const struct input *input,
                                 struct loaded_file *file);
 

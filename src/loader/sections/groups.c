@@ -286,8 +286,8 @@ void report_services_left_out(struct loader *l)
 		struct export_contents *r = *contents;
 		const struct left_out rest = r->selected.line ? find_left_out(l, r) : (struct left_out){0};
 
-		if (!rest.n ||
-		    (rest.is_of_table && l->errors.count)) /* the error may be about that group */
+		/* an error may say that a service should take one of these groups */
+		if (!rest.n || (rest.is_of_table && l->errors.count))
 			continue;
 		const char *more = rest.n == 1 ? "" : arena_printf(&l->arena, " and %u more", rest.n - 1);
 		struct diag *d = diag_add(l->errors.diags, load_codes[LEFT_OUT_OF_EXPORT].code,

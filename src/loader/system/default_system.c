@@ -198,8 +198,7 @@ static void add_unset_system(struct loader *l, const struct service_draft *draft
 	d.id = "standbys";
 	d.assumes = "its standbys take over automatically, since 'system' is not set";
 	d.text = arena_printf(&l->builder.model->arena,
-	                      "%s has standbys, but no 'system' that says who "
-	                      "promotes them",
+	                      "%s has standbys, but no 'system' that says who promotes them",
 	                      draft->entry.name);
 	d.fix = "if a person promotes them, set primary-standby; otherwise, set 'failover: auto'";
 	add_plausible(l, draft, raft, d, &(struct other_value){"failover", "manual"}, 1);

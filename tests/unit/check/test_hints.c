@@ -386,7 +386,7 @@ static const struct row {
      "levels: [az, node]\ntopology: {a: {}, b: {}}\nservices: {s: {replicas: [a, b]}}"},
 	{"FL426", S("system: ceph, replicas: [a1, a2, b1, b2]"),
      "write 'replication_factor: 3', or 4 if each machine has a copy; if it spreads them, add "
-     "'anti_affinity: {az: 2}'",
+     "'failureDomain: az'",
      S("system: ceph, replication_factor: 3, replicas: [a1, a2, b1, b2]")},
 	{"FL426", S("system: redis-cluster, replicas: [a1, a2, b1, b2]"),
      "list the machines of each shard under 'shards', or write "
@@ -405,8 +405,9 @@ static const struct row {
 		 "system: nested, replicas: [a, b, c]")},
 	{"FL430",
      S("system: ceph, replication_factor: 3, survive: az, replicas: [a1, a2, b1, b2, c1, c2]"),
-     "if it is az-aware, write 'anti_affinity: {az: 1}'",
-     S("system: ceph, replication_factor: 3, survive: az, spread: az, replicas: [a1, a2, b1, b2, c1, c2]")},
+     "make sure that the failure domain of the pool's CRUSH rule is the AZ; then write "
+     "'failureDomain: az'",
+     S("system: ceph, replication_factor: 3, survive: az, failureDomain: az, replicas: [a1, a2, b1, b2, c1, c2]")},
 	{"FL428",
      S("system: kafka, replication_factor: 3, spread: {az: 3}, replicas: [a1, a2, b1, b2]"),
      "if kafka knows where its machines are, write 'spread: {az: 2}'",
