@@ -524,3 +524,15 @@
     edited 0 's/, anti_affinity: {az: 3}//'
     design 's: {system: etcd, replicas: [a1, b1, c1], anti_affinity: {az: 2}}' >old.yaml
     edited 1 's/, anti_affinity: {az: 2}//'
+
+- name: idle-rule-in-the-only-zone
+  why: No placement can be uneven over one zone, so the rule proves nothing.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3]}
+    services:
+      db: {system: etcd, replicas: [a1, a2, a3], anti_affinity: {zone: even}}
+  run: check FILE
+  exit: 1
+  text: ['warning\[FL105\]', a is the only zone]

@@ -227,7 +227,7 @@ static const struct placement {
 	{ "FL102", "spread: {az: even}, replicas: [a1, a2, a3, b1, c1]", "spread: {az: even}, replicas: [a1, a2, b1, b2, c1]" },
 	{ "FL103", "spread: {az: at least 3}, replicas: [a1, a2, a3]", "spread: {az: at least 3}, replicas: [a1, b1, c1]" },
 	{ "FL104", "apart_from: {t: az}, replicas: [a1]}, t: {replicas: [a2]", "apart_from: {t: az}, replicas: [a1]}, t: {replicas: [b1]" },
-	{ "FL105", "spread: {az: 3}, replicas: [a1, b1, c1]", "spread: {az: 2}, replicas: [a1, b1, c1]" },
+	{ "FL105", "spread: {az: 2}, replicas: [a1]", "spread: {az: 2}, replicas: [a1, b1, c1]" },
 	{ "FL106", "spread: az, replication_factor: 3, replicas: [a1, a2, b1, c1]", "spread: az, replicas: [a1, b1, c1]" },
 	{ "FL201", "survive: {writes: az}, replicas: [a1, a2, a3, b1, c1]", "survive: {writes: az}, replicas: [a1, a2, b1, b2, c1]" },
 	{ "FL202", "survive: {data: az}, replicas: [a1, a2, a3, b1, c1]", "survive: {data: az}, replicas: [a1, a2, b1, b2, c1]" },
@@ -526,8 +526,8 @@ static void levels_that_no_file_names__are_offered(void **state)
 static void a_level_with_one_domain__is_said_once(void **state)
 {
 	(void)state;
-	assert_finds("FL406", "{a: [a1, a2, a3]}", "spread: {az: 3}, groups: {g-(1..9): [a1, a2, a3]}");
-	assert_finds("FL105", "{a: [a1, a2, a3], b: {}}", "spread: {az: 3}, groups: {g-(1..9): [a1, a2, a3]}");
+	assert_finds("FL406", "{a: [a1, a2, a3]}", "rebuild: 0, survive: {data: az}, groups: {g-(1..9): [a1, a2, a3]}");
+	assert_finds(NULL, "{a: [a1, a2, a3], b: {}}", "rebuild: 0, survive: {data: az}, groups: {g-(1..9): [a1, a2, a3]}");
 }
 
 static void a_level_with_one_domain__concerns_who_asks_for_it_or_one_above_it(void **state)
@@ -811,7 +811,7 @@ static void a_level_with_one_domain__is_named_where_it_stands(void **state)
 	const struct diag *d;
 
 	(void)state;
-	sb_add(&c.yaml, "faultline: 1\nlevels: [region, node]\ntopology:\n  eu: [n1, n2, n3]\nservices: {s: {spread: {region: 3}, replicas: [n1, n2, n3]}}\n");
+	sb_add(&c.yaml, "faultline: 1\nlevels: [region, node]\ntopology:\n  eu: [n1, n2, n3]\nservices: {s: {rebuild: 0, survive: {data: region}, replicas: [n1, n2, n3]}}\n");
 	check_yaml(&c, CHECK_MERGED);
 	d = only_finding(&c, "FL406");
 	must_equal(&c, "message", d->message,
