@@ -28,8 +28,6 @@ void known_results_release(struct known_results *known);
 void analysis_share_results(struct analysis *a, struct known_results *known, uint64_t family);
 
 enum result_kind {
-	KNOWN_WORST_FAILURES, /* a struct level_harm for each level */
-	KNOWN_FAILURE,        /* a struct level_harm, for one place */
 	KNOWN_TOLERANCE,
 	KNOWN_EXTENT,
 };

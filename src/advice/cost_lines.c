@@ -243,7 +243,7 @@ static void add_grown_finding(struct strbuf *sb, const struct extent_change *cha
 static void add_grown_breakage(struct strbuf *sb, const struct model *m,
                                const struct breakage_change *c)
 {
-	if (c->sense == DIFF_WORSE && !c->is_sum)
+	if (c->sense == DIFF_WORSE)
 		sb_add_phrase(
 			sb, m, "one {kind %u} failure then breaks %ju shards of {service %u}, instead of %ju",
 			c->level, c->shards[DIFF_NEW], c->service, c->shards[DIFF_OLD]);
@@ -274,12 +274,12 @@ static void add_worse_measure(struct strbuf *sb, const struct setting_change *c)
 /* The regressions of a fix have the other ways in which a failure does more harm. */
 static void add_lost_recovery(struct strbuf *sb, const struct model *m, const struct harm_change *c)
 {
-	if (c->side != DIFF_NEW || !c->at[DIFF_NEW].nstopped)
+	if (c->sense != DIFF_WORSE || c->scale != SCALE_TIME || !c->at[DIFF_NEW].nstopped)
 		return;
-	if (c->kind == GROWTH_NO_RECOVERY)
+	if (c->at[DIFF_NEW].wait == DURATION_NONE)
 		sb_add_phrase(sb, m, "{service %u} then has no planned recovery if {place %u} fails",
 		              c->service, c->place);
-	else if (c->kind == GROWTH_WAIT && c->at[DIFF_NEW].wait != DURATION_NONE)
+	else
 		sb_add_phrase(sb, m, "{service %u} then takes {time %jd} to recover if {place %u} fails",
 		              c->service, c->at[DIFF_NEW].wait, c->place);
 }

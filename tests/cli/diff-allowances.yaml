@@ -49,11 +49,11 @@
   shell: |
     design 's: {system: single, replicas: [a1, {at: b1, role: backup}]}' >old.yaml
     edited 1 's/single/&, restore: 100h/'
-    says 'recovery by hand, without an rto'
+    says 'recovery if a fails'
     edited 0 's/single/&, every: 24h, restore: 100h, survive: [az], rpo: 48h, rto: 200h/'
     edited 0 's/single/&, restore: 1m/'
     run 1 diff new.yaml old.yaml
-    says 'recovery by hand, without an rto'
+    says 'recovery if a fails'
     design 's: {system: single, replicas: [a1], restore: 1h}' >old.yaml
     edited 0 's/a1]/a1, {at: b1, role: backup}]/; s/1h/9h/'
 
@@ -148,3 +148,130 @@
     design 's: {replicas: [a1, b1, c1, {at: c2, role: learner, lag: 5s}]}' >old.yaml
     edited 0 s/5s/3s/
     says 'lag  *5 s  *3 s'
+
+- name: diff-accepts-a-setting-that-requirements-need
+  why: The plan for a plain Patroni cluster must pass, and excuse nothing else.
+  shell: |
+    design 's: {system: patroni, replicas: [a1, b1, c1]}' 'app: {system: stateless, replicas: [a2, b2, c2], needs: [s]}' >old.yaml
+    plan='s/patroni,/& synchronous_mode: true, survive: [az],/'
+    edited 0 "$plan"
+    says 'is better'
+    says 'Cost  *What'
+    says "s needs this 'synchronous_mode'"
+    run 0 diff old.yaml new.yaml --format json
+    says '{"service": "s", "reason": "needed", "key": "synchronous_mode"}'
+    edited 1 's/patroni,/& synchronous_mode: true,/'
+    edited 1 "$plan; s/patroni,/& failover: manual,/"
+    edited 1 "$plan; s/patroni,/& synchronous_mode_strict: true, ttl: 600,/"
+    edited 1 "$plan; s/b2, c2/b2/"
+    edited 0 's/patroni,/& dcs: {synchronous_mode: true}, survive: [az],/'
+    edited 1 's/patroni,/& dcs: {synchronous_mode: true, ttl: 600}, survive: [az],/'
+    design 's: {system: sync-standby, replicas: [a1, b1], survive: [az], rpo: 0s, rto: 2h}' >old.yaml
+    edited 0 's/sync-standby,/& without_standby: stop,/'
+    says 'if b fails .* READ-ONLY'
+
+- name: diff-finds-needed-settings-in-anchors-and-dependencies
+  why: The setting counts wherever it is written, and whoever has the requirement.
+  shell: |
+    { echo 'x-pg: &pg {system: patroni}'
+      design 's: {<<: *pg, replicas: [a1, b1, c1]}' 't: {<<: *pg, replicas: [a2, b2, c2]}'; } >old.yaml
+    edited 0 's/system: patroni/&, synchronous_mode: true, survive: [az]/'
+    says "t needs this 'synchronous_mode'"
+    edited 1 's/system: patroni/&, synchronous_mode: true/; s/a1, b1, c1]/&, survive: [az]/'
+    says "s needs this 'synchronous_mode'"
+    lacks "t needs"
+
+- name: diff-refuses-a-needed-setting-that-costs-data
+  why: Writes survive a zone with one acknowledgment, but may then be lost.
+  shell: |
+    design 's: {system: cassandra, write_consistency: ALL, read_consistency: ONE, replicas: [a1, b1, c1]}' >old.yaml
+    edited 1 's/ALL,/ONE, survive: {writes: [az]},/'
+    says 'safe  *may lose'
+
+- name: diff-accepts-facts-that-were-assumed
+  why: Naming the product or its coordinator changes nothing that runs. Its settings do.
+  shell: |
+    design 's: {replicas: [a1, b1, c1], survive: [az]}' >old.yaml
+    edited 0 's/{replicas/{system: zookeeper, replicas/'
+    says "s states 'system', which was assumed before"
+    edited 1 's/{replicas/{system: zookeeper, detect: 20m, replicas/'
+    change old.yaml 's/{replicas/{system: etcd, replicas/'
+    edited 1 s/etcd/zookeeper/
+    design 's: {system: patroni, replicas: [a1, b1, c1]}' 'ldap: {system: single, replicas: [c3]}' >old.yaml
+    named='s/patroni,/& needs: [q],/; $a\  q: {system: etcd, replicas: [a2, a3, b2]}'
+    edited 0 "$named"
+    says "s states 'needs'"
+    edited 1 "${named/\[q\]/[q, ldap]}"
+    change old.yaml "$named"
+    edited 1 's/needs: \[q\]/needs: [r]/; $a\  r: {system: etcd, replicas: [c2, a3]}'
+
+- name: diff-accepts-a-recovery-time-within-the-rto-for-clients
+  why: The client has no limit of its own, but nothing has become slower.
+  shell: |
+    design 's: {system: single, replicas: [a1, {at: b1, role: backup}], every: 1h, survive: [az], rpo: 1h, rto: 48h}' \
+      'app: {system: stateless, replicas: [a2, b2], needs: [s]}' >old.yaml
+    edited 0 's/single,/& restore: 24h,/'
+    says 'app  *recovery if a fails'
+    edited 1 's/single,/& restore: 72h,/'
+    change old.yaml 's/single,/& restore: 4h,/'
+    edited 1 's/restore: 4h/restore: 24h/'
+
+- name: diff-accepts-a-switchover-for-clients
+  why: The client stops with two zones afterward. Moving the primary there is a choice, and fails.
+  shell: |
+    design 'db: {system: primary-standby, replicas: [a1, c1]}' 'queue: {system: primary-standby, replicas: [a2, b1]}' \
+      'api: {system: stateless, replicas: [a3, b3, c3], needs: [db, queue]}' >old.yaml
+    edited 0 's/a2, b1/b1, a2/'
+    says 'queue has switched over'
+    edited 1 's/a2, b1/b2, a2/'
+    edited 1 's/a2, b1/b1, a2/; s/a3, b3, c3/c3/'
+    echo 'shared: {feed: {members: [b1]}}' >>old.yaml
+    edited 1 's/a2, b1/b1, a2/'
+
+- name: diff-compares-up-to-two-failures
+  why: More only counts if 'survive' asks for it.
+  shell: |
+    design 's: {system: etcd, replicas: [a1, a2, a3, b1, b2, c1, c2]}' >old.yaml
+    edited 0 's/a3, //; s/, c2//'
+    says 'node failures survived  *3  *2'
+    lacks Worse
+    edited 1 's/a2, a3, //; s/b2, //; s/, c2//'
+    change old.yaml 's/etcd,/& survive: [3 node],/; $s/$/ # faultline:ignore FL201, FL202 -- hidden/'
+    edited 1 's/a3, //; s/, c2//'
+
+- name: diff-lets-no-fix-pay-for-another-edit
+  why: Removing a fourth voter resolves a note. Removing two of five doesn't, whatever else is resolved.
+  shell: |
+    design 's: {system: etcd, replicas: [a1, b1, c1, a2]}' >old.yaml
+    edited 0 's/, a2//'
+    design 's: {system: etcd, replicas: [a1, b1, c1, a2, b2, c2]}' >old.yaml
+    edited 0 's/, c2//'
+    edited 1 's/, a2, b2, c2//'
+
+- name: diff-lets-a-rule-grow-with-its-members
+  why: Five members can't be one per zone in three zones.
+  shell: |
+    design 's: {system: etcd, replicas: [a1, b1, c1], anti_affinity: az}' >old.yaml
+    edited 0 's/c1]/c1, a2, b2]/; s/anti_affinity: az/anti_affinity: {az: 2}/'
+    says 'spread over az  *at most 1  *at most 2'
+    edited 1 's/c1]/c1, a2, b2]/; s/anti_affinity: az/anti_affinity: {az: 3}/'
+    edited 1 's/c1]/c1, a2, b2]/; s/, anti_affinity: az//'
+    edited 1 's/anti_affinity: az/anti_affinity: {az: 2}/'
+    change old.yaml 's/anti_affinity: az/anti_affinity: node/'
+    edited 1 's/c1]/c1, a2, b2]/; s/anti_affinity: node/anti_affinity: {node: 2}/'
+
+- name: diff-keeps-instances-for-a-forced-recovery
+  why: After a forced quorum, SQL Server runs in zone b, and needs web servers there.
+  shell: |
+    design 'db: {system: sqlserver-ag, failover: manual, availability_mode: asynchronous_commit, replicas: [a1, a2, b1]}' \
+      'web: {system: stateless, replicas: [a2, a3, b2, b3], needs: [db], survive: [node], rto: 1h}' >old.yaml
+    edited 1 's/, b2, b3//'
+    says 'AZ failures survived'
+
+- name: diff-calls-dropping-the-data-a-claim
+  why: Nothing that runs has changed.
+  shell: |
+    design 's: {system: etcd, replicas: [a1, b1, c1], survive: [az]}' >old.yaml
+    edited 0 s/etcd/stateless/
+    says 'neither worse nor better'
+    says 's no longer has any data'

@@ -116,7 +116,7 @@
     files recovery if a fails 4 h 35 min none
 
 - name: diff-lost-recovery-is-no-trade
-  why: The gain in zone c makes up for nothing.
+  why: The gain in zone c is one for requests, and makes up for no recovery.
   files:
     old.yaml: |
       faultline: 1
@@ -125,7 +125,7 @@
       services:
         files: {system: single, replicas: [a1, {at: b1, role: backup}], every: 24h, needs: [other]}
         ldap: {system: single, replicas: [a1]}
-        other: {system: single, replicas: [c1]}
+        other: {system: primary-standby, replicas: [c1, b2]}
     new.yaml: |
       faultline: 1
       levels: [zone, host]
@@ -133,7 +133,7 @@
       services:
         files: {system: single, replicas: [a1, {at: b1, role: backup}], every: 24h, needs: [ldap]}
         ldap: {system: single, replicas: [a1]}
-        other: {system: single, replicas: [c1]}
+        other: {system: primary-standby, replicas: [c1, b2]}
   run: diff old.yaml new.yaml
   exit: 1
   says: |
@@ -397,3 +397,32 @@
     sed '/web:/s/}$/, needs: [billing]}/' old.yaml >new.yaml
     run 1 diff old.yaml new.yaml
     says 'web .*if payments fails'
+
+- name: diff-lets-no-gain-excuse-a-loss-elsewhere
+  why: A fresher backup is a gain for data, and a move within a zone one for nodes. api still stops with zone b, too.
+  shell: |
+    design 'auth: {system: single, replicas: [b1]}' 'db: {system: single, replicas: [a2]}' \
+      'api: {system: single, replicas: [a1, {at: c1, role: backup}], every: 24h, needs: [db]}' >old.yaml
+    for gain in s/24h/23h/ 's/\[a2\]/[a1]/'; do
+      edited 0 "$gain"
+      edited 1 "$gain; s/\[db\]/[db, auth]/"
+      says 'api  *if b fails  *ok  *DOWN'
+    done
+
+- name: diff-counts-failures-for-each-shard
+  why: Zone b already stopped q, so only the shard shows that it now stops p, too.
+  shell: |
+    design 's: {system: raft, write: all, read: 1, shards: {p: [a1, a2, c1], q: [a1, b2], r: [a3, c2]}}' >old.yaml
+    edited 1 's/a1, a2, c1/a1, b1, c1/'
+    says 's/p  *if b fails .* READ-ONLY'
+
+- name: diff-lets-replicas-spread-and-domains-split
+  why: More zones then do some harm, but each less than the one that had all replicas.
+  shell: |
+    design 's: {system: cassandra, write_consistency: ALL, read_consistency: ONE, replicas: [a1, a2, a3]}' \
+      'app: {system: stateless, replicas: [a1, b1, c1], needs: [s]}' >old.yaml
+    edited 0 '/ s:/s/a2, a3/b2, c3/'
+    says 'is better'
+    change old.yaml '/ s:/s/a2, a3/a2, b2/'
+    edited 1 '/ s:/s/a2/c2/'
+    edited 0 '3s/a1, a2, a3]/a1, a3], d: [a2]/'

@@ -74,7 +74,7 @@
         s: {system: etcd, replicas: [a1, a2, a3, {at: b1, role: backup, every: 1h}], survive: [node], rto: 5m, restore: 1h}
   run: diff old.yaml FILE
   exit: 1
-  text: ["recovery by hand"]
+  text: ["recovery if a fails +1 h 30 min +3 d"]
 
 - name: diff-recovery-within-the-rto
   why: "The rto decides about a failure that it limits."
@@ -169,7 +169,7 @@
         s: {system: primary-standby, replicas: [a1, b1], failover: manual}
   run: diff old.yaml FILE
   exit: 1
-  text: ["can fail over +yes +no"]
+  text: ["recovery if a fails +31 min 30 s +none"]
 
 - name: diff-reads-missed-writes-before
   why: "With one copy written and one read, reads already missed writes."

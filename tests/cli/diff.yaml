@@ -476,9 +476,9 @@
         renamed.yaml is better than old.yaml
 
           Better           What                         Before           Now
-          kv               if one shared domain fails   may lose writes  safe
           orders           if one shared domain fails   READ-ONLY        pauses 9 s
           kv               if one shared domain fails   DOWN             pauses 2 s
+          kv               if one shared domain fails   may lose writes  safe
           orders/orders-0  one shared domain breaks it  yes              no
 
           Changed        What                      Before     Now
@@ -516,9 +516,9 @@
         renamed.yaml is better than old.yaml
 
           Better           What                         Before           Now
-          kv               if one shared domain fails   may lose writes  safe
           orders           if one shared domain fails   READ-ONLY        pauses 9 s
           kv               if one shared domain fails   DOWN             pauses 2 s
+          kv               if one shared domain fails   may lose writes  safe
           orders/orders-0  one shared domain breaks it  yes              no
 
           Changed        What                      Before     Now
@@ -557,8 +557,8 @@
         ../worst-text/../shop/input.yaml is worse than old.yaml
 
           Worse   What                                     Before     Now
-          orders  if one shared domain fails               safe       may lose writes
           orders  if one shared domain fails               READ-ONLY  DOWN
+          orders  if one shared domain fails               safe       may lose writes
           orders  AZ failures survived (reads and data)    2          1
           orders  rack failures survived (reads and data)  2          1
           orders  node failures survived (reads and data)  2          1

@@ -3,7 +3,7 @@
 #define ANALYSIS_DIFF_DIFF_RESULT_H
 
 #include "analysis/diff/diff.h"
-#include "analysis/diff/worst_results.h"
+#include "analysis/diff/harm_table.h"
 #include "base/table.h"
 
 #define NO_MATCH UINT32_MAX
@@ -33,48 +33,24 @@ struct result_change {
 };
 typedef VEC(struct result_change) result_changes;
 
-/* what one failure does to the shards of a service that both files have */
-struct failure_harm {
-	struct level_harm worst;
-	duration wait; /* the longest outage or long pause; DURATION_NONE if nothing ends it */
-	uint32_t nstopped, nat_risk; /* shards whose requests fail, and shards that can lose data */
-};
-
-/* The ways in which one failure can do seriously more harm, the gravest first. */
-enum harm_growth {
-	GROWTH_NO_RECOVERY, /* a person could end the outage, and no longer can */
-	GROWTH_REQUESTS,
-	GROWTH_LOSS,
-	GROWTH_SHARDS_STOPPED,
-	GROWTH_SHARDS_AT_RISK,
-	GROWTH_WAIT,
-	GROWTH_NONE
-};
-
-/* a failure that does seriously more harm to a service in one of the files */
+/* a harm that more failures of a level do to a shard in one of the files, and one of them */
 struct harm_change {
-	uint32_t service;    /* service and level of the new file */
+	uint32_t service;    /* service, shard and level of the new file */
+	uint32_t shard;      /* NO_SHARD if `at` is about the whole service */
 	uint8_t level;       /* or LEVEL_SHARED */
 	enum diff_side side; /* the one with more harm */
 	place_id place;      /* of that side */
-	enum harm_growth kind;
+	enum harm_scale scale;
 	struct failure_harm at[DIFF_SIDES];
 	unsigned sense;
-	bool is_news; /* no other change of the service has its sense */
+	bool is_news; /* no other change of the service says as much */
 };
 
-/* all single failures that do more harm to a service in one of the files */
-struct harm_summary {
-	bool has_more;                     /* there is one, serious or not */
-	const struct harm_change *gravest; /* NULL if none is serious */
-};
-
-/* a level whose single failures break another number of the shards that both files have */
+/* a level whose worst failure breaks another number of the shards that both files have */
 struct breakage_change {
 	uint32_t service; /* service and level of the new file */
 	uint8_t level;    /* or LEVEL_SHARED */
 	enum target target;
-	bool is_sum; /* over all domains of the level; otherwise the most for one domain */
 	uint64_t shards[DIFF_SIDES];
 	unsigned sense;
 };
@@ -116,7 +92,7 @@ struct setting_change {
 	unsigned other_targets;        /* a bit for each target that isn't added or dropped with it */
 	unsigned sense;                /* enum diff_sense */
 	/* whether the file states it, or it follows from the design */
-	enum { MEASURES_SETTING, MEASURES_RECOVERY, MEASURES_TOTAL_LOSS } measure;
+	enum { MEASURES_SETTING, MEASURES_TOTAL_LOSS } measure;
 	uint32_t in_sync; /* if it is the number of in-sync replicas for a write: the new one; else 0 */
 };
 
@@ -173,6 +149,7 @@ struct diff {
 	bool *is_more_doubtful;            /* [new service] what looks better may only be less known */
 	bool *is_compared;       /* [service of the new file] it has a match, and isn't left out */
 	bool *is_edited;         /* [service of the new file] its replicas or their behavior differ */
+	bool *is_affected;       /* [service of the new file] its results may differ */
 	bool *is_rearranged;     /* [domain of the new file] other domains are around it than before */
 	bool *is_shard_edited;   /* [shard of the new file] the same */
 	uint8_t *service_senses; /* [service of the new file] enum diff_sense bits of its changes */
@@ -189,14 +166,13 @@ struct diff {
 	/* [domain] hashes of the contents, without its own name, when they are first needed */
 	uint64_t *contents[DIFF_SIDES][CONTENT_MATCHES];
 
-	const struct service_results *worst[DIFF_SIDES]; /* of single failures, by own service */
+	struct harm_table harms;
+	const struct service_results *worst[DIFF_SIDES]; /* [service of the new file] from `harms` */
 	const struct service_results *worst_with_other_roles[DIFF_SIDES];
-	bool *has_harmless_shared; /* [service of the new file] see diff_drop_harmless_shared() */
 	compared_events tried_partitions;                /* in the order of services and levels */
 	result_changes results[DESIGN_EVENTS];           /* in the same order */
 	VEC(struct breakage_change) breakages;           /* in the order of services */
-	struct harm_summary *harms[DIFF_SIDES];          /* [service of the new file] */
-	VEC(struct harm_change) harm_changes;    /* those that count, in the order of services */
+	VEC(struct harm_change) harm_changes;            /* by service, the gravest first */
 	VEC(struct tolerance_change) tolerances; /* in the order of services */
 	size_t *first_tolerance;                 /* for diff_tolerances_of() */
 	uint8_t *shard_senses;                   /* [shard of the new file] enum diff_sense */
@@ -252,6 +228,8 @@ const struct result_change *diff_result_at(const result_changes *all, uint32_t s
                                            uint8_t level);
 /* Returns the enum diff_sense bits of a service at a level, or 0 if there is none. */
 unsigned diff_senses_at(const result_changes *all, uint32_t service, uint8_t level);
+/* Returns whether an event does more harm that no `survive` is about, so `check` won't name it. */
+bool diff_has_unrequired_harm(const struct diff *d);
 /* Returns the part of d->tolerances that is about a service of the new file. */
 struct tolerance_changes { const struct tolerance_change *at; size_t len; };
 struct tolerance_changes diff_tolerances_of(const struct diff *d, uint32_t service);
@@ -281,7 +259,7 @@ static inline unsigned diff_sense_of_tolerance(const struct tolerance_change *c,
 }
 
 /*
- * Lists the failures of the domains around the edited services, in the order of services and
+ * Lists the failures that reach the affected services, in the order of services and
  * levels. `results` only has the worst of each level; these tell which domains do the harm.
  */
 void diff_list_failures(struct diff *d, compared_events *ret);

@@ -138,7 +138,7 @@ static void mark_worse_data(const struct diff *d, bool *ret)
 			                   (c->requests_sense == DIFF_WORSE &&
 			                    c->at[DIFF_NEW].requests == HEALTH_SPLIT_BRAIN);
 	VEC_EACH(c, &d->harm_changes)
-		ret[c->service] |= c->side == DIFF_NEW && c->kind == GROWTH_LOSS;
+		ret[c->service] |= c->sense == DIFF_WORSE && c->scale == SCALE_DATA;
 	VEC_EACH(c, &d->breakages)
 		ret[c->service] |= c->sense == DIFF_WORSE && c->target == TARGET_DATA;
 }
@@ -229,7 +229,21 @@ static void accept_costs(struct diff *d, bool *is_accepted)
 	VEC_EACH(c, &d->requirements)
 		if (c->measure != MEASURES_SETTING || c->in_sync >= 2)
 			accept_sense(&c->sense, is_accepted[diff_service_named(d, c->service)]);
-	services_mark_dependencies(m, is_accepted);
+	diff_judge(d);
+}
+
+/* Lists the edits that have an accepted cost, for their own service or for a dependent. */
+static void list_edits_with_cost(struct diff *d, const applied_edits *applied)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	CLEANUP(free_pointer) bool *has_cost = xcalloc(m->nservices, sizeof(*has_cost));
+
+	for (uint32_t v = 0; v < m->nservices; v++)
+		has_cost[v] = d->service_senses[v] & DIFF_ACCEPTED;
+	services_mark_dependencies(m, has_cost);
+	VEC_EACH(edit, applied)
+		if (has_cost[edit->service])
+			vec_push(&d->applied, *edit);
 }
 
 /* Sets `is_wanted` and `settings`. Calling a database stateless is no fact, and fixes nothing. */
@@ -254,6 +268,8 @@ static void list_suspects(struct application *x)
 
 void diff_apply_edits(struct diff *d)
 {
+	if (!(d->senses & DIFF_WORSE))
+		return;
 	const uint32_t n = diff_model(d, DIFF_NEW)->nservices;
 	struct application x = {d, .is_wanted = xcalloc(n + 1ul, sizeof(bool))};
 	CLEANUP(vec_release) applied_edits applied = {0};
@@ -268,9 +284,7 @@ void diff_apply_edits(struct diff *d)
 		if (work_ended(analysis_work_limit(d->files[DIFF_NEW].analysis)))
 			memset(is_accepted, false, n);
 		accept_costs(d, is_accepted);
-		VEC_EACH(edit, &applied)
-			if (is_accepted[edit->service])
-				vec_push(&d->applied, *edit);
+		list_edits_with_cost(d, &applied);
 	}
 	free_all(x.is_wanted, x.settings.at);
 }

@@ -56,12 +56,8 @@ static void conclude_diff(struct diff *d)
 		diff_withdraw_doubtful_findings(d);
 	}
 	diff_find_spare_tolerance(d);
-	vec_clear(&d->breakages);
-	vec_clear(&d->harm_changes);
-	diff_judge(d);
-	diff_find_breakages(d);
 	VEC_KEEP(c, &d->breakages, c->sense != DIFF_BETTER || !d->is_more_doubtful[c->service]);
-	diff_find_harm_changes(d);
+	VEC_KEEP(c, &d->harm_changes, c->sense != DIFF_BETTER || !d->is_more_doubtful[c->service]);
 	diff_judge(d);
 }
 
@@ -75,34 +71,28 @@ struct diff *diff_compare(const struct diff_file files[DIFF_SIDES], const bool *
 	diff_find_edited_services(d);
 	diff_find_changed_claims(d);
 
+	diff_fill_harm_table(d);
+	diff_find_worst_failures(d);
+	diff_drop_harmless_shared(d);
 	diff_find_results(d);
+	diff_find_weak_spots(d);
+	diff_find_breakages(d);
 	diff_find_data_results(d);
-	diff_try_partitions(d);
 	diff_find_partitions(d);
+
 	diff_find_tolerances(d);
 	diff_find_copies(d);
-	diff_find_shared_failures(d);
-	diff_drop_harmless_shared(d);
-	diff_compare_failure_harms(d);
 	diff_withdraw_doubtful_gains(d);
 	diff_find_total_losses(d);
 	conclude_diff(d);
 	return d;
 }
 
-static void accept_applied_edits(struct diff *d)
-{
-	if (!(d->senses & DIFF_WORSE))
-		return;
-	diff_apply_edits(d);
-	diff_judge(d);
-}
-
 struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bool *only)
 {
 	struct diff *d = diff_compare(files, only);
 
-	accept_applied_edits(d);
+	diff_apply_edits(d);
 	return d;
 }
 
@@ -111,7 +101,7 @@ void diff_add_findings(struct diff *d, const struct diag_list *old, const struct
 	d->files[DIFF_OLD].findings = old;
 	d->files[DIFF_NEW].findings = now;
 	conclude_diff(d);
-	accept_applied_edits(d);
+	diff_apply_edits(d);
 }
 
 struct diff *diff_new(const struct diff_file files[DIFF_SIDES])
@@ -164,6 +154,7 @@ void diff_free(struct diff *d)
 		         d->own_findings[side].at, d->extents[side].at, d->doubts[side].at);
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		vec_free(results);
+	free_all(d->harms.services.at, d->harms.with_other_roles.at, d->harms.shards.at);
 	free_all(d->tried_partitions.at, d->breakages.at, d->harm_changes.at);
 	free_all(d->service_renames.at, d->shard_renames.at, d->reduced_shared.at);
 	table_release(&d->renamed);

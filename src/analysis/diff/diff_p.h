@@ -80,96 +80,100 @@ void diff_pair_levels(struct diff *d);
 /* Sets `places`, `renames` and `domains_only`. Shared domains only match by name. */
 void diff_pair_places(struct diff *d);
 
-/* ---- result_changes.c ---- */
+/* ---- edited_services.c ---- */
+
+/* Sets `is_edited`, `is_shard_edited` and `is_affected`. It needs `parameters`. */
+void diff_find_edited_services(struct diff *d);
+
+/* ---- single_failures.c and harm_table.c ---- */
+
+/* Lists rows without a subject and a harm: the failures that can reach what a state follows. */
+void diff_list_single_failures(const struct diff *d, enum diff_side side, const struct analysis *a,
+                               const struct state *s, harm_rows *ret);
+/* Sets `harms`. They are empty if the work limit ends. */
+void diff_fill_harm_table(struct diff *d);
+
+/* Returns the level that a row is reported at. */
+static inline uint8_t level_of_row(uint8_t level)
+{
+	return level == LEVEL_PROVIDER ? LEVEL_SHARED : level;
+}
+
+/* ---- failure_pairs.c ---- */
+
+/* Returns a number that is larger for more harm, and 0 for none. */
+int64_t harm_rank(const struct failure_harm *harm, enum harm_scale scale);
+
+/* one failure in both files */
+struct failure_pair {
+	uint32_t failure;
+	uint8_t level;
+	place_id place[DIFF_SIDES]; /* NO_MATCH without a row; the harm is then that at the start */
+	const struct failure_harm *harm[DIFF_SIDES];
+	int64_t rank[DIFF_SIDES][HARM_SCALES]; /* for merged or split domains, of the worst one */
+};
+typedef VEC(struct failure_pair) failure_pairs;
+struct level_pairs {
+	struct failure_pair *at;
+	size_t len;
+};
+
+/* Replaces `ret` by the failures of the subject whose rows begin at *at. Moves *at behind those. */
+void harm_rows_pair(const harm_rows *rows, size_t *at, failure_pairs *ret);
+
+/* ---- result_changes.c, data_changes.c and partitions.c ---- */
 
 /* Returns one limit for both files, so that an edit of `rto` alone changes no result. */
 duration diff_accepted_pause(const struct diff *d, uint32_t service);
 /* Makes a pause a kind of harm if it is longer than accepted. Beyond that, it is up to `rto`. */
 void diff_rank_pause(struct level_harm *r, duration accepted);
-/* Returns a service's result at a level, both with the numbers of the new file. */
-static inline const struct level_harm *diff_result_on_side(const struct diff *d,
-                                                           enum diff_side side,
-                                                           const struct service_results *all,
-                                                           uint32_t service, uint8_t level)
-{
-	if (side == DIFF_NEW)
-		return &all[service].at[level_index(level)];
-	return &all[d->services[DIFF_NEW][service]].at[level == LEVEL_SHARED ? 0 : d->old_level[level]];
-}
-/* Returns `marks`, which are for the new file, for the compared services of a side. */
-const bool *diff_marks_on_side(struct diff *d, enum diff_side side, const bool *marks);
+/* Returns DIFF_WORSE, DIFF_BETTER or 0. */
+unsigned diff_sense_of_part(const struct result_change *c, enum result_part part);
 /* Returns the change from one loss to another, without a level. */
 struct result_change diff_compare_losses(uint32_t service, struct missing_data before,
                                          struct missing_data now);
-/* These set `results`: for failures, with `worst`; for the events that only concern data; ... */
+/* Sets `worst` and `worst_with_other_roles`, from `harms`. */
+void diff_find_worst_failures(struct diff *d);
+/* These set `results`: for failures; for the events that only concern data; and for partitions. */
 void diff_find_results(struct diff *d);
 void diff_find_data_results(struct diff *d);
-/* ... and for partitions, from `tried_partitions` and `worst`. */
 void diff_find_partitions(struct diff *d);
-
-/* ---- recovery_changes.c and total_loss.c, which add to `requirements` ---- */
-
-/* Compares how a person brings back a service of the new file. It needs `worst`. */
-void diff_compare_recoveries(struct diff *d, uint32_t service);
-/* Compares how many failures lose all copies. It needs the other changes of shards. */
-void diff_find_total_losses(struct diff *d);
 
 /* ---- shared_domains.c ---- */
 
-/* Drops the changes that only come from listing, or no longer listing, a harmless shared domain. */
+/* Drops the rows that only come from listing, or no longer listing, a harmless shared domain. */
 void diff_drop_harmless_shared(struct diff *d);
 
-/* ---- edited_services.c ---- */
+/* ---- arrivals.c and weak_spots.c ---- */
 
-/* Sets `is_edited` and `is_shard_edited`. It needs `parameters`. */
-void diff_find_edited_services(struct diff *d);
-
-/* ---- single_events.c ---- */
-
-/* Sets `tried_partitions`, for the edited services and those that need one. */
-void diff_try_partitions(struct diff *d);
-
-/* ---- changed_failures.c ---- */
-
-/* A place that fails in one file. The parts of one failure have the same number. */
-struct failure_part {
-	uint32_t failure;
-	enum diff_side side;
-	place_id place;
-};
-typedef VEC(struct failure_part) failure_parts;
-/* Lists them by failure, with a domain before those inside it. */
-void diff_list_changed_failures(struct diff *d, failure_parts *ret);
-
-/* ---- harm_growth.c ---- */
-
-/* Returns whether `more` is worse in any way, however little. */
-bool failure_harm_exceeds(const struct failure_harm *more, const struct failure_harm *less);
-
-/* Set `d`, and zero the rest. */
-struct harm_judge {
+/* The replicas that only one side has in a place. Set the first three members. */
+struct arrivals {
 	const struct diff *d;
-	/* the places around the replicas and shards that only a side has, when they are first needed */
-	struct table additions[DIFF_SIDES];
-	bool has_additions[DIFF_SIDES];
+	enum diff_side side;
+	uint32_t service;   /* of the last call; at first NO_SERVICE */
+	struct table index; /* of `kinds`, by service and place */
+	VEC(uint8_t) kinds;
+	VEC(uint32_t) needed;    /* the service, and its dependencies in both files */
+	struct level_harm known; /* its worst failure on the other side */
 };
-/* Sets c->kind to the gravest serious growth before `below`, or to GROWTH_NONE. */
-void harm_judge_growth(struct harm_judge *j, struct harm_change *c, enum harm_growth below);
-void harm_judge_release(struct harm_judge *j);
+/* Lowers the ranks of the failures that only do more harm because of growth or spreading. */
+void diff_allow_arrivals(struct arrivals *x, uint32_t service, const struct level_pairs *level);
+void arrivals_release(struct arrivals *x);
 
-/* ---- failure_harms.c ---- */
-
-/* Sets `harms`. It needs `worst` and `has_harmless_shared`. */
-void diff_compare_failure_harms(struct diff *d);
-/* Sets `harm_changes` from `harms`. It needs `is_more_doubtful`. */
-void diff_find_harm_changes(struct diff *d);
+/* Sets `harm_changes` and `shared_senses`. It needs `worst` and `claims`. */
+void diff_find_weak_spots(struct diff *d);
 
 /* ---- broken_shards.c ---- */
 
 /* Sets `failures`, which are about all services, and so neither worse nor better. */
 void diff_find_failures(struct diff *d);
-/* Sets `breakages`. It needs the `service_senses` of all other changes. */
+/* Sets `breakages`, from `harms`. */
 void diff_find_breakages(struct diff *d);
+
+/* ---- total_loss.c ---- */
+
+/* Adds to `requirements` how many failures lose all copies. It needs the changes of shards. */
+void diff_find_total_losses(struct diff *d);
 
 /* ---- spare_tolerance.c ---- */
 
@@ -189,8 +193,6 @@ void diff_withdraw_from_shard(struct diff *d, uint32_t shard, unsigned sense);
 void diff_find_tolerances(struct diff *d);
 /* Sets `copies`: the shards that have all copies in one domain in only one of the files. */
 void diff_find_copies(struct diff *d);
-/* Sets `shared_senses`. */
-void diff_find_shared_failures(struct diff *d);
 /* Sets `first_tolerance`, after a change of `tolerances`. */
 void diff_index_tolerances(struct diff *d);
 
@@ -267,7 +269,7 @@ bool diff_names_system(const struct diff *d, uint32_t service);
 
 /* ---- applied_edits.c ---- */
 
-/* Sets `applied`, and the senses of its costs. It needs `service_senses`. */
+/* Sets `applied`, and the senses of its costs. It needs diff_judge(), and repeats that. */
 void diff_apply_edits(struct diff *d);
 
 /* ---- idle_instances.c ---- */

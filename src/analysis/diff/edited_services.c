@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
+#include "model/behavior.h"
 #include "model/delays.h"
 
 /* Marks the domains that are members of a shared domain in only one of the files. */
@@ -42,6 +43,15 @@ static bool *find_rearranged_domains(struct diff *d)
 	return is_rearranged;
 }
 
+/* Returns whether a domain is where it was, and so is all inside it. */
+static bool has_same_contents(const struct diff *d, domain_id at)
+{
+	const domain_id end = diff_model(d, DIFF_NEW)->domains[at].end, was = d->places[DIFF_NEW][at];
+
+	return end - at == diff_model(d, DIFF_OLD)->domains[was].end - was &&
+	       !memchr(d->is_rearranged + at, true, end - at);
+}
+
 /* The order of replicas counts, because it can decide who leads. */
 static bool has_same_replicas(const struct diff *d, uint32_t shard)
 {
@@ -53,7 +63,7 @@ static bool has_same_replicas(const struct diff *d, uint32_t shard)
 	for (uint32_t i = 0; i < n; i++) {
 		const domain_id at = shard_places(new, shard)[i];
 
-		if (d->is_rearranged[at] || d->places[DIFF_NEW][at] != shard_places(old, was)[i])
+		if (d->places[DIFF_NEW][at] != shard_places(old, was)[i] || !has_same_contents(d, at))
 			return false;
 	}
 	return !memcmp(shard_roles(old, was), shard_roles(new, shard), n) &&
@@ -85,6 +95,22 @@ static bool has_same_copy_limits(const struct diff *d, uint32_t service)
 	return old->nlimits == new->nlimits && old->fill_limits == new->fill_limits;
 }
 
+/* `parameters` lacks some keys, the quorums of further shards, and the details of `needs`. */
+static bool has_same_behavior(const struct diff *d, uint32_t service)
+{
+	const struct service *old = diff_service_on(d, DIFF_OLD, service);
+	const struct service *new = diff_service_on(d, DIFF_NEW, service);
+
+	for (uint32_t i = 0; i < MIN(old->nneeds, new->nneeds); i++)
+		if (d->services[DIFF_OLD][old->needs[i].service] != new->needs[i].service ||
+		    old->needs[i].accepts_stale != new->needs[i].accepts_stale ||
+		    old->needs[i].holds_replica != new->needs[i].holds_replica)
+			return false;
+	return new->nby_roles <= 1 && old->nneeds == new->nneeds &&
+	       old->vital_shards == new->vital_shards &&behavior_equals(&old->sem, &new->sem) &&
+	       has_same_copy_limits(d, service);
+}
+
 static void mark_edited(struct diff *d, uint32_t service)
 {
 	if (service != NO_SERVICE)
@@ -100,6 +126,19 @@ static void mark_all_shards(struct diff *d, const bool *has_other_behavior)
 			memset(d->is_shard_edited + m->services[v].first_shard, true, m->services[v].nshards);
 }
 
+/* A dependency that isn't compared may be another one, as after a move to another file. */
+static void mark_affected(struct diff *d)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	d->is_affected = arena_alloc(&d->arena, m->nservices + 1ul);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		d->is_affected[v] = d->is_edited[service_owner(m, v)] || !d->is_compared[v];
+	services_mark_dependents(m, d->is_affected);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		d->is_affected[v] &= d->is_compared[v];
+}
+
 void diff_find_edited_services(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
@@ -109,12 +148,12 @@ void diff_find_edited_services(struct diff *d)
 	d->is_shard_edited = arena_alloc(&d->arena, m->nshards + 1ul);
 	VEC_EACH(c, &d->parameters)
 		mark_edited(d, diff_service_named(d, c->service));
-	/* `parameters` only has the quorums of the first shard */
 	for (uint32_t v = 0; v < m->nservices; v++)
-		if (d->is_compared[v] && (m->services[v].nby_roles > 1 || !has_same_copy_limits(d, v)))
+		if (d->is_compared[v] && !has_same_behavior(d, v))
 			mark_edited(d, v);
 	mark_all_shards(d, d->is_edited);
 	for (uint32_t v = 0; v < m->nservices; v++)
 		if (d->is_compared[v] && !compare_shards(d, v))
 			mark_edited(d, v);
+	mark_affected(d);
 }

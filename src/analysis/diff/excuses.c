@@ -17,6 +17,7 @@ struct aspect {
 	uint8_t level;    /* or LEVEL_SHARED, also if it has none */
 	enum design_event event;
 	enum result_part part;
+	enum harm_scale scale;
 	enum target target;
 	const struct setting_change *requirement;
 };
@@ -88,10 +89,10 @@ static void excuse_tolerances(const struct excusing *x)
 		}
 }
 
-/* A count that was 0, or that breaks no tie, isn't listed: then the service differs otherwise. */
+/* A count that was 0 isn't listed: then the service differs otherwise. */
 static unsigned senses_of_breakage(const struct diff *d, const struct aspect *a)
 {
-	return d->is_edited[a->service] ? d->service_senses[a->service] : 0;
+	return d->is_affected[a->service] ? d->service_senses[a->service] : 0;
 }
 
 static bool is_excused_breakage(const struct excusing *x, const struct breakage_change *c)
@@ -104,13 +105,15 @@ static unsigned senses_of_harm(const struct diff *d, const struct aspect *a)
 	unsigned senses = 0;
 
 	VEC_EACH(c, &d->harm_changes)
-		senses |= c->service == a->service ? c->sense : 0;
+		senses |= c->service == a->service && c->level == a->level && c->scale == a->scale ?
+		              c->sense :
+		              0;
 	return senses;
 }
 
 static bool is_excused_harm(const struct excusing *x, const struct harm_change *c)
 {
-	return is_excused(x, (struct aspect){senses_of_harm, c->service, .level = c->level});
+	return is_excused(x, (struct aspect){senses_of_harm, c->service, c->level, .scale = c->scale});
 }
 
 /* ---- shards ---- */
@@ -238,7 +241,7 @@ void diff_excuse(struct diff *d, const struct diff_excuse *excuse)
 	excuse_shards(&x);
 	excuse_findings(&x);
 	VEC_KEEP(c, &d->breakages, c->sense != DIFF_WORSE || !is_excused_breakage(&x, c));
-	VEC_KEEP(c, &d->harm_changes, c->side == DIFF_OLD || !is_excused_harm(&x, c));
+	VEC_KEEP(c, &d->harm_changes, c->sense != DIFF_WORSE || !is_excused_harm(&x, c));
 	VEC_KEEP(c, &d->requirements, c->sense != DIFF_WORSE || !is_excused_requirement(&x, c));
 	diff_judge(d);
 }

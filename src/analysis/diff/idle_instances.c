@@ -22,6 +22,29 @@ static bool list_domains_in_use(const struct diff *d, uint32_t shard, uint8_t le
 	return true;
 }
 
+static bool has_replica_left(const struct state *s, const struct service *sv)
+{
+	const struct model *m = engine_model(state_engine(s));
+
+	for (uint32_t i = m->first_replica[sv->first_shard];
+	     i < m->first_replica[sv->first_shard + sv->nshards]; i++)
+		if (!state_gone(s, m->replicas[i]))
+			return true;
+	return false;
+}
+
+/* Returns whether nothing is left of a dependency, so that not even a forced quorum brings it back. */
+static bool has_lost_dependency(struct analysis *a, const struct state *s, uint32_t service)
+{
+	CLEANUP(vec_release) service_list needed = {0};
+
+	list_needed(a, service, &needed);
+	VEC_EACH(v, &needed)
+		if (*v != service && !has_replica_left(s, &a->model->services[*v]))
+			return true;
+	return false;
+}
+
 bool diff_were_instances_idle(const struct diff *d, uint32_t shard,
                               const struct tolerance_change *c)
 {
@@ -41,5 +64,6 @@ bool diff_were_instances_idle(const struct diff *d, uint32_t shard,
 	const struct outcome *o = state_outcome(sweep_fail(&sweep, in_use.at, (uint32_t)in_use.len),
 	                                        former);
 
-	return health_of_requests(shard_flags_of(o)) == HEALTH_DOWN && !outcome_is_back_by_hand(o);
+	return health_of_requests(shard_flags_of(o)) == HEALTH_DOWN && !outcome_is_back_by_hand(o) &&
+	       has_lost_dependency(old, sweep.state, model_service_of(old->model, former));
 }

@@ -138,6 +138,38 @@ static bool spread_includes(const struct diff *d, enum diff_side side,
 	       (less->kind == SPREAD_AT_MOST ? more->count <= less->count : more->count >= less->count);
 }
 
+/* Returns the most replicas of one shard that anti-affinity counts. */
+static uint64_t count_spread_replicas(const struct model *m, const struct service *sv)
+{
+	uint64_t most = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		uint64_t n = 0;
+
+		ARRAY_EACH(role, shard_roles(m, shard), shard_size(m, shard))
+			n += *role != ROLE_BACKUP;
+		most = MAX(most, sv->sem.copies.n ? shard_copies(m, shard) : n);
+	}
+	return most;
+}
+
+/* Returns whether more members make an old rule impossible, and `now` is the strictest that isn't. */
+static bool is_outgrown(const struct diff *d, const uint32_t services[DIFF_SIDES],
+                        const struct spread_requirement *old, const struct spread_requirement *now)
+{
+	if (!now || now->level == LEVEL_SHARED || old->kind != SPREAD_AT_MOST ||
+	    now->kind == SPREAD_AT_LEAST)
+		return false;
+	const uint64_t domains = diff_model(d, DIFF_NEW)->level_count[now->level];
+	const uint64_t before = count_spread_replicas(diff_model(d, DIFF_OLD),
+	                                              service_of(d, services, DIFF_OLD));
+	const uint64_t members = count_spread_replicas(diff_model(d, DIFF_NEW),
+	                                               service_of(d, services, DIFF_NEW));
+
+	return before <= old->count * domains && members > old->count * domains &&
+	       (now->kind == SPREAD_EVEN || (now->count - 1) * domains < members);
+}
+
 /* Adds requirements of one side that no requirement of the other side includes. */
 static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], enum diff_side side)
 {
@@ -163,7 +195,12 @@ static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], 
 		                      level_label(diff_model(d, side), requirement->level));
 		c.at[side] = spread_words(d, requirement);
 		c.at[other] = spread_words(d, match);
-		vec_push(&d->requirements, c);
+		if (side == DIFF_OLD && is_outgrown(d, services, requirement, match)) {
+			c.sense = 0;
+			vec_push(&d->parameters, c);
+		} else {
+			vec_push(&d->requirements, c);
+		}
 	}
 }
 

@@ -67,109 +67,90 @@ static uint8_t find_level_around(const struct model *m, const struct shared *sha
 }
 
 /*
- * Returns that level for each shared domain that only this side has, and 0 for the others, or NULL
- * if there is none. Also sets `reduced_shared`.
+ * Returns for each shared domain that only this side has the level around it, in the new file or
+ * else LEVEL_SHARED. The others get 0. Also sets `reduced_shared`.
  */
 static const uint8_t *find_levels_of_own_shared(struct diff *d, enum diff_side side)
 {
 	const struct model *m = diff_model(d, side);
 	uint8_t *levels = arena_alloc(&d->arena, m->nshared + 1ul);
-	bool has_any = false;
 
-	for (uint32_t i = 0; i < m->nshared; i++)
-		if (m->shared[i].nmembers && is_own_shared(d, side, &m->shared[i])) {
-			levels[i] = find_level_around(m, &m->shared[i]);
-			has_any = true;
-			if (side == DIFF_OLD)
-				vec_push(&d->reduced_shared, m->ndomains + i);
-		}
-	return has_any ? levels : NULL;
-}
-
-/* Returns whether the results of a side's shared domains exceed what the other side allows. */
-static bool adds_harm(const struct diff *d, enum diff_side side, uint32_t service,
-                      const struct service_results *results, enum design_event event)
-{
-	const uint32_t numbers[DIFF_SIDES] = {d->services[DIFF_NEW][service], service};
-	const struct level_harm *listed = d->worst[!side][numbers[!side]].at;
-	const struct level_harm *others = d->worst_with_other_roles[!side][numbers[!side]].at;
-	const uint8_t *same_level = side == DIFF_NEW ? d->old_level : d->new_level;
-
-	for (uint8_t level = 0; level <= diff_model(d, side)->nlevels; level++) {
-		struct level_harm own = results[numbers[side]].at[level], allowed = listed[0];
-
-		level_harm_merge(&allowed, &listed[same_level[level]]);
-		if (event == ON_OTHER_ROLES) {
-			level_harm_merge(&allowed, &others[0]);
-			level_harm_merge(&allowed, &others[same_level[level]]);
-		}
-		diff_rank_pause(&own, diff_accepted_pause(d, service));
-		diff_rank_pause(&allowed, diff_accepted_pause(d, service));
-		if (result_exceeds(&own, &allowed, RESULT_REQUESTS) ||
-		    result_exceeds(&own, &allowed, RESULT_LOSS))
-			return true;
-	}
-	return false;
-}
-
-/* Clears `is_harmless` for the services that an event harms more, and drops the others' changes. */
-static void drop_harmless_results(struct diff *d, enum diff_side side, struct result_query q,
-                                  bool *is_harmless)
-{
-	const unsigned sense = side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
-
-	q.only = diff_marks_on_side(d, side, is_harmless);
-	const struct service_results *results = worst_results_find(d->files[side].analysis, q,
-	                                                           &d->arena);
-	const bool is_complete = !work_ended(analysis_work_limit(d->files[side].analysis));
-
-	for (uint32_t v = 0; v < diff_model(d, DIFF_NEW)->nservices; v++)
-		is_harmless[v] = is_harmless[v] && is_complete && !adds_harm(d, side, v, results, q.event);
-	VEC_EACH(c, &d->results[q.event])
-		if (c->level == LEVEL_SHARED && is_harmless[c->service]) {
-			c->requests_sense &= ~sense;
-			c->loss_sense &= ~sense;
-		}
-	VEC_KEEP(c, &d->results[q.event], c->requests_sense || c->loss_sense);
-}
-
-/* A service's worst result doesn't show whether one of several shards has moved into harm's way. */
-static void drop_harmless_shards(struct diff *d, unsigned sense, bool *is_harmless)
-{
-	const struct model *m = diff_model(d, DIFF_NEW);
-
-	VEC_EACH(move, &d->moves) {
-		const uint32_t v = model_service_of(m, move->shard);
-
-		is_harmless[v] &= m->services[v].nshards == 1;
-	}
-	for (uint32_t v = 0; v < m->nservices; v++) {
-		if (!is_harmless[service_owner(m, v)])
+	for (uint32_t i = 0; i < m->nshared; i++) {
+		if (!m->shared[i].nmembers || !is_own_shared(d, side, &m->shared[i]))
 			continue;
-		d->has_harmless_shared[v] = true;
-		ARRAY_EACH(senses, d->shared_senses + m->services[v].first_shard, m->services[v].nshards)
-			*senses &= (uint8_t)~sense;
+		const struct file_level around = {side, find_level_around(m, &m->shared[i])};
+
+		levels[i] = diff_level_in(d, !side, around) ? diff_level_in(d, DIFF_NEW, around) :
+		                                              LEVEL_SHARED;
+		if (side == DIFF_OLD)
+			vec_push(&d->reduced_shared, m->ndomains + i);
 	}
+	return levels;
+}
+
+/* Returns whether a row exceeds the other side's failures of shared domains, and of a level. */
+static bool adds_harm(const struct diff *d, const struct harm_row *row, uint8_t level,
+                      bool has_other_roles)
+{
+	const struct service_results *const known[] = {d->worst[!row->side],
+	                                               d->worst_with_other_roles[!row->side]};
+	struct level_harm own = row->harm->worst, allowed = {0};
+
+	ARRAY_EACH(results, known, has_other_roles ? 2 : 1) {
+		level_harm_merge(&allowed, &(*results)[row->subject].at[level_index(LEVEL_SHARED)]);
+		level_harm_merge(&allowed, &(*results)[row->subject].at[level_index(level)]);
+	}
+	diff_rank_pause(&own, diff_accepted_pause(d, row->subject));
+	diff_rank_pause(&allowed, diff_accepted_pause(d, row->subject));
+	return result_exceeds(&own, &allowed, RESULT_REQUESTS) ||
+	       result_exceeds(&own, &allowed, RESULT_LOSS);
+}
+
+/* The failures of the shared domains that only one side has, by service and failure. */
+struct own_shared {
+	const uint8_t *levels[DIFF_SIDES];
+	struct table all, harmful;
+};
+
+static void sort_own_shared(const struct diff *d, const harm_rows *rows, struct own_shared *own)
+{
+	VEC_EACH(row, rows) {
+		if (row->level != LEVEL_SHARED)
+			continue;
+		const uint8_t around =
+			own->levels[row->side][row->place - diff_model(d, row->side)->ndomains];
+
+		if (around)
+			table_find_or_add(&own->all, hash_pair(row->subject, row->failure), 0);
+		if (around && adds_harm(d, row, around, rows == &d->harms.with_other_roles))
+			table_find_or_add(&own->harmful, hash_pair(row->subject, row->failure), 0);
+	}
+}
+
+static bool is_harmless_shared(const struct own_shared *own, const struct harm_row *row,
+                               uint32_t service)
+{
+	const uint64_t key = hash_pair(service, row->failure);
+
+	return row->level == LEVEL_SHARED && table_first(&own->all, key) != TABLE_END &&
+	       table_first(&own->harmful, key) == TABLE_END;
 }
 
 void diff_drop_harmless_shared(struct diff *d)
 {
-	const struct model *m = diff_model(d, DIFF_NEW);
-	const uint32_t nold = model_count_own_services(diff_model(d, DIFF_OLD));
-	CLEANUP(free_pointer) bool *is_harmless = xcalloc(m->nservices + 1ul, sizeof(*is_harmless));
+	struct harm_table *t = &d->harms;
+	struct own_shared own = {
+		.levels = {find_levels_of_own_shared(d, DIFF_OLD), find_levels_of_own_shared(d, DIFF_NEW)}};
 
-	d->has_harmless_shared = arena_alloc(&d->arena, m->nservices + 1ul);
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		const uint8_t *levels = find_levels_of_own_shared(d, side);
-
-		if (!levels)
-			continue;
-		for (uint32_t v = 0, n = model_count_own_services(m); v < n; v++)
-			is_harmless[v] = d->is_compared[v] && d->services[DIFF_NEW][v] < nold;
-		drop_harmless_results(d, side, (struct result_query){ON_FAILURE, .slots = levels},
-		                      is_harmless);
-		drop_harmless_results(d, side, (struct result_query){ON_OTHER_ROLES, .slots = levels},
-		                      is_harmless);
-		drop_harmless_shards(d, side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER, is_harmless);
+	sort_own_shared(d, &t->services, &own);
+	sort_own_shared(d, &t->with_other_roles, &own);
+	if (own.all.len) {
+		VEC_KEEP(row, &t->services, !is_harmless_shared(&own, row, row->subject));
+		VEC_KEEP(row, &t->with_other_roles, !is_harmless_shared(&own, row, row->subject));
+		VEC_KEEP(row, &t->shards,
+		         !is_harmless_shared(&own, row,
+		                             model_service_of(diff_model(d, DIFF_NEW), row->subject)));
+		diff_find_worst_failures(d);
 	}
+	free_all(own.all.slots, own.harmful.slots);
 }

@@ -82,6 +82,16 @@ static void mark_resolved(const struct diff *d, enum severity least, bool *ret)
 	}
 }
 
+/* Returns whether a replica only has another role because a setting has chosen another system. */
+static bool follows_from_setting(const struct diff *d, const struct replica_change *c)
+{
+	const uint32_t service = model_service_of(diff_model(d, DIFF_NEW), c->shard);
+
+	return c->role[DIFF_OLD] != c->role[DIFF_NEW] &&
+	       strcmp(diff_service_on(d, DIFF_OLD, service)->sem.system,
+	              diff_service_on(d, DIFF_NEW, service)->sem.system) != 0;
+}
+
 /*
  * Unmarks the services with several edits, of which one may be the fix and another one the cost.
  * Only an error or a warning can take several moves.
@@ -92,14 +102,19 @@ static void unmark_combined_edits(const struct diff *d, bool *ret)
 	CLEANUP(free_pointer) bool *was_failing = xcalloc(m->nservices + 1ul, sizeof(*was_failing));
 	CLEANUP(free_pointer) bool *has_members = xcalloc(m->nservices + 1ul, sizeof(*has_members));
 
+	const struct replica_change *last = NULL;
+
 	mark_resolved(d, SEVERITY_WARNING, was_failing);
 	VEC_EACH(c, &d->moves) {
 		const uint32_t v = model_service_of(m, c->shard);
-		const bool is_next = c > d->moves.at && c[-1].shard == c->shard;
 
+		if (follows_from_setting(d, c))
+			continue;
 		has_members[v] = true;
-		ret[v] &= !is_next || (was_failing[v] && c->place[DIFF_NEW] != NO_MATCH &&
-		                       c[-1].place[DIFF_NEW] != NO_MATCH);
+		if (last && last->shard == c->shard)
+			ret[v] &= was_failing[v] && c->place[DIFF_NEW] != NO_MATCH &&
+			          last->place[DIFF_NEW] != NO_MATCH;
+		last = c;
 	}
 	for (uint32_t v = 0; v < m->nservices; v++) {
 		CLEANUP(vec_release) edited_settings settings = {0};

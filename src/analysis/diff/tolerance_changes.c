@@ -104,18 +104,23 @@ struct tolerance_changes diff_tolerances_of(const struct diff *d, uint32_t servi
 
 /* ---- shards: some may get weaker while the weakest one of the service stays the same ---- */
 
-static bool is_compared_class(const struct diff *d, enum diff_side side, uint32_t class)
+/* Returns whether the worst reading of a vague place can change a tolerance without any edit. */
+static bool may_have_vague_places(const struct diff *d)
 {
-	const uint32_t own = analysis_placement_class(d->files[side].analysis, class)->service;
-	const uint32_t service = side == DIFF_NEW ? own : d->services[DIFF_OLD][own];
-
-	return service != NO_MATCH && d->is_compared[service];
+	ARRAY_EACH(file, d->files, DIFF_SIDES)
+		for (uint32_t v = 0; v < file->model->nservices; v++)
+			if (service_may_have_vague_places(file->analysis, v))
+				return true;
+	return false;
 }
 
-static bool is_compared_shard(const struct diff *d, uint32_t shard)
+/* `services` is [service of the new file]. */
+static bool is_old_shard_of(const struct diff *d, const bool *services, uint32_t shard)
 {
+	struct analysis *a = d->files[DIFF_NEW].analysis;
+
 	return d->shards[DIFF_NEW][shard] != NO_MATCH &&
-	       is_compared_class(d, DIFF_NEW, analysis_class_of(d->files[DIFF_NEW].analysis, shard));
+	       services[analysis_placement_class(a, analysis_class_of(a, shard))->service];
 }
 
 /* `cache`: [class] tolerances that are known already */
@@ -168,20 +173,21 @@ static void keep_example(struct diff *d, uint32_t shard, unsigned senses,
 void diff_find_tolerances(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
+	const bool *may_differ = may_have_vague_places(d) ? d->is_compared : d->is_affected;
 	struct tolerance **cache[DIFF_SIDES];
 	CLEANUP(vec_release) vague_tolerances old_vague = {0}, new_vague = {0};
 
 	d->shard_examples = arena_alloc(&d->arena, (m->nservices + 1ul) * sizeof(*d->shard_examples));
 	d->falls_to_zero = arena_alloc(&d->arena, m->nshards + 1ul);
 	for (uint32_t s = 0; s < m->nservices; s++)
-		if (d->is_compared[s])
+		if (may_differ[s])
 			compare_services(d, d->services[DIFF_NEW][s], s);
 	diff_index_tolerances(d);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		cache[side] = arena_alloc(&d->arena, analysis_class_count(d->files[side].analysis) *
 		                                         sizeof(**cache));
 	for (uint32_t shard = 0; shard < m->nshards; shard++) {
-		if (!is_compared_shard(d, shard))
+		if (!is_old_shard_of(d, may_differ, shard))
 			continue;
 		const struct tolerance *before =
 			get_tolerance(d, cache[DIFF_OLD], DIFF_OLD, d->shards[DIFF_NEW][shard]);
@@ -234,7 +240,7 @@ void diff_find_copies(struct diff *d)
 	for (uint32_t shard = 0; shard < new->nshards; shard++) {
 		uint32_t was = d->shards[DIFF_NEW][shard];
 
-		if (!is_compared_shard(d, shard) ||
+		if (!is_old_shard_of(d, d->is_affected, shard) ||
 		    !new->services[model_service_of(new, shard)].sem.min_fragments ||
 		    !old->services[model_service_of(old, was)].sem.min_fragments)
 			continue;
@@ -244,44 +250,5 @@ void diff_find_copies(struct diff *d)
 			if (d->old_level[level] && (before >= d->old_level[level]) != (now >= level))
 				d->copies[shard] = (struct copies_change){
 					.level = level, .sense = now >= level ? DIFF_WORSE : DIFF_BETTER};
-	}
-}
-
-/* ---- shared domains, which have no tolerance ---- */
-
-/* Returns for each placement class whether it survives the failure of any one shared domain. */
-static const struct survival *survive_shared(struct diff *d, enum diff_side side)
-{
-	struct analysis *a = d->files[side].analysis;
-	uint32_t n = analysis_class_count(a);
-	struct survival *all = arena_alloc(&d->arena, (n + 1ul) * sizeof(*all));
-	struct level_requirement requirement;
-
-	for (uint32_t class = 0; class < n; class++) {
-		if (!is_compared_class(d, side, class))
-			continue;
-		analysis_survive(a, class, survive_any(&requirement, 1, LEVEL_SHARED), &all[class]);
-		d->undecided |= all[class].undecided;
-	}
-	return all;
-}
-
-void diff_find_shared_failures(struct diff *d)
-{
-	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-
-	if (!old->nshared && !new->nshared)
-		return;
-	const struct survival *before = survive_shared(d, DIFF_OLD), *now = survive_shared(d, DIFF_NEW);
-
-	for (uint32_t shard = 0; shard < new->nshards; shard++) {
-		if (!is_compared_shard(d, shard))
-			continue;
-		uint32_t was = analysis_class_of(d->files[DIFF_OLD].analysis, d->shards[DIFF_NEW][shard]);
-		uint32_t is = analysis_class_of(d->files[DIFF_NEW].analysis, shard);
-
-		for (enum target t = 0; t < TARGETS; t++)
-			d->shared_senses[shard] |= (uint8_t)diff_sense_of_more(before[was].holds[t],
-			                                                       now[is].holds[t], DIFF_BETTER);
 	}
 }

@@ -121,6 +121,52 @@ static bool has_plain_changes(const struct diff *d)
 	       has_own_items(d, DIFF_OLD) || has_own_items(d, DIFF_NEW);
 }
 
+/* Returns whether the worst failure of some level has the same change on the same scale. */
+static bool is_told_by_result(const struct diff *d, const struct harm_change *c)
+{
+	for (uint8_t i = 0; i <= diff_model(d, DIFF_NEW)->nlevels; i++) {
+		const struct result_change *r = diff_result_at(&d->results[ON_FAILURE], c->service,
+		                                               i ? i : LEVEL_SHARED);
+
+		if (r && (c->scale == SCALE_DATA ? r->loss_sense : r->requests_sense) == c->sense &&
+		    (c->scale != SCALE_TIME || r->level == c->level))
+			return true;
+	}
+	return false;
+}
+
+/* A loss is listed once for each scale, and a gain only if the service has no other. */
+static bool is_news(const struct diff *d, const struct harm_change *c)
+{
+	if (c->sense == DIFF_BETTER)
+		return !(d->service_senses[c->service] & DIFF_BETTER);
+	for (const struct harm_change *next = c;
+	     next > d->harm_changes.at && next[-1].service == c->service; next--)
+		if (next[-1].sense == c->sense &&
+		    (next[-1].scale == c->scale ||
+		     (next[-1].scale == SCALE_REQUESTS && !c->at[DIFF_OLD].nstopped)))
+			return false;
+	return !is_told_by_result(d, c);
+}
+
+static bool is_required_level(const struct diff *d, uint32_t service, uint8_t level)
+{
+	return diff_required_failure(d, DIFF_NEW, diff_service_on(d, DIFF_NEW, service), level);
+}
+
+bool diff_has_unrequired_harm(const struct diff *d)
+{
+	for (enum design_event event = 0; event < DESIGN_EVENTS; event++)
+		VEC_EACH(c, &d->results[event])
+			if ((c->requests_sense | c->loss_sense) & DIFF_WORSE &&
+			    (event == ON_PARTITION || !is_required_level(d, c->service, c->level)))
+				return true;
+	VEC_EACH(c, &d->harm_changes)
+		if (c->sense == DIFF_WORSE && !is_required_level(d, c->service, c->level))
+			return true;
+	return false;
+}
+
 void diff_judge(struct diff *d)
 {
 	memset(d->service_senses, 0, diff_model(d, DIFF_NEW)->nservices);
@@ -136,7 +182,7 @@ void diff_judge(struct diff *d)
 	VEC_EACH(c, &d->requirements)
 		count_senses(d, diff_service_named(d, c->service), c->sense);
 	VEC_EACH(c, &d->harm_changes) {
-		c->is_news = !(d->service_senses[c->service] & c->sense);
+		c->is_news = is_news(d, c);
 		count_senses(d, c->service, c->sense);
 	}
 }

@@ -102,14 +102,15 @@ static void json_breakages(struct json *j, const struct diff *d)
 	VEC_EACH(c, &d->breakages)
 		json_add(j, "{service: name %u, level: %s, target: %s, count: %s, old: %jd, new: %jd}",
 		         j->model->services[c->service].name, level_label(j->model, c->level),
-		         target_names[c->target], c->is_sum ? "sum" : "most", c->shards[DIFF_OLD],
-		         c->shards[DIFF_NEW]);
+		         target_names[c->target], "most", c->shards[DIFF_OLD], c->shards[DIFF_NEW]);
 	json_close(j);
 }
 
 static void json_harm_change(struct json *j, const struct diff *d, const struct harm_change *c)
 {
 	json_add(j, "{service: name %u", j->model->services[c->service].name);
+	if (c->shard != NO_SHARD)
+		json_add(j, "group: name %u", j->model->shards[c->shard].name);
 	json_path(j, "domain", diff_model(d, c->side), c->place);
 	json_add(j, "worse: !%d", c->sense == DIFF_WORSE);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {

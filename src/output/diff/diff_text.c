@@ -25,6 +25,7 @@ struct diff_rows {
 	unsigned sense;     /* of all rows; DIFF_CHANGED for those that are neither worse nor better */
 	uint64_t n;         /* with those that aren't shown */
 	uint32_t service;   /* that the next rows are about, as in struct document_row */
+	bool is_short;      /* only the first rows are kept, so none relies on a later one */
 };
 
 /* Counts a row. Returns false if the topic has enough already. */
@@ -166,20 +167,27 @@ static bool is_told_by_tolerance(const struct diff_rows *r, const struct result_
 	return false;
 }
 
-/* Losses have their own limit of rows, so that many outages can't hide them. */
-static void add_result_rows(struct diff_rows *r, enum design_event event)
-{
-	struct result_row losses = {.event = event}, requests = {.event = event};
+/* The gravest comes first. Each has its own limit of rows, so that many outages can't hide a loss. */
+enum row_topic { TOPIC_GRAVE_LOSS, TOPIC_REQUESTS, TOPIC_LOST_WRITES, TOPIC_TIME };
 
-	VEC_EACH(c, &r->d->results[event])
-		if (c->loss_sense == r->sense)
-			extend_result_row(r, &losses, c, name_loss);
-	end_result_row(r, &losses);
-	end_topic(r);
-	VEC_EACH(c, &r->d->results[event])
-		if (c->requests_sense == r->sense && !is_told_by_tolerance(r, c))
-			extend_result_row(r, &requests, c, name_requests);
-	end_result_row(r, &requests);
+static enum row_topic topic_of_loss(const struct level_harm *old, const struct level_harm *new)
+{
+	return MAX(harm_loss(old).kind, harm_loss(new).kind) >= AMOUNT_PART ? TOPIC_GRAVE_LOSS :
+	                                                                      TOPIC_LOST_WRITES;
+}
+
+static void add_result_rows(struct diff_rows *r, enum design_event event, enum row_topic topic)
+{
+	struct result_row row = {.event = event};
+
+	VEC_EACH(c, &r->d->results[event]) {
+		if (topic == TOPIC_REQUESTS && c->requests_sense == r->sense &&
+		    (r->is_short || !is_told_by_tolerance(r, c)))
+			extend_result_row(r, &row, c, name_requests);
+		if (topic == topic_of_loss(&c->at[DIFF_OLD], &c->at[DIFF_NEW]) && c->loss_sense == r->sense)
+			extend_result_row(r, &row, c, name_loss);
+	}
+	end_result_row(r, &row);
 	end_topic(r);
 }
 
@@ -403,17 +411,6 @@ static void add_shard_rows(struct diff_rows *r, uint32_t service)
 
 /* ---- single failures ---- */
 
-static const char *name_breakage(struct document *doc, const struct breakage_change *c)
-{
-	const char *target = target_names[c->target];
-
-	if (!c->is_sum)
-		return document_text(doc, "most shards that one {kind %u} breaks (%s)", c->level, target);
-	if (doc->model->services[c->service].nshards == 1)
-		return document_text(doc, "{kind %u} failures that break it (%s)", c->level, target);
-	return document_text(doc, "shards broken, summed over {kinds %u} (%s)", c->level, target);
-}
-
 /* Adds the first change of each service, which is at the widest level. */
 static void add_breakage_rows(struct diff_rows *r)
 {
@@ -425,45 +422,47 @@ static void add_breakage_rows(struct diff_rows *r)
 		told = c->service;
 		if (begin_row_about(r, c->service))
 			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service),
-			         name_breakage(r->a, c), document_text(r->a, "%ju", c->shards[DIFF_OLD]),
+			         document_text(r->a, "most shards that one {kind %u} breaks (%s)", c->level,
+			                       target_names[c->target]),
+			         document_text(r->a, "%ju", c->shards[DIFF_OLD]),
 			         document_text(r->a, "%ju", c->shards[DIFF_NEW]));
 	}
 	end_topic(r);
 }
 
-static const char *name_harm(struct document *doc, const struct failure_harm *harm,
-                             enum harm_growth kind)
+static const char *name_harm(struct document *doc, const struct harm_change *c, enum diff_side side)
 {
-	if (kind == GROWTH_REQUESTS || (kind == GROWTH_WAIT && !harm->nstopped))
-		return name_requests(doc, &harm->worst);
-	if (kind == GROWTH_LOSS)
+	const struct failure_harm *harm = &c->at[side];
+
+	if (c->scale == SCALE_DATA)
 		return name_loss(doc, &harm->worst);
-	if (kind == GROWTH_SHARDS_STOPPED || kind == GROWTH_SHARDS_AT_RISK)
-		return document_text(doc, "%u",
-		                     kind == GROWTH_SHARDS_STOPPED ? harm->nstopped : harm->nat_risk);
+	if (c->scale == SCALE_REQUESTS || !harm->nstopped)
+		return name_requests(doc, &harm->worst);
 	return harm->wait == DURATION_NONE ? "none" : document_text(doc, "{time %jd}", harm->wait);
 }
 
-static const char *name_measure_of_harm(const struct harm_change *c)
+static enum row_topic topic_of_harm(const struct harm_change *c)
 {
-	if (c->kind == GROWTH_SHARDS_STOPPED)
-		return "shards that stop ";
-	if (c->kind == GROWTH_SHARDS_AT_RISK)
-		return "shards with data at risk ";
-	return c->kind == GROWTH_NO_RECOVERY || (c->kind == GROWTH_WAIT && c->at[c->side].nstopped) ?
-	           "recovery " :
-	           "";
+	if (c->scale == SCALE_DATA)
+		return topic_of_loss(&c->at[DIFF_OLD].worst, &c->at[DIFF_NEW].worst);
+	return c->scale == SCALE_TIME ? TOPIC_TIME : TOPIC_REQUESTS;
 }
 
-static void add_harm_rows(struct diff_rows *r)
+static void add_harm_rows(struct diff_rows *r, enum row_topic topic)
 {
-	VEC_EACH(c, &r->d->harm_changes)
-		if (c->is_news && c->sense == r->sense && begin_row_about(r, c->service))
-			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service),
-			         document_text(r->a, "%sif %s fails", name_measure_of_harm(c),
-			                       name_of(r, c->side, sb_add_place, c->place)),
-			         name_harm(r->a, &c->at[DIFF_OLD], c->kind),
-			         name_harm(r->a, &c->at[DIFF_NEW], c->kind));
+	VEC_EACH(c, &r->d->harm_changes) {
+		const bool is_recovery = topic == TOPIC_TIME && c->at[c->side].nstopped;
+
+		if (!c->is_news || topic_of_harm(c) != topic || c->sense != r->sense ||
+		    !begin_row_about(r, c->service))
+			continue;
+		fill_row(r,
+		         c->shard == NO_SHARD ? name_of(r, DIFF_NEW, sb_add_name_of_service, c->service) :
+		                                name_shards(r, (struct changed_shards){c->shard, 1}),
+		         document_text(r->a, is_recovery ? "recovery if %s fails" : "if %s fails",
+		                       name_of(r, c->side, sb_add_place, c->place)),
+		         name_harm(r->a, c, DIFF_OLD), name_harm(r->a, c, DIFF_NEW));
+	}
 	end_topic(r);
 }
 
@@ -549,18 +548,22 @@ static void add_extent_rows(struct diff_rows *r, const struct extent_change *cha
 			         is_worse ? c->better : c->worse, is_worse ? c->worse : c->better);
 }
 
-void diff_describe_sense(const struct diff *d, unsigned sense, struct document *doc)
+void diff_describe_sense(const struct diff *d, unsigned sense, bool is_short, struct document *doc)
 {
-	struct diff_rows r = {d, doc, sense, .n = 0};
+	struct diff_rows r = {d, doc, sense, .is_short = is_short};
 
 	document_headings(doc,
 	                  sense == DIFF_WORSE  ? "Worse" :
 	                  sense == DIFF_BETTER ? "Better" :
 	                                         "Cost",
 	                  "What", "Before", "Now");
-	add_partition_rows(&r, RESULT_REQUESTS);
-	add_result_rows(&r, ON_FAILURE);
-	add_result_rows(&r, ON_OTHER_ROLES);
+	for (enum row_topic topic = 0; topic <= TOPIC_TIME; topic++) {
+		if (topic == TOPIC_REQUESTS)
+			add_partition_rows(&r, RESULT_REQUESTS);
+		add_result_rows(&r, ON_FAILURE, topic);
+		add_harm_rows(&r, topic);
+		add_result_rows(&r, ON_OTHER_ROLES, topic);
+	}
 	add_data_rows(&r, ON_QUICK_RESTART, "if a member restarts quickly", name_permanent_loss);
 	add_data_rows(&r, ON_ONLY_BACKUPS, "if only backups are left", name_loss);
 	add_partition_rows(&r, RESULT_LOSS);
@@ -569,7 +572,6 @@ void diff_describe_sense(const struct diff *d, unsigned sense, struct document *
 		add_shard_rows(&r, s);
 	end_topic(&r);
 	add_breakage_rows(&r);
-	add_harm_rows(&r);
 
 	VEC_EACH(c, &d->extents[sense == DIFF_WORSE ? DIFF_NEW : DIFF_OLD])
 		if (c->finding->severity > SEVERITY_NOTE && sense != DIFF_ACCEPTED)
@@ -812,11 +814,11 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 		              "some failures, because the search limit was reached");
 	document_headings(changes.a, "Changed", "What", "Before", "Now");
 	if (have_services_in_common(d)) {
-		diff_describe_sense(d, DIFF_WORSE, &parts[DIFF_PART_WORSE]);
+		diff_describe_sense(d, DIFF_WORSE, false, &parts[DIFF_PART_WORSE]);
 		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);
-		diff_describe_sense(d, DIFF_ACCEPTED, &parts[DIFF_PART_COST]);
+		diff_describe_sense(d, DIFF_ACCEPTED, false, &parts[DIFF_PART_COST]);
 		diff_add_applied_edits(&parts[DIFF_PART_COST], d);
-		diff_describe_sense(d, DIFF_BETTER, &parts[DIFF_PART_BETTER]);
+		diff_describe_sense(d, DIFF_BETTER, false, &parts[DIFF_PART_BETTER]);
 		fill_findings(d, DIFF_OLD, &parts[DIFF_PART_RESOLVED]);
 		add_partition_rows(&changes, RESULT_REQUESTS);
 		add_partition_rows(&changes, RESULT_LOSS);
@@ -827,7 +829,7 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 		add_setting_rows(&changes, d->parameters.at, d->parameters.len);
 		add_failure_topic(&changes);
 	} else if (d->senses & DIFF_WORSE) {
-		diff_describe_sense(d, DIFF_WORSE, &parts[DIFF_PART_WORSE]);
+		diff_describe_sense(d, DIFF_WORSE, false, &parts[DIFF_PART_WORSE]);
 		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);
 	}
 	add_rename_rows(&changes);

@@ -22,8 +22,11 @@ struct diff_document { struct document parts[DIFF_PARTS]; };
 
 void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_document *ret);
 void diff_document_release(struct diff_document *a);
-/* Fills the table of the changes with one sense. Each row has its service, the gravest first. */
-void diff_describe_sense(const struct diff *d, unsigned sense, struct document *doc);
+/*
+ * Fills the table of the changes with one sense. Each row has its service, and the gravest come
+ * first. `is_short`: the caller will only keep the first few.
+ */
+void diff_describe_sense(const struct diff *d, unsigned sense, bool is_short, struct document *doc);
 /* Fills a table with the replicas, settings and domains that have changed. */
 void diff_describe_edits(const struct diff *d, struct document *doc);
 /* See diff_markdown_without_old(). */

@@ -37,9 +37,15 @@ static void print_worse_headline(FILE *out, const struct diff *d, const char *se
 
 void diff_text_verdict(FILE *out, const struct diff *d, struct text_look look)
 {
-	CLEANUP(document_release) struct document texts = {.model = diff_model(d, DIFF_NEW)};
+	CLEANUP(document_release) struct document worst = {.model = diff_model(d, DIFF_NEW)};
 
-	print_worse_headline(out, d, name_worse_services(&texts, d, NULL), look);
+	print_worse_headline(out, d, name_worse_services(&worst, d, NULL), look);
+	if (!diff_has_unrequired_harm(d))
+		return;
+	diff_describe_sense(d, DIFF_WORSE, true, &worst);
+	worst.rows.len = MIN(worst.rows.len, 1);
+	worst.wrapping = look.width ? 1 << 1 : 0;
+	document_print(out, &worst, look);
 }
 
 void diff_text_invalid(FILE *out, const word_list *names)
@@ -92,7 +98,7 @@ void diff_describe_costs(struct document *doc, const struct diff *d)
 {
 	CLEANUP(free_pointer) uint8_t *rows = xcalloc(doc->model->nservices + 1ul, sizeof(*rows));
 
-	diff_describe_sense(d, DIFF_ACCEPTED, doc);
+	diff_describe_sense(d, DIFF_ACCEPTED, true, doc);
 	keep_gravest_rows(doc, NULL, rows);
 	if (!doc->rows.len)
 		return;
@@ -170,7 +176,7 @@ void diff_text_refusal(FILE *out, const struct diff *d, const struct refusal_for
 	CLEANUP(document_release) struct document worse = {.model = m, .is_verbose = true};
 	CLEANUP(free_pointer) uint8_t *rows = xcalloc(m->nservices + 1ul, sizeof(*rows));
 
-	diff_describe_sense(d, DIFF_WORSE, &worse);
+	diff_describe_sense(d, DIFF_WORSE, true, &worse);
 	add_new_finding_rows(&worse, d, form->quotes_findings);
 	keep_gravest_rows(&worse, form->has_rows, rows);
 	const char *others = name_worse_services(&changed, d, rows);

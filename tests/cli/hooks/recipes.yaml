@@ -63,7 +63,7 @@
     design 's: {system: single, replicas: [a1, {at: b1, role: backup}], restore: 1h}' >old.yaml
     edited 0 's/1h/155m/'
     edited 1 's/1h/156m/'
-    says 'recovery by hand, without an rto'
+    says 'recovery if a fails'
     design 's: {system: postgres-streaming, operator: 5m, replicas: [a1, b1]}' >old.yaml
     edited 1 's/5m/12h/'
     edited 1 's/5m/5m, promote: 6h/'

@@ -114,3 +114,16 @@
     lacks .
     git rm -q prod/shop.yaml
     both 1
+
+- name: refusal-names-the-worst-consequence
+  why: "`check` only names the missed requirement for nodes. Losing the other zone's copy is worse."
+  needs: [git]
+  shell: |
+    repository
+    design 'db: {system: etcd, replicas: [a1, a2, b1], survive: [node]}' >p.yaml
+    commit
+    install_hooks
+    change p.yaml 's/a2, b1]/a2]/'
+    commits 1
+    says_once 'edit: db.replicas'
+    says 'db  *if one AZ fails .* may lose all'

@@ -137,13 +137,19 @@ static bool edits_shared_domain(const struct diff *d)
 	return false;
 }
 
+static duration accepted_pause(const struct edited_estate *c, uint32_t service)
+{
+	const struct service *old = &c->l[DIFF_OLD].m->services[service];
+	const struct service *new = &c->l[DIFF_NEW].m->services[service];
+
+	if (old->rto.set != new->rto.set)
+		return service_accepted_pause(old->rto.set ? old : new);
+	return MIN(service_accepted_pause(old), service_accepted_pause(new));
+}
+
 static unsigned compare_worst_results(const struct edited_estate *c, uint32_t service, uint8_t level)
 {
-	const struct service *old = &c->l[DIFF_OLD].m->services[service],
-						 *new = &c->l[DIFF_NEW].m->services[service];
-	const duration accepted = old->rto.set != new->rto.set ?
-	                              service_accepted_pause(old->rto.set ? old : new) :
-	                              MIN(service_accepted_pause(old), service_accepted_pause(new));
+	const duration accepted = accepted_pause(c, service);
 	struct single_failure_search worst[DIFF_SIDES];
 
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
@@ -180,59 +186,70 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 
 /* ---- each single failure ---- */
 
-static void add_shard_result(struct failure_harm *harm, const struct state *s, uint32_t shard,
-                             duration accepted)
+enum { MAX_PLACES = 64, MAX_SHARDS_OF_SERVICE = 16 };
+
+/* What each place does to the old shards of a service, by their numbers in the new file. */
+struct slow_table {
+	int64_t rank[MAX_SHARDS_OF_SERVICE][MAX_PLACES][HARM_SCALES];
+	uint32_t broken[MAX_PLACES][TARGETS];
+};
+
+static bool is_provider(const struct model *m, place_id p)
+{
+	ARRAY_EACH(sv, m->services, m->nservices)
+		if (sv->outside == p)
+			return true;
+	return false;
+}
+
+static void raise_ranks(int64_t rank[HARM_SCALES], const struct state *s, uint32_t shard,
+                        duration accepted)
 {
 	const struct outcome *o = state_outcome(s, shard);
 	const enum health requests = health_of_requests(shard_flags_of(o) & ~RESERVE_FLAGS);
+	struct missing_data missing = state_missing_data(s, shard);
 
-	harm->worst.requests = health_worse(harm->worst.requests, requests);
-	missing_data_merge(&harm->worst.missing, state_missing_data(s, shard));
-	if (requests != HEALTH_RUNNING || is_longer_than(o->rto, accepted))
-		harm->wait = duration_max(harm->wait, o->rto);
+	missing.whole = missing_data_of(o).whole;
+	const struct data_amount loss = missing_data_amount(missing, LOSS_FLAGS);
+	const duration wait = requests || is_longer_than(o->rto, accepted) ? o->rto : 0;
+
+	rank[SCALE_REQUESTS] = MAX(rank[SCALE_REQUESTS], (int64_t)requests);
+	rank[SCALE_DATA] = MAX(rank[SCALE_DATA], ((int64_t)loss.kind << 56) + loss.limit);
+	rank[SCALE_TIME] = MAX(rank[SCALE_TIME], wait == DURATION_NONE ? INT64_MAX : wait);
 }
 
-/* Tries a failure on all shards that both files have. What is wrong at the start stays wrong. */
-static struct failure_harm harm_of_failure(const struct edited_estate *c, enum diff_side side,
-                                           uint32_t service, place_id p)
+/* Takes each failure as a step of a new state. What is wrong at the start stays wrong. */
+static void fill_slow_table(const struct edited_estate *c, enum diff_side side, uint32_t service,
+                            struct slow_table *ret)
 {
-	const struct service *sv = &c->l[side].m->services[service];
-	const struct service *other = &c->l[!side].m->services[service];
-	const duration accepted = sv->rto.set != other->rto.set ?
-	                              service_accepted_pause(sv->rto.set ? sv : other) :
-	                              MIN(service_accepted_pause(sv), service_accepted_pause(other));
-	struct action kill = action_on(VERB_KILL, p, NO_PLACE);
-	struct state *s = state_new(c->l[side].engine), *start = state_new(c->l[side].engine);
-	struct failure_harm harm = {0};
+	const struct diff *d = c->files.diff;
+	const struct model *m = c->l[DIFF_NEW].m;
+	const struct service *sv = &m->services[service];
+	const duration accepted = accepted_pause(c, service);
+	struct state *start = state_new(c->l[side].engine);
 
-	state_step(s, &(struct step){&kill, 1}, NULL);
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		struct failure_harm own = {0};
-
-		if (c->files.diff->shards[side][shard] == NO_MATCH)
+	assert_true(m->ndomains + m->nshared <= MAX_PLACES && sv->nshards <= MAX_SHARDS_OF_SERVICE);
+	for (place_id p = 1; p < m->ndomains + m->nshared; p++) {
+		if (is_provider(m, p))
 			continue;
-		add_shard_result(&own, start, shard, accepted);
-		add_shard_result(&own, s, shard, accepted);
-		level_harm_merge(&harm.worst, &own.worst);
-		harm.wait = duration_max(harm.wait, own.wait);
-		harm.nstopped += own.worst.requests != HEALTH_RUNNING;
-		harm.nat_risk += harm_loss(&own.worst).kind != AMOUNT_NOTHING;
+		struct state *s = state_new(c->l[side].engine);
+
+		state_step_on(s, VERB_KILL, side == DIFF_NEW ? &p : &d->places[DIFF_NEW][p], 1);
+		for (uint32_t i = 0; i < sv->nshards; i++) {
+			const uint32_t former = d->shards[DIFF_NEW][sv->first_shard + i];
+			const uint32_t shard = side == DIFF_NEW ? sv->first_shard + i : former;
+
+			if (former == NO_MATCH)
+				continue;
+			raise_ranks(ret->rank[i][p], start, shard, accepted);
+			raise_ranks(ret->rank[i][p], s, shard, accepted);
+			for (enum target t = 0; t < TARGETS; t++)
+				ret->broken[p][t] += misses_target(state_outcome(s, shard), t, 0) ||
+				                     misses_target(state_outcome(start, shard), t, 0);
+		}
+		state_free(s);
 	}
-	state_free(s);
 	state_free(start);
-	return harm;
-}
-
-static bool stops_more(const struct failure_harm *a, const struct failure_harm *b)
-{
-	return a->worst.requests > b->worst.requests || a->nstopped > b->nstopped;
-}
-
-static bool is_more_harm(const struct failure_harm *a, const struct failure_harm *b)
-{
-	return stops_more(a, b) || a->nat_risk > b->nat_risk ||
-	       data_amount_compare(harm_loss(&a->worst), harm_loss(&b->worst)) < 0 ||
-	       (!a->nstopped == !b->nstopped && is_longer_than(a->wait, b->wait));
 }
 
 static bool is_broken_anyway(const struct compared_side *side)
@@ -243,44 +260,134 @@ static bool is_broken_anyway(const struct compared_side *side)
 	return false;
 }
 
-static bool is_provider(const struct model *m, place_id p)
+/* The failures of one level, on one scale. `side` is the one that may have more harm. */
+struct slow_count {
+	const struct edited_estate *c;
+	const struct slow_table *tables; /* [side] */
+	enum diff_side side;
+	uint32_t service;
+	uint8_t level;
+	enum harm_scale scale;
+};
+
+static bool is_at_level(const struct slow_count *x, place_id p)
 {
-	ARRAY_EACH(sv, m->services, m->nservices)
-		if (sv->outside == p)
-			return true;
+	return place_level(x->c->l[DIFF_NEW].m, p) == x->level && !is_provider(x->c->l[DIFF_NEW].m, p);
+}
+
+static uint32_t count_places(const struct slow_count *x)
+{
+	return x->c->l[DIFF_NEW].m->ndomains + x->c->l[DIFF_NEW].m->nshared;
+}
+
+static uint32_t count_at_least(const struct slow_count *x, enum diff_side side, uint32_t shard,
+                               int64_t harm)
+{
+	uint32_t n = 0;
+
+	for (place_id p = 1; p < count_places(x); p++)
+		n += is_at_level(x, p) && x->tables[side].rank[shard][p][x->scale] >= harm;
+	return n;
+}
+
+/* Returns whether more failures do a shard at least some harm, which must exceed `least`. */
+static bool has_more_failures(const struct slow_count *x, int64_t least, int64_t factor)
+{
+	for (uint32_t i = 0; i < MAX_SHARDS_OF_SERVICE; i++)
+		for (place_id p = 1; p < count_places(x); p++) {
+			const int64_t harm = x->tables[x->side].rank[i][p][x->scale];
+
+			if (harm > least && is_at_level(x, p) &&
+			    count_at_least(x, x->side, i, harm) > count_at_least(x, !x->side, i, harm / factor))
+				return true;
+		}
 	return false;
 }
 
-/* Both files must have the same places. `side` is the one with more harm. */
-static void compare_each_failure(const struct edited_estate *c, enum diff_side side,
-                                 uint32_t service)
+/* Growth and spreading have rules of their own, which tests/cli/diff-each-failure.yaml covers. */
+static bool may_grow_or_spread(const struct slow_count *x)
 {
-	const struct model *m = c->l[side].m;
-	const struct harm_summary *found = &c->files.diff->harms[side][service];
-	bool has_more = false, has_new_stop = false;
+	const struct diff *d = x->c->files.diff;
+	bool has_milder = false;
 
-	if (m->services[service].outside || c->edits_limit)
+	for (uint32_t i = 0; i < MAX_SHARDS_OF_SERVICE; i++)
+		for (place_id p = 1; p < count_places(x); p++)
+			for (enum harm_scale scale = SCALE_DATA; scale <= SCALE_REQUESTS && is_at_level(x, p);
+			     scale++)
+				has_milder |= x->tables[x->side].rank[i][p][scale] <
+				              x->tables[!x->side].rank[i][p][scale];
+	VEC_EACH(move, &d->moves)
+		if (move->place[!x->side] == NO_MATCH || has_milder)
+			return true;
+	return !d->same_shards;
+}
+
+static void compare_counts(const struct slow_count *x)
+{
+	const struct diff *d = x->c->files.diff;
+	const struct service *sv = &x->c->l[x->side].m->services[x->service];
+	const duration surely_long = (duration)5 * 60 * 1000 * 1000 + (sv->rto.set ? sv->rto.limit : 0);
+	bool is_listed = false;
+
+	VEC_EACH(change, &d->harm_changes)
+		is_listed |= change->service == x->service && change->level == x->level &&
+		             change->scale == x->scale && change->side == x->side &&
+		             !is_provider(x->c->l[x->side].m, change->place);
+	if (is_listed && !d->claims.len && !has_more_failures(x, 0, 1))
+		fail_edit(x->c, x->service, "no more failures do that harm");
+	if (is_listed || may_grow_or_spread(x) ||
+	    (x->side == DIFF_OLD && d->is_more_doubtful[x->service]))
 		return;
-	for (place_id p = 1; p < m->ndomains + m->nshared; p++) {
-		if (place_is_hidden(m, p) || is_provider(m, p))
-			continue;
-		const struct failure_harm more = harm_of_failure(c, side, service, p);
-		const struct failure_harm less = harm_of_failure(c, !side, service,
-		                                                 c->files.diff->places[side][p]);
+	if (x->scale == SCALE_TIME ? has_more_failures(x, surely_long, 3) : has_more_failures(x, 0, 1))
+		fail_edit(x->c, x->service, "it misses a weak spot");
+}
 
-		has_more |= is_more_harm(&more, &less);
-		has_new_stop |= stops_more(&more, &less);
-		if (found->gravest && found->gravest->place == p &&
-		    (is_more_harm(&more, &found->gravest->at[side]) ||
-		     is_more_harm(&found->gravest->at[side], &more)))
-			fail_edit(c, service, "a failure has another result");
+static void compare_broken_shards(const struct slow_count *x, enum target t)
+{
+	const struct diff *d = x->c->files.diff;
+	uint64_t most[DIFF_SIDES] = {0}, listed = 0;
+
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+		for (place_id p = 1; p < count_places(x); p++)
+			most[side] = MAX(most[side], is_at_level(x, p) ? x->tables[side].broken[p][t] : 0);
+	VEC_EACH(change, &d->breakages)
+		if (change->service == x->service && change->level == x->level && change->target == t &&
+		    change->sense != DIFF_BETTER)
+			listed = change->shards[DIFF_NEW];
+	if (listed != (most[DIFF_OLD] && most[DIFF_NEW] > most[DIFF_OLD] ? most[DIFF_NEW] : 0))
+		fail_edit(x->c, x->service, "the worst failure breaks another number of shards");
+}
+
+/* The level of a domain on a short branch can depend on the replicas. */
+static bool has_same_domains(const struct edited_estate *c)
+{
+	for (domain_id d = 0; d < c->l[DIFF_NEW].m->ndomains; d++)
+		if (c->files.diff->places[DIFF_NEW][d] != d)
+			return false;
+	return c->l[DIFF_OLD].m->ndomains == c->l[DIFF_NEW].m->ndomains;
+}
+
+/* Both files must have the same places. */
+static void compare_each_failure(const struct edited_estate *c, uint32_t service)
+{
+	static const uint8_t levels[] = {ESTATE_REGION, ESTATE_ZONE, ESTATE_NODE, LEVEL_SHARED};
+	CLEANUP(free_pointer) struct slow_table *tables = xcalloc(DIFF_SIDES, sizeof(*tables));
+
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		if (c->l[side].m->services[service].outside || c->edits_limit ||
+		    is_broken_anyway(&c->files.side[side]))
+			return;
+		fill_slow_table(c, side, service, &tables[side]);
 	}
-	if (has_more != found->has_more)
-		fail_edit(
-			c, service,
-			has_more ? "it misses a failure that does more harm" : "no failure does more harm");
-	if (has_new_stop && c->files.diff->same_shards && !found->gravest && !is_broken_anyway(&c->files.side[side]))
-		fail_edit(c, service, "a failure that stops more isn't serious");
+	ARRAY_EACH(level, levels, COUNT_OF(levels)) {
+		struct slow_count x = {c, tables, .service = service, .level = *level};
+
+		for (enum target t = 0; t < TARGETS; t++)
+			compare_broken_shards(&x, t);
+		for (x.side = 0; x.side < DIFF_SIDES; x.side++)
+			for (x.scale = 0; x.scale < HARM_SCALES; x.scale++)
+				compare_counts(&x);
+	}
 }
 
 /* ---- failure tolerance ---- */
@@ -456,8 +563,8 @@ static unsigned compare_service(const struct edited_estate *c, uint32_t service)
 		senses |= compare_worst_results(c, service, level);
 	if (c->l[DIFF_OLD].m->nshared || c->l[DIFF_NEW].m->nshared)
 		senses |= compare_worst_results(c, service, LEVEL_SHARED);
-	for (enum diff_side side = 0; side < DIFF_SIDES && !edits_shared_domain(c->files.diff); side++)
-		compare_each_failure(c, side, service);
+	if (!edits_shared_domain(c->files.diff) && has_same_domains(c))
+		compare_each_failure(c, service);
 	/* tolerances don't know `may_lose` */
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		c->l[side].m->services[service].may_lose = 0;

@@ -1,5 +1,5 @@
 /*
- * single_events - takes the same failures and partitions in both files
+ * partitions - cuts off the same domains in both files, and compares the worst of each level
  *
  * A partition visits every shard that is followed. To stay linear, each service is tried alone, and
  * only with the domains around it. In a service with many shards, one shard of each placement class
@@ -7,10 +7,7 @@
  */
 #include "analysis/analysis_p.h"
 #include "analysis/diff/diff_p.h"
-#include "analysis/known_results.h"
 #include "analysis/whatif/outcome_table.h"
-#include "engine/sweep.h"
-#include "model/implied.h"
 
 enum { FEW_SHARDS = 16 };
 
@@ -105,7 +102,7 @@ static void add_places_of_service(struct event_trials *t, uint32_t service)
 		add_places_of_shard(t, *shard);
 }
 
-/* Adds an event for a place, if both files have its level. */
+/* Adds an event for a topology domain, if both files have its level. */
 static void add_event_at(const struct diff *d, enum diff_side side, place_id p,
                          compared_events *ret)
 {
@@ -113,9 +110,11 @@ static void add_event_at(const struct diff *d, enum diff_side side, place_id p,
 
 	event.place[side] = p;
 	event.place[!side] = d->places[side][p];
-	if (event.level != LEVEL_SHARED && side == DIFF_OLD)
+	if (event.level == LEVEL_SHARED)
+		return;
+	if (side == DIFF_OLD)
 		event.level = d->new_level[event.level];
-	if (event.level == LEVEL_SHARED || (event.level && d->old_level[event.level]))
+	if (event.level && d->old_level[event.level])
 		vec_push(ret, event);
 }
 
@@ -159,7 +158,7 @@ static uint64_t take_event(struct sweep *sweep, enum verb verb, place_id p)
 	return hash;
 }
 
-/* ---- partitions ---- */
+/* ---- trying them ---- */
 
 /* The shards that are followed in one file. */
 struct followed_shards {
@@ -229,7 +228,6 @@ static void try_listed_partitions(struct event_trials *t, uint32_t service,
 	CLEANUP(vec_release) compared_events events = {0};
 
 	take_listed_events(t, &events);
-	VEC_KEEP(e, &events, e->level != LEVEL_SHARED);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		if (!shard || shard->at[side] != NO_MATCH)
 			try_partitions_on_side(t, side, follow_on_side(t, side, service, shard), &events);
@@ -270,7 +268,7 @@ static bool may_partition_differently(const struct diff *d, uint32_t service)
 	return d->is_edited[service];
 }
 
-void diff_try_partitions(struct diff *d)
+static void try_partitions(struct diff *d)
 {
 	CLEANUP(vec_release) service_list services = {0};
 
@@ -292,90 +290,61 @@ void diff_try_partitions(struct diff *d)
 	            by_event);
 }
 
-/* ---- failures ---- */
+/* ---- comparing them ---- */
 
-static struct level_harm result_of_service(const struct state *s, const struct service *sv)
+/*
+ * Judges one part of a change. A partition that does no more harm than a failure is no news. Harm
+ * that takes the place of an unreachable service is a trade, and so neither worse nor better:
+ * whoever spreads replicas or automates a failover makes it.
+ */
+static unsigned sense_of_partition(const struct diff *d, const struct result_change *c,
+                                   enum result_part part)
 {
-	struct level_harm r = {0};
-	size_t n;
+	const unsigned sense = diff_sense_of_part(c, part);
+	const enum diff_side worse = sense == DIFF_WORSE ? DIFF_NEW : DIFF_OLD;
+	const struct level_harm *milder = &c->at[!worse];
+	const struct level_harm *failure = &d->worst[worse][c->service].at[c->level];
+	const bool stops = health_is_outage(milder->requests) && milder->requests != HEALTH_SPLIT_BRAIN;
 
-	if (sv->nshards <= FEW_SHARDS) {
-		for (uint32_t i = 0; i < sv->nshards; i++)
-			level_harm_add_shard(&r, s, sv->first_shard + i);
-		return r;
-	}
-	const uint32_t *affected = state_affected(s, &n);
-
-	ARRAY_EACH(shard, affected, n)
-		if (*shard >= sv->first_shard && *shard < sv->first_shard + sv->nshards)
-			level_harm_add_shard(&r, s, *shard);
-	return r;
+	if (!sense || !result_exceeds(&c->at[worse], failure, part))
+		return 0;
+	return milder->is_cut_off || (part == RESULT_LOSS && stops) ? DIFF_CHANGED : sense;
 }
 
-/* Sets one side of `n` events, which are one failure for different services. */
-static void try_failure_on_side(struct event_trials *t, enum diff_side side,
-                                struct compared_event *events, size_t n)
+static void add_partition_change(struct diff *d, struct result_change c)
 {
-	const struct analysis *a = t->d->files[side].analysis;
-	struct sweep *sweep = &t->sweep[side];
-	CLEANUP(vec_release) service_list followed = {0};
-	CLEANUP(vec_release) VEC(struct compared_event *) unknown = {0};
-	struct result_key key = {.kind = KNOWN_FAILURE, .detail = events->place[side]};
+	const enum health worst = health_worse(c.at[DIFF_OLD].requests, c.at[DIFF_NEW].requests);
 
-	ARRAY_EACH(e, events, n) {
-		key.service = diff_service_number(t->d, side, e->service);
-		const struct level_harm *known = analysis_recall(a, key);
+	c.requests_sense = sense_of_partition(d, &c, RESULT_REQUESTS);
+	if (!c.requests_sense || worst != HEALTH_SPLIT_BRAIN) /* which implies its lost writes */
+		c.loss_sense = sense_of_partition(d, &c, RESULT_LOSS);
+	if (c.requests_sense || c.loss_sense)
+		vec_push(&d->results[ON_PARTITION], c);
+}
 
-		if (known) {
-			e->at[side] = *known;
-			continue;
-		}
-		vec_push(&followed, key.service);
-		vec_push(&unknown, e);
-	}
-	sweep_spend(sweep, n);
-	if (!unknown.len)
-		return;
-	sweep_undo(sweep);
-	state_follow(sweep->state, followed.at, followed.len);
-	take_event(sweep, VERB_KILL, events->place[side]);
-	VEC_EACH(e, &unknown) {
-		struct level_harm *harm = &(*e)->at[side];
+static void merge_partition(struct result_change *c, const struct compared_event *e)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		const struct level_harm *own = &e->at[side], *known = &c->at[side];
+		const enum result_part part = own->requests == known->requests ? RESULT_LOSS :
+		                                                                 RESULT_REQUESTS;
 
-		key.service = followed.at[e - unknown.at];
-		*harm = result_of_service(sweep->state, &a->model->services[key.service]);
-		analysis_remember(a, key, harm, sizeof(*harm));
+		if (result_exceeds(own, known, part))
+			c->place[side] = e->place[side];
+		level_harm_merge(&c->at[side], own);
 	}
 }
 
-static void try_failure_on(struct event_trials *t, const service_list *services,
-                           struct compared_event event, compared_events *ret)
+void diff_find_partitions(struct diff *d)
 {
-	const size_t first = ret->len;
+	try_partitions(d);
+	const struct compared_event *all = d->tried_partitions.at;
 
-	VEC_EACH(service, services) {
-		event.service = *service;
-		vec_push(ret, event);
+	for (size_t i = 0, n = d->tried_partitions.len; i < n;) {
+		struct result_change c = {all[i].service, all[i].level, .place = {NO_MATCH, NO_MATCH}};
+
+		for (; i < n && all[i].service == c.service && all[i].level == c.level; i++)
+			merge_partition(&c, &all[i]);
+		add_partition_change(d, c);
 	}
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-		try_failure_on_side(t, side, ret->at + first, services->len);
-}
-
-void diff_list_failures(struct diff *d, compared_events *ret)
-{
-	CLEANUP(end_event_trials) struct event_trials t = begin_event_trials(d);
-	CLEANUP(vec_release) service_list services = {0};
-	CLEANUP(vec_release) compared_events events = {0};
-
-	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++) {
-		if (!d->is_compared[v])
-			continue;
-		vec_push(&services, v);
-		if (d->is_edited[v])
-			add_places_of_service(&t, v);
-	}
-	take_listed_events(&t, &events);
-	for (size_t i = 0; i < events.len && !sweep_must_stop(t.sweep); i++)
-		try_failure_on(&t, &services, events.at[i], ret);
-	sort_stable(ret->at, ret->len, sizeof(*ret->at), by_event);
 }

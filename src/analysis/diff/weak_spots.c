@@ -1,0 +1,220 @@
+/*
+ * weak_spots - counts the single failures that do a shard at least a given harm
+ *
+ * A service is worse if that number grows for any harm, at any level and on any scale. To find out,
+ * both versions' harms are sorted, and compared one by one. So moving a primary from one zone to
+ * another passes, and needing a second primary in that other zone doesn't.
+ */
+#include "analysis/analysis_p.h"
+#include "analysis/diff/diff_p.h"
+#include "base/bisect.h"
+
+/* Without an `rto`, an outage or a pause may grow to this length. */
+#define SHORT_WAIT ((duration)5 * 60 * 1000 * 1000)
+
+typedef VEC(int64_t) harm_ranks;
+
+/* Looks for the weak spots that only one side has. */
+struct spot_search {
+	struct diff *d;
+	enum diff_side side;
+	const bool *rests_on_claim; /* [service] */
+	struct arrivals arrivals;
+	struct table listed; /* by service, level and scale */
+	harm_ranks ranks[DIFF_SIDES];
+	uint32_t service, shard;
+};
+
+/* ---- what is serious ---- */
+
+static duration allowed_wait(const struct spot_search *s, const struct failure_pair *pair)
+{
+	const struct diff *d = s->d;
+	const struct service *sv = diff_service_on(d, s->side, s->service);
+	const uint8_t level = level_of_row(pair->level);
+	const struct survive_requirement *failure = diff_required_failure(d, s->side, sv, level);
+	const struct level_harm *worst = d->worst[s->side][s->service].at;
+
+	if (failure && failure->rto.set)
+		return failure->rto.limit;
+	if (!sv->rto.set)
+		return SHORT_WAIT;
+	if (!sv->nsurvive || !pair->harm[s->side]->nstopped)
+		return sv->rto.limit;
+	/* the `rto` is for other failures, so it only covers the recovery that one of those takes */
+	for (uint8_t other = 1; other <= diff_model(d, DIFF_NEW)->nlevels; other++)
+		if (worst[other].by_hand == pair->harm[s->side]->wait &&
+		    diff_required_failure(d, s->side, sv, other))
+			return sv->rto.limit;
+	return MIN(sv->rto.limit, SHORT_WAIT);
+}
+
+/* Returns whether one rank is seriously above another, in a failure. A time has to double. */
+static bool is_serious(const struct spot_search *s, const struct failure_pair *pair,
+                       enum harm_scale scale, int64_t own, int64_t other)
+{
+	return own > other &&
+	       (scale != SCALE_TIME || (own - other > other && own > allowed_wait(s, pair)));
+}
+
+/* ---- counting ---- */
+
+static int worst_rank_first(const void *a, const void *b)
+{
+	return ORDER(*(const int64_t *)b, *(const int64_t *)a);
+}
+
+/* Lists the ranks of the failures that have become milder, or seriously worse, the worst first. */
+static void list_changed_ranks(struct spot_search *s, const struct level_pairs *level,
+                               enum harm_scale scale)
+{
+	vec_clear(&s->ranks[DIFF_OLD]);
+	vec_clear(&s->ranks[DIFF_NEW]);
+	VEC_EACH(pair, level) {
+		const int64_t own = pair->rank[s->side][scale], other = pair->rank[!s->side][scale];
+		/* a changed claim changes nothing that runs, so its gains pay for nothing */
+		const bool is_milder = own < other && !s->rests_on_claim[s->service];
+
+		if (!is_milder && !is_serious(s, pair, scale, own, other))
+			continue;
+		vec_push(&s->ranks[s->side], own);
+		vec_push(&s->ranks[!s->side], other);
+	}
+	vec_sort(&s->ranks[DIFF_OLD], worst_rank_first);
+	vec_sort(&s->ranks[DIFF_NEW], worst_rank_first);
+}
+
+/* Returns a failure whose harm more failures do than on the other side, or NULL. */
+static const struct failure_pair *find_weak_spot(struct spot_search *s,
+                                                 const struct level_pairs *level,
+                                                 enum harm_scale scale)
+{
+	const harm_ranks *own = &s->ranks[s->side], *other = &s->ranks[!s->side];
+
+	list_changed_ranks(s, level, scale);
+	for (size_t i = 0; i < own->len; i++) {
+		if (own->at[i] <= other->at[i] ||
+		    (i && own->at[i] == own->at[i - 1] && other->at[i] == other->at[i - 1]))
+			continue;
+		VEC_EACH(pair, level) {
+			const int64_t rank = pair->rank[s->side][scale];
+
+			if (rank >= own->at[i] &&
+			    is_serious(s, pair, scale, rank, pair->rank[!s->side][scale]) &&
+			    is_serious(s, pair, scale, own->at[i], other->at[i]))
+				return pair;
+		}
+	}
+	return NULL;
+}
+
+/* ---- listing ---- */
+
+/* Sets `place` and `at`: for the whole service if that shows the change, and else for the shard. */
+static void describe_weak_spot(const struct spot_search *s, const struct failure_pair *spot,
+                               struct harm_change *c)
+{
+	CLEANUP(vec_release) failure_pairs whole = {0};
+	const harm_rows *rows = &s->d->harms.services;
+	size_t at = bisect_first_from(rows->at, rows->len, sizeof(*rows->at), s->service);
+
+	harm_rows_pair(rows, &at, &whole);
+	VEC_EACH(pair, &whole)
+		if (pair->level == spot->level && pair->failure == spot->failure &&
+		    pair->rank[s->side][c->scale] > pair->rank[!s->side][c->scale]) {
+			spot = pair;
+			c->shard = NO_SHARD;
+			break;
+		}
+	c->place = spot->place[s->side] != NO_MATCH ? spot->place[s->side] :
+	                                              s->d->places[!s->side][spot->place[!s->side]];
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+		c->at[side] = *spot->harm[side];
+}
+
+static bool has_breaking_failure(const struct level_pairs *level, enum diff_side side,
+                                 enum target t)
+{
+	VEC_EACH(pair, level)
+		if (pair->harm[side]->nbroken[t])
+			return true;
+	return false;
+}
+
+static void compare_level(struct spot_search *s, const struct level_pairs *level)
+{
+	const unsigned sense = s->side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
+	const uint8_t shown = level_of_row(level->at->level);
+
+	diff_allow_arrivals(&s->arrivals, s->service, level);
+	for (enum harm_scale scale = 0; scale < HARM_SCALES; scale++) {
+		const struct failure_pair *spot = find_weak_spot(s, level, scale);
+		struct harm_change c = {s->service, s->shard,       shown,
+		                        s->side,    .scale = scale, .sense = sense};
+		const uint32_t next = (uint32_t)s->listed.len;
+
+		if (!spot)
+			continue;
+		for (enum target t = 0; t < TARGETS && spot->level == LEVEL_SHARED; t++)
+			if (spot->harm[s->side]->nbroken[t] && !has_breaking_failure(level, !s->side, t))
+				s->d->shared_senses[s->shard] |= (uint8_t)sense;
+		if (table_find_or_add(&s->listed, hash_pair(s->service, shown * HARM_SCALES + scale),
+		                      next) != next)
+			continue;
+		describe_weak_spot(s, spot, &c);
+		if (c.place !=
+		    NO_MATCH) /* otherwise, it is harmed at the start, as the worst result says */
+			vec_push(&s->d->harm_changes, c);
+	}
+}
+
+static bool has_grown_harm(const struct failure_pair *pair, enum diff_side side)
+{
+	for (enum harm_scale scale = 0; scale < HARM_SCALES; scale++)
+		if (pair->rank[side][scale] > pair->rank[!side][scale])
+			return true;
+	return false;
+}
+
+static void find_weak_spots_on_side(struct spot_search *s)
+{
+	const harm_rows *rows = &s->d->harms.shards;
+	CLEANUP(vec_release) failure_pairs pairs = {0};
+
+	for (size_t at = 0; at < rows->len;) {
+		s->shard = rows->at[at].subject;
+		s->service = placement_class_of(s->d->files[DIFF_NEW].analysis, s->shard)->service;
+		harm_rows_pair(rows, &at, &pairs);
+		for (size_t first = 0, end = 0; first < pairs.len; first = end) {
+			bool has_grown = false;
+
+			for (; end < pairs.len && pairs.at[end].level == pairs.at[first].level; end++)
+				has_grown |= has_grown_harm(&pairs.at[end], s->side);
+			if (has_grown)
+				compare_level(s, &(struct level_pairs){&pairs.at[first], end - first});
+		}
+	}
+}
+
+static int by_service_and_gravity(const void *a, const void *b)
+{
+	const struct harm_change *x = a, *y = b;
+
+	return order_by(order_by(ORDER(x->service, y->service), ORDER(x->side, y->side)),
+	                order_by(ORDER(x->scale, y->scale), ORDER(x->level, y->level)));
+}
+
+void diff_find_weak_spots(struct diff *d)
+{
+	CLEANUP(free_pointer) bool *rests_on_claim = diff_find_claimants(d);
+
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		struct spot_search s = {d, side, rests_on_claim,
+		                        .arrivals = {d, side, .service = NO_SERVICE}};
+
+		find_weak_spots_on_side(&s);
+		arrivals_release(&s.arrivals);
+		free_all(s.listed.slots, s.ranks[DIFF_OLD].at, s.ranks[DIFF_NEW].at);
+	}
+	vec_sort(&d->harm_changes, by_service_and_gravity);
+}
