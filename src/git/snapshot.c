@@ -22,18 +22,44 @@ static bool index_listed(struct git_snapshot *s, const char *const *command, wor
 	return true;
 }
 
+/* Adds the files whose changes `git diff` overlooks: with assume-unchanged or skip-worktree. */
+static bool index_overlooked(struct git_snapshot *s)
+{
+	CLEANUP(vec_release) word_list tagged = {0};
+
+	if (!git_list(&s->repository, (const char *[]){"ls-files", "-v", "-z", NULL}, &s->arena,
+	              &tagged))
+		return false;
+	VEC_EACH(line, &tagged)
+		if (**line != 'H' && strlen(*line) > 2)
+			table_add(&s->changed, hash_text(0, *line + 2), 0);
+	return true;
+}
+
+/* Takes the repository of the working directory if it has the file, even in a submodule. */
+static bool choose_repository(struct git_snapshot *s)
+{
+	CLEANUP(sb_release) struct strbuf why = {0};
+	CLEANUP(free_pointer) char *here = path_real(".");
+	CLEANUP(free_pointer) char *top = here ? repository_above(here) : NULL;
+
+	if (!git_repository_of(s->any_file, &s->arena, &s->repository, &why))
+		return false;
+	if (top && strcmp(top, s->repository.top) != 0 && path_relative_to(s->repository.top, top))
+		s->repository = (struct git_repository){.top = arena_strdup(&s->arena, top)};
+	return true;
+}
+
 static void list_revision(struct git_snapshot *s)
 {
 	const char *const tracked[] = {"ls-tree", "-r", "-z", "--name-only", s->revision, NULL};
 	const char *const changed[] = {"diff",      "--name-only", "-z", "--no-renames",
 	                               s->revision, "--",          NULL};
 	CLEANUP(vec_release) word_list changed_paths = {0};
-	CLEANUP(sb_release) struct strbuf why = {0};
 
 	s->is_listed = true;
-	if (!git_repository_of(s->any_file, &s->arena, &s->repository, &why) ||
-	    !index_listed(s, tracked, &s->paths, &s->tracked) ||
-	    !index_listed(s, changed, &changed_paths, &s->changed))
+	if (!choose_repository(s) || !index_listed(s, tracked, &s->paths, &s->tracked) ||
+	    !index_listed(s, changed, &changed_paths, &s->changed) || !index_overlooked(s))
 		s->repository.top = NULL;
 }
 
