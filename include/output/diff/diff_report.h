@@ -23,6 +23,8 @@ void diff_markdown(FILE *out, const struct diff *d);
  */
 void diff_markdown_without_old(FILE *out, const char *name, const char *is,
                                const struct diag_list *diags);
+/* Says that no file has a difference from a revision. */
+void diff_markdown_unchanged(FILE *out, const char *revision);
 void diff_json(FILE *out, const struct diff *d);
 
 /* What the refusal of a hook shows. */
@@ -35,8 +37,9 @@ struct refusal_form {
 /* Writes the few rows that show best what is worse. */
 void diff_text_refusal(FILE *out, const struct diff *d, const struct refusal_form *form,
                        struct text_look look);
-/* These write one line, for reasons that were printed already. */
+/* For an edit that `check` has refused: writes the headline, and a worse consequence, if any. */
 void diff_text_verdict(FILE *out, const struct diff *d, struct text_look look);
+/* Writes one line. The errors are left to `check`. */
 void diff_text_invalid(FILE *out, const word_list *names);
 
 /* What has become of a service that an estate has lost. All zeros: it is removed. */
@@ -62,6 +65,13 @@ void diff_markdown_moved(FILE *out, const struct former_file *file);
 /* These list the services and requirements that went with a file. */
 void diff_text_deleted(FILE *out, const struct former_file *file, struct text_look look);
 void diff_markdown_deleted(FILE *out, const struct former_file *file);
+/* These list what has become milder in a settings file. */
+void diff_text_loosened(FILE *out, const char *name, const word_list *changes,
+                        struct text_look look);
+void diff_markdown_loosened(FILE *out, const char *name, const word_list *changes);
+/* Lists the services without `survive` of a file that has no old version. `skipped`: [service]. */
+void diff_text_new_file(FILE *out, const struct diff_file *file, const bool *skipped,
+                        struct text_look look);
 /* Says how to cancel a saved plan, if the new version is worse than one. */
 void diff_print_way_to_cancel(FILE *out, const struct diff *d, struct text_look look);
 

@@ -318,6 +318,27 @@ static int compare_moved_services(struct compared_estate *e, const char *origin)
 	return report_diff(e, &r);
 }
 
+/* Names the services without `survive` in a new placement, unless they come from another one. */
+static void print_new_services(struct compared_estate *e)
+{
+	struct diff_run *c = e->c;
+	const struct file_version *v = e->new;
+	CLEANUP(free_pointer) bool *skipped = xcalloc(v->model->nservices + 1ul, sizeof(*skipped));
+
+	for (uint32_t i = 0; i < v->model->nservices; i++) {
+		const struct service_identity id = identity_of_service(v->model, v->prefix, i);
+		const uint32_t next = (uint32_t)c->printed.len;
+
+		skipped[i] = e->origins[i] ||
+		             table_find_or_add(&c->printed,
+		                               hash_text(hash_mix(id.file) + id.topology, id.name),
+		                               next) != next;
+	}
+	const struct diff_file file = diff_check_version(c, e->new, NULL);
+
+	diff_text_new_file(c->task.out, &file, skipped, look_of_text(&c->in->output));
+}
+
 int diff_estate(struct diff_run *c, struct file_version *old, struct file_version *new)
 {
 	struct compared_estate e = {
@@ -335,6 +356,9 @@ int diff_estate(struct diff_run *c, struct file_version *old, struct file_versio
 		status = compare_with_old_version(&e, old);
 	else if (e.has_neighbors || e.has_other_manifests)
 		find_origins(&e, NULL);
+	if (!old && e.has_neighbors && c->is_quiet_hook && !diff_is_of_other_parent(c) &&
+	    diff_lists_removals(c))
+		print_new_services(&e);
 	ARRAY_EACH(origin, e.origins, new->model->nservices)
 		if (*origin)
 			status = worse_status(status, compare_moved_services(&e, *origin));

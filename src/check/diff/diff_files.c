@@ -91,6 +91,26 @@ static int compare_for_git(struct diff_run *c)
 
 /* ---- all files ---- */
 
+/* Like diff_changed_files(), but never prints nothing, because GitHub refuses a blank comment. */
+static int compare_for_comment(struct diff_run *c)
+{
+	CLEANUP(free_pointer) char *text = NULL;
+	size_t len = 0;
+	FILE *out = c->task.out, *kept = open_memstream(&text, &len);
+
+	c->task.out = kept ? kept : out;
+	const int status = diff_changed_files(c);
+
+	c->task.out = out;
+	if (!kept)
+		return status;
+	fclose(kept);
+	fwrite(text, 1, len, out);
+	if (!len && status == EXIT_OK && !work_ended(&c->task.work_limit))
+		diff_markdown_unchanged(out, c->set->revision);
+	return status;
+}
+
 static int compare_all(struct diff_run *c)
 {
 	const struct input_request *in = c->in;
@@ -98,7 +118,7 @@ static int compare_all(struct diff_run *c)
 	int status = EXIT_OK;
 
 	if (set->revision)
-		status = diff_changed_files(c);
+		status = set->format == DIFF_MARKDOWN ? compare_for_comment(c) : diff_changed_files(c);
 	else if (!diff_files_is_driver(in, set))
 		status = compare_files(c, in->words);
 	else if (in->nwords == 1)

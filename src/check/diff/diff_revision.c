@@ -238,7 +238,12 @@ static int compare_with_parent(struct diff_run *c, const struct input_request *i
 		c->is_used_as_companion = file->is_used_as_companion;
 		status = worse_status(status, compare_with_revision(c, file->path));
 	}
-	return work_ended(&c->task.work_limit) ? status : worse_status(status, report_deleted_files(c));
+	if (work_ended(&c->task.work_limit))
+		return status;
+	status = worse_status(status, report_deleted_files(c));
+	if (c->gets_other_yaml && !diff_is_of_other_parent(c))
+		diff_report_loosened_settings(c);
+	return status;
 }
 
 /* Adds a named file, or the YAML files in a named directory. */

@@ -121,6 +121,11 @@ enum exclusion diff_find_exclusion(struct diff_run *c, const char *path);
 /* Adds each requirement of `old` to a comparison as dropped. diff_leave_out() then judges it. */
 void diff_drop_requirements(struct diff *d, const struct file_version *old);
 
+/* ---- loosened_settings.c ---- */
+
+/* Prints each `fail-on`, `ignore` or `severity` that has become milder. It needs c->deleted. */
+void diff_report_loosened_settings(struct diff_run *c);
+
 /* ---- other_versions.c ---- */
 
 /* Applies --assume and --after to a loaded version. */

@@ -75,6 +75,11 @@ static struct located_file locate_file(struct revision_view *view, const char *p
 	};
 }
 
+const struct settings_file *revision_settings_for(struct revision_view *view, const char *path)
+{
+	return locate_file(view, path).nearest;
+}
+
 bool revision_excludes(struct revision_view *view, const char *path)
 {
 	const struct located_file file = locate_file(view, path);

@@ -38,6 +38,8 @@ void revision_views_release(struct revision_views *views);
 
 /* In these, the file or its directory may be gone. Results are valid as long as the view. */
 bool revision_excludes(struct revision_view *view, const char *path);
+/* Returns the nearest settings, or NULL. */
+const struct settings_file *revision_settings_for(struct revision_view *view, const char *path);
 /* Returns the settings for the workloads in a file, or NULL. */
 const workload_setting_list *revision_workload_settings(struct revision_view *view,
                                                         const char *path);

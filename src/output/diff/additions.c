@@ -5,41 +5,47 @@
 
 enum { MAX_ADDED_ROWS = 8 };
 
-void diff_list_added_risks(const struct diff *d, first_risks *ret)
+void diff_list_risks(const struct diff_file *file, const bool *skipped, first_risks *ret)
 {
-	const struct model *m = diff_model(d, DIFF_NEW);
 	CLEANUP(level_table_release) struct level_table t;
 
-	level_table_begin(&t, d->files[DIFF_NEW].analysis, NULL);
-	for (uint32_t v = 0, n = model_count_own_services(m); v < n; v++)
-		if (d->services[DIFF_NEW][v] == NO_MATCH && d->shards_only[DIFF_NEW][v] &&
-		    !m->services[v].nsurvive)
+	level_table_begin(&t, file->analysis, NULL);
+	for (uint32_t v = 0, n = model_count_own_services(file->model); v < n; v++)
+		if (!skipped[v] && !file->model->services[v].nsurvive)
 			level_table_add_row(&t, v);
 	first_risks_list(&t, ret);
 	VEC_KEEP(risk, ret, risk->harm.requests || risk->harm.missing.flags);
 }
 
-void diff_describe_added(struct document *doc, const struct diff *d)
+void diff_list_added_risks(const struct diff *d, first_risks *ret)
 {
-	CLEANUP(vec_release) first_risks risks = {0};
+	const uint32_t n = diff_model(d, DIFF_NEW)->nservices;
+	CLEANUP(free_pointer) bool *is_known = xcalloc(n + 1ul, sizeof(*is_known));
 
-	diff_list_added_risks(d, &risks);
-	if (!risks.len)
+	for (uint32_t v = 0; v < n; v++)
+		is_known[v] = d->services[DIFF_NEW][v] != NO_MATCH || !d->shards_only[DIFF_NEW][v];
+	diff_list_risks(&d->files[DIFF_NEW], is_known, ret);
+}
+
+void diff_describe_added(struct document *doc, const char *name, const first_risks *risks)
+{
+	if (!risks->len)
 		return;
-	const size_t shown = document_limit(doc, risks.len, MAX_ADDED_ROWS);
+	const size_t shown = document_limit(doc, risks->len, MAX_ADDED_ROWS);
 
 	document_headline(doc, NULL, TONE_PLAIN,
 	                  "{count %zu} [service is|services are] added to {file %s} without 'survive'",
-	                  risks.len, d->files[DIFF_NEW].name);
+	                  risks->len, name);
 	document_headings(doc, "Added", "Smallest harmful failure");
 	doc->wrapping = 1 << 1;
-	ARRAY_EACH(risk, risks.at, shown) {
+	ARRAY_EACH(risk, risks->at, shown) {
 		document_row(doc);
 		document_cell(doc, TONE_PLAIN, "{service %u}", risk->service);
 		document_cell(doc, TONE_PLAIN, "%s", first_risk_text(doc, risk));
 	}
-	if (shown == risks.len)
+	if (shown == risks->len)
 		return;
 	document_row(doc);
-	document_cell(doc, TONE_PLAIN, "and %zu more; 'faultline check' lists them", risks.len - shown);
+	document_cell(doc, TONE_PLAIN, "and %zu more; 'faultline check' lists them",
+	              risks->len - shown);
 }

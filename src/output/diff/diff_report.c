@@ -28,11 +28,13 @@ void diff_text_for_passing_hook(FILE *out, const struct diff *d, struct text_loo
 	CLEANUP(document_release) struct document costs = document_for(diff_model(d, DIFF_NEW), look);
 	CLEANUP(document_release) struct document added = document_for(diff_model(d, DIFF_NEW), look);
 	struct document *const parts[] = {&doc, &costs, &added};
+	CLEANUP(vec_release) first_risks risks = {0};
 	const char *between = "";
 
 	diff_describe_for_passing_hook(&doc, d);
 	diff_describe_costs(&costs, d);
-	diff_describe_added(&added, d);
+	diff_list_added_risks(d, &risks);
+	diff_describe_added(&added, d->files[DIFF_NEW].name, &risks);
 	ARRAY_EACH(part, parts, COUNT_OF(parts)) {
 		if (!(*part)->headline)
 			continue;
@@ -57,6 +59,34 @@ void diff_text_moved(FILE *out, const struct former_file *file, struct text_look
 	diff_describe_moved(&doc, file);
 	VEC_EACH(row, &doc.rows)
 		fprintf(out, "%s\n", row->cells->text);
+}
+
+void diff_text_new_file(FILE *out, const struct diff_file *file, const bool *skipped,
+                        struct text_look look)
+{
+	CLEANUP(document_release) struct document doc = document_for(file->model, look);
+	CLEANUP(vec_release) first_risks risks = {0};
+
+	diff_list_risks(file, skipped, &risks);
+	diff_describe_added(&doc, file->name, &risks);
+	if (doc.headline)
+		document_print(out, &doc, look);
+}
+
+static void describe_loosened(struct document *doc, const char *name, const word_list *changes)
+{
+	document_headline(doc, NULL, TONE_WARNING, "{file %s} now lets more findings pass", name);
+	VEC_EACH(change, changes)
+		document_line(doc, LABEL_WHY, "{text %s}", *change);
+}
+
+void diff_text_loosened(FILE *out, const char *name, const word_list *changes,
+                        struct text_look look)
+{
+	CLEANUP(document_release) struct document doc = {.model = NULL};
+
+	describe_loosened(&doc, name, changes);
+	document_print(out, &doc, look);
 }
 
 /* ---- Markdown ---- */
@@ -138,5 +168,22 @@ void diff_markdown_without_old(FILE *out, const char *name, const char *is,
 	CLEANUP(document_release) struct document doc = {.model = NULL};
 
 	diff_describe_without_old(&doc, name, is, diags);
+	print_markdown(out, &doc);
+}
+
+void diff_markdown_loosened(FILE *out, const char *name, const word_list *changes)
+{
+	CLEANUP(document_release) struct document doc = {.model = NULL};
+
+	describe_loosened(&doc, name, changes);
+	print_markdown(out, &doc);
+}
+
+void diff_markdown_unchanged(FILE *out, const char *revision)
+{
+	CLEANUP(document_release) struct document doc = {.model = NULL};
+
+	document_headline(&doc, NULL, TONE_PLAIN, "No file has relevant differences from {text %s}",
+	                  revision);
 	print_markdown(out, &doc);
 }

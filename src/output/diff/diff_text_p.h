@@ -40,10 +40,12 @@ void diff_describe_moved(struct document *doc, const struct former_file *file);
 void diff_describe_for_passing_hook(struct document *doc, const struct diff *d);
 /* Fills a document for the new model with the gravest accepted costs. It may get no headline. */
 void diff_describe_costs(struct document *doc, const struct diff *d);
-/* Lists the new services without `survive` that one failure harms, the worst first. */
+/* Lists the services without `survive` that one failure harms, the worst first. */
+void diff_list_risks(const struct diff_file *file, const bool *skipped, first_risks *ret);
+/* The same for the new services of a comparison. */
 void diff_list_added_risks(const struct diff *d, first_risks *ret);
-/* Adds a table of those to a document for the new model. It has no headline if there are none. */
-void diff_describe_added(struct document *doc, const struct diff *d);
+/* Adds a table of those to a document for their model. It has no headline if there are none. */
+void diff_describe_added(struct document *doc, const char *name, const first_risks *risks);
 
 /* ---- edit_notes.c: these add lines to a document for any model ---- */
 

@@ -179,3 +179,84 @@
     hook 0 diff --git HEAD
     says u.yaml
     lacks t.yaml
+
+- name: hook-prints-loosened-settings
+  why: Nothing else shows that a commit lets more findings pass.
+  needs: [git]
+  shell: |
+    repository
+    settings() { printf '%s\n' "$@" >.faultline.yaml; hook 0 diff --git HEAD; }
+    settings 'fail-on: error' 'ignore: {FL2: [in]}' 'severity: {FL101: note, FL401: warning}'
+    says "'fail-on' is error instead of warning"
+    says "'ignore' hides FL2 in in"
+    says "'severity' lowers FL101 to note"
+    lacks FL401
+    commit
+    settings 'fail-on: note' 'severity: {FL101: warning, FL401: warning}'
+    lacks .
+    commit
+    git rm -q .faultline.yaml
+    hook 0 diff --git HEAD
+    says "'fail-on' is warning instead of note"
+    says "'severity' lowers FL401 to note"
+    run 0 diff --git HEAD --format markdown .
+    says '### .faultline.yaml now lets more findings pass'
+
+- name: hook-names-services-without-survive-in-a-new-file
+  why: A first commit gets the same notice as a later one. A service that has only moved gets none.
+  needs: [git]
+  shell: |
+    repository
+    design 'locks: {system: zookeeper, replicas: [a1, a2, a3]}' 'fine: {system: etcd, replicas: [a1, b1, c1], survive: [az]}' >new.yaml
+    hook 0 diff --git HEAD
+    says "1 service is added to new.yaml without 'survive'"
+    says 'locks  *down, may lose all if one AZ fails'
+    lacks fine
+    commit
+    { sed '/fine/d' new.yaml; } >other.yaml
+    change new.yaml /locks/d
+    hook 0 diff --git HEAD
+    lacks "without 'survive'"
+
+- name: hook-prints-claims-and-accepted-costs
+  why: Both pass, but a reviewer should see them.
+  needs: [git]
+  shell: |
+    repository
+    design 'pg: {system: patroni, replicas: [a1, b1, c1]}' 'meta: {system: etcd, replicas: [a2, b2]}' >p.yaml
+    commit
+    change p.yaml 's/etcd/stateless/; s/patroni,/& synchronous_mode: true, survive: [az],/'
+    hook 0 diff --git HEAD
+    says 'meta no longer has any data'
+    says 'p.yaml passes at a cost'
+    says "pg needs this 'synchronous_mode'"
+
+- name: markdown-comment-is-never-blank
+  why: GitHub refuses a blank comment.
+  needs: [git]
+  shell: |
+    git init -q .
+    workload StatefulSet app 3 quay.io/coreos/etcd:v3.5.0 >app.yaml
+    commit
+    run 0 diff --git HEAD --format markdown .
+    says '^### No file has relevant differences from HEAD$'
+
+- name: diff-sees-manifests-that-git-diff-overlooks
+  why: Neither a submodule nor assume-unchanged hides a change.
+  needs: [git]
+  shell: |
+    voters() { workload StatefulSet app "$1" quay.io/coreos/etcd:v3.5.0 >app.yaml; }
+    git init -q sub
+    (cd sub && voters 3 && commit)
+    git init -q repo
+    cd repo
+    git -c protocol.file.allow=always submodule -q add ../sub s
+    commit
+    (cd s && voters 1 && commit)
+    run 1 diff --git HEAD .
+    says 's/app.yaml is worse'
+    cd ../sub
+    git update-index --assume-unchanged app.yaml
+    voters 1
+    run 1 diff --git HEAD .
+    says 'app.yaml is worse'

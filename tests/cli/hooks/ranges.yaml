@@ -45,7 +45,8 @@
     says ':q.yaml is worse than .*:p.yaml'
     bad p.yaml
     PRE_COMMIT_TO_REF=parts run 0 diff --git HEAD p.yaml
-    lacks .
+    says "1 service is added to .*:whole.yaml without 'survive'"
+    lacks 'p.yaml\|part.yaml'
 
 - name: hook-lists-a-deleted-placement
   why: Deleting a file passes, as removing a service does, but not silently.
