@@ -246,3 +246,18 @@
   run: diff old.yaml FILE
   exit: 1
   text: ["up to 60 s"]
+
+- name: diff-service-gains-data
+  why: "No number of failures lost data before, which JSON shows as null."
+  yaml: |
+    faultline: 1
+    topology: [n1, n2, n3]
+    services: {s: {system: etcd, replicas: [n1, n2, n3]}}
+  files:
+    old.yaml: |
+      faultline: 1
+      topology: [n1, n2, n3]
+      services: {s: {system: stateless, replicas: [n1, n2, n3]}}
+  run: diff old.yaml FILE --format json
+  exit: 1
+  text: ['"data": \{"node": \{"old": null, "new": 1\}']

@@ -19,39 +19,38 @@ struct application {
 
 /* ---- switchovers ---- */
 
-static bool can_lead(uint8_t role)
+/* Returns a hash of a member, which doesn't tell a primary from a standby. */
+static uint64_t hash_switched_member(domain_id place, uint8_t role)
 {
-	return role == ROLE_VOTER || role == ROLE_STANDBY;
+	return hash_mix(hash_pair(place, role == ROLE_STANDBY ? ROLE_VOTER : role));
 }
 
-/* Lists the old members of a shard in their new order. Returns whether only that has changed. */
-static bool list_switched_members(const struct diff *d, const struct model *old, uint32_t shard,
-                                  member_list *ret)
+/*
+ * Lists the old places of a shard with the new members of each role in that role's positions.
+ * Returns whether these differ, and are the same members.
+ */
+static bool list_switched_members(const struct diff *d, const struct model *old, uint32_t former,
+                                  domain_list *ret)
 {
 	const struct model *new = diff_model(d, DIFF_NEW);
-	const uint32_t former = d->shards[DIFF_NEW][shard], n = shard_size(new, shard);
-	CLEANUP(table_release) struct table position = {0};
-	int64_t more_voters = 0;
-	bool differs = false;
+	const uint32_t shard = d->shards[DIFF_OLD][former], n = shard_size(old, former);
+	uint32_t next[ROLES] = {0};
+	uint64_t balance = 0;
 
-	if (former == NO_MATCH || !d->is_shard_edited[shard] || shard_size(old, former) != n)
+	if (shard == NO_MATCH || !d->is_shard_edited[shard] || shard_size(new, shard) != n)
 		return false;
-	for (uint32_t i = 0; i < n; i++)
-		if (table_find_or_add(&position, hash_mix(shard_places(old, former)[i]), i) != i)
-			return false;
 	for (uint32_t i = 0; i < n; i++) {
-		const domain_id at = d->places[DIFF_NEW][shard_places(new, shard)[i]];
-		const uint32_t was = table_find_or_add(&position, hash_mix(at), n);
-		const uint8_t role = shard_roles(new, shard)[i];
+		const uint8_t role = shard_roles(old, former)[i];
 
-		if (was == n || (role != shard_roles(old, former)[was] &&
-		                 !(can_lead(role) && can_lead(shard_roles(old, former)[was]))))
+		while (next[role] < n && shard_roles(new, shard)[next[role]] != role)
+			next[role]++;
+		if (next[role] == n)
 			return false;
-		more_voters += (role == ROLE_VOTER) - (shard_roles(old, former)[was] == ROLE_VOTER);
-		differs |= was != i || role != shard_roles(old, former)[was];
-		vec_push(ret, (struct listed_member){at, role, (uint16_t)was, NO_DOMAIN});
+		vec_push(ret, d->places[DIFF_NEW][shard_places(new, shard)[next[role]++]]);
+		balance += hash_switched_member(ret->at[i], role) -
+		           hash_switched_member(shard_places(old, former)[i], role);
 	}
-	return differs && !more_voters;
+	return !balance && memcmp(ret->at, shard_places(old, former), n * sizeof(*ret->at)) != 0;
 }
 
 /* Returns a copy of `old` with the switchovers of the services that are no worse themselves. */
@@ -59,24 +58,21 @@ static struct model *apply_switchovers(const struct application *x, const struct
                                        applied_edits *ret)
 {
 	const struct diff *d = x->d;
-	CLEANUP(changed_shards_release) changed_shards changed = {0};
+	struct model *m = model_with_own_services(old);
 
+	m->replicas = arena_copy(&m->arena, m->replicas, m->nreplicas * sizeof(*m->replicas));
 	for (uint32_t former = 0, n = model_count_own_shards(old); former < n; former++) {
-		const uint32_t shard = d->shards[DIFF_OLD][former];
 		const uint32_t v = d->services[DIFF_OLD][model_service_of(old, former)];
-		struct new_members one = {.shard = former};
+		CLEANUP(vec_release) domain_list places = {0};
 
-		if (shard == NO_MATCH || !x->is_wanted[v] || d->service_senses[v] & DIFF_WORSE ||
-		    !list_switched_members(d, old, shard, &one.members)) {
-			vec_free(&one.members);
+		if (v == NO_MATCH || !x->is_wanted[v] || d->service_senses[v] & DIFF_WORSE ||
+		    !list_switched_members(d, old, former, &places))
 			continue;
-		}
-		vec_push(&changed, one);
+		memcpy(&m->replicas[m->first_replica[former]], places.at, places.len * sizeof(*places.at));
 		if (!ret->len || ret->at[ret->len - 1].service != v)
 			vec_push(ret, (struct applied_edit){v, APPLIED_SWITCHOVER, NULL});
 	}
-	return changed.len ? model_with_members(old, changed.at, changed.len) :
-	                     model_with_own_services(old);
+	return m;
 }
 
 /* ---- the rest of the change ---- */

@@ -61,7 +61,7 @@ static void list_arrivals(struct arrivals *x)
 		note_arrivals_of_shard(x, shard);
 }
 
-/* Lists a service, and all that it needs in the other version too, and finds its worst harm there. */
+/* Lists a service with what it needs in both versions, and finds its worst harm in the other. */
 static void begin_service(struct arrivals *x, uint32_t service)
 {
 	const struct diff *d = x->d;

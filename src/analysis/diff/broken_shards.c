@@ -78,10 +78,8 @@ static int compare_increases(const void *a, const void *b)
 void diff_find_failures(struct diff *d)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-	target_counts *counts[DIFF_SIDES];
+	target_counts *const counts[] = {count_all_levels(d, DIFF_OLD), count_all_levels(d, DIFF_NEW)};
 
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-		counts[side] = count_all_levels(d, side);
 	for (place_id p = 0; p < new->ndomains + new->nshared; p++)
 		if (!place_is_hidden(new, p))
 			add_failure(d, counts, d->places[DIFF_NEW][p], p);

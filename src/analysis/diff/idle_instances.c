@@ -33,7 +33,7 @@ static bool has_replica_left(const struct state *s, const struct service *sv)
 	return false;
 }
 
-/* Returns whether nothing is left of a dependency, so that not even a forced quorum brings it back. */
+/* Returns whether nothing is left of a dependency, so that no forced quorum brings it back. */
 static bool has_lost_dependency(struct analysis *a, const struct state *s, uint32_t service)
 {
 	CLEANUP(vec_release) service_list needed = {0};

@@ -153,7 +153,7 @@ static uint64_t count_spread_replicas(const struct model *m, const struct servic
 	return most;
 }
 
-/* Returns whether more members make an old rule impossible, and `now` is the strictest that isn't. */
+/* Returns whether more members make an old rule impossible, and `now` is the strictest left. */
 static bool is_outgrown(const struct diff *d, const uint32_t services[DIFF_SIDES],
                         const struct spread_requirement *old, const struct spread_requirement *now)
 {

@@ -1,6 +1,5 @@
 /* loosened_settings - says which edits of .faultline.yaml let more findings pass */
 #include <string.h>
-#include <strings.h>
 
 #include "base/path.h"
 #include "check/diff/diff_run_p.h"
@@ -47,7 +46,7 @@ static int severity_on_side(const struct compared_settings *s, enum diff_side si
 static void compare_codes_of(struct compared_settings *s, const struct policy_rule *rule)
 {
 	for (const struct rule *code = rules; code->code; code++) {
-		if (strncasecmp(code->code, rule->code, strlen(rule->code)) != 0)
+		if (!code_has_prefix(code->code, rule->code))
 			continue;
 		const int now = severity_on_side(s, DIFF_NEW, code, rule);
 

@@ -167,7 +167,7 @@ static bool is_told_by_tolerance(const struct diff_rows *r, const struct result_
 	return false;
 }
 
-/* The gravest comes first. Each has its own limit of rows, so that many outages can't hide a loss. */
+/* The gravest comes first. Each has its own limit of rows, so that outages can't hide a loss. */
 enum row_topic { TOPIC_GRAVE_LOSS, TOPIC_REQUESTS, TOPIC_LOST_WRITES, TOPIC_TIME };
 
 static enum row_topic topic_of_loss(const struct level_harm *old, const struct level_harm *new)
