@@ -337,6 +337,7 @@ void report_if_without_services(struct check_run *c, const struct input *input,
 	struct diag *d = diag_error(&file->diags, "FL017", m->domains[1].pos,
 	                            "nothing was checked: the file has a topology, but no service");
 
+	c->has_invalid_file = true;
 	diag_identity(&file->diags, d, "nothing was checked");
 	diag_hint(&file->diags, d, "list what runs there under 'services'");
 	d->alternative = "add this file to 'include' in the one that has the services";

@@ -536,3 +536,14 @@
   run: check FILE
   exit: 1
   text: ['warning\[FL105\]', a is the only zone]
+
+- name: topology-without-services-in-a-hook
+  why: No baseline can hold this error, so the hook must not offer one.
+  needs: [git]
+  shell: |
+    repository
+    printf 'faultline: 1\ntopology: [a, b]\n' >p.yaml
+    commit
+    PRE_COMMIT=1 run 1 check -- p.yaml
+    says FL017
+    not grep -i baseline "$out"
