@@ -148,6 +148,7 @@ static bool outlasts_person(struct analysis *a, uint32_t service, enum target ta
 	                             .state = state_at_start(a)};
 	bool does = false;
 
+	state_follow(q.state, &service, 1);
 	state_step_on(q.state, VERB_KILL, f->failed, f->nfailed);
 	for (uint32_t i = 0; i < sv->nshards && !does; i++)
 		does = judge_visited_shard(&q, sv->first_shard + i);
