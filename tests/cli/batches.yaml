@@ -702,26 +702,26 @@
 
           NO SPARE   kafka-min2 has no spare.  broker-13 failed.
 
-          Moves   What should change to evacuate broker-13, which has failed?
-         Shard     On Enter  Change
-        >orders-0  1 edit    move from broker-13 to broker-14
-         orders-1  1 edit    move from broker-13 to broker-11
+          Plan   What should change to evacuate broker-13, which has failed?
+         These edits meet all requirements.
+         - move orders-0 of kafka-min2 from broker-13 to broker-14 (unknown to hall-3)
+         - move orders-1 of kafka-min2 from broker-13 to broker-11 (unknown to hall-1)
 
-         ─ orders-0 ───────────────────────────────────────────────────────────────────
-         orders-0 then meets its requirements.
-         fix:  move orders-0 of kafka-min2 from broker-13 to broker-14
-                 how: run kafka-reassign-partitions.sh --execute with the new broker in
-                 place of the failed one, for every topic, including internal ones such
-                 as __consumer_offsets and __transaction_state, and wait until --verify
-                 reports it as completed
-                 see: the Apache Kafka documentation, "Basic Kafka Operations"
+         Later, by hand, on the real servers
+         - kafka-min2
+             how:  run kafka-reassign-partitions.sh --execute with the new broker in
+                   place of the failed one, for every topic, including internal ones
+                   such as __consumer_offsets and __transaction_state, and wait until
+                   --verify reports it as completed
+             see:  the Apache Kafka documentation, "Basic Kafka Operations"
+
 
 
 
 
 
          ─ start › kill broker-13 ─────────────────────────────────────────────────────
-         ↑↓ choose   Enter apply 2 edits   ? help   Esc back
+         ↑↓ scroll   Enter apply all to the simulation   ? help   Esc back
     - run: diff topics.txt topics.txt
       exit: 0
       facts: |

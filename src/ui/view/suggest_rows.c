@@ -173,6 +173,24 @@ static const char *headline_without_edits(struct plan_writer *w)
 	return document_text(doc, "Nothing has to change: all requirements are met%s.", wait);
 }
 
+static const char *headline_for_harms(struct plan_writer *w, const struct ui *ui)
+{
+	const struct model *m = w->doc.model;
+	const size_t nharmed = w->harms.len;
+	const bool is_exact = !state_partitioned(ui->state) && !state_position(w->real);
+
+	VEC_KEEP(harm, &w->harms,
+	         !m->services[harm->service].may_stop && !m->services[harm->service].outside);
+	if (!w->harms.len)
+		return "These edits meet the requirements of the harmed services.";
+	const bool spares_others = w->scope.service == NO_SERVICE && w->harms.len == nharmed &&
+	                           nharmed < model_count_own_services(m);
+
+	return document_text(&w->doc, "With these edits, %s would survive %s.%s", name_harmed(w),
+	                     is_exact ? "this failure" : "a failure of such domains",
+	                     spares_others ? " It harms no other service." : "");
+}
+
 static const char *choose_headline(struct plan_writer *w, const struct ui *ui)
 {
 	const size_t nunfixed = count_unfixed(w);
@@ -187,10 +205,7 @@ static const char *choose_headline(struct plan_writer *w, const struct ui *ui)
 			&w->doc, "These edits help, but {count %zu} [service needs|services need] more.",
 			nunfixed);
 	if (w->harms.len)
-		return document_text(&w->doc, "With these edits, %s would survive %s.", name_harmed(w),
-		                     state_partitioned(ui->state) || state_position(w->real) ?
-		                         "a failure of such domains" :
-		                         "this failure");
+		return headline_for_harms(w, ui);
 	return w->scope.service == NO_SERVICE ? "These edits meet all requirements." :
 	                                        "These edits meet its requirements.";
 }
@@ -292,7 +307,7 @@ static void write_instructions(struct plan_writer *w)
 		    advice_line_is_repeated(line->label, line->text, &said))
 			continue;
 		if (last == NO_SERVICE)
-			send_row(w, PLAN_ROW_HEADING, "", "How to make these changes on the servers");
+			send_row(w, PLAN_ROW_HEADING, "", "Later, by hand, on the real servers");
 		if (last != line->service)
 			send_row(w, PLAN_ROW_ITEM, "", document_text(&w->doc, "{service %u}", line->service));
 		send_row(w, PLAN_ROW_NOTE, line->label, line->text);

@@ -201,14 +201,8 @@ static void apply_plan(struct ui *ui)
 
 static void label_enter(const struct ui *ui, const char *command, struct strbuf *sb)
 {
-	const struct plan_row *row = overlay_record(ui, 0).at;
-
-	if (strcmp(command, "enter") != 0 || !plan_can_be_applied(ui))
-		return;
-	if (has_edits_below(ui))
-		sb_add(sb, "next page");
-	else
-		sb_add_phrase(sb, NULL, "apply {count %u} [edit|edits]", row->nedits + row->nsettings);
+	if (!strcmp(command, "enter") && plan_can_be_applied(ui))
+		sb_add(sb, has_edits_below(ui) ? "next page" : "apply all to the simulation");
 }
 
 const struct view suggest_view = {

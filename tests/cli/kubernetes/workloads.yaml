@@ -341,24 +341,24 @@
       stdout: |2
          Worst permitted placements (simulation)                           Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-          Moves   What should change?
-         Service  On Enter  Change
-        >etcd     1 edit    move from node-1-1 to node-2-1
-         etcd     1 edit    move from node-1-1 to node-3-1
+          Plan   What should change?
+         These edits meet all requirements.
+         - move etcd from node-1-1 to node-2-1 (zone-1 to zone-2)
+         - move etcd from node-1-1 to node-3-1 (zone-1 to zone-3)
+             why:  'etcd' stops if zone-1 fails
+             cost: writes take 1.5 ms instead of 1 ms (estimated)
 
-         - etcd -------------------------------------------------------------------------------------------
-         etcd then meets its requirements.
-         fix:   move etcd from node-1-1 to node-2-1
-                  how: etcdctl member add --learner, start it, wait until member promote succeeds, and then
-                  10 s more
-                  how: give clients the new address, with a rolling restart if they need one
-                  how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID
-                  how: then run etcdctl member remove for the old one
-                  see: the etcd documentation
-         then:  writes take 1.5 ms instead of 1 ms (estimated)
+         Later, by hand, on the real servers
+         - etcd
+             how:  one at a time: etcdctl member add --learner, start it, wait until member promote
+                   succeeds, and then 10 s more
+             how:  give clients the new address, with a rolling restart if they need one
+             how:  if the old one leads, hand over: etcdctl move-leader MEMBER-ID
+             how:  then run etcdctl member remove for the old one
+             see:  the etcd documentation
 
          - Nothing real is touched. -----------------------------------------------------------------------
-         arrows choose   Enter apply 2 edits   ? help   Esc back
+         arrows scroll   Enter apply all to the simulation   ? help   Esc back
 
 - name: manifests-redis
   why: the chart of Redis with Sentinel, and the same with the value that the finding names

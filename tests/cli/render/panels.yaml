@@ -490,13 +490,13 @@
          - move orders-1 from a3 to b2 (a to b)
              cost: writes take 1.5 ms instead of 1 ms (estimated)
 
-         What to do on the servers afterward
+         Later, by hand, on the real servers
          - orders
              how:  unless the product's procedure differs, add the
                    new copy, wait until it has caught up, update
          lines 1 to 8 of 11
          ─ Nothing real is touched. ───────────────────────────────
-         Enter apply 1 edit   ? help   Esc back
+         Enter apply all to the simulation   ? help   Esc back
     - run: render --keys 2jjS --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
@@ -506,14 +506,14 @@
          These edits meet its requirements.
          - move orders-3 from a2 to b2 (a to b)
 
-         What to do on the servers afterward
+         Later, by hand, on the real servers
          - orders
              how:  unless the product's procedure differs, add the
                    new copy, wait until it has caught up, update
                    any client or peer that lists the old one, hand
          lines 1 to 8 of 10
          ─ Nothing real is touched. ───────────────────────────────
-         Enter apply 1 edit   ? help   Esc back
+         Enter apply all to the simulation   ? help   Esc back
     - run: render --keys 2S --size 60x14 cluster.yaml kill a
       exit: 0
       stdout: |2
@@ -530,7 +530,7 @@
 
          lines 1 to 8 of 15
          ─ start › kill a ─────────────────────────────────────────
-         Enter apply 4 edits   ? help   Esc back
+         Enter apply all to the simulation   ? help   Esc back
     - run: render --keys 2S --size 40x12 cluster.yaml kill a and kill b
       exit: 0
       stdout: |2

@@ -11,7 +11,8 @@
           OUTAGE   2 of 5 services stop; 2 may lose data.  zone-a failed.
 
           Plan   What should change?
-         With these edits, sessions and billing would survive this failure.
+         With these edits, sessions and billing would survive this failure. It harms
+         no other service.
          - move sessions from a4 to c2 (zone-a to zone-c)
              why:  'sessions' stops if zone-a fails
              cost: writes take 1.5 ms instead of 1 ms (estimated)
@@ -24,12 +25,11 @@
          - add 'az' to the 'survive' of billing
              why:  so that 'faultline check' requires it from now on
 
-         How to make these changes on the servers
+         Later, by hand, on the real servers
          - sessions
-             how:  unless the product's procedure differs, add the new copy, wait
-         lines 1 to 16 of 22
+         lines 1 to 16 of 23
          ─ start › kill zone-a ────────────────────────────────────────────────────────
-         ↑↓ scroll   Enter apply 6 edits   ? help   Esc back
+         ↑↓ scroll   Enter apply all to the simulation   ? help   Esc back
       exit: 0
     - {run: "render --keys 'KS<Enter>' --size 80x24", exit: 0, text: [6 edits not saved], not_text: [OUTAGE, DOWN]}
     - {run: "render --keys 'KS<Enter>S' --size 80x24", exit: 0, text: ["Nothing has to change: all requirements are met"]}
@@ -47,7 +47,7 @@
       job: {system: stateless, replicas: [r2, r4], needs: [db]}
   run: render FILE kill a --keys S --size 80x24
   exit: 0
-  text: ["- set 'synchronous_mode: true' for db\n +why: .*\n +cost: commits wait for a standby\n", "(?s)cost:.*on the servers.*patronictl"]
+  text: ["- set 'synchronous_mode: true' for db\n +why: .*\n +cost: commits wait for a standby\n", "(?s)cost:.*on the real servers.*patronictl"]
   not_text: ['(?s)cost: commits.*cost: commits', evacuate]
 
 - name: plan-is-paged-before-it-is-applied
@@ -64,7 +64,7 @@
       db4: {system: primary-standby, replicas: [a4, b4]}
   steps:
     - {run: render FILE kill a --keys S --size 80x24, exit: 0, text: [Enter next page], not_text: [Enter apply, "of db1, db2"]}
-    - {run: "render FILE kill a --keys 'S<Enter>' --size 80x24", exit: 0, text: [Enter apply 20 edits, "of db1, db2"], not_text: [not saved]}
+    - {run: "render FILE kill a --keys 'S<Enter>' --size 80x24", exit: 0, text: [Enter apply all, "of db1, db2"], not_text: [not saved]}
     - {run: "render FILE kill a --keys 'S<Enter><Enter>' --size 80x24", exit: 0, text: [20 edits not saved], not_text: [OUTAGE]}
 
 - name: plan-is-for-the-harmed-services-or-else-the-file

@@ -54,7 +54,7 @@
     - shell: |
         show() { faultline render case.yaml --size 120x30 -k "$1"; }
         for keys in S 'S<Down>'; do
-          show "$keys" | grep -E "Enter apply 2 edits"
+          show "$keys" | grep -E "Enter apply all"
           [ "$(show "$keys" | grep -cE '^ - (move|set) ')" = 2 ]
           show "$keys<Enter>" | grep -E "\b2 edits not saved"
         done
