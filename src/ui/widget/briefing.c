@@ -464,6 +464,7 @@ static void share_rows(struct briefing *b, struct item_room room, int left)
 	deal_first_rows(b, TOPIC_REMINDER, &left);
 	deal_urgent_rows(b, room, &left);
 	complete_first_items(b, TOPIC_SENTENCES, 1, room, &left); /* its end has the cause */
+	complete_first_items(b, TOPIC_NAMES, 1, room, &left);
 	complete_first_items(b, TOPIC_WAY, 2, room, &left);
 	deal_first_rows(b, TOPIC_EXTRA, &left);
 	complete_first_items(b, TOPIC_SENTENCES, 2, room, &left);

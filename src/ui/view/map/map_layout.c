@@ -16,6 +16,7 @@ enum {
 	DIVIDER_W = 2,      /* a gap, and the line */
 	LEAST_NAMES_W = 10, /* of the tree; long names can take up to USUAL_NAMES_W from the table */
 	SHORT_NAMES_W = 11, /* the tree opens rows of this width, whatever the table needs */
+	KEPT_NAMES_W = 13, /* "  ▸ eu-de-01!" stays whole, even if more rows then lack their quorum */
 	USUAL_NAMES_W = 16,
 	OVERDRAWN_W = 8,    /* what names that must differ can take from the column Data */
 	SIDE_LABEL_W = 4,   /* " [1]" */
@@ -149,7 +150,8 @@ static int place_side_by_side(struct ui *ui, const struct table_needs *needs, st
 	struct tree_columns *c = &map->tree_columns;
 	const int room = r.w + 1 - DIVIDER_W - TREE_HARM_W;
 	const int spare_w = room - usual_table_width(needs), most_w = room - least_table_width(needs);
-	const int names_w = least(larger(spare_w, larger(USUAL_NAMES_W, ui->w / 6)), most_w);
+	const int names_w = least(larger(spare_w, larger(USUAL_NAMES_W, ui->w / 6)),
+	                          larger(most_w, KEPT_NAMES_W));
 
 	fill_tree(ui, r.h, larger(spare_w, r.h >= ROOMY_H ? USUAL_NAMES_W : SHORT_NAMES_W));
 	*c = plan_tight_tree(ui, names_w, most_w + OVERDRAWN_W);

@@ -142,6 +142,7 @@ struct placed_row {
 	bool has_next;
 	int end_before; /* the name, the marks and the quorum have to end here */
 	const char *quorum;
+	int quorum_x;
 };
 /* Returns the texts of the nth row on the screen. They belong to the arena. */
 struct placed_row place_service_row(struct arena *arena, const struct ui *ui, size_t nth);

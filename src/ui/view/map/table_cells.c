@@ -74,6 +74,11 @@ static const char *fit_quorum(struct arena *arena, const struct ui *ui,
 	return cells >= LEAST_QUORUM_W ? SEE_DETAILS : "";
 }
 
+static bool is_quorum_text(const char *cell)
+{
+	return *cell && strcmp(cell, SEE_DETAILS) != 0;
+}
+
 void brief_quorum(struct briefing *b, const struct ui *ui, uint32_t shard)
 {
 	const struct shown_shard shown = find_shown_shard(ui, shard);
@@ -142,6 +147,24 @@ static struct placed_verdict place_next_forecast(struct arena *arena, const stru
 		(struct verdict_room){cells[MAP_COLUMN_DATA].x, cells[MAP_COLUMN_NEXT].x, .end = end});
 }
 
+/* A quorum without room in its column can begin right after marks that don't fill theirs. */
+static void place_quorum(struct arena *arena, const struct ui *ui, const struct shown_shard *shown,
+                         struct placed_row *p)
+{
+	const struct service_columns *c = &MAP(ui)->service_columns;
+	const struct rect marks = c->cells[MAP_COLUMN_MARKS], column = c->cells[MAP_COLUMN_QUORUM];
+	const int end = least(column.x + column.w, p->end_before);
+
+	p->quorum = fit_quorum(arena, ui, shown, end - column.x);
+	if (!is_quorum_text(p->quorum)) {
+		CLEANUP(mark_strip_release)
+		struct mark_strip strip = fit_mark_strip(ui, shown->shard, c->marks_form, marks.w);
+
+		p->quorum = fit_quorum(arena, ui, shown, end - marks.x - mark_strip_cells(ui, &strip) - 1);
+	}
+	p->quorum_x = least(column.x, end - text_cells(p->quorum));
+}
+
 struct placed_row place_service_row(struct arena *arena, const struct ui *ui, size_t nth)
 {
 	const struct map *map = MAP(ui);
@@ -164,9 +187,7 @@ struct placed_row place_service_row(struct arena *arena, const struct ui *ui, si
 	p.verdict = own;
 	p.own = place_verdict(arena, ui, &own, room);
 	p.end_before = has_one_row ? p.own.x - 1 : end;
-	p.quorum = fit_quorum(
-		arena, ui, &map->shown.at[nth],
-		least(cells[MAP_COLUMN_QUORUM].w, p.end_before - cells[MAP_COLUMN_QUORUM].x));
+	place_quorum(arena, ui, &map->shown.at[nth], &p);
 	return p;
 }
 
@@ -235,7 +256,7 @@ static void find_told_harm(struct ui *ui)
 		}
 		const struct placed_row p = place_service_row(&arena, ui, nth);
 
-		map->shown.at[nth].lacks_quorum = !*p.quorum || !strcmp(p.quorum, SEE_DETAILS);
+		map->shown.at[nth].lacks_quorum = !is_quorum_text(p.quorum);
 		add_row_to_told(ui, &map->services.at[i], &p, f);
 	}
 }

@@ -111,7 +111,7 @@ static void put_service_row(const struct ui *ui, struct grid *g, size_t nth, str
 	const struct placed_row row = place_service_row(&arena, ui, nth);
 	struct pen name = pen_in_column(ui, g, MAP_COLUMN_NAME, y, &row);
 	struct pen marks = pen_in_column(ui, g, MAP_COLUMN_MARKS, y, &row);
-	struct pen quorum = pen_in_column(ui, g, MAP_COLUMN_QUORUM, y, &row);
+	struct pen quorum = pen_at(g, row.quorum_x, y, text_cells(row.quorum));
 	CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, nth, pen_room(&marks));
 
 	put_service_label(ui, &name, map->service_list.top + nth, legend);

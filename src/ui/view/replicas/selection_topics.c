@@ -120,6 +120,10 @@ void brief_causes_of_failure(struct briefing *b, const struct ui *ui,
 
 void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows)
 {
+	enum { SIDES_PANE_H = 3 }; /* in fewer rows, the sides would push out the harm */
+
+	if (rows > SIDES_PANE_H)
+		brief_sides(b, f->causes, &f->answer);
 	if (rows > 1 ||
 	    damage_count_kinds(&f->damage) == 1) /* otherwise, the headline has the counts */
 		brief_forecast(b, f, rows);
