@@ -150,24 +150,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed   Stop Lose │ Service       Quorum              If us-east-1 fails
-        >▾ us-east-1    -    - │ accounts (4)  ★●●●●   needs 3     → no spare
-          ▸ use1-a      -    - │
-          ▸ use1-b      -    - │ ★ leader  ● replica  (4) worst of 4 shards
-         ▾ us-east-2    -    - │ ● in us-east-1  Stop, Lose = how many services
-          ▸ use2-a      -    - ├── If us-east-1 fails ─────────── press 3 for details ─
-          ▸ use2-b      -    - │ would stop: nothing
-         ▾ us-west-2    -    - │ pauses:     9 s
-          ▸ usw2-a      -    - │
-          ▸ usw2-b      -    - │
-                               │
-                               │
-                               │
-                               │
-                               │
-                               │
-                               │
-         region›az›dc›rack     │
+         If killed    Stop Lose │ Service       Quorum              If us-east-1 fails
+        >▾ us-east-1     -    - │ accounts (4)  ★●●●●   needs 3     → no spare
+          ▸ use1-a       -    - │
+          ▸ use1-b       -    - │ ★ leader  ● replica  (4) worst of 4 shards
+         ▾ us-east-2     -    - │ ● in us-east-1  Stop, Lose = how many services
+          ▸ use2-a       -    - ├── If us-east-1 fails ────────── press 3 for details ─
+          ▸ use2-b       -    - │ would stop: nothing
+         ▾ us-west-2     -    - │ pauses:     9 s
+          ▸ usw2-a       -    - │
+          ▸ usw2-b       -    - │
+                                │
+                                │
+                                │
+                                │
+                                │
+                                │
+                                │
+         region›az›dc›rack›node │
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
          ↑↓ choose   K kill us-east-1   → services   / search   ? help   q quit
     - run: render --panel domains --keys '23' input.yaml
@@ -543,7 +543,7 @@
          - move kv-0 from a2 to c2 (a to c)
              why:  'kv-0' stops if az a fails
              cost: writes take 1.5 ms instead
-         lines 1 to 5 of 18
+         lines 1 to 5 of 19
          ─ start › kill a b ───────────────────
          Enter next page   ? help   Esc back
     # without a selected shard, for the whole file
