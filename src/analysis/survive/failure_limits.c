@@ -3,6 +3,7 @@
 
 #include "model/objectives.h"
 #include "model/shard.h"
+#include "model/topology.h"
 
 /* ---- what has failed ---- */
 

@@ -495,7 +495,8 @@ bool unknown_check_has_other_id(struct unknown_check *c, const struct step *step
 		unknowns_list_with_id(&c->open, c->ids.at[i]->id, &same_id);
 		if (unknown_row(c->ids.at[i])->round != ROUND_UNTRIED ||
 		    unknowns_have_kind(&c->open, INTERPRET_LOCATION) ||
-		    unknowns_have_kind(&c->open, INTERPRET_STATE) || id_harms(c, i, &same_id, step, &unused))
+		    unknowns_have_kind(&c->open, INTERPRET_STATE) ||
+		    id_harms(c, i, &same_id, step, &unused))
 			return true;
 	}
 	return false;

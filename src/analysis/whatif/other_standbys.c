@@ -4,7 +4,9 @@
 #include "base/table.h"
 #include "engine/missing_data.h"
 #include "model/members.h"
+#include "model/service.h"
 #include "model/shard.h"
+#include "model/topology.h"
 
 enum { MAX_CANDIDATES = 12 }; /* further standbys of a shard keep their role */
 

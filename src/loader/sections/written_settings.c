@@ -3,6 +3,7 @@
 
 #include "loader/sections/service_keys_p.h"
 #include "loader/system/system_p.h"
+#include "loader/values_p.h"
 #include "model/changed_model.h"
 
 /* Returns the member of a draft that a field with a single text fills, or NULL for other fields. */
