@@ -23,7 +23,7 @@
 /* It pauses for an hour if it needs etcd, and that is slow. */
 #define PATRONI(keys) \
 	"  etcd: {system: etcd, replicas: [a1, b1, c1]}\n" \
-	"  db: {system: postgres-patroni, replicas: [d1, e1], " keys "}\n"
+	"  db: {system: postgres-patroni, replicas: [c2, d1, e1], " keys "}\n"
 #define SLOW_ETCD "doubts:\n" VALUE(slow, etcd, "detect: 1h")
 /* Its last copy lags, and is all that is left if u1 is in zone a. */
 #define LAGGING(keys) \

@@ -124,10 +124,14 @@ static void a_service_in_the_file__is_no_premise(void **state)
 	(void)state;
 	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [a, b, c]}\n"
 	                    "  db: {system: redis-sentinel, needs: {s: freeze}, replicas: [a, b]}\n", "kill a", "");
-	/* without `needs`, its own members decide */
+	/* without `needs`, its own members decide, and it may have other sentinels beside them */
+	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [c, d, e]}\n"
+	                    "  db: {system: redis-sentinel, replicas: [a, b, c]}\n",
+	               "kill a", "assumes: db keeps a majority of sentinels");
 	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [c, d, e]}\n"
 	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n",
-	               "kill a", "assumes: db keeps a majority of sentinels");
+	               "kill a",
+	               "unknown: db depends on a majority of sentinels, but has no 'needs' for them");
 	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [a, b]}\n"
 	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n",
 	               "kill a",
