@@ -83,7 +83,8 @@ class RealSettings:
         conditions = {key: self.CONDITIONS.get(patterns, patterns.split()[0])
                       for key, patterns in self.row.get("with", {}).items() if not patterns.startswith("absent")}
         machines = conditions.pop("machines", "4" if "4" in conditions.values() else "3")
-        conditions.pop("regions", None)
+        for count in "regions", "servers", "sites", "witnesses":  # of members, and no keys
+            conditions.pop(count, None)
         conditions |= {key: "5m" for key in conditions if key in ("lag", "rpo")}
         needs_layout = any(system in row.get("names", []) and "alone" in row and not {"plain", "likely", "on_machines"} & set(row)
                            for row in rows("ambiguous.yaml"))
