@@ -222,11 +222,6 @@ static void add_weaker_shard(struct strbuf *sb, const struct diff *d, uint32_t s
 	if (d->shard_senses[shard] & DIFF_WORSE)
 		add_lower_tolerance(sb, m, "{shard %u}", shard,
 		                    &d->shard_examples[model_service_of(m, shard)][true]);
-	else if (d->copies[shard].sense == DIFF_WORSE)
-		sb_add_phrase(sb, m, "{shard %u} then has all its copies in one {kind %u}", shard,
-		              d->copies[shard].level);
-	else if (d->shared_senses[shard] & DIFF_WORSE)
-		sb_add_phrase(sb, m, "the failure of one shared domain can then break {shard %u}", shard);
 }
 
 static void add_grown_finding(struct strbuf *sb, const struct extent_change *change)
@@ -271,9 +266,14 @@ static void add_worse_measure(struct strbuf *sb, const struct setting_change *c)
 		              c->at[DIFF_NEW], c->at[DIFF_OLD]);
 }
 
-/* The regressions of a fix have the other ways in which a failure does more harm. */
-static void add_lost_recovery(struct strbuf *sb, const struct model *m, const struct harm_change *c)
+static void add_weak_spot(struct strbuf *sb, const struct model *m, const struct harm_change *c)
 {
+	if (c->sense == DIFF_WORSE && c->scale != SCALE_TIME)
+		sb_add_phrase(sb, m,
+		              c->scale == SCALE_DATA ?
+		                  "{service %u} can then lose more data if {place %u} fails" :
+		                  "more requests to {service %u} then fail if {place %u} fails",
+		              c->service, c->place);
 	if (c->sense != DIFF_WORSE || c->scale != SCALE_TIME || !c->at[DIFF_NEW].nstopped)
 		return;
 	if (c->at[DIFF_NEW].wait == DURATION_NONE)
@@ -301,6 +301,6 @@ const char *name_lesser_cost(struct adviser *adviser, const struct diff *d)
 	for (size_t i = 0; i < d->requirements.len && !text.len; i++)
 		add_worse_measure(&text, &d->requirements.at[i]);
 	for (size_t i = 0; i < d->harm_changes.len && !text.len; i++)
-		add_lost_recovery(&text, m, &d->harm_changes.at[i]);
+		add_weak_spot(&text, m, &d->harm_changes.at[i]);
 	return text.len ? arena_strdup(adviser->results, sb_text(&text)) : NULL;
 }

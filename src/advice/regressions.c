@@ -216,10 +216,10 @@ static void list_harm_of_level(struct regression_search *s, const struct level_e
 
 /* Lists the harm to a service, whose events begin at index *at. Moves *at behind them. */
 static void list_harm(struct regression_search *s, uint32_t service, const compared_events *all,
-                      size_t *at)
+                      bool is_partition, size_t *at)
 {
 	while (*at < all->len && all->at[*at].service == service) {
-		struct level_events level = {&all->at[*at], .is_partition = all == &s->d->tried_partitions};
+		struct level_events level = {&all->at[*at], .is_partition = is_partition};
 
 		for (; *at < all->len && all->at[*at].service == service &&
 		       all->at[*at].level == level.at->level;
@@ -258,15 +258,16 @@ static int by_subject(const void *a, const void *b)
 void regressions_list(struct diff *d, const struct model_change *change, regression_list *ret)
 {
 	struct regression_search s = {.d = d, .m = diff_model(d, DIFF_NEW), .ret = ret};
-	CLEANUP(vec_release) compared_events failures = {0};
+	CLEANUP(vec_release) compared_events failures = {0}, partitions = {0};
 	size_t failure = 0, partition = 0;
 
-	diff_list_failures(d, &failures);
+	diff_list_events(d, &d->harms.services, &failures);
+	diff_list_events(d, &d->harms.partitions, &partitions);
 	mark_places_of_moves(&s, change);
 	for (uint32_t v = 0, n = model_count_own_services(s.m); v < n; v++) {
 		vec_clear(&s.moved);
-		list_harm(&s, v, &failures, &failure);
-		list_harm(&s, v, &d->tried_partitions, &partition);
+		list_harm(&s, v, &failures, false, &failure);
+		list_harm(&s, v, &partitions, true, &partition);
 		if (!d->is_edited[v] || d->services[DIFF_NEW][v] == NO_MATCH)
 			continue;
 		list_lower_tolerances(d, v, ret);

@@ -56,7 +56,7 @@ typedef VEC(struct regression) regression_list;
  */
 void regressions_list(struct diff *d, const struct model_change *change, regression_list *ret);
 
-/* slower_writes.c: adds those of REGRESSION_SLOWER. `failures` is from diff_list_failures(). */
+/* slower_writes.c: adds those of REGRESSION_SLOWER. `failures` is from diff_list_events(). */
 void find_slower_writes(const struct diff *d, uint32_t service, const compared_events *failures,
                         regression_list *ret);
 

@@ -975,9 +975,9 @@
         y: {replicas: [b, d]}
       rules: {a-rule: {sql: "SELECT 1\n-- # faultline:ignore FL414 -- is text\nWHERE 0\n"}}
   run: diff old.yaml new.yaml
-  exit: 1
+  exit: 0
   says: |
-    new.yaml is worse than old.yaml
+    new.yaml is better than old.yaml
   not_text: ['the file']
 
 - name: diff-own-outage-isnt-a-dependency

@@ -439,9 +439,8 @@
           error FL201  'orders-0' stops if az a fails
           note FL408   'orders-0' can lose writes if az a fails while replicas lag
 
-          Better           What                         Before     Now
-          orders           if one shared domain fails   READ-ONLY  pauses 9 s
-          orders/orders-0  one shared domain breaks it  yes        no
+          Better  What                        Before     Now
+          orders  if one shared domain fails  READ-ONLY  pauses 9 s
 
           Changed          What                   Before  Now
           orders/orders-0  replica                n4      n3
@@ -452,9 +451,8 @@
       stdout: |
         old.yaml is worse than worse.yaml, but better in some respects
 
-          Worse            What                         Before      Now
-          orders           if one shared domain fails   pauses 9 s  READ-ONLY
-          orders/orders-0  one shared domain breaks it  no          yes
+          Worse   What                        Before      Now
+          orders  if one shared domain fails  pauses 9 s  READ-ONLY
 
           Better  What                                   Before     Now
           orders  AZ failures survived (writes)          0          1
@@ -475,11 +473,10 @@
       stdout: |
         renamed.yaml is better than old.yaml
 
-          Better           What                         Before           Now
-          orders           if one shared domain fails   READ-ONLY        pauses 9 s
-          kv               if one shared domain fails   DOWN             pauses 2 s
-          kv               if one shared domain fails   may lose writes  safe
-          orders/orders-0  one shared domain breaks it  yes              no
+          Better  What                        Before           Now
+          orders  if one shared domain fails  READ-ONLY        pauses 9 s
+          kv      if one shared domain fails  DOWN             pauses 2 s
+          kv      if one shared domain fails  may lose writes  safe
 
           Changed        What                      Before     Now
           if feed fails  shards without writes     2          0
@@ -515,11 +512,10 @@
       stdout: |
         renamed.yaml is better than old.yaml
 
-          Better           What                         Before           Now
-          orders           if one shared domain fails   READ-ONLY        pauses 9 s
-          kv               if one shared domain fails   DOWN             pauses 2 s
-          kv               if one shared domain fails   may lose writes  safe
-          orders/orders-0  one shared domain breaks it  yes              no
+          Better  What                        Before           Now
+          orders  if one shared domain fails  READ-ONLY        pauses 9 s
+          kv      if one shared domain fails  DOWN             pauses 2 s
+          kv      if one shared domain fails  may lose writes  safe
 
           Changed        What                      Before     Now
           if feed fails  shards without writes     2          0
@@ -543,9 +539,8 @@
           error FL201  'orders-0' stops if az a fails
           note FL408   'orders-0' can lose writes if az a fails while replicas lag
 
-          Better           What                         Before     Now
-          orders           if one shared domain fails   READ-ONLY  pauses 9 s
-          orders/orders-0  one shared domain breaks it  yes        no
+          Better  What                        Before     Now
+          orders  if one shared domain fails  READ-ONLY  pauses 9 s
 
           Changed          What                   Before  Now
           orders/orders-0  replica                n4      n3

@@ -60,14 +60,7 @@ struct tolerance_change {
 	uint32_t service;  /* service and level of the new file */
 	uint8_t level;
 	int32_t at[DIFF_SIDES][TARGETS]; /* the tolerances, as in struct tolerance */
-	int32_t enough;                  /* a tolerance may fall to this number */
-	bool is_accepted;                /* see DIFF_ACCEPTED */
-};
-
-/* a shard with all copies in one domain of a level, only now (worse) or only before (better) */
-struct copies_change {
-	uint8_t level; /* the widest such level in the new file; 0: no change */
-	uint8_t sense; /* DIFF_WORSE or DIFF_BETTER */
+	unsigned senses[TARGETS];        /* one enum diff_sense, or 0 */
 };
 
 /* a domain whose failure breaks a different number of shards than before */
@@ -169,8 +162,7 @@ struct diff {
 	struct harm_table harms;
 	const struct service_results *worst[DIFF_SIDES]; /* [service of the new file] from `harms` */
 	const struct service_results *worst_with_other_roles[DIFF_SIDES];
-	compared_events tried_partitions;                /* in the order of services and levels */
-	result_changes results[DESIGN_EVENTS];           /* in the same order */
+	result_changes results[DESIGN_EVENTS];           /* in the order of services and levels */
 	VEC(struct breakage_change) breakages;           /* in the order of services */
 	VEC(struct harm_change) harm_changes;            /* by service, the gravest first */
 	VEC(struct tolerance_change) tolerances; /* in the order of services */
@@ -179,9 +171,8 @@ struct diff {
 	bool *falls_to_zero; /* [shard of the new file] one failure breaks it only now */
 	/* [service of the new file][is it worse] the widest change of the first such shard */
 	struct tolerance_change (*shard_examples)[2];
-	struct copies_change *copies;            /* [shard of the new file] */
-	/* [shard of the new file] WORSE: one shared domain breaks it only now; BETTER: only before */
-	uint8_t *shared_senses;
+	/* [shard of the new file] as one failure wipes it out, or a shared domain breaks it */
+	uint8_t *harm_senses;
 	VEC(struct failure_change) failures;         /* those with the largest increase first */
 	VEC(struct replica_change) moves;
 	VEC(struct setting_change) requirements, parameters;
@@ -237,7 +228,9 @@ struct tolerance_changes diff_tolerances_of(const struct diff *d, uint32_t servi
 /* Returns the enum diff_sense bits for a shard of the new file. */
 static inline unsigned diff_senses_of_shard(const struct diff *d, uint32_t shard)
 {
-	return d->shard_senses[shard] | d->copies[shard].sense | d->shared_senses[shard];
+	return d->shard_senses[shard] |
+	       (d->harm_senses[shard] &
+	        d->service_senses[model_service_of(diff_model(d, DIFF_NEW), shard)]);
 }
 
 /* Returns DIFF_WORSE, DIFF_BETTER, or 0 for no change. `more` is what an increase means. */
@@ -251,17 +244,13 @@ static inline unsigned diff_sense_of_more(int64_t before, int64_t now, enum diff
 /* Returns one enum diff_sense, or 0 if the tolerance for this target is the same. */
 static inline unsigned diff_sense_of_tolerance(const struct tolerance_change *c, enum target t)
 {
-	const unsigned sense = diff_sense_of_more(c->at[DIFF_OLD][t], c->at[DIFF_NEW][t], DIFF_BETTER);
-
-	if (sense == DIFF_WORSE && c->at[DIFF_NEW][t] >= c->enough)
-		return DIFF_CHANGED;
-	return sense == DIFF_WORSE && c->is_accepted ? DIFF_ACCEPTED : sense;
+	return c->senses[t];
 }
 
 /*
- * Lists the failures that reach the affected services, in the order of services and
- * levels. `results` only has the worst of each level; these tell which domains do the harm.
+ * Lists the rows of `harms` about services in pairs, in the order of services and levels. `results`
+ * only has the worst of each level; these tell which domains do the harm.
  */
-void diff_list_failures(struct diff *d, compared_events *ret);
+void diff_list_events(const struct diff *d, const harm_rows *rows, compared_events *ret);
 
 #endif

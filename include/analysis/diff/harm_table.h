@@ -45,6 +45,7 @@ typedef VEC(struct harm_row) harm_rows;
 struct harm_table {
 	harm_rows services;
 	harm_rows with_other_roles; /* the same for each distinct choice of roles but the listed one */
+	harm_rows partitions;       /* the same if a domain is cut off; only `worst` is set */
 	harm_rows shards;           /* the old shards that the edit can affect; without short pauses */
 };
 

@@ -19,40 +19,6 @@ struct application {
 
 /* ---- switchovers ---- */
 
-/* Returns a hash of a member, which doesn't tell a primary from a standby. */
-static uint64_t hash_switched_member(domain_id place, uint8_t role)
-{
-	return hash_mix(hash_pair(place, role == ROLE_STANDBY ? ROLE_VOTER : role));
-}
-
-/*
- * Lists the old places of a shard with the new members of each role in that role's positions.
- * Returns whether these differ, and are the same members.
- */
-static bool list_switched_members(const struct diff *d, const struct model *old, uint32_t former,
-                                  domain_list *ret)
-{
-	const struct model *new = diff_model(d, DIFF_NEW);
-	const uint32_t shard = d->shards[DIFF_OLD][former], n = shard_size(old, former);
-	uint32_t next[ROLES] = {0};
-	uint64_t balance = 0;
-
-	if (shard == NO_MATCH || !d->is_shard_edited[shard] || shard_size(new, shard) != n)
-		return false;
-	for (uint32_t i = 0; i < n; i++) {
-		const uint8_t role = shard_roles(old, former)[i];
-
-		while (next[role] < n && shard_roles(new, shard)[next[role]] != role)
-			next[role]++;
-		if (next[role] == n)
-			return false;
-		vec_push(ret, d->places[DIFF_NEW][shard_places(new, shard)[next[role]++]]);
-		balance += hash_switched_member(ret->at[i], role) -
-		           hash_switched_member(shard_places(old, former)[i], role);
-	}
-	return !balance && memcmp(ret->at, shard_places(old, former), n * sizeof(*ret->at)) != 0;
-}
-
 /* Returns a copy of `old` with the switchovers of the services that are no worse themselves. */
 static struct model *apply_switchovers(const struct application *x, const struct model *old,
                                        applied_edits *ret)
@@ -65,8 +31,9 @@ static struct model *apply_switchovers(const struct application *x, const struct
 		const uint32_t v = d->services[DIFF_OLD][model_service_of(old, former)];
 		CLEANUP(vec_release) domain_list places = {0};
 
-		if (v == NO_MATCH || !x->is_wanted[v] || d->service_senses[v] & DIFF_WORSE ||
-		    !list_switched_members(d, old, former, &places))
+		if (d->shards[DIFF_OLD][former] == NO_MATCH || !x->is_wanted[v] ||
+		    d->service_senses[v] & DIFF_WORSE || !d->is_shard_edited[d->shards[DIFF_OLD][former]] ||
+		    !diff_list_switched_members(d, old, former, &places))
 			continue;
 		memcpy(&m->replicas[m->first_replica[former]], places.at, places.len * sizeof(*places.at));
 		if (!ret->len || ret->at[ret->len - 1].service != v)
@@ -128,15 +95,11 @@ static bool *find_candidates(const struct diff *d, const applied_edits *applied)
 /* Marks the services whose data is worse off in a single event. */
 static void mark_worse_data(const struct diff *d, bool *ret)
 {
-	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
-		VEC_EACH(c, results)
-			ret[c->service] |= c->loss_sense == DIFF_WORSE ||
-			                   (c->requests_sense == DIFF_WORSE &&
-			                    c->at[DIFF_NEW].requests == HEALTH_SPLIT_BRAIN);
-	VEC_EACH(c, &d->harm_changes)
-		ret[c->service] |= c->sense == DIFF_WORSE && c->scale == SCALE_DATA;
-	VEC_EACH(c, &d->breakages)
-		ret[c->service] |= c->sense == DIFF_WORSE && c->target == TARGET_DATA;
+	CLEANUP(vec_release) aspects all = {0};
+
+	diff_list_aspects(d, &all);
+	VEC_EACH(a, &all)
+		ret[a->service] |= *a->sense == DIFF_WORSE && a->costs_data;
 }
 
 /*
@@ -193,38 +156,22 @@ static void refuse_loss_of_data(const struct application *x, bool *is_accepted)
 
 /* ---- accepting ---- */
 
-static void accept_sense(unsigned *sense, bool is_accepted)
-{
-	if (is_accepted && *sense == DIFF_WORSE)
-		*sense = DIFF_ACCEPTED;
-}
-
 /* Turns the worse results of services into accepted ones. Findings and requirements stay. */
-static void accept_costs(struct diff *d, bool *is_accepted)
+static void accept_costs(struct diff *d, const bool *is_accepted)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
+	CLEANUP(vec_release) aspects all = {0};
 
-	for (uint32_t v = 0; v < m->nservices; v++) {
-		const struct service *sv = &m->services[v];
-
-		is_accepted[v] = is_accepted[service_owner(m, v)];
-		for (uint32_t i = 0; is_accepted[v] && i < sv->nshards; i++)
-			diff_withdraw_from_shard(d, sv->first_shard + i, DIFF_WORSE);
-	}
-	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
-		VEC_EACH(c, results) {
-			accept_sense(&c->requests_sense, is_accepted[c->service]);
-			accept_sense(&c->loss_sense, is_accepted[c->service]);
-		}
-	VEC_EACH(c, &d->harm_changes)
-		accept_sense(&c->sense, is_accepted[c->service]);
-	VEC_EACH(c, &d->breakages)
-		accept_sense(&c->sense, is_accepted[c->service]);
-	VEC_EACH(c, &d->tolerances)
-		c->is_accepted |= is_accepted[c->service];
+	diff_list_aspects(d, &all);
+	VEC_EACH(a, &all)
+		if (*a->sense == DIFF_WORSE && is_accepted[service_owner(m, a->service)])
+			*a->sense = DIFF_ACCEPTED;
 	VEC_EACH(c, &d->requirements)
-		if (c->measure != MEASURES_SETTING || c->in_sync >= 2)
-			accept_sense(&c->sense, is_accepted[diff_service_named(d, c->service)]);
+		if (diff_gives_up_spare_copies(c) && is_accepted[diff_service_named(d, c->service)])
+			c->sense = DIFF_ACCEPTED;
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (is_accepted[service_owner(m, v)])
+			diff_withdraw_from_shards(d, v, DIFF_WORSE);
 	diff_judge(d);
 }
 

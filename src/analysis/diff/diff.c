@@ -24,9 +24,7 @@ struct diff *diff_begin(const struct diff_file files[DIFF_SIDES])
 		d->shards[side] = make_unmatched_map(&d->arena, m->nshards);
 	}
 	d->shard_senses = arena_alloc(&d->arena, (size_t)files[DIFF_NEW].model->nshards + 1);
-	d->shared_senses = arena_alloc(&d->arena, (size_t)files[DIFF_NEW].model->nshards + 1);
-	d->copies = arena_alloc(&d->arena, ((size_t)files[DIFF_NEW].model->nshards + 1) *
-	                                       sizeof(*d->copies));
+	d->harm_senses = arena_alloc(&d->arena, (size_t)files[DIFF_NEW].model->nshards + 1);
 	diff_pair_levels(d);
 	diff_pair_places(d);
 	diff_pair_shards(d);
@@ -54,10 +52,8 @@ static void conclude_diff(struct diff *d)
 		diff_find_uncovered_doubts(d);
 		diff_find_extents(d);
 		diff_withdraw_doubtful_findings(d);
+		diff_find_spare_tolerance(d);
 	}
-	diff_find_spare_tolerance(d);
-	VEC_KEEP(c, &d->breakages, c->sense != DIFF_BETTER || !d->is_more_doubtful[c->service]);
-	VEC_KEEP(c, &d->harm_changes, c->sense != DIFF_BETTER || !d->is_more_doubtful[c->service]);
 	diff_judge(d);
 }
 
@@ -81,7 +77,6 @@ struct diff *diff_compare(const struct diff_file files[DIFF_SIDES], const bool *
 	diff_find_partitions(d);
 
 	diff_find_tolerances(d);
-	diff_find_copies(d);
 	diff_withdraw_doubtful_gains(d);
 	diff_find_total_losses(d);
 	conclude_diff(d);
@@ -155,7 +150,7 @@ void diff_free(struct diff *d)
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		vec_free(results);
 	free_all(d->harms.services.at, d->harms.with_other_roles.at, d->harms.shards.at);
-	free_all(d->tried_partitions.at, d->breakages.at, d->harm_changes.at);
+	free_all(d->harms.partitions.at, d->breakages.at, d->harm_changes.at);
 	free_all(d->service_renames.at, d->shard_renames.at, d->reduced_shared.at);
 	table_release(&d->renamed);
 	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->requirements.at,

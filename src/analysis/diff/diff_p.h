@@ -28,6 +28,15 @@ static inline uint64_t diff_name_key(const char *service, const char *shard)
 	return hash_mix(hash_bytes(service, strlen(service))) + hash_bytes(shard, strlen(shard));
 }
 
+/* ---- spellings.c ---- */
+
+/*
+ * Lists the old places of a shard with the new members of each role in that role's positions.
+ * Returns whether these differ, and are the same members.
+ */
+bool diff_list_switched_members(const struct diff *d, const struct model *old, uint32_t former,
+                                domain_list *ret);
+
 /* ---- replica_changes.c ---- */
 
 /* Lists the replicas that changed in `moves`. */
@@ -85,11 +94,15 @@ void diff_pair_places(struct diff *d);
 /* Sets `is_edited`, `is_shard_edited` and `is_affected`. It needs `parameters`. */
 void diff_find_edited_services(struct diff *d);
 
-/* ---- single_failures.c and harm_table.c ---- */
+/* ---- single_failures.c, partitions.c and harm_table.c ---- */
 
-/* Lists rows without a subject and a harm: the failures that can reach what a state follows. */
+/* Returns a row without a subject and a harm. Its level is 0 unless both files have that. */
+struct harm_row diff_row_of_place(const struct diff *d, enum diff_side side, place_id p);
+/* Lists such rows in an empty `ret`: the failures that can reach what a state follows. */
 void diff_list_single_failures(const struct diff *d, enum diff_side side, const struct analysis *a,
                                const struct state *s, harm_rows *ret);
+/* Adds the partitions of a side to `harms`. `is_swept` is [service of the new file]. */
+void diff_try_partitions(struct diff *d, enum diff_side side, const bool *is_swept);
 /* Sets `harms`. They are empty if the work limit ends. */
 void diff_fill_harm_table(struct diff *d);
 
@@ -160,7 +173,7 @@ struct arrivals {
 void diff_allow_arrivals(struct arrivals *x, uint32_t service, const struct level_pairs *level);
 void arrivals_release(struct arrivals *x);
 
-/* Sets `harm_changes` and `shared_senses`. It needs `worst` and `claims`. */
+/* Sets `harm_changes` and `harm_senses`. It needs `worst` and `claims`. */
 void diff_find_weak_spots(struct diff *d);
 
 /* ---- broken_shards.c ---- */
@@ -177,22 +190,39 @@ void diff_find_total_losses(struct diff *d);
 
 /* ---- spare_tolerance.c ---- */
 
-/* Lowers `enough` in `tolerances`, and corrects `shard_senses`. */
+/* Copies and in-sync replicas beyond the second only protect writes from several failures. */
+static inline bool diff_gives_up_spare_copies(const struct setting_change *c)
+{
+	return c->sense == DIFF_WORSE && (c->in_sync >= 2 || c->measure == MEASURES_TOTAL_LOSS);
+}
+/* Corrects the senses in `tolerances` and `shard_senses`. */
 void diff_find_spare_tolerance(struct diff *d);
 
 /* ---- verdict.c ---- */
 
 /* Sets `service_senses` and `senses` from the changes. */
 void diff_judge(struct diff *d);
-/* Drops the changes of a shard of the new file that have one sense. */
-void diff_withdraw_from_shard(struct diff *d, uint32_t shard, unsigned sense);
+/* Takes a sense from `shard_senses` of a service of the new file. */
+void diff_withdraw_from_shards(struct diff *d, uint32_t service, unsigned sense);
+
+/* One way in which a service differs: a part of a change in one of the lists of a comparison. */
+struct aspect {
+	unsigned *sense;
+	uint32_t service;
+	uint8_t level;
+	/* an enum design_event for the worst of those, or one of these */
+	enum { OF_COUNT = DESIGN_EVENTS, OF_BREAKAGE, OF_TOLERANCE } kind;
+	unsigned part; /* enum harm_scale, or for the last two kinds enum target */
+	bool costs_data;
+};
+typedef VEC(struct aspect) aspects;
+/* Lists those of all results, counts and tolerances. diff_judge() drops any whose sense is 0. */
+void diff_list_aspects(const struct diff *d, aspects *ret);
 
 /* ---- tolerance_changes.c ---- */
 
 /* Sets `tolerances` for matched services, and `shard_senses` and `shard_examples` for shards. */
 void diff_find_tolerances(struct diff *d);
-/* Sets `copies`: the shards that have all copies in one domain in only one of the files. */
-void diff_find_copies(struct diff *d);
 /* Sets `first_tolerance`, after a change of `tolerances`. */
 void diff_index_tolerances(struct diff *d);
 

@@ -12,19 +12,10 @@ struct gain_review {
 };
 
 /* Returns whether any service has a gain. */
-static bool find_services_with_gains(const struct gain_review *r)
+static bool find_services_with_gains(const struct gain_review *r, const aspects *all)
 {
-	const struct diff *d = r->d;
-
-	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
-		VEC_EACH(c, results)
-			r->has_gain[c->service] |= ((c->requests_sense | c->loss_sense) & DIFF_BETTER) != 0;
-	VEC_EACH(c, &d->tolerances)
-		for (enum target t = 0; t < TARGETS; t++)
-			r->has_gain[c->service] |= diff_sense_of_tolerance(c, t) == DIFF_BETTER;
-	for (uint32_t shard = 0; shard < r->m->nshards; shard++)
-		if (diff_senses_of_shard(d, shard) & DIFF_BETTER)
-			r->has_gain[model_service_of(r->m, shard)] = true;
+	VEC_EACH(a, all)
+		r->has_gain[a->service] |= *a->sense == DIFF_BETTER;
 	return memchr(r->has_gain, true, r->m->nservices);
 }
 
@@ -79,10 +70,11 @@ static void doubt_claimed_gains(const struct gain_review *r)
 			continue;
 		memset(r->doubted[v].has, true, sizeof(r->doubted[v].has));
 		r->d->is_more_doubtful[v] = true;
+		diff_withdraw_from_shards(r->d, v, DIFF_BETTER);
 	}
 	VEC_EACH(c, &r->d->tolerances)
 		for (enum target t = 0; t < TARGETS && rests_on_claim[c->service]; t++)
-			c->at[DIFF_NEW][t] = MIN(c->at[DIFF_NEW][t], c->at[DIFF_OLD][t]);
+			c->senses[t] &= ~(unsigned)DIFF_BETTER;
 }
 
 /* ---- other unknowns ---- */
@@ -114,6 +106,10 @@ static void limit_gain(const struct gain_review *r, struct tolerance_change *c,
 		if (sure > 0 && !is_new_unknown(r->d, u))
 			continue;
 		c->at[DIFF_NEW][t] = MAX(sure, c->at[DIFF_OLD][t]);
+		if (sure <= c->at[DIFF_OLD][t]) {
+			c->senses[t] = 0;
+			diff_withdraw_from_shards(r->d, c->service, DIFF_BETTER); /* which are as stated */
+		}
 		r->doubted[c->service].has[c->level] |= sure < 1;
 		/* a shared domain has no tolerance of its own, and can take the same machines */
 		r->doubted[c->service].has[level_index(LEVEL_SHARED)] |= sure < 1;
@@ -138,49 +134,6 @@ static void limit_gains_under(const struct interpreted_analysis *under, void *re
 
 /* ---- withdrawing ---- */
 
-static bool is_doubted(const struct gain_review *r, uint32_t service, uint8_t level)
-{
-	return r->doubted[service].has[level_index(level)];
-}
-
-/* Returns whether anything is left of the change. */
-static bool withdraw_result(const struct gain_review *r, struct result_change *c)
-{
-	if (!is_doubted(r, c->service, c->level) ||
-	    !((c->requests_sense | c->loss_sense) & DIFF_BETTER))
-		return true;
-	c->requests_sense &= ~(unsigned)DIFF_BETTER;
-	c->loss_sense &= ~(unsigned)DIFF_BETTER;
-	return c->requests_sense || c->loss_sense;
-}
-
-static void withdraw_from_shards(const struct gain_review *r, uint32_t service)
-{
-	const struct service *sv = &r->m->services[service];
-	struct diff *d = r->d;
-
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		if (d->copies[shard].sense == DIFF_BETTER && is_doubted(r, service, d->copies[shard].level))
-			d->copies[shard] = (struct copies_change){0};
-		if (is_doubted(r, service, LEVEL_SHARED))
-			d->shared_senses[shard] &= (uint8_t)~DIFF_BETTER;
-	}
-}
-
-static bool is_still_a_change(const struct tolerance_change *c)
-{
-	return memcmp(c->at[DIFF_OLD], c->at[DIFF_NEW], sizeof(c->at[DIFF_OLD])) != 0;
-}
-
-/* The tolerances of single shards are as stated, so they fall with that of their service. */
-static void withdraw_shard_tolerances(const struct gain_review *r, uint32_t service)
-{
-	const struct service *sv = &r->m->services[service];
-
-	ARRAY_EACH(senses, r->d->shard_senses + sv->first_shard, sv->nshards)
-		*senses &= (uint8_t)~DIFF_BETTER;
-}
-
 static bool is_about_doubtful_service(const struct diff *d, const struct diag *old_finding)
 {
 	const uint32_t service = diff_service_of_finding(d, DIFF_OLD, old_finding);
@@ -196,6 +149,8 @@ void diff_withdraw_doubtful_findings(struct diff *d)
 		if (service != NO_SERVICE)
 			d->is_more_doubtful[service] = true;
 	}
+	VEC_KEEP(c, &d->breakages, c->sense != DIFF_BETTER || !d->is_more_doubtful[c->service]);
+	VEC_KEEP(c, &d->harm_changes, c->sense != DIFF_BETTER || !d->is_more_doubtful[c->service]);
 	VEC_KEEP(c, &d->extents[DIFF_OLD], !is_about_doubtful_service(d, c->finding));
 }
 
@@ -204,25 +159,18 @@ void diff_withdraw_doubtful_gains(struct diff *d)
 	const struct model *m = diff_model(d, DIFF_NEW);
 	struct gain_review r = {d, m, arena_alloc(&d->arena, m->nservices + 1ul),
 	                        arena_alloc(&d->arena, (m->nservices + 1ul) * sizeof(*r.doubted))};
+	CLEANUP(vec_release) aspects all = {0};
 
 	if (!m->nunknowns && !d->claims.len)
 		return;
 	for (uint8_t level = 1; level <= m->nlevels; level++)
 		doubt_vaguer_services(&r, level);
 	doubt_vaguer_services(&r, LEVEL_SHARED);
-	const bool has_gains = find_services_with_gains(&r);
-
 	doubt_claimed_gains(&r);
-	if (!has_gains)
-		return;
-	unknowns_analyze(d->files[DIFF_NEW].analysis, r.has_gain, limit_gains_under, &r);
-	VEC_EACH(c, &d->tolerances)
-		if (!is_still_a_change(c))
-			withdraw_shard_tolerances(&r, c->service);
-	VEC_KEEP(c, &d->tolerances, is_still_a_change(c));
-	diff_index_tolerances(d);
-	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
-		VEC_KEEP(c, results, withdraw_result(&r, c));
-	for (uint32_t v = 0; v < m->nservices; v++)
-		withdraw_from_shards(&r, v);
+	diff_list_aspects(d, &all);
+	if (find_services_with_gains(&r, &all))
+		unknowns_analyze(d->files[DIFF_NEW].analysis, r.has_gain, limit_gains_under, &r);
+	VEC_EACH(a, &all)
+		if (a->kind != OF_TOLERANCE && r.doubted[a->service].has[level_index(a->level)])
+			*a->sense &= ~(unsigned)DIFF_BETTER;
 }

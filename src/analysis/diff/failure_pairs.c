@@ -67,14 +67,14 @@ void harm_rows_pair(const harm_rows *rows, size_t *at, failure_pairs *ret)
 	}
 }
 
-void diff_list_failures(struct diff *d, compared_events *ret)
+void diff_list_events(const struct diff *d, const harm_rows *rows, compared_events *ret)
 {
 	CLEANUP(vec_release) failure_pairs pairs = {0};
 
-	for (size_t at = 0; at < d->harms.services.len;) {
-		const uint32_t service = d->harms.services.at[at].subject;
+	for (size_t at = 0; at < rows->len;) {
+		const uint32_t service = rows->at[at].subject;
 
-		harm_rows_pair(&d->harms.services, &at, &pairs);
+		harm_rows_pair(rows, &at, &pairs);
 		VEC_EACH(pair, &pairs) {
 			struct compared_event e = {service, .level = pair->level};
 

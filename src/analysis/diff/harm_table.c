@@ -223,6 +223,7 @@ static void fill_side(struct diff *d, enum diff_side side, const bool *is_swept)
 		if (is_swept[v])
 			wanted[diff_service_number(d, side, v)] = true;
 	sweep_version(x, wanted);
+	diff_try_partitions(d, side, is_swept);
 	role_choices_analyze(x.a, wanted, sweep_choice_of_roles, &x, has_untried);
 	d->undecided |= memchr(has_untried, true, n) != NULL;
 }
@@ -239,7 +240,8 @@ void diff_fill_harm_table(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
 	struct work_limit *limit = analysis_work_limit(d->files[DIFF_NEW].analysis);
-	harm_rows *const all[] = {&d->harms.services, &d->harms.with_other_roles, &d->harms.shards};
+	harm_rows *const all[] = {&d->harms.services, &d->harms.with_other_roles, &d->harms.partitions,
+	                          &d->harms.shards};
 	CLEANUP(free_pointer) bool *is_swept = xcalloc(m->nservices + 1ul, sizeof(*is_swept));
 
 	for (uint32_t v = 0, n = model_count_own_services(m); v < n; v++)

@@ -55,8 +55,7 @@ static void leave_out_shards(struct diff *d, const struct diff_omissions *o)
 		if (is_kept(d, o, v))
 			continue;
 		d->is_compared[v] = false;
-		for (uint32_t i = 0; i < sv->nshards; i++)
-			diff_withdraw_from_shard(d, sv->first_shard + i, DIFF_WORSE | DIFF_BETTER);
+		memset(&d->shard_senses[sv->first_shard], 0, sv->nshards);
 	}
 	VEC_KEEP(c, &d->moves, is_kept(d, o, model_service_of(m, c->shard)));
 	VEC_KEEP(c, &d->shard_renames, is_kept(d, o, model_service_of(m, c->at[DIFF_NEW])));
@@ -73,21 +72,20 @@ static void leave_out_topology(struct diff *d)
 
 void diff_leave_out(struct diff *d, const struct diff_omissions *o)
 {
+	CLEANUP(vec_release) aspects all = {0};
+
 	leave_out_on_side(d, o, DIFF_OLD);
 	leave_out_on_side(d, o, DIFF_NEW);
 	leave_out_shards(d, o);
 	if (o->has_topology)
 		leave_out_topology(d);
-	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
-		VEC_KEEP(c, results, is_kept(d, o, c->service));
-	VEC_KEEP(c, &d->breakages, is_kept(d, o, c->service));
-	VEC_KEEP(c, &d->harm_changes, is_kept(d, o, c->service));
+	diff_list_aspects(d, &all);
+	VEC_EACH(a, &all)
+		*a->sense = is_kept(d, o, a->service) ? *a->sense : 0;
 	VEC_KEEP(c, &d->claims, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->applied, is_kept(d, o, c->service));
-	VEC_KEEP(c, &d->tolerances, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->service_renames, is_kept(d, o, c->at[DIFF_NEW]));
 	VEC_KEEP(c, &d->requirements, is_kept(d, o, diff_service_named(d, c->service)));
 	VEC_KEEP(c, &d->parameters, is_kept(d, o, diff_service_named(d, c->service)));
-	diff_index_tolerances(d);
 	diff_judge(d);
 }

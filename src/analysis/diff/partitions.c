@@ -11,10 +11,13 @@
 
 enum { FEW_SHARDS = 16 };
 
-struct event_trials {
+/* The partitions of one service in one version. */
+struct partition_trials {
 	struct diff *d;
-	struct sweep sweep[DIFF_SIDES];
-	place_list places[DIFF_SIDES]; /* that are tried next */
+	enum diff_side side;
+	struct sweep sweep;
+	uint32_t service;  /* of the new file */
+	place_list places; /* that are tried next */
 };
 
 /* A shard in each file, or NO_MATCH. */
@@ -22,28 +25,6 @@ struct shard_pair {
 	uint32_t at[DIFF_SIDES];
 };
 typedef VEC(struct shard_pair) shard_pairs;
-
-static struct event_trials begin_event_trials(struct diff *d)
-{
-	struct event_trials t = {.d = d};
-
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		struct analysis *a = d->files[side].analysis;
-
-		t.sweep[side] = sweep_begin(state_at_start(a));
-		sweep_limit(&t.sweep[side], a->work_limit, SWEEP_UNLIMITED);
-		sweep_use_stand_ins(&t.sweep[side], true);
-	}
-	return t;
-}
-
-static void end_event_trials(struct event_trials *t)
-{
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		state_free(t->sweep[side].state);
-		vec_free(&t->places[side]);
-	}
-}
 
 /* ---- what is tried ---- */
 
@@ -81,73 +62,29 @@ static void list_example_shards(const struct diff *d, uint32_t service, shard_pa
 	}
 }
 
-static void add_places_of_shard(struct event_trials *t, struct shard_pair shard)
+/* Adds the places around a shard in either version, so that both try the same ones. */
+static void add_places_of_shard(struct partition_trials *t, struct shard_pair shard)
 {
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 		const struct analysis *a = t->d->files[side].analysis;
+		CLEANUP(vec_release) place_list around = {0};
 
 		if (shard.at[side] == NO_MATCH)
 			continue;
 		ARRAY_EACH(at, shard_places(a->model, shard.at[side]), shard_size(a->model, shard.at[side]))
-			places_around(a, NULL, *at, &t->places[side]);
+			places_around(a, NULL, *at, &around);
+		VEC_EACH(p, &around)
+			vec_push(&t->places, side == t->side ? *p : t->d->places[side][*p]);
 	}
 }
 
-static void add_places_of_service(struct event_trials *t, uint32_t service)
-{
-	CLEANUP(vec_release) shard_pairs shards = {0};
+/* ---- trying them ---- */
 
-	list_example_shards(t->d, service, &shards);
-	VEC_EACH(shard, &shards)
-		add_places_of_shard(t, *shard);
-}
-
-/* Adds an event for a topology domain, if both files have its level. */
-static void add_event_at(const struct diff *d, enum diff_side side, place_id p,
-                         compared_events *ret)
-{
-	struct compared_event event = {.level = place_level(diff_model(d, side), p)};
-
-	event.place[side] = p;
-	event.place[!side] = d->places[side][p];
-	if (event.level == LEVEL_SHARED)
-		return;
-	if (side == DIFF_OLD)
-		event.level = d->new_level[event.level];
-	if (event.level && d->old_level[event.level])
-		vec_push(ret, event);
-}
-
-/* Turns the places that were added into events without a result, one for each pair of places. */
-static void take_listed_events(struct event_trials *t, compared_events *ret)
-{
-	const uint32_t *new_place = t->d->places[DIFF_OLD];
-
-	VEC_EACH(p, &t->places[DIFF_OLD])
-		if (new_place[*p] != NO_MATCH)
-			vec_push(&t->places[DIFF_NEW], new_place[*p]);
-	VEC_KEEP(p, &t->places[DIFF_OLD], new_place[*p] == NO_MATCH);
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		place_list_unique(&t->places[side]);
-		VEC_EACH(p, &t->places[side])
-			add_event_at(t->d, side, *p, ret);
-		vec_clear(&t->places[side]);
-	}
-}
-
-static int by_event(const void *a, const void *b)
-{
-	const struct compared_event *x = a, *y = b;
-	const int by_subject = order_by(ORDER(x->service, y->service), ORDER(x->level, y->level));
-
-	return order_by(by_subject, ORDER(x->place[DIFF_NEW], y->place[DIFF_NEW]));
-}
-
-/* Takes a step, which is empty for NO_MATCH. Returns a hash of what it does to the shards. */
+/* Takes a step. Returns a hash of what it does to the shards. */
 static uint64_t take_event(struct sweep *sweep, enum verb verb, place_id p)
 {
 	struct action action = action_on(verb, p, NO_PLACE);
-	const struct state *s = sweep_try(sweep, &(struct step){&action, p != NO_MATCH});
+	const struct state *s = sweep_try(sweep, &(struct step){&action, 1});
 	uint64_t hash = 0;
 	size_t n;
 	const uint32_t *touched = state_touched(s, &n);
@@ -158,26 +95,19 @@ static uint64_t take_event(struct sweep *sweep, enum verb verb, place_id p)
 	return hash;
 }
 
-/* ---- trying them ---- */
-
-/* The shards that are followed in one file. */
-struct followed_shards {
-	uint32_t first, n;
-};
-
 /*
- * Returns what a partition does, without what any partition does: some clients are on the wrong
- * side, and a failover pauses and risks as much as after a failure.
+ * Returns what a partition does to `n` shards, without what any partition does: some clients are on
+ * the wrong side, and a failover pauses and risks as much as after a failure.
  */
-static struct level_harm try_partition(struct sweep *sweep, place_id p,
-                                       struct followed_shards shards)
+static const struct failure_harm *try_partition(struct partition_trials *t, place_id p,
+                                                uint32_t first, uint32_t n)
 {
 	struct level_harm r = {0};
 
-	take_event(sweep, VERB_ISOLATE, p);
-	for (uint32_t shard = shards.first; shard < shards.first + shards.n; shard++) {
-		level_harm_add_shard(&r, sweep->state, shard);
-		r.is_cut_off |= shard_is_cut_off(sweep->state, shard);
+	take_event(&t->sweep, VERB_ISOLATE, p);
+	for (uint32_t shard = first; shard < first + n; shard++) {
+		level_harm_add_shard(&r, t->sweep.state, shard);
+		r.is_cut_off |= shard_is_cut_off(t->sweep.state, shard);
 	}
 	const duration lost = harm_lost_writes(&r);
 
@@ -186,75 +116,56 @@ static struct level_harm try_partition(struct sweep *sweep, place_id p,
 		.flags = (lost ? SHARD_WRITES_LOST : 0) | (r.missing.flags & SHARD_CONFLICTS),
 		.lost = lost};
 	r.pause = 0;
-	return r;
+	return arena_copy(&t->d->arena, &(struct failure_harm){.worst = r},
+	                  sizeof(struct failure_harm));
 }
 
-/* Sets one side of the results. Places whose failures take equivalent replicas share a trial. */
-static void try_partitions_on_side(struct event_trials *t, enum diff_side side,
-                                   struct followed_shards shards, compared_events *events)
+/* Adds a row for each listed place. Those whose failures take equivalent replicas share a trial. */
+static void try_listed_partitions(struct partition_trials *t, uint32_t first, uint32_t n)
 {
 	CLEANUP(table_release) struct table alike = {0};
-	struct sweep *sweep = &t->sweep[side];
+	harm_rows *rows = &t->d->harms.partitions;
 
-	for (uint32_t i = 0; i < events->len && !sweep_must_stop(sweep); i++) {
-		struct compared_event *e = &events->at[i];
-		const uint64_t failure = take_event(sweep, VERB_KILL, e->place[side]);
-		const uint32_t first = table_find_or_add(&alike, failure, i);
+	VEC_KEEP(p, &t->places, *p < diff_model(t->d, t->side)->ndomains);
+	place_list_unique(&t->places);
+	VEC_EACH(p, &t->places) {
+		struct harm_row row = diff_row_of_place(t->d, t->side, *p);
 
-		e->at[side] = first < i ? events->at[first].at[side] :
-		                          try_partition(sweep, e->place[side], shards);
+		if (!row.level || sweep_must_stop(&t->sweep))
+			continue;
+		const uint32_t like = table_find_or_add(&alike, take_event(&t->sweep, VERB_KILL, *p),
+		                                        (uint32_t)rows->len);
+
+		row.subject = t->service;
+		row.harm = like < rows->len ? rows->at[like].harm : try_partition(t, *p, first, n);
+		vec_push(rows, row);
 	}
-	sweep_undo(sweep);
+	sweep_undo(&t->sweep);
+	vec_clear(&t->places);
 }
 
-/* Follows one shard, or the whole service for NULL. */
-static struct followed_shards follow_on_side(struct event_trials *t, enum diff_side side,
-                                             uint32_t service, const struct shard_pair *shard)
+static void try_partitions_of_service(struct partition_trials *t)
 {
-	const struct service *sv = diff_service_on(t->d, side, service);
-
-	if (!shard) {
-		sweep_follow(&t->sweep[side], diff_service_number(t->d, side, service));
-		return (struct followed_shards){sv->first_shard, sv->nshards};
-	}
-	state_follow_shards(t->sweep[side].state, &shard->at[side], 1);
-	return (struct followed_shards){shard->at[side], 1};
-}
-
-/* Cuts off each place that was added. `shard` is NULL for the whole service. */
-static void try_listed_partitions(struct event_trials *t, uint32_t service,
-                                  const struct shard_pair *shard)
-{
-	CLEANUP(vec_release) compared_events events = {0};
-
-	take_listed_events(t, &events);
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-		if (!shard || shard->at[side] != NO_MATCH)
-			try_partitions_on_side(t, side, follow_on_side(t, side, service, shard), &events);
-	VEC_EACH(e, &events) {
-		e->service = service;
-		vec_push(&t->d->tried_partitions, *e);
-	}
-}
-
-static void try_partitions_of_service(struct event_trials *t, uint32_t service)
-{
-	const struct service *sv = diff_service_on(t->d, DIFF_NEW, service);
+	const struct service *sv = diff_service_on(t->d, DIFF_NEW, t->service);
+	const struct service *own = diff_service_on(t->d, t->side, t->service);
+	const bool is_whole = has_few_shards(t->d, t->service);
 	CLEANUP(vec_release) shard_pairs shards = {0};
 
-	if (has_few_shards(t->d, service)) {
-		add_places_of_service(t, service);
-		ARRAY_EACH(need, sv->needs, sv->nneeds)
-			if (t->d->is_edited[need->service])
-				add_places_of_service(t, need->service);
-		try_listed_partitions(t, service, NULL);
-		return;
-	}
-	list_example_shards(t->d, service, &shards);
+	list_example_shards(t->d, t->service, &shards);
+	ARRAY_EACH(need, sv->needs, is_whole ? sv->nneeds : 0)
+		if (t->d->is_edited[need->service] && t->d->is_compared[need->service])
+			list_example_shards(t->d, need->service, &shards);
 	VEC_EACH(shard, &shards) {
+		if (!is_whole && shard->at[t->side] == NO_MATCH)
+			continue;
 		add_places_of_shard(t, *shard);
-		try_listed_partitions(t, service, shard);
+		if (is_whole)
+			continue;
+		state_follow_shards(t->sweep.state, &shard->at[t->side], 1);
+		try_listed_partitions(t, shard->at[t->side], 1);
 	}
+	sweep_follow(&t->sweep, diff_service_number(t->d, t->side, t->service));
+	try_listed_partitions(t, own->first_shard, own->nshards);
 }
 
 /* Without data, a service can't split, and only stops with a dependency that is tried itself. */
@@ -268,26 +179,19 @@ static bool may_partition_differently(const struct diff *d, uint32_t service)
 	return d->is_edited[service];
 }
 
-static void try_partitions(struct diff *d)
+void diff_try_partitions(struct diff *d, enum diff_side side, const bool *is_swept)
 {
-	CLEANUP(vec_release) service_list services = {0};
+	struct analysis *a = d->files[side].analysis;
+	struct partition_trials t = {d, side, .sweep = sweep_begin(state_at_start(a))};
 
-	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++)
-		if (d->is_compared[v] && !diff_service_on(d, DIFF_OLD, v)->implied &&
-		    may_partition_differently(d, v))
-			vec_push(&services, v);
-	if (!services.len)
-		return;
-	CLEANUP(end_event_trials) struct event_trials t = begin_event_trials(d);
-
-	for (size_t i = 0; i < services.len && !sweep_must_stop(t.sweep); i++)
-		try_partitions_of_service(&t, services.at[i]);
-	if (sweep_must_stop(t.sweep)) {
-		d->undecided = true;
-		vec_clear(&d->tried_partitions);
-	}
-	sort_stable(d->tried_partitions.at, d->tried_partitions.len, sizeof(struct compared_event),
-	            by_event);
+	sweep_limit(&t.sweep, a->work_limit, SWEEP_UNLIMITED);
+	sweep_use_stand_ins(&t.sweep, true);
+	for (; t.service < diff_model(d, DIFF_NEW)->nservices && !sweep_must_stop(&t.sweep);
+	     t.service++)
+		if (is_swept[t.service] && may_partition_differently(d, t.service))
+			try_partitions_of_service(&t);
+	state_free(t.sweep.state);
+	vec_free(&t.places);
 }
 
 /* ---- comparing them ---- */
@@ -322,28 +226,24 @@ static void add_partition_change(struct diff *d, struct result_change c)
 		vec_push(&d->results[ON_PARTITION], c);
 }
 
-static void merge_partition(struct result_change *c, const struct compared_event *e)
+static void merge_partition(struct result_change *c, const struct harm_row *row)
 {
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		const struct level_harm *own = &e->at[side], *known = &c->at[side];
-		const enum result_part part = own->requests == known->requests ? RESULT_LOSS :
-		                                                                 RESULT_REQUESTS;
+	const struct level_harm *own = &row->harm->worst, *known = &c->at[row->side];
 
-		if (result_exceeds(own, known, part))
-			c->place[side] = e->place[side];
-		level_harm_merge(&c->at[side], own);
-	}
+	if (result_exceeds(own, known,
+	                   own->requests == known->requests ? RESULT_LOSS : RESULT_REQUESTS))
+		c->place[row->side] = row->place;
+	level_harm_merge(&c->at[row->side], own);
 }
 
 void diff_find_partitions(struct diff *d)
 {
-	try_partitions(d);
-	const struct compared_event *all = d->tried_partitions.at;
+	const struct harm_row *all = d->harms.partitions.at;
 
-	for (size_t i = 0, n = d->tried_partitions.len; i < n;) {
-		struct result_change c = {all[i].service, all[i].level, .place = {NO_MATCH, NO_MATCH}};
+	for (size_t i = 0, n = d->harms.partitions.len; i < n;) {
+		struct result_change c = {all[i].subject, all[i].level, .place = {NO_MATCH, NO_MATCH}};
 
-		for (; i < n && all[i].service == c.service && all[i].level == c.level; i++)
+		for (; i < n && all[i].subject == c.service && all[i].level == c.level; i++)
 			merge_partition(&c, &all[i]);
 		add_partition_change(d, c);
 	}

@@ -82,17 +82,19 @@ static void mark_new_dependencies(const struct diff *d, enum diff_side side, boo
 	}
 }
 
-static void add_failure_of(const struct diff *d, enum diff_side side, place_id p, uint8_t level,
-                           harm_rows *ret)
+struct harm_row diff_row_of_place(const struct diff *d, enum diff_side side, place_id p)
 {
 	const struct model *new = diff_model(d, DIFF_NEW);
-	const place_id main = find_main_place(d, side, p);
+	const struct file_level own = {side, place_level(diff_model(d, side), p)};
+	struct harm_row row = {.place = p, .side = (uint8_t)side};
 
-	vec_push(ret, (struct harm_row){
-					  .failure = main == NO_MATCH ? new->ndomains + new->nshared + p : main,
-					  .place = p,
-					  .level = level,
-					  .side = (uint8_t)side});
+	if (!has_common_level(d, side, p))
+		return row;
+	row.level = own.level == LEVEL_SHARED ? own.level : diff_level_in(d, DIFF_NEW, own);
+	row.failure = find_main_place(d, side, p);
+	if (row.failure == NO_MATCH)
+		row.failure = new->ndomains + new->nshared + p;
+	return row;
 }
 
 void diff_list_single_failures(const struct diff *d, enum diff_side side, const struct analysis *a,
@@ -109,15 +111,12 @@ void diff_list_single_failures(const struct diff *d, enum diff_side side, const 
 		vec_push(&services, *service);
 		/* nobody can place a provider better, so a service may get one of its own */
 		if (a->model->services[*service].outside && !is_new[*service])
-			add_failure_of(d, side, a->model->services[*service].outside, LEVEL_PROVIDER, ret);
+			vec_push(ret, diff_row_of_place(d, side, a->model->services[*service].outside));
 	}
+	VEC_EACH(row, ret)
+		row->level = LEVEL_PROVIDER;
 	places_around_services(a, NULL, &services, &places);
-	VEC_EACH(p, &places) {
-		const struct file_level own = {side, place_level(a->model, *p)};
-
-		if (has_common_level(d, side, *p))
-			add_failure_of(d, side, *p,
-			               own.level == LEVEL_SHARED ? own.level : diff_level_in(d, DIFF_NEW, own),
-			               ret);
-	}
+	VEC_EACH(p, &places)
+		vec_push(ret, diff_row_of_place(d, side, *p));
+	VEC_KEEP(row, ret, row->level);
 }

@@ -9,42 +9,20 @@
 
 #include "analysis/diff/diff_p.h"
 #include "analysis/fault.h"
-#include "analysis/survive/survive.h"
 #include "base/text.h"
 
 /* ---- stateless services ---- */
 
-static bool meets_requirement(struct analysis *a, uint32_t service,
-                              const struct survive_requirement *requirement)
-{
-	CLASSES_EACH(i, a, service) {
-		struct survival s;
-
-		analysis_survive(a, i, requirement, &s);
-		if (s.undecided || !s.holds[TARGET_WRITES] || !s.holds[TARGET_READS])
-			return false;
-	}
-	return requirement->targets[TARGET_WRITES] || requirement->targets[TARGET_READS];
-}
-
-static bool meets_survive(const struct diff *d, uint32_t service)
-{
-	const struct service *sv = diff_service_on(d, DIFF_NEW, service);
-
-	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
-		if (!meets_requirement(d->files[DIFF_NEW].analysis, service, requirement))
-			return false;
-	return sv->nsurvive > 0;
-}
-
+/* Returns whether a service is stateless, and its `survive` is about requests. */
 static bool may_shrink(const struct diff *d, uint32_t service)
 {
 	const struct service *now = diff_service_on(d, DIFF_NEW, service);
 
-	if (diff_service_on(d, DIFF_OLD, service)->sem.min_fragments || now->sem.min_fragments ||
-	    now->sem.has_leader)
-		return false;
-	return meets_survive(d, service);
+	ARRAY_EACH(failure, now->survive, now->nsurvive)
+		if (!failure->targets[TARGET_WRITES] && !failure->targets[TARGET_READS])
+			return false;
+	return now->nsurvive && !now->sem.min_fragments && !now->sem.has_leader &&
+	       !diff_service_on(d, DIFF_OLD, service)->sem.min_fragments;
 }
 
 /* ---- fixes ---- */
@@ -139,61 +117,53 @@ static void unmark_missed(const struct diff *d, const struct diag_list *findings
 			set_for_owner(d, diff_service_named(d, findings->all.at[i]->service), false, ret);
 }
 
-/* Copies and in-sync replicas beyond the second only protect writes from several failures. */
-static bool gives_up_spare_copies(const struct setting_change *c)
-{
-	return c->sense == DIFF_WORSE && (c->in_sync >= 2 || c->measure == MEASURES_TOTAL_LOSS);
-}
-
-/* Marks the services that have lost a finding, meet their `survive`, and are no worse otherwise. */
+/* Marks the services that have lost a finding, and are no worse otherwise. */
 static void mark_fixed_services(struct diff *d, bool *ret)
 {
 	diff_count_finding_types(d);
 	mark_resolved(d, SEVERITY_NOTE, ret);
 	unmark_combined_edits(d, ret);
-	unmark_missed(d, d->files[DIFF_NEW].findings, ret);
-	unmark_missed(d, d->files[DIFF_NEW].suppressed, ret);
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		VEC_EACH(c, results)
 			ret[c->service] &= !((c->requests_sense | c->loss_sense) & DIFF_WORSE);
 	VEC_EACH(c, &d->requirements)
-		if (c->measure == MEASURES_SETTING && !gives_up_spare_copies(c))
+		if (c->measure == MEASURES_SETTING && !diff_gives_up_spare_copies(c))
 			set_for_owner(d, diff_service_named(d, c->service), false, ret);
 }
 
 /* ---- both ---- */
 
-/* Marks the services that need a marked one, and aren't edited themselves. */
-static void mark_dependents(const struct diff *d, bool *has_spare)
+/* Returns [service] whether it has tolerance to spare, or needs one that has. Free it. */
+static bool *find_services_with_spare(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
+	bool *has_spare = xcalloc(m->nservices + 1ul, sizeof(*has_spare));
 
-	for (bool has_grown = true; has_grown;) {
-		has_grown = false;
-		for (uint32_t v = 0; v < m->nservices; v++)
-			ARRAY_EACH(need, m->services[v].needs, m->services[v].nneeds)
-				if (has_spare[need->service] && !has_spare[v] && !d->is_edited[v])
-					has_grown = has_spare[v] = true;
-	}
+	mark_fixed_services(d, has_spare);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		has_spare[v] = d->is_compared[v] && d->is_edited[v] && (has_spare[v] || may_shrink(d, v));
+	unmark_missed(d, d->files[DIFF_NEW].findings, has_spare);
+	unmark_missed(d, d->files[DIFF_NEW].suppressed, has_spare);
+	CLEANUP(free_pointer) bool *follows = xcalloc(m->nservices + 1ul, sizeof(*follows));
+
+	services_mark_dependents(m, memcpy(follows, has_spare, m->nservices));
+	for (uint32_t v = 0; v < m->nservices; v++) /* implied ones come after their owners */
+		has_spare[v] = m->services[v].implied ? has_spare[service_owner(m, v)] :
+		                                        has_spare[v] || (follows[v] && !d->is_edited[v]);
+	return has_spare;
 }
 
 void diff_find_spare_tolerance(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
-	CLEANUP(free_pointer) bool *has_spare = xcalloc(m->nservices + 1ul, sizeof(*has_spare));
+	CLEANUP(free_pointer) bool *has_spare = find_services_with_spare(d);
 
-	mark_fixed_services(d, has_spare);
-	for (uint32_t v = 0; v < m->nservices; v++)
-		if (m->services[v].implied) /* these come after their owners */
-			has_spare[v] = has_spare[service_owner(m, v)];
-		else
-			has_spare[v] = d->is_compared[v] && d->is_edited[v] &&
-			               (has_spare[v] || may_shrink(d, v));
-	mark_dependents(d, has_spare);
 	VEC_KEEP(c, &d->requirements,
-	         !gives_up_spare_copies(c) || !has_spare[diff_service_named(d, c->service)]);
+	         !diff_gives_up_spare_copies(c) || !has_spare[diff_service_named(d, c->service)]);
 	VEC_EACH(c, &d->tolerances)
-		c->enough = has_spare[c->service] ? 1 : c->enough;
+		for (enum target t = 0; t < TARGETS; t++)
+			if (c->senses[t] == DIFF_WORSE && has_spare[c->service] && c->at[DIFF_NEW][t] > 0)
+				c->senses[t] = DIFF_CHANGED;
 	for (uint32_t v = 0; v < m->nservices; v++)
 		for (uint32_t i = 0; has_spare[v] && i < m->services[v].nshards; i++)
 			if (!d->falls_to_zero[m->services[v].first_shard + i])

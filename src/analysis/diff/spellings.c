@@ -7,26 +7,34 @@
 
 /* ---- the order of standbys ---- */
 
-/* Returns whether a shard has the same members, and only its voters and standbys swap places. */
-static bool only_reorders_standbys(const struct diff *d, uint32_t former, uint32_t shard)
+/* Returns a hash of a member, which doesn't tell a primary from a standby. */
+static uint64_t hash_switched_member(domain_id place, uint8_t role)
 {
-	const struct model *old = diff_model(d, DIFF_OLD), *now = diff_model(d, DIFF_NEW);
-	const uint32_t n = shard_size(now, shard);
-	const uint8_t *roles = shard_roles(now, shard);
+	return hash_mix(hash_pair(place, role == ROLE_STANDBY ? ROLE_VOTER : role));
+}
+
+bool diff_list_switched_members(const struct diff *d, const struct model *old, uint32_t former,
+                                domain_list *ret)
+{
+	const struct model *new = diff_model(d, DIFF_NEW);
+	const uint32_t shard = d->shards[DIFF_OLD][former], n = shard_size(old, former);
+	uint32_t next[ROLES] = {0};
 	uint64_t balance = 0;
 
-	if (shard_size(old, former) != n || memcmp(shard_roles(old, former), roles, n) != 0 ||
-	    shard_own_delays(old, former))
+	if (shard == NO_MATCH || shard_size(new, shard) != n)
 		return false;
 	for (uint32_t i = 0; i < n; i++) {
-		const domain_id was = shard_places(old, former)[i];
-		const domain_id is = d->places[DIFF_NEW][shard_places(now, shard)[i]];
+		const uint8_t role = shard_roles(old, former)[i];
 
-		if (was != is && (!i || (roles[i] != ROLE_VOTER && roles[i] != ROLE_STANDBY)))
+		while (next[role] < n && shard_roles(new, shard)[next[role]] != role)
+			next[role]++;
+		if (next[role] == n)
 			return false;
-		balance += hash_summand(was) - hash_summand(is);
+		vec_push(ret, d->places[DIFF_NEW][shard_places(new, shard)[next[role]++]]);
+		balance += hash_switched_member(ret->at[i], role) -
+		           hash_switched_member(shard_places(old, former)[i], role);
 	}
-	return !balance;
+	return !balance && memcmp(ret->at, shard_places(old, former), n * sizeof(*ret->at)) != 0;
 }
 
 bool diff_align_standbys(struct model *old, const struct model *now)
@@ -40,14 +48,16 @@ bool diff_align_standbys(struct model *old, const struct model *now)
 		d = d ? d : diff_begin((struct diff_file[]){{.model = old}, {.model = now}});
 		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 			const uint32_t former = d->shards[DIFF_NEW][shard];
+			CLEANUP(vec_release) domain_list places = {0};
 
 			if (former == NO_MATCH || shard_semantics(old, former)->failover != FAILOVER_REFILL ||
-			    !only_reorders_standbys(d, former, shard))
+			    shard_own_delays(old, former) ||
+			    !diff_list_switched_members(d, old, former, &places) ||
+			    *places.at != *shard_places(old, former))
 				continue;
 			has_any = true;
-			for (uint32_t i = 0; i < shard_size(now, shard); i++)
-				old->replicas[old->first_replica[former] + i] =
-					d->places[DIFF_NEW][shard_places(now, shard)[i]];
+			memcpy(&old->replicas[old->first_replica[former]], places.at,
+			       places.len * sizeof(*places.at));
 		}
 	}
 	diff_free(d);

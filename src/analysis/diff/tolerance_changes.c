@@ -1,4 +1,4 @@
-/* tolerance_changes - compares failure tolerances, and how far copies are spread */
+/* tolerance_changes - compares how many failures services and their shards survive */
 #include "analysis/diff/diff_p.h"
 #include "analysis/known_results.h"
 #include "analysis/survive/survive.h"
@@ -47,9 +47,12 @@ static unsigned compare_at_level(const struct diff *d, const struct tolerance *o
 		ret->at[DIFF_NEW][t] = new->at[t][ret->level];
 		if (t == TARGET_DATA && is_implied_on_one_side(d, ret->service))
 			ret->at[DIFF_OLD][t] = ret->at[DIFF_NEW][t];
-		if (ret->at[DIFF_NEW][t] < ret->at[DIFF_OLD][t])
-			ret->enough = count_compared_failures(d, ret->service, ret->level);
-		senses |= diff_sense_of_tolerance(ret, t);
+		ret->senses[t] = diff_sense_of_more(ret->at[DIFF_OLD][t], ret->at[DIFF_NEW][t],
+		                                    DIFF_BETTER);
+		if (ret->senses[t] == DIFF_WORSE &&
+		    ret->at[DIFF_NEW][t] >= count_compared_failures(d, ret->service, ret->level))
+			ret->senses[t] = DIFF_CHANGED;
+		senses |= ret->senses[t];
 	}
 	return senses;
 }
@@ -182,7 +185,6 @@ void diff_find_tolerances(struct diff *d)
 	for (uint32_t s = 0; s < m->nservices; s++)
 		if (may_differ[s])
 			compare_services(d, d->services[DIFF_NEW][s], s);
-	diff_index_tolerances(d);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		cache[side] = arena_alloc(&d->arena, analysis_class_count(d->files[side].analysis) *
 		                                         sizeof(**cache));
@@ -211,44 +213,5 @@ void diff_find_tolerances(struct diff *d)
 			for (enum target t = 0; t < TARGETS; t++)
 				d->falls_to_zero[shard] |= c.at[DIFF_NEW][t] < MIN(c.at[DIFF_OLD][t], 1);
 		}
-	}
-}
-
-/* ---- copies: a domain may have all of them now, so that its failure loses the data ---- */
-
-/* Returns the level of the smallest domain that has all copies of a shard, or 0. */
-static uint8_t level_of_copies(const struct model *m, uint32_t shard)
-{
-	domain_id all = NO_DOMAIN;
-
-	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
-		domain_id at = shard_places(m, shard)[i];
-
-		if (!role_info[shard_roles(m, shard)[i]].holds_data)
-			continue;
-		all = all == NO_DOMAIN ? at : all;
-		while (!place_covers(m, all, at))
-			all = m->domains[all].parent;
-	}
-	return all == NO_DOMAIN ? 0 : m->domains[all].level;
-}
-
-void diff_find_copies(struct diff *d)
-{
-	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-
-	for (uint32_t shard = 0; shard < new->nshards; shard++) {
-		uint32_t was = d->shards[DIFF_NEW][shard];
-
-		if (!is_old_shard_of(d, d->is_affected, shard) ||
-		    !new->services[model_service_of(new, shard)].sem.min_fragments ||
-		    !old->services[model_service_of(old, was)].sem.min_fragments)
-			continue;
-		uint8_t before = level_of_copies(old, was), now = level_of_copies(new, shard);
-
-		for (uint8_t level = 1; level <= new->nlevels && !d->copies[shard].level; level++)
-			if (d->old_level[level] && (before >= d->old_level[level]) != (now >= level))
-				d->copies[shard] = (struct copies_change){
-					.level = level, .sense = now >= level ? DIFF_WORSE : DIFF_BETTER};
 	}
 }

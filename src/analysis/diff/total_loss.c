@@ -2,7 +2,7 @@
  * total_loss - finds the shards that two failures wipe out in only one of the files
  *
  * Tolerances miss that for asynchronous replication: one failure already loses writes, so they are
- * 0 with any number of copies. diff_find_copies() covers a single failure.
+ * 0 with any number of copies. The table of single failures covers the last domain.
  */
 #include "analysis/diff/diff_p.h"
 #include "engine/harm.h"
@@ -10,28 +10,13 @@
 
 enum { NOT_COUNTED, TWO_DOMAINS = 2, MORE_DOMAINS };
 
-struct wipe_search {
-	struct diff *d;
-	bool *is_unknown[DIFF_SIDES]; /* [domain] */
-};
-
-/* Returns [ndomains], to be freed. Comparing the names for each replica would take much longer. */
-static bool *find_unknown_domains(const struct model *m)
-{
-	bool *is_unknown = xcalloc(m->ndomains, sizeof(*is_unknown));
-
-	for (domain_id d = ROOT + 1; d < m->ndomains; d++)
-		is_unknown[d] = domain_is_unknown(m, d);
-	return is_unknown;
-}
-
 /*
  * Counts the domains of a level with a copy, up to MORE_DOMAINS. An unknown one may be any other.
  */
-static uint32_t count_domains_with_copies(const struct wipe_search *s, enum diff_side side,
-                                          uint32_t shard, uint8_t level)
+static uint32_t count_domains_with_copies(const struct diff *d, enum diff_side side, uint32_t shard,
+                                          uint8_t level)
 {
-	const struct model *m = diff_model(s->d, side);
+	const struct model *m = diff_model(d, side);
 	domain_id found[MORE_DOMAINS] = {NO_DOMAIN, NO_DOMAIN, NO_DOMAIN};
 	uint32_t n = 0;
 
@@ -42,7 +27,7 @@ static uint32_t count_domains_with_copies(const struct wipe_search *s, enum diff
 
 		if (at == NO_DOMAIN)
 			return NOT_COUNTED;
-		if (n < MORE_DOMAINS && at != found[0] && at != found[1] && !s->is_unknown[side][at])
+		if (n < MORE_DOMAINS && at != found[0] && at != found[1] && !domain_is_unknown(m, at))
 			found[n++] = at;
 	}
 	return n;
@@ -58,21 +43,19 @@ static bool has_whole_copies(const struct model *m, uint32_t service)
 }
 
 /* Returns the outermost level at which two failures wipe out a shard only on this side, or 0. */
-static uint8_t find_fragile_level(const struct wipe_search *s, uint32_t shard,
-                                  enum diff_side fragile)
+static uint8_t find_fragile_level(const struct diff *d, uint32_t shard, enum diff_side fragile)
 {
-	const struct diff *d = s->d;
 	const uint32_t shards[DIFF_SIDES] = {d->shards[DIFF_NEW][shard], shard};
 
-	if (shards[DIFF_OLD] == NO_MATCH)
+	if (shards[DIFF_OLD] == NO_MATCH || !d->is_shard_edited[shard])
 		return 0;
 	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
 		const uint8_t levels[DIFF_SIDES] = {d->old_level[level], level};
 
 		if (!levels[DIFF_OLD] ||
-		    count_domains_with_copies(s, fragile, shards[fragile], levels[fragile]) != TWO_DOMAINS)
+		    count_domains_with_copies(d, fragile, shards[fragile], levels[fragile]) != TWO_DOMAINS)
 			continue;
-		if (count_domains_with_copies(s, !fragile, shards[!fragile], levels[!fragile]) ==
+		if (count_domains_with_copies(d, !fragile, shards[!fragile], levels[!fragile]) ==
 		    MORE_DOMAINS)
 			return level;
 	}
@@ -80,10 +63,8 @@ static uint8_t find_fragile_level(const struct wipe_search *s, uint32_t shard,
 }
 
 /* Adds a change for the first such shard of a service that no other change accounts for. */
-static void find_fragile_shard(const struct wipe_search *s, uint32_t service,
-                               enum diff_side fragile)
+static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side fragile)
 {
-	struct diff *d = s->d;
 	const struct model *m = diff_model(d, DIFF_NEW);
 	const struct service *sv = &m->services[service];
 	struct setting_change c = {
@@ -93,9 +74,9 @@ static void find_fragile_shard(const struct wipe_search *s, uint32_t service,
 	};
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		if (diff_senses_of_shard(d, shard) & c.sense)
+		if ((d->shard_senses[shard] | d->harm_senses[shard]) & c.sense)
 			continue;
-		const uint8_t level = find_fragile_level(s, shard, fragile);
+		const uint8_t level = find_fragile_level(d, shard, fragile);
 
 		if (!level)
 			continue;
@@ -111,15 +92,13 @@ static void find_fragile_shard(const struct wipe_search *s, uint32_t service,
 void diff_find_total_losses(struct diff *d)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-	const struct wipe_search s = {d, {find_unknown_domains(old), find_unknown_domains(new)}};
 
 	for (uint32_t v = 0; v < new->nservices; v++) {
 		if (!d->is_compared[v] || !has_whole_copies(new, v) ||
 		    !has_whole_copies(old, d->services[DIFF_NEW][v]))
 			continue;
-		find_fragile_shard(&s, v, DIFF_NEW);
+		find_fragile_shard(d, v, DIFF_NEW);
 		if (!d->is_more_doubtful[v])
-			find_fragile_shard(&s, v, DIFF_OLD);
+			find_fragile_shard(d, v, DIFF_OLD);
 	}
-	free_all(s.is_unknown[DIFF_OLD], s.is_unknown[DIFF_NEW]);
 }

@@ -15,28 +15,56 @@ static void count_senses(struct diff *d, uint32_t service, unsigned senses)
 		d->service_senses[service_owner(diff_model(d, DIFF_NEW), service)] |= (uint8_t)senses;
 }
 
+void diff_list_aspects(const struct diff *d, aspects *ret)
+{
+	for (unsigned event = 0; event < DESIGN_EVENTS; event++)
+		VEC_EACH(c, &d->results[event]) {
+			const bool splits = c->at[DIFF_NEW].requests == HEALTH_SPLIT_BRAIN;
+
+			vec_push(ret, (struct aspect){&c->requests_sense, c->service, c->level, event,
+			                              SCALE_REQUESTS, splits});
+			vec_push(ret, (struct aspect){&c->loss_sense, c->service, c->level, event, SCALE_DATA,
+			                              true});
+		}
+	VEC_EACH(c, &d->harm_changes)
+		vec_push(ret, (struct aspect){&c->sense, c->service, c->level, OF_COUNT, c->scale,
+		                              c->scale == SCALE_DATA});
+	VEC_EACH(c, &d->breakages)
+		vec_push(ret, (struct aspect){&c->sense, c->service, c->level, OF_BREAKAGE, c->target,
+		                              c->target == TARGET_DATA});
+	VEC_EACH(c, &d->tolerances)
+		for (enum target t = 0; t < TARGETS; t++)
+			vec_push(ret,
+			         (struct aspect){&c->senses[t], c->service, c->level, OF_TOLERANCE, t, false});
+}
+
+/* Drops the changes without a sense, and counts the others. Those of counts come last of all. */
 static void judge_results(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
+	CLEANUP(vec_release) aspects all = {0};
 
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
-		VEC_EACH(c, results)
-			count_senses(d, c->service, c->requests_sense | c->loss_sense);
-	VEC_EACH(c, &d->breakages)
-		count_senses(d, c->service, c->sense);
-	VEC_EACH(c, &d->tolerances)
-		for (enum target t = 0; t < TARGETS; t++)
-			count_senses(d, c->service, diff_sense_of_tolerance(c, t));
+		VEC_KEEP(c, results, c->requests_sense || c->loss_sense);
+	VEC_KEEP(c, &d->harm_changes, c->sense);
+	VEC_KEEP(c, &d->breakages, c->sense);
+	VEC_KEEP(c, &d->tolerances,
+	         c->senses[TARGET_WRITES] || c->senses[TARGET_READS] || c->senses[TARGET_DATA]);
+	diff_index_tolerances(d);
+	diff_list_aspects(d, &all);
+	VEC_EACH(a, &all)
+		count_senses(d, a->service, a->kind == OF_COUNT ? 0 : *a->sense);
 	for (uint32_t v = 0; v < m->nservices; v++)
-		for (uint32_t i = 0; i < m->services[v].nshards; i++)
-			count_senses(d, v, diff_senses_of_shard(d, m->services[v].first_shard + i));
+		ARRAY_EACH(senses, d->shard_senses + m->services[v].first_shard, m->services[v].nshards)
+			count_senses(d, v, *senses);
 }
 
-void diff_withdraw_from_shard(struct diff *d, uint32_t shard, unsigned sense)
+void diff_withdraw_from_shards(struct diff *d, uint32_t service, unsigned sense)
 {
-	d->shard_senses[shard] &= (uint8_t)~sense;
-	d->shared_senses[shard] &= (uint8_t)~sense;
-	d->copies[shard].sense &= (uint8_t)~sense;
+	const struct service *sv = diff_service_on(d, DIFF_NEW, service);
+
+	ARRAY_EACH(senses, d->shard_senses + sv->first_shard, sv->nshards)
+		*senses &= (uint8_t)~sense;
 }
 
 static uint64_t count_copies(const struct model *m, const struct service *sv)
@@ -149,20 +177,16 @@ static bool is_news(const struct diff *d, const struct harm_change *c)
 	return !is_told_by_result(d, c);
 }
 
-static bool is_required_level(const struct diff *d, uint32_t service, uint8_t level)
-{
-	return diff_required_failure(d, DIFF_NEW, diff_service_on(d, DIFF_NEW, service), level);
-}
-
 bool diff_has_unrequired_harm(const struct diff *d)
 {
-	for (enum design_event event = 0; event < DESIGN_EVENTS; event++)
-		VEC_EACH(c, &d->results[event])
-			if ((c->requests_sense | c->loss_sense) & DIFF_WORSE &&
-			    (event == ON_PARTITION || !is_required_level(d, c->service, c->level)))
-				return true;
-	VEC_EACH(c, &d->harm_changes)
-		if (c->sense == DIFF_WORSE && !is_required_level(d, c->service, c->level))
+	CLEANUP(vec_release) aspects all = {0};
+
+	diff_list_aspects(d, &all);
+	VEC_EACH(a, &all)
+		if (*a->sense == DIFF_WORSE && a->kind <= OF_COUNT &&
+		    ((unsigned)a->kind == ON_PARTITION ||
+		     !diff_required_failure(d, DIFF_NEW, diff_service_on(d, DIFF_NEW, a->service),
+		                            a->level)))
 			return true;
 	return false;
 }

@@ -132,11 +132,12 @@ static void describe_weak_spot(const struct spot_search *s, const struct failure
 		c->at[side] = *spot->harm[side];
 }
 
-static bool has_breaking_failure(const struct level_pairs *level, enum diff_side side,
-                                 enum target t)
+/* Returns whether some failure of a level takes all copies, or a shared domain breaks a target. */
+static bool has_fatal_failure(const struct level_pairs *level, enum diff_side side, enum target t)
 {
 	VEC_EACH(pair, level)
-		if (pair->harm[side]->nbroken[t])
+		if (pair->level == LEVEL_SHARED ? pair->harm[side]->nbroken[t] :
+		                                  harm_loss(&pair->harm[side]->worst).kind == AMOUNT_ALL)
 			return true;
 	return false;
 }
@@ -155,9 +156,9 @@ static void compare_level(struct spot_search *s, const struct level_pairs *level
 
 		if (!spot)
 			continue;
-		for (enum target t = 0; t < TARGETS && spot->level == LEVEL_SHARED; t++)
-			if (spot->harm[s->side]->nbroken[t] && !has_breaking_failure(level, !s->side, t))
-				s->d->shared_senses[s->shard] |= (uint8_t)sense;
+		for (enum target t = 0; t < TARGETS; t++)
+			if (has_fatal_failure(level, s->side, t) && !has_fatal_failure(level, !s->side, t))
+				s->d->harm_senses[s->shard] |= (uint8_t)sense;
 		if (table_find_or_add(&s->listed, hash_pair(s->service, shown * HARM_SCALES + scale),
 		                      next) != next)
 			continue;

@@ -18,7 +18,7 @@ static void json_levels(struct json *j, const struct diff *d, uint32_t service, 
 	bool any = false;
 
 	VEC_EACH(c, &changes) {
-		if (c->at[DIFF_OLD][t] == c->at[DIFF_NEW][t])
+		if (!c->senses[t])
 			continue;
 		if (!any)
 			json_open_object(j, target_names[t]);

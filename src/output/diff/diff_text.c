@@ -353,12 +353,6 @@ static void add_service_tolerances(struct diff_rows *r)
 /* The shards of a service that have some change in the sense of the table. */
 struct changed_shards { uint32_t first, n; };
 
-static void count_shard(struct changed_shards *c, uint32_t shard, unsigned has_change)
-{
-	if (has_change && !c->n++)
-		c->first = shard;
-}
-
 static const char *name_shards(struct diff_rows *r, struct changed_shards c)
 {
 	const uint32_t service = model_service_of(r->a->model, c.first);
@@ -371,42 +365,22 @@ static const char *name_shards(struct diff_rows *r, struct changed_shards c)
 	return document_text(r->a, "{service %u}/{shard %u} and %u more", service, c.first, c.n - 1);
 }
 
-/* Adds a row for a property that is bad, and that the shards have gained or lost. */
-static void add_weakness_row(struct diff_rows *r, struct changed_shards c, const char *weakness)
-{
-	const bool is_worse = r->sense == DIFF_WORSE;
-
-	if (begin_row(r))
-		fill_row(r, name_shards(r, c), weakness, is_worse ? "no" : "yes", is_worse ? "yes" : "no");
-}
-
 /* Adds shards that changed in a service whose tolerance didn't, because others determine it. */
 static void add_shard_rows(struct diff_rows *r, uint32_t service)
 {
 	const struct diff *d = r->d;
 	const struct service *sv = &r->a->model->services[service];
-	struct changed_shards tolerance = {0}, copies = {0}, shared = {0};
+	struct changed_shards tolerance = {0};
 
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		count_shard(&tolerance, shard, d->shard_senses[shard] & r->sense);
-		count_shard(&copies, shard, d->copies[shard].sense & r->sense);
-		count_shard(&shared, shard, d->shared_senses[shard] & r->sense);
-	}
-	if (!(tolerance.n + copies.n + shared.n) || has_tolerance_row(r, service) ||
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (d->shard_senses[shard] & r->sense && !tolerance.n++)
+			tolerance.first = shard;
+	if (!tolerance.n || has_tolerance_row(r, service) ||
 	    has_tolerance_row(r, service_owner(r->a->model, service)))
 		return;
 	set_subject(r, service);
-	if (tolerance.n)
-		add_tolerance_rows(r, name_shards(r, tolerance),
-		                   &d->shard_examples[service][r->sense == DIFF_WORSE]);
-	if (copies.n)
-		add_weakness_row(r, copies, document_text(r->a, "all copies in one {kind %u}",
-		                                          d->copies[copies.first].level));
-	const bool has_result_row = diff_senses_at(&d->results[ON_FAILURE], service, LEVEL_SHARED) &
-	                            r->sense;
-
-	if (shared.n && (shared.n < sv->nshards || !has_result_row))
-		add_weakness_row(r, shared, "one shared domain breaks it");
+	add_tolerance_rows(r, name_shards(r, tolerance),
+	                   &d->shard_examples[service][r->sense == DIFF_WORSE]);
 }
 
 /* ---- single failures ---- */

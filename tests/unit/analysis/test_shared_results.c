@@ -35,7 +35,7 @@ static void add_results(struct strbuf *sb, struct diff *d)
 	const struct model *m = diff_model(d, DIFF_NEW);
 	CLEANUP(vec_release) compared_events failures = {0};
 
-	diff_list_failures(d, &failures);
+	diff_list_events(d, &d->harms.services, &failures);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 		sb_add(sb, "\nworst:");
 		ARRAY_EACH(service, d->worst[side], model_count_own_services(m))

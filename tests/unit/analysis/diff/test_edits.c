@@ -463,10 +463,14 @@ static unsigned compare_tolerances(const struct edited_estate *c, uint32_t servi
 		if (change->level == level && memcmp(change->at, expected, sizeof(expected)) != 0)
 			fail_edit(c, service, "it lists other tolerances");
 		is_listed |= change->level == level;
-		if (change->level == level && (change->is_accepted || lowest >= change->enough))
-			senses &= ~(unsigned)DIFF_WORSE;
-		if (change->level == level && senses & DIFF_WORSE && change->enough < 1)
+		if (change->level != level)
+			continue;
+		const unsigned own = change->senses[TARGET_WRITES] | change->senses[TARGET_READS] |
+		                     change->senses[TARGET_DATA];
+
+		if (senses & DIFF_WORSE && !(own & (DIFF_WORSE | DIFF_ACCEPTED)) && lowest < 1)
 			fail_edit(c, service, "a single failure may break it");
+		senses &= own | DIFF_BETTER;
 	}
 	if (senses && !is_listed)
 		fail_edit(c, service, "it doesn't list a change of the tolerance");
