@@ -72,7 +72,10 @@ def check_service(promise, before, after):
     require(bound is None or all(shard["rpo_s"] is not None and shard["rpo_s"] <= bound for shard in shards), f"{name} loses more")
     require(result != "gone" or promise["loses"] == "all", f"{name} isn't gone")
     if "(" not in name:
-        require(promise["misses_rpo"] == (bound is None or bound > 60), f"the rpo of {name} is misjudged")
+        exceeds = bound is None or bound > 60
+        # a forced quorum always warns of lagging survivors; pass_holds.py compares that case with `check`
+        is_only_warned = promise["loses"] == "maybe" and all(shard["data"] == "safe" for shard in shards_of(before, name))
+        require(promise["misses_rpo"] == exceeds or (exceeds and is_only_warned), f"the rpo of {name} is misjudged")
         require(runs or promise["misses_rto"], f"{name} stays down, but meets its rto")
 
 
