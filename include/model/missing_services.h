@@ -25,7 +25,8 @@ struct missing_need {
 
 /*
  * Returns a copy of the model with these services and dependencies. The copy has its own array of
- * services, and shares everything else with `m`. Free it with model_free_members().
+ * services, and shares everything else with `m`. Free it with model_free_members(). It leaves out
+ * a dependency that would close a cycle.
  */
 struct model *model_with_missing_services(const struct model *m, const struct missing_service *all,
                                           uint32_t n, const struct missing_need *needs,

@@ -55,6 +55,18 @@ static void *with_room(struct arena *arena, const void *from, size_t n, size_t m
 	return ret;
 }
 
+/* Each guess is possible alone, but two together can make services need each other. */
+static bool closes_cycle(const struct model *m, const struct missing_need *x)
+{
+	if (!m->services[x->service].nneeds)
+		return x->service == x->needed_by;
+	CLEANUP(free_pointer) bool *is_needed = xcalloc(m->nservices, sizeof(*is_needed));
+
+	is_needed[x->service] = true;
+	services_mark_dependencies(m, is_needed);
+	return is_needed[x->needed_by];
+}
+
 static void add_need(struct model *m, const struct missing_need *x)
 {
 	struct service *sv = &m->services[x->needed_by];
@@ -85,7 +97,8 @@ struct model *model_with_missing_services(const struct model *m, const struct mi
 	ARRAY_EACH(service, all, n)
 		add_service(ret, service);
 	ARRAY_EACH(need, needs, nneeds)
-		add_need(ret, need);
+		if (!closes_cycle(ret, need))
+			add_need(ret, need);
 	CHECKED(model_check(ret));
 	return ret;
 }
