@@ -34,15 +34,15 @@
              ▾ dc2     -   3* │ shop     ✕●● 2 of 3 up     WAITS FOR billing
                  r3    -   2* │ ○ standby  ◇ backup  ✕ dead  * may lose all  ! weak spot
                  r4    -   1* │ ? in doubt
-           ▾ us-c      -   2* ├── Now ────────────── 1 more line: press 3 for details ─
-             ▾ dc3     -   2* │ may lose: only if us-a never returns
-                 r5    -   2* │ why:      log, config, locks, ledger: too many replicas
+           ▾ us-c      -   2* ├── Now ───────────── 2 more lines: press 3 for details ─
+             ▾ dc3     -   2* │ may lose: data of log, config, locks and 3 more, only
+                 r5    -   2* │             if us-a never returns
+                              │ why:      log, config, locks, ledger: too many replicas
                               │             were in us-a
                               │           files, billing: the primary was in us-a
                               │ way out:  bring back us-a
                               │           or for billing, promote r3 (loses up to 5 s,
-                              │             takes 31 min 30 s)
-         region›az›dc›rack    │ detail:   billing: STALE READ-ONLY
+         region›az›dc›rack    │             takes 31 min 30 s)
          ─ start › kill us-a ──────────────────────────────────────────────────────────
          K heal us-a   W recover   u undo   A promote r3   → services   ? help   q quit
 
@@ -208,7 +208,7 @@
       text: ["\\n  cache +primary up \\+ 2 +can't fail over", '12 others keep running']
 
 - name: cut-off-instances-count-those-outside
-  why: The rest of the world has none of them. One that is drained doesn't count.
+  why: Only the isolated side has a running instance. One that is drained doesn't count.
   yaml: |
     faultline: 1
     levels: [zone, host]
@@ -217,7 +217,7 @@
       web: {system: stateless, replicas: [a1, b1]}
   run: whatif FILE drain b1 then isolate a
   exit: 0
-  text: ['web +0 of 2 outside +CUT OFF']
+  text: ['web +1 of 2 on side 1 +CUT OFF']
 
 - name: instances-with-a-cut-off-dependency-only-work-inside
   why: The instance outside is up, but can't serve. A stateless service has no primary and no quorum.
@@ -230,7 +230,7 @@
       web: {system: stateless, replicas: [a1, b1], needs: [db]}
   run: whatif FILE isolate a
   exit: 0
-  text: ['web +only works inside +CUT OFF']
+  text: ['web +1 of 2 on side 1 +CUT OFF']
 
 - name: a-forecast-says-that-more-shards-would-stop
   why: parts has already stopped in one shard, so it isn't counted again, but n3 is not harmless.

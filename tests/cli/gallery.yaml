@@ -381,7 +381,7 @@
         split brain: if fra is cut from muc, active-directory accepts writes on several sides.
 
           Service           Quorum                Now          Data
-          active-directory  2 quorums             SPLIT BRAIN  conflicts
+          active-directory  2 sides write         SPLIT BRAIN  conflicts
           san               2 reachable, needs 2  no spare     safe
           payments-queue    2 reachable, needs 2  no spare     safe
           core-db           2 in sync, needs 1    degraded     safe
@@ -680,7 +680,7 @@
           Service   Quorum                Now                 Data
           rails     1 of 2 on side 1      WAITS FOR postgres  -
           postgres  1 on side 2, needs 1  no spare            LOST up to 30 s
-          redis     0 outside, needs 1    CUT OFF             safe
+          redis     1 up, needs 1         CUT OFF             safe
           etcd      2 on side 2, needs 2  no spare            safe
           haproxy   1 of 2 on side 2      degraded            -
           and 2 more: ok

@@ -268,10 +268,10 @@
                   strict-shop: s1 #13, s2 #13, s3 #13
                   quorum-shop: s1 #13, s2 #13, s3 #13
               Why?
-                  Service      Quorum                    Now          Data
-                  quick-shop   2 quorums, sides 1 and 2  SPLIT BRAIN  LOST writes
-                  strict-shop  2 reachable, needs 3      READ-ONLY    safe
-                  quorum-shop  2 on side 1, needs 2      no spare     safe
+                  Service      Quorum                  Now          Data
+                  quick-shop   2 sides write: 1 and 2  SPLIT BRAIN  LOST writes
+                  strict-shop  2 reachable, needs 3    READ-ONLY    safe
+                  quorum-shop  2 on side 1, needs 2    no spare     safe
                   why:  quick-shop  lost all writes since step 3 on the losing side
               quick-shop needs only 1 server, so both sides keep selling. This is called
               a split brain. quorum-shop needs 2: the left has them, and the right
@@ -306,10 +306,10 @@
                   strict-shop: s1 #14, s2 #14, s3 #14
                   quorum-shop: s1 #14, s2 #14, s3 #14, s4 #14
               Why?
-                  Service      Quorum                    Now          Data
-                  quick-shop   2 quorums, sides 1 and 2  SPLIT BRAIN  LOST writes
-                  quorum-shop  2 reachable, needs 3      DOWN         safe
-                  strict-shop  2 reachable, needs 3      READ-ONLY    safe
+                  Service      Quorum                  Now          Data
+                  quick-shop   2 sides write: 1 and 2  SPLIT BRAIN  LOST writes
+                  quorum-shop  2 reachable, needs 3    DOWN         safe
+                  strict-shop  2 reachable, needs 3    READ-ONLY    safe
                   why:  quick-shop  lost all writes since step 3 on the losing side
               2 of 4 are not more than half, so quorum-shop stops on both sides. Nor
               does a fourth server help against crashes: with 3 or 4, it can lose only
@@ -819,10 +819,10 @@
                   catalog: e2 #12, n2 #12, w2 #12
                   cart: e3 #12, n3 #12, w3 #12
               Why?
-                  Service  Quorum                    Now          Data
-                  cart     2 quorums, sides 1 and 2  SPLIT BRAIN  conflicts
-                  bank     2 on side 1, needs 2      no spare     safe
-                  catalog  side 1: primary up + 1    no spare     safe
+                  Service  Quorum                  Now          Data
+                  cart     2 sides write: 1 and 2  SPLIT BRAIN  conflicts
+                  bank     2 on side 1, needs 2    no spare     safe
+                  catalog  side 1: primary up + 1  no spare     safe
               The bank refuses the west: it chose C. The cart serves everybody: it chose
               A. The catalog is neither: in the west, reads may be stale and writes
               fail. CAP says that you can't have both, not that you get one.

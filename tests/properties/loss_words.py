@@ -31,6 +31,11 @@ def random_placement(rng: random.Random, nservices: int) -> dict[str, Any]:
             "shared": {"feed": {"members": rng.sample(nodes, rng.choice([1, 2, 3]))}}}
 
 
+def as_limit(cell: str) -> str:
+    """A narrow cell leaves out "up to"."""
+    return re.sub(r"(lose|LOST) (?=\d)", r"\1 up to ", cell)
+
+
 def losses_in(text: str) -> list[str]:
     return [loss.strip() for loss in re.findall(LOSS, without_limit(text).lower())]
 
@@ -73,11 +78,11 @@ class SameWords:
             words = losses_in(row_of(name, whatif.split("\n\n")[1]))
             compare_with_json(words, shards[name])
             views = {
-                "check": re.sub(r"(lose|LOST) (?=\d)", r"\1 up to ", read_table(check)[name, "shared"]),
+                "check": as_limit(read_table(check)[name, "shared"]),
                 "worst": first_match(rf"  ((?:may lose(?! writes\*)|LOST)[^:\n]*): .*\b{name}\b", worst),
                 "revive": self.loss_in_revive(revive, name),
-                "the grid": self.column(now, name, "Data"),
-                "the forecast": re.sub(r"(?<!may )\bloses? ", "lost ", self.column(forecast, name, "If you press Enter")),
+                "the grid": as_limit(self.column(now, name, "Data")),
+                "the forecast": as_limit(self.column(forecast, name, "If you press Enter").replace("would lose", "LOST")),
                 "the table of services": re.split("  +", row_of(name, services).strip())[-1].replace("would lose ", "lost "),
             }
             if "other roles" in worst:  # these two show the worst roles that the product may choose

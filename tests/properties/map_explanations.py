@@ -55,7 +55,7 @@ def check_quorum(name: str, row: Row, screen: Screen) -> None:
     if row.quorum == "see details":
         expect(re.search(f"{name}: .*needs", screen.pane), f"the pane lacks the quorum of {name}", screen.text)
         return
-    expect(re.search(r"needs|primar|quorums|\d of \d", row.quorum), f"{name} doesn't say what it needs", screen.text)
+    expect(re.search(r"needs|primar|sides write|\d of \d", row.quorum), f"{name} doesn't say what it needs", screen.text)
     count = re.match(rf"(\d+) ({'|'.join(COUNTED_SIGNS)}), needs \d+$", row.quorum)
     if not count:
         return

@@ -126,10 +126,12 @@ void document_add_workaround(struct document *doc, const struct offered_change *
 /* ---- side_lines.c ---- */
 
 /* Adds `sides` for a partition: the places of each, and what its clients can write to. */
-void document_add_sides(struct document *doc, const struct outcome_table *t);
+void document_add_sides(struct document *doc, const struct outcome_table *t,
+                        const unknown_bits *doubts);
 /*
  * Adds one line for each of a few sides, with the services that accept its writes, or only with
- * their number. One with `doubts`, which is [nshards] or NULL, doesn't count as accepting.
+ * their number. In both, one in doubt doesn't count as accepting. `doubts` is [nshards], or NULL
+ * for those of the table.
  */
 void document_add_writers_of_sides(struct document *doc, const struct outcome_table *t,
                                    const unknown_bits *doubts, bool only_counts);

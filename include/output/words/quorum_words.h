@@ -15,8 +15,6 @@ enum wording { WORDING_FULL, WORDING_SHORT };
  */
 void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_snapshot *now,
                    const uint16_t sides[2], enum wording form);
-/* Adds what the rest of the world has of a shard that is cut off: "2 outside, needs 3". */
-void sb_add_quorum_outside(struct strbuf *sb, const struct shard_snapshot *now);
 /* Adds "safe", "may lose all", "LOST up to 1 s", or "-" if it stores no data. */
 void sb_add_data(struct strbuf *sb, const struct shard_snapshot *now);
 

@@ -55,7 +55,8 @@ void evaluate_missing_needs(const struct check *c)
 	const char *lack = p->need.service != NO_SERVICE ? "but has no 'needs' for them" :
 	                                                   "which the file lacks";
 	sb_add_phrase(&w.message, c->m, "a dependency of '{name %u}' is not checked", c->sv->name);
-	sb_add_phrase(&w.why, NULL, "it depends on {text %s}, %s", p->assumes, lack);
+	sb_add_phrase(&w.why, NULL, "it depends on {text %s}, %s", p->assumes,
+	              p->need.service != NO_SERVICE ? "but the file doesn't link them" : lack);
 	if (c->sv->by_settings)
 		sb_addf(&w.further_why, "with these settings, its system is '%s'", c->sv->sem.system);
 	sb_add(&w.hint, p->fix);

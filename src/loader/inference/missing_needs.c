@@ -592,7 +592,7 @@ static void add_other_coordinator(struct loader *l, const struct system *system,
 	if (!d.is_plausible)
 		return;
 	d.pos = first->pos;
-	d.text = arena_printf(&m->arena, "%s depends on %s, but has no 'needs' for them",
+	d.text = arena_printf(&m->arena, "%s depends on %s, but the file doesn't link them",
 	                      str_text(m->strings, s->name), first->assumes);
 	d.fix = arena_printf(&m->arena, "if it uses %s, %s; otherwise, %s",
 	                     str_text(m->strings, l->services.at[first->need.service].name), first->fix,

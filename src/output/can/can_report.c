@@ -95,7 +95,7 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 	add_can_members(c);
 	add_age(c);
 	if (step_cuts_network(c->form.model, c->question->step))
-		document_add_sides(&c->form, t);
+		document_add_sides(&c->form, t, NULL);
 	document_add_causes(&c->form, t, detail);
 	if (a->allowed) {
 		add_can_precautions(c, t);

@@ -139,7 +139,7 @@ static enum damage_kind kind_of_line(const struct outcome_table *t, const struct
 	return flags & (SHARD_SOME_CLIENTS | SHARD_OVERLOAD) ? DAMAGE_IMPAIRED : DAMAGE_KINDS;
 }
 
-/* Adds "down (1 up, needs 2)", "waits for vault" or "only a can write (2 outside, needs 3)". */
+/* Adds "down (1 up, needs 2)", "waits for vault" or "only a can write". */
 static void add_state_of_line(struct strbuf *sb, const struct outcome_table *t,
                               const struct outcome_line *line, enum damage_kind kind)
 {
@@ -158,18 +158,16 @@ static void add_state_of_line(struct strbuf *sb, const struct outcome_table *t,
 		        nsides);
 		return;
 	}
-	if (kind == DAMAGE_CUT_OFF)
+	if (kind == DAMAGE_CUT_OFF) {
 		sb_add_phrase(sb, t->model, "only {place %u} can write", inside);
-	else
-		sb_add_future_health(sb, t->model, now,
-		                     &(struct health_details){.waits_for = line->now->waits_for});
+		return;
+	}
+	sb_add_future_health(sb, t->model, now,
+	                     &(struct health_details){.waits_for = line->now->waits_for});
 	if (now == HEALTH_WAITS)
 		return;
 	sb_add(sb, " (");
-	if (kind == DAMAGE_CUT_OFF)
-		sb_add_quorum_outside(sb, line->now);
-	else
-		sb_add_quorum(sb, t->model, line->now, unnumbered_sides, WORDING_FULL);
+	sb_add_quorum(sb, t->model, line->now, unnumbered_sides, WORDING_FULL);
 	sb_add(sb, ")");
 }
 

@@ -66,9 +66,6 @@ void document_add_cell(struct document *doc, struct document_cell cell)
 
 struct document_cell cell_of_quorum(struct document *doc, const struct outcome_line *line)
 {
-	if (line->ncut_off == line->nshards && health_of_requests(line->flags) == HEALTH_CUT_OFF)
-		return (struct document_cell){TEXT(&doc->arena, sb_add_quorum_outside, line->now),
-		                              TONE_PLAIN};
 	return (struct document_cell){
 		TEXT(&doc->arena, sb_add_quorum, doc->model, line->now, line->sides, WORDING_FULL),
 		TONE_PLAIN};

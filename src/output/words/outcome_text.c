@@ -5,7 +5,7 @@
 void document_add_state_lines(struct document *doc, const struct outcome_table *t,
                               const struct ways_out *ways, enum detail detail)
 {
-	document_add_sides(doc, t);
+	document_add_sides(doc, t, NULL);
 	document_add_causes(doc, t, detail);
 	document_add_ways_out(doc, t, ways, detail);
 	if (detail == DETAIL_ALL)

@@ -68,15 +68,15 @@ static void add_quorum_count(struct strbuf *sb, const struct model *m,
 		sb_add(sb, " to read");
 }
 
-/* Adds "2 primaries", or without a leader "2 quorums", and the sides if there are just two. */
+/* Adds "2 primaries", or without a leader "2 sides write", and the sides if there are just two. */
 static void add_split_quorum(struct strbuf *sb, const struct shard_snapshot *now,
                              const uint16_t sides[2])
 {
 	const uint16_t low = MIN(sides[0], sides[1]), high = MAX(sides[0], sides[1]);
 
-	sb_addf(sb, "%u %s", now->outcome.sides, now->has_leader ? "primaries" : "quorums");
+	sb_addf(sb, "%u %s", now->outcome.sides, now->has_leader ? "primaries" : "sides write");
 	if (now->outcome.sides == 2 && low && low != high)
-		sb_addf(sb, ", sides %u and %u", low, high);
+		sb_addf(sb, now->has_leader ? ", sides %u and %u" : ": %u and %u", low, high);
 }
 
 /* Empty replicas count as a spare, because they have the data before the next step. */
@@ -99,22 +99,6 @@ static void add_quorum_of_side(struct strbuf *sb, const struct model *m,
 	if (!strstr(sb_text(&count), sb_text(&where)))
 		sb_addf(sb, "side %u: ", side);
 	sb_add(sb, sb_text(&count));
-}
-
-void sb_add_quorum_outside(struct strbuf *sb, const struct shard_snapshot *now)
-{
-	const struct quorum_count *q = &now->quorum;
-	const bool counts_replicas = q->unit == UNIT_VOTES || q->unit == UNIT_IN_SYNC ||
-	                             q->unit == UNIT_FRAGMENTS;
-
-	if (q->unit == UNIT_INSTANCES && !now->voters_apart)
-		sb_addf(sb, "0 of %u outside", q->of);
-	else if (q->unit == UNIT_INSTANCES) /* those outside can't reach a dependency */
-		sb_add(sb, "only works inside");
-	else if (counts_replicas && now->voters_apart < q->needed)
-		sb_addf(sb, "%u outside, needs %u", now->voters_apart, q->needed);
-	else
-		sb_add(sb, now->outcome.leader != NO_PEER ? "primary inside" : "quorum inside");
 }
 
 void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_snapshot *now,

@@ -1,8 +1,6 @@
 /* side_lines - the lines `sides`: who is on each side of a partition, and what works there */
 #include "output/words/outcome_text.h"
 
-#include "output/words/vocabulary.h"
-
 enum { MAX_SIDES_SHOWN = 4, MAX_PLACES_PER_SIDE = 4, MAX_SERVICES_PER_SIDE = 6 };
 
 typedef VEC(uint32_t) id_list;
@@ -77,15 +75,27 @@ static void add_line_of_side(struct document *doc, const char *side, const char 
 /* The services of the file, by what they do with the writes of one side's clients. */
 struct side_writers {
 	id_list whole, locally, partly, none;
+	id_list doubted; /* as stated, they would accept all of them */
 	uint32_t n;
 };
 
 static void side_writers_release(struct side_writers *w)
 {
-	free_all(w->whole.at, w->locally.at, w->partly.at, w->none.at);
+	free_all(w->whole.at, w->locally.at, w->partly.at, w->none.at, w->doubted.at);
 }
 
-static struct side_writers find_writers(const struct outcome_table *t, unsigned side)
+/* `doubts` is [nshards], or NULL for those of the table's lines. */
+static bool is_in_doubt(const struct outcome_table *t, const struct service *sv,
+                        const unknown_bits *doubts)
+{
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (doubts ? doubts[shard] : t->nunknowns && outcome_line_of(t, shard)->unknowns)
+			return true;
+	return false;
+}
+
+static struct side_writers find_writers(const struct outcome_table *t, unsigned side,
+                                        const unknown_bits *doubts)
 {
 	const struct model *m = t->model;
 	const domain_id clients = find_machine(t, side);
@@ -101,7 +111,7 @@ static struct side_writers find_writers(const struct outcome_table *t, unsigned 
 
 		w.n++;
 		if (worst == AVAILABLE_YES)
-			vec_push(&w.whole, v);
+			vec_push(is_in_doubt(t, sv, doubts) ? &w.doubted : &w.whole, v);
 		else if (availability_serves(worst) &&
 		         semantics_local_quorum_level(&sv->sem, TARGET_WRITES))
 			vec_push(&w.locally, v);
@@ -112,10 +122,11 @@ static struct side_writers find_writers(const struct outcome_table *t, unsigned 
 }
 
 /* Adds what the clients on a side can write to. */
-static void add_side(struct document *doc, const struct outcome_table *t, unsigned side)
+static void add_side(struct document *doc, const struct outcome_table *t, unsigned side,
+                     const unknown_bits *doubts)
 {
 	const char *name = document_text(doc, "%u: %s", side, name_places(doc, t, side));
-	CLEANUP(side_writers_release) struct side_writers w = find_writers(t, side);
+	CLEANUP(side_writers_release) struct side_writers w = find_writers(t, side, doubts);
 
 	if (w.whole.len == w.n || w.none.len == w.n) {
 		document_line(doc, LABEL_SIDES, w.whole.len ? "clients can write" : "clients can't write");
@@ -124,24 +135,18 @@ static void add_side(struct document *doc, const struct outcome_table *t, unsign
 	}
 	if (w.whole.len)
 		add_line_of_side(doc, name,
-		                 w.locally.len || w.partly.len ? "clients can write to %s" :
-		                                                 "clients can write only to %s",
+		                 w.whole.len + w.none.len < w.n ? "clients can write to %s" :
+		                                                  "clients can write only to %s",
 		                 &w.whole);
 	if (w.locally.len)
 		add_line_of_side(doc, name, "clients with a local quorum can write to %s", &w.locally);
 	if (w.partly.len)
 		add_line_of_side(doc, name, "clients can write to a part of %s", &w.partly);
+	if (w.doubted.len)
+		add_line_of_side(doc, name, "writes to %s are in doubt", &w.doubted);
 }
 
 /* ---- one line for each side ---- */
-
-static bool is_in_doubt(const struct service *sv, const unknown_bits *doubts)
-{
-	ARRAY_EACH(of_shard, doubts ? doubts + sv->first_shard : NULL, doubts ? sv->nshards : 0)
-		if (*of_shard)
-			return true;
-	return false;
-}
 
 struct noted_services {
 	const id_list *services;
@@ -162,33 +167,39 @@ static const char *name_groups(struct document *doc, const struct noted_services
 	return document_text(doc, "%s", sb_text(&text));
 }
 
+/* Returns "; db is in doubt", or "". */
+static const char *name_doubted(struct document *doc, const id_list *doubted)
+{
+	if (!doubted->len)
+		return "";
+	return document_text(doc, "; %s %s in doubt",
+	                     name_groups(doc, &(struct noted_services){doubted, ""}, 1),
+	                     doubted->len == 1 ? "is" : "are");
+}
+
 /* Returns the shorter of "all services accept writes, except db" and "only db accepts writes". */
-static const char *name_writers(struct document *doc, const struct side_writers *w,
-                                const id_list *doubted)
+static const char *name_writers(struct document *doc, const struct side_writers *w)
 {
 	const struct noted_services exceptions[] = {{&w->none, ""},
 	                                            {&w->locally, " (only with a local quorum)"},
-	                                            {&w->partly, " (only in part)"},
-	                                            {doubted, " (" WORD_IN_DOUBT ")"}};
+	                                            {&w->partly, " (only in part)"}};
 	const struct noted_services writers[] = {
 		{&w->whole, ""}, {&w->locally, " (with a local quorum)"}, {&w->partly, " (in part)"}};
 	const size_t nwriters = w->whole.len + w->locally.len + w->partly.len;
-	const char *doubts = doubted->len ?
-	                         document_text(
-								 doc, "; " WORD_IN_DOUBT ": %s",
-								 name_groups(doc, &(struct noted_services){doubted, ""}, 1)) :
-	                         "";
+	const char *doubts = name_doubted(doc, &w->doubted);
 
 	if (w->whole.len == w->n)
 		return "all services accept writes";
-	if (w->whole.len > w->none.len)
-		return document_text(doc, "all services accept writes, except %s",
-		                     name_groups(doc, exceptions, COUNT_OF(exceptions)));
+	if (!nwriters && !w->doubted.len)
+		return "no service accepts writes";
 	if (!nwriters)
-		return document_text(
-			doc,
-			doubted->len ? "no service surely accepts writes%s" : "no service accepts writes%s",
-			doubts);
+		return document_text(doc, "no service surely accepts writes%s", doubts);
+	if (w->whole.len + w->doubted.len == w->n)
+		return document_text(doc, "all services accept writes, except maybe %s (in doubt)",
+		                     name_groups(doc, &(struct noted_services){&w->doubted, ""}, 1));
+	if (w->whole.len > w->none.len)
+		return document_text(doc, "all services accept writes, except %s%s",
+		                     name_groups(doc, exceptions, COUNT_OF(exceptions)), doubts);
 	return document_text(doc, "only %s %s writes%s", name_groups(doc, writers, COUNT_OF(writers)),
 	                     nwriters == 1 ? "accepts" : "accept", doubts);
 }
@@ -199,19 +210,14 @@ void document_add_writers_of_sides(struct document *doc, const struct outcome_ta
 	const unsigned nsides = t->sides ? count_sides(t) : 0;
 
 	for (unsigned side = 1; side <= nsides && nsides <= MAX_SIDES_SHOWN; side++) {
-		CLEANUP(side_writers_release) struct side_writers w = find_writers(t, side);
-		CLEANUP(vec_release) id_list doubted = {0};
+		CLEANUP(side_writers_release) struct side_writers w = find_writers(t, side, doubts);
 
-		VEC_EACH(v, &w.whole)
-			if (is_in_doubt(&t->model->services[*v], doubts))
-				vec_push(&doubted, *v);
-		VEC_KEEP(v, &w.whole, !is_in_doubt(&t->model->services[*v], doubts));
 		if (only_counts)
 			document_line(doc, LABEL_SIDES, "[%u] %zu of %u accept writes in %s", side, w.whole.len,
 			              w.n, name_places(doc, t, side));
 		else
 			document_line(doc, LABEL_SIDES, "[%u] %s: %s", side, name_places(doc, t, side),
-			              name_writers(doc, &w, &doubted));
+			              name_writers(doc, &w));
 	}
 }
 
@@ -278,7 +284,8 @@ static void add_cut_off_members(struct document *doc, const struct outcome_table
 		document_line(doc, LABEL_SIDES, "and %zu more", n - most);
 }
 
-void document_add_sides(struct document *doc, const struct outcome_table *t)
+void document_add_sides(struct document *doc, const struct outcome_table *t,
+                        const unknown_bits *doubts)
 {
 	add_guessed_sides(doc, t);
 	if (!t->sides) {
@@ -292,7 +299,7 @@ void document_add_sides(struct document *doc, const struct outcome_table *t)
 		return;
 	}
 	for (unsigned side = 1; side <= nsides && side <= MAX_SIDES_SHOWN; side++)
-		add_side(doc, t, side);
+		add_side(doc, t, side, doubts);
 	if (nsides > MAX_SIDES_SHOWN)
 		document_line(doc, LABEL_SIDES, "and %u more", nsides - MAX_SIDES_SHOWN);
 }

@@ -108,7 +108,6 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	service_losses_of_table(&t, NULL, &losses);
 	document_add_damage_lines(&doc, &t, NULL);
 	document_add_loss_condition_of(&doc, &t);
-	document_add_sides(&doc, &t);
 	document_add_longest_pauses(&doc, &t);
 	add_key_to_unseal(&doc, ui, &t);
 	document_add_repairs(&doc, ui->state);
@@ -118,6 +117,7 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	                                       losses.len};
 	CLEANUP(damage_release) struct damage damage = damage_with_doubts(&t, doubts);
 
+	document_add_sides(&doc, &t, doubts);
 	sb_addn(sb, (const char *)&verdict, sizeof(verdict));
 	sb_addn(sb, (const char *)t.flags, ui->m->nservices * sizeof(*t.flags));
 	pack_doubts(sb, ui->m, doubts);

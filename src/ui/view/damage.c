@@ -128,11 +128,12 @@ void brief_doubts(struct briefing *b, const struct ui *ui, bool says_why, enum t
 	enum { MAX_NAMED_WITH_REASON = 6 };
 	CLEANUP(vec_release) damaged_services all = damage_list(&ui->report.damage, DAMAGE_IN_DOUBT);
 	const char *reason = NULL;
+	unsigned nreasons = 0; /* the first one may not be that of all services */
 
 	VEC_EACH(line, &ui->report.answer.lines)
-		if (line->label == LABEL_UNKNOWN && says_why && !reason)
+		if (line->label == LABEL_UNKNOWN && says_why && !nreasons++)
 			reason = line->text;
-	if (!reason || !all.len || all.len > MAX_NAMED_WITH_REASON) {
+	if (!reason || (nreasons > 1 && all.len > 1) || !all.len || all.len > MAX_NAMED_WITH_REASON) {
 		brief_list(b, &ui->report.damage, DAMAGE_IN_DOUBT, NULL);
 		b->topics.at[b->topics.len - 1].kind = kind == TOPIC_HARM ? TOPIC_HARM : TOPIC_INVENTORY;
 		return;
@@ -338,17 +339,29 @@ void brief_untold_kinds(struct briefing *b, const struct damage *d,
 		VEC_KEEP(v, &services,
 		         !shares_label || !service_damage_is(&forecast->services.at[*v], kind));
 		brief_services(b, d, kind, &services, told);
+		if (forecast) /* its lists come first */
+			b->topics.at[b->topics.len - 1].kind = TOPIC_NAMES;
 	}
 }
 
-/* Says when "may lose" becomes a loss. */
+/* Says when "may lose" becomes a loss, and unless a list has them, for which services. */
 static void brief_condition_of_loss(struct briefing *b, const struct damage *d,
-                                    const struct document *causes)
+                                    const struct document *causes, bool has_list)
 {
-	if (!damage_count(d).of[DAMAGE_MAY_LOSE])
-		return;
-	brief_lines(b, causes, LABEL_MAY_LOSE, TOPIC_REMINDER);
-	briefing_keep_items(b, 1);
+	enum { MOST_NAMED = 3 };
+	CLEANUP(vec_release) damaged_services all = damage_list(d, DAMAGE_MAY_LOSE);
+
+	VEC_EACH(line, &causes->lines) {
+		if (line->label != LABEL_MAY_LOSE || !all.len)
+			continue;
+		const char *names = TEXT(&b->arena, sb_add_list_of, d->model, all.at, all.len, MOST_NAMED,
+		                         sb_add_name_of_service);
+
+		briefing_topic(b, damage_title(d, DAMAGE_MAY_LOSE), TOPIC_REMINDER, STYLE_PLAIN);
+		briefing_item(b, has_list ? line->text :
+		                            arena_printf(&b->arena, "data of %s, %s", names, line->text));
+		b->topics.at[b->topics.len - 1].summary = line->text;
+	}
 }
 
 void brief_causes(struct briefing *b, const struct damage *d, const struct document *causes,
@@ -360,8 +373,9 @@ void brief_causes(struct briefing *b, const struct damage *d, const struct docum
 	for (enum damage_kind kind = 0; kind < DAMAGE_KINDS; kind++)
 		if ((kind == DAMAGE_STOPPED && lists_doubts) || !tells_all_of_kind(d, kind, told))
 			brief_list(b, d, kind, told);
-	brief_condition_of_loss(b, d, causes);
+	brief_condition_of_loss(b, d, causes, !tells_all_of_kind(d, DAMAGE_MAY_LOSE, told));
 	briefing_topic(b, document_labels[LABEL_WHY], TOPIC_SENTENCES, STYLE_PLAIN);
+	b->topics.at[b->topics.len - 1].is_never_cut = true;
 	brief_shared_lines(b, causes, LABEL_WHY, width - USUAL_LABEL_W);
 	brief_more_lines(b, answer, LABEL_WHY);
 }

@@ -31,8 +31,9 @@ static struct placed_verdict place_in_form(struct arena *arena, const struct ui 
 	                           .has_whole_loss = !strcmp(data, v->data.detailed)};
 
 	state = with_arrow(arena, ui, state, v->is_state_forecast);
-	data = with_arrow(arena, ui, data,
-	                  v->is_data_forecast && !(form.is_shared && v->is_state_forecast));
+	data = with_arrow(
+		arena, ui, data,
+		v->is_data_forecast && !v->has_inner_arrow && !(form.is_shared && v->is_state_forecast));
 	const int state_end = room.x + text_cells(state);
 	const int data_x = form.is_shared ? state_end + (*state ? COMMA_W : 0) : room.data_x;
 
@@ -106,12 +107,18 @@ static void place_details(struct arena *arena, struct placed_verdict *p, const s
 	}
 }
 
+/* Returns whether a form has both amounts and the awaited service, and no other details. */
+static bool is_worth_quorum(const struct verdict *v, struct verdict_form form)
+{
+	return form.is_shared && form.has_data_details && (v->waits || !form.has_state_details);
+}
+
 struct placed_verdict place_verdict(struct arena *arena, const struct ui *ui,
                                     const struct verdict *v, struct verdict_room room)
 {
 	static const struct verdict_form forms[] = {
-		{false, true, true}, {false, false, true}, {false, true, false}, {false, false, false},
-		{true, true, true},  {true, false, true},  {true, true, false},  {true, false, false},
+		{false, true, true},  {false, false, true},  {true, true, true},  {true, false, true},
+		{false, true, false}, {false, false, false}, {true, true, false}, {true, false, false},
 	};
 	struct placed_verdict p = {.x = room.x};
 
@@ -119,10 +126,14 @@ struct placed_verdict place_verdict(struct arena *arena, const struct ui *ui,
 		if (!form->is_shared && !room.data_x)
 			continue;
 		p = place_in_form(arena, ui, v, room, *form);
-		if (p.end <= room.end && is_state_clear_of_data(&p)) {
+		if (!is_state_clear_of_data(&p) || (v->waits && !p.has_whole_state && !form->is_shared))
+			continue;
+		if (p.end <= room.end) {
 			place_details(arena, &p, v, room);
 			return p;
 		}
+		if (is_worth_quorum(v, *form) && room.spare_x && p.end - room.end <= room.x - room.spare_x)
+			break;
 	}
 	take_room_before(arena, ui, &p, room);
 	return p;

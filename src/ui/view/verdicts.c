@@ -33,8 +33,9 @@ void verdict_add_detail(struct verdict *v, const char *detail)
 static void add_doubt_and_extent(struct verdict *v, struct arena *arena,
                                  const struct service_health *c, bool is_in_doubt, const char *unit)
 {
+	/* beside a stop, "in doubt" would call that into question */
 	if (is_in_doubt && strcmp(v->state.word, WORD_IN_DOUBT) != 0)
-		verdict_add_detail(v, WORD_IN_DOUBT);
+		verdict_add_detail(v, c->stopped ? "may be worse" : WORD_IN_DOUBT);
 	v->extent = unit ? extent_detail(arena, c, unit) : NULL;
 	verdict_add_detail(v, v->extent);
 }
@@ -48,6 +49,7 @@ struct verdict verdict_of_present(struct arena *arena, const struct ui *ui,
 	const enum health state = health_of_state(now);
 	struct verdict v = {.state = state_cell(arena, ui->m, now, subject->is_in_doubt, MOOD_IS),
 	                    .data = data_cell(arena, now, MOOD_IS),
+	                    .waits = state == HEALTH_WAITS,
 	                    .state_style = health_styles[state],
 	                    .data_style = style_of_missing_data(now->missing)};
 
@@ -87,19 +89,40 @@ static void foretell_state(struct verdict *v, struct arena *arena, const struct 
 	                     STYLE_AT_RISK :
 	                     STYLE_FAINT;
 	v->is_state_forecast = true;
+	v->waits = then->requests == HEALTH_WAITS;
 }
 
-static void foretell_data(struct verdict *v, struct arena *arena, const struct service_health *now,
-                          const struct service_change *change)
+/* Returns "LOST 30 s → may lose all" for "LOST 30 s, may lose all". */
+static const char *put_arrow_after_past(struct arena *arena, const struct ui *ui,
+                                        const char *losses)
 {
-	const struct cell_text then = data_cell(arena, &change->then,
-	                                        loses_more(now, change) ? MOOD_WOULD : MOOD_IS);
+	const int past = (int)strcspn(losses, ",");
+
+	return arena_printf(arena, "%.*s %s%s", past, losses, glyph(ui->ascii, GLYPH_FORECAST),
+	                    losses + past + 1);
+}
+
+static void foretell_data(struct verdict *v, struct arena *arena, const struct ui *ui,
+                          const struct service_health *now, const struct service_change *change)
+{
+	const enum mood mood = loses_more(now, change) ? MOOD_WOULD : MOOD_IS;
+	const struct cell_text then = data_cell(arena, &change->then, mood);
 
 	if (!strcmp(then.detailed, v->data.detailed) && !(*then.word && change->added & DATA_FLAGS))
 		return;
 	v->data = *then.word ? then : (struct cell_text){"safe", "safe"};
 	v->data_style = *then.word ? STYLE_LOSES : STYLE_FAINT;
 	v->is_data_forecast = true;
+	v->has_inner_arrow = mood == MOOD_IS && data_words_of(change->then.missing).len > 1;
+	if (v->has_inner_arrow)
+		v->data = (struct cell_text){put_arrow_after_past(arena, ui, then.word),
+		                             put_arrow_after_past(arena, ui, then.detailed)};
+}
+
+/* Returns whether a forecast has a new stop or loss, which the present doubt isn't about. */
+static bool settles_doubt(const struct verdict *v, const struct service_change *change)
+{
+	return v->is_data_forecast || (v->is_state_forecast && change->then.stopped);
 }
 
 struct verdict verdict_of_future(struct arena *arena, const struct ui *ui,
@@ -109,10 +132,11 @@ struct verdict verdict_of_future(struct arena *arena, const struct ui *ui,
 	struct verdict v = verdict_of_present(arena, ui, subject);
 
 	foretell_state(&v, arena, ui, subject, change);
-	foretell_data(&v, arena, &subject->now, change);
+	foretell_data(&v, arena, ui, &subject->now, change);
 	v.ndetails = 0;
-	add_doubt_and_extent(&v, arena, &change->then, subject->is_in_doubt || change->is_in_doubt,
-	                     subject->unit);
+	add_doubt_and_extent(
+		&v, arena, &change->then,
+		change->is_in_doubt || (subject->is_in_doubt && !settles_doubt(&v, change)), subject->unit);
 	v.pause = pause_detail(arena, ui->m, &change->then);
 	verdict_add_detail(&v, v.pause);
 	return v;

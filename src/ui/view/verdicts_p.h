@@ -26,6 +26,8 @@ struct verdict {
 	struct cell_text state, data; /* either can be "" */
 	enum text_style state_style, data_style;
 	bool is_state_forecast, is_data_forecast;
+	bool has_inner_arrow;             /* Data begins with a loss that has happened */
+	bool waits;                       /* the detail of State is an awaited service */
 	const char *details[MAX_DETAILS]; /* the most important first */
 	size_t ndetails;
 	const char *extent, *pause; /* two of them, or NULL */
@@ -63,6 +65,7 @@ struct verdict_room {
 	int x;                /* where it usually begins */
 	int data_x, detail_x; /* 0 if there is no such column */
 	int end;
+	int spare_x; /* it also begins as early as this for amounts and an awaited service; or 0 */
 };
 
 enum verdict_part { PART_OF_STATE, PART_OF_DATA, PART_OF_DETAILS, VERDICT_PARTS };

@@ -336,7 +336,7 @@ static size_t write_cut_topic(struct lines *ls, const struct briefing_topic *top
 
 	if (n) {
 		write_first_items(ls, topic, n, room);
-	} else if (topic->rows && topic->kind != TOPIC_FILLER) {
+	} else if (topic->rows && topic->kind != TOPIC_FILLER && !topic->is_never_cut) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
 		if (topic->summary && text_cells(topic->summary) > room.width - room.tab)
@@ -473,7 +473,7 @@ static void share_rows(struct briefing *b, struct item_room room, int left)
 	deal_all_rows(b, TOPIC_HARM, &left);
 	deal_all_rows(b, TOPIC_NAMES, &left);
 	deal_all_rows(b, TOPIC_SENTENCES, &left);
-	for (enum topic_kind kind = TOPIC_WAY; kind <= TOPIC_EXTRA; kind++)
+	for (enum topic_kind kind = TOPIC_WAY; kind <= TOPIC_FOOTNOTE; kind++)
 		deal_all_rows(b, kind, &left);
 	complete_first_items(b, TOPIC_FILLER, MAX_ITEMS_WRITTEN, room, &left);
 }

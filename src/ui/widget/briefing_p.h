@@ -25,7 +25,8 @@ enum topic_kind {
 	TOPIC_REMINDER,  /* like that, but its further items come after those of the above */
 	TOPIC_INVENTORY, /* minor, and separated by commas */
 	TOPIC_EXTRA,     /* minor, and each on its own line */
-	TOPIC_FILLER,    /* like that, but only whole, in the rows that all others leave */
+	TOPIC_FOOTNOTE,  /* like that, in the rows that those above leave */
+	TOPIC_FILLER,    /* the same, but only whole, and not counted if it is left out */
 };
 
 /* How much the rest of the screen says about a name. A list that is cut begins with the last. */
@@ -45,6 +46,7 @@ struct briefing_topic {
 	VEC(struct briefing_item) items;
 	const char *summary;   /* one row that stands for a first item without room; or NULL */
 	bool is_procedure;     /* if it is shortened, it says that more steps follow */
+	bool is_never_cut;     /* without room for its first item, it leaves its rows to others */
 	bool continues;        /* the rows above it have the same label, which isn't repeated */
 	size_t nvital;         /* so many of its first items are vital, whatever its kind is */
 	int rows, wanted_rows; /* that it gets, and that all items need */

@@ -250,15 +250,15 @@
               a1      DEAD      | L leader  S learner  X dead  (3) worst of 3 shards
               a2      DEAD      | * may lose all  + more requests fail  ! weak spot
            + rack-2      +    1 +-- Now ------------------------- press 3 for details -
-          - eu-west-b DEAD      | may lose: only if what failed never returns
-           + rack-3   DEAD      | why:      archive: its primary was on feed-9, and
-          - eu-west-c    +    2 |             nothing takes over
-           + rack-4      +    2 |           ledger and 1 more: 2 of its 3 replicas were
-         - us-east       -   1* |             in rack-3 and feed-9, and it needs 2
-          - us-east-a    -   1* | way out:  bring back feed-9
-           + rack-5      -   1* |           or press W for a plan with 3 steps
-         Shared                 | detail:   events: 1 of 2 shards read-only
-        >  feed-9     DEAD      |
+          - eu-west-b DEAD      | may lose: data of archive, only if what failed never
+           + rack-3   DEAD      |             returns
+          - eu-west-c    +    2 | why:      archive: its primary was on feed-9, and
+           + rack-4      +    2 |             nothing takes over
+         - us-east       -   1* |           ledger and 1 more: 2 of its 3 replicas were
+          - us-east-a    -   1* |             in rack-3 and feed-9, and it needs 2
+           + rack-5      -   1* | way out:  bring back feed-9
+         Shared                 |           or press W for a plan with 3 steps
+        >  feed-9     DEAD      | detail:   events: 1 of 2 shards read-only
            kernel-6.1    +   2* |
          region>az>rack>node    |
          - start > drain rack-3 > kill feed-9 -----------------------------------------
@@ -369,28 +369,28 @@
           4-4 faint, 5-5 focus, 6-7 faint, 14-17 stops, 24-24 frame, 26-26 loses, 27-39 faint, 42-42 at-risk, 43-52 faint
         |   ▸ rack-2   DEAD      ├── Now ───────────────────────── press 3 for details ─
           3-3 faint, 4-4 focus, 5-10 faint, 14-17 stops, 24-26 frame, 27-31 focus, 32-56 frame, 57-77 faint, 78-78 frame
-        |  ▾ eu-west-b   +1    1 │ may lose: only if what failed never returns
+        |  ▾ eu-west-b   +1    1 │ may lose: data of ledger and archive, only if what
           2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-35 faint
-        |   ▸ rack-3     +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas
-          3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-35 faint
-        |  ▾ eu-west-c   +1    - │             were in eu-west-a, and it needs 2
-          2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 faint, 24-24 frame
-        |   ▸ rack-4     +1    - │           archive: both of its replicas were in
+        |   ▸ rack-3     +1    1 │             failed never returns
+          3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 loses, 24-24 frame
+        |  ▾ eu-west-c   +1    - │ why:      ledger (1 of 3 shards): 2 of its 3 replicas
+          2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 faint, 24-24 frame, 26-35 faint
+        |   ▸ rack-4     +1    - │             were in eu-west-a, and it needs 2
           3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 faint, 24-24 frame
-        | ▾ us-east    SHUT DOWN │             eu-west-a and d1
+        | ▾ us-east    SHUT DOWN │           archive: both of its replicas were in
           1-1 faint, 2-2 focus, 3-9 faint, 14-22 drained, 24-24 frame
-        |  ▾ us-east-a SHUT DOWN │ way out:  bring back eu-west-a
-          2-2 faint, 3-3 focus, 4-12 faint, 14-22 faint, 24-24 frame, 26-35 faint
-        |   ▸ rack-5   SHUT DOWN │           or press W for a plan with 1 step
-          3-3 faint, 4-4 focus, 5-10 faint, 14-22 faint, 24-24 frame
-        | Shared                 │ shards:   ledger may lose acknowledged writes in
-          1-6 faint, 24-24 frame, 26-35 faint
-        |   feed-9       +1    1 │             ledger-2
-          1-1 faint, 2-2 focus, 16-17 at-risk, 22-22 loses, 24-24 frame
-        |   kernel-6.1   +1   1* │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+        |  ▾ us-east-a SHUT DOWN │             eu-west-a and d1
+          2-2 faint, 3-3 focus, 4-12 faint, 14-22 faint, 24-24 frame
+        |   ▸ rack-5   SHUT DOWN │ way out:  bring back eu-west-a
+          3-3 faint, 4-4 focus, 5-10 faint, 14-22 faint, 24-24 frame, 26-35 faint
+        | Shared                 │           or press W for a plan with 1 step
+          1-6 faint, 24-24 frame
+        |   feed-9       +1    1 │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+          1-1 faint, 2-2 focus, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-35 faint
+        |   kernel-6.1   +1   1* │ detail:   ledger: 1 of 3 shards stops
           1-1 faint, 2-2 focus, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-35 faint
-        | region›az›rack›node    │ detail:   ledger: 1 of 3 shards stops
-          1-19 faint, 24-24 frame, 26-35 faint
+        | region›az›rack›node    │
+          1-19 faint, 24-24 frame
         | ─ start › kill eu-west-a and drain d1 ────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-37 strong, 39-78 frame
         | K keep rack-1 dead   W recover   u undo   → services   ? help   q quit
@@ -579,14 +579,16 @@
           3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 ok, 26-32 faint, 35-35 ok, 36-43 faint, 46-46 ok, 47-53 faint, 59-76 faint
         |  ▾ zone-c      -    - │ ● in zone-a  * may lose all  ! weak spot
           2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 chosen, 26-35 faint, 38-38 loses, 39-51 faint, 54-54 at-risk, 55-64 faint
-        |   ▸ dc-c1      -    - ├── If zone-a fails ───────────────────── 2 more lines ─
+        |   ▸ dc-c1      -    - ├── If zone-a fails ───────────────────── 3 more lines ─
           3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-25 frame, 26-42 focus, 43-63 frame, 64-77 faint, 78-78 frame
-        | ▾ ireland      -    - │ may lose:  only if zone-a never returns
+        | ▾ ireland      -    - │ may lose:  data of sessions and billing, only if
           1-1 faint, 2-2 focus, 3-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-35 faint
-        |  ▾ zone-d      -    - │ why:       sessions: 2 of its 3 replicas are in
-          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-35 faint
-        |   ▸ dc-d1      -    - │              zone-a, and it needs 2
-          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame
+        |  ▾ zone-d      -    - │              zone-a never returns
+          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame
+        |   ▸ dc-d1      -    - │ why:       sessions: 2 of its 3 replicas are in
+          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-35 faint
+        |                       │              zone-a, and it needs 2
+          23-23 frame
         |                       │            billing: its primary is in zone-a, and
           23-23 frame
         |                       │              failover is manual
@@ -595,9 +597,7 @@
           23-23 frame, 25-35 faint
         |                       │              in zone-a; and 1 more
           23-23 frame, 47-58 faint
-        |                       │ pauses:    orders: 9 s; config and carts: 2 s
-          23-23 frame, 25-35 faint
-        | region›az›dc›rack     │ detail:    billing: stale read-only
+        | region›az›dc›rack     │ pauses:    orders: 9 s; config and carts: 2 s
           1-17 faint, 23-23 frame, 25-35 faint
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
           1-1 frame, 3-61 faint, 63-78 frame

@@ -322,7 +322,7 @@
              n14       -    - │ ★ leader  ● in az-1  Stop, Lose = how many services
           ▾ rack-3     -    - │ * may lose all  ! weak spot
              n15       -    - ├── If az-1 fails ───────────────── press 3 for details ─
-         ▸ az-2        -    - │ may lose: only if az-1 never returns
+         ▸ az-2        -    - │ may lose: data of one-rack, only if az-1 never returns
          ▾ az-3        1   1* │ why:      one-rack: all 3 of its replicas are in az-1
           ▾ rack-7     1   1* │ pauses:   three-zones and 2 more: 2 s
              n31       1   1* │           website: 2 s, because of three-zones
@@ -551,17 +551,17 @@
               a1      DEAD      │ ★ leader  ○ learner  ✕ dead  (3) worst of 3 shards
               a2      DEAD      │ * may lose all  ! weak spot
            ▸ rack-2   DEAD      ├── Now ───────────────────────── press 3 for details ─
-          ▾ eu-west-b   +1    1 │ may lose: only if eu-west-a never returns
-           ▸ rack-3     +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas
-          ▾ eu-west-c   +1    - │             were in eu-west-a, and it needs 2
-           ▸ rack-4     +1    - │           archive: its primary was in eu-west-a, and
-         ▾ us-east       -   1* │             nothing takes over
-          ▾ us-east-a    -   1* │ way out:  bring back eu-west-a
-           ▸ rack-5      -   1* │           or press W for a plan with 2 steps
-         Shared                 │ shards:   ledger may lose acknowledged writes in
-           feed-9       +1    1 │             ledger-2
-           kernel-6.1   +1   1* │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
-         region›az›rack›node    │ detail:   ledger: 1 of 3 shards stops
+          ▾ eu-west-b   +1    1 │ may lose: data of ledger and archive, only if
+           ▸ rack-3     +1    1 │             eu-west-a never returns
+          ▾ eu-west-c   +1    - │ why:      ledger (1 of 3 shards): 2 of its 3 replicas
+           ▸ rack-4     +1    - │             were in eu-west-a, and it needs 2
+         ▾ us-east       -   1* │           archive: its primary was in eu-west-a, and
+          ▾ us-east-a    -   1* │             nothing takes over
+           ▸ rack-5      -   1* │ way out:  bring back eu-west-a
+         Shared                 │           or press W for a plan with 2 steps
+           feed-9       +1    1 │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+           kernel-6.1   +1   1* │ detail:   ledger: 1 of 3 shards stops
+         region›az›rack›node    │
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
          K heal eu-west-a   W recover   u undo   → services   Tab view   ? help   q quit
     - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -579,7 +579,7 @@
                  a2    DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
              ▾ rack-2  DEAD      │ * may lose all  ! weak spot
                  a3    DEAD      ├── Now ──────────────────────────────────────────────────────────────── press 3 for details ─
-           ▾ eu-west-b   +1    1 │ may lose: only if eu-west-a never returns
+           ▾ eu-west-b   +1    1 │ may lose: data of ledger and archive, only if eu-west-a never returns
              ▾ rack-3    +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
                  b1      +1    1 │           archive: its primary was in eu-west-a, and nothing takes over
                  b2      +1    - │ way out:  bring back eu-west-a
@@ -622,7 +622,7 @@
                  a2     node      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services  * may lose all  ! weak spot
              ▾ rack-2   rack      DEAD      │
                  a3     node      DEAD      ├── Now ───────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-           ▾ eu-west-b  az          +1    1 │ may lose: only if eu-west-a never returns
+           ▾ eu-west-b  az          +1    1 │ may lose: data of ledger and archive, only if eu-west-a never returns
              ▾ rack-3   rack        +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
                  b1     node        +1    1 │           archive: its primary was in eu-west-a, and nothing takes over
                  b2     node        +1    - │ way out:  bring back eu-west-a

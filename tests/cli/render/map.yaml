@@ -34,7 +34,7 @@
                               │ pauses:  orchestrator: 10 s
                               │ detail:  orchestrator: new leader
                               │
-         [1] side  coast›site │
+         [1] = side 1         │
          ─ start › isolate east ───────────────────────────────────────────────────────
          X reconnect   K kill east   W recover   u undo   → services   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
@@ -245,7 +245,7 @@
                                    │
                                    │
                                    │
-         [1] side  coast›site›node │
+         [1] = side 1              │
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
     - run: render --keys '' --size 100x30 ../../../topologies/github-2018.yaml cut east west and cut east cloud
@@ -278,7 +278,7 @@
                                    │
                                    │
                                    │
-         [1] side  coast›site›node │
+         [1] = side 1              │
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
     # without leaders, both sides accept writes
@@ -294,7 +294,7 @@
           ▸ west-rack-2    +1    - │ ledger        ●●●┊⊖⊖⊖ see details          READ-ONLY
           ▸ west-rack-3    +1    - │ reports       ●●●┊⊖⊖  3 reachable, needs 3 CUT OFF
          ▸ eu-central [2]   -    1 │ ⊖ unreachable  ┊ partition  (2) worst of 2 shards  ● in eu-west
-         [1] side  dc›rack›node    │
+         [1] = side 1  dc›rack     │
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill eu-west   W recover   u undo   → services   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -310,7 +310,7 @@
          ▸ az-3 [3]    -    - │
          Shared               │
         >  sw       DEAD      │
-         ↑ 2 more  [1] side   │
+         ↑ 2 more  az › node  │
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal sw   W recover   u undo   → services   Enter its shards   ? help   q quit
 
@@ -343,17 +343,17 @@
           ▾ us-east-1b    -    - │ billing        ★ ◇○ primary up  ok
            ▸ dc-b         -    - │ ★ leader  ○ standby  ◇ backup  (4) worst of 4 shards
           ▾ us-east-1c    -    - │ ● in feed-7  * may lose all  ! weak spot
-           ▸ dc-c         -    - ├── If feed-7 fails ──────────────────── 1 more line ─
-         ▾ eu-west-1      -    - │ may lose:  only if feed-7 never returns
-          ▾ eu-west-1a    -    - │ why:       carts (1 of 3 shards), orders (1 of 6
-           ▸ dc-d         -    - │              shards): 2 of its 3 replicas are on
-         Shared                  │              feed-7, and it needs 2
-        >  feed-7         2    1 │ quorum:    carts: 3 up, needs 2
-           feed-8         -    1 │ weak spot: orders-2 must survive feed-7 (power), but
-           feed-9         -    - │              2 of its 3 replicas are on feed-7
+           ▸ dc-c         -    - ├── If feed-7 fails ─────────────────── 2 more lines ─
+         ▾ eu-west-1      -    - │ may lose:  data of carts, only if feed-7 never
+          ▾ eu-west-1a    -    - │              returns
+           ▸ dc-d         -    - │ why:       carts (1 of 3 shards), orders (1 of 6
+         Shared                  │              shards): 2 of its 3 replicas are on
+        >  feed-7         2    1 │              feed-7, and it needs 2
+           feed-8         -    1 │ quorum:    carts: 3 up, needs 2
+           feed-9         -    - │ weak spot: orders-2 must survive feed-7 (power), but
+                                 │              2 of its 3 replicas are on feed-7
                                  │ pauses:    orders, 3 of 6 shards: 9 s
-                                 │            catalogue: up to 2 s
-         region›az›dc›rack›node  │ detail:    orders: 1 of 6 shards read-only …
+         region›az›dc›rack›node  │            catalogue: up to 2 s
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ↑↓ choose   K kill feed-7   → services   S fix   / search   ? help   q quit
     - run: render --panel map ../../../topologies/example.yaml kill feed-7 and drain us-east-1c
@@ -370,17 +370,17 @@
           ▾ us-east-1b    +    1 │ billing        ★ □○ primary up  degraded
            ▸ dc-b      1 DEAD    │ ○ standby  □ shut down  ✕ dead  (4) worst of 4 shards
           ▾ us-east-1c SHUT DOWN │ * may lose all  + more requests fail  ! weak spot
-           ▸ dc-c      SHUT DOWN ├── Now ─────────── 1 more line: press 3 for details ─
-         ▾ eu-west-1      -    - │ may lose: only if what failed never returns
-          ▾ eu-west-1a    -    - │ why:      carts (1 of 3 shards), orders (1 of 6
-           ▸ dc-d         -    - │             shards): all 3 of its replicas were in
-         Shared                  │             us-east-1c and feed-7
-        >  feed-7      DEAD      │           catalogue: 2 of its 3 replicas were in
-           feed-8         +    2 │             us-east-1c and feed-7, and it needs 2
-           feed-9         +    1 │ way out:  bring back feed-7
+           ▸ dc-c      SHUT DOWN ├── Now ────────── 2 more lines: press 3 for details ─
+         ▾ eu-west-1      -    - │ may lose: data of carts, only if what failed never
+          ▾ eu-west-1a    -    - │             returns
+           ▸ dc-d         -    - │ why:      carts (1 of 3 shards), orders (1 of 6
+         Shared                  │             shards): all 3 of its replicas were in
+        >  feed-7      DEAD      │             us-east-1c and feed-7
+           feed-8         +    2 │           catalogue: 2 of its 3 replicas were in
+           feed-9         +    1 │             us-east-1c and feed-7, and it needs 2
+                                 │ way out:  bring back feed-7
                                  │           or press W for a plan with 3 steps
-                                 │ quorum:   carts: 0 up, needs 2
-         region›az›dc›rack›node  │ detail:   orders: 1 of 6 shards down, 3 more stop …
+         region›az›dc›rack›node  │ quorum:   carts: 0 up, needs 2
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K heal feed-7   W recover   u undo   → services   S fix   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -397,7 +397,7 @@
           - us-east-1b[1] +    1 | billing        L S:_ primary up           degraded
            + dc-b      1 DEAD    | _ unreachable  X dead  : partition  * may lose all
           - us-east-1c CUT OFF   | + more requests fail  ! weak spot
-           + dc-c         -    3 +-- Now ---------- 4 more lines: press 3 for details -
+           + dc-c         -    3 +-- Now ---------- 5 more lines: press 3 for details -
          - eu-west-1 [1]  -    - | sides:    [1] us-east-1a, us-east-1b and eu-west-1:
           - eu-west-1a    -    - |             only billing; orders and carts (in part)
            + dc-d         -    - |             accept writes
@@ -407,7 +407,7 @@
            feed-9         +    1 |             2 to write; and 1 more
                                  | way out:  bring back feed-7
                                  | quorum:   carts: 1 reachable, needs 2
-         [1] side  region>az>dc  | pauses:   orders, 2 of 6 shards: 9 s
+         [1] = side 1  reg.>az>dc| pauses:   orders, 2 of 6 shards: 9 s
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
          K heal feed-7   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
@@ -425,7 +425,7 @@
           ▾ us-east1-c        -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards  ● in us-east1  Stop, Lose = how many services
              e3               -    - │
              e4               -    - ├── If us-east1 fails ────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-          ▾ us-east1-d        -    - │ may lose: only if us-east1 never returns
+          ▾ us-east1-d        -    - │ may lose: data of catalog, only if us-east1 never returns
              e5               -    - │ why:      catalog: all 3 of its voters are in us-east1
              e6               -    - │ pauses:   system: 9 s; ledger: up to 9 s
          ▾ us-central1        -    - │
@@ -657,7 +657,7 @@
            ▸ pop-sin [6]   -    - │
          Shared                   │
         >  backbone     DEAD      │
-         [1] side  reg.›site›node │
+         [1] = side 1             │
          ─ start › kill backbone ────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal backbone   W recover   u undo   → services   Enter its shards   Tab view   ? help   q quit
 

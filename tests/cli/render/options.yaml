@@ -139,13 +139,13 @@
         - rack-1 DEAD      | L leader  S learner  B backup  X dead
            n1    DEAD      | (3) worst of 3 shards  * may lose all  ! weak spot
            n2    DEAD      +-- Now -------------------------- press 3 for details -
-        + rack-2 DEAD      | may lose: only if what failed never returns
-      + eu-2     DEAD      | why:      carts: all 3 of its replicas were in eu-1
-      - eu-3       +1   2* |           orders: 2 of its 3 replicas were in eu-1 and
-       - dc-c      +1   2* |             eu-2, and it needs 2
-        - rack-1   +1   2* | way out:  bring back eu-1
-           n6      +1   2* |           or press W for a plan with 1 step
-     - us           -    - |
+        + rack-2 DEAD      | may lose: data of carts and orders, only if what
+      + eu-2     DEAD      |             failed never returns
+      - eu-3       +1   2* | why:      carts: all 3 of its replicas were in eu-1
+       - dc-c      +1   2* |           orders: 2 of its 3 replicas were in eu-1 and
+        - rack-1   +1   2* |             eu-2, and it needs 2
+           n6      +1   2* | way out:  bring back eu-1
+     - us           -    - |           or press W for a plan with 1 step
       + us-1        -    - |
      Shared                |
        feed-7       -    - |

@@ -258,7 +258,7 @@
          If killed  Stop Lose │ Service   Quorum                       Now                Data               Detail
          ▾ a        DEAD      │ o (3)     ✕ ★ ●  2 in sync, needs 1    OVERLOADED                            worst is s0
         >    b1     DEAD      │
-         ▾ b           ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
+         ▾ b           ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services  ? in doubt
              b2     120%      │
          ▾ c           ?    - ├── Now ─────────────────────────────────────────────────────────────────── press 3 for details ─
              b3        ?    - │ why:  writes wait for b2
@@ -941,17 +941,17 @@
            ▾ rack-1      1    1 │ archive     ★ ○ primary up  ok
         >    *a1         -    - │ ★ leader  ○ learner  (3) worst of 3 shards  ● selected
               a2         1    1 │ * may lose all  ! weak spot
-           ▸ rack-2      -    - ├── If a1 and b1 fail ─────────── press 3 for details ─
-          ▾ eu-west-b    -    - │ may lose:  only if what failed never returns
-           ▸ rack-3      -    - │ why:       ledger (2 of 3 shards) and 1 more: 2 of
-          ▾ eu-west-c    -    - │              its 3 replicas are on a1 and b1, and it
-           ▸ rack-4      -    - │              needs 2
-         ▾ us-east       -    - │ unknown:   events needs a majority of controllers,
-          ▾ us-east-a    -    - │              which the file lacks
-           ▸ rack-5      -    - │ weak spot: ledger-2 can lose its quorum at once: 2 of
-         Shared                 │              its 3 replicas are in eu-west-a
-           feed-9        3    2 │ detail:    ledger: 2 of 3 shards stop
-           kernel-6.1    -    - │            events: 1 of 2 shards read-only
+           ▸ rack-2      -    - ├── If a1 and b1 fail ─────────────────── 1 more line ─
+          ▾ eu-west-b    -    - │ may lose:  data of ledger, only if what failed never
+           ▸ rack-3      -    - │              returns
+          ▾ eu-west-c    -    - │ why:       ledger (2 of 3 shards) and 1 more: 2 of
+           ▸ rack-4      -    - │              its 3 replicas are on a1 and b1, and it
+         ▾ us-east       -    - │              needs 2
+          ▾ us-east-a    -    - │ unknown:   events needs a majority of controllers,
+           ▸ rack-5      -    - │              which the file lacks
+         Shared                 │ weak spot: ledger-2 can lose its quorum at once: 2 of
+           feed-9        3    2 │              its 3 replicas are in eu-west-a
+           kernel-6.1    -    - │ detail:    ledger: 2 of 3 shards stop; and 1 more
          region›az›rack›node    │ also:      the file requires nothing of ledger
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill the 2 marked   → services   Tab next view   ? help   q quit
@@ -1144,7 +1144,7 @@
              k4        -    - | L leader  R replica  S standby  R in z1
          - z2          -    - | Stop, Lose = how many services  ! weak spot
              k2        -    - +-- If z1 fails ------------------- press 3 for details -
-         - z3          -    - | may lose:  only if z1 never returns
+         - z3          -    - | may lose:  data of kv, only if z1 never returns
              k3        -    - | why:       kv: 2 of its 3 replicas are in z1, and it
                               |              needs 2
                               |            db: the only copies of the newest writes are
@@ -1187,7 +1187,7 @@
          If killed  Stop Lose | Service Quorum             Now         Data
         >- z1       DEAD      | db      X LS primary up    degraded    LOST 30 s
              k1     DEAD      | kv !    XXR  1 up, needs 2 DOWN        may lose writes
-             k4     DEAD      | L leader  S standby  X dead  * may lose all  ! weak spot
+             k4     DEAD      | X dead  * may lose all  ! weak spot  ? in doubt
          + z2          ?   2* |
          + z3          ?    - |
          az > node            |
@@ -1653,7 +1653,7 @@
              n2        -    - │ log (3)  ✕★●  needs 2       no spare
          ▾ b           3    - │ pg       ✕★ ● needs 1       degraded
              n3        3    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
-             n4        ?    - │ Stop, Lose = how many services
+             n4        ?    - │ Stop, Lose = how many services  ? in doubt
          ▾ c           3    - ├── Now ─────────────────────────────────────────────────
              n5        3    - │ pauses: pg 40 s; 3 others up to 9 s
              n6        ?    - │

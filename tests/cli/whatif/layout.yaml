@@ -194,7 +194,7 @@
         groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=degraded writes=yes reads=yes
             data=safe rpo_s=0 rto_s=0
       mentions: |
-        virginia 5 | billing | config 0 2 | sessions 0 2 | orders 6 0 2 | carts 0 2 | 1 virginia | 2
+        virginia 5 | billing 1 | config 3 2 | sessions 3 2 | orders 6 3 2 | carts 3 2 | 1 virginia | 2
       says: |
         cut off: if virginia is isolated, all 5 services are cut off.
     # An outage of an earlier step isn't hidden, and an action without an effect is named.

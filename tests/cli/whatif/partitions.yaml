@@ -360,7 +360,7 @@
         groups: service=shop name=shop replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=files name=files replicas=2 live=1 leader=/d1/a3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        d1 2 3 | files 0 0 | shop 0 2 0 0 | db 2 2 2 0 2s | 1 d1 shop files | 2 d2 d3 db | files 1 2 1 | db 2 3 1 | db 2s | 1s 1s
+        d1 2 3 | files 1 0 0 | shop 2 2 0 0 | db 2 2 2 0 2s | 1 d1 shop files | 2 d2 d3 db | files 1 2 1 | db 2 3 1 | db 2s | 1s 1s
     - run: whatif --verbose input.yaml isolate a3
       exit: 0
       facts: |

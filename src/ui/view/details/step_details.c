@@ -258,7 +258,7 @@ static void describe_step(struct ui *ui, struct details_step *w)
 	details_unnumber_sides(&t);
 	document_add_outcome_rows(doc, &t, TENSE_NOW, DETAIL_DECISIVE);
 	document_add_lost_data(doc, &t, DETAIL_DECISIVE);
-	document_add_sides(doc, &t);
+	document_add_sides(doc, &t, NULL);
 	document_add_causes(doc, &t, DETAIL_DECISIVE);
 	VEC_EACH(line, &result->unknowns.lines) /* the copies borrow their texts */
 		vec_push(&doc->lines, *line);

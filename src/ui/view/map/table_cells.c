@@ -147,21 +147,27 @@ static struct placed_verdict place_next_forecast(struct arena *arena, const stru
 		(struct verdict_room){cells[MAP_COLUMN_DATA].x, cells[MAP_COLUMN_NEXT].x, .end = end});
 }
 
-/* A quorum without room in its column can begin right after marks that don't fill theirs. */
-static void place_quorum(struct arena *arena, const struct ui *ui, const struct shown_shard *shown,
-                         struct placed_row *p)
+/* Returns the first column after a shard's marks and a gap. They may not fill their cell. */
+static int find_end_of_marks(const struct ui *ui, uint32_t shard)
 {
 	const struct service_columns *c = &MAP(ui)->service_columns;
-	const struct rect marks = c->cells[MAP_COLUMN_MARKS], column = c->cells[MAP_COLUMN_QUORUM];
+	const struct rect marks = c->cells[MAP_COLUMN_MARKS];
+	CLEANUP(mark_strip_release)
+	struct mark_strip strip = fit_mark_strip(ui, shard, c->marks_form, marks.w);
+
+	return marks.x + mark_strip_cells(ui, &strip) + 1;
+}
+
+/* A quorum without room in its column can begin as early as `first_x`. */
+static void place_quorum(struct arena *arena, const struct ui *ui, const struct shown_shard *shown,
+                         int first_x, struct placed_row *p)
+{
+	const struct rect column = MAP(ui)->service_columns.cells[MAP_COLUMN_QUORUM];
 	const int end = least(column.x + column.w, p->end_before);
 
 	p->quorum = fit_quorum(arena, ui, shown, end - column.x);
-	if (!is_quorum_text(p->quorum)) {
-		CLEANUP(mark_strip_release)
-		struct mark_strip strip = fit_mark_strip(ui, shown->shard, c->marks_form, marks.w);
-
-		p->quorum = fit_quorum(arena, ui, shown, end - marks.x - mark_strip_cells(ui, &strip) - 1);
-	}
+	if (!is_quorum_text(p->quorum))
+		p->quorum = fit_quorum(arena, ui, shown, end - first_x);
 	p->quorum_x = least(column.x, end - text_cells(p->quorum));
 }
 
@@ -173,10 +179,11 @@ struct placed_row place_service_row(struct arena *arena, const struct ui *ui, si
 	const struct verdict own = verdict_of_row(arena, ui, row, &map->shown.at[nth]);
 	const bool has_one_row = map->service_columns.pitch == 1;
 	const int end = map->table.x + map->table.w;
-	struct verdict_room room = {cells[MAP_COLUMN_NAME].x + (has_one_row ? SHORTEST_LABEL_W : 0),
-	                            cells[MAP_COLUMN_STATE].x,
-	                            cells[MAP_COLUMN_DATA].w ? cells[MAP_COLUMN_DATA].x : 0,
-	                            cells[MAP_COLUMN_DETAIL].w ? cells[MAP_COLUMN_DETAIL].x : 0, end};
+	const int after_marks = find_end_of_marks(ui, map->shown.at[nth].shard);
+	struct verdict_room room = {
+		cells[MAP_COLUMN_NAME].x + (has_one_row ? SHORTEST_LABEL_W : 0), cells[MAP_COLUMN_STATE].x,
+		cells[MAP_COLUMN_DATA].w ? cells[MAP_COLUMN_DATA].x : 0,
+		cells[MAP_COLUMN_DETAIL].w ? cells[MAP_COLUMN_DETAIL].x : 0, .end = end};
 	struct placed_row p = {.has_next = table_has_forecast_beside(ui)};
 
 	if (p.has_next) {
@@ -184,10 +191,11 @@ struct placed_row place_service_row(struct arena *arena, const struct ui *ui, si
 		room.end = p.next.x - 2;
 	}
 	room.first_x = least(room.first_x, room.x);
+	room.spare_x = has_one_row ? after_marks : 0;
 	p.verdict = own;
 	p.own = place_verdict(arena, ui, &own, room);
 	p.end_before = has_one_row ? p.own.x - 1 : end;
-	place_quorum(arena, ui, &map->shown.at[nth], &p);
+	place_quorum(arena, ui, &map->shown.at[nth], after_marks, &p);
 	return p;
 }
 
@@ -331,7 +339,7 @@ void brief_hidden_details(struct briefing *b, const struct ui *ui)
 		rows.at[nth].own.has_whole_state |= brief_wait_of_row(b, ui, nth, &rows.at[nth]);
 	}
 	brief_hidden_quorums(b, ui);
-	briefing_topic(b, "detail", TOPIC_EXTRA, STYLE_PLAIN);
+	briefing_topic(b, "detail", TOPIC_FOOTNOTE, STYLE_PLAIN);
 	for (size_t nth = 0; nth < rows.len; nth++)
 		brief_details_of_row(b, name_of_shown(b, ui, &MAP(ui)->shown.at[nth]), &rows.at[nth]);
 }

@@ -165,6 +165,7 @@ void legend_add_tree(struct legend *legend, const struct ui *ui)
 		const struct cached_forecast *f = forecast_of_place(ui, map->rows.at[i].place);
 
 		legend->has_total_loss |= f && f->counts.miss_all;
+		legend->has_unknowns |= f && f->counts.doubted;
 		legend->has_worse |= f && is_only_worse(&f->counts);
 	}
 }
@@ -376,7 +377,7 @@ static void put_tree_foot(const struct ui *ui, struct pen p)
 	else if (!MAP(ui)->table.h)
 		pen_putf(&p, STYLE_KEY, "%s services  ", ui->ascii ? "->" : "→");
 	if (has_numbered_sides(ui))
-		pen_hint(&p, "[1] side  ");
+		pen_hint(&p, "[1] = side 1  ");
 	if (MAP(ui)->tree_columns.level_w)
 		return;
 	add_fitting_levels(&levels, ui, pen_room(&p) - 1);

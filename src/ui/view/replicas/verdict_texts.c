@@ -215,6 +215,7 @@ static struct placed_verdict place_forecast_of_line(struct arena *arena, const s
 		v = f ? news_of_verdict(v) : v;
 		room.first_x = least(room.first_x + WHOLE_VERDICT_W + 2, x);
 	}
+	room.spare_x = room.first_x;
 	return place_verdict(arena, ui, &v, room);
 }
 
@@ -228,9 +229,9 @@ static struct verdict_room room_for_present(struct arena *arena, const struct ui
 
 	if (looks_like_slide(REPLICAS(ui)))
 		first_x += text_cells(quorum_of_line(arena, ui, line, l->verdicts[VERDICT_QUORUM].w)) + 1;
-	return (struct verdict_room){first_x, l->verdicts[VERDICT_NOW].x,
-	                             last == VERDICT_DATA ? l->verdicts[last].x : 0,
-	                             .end = least(l->verdicts[last].x + l->verdicts[last].w, end)};
+	return (struct verdict_room){
+		first_x, l->verdicts[VERDICT_NOW].x, last == VERDICT_DATA ? l->verdicts[last].x : 0,
+		.end = least(l->verdicts[last].x + l->verdicts[last].w, end), first_x};
 }
 
 struct placed_line place_line(struct arena *arena, const struct ui *ui,

@@ -282,7 +282,7 @@ static void compare_quorum(const struct claim *c, struct compared *n)
 	long up = -1, needed = -1, have, need;
 	int end = 0;
 
-	MUST(c, is(c, "status", "split") == (has(cell, " primaries") || has(cell, " quorums")));
+	MUST(c, is(c, "status", "split") == (has(cell, " primaries") || has(cell, " sides write")));
 	n->sides += is(c, "status", "split");
 	if (is(c, "status", "split"))
 		return;
@@ -348,7 +348,7 @@ static void compare_data(const struct claim *c, struct compared *n)
 	char time[32];
 
 	if (is(c, "data", "safe")) {
-		if (!*cell || has(cell, "in doubt"))
+		if (!*cell || has(cell, "in doubt") || has(cell, "may be worse"))
 			MUST(c, has_deciding_unknown(c));
 		else
 			MUST(c, !strcmp(cell, "safe") || !strcmp(cell, "-") || !strcmp(cell, "conflicts"));
