@@ -32,11 +32,6 @@ static void write_present(struct pane *p, const struct ui *ui)
 
 /* ---- the forecast ---- */
 
-static bool has_forecast(const struct ui *ui)
-{
-	return has_step_to_forecast(ui) && REPLICAS(ui)->lines.len;
-}
-
 /* Adds "billing would lose its last standby", if the selected column has one. */
 static void add_last_reserve(struct strbuf *sb, const struct ui *ui)
 {
@@ -204,44 +199,9 @@ static void write_line(struct pane *p, const struct ui *ui, const struct shown_l
 		pane_fact(p, STYLE_FOCUS, "%s", sb_text(&name));
 	else
 		sb_add(&p->title, sb_text(&name));
-	if (health_is_problem(health_of_snapshot(snapshot_of_line(v, line))) || !has_forecast(ui))
+	if (health_is_problem(health_of_snapshot(snapshot_of_line(v, line))) || !pane_has_forecast(ui))
 		write_reasons(p, ui, row_of_line(v, line)->first);
 	write_findings(p, ui, line);
-}
-
-/* ---- the subject ---- */
-
-static bool has_moved_since_step(const struct ui *ui)
-{
-	if (ui->domains == VIEW_MAP)
-		return MAP(ui)->has_moved;
-	return grid_has_moved_since_step(ui);
-}
-
-static bool is_detour(const struct ui *ui)
-{
-	return REPLICAS(ui)->lesson.is_on && ui->domains == VIEW_REPLICAS;
-}
-
-static bool is_selection_impaired(const struct ui *ui)
-{
-	const place_id p = ui_place_in(ui, VIEW_DOMAINS);
-
-	return p != NO_PLACE && !ui->marked.len &&
-	       (domain_status_of(ui, p).origin != ORIGIN_NONE || *mark_after_name(ui, p));
-}
-
-/*
- * On the Map, in a lesson, and if no failed domain could be selected, the result of a step stays
- * the subject until the user selects something.
- */
-bool is_about_present(const struct ui *ui)
-{
-	if (has_forecast(ui) && (ui->step.typed || is_all_healthy(ui)))
-		return false;
-	if (!has_moved_since_step(ui) && (ui->domains == VIEW_MAP || is_detour(ui) || all_is_up(ui)))
-		return true;
-	return !line_in_pane(ui) && (!has_forecast(ui) || is_selection_impaired(ui));
 }
 
 /* ---- the selection ---- */
@@ -515,7 +475,7 @@ static void write_detour(struct pane *p, const struct ui *ui, int rows)
 		write_conditions_of_recovery(p, ui);
 	if (line_in_pane(ui))
 		write_line(p, ui, line_in_pane(ui));
-	if (has_forecast(ui))
+	if (pane_has_forecast(ui))
 		write_forecast(p, ui, rows);
 }
 
@@ -525,9 +485,9 @@ static void write_brief_pane(struct pane *p, const struct ui *ui, int rows)
 {
 	if (ui->domains == VIEW_REPLICAS && shows_matrix(ui)) {
 		add_matrix_title(&p->title, ui);
-		if (has_forecast(ui))
+		if (pane_has_forecast(ui))
 			write_forecast(p, ui, rows);
-	} else if (ui->step.typed && has_forecast(ui)) {
+	} else if (ui->step.typed && pane_has_forecast(ui)) {
 		write_forecast(p, ui, rows);
 	} else if (is_detour(ui)) {
 		write_detour(p, ui, rows);
@@ -554,7 +514,7 @@ static void write_whole_pane(struct pane *p, const struct ui *ui)
 		sb_add(&p->title, p->title.len ? "" : "Problems");
 		write_weak_spots(p, ui);
 	}
-	if (has_forecast(ui))
+	if (pane_has_forecast(ui))
 		write_forecast(p, ui, WHOLE_PANE);
 	if (!is_present && is_all_healthy(ui) && has_damage(ui)) {
 		pane_fact(p, STYLE_FOCUS, "Now");

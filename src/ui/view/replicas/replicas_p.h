@@ -641,6 +641,14 @@ void brief_replica_counts(struct briefing *b, const struct ui *ui, const struct 
 void brief_shard(struct briefing *b, const struct ui *ui, uint32_t shard);
 void document_add_reasons_of_shard(struct document *doc, const struct ui *ui, uint32_t shard);
 
+/* ---- pane_subject.c ---- */
+
+bool pane_has_forecast(const struct ui *ui);
+/* Returns whether the user has selected something since the last step, on the Map or grid. */
+bool has_moved_since_step(const struct ui *ui);
+/* Returns whether the grid is shown during a lesson. */
+bool is_detour(const struct ui *ui);
+
 /* ---- grid_pane.c ---- */
 
 /*
