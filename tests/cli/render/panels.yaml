@@ -543,7 +543,7 @@
          - move kv-0 from a2 to c2 (a to c)
              why:  'kv-0' stops if az a fails
              cost: writes take 1.5 ms instead
-         lines 1 to 5 of 19
+         lines 1 to 5 of 18
          ─ start › kill a b ───────────────────
          Enter next page   ? help   Esc back
     # without a selected shard, for the whole file

@@ -72,7 +72,7 @@
   text: ['prod-04']
   mentions: |
     1 platform-etcd-patroni-dcs | platform-etcd-patroni-dcs etcd-prod-02.fra2.example.net | etcd-prod-04.fra2.example.net r1 r3
-    platform-etcd-patroni-dcs 2 r1 | 500us 100us | platform-etcd-patroni-dcs | 10s | 1
+    platform-etcd-patroni-dcs 2 r1 | 500us 100us | platform-etcd-patroni-dcs | 10s
 
 - name: details-omit-shards
   why: "The details behind 3 name the shards that have no copy left."
