@@ -1235,10 +1235,17 @@ bool add_plausible(struct loader *l, const struct service_draft *draft, struct s
 /* Returns what the service does with `usual_copies`, or NULL. Call it after resolve_semantics(). */
 const struct changed_semantics *resolve_with_usual_copies(const struct system_use *u);
 
-/* ---- unordered_members.c ---- */
+/* ---- unknown_leader.c ---- */
 
+/* Returns the position of the member that leads a list with these roles. */
+uint32_t leading_position(const uint8_t *roles, uint32_t n);
+/* Returns whether the current service has members from rows that leave their order open. */
+bool has_open_order(const struct system_use *u);
 /* Sets `has_unknown_leader` in the resolved semantics of the current service. */
 void note_unknown_leader(const struct system_use *u);
+
+/* ---- unordered_members.c ---- */
+
 /* Adds the unknowns about who leads, and has which role, if the rows of a table leave that open. */
 void suspect_order_of_members(const struct system_use *u, const struct service_draft *draft,
                               struct system *written);
