@@ -265,7 +265,7 @@ void resolve_semantics(const struct system_use *u)
 	check_copies_apart(&same_for_all);
 	resolve_repair(&same_for_all, &s->repair);
 	is_mapping_set(&same_for_all, SYSTEM_REMOTE); /* the roles are already set */
-	s->sem.trusts_either_count = has_uncertain_sites(u);
+	s->sem.trusts_either_count = find_uncertain_sites(u).n > 0;
 	resolve_quorum_fields(u, s);
 	drop_permanent_fallback(u);
 	apply_storage_policy(u);

@@ -1118,16 +1118,28 @@ bool has_bounds(const parameter_list *params);
  */
 void check_bounds(struct loader *l, const parameter_list *params, const struct role_counts *counts);
 
+/* ---- site_doubts.c ---- */
+
+/* Raises the doubt about failures on which the ways to count uncertain sites disagree. */
+void suspect_uncertain_sites(const struct system_use *u, const struct service_draft *draft,
+                             struct system *written);
+
 /* ---- stretched_sites.c ---- */
+
+/* The domains of a level in which a shard has voters with data. */
+struct data_sites {
+	uint32_t n;        /* 3 stands for any more than two */
+	uint32_t hosts[2]; /* in the first two */
+};
 
 /* Returns whether a shard has voters with data in several domains of a level. */
 bool has_data_in_two_domains(const struct loader *l, const struct system *system,
                              const struct service *s, unsigned level);
-/* Returns whether a shard has two sites of unequal size, or with an unknown storage policy. */
-bool has_uncertain_sites(const struct system_use *u);
-/* Raises the doubt about failures on which the ways to count such sites disagree. */
-void suspect_uncertain_sites(const struct system_use *u, const struct service_draft *draft,
-                             struct system *written);
+/*
+ * Returns the two sites of the first shard in which they have unequal sizes or an unknown storage
+ * policy. Without such a shard, `n` is 0.
+ */
+struct data_sites find_uncertain_sites(const struct system_use *u);
 /* Lets a number in `site_tolerates` decide how many hosts of each site have a write. */
 void apply_storage_policy(const struct system_use *u);
 /*
