@@ -119,6 +119,16 @@ enum severity severity_for(const struct workload *w)
 	return is_stateless(w) ? SEVERITY_NOTE : SEVERITY_WARNING;
 }
 
+bool may_be_for_development(const struct manifests *m, const struct workload *w)
+{
+	return m->cluster->nodes.len == 1 && !w->survive && !m->set.survive;
+}
+
+enum severity failure_severity(const struct manifests *m, const struct workload *w)
+{
+	return may_be_for_development(m, w) ? mild_severity_for(w) : severity_for(w);
+}
+
 bool surely_differs(const struct selector *s, const struct workload *w)
 {
 	if (w->labels_are_known || s->missing)

@@ -221,6 +221,10 @@ static inline enum severity mild_severity_for(const struct workload *w)
 {
 	return MIN(severity_for(w), SEVERITY_WARNING);
 }
+/* Returns whether the cluster has one node and no `survive`, so that no rule could help. */
+bool may_be_for_development(const struct manifests *m, const struct workload *w);
+/* Like severity_for(), but at most a warning in a single-node cluster unless `survive` is set. */
+enum severity failure_severity(const struct manifests *m, const struct workload *w);
 /*
  * Whether a selector can't match the pods, whichever labels an operator adds: app=web can't match
  * pods with app=db, but tier=data might.

@@ -11,8 +11,6 @@ struct pod_index;
 
 /* Returns the setting that decides how many pods a workload needs: " (max-replicas = 1)". */
 const char *reason_of_need(struct arena *a, const struct workload *w);
-/* Like severity_for(), but at most a warning in a single-node cluster unless `survive` is set. */
-enum severity failure_severity(const struct manifests *m, const struct workload *w);
 /* Adds the edit that settles a warning FL601 for which no rule is enough. Call it after its fix. */
 void offer_to_require_nothing(const struct manifests *m, const struct workload *w, struct diag *d);
 /*

@@ -202,17 +202,6 @@ static void explain_failure(struct manifests *m, const struct workload *w, struc
 	        prose_is_or_are(left), r->needs, reason);
 }
 
-/* A cluster with one node is usually for development, and no rule can help there. */
-static bool may_be_for_development(const struct manifests *m, const struct workload *w)
-{
-	return m->cluster->nodes.len == 1 && !w->survive && !m->set.survive;
-}
-
-enum severity failure_severity(const struct manifests *m, const struct workload *w)
-{
-	return may_be_for_development(m, w) ? mild_severity_for(w) : severity_for(w);
-}
-
 void offer_to_require_nothing(const struct manifests *m, const struct workload *w, struct diag *d)
 {
 	if (d->severity != SEVERITY_WARNING || (d->hint && !may_be_for_development(m, w)))
