@@ -79,9 +79,10 @@ void resolve_needs(struct loader *l);
 /* ---- written_settings.c ---- */
 
 /* Replaces the settings of a draft that source.variation names. */
-void vary_settings(struct loader *l, struct service_draft *draft);
+void vary_settings(struct loader *l, const struct record *keys, struct service_draft *draft);
 /* Sets `settings` of its service, before the system takes them. */
-void keep_written_settings(struct loader *l, struct service_draft *draft);
+void keep_written_settings(struct loader *l, const struct record *keys,
+                           struct service_draft *draft);
 
 /* ---- machine_loads.c ---- */
 

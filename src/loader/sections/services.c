@@ -354,9 +354,9 @@ void read_services(struct loader *l)
 		record_read(l, &service_record, &draft, draft.seen);
 		draft.service.nshards = (uint32_t)l->builder.shards.len - draft.service.first_shard;
 		if (!is_at(l, EVENT_STOP)) {
-			vary_settings(l, &draft);
+			vary_settings(l, &service_record, &draft);
 			infer_usual_interval(l, &draft);
-			keep_written_settings(l, &draft);
+			keep_written_settings(l, &service_record, &draft);
 			apply_system(l, &draft);
 			apply_objectives(l, &draft);
 			require_only_reads_of_standby_cluster(l, &draft.service);

@@ -46,14 +46,14 @@ static const struct yaml_node *with_value(struct loader *l, const struct yaml_no
 	return ret->first ? ret : NULL;
 }
 
-static void override_setting(struct loader *l, struct service_draft *draft,
-                             struct written_setting setting)
+static void override_setting(struct loader *l, const struct record *keys,
+                             struct service_draft *draft, struct written_setting setting)
 {
 	const struct src_pos pos = draft->entry.pos;
 	const char *end = strchr(setting.key, SETTING_PATH_SEPARATOR);
 	const size_t len = end ? (size_t)(end - setting.key) : strlen(setting.key);
 	const char *name = arena_strndup(&l->arena, setting.key, len);
-	const struct field *field = find_field(&service_record, name, len);
+	const struct field *field = find_field(keys, name, len);
 
 	if (field && text_of_field(draft, field)) {
 		*text_of_field(draft, field) = setting.value ? (struct scalar){setting.value, pos} :
@@ -69,13 +69,13 @@ static void override_setting(struct loader *l, struct service_draft *draft,
 		vec_push(&draft->params, parameter_with_value((struct scalar){name, pos}, value));
 }
 
-void vary_settings(struct loader *l, struct service_draft *draft)
+void vary_settings(struct loader *l, const struct record *keys, struct service_draft *draft)
 {
 	const struct text_variation *v = l->source->variation;
 
 	for (size_t i = 0; v && i < v->nsettings; i++)
 		if (v->settings[i].service == l->services.len)
-			override_setting(l, draft, v->settings[i].setting);
+			override_setting(l, keys, draft, v->settings[i].setting);
 }
 
 /* ---- the written ones ---- */
@@ -96,12 +96,13 @@ static void add_written(struct arena *arena, const char *key, const char *text,
 			            yaml_text(inner->value), inner->value, ret);
 }
 
-void keep_written_settings(struct loader *l, struct service_draft *draft)
+void keep_written_settings(struct loader *l, const struct record *keys,
+                           struct service_draft *draft)
 {
 	struct arena *arena = &l->builder.model->arena;
 	written_list all = {0};
 
-	ARRAY_EACH(field, service_record.fields, service_record.nfields)
+	ARRAY_EACH(field, keys->fields, keys->nfields)
 		if (text_of_field(draft, field))
 			add_written(arena, field->name, text_of_field(draft, field)->text, NULL, &all);
 	VEC_EACH(p, &draft->params)
