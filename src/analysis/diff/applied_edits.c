@@ -209,7 +209,8 @@ static void list_suspects(struct application *x)
 			s->need = SETTING_ASSUMED;
 }
 
-void diff_apply_edits(struct diff *d)
+/* Sets `applied`, and the senses of its costs. It needs diff_judge(), and repeats that. */
+static void apply_edits(struct diff *d)
 {
 	if (!(d->senses & DIFF_WORSE))
 		return;
@@ -230,4 +231,31 @@ void diff_apply_edits(struct diff *d)
 		list_edits_with_cost(d, &applied);
 	}
 	free_all(x.is_wanted, x.settings.at);
+}
+
+/* ---- whole comparisons ---- */
+
+struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bool *only)
+{
+	struct diff *d = diff_compare(files, only);
+
+	apply_edits(d);
+	return d;
+}
+
+void diff_add_findings(struct diff *d, const struct diag_list *old, const struct diag_list *now)
+{
+	d->files[DIFF_OLD].findings = old;
+	d->files[DIFF_NEW].findings = now;
+	diff_conclude(d);
+	apply_edits(d);
+}
+
+struct diff *diff_new(const struct diff_file files[DIFF_SIDES])
+{
+	struct diff *d = diff_of_services(files, NULL);
+
+	diff_find_failures(d);
+	diff_judge(d);
+	return d;
 }

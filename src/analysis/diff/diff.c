@@ -44,8 +44,7 @@ static void choose_compared_services(struct diff *d, const bool *only)
 		                    (!only || only[service_owner(m, v)]);
 }
 
-/* Takes the steps that depend on the findings, if the files have them. It can be repeated. */
-static void conclude_diff(struct diff *d)
+void diff_conclude(struct diff *d)
 {
 	if (d->files[DIFF_NEW].findings) {
 		diff_find_findings(d);
@@ -79,32 +78,7 @@ struct diff *diff_compare(const struct diff_file files[DIFF_SIDES], const bool *
 	diff_find_tolerances(d);
 	diff_withdraw_doubtful_gains(d);
 	diff_find_total_losses(d);
-	conclude_diff(d);
-	return d;
-}
-
-struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bool *only)
-{
-	struct diff *d = diff_compare(files, only);
-
-	diff_apply_edits(d);
-	return d;
-}
-
-void diff_add_findings(struct diff *d, const struct diag_list *old, const struct diag_list *now)
-{
-	d->files[DIFF_OLD].findings = old;
-	d->files[DIFF_NEW].findings = now;
-	conclude_diff(d);
-	diff_apply_edits(d);
-}
-
-struct diff *diff_new(const struct diff_file files[DIFF_SIDES])
-{
-	struct diff *d = diff_of_services(files, NULL);
-
-	diff_find_failures(d);
-	diff_judge(d);
+	diff_conclude(d);
 	return d;
 }
 

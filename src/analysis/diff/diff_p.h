@@ -17,6 +17,8 @@ struct diff *diff_begin(const struct diff_file files[DIFF_SIDES]);
 
 /* Like diff_of_services(), but accepts the cost of no edit. */
 struct diff *diff_compare(const struct diff_file files[DIFF_SIDES], const bool *only);
+/* Takes the steps that depend on the findings, if the files have them. It can be repeated. */
+void diff_conclude(struct diff *d);
 
 /* ---- pair_shards.c ---- */
 
@@ -296,11 +298,6 @@ struct fact_finding {
 void diff_apply_facts(struct fact_finding *facts);
 /* Returns whether only the new version of a service has a `system`. */
 bool diff_names_system(const struct diff *d, uint32_t service);
-
-/* ---- applied_edits.c ---- */
-
-/* Sets `applied`, and the senses of its costs. It needs diff_judge(), and repeats that. */
-void diff_apply_edits(struct diff *d);
 
 /* ---- idle_instances.c ---- */
 
