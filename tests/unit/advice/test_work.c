@@ -7,8 +7,11 @@
 
 #include <cmocka.h>
 
+#include "advice/edit_plan.h"
 #include "base/work_meter.h"
 #include "lib/checked.h"
+#include "loader/loader.h"
+#include "loader/rewrite/rewrite.h"
 #include "model/advice.h"
 
 /* Begins a file with the zones a, b and c, whose nodes are a0, a1 and so on. */
@@ -63,10 +66,10 @@ static void forty_broken_services__all_get_advice(void **state)
 	static const struct {
 		const char *system;
 		unsigned members;
-	} kinds[] = {{"etcd", 3},   {"patroni", 2},   {"mongodb", 2},
-	             {"kafka", 3},  {"galera", 2},    {"primary-standby", 2},
-	             {"single", 1}, {"stateless", 1}, {"redis-sentinel", 2},
-	             {"cnpg", 3}};
+	} kinds[] = {
+		{"etcd", 3},           {"patroni, needs: [dcs]", 2}, {"mongodb", 2}, {"kafka", 3},
+		{"galera", 2},         {"primary-standby", 2},       {"single", 1},  {"stateless", 1},
+		{"redis-sentinel", 2}, {"cnpg, needs: [dcs]", 3}};
 	CLEANUP(sb_release) struct strbuf file = {0};
 	CLEANUP(diag_release) struct diag_list findings = {0};
 	unsigned errors = 0;
@@ -80,6 +83,7 @@ static void forty_broken_services__all_get_advice(void **state)
 			sb_addf(&file, "%s%c%u", k ? ", " : "", 'a' + i % 3, i / 3 + k);
 		sb_add(&file, "]}\n");
 	}
+	sb_add(&file, "  dcs: {system: etcd, replicas: [a19, b19, c19]}\n");
 	check_text(sb_text(&file), &findings);
 	DIAG_EACH(d, &findings) {
 		if (d->severity != SEVERITY_ERROR)
@@ -91,11 +95,49 @@ static void forty_broken_services__all_get_advice(void **state)
 	assert_true(errors >= 40);
 }
 
+/* Returns the work of a plan with which this many pairs of databases survive a zone. */
+static uint64_t work_of_plan(unsigned npairs)
+{
+	CLEANUP(sb_release) struct strbuf file = {0};
+	CLEANUP(diag_release) struct diag_list diags = {0};
+	CLEANUP(source_release) struct source source;
+	CLEANUP(edit_plan_release) struct edit_plan plan;
+	CLEANUP(free_pointer) bool *scope = xcalloc(npairs, sizeof(*scope));
+	struct model *m = NULL;
+
+	begin_file(&file, npairs);
+	for (unsigned i = 0; i < npairs; i++)
+		sb_addf(&file, "  db%u: {system: primary-standby, replicas: [a%u, b%u]}\n", i, i, i);
+	source_from_text(&source, "pairs.yaml", file.text, file.len);
+	assert_int_equal(load_model(&source, &diags, &m), LOAD_OK);
+	const struct model_text text = rewrite_text_of_model(&source);
+	struct plan_question q = {m, &text, scope, .moves = {.service = NO_SERVICE}};
+
+	for (uint32_t v = 0; v < npairs; v++) {
+		scope[v] = true;
+		vec_push(&q.requirements, (struct new_requirement){v, .failure = "zone"});
+	}
+	work_done = (struct work_meter){0};
+	edit_plan_find(&q, &plan);
+	assert_int_equal(plan.fixes.len, npairs);
+	assert_int_equal(plan.requirements.len, npairs);
+	vec_free(&q.requirements);
+	model_free(m);
+	return work_done.total;
+}
+
+static void a_plan_for_ten_times_the_services__is_at_most_15_times_the_work(void **state)
+{
+	(void)state;
+	assert_true(work_of_plan(100) <= 15 * work_of_plan(10));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_dependency__counts_as_work),
 		cmocka_unit_test(forty_broken_services__all_get_advice),
+		cmocka_unit_test(a_plan_for_ten_times_the_services__is_at_most_15_times_the_work),
 	};
 
 	cmocka_set_test_filter(getenv("FAULTLINE_TEST"));
