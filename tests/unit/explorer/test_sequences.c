@@ -122,7 +122,7 @@ static void a_plan__shows_each_service_that_it_edits(void **state)
 	              "  db: {system: postgres, replicas: [a1, a2], survive: [az], may_lose: 30s}\n"
 	              "  cache: {system: redis, replicas: [b1, c1, a2]}\n"
 	              "  files: {system: single, replicas: [a1, {at: a2, role: backup}],\n"
-	              "          survive: {data: [az]}, may_lose: 24h}\n"
+	              "          survive: {data: [az]}, may_lose: 24h, every: 24h}\n"
 	              "  app: {system: stateless, replicas: [a1, b1, c1], needs: [db, cache],\n"
 	              "        survive: [az]}\n",
 	              false);
