@@ -136,6 +136,9 @@ void report_begin(struct report *r, int format, const struct report_options *set
  * has `each_shard`.
  */
 void report_file(struct report *r, const struct checked_file *file);
+/* Returns whether it would show a fix for a finding. `file` only needs `diags` and its severity. */
+bool report_needs_advice(const struct report *r, const struct checked_file *file,
+                         const struct diag *d);
 /*
  * Adds a file that was not checked. `why` says why it is unreadable, or is NULL if it was skipped
  * because it isn't a placement file. Both texts must stay valid until report_end.

@@ -34,7 +34,7 @@ static int check_model_of_file(struct check_run *c, const struct loaded_file *lo
 	evaluate_rules(c, &e, earlier.unchanged[DIFF_NEW], &findings);
 	earlier_version_evaluate(c, &earlier);
 	filter_placement(c, &file, &earlier, &findings);
-	advise_file(&e, &findings);
+	advise_file(c, &e, &findings);
 	if (refused) {
 		add_errors_of_left_out(loaded, &findings);
 		file.edits = refused->edits;

@@ -116,8 +116,8 @@ void add_errors_of_left_out(const struct loaded_file *file, struct file_findings
 
 /* ---- advise ---- */
 
-/* Tries fixes for the findings that are left. */
-void advise_file(const struct evaluation *e, struct file_findings *f);
+/* Tries fixes for the findings that are left, as far as a report shows them. */
+void advise_file(const struct check_run *c, const struct evaluation *e, struct file_findings *f);
 
 /* ---- blame ---- */
 

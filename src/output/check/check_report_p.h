@@ -55,6 +55,8 @@ struct annotated_place place_to_annotate(struct report *r, const struct checked_
 /* ---- data that a report keeps until its end ---- */
 
 #define MAX_HARMED_NAMED 50u /* services in one list of the text */
+#define MAX_FULL_ENTRIES 2u  /* with more, notes beside errors are only headlines */
+#define MAX_FIXES_OF_NOTE 3u /* if several services share it */
 #define WHY_SKIPPED "it has no 'faultline' key"
 
 /* Results that are written at the end: the most severe ones, if there are too many. */
@@ -271,6 +273,8 @@ void finding_entries_arrange(const struct diag_list *diags, bool folds, finding_
 void finding_entries_put_worst_last(finding_entries *all);
 void finding_entries_release(finding_entries *all);
 bool entry_has_finding(const struct finding_entry *entry, const struct diag *d);
+/* Returns whether the notes of two services share an entry. */
+bool is_like_note(const struct diag *a, const struct diag *b);
 /* Returns whether two findings have the same advice, apart from the names of their subjects. */
 bool have_like_advice(const struct diag *a, const struct diag *b);
 /* Returns whether a finding says that failed domains stop or pause a service, or lose its data. */

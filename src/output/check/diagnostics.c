@@ -15,7 +15,6 @@
 #include "output/words/phrases.h"
 
 #define NARROWEST_EXCERPT 30
-#define MAX_FULL_ENTRIES 2
 #define MAX_BRIEF_HEADLINES 3u
 
 static const enum report_style severity_style[] = {
@@ -596,8 +595,12 @@ static void add_shared_note(struct printer *p, const struct diag_list *all,
 
 	add_entry(p, entry->findings.at, 1);
 	add_other_services(p, entry);
-	VEC_EACH(d, &entry->findings)
-		has_other_fixes |= !have_like_advice(*entry->findings.at, *d);
+	VEC_EACH(d, &entry->findings) {
+		if ((*d)->fault && !(*d)->advice) /* see report_needs_advice() */
+			p->hides_findings |= has_other_fixes;
+		else
+			has_other_fixes |= !have_like_advice(*entry->findings.at, *d);
+	}
 	ARRAY_EACH(d, entry->findings.at + 1, n - 1) {
 		collect_shards(&shards, *d);
 		if (has_other_fixes && (*d)->advice_lines)

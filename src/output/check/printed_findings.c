@@ -44,6 +44,46 @@ static bool is_printed(const struct report *r, const struct checked_file *file,
 	       !is_note_with_fix_of_error(file->diags, d);
 }
 
+/* Returns whether a note is one of several beside the errors of other services. */
+static bool is_only_headline(const struct diag_list *all, const struct diag *d)
+{
+	size_t nothers = 0;
+
+	DIAG_EACH(other, all) {
+		const bool is_own = other->service && !strcmp(other->service, d->service);
+
+		if (is_own && other->severity == SEVERITY_ERROR)
+			return false; /* it isn't printed at all if it has the same fix */
+		nothers += !is_own && other->severity == SEVERITY_NOTE && other->fault;
+	}
+	return all->errors && nothers > MAX_FULL_ENTRIES;
+}
+
+static bool follows_like_notes(const struct diag_list *all, const struct diag *d)
+{
+	size_t n = 0;
+
+	DIAG_EACH(other, all) {
+		if (other == d || n == MAX_FIXES_OF_NOTE)
+			break;
+		n += is_like_note(other, d);
+	}
+	return n == MAX_FIXES_OF_NOTE;
+}
+
+bool report_needs_advice(const struct report *r, const struct checked_file *file,
+                         const struct diag *d)
+{
+	if (!r->format->for_people || r->set.verbose || d->severity > SEVERITY_NOTE ||
+	    fails_run(file, d) || !d->service)
+		return true;
+	if (r->set.is_hook)
+		return is_for_hooks(d);
+	/* whether a note is only an assumption depends on its advice */
+	return !is_only_headline(file->diags, d) &&
+	       (d->assumption || !follows_like_notes(file->diags, d));
+}
+
 void select_printed_findings(const struct report *r, const struct checked_file *file,
                              struct diag_list *ret)
 {

@@ -104,7 +104,7 @@ static bool is_note_of_service(const struct diag *d)
 	return d->severity == SEVERITY_NOTE && d->service && !d->cause && !d->also.line;
 }
 
-static bool is_like_note(const struct diag *a, const struct diag *b)
+bool is_like_note(const struct diag *a, const struct diag *b)
 {
 	if (!is_note_of_service(a) || !is_note_of_service(b) || strcmp(a->code, b->code) != 0 ||
 	    !strcmp(a->service, b->service))

@@ -505,7 +505,7 @@
     - run: check input.yaml --quiet
       exit: 1
       facts: |
-        printed: error[FL201]*3 note[FL405] note[FL407] note[FL408] warning[FL408] warning[FL430]*3
+        printed: error[FL201]*3 note[FL405] note[FL407] warning[FL408] warning[FL430]*3
         files: file=input.yaml
           diagnostics: code=FL420 severity=note line=6 column=3 service=kafka-too-many
           diagnostics: code=FL201 severity=error line=6 column=69 service=kafka-too-many group=kafka-too-many domains=/a

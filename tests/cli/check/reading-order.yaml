@@ -177,3 +177,25 @@
   exit: 1
   text: ['to spare\n +=\ note: check that spare is free']
   not_text: ['how:']
+
+- name: notes-only-get-the-fixes-that-are-printed
+  why: Trying a fix for each of many notes took most of the time of a large check.
+  shell: |
+    {
+      echo 'faultline: 1'
+      echo 'levels: [zone, host]'
+      echo 'topology: {a: [a1, a2, a3, a4, a5, a6, a7, a8, a9], b: [b1, b2, b3, b4, b8, b9], c: [c1, c2, c3, c4, c5]}'
+      echo 'services:'
+      for i in 1 2 3 4; do echo "  kv$i: {system: etcd, replicas: [a$i, a$((i + 4)), b$i]}"; done
+    } > f.yaml
+    run 0 check f.yaml
+    [ "$(grep -c 'fix: move' "$out")" = 3 ]
+    says 'shows each finding'
+    run 0 check f.yaml --verbose
+    says 'fix: move kv4'
+    run 0 check f.yaml --format json
+    says 'move kv4'
+    echo '  db: {system: etcd, replicas: [a9, b8, b9], survive: [zone]}' >> f.yaml
+    run 1 check f.yaml
+    says 'fix: move db'
+    lacks 'move kv'
