@@ -599,6 +599,7 @@
                  why: 's0' stops if a1 fails
                  cost: t then also stops reads if az b fails
                  cost: t then also stops reads if az a is cut off
+                 cost: the hook faultline-no-worse will refuse this fix
           4  s   get a third AZ for s, to move 1 replica
                  why: 's0' breaks anti-affinity: 2 replicas in az a
                  or: to accept the risk, set 'spread: {az: 2}' for s
@@ -607,7 +608,6 @@
                  or: to accept the risk, set 'spread: {az: 2}' for e
 
           assumes:  Raft for kv, s and e, since no 'system' is set
-          more:     --write saves the plan in your file
     - run: suggest no-way.yaml --format json
       exit: 0
       stdout: |
@@ -615,7 +615,7 @@
           {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for s"], "proven": true},
-          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["add a replica of s0 of t on b2; set 'write: majority' for t; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off"], "proven": true},
+          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["add a replica of s0 of t on b2; set 'write: majority' for t; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off; cost: the hook faultline-no-worse will refuse this fix"], "proven": true},
           {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for e"], "proven": true}], "advice": [
           {"kind": "lacks", "lacks": {"service": "kv", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
@@ -629,7 +629,7 @@
             {"edits": [
               {"do": "add", "service": "t", "shard": "s0", "to": "/b/b2"}], "how": []},
             {"edits": [
-              {"do": "set", "service": "t", "key": "write", "value": "majority"}], "how": []}], "costs": ["t then also stops reads if az b fails", "t then also stops reads if az a is cut off"]},
+              {"do": "set", "service": "t", "key": "write", "value": "majority"}], "how": []}], "costs": ["t then also stops reads if az b fails", "t then also stops reads if az a is cut off", "the hook faultline-no-worse will refuse this fix"]},
           {"kind": "lacks", "lacks": {"service": "e", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "accept", "is_alternative": true, "edits": [
             {"do": "set", "service": "e", "key": "spread", "value": "{az: 2}"}], "in_order": [
