@@ -190,6 +190,9 @@ function checkMoves(file, places, html, random) {
   fs.writeFileSync(path.join(folder, name), run(original, 'suggest', '--format=yaml', name));
   press(page, 'S'.charCodeAt(0));
   press(page, KEY_ENTER);
+  /* In a short window, Enter turns the pages of the edits before it applies them. */
+  for (let i = 0; i < 50 && /Plan +What should/.test(getText(page, page.web_print(CELLS))); i++)
+    press(page, KEY_ENTER);
   type(page, '<Esc>');
   const isMoved = fs.readFileSync(path.join(folder, name), 'utf8') !==
     fs.readFileSync(path.join(original, name), 'utf8');
