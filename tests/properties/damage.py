@@ -99,7 +99,8 @@ class Screen(Seeded):
                                         ("stopped", harm.stopped, "DOWN|READ-ONLY|NO READS|WAIT|SPLIT")):
                 nrows = len(re.findall(f"│ [^↓↑].*(?:{words})", table))
                 has_list = re.search(f"\n {label}: +(?!only if| )", pane)
-                expect(nrows >= len(names) or has_list, f"at {size}, neither the table nor the pane has '{label}'")
+                yields_to_sides = label != "lost" and "\n sides:" in pane and re.match(".* more lines", below)  # the headline counts them
+                expect(nrows >= len(names) or has_list or yields_to_sides, f"at {size}, neither the table nor the pane has '{label}'")
             expect(not re.search(r"(?m)^ (?:lost|may lose|stopped|cut off): .*\w…\w", pane), f"at {size}, a list cuts a name")
             garbled = re.search(r"…[^\s…]*…|\w~\d|\d(more|DEAD)|\s…\d+\s", screen)
             expect(not garbled, f"at {size}, the screen has '{garbled and garbled[0]}'")
