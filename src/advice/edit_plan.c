@@ -12,6 +12,12 @@
 #define PLAN_ALLOWANCE (8 * THOROUGH_ALLOWANCE)
 enum { ALLOWED_CHECKS = 50 };
 
+/* The adviser's stages only have a copy of the deadline, so this reads the clock. */
+static bool has_to_stop(const struct plan_job *job)
+{
+	return job->q->work_limit && work_read_clock(job->q->work_limit);
+}
+
 /* ---- before the search ---- */
 
 /* Finds the moves off the failed domains, and appends those that the text can have. */
@@ -189,8 +195,7 @@ static void search(struct plan_job *job)
 	want_goals_of_job(job);
 	find_first_moves(job, &moves);
 	planning_search(&job->planning, &moves);
-	if (work_ended(job->q->work_limit) &&
-	    !job->steps.steps.len) /* they are all that it has found */
+	if (has_to_stop(job) && !job->steps.steps.len) /* they are all that it has found */
 		plan_add_steps(&job->steps, job->adviser.m, &(struct advice_draft){.edits = moves},
 		               NO_PROBLEM);
 	join_steps_by_service(job);
@@ -329,7 +334,7 @@ void edit_plan_find(const struct plan_question *q, struct edit_plan *ret)
 	}
 	list_evacuation(&job);
 	list_fixes(&job);
-	ret->is_incomplete = work_ended(q->work_limit);
+	ret->is_incomplete = has_to_stop(&job);
 	find_latencies(&job);
 	list_results(&job);
 	end_job(&job);
