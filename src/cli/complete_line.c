@@ -368,7 +368,7 @@ static void offer_next(struct typed_line *l, const char *before)
 		CLEANUP(sb_release) struct strbuf name = {0};
 
 		for (const struct option_row *row = l->command->options; row->name; row++) {
-			if (row->group == OPTION_OLD || row->group == OPTION_IDLE)
+			if (row->group == OPTION_IDLE)
 				continue;
 			sb_clear(&name);
 			sb_addf(&name, "--%s", row->name);

@@ -23,7 +23,6 @@ enum option_kind {
 enum option_group {
 	OPTION_OWN,    /* listed under the command's own options */
 	OPTION_COMMON, /* means the same in all commands */
-	OPTION_OLD,    /* an earlier spelling, which no help lists */
 	OPTION_IDLE,   /* a common option without a meaning in this command; no help lists it */
 };
 

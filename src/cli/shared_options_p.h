@@ -23,12 +23,9 @@
 #define TEXT_FORMAT_ROW \
 	SHARED_ROW(0, "format", OPTION_CHOICE, output.format, .choices = text_format_words, \
 	           .help = "output format")
-/* --failures, and the command's earlier spelling of it. Both set the field `failures`. */
-#define FAILURES_ROWS(old_letter, old_name, most_, help_) \
+#define FAILURES_ROW(most_, help_) \
 	OPTION_ROW(0, "failures", OPTION_NUMBER, failures, .argument = "N", .least = 1, \
-	           .most = (most_), .help = (help_)), \
-		OPTION_ROW(old_letter, old_name, OPTION_NUMBER, failures, .argument = "N", .least = 1, \
-	               .most = (most_), .group = OPTION_OLD)
+	           .most = (most_), .help = (help_))
 #define SCENARIO_ROW \
 	SHARED_ROW('s', "scenario", OPTION_TEXT, input.scenario, .argument = "SCENARIO", \
 	           .help = "start with this scenario from the file")

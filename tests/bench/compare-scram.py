@@ -95,7 +95,7 @@ program = os.path.abspath(sys.argv[1])
 with tempfile.TemporaryDirectory() as folder:
     os.chdir(folder)
     write_files(int(sys.argv[2]) if sys.argv[2:] else 5000)
-    compare("minimal cut sets, 1 or 2", ["--limit-order", "2"], ["cuts", "--max", "2", "--format", "json"], same_cuts)
+    compare("minimal cut sets, 1 or 2", ["--limit-order", "2"], ["cuts", "--failures", "2", "--format", "json"], same_cuts)
     # newer versions take no value here, and would read it as a file
     told = subprocess.run(["scram", "--help"], capture_output=True, text=True).stdout
     probability = ["--probability", "1"] if re.search(r"--probability \[?=?\w", told) else ["--probability"]

@@ -602,7 +602,7 @@
         broker-13 | 2 broker-12 | hall-2 2 3 | hall-2 2 kafka-min2 | 1 | broker-12 | hall-1 broker-12 2 1
       says: |
         if hall-1 fails, broker-12 leads 2 shards instead of 1
-    - run: cuts topics.txt brokers.txt --max 1
+    - run: cuts topics.txt brokers.txt --failures 1
       exit: 0
       facts: |
         target=writes max=1

@@ -9,11 +9,11 @@
       exit: 2
       stderr: |
         faultline cuts: the file has no service 'order'; did you mean 'orders'?
-    - run: cuts --group nothing ../shop/input.yaml
+    - run: cuts --shard nothing ../shop/input.yaml
       exit: 2
       stderr: |
         faultline cuts: the file has no shard 'nothing'
-    - run: cuts --service carts --group orders-0 ../shop/input.yaml
+    - run: cuts --service carts --shard orders-0 ../shop/input.yaml
       exit: 2
       stderr: |
         faultline cuts: the service has no shard 'orders-0'
@@ -30,10 +30,10 @@
       stderr: |
         faultline cuts: option '--target' is writes, reads or data, not 'latency'
         try 'faultline cuts --help'
-    - run: cuts --max 9 ../shop/input.yaml
+    - run: cuts --failures 9 ../shop/input.yaml
       exit: 2
       stderr: |
-        faultline cuts: option '--max' needs a whole number from 1 to 8, not '9'
+        faultline cuts: option '--failures' needs a whole number from 1 to 8, not '9'
         try 'faultline cuts --help'
 
 - name: cuts-children
@@ -66,7 +66,7 @@
 
 - name: cuts-json
   steps:
-    - run: cuts --format json --levels az,node --max 2 ../../../topologies/six-copies.yaml --group segment-3
+    - run: cuts --format json --levels az,node --failures 2 ../../../topologies/six-copies.yaml --shard segment-3
       exit: 0
       stdout: |
         {"faultline": 1, "file": "../../../topologies/six-copies.yaml", "target": "writes", "max": 2, "groups": [
@@ -88,7 +88,7 @@
             {"domains": ["/az-3", "/az-1/s2"]},
             {"domains": ["/az-3", "/az-2/s3"]},
             {"domains": ["/az-3", "/az-2/s4"]}]}]}
-    - run: cuts --format json --levels az,node --count ../../../topologies/six-copies.yaml --group segment-3
+    - run: cuts --format json --levels az,node --count ../../../topologies/six-copies.yaml --shard segment-3
       exit: 0
       stdout: |
         {"faultline": 1, "file": "../../../topologies/six-copies.yaml", "target": "writes", "max": 3, "groups": [
@@ -96,7 +96,7 @@
             {"levels": ["az", "az"], "cuts": 3},
             {"levels": ["az", "node"], "cuts": 12},
             {"levels": ["node", "node", "node"], "cuts": 20}]}]}
-    - run: cuts --format json --levels az,shared --max 1 --target reads ../shop/input.yaml
+    - run: cuts --format json --levels az,shared --failures 1 --target reads ../shop/input.yaml
       exit: 0
       stdout: |
         {"faultline": 1, "file": "../shop/input.yaml", "target": "reads", "max": 1, "groups": [
@@ -117,7 +117,7 @@
           {"service": "archive", "name": "archive-0", "counts": [
             {"levels": ["az"], "cuts": 1}], "cuts": [
             {"domains": ["/eu/eu-3"]}]}]}
-    - run: cuts --format csv --levels az,node --max 2 ../../../topologies/six-copies.yaml --group segment-3
+    - run: cuts --format csv --levels az,node --failures 2 ../../../topologies/six-copies.yaml --shard segment-3
       exit: 0
       stdout: |
         service,group,broken_already,complete_up_to,domains
@@ -136,7 +136,7 @@
         volume,segment-3,0,,/az-3 + /az-1/s2
         volume,segment-3,0,,/az-3 + /az-2/s3
         volume,segment-3,0,,/az-3 + /az-2/s4
-    - run: cuts --format csv --levels az,node --count ../../../topologies/six-copies.yaml --group segment-3
+    - run: cuts --format csv --levels az,node --count ../../../topologies/six-copies.yaml --shard segment-3
       exit: 0
       stdout: |
         service,group,broken_already,complete_up_to,levels,cuts
@@ -146,7 +146,7 @@
 
 - name: cuts-single
   steps:
-    - run: cuts --max 1 ../shop/input.yaml
+    - run: cuts --failures 1 ../shop/input.yaml
       exit: 0
       facts: |
         target=writes max=1
@@ -186,7 +186,7 @@
         node n6 in eu
         if feed-7 fails: recent writes may not be copied yet
         if n6 fails: loses its primary; nothing takes over
-    - run: cuts --max 1 ../../../topologies/example.yaml
+    - run: cuts --failures 1 ../../../topologies/example.yaml
       exit: 0
       facts: |
         target=writes max=1
@@ -218,7 +218,7 @@
       says: |
         dc-a in us-east-1
         if us-east-1 fails: runs nowhere else
-    - run: cuts --max 1 --target reads --service carts ../shop/input.yaml
+    - run: cuts --failures 1 --target reads --service carts ../shop/input.yaml
       exit: 0
       facts: |
         target=reads max=1
@@ -238,7 +238,7 @@
       says: |
         single point of failure: one failure can stop reads in carts.
         only 1 of the 2 replicas needed to read is
-    - run: cuts --max 1 --format csv ../shop/input.yaml
+    - run: cuts --failures 1 --format csv ../shop/input.yaml
       exit: 0
       stdout: |
         writes,reads,data,domain,services
@@ -288,7 +288,7 @@
           volume   2 AZs                              3
                    1 AZ + 1 node                     12
                    3 nodes                           20
-    - run: cuts --levels az --max 2 --target data ../shop/input.yaml
+    - run: cuts --levels az --failures 2 --target data ../shop/input.yaml
       exit: 0
       stdout: |
         single point of failure: one failure can risk data in 2 of your 3 services.
@@ -308,7 +308,7 @@
           not checked:  failures of regions, datacenters, racks, nodes and shared domains
           assumes:      Raft for archive, since no 'system' is set
                         set 'system' to what it runs, or to stateless for an app
-    - run: cuts --service orders --levels node --max 2 ../shop/input.yaml
+    - run: cuts --service orders --levels node --failures 2 ../shop/input.yaml
       exit: 0
       stdout: |
         at these levels: 2 failures can stop writes in orders.
@@ -414,7 +414,7 @@
       says: |
         at these levels: 3 failures can risk data in every service.
         failures of AZs and racks
-    - run: worst --level node --size 3 --top 2 ../../../topologies/copysets.yaml
+    - run: worst --level node --failures 3 --top 2 ../../../topologies/copysets.yaml
       exit: 0
       facts: |
         level=node size=3
@@ -541,7 +541,7 @@
         FL201  60
         FL202  60
         FL204  59
-    - run: worst lattice.yaml --size 2
+    - run: worst lattice.yaml --failures 2
       exit: 0
       facts: |
         levels: level=az size=2 proven=true
@@ -595,7 +595,7 @@
         n-10 n-30 s7 s9 s10 49 s27 s47 | s7 | n-10 n-50 s7 s9 s10 49 s7 s27 | s47 | n-11 n-31 s10 s11 s12 47 s10 s30 | s50
         n-11 n-51 s10 s11 s12 47 s10 s50 | s30 | n-12 n-32 s13 s15 s16 43 s13 s53 | s33 | n-12 n-52 s13 s15 s16 43 s33 s53 | s13
         n-13 n-33 s16 s17 s18 41 s36 s56 | s16 | n-13 n-53 s16 s17 s18 41 s16 s36 | s56
-    - run: cuts lattice.yaml --max 1
+    - run: cuts lattice.yaml --failures 1
       exit: 0
       facts: |
         target=writes max=1
@@ -661,7 +661,7 @@
         groups: service=s59 name=s59
       says: |
         no single point of failure: one failure stops nothing and risks no data.
-    - run: cuts lattice.yaml --service s59 --max 2 --count
+    - run: cuts lattice.yaml --service s59 --failures 2 --count
       exit: 0
       facts: |
         target=writes max=2

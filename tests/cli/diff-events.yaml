@@ -31,7 +31,7 @@
     run 0 check new.yaml
     says 'a stops s (with the worst choice of roles)'
     says 'read-only'
-    for command in worst cuts 'cuts --max 1' 'check --tolerance'; do
+    for command in worst cuts 'cuts --failures 1' 'check --tolerance'; do
       run 0 $command new.yaml
       says 'with other roles, s stops if a fails'
       lacks '^no single point of failure:\|^no outage:'

@@ -10,7 +10,7 @@
       stderr: |
         faultline odds: only one file can be given
         try 'faultline odds --help'
-    - run: odds ../shop/input.yaml --kill 3
+    - run: odds ../shop/input.yaml --failures 3
       exit: 2
       stderr: |
         faultline odds: --failures requires --level
@@ -25,29 +25,29 @@
       stderr: |
         faultline odds: option '--seed' needs a whole number from 1 to 999999999, not '0'
         try 'faultline odds --help'
-    - run: odds ../shop/input.yaml --kill 3 --level nod
+    - run: odds ../shop/input.yaml --failures 3 --level nod
       exit: 2
       stderr: |
         faultline odds: the file has no level 'nod'; did you mean 'node'?
-    - run: odds ../shop/input.yaml --kill 3 --level shared
+    - run: odds ../shop/input.yaml --failures 3 --level shared
       exit: 2
       stderr: |
         faultline odds: --failures does not support shared domains
-    - run: odds ../shop/input.yaml --kill 99 --level node
+    - run: odds ../shop/input.yaml --failures 99 --level node
       exit: 2
       stderr: |
         faultline odds: --failures 99: level node has only 8 domains that can fail
-    - run: odds ../shop/input.yaml --kill 0 --level node
+    - run: odds ../shop/input.yaml --failures 0 --level node
       exit: 2
       stderr: |
-        faultline odds: option '--kill' needs a whole number from 1 to 1000000, not '0'
+        faultline odds: option '--failures' needs a whole number from 1 to 1000000, not '0'
         try 'faultline odds --help'
-    - run: odds ../shop/input.yaml --kill 1 --level node --top 3
+    - run: odds ../shop/input.yaml --failures 1 --level node --top 3
       exit: 2
       stderr: |
         faultline odds: '--top' can't be combined with --failures
         try 'faultline odds --help'
-    - run: odds ../shop/input.yaml --kill 1 --level node --seed x
+    - run: odds ../shop/input.yaml --failures 1 --level node --seed x
       exit: 2
       stderr: |
         faultline odds: option '--seed' needs a whole number from 1 to 999999999, not 'x'
@@ -134,7 +134,7 @@
 
 - name: odds-kill
   steps:
-    - run: odds ../../../topologies/copysets.yaml --kill 3 --level node
+    - run: odds ../../../topologies/copysets.yaml --failures 3 --level node
       exit: 0
       facts: |
         level=node kill=3 groups=3000 domains=60 replica_sets=1024 scatter_width={mean=37 most=40} expected_unsafe=0.087668
@@ -156,7 +156,7 @@
         failed nodes never return; losing recent writes is a loss
         a replica set is a distinct group of nodes with a shard
         fewer sets make a loss rarer, but larger
-    - run: odds ../../../topologies/copysets.yaml --kill 30 --level node --seed 7
+    - run: odds ../../../topologies/copysets.yaml --failures 30 --level node --seed 7
       exit: 0
       facts: |
         level=node kill=30 groups=3000 domains=60 replica_sets=1024 scatter_width={mean=37 most=40} expected_unsafe=355.932
@@ -172,7 +172,7 @@
       says: |
         chance of data loss: about 100% if 30 of the 60 nodes fail at once, at random.
         about 100% that at least one service loses data
-    - run: odds ../../../topologies/availability-arithmetic.yaml --kill 2 --level rack --format json
+    - run: odds ../../../topologies/availability-arithmetic.yaml --failures 2 --level rack --format json
       exit: 0
       facts: |
         level=rack kill=2 groups=6 domains=8 replica_sets=6 scatter_width={mean=4.75 most=7} expected_unsafe=0.607143
@@ -185,7 +185,7 @@
             some_group={exact=true probability=0 at_least=0 at_most=0}
         services: name=website groups=1 domains=8 replica_sets=1 scatter_width={mean=1 most=1} expected_unsafe=0
             some_group={exact=true probability=0 at_least=0 at_most=0}
-    - run: odds ../../../topologies/availability-arithmetic.yaml --kill 1 --level rack --after 'kill az-1'
+    - run: odds ../../../topologies/availability-arithmetic.yaml --failures 1 --level rack --after 'kill az-1'
       exit: 0
       facts: |
         level=rack kill=1 groups=6 domains=5 replica_sets=6 scatter_width={mean=2.4 most=4} expected_unsafe=1.2
@@ -205,7 +205,7 @@
       says: |
         chance of data loss: 100% if 1 of the 5 racks fails at random.
         failed racks never return; losing recent writes is a loss
-    - run: odds ../odds-json/input.yaml --kill 3 --level az
+    - run: odds ../odds-json/input.yaml --failures 3 --level az
       exit: 0
       facts: |
         level=az kill=3 groups=4 domains=3 replica_sets=4 scatter_width={mean=2 most=2} expected_unsafe=3
@@ -220,7 +220,7 @@
         chance of data loss: 100% if 3 of the 3 AZs fail at once, at random.
         failed AZs never return; losing recent writes is a loss
         a replica set is a distinct group of AZs with a shard
-    - run: odds ../../../topologies/copysets.yaml --kill 3 --level node --format csv
+    - run: odds ../../../topologies/copysets.yaml --failures 3 --level node --format csv
       exit: 0
       stdout: |
         name,groups,domains,replica_sets,scatter_width_mean,scatter_width_most,expected_unsafe,exact,expected_at_least,some_group_exact,some_group_probability,some_group_at_least,some_group_at_most,estimate_probability,estimate_low,estimate_high,estimate_confidence,estimate_interval,estimate_samples,estimate_hits,estimate_seed
@@ -229,7 +229,7 @@
         ring,1000,60,60,4,4,0.029222676797194626,,,1,0.0017533606078316774,0.0017533606078316774,0.0017533606078316774,,,,,,,,
         ,3000,60,1024,37,40,0.08766803039158388,,,1,0.029924021040327296,0.029924021040327296,0.029924021040327296,,,,,,,,
     # a search that stops early says so in JSON
-    - run: odds --budget 1us --kill 3 --level node --format json ../shop/input.yaml
+    - run: odds --budget 1us --failures 3 --level node --format json ../shop/input.yaml
       exit: 4
       facts: |
         level=node kill=3 groups=5 domains=8 replica_sets=5 scatter_width={mean=3.5 most=7} expected_unsafe=1.51786
@@ -547,7 +547,7 @@
     topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
     services:
       kv: {replicas: [n1, n3, n4]}
-  run: odds FILE --kill 2 --level node --format json
+  run: odds FILE --failures 2 --level node --format json
   exit: 0
   text: ['"services": \[\s*\{"name": "kv"']
 
@@ -576,7 +576,7 @@
       s14: {replicas: [n1, n2]}
       s15: {replicas: [n1, n2]}
       s16: {replicas: [n1, n2]}
-  run: odds FILE --kill 2 --level node --format csv
+  run: odds FILE --failures 2 --level node --format csv
   exit: 0
   text: ['(?m)^s16,']
 
@@ -622,7 +622,7 @@
       s31: {replicas: [n1, n2]}
       s32: {replicas: [n1, n2]}
       s33: {replicas: [n1, n2]}
-  run: odds FILE --kill 2 --level node
+  run: odds FILE --failures 2 --level node
   exit: 0
   text: [and 5 more services, --verbose shows every row]
 

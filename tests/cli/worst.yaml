@@ -288,15 +288,15 @@
       exit: 2
       stderr: |
         faultline worst: unknown level 'everywhere'; the file has region, az, dc, rack, node, shared
-    - run: worst --level az --size 9 ../shop/input.yaml
+    - run: worst --level az --failures 9 ../shop/input.yaml
       exit: 2
       stderr: |
-        faultline worst: option '--size' needs a whole number from 1 to 8, not '9'
+        faultline worst: option '--failures' needs a whole number from 1 to 8, not '9'
         try 'faultline worst --help'
-    - run: worst --level az --size 0 ../shop/input.yaml
+    - run: worst --level az --failures 0 ../shop/input.yaml
       exit: 2
       stderr: |
-        faultline worst: option '--size' needs a whole number from 1 to 8, not '0'
+        faultline worst: option '--failures' needs a whole number from 1 to 8, not '0'
         try 'faultline worst --help'
     - run: worst --level az --top ten ../shop/input.yaml
       exit: 2
@@ -306,7 +306,7 @@
 
 - name: worst-json
   steps:
-    - run: worst --format json --level az --size 2 ../shop/input.yaml
+    - run: worst --format json --level az --failures 2 ../shop/input.yaml
       exit: 0
       stdout: |
         {"faultline": 1, "file": "../shop/input.yaml", "level": "az", "size": 2, "proven": true, "worst": {"writes": [
@@ -332,7 +332,7 @@
            {"domains": ["feed-7"], "groups": 4}], "reads": [
            {"domains": ["feed-7"], "groups": 4}], "data": [
            {"domains": ["feed-7"], "groups": 4}]}}
-    - run: worst --format csv --size 2 --top 3 ../shop/input.yaml
+    - run: worst --format csv --failures 2 --top 3 ../shop/input.yaml
       exit: 0
       stdout: |
         level,breaks,remark,domains,groups
@@ -401,7 +401,7 @@
           assumes:   Raft for archive, since no 'system' is set
                      set 'system' to what it runs, or to stateless for an app
           terms:     'may lose' means lost if what failed never returns
-    - run: worst --level az --size 2 --top 3 ../shop/input.yaml
+    - run: worst --level az --failures 2 --top 3 ../shop/input.yaml
       exit: 0
       stdout: |
         worst: if eu-1 and eu-3 fail, all 5 shards stop, carts has no copy left.
@@ -421,7 +421,7 @@
           terms:    'may lose' means lost if what failed never returns
                     * only if its leader has moved there
           more:     1 more failure does harm; a larger --top lists more
-    - run: worst --level shared --size 1 ../shop/input.yaml
+    - run: worst --level shared --failures 1 ../shop/input.yaml
       exit: 0
       stdout: |
         worst: if feed-7 fails, 4 of 5 shards stop, carts has no copy left.
@@ -432,7 +432,7 @@
 
           assumes:  Raft for archive, since no 'system' is set
           terms:    'may lose' means lost if what failed never returns
-    - run: worst --level region --size 8 ../shop/input.yaml
+    - run: worst --level region --failures 8 ../shop/input.yaml
       exit: 0
       stdout: |
         nothing to try: too few domains can fail.
@@ -460,7 +460,7 @@
     topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
     services:
       kv: {replicas: [n1, n3, n4]}
-  run: worst FILE --size 2 --format json
+  run: worst FILE --failures 2 --format json
   exit: 0
   not_codes: [FL001]
   text: ['"levels": \[\s*\{"level": "rack"[\s\S]*\{"level": "node"']

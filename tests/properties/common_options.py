@@ -64,10 +64,8 @@ class CommonOptions:
 
 class SameAnswers:
     name = "common-options-spellings"
-    why = "Earlier spellings give the same answers, and --after is the same as earlier steps."
-    PAIRS = [("worst", "--failures 2", "--size 2"), ("worst", "--failures 2", "-n 2"), ("cuts", "--failures 2", "--max 2"),
-             ("cuts", "--shard db", "-g db"), ("odds", "--failures 2 --level node", "--kill 2 --level node"),
-             ("whatif", "kill n1 --after 'kill n2'", "kill n2 then kill n1"), ("render", "kill n1 --after one", "kill n2 then kill n1")]
+    why = "--after is the same as earlier steps."
+    PAIRS = [("whatif", "kill n1 --after 'kill n2'", "kill n2 then kill n1"), ("render", "kill n1 --after one", "kill n2 then kill n1")]
 
     def check(self, program):
         probe = Probe(program)

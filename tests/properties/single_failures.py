@@ -177,7 +177,7 @@ class Trial:
         after = [f"--after={step}" for step in steps]
         before = ask_whatif(program, steps)
         worst = ask(program, "worst", *after)
-        cuts = {target: ask(program, "cuts", "--max=1", f"--target={target}", *after) for target in TARGETS}
+        cuts = {target: ask(program, "cuts", "--failures=1", f"--target={target}", *after) for target in TARGETS}
         worst_text = program.run("worst", FILE, *after)[1]
         for place in sorted(set(PLACES) - set(down)):
             program.transcript = placement + worst_text

@@ -271,7 +271,7 @@
       west: {x: [w1], y: [w2]}
     services:
       pg: {replicas: [n1, n2, n3]}
-  run: odds FILE --kill 2 --level node
+  run: odds FILE --failures 2 --level node
   exit: 0
   text: ["assumes: +Raft for pg, since no 'system' is set"]
 

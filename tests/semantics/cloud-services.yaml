@@ -786,7 +786,7 @@
     topology: {us: [a, b, c], eu: [d]}
     services:
       db: {system: cloud-sql, replicas: [us, eu]}
-  run: cuts FILE --levels zone --max 2
+  run: cuts FILE --levels zone --failures 2
   text: ['b \+ c|unknown|assumes|doesn''t say']
 
 - name: azure-managed-redis

@@ -73,7 +73,7 @@ static void assert_interrupted(const char *const *words, const char *progress, c
 static void a_search__gives_the_best_so_far(void **state)
 {
 	(void)state;
-	assert_interrupted((const char *const[]){"cuts", "--max", "6", file, NULL},
+	assert_interrupted((const char *const[]){"cuts", "--failures", "6", file, NULL},
 	                   "(Ctrl-C for the best result so far)", "search limit reached",
 	                   "faultline cuts: interrupted: best result so far");
 }
@@ -89,7 +89,7 @@ static void a_question__gives_the_rows_so_far(void **state)
 
 static void a_budget__ends_it_by_itself(void **state)
 {
-	struct harness *h = start((const char *const[]){"cuts", "--max", "6", "--budget", "2s", file, NULL});
+	struct harness *h = start((const char *const[]){"cuts", "--failures", "6", "--budget", "2s", file, NULL});
 
 	(void)state;
 	assert_true(harness_wait(h, " of 2 s", PATIENCE));

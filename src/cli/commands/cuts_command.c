@@ -28,15 +28,13 @@ static const struct option_row cuts_option_rows[] = {
                .help = "only this service"),
 	OPTION_ROW(0, "shard", OPTION_TEXT, shard, .argument = "SHARD",
                .help = "only shards with this name"),
-	OPTION_ROW('g', "group", OPTION_TEXT, shard, .argument = "SHARD", .group = OPTION_OLD),
 	OPTION_ROW(
 		't', "target", OPTION_CHOICE, target, .choices = target_words, .first = 1,
 		.help = "what must break (default: writes; with --failures 1, text and CSV cover all "
 				"three)"),
 	OPTION_ROW('l', "levels", OPTION_TEXT, levels, .argument = "LEVELS",
                .help = "levels of the failing domains, such as az,node,shared (default: all)"),
-	FAILURES_ROWS('m', "max", CUTS_MAX_SIZE,
-                  "maximum number of simultaneous failures, 1 to 8 (default: 3)"),
+	FAILURES_ROW(CUTS_MAX_SIZE, "maximum number of simultaneous failures, 1 to 8 (default: 3)"),
 	OPTION_ROW('c', "count", OPTION_FLAG, count, .help = "print only the number of sets by level"),
 	TOPOLOGY_ROW,
 	COMMON_ROWS(USES_ALL & ~USES_LOAD),

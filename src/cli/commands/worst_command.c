@@ -25,8 +25,7 @@ static const struct option_row worst_option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('l', "level", OPTION_TEXT, level, .argument = "LEVEL",
                .help = "level of the failing domains, or 'shared' (default: all levels)"),
-	FAILURES_ROWS('n', "size", WORST_MAX_SIZE,
-                  "number of simultaneous failures, 1 to 8 (default: 1)"),
+	FAILURES_ROW(WORST_MAX_SIZE, "number of simultaneous failures, 1 to 8 (default: 1)"),
 	OPTION_ROW('t', "top", OPTION_NUMBER, top, .argument = "N", .least = 1, .most = MAX_TOP,
                .help = "how many of the worst failures to list for each of writes, reads and data "
                        "(default: 10; --verbose: 100)"),

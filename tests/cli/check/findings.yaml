@@ -74,7 +74,7 @@
       stderr: |
         faultline check: --record can't be combined with --after
         try 'faultline check --help'
-    - run: worst ../../../topologies/raft-three-azs.yaml --level az --size 2 --after "kill us-east-1a"
+    - run: worst ../../../topologies/raft-three-azs.yaml --level az --failures 2 --after "kill us-east-1a"
       exit: 0
       facts: |
         level=az size=2 proven=true
@@ -86,7 +86,7 @@
         us-east-1b us-east-1c 7 | us-east-1b us-east-1c 7 7
       says: |
         7 shards of kv and meta
-    - run: cuts ../../../topologies/raft-three-azs.yaml --max 1 --after "kill us-east-1a"
+    - run: cuts ../../../topologies/raft-three-azs.yaml --failures 1 --after "kill us-east-1a"
       exit: 0
       facts: |
         target=writes max=1

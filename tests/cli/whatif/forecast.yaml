@@ -105,7 +105,7 @@
     topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
     services:
       db: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM, replicas: [e1, e2, e3, w1, w2, w3]}
-  run: worst FILE --size 2 --level node
+  run: worst FILE --failures 2 --level node
   exit: 0
   text: ['\Aworst: if e1 and e2 fail, db fails some requests']
 
@@ -155,7 +155,7 @@
     services:
       db: {system: raft, shard_outage: all, shards: {s0: [b, c, d], s1: [a]}}
       web: {system: stateless, replicas: [b, c], needs: [db], survive: [node]}
-  run: cuts FILE --max 1 --service web
+  run: cuts FILE --failures 1 --service web
   exit: 0
   text: ['\ba +web']
 

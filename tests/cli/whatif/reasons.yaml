@@ -194,7 +194,7 @@
     services:
       files: {system: gcs, replicas: [r1, r2], survive: [region]}
     domains: {region: {down: 0.001}}
-  run: cuts FILE --max 1 --target writes
+  run: cuts FILE --failures 1 --target writes
   exit: 0
   text: [no single point of failure]
   not_text: ['\(azs\)']
@@ -264,7 +264,7 @@
     services:
       files: {system: gcs, replicas: [r1, r2], survive: [region]}
     domains: {region: {down: 0.001}}
-  run: odds FILE --kill 2 --level az
+  run: odds FILE --failures 2 --level az
   exit: 0
   text: ['a loss\n  files +0%\n\n']
   not_text: ['\(azs\)']

@@ -51,7 +51,7 @@
       stderr: |
         faultline: ../slow-text/input.yaml: this ignores the scenario 'as-found'; to start from there, add --after as-found
         faultline worst: --slow: '2h' is not a time of whole milliseconds, up to 1h
-    - run: worst ../slow-text/input.yaml --slow 200ms --size 2
+    - run: worst ../slow-text/input.yaml --slow 200ms --failures 2
       exit: 2
       stderr: |
         faultline worst: --slow tries one domain after the other; leave --failures out
