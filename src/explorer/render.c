@@ -15,6 +15,7 @@
 #include "io/exit_status.h"
 #include "ui/widget/screen_recording.h"
 
+/* The first two are the names that the last release had for "map" and "shards". */
 const char *const render_panel_names[] = {
 	"domains", "groups", "why",   "timeline", "map",    "services",
 	"matrix",  "lesson", "stage", "replicas", "shards", NULL,

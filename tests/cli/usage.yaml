@@ -451,9 +451,8 @@
         options:
               --size WxH              screen size in columns and rows (default: 80x24)
           -p, --panel PANEL           panel to show instead of the explorer's first one.
-                                      The choices are: domains, groups, why, timeline,
-                                      map, services, matrix, lesson, stage, replicas or
-                                      shards
+                                      The choices are: why, timeline, map, services,
+                                      matrix, lesson, stage, replicas or shards
           -k, --keys KEYS             keys to press before printing: 'jjK', '<Down>',
                                       '<C-r>', '<lt>'
           -f, --format text|cells|svg|animation|cast

@@ -84,10 +84,10 @@
                  if dc-b fails: down
          - start > kill eu-1 --------------------------------------
          Enter details   S fix   u undo   ? help   Esc back
-    - run: render ../shop/input.yaml --panel group
+    - run: render ../shop/input.yaml --panel shard
       exit: 2
       stderr: |
-        faultline render: option '--panel' is domains, groups, why, timeline, map, services, matrix, lesson, stage, replicas or shards, not 'group'; did you mean 'groups'?
+        faultline render: option '--panel' is why, timeline, map, services, matrix, lesson, stage, replicas or shards, not 'shard'; did you mean 'shards'?
         try 'faultline render --help'
 
 - name: screen-latency
