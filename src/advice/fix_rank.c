@@ -1,10 +1,21 @@
 /* fix_rank - the one order among fixes that were tried */
 #include "advice/adviser_p.h"
 
+/* A note about a missing need becomes a doubt once the error is gone, whichever fix ends that. */
+static bool was_noted(const struct trial *t, const struct open_problem *p)
+{
+	VEC_EACH(old, &t->base->problems)
+		if (old->severity == SEVERITY_NOTE && old->service == p->service && old->settling &&
+		    p->settling && strstr(p->settling, old->settling))
+			return true;
+	return false;
+}
+
 /* A warning about lag doesn't count, because the plan goes on with the setting that ends it. */
 static bool is_new_doubt(const struct trial *t, const struct open_problem *p)
 {
-	return p->severity == SEVERITY_WARNING && !problem_is_lag(p) && !find_problem(t->base, p->key);
+	return p->severity == SEVERITY_WARNING && !problem_is_lag(p) &&
+	       !find_problem(t->base, p->key) && !was_noted(t, p);
 }
 
 /* Returns whether a failure stops the service or loses data, as none of its level did before. */

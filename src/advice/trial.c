@@ -183,7 +183,7 @@ static struct open_problem problem_of_finding(struct arena *arena, const struct 
 	if (!strcmp(d->code, CODE_BEYOND_PRODUCT) || !strcmp(d->code, CODE_DISJOINT_QUORUMS) ||
 	    !strcmp(d->code, "FL314"))
 		p.severity = SEVERITY_ERROR;
-	if (finding_is_doubt(d) && d->hint)
+	if ((finding_is_doubt(d) || !strcmp(d->code, "FL420")) && d->hint)
 		p.settling = arena_strdup(arena, d->hint);
 	p.shards = arena_copy(arena, d->shards, p.nshards * sizeof(*d->shards));
 	if (d->fault) {

@@ -52,6 +52,7 @@ struct diff_file {
 	const struct source *source; /* only for the marks of a saved plan; or NULL */
 	/* Without this and the findings, a needed setting or a named system is a plain edit. */
 	struct diff_origin origin;
+	bool skips_gains; /* nobody asks what is better, so that isn't tried under each unknown */
 };
 
 struct diff;

@@ -168,7 +168,7 @@ void diff_withdraw_doubtful_gains(struct diff *d)
 	doubt_vaguer_services(&r, LEVEL_SHARED);
 	doubt_claimed_gains(&r);
 	diff_list_aspects(d, &all);
-	if (find_services_with_gains(&r, &all))
+	if (!d->files[DIFF_NEW].skips_gains && find_services_with_gains(&r, &all))
 		unknowns_analyze(d->files[DIFF_NEW].analysis, r.has_gain, limit_gains_under, &r);
 	VEC_EACH(a, &all)
 		if (a->kind != OF_TOLERANCE && r.doubted[a->service].has[level_index(a->level)])

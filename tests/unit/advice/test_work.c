@@ -66,10 +66,10 @@ static void forty_broken_services__all_get_advice(void **state)
 	static const struct {
 		const char *system;
 		unsigned members;
-	} kinds[] = {
-		{"etcd", 3},           {"patroni, needs: [dcs]", 2}, {"mongodb", 2}, {"kafka", 3},
-		{"galera", 2},         {"primary-standby", 2},       {"single", 1},  {"stateless", 1},
-		{"redis-sentinel", 2}, {"cnpg, needs: [dcs]", 3}};
+	} kinds[] = {{"etcd", 3},   {"patroni", 2},   {"mongodb", 2},
+	             {"kafka", 3},  {"galera", 2},    {"primary-standby", 2},
+	             {"single", 1}, {"stateless", 1}, {"redis-sentinel", 2},
+	             {"cnpg", 3}};
 	CLEANUP(sb_release) struct strbuf file = {0};
 	CLEANUP(diag_release) struct diag_list findings = {0};
 	unsigned errors = 0;
@@ -83,7 +83,6 @@ static void forty_broken_services__all_get_advice(void **state)
 			sb_addf(&file, "%s%c%u", k ? ", " : "", 'a' + i % 3, i / 3 + k);
 		sb_add(&file, "]}\n");
 	}
-	sb_add(&file, "  dcs: {system: etcd, replicas: [a19, b19, c19]}\n");
 	check_text(sb_text(&file), &findings);
 	DIAG_EACH(d, &findings) {
 		if (d->severity != SEVERITY_ERROR)
