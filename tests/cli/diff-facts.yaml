@@ -261,3 +261,24 @@
   run: diff old.yaml FILE --format json
   exit: 1
   text: ['"data": \{"node": \{"old": null, "new": 1\}']
+
+- name: diff-json-for-data-that-nothing-could-lose
+  why: No number of failures loses the data of a stateless service, so that tolerance is null.
+  files:
+    old.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [a, b, c]
+      services: {db: {system: stateless, replicas: [a, b, c]}}
+    new.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [a, b, c]
+      services: {db: {system: etcd, replicas: [a, b, c]}}
+  steps:
+    - run: diff old.yaml new.yaml --format json
+      exit: 1
+      stdout: |
+        {"faultline": 1, "old": "old.yaml", "new": "new.yaml", "worse": true, "better": false, "proven": true, "services": [
+          {"name": "db", "tolerance": {"writes": {"node": {"old": 2, "new": 1}}, "reads": {"node": {"old": 2, "new": 1}}, "data": {"node": {"old": null, "new": 1}}}, "groups": {"weaker": 1, "stronger": 0, "new": 0, "gone": 0}}], "services_gone": [], "services_new": [], "worst_results": [], "services_renamed": [], "groups_renamed": [], "deaths": [], "moves": [], "findings": {"new": [], "gone": []}, "goals_loosened": [], "goals_tightened": [], "parameters": [
+          {"service": "db", "name": "system", "old": "stateless", "new": "etcd"}], "domains": {"renamed": [], "gone": [], "new": []}}
