@@ -36,10 +36,10 @@ struct option_row {
 	const char *const *choices; /* ends with NULL */
 	/* value of the first choice; 1 reserves 0 for "not set" */
 	int first;
-	size_t unlisted; /* so many of the first choices still work, but nothing offers them */
 	const char *help;
 	uint64_t least, most; /* the valid range, for numbers and times */
 	enum option_group group;
+	size_t unlisted; /* so many of the first choices still work, but nothing offers them */
 };
 
 #define OPTIONS_END \
