@@ -7,7 +7,7 @@
 
 #include "engine/missing_data.h"
 
-/* From best to worst. "Results" in docs/concepts.md defines each level. */
+/* From best to worst. docs/reference/results.md defines each level. */
 enum health {
 	HEALTH_RUNNING, HEALTH_DEGRADED, HEALTH_NO_SPARE,
 	HEALTH_SLOW, HEALTH_PAUSE, HEALTH_OVERLOADED, HEALTH_CUT_OFF,

@@ -2,7 +2,7 @@
  * vocabulary - the words for the state of a service and of its data, in every command and view.
  *
  * Each word has one meaning. Words in capitals need action, and a forecast has the same words in
- * lower case. docs/concepts.md lists them with their JSON values.
+ * lower case. docs/reference/results.md lists them with their JSON values.
  *
  * This is the main header of output/words, which has the wording that commands, rules and the
  * explorer share. There, sb_add_*() functions append text to a buffer, and document_add_*()
