@@ -58,6 +58,9 @@ enum check_detail {
  */
 void check_model(struct analysis *a, enum check_detail detail, const bool *left_out,
                  struct diag_list *diags);
+/* Returns whether a model has a topology, but no service or custom rule. The report is FL017. */
+bool has_nothing_to_check(const struct model *m);
+void report_nothing_to_check(const struct model *m, struct diag_list *diags);
 /*
  * Merges findings for single shards that have the same cause into one with a count and examples.
  * `each` must be sorted and outlive `ret`.

@@ -36,6 +36,21 @@ void check_model(struct analysis *a, enum check_detail detail, const bool *left_
 	check_requirements(a, detail, left_out, diags, NULL);
 }
 
+bool has_nothing_to_check(const struct model *m)
+{
+	return !m->nservices && !m->nrules && m->ndomains > 1;
+}
+
+void report_nothing_to_check(const struct model *m, struct diag_list *diags)
+{
+	struct diag *d = diag_error(diags, "FL017", m->domains[1].pos,
+	                            "nothing was checked: the file has a topology, but no service");
+
+	diag_identity(diags, d, "nothing was checked");
+	diag_hint(diags, d, "list what runs there under 'services'");
+	d->alternative = "add this file to 'include' in the one that has the services";
+}
+
 void check_services(struct analysis *a, const bool *only, struct diag_list *diags)
 {
 	run_checks(a, (struct check_request){ADVICE_RULES, CHECK_MERGED, .only = only, .diags = diags});

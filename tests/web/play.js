@@ -112,6 +112,7 @@ const MOST_FINDINGS = 100; /* the page shows at least so many */
 
 const isLoadError = (finding) => /^FL0\d\d ERROR /.test(finding);
 const isUnknownWord = (finding) => /^FL0[25]0 ERROR /.test(finding);
+const lacksServices = (finding) => finding.includes('a topology, but no service');
 const needsNoSql = (finding) => !/^FL50[12] |custom rule '/.test(finding);
 
 function compareFindings(what, { findings }, wanted) {
@@ -119,7 +120,9 @@ function compareFindings(what, { findings }, wanted) {
   const isCompared = wanted.some(isUnknownWord) ? isLoadError : needsNoSql;
   /* `check` reports a part of another file with one error, but the page has no repository */
   const isPart = wanted.some((finding) => finding.includes('is only a part of'));
-  const got = findings.map(describe).filter(isCompared).slice(0, isPart ? 1 : MOST_FINDINGS);
+  /* for the same reason, only `check` accepts a topology without services that others include */
+  const got = findings.map(describe).filter(isCompared).slice(0, isPart ? 1 : MOST_FINDINGS)
+    .filter((finding) => !lacksServices(finding) || wanted.some(lacksServices));
   const want = wanted.filter(isCompared).slice(0, MOST_FINDINGS);
   const at = Array.from({ length: Math.max(got.length, want.length) }, (_, i) => i)
     .find((i) => !isSameFinding(got[i], want[i]));

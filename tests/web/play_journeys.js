@@ -236,6 +236,8 @@ const journeys = {
     await expect(page, sentence, "A requirement is missed: 'db' stops if a1 and b1 fail.");
     await writeText(page, SAFE.replace('etcd', 'galera, pc.ignore_sb: true'));
     await expect(page, `${sentence}.startsWith("Warning: with 'pc.ignore_sb: true'")`, true);
+    await writeText(page, SAFE.split('services:')[0]);
+    await expect(page, has('sentence', 'nothing was checked'), true);
   },
 
   async 'invalid text has a message and no answer, also in a link'(open) {

@@ -7,6 +7,7 @@
 #include "base/path.h"
 #include "base/prose.h"
 #include "base/text.h"
+#include "check/rule_list.h"
 #include "check/run/unchecked_files_p.h"
 #include "input/file_arguments.h"
 #include "io/input_file.h"
@@ -329,16 +330,9 @@ static bool is_included_elsewhere(struct check_run *c, const struct source *sour
 void report_if_without_services(struct check_run *c, const struct input *input,
                                 struct loaded_file *file)
 {
-	const struct model *m = file->model;
-
-	if (m->nservices || m->nrules || m->ndomains < 2 || file->imported.any || input->is_included ||
-	    is_included_elsewhere(c, &file->source))
-		return;
-	struct diag *d = diag_error(&file->diags, "FL017", m->domains[1].pos,
-	                            "nothing was checked: the file has a topology, but no service");
-
-	c->has_invalid_file = true;
-	diag_identity(&file->diags, d, "nothing was checked");
-	diag_hint(&file->diags, d, "list what runs there under 'services'");
-	d->alternative = "add this file to 'include' in the one that has the services";
+	if (has_nothing_to_check(file->model) && !file->imported.any && !input->is_included &&
+	    !is_included_elsewhere(c, &file->source)) {
+		report_nothing_to_check(file->model, &file->diags);
+		c->has_invalid_file = true;
+	}
 }
