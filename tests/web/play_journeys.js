@@ -283,6 +283,19 @@ const journeys = {
     await expect(page, textOf('problem'), '');
   },
 
+  async 'the form writes texts without warnings'(open) {
+    const page = await open(LAPTOP);
+    await showEditor(page);
+    await click(page, '#describe button', 'Show it');
+    await expect(page, sentence, NOTHING_STOPS);
+    for (const system of await page.evaluate(`[...${byId('system')}.options].map(({ text }) => text)`)) {
+      await choose(page, 'system', system);
+      await click(page, '#describe button', 'Show it');
+      await settle(page);
+      assert.doesNotMatch(`${system}: ${await page.evaluate(textOf('result'))}`, /warning/);
+    }
+  },
+
   async 'what helps has a line for each step'(open) {
     const page = await openWith(open, placement('replicas: [a1, a2, b1, c1], survive: [zone]'));
     await expect(page, '[...document.querySelectorAll("#details dt")].map((one) => one.textContent).join("").includes("fix:how:see:")', true);

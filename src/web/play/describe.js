@@ -1,6 +1,12 @@
 /* describe - writes a placement from "3 zones, 2 machines each, Kafka, 3 copies". */
 
-const SHARDED = /kafka|redpanda|ceph|cassandra|scylla|elasticsearch|opensearch|hdfs|cockroach|tikv|yuga/;
+const SHARDED = /kafka|redpanda|ceph|cassandra|scylla|elasticsearch|opensearch|hdfs|cockroach|tikv|yuga|redis-cluster/;
+
+/* Returns the usual settings that go with a number of copies. Without them, `check` has doubts. */
+const usualSettings = (system, copies) => ({
+  kafka: copies > 2 ? ['min.insync.replicas: 2'] : [],
+  'nats-jetstream': [`num_replicas: ${copies}`],
+})[system] ?? [];
 
 /* Copies are in one zone after the other, as these systems place them if they know the zones. */
 function describePlacement(zones, machines, system, copies) {
@@ -21,6 +27,7 @@ function describePlacement(zones, machines, system, copies) {
     'services:',
     `  ${system}:`,
     `    system: ${system}`,
+    ...usualSettings(system, copies).map((line) => '    ' + line),
     '    survive: [zone]',
     ...shards === 1 ? [`    replicas: [${list(0)}]`] :
       ['    shards:', ...Array.from({ length: shards }, (_, i) => `      ${system}-${i}: [${list(i)}]`)],
