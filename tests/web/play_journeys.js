@@ -6,7 +6,8 @@ const fs = require('fs');
 const path = require('path');
 const { expect, type, LAPTOP, PHONE } = require('./browser_tests.js');
 const { byId, textOf, has, isVisible, sentence, yaml, settle, readAnswer, click, paste, retype, showEditor,
-  writeText, append, choose, openExample, openViews, command, copyLink, reload, drop } = require('./play_visitor.js');
+  writeText, append, choose, openExample, openViews, command, copyLink, reload, expectNoEntries, openAbout, drop } =
+  require('./play_visitor.js');
 
 const placement = (service, more = '') => `faultline: 1
 title: Mine
@@ -87,6 +88,46 @@ const journeys = {
     await expect(page, sentence, NOTHING_STOPS);
     await click(page, '#link');
     await expect(page, textOf('link'), 'A link can’t have its other files');
+  },
+
+  async 'Back closes About, and after Close it leaves the page'(open) {
+    const page = await open(LAPTOP);
+    await openAbout(page);
+    await page.back();
+    await expect(page, isVisible('about'), false);
+    await openAbout(page);
+    await click(page, '#about button', 'Close');
+    await expectNoEntries(page);
+    await page.back();
+    await expect(page, 'location.href', 'about:blank');
+  },
+
+  async 'a link can be opened in the tab after About'(open) {
+    const link = await copyLink(await openWith(open, FIXABLE)), page = await open(LAPTOP);
+    await openAbout(page);
+    await click(page, '#about button', 'Close');
+    await expectNoEntries(page);
+    await page.evaluate(`(location.hash = "${link}", true)`);
+    await expect(page, sentence, MISSED);
+    await page.back();
+    await expect(page, 'location.hash', '');
+    await expectNoEntries(page);
+    await expect(page, sentence, MISSED);
+  },
+
+  async 'Back works in All views, and has nothing to leave when they are gone'(open) {
+    const page = await open(LAPTOP);
+    await openViews(page);
+    await page.key('?');
+    await click(page, '#leave');
+    await expectNoEntries(page);
+    await openViews(page);
+    await expect(page, has('screen', 'Help'), true);
+    await page.back();
+    await expect(page, has('screen', 'Help'), false);
+    await type(page, 'K?');
+    await reload(page);
+    await expectNoEntries(page);
   },
 
   async 'the browser asks before it leaves work that it can\'t store'(open) {
@@ -330,6 +371,7 @@ function randomPicker(seed) {
 async function leaveViews(page) {
   if (await page.evaluate(isVisible('leave')))
     await click(page, '#leave');
+  await expectNoEntries(page);
 }
 
 /* Clicks one of the visible matches, if there is any. */
@@ -340,6 +382,15 @@ async function clickAny(page, pick, selector) {
     .filter((one) => one.getClientRects().length).map(({ textContent }) => textContent)`);
   if (texts.length)
     await click(page, selector, pick(texts));
+}
+
+/* Presses the browser's Back button, unless that would leave the page. */
+async function goBack(page) {
+  const entry = await page.evaluate('history.state');
+  if (!entry)
+    return;
+  await page.back();
+  await expect(page, `history.state < ${entry}`, true);
 }
 
 /* Those that return true leave the visitor's own text in the editor. */
@@ -353,7 +404,20 @@ const ACTIONS = {
   fix: (page, pick) => clickAny(page, pick, '#fix'),
   button: (page, pick) => clickAny(page, pick, '#undo, #heal'),
   editor: (page) => click(page, '#edit'),
-  reload,
+  reload: (page) => reload(page).then(() => expectNoEntries(page)),
+  async about(page, pick) {
+    await leaveViews(page);
+    await openAbout(page);
+    await pick([goBack, ACTIONS.reload, () => click(page, '#about button', 'Close')])(page);
+    await expectNoEntries(page);
+  },
+  async back(page, pick) {
+    await openViews(page);
+    await type(page, pick(['?', 'K?', 'w?']));
+    await pick([ACTIONS.reload, leaveViews, goBack])(page);
+    await goBack(page);
+    await leaveViews(page);
+  },
   async views(page, pick) {
     const places = await page.evaluate('[...document.querySelectorAll("#map button")].map(({ value }) => value.slice("kill ".length))');
     await openViews(page);

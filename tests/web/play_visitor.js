@@ -131,6 +131,14 @@ async function reload(page) {
   await expect(page, `document.body.id === "" && ${sentence} !== ""`, true);
 }
 
+/* Waits until the page has taken its own entries out of the browser's history. */
+const expectNoEntries = (page) => expect(page, '!history.state', true);
+
+async function openAbout(page) {
+  await click(page, '#about-button');
+  await expect(page, isVisible('about'), true);
+}
+
 /* Drops files, each [name, text], onto the page. */
 const drop = (page, files) => page.evaluate(`(() => {
   const dataTransfer = new DataTransfer();
@@ -141,4 +149,4 @@ const drop = (page, files) => page.evaluate(`(() => {
 })()`);
 
 module.exports = { byId, textOf, has, isVisible, sentence, yaml, settle, readAnswer, click, tap, paste, retype,
-  showEditor, writeText, append, choose, openExample, openViews, command, copyLink, reload, drop };
+  showEditor, writeText, append, choose, openExample, openViews, command, copyLink, reload, expectNoEntries, openAbout, drop };

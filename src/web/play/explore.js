@@ -9,8 +9,10 @@ function drawViews() {
   element('explorer').hidden = !isOpen;
   element('home').hidden = isOpen;
   document.documentElement.classList.toggle('exploring', isOpen);
-  if (!isOpen)
+  if (!isOpen) {
+    followLevels(true); /* Back has nothing to leave in hidden views */
     return;
+  }
   if (!areViewsCurrent)
     withText(failureLines(), explorer.play_explore);
   areViewsCurrent = true;
@@ -40,6 +42,7 @@ function followExplorer() {
 element('explore').onclick = () => {
   wantsViews = true;
   drawViews();
+  followLevels(false);
   (known.placement ? display : editor).focus();
 };
 element('leave').onclick = () => {
