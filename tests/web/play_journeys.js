@@ -130,6 +130,19 @@ const journeys = {
     await expectNoEntries(page);
   },
 
+  async 'after an error, an example has its map, and an own text waits for a change'(open) {
+    const page = await open(LAPTOP), answer = await readAnswer(page);
+    const fail = () => page.evaluate('dispatchEvent(new ErrorEvent("error", { error: new Error("test") }))');
+    await click(page, '#map button .label', 'A');
+    await fail();
+    await reload(page);
+    assert.deepStrictEqual(await readAnswer(page), answer);
+    await writeText(page, SAFE);
+    await fail();
+    await reload(page);
+    await expect(page, sentence, 'Your text is back.');
+  },
+
   async 'the browser asks before it leaves work that it can\'t store'(open) {
     const page = await openWith(open, SAFE);
     const asks = '!dispatchEvent(new Event("beforeunload", { cancelable: true }))';

@@ -109,9 +109,10 @@ function restore({ states, fields, system, isEditing, isSuspect }) {
     chooseSystem(system);
   const last = states.pop();
   kept = states;
-  suspectText = isSuspect ? last.text : null;
-  change(last, 'replacement');
-  openEditor(isEditing || isSuspect);
+  /* an example is known to load, but its failures may have caused the error */
+  suspectText = isSuspect && last.isOwn ? last.text : null;
+  change(isSuspect && !last.isOwn ? { ...last, failures: [] } : last, 'replacement');
+  openEditor(isEditing || suspectText !== null);
 }
 
 /* If work can't be stored, the browser asks before it leaves. */
