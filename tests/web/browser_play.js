@@ -142,7 +142,7 @@ topology: {A: [m1, m2], B: [m3]}
     for (let i = 0; i < 2; i++) /* opens and closes the text */
       await page.evaluate('document.getElementById("edit").click()');
     await expect(page, sentence, 'Any one rack can fail, and nothing stops.');
-    await expect(page, has('notice', 'That was only here.'), true);
+    await expect(page, has('notice', 'The fix is only simulated.'), true);
     await expect(page, `${textOf('details')}.includes("Your system still needs these moves")`, true);
     await tap(page, '#map button .label', 'a');
     await expect(page, `${textOf('details')}.includes("pay-1: broker-")`, true);

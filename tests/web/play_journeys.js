@@ -217,6 +217,19 @@ const journeys = {
     await expect(other, sentence, 'If zone A fails, etcd has no spare.');
   },
 
+  async 'a link after Fix it says that the fix is only simulated, and has the moves'(open) {
+    const page = await openWith(open, FIXABLE);
+    await click(page, '#fix');
+    await expect(page, sentence, NOTHING_STOPS);
+    const details = await page.evaluate(textOf('details')), link = await copyLink(page);
+    const other = await open(LAPTOP, link);
+    await expect(other, has('notice', 'The fix is only simulated.'), true);
+    await expect(other, textOf('details'), details);
+    await expect(other, isVisible('undo'), false);
+    await reload(other);
+    assert.strictEqual(await copyLink(other), link);
+  },
+
   async 'a link has the level and the labels'(open) {
     const page = await openWith(open, FIXABLE);
     await click(page, '#levels label', 'nodes');

@@ -21,6 +21,7 @@ function describeAnswer() {
   return {
     text: document.getElementById('text').value,
     headline: all('#title, #sentence, #reason, #details table').map(({ textContent }) => textContent),
+    hasNotice: document.getElementById('notice').textContent !== '',
     level: all('#levels :checked').map(({ value }) => value),
     map: all('#map .box').map((box) => `${box.className} ${box.getAttribute('aria-pressed')} ${box.textContent}`),
   };

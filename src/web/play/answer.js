@@ -95,7 +95,7 @@ function drawAnswer() {
   element('sentence').classList.toggle('long', answer.sentence.length > 65);
   element('answer').setAttribute('aria-busy', Boolean(known.placement) && !(known.worst && known.checked));
   element('fix').hidden = !(answer.isFixable && canFix() && known.checked);
-  element('undo').hidden = !state.fix;
+  element('undo').hidden = !state.fix?.before;
   element('heal').hidden = !isFailing;
   element('check-own').hidden = !isFailing || state.isOwn || known.effects.hurts;
   element('correct').hidden = Boolean(known.placement) || !element('side').hidden;

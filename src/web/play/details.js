@@ -41,8 +41,11 @@ function drawOtherFindings({ finding }) {
     others.map(({ message }) => message), errors + warnings - others.length - Number(Boolean(finding)));
 }
 
+/* A move from a link has only its line. */
+const lineOfMove = ({ name, text, line }) => line ?? `${name}: ${text}`;
+
 function drawMoves(title, { moves, shards, kafka }) {
-  const parts = list(title, moves.map(({ name, text }) => `${name}: ${text}`), shards - moves.length);
+  const parts = list(title, moves.map(lineOfMove), shards - moves.length);
   if (kafka) {
     const copy = make('button', '', 'Copy for kafka-reassign-partitions');
     copy.onclick = () => copyText(kafka, copy);

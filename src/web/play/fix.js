@@ -4,9 +4,10 @@ const canFix = () => Boolean(known.plan?.isWritable);
 
 const missedIn = ({ findings }) => findings.filter(({ missed }) => missed);
 
-function describeMoves({ moves: [{ name, text, places }], shards, count }) {
+function describeMoves({ moves, shards, count }) {
   if (state.isOwn)
-    return 'That was only here. Your system needs the moves below.';
+    return 'The fix is only simulated. Your system needs the moves below.';
+  const [{ name, text, places }] = moves;
   if (shards > 1)
     return `Copies of ${count} moved.`;
   return places.length > 2 ? `Copies of ${name} moved: ${text}.` : `A copy of ${name} moved from ${text}.`;
