@@ -172,6 +172,17 @@ const journeys = {
     await expect(page, yaml, edited);
   },
 
+  async 'the arrow keys go through the examples'(open) {
+    const page = await openWith(open, SAFE), list = byId('examples');
+    await page.evaluate(`${list}.focus()`);
+    for (const [key, index] of [['Down', 1], ['Up', 1], ['Down', 2], ['Down', 3]]) {
+      await page.key('Arrow' + key);
+      await expect(page, textOf('title'), await page.evaluate(`${list}.options[${index}].text`));
+    }
+    await click(page, '#back');
+    await expect(page, `${list}.value`, 'Examples');
+  },
+
   async 'a link that is opened in the tab keeps its text'(open) {
     const link = await copyLink(await openWith(open, FIXABLE));
     const page = await openWith(open, SAFE);

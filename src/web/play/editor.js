@@ -115,6 +115,7 @@ function replaceDifference(text) {
 function showInEditor(isOtherPlacement) {
   const text = state.text.length <= LARGE ? state.text : state.text.split('\n', LINES_OF_LARGE).join('\n') +
     '\n# The rest is too long to be edited here, but counts. Download has all of it.\n';
+  element('examples').selectedIndex = examples.indexOf(state.text) + 1;
   editor.readOnly = text !== state.text;
   if (editor.value !== text && !isOtherPlacement && !editor.readOnly && editor.clientWidth)
     replaceDifference(text);
@@ -182,8 +183,5 @@ element('correct').onclick = () => {
 function offerExamples() {
   const title = (text) => /^title: *(["']?)(.*)\1$/m.exec(text)[2];
   element('examples').append(...examples.map((text, i) => new Option(title(text), i)));
-  element('examples').onchange = ({ target }) => {
-    replaceState({ text: examples[target.value] });
-    target.selectedIndex = 0;
-  };
+  element('examples').onchange = ({ target }) => replaceState({ text: examples[target.value] });
 }
