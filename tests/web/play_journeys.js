@@ -183,6 +183,16 @@ const journeys = {
     await expect(page, `${list}.value`, 'Examples');
   },
 
+  async 'Ctrl+Z in an example doesn\'t make it the visitor\'s text'(open) {
+    const page = await openWith(open, SAFE);
+    await append(page, '# typed');
+    await openExample(page, SHOP);
+    await page.key('Control+z');
+    await openExample(page, 'Split brain');
+    await click(page, '#back');
+    await expect(page, yaml, SAFE + '# typed');
+  },
+
   async 'a link that is opened in the tab keeps its text'(open) {
     const link = await copyLink(await openWith(open, FIXABLE));
     const page = await openWith(open, SAFE);

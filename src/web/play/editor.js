@@ -131,7 +131,8 @@ function showInEditor(isOtherPlacement) {
 /* An edited import no longer is what its exports say, so more of them begin anew. */
 editor.addEventListener('input', () => {
   const hasExports = state.files.length && !state.files.some(({ isMain }) => isMain);
-  if (!isReplacing)
+  /* after another text was opened, Ctrl+Z has nothing to undo, but still sends this event */
+  if (!isReplacing && editor.value !== state.text)
     change({ ...editedText(editor.value), files: hasExports ? [] : state.files }, 'editor');
 });
 
