@@ -4,7 +4,7 @@
 const assert = require('assert');
 const fs = require('fs');
 const path = require('path');
-const { expect, type, LAPTOP, PHONE } = require('./browser_tests.js');
+const { expect, find, type, LAPTOP, PHONE } = require('./browser_tests.js');
 const { byId, textOf, has, isVisible, sentence, yaml, settle, readAnswer, click, paste, retype, showEditor,
   writeText, append, choose, openExample, openViews, command, copyLink, reload, expectNoEntries, openAbout, drop } =
   require('./play_visitor.js');
@@ -217,6 +217,15 @@ const journeys = {
     await page.key('Control+z');
     await expect(page, yaml, FIXABLE);
     await expect(page, has('details', 'still needs'), false);
+  },
+
+  async 'after a double click on Fix it, the zone is still down'(open) {
+    const page = await open(LAPTOP);
+    await click(page, '#map button .label', 'A');
+    await settle(page);
+    await page.click(...await find(page, '#fix', ''), 2);
+    await settle(page);
+    await expect(page, sentence, 'If zone A fails, Orders has no spare.');
   },
 
   async 'the map and the link have the failures of All views'(open) {

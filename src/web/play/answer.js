@@ -102,6 +102,12 @@ function drawAnswer() {
   drawDetails(answer);
 }
 
+/* These buttons take each other's place, so a double click would press two of them. */
+element('answer').addEventListener('click', (event) => {
+  if (event.detail > 1)
+    event.stopPropagation();
+}, { capture: true });
+
 element('heal').onclick = () => {
   const pressed = element('map').querySelector('[aria-pressed=true]');
   change({ failures: [] });
