@@ -331,6 +331,14 @@ static void report_indent(struct line_reader *r, struct yaml_line line, size_t c
 	       column == 1 ? "space" : "spaces", expected);
 }
 
+/* Returns whether a line is "key: value", so that no deeper line can belong to it. */
+static bool is_whole_entry(const struct yaml_line *l, size_t at)
+{
+	size_t value = skip_tag_and_anchor(l, skip_blanks_in_line(l, find_colon(l, at) + 1));
+
+	return l->text[at] != '-' && !is_rest_empty(l, value) && !strchr("|>", l->text[value]);
+}
+
 /*
  * Reports a line whose indentation is between those of the lines above: more than `outer` and less
  * than `deeper`. One of the three is wrong. It is the one that isn't a multiple of the usual step,
@@ -343,7 +351,8 @@ static void report_between(struct line_reader *r, size_t at, const struct open_b
 	size_t indent_step = usual_step(r), below = skip_blanks_in_line(&next, 0);
 	bool childless = deeper->entries == 1 && r->wants_value;
 
-	if (at % indent_step && outer && below > at && below <= deeper->column)
+	if (at % indent_step && outer && below > at && below <= deeper->column &&
+	    !is_whole_entry(&r->line, at))
 		report_indent(r, r->line, at, outer->column);
 	else if (at % indent_step)
 		report_indent(r, r->line, at, deeper->column);
