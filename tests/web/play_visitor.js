@@ -23,7 +23,8 @@ function describeAnswer() {
     headline: all('#title, #sentence, #reason, #details table').map(({ textContent }) => textContent),
     hasNotice: document.getElementById('notice').textContent !== '',
     level: all('#levels :checked').map(({ value }) => value),
-    map: all('#map .box').map((box) => `${box.className} ${box.getAttribute('aria-pressed')} ${box.textContent}`),
+    map: all('#map .box').map((box) =>
+      `${[...box.classList].sort()} ${box.getAttribute('aria-pressed')} ${box.textContent}`),
   };
 }
 
