@@ -5,6 +5,7 @@
 logs=$(mktemp -d)
 preparing='' # the process group that compiles for later parts
 failed_parts=()
+skipped_steps=''
 trap 'stop_preparing; rm -rf "$logs"' EXIT
 
 # Runs a command, and skips the rest of the part if it fails. Exit status 77 means that this machine can't run it.
@@ -18,7 +19,7 @@ step() { # NAME COMMAND...
 	set -e
 	case $status in
 	0) result='' ;;
-	77) result=' (skipped)' ;;
+	77) result=' (skipped)' skipped_steps+="${skipped_steps:+; }$part: $1" ;;
 	*) result=" FAILED with exit status $status" ;;
 	esac
 	printf '%s\t%s\t%s\n' "$part" "$1$result" "$(tail -n 1 "$logs/time" | tr ' ' '\t')" >>"$logs/steps"
@@ -105,5 +106,9 @@ run_parts() { # COMMAND-TO-REPEAT AFTER-FAILURE PART...
 		echo "==== FAILED ($SECONDS s). To repeat the failed parts, run: $command_to_repeat ${failed_parts[*]}"
 		exit 1
 	fi
-	echo "==== all steps passed ($SECONDS s)"
+	if [ -n "$skipped_steps" ]; then
+		echo "==== no step failed ($SECONDS s), but these were skipped: $skipped_steps"
+	else
+		echo "==== all steps passed ($SECONDS s)"
+	fi
 }
