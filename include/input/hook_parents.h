@@ -10,8 +10,8 @@
 
 #include "base/shell_words.h"
 
-/* Another side, whose downgrades are excused. */
-struct hook_excuse {
+/* Another side, whose downgrades this commit only takes over. */
+struct other_side {
 	const char *side, *merge_base;
 	const char *published; /* a revision that must have the downgrade, too; or NULL */
 };
@@ -19,7 +19,7 @@ struct hook_excuse {
 struct hook_parent {
 	const char *revision;
 	const char *merge_base; /* with the first parent; NULL for that one, or if there is none */
-	VEC(struct hook_excuse) excuses;
+	VEC(struct other_side) other_sides;
 };
 
 struct hook_parents {

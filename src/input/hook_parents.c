@@ -112,20 +112,19 @@ static const char *find_default_branch(struct hook_parents *p, const char *remot
 	return NULL;
 }
 
-/* ---- parents and their excuses ---- */
+/* ---- parents and the sides that they are merged with ---- */
 
-static void add_excuse(struct hook_parents *p, struct hook_parent *parent, const char *side,
-                       const char *published)
+static void add_other_side(struct hook_parents *p, struct hook_parent *parent, const char *side,
+                           const char *published)
 {
 	const char *base = git_merge_base(&hook_repository, parent->revision, side, &p->arena);
 
 	if (base)
-		vec_push(&parent->excuses, (struct hook_excuse){side, base, published});
+		vec_push(&parent->other_sides, (struct other_side){side, base, published});
 }
 
-/* Excuses what a default branch has now, or had when the incoming side last took from it. */
-static void excuse_incoming_side(struct hook_parents *p, struct hook_parent *parent,
-                                 const char *side)
+/* Adds what a default branch has now, or had when the incoming side last took from it. */
+static void add_incoming_side(struct hook_parents *p, struct hook_parent *parent, const char *side)
 {
 	CLEANUP(vec_release) word_list remotes = {0};
 
@@ -135,9 +134,9 @@ static void excuse_incoming_side(struct hook_parents *p, struct hook_parent *par
 		const char *taken = head ? git_merge_base(&hook_repository, side, head, &p->arena) : NULL;
 
 		if (head)
-			add_excuse(p, parent, side, head);
+			add_other_side(p, parent, side, head);
 		if (taken && strcmp(taken, head) != 0)
-			add_excuse(p, parent, side, taken);
+			add_other_side(p, parent, side, taken);
 	}
 }
 
@@ -152,7 +151,7 @@ static void add_incoming_parent(struct hook_parents *p, const char *hash)
 
 	if (!parent.revision || ASK_GIT(&p->arena, "merge-base", "--is-ancestor", hash, ours))
 		return;
-	add_excuse(p, &parent, ours, NULL);
+	add_other_side(p, &parent, ours, NULL);
 	vec_push(&p->all, parent);
 }
 
@@ -167,10 +166,10 @@ static void find_parents_of_commit(struct hook_parents *p)
 	VEC_EACH(parent, &p->all)
 		ARRAY_EACH(other, p->all.at + 1, p->all.len - 1)
 			if (other != parent)
-				excuse_incoming_side(p, parent, other->revision);
+				add_incoming_side(p, parent, other->revision);
 	read_merge_file("SQUASH_MSG", "commit ", &p->arena, &squashed);
 	if (squashed.len)
-		excuse_incoming_side(p, p->all.at, *squashed.at);
+		add_incoming_side(p, p->all.at, *squashed.at);
 }
 
 /* The pushed commits can have merged the default branch, or be rebased onto it. */
@@ -181,9 +180,9 @@ static void find_parents_of_push(struct hook_parents *p, const char *remote, con
 
 	if (!taken)
 		return;
-	add_excuse(p, p->all.at, head, NULL);
+	add_other_side(p, p->all.at, head, NULL);
 	if (strcmp(taken, head) != 0)
-		add_excuse(p, p->all.at, taken, NULL);
+		add_other_side(p, p->all.at, taken, NULL);
 	add_incoming_parent(p, taken);
 }
 
@@ -203,7 +202,7 @@ void hook_parents_find(const char *revision, const char *base, struct hook_paren
 void hook_parents_release(struct hook_parents *p)
 {
 	VEC_EACH(parent, &p->all)
-		vec_free(&parent->excuses);
+		vec_free(&parent->other_sides);
 	vec_free(&p->all);
 	arena_release(&p->arena);
 }

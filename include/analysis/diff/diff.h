@@ -97,8 +97,8 @@ enum diff_sense {
 /* Returns the enum diff_sense bits of all changes. A diff can be both worse and better. */
 unsigned diff_senses(const struct diff *d);
 
-/* What shows that somebody else answers for a downgrade. */
-struct diff_excuse {
+/* The comparisons that show whether a downgrade came from the other side of a merge. */
+struct merged_side {
 	/* from the versions that must both have it, to the same new file and findings */
 	const struct diff *accepted[2];
 	const struct diff *own_work; /* from the merge base to the old file */
@@ -107,7 +107,7 @@ struct diff_excuse {
  * Drops each change for the worse, by service and measure, in which the new file is no worse than
  * the accepted versions. It stays if the old file had improved on the merge base in that measure.
  */
-void diff_excuse(struct diff *d, const struct diff_excuse *excuse);
+void diff_drop_merged_downgrades(struct diff *d, const struct merged_side *side);
 
 /* What another comparison reports, or has reported. */
 struct diff_omissions {

@@ -1,9 +1,10 @@
 /*
  * arrivals - lets a service grow and spread out, although more failures then concern it
  *
- * A new replica may fail with the pause and the loss that an old one had, and a new shard may do
- * to its clients what an old one did. Replicas that leave a crowded domain still count as one
- * failure with it, if neither domain is as harmful as that one was.
+ * Growing from three members to five adds two machines whose failure can pause writes. That isn't
+ * worse, if the failure of an old member could pause them as long and lose as much. Likewise, a new
+ * shard may harm its clients as an old one did. If one of two replicas leaves their rack, both
+ * racks count as one failure, as long as neither is as harmful as the crowded rack was.
  */
 #include "analysis/analysis_p.h"
 #include "analysis/diff/diff_p.h"

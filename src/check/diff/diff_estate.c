@@ -172,7 +172,7 @@ static int report_diff(struct compared_estate *e, struct reported_diff *r)
 	                          (!diff_senses(r->d) || c->set->format == DIFF_JSON);
 
 	if (c->parent)
-		diff_excuse_other_sides(c, r->d, r->versions[DIFF_OLD], e->new);
+		diff_drop_downgrades_of_other_sides(c, r->d, r->versions[DIFF_OLD], e->new);
 	if (c->is_newly_excluded && !r->is_of_moved) {
 		diff_drop_requirements(r->d, r->versions[DIFF_OLD]);
 		leave_out_omitted(r, false);
@@ -274,7 +274,7 @@ static int compare_with_old_version(struct compared_estate *e, struct file_versi
 
 	if (!old->start)
 		align_old_version(old, e->new->model);
-	if (!old->start && !(e->c->parent && e->c->parent->excuses.len))
+	if (!old->start && !(e->c->parent && e->c->parent->other_sides.len))
 		diff_unchanged_shards((const struct source *[]){&old->source, &e->new->source},
 		                      (const struct model *[]){old->model, e->new->model}, unchanged);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {

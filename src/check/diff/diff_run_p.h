@@ -136,8 +136,8 @@ struct diff_file diff_check_version(struct diff_run *c, struct file_version *v,
 /* Loads a version that was read from git, or else its last valid ancestor. False: there is none. */
 bool diff_load_last_valid(struct diff_run *c, struct file_version *v);
 /* Drops the changes between two versions that another side of a merge or a push answers for. */
-void diff_excuse_other_sides(struct diff_run *c, struct diff *d, struct file_version *old,
-                             struct file_version *new);
+void diff_drop_downgrades_of_other_sides(struct diff_run *c, struct diff *d,
+                                         struct file_version *old, struct file_version *new);
 /* Marks the services of `old`, a further parent's version, that the merge base has, too. */
 void diff_mark_common_services(struct diff_run *c, const struct file_version *old, bool *ret);
 

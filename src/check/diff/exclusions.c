@@ -10,11 +10,11 @@ static bool is_excluded_at(struct diff_run *c, const char *revision, const char 
 }
 
 /* Returns whether another side of a merge or a push answers for an exclusion. */
-static bool is_excused_exclusion(struct diff_run *c, const char *path)
+static bool is_merged_exclusion(struct diff_run *c, const char *path)
 {
-	VEC_EACH(excuse, &c->parent->excuses)
-		if (is_excluded_at(c, excuse->side, path) && !is_excluded_at(c, excuse->merge_base, path) &&
-		    (!excuse->published || is_excluded_at(c, excuse->published, path)))
+	VEC_EACH(other, &c->parent->other_sides)
+		if (is_excluded_at(c, other->side, path) && !is_excluded_at(c, other->merge_base, path) &&
+		    (!other->published || is_excluded_at(c, other->published, path)))
 			return true;
 	return false;
 }
@@ -23,9 +23,8 @@ enum exclusion diff_find_exclusion(struct diff_run *c, const char *path)
 {
 	if (!is_excluded_at(c, c->range.tip, path))
 		return NOT_EXCLUDED;
-	return is_excluded_at(c, c->range.base, path) || is_excused_exclusion(c, path) ?
-	           STILL_EXCLUDED :
-	           NEWLY_EXCLUDED;
+	return is_excluded_at(c, c->range.base, path) || is_merged_exclusion(c, path) ? STILL_EXCLUDED :
+	                                                                                NEWLY_EXCLUDED;
 }
 
 static void add_dropped(struct diff *d, const char *service, const char *what, const char *was)

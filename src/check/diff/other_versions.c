@@ -1,4 +1,4 @@
-/* other_versions - prepares versions for comparing, and finds those that stand in or excuse */
+/* other_versions - prepares versions for comparing, and finds stand-ins and merged sides */
 #include <string.h>
 
 #include "check/diff/diff_run_p.h"
@@ -95,20 +95,20 @@ static bool find_change_since(struct diff_run *c, const char *revision, struct f
 	return true;
 }
 
-void diff_excuse_other_sides(struct diff_run *c, struct diff *d, struct file_version *old,
-                             struct file_version *new)
+void diff_drop_downgrades_of_other_sides(struct diff_run *c, struct diff *d,
+                                         struct file_version *old, struct file_version *new)
 {
-	VEC_EACH(excuse, &c->parent->excuses) {
+	VEC_EACH(other, &c->parent->other_sides) {
 		CLEANUP(release_change_since) struct change_since side = {0}, published = {0}, own = {0};
 
 		if (!(diff_senses(d) & DIFF_WORSE))
 			return;
-		if (excuse->published && !find_change_since(c, excuse->published, new, &published))
+		if (other->published && !find_change_since(c, other->published, new, &published))
 			continue;
-		if (find_change_since(c, excuse->side, new, &side) &&
-		    find_change_since(c, excuse->merge_base, old, &own))
-			diff_excuse(d,
-			            &(struct diff_excuse){{side.d, published.d ? published.d : side.d}, own.d});
+		if (find_change_since(c, other->side, new, &side) &&
+		    find_change_since(c, other->merge_base, old, &own))
+			diff_drop_merged_downgrades(
+				d, &(struct merged_side){{side.d, published.d ? published.d : side.d}, own.d});
 	}
 }
 

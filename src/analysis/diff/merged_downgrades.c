@@ -1,13 +1,13 @@
-/* excuses - drops the downgrades that the other side of a merge answers for */
+/* merged_downgrades - drops the downgrades that came from the other side of a merge */
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
 
 #define EITHER_SENSE ((unsigned)(DIFF_WORSE | DIFF_BETTER))
 
-struct excusing {
+struct merge_filter {
 	struct diff *d;
-	const struct diff_excuse *by;
+	const struct merged_side *by;
 };
 
 /* Returns how an aspect has changed in a comparison, with the numbers of its new file. */
@@ -22,8 +22,8 @@ static unsigned senses_of_aspect(const struct diff *d, const struct aspect *a, f
 	return a->level == LEVEL_SHARED || d->old_level[a->level] ? find(d, a, context) : EITHER_SENSE;
 }
 
-static bool is_excused(const struct excusing *x, struct aspect a, find_senses_fn *find,
-                       const void *context)
+static bool came_with_merge(const struct merge_filter *x, struct aspect a, find_senses_fn *find,
+                            const void *context)
 {
 	ARRAY_EACH(since, x->by->accepted, COUNT_OF(x->by->accepted))
 		if (senses_of_aspect(*since, &a, find, context) & DIFF_WORSE)
@@ -59,7 +59,7 @@ static bool shard_may_be(const struct diff *d, uint32_t shard, unsigned sense)
 	return d->shards[DIFF_NEW][shard] == NO_MATCH || d->shard_senses[shard] & sense;
 }
 
-static bool is_excused_shard(const struct excusing *x, uint32_t shard)
+static bool shard_came_with_merge(const struct merge_filter *x, uint32_t shard)
 {
 	ARRAY_EACH(since, x->by->accepted, COUNT_OF(x->by->accepted))
 		if (shard_may_be(*since, shard, DIFF_WORSE))
@@ -67,16 +67,16 @@ static bool is_excused_shard(const struct excusing *x, uint32_t shard)
 	return !shard_may_be(x->by->own_work, x->d->shards[DIFF_NEW][shard], DIFF_BETTER);
 }
 
-static void excuse_results(const struct excusing *x)
+static void drop_merged_results(const struct merge_filter *x)
 {
 	CLEANUP(vec_release) aspects all = {0};
 
 	diff_list_aspects(x->d, &all);
 	VEC_EACH(a, &all)
-		if (*a->sense == DIFF_WORSE && is_excused(x, *a, senses_of_result, NULL))
+		if (*a->sense == DIFF_WORSE && came_with_merge(x, *a, senses_of_result, NULL))
 			*a->sense = 0;
 	for (uint32_t shard = 0; shard < diff_model(x->d, DIFF_NEW)->nshards; shard++)
-		if (x->d->shard_senses[shard] & DIFF_WORSE && is_excused_shard(x, shard))
+		if (x->d->shard_senses[shard] & DIFF_WORSE && shard_came_with_merge(x, shard))
 			x->d->shard_senses[shard] &= (uint8_t)~DIFF_WORSE;
 }
 
@@ -97,7 +97,7 @@ static void add_improved_finding(const struct diff *own_work, const struct diag 
 }
 
 /* Marks the findings of the new file whose like the old file had resolved, or made smaller. */
-static void mark_returned_findings(const struct excusing *x, struct table *ret)
+static void mark_returned_findings(const struct merge_filter *x, struct table *ret)
 {
 	const struct diag_list *findings = x->d->files[DIFF_NEW].findings;
 	CLEANUP(table_release) struct table improved = {0};
@@ -111,7 +111,7 @@ static void mark_returned_findings(const struct excusing *x, struct table *ret)
 			diag_set_add(ret, f);
 }
 
-static void excuse_findings(const struct excusing *x)
+static void drop_merged_findings(const struct merge_filter *x)
 {
 	CLEANUP(table_release) struct table staying = {0};
 
@@ -152,22 +152,23 @@ static unsigned senses_of_requirement(const struct diff *d, const struct aspect 
 	return senses;
 }
 
-static bool is_excused_requirement(const struct excusing *x, const struct setting_change *c)
+static bool requirement_came_with_merge(const struct merge_filter *x,
+                                        const struct setting_change *c)
 {
 	const uint32_t service = diff_service_named(x->d, c->service);
 
-	return is_excused(x, (struct aspect){.service = service, .level = LEVEL_SHARED},
-	                  senses_of_requirement, c);
+	return came_with_merge(x, (struct aspect){.service = service, .level = LEVEL_SHARED},
+	                       senses_of_requirement, c);
 }
 
-void diff_excuse(struct diff *d, const struct diff_excuse *excuse)
+void diff_drop_merged_downgrades(struct diff *d, const struct merged_side *side)
 {
-	const struct excusing x = {d, excuse};
+	const struct merge_filter x = {d, side};
 
 	if (work_ended(analysis_work_limit(d->files[DIFF_NEW].analysis)))
 		return;
-	excuse_results(&x);
-	excuse_findings(&x);
-	VEC_KEEP(c, &d->requirements, c->sense != DIFF_WORSE || !is_excused_requirement(&x, c));
+	drop_merged_results(&x);
+	drop_merged_findings(&x);
+	VEC_KEEP(c, &d->requirements, c->sense != DIFF_WORSE || !requirement_came_with_merge(&x, c));
 	diff_judge(d);
 }
