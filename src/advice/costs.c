@@ -90,7 +90,7 @@ static bool has_worse_event(const struct diff *d)
 
 /*
  * Sets `lesser` and `is_refused`. It only adds the findings to the comparison if they can change
- * its verdict: one that remains can have grown, and one that is resolved excuses a lower tolerance,
+ * its verdict: one that remains can have grown, and one that is resolved permits a lower tolerance,
  * or the cost of a setting.
  */
 static void judge_trial(struct adviser *adviser, const struct trial *t, struct diff *d,

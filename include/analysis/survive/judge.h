@@ -56,20 +56,20 @@ miss_set judge_outcome(const struct analysis *a, const struct placement_class *f
 miss_set judge_start(const struct analysis *a, const struct placement_class *f,
                      const struct survive_requirement *requirement);
 /*
- * Returns what no failure is blamed for: all if the class is exempt, or else each target that it
+ * Returns the misses that never count: all if the class is exempt, or else each target that it
  * misses at the start, with its clients and its time. It can end the life of an evaluate_outcome().
  */
-miss_set judge_excused(const struct analysis *a, const struct placement_class *f,
-                       const struct survive_requirement *requirement);
+miss_set judge_exemptions(const struct analysis *a, const struct placement_class *f,
+                          const struct survive_requirement *requirement);
 
-/* Returns judge_outcome() without what judge_excused() returns. */
+/* Returns judge_outcome() without what judge_exemptions() returns. */
 static inline miss_set judge_failure(const struct analysis *a, const struct placement_class *f,
                                      const struct survive_requirement *requirement,
                                      const struct outcome *o)
 {
 	const miss_set missed = judge_outcome(a, f, requirement, o);
 
-	return missed ? missed & ~judge_excused(a, f, requirement) : 0;
+	return missed ? missed & ~judge_exemptions(a, f, requirement) : 0;
 }
 
 /* ---- what a requirement asks for ---- */

@@ -34,6 +34,6 @@ uint64_t next_step_trials_find(struct next_step_trials *t, const struct state *t
  * Gives each result of the last search an unknown that is to blame, for callers that name it. The
  * state of that search must be unchanged. Returns the work.
  */
-uint64_t next_step_trials_blame(struct next_step_trials *t, uncertain_services *doubts);
+uint64_t next_step_trials_find_causes(struct next_step_trials *t, uncertain_services *doubts);
 
 #endif

@@ -181,8 +181,8 @@ miss_set judge_start(const struct analysis *a, const struct placement_class *f,
 	return required ? required & find_broken_targets(a, f, requirement) : 0;
 }
 
-miss_set judge_excused(const struct analysis *a, const struct placement_class *f,
-                       const struct survive_requirement *requirement)
+miss_set judge_exemptions(const struct analysis *a, const struct placement_class *f,
+                          const struct survive_requirement *requirement)
 {
 	if (placement_class_is_exempt(f, requirement))
 		return MISSES_ANYTHING;

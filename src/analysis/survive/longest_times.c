@@ -30,13 +30,13 @@ static bool record_all_times(struct failure_sequence *q)
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		const struct placement_class *f = placement_class_of(q->a, shard);
-		const miss_set excused = judge_excused(q->a, f, q->requirement);
+		const miss_set exempt = judge_exemptions(q->a, f, q->requirement);
 		const struct outcome *o = state_outcome(q->state, shard);
 
 		q->evaluated += f->n;
-		if (!(excused & MISSES_RPO))
+		if (!(exempt & MISSES_RPO))
 			record_longest(q, true, shard, o->loss.rpo_if_moved, o);
-		if (!(excused & MISSES_RTO))
+		if (!(exempt & MISSES_RTO))
 			record_longest(q, false, shard, judge_downtime(q->requirement, o), o);
 	}
 	return false;
@@ -164,7 +164,7 @@ static struct longest_of_service find_longest_of_service(
 	CLASSES_EACH(i, a, service) {
 		struct survival s;
 
-		if (all || judge_excused(a, &a->classes.at[i], requirement) & miss_of_limit(rpo))
+		if (all || judge_exemptions(a, &a->classes.at[i], requirement) & miss_of_limit(rpo))
 			continue;
 		analysis_survive(a, i, requirement, &s);
 		longest.is_known &= !s.undecided;

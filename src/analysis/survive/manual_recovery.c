@@ -39,7 +39,7 @@ static bool record_manual_recovery(struct failure_sequence *q)
 		const struct outcome *o = state_outcome(q->state, shard);
 
 		if (!outcome_is_back_by_hand(o) ||
-		    judge_excused(q->a, placement_class_of(q->a, shard), q->requirement) & MISSES_RTO)
+		    judge_exemptions(q->a, placement_class_of(q->a, shard), q->requirement) & MISSES_RTO)
 			continue;
 		keep_longer_recovery(x, shard, o);
 		is_by_hand = true;

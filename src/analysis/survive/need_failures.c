@@ -32,7 +32,7 @@ static bool stops_shard(struct failure_search *h, uint8_t dependency_limits)
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		const struct placement_class *f = placement_class_of(h->trial.a, shard);
 
-		if (judge_excused(h->trial.a, f, &h->requirement) & miss_of_target(h->target))
+		if (judge_exemptions(h->trial.a, f, &h->requirement) & miss_of_target(h->target))
 			continue;
 		const struct outcome o = trial_outcome(&h->trial, shard, dependency_limits);
 

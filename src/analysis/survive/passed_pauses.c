@@ -158,7 +158,7 @@ bool find_passed_pause(struct analysis *a, uint32_t service,
 	CLASSES_EACH(i, a, service) {
 		const struct placement_class *f = &a->classes.at[i];
 
-		if (judge_excused(a, f, requirement) & MISSES_RTO)
+		if (judge_exemptions(a, f, requirement) & MISSES_RTO)
 			continue;
 		const struct outcome *o = outcome_after_steps(a, f->first_shard, &ret->by);
 

@@ -458,7 +458,7 @@ uint32_t first_that_held(const struct failure_sequence *q, const struct later_fa
 
 	for (; shard < sv->first_shard + sv->nshards; shard++)
 		if (analysis_class_of(later->analysis, shard) == class &&
-		    !(judge_excused(q->a, placement_class_of(q->a, shard), q->requirement) & miss))
+		    !(judge_exemptions(q->a, placement_class_of(q->a, shard), q->requirement) & miss))
 			return shard;
 	return NO_SHARD;
 }

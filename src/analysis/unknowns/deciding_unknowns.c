@@ -630,7 +630,7 @@ static void explain_harms(struct explanation *x)
 	keep_harmed_subjects(x, &harmed);
 	list_deciding_alone(x, is_explained);
 	VEC_KEEP(s, &harmed, !is_explained[service_slot(c->m, s->service)]);
-	joint_trial_blame(
+	joint_trial_find_causes(
 		&(struct joint_trial){state_first_engine(c->start), &c->open, test_step, list_culprits, x},
 		&harmed);
 }

@@ -271,7 +271,7 @@ static void list_missed_together(struct analysis *a, const bool *wanted,
 	number_subjects(&x);
 	list_cleared(&x, wanted, &subjects);
 	joint_trial_test(&trial, &subjects);
-	joint_trial_blame(&trial, &subjects);
+	joint_trial_find_causes(&trial, &subjects);
 	free_all(x.first_flag, x.found.at);
 }
 

@@ -259,7 +259,7 @@ static bool test_culprits_of_first(struct blame_search *x, const subject_list *s
 	       !memcmp(x->harmed.at, subjects->at, sizeof(*subjects->at));
 }
 
-void joint_trial_blame(const struct joint_trial *t, subject_list *harmed)
+void joint_trial_find_causes(const struct joint_trial *t, subject_list *harmed)
 {
 	struct blame_search x = {.trial = t, .m = engine_model(t->engine)};
 

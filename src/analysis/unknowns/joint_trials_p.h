@@ -67,6 +67,6 @@ void joint_trial_test(const struct joint_trial *t, subject_list *subjects);
  * Calls `blame` with sets of IDs, of which none can be left out, until each harmed subject has had
  * one. Empties the list. After much work, all IDs are blamed for the subjects that are left.
  */
-void joint_trial_blame(const struct joint_trial *t, subject_list *harmed);
+void joint_trial_find_causes(const struct joint_trial *t, subject_list *harmed);
 
 #endif

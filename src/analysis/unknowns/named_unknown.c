@@ -28,7 +28,7 @@ static struct unknown_search search_in(const struct state *s, struct basis_quest
 	                               .ignores_past = q.ignores_past};
 }
 
-/* ---- the unknown to blame ---- */
+/* ---- the unknown that causes a doubt ---- */
 
 /* Returns the unknown location that has a replica of a shard, or NULL. */
 static const struct unknown *location_of_shard(const struct round *r, uint32_t shard)
@@ -51,7 +51,7 @@ static void note_worsening(const struct unknown_search *c, const struct round *r
 }
 
 /* Names the unknown that reaches a client. One whose own service is worse can replace it. */
-static void blame_for_client(struct unknown_search *c, const struct round *r, uint32_t shard)
+static void name_unknown_for_client(struct unknown_search *c, const struct round *r, uint32_t shard)
 {
 	CLEANUP(vec_release) unknown_list reaching = {0};
 
@@ -62,16 +62,16 @@ static void blame_for_client(struct unknown_search *c, const struct round *r, ui
 		c->found = reaching.at[0];
 }
 
-static void blame_for_shard(struct unknown_search *c, const struct round *r,
-                            const struct worse_shard *w)
+static void name_unknown_for_shard(struct unknown_search *c, const struct round *r,
+                                   const struct worse_shard *w)
 {
 	const struct unknown *u = round_unknown_about(r, model_service_of(c->m, w->shard));
 
-	/* a setting isn't to blame if the assumption of a dependency has stopped the service */
+	/* a setting isn't the cause if the assumption of a dependency has stopped the service */
 	if (c->worsenings && u && !(unknown_value(u)->otherwise && w->is_newly_held))
 		note_worsening(c, r, w->shard, &c->worsenings[u - c->m->unknowns]);
 	if (!u && c->only.service == NO_SERVICE) {
-		blame_for_client(c, r, w->shard);
+		name_unknown_for_client(c, r, w->shard);
 		return;
 	}
 	u = u ? u : r->unknowns.at[0];
@@ -115,7 +115,7 @@ static void try_round(struct unknown_search *c, struct round *r)
 
 	play_round(c, r, false);
 	for (size_t i = nknown; i < c->worse.len; i++)
-		blame_for_shard(c, r, &c->worse.at[i]);
+		name_unknown_for_shard(c, r, &c->worse.at[i]);
 	round_end(r);
 }
 
@@ -333,7 +333,7 @@ static void try_together(struct unknown_search *c, const unknown_list *some,
 		VEC_KEEP(s, &subjects, s->service != NO_SERVICE);
 	joint_trial_test(&t, &subjects);
 	drop_harmed_by_others(&t, some, &subjects);
-	joint_trial_blame(&t, &subjects);
+	joint_trial_find_causes(&t, &subjects);
 	vec_free(&c->worse);
 }
 

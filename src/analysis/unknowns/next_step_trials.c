@@ -276,7 +276,7 @@ static void blame_first_culprit(const unknown_list *culprits, const subject_list
 	}
 }
 
-uint64_t next_step_trials_blame(struct next_step_trials *t, uncertain_services *doubts)
+uint64_t next_step_trials_find_causes(struct next_step_trials *t, uncertain_services *doubts)
 {
 	CLEANUP(vec_release) subject_list harmed = {0};
 
@@ -287,7 +287,7 @@ uint64_t next_step_trials_blame(struct next_step_trials *t, uncertain_services *
 	if (!harmed.len)
 		return 0;
 	t->work = 0;
-	joint_trial_blame(
+	joint_trial_find_causes(
 		&(struct joint_trial){state_first_engine(t->now), &t->joinable, test_steps,
 	                          blame_first_culprit, &(struct culprit_search){t, doubts}},
 		&harmed);

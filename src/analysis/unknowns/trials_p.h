@@ -263,7 +263,7 @@ bool unknown_is_about_setup(const struct model *m, const struct unknown *u);
  * Appends the requirements for which a failure is only fatal, or only exceeds `rpo` or `rto`, if it
  * also takes machines of unknown location, or replicas in a domain that is only a name. `wanted`
  * has the services that count. With `is_joint`, tries the kinds of vague places together, so the
- * unknown in a result needn't be the one to blame.
+ * unknown in a result needn't be its cause.
  */
 void list_missed_with_unlocated(struct analysis *a, const bool *wanted, bool is_joint,
                                 uncertain_requirements *ret);

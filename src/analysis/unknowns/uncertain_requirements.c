@@ -314,7 +314,7 @@ static void list_missed_with_all_shards(struct analysis *a, const bool *wanted,
 			vec_push(&needs, u);
 	if (!needs.len)
 		return;
-	/* one analysis clears most files, and the others only find the dependency to blame */
+	/* one analysis clears most files, and the others only find which dependency matters */
 	rounds_add(&rounds, &needs, GROUP_TOGETHER, STRENGTH_PLAUSIBLE);
 	analyze_rounds(a, &rounds, wanted, compare_requirements, &with_all);
 	VEC_EACH(r, &with_all)

@@ -148,7 +148,7 @@ static void kill_for_caveats(struct caveat_search *x, struct sweep *sweep, place
 
 	state_touched(then, &ntouched);
 	sweep_spend(sweep, WORK_OF_KILL + ntouched + next_step_trials_find(x->doubts, then, &doubts));
-	sweep_spend(sweep, sweep_evaluated(sweep) + next_step_trials_blame(x->doubts, &doubts));
+	sweep_spend(sweep, sweep_evaluated(sweep) + next_step_trials_find_causes(x->doubts, &doubts));
 	VEC_EACH(doubt, &doubts)
 		add_caveat(
 			x, (struct failure_caveat){doubt->service, p, CAVEAT_DOUBT, .unknown = doubt->unknown});

@@ -47,7 +47,7 @@ void times_add(const struct check *c, struct times *t,
 	                         (simulated.rto.is_too_long ? MISSES_RTO : 0u));
 	for (uint32_t i = 0; i < c->end - c->first && !all; i++) {
 		const struct placement_class *f = analysis_placement_class(c->a, c->first + i);
-		const miss_set counted = MISSES_TIMES & ~judge_excused(c->a, f, requirement);
+		const miss_set counted = MISSES_TIMES & ~judge_exemptions(c->a, f, requirement);
 
 		t->has_untried |= of[i].undecided;
 		t->of[i].missed |= of[i].missed & counted;

@@ -344,7 +344,7 @@ bool rewrite_change(const struct source *source, const struct model *m,
 	}
 	if (!ret->skipped.len)
 		return true;
-	/* if the result as a whole is wrong, all shards are skipped, and the last edit is to blame */
+	/* if the result as a whole is wrong, all shards are skipped, and the last edit is reported */
 	uint32_t shard = change->edits[change->nedits - 1].shard;
 	const struct unwritten_moves *skipped = ret->skipped.at;
 

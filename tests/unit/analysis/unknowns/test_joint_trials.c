@@ -369,7 +369,7 @@ static void each_harmed_subject__is_blamed_once_on_ids_that_it_takes(void **stat
 		add_random_subjects(&h, &r, &subjects);
 		VEC_EACH(s, &subjects)
 			vec_push(&copy, *s);
-		joint_trial_blame(&trial, &copy);
+		joint_trial_find_causes(&trial, &copy);
 		assert_int_equal(copy.len, 0);
 		assert_blame(&h, &subjects);
 	}
@@ -391,7 +391,7 @@ static uint32_t count_exact_blames(void)
 		h.causes[i][0] = h.causes[i][1] = id_of(add_unknown(&e, i, NO_SERVICE));
 		vec_push(&subjects, (struct subject){0, i});
 	}
-	joint_trial_blame(&trial, &subjects);
+	joint_trial_find_causes(&trial, &subjects);
 	while (exact < MAX_UNKNOWNS && h.blamed[exact] == h.causes[exact][0])
 		exact++;
 	for (uint32_t i = exact; i < MAX_UNKNOWNS; i++)

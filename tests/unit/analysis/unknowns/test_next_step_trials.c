@@ -46,7 +46,7 @@ static struct forecast_work find_doubts(struct forecast_question q, struct strbu
 
 	play_actions(then, q.actions);
 	work.search = next_step_trials_find(trials, then, &doubts);
-	work.blame = next_step_trials_blame(trials, &doubts);
+	work.blame = next_step_trials_find_causes(trials, &doubts);
 	sb_add_doubts(ret, f.model, &doubts);
 	next_step_trials_free(trials);
 	state_free(then);
