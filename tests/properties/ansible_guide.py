@@ -60,8 +60,8 @@ class EditedGroup:
         must_run(program, "git add hosts.ini")
         hook = yaml.safe_load(program.spawn(["cat", ".pre-commit-config.yaml"]).out)["repos"][0]["hooks"][0]
         must_run(program, hook["entry"])
-        for command in (["check"], ["diff", "--git", "HEAD"]):
-            expect(program.run(*command, "--", variables={"PRE_COMMIT": "1"}), 1, "stops if pve1 fails")
+        for command, said in (["check"], "stops if pve1 fails"), (["diff", "--git", "HEAD"], "etcd +if one hypervisor fails .* DOWN"):
+            expect(program.run(*command, "--", variables={"PRE_COMMIT": "1"}), 1, said)
 
 
 class BrokenInventory:
