@@ -666,8 +666,9 @@ static void batches__are_what_all_sequences_show(void **state)
 		k.actions = sb_text(&actions);
 		struct model *m = given_model(k.yaml);
 		/* the twin takes the file as stated */
-		const bool has_unknown = model_assume(m, "placement");
+		bool has_unknown = model_assume(m, "placement");
 
+		has_unknown |= model_assume(m, "*-system");
 		model_assume(m, "*" UNKNOWN_STATED "*");
 		model_assume(m, "skipped-*");
 		model_assume(m, "*-tiebreaker");

@@ -300,6 +300,7 @@ static void answers__are_those_of_the_twin(void **state)
 		has_unknown |= model_assume(m, "*" UNKNOWN_STATED "*");
 		has_unknown |= model_assume(m, "*-tiebreaker");
 		has_unknown |= model_assume(m, "*-metadata");
+		has_unknown |= model_assume(m, "*-system");
 
 		ask(&a, m, sb_text(&actions), 0);
 		if (has_unknown)

@@ -101,10 +101,12 @@ static bool count_loss(const struct slow_count *c, const struct outcome *o, stru
 
 static bool count_pause(const struct slow_count *c, const struct outcome *o, struct set_result *ret)
 {
+	const duration downtime = time_until_running(c->q->requirement, o);
+
 	if (!(c->q->asked & MISSES_RTO) || !c->q->requirement->rto.set ||
-	    !is_longer_than(o->rto, c->m->services[c->q->service].rto.limit))
+	    !is_longer_than(downtime, c->m->services[c->q->service].rto.limit))
 		return false;
-	const bool stays_down = o->rto == DURATION_NONE;
+	const bool stays_down = downtime == DURATION_NONE;
 
 	ret->of[MEASURE_STAYS_DOWN] |= stays_down;
 	ret->of[MEASURE_STOPS_WRITES] |= stays_down || misses_target(o, TARGET_WRITES, 0);

@@ -131,7 +131,7 @@ static void a_service_in_the_file__is_no_premise(void **state)
 	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [c, d, e]}\n"
 	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n",
 	               "kill a",
-	               "unknown: db depends on a majority of sentinels, but has no 'needs' for them");
+	               "unknown: db depends on a majority of sentinels, but the file doesn't link them");
 	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [a, b]}\n"
 	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n",
 	               "kill a",
