@@ -101,12 +101,12 @@ static const struct spread_requirement *same_spread(const struct diff *d, enum d
 	return of_other_kind;
 }
 
-/* Returns whether `check` fails a rule of the old version because no placement could break it. */
-static bool was_idle(const struct diff *d, struct src_pos rule)
+/* Returns whether `check` fails a rule because no placement could break it. */
+static bool is_idle(const struct diff *d, enum diff_side side, struct src_pos rule)
 {
-	if (!d->files[DIFF_OLD].findings)
+	if (!d->files[side].findings)
 		return false;
-	DIAG_EACH(f, d->files[DIFF_OLD].findings)
+	DIAG_EACH(f, d->files[side].findings)
 		if (f->severity > SEVERITY_NOTE && text_is_any_of(f->code, "FL105", "FL428") &&
 		    f->pos.file == rule.file && f->pos.line == rule.line && f->pos.col == rule.col)
 			return true;
@@ -186,7 +186,7 @@ static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], 
 		bool included = match && match->kind == requirement->kind &&
 		                match->count == requirement->count;
 
-		included |= side == DIFF_OLD && was_idle(d, requirement->pos);
+		included |= is_idle(d, side, requirement->pos);
 		ARRAY_EACH(more, there->spread, there->nspread)
 			included |= spread_includes(d, other, more, requirement);
 		if (included)
@@ -238,7 +238,7 @@ static void compare_apart(struct diff *d, const uint32_t services[DIFF_SIDES], e
 
 		if (other == NO_MATCH && side == DIFF_OLD) /* the rule went with that service */
 			continue;
-		if (side == DIFF_OLD && was_idle(d, rule->pos))
+		if (is_idle(d, side, rule->pos))
 			continue;
 		if (other != NO_MATCH && (requires_apart(d, there, services[there], other, level) ||
 		                          requires_apart(d, there, other, services[there], level)))
