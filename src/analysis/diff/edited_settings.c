@@ -9,6 +9,7 @@
 #include "analysis/diff/diff_p.h"
 #include "check/missed_requirements.h"
 #include "model/names.h"
+#include "model/offers.h"
 
 /* ---- the settings that differ ---- */
 
@@ -163,6 +164,33 @@ static size_t try_settings(const struct diff *d, edited_settings *all, size_t mo
 	return taken;
 }
 
+static bool is_part_of(const struct offered_change *change, const struct edited_setting *s)
+{
+	ARRAY_EACH(part, change->settings, s->at[DIFF_NEW] ? change->nsettings : 0)
+		if (!strcmp(part->key, s->key) && part->value && !strcmp(part->value, s->at[DIFF_NEW]))
+			return true;
+	return false;
+}
+
+/*
+ * Marks the settings that the product changes together with a needed one. If Cassandra's writes
+ * need LOCAL_QUORUM, for example, its reads get that too.
+ */
+static void add_companions(const struct diff *d, const struct edited_setting *needed,
+                           edited_settings *all)
+{
+	const struct offers *offers = diff_service_on(d, DIFF_OLD, needed->service)->offers;
+
+	ARRAY_EACH(change, offers ? offers->changes : NULL, offers ? offers->nchanges : 0) {
+		if (change->nsettings < 2 || !is_part_of(change, needed))
+			continue;
+		VEC_EACH(s, all)
+			if (s->service == needed->service && s->need == SETTING_OPTIONAL &&
+			    is_part_of(change, s))
+				s->need = SETTING_NEEDED;
+	}
+}
+
 void diff_find_needed_settings(const struct diff *d, edited_settings *all)
 {
 	bool loads;
@@ -170,4 +198,7 @@ void diff_find_needed_settings(const struct diff *d, edited_settings *all)
 	for (size_t most = SIZE_MAX; !work_ended(analysis_work_limit(d->files[DIFF_NEW].analysis)) &&
 	                             try_settings(d, all, most, &loads);)
 		most = loads ? most : 1;
+	VEC_EACH(s, all)
+		if (s->need == SETTING_NEEDED)
+			add_companions(d, s, all);
 }
