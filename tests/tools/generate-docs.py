@@ -526,16 +526,36 @@ def part_json_commands() -> Iterator[str]:
     yield from textwrap.wrap(", ".join(links), 120)
 
 
+def common_members() -> List[str]:
+    """The keys that json.md describes once, for all commands."""
+    with open(os.path.join(root, "docs/reference/json.md")) as file:
+        section = search(r"(?s)^## Common members$(.*?)^## ", file.read())[1]
+    return re.findall(r"^\| `(\w+)` \|", section, flags=re.M)
+
+
 def part_members(old: str, command: str) -> Iterator[str]:
-    """Keeps the meaning of each member, which somebody has to write."""
+    """Keeps the meaning of each member, which somebody has to write. A common member without one is only listed."""
     meanings = dict(re.findall(r"^\| `([^`]+)` \| [^|]* \| (.+) \|$", old, flags=re.M))
-    yield "| Member | Type | Meaning |"
-    yield "|---|---|---|"
+    common = common_members()
+    rows: Dict[str, str] = {}
+    listed: Dict[str, List[str]] = {} # by the row of their object, or "" without one
     for name, types in json_members.members(program, command):
+        parent, _, key = name.replace("[].", ".").rpartition(".")
+        parent = next((row for row in rows if row.replace("[].", ".") == parent), "")
+        if name not in meanings and key in common:
+            listed.setdefault(parent, []).append(code(key if parent else name))
+            continue
         if name not in meanings:
             print("docs/reference/json.md: write the meaning of '%s' in the JSON of %s" % (name, command), file=sys.stderr)
             missing.append(name)
-        yield "| `%s` | %s | %s |" % (name, types, meanings.get(name, ""))
+        rows[name] = types
+    yield "| Member | Type | Meaning |"
+    yield "|---|---|---|"
+    for name, types in rows.items():
+        has = " with " + ", ".join(listed[name]) if name in listed else ""
+        yield "| `%s` | %s%s | %s |" % (name, types, has, meanings.get(name, ""))
+    if "" in listed:
+        yield from ["", "[Common members](#common-members): %s." % ", ".join(listed[""])]
 
 
 def indented_as_code(text: str) -> Iterator[str]:
