@@ -1,8 +1,8 @@
 /*
  * shared_domains - lets a file record a power feed or a switch that adds no harm
  *
- * A shared domain that only one file has is held against the other file's worst failure at the
- * level around it. One that spans zones is held against a zone: nobody expects a feed to take a
+ * A shared domain that only one file has is compared with the other file's worst failure at the
+ * level around it. One that spans zones is compared with a zone: nobody expects a feed to take a
  * region down.
  */
 #include <string.h>
@@ -50,7 +50,7 @@ static bool is_own_shared(const struct diff *d, enum diff_side side, const struc
 	return true;
 }
 
-/* Returns the level whose failures a shared domain with members is held against. */
+/* Returns the level whose failures a shared domain with members is compared with. */
 static uint8_t find_level_around(const struct model *m, const struct shared *shared)
 {
 	unsigned widest = level_of_system(m, "region") + 1;
