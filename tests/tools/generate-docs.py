@@ -24,7 +24,6 @@ Without --accept, fails if a part is outdated. The parts:
     sources               what `faultline import` reads                         (Markdown)
     comparisons KIND      what real clusters did in new or in fitted scenarios  (Markdown)
     lab-total             availability, pauses and loss in the new scenarios    (Markdown)
-    lab-coverage          how many of them have a result, and the load          (Markdown)
     lab-verdicts          how often "safe" and "LOST" held when last measured   (Markdown)
     systems               the names and parameters of each system               (Markdown)
     differences           the known differences of each product                 (Markdown)
@@ -467,13 +466,6 @@ LAB_ROWS = {
 }
 
 
-def part_lab_coverage() -> Iterator[str]:
-    yield ("Of {saved} saved random scenarios, {played} have a result, and {cut_short} of those ended early with an error.\n"
-           "Of {saved_sequences} saved data-loss scenarios, {played_sequences} have a result.\n"
-           "The figures include those on an overloaded machine: {busy_steps} of the random steps, "
-           "and {busy_sequences} of the data-loss scenarios. Overloaded means a CPU pressure above 50%.").format(**lab_figures())
-
-
 def part_lab_verdicts() -> Iterator[str]:
     command = [sys.executable, "-B", os.path.join(root, "tests/lab/data_verdicts.py")]
     heading, rule, *rows = subprocess.run(command, stdout=subprocess.PIPE, check=True, text=True).stdout.splitlines()
@@ -780,7 +772,7 @@ PARTS: Dict[str, Callable[..., Iterator[str]]] = {"codes": part_codes, "command-
          "sources": part_sources, "synopsis": part_synopsis, "commands": part_commands, "tables": part_tables, "page": page,
          "comparisons": part_comparisons, "keys": part_keys, "limits": part_limits,
          "choices": part_choices, "other-service-keys": part_other_service_keys, "patterns": part_patterns,
-         "systems": part_systems, "differences": part_differences, "lab-coverage": part_lab_coverage,
+         "systems": part_systems, "differences": part_differences,
          "file": part_file, "lab-verdicts": part_lab_verdicts,
          "lab-total": part_lab_total, "json-commands": part_json_commands, "members": part_members, "takes": part_takes}
 
