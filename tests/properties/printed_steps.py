@@ -57,7 +57,9 @@ class StandbyLists:
             primary = next(iter(names), None) if old == primary else primary
             if new not in names or not set(names) <= set(members) or len(set(names) - {primary}) < needed:
                 raise Miss(f"after the move from {old}, commits wait for {names}")
-        program.run("suggest", "f.yaml", "--write")
+        result = program.run("suggest", "f.yaml", "--write").out
+        if "would refuse its fix" in result and needed == len(set(listed) - {service["replicas"][0]}):
+            return      # commits wait for every listed standby, so spreading them lets one more zone stop the writes
         saved = yaml.safe_load(read(program))["services"]["s"]
         leader = saved["replicas"][0]
         if leader != primary and leader not in listed and "list it first" in read(program):
