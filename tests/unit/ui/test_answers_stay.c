@@ -134,7 +134,7 @@ static bool shows_quorum(const struct fixture *f, int y, const struct shard_snap
 	return row_has(f, y, TEXT(&a, sb_add_quorum, f->m, now, no_sides, WORDING_SHORT)) ||
 	       row_has(f, y, arena_printf(&a, "  needs %u ", now->quorum.needed)) ||
 	       row_has(f, y, arena_printf(&a, " needs %u  ", now->quorum.needed)) ||
-	       row_has(f, y, SEE_DETAILS) ||
+	       row_has(f, y, SEE_DETAILS) || (row_has(f, y, "LOST") && row_has(f, y, ", may lose")) ||
 	       (f->grid.w < 100 && (row_has(f, y, " lose") || row_has(f, y, "LOST")));
 }
 
