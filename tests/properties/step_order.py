@@ -56,11 +56,13 @@ def fixes_of(program, services):
 
 
 def follow(program, services, steps):
+    tolerance = ask(program, services, "check")["files"][0]["services"][0]["tolerance"]
+    is_stateless = tolerance.get("data", {}).get("host", 0) is None  # its moves need no instructions
     is_announced = False
     for step in steps:
         members = [edit for edit in step["edits"] if edit["do"] in ("add", "move", "remove")]
         advice.require(len(members) < 2 or "fail over" in step["how"][0], "a step changes two members", step)
-        advice.require(step["how"] or not any(edit["do"] == "move" and edit["role"] in ("voter", "standby") for edit in members),
+        advice.require(step["how"] or is_stateless or not any(edit["do"] == "move" and edit["role"] in ("voter", "standby") for edit in members),
                        "a move has no instructions", step)
         for edit in step["edits"]:
             apply_edit(services, edit)
