@@ -146,7 +146,7 @@ def compare_grid(screen: str, place: str, before: Facts, then: Facts) -> None:
     heading = re.search(r"^(.*\bQuorum\b.*)(If you press|After) Enter.*\n((?s:.*?))^ (would|also) (also )?stop ", screen, re.MULTILINE)
     if not heading:
         raise Miss("the grid has no forecast")
-    cells = [(re.findall("[a-z]+", line)[0], line[len(heading[1]):]) for line in heading[3].splitlines()
+    cells = [(re.findall("[a-z]+", line)[0], line[min(len(heading[1]), f"{line}→".index("→")):]) for line in heading[3].splitlines()
              if re.match(" +[a-z]", line)]
 
     def services_with(words: str) -> set[str]:

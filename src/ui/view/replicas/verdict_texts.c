@@ -201,8 +201,9 @@ struct verdict forecast_of_line(struct arena *arena, const struct ui *ui,
 
 /* ---- a line ---- */
 
+/* A pause without room moves the forecast left, as far as `free_x`. */
 static struct placed_verdict place_forecast_of_line(struct arena *arena, const struct ui *ui,
-                                                    const struct shown_line *line)
+                                                    const struct shown_line *line, int free_x)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	const struct cached_forecast *f = forecast_of_selection(ui);
@@ -216,7 +217,15 @@ static struct placed_verdict place_forecast_of_line(struct arena *arena, const s
 		room.first_x = least(room.first_x + WHOLE_VERDICT_W + 2, x);
 	}
 	room.spare_x = room.first_x;
-	return place_verdict(arena, ui, &v, room);
+	const struct placed_verdict usual = place_verdict(arena, ui, &v, room);
+
+	for (room.x--; v.pause && usual.ndetails < v.ndetails && room.x >= free_x; room.x--) {
+		const struct placed_verdict moved = place_verdict(arena, ui, &v, room);
+
+		if (moved.ndetails == v.ndetails)
+			return moved;
+	}
+	return usual;
 }
 
 /* A slide is about its quorums, so it keeps them, and lists a loss without room below them. */
@@ -234,23 +243,33 @@ static struct verdict_room room_for_present(struct arena *arena, const struct ui
 		.end = least(l->verdicts[last].x + l->verdicts[last].w, end), first_x};
 }
 
+static struct placed_verdict place_present(struct arena *arena, const struct ui *ui,
+                                           const struct shown_line *line, int end)
+{
+	const bool has_data = REPLICAS(ui)->layout.verdicts[VERDICT_DATA].w > 0;
+	const struct verdict now = verdict_of_line(arena, ui, line, has_data);
+
+	return place_verdict(arena, ui, &now, room_for_present(arena, ui, line, end));
+}
+
 struct placed_line place_line(struct arena *arena, const struct ui *ui,
                               const struct shown_line *line)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
-	const bool has_data = l->verdicts[VERDICT_DATA].w > 0;
 	const int quorum_x = l->verdicts[VERDICT_QUORUM].x;
 	struct placed_line p = {.quorum = ""};
 	int end = INT_MAX; /* of the room that the columns to the right leave */
 
 	if (l->verdicts[VERDICT_FORECAST].w) {
-		p.forecast = place_forecast_of_line(arena, ui, line);
+		const int free_x = l->verdicts[VERDICT_NOW].w ?
+		                       place_present(arena, ui, line, end).end + 2 :
+		                       INT_MAX;
+
+		p.forecast = place_forecast_of_line(arena, ui, line, free_x);
 		end = p.forecast.x - 1;
 	}
 	if (l->verdicts[VERDICT_NOW].w) {
-		const struct verdict now = verdict_of_line(arena, ui, line, has_data);
-
-		p.now = place_verdict(arena, ui, &now, room_for_present(arena, ui, line, end));
+		p.now = place_present(arena, ui, line, end);
 		end = p.now.x - 1;
 	}
 	p.quorum = quorum_of_line(arena, ui, line,
