@@ -64,7 +64,9 @@ class PassHolds:
         for name in [*plain] * 2:
             required = Requirement(r, list(domains))
             program.write("f.yaml", text_of({**doc, "services": {**plain, name: plain[name] | required.keys}}))
-            if program.run("check", "f.yaml", "--quiet").status:
+            verdict = program.run("check", "f.yaml", "--quiet")
+            if verdict.status:
+                expect("[FL" in verdict.out, "check fails without a finding")
                 continue
             for level in required.levels:
                 self.check_worst(program, name, required, level)

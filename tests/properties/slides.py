@@ -145,6 +145,8 @@ class NoSpoiler:
         spaces, steps = -1, []
         for slide in read_slides(self.path):
             before = program.run("render", self.path, "--panel", "lesson", "--size", "152x50", "--keys", "<Space>" * max(spaces, 0))[1]
+            if not before:
+                raise Miss("a slide is empty")
             spaces += 1 + count_further_keys(slide)
             steps += [slide[key] for key in ("first", "ask", "do") if key in slide]
             if "ask" not in slide or "data" not in slide.get("questions", "runs, data"):
