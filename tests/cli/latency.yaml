@@ -36,10 +36,7 @@
     - run: diff before.yaml after.yaml --format json
       exit: 0
       facts: |
-        old=before.yaml new=after.yaml better=true proven=true
-        services: name=app
-            tolerance={writes={az={old=-1 new=0} node={old=-1 new=0}} reads={az={old=-1 new=0} node={old=-1 new=0}} data={az={old=1 new=null} node={old=1 new=null}}}
-            groups={weaker=0 stronger=1 new=0 gone=0}
+        old=before.yaml new=after.yaml proven=true
         deaths: domain=/a,/a/n1 writes={old=1 new=2} reads={old=1 new=2} data={old=1 new=1}
         findings:
           gone: code=FL203 severity=error service=app group=app
