@@ -56,7 +56,7 @@ struct open_problem {
 	uint64_t requirement; /* equal for the problems with one requirement of a service */
 	enum severity severity;
 	const char *text;
-	const char *settling;      /* for a doubt or an unchecked need: what settles it; or NULL */
+	const char *settling;      /* for a doubt or an unlinked need: what settles it; or NULL */
 	const struct fault *fault; /* NULL if no edit is tried against it */
 	const uint32_t *shards;
 	uint32_t nshards;  /* 0: it is about the whole service */

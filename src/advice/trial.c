@@ -168,6 +168,16 @@ bool *find_concerned_services(const struct model *m, const struct advice_draft *
 
 /* ---- problems ---- */
 
+/* Returns whether a note asks for `needs` on a listed service, which no placement can end. */
+static bool is_about_unlinked_need(const struct model *m, const struct diag *d, uint32_t service)
+{
+	const struct unknown *missing = service != NO_SERVICE && !strcmp(d->code, "FL420") ?
+	                                    first_missing_need(m, service) :
+	                                    NULL;
+
+	return missing && missing->need.service != NO_SERVICE;
+}
+
 static struct open_problem problem_of_finding(struct arena *arena, const struct model *m,
                                               const struct diag *d)
 {
@@ -183,7 +193,7 @@ static struct open_problem problem_of_finding(struct arena *arena, const struct 
 	if (!strcmp(d->code, CODE_BEYOND_PRODUCT) || !strcmp(d->code, CODE_DISJOINT_QUORUMS) ||
 	    !strcmp(d->code, "FL314"))
 		p.severity = SEVERITY_ERROR;
-	if ((finding_is_doubt(d) || !strcmp(d->code, "FL420")) && d->hint)
+	if ((finding_is_doubt(d) || is_about_unlinked_need(m, d, p.service)) && d->hint)
 		p.settling = arena_strdup(arena, d->hint);
 	p.shards = arena_copy(arena, d->shards, p.nshards * sizeof(*d->shards));
 	if (d->fault) {

@@ -343,7 +343,6 @@
       = why: its primary is there, and the other copies can lag by 30 s
       = fix: set 'synchronous_mode: true' for asynchronous
       = cost: commits wait for a standby
-      = after this fix: can't tell whether 'asynchronous' survives 'az'
       = or: to accept the risk, set 'may_lose: 30s' for asynchronous
       = even then: can't tell whether 'asynchronous' survives 'az'
 
@@ -354,13 +353,13 @@
 
     input.yaml:25:22: error[FL404] 'files' can never satisfy 'write: 3'
        = why: it has 2 voting replicas
-       = fix: add a replica of files on c3
+       = fix: add a replica of files on c2
 
     input.yaml:13:14: error[FL201] 'synchronous' stops if eu-a fails
     input.yaml:13:14: error[FL202] 'synchronous' may lose up to 30 s of writes if eu-a fails
        = why: the primary is unavailable
               its primary is there, and the other copies can lag by 30 s
-       = fix: set 'role: voter' for synchronous on b1
+       = fix: add a replica of synchronous on c3
        = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
        = if: a recovery by hand is good enough
        = even then: can't tell whether 'synchronous' survives 'az'; add them with the system etcd, and needs: {etcd: read-only}
