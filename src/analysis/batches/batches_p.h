@@ -115,9 +115,9 @@ struct batch_planner {
 	bool has_stand_ins;
 	/* from the last simulate_batch(): the harm without handovers, and those that avoid it */
 	struct maintenance_result unprepared;
-	shard_numbers
-		objecting;      /* from the same: the harmed shards behind its loss, if there are any */
-	uint64_t overtime;  /* replicas that were evaluated after the time limit or Ctrl-C */
+	/* from the same: the harmed shards behind its loss, if there are any */
+	shard_numbers objecting;
+	uint64_t overtime; /* replicas that were evaluated after the time limit or Ctrl-C */
 
 	struct state *before;           /* before the first batch */
 	struct unknown_check *unknowns; /* from `before`; NULL if no unknown is open */
@@ -270,7 +270,7 @@ void batch_unknowns_end(struct batch_planner *p);
 void note_batch_unknown(struct batch_planner *p, const struct unknown *u);
 /*
  * Notes the unknowns under which the step of `question` does harm after the steps of `settled`.
- * Returns NULL if there are none. Otherwise, for a single place, returns the first of them.
+ * The result has no unknown if there are none. Otherwise, for a single place, it has the first.
  */
 struct batch_refusal find_unknown_against_batch(struct batch_planner *p,
                                                 const struct state *settled);

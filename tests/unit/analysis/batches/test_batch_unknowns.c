@@ -121,6 +121,7 @@ static bool ask_along_a_plan(uint64_t seed)
 			analysed_fail(&f, seed, "a kept answer differs from a new one");
 	}
 	batch_unknowns_end(&p);
+	arena_release(&p.arena);
 	state_free(p.before);
 	state_free(s);
 	analysed_end(&f);
