@@ -97,6 +97,14 @@ def rows_on_screen(screen: str, names: list[str]) -> dict[str, str]:
     return {name: texts[0] for name, texts in rows.items() if len(texts) == 1}
 
 
+def without_forecasts(screen: str) -> str:
+    """Cuts the table of Services after its column Now."""
+    heading = re.search(r"(?m)^ Service +Now(?: +|$)", screen)
+    expect(heading, "Services has no column Now", screen)
+    end = len(heading[0]) if heading[0].endswith(" ") else None
+    return "\n" + "\n".join(line[:end].rstrip() for line in screen[heading.end():].split("\n\n")[0].splitlines()[1:])
+
+
 # ---- the law ----
 
 def has_same_losses(shown: list[tuple[str, str]], whole: list[tuple[str, str]]) -> bool:
@@ -137,13 +145,14 @@ class SameWords:
             views = {"map": (list(services), [*taken, "--panel", "map"]),
                      "replicas": (unsharded, [*taken, "--panel", "replicas"]),
                      "shards": (unsharded if is_wide else [], [*taken, "--panel", "shards"]),
+                     "services": (list(services) if is_wide else [], [*taken, "--panel", "services"]),
                      "slide": (unsharded if is_wide else [], ["--panel", "lesson", "--keys", "<Space>" * (len(steps) - 1)])}
             if not earlier or size != SIZES[-1]:  # a wide window has only the news beside the present
                 views["map's forecast"] = list(services), [*earlier, "--panel", "map", "--keys", select]
             for view, (names, arguments) in views.items():
                 screen = program.run("render", FILE, *arguments, "--size", size).out if names else ""
-                rows = rows_on_screen(screen, names) if names else {}
-                expect(rows or not view.startswith("map"), f"{view} at {size} has no rows", screen)
+                rows = rows_on_screen(without_forecasts(screen) if view == "services" else screen, names) if names else {}
+                expect(rows or not names or not view.startswith(("map", "services")), f"{view} at {size} has no rows", screen)
                 for name, row in rows.items():
                     check_row(f"{view} at {size}", name, row, whatif[name], screen)
 
