@@ -95,11 +95,13 @@ class Screen(Seeded):
             table, _, below = screen.partition("├──")
             pane = re.sub(r"(?m)^.*?│", "", below)
             expect(not harm.stopped or "\n way out:" in pane, f"at {size}, the pane has no way out")
+            # a row for each side, a risk, a certain loss and the way out come first, and can take all five rows
+            is_full_of_sides = re.match(r".* more lines.*\n sides:.*\n +\[2\].*\n risk:.*\n lost:.*\n way out:.*\n ─", pane)
             for label, names, words in (("lost", harm.lost, "LOST"), ("may lose", harm.missing - harm.lost, "(?<!\\* )may lose"),
                                         ("stopped", harm.stopped, "DOWN|READ-ONLY|NO READS|WAIT|SPLIT")):
                 nrows = len(re.findall(f"│ [^↓↑].*(?:{words})", table))
                 has_list = re.search(f"\n {label}: +(?!only if| )", pane)
-                yields_to_sides = label != "lost" and "\n sides:" in pane and re.match(".* more lines", below)  # the headline counts them
+                yields_to_sides = label != "lost" and is_full_of_sides  # the headline counts them
                 expect(nrows >= len(names) or has_list or yields_to_sides, f"at {size}, neither the table nor the pane has '{label}'")
             expect(not re.search(r"(?m)^ (?:lost|may lose|stopped|cut off): .*\w…\w", pane), f"at {size}, a list cuts a name")
             garbled = re.search(r"…[^\s…]*…|\w~\d|\d(more|DEAD)|\s…\d+\s", screen)

@@ -61,10 +61,9 @@ def check_quorum(name: str, row: Row, screen: Screen) -> None:
         return
     if "┊" in row.marks and not count_marks(row.marks, "★●▲◐"):  # it has stopped on all sides, and none is drawn as the winner
         is_right = int(count[1]) <= max(count_sides(row))
-    elif count[2] == "up" and re.search("⊖ not serving", screen.text):  # such a replica's machine is up, but it may not be
-        is_right = int(count[1]) in (count_marks(row.marks, "★●▲○◇◐"), count_marks(row.marks, COUNTED_SIGNS["up"]))
-    else:
-        is_right = int(count[1]) == count_marks(row.marks, COUNTED_SIGNS[count[2]])
+    else:  # a replica that waits to start has a mark, because its machine is up, but is not up itself
+        waiting = re.search(rf"{name}\b[^:\n]*: (\d+) replicas wait to start", screen.pane) if count[2] == "up" else None
+        is_right = int(count[1]) == count_marks(row.marks, COUNTED_SIGNS[count[2]]) - (int(waiting[1]) if waiting else 0)
     expect(is_right, f"the quorum of {name} contradicts its marks", screen.text)
 
 
