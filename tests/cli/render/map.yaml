@@ -645,7 +645,7 @@
            ▾ prn           -    - │ web             ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR database
                db-prn      -    - │ name-servers    ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR web
                web-prn     -    - │ tools           ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR name-servers
-         ▾ forest-city [2] -    - │ ● replica  ⊖ unreachable  ┊ partition  ● in backbone
+         ▾ forest-city[2]  -    - │ ● replica  ⊖ unreachable  ┊ partition  ● in backbone
            ▾ frc           -    - │ Stop, Lose = how many services
                db-frc      -    - ├── Now ───────────────────────────────────────────────────── press 3 for details ─
                web-frc     -    - │ sides:   clients can't write on any of the 6

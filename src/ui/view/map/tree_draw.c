@@ -164,6 +164,7 @@ void legend_add_tree(struct legend *legend, const struct ui *ui)
 	for (size_t i = map->list.top; i < list_end(&map->list); i++) {
 		const struct cached_forecast *f = forecast_of_place(ui, map->rows.at[i].place);
 
+		legend->has_close |= *map_close_sign(ui, &map->rows.at[i]) != 0;
 		legend->has_total_loss |= f && f->counts.miss_all;
 		legend->has_unknowns |= f && f->counts.doubted;
 		legend->has_worse |= f && is_only_worse(&f->counts);
@@ -202,21 +203,25 @@ static enum text_style style_of_tree_name(const struct ui *ui, const struct tree
 	return row->is_open ? STYLE_STRONG : STYLE_PLAIN;
 }
 
-/* Draws " [1]" in the blank cells before the next text, if they suffice. */
-static void put_side_label(struct pen p, unsigned side)
+/*
+ * Draws " [1]" in the blank cells before the next text, if they suffice. "[2] +1" would read as one
+ * cell, so the label has another style than a count, and gives up the blank after its name first.
+ */
+static void put_side_label(struct pen p, unsigned side, bool precedes_count)
 {
 	char label[16];
 	const int cells = snprintf(label, sizeof(label), "[%u]", side);
 
-	p.x += grid_is_blank(p.g, p.x, p.y, cells + 2);
+	p.x += grid_is_blank(p.g, p.x, p.y, cells + 2 + precedes_count);
 	if (grid_is_blank(p.g, p.x, p.y, cells + 1))
-		grid_put(p.g, p.x, p.y, cells, STYLE_AT_RISK, label);
+		grid_put(p.g, p.x, p.y, cells, STYLE_KEY, label);
 }
 
 /* Draws "zone-a! [1]". */
 static void put_tree_name(const struct ui *ui, struct pen p, const struct tree_row *row)
 {
-	const bool is_down = domain_status_of(ui, row->place).mark != MARK_NONE;
+	const struct domain_status status = domain_status_of(ui, row->place);
+	const bool is_down = status.mark != MARK_NONE;
 	const int cells = larger(pen_room(&p), SHORTEST_NAME_W);
 
 	p.end = larger(p.end + 1, p.x + SHORTEST_NAME_W); /* a sign can take the gap */
@@ -224,7 +229,7 @@ static void put_tree_name(const struct ui *ui, struct pen p, const struct tree_r
 	        place_label_in(ui->m, row->place, cells, ui->ascii));
 	pen_put(&p, STYLE_AT_RISK, is_down ? "" : map_close_sign(ui, row));
 	if (side_label_of(ui, row->place))
-		put_side_label(p, side_label_of(ui, row->place));
+		put_side_label(p, side_label_of(ui, row->place), status.origin == ORIGIN_NONE);
 }
 
 static void put_tree_row(const struct ui *ui, struct pen p, const struct tree_row *row)
