@@ -409,7 +409,37 @@ void sort_topics_of_map(struct briefing *b)
 	briefing_sort_topics(b, labels, COUNT_OF(labels));
 }
 
-void brief_unknowns(struct briefing *b, const struct document *answer)
+static bool has_listed_doubts(const struct briefing *b)
+{
+	VEC_EACH(topic, &b->topics)
+		if (topic->label == document_labels[LABEL_UNCERTAIN] && topic->items.len)
+			return true;
+	return false;
+}
+
+static bool is_named_in_last_topic(const struct briefing *b, const char *name)
+{
+	VEC_EACH(item, &b->topics.at[b->topics.len - 1].items)
+		if (strstr(item->text, name))
+			return true;
+	return false;
+}
+
+/* Adds "that leaves api in doubt" below the unknowns, which may only name what api depends on. */
+static void add_unnamed_doubts(struct briefing *b, const struct damage *d)
+{
+	enum { MOST_NAMED = 3 };
+	CLEANUP(vec_release) damaged_services others = damage_list(d, DAMAGE_IN_DOUBT);
+
+	VEC_KEEP(v, &others,
+	         !is_named_in_last_topic(b, TEXT(&b->arena, sb_add_name_of_service, d->model, *v)));
+	if (others.len)
+		briefing_item(b, arena_printf(&b->arena, "that leaves %s in doubt",
+		                              TEXT(&b->arena, sb_add_list_of, d->model, others.at,
+		                                   others.len, MOST_NAMED, sb_add_name_of_service)));
+}
+
+void brief_unknowns(struct briefing *b, const struct document *answer, const struct damage *d)
 {
 	uint32_t n = 0;
 
@@ -421,6 +451,8 @@ void brief_unknowns(struct briefing *b, const struct document *answer)
 	briefing_topic(b, document_labels[LABEL_UNKNOWN], TOPIC_REMINDER, STYLE_PLAIN);
 	b->topics.at[b->topics.len - 1].summary = summary;
 	brief_more_lines(b, answer, LABEL_UNKNOWN);
+	if (n && !has_listed_doubts(b))
+		add_unnamed_doubts(b, d);
 }
 
 /* Names the shards with a kind of loss, if their service has others. No cell does. */
@@ -443,7 +475,7 @@ void brief_present_causes(struct briefing *b, const struct ui *ui, enum cause_fo
 
 	brief_causes(b, &r->damage, &r->causes[form], &r->answer, told, width);
 	if (damage_count(&r->damage).of[DAMAGE_IN_DOUBT])
-		brief_unknowns(b, &r->answer);
+		brief_unknowns(b, &r->answer, &r->damage);
 	brief_risks(b, ui);
 	brief_way_and_its_risks(b, ui);
 	briefing_topic(b, "shards", TOPIC_FILLER, STYLE_PLAIN);

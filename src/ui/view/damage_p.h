@@ -35,7 +35,7 @@ void brief_ways_out(struct briefing *b, const struct ui *ui, const struct docume
                     enum health worst);
 
 /* Adds one vital line about what an answer doesn't know. Several facts are only counted. */
-void brief_unknowns(struct briefing *b, const struct document *answer);
+void brief_unknowns(struct briefing *b, const struct document *answer, const struct damage *d);
 /* Adds each side of a partition from causes[CAUSE_FORMS], or else what `answer` says of a cut. */
 void brief_sides(struct briefing *b, const struct document *causes, const struct document *answer);
 /* Adds the kinds that aren't all told, without what `forecast` lists, unless that is NULL. */

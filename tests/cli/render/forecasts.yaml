@@ -113,3 +113,20 @@
   run: render FILE kill a1 b1 --size 140x30 --keys "<Down><Down>"
   exit: 0
   text: ["If b also fails", "db .*DOWN.* no change"]
+
+- name: render-pane-has-each-doubt
+  why: The pane names a service that is in doubt through its dependency, and an outage elsewhere doesn't settle a doubt.
+  yaml: |
+    faultline: 1
+    topology: [n1, n2, n3, n4, n5]
+    services:
+      db: {system: sqlserver-always-on, replicas: [n1, n2, {at: n3, role: witness}]}
+      api: {system: stateless, replicas: [n4], needs: [db]}
+      wiki: {system: single, replicas: [n5]}
+  steps:
+    - run: render FILE kill n1
+      exit: 0
+      text: ["unknown: +db doesn't set 'failover_mode'", 'that leaves api in doubt']
+    - run: render FILE kill n5 --keys '/n1<Enter>'
+      exit: 0
+      text: ['n1 +\? ', 'would stop: +unknown']

@@ -78,7 +78,7 @@ static void brief_lesser_harm(struct briefing *b, const struct ui *ui,
 static void brief_no_stop(struct briefing *b, const struct ui *ui, const struct cached_forecast *f)
 {
 	briefing_topic(b, damage_title(&f->damage, DAMAGE_STOPPED), TOPIC_NAMES, STYLE_PLAIN);
-	if (f->is_uncertain)
+	if (f->is_uncertain || f->counts.doubted & ~DATA_FLAGS)
 		briefing_item(b, "unknown");
 	else
 		briefing_item(b, has_stopped_service(ui) ? "nothing else" : "nothing");
@@ -91,7 +91,7 @@ static void brief_around_failure(struct briefing *b, const struct ui *ui,
 	if (!f->counts.of[DAMAGE_STOPPED] && !f->counts.stop_more)
 		brief_no_stop(b, ui, f);
 	brief_sides(b, f->causes, &ui->report.answer);
-	brief_unknowns(b, &f->answer);
+	brief_unknowns(b, &f->answer, &f->damage);
 	const bool has_unknowns = b->topics.at[b->topics.len - 1].items.len > 0;
 
 	if (!f->counts.of[DAMAGE_IN_DOUBT])
@@ -127,7 +127,7 @@ void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int r
 	if (rows > 1 ||
 	    damage_count_kinds(&f->damage) == 1) /* otherwise, the headline has the counts */
 		brief_forecast(b, f, rows);
-	brief_unknowns(b, &f->answer);
+	brief_unknowns(b, &f->answer, &f->damage);
 	brief_forecast_reasons(b, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
 }
