@@ -105,6 +105,32 @@ def without_forecasts(screen: str) -> str:
     return "\n" + "\n".join(line[:end].rstrip() for line in screen[heading.end():].split("\n\n")[0].splitlines()[1:])
 
 
+def items_on_screen(screen: str, names: list[str]) -> dict[str, str]:
+    """Returns what follows the name of each service in a list, with all of its indented rows."""
+    items: dict[str, str] = {}
+    for label, cells in re.findall(r"(?m)^[> ]([\w….-]+)(?![:,\w….-])(.*(?:\n   .*)*)", screen.split("\n ─ ")[0]):
+        fitting = [name for name in names if is_label_of(label, name)]
+        if len(fitting) == 1 and not re.match(" (is|has|stops|and|lost|may|fails|accepts)\\b", cells):
+            items[fitting[0]] = re.sub(r"\n +", " ", cells)
+    return items
+
+
+def rows_of_view(view: str, screen: str, names: list[str], is_wide: bool) -> dict[str, str]:
+    if view == "shards" and not is_wide or view == "services" and "\n Service " not in screen:
+        # the rows are items, and each forecast of Services begins with its level
+        return {name: re.split(r"\b(?:node|zone):", cells)[0] for name, cells in items_on_screen(screen, names).items()}
+    return rows_on_screen(without_forecasts(screen) if view == "services" else screen, names)
+
+
+def sides_of_comparison(screen: str, names: list[str]) -> tuple[dict[str, str], dict[str, str]]:
+    """Returns the cells of the earlier and of the later step. A table has them in columns, and an item around an arrow."""
+    heading = re.search(r"(?m)^ (?:Service|Shard) +(?:Start|Step \d) +(?=Step \d, here)", screen)
+    x = len(heading[0]) if heading else 0
+    below = screen[heading.end():] if heading else screen.partition("What differs")[2]
+    items = items_on_screen(re.sub(rf"(?m)^(.{{{x}}})", r"\1›", below) if heading else below, names)
+    return {name: cells.split("›")[0] for name, cells in items.items()}, {name: cells.split("›")[1] for name, cells in items.items()}
+
+
 # ---- the law ----
 
 def has_same_losses(shown: list[tuple[str, str]], whole: list[tuple[str, str]]) -> bool:
@@ -117,7 +143,7 @@ def has_same_losses(shown: list[tuple[str, str]], whole: list[tuple[str, str]]) 
 def check_row(view: str, name: str, row: str, rows: list[Words], screen: str) -> None:
     shown = read_words(row)
     expect(shown.state == state_of_service(rows), f"{view}: {name} is {state_of_service(rows)}, and not {shown.state}", screen)
-    if row.rstrip().endswith("…") and not view.startswith("map"):  # the line of its loss has the rest
+    if row.rstrip().endswith("…") and not view.startswith(("map", "compare")):  # the line of its loss has the rest
         expect(re.search(rf"(lost|lose|now): [^:]*({name}|\d+ more)", screen), f"{view}: the loss of {name} is cut, and not listed", screen)
     elif len(rows) == 1 and not shown.losses[:1] == [("may lose", "part")]:
         expect(has_same_losses(shown.losses, rows[0].losses), f"{view}: {name} has {rows[0].losses}, and not {shown.losses}", screen)
@@ -140,21 +166,28 @@ class SameWords:
         unsharded = [name for name, service in services.items() if "shards" not in service]
         taken, earlier = [" then ".join(steps)], [" then ".join(steps[:-1])] if steps[:-1] else []
         select = f"/{steps[-1].split()[1]}<Enter>"
+        before = words_of_whatif(program, list(services), steps[:-1]) if earlier else {}
         for size in rng.sample(SIZES, 3):
             is_wide = int(size.split("x")[0]) >= 80
             views = {"map": (list(services), [*taken, "--panel", "map"]),
                      "replicas": (unsharded, [*taken, "--panel", "replicas"]),
-                     "shards": (unsharded if is_wide else [], [*taken, "--panel", "shards"]),
-                     "services": (list(services) if is_wide else [], [*taken, "--panel", "services"]),
-                     "slide": (unsharded if is_wide else [], ["--panel", "lesson", "--keys", "<Space>" * (len(steps) - 1)])}
+                     "shards": (unsharded, [*taken, "--panel", "shards"]),
+                     "services": (list(services), [*taken, "--panel", "services"]),
+                     "slide": (unsharded if is_wide else [], ["--panel", "lesson", "--keys", "<Space>" * (len(steps) - 1)]),
+                     "stage": (unsharded if is_wide else [], [*taken, "--panel", "stage"])}
             if not earlier or size != SIZES[-1]:  # a wide window has only the news beside the present
                 views["map's forecast"] = list(services), [*earlier, "--panel", "map", "--keys", select]
             for view, (names, arguments) in views.items():
                 screen = program.run("render", FILE, *arguments, "--size", size).out if names else ""
-                rows = rows_on_screen(without_forecasts(screen) if view == "services" else screen, names) if names else {}
+                rows = rows_of_view(view, screen, names, is_wide) if names else {}
                 expect(rows or not names or not view.startswith(("map", "services")), f"{view} at {size} has no rows", screen)
                 for name, row in rows.items():
                     check_row(f"{view} at {size}", name, row, whatif[name], screen)
+            screen = program.run("render", FILE, *taken, "--keys", "4<Up>=", "--size", size).out
+            expect("What differs between" in screen, f"compare at {size} isn't open", screen)
+            for rows, words in zip(sides_of_comparison(screen, unsharded), (before, whatif)):
+                for name in rows.keys() & words.keys():
+                    check_row(f"compare at {size}", name, rows[name], words[name], screen)
 
 
 GENERATED = [*map(SameWords, seeds(100))]

@@ -5,6 +5,7 @@
 
 #include "analysis/whatif/leaders.h"
 #include "base/ascii.h"
+#include "base/text.h"
 #include "engine/comparison.h"
 #include "output/words/phrases.h"
 #include "output/words/unit_words.h"
@@ -169,8 +170,9 @@ static size_t common_stem(const char *a, const char *b)
 }
 
 /* Adds "orders-1, -4", or "orders, 5 shards". */
-static void add_changed_shards(struct strbuf *sb, const struct ui *ui, const struct shard_diff *d)
+static void add_changed_shards(struct strbuf *sb, const struct ui *ui, size_t row)
 {
+	const struct shard_diff *d = &COMPARE(ui)->changes.all.at[row];
 	CLEANUP(sb_release) struct strbuf first = {0}, second = {0};
 
 	if (d->n > 2) {
@@ -186,32 +188,54 @@ static void add_changed_shards(struct strbuf *sb, const struct ui *ui, const str
 	sb_addf(sb, ", %s", sb_text(&second) + common_stem(sb_text(&first), sb_text(&second)));
 }
 
-/* Draws "DOWN", or "no spare, LOST 1 s, pauses 9 s". */
-static void put_shard_outcome(const struct ui *ui, struct pen *p, int side, uint32_t shard)
+/* Returns "DOWN", or "no spare, LOST 1 s, pauses 9 s". */
+static struct verdict verdict_of_side(struct arena *arena, const struct ui *ui, int side,
+                                      uint32_t shard)
 {
-	const struct state *s = compare_state(ui, side);
-	const struct shard_snapshot now = snapshot_of_shard(s, shard);
+	const struct shard_snapshot now = snapshot_of_shard(compare_state(ui, side), shard);
 	const unknown_bits *doubts = result_of_side(ui, side)->doubts;
 	struct verdict_subject subject = {
 		health_of_one_shard(&now), doubts && doubts[shard] && !ui->lasting.forecasts_hidden, NULL};
-	CLEANUP(arena_release) struct arena arena = {0};
-	struct verdict v = verdict_of_present(&arena, ui, &subject);
+	struct verdict v = verdict_of_present(arena, ui, &subject);
 
 	subject.now.pause = now.outcome.rto;
-	verdict_add_detail(&v, pause_detail(&arena, ui->m, &subject.now));
-	put_verdict(ui, p, &v);
+	verdict_add_detail(&v, pause_detail(arena, ui->m, &subject.now));
+	return v;
 }
 
 static void draw_change_cell(const struct ui *ui, size_t row, int column, struct pen *p)
 {
 	const struct shard_diff *d = &COMPARE(ui)->changes.all.at[row];
-	CLEANUP(sb_release) struct strbuf name = {0};
+	CLEANUP(arena_release) struct arena arena = {0};
 
 	if (column == COL_COMPARED_SHARD) {
-		add_changed_shards(&name, ui, d);
-		pen_put(p, STYLE_STRONG, sb_text(&name));
-	} else {
-		put_shard_outcome(ui, p, column - COL_FIRST, d->first[0]);
+		pen_put(p, STYLE_STRONG,
+		        fit_row_name(&arena, ui, &COMPARE(ui)->list, row, add_changed_shards, pen_room(p)));
+		return;
+	}
+	const struct verdict v = verdict_of_side(&arena, ui, column - COL_FIRST, d->first[0]);
+
+	put_verdict(ui, p, &v);
+}
+
+/* Sizes both columns for the states and losses of all rows that the screen can have. */
+static void arrange_compare(struct ui *ui)
+{
+	struct compare *c = COMPARE(ui);
+	const size_t first = c->list.cur - MIN(c->list.cur, (size_t)ui->h);
+	const size_t end = MIN(count_change_rows(ui), c->list.cur + (size_t)ui->h);
+	CLEANUP(arena_release) struct arena arena = {0};
+
+	for (int side = 0; side < STEPS; side++) {
+		int *cells = &c->columns[COL_FIRST + side].max_cells;
+
+		*cells = text_cells(c->titles[side]);
+		for (size_t row = first; row < end; row++) {
+			const struct verdict v = verdict_of_side(&arena, ui, side,
+			                                         c->changes.all.at[row].first[0]);
+
+			*cells = larger(*cells, least_verdict_width(&v));
+		}
 	}
 }
 
@@ -262,10 +286,9 @@ static void init_compare(struct ui *ui)
 	struct compare *c = COMPARE(ui);
 
 	c->columns[COL_COMPARED_SHARD] = (struct ui_table_column){"Shard", "Service", .max_cells = 40};
-	c->columns[COL_FIRST] = (struct ui_table_column){c->titles[0], .max_cells = 34};
-	c->columns[COL_SECOND] = (struct ui_table_column){
-		c->titles[1], .max_cells = 34, .narrow = NARROW_BESIDE,
-		.before = glyph(ui->ascii, GLYPH_THEN)};
+	c->columns[COL_FIRST] = (struct ui_table_column){.title = c->titles[0]};
+	c->columns[COL_SECOND] = (struct ui_table_column){c->titles[1], .narrow = NARROW_BESIDE,
+	                                                  .before = glyph(ui->ascii, GLYPH_THEN)};
 	c->table = (struct ui_table){
 		.name = "Compare",
 		.columns = c->columns,
@@ -275,6 +298,7 @@ static void init_compare(struct ui *ui)
 		.cell = draw_change_cell,
 		.sentence = add_change_sentence,
 		.add_empty_text = add_no_changes_text,
+		.keeps_words = true,
 	};
 }
 
@@ -302,5 +326,6 @@ const struct view compare_view = {
 	.inherit = inherit_compare,
 	.choose_table = get_compare_table,
 	UI_TABLE_VIEW,
+	.arrange = arrange_compare,
 	.work = compute_comparison,
 };

@@ -82,24 +82,13 @@ struct overlay_record overlay_selected_record(const struct ui *ui)
 	return overlay_record(ui, rows->cur);
 }
 
-/*
- * Fits a cell that is only a name, such as that of a shard, so that it differs from those nearby.
- */
-static const char *fit_among_rows(struct arena *arena, const struct ui *ui, size_t row,
-                                  const char *name, int cells)
+static void add_first_cell(struct strbuf *sb, const struct ui *ui, size_t row)
 {
-	const size_t reach = (size_t)ui->h;
-	CLEANUP(vec_release) word_list others = {0};
+	CLEANUP(document_release) struct document doc = {0};
 
-	for (size_t i = row - MIN(row, reach); i < MIN(row + reach, overlay_count_rows(ui)); i++) {
-		CLEANUP(document_release) struct document doc = {0};
-
-		unpack_entry(ui, i, &doc);
-		if (doc.rows.len && doc.rows.at->ncells)
-			vec_push(&others, arena_strdup(arena, doc.rows.at->cells->text));
-	}
-	return TEXT(arena, sb_add_fitted_name, name, (struct rival_names){others.at, others.len}, cells,
-	            ui->ascii);
+	unpack_entry(ui, row, &doc);
+	if (doc.rows.len && doc.rows.at->ncells)
+		sb_add(sb, doc.rows.at->cells->text);
 }
 
 void overlay_draw_cell(const struct ui *ui, size_t row, int column, struct pen *p)
@@ -114,8 +103,8 @@ void overlay_draw_cell(const struct ui *ui, size_t row, int column, struct pen *
 	const int cells = larger(pen_room(p), 0);
 	const char *text = TEXT(&doc.arena, sb_add_fitted_text, ui->m, cell->text, cells, ui->ascii);
 
-	if (!column && text_cells(text) > cells && !strchr(text, ' '))
-		text = fit_among_rows(&doc.arena, ui, row, cell->text, cells);
+	if (!column && text_cells(text) > cells && !strchr(text, ' ')) /* it is only a name */
+		text = fit_row_name(&doc.arena, ui, ui->own[ui->open], row, add_first_cell, cells);
 	pen_put(p, style_of_tone(cell->tone), text);
 }
 

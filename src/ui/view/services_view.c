@@ -208,26 +208,56 @@ static int width_of_brief_cells(const struct ui *ui, int level)
 	return widest;
 }
 
-static void draw_present_cell(const struct ui *ui, uint32_t service, struct pen *p)
+static struct verdict present_of_service(struct arena *arena, const struct ui *ui, uint32_t service)
 {
 	const struct verdict_subject subject = {
 		current_service_health(ui)[service],
 		!ui->lasting.forecasts_hidden && ui->report.damage.services.at[service].is_in_doubt,
 		"shard"};
+
+	return verdict_of_present(arena, ui, &subject);
+}
+
+static int width_of_present_cells(const struct ui *ui)
+{
 	CLEANUP(arena_release) struct arena arena = {0};
-	const struct verdict v = verdict_of_present(&arena, ui, &subject);
+	int widest = text_cells("Now");
+
+	for (uint32_t service = 0; service < model_count_own_services(ui->m); service++) {
+		const struct verdict v = present_of_service(&arena, ui, service);
+
+		widest = larger(widest, least_verdict_width(&v));
+	}
+	return widest;
+}
+
+static void draw_present_cell(const struct ui *ui, uint32_t service, struct pen *p)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct verdict v = present_of_service(&arena, ui, service);
 
 	put_verdict(ui, p, &v);
+}
+
+static void add_service_of_row(struct strbuf *sb, const struct ui *ui, size_t row)
+{
+	const struct service_record *record = overlay_record(ui, row).at;
+
+	if (record)
+		sb_add_name_of_service(sb, ui->m, record->service);
 }
 
 static void draw_service_cell(const struct ui *ui, size_t row, int column, struct pen *p)
 {
 	const struct service_record *record = overlay_record(ui, row).at;
+	CLEANUP(arena_release) struct arena arena = {0};
 
 	if (!record)
 		return;
 	if (column == COL_SERVICE)
-		pen_put(p, STYLE_STRONG, service_name(ui, record->service));
+		pen_put(
+			p, STYLE_STRONG,
+			fit_row_name(&arena, ui, &SERVICES(ui)->list, row, add_service_of_row, pen_room(p)));
 	else if (column == COL_NOW)
 		draw_present_cell(ui, record->service, p);
 	else if (ui->lasting.forecasts_hidden)
@@ -262,7 +292,7 @@ static void arrange_services(struct ui *ui)
 	release_titles(ui);
 	s->columns[COL_SERVICE] = (struct ui_table_column){"Service", .max_cells = 24};
 	s->columns[COL_NOW] = (struct ui_table_column){
-		"Now", .max_cells = WHOLE_VERDICT_W, .narrow = NARROW_BESIDE,
+		"Now", .max_cells = first ? width_of_present_cells(ui) : 0, .narrow = NARROW_BESIDE,
 		.is_off = ui->report.worst == HEALTH_RUNNING && !ui->report.doubts};
 	for (int i = 0; i < nlevels; i++) {
 		const char *title = TEXT(&s->titles, sb_add_level_word, ui->m, first->levels[i], false);
@@ -277,7 +307,8 @@ static void arrange_services(struct ui *ui)
 	                             .add_question = add_services_question,
 	                             .rows = overlay_count_rows,
 	                             .cell = draw_service_cell,
-	                             .explain = explain_service};
+	                             .explain = explain_service,
+	                             .keeps_words = true};
 }
 
 static const struct ui_table *get_services_table(const struct ui *ui)

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/name_fitting.h"
+#include "base/shell_words.h"
 #include "base/text.h"
 #include "model/shown_services.h"
 #include "ui/view/view_p.h"
@@ -13,6 +15,7 @@ enum {
 	GAP = 2,            /* blank columns between two columns */
 	INDENT = 2,         /* of the text below a name */
 	MAX_SAMPLE = 100,   /* rows that determine the height of all items */
+	LEAST_NAME_W = 14,  /* of a name that is clipped for the other cells */
 	MIN_QUESTION_W = 40 /* minimum room for a question that is cut */
 };
 
@@ -22,6 +25,20 @@ void sb_add_table_question(struct strbuf *sb, const struct ui *ui, const struct 
 		s->add_question(ui, sb);
 	else
 		sb_add(sb, s->question);
+}
+
+const char *fit_row_name(struct arena *arena, const struct ui *ui, const struct list *l, size_t row,
+                         add_row_name_fn *add_name, int cells)
+{
+	const char *name = TEXT(arena, add_name, ui, row);
+	CLEANUP(vec_release) word_list others = {0};
+
+	if (text_cells(name) <= cells)
+		return name;
+	for (size_t i = l->top; i < list_end(l); i++)
+		vec_push(&others, TEXT(arena, add_name, ui, i));
+	return TEXT(arena, sb_add_fitted_name, name, (struct rival_names){others.at, others.len},
+	            larger(cells, 0), ui->ascii);
 }
 
 /* ---- an item: its cells flow into several rows ---- */
@@ -80,13 +97,13 @@ static void flow_text(struct item_flow *f, const struct grid *scratch, int cells
 
 /* Draws a cell on the scratch grid. Returns its width. */
 static int draw_scratch_cell(const struct ui *ui, const struct ui_table *s, struct grid *scratch,
-                             size_t row, int column, int room)
+                             size_t row, int column, int room, bool is_in_item)
 {
 	const struct ui_table_column *c = &s->columns[column];
 
 	grid_reset(scratch, UI_TABLE_WIDEST, 1);
 	struct pen p = pen_at(scratch, 0, 0, c->shortens ? room : UI_TABLE_WIDEST);
-	if (c->before && ui_is_narrow(ui))
+	if (c->before && is_in_item)
 		pen_putf(&p, STYLE_FAINT, "%s ", c->before);
 	int left = p.x;
 	s->cell(ui, s->ids ? s->ids[row] : row, column, &p);
@@ -104,8 +121,9 @@ static int ui_table_put_item(const struct ui *ui, const struct ui_table *s, size
 	grid_init(&scratch, ui->ascii);
 	for (int i = 0; i < s->ncolumns; i++) {
 		enum narrow_place place = i ? s->columns[i].narrow : NARROW_BESIDE;
-		int cells = place == NARROW_HIDDEN || s->columns[i].is_off
-			            ? 0 : draw_scratch_cell(ui, s, &scratch, row, i, r.w - INDENT);
+		const int room = r.w - (s->narrow_brief && below ? f.x + GAP : INDENT);
+		const bool is_hidden = place == NARROW_HIDDEN || s->columns[i].is_off;
+		const int cells = is_hidden ? 0 : draw_scratch_cell(ui, s, &scratch, row, i, room, true);
 
 		if (!cells)
 			continue;
@@ -156,13 +174,13 @@ static void measure_columns(const struct ui *ui, const struct ui_table *s, size_
 		widths[i] = text_cells(column_title(ui, &s->columns[i]));
 		for (size_t row = from; row < end; row += step)
 			widths[i] = larger(widths[i],
-			                   draw_scratch_cell(ui, s, &scratch, row, i, UI_TABLE_WIDEST));
+			                   draw_scratch_cell(ui, s, &scratch, row, i, UI_TABLE_WIDEST, false));
 	}
 }
 
 /*
  * Makes the columns fit. First they shrink to their `max_cells`, then those of the highest rank are
- * hidden, and at last the rightmost ones are cut.
+ * hidden, and at last the rightmost ones are cut, or in a table that keeps its words, the names.
  */
 static void fit_columns(const struct ui_table *s, int room, int widths[UI_TABLE_COLUMNS])
 {
@@ -182,6 +200,8 @@ static void fit_columns(const struct ui_table *s, int room, int widths[UI_TABLE_
 			break;
 		widths[worst] = 0;
 	}
+	if (s->keeps_words)
+		widths[0] -= larger(total_width(s, widths) - room, 0);
 	for (int i = s->ncolumns; i-- > 0 && total_width(s, widths) < room;)
 		if (widths[i])
 			widths[i] = least(wanted[i], widths[i] + room - total_width(s, widths));
@@ -208,7 +228,7 @@ unsigned ui_table_shown_columns(const struct ui *ui, const struct ui_table *s, i
 struct ui_table_parts {
 	struct lines question; /* and the preface */
 	bool table;         /* else its rows are items */
-	int item_rows;
+	int item_rows;      /* of the tallest item, so that all have the same */
 	struct rect text;   /* the whole table without the column of the marker */
 	struct rect rows;
 	int later_lines; /* the last lines of `question`, which are below the rows */
@@ -238,23 +258,37 @@ static void add_preface(struct lines *ls, const struct ui *ui, struct rect r)
 	lines_append(ls, &preface.lines);
 }
 
+/* Returns whether the columns that are never hidden leave enough of `n` names. */
+static bool has_room_for_words(const struct ui *ui, const struct ui_table *s, size_t n, int room)
+{
+	int widths[UI_TABLE_COLUMNS];
+
+	for (int i = 1; i < s->ncolumns; i++)
+		if (!s->columns[i].rank && !s->columns[i].is_off)
+			room -= GAP + s->columns[i].max_cells;
+	if (room >= LEAST_NAME_W)
+		return true;
+	measure_columns(ui, s, 0, n, n / MAX_SAMPLE + 1, widths);
+	return room >= widths[0];
+}
+
 /* The caller releases the question. On wide screens, it is in the title. */
 static struct ui_table_parts lay_out_table(const struct ui *ui, const struct ui_table *s, size_t n,
                                            struct rect r)
 {
-	struct ui_table_parts p = {.table = true, .item_rows = 1, .text = rect_after_marker(r)};
+	struct ui_table_parts p = {.item_rows = 1, .text = rect_after_marker(r)};
 	CLEANUP(sb_release) struct strbuf question = {0};
 	int widths[UI_TABLE_COLUMNS], below = pane_height(r.h + 1) + 1;
 
+	p.table = !s->keeps_words || has_room_for_words(ui, s, n, p.text.w);
 	if (ui_is_narrow(ui)) {
 		sb_add_table_question(&question, ui, s);
 		measure_columns(ui, s, 0, n, n / MAX_SAMPLE + 1, widths);
 		p.table = s->ncolumns <= 2 && total_width(s, widths) <= p.text.w;
-		p.item_rows = 1; /* of the tallest item, so that all have the same */
-		for (size_t row = 0; !p.table && row < n; row += n / MAX_SAMPLE + 1)
-			p.item_rows = larger(p.item_rows, ui_table_put_item(ui, s, row, NULL, p.text));
-		p.item_rows = least(p.item_rows, larger(2, p.text.h / 2));
 	}
+	for (size_t row = 0; !p.table && row < n; row += n / MAX_SAMPLE + 1)
+		p.item_rows = larger(p.item_rows, ui_table_put_item(ui, s, row, NULL, p.text));
+	p.item_rows = least(p.item_rows, larger(2, p.text.h / 2));
 	if (r.h >= 10 && question.len)
 		lines_wrap(&p.question, NO_PLACE, STYLE_PLAIN, 0, p.text.w, sb_text(&question));
 	const size_t nasked = p.question.all.len;
@@ -401,7 +435,8 @@ void ui_table_view_update(struct ui *ui, struct rect r)
 	struct ui_table_parts parts = lay_out_table(ui, open_table(ui), n, r);
 
 	if (n)
-		list_resize_items(open_list(ui), n, ui_is_narrow(ui) ? parts.item_rows : 0, parts.rows.h);
+		list_resize_items(open_list(ui), n, ui_is_narrow(ui) || !parts.table ? parts.item_rows : 0,
+		                  parts.rows.h);
 	else
 		open_list(ui)->n = 0; /* the cursor waits for the rows of the next state */
 	open_list(ui)->stored_cur = open_list(ui)->cur;
@@ -442,7 +477,7 @@ static void add_pane_title(struct pane *p, const struct ui *ui)
 	CLEANUP(grid_release) struct grid scratch;
 
 	grid_init(&scratch, ui->ascii);
-	draw_scratch_cell(ui, open_table(ui), &scratch, open_list(ui)->cur, 0, p->width);
+	draw_scratch_cell(ui, open_table(ui), &scratch, open_list(ui)->cur, 0, p->width, false);
 	sb_add_row(&p->title, &scratch, 0);
 }
 

@@ -139,6 +139,11 @@ struct placed_verdict place_verdict(struct arena *arena, const struct ui *ui,
 	return p;
 }
 
+int least_verdict_width(const struct verdict *v)
+{
+	return text_cells(v->state.word) + (*v->data.word ? COMMA_W + text_cells(v->data.word) : 0);
+}
+
 /* Only what is lost for good keeps STYLE_LOST: "LOST 30 s", and not ", may lose all". */
 static void put_placed_text(struct grid *g, int y, const struct placed_text *part, int end)
 {

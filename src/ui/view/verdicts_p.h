@@ -87,6 +87,8 @@ struct placed_verdict {
 /* Only a room of less than WHOLE_VERDICT_W can be too small. Data then ends in an ellipsis. */
 struct placed_verdict place_verdict(struct arena *arena, const struct ui *ui,
                                     const struct verdict *v, struct verdict_room room);
+/* Returns the cells of one that has State and Data of the present, and no details. */
+int least_verdict_width(const struct verdict *v);
 /* Draws nothing for one that is all zeros. */
 void put_placed_verdict(struct grid *g, int y, const struct placed_verdict *placed);
 /* Draws a verdict in one cell, and advances the pen. */

@@ -454,10 +454,17 @@ struct ui_table {
 	void (*add_empty_text)(const struct ui *ui, struct strbuf *sb);
 	/* on narrow screens, leaves out cells that don't fit into the second row */
 	bool narrow_brief;
+	/* no cell but the name gets less than `max_cells`; without room for that, rows are items */
+	bool keeps_words;
 };
 /* Returns the table of the open view, or NULL if it has none. */
 const struct ui_table *open_table(const struct ui *ui);
 void sb_add_table_question(struct strbuf *sb, const struct ui *ui, const struct ui_table *s);
+
+typedef void add_row_name_fn(struct strbuf *sb, const struct ui *ui, size_t row);
+/* Returns the name of a row, shortened so that it still differs from the others on the screen. */
+const char *fit_row_name(struct arena *arena, const struct ui *ui, const struct list *l, size_t row,
+                         add_row_name_fn *add_name, int cells);
 
 /* Writes the lines above the open table. */
 void write_table_preface(struct pane *p, const struct ui *ui);

@@ -125,25 +125,17 @@ static void put_fold_label(const struct ui *ui, struct grid *g, const struct sho
 	pen_put(&p, STYLE_PLAIN, sb_text(&name));
 }
 
-/* Fits the name of a line, so that it differs from the others on the screen. */
-static const char *fit_line_name(struct arena *arena, const struct ui *ui, const char *name,
-                                 int cells)
+static void add_name_of_nth_line(struct strbuf *sb, const struct ui *ui, size_t n)
 {
-	const struct replicas *v = REPLICAS(ui);
-	CLEANUP(vec_release) word_list others = {0};
-
-	if (text_cells(name) <= cells)
-		return name;
-	for (size_t i = v->list.top; i < MIN(list_end(&v->list), v->lines.len); i++)
-		vec_push(&others, TEXT(arena, add_line_name, ui, &v->lines.at[i]));
-	return TEXT(arena, sb_add_fitted_name, name, (struct rival_names){others.at, others.len}, cells,
-	            ui->ascii);
+	if (n < REPLICAS(ui)->lines.len)
+		add_line_name(sb, ui, &REPLICAS(ui)->lines.at[n]);
 }
 
 static void put_name_label(const struct ui *ui, struct grid *g, const struct shown_line *line,
                            int y)
 {
-	const struct grid_layout *l = &REPLICAS(ui)->layout;
+	const struct replicas *v = REPLICAS(ui);
+	const struct grid_layout *l = &v->layout;
 	const bool is_heading = line->kind == LINE_HEADING;
 	CLEANUP(sb_release) struct strbuf prefix = {0}, name = {0}, shards = {0};
 	struct pen p = pen_at(g, l->r.x, y, is_heading ? l->r.w : l->plan.names_w - 1);
@@ -154,7 +146,7 @@ static void put_name_label(const struct ui *ui, struct grid *g, const struct sho
 	int room = pen_room(&p) - text_cells(sb_text(&shards)) - text_cells(flags_of_line(ui, line));
 
 	const bool is_whole_service = line->nshards ==
-	                              ui->m->services[row_of_line(REPLICAS(ui), line)->service].nshards;
+	                              ui->m->services[row_of_line(v, line)->service].nshards;
 
 	if (text_cells(sb_text(&name)) > room && !line->has_namesake &&
 	    (is_whole_service || room < 6)) { /* the name matters more */
@@ -166,7 +158,8 @@ static void put_name_label(const struct ui *ui, struct grid *g, const struct sho
 	pen_skip(&p, grid_put(g, p.x, y, prefix_w, STYLE_FAINT, sb_text(&prefix)));
 	room -= p.x - l->r.x;
 	CLEANUP(arena_release) struct arena arena = {0};
-	const char *fitted = fit_line_name(&arena, ui, sb_text(&name), larger(room, 4));
+	const char *fitted = fit_row_name(&arena, ui, &v->list, (size_t)(line - v->lines.at),
+	                                  add_name_of_nth_line, larger(room, 4));
 
 	pen_put(&p, is_heading ? STYLE_FAINT : STYLE_STRONG, fitted);
 	pen_put(&p, STYLE_FAINT, is_heading ? "/" : sb_text(&shards));

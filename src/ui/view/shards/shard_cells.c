@@ -123,6 +123,8 @@ static void put_data(const struct ui *ui, struct pen *p, const struct shard_row 
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct verdict v = verdict_of_shard(&arena, ui, row);
 
+	if (ui_is_narrow(ui)) /* the state follows in the same row */
+		p->end -= text_cells(", ?") + text_cells(v.state.word);
 	v.state = (struct cell_text){"", ""};
 	v.ndetails = 0;
 	if (row->now.missing.flags)

@@ -585,33 +585,25 @@ static enum text_style add_extra_cell(struct strbuf *sb, const struct ui *ui, en
 	return writes && m ? STYLE_PLAIN : STYLE_FAINT;
 }
 
-/* A name that is too long is shortened together with the others, so that they stay different. */
-static void put_shard_name(const struct ui *ui, size_t at, struct pen *p)
+static void add_shard_of_row(struct strbuf *sb, const struct ui *ui, size_t row)
 {
-	const struct shards *gs = SHARDS(ui);
-	const int cells = least(pen_room(p), ui->w - 2);
-	const bool fits = width_of_shard_name(ui, gs->shown[at]) <= cells;
-	const size_t first = fits ? at : gs->list.top, n = fits ? 1 : list_end(&gs->list) - first;
-	CLEANUP(arena_release) struct arena arena = {0};
-	const char **names = arena_alloc(&arena, n * sizeof(*names));
+	CLEANUP(sb_release) struct strbuf name = {0};
 
-	for (size_t i = 0; i < n; i++) {
-		const char *name = TEXT(&arena, sb_add_shard_brief, ui, gs->shown[first + i]);
-
-		names[i] = TEXT(&arena, sb_add_clean, name, strlen(name));
-	}
-	pen_put(p, STYLE_STRONG,
-	        TEXT(&arena, sb_add_fitted_name, names[at - first], (struct rival_names){names, n},
-	             larger(cells, 0), ui->ascii));
+	sb_add_shard_brief(&name, ui, SHARDS(ui)->shown[row]);
+	sb_add_clean(sb, sb_text(&name), name.len);
 }
 
 static void draw_shard_cell(const struct ui *ui, size_t at, int column, struct pen *p)
 {
 	const struct shard_row *row = &SHARDS(ui)->visible.at[at - SHARDS(ui)->list.top];
 	CLEANUP(sb_release) struct strbuf text = {0};
+	CLEANUP(arena_release) struct arena arena = {0};
 
 	if (column == COL_NAME) {
-		put_shard_name(ui, at, p);
+		const int cells = least(pen_room(p), ui->w - 2);
+
+		pen_put(p, STYLE_STRONG,
+		        fit_row_name(&arena, ui, &SHARDS(ui)->list, at, add_shard_of_row, cells));
 	} else if (is_extra_column(column)) {
 		const enum text_style style = add_extra_cell(&text, ui, column, row);
 
