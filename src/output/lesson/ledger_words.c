@@ -2,6 +2,7 @@
 #include "output/lesson/ledger_words.h"
 
 #include "model/shard.h"
+#include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
 enum tone sb_add_last_write(struct strbuf *sb, const struct shard_ledger *sl, domain_id place)
@@ -135,12 +136,29 @@ void sb_add_catching_up(struct strbuf *sb, const struct ledger *l, enum catch_up
 	}
 }
 
+/* Adds "s2 and s3". Returns how many these are. */
+static size_t add_replica_list(struct strbuf *sb, const struct model *m,
+                               const struct shard_ledger *sl, replica_set set)
+{
+	domain_id places[LEDGER_REPLICAS];
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < sl->nreplicas; i++)
+		if (set >> i & 1)
+			places[n++] = sl->places[i];
+	sb_add_list_of(sb, m, places, n, n, sb_add_place);
+	return n;
+}
+
 void sb_add_outvoted(struct strbuf *sb, const struct model *m, const struct shard_ledger *sl)
 {
 	const domain_id winner = sl->places[sl->sides->leader];
+	const struct ledger_write *last = ledger_last_write(sl, ledger_replica_at(sl, winner));
 
-	sb_add_replica_set(sb, m, sl, sl->outvoted);
-	sb_add(sb, " can't win: voters who have ");
+	add_replica_list(sb, m, sl, last->holders & sl->sides->members);
+	sb_add(sb, " won't vote for ");
+	const size_t nlosers = add_replica_list(sb, m, sl, sl->outvoted);
+
+	sb_add(sb, nlosers == 1 ? ", which lacks " : ", which lack ");
 	sb_add_last_write(sb, sl, winner);
-	sb_add(sb, " elect nobody who lacks it");
 }

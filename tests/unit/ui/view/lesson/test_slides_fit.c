@@ -247,8 +247,8 @@ static void slides__show_overlaps_and_elections(void **state)
 	f = open_file("topologies/lessons/5-unlucky.yaml", 80, 24, true);
 	for (press(&f, "t"); !lesson_is_at_end(f.ui);)
 		press(&f, "<Space>");
-	assert_shows(row(&f, "can't win"), "small-db r1 can't win: voters who have #13");
-	assert_hides(screen(&f), "large-db  r1"); /* it has held no election */
+	assert_shows(row(&f, "won't vote"), "small-db r3 won't vote for r1, which lacks #13");
+	assert_hides(strstr(screen(&f), "won't vote"), "large-db"); /* it has held no election */
 	release(&f);
 }
 
