@@ -111,7 +111,7 @@ static void remedies__work_where_they_are_shown(void **state)
 }
 
 /* The first kill loses writes of the leader. Later steps must not report that loss again. */
-static void lost_writes__are_blamed_on_the_step_that_lost_them(void **state)
+static void lost_writes__name_the_step_that_lost_them(void **state)
 {
 	static const char *const harmless[] = {"Z", "DD", "KK"}; /* n1 doesn't lead any more */
 	(void)state;
@@ -464,7 +464,7 @@ int main(void)
 		cmocka_unit_test(down__also_finds_stale_reads),
 		cmocka_unit_test(accept__is_offered_only_where_it_helps),
 		cmocka_unit_test(remedies__work_where_they_are_shown),
-		cmocka_unit_test(lost_writes__are_blamed_on_the_step_that_lost_them),
+		cmocka_unit_test(lost_writes__name_the_step_that_lost_them),
 		cmocka_unit_test(held_key__changes_nothing),
 		cmocka_unit_test(next_failure__is_the_first_one_after_a_heal),
 		cmocka_unit_test(shared_death__names_what_is_shared),
