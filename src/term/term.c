@@ -8,10 +8,10 @@
 #include <string.h>
 #include <sys/ioctl.h>
 #include <termios.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "base/descriptor.h"
+#include "base/work_limit.h"
 #include "term/term_p.h"
 #include "term/terminal_p.h"
 
@@ -143,10 +143,7 @@ static void suspend(void)
 
 static int64_t now_ms(void)
 {
-	struct timespec ts;
-
-	clock_gettime(CLOCK_MONOTONIC, &ts);
-	return (int64_t)ts.tv_sec * 1000 + ts.tv_nsec / 1000000;
+	return (int64_t)(1000 * monotonic_now());
 }
 
 struct terminal_session {

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/unknowns/taken_machines.h"
 #include "model/scenario.h"
 #include "output/log/log_report.h"
 #include "output/words/load_words.h"
@@ -26,10 +27,7 @@ static bool must_start_with_heal(const struct model *m, const struct state *s)
 {
 	const struct scenario *found = scenario_named(m, AS_FOUND);
 
-	for (size_t i = 0; found && i < found->nsteps; i++)
-		if (i == state_position(s) || !step_equals(state_step_at(s, i), &found->steps[i]))
-			return true;
-	return false;
+	return found && state_as_found_steps(s) < found->nsteps;
 }
 
 /* Adds the actions that lead to a state. `sb` must be empty. */

@@ -95,18 +95,6 @@ static bool has_requirements(const struct service *sv)
 	return service_count_anti_affinity(sv) || sv->nsurvive || sv->rpo.set || sv->rto.set;
 }
 
-/* Returns which services need this one, also through others, for the caller to free. */
-static bool *find_dependents(struct engine *e, uint32_t service)
-{
-	const struct model *m = engine_model(e);
-	bool *depends = xcalloc(m->nservices + 1ul, sizeof(*depends));
-
-	ARRAY_EACH(s, engine_service_order(e), m->nservices)
-		ARRAY_EACH(need, m->services[*s].needs, m->services[*s].nneeds)
-			depends[*s] |= need->service == service || depends[need->service];
-	return depends;
-}
-
 /* Returns whether another service's finding is also about a replica of this shard. */
 static bool is_too_close_for(struct close_replicas *close, const struct diag *d, uint32_t shard)
 {
@@ -189,14 +177,15 @@ static void judge_requirements(struct edit_comparison *c, const struct compared_
 {
 	const struct model *m = c->before.m;
 	uint32_t own = model_service_of(m, c->edit->shard);
-	CLEANUP(free_pointer) bool *stands_for = find_dependents(c->before.engine, own);
+	CLEANUP(free_pointer) bool *stands_for = xcalloc(m->nservices + 1ul, sizeof(bool));
 	CLEANUP(diag_release) struct diag_list found = {0};
 	CLEANUP(close_replicas_release) struct close_replicas close = {.engine = after->engine};
 	bool is_required = has_requirements(&m->services[own]);
 
 	after->checker->find(after->checker->with, after->engine, &found);
-	if (is_required)
-		memset(stands_for, 0, m->nservices);
+	stands_for[own] = !is_required;
+	services_mark_dependents(m, stands_for);
+	stands_for[own] = false;
 	for (uint32_t s = 0; s < m->nservices; s++)
 		is_required |= (stands_for[s] && has_requirements(&m->services[s])) ||
 		               must_avoid(&m->services[s], own);

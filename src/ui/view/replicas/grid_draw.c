@@ -146,15 +146,6 @@ static void put_rest(const struct ui *ui, struct grid *g)
 
 /* ---- all parts ---- */
 
-/* Returns whether nothing has been drawn into the first `n` cells from `x` on. */
-static bool are_cells_blank(struct grid *g, int x, int y, int n)
-{
-	for (int i = 0; i < n; i++)
-		if (!grid_contains(g, x + i, y) || grid_at(g, x + i, y)->cp != ' ')
-			return false;
-	return true;
-}
-
 /* Says which level each of several rows of headers is, unless something else is written there. */
 static void put_level_names(const struct ui *ui, struct grid *g)
 {
@@ -162,7 +153,7 @@ static void put_level_names(const struct ui *ui, struct grid *g)
 	const struct grid_layout *l = &v->layout;
 
 	for (int band = 0; band < v->nbands && v->nbands > 1; band++)
-		if (are_cells_blank(g, l->r.x, l->r.y + band, l->plan.names_w - 1))
+		if (grid_is_blank(g, l->r.x, l->r.y + band, l->plan.names_w - 1))
 			grid_put(g, l->r.x, l->r.y + band, l->plan.names_w - 1, STYLE_FAINT,
 			         level_label(ui->m, v->bands[band]));
 }
@@ -185,7 +176,7 @@ void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 		put_verdict_titles(ui, g);
 	put_lines(ui, g, l->pane.y);
 	put_partition_lines(ui, g);
-	if (shows_matrix(ui) && are_cells_blank(g, r.x, l->lines_y - 1, l->plan.names_w - 1))
+	if (shows_matrix(ui) && grid_is_blank(g, r.x, l->lines_y - 1, l->plan.names_w - 1))
 		grid_put(g, r.x, l->lines_y - 1, l->plan.names_w - 1, STYLE_FOCUS, "If killed");
 	if (looks_like_slide(v))
 		put_level_names(ui, g);

@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+#include "base/bisect.h"
 #include "model/shown_services.h"
 
 enum {
@@ -342,11 +343,6 @@ void choose_lines(struct ui *ui, int room)
 
 /* ---- what is only computed for lines on the screen ---- */
 
-static int compare_domains(const void *a, const void *b)
-{
-	return ORDER(*(const domain_id *)a, *(const domain_id *)b);
-}
-
 static void list_machines(const struct ui *ui, struct shown_line *line)
 {
 	const struct replicas *v = REPLICAS(ui);
@@ -365,7 +361,7 @@ static void list_machines(const struct ui *ui, struct shown_line *line)
 			    line->machines.len)
 				vec_push(&line->machines, *d);
 	}
-	vec_sort(&line->machines, compare_domains);
+	vec_sort(&line->machines, bisect_compare);
 }
 
 /* A list of pods doesn't say who has won an election. */
