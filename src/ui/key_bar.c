@@ -309,7 +309,6 @@ static bool put_key_and_label(const struct ui *ui, struct pen *p, const char *co
 {
 	int32_t first_key = ui_command_named(ui, command)->keys[0];
 	CLEANUP(sb_release) struct strbuf key = {0}, label = {0};
-	int x = p->x;
 
 	if (ui_front_id(ui) == VIEW_MAP && (first_key == K_RIGHT || first_key == K_LEFT))
 		sb_add(&key, sideways_arrow(first_key, p->g->ascii));
@@ -320,11 +319,8 @@ static bool put_key_and_label(const struct ui *ui, struct pen *p, const char *co
 	add_label(&label, ui, command, brief);
 	if (text_cells(sb_text(&key)) + 1 + text_cells(sb_text(&label)) > pen_room(p) - reserved)
 		return false;
-	pen_put(p, STYLE_KEY, sb_text(&key));
-	pen_putf(p, STYLE_FAINT, " %s", sb_text(&label));
-	ui_link_command(ui, p->g, x, p->y, p->x - x, command);
-	pen_skip(p, 3);
-	return true;
+	return pen_put_entry(p, STYLE_KEY, sb_text(&key), sb_text(&label), KEY_GAP,
+	                     link_to_command(ui, command));
 }
 
 static bool put_key(const struct ui *ui, struct pen *p, const char *command, int reserved)
@@ -396,24 +392,14 @@ static void put_buttons(const struct ui *ui, struct grid *g)
 		put_button(ui, &p, "help", 0);
 }
 
-static void put_answer(struct pen *p, const char *key, const char *label, uint16_t link)
-{
-	int x = p->x;
-
-	pen_put(p, STYLE_KEY, key);
-	pen_putf(p, STYLE_FAINT, " %s", label);
-	grid_link(p->g, x, p->y, p->x - x, link);
-	pen_skip(p, 3);
-}
-
 static void put_answers(const struct ui *ui, struct pen *p)
 {
 	const struct list *l = ui->open == VIEW_SAVE ? ui->own[VIEW_SAVE] : NULL;
 
-	put_answer(p, "y", "yes", LINK_YES);
-	put_answer(p, "n", "no", LINK_NO);
+	pen_put_entry(p, STYLE_KEY, "y", "yes", KEY_GAP, LINK_YES);
+	pen_put_entry(p, STYLE_KEY, "n", "no", KEY_GAP, LINK_NO);
 	if (l && l->n > l->rows)
-		put_answer(p, p->g->ascii ? "arrows" : "↑↓", "scroll", 0);
+		pen_put_entry(p, STYLE_KEY, p->g->ascii ? "arrows" : "↑↓", "scroll", KEY_GAP, 0);
 }
 
 /* Shows only entries that fit completely. Help and quit always fit. */

@@ -90,10 +90,13 @@ static enum text_style add_requirements(struct strbuf *sb, const struct ui *ui)
 		sb_add_phrase(sb, NULL, "{count %u} [requirement is|requirements are] missed.", rs->missed);
 		return STYLE_AT_RISK;
 	}
+	if (rs->progress == CHECK_FAILED) {
+		sb_addf(sb, "Requirements not checked: %s", rs->query.why);
+		return STYLE_AT_RISK;
+	}
 	if (rs->progress != CHECK_DONE) {
-		sb_add_missed(sb, ui, true);
-		sb->text[0] = ascii_upper(sb->text[0]);
-		return rs->progress == CHECK_FAILED ? STYLE_AT_RISK : STYLE_FAINT;
+		sb_addf(sb, "Checking requirements%s", glyph(ui->ascii, GLYPH_PENDING));
+		return STYLE_FAINT;
 	}
 	if (rs->doubts || rs->unchecked.uncertain) {
 		sb_add(sb, "Can't tell whether all requirements are met.");

@@ -115,8 +115,6 @@ int longest_service_name(const struct ui *ui)
 	return longest_name(ui, ui->m->nservices, width_of_service_name);
 }
 
-#define FORECAST_W 30 /* columns for "may lose part in 1 of 3" and the gaps */
-
 place_id same_place(const struct ui *ui, const struct ui *other, place_id p)
 {
 	CLEANUP(arena_release) struct arena arena = {0};

@@ -31,7 +31,7 @@ struct layout {
 	int overflow;              /* rows of the headline beyond those that are reserved for it */
 	int steps_y, keys_y;
 };
-#define LONG_NAME 16 /* on narrow screens, the text about a longer name is in the next row */
+#define KEY_GAP 3 /* cells between the keys in the last row */
 /* Computes the layout for the ui's size, with the focus in the panel `focus`. */
 void layout_make(struct layout *l, const struct ui *ui, enum view_id focus);
 /* Gives the rows from `y` on to the details below the map, if there are any. */

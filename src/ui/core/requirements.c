@@ -442,40 +442,13 @@ bool sb_add_missed_requirement(struct strbuf *sb, const struct ui *ui, const str
 	return true;
 }
 
-void sb_add_missed_by(struct strbuf *sb, const struct ui *ui, const struct missed *m,
-                      const char *subject)
+void sb_add_missed_by_service(struct strbuf *sb, const struct ui *ui, const struct missed *m)
 {
 	if (!sb_add_missed_requirement(sb, ui, m, REQUIREMENT_IF)) {
 		sb_add(sb, m->message);
 		return;
 	}
-	sb_addf(sb, "%s ", subject);
+	sb_add_name_of_service(sb, ui->m, m->service);
+	sb_addc(sb, ' ');
 	sb_add_missed_requirement(sb, ui, m, REQUIREMENT_MUST);
-}
-
-void sb_add_missed_by_service(struct strbuf *sb, const struct ui *ui, const struct missed *m)
-{
-	CLEANUP(sb_release) struct strbuf name = {0};
-
-	if (m->service != NO_SERVICE)
-		sb_add_name(&name, ui->m, ui->m->services[m->service].name);
-	sb_add_missed_by(sb, ui, m, sb_text(&name));
-}
-
-void sb_add_missed(struct strbuf *sb, const struct ui *ui, bool whole)
-{
-	const struct requirements *rs = &ui->requirements;
-
-	if (ui->lasting.forecasts_hidden || rs->progress == CHECK_NONE ||
-	    (rs->progress == CHECK_DONE && !rs->missed))
-		return;
-	if (rs->progress == CHECK_FAILED) {
-		sb_addf(sb, whole ? "requirements not checked: %s" : "requirements not checked",
-		        rs->query.why);
-	} else if (rs->progress != CHECK_DONE) {
-		sb_addf(sb, "checking requirements%s", glyph(ui->ascii, GLYPH_PENDING));
-	} else {
-		sb_add_count(sb, rs->missed, "requirement", "requirements");
-		sb_add(sb, " missed");
-	}
 }

@@ -78,18 +78,7 @@ bool is_service_uncertain(const struct ui *ui, uint32_t service);
  */
 bool sb_add_missed_requirement(struct strbuf *sb, const struct ui *ui, const struct missed *m,
                                enum requirement_form form);
-/*
- * Adds "if feed-7 (power) fails, orders must keep running" with this subject, or the message of the
- * finding.
- */
-void sb_add_missed_by(struct strbuf *sb, const struct ui *ui, const struct missed *m,
-                      const char *subject);
-/* Like sb_add_missed_by(), with the finding's service as the subject. */
+/* Adds "if any one AZ fails, db must keep running", or else the message of the finding. */
 void sb_add_missed_by_service(struct strbuf *sb, const struct ui *ui, const struct missed *m);
-/*
- * Adds "1 requirement missed", or the progress of the check. `whole` includes the reason if the
- * check failed. Adds nothing if all requirements are met, or in quiz mode.
- */
-void sb_add_missed(struct strbuf *sb, const struct ui *ui, bool whole);
 
 #endif

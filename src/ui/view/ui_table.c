@@ -122,8 +122,9 @@ static int ui_table_put_item(const struct ui *ui, const struct ui_table *s, size
 	for (int i = 0; i < s->ncolumns; i++) {
 		enum narrow_place place = i ? s->columns[i].narrow : NARROW_BESIDE;
 		const int room = r.w - (s->narrow_brief && below ? f.x + GAP : INDENT);
-		const bool is_hidden = place == NARROW_HIDDEN || s->columns[i].is_off;
-		const int cells = is_hidden ? 0 : draw_scratch_cell(ui, s, &scratch, row, i, room, true);
+		const int cells = s->columns[i].is_off ?
+		                      0 :
+		                      draw_scratch_cell(ui, s, &scratch, row, i, room, true);
 
 		if (!cells)
 			continue;
@@ -220,7 +221,7 @@ unsigned ui_table_shown_columns(const struct ui *ui, const struct ui_table *s, i
 	if (!ui_is_narrow(ui))
 		fit_columns(s, width, widths);
 	for (int i = 0; i < s->ncolumns; i++)
-		if (widths[i] && !(ui_is_narrow(ui) && s->columns[i].narrow == NARROW_HIDDEN))
+		if (widths[i])
 			shown |= 1u << i;
 	return shown;
 }
@@ -231,7 +232,6 @@ struct ui_table_parts {
 	int item_rows;      /* of the tallest item, so that all have the same */
 	struct rect text;   /* the whole table without the column of the marker */
 	struct rect rows;
-	int later_lines; /* the last lines of `question`, which are below the rows */
 };
 
 void write_table_preface(struct pane *p, const struct ui *ui)
@@ -291,16 +291,12 @@ static struct ui_table_parts lay_out_table(const struct ui *ui, const struct ui_
 	p.item_rows = least(p.item_rows, larger(2, p.text.h / 2));
 	if (r.h >= 10 && question.len)
 		lines_wrap(&p.question, NO_PLACE, STYLE_PLAIN, 0, p.text.w, sb_text(&question));
-	const size_t nasked = p.question.all.len;
-
 	add_preface(&p.question, ui, p.text);
-	if (s->has_rows_first && n)
-		p.later_lines = (int)(p.question.all.len - nasked);
 	int above = (int)p.question.all.len + p.table;
 	below = larger(below, r.h - above - (int)MIN(n, (size_t)UI_MAX_H) * p.item_rows - 1);
 	if (!(s->sentence || s->explain) || r.h <= 8)
 		below = 0;
-	p.rows = (struct rect){r.x, r.y + above - p.later_lines, r.w, r.h - above - below};
+	p.rows = (struct rect){r.x, r.y + above, r.w, r.h - above - below};
 	return p;
 }
 
@@ -397,7 +393,7 @@ void ui_table_draw_rows(const struct ui *ui, const struct ui_table *s, const str
 		else
 			ui_table_put_item(ui, s, i, g, at);
 		if (l->cur < l->n)
-			list_mark(l, g, r, i, true);
+			list_mark(l, g, r, i);
 	}
 	list_put_rest(l, g, (struct rect){r.x - !ui_is_narrow(ui), r.y, r.w, r.h});
 }
@@ -481,16 +477,6 @@ static void add_pane_title(struct pane *p, const struct ui *ui)
 	sb_add_row(&p->title, &scratch, 0);
 }
 
-static void put_lines_around_rows(const struct ui_table_parts *p, struct grid *g)
-{
-	const int above = (int)p->question.all.len - p->later_lines;
-	const struct rect r = p->text;
-
-	lines_put(&p->question, 0, g, (struct rect){r.x, r.y, r.w, least(above, r.h)});
-	lines_put(&p->question, (size_t)above, g,
-	          (struct rect){r.x, p->rows.y + p->rows.h, r.w, p->later_lines});
-}
-
 /* Draws the figure at the bottom of `r`, if the first `used` rows leave room for it. */
 static void put_table_figure(const struct ui *ui, struct grid *g, struct rect r, int used)
 {
@@ -524,7 +510,7 @@ void ui_table_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool
 	CLEANUP(sb_release) struct strbuf how = {0};
 
 	(void)focused;
-	put_lines_around_rows(&parts, g);
+	lines_put(&parts.question, 0, g, text);
 	lines_release(&parts.question);
 	ui_table_draw_rows(ui, s, l, g, parts.rows, parts.table);
 	if (l->n) {
@@ -532,7 +518,7 @@ void ui_table_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool
 		wrap_long_title(&about);
 	}
 	write_table_pane(&about, ui);
-	text.y = parts.rows.y + (l->n ? parts.rows.h + parts.later_lines : 0);
+	text.y = parts.rows.y + (l->n ? parts.rows.h : 0);
 	text.h = r.y + r.h - text.y;
 	if (!l->n) {
 		lines_put(&about.lines, 0, g, text);

@@ -166,7 +166,7 @@ void put_placed_verdict(struct grid *g, int y, const struct placed_verdict *plac
 	}
 }
 
-void put_verdict(const struct ui *ui, struct pen *p, const struct verdict *v)
+bool put_verdict(const struct ui *ui, struct pen *p, const struct verdict *v)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	const struct placed_verdict placed = place_verdict(
@@ -174,4 +174,5 @@ void put_verdict(const struct ui *ui, struct pen *p, const struct verdict *v)
 
 	put_placed_verdict(p->g, p->y, &placed);
 	pen_skip(p, placed.end - p->x);
+	return placed.ndetails == v->ndetails;
 }

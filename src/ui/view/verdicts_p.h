@@ -91,8 +91,8 @@ struct placed_verdict place_verdict(struct arena *arena, const struct ui *ui,
 int least_verdict_width(const struct verdict *v);
 /* Draws nothing for one that is all zeros. */
 void put_placed_verdict(struct grid *g, int y, const struct placed_verdict *placed);
-/* Draws a verdict in one cell, and advances the pen. */
-void put_verdict(const struct ui *ui, struct pen *p, const struct verdict *v);
+/* Draws a verdict in one cell, and advances the pen. Returns whether it has all of its details. */
+bool put_verdict(const struct ui *ui, struct pen *p, const struct verdict *v);
 
 /* ---- quorum_cells.c ---- */
 

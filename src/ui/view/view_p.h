@@ -408,7 +408,6 @@ bool details_move_moment(struct ui *ui, int by);
 enum narrow_place {
 	NARROW_BELOW,  /* below the name, after a comma if it isn't the first cell there */
 	NARROW_BESIDE, /* directly after the cell before it */
-	NARROW_HIDDEN,
 };
 struct ui_table_column {
 	const char *title;
@@ -446,7 +445,6 @@ struct ui_table {
 	void (*figure)(const struct ui *ui, struct lines *ls, int width, int room);
 	/* Fills the lines above the table. May be NULL. */
 	void (*preface)(const struct ui *ui, struct document *ret);
-	bool has_rows_first; /* those lines are below the table instead */
 	/* Adds a sentence about a row. May be NULL. */
 	void (*sentence)(const struct ui *ui, size_t row, struct strbuf *sb);
 	/* the text that replaces the rows if there are none, or a function that adds it */

@@ -210,7 +210,7 @@ void lines_draw(const struct lines *ls, const struct list *l, struct grid *g, st
 		draw_line(ls, &ls->all.at[i],
 		          pen_at(g, r.x + marker, r.y + (int)(i - l->top), r.w - marker));
 		if (focused)
-			list_mark(l, g, r, i, true);
+			list_mark(l, g, r, i);
 		else if (r.x >= 0)
 			list_link(l, g, r, i);
 	}
@@ -254,14 +254,18 @@ void pen_hint(struct pen *p, const char *fmt, ...)
 		pen_put(p, STYLE_FAINT, sb_text(&clean));
 }
 
-void pen_put_clause(struct pen *p, int left, enum text_style style, const char *text)
+bool pen_put_entry(struct pen *p, enum text_style style, const char *sign, const char *meaning,
+                   int gap, uint16_t link)
 {
-	int gap = p->x > left ? 2 : 0;
+	const int x = p->x;
 
-	if (!*text || gap + text_cells(text) > pen_room(p))
-		return;
-	pen_put(p, STYLE_FAINT, gap ? ", " : "");
-	pen_put(p, style, text);
+	if (text_cells(sign) + 1 + text_cells(meaning) > pen_room(p))
+		return false;
+	pen_put(p, style, sign);
+	pen_putf(p, STYLE_FAINT, " %s", meaning);
+	grid_link(p->g, x, p->y, p->x - x, link);
+	pen_skip(p, gap);
+	return true;
 }
 
 void sb_add_first_words(struct strbuf *sb, const char *text, int cells, bool ascii)

@@ -120,7 +120,7 @@ void list_link(const struct list *l, struct grid *g, struct rect r, size_t i)
 		grid_link(g, r.x, y + row, r.w, (uint16_t)(LINK_ROW + (i - l->top)));
 }
 
-void list_mark(const struct list *l, struct grid *g, struct rect r, size_t i, bool focused)
+void list_mark(const struct list *l, struct grid *g, struct rect r, size_t i)
 {
 	int y = list_row_y(l, r, i);
 
@@ -128,8 +128,6 @@ void list_mark(const struct list *l, struct grid *g, struct rect r, size_t i, bo
 	if (i != l->cur)
 		return;
 	grid_put(g, r.x, y, 1, STYLE_STRONG, glyph(g->ascii, GLYPH_SELECTED));
-	if (!focused)
-		return;
 	for (int row = 0; row < l->item_rows; row++)
 		grid_select(g, r.x, y + row, g->w - r.x);
 	if (!l->item_rows)

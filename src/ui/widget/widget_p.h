@@ -95,8 +95,8 @@ static inline bool list_was_moved(const struct list *l)
 /* Makes a click on row `i` select it. */
 void list_link(const struct list *l, struct grid *g, struct rect r, size_t i);
 
-/* Links row `i` and draws the marker if it is selected. With the focus, also highlights it. */
-void list_mark(const struct list *l, struct grid *g, struct rect r, size_t i, bool focused);
+/* Links row `i` and marks and highlights it if it is selected. */
+void list_mark(const struct list *l, struct grid *g, struct rect r, size_t i);
 
 /*
  * Draws "13 of 681, 658 more below" under the rows if they don't all fit, or "↓ 51 more" on a
@@ -243,8 +243,9 @@ char *short_number(uint32_t n, char out[16]);
 __attribute__((format(printf, 2, 3)))
 void pen_hint(struct pen *p, const char *fmt, ...);
 
-/* Draws ", 2 of 3 up" if it fits completely. `left`: where the first clause of the row begins. */
-void pen_put_clause(struct pen *p, int left, enum text_style style, const char *text);
+/* Draws a key or a sign, its faint meaning and a gap. Returns false if they don't fit. */
+bool pen_put_entry(struct pen *p, enum text_style style, const char *sign, const char *meaning,
+                   int gap, uint16_t link);
 
 /* ---- names of keys ---- */
 

@@ -38,6 +38,8 @@ void move_hold_first(struct ui *ui, enum move_task task, uint32_t column);
  * such option; the column is chosen anyway.
  */
 bool move_aim_at(struct ui *ui, domain_id d);
+/* Requires that the column has options. */
+size_t index_of_aimed_option(const struct pending_move *move);
 /* Shows which keys make and cancel the edit. */
 void move_say_how_to_end(struct ui *ui);
 /*

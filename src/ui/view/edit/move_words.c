@@ -206,16 +206,6 @@ static domain_id edited_machine(const struct replica_edit *e)
 	return e->to == NO_DOMAIN ? e->from : e->to;
 }
 
-static size_t index_of_aimed_option(const struct pending_move *move)
-{
-	size_t i = 0;
-
-	while (move->options.at[i].to != move->edit.to ||
-	       move->options.at[i].replica != move->edit.replica)
-		i++;
-	return i;
-}
-
 /* Adds "node: c1 [c2] c3 c4", or "node 2 of 40" if that needs more than `cells`. */
 static void add_options(struct strbuf *sb, const struct ui *ui, int cells)
 {
@@ -236,22 +226,19 @@ static void add_options(struct strbuf *sb, const struct ui *ui, int cells)
 static const char *const drop_words[] = {
 	[PENDING_MOVE] = "drop", [PENDING_ADD] = "add", [PENDING_REMOVE] = "remove"};
 
-#define KEY_GAP 3
-
 /* Draws a key and its label if they fit. A touch screen has only the label, as a button. */
 static void put_move_key(const struct ui *ui, struct pen *p, const char *command, const char *keys,
                          const char *label)
 {
-	int x = p->x;
+	const int x = p->x;
 
-	if (!ui->touch && text_cells(keys) + 1 + text_cells(label) <= pen_room(p)) {
-		pen_put(p, STYLE_KEY, keys);
-		pen_putf(p, STYLE_FAINT, " %s", label);
-	} else if (ui->touch && text_cells(label) <= pen_room(p)) {
+	if (!ui->touch) {
+		pen_put_entry(p, STYLE_KEY, keys, label, KEY_GAP, link_to_command(ui, command));
+	} else if (text_cells(label) <= pen_room(p)) {
 		pen_putf(p, STYLE_STRONG, "%c%s", ascii_upper(*label), label + 1);
+		ui_link_command(ui, p->g, x, p->y, p->x - x, command);
+		pen_skip(p, KEY_GAP);
 	}
-	ui_link_command(ui, p->g, x, p->y, p->x - x, command);
-	pen_skip(p, p->x > x ? KEY_GAP : 0);
 }
 
 void put_move_keys(const struct ui *ui, struct pen *p)

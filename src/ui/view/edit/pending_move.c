@@ -102,17 +102,23 @@ static void move_aside(struct ui *ui, int by)
 	}
 }
 
+size_t index_of_aimed_option(const struct pending_move *move)
+{
+	size_t i = 0;
+
+	while (move->options.at[i].to != move->edit.to ||
+	       move->options.at[i].replica != move->edit.replica)
+		i++;
+	return i;
+}
+
 static void move_in_column(struct ui *ui, int by)
 {
 	struct pending_move *move = &ui->pending_move;
-	size_t n = move->options.len;
+	const size_t n = move->options.len;
 
-	for (size_t i = 0; i < n; i++)
-		if (move->options.at[i].to == move->edit.to &&
-		    move->options.at[i].replica == move->edit.replica) {
-			move->edit = move->options.at[(i + n + (size_t)by) % n];
-			return;
-		}
+	if (n)
+		move->edit = move->options.at[(index_of_aimed_option(move) + n + (size_t)by) % n];
 }
 
 /* ---- picking up and putting down ---- */

@@ -128,20 +128,6 @@ static bool split_lines(const char *text, struct arena *arena, text_lines *ret)
 	return !*text;
 }
 
-static void write_note(struct lines *ls, const char *note, int width)
-{
-	while (*note) {
-		CLEANUP(sb_release) struct strbuf clean = {0};
-		size_t len = strcspn(note, "\n");
-
-		sb_add_clean(&clean, note, len);
-		lines_wrap(ls, NO_PLACE, STYLE_NOTICE, 0, width, sb_text(&clean));
-		note += len + (note[len] == '\n');
-	}
-	if (ls->all.len)
-		lines_begin(ls, NO_PLACE);
-}
-
 /* The rest of a long line must not look like a line of the file. */
 static void wrap_with_indent(struct lines *ls, int width)
 {
@@ -157,11 +143,15 @@ static void wrap_with_indent(struct lines *ls, int width)
 static void write_offer(struct saving *s, int width)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	CLEANUP(vec_release) text_lines lines = {0};
+	CLEANUP(vec_release) text_lines notes = {0}, lines = {0};
 	const bool is_whole = split_lines(sb_text(&s->offer.text), &arena, &lines);
 
 	lines_clear(&s->lines);
-	write_note(&s->lines, sb_text(&s->offer.note), width);
+	split_lines(sb_text(&s->offer.note), &arena, &notes);
+	VEC_EACH(note, &notes)
+		lines_wrap(&s->lines, NO_PLACE, STYLE_NOTICE, 0, width, *note);
+	if (notes.len)
+		lines_begin(&s->lines, NO_PLACE);
 	for (size_t i = 0; i < lines.len; i++) {
 		lines_begin(&s->lines, NO_PLACE);
 		if (s->offer.is_patch)

@@ -17,19 +17,11 @@ static bool find_domain(const struct ui *ui, const char *name, size_t len, place
 	       *ret < ui->m->ndomains;
 }
 
-static void zoom_out_to(struct ui *ui, domain_id d)
-{
-	bool is_zoomed = true;
-
-	while (is_zoomed && !domain_contains(ui->m, grid_columns(ui)->within, d))
-		is_zoomed = ui->views[VIEW_REPLICAS]->back(ui);
-}
-
 static void aim_by_name(struct ui *ui, domain_id d)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	zoom_out_to(ui, d);
+	grid_zoom_out_to(ui, d);
 	if (move_aim_at(ui, d))
 		return;
 	sb_add_phrase(&text, ui->m, "%s in {place %u}.", why_no_edit(ui), d);
@@ -75,7 +67,7 @@ static void pick_up_by_name(struct ui *ui, enum move_task task, const char *text
 		ui_say(ui, "It has no replica there.");
 		return;
 	}
-	zoom_out_to(ui, named.place);
+	grid_zoom_out_to(ui, named.place);
 	move_hold_first(ui, task, grid_columns(ui)->of[named.place].first);
 	if (move_is_pending(ui) && (task == PENDING_ADD || to != NO_PLACE))
 		aim_by_name(ui, task == PENDING_ADD ? named.place : to);

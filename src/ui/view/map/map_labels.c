@@ -147,25 +147,14 @@ const char *map_close_sign(const struct ui *ui, const struct tree_row *row)
 	return is_close ? glyph(ui->ascii, GLYPH_WEAK) : "";
 }
 
-/* Draws an entry of a legend, if it fits. */
-static void put_sign_and_meaning(struct pen *p, enum text_style style, const char *sign,
-                                 const char *meaning)
-{
-	if (text_cells(sign) + 1 + text_cells(meaning) > pen_room(p))
-		return;
-	pen_put(p, style, sign);
-	pen_putf(p, STYLE_FAINT, " %s", meaning);
-	pen_skip(p, 2);
-}
-
 void put_legend_of_marks(const struct ui *ui, struct pen *p)
 {
 	const struct replica_tally all = tally_of_marks(ui);
 
 	for (enum replica_state state = 0; state < REPLICA_STATES; state++)
 		if (all.of[state])
-			put_sign_and_meaning(p, style_of_replica(state), sign_of_replica(ui, state),
-			                     replica_state_words[state]);
+			pen_put_entry(p, style_of_replica(state), sign_of_replica(ui, state),
+			              replica_state_words[state], 2, 0);
 }
 
 void put_scrolled_count(struct pen *p, const struct list *l)

@@ -141,12 +141,8 @@ static void put_now(const struct ui *ui, struct pen *p, const struct shard_row *
 	struct verdict v = verdict_of_shard(&arena, ui, row);
 
 	v.data = (struct cell_text){"", ""};
-	const struct placed_verdict placed = place_verdict(
-		&arena, ui, &v, (struct verdict_room){p->x, p->x, .end = p->end});
-
-	put_placed_verdict(p->g, p->y, &placed);
-	pen_skip(p, placed.end - p->x);
-	pen_put(p, STYLE_AT_RISK, placed.ndetails < v.ndetails ? "?" : "");
+	if (!put_verdict(ui, p, &v))
+		pen_put(p, STYLE_AT_RISK, "?");
 }
 
 static void put_quorum(const struct ui *ui, struct pen *p, const struct shard_row *row)

@@ -548,9 +548,9 @@ static void draw_narrow_title(const struct ui *ui, struct pen p)
 	grid_put(p.g, end, p.y, p.end - end, STYLE_LINK, link);
 	ui_link_command(ui, p.g, end, p.y, p.end - end, "filter");
 	p.end = end - 1;
-	pen_put_clause(&p, left, STYLE_FAINT, sb_text(&count));
+	pen_hint(&p, "%s", sb_text(&count));
 	if (gs->nshown > 1)
-		pen_put_clause(&p, left, STYLE_FAINT, order_names[gs->order_by]);
+		pen_hint(&p, "%s%s", p.x > left ? ", " : "", order_names[gs->order_by]);
 }
 
 /* On wide screens, its row has the headings. */
