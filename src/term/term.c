@@ -302,11 +302,6 @@ static int64_t time_until_input_expires(const struct terminal_session *s)
 
 /* ---- main loop ---- */
 
-static int at_most(int n, int most)
-{
-	return n < most ? n : most;
-}
-
 static bool get_window_size(struct winsize *ret)
 {
 	return ioctl(STDOUT_FILENO, TIOCGWINSZ, ret) == 0 && ret->ws_row && ret->ws_col;
@@ -320,9 +315,9 @@ static void set_size_variables(const struct winsize *ws)
 {
 	char text[16];
 
-	snprintf(text, sizeof(text), "%d", at_most(ws->ws_row, UI_MAX_H));
+	snprintf(text, sizeof(text), "%d", MIN(ws->ws_row, UI_MAX_H));
 	setenv("LINES", text, 1);
-	snprintf(text, sizeof(text), "%d", at_most(ws->ws_col, UI_MAX_W));
+	snprintf(text, sizeof(text), "%d", MIN(ws->ws_col, UI_MAX_W));
 	setenv("COLUMNS", text, 1);
 }
 
@@ -334,9 +329,9 @@ static void follow_size(struct terminal_session *s)
 	if (!get_window_size(&ws))
 		ws = (struct winsize){.ws_row = (unsigned short)LINES,
 		                      .ws_col = (unsigned short)COLS};
-	if (at_most(ws.ws_row, UI_MAX_H) != LINES || at_most(ws.ws_col, UI_MAX_W) != COLS) {
+	if (MIN(ws.ws_row, UI_MAX_H) != LINES || MIN(ws.ws_col, UI_MAX_W) != COLS) {
 		set_size_variables(&ws);
-		resizeterm(at_most(ws.ws_row, UI_MAX_H), at_most(ws.ws_col, UI_MAX_W));
+		resizeterm(MIN(ws.ws_row, UI_MAX_H), MIN(ws.ws_col, UI_MAX_W));
 	}
 	if (ws.ws_col != s->w || ws.ws_row != s->h) {
 		run_effect(s, ui_update(s->ui, &(struct event){

@@ -258,7 +258,6 @@ void document_add_forecast_rows(struct document *doc, const struct outcome_table
 		document_add_row_of_line(doc, at->line, at->depth, &form);
 		struct document_row *row = &doc->rows.at[doc->rows.len - 1];
 
-		row->service = at->line->service + 1;
 		row->cells[0].tone = shown_flags(at->line, form.tense) ? TONE_PLAIN : TONE_FAINT;
 		is_shown[at->line - t->lines.at] = true;
 	}

@@ -8,7 +8,7 @@
 static void pack_row(struct packer *p, struct document_row *row)
 {
 	PACK_FIELDS(p, FIELD(row->ncells), FIELD(row->depth), FIELD(row->is_part), FIELD(row->runs_on),
-	            FIELD(row->link.place), FIELD(row->link.target), FIELD(row->service));
+	            FIELD(row->link.place), FIELD(row->link.target));
 	ARRAY_EACH(cell, row->cells, row->ncells)
 		PACK_FIELDS(p, FIELD(cell->tone), FIELD(cell->text));
 }
