@@ -166,6 +166,18 @@ static inline uint32_t service_count_anti_affinity(const struct service *sv)
 	return sv->nspread + sv->napart;
 }
 
+/* Returns whether the service states a requirement of any kind. */
+static inline bool service_has_requirement(const struct service *sv)
+{
+	return sv->nsurvive || service_count_anti_affinity(sv) || sv->rpo.set || sv->rto.set ||
+	       sv->nload_requirements;
+}
+
+/* Iterates over pointers to the places of all replicas of a service, shard by shard. */
+#define SERVICE_PLACES_EACH(place, m, sv) \
+	for (const domain_id *place = shard_places((m), (sv)->first_shard); \
+	     place < shard_places((m), (sv)->first_shard + (sv)->nshards); place++)
+
 /* Returns the name that advice uses for `spread`: the service's own, or else that of the file. */
 static inline const char *service_spread_key(const struct service *sv)
 {
@@ -244,6 +256,9 @@ static inline bool need_is_storage(const struct service *sv, const struct need *
 	       (need->mode == NEED_PASS || need->mode == NEED_DOWN);
 }
 
+/* Returns whether `needed` is a direct dependency of the service. */
+bool service_needs(const struct service *sv, uint32_t needed);
+
 /* Returns the first dependency that is the storage of a service and has data, or NULL. */
 const struct need *service_first_storage(const struct model *m, const struct service *sv);
 /* Adds all services that need a marked one, directly or not, to `marked`, [nservices]. */
@@ -266,8 +281,8 @@ uint32_t service_owner(const struct model *m, uint32_t service);
  * cluster of an availability group; or NO_SERVICE.
  */
 uint32_t service_own_votes(const struct model *m, const struct service *sv);
-/* Returns whether the file lists a standby in any shard of a service. */
-bool service_has_standby(const struct model *m, const struct service *sv);
+/* Returns whether the file lists a standby in any shard of a service. */ bool service_has_role(
+	const struct model *m, const struct service *sv, enum role role);
 /*
  * Returns whether a service is implied, and only decides whether the replicas of its owner are up,
  * as "table (azs)" does for each region. People see only its effect on the owner.

@@ -151,6 +151,16 @@ static inline bool place_is_external(const struct model *m, place_id p)
 {
 	return p >= m->ndomains && m->shared[p - m->ndomains].is_external;
 }
+
+/* Returns whether a place is a shared domain whose failure only disconnects its members. */
+static inline bool place_is_network(const struct model *m, place_id p)
+{
+	return p >= m->ndomains && m->shared[p - m->ndomains].apart;
+}
+/* Returns whether any shared domain is such a network. */
+bool model_has_networks(const struct model *m);
+/* Returns whether there are shared domains besides those that stand for external services. */
+bool model_has_own_shared_domains(const struct model *m);
 /*
  * Returns the *ret_n members of a shared domain. For a topology domain, returns the pointer `p`
  * itself as a list of one.

@@ -41,7 +41,7 @@ static bool shared_domains_match(const struct analysis *a, const struct placemen
 			cells += covered;
 		}
 	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
-		for (uint16_t i = 0; !is_network(m, p) && i < f->n; i++)
+		for (uint16_t i = 0; !place_is_network(m, p) && i < f->n; i++)
 			cells -= place_covers_all_leaves(m, p, places[i]);
 	return agrees && !cells;
 }

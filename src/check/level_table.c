@@ -6,14 +6,6 @@
 
 /* ---- columns ---- */
 
-static bool has_shared_domains(const struct model *m)
-{
-	ARRAY_EACH(shared, m->shared, m->nshared)
-		if (!shared->is_external)
-			return true;
-	return false;
-}
-
 /* If there are too many levels, those without a requirement go first, and the widest of them. */
 static void choose_levels(struct level_table *t)
 {
@@ -25,7 +17,7 @@ static void choose_levels(struct level_table *t)
 	for (uint32_t level = m->nlevels; level > 0; level--)
 		if (m->level_count[level])
 			vec_push(&levels, (uint8_t)level);
-	if (has_shared_domains(m))
+	if (model_has_own_shared_domains(m))
 		vec_push(&levels, LEVEL_SHARED);
 	ARRAY_EACH(sv, m->services, m->nservices)
 		survive_levels(sv, &required);

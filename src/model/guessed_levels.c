@@ -31,10 +31,9 @@ static void mark_counted_levels(const struct model *m, const struct service *sv,
 static void mark_required_levels(const struct service *sv, bool used[MAX_LEVELS + 1])
 {
 	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
-		ARRAY_EACH(step, requirement->steps, requirement->nsteps)
-			ARRAY_EACH(term, step->terms, step->nterms)
-				if (term->level != LEVEL_SHARED)
-					used[term->level] = true;
+		SURVIVE_TERMS_EACH(term, requirement)
+			if (term->level != LEVEL_SHARED)
+				used[term->level] = true;
 	ARRAY_EACH(requirement, sv->spread, sv->nspread)
 		if (requirement->level != LEVEL_SHARED)
 			used[requirement->level] = true;

@@ -21,9 +21,8 @@ bool lesson_has_writes(const struct model *m)
 static bool is_needed(const struct model *m, uint32_t service)
 {
 	ARRAY_EACH(sv, m->services, m->nservices)
-		ARRAY_EACH(need, sv->needs, sv->nneeds)
-			if (need->service == service)
-				return true;
+		if (service_needs(sv, service))
+			return true;
 	return false;
 }
 

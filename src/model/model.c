@@ -102,6 +102,22 @@ bool place_supplies(const struct model *m, place_id p, domain_id d)
 	return false;
 }
 
+bool model_has_networks(const struct model *m)
+{
+	ARRAY_EACH(shared, m->shared, m->nshared)
+		if (shared->apart)
+			return true;
+	return false;
+}
+
+bool model_has_own_shared_domains(const struct model *m)
+{
+	ARRAY_EACH(shared, m->shared, m->nshared)
+		if (!shared->is_external)
+			return true;
+	return false;
+}
+
 uint32_t service_own_votes(const struct model *m, const struct service *sv)
 {
 	ARRAY_EACH(need, sv->needs, sv->sem.arbiter_votes == ARBITERS_ABSTAIN ? sv->nneeds : 0)
@@ -115,10 +131,18 @@ uint32_t service_owner(const struct model *m, uint32_t service)
 	return m->services[service].implied ? m->services[service].owner : service;
 }
 
-bool service_has_standby(const struct model *m, const struct service *sv)
+bool service_has_role(const struct model *m, const struct service *sv, enum role role)
 {
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (memchr(shard_roles(m, shard), ROLE_STANDBY, shard_size(m, shard)))
+		if (memchr(shard_roles(m, shard), role, shard_size(m, shard)))
+			return true;
+	return false;
+}
+
+bool service_needs(const struct service *sv, uint32_t needed)
+{
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (need->service == needed)
 			return true;
 	return false;
 }
@@ -223,6 +247,14 @@ uint32_t shard_count_members(const struct model *m, uint32_t shard)
 	ARRAY_EACH(role, shard_roles(m, shard), shard_size(m, shard))
 		n += *role != ROLE_BACKUP;
 	return n;
+}
+
+bool shard_has_place(const struct model *m, uint32_t shard, domain_id d)
+{
+	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
+		if (*place == d)
+			return true;
+	return false;
 }
 
 uint32_t model_count_own_services(const struct model *m)

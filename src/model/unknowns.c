@@ -267,7 +267,7 @@ bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id
 	if (u->location.is_skipped_level &&
 	    (!place_is_hidden(m, p) || domain_written_parent(m, p) != area))
 		return false;
-	if (p >= m->ndomains && m->shared[p - m->ndomains].apart)
+	if (place_is_network(m, p))
 		return false;
 	ARRAY_EACH(d, domains, n)
 		if (m->domains[*d].level == u->location.level && domain_contains(m, area, *d))

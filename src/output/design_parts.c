@@ -115,14 +115,6 @@ static void add_level_name(struct strbuf *sb, const struct model *m, uint32_t le
 	sb_add_level_word(sb, m, (uint8_t)level, true);
 }
 
-static bool has_own_shared_domains(const struct model *m)
-{
-	ARRAY_EACH(shared, m->shared, m->nshared)
-		if (!shared->is_external)
-			return true;
-	return false;
-}
-
 bool add_skipped_levels(struct document *doc, const struct level_set *levels)
 {
 	CLEANUP(vec_release) named_ids skipped = {0};
@@ -130,7 +122,7 @@ bool add_skipped_levels(struct document *doc, const struct level_set *levels)
 	for (uint32_t level = 1; level <= doc->model->nlevels; level++)
 		if (!levels->has[level] && !level_is_unused(doc->model, level))
 			vec_push(&skipped, level);
-	if (!levels->has[level_index(LEVEL_SHARED)] && has_own_shared_domains(doc->model))
+	if (!levels->has[level_index(LEVEL_SHARED)] && model_has_own_shared_domains(doc->model))
 		vec_push(&skipped, LEVEL_SHARED);
 	if (skipped.len)
 		document_line(doc, LABEL_NOT_CHECKED, "failures of %s",

@@ -11,7 +11,6 @@
 #include "analysis/destination_rank.h"
 #include "analysis/revive/losses.h"
 
-typedef VEC(struct action) action_list;
 typedef unsigned recovery_action_set; /* 1 << enum recovery_action */
 
 static inline const struct model *model_of_state(const struct state *s)

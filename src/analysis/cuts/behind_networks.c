@@ -19,7 +19,7 @@ static bool ignores_size_of_sides(const struct model *m, const struct service *s
 	if (semantics_serve_on_each_side(&sv->sem))
 		return true;
 	return fits_one_side_only(&sv->sem.quorums.write) && !sv->formulas && !sv->sem.has_fallback &&
-	       !service_has_standby(m, sv);
+	       !service_has_role(m, sv, ROLE_STANDBY);
 }
 
 static bool has_start_need(const struct service *sv)
@@ -85,7 +85,7 @@ static uint64_t count_isolated_by(const struct model *m, place_id p)
 	const domain_id *members = place_listed_domains(m, &p, &n);
 	uint64_t sum = 0;
 
-	ARRAY_EACH(d, members, is_network(m, p) ? n : 0)
+	ARRAY_EACH(d, members, place_is_network(m, p) ? n : 0)
 		sum += m->domains[*d].end - *d;
 	return sum;
 }
@@ -103,7 +103,7 @@ static bool is_network_to_try(const struct failure_trial *t, place_id p)
 {
 	const struct model *m = t->a->model;
 
-	return is_network(m, p) && level_set_has(t->levels, m, p) && place_can_fail(t->a, p);
+	return place_is_network(m, p) && level_set_has(t->levels, m, p) && place_can_fail(t->a, p);
 }
 
 /* Adds the networks around and inside the members of one that has failed. */
@@ -118,7 +118,7 @@ static void add_overlapping_networks(const struct failure_trial *t, place_id fai
 	ARRAY_EACH(d, members, n)
 		places_around(t->a, t->levels, *d, &around);
 	VEC_EACH(p, &around)
-		if (is_network(m, *p))
+		if (place_is_network(m, *p))
 			vec_push(ret, *p);
 }
 
@@ -130,7 +130,7 @@ static void add_networks_that_reorder_sides(const struct failure_trial *t, uint3
 	uint64_t isolated = 0;
 
 	VEC_EACH(p, &t->failed) {
-		if (!is_network(m, *p))
+		if (!place_is_network(m, *p))
 			continue;
 		isolated += count_isolated_by(m, *p);
 		add_overlapping_networks(t, *p, ret);

@@ -180,7 +180,7 @@ static bool list_slow_replicas(const struct slow_shard *x, const struct shard_wh
 		for (uint16_t i = 0; i < w->nreplicas; i++) {
 			if (!w->replicas[i].live || !place_supplies(m, p, x->scene.places[i]))
 				continue;
-			if (p >= m->ndomains && m->shared[p - m->ndomains].apart)
+			if (place_is_network(m, p))
 				return false;
 			ret[i] = GONE_DOWN;
 		}

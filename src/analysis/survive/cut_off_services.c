@@ -11,7 +11,7 @@ static bool find_cutting_network(struct failure_sequence *q)
 	place_id *found = q->context;
 
 	VEC_EACH(failure, &q->failed) {
-		if (!is_network(q->a->model, failure->place))
+		if (!place_is_network(q->a->model, failure->place))
 			continue;
 		q->evaluated += sv->nshards;
 		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)

@@ -67,7 +67,7 @@ static void drop_covered_candidates(struct failure_sequence *q)
 static bool may_fail_network(const struct failure_sequence *q)
 {
 	VEC_EACH(p, &q->candidates)
-		if (is_network(q->a->model, *p))
+		if (place_is_network(q->a->model, *p))
 			return requires_shared(q->requirement);
 	return false;
 }
@@ -380,7 +380,7 @@ static bool failed_before(const struct failure_sequence *q, size_t i)
 
 	ARRAY_EACH(f, q->failed.at, i)
 		if (f->place == p ||
-		    (p < m->ndomains && !is_network(m, f->place) && place_covers(m, f->place, p)))
+		    (p < m->ndomains && !place_is_network(m, f->place) && place_covers(m, f->place, p)))
 			return true;
 	return false;
 }

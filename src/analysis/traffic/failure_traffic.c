@@ -291,7 +291,8 @@ static void list_failures(struct traffic_work *w)
 	w->failure_of[ROOT] = NO_FAILURE;
 	for (place_id p = 1; p < places; p++) {
 		w->failure_of[p] = p < m->ndomains ? w->failure_of[m->domains[p].parent] : NO_FAILURE;
-		if (!level_set_lists(&w->levels, m, p) || is_network(m, p) || !place_can_fail(w->a, p))
+		if (!level_set_lists(&w->levels, m, p) || place_is_network(m, p) ||
+		    !place_can_fail(w->a, p))
 			continue;
 		w->failure_of[p] = w->ret->nfailures;
 		w->ret->failures[w->ret->nfailures++] =

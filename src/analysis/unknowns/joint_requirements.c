@@ -119,7 +119,7 @@ static void add_missed_in_analysis(struct requirement_search *x, const struct re
 
 static bool may_have_networks(const struct model *m, const unknown_list *unknowns)
 {
-	return has_network_domains(m) || unknowns_have_kind(unknowns, INTERPRET_APART);
+	return model_has_networks(m) || unknowns_have_kind(unknowns, INTERPRET_APART);
 }
 
 static void try_reading(struct requirement_search *x, const struct reading *reading)

@@ -65,7 +65,7 @@ static bool disturbs(const struct watched_shard *w, const struct action *a)
 /* Rule 2. Draining a network is a partition. */
 static bool is_failure(const struct watched_shard *w, const struct action *a)
 {
-	return disturbs(w, a) && (a->verb != VERB_DRAIN || is_network(w->m, a->place));
+	return disturbs(w, a) && (a->verb != VERB_DRAIN || place_is_network(w->m, a->place));
 }
 
 static bool brings_back_member(const struct watched_shard *w, const struct action *a)

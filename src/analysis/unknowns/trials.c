@@ -525,14 +525,6 @@ static bool has_lost_further_member(const struct round *r, const struct state *s
 	return false;
 }
 
-static bool needs_service(const struct service *sv, uint32_t needed)
-{
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (need->service == needed)
-			return true;
-	return false;
-}
-
 /*
  * Adds the users of a quorum that the file lacks, if it stops with machines of unknown location or
  * state. They may keep running, but answers that assume the quorum would no longer be true.
@@ -548,7 +540,7 @@ static void add_if_quorum_is_lost(const struct round *r, const struct trial_ques
 		const struct service *sv = &r->model->services[v];
 
 		if ((c->only.service != NO_SERVICE && v != c->only.service) ||
-		    !needs_service(sv, model_service_of(r->model, shard)))
+		    !service_needs(sv, model_service_of(r->model, shard)))
 			continue;
 		for (uint32_t own = sv->first_shard; own < sv->first_shard + sv->nshards; own++)
 			if (outcome_is_running(state_outcome(c->stated, own)))

@@ -281,7 +281,6 @@ void compare_requirement(const struct interpreted_analysis *under, const unknown
                          uncertain_requirements *ret);
 /* Begins a round at the start of an analysis, and returns its own. Free that before round_end(). */
 struct analysis *round_begin_analysis(struct round *r, struct analysis *a);
-bool has_network_domains(const struct model *m);
 /* Returns whether an unknown is open, and a gap that failures can meet. */
 bool is_gap_in_failures(const struct unknown *u);
 /*

@@ -276,14 +276,6 @@ static void list_missed_with_other_levels(struct analysis *a, const bool *wanted
 			compare_service(&(struct interpreted_analysis){a, a, NULL}, guess, service, ret);
 }
 
-bool has_network_domains(const struct model *m)
-{
-	for (uint32_t i = 0; i < m->nshared; i++)
-		if (m->shared[i].apart)
-			return true;
-	return false;
-}
-
 /* Lists the requirements that a partition breaks if an unlisted quorum is on its other side. */
 static void list_missed_on_a_tie(struct analysis *a, const bool *wanted,
                                  uncertain_requirements *ret)
@@ -291,7 +283,7 @@ static void list_missed_on_a_tie(struct analysis *a, const bool *wanted,
 	CLEANUP(vec_release) unknown_list quorums = {0};
 	round_list rounds = {0};
 
-	if (!has_network_domains(a->model))
+	if (!model_has_networks(a->model))
 		return;
 	unknowns_list_open(a->model, &quorums);
 	VEC_KEEP(u, &quorums, unknown_is_unlisted_quorum(*u));

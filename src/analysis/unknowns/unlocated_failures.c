@@ -132,14 +132,10 @@ static bool try_with_unlocated(struct failure_sequence *q)
 static bool has_unlocated_replica(const struct model *m, const service_list *services,
                                   const struct unknown *u)
 {
-	VEC_EACH(service, services) {
-		const struct service *sv = &m->services[*service];
-		const uint32_t end = m->first_replica[sv->first_shard + sv->nshards];
-
-		for (uint32_t i = m->first_replica[sv->first_shard]; i < end; i++)
-			if (unknown_has_machine_around(m, u, m->replicas[i]))
-				return true;
-	}
+	VEC_EACH(service, services)
+		SERVICE_PLACES_EACH(d, m, &m->services[*service])
+	if (unknown_has_machine_around(m, u, *d))
+		return true;
 	return false;
 }
 
@@ -163,12 +159,12 @@ static const struct unknown *find_widening_unknown(const struct unlocated_trial 
 static const struct unknown *find_bare_replica(const struct model *m, uint32_t service)
 {
 	const struct unknown *u = service_unknown_machines(m, service);
-	const struct service *sv = &m->services[service];
-	const uint32_t end = m->first_replica[sv->first_shard + sv->nshards];
 
-	for (uint32_t i = m->first_replica[sv->first_shard]; u && i < end; i++)
-		if (domain_is_bare(m, m->replicas[i]))
-			return u;
+	if (!u)
+		return NULL;
+	SERVICE_PLACES_EACH(d, m, &m->services[service])
+	if (domain_is_bare(m, *d))
+		return u;
 	return NULL;
 }
 
@@ -242,15 +238,14 @@ static bool may_lose_vague_supply(const struct analysis *a, const struct service
                                   const struct survive_requirement *requirement)
 {
 	const struct model *m = a->model;
-	const uint32_t *first = &m->first_replica[sv->first_shard];
 
 	ARRAY_EACH(s, m->shared, m->nshared) {
 		if (!s->partner || !can_take_whole_pair(a, requirement, s->partner))
 			continue;
 		ARRAY_EACH(d, s->redundant, s->nredundant)
-			for (uint32_t i = *first; i < first[sv->nshards]; i++)
-				if (m->replicas[i] != *d && domain_contains(m, m->replicas[i], *d))
-					return true;
+			SERVICE_PLACES_EACH(place, m, sv)
+		if (*place != *d && domain_contains(m, *place, *d))
+			return true;
 	}
 	return false;
 }

@@ -7,7 +7,7 @@
 static bool takes_machines_down(const struct model *m, const struct action *a)
 {
 	return a->verb == VERB_STOP ||
-	       ((a->verb == VERB_KILL || a->verb == VERB_DRAIN) && !is_network(m, a->place));
+	       ((a->verb == VERB_KILL || a->verb == VERB_DRAIN) && !place_is_network(m, a->place));
 }
 
 /* Returns the effects of a `heal` without a place, which ends whatever earlier steps have begun. */
@@ -20,7 +20,7 @@ static uint32_t effects_of_healing_all(const struct state *before)
 		ARRAY_EACH(a, state_step_at(before, i)->actions, state_step_at(before, i)->nactions)
 			effects |= (uint32_t)takes_machines_down(m, a) << VERB_HEAL;
 	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
-		if (is_network(m, p) && state_mark(before, p) != MARK_NONE)
+		if (place_is_network(m, p) && state_mark(before, p) != MARK_NONE)
 			effects |= 1u << VERB_JOIN;
 	return effects;
 }
@@ -40,7 +40,7 @@ static uint32_t effects_of(const struct state *before, const struct action *a)
 		return own;
 	const uint32_t as_network = 1u << (a->verb == VERB_HEAL ? VERB_JOIN : VERB_ISOLATE);
 
-	if (is_network(m, a->place))
+	if (place_is_network(m, a->place))
 		return as_network;
 	return m->shared[a->place - m->ndomains].may_be_apart ? own | as_network : own;
 }
@@ -70,12 +70,9 @@ static bool has_uncertain_machine(const struct state *s, place_id p, const struc
 
 static bool has_replica_in(const struct model *m, uint32_t service, place_id p)
 {
-	const struct service *sv = &m->services[service];
-
-	for (uint32_t i = m->first_replica[sv->first_shard];
-	     i < m->first_replica[sv->first_shard + sv->nshards]; i++)
-		if (place_covers(m, p, m->replicas[i]))
-			return true;
+	SERVICE_PLACES_EACH(d, m, &m->services[service])
+	if (place_covers(m, p, *d))
+		return true;
 	return false;
 }
 

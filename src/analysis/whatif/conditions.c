@@ -253,14 +253,6 @@ static void try_service(struct shard_replay *r, const struct model *m, const str
 
 /* ---- members that a restore has replaced ---- */
 
-static bool is_member_on(const struct model *m, uint32_t shard, domain_id d)
-{
-	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
-		if (*place == d)
-			return true;
-	return false;
-}
-
 static bool has_kept_its_disk(const struct shard_replay *r, domain_id d)
 {
 	for (size_t step = 0; step < r->nsteps; step++)
@@ -279,7 +271,7 @@ static void report_retired_members(struct shard_replay *r, uint32_t shard)
 		return;
 	ARRAY_EACH(place, shard_places(first, shard), shard_size(first, shard))
 		if (!state_gone(r->actual, *place) && has_kept_its_disk(r, *place) &&
-		    !is_member_on(engine_model(state_engine(r->actual)), shard, *place))
+		    !shard_has_place(engine_model(state_engine(r->actual)), shard, *place))
 			vec_push(&up, *place);
 	if (!up.len)
 		return;

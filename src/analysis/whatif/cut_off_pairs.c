@@ -85,7 +85,7 @@ static bool kill_pairs(struct pair_search *x, bool are_partners)
 	const place_id first = x->m->ndomains, end = first + x->m->nshared;
 
 	for (place_id network = first; network < end; network++) {
-		if (!is_network(x->m, network) || !can_fail(x, network))
+		if (!place_is_network(x->m, network) || !can_fail(x, network))
 			continue;
 		list_shards_behind(x, network);
 		for (place_id p = first; p < end && x->behind.len; p++) {

@@ -82,7 +82,7 @@ static bool can_cut_off(const struct state *s, place_id p)
 	const struct model *m = engine_model(state_engine(s));
 	const place_id partner = place_partner(m, p);
 
-	if (!is_network(m, p))
+	if (!place_is_network(m, p))
 		return false;
 	return m->shared[p - m->ndomains].nmembers || (partner && state_mark(s, partner) != MARK_NONE);
 }
@@ -124,7 +124,7 @@ void list_cut_off_services(const struct state *s, caveat_list *ret)
 
 	x.latest = xcalloc(x.m->nservices + 1ul, sizeof(*x.latest));
 	for (place_id p = x.m->ndomains; p < x.m->ndomains + x.m->nshared; p++)
-		if (is_network(x.m, p) && state_mark(s, p) != MARK_NONE)
+		if (place_is_network(x.m, p) && state_mark(s, p) != MARK_NONE)
 			add_cut_off_caveats(&x, s, p);
 	free(x.latest);
 	*ret = found.all;
@@ -152,7 +152,7 @@ static void kill_for_caveats(struct caveat_search *x, struct sweep *sweep, place
 	VEC_EACH(doubt, &doubts)
 		add_caveat(
 			x, (struct failure_caveat){doubt->service, p, CAVEAT_DOUBT, .unknown = doubt->unknown});
-	if (is_network(x->m, p))
+	if (place_is_network(x->m, p))
 		add_cut_off_caveats(x, then, p);
 }
 
@@ -203,9 +203,8 @@ static unsigned possible_caveats(const struct model *m)
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
 		if (unknown_is_open(u))
 			kinds |= 1u << CAVEAT_DOUBT;
-	ARRAY_EACH(s, m->shared, m->nshared)
-		if (s->apart)
-			kinds |= 1u << CAVEAT_CUT_OFF;
+	if (model_has_networks(m))
+		kinds |= 1u << CAVEAT_CUT_OFF;
 	return kinds;
 }
 

@@ -3,8 +3,6 @@
 
 #include "model/topology.h"
 
-typedef VEC(struct action) action_list;
-
 static bool is_return(const struct action *a)
 {
 	return a->verb == VERB_HEAL || a->verb == VERB_REPLACE;
@@ -34,7 +32,7 @@ static bool must_split(const struct model *m, const struct action *a, const plac
 {
 	if (a->place == NO_PLACE || (a->verb != VERB_KILL && a->verb != VERB_DRAIN && !is_return(a)))
 		return false;
-	if (a->place >= m->ndomains && m->shared[a->place - m->ndomains].apart)
+	if (place_is_network(m, a->place))
 		return false;
 	VEC_EACH(d, stuck)
 		if (*d != a->place && place_covers(m, a->place, *d))

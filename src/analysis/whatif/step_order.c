@@ -10,8 +10,6 @@
 #include "analysis/reasons/reasons.h"
 #include "engine/sweep.h"
 
-typedef VEC(struct action) step_actions;
-
 /* ---- trials ---- */
 
 static bool has_place(const place_list *places, place_id p)
@@ -38,18 +36,18 @@ static place_list list_changed_members(const struct shard_replay *r, uint8_t mas
 	return places;
 }
 
-static void add_actions_of(const struct step *step, step_actions *actions)
+static void add_actions_of(const struct step *step, action_list *actions)
 {
 	ARRAY_EACH(a, step->actions, step->nactions)
 		vec_push(actions, *a);
 }
 
-static void add_given_actions(const struct shard_replay *r, step_actions *actions)
+static void add_given_actions(const struct shard_replay *r, action_list *actions)
 {
 	add_actions_of(state_step_at(r->actual, r->step), actions);
 }
 
-static void take_actions(struct shard_replay *r, const step_actions *actions)
+static void take_actions(struct shard_replay *r, const action_list *actions)
 {
 	state_step(r->state, &(struct step){actions->at, (uint32_t)actions->len}, NULL);
 }
@@ -75,7 +73,7 @@ static struct action action_holding_back(const struct shard_replay *r, place_id 
 static struct data_amount loss_if_late(struct shard_replay *r, const place_id *late, size_t n)
 {
 	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(r->state);
-	CLEANUP(vec_release) step_actions early = {0};
+	CLEANUP(vec_release) action_list early = {0};
 
 	(void)sweep; /* it only undoes the steps */
 	add_given_actions(r, &early);
@@ -148,7 +146,7 @@ static struct data_amount find_urgent_members(struct shard_replay *r, const plac
  */
 static void try_race_with_waiting(struct shard_replay *r, place_id returning)
 {
-	CLEANUP(vec_release) step_actions early = {0};
+	CLEANUP(vec_release) action_list early = {0};
 	struct sweep sweep = sweep_begin(r->state);
 	struct action late = action_on(VERB_STOP, returning, NO_PLACE);
 
@@ -213,7 +211,7 @@ static bool ends_before_failover(const struct shard_replay *r)
 }
 
 /* Adds the actions that bring back everything that the step has drained. */
-static void add_returns(const struct shard_replay *r, step_actions *back)
+static void add_returns(const struct shard_replay *r, action_list *back)
 {
 	add_given_actions(r, back);
 	VEC_KEEP(a, back, a->verb == VERB_DRAIN);
@@ -234,7 +232,7 @@ static size_t find_return_of(const struct shard_replay *r, place_id leader)
 /* Takes the step that brings the leader back in two parts. After the last step, it adds one. */
 static void start_in_order(struct shard_replay *r, const struct joint_drain *drain, size_t step)
 {
-	CLEANUP(vec_release) step_actions early = {0};
+	CLEANUP(vec_release) action_list early = {0};
 	CLEANUP(vec_release) place_list late = {0};
 
 	if (step == r->nsteps)
@@ -269,7 +267,7 @@ static void take_later_steps_with_start(struct shard_replay *r, const struct joi
 static void fail_over(struct shard_replay *r, place_id leader)
 {
 	struct action promotion = action_on(VERB_ACCEPT, NO_PLACE, NO_PLACE);
-	CLEANUP(vec_release) step_actions back = {0};
+	CLEANUP(vec_release) action_list back = {0};
 
 	add_returns(r, &back);
 	vec_push(&back, action_on(VERB_DRAIN, leader, NO_PLACE));
@@ -284,7 +282,7 @@ static struct data_amount loss_if_early(struct shard_replay *r, const struct joi
                                         const place_id *early, size_t n)
 {
 	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(r->state);
-	CLEANUP(vec_release) step_actions rest = {0};
+	CLEANUP(vec_release) action_list rest = {0};
 
 	(void)sweep; /* it only undoes the steps */
 	if (n)

@@ -39,15 +39,10 @@ void evaluate_need_modes(const struct check *c)
 	}
 }
 
-static uint32_t service_number(const struct check *c)
-{
-	return (uint32_t)(c->sv - c->m->services);
-}
-
 /* Reports the first one. What it needs itself can be missing, too, but is only known then. */
 void evaluate_missing_needs(const struct check *c)
 {
-	const struct unknown *p = first_missing_need(c->m, service_number(c));
+	const struct unknown *p = first_missing_need(c->m, c->service);
 
 	if (!p)
 		return;
@@ -97,7 +92,7 @@ static bool is_about_unset_key(const struct check *c, const struct unknown *u)
 
 void evaluate_assumptions(const struct check *c)
 {
-	UNKNOWNS_EACH(u, c->m, service_number(c)) {
+	UNKNOWNS_EACH(u, c->m, c->service) {
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 		bool is_about_copies = unknown_counts_copies(u);
 
@@ -216,7 +211,7 @@ void evaluate_assumed_spread(const struct check *c)
 
 void evaluate_unused_settings(const struct check *c)
 {
-	UNKNOWNS_EACH(u, c->m, service_number(c)) {
+	UNKNOWNS_EACH(u, c->m, c->service) {
 		const struct assumed_setting *a = unknown_value(u)->setting;
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 

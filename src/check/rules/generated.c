@@ -20,24 +20,6 @@ struct machine_owners {
 	uint32_t right;  /* other machines */
 };
 
-static uint32_t first_replica_of(const struct model *m, const struct service *sv)
-{
-	return m->first_replica[sv->first_shard];
-}
-
-static uint32_t end_of_replicas(const struct model *m, const struct service *sv)
-{
-	return m->first_replica[sv->first_shard + sv->nshards];
-}
-
-static bool is_needed(const struct service *sv, uint32_t other)
-{
-	for (uint32_t i = 0; i < sv->nneeds; i++)
-		if (sv->needs[i].service == other)
-			return true;
-	return false;
-}
-
 /*
  * Sets the services that are listed on machines without a service of this system. Shards that are
  * generated anywhere say nothing about the machines that they are on.
@@ -50,15 +32,15 @@ static void find_listed(const struct check *c, uint32_t *other)
 	memset(other, 0xff, m->ndomains * sizeof(*other));
 	for (uint32_t s = 0; s < m->nservices; s++) {
 		const struct service *sv = &m->services[s];
-		bool same = !strcmp(sv->sem.system, c->sv->sem.system), needed = is_needed(c->sv, s);
+		bool same = !strcmp(sv->sem.system, c->sv->sem.system), needed = service_needs(c->sv, s);
 
-		for (uint32_t i = first_replica_of(m, sv);
-		     i < end_of_replicas(m, sv) && !sv->anywhere.line && !sv->implied; i++) {
-			domain_id d = m->replicas[i];
-
-			own[d] |= same;
-			if (other[d] == NO_SERVICE || !needed)
-				other[d] = s;
+		if (sv->anywhere.line || sv->implied)
+			continue;
+		SERVICE_PLACES_EACH(d, m, sv)
+		{
+			own[*d] |= same;
+			if (other[*d] == NO_SERVICE || !needed)
+				other[*d] = s;
 		}
 	}
 	for (domain_id d = 1; d < m->ndomains; d++)
@@ -89,7 +71,7 @@ static void keep_machines_with_needed(const struct check *c, struct machine_owne
 		if (c->m->domains[d].level == o->level && o->other[d] == NO_SERVICE)
 			table_add(&names, hash_of_kind(place_name(c->m, d)), 0);
 	for (domain_id d = 1; d < c->m->ndomains; d++)
-		if (o->other[d] != NO_SERVICE && is_needed(c->sv, o->other[d]) &&
+		if (o->other[d] != NO_SERVICE && service_needs(c->sv, o->other[d]) &&
 		    table_first(&names, hash_of_kind(place_name(c->m, d))) != TABLE_END)
 			o->other[d] = NO_SERVICE;
 }
@@ -99,14 +81,14 @@ static void find_owners(const struct check *c, struct machine_owners *ret)
 	const struct model *m = c->m;
 
 	*ret = (struct machine_owners){
-		.level = m->domains[m->replicas[first_replica_of(m, c->sv)]].level,
+		.level = m->domains[*shard_places(m, c->sv->first_shard)].level,
 		.other = xcalloc(m->ndomains, sizeof(*ret->other)),
 		.used = xcalloc(m->ndomains, sizeof(*ret->used)),
 	};
 	find_listed(c, ret->other);
 	keep_machines_with_needed(c, ret);
-	for (uint32_t i = first_replica_of(m, c->sv); i < end_of_replicas(m, c->sv); i++)
-		ret->used[m->replicas[i]] = true;
+	SERVICE_PLACES_EACH(d, m, c->sv)
+	ret->used[*d] = true;
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		bool wrong = ret->used[d] && ret->other[d] != NO_SERVICE;
 

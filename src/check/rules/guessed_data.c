@@ -28,14 +28,6 @@ static bool reaches_data(const struct model *m, uint32_t service)
 	return false;
 }
 
-static bool has_backup(const struct model *m, const struct service *sv)
-{
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (memchr(shard_roles(m, shard), ROLE_BACKUP, shard_size(m, shard)))
-			return true;
-	return false;
-}
-
 /* Returns whether a requirement shows that the file's author expects the service to have data. */
 static bool expects_data(const struct check *c, const struct survive_requirement *requirement)
 {
@@ -43,7 +35,8 @@ static bool expects_data(const struct check *c, const struct survive_requirement
 		return false;
 	if (requirement->targets[TARGET_DATA] && !requirement->targets[TARGET_WRITES])
 		return true;
-	return (c->sv->rpo.set || c->sv->may_lose_pos.line) && has_backup(c->m, c->sv);
+	return (c->sv->rpo.set || c->sv->may_lose_pos.line) &&
+	       service_has_role(c->m, c->sv, ROLE_BACKUP);
 }
 
 static void report_guess(const struct check *c, const struct survive_requirement *requirement)

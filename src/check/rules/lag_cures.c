@@ -4,6 +4,7 @@
  * A cure is tried on all services at once, so that the work doesn't grow with their square. Only
  * those that may be to blame for another service's new miss are tried again alone.
  */
+#include "analysis/survive/needs.h"
 #include "check/check_p.h"
 #include "model/members.h"
 #include "model/unknowns.h"
@@ -136,14 +137,6 @@ static void keep_cures(const struct cure_search *s, const struct variant_results
 	}
 }
 
-static bool needs_marked(const struct service *sv, const bool *marked)
-{
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (marked[need->service])
-			return true;
-	return false;
-}
-
 /* Tries s->tried. Marks the services in `ret_unsure` that may not be to blame for a new miss. */
 static void try_cures(struct cure_search *s, bool *ret_unsure)
 {
@@ -167,7 +160,7 @@ static void try_cures(struct cure_search *s, bool *ret_unsure)
 	model_free_members(changed);
 	for (uint32_t v = 0; v < m->nservices; v++)
 		ret_unsure[v] = s->tried[v] && blamed[v] &&
-		                (!misses[v] || needs_marked(&m->services[v], concerned));
+		                (!misses[v] || needs_any(&m->services[v], concerned));
 }
 
 /* ---- all trials ---- */

@@ -13,7 +13,7 @@ bool is_plain_need(const struct need *need)
 static bool is_network_failure(const struct check *c, const struct need_failure *f)
 {
 	ARRAY_EACH(p, f->failed, f->nfailed)
-		if (*p >= c->m->ndomains && c->m->shared[*p - c->m->ndomains].apart)
+		if (place_is_network(c->m, *p))
 			return true;
 	return false;
 }

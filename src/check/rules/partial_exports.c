@@ -6,19 +6,13 @@
 #include "check/check_p.h"
 #include "model/unknowns.h"
 
-static bool has_own_requirement(const struct service *sv)
-{
-	return sv->nsurvive || service_count_anti_affinity(sv) || sv->rpo.set || sv->rto.set ||
-	       sv->nload_requirements;
-}
-
 /* Returns for each service whether some requirement depends on its shards. The caller frees it. */
 static bool *find_judged_services(const struct model *m)
 {
 	bool *is_judged = xcalloc(m->nservices + 1ul, sizeof(*is_judged));
 
 	for (uint32_t v = 0; v < m->nservices; v++)
-		is_judged[v] = has_own_requirement(&m->services[v]);
+		is_judged[v] = service_has_requirement(&m->services[v]);
 	services_mark_dependencies(m, is_judged);
 	ARRAY_EACH(sv, m->services, m->nservices)
 		ARRAY_EACH(rule, sv->apart, sv->napart)

@@ -213,14 +213,6 @@ static bool has_own_finding(const struct check *c, struct uncertain_requirement 
 	return r->unknown->is_namesake && unknowns.len == 1;
 }
 
-static bool has_requirement(const struct model *m)
-{
-	ARRAY_EACH(sv, m->services, m->nservices)
-		if (sv->nsurvive)
-			return true;
-	return false;
-}
-
 static void report_unseen_shards(const struct check *c, const struct unknown *u)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
@@ -306,6 +298,6 @@ void evaluate_unseen_shards(const struct check *c)
 {
 	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns)
 		if (unknown_row(u)->changes == CHANGES_SHARDS && unknown_is_open(u) &&
-		    has_requirement(c->m) && unseen_shards_may_miss(c->m, u))
+		    model_requires_survival(c->m) && unseen_shards_may_miss(c->m, u))
 			doubt_unseen_shards(c, u);
 }

@@ -102,14 +102,10 @@ void fit_fixes_to_edit(struct check_run *c, const struct checked_file *file,
 static bool uses_name(const struct model *m, const struct service *sv, uint32_t service,
                       place_id place)
 {
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (need->service == service)
-			return true;
-	for (uint32_t i = m->first_replica[sv->first_shard];
-	     i < m->first_replica[sv->first_shard + sv->nshards]; i++)
-		if (m->replicas[i] == place)
-			return true;
-	return false;
+	SERVICE_PLACES_EACH(d, m, sv)
+	if (*d == place)
+		return true;
+	return service_needs(sv, service);
 }
 
 bool explain_removed_name(const struct model *old, struct diag_list *errors, struct diag *d)

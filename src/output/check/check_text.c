@@ -31,8 +31,7 @@ static bool lacks_requirements(const struct checked_file *file)
 	if (!file->analysis || !m->nservices || m->nrules || file->source->left_out)
 		return false;
 	ARRAY_EACH(sv, m->services, m->nservices)
-		if (sv->nsurvive || service_count_anti_affinity(sv) || sv->nload_requirements ||
-		    sv->rpo.set || sv->rto.set)
+		if (service_has_requirement(sv))
 			return false;
 	return true;
 }

@@ -74,14 +74,6 @@ void diff_describe_moved(struct document *doc, const struct former_file *file)
 	}
 }
 
-static bool has_need_for(const struct service *sv, uint32_t needed)
-{
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (need->service == needed)
-			return true;
-	return false;
-}
-
 /* Results only improve without a dependency, so nothing else would show that one was dropped. */
 static void add_removed_needs(struct document *doc, const struct diff *d, uint32_t service)
 {
@@ -90,7 +82,7 @@ static void add_removed_needs(struct document *doc, const struct diff *d, uint32
 
 	ARRAY_EACH(need, before->needs, service_count_distinct_needs(before))
 		if (now[need->service] != NO_MATCH &&
-		    !has_need_for(&diff_model(d, DIFF_NEW)->services[now[service]], now[need->service]))
+		    !service_needs(&diff_model(d, DIFF_NEW)->services[now[service]], now[need->service]))
 			document_line(doc, LABEL_NEEDS, "{service %u} no longer needs {service %u}", service,
 			              need->service);
 }

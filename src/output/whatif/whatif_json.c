@@ -66,14 +66,9 @@ static void json_members_only_in(struct json *j, const char *key, const struct m
 {
 	CLEANUP(vec_release) place_list only = {0};
 
-	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard)) {
-		uint32_t i = 0;
-
-		while (i < shard_size(other, shard) && shard_places(other, shard)[i] != *d)
-			i++;
-		if (i == shard_size(other, shard))
+	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
+		if (!shard_has_place(other, shard, *d))
 			vec_push(&only, *d);
-	}
 	if (only.len)
 		json_places(j, key, m, only.at, (uint32_t)only.len);
 }

@@ -43,7 +43,8 @@ static void add_result(const struct state *s, void *context)
 
 static bool fails_with(const struct model *m, place_id p, place_id other)
 {
-	return p == other || (p < m->ndomains && !is_network(m, other) && place_covers(m, other, p));
+	return p == other ||
+	       (p < m->ndomains && !place_is_network(m, other) && place_covers(m, other, p));
 }
 
 static void expect_no_place_twice(const struct stack *t, const struct need_failure *by)
