@@ -82,6 +82,8 @@ static inline void json_optional(struct json *j, const char *key, const char *te
 		json_text(j, key, text);
 }
 void json_texts(struct json *j, const char *key, const char *const *texts);
+/* Writes an array of `n` texts. */
+void json_words(struct json *j, const char *key, const char *const *words, size_t n);
 /* Writes the full path of a domain, or nothing for NO_PLACE. */
 void json_path(struct json *j, const char *key, const struct model *m, place_id p);
 void json_int(struct json *j, const char *key, int64_t value);
@@ -91,6 +93,10 @@ void json_bool(struct json *j, const char *key, bool value);
 void json_add_null(struct json *j, const char *key);
 /* Writes seconds, exact to the microsecond, or null for DURATION_NONE. */
 void json_seconds(struct json *j, const char *key, duration d);
+/* Writes milliseconds, or null for DURATION_NONE. */
+void json_ms(struct json *j, const char *key, duration d);
+/* Writes a number, or nothing if it is negative, which stands for unknown. */
+void json_known(struct json *j, const char *key, double value);
 
 /* Adds the shortest digits that read back as the same number, or "inf". */
 void sb_add_real(struct strbuf *sb, double value);

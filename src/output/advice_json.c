@@ -67,16 +67,6 @@ static void json_actions(struct json *j, const struct advice *a)
 	json_text(j, "actions", sb_text(&text));
 }
 
-static void json_options(struct json *j, const struct advice *a)
-{
-	if (!a->noptions)
-		return;
-	json_open_array(j, "options");
-	ARRAY_EACH(word, a->options, a->noptions)
-		json_text(j, NULL, *word);
-	json_close(j);
-}
-
 static void json_lacking(struct json *j, const struct lacking_domains *x)
 {
 	if (!x->count)
@@ -102,10 +92,8 @@ static void json_notes(struct json *j, const struct advice *a, const char *key,
 	ARRAY_EACH(note, a->notes, a->nnotes)
 		if (major_kind(note->kind) == kind)
 			vec_push(&texts, note->text);
-	if (!texts.len)
-		return;
-	vec_push(&texts, NULL);
-	json_texts(j, key, texts.at);
+	if (texts.len)
+		json_words(j, key, texts.at, texts.len);
 }
 
 /* JSON has no labels, so the pointer to a manual says what it is. */
@@ -164,9 +152,8 @@ static void json_instructions(struct json *j, const struct advice *a)
 	ARRAY_EACH(note, a->notes, a->nnotes)
 		if (note->kind == NOTE_HOW)
 			vec_push(&how, note->text);
-	vec_push(&how, NULL);
-	if (*how.at)
-		json_texts(j, "how", how.at);
+	if (how.len)
+		json_words(j, "how", how.at, how.len);
 	if (change_only_sets_requirements(&a->change))
 		return;
 	json_open_array(j, "in_order");
@@ -187,7 +174,8 @@ void json_advice_members(struct json *j, const struct advice *a)
 	json_add(j, "is_alternative: ?!%d", a->is_alternative);
 	json_change(j, a);
 	json_actions(j, a);
-	json_options(j, a);
+	if (a->noptions)
+		json_words(j, "options", a->options, a->noptions);
 	json_lacking(j, &a->lacking);
 	json_add(j, "needs: ?%s", a->lacking.other);
 	json_instructions(j, a);

@@ -64,7 +64,9 @@ static void json_value(struct json *j, const char *key, const struct value *v)
 	case VALUE_INT: json_int(j, key, v->number); break;
 	case VALUE_REAL: json_double(j, key, v->real); break;
 	case VALUE_SECONDS: json_seconds(j, key, v->time); break;
-	case VALUE_MS: json_double(j, key, (double)v->time / 1000); break;
+	case VALUE_MS:
+		json_ms(j, key, v->time);
+		break;
 	case VALUE_TEXT: json_text(j, key, sb_text(&v->text)); break;
 	case VALUE_LIST:
 		json_open_array(j, key);
@@ -187,18 +189,12 @@ static void csv_value(struct strbuf *line, const struct report_column *c, const 
 	add_csv_text(line, sb_text(&clean), c->quoted);
 }
 
-static void print_line(struct rows_out *r)
-{
-	sb_addc(&r->line, '\n');
-	fwrite(r->line.text, 1, r->line.len, r->out);
-	sb_clear(&r->line);
-}
-
 /* Ends a line. Removes the comma after the last field. */
 static void print_fields(struct rows_out *r)
 {
 	r->line.len--;
-	print_line(r);
+	sb_addc(&r->line, '\n');
+	sb_flush(&r->line, r->out, 0);
 }
 
 static void csv_row(struct rows_out *r)

@@ -101,6 +101,14 @@ void json_text(struct json *j, const char *key, const char *text)
 	put_string(&j->text, text);
 }
 
+void json_words(struct json *j, const char *key, const char *const *words, size_t n)
+{
+	json_open_array(j, key);
+	ARRAY_EACH(word, words, n)
+		json_text(j, NULL, *word);
+	json_close(j);
+}
+
 void json_texts(struct json *j, const char *key, const char *const *texts)
 {
 	if (!texts)
@@ -208,6 +216,17 @@ void json_seconds(struct json *j, const char *key, duration d)
 	while (digits[len - 1] == '0')
 		len--;
 	sb_addn(&j->text, digits, len);
+}
+
+void json_ms(struct json *j, const char *key, duration d)
+{
+	json_double(j, key, d == DURATION_NONE ? NAN : (double)d / 1000);
+}
+
+void json_known(struct json *j, const char *key, double value)
+{
+	if (value >= 0)
+		json_double(j, key, value);
 }
 
 /* Writes a value that is part of `form`: 'text', 12, true or false. Returns its end. */

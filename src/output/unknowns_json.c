@@ -19,10 +19,8 @@ void json_assumed_setting(struct json *j, const struct unknown *u)
 	const struct assumed_setting *a = unknown_value(u)->setting;
 
 	json_add(j, "run: ?%s, expect: %s", unknown_settling_command(&run, u), a->expect[0]);
-	json_add(j, "setting: %s, allowed: [", a->names[0]);
-	for (uint32_t i = 0; i < a->nexpect; i++)
-		json_text(j, NULL, a->expect[i]);
-	json_add(j, "]");
+	json_text(j, "setting", a->names[0]);
+	json_words(j, "allowed", a->expect, a->nexpect);
 }
 
 /* Unknowns about several setups of a service assume the same, and are neighbors in a list. */

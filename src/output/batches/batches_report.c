@@ -80,15 +80,6 @@ static void add_why(struct strbuf *sb, const struct batches_report *r, const str
 
 /* ---- CSV and JSON ---- */
 
-enum { TIGHT_SERVICE, TIGHT_SHARD, TIGHT_LEFT, TIGHT_NEEDED, TIGHT_WHY };
-static const struct report_column tight_columns[] = {
-	[TIGHT_SERVICE] = {.key = "service"},
-	[TIGHT_SHARD] = {.key = "name"},
-	[TIGHT_LEFT] = {.key = "left"},
-	[TIGHT_NEEDED] = {.key = "needed"},
-	[TIGHT_WHY] = {.key = "why"},
-};
-
 static void json_handovers(struct json *j, const struct model *m, const struct batch *b)
 {
 	if (!b->nhandovers)
@@ -107,17 +98,18 @@ static void json_batch(struct json *j, const struct batches_report *r, const str
 	json_add(j, "groups: %u, as_tight: %u, paused: %u, pause_s: seconds %jd", b->shards,
 	         b->as_tight, b->paused, b->pause);
 	json_add(j, "unreadable: ?%u", b->unreadable);
-	struct rows_out rows = rows_json(j, "tightest", tight_columns, COUNT_OF(tight_columns));
+	json_open_array(j, "tightest");
 	ARRAY_EACH(t, b->tightest, b->ntightest) {
-		struct value *row = rows_next(&rows);
+		CLEANUP(sb_release) struct strbuf why = {0};
 
-		value_shard(&row[TIGHT_SERVICE], &row[TIGHT_SHARD], model_of(r), t->shard);
-		value_int(&row[TIGHT_LEFT], t->left);
-		value_int(&row[TIGHT_NEEDED], t->needed);
-		add_quorum(value_sb(&row[TIGHT_WHY]), r,
-		           protection_main_target(&r->facts.question->protects), t->shard, t->transition);
+		add_quorum(&why, r, protection_main_target(&r->facts.question->protects), t->shard,
+		           t->transition);
+		json_open_object(j, NULL);
+		json_named_shard(j, model_of(r), t->shard);
+		json_add(j, "left: %jd, needed: %jd, why: %s}", (intmax_t)t->left, (intmax_t)t->needed,
+		         sb_text(&why));
 	}
-	rows_done(&rows);
+	json_close(j);
 	json_handovers(j, model_of(r), b);
 	json_completions(j, model_of(r), b->domains, b->n);
 	json_close(j);

@@ -32,10 +32,7 @@ static void json_harmed(struct json *j, const struct maintenance_result *a)
 
 static void json_names(struct json *j, const char *key, const name_list *names)
 {
-	json_open_array(j, key);
-	VEC_EACH(name, names)
-		json_text(j, NULL, *name);
-	json_close(j);
+	json_words(j, key, names->at, names->len);
 }
 
 static void json_allowed_stops(struct json *j, const struct can_parts *c)

@@ -39,14 +39,6 @@ static void json_assumptions(struct json *j, const struct checked_file *file)
 	json_close(j);
 }
 
-static void json_left_out(struct json *j, const struct left_out_services *all)
-{
-	json_open_array(j, "skipped_services");
-	VEC_EACH(name, &all->names)
-		json_add(j, "%s", *name);
-	json_close(j);
-}
-
 static void json_file(struct report *r, const struct checked_file *file)
 {
 	struct json *j = &r->state->json;
@@ -59,7 +51,8 @@ static void json_file(struct report *r, const struct checked_file *file)
 	if (file->suppressed && file->suppressed->len)
 		suppressed_json(j, "suppressed", file->source, file->suppressed);
 	if (file->source->left_out)
-		json_left_out(j, file->source->left_out);
+		json_words(j, "skipped_services", file->source->left_out->names.at,
+		           file->source->left_out->names.len);
 	tolerances_json(j, "services", file->model, file->analysis);
 	if (file->analysis && file->results)
 		json_assumptions(j, file);

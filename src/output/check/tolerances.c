@@ -219,12 +219,8 @@ static void json_levels_in_doubt(struct json *j, const struct model *m, struct a
 	for (uint8_t level = 1; level <= m->nlevels; level++)
 		if (caveat_at_level(a, service, level, CAVEAT_DOUBT))
 			vec_push(&levels, level_label(m, level));
-	if (!levels.len)
-		return;
-	json_open_array(j, "tolerance_in_doubt");
-	VEC_EACH(level, &levels)
-		json_text(j, NULL, *level);
-	json_close(j);
+	if (levels.len)
+		json_words(j, "tolerance_in_doubt", levels.at, levels.len);
 }
 
 void tolerances_json(struct json *j, const char *key, const struct model *m, struct analysis *a)

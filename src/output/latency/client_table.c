@@ -133,55 +133,25 @@ bool add_headline_of_clients(struct document *doc, const regional_clients *all)
 
 /* ---- JSON ---- */
 
-enum { ROUTES_SERVER, ROUTES_TIMES, ROUTES_VALUES = ROUTES_TIMES + REQUESTS };
-enum {
-	CLIENT_SERVICE,
-	CLIENT_SITE,
-	CLIENT_NOW,
-	CLIENT_BEFORE = CLIENT_NOW + ROUTES_VALUES,
-	CLIENT_WAIT = CLIENT_BEFORE + ROUTES_VALUES,
-	CLIENT_IS_BOUND,
-};
-static const struct report_column client_columns[] = {
-	[CLIENT_SERVICE] = {.key = "service"},
-	[CLIENT_SITE] = {.key = "in"},
-	[CLIENT_NOW] = {.key = "served_by"},
-	{.key = "write_ms"},
-	{.key = "read_ms"},
-	[CLIENT_BEFORE] = {.key = "served_by_before"},
-	{.key = "write_ms_before"},
-	{.key = "read_ms_before"},
-	[CLIENT_WAIT] = {.key = "reroute_ms"},
-	[CLIENT_IS_BOUND] = {.key = "upper_bound"},
-};
-
-static void set_route_values(struct value *v, const struct model *m,
-                             const struct regional_client *c, const struct client_route *routes)
-{
-	const domain_id server = regional_client_server(m, c, routes);
-
-	if (server != NO_DOMAIN)
-		value_place(&v[ROUTES_SERVER], m, server);
-	for (enum request_kind kind = 0; kind < REQUESTS; kind++)
-		value_ms(&v[ROUTES_TIMES + kind], routes[kind].time);
-}
-
 void clients_json(struct json *j, const struct latency_report *r)
 {
-	struct rows_out rows = rows_json(j, "clients", client_columns, COUNT_OF(client_columns));
-
+	json_open_array(j, "clients");
 	VEC_EACH(c, r->clients) {
-		struct value *row = rows_next(&rows);
-
-		value_name(&row[CLIENT_SERVICE], r->model, r->model->services[c->service].name);
-		value_place(&row[CLIENT_SITE], r->model, c->site);
-		set_route_values(&row[CLIENT_NOW], r->model, c, c->now);
-		if (r->before)
-			set_route_values(&row[CLIENT_BEFORE], r->model, c, c->before);
+		json_add(j, "{service: name %u, in: place %u, served_by: place %u",
+		         r->model->services[c->service].name, c->site,
+		         regional_client_server(r->model, c, c->now));
+		json_ms(j, "write_ms", c->now[REQUEST_WRITE].time);
+		json_ms(j, "read_ms", c->now[REQUEST_READ].time);
+		if (r->before) {
+			json_add(j, "served_by_before: place %u",
+			         regional_client_server(r->model, c, c->before));
+			json_ms(j, "write_ms_before", c->before[REQUEST_WRITE].time);
+			json_ms(j, "read_ms_before", c->before[REQUEST_READ].time);
+		}
 		if (c->has_moved)
-			value_ms(&row[CLIENT_WAIT], c->wait);
-		if (c->now[REQUEST_WRITE].is_bound || c->now[REQUEST_READ].is_bound)
-			value_bool(&row[CLIENT_IS_BOUND], true);
+			json_ms(j, "reroute_ms", c->wait);
+		json_add(j, "upper_bound: ?!%d}",
+		         c->now[REQUEST_WRITE].is_bound || c->now[REQUEST_READ].is_bound);
 	}
-	rows_done(&rows);
+	json_close(j);
 }

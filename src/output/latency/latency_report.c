@@ -64,61 +64,41 @@ static void add_latency_shards(struct rows_out rows, const struct latency_report
 	rows_done(&rows);
 }
 
-enum { SUMMARY_MEDIAN, SUMMARY_WORST, SUMMARY_WORST_SHARD, SUMMARY_TIMED, SUMMARY_VALUES };
-#define SUMMARY_COLUMNS(kind) \
-	{.key = "median_ms", .object = kind}, {.key = "worst_ms", .object = kind}, \
-	{.key = "worst_group", .object = kind}, {.key = "timed", .object = kind}
-
-enum {
-	SERVICE_NAME,
-	SERVICE_SHARDS,
-	SERVICE_WRITE,
-	SERVICE_WRITE_BEFORE = SERVICE_WRITE + SUMMARY_VALUES,
-	SERVICE_READ = SERVICE_WRITE_BEFORE + SUMMARY_VALUES,
-	SERVICE_READ_BEFORE = SERVICE_READ + SUMMARY_VALUES,
-};
-static const struct report_column service_columns[] = {
-	[SERVICE_NAME] = {.key = "name"},
-	[SERVICE_SHARDS] = {.key = "groups"},
-	[SERVICE_WRITE] = SUMMARY_COLUMNS("write"),
-	[SERVICE_WRITE_BEFORE] = SUMMARY_COLUMNS("write_before"),
-	[SERVICE_READ] = SUMMARY_COLUMNS("read"),
-	[SERVICE_READ_BEFORE] = SUMMARY_COLUMNS("read_before"),
-};
-
-static void add_summary(struct value *v, const struct model *m, const struct shard_latency *l,
-                        uint32_t service, enum request_kind kind)
+static void json_summary(struct json *j, const char *key, const struct service *sv,
+                         const struct shard_latency *l, enum request_kind kind)
 {
 	struct latency_summary sum;
 
-	latency_summarize(&m->services[service], l, kind, &sum);
-	value_ms(&v[SUMMARY_MEDIAN], sum.median);
-	value_ms(&v[SUMMARY_WORST], sum.worst);
-	value_int(&v[SUMMARY_TIMED], sum.timed);
+	latency_summarize(sv, l, kind, &sum);
+	json_open_object(j, key);
+	json_ms(j, "median_ms", sum.median);
+	json_ms(j, "worst_ms", sum.worst);
 	if (sum.worst_shard != NO_SHARD)
-		value_name(&v[SUMMARY_WORST_SHARD], m, m->shards[sum.worst_shard].name);
+		json_add(j, "worst_group: name %u", j->model->shards[sum.worst_shard].name);
+	json_add(j, "timed: %u}", sum.timed);
+}
+
+static void json_service(struct json *j, const struct latency_report *r, const struct service *sv)
+{
+	json_add(j, "{name: name %u, groups: %u", sv->name, sv->nshards);
+	json_summary(j, "write", sv, r->now, REQUEST_WRITE);
+	if (r->before)
+		json_summary(j, "write_before", sv, r->before, REQUEST_WRITE);
+	json_summary(j, "read", sv, r->now, REQUEST_READ);
+	if (r->before)
+		json_summary(j, "read_before", sv, r->before, REQUEST_READ);
+	json_close(j);
 }
 
 static void latency_json(FILE *out, const struct latency_report *r)
 {
 	struct json j = json_report(out, r->file);
 
-	json_optional(&j, "after", r->after);
-	struct rows_out rows = rows_json(&j, "services", service_columns, COUNT_OF(service_columns));
-	ARRAY_EACH(sv, r->model->services, r->model->nservices) {
-		uint32_t s = (uint32_t)(sv - r->model->services);
-		struct value *row = rows_next(&rows);
-
-		value_name(&row[SERVICE_NAME], r->model, sv->name);
-		value_int(&row[SERVICE_SHARDS], sv->nshards);
-		add_summary(&row[SERVICE_WRITE], r->model, r->now, s, REQUEST_WRITE);
-		add_summary(&row[SERVICE_READ], r->model, r->now, s, REQUEST_READ);
-		if (!r->before)
-			continue;
-		add_summary(&row[SERVICE_WRITE_BEFORE], r->model, r->before, s, REQUEST_WRITE);
-		add_summary(&row[SERVICE_READ_BEFORE], r->model, r->before, s, REQUEST_READ);
-	}
-	rows_done(&rows);
+	j.model = r->model;
+	json_add(&j, "after: ?%s, services: [", r->after);
+	ARRAY_EACH(sv, r->model->services, r->model->nservices)
+		json_service(&j, r, sv);
+	json_close(&j);
 	add_latency_shards(rows_json(&j, "groups", shard_columns, COUNT_OF(shard_columns)), r);
 	if (r->clients->len)
 		clients_json(&j, r);

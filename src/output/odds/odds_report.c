@@ -9,27 +9,13 @@
 #include "output/output_p.h"
 #include "output/unknowns_json_p.h"
 
-enum { IMPORTANCE_DOMAIN, IMPORTANCE_DOWN, IMPORTANCE_BIRNBAUM, IMPORTANCE_SHARE };
-static const struct report_column importance_columns[] = {
-	[IMPORTANCE_DOMAIN] = {.key = "domain"},
-	[IMPORTANCE_DOWN] = {.key = "down"},
-	[IMPORTANCE_BIRNBAUM] = {.key = "birnbaum"},
-	[IMPORTANCE_SHARE] = {.key = "share"},
-};
-
-static void add_importance(struct rows_out rows, const struct model *m, const struct fleet_odds *f,
-                           size_t top)
+static void json_importance(struct json *j, const struct fleet_odds *f, size_t top)
 {
-	for (size_t i = 0; i < f->nimportance && i < top; i++) {
-		const struct importance *d = &f->importance[i];
-		struct value *row = rows_next(&rows);
-
-		value_place(&row[IMPORTANCE_DOMAIN], m, d->place);
-		value_real(&row[IMPORTANCE_DOWN], d->down);
-		value_real(&row[IMPORTANCE_BIRNBAUM], d->birnbaum);
-		value_real(&row[IMPORTANCE_SHARE], d->share);
-	}
-	rows_done(&rows);
+	json_open_array(j, "importance");
+	ARRAY_EACH(d, f->importance, MIN(f->nimportance, top))
+		json_add(j, "{domain: place %u, down: %g, birnbaum: %g, share: %g}", d->place, d->down,
+		         d->birnbaum, d->share);
+	json_add(j, "], importance_leaves_out: ?%u", f->left_out);
 }
 
 #define TARGET_COLUMNS(object_, writes, reads, data) \
@@ -88,28 +74,30 @@ static void add_odds_shard(void *context, uint32_t service, uint32_t shard,
 	           failover_yearly_downtime(odds->broken[TARGET_WRITES], &g->failovers[shard]));
 }
 
-enum {
-	SERVICE_NAME,
-	SERVICE_SHARDS,
-	SERVICE_EXPECTED,
-	SERVICE_EXACT = SERVICE_EXPECTED + TARGETS,
-	SERVICE_AT_LEAST,
-	SERVICE_WORST_SHARD = SERVICE_AT_LEAST + TARGETS,
-};
-static const struct report_column service_columns[] = {
-	[SERVICE_NAME] = {.key = "name"},
-	[SERVICE_SHARDS] = {.key = "groups"},
-	[SERVICE_EXPECTED] = TARGET_COLUMNS("expected_down", "writes", "reads", "data"),
-	[SERVICE_EXACT] = {.key = "exact"},
-	[SERVICE_AT_LEAST] = TARGET_COLUMNS("expected_at_least", "writes", "reads", "data"),
-	[SERVICE_WORST_SHARD] = {.key = "worst_group"},
-};
-
 static void json_targets(struct json *j, const char *key, const double values[TARGETS])
 {
 	json_open_object(j, key);
 	for (enum target t = 0; t < TARGETS; t++)
 		json_double(j, target_names[t], values[t]);
+	json_close(j);
+}
+
+static void json_services(struct json *j, const struct model *m, const struct fleet_odds *f)
+{
+	json_open_array(j, "services");
+	for (uint32_t s = 0; s < m->nservices; s++) {
+		const struct service_odds *odds = &f->services[s];
+
+		json_add(j, "{name: name %u, groups: %u", m->services[s].name, odds->shards);
+		json_targets(j, "expected_down", odds->expected);
+		if (odds->bounds) {
+			json_bool(j, "exact", false);
+			json_targets(j, "expected_at_least", odds->expected_at_least);
+		}
+		if (odds->worst_shard != NO_SHARD)
+			json_add(j, "worst_group: name %u", m->shards[odds->worst_shard].name);
+		json_close(j);
+	}
 	json_close(j);
 }
 
@@ -152,27 +140,11 @@ static void odds_rows(FILE *out, struct json *j, struct analysis *a, const struc
 	odds_fleet(o, r->target, add_odds_shard, &shards, &f);
 	rows_done(&rows);
 	if (j) {
-		rows = rows_json(j, "services", service_columns, COUNT_OF(service_columns));
-		for (uint32_t s = 0; s < m->nservices; s++) {
-			const struct service_odds *odds = &f.services[s];
-			struct value *row = rows_next(&rows);
-
-			value_name(&row[SERVICE_NAME], m, m->services[s].name);
-			value_int(&row[SERVICE_SHARDS], odds->shards);
-			set_targets(&row[SERVICE_EXPECTED], odds->expected);
-			if (odds->bounds) {
-				value_bool(&row[SERVICE_EXACT], false);
-				set_targets(&row[SERVICE_AT_LEAST], odds->expected_at_least);
-			}
-			if (odds->worst_shard != NO_SHARD)
-				value_name(&row[SERVICE_WORST_SHARD], m, m->shards[odds->worst_shard].name);
-		}
-		rows_done(&rows);
+		j->model = m;
+		json_services(j, m, &f);
 		json_fleet(j, m, &f);
 		json_text(j, "target", target_names[f.target]);
-		add_importance(rows_json(j, "importance", importance_columns, COUNT_OF(importance_columns)),
-		               m, &f, r->top);
-		json_add(j, "importance_leaves_out: ?%u", f.left_out);
+		json_importance(j, &f, r->top);
 	}
 	odds_free(o);
 }

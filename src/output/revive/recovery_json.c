@@ -4,6 +4,7 @@
 #include "model/service.h"
 #include "model/offers.h"
 #include "output/advice_json.h"
+#include "output/output_p.h"
 #include "output/words/recovery_words.h"
 
 void json_recovery_loss(struct json *j, struct recovery_loss loss)
@@ -25,12 +26,8 @@ static void json_loss_and_time(struct json *j, struct recovery_loss loss, durati
 
 static void json_places_if_any(struct json *j, const char *key, const place_list *places)
 {
-	if (!places->len)
-		return;
-	json_open_array(j, key);
-	VEC_EACH(place, places)
-		json_path(j, NULL, j->model, *place);
-	json_close(j);
+	if (places->len)
+		json_places(j, key, j->model, places->at, (uint32_t)places->len);
 }
 
 static void json_plan_step(struct json *j, const struct recovery_step *step)
@@ -47,11 +44,9 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 	CLEANUP(sb_release) struct strbuf follow_ups = {0};
 
 	sb_add_follow_ups(&follow_ups, step);
-	json_add(j, "{step: %u, do: %s, service: name %u, shards: %u, on: [", step->stage + 1,
+	json_add(j, "{step: %u, do: %s, service: name %u, shards: %u", step->stage + 1,
 	         recovery_actions[step->recovery_action], sv->name, step->nshards);
-	VEC_EACH(place, &step->places)
-		json_path(j, NULL, j->model, *place);
-	json_close(j);
+	json_places(j, "on", j->model, step->places.at, (uint32_t)step->places.len);
 	if (step->nstand_ins)
 		json_add(j, "new_machines: %u", (unsigned)step->nstand_ins);
 	if (step->recovery_action == RECOVERY_RESTORE && step->backup != NO_DOMAIN)

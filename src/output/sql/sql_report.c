@@ -121,10 +121,7 @@ enum sql_end sql_print_rows(FILE *out, enum rows_format format, const char *file
 		r.out = rows_csv(out, columns, n);
 	} else {
 		json = json_report(out, file);
-		json_open_array(&json, "columns");
-		for (uint32_t i = 0; i < n; i++)
-			json_text(&json, NULL, names[i]);
-		json_close(&json);
+		json_words(&json, "columns", (const char *const *)names, n);
 		r.out = rows_json(&json, "rows", columns, n);
 	}
 	enum sql_end end = sql_run(query, limits, format == ROWS_TABLE ? print_text_row : print_row, &r,

@@ -44,64 +44,36 @@ static void add_flow(struct rows_out *rows, const struct model *m, const struct 
 	}
 }
 
-enum { SERVICE_NAME, SERVICE_BYTES, SERVICE_PRICE, SERVICE_CATCH_UP, SERVICE_REFILL };
-static const struct report_column service_columns[] = {
-	[SERVICE_NAME] = {.key = "name"},
-	[SERVICE_BYTES] = {.key = "bytes_per_s"},
-	[SERVICE_PRICE] = {.key = "price_month"},
-	[SERVICE_CATCH_UP] = {.key = "catch_up_s"},
-	[SERVICE_REFILL] = {.key = "refill_s"},
-};
-
-static void add_service(struct rows_out *rows, const struct model *m, const struct traffic *t,
-                        uint32_t service)
+static void json_service(struct json *j, const struct traffic *t, uint32_t service)
 {
 	const struct service_traffic *s = &t->services[service];
-	const struct service *sv = &m->services[service];
-	struct value *row = rows_next(rows);
 
-	value_name(&row[SERVICE_NAME], m, sv->name);
-	value_real(&row[SERVICE_BYTES], s->bytes_per_s);
+	json_add(j, "{name: name %u, bytes_per_s: %g", j->model->services[service].name,
+	         s->bytes_per_s);
 	if (t->priced)
-		value_known_real(&row[SERVICE_PRICE], s->price_month);
+		json_known(j, "price_month", s->price_month);
 	if (s->is_set) {
-		value_known_real(&row[SERVICE_CATCH_UP], s->catch_up_s);
-		value_known_real(&row[SERVICE_REFILL], s->refill_s);
+		json_known(j, "catch_up_s", s->catch_up_s);
+		json_known(j, "refill_s", s->refill_s);
 	}
+	json_close(j);
 }
 
-enum {
-	FAILURE_DOMAIN, FAILURE_BYTES, FAILURE_BUSIEST_FROM, FAILURE_BUSIEST_TO, FAILURE_BUSIEST_BYTES,
-	FAILURE_BUSIEST_USED, FAILURE_CATCH_UP, FAILURE_REFILL,
-};
-static const struct report_column failure_columns[] = {
-	[FAILURE_DOMAIN] = {.key = "domain"},
-	[FAILURE_BYTES] = {.key = "bytes_per_s"},
-	[FAILURE_BUSIEST_FROM] = {.key = "from", .object = "busiest"},
-	[FAILURE_BUSIEST_TO] = {.key = "to", .object = "busiest"},
-	[FAILURE_BUSIEST_BYTES] = {.key = "bytes_per_s", .object = "busiest"},
-	[FAILURE_BUSIEST_USED] = {.key = "used", .object = "busiest"},
-	[FAILURE_CATCH_UP] = {.key = "catch_up_s"},
-	[FAILURE_REFILL] = {.key = "refill_s"},
-};
-
-static void add_failure(struct rows_out *rows, const struct model *m, const struct traffic *t,
-                        const struct failure_traffic *d)
+static void json_failure(struct json *j, const struct traffic *t, const struct failure_traffic *d)
 {
 	const struct traffic_flow *f = &t->flows[d->busiest];
-	double busiest = d->busiest_bytes_per_s;
-	struct value *row = rows_next(rows);
+	const double busiest = d->busiest_bytes_per_s;
 
-	value_place(&row[FAILURE_DOMAIN], m, d->place);
-	value_real(&row[FAILURE_BYTES], d->bytes_per_s);
+	json_add(j, "{domain: place %u, bytes_per_s: %g", d->place, d->bytes_per_s);
 	if (busiest > 0) {
-		value_place(&row[FAILURE_BUSIEST_FROM], m, f->from);
-		value_place(&row[FAILURE_BUSIEST_TO], m, f->to);
-		value_real(&row[FAILURE_BUSIEST_BYTES], busiest);
-		value_known_real(&row[FAILURE_BUSIEST_USED], busiest / f->bandwidth);
+		json_add(j, "busiest: {from: place %u, to: place %u, bytes_per_s: %g", f->from, f->to,
+		         busiest);
+		json_known(j, "used", busiest / f->bandwidth);
+		json_close(j);
 	}
-	value_known_real(&row[FAILURE_CATCH_UP], d->catch_up_s);
-	value_known_real(&row[FAILURE_REFILL], d->refill_s);
+	json_known(j, "catch_up_s", d->catch_up_s);
+	json_known(j, "refill_s", d->refill_s);
+	json_close(j);
 }
 
 static void add_flows(struct rows_out rows, const struct model *m, const struct traffic *t)
@@ -124,22 +96,21 @@ static void traffic_json(FILE *out, const struct analysis *a, const struct traff
 	const struct model *m = engine_model(analysis_engine(a));
 	struct json j = json_report(out, r->file);
 
+	j.model = m;
 	json_add(&j, "after: ?%s, currency: ?%s, away_s: seconds %jd, total: {bytes_per_s: %g",
 	         r->after, *m->currency ? m->currency : NULL, r->away, t->bytes_per_s);
 	if (t->priced)
 		json_double(&j, "price_month", t->price_month);
 	json_close(&j);
 	add_flows(rows_json(&j, "flows", flow_columns, COUNT_OF(flow_columns)), m, t);
-	struct rows_out rows = rows_json(&j, "services", service_columns, COUNT_OF(service_columns));
+	json_open_array(&j, "services");
 	for (uint32_t s = 0; s < m->nservices; s++)
 		if (has_known_traffic(m, s))
-			add_service(&rows, m, t, s);
-	rows_done(&rows);
-	rows = rows_json(&j, "deaths", failure_columns, COUNT_OF(failure_columns));
-	for (uint32_t i = 0; i < t->nfailures; i++)
-		add_failure(&rows, m, t, &t->failures[i]);
-	rows_done(&rows);
-	json_add(&j, "undecided: ?!%d", t->undecided);
+			json_service(&j, t, s);
+	json_add(&j, "], deaths: [");
+	ARRAY_EACH(failure, t->failures, t->nfailures)
+		json_failure(&j, t, failure);
+	json_add(&j, "], undecided: ?!%d", t->undecided);
 	json_unknown_placements(&j, m);
 	json_stopped_early(&j, a);
 	json_end(&j);

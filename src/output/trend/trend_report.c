@@ -505,15 +505,6 @@ static void print_trend(FILE *out, struct trend *t, const char *file, struct tex
 
 /* ---- CSV and JSON ---- */
 
-enum { FINDING_CODE, FINDING_SEVERITY, FINDING_SERVICE, FINDING_SHARDS, FINDING_MESSAGE };
-static const struct report_column finding_columns[] = {
-	[FINDING_CODE] = {.key = "code"},
-	[FINDING_SEVERITY] = {.key = "severity"},
-	[FINDING_SERVICE] = {.key = "service"},
-	[FINDING_SHARDS] = {.key = "groups"},
-	[FINDING_MESSAGE] = {.key = "message"},
-};
-
 static bool same_at(const struct saved_check *c, size_t i, size_t k, bool target_too)
 {
 	const struct saved_tolerance *a = &c->tolerances.at[i], *b = &c->tolerances.at[k];
@@ -556,18 +547,11 @@ static void trend_json(FILE *out, const char *file, const check_list *checks)
 		json_add(&j, "{at: %s, commit: ?%s, sha256: %s, survivable: !%d, errors: %jd, "
 		         "warnings: %jd, notes: %jd", sb_text(&at), *c->commit ? c->commit : NULL,
 		         c->file.hash, result_of(c) == SURVIVES, c->errors, c->warnings, c->notes);
-		struct rows_out rows = rows_json(&j, "findings", finding_columns, COUNT_OF(finding_columns));
-
-		VEC_EACH(f, &c->findings) {
-			struct value *row = rows_next(&rows);
-
-			value_text(&row[FINDING_CODE], f->code);
-			value_text(&row[FINDING_SEVERITY], f->severity);
-			value_nonempty_text(&row[FINDING_SERVICE], f->service);
-			value_int(&row[FINDING_SHARDS], f->shards);
-			value_text(&row[FINDING_MESSAGE], f->message);
-		}
-		rows_done(&rows);
+		json_open_array(&j, "findings");
+		VEC_EACH(f, &c->findings)
+			json_add(&j, "{code: %s, severity: %s, service: ?%s, groups: %jd, message: %s}",
+			         f->code, f->severity, *f->service ? f->service : NULL, f->shards, f->message);
+		json_close(&j);
 		json_tolerances(&j, c);
 		json_close(&j);
 	}
