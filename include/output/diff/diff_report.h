@@ -58,17 +58,19 @@ struct former_file {
 	const struct lost_service *fates; /* [service] */
 };
 
-/* These write a line for each estate that services have moved to. */
-void diff_text_moved(FILE *out, const struct former_file *file, struct text_look look);
-void diff_markdown_moved(FILE *out, const struct former_file *file);
+/* Where the notes about whole files go, and in which form. */
+struct diff_notes {
+	FILE *out;
+	bool is_markdown;
+	struct text_look look; /* of text */
+};
 
-/* These list the services and requirements that went with a file. */
-void diff_text_deleted(FILE *out, const struct former_file *file, struct text_look look);
-void diff_markdown_deleted(FILE *out, const struct former_file *file);
-/* These list what has become milder in a settings file. */
-void diff_text_loosened(FILE *out, const char *name, const word_list *changes,
-                        struct text_look look);
-void diff_markdown_loosened(FILE *out, const char *name, const word_list *changes);
+/* Writes a line for each estate that services have moved to. */
+void diff_note_moved(struct diff_notes to, const struct former_file *file);
+/* Lists the services and requirements that went with a file. */
+void diff_note_deleted(struct diff_notes to, const struct former_file *file);
+/* Lists what has become milder in a settings file. */
+void diff_note_loosened(struct diff_notes to, const char *name, const word_list *changes);
 /* Lists the services without `survive` of a file that has no old version. `skipped`: [service]. */
 void diff_text_new_file(FILE *out, const struct diff_file *file, const bool *skipped,
                         struct text_look look);

@@ -138,14 +138,10 @@ static void leave_out_workloads(struct compared_estate *e, struct reported_diff 
 	                        diff_senses(r->d) & DIFF_WORSE;
 }
 
-void diff_print_moved(const struct diff_run *c, const struct former_file *file)
+struct diff_notes diff_notes_of(const struct diff_run *c)
 {
-	FILE *out = c->set->format == DIFF_JSON ? error_output() : c->task.out;
-
-	if (c->set->format == DIFF_MARKDOWN)
-		diff_markdown_moved(out, file);
-	else
-		diff_text_moved(out, file, look_of_text(&c->in->output));
+	return (struct diff_notes){c->set->format == DIFF_JSON ? error_output() : c->task.out,
+	                           c->set->format == DIFF_MARKDOWN, look_of_text(&c->in->output)};
 }
 
 static void print_diff(const struct diff_run *c, const struct diff *d)
@@ -252,7 +248,8 @@ static void set_aside_moved_services(struct compared_estate *e, struct reported_
 		r->omitted[DIFF_OLD][i] = fates[i].moved_to;
 	}
 	if (!diff_is_of_other_parent(e->c))
-		diff_print_moved(e->c, &(struct former_file){path_of_version(old), old->model, fates});
+		diff_note_moved(diff_notes_of(e->c),
+		                &(struct former_file){path_of_version(old), old->model, fates});
 }
 
 static void align_old_version(struct file_version *old, const struct model *now)

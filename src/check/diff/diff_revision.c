@@ -125,7 +125,6 @@ static int compare_with_revision(struct diff_run *c, const char *path)
 /* Lists the services that went with a file. Returns false if all of them are elsewhere now. */
 static bool report_deleted_file(struct diff_run *c, const struct deleted_placement *file)
 {
-	FILE *out = c->set->format == DIFF_JSON ? error_output() : c->task.out;
 	const uint32_t n = file->model ? model_count_own_services(file->model) : 0;
 	CLEANUP(free_pointer) struct lost_service *fates = xcalloc(n + 1ul, sizeof(*fates));
 	const struct former_file deleted = {file->path, diff_lists_removals(c) ? file->model : NULL,
@@ -138,11 +137,9 @@ static bool report_deleted_file(struct diff_run *c, const struct deleted_placeme
 			identity_of_service(file->model, strlen(c->range.base) + 1, i));
 		has_any |= !fates[i].moved_to;
 	}
-	diff_print_moved(c, &deleted);
-	if (has_any && c->set->format == DIFF_MARKDOWN)
-		diff_markdown_deleted(out, &deleted);
-	else if (has_any)
-		diff_text_deleted(out, &deleted, look_of_text(&c->in->output));
+	diff_note_moved(diff_notes_of(c), &deleted);
+	if (has_any)
+		diff_note_deleted(diff_notes_of(c), &deleted);
 	return has_any;
 }
 

@@ -149,8 +149,8 @@ void diff_print_refusal(struct diff_run *c, const struct diff *d, const struct f
 
 /* ---- diff_estate.c ---- */
 
-/* Says which services have moved from a file to other estates. */
-void diff_print_moved(const struct diff_run *c, const struct former_file *file);
+/* Returns where notes about whole files go. With JSON, that is standard error. */
+struct diff_notes diff_notes_of(const struct diff_run *c);
 
 /*
  * Compares a loaded placement with its old version, which can be NULL, and with the files that its

@@ -74,11 +74,8 @@ static void report_settings_file(struct diff_run *c, const char *path)
 	ARRAY_EACH(file, s.at, DIFF_SIDES)
 		for (size_t i = 0; *file && i < (*file)->policy.len; i++)
 			compare_codes_of(&s, &(*file)->policy.at[i]);
-	if (s.changes.len && c->set->format == DIFF_MARKDOWN)
-		diff_markdown_loosened(c->task.out, path, &s.changes);
-	else if (s.changes.len)
-		diff_text_loosened(c->set->format == DIFF_JSON ? error_output() : c->task.out, path,
-		                   &s.changes, look_of_text(&c->in->output));
+	if (s.changes.len)
+		diff_note_loosened(diff_notes_of(c), path, &s.changes);
 	vec_free(&s.changes);
 }
 

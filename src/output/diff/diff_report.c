@@ -44,23 +44,6 @@ void diff_text_for_passing_hook(FILE *out, const struct diff *d, struct text_loo
 	}
 }
 
-void diff_text_deleted(FILE *out, const struct former_file *file, struct text_look look)
-{
-	CLEANUP(document_release) struct document doc = document_for(file->model, look);
-
-	diff_describe_deleted(&doc, file);
-	document_print(out, &doc, look);
-}
-
-void diff_text_moved(FILE *out, const struct former_file *file, struct text_look look)
-{
-	CLEANUP(document_release) struct document doc = document_for(file->model, look);
-
-	diff_describe_moved(&doc, file);
-	VEC_EACH(row, &doc.rows)
-		fprintf(out, "%s\n", row->cells->text);
-}
-
 void diff_text_new_file(FILE *out, const struct diff_file *file, const bool *skipped,
                         struct text_look look)
 {
@@ -71,22 +54,6 @@ void diff_text_new_file(FILE *out, const struct diff_file *file, const bool *ski
 	diff_describe_added(&doc, file->name, &risks);
 	if (doc.headline)
 		document_print(out, &doc, look);
-}
-
-static void describe_loosened(struct document *doc, const char *name, const word_list *changes)
-{
-	document_headline(doc, NULL, TONE_WARNING, "{file %s} now lets more findings pass", name);
-	VEC_EACH(change, changes)
-		document_line(doc, LABEL_WHY, "{text %s}", *change);
-}
-
-void diff_text_loosened(FILE *out, const char *name, const word_list *changes,
-                        struct text_look look)
-{
-	CLEANUP(document_release) struct document doc = {.model = NULL};
-
-	describe_loosened(&doc, name, changes);
-	document_print(out, &doc, look);
 }
 
 /* ---- Markdown ---- */
@@ -145,37 +112,12 @@ void diff_markdown(FILE *out, const struct diff *d)
 		print_markdown(out, part);
 }
 
-void diff_markdown_deleted(FILE *out, const struct former_file *file)
-{
-	CLEANUP(document_release) struct document doc = {.model = file->model};
-
-	diff_describe_deleted(&doc, file);
-	print_markdown(out, &doc);
-}
-
-void diff_markdown_moved(FILE *out, const struct former_file *file)
-{
-	CLEANUP(document_release) struct document doc = {.model = file->model};
-
-	diff_describe_moved(&doc, file);
-	VEC_EACH(row, &doc.rows)
-		print_markdown(out, &(struct document){.headline = row->cells->text});
-}
-
 void diff_markdown_without_old(FILE *out, const char *name, const char *is,
                                const struct diag_list *diags)
 {
 	CLEANUP(document_release) struct document doc = {.model = NULL};
 
 	diff_describe_without_old(&doc, name, is, diags);
-	print_markdown(out, &doc);
-}
-
-void diff_markdown_loosened(FILE *out, const char *name, const word_list *changes)
-{
-	CLEANUP(document_release) struct document doc = {.model = NULL};
-
-	describe_loosened(&doc, name, changes);
 	print_markdown(out, &doc);
 }
 
@@ -186,4 +128,44 @@ void diff_markdown_unchanged(FILE *out, const char *revision)
 	document_headline(&doc, NULL, TONE_PLAIN, "No file has relevant differences from {text %s}",
 	                  revision);
 	print_markdown(out, &doc);
+}
+
+/* ---- notes about whole files ---- */
+
+static void print_in_form(struct diff_notes to, struct document *doc)
+{
+	if (to.is_markdown)
+		print_markdown(to.out, doc);
+	else
+		document_print(to.out, doc, to.look);
+}
+
+void diff_note_deleted(struct diff_notes to, const struct former_file *file)
+{
+	CLEANUP(document_release) struct document doc = {.model = file->model};
+
+	diff_describe_deleted(&doc, file);
+	print_in_form(to, &doc);
+}
+
+void diff_note_moved(struct diff_notes to, const struct former_file *file)
+{
+	CLEANUP(document_release) struct document doc = {.model = file->model};
+
+	diff_describe_moved(&doc, file);
+	VEC_EACH(row, &doc.rows)
+		if (to.is_markdown)
+			print_markdown(to.out, &(struct document){.headline = row->cells->text});
+		else
+			fprintf(to.out, "%s\n", row->cells->text);
+}
+
+void diff_note_loosened(struct diff_notes to, const char *name, const word_list *changes)
+{
+	CLEANUP(document_release) struct document doc = {.model = NULL};
+
+	document_headline(&doc, NULL, TONE_WARNING, "{file %s} now lets more findings pass", name);
+	VEC_EACH(change, changes)
+		document_line(&doc, LABEL_WHY, "{text %s}", *change);
+	print_in_form(to, &doc);
 }

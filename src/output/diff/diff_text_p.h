@@ -32,9 +32,9 @@ void diff_describe_edits(const struct diff *d, struct document *doc);
 /* See diff_markdown_without_old(). */
 void diff_describe_without_old(struct document *doc, const char *name, const char *is,
                                const struct diag_list *diags);
-/* See diff_text_deleted(). The document has the model of the file, if there is one. */
+/* See diff_note_deleted(). The document has the model of the file, if there is one. */
 void diff_describe_deleted(struct document *doc, const struct former_file *file);
-/* See diff_text_moved(). Each line is a row with one cell. */
+/* See diff_note_moved(). Each line is a row with one cell. */
 void diff_describe_moved(struct document *doc, const struct former_file *file);
 /* See diff_text_for_passing_hook(). The document has the old model, and may get no headline. */
 void diff_describe_for_passing_hook(struct document *doc, const struct diff *d);
