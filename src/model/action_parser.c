@@ -16,7 +16,7 @@
 #include "model/scenario.h"
 #include "model/topology.h"
 
-bool split_action_words(const char *text, struct arena *arena, word_vec *ret)
+bool split_action_words(const char *text, struct arena *arena, word_list *ret)
 {
 	CLEANUP(sb_release) struct strbuf word = {0};
 
@@ -99,16 +99,18 @@ static enum verb verb_meant_by(const char *word)
 	return VERBS;
 }
 
-/* Returns whether the two words after the current one name places. */
-static bool has_two_places_after(const struct parser *p)
+static bool names_place(const struct parser *p, const char *word)
 {
 	place_id unused;
 
-	for (size_t i = p->at + 1; i <= p->at + 2; i++)
-		if (i >= p->nwords || place_resolve(p->m, p->words[i], strlen(p->words[i]), &unused, NULL,
-		                                    0, NULL) != RESOLVE_OK)
-			return false;
-	return true;
+	return place_resolve(p->m, word, strlen(word), &unused, NULL, 0, NULL) == RESOLVE_OK;
+}
+
+/* Returns whether the two words after the current one name places. */
+static bool has_two_places_after(const struct parser *p)
+{
+	return p->at + 2 < p->nwords && names_place(p, p->words[p->at + 1]) &&
+	       names_place(p, p->words[p->at + 2]);
 }
 
 static bool is_word_for_switchover(const char *word)
@@ -281,8 +283,7 @@ static bool place_inside(const struct model *m, place_id inner, place_id outer)
 	CLEANUP(table_release) struct table outer_set = {0};
 
 	for (uint32_t j = 0; j < nouter; j++)
-		if (table_first(&outer_set, outers[j]) == TABLE_END)
-			table_add(&outer_set, outers[j], 0);
+		table_find_or_add(&outer_set, outers[j], 0);
 	while (i < ninner && is_inside_any(m, inners[i], &outer_set))
 		i++;
 	return i == ninner;
@@ -379,7 +380,7 @@ static bool is_slow_time(duration time)
 bool slow_time_parse(const char *text, uint32_t *ret_ms, bool *ret_disk, const char **ret_why)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	CLEANUP(vec_release) word_vec words = {0};
+	CLEANUP(vec_release) word_list words = {0};
 	duration time;
 	bool split = split_action_words(text, &arena, &words) && words.len &&
 	             (words.len == 1 || (words.len == 2 && !strcmp(words.at[1], disk_word)));
@@ -394,13 +395,6 @@ bool slow_time_parse(const char *text, uint32_t *ret_ms, bool *ret_disk, const c
 	*ret_ms = (uint32_t)(time / 1000);
 	*ret_disk = words.len == 2 && time;
 	return true;
-}
-
-static bool names_place(const struct parser *p, const char *word)
-{
-	place_id unused;
-
-	return place_resolve(p->m, word, strlen(word), &unused, NULL, 0, NULL) == RESOLVE_OK;
 }
 
 static bool complain_of_missing_time(struct parser *p, size_t noperands)
@@ -682,10 +676,7 @@ static bool parse_step(struct parser *p, step_list *ret)
 	for (; parse_action(p); p->at++) {
 		if (p->at < p->nwords && !strcmp(p->words[p->at], and_word))
 			continue;
-		vec_push(ret, (struct step){
-			arena_copy(p->arena, p->actions.at, p->actions.len * sizeof(*p->actions.at)),
-			(uint32_t)p->actions.len,
-		});
+		vec_push(ret, (struct step){ARENA_COPY(p->arena, &p->actions), (uint32_t)p->actions.len});
 		return true;
 	}
 	return false;
@@ -723,7 +714,7 @@ bool actions_parse_words(const struct model *m, const char *const *words, size_t
 
 static bool parse_text(struct parser p, const char *text, step_list *ret, const char **ret_why)
 {
-	CLEANUP(vec_release) word_vec words = {0};
+	CLEANUP(vec_release) word_list words = {0};
 
 	if (!split_action_words(text, p.arena, &words)) {
 		*ret_why = "unclosed quote";

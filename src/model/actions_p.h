@@ -2,6 +2,7 @@
 #ifndef MODEL_ACTIONS_P_H
 #define MODEL_ACTIONS_P_H
 
+#include "base/shell_words.h"
 #include "model/actions.h"
 #include "model/ids.h"
 
@@ -58,8 +59,7 @@ void sb_add_reference(struct strbuf *sb, const struct model *m, place_id p);
 void sb_add_service_reference(struct strbuf *sb, const struct model *m, uint32_t service,
                               uint32_t shard);
 
-typedef VEC(const char *) word_vec;
 /* Splits a text into words, which are in the arena. Returns false if a quote is not closed. */
-bool split_action_words(const char *text, struct arena *arena, word_vec *ret);
+bool split_action_words(const char *text, struct arena *arena, word_list *ret);
 
 #endif

@@ -55,13 +55,10 @@ static void add_setting_words(struct strbuf *sb, const struct model *m,
 static bool may_have_twin(const struct model *m, const struct edit_log *log,
                           const struct replica_edit *edit)
 {
-	ARRAY_EACH(place, shard_places(m, edit->shard), shard_size(m, edit->shard))
-		if (*place == edit->from)
-			return true;
 	VEC_EACH(other, &log->all)
 		if (other != edit && other->shard == edit->shard && other->from == edit->from)
 			return true;
-	return false;
+	return shard_has_place(m, edit->shard, edit->from);
 }
 
 /* `next` is the following edit of the group, or NULL. */
@@ -125,7 +122,7 @@ static uint32_t edited_shard(const struct model *m, const struct action *a)
 
 struct edit_reader {
 	const struct model *m;
-	word_vec words;
+	word_list words;
 	size_t at;
 	struct arena arena;
 	const char *problem;

@@ -174,14 +174,13 @@ static bool has_server_for_shards(struct step_builder *b, domain_id place)
 {
 	const struct model *m = b->fix->model;
 	const struct service *sv = &m->services[b->usual.service];
-	const uint32_t *first = &m->first_replica[sv->first_shard];
 
 	if (!b->usual.offers->how_to_move_shard)
 		return false;
 	if (!b->is_in_use) {
 		b->is_in_use = xcalloc(m->ndomains, sizeof(*b->is_in_use));
-		ARRAY_EACH(used, m->replicas + *first, first[sv->nshards] - *first)
-			b->is_in_use[*used] = true;
+		SERVICE_PLACES_EACH(used, m, sv)
+		b->is_in_use[*used] = true;
 	}
 	return b->is_in_use[place];
 }

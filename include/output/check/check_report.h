@@ -96,7 +96,7 @@ struct report {
 	bool is_incomplete;
 	size_t omitted;                      /* findings omitted because of a limit of the format */
 	VEC(struct unchecked_file) skipped, unread; /* `why` is NULL for skipped files */
-	VEC(const char *) codes;              /* codes of all findings, without duplicates */
+	word_list codes;                            /* codes of all findings, without duplicates */
 	struct report_state *state;             /* private: data that formats keep until the end */
 };
 

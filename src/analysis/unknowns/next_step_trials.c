@@ -201,13 +201,8 @@ static void add_harmed_together(struct next_step_trials *t, uncertain_services *
 
 static void keep_first_of_each_service(uncertain_services *all)
 {
-	size_t n = 0;
-
 	vec_sort(all, bisect_compare);
-	VEC_EACH(each, all)
-		if (!n || all->at[n - 1].service != each->service)
-			all->at[n++] = *each;
-	all->len = n;
+	VEC_KEEP(each, all, each == all->at || each[-1].service != each->service);
 }
 
 static bool stops_anyway(const struct next_step_trials *t, const struct state *then,

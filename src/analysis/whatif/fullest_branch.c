@@ -1,6 +1,7 @@
 /* fullest_branch - the branch of the topology that has the most voters of a shard */
 #include "analysis/whatif/replica_table.h"
 
+#include "base/bisect.h"
 #include "model/service.h"
 #include "model/topology.h"
 
@@ -25,11 +26,6 @@ static domain_id find_domain_of_voters(const struct model *m, uint32_t shard)
 	return all;
 }
 
-static int compare_branches(const void *a, const void *b)
-{
-	return ORDER(*(const domain_id *)a, *(const domain_id *)b);
-}
-
 domain_id shard_fullest_branch(const struct model *m, uint32_t shard)
 {
 	const domain_id all = find_domain_of_voters(m, shard);
@@ -46,7 +42,7 @@ domain_id shard_fullest_branch(const struct model *m, uint32_t shard)
 			d = m->domains[d].parent;
 		vec_push(&branches, d);
 	}
-	vec_sort(&branches, compare_branches);
+	vec_sort(&branches, bisect_compare);
 	for (size_t i = 0; i + most < branches.len; i++)
 		while (i + most < branches.len && branches.at[i + most] == branches.at[i]) {
 			fullest = branches.at[i];

@@ -27,13 +27,8 @@ void loss_groups_add(loss_groups *groups, struct missing_data missing, uint32_t 
 
 static void sort_services(struct loss_group *group)
 {
-	size_t kept = 0;
-
 	vec_sort(&group->services, bisect_compare);
-	VEC_EACH(service, &group->services)
-		if (!kept || group->services.at[kept - 1] != *service)
-			group->services.at[kept++] = *service;
-	group->services.len = kept;
+	VEC_KEEP(v, &group->services, v == group->services.at || v[-1] != *v);
 }
 
 static int worst_group_first(const void *pa, const void *pb)

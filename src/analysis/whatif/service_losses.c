@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/bisect.h"
 #include "base/sort.h"
 
 static int compare_losses(const void *pa, const void *pb)
@@ -12,11 +13,6 @@ static int compare_losses(const void *pa, const void *pb)
 	return order_by(missing_data_compare(a->missing, b->missing), ORDER(a->service, b->service));
 }
 
-static int compare_examples(const void *a, const void *b)
-{
-	return ORDER(*(const uint32_t *)a, *(const uint32_t *)b);
-}
-
 static void join_losses(struct service_loss *sum, const struct service_loss *more)
 {
 	for (uint32_t i = 0; i < more->nshards && sum->nshards + i < LINE_EXAMPLES; i++)
@@ -24,7 +20,7 @@ static void join_losses(struct service_loss *sum, const struct service_loss *mor
 	sum->nshards += more->nshards;
 	sum->added |= more->added;
 	sort_stable(sum->examples, MIN(sum->nshards, (uint32_t)LINE_EXAMPLES), sizeof(*sum->examples),
-	            compare_examples);
+	            bisect_compare);
 }
 
 static void sort_and_join_losses(service_losses *all)

@@ -26,14 +26,9 @@ static bool shares_domain(const struct check *c, uint32_t shard)
 /* Sorts the places, removes duplicates, and returns their names. */
 static const char *name_each_once(const struct check *c, place_list *places)
 {
-	size_t n = 0;
-
 	vec_sort(places, bisect_compare);
-	VEC_EACH(p, places)
-		if (!n || places->at[n - 1] != *p)
-			places->at[n++] = *p;
-	places->len = n;
-	return TEXT(&c->diags->arena, sb_add_list_of, c->m, places->at, n, MAX_NAMED,
+VEC_KEEP(place, places, place == places->at || place[-1] != *place);
+	return TEXT(&c->diags->arena, sb_add_list_of, c->m, places->at, places->len, MAX_NAMED,
 	            sb_add_plain_place);
 }
 

@@ -115,11 +115,10 @@ static void add_pause_cell(struct document *doc, const struct batch *b)
 
 static const char *title_of_level(struct document *doc, uint8_t level)
 {
-	CLEANUP(sb_release) struct strbuf title = {0};
+	char *title = TEXT(&doc->arena, sb_add_level_word, doc->model, level, true);
 
-	sb_add_level_word(&title, doc->model, level, true);
-	title.text[0] = ascii_upper(title.text[0]);
-	return document_text(doc, "%s", sb_text(&title));
+	*title = ascii_upper(*title);
+	return title;
 }
 
 static void add_table(struct document *doc, const struct batches_facts *f)
@@ -195,7 +194,6 @@ static const char *why_harmed(struct document *doc, struct engine *e,
 {
 	const uint32_t service = service_owner(doc->model, model_service_of(doc->model, loss->shard));
 	const shard_flags flags = shard_flags_of(evaluate_outcome(e, loss->transition)) | loss->missing;
-	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (loss->when == LOST_TO_FAILURES)
 		return document_text(doc, "{service %u} would survive fewer further failures", service);
@@ -213,15 +211,13 @@ static const char *why_harmed(struct document *doc, struct engine *e,
 		return document_text(doc, "{service %u} would pause for {about %jd}", service, loss->pause);
 	const enum health health =
 		flags & STOP_FLAGS ? health_of_requests(flags) : health_of(flags);
-	sb_add_services_with(&text, doc->model, (struct service_count){.n = 1, .first = service},
-	                     health, MOOD_WOULD);
-	return document_text(doc, "%s", sb_text(&text));
+	return TEXT(&doc->arena, sb_add_services_with, doc->model,
+	            (struct service_count){.n = 1, .first = service}, health, MOOD_WOULD);
 }
 
 const char *batches_why_undrainable(struct document *doc, struct engine *e,
                                     const struct undrainable *u)
 {
-	CLEANUP(sb_release) struct strbuf budget = {0};
 
 	switch (u->loss.when) {
 	case LOST_UNCERTAIN:
@@ -229,8 +225,7 @@ const char *batches_why_undrainable(struct document *doc, struct engine *e,
 	case LOST_TO_LOAD:
 		return document_text(doc, "{place %u} would be overloaded", u->loss.machine);
 	case LOST_TO_BUDGET:
-		sb_add_unknown(&budget, doc->model, u->loss.unknown);
-		return document_text(doc, "%s", sb_text(&budget));
+		return TEXT(&doc->arena, sb_add_unknown, doc->model, u->loss.unknown);
 	default:
 		return why_harmed(doc, e, &u->loss);
 	}

@@ -52,7 +52,7 @@ static void count_running(const struct outcome_table *t, struct service_count *r
 	}
 }
 
-static void add_allowed_stops(struct strbuf *sb, const name_list *names)
+static void add_allowed_stops(struct strbuf *sb, const word_list *names)
 {
 	enum { MAX_NAMES = 3 };
 
@@ -99,7 +99,7 @@ static bool is_unused(const struct can_parts *c, const struct outcome_table *t)
 	       !takes_unsimulated_member(c) && !takes_zone_of_replica(c);
 }
 
-static void add_unchecked_groups(struct strbuf *sb, const name_list *groups, bool is_one)
+static void add_unchecked_groups(struct strbuf *sb, const word_list *groups, bool is_one)
 {
 	enum { MAX_NAMES = 3 };
 
@@ -114,7 +114,7 @@ static void add_what_runs(struct strbuf *sb, struct can_parts *c,
 {
 	const bool is_one = c->question->step->nactions == 1;
 	struct service_count running = {0}, weak = {0};
-	CLEANUP(vec_release) name_list stopped = {0};
+	CLEANUP(vec_release) word_list stopped = {0};
 
 	count_running(t, &running, &weak);
 	list_allowed_stops(c, &stopped);
@@ -189,17 +189,16 @@ static void add_worst_objection(struct strbuf *sb, const struct can_parts *c,
 void set_can_headline(struct can_parts *c, const struct outcome_table *t)
 {
 	const struct maintenance_result *a = c->result;
-	CLEANUP(sb_release) struct strbuf question = {0}, count = {0};
+	struct arena *texts = &c->form.arena;
+	const char *question = TEXT(texts, sb_add_question, c->question,
+	                            a->allowed || maintenance_is_undecided(a));
 
-	sb_add_question(&question, c->question, a->allowed || maintenance_is_undecided(a));
-	if (maintenance_is_undecided(a)) {
-		document_headline(&c->form, "no", TONE_WARNING, "can't tell whether %s.",
-		                  sb_text(&question));
-	} else if (a->allowed) {
-		add_what_runs(&count, c, t);
-		document_headline(&c->form, "yes", TONE_STRONG, "%s. %s.", sb_text(&question), sb_text(&count));
-	} else {
-		add_worst_objection(&count, c, t);
-		document_headline(&c->form, "no", TONE_BAD, "%s. %s.", sb_text(&question), sb_text(&count));
-	}
+	if (maintenance_is_undecided(a))
+		document_headline(&c->form, "no", TONE_WARNING, "can't tell whether %s.", question);
+	else if (a->allowed)
+		document_headline(&c->form, "yes", TONE_STRONG, "%s. %s.", question,
+		                  TEXT(texts, add_what_runs, c, t));
+	else
+		document_headline(&c->form, "no", TONE_BAD, "%s. %s.", question,
+		                  TEXT(texts, add_worst_objection, c, t));
 }

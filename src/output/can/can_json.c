@@ -30,14 +30,14 @@ static void json_harmed(struct json *j, const struct maintenance_result *a)
 	json_close(j);
 }
 
-static void json_names(struct json *j, const char *key, const name_list *names)
+static void json_names(struct json *j, const char *key, const word_list *names)
 {
 	json_words(j, key, names->at, names->len);
 }
 
 static void json_allowed_stops(struct json *j, const struct can_parts *c)
 {
-	CLEANUP(vec_release) name_list names = {0};
+	CLEANUP(vec_release) word_list names = {0};
 
 	list_allowed_stops(c, &names);
 	if (names.len)

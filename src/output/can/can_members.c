@@ -41,7 +41,6 @@ bool takes_unsure_member(const struct can_parts *c)
 /* A machine that the step takes counts as up if its state is uncertain, so it isn't named here. */
 static void add_already_down(struct can_parts *c)
 {
-	CLEANUP(sb_release) struct strbuf text = {0};
 	CLEANUP(vec_release) place_list down = {0};
 
 	if (!c->report->now)
@@ -51,22 +50,16 @@ static void add_already_down(struct can_parts *c)
 	ARRAY_EACH(place, now.down, now.ndown) {
 		const struct unknown *unknown = find_state_unknown(c, *place);
 
-		if (!unknown) {
+		if (!unknown)
 			vec_push(&down, *place);
-		} else if (!c->result->unknowns.len) {
-			sb_clear(&text);
-			sb_add_unknown(&text, c->form.model, unknown);
-			document_line(&c->form, LABEL_UNKNOWN, "%s", sb_text(&text));
-		}
+		else if (!c->result->unknowns.len)
+			add_unknown_text(c, LABEL_UNKNOWN, unknown);
 	}
 	now.down = down.at;
 	now.ndown = (uint32_t)down.len;
 	now.nstopped = 0; /* these are behind */
-	if (!export_status_any_down(&now))
-		return;
-	sb_clear(&text);
-	sb_add_down(&text, &now);
-	document_line(&c->form, LABEL_DOWN_ALREADY, "%s", sb_text(&text));
+	if (export_status_any_down(&now))
+		document_line(&c->form, LABEL_DOWN_ALREADY, "%s", TEXT(&c->form.arena, sb_add_down, &now));
 }
 
 struct seen_member seen_member_at(const struct can_parts *c, domain_id machine)

@@ -17,6 +17,11 @@ static size_t count_shown(const struct can_parts *c, size_t n)
 	return c->report->detail == DETAIL_ALL || n < MAX_OBJECTIONS ? n : MAX_OBJECTIONS;
 }
 
+void add_unknown_text(struct can_parts *c, enum document_label label, const struct unknown *u)
+{
+	document_line(&c->form, label, "%s", TEXT(&c->form.arena, sb_add_unknown, c->form.model, u));
+}
+
 /* ---- harm that only maintenance knows ---- */
 
 /* Returns the names of the services with a harm, or NULL. Sets *ret_many. */
@@ -106,12 +111,12 @@ static void add_stopped_failover(struct can_parts *c)
 static void add_overload(struct can_parts *c)
 {
 	const struct maintenance_result *a = c->result;
-	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (a->overloaded == NO_DOMAIN)
 		return;
-	sb_add_overload(&text, c->form.model, a->overloaded, &a->machines[a->overloaded], LOAD_WOULD);
-	document_line(&c->form, LABEL_WHY, "%s", sb_text(&text));
+	document_line(&c->form, LABEL_WHY, "%s",
+	              TEXT(&c->form.arena, sb_add_overload, c->form.model, a->overloaded,
+	                   &a->machines[a->overloaded], LOAD_WOULD));
 	if (a->is_limited)
 		document_line(&c->form, LABEL_WHY, "its limit is %u%%", load_percent(a->limits[a->overloaded]));
 	if (a->other_overloads)
@@ -141,13 +146,11 @@ static void add_budgets(struct can_parts *c, const budget_list *all)
 	const size_t shown = count_shown(c, all->len);
 
 	ARRAY_EACH(budget, all->at, shown) {
-		CLEANUP(sb_release) struct strbuf text = {0};
 
 		/* it only decides if nothing else does */
 		if (unknown_is_about_leader(budget->unknown))
 			continue;
-		sb_add_unknown(&text, c->form.model, budget->unknown);
-		document_line(&c->form, LABEL_WHY, "%s", sb_text(&text));
+		add_unknown_text(c, LABEL_WHY, budget->unknown);
 		if (unknown_guards_workload(budget->unknown))
 			add_way_to_evict(&c->form, budget->unknown);
 	}
@@ -193,8 +196,7 @@ static void add_unknowns(struct can_parts *c)
 		if (deciding->together)
 			add_risk(c, deciding);
 	ARRAY_EACH(deciding, unknowns->at + shown, unknowns->len - shown)
-		document_line(&c->form, LABEL_UNKNOWN, "%s",
-		              TEXT(&c->form.arena, sb_add_unknown, c->form.model, deciding->unknown));
+		add_unknown_text(c, LABEL_UNKNOWN, deciding->unknown);
 }
 
 /* ---- leaders that nobody has seen ---- */

@@ -4,9 +4,8 @@
 
 #include "analysis/can/caveats.h"
 #include "analysis/unknowns/answer_basis.h"
+#include "base/shell_words.h"
 #include "output/can/can_report.h"
-
-typedef VEC(const char *) name_list;
 
 /* The facts for the answer, and the document that the functions below fill. */
 struct can_parts {
@@ -15,8 +14,8 @@ struct can_parts {
 	const struct can_report *report;
 	struct caveats caveats;
 	struct answer_basis basis;      /* what a yes assumes, or what explains a no */
-	name_list drained[DRAIN_FACTS]; /* for a yes: the names with each fact on the drained nodes */
-	name_list
+	word_list drained[DRAIN_FACTS]; /* for a yes: the names with each fact on the drained nodes */
+	word_list
 		groups; /* for a yes: those that no service imports, and whose machines the step takes */
 	struct document form;           /* the answer */
 };
@@ -55,6 +54,8 @@ void aim_can_commands(struct can_parts *c);
 
 /* Adds the reasons that no row shows: unknowns, budgets, load and headroom. */
 void add_can_objections(struct can_parts *c);
+/* Adds a line that says what is unknown. */
+void add_unknown_text(struct can_parts *c, enum document_label label, const struct unknown *u);
 
 /* ---- can_advice.c: for a no ---- */
 
@@ -83,7 +84,7 @@ void add_can_pods(struct can_parts *c);
 /* Returns whether the shard's service, or its owner, has `may_stop`. */
 bool is_allowed_to_stop(const struct model *m, uint32_t shard);
 /* Lists the services and Kubernetes workloads that the step stops, and that may stop. */
-void list_allowed_stops(const struct can_parts *c, name_list *ret);
+void list_allowed_stops(const struct can_parts *c, word_list *ret);
 /* For a no because of services that may stop, says that their data is the reason. */
 void add_protected_data(struct can_parts *c);
 

@@ -21,15 +21,10 @@ static int compare_names(const void *a, const void *b)
 	return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-static void sort_without_repeats(name_list *names)
+static void sort_without_repeats(word_list *names)
 {
-	size_t kept = 0;
-
 	vec_sort(names, compare_names);
-	VEC_EACH(name, names)
-		if (!kept || strcmp(*name, names->at[kept - 1]) != 0)
-			names->at[kept++] = *name;
-	names->len = kept;
+	VEC_KEEP(name, names, name == names->at || strcmp(name[-1], *name) != 0);
 }
 
 void find_drained_pods(struct can_parts *c)
@@ -66,15 +61,13 @@ const char *drain_command(struct can_parts *c)
 static void add_fact(struct can_parts *c, enum drain_fact fact, enum document_label label,
                      const char *about_one, const char *about_several)
 {
-	const name_list *all = &c->drained[fact];
-	const size_t shown = c->report->detail == DETAIL_ALL || all->len < MAX_NAMED ? all->len
-	                                                                             : MAX_NAMED;
-	CLEANUP(sb_release) struct strbuf names = {0};
+	const word_list *all = &c->drained[fact];
+	const size_t shown = c->report->detail == DETAIL_ALL || all->len < MAX_NAMED ? all->len :
+	                                                                               MAX_NAMED;
 
-	if (!all->len)
-		return;
-	sb_add_names(&names, all->at, shown, all->len);
-	document_line(&c->form, label, all->len == 1 ? about_one : about_several, sb_text(&names));
+	if (all->len)
+		document_line(&c->form, label, all->len == 1 ? about_one : about_several,
+		              TEXT(&c->form.arena, sb_add_names, all->at, shown, all->len));
 }
 
 static void add_unknown_leaders(struct can_parts *c)

@@ -61,13 +61,11 @@ static void add_uncertain_spares(struct can_parts *c)
 	const struct model *m = c->form.model;
 
 	VEC_EACH(deciding, &c->result->spare_unknowns) {
-		CLEANUP(sb_release) struct strbuf unknown = {0}, interpretation = {0};
-
-		sb_add_unknown(&unknown, m, deciding->unknown);
-		sb_add_interpretation(&interpretation, m, deciding->unknown, c->question->step);
-		document_line(&c->form, LABEL_UNKNOWN, "%s", sb_text(&unknown));
-		document_line(&c->form, LABEL_RISK, "if %s, {service %u} has no spare",
-		              sb_text(&interpretation), service_uncertain(m, deciding));
+		add_unknown_text(c, LABEL_UNKNOWN, deciding->unknown);
+		document_line(
+			&c->form, LABEL_RISK, "if %s, {service %u} has no spare",
+			TEXT(&c->form.arena, sb_add_interpretation, m, deciding->unknown, c->question->step),
+			service_uncertain(m, deciding));
 	}
 }
 
@@ -159,21 +157,16 @@ static void explain_optional_handover(struct document *doc, const struct outcome
 static void add_used_budgets(struct can_parts *c)
 {
 	const struct model *m = c->form.model;
-	CLEANUP(sb_release) struct strbuf text = {0};
 
 	UNKNOWNS_EACH(u, m, NO_SERVICE) {
 		if (unknown_row(u)->changes != CHANGES_SHARDS || !unknown_pods(u)->spare || u->is_assumed ||
 		    unknown_pods(u)->is_movable ||
 		    !step_count_taken_pods(c->question->start, c->question->step, u))
 			continue;
-		sb_clear(&text);
-		sb_add_unknown(&text, m, u);
-		document_line(&c->form, LABEL_BUDGETS, "%s", sb_text(&text));
+		add_unknown_text(c, LABEL_BUDGETS, u);
 	}
 	VEC_EACH(budget, &c->result->slowing) {
-		sb_clear(&text);
-		sb_add_unknown(&text, m, budget->unknown);
-		document_line(&c->form, LABEL_BUDGETS, "%s", sb_text(&text));
+		add_unknown_text(c, LABEL_BUDGETS, budget->unknown);
 		document_line(&c->form, LABEL_BUDGETS, "the drain waits while %u pods move, and they have room",
 		              budget->pods);
 	}

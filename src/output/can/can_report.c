@@ -79,12 +79,8 @@ static void add_unchecked(struct can_parts *c)
 
 	add_unchecked_groups_line(c);
 	unknowns_list_unchecked(c->question->start, c->question->step, &unknowns);
-	VEC_EACH(u, &unknowns) {
-		CLEANUP(sb_release) struct strbuf text = {0};
-
-		sb_add_unknown(&text, c->form.model, *u);
-		document_line(&c->form, LABEL_NOT_CHECKED, "%s", sb_text(&text));
-	}
+	VEC_EACH(u, &unknowns)
+		add_unknown_text(c, LABEL_NOT_CHECKED, *u);
 }
 
 static void add_lines(struct can_parts *c, const struct outcome_table *t)

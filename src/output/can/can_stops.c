@@ -13,7 +13,7 @@ bool is_allowed_to_stop(const struct model *m, uint32_t shard)
 	return m->services[service_owner(m, model_service_of(m, shard))].may_stop;
 }
 
-static void list_stopped_workloads(const struct can_parts *c, name_list *ret)
+static void list_stopped_workloads(const struct can_parts *c, word_list *ret)
 {
 	const struct maintenance_question *q = c->question;
 
@@ -31,7 +31,7 @@ static bool stops_serving(const struct state *before, const struct state *after,
 	       shard_becomes_cut_off(before, after, shard);
 }
 
-void list_allowed_stops(const struct can_parts *c, name_list *ret)
+void list_allowed_stops(const struct can_parts *c, word_list *ret)
 {
 	const struct model *m = c->form.model;
 

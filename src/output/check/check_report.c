@@ -93,7 +93,7 @@ static void add_file(struct report *r, const struct checked_file *file)
 	r->notes += file->diags->notes;
 	r->suppressed += file->suppressed ? file->suppressed->len : 0;
 	for (size_t i = 0; i < file->diags->all.len; i++)
-		add_code(r, file->diags->all.at[i]->code);
+		add_code(&r->codes, file->diags->all.at[i]->code);
 	write_file(r, file);
 }
 

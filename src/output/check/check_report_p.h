@@ -129,7 +129,7 @@ struct report_state {
 	VEC(struct shared_cause) causes;
 	size_t unchecked;  /* `causes` that only name unchecked resources */
 	bool hides_places; /* some findings were folded or merged, so their positions aren't shown */
-	VEC(const char *) printed_codes;
+	word_list printed_codes;
 	struct document closing;     /* the table and the lines above the findings */
 	bool hides_failures;         /* the table has only those that are required */
 	bool hides_fixes;            /* some findings are shown as assumptions, without their fixes */
@@ -212,7 +212,7 @@ void add_folded_findings(struct report *r);
 /* ---- check_shared.c ---- */
 
 /* Adds a code to `codes` of the report, if a rule has it and it isn't there yet. */
-void add_code(struct report *r, const char *code);
+void add_code(word_list *codes, const char *code);
 /*
  * Fills in a position, so that line, column and width are at least 1. The result loses the number
  * of the file, which becomes 0.

@@ -8,14 +8,12 @@
 #include "output/check/diagnostics.h"
 #include "output/words/phrases.h"
 
-void add_code(struct report *r, const char *code)
+void add_code(word_list *codes, const char *code)
 {
-	for (size_t i = 0; i < r->codes.len; i++)
-		if (!strcmp(r->codes.at[i], code))
-			return;
-	const struct rule *rule = rule_by_code(code);
+	const struct rule *rule = word_list_has(codes, code) ? NULL : rule_by_code(code);
+
 	if (rule)
-		vec_push(&r->codes, rule->code);
+		vec_push(codes, rule->code);
 }
 
 struct src_pos complete_position(struct src_pos pos)

@@ -177,17 +177,6 @@ static void set_suggest_command(struct report *r, const struct checked_file *fil
 
 /* ---- a file ---- */
 
-static void remember_code(struct report_state *state, const char *code)
-{
-	const struct rule *rule = rule_by_code(code);
-
-	VEC_EACH(known, &state->printed_codes)
-		if (!strcmp(*known, code))
-			return;
-	if (rule)
-		vec_push(&state->printed_codes, rule->code);
-}
-
 static void count_file(struct report *r, const struct checked_file *file,
                        const struct diag_list *printed)
 {
@@ -199,7 +188,7 @@ static void count_file(struct report *r, const struct checked_file *file,
 	DIAG_EACH(d, printed) {
 		state->other_errors += d->severity == SEVERITY_ERROR && !d->requirement;
 		if (!d->advice_lines) /* which says more than the manual */
-			remember_code(state, d->code);
+			add_code(&state->printed_codes, d->code);
 	}
 	state->workloads += file->workloads ? file->workloads->n : 0;
 	state->without_requirements += lacks_requirements(file);

@@ -163,7 +163,7 @@ static void add_excerpts(struct printer *p, const struct diag *d)
 /* A detail or a hint, and the services whose findings have it. */
 struct entry_note {
 	const char *text;
-	VEC(const char *) services;
+	word_list services;
 };
 
 struct entry_notes {
@@ -179,14 +179,6 @@ static void notes_release(struct entry_notes *notes)
 	arena_release(&notes->arena);
 }
 
-static bool has_service(const struct entry_note *note, const char *service)
-{
-	VEC_EACH(name, &note->services)
-		if (!strcmp(*name, service))
-			return true;
-	return false;
-}
-
 /* Adds a text of a finding, unless its service has it already. */
 static void collect_note(struct entry_notes *notes, const struct diag *d, const char *text)
 {
@@ -196,7 +188,7 @@ static void collect_note(struct entry_notes *notes, const struct diag *d, const 
 	VEC_EACH(note, &notes->all) {
 		if (strcmp(note->text, text) != 0)
 			continue;
-		if (has_service(note, service))
+		if (word_list_has(&note->services, service))
 			return;
 		same = note;
 	}

@@ -1,5 +1,6 @@
 /* last_line - the verdict of `check`, and what it has counted */
 #include "base/prose.h"
+#include "base/shell_words.h"
 #include "output/check/check_report_p.h"
 
 static size_t count_requirements(const struct report_state *s)
@@ -42,7 +43,6 @@ static void set_verdict(struct document *doc, const struct report *r)
 #define WHILE_IN_SYNC " while replicas are in sync"
 
 /* The counts of the line. The first one is the answer. */
-typedef VEC(const char *) count_list;
 
 /* Returns the requirements that the verdict counts. A failure isn't blamed on accepted ones. */
 static const struct requirement_counts *counted_requirements(const struct report *r)
@@ -66,7 +66,7 @@ static enum requirement_status leading_status(const struct report *r)
 	return of[REQUIREMENT_TRUSTED] && !of[REQUIREMENT_MET] ? REQUIREMENT_TRUSTED : REQUIREMENT_MET;
 }
 
-static void add_requirement_counts(struct document *doc, const struct report *r, count_list *ret)
+static void add_requirement_counts(struct document *doc, const struct report *r, word_list *ret)
 {
 	static const char *const words[REQUIREMENT_STATUSES] = {"met", "taken on trust", "in doubt",
 	                                                        "missed"};
@@ -95,7 +95,7 @@ static void add_requirement_counts(struct document *doc, const struct report *r,
 }
 
 static void add_count(struct document *doc, size_t n, const char *one, const char *many,
-                      count_list *ret)
+                      word_list *ret)
 {
 	if (n)
 		vec_push(ret, document_text(doc, "%zu %s", n, n == 1 ? one : many));
@@ -121,7 +121,7 @@ static bool begins_with_requirements(const struct report *r)
 }
 
 /* What fails the run comes first. */
-static void list_counts(struct document *doc, const struct report *r, count_list *ret)
+static void list_counts(struct document *doc, const struct report *r, word_list *ret)
 {
 	const struct report_state *s = r->state;
 	const bool has_requirements = count_requirements(s);
@@ -172,7 +172,7 @@ static const word_list *find_blamed_services(const struct report *r)
 }
 
 /* The other counts stand in parentheses, unless the names of services do. */
-static void add_count_list(struct strbuf *sb, const count_list *counts, const word_list *services)
+static void add_count_list(struct strbuf *sb, const word_list *counts, const word_list *services)
 {
 	enum { SERVICES_NAMED = 8 };
 
@@ -191,7 +191,7 @@ static void add_count_list(struct strbuf *sb, const count_list *counts, const wo
 void print_last_line(const struct report *r)
 {
 	CLEANUP(document_release) struct document doc = {.model = NULL};
-	CLEANUP(vec_release) count_list counts = {0};
+	CLEANUP(vec_release) word_list counts = {0};
 	CLEANUP(sb_release) struct strbuf line = {0};
 
 	if (r->files) {

@@ -310,7 +310,7 @@ static void keep_result(struct report *r, const struct checked_file *file, const
 {
 	struct pending_results *pending = &r->state->results;
 
-	add_code(r, d->code);
+	add_code(&r->codes, d->code);
 	if (pending->of[d->severity]++ >= MAX_RESULTS)
 		return;
 	struct json j = json_element_writer(&r->state->json);

@@ -27,16 +27,6 @@ static struct shared_cause *find_cause(struct report_state *state, const struct 
 	return NULL;
 }
 
-/* The file is gone by the end, so its entry is laid out now. */
-static const char *lay_out_entry(struct report *r, const struct checked_file *file,
-                                 const struct diag *d)
-{
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	sb_add_entry(&text, file->source, d, r->set.look);
-	return arena_strdup(&r->state->closing.arena, sb_text(&text));
-}
-
 static bool is_unchecked(const struct checked_file *file, const struct diag *d)
 {
 	return d->units && d->severity == SEVERITY_NOTE && (int)d->severity < file->fail_severity;
@@ -71,7 +61,7 @@ static void add_to_cause(struct report *r, const struct checked_file *file, cons
 									 .headline = lay_out_headline(r, file, d),
 									 .severity = d->severity,
 									 .line = d->pos.line,
-									 .entry = lay_out_entry(r, file, d),
+									 .entry = TEXT(a, sb_add_entry, file->source, d, r->set.look),
 									 .units = is_unchecked(file, d) ? d->units : NULL,
 								 });
 		cause = &state->causes.at[state->causes.len - 1];
@@ -126,10 +116,7 @@ void hold_shared_causes(struct report *r, const struct checked_file *file,
 
 static const char *name_some(struct document *doc, const char *const *names, size_t n)
 {
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	sb_add_names(&text, names, n < MAX_NAMED ? n : MAX_NAMED, n);
-	return document_text(doc, "%s", sb_text(&text));
+	return TEXT(&doc->arena, sb_add_names, names, MAX_NAMED, n);
 }
 
 static void add_cause_entry(struct report *r, const struct shared_cause *cause)

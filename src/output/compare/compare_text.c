@@ -7,6 +7,7 @@
 #include "output/document/document_columns.h"
 #include "output/words/caveat_lines.h"
 #include "output/words/rough_time.h"
+#include "output/words/shard_counts.h"
 #include "output/words/unknown_lines.h"
 
 #define REASONS_SHOWN 10
@@ -33,11 +34,6 @@ static struct worst_failures find_worst_failures(struct document *doc,
 	return w;
 }
 
-static const char *count_level(struct document *doc, uint32_t n, uint8_t level)
-{
-	return document_text(doc, n == 1 ? "%u {kind %u}" : "%u {kinds %u}", n, level);
-}
-
 /* ---- cells ---- */
 
 static void add_tolerance_cell(struct document *doc, const struct profile *p, enum target target,
@@ -50,9 +46,9 @@ static void add_tolerance_cell(struct document *doc, const struct profile *p, en
 	else if (n == TOLERANCE_NOT_EVEN_HEALTHY)
 		document_cell(doc, TONE_BAD, "broken");
 	else if (n && p->is_in_doubt)
-		document_cell(doc, TONE_WARNING, "%s?", count_level(doc, (uint32_t)n, level));
+		document_cell(doc, TONE_WARNING, "%s?", document_count_domains(doc, (uint32_t)n, level));
 	else if (n)
-		document_cell(doc, TONE_PLAIN, "%s", count_level(doc, (uint32_t)n, level));
+		document_cell(doc, TONE_PLAIN, "%s", document_count_domains(doc, (uint32_t)n, level));
 	else
 		document_cell(doc, TONE_BAD, p->undecided ? "unknown" : "none");
 }
@@ -119,7 +115,7 @@ static void add_profile_table(struct document *doc, const struct file_profiles *
 
 		begin_design_row(doc, *service);
 		document_cell(doc, TONE_PLAIN, "%s",
-		              p->domains ? count_level(doc, p->domains, c->level) : "-");
+		              p->domains ? document_count_domains(doc, p->domains, c->level) : "-");
 		add_tolerance_cell(doc, p, TARGET_WRITES, c->level);
 		add_duration_cell(doc, rough_time(c->model, p->rto), "until repair");
 		add_rpo_cell(doc, p->rpo, &worst[service - services].rpo);

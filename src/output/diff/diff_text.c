@@ -7,6 +7,7 @@
 #include "base/prose.h"
 #include "model/implied.h"
 #include "model/names.h"
+#include "output/check/tolerances.h"
 #include "output/diff/diff_text_p.h"
 #include "output/words/phrases.h"
 #include "output/words/unknown_lines.h"
@@ -71,12 +72,7 @@ static void fill_row(struct diff_rows *r, const char *subject, const char *what,
 /* Returns a name in either file. */
 static const char *name_of(struct diff_rows *r, enum diff_side side, add_item_fn *add, uint32_t id)
 {
-	CLEANUP(sb_release) struct strbuf name = {0};
-
-	if (id == NO_MATCH)
-		return NOTHING;
-	add(&name, diff_model(r->d, side), id);
-	return document_text(r->a, "%s", sb_text(&name));
+	return id == NO_MATCH ? NOTHING : TEXT(&r->a->arena, add, diff_model(r->d, side), id);
 }
 
 static void add_place_with_level(struct strbuf *sb, const struct model *m, place_id p)
@@ -287,20 +283,16 @@ static void add_partition_rows(struct diff_rows *r, enum result_part part)
 
 static const char *name_tolerance(struct document *doc, int32_t n)
 {
-	if (n == TOLERANCE_NOT_EVEN_HEALTHY)
-		return "broken";
-	return n == TOLERANCE_UNBREAKABLE ? "all" : document_text(doc, "%u", (unsigned)n);
+	return document_text(doc, "%s", tolerance_text(n, (char[16]){0}));
 }
 
 static const char *name_survived(struct document *doc, uint8_t level, const char *const *targets,
                                  size_t n)
 {
-	CLEANUP(sb_release) struct strbuf names = {0};
-
 	if (n == TARGETS)
 		return document_text(doc, "{kind %u} failures survived", level);
-	sb_add_names(&names, targets, n, n);
-	return document_text(doc, "{kind %u} failures survived (%s)", level, sb_text(&names));
+	return document_text(doc, "{kind %u} failures survived (%s)", level,
+	                     TEXT(&doc->arena, sb_add_names, targets, n, n));
 }
 
 /* Adds the change at a level. Targets with the same values share a row. */

@@ -94,16 +94,15 @@ static void add_new_split_brains(struct document *doc, const struct diff *d)
 
 	VEC_EACH(c, &d->results[ON_PARTITION]) {
 		const struct level_harm *now = &c->at[DIFF_NEW];
-		CLEANUP(sb_release) struct strbuf text = {0};
 
 		if (c->requests_sense != DIFF_CHANGED || now->requests != HEALTH_SPLIT_BRAIN ||
 		    now->missing.flags & SHARD_CONFLICTS || c->service == told)
 			continue;
 		told = c->service;
-		sb_add_phrase(&text, diff_model(d, DIFF_NEW),
-		              "{service %u} now has a split brain if {place %u} is cut off", c->service,
-		              c->place[DIFF_NEW]);
-		document_line(doc, LABEL_COST, "%s", sb_text(&text));
+		document_line(doc, LABEL_COST, "%s",
+		              TEXT(&doc->arena, sb_add_phrase, diff_model(d, DIFF_NEW),
+		                   "{service %u} now has a split brain if {place %u} is cut off",
+		                   c->service, c->place[DIFF_NEW]));
 	}
 }
 

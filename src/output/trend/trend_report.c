@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/shell_words.h"
 #include "base/table.h"
 #include "base/timestamp.h"
 #include "output/check/tolerances.h"
@@ -42,8 +43,6 @@ struct trend {
 
 /* ---- edits between two checks ---- */
 
-typedef VEC(const char *) change_texts;
-
 #define EDITS_SHOWN 3
 
 /* Adds a setting to the set, or a service for an empty text. Returns whether it was new. */
@@ -59,7 +58,7 @@ static bool add_known(struct table *known, const char *service, const char *text
 
 /* Lists the services and settings of a check that another one doesn't have. */
 static void list_missing(struct document *doc, const struct saved_check *check,
-                         const struct saved_check *other, const char *verb, change_texts *ret)
+                         const struct saved_check *other, const char *verb, word_list *ret)
 {
 	CLEANUP(table_release) struct table known = {0};
 	const char *whole = ""; /* the last service that is missing as a whole */
@@ -80,9 +79,9 @@ static void list_missing(struct document *doc, const struct saved_check *check,
 
 /* Appends the first few edits, as texts that belong to the document. */
 static void list_recorded_edits(struct document *doc, const struct saved_check *before,
-                                const struct saved_check *after, change_texts *ret)
+                                const struct saved_check *after, word_list *ret)
 {
-	CLEANUP(vec_release) change_texts all = {0};
+	CLEANUP(vec_release) word_list all = {0};
 
 	if (before->settings.len && after->settings.len) {
 		list_missing(doc, before, after, "removed", &all);
@@ -327,7 +326,7 @@ static void add_plots(struct trend *t)
 
 /* Lists the findings of a check that another one doesn't have. */
 static void list_findings(struct trend *t, size_t check, size_t other, const char *what,
-                          change_texts *ret)
+                          word_list *ret)
 {
 	VEC_EACH(f, &t->checks->at[check].findings)
 		if (table_first(&t->findings, finding_key(other, f)) == TABLE_END)
@@ -343,7 +342,7 @@ static size_t find_loaded_before(const struct trend *t, size_t i)
 	return i;
 }
 
-static void list_tolerance_changes(struct trend *t, size_t i, change_texts *ret)
+static void list_tolerance_changes(struct trend *t, size_t i, word_list *ret)
 {
 	struct document *doc = &t->form;
 	const size_t before = find_loaded_before(t, i);
@@ -358,9 +357,9 @@ static void list_tolerance_changes(struct trend *t, size_t i, change_texts *ret)
 }
 
 /* Edits come before their effects, and are only listed if they have any. */
-static void list_changes(struct trend *t, size_t i, change_texts *ret)
+static void list_changes(struct trend *t, size_t i, word_list *ret)
 {
-	CLEANUP(vec_release) change_texts effects = {0};
+	CLEANUP(vec_release) word_list effects = {0};
 
 	list_findings(t, i, i - 1, "new", &effects);
 	if (i)
@@ -383,7 +382,7 @@ static const char *short_commit(struct document *doc, const struct saved_check *
 }
 
 static void add_history_rows(struct document *doc, const struct saved_check *c,
-                             const change_texts *changes, bool has_commits)
+                             const word_list *changes, bool has_commits)
 {
 	const size_t shown = document_limit(doc, changes->len, CHANGES_SHOWN);
 	const enum check_result result = result_of(c);
@@ -414,7 +413,7 @@ static void add_history(struct trend *t)
 		document_headings(doc, "Checked", "Result");
 	document_column(doc, COLUMN_OF_WORDS, "Changes");
 	while (left && (shown < CHECKS_SHOWN || doc->is_verbose)) {
-		CLEANUP(vec_release) change_texts changes = {0};
+		CLEANUP(vec_release) word_list changes = {0};
 
 		list_changes(t, --left, &changes);
 		add_history_rows(doc, &t->checks->at[left], &changes, has_commits);

@@ -15,18 +15,18 @@ static void add_side(struct document *doc, const char *name, const char *mark,
 {
 	const struct shard_snapshot now = snapshot_of_shard(s, shard);
 	const enum health requests = health_of_requests(now.flags);
-	CLEANUP(sb_release) struct strbuf quorum = {0}, state = {0}, data = {0};
+	struct arena *texts = &doc->arena;
 
-	sb_add_quorum(&quorum, doc->model, &now, (const uint16_t[2]){0}, WORDING_FULL);
-	sb_add_health(&state, doc->model, requests,
-	              &(struct health_details){.waits_for = now.waits_for});
-	sb_add_data(&data, &now);
 	document_row(doc);
 	document_cell(doc, TONE_PLAIN, "%s", name);
 	document_cell(doc, TONE_STRONG, "%s", mark);
-	document_cell(doc, TONE_PLAIN, "%s", sb_text(&quorum));
-	document_cell(doc, health_terms[requests].tone, "%s", sb_text(&state));
-	document_cell(doc, health_terms[health_of_data(now.flags)].tone, "%s", sb_text(&data));
+	document_cell(doc, TONE_PLAIN, "%s",
+	              TEXT(texts, sb_add_quorum, doc->model, &now, (uint16_t[2]){0}, WORDING_FULL));
+	document_cell(doc, health_terms[requests].tone, "%s",
+	              TEXT(texts, sb_add_health, doc->model, requests,
+	                   &(struct health_details){.waits_for = now.waits_for}));
+	document_cell(doc, health_terms[health_of_data(now.flags)].tone, "%s",
+	              TEXT(texts, sb_add_data, &now));
 	document_cell(doc, TONE_PLAIN, "{rough %jd}", now.outcome.rto);
 }
 
@@ -61,10 +61,9 @@ static void add_contrast(struct document *doc, const struct shard_diff *d,
 
 static const char *name_steps(struct document *doc, const struct state_after_steps *w)
 {
-	CLEANUP(sb_release) struct strbuf steps = {0};
+	const char *steps = TEXT(&doc->arena, sb_add_sequence, doc->model, w->steps, w->nsteps);
 
-	sb_add_sequence(&steps, doc->model, w->steps, w->nsteps);
-	return w->nsteps ? document_text(doc, "'%s'", sb_text(&steps)) : "everything up";
+	return w->nsteps ? document_text(doc, "'%s'", steps) : "everything up";
 }
 
 void whatif_against_text(FILE *out, const struct state_after_steps *a,

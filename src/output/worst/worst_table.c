@@ -1,4 +1,5 @@
 /* worst_table - the worst failures, with one row for all that have the same result */
+#include "base/shell_words.h"
 #include "output/worst/worst_text.h"
 
 #include "base/text.h"
@@ -73,7 +74,6 @@ static void add_loss_cell(struct document *doc, const struct loss_group *group)
 /* ---- failures ---- */
 
 typedef VEC(const struct affected_services *) failure_list;
-typedef VEC(const char *) cell_lines;
 
 /* Returns whether the file gives all domains of a failure the level that was searched. */
 static bool are_of_level(const struct model *m, const struct affected_services *d, uint32_t size)
@@ -103,7 +103,7 @@ static const char *name_failure(struct document *doc, const struct affected_serv
 }
 
 /* Adds "or SHORT_NAME" to the last line, or "or NAME" on a new one if that doesn't fit. */
-static void add_alternative(struct document *doc, cell_lines *lines, const char *short_name,
+static void add_alternative(struct document *doc, word_list *lines, const char *short_name,
                             const char *name)
 {
 	const char **last = &lines->at[lines->len - 1];
@@ -116,7 +116,7 @@ static void add_alternative(struct document *doc, cell_lines *lines, const char 
 }
 
 static void name_failures(struct document *doc, const failure_list *same, uint32_t size,
-                          cell_lines *ret)
+                          word_list *ret)
 {
 	vec_push(ret, name_failure(doc, same->at[0], NULL, size));
 	for (size_t i = 1; i < same->len; i++)
@@ -126,7 +126,7 @@ static void name_failures(struct document *doc, const failure_list *same, uint32
 
 /* ---- rows ---- */
 
-static void add_row(struct document *doc, const cell_lines *failures,
+static void add_row(struct document *doc, const word_list *failures,
                     const struct affected_services *d)
 {
 	const struct stop_lines stops = name_stops(doc, d);
@@ -154,7 +154,7 @@ static size_t add_result(struct document *doc, const struct worst_facts *f,
                          const struct affected_services *first, bool *has_row)
 {
 	CLEANUP(vec_release) failure_list named = {0};
-	CLEANUP(vec_release) cell_lines names = {0};
+	CLEANUP(vec_release) word_list names = {0};
 	size_t n = 0;
 
 	VEC_EACH(d, &f->impact) {
@@ -202,7 +202,7 @@ static bool is_harmless(const struct worst_facts *f, const struct searched_level
 
 static void add_harmless_levels(struct document *doc, const struct worst_facts *f)
 {
-	CLEANUP(vec_release) cell_lines names = {0};
+	CLEANUP(vec_release) word_list names = {0};
 
 	VEC_EACH(l, &f->levels) {
 		if (!is_harmless(f, l))
