@@ -92,6 +92,8 @@ struct analysis *analysis_begin(const struct state *s);
 bool analysis_continue(struct analysis *a, uint32_t shards);
 /* Returns the start state, or NULL if the analysis starts from the healthy state. */
 const struct state *analysis_start(const struct analysis *a);
+/* Returns a copy of the start state, for the caller to free. */
+struct state *state_at_start(const struct analysis *a);
 /* Returns whether no step comes before the analyzed failures. */
 bool analysis_starts_healthy(const struct analysis *a);
 /*

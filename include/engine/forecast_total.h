@@ -65,12 +65,6 @@ void forecast_total_add_shards(struct forecast_total *total, shard_flags added,
 /* Returns the worst problem, or HEALTH_RUNNING. Every way to stop is HEALTH_DOWN. */
 enum health health_of_total(const struct forecast_total *total);
 
-/* Returns whether it has a problem or a doubt. */
-static inline bool forecast_has_news(const struct forecast_total *total)
-{
-	return total->in_doubt || health_is_problem(health_of_total(total));
-}
-
 /* Returns whether all shards with a replica in the place have an outage already. */
 static inline bool forecast_are_all_out(const struct forecast_total *total)
 {

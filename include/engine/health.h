@@ -78,7 +78,6 @@ struct summary {
 	uint32_t shards;
 	/* the number of shards with each value */
 	uint32_t writes[AVAILABILITIES], reads[AVAILABILITIES], data[DATA_VERDICTS], status[STATUSES];
-	uint32_t lost_for_good; /* how many of data[DATA_LOST] are lost permanently */
 	uint8_t worst;       /* enum status */
 	duration rpo, rto;   /* the largest of any shard; DURATION_NONE if unbounded */
 	struct missing_data missing; /* the worst of any shard */

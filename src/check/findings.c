@@ -255,7 +255,7 @@ static const uint32_t *concerned_shards(const struct check *c, const struct find
 		    (!f->concerns_shard || f->concerns_shard(c, i)))
 			vec_push(&shards, i);
 	*ret_n = shards.len;
-	return arena_copy(&c->diags->arena, shards.at, shards.len * sizeof(*shards.at));
+	return ARENA_COPY(&c->diags->arena, &shards);
 }
 
 void report_finding(const struct check *c, const struct finding *f)

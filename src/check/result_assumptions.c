@@ -7,7 +7,7 @@
 #include "analysis/unknowns/answer_basis.h"
 #include "base/text.h"
 #include "check/check_p.h"
-#include "model/level_names.h"
+#include "check/result_findings.h"
 #include "model/names.h"
 #include "output/words/phrases.h"
 #include "output/words/topology_assumptions.h"
@@ -73,12 +73,11 @@ static void list_relied_on(const struct requirement_results *r, struct analysis 
 
 	VEC_EACH(result, &r->all) {
 		const struct service *sv = &m->services[result->service];
-		const uint32_t first = service_count_anti_affinity(sv);
+		const struct survive_requirement *stated = failure_of_result(sv, result);
 
-		if (result->item < first || result->item >= first + sv->nsurvive)
+		if (!stated)
 			continue;
-		const struct required_failure failure = {result->service,
-		                                         &sv->survive[result->item - first],
+		const struct required_failure failure = {result->service, stated,
 		                                         .counts_pause = counts_any_pause || sv->rto.set};
 
 		vec_push(&all, failure);
@@ -264,13 +263,9 @@ static bool *find_services_behind_passes(const struct assumption_search *s)
 {
 	bool *is_behind = arena_alloc(s->arena, s->m->nservices + 1ul);
 
-	VEC_EACH(result, &s->check->results->all) {
-		const struct service *sv = &s->m->services[result->service];
-		const uint32_t first = service_count_anti_affinity(sv);
-
-		if (result->item >= first && result->item < first + sv->nsurvive)
+	VEC_EACH(result, &s->check->results->all)
+		if (failure_of_result(&s->m->services[result->service], result))
 			is_behind[result->service] |= result->status <= REQUIREMENT_TRUSTED;
-	}
 	services_mark_dependencies(s->m, is_behind);
 	return is_behind;
 }

@@ -27,11 +27,10 @@ static bool has_repair(const struct finding_text *w)
 static struct sweep begin_trial(const struct check *c, const struct finding_text *w)
 {
 	struct action repair = action_on(VERB_REPAIR, NO_PLACE, NO_PLACE);
-	const struct state *start = analysis_start(c->a);
 	uint32_t begin = 0;
 
 	if (!*c->trial)
-		*c->trial = start ? state_clone(start) : state_new(c->engine);
+		*c->trial = state_at_start(c->a);
 	struct sweep sweep = sweep_begin(*c->trial);
 
 	if (!has_repair(w))

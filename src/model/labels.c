@@ -16,21 +16,11 @@ enum {
 	SHORTEST_IN_TEXT = 12, /* cells */
 };
 
-/* Host names ignore case. */
-static uint64_t hash_start(const char *name, size_t len)
-{
-	uint64_t hash = len;
-
-	ARRAY_EACH(c, name, len)
-		hash = hash * 131 + (unsigned char)ascii_lower(*c);
-	return hash_mix(hash);
-}
-
 static void count_starts(struct table *starts, const char *name)
 {
 	for (const char *dot = strchr(name, '.'); dot; dot = strchr(dot + 1, '.'))
-		table_count(starts, hash_start(name, (size_t)(dot - name)));
-	table_count(starts, hash_start(name, strlen(name)));
+		table_count(starts, hash_host_name(name, (size_t)(dot - name)));
+	table_count(starts, hash_host_name(name, strlen(name)));
 }
 
 static struct model_labels *labels_of(const struct model *m)
@@ -66,7 +56,7 @@ static size_t unique_start_length(const struct model *m, const char *name)
 	}
 	for (const char *dot = strchr(name + strspn(name, "0123456789."), '.'); dot;
 	     dot = strchr(dot + 1, '.'))
-		if (!table_has_several(starts, hash_start(name, (size_t)(dot - name))))
+		if (!table_has_several(starts, hash_host_name(name, (size_t)(dot - name))))
 			return (size_t)(dot - name);
 	return strlen(name);
 }

@@ -11,15 +11,6 @@
 #include "model/names_p.h"
 #include "model/topology.h"
 
-static uint64_t other_name_key(const char *text, size_t len)
-{
-	uint64_t key = hash_mix(len);
-
-	for (size_t i = 0; i < len; i++) /* host names and IDs in any case */
-		key = hash_mix(key ^ (unsigned char)ascii_lower(text[i]));
-	return key;
-}
-
 void model_add_other_name(struct model *m, const char *name, const char *domain)
 {
 	struct model_names *mn = m->names;
@@ -28,7 +19,7 @@ void model_add_other_name(struct model *m, const char *name, const char *domain)
 	if (place_resolve(m, domain, strlen(domain), &place, NULL, 0, NULL) != RESOLVE_OK ||
 	    place >= m->ndomains)
 		return;
-	table_add(&mn->other_index, other_name_key(name, strlen(name)), (uint32_t)mn->others.len);
+	table_add(&mn->other_index, hash_host_name(name, strlen(name)), (uint32_t)mn->others.len);
 	vec_push(&mn->others, (struct other_name){arena_strdup(&m->arena, name), place});
 }
 
@@ -43,7 +34,7 @@ static domain_id find_added_name(const struct model *m, const char *name, size_t
 	const struct model_names *mn = m->names;
 	domain_id found = NO_DOMAIN;
 
-	TABLE_EACH(at, &mn->other_index, other_name_key(name, len)) {
+	TABLE_EACH(at, &mn->other_index, hash_host_name(name, len)) {
 		const struct other_name *other = &mn->others.at[table_value(&mn->other_index, at)];
 
 		if (strlen(other->text) == len && !ascii_ncasecmp(other->text, name, len))

@@ -2,6 +2,7 @@
 #ifndef MODEL_NAMES_P_H
 #define MODEL_NAMES_P_H
 
+#include "base/ascii.h"
 #include "base/csr.h"
 #include "base/intern.h"
 #include "base/shell_words.h"
@@ -52,5 +53,15 @@ struct name_owners owners_of(const struct model_names *mn, str_id name);
  * are too many parts.
  */
 bool ref_split(const struct model *m, const char *text, size_t len, struct ref *r);
+
+/* Returns a hash that ignores case, as host names and IDs do. */
+static inline uint64_t hash_host_name(const char *name, size_t len)
+{
+	uint64_t hash = len;
+
+	ARRAY_EACH(c, name, len)
+		hash = hash * 131 + (unsigned char)ascii_lower(*c);
+	return hash_mix(hash);
+}
 
 #endif

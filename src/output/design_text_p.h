@@ -77,8 +77,6 @@ void add_latency_origin(struct document *doc, const struct timed_write *w);
 
 /* Adds "site a + host b1 + b2". */
 void add_cut_members(struct strbuf *sb, const struct model *m, const struct cut_set *set);
-/* Returns a new copy of the state that the analysis starts from. */
-struct state *design_start_state(const struct analysis *analysis);
 /*
  * Returns why a set breaks the first of the report's shards in a service, in a few words: "depends
  * on db". `start` is unchanged afterward. Returns "-" if it newly breaks none of them.

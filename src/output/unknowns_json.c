@@ -62,14 +62,6 @@ void json_assumes(struct json *j, const struct model *m, const struct answer_bas
 	json_close(j);
 }
 
-static const struct unknown *with_same_id(const unknown_list *list, const struct unknown *u)
-{
-	VEC_EACH(other, list)
-		if (!strcmp((*other)->id, u->id))
-			return *other;
-	return NULL;
-}
-
 static void json_unknown(struct json *j, const struct model *m, const struct unknown *u,
                          bool decides)
 {
@@ -93,7 +85,7 @@ void json_unknowns(struct json *j, const struct model *m, const unknown_list *de
 	VEC_EACH(u, deciding)
 		json_unknown(j, m, *u, true);
 	VEC_EACH(u, &unknowns)
-		if (!with_same_id(deciding, *u))
+		if (!unknowns_find_id(deciding, (*u)->id))
 			json_unknown(j, m, *u, false);
 	json_close(j);
 }

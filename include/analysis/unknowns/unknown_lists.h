@@ -17,6 +17,8 @@ void unknowns_list_open(const struct model *m, unknown_list *ret);
 void unknowns_list_about_failures(const struct model *m, unknown_list *ret);
 /* Lists one unknown for each ID that has `is_plausible`, `is_listed` or `is_assumed`. */
 void unknowns_list_reported(const struct model *m, unknown_list *ret);
+/* Returns the first unknown of the list with this ID, or NULL. */
+const struct unknown *unknowns_find_id(const unknown_list *all, const char *id);
 /*
  * Lists one unknown for each ID among those that have a text but no interpretation, and that
  * --assume hasn't settled. One that names machines is only listed if the step takes one of them.

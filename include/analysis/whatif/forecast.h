@@ -66,13 +66,6 @@ void forecast_steps(struct forecast *f, const struct step *steps, size_t n);
 const struct state *forecast_start(const struct forecast *f);
 /* Returns the last forecast for a shard, or NULL if its service is a part or not in `only`. */
 const struct service_change *service_change_of_shard(const struct forecast *f, uint32_t shard);
-/* Returns whether a doubt is the worst that the steps add. It ranks below a stop and a loss. */
-static inline bool service_change_is_only_doubt(const struct service_change *change)
-{
-	return change->is_in_doubt && !change->then.stopped &&
-	       !(change->added &
-	         (LOSS_FLAGS | SHARD_SPLIT | SHARD_SOME_CLIENTS | SHARD_CUT_OFF | SHARD_OVERLOAD));
-}
 /* Adds `part` to `sum`, which starts as all zeros. */
 void service_change_merge(struct service_change *sum, const struct service_change *part);
 

@@ -37,12 +37,11 @@ void service_health_add_pause(struct service_health *c, const struct service *sv
 struct service_health service_health_of_requests(const struct service_health *c);
 struct service_health service_health_of_data(const struct service_health *c);
 
-enum moment { MOMENT_NOW, MOMENT_OF_STEP /* pauses aren't over yet */ };
 /*
  * Writes ret[nservices]. It only visits the shards of services that are harmed or have
  * dependencies. Without `loads`, nothing is overloaded.
  */
-void service_health_find_all(const struct state *s, struct loads *loads, enum moment moment,
+void service_health_find_all(const struct state *s, struct loads *loads,
                              struct service_health *ret);
 
 #endif

@@ -131,14 +131,6 @@ static bool is_needed_for_survival(const struct state *s, const struct unknown *
 
 /* ---- all assumptions ---- */
 
-static bool has_same_id(const unknown_list *all, const struct unknown *u)
-{
-	VEC_EACH(other, all)
-		if (!strcmp((*other)->id, u->id))
-			return true;
-	return false;
-}
-
 static bool is_named_untried(const struct state *s, const struct unknown *u, unsigned parts)
 {
 	if (parts & BASIS_CAUSES && (explains_service(s, u) || outage_rests_on_fixed_votes(s, u)))
@@ -161,7 +153,7 @@ static void mark_assumptions(const struct state *s, struct basis_question q,
 	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
 		if (!u->assumes || u->is_assumed || u->service == NO_SERVICE || ret[u - m->unknowns])
 			continue;
-		if ((q.service != NO_SERVICE && u->service != q.service) || has_same_id(doubts, u))
+		if ((q.service != NO_SERVICE && u->service != q.service) || unknowns_find_id(doubts, u->id))
 			continue;
 		ret[u - m->unknowns] = is_named_untried(s, u, q.parts);
 		if (unknown_changes_service(u) &&

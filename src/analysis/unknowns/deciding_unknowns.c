@@ -489,8 +489,7 @@ bool unknown_check_has_other_id(struct unknown_check *c, const struct step *step
 	CLEANUP(harm_list_release) struct harm_list unused = {0};
 
 	for (size_t i = 0; c && i < c->ids.len; i++) {
-		unknowns_list_with_id(known, c->ids.at[i]->id, &same_id);
-		if (same_id.len)
+		if (unknowns_find_id(known, c->ids.at[i]->id))
 			continue;
 		unknowns_list_with_id(&c->open, c->ids.at[i]->id, &same_id);
 		if (unknown_row(c->ids.at[i])->round != ROUND_UNTRIED ||

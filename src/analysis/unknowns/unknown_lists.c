@@ -111,6 +111,14 @@ void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list
 			vec_push(ret, *d);
 }
 
+const struct unknown *unknowns_find_id(const unknown_list *all, const char *id)
+{
+	VEC_EACH(u, all)
+		if (!strcmp((*u)->id, id))
+			return *u;
+	return NULL;
+}
+
 void unknowns_list_with_ids(const unknown_list *all, const unknown_list *ids, unknown_list *ret)
 {
 	CLEANUP(table_release) struct table index = {0};

@@ -232,7 +232,7 @@ static const struct failure_caveats *analysis_caveats_of_pairs(struct analysis *
 	if (singles->of_pairs)
 		return singles->of_pairs;
 	struct failure_caveats *pairs = arena_alloc(&a->arena, sizeof(*pairs));
-	struct state *s = a->start ? state_clone(a->start) : state_new(a->engine);
+	struct state *s = state_at_start(a);
 	CLEANUP(vec_release) caveat_list found = {0};
 
 	pairs->is_incomplete = !list_cut_off_by_pairs(s, &singles->all, &found);

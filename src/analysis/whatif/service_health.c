@@ -119,7 +119,6 @@ static uint32_t count_cut_off(const struct state *s, const struct service *sv)
 
 /* What is found for all services at once. */
 struct surroundings {
-	enum moment moment;
 	struct service_delay *slower; /* [nservices], or NULL */
 	bool *is_overloaded;          /* [nservices] */
 };
@@ -163,8 +162,6 @@ static struct service_health find_health(const struct state *s, uint32_t service
 		return ret;
 	add_flag(&ret, SHARD_CUT_OFF, count_cut_off(s, sv));
 	add_flag(&ret, SHARD_OVERLOAD, around->is_overloaded[service] ? ret.nshards : 0);
-	if (around->moment == MOMENT_OF_STEP)
-		service_health_add_pause(&ret, sv, sum.rto);
 	if (around->slower && around->slower[service].longer > 0) {
 		ret.slower = around->slower[service].longer;
 		add_flag(&ret, SHARD_SLOW, around->slower[service].shards);
@@ -184,11 +181,10 @@ static void find_overloads(const struct state *s, struct loads *loads, bool *ret
 	load_find_overloaded_services(m, machines, ret);
 }
 
-void service_health_find_all(const struct state *s, struct loads *loads, enum moment moment,
-                             struct service_health *ret)
+void service_health_find_all(const struct state *s, struct loads *loads, struct service_health *ret)
 {
 	const struct model *m = engine_model(state_engine(s));
-	struct surroundings around = {moment, .is_overloaded = xcalloc(m->nservices + 1ul, 1)};
+	struct surroundings around = {.is_overloaded = xcalloc(m->nservices + 1ul, 1)};
 	size_t nslow;
 
 	state_slow_marks(s, &nslow);

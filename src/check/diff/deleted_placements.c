@@ -7,8 +7,7 @@
 #include "git/changed_files.h"
 #include "loader/load_quietly.h"
 
-/* Loads a copy, because a source keeps the files that it includes. */
-static struct model *load_copy_of(const struct deleted_placements *d, const struct source *source)
+struct model *diff_load_copy(const struct deleted_placements *d, const struct source *source)
 {
 	CLEANUP(source_release) struct source copy;
 
@@ -25,7 +24,7 @@ static void add_deleted_file(struct deleted_placements *d, const char *path)
 
 	if (file_version_read(&old, d->range.base, path, &d->arena, &why) == GIT_FOUND &&
 	    load_is_placement_file(&old.source))
-		vec_push(&d->all, (struct deleted_placement){path, load_copy_of(d, &old.source), false});
+		vec_push(&d->all, (struct deleted_placement){path, diff_load_copy(d, &old.source), false});
 }
 
 void deleted_placements_load(struct deleted_placements *d)
@@ -65,7 +64,7 @@ const char *deleted_placements_find_origin(struct deleted_placements *d, const s
                                            const char *similar)
 {
 	deleted_placements_load(d);
-	struct model *m = d->all.len ? load_copy_of(d, now) : NULL;
+	struct model *m = d->all.len ? diff_load_copy(d, now) : NULL;
 	const char *origin = m ? choose_by_overlap(d, m, similar) : similar;
 
 	model_free(m);

@@ -52,12 +52,7 @@ static enum git_result read_new_version(struct diff_run *c, const char *path,
 /* Returns whether a version is a placement that loads. It stays as it is. */
 static bool is_loadable(struct diff_run *c, const struct file_version *v)
 {
-	CLEANUP(source_release) struct source copy;
-
-	source_from_text(&copy, v->source.name, v->source.text, v->source.len);
-	copy.provider = v->source.provider;
-	copy.usual_load = share_given(&c->in->input.load);
-	struct model *m = load_quietly(&copy);
+	struct model *m = diff_load_copy(&c->deleted, &v->source);
 
 	model_free(m);
 	return m;

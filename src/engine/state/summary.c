@@ -32,7 +32,6 @@ static void summary_add(struct summary *sum, const struct service *sv, const str
 	sum->writes[o->writes] += shards;
 	sum->reads[o->reads] += shards;
 	sum->data[o->loss.verdict] += shards;
-	sum->lost_for_good += o->loss.is_for_good ? shards : 0;
 	sum->status[o->status] += shards;
 	if (o->status > sum->worst)
 		sum->worst = o->status;

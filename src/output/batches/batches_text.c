@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "analysis/unknowns/unknown_lists.h"
 #include "base/ascii.h"
 #include "base/text.h"
 #include "model/labels.h"
@@ -327,8 +328,7 @@ static void add_assumptions(struct document *doc, const struct batches_facts *f)
 
 	ARRAY_EACH(batch, b->batches, b->nbatches)
 		printed_failures_add(&printed, VERB_DRAIN, batch->domains, batch->n);
-	VEC_EACH(doubt, &b->unknowns)
-		VEC_KEEP(u, &printed.assumptions, strcmp((*u)->id, (*doubt)->id) != 0);
+	VEC_KEEP(u, &printed.assumptions, !unknowns_find_id(&b->unknowns, (*u)->id));
 	document_add_assumptions(doc, &printed.assumptions,
 	                         doc->is_verbose ? DETAIL_ALL : DETAIL_DECISIVE);
 }

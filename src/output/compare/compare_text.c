@@ -205,7 +205,7 @@ static void add_reason_table(struct document *doc, const struct file_profiles *c
                              const uint32_t *services, const struct worst_failures *worst, size_t n)
 {
 	CLEANUP(vec_release) named_ids rows = {0}, sandbox = {0};
-	struct state *start = design_start_state(c->analysis);
+	struct state *start = state_at_start(c->analysis);
 
 	for (uint32_t i = 0; i < n; i++) {
 		const struct profile *p = &c->all[services[i]];

@@ -16,13 +16,6 @@ void add_cut_members(struct strbuf *sb, const struct model *m, const struct cut_
 	}
 }
 
-struct state *design_start_state(const struct analysis *analysis)
-{
-	const struct state *start = analysis_start(analysis);
-
-	return start ? state_clone(start) : state_new(analysis_engine(analysis));
-}
-
 static const char *explain_loss(struct document *doc, const struct shard_why *why,
                                 const struct shard_snapshot *now)
 {

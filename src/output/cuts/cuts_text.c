@@ -263,7 +263,7 @@ static void add_cuts_table(struct document *doc, const struct analysis *analysis
 			add_count_rows(doc, c);
 	} else {
 		document_column(doc, COLUMN_OF_WORDS, "Why");
-		t.start = work_ended(analysis_work_limit(analysis)) ? NULL : design_start_state(analysis);
+		t.start = work_ended(analysis_work_limit(analysis)) ? NULL : state_at_start(analysis);
 		ARRAY_EACH(c, all->at, shown)
 			add_set_rows(&t, c);
 		state_free(t.start);

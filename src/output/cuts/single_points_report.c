@@ -247,7 +247,7 @@ static void add_point_reasons(struct document *doc, const struct analysis *analy
 	if (!all->n || work_ended(analysis_work_limit(analysis)))
 		return;
 	CLEANUP(free_pointer) struct point_reason *of = xcalloc(doc->model->nservices, sizeof(*of));
-	struct state *start = design_start_state(analysis);
+	struct state *start = state_at_start(analysis);
 	size_t shown = 0;
 
 	choose_reasons(all, of);

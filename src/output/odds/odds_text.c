@@ -266,7 +266,7 @@ static void add_cause_table(struct document *doc, const struct analysis *analysi
                             const struct odds_facts *f)
 {
 	const size_t shown = document_limit(doc, f->services.len, REASONS_SHOWN);
-	struct state *start = design_start_state(analysis);
+	struct state *start = state_at_start(analysis);
 
 	document_column(doc, COLUMN_OF_WORDS, "Service");
 	document_column(doc, COLUMN_OF_WORDS, "Typical failure");

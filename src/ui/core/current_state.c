@@ -80,7 +80,7 @@ const struct service_health *current_service_health(const struct ui *ui)
 
 	if (!present->by_health) {
 		present->by_health = xcalloc(ui->m->nservices + 1ul, sizeof(*present->by_health));
-		service_health_find_all(ui->state, present->overloads ? present->loads : NULL, MOMENT_NOW,
+		service_health_find_all(ui->state, present->overloads ? present->loads : NULL,
 		                        present->by_health);
 	}
 	return present->by_health;

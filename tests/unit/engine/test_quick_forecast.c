@@ -205,16 +205,27 @@ static bool is_unsettled(const struct random_state *w)
 	return changes;
 }
 
+/* A forecast includes the pause of its step, which is over in the health of a state. */
+static void add_pause_of_step(const struct state *s, uint32_t service, struct service_health *is)
+{
+	struct summary sum;
+
+	state_service_summary(s, service, &sum);
+	if (!health_is_outage(health_of(is->flags & ~(SHARD_CUT_OFF | SHARD_OVERLOAD))))
+		service_health_add_pause(is, &engine_model(state_engine(s))->services[service], sum.rto);
+}
+
 /* Compares the forecast of each service with the totals of the state after the step. */
 static void services_must_be(const struct forecast *f, const struct state *after)
 {
 	const uint32_t n = engine_model(state_engine(after))->nservices;
 	CLEANUP(free_pointer) struct service_health *all = xcalloc(n + 1ul, sizeof(*all));
 
-	service_health_find_all(after, NULL, MOMENT_OF_STEP, all);
+	service_health_find_all(after, NULL, all);
 	ARRAY_EACH(is, all, n) {
 		const struct service_health *told = &f->services[is - all].then;
 
+		add_pause_of_step(after, (uint32_t)(is - all), is);
 		assert_int_equal(told->worst, is->worst);
 		assert_int_equal(told->data, is->data);
 		assert_int_equal(told->stopped, is->stopped);
