@@ -31,7 +31,7 @@ void next_step_trials_free(struct next_step_trials *t);
 uint64_t next_step_trials_find(struct next_step_trials *t, const struct state *then,
                                uncertain_services *ret);
 /*
- * Gives each result of the last search an unknown that is to blame, for callers that name it. The
+ * Gives each result of the last search an unknown that causes it, for callers that name it. The
  * state of that search must be unchanged. Returns the work.
  */
 uint64_t next_step_trials_find_causes(struct next_step_trials *t, uncertain_services *doubts);

@@ -50,10 +50,13 @@ static uint16_t first_slow(const struct slow_shard *x, const struct request *r)
 	return NO_PEER;
 }
 
-struct culprit { enum slower_why why; uint16_t of, now; };
+struct slow_reason {
+	enum slower_why why;
+	uint16_t of, now;
+};
 
 /* After compare_write_times(), for a shard that is slower. */
-static struct culprit find_reason(const struct slow_shard *x)
+static struct slow_reason find_reason(const struct slow_shard *x)
 {
 	uint16_t start = x->slow.from;
 	uint16_t last = x->slow.n ? x->slow.replies[x->slow.n - 1].replica : start;
@@ -69,11 +72,11 @@ static struct culprit find_reason(const struct slow_shard *x)
 	             (late || x->slow.n < 2 || x->scene.sem->disk != DISK_QUORUM);
 	if (2 * (late + disk) >= x->slow.time - x->usual.time ||
 	    (waits == NO_PEER && bypassed == NO_PEER))
-		return (struct culprit){leads ? SLOWER_LEADS : SLOWER_WAITS, start, 0};
+		return (struct slow_reason){leads ? SLOWER_LEADS : SLOWER_WAITS, start, 0};
 	if (bypassed == NO_PEER ||
 	    (waits != NO_PEER && (waits == last || x->scene.sem->confirm == CONFIRM_EACH_OTHER)))
-		return (struct culprit){SLOWER_WAITS, waits, 0};
-	return (struct culprit){SLOWER_INSTEAD, bypassed, last};
+		return (struct slow_reason){SLOWER_WAITS, waits, 0};
+	return (struct slow_reason){SLOWER_INSTEAD, bypassed, last};
 }
 
 /* ---- who replaces it, and what helps ---- */
@@ -123,7 +126,7 @@ static bool others_elect(const struct slow_shard *x, const struct shard_why *w)
 }
 
 static enum slower_replaced find_replaced(struct slow_shard *x, const struct shard_why *w,
-                                          const struct culprit *reason, duration limit)
+                                          const struct slow_reason *reason, duration limit)
 {
 	duration late = machine_late(&x->scene, reason->of), disk = disk_late(&x->scene, reason->of);
 	const struct semantics *sem = x->scene.sem;
@@ -203,7 +206,8 @@ static enum slower_help find_help(struct slow_shard *x, const struct shard_why *
 	return drain ? SLOWER_HELP_DRAIN : SLOWER_HELP_NONE;
 }
 
-static void add_fixes(struct slow_shard *x, const struct culprit *reason, struct service_delay *ret)
+static void add_fixes(struct slow_shard *x, const struct slow_reason *reason,
+                      struct service_delay *ret)
 {
 	const struct semantics *sem = x->scene.sem;
 	struct replica_why replicas[shard_size(engine_model(x->engine), x->shard)];
@@ -232,7 +236,7 @@ static struct service_delay compare_shards(struct slow_shard *x, const struct rt
                                            const struct state *s, uint32_t first, uint32_t end)
 {
 	struct service_delay ret = {.longer = DURATION_NONE, .shard = NO_SHARD};
-	struct culprit reason = {.why = SLOWER_NOT};
+	struct slow_reason reason = {.why = SLOWER_NOT};
 	bool different = false;
 
 	for (uint32_t shard = first; shard < end; shard++) {
@@ -249,7 +253,7 @@ static struct service_delay compare_shards(struct slow_shard *x, const struct rt
 			ret.farthest = duration_max(ret.farthest, x->slow.farthest - x->usual.farthest);
 		if (longer <= 0)
 			continue;
-		struct culprit here = find_reason(x);
+		struct slow_reason here = find_reason(x);
 		different |= ret.shards++ && here.why != reason.why;
 		if (longer <= ret.longer)
 			continue;

@@ -592,8 +592,7 @@ static size_t find_deciding(const deciding_list *all, const char *id)
 	return i;
 }
 
-static void list_culprits(const unknown_list *culprits, const subject_list *harmed,
-                          void *explanation)
+static void list_causes(const unknown_list *causes, const subject_list *harmed, void *explanation)
 {
 	const struct explanation *x = explanation;
 	const struct possible_harm harm = summarize(&x->harms);
@@ -602,14 +601,14 @@ static void list_culprits(const unknown_list *culprits, const subject_list *harm
 	unknown_bits together = 0;
 
 	(void)harmed;
-	unknowns_list_first_of_each_id(culprits, &ids);
+	unknowns_list_first_of_each_id(causes, &ids);
 	VEC_EACH(u, &ids) {
 		const size_t at = find_deciding(x->deciding, (*u)->id);
 
 		together |= unknown_bit(at);
 		if (at < x->deciding->len)
 			continue;
-		unknowns_list_with_id(culprits, (*u)->id, &same_id);
+		unknowns_list_with_id(causes, (*u)->id, &same_id);
 		vec_push(x->deciding, (struct deciding_unknown){
 								  suspect_behind(x->check->m, &same_id, &harm), .harm = harm});
 	}
@@ -630,7 +629,7 @@ static void explain_harms(struct explanation *x)
 	list_deciding_alone(x, is_explained);
 	VEC_KEEP(s, &harmed, !is_explained[service_slot(c->m, s->service)]);
 	joint_trial_find_causes(
-		&(struct joint_trial){state_first_engine(c->start), &c->open, test_step, list_culprits, x},
+		&(struct joint_trial){state_first_engine(c->start), &c->open, test_step, list_causes, x},
 		&harmed);
 }
 

@@ -10,7 +10,7 @@ struct requirement_search {
 	struct analysis *a;
 	uint32_t *first_flag; /* [nservices + 1] where its subjects begin in an array of flags */
 	uncertain_requirements found; /* by the last test; their `unknown` means nothing */
-	uncertain_requirements *blamed;
+	uncertain_requirements *doubts;
 };
 
 /* ---- subjects ---- */
@@ -67,7 +67,7 @@ static void list_cleared(const struct requirement_search *x, const bool *wanted,
 	const struct model *m = x->a->model;
 	CLEANUP(free_pointer) bool *is_doubted = new_flags(x);
 
-	VEC_EACH(r, x->blamed) {
+	VEC_EACH(r, x->doubts) {
 		is_doubted[flag_of_result(x, r)] = is_doubted[flag_of_aspect(x, r, time_of(r))] = true;
 		is_doubted[flag_of_aspect(x, r, ASPECT_RPO)] |= r->kind == UNCERTAIN_GAP;
 	}
@@ -222,9 +222,8 @@ static void keep_missed(const unknown_list *unknowns, subject_list *subjects, vo
 	VEC_KEEP(s, subjects, is_missed[flag_of_subject(x, s)]);
 }
 
-/* Adds the first result about each harmed subject, with the culprits that reach it. */
-static void add_with_culprits(const unknown_list *culprits, const subject_list *harmed,
-                              void *search)
+/* Adds the first result about each harmed subject, with the causes that reach it. */
+static void add_with_causes(const unknown_list *causes, const subject_list *harmed, void *search)
 {
 	struct requirement_search *x = search;
 	CLEANUP(free_pointer) bool *lacks_result = new_flags(x);
@@ -236,11 +235,11 @@ static void add_with_culprits(const unknown_list *culprits, const subject_list *
 		if (!lacks_result[flag_of_result(x, r)])
 			continue;
 		lacks_result[flag_of_result(x, r)] = false;
-		list_reaching_ids(x->a->model, culprits, r->service, &ids);
+		list_reaching_ids(x->a->model, causes, r->service, &ids);
 		r->unknown = ids.at[0];
 		r->together = ARENA_COPY(&x->a->arena, &ids);
 		r->ntogether = (uint32_t)ids.len;
-		vec_push(x->blamed, *r);
+		vec_push(x->doubts, *r);
 	}
 }
 
@@ -257,11 +256,10 @@ static bool concerns_requirements(const struct unknown *u)
 static void list_missed_together(struct analysis *a, const bool *wanted,
                                  uncertain_requirements *ret)
 {
-	struct requirement_search x = {a, .blamed = ret};
+	struct requirement_search x = {a, .doubts = ret};
 	CLEANUP(vec_release) unknown_list open = {0};
 	CLEANUP(vec_release) subject_list subjects = {0};
-	const struct joint_trial trial = {analysis_engine(a), &open, keep_missed, add_with_culprits,
-	                                  &x};
+	const struct joint_trial trial = {analysis_engine(a), &open, keep_missed, add_with_causes, &x};
 
 	ARRAY_EACH(u, a->model->unknowns, a->model->nunknowns)
 		if (concerns_requirements(u))

@@ -7,7 +7,7 @@
 #include "base/work_scale.h"
 
 /* Each test copies the model. The unit is a replica. */
-#define MAX_BLAME_WORK 2000000u
+#define MAX_CAUSE_WORK 2000000u
 #define WORK_OF_SERVICE 100u
 
 /* ---- subjects ---- */
@@ -199,9 +199,9 @@ void joint_trial_test(const struct joint_trial *t, subject_list *subjects)
 		t->test(&reaching, subjects, t->context);
 }
 
-/* ---- the unknowns to blame ---- */
+/* ---- the unknowns that cause harm ---- */
 
-struct blame_search {
+struct cause_search {
 	const struct joint_trial *trial;
 	const struct model *m;
 	unknown_list tested;
@@ -210,7 +210,7 @@ struct blame_search {
 };
 
 /* Returns whether the unknowns with some IDs harm one of `n` subjects. */
-static bool ids_harm(struct blame_search *x, const unknown_list *ids,
+static bool ids_harm(struct cause_search *x, const unknown_list *ids,
                      const struct subject *subjects, size_t n)
 {
 	x->work += (uint64_t)x->m->nservices * WORK_OF_SERVICE + x->m->nreplicas + x->m->ndomains;
@@ -223,8 +223,8 @@ static bool ids_harm(struct blame_search *x, const unknown_list *ids,
 }
 
 /* Leaves out up to `n` IDs from `first` on, if the rest still do harm. Returns whether it has. */
-static bool drop_if_blameless(struct blame_search *x, const struct subject *subject,
-                              unknown_list *ids, size_t first, size_t n)
+static bool drop_if_needless(struct cause_search *x, const struct subject *subject,
+                             unknown_list *ids, size_t first, size_t n)
 {
 	CLEANUP(vec_release) unknown_list rest = {0};
 
@@ -239,37 +239,37 @@ static bool drop_if_blameless(struct blame_search *x, const struct subject *subj
 }
 
 /* Delta debugging: leaves out ever smaller runs of IDs, as long as the rest still do harm. */
-static void drop_blameless_ids(struct blame_search *x, const struct subject *subject,
-                               unknown_list *ids)
+static void drop_needless_ids(struct cause_search *x, const struct subject *subject,
+                              unknown_list *ids)
 {
 	for (size_t n = ids->len / 2; n; n /= 2)
 		for (size_t first = 0; first < ids->len;)
-			if (!drop_if_blameless(x, subject, ids, first, n))
+			if (!drop_if_needless(x, subject, ids, first, n))
 				first += n;
 }
 
-/* Tests all subjects under the culprits for the first. Returns false if these don't harm it. */
-static bool test_culprits_of_first(struct blame_search *x, const subject_list *subjects)
+/* Tests all subjects under the causes for the first. Returns false if these don't harm it. */
+static bool test_causes_of_first(struct cause_search *x, const subject_list *subjects)
 {
 	CLEANUP(vec_release) unknown_list ids = {0};
 
 	list_reaching_ids(x->m, x->trial->open, subjects->at->service, &ids);
-	drop_blameless_ids(x, subjects->at, &ids);
+	drop_needless_ids(x, subjects->at, &ids);
 	return ids.len && ids_harm(x, &ids, subjects->at, subjects->len) &&
 	       !memcmp(x->harmed.at, subjects->at, sizeof(*subjects->at));
 }
 
 void joint_trial_find_causes(const struct joint_trial *t, subject_list *harmed)
 {
-	struct blame_search x = {.trial = t, .m = engine_model(t->engine)};
+	struct cause_search x = {.trial = t, .m = engine_model(t->engine)};
 
-	while (harmed->len && x.work < scaled_limit(MAX_BLAME_WORK) &&
-	       test_culprits_of_first(&x, harmed)) {
-		t->blame(&x.tested, &x.harmed, t->context);
+	while (harmed->len && x.work < scaled_limit(MAX_CAUSE_WORK) &&
+	       test_causes_of_first(&x, harmed)) {
+		t->report(&x.tested, &x.harmed, t->context);
 		subjects_remove(harmed, &x.harmed);
 	}
 	if (harmed->len && ids_harm(&x, t->open, harmed->at, harmed->len))
-		t->blame(&x.tested, &x.harmed, t->context);
+		t->report(&x.tested, &x.harmed, t->context);
 	vec_clear(harmed);
 	free_all(x.tested.at, x.harmed.at);
 }

@@ -1,5 +1,5 @@
 /*
- * joint_trials - tries the unknowns that reach a service together, and finds those to blame
+ * joint_trials - tries the unknowns that reach a service together, and finds the causes
  *
  * Two unknowns can do a harm that neither does alone. So each asker first tries one ID at a time,
  * because one unknown can also hide the harm of another, and then comes here with what these trials
@@ -26,8 +26,8 @@ struct joint_trial {
 	const unknown_list *open; /* in the model's order */
 	/* Keeps the subjects that come to harm if all of these unknowns turn out badly. */
 	void (*test)(const unknown_list *unknowns, subject_list *subjects, void *context);
-	/* Gets the result of the last test, whose unknowns are to blame for these subjects. */
-	void (*blame)(const unknown_list *culprits, const subject_list *harmed, void *context);
+	/* Gets the result of the last test, whose unknowns harm these subjects. */
+	void (*report)(const unknown_list *causes, const subject_list *harmed, void *context);
 	void *context;
 };
 
@@ -64,8 +64,8 @@ void joint_trial_select(const struct joint_trial *t, subject_list *subjects, unk
 void joint_trial_test(const struct joint_trial *t, subject_list *subjects);
 
 /*
- * Calls `blame` with sets of IDs, of which none can be left out, until each harmed subject has had
- * one. Empties the list. After much work, all IDs are blamed for the subjects that are left.
+ * Calls `report` with sets of IDs, of which none can be left out, until each harmed subject has had
+ * one. Empties the list. After much work, all IDs are reported for the subjects that are left.
  */
 void joint_trial_find_causes(const struct joint_trial *t, subject_list *harmed);
 

@@ -241,8 +241,8 @@ static void keep_worse_services(const unknown_list *unknowns, subject_list *subj
 }
 
 /* Names an unknown if its ID is new. Returns the ID's bit. */
-static unknown_bits name_culprit(const struct model *m, const struct unknown *u, bool is_alone,
-                                 struct named_unknown *named)
+static unknown_bits name_cause(const struct model *m, const struct unknown *u, bool is_alone,
+                               struct named_unknown *named)
 {
 	VEC_EACH(known, &named->about)
 		if (!strcmp((*known)->id, u->id))
@@ -253,7 +253,7 @@ static unknown_bits name_culprit(const struct model *m, const struct unknown *u,
 	return bit;
 }
 
-static void name_culprits(const unknown_list *culprits, const subject_list *harmed, void *context)
+static void name_causes(const unknown_list *causes, const subject_list *harmed, void *context)
 {
 	const struct joint_search *x = context;
 	const struct model *m = x->search->m;
@@ -262,9 +262,9 @@ static void name_culprits(const unknown_list *culprits, const subject_list *harm
 	CLEANUP(vec_release) unknown_list ids = {0};
 
 	VEC_EACH(s, harmed) {
-		list_reaching_ids(m, culprits, s->service, &ids);
+		list_reaching_ids(m, causes, s->service, &ids);
 		VEC_EACH(u, &ids)
-			of_service[service_slot(m, s->service)] |= name_culprit(m, *u, ids.len == 1, x->named);
+			of_service[service_slot(m, s->service)] |= name_cause(m, *u, ids.len == 1, x->named);
 	}
 	VEC_EACH(w, &x->search->worse)
 		x->named->of_shard[w->shard] |= of_service[model_service_of(m, w->shard)];
@@ -326,7 +326,7 @@ static void try_together(struct unknown_search *c, const unknown_list *some,
 	CLEANUP(free_pointer) bool *is_harmed = xcalloc(c->m->nservices + 1ul, sizeof(*is_harmed));
 	struct joint_search x = {c, ret, is_harmed};
 	const struct joint_trial t = {state_first_engine(c->s), &joinable, keep_worse_services,
-	                              name_culprits, &x};
+	                              name_causes, &x};
 
 	list_cleared_services(c, some, ret, &subjects);
 	if (!unknowns_have_unlisted_subject(&joinable))

@@ -236,16 +236,16 @@ uint64_t next_step_trials_find(struct next_step_trials *t, const struct state *t
 	return t->work;
 }
 
-/* ---- the unknowns to blame ---- */
+/* ---- the unknowns that cause harm ---- */
 
-struct culprit_search {
+struct doubt_search {
 	struct next_step_trials *trials;
 	uncertain_services *doubts;
 };
 
 static void test_steps(const unknown_list *unknowns, subject_list *subjects, void *search)
 {
-	struct next_step_trials *t = ((struct culprit_search *)search)->trials;
+	struct next_step_trials *t = ((struct doubt_search *)search)->trials;
 	CLEANUP(free_pointer) bool *is_harmed = xcalloc(t->m->nservices + 1ul, sizeof(*is_harmed));
 	CLEANUP(rounds_release) round_list rounds = {0};
 	CLEANUP(vec_release) uncertain_services harmed = {0};
@@ -259,14 +259,13 @@ static void test_steps(const unknown_list *unknowns, subject_list *subjects, voi
 	VEC_KEEP(s, subjects, is_harmed[service_slot(t->m, s->service)]);
 }
 
-static void blame_first_culprit(const unknown_list *culprits, const subject_list *harmed,
-                                void *search)
+static void name_first_cause(const unknown_list *causes, const subject_list *harmed, void *search)
 {
-	const struct culprit_search *x = search;
+	const struct doubt_search *x = search;
 	CLEANUP(vec_release) unknown_list ids = {0};
 
 	VEC_EACH(s, harmed) {
-		list_reaching_ids(x->trials->m, culprits, s->service, &ids);
+		list_reaching_ids(x->trials->m, causes, s->service, &ids);
 		x->doubts->at[s->item].unknown = ids.at[0];
 	}
 }
@@ -275,7 +274,7 @@ uint64_t next_step_trials_find_causes(struct next_step_trials *t, uncertain_serv
 {
 	CLEANUP(vec_release) subject_list harmed = {0};
 
-	/* of two unknowns, the search has named one that is to blame */
+	/* of two unknowns, the search has named one that is a cause */
 	VEC_EACH(doubt, doubts)
 		if (doubt->is_joint && t->nids[service_slot(t->m, doubt->service)] > 2)
 			vec_push(&harmed, (struct subject){doubt->service, (uint32_t)(doubt - doubts->at)});
@@ -284,7 +283,7 @@ uint64_t next_step_trials_find_causes(struct next_step_trials *t, uncertain_serv
 	t->work = 0;
 	joint_trial_find_causes(
 		&(struct joint_trial){state_first_engine(t->now), &t->joinable, test_steps,
-	                          blame_first_culprit, &(struct culprit_search){t, doubts}},
+	                          name_first_cause, &(struct doubt_search){t, doubts}},
 		&harmed);
 	return t->work;
 }

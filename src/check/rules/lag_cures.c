@@ -2,7 +2,7 @@
  * lag_cures - finds the risks of lag that a setting should remove, which are warnings: FL408
  *
  * A cure is tried on all services at once, so that the work doesn't grow with their square. Only
- * those that may be to blame for another service's new miss are tried again alone.
+ * those that may have caused another service's new miss are tried again alone.
  */
 #include "analysis/survive/needs.h"
 #include "check/check_p.h"
@@ -111,11 +111,11 @@ static uint64_t key_of_stop(const char *service, const char *failure)
 }
 
 /*
- * Records the cure of each risk that the trial has removed, unless its service is `blamed`. If the
- * service stops in that failure anyway, nothing shows that it can afford the cure.
+ * Records the cure of each risk that the trial has removed, unless its service is a `suspect`. If
+ * the service stops in that failure anyway, nothing shows that it can afford the cure.
  */
 static void keep_cures(const struct cure_search *s, const struct variant_results *cured,
-                       const lag_risks *remaining, const bool *blamed)
+                       const lag_risks *remaining, const bool *suspect)
 {
 	CLEANUP(table_release) struct table left = {0};
 
@@ -130,20 +130,20 @@ static void keep_cures(const struct cure_search *s, const struct variant_results
 			str_text(s->c->m->strings, s->c->m->services[risk->service].name),
 			failure_of_risk(s->c, risk)->text);
 
-		if (change && !blamed[risk->source] && calls_for(s->c, risk, change) &&
+		if (change && !suspect[risk->source] && calls_for(s->c, risk, change) &&
 		    table_first(&left, key_of_risk(risk)) == TABLE_END &&
 		    table_first(&left, stop) == TABLE_END)
 			risk->cure = change;
 	}
 }
 
-/* Tries s->tried. Marks the services in `ret_unsure` that may not be to blame for a new miss. */
+/* Tries s->tried. Marks the services in `ret_unsure` that may not have caused a new miss. */
 static void try_cures(struct cure_search *s, bool *ret_unsure)
 {
 	const struct model *m = s->c->m;
 	CLEANUP(free_pointer) bool *concerned = mark_tried(s);
 	CLEANUP(free_pointer) bool *misses = xcalloc(m->nservices + 1ul, sizeof(*misses));
-	CLEANUP(free_pointer) bool *blamed = xcalloc(m->nservices + 1ul, sizeof(*blamed));
+	CLEANUP(free_pointer) bool *suspect = xcalloc(m->nservices + 1ul, sizeof(*suspect));
 	CLEANUP(variant_results_release) struct variant_results cured, after_steps = {.lag_risks = {0}};
 	struct model *changed = model_with_cures(s);
 	const bool has_steps = analysis_start(s->c->a);
@@ -154,12 +154,12 @@ static void try_cures(struct cure_search *s, bool *ret_unsure)
 	if (has_steps)
 		check_variant(s->c, changed, AFTER_SAME_STEPS, concerned, &after_steps);
 	mark_new_misses(s, &cured, misses);
-	memcpy(blamed, misses, m->nservices * sizeof(*blamed));
-	services_mark_dependencies(m, blamed);
-	keep_cures(s, &cured, has_steps ? &after_steps.lag_risks : &cured.lag_risks, blamed);
+	memcpy(suspect, misses, m->nservices * sizeof(*suspect));
+	services_mark_dependencies(m, suspect);
+	keep_cures(s, &cured, has_steps ? &after_steps.lag_risks : &cured.lag_risks, suspect);
 	model_free_members(changed);
 	for (uint32_t v = 0; v < m->nservices; v++)
-		ret_unsure[v] = s->tried[v] && blamed[v] &&
+		ret_unsure[v] = s->tried[v] && suspect[v] &&
 		                (!misses[v] || needs_any(&m->services[v], concerned));
 }
 

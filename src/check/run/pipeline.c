@@ -40,7 +40,7 @@ static int check_model_of_file(struct check_run *c, const struct loaded_file *lo
 		file.edits = refused->edits;
 		file.edited_services = refused->edited_services;
 	} else {
-		blame_edits(c, &findings.forms[preferred_form(&findings)].diags, &file);
+		find_refused_edits(c, &findings.forms[preferred_form(&findings)].diags, &file);
 	}
 	render_file(c, &file, &findings);
 	return EXIT_OK;
@@ -54,7 +54,7 @@ static void report_invalid_file(struct check_run *c, struct loaded_file *loaded)
 	c->has_invalid_file = true;
 	diag_sort(&loaded->diags);
 	root_files_explain(&c->roots, &loaded->source, &loaded->diags);
-	blame_edits(c, &loaded->diags, &file);
+	find_refused_edits(c, &loaded->diags, &file);
 	file.diags = &loaded->diags;
 	if (c->findings.journal)
 		record_check(c, &file);

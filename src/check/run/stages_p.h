@@ -1,13 +1,13 @@
 /*
  * stages - the pipeline of `check`, and the values that pass between its stages
  *
- *   discover   discover.c   command line       -> struct inputs
- *   load       load.c       struct input       -> struct loaded_file
- *   evaluate   evaluate.c   struct loaded_file -> struct evaluation, struct file_findings
- *   filter     filter.c     removes the findings that the user has accepted, in whichever way
- *   advise     advise.c     adds fixes to the rest
- *   blame      blame.c      in a hook, finds the edits that have caused them
- *   render     render.c     passes them to the reports
+ *   discover   discover.c       command line       -> struct inputs
+ *   load       load.c           struct input       -> struct loaded_file
+ *   evaluate   evaluate.c       struct loaded_file -> struct evaluation, struct file_findings
+ *   filter     filter.c         removes the findings that the user has accepted, in whichever way
+ *   advise     advise.c         adds fixes to the rest
+ *   edits      refused_edits.c  in a hook, finds the edits that have caused them
+ *   render     render.c         passes them to the reports
  *
  * pipeline.c takes a file through them. Each value borrows from the earlier ones. Manifests refer
  * to each other, so kubernetes/run loads and evaluates them together, and they join at the filter.
@@ -119,13 +119,13 @@ void add_errors_of_left_out(const struct loaded_file *file, struct file_findings
 /* Tries fixes for the findings that are left, as far as a report shows them. */
 void advise_file(const struct check_run *c, const struct evaluation *e, struct file_findings *f);
 
-/* ---- blame ---- */
+/* ---- edits ---- */
 
 /* Sets file->edits, which belong to the run, if a hook's change has made the file fail. */
-void blame_edits(struct check_run *c, struct diag_list *findings, struct checked_file *file);
+void find_refused_edits(struct check_run *c, struct diag_list *findings, struct checked_file *file);
 /*
  * For a file whose findings can't be compared with earlier ones: sets c->may_have_regression if it
- * fails, and the change may be to blame. The first version of a file is no regression.
+ * fails, and the change may have caused that. The first version of a file is no regression.
  */
 void suspect_regression(struct check_run *c, const struct checked_file *file);
 

@@ -44,7 +44,7 @@ static void set_verdict(struct document *doc, const struct report *r)
 
 /* The counts of the line. The first one is the answer. */
 
-/* Returns the requirements that the verdict counts. A failure isn't blamed on accepted ones. */
+/* Returns the requirements that the verdict counts. A failure doesn't count accepted ones. */
 static const struct requirement_counts *counted_requirements(const struct report *r)
 {
 	return r->failed ? &r->state->open : &r->state->requirements;
@@ -162,11 +162,11 @@ static void list_counts(struct document *doc, const struct report *r, word_list 
 		          ret);
 }
 
-/* Returns the services that the first count is about, or NULL if it blames none. */
-static const word_list *find_blamed_services(const struct report *r)
+/* Returns the services that the first count is about, or NULL if it names none. */
+static const word_list *find_named_services(const struct report *r)
 {
-	const struct requirement_counts *blamed = r->failed ? &r->state->failing : &r->state->open;
-	const word_list *services = &blamed->services[leading_status(r)];
+	const struct requirement_counts *counted = r->failed ? &r->state->failing : &r->state->open;
+	const word_list *services = &counted->services[leading_status(r)];
 
 	return services->len && begins_with_requirements(r) ? services : NULL;
 }
@@ -202,7 +202,7 @@ void print_last_line(const struct report *r)
 			set_verdict(&doc, r);
 		vec_push(&counts, "no files checked");
 	}
-	add_count_list(&line, &counts, find_blamed_services(r));
+	add_count_list(&line, &counts, find_named_services(r));
 	doc.headline = sb_text(&line);
 	document_print(r->set.out, &doc, r->set.look);
 }

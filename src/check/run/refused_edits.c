@@ -1,4 +1,4 @@
-/* blame - the stage of `check` that finds the edits for which a hook refuses a change */
+/* refused_edits - the stage of `check` that finds the edits for which a hook refuses a change */
 #include "check/diff/file_version.h"
 #include "check/run/stages_p.h"
 #include "git/removed_files.h"
@@ -7,7 +7,7 @@
 #include "model/names.h"
 #include "io/environment.h"
 
-static uint64_t key_of_blamed(const struct diag *d)
+static uint64_t key_across_versions(const struct diag *d)
 {
 	return hash_text(hash_text(hash_text(0, d->code), d->service), d->requirement);
 }
@@ -32,9 +32,9 @@ static bool keep_edits_behind_findings(struct check_run *c, const struct checked
 
 	file_version_check(old, NULL, &c->task.work_limit);
 	DIAG_EACH(d, &old->diags)
-		table_find_or_add(&known, key_of_blamed(d), 0);
+		table_find_or_add(&known, key_across_versions(d), 0);
 	DIAG_EACH(d, file->diags) {
-		const bool is_old = table_first(&known, key_of_blamed(d)) != TABLE_END;
+		const bool is_old = table_first(&known, key_across_versions(d)) != TABLE_END;
 		const uint32_t service = d->service ?
 		                             service_named(file->model, d->service, strlen(d->service)) :
 		                             NO_SERVICE;
@@ -76,8 +76,8 @@ static void keep_edits_behind_errors(const struct checked_file *file, const stru
 	             table_first(&removed, hash_text(0, edit->service)) != TABLE_END);
 }
 
-static void copy_blamed_edits(struct check_run *c, const struct text_edits *edits,
-                              struct checked_file *file)
+static void copy_edits(struct check_run *c, const struct text_edits *edits,
+                       struct checked_file *file)
 {
 	file->edits.at = arena_alloc(&c->arena, (edits->all.len + 1) * sizeof(*file->edits.at));
 	VEC_EACH(edit, &edits->all) {
@@ -113,7 +113,7 @@ static bool load_earlier_version(struct check_run *c, const struct checked_file 
 	return file_version_load(ret) == LOAD_OK;
 }
 
-void blame_edits(struct check_run *c, struct diag_list *findings, struct checked_file *file)
+void find_refused_edits(struct check_run *c, struct diag_list *findings, struct checked_file *file)
 {
 	CLEANUP(file_version_release)
 	struct file_version old = {.no_settings = c->in->input.no_settings};
@@ -132,5 +132,5 @@ void blame_edits(struct check_run *c, struct diag_list *findings, struct checked
 	else
 		keep_edits_behind_errors(file, old.model, findings, &edits);
 	c->fails_by_edits |= edits.all.len && is_all_new;
-	copy_blamed_edits(c, &edits, file);
+	copy_edits(c, &edits, file);
 }
