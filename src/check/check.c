@@ -9,7 +9,6 @@
 #include "base/table.h"
 #include "base/work_meter.h"
 #include "check/check_p.h"
-#include "check/missed_requirements.h"
 #include "model/guessed_levels.h"
 
 static rule_fn *const file_functions[] = {

@@ -1,6 +1,5 @@
 /* dependent_failures - checks a limit of a service with the failures that its dependents require */
 #include "analysis/survive/needs.h"
-#include "analysis/survive/survive.h"
 #include "check/check_p.h"
 #include "output/words/phrases.h"
 

@@ -1,5 +1,4 @@
 /* failure_text - describes the failures in a finding */
-#include <string.h>
 
 #include "check/check_p.h"
 #include "output/words/name_words.h"

@@ -1,5 +1,4 @@
 /* advice - rounds the times that advice asks people to write */
-#include "base/sort.h"
 #include "base/table.h"
 #include "model/advice.h"
 #include "model/service.h"

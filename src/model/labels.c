@@ -4,7 +4,6 @@
 #include <limits.h>
 
 #include "base/ascii.h"
-#include "base/shell_words.h"
 #include "base/text.h"
 #include "model/names.h"
 #include "model/names_p.h"

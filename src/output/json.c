@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/escapes.h"
-#include "base/text.h"
 #include "model/names.h"
 #include "output/json.h"
 

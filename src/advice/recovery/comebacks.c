@@ -3,7 +3,6 @@
 
 #include "advice/recovery/recovery.h"
 #include "analysis/unknowns/answer_basis.h"
-#include "base/sort.h"
 #include "engine/sweep.h"
 #include "model/service.h"
 

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "engine/harm.h"
-#include "model/procedures.h"
 #include "output/words/phrases.h"
 #include "output/words/recovery_words.h"
 

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "engine/evaluate.h"
 #include "model/service.h"
 
 /* Sets the service's own parts. For the rest of the outage, it waits for others. */

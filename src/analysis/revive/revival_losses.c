@@ -2,7 +2,6 @@
 #include "analysis/revive/revival_losses_p.h"
 
 #include "analysis/revive/losses.h"
-#include "base/sort.h"
 
 static int worst_first(const void *a, const void *b)
 {

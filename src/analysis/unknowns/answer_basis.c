@@ -1,8 +1,6 @@
 /* answer_basis - selects the doubts and assumptions that an answer names */
 #include "analysis/unknowns/answer_basis.h"
 
-#include <string.h>
-
 #include "analysis/unknowns/fixed_votes.h"
 #include "analysis/unknowns/trials_p.h"
 #include "model/shard.h"

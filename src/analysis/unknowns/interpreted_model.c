@@ -17,7 +17,6 @@
 #include "model/local_quorums.h"
 #include "model/machines.h"
 #include "model/missing_services.h"
-#include "model/names.h"
 #include "model/shard.h"
 #include "model/topology.h"
 

@@ -1,5 +1,4 @@
 /* untried_unknowns - decides whether steps have reached an unknown that no round can try */
-#include "analysis/analysis_p.h"
 #include "analysis/unknowns/trials_p.h"
 
 /* ---- what an action does ---- */

@@ -6,7 +6,6 @@
 #include "analysis/analysis_p.h"
 #include "analysis/whatif/outcome_table.h"
 #include "engine/sweep.h"
-#include "model/names.h"
 
 enum { MAX_PAIR_WORK = 2000000, WORK_OF_PAIR = 10 }; /* the unit is a replica */
 

@@ -12,7 +12,6 @@
 #include "analysis/whatif/outcome_table.h"
 #include "base/bisect.h"
 #include "engine/sweep.h"
-#include "model/names.h"
 
 /* The unit is a replica. A single service is searched between two keys of the explorer. */
 enum {

@@ -2,7 +2,6 @@
 #include "analysis/whatif/loss_groups.h"
 
 #include "base/bisect.h"
-#include "base/sort.h"
 #include "model/implied.h"
 
 static struct loss_group *find_or_add_group(loss_groups *groups, struct missing_data missing)

@@ -2,7 +2,6 @@
 #include "analysis/whatif/system_sample.h"
 
 #include "model/model.h"
-#include "model/service.h"
 #include "model/shard.h"
 
 /* Returns how many of the first members must be up for writes, or 0 if not even all are enough. */

@@ -2,10 +2,8 @@
 #include "analysis/diff/diff_result.h"
 #include "check/diff/diff_run_p.h"
 #include "input/command_input.h"
-#include "io/environment.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
-#include "model/implied.h"
 #include "output/diff/diff_report.h"
 
 /* The new version of a placement, and what all of its comparisons share. */

@@ -8,8 +8,6 @@
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/input_file.h"
-#include "loader/load_quietly.h"
-#include "model/implied.h"
 #include "output/diff/diff_report.h"
 
 /* ---- one file ---- */

@@ -8,7 +8,6 @@
 #include "input/read_files.h"
 #include "input/root_files.h"
 #include "input/unstaged_files.h"
-#include "io/environment.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/check/diagnostics.h"

@@ -5,7 +5,6 @@
 #include "check/diff/estates_p.h"
 #include "io/input_file.h"
 #include "loader/load_quietly.h"
-#include "model/implied.h"
 
 struct surveyed_file {
 	const char *path;

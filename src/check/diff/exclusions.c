@@ -1,7 +1,6 @@
 /* exclusions - a file that the settings newly exclude has dropped its requirements */
 #include "analysis/diff/diff_result.h"
 #include "check/diff/diff_run_p.h"
-#include "model/implied.h"
 #include "output/words/requirement_words.h"
 
 static bool is_excluded_at(struct diff_run *c, const char *revision, const char *path)

@@ -5,7 +5,6 @@
 #include "check/diff/diff_run_p.h"
 #include "check/rule_list.h"
 #include "git/changed_files.h"
-#include "io/error_messages.h"
 #include "output/diff/diff_report.h"
 
 /* One settings file, in both versions. */

@@ -1,7 +1,6 @@
 /* manifest_changes - finds the manifests that a change affects, and where a workload has moved */
 #include <string.h>
 
-#include "base/path.h"
 #include "check/diff/diff_run_p.h"
 #include "git/changed_files.h"
 

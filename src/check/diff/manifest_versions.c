@@ -1,5 +1,4 @@
 /* manifest_versions - places the versions of a manifest */
-#include <string.h>
 
 #include "analysis/diff/diff_result.h"
 #include "base/text.h"

@@ -1,8 +1,6 @@
 /* check_files - runs `check` on all files of a command line */
 #include "check/run/check_files.h"
 
-#include <string.h>
-
 #include "check/run/baseline_p.h"
 #include "check/run/check_run_p.h"
 #include "check/run/manifest_inputs_p.h"

@@ -8,7 +8,6 @@
 #include "output/output_p.h"
 #include "output/returns_json_p.h"
 #include "output/unknowns_json_p.h"
-#include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
 static void json_harmed(struct json *j, const struct maintenance_result *a)

@@ -7,7 +7,6 @@
 #include "base/bisect.h"
 #include "output/export_status.h"
 #include "output/words/unknown_lines.h"
-#include "output/words/unknown_words.h"
 
 enum { MAX_MEMBER_LINES = 3, MAX_IN_ADVICE = 5 };
 

@@ -9,7 +9,6 @@
 #include "output/words/step_lines.h"
 #include "output/words/topology_assumptions.h"
 #include "output/words/unknown_lines.h"
-#include "output/words/unknown_words.h"
 
 /* ---- the table ---- */
 

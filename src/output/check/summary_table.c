@@ -1,5 +1,4 @@
 /* summary_table - the table of requirements, and the line that counts the plain passes */
-#include <string.h>
 
 #include "base/text.h"
 #include "output/check/summary_p.h"

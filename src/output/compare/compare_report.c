@@ -6,7 +6,6 @@
 #include "output/columns.h"
 #include "output/compare/compare_report.h"
 #include "output/design_text_p.h"
-#include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
 enum {

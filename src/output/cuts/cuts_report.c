@@ -9,7 +9,6 @@
 #include "output/output_p.h"
 #include "output/unknowns_json_p.h"
 #include "output/words/name_words.h"
-#include "output/words/uncertain_failure_lines.h"
 
 #define MAX_LISTED 10000 /* cut sets of a shard in JSON */
 

@@ -1,5 +1,4 @@
 /* client_table - what the clients in each region see, as a table and as JSON */
-#include "output/columns.h"
 #include "output/design_text_p.h"
 #include "output/document/document_columns.h"
 #include "output/latency/client_table_p.h"

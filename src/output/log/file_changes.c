@@ -2,7 +2,6 @@
  * file_changes - describes how a file has changed since a session saved it: added, removed and
  * changed domains, services and shards
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/prose.h"

@@ -13,7 +13,6 @@
 #include "output/log/log_report.h"
 #include "output/words/phrases.h"
 #include "output/words/vocabulary.h"
-#include "sql/journal/saved_file.h"
 #include "yaml/quoting.h"
 
 /* Adds text such as "2 steps, 1 undone". */

@@ -4,7 +4,6 @@
 #include "base/prose.h"
 #include "output/words/assumption_words.h"
 #include "output/words/outcome_text.h"
-#include "output/words/requirement_words.h"
 #include "model/objectives.h"
 
 enum { MAX_NAMED = 3, MAX_ROWS = 40, MAX_LINES = 12 /* with one label */ };

@@ -3,7 +3,6 @@
 
 #include "output/json.h"
 #include "output/unknowns_json_p.h"
-#include "output/words/uncertain_failure_lines.h"
 #include "output/worst/worst_report.h"
 
 struct worst_output {

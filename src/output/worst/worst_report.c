@@ -2,7 +2,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "model/names.h"
 #include "output/columns.h"
 #include "output/output_p.h"
 #include "output/words/name_words.h"

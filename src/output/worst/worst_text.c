@@ -8,7 +8,6 @@
 #include "output/words/shard_counts.h"
 #include "output/words/uncertain_failure_lines.h"
 #include "output/words/unknown_lines.h"
-#include "output/words/unknown_words.h"
 #include "output/words/vocabulary.h"
 
 #define NAMES_SHOWN 3u
