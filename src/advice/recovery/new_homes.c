@@ -3,6 +3,7 @@
 
 #include "analysis/apart.h"
 #include "base/bisect.h"
+#include "model/id_lists.h"
 #include "model/level_names.h"
 #include "model/machines.h"
 #include "model/names.h"
@@ -54,14 +55,6 @@ static struct candidates closest_to(const struct model *m, struct candidates all
 	return all;
 }
 
-static bool is_among(const domain_id *all, size_t n, domain_id d)
-{
-	ARRAY_EACH(one, all, n)
-		if (*one == d)
-			return true;
-	return false;
-}
-
 static domain_id first_voter(const struct model *m, uint32_t shard)
 {
 	uint32_t i = 0;
@@ -105,9 +98,9 @@ static domain_id best_home(const struct new_homes *homes, struct candidates all,
 
 		rank.of[RANK_DISTANCE] *= MAX_LEVELS + 1;
 		rank.of[RANK_DISTANCE] += rank_distance(m, source, *d);
-		if (rank_compare(&rank, &best_rank) >= 0 || is_among(chosen->at, chosen->len, *d))
+		if (rank_compare(&rank, &best_rank) >= 0 || id_list_has(chosen, *d))
 			continue;
-		rank.of[RANK_CROWDED] = is_among(shard_places(m, shard), shard_size(m, shard), *d);
+		rank.of[RANK_CROWDED] = shard_has_place(m, shard, *d);
 		if (rank.of[RANK_CROWDED] && !replaces_members(p->recovery_action))
 			continue;
 		if (rank_compare(&rank, &best_rank) < 0) {
@@ -207,7 +200,7 @@ size_t choose_new_homes(struct new_homes *homes, const struct state *now, uint32
 	if (!ret->len && p->recovery_action == RECOVERY_RESTORE &&
 	    is_site_without_machines(m, p->backup))
 		vec_push(ret, p->backup);
-	VEC_KEEP(d, ret, !is_among(homes->stand_ins.at, homes->stand_ins.len, *d));
+	VEC_KEEP(d, ret, !id_list_has(&homes->stand_ins, *d));
 	VEC_EACH(d, &homes->stand_ins)
 		vec_push(ret, *d);
 	return homes->stand_ins.len;

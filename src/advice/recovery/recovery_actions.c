@@ -3,6 +3,7 @@
 
 #include "engine/harm.h"
 #include "engine/quorum_count.h"
+#include "model/id_lists.h"
 #include "model/offers.h"
 #include "model/procedures.h"
 #include "model/recovery_limits.h"
@@ -539,14 +540,6 @@ void list_survivors(const struct state *s, uint32_t shard, const struct prescrip
 	}
 }
 
-static void add_place_once(place_list *list, place_id p)
-{
-	VEC_EACH(listed, list)
-		if (*listed == p)
-			return;
-	vec_push(list, p);
-}
-
 /* Returns whether a partition separates a member from the new leader, or else from the cluster. */
 static bool is_apart(const struct state *s, const struct shard_why *why, uint16_t leader,
                      const struct replica_why *r)
@@ -571,7 +564,7 @@ void list_outsiders(const struct state *s, uint32_t shard, const struct prescrip
 			continue;
 		if (replaces_members(p->recovery_action) || is_apart(s, &why, p->accepted.leader, r) ||
 		    (p->leaves_cluster && r->role != ROLE_STANDBY))
-			add_place_once(ret, r->place);
+			id_list_add_once(ret, r->place);
 	}
 }
 
@@ -582,7 +575,7 @@ void list_surviving_copies(const struct state *s, uint32_t shard, place_list *re
 	ARRAY_EACH(r, why.replicas, why.nreplicas)
 		if (why.min_fragments && r->role < ROLES && role_info[r->role].holds_live_copy &&
 		    !r->empty && !state_gone(s, r->place))
-			add_place_once(ret, r->place);
+			id_list_add_once(ret, r->place);
 }
 
 /* Returns the way whose time an action takes. Filling a new member takes as long as a restore. */

@@ -1,5 +1,6 @@
 /* need_reasons - what dependencies do to a shard */
 #include "analysis/reasons/reasons_p.h"
+#include "model/id_lists.h"
 
 #define MODE(mode) (1u << (mode))
 #define READ_MODES (MODE(NEED_PASS) | MODE(NEED_DOWN))
@@ -30,28 +31,18 @@ static void add_for_need(struct reason_list *list, struct reason reason,
 	push_reason(list, reason);
 }
 
-typedef VEC(uint32_t) needed_services;
-
-/* A dependency with local quorums can be needed at two levels, for reads and for writes. */
-static void add_needed_once(needed_services *services, uint32_t service)
-{
-	VEC_EACH(known, services)
-		if (*known == service)
-			return;
-	vec_push(services, service);
-}
-
 /* Adds the reason for each dependency that is known to cause it, or once for all that could. */
 static void add_with_needs(struct reason_list *list, struct reason reason, unsigned modes)
 {
 	const struct shard_why *why = list->why;
 	const struct service *sv = service_of(why);
-	CLEANUP(vec_release) needed_services services = {0};
+	/* a dependency with local quorums can be needed at two levels, for reads and for writes */
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
 	ARRAY_EACH(need, why->all_unmet, why->nunmet) {
 		if (!is_cause(need, &reason, modes))
 			continue;
-		add_needed_once(&services, need->service);
+		id_list_add_once(&services, need->service);
 		if (!reason.level) /* otherwise, its number of replicas is for all of them together */
 			add_for_need(list, reason, need);
 	}
@@ -60,7 +51,7 @@ static void add_with_needs(struct reason_list *list, struct reason reason, unsig
 	if (!services.len)
 		ARRAY_EACH(need, sv->needs, sv->nneeds)
 			if (MODE(need->mode) & modes && !need->level == !reason.level)
-				add_needed_once(&services, need->service);
+				id_list_add_once(&services, need->service);
 	reason.ids = services.at;
 	reason.nids = (uint32_t)services.len;
 	push_reason(list, reason);

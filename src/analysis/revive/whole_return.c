@@ -2,6 +2,7 @@
 #include "analysis/revive/whole_return.h"
 
 #include "analysis/revive/losses.h"
+#include "model/id_lists.h"
 
 void whole_return_release(struct whole_return *r)
 {
@@ -22,18 +23,10 @@ static size_t count_best(const comeback_list *ways)
 	return n;
 }
 
-static bool heals_place(const struct whole_return *r, place_id p)
-{
-	VEC_EACH(healed, &r->healed)
-		if (*healed == p)
-			return true;
-	return false;
-}
-
 static bool includes_comeback(const struct whole_return *r, const struct comeback *way)
 {
 	ARRAY_EACH(action, way->advice.steps->actions, way->advice.steps->nactions)
-		if ((action->verb == VERB_HEAL && !heals_place(r, action->place)) ||
+		if ((action->verb == VERB_HEAL && !id_list_has(&r->healed, action->place)) ||
 		    (action->verb == VERB_JOIN && !r->ends_partition))
 			return false;
 	return true;
@@ -65,8 +58,8 @@ static void include_comeback(struct whole_return *r, const struct comeback *way)
 {
 	ARRAY_EACH(action, way->advice.steps->actions, way->advice.steps->nactions) {
 		r->ends_partition |= action->verb == VERB_JOIN;
-		if (action->verb == VERB_HEAL && !heals_place(r, action->place))
-			vec_push(&r->healed, action->place);
+		if (action->verb == VERB_HEAL)
+			id_list_add_once(&r->healed, action->place);
 	}
 }
 
@@ -90,8 +83,8 @@ static void reconnect_services(struct whole_return *r, const struct state *s,
 			continue;
 		if (own->inside == NO_PLACE || state_mark(s, own->inside) != MARK_KILLED)
 			r->ends_partition = true;
-		else if (!heals_place(r, own->inside))
-			vec_push(&r->healed, own->inside);
+		else
+			id_list_add_once(&r->healed, own->inside);
 	}
 }
 

@@ -1,6 +1,7 @@
 /* worst_places - puts replicas whose place the file leaves open where a failure hurts most */
 #include "analysis/unknowns/trials_p.h"
 
+#include "model/id_lists.h"
 #include "model/level_names.h"
 #include "model/roles.h"
 #include "model/service.h"
@@ -96,14 +97,6 @@ static void place_on_machines(struct model *m, const struct service *sv, const u
 
 /* ---- replicas that can be in any zone of their region ---- */
 
-static bool is_among(const domain_id *places, uint32_t n, domain_id d)
-{
-	ARRAY_EACH(place, places, n)
-		if (*place == d)
-			return true;
-	return false;
-}
-
 /* Returns the zone of a region that is in most danger, of those that aren't `used`. */
 static domain_id find_worst_zone(const struct model *m, domain_id region, const domain_id *used,
                                  uint32_t nused, const uint8_t *danger)
@@ -111,7 +104,7 @@ static domain_id find_worst_zone(const struct model *m, domain_id region, const 
 	domain_id worst = NO_DOMAIN;
 
 	for (domain_id d = region + 1; d < m->domains[region].end; d = m->domains[d].end)
-		if (!is_among(used, nused, d) &&
+		if (!ids_have(used, nused, d) &&
 		    (worst == NO_DOMAIN || danger_of(danger, d) > danger_of(danger, worst)))
 			worst = d;
 	return worst;

@@ -9,16 +9,9 @@
 
 #include "analysis/reasons/reasons.h"
 #include "engine/sweep.h"
+#include "model/id_lists.h"
 
 /* ---- trials ---- */
-
-static bool has_place(const place_list *places, place_id p)
-{
-	VEC_EACH(known, places)
-		if (*known == p)
-			return true;
-	return false;
-}
 
 /* Returns the places of the members whose DOMAIN_* bits in `mask` are `change`, each once. */
 static place_list list_changed_members(const struct shard_replay *r, uint8_t mask, uint8_t change)
@@ -30,7 +23,7 @@ static place_list list_changed_members(const struct shard_replay *r, uint8_t mas
 		const place_id p = shard_places(m, r->shard)[i];
 
 		if ((replay_change(r, r->step, p) & mask) == change &&
-		    shard_roles(m, r->shard)[i] != ROLE_BACKUP && !has_place(&places, p))
+		    shard_roles(m, r->shard)[i] != ROLE_BACKUP && !id_list_has(&places, p))
 			vec_push(&places, p);
 	}
 	return places;
@@ -92,7 +85,7 @@ static bool can_start_first(struct shard_replay *r, const place_list *returning,
 	CLEANUP(vec_release) place_list late = {0};
 
 	VEC_EACH(p, returning)
-		if (!has_place(first, *p))
+		if (!id_list_has(first, *p))
 			vec_push(&late, *p);
 	return late.len &&
 	       !is_larger_amount(loss_if_late(r, late.at, late.len), lost_amount(r->actual, r->shard));
@@ -126,7 +119,7 @@ static struct data_amount find_urgent_members(struct shard_replay *r, const plac
 	VEC_EACH(p, returning) {
 		const place_id stand_in = find_stand_in(r, returning, *p);
 
-		if (has_place(ret, stand_in))
+		if (id_list_has(ret, stand_in))
 			vec_push(ret, *p);
 		if (stand_in != *p || replay_must_stop(r))
 			continue;
@@ -349,7 +342,7 @@ void try_drain_order(struct shard_replay *r)
 	                            list_changed_members(r, UINT8_MAX, DOMAIN_DRAINED),
 	                            ends_before_failover(r), .start = START_AS_GIVEN};
 
-	if (drain.others.len > 1 && has_place(&drain.others, drain.leader)) {
+	if (drain.others.len > 1 && id_list_has(&drain.others, drain.leader)) {
 		VEC_KEEP(p, &drain.others, *p != drain.leader);
 		if (!drain.adds_failover)
 			choose_start_order(r, &drain);

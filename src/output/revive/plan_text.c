@@ -1,4 +1,5 @@
 /* plan_text - the plan without the failed domains, as a headline, a table and lines */
+#include "model/id_lists.h"
 #include "output/words/recovery_words.h"
 
 #include "base/prose.h"
@@ -312,14 +313,6 @@ static void add_fates(struct document *doc, const struct recovery_plan *plan)
 
 /* ---- what its times and places rest on ---- */
 
-static void add_once(service_list *list, uint32_t service)
-{
-	VEC_EACH(listed, list)
-		if (*listed == service)
-			return;
-	vec_push(list, service);
-}
-
 static void add_time_of_provider(struct document *doc, const struct recovery_step *step)
 {
 	document_line(doc, LABEL_ASSUMES,
@@ -340,9 +333,9 @@ static void add_plan_assumptions(struct document *doc, const struct recovery_pla
 		else
 			assumed[step->service] |= step->assumed_parts;
 		if (step->recovery_action && step->takes == DURATION_NONE)
-			add_once(&unknown, step->service);
+			id_list_add_once(&unknown, step->service);
 		if (step->recovery_action && action_changes_members(step->advice.steps->actions))
-			add_once(&moved, step->service);
+			id_list_add_once(&moved, step->service);
 	}
 	if (unknown.len)
 		document_line(doc, LABEL_NOT_CHECKED,
