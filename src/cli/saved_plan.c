@@ -44,8 +44,7 @@ static suggested_advice list_proposed_edits(struct arena *arena, const struct mo
 	CLEANUP(vec_release) suggested_advice others = {0};
 	suggested_advice all = {0};
 
-	VEC_EACH(part, &of_services)
-		vec_push(&all, *part);
+	vec_append_all(&all, &of_services);
 	suggest_list_advice(found, NO_SERVICE, &others);
 	VEC_EACH(fix, &others)
 		if (!fix->is_alternative && fix->kind != ADVICE_LACKS && !fix->nsteps)

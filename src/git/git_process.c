@@ -23,8 +23,7 @@ bool git_run(const struct git_repository *r, const char *const *arguments,
 	CLEANUP(vec_release) word_list words = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
 
-	ARRAY_EACH(word, first, COUNT_OF(first))
-		vec_push(&words, *word);
+	vec_append(&words, first, COUNT_OF(first));
 	for (; *arguments; arguments++)
 		vec_push(&words, *arguments);
 	vec_push(&words, NULL);

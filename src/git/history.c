@@ -25,8 +25,7 @@ const char *git_before_last_change(const char *revision, const word_list *files,
 
 	if (!git_repository_of(*files->at, a, &r, &why))
 		return NULL;
-	ARRAY_EACH(word, command, COUNT_OF(command))
-		vec_push(&words, *word);
+	vec_append(&words, command, COUNT_OF(command));
 	VEC_EACH(file, files) {
 		const char *path = git_path_of(&r, *file, a);
 

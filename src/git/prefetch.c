@@ -26,10 +26,8 @@ static void look_up_all(const struct git_repository *r, const char *revision,
 	const char *const start[] = {"ls-tree", "-z", "--long", revision, "--"};
 	CLEANUP(vec_release) word_list command = {0}, entries = {0}, found = {0};
 
-	ARRAY_EACH(word, start, COUNT_OF(start))
-		vec_push(&command, *word);
-	ARRAY_EACH(path, paths, n)
-		vec_push(&command, *path);
+	vec_append(&command, start, COUNT_OF(start));
+	vec_append(&command, paths, n);
 	vec_push(&command, NULL);
 	if (!git_list(r, command.at, a, &entries))
 		return;

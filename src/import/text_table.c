@@ -163,8 +163,7 @@ static bool split_cells(const struct table_layout *layout, struct slice line, st
 		CLEANUP(csv_release) struct csv csv;
 		csv_begin(&csv, line, layout->separator, arena);
 		if (csv_next(&csv) && !csv.open)
-			VEC_EACH(one, &csv.cells)
-				vec_push(ret, *one);
+			vec_append_all(ret, &csv.cells);
 		return ret->len;
 	}
 	while (slice_cut(&rest, '|', &cell))

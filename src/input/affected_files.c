@@ -502,8 +502,7 @@ void affected_files_find(const struct input_request *in, const struct affected_o
 	const char *any_file = in->nwords ? in->words[0] : SETTINGS_NAME;
 	CLEANUP(sb_release) struct strbuf why = {0};
 
-	for (size_t i = 0; i < in->nwords; i++)
-		vec_push(&ret->words, in->words[i]);
+	vec_append(&ret->words, in->words, in->nwords);
 	s.range = hook_range_of("HEAD", s.arena);
 	if (set->other_parent)
 		s.range.base = set->other_parent;

@@ -242,8 +242,7 @@ bool as_found_prepend(step_list *steps, const struct scenario *found)
 		return false;
 	}
 	if (!begins_with_scenario(steps, found)) {
-		for (size_t i = 0; i < n; i++)
-			vec_push(steps, found->steps[i]);
+		vec_append(steps, found->steps, n);
 		memmove(steps->at + n, steps->at, (steps->len - n) * sizeof(*steps->at));
 		memcpy(steps->at, found->steps, n * sizeof(*steps->at));
 	}
@@ -264,8 +263,7 @@ int command_input_plan(struct command_input *s, const struct input_request *in,
 
 		if (!scenario)
 			return unknown_scenario(in->input.scenario, s->model);
-		for (uint32_t i = 0; i < scenario->nsteps; i++)
-			vec_push(&s->steps, scenario->steps[i]);
+		vec_append(&s->steps, scenario->steps, scenario->nsteps);
 	}
 	if (input_plan_option(s->model, "after", in->input.after, &s->arena, &s->steps) != EXIT_OK)
 		return EXIT_USAGE;
@@ -346,8 +344,7 @@ void command_input_guess_zones(struct command_input *s, const struct step *next,
 
 	for (size_t i = 0; i < taken; i++)
 		vec_push(&all, *state_step_at(s->state, i));
-	ARRAY_EACH(step, next, n)
-		vec_push(&all, *step);
+	vec_append(&all, next, n);
 	if (s->analysis || s->now || !guess_zones_for_steps(s->model, all.at, all.len))
 		return;
 	struct engine *engine = engine_new(s->model);

@@ -200,8 +200,7 @@ static void attach_settings(struct inputs *in)
 		return; /* with exports, it is one of them */
 	VEC_KEEP(input, &in->all, !is_setting_file(input));
 	for (size_t i = 0; i < in->all.len; i++)
-		for (size_t k = 0; k < settings.len; k++)
-			vec_push(&in->all.at[i].settings, settings.at[k]);
+		vec_append_all(&in->all.at[i].settings, &settings);
 }
 
 void inputs_join_exports(struct inputs *in)

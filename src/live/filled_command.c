@@ -160,8 +160,7 @@ static void add_given(struct connection_arguments *f, const char *const *given, 
 		sb_add_without_secrets(&f->arena, f->tool, given, n, ret);
 		return;
 	}
-	ARRAY_EACH(word, given, n)
-		vec_push(ret, *word);
+	vec_append(ret, given, n);
 }
 
 /*

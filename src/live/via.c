@@ -52,8 +52,7 @@ const char *const *via_words(const struct via *via, const word_list *command, bo
 		vec_push(&all, arena_strdup(a, sb_text(&quoted)));
 		vec_push(&all, NULL);
 	} else {
-		VEC_EACH(word, command)
-			vec_push(&all, *word);
+		vec_append_all(&all, command);
 	}
 	return arena_copy(a, all.at, all.len * sizeof(*all.at));
 }

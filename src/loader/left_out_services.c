@@ -65,8 +65,7 @@ void list_left_out_services(const struct loader *l, struct left_out_services *re
 	CLEANUP(free_pointer) bool *is_listed = xcalloc(l->services.len + 1, sizeof(*is_listed));
 	CLEANUP(vec_release) VEC(uint32_t) open = {0};
 
-	VEC_EACH(service, &l->unknown_services)
-		vec_push(&open, *service);
+	vec_append_all(&open, &l->unknown_services);
 	for (size_t i = 0; i < open.len; i++) {
 		if (is_listed[open.at[i]])
 			continue;

@@ -22,10 +22,8 @@ static void add_machines(struct arena *arena, struct unknown *u, const domain_id
 	CLEANUP(vec_release) domain_list all = {0};
 	size_t kept = 0;
 
-	ARRAY_EACH(machine, u->machines, u->nmachines)
-		vec_push(&all, *machine);
-	ARRAY_EACH(machine, more, n)
-		vec_push(&all, *machine);
+	vec_append(&all, u->machines, u->nmachines);
+	vec_append(&all, more, n);
 	vec_sort(&all, bisect_compare);
 	for (size_t i = 0; i < all.len; i++)
 		if (!kept || unknown_pods(u)->spare || all.at[i] != all.at[kept - 1])

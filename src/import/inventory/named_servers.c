@@ -60,8 +60,7 @@ static void find_by_lookup(struct inventory *inv, const char *lookup, machine_li
 		if (*machine != *all.at && !(host && has_host(inv->machines.at[*all.at].host, host)))
 			return;
 	}
-	VEC_EACH(machine, &all)
-		vec_push(ret, *machine);
+	vec_append_all(ret, &all);
 }
 
 void find_machines_at(struct inventory *inv, const char *server, machine_list *ret)

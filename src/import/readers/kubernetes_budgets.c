@@ -311,8 +311,7 @@ static void state_limit(const struct kube_budgets *b, const struct kube_budget *
 
 	u->spare = (uint32_t)budget->allowed;
 	u->is_movable = is_movable && u->spare;
-	VEC_EACH(node, &nodes)
-		vec_push(&u->machines, *node);
+	vec_append_all(&u->machines, &nodes);
 }
 
 /* The API refuses to evict a pod that several budgets select, whatever they permit. */

@@ -132,8 +132,7 @@ static struct container masked_container(const struct masking *x, struct arena *
 	struct container c = {
 		.name = whole->name, .image = whole->image, .has_command = whole->has_command && nwords};
 
-	VEC_EACH(port, &whole->ports)
-		vec_push(&c.ports, *port);
+	vec_append_all(&c.ports, &whole->ports);
 	for (size_t text = 0; text < nwords; text++)
 		vec_push(&c.words, masked_text(x, text, arena));
 	for (size_t name = whole->words.len; name + 1 < x->first.len; name += 2)

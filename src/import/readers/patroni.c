@@ -445,8 +445,7 @@ static void add_clusters(struct patroni_list *list)
 		if (has_member_with_role(&table, "standby leader") && !list->r->topology)
 			postpone_standby_cluster(all, &table);
 		else
-			VEC_EACH(m, &table.members)
-				vec_push(&primaries.members, *m);
+			vec_append_all(&primaries.members, &table.members);
 	}
 	add_patroni_members(&primaries);
 	for (size_t i = 0; i < primaries.members.len && !list->r->topology; i += table.members.len) {

@@ -284,8 +284,7 @@ void kustomization_list_changes(struct kustomizations *k, const char *path, bool
 				visit(k, *child, &above);
 		if (is_built && !one->is_of_deployer)
 			continue;
-		VEC_EACH(change, &one->changes)
-			vec_push(ret, *change);
+		vec_append_all(ret, &one->changes);
 	}
 }
 

@@ -556,8 +556,7 @@ static bool is_any_zone_down(const struct room_search *s)
 static void list_displaced(struct room_search *s)
 {
 	vec_clear(&s->displaced);
-	VEC_EACH(kind, &s->waiting)
-		vec_push(&s->displaced, *kind);
+	vec_append_all(&s->displaced, &s->waiting);
 	ARRAY_EACH(node, s->failed, s->nfailed)
 		CSR_EACH(pod, &s->there, *node)
 			vec_push(&s->displaced, s->there.at[pod]);

@@ -123,8 +123,7 @@ static int answer_for_outputs(struct input_request in, const struct can_options 
 		watch_members(&samples);
 	live.outputs.hosts = hosts.at;
 	live.outputs.nhosts = hosts.len;
-	ARRAY_EACH(word, in.words, in.nbefore)
-		vec_push(&words, *word);
+	vec_append(&words, in.words, in.nbefore);
 	in.words = words.at;
 	in.nwords = in.nbefore = words.len;
 	return can_answer(&in, set, &live);

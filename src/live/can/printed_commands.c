@@ -21,8 +21,7 @@ static const char *joined_words(struct arena *a, const char *const *words, size_
 {
 	CLEANUP(vec_release) word_list all = {0};
 
-	ARRAY_EACH(word, words, n)
-		vec_push(&all, *word);
+	vec_append(&all, words, n);
 	vec_push(&all, NULL);
 	return TEXT(a, sb_add_shell_words, all.at);
 }

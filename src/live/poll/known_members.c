@@ -180,8 +180,7 @@ bool known_members_set_silent(struct known_members *k, const char *const *server
 	for (size_t i = 0; i < n && same; i++)
 		same = !strcmp(servers[i], k->silent.at[i]);
 	vec_clear(&k->silent);
-	for (size_t i = 0; i < n; i++)
-		vec_push(&k->silent, servers[i]);
+	vec_append(&k->silent, servers, n);
 	return !same;
 }
 

@@ -75,8 +75,7 @@ static int add_watched_words(struct watch_sources *w)
 
 	if (nfiles == in->nbefore && names_files(in->words + nfiles, in->nwords - nfiles))
 		nfiles = in->nwords;
-	for (size_t i = 0; i < nfiles; i++)
-		vec_push(&w->files, in->words[i]);
+	vec_append(&w->files, in->words, nfiles);
 	for (size_t i = nfiles; i < in->nwords; i++)
 		vec_push(&command, in->words[i]);
 	return command.len ?
@@ -93,8 +92,7 @@ static int find_watched(struct watch_sources *w)
 			return status;
 	}
 	if (w->connection)
-		for (size_t i = 0; i < w->connection->runs.len; i++)
-			vec_push(&w->runs, w->connection->runs.at[i]);
+		vec_append_all(&w->runs, &w->connection->runs);
 	if (!w->set->connection.connect)
 		return add_watched_words(w);
 	for (size_t i = 0; i < w->in->nbefore; i++) /* the other words are options for its tools */
@@ -142,8 +140,7 @@ static int watch_commands(const struct watch_sources *w, struct input_request in
 	import_poller_add_outputs(l, &files);
 	if (w->set->keep)
 		status = keep_outputs(w->set->keep, &files, c ? c->kind : NULL);
-	for (size_t i = 0; i < w->files.len; i++)
-		vec_push(&files, w->files.at[i]);
+	vec_append_all(&files, &w->files);
 	import_poller_fill_input(l, &in.live);
 	if (status == EXIT_OK)
 		status = show(w, in, &files, l);

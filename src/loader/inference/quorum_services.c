@@ -9,8 +9,7 @@ void add_quorum_need(struct loader *l, const struct lacking_service *lacking, ui
 	struct service *s = &l->services.at[lacking->service];
 	VEC(struct need) needs = {0};
 
-	ARRAY_EACH(need, s->needs, s->nneeds)
-		vec_push(&needs, *need);
+	vec_append(&needs, s->needs, s->nneeds);
 	vec_push(&needs,
 	         (struct need){.service = quorum, .mode = mode, .advised = mode, .pos = s->pos});
 	s->needs = ARENA_MOVE(&l->builder.model->arena, &needs, &s->nneeds);

@@ -60,8 +60,7 @@ static void tie_endpoints_to_backends(struct loader *l, struct service *s)
 
 	if (!level)
 		return;
-	ARRAY_EACH(need, s->needs, s->nneeds)
-		vec_push(&all, *need);
+	vec_append(&all, s->needs, s->nneeds);
 	/* backends in one site take the whole service with them anyway */
 	ARRAY_EACH(need, s->needs, s->nneeds)
 		if (is_backend(l, s, need) &&

@@ -109,10 +109,8 @@ static void split_pair(struct model *m, struct shared *a, struct shared *b, uint
 
 	mark_supplied(&x, a, BY_FIRST);
 	mark_supplied(&x, b, BY_SECOND);
-	ARRAY_EACH(member, a->listed, a->nlisted)
-		vec_push(&all, *member);
-	ARRAY_EACH(member, b->listed, b->nlisted)
-		vec_push(&all, *member);
+	vec_append(&all, a->listed, a->nlisted);
+	vec_append(&all, b->listed, b->nlisted);
 	vec_sort(&all, bisect_compare);
 	VEC_EACH(member, &all)
 		split_member(&x, *member);

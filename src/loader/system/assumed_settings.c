@@ -488,8 +488,7 @@ static parameter_list with_parameters_of(const struct system *written, const par
 {
 	parameter_list all = {0};
 
-	VEC_EACH(p, used)
-		vec_push(&all, *p);
+	vec_append_all(&all, used);
 	VEC_EACH(p, &written->params)
 		if (!find_parameter(used, p->name))
 			vec_push(&all, *p);

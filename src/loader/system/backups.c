@@ -135,16 +135,14 @@ void put_backups_back(struct loader *l, struct service_draft *draft)
 		const uint32_t n = count_backups_of(l, next, is_one_list ? s->first_shard : shard);
 
 		b->first_replica.at[shard] = first + (uint32_t)all.len;
-		ARRAY_EACH(place, listed.places, listed.n)
-			vec_push(&all, *place);
+		vec_append(&all, listed.places, listed.n);
 		ARRAY_EACH(backup, l->backups.at + next, MIN(n, MAX_REPLICAS - listed.n))
 			vec_push(&all, backup->place);
 		b->shards.at[shard].roles = roles_with_backups(b, b->shards.at[shard].roles, n);
 		next += is_one_list ? 0 : n;
 	}
 	b->replicas.len = first;
-	VEC_EACH(place, &all)
-		vec_push(&b->replicas, *place);
+	vec_append_all(&b->replicas, &all);
 	draft->written_roles = roles_with_backups(b, draft->written_roles,
 	                                          count_backups_of(l, 0, s->first_shard));
 }

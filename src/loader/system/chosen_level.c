@@ -23,8 +23,7 @@ static bool try_level(const struct system_use *u, const struct service_draft *dr
 	CLEANUP(vec_release) parameter_list params = {0};
 	struct service_draft other = *draft;
 
-	VEC_EACH(own, &draft->params)
-		vec_push(&params, *own);
+	vec_append_all(&params, &draft->params);
 	vec_push(&params, p);
 	other.params = params;
 	d->value.otherwise = resolve_as_system(u->l, &other, written, &d->value.roles);

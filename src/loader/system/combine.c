@@ -25,8 +25,7 @@ struct system_use combine_system(struct loader *l, const struct service_draft *d
 	                       .awareness = &draft->awareness,
 	                       .is_custom = !draft->system.text && !s->without_system};
 
-	VEC_EACH(p, &draft->params)
-		vec_push(&u.own, *p);
+	vec_append_all(&u.own, &draft->params);
 	u.system = system_with_settings(l, system, &u.own, pos);
 	u.layer = u.system->layer;
 	override_layer(&u.layer, &draft->by_settings);
@@ -74,8 +73,7 @@ static void resolve_with_values(struct loader *l, const struct service_draft *dr
 	if (!system)
 		return;
 	other.params = (parameter_list){0};
-	VEC_EACH(p, &draft->params)
-		vec_push(&other.params, *p);
+	vec_append_all(&other.params, &draft->params);
 	ARRAY_EACH(v, values, n) {
 		const struct parameter *p = find_parameter(&system->params, v->key);
 

@@ -47,8 +47,7 @@ static void derive_members(const struct system_use *u, derive_fn *derive)
 			builder_roles(b, all.roles.at + before, (uint32_t)(all.roles.len - before));
 	}
 	b->replicas.len = first;
-	VEC_EACH(place, &all.places)
-		vec_push(&b->replicas, *place);
+	vec_append_all(&b->replicas, &all.places);
 	if (!b->unlisted.len || b->unlisted.at[b->unlisted.len - 1].end <= s->first_shard)
 		builder_mark_unlisted(b, s->first_shard, SHARDS_DERIVED);
 }

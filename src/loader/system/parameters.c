@@ -127,8 +127,7 @@ parameter_list set_parameters(struct loader *l, const parameter_list *own,
 {
 	parameter_list params = {0};
 
-	for (size_t i = 0; i < system->params.len; i++)
-		vec_push(&params, system->params.at[i]);
+	vec_append_all(&params, &system->params);
 	if (!find_parameter(&params, REPLICATION_FACTOR))
 		vec_push(&params, (struct parameter){.name = REPLICATION_FACTOR, .about = "",
 		                                     .value = {.text = "replicas"}});

@@ -70,11 +70,9 @@ static struct system *copy_without_settings(struct loader *l, const struct syste
 	VEC(struct system_premise) kept = {0};
 
 	s->params = (parameter_list){0};
-	VEC_EACH(p, &pattern->params)
-		vec_push(&s->params, *p);
+	vec_append_all(&s->params, &pattern->params);
 	s->aliases = (alias_list){0};
-	VEC_EACH(alias, &pattern->aliases)
-		vec_push(&s->aliases, *alias);
+	vec_append_all(&s->aliases, &pattern->aliases);
 	ARRAY_EACH(premise, pattern->assumes, pattern->nassumes)
 		if (!premise->settings.n)
 			vec_push(&kept, *premise);

@@ -104,8 +104,7 @@ void read_parsed_settings(struct loader *l, struct service_draft *draft,
 
 	VEC_EACH(p, &draft->params)
 		read_one(&r, p);
-	VEC_EACH(p, &r.implied)
-		vec_push(&draft->params, *p);
+	vec_append_all(&draft->params, &r.implied);
 	vec_free(&r.implied);
 	find_voting_nodes(l, draft);
 }

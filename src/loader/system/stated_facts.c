@@ -349,8 +349,7 @@ static const struct changed_semantics *resolve_as_stated(const struct system_use
 {
 	CLEANUP(vec_release) other_values values = {0};
 
-	ARRAY_EACH(value, given, n)
-		vec_push(&values, *value);
+	vec_append(&values, given, n);
 	add_implied_values(u, draft, written, &values);
 	if (values.len == n)
 		return NULL;

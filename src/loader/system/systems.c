@@ -103,11 +103,9 @@ static struct system *read_builtin(struct loader *l, const struct embedded *embe
 
 	*s = *parsed;
 	s->params = (parameter_list){0};
-	VEC_EACH(p, &parsed->params)
-		vec_push(&s->params, *p);
+	vec_append_all(&s->params, &parsed->params);
 	s->aliases = (alias_list){0};
-	VEC_EACH(alias, &parsed->aliases)
-		vec_push(&s->aliases, *alias);
+	vec_append_all(&s->aliases, &parsed->aliases);
 	s->assumes = arena_copy(&l->arena, s->assumes, s->nassumes * sizeof(*s->assumes));
 	return s;
 }
@@ -145,10 +143,8 @@ static void inherit_role_names(struct loader *l, struct system *s, const struct 
 {
 	VEC(struct role_name) all = {0};
 
-	for (uint32_t i = 0; i < s->nrole_names; i++)
-		vec_push(&all, s->role_names[i]);
-	for (uint32_t i = 0; i < base->nrole_names; i++)
-		vec_push(&all, base->role_names[i]);
+	vec_append(&all, s->role_names, s->nrole_names);
+	vec_append(&all, base->role_names, base->nrole_names);
 	s->role_names = ARENA_MOVE(&l->arena, &all, &s->nrole_names);
 }
 

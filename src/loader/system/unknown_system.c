@@ -111,8 +111,7 @@ static bool list_for_unknown_name(struct loader *l, struct diag *d, const char *
 		return true;
 	if (s.best && s.distance == 1)
 		d->alternative = arena_printf(&l->errors.diags->arena, "did you mean '%s'?", s.best);
-	ARRAY_EACH(pattern, basic_patterns, nbasic_patterns)
-		vec_push(ret, *pattern);
+	vec_append(ret, basic_patterns, nbasic_patterns);
 	return true;
 }
 
