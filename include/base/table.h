@@ -43,6 +43,8 @@ uint32_t table_next(const struct table *t, uint64_t key, uint32_t at);
  *	use(known.at[i]);
  */
 uint32_t table_find_or_add(struct table *t, uint64_t key, uint32_t new);
+/* For a table that is a set: adds a key, and returns true, unless the table has it. */
+bool table_add_new(struct table *t, uint64_t key);
 /* Iterates over the entries of a key: TABLE_EACH(at, &index, key) use(table_value(&index, at)); */
 #define TABLE_EACH(at, t, key) \
 	for (uint32_t at = table_first((t), (key)); at != TABLE_END; at = table_next((t), (key), at))

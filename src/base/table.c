@@ -51,6 +51,14 @@ uint32_t table_next(const struct table *t, uint64_t key, uint32_t at)
 	return table_probe(t, key, (at + 1) & t->mask);
 }
 
+bool table_add_new(struct table *t, uint64_t key)
+{
+	if (table_first(t, key) != TABLE_END)
+		return false;
+	table_add(t, key, 0);
+	return true;
+}
+
 uint32_t table_find_or_add(struct table *t, uint64_t key, uint32_t new)
 {
 	uint32_t at = table_first(t, key);

@@ -16,10 +16,7 @@ static bool is_repeated(struct load_errors *f, enum load_code code, struct src_p
 {
 	uint64_t key = hash_mix(hash_pair(pos.line, pos.col)) ^ (uint64_t)code ^
 	               (uint64_t)pos.file << 32;
-	if (table_first(&f->reported, key) != TABLE_END)
-		return true;
-	table_add(&f->reported, key, 0);
-	return false;
+	return !table_add_new(&f->reported, key);
 }
 
 static bool is_reported_at(const struct diag *d, struct src_pos pos)

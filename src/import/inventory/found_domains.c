@@ -29,9 +29,8 @@ uint32_t inventory_count_domains(const struct inventory *inv, const char *level_
 		return 0;
 	ARRAY_EACH(shard, inv->shards.at + first, end - first)
 		ARRAY_EACH(replica, inv->replicas.at + shard->first, shard->nreplicas) {
-			if (table_first(&machines, replica->machine) != TABLE_END)
+			if (!table_add_new(&machines, replica->machine))
 				continue;
-			table_add(&machines, replica->machine, 0);
 			n += table_find_or_add(&domains, found_domain_at(inv, replica, level), n) == n;
 		}
 	return n;

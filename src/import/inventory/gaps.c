@@ -61,9 +61,8 @@ void inv_add_page(struct reader *r, const struct unknown_form *form, struct list
 	struct slice text = is_json ? slice_between(r->text.at, r->json->at) : r->text;
 	uint64_t key = slice_hash(text) ^ (uintptr_t)form;
 
-	if (table_first(seen, key) != TABLE_END) /* the same page again */
+	if (!table_add_new(seen, key)) /* the same page again */
 		return;
-	table_add(seen, key, 0);
 	list->rows += page.rows;
 	list->total = page.total > list->total ? page.total : list->total;
 	list->continues |= page.continues;

@@ -488,9 +488,8 @@ static void report_missing(struct inventory *inv)
 		bool missing = i < inv->machines.len ? inv->machines.at[i].flags & FOUND_MISSING :
 		                                       inv->replicas.at[i - inv->machines.len].missing;
 
-		if (!missing || table_first(&named, machine) != TABLE_END)
+		if (!missing || !table_add_new(&named, machine))
 			continue;
-		table_add(&named, machine, 0);
 		if (n++ < MAX_NAMED)
 			sb_addf(&names, "%s%s", n > 1 ? ", " : "", inv->machines.at[machine].name);
 	}

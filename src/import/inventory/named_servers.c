@@ -250,9 +250,8 @@ static void find_unasked_members(const struct reader *r, machine_list *ret)
 		const struct found_machine *m = &inv->machines.at[named->machine];
 
 		if (o->kind != r->kind || (m->up_for & o->kind_bit) || starts_down(m) ||
-		    table_first(&seen, named->machine) != TABLE_END)
+		    !table_add_new(&seen, named->machine))
 			continue;
-		table_add(&seen, named->machine, 0);
 		vec_push(ret, named->machine);
 	}
 }

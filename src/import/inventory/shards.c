@@ -29,9 +29,8 @@ static bool has_repeated_outputs(const struct inventory *inv)
 		const struct read_output *o = &inv->work->sources.at[i];
 		uint64_t key = hash_mix((uintptr_t)o->shape ^ o->pos.file);
 
-		if (table_first(&by_format, key) != TABLE_END)
+		if (!table_add_new(&by_format, key))
 			return true;
-		table_add(&by_format, key, i);
 	}
 	return false;
 }

@@ -261,9 +261,8 @@ static void add_range(struct reader *r, const struct text_table *t, const struct
 		uint32_t machine = parse_node(r, node);
 		if (!next_member(&localities, &locality))
 			locality = (struct slice){0};
-		if (machine == NOTHING || table_first(&c->index, machine) != TABLE_END)
+		if (machine == NOTHING || !table_add_new(&c->index, machine))
 			continue;
-		table_add(&c->index, machine, 0);
 		vec_push(&c->stores, (struct located_store){own, locality, node, machine});
 	}
 	uint32_t service = inv_service(r, cells[RANGE_TABLE], id);
@@ -417,11 +416,9 @@ static void add_store(struct reader *r, struct stores *s, const struct slice *ce
 	}
 	struct cockroach *c = cockroach_of(r);
 	c->differs |= store != node;
-	if (table_first(&c->node_of_store, store) == TABLE_END)
-		table_add(&c->node_of_store, store, (uint32_t)node);
-	if (table_first(&s->seen, store) != TABLE_END)
+	table_find_or_add(&c->node_of_store, store, (uint32_t)node);
+	if (!table_add_new(&s->seen, store))
 		return;
-	table_add(&s->seen, store, 0);
 	capacity = capacity > 0 ? capacity : AMOUNT_NONE;
 	used = available < 0 ? read_disk_number(r, cells[STORE_USED], 1) : used;
 	uint32_t at = table_first(&s->index, node);

@@ -174,11 +174,10 @@ static void add_data_shard(struct foundationdb_cluster *c)
 		           MSG_FOUNDATIONDB_ONLY_COORDINATORS);
 	for (size_t i = 0; i < c->processes.len && system; i++) {
 		uint32_t machine = machine_of_process(r, &c->processes.at[i]);
-		if (!c->processes.at[i].stores || table_first(&taken, hash_mix(machine)) != TABLE_END)
+		if (!c->processes.at[i].stores || !table_add_new(&taken, hash_mix(machine)))
 			continue;
 		if (shard == NOTHING)
 			shard = inv_single_shard(r, slice_of("data"), c->mode);
-		table_add(&taken, hash_mix(machine), 0);
 		inv_add_replica(r, shard, machine, ROLE_VOTER, 1);
 	}
 	if (shard != NOTHING)

@@ -749,11 +749,10 @@ static void add_nodes(struct kubernetes *all)
 		if (m->pod.is_of_control_plane)
 			table_find_or_add(&etcd_nodes, m->pod.node, 0);
 	VEC_EACH(node, &all->nodes) {
-		if (!(node->roles & KUBE_ROLE_ETCD) || table_first(&etcd_nodes, node->machine) != TABLE_END)
+		if (!(node->roles & KUBE_ROLE_ETCD) || !table_add_new(&etcd_nodes, node->machine))
 			continue;
 		const struct kube_member member = kube_etcd_member(node);
 
-		table_add(&etcd_nodes, node->machine, 0);
 		kube_add_member(node->r, &member, &(slice_list){0});
 	}
 	kube_add_api_servers(&all->nodes, &etcd_nodes);

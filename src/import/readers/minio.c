@@ -83,9 +83,8 @@ static bool has_duplicate_names(const struct minio_info *info)
 
 	VEC_EACH(drive, &info->all) {
 		uint64_t key = slice_hash(drive_name(info->r, drive, false));
-		if (table_first(&names, key) != TABLE_END)
+		if (!table_add_new(&names, key))
 			return true;
-		table_add(&names, key, 0);
 	}
 	return false;
 }

@@ -136,10 +136,8 @@ void kustomizations_find(struct kustomizations *k, const char *path, const char 
 		*strrchr(directory, '/') = '\0';
 		has_any |= find_in_directory(k, directory, top) != NULL;
 	}
-	if (has_any && repository && table_first(&k->searched, hash_path(top)) == TABLE_END) {
-		table_add(&k->searched, hash_path(top), 0);
+	if (has_any && repository && table_add_new(&k->searched, hash_path(top)))
 		search_directory(k, top, top, 0);
-	}
 	link_from(k, first);
 }
 

@@ -109,9 +109,8 @@ static void read_pod(struct resource *r)
 	struct running_pod pod = {.workload = NOT_REPLACED};
 
 	uint64_t name = hash_text(hash_text(0, r->namespace), r->name);
-	if (table_first(&m->running_names, name) != TABLE_END) /* it is in several exports */
+	if (!table_add_new(&m->running_names, name)) /* it is in several exports */
 		return;
-	table_add(&m->running_names, name, 0);
 	if (yaml_is(phase, "Succeeded") || yaml_is(phase, "Failed") || is_leaving(r, owner))
 		return;
 	pod.node = yaml_text(yaml_get(r->spec, "nodeName"));

@@ -286,9 +286,8 @@ struct cluster *cluster_of_exports(const struct yaml_tree *const *trees, size_t 
 	for (size_t i = 0; i < c->nodes.len; i++) {
 		uint64_t hash = hash_text(0, c->nodes.at[i].name);
 
-		if (table_first(&seen, hash) != TABLE_END)
+		if (!table_add_new(&seen, hash))
 			continue;
-		table_add(&seen, hash, (uint32_t)i);
 		c->nodes.at[kept++] = c->nodes.at[i];
 	}
 	c->nodes.len = kept;

@@ -117,9 +117,8 @@ static void read_members(struct loader *l, struct shared *s)
 			take_domains(l, &members);
 			for (size_t i = before; i < members.len; i++) {
 				const char *name = place_name(l->builder.model, members.at[i]);
-				if (table_first(&seen, members.at[i]) != TABLE_END)
+				if (!table_add_new(&seen, members.at[i]))
 					error_at(l, DUPLICATE_NAME, pos, MSG_DUPLICATE_MEMBER, shown(l, name));
-				table_add(&seen, members.at[i], 0);
 			}
 		}
 	s->members = ARENA_MOVE(&l->builder.model->arena, &members, &s->nmembers);
