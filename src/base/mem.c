@@ -103,7 +103,8 @@ char *xstrndup(const char *text, size_t len)
 {
 	char *copy = xmalloc(len + 1);
 
-	memcpy(copy, text, len);
+	if (len)
+		memcpy(copy, text, len);
 	copy[len] = '\0';
 	return copy;
 }
@@ -197,7 +198,8 @@ char *arena_strndup(struct arena *a, const char *text, size_t len)
 {
 	char *copy = arena_take(a, len + 1, 1);
 
-	memcpy(copy, text, len);
+	if (len)
+		memcpy(copy, text, len);
 	return copy;
 }
 

@@ -240,7 +240,7 @@ static char *absolute_path(const char *path)
 
 static const char *to_arena(struct arena *a, char *text)
 {
-	const char *kept = text ? arena_strdup(a, text) : NULL;
+	const char *kept = arena_strdup_or_null(a, text);
 
 	free(text);
 	return kept;

@@ -156,7 +156,7 @@ static bool add_command(struct connection_arguments *f, const struct export_comm
 				 .runs_twice = e->runs_twice,
 				 .is_for_each = strstr(e->file, HOST) && (f->servers.len > 1 || e->is_question),
 				 .failure_rule = failure_rule_of(e),
-				 .variants = arena_copy(a, variants.at, variants.len * sizeof(*variants.at)),
+				 .variants = ARENA_COPY(a, &variants),
 				 .nvariants = variants.len,
 			 });
 	return true;

@@ -54,5 +54,5 @@ const char *const *via_words(const struct via *via, const word_list *command, bo
 	} else {
 		vec_append_all(&all, command);
 	}
-	return arena_copy(a, all.at, all.len * sizeof(*all.at));
+	return ARENA_COPY(a, &all);
 }

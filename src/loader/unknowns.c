@@ -11,11 +11,6 @@
 
 /* ---- stated unknowns ---- */
 
-static const char *copy_text(struct arena *arena, const char *text)
-{
-	return text ? arena_strdup(arena, text) : NULL;
-}
-
 /* Adds machines to an unknown, and sorts them. Each is there once, unless pods are counted. */
 static void add_machines(struct arena *arena, struct unknown *u, const domain_id *more, uint32_t n)
 {
@@ -96,20 +91,20 @@ static struct unknown copy_stated(struct arena *arena, const struct unknown *fro
 {
 	struct unknown u = *from;
 
-	u.id = copy_text(arena, from->id);
-	u.text = copy_text(arena, from->text);
-	u.assumes = copy_text(arena, from->assumes);
-	u.run = copy_text(arena, from->run);
-	u.fix = copy_text(arena, from->fix);
-	u.group = copy_text(arena, from->group);
+	u.id = arena_strdup_or_null(arena, from->id);
+	u.text = arena_strdup_or_null(arena, from->text);
+	u.assumes = arena_strdup_or_null(arena, from->assumes);
+	u.run = arena_strdup_or_null(arena, from->run);
+	u.fix = arena_strdup_or_null(arena, from->fix);
+	u.group = arena_strdup_or_null(arena, from->group);
 	u.is_plausible = changes_outcomes(from);
 	u.is_listed = from->text != NULL;
 	u.service = NO_SERVICE;
 	u.nmachines = 0;
 	u.machines = NULL;
 	if (unknown_row(from)->details == DETAILS_PODS) {
-		u.pods.restarts = copy_text(arena, from->pods.restarts);
-		u.pods.workload = copy_text(arena, read_workload(from));
+		u.pods.restarts = arena_strdup_or_null(arena, from->pods.restarts);
+		u.pods.workload = arena_strdup_or_null(arena, read_workload(from));
 	}
 	return u;
 }
@@ -125,11 +120,12 @@ void add_stated_unknown(struct loader *l, const struct stated_unknown *stated)
 	own.unknown = copy_stated(arena, from);
 	own.unknown.is_of_exports = !stated->is_written || l->source->is_imported;
 	add_machines(arena, &own.unknown, from->machines, from->nmachines);
-	own.service = copy_text(&l->arena, stated->service);
+	own.service = arena_strdup_or_null(&l->arena, stated->service);
 	struct other_value *values = arena_alloc(&l->arena, own.notherwise * sizeof(*values));
 	for (uint32_t i = 0; i < own.notherwise; i++)
-		values[i] = (struct other_value){copy_text(&l->arena, stated->otherwise[i].key),
-		                                 copy_text(&l->arena, stated->otherwise[i].value)};
+		values[i] = (struct other_value){
+			arena_strdup_or_null(&l->arena, stated->otherwise[i].key),
+			arena_strdup_or_null(&l->arena, stated->otherwise[i].value)};
 	own.otherwise = values;
 	table_add(&l->stated_unknown_index, hash_stated(&own), (uint32_t)l->stated_unknowns.len);
 	vec_push(&l->stated_unknowns, own);

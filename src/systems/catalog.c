@@ -129,7 +129,7 @@ struct pod_products builtin_pod_products(void)
 			vec_push(&all, (struct pod_product){b->name, signs});
 	}
 	catalog.pods.n = (uint32_t)all.len;
-	catalog.pods.at = arena_copy(&catalog.arena, all.at, all.len * sizeof(*all.at));
+	catalog.pods.at = ARENA_COPY(&catalog.arena, &all);
 	return catalog.pods;
 }
 

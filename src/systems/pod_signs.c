@@ -84,7 +84,7 @@ static void read_rules(struct product_reader *r, const struct yaml_node *node, s
 		return;
 	YAML_EACH(item, node)
 		vec_push(&rules, read_rule(r, item));
-	s->rules = arena_copy(r->arena, rules.at, rules.len * sizeof(*rules.at));
+	s->rules = ARENA_COPY(r->arena, &rules);
 	s->nrules = (uint32_t)rules.len;
 }
 

@@ -153,7 +153,7 @@ static const char *const *choice_lines(const struct yaml_node *choices, struct a
 	YAML_EACH(system, choices)
 		vec_push(&lines, arena_printf(arena, "%s: %s", system->text, system->value->text));
 	vec_push(&lines, NULL);
-	return arena_copy(arena, lines.at, lines.len * sizeof(*lines.at));
+	return ARENA_COPY(arena, &lines);
 }
 
 static const char *const layout_keys[] = {
@@ -224,7 +224,7 @@ const char *const *system_names_for_layouts(struct arena *arena)
 			YAML_EACH(name, yaml_get(row, "names"))
 				vec_push(&names, arena_strdup(arena, name->text));
 	vec_push(&names, NULL);
-	return arena_copy(arena, names.at, names.len * sizeof(*names.at));
+	return ARENA_COPY(arena, &names);
 }
 
 const char *const *system_choices_for(const char *name, struct arena *arena)

@@ -25,8 +25,7 @@ struct text_array product_texts(struct product_reader *r, const struct yaml_node
 	}
 	VEC_KEEP(text, &texts, *text);
 	vec_push(&texts, NULL);
-	return (struct text_array){arena_copy(r->arena, texts.at, texts.len * sizeof(*texts.at)),
-	                           (uint32_t)texts.len - 1};
+	return (struct text_array){ARENA_COPY(r->arena, &texts), (uint32_t)texts.len - 1};
 }
 
 unsigned product_word(struct product_reader *r, const char *key, const struct yaml_node *node,

@@ -34,7 +34,7 @@ static struct zone_option read_row(const struct yaml_node *row)
 		                                          read_texts(key->value, "one")});
 	ARRAY_EACH(key, general_keys, COUNT_OF(general_keys))
 		vec_push(&settings, (struct zone_setting){*key, {yes, COUNT_OF(yes)}, {no, COUNT_OF(no)}});
-	option.settings = arena_copy(&table.arena, settings.at, settings.len * sizeof(*settings.at));
+	option.settings = ARENA_COPY(&table.arena, &settings);
 	option.nsettings = (uint32_t)settings.len;
 	return option;
 }
@@ -47,7 +47,7 @@ static void read_table(void)
 
 	YAML_EACH(row, read_embedded_yaml(&tree, file->name, file->text, file->len))
 		vec_push(&rows, read_row(row));
-	table.rows = arena_copy(&table.arena, rows.at, rows.len * sizeof(*rows.at));
+	table.rows = ARENA_COPY(&table.arena, &rows);
 	table.nrows = (uint32_t)rows.len;
 }
 

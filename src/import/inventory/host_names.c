@@ -33,7 +33,7 @@ bool can_be_same_host(const char *a, const char *b)
 bool has_host(const char *name, const char *host)
 {
 	struct slice own = host_of(slice_of(name ? name : ""));
-	CLEANUP(free_pointer) char *text = xstrndup(own.len ? own.at : "", own.len);
+	CLEANUP(free_pointer) char *text = xstrndup(own.at, own.len);
 
 	return *text && can_be_same_host(text, host);
 }

@@ -89,7 +89,7 @@ const char *inv_copy_text(struct reader *r, struct slice s)
 		report_error(r, s, MSG_VALUE_TOO_MANY_CHARACTERS, MAX_KEY);
 		s.len = 0;
 	}
-	return arena_strndup(&r->inv->arena, s.len ? s.at : "", s.len);
+	return slice_copy(&r->inv->arena, s);
 }
 
 struct slice inv_printf(struct reader *r, const char *fmt, ...)

@@ -200,9 +200,9 @@ static void save_members_seen(const struct inventory *inv, struct imported *ret)
 			continue;
 		ret->members_seen[ret->nmembers_seen++] = (struct imported_member){
 			.domain = arena_strdup(a, inv->domains.at[m->domain].reference),
-			.lag = m->lag ? arena_strdup(a, m->lag) : NULL,
+			.lag = arena_strdup_or_null(a, m->lag),
 			.fault = m->fault,
-			.contact = m->contact ? arena_strdup(a, m->contact) : NULL,
+			.contact = arena_strdup_or_null(a, m->contact),
 			.is_unasked = m->is_unasked,
 		};
 	}

@@ -77,7 +77,7 @@ static void keep_findings(size_t first, struct imported *ret)
 		const struct diag *d = ret->diags.all.at[i];
 		struct diag *kept = diag_add(&ret->findings, d->code, d->severity, d->pos, "%s", d->message);
 
-		kept->service = d->service ? arena_strdup(&ret->arena, d->service) : NULL;
+		kept->service = arena_strdup_or_null(&ret->arena, d->service);
 		kept->extent = extent_copy(&ret->arena, d->extent);
 		diag_discount(&ret->diags, d->severity);
 	}

@@ -129,7 +129,7 @@ static bool is_known_address(struct inventory *inv, const struct cluster_rows *c
                              struct slice address)
 {
 	struct slice host = host_of(address);
-	const char *text = arena_strndup(&inv->arena, host.len ? host.at : "", host.len);
+	const char *text = slice_copy(&inv->arena, host);
 
 	for (const struct cluster_member *m = c->last; m; m = m->next) {
 		const struct found_machine *own = &inv->machines.at[m->machine];

@@ -50,18 +50,13 @@ uint32_t kube_add_pod(struct kube_budgets *b, struct kube_pod pod)
 	return number;
 }
 
-static const char *copy_to(struct arena *arena, struct slice text)
-{
-	return arena_strndup(arena, text.len ? text.at : "", text.len);
-}
-
 static void read_match_labels(struct jr *j, void *target)
 {
 	struct kube_budget *budget = target;
 	struct arena *arena = &budget->r->inv->arena;
 
 	for (unsigned in = jr_enter(j, JR_OBJECT); jr_more(j, in);) {
-		const char *key = copy_to(arena, j->key), *value = copy_to(arena, jr_text(j));
+		const char *key = slice_copy(arena, j->key), *value = slice_copy(arena, jr_text(j));
 
 		budget->selector.first = match_expression_equality(arena, key, value,
 		                                                   budget->selector.first);
@@ -82,10 +77,12 @@ static void read_expression(struct jr *j, void *target)
 		jr_fail(j, where, "a selector needs In or NotIn with values, or Exists or DoesNotExist");
 	const char **values = arena_alloc(arena, (listed.len + 1) * sizeof(*values));
 	for (size_t i = 0; i < listed.len; i++)
-		values[i] = copy_to(arena, listed.at[i]);
+		values[i] = slice_copy(arena, listed.at[i]);
 	const struct match_expression e = {
-		.key = copy_to(arena, key), .operator = match_operator_named(copy_to(arena, operator)),
-		.values = values, .next = budget->selector.first,
+		.key = slice_copy(arena, key),
+		.operator= match_operator_named(slice_copy(arena, operator)),
+		.values = values,
+		.next = budget->selector.first,
 	};
 	budget->selector.first = arena_copy(arena, &e, sizeof(e));
 	budget->selector_size += listed.len + 1;
@@ -173,9 +170,9 @@ const struct label *kube_read_labels(struct slice json, struct arena *arena)
 	jr_init(&j, json, arena);
 	jr_next(&j);
 	for (unsigned in = jr_enter(&j, JR_OBJECT); jr_more(&j, in);) {
-		const char *key = copy_to(arena, j.key);
+		const char *key = slice_copy(arena, j.key);
 
-		labels = label_new(arena, key, copy_to(arena, jr_text(&j)), labels);
+		labels = label_new(arena, key, slice_copy(arena, jr_text(&j)), labels);
 	}
 	return labels;
 }

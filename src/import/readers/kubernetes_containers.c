@@ -15,11 +15,6 @@ struct container_reader {
 	bool has_sharded_image;
 };
 
-static const char *copy_of(struct arena *arena, struct slice text)
-{
-	return arena_strndup(arena, text.len ? text.at : "", text.len);
-}
-
 /* A container that is being read, and the memory for its texts. */
 struct container_draft {
 	struct container container;
@@ -34,8 +29,8 @@ static void read_variable(struct jr *j, void *target)
 	jr_read(j, NULL, {"name", .text = &name}, {"value", .text = &value});
 	if (!value.at)
 		return;
-	const struct container_variable variable = {copy_of(draft->arena, name),
-	                                            copy_of(draft->arena, value)};
+	const struct container_variable variable = {slice_copy(draft->arena, name),
+	                                            slice_copy(draft->arena, value)};
 
 	vec_push(&draft->container.variables, variable);
 }
@@ -50,15 +45,15 @@ struct container kube_read_container(struct jr *j, struct arena *arena, size_t *
 	jr_read(j, &draft, {"args[]", .texts = &arguments}, {"command[]", .texts = &command},
 	        {"env[]", .call = read_variable}, {"image", .text = &image}, {"name", .text = &name},
 	        {"ports[].containerPort", .texts = &ports}, {"ports[].name", .texts = &ports});
-	c->name = copy_of(arena, name);
-	c->image = copy_of(arena, image);
+	c->name = slice_copy(arena, name);
+	c->image = slice_copy(arena, image);
 	c->has_command = command.len > 0;
 	VEC_EACH(word, &command)
-		vec_push(&c->words, copy_of(arena, *word));
+		vec_push(&c->words, slice_copy(arena, *word));
 	VEC_EACH(word, &arguments)
-		vec_push(&c->words, copy_of(arena, *word));
+		vec_push(&c->words, slice_copy(arena, *word));
 	VEC_EACH(port, &ports)
-		vec_push(&c->ports, copy_of(arena, *port));
+		vec_push(&c->ports, slice_copy(arena, *port));
 	*ret_ncommand = command.len;
 	return *c;
 }
@@ -68,7 +63,7 @@ struct text_array kube_claim_names(const slice_list *claims, struct arena *arena
 	const char **names = arena_alloc(arena, (claims->len + 1) * sizeof(*names));
 
 	for (size_t i = 0; i < claims->len; i++)
-		names[i] = copy_of(arena, claims->at[i]);
+		names[i] = slice_copy(arena, claims->at[i]);
 	return (struct text_array){names, (uint32_t)claims->len};
 }
 
@@ -88,7 +83,7 @@ static bool is_mesh_proxy(struct slice image)
 static bool is_listed_as_sharded(struct container_reader *c, const struct container *container)
 {
 	const char *listed = kind_text(c->r, "sharded");
-	const char *name = copy_of(&c->arena, name_of_image(slice_of(container->image)));
+	const char *name = slice_copy(&c->arena, name_of_image(slice_of(container->image)));
 
 	return slice_is_any(slice_of(name), listed) ||
 	       slice_is_any(slice_of(arena_printf(&c->arena, "%s %s", name, container->name)), listed);

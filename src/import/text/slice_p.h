@@ -42,6 +42,10 @@ static inline char lower(char c)
 }
 /* Arguments for "%.*s". */
 #define SLICE_ARGS(s) (int)(s).len, (s).len ? (s).at : ""
+static inline const char *slice_copy(struct arena *arena, struct slice s)
+{
+	return arena_strndup(arena, s.at, s.len);
+}
 static inline struct slice slice_from(struct slice s, size_t offset)
 {
 	return (struct slice){s.at + offset, s.len - offset};

@@ -204,7 +204,7 @@ void kustomizations_add_deployers(struct kustomizations *k, const struct source 
 			.path = path,
 			.top = top,
 			.name = arena_strdup(&k->arena, source->name),
-			.namespace = namespace ? arena_strdup(&k->arena, namespace) : NULL,
+			.namespace = arena_strdup_or_null(&k->arena, namespace),
 			.is_of_deployer = true,
 		};
 

@@ -314,5 +314,5 @@ const char *workload_group(struct arena *a, const struct pod_signs *signs, const
 		return arena_strndup(a, workload, (size_t)(zone - workload));
 	const char *value = label_value(labels, signs->group_label);
 
-	return value ? arena_strdup(a, value) : NULL;
+	return arena_strdup_or_null(a, value);
 }

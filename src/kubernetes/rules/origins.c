@@ -79,7 +79,7 @@ void set_origins(struct manifests *m)
 			if (!o || !strcmp(d->code, "FL001"))
 				continue;
 			d->resource = arena_strdup(&diags->arena, o->resource);
-			d->template = o->template ? arena_strdup(&diags->arena, o->template) : NULL;
+			d->template = arena_strdup_or_null(&diags->arena, o->template);
 		}
 	}
 }

@@ -49,7 +49,7 @@ int manifest_check_add(struct manifest_check *m, const char *path,
 	CLEANUP(free_pointer) char *real = strcmp(path, "-") ? path_real(path) : NULL;
 
 	f->path = path;
-	f->real_path = real ? arena_strdup(&m->arena, real) : NULL;
+	f->real_path = arena_strdup_or_null(&m->arena, real);
 	f->nearest = nearest;
 	vec_push(&m->files, f);
 	f->source = source;
@@ -191,7 +191,7 @@ static int check_earlier_files(struct manifest_check *m, struct manifest_group *
 		CLEANUP(free_pointer) char *real = path_in_real_directory(path);
 
 		files[found] = settings_of_manifest(g->nearest, path, false);
-		files[found++].real_path = real ? arena_strdup(&m->arena, real) : NULL;
+		files[found++].real_path = arena_strdup_or_null(&m->arena, real);
 		manifests_add(set, &old[i].source, &old[i].diags); /* its resources can have moved */
 	}
 	manifests_check(set);

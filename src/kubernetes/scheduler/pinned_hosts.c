@@ -92,7 +92,7 @@ static void replace_names(struct host_names *h, const struct node_term *own,
 			vec_push(&nodes, node);
 		}
 		vec_push(&nodes, NULL);
-		e->values = arena_copy(&h->m->arena, nodes.at, nodes.len * sizeof(*nodes.at));
+		e->values = ARENA_COPY(&h->m->arena, &nodes);
 	}
 }
 

@@ -284,7 +284,7 @@ static struct unknown describe_service(struct loader *l, const struct service *s
 		d.need.system = str_intern(m->strings, p->system.text, strlen(p->system.text));
 	d.need.members = p->members.text ? (uint32_t)strtoul(p->members.text, NULL, 10) : 0;
 	d.is_plausible = d.need.members || d.need.service != NO_SERVICE;
-	d.run = p->run.text ? arena_strdup(&m->arena, p->run.text) : NULL;
+	d.run = arena_strdup_or_null(&m->arena, p->run.text);
 	if (d.need.service == NO_SERVICE)
 		d.fix = arena_printf(&m->arena, "add them with the system %s, and needs: {%s: %s}",
 		                     p->system.text, p->service.text, p->mode.text);
@@ -318,7 +318,7 @@ static struct unknown describe(struct loader *l, const struct service *s,
 	} else if (p->is_about_restarts) {
 		d = system_unknown(l, system, number_of(l, s), "restart");
 		d.interpretation = INTERPRET_RESTART;
-		d.run = p->run.text ? arena_strdup(&l->builder.model->arena, p->run.text) : NULL;
+		d.run = arena_strdup_or_null(&l->builder.model->arena, p->run.text);
 	} else {
 		d = system_unknown(l, system, number_of(l, s), "failover");
 		d.interpretation = INTERPRET_MANUAL;
@@ -688,7 +688,7 @@ static void follow_dependency(struct loader *l, struct service *s, const struct 
 	d.text = arena_printf(arena, "the file doesn't say whether %s has %s",
 	                      str_text(l->builder.model->strings, s->name), d.assumes);
 	d.assumes = NULL;
-	d.worse = p->effect.text ? arena_strdup(arena, p->effect.text) : NULL;
+	d.worse = arena_strdup_or_null(arena, p->effect.text);
 	unknown_set_kind(&d, INTERPRET_VALUE);
 	d.is_plausible = true;
 	d.value.otherwise = swap_semantics(l, s, other);

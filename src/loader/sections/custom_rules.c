@@ -61,7 +61,7 @@ void read_custom_rules(struct loader *l)
 			error_at(l, MISSING_KEY, e.now.pos, MSG_RULE_WITHOUT_SQL);
 		rule.sql = arena_strdup(arena, text.sql.text ? text.sql.text : "");
 		rule.sql_pos = text.sql.pos;
-		rule.message = text.message.text ? arena_strdup(arena, text.message.text) : NULL;
+		rule.message = arena_strdup_or_null(arena, text.message.text);
 		rule.message_pos = text.message.pos;
 		rule.severity = read_severity(l, text.severity);
 		vec_push(&all, rule);

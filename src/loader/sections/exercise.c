@@ -306,7 +306,7 @@ void read_exercise(struct loader *l)
 	if (draft.max_machines.text)
 		parse_number(l, draft.max_machines, 1, MAX_DOMAINS, &exercise->max_machines);
 	exercise->task = arena_strdup(arena, draft.task.text ? draft.task.text : "");
-	exercise->hint = draft.hint.text ? arena_strdup(arena, draft.hint.text) : NULL;
+	exercise->hint = arena_strdup_or_null(arena, draft.hint.text);
 	exercise->services = ARENA_MOVE(arena, &draft.services, &exercise->nservices);
 	l->model->exercise = exercise;
 }

@@ -68,7 +68,7 @@ static bool parse_steps(struct loader *l, struct scenario_reader *p, struct scal
 
 static const char *copy_text(struct model *m, struct scalar s)
 {
-	return s.text ? arena_strdup(&m->arena, s.text) : NULL;
+	return arena_strdup_or_null(&m->arena, s.text);
 }
 
 /* ---- scenarios ---- */

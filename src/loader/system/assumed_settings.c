@@ -398,11 +398,6 @@ static bool find_setting_use(const struct settings_search *x, const struct syste
 	return true;
 }
 
-static const char *copy_if_set(struct arena *arena, const char *text)
-{
-	return text ? arena_strdup(arena, text) : NULL;
-}
-
 /* Expects the values that the system assumes. */
 static void expect_usual_values(const struct settings_search *x, const struct system_premise *p,
                                 struct assumed_setting *a)
@@ -442,8 +437,8 @@ static const struct assumed_setting *describe_setting(const struct settings_sear
 		.names = copy_texts(x->arena, &p->settings),
 		.nnames = p->settings.n,
 		.run = arena_strdup(x->arena, p->run.text),
-		.unit = copy_if_set(x->arena, unit),
-		.effect = copy_if_set(x->arena, p->effect.text),
+		.unit = arena_strdup_or_null(x->arena, unit),
+		.effect = arena_strdup_or_null(x->arena, p->effect.text),
 		.other = p->other.n ? text_with_values(x->l, x->params, &x->counts, p->other.at[0]) : NULL,
 		.limits_reads = p->notherwise == 1 && !strcmp(p->otherwise->name, "read"),
 		.fixed = fixed,

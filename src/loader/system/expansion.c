@@ -217,6 +217,5 @@ struct parameter_names counting_parameters(struct loader *l, const parameter_lis
 		return (struct parameter_names){0};
 	VEC_EACH(name, &names)
 		*name = arena_strdup(arena, *name);
-	return (struct parameter_names){arena_copy(arena, names.at, names.len * sizeof(*names.at)),
-	                                (uint32_t)names.len};
+	return (struct parameter_names){ARENA_COPY(arena, &names), (uint32_t)names.len};
 }

@@ -215,10 +215,10 @@ static void resolve_by_roles(const struct system_use *u, const struct quorum_sou
 	s->by_roles = ARENA_MOVE(arena, &all, &s->nby_roles);
 	struct quorum_texts *kept = arena_alloc(arena, sizeof *kept);
 	for (int i = 0; i < QUORUM_FIELDS; i++)
-		kept->of[i] = q->texts.of[i] ? arena_strdup(arena, q->texts.of[i]) : NULL;
-	kept->fencing = q->texts.fencing ? arena_strdup(arena, q->texts.fencing) : NULL;
-	kept->flush = q->texts.flush ? arena_strdup(arena, q->texts.flush) : NULL;
-	kept->switchover = q->texts.switchover ? arena_strdup(arena, q->texts.switchover) : NULL;
+		kept->of[i] = arena_strdup_or_null(arena, q->texts.of[i]);
+	kept->fencing = arena_strdup_or_null(arena, q->texts.fencing);
+	kept->flush = arena_strdup_or_null(arena, q->texts.flush);
+	kept->switchover = arena_strdup_or_null(arena, q->texts.switchover);
 	s->formulas = kept;
 	s->sem = *semantics_of_roles(s, b->shards.at[s->first_shard].roles);
 }

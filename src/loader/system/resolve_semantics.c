@@ -240,7 +240,7 @@ static void resolve_repair(const struct system_use *u, struct repair *ret)
 		is_second_word(u, REPAIR_SPREAD, "value for 'spread'", WORDS("should", "must"));
 	ret->by_hash =
 		is_second_word(u, REPAIR_CHOOSE, "value for 'choose'", WORDS("emptiest", "hash"));
-	ret->full = full.text ? arena_strdup(&u->l->builder.model->arena, full.text) : NULL;
+	ret->full = arena_strdup_or_null(&u->l->builder.model->arena, full.text);
 	if (speed.text && !rate_parse(speed.text, &ret->speed, &why))
 		error_at(u->l, BAD_NUMBER, speed.pos, "'%s': %s", shown(u->l, speed.text), why);
 }

@@ -236,7 +236,7 @@ static void add_usual_values(const struct system_use *u, struct service_draft *d
 	const char *topic = p->nconditions ? p->conditions->name : p->otherwise->name;
 	struct unknown d = system_unknown(l, u->system, NO_SERVICE, p->id.text ? p->id.text : topic);
 	d.assumes = arena_strdup(arena, sb_text(&text));
-	d.worse = p->effect.text ? arena_strdup(arena, p->effect.text) : NULL;
+	d.worse = arena_strdup_or_null(arena, p->effect.text);
 	d.fix = arena_strdup(arena, text_with_values(l, &u->params, &counts, p->instead.text));
 	d.pos = u->s->pos;
 	add_plausible(l, draft, written, d, values.at, (uint32_t)values.len);

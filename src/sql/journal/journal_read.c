@@ -137,7 +137,7 @@ static bool read_inclusions(struct journal *j, struct arena *a, struct saved_ses
 	while (db_row(st))
 		vec_push(&all, read_inclusion(st, a));
 	ret->ninclusions = all.len;
-	ret->inclusions = arena_copy(a, all.at, all.len * sizeof(*all.at));
+	ret->inclusions = ARENA_COPY(a, &all);
 	return journal_rows_end(j, st, a);
 }
 
