@@ -91,6 +91,10 @@ bool text_is_same_word(const char *a, const char *b);
  */
 #define text_is_any_of(text, ...) text_is_in_list((text), (const char *const[]){__VA_ARGS__, NULL})
 bool text_is_in_list(const char *text, const char *const *words);
+/* The same, compared by text_is_same_word(). */
+#define text_is_any_word(text, ...) \
+	text_is_among_words((text), (const char *const[]){__VA_ARGS__, NULL})
+bool text_is_among_words(const char *text, const char *const *words);
 
 /* ---- text for logs ---- */
 

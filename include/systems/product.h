@@ -40,7 +40,5 @@ void product_read_key(struct product_reader *r, struct product *product, const c
                       const struct yaml_node *value);
 /* Returns whether a list has a word, compared by text_is_same_word(). */
 bool product_has_same_word(const struct text_array *words, const char *word);
-/* Returns whether the name is in the product's `names`, compared in the same way. */
-bool product_has_name(const struct product *product, const char *name);
 
 #endif

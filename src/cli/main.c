@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/platform.h"
+#include "base/text.h"
 #include "base/work_scale.h"
 #include "cli/command_list_p.h"
 #include "cli/command_p.h"
@@ -49,16 +50,13 @@ static enum options_result parse_all_options(const struct command *c,
 /* Returns whether the output is for programs. */
 static bool prints_data(const struct invocation *call)
 {
-	static const char *const data[] = {"json", "csv", "yaml", "patch", "kafka", "svg", "animation", "cast"};
 	const struct option_row *row = option_named(call->command->options, "format");
 	const char *format = "";
 
 	if (row && row->kind == OPTION_CHOICE)
 		format = row->choices[*(const int *)option_field(call, row) - row->first];
-	for (size_t i = 0; i < COUNT_OF(data); i++)
-		if (!strcmp(format, data[i]))
-			return true;
-	return call->command->prints_data;
+	return call->command->prints_data || text_is_any_of(format, "json", "csv", "yaml", "patch",
+	                                                    "kafka", "svg", "animation", "cast");
 }
 
 /* Runs a command. argv[0] is skipped. Without a command's name, --help shows the overview. */

@@ -11,8 +11,5 @@ const char *const descriptive_keys[] = {
 
 bool is_descriptive_key(const char *name)
 {
-	for (const char *const *key = descriptive_keys; *key; key++)
-		if (text_is_same_word(*key, name))
-			return true;
-	return false;
+	return text_is_among_words(name, descriptive_keys);
 }

@@ -22,6 +22,7 @@
 #define LOADER_LOADER_P_H
 
 #include "base/mem.h"
+#include "base/shell_words.h"
 #include "base/strbuf.h"
 #include "base/table.h"
 #include "loader/settings.h"
@@ -164,7 +165,7 @@ struct loader {
 	/* cached exports for other `from` keys; private to from.c */
 	VEC(struct export_contents *) cached_contents;
 	uint64_t cached_bytes;
-	VEC(const char *) taken_services; /* names in exports; private to from.c */
+	word_list taken_services; /* names in exports that a `from` has imported */
 	/* parameters from the exports of the current service */
 	VEC(struct exported_parameter) exported_parameters;
 	/* the last service with `from`, and the number of datacenters that its exports show for it */

@@ -48,9 +48,8 @@ const struct field *service_field_meant(const struct loader *l, const char *key)
 	};
 
 	for (size_t i = 0; i < COUNT_OF(others); i++)
-		for (const char *const *word = others[i].words; *word; word++)
-			if (text_is_same_word(*word, key))
-				return find_field(l->service, others[i].key, strlen(others[i].key));
+		if (text_is_among_words(key, others[i].words))
+			return find_field(l->service, others[i].key, strlen(others[i].key));
 	return NULL;
 }
 
@@ -120,13 +119,8 @@ static bool hint_section(struct loader *l, const char *key, struct diag *d)
 
 bool is_word_for_at(const char *key)
 {
-	static const char *const words[] = {"host",   "node",     "server", "machine", "name",
-	                                    "domain", "instance", "broker", "member",  "location"};
-
-	ARRAY_EACH(word, words, COUNT_OF(words))
-		if (text_is_same_word(*word, key))
-			return true;
-	return false;
+	return text_is_any_word(key, "host", "node", "server", "machine", "name", "domain", "instance",
+	                        "broker", "member", "location");
 }
 
 /* Shows how to write a replica, for keys such as "host", "priority" or the name of a machine. */
@@ -149,11 +143,10 @@ void hint_replica(struct loader *l, const char *key, struct diag *d)
 		return;
 	}
 	for (size_t i = 0; i < COUNT_OF(hints); i++)
-		for (const char *const *word = hints[i].words; *word; word++)
-			if (text_is_same_word(*word, key)) {
-				add_hint(l, d, "%s", hints[i].help);
-				return;
-			}
+		if (text_is_among_words(key, hints[i].words)) {
+			add_hint(l, d, "%s", hints[i].help);
+			return;
+		}
 	mark_wrong_shape(l, d->pos, PART_REPLICA);
 }
 

@@ -148,9 +148,10 @@ static bool says_how_it_works(const char *name)
 		"worker",
 		"workers",
 		"zab",
+		NULL,
 	};
 
-	return product_has_same_word(&(struct text_array){names, COUNT_OF(names)}, name);
+	return text_is_among_words(name, names);
 }
 
 static bool has_own_keys(const char *name, const struct embedded *pattern)

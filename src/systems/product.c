@@ -65,8 +65,3 @@ bool product_has_same_word(const struct text_array *words, const char *word)
 			return true;
 	return false;
 }
-
-bool product_has_name(const struct product *product, const char *name)
-{
-	return product_has_same_word(&product->names, name);
-}

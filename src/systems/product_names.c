@@ -85,14 +85,13 @@ static struct meaning find_without_version(const char *name)
  */
 static struct meaning find_without_suffix(const char *name)
 {
-	static const char *const suffixes[] = {"cluster", "ensemble", "server", "servers", "ha"};
 	const char *gap = NULL;
 	char product[LONGEST_NAME + 1];
 
 	for (const char *c = name; *c; c++)
 		gap = strchr(" -_", *c) ? c : gap;
 	if (!gap || gap - name > LONGEST_NAME ||
-	    !product_has_same_word(&(struct text_array){suffixes, COUNT_OF(suffixes)}, gap + 1))
+	    !text_is_any_word(gap + 1, "cluster", "ensemble", "server", "servers", "ha"))
 		return no_meaning;
 	memcpy(product, name, (size_t)(gap - name));
 	product[gap - name] = '\0';
@@ -276,12 +275,8 @@ static struct offers inherited_offers(const struct embedded *system)
 
 bool system_name_is_among(const char *const *names, const char *name)
 {
-	const char *listed = names ? listed_name_of(name) : NULL;
-
-	for (const char *const *own = names; own && *own; own++)
-		if (text_is_same_word(*own, name) || text_is_same_word(*own, listed))
-			return true;
-	return !names;
+	return !names || text_is_among_words(name, names) ||
+	       text_is_among_words(listed_name_of(name), names);
 }
 
 const struct product_variant *offers_find_variant(const struct offers *offers, const char *name)

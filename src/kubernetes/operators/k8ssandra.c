@@ -10,7 +10,7 @@
 /* Each rack has as many pods as the others, and can have a zone of its own. */
 static void tie_racks(const struct resource *r, struct workload *w, const struct yaml_node *racks)
 {
-	CLEANUP(vec_release) name_list values = {0};
+	CLEANUP(vec_release) word_list values = {0};
 	const char *key = NULL;
 
 	YAML_EACH(rack, racks) {
@@ -19,9 +19,8 @@ static void tie_racks(const struct resource *r, struct workload *w, const struct
 
 		if (!labels || labels->next || (key && strcmp(key, labels->key) != 0))
 			return;
-		VEC_EACH(value, &values)
-			if (!strcmp(*value, labels->value))
-				return;
+		if (word_list_has(&values, labels->value))
+			return;
 		key = labels->key;
 		vec_push(&values, labels->value);
 	}

@@ -86,8 +86,8 @@ void report_missing_key(const struct resource *r, const char *key)
 	report_patch(r, arena_printf(&r->m->arena, "without '%s', it counts as a patch", key));
 }
 
-void divide_evenly(const struct resource *r, struct workload *w, const char *key,
-                   name_list *names, const struct yaml_node *named_in)
+void divide_evenly(const struct resource *r, struct workload *w, const char *key, word_list *names,
+                   const struct yaml_node *named_in)
 {
 	struct match_expression is_named = {.key = key, .operator = MATCH_IN};
 	struct domain_rule even = {

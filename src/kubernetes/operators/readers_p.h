@@ -11,11 +11,10 @@
 #ifndef KUBERNETES_OPERATORS_READERS_P_H
 #define KUBERNETES_OPERATORS_READERS_P_H
 
+#include "base/shell_words.h"
 #include "kubernetes/resource_p.h"
 
 struct label_pair { const char *key, *value; };
-
-typedef VEC(const char *) name_list;
 
 #define ROOK "ceph.rook.io"
 
@@ -60,8 +59,8 @@ void report_missing_key(const struct resource *r, const char *key);
  * constraint with a skew of 1, at the position of `named_in`. Appends NULL to `names`. Does nothing
  * if `names` is empty.
  */
-void divide_evenly(const struct resource *r, struct workload *w, const char *key,
-                   name_list *names, const struct yaml_node *named_in);
+void divide_evenly(const struct resource *r, struct workload *w, const char *key, word_list *names,
+                   const struct yaml_node *named_in);
 /*
  * Returns whether the file of `r` is closer to the file of `pool` than the file of `best` is, as
  * closeness() measures it. True if `best` is NULL.

@@ -45,7 +45,7 @@ static void divide_among_zones(const struct resource *r, struct workload *w,
 	const struct yaml_node *stretch = yaml_get(mon, "stretchCluster");
 	const struct yaml_node *zones = yaml_get(stretch ? stretch : mon, "zones");
 	const char *key = yaml_text(yaml_get(stretch ? stretch : mon, "failureDomainLabel"));
-	CLEANUP(vec_release) name_list names = {0};
+	CLEANUP(vec_release) word_list names = {0};
 
 	YAML_EACH(z, zones)
 		if (yaml_text(yaml_get(z, "name")))

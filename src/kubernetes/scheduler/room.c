@@ -5,6 +5,7 @@
 
 #include "base/bisect.h"
 #include "base/csr.h"
+#include "base/shell_words.h"
 #include "base/sort.h"
 #include "kubernetes/scheduler/displaced_p.h"
 #include "kubernetes/scheduler/room_p.h"
@@ -64,7 +65,7 @@ struct room_search {
 	struct arena arena;
 	uint32_t nnodes;
 	size_t words;                 /* of a set of nodes */
-	VEC(const char *) resources;
+	word_list resources;
 	int64_t *unit;                /* [resource]: all pods request multiples of it */
 	int64_t *room, *free;         /* [resource * nnodes + node]: in all, and what is left of it */
 	uint32_t *fullest;            /* [resource * nnodes]: nodes, that with the least room first */
@@ -712,14 +713,6 @@ static struct room_result answer_failure(struct room_search *s, enum failure_lev
 
 /* ---- reading the question ---- */
 
-static void add_resource(struct room_search *s, const char *name)
-{
-	VEC_EACH(known, &s->resources)
-		if (!strcmp(*known, name))
-			return;
-	vec_push(&s->resources, name);
-}
-
 static void take(struct room_search *s, uint32_t node, const int64_t *size)
 {
 	for (size_t r = 0; r < s->resources.len; r++) {
@@ -1033,13 +1026,13 @@ void find_room(struct room_question *q, room_result_list *ret)
 	struct room_search s = {.q = q, .c = q->cluster, .nnodes = (uint32_t)q->cluster->nodes.len};
 
 	s.words = (s.nnodes + 63) / 64;
-	add_resource(&s, CPU_RESOURCE);
-	add_resource(&s, MEMORY_RESOURCE);
-	add_resource(&s, PODS_RESOURCE);
+	word_list_add_once(&s.resources, CPU_RESOURCE);
+	word_list_add_once(&s.resources, MEMORY_RESOURCE);
+	word_list_add_once(&s.resources, PODS_RESOURCE);
 	for (size_t i = 0; i < s.q->pods.len; i++)
 		for (const struct quantity *a = s.q->pods.at[i].requests; a; a = a->next)
 			if (a->n)
-				add_resource(&s, a->resource);
+				word_list_add_once(&s.resources, a->resource);
 	read_nodes(&s);
 	add_up_nodes(&s);
 	uint64_t *all = arena_alloc(&s.arena, (s.words + 1) * sizeof(*all));

@@ -217,15 +217,6 @@ struct left_out {
 	uint32_t n;
 };
 
-/* Returns whether a `from` with other files has imported a service with this name. */
-static bool is_name_taken(const struct loader *l, const char *service)
-{
-	VEC_EACH(taken, &l->taken_services)
-		if (!strcmp(*taken, service))
-			return true;
-	return false;
-}
-
 /* Returns whether the shards from `first` to before `end` are a group that has a job. */
 static bool occupy_group(struct loader *l, struct export_contents *r, uint32_t first, uint32_t end)
 {
@@ -256,7 +247,7 @@ static void count_left_out(struct loader *l, struct export_contents *r, uint32_t
 	const char *name = group_of(r, shard);
 	const bool is_of_table = service_of(r, shard)->is_of_table;
 
-	if (is_name_taken(l, name) || (is_of_table && !occupy_group(l, r, first, end)))
+	if (word_list_has(&l->taken_services, name) || (is_of_table && !occupy_group(l, r, first, end)))
 		return;
 	if (!is_of_table)
 		vec_push(&l->taken_services, arena_strdup(&l->arena, name)); /* reported once */

@@ -163,15 +163,12 @@ bool schema_is_reserved_name(const char *name)
 {
 	/* the other keys of services and systems in the first release */
 	static const char *const others[] = {
-		"system", "groups", "replicas", "spread", "survive", "needs", "rpo", "rto",
-		"about", "source", "notes", "like", "params", "fallback",
+		"system", "groups", "replicas", "spread", "survive", "needs",    "rpo", "rto",
+		"about",  "source", "notes",    "like",   "params",  "fallback", NULL,
 	};
 	const struct behavior_key *key = behavior_key_named(name);
 
-	ARRAY_EACH(other, others, COUNT_OF(others))
-		if (!strcmp(name, *other))
-			return true;
-	return key && key->is_reserved;
+	return text_is_in_list(name, others) || (key && key->is_reserved);
 }
 
 static bool check_parameter(struct loader *l, const parameter_list *params,

@@ -92,12 +92,7 @@ static void add_own_changes(const struct system_use *u, const struct service_dra
 /* `listed` is listed_name_of(name), which takes a search of all products. */
 static bool is_for_either_name(const char *const *names, const char *name, const char *listed)
 {
-	if (!names)
-		return true;
-	for (const char *const *own = names; *own; own++)
-		if (text_is_same_word(*own, name) || text_is_same_word(*own, listed))
-			return true;
-	return false;
+	return !names || text_is_among_words(name, names) || text_is_among_words(listed, names);
 }
 
 static const char *kept(const struct system_use *u, const char *text)

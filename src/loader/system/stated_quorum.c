@@ -102,12 +102,10 @@ static bool names_pattern(const char *name)
 		"external",
 		"erasure-code",
 		"sync-standby",
+		NULL,
 	};
 
-	ARRAY_EACH(pattern, patterns, COUNT_OF(patterns))
-		if (text_is_same_word(*pattern, name))
-			return true;
-	return false;
+	return text_is_among_words(name, patterns);
 }
 
 static bool field_is(const struct system *system, enum system_field field, const char *text)

@@ -413,7 +413,7 @@ static struct system *own_system_in_any_case(const struct loader *l, const char 
 static struct system *own_system_by_other_name(const struct loader *l, const char *name)
 {
 	VEC_EACH(s, &l->systems)
-		if ((*s)->pos.line && product_has_name(&(*s)->product, name))
+		if ((*s)->pos.line && product_has_same_word(&(*s)->product.names, name))
 			return *s;
 	return NULL;
 }

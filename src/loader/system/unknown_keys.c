@@ -61,13 +61,9 @@ static bool hint_acks(struct loader *l, struct diag *d, const struct parameter *
 
 static bool is_word_for_quorum(const char *key)
 {
-	static const char *const keys[] = {
-		"min_replicas", "minimum_replicas", "min_instances", "min_servers", "min_nodes", "min_members",
-		"min_available", "min_healthy", "min_ready", "min_up", "min", "minimum", "at_least",
-		"quorum_size", "min_quorum",
-	};
-
-	return product_has_same_word(&(struct text_array){keys, COUNT_OF(keys)}, key);
+	return text_is_any_word(key, "min_replicas", "minimum_replicas", "min_instances", "min_servers",
+	                        "min_nodes", "min_members", "min_available", "min_healthy", "min_ready",
+	                        "min_up", "min", "minimum", "at_least", "quorum_size", "min_quorum");
 }
 
 static bool is_one_of_two_quorums(const char *key)
@@ -116,15 +112,9 @@ static bool hint_system(struct loader *l, struct diag *d, const struct parameter
 
 static bool says_synchronous(const char *word)
 {
-	static const char *const words[] = {
-		"sync",         "synchronous",         "sync_replication", "synchronous_replication",
-		"sync_standby", "synchronous_standby", "semi_sync",        "synchronous_mode",
-	};
-
-	ARRAY_EACH(known, words, COUNT_OF(words))
-		if (word && text_is_same_word(*known, word))
-			return true;
-	return false;
+	return text_is_any_word(word, "sync", "synchronous", "sync_replication",
+	                        "synchronous_replication", "sync_standby", "synchronous_standby",
+	                        "semi_sync", "synchronous_mode");
 }
 
 /* Translates "sync: true" and "replication: synchronous" for a primary with standbys. */
