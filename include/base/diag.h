@@ -29,6 +29,11 @@ struct src_pos {
 	uint16_t file;
 };
 
+static inline bool pos_equal(struct src_pos a, struct src_pos b)
+{
+	return a.file == b.file && a.line == b.line && a.col == b.col;
+}
+
 static inline uint16_t pos_width(size_t code_points)
 {
 	return code_points < UINT16_MAX ? (uint16_t)code_points : UINT16_MAX;
@@ -139,6 +144,8 @@ struct diag *diag_add_text(struct diag_list *dl, const char *code, enum severity
 /* Sets the hint of a message. Removes control characters. */
 __attribute__((format(printf, 3, 4)))
 void diag_hint(struct diag_list *dl, struct diag *d, const char *fmt, ...);
+/* Adds a line to the details of a message, in the arena. Removes control characters. */
+void diag_add_detail(struct arena *a, struct diag *d, const char *text);
 
 /*
  * Sets the text that fingerprints hash instead of the message, so that a new wording is not a new

@@ -125,6 +125,17 @@ void diag_hint(struct diag_list *dl, struct diag *d, const char *fmt, ...)
 	va_end(ap);
 }
 
+void diag_add_detail(struct arena *a, struct diag *d, const char *text)
+{
+	CLEANUP(vec_release) VEC(const char *) details = {0};
+
+	for (const char **old = d->details; old && *old; old++)
+		vec_push(&details, *old);
+	vec_push(&details, TEXT(a, sb_add_clean, text, strlen(text)));
+	vec_push(&details, NULL);
+	d->details = ARENA_COPY(a, &details);
+}
+
 void diag_identity(struct diag_list *dl, struct diag *d, const char *fmt, ...)
 {
 	va_list ap;

@@ -61,22 +61,17 @@ void add_example_file(struct diag_list *diags, struct diag *d)
 		append_note(diags, d, *line);
 }
 
-static bool is_mark_at(const struct wrong_shape *mark, struct src_pos pos)
-{
-	return mark->pos.file == pos.file && mark->pos.line == pos.line && mark->pos.col == pos.col;
-}
-
 void mark_wrong_shape(struct loader *l, struct src_pos pos, enum file_part part)
 {
 	const struct wrong_shape mark = {pos, part};
 
-	if (l->opened.len && l->wrong_shapes.len < MAX_MARKS && !is_mark_at(&mark, l->plain_mistake))
+	if (l->opened.len && l->wrong_shapes.len < MAX_MARKS && !pos_equal(mark.pos, l->plain_mistake))
 		vec_push(&l->wrong_shapes, mark);
 }
 
 void unmark_wrong_shape(struct loader *l, struct src_pos pos)
 {
-	VEC_KEEP(mark, &l->wrong_shapes, !is_mark_at(mark, pos));
+	VEC_KEEP(mark, &l->wrong_shapes, !pos_equal(mark->pos, pos));
 }
 
 bool has_guessed_top_level(const struct loader *l)
@@ -91,7 +86,7 @@ bool has_guessed_top_level(const struct loader *l)
 static enum file_part part_of(const struct loader *l, const struct diag *d)
 {
 	VEC_EACH(mark, &l->wrong_shapes)
-		if (d->severity == SEVERITY_ERROR && is_mark_at(mark, d->pos))
+		if (d->severity == SEVERITY_ERROR && pos_equal(mark->pos, d->pos))
 			return mark->part;
 	return FILE_PARTS;
 }

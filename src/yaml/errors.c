@@ -19,11 +19,6 @@ static bool is_repeated(struct load_errors *f, enum load_code code, struct src_p
 	return !table_add_new(&f->reported, key);
 }
 
-static bool is_reported_at(const struct diag *d, struct src_pos pos)
-{
-	return d->pos.file == pos.file && d->pos.line == pos.line && d->pos.col == pos.col;
-}
-
 static bool is_full(const struct load_errors *f)
 {
 	return f->diags->cap && f->diags->errors > f->diags->cap;
@@ -77,7 +72,7 @@ void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_
 struct diag *load_error_at(const struct load_errors *f, struct src_pos pos)
 {
 	DIAG_EACH(d, f->diags)
-		if (is_reported_at(d, pos))
+		if (pos_equal(d->pos, pos))
 			return d;
 	return NULL;
 }

@@ -172,12 +172,8 @@ static void report_difference(const struct service *sv, const struct assumed_set
 		d->also = (struct src_pos){is->line, is->col, pos_width(strlen(a->names[0])), file};
 		d->also_message = "set here";
 	}
-	if (a->effect) {
-		const char **details = arena_alloc(&diags->arena, 2 * sizeof *details);
-
-		details[0] = arena_strdup(&diags->arena, a->effect);
-		d->details = details;
-	}
+	if (a->effect)
+		diag_add_detail(&diags->arena, d, a->effect);
 	if (a->fixed)
 		diag_hint(diags, d, "change it to %s in the cluster: setting it here has no effect",
 		          sb_text(&expected));

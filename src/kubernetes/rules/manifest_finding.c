@@ -18,15 +18,8 @@ struct diag *add_manifest_finding(struct manifests *m, const struct workload *w,
 	                           pos.file & INHERITED_POSITION ? w->pos : pos, fmt, ap);
 	va_end(ap);
 	d->service = w->result.name;
-	if (w->template) {
-		CLEANUP(sb_release) struct strbuf from = {0};
-		const char **details = arena_alloc(&m->arena, 2 * sizeof(*details));
-
-		sb_add(&from, "from ");
-		sb_add_clean(&from, w->template, strlen(w->template));
-		details[0] = sb_to_arena(&from, &m->arena);
-		d->details = details;
-	}
+	if (w->template)
+		add_why(m, d, "from %s", w->template);
 	if (pos.file & INHERITED_POSITION)
 		add_why(m, d, "it inherits the rule at %s:%u:%u",
 		        m->files.at[pos.file & ~INHERITED_POSITION].source->name, pos.line, pos.col);
@@ -36,22 +29,12 @@ struct diag *add_manifest_finding(struct manifests *m, const struct workload *w,
 void add_why(struct manifests *m, struct diag *d, const char *fmt, ...)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
-	struct strbuf clean = {0};
-	size_t n = 0;
 	va_list ap;
 
 	va_start(ap, fmt);
 	sb_vaddf(&text, fmt, ap);
 	va_end(ap);
-	sb_add_clean(&clean, sb_text(&text), text.len);
-	while (d->details && d->details[n])
-		n++;
-	const char **details = arena_alloc(&m->arena, (n + 2) * sizeof(*details));
-
-	for (size_t i = 0; i < n; i++)
-		details[i] = d->details[i];
-	details[n] = sb_to_arena(&clean, &m->arena);
-	d->details = details;
+	diag_add_detail(&m->arena, d, sb_text(&text));
 }
 
 void add_measure(struct manifests *m, struct diag *d, enum measure_kind kind, const char *where,

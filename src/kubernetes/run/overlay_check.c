@@ -184,23 +184,6 @@ static bool has_finding(const struct diag_list *diags, const struct diag *d)
 	return false;
 }
 
-/* Adds a reason to a finding, whose other reasons stay as they are. */
-static void add_reason(struct arena *a, struct diag *d, const char *reason)
-{
-	struct strbuf clean = {0};
-	size_t n = 0;
-
-	while (d->details && d->details[n])
-		n++;
-	const char **details = arena_alloc(a, (n + 2) * sizeof(*details));
-
-	for (size_t i = 0; i < n; i++)
-		details[i] = d->details[i];
-	sb_add_clean(&clean, reason, strlen(reason));
-	details[n] = sb_to_arena(&clean, a);
-	d->details = details;
-}
-
 static bool is_ignored_at(const struct manifest_check *m, struct value_origin place, struct diag d)
 {
 	CLEANUP(diag_release) struct diag_list trial = {0};
@@ -243,7 +226,7 @@ static int move_finding(struct manifest_check *m, const struct kustomization *ov
 	d.overlay = overlay->name;
 	if (!m->has_baseline && has_finding(&f->diags, &d))
 		return EXIT_OK;
-	add_reason(&m->arena, &d, arena_printf(&m->arena, "as built by %s", overlay->name));
+	diag_add_detail(&m->arena, &d, arena_printf(&m->arena, "as built by %s", overlay->name));
 	diag_add_copy(&f->diags, &d);
 	return EXIT_OK;
 }
@@ -352,7 +335,7 @@ static int report_unbuilt(struct manifest_check *m, const struct overlay_plan *p
 	diag_identity(&f->diags, d, refused ? MSG_OVERLAY_NOT_BUILT : MSG_OVERLAY_FAILS, d->service);
 	d->overlay = overlay->name;
 	d->units = "unbuilt overlays";
-	add_reason(&m->arena, d, why);
+	diag_add_detail(&m->arena, d, why);
 	if (refused && !refused->is_broken)
 		diag_hint(&f->diags, d, "if you trust it, build it yourself: kustomize build DIR | "
 		                        "faultline check -");

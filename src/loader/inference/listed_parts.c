@@ -84,8 +84,7 @@ static void suspect_need_of_part(struct loader *l, struct unknown *u, uint32_t p
 
 static bool is_doubt_at(const struct unknown *u, uint32_t service, struct src_pos key)
 {
-	return u->service == service && u->is_plausible && u->pos.file == key.file &&
-	       u->pos.line == key.line && u->pos.col == key.col;
+	return u->service == service && u->is_plausible && pos_equal(u->pos, key);
 }
 
 void settle_listed_part(struct loader *l, uint32_t service)

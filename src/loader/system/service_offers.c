@@ -40,8 +40,7 @@ static bool is_described_in_file(const struct system_use *u, const struct servic
 	if (draft->by_settings.fields[field].text && !draft->layer.fields[field].text)
 		return false;
 	VEC_EACH(p, &u->params)
-		if (p->value.pos.file == at.file && p->value.pos.line == at.line &&
-		    p->value.pos.col == at.col)
+		if (pos_equal(p->value.pos, at))
 			return false;
 	return at.line != 0;
 }
