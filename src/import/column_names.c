@@ -218,7 +218,7 @@ static struct plain plain_of(struct slice heading)
 	struct plain p = {.len = 0};
 
 	for (size_t i = 0; i < heading.len; i++) {
-		char c = lower(heading.at[i]);
+		char c = ascii_lower(heading.at[i]);
 		if (strchr(" -_.\t", c))
 			continue;
 		if (p.len + 1 >= sizeof(p.text) || !c)

@@ -6,11 +6,7 @@
 /* Case doesn't matter. */
 static bool begins_name(struct slice text, const char *name)
 {
-	size_t same = 0;
-
-	while (same < text.len && name[same] && lower(text.at[same]) == lower(name[same]))
-		same++;
-	return same == text.len && name[same];
+	return text.len < strlen(name) && !ascii_ncasecmp(text.at, name, text.len);
 }
 
 /* Returns whether a text is no heading of the form, but the beginning of one. */

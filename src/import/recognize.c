@@ -132,7 +132,7 @@ static uint64_t add_to_word(uint64_t hash, char c)
 {
 	bool separates = c == ' ' || c == '_' || c == '-' || c == '.';
 
-	return hash * 31 + (unsigned char)(separates ? '_' : lower(c));
+	return hash * 31 + (unsigned char)(separates ? '_' : ascii_lower(c));
 }
 
 /*

@@ -16,10 +16,8 @@
  */
 static bool is_traced_command(struct slice line, struct slice *ret)
 {
-	size_t plus = 0;
+	size_t plus = line.len - slice_strip_start(line, "+").len;
 
-	while (plus < line.len && line.at[plus] == '+')
-		plus++;
 	plus += !plus && line.len && *line.at == '$';
 	if (!plus || plus >= line.len || line.at[plus] != ' ')
 		return false;
@@ -102,7 +100,7 @@ static bool is_command_of(struct slice command, const struct assumed_setting *a)
 
 static bool is_part_of_name(char c)
 {
-	return ascii_is_letter(c) || ascii_is_digit(c) || c == '_' || c == '-' || c == '.';
+	return ascii_is_alnum(c) || c == '_' || c == '-' || c == '.';
 }
 
 /* Returns the text after the name in a line, or NULL. */
@@ -165,8 +163,7 @@ static bool read_value_or_values(struct slice text, const struct assumed_setting
 		return read_value(text, a, ret);
 	while (slice_cut(&pairs, ',', &pair)) {
 		slice_cut(&pair, ':', &key);
-		while (pair.len && strchr(" \"", *pair.at))
-			pair = slice_from(pair, 1);
+		pair = slice_strip_start(pair, " \"");
 		if (!read_value(pair, a, ret))
 			return false;
 	}

@@ -25,7 +25,7 @@ static bool add_python_escape(struct strbuf *sb, char c, bool is_in_brackets)
 		sb_addf(sb, "[.%c.]", c);
 	else
 		sb_addf(sb, strchr(".[]()*+?{}|^$\\", c) ? "\\%c" : "%c", c);
-	return class || (c && !ascii_is_letter(c) && !ascii_is_digit(c));
+	return class || (c && !ascii_is_alnum(c));
 }
 
 /*

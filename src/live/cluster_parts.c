@@ -19,7 +19,7 @@
 static bool is_plain_name(const char *name)
 {
 	for (const char *c = name; *c; c++)
-		if (!ascii_is_letter(*c) && !ascii_is_digit(*c) && !strchr("/_.:@+-", *c))
+		if (!ascii_is_alnum(*c) && !strchr("/_.:@+-", *c))
 			return false;
 	return *name && *name != '-';
 }

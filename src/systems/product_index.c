@@ -20,7 +20,7 @@ static uint64_t hash_of_spelling(const char *name)
 	uint64_t hash = 0;
 
 	for (; *name; name++)
-		if (ascii_is_letter(*name) || ascii_is_digit(*name))
+		if (ascii_is_alnum(*name))
 			hash = hash_mix(hash + (unsigned char)ascii_lower(*name));
 	return hash;
 }

@@ -21,7 +21,7 @@
 static double bytes_in_unit(struct slice unit, bool binary)
 {
 	static const char prefixes[] = "kmgtpe";
-	const char *prefix = unit.len && *unit.at ? strchr(prefixes, lower(*unit.at)) : NULL;
+	const char *prefix = unit.len && *unit.at ? strchr(prefixes, ascii_lower(*unit.at)) : NULL;
 
 	if (!prefix)
 		return slice_is_like(unit, "b") ? 1 : 0;

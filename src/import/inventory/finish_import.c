@@ -363,7 +363,7 @@ static uint64_t spelling_key(const struct found_label *label)
 	uint64_t key = hash_mix(label->level);
 
 	for (const char *c = label->value; *c; c++)
-		key = hash_mix(key ^ (unsigned char)lower(*c));
+		key = hash_mix(key ^ (unsigned char)ascii_lower(*c));
 	return key;
 }
 

@@ -192,7 +192,7 @@ static const char *choose_id(struct inventory *inv, const struct found_unknown *
 	                         is_one ? machine_name(inv, *u->machines.at) : u->form->id);
 
 	for (char *c = own; *c; c++)
-		if (!ascii_is_letter(*c) && !ascii_is_digit(*c) && !strchr("._@", *c))
+		if (!ascii_is_alnum(*c) && !strchr("._@", *c))
 			*c = '-';
 	const char *id = own;
 

@@ -93,7 +93,7 @@ void inv_lacks_field(struct reader *r, struct slice where, struct slice name)
 
 static bool is_name_character(char c)
 {
-	return ascii_is_letter(c) || ascii_is_digit(c) || c == '_';
+	return ascii_is_alnum(c) || c == '_';
 }
 
 /* Returns whether a text has a name as a whole word, and in JSON as a key. */

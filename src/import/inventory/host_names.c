@@ -5,7 +5,7 @@
 
 static int character_order(char c)
 {
-	return c == '.' ? 1 : (unsigned char)lower(c);
+	return c == '.' ? 1 : (unsigned char)ascii_lower(c);
 }
 
 int compare_host_names(const char *a, const char *b)

@@ -28,21 +28,14 @@ static void report_other_cluster(struct inventory *inv, struct src_pos first, st
 
 struct cluster_id { struct slice text; struct read_output *output; };
 
-static struct slice skip_characters(struct slice s, const char *characters)
-{
-	while (s.len && *s.at && strchr(characters, *s.at))
-		s = slice_from(s, 1);
-	return s;
-}
-
 /* Finds the next value of a key, in JSON or in a line of text, and removes it from `rest`. */
 static bool next_id(struct slice *rest, struct slice key, struct slice *ret)
 {
 	for (const char *at; (at = slice_find_part(*rest, key));) {
 		const struct slice after = slice_between(at + key.len, rest->at + rest->len),
-		                   value = skip_characters(after, "\": \t|");
+						   value = slice_strip_start(after, "\": \t|");
 
-		*rest = skip_characters(value, ID_CHARACTERS);
+		*rest = slice_strip_start(value, ID_CHARACTERS);
 		*ret = slice_between(value.at, rest->at);
 		/* a member that has joined no cluster prints zeros or "_na_" */
 		if (value.at > after.at && ret->len && ret->len <= LONGEST_ID &&

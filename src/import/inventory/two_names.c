@@ -36,7 +36,7 @@ static uint64_t hash_first_word(const char *name)
 	uint64_t hash = 0;
 
 	for (const char *c = name; *c && *c != '.'; c++)
-		hash = hash_mix(hash ^ (unsigned char)lower(*c));
+		hash = hash_mix(hash ^ (unsigned char)ascii_lower(*c));
 	return hash;
 }
 

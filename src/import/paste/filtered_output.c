@@ -102,7 +102,7 @@ static bool word_matches(struct slice word, struct slice pattern)
 	CLEANUP(sb_release) struct strbuf text = {0}, glob = {0};
 
 	for (size_t i = 0; i < word.len; i++)
-		sb_addc(&text, *word.at == '-' ? word.at[i] : lower(word.at[i]));
+		sb_addc(&text, *word.at == '-' ? word.at[i] : ascii_lower(word.at[i]));
 	sb_addn(&glob, pattern.at, pattern.len);
 	return !fnmatch(sb_text(&glob), sb_text(&text), FNM_NOESCAPE);
 }

@@ -49,9 +49,7 @@ static size_t common_length(struct slice a, struct slice b, bool timed)
 
 static size_t length_without_spaces(struct slice s)
 {
-	while (s.len && strchr(" \t\r", s.at[s.len - 1]))
-		s.len--;
-	return s.len;
+	return slice_strip_end(s, " \t\r").len;
 }
 
 /* Returns the length of a host such as "n1: " at the beginning, as pdsh and clush add it, or 0. */

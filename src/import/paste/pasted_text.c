@@ -64,15 +64,6 @@ static struct output json_output(const struct outputs *all, const char *begin)
 
 /* ---- text ---- */
 
-/* Headings have no digits. Without them, rows can look like headings. */
-static bool has_digit(struct slice line)
-{
-	for (size_t i = 0; i < line.len; i++)
-		if (ascii_is_digit(line.at[i]))
-			return true;
-	return false;
-}
-
 /*
  * Returns whether a line can belong to the output, and updates the formats that fit. `is_heading`:
  * the line has the headings of this output.
@@ -80,7 +71,8 @@ static bool has_digit(struct slice line)
 static bool add_line_formats(const struct outputs *all, struct output *out, struct slice line,
                              bool is_heading)
 {
-	bool general = !out->formats.n || !(is_heading || has_digit(line));
+	/* headings have no digits; without them, rows can look like headings */
+	bool general = !out->formats.n || !(is_heading || slice_has_digit(line));
 	struct format_set formats = formats_of_line(&all->filter, line, general);
 
 	if (!formats.n)
@@ -153,7 +145,7 @@ static bool repeats_first_heading(const struct scan *s)
 
 	if (shape && shape->single_words && !shape->general) /* a word of a reply, not a heading */
 		return false;
-	return slice_equal(s->line, s->first) && !has_digit(s->line) &&
+	return slice_equal(s->line, s->first) && !slice_has_digit(s->line) &&
 	       (*s->line.at == '|' || !slice_find(s->line, "|"));
 }
 

@@ -14,7 +14,7 @@
 bool is_word_with_signs(struct slice s, const char *signs)
 {
 	for (size_t i = 0; i < s.len; i++)
-		if (!ascii_is_letter(s.at[i]) && !ascii_is_digit(s.at[i]) && !strchr(signs, s.at[i]))
+		if (!ascii_is_alnum(s.at[i]) && !strchr(signs, s.at[i]))
 			return false;
 	return s.len > 0;
 }
@@ -182,7 +182,7 @@ static bool has_word(struct slice line, struct slice word)
 	     rest = slice_between(at + 1, line.at + line.len)) {
 		const char *end = at + word.len;
 		bool begins = at == line.at || strchr(" /;&|'\"", at[-1]),
-			 ends = end == line.at + line.len || !(ascii_is_letter(*end) || ascii_is_digit(*end)) ||
+			 ends = end == line.at + line.len || !ascii_is_alnum(*end) ||
 		            word.at[word.len - 1] == '/';
 		if (begins && ends)
 			return true;

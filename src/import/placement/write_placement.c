@@ -332,8 +332,8 @@ static void write_sentence(struct yaml_writer *w, const char *key, const char *t
 	begin_line(w, 2, key);
 	sb_addc(&w->sb, ' ');
 	size_t len = strlen(text);
-	bool plain = len && (ascii_is_letter(*text) || ascii_is_digit(*text)) && strchr(text, ' ') &&
-	             !strstr(text, ": ") && !strstr(text, " #") && !strchr(": ", text[len - 1]) &&
+	bool plain = len && ascii_is_alnum(*text) && strchr(text, ' ') && !strstr(text, ": ") &&
+	             !strstr(text, " #") && !strchr(": ", text[len - 1]) &&
 	             !text[strspn(text, PLAIN_CHARACTERS)];
 
 	if (plain)

@@ -21,8 +21,7 @@ static bool next_member(struct slice *rest, struct slice *ret)
 {
 	size_t len = 0;
 
-	while (rest->len && strchr("{,} ", *rest->at))
-		*rest = slice_from(*rest, 1);
+	*rest = slice_strip_start(*rest, "{,} ");
 	if (!rest->len)
 		return false;
 	char end = *rest->at == '"' ? '"' : ',';

@@ -517,7 +517,7 @@ static enum table_state read_state(struct slice cell)
 {
 	struct slice state = cell, first;
 
-	while (state.len && !ascii_is_letter(*state.at) && !ascii_is_digit(*state.at))
+	while (state.len && !ascii_is_alnum(*state.at))
 		state = slice_from(state, 1);
 	first = (struct slice){state.at, 0};
 	while (first.len < state.len && ascii_is_letter(state.at[first.len]))
@@ -692,7 +692,7 @@ static const char *parameter_name(struct table_of *t, struct slice heading)
 		return NULL;
 	char *name = arena_strndup(&t->r->inv->arena, heading.at + n, heading.len - n);
 	for (char *c = name; *c; c++)
-		*c = lower(*c);
+		*c = ascii_lower(*c);
 	return name;
 }
 

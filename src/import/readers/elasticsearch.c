@@ -155,10 +155,7 @@ CELL_IS_ANY(is_primary_or_replica, "p|r|s")
 /* "NODE_LEFT", "EXISTING_STORE" */
 static bool is_upper_case_constant(struct slice word)
 {
-	for (size_t i = 0; i < word.len; i++)
-		if ((word.at[i] < 'A' || word.at[i] > 'Z') && word.at[i] != '_')
-			return false;
-	return word.len > 1;
+	return word.len > 1 && slice_has_only(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_");
 }
 
 /*

@@ -1085,9 +1085,7 @@ static void read_describe(struct reader *r)
 
 	/* the line above the output can be a prompt with the command line */
 	struct slice before = slice_between(r->locator.text, r->text.at);
-	while (before.len && strchr(" \t\r\n", before.at[before.len - 1]))
-		before.len--;
-	read_command_line(&t, slice_after_last(before, '\n'));
+	read_command_line(&t, slice_after_last(slice_strip_end(before, " \t\r\n"), '\n'));
 	while (records_next(&lines)) {
 		struct described d = {0};
 		bool known = lines.now.len && read_pairs(lines.now, describe_fields, &d) && d.topic.len;

@@ -35,7 +35,7 @@ static bool has_role(const struct patroni_member *m, const char *roles)
 	size_t n = m->role.len;
 
 	for (size_t i = 0; i < n && i < sizeof(text); i++)
-		text[i] = m->role.at[i] == '_' ? ' ' : lower(m->role.at[i]);
+		text[i] = m->role.at[i] == '_' ? ' ' : ascii_lower(m->role.at[i]);
 	return n <= sizeof(text) && slice_is_any((struct slice){text, n}, roles);
 }
 
@@ -550,9 +550,7 @@ static struct slice word_after(struct slice frame, const char *label)
 	struct slice rest = slice_after(frame, label), word = {0};
 
 	slice_word(&rest, &word);
-	while (word.len && strchr("+-,)", word.at[word.len - 1]))
-		word.len--;
-	return word;
+	return slice_strip_end(word, "+-,)");
 }
 
 static void read_patroni_table(struct reader *r)

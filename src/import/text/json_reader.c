@@ -37,7 +37,7 @@ static const char *skip_quoted(const char *at, const char *end)
 
 static bool is_identifier_character(char c)
 {
-	return ascii_is_letter(c) || ascii_is_digit(c) || c == '_' || c == '$';
+	return ascii_is_alnum(c) || c == '_' || c == '$';
 }
 
 static const char *skip_identifier(const char *at, const char *end)

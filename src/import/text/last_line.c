@@ -29,14 +29,6 @@ bool has_open_bracket(struct slice line)
 
 /* ---- the words of a line ---- */
 
-static bool is_numbered(struct slice word)
-{
-	for (size_t i = 0; i < word.len; i++)
-		if (ascii_is_digit(word.at[i]))
-			return true;
-	return false;
-}
-
 /* Returns the comma, colon or bracket at the end of a word, or 0. */
 static char closing_sign(struct slice word)
 {
@@ -48,7 +40,7 @@ static char closing_sign(struct slice word)
 static bool are_alike(struct slice a, struct slice b)
 {
 	return slice_equal(a, b) ||
-	       (is_numbered(a) && is_numbered(b) && closing_sign(a) == closing_sign(b) &&
+	       (slice_has_digit(a) && slice_has_digit(b) && closing_sign(a) == closing_sign(b) &&
 	        slice_count(a, '[') == slice_count(b, '['));
 }
 
@@ -74,8 +66,8 @@ static enum line_likeness compare_words(struct slice line, struct slice other)
 		if (are_alike(word, theirs))
 			continue;
 		const bool is_cut = begins_word(word, theirs) ||
-		                    (is_numbered(word) && is_numbered(theirs) && !closing_sign(word) &&
-		                     closing_sign(theirs));
+		                    (slice_has_digit(word) && slice_has_digit(theirs) &&
+		                     !closing_sign(word) && closing_sign(theirs));
 
 		return is_cut && !slice_trim(line).len ? LINE_BEGINS : LINE_DIFFERS;
 	}
@@ -164,7 +156,7 @@ bool begins_value_above(struct slice line, struct slice above)
 			return false;
 		if (set_other_keys(line, slice_trim(lines.now)))
 			continue;
-		begins |= (!is_heading || is_numbered(lines.now)) && other.len > value.len &&
+		begins |= (!is_heading || slice_has_digit(lines.now)) && other.len > value.len &&
 		          !memcmp(other.at, value.at, value.len);
 	}
 	return begins;

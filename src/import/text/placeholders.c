@@ -43,14 +43,10 @@ bool has_template_variable(struct slice cell)
 /* Returns whether a cell is like "db-12", as most of the million in a large table are. */
 static bool is_numbered_name(struct slice cell)
 {
-	bool has_digit = false;
-
-	ARRAY_EACH(c, cell.at, cell.len) {
+	ARRAY_EACH(c, cell.at, cell.len)
 		if (!ascii_is_alnum(*c) && *c != '-' && *c != '.' && *c != '_')
 			return false;
-		has_digit |= ascii_is_digit(*c);
-	}
-	return has_digit;
+	return slice_has_digit(cell);
 }
 
 bool is_placeholder(struct slice cell)

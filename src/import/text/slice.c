@@ -7,12 +7,7 @@
 
 bool slice_is_like(struct slice s, const char *word)
 {
-	if (s.len != strlen(word))
-		return false;
-	for (size_t i = 0; i < s.len; i++)
-		if (lower(s.at[i]) != lower(word[i]))
-			return false;
-	return true;
+	return s.len == strlen(word) && !ascii_ncasecmp(s.at, word, s.len);
 }
 
 bool slice_is_any(struct slice s, const char *words)
@@ -30,17 +25,21 @@ bool slice_is_like_any(struct slice s, const char *words)
 	char text[32];
 
 	for (size_t i = 0; i < s.len && i < sizeof(text); i++)
-		text[i] = lower(s.at[i]);
+		text[i] = ascii_lower(s.at[i]);
 	return s.len <= sizeof(text) && slice_is_any((struct slice){text, s.len}, words);
 }
 
 bool slice_has_only(struct slice s, const char *characters)
 {
-	size_t n = 0;
+	return s.len && !slice_strip_start(s, characters).len;
+}
 
-	while (n < s.len && s.at[n] && strchr(characters, s.at[n]))
-		n++;
-	return n && n == s.len;
+bool slice_has_digit(struct slice s)
+{
+	ARRAY_EACH(c, s.at, s.len)
+		if (ascii_is_digit(*c))
+			return true;
+	return false;
 }
 
 /* memmem() first prepares a table, which takes longer than searching a line. */
@@ -66,13 +65,23 @@ struct slice slice_trim(struct slice s)
 	return s;
 }
 
-struct slice slice_strip(struct slice s, const char *characters)
+struct slice slice_strip_start(struct slice s, const char *characters)
 {
-	while (s.len && strchr(characters, *s.at))
+	while (s.len && *s.at && strchr(characters, *s.at))
 		s = slice_from(s, 1);
-	while (s.len && strchr(characters, s.at[s.len - 1]))
+	return s;
+}
+
+struct slice slice_strip_end(struct slice s, const char *characters)
+{
+	while (s.len && s.at[s.len - 1] && strchr(characters, s.at[s.len - 1]))
 		s.len--;
 	return s;
+}
+
+struct slice slice_strip(struct slice s, const char *characters)
+{
+	return slice_strip_end(slice_strip_start(s, characters), characters);
 }
 
 struct slice slice_value(struct slice line, const char *key, char separator)
@@ -159,7 +168,7 @@ bool slice_hex(struct slice s, uint64_t *ret)
 	uint64_t value = 0;
 
 	for (size_t i = 0; i < s.len; i++) {
-		char c = lower(s.at[i]);
+		char c = ascii_lower(s.at[i]);
 		if (!ascii_is_digit(c) && (c < 'a' || c > 'f'))
 			return false;
 		value = value << 4 | (uint64_t)(ascii_is_digit(c) ? c - '0' : c - 'a' + 10);

@@ -10,6 +10,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/table.h"
 #include "base/text.h"
 
@@ -35,10 +36,6 @@ static inline bool slice_is(struct slice s, const char *word)
 static inline bool slice_begins(struct slice s, const char *word)
 {
 	return s.len >= strlen(word) && (!*word || !memcmp(s.at, word, strlen(word)));
-}
-static inline char lower(char c)
-{
-	return c >= 'A' && c <= 'Z' ? (char)(c + 'a' - 'A') : c;
 }
 /* Arguments for "%.*s". */
 #define SLICE_ARGS(s) (int)(s).len, (s).len ? (s).at : ""
@@ -78,6 +75,7 @@ static inline uint64_t slice_hash(struct slice s)
 }
 /* Returns whether `s` is not empty and contains only these characters. */
 bool slice_has_only(struct slice s, const char *characters);
+bool slice_has_digit(struct slice s);
 /* Returns the first occurrence of `part` in `s`, or NULL. */
 const char *slice_find_part(struct slice s, struct slice part);
 static inline const char *slice_find(struct slice s, const char *word)
@@ -126,7 +124,9 @@ static inline struct slice slice_trim_start(struct slice s)
 }
 /* Removes spaces, tabs and carriage returns from both ends. */
 struct slice slice_trim(struct slice s);
-/* Removes these characters from both ends. */
+/* Remove these characters from the start, from the end, or from both. */
+struct slice slice_strip_start(struct slice s, const char *characters);
+struct slice slice_strip_end(struct slice s, const char *characters);
 struct slice slice_strip(struct slice s, const char *characters);
 /*
  * Sets *ret to the text before the next separator, or all of it, and removes both from `rest`.

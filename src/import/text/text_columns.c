@@ -88,11 +88,12 @@ size_t count_rows(const struct table_form *form, struct slice line)
 /* Compares headings, ignoring case and separators of words: "MEMBER_HOST" equals "Member host". */
 static bool equals_heading(struct slice heading, const char *name)
 {
-	if (!heading.len || lower(*heading.at) != lower(*name) || heading.len != strlen(name))
+	if (!heading.len || ascii_lower(*heading.at) != ascii_lower(*name) ||
+	    heading.len != strlen(name))
 		return false;
 	for (size_t i = 0; i < heading.len; i++) {
 		bool between = strchr(" _-.", name[i]), also = heading.at[i] && strchr(" _-.", heading.at[i]);
-		if (between != also || (!between && lower(heading.at[i]) != lower(name[i])))
+		if (between != also || (!between && ascii_lower(heading.at[i]) != ascii_lower(name[i])))
 			return false;
 	}
 	return true;
