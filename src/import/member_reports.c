@@ -76,9 +76,7 @@ struct log_position read_position(const struct reader *r, struct slice applied, 
 /* Finds a key in lines such as "a:1", "a = 1", "| a | 1 |" or "\"a\": 1,". `at`: NULL if absent. */
 static struct slice value_of_key(struct slice text, struct slice key)
 {
-	struct text_lines lines = lines_of(text);
-
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, text) {
 		const struct slice line = slice_strip(lines.now, " \t\r|\"");
 
 		if (line.len <= key.len || memcmp(line.at, key.at, key.len) != 0)

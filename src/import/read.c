@@ -360,9 +360,7 @@ static struct known_format format_of(const struct output *out)
 /* Returns the beginning of the first line that is not empty, as an empty slice. */
 static struct slice first_line(struct slice text)
 {
-	struct text_lines lines = lines_of(text);
-
-	while (lines_next(&lines))
+	LINES_EACH(lines, text)
 		if (slice_trim(lines.now).len)
 			return (struct slice){slice_trim(lines.now).at, 0};
 	return (struct slice){text.at, 0};

@@ -129,12 +129,11 @@ static void read_record(struct text_table *t)
 
 static bool has_records(const struct table_form *form, struct slice text)
 {
-	struct text_lines lines = lines_of(text);
 	struct slice value;
 	size_t found = 0, wanted = 0;
 	bool seen[MAX_READ_CELLS] = {0};
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, text) {
 		const struct table_column *c = split_pair(form, lines.now, &value);
 		if (c && (c->flags & CELL_REQUIRED) && (size_t)(c - form->columns) < form->ncells)
 			seen[c - form->columns] = true;

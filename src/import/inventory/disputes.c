@@ -61,8 +61,8 @@ static bool *find_voters(struct inventory *inv, const struct kind *kind)
 	for (size_t shard = 0; shard < inv->shards.len; shard++) {
 		if (inv->work->service_kinds.at[inv->shards.at[shard].service] != kind)
 			continue;
-		for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++)
-			votes[inv->replicas.at[i].machine] |= role_info[inv->replicas.at[i].role].votes;
+		FOUND_REPLICAS_EACH(replica, inv, shard)
+			votes[replica->machine] |= role_info[replica->role].votes;
 	}
 	return votes;
 }

@@ -213,6 +213,17 @@ static inline uint32_t end_of_replicas(const struct inventory *inv, size_t shard
 	return shard + 1 < inv->shards.len ? inv->shards.at[shard + 1].first :
 	                                     (uint32_t)inv->replicas.len;
 }
+
+static inline struct found_replica *first_replica(const struct inventory *inv, size_t shard)
+{
+	return inv->replicas.len ? &inv->replicas.at[inv->shards.at[shard].first] : NULL;
+}
+
+/* Iterates over pointers to the replicas of a shard. Call gather_replicas() first. */
+#define FOUND_REPLICAS_EACH(replica, inv, shard) \
+	ARRAY_EACH(replica, first_replica(inv, shard), \
+	           end_of_replicas(inv, shard) - (inv)->shards.at[shard].first)
+
 /* Links a machine to all shared domains of its host. */
 void copy_shared_links(struct inventory *inv, uint32_t machine, uint32_t host);
 

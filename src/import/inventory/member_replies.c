@@ -28,9 +28,7 @@ static void roll_call_begin(struct roll_call *c)
 	for (size_t shard = 0; shard < inv->shards.len; shard++) {
 		if (inv->work->service_kinds.at[inv->shards.at[shard].service] != c->r.kind)
 			continue;
-		for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++) {
-			const struct found_replica *replica = &inv->replicas.at[i];
-
+		FOUND_REPLICAS_EACH(replica, inv, shard) {
 			/* an arbiter has no users, or no port for clients at all */
 			if (!c->is_member[replica->machine] && replica->role != ROLE_ARBITER)
 				vec_push(&c->members, replica->machine);
@@ -428,9 +426,7 @@ void keep_unnoticed_votes(struct inventory *inv)
 		const uint32_t service = inv->shards.at[shard].service;
 		const char *kind = inv->work->service_kinds.at[service]->name;
 
-		for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++) {
-			const struct found_replica *replica = &inv->replicas.at[i];
-
+		FOUND_REPLICAS_EACH(replica, inv, shard) {
 			if (!holds_useless_vote(inv, replica))
 				continue;
 			if (!replica->keeps_vote && !text_of_kind(kind, "member", "loses_vote"))

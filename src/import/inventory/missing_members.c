@@ -360,9 +360,9 @@ static enum role role_after_failover(const struct inventory *inv, const struct s
 		const struct saved_replica *other = &all->replicas.at[i];
 		const struct saved_machine *m = saved_machine_named(all, other->machine);
 
-		for (uint32_t k = inv->shards.at[shard].first; k < end_of_replicas(inv, shard); k++)
-			if (m && inv->replicas.at[k].machine == m->machine && other->role != ROLE_VOTER &&
-			    inv->replicas.at[k].role == ROLE_VOTER)
+		FOUND_REPLICAS_EACH(replica, inv, shard)
+			if (m && replica->machine == m->machine && other->role != ROLE_VOTER &&
+			    replica->role == ROLE_VOTER)
 				return other->role;
 	}
 	return before;

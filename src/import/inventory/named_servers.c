@@ -168,8 +168,8 @@ static bool add_silent_member(struct inventory *inv, const char *host, const cha
 	if (!kind || !reader_of_kind(inv, kind->name, &r))
 		return false;
 	gather_replicas(inv);
-	for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++)
-		role = inv->replicas.at[i].role == ROLE_VOTER ? ROLE_STANDBY : role;
+	FOUND_REPLICAS_EACH(replica, inv, shard)
+		role = replica->role == ROLE_VOTER ? ROLE_STANDBY : role;
 	uint32_t machine = inv_machine(&r, slice_of(host), (struct slice){0});
 
 	inv_set_host(&r, machine, slice_of(host));

@@ -31,8 +31,8 @@ static bool may_have_twins(const struct inventory *inv)
 	CLEANUP(free_pointer) size_t *last_shard = xcalloc(inv->machines.len + 1, sizeof(*last_shard));
 
 	for (size_t shard = 0; shard < inv->shards.len; shard++)
-		for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++) {
-			size_t *last = &last_shard[inv->replicas.at[i].machine];
+		FOUND_REPLICAS_EACH(replica, inv, shard) {
+			size_t *last = &last_shard[replica->machine];
 
 			if (*last == shard + 1)
 				return true;

@@ -8,9 +8,7 @@ struct unproven {
 
 static void add_unproven(const struct inventory *inv, size_t shard, struct unproven *ret)
 {
-	for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++) {
-		const struct found_replica *replica = &inv->replicas.at[i];
-
+	FOUND_REPLICAS_EACH(replica, inv, shard) {
 		if (replica->lagging || replica->role == ROLE_ARBITER)
 			continue;
 		if (starts_down(&inv->machines.at[replica->machine]))

@@ -52,12 +52,11 @@ static void suspect_output(struct reader *r, const struct read_output *o, struct
 void suspect_error_lines(const struct reader *r, struct slice text, size_t first)
 {
 	const struct read_output *next = r->inv->work->sources.at + first, *owner = NULL,
-	                         *end = r->inv->work->sources.at + r->inv->work->sources.len;
-	struct text_lines lines = lines_of(text);
+							 *end = r->inv->work->sources.at + r->inv->work->sources.len;
 	struct reader own = *r;
 	struct slice early = {0}; /* an error since the last prompt, above the next output */
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, text) {
 		struct slice line = slice_trim_start(lines.now);
 
 		for (; next < end && next->text.at < lines.now.at + lines.now.len; next++)

@@ -25,9 +25,7 @@ static bool next_content(struct text_lines *lines, struct slice *ret)
 
 static bool has_line(struct slice text, const char *beginning)
 {
-	struct text_lines lines = lines_of(text);
-
-	while (lines_next(&lines))
+	LINES_EACH(lines, text)
 		if (slice_begins(lines.now, beginning))
 			return true;
 	return false;

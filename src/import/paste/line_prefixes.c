@@ -156,9 +156,7 @@ static size_t known_prefix_length(const struct prefixes *p, struct slice line)
 /* Returns whether all lines have the prefix, except for prompts and fences. */
 static bool is_before_all_lines(const struct prefixes *p, const struct prefix *prefix)
 {
-	struct text_lines lines = lines_of(p->text);
-
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, p->text) {
 		struct slice line = slice_trim(lines.now);
 		if (line.len && !prefix_length(prefix, lines.now) && !is_session_line(line))
 			return false;
@@ -336,7 +334,6 @@ void remove_prefixes(struct cleaned *c, const struct line_filter *filter)
 
 	json_filter_init(&p.json_filter);
 	struct cleaned rest = {.given = c->given, .given_len = c->given_len};
-	struct text_lines lines = lines_of(p.text);
 	const char *kept = c->text; /* what is kept from here on is not copied yet */
 	bool in_diff = false;
 	size_t shift = 0;
@@ -346,7 +343,7 @@ void remove_prefixes(struct cleaned *c, const struct line_filter *filter)
 	if (!p.n && !p.diff)
 		return;
 	rest.text = rest.own = xcalloc_large(c->len + 1, 1);
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, p.text) {
 		size_t removed = removed_length(&p, lines.now, &in_diff);
 		if (!removed)
 			continue;

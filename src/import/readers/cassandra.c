@@ -517,13 +517,12 @@ static void compare_token_counts(struct reader *r)
  */
 static void read_ring_table(struct reader *r, struct slice dc)
 {
-	struct text_lines lines = lines_of(r->text);
 	CLEANUP(vec_release) slice_list row = {0};
 	struct slice rest, word, awaited = {0}; /* that last token, until a row has it */
 	size_t state = 0; /* index of "Normal", "Joining", ...; 0: not found yet */
 	bool headed = false, rows = false;
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		for (rest = lines.now; slice_word(&rest, &word);) {
 			bool token = is_token(word), alone = token && !row.len;
 			if (headed && rows && alone)

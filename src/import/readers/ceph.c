@@ -963,10 +963,9 @@ static void read_osd_row(struct reader *r, uint64_t osd, struct slice rest,
 /* ceph osd df, as text */
 static void ceph_read_disks(struct reader *r)
 {
-	struct text_lines lines = lines_of(r->text);
 	CLEANUP(vec_release) open_bucket_list open = {0};
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		struct slice rest = lines.now, id;
 		int64_t number;
 		if (!slice_word(&rest, &id) || !ceph_parse_id(id, &number))

@@ -863,9 +863,7 @@ static bool read_headings(struct table_of *t)
 
 static bool find_header(struct table_of *t)
 {
-	struct text_lines lines = lines_of(t->r->text);
-
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, t->r->text) {
 		char separator = csv_separator(lines.now, separators, is_header);
 		if (!separator)
 			continue;

@@ -608,10 +608,9 @@ static void read_etcd_lines(struct reader *r)
 		!strcmp(shape, "failures")     ? read_failure :
 		                                 read_health_line;
 	struct cluster_export e = etcd_begin(r, read == read_member_line);
-	struct text_lines lines = lines_of(r->text);
 	struct etcd_row row;
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		if (!read(slice_trim(lines.now), &row))
 			continue;
 		if (row.is_cut)

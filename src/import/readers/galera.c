@@ -421,13 +421,12 @@ static void read_wsrep_status(struct reader *r)
 		"wsrep_last_committed", "wsrep_local_recv_queue",
 	};
 	struct galera *g = inv_kind_memory(r, sizeof(*g));
-	struct text_lines lines = lines_of(r->text);
 	struct cluster_export e = begin_galera(r, false);
 	slice_list values[COUNT_OF(variables)] = {{0}}, where = {0};
 	const slice_list *lists = &values[WSREP_ADDRESSES], *states = &values[WSREP_STATUS],
 					 *ids = &values[WSREP_ID], *sizes = &values[WSREP_SIZE];
 
-	while (lines_next(&lines))
+	LINES_EACH(lines, r->text)
 		for (size_t i = 0; i < COUNT_OF(variables); i++) {
 			struct slice value = value_of_variable(&lines, variables[i]);
 			if (!value.len)
@@ -467,11 +466,10 @@ static void read_configured_members(struct reader *r)
 {
 	struct galera *g = inv_kind_memory(r, sizeof(*g));
 	const struct reader *own = arena_copy(&r->inv->arena, r, sizeof(*r));
-	struct text_lines lines = lines_of(r->text);
 
 	inv_lacks_states(r);
 	inv_call_at_end(r, finish_galera);
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		struct slice value = value_of_variable(&lines, "wsrep_cluster_address"),
 		             list = slice_before(slice_after(value, "gcomm://"), "?"), address;
 

@@ -199,9 +199,7 @@ static void find_localhost(struct reader *r)
 /* Reads rows of an ID, a host and a state, with any spaces and tabs between them. */
 static void read_peers(struct reader *r)
 {
-	struct text_lines lines = lines_of(r->text);
-
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		struct slice rest = slice_trim(lines.now), id, host, state;
 
 		if (!slice_word(&rest, &id))

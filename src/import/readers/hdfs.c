@@ -520,9 +520,8 @@ static void read_datanodes(struct reader *r)
 		.text = MSG_HDFS_DATANODES_MISSING,
 	};
 	struct datanodes d = {.racks.r = r, .machine = NOTHING};
-	struct text_lines lines = lines_of(r->text);
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		struct slice line = slice_trim(lines.now), name = slice_value(line, "Name", ':'),
 		             host = slice_value(line, "Hostname", ':'),
 		             rack = slice_value(line, "Rack", ':'),

@@ -125,11 +125,10 @@ static struct slice cut_last_word(struct slice *rest)
 static void kafka_read_endpoints(struct reader *r)
 {
 	uint32_t rack = inv_level(r, slice_of("rack"));
-	struct text_lines lines = lines_of(r->text);
 
 	if (slice_find(r->text, " STATE ")) /* the list of controllers lacks this column */
 		inv_lists_all_up(r);
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		struct slice rest = lines.now, id, host, port, state = {0};
 		uint64_t number;
 
@@ -417,11 +416,10 @@ static void report_cut_off_brokers(struct reader *r, const struct last_fetch *ob
  */
 static void read_quorum_replication(struct quorum *q)
 {
-	struct text_lines lines = lines_of(q->r->text);
 	CLEANUP(vec_release) VEC(struct last_fetch) followers = {0}, observers = {0};
 	uint64_t now = 0;
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, q->r->text) {
 		struct slice rest = lines.now, directory = {0};
 		struct last_fetch fetch = {0};
 		uint64_t number, ms;
@@ -458,12 +456,12 @@ static void kafka_read_quorum(struct reader *r)
 	static const struct pair_field fields[] = {
 		{"LeaderId", offsetof(struct quorum, leader)},
 		{"MaxFollowerLagTimeMs", offsetof(struct quorum, lag_time)},
-		{"CurrentVoters", offsetof(struct quorum, voters)}, {.key = NULL},
+		{"CurrentVoters", offsetof(struct quorum, voters)},
+		{.key = NULL},
 	};
-	struct text_lines lines = lines_of(r->text);
 	struct quorum q = {.r = r};
 
-	while (lines_next(&lines))
+	LINES_EACH(lines, r->text)
 		read_pairs(lines.now, fields, &q);
 	q.shard = inv_single_shard(r, slice_of("controllers"), q.voters.at ? q.voters : r->text);
 	inv_set_system(r, q.shard, "controllers");

@@ -27,9 +27,7 @@ struct log_sizes {
 /* Reads the lines "Topic: NAME ... Configs: cleanup.policy=compact" of kafka-topics. */
 static void find_rewritten_topics(struct log_sizes *s, struct slice text)
 {
-	struct text_lines lines = lines_of(text);
-
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, text) {
 		const struct slice configs = slice_after(lines.now, "Configs:");
 		struct slice rest = slice_after(lines.now, "Topic:"), topic;
 
@@ -43,9 +41,7 @@ static void find_rewritten_topics(struct log_sizes *s, struct slice text)
 /* Reads the lines "TOPIC:PARTITION:OFFSET" with the earliest offsets. */
 static void find_whole_partitions(struct log_sizes *s, struct slice text)
 {
-	struct text_lines lines = lines_of(text);
-
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, text) {
 		struct slice rest = slice_trim(lines.now), topic, number;
 
 		if (!slice_cut(&rest, ':', &topic) || !slice_cut(&rest, ':', &number))
@@ -97,9 +93,7 @@ static void read_broker_sizes(struct jr *j, void *target)
 /* The JSON follows lines about the progress. */
 static void read_log_directories(struct log_sizes *s, struct slice text)
 {
-	struct text_lines lines = lines_of(text);
-
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, text) {
 		struct jr json;
 
 		if (!slice_begins(lines.now, "{"))

@@ -373,9 +373,7 @@ static void make_first_site(struct cluster_table *t)
 	if (is_synchronous)
 		inv_set_parameter(&t->r, service, "synchronous_mode", slice_of("true"));
 	gather_replicas(inv);
-	for (size_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++) {
-		struct found_replica *replica = &inv->replicas.at[i];
-
+	FOUND_REPLICAS_EACH(replica, inv, shard) {
 		VEC_EACH(m, &t->list.members)
 			if (m->machine == replica->machine && replica->role == ROLE_STANDBY)
 				replica->role = is_synchronous ? ROLE_LEARNER : ROLE_VOTER;

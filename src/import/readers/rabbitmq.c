@@ -353,9 +353,7 @@ static const char queues_heading[] = "Listing queues for vhost ";
 /* Returns whether there are only lines such as "Listing ...", as for a host without queues. */
 static bool has_only_progress(struct slice text)
 {
-	struct text_lines lines = lines_of(text);
-
-	while (lines_next(&lines))
+	LINES_EACH(lines, text)
 		if (slice_trim(lines.now).len && !is_progress_line(slice_trim(lines.now)))
 			return false;
 	return true;
@@ -386,10 +384,9 @@ static void read_queue_table(struct reader *r)
 /* Returns the beginning of a text, up to the lines that announce a second virtual host. */
 static struct slice first_queue_table(struct slice text)
 {
-	struct text_lines lines = lines_of(text);
 	bool has_begun = false;
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, text) {
 		struct slice line = slice_trim(lines.now);
 
 		if (has_begun && is_progress_line(line))
@@ -542,10 +539,9 @@ static void read_cluster_status(struct reader *r)
 /* Reads the same as text, with a heading and a line for each node below it. */
 static void read_cluster_status_lines(struct reader *r)
 {
-	struct text_lines lines = lines_of(r->text);
 	unsigned flags = 0; /* of the nodes below a heading */
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		struct slice line = slice_trim(lines.now), rest = line, name;
 		if (slice_is(line, "Disk Nodes") || slice_is(line, "RAM Nodes"))
 			flags = FOUND_IN_LIST;

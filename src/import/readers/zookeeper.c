@@ -124,13 +124,12 @@ static void read_servers(struct reader *r)
 {
 	struct zookeeper *z = inv_kind_memory(r, sizeof(*z));
 	uint32_t shard = inv_single_shard(r, (struct slice){0}, r->text);
-	struct text_lines lines = lines_of(r->text);
 	bool has_states = false;
 	struct server_line s;
 	uint64_t id;
 
 	inv_call_at_end(r, find_servers_down);
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, r->text) {
 		struct slice line = slice_trim(lines.now);
 		if (slice_uint(slice_value(line, "serverId", '='), &id)) {
 			struct server_state *server = find_server(r, line, id);

@@ -20,5 +20,7 @@ static inline struct text_lines lines_of(struct slice text)
 }
 /* Sets l->now to the next line. Returns false at the end. */
 bool lines_next(struct text_lines *l);
+/* LINES_EACH(lines, text) use(lines.now); */
+#define LINES_EACH(lines, text) for (struct text_lines lines = lines_of(text); lines_next(&lines);)
 
 #endif

@@ -12,10 +12,9 @@
 
 size_t widest_line(struct slice text)
 {
-	struct text_lines lines = lines_of(text);
 	size_t most = 1;
 
-	while (lines_next(&lines)) {
+	LINES_EACH(lines, text) {
 		size_t n = utf8_count(lines.now.at, lines.now.len);
 		most = n > most ? n : most;
 	}
