@@ -113,8 +113,7 @@ void *vec_grown(void *at, size_t *cap, size_t want, size_t size)
 {
 	size_t bytes, grown = *cap + *cap / 2;
 
-	if (grown < 8)
-		grown = 8;
+	grown = MAX(grown, 8);
 	if (grown < want || (IS_SANITIZED && want <= SMALL_VECTOR))
 		grown = want;
 	if (__builtin_mul_overflow(grown, size, &bytes))
@@ -152,8 +151,7 @@ static struct arena_block *block_for(struct arena *a, size_t size)
 
 	if (IS_SANITIZED)
 		usual = 0;
-	if (usual > LARGEST_BLOCK)
-		usual = LARGEST_BLOCK;
+	usual = MIN(usual, LARGEST_BLOCK);
 	if (newest && size > usual / 4) {
 		b = block_new(size);
 		b->next = newest->next;

@@ -17,8 +17,7 @@ static void sb_reserve(struct strbuf *sb, size_t more)
 	if (want <= sb->cap)
 		return;
 	sb->cap = want > 2 * sb->cap ? want : 2 * sb->cap;
-	if (sb->cap < 32)
-		sb->cap = 32;
+	sb->cap = MAX(sb->cap, 32);
 	sb->text = xrealloc(sb->text, sb->cap);
 }
 

@@ -58,8 +58,7 @@ static int compare_similarity(const void *a, const void *b)
 {
 	const struct removed_file *x = a, *y = b;
 
-	return x->alike != y->alike ? (x->alike < y->alike) - (x->alike > y->alike) :
-	                              strcmp(x->path, y->path);
+	return order_by(ORDER(y->alike, x->alike), strcmp(x->path, y->path));
 }
 
 /* ".yml" counts as ".yaml". */

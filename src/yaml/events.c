@@ -174,8 +174,7 @@ static void handle_alias(struct events *es)
 		return;
 	if (es->recordings.len) {
 		struct tape_recording *r = &es->recordings.at[es->recordings.len - 1];
-		if (r->deepest < es->depth + a->depth)
-			r->deepest = es->depth + a->depth;
+		r->deepest = MAX(r->deepest, es->depth + a->depth);
 		store_event(es, number);
 	}
 	es->now.tape = number;

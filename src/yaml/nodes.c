@@ -165,8 +165,7 @@ static void take_scalar(struct node_reader *r, const yaml_event_t *ev)
 	node->end = byte_at(r, &ev->end_mark);
 	while (node->end > node->start && strchr(" \t\r\n", r->source->text[node->end - 1]))
 		node->end--;
-	if (node->content > node->end)
-		node->content = node->end;
+	node->content = MIN(node->content, node->end);
 	node->quote = style == YAML_SINGLE_QUOTED_SCALAR_STYLE ? '\'' :
 	              style == YAML_DOUBLE_QUOTED_SCALAR_STYLE ? '"' : '\0';
 	node->len = ev->data.scalar.length;

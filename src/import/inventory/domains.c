@@ -321,7 +321,7 @@ static int by_path(const void *a, const void *b, void *context)
 	}
 	if (!order)
 		order = natural_order(p->inv->machines.at[m].name, p->inv->machines.at[n].name);
-	return order ? order : (m > n) - (m < n);
+	return order_by(order, ORDER(m, n));
 }
 
 /* ---- duplicate names in a domain, for example after characters were replaced ---- */

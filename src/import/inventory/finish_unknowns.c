@@ -19,7 +19,7 @@ static int compare_domains(const void *a, const void *b, void *inventory)
 	const struct found_machine *machines = ((const struct inventory *)inventory)->machines.at;
 	uint32_t x = machines[*(const uint32_t *)a].domain, y = machines[*(const uint32_t *)b].domain;
 
-	return (x > y) - (x < y);
+	return ORDER(x, y);
 }
 
 /*

@@ -228,7 +228,7 @@ static int compare_chains(const void *a, const void *b, void *inventory)
 {
 	const struct chain *x = a, *y = b;
 	const struct found_level *levels = ((const struct inventory *)inventory)->levels.at;
-	int order = (x->n < y->n) - (x->n > y->n);
+	int order = ORDER(y->n, x->n);
 
 	for (size_t i = 0; i < x->n && !order; i++)
 		order = strcmp(levels[x->at[i].level].name, levels[y->at[i].level].name);
@@ -563,11 +563,6 @@ static void find_machines_without_location(struct locating *l, const struct foun
 		l->unlocated.len = before;
 }
 
-static int compare_names(const void *a, const void *b)
-{
-	return natural_order(*(const char *const *)a, *(const char *const *)b);
-}
-
 /* Returns the name of a machine's host, or of the machine if it has none. */
 static const char *name_for_table(const struct inventory *inv, uint32_t machine)
 {
@@ -597,7 +592,7 @@ static void report_missing_names(struct locating *l)
 		vec_push(&names, name_for_table(inv, *machine));
 		first = &inv->machines.at[*machine] < first ? &inv->machines.at[*machine] : first;
 	}
-	vec_sort(&names, compare_names);
+	vec_sort(&names, compare_naturally);
 	VEC_EACH(name, &names)
 		if (!n || strcmp(*name, names.at[n - 1]) != 0)
 			names.at[n++] = *name;

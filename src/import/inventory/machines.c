@@ -47,11 +47,9 @@ struct identities {
 static int compare_known_names(const void *a, const void *b)
 {
 	const struct known_name *x = a, *y = b;
-	int order = compare_host_names(x->text, y->text);
 
-	if (!order)
-		order = (x->machine > y->machine) - (x->machine < y->machine);
-	return order ? order : (x->pod > y->pod) - (x->pod < y->pod);
+	return order_by(compare_host_names(x->text, y->text),
+	                order_by(ORDER(x->machine, y->machine), ORDER(x->pod, y->pod)));
 }
 
 /* ---- collecting names ---- */

@@ -226,7 +226,7 @@ static int compare_times(const void *a, const void *b)
 		return x->sample < y->sample ? -1 : 1;
 	if (x->time != y->time)
 		return x->time < y->time ? -1 : 1;
-	return (end_of_log(x) < end_of_log(y)) - (end_of_log(x) > end_of_log(y));
+	return ORDER(end_of_log(y), end_of_log(x));
 }
 
 /*

@@ -182,7 +182,7 @@ static int compare_service_names(const void *a, const void *b, void *context)
 	uint32_t s = *(const uint32_t *)a, t = *(const uint32_t *)b;
 	int order = natural_order(inv->services.at[s].name, inv->services.at[t].name);
 
-	return order ? order : (s > t) - (s < t);
+	return order_by(order, ORDER(s, t));
 }
 
 static void name_services(struct inventory *inv)
@@ -359,13 +359,11 @@ static int compare_sorted_shards(const void *a, const void *b, void *inventory)
 {
 	const struct sorted_shard *x = a, *y = b;
 	const struct inventory *inv = inventory;
-	int order = (x->service > y->service) - (x->service < y->service);
+	int order = order_by(ORDER(x->service, y->service), ORDER(x->key, y->key));
 
 	if (!order)
-		order = (x->key > y->key) - (x->key < y->key);
-	if (!order)
 		order = natural_order(inv->shards.at[x->shard].name, inv->shards.at[y->shard].name);
-	return order ? order : (x->shard > y->shard) - (x->shard < y->shard);
+	return order_by(order, ORDER(x->shard, y->shard));
 }
 
 static bool are_sorted(const struct inventory *inv, const uint32_t *ranks)

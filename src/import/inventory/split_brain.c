@@ -8,11 +8,6 @@
 
 enum { MAX_NAMED_PRIMARIES = 3 };
 
-static int compare_primaries(const void *a, const void *b)
-{
-	return natural_order(*(const char *const *)a, *(const char *const *)b);
-}
-
 const char *inv_name_primaries(struct inventory *inv, const uint32_t *machines, size_t n)
 {
 	CLEANUP(vec_release) VEC(const char *) names = {0};
@@ -20,7 +15,7 @@ const char *inv_name_primaries(struct inventory *inv, const uint32_t *machines, 
 
 	ARRAY_EACH(machine, machines, n)
 		vec_push(&names, inv->machines.at[*machine].name);
-	vec_sort(&names, compare_primaries);
+	vec_sort(&names, compare_naturally);
 	sb_add_names(&text, names.at, MIN(n, (size_t)MAX_NAMED_PRIMARIES), n);
 	sb_add(&text, n == 2 ? " are both primaries" : " are all primaries");
 	return sb_to_arena(&text, &inv->arena);

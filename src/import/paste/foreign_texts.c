@@ -120,8 +120,7 @@ const struct foreign_text *find_foreign_text(struct slice text)
 		  "'nodetool status' has the same racks: 'faultline import --how cassandra' shows what to run"}},
 	};
 
-	if (text.len > MAX_SEARCHED)
-		text.len = MAX_SEARCHED;
+	text.len = MIN(text.len, MAX_SEARCHED);
 	for (size_t i = 0; i < COUNT_OF(all); i++)
 		if (all[i].fits(text))
 			return &all[i].text;

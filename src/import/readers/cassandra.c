@@ -72,7 +72,7 @@ static int compare_tokens(const void *a, const void *b)
 	struct slice s = ((const struct ring_token *)a)->token,
 	             t = ((const struct ring_token *)b)->token;
 	bool below = *s.at == '-', other_below = *t.at == '-';
-	int order = s.len != t.len ? (s.len > t.len) - (s.len < t.len) : memcmp(s.at, t.at, s.len);
+	int order = s.len != t.len ? ORDER(s.len, t.len) : memcmp(s.at, t.at, s.len);
 
 	return below != other_below ? other_below - below : below ? -order : order;
 }

@@ -63,7 +63,7 @@ static int compare_bucket_types(const void *a, const void *b)
 	const struct ceph_bucket *x = *(const struct ceph_bucket *const *)a,
 	                         *y = *(const struct ceph_bucket *const *)b;
 
-	return (x->type_id < y->type_id) - (x->type_id > y->type_id);
+	return ORDER(y->type_id, x->type_id);
 }
 
 /* Bucket types become levels, the widest first. The root contains everything and is not a level. */

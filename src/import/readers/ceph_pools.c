@@ -308,7 +308,7 @@ static int compare_shards(const void *a, const void *b, void *inventory)
 	uint32_t shard = *(const uint32_t *)a, h = *(const uint32_t *)b;
 	int order = natural_order(shards[shard].name, shards[h].name);
 
-	return order ? order : (shard > h) - (shard < h);
+	return order_by(order, ORDER(shard, h));
 }
 
 /* Handles the shards in the order of their names, so that their order in exports doesn't matter. */

@@ -129,7 +129,7 @@ static void state_workload(const struct kube_budgets *b, const struct kube_pod *
 static int compare_slices(struct slice a, struct slice b)
 {
 	if (a.len != b.len || !a.len)
-		return (a.len > b.len) - (a.len < b.len);
+		return ORDER(a.len, b.len);
 	return memcmp(a.at, b.at, a.len);
 }
 

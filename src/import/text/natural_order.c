@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/mem.h"
 
 /* Compares the numbers at both positions, and moves these behind them. */
 static int compare_numbers(const char **a, const char **b)
@@ -21,7 +22,7 @@ static int compare_numbers(const char **a, const char **b)
 		m++;
 	*a = p + n;
 	*b = q + m;
-	return n != m ? (n > m) - (n < m) : memcmp(p, q, n);
+	return n != m ? ORDER(n, m) : memcmp(p, q, n);
 }
 
 size_t natural_start(const char *a, const char *b, size_t most)
@@ -81,4 +82,9 @@ int natural_order(const char *a, const char *b)
 		}
 	}
 	return *p || *q ? (*p != 0) - (*q != 0) : strcmp(a, b);
+}
+
+int compare_naturally(const void *a, const void *b)
+{
+	return natural_order(*(const char *const *)a, *(const char *const *)b);
 }

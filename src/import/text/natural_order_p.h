@@ -10,6 +10,8 @@
  * zeros are compared by bytes.
  */
 int natural_order(const char *a, const char *b);
+/* The same for sorting an array of names. */
+int compare_naturally(const void *a, const void *b);
 /*
  * Returns a sort key for a name. Of two names in natural order, the later one has a greater or
  * equal key. Names with equal keys must be compared.

@@ -171,8 +171,7 @@ static uint32_t *limit_pool(const struct group_check *c, const struct workload *
 	uint32_t *limits = domain_limits(&q, filter_of_rules(q.cluster, q.rules), c->level);
 
 	for (size_t i = 0; i < count_domains(c); i++)
-		if (limits[i] > w->result.worst[c->level])
-			limits[i] = w->result.worst[c->level];
+		limits[i] = MIN(limits[i], w->result.worst[c->level]);
 	return limits;
 }
 

@@ -112,7 +112,7 @@ static int compare_by_key(const void *a, const void *b, void *keys)
 	uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
 	int64_t x_key = ((const int64_t *)keys)[x], y_key = ((const int64_t *)keys)[y];
 
-	return x_key != y_key ? (x_key > y_key) - (x_key < y_key) : bisect_compare(a, b);
+	return x_key != y_key ? ORDER(x_key, y_key) : bisect_compare(a, b);
 }
 
 /* Sets `ret` to the numbers of all keys, least first. */

@@ -49,9 +49,7 @@ static int compare_clusters(const void *a, const void *b)
 {
 	const struct lacking_service *x = a, *y = b;
 
-	if (x->cluster != y->cluster)
-		return x->cluster < y->cluster ? -1 : 1;
-	return (x->service > y->service) - (x->service < y->service);
+	return order_by(ORDER(x->cluster, y->cluster), ORDER(x->service, y->service));
 }
 
 /*

@@ -67,11 +67,8 @@ static int compare_turns(const void *a, const void *b)
 {
 	const struct listed_node *x = a, *y = b;
 
-	if (x->is_master != y->is_master)
-		return x->is_master ? -1 : 1;
-	if (x->turn != y->turn)
-		return x->turn < y->turn ? -1 : 1;
-	return (x->first > y->first) - (x->first < y->first);
+	return order_by(ORDER(y->is_master, x->is_master),
+	                order_by(ORDER(x->turn, y->turn), ORDER(x->first, y->first)));
 }
 
 /* Moves a node to an earlier position, and keeps the order of the others. */

@@ -72,8 +72,7 @@ void clamp_range(const struct sql_wanted *w, uint64_t n, uint64_t *ret_first, ui
 {
 	*ret_first = w->least < 0 ? 0 : (uint64_t)w->least < n ? (uint64_t)w->least : n;
 	*ret_end = w->most < 0 ? 0 : (uint64_t)w->most < n ? (uint64_t)w->most + 1 : n;
-	if (*ret_end < *ret_first)
-		*ret_end = *ret_first;
+	*ret_end = MAX(*ret_end, *ret_first);
 }
 
 /* ---- outcomes ---- */
