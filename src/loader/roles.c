@@ -110,7 +110,7 @@ uint8_t read_role(struct loader *l, struct scalar s)
 	return (uint8_t)(ROLE_UNSET + 1 + i);
 }
 
-static enum role_order order_of(const struct loader *l, uint8_t role)
+enum role_order order_of_role(const struct loader *l, uint8_t role)
 {
 	if (role == ROLE_BACKUP)
 		return ROLE_BACKS_UP;
@@ -123,7 +123,7 @@ void order_by_role(const struct loader *l, uint8_t *roles, domain_id *places, si
 	CLEANUP(vec_release) domain_list old_places = {0};
 	size_t next = 1;
 
-	while (next < n && order_of(l, roles[next - 1]) <= order_of(l, roles[next]))
+	while (next < n && order_of_role(l, roles[next - 1]) <= order_of_role(l, roles[next]))
 		next++;
 	if (next >= n)
 		return;
@@ -134,7 +134,7 @@ void order_by_role(const struct loader *l, uint8_t *roles, domain_id *places, si
 	next = 0;
 	for (enum role_order order = ROLE_LEADS; order <= ROLE_BACKS_UP; order++)
 		for (size_t i = 0; i < n; i++) {
-			if (order_of(l, old_roles.at[i]) != order)
+			if (order_of_role(l, old_roles.at[i]) != order)
 				continue;
 			if (places)
 				places[next] = old_places.at[i];

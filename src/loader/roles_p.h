@@ -30,6 +30,8 @@ uint8_t read_role(struct loader *l, struct scalar s);
 bool is_role_word(const char *word);
 /* Returns what a word such as "primary" says about the order of members. */
 enum role_order role_order(const char *word);
+/* The same for the role of a replica that has been read. */
+enum role_order order_of_role(const struct loader *l, uint8_t role);
 /*
  * Moves members that are called a primary to the front, and secondaries to the end. `places` can be
  * NULL.

@@ -340,8 +340,7 @@ static const char *how_to_settle_spread(struct loader *l, const struct service *
                                         const char *level)
 {
 	struct model *m = l->builder.model;
-	const uint32_t machines =
-		l->builder.rolesets.at[l->builder.shards.at[s->first_shard].roles].len;
+	const uint32_t machines = listed_members_of(&l->builder, s->first_shard).n;
 	const char *condition = offers_of(s)->spreads_if;
 	const char *slot = condition ? strstr(condition, "LEVEL") : NULL;
 	struct strbuf fix = {0};

@@ -69,12 +69,12 @@ static domain_id find_wide_replica(const struct builder *b, const struct service
 	const struct model *m = b->model;
 
 	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++) {
-		const struct roleset *set = &b->rolesets.at[b->shards.at[shard].roles];
+		const struct listed_members listed = listed_members_of(b, shard);
 
-		for (uint32_t i = 0; i < set->len; i++) {
-			const domain_id d = b->replicas.at[b->first_replica.at[shard] + i];
+		for (uint32_t i = 0; i < listed.n; i++) {
+			const domain_id d = listed.places[i];
 
-			if (outlives_machine(m, d) && set->roles[i] != ROLE_BACKUP &&
+			if (outlives_machine(m, d) && listed.roles[i] != ROLE_BACKUP &&
 			    !domain_is_machine_or_part(m, d))
 				return d;
 		}

@@ -25,20 +25,19 @@ static enum replica_layout layout_of(const struct builder *b, const struct servi
 	if (s->nshards != 1)
 		return s->nshards ? LAYOUT_OTHER : LAYOUT_WITHOUT_REPLICAS;
 	const struct model *m = b->model;
-	const struct roleset *set = &b->rolesets.at[b->shards.at[s->first_shard].roles];
-	const domain_id *places = b->replicas.at + b->first_replica.at[s->first_shard];
+	const struct listed_members listed = listed_members_of(b, s->first_shard);
 	const unsigned region = level_of_system(m, "region");
 	bool has_machine = false, has_other_region = false;
 	domain_id first = NO_DOMAIN;
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < set->len; i++) {
-		if (set->roles[i] == ROLE_BACKUP)
+	for (uint32_t i = 0; i < listed.n; i++) {
+		if (listed.roles[i] == ROLE_BACKUP)
 			continue;
 		if (!n++)
-			first = places[i];
-		has_machine |= domain_is_machine_or_part(m, places[i]);
-		has_other_region |= domain_at_level(m, places[i], region) !=
+			first = listed.places[i];
+		has_machine |= domain_is_machine_or_part(m, listed.places[i]);
+		has_other_region |= domain_at_level(m, listed.places[i], region) !=
 		                    domain_at_level(m, first, region);
 	}
 	if (n == 1)

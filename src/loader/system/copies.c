@@ -69,7 +69,7 @@ static bool read_factor(const struct system_use *u, struct factor *ret)
 static bool has_copies_in_each(const struct builder *b, uint32_t shard, uint8_t level, uint32_t n)
 {
 	const domain_id *places = b->replicas.at + b->first_replica.at[shard];
-	uint32_t len = b->rolesets.at[b->shards.at[shard].roles].len, here = n;
+	uint32_t len = listed_members_of(b, shard).n, here = n;
 
 	for (uint32_t i = 0; i < len && here == n; i++)
 		for (uint32_t k = here = 0; k < len; k++)
@@ -87,7 +87,7 @@ static void check_lists(const struct system_use *u, const struct factor *f)
 	uint8_t within = read_level(u, SYSTEM_COPIES_IN);
 
 	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++) {
-		uint32_t len = b->rolesets.at[b->shards.at[shard].roles].len;
+		uint32_t len = listed_members_of(b, shard).n;
 		str_id name = b->shards.at[shard].name;
 
 		if (len == f->n || has_copies_in_each(b, shard, within, f->n))
@@ -348,7 +348,7 @@ static uint32_t usual_number(const struct system_use *u)
 static bool all_vote(const struct listed_machines *x, const struct service *s)
 {
 	const struct builder *b = x->builder;
-	const uint8_t *roles = b->rolesets.at[b->shards.at[s->first_shard].roles].roles;
+	const uint8_t *roles = listed_members_of(b, s->first_shard).roles;
 	uint32_t i = 0;
 
 	while (i < x->n && roles[i] == ROLE_VOTER)
@@ -522,19 +522,19 @@ static struct copies usual_copies(const struct system_use *u, uint32_t usual,
 static bool check_roles(struct loader *l, const struct service *s, const struct factor *f)
 {
 	const struct builder *b = &l->builder;
-	const struct roleset *set = &b->rolesets.at[b->shards.at[s->first_shard].roles];
+	const struct listed_members listed = listed_members_of(b, s->first_shard);
 
 	for (uint32_t i = 0, n = count_listed_machines(b, s); i < n; i++) {
-		domain_id at = b->replicas.at[b->first_replica.at[s->first_shard] + i];
+		domain_id at = listed.places[i];
 
-		if (set->roles[i] == ROLE_VOTER)
+		if (listed.roles[i] == ROLE_VOTER)
 			continue;
 		const char *place = shown(l, place_name(b->model, at));
 		struct diag *d = s->default_roles.n ?
 		                     error_at(l, CLASHING_KEYS, f->pos, MSG_SETS_UNKNOWN, f->name,
 		                              f->value) :
 		                     error_at(l, CLASHING_KEYS, f->pos, MSG_COPIES_WITH_ROLE, f->name,
-		                              f->value, place, role_info[set->roles[i]].name);
+		                              f->value, place, role_info[listed.roles[i]].name);
 		add_hint(l, d, s->default_roles.n
 			? "list each shard's machines, as in 'shards: {s1: [%s, %s]}'"
 			: "with fewer copies than machines, all of them are voters; "

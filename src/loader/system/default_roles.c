@@ -202,23 +202,22 @@ static uint32_t complete_roles(struct loader *l, const struct role_meanings *mea
 {
 	struct builder *b = &l->builder;
 	const struct default_roles *d = &s->default_roles;
-	const struct roleset *set = &b->rolesets.at[b->shards.at[shard].roles];
-	const domain_id *places = b->replicas.at + b->first_replica.at[shard];
-	uint32_t len = set->len, usual = usual_voters(d), voters = 0, next = usual;
+	const struct listed_members listed = listed_members_of(b, shard);
+	uint32_t len = listed.n, usual = usual_voters(d), voters = 0, next = usual;
 	uint8_t roles[MAX_REPLICAS];
 	domain_id home = NO_DOMAIN;
 
 	for (uint32_t i = 0; i < len; i++) {
-		roles[i] = meanings->of[set->roles[i]];
+		roles[i] = meanings->of[listed.roles[i]];
 		voters += roles[i] == ROLE_VOTER;
 	}
 	bool in_sync = meanings->syncs_standby && usual > 1 && has_only_standbys(roles, len);
 	for (uint32_t i = 0; i < len && in_sync; i++)
-		roles[i] = set->roles[i] == ROLE_STANDBY ? ROLE_SECONDARY : roles[i];
+		roles[i] = listed.roles[i] == ROLE_STANDBY ? ROLE_SECONDARY : roles[i];
 	for (uint32_t i = 0; i < len; i++) {
-		domain_id at = domain_at_level(b->model, places[i], d->outside);
+		domain_id at = domain_at_level(b->model, listed.places[i], d->outside);
 
-		if (set->roles[i] == meanings->of_second_cluster && d->outside && home != NO_DOMAIN &&
+		if (listed.roles[i] == meanings->of_second_cluster && d->outside && home != NO_DOMAIN &&
 		    at != home)
 			roles[i] = ROLE_UNSET;
 		if (roles[i] == ROLE_UNSET && home == NO_DOMAIN) {
@@ -292,10 +291,9 @@ static void find_shard_members(const struct loader *l, uint32_t service, uint8_t
 			needs |= need->service == service;
 		for (uint32_t shard = s->first_shard; needs && shard < s->first_shard + s->nshards;
 		     shard++) {
-			const struct roleset *roles = &b->rolesets.at[b->shards.at[shard].roles];
-			for (uint32_t i = 0; i < roles->len; i++)
-				found[b->replicas.at[b->first_replica.at[shard] + i]] |=
-					roles->roles[i] == ROLE_STANDBY ? IS_STANDBY : IS_OTHER;
+			const struct listed_members listed = listed_members_of(b, shard);
+			for (uint32_t i = 0; i < listed.n; i++)
+				found[listed.places[i]] |= listed.roles[i] == ROLE_STANDBY ? IS_STANDBY : IS_OTHER;
 		}
 	}
 }

@@ -56,8 +56,7 @@ static void derive_members(const struct system_use *u, derive_fn *derive)
 
 static bool is_member(const struct system_use *u, uint8_t role)
 {
-	return role <= ROLE_UNSET ||
-	       !is_word_for_non_member(u, u->l->role_words.at[role - ROLE_UNSET - 1].text);
+	return role <= ROLE_UNSET || !is_word_for_non_member(u, role_word_of(u->l, role));
 }
 
 /* A list without any member keeps its first entry, and is reported because it has no voter. */

@@ -378,11 +378,6 @@ static void add_higher_factors(const struct system_use *u, const struct service_
 	}
 }
 
-static bool is_word_for_primary(const struct loader *l, uint8_t role)
-{
-	return role > ROLE_UNSET && l->role_words.at[role - ROLE_UNSET - 1].order == ROLE_LEADS;
-}
-
 static bool has_written_standby(const struct system_use *u, const struct service_draft *draft)
 {
 	if (!u->s->nshards)
@@ -391,7 +386,7 @@ static bool has_written_standby(const struct system_use *u, const struct service
 
 	ARRAY_EACH(role, written->roles, written->len)
 		if (*role != ROLE_UNSET && *role != ROLE_VOTER && *role != ROLE_BACKUP &&
-		    !is_word_for_primary(u->l, *role))
+		    order_of_role(u->l, *role) != ROLE_LEADS)
 			return true;
 	return false;
 }

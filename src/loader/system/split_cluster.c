@@ -41,16 +41,17 @@ struct node_list {
 /* Reads the only shard of the service. Returns false if it has other roles than these two. */
 static bool read_nodes(const struct builder *b, const struct service *s, struct node_list *ret)
 {
-	const struct roleset *set = &b->rolesets.at[b->shards.at[s->first_shard].roles];
-	const domain_id *places = b->replicas.at + b->first_replica.at[s->first_shard];
+	const struct listed_members listed = listed_members_of(b, s->first_shard);
 
-	ret->n = set->len;
+	ret->n = listed.n;
 	ret->nmasters = 0;
-	for (uint32_t i = 0; i < set->len; i++) {
-		struct listed_node node = {.place = places[i], .host = domain_machine(b->model, places[i]),
-		                           .first = i, .is_master = set->roles[i] == ROLE_VOTER};
+	for (uint32_t i = 0; i < listed.n; i++) {
+		struct listed_node node = {.place = listed.places[i],
+		                           .host = domain_machine(b->model, listed.places[i]),
+		                           .first = i,
+		                           .is_master = listed.roles[i] == ROLE_VOTER};
 
-		if (!node.is_master && set->roles[i] != ROLE_STANDBY)
+		if (!node.is_master && listed.roles[i] != ROLE_STANDBY)
 			return false;
 		for (uint32_t k = 0; k < i; k++)
 			if (ret->nodes[k].host == node.host) {
@@ -221,8 +222,7 @@ static uint32_t read_copies(const struct parameter *factor)
 
 static bool is_named_replica(const struct loader *l, uint8_t role)
 {
-	return role == ROLE_STANDBY ||
-	       (role > ROLE_UNSET && l->role_words.at[role - ROLE_UNSET - 1].order == ROLE_FOLLOWS);
+	return role == ROLE_STANDBY || order_of_role(l, role) == ROLE_FOLLOWS;
 }
 
 void name_masters(const struct system_use *u)

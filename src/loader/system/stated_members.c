@@ -6,9 +6,7 @@
 /* Returns the index of the first voter, or 0. A tiebreaker can be listed before it. */
 static uint32_t first_voter(struct listed_members listed)
 {
-	const uint8_t *voter = memchr(listed.roles, ROLE_VOTER, listed.n);
-
-	return voter ? (uint32_t)(voter - listed.roles) : 0;
+	return leading_position(listed.roles, listed.n);
 }
 
 /* Returns the widest level that separates the members which acknowledge writes, or 0. */
@@ -39,9 +37,7 @@ static uint8_t written_role(const struct loader *l, const struct service_draft *
 /* Returns whether a written role, such as "secondary", leaves the choice to the system. */
 static bool leaves_role_open(const struct loader *l, uint8_t written)
 {
-	return written == ROLE_UNSET ||
-	       (written > ROLE_UNSET &&
-	        l->role_words.at[written - ROLE_UNSET - 1].order == ROLE_FOLLOWS);
+	return written == ROLE_UNSET || order_of_role(l, written) == ROLE_FOLLOWS;
 }
 
 static bool follows_without_vote(uint8_t role)

@@ -40,15 +40,15 @@ static bool has_replicas_together(const struct builder *b, const struct service 
                                   uint32_t n)
 {
 	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++) {
-		const struct roleset *set = &b->rolesets.at[b->shards.at[shard].roles];
-		const domain_id *places = b->replicas.at + b->first_replica.at[shard];
+		const struct listed_members listed = listed_members_of(b, shard);
 
-		for (uint32_t i = 0; i + n <= set->len; i++) {
-			const domain_id site = domain_at_level(b->model, places[i], level);
+		for (uint32_t i = 0; i + n <= listed.n; i++) {
+			const domain_id site = domain_at_level(b->model, listed.places[i], level);
 			uint32_t here = 0;
 
-			for (uint32_t k = i; k < set->len && site != NO_DOMAIN; k++)
-				here += set->roles[k] != ROLE_BACKUP && domain_contains(b->model, site, places[k]);
+			for (uint32_t k = i; k < listed.n && site != NO_DOMAIN; k++)
+				here += listed.roles[k] != ROLE_BACKUP &&
+				        domain_contains(b->model, site, listed.places[k]);
 			if (here >= n)
 				return true;
 		}

@@ -253,7 +253,7 @@ static void add_possible_level(const struct system_use *u, const struct service_
 	const unsigned level = possible_level_above(l, p, u->s);
 
 	if (!level || count_domains_above(&l->builder, u->s, level, 3, false) * 2 >
-	                  l->builder.rolesets.at[l->builder.shards.at[u->s->first_shard].roles].len)
+	                  listed_members_of(&l->builder, u->s->first_shard).n)
 		return;
 	const char *name = level_label(m, level);
 	struct unknown d = system_unknown(l, u->system, NO_SERVICE, p->name);

@@ -79,19 +79,18 @@ static domain_id zone_of(const struct model *m, domain_id d)
 static enum zone_count count_listed_zones(const struct builder *b, const struct service *s)
 {
 	const struct model *m = b->model;
-	const struct roleset *set = &b->rolesets.at[b->shards.at[s->first_shard].roles];
-	const domain_id *places = b->replicas.at + b->first_replica.at[s->first_shard];
-	const domain_id first = zone_of(m, places[0]);
+	const struct listed_members listed = listed_members_of(b, s->first_shard);
+	const domain_id first = zone_of(m, listed.places[0]);
 	enum zone_count count = ZONES_ONE;
 
 	if (first == NO_DOMAIN)
 		return ZONES_UNSTATED;
-	for (uint32_t i = 1; i < set->len; i++) {
-		const domain_id zone = zone_of(m, places[i]);
+	for (uint32_t i = 1; i < listed.n; i++) {
+		const domain_id zone = zone_of(m, listed.places[i]);
 
-		if (zone == first || !domain_contains(m, m->domains[first].parent, places[i]))
+		if (zone == first || !domain_contains(m, m->domains[first].parent, listed.places[i]))
 			continue;
-		if (set->roles[i] == ROLE_UNSET || set->roles[i] == ROLE_VOTER)
+		if (listed.roles[i] == ROLE_UNSET || listed.roles[i] == ROLE_VOTER)
 			return ZONES_SEVERAL;
 		count = ZONES_UNSTATED;
 	}
