@@ -49,6 +49,8 @@ bool path_leads_outside(const char *path, const char *root);
  * result.
  */
 char *path_simplified(const char *path);
+/* Returns whether a part of the path is "..". */
+bool path_has_parent_part(const char *path);
 /* Returns the length of the common end of both paths. A renamed directory keeps the names in it. */
 size_t path_common_end(const char *a, const char *b);
 

@@ -33,6 +33,8 @@ void sb_vaddf(struct strbuf *sb, const char *fmt, va_list ap);
  * conversion without the percent sign: "d", "u", "zu" or "jd".
  */
 intmax_t sb_next_integer(const char *type, va_list *ap);
+/* Adds a text with `value` in the place of each `mark`. */
+void sb_add_replaced(struct strbuf *sb, const char *text, const char *mark, const char *value);
 void sb_add_base64(struct strbuf *sb, const char *data, size_t len);
 void sb_repeat(struct strbuf *sb, const char *text, size_t times);
 static inline void sb_clear(struct strbuf *sb)

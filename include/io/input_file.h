@@ -33,4 +33,7 @@ void input_file_return(struct source *file, const char *path);
 /* Like input_file_read, for a file that applies to several placements and is read for each. */
 bool input_file_read_shared(struct source *ret, const char *path, const char **ret_why);
 
+/* Returns whether a file can be read and passes a test. A pipe can be read again afterward. */
+bool input_file_passes(const char *path, bool (*test)(const struct source *));
+
 #endif

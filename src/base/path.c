@@ -131,6 +131,14 @@ const char *path_file_name(const char *path)
 	return slash ? slash + 1 : path;
 }
 
+bool path_has_parent_part(const char *path)
+{
+	for (const char *at = path; (at = strstr(at, "..")); at += 2)
+		if ((at == path || at[-1] == '/') && (!at[2] || at[2] == '/'))
+			return true;
+	return false;
+}
+
 size_t path_common_end(const char *a, const char *b)
 {
 	size_t i = strlen(a), j = strlen(b), n = 0;

@@ -91,6 +91,15 @@ void sb_add_base64(struct strbuf *sb, const char *data, size_t len)
 	}
 }
 
+void sb_add_replaced(struct strbuf *sb, const char *text, const char *mark, const char *value)
+{
+	for (const char *at; (at = strstr(text, mark)); text = at + strlen(mark)) {
+		sb_addn(sb, text, (size_t)(at - text));
+		sb_add(sb, value);
+	}
+	sb_add(sb, text);
+}
+
 void sb_repeat(struct strbuf *sb, const char *text, size_t times)
 {
 	size_t len = strlen(text);

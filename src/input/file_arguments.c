@@ -21,17 +21,15 @@ bool argument_is_action(const char *word)
 	return v < VERBS;
 }
 
+static bool is_export_or_setting(const struct source *source)
+{
+	return (load_is_export(source) && !manifest_is_recognized(source, false)) ||
+	       setting_output_is_known(source->text, source->len);
+}
+
 bool argument_is_export(const char *path)
 {
-	struct source source;
-	const char *why;
-
-	if (!input_file_read(&source, path, &why))
-		return false;
-	bool is = (load_is_export(&source) && !manifest_is_recognized(&source, false)) ||
-	          setting_output_is_known(source.text, source.len);
-	input_file_return(&source, path);
-	return is;
+	return input_file_passes(path, is_export_or_setting);
 }
 
 static bool reads_as_manifest(const char *path, bool any_kind)
@@ -72,29 +70,20 @@ bool argument_is_manifest(const char *path, bool any_kind)
 	                                  starts_as_manifest(path, any_kind);
 }
 
+static bool is_custom_workload(const struct source *source)
+{
+	return manifest_has_custom_workload(source) && !load_is_export(source);
+}
+
 bool argument_is_custom_workload(const char *path)
 {
-	struct source source;
-	const char *why;
-
-	if (!argument_is_manifest(path, true) || !input_file_read(&source, path, &why))
-		return false;
-	bool is = manifest_has_custom_workload(&source) && !load_is_export(&source);
-	input_file_return(&source, path);
-	return is;
+	return argument_is_manifest(path, true) && input_file_passes(path, is_custom_workload);
 }
 
 /* Alone, and among the unrelated files of `check`, such a list is a manifest. */
 static bool is_list_for_pods(const char *path)
 {
-	struct source source;
-	const char *why;
-
-	if (!input_file_read(&source, path, &why))
-		return false;
-	bool is = manifest_adds_to_exported_pods(&source);
-	input_file_return(&source, path);
-	return is;
+	return input_file_passes(path, manifest_adds_to_exported_pods);
 }
 
 bool argument_continues_exports(const char *path)

@@ -173,16 +173,14 @@ void inputs_note_skipped(struct inputs *in)
 		note_no_placements(in, *path);
 }
 
+static bool is_setting_output(const struct source *source)
+{
+	return !load_is_placement_file(source) && setting_output_is_known(source->text, source->len);
+}
+
 static bool is_setting_file(const struct input *input)
 {
-	struct source source;
-	const char *why;
-
-	if (!input->named_by_user || !input_file_read(&source, input->path, &why))
-		return false;
-	bool is = !load_is_placement_file(&source) && setting_output_is_known(source.text, source.len);
-	input_file_return(&source, input->path);
-	return is;
+	return input->named_by_user && input_file_passes(input->path, is_setting_output);
 }
 
 /* Removes the output of settings from the inputs, and adds it to the placement files. */

@@ -52,12 +52,7 @@ static int read_nodes_file(struct manifest_nodes *n, const struct input_request 
 /* Settings of a repository can only name files below their own directory. */
 static bool is_below(const char *path)
 {
-	if (*path == '/')
-		return false;
-	for (const char *at = path; *at; at += strcspn(at, "/"), at += strspn(at, "/"))
-		if (!strncmp(at, "..", 2) && (!at[2] || at[2] == '/'))
-			return false;
-	return true;
+	return *path != '/' && !path_has_parent_part(path);
 }
 
 /* As manifest_nodes_read, but EXIT_IO comes with `n->unread` instead of a message. */

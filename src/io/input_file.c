@@ -85,6 +85,19 @@ void input_file_return(struct source *file, const char *path)
 	*file = (struct source){0};
 }
 
+bool input_file_passes(const char *path, bool (*test)(const struct source *))
+{
+	struct source source;
+	const char *why;
+
+	if (!input_file_read(&source, path, &why))
+		return false;
+	const bool passes = test(&source);
+
+	input_file_return(&source, path);
+	return passes;
+}
+
 bool input_file_read_shared(struct source *ret, const char *path, const char **ret_why)
 {
 	struct source file;

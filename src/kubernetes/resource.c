@@ -103,7 +103,7 @@ void add_other_pods(const struct resource *r, const struct yaml_node *pod)
 		return;
 	o.owner = owner_of(r);
 	o.pods = count_pods_of(r, o.owner);
-	o.rules.labels = read_labels(&r->m->arena, yaml_path(pod, "metadata.labels"), NULL);
+	o.rules.labels = read_labels(&r->m->arena, yaml_path(pod, "metadata.labels"));
 	if (o.owner == OWNER_JOB) { /* Kubernetes adds these */
 		o.rules.labels = label_new(&r->m->arena, "job-name", r->name, o.rules.labels);
 		o.rules.labels = label_new(&r->m->arena, JOB_LABEL, r->name, o.rules.labels);

@@ -82,15 +82,6 @@ static bool leads_above_root(const char *written, size_t depth)
 	return false;
 }
 
-/* Returns whether a part of the path is "..". */
-static bool has_parent_part(const char *written)
-{
-	for (const char *at = written; (at = strstr(at, "..")); at += 2)
-		if ((at == written || at[-1] == '/') && (!at[2] || at[2] == '/'))
-			return true;
-	return false;
-}
-
 /* Opens a path below a directory, and closes the directory. Fails at symbolic links. */
 static int open_below(int directory, const char *path)
 {
@@ -307,7 +298,7 @@ const struct source *find_file(struct loader *l, const struct source *parent,
 	while (known < n &&
 	       (all[known].parent != parent->file || strcmp(all[known].written, written.text) != 0))
 		known++;
-	if (export && has_parent_part(written.text))
+	if (export && path_has_parent_part(written.text))
 		report_not_included(&a, MSG_PARENT_DIRECTORY);
 	else if (known < n)
 		return source_file(l->source, all[known].number);

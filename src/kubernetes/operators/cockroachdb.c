@@ -43,8 +43,7 @@ void read_cockroach(const struct resource *r)
 		return;
 	}
 	struct workload *w = add_workload(r, r->name, nodes, 3);
-	w->rules.labels =
-		with_labels(r, pairs, read_labels(a, yaml_get(r->spec, "additionalLabels"), NULL));
+	w->rules.labels = with_labels(r, pairs, read_labels(a, yaml_get(r->spec, "additionalLabels")));
 	w->selector = selector_for(r, pairs, 3);
 	read_pod_rules(a, r->spec, &w->rules);
 	set_requests(r, w, r->spec);

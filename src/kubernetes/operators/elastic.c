@@ -62,7 +62,7 @@ static void read_elastic_set(const struct resource *r, const struct yaml_node *s
 	struct workload *w = add_workload(r, name, yaml_get(set, "count"), 0);
 
 	w->rules.labels = with_labels(
-		r, pairs, read_labels(&r->m->arena, yaml_path(template, "metadata.labels"), NULL));
+		r, pairs, read_labels(&r->m->arena, yaml_path(template, "metadata.labels")));
 	w->selector = selector_for(r, pairs, 2);
 	read_pod_rules(&r->m->arena, yaml_get(template, "spec"), &w->rules);
 	if (!yaml_path(template, "spec.affinity"))

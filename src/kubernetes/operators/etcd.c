@@ -16,8 +16,7 @@ void read_aenix_etcd(const struct resource *r)
 	struct arena *a = &r->m->arena;
 	struct workload *w = add_workload(r, r->name, yaml_get(r->spec, "replicas"), 3);
 
-	w->rules.labels =
-		with_labels(r, pairs, read_labels(a, yaml_path(template, "metadata.labels"), NULL));
+	w->rules.labels = with_labels(r, pairs, read_labels(a, yaml_path(template, "metadata.labels")));
 	w->selector = selector_for(r, pairs, 3);
 	read_pod_rules(a, yaml_get(template, "spec"), &w->rules);
 	set_requests(r, w, yaml_get(template, "spec"));

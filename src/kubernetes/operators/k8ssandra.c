@@ -14,8 +14,8 @@ static void tie_racks(const struct resource *r, struct workload *w, const struct
 	const char *key = NULL;
 
 	YAML_EACH(rack, racks) {
-		const struct label *labels =
-			read_labels(&r->m->arena, yaml_get(rack, "nodeAffinityLabels"), NULL);
+		const struct label *labels = read_labels(&r->m->arena,
+		                                         yaml_get(rack, "nodeAffinityLabels"));
 
 		if (!labels || labels->next || (key && strcmp(key, labels->key) != 0))
 			return;

@@ -89,7 +89,7 @@ static void read_pool(const struct resource *r, const struct yaml_node *pool, co
 	struct workload *w =
 		add_workload(r, arena_printf(a, "%s-%s", r->name, pool_name), yaml_get(pool, "servers"), 0);
 
-	w->rules.labels = with_labels(r, pairs, read_labels(a, yaml_get(pool, "labels"), NULL));
+	w->rules.labels = with_labels(r, pairs, read_labels(a, yaml_get(pool, "labels")));
 	w->rules.revision_label = STATEFUL_REVISION;
 	w->selector = selector_for(r, pairs, 2);
 	w->claims = claim ? list_of(a, claim) : NULL;

@@ -20,8 +20,8 @@ void read_rabbitmq(const struct resource *r)
 	struct arena *a = &r->m->arena;
 	struct workload *w = add_workload(r, arena_printf(a, "%s-server", r->name), replicas, 1);
 
-	w->rules.labels =
-		with_labels(r, pairs, read_labels(a, yaml_path(set, "template.metadata.labels"), NULL));
+	w->rules.labels = with_labels(r, pairs,
+	                              read_labels(a, yaml_path(set, "template.metadata.labels")));
 	w->selector = selector_for(r, pairs, 1);
 	read_pod_rules(a, yaml_path(set, "template.spec"), &w->rules);
 	read_affinity(a, yaml_get(r->spec, "affinity"), &w->rules);

@@ -37,7 +37,7 @@ static const struct label *kafka_labels(const struct resource *r, const char *cl
 	};
 
 	return with_labels(r, pairs,
-	                   read_labels(&r->m->arena, yaml_path(template, "pod.metadata.labels"), NULL));
+	                   read_labels(&r->m->arena, yaml_path(template, "pod.metadata.labels")));
 }
 
 /* With racks, nodes must have the label, and brokers prefer different racks. */

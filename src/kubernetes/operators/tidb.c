@@ -73,7 +73,7 @@ static void read_part(const struct resource *r, size_t number)
 	if (!yaml_text(replicas))
 		return;
 	struct workload *w = add_workload(r, arena_printf(a, "%s-%s", r->name, name), replicas, 0);
-	w->rules.labels = with_labels(r, pairs, read_labels(a, yaml_get(part, "labels"), NULL));
+	w->rules.labels = with_labels(r, pairs, read_labels(a, yaml_get(part, "labels")));
 	w->selector = selector_for(r, pairs, 2);
 	w->rules.node_selector = read_label_selector(a, find_value(r, part, "nodeSelector"));
 	read_affinity(a, find_value(r, part, "affinity"), &w->rules);

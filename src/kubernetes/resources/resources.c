@@ -119,7 +119,7 @@ static void read_pod_template(const struct resource *r)
 
 	w->rules.revision_label = revision_label_of(r->kind);
 	w->rules.node_name = node_name && *node_name ? node_name : NULL;
-	w->rules.labels = read_labels(&m->arena, yaml_path(template, "metadata.labels"), NULL);
+	w->rules.labels = read_labels(&m->arena, yaml_path(template, "metadata.labels"));
 	w->selector = selector ? read_selector(&m->arena, selector) :
 		read_label_selector(&m->arena, yaml_path(template, "metadata.labels"));
 	read_pod_rules(&m->arena, yaml_get(template, "spec"), &w->rules);
@@ -149,7 +149,7 @@ void read_daemon_set(const struct resource *r)
 	struct arena *a = &r->m->arena;
 	struct daemon_set d = {
 		.name = r->name,
-		.rules = {.labels = read_labels(a, yaml_path(template, "metadata.labels"), NULL),
+		.rules = {.labels = read_labels(a, yaml_path(template, "metadata.labels")),
 	              .namespace = r->namespace},
 		.requested_in = spec,
 		.names_no_namespace = r->names_no_namespace,
@@ -347,7 +347,7 @@ static void read_resource(struct resource *r)
 	r->names_no_namespace = !namespace || !*namespace;
 	r->namespace = r->names_no_namespace ? "default" : namespace;
 	r->spec = yaml_get(r->node, "spec");
-	r->labels = read_labels(&r->m->arena, yaml_path(r->node, "metadata.labels"), NULL);
+	r->labels = read_labels(&r->m->arena, yaml_path(r->node, "metadata.labels"));
 	add_origin(r);
 	for (size_t i = 0; i < COUNT_OF(kinds); i++)
 		if (!strcmp(r->kind, kinds[i].kind) && !strcmp(r->group, kinds[i].group)) {

@@ -123,7 +123,7 @@ static void read_pod(struct resource *r)
 		pod.workload = table_find_or_add(&m->running_kinds, hash_pod(r, owner, &pod),
 		                                 (uint32_t)m->workloads.len);
 		if (pod.workload == m->workloads.len) {
-			r->labels = read_labels(&m->arena, yaml_get(metadata, "labels"), NULL);
+			r->labels = read_labels(&m->arena, yaml_get(metadata, "labels"));
 			add_kind(r, owner, &pod);
 		}
 		m->workloads.at[pod.workload].result.replicas++;

@@ -9,16 +9,15 @@
 
 /* ---- labels ---- */
 
-const struct label *read_labels(struct arena *a, const struct yaml_node *mapping,
-                                const struct label *rest)
+const struct label *read_labels(struct arena *a, const struct yaml_node *mapping)
 {
-	const struct label *first = rest, **end = &first;
+	const struct label *first = NULL, **end = &first;
 
 	YAML_EACH(key, mapping)
 		if (yaml_text(key) && yaml_text(yaml_value_of(key))) {
 			struct label *label = arena_alloc(a, sizeof(*label));
 
-			*label = (struct label){key->text, key->value->text, rest};
+			*label = (struct label){key->text, key->value->text, NULL};
 			*end = label;
 			end = &label->next;
 		}
@@ -42,10 +41,9 @@ static const char *const *read_values(struct arena *a, const struct yaml_node *l
 	return values;
 }
 
-struct match_expression *read_expressions(struct arena *a, const struct yaml_node *list,
-                                          struct match_expression *rest)
+struct match_expression *read_expressions(struct arena *a, const struct yaml_node *list)
 {
-	struct match_expression *first = rest, **end = &first;
+	struct match_expression *first = NULL, **end = &first;
 
 	YAML_EACH(item, list) {
 		const char *key = yaml_text(yaml_get(item, "key"));
@@ -53,7 +51,10 @@ struct match_expression *read_expressions(struct arena *a, const struct yaml_nod
 		const enum match_operator op = match_operator_named(yaml_text(yaml_get(item, "operator")));
 
 		*e = (struct match_expression){
-			key ? key : "", op, read_values(a, yaml_get(item, "values")), rest,
+			key ? key : "",
+			op,
+			read_values(a, yaml_get(item, "values")),
+			NULL,
 		};
 		*end = e;
 		end = &e->next;
@@ -66,7 +67,7 @@ static struct match_expression *read_equalities(struct arena *a, const struct ya
 {
 	struct match_expression *first = rest, **end = &first;
 
-	for (const struct label *l = read_labels(a, labels, NULL); l; l = l->next) {
+	for (const struct label *l = read_labels(a, labels); l; l = l->next) {
 		struct match_expression *e = match_expression_equality(a, l->key, l->value, rest);
 
 		*end = e;
@@ -82,7 +83,7 @@ struct selector read_label_selector(struct arena *a, const struct yaml_node *lab
 
 struct selector read_selector(struct arena *a, const struct yaml_node *node)
 {
-	struct match_expression *rest = read_expressions(a, yaml_get(node, "matchExpressions"), NULL);
+	struct match_expression *rest = read_expressions(a, yaml_get(node, "matchExpressions"));
 
 	return (struct selector){
 		.missing = !node || node->kind != YAML_MAPPING,

@@ -14,17 +14,15 @@
 #include "kubernetes/pods/labels.h"
 #include "yaml/tree.h"
 
-/* Adds the labels of a mapping before `rest`. */
-const struct label *read_labels(struct arena *a, const struct yaml_node *mapping,
-                                const struct label *rest);
+/* Returns the labels of a mapping, in its order. */
+const struct label *read_labels(struct arena *a, const struct yaml_node *mapping);
 
 /* A label selector: matchLabels and matchExpressions. */
 struct selector read_selector(struct arena *a, const struct yaml_node *node);
 /* The same from a mapping of labels, such as nodeSelector. */
 struct selector read_label_selector(struct arena *a, const struct yaml_node *labels);
-/* A list of expressions, added before `rest`. */
-struct match_expression *read_expressions(struct arena *a, const struct yaml_node *list,
-                                          struct match_expression *rest);
+/* Reads a list of expressions. */
+struct match_expression *read_expressions(struct arena *a, const struct yaml_node *list);
 /* Adds a selector as a manifest has it: "{matchLabels: {app: etcd, tier: store}}". */
 void sb_add_selector_yaml(struct strbuf *sb, const struct selector *s);
 /*

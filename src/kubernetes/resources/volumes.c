@@ -98,8 +98,7 @@ static struct node_term *read_topology_terms(struct manifests *m, const struct y
 	YAML_EACH(item, list) {
 		struct node_term term = {.next = terms};
 
-		term.labels.first =
-			read_expressions(&m->arena, yaml_get(item, "matchLabelExpressions"), NULL);
+		term.labels.first = read_expressions(&m->arena, yaml_get(item, "matchLabelExpressions"));
 		for (struct match_expression *e = term.labels.first; e; e = e->next) {
 			e->key = known_key(m->cluster, e->key);
 			e->operator = MATCH_IN;

@@ -245,12 +245,14 @@ static void add_node(struct cluster *c, const struct yaml_node *resource,
 
 	if (!name || c->nodes.len == MAX_CLUSTER_NODES)
 		return;
-	vec_push(&c->nodes, (struct cluster_node){
-		.name = name,
-		.labels = read_labels(&c->arena, yaml_path(resource, "metadata.labels"), NULL),
-		.taints = read_taints(&c->arena, yaml_get(resource, "spec")),
-		.allocatable = read_allocatable(amounts, status), .is_down = is_down(status),
-	});
+	vec_push(&c->nodes,
+	         (struct cluster_node){
+				 .name = name,
+				 .labels = read_labels(&c->arena, yaml_path(resource, "metadata.labels")),
+				 .taints = read_taints(&c->arena, yaml_get(resource, "spec")),
+				 .allocatable = read_allocatable(amounts, status),
+				 .is_down = is_down(status),
+			 });
 	const struct quantity *allocatable = c->nodes.at[c->nodes.len - 1].allocatable;
 	if (!allocatable)
 		return;

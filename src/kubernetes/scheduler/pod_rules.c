@@ -207,8 +207,8 @@ void read_node_affinity(struct arena *a, const struct yaml_node *affinity, struc
 
 	YAML_EACH(t, terms) {
 		struct node_term term = {
-			.labels = {.first = read_expressions(a, yaml_get(t, "matchExpressions"), NULL)},
-			.fields = {.first = read_expressions(a, yaml_get(t, "matchFields"), NULL)},
+			.labels = {.first = read_expressions(a, yaml_get(t, "matchExpressions"))},
+			.fields = {.first = read_expressions(a, yaml_get(t, "matchFields"))},
 			.next = ret->node_terms,
 		};
 

@@ -182,19 +182,14 @@ static void report_value(struct loader *l, const parameter_list *params, const s
 static void apply_consequence(struct loader *l, parameter_list *params, struct layer *layer,
                               const struct parameter *by, const struct choice *c)
 {
-	CLEANUP(sb_release) struct strbuf sb = {0};
 	const char *text = c->text, *own = by->value.text, *why;
 	duration d, plain;
 
 	if (!strcmp(text, setting_value) && !duration_parse(own, &plain, &why) &&
 	    setting_read_duration(own, by->unit, &d))
 		own = arena_printf(&l->arena, "%" PRId64 "us", d);
-	for (const char *at; (at = strstr(text, setting_value)); text = at + strlen(setting_value)) {
-		sb_addn(&sb, text, (size_t)(at - text));
-		sb_add(&sb, own);
-	}
-	sb_add(&sb, text);
-	struct scalar value = {arena_strdup(&l->arena, sb_text(&sb)), by->value.pos};
+	struct scalar value = {TEXT(&l->arena, sb_add_replaced, text, setting_value, own),
+	                       by->value.pos};
 	for (int i = 0; i <= SYSTEM_REPAIR; i++)
 		if (!strcmp(c->name, system_field_names[i])) {
 			layer->fields[i] = value;

@@ -56,18 +56,13 @@ static const char *with_unit(struct loader *l, const char *text, const char *uni
 static const char *alias_value(struct loader *l, const struct parameter_alias *a,
                                const char *written)
 {
-	static const char mark[] = "$value";
 	CLEANUP(sb_release) struct strbuf sb = {0}, number = {0};
-	const char *text = a->value, *why;
+	const char *why;
 	size_t prefix = a->prefix ? strlen(a->prefix) : 0;
 
 	if (prefix && !ascii_ncasecmp(written, a->prefix, prefix))
 		written += prefix;
-	for (const char *at; (at = strstr(text, mark)); text = at + strlen(mark)) {
-		sb_addn(&sb, text, (size_t)(at - text));
-		sb_add(&sb, written);
-	}
-	sb_add(&sb, text);
+	sb_add_replaced(&sb, a->value, "$value", written);
 	if (formula_is_in_text(sb_text(&sb)) && is_whole_number(written) &&
 	    sb_add_formulas(&number, sb_text(&sb), NULL, &l->arena, &why))
 		return arena_strdup(&l->arena, sb_text(&number));
