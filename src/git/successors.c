@@ -21,9 +21,9 @@ static bool may_be_part_of(const char *added, const char *path)
 	       !strstr(added, "/.");
 }
 
-/* Runs a command with --name-status. If it removes the file, lists its heirs and returns true. */
-static bool list_heirs(struct successor_search *s, const char *const *arguments, const char *path,
-                       word_list *ret)
+/* Runs a command with --name-status. Returns whether it removes the file, with its new paths. */
+static bool list_new_paths(struct successor_search *s, const char *const *arguments,
+                           const char *path, word_list *ret)
 {
 	CLEANUP(vec_release) word_list words = {0};
 	bool is_removed = false;
@@ -45,13 +45,13 @@ static bool list_heirs(struct successor_search *s, const char *const *arguments,
 }
 
 /* Looks in the index, in the file's last commit, and among the files that git doesn't track. */
-static bool find_heirs(struct successor_search *s, const char *path, word_list *ret)
+static bool find_new_paths(struct successor_search *s, const char *path, word_list *ret)
 {
 	const char *const staged[] = {"diff-index",    "--cached", "-M", "-z",
 	                              "--name-status", "HEAD",     "--", NULL};
 	CLEANUP(vec_release) word_list last = {0};
 
-	if (list_heirs(s, staged, path, ret))
+	if (list_new_paths(s, staged, path, ret))
 		return true;
 	git_list(&s->repository, (const char *[]){"rev-list", "-1", "HEAD", "--", path, NULL}, s->arena,
 	         &last);
@@ -61,7 +61,7 @@ static bool find_heirs(struct successor_search *s, const char *path, word_list *
 	const char *const committed[] = {"diff-tree",      "-r",   "-m", "-M", "-z", "--name-status",
 	                                 "--no-commit-id", commit, NULL};
 
-	if (list_heirs(s, committed, path, ret))
+	if (list_new_paths(s, committed, path, ret))
 		return true;
 	git_list(&s->repository,
 	         (const char *[]){"ls-files", "-z", "--others", "--exclude-standard", NULL}, s->arena,
@@ -72,18 +72,18 @@ static bool find_heirs(struct successor_search *s, const char *path, word_list *
 
 static bool follow_file(struct successor_search *s, const char *path)
 {
-	CLEANUP(vec_release) word_list heirs = {0};
+	CLEANUP(vec_release) word_list new_paths = {0};
 	struct stat st;
 
-	if (s->followed++ >= MAX_FOLLOWED || !find_heirs(s, path, &heirs))
+	if (s->followed++ >= MAX_FOLLOWED || !find_new_paths(s, path, &new_paths))
 		return false;
-	VEC_EACH(heir, &heirs) {
-		const char *whole = arena_printf(s->arena, "%s/%s", s->repository.top, *heir);
+	VEC_EACH(new_path, &new_paths) {
+		const char *whole = arena_printf(s->arena, "%s/%s", s->repository.top, *new_path);
 
 		if (lstat(whole, &st) == 0)
 			vec_push(s->ret, whole);
 		else
-			follow_file(s, *heir);
+			follow_file(s, *new_path);
 	}
 	return true;
 }

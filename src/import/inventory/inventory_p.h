@@ -147,6 +147,9 @@ static inline bool has_two_samples(const struct inventory *inv)
 	return inv->options.live && inv->options.live->earlier_sample;
 }
 
+/* Returns the machine that remains of `machine` after inv_join_machines() with `same`. */
+uint32_t kept_machine(const uint32_t *same, uint32_t machine);
+
 /* Returns the label of a machine for a level, or NULL. */
 static inline struct found_label *find_machine_label(struct inventory *inv, uint32_t machine,
                                                      uint32_t level)

@@ -11,24 +11,24 @@ uint32_t *inv_new_machine_map(const struct reader *r)
 	return map;
 }
 
-static uint32_t kept_machine(const uint32_t *same, uint32_t machine)
+uint32_t kept_machine(const uint32_t *same, uint32_t machine)
 {
 	while (machine != NOTHING && same[machine] != NOTHING)
 		machine = same[machine];
 	return machine;
 }
 
-static void hand_over(struct reader *r, uint32_t machine, uint32_t heir)
+static void hand_over(struct reader *r, uint32_t machine, uint32_t kept)
 {
 	struct inventory *inv = r->inv;
-	struct found_machine *from = &inv->machines.at[machine], *to = &inv->machines.at[heir];
+	struct found_machine *from = &inv->machines.at[machine], *to = &inv->machines.at[kept];
 
 	for (uint32_t l = from->labels; l != NOTHING; l = inv->labels.at[l].next)
-		if (!find_machine_label(inv, heir, inv->labels.at[l].level))
-			add_machine_label(inv, heir, inv->labels.at[l]);
-	inv_add_id(r, heir, slice_of(from->name));
+		if (!find_machine_label(inv, kept, inv->labels.at[l].level))
+			add_machine_label(inv, kept, inv->labels.at[l]);
+	inv_add_id(r, kept, slice_of(from->name));
 	if (from->address)
-		inv_add_id(r, heir, slice_of(from->address));
+		inv_add_id(r, kept, slice_of(from->address));
 	to->flags |= from->flags;
 	to->up_for |= from->up_for;
 	to->host = to->host ? to->host : from->host;

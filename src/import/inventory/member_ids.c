@@ -27,13 +27,6 @@ void inv_identify_member(struct reader *r, struct slice id, struct slice address
 
 /* ---- one ID with two names ---- */
 
-static uint32_t find_heir(const uint32_t *same, uint32_t machine)
-{
-	while (same[machine] != NOTHING)
-		machine = same[machine];
-	return machine;
-}
-
 static bool is_gone(const struct inventory *inv, uint32_t machine)
 {
 	return inv->machines.at[machine].flags & FOUND_FORGOTTEN;
@@ -52,13 +45,13 @@ static void join_equal_ids(struct inventory *inv)
 			continue;
 		const uint32_t known = table_find_or_add(&first, hash_pair(s->member, s->source),
 		                                         s->machine);
-		const uint32_t heir = find_heir(same, known), other = find_heir(same, s->machine);
+		const uint32_t kept = kept_machine(same, known), other = kept_machine(same, s->machine);
 
-		if (heir == other)
+		if (kept == other)
 			continue;
-		same[other] = heir;
+		same[other] = kept;
 		if (inv->machines.at[other].host)
-			inv_add_id(&r, heir, slice_of(inv->machines.at[other].host));
+			inv_add_id(&r, kept, slice_of(inv->machines.at[other].host));
 		has_any = true;
 	}
 	if (has_any)

@@ -22,13 +22,13 @@ static struct yaml_node *copy_with_file(struct arena *arena, const struct yaml_n
 	return copy;
 }
 
-const struct yaml_node *inherit_from(const struct resource *heir, const struct resource *parent,
+const struct yaml_node *inherit_from(const struct resource *child, const struct resource *parent,
                                      const struct yaml_node *part)
 {
-	enum { LARGEST_PART = 2000 }; /* nodes; each heir has a copy */
+	enum { LARGEST_PART = 2000 }; /* nodes; each child has a copy */
 
-	if (!part || parent->file == heir->file || parent->file >= INHERITED_POSITION ||
+	if (!part || parent->file == child->file || parent->file >= INHERITED_POSITION ||
 	    part->size > LARGEST_PART)
 		return part;
-	return copy_with_file(&heir->m->arena, part, (uint16_t)(parent->file | INHERITED_POSITION));
+	return copy_with_file(&child->m->arena, part, (uint16_t)(parent->file | INHERITED_POSITION));
 }

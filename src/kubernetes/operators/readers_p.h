@@ -108,10 +108,10 @@ void read_cockroach(const struct resource *r);
 /* ---- inherited.c ---- */
 
 /*
- * Returns a part of `parent` for `heir` to read, or NULL for none. If it is from another manifest,
+ * Returns a part of `parent` for `child` to read, or NULL for none. If it is from another manifest,
  * its positions have INHERITED_POSITION, so that findings can name that one.
  */
-const struct yaml_node *inherit_from(const struct resource *heir, const struct resource *parent,
+const struct yaml_node *inherit_from(const struct resource *child, const struct resource *parent,
                                      const struct yaml_node *part);
 
 #endif
