@@ -12,49 +12,15 @@
 #include "loader/system/service_facts_p.h"
 #include "loader/system/system_p.h"
 
-struct windows_cluster {
-	VEC(domain_id) places;
-	VEC(uint8_t) roles;
-	struct table numbers; /* of the nodes: by their domain, and their number there */
-	uint32_t nodes, voting_nodes;
-};
-
-static void windows_cluster_release(struct windows_cluster *c)
-{
-	free_all(c->places.at, c->roles.at);
-	table_release(&c->numbers);
-}
-
-/* A node that one group lists without a vote has none. */
-static void add_nodes(struct windows_cluster *c, const struct stated_voters *nodes)
+static void add_nodes(struct windows_nodes *all, const struct stated_voters *nodes)
 {
 	for (uint32_t i = 0; i < nodes->n; i++) {
 		uint32_t nth = 0;
 
 		for (uint32_t k = 0; k < i; k++)
 			nth += nodes->places[k] == nodes->places[i];
-		const uint32_t next = (uint32_t)c->places.len;
-		const uint32_t at = table_find_or_add(&c->numbers, hash_pair(nodes->places[i], nth), next);
-
-		if (at == next) {
-			vec_push(&c->places, nodes->places[i]);
-			vec_push(&c->roles, ROLE_VOTER);
-		}
-		if (nodes->roles[i] != ROLE_VOTER)
-			c->roles.at[at] = nodes->roles[i];
+		windows_nodes_add(all, nodes->places[i], nth, nodes->roles[i] == ROLE_VOTER);
 	}
-}
-
-/* Counts the nodes, and adds the witness if it votes. */
-static void add_voting_witness(struct windows_cluster *c, domain_id witness)
-{
-	c->nodes = (uint32_t)c->places.len;
-	VEC_EACH(role, &c->roles)
-		c->voting_nodes += *role == ROLE_VOTER;
-	if (witness == NO_DOMAIN || c->voting_nodes % 2)
-		return;
-	vec_push(&c->places, witness);
-	vec_push(&c->roles, ROLE_ARBITER);
 }
 
 static struct unknown unknown_about(struct loader *l, const struct lacking_service *group,
@@ -98,16 +64,16 @@ static void suspect_tie(struct loader *l, const struct lacking_service *group, u
 }
 
 static void assume_nodes(struct loader *l, const struct lacking_service *group, uint32_t quorum,
-                         const struct windows_cluster *c)
+                         uint32_t voting_nodes)
 {
 	const bool has_idle_witness = facts_of(l, group->service)->windows.witness != NO_DOMAIN &&
-	                              c->voting_nodes % 2;
+	                              voting_nodes % 2;
 	struct unknown d = unknown_about(l, group, "votes");
 
 	d.interpretation = INTERPRET_MEMBERS;
 	d.need.service = quorum;
 	d.assumes = arena_printf(&l->builder.model->arena, "its Windows cluster has %u voting node%s%s",
-	                         c->voting_nodes, c->voting_nodes == 1 ? "" : "s",
+	                         voting_nodes, voting_nodes == 1 ? "" : "s",
 	                         has_idle_witness ? ", so the witness has no vote" : "");
 	d.fix = "give a node without a vote 'NodeWeight: 0'";
 	vec_push(&l->unknowns, d);
@@ -138,12 +104,20 @@ static void plan_recovery(struct loader *l, const struct lacking_service *groups
 void add_windows_cluster(struct loader *l, const struct lacking_service *groups, size_t n)
 {
 	const domain_id witness = facts_of(l, groups->service)->windows.witness;
-	CLEANUP(windows_cluster_release) struct windows_cluster c = {.nodes = 0};
+	CLEANUP(windows_nodes_release) struct windows_nodes c = {0};
+	uint32_t voting_nodes = 0;
 
 	ARRAY_EACH(group, groups, n)
 		add_nodes(&c, &facts_of(l, group->service)->windows.nodes);
-	add_voting_witness(&c, witness);
-	if (c.nodes < 2 || !c.voting_nodes || c.places.len > MAX_REPLICAS)
+	VEC_EACH(role, &c.roles)
+		voting_nodes += *role == ROLE_VOTER;
+	if (c.places.len < 2 || !voting_nodes)
+		return;
+	if (witness != NO_DOMAIN && voting_nodes % 2 == 0) {
+		vec_push(&c.places, witness);
+		vec_push(&c.roles, ROLE_ARBITER);
+	}
+	if (c.places.len > MAX_REPLICAS)
 		return;
 	const uint32_t quorum = add_quorum_service(l, groups, c.places.at, c.roles.at,
 	                                           (uint32_t)c.places.len);
@@ -151,8 +125,8 @@ void add_windows_cluster(struct loader *l, const struct lacking_service *groups,
 	plan_recovery(l, groups, n, &l->services.at[quorum].sem);
 	ARRAY_EACH(group, groups, n) {
 		add_quorum_need(l, group, quorum, premise_mode(group->premise));
-		assume_nodes(l, group, quorum, &c);
+		assume_nodes(l, group, quorum, voting_nodes);
 	}
-	if (c.voting_nodes % 2 == 0 && witness == NO_DOMAIN)
-		suspect_tie(l, groups, quorum, c.voting_nodes);
+	if (voting_nodes % 2 == 0 && witness == NO_DOMAIN)
+		suspect_tie(l, groups, quorum, voting_nodes);
 }

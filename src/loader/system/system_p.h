@@ -768,6 +768,18 @@ uint32_t count_members_with(const struct loader *l, uint32_t shard, domain_id pl
  * count their own votes instead, as with Pacemaker, it sets the parameter `cluster_type`.
  */
 void find_windows_votes(struct loader *l, struct service_draft *draft, const struct system *system);
+/* The nodes of a Windows cluster. Several shards or groups can list the same ones. */
+struct windows_nodes {
+	VEC(domain_id) places;
+	VEC(uint8_t) roles;
+	struct table numbers; /* by their domain, and their number there */
+};
+/*
+ * Adds the nth node in a place, unless it is known. Returns whether it was. A node that is listed
+ * once without a vote has none.
+ */
+bool windows_nodes_add(struct windows_nodes *all, domain_id place, uint32_t nth, bool votes);
+void windows_nodes_release(struct windows_nodes *all);
 /* Adds an unknown if the shards aren't one Windows cluster, and their own count may be wrong. */
 void suspect_votes_of_shards(const struct system_use *u, const struct service_draft *draft);
 

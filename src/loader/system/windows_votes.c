@@ -61,36 +61,33 @@ static void let_members_count(struct service_draft *draft)
 
 /* ---- the nodes ---- */
 
+bool windows_nodes_add(struct windows_nodes *all, domain_id place, uint32_t nth, bool votes)
+{
+	const uint32_t next = (uint32_t)all->places.len;
+	const uint32_t at = table_find_or_add(&all->numbers, hash_pair(place, nth), next);
+
+	if (at == next) {
+		vec_push(&all->places, place);
+		vec_push(&all->roles, ROLE_VOTER);
+	}
+	if (!votes)
+		all->roles.at[at] = ROLE_STANDBY;
+	return at != next;
+}
+
+void windows_nodes_release(struct windows_nodes *all)
+{
+	free_all(all->places.at, all->roles.at);
+	table_release(&all->numbers);
+}
+
 /* The votes of the shards so far. */
 struct census {
-	VEC(domain_id) places;
-	VEC(uint8_t) roles;
-	struct table numbers; /* of the nodes: by their domain, and their number there */
+	struct windows_nodes *nodes;
 	domain_id witness;
 	bool is_one_cluster;
 	bool is_plain; /* in each shard, the members' own count is that of Windows */
 };
-
-static void census_release(struct census *c)
-{
-	free_all(c->places.at, c->roles.at);
-	table_release(&c->numbers);
-}
-
-/* Adds the nth node in a place, unless it is known. Returns whether it was. */
-static bool add_node(struct census *c, domain_id place, uint32_t nth, bool votes)
-{
-	const uint32_t next = (uint32_t)c->places.len;
-	const uint32_t at = table_find_or_add(&c->numbers, hash_pair(place, nth), next);
-
-	if (at == next) {
-		vec_push(&c->places, place);
-		vec_push(&c->roles, ROLE_VOTER);
-	}
-	if (!votes)
-		c->roles.at[at] = ROLE_STANDBY;
-	return at != next;
-}
 
 static void add_witness(struct census *c, domain_id place, bool is_first)
 {
@@ -102,7 +99,7 @@ static void add_shard(const struct loader *l, const struct system *system, uint3
                       struct census *c)
 {
 	const struct listed_members listed = listed_members_of(&l->builder, shard);
-	bool is_connected = !c->places.len, is_witness[MAX_REPLICAS];
+	bool is_connected = !c->nodes->places.len, is_witness[MAX_REPLICAS];
 	uint32_t nodes = 0, witnesses = 0;
 
 	for (uint32_t i = 0; i < listed.n; i++) {
@@ -118,7 +115,7 @@ static void add_shard(const struct loader *l, const struct system *system, uint3
 			continue;
 		for (uint32_t k = 0; k < i; k++)
 			nth += listed.places[k] == place && !is_witness[k];
-		is_connected |= add_node(c, place, nth, nth >= voteless);
+		is_connected |= windows_nodes_add(c->nodes, place, nth, nth >= voteless);
 		c->is_plain &= role->votes && !voteless;
 		nodes++;
 	}
@@ -130,8 +127,9 @@ void find_windows_votes(struct loader *l, struct service_draft *draft, const str
 {
 	const struct service *s = &draft->service;
 	struct windows_votes *votes = &draft->facts.windows;
-	CLEANUP(census_release)
-	struct census c = {.witness = NO_DOMAIN, .is_one_cluster = true, .is_plain = true};
+	CLEANUP(windows_nodes_release) struct windows_nodes nodes = {0};
+	struct census c = {
+		.nodes = &nodes, .witness = NO_DOMAIN, .is_one_cluster = true, .is_plain = true};
 
 	if (!has_cluster_of_replicas(system) || !s->nshards)
 		return;
@@ -143,16 +141,16 @@ void find_windows_votes(struct loader *l, struct service_draft *draft, const str
 	}
 	for (uint32_t i = 0; i < s->nshards; i++)
 		add_shard(l, system, s->first_shard + i, &c);
-	if (!c.is_one_cluster || c.places.len >= MAX_REPLICAS || !c.places.len ||
-	    !memchr(c.roles.at, ROLE_VOTER, c.roles.len)) {
+	if (!c.is_one_cluster || nodes.places.len >= MAX_REPLICAS || !nodes.places.len ||
+	    !memchr(nodes.roles.at, ROLE_VOTER, nodes.roles.len)) {
 		votes->has_wrong_count = !c.is_plain;
 		let_members_count(draft);
 		return;
 	}
 	votes->witness = c.witness;
-	votes->nodes = (struct stated_voters){.places = ARENA_COPY(&l->arena, &c.places),
-	                                      .roles = ARENA_COPY(&l->arena, &c.roles),
-	                                      .n = (uint32_t)c.places.len};
+	votes->nodes = (struct stated_voters){.places = ARENA_COPY(&l->arena, &nodes.places),
+	                                      .roles = ARENA_COPY(&l->arena, &nodes.roles),
+	                                      .n = (uint32_t)nodes.places.len};
 }
 
 void suspect_votes_of_shards(const struct system_use *u, const struct service_draft *draft)
