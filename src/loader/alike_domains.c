@@ -8,6 +8,7 @@
 #include "base/prose.h"
 #include "base/sort.h"
 #include "base/text.h"
+#include "import/inventory/unknowns.h"
 #include "loader/loader_p.h"
 #include "loader/unknowns_p.h"
 #include "model/alike_names.h"
@@ -238,12 +239,27 @@ static void add_alike_groups(struct loader *l, const struct alike_search *x)
 	}
 }
 
+/* Returns whether an import has found hosts in several places. Their own unknowns replace that. */
+static bool take_repeated_hosts(struct loader *l)
+{
+	bool is_stated = false;
+
+	VEC_EACH(stated, &l->stated_unknowns)
+		if (!strcmp(stated->unknown.id, "exports-" UNKNOWN_REPEATED_HOSTS)) {
+			stated->is_repeated = false;
+			is_stated = stated->is_withdrawn = true;
+		}
+	return is_stated;
+}
+
 /* In a tree that a person has written, equal names in two branches are on purpose. */
-static uint8_t find_exported_hypervisors(const struct loader *l)
+static uint8_t find_exported_hypervisors(struct loader *l)
 {
 	const struct machine_levels levels = levels_of_machines(l->builder.model);
 	const bool is_exported = l->source->is_imported || l->has_exported_topology;
 
+	if (levels.host < levels.last && take_repeated_hosts(l))
+		return levels.host;
 	return is_exported && levels.host < levels.machine ? levels.host : 0;
 }
 

@@ -51,6 +51,12 @@ static inline enum interpretation_change form_changes(const struct unknown_form 
 	return interpretation_row(form->interpretation)->changes;
 }
 
+/*
+ * The ID of the unknown about hosts that are listed in several places. It has no effect itself, but
+ * tells the loader that equal names of hosts aren't on purpose, also in a file that `import` wrote.
+ */
+#define UNKNOWN_REPEATED_HOSTS "repeated-hosts"
+
 struct kind;
 
 /* The occurrences of one unknown. Fields marked "final" are set by inventory_finish(). */

@@ -524,6 +524,7 @@ static void report_all_notes(struct inventory *inv)
 	suspect_unknown_states(inv);
 	suspect_gaps(inv);
 	suspect_members_of_one_host(inv);
+	suspect_repeated_hosts(inv);
 	finish_unknowns(inv);
 	link_missing_states(inv);
 }

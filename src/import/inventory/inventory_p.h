@@ -376,6 +376,8 @@ void suspect_gaps(struct inventory *inv);
  * mean the whole host.
  */
 void suspect_members_of_one_host(struct inventory *inv);
+/* Adds an unknown if a host with machines is in two places, as a hypervisor in two zones. */
+void suspect_repeated_hosts(struct inventory *inv);
 /* Sets the final fields of all unknowns, and reports them. */
 void finish_unknowns(struct inventory *inv);
 

@@ -3,12 +3,13 @@
  *
  * "n2", "N2" and "n2.example.com" become one machine. Members of different systems with unrelated
  * names and the same address stay two, on one host, and an unknown says that they can go down
- * together.
+ * together. Another one says that a host is listed in two places.
  */
 #include <string.h>
 
 #include "import/inventory/inventory_p.h"
 #include "import/reader_p.h"
+#include "model/level_names.h"
 
 #define MAX_ALIKE 16u /* machines whose names begin with the same word, and are compared */
 
@@ -180,5 +181,61 @@ void suspect_members_of_one_host(struct inventory *inv)
 
 		for (size_t member = first; member < end; member++)
 			vec_push(&u->machines, inv->domains.at[member].machine);
+	}
+}
+
+/* ---- one host in two places ---- */
+
+/* Returns the depth of the hosts if they have machines below them, and otherwise 0. */
+static size_t depth_of_hosts(const struct inventory *inv)
+{
+	for (size_t i = 0; i + 1 < inv->levels.len; i++)
+		if (text_is_any_of(level_usual_name(inv->levels.at[i].name), "node", "hypervisor", "esxi"))
+			return i + 1;
+	return 0;
+}
+
+/* Returns whether a host can be one of those `seen` in another parent. Otherwise, adds it. */
+static bool is_repeated_host(const struct inventory *inv, struct table *seen, uint32_t host,
+                             uint32_t parent)
+{
+	const char *name = inv->domains.at[host].name;
+	const uint64_t key = is_address(name) ? hash_text(0, name) : hash_first_word(name);
+	uint32_t alike = 0;
+
+	TABLE_EACH(at, seen, key) {
+		const uint32_t other = table_value(seen, at);
+
+		if (other < parent && can_be_same_host(inv->domains.at[other].name, name))
+			return true;
+		alike++;
+	}
+	if (alike < MAX_ALIKE)
+		table_add(seen, key, host);
+	return false;
+}
+
+void suspect_repeated_hosts(struct inventory *inv)
+{
+	static const struct unknown_form repeated = {
+		.id = UNKNOWN_REPEATED_HOSTS,
+		.interpretation = INTERPRET_NONE,
+		.message = "",
+		.text = "hosts with one name, such as {detail}, are in several places, and may be one",
+		.fix = "put each host in one place, or remove this entry if they differ",
+	};
+	const size_t depth = depth_of_hosts(inv);
+	CLEANUP(table_release) struct table seen = {0};
+
+	for (uint32_t d = 0, parent = 0; d < inv->domains.len; d++) {
+		const struct found_domain *host = &inv->domains.at[d];
+
+		if (host->depth < depth)
+			parent = d;
+		if (host->depth == depth && !name_is_unknown(host->name, inv->levels.at[depth - 1].name) &&
+		    is_repeated_host(inv, &seen, d, parent)) {
+			add_unknown(inv, (struct found_unknown){.form = &repeated, .detail = host->name});
+			return;
+		}
 	}
 }

@@ -431,6 +431,43 @@
       exit: 0
       text: ["passed"]
 
+- name: imported-hypervisor-in-two-zones
+  why: "The level is called host after an import, and the written tree has pve1 twice. Neither may lose the doubt."
+  files:
+    machines.csv: |
+      zone,hypervisor,vm
+      fra,pve1,db1
+      lon,pve2,db2
+      ams,pve1,db3
+    groups.csv: |
+      service,node,system
+      etcd,db1,etcd
+      etcd,db2,etcd
+      etcd,db3,etcd
+  steps:
+    - run: check machines.csv groups.csv
+      exit: 1
+      text: ["ams/pve1 and fra/pve1 may be the same host"]
+    - run: import machines.csv groups.csv --survive host --refer -o refers.yaml
+      exit: 0
+      text: ["3 machines, 1 shard"]
+    - run: check refers.yaml
+      exit: 1
+      text: ["can't tell whether 'etcd' survives 'host'", "ams/pve1 and fra/pve1 may be the same host"]
+    - run: import machines.csv groups.csv --survive host -o written.yaml
+      exit: 0
+      text: ["3 machines, 1 shard"]
+    - run: check written.yaml
+      exit: 1
+      text: ["can't tell whether 'etcd' survives 'host'", "ams/pve1 and fra/pve1 may be the same host"]
+    - run: can written.yaml kill pve2
+      exit: 0
+      text: ["^yes"]
+    - shell: "sed '/^doubts:/,$d' written.yaml > resolved.yaml"
+    - run: check resolved.yaml
+      exit: 0
+      text: ["passed: 2 of 2"]
+
 - name: hypervisor-in-two-zones
   why: "db3 has moved to pve1 and kept its old zone, so two voters may share a hypervisor, and a zone."
   yaml: |
