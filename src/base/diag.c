@@ -2,11 +2,9 @@
 #include "base/diag.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/messages.h"
-#include "base/sort.h"
 #include "base/table.h"
 #include "base/text.h"
 

@@ -2,7 +2,6 @@
 #include "base/sort.h"
 
 #include <stdint.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"

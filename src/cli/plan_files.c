@@ -1,7 +1,6 @@
 /* plan_files - checks the other roots of the changed files before and after they are replaced */
 #include "cli/plan_files_p.h"
 
-#include "analysis/analysis.h"
 #include "base/path.h"
 #include "check/missed_requirements.h"
 #include "check/settings/suppressed_findings.h"
@@ -9,7 +8,6 @@
 #include "input/source_files.h"
 #include "io/input_file.h"
 #include "loader/load_quietly.h"
-#include "loader/loader.h"
 
 /* Returns SIZE_MAX if the file doesn't load. */
 static size_t count_errors_of_root(const char *path)

@@ -7,7 +7,6 @@
 #include "cli/level_and_service_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
-#include "model/level_names.h"
 
 #define HOW_TO_WRITE "write a level such as 'az', or a failure such as '2 rack' or 'az + node'"
 

@@ -13,7 +13,6 @@
 #include "base/path.h"
 #include "base/repository.h"
 #include "base/text.h"
-#include "yaml/source.h"
 
 #define MAX_LINKS 40
 

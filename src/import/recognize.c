@@ -1,7 +1,6 @@
 /* recognize - finds the formats of a text by marks in its lines, and those of JSON by its paths. */
 #include "import/recognize_p.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "import/kinds_p.h"

@@ -18,7 +18,6 @@
 #include "io/exit_status.h"
 #include "io/input_file.h"
 #include "loader/loader.h"
-#include "model/model.h"
 
 static int is_searched(const struct dirent *entry)
 {

@@ -9,7 +9,6 @@
 #include "base/table.h"
 #include "kubernetes/manifests_p.h"
 #include "kubernetes/operators/operators_p.h"
-#include "kubernetes/resource_p.h"
 #include "kubernetes/resources/arbiters_p.h"
 #include "kubernetes/resources/resources_p.h"
 #include "kubernetes/resources/volumes_p.h"

@@ -6,7 +6,6 @@
 
 #include "base/ascii.h"
 #include "base/prose.h"
-#include "base/sort.h"
 #include "base/text.h"
 #include "import/inventory/unknowns.h"
 #include "loader/loader_p.h"

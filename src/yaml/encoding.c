@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "base/mem.h"
 #include "base/messages.h"
 #include "base/text.h"
 #include "base/text_encoding.h"

@@ -1,5 +1,4 @@
 /* sql_command - `faultline sql`, to query a placement in SQL */
-#include <string.h>
 
 #include "cli/command_p.h"
 #include "cli/options_p.h"

@@ -4,7 +4,6 @@
  * Readers only report what each output says. A member whose state is disputed gets an unknown here,
  * so it counts as down when others are drained, and as up when it is the one to drain.
  */
-#include <string.h>
 
 #include "base/messages.h"
 #include "import/inventory/inventory_p.h"

@@ -6,7 +6,6 @@
  * same known levels share that domain, which is the pessimistic assumption. Only levels around all
  * others, such as the region of a cluster, are inferred: see can_infer().
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/amount.h"

@@ -4,7 +4,6 @@
  * The order is that of --level, then that of the exports, then the usual one in column_names.c.
  */
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/intern.h"

@@ -5,7 +5,6 @@
  * Other exports have the members that run there, often with different names. If a host has several
  * members, or members are pods, the host becomes a level.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "import/inventory/inventory_p.h"

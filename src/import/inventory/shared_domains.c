@@ -5,7 +5,6 @@
  * Exports link them to single machines. A file is shorter if it refers to the largest domains that
  * contain only such machines.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/intern.h"

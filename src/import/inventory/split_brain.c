@@ -1,7 +1,6 @@
 /* split_brain - reports servers that are primaries of the same data */
 #include "base/messages.h"
 #include "base/prose.h"
-#include "base/sort.h"
 #include "import/inventory/inventory_p.h"
 #include "import/reader_p.h"
 #include "import/text/natural_order_p.h"

@@ -5,8 +5,6 @@
  */
 #include "import/paste/foreign_texts_p.h"
 
-#include <string.h>
-
 #include "base/ascii.h"
 #include "import/text/lines_p.h"
 

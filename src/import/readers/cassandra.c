@@ -2,7 +2,6 @@
  * cassandra - reads nodes, the token ranges of keyspaces, and replication settings of
  * Cassandra.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/messages.h"

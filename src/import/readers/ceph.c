@@ -7,7 +7,6 @@
  */
 #include "import/readers/ceph_p.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/ascii.h"

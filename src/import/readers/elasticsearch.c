@@ -6,7 +6,6 @@
  * being initialized has data, but doesn't count yet. If a shard has no other copies, it is red: it
  * can be neither read nor written.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/messages.h"

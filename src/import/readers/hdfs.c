@@ -4,7 +4,6 @@
  * There are millions of blocks, but far fewer sets of datanodes. All blocks on the same datanodes
  * become one shard, unless --per block is set.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/amount.h"

@@ -6,7 +6,6 @@
 #include "import/readers/kubernetes_budgets_p.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 
 #include "base/messages.h"
 

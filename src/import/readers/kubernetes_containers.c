@@ -1,5 +1,4 @@
 /* kubernetes_containers - finds out from the containers of a pod which system it runs */
-#include <string.h>
 
 #include "import/readers/kubernetes_p.h"
 

@@ -1,6 +1,5 @@
 /* resources - reads Kubernetes resources into workloads and budgets */
 #include <fnmatch.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/ascii.h"

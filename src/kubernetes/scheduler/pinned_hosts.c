@@ -1,5 +1,4 @@
 /* pinned_hosts - rules that name the nodes of a pod: N names are at most N nodes in any cluster */
-#include <string.h>
 
 #include "base/text.h"
 #include "kubernetes/manifests_p.h"

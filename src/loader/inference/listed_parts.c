@@ -1,7 +1,6 @@
 /* listed_parts - ends a doubt about a part of a service once the file lists that part */
 #include <string.h>
 
-#include "base/table.h"
 #include "loader/inference/inference_p.h"
 #include "loader/system/service_facts_p.h"
 #include "loader/system/system_p.h"

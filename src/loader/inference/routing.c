@@ -4,7 +4,6 @@
  * A DNS record leads to one site, so its endpoint fails with the last backend there. If nothing in
  * the file routes the clients of a service, results assume that they follow it at once.
  */
-#include <string.h>
 
 #include "loader/inference/inference_p.h"
 #include "loader/system/system_p.h"

@@ -9,7 +9,6 @@
 #include "loader/inference/inference_p.h"
 #include "loader/system/service_facts_p.h"
 #include "loader/system/system_p.h"
-#include "model/assumed_setting.h"
 #include "model/level_names.h"
 #include "model/names.h"
 

@@ -5,7 +5,6 @@
 
 #include "base/glob.h"
 #include "base/path.h"
-#include "import/inventory/found_domains.h"
 #include "loader/sections/from_p.h"
 #include "model/names.h"
 

@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "base/path.h"
 #include "import/exports.h"
 #include "import/inventory/found_domains.h"
 #include "loader/files_p.h"
@@ -23,7 +22,6 @@
 #include "loader/system/system_p.h"
 #include "loader/unknowns_p.h"
 #include "loader/values_p.h"
-#include "model/names.h"
 
 /*
  * The cache is emptied before the next export if the cached ones have more bytes. Their contents

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "loader/hints_p.h"
 #include "loader/mappings_p.h"
 #include "loader/records_p.h"
 #include "loader/sections/service_keys_p.h"

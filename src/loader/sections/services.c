@@ -15,7 +15,6 @@
 #include "loader/system/stated_quorum_p.h"
 #include "loader/values_p.h"
 #include "model/names.h"
-#include "model/offers.h"
 
 /* ---- fields ---- */
 

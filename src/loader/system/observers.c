@@ -1,6 +1,5 @@
 /* observers - which of Data Guard's observers is the master, and which standby is its target */
 #include "base/text.h"
-#include "loader/roles_p.h"
 #include "loader/system/system_p.h"
 
 #define MASTER_KEY "master_observer"

@@ -8,7 +8,6 @@
 #include "loader/system/system_p.h"
 #include "model/guessed_levels.h"
 #include "model/level_names.h"
-#include "model/names.h"
 
 static void sb_add_level_list(struct strbuf *sb, const char *const *names, uint32_t depth)
 {

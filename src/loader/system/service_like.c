@@ -1,8 +1,6 @@
 /* service_like - `like` on a service: the system that it works like, whatever `system` calls it */
-#include <string.h>
 
 #include "base/messages.h"
-#include "base/text.h"
 #include "loader/system/system_p.h"
 #include "systems/patterns.h"
 

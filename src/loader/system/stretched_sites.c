@@ -1,6 +1,5 @@
 /* stretched_sites - the sites of a service with `stretched_over`, and their sizes */
 #include "loader/system/system_p.h"
-#include "model/level_names.h"
 
 /* ---- who makes a site ---- */
 

@@ -1,5 +1,4 @@
 /* unknown_leader - notes that a table doesn't say which member of a service was elected */
-#include "loader/roles_p.h"
 #include "loader/system/system_p.h"
 
 uint32_t leading_position(const uint8_t *roles, uint32_t n)

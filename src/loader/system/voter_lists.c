@@ -4,7 +4,6 @@
  * They name the voters of the service itself, as ZooKeeper's `server.N`, or those of a quorum that
  * it needs, as Kafka's `controller.quorum.voters` and Elasticsearch's `node.roles`.
  */
-#include <string.h>
 
 #include "base/text.h"
 #include "loader/roles_p.h"

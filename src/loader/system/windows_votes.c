@@ -9,7 +9,6 @@
 #include "loader/roles_p.h"
 #include "loader/system/service_facts_p.h"
 #include "loader/system/system_p.h"
-#include "model/actions.h"
 
 #define CLUSTER_TYPE "cluster_type"
 #define PACEMAKER "EXTERNAL"

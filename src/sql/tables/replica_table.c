@@ -4,7 +4,6 @@
  * The model's index from domains to shards is also an index for this table. Domains are numbered in
  * pre-order, so it works for every level.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/ascii.h"
