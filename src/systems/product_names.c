@@ -135,11 +135,14 @@ void system_offer_names(struct did_you_mean *s)
 
 static bool lists_name(const struct yaml_node *names, const char *name)
 {
+	const char *plain = names ? without_vendor(name) : name;
+
 	YAML_EACH(listed, names) {
 		if (text_is_same_word(listed->text, name))
 			return true;
 		/* the vendor can settle it, as in "azure-redis" */
-		if (text_is_same_word(listed->text, without_vendor(name)) && !find_by_any_name(name).system)
+		if (plain != name && text_is_same_word(listed->text, plain) &&
+		    !find_by_any_name(name).system)
 			return true;
 	}
 	return false;

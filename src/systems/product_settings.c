@@ -124,7 +124,8 @@ struct product_settings product_settings_of(const char *name, const struct embed
 	if (plain != name)
 		mark_rows_naming(plain, is_named);
 	for (const struct embedded *base = system; base; base = system_base(base))
-		mark_rows_naming(base->name, is_named);
+		if (!text_is_any_of(name, base->name)) /* most services use the name of their system */
+			mark_rows_naming(base->name, is_named);
 	for (int i = 0; setting_rows[i].len; i++) {
 		const struct yaml_node *row = is_named[i] ? parse_row(i) : NULL;
 
