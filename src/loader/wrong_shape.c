@@ -39,15 +39,8 @@ static const char *const allowed_in[FILE_PARTS] = {
 
 static void append_note(struct diag_list *diags, struct diag *d, const char *text)
 {
-	CLEANUP(vec_release) VEC(const char *) notes = {0};
-
-	if (d == &diags->scratch)
-		return;
-	for (const char **note = d->details; note && *note; note++)
-		vec_push(&notes, *note);
-	vec_push(&notes, arena_strdup(&diags->arena, text));
-	vec_push(&notes, NULL);
-	d->details = ARENA_COPY(&diags->arena, &notes);
+	if (d != &diags->scratch)
+		diag_add_detail(&diags->arena, d, text);
 }
 
 void add_note(struct loader *l, struct diag *d, const char *text)

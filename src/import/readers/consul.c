@@ -371,8 +371,7 @@ static void join_local_names(struct reader *r)
 	}
 	inv_join_machines(r, same);
 	for (struct listed_server *s = consul_data(r)->servers; s; s = s->next)
-		while (same[s->machine] != NOTHING)
-			s->machine = same[s->machine];
+		s->machine = kept_machine(same, s->machine);
 }
 
 /* Gives the peers of a datacenter or region its name, so that they replace its list of members. */
