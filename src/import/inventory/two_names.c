@@ -10,6 +10,7 @@
 #include "import/inventory/inventory_p.h"
 #include "import/reader_p.h"
 #include "model/level_names.h"
+#include "model/names.h"
 
 #define MAX_ALIKE 16u /* machines whose names begin with the same word, and are compared */
 
