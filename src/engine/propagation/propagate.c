@@ -74,14 +74,15 @@ static void limits_recompute(struct state *s)
 	vec_clear(&s->local_changes);
 }
 
-void propagation_undo(struct state *s, const struct step_record *r)
+void propagation_undo(struct state *s, struct step_record *r)
 {
 	const struct needs *n = &s->engine->needs;
 
 	if (!s->availability_counts)
 		return;
 	if (r->segments_changed) {
-		limits_recompute(s);
+		limits_restore(s, &r->limits);
+		vec_clear(&s->local_changes);
 		return;
 	}
 	s->propagation->next = 0;
@@ -101,8 +102,7 @@ void propagation_undo(struct state *s, const struct step_record *r)
 
 void state_change_engine(struct state *s, struct engine *to, const transition_id *at)
 {
-	local_needs_release(s);
-	s->cells = NULL;
+	limits_release(s);
 	free(s->availability_counts);
 	s->availability_counts = NULL;
 	find_outermost_domains(to);

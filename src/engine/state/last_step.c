@@ -33,6 +33,8 @@ static void list_affected(struct state *s)
 	for (size_t i = 0; i < n; i++)
 		vec_push(&s->affected, shards[i]);
 	for (uint32_t v = 0; v < s->model->nservices; v++) {
+		if (!is_followed(s, v))
+			continue;
 		const struct service *sv = &s->model->services[v];
 		const bool stops = find_stopping_shard(s, v).shard != NO_SHARD;
 		const bool pauses = (passed && passed[v].shared.length) || stalls_all_pools(s, v);

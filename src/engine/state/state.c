@@ -16,6 +16,7 @@ void discard_undo_data(struct state *s, struct step_record *r)
 	vec_free(&r->cuts);
 	vec_free(&r->slow);
 	vec_free(&r->down_at_cut);
+	saved_limits_release(&r->limits);
 	r->forgotten = true;
 }
 
@@ -284,7 +285,7 @@ void state_free(struct state *s)
 		step_record_release(s, &s->history.at[--s->history.len]);
 	propagation_release(s);
 	segments_release(&s->segments);
-	local_needs_release(s);
+	limits_release(s);
 	repairs_release(s->repairs);
 	state_changed(s); /* frees the caches */
 	population_release(&s->population);
@@ -292,9 +293,8 @@ void state_free(struct state *s)
 	         s->is_partly_followed);
 	free_all(s->history.at, s->unsettled_at_start.at, s->changed.at, s->touched.at, s->affected.at,
 	         s->mark, s->gone_by_marks, s->gone, s->counts, s->events, s->eventful.at, s->at,
-	         s->cuts.at, s->slow.at, s->all_cuts.at, s->availability_counts,
-	         s->service_availability, s->limits, s->shard_scratch->unreachable.at,
-	         s->down_at_cut.at, s->shard_scratch, s);
+	         s->cuts.at, s->slow.at, s->all_cuts.at, s->availability_counts, s->local_changes.at,
+	         s->shard_scratch->unreachable.at, s->down_at_cut.at, s->shard_scratch, s);
 }
 
 const struct cut *state_cuts(const struct state *s, size_t *ret_n)

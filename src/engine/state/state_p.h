@@ -85,6 +85,14 @@ struct mark_change {
 	bool was_last; /* see marks_is_last() */
 };
 
+/* The arrays of limits.c whose size depends on the segments, as in struct state. */
+struct saved_limits {
+	struct service_availability *service_availability;
+	uint8_t *limits;
+	struct need_counts *cells;
+	size_t ncells;
+};
+
 /* A step with the data to undo it. */
 struct step_record {
 	struct step step;
@@ -96,6 +104,7 @@ struct step_record {
 	bool slow_saved;
 	bool segments_changed;      /* by a partition, or by a network that failed or was repaired */
 	domain_id_list down_at_cut; /* state.down_at_cut before the step, if it changed segments */
+	struct saved_limits limits; /* likewise */
 	bool commands;              /* it has an accept or a restore, or `completes` */
 	/* it has a `repair`, which gives members what they lack: see `returns_without` */
 	bool completes;
@@ -409,6 +418,12 @@ struct stopping_shard state_stopping_shard(const struct state *s, uint32_t servi
 
 /* Allocates the arrays after a change of the segments. Their contents must be computed again. */
 void limits_make_room(struct state *s);
+/* Takes the arrays from the state. Call limits_make_room() or limits_restore() next. */
+struct saved_limits limits_take(struct state *s);
+/* Gives them back, in place of those that the state has. */
+void limits_restore(struct state *s, struct saved_limits *saved);
+void saved_limits_release(struct saved_limits *saved);
+void limits_release(struct state *s);                         /* the same for those of the state */
 void limits_copy(struct state *to, const struct state *from); /* needs equal segments */
 /*
  * Adds `by` shards with this transition to the availability counts of their service. (uint32_t)-1
@@ -437,7 +452,6 @@ void find_unmet_needs(const struct state *s, struct shard_why *why);
 
 /* ---- local_needs.c: dependencies within a domain (struct need.level) ---- */
 
-void local_needs_release(struct state *s);
 /* Adds a shard with this transition to the counts (`by` 1), or removes it (-1). */
 void local_needs_count(struct state *s, uint32_t service, uint32_t shard, transition_id at,
                        uint32_t by);
@@ -541,7 +555,7 @@ transition_id transition_of_assumed_mark(const struct state *s, uint32_t shard,
  */
 bool move_affected_shards(struct state *s, uint64_t *budget);
 /* Updates the availabilities and limits after a step was undone. */
-void propagation_undo(struct state *s, const struct step_record *r);
+void propagation_undo(struct state *s, struct step_record *r);
 
 /* ---- next_transition.c ---- */
 

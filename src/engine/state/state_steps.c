@@ -103,6 +103,17 @@ static bool undoes_stop(const struct state *s, const struct step *step, const st
 
 /* ---- steps ---- */
 
+/* Replaces the limits after a change of the segments, and keeps the old ones for an undo. */
+static void renew_limits(struct state *s, struct step_record *r)
+{
+	if (!s->availability_counts)
+		return;
+	r->limits = limits_take(s);
+	limits_make_room(s);
+	for (uint32_t v = 0; s->segments.n == 1 && v < s->model->nservices; v++)
+		local_needs_recount(s, v);
+}
+
 struct step_record *state_apply_actions(struct state *s, enum effect *effects)
 {
 	struct step_record *r = &s->history.at[s->position];
@@ -127,11 +138,7 @@ struct step_record *state_apply_actions(struct state *s, enum effect *effects)
 	if (r->segments_changed && r->cuts_saved)
 		weigh_sides(s, r);
 	if (r->segments_changed)
-		limits_make_room(s);
-	for (uint32_t v = 0; r->segments_changed && s->segments.n == 1 && s->availability_counts &&
-	                     v < s->model->nservices;
-	     v++)
-		local_needs_recount(s, v);
+		renew_limits(s, r);
 	vec_clear(&s->local_changes);
 	return r;
 }
@@ -216,8 +223,6 @@ static void undo_step(struct state *s, struct step_record *r)
 	}
 	restore_cuts(s, r);
 	restore_slow_marks(s, r);
-	if (r->segments_changed)
-		limits_make_room(s);
 	propagation_undo(s, r);
 	s->position--;
 }
