@@ -13,6 +13,8 @@
 const char *name_in_plain_letters(const char *name, char **ret_owned);
 /* Returns whether two names differ at most in case, in width, or in a period at the end. */
 bool names_are_typed_alike(const char *a, const char *b);
+/* Returns a hash that is equal for such names. */
+uint64_t hash_of_typed_name(const char *name);
 /*
  * Returns whether two domains of one level may be the same: their names differ only in that or in a
  * DNS suffix, as pve1 and pve1.example.com do, and nothing puts them in different places. Equal

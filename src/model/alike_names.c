@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/characters.h"
 #include "base/mem.h"
+#include "base/table.h"
 #include "base/text.h"
 #include "model/model.h"
 #include "model/names.h"
@@ -50,6 +51,17 @@ static bool are_names_alike(const char *a, const char *b, bool allows_dns_suffix
 bool names_are_typed_alike(const char *a, const char *b)
 {
 	return are_names_alike(a, b, false);
+}
+
+uint64_t hash_of_typed_name(const char *name)
+{
+	CLEANUP(free_pointer) char *owned = NULL;
+	uint64_t hash = 0;
+
+	for (const char *c = name_in_plain_letters(name, &owned); *c; c++)
+		if (*c != '.')
+			hash = hash_mix(hash + (uint8_t)ascii_lower(*c));
+	return hash;
 }
 
 static bool is_vague(const struct model *m, domain_id d)

@@ -3,10 +3,19 @@
 
 #include <string.h>
 
+#include "base/bisect.h"
 #include "base/glob.h"
 #include "base/path.h"
 #include "loader/sections/from_p.h"
 #include "model/names.h"
+
+size_t first_service_in_rows(const struct imported_export *t)
+{
+	const struct export_contents *r = t->contents;
+
+	return bisect_last_upto(r->services.at, r->services.len, sizeof(*r->services.at),
+	                        t->rows.first);
+}
 
 bool is_service_selected(const struct imported_export *t, uint32_t service)
 {
@@ -17,14 +26,12 @@ uint32_t next_selected(const struct imported_export *t, uint32_t next, uint32_t 
 {
 	const struct found_shard *shards = t->contents->inv.shards.at;
 
-	if (!t->only.n && !t->except.n && !t->group)
-		return next;
-	while (next < end &&
-	       ((t->group && strcmp(shards[next].name, t->group) != 0) ||
-	        (t->only.n && !glob_matches_any(t->only.at, t->only.n, shards[next].name)) ||
-	        glob_matches_any(t->except.at, t->except.n, shards[next].name)))
-		next++;
-	return next;
+	for (next = MAX(next, t->rows.first); next < MIN(end, t->rows.end); next++)
+		if ((!t->group || !strcmp(shards[next].name, t->group)) &&
+		    (!t->only.n || glob_matches_any(t->only.at, t->only.n, shards[next].name)) &&
+		    !glob_matches_any(t->except.at, t->except.n, shards[next].name))
+			return next;
+	return end;
 }
 
 const struct found_shard *next_selected_shard(struct imported_export *t,
@@ -34,12 +41,14 @@ const struct found_shard *next_selected_shard(struct imported_export *t,
 	const struct found_shard *shards = r->inv.shards.at;
 	uint32_t next = last ? (uint32_t)(last - shards) + 1 : 0;
 
-	for (t->at = last ? t->at : 0; t->at < r->services.len; t->at++) {
+	for (t->at = last ? t->at : first_service_in_rows(t); t->at < r->services.len; t->at++) {
 		const struct service_shards *s = &r->services.at[t->at];
 
+		if (s->first >= t->rows.end)
+			break;
 		if (next >= s->end || !is_service_selected(t, s->service))
 			continue;
-		next = next_selected(t, next > s->first ? next : s->first, s->end);
+		next = next_selected(t, MAX(next, s->first), s->end);
 		if (next < s->end)
 			return shards + next;
 	}

@@ -8,7 +8,7 @@
 
 /* The shards of a service, which are consecutive. `taken`: a `from` has imported some of them. */
 struct service_shards {
-	uint32_t service, first, end;
+	uint32_t first, end, service;
 	bool taken;
 };
 
@@ -21,6 +21,7 @@ struct export_contents {
 	struct diag_list diags;
 	struct inventory inv;
 	VEC(struct service_shards) services;
+	struct table groups; /* private to groups.c */
 	/* the last `from` that selects one of the services, or one group of a table; or line 0 */
 	struct src_pos selected;
 	struct scalar names; /* of the last `from` that has this key */
@@ -37,6 +38,9 @@ struct imported_export {
 	struct scalar names, service;
 	struct text_array only, except; /* patterns for names of shards */
 	const char *group;              /* the name of the only shard to import, or NULL */
+	struct {
+		uint32_t first, end;
+	} rows; /* no shard outside these is selected */
 	bool topology;
 	struct export_contents *contents;
 	/* index in contents->services of the service with the last returned shard */
@@ -44,6 +48,8 @@ struct imported_export {
 	domain_id *domains; /* by machine; ROOT if not resolved yet */
 };
 
+/* Returns the index in contents->services of the first service that has some of `rows`. */
+size_t first_service_in_rows(const struct imported_export *t);
 bool is_service_selected(const struct imported_export *t, uint32_t service);
 /* Returns the index of the first shard from `next` on that matches the filters, or `end`. */
 uint32_t next_selected(const struct imported_export *t, uint32_t next, uint32_t end);

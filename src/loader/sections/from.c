@@ -205,6 +205,7 @@ void release_cached_exports(struct loader *l)
 		diag_release(&r->diags);
 		free_all(r->services.at, r->is_taken);
 		table_release(&r->known_states);
+		table_release(&r->groups);
 		sb_release(&r->cache_key);
 	}
 	vec_free(&l->cached_contents);
@@ -387,8 +388,12 @@ static void store_service_settings(struct loader *l, const struct imported_expor
 	struct did_you_mean s = did_you_mean_begin(t->service.text ? t->service.text : "");
 	bool any = false;
 
-	VEC_EACH(shards, &t->contents->services) {
+	for (size_t i = first_service_in_rows(t); i < t->contents->services.len; i++) {
+		struct service_shards *shards = &t->contents->services.at[i];
 		const struct found_service *found = &inv->services.at[shards->service];
+
+		if (shards->first >= t->rows.end)
+			break;
 		if (next_selected(t, shards->first, shards->end) == shards->end)
 			continue;
 		did_you_mean_offer(&s, found->name);
@@ -437,6 +442,7 @@ static struct imported_export *read_from(struct loader *l, bool topology, const 
 
 	t->topology = topology;
 	t->pos = pos;
+	t->rows.end = UINT32_MAX;
 	if (is_at(l, EVENT_LIST) || (is_at(l, EVENT_SCALAR) && !is_empty_value(l))) {
 		take_texts(l, &from.files, "the name of a file");
 	} else {

@@ -111,6 +111,30 @@ static bool refuse_respelled_group(struct loader *l, struct imported_export *t, 
 	return false;
 }
 
+/* Lists the first and the last shard of each group in `groups`. */
+static void index_groups(struct export_contents *r)
+{
+	VEC_EACH(s, &r->services)
+		for (uint32_t i = s->first; i < s->end; i++)
+			if (i == s->first || i + 1 == s->end || r->inv.services.at[s->service].is_unnamed)
+				table_add(&r->groups, hash_of_typed_name(group_of(r, &r->inv.shards.at[i])), i);
+}
+
+/* Narrows the rows to those from the first to the last group whose name is typed like `name`. */
+static void narrow_rows(struct imported_export *t, const char *name)
+{
+	struct export_contents *r = t->contents;
+
+	if (!r->groups.len)
+		index_groups(r);
+	t->rows.first = UINT32_MAX;
+	t->rows.end = 0;
+	TABLE_EACH(at, &r->groups, hash_of_typed_name(name)) {
+		t->rows.first = MIN(t->rows.first, table_value(&r->groups, at));
+		t->rows.end = MAX(t->rows.end, table_value(&r->groups, at) + 1);
+	}
+}
+
 bool select_own_rows(struct loader *l, struct imported_export *t, const char *service)
 {
 	const struct found_shard *first = next_selected_shard(t, NULL), *shard;
@@ -120,6 +144,9 @@ bool select_own_rows(struct loader *l, struct imported_export *t, const char *se
 	t->contents->selected = t->pos;
 	if (t->service.text || !next_selected_shard(t, first))
 		return true;
+	struct imported_export whole = *t;
+
+	narrow_rows(t, service);
 	for (shard = next_selected_shard(t, NULL); shard; shard = next_selected_shard(t, shard)) {
 		if (strcmp(group_of(t->contents, shard), service) != 0)
 			continue;
@@ -129,7 +156,7 @@ bool select_own_rows(struct loader *l, struct imported_export *t, const char *se
 		t->group = service_of(t->contents, shard)->is_unnamed ? service : NULL;
 		return true;
 	}
-	report_missing_group(l, t, first, service);
+	report_missing_group(l, &whole, first, service);
 	return false;
 }
 
