@@ -26,15 +26,43 @@ static void add_domain(const struct analysis *a, const struct level_set *levels,
 			add_place(a, levels, a->simulated_of.at[i], ret);
 }
 
+static void add_with_ancestors(const struct analysis *a, const struct level_set *levels,
+                               domain_id at, place_list *ret)
+{
+	for (domain_id d = at; d != ROOT; d = a->model->domains[d].parent)
+		add_domain(a, levels, d, ret);
+}
+
 void places_around(const struct analysis *a, const struct level_set *levels, domain_id at,
                    place_list *ret)
 {
-	const struct model *m = a->model;
+	add_with_ancestors(a, levels, at, ret);
+	for (domain_id d = at + 1; d < a->model->domains[at].end; d++)
+		add_domain(a, levels, d, ret);
+}
 
-	for (domain_id d = at; d != ROOT; d = m->domains[d].parent)
-		add_domain(a, levels, d, ret);
-	for (domain_id d = at + 1; d < m->domains[at].end; d++)
-		add_domain(a, levels, d, ret);
+/* Returns whether the failures of a trial are too few to take all children of a domain. */
+static bool has_too_many_children(const struct failure_trial *t, domain_id at)
+{
+	const struct model *m = t->a->model;
+	uint32_t n = 0;
+
+	if (!t->most || m->nshared)
+		return false;
+	for (domain_id d = at + 1; d < m->domains[at].end && n <= t->most; d = m->domains[d].end)
+		n += !t->a->start || !state_gone(t->a->start, d);
+	return n > t->most;
+}
+
+/* Adds the places that can take a replica: three failures don't empty a zone of 100 machines. */
+static void relevant_to_replica(const struct failure_trial *t, domain_id at, place_list *ret)
+{
+	if (trial_has_failed(t, at))
+		return;
+	if (has_too_many_children(t, at))
+		add_with_ancestors(t->a, t->levels, at, ret);
+	else
+		places_around(t->a, t->levels, at, ret);
 }
 
 /* Removes duplicates if there may be many. Returns whether it did. */
@@ -80,8 +108,7 @@ void relevant_to_shard(struct failure_trial *t, uint32_t shard, place_list *ret)
 		return;
 	}
 	for (uint32_t i = 0; i < shard_size(m, shard); i++)
-		if (!trial_has_failed(t, shard_places(m, shard)[i]))
-			places_around(t->a, t->levels, shard_places(m, shard)[i], ret);
+		relevant_to_replica(t, shard_places(m, shard)[i], ret);
 }
 
 static void relevant_to_all_shards(struct failure_trial *t, uint32_t service, place_list *ret)
@@ -95,8 +122,7 @@ static void relevant_to_all_shards(struct failure_trial *t, uint32_t service, pl
 		return;
 	}
 	VEC_EACH(d, domains)
-		if (!trial_has_failed(t, *d))
-			places_around(t->a, t->levels, *d, ret);
+		relevant_to_replica(t, *d, ret);
 }
 
 /*

@@ -77,7 +77,7 @@ struct cut_finder {
 	uint64_t work;
 
 	bool *simple; /* [service] see is_simple(); NULL: no family was needed yet */
-	/* [service] sets that stop a dependency; NULL: unknown, or not simple */
+	/* [service] sets that stop a dependency; NULL: unknown */
 	struct cut_family **of_needed;
 	struct cut_family **of_any_shard; /* the same for those who need all of its shards */
 	VEC(struct cut_family *) families;
@@ -251,11 +251,37 @@ static bool is_simple(const struct cut_finder *f, uint32_t service)
 	return !service_may_recover(f->a, service) && !needs_are_limited(f->a, service);
 }
 
-/* Combines the cut sets of all dependencies, up to the size `max`. */
+/* Returns the sets that stop a shard, from a search together with its dependencies. */
+static struct cut_family *family_by_search(struct cut_finder *f, uint32_t shard)
+{
+	CLEANUP(vec_release) set_list sets = {0};
+	struct cut_family *family = new_family(f, add_shard_cuts(f, shard, false, &sets).complete);
+
+	add_minimal_sets(family, &sets);
+	f->total_sets += family->sets.len;
+	return family;
+}
+
+/* Returns [nservices], to be freed: whether another service needs it. */
+static bool *find_needed_services(const struct model *m)
+{
+	bool *is_needed = xcalloc(m->nservices + 1ul, sizeof(*is_needed));
+
+	ARRAY_EACH(sv, m->services, m->nservices)
+		ARRAY_EACH(need, sv->needs, sv->nneeds)
+			is_needed[need->service] = true;
+	return is_needed;
+}
+
+/*
+ * Combines the cut sets of all dependencies, up to the size `max`. A database that isn't simple gets
+ * one search, so that the applications above it need none.
+ */
 static void combine_families(struct cut_finder *f)
 {
 	struct analysis *a = f->a;
 	CLEANUP(vec_release) service_list order = {0};
+	CLEANUP(free_pointer) bool *is_needed = find_needed_services(a->model);
 
 	f->simple = xcalloc(a->model->nservices + 1, sizeof(*f->simple));
 	f->of_needed = xcalloc(a->model->nservices + 1, sizeof(struct cut_family *));
@@ -268,8 +294,10 @@ static void combine_families(struct cut_finder *f)
 		const struct service *sv = &a->model->services[service];
 
 		f->simple[service] = is_simple(f, service);
-		if (f->simple[service] && sv->nshards == 1 && holds_at_start(a, sv->first_shard, f->target))
-			f->of_any_shard[service] = f->of_needed[service] = family_of_shard(f, sv->first_shard);
+		if (sv->nshards == 1 && (f->simple[service] || is_needed[service]) &&
+		    holds_at_start(a, sv->first_shard, f->target))
+			f->of_any_shard[service] = f->of_needed[service] =
+				(f->simple[service] ? family_of_shard : family_by_search)(f, sv->first_shard);
 		else if (f->simple[service] && sv->nshards > 1 && is_needed_whole(a, service))
 			f->of_any_shard[service] = family_of_any_shard(f, sv);
 	}
@@ -297,7 +325,7 @@ static bool add_family_of(struct cut_finder *f, uint32_t shard, uint32_t *ret_co
 	uint32_t service = model_service_of(f->a->model, shard);
 	size_t nfamilies = f->families.len;
 
-	if (!f->simple[service] || !holds_at_start(f->a, shard, f->target))
+	if (!f->of_needed[service] && (!f->simple[service] || !holds_at_start(f->a, shard, f->target)))
 		return false;
 	const struct cut_family *family =
 		f->of_needed[service] ? f->of_needed[service] : family_of_shard(f, shard);
@@ -534,7 +562,7 @@ static void search_cut_sets(struct cut_finder *f, uint32_t shard, bool ignore_ne
 	struct cut_search h = {.f = f,
 	                       .shard = shard,
 	                       .ignore_needs = ignore_needs,
-	                       .trial = {.a = f->a, .levels = &f->levels},
+	                       .trial = {.a = f->a, .levels = &f->levels, .most = f->max},
 	                       .found = &ret->sets};
 
 	vec_clear(&ret->sets);

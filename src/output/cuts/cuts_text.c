@@ -391,7 +391,7 @@ void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_rep
 	add_cuts_lines(&doc, r, &all);
 	CLEANUP(vec_release) struct printed_failures printed = printed_failures_of(analysis);
 
-	VEC_EACH(c, &all)
+	ARRAY_EACH(c, all.at, document_limit(&doc, all.len, SERVICES_IN_TABLE))
 		if (c->top.len)
 			printed_failures_add(&printed, VERB_KILL, c->top.at->set.domains, c->top.at->set.size);
 	document_add_caveats(&doc, analysis, cuts_caveat_filter(r));

@@ -563,6 +563,55 @@ static void an_app_on_all_of_many_shards__has_the_cut_sets_of_brute_force(void *
 	}
 }
 
+/* The database needs its own search. The cache is on whole zones, which few nodes may not empty. */
+static void add_apps_on_a_database(struct strbuf *yaml, struct rng *r)
+{
+	static const char *const databases[] = {
+		"system: postgres-patroni-sync, needs: [ctl]", "system: postgres-patroni, needs: [ctl]",
+		"system: raft, needs: {ctl: freeze}", "system: primary-standby, failover: auto"};
+	static const char *const modes[] = {"pass", "pass", "down", "read-only"};
+
+	sb_add(yaml, "faultline: 1\nlevels: [zone, node]\n"
+	             "topology: {a: [n(0..1)], b: [n(2..4)], c: [n(5..8)]}\nservices:\n"
+	             "  ctl: {system: etcd, replicas: [n0, n2, n5]}\n");
+	sb_addf(yaml, "  cache: {system: stateless, replicas: [%s, c]}\n",
+	        rng_percent(r, 50) ? "a" : "b");
+	sb_addf(yaml, "  db: {%s, ", databases[rng_below(r, COUNT_OF(databases))]);
+	sb_addf(yaml, "replicas: [n%u, ", rng_below(r, 3));
+	sb_addf(yaml, "n%u, n8]}\n", 3 + rng_below(r, 5));
+	sb_addf(yaml, "  api: {system: stateless, replicas: [n1, n6], needs: {db: %s}}\n",
+	        modes[rng_below(r, COUNT_OF(modes))]);
+	sb_add(yaml, "  web: {system: stateless, replicas: [n4, n7], needs: [api, cache]}\n");
+}
+
+static void apps_on_a_database__have_the_cut_sets_of_brute_force(void **state)
+{
+	static const char *const starts[] = {"kill n5", "drain n6 n7", "kill n0", "drain n2"};
+	const uint64_t seed = first_seed(58000);
+
+	(void)state;
+	for (uint32_t i = 0, models = random_cases(60); i < models; i++) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct rng r = rng_seeded(seed + i);
+		struct analysed f;
+		struct brute b = {
+			.f = &f, .max = 2 + i % 2, .target = (enum target)rng_below(&r, TARGET_DATA)};
+
+		add_apps_on_a_database(&yaml, &r);
+		if (rng_percent(&r, 50))
+			analysed_after(&f, sb_text(&yaml), starts[rng_below(&r, COUNT_OF(starts))]);
+		else
+			analysed_healthy(&f, sb_text(&yaml));
+		b.levels = every_level(f.model);
+		struct cut_finder *finder = cut_finder_new(f.analysis, b.target, &b.levels, b.max);
+
+		for (b.shard = 1; b.shard < 5; b.shard++)
+			compare_shard(&b, finder, seed + i);
+		cut_finder_free(finder);
+		analysed_end(&f);
+	}
+}
+
 #define PRIMARY_AND_STANDBY \
 	"services: {db: {system: primary-standby, failover: auto, fencing: quorum, replicas: [n0, n1]}}\n"
 
@@ -890,6 +939,7 @@ int main(void)
 		cmocka_unit_test(machines_that_are_alike__are_simulated_once),
 		cmocka_unit_test(racks_with_switches__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(an_app_on_all_of_many_shards__has_the_cut_sets_of_brute_force),
+		cmocka_unit_test(apps_on_a_database__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(many_shards_behind_switches__have_the_cut_sets_of_brute_force),
 		cmocka_unit_test(networks_without_replicas__count_if_they_decide_the_larger_side),
 		cmocka_unit_test(quorums_that_two_sides_can_have__depend_on_other_networks),
