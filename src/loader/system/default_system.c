@@ -133,11 +133,14 @@ static const char *find_namesake(struct loader *l, const struct service_draft *d
 static const char *find_sign_of_standbys(struct loader *l, const struct service_draft *draft)
 {
 	const struct scalar lag = draft->layer.fields[SYSTEM_LAG];
+	const bool has_own_rules = describes_own_rules(l, draft);
 
-	if (describes_own_rules(l, draft) || describe_stated_members(l, draft).voters < 2)
+	if (describe_stated_members(l, draft).voters < 2)
 		return NULL;
-	if (lag.text && draft->service.sem.lag)
+	if (!has_own_rules && lag.text && draft->service.sem.lag)
 		return arena_printf(&l->arena, "lag: %s", shown(l, lag.text));
+	if (has_own_rules && draft->layer.fields[SYSTEM_FAILOVER].text)
+		return NULL; /* a quorum alone doesn't say who replaces a primary */
 	VEC_EACH(word, &l->role_words)
 		if ((word->order == ROLE_LEADS || word->order == ROLE_FOLLOWS) &&
 		    !text_is_same_word(word->text, "leader"))
