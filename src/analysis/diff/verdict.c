@@ -76,8 +76,8 @@ static uint64_t count_copies(const struct model *m, const struct service *sv)
 	return n;
 }
 
-/* Returns whether only `side` has a service, or has more replicas of it with the same quorums. */
-static bool is_only_larger(const struct diff *d, enum diff_side side, uint32_t service)
+/* Returns whether only `side` has a service, or replicates it at all, with the same quorums. */
+static bool is_first_replicated(const struct diff *d, enum diff_side side, uint32_t service)
 {
 	if (service == NO_SERVICE || d->services[DIFF_NEW][service] == NO_MATCH)
 		return true;
@@ -87,7 +87,8 @@ static bool is_only_larger(const struct diff *d, enum diff_side side, uint32_t s
 	const struct service *here = &own->services[on[side]], *there = &other->services[on[!side]];
 	const struct quorums *a = &here->sem.quorums, *b = &there->sem.quorums;
 
-	return count_copies(own, here) > count_copies(other, there) &&
+	return count_copies(own, here) > here->nshards &&
+	       count_copies(other, there) == there->nshards &&
 	       hash_text(0, a->read.text) == hash_text(0, b->read.text) &&
 	       hash_text(0, a->write.text) == hash_text(0, b->write.text) && a->ack_rule == b->ack_rule;
 }
@@ -113,7 +114,7 @@ bool diff_finding_counts(const struct diff *d, enum diff_side side, const struct
 	if (!strcmp(f->code, "FL402") && f->severity == SEVERITY_NOTE) {
 		const uint32_t service = diff_service_of_finding(d, side, f);
 
-		return !is_only_larger(d, side, service) && !can_all_reads_miss(d, !side, service);
+		return !is_first_replicated(d, side, service) && !can_all_reads_miss(d, !side, service);
 	}
 	return f->severity > SEVERITY_NOTE || text_is_any_of(f->code, "FL312", "FL449", "FL606");
 }

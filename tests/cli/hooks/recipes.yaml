@@ -71,8 +71,10 @@
     edited 1 's/read_consistency: QUORUM/read_consistency: ONE/'
     says FL402
     design 's: {system: cassandra, replicas: [a1, b1, c1], write_consistency: QUORUM, read_consistency: TWO}' >old.yaml
-    edited 0 's/c1]/c1, a2, b2]/'
+    edited 1 's/c1]/c1, a2, b2]/'
     says FL402
+    design 's: {system: cassandra, replicas: [a1], write_consistency: ONE, read_consistency: ONE}' >old.yaml
+    edited 0 's/a1]/a1, b1, c1]/'
     design 's: {system: etcd, replicas: [a1, b1, c1], anti_affinity: az}' >old.yaml
     edited 1 's/az}/{az: even}}/'
     says 'at most 1  *even'
