@@ -314,7 +314,7 @@ bool plan_layout(struct adviser *adviser, const struct layout_plan *plan, edit_l
  */
 bool plan_leader_moves(struct adviser *adviser, const struct layout_plan *plan, edit_list *ret);
 /*
- * Appends edits like those that another service has got, for a service with one shard. Members are
+ * Appends edits like those that another service has got, whose shards count from 0. Members are
  * matched by their index, and get their own destinations. Returns false if one has none.
  */
 bool plan_same_edits(struct adviser *adviser, const struct layout_plan *plan,

@@ -31,9 +31,10 @@ static bool is_comparable(const struct model *m, uint32_t service)
 	if ((service && has_same_entry(sv, sv - 1)) ||
 	    (service + 1 < m->nservices && has_same_entry(sv, sv + 1)))
 		return false;
-	return sv->nshards == 1 && shard_size(m, sv->first_shard) <= MAX_COMPARED_MEMBERS &&
-	       !sv->implied && !sv->regional && !sv->sem.copies.n && !sv->napart && !sv->has_may_use &&
-	       !offers_of(sv)->member_key && !shard_has_derived_members(m, sv->first_shard);
+	const uint32_t *first = &m->first_replica[sv->first_shard];
+
+	return first[sv->nshards] - *first <= MAX_COMPARED_MEMBERS && !sv->implied && !sv->napart &&
+	       !sv->has_may_use && !offers_of(sv)->member_key;
 }
 
 /* What a product still offers a service shows which settings it has. */
@@ -45,6 +46,7 @@ static uint64_t hash_product(const struct service *sv)
 	hash = hash_text(hash_text(hash, sv->sem.quorums.write.text), sv->sem.quorums.read.text);
 	hash = hash_number(hash_number(hash, sv->sem.quorums.ack_rule), sv->sem.failover);
 	hash = hash_number(hash_number(hash, sv->sem.lag), sv->sem.fencing);
+	hash = hash_number(hash_number(hash, sv->sem.copies.n), sv->regional);
 	ARRAY_EACH(key, offers->written_keys, offers->nwritten_keys)
 		hash = hash_text(hash, key->name);
 	ARRAY_EACH(change, offers->changes, offers->nchanges)
@@ -71,6 +73,7 @@ static uint64_t hash_layout(uint64_t hash, const struct model *m, uint32_t shard
 {
 	const domain_id *places = shard_places(m, shard);
 
+	hash = hash_number(hash, shard_size(m, shard));
 	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 		uint32_t first = 0;
 
@@ -92,9 +95,10 @@ uint64_t key_of_kind(const struct model *m, const struct fix_question *q)
 	    q->problem->severity == SEVERITY_NOTE || fault_is_apart(fault) ||
 	    (q->problem->service != q->service && !q->demand))
 		return 0;
-	uint64_t hash = hash_layout(hash_requirements(hash_product(sv), sv), m, sv->first_shard,
-	                            fault->level);
+	uint64_t hash = hash_requirements(hash_product(sv), sv);
 
+	for (uint32_t i = 0; i < sv->nshards; i++)
+		hash = hash_layout(hash, m, sv->first_shard + i, fault->level);
 	hash = hash_number(hash_number(hash, fault->level), fault->ailment);
 	hash = hash_number(hash_number(hash, fault->limit), q->problem->severity);
 	if (q->demand)
@@ -104,28 +108,33 @@ uint64_t key_of_kind(const struct model *m, const struct fix_question *q)
 
 /* ---- a fix as a pattern ---- */
 
-/* Sets the index of each edited member. Returns false if the edits depend on their very places. */
-static bool index_edited_members(const struct model *m, uint32_t shard, edit_list *edits)
+/*
+ * Numbers the edited shards from 0, and sets the index of each edited member. Returns false if the
+ * edits depend on their very places.
+ */
+static bool index_edited_members(const struct model *m, const struct service *sv, edit_list *edits)
 {
 	VEC_EACH(edit, edits) {
+		const domain_id *places = shard_places(m, edit->shard);
+
 		edit->replica = ANY_REPLICA;
-		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
-			if (shard_places(m, shard)[i] == edit->from)
+		for (uint32_t i = 0; i < shard_size(m, edit->shard); i++) {
+			if (places[i] == edit->from)
 				edit->replica = i;
-			else if (shard_places(m, shard)[i] == edit->to)
+			else if (places[i] == edit->to)
 				return false;
 		}
-		if (edit->shard != shard || (edit->from != NO_DOMAIN && edit->replica == ANY_REPLICA))
+		edit->shard -= sv->first_shard;
+		if (edit->shard >= sv->nshards || (edit->from != NO_DOMAIN && edit->replica == ANY_REPLICA))
 			return false;
 	}
 	return true;
 }
 
-static bool names_no_place(const struct advice_draft *draft, uint32_t service)
+static bool has_only_plain_settings(const struct advice_draft *draft, uint32_t service)
 {
 	VEC_EACH(setting, &draft->settings)
-		if (setting->service != service || !strcmp(setting->key, "replicas") ||
-		    (setting->kind != SETTING_VALUE && *setting->value))
+		if (setting->service != service || (setting->kind != SETTING_VALUE && *setting->value))
 			return false;
 	VEC_EACH(note, &draft->notes)
 		if (note->kind == NOTE_IF)
@@ -144,12 +153,19 @@ static uint32_t *count_problems(const struct model *m, const struct trial *t)
 	return n;
 }
 
-static uint64_t hash_needs(const struct service *sv)
+/* Hashes the lists that a draft replaces. Its new ones only suit a service with the same. */
+static uint64_t hash_replaced_lists(const struct model *m, uint32_t service,
+                                    const struct advice_draft *draft)
 {
+	const struct service *sv = &m->services[service];
+	const uint32_t *first = &m->first_replica[sv->first_shard];
 	uint64_t hash = 0;
 
-	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
-		hash = hash_number(hash, service_listed_need(sv, i)->service);
+	if (draft_sets_key(draft, service, "replicas"))
+		hash = hash_bytes(m->replicas + *first, (first[sv->nshards] - *first) * sizeof(domain_id));
+	if (draft_sets_key(draft, service, "needs"))
+		for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
+			hash = hash_number(hash, service_listed_need(sv, i)->service);
 	return hash;
 }
 
@@ -161,13 +177,13 @@ bool fix_pattern_begin(struct fix_pattern *ret, struct adviser *adviser,
 
 	*ret = (struct fix_pattern){.kind = q->demand ? 0 : key_of_kind(m, q), .service = q->service};
 	draft_append(&ret->draft, &fix->draft);
-	if (!ret->kind || !names_no_place(&ret->draft, q->service) ||
-	    !index_edited_members(m, sv->first_shard, &ret->draft.edits))
+	if (!ret->kind || !has_only_plain_settings(&ret->draft, q->service) ||
+	    !index_edited_members(m, sv, &ret->draft.edits))
 		return false;
 	CLEANUP(free_pointer) uint32_t *nproblems = count_problems(m, fix);
 
 	ret->nleft = nproblems[q->service];
-	ret->needs = hash_needs(sv);
+	ret->lists = hash_replaced_lists(m, q->service, &fix->draft);
 	VEC_EACH(edit, &fix->draft.edits)
 		ret->nnew_machines += needs_new_machine(adviser, &fix->draft, edit);
 	return true;
@@ -193,8 +209,7 @@ static bool draft_from_pattern(struct adviser *adviser, const struct fix_pattern
 		setting->service = service;
 	VEC_EACH(how, &ret->hows)
 		how->service = service;
-	if (draft_sets_key(ret, service, "needs") &&
-	    hash_needs(&adviser->m->services[service]) != pattern->needs)
+	if (hash_replaced_lists(adviser->m, service, ret) != pattern->lists)
 		return false;
 	if (!pattern->draft.edits.len)
 		return true;

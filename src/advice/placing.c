@@ -611,11 +611,13 @@ bool plan_same_edits(struct adviser *adviser, const struct layout_plan *plan,
 {
 	CLEANUP(end_layout) struct shard_layout l = begin_layout(adviser, plan);
 
-	l.shard = adviser->m->services[plan->service].first_shard;
-	load_members(&l);
-	VEC_EACH(edit, pattern)
+	VEC_EACH(edit, pattern) {
+		l.shard = adviser->m->services[plan->service].first_shard + edit->shard;
+		if (edit == pattern->at || edit[-1].shard != edit->shard)
+			load_members(&l);
 		if (!repeat_edit(&l, edit, ret))
 			return false;
+	}
 	return true;
 }
 

@@ -113,7 +113,7 @@ uint64_t key_of_kind(const struct model *m, const struct fix_question *q);
 
 /* A fix, as far as it doesn't depend on the service that it was found for. */
 struct fix_pattern {
-	uint64_t kind, needs;
+	uint64_t kind, lists;
 	uint32_t service;
 	struct advice_draft draft;
 	uint32_t nleft, nnew_machines; /* the problems that it leaves, and the machines that it lacks */

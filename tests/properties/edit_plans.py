@@ -168,6 +168,23 @@ class Fleet:
         return {answer["service"] for answer in asked if answer["added"]}
 
 
+class ManagedFleet(Fleet):
+    why = "Managed databases and services with a few shards share a search, too, so that a small allowance is enough for many."
+
+    def check(self, program: Program) -> None:
+        rng = random.Random(self.seed)
+        old = "faultline: 1\nlevels: [region, zone, host]\ntopology:\n  eu:\n" + "".join(f"    {zone}: [{zone}(1..60)]\n" for zone in "abc") + "services:\n"
+        for i in range(1, 16):
+            zone = rng.choice("abc")
+            old += f"  db{i}: {{system: rds, replicas: [{zone}]}}\n"
+            old += f"  docs{i}: {{system: mongodb, shards: {{p: [{zone}{i}], q: [{zone}{i + 20}]}}}}\n"
+        program.write("old.yaml", old)
+        answer = program.run("suggest", "old.yaml", "--survive", "zone", "--format", "json", env={"FAULTLINE_WORK_DIVISOR": "20"})
+        left = [asked["service"] for asked in json.loads(answer.out)["survive"] if not asked["added"]]
+        require(not left, f"it leaves out {left}")
+        save_with_command(program, old, "--survive", "zone")
+
+
 def random_file(seed, requirements=REQUIREMENTS, with_anchors=False):
     rng = random.Random(seed)
     zones = {zone: [f"{zone}{i}" for i in range(1, rng.randint(4, 7))] for zone in "abcd"[:rng.randint(3, 4)]}
@@ -184,7 +201,7 @@ def random_file(seed, requirements=REQUIREMENTS, with_anchors=False):
     return text
 
 
-CASES = [Plans("demo", (TOP / "topologies/demo.yaml").read_text, "az", "zone-a", with_needs=False), Fleet(1), Judge(1)]
+CASES = [Plans("demo", (TOP / "topologies/demo.yaml").read_text, "az", "zone-a", with_needs=False), Fleet(1), ManagedFleet(2), Judge(1)]
 GENERATED = [case for seed in seeds(60) for case in (
     Plans(seed, lambda seed=seed: random_file(seed), "zone", "a"),
     Plans(f"anchors-{seed}", lambda seed=seed: random_file(seed, with_anchors=True), "zone", "a"),
