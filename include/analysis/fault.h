@@ -41,4 +41,12 @@ static inline bool fault_is_apart(const struct fault *fault)
 	return fault && fault->apart.level;
 }
 
+static inline bool fault_has_cause(const struct fault *fault, uint32_t service)
+{
+	ARRAY_EACH(cause, fault->causes, fault->ncauses)
+		if (cause->service == service)
+			return true;
+	return false;
+}
+
 #endif

@@ -60,7 +60,7 @@ shard_flags shard_flags_of(const struct outcome *o);
 shard_flags shard_flags_of_pause(const struct outcome *o, duration accepted);
 /*
  * Returns the flags that a change from `was` to `is` adds or makes worse. `idle` is the outcome
- * after a step without actions: its losses and its pause aren't blamed on the change. `accepted` is
+ * after a step without actions: its losses and its pause don't count for the change. `accepted` is
  * the longest pause that does no harm.
  */
 shard_flags shard_flags_between(const struct outcome *was, const struct outcome *idle,

@@ -23,14 +23,6 @@ static size_t count_usable_steps(const struct planning *p, const struct goal *go
 	return is_for_note(goal) ? goal->nsteps : MIN(goal->nsteps, p->nrequired);
 }
 
-static bool is_caused_by(const struct fault *fault, uint32_t service)
-{
-	ARRAY_EACH(cause, fault->causes, fault->ncauses)
-		if (cause->service == service)
-			return true;
-	return false;
-}
-
 /* Returns whether a loss or a pause is shorter after the plan, or has ended. */
 static bool is_shortened(const struct planning *p, const struct goal *goal)
 {
@@ -49,7 +41,7 @@ static bool is_helped(const struct planning *p, const struct goal *goal)
 	if (!left->fault)
 		return false;
 	ARRAY_EACH(cause, old->fault->causes, old->fault->ncauses)
-		if (!is_caused_by(left->fault, cause->service))
+		if (!fault_has_cause(left->fault, cause->service))
 			return true;
 	return left->fault->ailment != old->fault->ailment;
 }
@@ -133,7 +125,7 @@ static bool offer_last_step(struct planning *p, struct goal *goal)
 	return offer_share(p, goal, share);
 }
 
-/* Adds the steps of the services that are to blame. Fixing one can show the next. */
+/* Adds the steps of the services that cause it. Fixing one can show the next. */
 static void choose_all_culprits(struct planning *p, const struct goal *goal, bool *share)
 {
 	const struct open_problem *left = goal->problem;
@@ -213,11 +205,11 @@ static bool *unite_shares(const struct planning *p)
 }
 
 /* Returns whether a trial has a new problem that the service causes. */
-static bool blames(const struct trial *t, uint32_t service)
+static bool brings_problem_from(const struct trial *t, uint32_t service)
 {
 	VEC_EACH(problem, &t->problems)
 		if (problem->fault && problem->severity > SEVERITY_NOTE &&
-		    !find_problem(t->base, problem->key) && is_caused_by(problem->fault, service))
+		    !find_problem(t->base, problem->key) && fault_has_cause(problem->fault, service))
 			return true;
 	return false;
 }
@@ -229,8 +221,8 @@ static bool leads_to_step(const struct goal *goal, const struct plan_step *step)
 		return false;
 	if (goal->problem->service == step->service)
 		return true;
-	return goal->fix &&
-	       (find_problem(goal->fix, step->problem) || blames(goal->fix, step->service));
+	return goal->fix && (find_problem(goal->fix, step->problem) ||
+	                     brings_problem_from(goal->fix, step->service));
 }
 
 /* Goals that had the same fix keep the same one. */

@@ -69,10 +69,8 @@ static bool asks_to_change(const struct model *m, const struct diag *d, uint32_t
 
 	if (!d->fault || !finding_is_about_requirement(d))
 		return false;
-	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
-		if (cause->service == service)
-			return true;
-	if (fault_is_apart(d->fault) && d->fault->apart.other == service)
+	if (fault_has_cause(d->fault, service) ||
+	    (fault_is_apart(d->fault) && d->fault->apart.other == service))
 		return true;
 	return d->fault->service == service && finding_is_about_shard(d, shard);
 }
@@ -100,12 +98,8 @@ void drop_ignored_moves(const struct model *m, const struct diag_list *all,
 /* Returns whether a missed requirement is the service's own, or one that it causes. */
 static bool is_due_to(const struct open_problem *p, uint32_t service)
 {
-	if (!p->fault || p->severity == SEVERITY_NOTE)
-		return false;
-	ARRAY_EACH(cause, p->fault->causes, p->fault->ncauses)
-		if (cause->service == service)
-			return true;
-	return p->service == service;
+	return p->fault && p->severity > SEVERITY_NOTE &&
+	       (p->service == service || fault_has_cause(p->fault, service));
 }
 
 /* A new voter is no alternative to the moves that an anti-affinity rule demands. */

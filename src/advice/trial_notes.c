@@ -64,10 +64,7 @@ static bool is_in_block_of(const struct open_problem *p, const struct open_probl
 	if (!asked || asked->severity != SEVERITY_ERROR || p->severity != SEVERITY_ERROR || !p->fault ||
 	    p->fault->level != asked->fault->level)
 		return false;
-	ARRAY_EACH(cause, p->fault->causes, p->fault->ncauses)
-		if (cause->service == asked->service)
-			return true;
-	return p->service == asked->service;
+	return p->service == asked->service || fault_has_cause(p->fault, asked->service);
 }
 
 /* A service that stayed down may now pause too long, which the outage had hidden. */

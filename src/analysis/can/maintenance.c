@@ -241,7 +241,7 @@ static bool has_joining_domains(const deciding_list *unknowns)
 }
 
 /* Removes the domains that may be one if their shard has no headroom even while they differ. */
-static void drop_blameless_levels(const struct maintenance *x, struct maintenance_result *ret)
+static void drop_irrelevant_doubts(const struct maintenance *x, struct maintenance_result *ret)
 {
 	struct maintenance_question with_headroom = *x->q;
 	CLEANUP(vec_release) harmed_list as_stated = {0};
@@ -269,7 +269,7 @@ static void find_uncertain_spares(const struct maintenance *x, struct maintenanc
 	unknown_check_free(check);
 	VEC_KEEP(deciding, &ret->spare_unknowns, shows_uncertain_spare(ret->after, deciding));
 	if (has_joining_domains(&ret->spare_unknowns))
-		drop_blameless_levels(x, ret);
+		drop_irrelevant_doubts(x, ret);
 }
 
 static void list_restarted(const struct maintenance *x, struct maintenance_result *ret)

@@ -53,9 +53,9 @@ static bool newly_allows_loss(struct diff *d, uint32_t service,
 	       duration_exceeds(loss, allowed);
 }
 
-/* Returns whether the limit for a new requirement excuses what an old one forbids. */
-static bool excuses_miss(const struct compared_limit *x, const struct survive_requirement *old,
-                         const struct survive_requirement *new)
+/* Returns whether the limit for a new requirement allows what an old one forbids. */
+static bool allows_old_miss(const struct compared_limit *x, const struct survive_requirement *old,
+                            const struct survive_requirement *new)
 {
 	return diff_failure_includes(x->d, DIFF_OLD, old, new) &&
 	       (x->is_rpo ? newly_allows_loss : newly_needs_person)(x->d, x->service, old, new);
@@ -74,7 +74,7 @@ static const char *limit_words(struct diff *d, duration limit, const char *failu
 
 /* `failure` is NULL for all of them. */
 static void add_limit_change(const struct compared_limit *x, const duration limits[DIFF_SIDES],
-                             const char *failure, bool excuses)
+                             const char *failure, bool is_looser)
 {
 	struct diff *d = x->d;
 	struct setting_change c = {
@@ -82,14 +82,14 @@ static void add_limit_change(const struct compared_limit *x, const duration limi
 		.what = x->is_rpo ? "rpo" : "rto",
 		.at = {limit_words(d, limits[DIFF_OLD], failure),
 	           limit_words(d, limits[DIFF_NEW], failure)},
-		.sense = excuses ? DIFF_WORSE :
-	                       diff_sense_of_more(limits[DIFF_OLD], limits[DIFF_NEW], DIFF_WORSE),
+		.sense = is_looser ? DIFF_WORSE :
+	                         diff_sense_of_more(limits[DIFF_OLD], limits[DIFF_NEW], DIFF_WORSE),
 	};
 
-	if (excuses)
+	if (is_looser)
 		c.at[DIFF_NEW] = arena_printf(&d->arena, "%s (now allows %s)", c.at[DIFF_NEW],
 		                              x->is_rpo ? "a loss" : "recovery by hand");
-	if (excuses || limits[DIFF_OLD] != limits[DIFF_NEW])
+	if (is_looser || limits[DIFF_OLD] != limits[DIFF_NEW])
 		vec_push(&d->requirements, c);
 }
 
@@ -102,12 +102,12 @@ static void compare_single_limits(const struct compared_limit *x)
 {
 	const duration limits[DIFF_SIDES] = {limit_or_none(service_limit(x->old, x->is_rpo)),
 	                                     limit_or_none(service_limit(x->new, x->is_rpo))};
-	bool excuses = false;
+	bool is_looser = false;
 
 	ARRAY_EACH(old, x->old->survive, x->old->nsurvive)
 		ARRAY_EACH(new, x->new->survive, x->new->nsurvive)
-			excuses = excuses || excuses_miss(x, old, new);
-	add_limit_change(x, limits, NULL, excuses);
+			is_looser = is_looser || allows_old_miss(x, old, new);
+	add_limit_change(x, limits, NULL, is_looser);
 }
 
 /* ---- mappings ---- */
@@ -142,11 +142,12 @@ static const struct survive_requirement *find_successor(const struct compared_li
 }
 
 /* Returns whether the new limits for a failure allow a loss or a manual step that it needs. */
-static bool excuses_failure(const struct compared_limit *x, const struct survive_requirement *old,
-                            const struct survive_requirement *successor)
+static bool allows_old_failure(const struct compared_limit *x,
+                               const struct survive_requirement *old,
+                               const struct survive_requirement *successor)
 {
 	if (diff_failure_includes(x->d, DIFF_OLD, old, successor))
-		return excuses_miss(x, old, successor);
+		return allows_old_miss(x, old, successor);
 	/* a wider failure took its place, so it is no longer judged by itself */
 	return x->is_rpo ? successor->rpo_allows_loss && !old->rpo_allows_loss :
 	                   successor->by_hand_within && !old->by_hand_within;
@@ -163,7 +164,7 @@ static void compare_limits_by_failure(const struct compared_limit *x)
 		const duration limits[DIFF_SIDES] = {effective_limit(x->old, old, x->is_rpo),
 		                                     effective_limit(x->new, new, x->is_rpo)};
 
-		add_limit_change(x, limits, old->text, excuses_failure(x, old, new));
+		add_limit_change(x, limits, old->text, allows_old_failure(x, old, new));
 	}
 }
 

@@ -4,8 +4,10 @@
 void suggest_list_edits(const struct model *m, const struct suggestions *s, uint32_t service,
                         edit_list *ret)
 {
+	const struct service *sv = service == NO_SERVICE ? NULL : &m->services[service];
+
 	VEC_EACH(shard, &s->shards) {
-		if (service != NO_SERVICE && model_service_of(m, shard->shard) != service)
+		if (sv && shard->shard - sv->first_shard >= sv->nshards)
 			continue;
 		ARRAY_EACH(move, shard->moves, shard->nmoves)
 			vec_push(ret, (struct replica_edit){shard->shard, move->replica, move->from, move->to,

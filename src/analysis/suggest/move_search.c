@@ -486,7 +486,7 @@ static void choose_leaving(struct move_search *s, uint16_t additional)
 	if (!additional)
 		place_leaving(s, 0);
 	for (uint16_t i = 0; additional && i < s->n && !is_search_over(s); i++) {
-		if (s->leaves[i] || (r.least_moves && r.blame && !r.blame[i]) ||
+		if (s->leaves[i] || (r.least_moves && r.at_fault && !r.at_fault[i]) ||
 		    has_equivalent_before(s, i))
 			continue;
 		mark_leaving(s, i);

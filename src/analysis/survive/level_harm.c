@@ -60,7 +60,7 @@ static bool has_loss_grown(struct missing_data before, struct missing_data now, 
 }
 
 /* Records a failure as the cause of the parts that it has made worse. */
-static void blame_place(const struct level_harm *before, struct level_harm *now, place_id p)
+static void record_cause(const struct level_harm *before, struct level_harm *now, place_id p)
 {
 	if (before->requests != now->requests)
 		now->places[PART_REQUESTS] = p;
@@ -95,7 +95,7 @@ void level_harm_merge(struct level_harm *worst, const struct level_harm *other)
 	worst->restored_age = duration_max(worst->restored_age, other->restored_age);
 	worst->is_cut_off |= other->is_cut_off;
 	worst->is_incomplete |= other->is_incomplete;
-	blame_place(&before, worst, NO_PLACE);
+	record_cause(&before, worst, NO_PLACE);
 	for (enum harm_part part = 0; part < HARM_PARTS; part++)
 		if (worst->places[part] == NO_PLACE)
 			worst->places[part] = other->places[part];
@@ -149,7 +149,7 @@ static bool try_on_class(struct analysis *a, const struct placement_class *f, ui
 		add_unit_faults(&units.all[i], GONE_DOWN | GONE_LOST, &failed);
 		o = outcome_after_changes(a->engine, f->start, &failed, LIMITS_AS_BEFORE);
 		add_outcome(ret, &o, missing_in_class(a, f, &o), NO_SERVICE);
-		blame_place(&before, ret, place_of_unit(a, f->first_shard, level, &units.all[i]));
+		record_cause(&before, ret, place_of_unit(a, f->first_shard, level, &units.all[i]));
 		loses_shard |= missing_data_of(&o).whole != 0;
 	}
 	return loses_shard;
@@ -188,7 +188,7 @@ static void add_harm_of_needs(struct analysis *a, uint32_t service, uint8_t leve
 		add_requests(ret, stop.needed == NO_SERVICE ? HEALTH_DOWN : HEALTH_WAITS,
 		             stop.needed);
 		if (stop.nfailed)
-			blame_place(&before, ret, *stop.failed);
+			record_cause(&before, ret, *stop.failed);
 		return;
 	}
 	const bool knows_pause = find_passed_pause(a, service, requirement, &arena, &pause,
@@ -196,7 +196,7 @@ static void add_harm_of_needs(struct analysis *a, uint32_t service, uint8_t leve
 
 	ret->pause = duration_max(ret->pause, pause.time);
 	if (pause.by.nfailed)
-		blame_place(&before, ret, *pause.by.failed);
+		record_cause(&before, ret, *pause.by.failed);
 	ret->is_incomplete = stop.undecided || is_undecided || !knows_pause;
 }
 
@@ -255,7 +255,7 @@ static size_t add_harm_of_failure(struct sweep *sweep, const struct service *sv,
 	ARRAY_EACH(shard, affected, n)
 		if (*shard >= sv->first_shard && *shard < sv->first_shard + sv->nshards)
 			add_shard(ret, s, sv, *shard, &seen);
-	blame_place(&before, ret, p);
+	record_cause(&before, ret, p);
 	return n;
 }
 
@@ -344,7 +344,7 @@ static void find_loss_of_all_shards(struct analysis *a, uint32_t service, uint8_
 		if (ret->missing.whole || work_spend(a->work_limit, sv->nshards))
 			return;
 		ret->missing.whole = state_missing_data(sweep_fail(&sweep, p, 1), sv->first_shard).whole;
-		blame_place(&before, ret, *p);
+		record_cause(&before, ret, *p);
 	}
 }
 

@@ -1,4 +1,4 @@
-/* stopped_needs - finds the dependencies that are to blame for a missed target */
+/* stopped_needs - finds the dependencies that cause a missed target */
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 
