@@ -179,7 +179,7 @@ class ManagedFleet(Fleet):
             old += f"  db{i}: {{system: rds, replicas: [{zone}]}}\n"
             old += f"  docs{i}: {{system: mongodb, shards: {{p: [{zone}{i}], q: [{zone}{i + 20}]}}}}\n"
         program.write("old.yaml", old)
-        answer = program.run("suggest", "old.yaml", "--survive", "zone", "--format", "json", env={"FAULTLINE_WORK_DIVISOR": "20"})
+        answer = program.run("suggest", "old.yaml", "--survive", "zone", "--format", "json", variables={"FAULTLINE_WORK_DIVISOR": "20"})
         left = [asked["service"] for asked in json.loads(answer.out)["survive"] if not asked["added"]]
         require(not left, f"it leaves out {left}")
         save_with_command(program, old, "--survive", "zone")

@@ -117,6 +117,20 @@
       exit: 0
       text: ["passed"]
 
+- name: a-quorum-does-not-replace-a-primary
+  why: "PostgreSQL with 'ANY 1' of two standbys has this quorum, and still waits for a person."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1], c: [c1]}
+    services:
+      db: {replicas: [{at: a1, role: primary}, {at: b1, role: replica}, {at: c1, role: replica}], quorum: 2, survive: [zone]}
+  steps:
+    - {run: check FILE, exit: 1, text: [FL430, "has 'role: "]}
+    - {run: can FILE kill a, exit: 1, text: ["can't tell"]}
+    - shell: "sed 's|quorum: 2|&, failover: auto|' case.yaml > new && mv new case.yaml"
+    - {run: check FILE, exit: 0, text: [passed]}
+
 - name: guessed-raft-that-decides-nothing
   why: "Anti-affinity holds for any system, a stated quorum is no guess, and neither is a learner's own lag."
   yaml: |
