@@ -68,6 +68,8 @@ void sb_add_state(struct strbuf *sb, const struct state *s);
 /* Returns the healthy state, in which nothing has failed. */
 struct state *state_new(struct engine *e);        /* borrows the engine */
 struct state *state_clone(const struct state *s); /* includes the history */
+/* Returns a new state of another engine, after the steps that are in force in `like`. */
+struct state *state_replayed(const struct state *like, struct engine *e);
 void state_free(struct state *s);
 struct engine *state_engine(const struct state *s); /* changes with the members: see invariant 4 */
 struct engine *state_first_engine(const struct state *s); /* the engine before the first step */

@@ -37,6 +37,8 @@ struct expr {
 	uint32_t nterms;
 	const char *text;      /* as written in the file */
 };
+/* Ignores how they are written. */
+bool expr_equals(const struct expr *a, const struct expr *b);
 
 /*
  * Parses an expression into `arena`. `levels` has the level names from the top. On failure returns

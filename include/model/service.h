@@ -258,6 +258,8 @@ static inline bool need_is_storage(const struct service *sv, const struct need *
 
 /* Returns whether `needed` is a direct dependency of the service. */
 bool service_needs(const struct service *sv, uint32_t needed);
+/* Returns whether it needs a service that the loader has added. */
+bool service_has_implied_need(const struct model *m, uint32_t service);
 
 /* Returns the first dependency that is the storage of a service and has data, or NULL. */
 const struct need *service_first_storage(const struct model *m, const struct service *sv);
@@ -281,8 +283,8 @@ uint32_t service_owner(const struct model *m, uint32_t service);
  * cluster of an availability group; or NO_SERVICE.
  */
 uint32_t service_own_votes(const struct model *m, const struct service *sv);
-/* Returns whether the file lists a standby in any shard of a service. */ bool service_has_role(
-	const struct model *m, const struct service *sv, enum role role);
+/* Returns whether any shard of a service has a replica in this role. */
+bool service_has_role(const struct model *m, const struct service *sv, enum role role);
 /*
  * Returns whether a service is implied, and only decides whether the replicas of its owner are up,
  * as "table (azs)" does for each region. People see only its effect on the owner.

@@ -269,8 +269,6 @@ const struct trial *try_draft(struct adviser *adviser, const struct advice_draft
                               const struct demand *demand);
 /* Returns a trial that isn't valid and lists no problems, but can have costs. */
 struct trial *unchecked_trial(struct adviser *adviser, const struct advice_draft *draft);
-/* Returns a state of `e` that has taken the same steps as `like`, for the caller to free. */
-struct state *repeat_steps(const struct state *like, struct engine *e);
 /* Returns the trial's problem with this key, or NULL. */
 const struct open_problem *find_problem(const struct trial *t, uint64_t key);
 /* Returns whether the loss or the pause of a problem has grown. */

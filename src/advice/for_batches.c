@@ -113,7 +113,7 @@ void advise_batches(const struct analysis *a, const struct batches_question *q, 
 		return;
 	change_model(m, &(struct model_text){0}, &(struct model_change){0}, &p.changed);
 	p.engine = engine_new(p.changed.model);
-	p.start = start ? repeat_steps(start, p.engine) : state_new(p.engine);
+	p.start = start ? state_replayed(start, p.engine) : state_new(p.engine);
 	ARRAY_EACH(u, b->undrainable, MIN(b->nundrainable, (uint32_t)MAX_ASKED_DOMAINS)) {
 		if (u->loss.when == LOST_TO_FAILURES) /* the drain itself does no harm */
 			continue;

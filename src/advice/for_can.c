@@ -149,7 +149,7 @@ static void list_objections(struct arena *arena, const struct maintenance_questi
 static void ask_engine(struct arena *arena, struct maintenance_question q, struct engine *e,
                        open_problems *ret)
 {
-	struct state *start = repeat_steps(q.start, e);
+	struct state *start = state_replayed(q.start, e);
 	struct maintenance_result a;
 
 	q.start = start;

@@ -50,15 +50,6 @@ bool adviser_must_stop(struct adviser *adviser)
 
 /* ---- the changed placement ---- */
 
-struct state *repeat_steps(const struct state *like, struct engine *e)
-{
-	struct state *s = state_new(e);
-
-	for (size_t i = 0; i < state_position(like); i++)
-		state_step(s, state_step_at(like, i), NULL);
-	return s;
-}
-
 static void close_subject(struct subject_of_trial *s)
 {
 	if (!s)
@@ -114,7 +105,7 @@ static struct subject_of_trial *open_subject(struct adviser *adviser, const stru
 	s->family = s->changed.loaded ? ++adviser->nloaded : 0; /* the loader may infer other things */
 	s->engine = engine_new(s->changed.model);
 	if (adviser->start)
-		s->start = repeat_steps(adviser->start, s->engine);
+		s->start = state_replayed(adviser->start, s->engine);
 	s->analysis = s->start ? analysis_after(s->start) : analysis_new(s->engine);
 	analysis_set_work_limit(s->analysis, &adviser->stage);
 	return s;

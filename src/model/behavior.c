@@ -56,7 +56,7 @@ void behavior_set(struct semantics *sem, const struct behavior_key *key, int64_t
 
 /* ---- comparing ---- */
 
-static bool is_same_expr(const struct expr *a, const struct expr *b)
+bool expr_equals(const struct expr *a, const struct expr *b)
 {
 	if (a->nterms != b->nterms)
 		return false;
@@ -72,9 +72,8 @@ static bool is_same_expr(const struct expr *a, const struct expr *b)
 
 static bool are_same_quorums(const struct quorums *a, const struct quorums *b)
 {
-	return is_same_expr(&a->write, &b->write) && is_same_expr(&a->read, &b->read) &&
-	       a->ack_rule == b->ack_rule &&
-	       (a->ack_rule != ACK_EXPR || is_same_expr(&a->ack, &b->ack));
+	return expr_equals(&a->write, &b->write) && expr_equals(&a->read, &b->read) &&
+	       a->ack_rule == b->ack_rule && (a->ack_rule != ACK_EXPR || expr_equals(&a->ack, &b->ack));
 }
 
 static bool has_plain_value(const struct behavior_key *key)

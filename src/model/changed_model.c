@@ -11,16 +11,6 @@
 #include "model/service.h"
 #include "model/unknowns.h"
 
-static bool has_implied_service(const struct model *m, uint32_t service)
-{
-	const struct service *sv = &m->services[service];
-
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (m->services[need->service].implied)
-			return true;
-	return false;
-}
-
 /* Returns whether the loader derives nothing from the places of a service's replicas. */
 static bool has_plain_members(const struct model *m, uint32_t service)
 {
@@ -29,7 +19,7 @@ static bool has_plain_members(const struct model *m, uint32_t service)
 	if (sv->regional || sv->sem.copies.n || sv->usual_copies.n || *sv->assumed ||
 	    sv->default_roles.outside || offers_of(sv)->has_local_factors || offers_of(sv)->member_key)
 		return false;
-	return !has_implied_service(m, service);
+	return !service_has_implied_need(m, service);
 }
 
 /* Returns [nservices], to be freed: those whose edits have to be written into the text. */

@@ -139,6 +139,16 @@ bool service_has_role(const struct model *m, const struct service *sv, enum role
 	return false;
 }
 
+bool service_has_implied_need(const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (m->services[need->service].implied)
+			return true;
+	return false;
+}
+
 bool service_needs(const struct service *sv, uint32_t needed)
 {
 	ARRAY_EACH(need, sv->needs, sv->nneeds)

@@ -21,7 +21,7 @@ static void put_notice(const struct ui *ui, struct grid *g, const char *text)
 	struct rect r = {1, 0, g->w - 2, 0};
 	int steps_y = ui->layout.steps_y;
 
-	lines_wrap(&ls, NO_PLACE, STYLE_NOTICE, 0, r.w, text);
+	lines_wrap(&ls, STYLE_NOTICE, 0, r.w, text);
 	r.h = least((int)ls.all.len, ui->layout.keys_y);
 	r.y = larger(steps_y + 1 - r.h, 0);
 	for (int y = r.y; y < r.y + r.h; y++)

@@ -168,7 +168,7 @@ struct suggestions {
 	bool unpriced;                    /* the file lacks prices, or traffic */
 	bool knows_load;                  /* the file has loads */
 	bool tried_failures;              /* loads were checked after some failure */
-	bool requires_shared;             /* a requirement can keep leaders out of shared domains */
+	bool survive_has_shared;          /* a requirement can keep leaders out of shared domains */
 	uint32_t with_fragments;          /* first service with erasure coding, or NO_SERVICE */
 	/* the machine that must still carry more than it may after a failure, or NO_DOMAIN */
 	domain_id overloaded;

@@ -17,10 +17,8 @@ static bool runs_with(const struct state *s, uint32_t service,
 
 	service_use_semantics(&m->services[service], other);
 	struct engine *e = engine_new(m);
-	struct state *then = state_new(e);
+	struct state *then = state_replayed(s, e);
 
-	for (size_t i = 0; i < state_position(s); i++)
-		state_step(then, state_step_at(s, i), NULL);
 	state_service_summary(then, service, &sum);
 	state_free(then);
 	engine_free(e);

@@ -1,15 +1,8 @@
 /* weakened_shards - lists the shards that a maintenance touches, and their dependents */
 #include "analysis/can/weakened_shards.h"
+#include "analysis/survive/needs.h"
 
 #include <string.h>
-
-static bool needs_any_of(const struct service *sv, const bool *services)
-{
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (services[need->service])
-			return true;
-	return false;
-}
 
 static void mark_weakened_dependents(const struct model *m, bool all, bool *is_weakened)
 {
@@ -19,7 +12,7 @@ static void mark_weakened_dependents(const struct model *m, bool all, bool *is_w
 		services[v] = memchr(is_weakened + m->services[v].first_shard, 1, m->services[v].nshards);
 	services_mark_dependents(m, services);
 	ARRAY_EACH(sv, m->services, m->nservices)
-		if ((all || service_has_local_need(sv)) && needs_any_of(sv, services))
+		if ((all || service_has_local_need(sv)) && needs_any(sv, services))
 			memset(is_weakened + sv->first_shard, true, sv->nshards);
 }
 

@@ -4,6 +4,7 @@
 #include "analysis/suggest/suggest_p.h"
 #include "analysis/traffic/traffic.h"
 #include "base/bisect.h"
+#include "model/supplies.h"
 
 struct shard_moves shard_moves_to(const struct model *m, uint32_t shard, const domain_id *to,
                                   struct arena *arena)
@@ -80,7 +81,7 @@ void suggest_leaders(struct analysis *a, uint32_t service, struct suggestions *r
 		bool priced = end && prices && sv->traffic > 0;
 
 		ret->unpriced &= !priced;
-		ret->requires_shared |= priced && requires_shared_domains(sv);
+		ret->survive_has_shared |= priced && requires_shared_domains(sv);
 		for (uint32_t shard = sv->first_shard; shard < end && !work_spend(a->work_limit, 1);
 		     shard++) {
 			struct cheapest_leader found;

@@ -3,6 +3,7 @@
 
 #include "analysis/survive/survive_p.h"
 #include "analysis/whatif/outcome_table.h"
+#include "model/supplies.h"
 
 /* Returns true to stop, after setting the context to the network. */
 static bool find_cutting_network(struct failure_sequence *q)
@@ -34,7 +35,7 @@ place_id find_network_that_cuts_off(struct analysis *a, uint32_t service,
 	const bool needs_clients = requirement->targets[TARGET_WRITES] ||
 	                           requirement->targets[TARGET_READS];
 
-	if (a->simulates_shared && needs_clients && requires_shared(requirement) &&
+	if (a->simulates_shared && needs_clients && survive_has_shared(requirement) &&
 	    !service_may_be_cut_off(a->model, service))
 		simulate_sequence(&q);
 	return found;

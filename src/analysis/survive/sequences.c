@@ -7,23 +7,16 @@
 #include "analysis/survive/survive_p.h"
 #include "engine/sweep.h"
 #include "model/level_names.h"
+#include "model/supplies.h"
 
 /* ---- requirements that need a simulation ---- */
-
-bool requires_shared(const struct survive_requirement *requirement)
-{
-	SURVIVE_TERMS_EACH(term, requirement)
-		if (term->level == LEVEL_SHARED)
-			return true;
-	return false;
-}
 
 bool requirement_needs_simulation(const struct analysis *a,
                                   const struct survive_requirement *requirement,
                                   bool fails_with_children)
 {
 	bool simple = requirement->nsteps == 1 && requirement->steps[0].nterms == 1,
-		 shared = requires_shared(requirement);
+		 shared = survive_has_shared(requirement);
 
 	return requirement->repairs || (a->simulates_shared && shared) ||
 	       ((shared || !simple) && fails_with_children);
@@ -68,7 +61,7 @@ static bool may_fail_network(const struct failure_sequence *q)
 {
 	VEC_EACH(p, &q->candidates)
 		if (place_is_network(q->a->model, *p))
-			return requires_shared(q->requirement);
+			return survive_has_shared(q->requirement);
 	return false;
 }
 
@@ -412,7 +405,7 @@ uint32_t steps_until_repaired(const struct analysis *a, uint32_t service,
 	while (n && !survive_step_is_repair(&requirement->steps[n - 1]))
 		n--;
 	return n < requirement->nsteps && !a->must_simulate[service] && !a->has_inner &&
-	               !(a->simulates_shared && requires_shared(requirement)) ?
+	               !(a->simulates_shared && survive_has_shared(requirement)) ?
 	           n :
 	           0;
 }

@@ -132,15 +132,10 @@ static bool find_cause(struct miss_search *c)
 
 /* ---- whether a requirement has them ---- */
 
-static unsigned level_of_place(const struct model *m, place_id p)
-{
-	return p < m->ndomains ? m->domains[p].level : LEVEL_SHARED;
-}
-
 /* Returns the place of a level whose failure includes that of `p`, or NO_PLACE. */
 static place_id enclosing_place(const struct model *m, place_id p, unsigned level)
 {
-	if (level_of_place(m, p) == LEVEL_SHARED)
+	if (place_level(m, p) == LEVEL_SHARED)
 		return level == LEVEL_SHARED ? p : NO_PLACE;
 	return domain_at_level(m, p, level);
 }
@@ -218,7 +213,7 @@ static void add_failures_at_once(struct strbuf *sb, const struct miss_search *c)
 		unsigned n = 0;
 
 		VEC_EACH(p, &c->places)
-			if (level_of_place(c->m, *p) == level) {
+			if (place_level(c->m, *p) == level) {
 				name = name_of_level(c->m, *p);
 				n++;
 			}

@@ -109,10 +109,7 @@ void lookahead_effects(const struct state *s, const struct step *step, enum effe
 struct shard_snapshot lookahead_in_other_model(const struct state *s, struct engine *other,
                                                uint32_t shard)
 {
-	struct state *then = state_new(other);
-
-	for (size_t i = 0; i < state_position(s); i++)
-		state_step(then, state_step_at(s, i), NULL);
+	struct state *then = state_replayed(s, other);
 	const struct shard_snapshot snapshot = snapshot_of_shard(then, shard);
 
 	state_free(then);

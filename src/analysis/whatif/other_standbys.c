@@ -141,10 +141,8 @@ static void replay_round(const struct state *s, const standby_choices_list *all,
 		if (round < c->others.len)
 			chosen[model_service_of(m, c->shard)] = apply_choice(m, c, c->others.at[round]);
 	struct engine *e = engine_new(m);
-	struct state *other = state_new(e);
+	struct state *other = state_replayed(s, e);
 
-	for (size_t i = 0; i < state_position(s); i++)
-		state_step(other, state_step_at(s, i), NULL);
 	for (uint32_t v = 0; v < model_count_own_services(m); v++)
 		keep_if_worse(s, other, (struct worse_standby){v, .standby = chosen[v]}, &worst[v]);
 	state_free(other);

@@ -231,7 +231,7 @@ static void begin_trial_step(const struct state *s, struct forecast_jobs *jobs,
 	job->shadow = jobs->spare ? jobs->spare : copy_for_trial(s);
 	jobs->spare = NULL;
 	/* transition_if_network_failed() needs the real replicas */
-	state_use_stand_ins(job->shadow, !place_is_apart(s->model, p));
+	state_use_stand_ins(job->shadow, !place_is_network(s->model, p));
 	state_plan(job->shadow, &(struct step){&a, 1}, 1);
 	find_affected_shards(job->shadow, state_apply_actions(job->shadow, NULL));
 }
@@ -308,7 +308,7 @@ static void add_by_trial_step(struct place_query *r, enum mark mark, uint32_t vi
 bool forecast_place(const struct state *s, place_id p, enum mark mark, uint32_t budget,
                     struct quick_forecast *forecast)
 {
-	const bool needs_step = s->engine->needs.any || place_is_apart(s->model, p) ||
+	const bool needs_step = s->engine->needs.any || place_is_network(s->model, p) ||
 	                        place_partner(s->model, p);
 	struct place_query r = {.s = s, .assumed = assume_mark(s, p, mark), .counting = needs_step};
 

@@ -120,8 +120,8 @@ bool is_for_shard(const struct model *m, const struct action *a, uint32_t shard)
 
 bool is_for_domain(const struct model *m, const struct action *a, domain_id d)
 {
-	return a->place == NO_PLACE ||
-	       (place_covers(m, a->place, d) && (a->verb == VERB_STOP || !place_is_apart(m, a->place)));
+	return a->place == NO_PLACE || (place_covers(m, a->place, d) &&
+	                                (a->verb == VERB_STOP || !place_is_network(m, a->place)));
 }
 
 /* Thousands of shards can have their own `stop`, so each finds its own by binary search. */

@@ -34,7 +34,7 @@ static bool has_stopped_replicas(const struct state *s)
 
 bool state_has_stopped_in(const struct state *s, place_id p)
 {
-	if (place_is_apart(s->model, p) || !has_stopped_replicas(s))
+	if (place_is_network(s->model, p) || !has_stopped_replicas(s))
 		return false;
 	for (uint32_t shard = 0; shard < s->model->nshards; shard++) {
 		const struct shard_state *c = state_after(s->engine, s->at[shard]);
@@ -50,7 +50,8 @@ bool state_has_stopped_in(const struct state *s, place_id p)
 /* A network has nothing to hand over, so draining it equals killing it. */
 static enum mark mark_of_action(const struct state *s, const struct action *a)
 {
-	return a->verb == VERB_KILL || place_is_apart(s->model, a->place) ? MARK_KILLED : MARK_DRAINED;
+	return a->verb == VERB_KILL || place_is_network(s->model, a->place) ? MARK_KILLED :
+	                                                                      MARK_DRAINED;
 }
 
 /* Returns what an action would do to the mark of a place. */
@@ -125,7 +126,7 @@ static void collect_cuts(struct state *s)
 	for (size_t i = 0; i < s->cuts.len; i++)
 		vec_push(&s->all_cuts, s->cuts.at[i]);
 	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
-		if (place_is_apart(s->model, p) && s->mark[p] == MARK_KILLED)
+		if (place_is_network(s->model, p) && s->mark[p] == MARK_KILLED)
 			vec_push(&s->all_cuts, (struct cut){p, .other = NO_PLACE});
 	VEC_EACH(cut, &s->all_cuts) {
 		const place_id partner = cut->other == NO_PLACE ? place_partner(m, cut->place) : ROOT;
@@ -201,7 +202,7 @@ static enum effect predict_heal(const struct state *s, const struct action *a)
 /* A network has no disks, so replacing it only brings it back. */
 static enum effect predict_replace(const struct state *s, const struct action *a)
 {
-	if (place_is_apart(s->model, a->place) && s->mark[a->place] == MARK_NONE)
+	if (place_is_network(s->model, a->place) && s->mark[a->place] == MARK_NONE)
 		return EFFECT_NO_MARK;
 	return EFFECT_DONE;
 }
@@ -254,7 +255,7 @@ static enum effect predict_repair(const struct state *s, const struct action *a)
 
 static enum effect do_mark(struct state *s, struct step_record *r, const struct action *a)
 {
-	if (place_is_apart(s->model, a->place)) {
+	if (place_is_network(s->model, a->place)) {
 		if (!add_cut_to_segments(s, a->place, NO_PLACE))
 			return EFFECT_TOO_MANY;
 		r->segments_changed = true;
@@ -291,7 +292,7 @@ static enum effect do_heal(struct state *s, struct step_record *r, const struct 
 			continue;
 		if (was_killed_now(s, r, p))
 			marks_add_event(s, p, REPLICA_RESTARTED);
-		if (place_is_apart(s->model, p))
+		if (place_is_network(s->model, p))
 			r->segments_changed = s->segments_stale = true;
 		change_mark(s, r, p, MARK_NONE);
 	}

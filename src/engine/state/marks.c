@@ -116,7 +116,7 @@ enum mark marks_of_pair(const struct state *s, place_id p)
 /* Returns the domains that fail if both `p` and its partner do. */
 static struct outermost_domains redundant_domains_of(const struct model *m, place_id p)
 {
-	if (!place_partner(m, p) || place_is_apart(m, p))
+	if (!place_partner(m, p) || place_is_network(m, p))
 		return (struct outermost_domains){0};
 	const struct shared *sh = &m->shared[p - m->ndomains];
 
@@ -229,7 +229,7 @@ void marks_update_gone(struct state *s, place_id p)
 {
 	struct outermost_domains tops = outermost_domains_of(s->engine, p);
 
-	for (uint32_t i = 0; !place_is_apart(s->model, p) && i < tops.n; i++)
+	for (uint32_t i = 0; !place_is_network(s->model, p) && i < tops.n; i++)
 		update_subtree(s, outermost_domain_at(&tops, i));
 	tops = redundant_domains_of(s->model, p);
 	ARRAY_EACH(top, tops.list, tops.n)
@@ -248,7 +248,7 @@ static void count_marks_of(struct state *s, const domain_id *domains, uint32_t n
 /* Counts the current mark of a shared domain for its members. `by` is 1 or -1. */
 static void count_shared_marks(struct state *s, place_id p, uint32_t by)
 {
-	if (p < s->model->ndomains || place_is_apart(s->model, p))
+	if (p < s->model->ndomains || place_is_network(s->model, p))
 		return;
 	const struct shared *sh = &s->model->shared[p - s->model->ndomains];
 
@@ -288,7 +288,7 @@ static void add_event_to(struct state *s, struct outermost_domains tops, uint8_t
 
 void marks_add_event(struct state *s, place_id p, uint8_t event)
 {
-	if (place_is_apart(s->model, p)) /* nothing runs on a network */
+	if (place_is_network(s->model, p)) /* nothing runs on a network */
 		return;
 	add_event_to(s, outermost_domains_of(s->engine, p), event);
 	if (marks_of_pair(s, p) != MARK_NONE)
@@ -348,7 +348,7 @@ struct assumed_mark assume_mark(const struct state *s, place_id p, enum mark mar
 		.place = p, .tops = outermost_domains_of(s->engine, p), .gone = mark_gone_bits[mark]};
 	struct ancestor_list c = {0};
 
-	for (uint32_t i = 0; !place_is_apart(s->model, p) && i < assumed.tops.n; i++)
+	for (uint32_t i = 0; !place_is_network(s->model, p) && i < assumed.tops.n; i++)
 		update_ancestors(s, &c, outermost_domain_at(&assumed.tops, i), assumed.gone);
 	for (size_t i = 0; i < c.all.len; i++)
 		if (c.all.at[i].gone & ~s->gone[c.all.at[i].d])

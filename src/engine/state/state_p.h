@@ -309,11 +309,6 @@ void population_release(struct population *p);
 /* ---- marks.c ---- */
 
 extern const uint8_t mark_gone_bits[]; /* GONE_* bits by enum mark */
-/* Returns whether a place is a network, whose failure separates its members but kills none. */
-static inline bool place_is_apart(const struct model *m, place_id p)
-{
-	return p >= m->ndomains && m->shared[p - m->ndomains].apart;
-}
 /* Clears all marks, so that every domain is up. */
 void marks_start(struct state *s);
 void marks_copy(struct state *to, const struct state *from);

@@ -188,6 +188,15 @@ void state_step(struct state *s, const struct step *step, enum effect *effects)
 	state_end(s, effects);
 }
 
+struct state *state_replayed(const struct state *like, struct engine *e)
+{
+	struct state *s = state_new(e);
+
+	for (size_t i = 0; i < state_position(like); i++)
+		state_step(s, state_step_at(like, i), NULL);
+	return s;
+}
+
 void state_step_on(struct state *s, enum verb verb, const place_id *places, uint32_t n)
 {
 	struct step step = {xcalloc(n + 1ul, sizeof(*step.actions)), n};

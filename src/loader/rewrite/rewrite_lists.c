@@ -815,11 +815,11 @@ static const char *find_listing(struct rewriting *w, struct listing *l, const st
 
 		l->site = mapping_value(fields, "replicas", &merged);
 		l->is_inherited = merged || fields != e->value;
-		const bool has_heirs = e->value->aliases &&
-		                       is_key_inherited(&w->services, w->source, m,
-		                                        (uint32_t)(service - m->services), "replicas");
+		const bool is_passed_on = e->value->aliases &&
+		                          is_key_inherited(&w->services, w->source, m,
+		                                           (uint32_t)(service - m->services), "replicas");
 
-		if (has_heirs || (l->is_inherited && !l->alike))
+		if (is_passed_on || (l->is_inherited && !l->alike))
 			return "shared by services through an alias or a merge key; write 'replicas' in each service";
 	}
 	l->list = node_meant(l->site);

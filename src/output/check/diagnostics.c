@@ -461,9 +461,8 @@ static void collect_further_cause(struct entry_notes *details, struct arena *tex
 	const struct model *m = d->advice->at->model;
 	const char *name = str_text(m->strings, m->services[service].name);
 
-	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
-		if (cause->service == service)
-			return;
+	if (fault_has_cause(d->fault, service))
+		return;
 	VEC_EACH(part, parts)
 		if (!strcmp((*part)->service, name))
 			return;

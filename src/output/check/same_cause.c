@@ -157,10 +157,7 @@ bool have_same_fix(const struct diag *a, const struct diag *b)
 
 static bool names_service(const struct fault *f, uint32_t service)
 {
-	ARRAY_EACH(cause, f->causes, f->ncauses)
-		if (cause->service == service)
-			return true;
-	return f->service == service;
+	return f->service == service || fault_has_cause(f, service);
 }
 
 /* Returns whether `known` tells what happens to a service that is a cause of `d`. */

@@ -82,10 +82,8 @@ static void add_alternative(suggested_advice *list, const struct advice *replace
 
 static bool is_about(const struct diag *d, uint32_t service)
 {
-	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
-		if (cause->service == service)
-			return true;
-	return service == NO_SERVICE || d->fault->service == service;
+	return service == NO_SERVICE || d->fault->service == service ||
+	       fault_has_cause(d->fault, service);
 }
 
 /* Returns whether another finding with the same requirement has a change that meets all of it. */

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "model/offers.h"
+#include "model/supplies.h"
 #include "output/suggest/suggest_words.h"
 #include "output/suggest/edit_plan_words.h"
 #include "output/words/load_words.h"
@@ -306,7 +307,7 @@ static void headline_without_changes(const struct suggest_facts *f, struct docum
 	else if (s->unpriced)
 		document_headline(doc, "can't tell", TONE_WARNING,
 		                  "there is nothing to compare leaders by.");
-	else if (s->requires_shared)
+	else if (s->survive_has_shared)
 		document_headline(doc, "nothing to change", TONE_STRONG,
 		                  "no other leader saves 10%% and meets the requirements.");
 	else

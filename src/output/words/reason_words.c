@@ -26,20 +26,6 @@ struct reason_context {
 
 /* ---- fallback mode ---- */
 
-static bool same_expr(const struct expr *a, const struct expr *b)
-{
-	if (a->nterms != b->nterms)
-		return false;
-	for (uint32_t i = 0; i < a->nterms; i++) {
-		const struct term *x = &a->terms[i], *y = &b->terms[i];
-
-		if (x->count != y->count || x->number != y->number || x->scope != y->scope ||
-		    x->scope_number != y->scope_number || x->level != y->level)
-			return false;
-	}
-	return true;
-}
-
 /* Adds "write 'all' relaxed to 'any'". */
 static void add_relaxed(struct strbuf *sb, size_t start, const char *name, const char *own,
                         const char *fallback)
@@ -60,9 +46,9 @@ static bool must_mention_ack(const struct quorums *own, const struct quorums *fa
 {
 	if (own->ack_rule != fallback->ack_rule)
 		return true;
-	if (own->ack_rule != ACK_EXPR || same_expr(&own->ack, &fallback->ack))
+	if (own->ack_rule != ACK_EXPR || expr_equals(&own->ack, &fallback->ack))
 		return false;
-	return !same_expr(&own->ack, &own->write) || !same_expr(&fallback->ack, &fallback->write);
+	return !expr_equals(&own->ack, &own->write) || !expr_equals(&fallback->ack, &fallback->write);
 }
 
 static void add_relaxed_quorums(struct strbuf *sb, const struct semantics *sem, bool is_lowered)
@@ -71,9 +57,9 @@ static void add_relaxed_quorums(struct strbuf *sb, const struct semantics *sem, 
 	const struct quorums *fallback = is_lowered ? &sem->lowered : &sem->fallback;
 	const size_t start = sb->len;
 
-	if (!same_expr(&own->write, &fallback->write))
+	if (!expr_equals(&own->write, &fallback->write))
 		add_relaxed(sb, start, "write", own->write.text, fallback->write.text);
-	if (!same_expr(&own->read, &fallback->read))
+	if (!expr_equals(&own->read, &fallback->read))
 		add_relaxed(sb, start, "read", own->read.text, fallback->read.text);
 	if (must_mention_ack(own, fallback))
 		add_relaxed(sb, start, "ack", ack_text(own), ack_text(fallback));

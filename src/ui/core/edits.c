@@ -75,16 +75,6 @@ void edits_release(struct ui *ui)
 
 /* ---- making, undoing and redoing ---- */
 
-static bool has_implied_need(const struct model *m, uint32_t shard)
-{
-	const struct service *sv = &m->services[model_service_of(m, shard)];
-
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (m->services[need->service].implied)
-			return true;
-	return false;
-}
-
 static bool is_added_by_edits(const struct ui *ui, uint32_t service)
 {
 	const struct model_change all = edit_log_change(ui_edits(ui), 0, ui_edits(ui)->made);
@@ -107,7 +97,8 @@ bool edits_check_shard(struct ui *ui, uint32_t shard)
 	else if (ui->edits.are_aside)
 		ui_say(ui, "The slides don't have your edits. %s %s first.", ui_press_word(ui, "Press"),
 		       ui_key(ui, "try"));
-	else if (!ui->edits.editor.preview && has_implied_need(ui->m, shard))
+	else if (!ui->edits.editor.preview &&
+	         service_has_implied_need(ui->m, model_service_of(ui->m, shard)))
 		ui_say(ui, "Can't edit %s without its file, because its quorum depends on where it runs.",
 		       sb_text(&name));
 	else

@@ -267,7 +267,7 @@ static void write_signs(struct ui *ui)
 	if (h->opened_from & MODE_REPLICAS)
 		write_grid_legend(&h->lines, ui, h->wrapped_w, UI_MAX_H);
 	else if (h->opened_from & MODE_MAP)
-		lines_wrap(&h->lines, NO_PLACE, STYLE_FAINT, 0, h->wrapped_w,
+		lines_wrap(&h->lines, STYLE_FAINT, 0, h->wrapped_w,
 		           "Stop and Lose count the services that each failure would stop, or cost data. "
 		           "The table has a mark for each replica, and an arrow before each forecast.");
 }
@@ -317,8 +317,7 @@ static void write_command(struct ui *ui, const struct ui_command *c)
 	if (!keys.len)
 		sb_addf(&keys, ":%s", c->name);
 	if (ui->touch)
-		lines_wrap(&HELP(ui)->lines, NO_PLACE, STYLE_PLAIN, 2, HELP(ui)->wrapped_w,
-		           help_of_command(ui, c));
+		lines_wrap(&HELP(ui)->lines, STYLE_PLAIN, 2, HELP(ui)->wrapped_w, help_of_command(ui, c));
 	else
 		write_help_entry(ui, STYLE_KEY, sb_text(&keys), help_of_command(ui, c));
 	link_spans(ui, first, c);

@@ -84,7 +84,7 @@ static void lay_out_plan(const struct ui *ui, struct shown_plan *p, int width)
 	p->edits_end = 0;
 	if (!overlay_is_complete(ui)) {
 		overlay_explain_row(ui, SIZE_MAX, &progress);
-		lines_wrap(&p->lines, NO_PLACE, STYLE_PLAIN, 0, width, progress.headline);
+		lines_wrap(&p->lines, STYLE_PLAIN, 0, width, progress.headline);
 		return;
 	}
 	for (size_t i = 1; i < overlay_count_rows(ui); i++) {

@@ -290,7 +290,7 @@ static struct ui_table_parts lay_out_table(const struct ui *ui, const struct ui_
 		p.item_rows = larger(p.item_rows, ui_table_put_item(ui, s, row, NULL, p.text));
 	p.item_rows = least(p.item_rows, larger(2, p.text.h / 2));
 	if (r.h >= 10 && question.len)
-		lines_wrap(&p.question, NO_PLACE, STYLE_PLAIN, 0, p.text.w, sb_text(&question));
+		lines_wrap(&p.question, STYLE_PLAIN, 0, p.text.w, sb_text(&question));
 	add_preface(&p.question, ui, p.text);
 	int above = (int)p.question.all.len + p.table;
 	below = larger(below, r.h - above - (int)MIN(n, (size_t)UI_MAX_H) * p.item_rows - 1);

@@ -128,10 +128,9 @@ void lines_wrap_on(struct lines *ls, enum text_style style, int from, int indent
 	}
 }
 
-void lines_wrap(struct lines *ls, place_id place, enum text_style style, int indent, int width,
-                const char *text)
+void lines_wrap(struct lines *ls, enum text_style style, int indent, int width, const char *text)
 {
-	lines_begin(ls, place);
+	lines_begin(ls, NO_PLACE);
 	lines_wrap_on(ls, style, 0, indent, width, text);
 }
 

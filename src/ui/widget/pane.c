@@ -36,7 +36,7 @@ void pane_fact(struct pane *p, enum text_style style, const char *fmt, ...)
 	sb_vaddf(&text, fmt, ap);
 	va_end(ap);
 	p->lines.section++;
-	lines_wrap(&p->lines, NO_PLACE, style, GAP, p->width, sb_text(&text));
+	lines_wrap(&p->lines, style, GAP, p->width, sb_text(&text));
 }
 
 static const char *with_labels(struct document *doc, const char *text)

@@ -152,8 +152,7 @@ void lines_tab(struct lines *ls, int column, enum text_style style, const char *
 /* Adds other lines to the current section, without their links. */
 void lines_append(struct lines *ls, const struct lines *more);
 /* Adds lines of at most `width` cells, wrapped at spaces. All but the first are indented. */
-void lines_wrap(struct lines *ls, place_id place, enum text_style style, int indent, int width,
-                const char *text);
+void lines_wrap(struct lines *ls, enum text_style style, int indent, int width, const char *text);
 /*
  * Continues the current line at column `from` and wraps into new lines. Those begin at column
  * `indent`. There must be a current line.

@@ -206,11 +206,6 @@ static bool changes_marked(const struct ui *ui, enum verb verb)
 	return false;
 }
 
-static bool is_network(const struct model *m, place_id p)
-{
-	return p >= m->ndomains && m->shared[p - m->ndomains].apart;
-}
-
 static bool can_take(const struct ui *ui, place_id p, enum verb verb)
 {
 	const enum mark mark = domain_status_of(ui, p).mark;
@@ -284,9 +279,10 @@ static void add_shared_domains(struct document *doc, const struct ui *ui, domain
 			document_line(doc, LABEL_SHARED, "has %s, which {place %u} backs up", name,
 			              place_partner(ui->m, shared));
 		else
-			document_line(doc, LABEL_SHARED,
-			              is_network(ui->m, shared) ? "needs %s to reach others" : "fails with %s",
-			              name);
+			document_line(
+				doc, LABEL_SHARED,
+				place_is_network(ui->m, shared) ? "needs %s to reach others" : "fails with %s",
+				name);
 		document_link_line(doc, (struct document_link){.place = shared});
 	}
 }

@@ -149,7 +149,7 @@ static void write_offer(struct saving *s, int width)
 	lines_clear(&s->lines);
 	split_lines(sb_text(&s->offer.note), &arena, &notes);
 	VEC_EACH(note, &notes)
-		lines_wrap(&s->lines, NO_PLACE, STYLE_NOTICE, 0, width, *note);
+		lines_wrap(&s->lines, STYLE_NOTICE, 0, width, *note);
 	if (notes.len)
 		lines_begin(&s->lines, NO_PLACE);
 	for (size_t i = 0; i < lines.len; i++) {

@@ -43,7 +43,7 @@ static void write_question(const struct ui *ui, struct lines *ls, int width)
 	sb_add_slide_question(&text, ui->m, lesson_question(ui), name_of_subject(ui));
 	if (n > 1)
 		sb_addf(&text, " (%u of %u)", ui->lasting.lesson.question + 1, n);
-	lines_wrap(ls, NO_PLACE, STYLE_FOCUS, 0, width, sb_text(&text));
+	lines_wrap(ls, STYLE_FOCUS, 0, width, sb_text(&text));
 }
 
 /* Adds "(*) yes", or with votes "(12) yes". */

@@ -187,7 +187,7 @@ static void write_notes(struct ui *ui, const struct lesson_step *slide, struct l
 		lines_begin(ls, NO_PLACE);
 	for (char *at = about; (at = strchr(at, '\n'));)
 		*at = ' ';
-	lines_wrap(ls, NO_PLACE, STYLE_FAINT, 0, width, *about ? about : "The file has no notes.");
+	lines_wrap(ls, STYLE_FAINT, 0, width, *about ? about : "The file has no notes.");
 }
 
 /* ---- the whole slide ---- */

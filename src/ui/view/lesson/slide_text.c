@@ -26,7 +26,7 @@ static void write_end(const struct ui *ui, struct lines *ls, int width)
 	else
 		sb_addf(&text, "End of the lesson. %s %s to try it yourself.", ui_press_word(ui, "Press"),
 		        ui_key(ui, "try"));
-	lines_wrap(ls, NO_PLACE, STYLE_FOCUS, 0, width, sb_text(&text));
+	lines_wrap(ls, STYLE_FOCUS, 0, width, sb_text(&text));
 }
 
 static void write_steps(const struct ui *ui, const struct step *steps, size_t n, struct lines *ls,
@@ -35,7 +35,7 @@ static void write_steps(const struct ui *ui, const struct step *steps, size_t n,
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	sb_add_steps_in_words(&text, ui->m, steps, n);
-	lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, sb_text(&text));
+	lines_wrap(ls, STYLE_STRONG, 0, width, sb_text(&text));
 }
 
 /* The explanation of an answer takes the place of the question's text. */
@@ -45,13 +45,13 @@ static void write_slide_text(const struct ui *ui, const struct lesson_step *slid
 	const bool explains = slide->explain && !lesson_is_asking(ui) && !lesson_has_more_beats(ui);
 
 	if (slide->act == LESSON_ASK && lesson_beat(ui)) { /* its text is about what comes after */
-		lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, "First, clients send a write.");
+		lines_wrap(ls, STYLE_STRONG, 0, width, "First, clients send a write.");
 		return;
 	}
 	if (slide->say && !(explains && (slide->act == LESSON_ASK || slide->shows_beats)))
-		lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, slide->say);
+		lines_wrap(ls, STYLE_STRONG, 0, width, slide->say);
 	if (explains)
-		lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, slide->explain);
+		lines_wrap(ls, STYLE_STRONG, 0, width, slide->explain);
 	if (!ls->all.len && slide->nsteps && !lesson_is_asking(ui))
 		write_steps(ui, slide->steps, slide->nsteps, ls, width);
 	if (lesson_is_at_end(ui))
@@ -84,7 +84,7 @@ static void write_opening(const struct ui *ui, struct lines *ls, int width)
 		end[1] = '\0';
 	const bool is_whole = *text && strlen(text) < LONGEST_OPENING;
 
-	lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, is_whole ? text : "Nothing has failed yet.");
+	lines_wrap(ls, STYLE_STRONG, 0, width, is_whole ? text : "Nothing has failed yet.");
 }
 
 void write_speech(const struct ui *ui, const struct lesson_step *slide, struct lines *ls, int width)
@@ -96,7 +96,7 @@ void write_speech(const struct ui *ui, const struct lesson_step *slide, struct l
 	if (slide)
 		write_slide_text(ui, slide, ls, width);
 	else if (narration)
-		lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, narration);
+		lines_wrap(ls, STYLE_STRONG, 0, width, narration);
 	else if (taken)
 		write_steps(ui, state_step_at(ui->state, taken - 1), 1, ls, width);
 	else
