@@ -3,7 +3,6 @@
 
 #include "model/names.h"
 #include "model/unknowns.h"
-#include "output/words/phrases.h"
 
 static const struct suspected_need *find_missing_coordinator(const struct model *m,
                                                              uint32_t service)

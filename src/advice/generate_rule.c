@@ -5,7 +5,6 @@
  */
 #include "advice/adviser_p.h"
 
-#include "analysis/survive/survive.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
 

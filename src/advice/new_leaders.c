@@ -3,10 +3,8 @@
 
 #include "advice/edit_plan_p.h"
 #include "base/table.h"
-#include "base/text.h"
 #include "check/missed_requirements.h"
 #include "model/delays.h"
-#include "model/implied.h"
 #include "model/offers.h"
 #include "model/shard.h"
 #include "output/words/phrases.h"

@@ -6,7 +6,6 @@
 #include "advice/adviser_p.h"
 
 #include "analysis/survive/survive.h"
-#include "model/implied.h"
 #include "model/level_names.h"
 #include "model/names.h"
 #include "model/short_branches.h"

@@ -1,7 +1,6 @@
 /* regressions - names the domains behind the changes that a comparison has found */
 #include "advice/regressions_p.h"
 #include "analysis/survive/survive.h"
-#include "model/implied.h"
 
 struct regression_search {
 	const struct diff *d;

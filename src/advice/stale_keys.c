@@ -2,7 +2,6 @@
 #include "advice/adviser_p.h"
 
 #include "model/delays.h"
-#include "model/names.h"
 #include "model/unknowns.h"
 #include "output/words/name_words.h"
 

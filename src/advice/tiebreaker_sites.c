@@ -6,8 +6,6 @@
  */
 #include "advice/adviser_p.h"
 
-#include "model/implied.h"
-
 /* Returns [nservices], to be freed: the quorums that only coordinate others. */
 static bool *find_coordinators(const struct model *m)
 {

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/platform.h"
 #include "explorer/apply_edits_p.h"
 #include "explorer/carry_edits_p.h"
 #include "explorer/explorer_model_p.h"

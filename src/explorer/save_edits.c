@@ -17,7 +17,6 @@
 #include "input/lessons.h"
 #include "input/source_files.h"
 #include "io/file_replacement.h"
-#include "io/input_file.h"
 #include "io/output_file.h"
 #include "model/names.h"
 #include "output/suggest/patch.h"

@@ -4,7 +4,6 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "model/labels.h"
-#include "model/names.h"
 #include "output/words/name_words.h"
 #include "ui/core/ui_actions_p.h"
 #include "ui/ui_p.h"

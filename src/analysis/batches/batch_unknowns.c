@@ -6,8 +6,6 @@
  */
 #include <string.h>
 
-#include "analysis/analysis_p.h"
-#include "analysis/batches/batches.h"
 #include "analysis/batches/batches_p.h"
 
 #define UNKNOWN_WORK 64 /* cost of a refusal for each domain, which can have an unseen member */

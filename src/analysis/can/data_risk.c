@@ -3,7 +3,6 @@
 
 #include "analysis/can/network_steps.h"
 #include "analysis/can/weakened_shards.h"
-#include "base/bisect.h"
 #include "model/names.h"
 
 /* The shards whose data one failure leaves with the same verdict. */

@@ -8,7 +8,6 @@
 
 #include "analysis/diff/diff_p.h"
 #include "check/missed_requirements.h"
-#include "model/names.h"
 #include "model/offers.h"
 
 /* ---- the settings that differ ---- */

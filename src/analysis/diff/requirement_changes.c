@@ -5,10 +5,8 @@
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
-#include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
 #include "base/mem.h"
-#include "base/sort.h"
 #include "base/text.h"
 #include "model/behavior.h"
 #include "model/delays.h"

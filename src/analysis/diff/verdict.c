@@ -4,7 +4,6 @@
 #include "analysis/diff/diff_p.h"
 #include "analysis/quorum_overlap.h"
 #include "base/text.h"
-#include "model/names.h"
 
 static void count_senses(struct diff *d, uint32_t service, unsigned senses)
 {

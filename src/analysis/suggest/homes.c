@@ -2,7 +2,6 @@
 #include "analysis/suggest/homes.h"
 
 #include "analysis/suggest/suggest_p.h"
-#include "analysis/survive/survive.h"
 #include "model/level_names.h"
 
 /* Limits that keep a key press quick: replicas of a shard that is checked, and homes tried. */

@@ -2,7 +2,6 @@
 #include "analysis/survive/failure_limits.h"
 
 #include "model/objectives.h"
-#include "model/shard.h"
 #include "model/topology.h"
 
 /* ---- what has failed ---- */

@@ -1,7 +1,6 @@
 /* closest_side - the side of a partition that lacks the least for a write, if none accepts any */
 #include "engine/explanations/closest_side_p.h"
 
-#include "base/sort.h"
 #include "engine/verdict/serving/stages_p.h"
 
 /* What a side lacks for the quorum of writes, and for their acknowledgment. */

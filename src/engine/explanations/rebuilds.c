@@ -2,7 +2,6 @@
 #include "engine/rebuilds.h"
 
 #include "engine/state/state_p.h"
-#include "model/service.h"
 
 /* What has happened to a replica of the file in any step. */
 #define FELL_BEHIND 1u

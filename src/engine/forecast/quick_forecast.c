@@ -1,7 +1,6 @@
 /* quick_forecast - counts what a failure would do, a few shards at a time */
 #include "base/bisect.h"
 #include "base/mem.h"
-#include "engine/harm.h"
 #include "engine/scales/harm_p.h"
 #include "engine/stand_ins.h"
 #include "engine/state/state_p.h"

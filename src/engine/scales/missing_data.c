@@ -2,7 +2,6 @@
 #include "engine/missing_data.h"
 
 #include "base/mem.h"
-#include "base/sort.h"
 
 static shard_flags flags_of_whole(const struct outcome *o)
 {

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "engine/state/state_p.h"
-#include "model/service.h"
 
 /* ---- marks ---- */
 

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "base/ascii.h"
-#include "base/sort.h"
 #include "base/table.h"
 #include "loader/rewrite/rewrite_p.h"
 #include "model/service.h"

@@ -8,7 +8,6 @@
 
 #include <string.h>
 
-#include "base/ascii.h"
 #include "base/bisect.h"
 #include "base/table.h"
 #include "loader/load_quietly.h"

@@ -5,7 +5,6 @@
 
 #include "output/words/phrases.h"
 #include "output/words/recovery_words.h"
-#include "output/words/rough_time.h"
 
 #define USER_WAITS { \
 	{"< 50 ms", "the request stays nearby"}, \

@@ -5,7 +5,6 @@
 #include "output/document/hanging_text.h"
 #include "output/output_p.h"
 #include "output/words/advice_words.h"
-#include "output/words/phrases.h"
 
 enum {
 	GAP = 2,

@@ -1,7 +1,6 @@
 /* suggest_obstacles - lists the advice for what the moves leave */
 #include "analysis/fault.h"
 #include "model/names.h"
-#include "model/offers.h"
 #include "output/suggest/suggest_text.h"
 #include "output/words/phrases.h"
 

@@ -8,7 +8,6 @@
 #include "output/suggest/edit_plan_words.h"
 #include "output/words/load_words.h"
 #include "output/words/outcome_text.h"
-#include "output/words/phrases.h"
 #include "output/words/unknown_lines.h"
 
 #define SHARDS_SHOWN 40u /* of each service */

@@ -1,8 +1,6 @@
 /* caveat_lines - says what a failure does although no service stops */
 #include "output/words/caveat_lines.h"
 
-#include "analysis/whatif/outcome_table.h"
-#include "output/words/name_words.h"
 #include "output/words/unknown_words.h"
 
 enum { MAX_CAVEAT_LINES = 4 };

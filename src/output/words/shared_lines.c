@@ -4,7 +4,6 @@
 #include "analysis/shared_overlap.h"
 #include "model/actions.h"
 #include "model/model.h"
-#include "output/words/phrases.h"
 
 static const char *action_as_typed(struct document *doc, enum verb verb, place_id p)
 {

@@ -2,7 +2,6 @@
 #include "output/words/unknown_lines.h"
 
 #include "analysis/unknowns/taken_machines.h"
-#include "base/prose.h"
 #include "base/shell_words.h"
 #include "base/text.h"
 #include "model/assumed_setting.h"

@@ -2,7 +2,6 @@
 #include "ui/core/core_p.h"
 
 #include "base/text.h"
-#include "output/words/advice_words.h"
 #include "output/words/edit_words.h"
 #include "output/words/phrases.h"
 

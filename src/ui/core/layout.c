@@ -6,8 +6,6 @@
 
 #include <limits.h>
 
-#include "model/shown_services.h"
-
 enum {
 	FULL_H = 20,   /* smaller screens show a view and little else */
 	DETAILS_H = 8, /* rows that a list leaves for details about the selection */

@@ -5,8 +5,6 @@
  */
 #include "analysis/revive/recovery_plan.h"
 #include "model/labels.h"
-#include "model/names.h"
-#include "output/words/phrases.h"
 #include "output/words/recovery_words.h"
 #include "ui/core/ui_actions_p.h"
 

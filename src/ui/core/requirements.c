@@ -10,7 +10,6 @@
 
 #include "advice/adviser.h"
 #include "base/bisect.h"
-#include "base/prose.h"
 #include "check/close_replicas.h"
 #include "check/level_table.h"
 #include "model/advice.h"

@@ -5,7 +5,6 @@
 #include "base/prose.h"
 #include "base/text.h"
 #include "model/labels.h"
-#include "model/names.h"
 #include "output/words/no_effect.h"
 #include "output/words/phrases.h"
 #include "output/words/repair_words.h"

@@ -1,6 +1,5 @@
 /* domain_names - the names of all domains, which a search goes through in any view */
 #include "model/name_parts.h"
-#include "model/names.h"
 #include "ui/view/view_p.h"
 
 static uint64_t count_domain_names(const struct ui *ui)

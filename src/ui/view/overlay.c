@@ -1,7 +1,6 @@
 /* overlay - carries the rows of an answer from a child process to a table. */
 #include "ui/view/overlay_p.h"
 
-#include "base/shell_words.h"
 #include "base/text.h"
 #include "model/labels.h"
 

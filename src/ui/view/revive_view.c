@@ -12,7 +12,6 @@
 #include "advice/recovery/recovery.h"
 #include "analysis/revive/losses.h"
 #include "analysis/revive/revive.h"
-#include "model/implied.h"
 #include "output/words/name_words.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"

@@ -4,7 +4,6 @@
  */
 #include "ui/view/overlay_p.h"
 
-#include "base/text.h"
 #include "output/words/phrases.h"
 #include "ui/view/suggest_rows_p.h"
 

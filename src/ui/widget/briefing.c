@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "base/sort.h"
 #include "base/text.h"
 #include "model/labels.h"
 

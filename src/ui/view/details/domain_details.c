@@ -9,7 +9,6 @@
 #include "output/words/loss_lines.h"
 #include "output/words/outcome_text.h"
 #include "output/words/state_words.h"
-#include "output/words/vocabulary.h"
 #include "ui/view/view_p.h"
 
 /* Returns whether the results for a place are for this one and up to date. */

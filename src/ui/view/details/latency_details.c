@@ -1,8 +1,6 @@
 /* latency_details - details about changes in write latency, for shards that still accept writes. */
 #include "ui/view/details/details_p.h"
 
-#include "output/words/name_words.h"
-
 bool details_find_delay(struct ui *ui, uint32_t shard, place_id p, const struct state *then,
                         struct shard_failure *ret)
 {

@@ -4,8 +4,6 @@
  */
 #include "ui/view/details/details_p.h"
 
-#include "output/words/phrases.h"
-
 #define MAX_FINDINGS 3 /* most findings shown for a domain */
 
 /*

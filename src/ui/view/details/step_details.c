@@ -7,14 +7,11 @@
 #include <string.h>
 
 #include "advice/recovery/recovery.h"
-#include "model/shown_services.h"
 #include "output/words/lost_data.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 #include "output/words/state_words.h"
 #include "output/words/step_lines.h"
-#include "output/words/unit_words.h"
-#include "output/words/vocabulary.h"
 #include "output/words/why_words.h"
 #include "ui/view/view_p.h"
 

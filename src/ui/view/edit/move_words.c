@@ -7,7 +7,6 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "model/labels.h"
-#include "model/names.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 

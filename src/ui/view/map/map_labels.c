@@ -5,8 +5,6 @@
 #include "base/text.h"
 #include "engine/repair/repair.h"
 #include "model/labels.h"
-#include "model/names.h"
-#include "output/words/forecast_words.h"
 
 /* ---- states ---- */
 

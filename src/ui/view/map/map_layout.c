@@ -4,7 +4,6 @@
  */
 #include "ui/view/map/map_p.h"
 
-#include "base/text.h"
 #include "model/shown_services.h"
 
 enum {

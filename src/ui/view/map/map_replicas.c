@@ -8,7 +8,6 @@
 
 #include "base/text.h"
 #include "model/labels.h"
-#include "model/names.h"
 
 /* ---- whose replicas ---- */
 

@@ -1,7 +1,6 @@
 /* table_foot - below the table: the hidden services, counted by their state, and the legend */
 #include "ui/view/map/map_p.h"
 
-#include "base/sort.h"
 #include "base/text.h"
 #include "output/words/forecast_words.h"
 

@@ -6,7 +6,6 @@
 
 #include "base/text.h"
 #include "model/labels.h"
-#include "model/names.h"
 #include "output/words/name_words.h"
 
 enum { COUNT_W = 5, SHORTEST_LEVEL_W = 4, SHORTEST_NAME_W = 3, MEASURED_TREE_ROWS = 500 };

@@ -1,7 +1,6 @@
 /* mark_strip - the marks of one shard side by side, for a table without a column for each domain */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "base/sort.h"
 #include "base/text.h"
 #include "model/labels.h"
 

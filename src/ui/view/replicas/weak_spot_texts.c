@@ -1,7 +1,6 @@
 /* weak_spot_texts - says why a line has a `!`. */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "base/text.h"
 #include "model/names.h"
 #include "model/unknowns.h"
 #include "output/words/name_words.h"

@@ -1,11 +1,8 @@
 /* shard_cells - what a row of the list says about its shard */
 #include "ui/view/shards/shards_p.h"
 
-#include "analysis/reasons/reasons.h"
 #include "base/text.h"
-#include "model/implied.h"
 #include "model/labels.h"
-#include "model/names.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 #include "output/words/quorum_words.h"

@@ -7,7 +7,6 @@
 #include "analysis/reasons/reasons.h"
 #include "analysis/traffic/traffic.h"
 #include "base/amount.h"
-#include "base/name_fitting.h"
 #include "base/prose.h"
 #include "base/sort.h"
 #include "base/text.h"
