@@ -60,7 +60,7 @@ class EditedGroup:
         must_run(program, "git add hosts.ini")
         hook = yaml.safe_load(program.spawn(["cat", ".pre-commit-config.yaml"]).out)["repos"][0]["hooks"][0]
         must_run(program, hook["entry"])
-        for command, said in (["check"], "stops if pve1 fails"), (["diff", "--git", "HEAD"], "etcd +if one hypervisor fails .* DOWN"):
+        for command, said in (["check"], "stops if pve1 fails"), (["diff", "--git", "HEAD"], r"etcd +if one hypervisor \(pve1\) fails .* DOWN"):
             expect(program.run(*command, "--", variables={"PRE_COMMIT": "1"}), 1, said)
 
 

@@ -30,6 +30,7 @@ struct result_change {
 	struct level_harm at[DIFF_SIDES];    /* with HEALTH_PAUSE for a pause that isn't accepted */
 	unsigned requests_sense, loss_sense; /* one enum diff_sense, or 0 */
 	place_id place[DIFF_SIDES];          /* for partitions: one that has the result, or NO_MATCH */
+	place_id failing[RESULT_LOSS + 1];   /* for failures: the same for each part of the new one */
 };
 typedef VEC(struct result_change) result_changes;
 

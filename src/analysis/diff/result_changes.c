@@ -87,7 +87,7 @@ static void raise_result_change(const struct diff *d, struct result_change *c,
 /* The worst choice of roles is only listed where it says something else than the listed one. */
 static void compare_failures(struct diff *d, uint32_t service, uint8_t level)
 {
-	struct result_change listed = {.service = service, .level = level};
+	struct result_change listed = {service, level, .failing = {NO_MATCH, NO_MATCH}};
 
 	raise_result_change(d, &listed, d->worst);
 	struct result_change any = listed;
@@ -99,6 +99,22 @@ static void compare_failures(struct diff *d, uint32_t service, uint8_t level)
 		vec_push(&d->results[ON_FAILURE], listed);
 	if (any.requests_sense || any.loss_sense)
 		vec_push(&d->results[ON_OTHER_ROLES], any);
+}
+
+/* Gives each change the first of the failures in `rows` that has its new result. */
+static void find_failing_places(const struct diff *d, const harm_rows *rows, result_changes *all)
+{
+	VEC_EACH(row, rows) {
+		const struct result_change *found = diff_result_at(all, row->subject, row->level);
+		struct level_harm own = row->harm->worst;
+
+		if (!found || row->side != DIFF_NEW)
+			continue;
+		diff_rank_pause(&own, diff_accepted_pause(d, row->subject));
+		for (enum result_part p = RESULT_REQUESTS; p <= RESULT_LOSS; p++)
+			if (found->failing[p] == NO_MATCH && !result_exceeds(&found->at[DIFF_NEW], &own, p))
+				all->at[found - all->at].failing[p] = row->place;
+	}
 }
 
 void diff_find_results(struct diff *d)
@@ -114,6 +130,8 @@ void diff_find_results(struct diff *d)
 		if (old->nshared || new->nshared)
 			compare_failures(d, v, LEVEL_SHARED);
 	}
+	find_failing_places(d, &d->harms.services, &d->results[ON_FAILURE]);
+	find_failing_places(d, &d->harms.with_other_roles, &d->results[ON_OTHER_ROLES]);
 }
 
 /* ---- looking up a change ---- */

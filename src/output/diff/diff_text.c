@@ -114,6 +114,7 @@ struct result_row {
 	const char *before, *now;
 	uint32_t levels[MAX_LEVELS + 1];
 	size_t nlevels;
+	place_id place; /* one of the last level that has the result, or NO_MATCH */
 };
 
 static void add_kind_of_level(struct strbuf *sb, const struct model *m, uint32_t level)
@@ -121,6 +122,7 @@ static void add_kind_of_level(struct strbuf *sb, const struct model *m, uint32_t
 	sb_add_phrase(sb, m, "{kind %u}", level);
 }
 
+/* A short table is all that a hook prints, so it names a domain. */
 static void end_result_row(struct diff_rows *r, const struct result_row *row)
 {
 	if (!row->nlevels || !begin_row_about(r, row->service))
@@ -128,6 +130,8 @@ static void end_result_row(struct diff_rows *r, const struct result_row *row)
 	const char *levels =
 		document_choices(r->a, row->levels, row->nlevels, row->nlevels, add_kind_of_level);
 
+	if (r->is_short && row->place != NO_MATCH)
+		levels = document_text(r->a, "%s ({place %u})", levels, row->place);
 	fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, row->service),
 	         document_text(r->a,
 	                       row->event == ON_OTHER_ROLES ? "if one %s fails, with the worst roles" :
@@ -137,8 +141,9 @@ static void end_result_row(struct diff_rows *r, const struct result_row *row)
 }
 
 static void extend_result_row(struct diff_rows *r, struct result_row *row,
-                              const struct result_change *c, name_result_fn *name)
+                              const struct result_change *c, enum result_part part)
 {
+	name_result_fn *name = part == RESULT_LOSS ? name_loss : name_requests;
 	const char *before = name(r->a, &c->at[DIFF_OLD]), *now = name(r->a, &c->at[DIFF_NEW]);
 	const bool is_same = row->nlevels && row->service == c->service &&
 	                     !strcmp(row->before, before) && !strcmp(row->now, now);
@@ -148,6 +153,7 @@ static void extend_result_row(struct diff_rows *r, struct result_row *row,
 		*row = (struct result_row){row->event, c->service, .before = before, .now = now};
 	}
 	row->levels[row->nlevels++] = c->level;
+	row->place = c->failing[part];
 }
 
 /* Returns whether a row about the failure tolerance says that the service stops, or did. */
@@ -179,9 +185,9 @@ static void add_result_rows(struct diff_rows *r, enum design_event event, enum r
 	VEC_EACH(c, &r->d->results[event]) {
 		if (topic == TOPIC_REQUESTS && c->requests_sense == r->sense &&
 		    (r->is_short || !is_told_by_tolerance(r, c)))
-			extend_result_row(r, &row, c, name_requests);
+			extend_result_row(r, &row, c, RESULT_REQUESTS);
 		if (topic == topic_of_loss(&c->at[DIFF_OLD], &c->at[DIFF_NEW]) && c->loss_sense == r->sense)
-			extend_result_row(r, &row, c, name_loss);
+			extend_result_row(r, &row, c, RESULT_LOSS);
 	}
 	end_result_row(r, &row);
 	end_topic(r);

@@ -126,4 +126,4 @@
     change p.yaml 's/a2, b1]/a2]/'
     commits 1
     says_once 'edit: db.replicas'
-    says 'db  *if one AZ fails .* may lose all'
+    says 'db  *if one AZ (a) fails .* may lose all'
