@@ -25,7 +25,7 @@ struct cell_text state_cell(struct arena *arena, const struct model *m,
 /* Returns "may lose 30 s", "LOST all", in a forecast "would lose all", or "" for safe data. */
 struct cell_text data_cell(struct arena *arena, const struct service_health *c, enum mood mood);
 
-/* Returns "4 of 5 shards stop", or NULL if State and Data are true of every `unit`, as "shard". */
+/* Returns "4 of 5 shards stop", or NULL if State and Data are true of all. `unit` is a plural. */
 const char *extent_detail(struct arena *arena, const struct service_health *c, const char *unit);
 /* Returns "pauses 9 s", or NULL. */
 const char *pause_detail(struct arena *arena, const struct model *m,

@@ -79,7 +79,7 @@ static const char *count_worst_shards(struct arena *arena, const struct service_
 {
 	const bool has_stopped = health_is_outage(c->requests) && c->requests != HEALTH_SPLIT_BRAIN;
 	const uint32_t nmore = c->stopped - (has_stopped ? MIN(c->nrequests, c->stopped) : 0);
-	const char *count = arena_printf(arena, "%u of %u %ss", c->nrequests, c->nshards, unit);
+	const char *count = arena_printf(arena, "%u of %u %s", c->nrequests, c->nshards, unit);
 	const char *word = TEXT(arena, sb_add_as_forecast, health_word_alone(c->requests));
 
 	if (c->requests == HEALTH_WAITS || (c->requests == HEALTH_DOWN && !nmore))
@@ -101,7 +101,7 @@ const char *extent_detail(struct arena *arena, const struct service_health *c, c
 	if (health_is_failing(c->requests) && c->nrequests < c->nshards)
 		return count_worst_shards(arena, c, unit);
 	if (c->missing.flags & LOSS_FLAGS && c->ndata < c->nshards && !counts_loss)
-		return arena_printf(arena, "loss in %u of %u %ss", c->ndata, c->nshards, unit);
+		return arena_printf(arena, "loss in %u of %u %s", c->ndata, c->nshards, unit);
 	return NULL;
 }
 

@@ -8,6 +8,7 @@
 #include "output/words/caveat_lines.h"
 #include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
+#include "output/words/unit_words.h"
 #include "output/words/unknown_lines.h"
 
 enum {
@@ -213,7 +214,7 @@ static struct verdict present_of_service(struct arena *arena, const struct ui *u
 	const struct verdict_subject subject = {
 		current_service_health(ui)[service],
 		!ui->lasting.forecasts_hidden && ui->report.damage.services.at[service].is_in_doubt,
-		"shard"};
+		unit_word(&ui->m->services[service], true)};
 
 	return verdict_of_present(arena, ui, &subject);
 }

@@ -37,7 +37,7 @@ struct verdict {
 struct verdict_subject {
 	struct service_health now;
 	bool is_in_doubt; /* it may be worse off than that */
-	const char *unit; /* "shard" or "service"; NULL if they aren't counted */
+	const char *unit; /* "shards" or "services"; NULL if they aren't counted */
 };
 
 /* Returns whether a service may be worse off now than shown. It is never called healthy or safe. */

@@ -258,7 +258,7 @@
           - us-east-a    -   1* |             in rack-3 and feed-9, and it needs 2
            + rack-5      -   1* | way out:  bring back feed-9
          Shared                 |           or press W for a plan with 3 steps
-        >  feed-9     DEAD      | detail:   events: 1 of 2 shards read-only
+        >  feed-9     DEAD      | detail:   events: 1 of 2 partitions read-only
            kernel-6.1    +   2* |
          region>az>rack>node    |
          - start > drain rack-3 > kill feed-9 -----------------------------------------

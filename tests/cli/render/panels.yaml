@@ -311,7 +311,7 @@
                                   │            orders-37 must survive any one AZ, but 2
                                   │              of its 3 replicas are in us-east-1b
                                   │ pauses:    orders, 59 of 60 partitions: 9 s
-         region›az›rack›broker    │ detail:    orders: 1 of 60 shards read-only
+         region›az›rack›broker    │ detail:    orders: 1 of 60 partitions read-only
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ↑↓ choose   K kill us-east-1b   → open   S fix   Tab view   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40

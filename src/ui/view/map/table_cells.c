@@ -12,6 +12,7 @@
 #include "analysis/whatif/any_suffice.h"
 #include "base/text.h"
 #include "output/words/outcome_text.h"
+#include "output/words/unit_words.h"
 
 static const char new_leader[] = "new leader";
 
@@ -98,7 +99,8 @@ static bool has_unknown_leader(const struct shard_snapshot *now)
 static struct verdict_subject subject_of_service_row(const struct ui *ui,
                                                      const struct service_row *row)
 {
-	return (struct verdict_subject){row->now, is_in_doubt_now(ui, row->service), "shard"};
+	return (struct verdict_subject){row->now, is_in_doubt_now(ui, row->service),
+	                                unit_word(&ui->m->services[row->service], true)};
 }
 
 static struct verdict forecast_of_row(struct arena *arena, const struct ui *ui,

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "output/words/quorum_words.h"
+#include "output/words/unit_words.h"
 
 /* ---- the quorum ---- */
 
@@ -89,9 +90,9 @@ static struct verdict_subject subject_of_line(const struct ui *ui, const struct 
 		/* a picture hides the forecasts, but not that its result is open */
 		subject.is_in_doubt = REPLICAS(ui)->is_picture ? ui->report.uncertain[service] :
 		                                                 is_in_doubt_now(ui, service);
-		subject.unit = "shard";
+		subject.unit = unit_word(&ui->m->services[service], true);
 	} else if (line->kind == LINE_SINGLES) {
-		subject.unit = "service";
+		subject.unit = "services";
 	}
 	return subject;
 }

@@ -83,7 +83,7 @@ static void a_service__has_the_words_of_whatif_in_lower_case(void **state)
 		ask(&q, one->file, one->before, one->next);
 		forecast_init(&f, q.s, NULL);
 		forecast_steps(&f, q.next.at, q.next.len);
-		const char *extent = extent_detail(&q.arena, &f.services[0].then, "shard");
+		const char *extent = extent_detail(&q.arena, &f.services[0].then, "shards");
 
 		sb_add_future_outcome(&q.text, q.m, &f.services[0].then, false);
 		assert_string_equal(sb_text(&q.text), one->says);
