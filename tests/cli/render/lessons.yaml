@@ -38,15 +38,15 @@
 
 
                     zone-a ✕       zone-b         zone-c Quorum        Now
-         small-db   ✕ a1 ✕ a2      ● b1           ·      1 up, needs 2 DOWN, may lose …
-         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·      2 up, needs 3 DOWN, may lose …
+         small-db   ✕ a1 ✕ a2      ● b1           ·      needs 2   DOWN, may lose writes
+         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·      needs 3   DOWN, may lose writes
          even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·      3 up, needs 4 DOWN
          witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1   3 up, needs 3 no spare
          ★ leader  ● replica  ▲ witness  ✕ dead
 
-         may lose: small-db, large-db (writes)
-
          Runs  small-db: no (right)  large-db: no (0 of 15 said so)
+
+
 
 
 
@@ -218,11 +218,11 @@
 
          balanced-db   X e1 X e2      L w1 R w2 R n1  3 up, needs 3 no spare
 
-         east-heavy-db X e1 X e2 X e3 R w1      R n1  2 up, needs 3 DOWN, may lose ...
+         east-heavy-db X e1 X e2 X e3 R w1      R n1  needs 3      DOWN, may lose writes
 
          L leader  R replica  X dead
 
-         may lose: east-heavy-db (writes)
+
 
 
 
@@ -321,8 +321,8 @@
           1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-33 faint, 35-36 ok, 37-38 faint, 40-40 frame, 64-71 at-risk
         |
           12-25 killed-body
-        | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2 DOWN, ..
-          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 64-67 stopped, 68-69 faint, 70-71 loses
+        | carts      X n1 X n2 X n3 .       .    .         needs 2     DOWN, may lose all
+          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-56 stops, 62-65 stopped, 66-67 faint, 68-79 loses
         |
           12-25 killed-body
         | archive    .              .       L n6 S n7 B n8 primary up    ok
@@ -333,14 +333,14 @@
           1-1 ok, 2-8 faint, 11-11 ok, 12-19 faint, 22-22 ok, 23-30 faint, 33-33 ok, 34-40 faint, 43-43 stops, 44-48 faint, 54-64 faint
         |
 
-        | may lose: carts (all data)
-          1-10 faint, 11-26 loses
         | pauses:  orders  7 s
           1-7 strong
         |
 
         | why:  carts  no copy of the data is up, and there is no backup
           1-4 strong
+        |
+
         |
 
         |
@@ -360,7 +360,7 @@
          az            1a    1b    1c    1a        Quorum          Now
          catalogue (4) ◒     ◒     ●     ·         2 up, needs 2   no spare
          orders (6)    ◒     ◒     ●     ·         needs 2         PARTLY DOWN
-         carts (3)     ◒     ◒     ●     ·         1 up, needs 2 PARTLY DOWN, may lose …
+         carts (3)     ◒     ◒     ●     ·         needs 2  PARTLY DOWN, may lose writes
          billing       ★ a3  ·     ◇ c4  ○ d1      primary up      ok
          shared        feed-7 (power)  DEAD    feed-8 (power)   feed-9 (power)
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
@@ -383,7 +383,7 @@
          az         ╭1a─╮ ╭1b─╮ ╭1c─╮ ╭─ 1a ──╮
          rack       1✕ 2  1✕ 2  1✕ 2  d-rack-1
          carts (3)  1✕ 2● 1✕ 2● 1✕ 2● ·
-          0 up, needs 2 PARTLY DOWN, may lose …
+          needs 2  PARTLY DOWN, may lose 1 shard
          ↓ 3 more, 2 hurt
          shared     feed-7 (power)  DEAD
          ● replica  ✕ dead  2● = 2 replicas
@@ -494,18 +494,18 @@
          site       ╭── strasbourg ───╮ roubaix gravelines
          building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum        Now
          intranet   ✕    ✕    ·    ·    ·       ·          no primary DOWN, may lose all
-         forum      ·    ✕    ·    ·    ◇       ·          no primary DOWN, may lose …
+         forum      ·    ✕    ·    ·    ◇       ·                    DOWN, may lose 24 h
          shop       ·    ✕    ·    ·    ·       ★          primary up no spare, LOST 1 s
          webs       ●    ·    ●    ●    ·       ·          3 of 3 up     ok
          ★ leader  ● replica  ◇ backup  ✕ dead
 
-         may lose: intranet (all data); forum (up to 24 h)
          pauses:  shop  90 s
 
          why:  intranet  too few copies of the data are up, and the backup is
                          unavailable too
                forum     may lose all writes since the last backup
                shop      lost acknowledged writes that hadn't reached shop-standby yet
+
 
 
          ] next step   u back   P present   i about   ? help   Esc explore

@@ -229,19 +229,19 @@ static struct placed_verdict place_forecast_of_line(struct arena *arena, const s
 	return usual;
 }
 
-/* A slide is about its quorums, so it keeps them, and lists a loss without room below them. */
+/* A slide is about its quorums, so only State and Data take their room, and no details. */
 static struct verdict_room room_for_present(struct arena *arena, const struct ui *ui,
                                             const struct shown_line *line, int end)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	const enum verdict_column last = l->verdicts[VERDICT_DATA].w ? VERDICT_DATA : VERDICT_NOW;
-	int first_x = l->verdicts[VERDICT_QUORUM].x;
+	int spare_x = l->verdicts[VERDICT_QUORUM].x;
 
 	if (looks_like_slide(REPLICAS(ui)))
-		first_x += text_cells(quorum_of_line(arena, ui, line, l->verdicts[VERDICT_QUORUM].w)) + 1;
+		spare_x += text_cells(quorum_of_line(arena, ui, line, l->verdicts[VERDICT_QUORUM].w)) + 1;
 	return (struct verdict_room){
-		first_x, l->verdicts[VERDICT_NOW].x, last == VERDICT_DATA ? l->verdicts[last].x : 0,
-		.end = least(l->verdicts[last].x + l->verdicts[last].w, end), first_x};
+		l->verdicts[VERDICT_QUORUM].x, l->verdicts[VERDICT_NOW].x, l->verdicts[VERDICT_DATA].x,
+		.end = least(l->verdicts[last].x + l->verdicts[last].w, end), spare_x};
 }
 
 static struct placed_verdict place_present(struct arena *arena, const struct ui *ui,

@@ -460,7 +460,7 @@ static void whether_a_service_runs__is_a_column_of_the_picture(void **state)
 	assert_shows(press(&f, "t<Space><Space>"), "dc-1 fails. Does each service run?");
 	assert_shows(row(&f, "by-rack  "), "3 up, needs 2");
 	press(&f, "<Right><Down><Right><Space>");
-	assert_shows(row(&f, "by-rack  "), "X m1 X m2 R m3 . . . . 1 up, needs 2 DOWN");
+	assert_shows(row(&f, "by-rack  "), "X m1 X m2 R m3 . . . . needs 2 DOWN, may lose writes");
 	assert_shows(row(&f, "by-dc  "), "2 up, needs 2 no spare");
 	assert_shows(row(&f, "you said"), "Runs by-rack: no (you said yes) by-dc: yes (right)");
 	release(&f);
