@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/whatif/leaders.h"
+#include "analysis/whatif/outcome_table.h"
 #include "base/ascii.h"
 #include "base/text.h"
 #include "engine/comparison.h"
@@ -192,8 +193,11 @@ static void add_changed_shards(struct strbuf *sb, const struct ui *ui, size_t ro
 static struct verdict verdict_of_side(struct arena *arena, const struct ui *ui, int side,
                                       uint32_t shard)
 {
-	const struct shard_snapshot now = snapshot_of_shard(compare_state(ui, side), shard);
+	struct shard_snapshot now = snapshot_of_shard(compare_state(ui, side), shard);
 	const unknown_bits *doubts = result_of_side(ui, side)->doubts;
+
+	if (shard_is_cut_off(compare_state(ui, side), shard))
+		now.flags |= SHARD_CUT_OFF;
 	struct verdict_subject subject = {
 		health_of_one_shard(&now), doubts && doubts[shard] && !ui->lasting.forecasts_hidden, NULL};
 	struct verdict v = verdict_of_present(arena, ui, &subject);
