@@ -115,7 +115,29 @@ def items_on_screen(screen: str, names: list[str]) -> dict[str, str]:
     return items
 
 
+def selected_column_of_matrix(screen: str) -> str:
+    """Returns the names, each with both rows of its cell in the selected column."""
+    heading = re.search(r"(?m)^( If killed.*)>\S+[^a-z\n]*([a-z])?", screen)
+    expect(heading, "the matrix has no selected column", screen)
+    x, end = len(heading[1]) + 1, len(heading[0]) - 1 if heading[2] else None
+    lines = screen[heading.start():].split("\n ─ ")[0].splitlines()[1:]
+    return "\n".join(f" {upper.split()[0]} {upper[x:end]} {lower[x:end]}" for upper, lower in zip(lines, lines[1:]) if upper[1:2].strip())
+
+
+def table_of_step(screen: str) -> str:
+    """Returns the table in the details of the Timeline, without a row that may go on below the screen."""
+    table = re.search(r"(?ms)^  Service\b(.*?)(?:^(?: *$|  [\w ]+:)|^  \S[^\n]*\n(?:    [^\n]*\n)* ─ )", screen)
+    rows = re.sub(r"└ +(.*)\n  (\S+x) ", r"\2 \1 ", table[1]) if table else ""  # a long name is below its branch
+    return re.sub(r"(?m)^ ", "", rows)
+
+
 def rows_of_view(view: str, screen: str, names: list[str], is_wide: bool) -> dict[str, str]:
+    if view in ("matrix", "timeline"):
+        return items_on_screen(selected_column_of_matrix(screen) if view == "matrix" else table_of_step(screen), names)
+    if view == "replicas' forecast" and not re.search(r"Quorum +If ", screen):  # it has no room, or only the news beside the present
+        return {}
+    if view in ("slide", "stage") and " Quorum" not in screen:  # the words are below the replicas
+        return items_on_screen(re.sub(r"(?m)^  (?=\S)", "   ", screen), names)
     if view == "shards" and not is_wide or view == "services" and "\n Service " not in screen:
         # the rows are items, and each forecast of Services begins with its level
         return {name: re.split(r"\b(?:node|zone):", cells)[0] for name, cells in items_on_screen(screen, names).items()}
@@ -143,9 +165,7 @@ def has_same_losses(shown: list[tuple[str, str]], whole: list[tuple[str, str]]) 
 def check_row(view: str, name: str, row: str, rows: list[Words], screen: str) -> None:
     shown = read_words(row)
     expect(shown.state == state_of_service(rows), f"{view}: {name} is {state_of_service(rows)}, and not {shown.state}", screen)
-    if row.rstrip().endswith("…") and not view.startswith(("map", "compare")):  # the line of its loss has the rest
-        expect(re.search(rf"(lost|lose|now): [^:]*({name}|\d+ more)", screen), f"{view}: the loss of {name} is cut, and not listed", screen)
-    elif len(rows) == 1 and not shown.losses[:1] == [("may lose", "part")]:
+    if len(rows) == 1 and not shown.losses[:1] == [("may lose", "part")]:
         expect(has_same_losses(shown.losses, rows[0].losses), f"{view}: {name} has {rows[0].losses}, and not {shown.losses}", screen)
     else:
         verbs = {verb for one in rows for verb, _ in one.losses}
@@ -167,14 +187,19 @@ class SameWords:
         taken, earlier = [" then ".join(steps)], [" then ".join(steps[:-1])] if steps[:-1] else []
         select = f"/{steps[-1].split()[1]}<Enter>"
         before = words_of_whatif(program, list(services), steps[:-1]) if earlier else {}
-        for size in rng.sample(SIZES, 3):
+        sizes = rng.sample(SIZES, 3)
+        for size in sizes:
             is_wide = int(size.split("x")[0]) >= 80
             views = {"map": (list(services), [*taken, "--panel", "map"]),
                      "replicas": (unsharded, [*taken, "--panel", "replicas"]),
                      "shards": (unsharded, [*taken, "--panel", "shards"]),
                      "services": (list(services), [*taken, "--panel", "services"]),
-                     "slide": (unsharded if is_wide else [], ["--panel", "lesson", "--keys", "<Space>" * (len(steps) - 1)]),
-                     "stage": (unsharded if is_wide else [], [*taken, "--panel", "stage"])}
+                     "slide": (unsharded, ["--panel", "lesson", "--keys", "<Space>" * (len(steps) - 1)]),
+                     "stage": (unsharded, [*taken, "--panel", "stage"])}
+            if size == sizes[0]:
+                views |= {"matrix": (unsharded, [*earlier, "--panel", "matrix", "--keys", select]),
+                          "timeline": (unsharded, [*taken, "--keys", "4"]),
+                          "replicas' forecast": (unsharded, [*earlier, "--panel", "replicas", "--keys", f":{steps[-1]}"])}
             if not earlier or size != SIZES[-1]:  # a wide window has only the news beside the present
                 views["map's forecast"] = list(services), [*earlier, "--panel", "map", "--keys", select]
             for view, (names, arguments) in views.items():

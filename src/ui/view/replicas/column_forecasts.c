@@ -39,13 +39,18 @@ static const char *sign_instead_of_zero(const struct cached_forecast *f,
 	return f->counts.doubted & ~DATA_FLAGS ? "?" : NULL;
 }
 
-/* Returns the domain of the nth column on the screen, or NO_PLACE if it can't fail. */
-static place_id failing_domain(const struct ui *ui, uint32_t nth)
+/* Returns the domain of a column, or NO_PLACE if it can't fail. */
+static place_id failing_column(const struct ui *ui, size_t column)
 {
-	const struct replicas *v = REPLICAS(ui);
-	const domain_id d = v->columns.all.at[v->layout.first_column + nth];
+	const domain_id d = REPLICAS(ui)->columns.all.at[column];
 
 	return d != NO_DOMAIN && can_fail(ui, d) ? d : NO_PLACE;
+}
+
+/* Does the same for the nth column on the screen. */
+static place_id failing_domain(const struct ui *ui, uint32_t nth)
+{
+	return failing_column(ui, REPLICAS(ui)->layout.first_column + nth);
 }
 
 /* Returns the worst one that a column on the screen would cause, or else the first. */
@@ -153,6 +158,32 @@ static void put_matrix_cell(const struct ui *ui, struct pen upper, struct verdic
 	if (has_state)
 		put_verdict(ui, &upper, &state);
 	put_verdict(ui, has_state ? &lower : &upper, &data);
+}
+
+int width_of_matrix_words(struct ui *ui)
+{
+	const struct replicas *v = REPLICAS(ui);
+	const size_t nlines = (size_t)ui->h / MATRIX_PITCH, ncolumns = (size_t)ui->w / WORD_COLUMN_W;
+	const size_t y = v->list.cur, x = v->cursor.column;
+	CLEANUP(arena_release) struct arena arena = {0};
+	int widest = DATA_W;
+
+	for (size_t c = x - MIN(x, ncolumns); c < MIN(x + ncolumns, v->columns.all.len); c++) {
+		const struct cached_forecast *f = forecast_of_place(ui, failing_column(ui, c));
+
+		for (size_t i = y - MIN(y, nlines); f && i < MIN(y + nlines, v->lines.len); i++) {
+			if (v->lines.at[i].kind == LINE_HEADING)
+				continue;
+			const struct verdict cell = forecast_of_line(&arena, ui, prepare_line(ui, i), f);
+			const int arrow_w = cell.is_state_forecast || cell.is_data_forecast ?
+			                        text_cells(glyph(ui->ascii, GLYPH_FORECAST)) + 1 :
+			                        0;
+
+			widest = larger(widest, arrow_w + text_cells(cell.state.word));
+			widest = larger(widest, text_cells(cell.data.word));
+		}
+	}
+	return widest + 1;
 }
 
 void put_matrix_cells(const struct ui *ui, struct grid *g, const struct shown_line *line, int y)

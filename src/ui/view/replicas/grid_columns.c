@@ -471,20 +471,18 @@ static int narrow_state_for_columns(struct grid_plan *p, int room)
 	return least(lacking, spare);
 }
 
-/* Columns that scroll have one width. The matrix needs a word in each. */
-static void drop_columns(struct grid_plan *p, const struct ui *ui, int width)
+/* Columns that scroll have one width. The matrix needs `words_w` in each. */
+static void drop_columns(struct grid_plan *p, int words_w, int width)
 {
 	int room = count_free_cells(p, width) + width_of_columns(p, 0);
 
-	p->column_w = least(p->column_w, WIDEST_SCROLLED_W);
-	if (shows_matrix(ui))
-		p->column_w = larger(p->column_w, WORD_COLUMN_W);
+	p->column_w = larger(least(p->column_w, WIDEST_SCROLLED_W), words_w);
 	room += narrow_state_for_columns(p, room);
 	p->column_w = larger(least(p->column_w, room), MIN_COLUMN_W);
 	p->ncolumns = larger(least(p->ncolumns, room / p->column_w), 1);
 }
 
-static struct grid_plan make_plan(struct ui *ui, int width)
+static struct grid_plan make_plan(struct ui *ui, int words_w, int width)
 {
 	const struct needed_widths n = measure_grid(ui);
 	const struct column_form *form = shows_matrix(ui) ? NULL : find_form(ui, &n, width);
@@ -493,7 +491,7 @@ static struct grid_plan make_plan(struct ui *ui, int width)
 	if (form)
 		make_room_for_headers(&p, &n, width);
 	else if (shows_matrix(ui) || !cut_headers(&p, ui, n.cells[CELL_DENSE], width))
-		drop_columns(&p, ui, width);
+		drop_columns(&p, words_w, width);
 	if (form && form->cells < CELL_MARKS_ONLY)
 		make_room_for_names(&p, &n, form, count_free_cells(&p, width));
 	spend_free_cells(&p, ui, &n, count_free_cells(&p, width));
@@ -507,7 +505,8 @@ void plan_grid(struct ui *ui)
 	struct replicas *v = REPLICAS(ui);
 	struct grid_layout *l = &v->layout;
 	const enum check_progress progress = ui->requirements.progress;
-	const int inputs[] = {l->r.w, l->r.h, shows_matrix(ui), v->is_unfolded, narrowest_quorum(ui)};
+	const int words_w = shows_matrix(ui) ? width_of_matrix_words(ui) : 0;
+	const int inputs[] = {l->r.w, l->r.h, words_w, v->is_unfolded, narrowest_quorum(ui)};
 	const uint64_t made_for = hash_bytes(inputs, sizeof(inputs));
 
 	if (l->plan.is_final && l->plan.made_for == made_for)
@@ -520,7 +519,7 @@ void plan_grid(struct ui *ui)
 		l->plan = earlier;
 		return;
 	}
-	l->plan = make_plan(ui, l->r.w);
+	l->plan = make_plan(ui, words_w, l->r.w);
 	l->plan.made_for = made_for;
 	l->plan.is_final = v->is_filled && !looks_like_slide(v) && progress != CHECK_WANTED &&
 	                   progress != CHECK_RUNS;

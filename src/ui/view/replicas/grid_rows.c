@@ -84,9 +84,10 @@ static void place_pane(struct ui *ui, struct grid_layout *l)
 	const int end = l->r.y + l->r.h, matrix_h = 2 + MATRIX_PITCH * l->plan.nlines;
 	const int rows = count_free_rows(REPLICAS(ui)) - l->plan.shared_h;
 	int y = end - rows + 1 + SPARE_H;
-	const bool has_matrix = l->plan.column_w >= WORD_COLUMN_W && !l->plan.is_stacked &&
-	                        !shows_matrix(ui) && !REPLICAS(ui)->has_harm_first &&
-	                        !looks_like_slide(REPLICAS(ui)) && y + matrix_h + ROOMY_PANE_H <= end;
+	const bool has_matrix = !l->plan.is_stacked && !shows_matrix(ui) &&
+	                        !REPLICAS(ui)->has_harm_first && !looks_like_slide(REPLICAS(ui)) &&
+	                        y + matrix_h + ROOMY_PANE_H <= end &&
+	                        l->plan.column_w >= width_of_matrix_words(ui);
 
 	l->matrix_y = has_matrix ? y : -1;
 	y = least(has_matrix ? y + matrix_h : y, end - plan_pane_height(l, rows));
