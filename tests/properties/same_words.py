@@ -127,8 +127,8 @@ def selected_column_of_matrix(screen: str) -> str:
 def table_of_step(screen: str) -> str:
     """Returns the table in the details of the Timeline, without a row that may go on below the screen."""
     table = re.search(r"(?ms)^  Service\b(.*?)(?:^(?: *$|  [\w ]+:)|^  \S[^\n]*\n(?:    [^\n]*\n)* ─ )", screen)
-    rows = re.sub(r"└ +(.*)\n  (\S+x) ", r"\2 \1 ", table[1]) if table else ""  # a long name is below its branch
-    return re.sub(r"(?m)^ ", "", rows)
+    rows = re.sub(r"[└├]  +(.*)\n  (\S+x) ", r"\2 \1 ", table[1]) if table else ""  # a long name is below its branch
+    return re.sub(r"(?m)^ (?: +[└├](?= \S))?", "", rows)
 
 
 def rows_of_view(view: str, screen: str, names: list[str], is_wide: bool) -> dict[str, str]:
