@@ -1,5 +1,5 @@
 /* against - the shards that differ between two states, and why, for `--against` */
-#include "engine/comparison.h"
+#include "analysis/whatif/comparison.h"
 #include "output/output_p.h"
 #include "output/whatif/whatif_p.h"
 #include "output/whatif/whatif_report.h"
@@ -14,7 +14,8 @@ static void add_side(struct document *doc, const char *name, const char *mark,
                      const struct state *s, uint32_t shard)
 {
 	const struct shard_snapshot now = snapshot_of_shard(s, shard);
-	const enum health requests = health_of_requests(now.flags);
+	const enum health requests = health_of_requests(
+		now.flags | (shard_is_cut_off(s, shard) ? SHARD_CUT_OFF : 0));
 	struct arena *texts = &doc->arena;
 
 	document_row(doc);
@@ -74,7 +75,7 @@ void whatif_against_text(FILE *out, const struct state_after_steps *a,
 	CLEANUP(comparison_release) struct comparison c;
 	uint32_t budget = UINT32_MAX, differing = 0, hidden = 0;
 
-	comparison_begin(&c, a->state, b->state, false);
+	comparison_begin(&c, a->state, b->state);
 	while (comparison_continue(&c, &budget))
 		budget = UINT32_MAX;
 	VEC_KEEP(d, &c.all, !service_is_part(&m->services[d->service]));
@@ -129,6 +130,7 @@ void whatif_against_json(FILE *out, const char *file, const struct state_after_s
 		for (int i = 0; i < 2; i++) {
 			json_open_object(&j, i ? "b" : "a");
 			json_outcome(&j, sides[i]->state, shard);
+			json_add(&j, "cut_off: ?!%d", shard_is_cut_off(sides[i]->state, shard));
 			json_close(&j);
 		}
 		json_close(&j);

@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/whatif/comparison.h"
 #include "analysis/whatif/leaders.h"
 #include "analysis/whatif/outcome_table.h"
 #include "base/ascii.h"
 #include "base/text.h"
-#include "engine/comparison.h"
 #include "output/words/phrases.h"
 #include "output/words/unit_words.h"
 #include "output/words/why_words.h"
@@ -61,7 +61,7 @@ static void begin_comparison(struct ui *ui, uint32_t a, uint32_t b)
 		snprintf(c->titles[i], sizeof(c->titles[i]), "%s", sb_text(&name));
 		history_cursor_go(ui, &c->cursors[i], c->steps[i]);
 	}
-	comparison_begin(&c->changes, c->cursors[0].state, c->cursors[1].state, false);
+	comparison_begin(&c->changes, c->cursors[0].state, c->cursors[1].state);
 }
 
 static void compare_in_order(struct ui *ui, uint32_t a, uint32_t b)

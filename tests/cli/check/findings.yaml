@@ -1018,13 +1018,13 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        4 | b1 3 2 | a1 3 2 | a1 3 2 | a1 3 2 | 1 1 2 | 4 3
+        4 | b1 2 | a1 3 2 | a1 3 2 | a1 3 2 | 1 1 2 | 4 3 | 1 1 4
       says: |
         in-two-zones !
         partly-known !
         spread !
         no-advice !
-        ─ If lake fails ────────────────────────── 3 more lines: press 3 for details ─
+        ─ If lake fails ────────────────────────── 4 more lines: press 3 for details ─
 
 - name: range-in-a-list-braces
   why: YAML itself rejects this in a list on one line.

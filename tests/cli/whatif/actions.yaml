@@ -625,3 +625,15 @@
   run: whatif FILE cut east west then join east west
   exit: 0
   text: ['why: +lost all writes .* on the losing side']
+
+- name: comparisons-notice-a-service-that-is-cut-off
+  why: Its members see no difference, but most clients can't reach it.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1], c: [c1]}
+    services: {db: {system: etcd, replicas: [a1, a2, a3]}}
+  steps:
+    - {run: whatif FILE isolate a --against 'isolate b', exit: 0, text: ['differ for 1 service', 'db +A .* CUT OFF']}
+    - {run: whatif FILE isolate a --against 'isolate b' --format json, exit: 0, text: ['"cut_off": true']}
+    - {run: "render FILE isolate a --keys '4<Up>='", exit: 0, text: ['db +ok +CUT OFF']}

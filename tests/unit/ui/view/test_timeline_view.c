@@ -11,7 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/comparison.h"
+#include "analysis/whatif/comparison.h"
+#include "analysis/whatif/outcome_table.h"
 #include "lib/between.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
@@ -292,12 +293,13 @@ static void differences__are_those_of_the_reports(void **state)
 
 		for (i = 0; i < to; i++)
 			state_step(s, &t.steps.at[i], NULL);
-		comparison_begin(&d, s, t.f.s, false);
+		comparison_begin(&d, s, t.f.s);
 		do
 			budget = 1 + rng_below(&r, 3);
 		while (comparison_continue(&d, &budget));
 		json_array_foreach(json_object_get(t.json, "groups"), i, shard)
-			n += differ(shard, json_array_get(shards, i));
+			n += differ(shard, json_array_get(shards, i)) ||
+			     shard_is_cut_off(s, (uint32_t)i) != shard_is_cut_off(t.f.s, (uint32_t)i);
 		for (i = 0; i < d.all.len; i++)
 			counted += d.all.at[i].n;
 		assert_int_equal(d.n, n);

@@ -1,9 +1,10 @@
-/* comparison - compares two states of a model: see engine/evaluate.h */
-#include "engine/comparison.h"
+/* comparison - compares two states of a model */
+#include "analysis/whatif/comparison.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/whatif/outcome_table.h"
 #include "engine/state.h"
 #include "model/service.h"
 #include "model/shard.h"
@@ -41,6 +42,7 @@ static struct shard_diff diff_of_shard(const struct state *a, const struct state
 	struct shard_diff c = {.service = service,
 	                       .a = *state_outcome(a, shard),
 	                       .b = *state_outcome(b, shard),
+	                       .is_cut_off = {shard_is_cut_off(a, shard), shard_is_cut_off(b, shard)},
 	                       .n = 1,
 	                       .first = {shard}};
 
@@ -49,23 +51,24 @@ static struct shard_diff diff_of_shard(const struct state *a, const struct state
 	return c;
 }
 
+static bool shows_no_change(const struct shard_diff *d)
+{
+	return !d->moved && d->is_cut_off[0] == d->is_cut_off[1] && outcomes_match(&d->a, &d->b);
+}
+
 bool comparison_shards_equal(const struct state *a, const struct state *b, uint32_t shard)
 {
 	uint32_t service = model_service_of(engine_model(state_engine(a)), shard);
 	struct shard_diff c = diff_of_shard(a, b, service, shard);
 
-	return !c.moved && outcomes_match(&c.a, &c.b);
+	return shows_no_change(&c);
 }
 
-static void compare_shard(struct comparison *d, uint32_t service, uint32_t shard)
+static void add_difference(struct comparison *d, uint32_t service, uint32_t shard)
 {
 	struct shard_diff new = diff_of_shard(d->a, d->b, service, shard);
 
-	if (d->step) { /* what belonged only to the previous step may be over */
-		new.a.unclean = new.a.unclean &&new.b.unclean;
-		new.a.rto = new.b.rto ? new.a.rto : 0;
-	}
-	if (!new.moved && outcomes_match(&new.a, &new.b))
+	if (shows_no_change(&new))
 		return;
 	d->n++;
 	uint64_t key = diff_hash(&new);
@@ -73,6 +76,7 @@ static void compare_shard(struct comparison *d, uint32_t service, uint32_t shard
 		struct shard_diff *known = &d->all.at[table_value(&d->index, at)];
 
 		if (known->service != new.service || known->moved != new.moved ||
+		    memcmp(known->is_cut_off, new.is_cut_off, sizeof(new.is_cut_off)) != 0 ||
 		    !outcomes_match(&known->a, &new.a) || !outcomes_match(&known->b, &new.b))
 			continue;
 		if (known->n < DIFF_EXAMPLES)
@@ -101,9 +105,9 @@ static int worst_first(const void *pa, const void *pb)
 		order_by(ORDER(severity(&y->a), severity(&x->a)), ORDER(x->first[0], y->first[0])));
 }
 
-void comparison_begin(struct comparison *d, const struct state *a, const struct state *b, bool step)
+void comparison_begin(struct comparison *d, const struct state *a, const struct state *b)
 {
-	*d = (struct comparison){.a = a, .b = b, .step = step};
+	*d = (struct comparison){.a = a, .b = b};
 }
 
 bool comparison_continue(struct comparison *d, uint32_t *budget)
@@ -116,7 +120,7 @@ bool comparison_continue(struct comparison *d, uint32_t *budget)
 	for (; d->next < m->nshards && *budget; d->next++, --*budget) {
 		while (d->next >= m->services[service].first_shard + m->services[service].nshards)
 			service++;
-		compare_shard(d, service, d->next);
+		add_difference(d, service, d->next);
 	}
 	if (d->next < m->nshards)
 		return true;
