@@ -174,7 +174,8 @@ static void keep_if_better(struct fix_search *s, const struct trial *t)
 
 	if (s->best && fix_rank_compare(rank, s->rank) >= 0)
 		return;
-	if (!s->q->vacated) /* nobody commits the steps before a maintenance */
+	/* nobody commits the steps before a maintenance, or a fix on domains that don't exist */
+	if (!s->q->vacated && !s->adviser->has_new_domains)
 		fix_rank_add_costs(&rank, costs_of(s->adviser, t));
 	if ((s->best && fix_rank_compare(rank, s->rank) >= 0) ||
 	    is_bad_trade(s->adviser, t, s->q->problem))

@@ -2,6 +2,7 @@
 #include "analysis/analysis_p.h"
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
+#include "base/work_meter.h"
 
 #define MAX_FAILED 2048u /* failures; each is a recursion */
 
@@ -68,6 +69,7 @@ static bool extend_failures(struct failure_search *h)
 	size_t excluded = h->excluded.len;
 	CLEANUP(vec_release) place_list next = {0};
 
+	work_count(WORK_STEP, 1);
 	if (!found)
 		list_next_failures(h, dependency_limits, &next);
 	for (size_t i = 0; i < next.len && !found; i++) {
