@@ -24,7 +24,8 @@ def catalog_on(program: Program, replicas: list[str], **keys: object) -> dict[st
 
 
 def shards_after(program: Program, *steps: str) -> list[Service]:
-    shards: list[Service] = json.loads(program.run("whatif", FILE, *steps, "--format", "json").out)["groups"]
+    """Leaves out the trials of unknowns, which take most of the time and change no shard."""
+    shards: list[Service] = json.loads(program.run("whatif", FILE, *steps, "--assume", "*", "--format", "json").out)["groups"]
     program.transcript = ""
     return shards
 

@@ -49,15 +49,13 @@ def is_running(program, services):
     return bool(shards) and all(shard["writes"] == "yes" and shard["data"] == "safe" for shard in shards)
 
 
-def fixes_of(program, services):
-    findings = ask(program, services, "check")["files"][0]["diagnostics"]
-    fixes = [piece["in_order"] for finding in findings for piece in finding.get("advice", []) if "in_order" in piece]
+def fixes_of(report):
+    fixes = [piece["in_order"] for finding in report["diagnostics"] for piece in finding.get("advice", []) if "in_order" in piece]
     return [steps for i, steps in enumerate(fixes) if steps not in fixes[:i] and '"new_machine_in": "' not in json.dumps(steps)]
 
 
-def follow(program, services, steps):
-    tolerance = ask(program, services, "check")["files"][0]["services"][0]["tolerance"]
-    is_stateless = tolerance.get("data", {}).get("host", 0) is None  # its moves need no instructions
+def follow(program, services, steps, report):
+    is_stateless = report["services"][0]["tolerance"].get("data", {}).get("host", 0) is None  # its moves need no instructions
     is_announced = False
     for step in steps:
         members = [edit for edit in step["edits"] if edit["do"] in ("add", "move", "remove")]
@@ -80,8 +78,11 @@ class Prefixes:
         for layout in LAYOUTS:
             for objectives in OBJECTIVES:
                 services = {"s": {"system": self.system, "replicas": layout.split(), "survive": ["zone"], **objectives}}
-                for steps in fixes_of(program, services) if is_running(program, services) else []:
-                    follow(program, copy.deepcopy(services), steps)
+                if not is_running(program, services):
+                    continue
+                report = ask(program, services, "check")["files"][0]
+                for steps in fixes_of(report):
+                    follow(program, copy.deepcopy(services), steps, report)
 
 
 CASES = [Prefixes("postgres-streaming")]

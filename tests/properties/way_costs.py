@@ -61,7 +61,8 @@ class Disaster:
     def after(self, program: Program, actions: str = "") -> Report:
         if actions not in self.reports:
             words = f"{self.actions} then {actions}" if actions else self.actions
-            _, output, errors = program.run("whatif", FILE, *words.split(), "--format=json")
+            # Trying the unknowns of every system, which nothing here reads, would take most of the time.
+            _, output, errors = program.run("whatif", FILE, *words.split(), "--assume=*", "--format=json")
             if not output:
                 raise Miss(errors)
             self.reports[actions] = json.loads(output)
