@@ -55,8 +55,7 @@ AXES = [
     ("nodes of a Redis Cluster that no move fixes", inputs.redis_in_two_zones, 6, [SUGGEST]),
     ("services on 48 machines, each needed on its node", inputs.sidecars, 3, [CHECK, "cuts main.yaml", WORST, ODDS, COMPARE]),
     ("steps of a scenario with 20,000 shards", inputs.steps, 20, ["render main.yaml -s roll -f animation"]),
-    ("microservices with shared databases", estates.microservices, 200,  # with 2,000 of them, `cuts` takes a minute or more
-     [*(command for command in every_command("a", "db-a0") if not command.startswith("cuts")), f"{SCREEN} -k Kw"]),
+    ("microservices with shared databases", estates.microservices, 200, [*every_command("a", "db-a0"), f"{SCREEN} -k Kw"]),
     ("hosts in three datacenters, from tables", estates.on_premises, 500,
      [*every_command("fra", "etcd0.example.com"), f"{BATCHES} --level rack"]),
     ("regions with four cells", estates.cells, 3, every_command("r0a", "r0a-0-db")),
