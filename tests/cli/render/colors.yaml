@@ -654,3 +654,15 @@
           1-1 frame, 8-10 faint, 11-21 strong, 23-78 frame
         | ↑↓ choose   R heal zone-a   A force recovery   f filter   ? help   q quit
           1-2 key, 3-12 faint, 13-13 key, 14-25 faint, 29-29 key, 30-44 faint, 48-48 key, 49-55 faint, 59-59 key, 60-64 faint, 68-68 key, 69-73 faint
+
+- name: two-primaries-have-the-color-of-an-outage
+  why: No quorum is lost in a split brain, but its cell must not look as calm as that of a healthy service.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    topology: [a, b, c]
+    services:
+      db: {system: primary-standby, failover: auto, replicas: [a, b]}
+  run: render FILE cut a b --panel replicas --format cells
+  exit: 0
+  text: ['2 primaries +SPLIT BRAIN.*\n.* \d+-\d+ stops, \d+-\d+ split']

@@ -61,3 +61,16 @@
       text: ['status: +kafka: 2 replicas wait to start', 'vault has sealed replicas: press T']
     - run: render FILE --panel replicas --keys ':kill a b c then heal<Enter>T'
       text: ['vault .* ok']
+
+- name: small-pane-lists-a-doubt-and-leaves-its-reason-to-the-details
+  why: A pane with one row names the service, instead of starting a sentence that it has to cut off.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      log: {system: kafka, min.insync.replicas: 2, replicas: [a1, a2, b1, b2, c1, c2]}
+  steps:
+    - {run: render FILE kill a --panel replicas --size 40x12, exit: 0, text: ['in doubt: log\n']}
+    - {run: render FILE kill a --panel replicas --keys 3, exit: 0, text: [the file doesn't confirm for log]}

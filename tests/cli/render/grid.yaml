@@ -1073,3 +1073,15 @@
   exit: 0
   text: ["db .* a1 . a2"]
   not_text: ["!a1", "weak spot"]
+
+- name: narrow-grid-has-no-matrix-below-it
+  why: Each service already takes two rows there, so the pane follows the legend, even if the columns are wide enough for a matrix.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    topology: [frankfurt-datacenter, amsterdam-datacenter]
+    services:
+      web: {system: stateless, replicas: [frankfurt-datacenter, amsterdam-datacenter]}
+  steps:
+    - {run: render FILE --panel replicas --size 120x40, exit: 0, text: [If this datacenter fails]}
+    - {run: render FILE --panel replicas --size 55x40, exit: 0, text: ['● replica\s+─ If frankfurt-datacenter fails'], not_text: [If this datacenter fails]}

@@ -509,3 +509,18 @@
 
 
          ] next step   u back   P present   i about   ? help   Esc explore
+
+- name: map-has-its-own-pane-during-a-lesson
+  why: The grid's pane sums up a forecast for the class. The Map keeps the pane that goes with its table.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [rack, machine]
+    topology: {r1: [m1, m2, m3], r2: [m4]}
+    services:
+      db: {system: raft, replicas: [m1, m2, m3]}
+    lesson:
+      - say: All three replicas are in one rack.
+  steps:
+    - {run: render FILE --panel lesson --keys t, exit: 0, text: [db would stop and may lose all data]}
+    - {run: render FILE --panel lesson --keys t1, exit: 0, text: ["data of db, only if r1 never"], not_text: [db would stop and may lose all data]}

@@ -120,3 +120,39 @@
   exit: 0
   text: ["log lacks an answer"]
   not_text: [Nothing has to]
+
+- name: plan-speaks-of-other-services-only-if-there-are-any
+  needs: [explorer]
+  files:
+    alone.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+      services:
+        db: {system: raft, replicas: [a1, a2, b1]}
+    with-web.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+      services:
+        db: {system: raft, replicas: [a1, a2, b1]}
+        web: {system: stateless, replicas: [b2, c2]}
+  steps:
+    - {run: render alone.yaml kill a --keys S, exit: 0, text: [db would survive this failure], not_text: [It harms no other]}
+    - {run: render with-web.yaml kill a --keys S, exit: 0, text: [db would survive this failure. It harms no other]}
+
+- name: plan-names-all-data-that-moves-cannot-copy
+  why: After a real failure of all replicas, new ones start empty. Each shard is named once, however many of its replicas move.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a(1..6)], b: [b(1..3)], c: [c(1..3)], d: [d(1..3)]}
+    services:
+      one: {system: raft, replicas: [a1, a2, a3]}
+      two: {system: raft, replicas: [a4, a5, a6]}
+    scenarios:
+      as-found: [kill a]
+  run: render FILE --keys S --size 100x40
+  exit: 0
+  text: ["risk: +the moves don't bring back the data of one and two\n"]
