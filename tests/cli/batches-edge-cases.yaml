@@ -324,3 +324,15 @@
   run: batches FILE --may-stop db --fail-on=loss
   exit: 0
   text: ["a1 +db wouldn't recover when it is back"]
+
+- name: batches-name-a-service-of-a-cycle
+  why: Each service that stops needs the other one, so neither is the root cause.
+  yaml: |
+    faultline: 1
+    topology: [n1, n2]
+    services:
+      dns: {system: stateless, replicas: [n1], needs: [store]}
+      store: {system: stateless, replicas: [n1], needs: {dns: start}}
+  run: batches FILE
+  exit: 0
+  text: ["1 of 2 .* can be drained", "never: +n1 +dns would stop"]

@@ -275,3 +275,29 @@
     edited 0 s/etcd/stateless/
     says 'neither worse nor better'
     says 's no longer has any data'
+
+- name: diff-refuses-a-longer-lag-of-one-standby
+  why: The old file has stated this lag, so the new one is no first statement, even within the rpo.
+  shell: |
+    design 's: {system: postgres-streaming, replicas: [a1, {at: b1, lag: 50s}], survive: {data: [az]}, rpo: 1h}' >old.yaml
+    edited 1 s/50s/90s/
+    says 'may lose up to 50 s  *may lose up to 90 s'
+    lacks 'was assumed'
+
+- name: diff-never-counts-the-last-tolerance-as-spare
+  why: The service may shrink to its 'survive', but not to where one zone stops it.
+  shell: |
+    design 'web: {system: stateless, replicas: [a1, a2, b1], survive: [node]}' >old.yaml
+    edited 1 's/a2, b1]/a2]/'
+    sed -n '/Worse/,/^$/p' "$out" | grep -q 'web  *AZ failures survived .* 1  *0$'
+    says_once 'AZ failures survived'
+    sed -n '/Changed/,/^$/p' "$out" | grep -q 'web  *node failures survived .* 2  *1$'
+
+- name: diff-compares-masters-that-a-new-service-implies
+  why: The findings of q are resolved, but s has no old version whose edits could be the fix.
+  shell: |
+    design 'q: {system: elasticsearch-masters, replicas: [a1, a2, b1], survive: [az]}' >old.yaml
+    design 's: {system: elasticsearch, shards: {x: [a1, a2], y: [a2, b1]}}' >new.yaml
+    run 1 diff old.yaml new.yaml
+    says 's (masters)  *survive  *az  *not required'
+    says 's  *new service'

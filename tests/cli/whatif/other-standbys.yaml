@@ -62,3 +62,16 @@
       exit: 0
       text: [db]
       not_text: [other roles]
+
+- name: other-standbys-differ-by-shard
+  why: The steps tell three standbys of one shard apart, and two of the other. Only a2 fails with its primary.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      etcd: {system: etcd, replicas: [a3, b3, c3]}
+      db: {system: patroni, synchronous_mode: true, shards: {one: [a1, b1, c1, a2], two: [b2, c2, c1]}, needs: [etcd]}
+  run: whatif FILE kill c1 then kill a
+  exit: 0
+  text: ['db stops and risks more data: a2 can be its synchronous standby']
