@@ -8,7 +8,7 @@
 #include "model/shard.h"
 #include "model/topology.h"
 
-enum { MAX_CANDIDATES = 12 }; /* further standbys of a shard keep their role */
+enum { MAX_CANDIDATES = 12 }; /* further standbys of a shard stay untried */
 
 /* ---- the choices of one shard ---- */
 
@@ -16,6 +16,7 @@ enum { MAX_CANDIDATES = 12 }; /* further standbys of a shard keep their role */
 struct standby_choices {
 	uint32_t shard, n;
 	uint16_t members[MAX_CANDIDATES];
+	bool has_untried;     /* there are more than MAX_CANDIDATES, and one is synchronous */
 	uint32_t listed;      /* the choice in the file */
 	VEC(uint32_t) others; /* those that the steps can tell from it, and from each other */
 };
@@ -39,17 +40,24 @@ static uint64_t hash_exposure(const struct state *s, domain_id machine)
 
 static void list_possible_standbys(const struct model *m, struct standby_choices *c)
 {
-	bool is_past_primary = false;
+	bool is_past_primary = false, has_synchronous = false, has_more = false;
 
-	for (uint16_t i = 0; i < shard_size(m, c->shard) && c->n < MAX_CANDIDATES; i++) {
+	for (uint16_t i = 0; i < shard_size(m, c->shard); i++) {
 		const uint8_t role = shard_roles(m, c->shard)[i];
+		const bool is_synchronous = role == ROLE_VOTER && is_past_primary;
 
-		if (role == ROLE_STANDBY || (role == ROLE_VOTER && is_past_primary)) {
-			c->listed |= (uint32_t)(role == ROLE_VOTER) << c->n;
-			c->members[c->n++] = i;
-		}
 		is_past_primary |= role == ROLE_VOTER;
+		has_synchronous |= is_synchronous;
+		if (role != ROLE_STANDBY && !is_synchronous)
+			continue;
+		if (c->n == MAX_CANDIDATES) {
+			has_more = true;
+			continue;
+		}
+		c->listed |= (uint32_t)is_synchronous << c->n;
+		c->members[c->n++] = i;
 	}
+	c->has_untried = has_more && has_synchronous;
 }
 
 static uint64_t hash_choice(const uint64_t *exposures, uint32_t choice)
@@ -87,7 +95,7 @@ static void list_shards_with_choices(const struct state *s, standby_choices_list
 			list_possible_standbys(m, &c);
 			if (c.listed)
 				list_other_choices(s, &c);
-			if (c.others.len)
+			if (c.others.len || c.has_untried)
 				vec_push(ret, c);
 		}
 }
@@ -152,7 +160,8 @@ static void replay_round(const struct state *s, const standby_choices_list *all,
 
 void worse_standbys_find(const struct state *s, worse_standby_list *ret)
 {
-	const uint32_t nservices = engine_model(state_first_engine(s))->nservices;
+	const struct model *m = engine_model(state_first_engine(s));
+	const uint32_t nservices = m->nservices;
 	CLEANUP(vec_release) standby_choices_list all = {0};
 	CLEANUP(free_pointer) struct worse_standby *worst = xcalloc(nservices + 1ul, sizeof(*worst));
 	size_t rounds = 0;
@@ -162,8 +171,14 @@ void worse_standbys_find(const struct state *s, worse_standby_list *ret)
 		rounds = MAX(rounds, c->others.len);
 	for (size_t round = 0; round < rounds; round++)
 		replay_round(s, &all, round, worst);
+	VEC_EACH(c, &all) {
+		const uint32_t service = model_service_of(m, c->shard);
+
+		worst[service].service = service;
+		worst[service].has_untried |= c->has_untried;
+	}
 	ARRAY_EACH(one, worst, nservices)
-		if (one->stops || one->risks_more_data)
+		if (one->stops || one->risks_more_data || one->has_untried)
 			vec_push(ret, *one);
 	VEC_EACH(c, &all)
 		vec_free(&c->others);

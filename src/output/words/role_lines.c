@@ -62,7 +62,12 @@ void document_add_worse_standbys(struct document *doc, const struct state *s)
 		                   one->risks_more_data ? "stops and risks more data" :
 		                                          "stops";
 
-		if (one->standby == NO_DOMAIN)
+		if (!one->stops && !one->risks_more_data)
+			document_line(doc, LABEL_RISK,
+			              "with other roles, {service %u} may do worse: it has too many standbys "
+			              "to try each",
+			              one->service);
+		else if (one->standby == NO_DOMAIN)
 			document_line(doc, LABEL_RISK, "with other roles, {service %u} %s", one->service, harm);
 		else
 			document_line(

@@ -75,3 +75,27 @@
   run: whatif FILE kill c1 then kill a
   exit: 0
   text: ['db stops and risks more data: a2 can be its synchronous standby']
+
+- name: other-standbys-beyond-the-limit
+  why: Only twelve standbys are tried. If a2 comes later, the answer must not be an all-clear.
+  shell: |
+    cluster() { # SYNCHRONOUS_MODE STANDBYS
+      topology '[a1, a2], b: [b1, b2, b3, b4, b5, b6, b7, b8, b9], c: [c1, c2, c3, c4, c5, c6, c7, c8, c9]'
+      echo 'services:'
+      echo '  etcd: {system: etcd, replicas: [a1, b1, c1]}'
+      echo "  db: {system: patroni, synchronous_mode: $1, replicas: [a1, $2], needs: [etcd]}"
+    }
+    eleven='b1, b2, b3, b4, b5, b6, c1, c2, c3, c4, c5'
+    cluster true "$eleven, a2, b7, b8, b9, c6, c7, c8, c9" >db.yaml
+    run 0 whatif db.yaml kill a
+    says 'a2 can be its synchronous standby'
+    cluster true "$eleven, c6, a2" >db.yaml
+    run 0 whatif db.yaml kill a
+    says '^pause with the listed roles'
+    says 'db may do worse: it has too many standbys'
+    cluster true "$eleven, c6" >db.yaml
+    run 0 whatif db.yaml kill a
+    lacks 'other roles'
+    cluster false "$eleven, c6, a2" >db.yaml
+    run 0 whatif db.yaml kill a
+    lacks 'other roles'
