@@ -106,3 +106,16 @@
     - run: revive FILE kill a b1
       exit: [0, 1]
       text: [rpo of 60 s]
+
+- name: plan-only-names-met-limits-of-a-mapping
+  why: A single rpo holds for every failure, so only the rto needs to say which failure it is for.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1], b: [b1, b2]}
+    services:
+      db: {system: single, replicas: [a1, {at: b1, role: backup}], every: 1h, restore: 4h, survive: [zone], rpo: 2h, rto: {zone: 8h}}
+  run: revive FILE kill a
+  exit: 0
+  text: ["within: +(db +)?the rto of 8 h for 'zone'", "up to 1 h"]
+  not_text: ["the rpo"]

@@ -73,3 +73,17 @@
   run: worst FILE
   exit: 0
   text: ['with other roles, s stops if r fails']
+
+- name: other-roles-do-not-qualify-an-outage
+  why: The single copy stops whichever roles s has, so the verdict isn't limited to the listed ones.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1]}
+    services:
+      s: {system: patroni, synchronous_mode: true, replicas: [a1, b1, a2]}
+      one: {system: single, replicas: [a2]}
+  run: worst FILE
+  exit: 0
+  text: ['^worst: if a fails', 'with other roles, s stops if a fails']
+  not_text: ['with the listed roles']

@@ -598,3 +598,15 @@
     PRE_COMMIT=1 run 1 check -- p.yaml
     says FL017
     not grep -i baseline "$out"
+
+- name: alike-zones-above-hypervisors
+  why: "The hypervisors differ, so the fix is about the spelling of the zone."
+  yaml: |
+    faultline: 1
+    levels: [zone, hypervisor, vm]
+    topology: {fra: {pve1: [db1]}, FRA: {pve2: [db2]}, ams: {pve3: [db3]}}
+    services:
+      s: {system: etcd, replicas: [db1, db2, db3], survive: [zone]}
+  run: check FILE
+  exit: 1
+  text: ["fra and FRA may be the same zone", "fix: spell fra the same everywhere"]

@@ -224,3 +224,20 @@
       run 1 check p.yaml
       says "groups.csv:5:8: error\[FL091\] there is no role 'prometheus'"
     done
+
+- name: table-leaves-the-primary-of-a-formula-in-doubt
+  why: "Without a majority to elect it, the primary is a role that the table must state, also if 'write' is a formula."
+  yaml: |
+    faultline: 1
+    topology: [n1, n2, n3]
+    services:
+      db: {write: "$(voters - 1)", read: any, detect: 5s, elect: 10s, replicas: {from: g.csv}}
+  files:
+    g.csv: |
+      service,node
+      db,n1
+      db,n2
+      db,n3
+  run: whatif FILE kill n2
+  exit: 0
+  text: ["db is in doubt", "g.csv doesn't say which member of db is the primary"]

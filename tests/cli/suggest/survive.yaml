@@ -256,3 +256,17 @@
   exit: 0
   text: [to accept the risk]
   not_text: ["(?s)(to accept the risk[^\\n]*\\n).*\\1"]
+
+- name: survive-without-services-has-nothing-to-move
+  why: A valid failure isn't an error just because the file has no service yet.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1]}
+  steps:
+    - run: suggest FILE --survive zone
+      exit: 0
+      text: ["^nothing to move"]
+    - run: suggest FILE --write
+      exit: 0
+      text: ["^nothing to move: no requirements are set"]

@@ -1101,3 +1101,14 @@
   run: whatif FILE kill a
   exit: 0
   text: ["0 up, needs 1 per zone"]
+
+- name: fallback-names-an-ack-that-differs-from-write
+  why: The usual ack follows from 'write', but that of the fallback mode doesn't.
+  yaml: |
+    faultline: 1
+    topology: [n1, n2, n3]
+    services:
+      s: {write: all, read: any, ack: all, fallback: {after: 60s, write: any, ack: 2}, replicas: [n1, n2, n3]}
+  run: whatif --verbose FILE kill n1
+  exit: 0
+  text: ["write 'all' relaxed to 'any', ack 'all' relaxed to '2'"]

@@ -653,6 +653,25 @@ static void edits__change_only_their_items(void **state)
 	}
 }
 
+static void a_key_that_is_set_twice__is_written_once_beside_an_alias(void **state)
+{
+	(void)state;
+	const struct setting_edit settings[] = {
+		{.service = 1, .kind = SETTING_VALUE, .key = "rto", .value = "1m"},
+		{.service = 1, .kind = SETTING_VALUE, .key = "rto", .value = "5m"},
+	};
+	const struct model_change change = {.settings = settings, .nsettings = COUNT_OF(settings)};
+	CLEANUP(sb_release) struct strbuf before = {0}, why = {0};
+	struct moved_file f;
+
+	add_with_line_ends(&before, "services:\n  kv: &s {replicas: [n1, n4]}\n  log: *s\n", "\n");
+	open_file(&f, sb_text(&before), before.len);
+	if (!rewrite_change(&f.source, f.model, &change, &f.now, &why))
+		fail_msg("%s", sb_text(&why));
+	assert_non_null(strstr(text_now(&f), "\n  log: {<<: *s, rto: 5m}\n"));
+	close_file(&f);
+}
+
 /* Adds a random edit that fits the members so far. */
 static void add_random_edit(const struct model *m, struct edit_log *log, struct rng *r)
 {
@@ -810,6 +829,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_references__change),
 		cmocka_unit_test(edits__change_only_their_items),
+		cmocka_unit_test(a_key_that_is_set_twice__is_written_once_beside_an_alias),
 		cmocka_unit_test(whatever_the_layout__edits_are_written_and_keep_comments),
 		cmocka_unit_test(whatever_the_layout__exactly_the_moves_are_made),
 		cmocka_unit_test(a_file_outside_the_working_directory__is_patched_above_it),
