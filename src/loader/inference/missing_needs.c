@@ -580,9 +580,9 @@ static bool update_unknown_about_instances(struct loader *l, const struct servic
 }
 
 /* Adds the unknown for one more service that `first` can be about, or for an unlisted one. */
-static void add_other_coordinator(struct loader *l, const struct system *system,
-                                  const struct system_premise *p, const struct unknown *first,
-                                  uint32_t other)
+static void add_other_candidate(struct loader *l, const struct system *system,
+                                const struct system_premise *p, const struct unknown *first,
+                                uint32_t other)
 {
 	struct model *m = l->builder.model;
 	const struct service *s = &l->services.at[first->service];
@@ -600,11 +600,11 @@ static void add_other_coordinator(struct loader *l, const struct system *system,
 }
 
 /*
- * Adds the other coordinators that a service can have, if only its system suggests the one in
+ * Adds the other dependencies that a service can have, if only its system suggests the one in
  * `first`. Patroni may use the etcd of Kubernetes, a second one in the file, or one of its own.
  */
-static void add_other_coordinators(struct loader *l, const struct system *system,
-                                   const struct system_premise *p, const struct unknown *first)
+static void add_other_candidates(struct loader *l, const struct system *system,
+                                 const struct system_premise *p, const struct unknown *first)
 {
 	enum { MAX_TRIED = 8 };
 	const struct service *s = &l->services.at[first->service];
@@ -612,8 +612,9 @@ static void add_other_coordinators(struct loader *l, const struct system *system
 	if (p->ncandidates > MAX_TRIED) {
 		struct unknown d = *first;
 
-		d.text = arena_printf(&l->builder.model->arena, "%u services can be the coordinator of %s",
-		                      p->ncandidates, str_text(l->builder.model->strings, s->name));
+		d.text = arena_printf(&l->builder.model->arena, "%u services can be the %s of %s",
+		                      p->ncandidates, first->need.members ? "coordinator" : p->service.text,
+		                      str_text(l->builder.model->strings, s->name));
 		d.assumes = NULL;
 		d.worse = "its own fails, too";
 		d.fix = "name it in 'needs'";
@@ -623,18 +624,15 @@ static void add_other_coordinators(struct loader *l, const struct system *system
 	ARRAY_EACH(other, p->candidates, p->ncandidates)
 		if (*other != first->need.service &&
 		    !service_depends_on(l, &l->services.at[*other], s, MAX_NEED_STEPS))
-			add_other_coordinator(l, system, p, first, *other);
+			add_other_candidate(l, system, p, first, *other);
 	if (!has_quorum_elsewhere(l, s))
-		add_other_coordinator(l, system, p, first, NO_SERVICE);
+		add_other_candidate(l, system, p, first, NO_SERVICE);
 }
 
-/* Exports that are named together are those of one cluster, so their coordinator is no guess. */
-static bool guesses_coordinator(const struct loader *l, const struct unknown *d)
+/* Exports that are named together are those of one cluster, so their dependency is no guess. */
+static bool guesses_dependency(const struct loader *l, const struct unknown *d)
 {
-	const struct suspected_need *need = unknown_need(d);
-
-	return need->service != NO_SERVICE && !l->source->is_imported &&
-	       (need->members || need->mode == NEED_FREEZE || need->mode == NEED_READ_ONLY);
+	return unknown_need(d)->service != NO_SERVICE && !l->source->is_imported;
 }
 
 static void add_system_premises(struct loader *l, const struct service *s,
@@ -656,13 +654,13 @@ static void add_system_premises(struct loader *l, const struct service *s,
 			continue;
 		struct unknown d = describe(l, s, system, p);
 		d.assumes = arena_strdup(&l->builder.model->arena, sb_text(&text));
-		d.is_of_exports = imported && !guesses_coordinator(l, &d);
+		d.is_of_exports = imported && !guesses_dependency(l, &d);
 		d.pos = s->pos;
 		if (unknown_is_unlisted_quorum(&d))
 			l->services.at[d.service].unlisted_quorum = UNLISTED_BY_DOMAINS;
 		vec_push(&l->unknowns, d);
-		if (guesses_coordinator(l, &d))
-			add_other_coordinators(l, system, p, &d);
+		if (guesses_dependency(l, &d))
+			add_other_candidates(l, system, p, &d);
 	}
 }
 

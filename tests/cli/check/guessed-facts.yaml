@@ -46,6 +46,51 @@
       exit: 0
       text: ["pg is in doubt"]
 
+- name: guessed-storage-is-tried-in-any-order
+  why: "The virtual machines can be on either pool, so listing the safe one first earns no pass."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2, c3]}
+    services:
+      vms: {system: vsphere-ha, replicas: [a1, b1], survive: [zone]}
+      wide: {system: ceph, replicas: [a2, b2, c2], needs: {mon: freeze}}
+      narrow: {system: ceph, replicas: [c1, c2, c3], needs: {mon: freeze}, survive: none}
+      mon: {system: raft, replicas: [a2, b2, c2]}
+  steps:
+    - run: check FILE
+      exit: 1
+      text: ["if it needs narrow, vms can stop", "if it uses wide, add needs: \\{wide: down\\}"]
+    - run: can FILE drain c --may-stop narrow
+      exit: 1
+      text: ["if it needs narrow"]
+    - shell: "sed 's|b1], survive|b1], needs: {wide: down}, survive|' case.yaml > new && mv new case.yaml"
+    - run: check FILE --assume ceph-clients
+      exit: 0
+      text: ["passed"]
+
+- name: guessed-storage-among-many
+  why: "Too many pools to try are a doubt, which doesn't call them coordinators."
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c2]}
+    services:
+      vms: {system: vsphere-ha, replicas: [a1, b1], survive: [zone]}
+      mon: {system: raft, replicas: [a2, b2, c2]}
+      p0: &pool {system: ceph, replicas: [a2, b2, c2], needs: {mon: freeze}}
+      p1: *pool
+      p2: *pool
+      p3: *pool
+      p4: *pool
+      p5: *pool
+      p6: *pool
+      p7: *pool
+      p8: *pool
+  run: check FILE
+  exit: 1
+  text: ["9 services can be the storage of vms", "name it in 'needs'"]
+
 - name: guessed-coordinator-among-many
   why: "Too many candidates to try are a doubt, and not a pass."
   yaml: |
