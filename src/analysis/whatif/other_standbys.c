@@ -120,6 +120,32 @@ static domain_id apply_choice(struct model *m, const struct standby_choices *c, 
 	return chosen;
 }
 
+static bool lacks_more_data(struct missing_data other, struct missing_data listed)
+{
+	return data_amount_compare(missing_data_amount(other, LOSS_FLAGS),
+	                           missing_data_amount(listed, LOSS_FLAGS)) < 0;
+}
+
+static int rank_of_harm(const struct worse_standby *one)
+{
+	return 2 * one->stops + one->risks_more_data;
+}
+
+/* Makes `standby` the one to name for its service, if its shard does worst so far in `other`. */
+static void keep_standby_of_worst_shard(const struct state *listed, const struct state *other,
+                                        uint32_t shard, domain_id standby,
+                                        struct worse_standby *named)
+{
+	const struct outcome *is = state_outcome(listed, shard), *then = state_outcome(other, shard);
+	const struct worse_standby found = {
+		.stops = outcome_is_running(is) && !outcome_is_running(then),
+		.risks_more_data = lacks_more_data(missing_data_of(then), missing_data_of(is)),
+		.standby = standby};
+
+	if (rank_of_harm(&found) > rank_of_harm(named))
+		*named = found;
+}
+
 /* Updates worst[service] if the service is worse in `other` than in `listed`. */
 static void keep_if_worse(const struct state *listed, const struct state *other,
                           struct worse_standby found, struct worse_standby *worst)
@@ -129,9 +155,8 @@ static void keep_if_worse(const struct state *listed, const struct state *other,
 	state_service_summary(listed, found.service, &is);
 	state_service_summary(other, found.service, &then);
 	found.stops = then.stopped > is.stopped;
-	found.risks_more_data = data_amount_compare(missing_data_amount(then.missing, LOSS_FLAGS),
-	                                            missing_data_amount(is.missing, LOSS_FLAGS)) < 0;
-	if (2 * found.stops + found.risks_more_data > 2 * worst->stops + worst->risks_more_data)
+	found.risks_more_data = lacks_more_data(then.missing, is.missing);
+	if (rank_of_harm(&found) > rank_of_harm(worst))
 		*worst = found;
 }
 
@@ -140,19 +165,24 @@ static void replay_round(const struct state *s, const standby_choices_list *all,
                          struct worse_standby *worst)
 {
 	struct model *m = model_with_own_services(engine_model(state_first_engine(s)));
-	CLEANUP(free_pointer) domain_id *chosen = xcalloc(m->nservices, sizeof(*chosen));
+	CLEANUP(free_pointer) domain_id *chosen = xcalloc(all->len, sizeof(*chosen));
+	CLEANUP(free_pointer) struct worse_standby *named = xcalloc(m->nservices, sizeof(*named));
 
 	m->replicas = arena_copy(&m->arena, m->replicas, m->nreplicas * sizeof(*m->replicas));
 	for (uint32_t v = 0; v < m->nservices; v++)
-		chosen[v] = NO_DOMAIN;
+		named[v].standby = NO_DOMAIN;
 	VEC_EACH(c, all)
 		if (round < c->others.len)
-			chosen[model_service_of(m, c->shard)] = apply_choice(m, c, c->others.at[round]);
+			chosen[c - all->at] = apply_choice(m, c, c->others.at[round]);
 	struct engine *e = engine_new(m);
 	struct state *other = state_replayed(s, e);
 
+	VEC_EACH(c, all)
+		if (round < c->others.len)
+			keep_standby_of_worst_shard(s, other, c->shard, chosen[c - all->at],
+			                            &named[model_service_of(m, c->shard)]);
 	for (uint32_t v = 0; v < model_count_own_services(m); v++)
-		keep_if_worse(s, other, (struct worse_standby){v, .standby = chosen[v]}, &worst[v]);
+		keep_if_worse(s, other, (struct worse_standby){v, .standby = named[v].standby}, &worst[v]);
 	state_free(other);
 	engine_free(e);
 	model_free_members(m);

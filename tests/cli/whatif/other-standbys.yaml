@@ -76,6 +76,19 @@
   exit: 0
   text: ['db stops and risks more data: a2 can be its synchronous standby']
 
+- name: other-standbys-name-that-of-the-harmed-shard
+  why: Both shards try their other standby at once, and only a2 fails with its primary.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      etcd: {system: etcd, replicas: [a3, b3, c3]}
+      db: {system: patroni, synchronous_mode: true, shards: {one: [a1, b1, a2], two: [b2, c2, a3]}, needs: [etcd]}
+  run: whatif FILE kill a
+  exit: 0
+  text: ['a2 can be its synchronous standby']
+
 - name: other-standbys-beyond-the-limit
   why: Only twelve standbys are tried. If a2 comes later, the answer must not be an all-clear.
   shell: |
