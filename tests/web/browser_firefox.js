@@ -159,6 +159,8 @@ async function openPage(call, address, { width, height, touch, dark, contrast })
   await set({ 'ui.primaryPointerCapabilities': touch ? COARSE : FINE_AND_HOVER });
   await page.setColors(dark, contrast);
   await page.resize(width, height);
+  /* Back needs a page to return to, and Firefox doesn't keep the empty one of a new tab. */
+  await call('WebDriver:Navigate', { url: 'data:text/html,' });
   await call('WebDriver:Navigate', { url: address });
   return page;
 }

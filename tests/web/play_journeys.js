@@ -99,7 +99,7 @@ const journeys = {
     await click(page, '#about button', 'Close');
     await expectNoEntries(page);
     await page.back();
-    await expect(page, 'location.href', 'about:blank');
+    await expect(page, 'location.protocol === "file:"', false);
   },
 
   async 'a link can be opened in the tab after About'(open) {
