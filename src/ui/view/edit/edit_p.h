@@ -22,6 +22,17 @@ static inline bool move_is_pending(const struct ui *ui)
 	return ui->pending_move.task != PENDING_NONE;
 }
 
+/* Requires that the column has options. */
+static inline size_t index_of_aimed_option(const struct pending_move *move)
+{
+	size_t i = 0;
+
+	while (move->options.at[i].to != move->edit.to ||
+	       move->options.at[i].replica != move->edit.replica)
+		i++;
+	return i;
+}
+
 /* ---- pending_move.c ---- */
 
 /* Holds the selected replica, or a new one, over the best column. `task` is an enum move_task. */
@@ -38,8 +49,6 @@ void move_hold_first(struct ui *ui, enum move_task task, uint32_t column);
  * such option; the column is chosen anyway.
  */
 bool move_aim_at(struct ui *ui, domain_id d);
-/* Requires that the column has options. */
-size_t index_of_aimed_option(const struct pending_move *move);
 /* Shows which keys make and cancel the edit. */
 void move_say_how_to_end(struct ui *ui);
 /*

@@ -102,16 +102,6 @@ static void move_aside(struct ui *ui, int by)
 	}
 }
 
-size_t index_of_aimed_option(const struct pending_move *move)
-{
-	size_t i = 0;
-
-	while (move->options.at[i].to != move->edit.to ||
-	       move->options.at[i].replica != move->edit.replica)
-		i++;
-	return i;
-}
-
 static void move_in_column(struct ui *ui, int by)
 {
 	struct pending_move *move = &ui->pending_move;
