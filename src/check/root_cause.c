@@ -111,7 +111,7 @@ struct broken_service {
 };
 
 /* The services that are still to be explained, in a breadth-first search. */
-struct cause_search {
+struct dependency_search {
 	const struct state *state;
 	VEC(struct broken_service) queue;
 	bool *is_queued; /* [nservices] */
@@ -119,7 +119,7 @@ struct cause_search {
 };
 
 /* Queues the dependencies that are behind a cause. Returns whether there are any. */
-static bool follow_dependencies(struct cause_search *search, const struct root_cause *cause)
+static bool follow_dependencies(struct dependency_search *search, const struct root_cause *cause)
 {
 	const struct model *m = cause->why.model;
 	const struct service *sv = &m->services[cause->service];
@@ -161,7 +161,7 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
                       root_cause_list *ret)
 {
 	CLEANUP(sweep_end) struct sweep sweep = begin_trial(c, w);
-	struct cause_search search = {
+	struct dependency_search search = {
 		.state = sweep.state, .asking = c->sv, .is_queued = xcalloc(c->m->nservices, sizeof(bool))};
 	struct root_cause own = {.needed = NO_SERVICE, .service = c->service, .target = target,
 	                         .shard = first_broken_shard(search.state, c->sv, target)};

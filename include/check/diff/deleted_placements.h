@@ -26,7 +26,7 @@ struct deleted_placements {
 
 /* Fills `all` and `paths`, once. They stay empty if git fails. */
 void deleted_placements_load(struct deleted_placements *d);
-/* Loads a copy, because a source keeps the files that it includes. Returns NULL if it is invalid. */
+/* Loads a copy, because a source keeps the files that it includes. Returns NULL if invalid. */
 struct model *diff_load_copy(const struct deleted_placements *d, const struct source *source);
 
 /*

@@ -274,8 +274,8 @@ static bool *find_needed_services(const struct model *m)
 }
 
 /*
- * Combines the cut sets of all dependencies, up to the size `max`. A database that isn't simple gets
- * one search, so that the applications above it need none.
+ * Combines the cut sets of all dependencies, up to the size `max`. A database that isn't simple
+ * gets one search, so that the applications above it need none.
  */
 static void combine_families(struct cut_finder *f)
 {
