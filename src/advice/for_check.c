@@ -405,19 +405,30 @@ static const struct trial *try_all_changes(struct check_advice *c)
 	return t ? t : planned;
 }
 
-/* Lists the errors that all changes together leave or bring out, unless the user ignores them. */
+/* An outage hides the doubts of its requirement, so one may only show after several fixes. */
+static bool is_uncovered_doubt(const struct trial *after, const struct open_problem *p)
+{
+	return p->severity == SEVERITY_WARNING && p->settling && after->base &&
+	       p->service != NO_SERVICE && !find_problem(after->base, p->key);
+}
+
+/* Lists the errors that all changes together leave, unless they are ignored, and the new doubts. */
 static void list_remaining_misses(struct check_advice *c, struct fix_plan *plan)
 {
 	const struct trial *after = try_all_changes(c);
 
 	VEC_EACH(p, &after->problems) {
 		const struct goal *goal = planning_goal(&c->planning, p->key);
+		const bool is_miss = p->severity == SEVERITY_ERROR && p->fault;
 
-		if (p->severity != SEVERITY_ERROR || !p->fault || (goal && !goal->is_wanted))
+		if ((!is_miss && !is_uncovered_doubt(after, p)) || (goal && !goal->is_wanted))
 			continue;
+		struct arena *arena = c->adviser->results;
+		const char *text = is_miss ? arena_strdup(arena, p->text) :
+		                             arena_printf(arena, "%s; %s", p->text, p->settling);
+
 		vec_push(&plan->remaining,
-		         (struct remaining_miss){p->fault->service, p->key,
-		                                 arena_strdup(c->adviser->results, p->text)});
+		         (struct remaining_miss){is_miss ? p->fault->service : p->service, p->key, text});
 	}
 }
 

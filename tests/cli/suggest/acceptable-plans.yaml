@@ -39,3 +39,15 @@
   steps:
     - {run: suggest FILE, exit: 0, text: [move web], not_text: ["how:"]}
     - {run: suggest FILE --after 'kill n1', exit: 0, text: [move web], not_text: ["how:"]}
+
+- name: a-doubt-behind-two-outages-is-told
+  why: Each fix alone leaves the other outage, which hides the doubt. The whole plan must not promise that all is met.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a(1..4)], b: [b(1..4)], c: [c(1..4)]}
+    services:
+      web: {system: stateless, replicas: [c1]}
+      db: {system: mysql-semisync, replicas: [a1], needs: [web], survive: [zone]}
+  steps:
+    - {run: suggest FILE, exit: 0, text: [partly fixable, "can't tell whether 'db' survives", orchestrator], not_text: [meet all]}
