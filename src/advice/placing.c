@@ -30,7 +30,7 @@ static void survey_machines(struct adviser *adviser)
 		room->is_closed[d] = room->is_closed[m->domains[d].parent] || domain_is_unknown(m, d) ||
 		                     (adviser->down && state_gone(adviser->down, d));
 	room->only_witnesses = arena_alloc(&adviser->arena, m->ndomains);
-	machines_find_witness_sites(m, room->only_witnesses);
+	machines_find_witness_sites(adviser->origin, room->only_witnesses);
 	room->rtts = rtts_new(m, NULL);
 }
 

@@ -47,3 +47,15 @@
   steps:
     - {run: suggest majority.yaml, text: [move kv from b. to c4]}
     - {run: suggest named.yaml, text: [from kafka. to kafka5]}
+
+- name: a-planned-arbiter-reserves-no-zone
+  why: The zone is empty in the file, so an arbiter for one service doesn't keep the data of the next out of it.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a(1..6)], b: [b(1..6)], c: [c(1..6)]}
+    services:
+      pair: {system: galera, replicas: [a1, b1], survive: [zone]}
+      zk: {system: zookeeper, replicas: [a2, a3], survive: [zone]}
+  steps:
+    - {run: suggest FILE, exit: 0, text: [add an arbiter of pair on c, meet all requirements]}
