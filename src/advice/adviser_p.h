@@ -102,7 +102,7 @@ struct new_failover {
 	bool exists;
 	bool has_coordinator; /* another service decides, and can be in the third domain */
 	bool takes_arbiter;
-	uint8_t domains[MAX_LEVELS + 1]; /* [level] those with members of its first shard, up to 3 */
+	bool keeps_majority[MAX_LEVELS + 1]; /* [level] its first shard does, without any one domain */
 };
 
 /* A draft that was applied to a copy of the model, and the result. */
@@ -131,7 +131,7 @@ struct machine_room {
 	struct machine_survey survey;
 	struct machine_survey in_file; /* of adviser.origin, if replicas have moved since */
 	bool *is_closed;        /* [domain] it is down, or in an unknown domain */
-	bool *only_witnesses;   /* [domain] it only has witnesses, so no data goes there */
+	bool *only_witnesses;   /* [domain] the file only has witnesses there, so it gets no data */
 	struct rtts *rtts;
 };
 
@@ -538,8 +538,8 @@ bool crowds_third_domain(const struct adviser *adviser, const edit_list *moves, 
  * regions, and it brings no finding, and no outage or loss for any single failure.
  */
 bool is_fit_for_note(struct adviser *adviser, const struct trial *t);
-/* Returns whether a trial automates a failover without a third domain of the level to decide. */
-bool lacks_third_domain(const struct model *m, const struct trial *t, uint8_t level);
+/* Returns whether a trial automates a failover that one domain of the level leaves undecided. */
+bool lacks_deciding_vote(const struct model *m, const struct trial *t, uint8_t level);
 
 /* ---- tiebreaker_sites.c ---- */
 

@@ -259,7 +259,7 @@ static bool consider(struct fix_search *s, const struct advice_draft *draft)
 	if (!t || is_futile(s, &all, t))
 		return false;
 	vec_push(&s->tried, t);
-	if (lacks_third_domain(s->adviser->m, t, s->layout.level))
+	if (lacks_deciding_vote(s->adviser->m, t, s->layout.level))
 		return t->failover.takes_arbiter;
 	if (is_fixed_in(s, t))
 		keep_whole_fix(s, without_stale_lag(s, t));

@@ -26,21 +26,24 @@ static bool has_coordinator(const struct model *m, uint32_t service)
 	return false;
 }
 
-/* Counts the domains of a level that have members other than backups, up to three. */
-static uint8_t count_domains_of_shard(const struct model *m, uint32_t shard, uint8_t level)
+/* Returns whether each domain of a level has less than half of the members other than backups. */
+static bool keeps_majority(const struct model *m, uint32_t shard, uint8_t level)
 {
-	domain_id seen[DOMAINS_FOR_MAJORITY] = {NO_DOMAIN, NO_DOMAIN, NO_DOMAIN};
-	uint8_t n = 0;
+	CLEANUP(free_pointer) uint32_t *inside = xcalloc(m->ndomains, sizeof(*inside));
+	uint32_t all = 0, most = 0;
 
-	for (uint32_t i = 0; i < shard_size(m, shard) && n < DOMAINS_FOR_MAJORITY; i++) {
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 		const domain_id place = shard_places(m, shard)[i];
-		const domain_id d = m->domains[place].level > level ? domain_at_level(m, place, level) :
-		                                                      place;
+		const domain_id around = domain_at_level(m, place, level);
+		const domain_id d = around == NO_DOMAIN ? place : around;
 
-		if (shard_roles(m, shard)[i] != ROLE_BACKUP && d != seen[0] && d != seen[1])
-			seen[n++] = d;
+		if (shard_roles(m, shard)[i] == ROLE_BACKUP)
+			continue;
+		all++;
+		inside[d]++;
+		most = MAX(most, inside[d]);
 	}
-	return n;
+	return 2 * most < all;
 }
 
 static bool takes_arbiter(const struct service *sv)
@@ -83,6 +86,6 @@ struct new_failover describe_new_failover(const struct model *before, const stru
 	};
 
 	for (uint8_t level = 1; level <= after->nlevels; level++)
-		failover.domains[level] = count_domains_of_shard(after, sv->first_shard, level);
+		failover.keeps_majority[level] = keeps_majority(after, sv->first_shard, level);
 	return failover;
 }

@@ -187,12 +187,11 @@ bool is_fit_for_note(struct adviser *adviser, const struct trial *t)
 	return !has_new_fault(t) && !adds_outage_or_loss(adviser, t);
 }
 
-bool lacks_third_domain(const struct model *m, const struct trial *t, uint8_t level)
+bool lacks_deciding_vote(const struct model *m, const struct trial *t, uint8_t level)
 {
 	if (!t->failover.exists)
 		return false;
 	if (t->failover.has_coordinator)
 		return !has_third_domain(m, level);
-	return t->failover.domains[level && level != LEVEL_SHARED ? level : m->nlevels] <
-	       DOMAINS_FOR_MAJORITY;
+	return !t->failover.keeps_majority[level && level != LEVEL_SHARED ? level : m->nlevels];
 }

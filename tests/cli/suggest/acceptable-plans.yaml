@@ -40,6 +40,20 @@
     - {run: suggest FILE, exit: 0, text: [move web], not_text: ["how:"]}
     - {run: suggest FILE --after 'kill n1', exit: 0, text: [move web], not_text: ["how:"]}
 
+- name: a-new-failover-keeps-a-majority
+  why: Two of four members in one zone leave the failover in doubt, which the outage of the dependency hides from the search.
+  shell: |
+    cat >f.yaml <<END
+    faultline: 1
+    levels: [region, zone, host]
+    topology: {east: {a: [a(1..3)], b: [b(1..4)], c: [c(1..3)]}, west: {d: [d(1..6)]}}
+    services:
+      web: {system: stateless, replicas: [b1]}
+      db: {system: primary-standby, replicas: [c1, d2, d1], needs: [web], survive: [zone]}
+    END
+    run 0 suggest f.yaml --write
+    run 0 check f.yaml
+
 - name: a-doubt-behind-two-outages-is-told
   why: Each fix alone leaves the other outage, which hides the doubt. The whole plan must not promise that all is met.
   yaml: |
