@@ -21,6 +21,8 @@ FILE = "random.yaml"
 SYSTEMS = sorted(path.stem for path in (Path(__file__).parents[2] / "src/systems").glob("*.yaml")
                  if any(line.startswith("about:") for line in path.read_text(encoding="utf-8").splitlines()))
 SYSTEMS.remove("external")  # it belongs to someone else
+WITHOUT_DATA = {path.stem for path in (Path(__file__).parents[2] / "src/systems").glob("*.yaml")
+                if re.search(r"(?m)^data_in: none", path.read_text(encoding="utf-8"))}  # a zone can have several of their instances
 LEVELS = ["region", "az", "node"]
 PADDING = "# A large file is changed in memory, without its text.\n" * 700
 BEYOND_PRODUCT = "FL437"
@@ -89,7 +91,8 @@ class Placement:
                 "that host has another job", edit)
         to = edit.get("to") or self.add_domain(edit["new_machine_in"])
         if edit["do"] == "add":
-            require(all(member["at"] != to for member in members), "that replica is there already", edit)
+            can_have_several = to not in self.domains("node") and self.settings[edit["service"]]["system"] in WITHOUT_DATA
+            require(can_have_several or all(member["at"] != to for member in members), "that replica is there already", edit)
             members.append({"at": to} | ({"role": edit["role"]} if "role" in edit else {}))
             return
         found = [member for member in members if member["at"] == edit["from"]]

@@ -13,6 +13,7 @@ from runner.program import TOP, Miss, Program, seeds
 
 SYSTEMS = ["etcd", "zookeeper", "stateless", "stateless", "postgres-streaming", "primary-standby", "patroni", "redis", "mongodb", "single", "galera"]
 REQUIREMENTS = ["", "", "", ", survive: [host]", ", survive: [zone]", ", anti_affinity: zone", ", may_lose: all", ", rto: 1h, rpo: 1m"]
+ANSWER_TO_ENTER = r"\d+ edits? made|\S+: .*Type save to save|There is no edit"  # it names a single edit instead of counting it
 
 
 def require(holds, what):
@@ -73,7 +74,7 @@ def save_with_explorer(program, old, *steps):
     """Returns the file after S, Enter and saving, and the edits that S has shown."""
     program.write("new.yaml", old)
     screen = program.run("explore", "--plain", "--no-journal", "new.yaml", stdin="\n".join([*steps, "suggest", "enter", "save", "y", ""])).out
-    plan = re.split(r"\n(?:Not fixed|Left to you|Later, by hand|\d+ edits? made|There is no edit)", screen.partition("Plan. What should change?\n")[2])[0]
+    plan = re.split(rf"\n(?:Not fixed|Left to you|Later, by hand|{ANSWER_TO_ENTER})", screen.partition("Plan. What should change?\n")[2])[0]
     edits = [without_crossing(line) for line in plan.splitlines()[1:] if not re.match(r"\w+: ", line)]
     new = check_saved(program, old, "\n".join(edits))
     require(marked_steps(new) == sorted(edit for edit in edits if "to the 'survive' of" not in edit), "Enter applies other edits than S shows")
@@ -201,7 +202,8 @@ def random_file(seed, requirements=REQUIREMENTS, with_anchors=False):
     return text
 
 
-CASES = [Plans("demo", (TOP / "topologies/demo.yaml").read_text, "az", "zone-a", with_needs=False), Fleet(1), ManagedFleet(2), Judge(1)]
+CASES = [Plans("demo", (TOP / "topologies/demo.yaml").read_text, "az", "zone-a", with_needs=False), Fleet(1), ManagedFleet(2), Judge(1),
+         Plans("one-edit", lambda: random_file(13), "zone", "a")]
 GENERATED = [case for seed in seeds(60) for case in (
     Plans(seed, lambda seed=seed: random_file(seed), "zone", "a"),
     Plans(f"anchors-{seed}", lambda seed=seed: random_file(seed, with_anchors=True), "zone", "a"),
