@@ -426,3 +426,11 @@
     change old.yaml '/ s:/s/a2, a3/a2, b2/'
     edited 1 '/ s:/s/a2/c2/'
     edited 0 '3s/a1, a2, a3]/a1, a3], d: [a2]/'
+
+- name: diff-counts-harm-at-the-start-for-distant-failures
+  why: db loses its zone c for good. The worst failure is as before, and a2 holds no replica.
+  shell: |
+    design 'dns: {system: anycast, replicas: [a1, b1, c1]}' \
+      'db: {system: dynamodb-mrec, region: az, replicas: [a1, b1, c1], needs: {dns: {mode: down, in: az}}}' >old.yaml
+    edited 1 '/dns: {system/s/, c1//'
+    says 'db  *if a2 fails  *ok  *SOME REQUESTS FAIL'

@@ -133,8 +133,11 @@ struct level_pairs {
 	size_t len;
 };
 
-/* Replaces `ret` by the failures of the subject whose rows begin at *at. Moves *at behind those. */
-void harm_rows_pair(const harm_rows *rows, size_t *at, failure_pairs *ret);
+/*
+ * Replaces `ret` by the failures of the subject whose rows begin at *at. Moves *at behind those.
+ * Returns the harm at the start, which is also that of each failure without a row.
+ */
+struct failure_pair harm_rows_pair(const harm_rows *rows, size_t *at, failure_pairs *ret);
 
 /* ---- result_changes.c, data_changes.c and partitions.c ---- */
 

@@ -46,7 +46,7 @@ static void raise_failure_pair(struct failure_pair *pair, const struct harm_row 
 	pair->harm[row->side] = row->harm;
 }
 
-void harm_rows_pair(const harm_rows *rows, size_t *at, failure_pairs *ret)
+struct failure_pair harm_rows_pair(const harm_rows *rows, size_t *at, failure_pairs *ret)
 {
 	const uint32_t subject = rows->at[*at].subject;
 	struct failure_pair start = {.place = {NO_MATCH, NO_MATCH},
@@ -65,6 +65,7 @@ void harm_rows_pair(const harm_rows *rows, size_t *at, failure_pairs *ret)
 		}
 		raise_failure_pair(pair, row);
 	}
+	return start;
 }
 
 void diff_list_events(const struct diff *d, const harm_rows *rows, compared_events *ret)

@@ -19,6 +19,7 @@ struct spot_search {
 	struct diff *d;
 	enum diff_side side;
 	const bool *rests_on_claim; /* [service] */
+	const harm_rows *common_failures; /* [level_index()] of the places that both files have */
 	struct arrivals arrivals;
 	struct table listed; /* by service, level and scale */
 	harm_ranks ranks[DIFF_SIDES];
@@ -163,8 +164,7 @@ static void compare_level(struct spot_search *s, const struct level_pairs *level
 		                      next) != next)
 			continue;
 		describe_weak_spot(s, spot, &c);
-		if (c.place !=
-		    NO_MATCH) /* otherwise, it is harmed at the start, as the worst result says */
+		if (c.place != NO_MATCH) /* otherwise, only the other file has the place */
 			vec_push(&s->d->harm_changes, c);
 	}
 }
@@ -177,6 +177,48 @@ static bool has_grown_harm(const struct failure_pair *pair, enum diff_side side)
 	return false;
 }
 
+static bool has_pair_for(const struct level_pairs *pairs, const struct harm_row *row)
+{
+	VEC_EACH(pair, pairs)
+		if (pair->level == row->level && pair->failure == row->failure)
+			return true;
+	return false;
+}
+
+static int by_level_and_failure(const void *a, const void *b)
+{
+	const struct failure_pair *x = a, *y = b;
+
+	return order_by(ORDER(x->level, y->level), ORDER(x->failure, y->failure));
+}
+
+/*
+ * Adds the failures that don't reach the shard, and so leave it with its harm at the start. A level
+ * only needs enough of them to outnumber the others.
+ */
+static void add_distant_failures(const struct spot_search *s, struct failure_pair start,
+                                 failure_pairs *pairs)
+{
+	const size_t reaching = pairs->len;
+
+	ARRAY_EACH(level, s->common_failures, diff_model(s->d, DIFF_NEW)->nlevels + 1u) {
+		const size_t enough = pairs->len + reaching + 1;
+
+		for (size_t i = 0; i < level->len && pairs->len < enough; i++) {
+			const struct harm_row *row = &level->at[i];
+
+			if (has_pair_for(&(struct level_pairs){pairs->at, reaching}, row))
+				continue;
+			start.level = row->level;
+			start.failure = row->failure;
+			start.place[DIFF_NEW] = row->place;
+			start.place[DIFF_OLD] = s->d->places[DIFF_NEW][row->place];
+			vec_push(pairs, start);
+		}
+	}
+	vec_sort(pairs, by_level_and_failure);
+}
+
 static void find_weak_spots_on_side(struct spot_search *s)
 {
 	const harm_rows *rows = &s->d->harms.shards;
@@ -185,7 +227,10 @@ static void find_weak_spots_on_side(struct spot_search *s)
 	for (size_t at = 0; at < rows->len;) {
 		s->shard = rows->at[at].subject;
 		s->service = placement_class_of(s->d->files[DIFF_NEW].analysis, s->shard)->service;
-		harm_rows_pair(rows, &at, &pairs);
+		const struct failure_pair start = harm_rows_pair(rows, &at, &pairs);
+
+		if (has_grown_harm(&start, s->side))
+			add_distant_failures(s, start, &pairs);
 		for (size_t first = 0, end = 0; first < pairs.len; first = end) {
 			bool has_grown = false;
 
@@ -205,17 +250,38 @@ static int by_service_and_gravity(const void *a, const void *b)
 	                order_by(ORDER(x->scale, y->scale), ORDER(x->level, y->level)));
 }
 
+/* Lists the places that can fail in both files. `ret` is by level_index(). */
+static void list_common_failures(const struct diff *d, harm_rows *ret)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	for (place_id p = 1; p < m->ndomains + m->nshared; p++) {
+		if (d->places[DIFF_NEW][p] == NO_MATCH || place_is_external(m, p) ||
+		    !place_can_fail(d->files[DIFF_NEW].analysis, p))
+			continue;
+		const struct harm_row row = diff_row_of_place(d, DIFF_NEW, p);
+
+		if (row.level)
+			vec_push(&ret[level_index(row.level)], row);
+	}
+}
+
 void diff_find_weak_spots(struct diff *d)
 {
+	const uint32_t nlevels = diff_model(d, DIFF_NEW)->nlevels + 1u;
 	CLEANUP(free_pointer) bool *rests_on_claim = diff_find_claimants(d);
+	CLEANUP(free_pointer) harm_rows *common_failures = xcalloc(nlevels, sizeof(*common_failures));
 
+	list_common_failures(d, common_failures);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		struct spot_search s = {d, side, rests_on_claim,
+		struct spot_search s = {d, side, rests_on_claim, common_failures,
 		                        .arrivals = {d, side, .service = NO_SERVICE}};
 
 		find_weak_spots_on_side(&s);
 		arrivals_release(&s.arrivals);
 		free_all(s.listed.slots, s.ranks[DIFF_OLD].at, s.ranks[DIFF_NEW].at);
 	}
+	ARRAY_EACH(rows, common_failures, nlevels)
+		vec_free(rows);
 	vec_sort(&d->harm_changes, by_service_and_gravity);
 }
