@@ -119,6 +119,9 @@ static inline struct survive_requirement survive_by_hand_within(
 	return other;
 }
 
+/* Returns MISSES_RPO for too long a loss, MISSES_RTO for too long a downtime, or 0. */
+miss_set judge_time(const struct survive_requirement *requirement, bool is_rpo, duration time);
+
 /*
  * Returns the time that an `rto` limits: until a shard runs again. Reads that stop while writes go
  * on don't return by themselves, so that is DURATION_NONE. Without an `rto`, only writes are timed.

@@ -127,10 +127,17 @@ static miss_set judge_data(const struct analysis *a, const struct placement_clas
 	return target_is_met(TARGET_DATA, o, may_lose) ? 0 : MISSES_DATA;
 }
 
+miss_set judge_time(const struct survive_requirement *requirement, bool is_rpo, duration time)
+{
+	const struct time_requirement *limit = is_rpo ? &requirement->rpo : &requirement->rto;
+
+	return time_exceeds(time, limit) ? miss_of_limit(is_rpo) : 0;
+}
+
 static miss_set judge_times(const struct survive_requirement *requirement, const struct outcome *o)
 {
-	return (time_exceeds(o->loss.rpo_if_moved, &requirement->rpo) ? MISSES_RPO : 0u) |
-	       (time_exceeds(judge_downtime(requirement, o), &requirement->rto) ? MISSES_RTO : 0u);
+	return judge_time(requirement, true, o->loss.rpo_if_moved) |
+	       judge_time(requirement, false, judge_downtime(requirement, o));
 }
 
 miss_set judge_outcome(const struct analysis *a, const struct placement_class *f,

@@ -18,8 +18,7 @@ static void record_longest(struct failure_sequence *q, bool is_rpo, uint32_t sha
 	if (!duration_exceeds(seen, l->time))
 		return;
 	*l = (struct longest_time){.time = seen, .shard = shard, .outcome = *o};
-	l->is_too_long = judge_outcome(q->a, placement_class_of(q->a, shard), q->requirement, o) &
-	                 miss_of_limit(is_rpo);
+	l->is_too_long = judge_time(q->requirement, is_rpo, seen) != 0;
 	copy_failed_places(q, query->arena, &l->by);
 }
 

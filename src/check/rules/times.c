@@ -212,13 +212,12 @@ static void describe_too_long(const struct check *c, const struct time_finding *
                               duration seen, const struct outcome *o, struct finding_text *ret)
 {
 	CLEANUP(sb_release) struct strbuf harm = {0};
+	const char *when = ret->when.len ? sb_text(&ret->when) : "nothing fails";
 
 	ret->requirement = t->rpo ? "rpo" : "rto";
 	add_time_harm(&harm, c->m, t->rpo, seen, o);
-	sb_add_phrase(&ret->message, c->m, "'{shard %u}' %s if %s", shard, sb_text(&harm),
-	              sb_text(&ret->when));
-	set_result(c, time_item(c, t->rpo), REQUIREMENT_MISSED, "%s if %s", sb_text(&harm),
-	           sb_text(&ret->when));
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' %s if %s", shard, sb_text(&harm), when);
+	set_result(c, time_item(c, t->rpo), REQUIREMENT_MISSED, "%s if %s", sb_text(&harm), when);
 	explain_time(c, t, shard, seen, o, ret);
 	identify_time(c, t, shard, seen, ret);
 }

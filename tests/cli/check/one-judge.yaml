@@ -104,3 +104,14 @@
   run: whatif FILE isolate a
   exit: 0
   text: ['SPLIT BRAIN', '\bapi\b.* in doubt', '\bweb\b.* in doubt', 'majority of sentinels']
+
+- name: rto-is-missed-after-a-repair-by-a-shard-without-reads
+  why: The first failure with the longest time hits no replica after the repair, and used to hide the miss.
+  shell: |
+    db='db: {replicas: [a2, b2], write: 2, read: 3, fallback: {write: any, read: any, after: 45s}, rto: 8h'
+    design "$db, repair: {after: 5m}, survive: {data: [az then repair then 2 node]}}" >f.yaml
+    run 1 check f.yaml --select FL302
+    says "'db' stays down if az a fails"
+    design "$db, survive: {data: [2 node]}}" >f.yaml
+    run 1 check f.yaml --select FL302
+    says "'db' stays down if nothing fails"
