@@ -376,6 +376,8 @@ void describe_broken_apart(const struct check *c, uint32_t shard, struct finding
 void describe_uncertain_apart(const struct check *c, uint32_t shard, struct finding_text *ret);
 /* For a rule that all shards meet: reports if it can't fail, is trusted, or is in doubt. */
 void report_unproven_spread(const struct check *c, const struct spread_requirement *rule);
+/* For a rule that ignores some replicas: reports if its number allows them to be anywhere. */
+void report_idle_count(const struct check *c, const struct spread_requirement *rule);
 /* Sets w->further_why to the setting with which the product spreads its copies, if it has one. */
 void explain_spread_condition(const struct check *c, uint8_t level, struct finding_text *w);
 /* Reports FL105. `w` has the requirement, the reason and the fix. */

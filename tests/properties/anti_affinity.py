@@ -175,6 +175,23 @@ def count(p: Placement) -> tuple[set[Finding], set[tuple[str, Path]]]:
     return findings, close
 
 
+def allows_all_together(p: Placement, rule: Rule, replicas: list[Path]) -> bool:
+    if rule.amount.startswith("at least"):  # replicas can be outside all shared domains
+        return rule.amount == "at least 1" and rule.level != "shared"
+    return len(replicas) <= (even_limit(p, replicas, rule.level) if rule.amount == "even" else int(rule.amount))
+
+
+def lines_of_idle_rules(p: Placement) -> set[int]:
+    """The rules that allow all replicas of each shard in one domain, although a shard has several (FL105)."""
+    lines = set()
+    for rule in p.rules:
+        shards = p.services[rule.service].values()
+        is_tested = any(p.sure(replica, rule.level) for replica in p.replicas(rule.service))  # or else FL205
+        if not rule.other and is_tested and max(map(len, shards)) > 1 and all(allows_all_together(p, rule, s) for s in shards):
+            lines.add(rule.line)
+    return lines
+
+
 # ---- comparing ----
 
 def ask(program: Program, command: str) -> Any:
@@ -221,11 +238,13 @@ def after_edits(p: Placement, edits: list[dict[str, Any]]) -> Placement:
 
 
 def compare_check(program: Program, p: Placement) -> None:
-    found = set()
+    found, idle = set(), set()
     for d in ask(program, "check")["files"][0]["diagnostics"]:
         finding = d["code"], d.get("group"), d["line"]
         if d["code"] < "FL105" or d["code"] == "FL422":
             found.add(finding)
+        if d["code"] == "FL105" and d["severity"] == "warning":
+            idle.add(d["line"])
         if d["code"] == "FL205":  # this error stands for the doubts about its rule
             found |= {f for f in count(p)[0] if (f[0], f[2]) == ("FL422", d["line"])}
         for advice in d.get("advice", []):
@@ -234,7 +253,10 @@ def compare_check(program: Program, p: Placement) -> None:
                 raise Miss(f"{advice} doesn't fix {finding}")
     if found != count(p)[0]:
         raise Miss(f"only check has {found - count(p)[0]}, and only counting {count(p)[0] - found}")
-    is_broken = any(code != "FL422" for code, _, _ in found)
+    expected_idle = lines_of_idle_rules(p) - {line for _, _, line in found}
+    if idle != expected_idle:
+        raise Miss(f"FL105 should warn in the lines {expected_idle}, and not {idle}")
+    is_broken = bool(idle) or any(code != "FL422" for code, _, _ in found)
     if program.run("check", FILE, "--select", "FL1")[0] != is_broken:
         raise Miss(f"the exit status doesn't follow from {found}")
 

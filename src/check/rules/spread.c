@@ -293,6 +293,17 @@ static bool is_met_by_all(const struct check *c, const struct spread_requirement
 	return true;
 }
 
+static bool is_broken_by_any(const struct check *c, const struct spread_requirement *requirement)
+{
+	struct check of = *c;
+
+	of.context = requirement;
+	for (uint32_t i = c->first; i < c->end; i++)
+		if (violates(&of, i))
+			return true;
+	return false;
+}
+
 static void report_replicas_above(const struct check *c, const struct spread_requirement *rule)
 {
 	bool is_open = false;
@@ -338,9 +349,13 @@ void evaluate_spread(const struct check *c)
 		if (spread_is_untested(c, requirement)) /* reported as FL205 */
 			continue;
 		report_replicas_above(c, requirement);
-		if (report_vague_spread(c, requirement, is_met_by_class) || !is_met_by_all(c, requirement))
+		if (report_vague_spread(c, requirement, is_met_by_class))
 			continue;
-		report_unproven_spread(c, requirement);
-		note_exempt_learner(c, requirement);
+		if (is_met_by_all(c, requirement)) {
+			report_unproven_spread(c, requirement);
+			note_exempt_learner(c, requirement);
+		} else if (!is_broken_by_any(c, requirement)) {
+			report_idle_count(c, requirement);
+		}
 	}
 }

@@ -110,6 +110,18 @@ static bool report_if_idle(const struct check *c, const struct spread_requiremen
 	return true;
 }
 
+/* Returns false if nobody wrote the rule, or if FL428 reports it. */
+static bool needs_proof(const struct check *c, const struct spread_requirement *rule)
+{
+	return !c->m->is_imported && !spread_allows_all_copies(c, rule);
+}
+
+void report_idle_count(const struct check *c, const struct spread_requirement *rule)
+{
+	if (rule->kind != SPREAD_EVEN && needs_proof(c, rule))
+		report_if_idle(c, rule);
+}
+
 /* ---- rules that the system has to follow by itself ---- */
 
 /* Returns whether results rest on how the loader has split a list of nodes into shards. */
@@ -216,9 +228,7 @@ static void report_objection(const struct check *c, const struct spread_requirem
 
 void report_unproven_spread(const struct check *c, const struct spread_requirement *rule)
 {
-	if (c->m->is_imported || spread_allows_all_copies(c, rule)) /* nobody wrote it, or FL428 */
-		return;
-	if (report_if_idle(c, rule))
+	if (!needs_proof(c, rule) || report_if_idle(c, rule))
 		return;
 	if (!depends_on_choice(c, rule) && !depends_on_guessed_shards(c, rule))
 		return;

@@ -484,3 +484,10 @@
       text: ['moved from a4 to c2, as if before the failure. Its requirements are\s+met']
     - run: whatif <shop> kill /virginia/zone-a/rack-a1
       exit: 0
+
+- name: idle-rule-warns-although-a-replica-has-no-node
+  why: Three in a node is no limit for three replicas, wherever in zone c the last one is.
+  shell: |
+    design 's: {system: raft, replicas: [a1, b1, c], anti_affinity: {node: 3}}' >f.yaml
+    run 1 check f.yaml
+    says 'warning.FL105.*tests nothing'
