@@ -2,6 +2,7 @@
 #include "analysis/unknowns/uncertain_requirements.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "analysis/analysis_p.h"
 #include "analysis/survive/cut_off_services.h"
@@ -316,6 +317,65 @@ static void list_missed_with_all_shards(struct analysis *a, const bool *wanted,
 	analyze_rounds(a, &rounds, is_missed, compare_requirements, ret);
 }
 
+/* ---- whose default time it is ---- */
+
+/* Returns whether a doubt is about a default time that several services behind it leave open. */
+static bool has_several_suspects(struct analysis *a, const struct uncertain_requirement *r)
+{
+	CLEANUP(vec_release) service_list needed = {0};
+	uint32_t n = 0;
+
+	if (!unknown_value(r->unknown)->is_default_time)
+		return false;
+	list_services_behind(a, r->service, true, &needed);
+	VEC_EACH(other, &needed)
+		UNKNOWNS_EACH(u, a->model, *other)
+			n += unknown_is_open(u) && !strcmp(u->id, r->unknown->id);
+	return n > 1;
+}
+
+/* Returns an unknown with the ID that `r` has which leaves it open alone, if possible its own. */
+static const struct unknown *find_sole_cause(const struct uncertain_requirement *r,
+                                             const uncertain_requirements *alone)
+{
+	const struct unknown *cause = NULL;
+
+	VEC_EACH(x, alone)
+		if (x->service == r->service && x->requirement == r->requirement &&
+		    x->target == r->target && !strcmp(x->unknown->id, r->unknown->id) &&
+		    (!cause || x->unknown == r->unknown))
+			cause = x->unknown;
+	return cause ? cause : r->unknown;
+}
+
+/*
+ * Gives each doubt about a default time to the service whose time matters. A round changes the
+ * times of all services, and the nearest one may have a backup that the failure never needs.
+ */
+static void trace_default_times(struct analysis *a, uncertain_requirements *found)
+{
+	const struct model *m = a->model;
+	CLEANUP(free_pointer) bool *is_traced = xcalloc(m->nservices + 1ul, sizeof(*is_traced));
+	CLEANUP(vec_release) uncertain_requirements alone = {0};
+	round_list rounds = {0};
+
+	VEC_EACH(r, found)
+		is_traced[r->service] |= has_several_suspects(a, r);
+	if (!memchr(is_traced, true, m->nservices))
+		return;
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
+		const struct unknown *one = u;
+
+		if (unknown_is_open(u) && unknown_value(u)->is_default_time)
+			rounds_add(&rounds, &(unknown_list){.at = &one, .len = 1}, GROUP_TOGETHER,
+			           STRENGTH_PLAUSIBLE);
+	}
+	analyze_rounds(a, &rounds, is_traced, compare_requirements, &alone);
+	VEC_EACH(r, found)
+		if (has_several_suspects(a, r))
+			r->unknown = find_sole_cause(r, &alone);
+}
+
 /* ---- gaps of the model ---- */
 
 bool is_gap_in_failures(const struct unknown *u)
@@ -409,6 +469,7 @@ void list_missed_under_each(struct analysis *a, const bool *wanted, uncertain_re
 	VEC_KEEP(r, ret, is_met_as_stated(a, r));
 	list_missed_with_other_levels(a, wanted, ret);
 	unknowns_analyze(a, wanted, compare_requirements, ret);
+	trace_default_times(a, ret);
 	list_missed_on_a_tie(a, wanted, ret);
 	list_missed_with_all_shards(a, wanted, ret);
 	for (uint32_t service = 0; has_gaps && service < m->nservices; service++)

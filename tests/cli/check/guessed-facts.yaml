@@ -655,3 +655,17 @@
   run: check FILE
   exit: 1
   text: ["fra and FRA may be the same zone", "fix: spell fra the same everywhere"]
+
+- name: slow-restore-is-blamed-on-the-service-that-is-restored
+  why: Only auth is restored. Timing a restore of api or app would settle nothing.
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b, c]
+    services:
+      auth: {system: stateless, replicas: [a, {at: b, role: backup, every: 1h}]}
+      api: {system: stateless, replicas: [a, b, {at: c, role: backup, every: 1h}], needs: {auth: pass}}
+      app: {system: stateless, replicas: [a, b, {at: c, role: backup, every: 1h}], needs: {api: pass}, survive: [zone], rto: 24h}
+  run: check FILE
+  exit: 1
+  text: ["FL430.* can't tell whether 'app' meets its 'rto'", 'how long a restore of auth takes']
