@@ -199,6 +199,22 @@ static bool resolves_a_finding(struct judged_file *old, struct judged_file *new)
 	return resolves;
 }
 
+/*
+ * The gains of a changed claim pay for no weak spot. Undoing the edit is no claim, so those same
+ * changes do count then, and can outweigh the removal of the spot.
+ */
+static bool has_weak_spot_beside_claim(struct judged_file *old, struct judged_file *new)
+{
+	struct diff *d = diff_of(old, new);
+	bool has_one = false;
+
+	VEC_EACH(claim, &d->claims)
+		VEC_EACH(c, &d->harm_changes)
+			has_one |= c->service == claim->service && c->sense == DIFF_WORSE;
+	diff_free(d);
+	return has_one;
+}
+
 static void swapped_files__swap_worse_and_better(void **state)
 {
 	uint32_t worse = 0, cases = random_cases(1000);
@@ -217,7 +233,9 @@ static void swapped_files__swap_worse_and_better(void **state)
 			(back & DIFF_BETTER && !(senses & DIFF_WORSE) && resolves_a_finding(&a, &b));
 
 		const unsigned open = (has_doubtful_gain(&a, &b) ? DIFF_WORSE : 0) |
-		                      (has_doubtful_gain(&b, &a) ? DIFF_BETTER : 0);
+		                      (has_doubtful_gain(&b, &a) ? DIFF_BETTER : 0) |
+		                      (has_weak_spot_beside_claim(&b, &a) ? DIFF_WORSE : 0) |
+		                      (has_weak_spot_beside_claim(&a, &b) ? DIFF_BETTER : 0);
 
 		if ((swapped(senses) ^ back) & ~open && !may_be_fix)
 			analysed_fail(&a.f, seed, "the other way round it is not the opposite");
