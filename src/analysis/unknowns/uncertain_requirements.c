@@ -348,6 +348,50 @@ static const struct unknown *find_sole_cause(const struct uncertain_requirement 
 	return cause ? cause : r->unknown;
 }
 
+/* Lists, under each service, the traced ones that rest on it. */
+static void index_traced_dependents(struct analysis *a, const bool *is_traced, struct table *ret)
+{
+	for (uint32_t v = 0; v < a->model->nservices; v++) {
+		CLEANUP(vec_release) service_list needed = {0};
+
+		if (is_traced[v])
+			list_services_behind(a, v, true, &needed);
+		VEC_EACH(other, &needed)
+			table_add(ret, hash_mix(*other), v);
+	}
+}
+
+/*
+ * Adds rounds in which each traced service meets one default time at most. Unrelated services share
+ * them: 200 applications with a database each take as many rounds as one.
+ */
+static void add_rounds_of_default_times(struct analysis *a, const bool *is_traced, round_list *ret)
+{
+	const struct model *m = a->model;
+	CLEANUP(table_release) struct table dependents = {0};
+	CLEANUP(free_pointer) uint32_t *next_round = xcalloc(m->nservices, sizeof(*next_round));
+	CLEANUP(vec_release) VEC(unknown_list) by_round = {0};
+
+	index_traced_dependents(a, is_traced, &dependents);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
+		uint32_t round = 0;
+
+		if (!unknown_is_open(u) || !unknown_value(u)->is_default_time)
+			continue;
+		TABLE_EACH(at, &dependents, hash_mix(u->service))
+			round = MAX(round, next_round[table_value(&dependents, at)]);
+		TABLE_EACH(at, &dependents, hash_mix(u->service))
+			next_round[table_value(&dependents, at)] = round + 1;
+		if (round == by_round.len)
+			vec_push(&by_round, (unknown_list){0});
+		vec_push(&by_round.at[round], u);
+	}
+	VEC_EACH(unknowns, &by_round) {
+		rounds_add(ret, unknowns, GROUP_TOGETHER, STRENGTH_PLAUSIBLE);
+		vec_free(unknowns);
+	}
+}
+
 /*
  * Gives each doubt about a default time to the service whose time matters. A round changes the
  * times of all services, and the nearest one may have a backup that the failure never needs.
@@ -363,13 +407,7 @@ static void trace_default_times(struct analysis *a, uncertain_requirements *foun
 		is_traced[r->service] |= has_several_suspects(a, r);
 	if (!memchr(is_traced, true, m->nservices))
 		return;
-	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
-		const struct unknown *one = u;
-
-		if (unknown_is_open(u) && unknown_value(u)->is_default_time)
-			rounds_add(&rounds, &(unknown_list){.at = &one, .len = 1}, GROUP_TOGETHER,
-			           STRENGTH_PLAUSIBLE);
-	}
+	add_rounds_of_default_times(a, is_traced, &rounds);
 	analyze_rounds(a, &rounds, is_traced, compare_requirements, &alone);
 	VEC_EACH(r, found)
 		if (has_several_suspects(a, r))
