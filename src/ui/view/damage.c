@@ -417,10 +417,19 @@ static bool has_listed_doubts(const struct briefing *b)
 	return false;
 }
 
+/* Returns whether a text has a whole name: "api" is in "'api' has", but not in "api-db has". */
+static bool has_whole_name(const char *text, const char *name)
+{
+	for (const char *at = text; *name && (at = strstr(at, name)); at++)
+		if ((at == text || strchr(" '(", at[-1])) && strchr(" ',;:)", at[strlen(name)]))
+			return true;
+	return false;
+}
+
 static bool is_named_in_last_topic(const struct briefing *b, const char *name)
 {
 	VEC_EACH(item, &b->topics.at[b->topics.len - 1].items)
-		if (strstr(item->text, name))
+		if (has_whole_name(item->text, name))
 			return true;
 	return false;
 }

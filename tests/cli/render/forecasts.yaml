@@ -114,6 +114,19 @@
   exit: 0
   text: ["If b also fails", "db .*DOWN.* no change"]
 
+- name: render-pane-has-a-doubt-whatever-the-names
+  why: A line about api-db doesn't name api or db.
+  yaml: |
+    faultline: 1
+    topology: [n1, n2, n3, n4]
+    services:
+      api-db: {system: sqlserver-always-on, replicas: [n1, n2, {at: n3, role: witness}]}
+      api: {system: stateless, replicas: [n4], needs: [api-db]}
+      db: {system: stateless, replicas: [n4], needs: [api-db]}
+  run: render FILE kill n1
+  exit: 0
+  text: ['that leaves api and db in doubt']
+
 - name: render-pane-has-each-doubt
   why: The pane names a service that is in doubt through its dependency, and an outage elsewhere doesn't settle a doubt.
   yaml: |
