@@ -180,7 +180,7 @@ static bool has_server_for_shards(struct step_builder *b, domain_id place)
 	if (!b->is_in_use) {
 		b->is_in_use = xcalloc(m->ndomains, sizeof(*b->is_in_use));
 		SERVICE_PLACES_EACH(used, m, sv)
-		b->is_in_use[*used] = true;
+			b->is_in_use[*used] = true;
 	}
 	return b->is_in_use[place];
 }

@@ -8,6 +8,7 @@
 #include "base/amount.h"
 #include "base/bisect.h"
 #include "base/mem.h"
+#include "model/id_lists.h"
 #include "model/model_p.h"
 #include "model/names.h"
 #include "model/scenario.h"
@@ -261,10 +262,7 @@ uint32_t shard_count_members(const struct model *m, uint32_t shard)
 
 bool shard_has_place(const struct model *m, uint32_t shard, domain_id d)
 {
-	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
-		if (*place == d)
-			return true;
-	return false;
+	return ids_have(shard_places(m, shard), shard_size(m, shard), d);
 }
 
 uint32_t model_count_own_services(const struct model *m)

@@ -134,8 +134,8 @@ static bool has_unlocated_replica(const struct model *m, const service_list *ser
 {
 	VEC_EACH(service, services)
 		SERVICE_PLACES_EACH(d, m, &m->services[*service])
-	if (unknown_has_machine_around(m, u, *d))
-		return true;
+			if (unknown_has_machine_around(m, u, *d))
+				return true;
 	return false;
 }
 
@@ -163,8 +163,8 @@ static const struct unknown *find_bare_replica(const struct model *m, uint32_t s
 	if (!u)
 		return NULL;
 	SERVICE_PLACES_EACH(d, m, &m->services[service])
-	if (domain_is_bare(m, *d))
-		return u;
+		if (domain_is_bare(m, *d))
+			return u;
 	return NULL;
 }
 
@@ -244,8 +244,8 @@ static bool may_lose_vague_supply(const struct analysis *a, const struct service
 			continue;
 		ARRAY_EACH(d, s->redundant, s->nredundant)
 			SERVICE_PLACES_EACH(place, m, sv)
-		if (*place != *d && domain_contains(m, *place, *d))
-			return true;
+				if (*place != *d && domain_contains(m, *place, *d))
+					return true;
 	}
 	return false;
 }

@@ -70,8 +70,8 @@ static bool has_uncertain_machine(const struct state *s, place_id p, const struc
 static bool has_replica_in(const struct model *m, uint32_t service, place_id p)
 {
 	SERVICE_PLACES_EACH(d, m, &m->services[service])
-	if (place_covers(m, p, *d))
-		return true;
+		if (place_covers(m, p, *d))
+			return true;
 	return false;
 }
 

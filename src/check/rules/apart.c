@@ -27,7 +27,7 @@ static bool shares_domain(const struct check *c, uint32_t shard)
 static const char *name_each_once(const struct check *c, place_list *places)
 {
 	vec_sort(places, bisect_compare);
-VEC_KEEP(place, places, place == places->at || place[-1] != *place);
+	VEC_KEEP(place, places, place == places->at || place[-1] != *place);
 	return TEXT(&c->diags->arena, sb_add_list_of, c->m, places->at, places->len, MAX_NAMED,
 	            sb_add_plain_place);
 }

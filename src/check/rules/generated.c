@@ -36,8 +36,7 @@ static void find_listed(const struct check *c, uint32_t *other)
 
 		if (sv->anywhere.line || sv->implied)
 			continue;
-		SERVICE_PLACES_EACH(d, m, sv)
-		{
+		SERVICE_PLACES_EACH(d, m, sv) {
 			own[*d] |= same;
 			if (other[*d] == NO_SERVICE || !needed)
 				other[*d] = s;
@@ -88,7 +87,7 @@ static void find_owners(const struct check *c, struct machine_owners *ret)
 	find_listed(c, ret->other);
 	keep_machines_with_needed(c, ret);
 	SERVICE_PLACES_EACH(d, m, c->sv)
-	ret->used[*d] = true;
+		ret->used[*d] = true;
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		bool wrong = ret->used[d] && ret->other[d] != NO_SERVICE;
 

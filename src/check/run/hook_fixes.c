@@ -103,8 +103,8 @@ static bool uses_name(const struct model *m, const struct service *sv, uint32_t 
                       place_id place)
 {
 	SERVICE_PLACES_EACH(d, m, sv)
-	if (*d == place)
-		return true;
+		if (*d == place)
+			return true;
 	return service_needs(sv, service);
 }
 

@@ -15,8 +15,7 @@ struct can_parts {
 	struct caveats caveats;
 	struct answer_basis basis;      /* what a yes assumes, or what explains a no */
 	word_list drained[DRAIN_FACTS]; /* for a yes: the names with each fact on the drained nodes */
-	word_list
-		groups; /* for a yes: those that no service imports, and whose machines the step takes */
+	word_list groups; /* for a yes: those that no service imports, on the drained machines */
 	struct document form;           /* the answer */
 };
 

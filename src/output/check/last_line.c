@@ -42,8 +42,6 @@ static void set_verdict(struct document *doc, const struct report *r)
 
 #define WHILE_IN_SYNC " while replicas are in sync"
 
-/* The counts of the line. The first one is the answer. */
-
 /* Returns the requirements that the verdict counts. A failure doesn't count accepted ones. */
 static const struct requirement_counts *counted_requirements(const struct report *r)
 {

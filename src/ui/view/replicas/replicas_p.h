@@ -564,9 +564,9 @@ struct column_cuts find_column_cuts(const struct ui *ui);
 
 /* Draws how many services the failure of each column would stop, and harm in other ways. */
 void put_forecast_rows(const struct ui *ui, struct grid *g);
-/* Draws what the failure of each column would do to a line. */
-/* Returns what State and Data need in the cells that a screen around the cursor has, with a gap. */
+/* Returns the width that State and Data need in the matrix near the cursor, with a gap. */
 int width_of_matrix_words(struct ui *ui);
+/* Draws what the failure of each column would do to a line. */
 void put_matrix_cells(const struct ui *ui, struct grid *g, const struct shown_line *line, int y);
 /* Draws the matrix cells of all lines below the grid. */
 void put_lower_matrix(const struct ui *ui, struct grid *g);
