@@ -3,7 +3,6 @@
  *
  * Such a site is usually an office or one small cloud machine. Sites with only witnesses never get
  * data. These have a full member of a coordinator, such as ZooKeeper, so they are a last resort.
- * Only the file says what a site is for: a vote that the plan puts into an empty one doesn't.
  */
 #include "advice/adviser_p.h"
 
@@ -65,13 +64,12 @@ bool *find_tiebreaker_sites(struct adviser *adviser, uint32_t service, uint8_t l
 	if (!level || level >= m->nlevels || !m->services[service].sem.min_fragments)
 		return NULL;
 	CLEANUP(free_pointer) bool *is_coordinator = find_coordinators(m);
-	CLEANUP(free_pointer) bool *coordinates_in_file = find_coordinators(adviser->origin);
 	CLEANUP(free_pointer) uint8_t *has = xcalloc(m->ndomains, sizeof(*has));
 	bool *is_inside = NULL;
 
 	if (is_coordinator[service])
 		return NULL;
-	survey_sites(adviser->origin, coordinates_in_file, level, has);
+	survey_sites(m, is_coordinator, level, has);
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		if (has[d] != HAS_VOTE || has_machine_for_service(&room_for(adviser, service)->survey, d))
 			continue;
