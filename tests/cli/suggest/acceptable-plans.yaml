@@ -52,7 +52,9 @@
       db: {system: primary-standby, replicas: [c1, d2, d1], needs: [web], survive: [zone]}
     END
     run 0 suggest f.yaml --write
+    says 'meets all requirements'
     run 0 check f.yaml
+    says '^passed'
 
 - name: a-doubt-behind-two-outages-is-told
   why: Each fix alone leaves the other outage, which hides the doubt. The whole plan must not promise that all is met.
