@@ -9,6 +9,7 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/stranded_clients.h"
 #include "analysis/survive/survive.h"
+#include "analysis/survive/survive_p.h"
 #include "analysis/unknowns/trials_p.h"
 #include "model/objectives.h"
 
