@@ -232,9 +232,19 @@ static void keys__move_no_column_and_no_pane(void **state)
 	assert_true(cases_are_overridden() || nedits > 30);
 }
 
+/* With this seed, a partition brings words that don't fit the matrix below the grid. */
+static void long_words_in_the_matrix__move_no_pane(void **state)
+{
+	(void)state;
+	try_seed(20261233);
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(keys__move_no_column_and_no_pane)};
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(keys__move_no_column_and_no_pane),
+		cmocka_unit_test(long_words_in_the_matrix__move_no_pane),
+	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -87,7 +87,7 @@ static void place_pane(struct ui *ui, struct grid_layout *l)
 	const bool has_matrix = !l->plan.is_stacked && !shows_matrix(ui) &&
 	                        !REPLICAS(ui)->has_harm_first && !looks_like_slide(REPLICAS(ui)) &&
 	                        y + matrix_h + ROOMY_PANE_H <= end &&
-	                        l->plan.column_w >= width_of_matrix_words(ui);
+	                        l->plan.column_w >= WORD_COLUMN_W;
 
 	l->matrix_y = has_matrix ? y : -1;
 	y = least(has_matrix ? y + matrix_h : y, end - plan_pane_height(l, rows));
@@ -95,7 +95,8 @@ static void place_pane(struct ui *ui, struct grid_layout *l)
 		y = end - pane_height(l->r.h);
 	if (!looks_like_slide(REPLICAS(ui)))
 		y = least(y, end - count_damage_rows(ui, l->r.w));
-	if (y < l->matrix_y + matrix_h)
+	/* a matrix without room for its words leaves its rows blank, so that no step moves the pane */
+	if (y < l->matrix_y + matrix_h || (has_matrix && l->plan.column_w < width_of_matrix_words(ui)))
 		l->matrix_y = -1;
 	y = least(larger(y, l->r.y + count_frame_rows(ui) + l->pitch), end);
 	l->pane = (struct rect){l->r.x, y, l->r.w, end - y};
