@@ -270,12 +270,17 @@ static void fix_cause(struct plan_search *s, struct goal *goal, const struct ope
 		table_add(&s->hopeless, key_of_demand(q.demand), 0);
 }
 
-static const struct fault_cause *next_cause(const struct table *handled, const struct fault *fault)
+/* Returns the first open cause, or one that it needs: no fix helps while that one fails, too. */
+static const struct fault_cause *next_cause(const struct model *m, const struct table *handled,
+                                            const struct fault *fault)
 {
+	const struct fault_cause *next = NULL;
+
 	ARRAY_EACH(cause, fault->causes, fault->ncauses)
-		if (table_first(handled, cause->service) == TABLE_END)
-			return cause;
-	return NULL;
+		if (table_first(handled, cause->service) == TABLE_END &&
+		    (!next || service_needs(&m->services[next->service], cause->service)))
+			next = cause;
+	return next;
 }
 
 /* Where a service runs only matters to a dependency that it has to be near. */
@@ -296,7 +301,8 @@ static void fix_problem(struct plan_search *s, struct goal *goal,
 	const struct fault_cause *cause;
 
 	/* fixing one cause can show the next */
-	while (problem && !goal->is_withheld && (cause = next_cause(&handled, problem->fault))) {
+	while (problem && !goal->is_withheld &&
+	       (cause = next_cause(s->adviser->m, &handled, problem->fault))) {
 		table_add(&handled, cause->service, 0);
 		fix_cause(s, goal, problem, cause);
 		problem = find_problem(s->adviser->unchanged, goal->key);

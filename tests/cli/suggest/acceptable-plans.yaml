@@ -67,3 +67,18 @@
       db: {system: mysql-semisync, replicas: [a1], needs: [web], survive: [zone]}
   steps:
     - {run: suggest FILE, exit: 0, text: [partly fixable, "can't tell whether 'db' survives", orchestrator], not_text: [meet all]}
+
+- name: a-plan-fixes-the-deepest-dependency-first
+  why: A backup of mid only helps once base survives the region. In the other order, the plan asked for a third region.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [a, b, c], west: [x, y, z]}
+    services:
+      base: {system: primary-standby, replicas: [a, a, a], survive: [zone], rpo: 24h, rto: 8h}
+      mid: {system: mongodb, replicas: [c, a], needs: [base], survive: [zone], rpo: 24h, rto: 8h}
+      top: {system: mongodb, replicas: [b, a, b], needs: [mid], survive: [region], rpo: 24h, rto: 8h}
+  run: suggest FILE
+  exit: 0
+  text: [add a backup of mid]
+  not_text: [third region]
