@@ -56,6 +56,11 @@ miss_set judge_outcome(const struct analysis *a, const struct placement_class *f
 miss_set judge_start(const struct analysis *a, const struct placement_class *f,
                      const struct survive_requirement *requirement);
 /*
+ * Returns the MISSES_CLIENTS of a class whose clients lack a local quorum with everything up. After
+ * steps, it is 0, because these may have taken the clients along.
+ */
+miss_set judge_healthy_clients(const struct analysis *a, const struct placement_class *f);
+/*
  * Returns the misses that never count: all if the class is exempt, or else each target that it
  * misses at the start, with its clients and its time. It can end the life of an evaluate_outcome().
  */

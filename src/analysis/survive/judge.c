@@ -188,6 +188,17 @@ miss_set judge_start(const struct analysis *a, const struct placement_class *f,
 	return required ? required & find_broken_targets(a, f, requirement) : 0;
 }
 
+miss_set judge_healthy_clients(const struct analysis *a, const struct placement_class *f)
+{
+	const struct outcome *o = evaluate_outcome(a->engine, f->start);
+	miss_set missed = 0;
+
+	for (enum target t = TARGET_WRITES; t <= TARGET_READS && !a->start; t++)
+		if (target_holds(t, o) && lacking_local_quorum(o, t))
+			missed |= miss_of_clients(t);
+	return missed;
+}
+
 miss_set judge_exemptions(const struct analysis *a, const struct placement_class *f,
                           const struct survive_requirement *requirement)
 {

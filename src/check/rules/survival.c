@@ -227,7 +227,7 @@ static bool broken_when_healthy(const struct check *c, uint32_t class)
 	for (enum target t = 0; t < TARGETS; t++)
 		if (!is_met_when_healthy(c, class, t))
 			return !has_impossible_expression(c, class);
-	return false;
+	return judge_healthy_clients(c->a, analysis_placement_class(c->a, class)) != 0;
 }
 
 /* Returns a broken service that this one depends on with mode 'pass', or NO_SERVICE. */
@@ -238,6 +238,22 @@ static uint32_t broken_dependency(const struct check *c)
 			if (analysis_placement_class(c->a, i)->broken && is_plain_need(need))
 				return need->service;
 	return NO_SERVICE;
+}
+
+/* Like explain_broken(), for a shard that only serves the clients in some domains. */
+static const char *explain_unserved_clients(const struct check *c, uint32_t shard,
+                                            struct finding_text *ret)
+{
+	const enum target t = first_missed_target(judge_healthy_clients(c->a, class_of(c, shard)));
+	const uint8_t local = survive_level_of_clients(&c->sv->sem, t);
+
+	sb_add_phrase(&ret->why, c->m, "clients in some {kinds %u} have no local quorum for %s", local,
+	              target_names[t]);
+	sb_add_phrase(&ret->hint, c->m,
+	              "give each {kind %u} with replicas enough of them, and all that they need",
+	              local);
+	identify(c, ret, ID_CLIENTS_STOP, target_names[t], local);
+	return "fails some requests";
 }
 
 /* Sets the reason and the rest of the identity. Returns the harm as a predicate. */
@@ -253,6 +269,8 @@ static const char *explain_broken(const struct check *c, uint32_t shard, struct 
 		identify_outage(c, ret, &why.outcome);
 		return availability_serves(why.outcome.writes) ? "serves no reads" : "accepts no writes";
 	}
+	if (judge_healthy_clients(c->a, class_of(c, shard)))
+		return explain_unserved_clients(c, shard, ret);
 	if (!start) {
 		sb_addf(&ret->why, "a write can be acknowledged by fewer than the %u replicas needed to "
 		        "reconstruct it", why.min_fragments);
@@ -285,6 +303,8 @@ static void describe_healthy(const struct check *c, uint32_t shard, struct findi
 	sb_add_phrase(&ret->message, c->m, started ? "'{shard %u}' %s already" :
 	              "'{shard %u}' %s, even with everything up", shard, harm);
 	set_fault(c, ret, AILMENT_OUTAGE, NULL);
+	if (ret->hint.len)
+		return;
 	if (started)
 		sb_add(&ret->hint, "'faultline revive' shows how to get it running again");
 	else if (dependency != NO_SERVICE)
@@ -298,12 +318,19 @@ static void describe_healthy(const struct check *c, uint32_t shard, struct findi
 static void miss_broken_targets(const struct check *c, uint32_t class,
                                 const struct survive_requirement *requirement)
 {
-	const miss_set missed = judge_start(c->a, analysis_placement_class(c->a, class), requirement);
+	const struct placement_class *f = analysis_placement_class(c->a, class);
+	const miss_set missed = judge_start(c->a, f, requirement);
+	const miss_set unserved = placement_class_is_exempt(f, requirement) ?
+	                              0 :
+	                              judge_healthy_clients(c->a, f);
 
 	for (enum target t = 0; t < TARGETS; t++)
 		if (missed & miss_of_target(t))
 			set_result(c, survive_item(c, requirement), REQUIREMENT_MISSED, "%s",
 			           t == TARGET_DATA ? "data is unsafe already" : "stops already");
+		else if (requirement->targets[t] && unserved & miss_of_clients(t))
+			set_result(c, survive_item(c, requirement), REQUIREMENT_MISSED,
+			           "fails some requests already");
 }
 
 /* Skips targets that are missed even without a failure, because FL203 reports them. */

@@ -40,3 +40,28 @@
   run: check FILE --assume ceph-stretch-monitors
   exit: 1
   text: ["can't tell whether 'app' survives '2 node'", "why: nobody has looked"]
+
+- name: local-quorum-that-is-missing-with-everything-up
+  why: The replicas in west never run, since auth has no instance there. That is no pass, whatever fails later.
+  yaml: |
+    faultline: 1
+    levels: [dc, node]
+    topology: {east: [a, b, c], west: [d, e, f]}
+    services:
+      auth: {system: stateless, replicas: [a, b, c]}
+      db: {system: cassandra, consistency: LOCAL_QUORUM, replicas: [a, b, c, d, e, f], needs: {auth: {mode: down, in: dc}}, survive: [node]}
+  steps:
+    - run: whatif FILE
+      text: ["with everything up, db fails some requests"]
+      exit: 0
+    - run: check FILE
+      exit: 1
+      text: ["✕ db", "FL203.* 'db' fails some requests, even with everything up", "no local quorum for writes"]
+    - shell: "sed 's|replicas: \\[a, b, c\\]}|replicas: [a, b, d, e]}|' case.yaml > new && mv new case.yaml"
+    - run: check FILE
+      exit: 0
+      text: [passed]
+    - run: check FILE --after 'drain west'
+      not_text: [FL203]
+      text: [passed]
+      exit: 0
