@@ -159,6 +159,24 @@ static void expect(struct expected_service *x, enum counted_answer answer)
 	x->has_error |= answer == ANSWER_MISSED;
 }
 
+/* Returns whether the clients in some domain lack a local quorum before anything fails. */
+static bool strands_from_the_start(const struct state *healthy, uint32_t service,
+                                   const struct survive_requirement *requirement)
+{
+	const struct model *m = engine_model(state_engine(healthy));
+	const struct service *sv = &m->services[service];
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *o = state_outcome(healthy, shard);
+
+		if (shard_size(m, shard) >= requirement->min_replicas &&
+		    ((requirement->targets[TARGET_WRITES] && o->unserved_writes) ||
+		     (requirement->targets[TARGET_READS] && o->unserved_reads)))
+			return true;
+	}
+	return false;
+}
+
 static void expect_survival(struct state *s, uint32_t service,
                             const struct survive_requirement *requirement, struct expected_service *x)
 {
@@ -172,7 +190,7 @@ static void expect_survival(struct state *s, uint32_t service,
 	}
 	expect(x, misses ? ANSWER_MISSED : ANSWER_MET);
 	x->only_needs_person[x->n - 1] = misses && !misses_with_person;
-	if (strands)
+	if (strands || strands_from_the_start(s, service, requirement))
 		x->of[x->n - 1] = ANSWER_MISSED;
 	x->rpo = is_longer_than(worst.rpo, x->rpo) ? worst.rpo : x->rpo;
 	x->rto = is_longer_than(worst.rto, x->rto) ? worst.rto : x->rto;
