@@ -402,7 +402,11 @@ void apply_actions(struct state *s, struct step_record *r, enum effect *effects)
 		if (effects)
 			effects[i] = effect;
 	}
-	if (s->segments_stale) {
+	/*
+	 * An undo rebuilds the segments, and its saved limits need the same numbers as now. These
+	 * depend on the order of the cuts, in which a rebuild puts networks last.
+	 */
+	if (s->segments_stale || (r->segments_changed && model_has_networks(s->model))) {
 		rebuild_segments(s);
 	} else if (r->segments_changed) {
 		collect_cuts(s);

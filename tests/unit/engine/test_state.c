@@ -288,6 +288,39 @@ static void shards_that_a_step_did_not_touch__are_as_they_were(void **state)
 	for_random_states(PLAY_ALL | PLAY_MEMBERS | PLAY_REPAIR, check_touched);
 }
 
+/* A network that fails before a cut must give the sides the same numbers as an undo does. */
+static void undo__of_a_partition_leaves_later_steps_as_they_are(void **state)
+{
+	struct model *m = given_model(
+		"faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}\n"
+		"shared: {net: {effect: apart, members: [a]}}\nservices:\n"
+		"  db: {system: raft, replicas: [a1, a1, c1]}\n"
+		"  api: {system: stateless, replicas: [a2, b2], needs: [db]}\n"
+		"  web: {system: stateless, replicas: [a1, a2, b1], needs: {db: {mode: down, in: zone}}}\n");
+	struct engine *e = engine_new(m);
+	struct state *s = state_new(e);
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release)
+	step_list steps = given_steps(m, "kill net then isolate b then isolate c1 then kill b2 a2",
+	                              &arena);
+
+	(void)state;
+	state_step(s, &steps.at[0], NULL);
+	state_step(s, &steps.at[1], NULL);
+	struct state *direct = state_clone(s);
+
+	state_step(s, &steps.at[2], NULL);
+	state_undo(s);
+	state_step(s, &steps.at[3], NULL);
+	state_step(direct, &steps.at[3], NULL);
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		assert_true(outcomes_equal(state_outcome(s, shard), state_outcome(direct, shard), true));
+	state_free(direct);
+	state_free(s);
+	engine_free(e);
+	model_free(m);
+}
+
 int main(void)
 {
 	keep_memory();
@@ -296,6 +329,7 @@ int main(void)
 		cmocka_unit_test(heal__gives_back_what_a_kill_took_of_liveness),
 		cmocka_unit_test(join__gives_back_what_a_cut_took_of_hearing_and_liveness),
 		cmocka_unit_test(undo__gives_back_each_earlier_outcome_and_redo_each_later_one),
+		cmocka_unit_test(undo__of_a_partition_leaves_later_steps_as_they_are),
 		cmocka_unit_test(order_of_services_and_shards__does_not_matter),
 		cmocka_unit_test(kill__equals_killing_what_is_beneath),
 		cmocka_unit_test(states__of_one_engine_do_not_disturb_each_other),
