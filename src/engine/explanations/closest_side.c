@@ -50,15 +50,47 @@ static struct missing_votes shortfall_in(const struct serving *sv, const struct 
 		q->ack_rule == ACK_EXPR ? count_missing_votes(sv, &q->ack, acks) : 0};
 }
 
-uint16_t find_closest_side(const struct serving *sv)
+static bool lacks_nothing(struct missing_votes lacks)
+{
+	return !lacks.votes && !lacks.acks;
+}
+
+static unsigned count_live(const struct serving *sv, const struct replica_view *view)
+{
+	unsigned n = 0;
+
+	for (uint16_t i = 0; i < sv->class->n; i++)
+		n += !view->faults[i];
+	return n;
+}
+
+/* Returns a replica on the largest side whose dependencies are like those of the reported one. */
+static uint16_t find_largest_side(const struct serving *sv)
+{
+	uint16_t largest = NO_VIEWPOINT;
+	unsigned most = count_live(sv, &sv->view);
+	uint8_t memory[MAX_REPLICAS];
+	part_set tried = 0;
+
+	for (uint16_t i = 0; i < sv->class->n; i++) {
+		if (!is_live(sv->replicas.faults, i) || !add_view(&tried, &sv->replicas, i))
+			continue;
+		const struct replica_view view = view_of(sv, i, memory);
+
+		if (view.limits == sv->view.limits && count_live(sv, &view) > most) {
+			most = count_live(sv, &view);
+			largest = i;
+		}
+	}
+	return largest;
+}
+
+/* The reported side lacks `least`. */
+static uint16_t find_side_that_lacks_least(const struct serving *sv, struct missing_votes least)
 {
 	uint16_t closest = sv->view.viewpoint;
 	uint8_t memory[MAX_REPLICAS];
 	part_set tried = 0;
-
-	if (!sv->replicas.partition || closest == NO_VIEWPOINT || sv->writes != AVAILABLE_NO)
-		return NO_VIEWPOINT;
-	struct missing_votes least = shortfall_in(sv, &sv->view);
 
 	for (uint16_t i = 0; i < sv->class->n; i++) {
 		if (!is_live(sv->replicas.faults, i) || !add_view(&tried, &sv->replicas, i))
@@ -66,7 +98,7 @@ uint16_t find_closest_side(const struct serving *sv)
 		const struct replica_view view = view_of(sv, i, memory);
 		const struct missing_votes lacks = shortfall_in(sv, &view);
 
-		if (!lacks.votes && !lacks.acks)
+		if (lacks_nothing(lacks) && !(view.limits & (LIMIT_NO_WRITES | LIMIT_FROZEN)))
 			return NO_VIEWPOINT;
 		if (order_by(ORDER(lacks.votes, least.votes), ORDER(lacks.acks, least.acks)) < 0) {
 			least = lacks;
@@ -74,4 +106,17 @@ uint16_t find_closest_side(const struct serving *sv)
 		}
 	}
 	return closest;
+}
+
+uint16_t find_closest_side(const struct serving *sv)
+{
+	if (!sv->replicas.partition || sv->view.viewpoint == NO_VIEWPOINT)
+		return NO_VIEWPOINT;
+	const struct missing_votes lacks = shortfall_in(sv, &sv->view);
+
+	if (!sv->class->sem->min_fragments && !sv->class->sem->has_leader && lacks_nothing(lacks))
+		return find_largest_side(sv);
+	if (sv->writes != AVAILABLE_NO || lacks_nothing(lacks))
+		return NO_VIEWPOINT;
+	return find_side_that_lacks_least(sv, lacks);
 }

@@ -495,18 +495,10 @@ static void count_seated(const struct eval *ev, struct shard_why *ret)
 	}
 }
 
-/*
- * Returns a copy of an evaluation with the view of another replica, for the caller to free. Returns
- * NULL if the dependencies differ there, since only those of the reported side are known. That side
- * may lack a coordinator that the other one has.
- */
+/* Returns a copy of an evaluation with another view, for the caller to free; or NULL. */
 static struct eval *look_from(const struct eval *ev, uint16_t viewpoint)
 {
 	if (viewpoint == NO_VIEWPOINT || viewpoint == ev->serving.view.viewpoint)
-		return NULL;
-	const unsigned there = limits_at(&ev->serving.replicas, viewpoint);
-
-	if (there != ev->serving.view.limits && (there || ev->serving.view.limits != LIMIT_FROZEN))
 		return NULL;
 	struct eval *seen = xmalloc(sizeof(*seen));
 

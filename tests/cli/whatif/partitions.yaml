@@ -627,3 +627,28 @@
       exit: 0
       text: [db loses data]
       not_text: [in doubt]
+
+- name: a-quorum-that-waits-is-not-blamed
+  why: zb and zc are a majority. They only lack the dependency, in whichever order the replicas are listed.
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [za, zb, zc]
+    services:
+      meta: {system: single, replicas: [za]}
+      first: {system: raft, replicas: [za, zb, zc], needs: [meta]}
+      last: {system: raft, replicas: [zb, zc, za], needs: [meta]}
+  run: whatif FILE isolate za
+  exit: 0
+  text: ['first +2 on side 2, needs 2 +WAITS FOR meta', 'last +2 on side 2, needs 2 +WAITS FOR meta']
+
+- name: instances-are-counted-on-their-largest-side
+  why: Any side can serve them, so the order of the list says nothing.
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [za, zb, zc]
+    services: {web: {system: stateless, replicas: [za, zb, zc]}}
+  run: whatif FILE cut za zb and cut za zc --verbose
+  exit: 0
+  text: ['web +2 of 3 on side 2']
