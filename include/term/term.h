@@ -47,8 +47,11 @@ struct term_options {
 	void *with; /* the first argument of each callback */
 };
 
-/* Returns whether the locale uses UTF-8. setlocale must have been called. */
-bool term_is_utf8(void);
+/*
+ * Returns whether the terminal can show marks such as ★: the locale uses UTF-8, and it isn't the
+ * Linux console, whose usual fonts lack them. setlocale must have been called.
+ */
+bool term_has_marks(void);
 /* Guesses the theme from the environment variable COLORFGBG. The default is dark. */
 enum theme term_guess_theme(void);
 

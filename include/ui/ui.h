@@ -171,8 +171,7 @@ int64_t ui_chosen_session(const struct ui *ui);
 bool ui_take_forget(struct ui *ui);
 /*
  * Adds the command that reproduces the current state: "faultline whatif cluster.yaml kill eu-1".
- * Built-in files get the command that opens the explorer, with --after. For other files, an open
- * comparison adds --against.
+ * Built-in files get the command that opens the explorer, with --after.
  */
 void sb_add_state_command(struct strbuf *sb, const struct ui *ui);
 /* Returns whether that command gives the answer on the screen. If not, shows why. */

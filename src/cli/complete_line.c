@@ -358,7 +358,7 @@ static void offer_next(struct typed_line *l, const char *before)
 	if (waiting || joined) {
 		const struct option_row *row = waiting ? waiting : joined;
 
-		for (size_t i = row->unlisted; row->choices && row->choices[i]; i++)
+		for (size_t i = 0; row->choices && row->choices[i]; i++)
 			completions_add(&l->offers, row->choices[i], NULL);
 		if (row->argument && !strcmp(row->argument, "ACTIONS"))
 			offer_text_of_actions(l);

@@ -39,7 +39,6 @@ struct option_row {
 	const char *help;
 	uint64_t least, most; /* the valid range, for numbers and times */
 	enum option_group group;
-	size_t unlisted; /* so many of the first choices still work, but nothing offers them */
 };
 
 #define OPTIONS_END \

@@ -242,7 +242,7 @@ static struct explorer_session new_session(const struct input_request *in,
 	                                 .current = w,
 	                                 .stamp = w ? stamp_when_read(w) : 0,
 	                                 .editor = explorer_editor,
-	                                 .ascii = set->ascii || !term_is_utf8()};
+	                                 .ascii = set->ascii || !term_has_marks()};
 }
 
 /* ---- explore ---- */

@@ -15,12 +15,10 @@
 #include "io/exit_status.h"
 #include "ui/widget/screen_recording.h"
 
-/* The first two are the names that the last release had for "map" and "shards". */
 const char *const render_panel_names[] = {
-	"domains", "groups", "why",   "timeline", "map",    "services",
-	"matrix",  "lesson", "stage", "replicas", "shards", NULL,
+	"why", "timeline", "map", "services", "matrix", "lesson", "stage", "replicas", "shards", NULL,
 };
-static const char panel_keys[] = "123456mtP72";
+static const char panel_keys[] = "3456mtP72";
 
 static int no_such_key(const char *keys)
 {

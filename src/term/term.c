@@ -61,9 +61,12 @@ static bool terminal_has_mouse(void)
 
 /* ---- environment ---- */
 
-bool term_is_utf8(void)
+bool term_has_marks(void)
 {
-	return !strcmp(nl_langinfo(CODESET), "UTF-8");
+	const char *name = getenv("TERM");
+	const bool is_console = name && !strncmp(name, "linux", strlen("linux"));
+
+	return !strcmp(nl_langinfo(CODESET), "UTF-8") && !is_console;
 }
 
 /*

@@ -364,23 +364,6 @@ static void run_redo(struct ui *ui)
 		actions_redo(ui);
 }
 
-static void run_compare(struct ui *ui)
-{
-	if (ui->open == VIEW_COMPARE)
-		ui_close(ui);
-	else
-		compare_selected(ui);
-}
-
-static void run_recovery_clock(struct ui *ui, int by)
-{
-	if (!details_move_moment(ui, by) && ui->topic == ABOUT_STEP)
-		ui_say(ui, "No other moment: nothing else recovers automatically.");
-	else if (ui->topic != ABOUT_STEP)
-		ui_say(ui, "The recovery clock is in the timeline: %s %s.", ui_press_word(ui, "press"),
-		       ui_key(ui, "timeline"));
-}
-
 /* Leaves the presentation and its lesson. */
 static void run_try(struct ui *ui)
 {
@@ -428,7 +411,7 @@ enum {
 	MODE_ACTIONS = MODE_DOMAINS | MODE_DETAILS | MODE_WORST,
 	MODE_VIEWS = MODE_ALL & ~MODE_SLIDES, /* in lessons, digits enter votes */
 	MODE_TABLES = MODE_SERVICES | MODE_WORST | MODE_TOGETHER | MODE_REVIVE | MODE_SUGGEST |
-	              MODE_SESSIONS | MODE_COMPARE | MODE_SQL,
+	              MODE_SESSIONS | MODE_SQL,
 	MODE_LISTS = MODE_PANELS | MODE_HELP | MODE_TABLES, /* with names to search */
 	/* views of the current state */
 	MODE_STATE = MODE_PANELS | MODE_WORST | MODE_TOGETHER | MODE_SERVICES | MODE_REVIVE,
@@ -524,30 +507,6 @@ const struct ui_command ui_commands[] = {
      {'x'},
      "delete the branch of the selected step; asks first",
      .run = timeline_drop},
-	{"compare",
-     MODE_TIMELINE | MODE_COMPARE,
-     {'='},
-     "compare the selected step with the current one",
-     .run = run_compare},
-	{"compare-back",
-     MODE_COMPARE,
-     {'['},
-     "both to their previous step",
-     .run_with = compare_move,
-     -1},
-	{"compare-on", MODE_COMPARE, {']'}, "both to their next step", .run_with = compare_move, 1},
-	{"later-moment",
-     MODE_TIMELINE | MODE_DETAILS,
-     {'.'},
-     "recovery clock: next moment",
-     .run_with = run_recovery_clock,
-     1},
-	{"earlier-moment",
-     MODE_TIMELINE | MODE_DETAILS,
-     {','},
-     "recovery clock: previous moment",
-     .run_with = run_recovery_clock,
-     -1},
 	{"mark", MODE_DOMAINS, {K_SPACE}, "mark several, then act on all in one step", .run = run_mark},
 	{"hurts",
      MODE_VIEWS,
@@ -680,7 +639,7 @@ const struct ui_command ui_commands[] = {
      "forget members of a live cluster that were removed on purpose",
      .run = run_forget},
 	{"copy",
-     MODE_PANELS | MODE_COMPARE,
+     MODE_PANELS,
      {'y'},
      "copy the command line for this state",
      .run = run_copy},

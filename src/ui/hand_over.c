@@ -18,7 +18,7 @@ static void restore_focus(struct ui *ui, const struct ui *before)
 		ui_open_details(ui, before->topic);
 }
 
-/* Opens a view again. Compare and SQL reopen themselves, and the patch to save stays closed. */
+/* Opens a view again. SQL reopens itself, and the patch to save stays closed. */
 static void reopen_view(struct ui *ui, enum view_id view)
 {
 	const unsigned current = MODE_LESSON | MODE_SERVICES | MODE_WORST | MODE_TOGETHER |

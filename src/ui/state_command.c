@@ -74,11 +74,10 @@ bool ui_check_state_command(struct ui *ui)
 
 void sb_add_state_command(struct strbuf *sb, const struct ui *ui)
 {
-	CLEANUP(sb_release) struct strbuf actions = {0}, other = {0};
+	CLEANUP(sb_release) struct strbuf actions = {0};
 	bool is_lesson = !strncmp(ui->name, "<lesson ", 8);
-	bool compares = ui->open == VIEW_COMPARE && !is_lesson;
 
-	add_steps(&actions, ui->m, compares ? compare_state(ui, 0) : ui->state);
+	add_steps(&actions, ui->m, ui->state);
 	if (is_lesson)
 		sb_addf(sb, "faultline %.*s", (int)strlen(ui->name) - 2, ui->name + 1);
 	else
@@ -87,9 +86,5 @@ void sb_add_state_command(struct strbuf *sb, const struct ui *ui)
 		sb_add_command(sb, " --after", sb_text(&actions), "");
 	else
 		sb_add_command(sb, "", NULL, sb_text(&actions));
-	if (compares) {
-		add_steps(&other, ui->m, compare_state(ui, 1));
-		sb_add_command(sb, " --against", sb_text(&other), "");
-	}
 	add_options(sb, ui);
 }

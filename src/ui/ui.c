@@ -18,7 +18,7 @@ static const struct view *const views[VIEWS] = {
 	[VIEW_SQL] = &sql_view,           [VIEW_SESSIONS] = &sessions_view,
 	[VIEW_SERVICES] = &services_view, [VIEW_MAP] = &map_view,
 	[VIEW_LESSON] = &lesson_view,     [VIEW_STAGE] = &stage_view,
-	[VIEW_COMPARE] = &compare_view,   [VIEW_SUGGEST] = &suggest_view,
+	[VIEW_SUGGEST] = &suggest_view,
 	[VIEW_TOGETHER] = &together_view, [VIEW_REVIVE] = &revive_view,
 	[VIEW_SAVE] = &save_view,         [VIEW_REPLICAS] = &replicas_view,
 };

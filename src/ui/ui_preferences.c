@@ -216,7 +216,8 @@ static void resolve_conflicts(struct diag_list *diags, struct ui_command *comman
 static void set_keys(const struct raw_preferences *said, struct diag_list *diags,
                      struct preferences *ret)
 {
-	size_t errors = diags->errors;
+	const size_t errors = diags->errors;
+	size_t nunknown = 0;
 
 	if (!said->keys.len)
 		return;
@@ -232,6 +233,7 @@ static void set_keys(const struct raw_preferences *said, struct diag_list *diags
 		/* the first entry of a command replaces its default keys */
 		if (!i || strcmp(own[-1].name.text, own->name.text) != 0) {
 			c = find_command(diags, ret->commands, &own->name);
+			nunknown += !c;
 			if (c)
 				memset(c->keys, 0, sizeof(c->keys));
 		}
@@ -240,7 +242,7 @@ static void set_keys(const struct raw_preferences *said, struct diag_list *diags
 	}
 	for (size_t i = 0; i < said->keys.len; i++)
 		resolve_conflicts(diags, ret->commands, said, &said->keys.at[i]);
-	if (diags->errors == errors)
+	if (diags->errors == errors + nunknown) /* a command that doesn't exist needs no key */
 		return;
 	free(ret->commands); /* incomplete key bindings would be worse than the defaults */
 	ret->commands = NULL;

@@ -30,7 +30,7 @@ CACHE = TOP / "build/compare"
 REPORT = CACHE / "differences.txt"
 SHOWN = 30  # commands; the report has all
 PLACEMENTS = "topologies", "tests/fixtures", "tests/compat/released", "tests/lab", "tests/fuzz/corpus/load"
-PANELS = "domains", "groups", "why", "timeline", "map", "services", "matrix", "lesson", "stage", "replicas"
+PANELS = "shards", "why", "timeline", "map", "services", "matrix", "lesson", "stage", "replicas"
 FINGERPRINT = re.compile(r'"(?:fingerprint|faultlineFinding/v1)": "(\w+)"')
 VARYING = re.compile(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)|git-blob-\w+")  # the time of day, and temporary files of git
 # Stands for the program in a script, and keeps what each call prints.

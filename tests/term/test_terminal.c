@@ -353,6 +353,16 @@ static void c_locale__is_shown_in_ascii(void **state)
 	stop_quietly(h);
 }
 
+/* Its usual fonts lack the marks of a leader and a backup. */
+static void the_linux_console__is_shown_in_ascii(void **state)
+{
+	(void)state;
+	struct harness *h = started((const char *[]){"TERM=linux", NULL});
+
+	assert_ascii_only(h);
+	stop_quietly(h);
+}
+
 static void a_light_background__gets_dark_colours(void **state)
 {
 	(void)state;
@@ -566,6 +576,7 @@ int main(void)
 		cmocka_unit_test(unknown_modern_terminal__is_taken_for_xterm),
 		cmocka_unit_test(unusable_terminal__is_refused_without_garbage),
 		cmocka_unit_test(c_locale__is_shown_in_ascii),
+		cmocka_unit_test(the_linux_console__is_shown_in_ascii),
 		cmocka_unit_test(a_light_background__gets_dark_colours),
 		cmocka_unit_test(an_unknown_background__gets_the_basic_colours),
 		cmocka_unit_test(direct_colors__are_sent_as_red_green_and_blue),

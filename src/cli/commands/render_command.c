@@ -20,7 +20,7 @@ static const struct option_row render_option_rows[] = {
 	OPTION_ROW(0, "size", OPTION_TEXT, size_text, .argument = "WxH",
                .help = "screen size in columns and rows (default: 80x24)"),
 	OPTION_ROW('p', "panel", OPTION_CHOICE, panel, .choices = render_panel_names, .first = 1,
-               .unlisted = 2, .argument = "PANEL",
+               .argument = "PANEL",
                .help = "panel to show instead of the explorer's first one. The choices are"),
 	OPTION_ROW('k', "keys", OPTION_TEXT, keys, .argument = "KEYS",
                .help = "keys to press before printing: 'jjK', '<Down>', '<C-r>', '<lt>'"),

@@ -303,20 +303,6 @@ uint32_t step_history_import(struct ui *ui, const struct ui *other)
 	return nskipped;
 }
 
-bool step_history_translate(struct ui *ui, const struct ui *other, uint32_t *step)
-{
-	CLEANUP(vec_release) VEC(uint32_t) path = {0};
-
-	for (; *step != START; *step = step_history_step(other, *step)->before)
-		vec_push(&path, *step);
-	while (path.len) {
-		*step = import_step(ui, *step, other, path.at[--path.len]);
-		if (*step == START)
-			return false;
-	}
-	return true;
-}
-
 /* Returns whether the user has taken a step, and none after it. */
 static bool ends_taken_branch(const struct ui *ui, uint32_t at)
 {

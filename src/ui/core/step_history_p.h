@@ -97,8 +97,6 @@ void step_history_drop(struct ui *ui, uint32_t from);
  * are no longer valid. Returns how many are skipped.
  */
 uint32_t step_history_import(struct ui *ui, const struct ui *other);
-/* After that import, renumbers a step of `other`. Returns false if it was skipped. */
-bool step_history_translate(struct ui *ui, const struct ui *other, uint32_t *step);
 
 /* Moves a separate state to the step `to`. The caller releases the cursor. */
 void history_cursor_go(const struct ui *ui, struct history_cursor *cursor, uint32_t to);

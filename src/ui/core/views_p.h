@@ -28,7 +28,6 @@ enum view_id {
 	VIEW_TOGETHER, /* maintenance batches */
 	VIEW_REVIVE,
 	VIEW_SUGGEST,
-	VIEW_COMPARE,
 	VIEW_SQL,
 	VIEW_SESSIONS,
 	VIEWS,

@@ -141,13 +141,8 @@ static const struct short_help { const char *command, *label;
 	{"revive", "how to recover"},
 	{"rank-by", "other effects"},
 	{NULL, "Timeline"},
-	{"compare", "compare two steps"},
-	{"compare-back", "previous steps"},
-	{"compare-on", "next steps"},
 	{"branch", "branch from here"},
 	{"drop-branch", "delete a branch"},
-	{"later-moment", "later in recovery"},
-	{"earlier-moment", "back in recovery"},
 	{NULL, "Look around"},
 	{"enter", "zoom in, or open"},
 	{"back", "go back"},
@@ -342,7 +337,7 @@ static void write_all_commands(struct ui *ui)
 {
 	static const struct { unsigned mode; const char *heading; } views[] = {
 		{MODE_REPLICAS | MODE_DOMAINS, "In Replicas"}, {MODE_MAP, "On the Map"},
-		{MODE_SHARDS, "In Shards"}, {MODE_TIMELINE | MODE_COMPARE, "In the Timeline"},
+		{MODE_SHARDS, "In Shards"}, {MODE_TIMELINE, "In the Timeline"},
 		{MODE_SLIDES, "In lessons and presentations"}, {MODE_ALL, "In answers"},
 	};
 	unsigned listed = 0;

@@ -24,7 +24,7 @@
 
 extern const struct view shards_view, details_view, timeline_view;
 extern const struct view help_view, worst_view, sql_view, sessions_view, services_view,
-	together_view, revive_view, map_view, lesson_view, stage_view, compare_view, suggest_view,
+	together_view, revive_view, map_view, lesson_view, stage_view, suggest_view,
 	replicas_view, save_view;
 
 /* ---- the grid of replicas: its state is in replicas/replicas_p.h ---- */
@@ -395,10 +395,6 @@ void extra_columns_show(struct ui *ui, const char *text);
 bool has_description(const struct ui *ui);
 /* Returns whether the details are in front, and have no domain for a cursor to select. */
 bool details_only_scroll(const struct ui *ui);
-/*
- * Selects the next (1) or the previous (-1) moment of the recovery. Returns false if none is shown.
- */
-bool details_move_moment(struct ui *ui, int by);
 
 /* ---- table: the table of every list (ui_table.c) ---- */
 
@@ -553,21 +549,6 @@ bool sql_view_stop(struct ui *ui);
 void sql_view_update(struct ui *ui);
 /* Returns whether a result is ready to be shown. Returns true only once for each result. */
 bool sql_view_take_result(struct ui *ui);
-
-/* ---- compare: the state after two steps ---- */
-
-/*
- * Compares the current step with the selected one. If they are the same, compares it with the step
- * before it.
- */
-void compare_selected(struct ui *ui);
-/*
- * Moves both compared states to their previous (-1) or next step (1). A state that has no such step
- * stays where it is.
- */
-void compare_move(struct ui *ui, int by);
-/* Returns the first (0) or the second (1) of the two compared states. */
-const struct state *compare_state(const struct ui *ui, int side);
 
 /* ---- timeline ---- */
 

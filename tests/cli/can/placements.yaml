@@ -269,7 +269,7 @@
         synchronous_commit | off
       says: |
         'of' is not a valid value for 'synchronous_commit'
-    - run: render input.yaml kill db1 --size 120x30 -p groups -k j
+    - run: render input.yaml kill db1 --size 120x30 -p shards -k j
       exit: 0
       text: [DEAD]
       not_text: [DOWN, LOST]

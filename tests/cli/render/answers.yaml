@@ -71,7 +71,7 @@
       exit: 0
       text: ['iad1']
       not_text: ['would stop 6(?! shards)']
-    - run: render placement.yaml kill iad1-r1 then kill dub1 --panel groups --size 80x24
+    - run: render placement.yaml kill iad1-r1 then kill dub1 --panel shards --size 80x24
       exit: 0
       text: ['uploads']
       not_text: ['(?m)there is no backup$']

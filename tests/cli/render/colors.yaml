@@ -236,7 +236,7 @@
         archive:
           replicas: [a2, {at: d1, role: learner}]
   steps:
-    - run: render --panel domains --ascii --size 80x24 --keys ':drain rack-3 then kill feed-9<Enter>' input.yaml
+    - run: render --panel map --ascii --size 80x24 --keys ':drain rack-3 then kill feed-9<Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -263,7 +263,7 @@
          region>az>rack>node    |
          - start > drain rack-3 > kill feed-9 -----------------------------------------
          K heal feed-9   W recover   u undo   -> services   Tab view   ? help   q quit
-    - run: render --panel domains --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
+    - run: render --panel map --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
@@ -344,7 +344,7 @@
         archive:
           replicas: [a2, {at: d1, role: learner}]
   steps:
-    - run: render --panel domains --format cells --size 80x24 --keys ':kill eu-west-a and drain d1<Enter>j' input.yaml
+    - run: render --panel map --format cells --size 80x24 --keys ':kill eu-west-a and drain d1<Enter>j' input.yaml
       exit: 0
       stdout: |
         | Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -395,7 +395,7 @@
           1-1 frame, 8-10 faint, 11-37 strong, 39-78 frame
         | K keep rack-1 dead   W recover   u undo   → services   ? help   q quit
           1-1 key, 2-18 faint, 22-22 key, 23-30 faint, 34-34 key, 35-39 faint, 43-43 key, 44-52 faint, 56-56 key, 57-61 faint, 65-65 key, 66-70 faint
-    - run: render --panel domains --format cells --size 80x24 --keys ':kill eu-west<Enter>2' input.yaml
+    - run: render --panel map --format cells --size 80x24 --keys ':kill eu-west<Enter>2' input.yaml
       exit: 0
       stdout: |
         | Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -552,7 +552,7 @@
           1-1 frame, 8-10 faint, 11-21 strong, 23-78 frame
         | K heal zone-a   W recover   u undo   A promote d1   S fix   ? help   q quit
           1-1 key, 2-13 faint, 17-17 key, 18-25 faint, 29-29 key, 30-34 faint, 38-38 key, 39-49 faint, 53-53 key, 54-57 faint, 61-61 key, 62-66 faint, 70-70 key, 71-75 faint
-    - run: render '<demo>' --format cells --size 80x24 --panel domains
+    - run: render '<demo>' --format cells --size 80x24 --panel map
       exit: 0
       stdout: |
         | An online shop (simulation)                   Map  Replicas  Shards  Timeline
@@ -603,7 +603,7 @@
           1-1 frame, 3-61 faint, 63-78 frame
         | ↑↓ choose   K kill zone-a   → services   S fix   / search   ? help   q quit
           1-2 key, 3-12 faint, 13-13 key, 14-25 faint, 29-29 key, 30-38 faint, 42-42 key, 43-46 faint, 50-50 key, 51-57 faint, 61-61 key, 62-66 faint, 70-70 key, 71-75 faint
-    - run: render '<demo>' --format cells --size 80x24 --panel groups --after 'kill zone-a'
+    - run: render '<demo>' --format cells --size 80x24 --panel shards --after 'kill zone-a'
       exit: 0
       stdout: |
         | An online shop (simulation)                   Map  Replicas  Shards  Timeline

@@ -175,7 +175,7 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        4 7 a1 | 0 7 | 1 a1 4 7 | 1 a1 4 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 7 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
+        4 7 a1 | 0 7 | 1 a1 4 7 | 1 a1 4 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
 
 - name: a-service-in-doubt-is-not-called-healthy
   why: All copies of a partition can be in r1. Without a failure, only the requirement is in doubt.

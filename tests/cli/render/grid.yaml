@@ -1,5 +1,5 @@
 - name: render-cells
-  run: render --panel domains ../one-group/input.yaml kill a --format cells --size 80x24
+  run: render --panel map ../one-group/input.yaml kill a --format cells --size 80x24
   exit: 0
   stdout: |
     | ../one-group/input.yaml (simulation)          Map  Replicas  Shards  Timeline
@@ -212,7 +212,7 @@
       scenarios:
         a-zone: [kill az-3]
   steps:
-    - run: render --panel domains --keys '2vvv' input.yaml
+    - run: render --panel map --keys '2vvv' input.yaml
       exit: 0
       stdout: |2
          The arithmetic of availability (simulation)   Map  Replicas  Shards  Timeline
@@ -239,7 +239,7 @@
          latency: how long a write takes; odds: how likely writes are stopped, from
          here on
          ↑↓ choose   f filter   > sort   ? help   q quit
-    - run: render --panel domains --size 120x36 --keys ':columns latency odds<Enter>:kill n11<Enter>' input.yaml
+    - run: render --panel map --size 120x36 --keys ':columns latency odds<Enter>:kill n11<Enter>' input.yaml
       exit: 0
       stdout: |2
          The arithmetic of availability (simulation)                                           Map  Replicas  Shards  Timeline
@@ -278,7 +278,7 @@
          az › rack › node     │
          ─ start › kill n11 ───────────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal n11   u undo   → services   Enter its shards   Tab next view   w worst failures   ? help   q quit
-    - run: render --panel domains --keys '2v' --ascii input.yaml
+    - run: render --panel map --keys '2v' --ascii input.yaml
       exit: 0
       stdout: |2
          The arithmetic of availability (simulation)   Map  Replicas  Shards  Timeline
@@ -305,7 +305,7 @@
 
          latency: how long a write takes
          arrows choose   f filter   > sort   ? help   q quit
-    - run: render --panel domains --keys ':columns cost<Enter>' input.yaml
+    - run: render --panel map --keys ':columns cost<Enter>' input.yaml
       exit: 0
       stdout: |2
          The arithmetic of availability (simulation)   Map  Replicas  Shards  Timeline
@@ -472,7 +472,7 @@
 
          - Nothing real is touched. The file has 3 scenarios: press o. ----------------
          arrows choose   K kill us-east-1   t writes only   Esc back   ? help   q quit
-    - run: render --panel domains --keys 'jjjjd' ../../../topologies/example.yaml
+    - run: render --panel map --keys 'jjjjd' ../../../topologies/example.yaml
       exit: 0
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
@@ -537,7 +537,7 @@
         archive:
           replicas: [a2, {at: d1, role: learner}]
   steps:
-    - run: render --panel domains --size 80x24 --keys ':kill eu-west-a<Enter>' input.yaml
+    - run: render --panel map --size 80x24 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -564,7 +564,7 @@
          region›az›rack›node    │
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
          K heal eu-west-a   W recover   u undo   → services   Tab view   ? help   q quit
-    - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
+    - run: render --panel map --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
@@ -607,7 +607,7 @@
          region›az›rack›node     │
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal eu-west-a   W recover   u undo   → services   Enter zoom in   Tab next view   ? help   q quit
-    - run: render --panel domains --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
+    - run: render --panel map --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                                                                                                                                                 Map  Replicas  Shards  Timeline
@@ -670,7 +670,7 @@
                                             │
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal eu-west-a   W recover   u undo   → services   Enter zoom in   Tab next view   w worst failures   ? help   q quit
-    - run: render --panel domains --size 40x12 --keys ':kill eu-west-a<Enter>' input.yaml
+    - run: render --panel map --size 40x12 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)             Map
@@ -685,7 +685,7 @@
          ↓ 3 more  → services
          ─ start › kill eu-west-a ─────────────
          K heal eu-west-a   W recover   ? help
-    - run: render --panel domains --size 39x12 input.yaml
+    - run: render --panel map --size 39x12 input.yaml
       exit: 0
       stdout: "\
         needs 40x12, is 39x12\n\
@@ -740,7 +740,7 @@
          az › node            │
          ─ start › kill n1 n2 n3 › heal ───────────────────────────────────────────────
          K kill a   W recover   u undo   A start it   → services   ? help   q quit
-    - run: render --panel groups input.yaml --keys ':kill n1 n2 n3 then heal<Enter>'
+    - run: render --panel shards input.yaml --keys ':kill n1 n2 n3 then heal<Enter>'
       exit: 0
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
@@ -832,7 +832,7 @@
          3   kill feed-7             2 of 3 services stop (+ more)
          1b  drain…1  after step 0   carts stops
          2b  kill eu-2  here         2 of 3 services stop
-         ─ Details ───────────────────────────────────── lines 1 to 10 of 12: press 3 ─
+         ─ Details ───────────────────────────────────── lines 1 to 10 of 11: press 3 ─
           Step 1, kill eu-1: carts stops and may lose all data.
           Service           Quorum         Now       Data
           carts             0 up, needs 2  DOWN      may lose all
@@ -841,10 +841,10 @@
           why:      carts  no copy of the data is up, and there is no backup
           way out:  carts  bring back eu-1
 
-          Recovery: after 7 s, 2 of 3 services accepted all writes
-          orders   ────────    7 s         detect 5 s, elect 2 s
-         ─ branch B: start › drain eu-1 › kill eu-2 ───────────────────────────────────
-         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
+          Recovery: the time until writes work again
+          orders   ━━━━━━━━    7 s         detect 5 s, elect 2 s
+         . does nothing here. Press ? for help.
+         ↑↓ choose   Enter go there   u undo   ? help   q quit
     - run: render --panel timeline --size 40x12 ../shop/input.yaml kill eu-1 then kill eu-2
       exit: 0
       stdout: |2
@@ -881,10 +881,10 @@
           why:      carts  no copy of the data is up, and there is no backup
           way out:  carts  bring back eu-1
 
-          Recovery: right after the step, 1 of 3 services accepted all writes
+          Recovery: the time until writes work again
           orders   ━━━━━━━━    7 s         detect 5 s, elect 2 s
           carts-0  ━━━━━━━━━━  until back
-          try:  press . to see a later moment
+
 
 
 
@@ -910,85 +910,7 @@
 
 
          ─ branch B: start › kill eu-1 › drain eu-2 ───────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
-    - run: render --panel timeline --keys 'u:drain eu-1<Enter>gj=' ../shop/input.yaml kill eu-1
-      exit: 0
-      stdout: |2
-         Shop (simulation)                             Map  Replicas  Shards  Timeline
-
-          OUTAGE   carts stops.  eu-1 is shut down.
-
-          Compare   What differs between step 1 and step 1b?
-         Shard             Step 1                Step 1b, here
-        >carts-0           DOWN, may lose all    DOWN
-         orders, 3 shards  no spare, pauses 7 s  no spare
-
-         ─ carts-0 ────────────────────────────────────────────────────────────────────
-         Step 1: none of the 2 replicas needed to read or write is available; no copy
-           of the data is up, and there is no backup. Step 1b: none of the 2 replicas
-           needed to read or write is available. Step 1 is after kill eu-1. Step 1b is
-           after drain eu-1.
-
-
-
-
-
-
-
-
-         ─ branch B: start › drain eu-1 ───────────────────────────────────────────────
-         ↑↓ choose   [ previous steps   ] next steps   y copy   ? help   Esc back
-    - run: render --panel timeline --size 160x48 --ascii --keys 'u:drain eu-1<Enter>gj=' ../shop/input.yaml kill eu-1
-      exit: 0
-      stdout: |2
-         Shop (simulation)                                                                                                             Map  Replicas  Shards  Timeline
-
-          OUTAGE   carts stops.  eu-1 is shut down.
-
-          Compare   What differs between step 1 and step 1b?
-         Shard             Step 1                Step 1b, here
-        >carts-0           DOWN, may lose all    DOWN
-         orders, 3 shards  no spare, pauses 7 s  no spare
-
-         - carts-0 ----------------------------------------------------------------------------------------------------------------------------------------------------
-         Step 1: none of the 2 replicas needed to read or write is available; no copy of the data is up, and there is no backup. Step 1b: none of the 2 replicas needed
-           to read or write is available. Step 1 is after kill eu-1. Step 1b is after drain eu-1.
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-         - branch B: start > drain eu-1 -------------------------------------------------------------------------------------------------------------------------------
-         arrows choose   [ previous steps   ] next steps   y copy the command   ? help   Esc back
+         ↑↓ choose   Enter go there   u undo   ? help   q quit
     - run: render --keys ':scenario fire<Enter>]i' input.yaml
       exit: 0
       stdout: |2

@@ -10,7 +10,7 @@
         cache: {system: redis-sentinel, replicas: [n1, n3, n5]}
   steps:
     # What cuts, needs and an accept look like.
-    - run: render --panel domains ../../../topologies/github-2018.yaml --keys X
+    - run: render --panel map ../../../topologies/github-2018.yaml --keys X
       exit: 0
       stdout: |2
          GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
@@ -37,7 +37,7 @@
          [1] = side 1         │
          ─ start › isolate east ───────────────────────────────────────────────────────
          X reconnect   K kill east   W recover   u undo   → services   ? help   q quit
-    - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
+    - run: render --panel map ../../../topologies/github-2018.yaml --keys X2
       exit: 0
       stdout: |2
          GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
@@ -64,7 +64,7 @@
                     orchestrator: available, but unreachable from this side of the
          ─ start › isolate east ───────────────────────────────────────────────────────
          ↑↓ choose   f filter   u undo   > sort   W recover   ? help   q quit
-    - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2g3
+    - run: render --panel map ../../../topologies/github-2018.yaml --keys X2g3
       exit: 0
       stdout: |2
          GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
@@ -91,7 +91,7 @@
                     when the partition heals, only one side's writes are kept
          ─ start › isolate east ───────────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
-    - run: render --panel domains ../../../topologies/github-2018.yaml --keys X3 --size 40x12
+    - run: render --panel map ../../../topologies/github-2018.yaml --keys X3 --size 40x12
       exit: 0
       stdout: |2
          GitHub, October 2018 (simulation) Map
@@ -106,7 +106,7 @@
           split brain: mysql, 4 shards: accepts
          ─ start › isolate east ───────────────
          X reconnect   Esc back   ? help
-    - run: render --panel domains ../../../topologies/github-2018.yaml --keys ':kill east<Enter>2g3'
+    - run: render --panel map ../../../topologies/github-2018.yaml --keys ':kill east<Enter>2g3'
       exit: 0
       stdout: |2
          GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
@@ -133,7 +133,7 @@
                    detect 10 s + promote 20 s + reroute 5 s
          ─ start › kill east ──────────────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
-    - run: render --panel domains ../../../topologies/request-chain.yaml --keys ':kill etcd-a etcd-b<Enter>2/application<Enter>3'
+    - run: render --panel map ../../../topologies/request-chain.yaml --keys ':kill etcd-a etcd-b<Enter>2/application<Enter>3'
       exit: 0
       stdout: |2
          Dependencies of a request (simulation)        Map  Replicas  Shards  Timeline
@@ -160,7 +160,7 @@
           why:      its dependency database is not accepting writes
          ─ start › kill etcd-a etcd-b ─────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
-    - run: render --panel domains ../../../topologies/tidb-dr-auto-sync.yaml --keys ':cut primary dr<Enter>2'
+    - run: render --panel map ../../../topologies/tidb-dr-auto-sync.yaml --keys ':cut primary dr<Enter>2'
       exit: 0
       stdout: |2
          TiDB in two zones, DR Auto-Sync (simulation)  Map  Replicas  Shards  Timeline
@@ -187,7 +187,7 @@
           AZ primary        down, may lose writes
          ─ start › cut primary dr ─────────────────────────────────────────────────────
          ↑↓ choose   f filter   u undo   > sort   ? help   q quit
-    - run: render --panel domains ../../../topologies/postgres-patroni.yaml --keys ':kill shop-b shop-c then kill shop-a then heal shop-b<Enter>2/shop<Enter>A'
+    - run: render --panel map ../../../topologies/postgres-patroni.yaml --keys ':kill shop-b shop-c then kill shop-a then heal shop-b<Enter>2/shop<Enter>A'
       exit: 0
       stdout: |2
          PostgreSQL under Patroni, three modes         Map  Replicas  Shards  Timeline
@@ -477,7 +477,7 @@
          ─ Nothing real is touched. ───────────
          K kill feed-7   → services   ? help
     # the replicas of the group that was looked at
-    - run: render --panel groups --keys j5 ../../../topologies/example.yaml kill feed-7
+    - run: render --panel shards --keys j5 ../../../topologies/example.yaml kill feed-7
       exit: 0
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
@@ -579,7 +579,7 @@
 - name: screen-network
   why: "a network takes nothing down: its members are cut off by its death"
   steps:
-    - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24
+    - run: render --panel map ../../../topologies/facebook-2021.yaml --size 110x24
       exit: 0
       stdout: |2
          Facebook, October 2021 (simulation)                                         Map  Replicas  Shards  Timeline
@@ -606,7 +606,7 @@
          region › site › node     │
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
          ↑↓ choose   K kill edge   → services   Enter zoom in   Tab next view   D shut it down   ? help   q quit
-    - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys G
+    - run: render --panel map ../../../topologies/facebook-2021.yaml --size 110x24 --keys G
       exit: 0
       stdout: |2
          Facebook, October 2021 (simulation)                                         Map  Replicas  Shards  Timeline
@@ -633,7 +633,7 @@
          region › site › node     │
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
          ↑↓ choose   K kill backbone   → services   Enter its shards   Tab next view   D shut down   ? help   q quit
-    - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys GK
+    - run: render --panel map ../../../topologies/facebook-2021.yaml --size 110x24 --keys GK
       exit: 0
       stdout: |2
          Facebook, October 2021 (simulation)                                         Map  Replicas  Shards  Timeline

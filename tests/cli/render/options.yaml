@@ -125,7 +125,7 @@
          ↑↓ choose   K heal us-east-1a   W recover   u undo   → open   S fix   / search   Enter zoom in   Tab next view   w worst   ? help   q quit
 
 - name: render-scenario
-  run: render --panel domains ../shop/input.yaml --scenario double --size 80x24 --ascii
+  run: render --panel map ../shop/input.yaml --scenario double --size 80x24 --ascii
   exit: 0
   stdout: |2
      Shop (simulation)                             Map  Replicas  Shards  Timeline

@@ -1,6 +1,6 @@
 - name: render-panels
   steps:
-    - run: render ../shop/input.yaml kill eu-1 --panel groups --ascii
+    - run: render ../shop/input.yaml kill eu-1 --panel shards --ascii
       exit: 0
       stdout: |2
          Shop (simulation)                             Map  Replicas  Shards  Timeline
@@ -64,7 +64,7 @@
 
 
          - start > kill eu-1 --------------------------------------
-         Enter go there   u undo   = compare with here   ? help
+         Enter go there   u undo   ? help   q quit
     - run: render ../shop/input.yaml kill eu-1 --panel services --ascii --size 60x16
       exit: 0
       stdout: |2
@@ -143,7 +143,7 @@
       scenarios:
         home-region-lost: [kill us-east-1, heal us-east-1]
   steps:
-    - run: render --panel domains input.yaml
+    - run: render --panel map input.yaml
       exit: 0
       stdout: |2
          Five voters over three regions (simulation)   Map  Replicas  Shards  Timeline
@@ -170,7 +170,7 @@
          region›az›dc›rack›node │
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
          ↑↓ choose   K kill us-east-1   → services   / search   ? help   q quit
-    - run: render --panel domains --keys '23' input.yaml
+    - run: render --panel map --keys '23' input.yaml
       exit: 0
       stdout: |2
          Five voters over three regions (simulation)   Map  Replicas  Shards  Timeline
@@ -197,7 +197,7 @@
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
          ↑↓ choose   Esc back   w worst failures   ? help   q quit
-    - run: render --panel domains --size 120x36 --keys '/o1<Enter>K2' input.yaml
+    - run: render --panel map --size 120x36 --keys '/o1<Enter>K2' input.yaml
       exit: 0
       stdout: |2
          Five voters over three regions (simulation)                                           Map  Replicas  Shards  Timeline
@@ -428,16 +428,16 @@
           orders, 45 of 60 partitions  3 in sync, needs 2  OVERLOADED  safe
           load:  b10 is the busiest: 60% before, at least 108% afterward
 
-          Recovery: right after the step, 0 of 1 service accepted all writes
+          Recovery: the time until writes work again
           orders (15 of 60)  ━━━━━━━━  9 s  detect 9 s
-          try:  press . to see a later moment
+
 
 
 
 
 
          ─ start › kill b05 ───────────────────────────────────────────────────────────
-         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
+         ↑↓ choose   Enter go there   u undo   ? help   q quit
 
 - name: screen-moves
   files:
@@ -674,7 +674,7 @@
         archive:
           replicas: [a2, {at: d1, role: learner}]
   steps:
-    - run: render --panel domains --keys '?' input.yaml
+    - run: render --panel map --keys '?' input.yaml
       exit: 0
       stdout: |2
          Help   PgDn: all keys, and the words                                 Esc back
@@ -701,10 +701,10 @@
 
 
          PgDn more   / search   ? help   Esc back
-    - run: render --panel domains --keys '?<PgDn>' input.yaml
+    - run: render --panel map --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 190                                         Esc back
+         Help   lines 22 to 43 of 185                                         Esc back
 
          Words: capitals need action now
          ok              it serves all requests, and all replicas are up
@@ -728,7 +728,7 @@
          SPLIT BRAIN     several sides of a partition accept writes
          may lose all    too few copies are up; the data comes back with them. 'part'
          PgDn more   / search   ? help   Esc back
-    - run: render --panel domains --keys ':kill a1<Enter>w<Right><Right>' input.yaml
+    - run: render --panel map --keys ':kill a1<Enter>w<Right><Right>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -755,7 +755,7 @@
 
          ─ start › kill a1 ────────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill eu-west-b   p two at once   u undo   ? help   Esc back
-    - run: render --panel domains --keys ':kill rack<Tab>' input.yaml
+    - run: render --panel map --keys ':kill rack<Tab>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -782,7 +782,7 @@
          region›az›rack›node    │
          :  kill rack-
          rack-1  rack-2  rack-3  rack-4  rack-5
-    - run: render --panel domains --size 120x40 --keys 'w' input.yaml
+    - run: render --panel map --size 120x40 --keys 'w' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
@@ -862,7 +862,7 @@
         archive:
           replicas: [a2, {at: d1, role: learner}]
   steps:
-    - run: render --panel domains --keys ':kill a1<Enter>wp<Right><Right>' input.yaml
+    - run: render --panel map --keys ':kill a1<Enter>wp<Right><Right>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -889,7 +889,7 @@
 
          ─ start › kill a1 ────────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill both   p one at a time   t writes only   ? help   Esc back
-    - run: render --panel domains --size 120x36 --keys 'wp<Right><Right>t<Down>' input.yaml
+    - run: render --panel map --size 120x36 --keys 'wp<Right><Right>t<Down>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
@@ -928,7 +928,7 @@
 
          ─ Nothing real is touched. ───────────────────────────────────────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill both   p one at a time   t reads only   Enter on the map   ? help   Esc back
-    - run: render --panel domains --keys 'wp<Right><Right><Enter>' input.yaml
+    - run: render --panel map --keys 'wp<Right><Right><Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -992,7 +992,7 @@
         archive:
           replicas: [a2, {at: d1, role: learner}]
   steps:
-    - run: render --panel domains --keys ':kill rack-3<Enter>2' input.yaml
+    - run: render --panel map --keys ':kill rack-3<Enter>2' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -1019,7 +1019,7 @@
           node c1                   down
          ─ start › kill rack-3 ────────────────────────────────────────────────────────
          ↑↓ choose   R heal rack-3   f filter   u undo   > sort   ? help   q quit
-    - run: render --panel domains --keys ':kill rack-3<Enter>2G3' input.yaml
+    - run: render --panel map --keys ':kill rack-3<Enter>2G3' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -1046,7 +1046,7 @@
 
          ─ start › kill rack-3 ────────────────────────────────────────────────────────
          ↑↓ choose   Esc back   u undo   w worst failures   ? help   q quit
-    - run: render --panel domains --keys ':kill rack-3<Enter>:kill c1<Enter>u4' input.yaml
+    - run: render --panel map --keys ':kill rack-3<Enter>:kill c1<Enter>u4' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -1064,16 +1064,16 @@
           events, 2 partitions  2 in sync, needs 2  no spare  safe
           archive               primary up          ok        safe
 
-          Recovery: right after the step, 2 of 3 services accepted all writes
+          Recovery: the time until writes work again
           events  ━━━━━━━━  9 s  detect 9 s
-          try:  press . to see a later moment
+
 
 
 
 
          ─ start › kill rack-3   ] redo kill c1 ───────────────────────────────────────
-         ↑↓ choose   Enter go there   u undo   ] redo   = compare   ? help   q quit
-    - run: render --panel domains --keys ':kill rack-3<Enter>fat-risk<Enter>' input.yaml
+         ↑↓ choose   Enter go there   u undo   ] redo   ? help   q quit
+    - run: render --panel map --keys ':kill rack-3<Enter>fat-risk<Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -1100,7 +1100,7 @@
           node a1                   down
          ─ start › kill rack-3 ────────────────────────────────────────────────────────
          ↑↓ choose   R heal rack-3   f filter   u undo   > sort   ? help   q quit
-    - run: render --panel domains --keys '/west-b<Enter><Space>/west-c<Enter><Space>' input.yaml
+    - run: render --panel map --keys '/west-b<Enter><Space>/west-c<Enter><Space>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
@@ -1155,7 +1155,7 @@
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   S fix   Tab view   ? help   q quit
-    - run: render --ascii --size 80x20 --panel groups input.yaml kill z3
+    - run: render --ascii --size 80x20 --panel shards input.yaml kill z3
       exit: 0
       stdout: |2
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
@@ -1244,7 +1244,7 @@
 
 - name: screen-sql
   steps:
-    - run: render --panel domains --size 80x24 --keys ':sql SELECT * FROM grps<Enter>' ../../../topologies/two-azs.yaml kill AZ-1
+    - run: render --panel map --size 80x24 --keys ':sql SELECT * FROM grps<Enter>' ../../../topologies/two-azs.yaml kill AZ-1
       exit: 0
       stdout: |2
          Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
@@ -1271,7 +1271,7 @@
 
          ─ start › kill AZ-1 ──────────────────────────────────────────────────────────
          ←↑↓→ choose   ? help   Esc back
-    - run: render --panel domains --size 80x24 --keys ':sql SELECT * FROM grps<Enter>jj<Right><Right>' ../../../topologies/two-azs.yaml kill AZ-1
+    - run: render --panel map --size 80x24 --keys ':sql SELECT * FROM grps<Enter>jj<Right><Right>' ../../../topologies/two-azs.yaml kill AZ-1
       exit: 0
       stdout: |2
          Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
@@ -1298,7 +1298,7 @@
 
          ─ start › kill AZ-1 ──────────────────────────────────────────────────────────
          ←↑↓→ choose   ? help   Esc back
-    - run: render --panel domains --size 40x12 --keys ':sql SELECT name, why FROM grps<Enter>G' ../../../topologies/two-azs.yaml
+    - run: render --panel map --size 40x12 --keys ':sql SELECT name, why FROM grps<Enter>G' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
          Two AZs, a datacenter and two racks…
@@ -1313,7 +1313,7 @@
         >sessions   both replicas are up
          ─ Nothing real is touched. ───────────
          ? help   Esc back
-    - run: render --panel domains --size 140x30 --keys ':sql SELECT * FROM replicas<Enter><PgDn>' ../../../topologies/two-azs.yaml
+    - run: render --panel map --size 140x30 --keys ':sql SELECT * FROM replicas<Enter><PgDn>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
          Two AZs, a datacenter and two racks in each (simulation)                                                  Map  Replicas  Shards  Timeline
@@ -1346,7 +1346,7 @@
 
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────────────────────────────────────────────────────────────────
          ←↑↓→ choose   ? help   Esc back
-    - run: render --panel domains --size 80x24 --keys ':sql SELECT 1 WHERE 0<Enter>' ../../../topologies/two-azs.yaml
+    - run: render --panel map --size 80x24 --keys ':sql SELECT 1 WHERE 0<Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
          Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
@@ -1373,13 +1373,13 @@
 
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ←↑↓→ choose   ? help   Esc back
-    - run: render --panel domains --size 80x24 --keys ':sql SELECT nam FROM grps<Enter>' ../../../topologies/two-azs.yaml
+    - run: render --panel map --size 80x24 --keys ':sql SELECT nam FROM grps<Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       text: ['\n sql: .*nam', 'If .* fails']
-    - run: render --panel domains --size 80x24 --keys ':sql DELETE FROM grps<Enter>' ../../../topologies/two-azs.yaml
+    - run: render --panel map --size 80x24 --keys ':sql DELETE FROM grps<Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       text: ['\n sql: .*(grps|DELETE)', 'If .* fails']
-    - run: render --panel domains --size 80x24 --keys ':sql SELECT char(27,8238,65)<Enter>' ../../../topologies/two-azs.yaml
+    - run: render --panel map --size 80x24 --keys ':sql SELECT char(27,8238,65)<Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
          Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
@@ -1406,7 +1406,7 @@
 
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ←↑↓→ choose   ? help   Esc back
-    - run: render --panel domains --size 80x24 --keys ":sql SELECT printf('%.2147483647c', 1)<Enter>" ../../../topologies/two-azs.yaml
+    - run: render --panel map --size 80x24 --keys ":sql SELECT printf('%.2147483647c', 1)<Enter>" ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
          Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
@@ -1433,7 +1433,7 @@
          az›datacenter›rack›node    │
          sql: a value in it becomes too long
          ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
-    - run: render --panel domains --size 80x24 --keys ':sq<Tab> SELECT 1<Enter>q:sql <Enter>' ../../../topologies/two-azs.yaml
+    - run: render --panel map --size 80x24 --keys ':sq<Tab> SELECT 1<Enter>q:sql <Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
          Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
@@ -1687,12 +1687,12 @@
           pg                      2 in sync, needs 1  degraded  safe
           app                     2 of 2 up           ok        -
 
-          Recovery: right after the step, 0 of 4 services accepted all writes
+          Recovery: the time until writes work again
           pg      ━━━━━━━━  40 s  detect 30 s, elect 10 s
           log/p0  ━         9 s   detect 9 s
           db      ━         2 s   detect 1 s, elect 1 s
           app     ━         2 s   wait for db 2 s
-          try:  press . to see a later moment
+
 
 
 
@@ -1703,4 +1703,4 @@
 
 
          ─ start › slow n1 200ms › kill n1 ──────────────────────────────────────────────────────────────────────────
-         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
+         ↑↓ choose   Enter go there   u undo   ? help   q quit

@@ -636,4 +636,3 @@
   steps:
     - {run: whatif FILE isolate a --against 'isolate b', exit: 0, text: ['differ for 1 service', 'db +A .* CUT OFF']}
     - {run: whatif FILE isolate a --against 'isolate b' --format json, exit: 0, text: ['"cut_off": true']}
-    - {run: "render FILE isolate a --keys '4<Up>='", exit: 0, text: ['db +ok +CUT OFF']}

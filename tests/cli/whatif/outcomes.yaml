@@ -411,7 +411,7 @@
         db     1300
         web    1300
         store    68
-    - run: render input.yaml --size 100x12 --panel groups kill a1 a3
+    - run: render input.yaml --size 100x12 --panel shards kill a1 a3
       exit: 0
       stdout: |2
          input.yaml (simulation)                                           Map  Replicas  Shards  Timeline

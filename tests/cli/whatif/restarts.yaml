@@ -134,12 +134,12 @@
       says: |
         services dns, dhcp and auth are waiting for each other to start
         an operator must start one of them with 'accept'
-    - run: render input.yaml --size 100x24 --panel groups -k "<Tab>" kill d1 d2 then heal
+    - run: render input.yaml --size 100x24 --panel shards -k "<Tab>" kill d1 d2 then heal
       exit: 0
       text: [WAITS FOR]
       not_text: ['(?s)>2 +heal.*DOWN', LOST]
       mentions: |
-        3 | 0 3 | 1 d1 d2 3 3 | 2 3 | 2 3 | 0 1 | 0 1 | 1 1 | accept | 0 3 | d1 d2
+        3 | 0 3 | 1 d1 d2 3 3 | 2 3 | 2 3 | 0 1 | 0 1 | 1 1 | accept | d1 d2
       says: |
         WAITS FOR auth
         Step 2, heal: all 3 services stop.
@@ -147,7 +147,7 @@
         WAITS FOR dns
         dns and auth
         services dns, dhcp and auth are waiting for each other to start
-        Recovery: right after the step, 0 of 3 services accepted all writes
+        Recovery: the time until writes work again
 
 - name: whatif-galera-restart
   files:

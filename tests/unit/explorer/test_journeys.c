@@ -231,7 +231,7 @@ static void check_capitals(struct traveler *t)
 
 	if (!is_all_healthy(ui) || ui->open == VIEW_HELP || ui_mode(ui) & MODE_SLIDES)
 		return;
-	if (ui->history.all.len > 1 && (ui->topic == ABOUT_STEP || ui->open == VIEW_COMPARE))
+	if (ui->history.all.len > 1 && ui->topic == ABOUT_STEP)
 		return;
 	ARRAY_EACH(word, words, COUNT_OF(words))
 		require(t, !strstr(screen, *word));
@@ -327,7 +327,7 @@ static void finish_gesture(struct traveler *t)
 
 static void check_copied_command(struct traveler *t)
 {
-	if (!strstr(sb_text(&ui_of(t)->message), "clipboard") || ui_of(t)->open == VIEW_COMPARE)
+	if (!strstr(sb_text(&ui_of(t)->message), "clipboard"))
 		return;
 	compare_services(t, TEXT(&t->j.arena, sb_add_state_command, ui_of(t)));
 	happened[COPIED]++;

@@ -107,7 +107,6 @@ static void mistakes__are_told_at_their_place(void **state)
 	             "1:25: 'V' is already the key for matrix (give matrix another one, or none: 'matrix: []')");
 }
 
-/* If there is any error, no key changes. */
 static void keys_that_clash__change_none(void **state)
 {
 	(void)state;
@@ -128,6 +127,17 @@ static const struct ui_command *command_in(const struct preferences *p, const ch
 		c++;
 	assert_non_null(c->name);
 	return c;
+}
+
+/* A later version can delete a command. */
+static void a_command_that_is_gone__leaves_the_other_keys(void **state)
+{
+	(void)state;
+	struct made m = make("keys: {compare: C, later-moment: [], matrix: V}\n");
+
+	assert_int_equal(m.diags.errors, 2);
+	assert_int_equal(command_in(&m.p, "matrix")->keys[0], 'V');
+	forget(&m);
 }
 
 /* Any default key can be new in a later version, so none may break the preferences of users. */
@@ -296,6 +306,7 @@ int main(void)
 		cmocka_unit_test(nothing_said__changes_nothing),
 		cmocka_unit_test(mistakes__are_told_at_their_place),
 		cmocka_unit_test(keys_that_clash__change_none),
+		cmocka_unit_test(a_command_that_is_gone__leaves_the_other_keys),
 		cmocka_unit_test(each_default_key__gives_way_to_an_own_one),
 		cmocka_unit_test(a_command_without_a_key__is_noted),
 		cmocka_unit_test(keys_as_they_are__never_clash),

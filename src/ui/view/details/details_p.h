@@ -38,8 +38,6 @@ struct recovery { uint32_t service, first, n; struct outcome outcome; };
 /* How shards recover after a step (step_details.c). */
 struct recovery_timeline {
 	VEC(struct recovery) all;   /* longest first, those without an end last */
-	VEC(duration) moments;      /* ends of recovery phases, starting with 0 */
-	size_t selected;            /* index of the selected moment */
 };
 
 /* What the selected step of the timeline changed. */
@@ -130,11 +128,6 @@ void details_write_selected_place(struct ui *ui, place_id p);
 bool details_work_step(struct ui *ui, uint32_t *budget);
 void details_release_step(struct ui *ui);
 void details_write_step(struct ui *ui);
-
-/* Returns the selected moment, as the time since the step; 0 if there is none. */
-duration recovery_moment(const struct recovery_timeline *c);
-/* Returns the number of services whose shards all accept writes at the selected moment. */
-uint32_t recovery_count_writing(const struct model *m, const struct recovery_timeline *c);
 
 /* ---- latency_details.c ---- */
 

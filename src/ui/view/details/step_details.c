@@ -68,40 +68,11 @@ static int compare_recoveries(const void *pa, const void *pb)
 	                order_by(ORDER(b->outcome.rto, a->outcome.rto), ORDER(a->first, b->first)));
 }
 
-static int compare_durations(const void *a, const void *b)
-{
-	duration x = *(const duration *)a, y = *(const duration *)b;
-
-	return ORDER(x, y);
-}
-
-/*
- * Collects the ends of all phases, sorted and without duplicates. The first moment is 0, the step
- * itself.
- */
-static void collect_moments(struct recovery_timeline *c, const struct model *m)
-{
-	vec_push(&c->moments, 0);
-	VEC_EACH(r, &c->all) {
-		duration at = 0;
-
-		for (enum rto_part p = 0; p < RTO_PARTS && at != DURATION_NONE; p++) {
-			at = duration_add(at, phase_length(m, r, p));
-			if (at != DURATION_NONE)
-				vec_push(&c->moments, at);
-		}
-	}
-	vec_sort(&c->moments, compare_durations);
-	VEC_KEEP(at, &c->moments, at == c->moments.at || at[0] != at[-1]);
-}
-
 static void recovery_collect(struct recovery_timeline *c, const struct state *s)
 {
 	const struct model *m = engine_model(state_engine(s));
 
 	vec_clear(&c->all);
-	vec_clear(&c->moments);
-	c->selected = 0;
 	for (uint32_t v = 0; v < m->nservices; v++) {
 		const struct service *sv = &m->services[v];
 
@@ -110,52 +81,19 @@ static void recovery_collect(struct recovery_timeline *c, const struct state *s)
 				count_recovery(c, m, v, shard, state_outcome(s, shard));
 	}
 	vec_sort(&c->all, compare_recoveries);
-	collect_moments(c, m);
-}
-
-/* ---- the selected moment ---- */
-
-duration recovery_moment(const struct recovery_timeline *c)
-{
-	return c->selected < c->moments.len ? c->moments.at[c->selected] : 0;
-}
-
-static bool has_ended(const struct recovery_timeline *c, duration end)
-{
-	return end != DURATION_NONE && end <= recovery_moment(c);
-}
-
-uint32_t recovery_count_writing(const struct model *m, const struct recovery_timeline *c)
-{
-	CLEANUP(free_pointer) bool *waits = xcalloc(m->nservices + 1ul, sizeof(*waits));
-	uint32_t n = 0;
-
-	VEC_EACH(r, &c->all)
-		waits[r->service] |= !has_ended(c, r->outcome.rto);
-	ARRAY_EACH(one, waits, model_count_own_services(m))
-		n += !*one;
-	return n;
 }
 
 /* ---- the table of recoveries ---- */
 
 #define BAR_W 8 /* for the longest recovery; one without an end has a longer bar */
 
-/* The time that is over is thinner than the rest. */
 static void add_bar(struct strbuf *sb, const struct ui *ui, const struct recovery_timeline *c,
                     duration end)
 {
-	const double per_cell = (double)MAX(c->moments.at[c->moments.len - 1], (duration)1) / BAR_W;
-	const int whole = end == DURATION_NONE ? BAR_W + 2 :
-	                                         least((int)((double)end / per_cell), BAR_W);
-	const int past = has_ended(c, end) ? BAR_W : (int)((double)recovery_moment(c) / per_cell);
+	const double longest = (double)c->all.at->outcome.rto;
+	const int cells = end == DURATION_NONE ? BAR_W + 2 : (int)(BAR_W * (double)end / longest);
 
-	for (int i = 0; i < larger(whole, 1); i++) {
-		if (i < past)
-			sb_add(sb, ui->ascii ? "-" : "─");
-		else
-			sb_add(sb, ui->ascii ? "=" : "━");
-	}
+	sb_repeat(sb, ui->ascii ? "=" : "━", (size_t)larger(cells, 1));
 }
 
 static void add_phases(struct strbuf *sb, const struct model *m, const struct recovery *r)
@@ -168,7 +106,7 @@ static void add_phases(struct strbuf *sb, const struct model *m, const struct re
 		sb_add(sb, sb->len ? ", " : "");
 		sb_add_rto_part(sb, m, p, &r->outcome);
 		if (length != DURATION_NONE)
-			sb_add_phrase(sb, m, " {rough %jd}", length);
+			sb_add_phrase(sb, m, " {exact %jd}", length);
 	}
 }
 
@@ -185,6 +123,7 @@ static void add_recovery_name(struct strbuf *sb, const struct ui *ui, const stru
 		sb_add(sb, service_name(ui, r->service));
 }
 
+/* `whatif` rounds a pause, but not the time of a recovery by hand. */
 static void add_recovery_row(struct document *doc, const struct ui *ui,
                              const struct recovery_timeline *c, const struct recovery *r)
 {
@@ -192,31 +131,23 @@ static void add_recovery_row(struct document *doc, const struct ui *ui,
 
 	document_row(doc);
 	document_cell(doc, TONE_STRONG, "{text %s}", TEXT(&doc->arena, add_recovery_name, ui, r));
-	document_cell(doc, has_ended(c, end) ? TONE_FAINT : TONE_WARNING, "%s",
-	              TEXT(&doc->arena, add_bar, ui, c, end));
-	if (end_of_recovery(ui, r))
+	document_cell(doc, TONE_WARNING, "%s", TEXT(&doc->arena, add_bar, ui, c, end));
+	if (!end_of_recovery(ui, r))
+		document_cell(doc, TONE_PLAIN, "{about %jd}", end);
+	else if (end == DURATION_NONE)
 		document_cell(doc, TONE_PLAIN, "%s", end_of_recovery(ui, r));
 	else
-		document_cell(doc, TONE_PLAIN, "{rough %jd}", end);
+		document_cell(doc, TONE_PLAIN, "%s, {recovery %jd}", end_of_recovery(ui, r), end);
 	document_cell(doc, TONE_FAINT, "%s", TEXT(&doc->arena, add_phases, ui->m, r));
 }
 
 static void write_recoveries(struct ui *ui, const struct recovery_timeline *c)
 {
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	const duration moment = recovery_moment(c);
 
-	document_headline(
-		&doc, "Recovery", TONE_STRONG,
-		"%s, %u of {count %u} [service|services] accepted all writes",
-		moment ? document_text(&doc, "after {about %jd}", moment) : "right after the step",
-		recovery_count_writing(ui->m, c), model_count_own_services(ui->m));
+	document_headline(&doc, "Recovery", TONE_STRONG, "the time until writes work again");
 	VEC_EACH(r, &c->all)
 		add_recovery_row(&doc, ui, c, r);
-	if (c->selected + 1 < c->moments.len)
-		details_add_command(&doc, ui, "later-moment", "see a later moment");
-	if (c->selected > 0)
-		details_add_command(&doc, ui, "earlier-moment", "see an earlier moment");
 	details_write_gap(ui);
 	details_write(ui, DETAILS_FACTS, &doc);
 }
@@ -297,7 +228,7 @@ void details_release_step(struct ui *ui)
 
 	history_cursor_release(&w->after);
 	document_release(&w->answer);
-	free_all(w->recovery.all.at, w->recovery.moments.at);
+	vec_free(&w->recovery.all);
 	*w = (struct details_step){0};
 }
 
@@ -306,17 +237,6 @@ static bool is_step_known(const struct ui *ui)
 	const struct details_step *w = &WHY(ui)->step;
 
 	return w->known && w->at == timeline_selected(ui);
-}
-
-bool details_move_moment(struct ui *ui, int by)
-{
-	struct recovery_timeline *c = &WHY(ui)->step.recovery;
-
-	if (ui->topic != ABOUT_STEP || !is_step_known(ui) || c->moments.len < 2)
-		return false;
-	if (by < 0 ? c->selected > 0 : c->selected + 1 < c->moments.len)
-		c->selected += (size_t)by;
-	return true;
 }
 
 /* The bars of the recovery replace the lines `pauses`. */

@@ -162,7 +162,7 @@ static void put_rto(const struct ui *ui, struct pen *p, const struct shard_row *
 	else if (end)
 		sb_add(&text, end);
 	else
-		sb_add_phrase(&text, ui->m, "for {rough %jd}", o->rto);
+		sb_add_phrase(&text, ui->m, "for {about %jd}", o->rto);
 	pen_put(p, o->rto ? STYLE_PLAIN : STYLE_FAINT, sb_text(&text));
 }
 

@@ -188,34 +188,37 @@ static void steps__changed_what_whatif_says(void **state)
 
 /* ---- the recovery timeline ---- */
 
-/* Shards accept writes at once, or after their RTO. */
-static void clock__stands_as_whatif_says(void **state)
+/* Returns the time until all shards of a service accept writes. */
+static double longest_recovery(const struct recovery_timeline *c, size_t service)
+{
+	double longest = 0;
+
+	VEC_EACH(r, &c->all)
+		if (r->service == service)
+			longest = MAX(longest, as_seconds(r->outcome.rto));
+	return longest;
+}
+
+static void recoveries__take_as_long_as_whatif_says(void **state)
 {
 	struct rng r = rng_seeded(first_seed(SEED) + 1);
-	unsigned moments = 0;
+	size_t nbars = 0;
 
 	(void)state;
 	for (uint32_t round = 0, rounds = random_cases(150); round < rounds; round++) {
 		struct told t = tell_random(&r, 1 + rng_below(&r, 3));
 		const struct recovery_timeline *c = &WHY(t.f.ui)->step.recovery;
+		const json_t *services = json_object_get(t.json, "services");
 
-		for (size_t i = 0; i < c->moments.len; i++) {
-			const json_t *service;
-			uint32_t writing = 0;
-			size_t k;
+		for (size_t v = 0; v < model_count_own_services(t.f.m); v++) {
+			const double said = seconds(json_array_get(services, v), "rto_s");
 
-			assert_int_equal(c->selected, i);
-			json_array_foreach(json_object_get(t.json, "services"), k, service)
-				writing += k < model_count_own_services(t.f.m) &&
-				           seconds(service, "rto_s") <= as_seconds(recovery_moment(c)) + 1e-9;
-			assert_int_equal(recovery_count_writing(t.f.m, c), writing);
-			moments++;
-			if (i + 1 < c->moments.len)
-				press(&t.f, ".");
+			assert_true(longest_recovery(c, v) <= said + 1e-9 && said <= longest_recovery(c, v) + 1e-9);
 		}
+		nbars += c->all.len;
 		end_telling(&t);
 	}
-	assert_true(cases_are_overridden() || moments > 200);
+	assert_true(cases_are_overridden() || nbars > 100);
 }
 
 /* Expects this number of steps in effect, and in total. */
@@ -225,7 +228,7 @@ static void assert_at(const struct fixture *f, size_t position, size_t length)
 	assert_int_equal(state_length(f->s), length);
 }
 
-static void clock__goes_through_the_parts_in_their_order(void **state)
+static void recoveries__have_their_parts_in_order(void **state)
 {
 	struct fixture f = open_text("faultline: 1\nlevels: [node]\ntopology: {a: {}, b: {}, c: {}}\nservices:\n  db:\n"
 	                             "    write: 1\n    failover: auto\n    lag: 1s\n    detect: 10s\n    promote: 20s\n"
@@ -235,14 +238,23 @@ static void clock__goes_through_the_parts_in_their_order(void **state)
 
 	(void)state;
 	press(&f, ":kill a<Enter>");
-	assert_shows(press(&f, "."), ". works in Timeline: press Tab to get there.");
-	assert_shows(press(&f, "4"), "right after the step, 0 of 2 services accepted all writes");
+	assert_shows(press(&f, "4"), "Recovery: the time until writes work again");
 	assert_shows(row(&f, "========"), "60 s detect 10 s, promote 20 s, reroute 30 s");
 	assert_shows(row(&f, "elect"), "3 s detect 1 s, elect 2 s");
-	assert_shows(press(&f, "."), "after 1 s, 0 of 2 services accepted all writes");
-	assert_shows(press(&f, "."), "after 3 s, 1 of 2 services accepted all writes");
-	assert_shows(press(&f, "...."), "after 60 s, 2 of 2 services accepted all writes");
-	assert_shows(press(&f, ","), "after 30 s, 1 of 2 services accepted all writes");
+	release(&f);
+}
+
+static void a_recovery_by_hand__takes_the_sum_of_its_parts(void **state)
+{
+	struct fixture f = open_text("faultline: 1\ntopology: [a, b]\nservices:\n"
+	                             "  db: {system: primary-standby, failover: manual, replicas: [a, b],\n"
+	                             "       detect: 5m, operator: 30m, promote: 4h, reroute: 0s}\n",
+	                             120, 36, true);
+
+	(void)state;
+	assert_shows(press(&f, ":kill a<Enter>"), "takes 4 h 35 min");
+	press(&f, "4");
+	assert_shows(row(&f, "========"), "until promoted, 4 h 35 min detect 5 min, operator 30 min, promote 4 h");
 	release(&f);
 }
 
@@ -516,45 +528,6 @@ static void random_walks__keep_state_tree_and_journal_together(void **state)
 	}
 }
 
-/* ---- comparison of two steps ---- */
-
-static void compare__tells_what_differs_and_why(void **state)
-{
-	struct fixture f = open_text("faultline: 1\nlevels: [node]\ntopology: {a: {}, b: {}, c: {}}\nservices:\n  db:\n"
-	                             "    write: 1\n    failover: auto\n    lag: 1s\n"
-	                             "    groups: {db: [a, {at: b, role: standby}]}\n  kv: {replicas: [b, c]}\n",
-	                             80, 24, true);
-
-	(void)state;
-	assert_shows(press(&f, "4="), "this is the start, and where you are");
-	press(&f, ":kill a<Enter>u:drain a<Enter>4gj=");
-	assert_shows(screen(&f), "What differs between step 1 and step 1b?");
-	assert_shows(row(&f, "Service "), "Service Step 1 Step 1b, here");
-	assert_shows(row(&f, NULL), ">db no spare, LOST 1 s, pauses 1 s " SAYS_NO_SPARE);
-	assert_shows(screen(&f), "Step 1 is after kill a. Step 1b is after drain a.");
-	assert_shows(press(&f, "y"), "faultline whatif test.yaml kill a --against 'drain a'");
-	assert_hides(press(&f, "="), "Compare");
-	assert_shows(press(&f, "G="), "What differs between the start and step 1b?");
-	release(&f);
-}
-
-static void compare__steps_both(void **state)
-{
-	struct fixture f = open_example();
-
-	(void)state;
-	press(&f, ":kill a then kill b<Enter>uu:drain a then kill c then kill d<Enter>4gj=");
-	assert_shows(screen(&f), "What differs between step 1 and step 3b?");
-	assert_shows(press(&f, "["), "What differs between the start and step 2b?");
-	assert_shows(press(&f, "]"), "What differs between step 1 and step 3b?");
-	assert_shows(press(&f, "]"), "What differs between step 2 and step 3b?");
-	assert_shows(press(&f, "]"), "both are at the end of their branch");
-	assert_shows(press(&f, "[[[["), "both are at the start");
-	assert_shows(screen(&f), "All shards are the same in both.");
-	assert_int_equal(state_position(f.s), 3);
-	release(&f);
-}
-
 /* ---- scenarios with descriptions ---- */
 
 static const char told[] =
@@ -604,8 +577,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(steps__changed_what_whatif_says),
-		cmocka_unit_test(clock__stands_as_whatif_says),
-		cmocka_unit_test(clock__goes_through_the_parts_in_their_order),
+		cmocka_unit_test(recoveries__take_as_long_as_whatif_says),
+		cmocka_unit_test(recoveries__have_their_parts_in_order),
+		cmocka_unit_test(a_recovery_by_hand__takes_the_sum_of_its_parts),
 		cmocka_unit_test(differences__are_those_of_the_reports),
 		cmocka_unit_test(a_step_after_undo__begins_a_branch),
 		cmocka_unit_test(the_same_step__is_taken_again),
@@ -614,8 +588,6 @@ int main(void)
 		cmocka_unit_test(undo_and_redo__work_where_the_world_is_looked_at),
 		cmocka_unit_test(a_step_that_changes_nothing__is_none),
 		cmocka_unit_test(branches__outlive_another_reading),
-		cmocka_unit_test(compare__tells_what_differs_and_why),
-		cmocka_unit_test(compare__steps_both),
 		cmocka_unit_test(scenarios__begin_at_their_start),
 		cmocka_unit_test(notes__tell_of_the_file_and_its_steps),
 		cmocka_unit_test(random_walks__keep_state_tree_and_journal_together),
