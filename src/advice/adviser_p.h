@@ -26,6 +26,8 @@
 
 enum { DOMAINS_FOR_MAJORITY = 3 }; /* to survive the failure of one */
 
+#define LONGEST_NEAR_RTT ((duration)20000) /* 20 ms; a longer one means another region */
+
 /* For adviser.allowance. */
 #define QUICK_ALLOWANCE (WORK_SECOND * 4 / 10)
 #define THOROUGH_ALLOWANCE (3 * QUICK_ALLOWANCE)
@@ -62,6 +64,7 @@ struct open_problem {
 	uint32_t nshards;  /* 0: it is about the whole service */
 	bool is_objection; /* it comes from `can` */
 	bool is_by_lag;    /* see is_loss_by_lag() */
+	bool only_lacks_time; /* it is a doubt that a `restore`, `every` or `lag` settles */
 };
 typedef VEC(struct open_problem) open_problems;
 
@@ -80,6 +83,7 @@ struct advice_draft {
 	advice_notes notes;
 	VEC(struct service_how) hows;
 };
+typedef VEC(struct advice_draft) advice_drafts;
 
 /* What a service has to survive by itself, because another one needs it. */
 struct demand {
@@ -115,6 +119,8 @@ struct trial {
 	struct demand demand;   /* `requirement` is NULL if none was checked */
 	bool meets_demand;
 	struct new_failover failover;
+	bool is_stretched;              /* see stretches_service() */
+	bool takes_outside_coordinator; /* see the function of that name */
 	const struct trial *base;  /* adviser.unchanged at the time */
 	struct trial_costs *costs; /* costs.c fills them on demand */
 };
@@ -214,6 +220,7 @@ bool draft_offered_change(const struct model *m, uint32_t service,
                           const struct offered_change *change, uint8_t level,
                           struct advice_draft *ret);
 void advice_draft_release(struct advice_draft *draft);
+void advice_drafts_release(advice_drafts *drafts);
 
 /* ---- trial.c ---- */
 
@@ -438,22 +445,51 @@ const struct trial *find_weaker_setting(struct adviser *adviser, const struct fi
 
 /* ---- fix_rank.c ---- */
 
+/* What a fix asks of another region that doesn't have to take over. */
+enum stretch { STRETCH_NONE, STRETCH_VOTES, STRETCH_WRITES_AFTER_FAILURE, STRETCH_ALL_WRITES };
+
 /* How good a fix is. Less is better, and earlier members decide. */
 struct fix_rank {
 	bool is_refused; /* by `diff` */
-	size_t left;     /* errors of the service that remain, and new doubts */
-	size_t harms;    /* new outages and losses */
-	size_t effort;   /* its position among the candidates */
+	size_t left;     /* errors of the service that remain, and new doubts that no time settles */
+	enum stretch stretch;
+	bool needs_machine;
+	bool lacks_own_coordinator; /* it needs one that the service's region doesn't have yet */
+	size_t harms;               /* new outages and losses */
+	size_t effort;              /* its position among the candidates */
 };
+/* Returns the rank that a draft has if its trial shows nothing against it. */
+struct fix_rank fix_rank_of_draft(struct adviser *adviser, const struct advice_draft *draft,
+                                  size_t effort);
 /* Returns the rank that a trial has if it costs nothing. Costs take much longer to find. */
-struct fix_rank fix_rank_at_best(const struct trial *t, const struct fix_question *q,
-                                 size_t effort);
-void fix_rank_add_costs(struct fix_rank *rank, const struct trial_costs *costs);
+struct fix_rank fix_rank_at_best(struct adviser *adviser, const struct trial *t,
+                                 const struct fix_question *q, size_t effort);
+void fix_rank_add_costs(struct fix_rank *rank, struct adviser *adviser, const struct trial *t,
+                        const struct fix_question *q);
 int fix_rank_compare(struct fix_rank a, struct fix_rank b);
 static inline bool fix_rank_is_clean(struct fix_rank rank)
 {
-	return !rank.is_refused && !rank.left && !rank.harms;
+	return !fix_rank_compare(rank, (struct fix_rank){.effort = rank.effort});
 }
+
+/* ---- other_regions.c ---- */
+
+/* Returns whether another region has to take over without a person, or a rule names regions. */
+bool asks_for_other_region(const struct model *m, const struct fault *fault);
+/*
+ * Returns whether a service has more votes outside its region after a draft, or has got an
+ * automatic failover that can only go there.
+ */
+bool stretches_service(const struct model *before, const struct model *after, uint32_t service,
+                       bool gets_failover);
+/*
+ * Extends a draft, so that the service's standbys in other regions get `role` and no vote. Returns
+ * false if it has none.
+ */
+bool draft_spare_distant_replicas(const struct model *m, uint32_t service, uint8_t role,
+                                  struct advice_draft *draft);
+/* Counts the votes of a coordinator in the region of a service, less those outside it. */
+int count_lead_of_region(const struct model *m, uint32_t coordinator, uint32_t service);
 
 /* ---- stale_keys.c ---- */
 
@@ -469,14 +505,15 @@ void draft_remove_member_lags(struct adviser *adviser, uint32_t service,
 
 /* ---- coordinators.c ---- */
 
-enum coordinator_origin { COORDINATOR_IS_LISTED, COORDINATOR_IS_NEW, COORDINATOR_ORIGINS };
 /*
- * Drafts a trial again with what its new system needs. Returns false if nothing is missing, or
- * there is no such one.
+ * Lists a trial's draft with each coordinator that its new system could have: those of the file,
+ * the nearest first, and a new one. Lists nothing if none is missing.
  */
-bool draft_with_coordinator(struct adviser *adviser, const struct trial *t,
-                            const struct layout_plan *plan, enum coordinator_origin origin,
-                            struct advice_draft *ret);
+void draft_with_coordinators(struct adviser *adviser, const struct trial *t,
+                             const struct layout_plan *plan, advice_drafts *ret);
+/* Returns whether a draft makes a service need a new coordinator, or one of another region. */
+bool takes_outside_coordinator(const struct model *after, uint32_t service,
+                               const struct advice_draft *draft);
 /* Returns whether the file lacks a service of adviser.m, so that no edit can refer to it. */
 bool is_added_by_advice(const struct adviser *adviser, uint32_t service);
 
@@ -555,16 +592,14 @@ bool edits_put_data_in(const edit_list *edits, const bool *is_inside);
 
 /* Returns whether only a person replaces the primary of a service, or nothing does. */
 bool is_promoted_by_hand(const struct model *m, const struct service *sv);
-/* Describes the failover that the first service of a draft gets with it. */
+/* Describes the failover that a service gets with a draft. */
 struct new_failover describe_new_failover(const struct model *before, const struct model *after,
-                                          const struct advice_draft *draft);
+                                          uint32_t service, const struct advice_draft *draft);
 
 /* ---- backups.c ---- */
 
 /* Returns whether the limits of a service could be met by restoring a backup. */
 bool do_objectives_allow_backup(const struct adviser *adviser, const struct fix_question *q);
-/* Returns whether they could, and no move within a region would avoid an outage instead. */
-bool is_backup_better_than_moves(const struct adviser *adviser, const struct fix_question *q);
 /*
  * Returns the least that makes a backup fix a loss, or NULL: a shorter interval, another place, or
  * a new backup. If the service has no `may_lose`, it gets one.

@@ -81,13 +81,6 @@ bool do_objectives_allow_backup(const struct adviser *adviser, const struct fix_
 	return needed_interval(sv, limit) != DURATION_NONE;
 }
 
-bool is_backup_better_than_moves(const struct adviser *adviser, const struct fix_question *q)
-{
-	const bool is_of_region = q->problem->fault->level <= level_of_regions(adviser->m);
-
-	return do_objectives_allow_backup(adviser, q) && (is_of_region || !has_outage(adviser, q));
-}
-
 static void draft_time(struct adviser *adviser, uint32_t service, const char *key, duration time,
                        struct advice_draft *ret)
 {

@@ -1,6 +1,7 @@
 /* coordinators - gives a new system the service that decides its failovers, such as etcd */
 #include "advice/adviser_p.h"
 
+#include "base/text.h"
 #include "model/names.h"
 #include "model/unknowns.h"
 
@@ -195,25 +196,84 @@ static bool draft_new_coordinator(struct adviser *adviser, const struct model *m
 	return true;
 }
 
-bool draft_with_coordinator(struct adviser *adviser, const struct trial *t,
-                            const struct layout_plan *plan, enum coordinator_origin origin,
-                            struct advice_draft *ret)
+/* ---- those of the file ---- */
+
+struct listed_coordinator {
+	uint32_t service;
+	int lead; /* see count_lead_of_region() */
+	const char *name;
+};
+typedef VEC(struct listed_coordinator) listed_coordinators;
+
+/* The names decide among equals, so that the order of the file doesn't. */
+static int by_nearness(const void *first, const void *second)
 {
+	const struct listed_coordinator *a = first, *b = second;
+
+	return order_by(ORDER(b->lead, a->lead), strcmp(a->name, b->name));
+}
+
+/* Lists the nearest services with the system of `guess`, which the loader has taken for it. */
+static void list_coordinators(const struct model *m, uint32_t service, uint32_t guess,
+                              listed_coordinators *ret)
+{
+	enum { MOST_TRIED = 3 };
+
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (v == guess ||
+		    (v != service && !m->services[v].implied && m->services[v].nshards &&
+		     text_is_any_of(m->services[v].sem.system, m->services[guess].sem.system)))
+			vec_push(ret, (struct listed_coordinator){v, count_lead_of_region(m, v, service),
+			                                          str_text(m->strings, m->services[v].name)});
+	vec_sort(ret, by_nearness);
+	ret->len = MIN(ret->len, MOST_TRIED);
+}
+
+/* ---- all choices ---- */
+
+static struct advice_draft *add_copy_of_draft(advice_drafts *all, const struct advice_draft *draft)
+{
+	vec_push(all, (struct advice_draft){0});
+	draft_append(&all->at[all->len - 1], draft);
+	return &all->at[all->len - 1];
+}
+
+void draft_with_coordinators(struct adviser *adviser, const struct trial *t,
+                             const struct layout_plan *plan, advice_drafts *ret)
+{
+	CLEANUP(vec_release) listed_coordinators listed = {0};
+
 	if (!draft_changes_system(&t->draft, plan->service) || adviser->origin->is_imported ||
 	    !engine_of_trial(adviser, t))
-		return false;
+		return;
 	const struct model *m = engine_model(engine_of_trial(adviser, t));
 	const struct suspected_need *need = find_missing_coordinator(m, plan->service);
 
-	if (!need)
+	if (need && need->service != NO_SERVICE)
+		list_coordinators(m, plan->service, need->service, &listed);
+	VEC_EACH(one, &listed)
+		if (!draft_further_need(m, plan->service, one->name, need->mode,
+		                        add_copy_of_draft(ret, &t->draft)))
+			advice_draft_release(&ret->at[--ret->len]);
+	if (need && need->system &&
+	    !draft_new_coordinator(adviser, m, plan, need, add_copy_of_draft(ret, &t->draft)))
+		advice_draft_release(&ret->at[--ret->len]);
+}
+
+bool takes_outside_coordinator(const struct model *after, uint32_t service,
+                               const struct advice_draft *draft)
+{
+	const struct service *sv = &after->services[service];
+	const struct model_change change = change_of_draft(draft);
+	uint32_t last = NO_SERVICE; /* draft_further_need() appends it */
+
+	if (!draft_sets_key(draft, service, "needs"))
 		return false;
-	draft_append(ret, &t->draft);
-	if (origin == COORDINATOR_IS_NEW)
-		return need->system && draft_new_coordinator(adviser, m, plan, need, ret);
-	return need->service != NO_SERVICE &&
-	       draft_further_need(m, plan->service,
-	                          str_text(m->strings, m->services[need->service].name), need->mode,
-	                          ret);
+	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
+		if (!after->services[service_listed_need(sv, i)->service].implied)
+			last = service_listed_need(sv, i)->service;
+	return model_change_count_new_services(&change) ||
+	       (last != NO_SERVICE && count_lead_of_region(after, last, service) <= 0);
 }
 
 bool is_added_by_advice(const struct adviser *adviser, uint32_t service)

@@ -116,6 +116,13 @@ void advice_draft_release(struct advice_draft *draft)
 	free_all(draft->edits.at, draft->settings.at, draft->notes.at, draft->hows.at);
 }
 
+void advice_drafts_release(advice_drafts *drafts)
+{
+	VEC_EACH(draft, drafts)
+		advice_draft_release(draft);
+	vec_free(drafts);
+}
+
 bool draft_is_empty(const struct advice_draft *draft)
 {
 	return !draft->edits.len && !draft->settings.len;

@@ -28,31 +28,74 @@ static bool is_new_harm(const struct regression *r)
 static bool is_left_by_fix(const struct trial *t, const struct open_problem *p,
                            const struct fix_question *q)
 {
-	if (is_own_error(p, q) || is_new_doubt(t, p))
+	if (is_own_error(p, q) || (is_new_doubt(t, p) && !p->only_lacks_time))
 		return true;
 	return p->service == q->service && p->severity == SEVERITY_ERROR &&
 	       !find_problem(t->base, p->key) && draft_sets_key(&t->draft, q->service, "needs");
 }
 
-struct fix_rank fix_rank_at_best(const struct trial *t, const struct fix_question *q, size_t effort)
+/* On domains that don't exist yet, it only matters whether there is any fix. */
+static bool has_preferences(const struct adviser *adviser)
+{
+	return !adviser->has_new_domains;
+}
+
+static bool avoids_stretching(const struct adviser *adviser, const struct fix_question *q)
+{
+	return has_preferences(adviser) && !asks_for_other_region(adviser->m, q->problem->fault);
+}
+
+struct fix_rank fix_rank_of_draft(struct adviser *adviser, const struct advice_draft *draft,
+                                  size_t effort)
 {
 	struct fix_rank rank = {.effort = effort};
 
-	VEC_EACH(p, &t->problems)
-		rank.left += is_left_by_fix(t, p, q);
+	VEC_EACH(edit, &draft->edits)
+		rank.needs_machine |= has_preferences(adviser) && needs_new_machine(adviser, draft, edit);
 	return rank;
 }
 
-void fix_rank_add_costs(struct fix_rank *rank, const struct trial_costs *costs)
+struct fix_rank fix_rank_at_best(struct adviser *adviser, const struct trial *t,
+                                 const struct fix_question *q, size_t effort)
 {
+	struct fix_rank rank = fix_rank_of_draft(adviser, &t->draft, effort);
+
+	VEC_EACH(p, &t->problems)
+		rank.left += is_left_by_fix(t, p, q);
+	if (t->is_stretched && avoids_stretching(adviser, q))
+		rank.stretch = STRETCH_VOTES;
+	rank.lacks_own_coordinator = t->takes_outside_coordinator && has_preferences(adviser);
+	return rank;
+}
+
+static enum stretch stretch_of_cost(const struct regression *r)
+{
+	if (r->kind != REGRESSION_SLOWER || r->after <= LONGEST_NEAR_RTT)
+		return STRETCH_NONE;
+	return r->place == NO_PLACE ? STRETCH_ALL_WRITES : STRETCH_WRITES_AFTER_FAILURE;
+}
+
+void fix_rank_add_costs(struct fix_rank *rank, struct adviser *adviser, const struct trial *t,
+                        const struct fix_question *q)
+{
+	const struct trial_costs *costs = costs_of(adviser, t);
+
 	rank->is_refused = costs->is_refused;
-	VEC_EACH(r, &costs->all)
+	VEC_EACH(r, &costs->all) {
 		rank->harms += is_new_harm(r);
+		if (avoids_stretching(adviser, q))
+			rank->stretch = MAX(rank->stretch, stretch_of_cost(r));
+	}
 }
 
 int fix_rank_compare(struct fix_rank a, struct fix_rank b)
 {
-	const int by_result = order_by(ORDER(a.is_refused, b.is_refused), ORDER(a.left, b.left));
+	int order = ORDER(a.is_refused, b.is_refused);
 
-	return order_by(by_result, order_by(ORDER(a.harms, b.harms), ORDER(a.effort, b.effort)));
+	order = order_by(order, ORDER(a.left, b.left));
+	order = order_by(order, ORDER(a.stretch, b.stretch));
+	order = order_by(order, ORDER(a.needs_machine, b.needs_machine));
+	order = order_by(order, ORDER(a.lacks_own_coordinator, b.lacks_own_coordinator));
+	order = order_by(order, ORDER(a.harms, b.harms));
+	return order_by(order, ORDER(a.effort, b.effort));
 }

@@ -71,19 +71,10 @@ static bool is_done(const struct fix_search *s)
 	return s->best && (fix_rank_is_clean(s->rank) || s->q->problem->severity == SEVERITY_NOTE);
 }
 
-/* Returns whether a draft gives a vote to another region, although no region has to fail. */
-static bool has_distant_vote(const struct fix_search *s, const struct advice_draft *draft)
+/* Returns whether the best fix so far has all that an operator prefers, whatever it leaves. */
+static bool has_preferred_fix(const struct fix_search *s)
 {
-	const struct model *m = s->adviser->m;
-	const unsigned region = level_of_regions(m);
-
-	VEC_EACH(edit, &draft->edits) {
-		const domain_id home = place_of_first_voter(m, edit->shard);
-
-		if (domain_at_level(m, edit->to, region) != domain_at_level(m, home, region))
-			return !s->layout.may_leave_region;
-	}
-	return false;
+	return s->best && !s->rank.stretch && !s->rank.needs_machine;
 }
 
 static bool goes_too_far(const struct fix_search *s, const struct advice_draft *draft)
@@ -139,7 +130,8 @@ static bool rules_out_layouts(const struct fix_search *s, const struct trial *t)
 			return true;
 		lasting += p->is_by_lag && is_own_error(p, s->q);
 	}
-	return s->best && !s->rank.is_refused && s->rank.left <= lasting && (lasting || !s->rank.harms);
+	return has_preferred_fix(s) && !s->rank.is_refused && s->rank.left <= lasting &&
+	       (lasting || !s->rank.harms);
 }
 
 static bool is_ruled_out(const struct fix_search *s, const struct advice_draft *with)
@@ -170,13 +162,13 @@ static bool restate_for_file(struct fix_search *s, struct advice_draft *draft)
 
 static void keep_if_better(struct fix_search *s, const struct trial *t)
 {
-	struct fix_rank rank = fix_rank_at_best(t, s->q, s->tried.len);
+	struct fix_rank rank = fix_rank_at_best(s->adviser, t, s->q, s->tried.len);
 
 	if (s->best && fix_rank_compare(rank, s->rank) >= 0)
 		return;
 	/* nobody commits the steps before a maintenance, or a fix on domains that don't exist */
 	if (!s->q->vacated && !s->adviser->has_new_domains)
-		fix_rank_add_costs(&rank, costs_of(s->adviser, t));
+		fix_rank_add_costs(&rank, s->adviser, t, s->q);
 	if ((s->best && fix_rank_compare(rank, s->rank) >= 0) ||
 	    is_bad_trade(s->adviser, t, s->q->problem))
 		return;
@@ -208,29 +200,32 @@ static bool brings_doubt(const struct trial *t, uint32_t service)
 }
 
 /*
- * Ranks a fix with the coordinator that it needs: one of the file, or else a new one. If each would
- * break a requirement, leaving it out would only hide that behind a doubt.
+ * Ranks a fix with each coordinator that it could have. If each would break a requirement, leaving
+ * it out would only hide that behind a doubt.
  */
 static void keep_whole_fix(struct fix_search *s, const struct trial *t)
 {
-	bool has_coordinator = false, needs_one = false;
+	CLEANUP(advice_drafts_release) advice_drafts drafts = {0};
+	bool has_coordinator = false;
 
-	for (enum coordinator_origin origin = 0; origin < COORDINATOR_ORIGINS && !is_done(s);
-	     origin++) {
-		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	draft_with_coordinators(s->adviser, t, &s->layout, &drafts);
+	VEC_EACH(draft, &drafts) {
+		const struct trial *whole = is_done(s) ? NULL : try_draft(s->adviser, draft, s->q->demand);
 
-		if (!draft_with_coordinator(s->adviser, t, &s->layout, origin, &draft))
-			continue;
-		const struct trial *whole = try_draft(s->adviser, &draft, s->q->demand);
-
-		needs_one = true;
 		if (!whole || !is_fixed_in(s, whole))
 			continue;
 		keep_if_better(s, whole);
 		has_coordinator = true;
 	}
-	if (!has_coordinator && !(needs_one && brings_doubt(t, s->q->service)))
+	if (!has_coordinator && !(drafts.len && brings_doubt(t, s->q->service)))
 		keep_if_better(s, t);
+}
+
+/* Returns whether a draft ranks below the best fix, whatever its trial would show. */
+static bool is_outranked(const struct fix_search *s, const struct advice_draft *draft)
+{
+	return s->best &&
+	       fix_rank_compare(fix_rank_of_draft(s->adviser, draft, s->tried.len + 1), s->rank) >= 0;
 }
 
 /*
@@ -241,7 +236,8 @@ static bool consider(struct fix_search *s, const struct advice_draft *draft)
 {
 	CLEANUP(advice_draft_release) struct advice_draft all = {0};
 
-	if (is_done(s) || goes_too_far(s, draft) || trades_assigned_roles(s->adviser->m, &draft->edits))
+	if (is_done(s) || goes_too_far(s, draft) || is_outranked(s, draft) ||
+	    trades_assigned_roles(s->adviser->m, &draft->edits))
 		return false;
 	draft_append(&all, draft);
 	if (!restate_for_file(s, &all))
@@ -571,7 +567,8 @@ static void consider_more_copies(struct fix_search *s)
 
 	if (!can_rule_help(s) || sem->min_fragments != 1)
 		return;
-	for (uint32_t n = MAX(sem->copies.n + 1, fewest); n <= MOST_COPIES && !s->best; n++) {
+	for (uint32_t n = MAX(sem->copies.n + 1, fewest); n <= MOST_COPIES && !has_preferred_fix(s);
+	     n++) {
 		struct offered_setting factor = {"replication_factor",
 		                                 .value = arena_printf(&s->adviser->arena, "%u", n)};
 		const struct offered_change change = {&factor, 1,
@@ -631,7 +628,7 @@ static bool has_room_for_voter(const struct model *m, const struct service *sv)
 }
 
 /* A product whose members usually vote can also let one vote that the file keeps from it. */
-static void consider_another_voter(struct fix_search *s, bool is_distant)
+static void consider_another_voter(struct fix_search *s)
 {
 	struct offered_change change = {.voters = VOTERS_ONE_MORE,
 	                                .against = 1u << AILMENT_OUTAGE | 1u << AILMENT_LOSS};
@@ -643,18 +640,8 @@ static void consider_another_voter(struct fix_search *s, bool is_distant)
 		if (own->voters && own->voters != VOTERS_ARBITERS && !own->nsettings)
 			change = (struct offered_change){
 				.voters = own->voters, .against = change.against, .how = own->how};
-	if (draft_offer(s, &change, &draft) && has_distant_vote(s, &draft) == is_distant)
+	if (draft_offer(s, &change, &draft))
 		consider(s, &draft);
-}
-
-static void consider_near_voter(struct fix_search *s)
-{
-	consider_another_voter(s, false);
-}
-
-static void consider_distant_voter(struct fix_search *s)
-{
-	consider_another_voter(s, true);
 }
 
 /* A setting that only keeps more writes ends no outage, unless replicas change as well. */
@@ -671,12 +658,7 @@ static void consider_settings(struct fix_search *s, bool weakens)
 
 		if (change->weakens != weakens || sets_system(change) || !can_help_alone(s, change))
 			continue;
-		if (!draft_offer(s, change, &draft))
-			continue;
-		const bool only_adds_vote = change->voters != VOTERS_ARBITERS && !change->nsettings &&
-		                            has_room_for_voter(s->adviser->m, s->sv);
-
-		if (!only_adds_vote || !has_distant_vote(s, &draft)) /* that is tried later */
+		if (draft_offer(s, change, &draft))
 			consider_plan(s, &draft, s->layout);
 	}
 }
@@ -724,7 +706,8 @@ static void consider_pairs_of_settings(struct fix_search *s)
 
 			if (!is_plain_setting(first) || !is_plain_setting(second) || share_a_key(first, second))
 				continue;
-			if (s->best || !draft_offer(s, first, &draft) || !draft_offer(s, second, &draft))
+			if (has_preferred_fix(s) || !draft_offer(s, first, &draft) ||
+			    !draft_offer(s, second, &draft))
 				continue;
 			consider(s, &draft);
 			/* more copies in sync may need one more machine */
@@ -770,6 +753,31 @@ static void consider_combinations(struct fix_search *s)
 			consider_adding(s, &draft, most_added_with(s, change));
 			consider_second_region(s, &draft);
 		}
+	}
+}
+
+/* Tries a change that distant replicas stay out of, alone and with new voters nearby. */
+static void consider_offer_within_region(struct fix_search *s, const struct offered_change *change,
+                                         uint8_t distant_role)
+{
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	const bool has_near_fix = s->best && !s->rank.is_refused && !s->rank.left && !s->rank.stretch;
+
+	if (has_near_fix || change->weakens || !draft_offer(s, change, &draft) ||
+	    !draft_spare_distant_replicas(s->adviser->m, s->q->service, distant_role, &draft))
+		return;
+	consider_plan(s, &draft, s->layout);
+	consider_moves(s, &draft);
+	for (uint32_t adds = 1; adds <= 2 && (sets_system(change) || can_add_replicas(s)); adds++)
+		consider_layout(s, &draft, adds, 0, ROLE_VOTER);
+}
+
+/* A product that chooses its synchronous standby itself only passes over a learner. */
+static void consider_settings_within_region(struct fix_search *s)
+{
+	ARRAY_EACH(change, s->offers->changes, s->layout.may_leave_region ? 0 : s->offers->nchanges) {
+		consider_offer_within_region(s, change, ROLE_STANDBY);
+		consider_offer_within_region(s, change, ROLE_LEARNER);
 	}
 }
 
@@ -858,7 +866,7 @@ enum {
 	IF_NOT_APART = 4, /* only a move ends a broken `apart_from` */
 	IF_DRAINING = 8,
 	IF_NOT_DRAINING = 16,
-	IF_BACKUP_FIRST = 32, /* see is_backup_better_than_moves() */
+	IF_REGION_FAILS = 32,
 };
 
 /* In the order of effort. */
@@ -866,7 +874,7 @@ static const struct candidate_kind {
 	void (*consider)(struct fix_search *s);
 	unsigned conditions;
 } candidate_kinds[] = {
-	{consider_backup, IF_BACKUP_FIRST},
+	{consider_backup, IF_REGION_FAILS}, /* any other fix replicates between regions */
 	{consider_same_machines, IF_PLACES_HELP},
 	{consider_zone_options, 0},
 	{consider_spreading_copies, IF_PLACES_HELP | IF_NOT_APART},
@@ -875,12 +883,12 @@ static const struct candidate_kind {
 	{consider_tiebreaker, IF_DRAINING},
 	{consider_all_moves, IF_PLACES_HELP | IF_MOVABLE},
 	{consider_spreading_further, IF_PLACES_HELP | IF_NOT_APART},
-	{consider_near_voter, IF_NOT_APART},
+	{consider_another_voter, IF_NOT_APART},
 	{consider_safe_settings, IF_NOT_APART},
 	{consider_backup, IF_NOT_APART},
 	{consider_more_replicas, IF_PLACES_HELP | IF_NOT_APART},
-	{consider_distant_voter, IF_NOT_APART},
 	{consider_combinations, IF_NOT_APART | IF_NOT_DRAINING},
+	{consider_settings_within_region, IF_NOT_APART | IF_NOT_DRAINING},
 	{consider_pairs_of_settings, IF_NOT_APART},
 	{consider_more_copies, IF_NOT_APART},
 };
@@ -895,8 +903,8 @@ static unsigned find_conditions(const struct fix_search *s)
 		holding |= IF_MOVABLE;
 	if (!s->layout.apart.level)
 		holding |= IF_NOT_APART;
-	if (is_backup_better_than_moves(s->adviser, s->q))
-		holding |= IF_BACKUP_FIRST;
+	if (s->layout.level <= level_of_regions(s->adviser->m))
+		holding |= IF_REGION_FAILS;
 	return holding;
 }
 

@@ -69,12 +69,8 @@ static bool gets_failover(const struct model *before, const struct model *after,
 }
 
 struct new_failover describe_new_failover(const struct model *before, const struct model *after,
-                                          const struct advice_draft *draft)
+                                          uint32_t service, const struct advice_draft *draft)
 {
-	if (draft_is_empty(draft))
-		return (struct new_failover){0};
-	const uint32_t service = draft->settings.len ? draft->settings.at->service :
-	                                               model_service_of(before, draft->edits.at->shard);
 	const struct service *sv = &after->services[service];
 
 	if (!gets_failover(before, after, service, draft))

@@ -11,8 +11,6 @@
 #include "model/short_branches.h"
 #include "output/words/phrases.h"
 
-#define LONGEST_NEAR_RTT ((duration)20000) /* 20 ms */
-
 /* ---- where replicas can go ---- */
 
 static void survey_machines(struct adviser *adviser)

@@ -133,20 +133,30 @@ static bool are_moves_unwise(struct adviser *adviser, const struct trial *t, uin
 		goes_far |= is_replica && leaves_region(m, move);
 	}
 	VEC_EACH(p, &adviser->unchanged->problems) {
-		const struct fix_question q = {service, .problem = p};
-
 		if (!moves_replica || !is_due_to(p, service))
 			continue;
-		if (is_backup_better_than_moves(adviser, &q) || (t && is_bad_trade(adviser, t, p)) ||
-		    (takes_last_spare(m, moves, p->fault) && !breaks_layout_rule(adviser, service)) ||
-		    (crowds_third_domain(adviser, moves, p->fault->level) &&
-		     !breaks_layout_rule(adviser, service)))
+		const bool is_hasty = takes_last_spare(m, moves, p->fault) ||
+		                      crowds_third_domain(adviser, moves, p->fault->level);
+
+		if ((t && is_bad_trade(adviser, t, p)) ||
+		    (is_hasty && !breaks_layout_rule(adviser, service)) ||
+		    go_to_tiebreaker(adviser, service, moves, p->fault))
 			return true;
-		if (go_to_tiebreaker(adviser, service, moves, p->fault))
-			return true;
-		may_go_far |= may_leave_region(adviser, &q);
+		may_go_far |= asks_for_other_region(m, p->fault);
 	}
+	/* find_fix() ranks those against the fixes that stay in the region */
 	return (goes_far && !may_go_far) || trades_assigned_roles(m, moves);
+}
+
+/* Returns whether `diff` refuses the moves of a trial, and they do a service a new kind of harm. */
+static bool is_refused_for(struct adviser *adviser, const struct trial *t, uint32_t service)
+{
+	const struct trial_costs *costs = costs_of(adviser, t);
+
+	VEC_EACH(r, &costs->all)
+		if (costs->is_refused && r->service == service && r->novelty != NOVELTY_MOVED)
+			return true;
+	return false;
 }
 
 /* The search only knows the listed roles, so its moves may do nothing for another choice. */
@@ -169,8 +179,9 @@ static void drop_unwise_moves(struct adviser *adviser, const struct trial *t, st
 		CLEANUP(vec_release) edit_list moves = {0};
 
 		suggest_list_edits(m, s, v, &moves);
-		is_unwise[v] = moves.len && (are_moves_unwise(adviser, t, v, &moves) ||
-		                             (t && misses_with_other_roles(m, t, v)));
+		is_unwise[v] = moves.len &&
+		               (are_moves_unwise(adviser, t, v, &moves) ||
+		                (t && (misses_with_other_roles(m, t, v) || is_refused_for(adviser, t, v))));
 	}
 	drop_moves_of(m, is_unwise, s);
 }

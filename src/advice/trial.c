@@ -169,6 +169,15 @@ static bool is_about_unlinked_need(const struct model *m, const struct diag *d, 
 	return missing && missing->need.service != NO_SERVICE;
 }
 
+/* Returns whether the hint of a doubt asks for a time that the file leaves to a default. */
+static bool asks_for_time(const struct model *m, const char *hint)
+{
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (unknown_value(u)->is_default_time && u->fix && strstr(hint, u->fix))
+			return true;
+	return false;
+}
+
 static struct open_problem problem_of_finding(struct arena *arena, const struct model *m,
                                               const struct diag *d)
 {
@@ -186,6 +195,7 @@ static struct open_problem problem_of_finding(struct arena *arena, const struct 
 		p.severity = SEVERITY_ERROR;
 	if ((finding_is_doubt(d) || is_about_unlinked_need(m, d, p.service)) && d->hint)
 		p.settling = arena_strdup(arena, d->hint);
+	p.only_lacks_time = p.settling && asks_for_time(m, p.settling);
 	p.shards = arena_copy(arena, d->shards, p.nshards * sizeof(*d->shards));
 	if (d->fault) {
 		struct fault *fault = arena_copy(arena, d->fault, sizeof(*fault));
@@ -415,6 +425,18 @@ struct trial *unchecked_trial(struct adviser *adviser, const struct advice_draft
 	return t;
 }
 
+/* Notes what the first service of a trial has become, while the changed model is at hand. */
+static void describe_new_design(const struct model *before, const struct model *after,
+                                struct trial *t)
+{
+	const struct advice fix = {before, .change = change_of_draft(&t->draft)};
+	const uint32_t service = advice_service(&fix);
+
+	t->failover = describe_new_failover(before, after, service, &t->draft);
+	t->is_stretched = stretches_service(before, after, service, t->failover.exists);
+	t->takes_outside_coordinator = takes_outside_coordinator(after, service, &t->draft);
+}
+
 static struct trial *run_trial(struct adviser *adviser, const struct advice_draft *draft,
                                const struct demand *demand)
 {
@@ -432,7 +454,8 @@ static struct trial *run_trial(struct adviser *adviser, const struct advice_draf
 	if (!changed->is_shared)
 		concerned = find_concerned_services(changed->model, draft);
 	list_problems(adviser, adviser->latest, concerned, t);
-	t->failover = describe_new_failover(adviser->m, changed->model, draft);
+	if (!draft_is_empty(draft))
+		describe_new_design(adviser->m, changed->model, t);
 	t->is_valid &= !breaks_requirement(adviser, t, concerned);
 	return t;
 }

@@ -107,6 +107,7 @@ static struct model_change take_conversion(struct step_builder *b,
                                            const struct offered_change *offer)
 {
 	CLEANUP(vec_release) setting_edits own = {0};
+	CLEANUP(vec_release) edit_list spared = {0};
 	struct setting_edit offered;
 
 	ARRAY_EACH(s, offer->settings, offer->nsettings)
@@ -116,7 +117,12 @@ static struct model_change take_conversion(struct step_builder *b,
 		if (belongs_to_conversion(edit))
 			vec_push(&own, *edit);
 	VEC_KEEP(edit, &b->settings, !belongs_to_conversion(edit) && !is_offered_by(offer, edit));
-	return (struct model_change){.settings = ARENA_COPY(b->arena, &own), .nsettings = own.len};
+	VEC_EACH(role, &b->roles) /* these keep a member out of the new system from the start */
+		if (!role_info[role->role].votes)
+			vec_push(&spared, *role);
+	VEC_KEEP(role, &b->roles, role_info[role->role].votes);
+	return (struct model_change){ARENA_COPY(b->arena, &spared), spared.len,
+	                             ARENA_COPY(b->arena, &own), own.len};
 }
 
 static void add_conversion(struct step_builder *b)

@@ -153,6 +153,17 @@ static bool has_new_settings(const struct member_rewrite *w, uint32_t shard)
 	return false;
 }
 
+/* Returns whether an edit names the role of a member that the shard had before. */
+static bool has_role_edit(const struct member_rewrite *w, uint32_t shard,
+                          const struct listed_member *member)
+{
+	ARRAY_EACH(edit, w->change->edits, w->change->nedits)
+		if (edit->shard == shard && edit->from == edit->to &&
+		    (edit->to == member->place || edit->to == shard_places(w->model, shard)[member->was]))
+			return true;
+	return false;
+}
+
 /* With new settings, a role only has to stay if an edit asks for it. */
 static bool is_role_wanted(const struct member_rewrite *w, uint32_t shard,
                            const struct listed_member *member)
@@ -160,7 +171,8 @@ static bool is_role_wanted(const struct member_rewrite *w, uint32_t shard,
 	if (member->role == ROLES)
 		return false;
 	return !has_new_settings(w, shard) || member_is_new(member) ||
-	       member->role != shard_roles(w->model, shard)[member->was];
+	       member->role != shard_roles(w->model, shard)[member->was] ||
+	       has_role_edit(w, shard, member);
 }
 
 /* Returns whether a shard has these members. Notes the roles that have to be stated. */
@@ -285,14 +297,10 @@ static void state_new_roles(struct member_rewrite *w)
 
 			if (member_is_new(member) && needs_stated_role(w->model, shard_id, member))
 				table_add(&w->stated_roles, hash_pair(shard_id, i), 0);
-			if (member_is_new(member) ||
-			    member->role == shard_roles(w->model, shard_id)[member->was])
-				continue;
-			ARRAY_EACH(edit, w->change->edits, w->change->nedits)
-				if (edit->shard == shard_id && edit->from == edit->to &&
-				    (edit->to == member->place ||
-				     edit->to == shard_places(w->model, shard_id)[member->was]))
-					table_add(&w->stated_roles, hash_pair(shard_id, i), 0);
+			if (!member_is_new(member) &&
+			    member->role != shard_roles(w->model, shard_id)[member->was] &&
+			    has_role_edit(w, shard_id, member))
+				table_add(&w->stated_roles, hash_pair(shard_id, i), 0);
 		}
 }
 

@@ -461,6 +461,21 @@ static void explain_backup_interval(struct instruction_writer *w)
 			CAUTION(w, "run its backup every {text %s}", setting->value);
 }
 
+/* Says what a role without a vote means for a standby that a new setting would include. */
+static void exclude_spared_standbys(struct instruction_writer *w)
+{
+	const struct model_change *change = &w->step->part.change;
+
+	ARRAY_EACH(edit, change->edits, change->nsettings ? change->nedits : 0)
+		if (edit->from == edit->to && !role_info[edit->role].votes)
+			CAUTION(
+				w,
+				edit->role == ROLE_STANDBY ?
+					"keep the standby on {place %u} asynchronous, so that no commit waits for it" :
+					"keep the standby on {place %u} asynchronous, and exclude it from automatic failover",
+				edit->to);
+}
+
 static const char *how_to_swap(const struct instruction_writer *w)
 {
 	const bool is_of_masters = w->sv->sem.failover == FAILOVER_SHARD;
@@ -526,6 +541,7 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 	instruct_for_copies(&w);
 	ARRAY_EACH(how, part->hows, part->nhows)
 		instruct_for_setting(&w, how->text);
+	exclude_spared_standbys(&w);
 	if (!part->nhows)
 		explain_backup_interval(&w);
 	if (step->kind == FIX_CONVERSION)

@@ -16,22 +16,22 @@
          - move sessions from a4 to c2 (zone-a to zone-c)
              why:  'sessions' stops if zone-a fails
              cost: writes take 1.5 ms instead of 1 ms (estimated)
-         - add an arbiter of billing on b4
+         - add a replica of billing on b4
          - set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for
            billing
+         - set 'role: standby' for billing on d1
              why:  'billing' stops if zone-a fails
              cost: commits wait for a standby
-             cost: billing then takes an assumed 80 ms for a write
+             cost: billing then loses up to 1 s of writes if virginia fails
          - add 'az' to the 'survive' of billing
              why:  so that 'faultline check' requires it from now on
 
          Later, by hand, on the real servers
-         - sessions
-         lines 1 to 16 of 23
+         lines 1 to 16 of 25
          ─ start › kill zone-a ────────────────────────────────────────────────────────
          ↑↓ scroll   Enter apply all to the simulation   ? help   Esc back
       exit: 0
-    - {run: "render --keys 'KS<Enter>' --size 80x24", exit: 0, text: [6 edits not saved], not_text: [OUTAGE, DOWN]}
+    - {run: "render --keys 'KS<Enter>' --size 80x24", exit: 0, text: [7 edits not saved], not_text: [OUTAGE, DOWN]}
     - {run: "render --keys 'KS<Enter>S' --size 80x24", exit: 0, text: ["Nothing has to change: all requirements are met"]}
 
 - name: plan-has-each-cost-beside-its-edit

@@ -1,0 +1,101 @@
+# Among the fixes that work, a plan has the one that an operator would choose.
+
+- name: a-distant-standby-stays-asynchronous
+  why: Only a zone has to fail, and zones nearby are free. No vote, commit or failover has to reach the other region.
+  shell: |
+    stays() { # SYSTEM LIMITS ROLE
+      cat >old.yaml <<END
+    faultline: 1
+    levels: [region, zone, host]
+    topology:
+      us: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+      eu: {d: [d1, d2]}
+    services:
+      dcs: {system: etcd, replicas: [a2, b2, c2]}
+      db: {system: $1, replicas: [a1, d1], survive: [zone]$2}
+    END
+      cp old.yaml new.yaml
+      run 0 suggest new.yaml --write
+      says 'add a replica of db on [bc]1'
+      lacks '80 ms[^\n]*(write|estimated.)$'
+      grep -E "db: .*$3" new.yaml
+      run 0 check new.yaml
+      run 0 diff old.yaml new.yaml
+    }
+    stays primary-standby '' '\{at: d1, role: standby\}'
+    stays primary-standby ', rpo: 1m, rto: 5m' 'a1, d1, [bc]1'
+    stays postgres-streaming ', rpo: 0s, rto: 1h' '\{at: d1, role: standby\}'
+    stays mysql-async ', rpo: 0s, rto: 1h' semisync
+    stays oracle '' 'a1, (d1|\{at: d1, role: standby\})'
+
+- name: a-region-that-takes-over-gets-a-vote
+  why: No person and no loss is allowed, so writes have to wait for the other region.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1], north: [n1]}
+    services:
+      kv: {system: etcd, replicas: [e1, e2, e3], survive: [region]}
+  run: suggest FILE
+  exit: 0
+  text: [move kv .* to w1, move kv .* to n1, 80 ms]
+
+- name: a-backup-beats-a-stretched-quorum
+  why: db may be restored by hand within four days, so consul only needs a backup. The plan asks how long a restore takes.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2], archive: [bucket]}
+    services:
+      consul: {system: consul, replicas: [e1, e1, e2, e2, e3], survive: [zone]}
+      db:
+        system: patroni
+        replicas: [e1, e2, e3, {at: bucket, role: backup}]
+        every: 5m
+        needs: [consul]
+        survive: [zone, region]
+        rpo: {zone: 1h, region: 2h}
+        rto: {zone: 2h, region: 96h}
+  run: suggest FILE
+  exit: 0
+  text: [add a backup of consul, time a restore]
+  not_text: [move consul]
+
+- name: a-fix-without-a-new-machine-wins
+  why: Three voters survive as much as four. An unrelated host must not turn that into a purchase.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [zk1, zk2], b: [zk3, web1], c: [zk4]}
+    services:
+      zk: {system: zookeeper, replicas: [zk1, zk2, zk3, zk4], survive: [zone]}
+  steps:
+    - {run: suggest FILE --write, exit: 0, text: [remove the voter of zk on zk2], not_text: [new machine]}
+    - {run: check FILE, exit: 0, text: [passed]}
+
+- name: databases-use-the-coordinator-of-their-region
+  why: The order of the file doesn't matter, and a region without one gets a single new cluster for all its databases.
+  shell: |
+    us='etcd-us: {system: etcd, replicas: [ua1, ub1, uc1]}'
+    eu='etcd-eu: {system: etcd, replicas: [ea1, eb1, ec1]}'
+    plan() {
+      cat >f.yaml <<END
+    faultline: 1
+    levels: [region, zone, node]
+    topology:
+      us: {us-a: [ua1], us-b: [ub1], us-c: [uc1]}
+      eu: {eu-a: [ea1, ea2], eu-b: [eb1, eb2], eu-c: [ec1, ec2]}
+    services:
+      $1
+      $2
+      orders: {system: postgres-streaming, replicas: [ea2, eb2]}
+      billing: {system: postgres-streaming, replicas: [eb2, ec2]}
+      users: {system: postgres-streaming, replicas: [ec2, ea2]}
+    END
+      run 0 suggest f.yaml --survive zone --write
+      test "$(grep -v '^ *#' f.yaml | grep -cF "needs: [$3]")" = 3
+      test "$(grep -v '^ *#' f.yaml | grep -c 'system: etcd')" = 2
+    }
+    plan "$us" "$eu" etcd-eu
+    plan "$eu" "$us" etcd-eu
+    plan "$us" '' etcd
