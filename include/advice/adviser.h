@@ -47,9 +47,10 @@ struct finding_filter {
 };
 
 /*
- * Like analysis_suggest(), but drops moves that break a requirement. If the start state has killed
- * domains, all moves stay, because leaving these matters more. Sets ret->missed to the findings
- * that remain after the moves and `filter`, with advice. `text` is the source of the model.
+ * Finds what a placement misses, after `filter`, and advises on it as `check` does: ret->missed.
+ * ret->shards has the fewest moves among that advice. If the start state has killed domains, these
+ * are the moves off them instead, at any cost, and the rest is about the placement after them.
+ * `text` is the source of the model. edit_plan.h has the fixes that need no decision.
  */
 void advise_moves(struct analysis *a, const struct model_text *text,
                   const struct suggest_question *q, struct finding_filter filter,

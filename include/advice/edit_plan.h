@@ -1,9 +1,9 @@
 /*
  * edit_plan - the fixes that can be applied without a person's decision, as one change
  *
- * `suggest --write`, `suggest --survive` and the explorer's S all show and apply this plan. It
+ * `suggest`, with or without --write and --survive, and the explorer's S all show this plan. It
  * never accepts a risk, states a fact, adds a machine, or has a change that `diff` refuses. A
- * service that needs one of these is left out, with what it lacks.
+ * service that needs one of these is left out, with the reason.
  *
  * A new requirement is added to a copy of the placement, and is then planned for like any other. A
  * service only keeps it if `check` finds it met after the plan, with no new error or warning.
@@ -12,6 +12,7 @@
 #define ADVICE_EDIT_PLAN_H
 
 #include "advice/adviser.h"
+#include "base/table.h"
 
 /* A failure to add to a service's `survive`, as in the file: "az", "2 rack". */
 struct new_requirement {
@@ -29,6 +30,8 @@ struct plan_question {
 	struct suggest_question moves; /* only its `service`, `shard` and `level` count */
 	const struct state *down;      /* no replica goes to what is down in it; or NULL */
 	bool evacuates;                /* replicas also leave what has failed there, at any cost */
+	/* These steps are taken again after the plan, for its `forecasts`; or NULL. */
+	const struct state *simulated;
 	struct finding_filter filter;
 	/* At most one for each service. Those that the service meets already are dropped. */
 	new_requirements requirements;
@@ -57,11 +60,16 @@ static inline bool planned_fix_only_moves(const struct planned_fix *fix)
 struct left_out_service {
 	uint32_t service;
 	const char *failure; /* that of the new requirement, or NULL */
-	const char *lacks;   /* "a new machine for db in az b" */
+	uint32_t cause;      /* the service that `reason` is about: itself, or one that it needs */
+	const char *reason;  /* one sentence that says what is wrong, and then what to do */
 	const char *why;     /* the finding that remains, or NULL */
 	const char *fix;     /* the edits that a person could make, or NULL */
-	const char *refusal; /* if these can't be saved as they are: the reason; otherwise NULL */
+	const char *refusal; /* if these can't be saved as they are: why, as a clause; otherwise NULL */
+	domain_id skipped_host; /* see advice_find_skipped_host(); or ROOT */
 };
+
+/* What the simulated steps do to a service once the plan is applied. */
+enum plan_forecast { FORECAST_UNHARMED, FORECAST_RUNS_WITH_HARM, FORECAST_STOPS };
 
 /* All texts belong to the plan. */
 struct edit_plan {
@@ -69,6 +77,9 @@ struct edit_plan {
 	new_requirements requirements;         /* by service */
 	VEC(struct left_out_service) left_out; /* by service */
 	struct model_change change;            /* the fixes, and the requirements that can be written */
+	edit_list moves;          /* those among them that work without the rest of their fix */
+	struct table unproven;    /* the shards for which fewer moves may be enough */
+	const uint8_t *forecasts; /* [service] enum plan_forecast, or NULL if nothing is simulated */
 	size_t nunplanned; /* new requirements that the text can't take; these are left out */
 	size_t ntrusted;   /* requirements that `check` takes on trust after the plan */
 	/* The work limit has ended the search. `fixes` has those so far, and `change` is empty. */
@@ -78,8 +89,9 @@ struct edit_plan {
 
 /* The caller releases `ret`. */
 void edit_plan_find(const struct plan_question *q, struct edit_plan *ret);
-/* Appends the edits of the fixes that only move replicas. */
-void edit_plan_list_moves(const struct edit_plan *plan, edit_list *ret);
 void edit_plan_release(struct edit_plan *plan);
+
+/* Returns a free host that a fix doesn't use only because of its name, or ROOT. */
+domain_id advice_find_skipped_host(const struct advice *fix);
 
 #endif

@@ -34,6 +34,15 @@ enum { DOMAINS_FOR_MAJORITY = 3 }; /* to survive the failure of one */
 /* For a second plan of `batches`, which has only one stage. */
 #define BATCHES_ALLOWANCE (3 * QUICK_ALLOWANCE)
 
+/* Returns an allowance that also suffices for a large file, whose check has taken so much work. */
+static inline uint64_t allowance_for_file(const struct model *m, uint64_t least, uint64_t check)
+{
+	enum { ALLOWED_CHECKS = 50 };
+
+	return least +
+	       ALLOWED_CHECKS * MAX(check, m->nreplicas * (uint64_t)work_weights[WORK_MODEL_ITEM]);
+}
+
 /* Returns whether the replicas in one domain of a level acknowledge writes alone: LOCAL_QUORUM. */
 static inline bool acknowledges_within(const struct service *sv, uint8_t level)
 {
@@ -96,6 +105,8 @@ struct demand {
 struct trial_costs {
 	regression_list all;
 	const char *lesser; /* from name_lesser_cost(), unless one of `all` is a level's worst */
+	const char **lower_tolerances; /* see name_lower_tolerances(); only if `is_of_plan` */
+	bool is_of_plan;               /* set it before they are computed */
 	bool is_refused;    /* by `diff`, although it relaxes no requirement */
 	bool accepts_risk;  /* `diff` refuses it, because it relaxes a requirement */
 	bool is_known, is_complete;
@@ -109,6 +120,14 @@ struct new_failover {
 	bool keeps_majority[MAX_LEVELS + 1]; /* [level] its first shard does, without any one domain */
 };
 
+/* The coordinator that a service only needs after a draft. */
+struct new_coordinator {
+	bool exists;
+	uint32_t service;
+	enum need_mode mode;
+	bool is_outside; /* the draft adds it, or most of its votes are in other regions */
+};
+
 /* A draft that was applied to a copy of the model, and the result. */
 struct trial {
 	struct advice_draft draft;
@@ -120,7 +139,7 @@ struct trial {
 	bool meets_demand;
 	struct new_failover failover;
 	bool is_stretched;              /* see stretches_service() */
-	bool takes_outside_coordinator; /* see the function of that name */
+	struct new_coordinator coordinator;
 	const struct trial *base;  /* adviser.unchanged at the time */
 	struct trial_costs *costs; /* costs.c fills them on demand */
 };
@@ -183,6 +202,8 @@ bool draft_sets_key(const struct advice_draft *draft, uint32_t service, const ch
 /* The result borrows from the draft. */
 struct model_change change_of_draft(const struct advice_draft *draft);
 void draft_append_change(struct advice_draft *draft, const struct model_change *change);
+/* Returns the service of its first setting, or else of its first edit. */
+uint32_t service_of_draft(const struct model *m, const struct advice_draft *draft);
 bool draft_is_empty(const struct advice_draft *draft);
 /* Returns where a shard is at home. Without a voter, that is its first member's place. */
 domain_id place_of_first_voter(const struct model *m, uint32_t shard);
@@ -413,6 +434,9 @@ void search_moves(struct adviser *adviser, const struct suggest_question *q,
 bool vet_moves(struct adviser *adviser, struct suggestions *s);
 /* `is_dropped` is [nservices]. */
 void drop_moves_of(const struct model *m, const bool *is_dropped, struct suggestions *s);
+/* Drops the moves that none of the findings asks for. */
+void drop_unasked_moves(const struct model *m, const struct diag_list *findings,
+                        struct suggestions *s);
 /* Drops the moves that only fix those of `all` findings that aren't `reported`. */
 void drop_ignored_moves(const struct model *m, const struct diag_list *all,
                         const struct diag_list *reported, struct suggestions *s);
@@ -474,6 +498,8 @@ static inline bool fix_rank_is_clean(struct fix_rank rank)
 
 /* ---- other_regions.c ---- */
 
+/* Returns the region of a shard's first voter, or ROOT if the file has no regions. */
+domain_id home_region_of(const struct model *m, uint32_t shard);
 /* Returns whether another region has to take over without a person, or a rule names regions. */
 bool asks_for_other_region(const struct model *m, const struct fault *fault);
 /*
@@ -511,9 +537,14 @@ void draft_remove_member_lags(struct adviser *adviser, uint32_t service,
  */
 void draft_with_coordinators(struct adviser *adviser, const struct trial *t,
                              const struct layout_plan *plan, advice_drafts *ret);
-/* Returns whether a draft makes a service need a new coordinator, or one of another region. */
-bool takes_outside_coordinator(const struct model *after, uint32_t service,
-                               const struct advice_draft *draft);
+struct new_coordinator describe_new_coordinator(const struct model *after, uint32_t service,
+                                                const struct advice_draft *draft);
+/*
+ * Replaces `needs` in a draft that was made for another service. It gets the coordinator of this
+ * service's region that is `like` the other's. Returns false if there is none.
+ */
+bool draft_own_coordinator(const struct model *m, uint32_t service, struct new_coordinator like,
+                           struct advice_draft *draft);
 /* Returns whether the file lacks a service of adviser.m, so that no edit can refer to it. */
 bool is_added_by_advice(const struct adviser *adviser, uint32_t service);
 
@@ -615,8 +646,14 @@ struct lacking_domains find_lacking_domains(struct adviser *adviser, const struc
 
 /* Returns whether a failure of the level takes the one region in which the product can vote. */
 bool is_bound_to_region(const struct model *m, const struct service *sv, uint8_t level);
-/* Returns what `service` would need against a fault that no edit fixes, in adviser->results. */
-const char *describe_lack(struct adviser *adviser, uint32_t service, const struct fault *fault);
+/* What stands in the way of a fix, for two places. */
+struct lack_words {
+	const char *needed; /* after "would need": "synchronous replication for db" */
+	const char *reason; /* a sentence that says what is wrong, and then what to do */
+};
+/* Describes what `service` would need against a fault that no edit fixes, in adviser->results. */
+struct lack_words describe_lack(struct adviser *adviser, uint32_t service,
+                                const struct fault *fault);
 
 /* ---- costs.c ---- */
 
@@ -627,6 +664,8 @@ const char *describe_lack(struct adviser *adviser, uint32_t service, const struc
  * adviser->results. NULL if there is none.
  */
 const char *name_lesser_cost(struct adviser *adviser, const struct diff *d);
+/* Returns [nservices of adviser.m], in adviser->arena: a lower tolerance of each, or NULL. */
+const char **name_lower_tolerances(struct adviser *adviser, const struct diff *d);
 /* Computes them once. That is cheapest right after the trial. */
 const struct trial_costs *costs_of(struct adviser *adviser, const struct trial *t);
 /*
@@ -635,12 +674,6 @@ const struct trial_costs *costs_of(struct adviser *adviser, const struct trial *
  */
 void note_costs(struct adviser *adviser, const struct trial *t, const struct joint_fixes *all,
                 advice_notes *ret);
-/*
- * The same for the moves of `suggest`, which reports the usual time of a write itself. Leaves out
- * what the whole `plan` doesn't make worse, unless that is NULL.
- */
-void note_costs_of_moves(struct adviser *adviser, const struct advice_draft *moves,
-                         const struct advice_draft *plan, advice_notes *ret);
 
 /* ---- cost_lines.c ---- */
 
@@ -765,6 +798,11 @@ struct advice advice_of_draft(struct adviser *adviser, const struct advice_draft
 /* Appends advice for each of `n` drafts, with its part of what they cost together. */
 void advice_of_plan(struct adviser *adviser, const struct advice_draft *const *drafts, size_t n,
                     advice_list *ret);
+/*
+ * The same for the moves off failed domains, by service. Takes a filled-in adviser, and calls
+ * adviser_begin() and adviser_end() itself.
+ */
+void advice_of_evacuation(struct adviser adviser, const edit_list *moves, advice_list *ret);
 /* Returns the advice to add the lacking domains. */
 struct advice advice_of_lack(struct adviser *adviser, const struct lacking_domains *lacking);
 /* Returns the note of one service for a fix that changes several: "for db, ...". */

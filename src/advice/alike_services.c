@@ -68,19 +68,28 @@ static uint64_t hash_requirements(uint64_t hash, const struct service *sv)
 	return hash_number(hash, sv->may_lose);
 }
 
-/* Hashes each member's role and region, and which members share a domain of the level. */
+/* Returns the first member of a shard that shares a domain of the level with member `i`. */
+static uint32_t find_first_neighbor(const struct model *m, uint32_t shard, uint32_t i,
+                                    unsigned level)
+{
+	const domain_id *places = shard_places(m, shard);
+	uint32_t first = 0;
+
+	while (domain_at_level(m, places[first], level) != domain_at_level(m, places[i], level))
+		first++;
+	return first;
+}
+
+/* Hashes each member's role, and which members share a region or a domain of the level. */
 static uint64_t hash_layout(uint64_t hash, const struct model *m, uint32_t shard, uint8_t level)
 {
 	const domain_id *places = shard_places(m, shard);
 
 	hash = hash_number(hash, shard_size(m, shard));
 	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
-		uint32_t first = 0;
-
-		while (domain_at_level(m, places[first], level) != domain_at_level(m, places[i], level))
-			first++;
-		hash = hash_number(hash_number(hash, first), shard_roles(m, shard)[i]);
-		hash = hash_number(hash, domain_at_level(m, places[i], level_of_regions(m)));
+		hash = hash_number(hash, shard_roles(m, shard)[i]);
+		hash = hash_number(hash, find_first_neighbor(m, shard, i, level));
+		hash = hash_number(hash, find_first_neighbor(m, shard, i, level_of_regions(m)));
 		hash = hash_number(hash, m->domains[places[i]].level);
 	}
 	return hash;
@@ -153,20 +162,16 @@ static uint32_t *count_problems(const struct model *m, const struct trial *t)
 	return n;
 }
 
-/* Hashes the lists that a draft replaces. Its new ones only suit a service with the same. */
+/* Hashes the members that a draft lists anew. Its new list only suits a service with the same. */
 static uint64_t hash_replaced_lists(const struct model *m, uint32_t service,
                                     const struct advice_draft *draft)
 {
 	const struct service *sv = &m->services[service];
 	const uint32_t *first = &m->first_replica[sv->first_shard];
-	uint64_t hash = 0;
 
-	if (draft_sets_key(draft, service, "replicas"))
-		hash = hash_bytes(m->replicas + *first, (first[sv->nshards] - *first) * sizeof(domain_id));
-	if (draft_sets_key(draft, service, "needs"))
-		for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
-			hash = hash_number(hash, service_listed_need(sv, i)->service);
-	return hash;
+	if (!draft_sets_key(draft, service, "replicas"))
+		return 0;
+	return hash_bytes(m->replicas + *first, (first[sv->nshards] - *first) * sizeof(domain_id));
 }
 
 bool fix_pattern_begin(struct fix_pattern *ret, struct adviser *adviser,
@@ -186,6 +191,9 @@ bool fix_pattern_begin(struct fix_pattern *ret, struct adviser *adviser,
 	ret->lists = hash_replaced_lists(m, q->service, &fix->draft);
 	VEC_EACH(edit, &fix->draft.edits)
 		ret->nnew_machines += needs_new_machine(adviser, &fix->draft, edit);
+	ret->coordinator = fix->coordinator;
+	if (fix->is_stretched || fix->coordinator.is_outside) /* other regions may have a better fix */
+		ret->region = home_region_of(m, sv->first_shard);
 	return true;
 }
 
@@ -200,6 +208,7 @@ void fix_pattern_release(struct fix_pattern *pattern)
 static bool draft_from_pattern(struct adviser *adviser, const struct fix_pattern *pattern,
                                const struct open_problem *problem, struct advice_draft *ret)
 {
+	const struct model *m = adviser->m;
 	const uint32_t service = problem->service;
 	uint32_t nnew_machines = 0;
 
@@ -209,7 +218,11 @@ static bool draft_from_pattern(struct adviser *adviser, const struct fix_pattern
 		setting->service = service;
 	VEC_EACH(how, &ret->hows)
 		how->service = service;
-	if (hash_replaced_lists(adviser->m, service, ret) != pattern->lists)
+	if (hash_replaced_lists(m, service, ret) != pattern->lists ||
+	    !domain_contains(m, pattern->region, home_region_of(m, m->services[service].first_shard)))
+		return false;
+	if (pattern->coordinator.exists &&
+	    !draft_own_coordinator(m, service, pattern->coordinator, ret))
 		return false;
 	if (!pattern->draft.edits.len)
 		return true;

@@ -5,7 +5,6 @@
 
 #include "model/offers.h"
 #include "model/recovery_limits.h"
-#include "output/words/phrases.h"
 
 #define SHORTEST_INTERVAL ((duration)3600 * 1000000) /* nobody takes whole backups more often */
 #define USUAL_INTERVAL (24 * SHORTEST_INTERVAL)
@@ -119,9 +118,7 @@ static bool draft_times(struct adviser *adviser, const struct fix_question *q,
 	draft_time(adviser, q->problem->service, asking->survive->by_hand_within ? "rpo" : "may_lose",
 	           interval, ret);
 	add_advice_note(&ret->notes, NOTE_IF,
-	                TEXT(&adviser->arena, sb_add_phrase, adviser->m,
-	                     "{service %u} can afford to lose the writes since its last backup",
-	                     q->problem->service));
+	                "you can afford to lose the writes since the last backup");
 	return true;
 }
 

@@ -260,20 +260,37 @@ void draft_with_coordinators(struct adviser *adviser, const struct trial *t,
 		advice_draft_release(&ret->at[--ret->len]);
 }
 
-bool takes_outside_coordinator(const struct model *after, uint32_t service,
-                               const struct advice_draft *draft)
+struct new_coordinator describe_new_coordinator(const struct model *after, uint32_t service,
+                                                const struct advice_draft *draft)
 {
 	const struct service *sv = &after->services[service];
 	const struct model_change change = change_of_draft(draft);
-	uint32_t last = NO_SERVICE; /* draft_further_need() appends it */
+	const struct need *last = NULL; /* draft_further_need() appends it */
 
 	if (!draft_sets_key(draft, service, "needs"))
-		return false;
+		return (struct new_coordinator){0};
 	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
 		if (!after->services[service_listed_need(sv, i)->service].implied)
-			last = service_listed_need(sv, i)->service;
-	return model_change_count_new_services(&change) ||
-	       (last != NO_SERVICE && count_lead_of_region(after, last, service) <= 0);
+			last = service_listed_need(sv, i);
+	if (!last)
+		return (struct new_coordinator){0};
+	return (struct new_coordinator){true, last->service, last->mode,
+	                                model_change_count_new_services(&change) ||
+	                                    count_lead_of_region(after, last->service, service) <= 0};
+}
+
+bool draft_own_coordinator(const struct model *m, uint32_t service, struct new_coordinator like,
+                           struct advice_draft *draft)
+{
+	CLEANUP(vec_release) listed_coordinators listed = {0};
+
+	list_coordinators(m, service, like.service, &listed);
+	VEC_EACH(one, &listed)
+		if (one->service == like.service && one->lead == listed.at->lead)
+			*listed.at = *one; /* a trial has shown that it works */
+	VEC_KEEP(setting, &draft->settings, strcmp(setting->key, "needs") != 0);
+	return (listed.at->lead > 0 || like.is_outside) &&
+	       draft_further_need(m, service, listed.at->name, like.mode, draft);
 }
 
 bool is_added_by_advice(const struct adviser *adviser, uint32_t service)

@@ -35,9 +35,6 @@ static void add_harm_of_regression(struct strbuf *sb, const struct model *m,
 		sb_add_phrase(sb, m, "loses up to {time %jd} of writes", (intmax_t)r->after);
 	else if (r->kind == REGRESSION_RISKS_WRITES)
 		sb_add_phrase(sb, m, "may lose up to {time %jd} of writes", (intmax_t)r->after);
-	else if (r->kind == REGRESSION_SLOWER)
-		sb_add_phrase(sb, m, "takes %s{time %jd} for a write",
-		              model_sets_rtt(m) ? "" : "an assumed ", (intmax_t)r->after);
 	else
 		sb_add_phrase(sb, m, "pauses {time %jd}", (intmax_t)r->after);
 }
@@ -59,10 +56,30 @@ static void add_choice_of_places(struct strbuf *sb, const struct model *m,
 		sb_addf(sb, " or one of %zu more", n - shown);
 }
 
+static void add_slower_writes(struct strbuf *sb, const struct model *m,
+                              const struct regression *all, size_t n)
+{
+	sb_add_phrase(sb, m, "writes to {service %u} then take {time %jd}", all->service,
+	              (intmax_t)all->after);
+	if (all->place == NO_PLACE && all->before)
+		sb_add_phrase(sb, m, " instead of {time %jd}", (intmax_t)all->before);
+	if (all->place != NO_PLACE) {
+		sb_add(sb, " if ");
+		add_choice_of_places(sb, m, all, n);
+		sb_add(sb, " fails");
+	}
+	if (!model_sets_rtt(m))
+		sb_add(sb, " (estimated)");
+}
+
 /* Adds `n` regressions that only differ in their places. */
 static void add_cost(struct strbuf *sb, const struct model *m, const struct regression *all,
                      size_t n)
 {
+	if (all->kind == REGRESSION_SLOWER) {
+		add_slower_writes(sb, m, all, n);
+		return;
+	}
 	sb_add_phrase(sb, m, "{service %u} then ", all->service);
 	if (all->kind == REGRESSION_TOLERANCE) {
 		sb_add_phrase(sb, m, "survives only %u of its {kinds %u} failing, instead of %u",
@@ -282,6 +299,24 @@ static void add_weak_spot(struct strbuf *sb, const struct model *m, const struct
 	else
 		sb_add_phrase(sb, m, "{service %u} then takes {time %jd} to recover if {place %u} fails",
 		              c->service, c->at[DIFF_NEW].wait, c->place);
+}
+
+const char **name_lower_tolerances(struct adviser *adviser, const struct diff *d)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	const char **texts = arena_alloc(&adviser->arena,
+	                                 (adviser->m->nservices + 1ul) * sizeof(*texts));
+
+	VEC_EACH(c, &d->tolerances) {
+		const uint32_t v = service_owner(m, c->service);
+
+		if (v < adviser->m->nservices && !texts[v]) {
+			const char *text = TEXT(adviser->results, add_lower_tolerance, m, "{service %u}", v, c);
+
+			texts[v] = *text ? text : NULL;
+		}
+	}
+	return texts;
 }
 
 const char *name_lesser_cost(struct adviser *adviser, const struct diff *d)

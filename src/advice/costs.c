@@ -145,6 +145,8 @@ static void compute_costs(struct adviser *adviser, const struct trial *t, struct
 	struct diff *d = diff_of_services(files, concerned);
 
 	regressions_list(d, &change, &ret->all);
+	if (ret->is_of_plan && !adviser_ran_out(adviser))
+		ret->lower_tolerances = name_lower_tolerances(adviser, d);
 	if (t->is_valid && !adviser_ran_out(adviser))
 		judge_trial(adviser, t, d, concerned);
 	ret->is_complete = !adviser_ran_out(adviser);
@@ -355,23 +357,4 @@ void note_costs(struct adviser *adviser, const struct trial *t, const struct joi
 		add_advice_note(ret, NOTE_COST, COST_OF_REFUSAL);
 	if (!own->is_complete)
 		add_advice_note(ret, NOTE_COST, UNKNOWN_COST);
-}
-
-void note_costs_of_moves(struct adviser *adviser, const struct advice_draft *moves,
-                         const struct advice_draft *plan, advice_notes *ret)
-{
-	struct trial *t = unchecked_trial(adviser, moves);
-	const struct joint_fixes all = {.together = plan ? unchecked_trial(adviser, plan) : NULL};
-
-	costs_of(adviser, t);
-	VEC_KEEP(r, &t->costs->all, r->kind != REGRESSION_SLOWER || r->place != NO_PLACE);
-	if (plan && costs_of(adviser, all.together)->is_complete) {
-		const struct trial_costs *in_the_end = costs_of(adviser, all.together);
-
-		VEC_KEEP(r, &t->costs->all, !is_undone_by_others(adviser, &all, r));
-		t->costs->is_refused &= in_the_end->is_refused;
-		if (!in_the_end->lesser)
-			t->costs->lesser = NULL;
-	}
-	note_costs(adviser, t, NULL, ret);
 }

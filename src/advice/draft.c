@@ -155,9 +155,14 @@ bool change_keeps_replication(const struct model_change *change)
 	return places_backup || !change->nsettings;
 }
 
+uint32_t service_of_draft(const struct model *m, const struct advice_draft *draft)
+{
+	return advice_service(&(struct advice){m, .change = change_of_draft(draft)});
+}
+
 bool draft_has_several_services(const struct model *m, const struct advice_draft *draft)
 {
-	const uint32_t first = advice_service(&(struct advice){m, .change = change_of_draft(draft)});
+	const uint32_t first = service_of_draft(m, draft);
 
 	VEC_EACH(edit, &draft->edits)
 		if (model_service_of(m, edit->shard) != first)

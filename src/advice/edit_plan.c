@@ -6,11 +6,13 @@
  */
 #include "advice/edit_plan_p.h"
 
+#include "advice/urgency.h"
+#include "analysis/survive/uncovered.h"
+#include "analysis/whatif/lookahead.h"
 #include "check/missed_requirements.h"
+#include "output/words/advice_words.h"
 
-/* A search may take this much, and as much as so many checks of the file. */
-#define PLAN_ALLOWANCE (8 * THOROUGH_ALLOWANCE)
-enum { ALLOWED_CHECKS = 50 };
+#define PLAN_ALLOWANCE (8 * THOROUGH_ALLOWANCE) /* in a small file */
 
 /* The adviser's stages only have a copy of the deadline, so this reads the clock. */
 static bool has_to_stop(const struct plan_job *job)
@@ -63,7 +65,7 @@ static void check_before(struct plan_job *job)
 		checked_edit_release(&job->before);
 		checked_edit_begin(&job->before, q->model, &no_text, &change, q->work_limit);
 	}
-	job->allowance = PLAN_ALLOWANCE + ALLOWED_CHECKS * (work_done.total - work);
+	job->allowance = allowance_for_file(q->model, PLAN_ALLOWANCE, work_done.total - work);
 	diag_append(&job->reported, &job->before.findings, 0);
 	DIAG_REMOVE(d, &job->reported, d->severity == SEVERITY_NOTE);
 	DIAG_EACH(d, &job->reported)
@@ -128,6 +130,9 @@ static void find_first_moves(struct plan_job *job, edit_list *ret)
 	planning_find_moves(&job->planning, q, &found);
 	drop_ignored_moves(job->before.model, &job->before.findings, &job->reported, &found);
 	suggest_list_edits(job->adviser.m, &found, NO_SERVICE, ret);
+	VEC_EACH(shard, &found.shards)
+		if (!shard->fewest)
+			table_find_or_add(&job->ret->unproven, shard->shard, 0);
 	if (q.shard && found.shards.len && !found.shards.at->why_incomplete)
 		VEC_EACH(goal, &job->planning.goals) /* they only remain for the other shards */
 			(*goal)->is_withheld = true;
@@ -158,6 +163,49 @@ static void join_steps_by_service(struct plan_job *job)
 		vec_push(&job->changed, step->service);
 	}
 	VEC_KEEP(v, &job->changed, !draft_is_empty(&job->services[*v].fix));
+}
+
+/* Returns [nservices], to be freed: the gravest finding that each service has or causes. */
+static const struct open_problem **find_reasons(const struct plan_job *job)
+{
+	const struct open_problem **all = xcalloc(job->adviser.m->nservices + 1ul, sizeof(*all));
+
+	for (int of_effects = 0; of_effects < 2; of_effects++)
+		VEC_EACH(goal, &job->planning.goals) {
+			const struct open_problem *p = (*goal)->problem;
+
+			if (!p || !(*goal)->is_wanted || !(*goal)->is_cured ||
+			    (p->fault->ncauses > 0) != of_effects)
+				continue;
+			if (!all[p->service] || (!of_effects && p->fault->ailment == AILMENT_OUTAGE))
+				all[p->service] = p;
+			ARRAY_EACH(cause, p->fault->causes, p->fault->ncauses)
+				if (!all[service_owner(job->adviser.m, cause->service)])
+					all[service_owner(job->adviser.m, cause->service)] = p;
+		}
+	return all;
+}
+
+/* Puts the services first whose fixes end an outage. */
+static void order_by_urgency(struct plan_job *job)
+{
+	struct ranked_service {
+		struct ranked_change ranked;
+		uint32_t service;
+	};
+	CLEANUP(free_pointer) const struct open_problem **reasons = find_reasons(job);
+	CLEANUP(vec_release) VEC(struct ranked_service) all = {0};
+
+	VEC_EACH(v, &job->changed) {
+		const bool is_urgent = reasons[*v] && reasons[*v]->fault->ailment == AILMENT_OUTAGE;
+		const struct ranked_change ranked = {is_urgent ? TASK_ENDS_OUTAGE : TASK_HELPS,
+		                                     change_of_draft(&job->services[*v].fix)};
+
+		vec_push(&all, (struct ranked_service){ranked, *v});
+	}
+	sort_by_urgency(job->adviser.m, all.at, all.len, sizeof(*all.at));
+	for (size_t i = 0; i < all.len; i++)
+		job->changed.at[i] = all.at[i].service;
 }
 
 static void end_search(struct plan_job *job)
@@ -199,44 +247,23 @@ static void search(struct plan_job *job)
 		plan_add_steps(&job->steps, job->adviser.m, &(struct advice_draft){.edits = moves},
 		               NO_PROBLEM);
 	join_steps_by_service(job);
+	order_by_urgency(job);
 }
 
 /* ---- the result ---- */
 
-/* Returns [nservices], to be freed: the gravest finding that each service has or causes. */
-static const struct open_problem **find_reasons(const struct plan_job *job)
-{
-	const struct open_problem **all = xcalloc(job->adviser.m->nservices + 1ul, sizeof(*all));
-
-	for (int of_effects = 0; of_effects < 2; of_effects++)
-		VEC_EACH(goal, &job->planning.goals) {
-			const struct open_problem *p = (*goal)->problem;
-
-			if (!p || !(*goal)->is_wanted || !(*goal)->is_cured ||
-			    (p->fault->ncauses > 0) != of_effects)
-				continue;
-			if (!of_effects && (!all[p->service] || p->fault->ailment == AILMENT_OUTAGE))
-				all[p->service] = p;
-			ARRAY_EACH(cause, p->fault->causes, p->fault->ncauses)
-				if (!all[service_owner(job->adviser.m, cause->service)])
-					all[service_owner(job->adviser.m, cause->service)] = p;
-		}
-	return all;
-}
-
-/* Lists the evacuation of each service, with its other fixes if it has any. */
 static void list_evacuation(struct plan_job *job)
 {
-	const struct model *m = job->q->model;
+	const struct plan_question *q = job->q;
 	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+	CLEANUP(vec_release) advice_list parts = {0};
 
 	ARRAY_EACH(own, job->services, job->nservices)
 		draft_append(&all, &own->evacuation);
-	struct advice moves = advice_of_moves(&job->ret->arena, m, &all.edits);
-
-	moves.is_down = adviser_find_failed(&job->adviser);
-	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(&job->ret->arena, &moves);
-
+	advice_of_evacuation(
+		(struct adviser){q->model, q->text, .down = q->down, .allowance = job->allowance,
+	                     .work_limit = q->work_limit, .results = &job->ret->arena},
+		&all.edits, &parts);
 	VEC_EACH(part, &parts)
 		vec_push(&job->ret->fixes, (struct planned_fix){*part, .why = NULL});
 }
@@ -258,33 +285,93 @@ static void list_fixes(struct plan_job *job)
 		const struct open_problem *reason = reasons[job->changed.at[i]];
 
 		fixes.at[i].model = job->q->model;
-		vec_push(&ret->fixes,
-		         (struct planned_fix){
-					 fixes.at[i], .why = reason ? arena_strdup(&ret->arena, reason->text) : NULL});
+		const char *why = reason ? name_service_in(&ret->arena, job->adviser.m,
+		                                           reason->fault->service, reason->text) :
+		                           NULL;
+
+		vec_push(&ret->fixes, (struct planned_fix){fixes.at[i], .why = why});
 	}
 }
 
-void edit_plan_list_moves(const struct edit_plan *plan, edit_list *ret)
+/* Appends the first moves, and with `with_later` also the later fixes that only move replicas. */
+static void list_some_moves(const struct plan_job *job, bool with_later, edit_list *ret)
 {
-	VEC_EACH(fix, &plan->fixes)
-		if (planned_fix_only_moves(fix))
-			ARRAY_EACH(move, fix->advice.change.edits, fix->advice.change.nedits)
-				vec_push(ret, *move);
+	CLEANUP(free_pointer) bool *is_listed = xcalloc(job->nservices + 1ul, sizeof(*is_listed));
+
+	ARRAY_EACH(fix, job->ret->fixes.at, with_later ? job->ret->fixes.len : 0) {
+		const uint32_t v = advice_service(&fix->advice);
+
+		is_listed[v] = planned_fix_only_moves(fix);
+		ARRAY_EACH(move, fix->advice.change.edits, is_listed[v] ? fix->advice.change.nedits : 0)
+			vec_push(ret, *move);
+	}
+	VEC_EACH(step, &job->steps.steps)
+		if (step_has_first_moves(step) && !is_listed[step->service])
+			vec_append_all(ret, &step->draft.edits);
+}
+
+/* Sets `moves`. One that relies on another kind of edit would do harm without that. */
+static void list_moves(struct plan_job *job)
+{
+	edit_list *moves = &job->ret->moves;
+	bool are_all_moves = true;
+
+	VEC_EACH(fix, &job->ret->fixes)
+		are_all_moves &= planned_fix_only_moves(fix);
+	for (int with_later = 1; with_later >= 0; with_later--) {
+		list_some_moves(job, with_later, moves);
+		if (are_all_moves || !moves->len || job->q->evacuates || job->ret->is_incomplete ||
+		    try_draft(&job->adviser, &(struct advice_draft){.edits = *moves}, NULL))
+			return;
+		vec_clear(moves);
+	}
 }
 
 static void find_latencies(struct plan_job *job)
 {
-	CLEANUP(vec_release) edit_list moves = {0};
+	const struct edit_plan *plan = job->ret;
 	CLEANUP(suggestions_release) struct suggestions found = {0};
 
-	edit_plan_list_moves(job->ret, &moves);
-	if (!moves.len || job->q->evacuates || job->ret->is_incomplete)
+	if (!plan->moves.len || job->q->evacuates || plan->is_incomplete)
 		return;
-	suggest_put_moves_first(analysis_engine(job->before.analysis), &moves, &found);
+	suggest_put_moves_first(analysis_engine(job->before.analysis), &plan->moves, &plan->unproven,
+	                        &found);
 	VEC_EACH(fix, &job->ret->fixes)
 		VEC_EACH(change, &found.latencies)
-			if (change->service == advice_service(&fix->advice))
+			if (change->service == advice_service(&fix->advice) && planned_fix_only_moves(fix))
 				fix->latency = *change;
+}
+
+static bool has_stopped_shard(const struct state *s, const struct service *sv)
+{
+	for (uint32_t i = 0; i < sv->nshards; i++)
+		if (!outcome_is_running(state_outcome(s, sv->first_shard + i)))
+			return true;
+	return false;
+}
+
+/* Takes the simulated steps again in the placement that the plan leads to. */
+static void find_forecasts(struct plan_job *job)
+{
+	const struct plan_question *q = job->q;
+	const struct checked_edit *planned = job->after.model ? &job->after : &job->before;
+	CLEANUP(vec_release) uncovered_harms harms = {0};
+
+	if (!q->simulated || job->ret->is_incomplete)
+		return;
+	struct state *now = state_replayed(q->simulated, analysis_engine(planned->analysis));
+	struct state *real = state_after_first_steps(now, q->down ? state_position(q->down) : 0);
+	uint8_t *forecasts = arena_alloc(&job->ret->arena, planned->model->nservices + 1ul);
+
+	find_uncovered_harms(real, now, &job->ret->arena, &harms);
+	VEC_EACH(harm, &harms)
+		forecasts[harm->service] =
+			has_stopped_shard(now, &engine_model(state_engine(now))->services[harm->service]) ?
+				FORECAST_STOPS :
+				FORECAST_RUNS_WITH_HARM;
+	job->ret->forecasts = forecasts;
+	state_free(real);
+	state_free(now);
 }
 
 static void list_results(struct plan_job *job)
@@ -296,7 +383,7 @@ static void list_results(struct plan_job *job)
 		draft_append(&whole, &own->evacuation);
 		if (own->state == TO_BE_MET && !ret->is_incomplete)
 			vec_push(&ret->requirements, own->requirement);
-		if (own->left_out.lacks)
+		if (own->left_out.reason)
 			vec_push(&ret->left_out, own->left_out);
 	}
 	draft_whole_plan(job, NULL, &whole);
@@ -335,14 +422,17 @@ void edit_plan_find(const struct plan_question *q, struct edit_plan *ret)
 	list_evacuation(&job);
 	list_fixes(&job);
 	ret->is_incomplete = has_to_stop(&job);
+	list_moves(&job);
 	find_latencies(&job);
+	find_forecasts(&job);
 	list_results(&job);
 	end_job(&job);
 }
 
 void edit_plan_release(struct edit_plan *plan)
 {
-	free_all(plan->fixes.at, plan->requirements.at, plan->left_out.at);
+	free_all(plan->fixes.at, plan->requirements.at, plan->left_out.at, plan->moves.at);
+	table_release(&plan->unproven);
 	arena_release(&plan->arena);
 	*plan = (struct edit_plan){0};
 }

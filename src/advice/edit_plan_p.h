@@ -47,11 +47,11 @@ struct service_plan {
 	enum requirement_state state;
 	struct advice_draft evacuation;
 	struct advice_draft fix; /* all steps of the last search */
-	/* a fix that only a person can decide on; its `lacks` is NULL if there is none */
+	/* a fix that only a person can decide on; its `reason` is NULL if there is none */
 	struct left_out_service withheld;
 	bool lacks_machine; /* that is why */
 	bool is_frozen;     /* the review has refused its fix, so later searches withhold each one */
-	struct left_out_service left_out; /* its `lacks` is NULL unless it is */
+	struct left_out_service left_out; /* its `reason` is NULL unless it is */
 };
 
 struct plan_job {
@@ -90,7 +90,7 @@ static inline bool is_new_finding(const struct plan_job *job, uint64_t key)
 	return table_first(&job->known, key) == TABLE_END;
 }
 
-/* Returns NULL if a set of services, [nservices], is fine, or else the reason. */
+/* Returns NULL if a set of services, [nservices], is fine, or else the reason as a clause. */
 typedef const char *subset_test(struct plan_job *job, const bool *is_chosen);
 /*
  * Chooses as many of `n` services as pass a test together, by bisection, and prefers earlier ones.
@@ -120,7 +120,8 @@ const char *name_inheritors(struct plan_job *job, const inherited_settings *all,
 
 /* For planning.withholds, with the job. */
 bool withhold_fix(void *job, uint32_t service, const struct advice_draft *draft);
-/* Describes a service whose own fix has been refused for this reason. */
+#define REFUSED_BY_DIFF "'faultline diff' would refuse its fix"
+/* Describes a service whose own fix or requirement has been refused for this reason. */
 struct left_out_service describe_refusal(struct plan_job *job, uint32_t service, const char *why);
 /* Returns the service of the file that a finding is about, or NO_SERVICE. */
 uint32_t owner_of_finding(const struct model *m, const struct diag *d);

@@ -64,7 +64,7 @@ struct fix_rank fix_rank_at_best(struct adviser *adviser, const struct trial *t,
 		rank.left += is_left_by_fix(t, p, q);
 	if (t->is_stretched && avoids_stretching(adviser, q))
 		rank.stretch = STRETCH_VOTES;
-	rank.lacks_own_coordinator = t->takes_outside_coordinator && has_preferences(adviser);
+	rank.lacks_own_coordinator = t->coordinator.is_outside && has_preferences(adviser);
 	return rank;
 }
 

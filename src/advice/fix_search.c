@@ -216,6 +216,9 @@ static void keep_whole_fix(struct fix_search *s, const struct trial *t)
 			continue;
 		keep_if_better(s, whole);
 		has_coordinator = true;
+		if (s->best == whole && !s->rank.is_refused && !s->rank.left &&
+		    !s->rank.lacks_own_coordinator)
+			break; /* the others are farther away */
 	}
 	if (!has_coordinator && !(drafts.len && brings_doubt(t, s->q->service)))
 		keep_if_better(s, t);

@@ -122,14 +122,15 @@ static void add_last_resort(struct check_advice *c, const struct goal *goal, con
 static void add_lack_of_goal(struct check_advice *c, const struct goal *goal, advice_list *ret)
 {
 	const struct fault *fault = goal->problem->fault;
-	const struct lacking_domains other = {.service = goal->lacking.service, .other = goal->lacks};
+	const struct lacking_domains other = {.service = goal->lacking.service,
+	                                      .other = goal->lack.needed};
 	const bool is_bounded_loss = fault->ailment == AILMENT_LOSS && fault->time != DURATION_NONE;
 
 	if (fault->is_too_slow_by_hand)
 		return; /* it lacks time, not domains */
 	if (goal->lacking.count)
 		vec_push(ret, advice_of_lack(c->adviser, &goal->lacking));
-	else if (goal->lacks && !goal->fix && !is_bounded_loss)
+	else if (goal->lack.needed && !goal->fix && !is_bounded_loss)
 		vec_push(ret, advice_of_lack(c->adviser, &other));
 }
 
@@ -252,7 +253,7 @@ static struct advised_problem advise_problem(struct check_advice *c, const struc
 			ARENA_COPY(adviser->results, &all), all.len,
 			.ran_out = !goal->fix && (goal->ran_out || (!all.len && adviser_ran_out(adviser)))};
 		if (!all.len || (goal->fix && !goal->problem->fault->limit))
-			set.lacks = goal->lacks;
+			set.lacks = goal->lack.needed;
 		set.lacks_service = goal->lacking.service;
 	}
 	if (all.len)

@@ -50,102 +50,160 @@ bool is_bound_to_region(const struct model *m, const struct service *sv, uint8_t
 	return sv->regional || sv->default_roles.outside || offers_of(sv)->is_in_one_region;
 }
 
-static void add_lack_of_room(struct strbuf *sb, const struct model *m, uint32_t service,
-                             const struct fault *fault)
+/* Fills the templates for `needed` and `reason`, which take the same arguments. */
+#define LACK(adviser, needed, reason, ...) \
+	((struct lack_words){ \
+		TEXT((adviser)->results, sb_add_phrase, (adviser)->m, needed, __VA_ARGS__), \
+		TEXT((adviser)->results, sb_add_phrase, (adviser)->m, reason, __VA_ARGS__)})
+
+static struct lack_words describe_lack_of_room(struct adviser *a, uint32_t service,
+                                               const struct fault *fault)
 {
+	const struct service *sv = &a->m->services[service];
+
 	if (fault_is_apart(fault))
-		sb_add_phrase(sb, m, "{kinds %u} for {service %u} that {service %u} doesn't use",
-		              fault->apart.level, service, fault->apart.other);
-	else if (fault->level == LEVEL_SHARED &&
-	         site_has_power_plan(m, *shard_places(m, m->services[service].first_shard)))
-		sb_add_phrase(
-			sb, m,
+		return LACK(a, "{kinds %u} for {service %u} that {service %u} doesn't use",
+		            "all {kinds %u} that {service %u} can use also have {service %u}; add others",
+		            fault->apart.level, service, fault->apart.other);
+	if (fault->level == LEVEL_SHARED &&
+	    site_has_power_plan(a->m, *shard_places(a->m, sv->first_shard)))
+		return LACK(
+			a,
 			"one more power feed for {service %u} in 'shared', or two feeds for each machine ('paired_with')",
+			"{service %u} has too few power feeds; add one to 'shared', or give each machine two with 'paired_with'",
 			service);
-	else if (fault->level == LEVEL_SHARED)
-		sb_add_phrase(sb, m, "machines for {service %u} that have no shared domain in common",
-		              service);
-	else if (!fault->level || offers_of(&m->services[service])->never_moves)
-		sb_add_phrase(sb, m, "a system for {service %u} that allows another layout", service);
-	else
-		sb_add_phrase(sb, m, "more {kinds %u} that {service %u} can use", fault->level, service);
+	if (fault->level == LEVEL_SHARED)
+		return LACK(
+			a, "machines for {service %u} that have no shared domain in common",
+			"{service %u} can only use machines with a shared domain in common; add some outside it",
+			service);
+	if (!fault->level || offers_of(sv)->never_moves)
+		return LACK(a, "a system for {service %u} that allows another layout",
+		            "{service %u} can't move its replicas; use a system that allows another layout",
+		            service);
+	return LACK(a, "more {kinds %u} that {service %u} can use",
+	            "there are too few {kinds %u} that {service %u} can use; add more", fault->level,
+	            service);
 }
 
-static void add_lack_of_system(struct strbuf *sb, const struct model *m, uint32_t service,
-                               const struct fault *fault)
+/* For a product that can only vote in one region. */
+static struct lack_words describe_lack_of_region(struct adviser *a, uint32_t service,
+                                                 const struct fault *fault)
 {
-	const struct service *sv = &m->services[service];
-	const bool waits_for_person = sv->sem.failover == FAILOVER_MANUAL ||
-	                              sv->sem.failover == FAILOVER_OPERATOR;
-	const bool is_bound = is_bound_to_region(m, sv, fault->level);
+	if (service_is_deployed_by_region(&a->m->services[service]))
+		return LACK(
+			a, "a second {service %u} in another {kind %u}, with failover by DNS",
+			"{service %u} runs in a single {kind %u}; deploy it in a second one, and fail over by DNS",
+			service, fault->level);
+	if (fault->ailment == AILMENT_LOSS)
+		return LACK(
+			a, "a system for {service %u} that writes to several {kinds %u} synchronously",
+			"{service %u} can't write to other {kinds %u} synchronously; allow a loss with 'rpo', or use a system that can",
+			service, fault->level);
+	return LACK(
+		a, "a system for {service %u} that fails over between {kinds %u} automatically",
+		"{service %u} can't fail over between {kinds %u} automatically; allow a recovery by hand with 'rto', or use a system that can",
+		service, fault->level);
+}
 
-	if (fault->ailment == AILMENT_RESTART)
-		sb_add_phrase(sb, m, "a setting with which {service %u} writes to its disk sooner",
-		              service);
-	else if (is_bound && service_is_deployed_by_region(sv))
-		sb_add_phrase(sb, m, "a second {service %u} in another {kind %u}, with failover by DNS",
-		              service, fault->level);
-	else if (service_only_adds_backups(sv) && !sv->regional)
-		sb_add_phrase(sb, m, "a replicated system for {service %u}, such as sync-standby or raft",
-		              service);
-	else if (sv->sem.copies.all == 1 && fault->ailment != AILMENT_PAUSE)
-		sb_add_phrase(sb, m, "more than one copy of the data of {service %u}", service);
-	else if (fault->ailment == AILMENT_LOSS && is_bound)
-		sb_add_phrase(sb, m,
-		              "a system for {service %u} that writes to several {kinds %u} synchronously",
-		              service, fault->level);
-	else if (fault->ailment == AILMENT_LOSS && sv->sem.quorums.ack_rule == ACK_LEADER)
-		sb_add_phrase(sb, m, "synchronous replication for {service %u}", service);
-	else if (fault->ailment == AILMENT_PAUSE)
-		sb_add_phrase(sb, m, "a faster failover for {service %u}", service);
-	else if (is_bound)
-		sb_add_phrase(sb, m,
-		              "a system for {service %u} that fails over between {kinds %u} automatically",
-		              service, fault->level);
-	else if (fault->ailment == AILMENT_OUTAGE && has_crowded_votes(m, sv, fault->level))
-		sb_add_phrase(
-			sb, m,
+static struct lack_words describe_lack_of_failover(struct adviser *a, uint32_t service,
+                                                   const struct fault *fault)
+{
+	const struct service *sv = &a->m->services[service];
+	const bool is_outage = fault->ailment == AILMENT_OUTAGE;
+
+	if (is_outage && has_crowded_votes(a->m, sv, fault->level))
+		return LACK(
+			a,
 			"votes for {service %u} of which no {kind %u} has half; 'NodeWeight: 0' takes "
 			"a node's vote, and the witness only votes beside an even number",
+			"{service %u} has half of its votes or more in one {kind %u}; take a node's vote "
+			"with 'NodeWeight: 0', or add a witness beside an even number of nodes",
 			service, fault->level);
-	else if (fault->ailment == AILMENT_OUTAGE && waits_for_person)
-		sb_add_phrase(sb, m, "automatic failover for {service %u}", service);
-	else if (fault->ailment == AILMENT_OUTAGE && find_small_quorum(m, sv))
-		sb_add_phrase(sb, m, "three %s for {service %u}, in different places",
-		              find_small_quorum(m, sv), service);
-	else if (fault->level == LEVEL_SHARED || !fault->level)
-		add_lack_of_room(sb, m, service, fault);
-	else
-		sb_add_phrase(
-			sb, m,
-			"more {kinds %u} for {service %u}, or a system that can lose more of its replicas",
-			fault->level, service);
+	if (is_outage && (sv->sem.failover == FAILOVER_MANUAL || sv->sem.failover == FAILOVER_OPERATOR))
+		return LACK(
+			a, "automatic failover for {service %u}",
+			"{service %u} fails over manually; automate that, or allow the time for it with 'rto'",
+			service);
+	if (is_outage && find_small_quorum(a->m, sv))
+		return LACK(a, "three %s for {service %u}, in different places",
+		            "fewer than three %s serve {service %u}; run three, in different places",
+		            find_small_quorum(a->m, sv), service);
+	if (fault->level == LEVEL_SHARED || !fault->level)
+		return describe_lack_of_room(a, service, fault);
+	return LACK(
+		a, "more {kinds %u} for {service %u}, or a system that can lose more of its replicas",
+		"failed {kinds %u} take too many replicas of {service %u} with them; spread it further, or use a system that can lose more",
+		fault->level, service);
 }
 
-static void add_lack(struct strbuf *sb, const struct model *m, uint32_t service,
-                     const struct fault *fault)
+static bool loses_writes_by_lag(const struct service *sv, const struct fault *fault)
 {
-	if (m->services[service].outside)
-		sb_add_phrase(sb, m, "a second provider for {service %u}, or a way to work without it",
-		              service);
-	else if (offers_of(&m->services[service])->places_by_tokens &&
-	         fault->ailment != AILMENT_PAUSE && fault->ailment != AILMENT_RESTART)
-		sb_add_phrase(
-			sb, m,
+	return fault->ailment == AILMENT_LOSS &&
+	       (sv->sem.quorums.ack_rule == ACK_LEADER ||
+	        (sv->sem.lag != DURATION_NONE && fault->time == sv->sem.lag));
+}
+
+static struct lack_words describe_lack_of_system(struct adviser *a, uint32_t service,
+                                                 const struct fault *fault)
+{
+	const struct service *sv = &a->m->services[service];
+	const bool is_bound = is_bound_to_region(a->m, sv, fault->level);
+
+	if (fault->ailment == AILMENT_RESTART)
+		return LACK(
+			a, "a setting with which {service %u} writes to its disk sooner",
+			"{service %u} can lose writes when it restarts; make it write to its disk sooner",
+			service);
+	if (is_bound && service_is_deployed_by_region(sv))
+		return describe_lack_of_region(a, service, fault);
+	if (service_only_adds_backups(sv) && !sv->regional)
+		return LACK(
+			a, "a replicated system for {service %u}, such as sync-standby or raft",
+			"{service %u} runs on one server; replicate it, for example with sync-standby or raft",
+			service);
+	if (sv->sem.copies.all == 1 && fault->ailment != AILMENT_PAUSE)
+		return LACK(a, "more than one copy of the data of {service %u}",
+		            "{service %u} keeps only one copy of its data; make it keep more", service);
+	if (fault->ailment == AILMENT_PAUSE)
+		return LACK(
+			a, "a faster failover for {service %u}",
+			"{service %u} takes too long to fail over; make that faster, or raise the 'rto'",
+			service);
+	if (is_bound)
+		return describe_lack_of_region(a, service, fault);
+	if (loses_writes_by_lag(sv, fault))
+		return LACK(
+			a, "synchronous replication for {service %u}",
+			"{service %u} replicates asynchronously, so it can lose its last writes; allow that with 'rpo', or replicate synchronously",
+			service);
+	return describe_lack_of_failover(a, service, fault);
+}
+
+struct lack_words describe_lack(struct adviser *a, uint32_t service, const struct fault *fault)
+{
+	const struct service *sv = &a->m->services[service];
+
+	if (sv->outside)
+		return LACK(
+			a, "a second provider for {service %u}, or a way to work without it",
+			"{service %u} has a single provider; get a second one, or make its clients work without it",
+			service);
+	if (offers_of(sv)->places_by_tokens && fault->ailment != AILMENT_PAUSE &&
+	    fault->ailment != AILMENT_RESTART)
+		return LACK(
+			a,
 			"other racks or nodes for {service %u}, whose tokens place its shards, so that "
 			"none can move alone",
+			"{service %u} places its shards by tokens, so none can move alone; change its racks or nodes",
 			service);
-	else if (fault->ailment == AILMENT_LAYOUT)
-		add_lack_of_room(sb, m, service, fault);
-	else if (service != fault->service && service_has_local_need(&m->services[fault->service]) &&
-	         !service_only_adds_backups(&m->services[service]))
-		sb_add_phrase(sb, m, "a working replica of {service %u} beside each one of {service %u}",
-		              service, fault->service);
-	else
-		add_lack_of_system(sb, m, service, fault);
-}
-
-const char *describe_lack(struct adviser *adviser, uint32_t service, const struct fault *fault)
-{
-	return TEXT(adviser->results, add_lack, adviser->m, service, fault);
+	if (fault->ailment == AILMENT_LAYOUT)
+		return describe_lack_of_room(a, service, fault);
+	if (service != fault->service && service_has_local_need(&a->m->services[fault->service]) &&
+	    !service_only_adds_backups(sv))
+		return LACK(
+			a, "a working replica of {service %u} beside each one of {service %u}",
+			"{service %u} isn't in every place where its clients need it; run it beside each replica of {service %u}",
+			service, fault->service);
+	return describe_lack_of_system(a, service, fault);
 }

@@ -108,12 +108,12 @@ void leave_out(struct plan_job *job, struct left_out_service description)
 
 static void leave_out_unplanned(struct plan_job *job, uint32_t service, const char *why)
 {
-	const char *lacks = TEXT(
-		&job->ret->arena, sb_add_phrase, NULL,
-		"a 'survive' of its own for all shards, to which '{text %s}' can be added",
-		job->services[service].requirement.failure);
+	const char *reason = TEXT(
+		&job->ret->arena, sb_add_phrase, job->q->model,
+		"{service %u} has no 'survive' of its own for all its shards; write one, and add '{text %s}' to it",
+		service, job->services[service].requirement.failure);
 
-	leave_out(job, (struct left_out_service){service, .lacks = lacks, .why = why});
+	leave_out(job, (struct left_out_service){service, .cause = service, reason, why});
 	job->ret->nunplanned++;
 }
 

@@ -3,8 +3,7 @@
 
 #include "model/level_names.h"
 
-/* Returns the region of a shard's first voter, or ROOT if the file has no regions. */
-static domain_id home_region_of(const struct model *m, uint32_t shard)
+domain_id home_region_of(const struct model *m, uint32_t shard)
 {
 	const domain_id home = domain_at_level(m, place_of_first_voter(m, shard), level_of_regions(m));
 

@@ -32,16 +32,17 @@ bool plan_is_revised_by(const struct fix_plan *plan, const struct advice_draft *
 /* Merges all steps of a service into its first one. */
 static void merge_steps(struct fix_plan *plan, uint32_t service)
 {
-	struct advice_draft *first = NULL;
+	struct plan_step *first = NULL;
 
 	VEC_EACH(step, &plan->steps) {
 		if (step->service != service)
 			continue;
 		if (!first) {
-			first = &step->draft;
+			first = step;
 			continue;
 		}
-		draft_merge(first, &step->draft);
+		first->is_revised = true;
+		draft_merge(&first->draft, &step->draft);
 		advice_draft_release(&step->draft);
 		step->draft = (struct advice_draft){0};
 	}

@@ -17,7 +17,14 @@ struct plan_step {
 	uint32_t service;
 	struct advice_draft draft; /* empty if it was merged into an earlier step, or is needless */
 	uint64_t problem;          /* the key of the first one that it is for */
+	bool is_revised;           /* later steps were merged into it */
 };
+
+/* Returns whether a step has the moves that a plan began with, and no later fix has revised it. */
+static inline bool step_has_first_moves(const struct plan_step *step)
+{
+	return step->problem == NO_PROBLEM && !step->is_revised && step->draft.edits.len;
+}
 
 /* A zeroed plan is empty. */
 struct fix_plan {
@@ -70,7 +77,7 @@ struct goal {
 	size_t nsteps;                   /* later steps do nothing for it */
 	VEC(uint32_t) changed;           /* the services that were changed for it */
 	struct lacking_domains lacking;  /* if it isn't cured */
-	const char *lacks;               /* the same in words, if domains don't help */
+	struct lack_words lack;          /* the same in words, if domains don't help */
 	unsigned attempts, changes_seen; /* private to plan_search.c */
 	/* from plan_shares.c: its steps, and their trial; NULL if there are none */
 	const bool *share;
@@ -107,7 +114,7 @@ void planning_search(struct planning *p, const edit_list *moves);
 
 /*
  * Returns a key that is equal for the same question about services with the same product, settings,
- * requirements and shape. Returns 0 if the question is like no other.
+ * requirements and shape, in any region. Returns 0 if the question is like no other.
  */
 uint64_t key_of_kind(const struct model *m, const struct fix_question *q);
 
@@ -115,6 +122,8 @@ uint64_t key_of_kind(const struct model *m, const struct fix_question *q);
 struct fix_pattern {
 	uint64_t kind, lists;
 	uint32_t service;
+	domain_id region; /* the only one that it suits, or ROOT */
+	struct new_coordinator coordinator;
 	struct advice_draft draft;
 	uint32_t nleft, nnew_machines; /* the problems that it leaves, and the machines that it lacks */
 };
@@ -144,6 +153,11 @@ void planning_share(struct planning *p);
  * the whole plan becomes the fix of each goal.
  */
 const struct trial *planning_join_shares(struct planning *p);
+
+/* ---- for_suggest.c ---- */
+
+/* Returns what is unknown. A known danger says that in its message, and any other as its reason. */
+const char *describe_doubt(const struct diag *d);
 
 /* ---- for_check.c ---- */
 

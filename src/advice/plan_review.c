@@ -217,9 +217,12 @@ static const char *why_refused(struct plan_job *job, const bool *is_chosen)
 	const struct diag *new = find_new_finding(job, after, is_chosen);
 	const char *why = job->q->why_unsavable ? ask_caller(job, is_chosen) : NULL;
 
-	if (why || new)
-		return arena_strdup(&job->ret->arena, why ? why : new->message);
-	return is_refused_by_diff(&job->before, after) ? "'faultline diff' would refuse its fix" : NULL;
+	if (why)
+		return arena_strdup(&job->ret->arena, why);
+	if (new)
+		return arena_printf(&job->ret->arena,
+		                    "with the fix, %s; make it by hand if that is worth it", new->message);
+	return is_refused_by_diff(&job->before, after) ? REFUSED_BY_DIFF : NULL;
 }
 
 /*
@@ -252,10 +255,7 @@ static bool leave_out_refused(struct plan_job *job)
 	}
 	VEC_EACH(v, &services) /* otherwise, these may only have failed for lack of such a fix */
 		if (why[*v] && !has_refused_fix)
-			leave_out(job,
-			          (struct left_out_service){
-						  *v, .why = why[*v],
-						  .lacks = arena_printf(&job->ret->arena, "an edit by hand: %s", why[*v])});
+			leave_out(job, describe_refusal(job, *v, why[*v]));
 	return false;
 }
 
@@ -282,7 +282,7 @@ static void list_remaining(struct plan_job *job, const struct checked_edit *afte
 		                             d->severity == SEVERITY_ERROR)) ||
 		                      find_uncertain_result(after, v);
 
-		if (is_unmet && job->q->scope[v] && !job->services[v].left_out.lacks)
+		if (is_unmet && job->q->scope[v] && !job->services[v].left_out.reason)
 			job->services[v].left_out = describe_left_out(job, after->model, v, d, &unused);
 	}
 	VEC_EACH(r, &after->results.all)

@@ -110,6 +110,8 @@ static void withhold_moves(struct planning *p, const edit_list *moves, struct ad
 {
 	const struct model *m = p->adviser->m;
 
+	VEC_EACH(move, moves) /* one can take the machine that another frees */
+		table_find_or_add(&p->plan->new_machines, hash_pair(move->shard, move->to), false);
 	for (size_t first = 0, end = 0; first < moves->len; first = end) {
 		const uint32_t service = model_service_of(m, moves->at[first].shard);
 
@@ -142,7 +144,7 @@ static void adopt_first_moves(struct planning *p, const edit_list *moves)
 
 /* ---- one problem ---- */
 
-/* What is known about the services of one key_of_kind(). */
+/* What is known about the services of one key_of_kind() in one region. */
 struct service_kind {
 	unsigned nfailures; /* searches that have found nothing */
 	bool has_lack;
@@ -163,10 +165,12 @@ struct plan_search {
 /* Returns the entry for a question until the next call, or NULL if that is like no other. */
 static struct service_kind *kind_of(struct plan_search *s, const struct fix_question *q)
 {
-	const uint64_t key = key_of_kind(s->adviser->m, q);
+	const struct model *m = s->adviser->m;
+	const uint64_t kind = key_of_kind(m, q);
 
-	if (!key)
+	if (!kind)
 		return NULL;
+	const uint64_t key = kind ^ hash_mix(home_region_of(m, m->services[q->service].first_shard));
 	const uint32_t i = table_find_or_add(&s->kind_index, key, (uint32_t)s->kinds.len);
 
 	if (i == s->kinds.len)
@@ -422,7 +426,7 @@ static void find_lack(struct plan_search *s, struct goal *goal, const struct ope
 	if (goal->lacking.count || problem->severity == SEVERITY_NOTE || adviser_ran_out(s->adviser))
 		return;
 	goal->lacking.service = q.service;
-	goal->lacks = describe_lack(s->adviser, q.service, problem->fault);
+	goal->lack = describe_lack(s->adviser, q.service, problem->fault);
 }
 
 static void find_lacks(struct plan_search *s, bool for_notes)
@@ -430,7 +434,8 @@ static void find_lacks(struct plan_search *s, bool for_notes)
 	VEC_EACH(problem, &s->adviser->unchanged->problems) {
 		struct goal *goal = wanted_goal(s->p, problem, for_notes);
 
-		if (!goal || (!goal->problem && !s->p->withholds) || goal->lacks || goal->lacking.count)
+		if (!goal || (!goal->problem && !s->p->withholds) || goal->lack.needed ||
+		    goal->lacking.count)
 			continue;
 		if (goal->attempts && !adviser_must_stop(s->adviser))
 			find_lack(s, goal, problem);

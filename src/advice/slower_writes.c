@@ -1,9 +1,8 @@
 /* slower_writes - finds writes that take much longer after an edit, always or after a failure */
 #include "advice/regressions_p.h"
 #include "analysis/latency/latency.h"
+#include "analysis/suggest/suggest.h"
 #include "engine/sweep.h"
-
-enum { SLOWDOWN_FACTOR = 2, NOTICEABLE_DELAY = 5000 /* 5 ms */ };
 
 /* The longest for any shard. */
 struct write_times {
@@ -33,12 +32,6 @@ static struct write_times find_write_times(const struct diff_file *file, uint32_
 	slowdowns_release(&search);
 	rtts_free(rtts);
 	return times;
-}
-
-static bool is_much_slower(duration was, duration is)
-{
-	return was != DURATION_NONE && is != DURATION_NONE && is / SLOWDOWN_FACTOR >= was &&
-	       is - was >= NOTICEABLE_DELAY;
 }
 
 /* Returns the longest time of the shards that still accept writes after a failure. */
@@ -84,7 +77,7 @@ static void list_slowing_failures(const struct diff_file *now, const compared_ev
 		    is_inside_any(now->model, &listed, like.place))
 			continue;
 		like.after = find_write_time_after(&sweep, now->analysis, rtts, e);
-		if (!is_much_slower(like.before, like.after))
+		if (!write_is_much_slower(like.before, like.after))
 			continue;
 		vec_push(&listed, like.place);
 		vec_push(ret, like);
@@ -104,9 +97,9 @@ void find_slower_writes(const struct diff *d, uint32_t service, const compared_e
 	struct regression r = {service, REGRESSION_SLOWER, .place = NO_PLACE, .before = was.usual,
 	                       .after = is.usual};
 
-	if (is_much_slower(was.usual, is.usual))
+	if (write_is_much_slower(was.usual, is.usual))
 		vec_push(ret, r);
 	r.before = duration_max(worst, is.usual);
-	if (is_much_slower(worst, is.after_failure))
+	if (write_is_much_slower(worst, is.after_failure))
 		list_slowing_failures(&d->files[DIFF_NEW], failures, r, ret);
 }

@@ -69,7 +69,7 @@ static void note_product_setting(struct adviser *adviser, uint32_t service, uint
 		add_advice_note(
 			&ret->notes, NOTE_IF,
 			TEXT(&adviser->arena, sb_add_phrase, m,
-		         "{service %u} can be told to spread its copies over {kinds %u}", service, level));
+		         "its product can be told to spread the copies over {kinds %u}", level));
 }
 
 bool draft_spread_rule_for_copies(struct adviser *adviser, uint32_t service, uint8_t level,

@@ -83,6 +83,13 @@ static bool has_finding_for(const struct model *m, const struct diag_list *findi
 	return false;
 }
 
+void drop_unasked_moves(const struct model *m, const struct diag_list *findings,
+                        struct suggestions *s)
+{
+	VEC_KEEP(moves, &s->shards, has_finding_for(m, findings, moves->shard));
+	VEC_KEEP(change, &s->latencies, suggest_moves_service(m, s, change->service));
+}
+
 void drop_ignored_moves(const struct model *m, const struct diag_list *all,
                         const struct diag_list *reported, struct suggestions *s)
 {

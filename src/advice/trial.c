@@ -429,12 +429,11 @@ struct trial *unchecked_trial(struct adviser *adviser, const struct advice_draft
 static void describe_new_design(const struct model *before, const struct model *after,
                                 struct trial *t)
 {
-	const struct advice fix = {before, .change = change_of_draft(&t->draft)};
-	const uint32_t service = advice_service(&fix);
+	const uint32_t service = service_of_draft(before, &t->draft);
 
 	t->failover = describe_new_failover(before, after, service, &t->draft);
 	t->is_stretched = stretches_service(before, after, service, t->failover.exists);
-	t->takes_outside_coordinator = takes_outside_coordinator(after, service, &t->draft);
+	t->coordinator = describe_new_coordinator(after, service, &t->draft);
 }
 
 static struct trial *run_trial(struct adviser *adviser, const struct advice_draft *draft,

@@ -175,7 +175,7 @@ static size_t *find_drafts_at_fault(const struct model *m, const struct advice_d
 			at_fault[v] = concerned[v] ? i : at_fault[v];
 	}
 	for (size_t i = 1; i <= n; i++)
-		at_fault[advice_service(&(struct advice){m, .change = change_of_draft(drafts[i - 1])})] = i;
+		at_fault[service_of_draft(m, drafts[i - 1])] = i;
 	return at_fault;
 }
 
@@ -191,7 +191,10 @@ void advice_of_plan(struct adviser *adviser, const struct advice_draft *const *d
 		draft_append_change(&all, &change);
 	}
 	adviser_begin_stage(adviser);
-	const struct trial_costs *costs = costs_of(adviser, unchecked_trial(adviser, &all));
+	const struct trial *whole = unchecked_trial(adviser, &all);
+
+	whole->costs->is_of_plan = true;
+	const struct trial_costs *costs = costs_of(adviser, whole);
 
 	for (size_t i = 0; i < n; i++) {
 		struct trial *part = unchecked_trial(adviser, drafts[i]);
@@ -199,10 +202,41 @@ void advice_of_plan(struct adviser *adviser, const struct advice_draft *const *d
 		VEC_EACH(r, &costs->all)
 			if (r->service < adviser->m->nservices && at_fault[r->service] == i + 1)
 				vec_push(&part->costs->all, *r);
+		if (costs->lower_tolerances)
+			part->costs->lesser = costs->lower_tolerances[service_of_draft(adviser->m, drafts[i])];
 		part->costs->is_known = true;
 		part->costs->is_complete = costs->is_complete || work_ended(adviser->work_limit);
 		vec_push(ret, advice_of_share(adviser, part, NULL, NULL));
 	}
+}
+
+void advice_of_evacuation(struct adviser adviser, const edit_list *moves, advice_list *ret)
+{
+	CLEANUP(table_release) struct table real_machines = {0};
+	CLEANUP(advice_drafts_release) advice_drafts drafts = {0};
+	CLEANUP(vec_release) VEC(const struct advice_draft *) each = {0};
+
+	if (!moves->len)
+		return;
+	struct advice all = advice_of_moves(adviser.results, adviser.origin, moves);
+
+	all.is_down = adviser_find_failed(&adviser);
+	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(adviser.results, &all);
+
+	VEC_EACH(move, moves)
+		table_find_or_add(&real_machines, hash_pair(move->shard, move->to), false);
+	VEC_EACH(part, &parts) {
+		vec_push(&drafts, (struct advice_draft){0});
+		draft_append_change(&drafts.at[drafts.len - 1], &part->change);
+	}
+	VEC_EACH(draft, &drafts)
+		vec_push(&each, draft);
+	adviser.planned_machines = &real_machines;
+	if (adviser_begin(&adviser))
+		advice_of_plan(&adviser, each.at, each.len, ret);
+	else /* the time is up */
+		vec_append_all(ret, &parts);
+	adviser_end(&adviser);
 }
 
 struct advice advice_of_trial(struct adviser *adviser, const struct trial *t, enum advice_kind kind,

@@ -2,6 +2,7 @@
 #include "cli/saved_plan_p.h"
 
 #include "advice/new_leaders.h"
+#include "base/bisect.h"
 #include "check/settings/suppressed_findings.h"
 #include "loader/load_quietly.h"
 #include "loader/plan_marks.h"
@@ -14,15 +15,6 @@ static const struct model *model_in_question(const struct saving_question *q)
 	return engine_model(analysis_engine(q->analysis));
 }
 
-static void ask_for_advice(const struct saving_question *q, const struct source *source,
-                           struct analysis *a, struct suggestions *ret)
-{
-	const struct model_text text = rewrite_text_of_model(source);
-
-	advise_moves(a, &text, &q->limits,
-	             (struct finding_filter){suppressed_findings_filter, (void *)source}, ret);
-}
-
 /* Returns why only a person can follow a piece of advice, or NULL. */
 static const char *why_left_to_person(const struct advice *fix)
 {
@@ -33,23 +25,6 @@ static const char *why_left_to_person(const struct advice *fix)
 			return "only you can confirm what its fix assumes";
 	return advice_needs_new_machine(fix) ? "its fix needs a machine that the file doesn't list" :
 	                                       NULL;
-}
-
-/* Lists the edits that `suggest` proposes: the moves of each service, and then the other fixes. */
-static suggested_advice list_proposed_edits(struct arena *arena, const struct model *m,
-                                            const struct suggestions *found)
-{
-	const struct advice moves = suggest_advice_of_moves(arena, m, found);
-	CLEANUP(vec_release) advice_parts of_services = advice_split_by_service(arena, &moves);
-	CLEANUP(vec_release) suggested_advice others = {0};
-	suggested_advice all = {0};
-
-	vec_append_all(&all, &of_services);
-	suggest_list_advice(found, NO_SERVICE, &others);
-	VEC_EACH(fix, &others)
-		if (!fix->is_alternative && fix->kind != ADVICE_LACKS && !fix->nsteps)
-			vec_push(&all, *fix);
-	return all;
 }
 
 /* ---- the plan ---- */
@@ -104,70 +79,27 @@ static void find_edit_plan(const struct saving_question *q, bool tries_marks, st
 
 /* ---- its steps ---- */
 
-/* Appends the edits of a fix that the list doesn't have yet, if there are any. */
-static void add_new_edits(struct arena *arena, const struct advice *fix, suggested_advice *list)
+/* Lists what --write prints about the plan, and gives the steps their numbers. */
+static void list_saved_steps(struct saved_plan *p)
 {
-	CLEANUP(vec_release) VEC(struct model_change) earlier = {0};
+	VEC_EACH(fix, &p->plan.fixes) {
+		CLEANUP(vec_release) advice_lines lines = {0};
+		const uint32_t service = advice_service(&fix->advice);
 
-	VEC_EACH(known, list)
-		vec_push(&earlier, known->change);
-	const struct advice rest = advice_without(arena, fix, earlier.at, earlier.len);
-
-	if (rest.change.nedits || rest.change.nsettings)
-		vec_push(list, rest);
-}
-
-/*
- * Lists the plan's fixes. Without --survive, the user has seen them among other steps, so they keep
- * the form and the numbers that they have in `preview`.
- */
-static suggested_advice list_saved_fixes(const struct saving_question *q, struct saved_plan *p,
-                                         struct suggestions *preview)
-{
-	const struct suggest_facts facts = {.analysis = q->analysis, .suggestions = preview};
-	suggested_advice fixes = {0};
-
-	if (!q->failure) {
-		ask_for_advice(q, q->source, q->analysis, preview);
-		suggest_number_plan(&facts, &p->steps.numbers);
-	}
-	CLEANUP(vec_release)
-	suggested_advice shown = list_proposed_edits(&p->arena, model_in_question(q), preview);
-
-	VEC_EACH(fix, &shown)
-		if (!why_left_to_person(fix) && model_change_is_among(&fix->change, &p->plan.change, 1))
-			add_new_edits(&p->arena, fix, &fixes);
-	VEC_EACH(fix, &p->plan.fixes)
-		add_new_edits(&p->arena, &fix->advice, &fixes);
-	return fixes;
-}
-
-static void record_saved_steps(struct saved_plan *p, const suggested_advice *fixes)
-{
-	VEC_EACH(fix, fixes) {
-		CLEANUP(vec_release) advice_parts parts = advice_split_by_service(&p->arena, fix);
-
-		VEC_EACH(part, &parts) {
-			CLEANUP(vec_release) advice_lines lines = {0};
-
-			advice_list_steps(&p->arena, part, SIZE_MAX, &lines);
-			VEC_EACH(line, &lines)
-				vec_push(&p->steps.saved,
-				         (struct planned_line){advice_service(part), line->label,
-				                               .text = arena_strdup(&p->arena, line->text)});
-		}
-	}
-	step_numbers_assign_saved(&p->steps.numbers, p->steps.saved.at, p->steps.saved.len);
-	VEC_EACH(fix, &p->plan.fixes)
+		advice_list_steps(&p->arena, &fix->advice, SIZE_MAX, &lines);
+		VEC_EACH(line, &lines)
+			vec_push(&p->steps.saved,
+			         (struct planned_line){service, line->label,
+			                               .text = arena_strdup(&p->arena, line->text)});
 		ARRAY_EACH(note, fix->advice.notes, fix->advice.nnotes) {
 			const bool names_service = note >= fix->advice.notes + fix->advice.nstated;
 
 			if (note->kind == NOTE_COST)
-				vec_push(
-					&p->steps.costs,
-					(struct service_remark){
-						names_service ? NO_SERVICE : advice_service(&fix->advice), note->text});
+				vec_push(&p->steps.costs,
+				         (struct service_remark){names_service ? NO_SERVICE : service, note->text});
 		}
+	}
+	step_numbers_assign(&p->steps.numbers, p->steps.saved.at, p->steps.saved.len);
 }
 
 /* Writes the plan with its marks. Returns false if the text can't have them. */
@@ -177,39 +109,48 @@ static bool write_marked_plan(const struct saving_question *q, struct saved_plan
 	const struct model *m = model_in_question(q);
 	const struct model_text text = rewrite_text_of_model(q->source);
 	const struct leader_question leaders = {m, &text, p->plan.change, .steps = p->plan.change};
-	CLEANUP(suggestions_release) struct suggestions preview = {0};
-	CLEANUP(vec_release) suggested_advice fixes = list_saved_fixes(q, p, &preview);
 	CLEANUP(vec_release) planned_lines lines = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
 
-	VEC_EACH(fix, &fixes)
-		advice_list_planned_lines(&p->arena, fix, &lines);
-	step_numbers_assign(&p->steps.numbers, lines.at, lines.len);
+	list_saved_steps(p);
+	VEC_EACH(fix, &p->plan.fixes)
+		advice_list_planned_lines(&p->arena, &fix->advice, &lines);
+	step_numbers_look_up(&p->steps.numbers, lines.at, lines.len);
 	const struct model_change all = new_leaders_list_first(&p->arena, &leaders, &lines);
 
-	if (!rewrite_change(q->source, m, &all, ret, &why) ||
-	    rewritten_mark_plan(ret, q->source, m, &lines))
-		return false;
-	record_saved_steps(p, &fixes);
-	return true;
+	return rewrite_change(q->source, m, &all, ret, &why) &&
+	       !rewritten_mark_plan(ret, q->source, m, &lines);
 }
 
 /* ---- the changed text ---- */
+
+/* Writes the plan into a copy of the text. A preview only tries whether that can have the marks. */
+static bool write_plan_text(const struct saving_question *q, struct saved_plan *p,
+                            struct rewritten *ret)
+{
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	if (q->saving != SAVING_NEVER && !write_marked_plan(q, p, ret))
+		return false;
+	if (q->saving == SAVING_NOW)
+		return true;
+	rewritten_release(ret);
+	return rewrite_change(q->source, model_in_question(q), &p->plan.change, ret, &why);
+}
 
 /* Sets `source` and `analysis` to the text with the plan. Returns false if it can't be written. */
 static bool apply_plan(const struct saving_question *q, struct saved_plan *p)
 {
 	CLEANUP(rewritten_release) struct rewritten changes = {0};
-	CLEANUP(sb_release) struct strbuf why = {0};
 
+	vec_clear(&p->steps.saved);
+	vec_clear(&p->steps.costs);
 	step_numbers_release(&p->steps.numbers);
 	p->steps.numbers = (struct step_numbers){
 		.last = plan_marks_find(q->source, model_in_question(q)).last_number};
 	if (!p->plan.change.nedits && !p->plan.change.nsettings)
 		return true;
-	if (q->marks_steps ?
-	        !write_marked_plan(q, p, &changes) :
-	        !rewrite_change(q->source, model_in_question(q), &p->plan.change, &changes, &why))
+	if (!write_plan_text(q, p, &changes))
 		return false;
 	rewritten_source(&changes, q->source, q->source->name, &p->changed);
 	p->model = load_quietly(&p->changed);
@@ -223,19 +164,30 @@ static bool apply_plan(const struct saving_question *q, struct saved_plan *p)
 	return true;
 }
 
-static void list_unsaved(struct saved_plan *p)
-{
-	CLEANUP(vec_release)
-	suggested_advice rest = list_proposed_edits(
-		&p->arena, engine_model(analysis_engine(p->analysis)), &p->rest);
+/* ---- what is left ---- */
 
+static void list_unsaved(const struct saving_question *q, struct saved_plan *p)
+{
+	CLEANUP(vec_release) suggested_advice rest = {0};
+
+	if (q->saving == SAVING_NOW) /* in a preview, the steps show that themselves */
+		suggest_list_advice(&p->rest, NO_SERVICE, &rest);
 	VEC_EACH(fix, &rest)
-		if (why_left_to_person(fix))
+		if (!fix->is_alternative && fix->kind != ADVICE_LACKS && why_left_to_person(fix))
 			vec_push(&p->steps.unsaved,
 			         (struct service_remark){advice_service(fix), why_left_to_person(fix)});
 	VEC_EACH(one, &p->plan.left_out)
-		if (one->refusal && !one->failure)
+		if (one->refusal && !one->failure && q->saving != SAVING_NEVER)
 			vec_push(&p->steps.unsaved, (struct service_remark){one->service, one->refusal});
+}
+
+static void advise_on_rest(const struct saving_question *q, struct saved_plan *p)
+{
+	const struct model_text text = rewrite_text_of_model(p->source);
+
+	advise_moves(p->analysis, &text, &q->limits,
+	             (struct finding_filter){suppressed_findings_filter, (void *)p->source}, &p->rest);
+	list_unsaved(q, p);
 }
 
 bool saved_plan_find(const struct saving_question *q, struct saved_plan *ret)
@@ -249,59 +201,33 @@ bool saved_plan_find(const struct saving_question *q, struct saved_plan *ret)
 		if (!apply_plan(q, ret))
 			return false;
 	}
-	ask_for_advice(q, ret->source, ret->analysis, &ret->rest);
-	list_unsaved(ret);
+	advise_on_rest(q, ret);
 	return !work_ended(analysis_work_limit(q->analysis));
 }
 
-/* ---- without trying ---- */
-
-static bool announces_refusal(const struct advice_note *notes, size_t n)
+void saved_plan_join_moves(const struct saving_question *q, struct saved_plan *p)
 {
-	ARRAY_EACH(note, notes, n)
-		if (!strcmp(note->text, COST_OF_REFUSAL))
-			return true;
-	return false;
-}
+	const struct model *m = model_in_question(q);
+	CLEANUP(free_pointer) bool *needs_more = xcalloc(m->nservices + 1ul, sizeof(*needs_more));
+	struct suggest_question limits = q->limits;
 
-/* What `diff` refuses alone can pass with another fix of the same service. */
-static bool is_refused_alone(const suggested_advice *all, const struct advice *fix)
-{
-	if (!announces_refusal(fix->notes, fix->nnotes))
-		return false;
-	VEC_EACH(other, all)
-		if (other != fix && advice_service(other) == advice_service(fix))
-			return false;
-	return true;
-}
-
-static bool edits_only_listed_shards(const struct advice *fix)
-{
-	ARRAY_EACH(edit, fix->change.edits, fix->change.nedits)
-		if (shard_why_unmovable(fix->model, edit->shard))
-			return false;
-	return true;
-}
-
-bool saved_plan_has_savable_fix(const struct source *source, const struct model *m,
-                                const struct suggestions *found)
-{
-	CLEANUP(arena_release) struct arena arena = {0};
-	CLEANUP(vec_release) suggested_advice fixes = list_proposed_edits(&arena, m, found);
-
-	VEC_KEEP(fix, &fixes, !why_left_to_person(fix));
-	if (source->encoding || (fixes.len == 1 && announces_refusal(found->costs, found->ncosts)))
-		return false;
-	VEC_EACH(fix, &fixes)
-		if (rewrite_can_mark_service(source, m, advice_service(fix)) &&
-		    edits_only_listed_shards(fix) && !is_refused_alone(&fixes, fix))
-			return true;
-	return false;
+	VEC_EACH(fix, &p->plan.fixes)
+		needs_more[advice_service(&fix->advice)] = !planned_fix_only_moves(fix);
+	limits.among = needs_more;
+	if (!q->failure && memchr(needs_more, true, m->nservices))
+		analysis_suggest(q->analysis, &limits, &p->by_moves_alone);
+	VEC_KEEP(u, &p->rest.unsolved, !needs_more[model_service_of(m, u->shard)] || q->failure);
+	vec_append_all(&p->rest.unsolved, &p->by_moves_alone.unsolved);
+	vec_sort(&p->rest.unsolved, bisect_compare);
+	if (p->plan.moves.len)
+		suggest_put_moves_first(analysis_engine(q->analysis), &p->plan.moves, &p->plan.unproven,
+		                        &p->rest);
 }
 
 void saved_plan_release(struct saved_plan *p)
 {
 	suggestions_release(&p->rest);
+	suggestions_release(&p->by_moves_alone);
 	if (p->model) {
 		struct engine *e = analysis_engine(p->analysis);
 

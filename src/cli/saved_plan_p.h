@@ -16,14 +16,18 @@ struct saved_plan {
 	/* private */
 	struct source changed;
 	struct model *model;
+	struct suggestions by_moves_alone;
 };
+
+/* Whether the text is going to be written, with its '# planned:' comments. */
+enum plan_saving { SAVING_NEVER, SAVING_LATER, SAVING_NOW };
 
 struct saving_question {
 	const struct source *source;
 	struct analysis *analysis; /* of its model, in the healthy state */
 	struct suggest_question limits;
 	const char *failure; /* that services should survive as well, or NULL */
-	bool marks_steps;    /* the text is going to be written, with its '# planned:' comments */
+	enum plan_saving saving;
 };
 
 /*
@@ -33,10 +37,9 @@ struct saving_question {
 bool saved_plan_find(const struct saving_question *q, struct saved_plan *ret);
 void saved_plan_release(struct saved_plan *p);
 /*
- * Returns whether advise_moves() has found a fix that --write may save. It doesn't try that, which
- * would take longer than finding the fixes.
+ * For the formats that are about moves: adds those of the plan to `rest`, and the shards that moves
+ * alone don't fix.
  */
-bool saved_plan_has_savable_fix(const struct source *source, const struct model *m,
-                                const struct suggestions *found);
+void saved_plan_join_moves(const struct saving_question *q, struct saved_plan *p);
 
 #endif

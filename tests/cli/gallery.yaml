@@ -143,10 +143,13 @@
     - run: suggest aws-startup.yaml
       exit: 0
       stdout: |
-        partly fixable: 1 edit helps, but 1 service needs more.
+        partly fixable: 1 edit fixes nat; cache needs your decision.
 
-          1  nat    add an instance of nat in us-east-1c
-                    why: 'worker' stops if us-east-1a fails
+          1  nat  add an instance of nat in us-east-1c
+                  why: 'worker' stops if us-east-1a fails
+
+        Left to do:
+
           2  cache  to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
                     how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
                     see: the Redis documentation, "High availability with Redis Sentinel"
@@ -156,7 +159,7 @@
           3  alb    unknown: cache needs a majority of sentinels, which the file lacks
                     fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
 
-          more:  --write saves the plan in your file
+          more:  --write saves the plan in your file, without what is left to do
 
 - name: gallery-azure-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -418,7 +421,7 @@
     - run: suggest bank.yaml
       exit: 0
       stdout: |
-        partly fixable: 1 edit helps, but 3 services need more.
+        partly fixable: 1 edit helps, but core-db, active-directory and payments-queue need your decision.
 
           1  core-db           add a replica of core-db on a new machine in rack muc-r2
                                see: the SQL Server documentation
@@ -593,7 +596,7 @@
            = why: its primary is there, and the other copies can lag by 30 s
            = fix: set 'synchronous_mode: true' for postgres
            = cost: commits wait for a standby
-           = cost: postgres then takes an assumed 80 ms for a write
+           = cost: writes to postgres then take 80 ms (estimated)
            = or: to accept the risk, set 'may_lose: 30s' for postgres
 
         hetzner.yaml:32:15: error[FL204] 'rails' stops if fsn1 fails
@@ -712,22 +715,25 @@
     - run: suggest hetzner.yaml
       exit: 0
       stdout: |
-        fixable: 3 edits meet all requirements.
+        fixable: 3 edits meet all requirements, but redis needs your decision.
 
-          1  redis     add a replica of redis on app2
-          2  redis     add a replica of redis on a new machine in location hel1
-                       how: one at a time: start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
-                       see: the Redis documentation, "High availability with Redis Sentinel"
-                       why: 'rails' stops if fsn1 fails
-                       cost: redis then has a split brain, which can lose writes, if app1 is cut off
-          3  postgres  set 'synchronous_mode: true' for postgres
+          1  postgres  set 'synchronous_mode: true' for postgres
                        how: patronictl edit-config --set synchronous_mode=true
                        see: the Patroni documentation
                        why: 'postgres' loses up to 30 s of writes if fsn1 fails
                        cost: commits wait for a standby
-                       cost: postgres then takes an assumed 80 ms for a write
+                       cost: writes to postgres then take 80 ms (estimated)
 
-          more:  --write saves the plan in your file
+        Left to do:
+
+          2  redis  add a replica of redis on app2
+          3  redis  add a replica of redis on a new machine in location hel1
+                    how: one at a time: start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
+                    see: the Redis documentation, "High availability with Redis Sentinel"
+                    why: 'rails' stops if fsn1 fails
+                    cost: redis then has a split brain, which can lose writes, if app1 is cut off
+
+          more:  --write saves the plan in your file, without what is left to do
 
 - name: gallery-homelab
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -900,7 +906,7 @@
            = fix: set 'system: dynamodb-mrsc' for sessions
            = downtime: writes can fail from this step until the last one, so plan a maintenance window
            = cost: exactly three regions; no transactions or TTL; slower writes
-           = cost: sessions then takes an assumed 80 ms for a write
+           = cost: writes to sessions then take 80 ms (estimated)
            = cost: sessions then survives only 1 of its regions failing, instead of 2
            = or: to accept the risk, set 'may_lose: 1s' for sessions
 
@@ -911,7 +917,7 @@
            = fix: move vault from use1b to usw2c
            = and: move vault from use1c to euw1c
            = cost: vault replicates to another region
-           = cost: vault then takes an assumed 80 ms for a write
+           = cost: writes to vault then take 80 ms instead of 1.5 ms (estimated)
            = after this fix: can't tell whether 'dns' survives 'region'; write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'locality: region'
 
         saas.yaml:34:15: error[FL201] 'billing-db' stops if us-east-1 fails

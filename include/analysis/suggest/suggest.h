@@ -22,6 +22,7 @@
 #include "model/moves.h"
 
 struct machine_survey;
+struct table;
 
 struct suggest_question {
 	uint32_t service; /* NO_SERVICE: all */
@@ -123,16 +124,19 @@ static inline bool latency_gets_worse(const struct latency_change *c)
 	       duration_max(c->before.typical, c->after.typical) != c->before.typical;
 }
 
-/*
- * A service that doesn't survive what it requires before the moves, because a dependency doesn't.
- */
-struct broken_need { uint32_t service, needed; const char *requirement; };
+enum { SLOWDOWN_FACTOR = 2, NOTICEABLE_DELAY = 5000 /* 5 ms */ };
 
-/* The gravest finding that the moves of a service end. */
-struct move_reason {
-	const char *text; /* or NULL */
-	bool is_outage;
-};
+static inline bool write_is_much_slower(duration was, duration is)
+{
+	return was != DURATION_NONE && is != DURATION_NONE && is / SLOWDOWN_FACTOR >= was &&
+	       is - was >= NOTICEABLE_DELAY;
+}
+
+/* Returns whether writes get slower, but too little for the costs of a fix to have that. */
+static inline bool latency_gets_slightly_worse(const struct latency_change *c)
+{
+	return latency_gets_worse(c) && !write_is_much_slower(c->before.worst, c->after.worst);
+}
 
 /* A requirement that is missed once all edits of a plan are made. */
 struct remaining_miss {
@@ -143,7 +147,6 @@ struct remaining_miss {
 
 struct suggestions {
 	struct arena arena;
-	VEC(struct broken_need) broken_needs;
 	/*
 	 * Both are in file order. Shards that can't meet all requirements are in `unsolved`. They are
 	 * also in `shards` if moves help in part.
@@ -157,10 +160,10 @@ struct suggestions {
 	const char *const *unknowns; /* from advise_moves(): unknowns that decide a requirement */
 	const struct diag *const *doubts; /* their findings */
 	size_t nunknowns;
-	const struct move_reason *reasons; /* from advise_moves(): [nservices]; NULL after failures */
 	size_t nrequirements, ntrusted, nuncertain; /* from advise_moves(): as `check` counts them */
-	const struct advice_note *costs; /* from advise_moves(): what the moves make worse */
-	size_t ncosts, nminor_costs;     /* the minor ones follow the others */
+	/* from advise_moves() after failures: the moves of each service, with their costs */
+	const struct advice *evacuation;
+	size_t nevacuated;
 	const bool *is_down;             /* from advise_moves(): as in struct advice */
 	uint32_t service;                /* from advise_moves(): as in the question */
 	bool of_leaders;                  /* the result is from suggest_leaders() */
@@ -194,8 +197,12 @@ void analysis_suggest(struct analysis *a, const struct suggest_question *q,
 void suggest_list_edits(const struct model *m, const struct suggestions *s, uint32_t service,
                         edit_list *ret);
 bool suggest_moves_service(const struct model *m, const struct suggestions *s, uint32_t service);
-/* Adds moves from elsewhere, for the model of `e`. They replace those of their shards. */
-void suggest_put_moves_first(struct engine *e, const edit_list *edits, struct suggestions *s);
+/*
+ * Adds moves from elsewhere, for the model of `e`. They replace those of their shards. `unproven`
+ * has the shards for which fewer may be enough.
+ */
+void suggest_put_moves_first(struct engine *e, const edit_list *edits, const struct table *unproven,
+                             struct suggestions *s);
 /* These return moves as one fix, in the arena. */
 struct advice advice_of_moves(struct arena *arena, const struct model *m, const edit_list *moves);
 struct advice suggest_advice_of_moves(struct arena *arena, const struct model *m,

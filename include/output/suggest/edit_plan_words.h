@@ -22,8 +22,15 @@ void planned_lines_name_crossings(struct document *doc, const struct advice *fix
  */
 void document_add_new_requirements(struct document *doc, const struct edit_plan *plan,
                                    bool is_saved);
-/* Adds what the services lack that don't get their new requirement. */
+/* Returns why a service is left out, as one sentence that needs no other. */
+const char *name_reason_to_leave_out(struct document *doc, const struct left_out_service *one);
+/* Adds these reasons for the services that don't get their new requirement. */
 void document_add_left_out(struct document *doc, const struct edit_plan *plan);
 size_t edit_plan_count_unmet(const struct edit_plan *plan);
+
+/* For a headline: "db and web need your decision". */
+const char *name_services_to_decide_on(struct document *doc, const uint32_t *services, size_t n);
+/* For a headline: a sentence that says that free hosts were left out for their names. */
+const char *name_skipped_hosts(struct document *doc, const place_list *hosts);
 
 #endif

@@ -18,13 +18,12 @@
 struct step_numbers {
 	uint32_t last;      /* the highest one, also among the marks that the file already has */
 	struct table known; /* from a step's service and text to its number */
-	struct table saved; /* the set of numbers whose steps are in the file by now */
 };
 
-/* Sets `number` of each line. A step that has had a number keeps it, and others get the next. */
+/* Sets `number` of each line. Each step gets the next one. */
 void step_numbers_assign(struct step_numbers *numbers, struct planned_line *lines, size_t n);
-/* The same for steps that are saved, so that an equal step is a further one from now on. */
-void step_numbers_assign_saved(struct step_numbers *numbers, struct planned_line *lines, size_t n);
+/* The same for the marks of some of those steps, which keep their numbers. */
+void step_numbers_look_up(struct step_numbers *numbers, struct planned_line *lines, size_t n);
 void step_numbers_release(struct step_numbers *numbers);
 
 /*

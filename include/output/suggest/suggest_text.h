@@ -1,4 +1,4 @@
-/* suggest_text - the answer of `faultline suggest`: the moves, and what moves can't fix. */
+/* suggest_text - the answer of `faultline suggest`: the plan, and what is left to a person. */
 #ifndef OUTPUT_SUGGEST_SUGGEST_TEXT_H
 #define OUTPUT_SUGGEST_SUGGEST_TEXT_H
 
@@ -8,42 +8,67 @@
 
 struct edit_plan;
 
+struct service_remark {
+	uint32_t service; /* NO_SERVICE if the text names it */
+	const char *text;
+};
+
 struct suggest_facts {
-	bool can_write;                  /* --write would work for this input */
+	bool can_write;                  /* --write would save `plan` */
 	const struct analysis *analysis; /* starts from the state before the moves */
 	const struct suggestions *suggestions;
 	/* what `check` reports until the domains that are shut down are back */
 	const char *const *missed;
 	size_t nmissed;
-	/* for --survive: the plan that `analysis` and `suggestions` come after; otherwise NULL */
+	/* the plan that `analysis` and `suggestions` come after; NULL after steps, and for leaders */
 	const struct edit_plan *plan;
-	bool is_saved; /* its steps and requirements have been printed already */
+	bool has_failure; /* the plan is for --survive */
+	bool is_saved;    /* its steps and requirements have been printed already */
+	/* why --write doesn't save some fixes */
+	const struct service_remark *unsaved;
+	size_t nunsaved;
 };
+
+#define LEFT_TO_DO "Left to do:"
+
+struct listed_plan {
+	planned_lines planned, left; /* the steps of `plan`, and those that are left to a person */
+};
+void listed_plan_release(struct listed_plan *plan);
 
 /*
  * Adds the headline and the labeled lines, and lists the plan, whose texts belong to `doc`. Changes
  * of leaders are a table instead.
  */
 void suggest_describe(const struct suggest_facts *f, struct step_numbers *numbers,
-                      struct document *doc, planned_lines *ret);
+                      struct document *doc, struct listed_plan *ret);
 /* Prints these, with the plan below the headline. `where_else` is for numbered_steps_print(). */
-void suggest_print_with_plan(FILE *out, struct document *doc, const planned_lines *plan,
+void suggest_print_with_plan(FILE *out, struct document *doc, const struct listed_plan *plan,
                              const char *where_else, struct text_look look);
+/* Adds a line for each remark, with its service as the subject. */
+void document_add_remarks(struct document *doc, enum document_label label,
+                          const struct service_remark *remarks, size_t n);
 /* Adds only the lines that every format has. They have no subjects. */
 void suggest_describe_warnings(const struct suggest_facts *f, struct document *doc);
 
 /* ---- suggest_plan.c ---- */
 
 struct plan_extent {
-	uint32_t nsteps;   /* edits besides the moves */
-	uint32_t nunfixed; /* services that still need a change of their own */
+	uint32_t nedits, nplanned; /* all edits, and those of the edit plan */
+	VEC(uint32_t) left;        /* services that miss a requirement after the edit plan */
+	bool has_unfixed;          /* some still do after all edits */
+	place_list skipped_hosts;  /* see advice_find_skipped_host() */
+	struct table is_left;      /* private */
 };
+/* Adds a service to `left` once. It can be NO_SERVICE. */
+void plan_extent_leave(struct plan_extent *extent, uint32_t service, bool is_unfixed);
+void plan_extent_release(struct plan_extent *extent);
 /*
- * Lists the numbered steps, each with its labeled lines. What ends an outage comes first, as far as
- * that is safe. The texts belong to `doc`, which gets a line for each problem without a step.
+ * Lists the numbered steps, each with its labeled lines. The texts belong to `doc`, which gets a
+ * line for each problem without a step. The caller releases the result.
  */
 struct plan_extent suggest_list_plan(const struct suggest_facts *f, struct step_numbers *numbers,
-                                     struct document *doc, planned_lines *ret);
+                                     struct document *doc, struct listed_plan *ret);
 /* Only gives out the numbers, for the marks of some of these steps. */
 void suggest_number_plan(const struct suggest_facts *f, struct step_numbers *numbers);
 /* Returns whether the plan has a step or a finding for a service. */
@@ -75,10 +100,6 @@ void sb_add_unmet_requirement(struct strbuf *sb, const struct diag *d);
 const char *suggest_why_still_missed(const struct diag *d);
 
 /* What --write has saved, what that costs, and why it has left other fixes alone. */
-struct service_remark {
-	uint32_t service; /* NO_SERVICE if the text names it */
-	const char *text;
-};
 struct saved_steps {
 	planned_lines saved;
 	struct step_numbers numbers; /* also of the steps that are left */

@@ -53,6 +53,12 @@ void sb_add_brief_advice(struct strbuf *sb, const struct advice *a);
 /* Adds `n` values of one service: "'k: 4' and 'm: 2'". */
 void sb_add_setting_values(struct strbuf *sb, const struct model *m, const struct setting_edit *all,
                            size_t n);
+/* Returns a copy of a message, with the service's name in place of a shard that the file lacks. */
+const char *name_service_in(struct arena *arena, const struct model *m, uint32_t service,
+                            const char *message);
+/* Adds "a third site" or "2 more racks". */
+void sb_add_lacking_domains(struct strbuf *sb, const struct model *m,
+                            const struct lacking_domains *x);
 /* Adds "set 'w: majority' for db". */
 void sb_add_setting_edit(struct strbuf *sb, const struct model *m,
                          const struct setting_edit *setting);

@@ -9,7 +9,8 @@ static int by_moved_replica(const void *first, const void *second)
 	return order_by(ORDER(a->shard, b->shard), ORDER(a->replica, b->replica));
 }
 
-void suggest_put_moves_first(struct engine *e, const edit_list *edits, struct suggestions *s)
+void suggest_put_moves_first(struct engine *e, const edit_list *edits, const struct table *unproven,
+                             struct suggestions *s)
 {
 	struct replica_move *all = arena_alloc(&s->arena, (edits->len + 1) * sizeof(*all));
 	CLEANUP(table_release) struct table moved = {0};
@@ -23,7 +24,9 @@ void suggest_put_moves_first(struct engine *e, const edit_list *edits, struct su
 	VEC_KEEP(own, &s->shards, table_first(&moved, own->shard) == TABLE_END);
 	ARRAY_EACH(move, all, edits->len) {
 		if (move == all || move[-1].shard != move->shard)
-			vec_push(&s->shards, (struct shard_moves){move->shard, .moves = move, .fewest = true});
+			vec_push(&s->shards, (struct shard_moves){
+									 move->shard, .moves = move,
+									 .fewest = table_first(unproven, move->shard) == TABLE_END});
 		s->shards.at[s->shards.len - 1].nmoves++;
 	}
 	vec_sort(&s->shards, bisect_compare);

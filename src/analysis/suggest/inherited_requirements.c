@@ -20,7 +20,6 @@ struct inheritance {
 	struct analysis *a;
 	requirement_vec *of;         /* [nservices] inherited requirements */
 	VEC(struct open_requirement) open;
-	struct suggestions *ret;
 };
 
 static bool has_requirement(const struct survive_requirement *requirements, size_t n,
@@ -58,16 +57,6 @@ static void pass_on(struct inheritance *h, const struct open_requirement *from, 
 	}
 }
 
-/* Adds a broken dependency once, although it can stop writes, reads and data. */
-static void add_broken_need(struct suggestions *s, struct broken_need need)
-{
-	VEC_EACH(known, &s->broken_needs)
-		if (known->service == need.service && known->needed == need.needed &&
-		    !strcmp(known->requirement, need.requirement))
-			return;
-	vec_push(&s->broken_needs, need);
-}
-
 /* Finds the dependencies that break a requirement. `check` only reports the first one. */
 static void check_dependencies(struct inheritance *h, struct open_requirement g)
 {
@@ -91,7 +80,6 @@ static void check_dependencies(struct inheritance *h, struct open_requirement g)
 
 			if (!stopped[i] && needed != f.needed)
 				continue;
-			add_broken_need(h->ret, (struct broken_need){g.service, needed, g.requirement.text});
 			pass_on(h, &g, t, needed);
 		}
 	}
@@ -116,7 +104,7 @@ static struct service with_requirements(const struct service *sv, const requirem
 const struct service *inherit_requirements(struct analysis *a, struct suggestions *ret)
 {
 	const struct model *m = a->model;
-	struct inheritance h = {.a = a, .ret = ret, .of = xcalloc(m->nservices + 1ul, sizeof(*h.of))};
+	struct inheritance h = {.a = a, .of = xcalloc(m->nservices + 1ul, sizeof(*h.of))};
 	struct service *all = arena_alloc(&ret->arena, (m->nservices + 1ul) * sizeof(*all));
 
 	for (uint32_t v = 0; v < m->nservices; v++)

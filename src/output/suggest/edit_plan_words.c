@@ -6,7 +6,7 @@
 #include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
 
-enum { MAX_GROUP_NAMED = 50 };
+enum { MAX_GROUP_NAMED = 50, NAMED_IN_HEADLINE = 3 };
 
 /* ---- steps ---- */
 
@@ -18,10 +18,8 @@ void planned_fix_list_lines(struct arena *arena, const struct planned_fix *fix, 
 	advice_list_steps(arena, &fix->advice, SIZE_MAX, &lines);
 	if (fix->why)
 		vec_push(&lines, (struct diag_line){.label = PLAN_WHY, .text = fix->why});
-	const size_t first_note = lines.len;
-
 	advice_list_notes(arena, &fix->advice, SIZE_MAX, &lines);
-	if (lines.len == first_note && latency_gets_worse(&fix->latency)) /* a cost would say more */
+	if (latency_gets_slightly_worse(&fix->latency))
 		vec_push(&lines, (struct diag_line){.label = PLAN_COST,
 		                                    .text = TEXT(arena, sb_add_latency_change,
 		                                                 fix->advice.model, &fix->latency)});
@@ -64,10 +62,11 @@ void planned_lines_name_crossings(struct document *doc, const struct advice *fix
 	ARRAY_EACH(line, lines, n) {
 		if (line->label || next == steps.len)
 			continue;
-		const struct model_change *own = &steps.at[next++].part.change;
+		const struct advice *own = &steps.at[next++].part;
 
-		if (own->nedits == 1 && edit_is_move(own->edits))
-			name_crossing(doc, fix->model, own->edits, line);
+		if (own->change.nedits == 1 && edit_is_move(own->change.edits) &&
+		    !advice_needs_new_machine(own))
+			name_crossing(doc, fix->model, own->change.edits, line);
 	}
 }
 
@@ -125,21 +124,39 @@ void document_add_new_requirements(struct document *doc, const struct edit_plan 
 	}
 }
 
+const char *name_reason_to_leave_out(struct document *doc, const struct left_out_service *one)
+{
+	if (one->cause == one->service)
+		return one->reason;
+	return document_text(doc, "{service %u} depends on {service %u}, and %s", one->service,
+	                     one->cause, one->reason);
+}
+
 void document_add_left_out(struct document *doc, const struct edit_plan *plan)
 {
-	CLEANUP(service_groups_release) struct service_groups groups = {0};
+	CLEANUP(service_groups_release) struct service_groups waiting = {0};
+	CLEANUP(table_release) struct table explained = {0};
 
 	VEC_EACH(one, &plan->left_out)
 		if (one->failure)
-			join_group(&groups, hash_text(hash_text(0, one->lacks), one->fix), one, one->service);
-	VEC_EACH(group, &groups.all) {
-		const struct left_out_service *one = group->first;
-
-		document_line(doc, LABEL_LEFT_OUT, group->services.len == 1 ? "%s lacks %s" : "%s lack %s",
-		              name_group(doc, group), one->lacks);
+			table_add(&explained, one->service, 0);
+	VEC_EACH(one, &plan->left_out) {
+		if (!one->failure)
+			continue;
+		if (one->cause != one->service && table_first(&explained, one->cause) != TABLE_END) {
+			join_group(&waiting, one->cause, one, one->service);
+			continue;
+		}
+		document_line(doc, LABEL_LEFT_OUT, "%s", name_reason_to_leave_out(doc, one));
 		if (one->fix)
-			document_detail(doc, "%s", one->fix);
+			document_detail(doc, "fix: %s", one->fix);
 	}
+	VEC_EACH(group, &waiting.all)
+		document_line(doc, LABEL_LEFT_OUT,
+		              group->services.len == 1 ? "%s depends on {service %u}, so fix that first" :
+		                                         "%s depend on {service %u}, so fix that first",
+		              name_group(doc, group),
+		              ((const struct left_out_service *)group->first)->cause);
 }
 
 size_t edit_plan_count_unmet(const struct edit_plan *plan)
@@ -149,4 +166,30 @@ size_t edit_plan_count_unmet(const struct edit_plan *plan)
 	VEC_EACH(one, &plan->left_out)
 		n += one->failure != NULL;
 	return n;
+}
+
+/* ---- headlines ---- */
+
+const char *name_services_to_decide_on(struct document *doc, const uint32_t *services, size_t n)
+{
+	if (!n)
+		return "the rest needs your decision";
+	return document_text(
+		doc, n == 1 ? "%s needs your decision" : "%s need your decision",
+		document_list(doc, services, n, NAMED_IN_HEADLINE, sb_add_name_of_service));
+}
+
+const char *name_skipped_hosts(struct document *doc, const place_list *hosts)
+{
+	CLEANUP(table_release) struct table seen = {0};
+	CLEANUP(vec_release) place_list once = {0};
+
+	VEC_EACH(host, hosts)
+		if (table_find_or_add(&seen, *host, (uint32_t)once.len) == once.len)
+			vec_push(&once, *host);
+	return document_text(
+		doc,
+		once.len == 1 ? "%s is free, but was left out because its name suggests another job." :
+						"%s are free, but were left out because their names suggest other jobs.",
+		document_list(doc, once.at, once.len, NAMED_IN_HEADLINE, sb_add_place));
 }

@@ -16,57 +16,44 @@ enum {
 
 /* ---- numbers ---- */
 
-static bool has_number(const struct table *set, uint32_t number)
+void step_numbers_assign(struct step_numbers *numbers, struct planned_line *lines, size_t n)
 {
-	return table_first(set, hash_mix(number)) != TABLE_END;
+	ARRAY_EACH(line, lines, n) {
+		if (!line->label)
+			table_add(&numbers->known, hash_text(line->service, line->text), ++numbers->last);
+		line->number = numbers->last;
+	}
 }
 
 /* Returns the number of a step, apart from the `taken` ones: two steps can have the same text. */
 static uint32_t find_step_number(struct step_numbers *numbers, const struct planned_line *step,
                                  const struct table *taken)
 {
-	const uint64_t key = hash_text(step->service, step->text);
+	uint32_t lowest = UINT32_MAX;
 
-	TABLE_EACH(at, &numbers->known, key) {
-		const uint32_t known = table_value(&numbers->known, at);
-
-		if (!has_number(taken, known) && !has_number(&numbers->saved, known))
-			return known;
-	}
-	table_add(&numbers->known, key, ++numbers->last);
-	return numbers->last;
+	TABLE_EACH(at, &numbers->known, hash_text(step->service, step->text))
+		if (table_first(taken, hash_mix(table_value(&numbers->known, at))) == TABLE_END)
+			lowest = MIN(lowest, table_value(&numbers->known, at));
+	return lowest == UINT32_MAX ? ++numbers->last : lowest;
 }
 
-static void take_numbers(struct step_numbers *numbers, struct planned_line *lines, size_t n,
-                         struct table *taken)
+void step_numbers_look_up(struct step_numbers *numbers, struct planned_line *lines, size_t n)
 {
+	CLEANUP(table_release) struct table taken = {0};
 	uint32_t number = 0;
 
 	ARRAY_EACH(line, lines, n) {
 		if (!line->label) {
-			number = find_step_number(numbers, line, taken);
-			table_add(taken, hash_mix(number), 0);
+			number = find_step_number(numbers, line, &taken);
+			table_add(&taken, hash_mix(number), 0);
 		}
 		line->number = number;
 	}
 }
 
-void step_numbers_assign(struct step_numbers *numbers, struct planned_line *lines, size_t n)
-{
-	CLEANUP(table_release) struct table taken = {0};
-
-	take_numbers(numbers, lines, n, &taken);
-}
-
-void step_numbers_assign_saved(struct step_numbers *numbers, struct planned_line *lines, size_t n)
-{
-	take_numbers(numbers, lines, n, &numbers->saved);
-}
-
 void step_numbers_release(struct step_numbers *numbers)
 {
 	table_release(&numbers->known);
-	table_release(&numbers->saved);
 }
 
 /* ---- text ---- */

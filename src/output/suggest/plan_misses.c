@@ -1,19 +1,8 @@
 /* plan_misses - names the requirements that the plan of `suggest` leaves missed, each once */
 #include "output/suggest/plan_tasks_p.h"
 
-#include <string.h>
-
-#include "model/offers.h"
+#include "output/words/advice_words.h"
 #include "output/words/outcome_text.h"
-
-const char *name_service_in(struct document *doc, uint32_t service, const char *message)
-{
-	const char *rest = *message == '\'' ? strchr(message + 1, '\'') : NULL;
-
-	if (!rest || !service_has_unwritten_shards(doc->model, service))
-		return message;
-	return document_text(doc, "'{service %u}%s", service, rest);
-}
 
 const char *message_after_plan(const struct suggestions *s, uint64_t key, const char *before)
 {
@@ -50,7 +39,7 @@ void document_add_untold_misses(struct document *doc, const struct suggestions *
 
 		if (nth < MAX_ALWAYS_NAMED)
 			document_line(doc, LABEL_MISSED, "%s",
-			              name_service_in(doc, miss->service, miss->message));
+			              name_service_in(&doc->arena, doc->model, miss->service, miss->message));
 		else
 			unnamed++;
 	}

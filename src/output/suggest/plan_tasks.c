@@ -1,6 +1,7 @@
-/* plan_tasks - turns the moves, the advice and the doubts of `suggest` into tasks */
+/* plan_tasks - turns an evacuation, the advice and the doubts of `suggest` into tasks */
 #include "output/suggest/plan_tasks_p.h"
 
+#include "advice/edit_plan.h"
 #include "analysis/fault.h"
 #include "check/missed_requirements.h"
 #include "output/suggest/suggest_words.h"
@@ -20,7 +21,7 @@ struct task_writer {
 	struct table notes;                 /* the same, by advice_note_key() */
 	struct table told;                  /* see told_misses_add() */
 	struct table steps;                 /* the hashes of the steps that are no edits */
-	uint32_t nedits;
+	struct plan_extent extent;
 };
 
 /* ---- the lines of the last task ---- */
@@ -55,7 +56,7 @@ static bool add_single_step(struct task_writer *w, enum task_rank rank, uint32_t
 
 	if (table_find_or_add(&w->steps, hash_text(0, text), next) != next)
 		return false;
-	vec_push(w->tasks, (struct plan_task){.rank = rank});
+	vec_push(w->tasks, (struct plan_task){.ranked.rank = rank});
 	add_task_line(w, service, NULL, text);
 	return true;
 }
@@ -72,7 +73,7 @@ static void add_steps_of_part(struct task_writer *w, const struct advice *part, 
 		add_task_line(w, service, line->label, line->text);
 }
 
-/* ---- moves ---- */
+/* ---- the moves off failed domains ---- */
 
 /* A primary that only waits for a standby can be copied, so its quorum needn't be lowered. */
 static bool lacks_quorum_to_move(const struct state *s, const struct service *sv)
@@ -87,35 +88,30 @@ static bool lacks_quorum_to_move(const struct state *s, const struct service *sv
 }
 
 /* Says which services first need their quorum back. */
-static void add_missing_quorums(struct task_writer *w, const advice_parts *moves)
+static void add_missing_quorums(struct task_writer *w)
 {
-	VEC_EACH(part, moves) {
+	ARRAY_EACH(part, w->found->evacuation, w->found->nevacuated) {
 		const uint32_t service = advice_service(part);
 
 		if (!lacks_quorum_to_move(w->start, &w->doc->model->services[service]))
 			continue;
-		vec_push(w->tasks, (struct plan_task){.rank = TASK_ENDS_OUTAGE});
+		vec_push(w->tasks, (struct plan_task){.ranked.rank = TASK_ENDS_OUTAGE});
 		add_task_line(w, service, NULL,
 		              "bring back its quorum, or nothing can move: see 'faultline revive'");
 	}
 }
 
-static void explain_moves(struct task_writer *w, uint32_t service)
+static void add_costs_of_moves(struct task_writer *w, const struct advice *moves)
 {
-	const struct suggestions *s = w->found;
+	CLEANUP(vec_release) advice_lines lines = {0};
 	struct document *doc = w->doc;
 
-	if (s->reasons && s->reasons[service].text)
-		explain_task(last_task(w), "why", s->reasons[service].text);
-	VEC_EACH(need, &s->broken_needs)
-		if (need->needed == service)
-			explain_task(
-				last_task(w), "why",
-				document_text(doc, "{service %u} needs {service %u} for 'survive: {text %s}'",
-			                  need->service, service, need->requirement));
-	VEC_EACH(c, &s->latencies)
-		if (c->service == service && latency_gets_worse(c))
-			explain_task(last_task(w), "slower",
+	advice_list_notes(&doc->arena, moves, SIZE_MAX, &lines);
+	VEC_EACH(line, &lines)
+		explain_task(last_task(w), line->label, line->text);
+	VEC_EACH(c, &w->found->latencies)
+		if (c->service == advice_service(moves) && latency_gets_slightly_worse(c))
+			explain_task(last_task(w), "cost",
 			             TEXT(&doc->arena, sb_add_latency_change, doc->model, c));
 }
 
@@ -131,23 +127,23 @@ static void add_what_moves_miss(struct task_writer *w, uint32_t service)
 	}
 }
 
-/* Moves without a finding leave failed domains, which is as urgent as an outage. */
-static void add_move_tasks(struct task_writer *w)
+static void count_edits_of_last_task(struct task_writer *w)
 {
-	const struct suggestions *s = w->found;
-	const struct advice all = suggest_advice_of_moves(&w->doc->arena, w->doc->model, s);
-	CLEANUP(vec_release) advice_parts parts = advice_split_by_service(&w->doc->arena, &all);
+	VEC_EACH(line, &last_task(w)->lines)
+		w->extent.nedits += !line->label;
+}
 
-	if (w->start)
-		add_missing_quorums(w, &parts);
-	VEC_EACH(part, &parts) {
+/* Leaving failed domains is as urgent as an outage. */
+static void add_evacuation_tasks(struct task_writer *w)
+{
+	add_missing_quorums(w);
+	ARRAY_EACH(part, w->found->evacuation, w->found->nevacuated) {
 		const uint32_t service = advice_service(part);
-		const bool is_urgent = !s->reasons || s->reasons[service].is_outage;
 
-		vec_push(w->tasks, (struct plan_task){is_urgent ? TASK_ENDS_OUTAGE : TASK_HELPS,
-		                                      part->change, .is_moves = true});
+		vec_push(w->tasks, (struct plan_task){{TASK_ENDS_OUTAGE, part->change}, .fix = *part});
 		add_steps_of_part(w, part, service);
-		explain_moves(w, service);
+		count_edits_of_last_task(w);
+		add_costs_of_moves(w, part);
 		add_what_moves_miss(w, service);
 	}
 }
@@ -167,7 +163,7 @@ static void add_failed_nodes(struct task_writer *w, uint32_t service)
 
 		if (!add_single_step(w, TASK_ENDS_OUTAGE, service, step))
 			continue;
-		w->nedits++;
+		w->extent.nedits++;
 		add_task_line(w, service, ADVICE_HOW, order_of_replacement);
 		if (offers_of(sv)->manual)
 			add_task_line(w, service, ADVICE_SEE, offers_of(sv)->manual);
@@ -178,7 +174,8 @@ static void add_failed_nodes(struct task_writer *w, uint32_t service)
 
 static const char *name_reason(struct document *doc, const struct diag *d)
 {
-	return d->fault ? name_service_in(doc, d->fault->service, d->message) : d->message;
+	return d->fault ? name_service_in(&doc->arena, doc->model, d->fault->service, d->message) :
+	                  d->message;
 }
 
 /* Gives a finding as the reason for the last task, which is no edit that could end it. */
@@ -290,6 +287,8 @@ static bool add_new_steps(struct task_writer *w, const struct advice *a, uint32_
 		add_steps_of_part(w, a, service);
 	VEC_EACH(part, &parts)
 		add_steps_of_part(w, part, advice_service(part));
+	if (parts.len == 1 && !a->nsteps)
+		last_task(w)->fix = *parts.at;
 	vec_push(earlier, rest.change);
 	return last_task(w)->lines.len;
 }
@@ -315,15 +314,16 @@ static bool add_fix_task(struct task_writer *w, const struct advice *a)
 	const struct diag *outage = find_ended_outage(w->found, a);
 	const struct diag *reason = outage ? outage : suggest_finding_of_advice(w->found, a);
 
-	vec_push(w->tasks, (struct plan_task){.rank = rank_of_advice(a, outage || !reason)});
+	vec_push(w->tasks, (struct plan_task){.ranked.rank = rank_of_advice(a, outage || !reason)});
 	if (!add_new_steps(w, a, a->nsteps ? reason->fault->service : advice_service(a))) {
 		w->tasks->len--;
 		return false;
 	}
 	if (a->kind == ADVICE_CHANGES) {
-		last_task(w)->change = a->change;
-		VEC_EACH(line, &last_task(w)->lines)
-			w->nedits += !line->label;
+		last_task(w)->ranked.change = a->change;
+		count_edits_of_last_task(w);
+		if (advice_find_skipped_host(a) != ROOT)
+			vec_push(&w->extent.skipped_hosts, advice_find_skipped_host(a));
 	}
 	if (reason && a->kind == ADVICE_CHANGES)
 		explain_task(last_task(w), "why", name_reason(w->doc, reason));
@@ -505,8 +505,8 @@ static void add_unsolved_lines(struct task_writer *w, const struct unsolved_shar
 	}
 }
 
-/* Explains the services that moves don't fix, and that have no finding. Adds them to `unfixed`. */
-static void add_unsolved_services(struct task_writer *w, struct table *unfixed)
+/* Explains the services that moves don't fix, and that have no finding. */
+static void add_unsolved_services(struct task_writer *w)
 {
 	const struct model *m = w->doc->model;
 	const struct suggestions *s = w->found;
@@ -519,7 +519,7 @@ static void add_unsolved_services(struct task_writer *w, struct table *unfixed)
 		if (suggest_has_finding(s, service)) /* `check` knows nothing of domains to evacuate */
 			continue;
 		add_unsolved_lines(w, &s->unsolved.at[first], end - first);
-		table_add(unfixed, service, 0);
+		plan_extent_leave(&w->extent, service, true);
 	}
 }
 
@@ -535,13 +535,24 @@ static bool is_fixed_by_plan(const struct diag *d)
 	return true;
 }
 
+/* A service that only waits for others needs no decision of its own. */
+static void leave_services_at_fault(struct task_writer *w, const struct diag *d)
+{
+	const struct model *m = w->doc->model;
+
+	if (!d->fault || !d->fault->ncauses)
+		plan_extent_leave(&w->extent, suggest_service_of_finding(m, d), !is_fixed_by_plan(d));
+	else
+		ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
+			plan_extent_leave(&w->extent, service_owner(m, cause->service), !is_fixed_by_plan(d));
+}
+
 struct plan_extent plan_tasks_list(const struct suggest_facts *f, struct document *doc,
                                    plan_tasks *ret)
 {
 	struct task_writer w = {doc, f->suggestions, analysis_start(f->analysis), .tasks = ret};
-	CLEANUP(table_release) struct table unfixed = {0};
 
-	add_move_tasks(&w);
+	add_evacuation_tasks(&w);
 	for (uint32_t v = 0; w.found->is_down && v < doc->model->nservices; v++)
 		if (offers_of(&doc->model->services[v])->places_by_tokens &&
 		    (w.found->service == NO_SERVICE || w.found->service == v))
@@ -550,18 +561,19 @@ struct plan_extent plan_tasks_list(const struct suggest_facts *f, struct documen
 	DIAG_EACH(d, &w.found->missed)
 		add_rest_of_finding(&w, d);
 	document_add_untold_misses(doc, w.found, &w.told);
-	add_unsolved_services(&w, &unfixed);
+	add_unsolved_services(&w);
 	add_fact_tasks(&w);
 	DIAG_EACH(d, &w.found->missed)
-		if (!is_fixed_by_plan(d))
-			table_find_or_add(&unfixed, suggest_service_of_finding(doc->model, d), 0);
+		leave_services_at_fault(&w, d);
 	ARRAY_EACH(miss, w.found->remaining, w.found->nremaining)
-		table_find_or_add(&unfixed, miss->service, 0);
+		plan_extent_leave(&w.extent,
+		                  suggest_has_finding(w.found, miss->service) ? NO_SERVICE : miss->service,
+		                  true);
 	free_all(w.fixes.at, w.accepted_risks.at);
 	table_release(&w.notes);
 	table_release(&w.told);
 	table_release(&w.steps);
-	return (struct plan_extent){w.nedits, (uint32_t)unfixed.len};
+	return w.extent;
 }
 
 void plan_tasks_release(plan_tasks *tasks)

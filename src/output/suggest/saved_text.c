@@ -1,33 +1,9 @@
 /* saved_text - the answer of `suggest --write`: what was saved, and what is left to do */
 #include "output/suggest/suggest_report.h"
 
-#include <string.h>
-
 #include "base/prose.h"
 #include "model/unknowns.h"
 #include "output/suggest/edit_plan_words.h"
-
-/* Returns the text of a remark, without the service's name at its start. */
-static const char *text_after_subject(const struct model *m, const struct service_remark *remark)
-{
-	if (remark->service == NO_SERVICE)
-		return remark->text;
-	const char *name = str_text(m->strings, m->services[remark->service].name);
-	const size_t len = strlen(name);
-	const bool has_name = !strncmp(remark->text, name, len) && remark->text[len] == ' ';
-
-	return has_name ? remark->text + len + 1 : remark->text;
-}
-
-static void add_lines_about_services(struct document *doc, enum document_label label,
-                                     const struct service_remark *steps, size_t n)
-{
-	ARRAY_EACH(step, steps, n) {
-		document_line(doc, label, "{text %s}", text_after_subject(doc->model, step));
-		if (step->service != NO_SERVICE)
-			document_subject(doc, "{service %u}", step->service);
-	}
-}
 
 static size_t count_saved_edits(const struct saved_steps *steps)
 {
@@ -56,11 +32,17 @@ static void set_saved_headline(struct document *doc, const struct saved_steps *s
 		document_headline(doc, "saved", TONE_STRONG, "%s. The plan meets all requirements.", edits);
 }
 
-static int by_step_number(const void *a, const void *b)
+static void mention_skipped_hosts(struct document *doc, const struct edit_plan *plan)
 {
-	const struct planned_line *x = a, *y = b;
+	CLEANUP(vec_release) place_list hosts = {0};
 
-	return ORDER(x->number, y->number);
+	VEC_EACH(one, &plan->left_out)
+		if (one->skipped_host != ROOT)
+			vec_push(&hosts, one->skipped_host);
+	if (hosts.len && !plan->fixes.len)
+		doc->headline = name_skipped_hosts(doc, &hosts);
+	else if (hosts.len)
+		doc->headline = document_text(doc, "%s %s", doc->headline, name_skipped_hosts(doc, &hosts));
 }
 
 static void add_side_effects(struct document *doc, const struct saved_steps *steps)
@@ -68,18 +50,17 @@ static void add_side_effects(struct document *doc, const struct saved_steps *ste
 	VEC_EACH(root, &steps->broken_roots)
 		document_line(doc, LABEL_RISK, "{file %s} includes a changed file, and now has new errors",
 		              *root);
-	add_lines_about_services(doc, LABEL_COST, steps->costs.at, steps->costs.len);
+	document_add_remarks(doc, LABEL_COST, steps->costs.at, steps->costs.len);
 }
 
 static void print_work_left(FILE *out, const struct suggest_report *rest, struct saved_steps *steps,
                             const struct model *m)
 {
 	CLEANUP(document_release) struct document doc = document_for(m, rest->look);
-	CLEANUP(vec_release) planned_lines plan = {0};
+	CLEANUP(listed_plan_release) struct listed_plan plan = {0};
 
 	suggest_describe(&rest->facts, &steps->numbers, &doc, &plan);
-	document_headline(&doc, NULL, TONE_STRONG, "Left to do:");
-	add_lines_about_services(&doc, LABEL_NOT_SAVED, steps->unsaved.at, steps->unsaved.len);
+	document_headline(&doc, NULL, TONE_STRONG, LEFT_TO_DO);
 	fputc('\n', out);
 	suggest_print_with_plan(out, &doc, &plan, "which --verbose lists", rest->look);
 }
@@ -90,7 +71,7 @@ void suggest_print_saved(FILE *out, const struct suggest_report *rest, struct sa
 	const struct model *m = engine_model(analysis_engine(rest->facts.analysis));
 	const struct edit_plan *plan = rest->facts.plan;
 	const bool is_complete = !s->shards.len && !s->missed.all.len && !s->nunknowns &&
-	                         !(plan && edit_plan_count_unmet(plan));
+	                         !edit_plan_count_unmet(plan);
 	CLEANUP(document_release)
 	struct document saved = document_for(m, rest->look), warning = {.model = m};
 
@@ -103,11 +84,11 @@ void suggest_print_saved(FILE *out, const struct suggest_report *rest, struct sa
 	else
 		document_headline(&saved, "nothing saved", TONE_WARNING,
 		                  "no fix can be written to {file %s}.", rest->file);
-	if (plan)
-		document_add_new_requirements(&saved, plan, true);
+	mention_skipped_hosts(&saved, plan);
+	document_add_new_requirements(&saved, plan, true);
 	add_side_effects(&saved, steps);
-	vec_sort(&steps->saved, by_step_number);
-	suggest_print_with_plan(out, &saved, &steps->saved, "which the comments list", rest->look);
+	suggest_print_with_plan(out, &saved, &(struct listed_plan){.planned = steps->saved},
+	                        "which the comments list", rest->look);
 	if (!is_complete)
 		print_work_left(out, rest, steps, m);
 	if (!steps->saved.len || !model_find_saved_plan(m))

@@ -85,7 +85,7 @@ static void mark_written_moves(const struct suggest_output *s, const struct sugg
 	plan.change = (struct model_change){written.at, .nedits = written.len};
 	advice_list_planned_lines(&arena, &plan, &lines);
 	suggest_number_plan(f, &numbers);
-	step_numbers_assign(&numbers, lines.at, lines.len);
+	step_numbers_look_up(&numbers, lines.at, lines.len);
 	const struct leader_question q = {s->model, &text, plan.change, plan.change,
 	                                  .start = analysis_start(f->analysis)};
 

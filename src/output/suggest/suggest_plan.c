@@ -1,9 +1,33 @@
-/* suggest_plan - joins the tasks of `suggest` into one numbered plan */
+/* suggest_plan - numbers the plan of `suggest`, and after it the tasks that are left to a person */
 #include "output/suggest/plan_tasks_p.h"
 
 #include "output/suggest/edit_plan_words.h"
 
-/* Lists the steps of --survive, which come first. Returns their number. */
+void plan_extent_leave(struct plan_extent *extent, uint32_t service, bool is_unfixed)
+{
+	const uint32_t next = (uint32_t)extent->left.len;
+
+	extent->has_unfixed |= is_unfixed;
+	if (service != NO_SERVICE && table_find_or_add(&extent->is_left, service, next) == next)
+		vec_push(&extent->left, service);
+}
+
+void plan_extent_release(struct plan_extent *extent)
+{
+	free_all(extent->left.at, extent->skipped_hosts.at);
+	table_release(&extent->is_left);
+}
+
+/* The names of crossed domains come last, because a mark finds its number by the plain text. */
+static void number_steps(struct step_numbers *numbers, struct document *doc,
+                         const struct advice *fix, struct planned_line *lines, size_t n)
+{
+	step_numbers_assign(numbers, lines, n);
+	if (fix->change.nedits)
+		planned_lines_name_crossings(doc, fix, lines, n);
+}
+
+/* Returns the number of the steps. */
 static uint32_t list_edit_plan(const struct edit_plan *plan, struct step_numbers *numbers,
                                struct document *doc, planned_lines *ret)
 {
@@ -13,8 +37,7 @@ static uint32_t list_edit_plan(const struct edit_plan *plan, struct step_numbers
 		const size_t first = ret->len;
 
 		planned_fix_list_lines(&doc->arena, fix, ret);
-		step_numbers_assign(numbers, ret->at + first, ret->len - first);
-		planned_lines_name_crossings(doc, &fix->advice, ret->at + first, ret->len - first);
+		number_steps(numbers, doc, &fix->advice, ret->at + first, ret->len - first);
 	}
 	VEC_EACH(line, ret)
 		nsteps += !line->label;
@@ -22,42 +45,35 @@ static uint32_t list_edit_plan(const struct edit_plan *plan, struct step_numbers
 }
 
 struct plan_extent suggest_list_plan(const struct suggest_facts *f, struct step_numbers *numbers,
-                                     struct document *doc, planned_lines *ret)
+                                     struct document *doc, struct listed_plan *ret)
 {
 	CLEANUP(plan_tasks_release) plan_tasks tasks = {0};
 	struct plan_extent extent = plan_tasks_list(f, doc, &tasks);
 
 	if (f->plan && !f->is_saved)
-		extent.nsteps += list_edit_plan(f->plan, numbers, doc, ret);
-	size_t first = ret->len;
-
-	plan_tasks_order(doc->model, &tasks);
-	VEC_EACH(task, &tasks)
-		VEC_EACH(line, &task->lines)
-			vec_push(ret, *line);
-	/* while the texts are those of the marks */
-	step_numbers_assign(numbers, ret->at + first, ret->len - first);
+		extent.nplanned = list_edit_plan(f->plan, numbers, doc, &ret->planned);
+	extent.nedits += extent.nplanned;
+	sort_by_urgency(doc->model, tasks.at, tasks.len, sizeof(*tasks.at));
 	VEC_EACH(task, &tasks) {
-		const struct advice moves = {doc->model, .change = task->change,
-		                             .is_down = f->suggestions->is_down};
-
-		if (task->is_moves)
-			planned_lines_name_crossings(doc, &moves, &ret->at[first], task->lines.len);
-		first += task->lines.len;
+		number_steps(numbers, doc, &task->fix, task->lines.at, task->lines.len);
+		vec_append_all(&ret->left, &task->lines);
 	}
 	return extent;
+}
+
+void listed_plan_release(struct listed_plan *plan)
+{
+	free_all(plan->planned.at, plan->left.at);
 }
 
 void suggest_number_plan(const struct suggest_facts *f, struct step_numbers *numbers)
 {
 	const struct model *m = engine_model(analysis_engine(f->analysis));
 	CLEANUP(document_release) struct document texts = {.model = m};
-	CLEANUP(vec_release) planned_lines plan = {0};
+	CLEANUP(listed_plan_release) struct listed_plan lines = {0};
+	struct plan_extent extent = suggest_list_plan(f, numbers, &texts, &lines);
 
-	if (f->plan) /* its moves are among the suggestions, too */
-		list_edit_plan(f->plan, numbers, &texts, &plan);
-	else
-		suggest_list_plan(f, numbers, &texts, &plan);
+	plan_extent_release(&extent);
 }
 
 bool suggest_covers_service(const struct model *m, const struct suggestions *s, uint32_t service)

@@ -24,7 +24,7 @@ static void suggest_text(FILE *out, const struct suggest_report *r)
 {
 	CLEANUP(document_release) struct document doc = document_for(model_of(r), r->look);
 	CLEANUP(step_numbers_release) struct step_numbers numbers = {.last = r->last_mark};
-	CLEANUP(vec_release) planned_lines plan = {0};
+	CLEANUP(listed_plan_release) struct listed_plan plan = {0};
 
 	suggest_describe(&r->facts, &numbers, &doc, &plan);
 	add_already_down(&doc, r->now);
@@ -42,42 +42,75 @@ static void add_warnings(struct strbuf *sb, const struct suggest_report *r)
 		sb_addf(sb, line->label == LABEL_NOT_CHECKED ? "not checked: %s\n" : "%s\n", line->text);
 }
 
-/* Lists all advice that isn't one of the moves. */
-static void list_further_advice(const struct suggest_facts *f, suggested_advice *ret)
+/* Lists the fixes of the plan, an evacuation, and the advice for what is left. */
+static void list_all_advice(const struct suggest_facts *f, suggested_advice *ret)
 {
+	CLEANUP(vec_release) suggested_advice rest = {0};
+
 	for (size_t i = 0; f->plan && i < f->plan->fixes.len; i++)
-		if (!planned_fix_only_moves(&f->plan->fixes.at[i]))
-			vec_push(ret, f->plan->fixes.at[i].advice);
-	suggest_list_advice(f->suggestions, NO_SERVICE, ret);
+		vec_push(ret, f->plan->fixes.at[i].advice);
+	ARRAY_EACH(moves, f->suggestions->evacuation, f->suggestions->nevacuated)
+		vec_push(ret, *moves);
+	suggest_list_advice(f->suggestions, NO_SERVICE, &rest);
+	vec_append_all(ret, &rest);
+}
+
+/* The advice, as formats with the moves have it. */
+struct split_advice {
+	suggested_advice of_moves; /* it has nothing but some of the moves */
+	suggested_advice further;  /* the other advice, without the moves */
+	struct arena arena;
+};
+
+static struct split_advice split_advice(const struct suggest_facts *f)
+{
+	struct split_advice ret = {0};
+	CLEANUP(vec_release) suggested_advice all = {0};
+	CLEANUP(vec_release) edit_list edits = {0};
+	bool is_dropped = false;
+
+	list_all_advice(f, &all);
+	VEC_EACH(a, &all) {
+		vec_clear(&edits);
+		if (a->change.nedits)
+			suggest_list_edits(a->model, f->suggestions, advice_service(a), &edits);
+		const struct advice rest = advice_without(
+			&ret.arena, a, &(struct model_change){.edits = edits.at, .nedits = edits.len}, 1);
+
+		if (!a->is_alternative)
+			is_dropped = a->change.nedits && !rest.change.nedits && !rest.change.nsettings;
+		if (!is_dropped)
+			vec_push(&ret.further, a->is_alternative || !edits.len ? *a : rest);
+		else if (!a->is_alternative)
+			vec_push(&ret.of_moves, *a);
+	}
+	return ret;
+}
+
+static void split_advice_release(struct split_advice *advice)
+{
+	free_all(advice->of_moves.at, advice->further.at);
+	arena_release(&advice->arena);
 }
 
 /* Lists what the moves make worse. */
-static void list_costs_of_moves(const struct suggest_facts *f, bool with_minor, word_list *ret)
+static void list_costs_of_moves(const struct split_advice *advice, bool with_minor, word_list *ret)
 {
-	const struct suggestions *s = f->suggestions;
-
-	for (size_t i = 0; f->plan && i < f->plan->fixes.len; i++) {
-		const struct planned_fix *fix = &f->plan->fixes.at[i];
-
-		ARRAY_EACH(note, fix->advice.notes, planned_fix_only_moves(fix) ? fix->advice.nnotes : 0)
+	VEC_EACH(moves, &advice->of_moves)
+		ARRAY_EACH(note, moves->notes, moves->nnotes)
 			if (note->kind == NOTE_COST || (with_minor && note->kind == NOTE_MINOR_COST))
 				vec_push(ret, note->text);
-	}
-	ARRAY_EACH(cost, s->costs, s->ncosts + (with_minor ? s->nminor_costs : 0))
-		vec_push(ret, cost->text);
 }
 
 /* Names each step of the plan that isn't one of the moves. */
-static void add_omitted_steps(struct strbuf *sb, const struct suggest_facts *f)
+static void add_omitted_steps(struct strbuf *sb, const suggested_advice *further)
 {
 	enum { STEPS_NAMED = 6 };
 	CLEANUP(arena_release) struct arena arena = {0};
-	CLEANUP(vec_release) suggested_advice all = {0};
 	CLEANUP(vec_release) advice_lines steps = {0};
 	CLEANUP(vec_release) word_list texts = {0};
 
-	list_further_advice(f, &all);
-	VEC_EACH(advice, &all)
+	VEC_EACH(advice, further)
 		if (advice->kind == ADVICE_CHANGES && !advice->is_alternative)
 			advice_list_edits(&arena, advice, STEPS_NAMED, &steps);
 	VEC_EACH(step, &steps)
@@ -96,11 +129,35 @@ static void add_survival_notes(struct strbuf *sb, const struct suggest_report *r
 		sb_addf(sb, line->label == LABEL_REQUIRES ? "this format omits: %s\n" : "%s\n", line->text);
 }
 
+/* Returns whether the advice for a finding is no more than some of the moves, and ends it. */
+static bool is_fixed_by_moves(const struct model *m, const struct suggestions *s,
+                              const struct diag *d)
+{
+	const struct advice *fix = d->advice && d->advice->n ? d->advice->at : NULL;
+	CLEANUP(vec_release) edit_list moves = {0};
+
+	if (!fix || !fix->change.nedits || advice_is_partial(fix))
+		return false;
+	suggest_list_edits(m, s, NO_SERVICE, &moves);
+	return model_change_is_among(&fix->change,
+	                             &(struct model_change){.edits = moves.at, .nedits = moves.len}, 1);
+}
+
+static const struct diag *find_miss_after_moves(const struct model *m, const struct suggestions *s)
+{
+	DIAG_EACH(d, &s->missed)
+		if (!is_fixed_by_moves(m, s, d))
+			return d;
+	return NULL;
+}
+
 void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 {
 	const struct model *m = model_of(r);
 	const struct suggestions *s = r->facts.suggestions;
 	CLEANUP(vec_release) word_list costs = {0};
+	CLEANUP(split_advice_release) struct split_advice advice = split_advice(&r->facts);
+	const struct diag *left = find_miss_after_moves(m, s);
 	bool proven = true, fewest = true;
 
 	VEC_EACH(u, &s->unsolved)
@@ -109,10 +166,10 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 		sb_add_phrase(sb, NULL, "%s {count %ju} [shard|shards]; see --format text\n",
 		              proven ? "no set of moves fixes" : "no moves were found for",
 		              (uint64_t)s->unsolved.len);
-	if (s->missed.all.len && !s->unsolved.len)
-		sb_addf(sb, "%s, even after the moves; see --format text\n", s->missed.all.at[0]->message);
-	add_omitted_steps(sb, &r->facts);
-	if (r->facts.plan)
+	if (left && !s->unsolved.len)
+		sb_addf(sb, "%s, even after the moves; see --format text\n", left->message);
+	add_omitted_steps(sb, &advice.further);
+	if (r->facts.has_failure)
 		add_survival_notes(sb, r);
 	VEC_EACH(shard, &s->shards)
 		fewest &= shard->fewest;
@@ -122,7 +179,7 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 		sb_add_latency_change(sb, m, c);
 		sb_addc(sb, '\n');
 	}
-	list_costs_of_moves(&r->facts, false, &costs);
+	list_costs_of_moves(&advice, false, &costs);
 	VEC_EACH(cost, &costs)
 		sb_addf(sb, "cost: %s\n", *cost);
 	add_warnings(sb, r);
@@ -264,73 +321,91 @@ static void add_instead(struct value *v, const suggested_advice *advice)
 }
 
 /* Returns false if the service has a row already. Otherwise, lists its advice. */
-static bool begin_service_rows(const struct suggestions *s, uint32_t service, struct table *seen,
+static bool begin_service_rows(const struct suggest_facts *f, uint32_t service, struct table *seen,
                                suggested_advice *ret)
 {
 	if (service == NO_SERVICE || table_first(seen, service) != TABLE_END)
 		return false;
 	table_add(seen, service, 0);
 	vec_clear(ret);
-	suggest_list_advice(s, service, ret);
+	for (size_t i = 0; f->plan && i < f->plan->fixes.len; i++)
+		if (advice_service(&f->plan->fixes.at[i].advice) == service &&
+		    !planned_fix_only_moves(&f->plan->fixes.at[i]))
+			vec_push(ret, f->plan->fixes.at[i].advice);
+	suggest_list_advice(f->suggestions, service, ret);
 	return true;
+}
+
+/* Adds the row of a service for which no moves were found, and returns the text of its `why`. */
+static struct strbuf *add_unproven_row(struct rows_out *rows, const struct model *m,
+                                       uint32_t service, const suggested_advice *advice)
+{
+	struct value *row = rows_next(rows);
+
+	value_shard(&row[UNSOLVED_SERVICE], &row[UNSOLVED_SHARD], m, m->services[service].first_shard);
+	add_instead(&row[UNSOLVED_INSTEAD], advice);
+	value_bool(&row[UNSOLVED_PROVEN], false);
+	return value_sb(&row[UNSOLVED_WHY]);
 }
 
 static void add_impossible(struct rows_out *rows, const struct suggest_report *r)
 {
 	const struct model *m = model_of(r);
-	const struct suggestions *s = r->facts.suggestions;
+	const struct suggest_facts *f = &r->facts;
 	CLEANUP(table_release) struct table seen = {0};
 	CLEANUP(vec_release) suggested_advice advice = {0};
 
-	VEC_EACH(u, &s->unsolved) {
+	VEC_EACH(u, &f->suggestions->unsolved) {
 		struct value *row = rows_next(rows);
 
 		value_shard(&row[UNSOLVED_SERVICE], &row[UNSOLVED_SHARD], m, u->shard);
-		begin_service_rows(s, model_service_of(m, u->shard), &seen, &advice);
+		begin_service_rows(f, model_service_of(m, u->shard), &seen, &advice);
 		if (!advice.len && u->why->lacking.count)
 			vec_push(&advice, (struct advice){m, ADVICE_LACKS, .lacking = u->why->lacking});
 		sb_add_dead_end(value_sb(&row[UNSOLVED_WHY]), m, u->why);
 		if (u->why->can_wait)
-			value_item(&row[UNSOLVED_INSTEAD],
-			           suggest_advise_waiting(analysis_start(r->facts.analysis)));
+			value_item(&row[UNSOLVED_INSTEAD], suggest_advise_waiting(analysis_start(f->analysis)));
 		add_instead(&row[UNSOLVED_INSTEAD], &advice);
 		value_bool(&row[UNSOLVED_PROVEN], u->why->proven);
 	}
-	DIAG_EACH(d, &s->missed) {
+	for (size_t i = 0; f->plan && !f->has_failure && i < f->plan->fixes.len; i++) {
+		const struct planned_fix *fix = &f->plan->fixes.at[i];
+		const uint32_t service = advice_service(&fix->advice);
+
+		if (fix->why && !planned_fix_only_moves(fix) &&
+		    begin_service_rows(f, service, &seen, &advice))
+			sb_add(add_unproven_row(rows, m, service, &advice), fix->why);
+	}
+	DIAG_EACH(d, &f->suggestions->missed) {
 		const uint32_t service = suggest_service_of_finding(m, d);
 
-		if (!begin_service_rows(s, service, &seen, &advice))
+		if (is_fixed_by_moves(m, f->suggestions, d) ||
+		    !begin_service_rows(f, service, &seen, &advice))
 			continue;
-		struct value *row = rows_next(rows);
-		struct strbuf *why = value_sb(&row[UNSOLVED_WHY]);
+		struct strbuf *why = add_unproven_row(rows, m, service, &advice);
 
-		value_shard(&row[UNSOLVED_SERVICE], &row[UNSOLVED_SHARD], m,
-		            m->services[service].first_shard);
 		sb_addc(why, '\'');
 		sb_add_unmet_requirement(why, d);
 		sb_addf(why, "': %s", suggest_why_still_missed(d));
-		add_instead(&row[UNSOLVED_INSTEAD], &advice);
-		value_bool(&row[UNSOLVED_PROVEN], false);
 	}
 }
 
-static void json_further_advice(struct json *j, const struct suggest_facts *f)
+static void json_further_advice(struct json *j, const struct suggest_report *r,
+                                const suggested_advice *further)
 {
-	CLEANUP(vec_release) suggested_advice all = {0};
 	bool ran_out = false;
 
-	list_further_advice(f, &all);
-	DIAG_EACH(d, &f->suggestions->missed)
+	DIAG_EACH(d, &r->facts.suggestions->missed)
 		ran_out |= d->advice && d->advice->ran_out;
-	if (f->suggestions->missed.all.len || all.len)
-		json_advice_set(j, &(struct advice_set){all.at, all.len, .ran_out = ran_out});
+	if (further->len || find_miss_after_moves(model_of(r), r->facts.suggestions))
+		json_advice_set(j, &(struct advice_set){further->at, further->len, .ran_out = ran_out});
 }
 
-static void json_costs(struct json *j, const struct suggest_facts *f)
+static void json_costs(struct json *j, const struct split_advice *advice)
 {
 	CLEANUP(vec_release) word_list costs = {0};
 
-	list_costs_of_moves(f, true, &costs);
+	list_costs_of_moves(advice, true, &costs);
 	if (!costs.len)
 		return;
 	json_open_array(j, "costs");
@@ -341,6 +416,8 @@ static void json_costs(struct json *j, const struct suggest_facts *f)
 
 static void json_survival(struct json *j, const struct model *m, const struct edit_plan *plan)
 {
+	CLEANUP(document_release) struct document texts = {.model = m};
+
 	json_open_array(j, "survive");
 	VEC_EACH(r, &plan->requirements)
 		json_add(j, "{service: %s, failure: %s, added: !%d, why: ?%s}",
@@ -350,7 +427,7 @@ static void json_survival(struct json *j, const struct model *m, const struct ed
 		if (one->failure)
 			json_add(j, "{service: %s, failure: %s, added: !%d, lacks: %s, why: ?%s, fix: ?%s}",
 			         str_text(m->strings, m->services[one->service].name), one->failure, false,
-			         one->lacks, one->why, one->fix);
+			         name_reason_to_leave_out(&texts, one), one->why, one->fix);
 	json_close(j);
 }
 
@@ -358,6 +435,7 @@ static void suggest_json(FILE *out, const struct suggest_report *r)
 {
 	const struct model *m = model_of(r);
 	const struct suggestions *s = r->facts.suggestions;
+	CLEANUP(split_advice_release) struct split_advice advice = split_advice(&r->facts);
 	struct json j = json_report(out, r->file);
 
 	if (r->now)
@@ -368,7 +446,7 @@ static void suggest_json(FILE *out, const struct suggest_report *r)
 		rows_json(&j, "impossible", unsolved_columns, COUNT_OF(unsolved_columns));
 	add_impossible(&rows, r);
 	rows_done(&rows);
-	json_further_advice(&j, &r->facts);
+	json_further_advice(&j, r, &advice.further);
 	if (s->latencies.len) {
 		rows = rows_json(&j, "write_latency", latency_columns, COUNT_OF(latency_columns));
 		VEC_EACH(c, &s->latencies) {
@@ -382,9 +460,9 @@ static void suggest_json(FILE *out, const struct suggest_report *r)
 		}
 		rows_done(&rows);
 	}
-	if (r->facts.plan)
+	if (r->facts.has_failure)
 		json_survival(&j, m, r->facts.plan);
-	json_costs(&j, &r->facts);
+	json_costs(&j, &advice);
 	json_warnings(&j, r);
 	json_stopped_early(&j, r->facts.analysis);
 	json_end(&j);

@@ -163,17 +163,21 @@ static void add_move_rows(struct document *doc, const struct suggestions *s)
 
 /* ---- lines about the moves ---- */
 
-static void add_bytes_to_copy(struct document *doc, const struct suggestions *s)
+static double count_bytes_of_shard(const struct model *m, uint32_t shard)
+{
+	const uint32_t fragments = shard_semantics(m, shard)->min_fragments;
+
+	return fragments ? MAX(m->services[model_service_of(m, shard)].size, 0) / fragments : 0;
+}
+
+static void add_bytes_to_copy(const struct suggest_facts *f, struct document *doc)
 {
 	double bytes = 0;
 
-	VEC_EACH(shard, &s->shards) {
-		const uint32_t fragments = shard_semantics(doc->model, shard->shard)->min_fragments;
-		const double size = doc->model->services[model_service_of(doc->model, shard->shard)].size;
-
-		if (size > 0 && fragments)
-			bytes += shard->nmoves * (size / fragments);
-	}
+	VEC_EACH(shard, &f->suggestions->shards)
+		bytes += shard->nmoves * count_bytes_of_shard(doc->model, shard->shard);
+	for (size_t i = 0; f->plan && !f->is_saved && i < f->plan->moves.len; i++)
+		bytes += count_bytes_of_shard(doc->model, f->plan->moves.at[i].shard);
 	if (bytes > 0)
 		document_line(doc, LABEL_COST, "{size %f} to copy", bytes);
 }
@@ -191,11 +195,15 @@ static void add_latencies(struct document *doc, const struct suggestions *s)
 	}
 }
 
-static void add_search_limits(struct document *doc, const struct suggestions *s)
+static void add_search_limits(const struct suggest_facts *f, struct document *doc)
 {
 	CLEANUP(vec_release) VEC(uint32_t) shards = {0};
 
-	VEC_EACH(shard, &s->shards)
+	ARRAY_EACH(move, f->plan ? f->plan->moves.at : NULL, f->plan ? f->plan->moves.len : 0)
+		if (table_first(&f->plan->unproven, move->shard) != TABLE_END &&
+		    (!shards.len || shards.at[shards.len - 1] != move->shard))
+			vec_push(&shards, move->shard);
+	VEC_EACH(shard, &f->suggestions->shards)
 		if (!shard->fewest)
 			vec_push(&shards, shard->shard);
 	if (shards.len)
@@ -214,42 +222,70 @@ static void add_missed(const struct suggest_facts *f, struct document *doc)
 
 /* ---- headlines ---- */
 
-static uint64_t count_moves(const struct suggestions *s)
+static uint64_t count_moves(const struct suggest_facts *f)
 {
-	uint64_t n = 0;
+	uint64_t n = f->plan && !f->is_saved ? f->plan->moves.len : 0;
 
-	VEC_EACH(shard, &s->shards)
+	VEC_EACH(shard, &f->suggestions->shards)
 		n += shard->nmoves;
 	return n;
 }
 
-static void headline_with_fixes(const struct suggestions *s, struct plan_extent plan,
+/* Returns the services that the edit plan changes, and that miss nothing after it; or NULL. */
+static const char *name_fixed_services(const struct suggest_facts *f,
+                                       const struct plan_extent *plan, struct document *doc)
+{
+	CLEANUP(vec_release) VEC(uint32_t) fixed = {0};
+
+	VEC_EACH(fix, &f->plan->fixes)
+		if (table_first(&plan->is_left, advice_service(&fix->advice)) == TABLE_END &&
+		    !suggest_covers_service(doc->model, f->suggestions, advice_service(&fix->advice)))
+			vec_push(&fixed, advice_service(&fix->advice));
+	return fixed.len ?
+	           document_list(doc, fixed.at, fixed.len, NAMES_SHOWN, sb_add_name_of_service) :
+	           NULL;
+}
+
+static void headline_with_decisions(const struct suggest_facts *f, const struct plan_extent *plan,
+                                    struct document *doc)
+{
+	const char *decide = name_services_to_decide_on(doc, plan->left.at, plan->left.len);
+	const char *fixed = plan->nplanned ? name_fixed_services(f, plan, doc) : NULL;
+
+	if (fixed)
+		document_headline(doc, "partly fixable", TONE_WARNING,
+		                  "{count %u} [edit fixes|edits fix] %s; %s.", plan->nplanned, fixed,
+		                  decide);
+	else if (plan->nedits)
+		document_headline(doc, "partly fixable", TONE_WARNING,
+		                  "{count %u} [edit helps|edits help], but %s.", plan->nedits, decide);
+	else
+		document_headline(doc, "not fixable by edits", TONE_BAD, "%s.", decide);
+}
+
+static void headline_with_fixes(const struct suggest_facts *f, const struct plan_extent *plan,
                                 struct document *doc)
 {
-	const uint64_t edits = count_moves(s) + plan.nsteps;
-
-	if (!plan.nunfixed && s->nunknowns)
+	if (plan->has_unfixed)
+		headline_with_decisions(f, plan, doc);
+	else if (f->suggestions->nunknowns)
 		document_headline(doc, "partly fixable", TONE_WARNING,
-		                  "{count %ju} [edit helps|edits help], but requirements stay in doubt.",
-		                  edits);
-	else if (!plan.nunfixed)
-		document_headline(doc, "fixable", TONE_STRONG,
-		                  "{count %ju} [edit meets|edits meet] all requirements.", edits);
-	else if (edits)
-		document_headline(
-			doc, "partly fixable", TONE_WARNING,
-			"{count %ju} [edit helps|edits help], but {count %u} [service needs|services need] more.",
-			edits, plan.nunfixed);
+		                  "{count %u} [edit helps|edits help], but requirements stay in doubt.",
+		                  plan->nedits);
+	else if (f->plan && plan->left.len)
+		document_headline(doc, "fixable", TONE_WARNING,
+		                  "{count %u} [edit meets|edits meet] all requirements, but %s.",
+		                  plan->nedits,
+		                  name_services_to_decide_on(doc, plan->left.at, plan->left.len));
 	else
-		document_headline(doc, "not fixable by edits", TONE_BAD,
-		                  "{count %u} [service still misses|services still miss] requirements.",
-		                  plan.nunfixed);
+		document_headline(doc, "fixable", TONE_STRONG,
+		                  "{count %u} [edit meets|edits meet] all requirements.", plan->nedits);
 }
 
 static void headline_without_obstacles(const struct suggest_facts *f, struct document *doc)
 {
 	const struct state *start = analysis_start(f->analysis);
-	const uint64_t moves = count_moves(f->suggestions);
+	const uint64_t moves = count_moves(f);
 	const bool may_wait = start && (moves || f->nmissed);
 	const char *awaited = may_wait ? suggest_name_awaited(doc, start, f->suggestions) : NULL;
 
@@ -371,64 +407,99 @@ static void add_way_to_empty(const struct suggest_facts *f, struct document *doc
 	}
 }
 
-/* Adds the lines for --survive, and replaces a headline that doesn't tell how that went. */
-static void describe_survival(const struct suggest_facts *f, struct plan_extent own,
+/* Adds the lines for --survive, and counts the services that it leaves out. */
+static void describe_survival(const struct suggest_facts *f, struct plan_extent *plan,
                               struct document *doc)
 {
-	const struct suggestions *s = f->suggestions;
-	const uint64_t edits = count_moves(s) + own.nsteps;
-	const char *failure = NULL;
-
 	if (!f->is_saved)
 		document_add_new_requirements(doc, f->plan, false);
 	document_add_left_out(doc, f->plan);
 	VEC_EACH(one, &f->plan->left_out) {
-		failure = one->failure ? one->failure : failure;
-		own.nunfixed += one->failure && (!own.nunfixed || !suggest_has_finding(s, one->service));
+		if (one->failure)
+			plan_extent_leave(plan, one->cause, true);
+		if (one->failure && one->skipped_host != ROOT)
+			vec_push(&plan->skipped_hosts, one->skipped_host);
 	}
-	if (was_stopped(f))
+}
+
+/* Moves that are left to a person only read as the whole answer if no plan could have them. */
+static bool has_only_moves(const struct suggest_facts *f, const struct plan_extent *plan)
+{
+	return !plan->has_unfixed && plan->nedits == count_moves(f) && !(f->plan && plan->left.len);
+}
+
+static void set_headline(const struct suggest_facts *f, const struct plan_extent *plan,
+                         struct document *doc)
+{
+	const struct suggestions *s = f->suggestions;
+	const bool has_nothing_to_do = !plan->nedits && !plan->has_unfixed && !s->nuncertain &&
+	                               !s->nunknowns;
+
+	if (was_stopped(f) && f->plan)
 		document_headline(doc, "incomplete", TONE_WARNING,
-		                  "the search was stopped after it had found {count %ju} [edit|edits].",
-		                  edits);
-	else if (failure && edits)
-		headline_with_fixes(s, own, doc);
-	else if (failure)
-		document_headline(doc, "not fixable by edits", TONE_BAD,
-		                  "{count %zu} [service needs|services need] more to survive '{text %s}'.",
-		                  edit_plan_count_unmet(f->plan), failure);
-	else if (!edits && !own.nunfixed && !s->nuncertain && !s->nunknowns)
+		                  "the search was stopped after it had found {count %u} [edit|edits].",
+		                  plan->nedits);
+	else if (f->has_failure && has_nothing_to_do)
 		document_headline(doc, "nothing to move", TONE_STRONG,
 		                  "that failure harms no service, beyond what the file accepts.");
-	if (f->plan->is_incomplete && edits)
-		document_line(doc, LABEL_NOT_CHECKED, "what these edits cost, and whether they are enough");
+	else if (has_only_moves(f, plan) || was_stopped(f))
+		headline_without_obstacles(f, doc);
+	else
+		headline_with_fixes(f, plan, doc);
+	if (plan->skipped_hosts.len)
+		doc->headline = document_text(doc, "%s %s", name_skipped_hosts(doc, &plan->skipped_hosts),
+		                              doc->headline);
+}
+
+/* Returns the text of a remark, without the service's name at its start. */
+static const char *text_after_subject(const struct model *m, const struct service_remark *remark)
+{
+	if (remark->service == NO_SERVICE)
+		return remark->text;
+	const char *name = str_text(m->strings, m->services[remark->service].name);
+	const size_t len = strlen(name);
+	const bool has_name = !strncmp(remark->text, name, len) && remark->text[len] == ' ';
+
+	return has_name ? remark->text + len + 1 : remark->text;
+}
+
+void document_add_remarks(struct document *doc, enum document_label label,
+                          const struct service_remark *remarks, size_t n)
+{
+	ARRAY_EACH(remark, remarks, n) {
+		document_line(doc, label, "{text %s}", text_after_subject(doc->model, remark));
+		if (remark->service != NO_SERVICE)
+			document_subject(doc, "{service %u}", remark->service);
+	}
 }
 
 void suggest_describe(const struct suggest_facts *f, struct step_numbers *numbers,
-                      struct document *doc, planned_lines *ret)
+                      struct document *doc, struct listed_plan *ret)
 {
 	const struct suggestions *s = f->suggestions;
 
 	suggest_describe_warnings(f, doc);
-	add_search_limits(doc, s);
+	add_search_limits(f, doc);
 	if (s->of_leaders) {
 		add_move_rows(doc, s);
 		add_latencies(doc, s);
 		describe_leaders(f, doc);
 		return;
 	}
-	const struct plan_extent plan = suggest_list_plan(f, numbers, doc, ret);
+	CLEANUP(plan_extent_release) struct plan_extent plan = suggest_list_plan(f, numbers, doc, ret);
 
 	if (f->can_write)
-		document_line(doc, LABEL_MORE, "--write saves the plan in your file");
-	if (plan.nsteps || plan.nunfixed)
-		headline_with_fixes(s, plan, doc);
-	else
-		headline_without_obstacles(f, doc);
-	if (f->plan)
-		describe_survival(f, plan, doc);
-	ARRAY_EACH(cost, s->costs, s->ncosts)
-		document_line(doc, LABEL_COST, "%s", cost->text);
-	add_bytes_to_copy(doc, s);
+		document_line(doc, LABEL_MORE,
+		              ret->left.len ?
+		                  "--write saves the plan in your file, without what is left to do" :
+		                  "--write saves the plan in your file");
+	if (f->has_failure)
+		describe_survival(f, &plan, doc);
+	set_headline(f, &plan, doc);
+	if (f->plan && f->plan->is_incomplete && plan.nedits)
+		document_line(doc, LABEL_NOT_CHECKED, "what these edits cost, and whether they are enough");
+	document_add_remarks(doc, LABEL_NOT_SAVED, f->unsaved, f->nunsaved);
+	add_bytes_to_copy(f, doc);
 	add_missed(f, doc);
 	add_way_to_empty(f, doc);
 	CLEANUP(free_pointer) bool *required = services_behind_requirements(doc->model);
@@ -436,14 +507,22 @@ void suggest_describe(const struct suggest_facts *f, struct step_numbers *number
 	document_add_other_guesses(doc, required, &(unknown_list){0});
 }
 
-void suggest_print_with_plan(FILE *out, struct document *doc, const planned_lines *plan,
+void suggest_print_with_plan(FILE *out, struct document *doc, const struct listed_plan *plan,
                              const char *where_else, struct text_look look)
 {
-	if (plan->len) {
+	if (plan->planned.len) {
 		document_print_table(out, doc, look);
-		numbered_steps_print(out, doc->model, plan, where_else, look);
+		numbered_steps_print(out, doc->model, &plan->planned, where_else, look);
 	}
-	if (plan->len && doc->lines.len)
+	if (plan->planned.len && plan->left.len) {
+		fputc('\n', out);
+		document_headline(doc, NULL, TONE_STRONG, LEFT_TO_DO);
+	}
+	if (plan->left.len) {
+		document_print_table(out, doc, look);
+		numbered_steps_print(out, doc->model, &plan->left, where_else, look);
+	}
+	if ((plan->planned.len || plan->left.len) && doc->lines.len)
 		fputc('\n', out);
 	document_print(out, doc, look);
 }

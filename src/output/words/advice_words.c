@@ -152,21 +152,38 @@ static void add_member_change(struct strbuf *sb, const struct fix_step *step)
 		add_edit(sb, step, 0);
 }
 
+const char *name_service_in(struct arena *arena, const struct model *m, uint32_t service,
+                            const char *message)
+{
+	const char *rest = *message == '\'' ? strchr(message + 1, '\'') : NULL;
+
+	if (!rest || !service_has_unwritten_shards(m, service))
+		return arena_strdup(arena, message);
+	return TEXT(arena, sb_add_phrase, m, "'{service %u}%s", service, rest);
+}
+
 /* ---- what is lacking ---- */
 
-static void add_lacking_domains(struct strbuf *sb, const struct advice *a)
+void sb_add_lacking_domains(struct strbuf *sb, const struct model *m,
+                            const struct lacking_domains *x)
 {
 	static const char *const next[] = {"a", "a second", "a third"};
-	const struct lacking_domains *x = &a->lacking;
-	const uint32_t has = a->model->level_count[x->level];
+	const uint32_t has = m->level_count[x->level];
 
 	if (x->count > 1)
-		sb_add_phrase(sb, a->model, "%u more {kinds %u}", x->count, x->level);
-	else if (a->model->level_count[x->level - 1] > 1 && x->inside != ROOT)
-		sb_add_phrase(sb, a->model, "a new {kind %u} in {place %u}", x->level, x->inside);
+		sb_add_phrase(sb, m, "%u more {kinds %u}", x->count, x->level);
+	else if (m->level_count[x->level - 1] > 1 && x->inside != ROOT)
+		sb_add_phrase(sb, m, "a new {kind %u} in {place %u}", x->level, x->inside);
 	else
-		sb_add_phrase(sb, a->model, "%s {kind %u}", has < COUNT_OF(next) ? next[has] : "one more",
+		sb_add_phrase(sb, m, "%s {kind %u}", has < COUNT_OF(next) ? next[has] : "one more",
 		              x->level);
+}
+
+static void add_domains_and_their_use(struct strbuf *sb, const struct advice *a)
+{
+	const struct lacking_domains *x = &a->lacking;
+
+	sb_add_lacking_domains(sb, a->model, x);
 	sb_add_phrase(sb, a->model, " for {service %u}", x->service);
 	if (a->model->services[x->service].nshards > 1) /* the numbers are those of one shard */
 		return;
@@ -185,7 +202,7 @@ static void add_lacking(struct strbuf *sb, const struct advice *a)
 	if (a->lacking.other)
 		sb_add(sb, a->lacking.other);
 	else
-		add_lacking_domains(sb, a);
+		add_domains_and_their_use(sb, a);
 	if (a->lacking.settings)
 		sb_add_phrase(sb, NULL, ", with {text %s}", a->lacking.settings);
 	if (a->lacking.could_share)

@@ -12,6 +12,8 @@
 #define MAX_SECONDS 20.0
 enum { SERVICES_NAMED = 4 };
 
+typedef VEC(uint32_t) service_numbers;
+
 struct plan_writer {
 	FILE *out;
 	struct document doc; /* only holds texts */
@@ -20,7 +22,9 @@ struct plan_writer {
 	uncovered_harms harms; /* of the other steps, as far as the selection needs those services */
 	bool is_editable;      /* a shared page has no text for new requirements */
 	struct edit_plan plan;
-	planned_lines lines; /* of its fixes */
+	planned_lines lines;     /* of its fixes */
+	bool *is_left_out;       /* [service] */
+	service_numbers unfixed; /* those, and the harmed ones that it does nothing about */
 };
 
 /* ---- the question ---- */
@@ -59,6 +63,7 @@ static void find_plan(struct plan_writer *w, const struct ui *ui)
 		.moves = {w->scope.service, .shard = w->scope.shard == NO_SHARD ? NULL : &w->scope.shard},
 		.down = state_position(w->real) ? w->real : NULL,
 		.evacuates = state_count_marks(w->real, MARK_KILLED) > 0,
+		.simulated = w->harms.len ? ui->state : NULL,
 		.filter = {checker->suppress, checker->with},
 		.work_limit = &limit};
 
@@ -110,46 +115,51 @@ struct model_change change_of_plan_row(const struct plan_row *row)
 
 /* ---- the headline ---- */
 
+static enum plan_forecast forecast_for(const struct plan_writer *w, uint32_t service)
+{
+	return w->plan.forecasts ? w->plan.forecasts[service] : FORECAST_STOPS;
+}
+
 /* Returns why the plan does nothing about a service's harm, or NULL. */
 static const char *why_unplanned(struct plan_writer *w, const struct uncovered_harm *harm)
 {
+	if (forecast_for(w, harm->service) == FORECAST_UNHARMED)
+		return NULL;
 	if (!harm->survive)
 		return document_text(&w->doc, "'survive' can't describe what happened to {service %u}",
 		                     harm->service);
 	if (w->is_editable || harm->is_covered || w->doc.model->services[harm->service].may_stop)
 		return NULL;
-	return document_text(&w->doc,
-	                     "{service %u} needs 'survive: [{text %s}]' in its file for a plan",
-	                     harm->service, harm->survive);
+	return document_text(&w->doc, "{service %u} isn't required to survive this, so it gets no fix",
+	                     harm->service);
 }
 
-/* Drops the harms of the services that the plan leaves out, which say what they lack instead. */
-static void drop_harms_of_left_out(struct plan_writer *w)
+/* Sets `unfixed` and `is_left_out`. */
+static void list_unfixed(struct plan_writer *w)
 {
-	CLEANUP(free_pointer) bool *is_left_out = xcalloc(w->doc.model->nservices + 1ul, sizeof(bool));
-
-	VEC_EACH(one, &w->plan.left_out)
-		is_left_out[one->service] = true;
-	VEC_KEEP(harm, &w->harms, !is_left_out[harm->service]);
-}
-
-static size_t count_unfixed(struct plan_writer *w)
-{
-	size_t n = w->plan.left_out.len;
-
+	w->is_left_out = xcalloc(w->doc.model->nservices + 1ul, sizeof(*w->is_left_out));
+	VEC_EACH(one, &w->plan.left_out) {
+		w->is_left_out[one->service] = true;
+		vec_push(&w->unfixed, one->service);
+	}
 	VEC_EACH(harm, &w->harms)
-		n += why_unplanned(w, harm) != NULL;
-	return n;
+		if (!w->is_left_out[harm->service] && why_unplanned(w, harm))
+			vec_push(&w->unfixed, harm->service);
+}
+
+static const char *list_service_names(struct plan_writer *w, const service_numbers *services)
+{
+	return document_list(&w->doc, services->at, services->len, SERVICES_NAMED,
+	                     sb_add_name_of_service);
 }
 
 static const char *name_harmed(struct plan_writer *w)
 {
-	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+	CLEANUP(vec_release) service_numbers services = {0};
 
 	VEC_EACH(harm, &w->harms)
 		vec_push(&services, harm->service);
-	return document_list(&w->doc, services.at, services.len, SERVICES_NAMED,
-	                     sb_add_name_of_service);
+	return list_service_names(w, &services);
 }
 
 static const char *headline_without_edits(struct plan_writer *w)
@@ -173,41 +183,84 @@ static const char *headline_without_edits(struct plan_writer *w)
 	return document_text(doc, "Nothing has to change: all requirements are met%s.", wait);
 }
 
-static const char *headline_for_harms(struct plan_writer *w, const struct ui *ui)
+/* Names the harmed services with this forecast, unless they are unfixed. Returns NULL for none. */
+static const char *name_with_forecast(struct plan_writer *w, enum plan_forecast forecast)
 {
-	const struct model *m = w->doc.model;
-	const size_t nharmed = w->harms.len;
-	const bool is_exact = !state_partitioned(ui->state) && !state_position(w->real);
+	CLEANUP(vec_release) service_numbers services = {0};
 
-	VEC_KEEP(harm, &w->harms,
-	         !m->services[harm->service].may_stop && !m->services[harm->service].outside);
-	if (!w->harms.len)
-		return "These edits meet the requirements of the harmed services.";
-	const bool spares_others = w->scope.service == NO_SERVICE && w->harms.len == nharmed &&
-	                           nharmed < model_count_own_services(m);
+	VEC_EACH(harm, &w->harms) {
+		const bool is_unfixed = w->is_left_out[harm->service] || why_unplanned(w, harm);
 
-	return document_text(&w->doc, "With these edits, %s would survive %s.%s", name_harmed(w),
-	                     is_exact ? "this failure" : "a failure of such domains",
-	                     spares_others ? " It harms no other service." : "");
+		if (forecast_for(w, harm->service) == forecast &&
+		    (forecast == FORECAST_UNHARMED || !is_unfixed))
+			vec_push(&services, harm->service);
+	}
+	return services.len ? list_service_names(w, &services) : NULL;
 }
 
-static const char *choose_headline(struct plan_writer *w, const struct ui *ui)
+/* Adds a sentence for each thing that the failure on the screen would do after the edits. */
+static void add_forecasts(struct strbuf *sb, struct plan_writer *w, const struct ui *ui)
 {
-	const size_t nunfixed = count_unfixed(w);
+	const char *unharmed = name_with_forecast(w, FORECAST_UNHARMED);
+	const char *running = name_with_forecast(w, FORECAST_RUNS_WITH_HARM);
+	const char *stopped = name_with_forecast(w, FORECAST_STOPS);
 
-	if (w->plan.is_incomplete)
-		return "The search stopped after 20 s. It had found this much, which can't be applied; "
-			   "select one service for a whole plan.";
-	if (!w->plan.fixes.len)
-		return nunfixed ? "No edit helps without your decision." : headline_without_edits(w);
-	if (nunfixed)
-		return document_text(
-			&w->doc, "These edits help, but {count %zu} [service needs|services need] more.",
-			nunfixed);
+	if (unharmed)
+		sb_addf(sb, "With these edits, %s would survive this failure.", unharmed);
+	else
+		sb_add(sb, w->unfixed.len ? "These edits help." :
+		                            "These edits meet the requirements of the harmed services.");
+	if (running)
+		sb_addf(sb, " %s would keep running, with no more harm than the file allows.", running);
+	if (stopped)
+		sb_addf(sb, " %s would still stop, which the file allows.", stopped);
+	if (!running && !stopped && !w->unfixed.len && w->scope.service == NO_SERVICE &&
+	    w->harms.len < model_count_own_services(ui->m))
+		sb_add(sb, " It harms no other service.");
+}
+
+static bool waits_for_left_out(const struct plan_writer *w, const struct left_out_service *one)
+{
+	return one->cause != one->service && w->is_left_out[one->cause];
+}
+
+static void add_headline_for_edits(struct strbuf *sb, struct plan_writer *w, const struct ui *ui)
+{
+	CLEANUP(vec_release) service_numbers deciding = {0};
+
+	VEC_EACH(one, &w->plan.left_out)
+		if (!waits_for_left_out(w, one))
+			vec_push(&deciding, one->service);
 	if (w->harms.len)
-		return headline_for_harms(w, ui);
-	return w->scope.service == NO_SERVICE ? "These edits meet all requirements." :
-	                                        "These edits meet its requirements.";
+		add_forecasts(sb, w, ui);
+	else if (w->unfixed.len)
+		sb_add(sb, "These edits help.");
+	else
+		sb_add(sb, w->scope.service == NO_SERVICE ? "These edits meet all requirements." :
+		                                            "These edits meet its requirements.");
+	if (deciding.len)
+		sb_addf(sb, " %s.", name_services_to_decide_on(&w->doc, deciding.at, deciding.len));
+	else if (w->unfixed.len)
+		sb_add(sb, " The others are listed below.");
+}
+
+static void add_headline(struct strbuf *sb, struct plan_writer *w, const struct ui *ui)
+{
+	CLEANUP(vec_release) place_list skipped = {0};
+
+	VEC_EACH(one, &w->plan.left_out)
+		if (one->skipped_host != ROOT)
+			vec_push(&skipped, one->skipped_host);
+	if (skipped.len)
+		sb_addf(sb, "%s ", name_skipped_hosts(&w->doc, &skipped));
+	if (w->plan.is_incomplete)
+		sb_add(sb, "The search stopped after 20 s. It had found this much, which can't be applied; "
+		           "select one service for a whole plan.");
+	else if (w->plan.fixes.len)
+		add_headline_for_edits(sb, w, ui);
+	else
+		sb_add(sb,
+		       w->unfixed.len ? "No edit helps without your decision." : headline_without_edits(w));
 }
 
 /* ---- the edits ---- */
@@ -265,22 +318,46 @@ static void write_edits(struct plan_writer *w)
 
 /* ---- below them ---- */
 
+static bool survives_on_screen(const struct plan_writer *w, uint32_t service)
+{
+	return w->plan.forecasts && w->plan.forecasts[service] == FORECAST_UNHARMED;
+}
+
+static void write_left_out(struct plan_writer *w, const struct left_out_service *one)
+{
+	const bool waits_for_listed = waits_for_left_out(w, one);
+
+	send_row(w, PLAN_ROW_LACK, "",
+	         waits_for_listed ?
+	             document_text(&w->doc, "{service %u} depends on {service %u}, so fix that first",
+	                           one->service, one->cause) :
+	             name_reason_to_leave_out(&w->doc, one));
+	if (one->why)
+		send_row(w, PLAN_ROW_NOTE, PLAN_WHY, one->why);
+	if (one->fix && !waits_for_listed)
+		send_row(w, PLAN_ROW_NOTE, "fix", one->fix);
+}
+
 static void write_unfixed(struct plan_writer *w)
 {
-	if (count_unfixed(w))
+	size_t nsurviving = 0;
+
+	VEC_EACH(v, &w->unfixed)
+		nsurviving += survives_on_screen(w, *v);
+	if (w->unfixed.len > nsurviving)
 		send_row(w, PLAN_ROW_HEADING, "",
 		         w->plan.fixes.len ? "Not fixed by these edits" : "Not fixed");
-	VEC_EACH(one, &w->plan.left_out) {
-		send_row(w, PLAN_ROW_LACK, "",
-		         document_text(&w->doc, "{service %u} lacks %s", one->service, one->lacks));
-		if (one->why)
-			send_row(w, PLAN_ROW_NOTE, PLAN_WHY, one->why);
-		if (one->fix)
-			send_row(w, PLAN_ROW_NOTE, "then", one->fix);
-	}
+	VEC_EACH(one, &w->plan.left_out)
+		if (!survives_on_screen(w, one->service))
+			write_left_out(w, one);
 	VEC_EACH(harm, &w->harms)
-		if (why_unplanned(w, harm))
+		if (!w->is_left_out[harm->service] && why_unplanned(w, harm))
 			send_row(w, PLAN_ROW_LACK, "", why_unplanned(w, harm));
+	if (nsurviving)
+		send_row(w, PLAN_ROW_HEADING, "", "Fixed for this failure, but not for all others");
+	VEC_EACH(one, &w->plan.left_out)
+		if (survives_on_screen(w, one->service))
+			write_left_out(w, one);
 }
 
 static void write_left_to_user(struct plan_writer *w)
@@ -322,15 +399,15 @@ void write_plan_rows(FILE *out, const struct ui *ui, struct suggest_scope scope)
 
 	w.doc.model = engine_model(state_engine(w.real));
 	find_plan(&w, ui);
-	drop_harms_of_left_out(&w);
+	list_unfixed(&w);
 	list_steps(&w);
 	write_change(&w);
-	send_row(&w, PLAN_ROW_HEADLINE, "", choose_headline(&w, ui));
+	send_row(&w, PLAN_ROW_HEADLINE, "", TEXT(&w.doc.arena, add_headline, &w, ui));
 	write_edits(&w);
 	write_unfixed(&w);
 	write_left_to_user(&w);
 	write_instructions(&w);
-	free_all(w.lines.at, w.harms.at);
+	free_all(w.lines.at, w.harms.at, w.is_left_out, w.unfixed.at);
 	edit_plan_release(&w.plan);
 	document_release(&w.doc);
 	state_free(w.real);

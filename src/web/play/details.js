@@ -56,12 +56,14 @@ function drawMoves(title, { moves, shards, kafka }) {
 }
 
 function drawHelp() {
-  const { moves = [], isWritable, obstacle, instead = [], assumes = [] } = known.plan ?? {}, parts = [];
+  const { moves = [], isWritable, obstacle, isHostSkipped, instead = [], assumes = [] } = known.plan ?? {}, parts = [];
   if (state.isOwn && state.fix)
     parts.push(...drawMoves('Your system still needs these moves', state.fix.plan));
   if (moves.length && (state.isOwn || !isWritable))
     parts.push(...drawMoves('These moves help', known.plan));
-  if (obstacle)
+  if (isHostSkipped)
+    parts.push(make('h2', '', 'A free machine was left out'), make('p', 'why', obstacle), ...drawLines(instead));
+  else if (obstacle)
     parts.push(make('h2', '', 'Moving copies isn’t enough'), make('p', 'why', capitalized(obstacle)), ...drawLines(instead));
   if (state.isOwn && assumes.length)
     parts.push(make('p', 'why', `Not in the text, so assumed to be up: ${assumes.join(', ')}.`));

@@ -6,6 +6,7 @@
 #include "advice/adviser.h"
 #include "analysis/suggest/suggest.h"
 #include "loader/rewrite/rewrite.h"
+#include "output/suggest/edit_plan_words.h"
 #include "output/suggest/reassignment.h"
 #include "output/suggest/suggest_text.h"
 #include "output/suggest/suggest_words.h"
@@ -142,14 +143,20 @@ static void add_obstacle(struct json *answer, const struct suggestions *s)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	CLEANUP(vec_release) suggested_advice all = {0};
+	CLEANUP(document_release) struct document doc = {.model = shown.model};
 
 	if (!s->unsolved.len || !s->unsolved.at[0].why)
 		return;
-	const struct infeasibility *why = s->unsolved.at[0].why;
-	sb_add_dead_end(&text, shown.model, why);
-	json_text(answer, "obstacle", sb_text(&text));
 	suggest_list_advice(s, NO_SERVICE, &all);
 	VEC_KEEP(advice, &all, advice->kind != ADVICE_ACCEPTS);
+	domain_id skipped = all.len ? advice_find_skipped_host(all.at) : ROOT;
+
+	if (skipped != ROOT)
+		sb_add(&text, name_skipped_hosts(&doc, &(place_list){.at = &skipped, .len = 1}));
+	else
+		sb_add_dead_end(&text, shown.model, s->unsolved.at[0].why);
+	json_text(answer, "obstacle", sb_text(&text));
+	json_bool(answer, "isHostSkipped", skipped != ROOT);
 	if (!all.len)
 		return;
 	add_advice_lines(answer, &all.at[0]);

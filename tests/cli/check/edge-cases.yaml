@@ -999,7 +999,7 @@
   exit: 1
   says: |
     failed: 1 requirement is missed
-    kv then takes an assumed 80 ms for a write if zone a or zone b fails
+    writes to kv then take 80 ms if zone a or zone b fails (estimated)
 
 - name: doubt-about-a-state-is-no-assumption
   why: Only assumptions are tried for the line that lists them.

@@ -997,23 +997,18 @@
     - run: suggest input.yaml
       exit: 0
       facts: |
-        moves: service=partly-known group=partly-known from=/unknown/unknown-rack/u1 to=/hill/r1/b2
-        moves: service=spread group=spread from=/unknown/unknown-rack/u1 to=/hill/r1/b2
-        moves: service=racks group=racks from=/unknown/unknown-rack/u2 to=/lake/r1/a2
-        groups: service=partly-known name=partly-known moves=1 fewest=true
-        groups: service=spread name=spread moves=1 fewest=true
-        groups: service=racks name=racks moves=1 fewest=true
         impossible: service=in-two-zones name=in-two-zones proven=true
+        impossible: service=partly-known name=partly-known
+        impossible: service=spread name=spread
+        impossible: service=racks name=racks
         advice: kind=lacks lacks={service=in-two-zones level=az count=1 replicas=0 moves=1}
         advice: kind=accept
           edits: do=set service=in-two-zones key=survive value=[rack]
-        write_latency: service=racks median_ms={old=0.1 new=1.5} worst_ms={old=0.1 new=1.5}
       mentions: |
-        3 1 | 1 in-two-zones in-two-zones 1 | in-two-zones lake | in-two-zones | 2 partly-known partly-known u1 b2 unknown hill
-        3 spread spread u1 b2 unknown hill | 4 racks racks u2 a2 unknown lake | 1.5ms 100us | 5 partly-known unknown unknown
-        6 racks unknown unknown
+        in-two-zones partly-known spread racks | 1 in-two-zones in-two-zones 1 | in-two-zones | in-two-zones | in-two-zones | 2 partly-known
+        partly-known | 3 racks | racks | partly-known | spread 2 | racks
       says: |
-        unknown: the az of u1 and u2 is unknown
+        why: 'partly-known' stops if az unknown fails
     - run: render input.yaml --size 80x12 --panel replicas
       exit: 0
       not_text: [DOWN, LOST]

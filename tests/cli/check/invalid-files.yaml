@@ -571,12 +571,12 @@
         advice: kind=change
           edits: do=set service=kafka-too-many key=min.insync.replicas value=2
         advice: kind=change
+          edits: do=add service=mongo shard=mongo to=/d/k4
+        advice: kind=change
           edits: do=set service=kafka-too-few key=min.insync.replicas value=2
         advice: kind=change
           edits: do=add service=ceph shard=ceph new_machine_in=/a
           edits: do=add service=ceph shard=ceph new_machine_in=/b
-        advice: kind=change
-          edits: do=add service=mongo shard=mongo to=/d/k4
       mentions: |
         4 1 | 2 kafka-too-many | kafka-too-many | 9092 2 | ceph | ceph b | ceph | ceph | mongo k4 | mongo
       says: |

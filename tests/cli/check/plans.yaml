@@ -210,7 +210,7 @@
   run: check FILE
   exit: 1
   text:
-    - 'cost: kv then takes an assumed 80 ms for a write if'
+    - 'cost: writes to kv then take 80 ms if'
     - 'would need: a new zone in us'
 
 - name: lone-server-lacks
@@ -427,7 +427,7 @@
       db: {system: etcd, replicas: [a1, a2, b1], survive: [az]}
   run: check FILE
   exit: 1
-  text: ['db then takes an assumed 80 ms for a write if eu-a or eu-b fails']
+  text: ['writes to db then take 80 ms if eu-a or eu-b fails']
 
 - name: cost-that-another-fix-undoes
   why: orders only loses etcd in a partition as long as it stays in fra.

@@ -97,8 +97,8 @@
   steps:
     - run: render FILE --keys S --size 100x40
       exit: 0
-      text: [No edit helps without your decision, kv lacks a new machine for kv in c, cache lacks, files lacks]
-      not_text: [Enter apply, accept the risk, "(?s)cache lacks.*cache lacks"]
+      text: [bastion is free, "No edit helps without\\s+your decision", kv could use bastion, cache replicates, files has a fix]
+      not_text: [Enter apply, accept the risk, "(?s)cache replicates.*cache replicates"]
     - {run: "render FILE --keys 'S<Enter>' --size 100x40", exit: 0, text: [There is no edit to apply], not_text: [not saved]}
 
 - name: plan-says-what-survive-cannot-describe
@@ -118,7 +118,7 @@
       log: {system: kafka, min.insync.replicas: 2, replicas: [a1, a2, b1, b2, c1, c2], survive: [zone]}
   run: render FILE --keys S --size 100x30
   exit: 0
-  text: ["log lacks an answer"]
+  text: ["Not fixed\n - .*how many copies log keeps"]
   not_text: [Nothing has to]
 
 - name: plan-speaks-of-other-services-only-if-there-are-any
@@ -156,3 +156,36 @@
   run: render FILE --keys S --size 100x40
   exit: 0
   text: ["risk: +the moves don't bring back the data of one and two\n"]
+
+- name: plan-promises-only-what-enter-shows
+  why: db meets its requirements by hand, so it still stops. cache keeps running, and loses its last second.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [n1, n2], b: [n3, n4], c: [n5, n6]}
+    services:
+      db: {system: primary-standby, replicas: [n1, n3], survive: [zone], rto: 1h, rpo: 1m}
+      config: {system: etcd, replicas: [n1, n2, n3], survive: [zone]}
+      cache: {system: primary-standby, failover: auto, fencing: quorum, replicas: [n2, n4, n6], survive: [zone], rpo: 1m}
+  steps:
+    - run: render FILE --size 200x36 --keys KS
+      exit: 0
+      text: ["With these edits, config would survive this failure. cache would keep running, .* db would still stop"]
+    - {run: "render FILE --size 200x36 --keys 'KS<Enter>'", exit: 0, text: [OUTAGE +db stops]}
+
+- name: plan-never-calls-a-survivor-unfixed
+  why: The move of kv brings app through this failure. Only another zone, that of files, still stops it.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [n1, n2], b: [n3, n4], c: [n5, n6]}
+    services:
+      kv: {system: etcd, replicas: [n1, n2, n3]}
+      files: {system: single, replicas: [n4]}
+      app: {system: stateless, replicas: [n1, n3], needs: [kv, files]}
+  run: render FILE kill a --size 160x36 --keys S
+  exit: 0
+  text: ["kv and app would survive this failure", "Fixed for this failure, but not for all others\n - app depends on files, and files runs on one server"]
+  not_text: [Not fixed]

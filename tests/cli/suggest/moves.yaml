@@ -295,18 +295,10 @@
         impossible: service=async name=async proven=true
         advice: kind=change
           edits: do=role service=sync shard=sync from=/b/b1 to=/b/b1 role=voter
-        advice: kind=accept
-          edits: do=set service=sync key=rto value=35m
-          edits: do=set service=sync key=rpo value=30s
-        advice: kind=accept
-          edits: do=set service=sync key=may_lose value=30s
-          edits: do=set service=sync key=rto value=35m
         advice: kind=change
           edits: do=set service=async key=synchronous_mode value=true
-        advice: kind=accept
-          edits: do=set service=async key=may_lose value=30s
       mentions: |
-        2 1 | 1 sync sync b1 | sync az | sync az | 2 async async | async 30s az | 3 async async
+        2 | 1 sync sync b1 | sync | 2 async async | async 30s | 3 sync sync
       says: |
         cost: commits wait for a standby
 
@@ -359,9 +351,9 @@
         groups: service=db name=db moves=1 fewest=true
         write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
       mentions: |
-        1 | db a2 c1 c | db | db 1.5ms 1ms
+        1 | 1 db db a2 c1 c | 10s | web | web | 1.5ms 1ms
       says: |
-        web needs db for 'survive: az'
+        why: 'web' stops if az a fails
     - run: check local.yaml --quiet --select FL201
       exit: 1
       facts: |
@@ -407,7 +399,7 @@
           edits: do=add service=web shard=web to=/b/b1
         write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
       mentions: |
-        2 | db a2 c1 c | web db | web b1 | web | db 1.5ms 1ms
+        2 | 1 db db a2 c1 c | 10s | web | web | 1.5ms 1ms | 2 web web b1
     - run: suggest apart.yaml --format json
       exit: 0
       facts: |
@@ -428,7 +420,7 @@
         write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
         write_latency: service=locks median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
       mentions: |
-        2 | db a2 c2 c | locks b2 a2 b | db | locks | db 1.5ms 1ms | locks 1.5ms 1ms
+        2 | 1 db db a2 c2 c | 10s | web | web | 1.5ms 1ms | 2 locks locks b2 a2 b | 10s | web | 1.5ms 1ms
     # the inherited requirement is impossible, but moves meet that of the dependency itself
     - run: suggest impossible.yaml
       exit: 0
@@ -442,7 +434,7 @@
           edits: do=set service=web key=survive value=[rack]
         write_latency: service=db median_ms={old=0.1 new=1} worst_ms={old=0.1 new=1}
       mentions: |
-        1 1 | 1 db db n2 n3 a1 a2 | db a1 | web db | 1ms 100us | 2 db db 1 | web
+        1 db | 1 db db n2 n3 a1 a2 | db a1 | 1ms 100us | 2 db db 1 | web
 
 - name: suggest-outside
   why: git refuses paths with ".."
@@ -527,7 +519,6 @@
         -      events-0: [b2, b1, b4] # in a file of its own
         +      events-0: [b2, b3, b4] # in a file of its own
       stderr: |
-        faultline: 'placed-0' breaks anti-affinity: 2 replicas in az a, even after the moves; see --format text
         faultline: this format omits: set 'groups: {generate: {count: 1, method: round-robin, replicas: 3, in: [a, b, c], spread: {az: 1}}}' for placed
         faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: 1 shard skipped, 'found-0': imported from an export; move the replicas in the cluster and export again
@@ -646,7 +637,7 @@
       mentions: |
         c | 2 | db n2 n3 b | c | c | db 1.5ms 1ms
       says: |
-        slower: writes take 1.5 ms instead of 1 ms (estimated)
+        cost: writes take 1.5 ms instead of 1 ms (estimated)
         how: make sure that each node's --locality has its AZ
         set 'spread: az' for c
 
@@ -678,7 +669,7 @@
   text:
     - move r0 of redis from a1 to c1
     - 'redis +move r\d of redis from \w+ to '
-    - '3  redis +move r\d of redis from a\d to c1\s+why: .redis. stops if dc1 fails'
+    - '3  redis +move r\d of redis from a\d to c1\n(.*\n)+ +why: .redis. stops if dc1 fails'
   not_text: [no move helps, '\(masters\)']
 
 - name: suggest-many-swaps

@@ -49,7 +49,6 @@
             groups:
               from: {file: plan.json, kind: kafka, names: "b{}"}
       stderr: |
-        faultline: 'placed-0' breaks anti-affinity: 2 replicas in az a, even after the moves; see --format text
         faultline: this format omits: set 'groups: {generate: {count: 1, method: round-robin, replicas: 3, in: [a, b, c], spread: {az: 1}}}' for placed
         faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: 1 shard skipped, 'found-0': imported from an export; move the replicas in the cluster and export again
@@ -115,7 +114,6 @@
         -      events-0: [b2, b1, b4] # in a file of its own
         +      events-0: [b2, b3, b4] # in a file of its own
       stderr: |
-        faultline: 'placed-0' breaks anti-affinity: 2 replicas in az a, even after the moves; see --format text
         faultline: this format omits: set 'groups: {generate: {count: 1, method: round-robin, replicas: 3, in: [a, b, c], spread: {az: 1}}}' for placed
         faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: 1 shard skipped, 'found-0': imported from an export; move the replicas in the cluster and export again
@@ -130,7 +128,6 @@
           {"topic": "orders", "partition": 4, "replicas": [1, 4, 3]},
           {"topic": "orders", "partition": 5, "replicas": [1, 4, 3]}]}
       stderr: |
-        faultline: 'placed-0' breaks anti-affinity: 2 replicas in az a, even after the moves; see --format text
         faultline: this format omits: set 'groups: {generate: {count: 1, method: round-robin, replicas: 3, in: [a, b, c], spread: {az: 1}}}' for placed
         faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
         faultline: 1 shard skipped, 'found-0': not in a Kafka service
@@ -264,8 +261,9 @@
         groups: service=kafka-min2 name=orders-1 moves=1 fewest=true
         impossible: service=kafka-min2 name=orders-0,orders-1,orders-2 proven=true
       mentions: |
-        3 1 | kafka-min2 orders-0 broker-2 broker-6 broker-5 broker-3 eu-west-3b eu-west-3c eu-west-3b eu-west-3c 1
-        kafka-min2 orders-1 broker-1 broker-6 eu-west-3a eu-west-3c 1 | kafka-min2 3 1 | orders-0 | 2 kafka-min2 | kafka-min2
+        3 kafka-min2 | 1 kafka-min2 | 2 kafka-min2 orders-0 kafka-min2 broker-2 broker-6 eu-west-3b eu-west-3c
+        3 kafka-min2 orders-0 kafka-min2 broker-5 broker-3 eu-west-3b eu-west-3c
+        4 kafka-min2 orders-1 kafka-min2 broker-1 broker-6 eu-west-3a eu-west-3c | 1 | 5 kafka-min2 2 kafka-min2 | 3 1 | orders-0
     - run: suggest ranges.yaml
       exit: 0
       facts: |
@@ -274,7 +272,7 @@
         groups: service=ranges name=r41 moves=2 fewest=true
         write_latency: service=ranges median_ms={old=1.5 new=80} worst_ms={old=80 new=80}
       mentions: |
-        2 | ranges r41 n2 n6 n1 n5 east north east west | ranges 80ms 1.5ms
+        2 ranges | 1 ranges r41 ranges n2 n6 east north | 2 ranges r41 ranges n1 n5 east west | r41 3 east | ranges | ranges
     - run: suggest ranges.yaml --format yaml
       exit: 0
       stdout: |
@@ -289,6 +287,7 @@
             groups: {from: {file: ranges.csv}}
       stderr: |
         faultline: ranges: writes take 80 ms instead of 1.5 ms (estimated)
+        faultline: cost: ranges replicates to another region
         faultline: 1 shard skipped, 'r41': imported from an export; move the replicas in the cluster and export again
 
 - name: suggest-notes
@@ -335,8 +334,25 @@
     - run: suggest needs.yaml -s app -f patch
       exit: 0
       stderr: |
-        faultline: 'app' stops if r1 fails, even after the moves; see --format text
-        faultline: this format omits: move db from n2 to n4
+        faultline: db: writes take 500 us instead of 100 us (estimated)
+      stdout: |
+        --- a/needs.yaml
+        +++ b/needs.yaml
+        @@ -2,5 +2,13 @@
+         levels: [rack, node]
+         topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
+         services:
+        -  db: {system: etcd, replicas: [n1, n2, n3]}
+        +  # planned: move db from n2 to n4 (step 1)
+        +  #   how: etcdctl member add --learner, start it,
+        +  #     wait until member promote succeeds, and then 10 s more
+        +  #   how: give clients such as app the new address,
+        +  #     with a rolling restart if they need one
+        +  #   how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID
+        +  #   how: then run etcdctl member remove for the old one
+        +  #   see: the etcd documentation
+        +  db: {system: etcd, replicas: [n1, n4, n3]}
+           app: {system: load-balancer, needs: [db], survive: [rack], replicas: [n1, n3]}
     - run: suggest needs.yaml -s app -f yaml
       exit: 0
       stdout: |
@@ -344,11 +360,18 @@
         levels: [rack, node]
         topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
         services:
-          db: {system: etcd, replicas: [n1, n2, n3]}
+          # planned: move db from n2 to n4 (step 1)
+          #   how: etcdctl member add --learner, start it,
+          #     wait until member promote succeeds, and then 10 s more
+          #   how: give clients such as app the new address,
+          #     with a rolling restart if they need one
+          #   how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID
+          #   how: then run etcdctl member remove for the old one
+          #   see: the etcd documentation
+          db: {system: etcd, replicas: [n1, n4, n3]}
           app: {system: load-balancer, needs: [db], survive: [rack], replicas: [n1, n3]}
       stderr: |
-        faultline: 'app' stops if r1 fails, even after the moves; see --format text
-        faultline: this format omits: move db from n2 to n4
+        faultline: db: writes take 500 us instead of 100 us (estimated)
     - run: suggest busy.yaml --leaders --load 80% -f kafka
       exit: 0
       stdout: |
@@ -426,10 +449,10 @@
           4  orders  move orders-3 from a2 to b2 (a to b)
                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                      why: 'orders-1' stops if az a fails
-                     slower: writes take 1.5 ms instead of 1 ms (estimated)
+                     cost: writes take 1.5 ms instead of 1 ms (estimated)
           5  kv      move kv-0 from a2 to c2 (a to c)
                      why: 'kv-0' stops if az a fails
-                     slower: writes take 1.5 ms instead of 1 ms (estimated)
+                     cost: writes take 1.5 ms instead of 1 ms (estimated)
 
           assumes:  Raft for orders and kv, since no 'system' is set
           more:     --write saves the plan in your file
@@ -456,7 +479,7 @@
           1  kv  move kv-0 from a2 to c2 (a to c)
                  how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                  why: 'kv-0' stops if az a fails
-                 slower: writes take 1.5 ms instead of 1 ms (estimated)
+                 cost: writes take 1.5 ms instead of 1 ms (estimated)
 
           assumes:  Raft for orders and kv, since no 'system' is set
           more:     --write saves the plan in your file
@@ -468,7 +491,7 @@
           1  kv  move kv-0 from a2 to re (a to c)
                  how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                  why: 'kv-0' stops if az a fails
-                 slower: writes take 1.5 ms instead of 1 ms (estimated)
+                 cost: writes take 1.5 ms instead of 1 ms (estimated)
 
           assumes:  Raft for orders and kv, since no 'system' is set
           more:     --write saves the plan in your file
@@ -485,13 +508,13 @@
           4  orders  move orders-2 from b2 to a3 (b to a)
           5  orders  move orders-2 from b3 to c1 (b to c)
                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
-                     slower: writes take 1.5 ms instead of 1 ms (estimated)
+                     cost: writes take 1.5 ms instead of 1 ms (estimated)
 
           assumes:  Raft for orders and kv, since no 'system' is set
     - run: suggest cluster.yaml --after "kill a and kill b" --service kv
       exit: 0
       stdout: |
-        partly fixable: 4 edits help, but 1 service needs more.
+        partly fixable: 4 edits help, but kv needs your decision.
 
           1  kv  bring back its quorum, or nothing can move: see 'faultline revive'
           2  kv  move kv-0 from a1 to c2 (a to c)
@@ -499,19 +522,19 @@
           4  kv  move kv-0 from a3 to c1 (a to c)
           5  kv  move kv-0 from b1 to c4 (b to c)
                  how: for a member that is down, use the product's procedure for replacing a failed one
+                 cost: kv then stops if az c fails
+                 cost: kv then may lose writes if az c fails
                  still misses: survive: az, survive: rack
           6  kv  get 2 more AZs for kv, to move 5 replicas
                  why: it can use only 1 AZ
 
           risk:     too few replicas are left to copy the data of kv-0
-          cost:     kv then stops if az c fails
-                    kv then may lose writes if az c fails
           assumes:  Raft for orders and kv, since no 'system' is set
     # as much as can be had
     - run: suggest cluster.yaml --after "kill a" --service orders
       exit: 0
       stdout: |
-        partly fixable: 6 edits help, but 1 service needs more.
+        partly fixable: 6 edits help, but orders needs your decision.
 
           1  orders  bring back its quorum, or nothing can move: see 'faultline revive'
           2  orders  move orders-0 from a1 to b2 (a to b)
@@ -589,7 +612,7 @@
     - run: suggest no-way.yaml
       exit: 0
       stdout: |
-        partly fixable: 2 edits help, but 3 services need more.
+        partly fixable: 2 edits help, but kv, s, t and e need your decision.
 
           1  kv  get a third AZ for kv
                  why: 'kv-0' stops if az b fails
@@ -607,7 +630,8 @@
                  why: 's0' breaks anti-affinity: spans 2 AZs
                  or: to accept the risk, set 'spread: {az: 2}' for e
 
-          assumes:  Raft for kv, s and e, since no 'system' is set
+          not saved:  t  'faultline diff' would refuse its fix
+          assumes:    Raft for kv, s and e, since no 'system' is set
     - run: suggest no-way.yaml --format json
       exit: 0
       stdout: |
@@ -638,7 +662,7 @@
     - run: suggest one-roof.yaml
       exit: 0
       stdout: |
-        not fixable by edits: 1 service still misses requirements.
+        not fixable by edits: s needs your decision.
 
           1  s  get one more AZ for s, to move 2 replicas
                 why: 's' stops if roof fails
@@ -649,7 +673,7 @@
     - run: suggest moves-then.yaml
       exit: 0
       stdout: |
-        not fixable by edits: 3 services still miss requirements.
+        not fixable by edits: unlike, alike and helped need your decision.
 
           1  unlike  get other racks or nodes for unlike, whose tokens place its shards, so that none can move alone
                      why: 'g0' stops if dc a and b1 fail
@@ -664,7 +688,7 @@
     - run: suggest many-ways.yaml
       exit: 0
       stdout: |
-        not fixable by edits: 1 service still misses requirements.
+        not fixable by edits: s needs your decision.
 
           1  s  get other racks or nodes for s, whose tokens place its shards, so that none can move alone
                 why: 'g1' stops if dc a and b1 fail
@@ -687,7 +711,7 @@
     - run: suggest cluster.yaml --budget 1us --service kv
       exit: 4
       stdout: |
-        incomplete: the search was stopped after it had found no moves.
+        incomplete: the search was stopped after it had found no edits.
 
           assumes:  Raft for orders and kv, since no 'system' is set
       stderr: |
@@ -708,27 +732,26 @@
     - run: suggest dependency.yaml --service app
       exit: 0
       stdout: |
-        fixable: 1 edit meets all requirements.
+        fixable: moving 1 replica meets all requirements.
 
-          1  db  move db from n3 to n7
+          1  db  move db from n3 to n7 (az-1 to az-3)
                  how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                  why: 'app' stops if az-1 fails
+                 cost: writes take 1.5 ms instead of 1 ms (estimated)
 
           assumes:  Raft for db, since no 'system' is set
           more:     --write saves the plan in your file
     - run: suggest dependency.yaml --service app --format json
       exit: 0
       stdout: |
-        {"faultline": 1, "file": "dependency.yaml", "moves": [], "groups": [], "impossible": [
-          {"service": "app", "name": "app", "why": "'survive: az': it needs db", "instead": ["move db from n3 to n7; how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time"], "proven": false}], "advice": [
-          {"kind": "change", "edits": [
-            {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time"], "in_order": [
-            {"edits": [
-              {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}], "how": ["unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time"]}]}]}
+        {"faultline": 1, "file": "dependency.yaml", "moves": [
+          {"service": "db", "group": "db", "from": "/az-1/n3", "to": "/az-3/n7"}], "groups": [
+          {"service": "db", "name": "db", "moves": 1, "fewest": true}], "impossible": [], "write_latency": [
+          {"service": "db", "median_ms": {"old": 1, "new": 1.5}, "worst_ms": {"old": 1, "new": 1.5}}]}
     - run: suggest untested.yaml
       exit: 0
       stdout: |
-        not fixable by edits: 1 service still misses requirements.
+        not fixable by edits: s needs your decision.
 
           1  s  list what its replicas share, such as a power feed, under 'shared'
                 why: 's' is not tested against 'shared'
@@ -738,24 +761,27 @@
     - run: suggest overload.yaml
       exit: 0
       stdout: |
-        not fixable by edits: 1 service still misses requirements.
+        not fixable by edits: kv needs your decision.
 
           1  kv  choose other followers, which copies no data: 'faultline suggest FILE --leaders'
                  why: n3 would run at 120% of capacity if az-1 fails
     - run: suggest targets.yaml
       exit: 0
       stdout: |
-        partly fixable: 1 edit helps, but 1 service needs more.
+        partly fixable: 1 edit fixes g; e needs your decision.
 
           1  g  move g from n2 to x2 (a to c)
                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
                 why: 'g' stops if az a fails
-                slower: writes take 1.5 ms instead of 1 ms (estimated)
+                cost: writes take 1.5 ms instead of 1 ms (estimated)
+
+        Left to do:
+
           2  e  get a faster failover for e
                 why: 'e' pauses 2 s if az a fails
                 or: to accept the risk, set 'rto: 2s' for e
 
-          more:  --write saves the plan in your file
+          more:  --write saves the plan in your file, without what is left to do
     - run: suggest quotes.yaml --after "kill 'srv 1'" --format patch
       exit: 0
       stdout: |

@@ -83,7 +83,7 @@
   run: ["suggest", "FILE"]
   text: ['\bweb\b']
   mentions: |
-    2 | 1 db db | web | 2 db db | db 2min | 2m db
+    db | 1 db db | web | 2 db db | db 2min | 2m db
   exit: 0
 
 - name: advice-leaks-internals

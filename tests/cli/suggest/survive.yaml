@@ -16,16 +16,16 @@
   steps:
     - run: suggest FILE --survive zone
       exit: 0
-      text: ["^partly fixable: 1 edit helps, but 2 services need more", "move kv from a. to c",
-             "require: +add 'zone' to the 'survive' of kv and app", "left out: +files and wiki lack a replicated system for files"]
+      text: ["^partly fixable: 1 edit fixes kv; files needs your decision", "move kv from a. to c",
+             "require: +add 'zone' to the 'survive' of kv and app", "left out: +files runs on one server; replicate it", "wiki depends on files, so fix that first"]
       not_text: [fine, batch, move wiki]
     - run: suggest FILE --survive zone --format json
-      text: ['"service": "kv", "failure": "zone", "added": true', '"service": "files", "failure": "zone", "added": false, "lacks": "a replicated']
+      text: ['"service": "kv", "failure": "zone", "added": true', '"service": "files", "failure": "zone", "added": false, "lacks": "files runs on one server']
     - run: suggest FILE --survive zone --format patch
       text: ["this format omits: add 'zone'", '(?m)^\+  kv: .*c\d']
     - run: suggest FILE --survive zone --write
       exit: 0
-      text: ["^partly saved: 1 edit", "added 'zone' to the 'survive' of kv and app", "files and wiki lack"]
+      text: ["^partly saved: 1 edit", "added 'zone' to the 'survive' of kv and app", "wiki depends on files"]
     - shell: |
         run 0 check case.yaml
         [ "$(grep -c 'survive: \[zone\]' case.yaml)" = 2 ]
@@ -55,7 +55,7 @@
     - shell: cp case.yaml before.yaml
     - run: suggest FILE --survive zone --write
       exit: 0
-      text: ["^nothing saved", "log lacks an answer: .*topics", "kv lacks a new machine for kv in c", "cache lacks"]
+      text: ["^nothing saved", "log .*topics", "kv could use bastion", "cache replicates asynchronously"]
     - shell: cmp case.yaml before.yaml
 
 - name: survive-keeps-what-the-key-has
@@ -86,7 +86,7 @@
   steps:
     - run: suggest FILE --survive zone --write
       exit: 0
-      text: ["move kv from a2 to c1", "add 'zone' to the 'survive' of kv yourself: files would inherit it", "files lacks a replicated"]
+      text: ["move kv from a2 to c1", "add 'zone' to the 'survive' of kv yourself: files would inherit it", "files runs on one server"]
     - shell: not grep survive case.yaml
     - {run: check FILE, exit: 0}
 
@@ -101,12 +101,12 @@
       faultline check f.yaml
     }
     with 'web: &w {system: stateless, replicas: [a3, a2]}' 'web2: *w'
-    says 'web lacks an edit by hand: .*an alias or a merge key'
+    says 'web is shared by services through an alias or a merge key'
     grep -Fx '  web: &w {system: stateless, replicas: [a3, a2]}' f.yaml
     grep -Fx '  web2: *w' f.yaml
     with 'db: &db {system: kafka, acks: 1, min.insync.replicas: 2, replication_factor: 3, needs: [kv], replicas: [a3, b3, c3]}' \
       'log: {<<: *db, replicas: [a2, b2, c2], survive: none}'
-    says 'db lacks an edit by hand: log would inherit the fix of db through an anchor'
+    says 'db has an anchor through which log would inherit its fix'
     grep -F 'acks: 1' f.yaml
     with 'web: &w {system: stateless, replicas: [b2, c2], needs: [kv]}' 'web2: *w'
     grep -Fx '  web2: {<<: *w, survive: [zone]}' f.yaml
@@ -137,7 +137,7 @@
   steps:
     - shell: cp p.json old.json
     - {run: suggest p.json --survive zone, exit: 0, text: ["^fixable", move db from n2 to n5], not_text: [--write]}
-    - {run: suggest p.json --survive zone --write, exit: 0, text: ["^nothing saved", "db lacks .*JSON can't have '# planned:' comments"]}
+    - {run: suggest p.json --survive zone --write, exit: 0, text: ["^nothing saved", "db is left to you, because JSON can't have '# planned:' comments"]}
     - shell: cmp p.json old.json
 
 - name: survive-changes-nothing-only-for-a-service-that-is-left-out
@@ -152,7 +152,7 @@
       app: {system: stateless, replicas: [a1, a2], needs: [kv]}
   run: suggest FILE --survive zone
   exit: 0
-  text: ["^not fixable", "files, kv and app lack a replicated system for files"]
+  text: ["^not fixable", "files runs on one server", "kv and app depend on files"]
   not_text: ["move "]
 
 - name: survive-takes-failures-and-refuses-others
@@ -192,7 +192,7 @@
       metrics: {system: prometheus, replicas: [a2, b2, c1, c2]}
   run: suggest FILE --survive zone
   exit: 0
-  text: ["require: +add 'zone' to the 'survive' of store", "left out: +managers lacks"]
+  text: ["require: +add 'zone' to the 'survive' of store", "left out: +managers takes too long"]
 
 - name: survive-is-added-beside-a-missed-requirement
   why: "The new failure has a result of its own, whatever happens in the file's other ones."
@@ -217,7 +217,7 @@
       db: {system: mysql-semisync, replicas: [c1], rpo: 0s}
   run: suggest FILE --survive zone
   exit: 0
-  text: ["^partly fixable: .* 1 service needs more"]
+  text: ["^partly fixable: .* db needs your decision"]
 
 - name: survive-names-a-doubt-of-a-dependency-once
   why: "Each doubt is about the machines that the file lists, and not those of a fix that was given up."
@@ -230,7 +230,7 @@
       s1: {system: rabbitmq-quorum, replicas: [a2, b1, b2, c1, c2], survive: [node], rto: 4h, needs: {s0: {in: zone}}}
   run: suggest FILE --survive zone
   exit: 0
-  text: ["s0 lacks an answer: .* on its 4 machines", "s1 lacks an answer"]
+  text: ["left out: .* s0 keeps on its 4 machines", "s1 keeps on its 5 machines; write"]
 
 - name: survive-asks-to-confirm-a-backup-interval
   why: "No edit makes a backup run more often."
@@ -242,7 +242,7 @@
       db: {system: single, replicas: [a1, {at: b1, role: backup}], rto: 9h, rpo: 1h}
   run: suggest FILE --survive zone
   exit: 0
-  text: ["db lacks your confirmation that its backup is really taken that often", "set 'every: 1h' for db"]
+  text: ["db has a fix that only works if its backup is really taken that often", "set 'every: 1h' for db"]
 
 - name: advice-is-listed-once
   why: A risk that one finding can only accept is no alternative for another.

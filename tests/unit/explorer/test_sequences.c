@@ -99,7 +99,7 @@ static void an_uncovered_outage__names_the_requirement_that_forbids_it(void **st
 		if (!strstr(shown, "stop"))
 			continue;
 		assert_hides(shown, "Nothing has to change");
-		left_out += strstr(shown, "db lacks") != NULL;
+		left_out += strstr(shown, "Not fixed") != NULL;
 		if (!add)
 			continue;
 		add += strlen("- add '");
@@ -182,7 +182,7 @@ static void a_plan_for_the_failure__includes_the_files_own_and_is_undone_at_once
 	                   "  files: {system: single, replicas: [a1]}\n",
 	              false);
 	assert_shows(after(&j, ":kill a<Enter>S"), "add 'az' to the 'survive' of kv");
-	assert_shows(journey_screen(&j), "lacks a replicated system for files");
+	assert_shows(journey_screen(&j), "files runs on one server");
 	journey_type(&j, "<Enter>");
 	assert_shows(edits_of(&j), "db: moved");
 	assert_shows(edits_of(&j), "kv: moved");

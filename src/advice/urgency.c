@@ -1,7 +1,12 @@
-/* task_order - moves what ends an outage to the front of a plan, as far as that is safe */
-#include "output/suggest/plan_tasks_p.h"
+/* urgency - moves what ends an outage to the front of a plan, as far as that is safe */
+#include "advice/urgency.h"
 
+#include <string.h>
+
+#include "base/table.h"
 #include "model/service.h"
+#include "model/shard.h"
+#include "model/topology.h"
 
 /* What a change can rely on. */
 struct task_basis {
@@ -57,21 +62,29 @@ static bool is_part_of_basis(const struct model *m, const struct model_change *e
 
 static int by_task_rank(const void *a, const void *b)
 {
-	const struct plan_task *x = a, *y = b;
+	const struct ranked_change *x = a, *y = b;
 
 	return ORDER(x->rank, y->rank);
 }
 
-void plan_tasks_order(const struct model *m, plan_tasks *tasks)
+static struct ranked_change *change_at(void *items, size_t i, size_t size)
 {
-	/* from the last one on, so that a rank passes along a chain of tasks */
-	for (size_t i = tasks->len; i-- > 0;) {
-		const struct plan_task *task = &tasks->at[i];
+	return (void *)((char *)items + i * size);
+}
+
+void sort_by_urgency(const struct model *m, void *items, size_t n, size_t size)
+{
+	/* from the last one on, so that a rank passes along a chain of changes */
+	for (size_t i = n; i-- > 0;) {
+		const struct ranked_change *task = change_at(items, i, size);
 		CLEANUP(task_basis_release) struct task_basis basis = find_task_basis(m, &task->change);
 
-		ARRAY_EACH(earlier, tasks->at, i)
+		for (size_t k = 0; k < i; k++) {
+			struct ranked_change *earlier = change_at(items, k, size);
+
 			if (earlier->rank > task->rank && is_part_of_basis(m, &earlier->change, &basis))
 				earlier->rank = task->rank;
+		}
 	}
-	vec_sort(tasks, by_task_rank);
+	sort_stable(items, n, size, by_task_rank);
 }
