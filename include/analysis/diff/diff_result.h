@@ -99,18 +99,25 @@ struct changed_claim {
 /* an edit whose cost is accepted */
 struct applied_edit {
 	uint32_t service; /* of the new file */
-	enum { APPLIED_SETTING, APPLIED_FACT, APPLIED_SWITCHOVER } kind;
+	/* APPLIED_ASSUMPTION: we only assume another lag for its new system */
+	enum applied_kind { APPLIED_SETTING, APPLIED_FACT, APPLIED_ASSUMPTION, APPLIED_SWITCHOVER } kind;
 	const char *key; /* as in struct written_setting; NULL for a switchover */
 };
 typedef VEC(struct applied_edit) applied_edits;
 
-/* Returns its key without the sections around it, or NULL. */
-static inline const char *applied_edit_key(const struct applied_edit *edit)
+/* Returns the key of a struct written_setting without the sections around it. NULL stays NULL. */
+static inline const char *setting_without_sections(const char *key)
 {
-	const char *last = edit->key ? strrchr(edit->key, SETTING_PATH_SEPARATOR) : NULL;
+	const char *last = key ? strrchr(key, SETTING_PATH_SEPARATOR) : NULL;
 
-	return last ? last + 1 : edit->key;
+	return last ? last + 1 : key;
 }
+
+/* a value that meets the requirements as well as the new one, and costs less */
+struct enough_value {
+	uint32_t service; /* of the new file */
+	struct written_setting setting;
+};
 
 /* a finding that both files have, and that is worse in one of them */
 struct extent_change {
@@ -179,6 +186,7 @@ struct diff {
 	VEC(struct setting_change) requirements, parameters;
 	VEC(struct changed_claim) claims;               /* in the order of services */
 	applied_edits applied;
+	VEC(struct enough_value) enough;
 	VEC(const struct diag *) findings[DIFF_SIDES];  /* only on this side */
 	/* only on this side, without regard to the domains of their examples */
 	VEC(struct finding_type) finding_types[DIFF_SIDES];

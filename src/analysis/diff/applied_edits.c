@@ -3,7 +3,8 @@
  *
  * These are needed settings, assumed facts, and for its clients, the switchover of a service. They
  * are applied to the old version, and a service passes if the rest of the change is no worse for
- * it. So `synchronous_mode` passes together with `survive`, but not with a longer `ttl`.
+ * it. So `synchronous_mode` passes together with `survive`, but not with a longer `ttl`. The facts
+ * are tried alone first, because only they may cost data.
  */
 #include <string.h>
 
@@ -44,26 +45,29 @@ static struct model *apply_switchovers(const struct application *x, const struct
 
 /* ---- the rest of the change ---- */
 
-static bool has_applied_setting(const edited_settings *all, uint32_t service, bool with_needed)
+static bool is_applied(const struct edited_setting *s)
+{
+	return s->need == SETTING_ASSUMED || s->need == SETTING_NEEDED;
+}
+
+static bool has_applied_setting(const edited_settings *all, uint32_t service)
 {
 	VEC_EACH(s, all)
-		if (s->service == service &&
-		    (s->need == SETTING_ASSUMED || (with_needed && s->need == SETTING_NEEDED)))
+		if (s->service == service && is_applied(s))
 			return true;
 	return false;
 }
 
-/* Loads the old version with the assumed systems, and perhaps the needed settings. Lists them. */
-static void apply_settings(const struct application *x, bool with_needed, struct diff_variant *old,
+/* Loads the old version with the assumed systems and the needed settings, and lists them. */
+static void apply_settings(const struct application *x, struct diff_variant *old,
                            applied_edits *ret)
 {
 	const struct diff *d = x->d;
 	CLEANUP(vec_release) edited_settings applied = {0};
 
 	VEC_EACH(s, &x->settings)
-		if (s->need == SETTING_ASSUMED || (with_needed && s->need == SETTING_NEEDED) ||
-		    (s->need == SETTING_TIED && !s->at[DIFF_NEW] &&
-		     has_applied_setting(&x->settings, s->service, with_needed)))
+		if (is_applied(s) || (s->need == SETTING_TIED && !s->at[DIFF_NEW] &&
+		                      has_applied_setting(&x->settings, s->service)))
 			vec_push(&applied, *s);
 	if (!applied.len || !diff_variant_load(d, DIFF_OLD, &applied, old) ||
 	    model_count_own_shards(old->model) != model_count_own_shards(diff_model(d, DIFF_OLD))) {
@@ -92,66 +96,40 @@ static bool *find_candidates(const struct diff *d, const applied_edits *applied)
 	return ret;
 }
 
-/* Marks the services whose data is worse off in a single event. */
-static void mark_worse_data(const struct diff *d, bool *ret)
-{
-	CLEANUP(vec_release) aspects all = {0};
-
-	diff_list_aspects(d, &all);
-	VEC_EACH(a, &all)
-		ret[a->service] |= *a->sense == DIFF_WORSE && a->costs_data;
-}
-
 /*
- * Applies the edits, and lists them. Returns [service] whether they account for all that is worse,
- * or without the needed settings, for all that is worse about its data. The caller frees it.
+ * Applies the edits, and lists them. Returns [service] the enum cost_kind bits that they don't
+ * account for. The caller frees it.
  */
-static bool *find_explained(const struct application *x, bool with_needed, applied_edits *ret)
+static uint8_t *find_remaining_costs(const struct application *x, applied_edits *ret)
 {
 	const struct diff *d = x->d;
 	const struct model *m = diff_model(d, DIFF_NEW);
+	uint8_t *costs = diff_find_costs(d);
 	CLEANUP(diff_variant_release) struct diff_variant old = {0}, new = {0};
 
-	apply_settings(x, with_needed, &old, ret);
+	apply_settings(x, &old, ret);
 	old.model = old.own_model = apply_switchovers(x, old.model, ret);
 	new.model = new.own_model = model_with_own_services(m);
 	diff_apply_facts(&(struct fact_finding){d, x->is_wanted, {old.own_model, new.own_model}, ret});
-	bool *is_explained = find_candidates(d, ret);
+	CLEANUP(free_pointer) bool *is_candidate = find_candidates(d, ret);
 
-	if (!memchr(is_explained, true, m->nservices))
-		return is_explained;
-	CLEANUP(free_pointer) bool *is_worse = xcalloc(m->nservices, sizeof(*is_worse));
+	if (!memchr(is_candidate, true, m->nservices))
+		return costs;
 	CLEANUP(free_pointer) bool *only = xcalloc(m->nservices, sizeof(*only));
 
-	services_mark_dependencies(m, memcpy(only, is_explained, m->nservices));
+	services_mark_dependencies(m, memcpy(only, is_candidate, m->nservices));
 	diff_variant_analyze(&old, d->files[DIFF_OLD].analysis);
 	diff_variant_analyze(&new, d->files[DIFF_NEW].analysis);
 	struct diff *rest = diff_compare(
 		(struct diff_file[]){{.model = old.model, .analysis = old.analysis},
 	                         {.model = new.model, .analysis = new.analysis}},
 		only);
+	CLEANUP(free_pointer) uint8_t *remaining = diff_find_costs(rest);
 
-	mark_worse_data(rest, is_worse);
 	for (uint32_t v = 0; v < m->nservices; v++)
-		is_explained[v] &= !is_worse[v] && !(with_needed && rest->service_senses[v] & DIFF_WORSE);
+		costs[v] = is_candidate[v] ? remaining[v] : costs[v];
 	diff_free(rest);
-	return is_explained;
-}
-
-/* A needed setting must not cost data. */
-static void refuse_loss_of_data(const struct application *x, bool *is_accepted)
-{
-	const uint32_t n = diff_model(x->d, DIFF_NEW)->nservices;
-	CLEANUP(free_pointer) bool *loses_more = xcalloc(n, sizeof(*loses_more));
-	CLEANUP(vec_release) applied_edits facts = {0};
-
-	mark_worse_data(x->d, loses_more);
-	if (!memchr(loses_more, true, n))
-		return;
-	CLEANUP(free_pointer) bool *is_by_facts = find_explained(x, false, &facts);
-
-	for (uint32_t v = 0; v < n; v++)
-		is_accepted[v] &= !loses_more[v] || is_by_facts[v];
+	return costs;
 }
 
 /* ---- accepting ---- */
@@ -175,38 +153,84 @@ static void accept_costs(struct diff *d, const bool *is_accepted)
 	diff_judge(d);
 }
 
+static bool is_listed_edit(const struct diff *d, const struct applied_edit *edit)
+{
+	VEC_EACH(known, &d->applied)
+		if (known->service == edit->service && known->kind == edit->kind &&
+		    hash_text(0, known->key) == hash_text(0, edit->key))
+			return true;
+	return false;
+}
+
 /* Lists the edits that have an accepted cost, for their own service or for a dependent. */
-static void list_edits_with_cost(struct diff *d, const applied_edits *applied)
+static void list_edits_with_cost(struct diff *d, const applied_edits *applied, bool *is_accepted)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
-	CLEANUP(free_pointer) bool *has_cost = xcalloc(m->nservices, sizeof(*has_cost));
 
 	for (uint32_t v = 0; v < m->nservices; v++)
-		has_cost[v] = d->service_senses[v] & DIFF_ACCEPTED;
-	services_mark_dependencies(m, has_cost);
+		is_accepted[v] = is_accepted[v] && d->service_senses[v] & DIFF_ACCEPTED;
+	services_mark_dependencies(m, is_accepted);
 	VEC_EACH(edit, applied)
-		if (has_cost[edit->service])
+		if (is_accepted[edit->service] && !is_listed_edit(d, edit))
 			vec_push(&d->applied, *edit);
 }
 
-/* Sets `is_wanted` and `settings`. Calling a database stateless is no fact, and fixes nothing. */
-static void list_suspects(struct application *x)
+/*
+ * Accepts the costs of the services that are no worse apart from the applied edits, unless they
+ * lose data in `by_facts`, which can be NULL. Returns the result of find_remaining_costs().
+ */
+static uint8_t *accept_explained(const struct application *x, const uint8_t *by_facts)
 {
-	const struct diff *d = x->d;
+	struct diff *d = x->d;
+	const uint32_t n = diff_model(d, DIFF_NEW)->nservices;
+	CLEANUP(vec_release) applied_edits applied = {0};
+	CLEANUP(free_pointer) bool *is_accepted = xcalloc(n, sizeof(*is_accepted));
+	uint8_t *remaining = find_remaining_costs(x, &applied);
+
+	if (!applied.len || work_ended(analysis_work_limit(d->files[DIFF_NEW].analysis)))
+		return remaining;
+	for (uint32_t v = 0; v < n; v++)
+		is_accepted[v] = d->service_senses[v] & DIFF_WORSE && !remaining[v] &&
+		                 !(by_facts && by_facts[v] & COSTS_DATA);
+	accept_costs(d, is_accepted);
+	list_edits_with_cost(d, &applied, is_accepted);
+	return remaining;
+}
+
+static void application_release(struct application *x)
+{
+	free_all(x->is_wanted, x->settings.at);
+}
+
+/* Finds the services and settings to try. Calling a database stateless is no fact or fix. */
+static struct application list_suspects(struct diff *d)
+{
 	const struct model *m = diff_model(d, DIFF_NEW);
+	struct application x = {d, .is_wanted = xcalloc(m->nservices + 1ul, sizeof(bool))};
 
 	for (uint32_t v = 0; v < m->nservices; v++)
-		x->is_wanted[v] = d->service_senses[v] & DIFF_WORSE;
-	services_mark_dependencies(m, x->is_wanted);
+		x.is_wanted[v] = d->service_senses[v] & DIFF_WORSE;
+	services_mark_dependencies(m, x.is_wanted);
 	for (uint32_t v = 0; v < m->nservices; v++) {
-		x->is_wanted[v] = x->is_wanted[v] && d->is_compared[v] && d->is_edited[v] &&
-		                  !diff_service_on(d, DIFF_OLD, v)->implied && !diff_drops_data(d, v);
-		if (x->is_wanted[v] && d->files[DIFF_NEW].findings && d->files[DIFF_NEW].origin.model)
-			diff_list_edited_settings(d, v, &x->settings);
+		x.is_wanted[v] = x.is_wanted[v] && d->is_compared[v] && d->is_edited[v] &&
+		                 !diff_service_on(d, DIFF_OLD, v)->implied && !diff_drops_data(d, v);
+		if (x.is_wanted[v] && diff_can_try_settings(d))
+			diff_list_edited_settings(d, v, &x.settings);
 	}
-	VEC_EACH(s, &x->settings)
+	VEC_EACH(s, &x.settings)
 		if (text_is_any_of(s->key, "system", "like") && diff_names_system(d, s->service))
 			s->need = SETTING_ASSUMED;
+	VEC_KEEP(s, &x.settings,
+	         diff_names_system(d, s->service) || !diff_removes_protection(d, s->service));
+	return x;
+}
+
+static bool has_needed_setting(const edited_settings *all)
+{
+	VEC_EACH(s, all)
+		if (s->need == SETTING_NEEDED)
+			return true;
+	return false;
 }
 
 /* Sets `applied`, and the senses of its costs. It needs diff_judge(), and repeats that. */
@@ -214,23 +238,16 @@ static void apply_edits(struct diff *d)
 {
 	if (!(d->senses & DIFF_WORSE))
 		return;
-	const uint32_t n = diff_model(d, DIFF_NEW)->nservices;
-	struct application x = {d, .is_wanted = xcalloc(n + 1ul, sizeof(bool))};
-	CLEANUP(vec_release) applied_edits applied = {0};
+	CLEANUP(application_release) struct application facts = list_suspects(d);
 
-	list_suspects(&x);
-	diff_find_needed_settings(d, &x.settings);
-	if (memchr(x.is_wanted, true, n)) {
-		CLEANUP(free_pointer) bool *is_accepted = find_explained(&x, true, &applied);
+	if (!memchr(facts.is_wanted, true, diff_model(d, DIFF_NEW)->nservices))
+		return;
+	CLEANUP(free_pointer) uint8_t *by_facts = accept_explained(&facts, NULL);
+	CLEANUP(application_release) struct application all = list_suspects(d);
 
-		if (memchr(is_accepted, true, n))
-			refuse_loss_of_data(&x, is_accepted);
-		if (work_ended(analysis_work_limit(d->files[DIFF_NEW].analysis)))
-			memset(is_accepted, false, n);
-		accept_costs(d, is_accepted);
-		list_edits_with_cost(d, &applied);
-	}
-	free_all(x.is_wanted, x.settings.at);
+	diff_find_needed_settings(d, &all.settings);
+	if (has_needed_setting(&all.settings))
+		free(accept_explained(&all, by_facts));
 }
 
 /* ---- whole comparisons ---- */

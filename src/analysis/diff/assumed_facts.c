@@ -22,12 +22,12 @@ struct stated_service {
 	struct service *old;
 };
 
-static void note_fact(const struct stated_service *s, const char *key)
+static void note_fact(const struct stated_service *s, enum applied_kind kind, const char *key)
 {
 	VEC_EACH(known, s->facts->applied)
 		if (known->service == s->service && text_is_any_of(known->key, key))
 			return;
-	vec_push(s->facts->applied, (struct applied_edit){s->service, APPLIED_FACT, key});
+	vec_push(s->facts->applied, (struct applied_edit){s->service, kind, key});
 }
 
 /* ---- times ---- */
@@ -53,14 +53,34 @@ static bool recovers_within_rto(const struct stated_service *s)
 	return s->now->rto.set;
 }
 
+/* Returns whether a setting that the new version adds or changes, such as `ttl`, raises its lag. */
+static bool is_lag_raised_by_setting(const struct stated_service *s)
+{
+	const struct diff *d = s->facts->d;
+	CLEANUP(vec_release) edited_settings others = {0};
+	CLEANUP(diff_variant_release) struct diff_variant without = {0};
+
+	diff_list_edited_settings(d, s->service, &others);
+	VEC_KEEP(one, &others, one->at[DIFF_NEW] && !text_is_any_of(one->key, "system", "like"));
+	if (!others.len || !s->now->sem.derives_lag)
+		return false;
+	return !d->files[DIFF_NEW].origin.model || !diff_variant_load(d, DIFF_NEW, &others, &without) ||
+	       duration_exceeds(s->now->sem.lag, without.model->services[s->service].sem.lag);
+}
+
+static bool has_assumed_lag(const struct semantics *sem)
+{
+	return !sem->states_lag || sem->derives_lag;
+}
+
 /* Returns whether the lag only differs because we assume another one for the new system. */
 static bool is_other_assumed_lag(const struct stated_service *s)
 {
 	const struct semantics *old = &s->before->sem, *new = &s->now->sem;
 
-	return strcmp(old->system, new->system) != 0 && (!old->states_lag || old->derives_lag) &&
-	       (!new->states_lag || new->derives_lag) &&
-	       is_loss_within_limit(s->facts->d, DIFF_OLD, s->service, old->lag);
+	return strcmp(old->system, new->system) != 0 && has_assumed_lag(old) && has_assumed_lag(new) &&
+	       is_loss_within_limit(s->facts->d, DIFF_OLD, s->service, old->lag) &&
+	       !is_lag_raised_by_setting(s);
 }
 
 static void apply_time(const struct stated_service *s, const char *name, bool is_loss)
@@ -80,7 +100,7 @@ static void apply_time(const struct stated_service *s, const char *name, bool is
 	behavior_set(&s->old->sem, key, time);
 	ARRAY_EACH(by_roles, s->old->by_roles, s->old->nby_roles)
 		behavior_set(&by_roles->sem, key, time);
-	note_fact(s, name);
+	note_fact(s, is_stated ? APPLIED_FACT : APPLIED_ASSUMPTION, name);
 }
 
 /* ---- the times of single replicas ---- */
@@ -115,7 +135,7 @@ static duration *apply_delays(const struct stated_service *s, uint32_t former, u
 		    !is_loss_within_limit(s->facts->d, DIFF_NEW, s->service, stated))
 			continue;
 		times[i] = stated;
-		note_fact(s, key);
+		note_fact(s, APPLIED_FACT, key);
 	}
 	return times;
 }
@@ -146,7 +166,7 @@ static void leave_out_coordinator(const struct stated_service *s)
 			continue;
 		}
 		sv->unlisted_quorum = s->old->unlisted_quorum;
-		note_fact(s, "needs");
+		note_fact(s, APPLIED_FACT, "needs");
 	}
 }
 

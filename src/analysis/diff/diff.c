@@ -128,7 +128,7 @@ void diff_free(struct diff *d)
 	free_all(d->service_renames.at, d->shard_renames.at, d->reduced_shared.at);
 	table_release(&d->renamed);
 	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->requirements.at,
-	         d->parameters.at, d->claims.at, d->applied.at);
+	         d->parameters.at, d->claims.at, d->applied.at, d->enough.at);
 	arena_release(&d->arena);
 	free(d);
 }

@@ -24,6 +24,8 @@ void diff_conclude(struct diff *d);
 
 /* Matches services and shards, also renamed ones, and sets `shards_only` and `same_shards`. */
 void diff_pair_shards(struct diff *d);
+/* Returns whether two services have the same system, or one has a variant of the other's. */
+bool diff_have_same_product(const struct service *a, const struct service *b);
 /* Returns the key of a shard in `renamed`. */
 static inline uint64_t diff_name_key(const char *service, const char *shard)
 {
@@ -224,6 +226,16 @@ typedef VEC(struct aspect) aspects;
 /* Lists those of all results, counts and tolerances. diff_judge() drops any whose sense is 0. */
 void diff_list_aspects(const struct diff *d, aspects *ret);
 
+/* The ways in which a service is worse. */
+enum cost_kind {
+	COSTS_REQUESTS = 1,    /* also their pauses and recoveries */
+	COSTS_DATA = 2,        /* in a single event */
+	COSTS_SPARE_COPIES = 4, /* data, only in several failures at once */
+	COSTS_ANYTHING = 8,    /* as of the last diff_judge(); also findings and requirements */
+};
+/* Returns [service of the new file] enum cost_kind bits. The caller frees it. */
+uint8_t *diff_find_costs(const struct diff *d);
+
 /* ---- tolerance_changes.c ---- */
 
 /* Sets `tolerances` for matched services, and `shard_senses` and `shard_examples` for shards. */
@@ -261,8 +273,9 @@ struct edited_setting {
 		SETTING_UNTRIED,
 		SETTING_OPTIONAL,
 		SETTING_NEEDED,
-		SETTING_TIED,    /* the new file doesn't load with its old value */
-		SETTING_ASSUMED, /* it names the system that we had assumed */
+		SETTING_TOO_STRICT, /* it is needed, but a milder value would do and cost less */
+		SETTING_TIED,       /* the new file doesn't load with its old value */
+		SETTING_ASSUMED,    /* it names the system that we had assumed */
 	} need;
 };
 typedef VEC(struct edited_setting) edited_settings;
@@ -270,8 +283,6 @@ typedef VEC(struct edited_setting) edited_settings;
 /* Returns the text of a setting, or NULL. */
 const char *diff_written_value(const struct service *sv, const char *key);
 void diff_list_edited_settings(const struct diff *d, uint32_t service, edited_settings *ret);
-/* Sets `need` of the untried settings. It needs the findings and the origin of the new file. */
-void diff_find_needed_settings(const struct diff *d, edited_settings *all);
 
 /* A version with some edits of the other one. It starts as zeros, and owns all but `model`. */
 struct diff_variant {
@@ -288,6 +299,39 @@ bool diff_variant_load(const struct diff *d, enum diff_side side, const edited_s
 /* Sets `analysis`, with the start state and the work limit of another one. */
 void diff_variant_analyze(struct diff_variant *v, const struct analysis *like);
 void diff_variant_release(struct diff_variant *v);
+
+/* ---- milder_values.c ---- */
+
+/* What might do in place of a new value. It can set other keys, too. */
+struct milder_value {
+	struct written_setting own; /* a NULL value removes the key */
+	const struct offered_change *with; /* or NULL */
+};
+typedef VEC(struct milder_value) milder_values;
+
+/* Lists the values to try in place of a setting's new one. Texts belong to the comparison. */
+void diff_list_milder_values(struct diff *d, const struct edited_setting *s, milder_values *ret);
+/* Returns whether a fix of the product sets `needed`, with `other` or, if that is NULL, alone. */
+bool diff_is_offered_with(const struct diff *d, const struct edited_setting *needed,
+                          const struct edited_setting *other);
+/* Returns whether a service has lost a safeguard for its data, which no requirement justifies. */
+bool diff_removes_protection(const struct diff *d, uint32_t service);
+
+/* ---- needed_settings.c ---- */
+
+/* Returns whether the comparison has what the next two need. */
+static inline bool diff_can_try_settings(const struct diff *d)
+{
+	return d->files[DIFF_NEW].findings && d->files[DIFF_NEW].origin.model;
+}
+
+/* Sets `need` of the untried settings. */
+void diff_find_needed_settings(struct diff *d, edited_settings *all);
+/*
+ * Marks each needed setting for which a milder value costs less, and adds no finding that is as
+ * severe as `least`. Adds those values to `enough`.
+ */
+void diff_find_strict_settings(struct diff *d, edited_settings *all, enum severity least);
 
 /* ---- assumed_facts.c ---- */
 

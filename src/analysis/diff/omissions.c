@@ -84,6 +84,7 @@ void diff_leave_out(struct diff *d, const struct diff_omissions *o)
 		*a->sense = is_kept(d, o, a->service) ? *a->sense : 0;
 	VEC_KEEP(c, &d->claims, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->applied, is_kept(d, o, c->service));
+	VEC_KEEP(c, &d->enough, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->service_renames, is_kept(d, o, c->at[DIFF_NEW]));
 	VEC_KEEP(c, &d->requirements, is_kept(d, o, diff_service_named(d, c->service)));
 	VEC_KEEP(c, &d->parameters, is_kept(d, o, diff_service_named(d, c->service)));

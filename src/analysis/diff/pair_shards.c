@@ -274,7 +274,7 @@ static void pair_former_names(struct diff *d, enum diff_side side)
 }
 
 /* A setting can choose a variant of a system, as postgres-patroni-sync is of postgres-patroni. */
-static bool have_same_product(const struct service *a, const struct service *b)
+bool diff_have_same_product(const struct service *a, const struct service *b)
 {
 	const size_t shorter = MIN(strlen(a->sem.system), strlen(b->sem.system));
 	const char next = (a->sem.system[shorter] ? a : b)->sem.system[shorter];
@@ -290,7 +290,7 @@ static double measure_likeness(struct diff *d, uint32_t old, uint32_t new)
 {
 	contents_list replicas[DIFF_SIDES] = {0};
 
-	if (!have_same_product(&diff_model(d, DIFF_OLD)->services[old],
+	if (!diff_have_same_product(&diff_model(d, DIFF_OLD)->services[old],
 	                       &diff_model(d, DIFF_NEW)->services[new]))
 		return 0;
 	list_replicas(d, DIFF_OLD, old, &replicas[DIFF_OLD]);

@@ -117,6 +117,28 @@ static void unmark_missed(const struct diff *d, const struct diag_list *findings
 			set_for_owner(d, diff_service_named(d, findings->all.at[i]->service), false, ret);
 }
 
+/* Unmarks the services whose fix removes a protection, or is stricter than it has to be. */
+static void unmark_excessive_fixes(struct diff *d, bool *ret)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	CLEANUP(free_pointer) uint8_t *costs = diff_find_costs(d);
+	CLEANUP(free_pointer) bool *has_cost = xcalloc(m->nservices + 1ul, sizeof(*has_cost));
+	CLEANUP(vec_release) edited_settings settings = {0};
+
+	for (uint32_t v = 0; v < m->nservices; v++)
+		has_cost[service_owner(m, v)] |= (costs[v] & ~COSTS_ANYTHING) != 0;
+	services_mark_dependencies(m, has_cost);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (ret[v] && has_cost[v] && d->is_compared[v])
+			diff_list_edited_settings(d, v, &settings);
+	VEC_EACH(s, &settings)
+		s->need = diff_removes_protection(d, s->service) ? SETTING_OPTIONAL : SETTING_NEEDED;
+	if (diff_can_try_settings(d))
+		diff_find_strict_settings(d, &settings, SEVERITY_NOTE);
+	VEC_EACH(s, &settings)
+		ret[s->service] &= s->need == SETTING_NEEDED;
+}
+
 /* Marks the services that have lost a finding, and are no worse otherwise. */
 static void mark_fixed_services(struct diff *d, bool *ret)
 {
@@ -129,6 +151,7 @@ static void mark_fixed_services(struct diff *d, bool *ret)
 	VEC_EACH(c, &d->requirements)
 		if (c->measure == MEASURES_SETTING && !diff_gives_up_spare_copies(c))
 			set_for_owner(d, diff_service_named(d, c->service), false, ret);
+	unmark_excessive_fixes(d, ret);
 }
 
 /* ---- both ---- */

@@ -37,6 +37,37 @@ void diff_list_aspects(const struct diff *d, aspects *ret)
 			         (struct aspect){&c->senses[t], c->service, c->level, OF_TOLERANCE, t, false});
 }
 
+static uint8_t cost_of_tolerance(const struct tolerance_change *c)
+{
+	const bool stops = (c->senses[TARGET_WRITES] | c->senses[TARGET_READS]) & DIFF_WORSE;
+
+	return (stops ? COSTS_REQUESTS : 0) |
+	       (c->senses[TARGET_DATA] & DIFF_WORSE ? COSTS_SPARE_COPIES : 0);
+}
+
+uint8_t *diff_find_costs(const struct diff *d)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	uint8_t *ret = xcalloc(m->nservices + 1ul, sizeof(*ret));
+	CLEANUP(vec_release) aspects all = {0};
+
+	diff_list_aspects(d, &all);
+	VEC_EACH(a, &all)
+		if (*a->sense == DIFF_WORSE && a->kind != OF_TOLERANCE)
+			ret[a->service] |= a->costs_data ? COSTS_DATA : COSTS_REQUESTS;
+	VEC_EACH(c, &d->tolerances)
+		ret[c->service] |= cost_of_tolerance(c);
+	VEC_EACH(c, &d->requirements)
+		if (diff_gives_up_spare_copies(c))
+			ret[diff_service_named(d, c->service)] |= COSTS_SPARE_COPIES;
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		ARRAY_EACH(senses, d->shard_senses + m->services[v].first_shard, m->services[v].nshards)
+			ret[v] |= *senses & DIFF_WORSE ? cost_of_tolerance(&d->shard_examples[v][true]) : 0;
+		ret[v] |= d->service_senses[v] & DIFF_WORSE ? COSTS_ANYTHING : 0;
+	}
+	return ret;
+}
+
 /* Drops the changes without a sense, and counts the others. Those of counts come last of all. */
 static void judge_results(struct diff *d)
 {

@@ -281,6 +281,7 @@ static void json_applied_edits(struct json *j, const struct diff *d)
 {
 	static const char *const reasons[] = {[APPLIED_SETTING] = "needed",
 	                                      [APPLIED_FACT] = "assumed",
+	                                      [APPLIED_ASSUMPTION] = "assumed",
 	                                      [APPLIED_SWITCHOVER] = "switchover"};
 
 	if (!d->applied.len)
@@ -289,7 +290,7 @@ static void json_applied_edits(struct json *j, const struct diff *d)
 	VEC_EACH(edit, &d->applied)
 		json_add(j, "{service: name %u, reason: %s, key: ?%s}",
 		         j->model->services[edit->service].name, reasons[edit->kind],
-		         applied_edit_key(edit));
+		         setting_without_sections(edit->key));
 	json_close(j);
 }
 

@@ -787,6 +787,7 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 	document_headings(changes.a, "Changed", "What", "Before", "Now");
 	if (have_services_in_common(d)) {
 		diff_describe_sense(d, DIFF_WORSE, false, &parts[DIFF_PART_WORSE]);
+		diff_add_enough_values(&parts[DIFF_PART_WORSE], d);
 		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);
 		diff_describe_sense(d, DIFF_ACCEPTED, false, &parts[DIFF_PART_COST]);
 		diff_add_applied_edits(&parts[DIFF_PART_COST], d);

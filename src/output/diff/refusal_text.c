@@ -187,6 +187,7 @@ void diff_text_refusal(FILE *out, const struct diff *d, const struct refusal_for
 	}
 	add_removed_row(&worse, d);
 	add_unprotected_row(&worse, d);
+	diff_add_enough_values(&worse, d);
 	if (form->lists_changes)
 		diff_describe_edits(d, &changed);
 	worse.wrapping = look.width ? 1 << 1 : 0;

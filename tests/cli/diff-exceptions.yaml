@@ -1,0 +1,72 @@
+# Each exception of `diff` is only as wide as its reason.
+- name: diff-only-accepts-the-mildest-needed-value
+  why: The stricter value passes `check`, too, but stops requests that the milder one doesn't.
+  shell: |
+    mildest() { # SERVICE-WITH-@ OLD ENOUGH STRICTER...
+      design "s: {${1/@/$2}}" 'app: {system: stateless, replicas: [a3, b3, c3], needs: [s]}' >old.yaml
+      run 1 check old.yaml
+      edited 0 "s/$2/$3/"
+      run 0 check new.yaml
+      for value in "${@:4}"; do
+        edited 1 "s/$2/$value/"
+        says 'fix: .* for s, which is enough and costs less'
+        lacks 'needs this'
+      done
+    }
+    kafka='system: kafka, replicas: [a1, b1, c1], replication_factor: 3, @, survive: {data: [node]}, rpo: 0'
+    mildest "$kafka" 'min.insync.replicas: 1' 'min.insync.replicas: 2' 'min_insync: 3' 'config: {min.insync.replicas: 3}' 'min.insync.replicas: 3'
+    says "set 'min.insync.replicas: 2'"
+    mildest 'system: mongodb, replicas: [a1, a2, b1, b2, c1], @, survive: [node]' 'w: 1' 'w: majority' 'w: 4'
+    mildest 'system: ceph, replicas: [a1, b1, c1], @, survive: {data: [az]}' 'min_size: 1' 'min_size: 2' 'min_size: 3'
+    mildest 'system: cassandra, replicas: [a1, b1, c1], @, survive: {data: [az]}' 'write_consistency: ONE' \
+      'write_consistency: QUORUM' 'write_consistency: ALL' 'write_consistency: THREE'
+    mildest 'system: sync-standby, replicas: [a1, b1], @, survive: {data: [az]}' 'failover: auto' 'failover: manual' 'failover: none'
+    says "set 'failover: manual'"
+    mildest 'replicas: [a1, b1], @, survive: {data: [az]}' 'system: patroni' 'system: patroni, synchronous_mode: true' \
+      'system: postgres-patroni-strict'
+    says "set 'synchronous_mode: true'"
+    edited 1 's/patroni/&, synchronous_mode: true, synchronous_mode_strict: true/'
+
+- name: diff-judges-each-needed-value-of-a-commit
+  why: The trials of unrelated services share a load, but not their answers.
+  shell: |
+    kafka() { echo "$1: {system: kafka, replicas: [a1, b1, c1], replication_factor: 3, min_insync: 1, survive: {data: [node]}, rpo: 0}"; }
+    design "$(kafka s)" "$(kafka t)" "$(kafka u)" 'v: {system: sync-standby, replicas: [a1, b1], survive: {data: [az]}, rpo: 0}' >old.yaml
+    edited 1 '/ t:/s/insync: 1/insync: 2/; s/insync: 1/insync: 3/; s/sync-standby/&, without_standby: stop/'
+    says "min_insync: 2' for s"
+    says "min_insync: 2' for u"
+    lacks "' for t"
+    says "v needs this 'without_standby'"
+
+- name: diff-lets-only-the-mildest-fix-cost-tolerance
+  why: No single failure stops either value, but two copies in sync are all that the finding asks for.
+  shell: |
+    design 's: {system: kafka, replicas: [a1, a2, b1, b2, c1], replication_factor: 5, min_insync: 1, survive: [node]}' >old.yaml
+    change old.yaml 's/\[az, node\]/[node]/; s/^topology.*/topology: [a1, a2, b1, b2, c1]/'
+    edited 0 's/insync: 1/insync: 2/'
+    edited 1 's/insync: 1/insync: 4/'
+    says "set 'min_insync: 2'"
+
+- name: diff-never-needs-less-protection
+  why: Two members only survive a zone without strict mode, but that doesn't excuse the loss of either.
+  shell: |
+    design 's: {system: patroni, synchronous_mode: true, synchronous_mode_strict: true, replicas: [a1, b1, c1, c2], survive: [2 node]}' >old.yaml
+    for edit in 's/ synchronous_mode_strict: true,//' 's/strict: true/strict: false/'; do
+      edited 1 "$edit; s/, c2//"
+      says 'is worse'
+      lacks 'needs this'
+    done
+
+- name: diff-accepts-patroni-on-any-number-of-servers
+  why: Only the lag that we assume differs, and it is within the limit.
+  shell: |
+    for servers in 'a1, b1' 'a1, b1, c1' 'a1, b1, c1, a3, {at: c3, role: backup}'; do
+      design 'dcs: {system: etcd, replicas: [a2, b2, c2]}' \
+        "pg: {system: postgres-streaming, replicas: [$servers], survive: [az], may_lose: 5m}" >old.yaml
+      edited 0 's/postgres-streaming/patroni, needs: [dcs]/'
+      says "pg stays within its limit with the 'lag' that is assumed"
+    done
+    edited 1 's/postgres-streaming/patroni, needs: [dcs], ttl: 120/'
+    edited 1 's/postgres-streaming/patroni, needs: [dcs]/; s/, {at: c3, role: backup}//'
+    change old.yaml s/5m/10s/
+    edited 1 's/postgres-streaming/patroni, needs: [dcs]/'
