@@ -48,7 +48,7 @@
 - name: diff-compares-whole-recoveries
   shell: |
     design 's: {system: single, replicas: [a1, {at: b1, role: backup}]}' >old.yaml
-    edited 1 's/single/&, restore: 100h/'
+    edited 0 's/single/&, restore: 100h/'
     says 'recovery if a fails'
     edited 0 's/single/&, every: 24h, restore: 100h, survive: [az], rpo: 48h, rto: 200h/'
     edited 0 's/single/&, restore: 1m/'

@@ -70,3 +70,53 @@
     edited 1 's/postgres-streaming/patroni, needs: [dcs]/; s/, {at: c3, role: backup}//'
     change old.yaml s/5m/10s/
     edited 1 's/postgres-streaming/patroni, needs: [dcs]/'
+
+- name: diff-accepts-a-first-time-without-a-limit
+  why: Writing down what was assumed changes no cluster. Raising it later does.
+  shell: |
+    design 'db: {system: postgres-streaming, replicas: [a1, b1]}' 'app: {system: stateless, replicas: [a2, b2], needs: [db]}' \
+      'files: {system: single, replicas: [a3, {at: b3, role: backup}]}' >old.yaml
+    for edit in 's/streaming/&, lag: 5s/' 's/streaming/&, operator: 4h/' 's/streaming/&, promote: 3h/' \
+      's/single/&, every: 7d/' 's/single/&, restore: 3d/' 's/role: backup/&, every: 7d/'; do
+      edited 0 "$edit"
+      says 'Cost  *What'
+      says 'which was assumed before'
+    done
+    edited 1 's/a1, b1/a1, {at: b1, lag: 1h}/'
+    edited 1 's/streaming/&, lag: 5s/; s/a1, b1/a1, a3/'
+    edited 1 's/streaming/&, lag: 5s, survive: {data: [az]}, rpo: 0/'
+    edited 1 's/single/&, restore: 3d, survive: [az], rpo: 1d, rto: 1d/'
+    git init -q . && cp old.yaml p.yaml && commit
+    change p.yaml 's/streaming/&, lag: 5s/'
+    hook 0 diff --git HEAD
+    says 'passes at a cost'
+    says 'may lose up to 1 s  *may lose up to 5 s'
+    commit
+    change p.yaml s/5s/6s/
+    hook 1 diff --git HEAD
+
+- name: diff-knows-times-that-were-stated-elsewhere
+  why: The file's own system had the time, and a user of the storage has the limit.
+  shell: |
+    { design 'db: {system: mine, replicas: [a1, b1, {at: c1, role: backup}]}'
+      echo 'systems: {mine: {like: primary-standby, lag: 2s, every: 1h, operator: 1m}}'; } >old.yaml
+    for time in 'lag: 1h' 'every: 7d' 'operator: 4h'; do
+      edited 1 "s/system: mine/&, $time/"
+      says 'is worse'
+    done
+    design 'db: {system: primary-standby, replicas: [a1, b1]}' \
+      'vm: {system: stateless, replicas: [a2, b2], needs: [db], data_in: needs, survive: {writes: [node]}, may_lose: 10s}' >old.yaml
+    edited 0 's/standby/&, lag: 5s/'
+    edited 1 's/standby/&, lag: 1h/'
+    says 'is worse'
+
+- name: diff-takes-one-dependency-as-the-coordinator
+  why: Patroni has one consensus store, so the other one is a new dependency.
+  shell: |
+    design 'dcs: {system: etcd, replicas: [a2, b2, c2]}' 'registry: {system: consul, replicas: [c3]}' \
+      'db: {system: patroni, replicas: [a1, b1]}' >old.yaml
+    edited 0 's/patroni/&, needs: [registry]/'
+    says "db states 'needs'"
+    edited 1 's/patroni/&, needs: [dcs, registry]/'
+    edited 1 's/patroni/&, needs: [registry, dcs]/'
+    says 'is worse'

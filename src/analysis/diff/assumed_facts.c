@@ -11,6 +11,7 @@
 #include "model/behavior.h"
 #include "model/delays.h"
 #include "model/implied.h"
+#include "model/objectives.h"
 #include "model/recovery_limits.h"
 #include "model/unknowns.h"
 
@@ -20,6 +21,7 @@ struct stated_service {
 	uint32_t service;
 	const struct service *before, *now; /* as written */
 	struct service *old;
+	bool has_loss_limit;
 };
 
 static void note_fact(const struct stated_service *s, enum applied_kind kind, const char *key)
@@ -41,16 +43,40 @@ static bool is_loss_within_limit(const struct diff *d, enum diff_side side, uint
 	return loss > 0 && loss != DURATION_NONE && !duration_exceeds(loss, limit);
 }
 
-/* Returns whether each outage that a person can end in the new version is within its `rto`. */
+/* Returns whether a service of the new file, or one that keeps its data there, limits its loss. */
+static bool has_loss_limit(const struct diff *d, uint32_t service)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	CLEANUP(free_pointer) bool *is_user = xcalloc(m->nservices, sizeof(*is_user));
+
+	is_user[service] = true;
+	if (m->services[service].is_storage)
+		services_mark_dependents(m, is_user);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (is_user[v] && (v == service || m->services[v].sem.data_in == DATA_IN_NEEDS) &&
+		    (limit_is_stated(&m->services[v].rpo) || m->services[v].may_lose_pos.line))
+			return true;
+	return false;
+}
+
+/* Returns whether the new version may state this loss: it is within the limit, or there is none. */
+static bool is_acceptable_loss(const struct stated_service *s, duration loss)
+{
+	return is_loss_within_limit(s->facts->d, DIFF_NEW, s->service, loss) ||
+	       (loss > 0 && !s->has_loss_limit);
+}
+
+/* Returns whether each outage that a person can end in the new version is within any `rto`. */
 static bool recovers_within_rto(const struct stated_service *s)
 {
 	const struct diff *d = s->facts->d;
 	const struct model *m = diff_model(d, DIFF_NEW);
 
 	ARRAY_EACH(harm, d->worst[DIFF_NEW][s->service].at, m->nlevels + 1u)
-		if (harm->by_hand != DURATION_NONE && time_exceeds(harm->by_hand, &s->now->rto))
+		if (s->now->rto.set && harm->by_hand != DURATION_NONE &&
+		    time_exceeds(harm->by_hand, &s->now->rto))
 			return false;
-	return s->now->rto.set;
+	return true;
 }
 
 /* Returns whether a setting that the new version adds or changes, such as `ttl`, raises its lag. */
@@ -78,29 +104,61 @@ static bool is_other_assumed_lag(const struct stated_service *s)
 {
 	const struct semantics *old = &s->before->sem, *new = &s->now->sem;
 
-	return strcmp(old->system, new->system) != 0 && has_assumed_lag(old) && has_assumed_lag(new) &&
+	return strcmp(old->system, new->system) != 0 && has_assumed_lag(new) &&
 	       is_loss_within_limit(s->facts->d, DIFF_OLD, s->service, old->lag) &&
 	       !is_lag_raised_by_setting(s);
 }
 
-static void apply_time(const struct stated_service *s, const char *name, bool is_loss)
+/* Gives the old version the time that the new one has for a key. */
+static void apply_time(const struct stated_service *s, enum applied_kind kind, const char *name)
 {
 	const struct behavior_key *key = behavior_key_named(name);
-	const duration assumed = behavior_value(&s->old->sem, key);
 	const duration time = behavior_value(&s->now->sem, key);
-	const bool is_stated = diff_written_value(s->now, name) && !diff_written_value(s->before, name);
 
-	if (time == assumed || (is_loss && !assumed) ||
-	    !(is_stated || (!strcmp(name, "lag") && is_other_assumed_lag(s))) ||
-	    !(is_loss ? is_loss_within_limit(s->facts->d, DIFF_NEW, s->service, time) :
-	                recovers_within_rto(s)))
+	if (time == behavior_value(&s->old->sem, key) || time == DURATION_NONE)
 		return;
 	s->old->by_roles = arena_copy(&s->facts->models[DIFF_OLD]->arena, s->old->by_roles,
 	                              s->old->nby_roles * sizeof(*s->old->by_roles));
 	behavior_set(&s->old->sem, key, time);
 	ARRAY_EACH(by_roles, s->old->by_roles, s->old->nby_roles)
 		behavior_set(&by_roles->sem, key, time);
-	note_fact(s, is_stated ? APPLIED_FACT : APPLIED_ASSUMPTION, name);
+	note_fact(s, kind, name);
+}
+
+static bool is_newly_stated(const struct stated_service *s, const char *name)
+{
+	return diff_written_value(s->now, name) && !diff_written_value(s->before, name);
+}
+
+/* A lag or an interval of 0 is how the system works, and so was no assumption. */
+static void apply_times_of_losses(const struct stated_service *s)
+{
+	const struct semantics *old = &s->before->sem, *new = &s->now->sem;
+
+	if (s->old->sem.lag && has_assumed_lag(old)) {
+		if (is_newly_stated(s, "lag") && is_acceptable_loss(s, new->lag))
+			apply_time(s, APPLIED_FACT, "lag");
+		else if (is_loss_within_limit(s->facts->d, DIFF_NEW, s->service, new->lag) &&
+		         is_other_assumed_lag(s))
+			apply_time(s, APPLIED_ASSUMPTION, "lag");
+	}
+	if (s->old->sem.backup_interval && !old->states_every && is_newly_stated(s, "every") &&
+	    is_acceptable_loss(s, new->backup_interval))
+		apply_time(s, APPLIED_FACT, "every");
+}
+
+static void apply_times_of_recovery(const struct stated_service *s)
+{
+	const struct semantics *old = &s->before->sem;
+	const struct { const char *name; bool was_stated; } times[] = {
+		{"operator", old->states_operator},
+		{"promote", old->states_promote},
+		{"restore", old->states_restore},
+	};
+
+	ARRAY_EACH(time, times, COUNT_OF(times))
+		if (!time->was_stated && is_newly_stated(s, time->name) && recovers_within_rto(s))
+			apply_time(s, APPLIED_FACT, time->name);
 }
 
 /* ---- the times of single replicas ---- */
@@ -118,6 +176,15 @@ static duration find_stated_delay(const struct diff *d, uint32_t shard, domain_i
 	return USUAL_DELAY;
 }
 
+/* Returns whether a time for one replica is a fact. Without a limit, its own lag is a delay. */
+static bool is_fact_of_replica(const struct stated_service *s, uint8_t role, duration time)
+{
+	if (role == ROLE_BACKUP)
+		return !s->before->sem.states_every && is_acceptable_loss(s, time);
+	return has_assumed_lag(&s->before->sem) &&
+	       is_loss_within_limit(s->facts->d, DIFF_NEW, s->service, time);
+}
+
 /* Returns [replica] the times of an old shard, with those that only the new version states. */
 static duration *apply_delays(const struct stated_service *s, uint32_t former, uint32_t shard)
 {
@@ -126,16 +193,14 @@ static duration *apply_delays(const struct stated_service *s, uint32_t former, u
 
 	for (uint32_t i = 0; i < shard_size(m, former); i++) {
 		const uint8_t role = shard_roles(m, former)[i];
-		const char *key = role == ROLE_BACKUP ? "every" : "lag";
 		const duration stated = find_stated_delay(s->facts->d, shard, shard_places(m, former)[i],
 		                                          role);
 
 		times[i] = own_delay(shard_own_delays(m, former), i);
-		if (times[i] != USUAL_DELAY || diff_written_value(s->before, key) ||
-		    !is_loss_within_limit(s->facts->d, DIFF_NEW, s->service, stated))
+		if (times[i] != USUAL_DELAY || !is_fact_of_replica(s, role, stated))
 			continue;
 		times[i] = stated;
-		note_fact(s, APPLIED_FACT, key);
+		note_fact(s, APPLIED_FACT, role == ROLE_BACKUP ? "every" : "lag");
 	}
 	return times;
 }
@@ -152,22 +217,27 @@ static bool is_new_coordinator(const struct stated_service *s, const struct need
 	return need->is_coordinator && !diff_model(d, DIFF_NEW)->services[need->service].implied;
 }
 
+/* Of several that could coordinate, none is known to be the one that was assumed. */
 static void leave_out_coordinator(const struct stated_service *s)
 {
 	struct model *m = s->facts->models[DIFF_NEW];
 	struct service *sv = &m->services[s->service];
-	struct need *kept = arena_alloc(&m->arena, (sv->nneeds + 1ul) * sizeof(*kept));
+	uint32_t coordinator = NO_SERVICE, n = 0;
 
-	sv->needs = kept;
-	sv->nneeds = 0;
-	ARRAY_EACH(need, s->now->needs, s->now->nneeds) {
-		if (!is_new_coordinator(s, need)) {
-			kept[sv->nneeds++] = *need;
-			continue;
+	ARRAY_EACH(need, s->now->needs, service_count_distinct_needs(s->now))
+		if (is_new_coordinator(s, need)) {
+			coordinator = need->service;
+			n++;
 		}
-		sv->unlisted_quorum = s->old->unlisted_quorum;
-		note_fact(s, APPLIED_FACT, "needs");
-	}
+	if (n != 1)
+		return;
+	sv->needs = arena_alloc(&m->arena, sv->nneeds * sizeof(*sv->needs));
+	sv->nneeds = 0;
+	ARRAY_EACH(need, s->now->needs, s->now->nneeds)
+		if (need->service != coordinator)
+			sv->needs[sv->nneeds++] = *need;
+	sv->unlisted_quorum = s->old->unlisted_quorum;
+	note_fact(s, APPLIED_FACT, "needs");
 }
 
 /* ---- all of them ---- */
@@ -179,7 +249,8 @@ static struct stated_service stated_service_of(struct fact_finding *facts, uint3
 	return (struct stated_service){
 		facts, service, diff_service_on(d, DIFF_OLD, service),
 		diff_service_on(d, DIFF_NEW, service),
-		&facts->models[DIFF_OLD]->services[diff_service_number(d, DIFF_OLD, service)]};
+		&facts->models[DIFF_OLD]->services[diff_service_number(d, DIFF_OLD, service)],
+		has_loss_limit(d, service)};
 }
 
 static void apply_delays_of_replicas(struct fact_finding *facts)
@@ -222,11 +293,8 @@ void diff_apply_facts(struct fact_finding *facts)
 			continue;
 		const struct stated_service s = stated_service_of(facts, v);
 
-		apply_time(&s, "lag", true);
-		apply_time(&s, "every", true);
-		apply_time(&s, "operator", false);
-		apply_time(&s, "promote", false);
-		apply_time(&s, "restore", false);
+		apply_times_of_losses(&s);
+		apply_times_of_recovery(&s);
 		if (diff_names_system(d, v) ||
 		    first_missing_need(diff_model(d, DIFF_OLD), diff_service_number(d, DIFF_OLD, v)))
 			leave_out_coordinator(&s);

@@ -50,7 +50,7 @@
 - name: stated-lag-needs-its-limit
   shell: |
     design 's: {system: postgres-streaming, replicas: [a1, b1]}' >old.yaml
-    edited 1 's/b1\]}/b1], lag: 5s}/'
+    edited 1 's/a1, b1\]/a1, {at: b1, lag: 5s}]/'
     design 's: {system: postgres-streaming, replicas: [a1, b1], survive: {data: [az]}, may_lose: 5s}' >old.yaml
     edited 0 's/a1, b1\]/a1, {at: b1, lag: 5s}]/'
     edited 1 's/5s}/5s, lag: 6s}/'
@@ -66,7 +66,8 @@
     says 'recovery if a fails'
     design 's: {system: postgres-streaming, operator: 5m, replicas: [a1, b1]}' >old.yaml
     edited 1 's/5m/12h/'
-    edited 1 's/5m/5m, promote: 6h/'
+    change old.yaml 's/5m/5m, promote: 1m/'
+    edited 1 's/1m/6h/'
     design 's: {system: cassandra, replicas: [a1, b1, c1], write_consistency: QUORUM, read_consistency: QUORUM}' >old.yaml
     edited 1 's/read_consistency: QUORUM/read_consistency: ONE/'
     says FL402
