@@ -42,6 +42,11 @@ bool spread_holds(const struct placement_class *f, const struct service *sv,
 /* For a limit that holds: returns the learner without whose exemption it wouldn't, or f->n. */
 uint16_t spread_exempt_learner(const struct placement_class *f, const struct service *sv,
                                const struct spread_requirement *requirement);
+/*
+ * Returns how many members or copies a limit has to fit into the `domains` of a level, wherever
+ * they are put. That leaves out a learner that can be exempt.
+ */
+uint32_t spread_count_limited(const struct placement_class *f, uint8_t level, uint32_t domains);
 /* Like spread_allowed(), for the copies of a class that has fewer of them than machines. */
 uint32_t spread_allowed_copies(const struct placement_class *f,
                                const struct spread_requirement *requirement);

@@ -2,6 +2,8 @@
 #include "analysis/analysis_p.h"
 #include "analysis/spread.h"
 
+enum { DOMAINS_FOR_MIGRATION = 3 };
+
 bool spread_is_in_domain(const struct placement_class *f, uint8_t level, uint16_t unit,
                          uint16_t replica)
 {
@@ -79,7 +81,25 @@ static bool is_migration(const struct placement_class *f, uint8_t level, uint32_
 	}
 	ARRAY_EACH(votes, has_voter, domain_refs(f, level))
 		domains += *votes;
-	return has_learner && has_voter[crowded] && domains >= 3;
+	return has_learner && has_voter[crowded] && domains >= DOMAINS_FOR_MIGRATION;
+}
+
+uint32_t spread_count_limited(const struct placement_class *f, uint8_t level, uint32_t domains)
+{
+	uint32_t n = 0, voters = 0;
+	bool has_learner = false;
+
+	if (f->copies)
+		return f->copies;
+	for (uint16_t i = 0; i < f->n; i++) {
+		if (!spread_counts_replica(f, i) ||
+		    placement_class_first_in_domain(f, level, i) == IN_NO_DOMAIN)
+			continue;
+		n++;
+		voters += role_info[f->roles[i]].votes;
+		has_learner |= f->roles[i] == ROLE_LEARNER;
+	}
+	return n - (has_learner && MIN(voters, domains) >= DOMAINS_FOR_MIGRATION);
 }
 
 bool spread_holds(const struct placement_class *f, const struct service *sv,

@@ -120,3 +120,17 @@
     edited 1 's/patroni/&, needs: [dcs, registry]/'
     edited 1 's/patroni/&, needs: [registry, dcs]/'
     says 'is worse'
+
+- name: diff-counts-members-as-anti-affinity-does
+  why: One learner is exempt, so the old rule can still be met.
+  shell: |
+    design 'kv: {system: etcd, replicas: [a1, b1, c1], anti_affinity: az}' >old.yaml
+    learner() { echo "{at: $1, role: learner}"; }
+    looser='s/anti_affinity: az/anti_affinity: {az: 2}/'
+    edited 0 "s/c1]/c1, $(learner a2)]/"
+    edited 1 "s/c1]/c1, $(learner a2)]/; $looser"
+    says 'Worse.*' && says 'spread over az  *at most 1  *at most 2'
+    edited 0 "s/c1]/c1, $(learner a2), $(learner b2)]/; $looser"
+    edited 1 "s/c1]/c1, a2, b2, c2, $(learner a3)]/; s/anti_affinity: az/anti_affinity: {az: 3}/"
+    change old.yaml "s/c1]/c1, $(learner a2)]/"
+    edited 0 "s/$(learner a2)/a2, b2/; $looser"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
+#include "analysis/spread.h"
 #include "analysis/survive/survive.h"
 #include "base/mem.h"
 #include "base/text.h"
@@ -136,18 +137,17 @@ static bool spread_includes(const struct diff *d, enum diff_side side,
 	       (less->kind == SPREAD_AT_MOST ? more->count <= less->count : more->count >= less->count);
 }
 
-/* Returns the most replicas of one shard that anti-affinity counts. */
-static uint64_t count_spread_replicas(const struct model *m, const struct service *sv)
+/* Returns the most members of one shard that a limit at a level of the new file has to fit. */
+static uint64_t count_limited_members(const struct diff *d, const uint32_t services[DIFF_SIDES],
+                                      enum diff_side side, uint8_t level)
 {
+	struct analysis *a = d->files[side].analysis;
 	uint64_t most = 0;
 
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		uint64_t n = 0;
-
-		ARRAY_EACH(role, shard_roles(m, shard), shard_size(m, shard))
-			n += *role != ROLE_BACKUP;
-		most = MAX(most, sv->sem.copies.n ? shard_copies(m, shard) : n);
-	}
+	CLASSES_EACH(i, a, services[side])
+		most = MAX(most, spread_count_limited(analysis_placement_class(a, i),
+		                                      side == DIFF_NEW ? level : d->old_level[level],
+		                                      diff_model(d, DIFF_NEW)->level_count[level]));
 	return most;
 }
 
@@ -155,14 +155,13 @@ static uint64_t count_spread_replicas(const struct model *m, const struct servic
 static bool is_outgrown(const struct diff *d, const uint32_t services[DIFF_SIDES],
                         const struct spread_requirement *old, const struct spread_requirement *now)
 {
-	if (!now || now->level == LEVEL_SHARED || old->kind != SPREAD_AT_MOST ||
+	if (!now || now->level == LEVEL_SHARED || !d->old_level[now->level] ||
+	    old->kind != SPREAD_AT_MOST ||
 	    now->kind == SPREAD_AT_LEAST)
 		return false;
 	const uint64_t domains = diff_model(d, DIFF_NEW)->level_count[now->level];
-	const uint64_t before = count_spread_replicas(diff_model(d, DIFF_OLD),
-	                                              service_of(d, services, DIFF_OLD));
-	const uint64_t members = count_spread_replicas(diff_model(d, DIFF_NEW),
-	                                               service_of(d, services, DIFF_NEW));
+	const uint64_t before = count_limited_members(d, services, DIFF_OLD, now->level);
+	const uint64_t members = count_limited_members(d, services, DIFF_NEW, now->level);
 
 	return before <= old->count * domains && members > old->count * domains &&
 	       (now->kind == SPREAD_EVEN || (now->count - 1) * domains < members);
