@@ -134,3 +134,35 @@
     edited 1 "s/c1]/c1, a2, b2, c2, $(learner a3)]/; s/anti_affinity: az/anti_affinity: {az: 3}/"
     change old.yaml "s/c1]/c1, $(learner a2)]/"
     edited 0 "s/$(learner a2)/a2, b2/; $looser"
+
+- name: diff-sees-a-deleted-standby-beside-a-backup
+  why: Two failures lost a second of writes, and now lose a day.
+  shell: |
+    design 'db: {system: postgres-streaming, replicas: [a1, b1, c1, {at: c3, role: backup, every: 1d}]}' >old.yaml
+    edited 1 's/ c1, {/ {/'
+    says 'az failures that take every live copy  *3 or more  *2'
+    run 0 diff new.yaml old.yaml
+    says 'is better'
+    edited 1 's/ c1, {/ b2, {/'
+    edited 0 's/ c1, {/ c2, {/'
+
+- name: diff-sees-a-slower-restore-beside-a-standby
+  why: A time has to double, and to exceed the rto, as for a single server.
+  shell: |
+    design 'db: {system: postgres-streaming, replicas: [a1, b1, {at: c3, role: backup, every: 1d}], restore: 1h}' >old.yaml
+    edited 1 's/restore: 1h/restore: 3d/'
+    says 'recovery if only backups are left  *1 h 3. min.* 3 d'
+    run 1 diff old.yaml new.yaml --format json
+    says '"only_backups": .*' && says '"rpo_s": 86400, "rto_s": 54..}'
+    run 0 diff new.yaml old.yaml
+    says 'is better'
+    edited 0 's/restore: 1h/restore: 150m/'
+    edited 1 's/restore: 1h/restore: 151m/'
+    change old.yaml 's/1h}/1h, survive: [az], rpo: 1m, rto: 8h}/'
+    edited 0 's/restore: 1h/restore: 7h/'
+    edited 1 's/restore: 1h/restore: 8h/'
+    change old.yaml 's/, {at: c3.*1d}//'
+    edited 0 's/restore: 1h/restore: 3d/'
+    design 'db: {system: single, replicas: [a1, {at: c3, role: backup}], restore: 1h}' >old.yaml
+    edited 1 's/1h/3d/'
+    says_once recovery

@@ -23,7 +23,10 @@ struct compared_event {
 };
 typedef VEC(struct compared_event) compared_events;
 
-/* a level at which the worst event of some kind has another result for a service */
+/*
+ * A level at which the worst event of some kind has another result for a service. In
+ * ON_ONLY_BACKUPS, an entry with `requests_sense` is only about the time in `by_hand`.
+ */
 struct result_change {
 	uint32_t service; /* service and level of the new file */
 	uint8_t level;    /* or LEVEL_SHARED, also for an event without levels */

@@ -1,5 +1,5 @@
 /*
- * data_changes - compares what is lost if only backups are left, and by a quick restart
+ * data_changes - compares the events without a level: only backups are left, or a quick restart
  *
  * A deletion that was replicated spares every backup. A failure of all domains with a live copy
  * also takes the backups there. Both files get the same failure, so that one more live copy beside
@@ -113,6 +113,33 @@ static void compare_backups_of_shard(struct diff *d, struct backup_question q, u
 	}
 }
 
+/*
+ * Compares the time of a restore, which no single failure shows while there is a standby. Returns
+ * false if the shard lacks a backup in one of the files.
+ */
+static bool compare_restores(struct diff *d, const struct backup_question *q, uint32_t service)
+{
+	struct result_change c = {service, .level = LEVEL_SHARED};
+	int64_t ranks[DIFF_SIDES];
+
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		const struct semantics *sem = &diff_service_on(d, side, service)->sem;
+
+		c.at[side].missing = loss_with_only_backups(q, side);
+		if (harm_loss(&c.at[side]).kind == AMOUNT_ALL)
+			return false;
+		c.at[side].by_hand = duration_add(sem->detect, duration_add(sem->operator, sem->restore));
+		ranks[side] = harm_rank(&(struct failure_harm){.wait = c.at[side].by_hand}, SCALE_TIME);
+	}
+	const enum diff_side slower = ranks[DIFF_NEW] > ranks[DIFF_OLD] ? DIFF_NEW : DIFF_OLD;
+	const struct time_requirement *rto = &diff_service_on(d, slower, service)->rto;
+
+	c.requests_sense = slower == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
+	if (wait_has_grown(ranks[slower], ranks[!slower], rto->set ? rto->limit : SHORT_WAIT))
+		vec_push(&d->results[ON_ONLY_BACKUPS], c);
+	return true;
+}
+
 /* Lists a service's first shard whose backups are worse, and the first whose are better. */
 static void compare_backups(struct diff *d, uint32_t service)
 {
@@ -120,13 +147,16 @@ static void compare_backups(struct diff *d, uint32_t service)
 	const struct service *is = &diff_model(d, DIFF_NEW)->services[service];
 	const bool is_resharded = d->shards_only[DIFF_NEW][service] == is->nshards;
 	unsigned listed = 0;
+	bool has_restore = false;
 
 	for (uint32_t shard = is->first_shard; shard < is->first_shard + is->nshards; shard++) {
 		const uint32_t former = is_resharded ? was->first_shard : d->shards[DIFF_NEW][shard];
 		const struct backup_question q = {d, .shards = {[DIFF_OLD] = former, [DIFF_NEW] = shard}};
 
-		if (former != NO_MATCH && has_backup_on_any_side(&q))
-			compare_backups_of_shard(d, q, service, &listed);
+		if (former == NO_MATCH || !has_backup_on_any_side(&q))
+			continue;
+		compare_backups_of_shard(d, q, service, &listed);
+		has_restore = has_restore || compare_restores(d, &q, service);
 	}
 }
 

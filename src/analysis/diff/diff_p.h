@@ -118,6 +118,15 @@ static inline uint8_t level_of_row(uint8_t level)
 
 /* ---- failure_pairs.c ---- */
 
+/* Without an `rto`, an outage or a pause may grow to this length. */
+#define SHORT_WAIT ((duration)5 * 60 * 1000 * 1000)
+
+/* Returns whether one rank of SCALE_TIME counts as worse than another. It has to double. */
+static inline bool wait_has_grown(int64_t own, int64_t other, duration allowed)
+{
+	return own - other > other && own > allowed;
+}
+
 /* Returns a number that is larger for more harm, and 0 for none. */
 int64_t harm_rank(const struct failure_harm *harm, enum harm_scale scale);
 

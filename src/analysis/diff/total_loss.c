@@ -2,26 +2,30 @@
  * total_loss - finds the shards that two failures wipe out in only one of the files
  *
  * Tolerances miss that for asynchronous replication: one failure already loses writes, so they are
- * 0 with any number of copies. The table of single failures covers the last domain.
+ * 0 with any number of copies. The table of single failures covers the last domain. Live copies are
+ * also counted alone, because a backup has older data than the standby that it would stand in for.
  */
 #include "analysis/diff/diff_p.h"
 #include "engine/harm.h"
 #include "model/names.h"
 
 enum { NOT_COUNTED, TWO_DOMAINS = 2, MORE_DOMAINS };
+enum counted_copies { ALL_COPIES, LIVE_COPIES };
 
 /*
  * Counts the domains of a level with a copy, up to MORE_DOMAINS. An unknown one may be any other.
  */
 static uint32_t count_domains_with_copies(const struct diff *d, enum diff_side side, uint32_t shard,
-                                          uint8_t level)
+                                          uint8_t level, enum counted_copies which)
 {
 	const struct model *m = diff_model(d, side);
 	domain_id found[MORE_DOMAINS] = {NO_DOMAIN, NO_DOMAIN, NO_DOMAIN};
 	uint32_t n = 0;
 
 	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
-		if (!role_info[shard_roles(m, shard)[i]].holds_data)
+		const uint8_t role = shard_roles(m, shard)[i];
+
+		if (!role_info[role].holds_data || (which == LIVE_COPIES && role == ROLE_BACKUP))
 			continue;
 		const domain_id at = domain_at_level(m, shard_places(m, shard)[i], level);
 
@@ -43,7 +47,8 @@ static bool has_whole_copies(const struct model *m, uint32_t service)
 }
 
 /* Returns the outermost level at which two failures wipe out a shard only on this side, or 0. */
-static uint8_t find_fragile_level(const struct diff *d, uint32_t shard, enum diff_side fragile)
+static uint8_t find_fragile_level(const struct diff *d, uint32_t shard, enum diff_side fragile,
+                                  enum counted_copies which)
 {
 	const uint32_t shards[DIFF_SIDES] = {d->shards[DIFF_NEW][shard], shard};
 
@@ -53,9 +58,9 @@ static uint8_t find_fragile_level(const struct diff *d, uint32_t shard, enum dif
 		const uint8_t levels[DIFF_SIDES] = {d->old_level[level], level};
 
 		if (!levels[DIFF_OLD] ||
-		    count_domains_with_copies(d, fragile, shards[fragile], levels[fragile]) != TWO_DOMAINS)
+		    count_domains_with_copies(d, fragile, shards[fragile], levels[fragile], which) != TWO_DOMAINS)
 			continue;
-		if (count_domains_with_copies(d, !fragile, shards[!fragile], levels[!fragile]) ==
+		if (count_domains_with_copies(d, !fragile, shards[!fragile], levels[!fragile], which) ==
 		    MORE_DOMAINS)
 			return level;
 	}
@@ -76,12 +81,16 @@ static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		if ((d->shard_senses[shard] | d->harm_senses[shard]) & c.sense)
 			continue;
-		const uint8_t level = find_fragile_level(d, shard, fragile);
+		const uint8_t of_all = find_fragile_level(d, shard, fragile, ALL_COPIES);
+		const uint8_t level = of_all ? of_all : find_fragile_level(d, shard, fragile, LIVE_COPIES);
 
 		if (!level)
 			continue;
-		c.what = arena_printf(&d->arena, "%s failures that lose %s", level_label(m, level),
-		                      sv->nshards > 1 ? "a whole shard" : "all data");
+		c.what = arena_printf(&d->arena,
+		                      !of_all         ? "%s failures that take every live copy" :
+		                      sv->nshards > 1 ? "%s failures that lose a whole shard" :
+		                                        "%s failures that lose all data",
+		                      level_label(m, level));
 		c.at[fragile] = "2";
 		c.at[!fragile] = "3 or more";
 		vec_push(&d->requirements, c);

@@ -9,9 +9,6 @@
 #include "analysis/diff/diff_p.h"
 #include "base/bisect.h"
 
-/* Without an `rto`, an outage or a pause may grow to this length. */
-#define SHORT_WAIT ((duration)5 * 60 * 1000 * 1000)
-
 typedef VEC(int64_t) harm_ranks;
 
 /* Looks for the weak spots that only one side has. */
@@ -50,12 +47,13 @@ static duration allowed_wait(const struct spot_search *s, const struct failure_p
 	return MIN(sv->rto.limit, SHORT_WAIT);
 }
 
-/* Returns whether one rank is seriously above another, in a failure. A time has to double. */
+/* Returns whether one rank is seriously above another, in a failure. */
 static bool is_serious(const struct spot_search *s, const struct failure_pair *pair,
                        enum harm_scale scale, int64_t own, int64_t other)
 {
-	return own > other &&
-	       (scale != SCALE_TIME || (own - other > other && own > allowed_wait(s, pair)));
+	if (own <= other)
+		return false;
+	return scale != SCALE_TIME || wait_has_grown(own, other, allowed_wait(s, pair));
 }
 
 /* ---- counting ---- */

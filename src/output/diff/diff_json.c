@@ -158,6 +158,8 @@ static void json_result_changes(struct json *j, const char *key, const struct di
 		for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 			json_open_object(j, side_names[side]);
 			json_worst_result(j, &c->at[side], has_levels);
+			if (!has_levels && c->requests_sense)
+				json_seconds(j, "rto_s", c->at[side].by_hand);
 			json_close(j);
 		}
 		json_close(j);

@@ -241,6 +241,33 @@ static void add_data_rows(struct diff_rows *r, enum design_event event, const ch
 	end_topic(r);
 }
 
+static const char *name_recovery(struct document *doc, duration time)
+{
+	return time == DURATION_NONE ? "none" : document_text(doc, "{time %jd}", time);
+}
+
+/* Returns whether a row about a single failure says that the service recovers in another time. */
+static bool has_recovery_row(const struct diff_rows *r, uint32_t service)
+{
+	VEC_EACH(c, &r->d->harm_changes)
+		if (c->service == service && c->is_news && c->scale == SCALE_TIME &&
+		    c->sense == r->sense && c->at[c->side].nstopped)
+			return true;
+	return false;
+}
+
+static void add_restore_rows(struct diff_rows *r)
+{
+	VEC_EACH(c, &r->d->results[ON_ONLY_BACKUPS])
+		if (c->requests_sense == r->sense && !has_recovery_row(r, c->service) &&
+		    begin_row_about(r, c->service))
+			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service),
+			         "recovery if only backups are left",
+			         name_recovery(r->a, c->at[DIFF_OLD].by_hand),
+			         name_recovery(r->a, c->at[DIFF_NEW].by_hand));
+	end_topic(r);
+}
+
 /* ---- partitions ---- */
 
 static const char *name_partition_result(struct document *doc, const struct level_harm *result,
@@ -410,7 +437,7 @@ static const char *name_harm(struct document *doc, const struct harm_change *c, 
 		return name_loss(doc, &harm->worst);
 	if (c->scale == SCALE_REQUESTS || !harm->nstopped)
 		return name_requests(doc, &harm->worst);
-	return harm->wait == DURATION_NONE ? "none" : document_text(doc, "{time %jd}", harm->wait);
+	return name_recovery(doc, harm->wait);
 }
 
 static enum row_topic topic_of_harm(const struct harm_change *c)
@@ -538,6 +565,7 @@ void diff_describe_sense(const struct diff *d, unsigned sense, bool is_short, st
 	}
 	add_data_rows(&r, ON_QUICK_RESTART, "if a member restarts quickly", name_permanent_loss);
 	add_data_rows(&r, ON_ONLY_BACKUPS, "if only backups are left", name_loss);
+	add_restore_rows(&r);
 	add_partition_rows(&r, RESULT_LOSS);
 	add_service_tolerances(&r);
 	for (uint32_t s = 0; s < doc->model->nservices; s++)
