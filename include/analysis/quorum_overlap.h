@@ -14,6 +14,11 @@ const struct expr *placement_class_quorum(struct analysis *a, const struct place
 bool quorums_can_be_disjoint(struct analysis *a, const struct placement_class *f,
                              enum evaluated_expr one, enum evaluated_expr other);
 /*
+ * For quorums of reads and writes that can be disjoint: returns whether they still can if one
+ * client makes both requests, so that its local quorums are in the same domain.
+ */
+bool reads_can_miss_own_writes(struct analysis *a, const struct placement_class *f);
+/*
  * Returns whether a system is only consistent if its quorums overlap. A leader has every write and
  * orders them, and erasure coding reads several replicas anyway.
  */

@@ -70,6 +70,61 @@ bool quorums_can_be_disjoint(struct analysis *a, const struct placement_class *f
 	return n <= MAX_VOTERS_FOR_SETS && disjoint_sets(a, f, one, other);
 }
 
+/* Counts the copies that vote in the domain whose first replica is `first`. */
+static uint32_t count_voters_in_domain(const struct model *m, const struct placement_class *f,
+                                       uint8_t level, uint16_t first)
+{
+	const struct copies *copies = &placement_class_semantics(m, f)->copies;
+	const domain_id domain = domain_at_level(m, shard_places(m, f->first_shard)[first], level);
+	uint32_t n = 0;
+
+	for (uint16_t i = 0; i < f->n; i++)
+		n += role_info[f->roles[i]].votes && placement_class_first_in_domain(f, level, i) == first;
+	return f->copies ? MIN(n, copies_in_domain(copies, domain)) : n;
+}
+
+/* Returns whether a local quorum among `n` voters can miss another quorum of the same client. */
+static bool can_miss_local_quorum(const struct term *local, const struct term *other, uint32_t n,
+                                  uint32_t all)
+{
+	const uint32_t votes = term_votes(local, n);
+
+	if (votes > n)
+		return false;
+	if (other->level == local->level && (other->scope == SCOPE_LOCAL || other->scope == SCOPE_EACH))
+		return votes + term_votes(other, n) <= n;
+	return other->scope != SCOPE_WHOLE || votes + term_votes(other, all) <= all;
+}
+
+static const struct term *find_local_term(const struct expr *e)
+{
+	ARRAY_EACH(term, e->terms, e->nterms)
+		if (term->scope == SCOPE_LOCAL)
+			return term;
+	return NULL;
+}
+
+bool reads_can_miss_own_writes(struct analysis *a, const struct placement_class *f)
+{
+	const struct expr *read = placement_class_quorum(a, f, EXPR_READ);
+	const struct expr *ack = placement_class_quorum(a, f, EXPR_ACK);
+	const struct term *local = find_local_term(find_local_term(ack) ? ack : read);
+	const struct expr *other = find_local_term(ack) ? read : ack;
+
+	for (uint16_t first = 0; local && first < f->n; first++) {
+		bool can_miss = placement_class_first_in_domain(f, local->level, first) == first;
+		const uint32_t n = can_miss ? count_voters_in_domain(engine_model(analysis_engine(a)), f,
+		                                                     local->level, first) :
+		                              0;
+
+		ARRAY_EACH(term, other->terms, other->nterms)
+			can_miss &= can_miss_local_quorum(local, term, n, count_voters(f));
+		if (can_miss)
+			return true;
+	}
+	return !local;
+}
+
 bool semantics_rely_on_overlap(const struct semantics *sem)
 {
 	return !sem->has_leader && sem->quorums.ack_rule == ACK_EXPR && sem->min_fragments == 1;

@@ -166,3 +166,25 @@
     design 'db: {system: single, replicas: [a1, {at: c3, role: backup}], restore: 1h}' >old.yaml
     edited 1 's/1h/3d/'
     says_once recovery
+
+- name: diff-judges-missed-reads-within-a-datacenter
+  why: With two datacenters, both versions can miss a remote write. Only one can miss a local write.
+  shell: |
+    ring() { # NODES KEYS
+      printf 'faultline: 1\nlevels: [dc, rack]\ntopology: {fra: [f(1..%s)], ams: [m(1..%s)]}\n' "$1" "$1"
+      echo "services: {ring: {system: cassandra, replicas: [f(1..$1), m(1..$1)], replication_factor: 3, $2}}"
+    }
+    for nodes in 3 5; do
+      ring $nodes 'write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM' >old.yaml
+      for level in LOCAL_ONE ONE TWO QUORUM; do
+        edited 1 "s/read_consistency: LOCAL_QUORUM/read_consistency: $level/"
+        says 'local reads see local writes  *always  *not always'
+      done
+      edited 0 's/read_consistency: LOCAL_QUORUM/read_consistency: LOCAL_SERIAL/'
+    done
+    ring 3 '' >old.yaml
+    edited 1 's/factor: 3,/& read_consistency: LOCAL_ONE/'
+    says 'not always'
+    ring 3 'read_consistency: LOCAL_ONE' >old.yaml
+    edited 0 s/LOCAL_ONE/ONE/
+    lacks always

@@ -89,7 +89,7 @@ struct setting_change {
 	unsigned other_targets;        /* a bit for each target that isn't added or dropped with it */
 	unsigned sense;                /* enum diff_sense */
 	/* whether the file states it, or it follows from the design */
-	enum { MEASURES_SETTING, MEASURES_TOTAL_LOSS } measure;
+	enum { MEASURES_SETTING, MEASURES_TOTAL_LOSS, MEASURES_OVERLAP } measure;
 	uint32_t in_sync; /* if it is the number of in-sync replicas for a write: the new one; else 0 */
 };
 

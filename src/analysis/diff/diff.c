@@ -78,6 +78,7 @@ struct diff *diff_compare(const struct diff_file files[DIFF_SIDES], const bool *
 	diff_find_tolerances(d);
 	diff_withdraw_doubtful_gains(d);
 	diff_find_total_losses(d);
+	diff_find_missed_local_reads(d);
 	diff_conclude(d);
 	return d;
 }

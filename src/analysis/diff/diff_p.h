@@ -204,6 +204,13 @@ void diff_find_breakages(struct diff *d);
 /* Adds to `requirements` how many failures lose all copies. It needs the changes of shards. */
 void diff_find_total_losses(struct diff *d);
 
+/* ---- missed_reads.c ---- */
+
+/* Returns whether an FL402 of one side counts. `service` is one of the new file, or NO_SERVICE. */
+bool diff_are_missed_reads_news(const struct diff *d, enum diff_side side, uint32_t service);
+/* Adds to `requirements` whether clients read their own writes, where FL402 can't show it. */
+void diff_find_missed_local_reads(struct diff *d);
+
 /* ---- spare_tolerance.c ---- */
 
 /* Copies and in-sync replicas beyond the second only protect writes from several failures. */

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
-#include "analysis/quorum_overlap.h"
 #include "base/text.h"
 
 static void count_senses(struct diff *d, uint32_t service, unsigned senses)
@@ -97,55 +96,10 @@ void diff_withdraw_from_shards(struct diff *d, uint32_t service, unsigned sense)
 		*senses &= (uint8_t)~sense;
 }
 
-static uint64_t count_copies(const struct model *m, const struct service *sv)
-{
-	uint64_t n = 0;
-
-	for (uint32_t i = 0; i < sv->nshards; i++)
-		n += shard_copies(m, sv->first_shard + i);
-	return n;
-}
-
-/* Returns whether only `side` has a service, or replicates it at all, with the same quorums. */
-static bool is_first_replicated(const struct diff *d, enum diff_side side, uint32_t service)
-{
-	if (service == NO_SERVICE || d->services[DIFF_NEW][service] == NO_MATCH)
-		return true;
-	const uint32_t on[DIFF_SIDES] = {
-		[DIFF_OLD] = d->services[DIFF_NEW][service], [DIFF_NEW] = service};
-	const struct model *own = diff_model(d, side), *other = diff_model(d, !side);
-	const struct service *here = &own->services[on[side]], *there = &other->services[on[!side]];
-	const struct quorums *a = &here->sem.quorums, *b = &there->sem.quorums;
-
-	return count_copies(own, here) > here->nshards &&
-	       count_copies(other, there) == there->nshards &&
-	       hash_text(0, a->read.text) == hash_text(0, b->read.text) &&
-	       hash_text(0, a->write.text) == hash_text(0, b->write.text) && a->ack_rule == b->ack_rule;
-}
-
-/* Returns whether reads can miss a write in every shard that a service has on a side. */
-static bool can_all_reads_miss(const struct diff *d, enum diff_side side, uint32_t service)
-{
-	struct analysis *a = d->files[side].analysis;
-	const uint32_t own = diff_service_number(d, side, service);
-
-	CLASSES_EACH(i, a, own) {
-		const struct placement_class *f = analysis_placement_class(a, i);
-
-		if (!semantics_rely_on_overlap(placement_class_semantics(diff_model(d, side), f)) ||
-		    !quorums_can_be_disjoint(a, f, EXPR_READ, EXPR_ACK))
-			return false;
-	}
-	return true;
-}
-
 bool diff_finding_counts(const struct diff *d, enum diff_side side, const struct diag *f)
 {
-	if (!strcmp(f->code, "FL402") && f->severity == SEVERITY_NOTE) {
-		const uint32_t service = diff_service_of_finding(d, side, f);
-
-		return !is_first_replicated(d, side, service) && !can_all_reads_miss(d, !side, service);
-	}
+	if (!strcmp(f->code, "FL402") && f->severity == SEVERITY_NOTE)
+		return diff_are_missed_reads_news(d, side, diff_service_of_finding(d, side, f));
 	return f->severity > SEVERITY_NOTE || text_is_any_of(f->code, "FL312", "FL449", "FL606");
 }
 
