@@ -188,3 +188,35 @@
     ring 3 'read_consistency: LOCAL_ONE' >old.yaml
     edited 0 s/LOCAL_ONE/ONE/
     lacks always
+
+- name: diff-holds-a-rewired-feed-to-survive
+  why: The site stopped kv before, but no feed did. A feed that is first written down was always there.
+  shell: |
+    site() { # FEEDS KEYS
+      printf 'faultline: 1\nlevels: [site, rack, host]\ntopology: {main: {r1: [n1], r2: [n2], r3: [n3]}, dr: {r9: [n9]}}\n'
+      echo "shared: {$1}"
+      echo "services: {kv: {system: etcd, replicas: [n1, n2, n3]$2}, app: {system: stateless, replicas: [n9], needs: [kv]}}"
+    }
+    feeds='f1: {members: [r1]}, f2: {members: [r2]}'
+    grown='s/\[r1]/[r1, r2]/'
+    merged="s/shared:.*/shared: {ups: {members: [n1, n2]}}/"
+    added='s/shared: {/&ups: {members: [r1, r2]}, /'
+    site "$feeds" ', survive: [rack]' >old.yaml
+    for edit in "$grown" "$grown; s/, f2: {members: .r2.}//" "$merged" "$added; s/\\[r2]/[r9]/"; do
+      edited 1 "$edit"
+      says 'kv  *if one shared domain fails'
+    done
+    edited 0 's/\[r1]/[r1, r9]/'
+    edited 0 "$added"
+    says 'a failure of ups would stop kv and app'
+    git init -q . && cp old.yaml p.yaml && commit && cp new.yaml p.yaml
+    hook 0 diff --git HEAD
+    says 'a failure of ups would stop kv and app'
+    site "$feeds, core: {members: [main]}" ', survive: [rack]' >old.yaml
+    edited 1 "$grown"
+    says 'kv  *if f1 fails'
+    site 'f1: {members: [r1, r2]}, f2: {members: [r3]}' ', survive: [rack]' >old.yaml
+    edited 0 's/shared:.*/shared: {ups: {members: [r1, r2, r3]}}/; s/r2, r3]/r2, r9]/'
+    site "$feeds" '' >old.yaml
+    edited 0 "$grown"
+    edited 0 "$merged"

@@ -23,6 +23,12 @@ struct compared_event {
 };
 typedef VEC(struct compared_event) compared_events;
 
+static inline bool diff_event_newly_stops(const struct compared_event *e)
+{
+	return health_is_outage(e->at[DIFF_NEW].requests) &&
+	       result_exceeds(&e->at[DIFF_NEW], &e->at[DIFF_OLD], RESULT_REQUESTS);
+}
+
 /*
  * A level at which the worst event of some kind has another result for a service. In
  * ON_ONLY_BACKUPS, an entry with `requests_sense` is only about the time in `by_hand`.
@@ -166,7 +172,8 @@ struct diff {
 	struct table renamed;
 	VEC(struct rename_pair) renames;         /* renamed domains */
 	VEC(domain_id) domains_only[DIFF_SIDES]; /* domains in only one file, without their children */
-	VEC(place_id) reduced_shared; /* of the old file: those that are gone, or have lost members */
+	VEC(place_id) own_shared[DIFF_SIDES]; /* the other file lacks them, or some of their members */
+	compared_events excused_shared;       /* the new harm of those that pass, by service */
 	/* [domain] hashes of the contents, without its own name, when they are first needed */
 	uint64_t *contents[DIFF_SIDES][CONTENT_MATCHES];
 

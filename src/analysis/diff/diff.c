@@ -121,12 +121,13 @@ void diff_free(struct diff *d)
 		return;
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		free_all(d->domains_only[side].at, d->findings[side].at, d->finding_types[side].at,
-		         d->own_findings[side].at, d->extents[side].at, d->doubts[side].at);
+		         d->own_findings[side].at, d->extents[side].at, d->doubts[side].at,
+		         d->own_shared[side].at);
 	ARRAY_EACH(results, d->results, DESIGN_EVENTS)
 		vec_free(results);
 	free_all(d->harms.services.at, d->harms.with_other_roles.at, d->harms.shards.at);
 	free_all(d->harms.partitions.at, d->breakages.at, d->harm_changes.at);
-	free_all(d->service_renames.at, d->shard_renames.at, d->reduced_shared.at);
+	free_all(d->service_renames.at, d->shard_renames.at, d->excused_shared.at);
 	table_release(&d->renamed);
 	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->requirements.at,
 	         d->parameters.at, d->claims.at, d->applied.at, d->enough.at);

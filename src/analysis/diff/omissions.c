@@ -64,7 +64,7 @@ static void leave_out_shards(struct diff *d, const struct diff_omissions *o)
 static void leave_out_topology(struct diff *d)
 {
 	vec_clear(&d->renames);
-	vec_clear(&d->reduced_shared);
+	vec_clear(&d->own_shared[DIFF_OLD]);
 	vec_clear(&d->domains_only[DIFF_OLD]);
 	vec_clear(&d->domains_only[DIFF_NEW]);
 	VEC_KEEP(c, &d->parameters, *c->service);
@@ -84,6 +84,7 @@ void diff_leave_out(struct diff *d, const struct diff_omissions *o)
 		*a->sense = is_kept(d, o, a->service) ? *a->sense : 0;
 	VEC_KEEP(c, &d->claims, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->applied, is_kept(d, o, c->service));
+	VEC_KEEP(c, &d->excused_shared, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->enough, is_kept(d, o, c->service));
 	VEC_KEEP(c, &d->service_renames, is_kept(d, o, c->at[DIFF_NEW]));
 	VEC_KEEP(c, &d->requirements, is_kept(d, o, diff_service_named(d, c->service)));

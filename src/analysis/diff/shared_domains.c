@@ -3,13 +3,21 @@
  *
  * A shared domain that only one file has is compared with the other file's worst failure at the
  * level around it. One that spans zones is compared with a zone: nobody expects a feed to take a
- * region down.
+ * region down. That is for recording what was always there. A domain that takes members from
+ * another one, or gains any, has been rewired, and may do no more than the service's `survive`
+ * accepts.
  */
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
 #include "model/level_names.h"
 #include "model/names.h"
+
+/* What a shared domain is compared with if the other side lacks it, or some of its members. */
+struct shared_yardstick {
+	uint8_t around; /* a level of the new file, or LEVEL_SHARED; 0 if the other side has it all */
+	bool is_rewired;
+};
 
 static bool has_member_named(const struct model *m, const struct shared *shared, const char *name)
 {
@@ -50,6 +58,34 @@ static bool is_own_shared(const struct diff *d, enum diff_side side, const struc
 	return true;
 }
 
+/* Returns whether a shared domain of the other side has lost a member to this one. */
+static bool takes_member_from(const struct diff *d, enum diff_side side, place_id p, place_id other)
+{
+	const struct model *own = diff_model(d, side), *m = diff_model(d, !side);
+	const struct shared *shared = &m->shared[other - m->ndomains];
+	const place_id successor = d->places[!side][other];
+
+	ARRAY_EACH(member, shared->members, shared->nmembers)
+		for (domain_id inner = *member; inner < m->domains[*member].end; inner++) {
+			const domain_id same = d->places[!side][inner];
+
+			if (same != NO_MATCH && place_covers(own, p, same) &&
+			    (successor == NO_MATCH || !place_supplies(own, successor, same)))
+				return true;
+		}
+	return false;
+}
+
+static bool is_rewired(const struct diff *d, enum diff_side side, place_id p)
+{
+	if (d->places[side][p] != NO_MATCH)
+		return true;
+	VEC_EACH(other, &d->own_shared[!side])
+		if (takes_member_from(d, side, p, *other))
+			return true;
+	return false;
+}
+
 /* Returns the level whose failures a shared domain with members is compared with. */
 static uint8_t find_level_around(const struct model *m, const struct shared *shared)
 {
@@ -66,38 +102,52 @@ static uint8_t find_level_around(const struct model *m, const struct shared *sha
 	return (uint8_t)MAX(m->domains[around].level, widest);
 }
 
-/*
- * Returns for each shared domain that only this side has the level around it, in the new file or
- * else LEVEL_SHARED. The others get 0. Also sets `reduced_shared`.
- */
-static const uint8_t *find_levels_of_own_shared(struct diff *d, enum diff_side side)
+static void list_own_shared(struct diff *d, enum diff_side side)
 {
 	const struct model *m = diff_model(d, side);
-	uint8_t *levels = arena_alloc(&d->arena, m->nshared + 1ul);
 
-	for (uint32_t i = 0; i < m->nshared; i++) {
-		if (!m->shared[i].nmembers || !is_own_shared(d, side, &m->shared[i]))
-			continue;
-		const struct file_level around = {side, find_level_around(m, &m->shared[i])};
-
-		levels[i] = diff_level_in(d, !side, around) ? diff_level_in(d, DIFF_NEW, around) :
-		                                              LEVEL_SHARED;
-		if (side == DIFF_OLD)
-			vec_push(&d->reduced_shared, m->ndomains + i);
-	}
-	return levels;
+	for (uint32_t i = 0; i < m->nshared; i++)
+		if (m->shared[i].nmembers && is_own_shared(d, side, &m->shared[i]))
+			vec_push(&d->own_shared[side], m->ndomains + i);
 }
 
-/* Returns whether a row exceeds the other side's failures of shared domains, and of a level. */
-static bool adds_harm(const struct diff *d, const struct harm_row *row, uint8_t level,
-                      bool has_other_roles)
+/* Returns [shared domain of a side]. It needs `own_shared`. */
+static const struct shared_yardstick *find_yardsticks(struct diff *d, enum diff_side side)
+{
+	const struct model *m = diff_model(d, side);
+	struct shared_yardstick *ret = arena_alloc(&d->arena, (m->nshared + 1ul) * sizeof(*ret));
+
+	VEC_EACH(p, &d->own_shared[side]) {
+		const struct file_level around = {side, find_level_around(m, &m->shared[*p - m->ndomains])};
+
+		ret[*p - m->ndomains] = (struct shared_yardstick){
+			diff_level_in(d, !side, around) ? diff_level_in(d, DIFF_NEW, around) : LEVEL_SHARED,
+			is_rewired(d, side, *p)};
+	}
+	return ret;
+}
+
+/* Returns the widest level in the `survive` of a row's service, in the new file; or 0. */
+static uint8_t find_widest_required_level(const struct diff *d, const struct harm_row *row)
+{
+	const struct service *sv = diff_service_on(d, row->side, row->subject);
+
+	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++)
+		if (d->old_level[level] && diff_required_failure(d, row->side, sv, level))
+			return level;
+	return 0;
+}
+
+/* Returns whether a row exceeds the other side's worst failures at two levels. */
+static bool exceeds_levels(const struct diff *d, const struct harm_row *row, uint8_t level,
+                           uint8_t other_level, bool has_other_roles)
 {
 	const struct service_results *const known[] = {d->worst[!row->side],
 	                                               d->worst_with_other_roles[!row->side]};
 	struct level_harm own = row->harm->worst, allowed = {0};
 
 	ARRAY_EACH(results, known, has_other_roles ? 2 : 1) {
-		level_harm_merge(&allowed, &(*results)[row->subject].at[level_index(LEVEL_SHARED)]);
+		level_harm_merge(&allowed, &(*results)[row->subject].at[level_index(other_level)]);
 		level_harm_merge(&allowed, &(*results)[row->subject].at[level_index(level)]);
 	}
 	diff_rank_pause(&own, diff_accepted_pause(d, row->subject));
@@ -106,9 +156,18 @@ static bool adds_harm(const struct diff *d, const struct harm_row *row, uint8_t 
 	       result_exceeds(&own, &allowed, RESULT_LOSS);
 }
 
+static bool adds_harm(const struct diff *d, const struct harm_row *row,
+                      struct shared_yardstick yardstick, bool has_other_roles)
+{
+	const uint8_t required = yardstick.is_rewired ? find_widest_required_level(d, row) : 0;
+
+	return exceeds_levels(d, row, yardstick.around, LEVEL_SHARED, has_other_roles) ||
+	       (required && exceeds_levels(d, row, required, required, has_other_roles));
+}
+
 /* The failures of the shared domains that only one side has, by service and failure. */
 struct own_shared {
-	const uint8_t *levels[DIFF_SIDES];
+	const struct shared_yardstick *yardsticks[DIFF_SIDES];
 	struct table all, harmful;
 };
 
@@ -117,12 +176,13 @@ static void sort_own_shared(const struct diff *d, const harm_rows *rows, struct 
 	VEC_EACH(row, rows) {
 		if (row->level != LEVEL_SHARED)
 			continue;
-		const uint8_t around =
-			own->levels[row->side][row->place - diff_model(d, row->side)->ndomains];
+		const struct shared_yardstick yardstick =
+			own->yardsticks[row->side][row->place - diff_model(d, row->side)->ndomains];
 
-		if (around)
-			table_find_or_add(&own->all, hash_pair(row->subject, row->failure), 0);
-		if (around && adds_harm(d, row, around, rows == &d->harms.with_other_roles))
+		if (!yardstick.around)
+			continue;
+		table_find_or_add(&own->all, hash_pair(row->subject, row->failure), 0);
+		if (adds_harm(d, row, yardstick, rows == &d->harms.with_other_roles))
 			table_find_or_add(&own->harmful, hash_pair(row->subject, row->failure), 0);
 	}
 }
@@ -136,15 +196,35 @@ static bool is_harmless_shared(const struct own_shared *own, const struct harm_r
 	       table_first(&own->harmful, key) == TABLE_END;
 }
 
+/* Sets `excused_shared`, before their rows are dropped. */
+static void list_excused_shared(struct diff *d, const struct own_shared *own)
+{
+	CLEANUP(vec_release) compared_events all = {0};
+
+	diff_list_events(d, &d->harms.services, &all);
+	VEC_EACH(e, &all) {
+		const struct harm_row row = {.failure = e->place[DIFF_NEW], .level = e->level};
+
+		if (is_harmless_shared(own, &row, e->service) &&
+		    (result_exceeds(&e->at[DIFF_NEW], &e->at[DIFF_OLD], RESULT_REQUESTS) ||
+		     result_exceeds(&e->at[DIFF_NEW], &e->at[DIFF_OLD], RESULT_LOSS)))
+			vec_push(&d->excused_shared, *e);
+	}
+}
+
 void diff_drop_harmless_shared(struct diff *d)
 {
 	struct harm_table *t = &d->harms;
+
+	list_own_shared(d, DIFF_OLD);
+	list_own_shared(d, DIFF_NEW);
 	struct own_shared own = {
-		.levels = {find_levels_of_own_shared(d, DIFF_OLD), find_levels_of_own_shared(d, DIFF_NEW)}};
+		.yardsticks = {find_yardsticks(d, DIFF_OLD), find_yardsticks(d, DIFF_NEW)}};
 
 	sort_own_shared(d, &t->services, &own);
 	sort_own_shared(d, &t->with_other_roles, &own);
 	if (own.all.len) {
+		list_excused_shared(d, &own);
 		VEC_KEEP(row, &t->services, !is_harmless_shared(&own, row, row->subject));
 		VEC_KEEP(row, &t->with_other_roles, !is_harmless_shared(&own, row, row->subject));
 		VEC_KEEP(row, &t->shards,

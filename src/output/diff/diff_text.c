@@ -837,6 +837,7 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 	add_service_rows(&changes, DIFF_NEW);
 	add_service_rows(&changes, DIFF_OLD);
 	add_domain_rows(&changes);
+	diff_add_excused_shared(changes.a, d);
 	diff_add_changed_claims(changes.a, d);
 	document_add_guesses(changes.a);
 }

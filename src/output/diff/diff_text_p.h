@@ -53,6 +53,8 @@ void diff_describe_added(struct document *doc, const char *name, const first_ris
 void diff_add_applied_edits(struct document *doc, const struct diff *d);
 /* Proposes the milder values of settings that are too strict, in a document for the new model. */
 void diff_add_enough_values(struct document *doc, const struct diff *d);
+/* Names the services that each new or larger shared domain would stop, although it passes. */
+void diff_add_excused_shared(struct document *doc, const struct diff *d);
 /* Says which edits only change what the file claims, so that their gains don't count. */
 void diff_add_changed_claims(struct document *doc, const struct diff *d);
 

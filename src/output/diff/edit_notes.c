@@ -1,9 +1,10 @@
 /* edit_notes - the lines about edits that count in a way of their own */
 #include "analysis/diff/diff_result.h"
 #include "output/diff/diff_text_p.h"
+#include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
-enum { NOTES_SHOWN = 4 };
+enum { NOTES_SHOWN = 4, SERVICES_SHOWN = 8 };
 
 void diff_add_applied_edits(struct document *doc, const struct diff *d)
 {
@@ -33,6 +34,36 @@ void diff_add_enough_values(struct document *doc, const struct diff *d)
 			document_line(doc, LABEL_FIX,
 			              "set '{text %s}: {text %s}' for {service %u}, which is enough and costs less",
 			              setting_without_sections(c->setting.key), c->setting.value, c->service);
+}
+
+/* Returns the services that a shared domain of the new file newly stops, or NULL. */
+static const char *name_stopped_by(struct document *doc, const struct diff *d, place_id p)
+{
+	CLEANUP(vec_release) VEC(uint32_t) stopped = {0};
+
+	VEC_EACH(e, &d->excused_shared)
+		if (e->place[DIFF_NEW] == p && diff_event_newly_stops(e))
+			vec_push(&stopped, e->service);
+	if (!stopped.len)
+		return NULL;
+	return TEXT(&doc->arena, sb_add_list_of, diff_model(d, DIFF_NEW), stopped.at, stopped.len,
+	            document_limit(doc, stopped.len, SERVICES_SHOWN), sb_add_name_of_service);
+}
+
+void diff_add_excused_shared(struct document *doc, const struct diff *d)
+{
+	size_t n = 0;
+
+	VEC_EACH(p, &d->own_shared[DIFF_NEW]) {
+		const char *services = name_stopped_by(doc, d, *p);
+
+		if (services && (++n <= NOTES_SHOWN || doc->is_verbose))
+			document_line(doc, LABEL_SHARED, "%s",
+			              TEXT(&doc->arena, sb_add_phrase, diff_model(d, DIFF_NEW),
+			                   "a failure of {place %u} would stop %s", *p, services));
+	}
+	if (n > NOTES_SHOWN && !doc->is_verbose)
+		document_line(doc, LABEL_SHARED, "and %zu more", n - NOTES_SHOWN);
 }
 
 void diff_add_changed_claims(struct document *doc, const struct diff *d)

@@ -116,12 +116,13 @@ void diff_describe_for_passing_hook(struct document *doc, const struct diff *d)
 	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++)
 		if (d->is_compared[v])
 			add_removed_needs(doc, d, d->services[DIFF_NEW][v]);
-	VEC_EACH(p, &d->reduced_shared)
+	VEC_EACH(p, &d->own_shared[DIFF_OLD])
 		document_line(doc, LABEL_SHARED,
 		              d->places[DIFF_OLD][*p] == NO_MATCH ?
 		                  "{place %u} is removed, so its failure is no longer checked" :
 		                  "{place %u} has lost members, which no longer fail with it",
 		              *p);
+	diff_add_excused_shared(doc, d);
 	add_new_split_brains(doc, d);
 	diff_add_changed_claims(doc, d);
 	if (d->undecided)

@@ -92,7 +92,7 @@
     install_hooks
     echo 'shared: {feed: {members: [a2, a1]}}' >>topology.yaml
     commits 0
-    lacks .
+    says 'a failure of feed would stop files'
     change topology.yaml s/feed/pdu/
     commits 0
     lacks .
