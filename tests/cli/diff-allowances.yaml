@@ -35,7 +35,7 @@
       'dns: {system: stateless, replicas: [a3, b3]}' \
       'app: {system: stateless, replicas: [a2, b2], needs: [dns, db], data_in: needs}' >old.yaml
     edited 0 's/72h/&, every: 36h/'
-    says 'is better'
+    says 'db and app can now lose more data'
     edited 1 '/ db:/{p; s/db/other/; s/72h/&, every: 36h/;}; /app/s/db/other/g'
     says 'app .* 1 d 12 h'
 
@@ -155,7 +155,7 @@
     design 's: {system: patroni, replicas: [a1, b1, c1]}' 'app: {system: stateless, replicas: [a2, b2, c2], needs: [s]}' >old.yaml
     plan='s/patroni,/& synchronous_mode: true, survive: [az],/'
     edited 0 "$plan"
-    says 'is better'
+    says 'fewer simultaneous failures to harm s and app'
     says 'Cost  *What'
     says "s needs this 'synchronous_mode'"
     run 0 diff old.yaml new.yaml --format json
@@ -273,8 +273,9 @@
   shell: |
     design 's: {system: etcd, replicas: [a1, b1, c1], survive: [az]}' >old.yaml
     edited 0 s/etcd/stateless/
-    says 'neither worse nor better'
-    says 's no longer has any data'
+    says 'has changed .* a new claim about s'
+    lacks Better
+    says 'you now say that s has no data'
 
 - name: diff-refuses-a-longer-lag-of-one-standby
   why: The old file has stated this lag, so the new one is no first statement, even within the rpo.

@@ -24,7 +24,7 @@
     done
 
 - name: diff-counts-across-services-are-only-rows
-  why: Separating two replicas is better, although zone b then harms two services. A new service isn't worse.
+  why: Separating two replicas passes, although zone b then harms two services. A new service isn't worse.
   shell: |
     with() { topology '[a1, a2], b: [b1, b2], c: [c1]'; echo "services: {y: {system: single, replicas: [b1]}, $1}"; }
     with 'x: {system: multi-master, replicas: [a1, a2]}' >together.yaml
@@ -32,7 +32,8 @@
     with 'x: {system: multi-master, replicas: [a1, a2]}, z: {system: single, replicas: [c1]}' >more.yaml
     with 'x: {system: multi-master, replicas: [b1, b2]}' >beside.yaml
     run 0 diff together.yaml apart.yaml
-    says ' is better than '
+    says ' has changed .*: x can now have a split brain'
+    says 'Better  *What'
     lacks Worse
     run 0 diff together.yaml more.yaml
     says 'neither worse nor better'

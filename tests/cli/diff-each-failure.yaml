@@ -231,7 +231,7 @@
         kv: {system: multi-master, lag: 5s, replicas: [a1, b1, c1]}
   run: diff old.yaml new.yaml
   exit: 0
-  text: [new.yaml is (neither worse nor )?better than]
+  text: ['new.yaml has changed .*: kv can now lose more data']
 
 - name: diff-new-shard-fails-like-an-old-one
   why: Its clients miss it in a failure, as they miss the others.
@@ -252,7 +252,7 @@
         api: {system: stateless, replicas: [a2, b2, c2], needs: [db]}
   run: diff old.yaml new.yaml
   exit: 0
-  text: [new.yaml is (neither worse nor )?better than]
+  text: ['new.yaml has changed .*: some failures now stop more requests to api']
 
 - name: diff-merged-zones-are-no-gain
   why: Zone d no longer harms api only because it is now a part of zone c.
@@ -359,7 +359,7 @@
         web: {system: stateless, replicas: [a1, a2, b1]}
   run: diff old.yaml new.yaml
   exit: 0
-  text: [new.yaml is (neither worse nor )?better than]
+  text: ['new.yaml has changed .* fewer simultaneous failures to harm web']
 
 - name: diff-harmful-failure-in-json
   why: The failure is named, with its result in both files.
@@ -422,7 +422,8 @@
     design 's: {system: cassandra, write_consistency: ALL, read_consistency: ONE, replicas: [a1, a2, a3]}' \
       'app: {system: stateless, replicas: [a1, b1, c1], needs: [s]}' >old.yaml
     edited 0 '/ s:/s/a2, a3/b2, c3/'
-    says 'is better'
+    says 'has changed .* more requests to s and app'
+    says 'Better  *What'
     change old.yaml '/ s:/s/a2, a3/a2, b2/'
     edited 1 '/ s:/s/a2/c2/'
     edited 0 '3s/a1, a2, a3]/a1, a3], d: [a2]/'

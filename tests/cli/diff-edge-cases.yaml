@@ -465,7 +465,7 @@
   run: diff old.yaml new.yaml
   exit: 0
   says: |
-    new.yaml is better than old.yaml
+    new.yaml has changed since old.yaml: it removes store
 
 - name: diff-sequence-doesnt-include-a-region
   why: Two nodes in a row don't include a region.
@@ -1109,7 +1109,7 @@
   run: diff old.yaml new.yaml
   exit: 0
   says: |
-    new.yaml is neither worse nor better than old.yaml
+    Raft for db, since no 'system' is set
 
 - name: diff-apart-from-measured-at-each-level
   why: The extent has the rule's level and the narrower ones.

@@ -220,3 +220,43 @@
     site "$feeds" '' >old.yaml
     edited 0 "$grown"
     edited 0 "$merged"
+
+- name: diff-is-only-better-if-nothing-got-worse
+  why: Each edit passes, and comes with a plain gain for another service.
+  shell: |
+    changed() { # HEADLINE KIND EDIT SERVICE...
+      design "${@:4}" 'other: {system: etcd, replicas: [a3, b3]}' >old.yaml
+      edited 0 "/other/s/b3]/b3, c3]/; $3"
+      says "^new.yaml has changed since old.yaml: $1\$"
+      run 0 diff old.yaml new.yaml --format json
+      says "\"kind\": \"$2\""
+    }
+    etcd='s: {system: etcd, replicas: [a1, b1, c1]}'
+    design "$etcd" >old.yaml
+    edited 0 's/c1]/c1, a2, b2]/'
+    says '^new.yaml is better than old.yaml$'
+    changed 'it removes s' removed '/ s:/d' "$etcd"
+    changed 's can now have a split brain' split 's/standby/&, failover: auto/' 's: {system: primary-standby, replicas: [a1, b1]}'
+    changed 'a shared domain can now stop s' shared '$a\
+    shared: {feed: {members: [a1]}}' 's: {system: single, replicas: [a1]}'
+    changed 's can now lose more data in some failures' data 's/standby/&, lag: 5s/' 's: {system: primary-standby, replicas: [a1, b1]}'
+    changed 's can now lose more data in some failures' data 's/b1]/b1, c1]/' 's: {system: multi-master, replicas: [a1, b1]}'
+    changed 'some failures now stop more requests to s' requests 's/standby/&, without_standby: stop/' \
+      's: {system: sync-standby, replicas: [a1, b1], survive: {data: [az]}, rpo: 0}'
+    changed "it makes a new claim about app that faultline can't verify" claim 's/\[s]/{s: optional}/' "$etcd" \
+      'app: {system: stateless, replicas: [a2, b2], needs: [s]}'
+    changed 'a new external provider can stop s' provider 's/etcd, replicas: .a1/needs: [dns], system: &/; s/system: needs/needs/' \
+      "$etcd" 'dns: {system: external}'
+    changed 'it now takes fewer simultaneous failures to harm s' tolerance 's/, a2, b2]/, a2]/' \
+      's: {system: stateless, replicas: [a1, b1, c1, a2, b2], survive: [az]}'
+    changed 'it loosens the anti-affinity of s' anti-affinity 's/c1]/c1, a2, b2]/; s/: az}/: {az: 2}}/' \
+      's: {system: etcd, replicas: [a1, b1, c1], anti_affinity: az}'
+    changed 's can now take longer to recover' time 's/detect: 1s/detect: 5s/' 's: {system: etcd, detect: 1s, replicas: [a1, b1, c1]}'
+    changed 'it removes a safeguard against lost writes from s' protection 's/stop/continue/' \
+      's: {system: sync-standby, failover: auto, fencing: quorum, without_standby: stop, replicas: [a1, b1, {at: c1, role: witness}]}'
+
+- name: diff-names-systems-as-the-file-does
+  shell: |
+    design 's: {system: single, replicas: [a1]}' >old.yaml
+    edited 0 's/single/postgres-streaming/; s/\[a1]/[a1, b1]/'
+    says 'system  *single  *postgres-streaming'

@@ -188,7 +188,7 @@
         s: {system: clickhouse-replicated, replicas: [a1, b1, c1], survive: [zone]}
   run: diff old.yaml FILE
   exit: 0
-  text: ["is better"]
+  text: ["has changed .* fewer simultaneous failures", "Better +What"]
 
 - name: diff-two-assumed-lags
   why: "Both lags are our own defaults, and within the rpo."
@@ -207,7 +207,7 @@
         s: {replicas: [a1, b1, c1], survive: [zone], rto: 1h, rpo: 1m, system: postgres-streaming}
   run: diff old.yaml FILE
   exit: 0
-  text: ["is better"]
+  text: ["has changed .* can now lose more data", "s stays within its limit"]
 
 - name: diff-assumed-lag-over-the-rpo
   why: "The new default exceeds the limit."

@@ -60,7 +60,7 @@
   steps:
     - run: diff plain.yaml start.yaml
       exit: 0
-      text: [neither worse nor better, 'secrets never touch transit, which is a changed claim']
+      text: ['has changed .* a new claim about secrets', 'you now say that secrets works without transit']
       not_text: ['Better']
     - run: diff plain.yaml freeze.yaml --format json
       json: {better: false, worse: false}

@@ -153,7 +153,9 @@ def check_text_agrees(program: Program, answer: Json) -> None:
         has_rows = bool(re.search(rf"^  ({sense.title()} +What|{findings} +Finding\n  (error|warning))", text, re.MULTILINE))
         if re.search(rf"^  {findings} +Finding\n  note FL402", text, re.MULTILINE):
             has_rows |= answer[sense]  # it doesn't count where only the number of replicas differs
-        advice.require(answer[sense] == has_rows == (sense in headline), "the headline and the rows disagree", sense)
+        advice.require(answer[sense] == has_rows, "the rows and the JSON disagree", sense)
+        advice.require((sense in headline) == (has_rows and "setbacks" not in answer), "the headline and the rows disagree", sense)
+    advice.require(("has changed" in headline) == ("setbacks" in answer), "the headline and the JSON disagree", headline)
     advice.require(status == answer["worse"], "the exit status is wrong", status)
 
 

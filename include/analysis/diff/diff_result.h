@@ -91,6 +91,7 @@ struct setting_change {
 	const char *what;
 	const char *at[DIFF_SIDES];    /* NULL if not set */
 	bool is_one_of_several;        /* an item of a list, such as `survive`: others can remain */
+	bool is_outgrown;              /* an anti-affinity rule that had to become looser */
 	const void *item;              /* that item, in the model that has it */
 	unsigned other_targets;        /* a bit for each target that isn't added or dropped with it */
 	unsigned sense;                /* enum diff_sense */
@@ -128,6 +129,30 @@ struct enough_value {
 	struct written_setting setting;
 };
 
+/* What keeps a version that passes from being simply better, the gravest first. */
+enum setback_kind {
+	SETBACK_REMOVED, /* the service is */
+	SETBACK_SPLIT_BRAIN,
+	SETBACK_PARTITION,
+	SETBACK_SHARED, /* such a domain stops it */
+	SETBACK_DATA,
+	SETBACK_REQUESTS,
+	SETBACK_PROTECTION,
+	SETBACK_CLAIM,
+	SETBACK_PROVIDER,
+	SETBACK_MISSED_READS,
+	SETBACK_TOLERANCE,
+	SETBACK_ANTI_AFFINITY,
+	SETBACK_TIME,
+	SETBACK_KINDS
+};
+struct setback {
+	enum setback_kind kind;
+	uint32_t service; /* of the new file, unless it is removed */
+	bool is_listed;   /* some other member of the comparison shows it */
+};
+typedef VEC(struct setback) setbacks;
+
 /* a finding that both files have, and that is worse in one of them */
 struct extent_change {
 	const struct diag *finding;          /* in that file */
@@ -163,6 +188,7 @@ struct diff {
 	bool *is_rearranged;     /* [domain of the new file] other domains are around it than before */
 	bool *is_shard_edited;   /* [shard of the new file] the same */
 	uint8_t *service_senses; /* [service of the new file] enum diff_sense bits of its changes */
+	uint16_t *excused;       /* [service of the new file] 1 << enum setback_kind, of dropped changes */
 	/* number of shards that exist only in one file, by service, and whether there are none */
 	uint64_t *shards_only[DIFF_SIDES];
 	bool same_shards;
@@ -226,6 +252,12 @@ static inline const struct service *diff_service_on(const struct diff *d, enum d
 	return &diff_model(d, side)->services[diff_service_number(d, side, service)];
 }
 
+/* Returns whether a service of the old file is gone, and no other comparison reports that. */
+static inline bool diff_is_removed(const struct diff *d, uint32_t former)
+{
+	return d->services[DIFF_OLD][former] == NO_MATCH && d->shards_only[DIFF_OLD][former];
+}
+
 static inline const char *diff_name_in(const struct model *m, str_id name)
 {
 	return str_text(m->strings, name);
@@ -240,6 +272,8 @@ const struct result_change *diff_result_at(const result_changes *all, uint32_t s
 unsigned diff_senses_at(const result_changes *all, uint32_t service, uint8_t level);
 /* Returns whether an event does more harm that no `survive` is about, so `check` won't name it. */
 bool diff_has_unrequired_harm(const struct diff *d);
+/* Lists what is worse or gone although it passes, by kind and service. Empty if `d` is worse. */
+void diff_list_setbacks(const struct diff *d, setbacks *ret);
 /* Returns the part of d->tolerances that is about a service of the new file. */
 struct tolerance_changes { const struct tolerance_change *at; size_t len; };
 struct tolerance_changes diff_tolerances_of(const struct diff *d, uint32_t service);

@@ -148,8 +148,8 @@ static void accept_costs(struct diff *d, const bool *is_accepted)
 		if (diff_gives_up_spare_copies(c) && is_accepted[diff_service_named(d, c->service)])
 			c->sense = DIFF_ACCEPTED;
 	for (uint32_t v = 0; v < m->nservices; v++)
-		if (is_accepted[service_owner(m, v)])
-			diff_withdraw_from_shards(d, v, DIFF_WORSE);
+		for (uint32_t i = 0; is_accepted[service_owner(m, v)] && i < m->services[v].nshards; i++)
+			diff_excuse_shard(d, m->services[v].first_shard + i);
 	diff_judge(d);
 }
 

@@ -137,6 +137,8 @@ static bool compare_restores(struct diff *d, const struct backup_question *q, ui
 	c.requests_sense = slower == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
 	if (wait_has_grown(ranks[slower], ranks[!slower], rto->set ? rto->limit : SHORT_WAIT))
 		vec_push(&d->results[ON_ONLY_BACKUPS], c);
+	else if (slower == DIFF_NEW)
+		diff_excuse(d, service, SETBACK_TIME);
 	return true;
 }
 

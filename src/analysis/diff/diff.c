@@ -38,6 +38,7 @@ static void choose_compared_services(struct diff *d, const bool *only)
 
 	d->is_compared = arena_alloc(&d->arena, m->nservices + 1ul);
 	d->is_more_doubtful = arena_alloc(&d->arena, m->nservices + 1ul);
+	d->excused = arena_alloc(&d->arena, (m->nservices + 1ul) * sizeof(*d->excused));
 	d->service_senses = arena_alloc(&d->arena, m->nservices + 1ul);
 	for (uint32_t v = 0; v < m->nservices; v++)
 		d->is_compared[v] = d->services[DIFF_NEW][v] != NO_MATCH &&

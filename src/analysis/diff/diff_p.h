@@ -206,6 +206,8 @@ void diff_find_total_losses(struct diff *d);
 
 /* ---- missed_reads.c ---- */
 
+/* Returns whether only `side` has a service, or replicates it at all, with the same quorums. */
+bool diff_is_first_replicated(const struct diff *d, enum diff_side side, uint32_t service);
 /* Returns whether an FL402 of one side counts. `service` is one of the new file, or NO_SERVICE. */
 bool diff_are_missed_reads_news(const struct diff *d, enum diff_side side, uint32_t service);
 /* Adds to `requirements` whether clients read their own writes, where FL402 can't show it. */
@@ -251,6 +253,14 @@ enum cost_kind {
 };
 /* Returns [service of the new file] enum cost_kind bits. The caller frees it. */
 uint8_t *diff_find_costs(const struct diff *d);
+
+/* ---- setbacks.c ---- */
+
+/* Records harm that an exception takes out of the comparison. */
+void diff_excuse(struct diff *d, uint32_t service, enum setback_kind kind);
+/* Does that with the lower tolerance of a shard, if it has one. */
+void diff_excuse_shard(struct diff *d, uint32_t shard);
+enum setback_kind setback_on_scale(enum harm_scale scale);
 
 /* ---- tolerance_changes.c ---- */
 

@@ -18,8 +18,7 @@ static uint64_t count_copies(const struct model *m, const struct service *sv)
 	return n;
 }
 
-/* Returns whether only `side` has a service, or replicates it at all, with the same quorums. */
-static bool is_first_replicated(const struct diff *d, enum diff_side side, uint32_t service)
+bool diff_is_first_replicated(const struct diff *d, enum diff_side side, uint32_t service)
 {
 	if (service == NO_SERVICE || d->services[DIFF_NEW][service] == NO_MATCH)
 		return true;
@@ -53,7 +52,7 @@ static bool can_all_reads_miss(const struct diff *d, enum diff_side side, uint32
 
 bool diff_are_missed_reads_news(const struct diff *d, enum diff_side side, uint32_t service)
 {
-	return !is_first_replicated(d, side, service) && !can_all_reads_miss(d, !side, service);
+	return !diff_is_first_replicated(d, side, service) && !can_all_reads_miss(d, !side, service);
 }
 
 /* ---- within a datacenter ---- */

@@ -194,6 +194,7 @@ static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], 
 		c.at[other] = spread_words(d, match);
 		if (side == DIFF_OLD && is_outgrown(d, services, requirement, match)) {
 			c.sense = 0;
+			c.is_outgrown = true;
 			vec_push(&d->parameters, c);
 		} else {
 			vec_push(&d->requirements, c);
@@ -513,6 +514,25 @@ static const char *service_key_words(struct diff *d, enum diff_side side, uint32
 	return sb_to_arena(&words, &d->arena);
 }
 
+/* Returns the name that the file has for a system, unless settings choose a variant of that. */
+static const char *system_words(const struct service *sv)
+{
+	const char *written = diff_written_value(sv, "system");
+
+	return written && !sv->by_settings ? written : sv->sem.system;
+}
+
+static void add_system_change(struct diff *d, const uint32_t services[DIFF_SIDES])
+{
+	const struct service *old = service_of(d, services, DIFF_OLD);
+	const struct service *new = service_of(d, services, DIFF_NEW);
+	const bool has_same_name = !strcmp(system_words(old), system_words(new));
+
+	add_parameter(d, service_name(d, services[DIFF_NEW]), "system",
+	              has_same_name ? old->sem.system : system_words(old),
+	              has_same_name ? new->sem.system : system_words(new));
+}
+
 /* Compares the parameters of a service, or reports only that it has another system. */
 static void compare_systems(struct diff *d, const uint32_t services[DIFF_SIDES])
 {
@@ -521,9 +541,10 @@ static void compare_systems(struct diff *d, const uint32_t services[DIFF_SIDES])
 
 	add_value(d, services[DIFF_NEW], "needs", need_words(d, DIFF_OLD, services[DIFF_OLD]),
 	          need_words(d, DIFF_NEW, services[DIFF_NEW]));
-	add_value(d, services[DIFF_NEW], "system", old->system, new->system);
-	if (strcmp(old->system, new->system) != 0)
+	if (strcmp(old->system, new->system) != 0) {
+		add_system_change(d, services);
 		return;
+	}
 	add_value(d, services[DIFF_NEW], "replication_factor", factor_words(d, old),
 	          factor_words(d, new));
 	ARRAY_EACH(key, behavior_keys, nbehavior_keys) {

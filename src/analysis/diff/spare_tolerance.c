@@ -181,6 +181,9 @@ void diff_find_spare_tolerance(struct diff *d)
 	const struct model *m = diff_model(d, DIFF_NEW);
 	CLEANUP(free_pointer) bool *has_spare = find_services_with_spare(d);
 
+	VEC_EACH(c, &d->requirements)
+		if (diff_gives_up_spare_copies(c) && has_spare[diff_service_named(d, c->service)])
+			diff_excuse(d, diff_service_named(d, c->service), SETBACK_TOLERANCE);
 	VEC_KEEP(c, &d->requirements,
 	         !diff_gives_up_spare_copies(c) || !has_spare[diff_service_named(d, c->service)]);
 	VEC_EACH(c, &d->tolerances)
@@ -190,5 +193,5 @@ void diff_find_spare_tolerance(struct diff *d)
 	for (uint32_t v = 0; v < m->nservices; v++)
 		for (uint32_t i = 0; has_spare[v] && i < m->services[v].nshards; i++)
 			if (!d->falls_to_zero[m->services[v].first_shard + i])
-				d->shard_senses[m->services[v].first_shard + i] &= (uint8_t)~DIFF_WORSE;
+				diff_excuse_shard(d, m->services[v].first_shard + i);
 }

@@ -145,7 +145,10 @@ static void compare_level(struct spot_search *s, const struct level_pairs *level
 {
 	const unsigned sense = s->side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
 	const uint8_t shown = level_of_row(level->at->level);
+	bool had_spot[HARM_SCALES];
 
+	for (enum harm_scale scale = 0; scale < HARM_SCALES; scale++)
+		had_spot[scale] = find_weak_spot(s, level, scale);
 	diff_allow_arrivals(&s->arrivals, s->service, level);
 	for (enum harm_scale scale = 0; scale < HARM_SCALES; scale++) {
 		const struct failure_pair *spot = find_weak_spot(s, level, scale);
@@ -153,6 +156,9 @@ static void compare_level(struct spot_search *s, const struct level_pairs *level
 		                        s->side,    .scale = scale, .sense = sense};
 		const uint32_t next = (uint32_t)s->listed.len;
 
+		if (!spot && had_spot[scale] && s->side == DIFF_NEW &&
+		    (scale != SCALE_TIME || !had_spot[SCALE_REQUESTS])) /* which implies a wait */
+			diff_excuse(s->d, s->service, setback_on_scale(scale));
 		if (!spot)
 			continue;
 		for (enum target t = 0; t < TARGETS; t++)

@@ -296,6 +296,32 @@ static void json_applied_edits(struct json *j, const struct diff *d)
 	json_close(j);
 }
 
+static void json_setbacks(struct json *j, const struct diff *d)
+{
+	static const char *const kinds[SETBACK_KINDS] = {
+		[SETBACK_REMOVED] = "removed",       [SETBACK_SPLIT_BRAIN] = "split",
+		[SETBACK_PARTITION] = "partition",   [SETBACK_SHARED] = "shared",
+		[SETBACK_DATA] = "data",             [SETBACK_REQUESTS] = "requests",
+		[SETBACK_PROTECTION] = "protection", [SETBACK_CLAIM] = "claim",
+		[SETBACK_PROVIDER] = "provider",     [SETBACK_MISSED_READS] = "reads",
+		[SETBACK_TOLERANCE] = "tolerance",   [SETBACK_ANTI_AFFINITY] = "anti-affinity",
+		[SETBACK_TIME] = "time",
+	};
+	CLEANUP(vec_release) setbacks all = {0};
+
+	diff_list_setbacks(d, &all);
+	if (!all.len)
+		return;
+	json_open_array(j, "setbacks");
+	VEC_EACH(one, &all) {
+		const struct model *m = diff_model(d, one->kind == SETBACK_REMOVED ? DIFF_OLD : DIFF_NEW);
+
+		json_add(j, "{service: %s, kind: %s}", diff_name_in(m, m->services[one->service].name),
+		         kinds[one->kind]);
+	}
+	json_close(j);
+}
+
 void diff_json(FILE *out, const struct diff *d)
 {
 	struct json j = json_report(out, NULL);
@@ -315,6 +341,7 @@ void diff_json(FILE *out, const struct diff *d)
 		json_breakages(&j, d);
 	json_harm_changes(&j, d);
 	json_applied_edits(&j, d);
+	json_setbacks(&j, d);
 	json_renames(&j, d);
 	json_open_array(&j, "deaths");
 	VEC_EACH(c, &d->failures) {

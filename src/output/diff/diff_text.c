@@ -775,31 +775,6 @@ void diff_describe_edits(const struct diff *d, struct document *doc)
 	add_domain_rows(&r);
 }
 
-static bool have_services_in_common(const struct diff *d)
-{
-	for (uint32_t s = 0; s < diff_model(d, DIFF_NEW)->nservices; s++)
-		if (d->services[DIFF_NEW][s] != NO_MATCH)
-			return true;
-	return !diff_model(d, DIFF_NEW)->nservices || !diff_model(d, DIFF_OLD)->nservices;
-}
-
-static const char *choose_headline(const struct diff *d)
-{
-	if (!have_services_in_common(d) && d->senses & DIFF_WORSE)
-		return "{file %s} is worse than {file %s}, and has no service in common with it";
-	if (!have_services_in_common(d))
-		return "{file %s} has no service in common with {file %s}";
-	if (d->senses & DIFF_WORSE && d->senses & DIFF_BETTER)
-		return "{file %s} is worse than {file %s}, but better in some respects";
-	if (d->senses & DIFF_WORSE)
-		return "{file %s} is worse than {file %s}";
-	if (d->senses & DIFF_BETTER)
-		return "{file %s} is better than {file %s}";
-	if (d->senses)
-		return "{file %s} is neither worse nor better than {file %s}";
-	return "{file %s} has no relevant differences from {file %s}";
-}
-
 void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_document *ret)
 {
 	struct document *parts = ret->parts;
@@ -807,13 +782,12 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 
 	ARRAY_EACH(part, parts, DIFF_PARTS)
 		*part = (struct document){.model = diff_model(d, DIFF_NEW), .is_verbose = is_verbose};
-	document_headline(&parts[DIFF_PART_HEADLINE], NULL, TONE_PLAIN, choose_headline(d),
-	                  d->files[DIFF_NEW].name, d->files[DIFF_OLD].name);
+	diff_describe_headline(&parts[DIFF_PART_HEADLINE], d);
 	if (d->undecided)
 		document_line(&parts[DIFF_PART_HEADLINE], LABEL_NOT_CHECKED,
 		              "some failures, because the search limit was reached");
 	document_headings(changes.a, "Changed", "What", "Before", "Now");
-	if (have_services_in_common(d)) {
+	if (diff_has_services_in_common(d)) {
 		diff_describe_sense(d, DIFF_WORSE, false, &parts[DIFF_PART_WORSE]);
 		diff_add_enough_values(&parts[DIFF_PART_WORSE], d);
 		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);

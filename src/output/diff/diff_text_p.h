@@ -47,6 +47,12 @@ void diff_list_added_risks(const struct diff *d, first_risks *ret);
 /* Adds a table of those to a document for their model. It has no headline if there are none. */
 void diff_describe_added(struct document *doc, const char *name, const first_risks *risks);
 
+/* ---- headline.c ---- */
+
+bool diff_has_services_in_common(const struct diff *d);
+/* Sets the headline, and adds a line for each kind of setback that no table shows. */
+void diff_describe_headline(struct document *doc, const struct diff *d);
+
 /* ---- edit_notes.c: these add lines to a document for any model ---- */
 
 /* Says why the cost of each applied edit is accepted. */

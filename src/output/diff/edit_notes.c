@@ -72,10 +72,12 @@ void diff_add_changed_claims(struct document *doc, const struct diff *d)
 
 	ARRAY_EACH(c, d->claims.at, shown)
 		document_line(
-			doc, LABEL_ASSUMES, "%s, which is a changed claim and no improvement",
+			doc, LABEL_ASSUMES, "%s",
 			TEXT(&doc->arena, sb_add_phrase, diff_model(d, DIFF_NEW),
-		         c->needed == NO_SERVICE ? "{service %u} no longer has any data" :
-		                                   "requests to {service %u} never touch {service %u}",
+		         c->needed == NO_SERVICE ?
+		             "you now say that {service %u} has no data; faultline can't verify that" :
+		             "you now say that {service %u} works without {service %u}; faultline can't "
+		             "verify that",
 		         c->service, c->needed));
 	if (shown < d->claims.len)
 		document_line(doc, LABEL_ASSUMES, "and %zu more", d->claims.len - shown);

@@ -113,7 +113,7 @@ static void add_removed_row(struct document *doc, const struct diff *d)
 	CLEANUP(vec_release) VEC(uint32_t) removed = {0};
 
 	for (uint32_t v = 0, n = model_count_own_services(old); v < n; v++)
-		if (d->services[DIFF_OLD][v] == NO_MATCH && d->shards_only[DIFF_OLD][v])
+		if (diff_is_removed(d, v))
 			vec_push(&removed, v);
 	if (!removed.len)
 		return;

@@ -111,7 +111,7 @@ void diff_describe_for_passing_hook(struct document *doc, const struct diff *d)
 	const char *name = d->files[DIFF_NEW].name;
 
 	for (uint32_t v = 0, n = model_count_own_services(doc->model); v < n; v++)
-		if (d->services[DIFF_OLD][v] == NO_MATCH && d->shards_only[DIFF_OLD][v])
+		if (diff_is_removed(d, v))
 			add_removed_service(doc, v);
 	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++)
 		if (d->is_compared[v])

@@ -227,7 +227,7 @@
     commit
     change p.yaml 's/etcd/stateless/; s/patroni,/& synchronous_mode: true, survive: [az],/'
     hook 0 diff --git HEAD
-    says 'meta no longer has any data'
+    says 'you now say that meta has no data'
     says 'p.yaml passes at a cost'
     says "pg needs this 'synchronous_mode'"
 
