@@ -1,4 +1,4 @@
-/* changed_files - lists the YAML files that differ between two revisions */
+/* changed_files - lists the YAML files that differ between two revisions, or that git tracks */
 #include "git/changed_files.h"
 
 #include <string.h>
@@ -21,4 +21,23 @@ void git_list_changed(const char *any_file, const char *base, const char *tip,
 	for (size_t at = 0; at < out.len; at += strlen(out.text + at) + 1)
 		if (git_is_yaml_file(out.text + at))
 			vec_push(ret, git_name_of(&r, out.text + at, a));
+}
+
+void git_list_tracked(const char *directory, struct arena *a, word_list *ret)
+{
+	const char *slash = directory[strlen(directory) - 1] == '/' ? "" : "/";
+	CLEANUP(sb_release) struct strbuf why = {0};
+	CLEANUP(vec_release) word_list names = {0};
+	struct git_repository r;
+
+	/* "x" stands for any file in it */
+	if (!git_repository_of(arena_printf(a, "%s/x", directory), a, &r, &why))
+		return;
+	const size_t prefix = strlen(r.path) - 1;
+	const char *only = arena_printf(a, "%.*s", prefix ? (int)prefix : 1, prefix ? r.path : ".");
+
+	git_list(&r, (const char *[]){"ls-files", "-z", "--", only, NULL}, a, &names);
+	VEC_EACH(name, &names)
+		if (git_is_yaml_file(*name) && !strncmp(*name, r.path, prefix))
+			vec_push(ret, arena_printf(a, "%s%s%s", directory, slash, *name + prefix));
 }

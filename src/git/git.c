@@ -283,6 +283,13 @@ const char *git_path_of(const struct git_repository *r, const char *name, struct
 	return path_relative_to(to_arena(a, absolute_path(name)), r->top);
 }
 
+/* Returns whether HEAD is a branch without a commit, such as a new orphan branch. */
+static bool is_head_unborn(const struct git_repository *r, struct arena *a)
+{
+	return git_ask_once(r, (const char *[]){"symbolic-ref", "--quiet", "HEAD", NULL}, a) &&
+	       !git_ask_once(r, (const char *[]){"rev-parse", "--quiet", "--verify", "HEAD", NULL}, a);
+}
+
 /*
  * Reads a file at something that isn't a commit, such as the index (":0"), or says what is wrong.
  */
@@ -296,7 +303,8 @@ static enum git_result read_non_commit(const struct git_repository *r, const cha
 
 	if (git_run_once(r, show, &ret->text, &ignored))
 		return GIT_FOUND;
-	if (git_run(r, commits, &any, &ignored) && !any.len)
+	if ((!strcmp(revision, "HEAD") && is_head_unborn(r, a)) ||
+	    (git_run(r, commits, &any, &ignored) && !any.len))
 		return GIT_ABSENT;
 	/* by default, a checkout in CI has a single commit */
 	if (git_run(r, is_shallow, &answer, &ignored) && !strcmp(sb_text(&answer), "true\n"))

@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 
 #include "check/diff/diff_run_p.h"
+#include "git/changed_files.h"
 #include "git/removed_files.h"
 #include "io/environment.h"
 #include "io/error_messages.h"
@@ -236,6 +237,21 @@ static int compare_with_parent(struct diff_run *c, const struct input_request *i
 	return status;
 }
 
+/* Adds the files that a search of the directory has passed over, and that a hook would get. */
+static void add_tracked_hidden_files(const char *directory, struct inputs *found)
+{
+	CLEANUP(vec_release) word_list tracked = {0};
+	struct stat st;
+
+	git_list_tracked(directory, &found->arena, &tracked);
+	VEC_EACH(path, &tracked)
+		if (strstr(*path + strlen(directory) - 1, "/.") && lstat(*path, &st) == 0 &&
+		    S_ISREG(st.st_mode)) {
+			inputs_add(found, *path);
+			vec_clear(&found->empty_directories);
+		}
+}
+
 /* Adds a named file, or the YAML files in a named directory. */
 static int add_named_files(struct diff_run *c, const char *word, word_list *ret)
 {
@@ -247,6 +263,8 @@ static int add_named_files(struct diff_run *c, const char *word, word_list *ret)
 	}
 	const int status = inputs_add(&found, word);
 
+	if (found.hidden.len)
+		add_tracked_hidden_files(word, &found);
 	inputs_note_skipped(&found);
 	c->gets_other_yaml = true;
 	VEC_EACH(input, &found.all) {

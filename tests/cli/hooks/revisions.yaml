@@ -333,3 +333,43 @@
     same in/p.yaml
     bad p.yaml
     worse in/p.yaml p.yaml
+
+- name: diff-sees-tracked-hidden-files-as-the-hook-does
+  why: CI runs `diff --git REV .`, and must refuse what the hook refuses.
+  needs: [git]
+  shell: |
+    git init -q .
+    mkdir -p .infra/prod only/.config .cache
+    good .infra/prod/p.yaml && good only/.config/p.yaml && good .top.yaml
+    commit
+    echo 'faultline: 1' >.cache/untracked.yaml && echo 'services: 3' >>.cache/untracked.yaml
+    run 0 diff --git HEAD .
+    for file in .infra/prod/p.yaml .top.yaml only/.config/p.yaml; do
+      bad $file
+      run 1 diff --git HEAD .
+      says_once "^$file is worse"
+      git checkout -q $file
+    done
+    bad only/.config/p.yaml
+    for directory in only only/ ./only "$PWD/only"; do
+      run 1 diff --git HEAD "$directory"
+      lacks 'no \*.yaml'
+    done
+    (cd only && run 1 diff --git HEAD . && run 1 diff --git HEAD ..)
+    run 0 diff --git HEAD .infra
+    rm only/.config/p.yaml
+    run 0 diff --git HEAD .
+    says 'only/.config/p.yaml is deleted'
+
+- name: first-commit-of-an-orphan-branch
+  why: Like the first commit of a repository, it has nothing to be compared with.
+  needs: [git]
+  shell: |
+    repository
+    git checkout -q --orphan pages
+    hooks 0 p.yaml in/p.yaml
+    run 0 diff --git HEAD p.yaml
+    says 'did not exist at HEAD'
+    run 3 diff --git nothing p.yaml
+    echo 'services: 3' >>p.yaml
+    hooks 1 p.yaml
