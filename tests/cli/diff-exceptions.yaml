@@ -140,11 +140,16 @@
   shell: |
     design 'db: {system: postgres-streaming, replicas: [a1, b1, c1, {at: c3, role: backup, every: 1d}]}' >old.yaml
     edited 1 's/ c1, {/ {/'
-    says 'az failures that take every live copy  *3 or more  *2'
+    says 'az failures that take every current copy  *3 or more  *2'
     run 0 diff new.yaml old.yaml
     says 'is better'
     edited 1 's/ c1, {/ b2, {/'
     edited 0 's/ c1, {/ c2, {/'
+    change old.yaml 's/role: backup, every/lag/'
+    edited 1 's/ c1, {/ {/'
+    says 'every current copy'
+    change old.yaml 's/1d/5m/'
+    edited 0 's/ c1, {/ {/'
 
 - name: diff-sees-a-slower-restore-beside-a-standby
   why: A time has to double, and to exceed the rto, as for a single server.
@@ -260,3 +265,20 @@
     design 's: {system: single, replicas: [a1]}' >old.yaml
     edited 0 's/single/postgres-streaming/; s/\[a1]/[a1, b1]/'
     says 'system  *single  *postgres-streaming'
+
+- name: diff-limits-what-comes-with-a-needed-setting
+  why: Quorum reads may cost a second failure, but not the first. Of two cures, the file only needs one.
+  shell: |
+    ring() { design "s: {system: cassandra, replicas: [$1], write_consistency: ONE, read_consistency: ONE, survive: {data: [az]}}" >old.yaml; }
+    ring 'a1, b1, c1'
+    edited 0 s/ONE/QUORUM/g
+    says "s needs this 'read_consistency'"
+    ring 'a1, a2, b1, b2'
+    edited 0 s/ONE/QUORUM/
+    edited 1 s/ONE/QUORUM/g
+    says "set 'read_consistency: ONE'"
+    design 's: {system: sync-standby, replicas: [a1, b1], failover: auto, without_standby: continue, survive: {data: [az]}}' >old.yaml
+    edited 0 s/auto/manual/
+    edited 0 s/continue/stop/
+    edited 1 's/auto/manual/; s/continue/stop/'
+    says 'is worse'

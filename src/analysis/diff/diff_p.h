@@ -246,10 +246,11 @@ void diff_list_aspects(const struct diff *d, aspects *ret);
 
 /* The ways in which a service is worse. */
 enum cost_kind {
-	COSTS_REQUESTS = 1,    /* also their pauses and recoveries */
-	COSTS_DATA = 2,        /* in a single event */
-	COSTS_SPARE_COPIES = 4, /* data, only in several failures at once */
-	COSTS_ANYTHING = 8,    /* as of the last diff_judge(); also findings and requirements */
+	COSTS_REQUESTS = 1, /* in a single event; also their pauses and recoveries */
+	COSTS_DATA = 2,     /* in a single event */
+	COSTS_SPARE_VOTES = 4,  /* requests, in several failures at once */
+	COSTS_SPARE_COPIES = 8, /* data, in several failures at once */
+	COSTS_ANYTHING = 16,    /* as of the last diff_judge(); also findings and requirements */
 };
 /* Returns [service of the new file] enum cost_kind bits. The caller frees it. */
 uint8_t *diff_find_costs(const struct diff *d);
@@ -337,7 +338,7 @@ typedef VEC(struct milder_value) milder_values;
 
 /* Lists the values to try in place of a setting's new one. Texts belong to the comparison. */
 void diff_list_milder_values(struct diff *d, const struct edited_setting *s, milder_values *ret);
-/* Returns whether a fix of the product sets `needed`, with `other` or, if that is NULL, alone. */
+/* Returns whether a fix of the product sets both new values. */
 bool diff_is_offered_with(const struct diff *d, const struct edited_setting *needed,
                           const struct edited_setting *other);
 /* Returns whether a service has lost a safeguard for its data, which no requirement justifies. */

@@ -49,8 +49,7 @@ bool diff_is_offered_with(const struct diff *d, const struct edited_setting *nee
 	const struct offers *offers = offers_of(diff_service_on(d, DIFF_OLD, needed->service));
 
 	ARRAY_EACH(change, offers->changes, offers->nchanges)
-		if (sets_new_value(d, change, needed) &&
-		    (other ? sets_new_value(d, change, other) : change->nsettings == 1))
+		if (sets_new_value(d, change, needed) && sets_new_value(d, change, other))
 			return true;
 	return false;
 }

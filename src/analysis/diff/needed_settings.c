@@ -25,6 +25,7 @@ struct setting_trial {
 	struct diff *d;
 	const edited_settings *all;
 	enum severity least; /* of the findings that count */
+	uint8_t free_costs;  /* enum cost_kind bits that make no value too strict */
 	edited_settings undone;
 	VEC(struct setting_question *) asked;
 	struct setting_question **tried; /* [service] the one that can affect it, or NULL */
@@ -130,7 +131,7 @@ static bool run_trial(struct setting_trial *t)
 /* Records the answers of a trial. A question is settled once `next` is past its values. */
 typedef void settle_trial_fn(struct setting_trial *t, bool loads);
 
-/* Tries the values of all questions. `like` has the members up to `least`. */
+/* Tries the values of all questions. `like` has the members up to `free_costs`. */
 static void answer_questions(struct setting_trial like, setting_questions *all,
                              settle_trial_fn *settle)
 {
@@ -212,7 +213,7 @@ static void settle_milder_values(struct setting_trial *t, bool loads)
 		struct setting_question *q = t->tried[service_owner(now->model, v)];
 
 		if (q && !q->falls_short && q->setting->need == SETTING_NEEDED &&
-		    needless[v] & costs[v] & ~COSTS_ANYTHING)
+		    needless[v] & costs[v] & ~(COSTS_ANYTHING | t->free_costs))
 			mark_too_strict(d, q);
 	}
 	diff_free(rest);
@@ -226,6 +227,14 @@ static struct setting_question ask_about_old_value(struct edited_setting *s)
 	return q;
 }
 
+static bool has_optional_setting(const edited_settings *all, uint32_t service)
+{
+	VEC_EACH(s, all)
+		if (s->service == service && s->need == SETTING_OPTIONAL)
+			return true;
+	return false;
+}
+
 void diff_find_strict_settings(struct diff *d, edited_settings *all, enum severity least)
 {
 	CLEANUP(setting_questions_release) setting_questions questions = {0};
@@ -233,8 +242,13 @@ void diff_find_strict_settings(struct diff *d, edited_settings *all, enum severi
 	VEC_EACH(s, all) {
 		if (s->need != SETTING_NEEDED)
 			continue;
-		vec_push(&questions, (struct setting_question){.setting = s});
-		diff_list_milder_values(d, s, &questions.at[questions.len - 1].values);
+		/* if another setting does the same, even the old value is enough */
+		struct setting_question q = has_optional_setting(all, s->service) ?
+		                                ask_about_old_value(s) :
+		                                (struct setting_question){.setting = s};
+
+		diff_list_milder_values(d, s, &q.values);
+		vec_push(&questions, q);
 	}
 	answer_questions((struct setting_trial){d, all, .least = least}, &questions,
 	                 settle_milder_values);
@@ -252,9 +266,8 @@ static void settle_old_values(struct setting_trial *t, bool loads)
 }
 
 /*
- * Marks the settings that the product changes together with a needed one. If Cassandra's writes
- * need LOCAL_QUORUM, for example, its reads get that too. Where another fix sets the needed one
- * alone, that is a milder value of both, so it lists a question about the companion.
+ * Marks the settings that the product changes together with a needed one, and lists a question
+ * about each. If Cassandra's writes need LOCAL_QUORUM, for example, its reads get that too.
  */
 static void add_companions(const struct diff *d, const struct edited_setting *needed,
                            edited_settings *all, setting_questions *ret)
@@ -264,14 +277,13 @@ static void add_companions(const struct diff *d, const struct edited_setting *ne
 		    !diff_is_offered_with(d, needed, s))
 			continue;
 		s->need = SETTING_NEEDED;
-		if (diff_is_offered_with(d, needed, NULL))
-			vec_push(ret, ask_about_old_value(s));
+		vec_push(ret, ask_about_old_value(s));
 	}
 }
 
 void diff_find_needed_settings(struct diff *d, edited_settings *all)
 {
-	const struct setting_trial like = {d, all, .least = SEVERITY_WARNING};
+	struct setting_trial like = {d, all, .least = SEVERITY_WARNING};
 	CLEANUP(setting_questions_release) setting_questions untried = {0}, companions = {0};
 
 	VEC_EACH(s, all)
@@ -282,5 +294,6 @@ void diff_find_needed_settings(struct diff *d, edited_settings *all)
 	VEC_EACH(q, &untried)
 		if (q->falls_short && q->setting->need == SETTING_NEEDED)
 			add_companions(d, q->setting, all, &companions);
+	like.free_costs = COSTS_SPARE_VOTES | COSTS_SPARE_COPIES; /* as for any other fix */
 	answer_questions(like, &companions, settle_milder_values);
 }

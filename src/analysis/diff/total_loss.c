@@ -2,15 +2,25 @@
  * total_loss - finds the shards that two failures wipe out in only one of the files
  *
  * Tolerances miss that for asynchronous replication: one failure already loses writes, so they are
- * 0 with any number of copies. The table of single failures covers the last domain. Live copies are
- * also counted alone, because a backup has older data than the standby that it would stand in for.
+ * 0 with any number of copies. The table of single failures covers the last domain. Current copies
+ * are also counted alone, because a backup or a delayed replica can't stand in for a standby.
  */
 #include "analysis/diff/diff_p.h"
 #include "engine/harm.h"
+#include "model/delays.h"
 #include "model/names.h"
 
 enum { NOT_COUNTED, TWO_DOMAINS = 2, MORE_DOMAINS };
-enum counted_copies { ALL_COPIES, LIVE_COPIES };
+enum counted_copies { ALL_COPIES, CURRENT_COPIES };
+
+static bool is_current_copy(const struct model *m, uint32_t shard, uint32_t replica)
+{
+	const duration own = own_delay(shard_own_delays(m, shard), replica);
+
+	return shard_roles(m, shard)[replica] != ROLE_BACKUP &&
+	       (own == USUAL_DELAY ||
+	        !duration_exceeds(own, duration_max(shard_semantics(m, shard)->lag, SHORT_WAIT)));
+}
 
 /*
  * Counts the domains of a level with a copy, up to MORE_DOMAINS. An unknown one may be any other.
@@ -23,9 +33,8 @@ static uint32_t count_domains_with_copies(const struct diff *d, enum diff_side s
 	uint32_t n = 0;
 
 	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
-		const uint8_t role = shard_roles(m, shard)[i];
-
-		if (!role_info[role].holds_data || (which == LIVE_COPIES && role == ROLE_BACKUP))
+		if (!role_info[shard_roles(m, shard)[i]].holds_data ||
+		    (which == CURRENT_COPIES && !is_current_copy(m, shard, i)))
 			continue;
 		const domain_id at = domain_at_level(m, shard_places(m, shard)[i], level);
 
@@ -82,12 +91,12 @@ static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side 
 		if ((d->shard_senses[shard] | d->harm_senses[shard]) & c.sense)
 			continue;
 		const uint8_t of_all = find_fragile_level(d, shard, fragile, ALL_COPIES);
-		const uint8_t level = of_all ? of_all : find_fragile_level(d, shard, fragile, LIVE_COPIES);
+		const uint8_t level = of_all ? of_all : find_fragile_level(d, shard, fragile, CURRENT_COPIES);
 
 		if (!level)
 			continue;
 		c.what = arena_printf(&d->arena,
-		                      !of_all         ? "%s failures that take every live copy" :
+		                      !of_all         ? "%s failures that take every current copy" :
 		                      sv->nshards > 1 ? "%s failures that lose a whole shard" :
 		                                        "%s failures that lose all data",
 		                      level_label(m, level));

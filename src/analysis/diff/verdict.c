@@ -40,7 +40,7 @@ static uint8_t cost_of_tolerance(const struct tolerance_change *c)
 {
 	const bool stops = (c->senses[TARGET_WRITES] | c->senses[TARGET_READS]) & DIFF_WORSE;
 
-	return (stops ? COSTS_REQUESTS : 0) |
+	return (stops ? COSTS_SPARE_VOTES : 0) |
 	       (c->senses[TARGET_DATA] & DIFF_WORSE ? COSTS_SPARE_COPIES : 0);
 }
 
