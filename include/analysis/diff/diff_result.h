@@ -110,7 +110,12 @@ struct changed_claim {
 struct applied_edit {
 	uint32_t service; /* of the new file */
 	/* APPLIED_ASSUMPTION: we only assume another lag for its new system */
-	enum applied_kind { APPLIED_SETTING, APPLIED_FACT, APPLIED_ASSUMPTION, APPLIED_SWITCHOVER } kind;
+	enum applied_kind {
+		APPLIED_SETTING,
+		APPLIED_FACT,
+		APPLIED_ASSUMPTION,
+		APPLIED_SWITCHOVER
+	} kind;
 	const char *key; /* as in struct written_setting; NULL for a switchover */
 };
 typedef VEC(struct applied_edit) applied_edits;
@@ -188,7 +193,7 @@ struct diff {
 	bool *is_rearranged;     /* [domain of the new file] other domains are around it than before */
 	bool *is_shard_edited;   /* [shard of the new file] the same */
 	uint8_t *service_senses; /* [service of the new file] enum diff_sense bits of its changes */
-	uint16_t *excused;       /* [service of the new file] 1 << enum setback_kind, of dropped changes */
+	uint16_t *excused; /* [service of the new file] 1 << enum setback_kind, of dropped changes */
 	/* number of shards that exist only in one file, by service, and whether there are none */
 	uint64_t *shards_only[DIFF_SIDES];
 	bool same_shards;

@@ -150,7 +150,10 @@ static void apply_times_of_losses(const struct stated_service *s)
 static void apply_times_of_recovery(const struct stated_service *s)
 {
 	const struct semantics *old = &s->before->sem;
-	const struct { const char *name; bool was_stated; } times[] = {
+	const struct {
+		const char *name;
+		bool was_stated;
+	} times[] = {
 		{"operator", old->states_operator},
 		{"promote", old->states_promote},
 		{"restore", old->states_restore},
@@ -247,7 +250,9 @@ static struct stated_service stated_service_of(struct fact_finding *facts, uint3
 	const struct diff *d = facts->d;
 
 	return (struct stated_service){
-		facts, service, diff_service_on(d, DIFF_OLD, service),
+		facts,
+		service,
+		diff_service_on(d, DIFF_OLD, service),
 		diff_service_on(d, DIFF_NEW, service),
 		&facts->models[DIFF_OLD]->services[diff_service_number(d, DIFF_OLD, service)],
 		has_loss_limit(d, service)};

@@ -246,8 +246,8 @@ void diff_list_aspects(const struct diff *d, aspects *ret);
 
 /* The ways in which a service is worse. */
 enum cost_kind {
-	COSTS_REQUESTS = 1, /* in a single event; also their pauses and recoveries */
-	COSTS_DATA = 2,     /* in a single event */
+	COSTS_REQUESTS = 1,     /* in a single event; also their pauses and recoveries */
+	COSTS_DATA = 2,         /* in a single event */
 	COSTS_SPARE_VOTES = 4,  /* requests, in several failures at once */
 	COSTS_SPARE_COPIES = 8, /* data, in several failures at once */
 	COSTS_ANYTHING = 16,    /* as of the last diff_judge(); also findings and requirements */
@@ -331,7 +331,7 @@ void diff_variant_release(struct diff_variant *v);
 
 /* What might do in place of a new value. It can set other keys, too. */
 struct milder_value {
-	struct written_setting own; /* a NULL value removes the key */
+	struct written_setting own;        /* a NULL value removes the key */
 	const struct offered_change *with; /* or NULL */
 };
 typedef VEC(struct milder_value) milder_values;

@@ -160,7 +160,8 @@ static bool may_write_without_spare(const struct model *m, const struct service 
 		copies += role_info[*role].acknowledges;
 	ARRAY_EACH(term, ack->terms, ack->nterms)
 		if (term_votes(term, sv->sem.copies.n ? sv->sem.copies.n : copies) >
-		    MAX(sv->sem.min_fragments, 1u) || term_domains(term, copies) > 1)
+		        MAX(sv->sem.min_fragments, 1u) ||
+		    term_domains(term, copies) > 1)
 			return false;
 	return true;
 }

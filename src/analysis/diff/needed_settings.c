@@ -180,9 +180,9 @@ static void mark_too_strict(struct diff *d, struct setting_question *q)
 
 	q->setting->need = SETTING_TOO_STRICT;
 	q->next = q->values.len;
-	VEC_KEEP(known, &d->enough,
-	         known->service != enough.service ||
-	             strcmp(known->setting.key, enough.setting.key) != 0);
+	VEC_KEEP(
+		known, &d->enough,
+		known->service != enough.service || strcmp(known->setting.key, enough.setting.key) != 0);
 	if (enough.setting.value)
 		vec_push(&d->enough, enough);
 }
@@ -203,8 +203,11 @@ static void settle_milder_values(struct setting_trial *t, bool loads)
 	struct diff *rest = diff_compare(
 		(struct diff_file[]){
 			{.model = t->variant.model, .analysis = t->variant.analysis, .findings = &t->findings},
-			{.model = now->model, .analysis = now->analysis, .findings = now->findings,
-	         .suppressed = now->suppressed, .skips_gains = true}},
+			{.model = now->model,
+	         .analysis = now->analysis,
+	         .findings = now->findings,
+	         .suppressed = now->suppressed,
+	         .skips_gains = true}},
 		only);
 	CLEANUP(free_pointer) uint8_t *needless = diff_find_costs(rest);
 	CLEANUP(free_pointer) uint8_t *costs = diff_find_costs(d);

@@ -291,7 +291,7 @@ static double measure_likeness(struct diff *d, uint32_t old, uint32_t new)
 	contents_list replicas[DIFF_SIDES] = {0};
 
 	if (!diff_have_same_product(&diff_model(d, DIFF_OLD)->services[old],
-	                       &diff_model(d, DIFF_NEW)->services[new]))
+	                            &diff_model(d, DIFF_NEW)->services[new]))
 		return 0;
 	list_replicas(d, DIFF_OLD, old, &replicas[DIFF_OLD]);
 	list_replicas(d, DIFF_NEW, new, &replicas[DIFF_NEW]);

@@ -65,7 +65,8 @@ static void find_setbacks_in_events(const struct setback_search *s)
 			if (is_passing_loss(c, c->requests_sense, RESULT_REQUESTS))
 				note_setback(s, c->service, setback_of_requests(event, &c->at[DIFF_NEW]));
 			if (is_passing_loss(c, c->loss_sense, RESULT_LOSS))
-				note_setback(s, c->service, event == ON_PARTITION ? SETBACK_PARTITION : SETBACK_DATA);
+				note_setback(s, c->service,
+				             event == ON_PARTITION ? SETBACK_PARTITION : SETBACK_DATA);
 		}
 	VEC_EACH(c, &d->harm_changes)
 		if (c->sense == DIFF_ACCEPTED)

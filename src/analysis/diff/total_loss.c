@@ -66,8 +66,8 @@ static uint8_t find_fragile_level(const struct diff *d, uint32_t shard, enum dif
 	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
 		const uint8_t levels[DIFF_SIDES] = {d->old_level[level], level};
 
-		if (!levels[DIFF_OLD] ||
-		    count_domains_with_copies(d, fragile, shards[fragile], levels[fragile], which) != TWO_DOMAINS)
+		if (!levels[DIFF_OLD] || count_domains_with_copies(d, fragile, shards[fragile],
+		                                                   levels[fragile], which) != TWO_DOMAINS)
 			continue;
 		if (count_domains_with_copies(d, !fragile, shards[!fragile], levels[!fragile], which) ==
 		    MORE_DOMAINS)
@@ -91,7 +91,8 @@ static void find_fragile_shard(struct diff *d, uint32_t service, enum diff_side 
 		if ((d->shard_senses[shard] | d->harm_senses[shard]) & c.sense)
 			continue;
 		const uint8_t of_all = find_fragile_level(d, shard, fragile, ALL_COPIES);
-		const uint8_t level = of_all ? of_all : find_fragile_level(d, shard, fragile, CURRENT_COPIES);
+		const uint8_t level = of_all ? of_all :
+		                               find_fragile_level(d, shard, fragile, CURRENT_COPIES);
 
 		if (!level)
 			continue;

@@ -299,12 +299,18 @@ static void json_applied_edits(struct json *j, const struct diff *d)
 static void json_setbacks(struct json *j, const struct diff *d)
 {
 	static const char *const kinds[SETBACK_KINDS] = {
-		[SETBACK_REMOVED] = "removed",       [SETBACK_SPLIT_BRAIN] = "split",
-		[SETBACK_PARTITION] = "partition",   [SETBACK_SHARED] = "shared",
-		[SETBACK_DATA] = "data",             [SETBACK_REQUESTS] = "requests",
-		[SETBACK_PROTECTION] = "protection", [SETBACK_CLAIM] = "claim",
-		[SETBACK_PROVIDER] = "provider",     [SETBACK_MISSED_READS] = "reads",
-		[SETBACK_TOLERANCE] = "tolerance",   [SETBACK_ANTI_AFFINITY] = "anti-affinity",
+		[SETBACK_REMOVED] = "removed",
+		[SETBACK_SPLIT_BRAIN] = "split",
+		[SETBACK_PARTITION] = "partition",
+		[SETBACK_SHARED] = "shared",
+		[SETBACK_DATA] = "data",
+		[SETBACK_REQUESTS] = "requests",
+		[SETBACK_PROTECTION] = "protection",
+		[SETBACK_CLAIM] = "claim",
+		[SETBACK_PROVIDER] = "provider",
+		[SETBACK_MISSED_READS] = "reads",
+		[SETBACK_TOLERANCE] = "tolerance",
+		[SETBACK_ANTI_AFFINITY] = "anti-affinity",
 		[SETBACK_TIME] = "time",
 	};
 	CLEANUP(vec_release) setbacks all = {0};

@@ -250,8 +250,8 @@ static const char *name_recovery(struct document *doc, duration time)
 static bool has_recovery_row(const struct diff_rows *r, uint32_t service)
 {
 	VEC_EACH(c, &r->d->harm_changes)
-		if (c->service == service && c->is_news && c->scale == SCALE_TIME &&
-		    c->sense == r->sense && c->at[c->side].nstopped)
+		if (c->service == service && c->is_news && c->scale == SCALE_TIME && c->sense == r->sense &&
+		    c->at[c->side].nstopped)
 			return true;
 	return false;
 }

@@ -12,7 +12,7 @@ void diff_add_applied_edits(struct document *doc, const struct diff *d)
 		[APPLIED_SETTING] = "{service %u} needs this '{text %s}' to pass 'faultline check'",
 		[APPLIED_FACT] = "{service %u} states '{text %s}', which was assumed before",
 		[APPLIED_ASSUMPTION] = "{service %u} stays within its limit with the '{text %s}' that is "
-		                       "assumed for its new system",
+							   "assumed for its new system",
 		[APPLIED_SWITCHOVER] = "{service %u} has switched over, and is no worse itself",
 	};
 	const size_t shown = document_limit(doc, d->applied.len, NOTES_SHOWN);
@@ -31,9 +31,10 @@ void diff_add_enough_values(struct document *doc, const struct diff *d)
 
 	VEC_EACH(c, &d->enough)
 		if (d->senses & DIFF_WORSE && (shown++ < NOTES_SHOWN || doc->is_verbose))
-			document_line(doc, LABEL_FIX,
-			              "set '{text %s}: {text %s}' for {service %u}, which is enough and costs less",
-			              setting_without_sections(c->setting.key), c->setting.value, c->service);
+			document_line(
+				doc, LABEL_FIX,
+				"set '{text %s}: {text %s}' for {service %u}, which is enough and costs less",
+				setting_without_sections(c->setting.key), c->setting.value, c->service);
 }
 
 /* Returns the services that a shared domain of the new file newly stops, or NULL. */
