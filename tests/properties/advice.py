@@ -21,8 +21,9 @@ FILE = "random.yaml"
 SYSTEMS = sorted(path.stem for path in (Path(__file__).parents[2] / "src/systems").glob("*.yaml")
                  if any(line.startswith("about:") for line in path.read_text(encoding="utf-8").splitlines()))
 SYSTEMS.remove("external")  # it belongs to someone else
+# Two instances in one zone are on two of its machines, and the program only proposes that for a service without data or votes.
 WITHOUT_DATA = {path.stem for path in (Path(__file__).parents[2] / "src/systems").glob("*.yaml")
-                if re.search(r"(?m)^data_in: none", path.read_text(encoding="utf-8"))}  # a zone can have several of their instances
+                if re.search(r"(?m)^data_in: none", path.read_text(encoding="utf-8"))}
 LEVELS = ["region", "az", "node"]
 PADDING = "# A large file is changed in memory, without its text.\n" * 700
 BEYOND_PRODUCT = "FL437"

@@ -59,7 +59,11 @@ class StandbyLists:
                 raise Miss(f"after the move from {old}, commits wait for {names}")
         result = program.run("suggest", "f.yaml", "--write").out
         if "would refuse its fix" in result and needed == len(set(listed) - {service["replicas"][0]}):
-            return      # commits wait for every listed standby, so spreading them lets one more zone stop the writes
+            # Commits wait for every listed standby, so spreading them lets one more zone stop the writes. `diff` is right to
+            # refuse that, and there is no saved list to compare. The plan must have said so.
+            if "cost: s then stops" not in plan or "will refuse" not in plan or "planned: move s " in read(program):
+                raise Miss(f"a refused move is saved, or hides its cost: {plan}")
+            return
         saved = yaml.safe_load(read(program))["services"]["s"]
         leader = saved["replicas"][0]
         if leader != primary and leader not in listed and "list it first" in read(program):

@@ -2,7 +2,6 @@
 
 SENSIBLE_SEEDS=FIRST-LAST plays other placements.
 """
-import json
 import os
 import random
 from typing import Any
@@ -121,12 +120,8 @@ def require_spreading_first(program: Program, system: str, key: str) -> None:
         require("how" in fixes[0] or "if" in fixes[0], "it doesn't say what the product needs", fixes)
 
 
-def compare(program: Program, old: Placement, new: Placement) -> tuple[bool, set[tuple[str, str]]]:
-    """Returns whether `diff` refuses a change, and the tolerances that fall. It accepts those that a needed setting costs."""
-    answer = program.run("diff", program.write("old.yaml", old.text()), program.write("new.yaml", new.text()), "--format", "json")
-    return answer.status == 1, {(target, level) for service in json.loads(answer.out)["services"]
-                                for target, levels in service.get("tolerance", {}).items() for level, n in levels.items()
-                                if n["new"] is not None and (n["old"] is None or n["new"] < n["old"])}
+def is_worse(program: Program, old: Placement, new: Placement) -> bool:
+    return program.run("diff", program.write("old.yaml", old.text()), program.write("new.yaml", new.text())).status == 1
 
 
 def require_staying_near(program: Program, system: str, near: list[str], role: dict[str, str]) -> None:
@@ -137,9 +132,7 @@ def require_staying_near(program: Program, system: str, near: list[str], role: d
         if edit["do"] in ("add", "move") and (edit.get("to") or edit["new_machine_in"]).startswith("/eu"):
             nearby = [other if other is not edit else edit | {"to": "/us/usc/usc3"} for other in edits]
             left = problems_of(program, placement.after(edits))
-            is_worse, lower = compare(program, placement, placement.after(nearby))
-            costs_more = not lower <= compare(program, placement, placement.after(edits))[1]
-            does_as_well = problems_of(program, placement.after(nearby)) <= left and not is_worse and not costs_more
+            does_as_well = problems_of(program, placement.after(nearby)) <= left and not is_worse(program, placement, placement.after(nearby))
             require(not does_as_well, "the free zone would do as well", edits)
 
 

@@ -55,7 +55,10 @@ def fixes_of(report):
 
 
 def follow(program, services, steps, report):
-    is_stateless = report["services"][0]["tolerance"].get("data", {}).get("host", 0) is None  # its moves need no instructions
+    # Without data or a quorum, no member has to catch up or hand over, so the order of a move doesn't matter. Any one
+    # instance of such a service is enough, which tells it from sentinels, whose moves need instructions.
+    tolerance = report["services"][0]["tolerance"]
+    is_stateless = tolerance.get("data", {}).get("host", 0) is None and tolerance["writes"]["host"] == len(services["s"]["replicas"]) - 1
     is_announced = False
     for step in steps:
         members = [edit for edit in step["edits"] if edit["do"] in ("add", "move", "remove")]
