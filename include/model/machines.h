@@ -75,8 +75,9 @@ bool machines_has_peer_on(const struct machines *k, uint32_t service, domain_id 
 enum machine_use *machine_uses(const struct machines *k, uint32_t service);
 
 /*
- * Sets ret[domain] for the domains whose only replicas are witnesses or arbiters, and for all
- * domains inside them. `ret` has ndomains entries, and ret[ROOT] must be false.
+ * Sets ret[domain] for the domains whose only replicas are witnesses, arbiters or backups in a
+ * bucket, and for all domains inside them. `ret` has ndomains entries, and ret[ROOT] must be
+ * false.
  */
 void machines_find_witness_sites(const struct model *m, bool *ret);
 /*

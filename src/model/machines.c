@@ -305,6 +305,15 @@ enum machine_use *machine_uses(const struct machines *k, uint32_t service)
 	return uses;
 }
 
+/* A backup in an empty domain above the service's own level is in a bucket, not on a machine. */
+static bool is_in_bucket(const struct model *m, uint32_t shard, uint32_t replica)
+{
+	const domain_id d = shard_places(m, shard)[replica];
+
+	return shard_roles(m, shard)[replica] == ROLE_BACKUP && m->domains[d].end == d + 1 &&
+	       m->domains[d].level < m->domains[*shard_places(m, shard)].level;
+}
+
 void machines_find_witness_sites(const struct model *m, bool *ret)
 {
 	enum { HAS_DATA = 1, HAS_WITNESS = 2 };
@@ -315,8 +324,10 @@ void machines_find_witness_sites(const struct model *m, bool *ret)
 		const uint8_t *roles = shard_roles(m, shard);
 
 		for (uint32_t i = 0; i < shard_size(m, shard); i++)
-			has[shard_places(m, shard)[i]] |= role_info[roles[i]].holds_data ? HAS_DATA :
-			                                                                   HAS_WITNESS;
+			has[shard_places(m, shard)[i]] |= role_info[roles[i]].holds_data &&
+			                                          !is_in_bucket(m, shard, i) ?
+			                                      HAS_DATA :
+			                                      HAS_WITNESS;
 	}
 	for (domain_id d = m->ndomains - 1; d > ROOT; d--)
 		has[m->domains[d].parent] |= has[d];

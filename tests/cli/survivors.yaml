@@ -137,7 +137,7 @@
       not_text: ['bring back']
 
 - name: restore-on-a-site-without-machines
-  why: The plan restores where check does.
+  why: The plan restores where check does. The site can be a bucket, so somebody has to provide the machine.
   yaml: |
     faultline: 1
     levels: [site, node]
@@ -147,7 +147,7 @@
   steps:
     - run: revive FILE kill main
       exit: 0
-      text: ['restore app on dr']
+      text: ['restore app on a new machine']
 
 - name: replica-out-of-sync-in-an-export
   why: The export doesn't say since when it is behind, so an unclean election can lose writes.

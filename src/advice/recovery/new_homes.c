@@ -155,7 +155,7 @@ static void choose_allowed(struct new_homes *homes, const place_list *usable, ui
 	choose_among(homes, &allowed, shard, p, ret);
 }
 
-/* Such a site stands for machines that the file doesn't list. */
+/* Such a site can be a bucket, so it only stands for machines that somebody has to provide. */
 static bool is_site_without_machines(const struct model *m, domain_id d)
 {
 	return m->domains[d].end == d + 1 && m->domains[d].level < m->nlevels;
@@ -199,7 +199,7 @@ size_t choose_new_homes(struct new_homes *homes, const struct state *now, uint32
 		choose_among(homes, usable, shard, p, ret);
 	if (!ret->len && p->recovery_action == RECOVERY_RESTORE &&
 	    is_site_without_machines(m, p->backup))
-		vec_push(ret, p->backup);
+		vec_push(&homes->stand_ins, p->backup);
 	VEC_KEEP(d, ret, !id_list_has(&homes->stand_ins, *d));
 	VEC_EACH(d, &homes->stand_ins)
 		vec_push(ret, *d);

@@ -339,3 +339,16 @@
   run: render FILE --size 120x40 --keys K3
   exit: 0
   text: ['one: all data; no copy.*\s+two: all data; no copy.*\s+three: .*; newer than the last backup']
+
+- name: a-bucket-gets-no-server
+  why: A region without zones that only has backups is a bucket. Nothing is restored into it, or moved there, even as a last resort.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], bucket: []}
+    services:
+      kv: {system: etcd, replicas: [e1, e2, e3, {at: bucket, role: backup}], every: 1h, restore: 1h, survive: [region]}
+  steps:
+    - {run: revive FILE kill east, exit: [0, 1], text: [restore kv on w1], not_text: [kv on bucket]}
+    - {run: revive FILE kill east west, exit: [0, 1], text: [restore kv on a new machine], not_text: ["(?m)^ +\\d+ +restore kv on bucket"]}
+    - {run: suggest FILE, exit: 0, text: [one more region], not_text: [in bucket, to bucket]}
