@@ -165,6 +165,13 @@ static void join_steps_by_service(struct plan_job *job)
 	VEC_KEEP(v, &job->changed, !draft_is_empty(&job->services[*v].fix));
 }
 
+/* An outage says the most, and more than the `rto` that it misses. */
+static bool is_graver(const struct open_problem *p, const struct open_problem *than)
+{
+	return p->fault->ailment == AILMENT_OUTAGE &&
+	       (than->fault->ailment != AILMENT_OUTAGE || p->fault->limit <= than->fault->limit);
+}
+
 /* Returns [nservices], to be freed: the gravest finding that each service has or causes. */
 static const struct open_problem **find_reasons(const struct plan_job *job)
 {
@@ -177,7 +184,7 @@ static const struct open_problem **find_reasons(const struct plan_job *job)
 			if (!p || !(*goal)->is_wanted || !(*goal)->is_cured ||
 			    (p->fault->ncauses > 0) != of_effects)
 				continue;
-			if (!all[p->service] || (!of_effects && p->fault->ailment == AILMENT_OUTAGE))
+			if (!all[p->service] || (!of_effects && is_graver(p, all[p->service])))
 				all[p->service] = p;
 			ARRAY_EACH(cause, p->fault->causes, p->fault->ncauses)
 				if (!all[service_owner(job->adviser.m, cause->service)])

@@ -160,7 +160,34 @@ static void keep_planned_moves(const struct move_advice *a, struct suggestions *
 	drop_moves_of(m, is_dropped, s);
 }
 
-static void advise_with_moves(struct move_advice *a, struct suggestions *s)
+static bool only_moves_to_listed_machines(const struct fix_plan *plan, const struct plan_step *step)
+{
+	VEC_EACH(edit, &step->draft.edits) {
+		const uint32_t at = table_first(&plan->new_machines, hash_pair(edit->shard, edit->to));
+
+		if (!edit_is_move(edit) || (at != TABLE_END && table_value(&plan->new_machines, at)))
+			return false;
+	}
+	return !step->draft.settings.len;
+}
+
+/* Adds the moves that the plan has found later, such as one that `diff` refuses, if that is all. */
+static void add_later_moves(const struct move_advice *a, struct engine *e, struct suggestions *s)
+{
+	CLEANUP(vec_release) edit_list moves = {0};
+	bool has_later = false;
+
+	VEC_EACH(step, &a->plan.steps) {
+		if (!only_moves_to_listed_machines(&a->plan, step))
+			return;
+		has_later |= !step_has_first_moves(step);
+		vec_append_all(&moves, &step->draft.edits);
+	}
+	if (has_later && moves.len)
+		suggest_put_moves_first(e, &moves, &(struct table){0}, s);
+}
+
+static void advise_with_moves(struct move_advice *a, struct engine *e, struct suggestions *s)
 {
 	CLEANUP(vec_release) edit_list moves = {0};
 
@@ -175,6 +202,7 @@ static void advise_with_moves(struct move_advice *a, struct suggestions *s)
 	suggest_list_edits(a->adviser.origin, s, NO_SERVICE, &moves);
 	advise_with(a->adviser, &a->plan, &moves, &s->missed);
 	keep_planned_moves(a, s);
+	add_later_moves(a, e, s);
 }
 
 /* Every replica has to leave a failed domain, even if its shard is unwritten. */
@@ -216,7 +244,7 @@ void advise_moves(struct analysis *a, const struct model_text *text,
 	if (has_failures(start))
 		advise_on_evacuation(&advice, &moves, moved.model ? moved.model : m, ret);
 	else
-		advise_with_moves(&advice, ret);
+		advise_with_moves(&advice, analysis_engine(a), ret);
 	ret->is_down = adviser_find_failed(&advice.adviser);
 	ret->service = q->service;
 	ret->remaining = ARENA_COPY(advice.adviser.results, &advice.plan.remaining);

@@ -57,8 +57,9 @@ static struct lacking_domains lacking_for_moves(struct adviser *adviser,
 
 /* ---- domains for any fix ---- */
 
-/* Adds the product's settings in a fix. Its other edits can name domains that don't exist yet. */
-static void add_settings_of_fix(struct strbuf *sb, const struct model *m, const struct trial *fix)
+/* Describes a fix by its settings and its arbiter. Its places may be domains that don't exist yet. */
+static void describe_use_of_domains(struct arena *arena, const struct model *m,
+                                    const struct trial *fix, struct lacking_domains *ret)
 {
 	CLEANUP(vec_release) setting_edits values = {0};
 
@@ -66,19 +67,19 @@ static void add_settings_of_fix(struct strbuf *sb, const struct model *m, const 
 		if (setting->kind == SETTING_VALUE &&
 		    !text_is_any_of(setting->key, "replicas", "shards", "groups", "generate", "needs"))
 			vec_push(&values, *setting);
-	sb_add_setting_values(sb, m, values.at, values.len);
+	if (!values.len || ret->moves || ret->new_replicas)
+		return;
+	ret->settings = TEXT(arena, sb_add_setting_values, m, values.at, values.len);
 	VEC_EACH(edit, &fix->draft.edits)
-		if (sb->len && edit->role == ROLE_ARBITER && edit->from == NO_DOMAIN) {
-			sb_add(sb, ", and an arbiter there");
-			return;
+		if (edit->role == ROLE_ARBITER && edit->from == NO_DOMAIN) {
+			ret->new_replicas = 1;
+			ret->role = ROLE_ARBITER;
 		}
 }
 
-/*
- * Returns whether the problem has a fix for an adviser whose topology has grown, and adds the
- * settings that it takes to `ret`.
- */
-static bool has_fix(struct adviser *grown, struct fix_question q, struct strbuf *ret)
+/* Returns whether the problem has a fix for an adviser whose topology has grown, and describes it. */
+static bool has_fix(struct adviser *grown, struct fix_question q, struct arena *arena,
+                    struct lacking_domains *ret)
 {
 	if (!adviser_begin(grown))
 		return false;
@@ -88,7 +89,7 @@ static bool has_fix(struct adviser *grown, struct fix_question q, struct strbuf 
 	const struct trial *fix = find_fix(grown, &q);
 
 	if (fix)
-		add_settings_of_fix(ret, grown->m, fix);
+		describe_use_of_domains(arena, grown->m, fix, ret);
 	return fix != NULL;
 }
 
@@ -96,7 +97,6 @@ static bool has_fix(struct adviser *grown, struct fix_question q, struct strbuf 
 static bool do_domains_help(struct adviser *adviser, const struct fix_question *q,
                             struct lacking_domains *lacking)
 {
-	CLEANUP(sb_release) struct strbuf settings = {0};
 	const struct text_variation more = {
 		.original = adviser->m, .level = q->problem->fault->level, .new_domains = lacking->count};
 	CLEANUP(varied_text_release) struct varied_text varied = {0};
@@ -113,10 +113,8 @@ static bool do_domains_help(struct adviser *adviser, const struct fix_question *
 	                        .allowance = adviser_work_left(adviser),
 	                        .work_limit = &adviser->stage,
 	                        .results = &adviser->arena};
-	const bool helps = has_fix(&grown, *q, &settings);
+	const bool helps = has_fix(&grown, *q, adviser->results, lacking);
 
-	if (settings.len && !lacking->moves && !lacking->new_replicas)
-		lacking->settings = arena_strdup(adviser->results, sb_text(&settings));
 	if (adviser_ran_out(&grown))
 		adviser->stage.ended = grown.stage.ended;
 	adviser_end(&grown);

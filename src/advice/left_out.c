@@ -198,8 +198,6 @@ static void add_use_of_domains(struct strbuf *sb, const struct model *m,
 {
 	const char *member = name_special_member(x->role);
 
-	if (x->settings)
-		sb_add_phrase(sb, m, ", and then set {text %s}", x->settings);
 	if (m->services[x->service].nshards > 1)
 		return;
 	if (x->new_replicas == 1 && member)
@@ -213,9 +211,12 @@ static void add_use_of_domains(struct strbuf *sb, const struct model *m,
 static void add_request_for_domains(struct strbuf *sb, const struct model *m,
                                     const struct lacking_domains *x)
 {
-	sb_add_phrase(sb, m, "{service %u} has too few {kinds %u} to use; add ", x->service, x->level);
+	sb_add_phrase(sb, m, "{service %u} can't spread over enough {kinds %u}; add ", x->service,
+	              x->level);
 	sb_add_lacking_domains(sb, m, x);
 	add_use_of_domains(sb, m, x);
+	if (x->settings)
+		sb_add_phrase(sb, m, ", and then set {text %s}", x->settings);
 	if (x->could_share)
 		sb_add(sb, ", unless it may share machines with other services");
 }

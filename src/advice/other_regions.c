@@ -21,9 +21,14 @@ bool asks_for_other_region(const struct model *m, const struct fault *fault)
 	return r->targets[TARGET_WRITES] && !r->by_hand_within;
 }
 
-/* A product that chooses the roles can give a vote to any standby. */
+/*
+ * Returns whether commits or elections can wait for a member. A product that chooses the roles can
+ * give a vote to any standby.
+ */
 static bool may_get_vote(const struct semantics *sem, uint8_t role)
 {
+	if (sem->quorums.ack_rule == ACK_LEADER && !semantics_need_majority(sem))
+		return false;
 	return role_info[role].votes || (role == ROLE_STANDBY && semantics_choose_roles(sem));
 }
 
@@ -72,11 +77,10 @@ bool stretches_service(const struct model *before, const struct model *after, ui
 
 static bool is_asynchronous(const struct model *m, uint32_t shard, uint32_t replica)
 {
-	const struct semantics *sem = shard_semantics(m, shard);
 	const uint8_t role = shard_roles(m, shard)[replica];
 
 	return role == ROLE_STANDBY ||
-	       (role == ROLE_VOTER && sem->has_leader && sem->quorums.ack_rule == ACK_LEADER);
+	       (role == ROLE_VOTER && !may_get_vote(shard_semantics(m, shard), role));
 }
 
 bool draft_spare_distant_replicas(const struct model *m, uint32_t service, uint8_t role,

@@ -231,19 +231,21 @@ static uint64_t count_moves(const struct suggest_facts *f)
 	return n;
 }
 
-/* Returns the services that the edit plan changes, and that miss nothing after it; or NULL. */
+/* Returns the services that the edit plan changes, or NULL if one of them needs more than that. */
 static const char *name_fixed_services(const struct suggest_facts *f,
                                        const struct plan_extent *plan, struct document *doc)
 {
 	CLEANUP(vec_release) VEC(uint32_t) fixed = {0};
 
-	VEC_EACH(fix, &f->plan->fixes)
-		if (table_first(&plan->is_left, advice_service(&fix->advice)) == TABLE_END &&
-		    !suggest_covers_service(doc->model, f->suggestions, advice_service(&fix->advice)))
-			vec_push(&fixed, advice_service(&fix->advice));
-	return fixed.len ?
-	           document_list(doc, fixed.at, fixed.len, NAMES_SHOWN, sb_add_name_of_service) :
-	           NULL;
+	VEC_EACH(fix, &f->plan->fixes) {
+		const uint32_t service = advice_service(&fix->advice);
+
+		if (table_first(&plan->is_left, service) != TABLE_END ||
+		    suggest_covers_service(doc->model, f->suggestions, service))
+			return NULL;
+		vec_push(&fixed, service);
+	}
+	return document_list(doc, fixed.at, fixed.len, NAMES_SHOWN, sb_add_name_of_service);
 }
 
 static void headline_with_decisions(const struct suggest_facts *f, const struct plan_extent *plan,

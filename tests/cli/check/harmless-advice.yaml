@@ -91,7 +91,7 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ["would need: a third datacenter.*an arbiter there"]
+      text: ["would need: a third datacenter.*to add an arbiter"]
       not_text: ["fix:.*failover: auto"]
 
 - name: accepting-ends-all-errors

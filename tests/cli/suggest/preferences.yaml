@@ -99,3 +99,16 @@
     plan "$us" "$eu" etcd-eu
     plan "$eu" "$us" etcd-eu
     plan "$us" '' etcd
+
+- name: patroni-must-not-choose-the-distant-standby
+  why: Patroni picks its synchronous standby among all members, so the one in eu has to be ruled out.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {us: [a, b, c], eu: [d]}
+    services:
+      dcs: {system: etcd, replicas: [a, b, c]}
+      db: {system: patroni, replicas: [a, b, d], needs: [dcs], survive: [zone]}
+  run: suggest FILE
+  exit: 0
+  text: ["set 'synchronous_mode: true'", "set 'role: learner' for db on zone d", keep the standby on d asynchronous, --write saves]

@@ -40,6 +40,7 @@
       exit: 0
       text: [db needs your decision, move db from a2 to c1, "cost: db then stops if c1 fails", will refuse]
       not_text: [--write]
+    - {run: suggest FILE --format patch, exit: 0, text: ['a1, c1, b1', "cost: db then stops if c1 fails"]}
     - {run: suggest FILE --write, exit: 0, text: [nothing saved]}
 
 - name: a-move-can-take-the-machine-that-another-frees
