@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 import advice
 from runner.program import Program
-from worse_edits import NODES, REQUESTS, ZONES, Json, ask, edit_database, name_requests, random_database
+from worse_edits import NODES, REQUESTS, ZONES, Json, ask, edit_database, name_requests, random_database, states_first_time
 
 MODES = ["pass", "pass", "down", "read-only", "freeze", "start", "no-new-members"]
 LONG_WAIT = 300  # seconds
@@ -111,7 +111,8 @@ class HarmfulEdits:
         worse = [(now, before) for now, before in pairs if is_more(now, before)]
         is_harmful = (any(is_serious(now, before, has_new_replica, worst) for now, before in worse)
                       and not any(is_more(before, now) for now, before in pairs))
-        advice.require(answer["worse"] or not is_harmful, f"a harmful edit passes for {service}", worse)
+        is_told = states_first_time(files[0]["services"], files[1]["services"]) and "setbacks" in answer
+        advice.require(answer["worse"] or is_told or not is_harmful, f"a harmful edit passes for {service}", worse)
         is_blamed = any(one["worse"] and one["service"] == service for one in answer.get("harmful_failures", []))
         advice.require(worse or not is_blamed, f"no failure does more harm to {service}", answer)
 

@@ -67,6 +67,11 @@ def edit_database(rng: random.Random, service: Json) -> Json:
     return service
 
 
+def states_first_time(old: Json, new: Json) -> bool:
+    """Returns whether services write down a lag or an interval that was assumed, which may pass at a cost."""
+    return any(key in new[name] and key not in old[name] for name in old for key in ("lag", "every"))
+
+
 def random_edit(rng: random.Random, number: int) -> tuple[Json, Json]:
     """Returns the services before and after an edit of one of them."""
     name = f"db{number}"
@@ -165,7 +170,7 @@ def is_in_doubt(program: Program, service: str, level: str) -> bool:
                for doubt in ask(program, "whatif", "new.yaml", "kill", place).get("doubts", []))
 
 
-def check_diff(program: Program, expected: dict[tuple[str, str], tuple[Result, Result]]) -> None:
+def check_diff(program: Program, expected: dict[tuple[str, str], tuple[Result, Result]], is_fact: bool) -> None:
     answer = ask(program, "diff", "old.yaml", "new.yaml")
     found = {(one["service"], one["level"]): (result_of(**one["old"]), result_of(**one["new"]))
              for one in answer["worst_results"]}
@@ -174,7 +179,7 @@ def check_diff(program: Program, expected: dict[tuple[str, str], tuple[Result, R
                 if key in found or is_worse(now, before) or not is_in_doubt(program, *key)}
     advice.require(found == expected, "whatif has other changes", list(expected.items()))
     if any(is_worse(now, before) for before, now in expected.values()):
-        advice.require(answer["worse"], "a worse result passes", list(expected))
+        advice.require(answer["worse"] or (is_fact and "setbacks" in answer), "a worse result passes", list(expected))
     elif expected:
         advice.require(answer["better"], "an improvement isn't better", list(expected))
         advice.require(not answer["worse"] or has_other_reason(answer), "an improvement is refused", list(expected))
@@ -196,7 +201,8 @@ class Edits:
             program.write("old.yaml", text_of(old))
             program.write("new.yaml", text_of(new))
             program.transcript = f"{text_of(old)}\n{text_of(new)}\n"
-            check_diff(program, {key: (before[key], now[key]) for key in now if key[0] in old and before[key] != now[key]})
+            check_diff(program, {key: (before[key], now[key]) for key in now if key[0] in old and before[key] != now[key]},
+                       states_first_time(old, new))
 
 
 def announces_refusal(piece: advice.Json) -> bool:
