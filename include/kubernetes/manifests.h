@@ -112,15 +112,24 @@ struct placed_workload {
 	bool is_critical;        /* it isn't stateless, or has `survive` */
 };
 
-/* In the order of the services. */
+/* The copies of a Strimzi topic, or those that a cluster gives topics of some kind. */
+struct placed_topic {
+	const char *name;         /* "topic orders", "new topics in events" */
+	const char *key;          /* the same in each version; it has the namespace and the cluster */
+	uint32_t copies, in_sync; /* 0: it is left to a cluster that isn't in the file */
+};
+typedef VEC(struct placed_topic) placed_topics;
+
 struct placed_workloads {
-	VEC(struct placed_workload) all;
+	VEC(struct placed_workload) all; /* in the order of the services */
+	placed_topics topics;
 	struct arena arena;
 };
 
 static inline void placed_workloads_release(struct placed_workloads *w)
 {
 	vec_free(&w->all);
+	vec_free(&w->topics);
 	arena_release(&w->arena);
 }
 

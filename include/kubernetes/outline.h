@@ -12,7 +12,7 @@
 
 /* Both lists are empty for a file with errors. */
 struct manifest_outline {
-	word_list workloads; /* their names */
+	word_list workloads; /* their names, and the keys of Kafka topics */
 	word_list keywords;  /* of a companion: a file that it applies to has one of them */
 };
 

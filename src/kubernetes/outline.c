@@ -38,10 +38,15 @@ static void add_keywords(const struct manifests *m, word_list *ret)
 
 static void fill_outline(struct manifests *m, struct arena *a, struct manifest_outline *ret)
 {
+	CLEANUP(vec_release) placed_topics topics = {0};
+
 	VEC_EACH(r, &m->operated)
 		read_operator_resource(r);
 	VEC_EACH(w, &m->workloads)
 		vec_push(&ret->workloads, arena_strdup(a, w->result.name));
+	list_topics(m, a, &topics);
+	VEC_EACH(topic, &topics)
+		vec_push(&ret->workloads, topic->key);
 	if (m->workloads.len || m->operated.len)
 		return;
 	add_keywords(m, &ret->keywords);

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "kubernetes/manifests_p.h"
+#include "kubernetes/operators/operators_p.h"
 #include "kubernetes/workloads_p.h"
 #include "yaml/quoting.h"
 
@@ -174,7 +175,9 @@ bool manifests_placement(const struct manifests *m, const char *command, FILE *o
 			add_placed_workload(&m->workloads.at[i], m->set.ret_placed);
 		any = true;
 	}
-	if (!any && m->set.may_be_empty) {
+	if (m->set.ret_placed)
+		list_topics(m, &m->set.ret_placed->arena, &m->set.ret_placed->topics);
+	if (!any && (m->set.may_be_empty || (m->set.ret_placed && m->set.ret_placed->topics.len))) {
 		sb_add(&t.sb, "  {}\n");
 		any = true;
 	}

@@ -1,4 +1,6 @@
 /* diff_estate - compares a placement with all that it was before, and prints each change once */
+#include <string.h>
+
 #include "analysis/diff/diff_result.h"
 #include "check/diff/diff_run_p.h"
 #include "input/command_input.h"
@@ -13,6 +15,7 @@ struct compared_estate {
 	bool has_neighbors;   /* services can come from other files, or go there */
 	bool has_other_manifests; /* the same for workloads */
 	const char **origins; /* [service] the other file that had it, or NULL */
+	word_list topic_origins; /* the other files that had any of its Kafka topics */
 };
 
 static const char *path_of_version(const struct file_version *v)
@@ -133,7 +136,7 @@ static void leave_out_workloads(struct compared_estate *e, struct reported_diff 
 		print_note("%s: a stateless workload that only gains pods is never worse", path);
 	leave_out_omitted(r, r->is_of_moved);
 	c->has_assumed_nodes |= assumes_nodes && !c->is_newly_excluded &&
-	                        diff_senses(r->d) & DIFF_WORSE;
+	                        e->new->model->nservices &&diff_senses(r->d) & DIFF_WORSE;
 }
 
 struct diff_notes diff_notes_of(const struct diff_run *c)
@@ -177,6 +180,8 @@ static int report_diff(struct compared_estate *e, struct reported_diff *r)
 		leave_out_our_changes(c, r);
 	if (e->has_neighbors)
 		leave_out_repeats(c, r);
+	if (r->is_of_moved) /* after all else that is about no service was left out */
+		diff_add_topic_changes(r->d, r->versions[DIFF_OLD], e->new);
 	const unsigned senses = diff_senses(r->d);
 
 	if (c->is_quiet_hook && !(senses & (DIFF_WORSE | fails[c->set->fail_on]))) {
@@ -229,6 +234,20 @@ static void find_origins(struct compared_estate *e, const struct diff *d)
 			e->origins[i] = find_origin(e, i);
 }
 
+/* Sets `topic_origins`. `old` can be NULL. */
+static void find_origins_of_topics(struct compared_estate *e, const struct file_version *old)
+{
+	VEC_EACH(topic, &e->new->workloads.topics) {
+		const char *origin = old && diff_find_topic(old, topic->key) ?
+		                         NULL :
+		                         diff_find_workload_elsewhere(e->c, DIFF_OLD,
+		                                                      path_of_version(e->new), topic->key);
+
+		if (origin)
+			word_list_add_once(&e->topic_origins, origin);
+	}
+}
+
 /* Names the services that went to other estates, and omits those, and the ones that came. */
 static void set_aside_moved_services(struct compared_estate *e, struct reported_diff *r)
 {
@@ -279,12 +298,13 @@ static int compare_with_old_version(struct compared_estate *e, struct file_versi
 	CLEANUP(release_reported_diff)
 	struct reported_diff r = begin_reported_diff(diff_new(files), old, e->new);
 
+	diff_add_topic_changes(r.d, old, e->new);
 	if (e->has_neighbors || e->has_other_manifests)
 		set_aside_moved_services(e, &r);
 	return report_diff(e, &r);
 }
 
-/* Compares the services that come from one other file, and clears their `origins`. */
+/* Compares the services and topics that come from one other file, and forgets that origin. */
 static int compare_moved_services(struct compared_estate *e, const char *origin)
 {
 	const uint32_t n = e->new->model->nservices;
@@ -297,6 +317,7 @@ static int compare_moved_services(struct compared_estate *e, const char *origin)
 		if (is_moved[i])
 			e->origins[i] = NULL;
 	}
+	VEC_KEEP(other, &e->topic_origins, strcmp(*other, origin) != 0);
 	if (file_version_read(&old, e->c->range.base, origin, &e->c->arena, &why) != GIT_FOUND)
 		return report_read_error(old.name, sb_text(&why));
 	if (!diff_load_last_valid(e->c, &old))
@@ -354,9 +375,13 @@ int diff_estate(struct diff_run *c, struct file_version *old, struct file_versio
 	if (!old && e.has_neighbors && c->is_quiet_hook && !diff_is_of_other_parent(c) &&
 	    diff_lists_removals(c))
 		print_new_services(&e);
+	if (e.has_other_manifests)
+		find_origins_of_topics(&e, old);
 	ARRAY_EACH(origin, e.origins, new->model->nservices)
 		if (*origin)
 			status = worse_status(status, compare_moved_services(&e, *origin));
-	free(e.origins);
+	while (e.topic_origins.len)
+		status = worse_status(status, compare_moved_services(&e, *e.topic_origins.at));
+	free_all(e.origins, e.topic_origins.at);
 	return status;
 }

@@ -101,6 +101,14 @@ bool diff_omit_uncritical_workloads(const struct compared_workloads *w);
 /* Omits stateless workloads that only seem worse with more pods. Returns whether it did. */
 bool diff_omit_grown_workloads(struct diff_run *c, const struct compared_workloads *w);
 
+/* ---- topic_changes.c ---- */
+
+/* Returns NULL if a version has no such topic. */
+const struct placed_topic *diff_find_topic(const struct file_version *v, const char *key);
+/* Adds what differs in the Kafka topics of both versions, as changes that are about no service. */
+void diff_add_topic_changes(struct diff *d, const struct file_version *old,
+                            const struct file_version *new);
+
 /* ---- manifest_changes.c ---- */
 
 /* Reads both versions of many files at once, which saves time later. */

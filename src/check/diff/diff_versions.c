@@ -164,7 +164,8 @@ static const char *explain_skipping(struct diff_run *c, const struct file_versio
                                     const struct file_version *new, const char *path)
 {
 	const struct imported *was = &old->imported, *is = &new->imported;
-	const bool has_pods = was->nservices || was->diags.errors || is->nservices || is->diags.errors;
+	const bool has_pods = was->nservices || was->diags.errors || is->nservices ||
+	                      is->diags.errors || new->workloads.topics.len;
 	const bool has_findings = was->findings.all.len || is->findings.all.len;
 	const char *skipped = NULL;
 

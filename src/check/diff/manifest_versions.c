@@ -86,5 +86,5 @@ bool diff_has_critical_workload(const struct file_version *v)
 	DIAG_EACH(d, &v->imported.findings) /* about a topic, or pods that no node accepts */
 		if (d->severity > SEVERITY_NOTE && text_is_any_of(d->code, "FL601", "FL602", "FL603"))
 			return true;
-	return false;
+	return v->workloads.topics.len > 0;
 }

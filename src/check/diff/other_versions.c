@@ -92,6 +92,7 @@ static bool find_change_since(struct diff_run *c, const char *revision, struct f
 	const struct diff_file before = diff_check_version(c, &ret->old, NULL);
 
 	ret->d = diff_of_services((struct diff_file[]){before, diff_check_version(c, now, NULL)}, NULL);
+	diff_add_topic_changes(ret->d, &ret->old, now);
 	return true;
 }
 

@@ -227,3 +227,50 @@ void report_topics(struct manifests *m)
 		if (is_kind(r, "KafkaTopic") && !work_spend(m->set.work_limit, 1 + m->operated.len / 16))
 			report_topic(m, r);
 }
+
+/* ---- what `diff` compares ---- */
+
+static void add_placed_topic(const struct resource *r, const char *name, struct topic_limits t,
+                             struct arena *a, placed_topics *ret)
+{
+	const char *cluster = label_value(r->labels, "strimzi.io/cluster");
+	const char *key = arena_printf(a, "%s/%s/%s", r->namespace, cluster ? cluster : "", name);
+
+	vec_push(ret, (struct placed_topic){name, key, t.replicas, t.in_sync});
+}
+
+/* Kafka's own defaults apply where a cluster sets none. */
+static void add_defaults_of_cluster(const struct resource *kafka, struct arena *a,
+                                    placed_topics *ret)
+{
+	static const struct {
+		const char *topics, *factor, *in_sync;
+		struct topic_limits usual;
+	} all[] = {
+		{"new topics", DEFAULT_FACTOR, MIN_IN_SYNC, {1, 1}},
+		{"__consumer_offsets", "offsets.topic.replication.factor", MIN_IN_SYNC, {3, 1}},
+		{"__transaction_state",
+	     "transaction.state.log.replication.factor",
+	     "transaction.state.log.min.isr",
+	     {3, 2}},
+	};
+
+	ARRAY_EACH(s, all, COUNT_OF(all))
+		add_placed_topic(kafka, arena_printf(a, "%s in %s", s->topics, kafka->name),
+		                 (struct topic_limits){setting_of(kafka, s->factor, s->usual.replicas),
+		                                       setting_of(kafka, s->in_sync, s->usual.in_sync)},
+		                 a, ret);
+}
+
+void list_topics(const struct manifests *m, struct arena *a, placed_topics *ret)
+{
+	VEC_EACH(r, &m->operated) {
+		if (r->unknown_value)
+			continue;
+		if (is_kind(r, "Kafka"))
+			add_defaults_of_cluster(r, a, ret);
+		if (is_kind(r, "KafkaTopic"))
+			add_placed_topic(r, arena_printf(a, "topic %s", r->name),
+			                 limits_of_topic(r, find_kafka(r)), a, ret);
+	}
+}

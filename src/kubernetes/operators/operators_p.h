@@ -18,5 +18,7 @@ void read_operator_resource(const struct resource *r);
 
 /* Reports topics that can't lose a broker, once the brokers are checked. */
 void report_topics(struct manifests *m);
+/* Lists the topics, and the defaults of each cluster. The texts belong to the arena. */
+void list_topics(const struct manifests *m, struct arena *a, placed_topics *ret);
 
 #endif
