@@ -207,7 +207,7 @@
     merged="s/shared:.*/shared: {ups: {members: [n1, n2]}}/"
     added='s/shared: {/&ups: {members: [r1, r2]}, /'
     site "$feeds" ', survive: [rack]' >old.yaml
-    for edit in "$grown" "$grown; s/, f2: {members: .r2.}//" "$merged" "$added; s/\\[r2]/[r9]/"; do
+    for edit in "$grown" "$grown; s/, f2: {members: .r2.}//" "$merged" "${merged/n1, n2/r1, r2}" "$added; s/\\[r2]/[r9]/"; do
       edited 1 "$edit"
       says 'kv  *if one shared domain fails'
     done
@@ -225,6 +225,10 @@
     site "$feeds" '' >old.yaml
     edited 0 "$grown"
     edited 0 "$merged"
+    change old.yaml 's/etcd, replicas: .n1, n2, n3./single, replicas: [n1]/'
+    edited 0 "${merged/n1, n2/r1, r2}"
+    says 'a failure of ups would stop kv'
+    lacks Better
 
 - name: diff-is-only-better-if-nothing-got-worse
   why: Each edit passes, and comes with a plain gain for another service.

@@ -73,6 +73,7 @@ struct diff *diff_compare(const struct diff_file files[DIFF_SIDES], const bool *
 	diff_find_results(d);
 	diff_find_weak_spots(d);
 	diff_find_breakages(d);
+	diff_withdraw_gains_of_shared(d);
 	diff_find_data_results(d);
 	diff_find_partitions(d);
 

@@ -172,6 +172,8 @@ void diff_find_partitions(struct diff *d);
 
 /* Drops the rows that only come from listing, or no longer listing, a harmless shared domain. */
 void diff_drop_harmless_shared(struct diff *d);
+/* Withdraws the gains in single failures that only appear because of those dropped rows. */
+void diff_withdraw_gains_of_shared(struct diff *d);
 
 /* ---- arrivals.c and weak_spots.c ---- */
 

@@ -76,11 +76,13 @@ static bool takes_member_from(const struct diff *d, enum diff_side side, place_i
 	return false;
 }
 
-static bool is_rewired(const struct diff *d, enum diff_side side, place_id p)
+/* `reduced` are the other side's shared domains that this side lacks, or lacks members of. */
+static bool is_rewired(const struct diff *d, enum diff_side side, place_id p,
+                       const place_list *reduced)
 {
 	if (d->places[side][p] != NO_MATCH)
 		return true;
-	VEC_EACH(other, &d->own_shared[!side])
+	VEC_EACH(other, reduced)
 		if (takes_member_from(d, side, p, *other))
 			return true;
 	return false;
@@ -116,13 +118,19 @@ static const struct shared_yardstick *find_yardsticks(struct diff *d, enum diff_
 {
 	const struct model *m = diff_model(d, side);
 	struct shared_yardstick *ret = arena_alloc(&d->arena, (m->nshared + 1ul) * sizeof(*ret));
+	const struct model *other = diff_model(d, !side);
+	CLEANUP(vec_release) place_list reduced = {0};
 
+	vec_append_all(&reduced, &d->own_shared[!side]);
+	for (place_id p = other->ndomains; p < other->ndomains + other->nshared; p++)
+		if (d->places[!side][p] == NO_MATCH) /* it may count as renamed to a larger one */
+			vec_push(&reduced, p);
 	VEC_EACH(p, &d->own_shared[side]) {
 		const struct file_level around = {side, find_level_around(m, &m->shared[*p - m->ndomains])};
 
 		ret[*p - m->ndomains] = (struct shared_yardstick){
 			diff_level_in(d, !side, around) ? diff_level_in(d, DIFF_NEW, around) : LEVEL_SHARED,
-			is_rewired(d, side, *p)};
+			is_rewired(d, side, *p, &reduced)};
 	}
 	return ret;
 }
@@ -233,4 +241,28 @@ void diff_drop_harmless_shared(struct diff *d)
 		diff_find_worst_failures(d);
 	}
 	free_all(own.all.slots, own.harmful.slots);
+}
+
+void diff_withdraw_gains_of_shared(struct diff *d)
+{
+	const uint32_t n = diff_model(d, DIFF_NEW)->nservices;
+	CLEANUP(free_pointer) struct level_harm *excused = xcalloc(n + 1ul, sizeof(*excused));
+	CLEANUP(vec_release) aspects all = {0};
+
+	VEC_EACH(e, &d->excused_shared)
+		level_harm_merge(&excused[e->service], &e->at[DIFF_NEW]);
+	diff_list_aspects(d, &all);
+	VEC_EACH(a, &all) {
+		struct level_harm *now = &excused[a->service];
+
+		if (*a->sense != DIFF_BETTER || a->level != LEVEL_SHARED ||
+		    !(now->requests || now->missing.flags))
+			continue;
+		struct level_harm old = d->worst[DIFF_OLD][a->service].at[level_index(LEVEL_SHARED)];
+
+		diff_rank_pause(&old, diff_accepted_pause(d, a->service));
+		diff_rank_pause(now, diff_accepted_pause(d, a->service));
+		if (!result_exceeds(&old, now, a->costs_data ? RESULT_LOSS : RESULT_REQUESTS))
+			*a->sense = 0;
+	}
 }
