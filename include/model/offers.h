@@ -16,6 +16,7 @@ enum ailment {
 	AILMENT_LAG,     /* it accepts writes with too few replicas in sync */
 	AILMENT_OVERLAP, /* its quorums may not overlap */
 	AILMENT_RESTART, /* a leader that restarts quickly lacks writes, and the others follow it */
+	AILMENT_SPLIT,   /* a leader that is cut off keeps accepting writes beside its successor */
 	AILMENT_LAYOUT,  /* only other places or more replicas help */
 };
 typedef unsigned ailment_set; /* 1 << enum ailment */
@@ -158,6 +159,17 @@ static inline const struct offers *offers_of(const struct service *sv)
 	static const struct offers none;
 
 	return sv->offers ? sv->offers : &none;
+}
+
+/* Returns whether a service's product has a change against an ailment. */
+static inline bool service_has_offer_against(const struct service *sv, enum ailment ailment)
+{
+	const struct offers *offers = offers_of(sv);
+
+	ARRAY_EACH(change, offers->changes, offers->nchanges)
+		if (change->against & 1u << ailment)
+			return true;
+	return false;
 }
 
 /* Returns whether the loader has made up the shards of a service, so advice doesn't name them. */

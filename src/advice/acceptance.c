@@ -374,6 +374,8 @@ const struct trial *find_acceptance(struct adviser *adviser, const struct open_p
 		return NULL;
 	if (fault->limit)
 		return accept_limits(adviser, covered, problem);
+	if (fault->ailment == AILMENT_SPLIT)
+		return accept_any_loss(adviser, adviser->unchanged, problem);
 	if (fault->ailment != AILMENT_OUTAGE)
 		return NULL;
 	const struct trial *by_hand = accept_manual_recovery(adviser, problem);

@@ -30,7 +30,8 @@ struct fix_search {
 
 static bool can_places_help(const struct fix_search *s)
 {
-	ailment_set others = s->ailments & ~(1u << AILMENT_OVERLAP | 1u << AILMENT_RESTART);
+	ailment_set others = s->ailments &
+	                     ~(1u << AILMENT_OVERLAP | 1u << AILMENT_RESTART | 1u << AILMENT_SPLIT);
 
 	if (is_loss_by_lag(s->sv, s->q->problem->fault))
 		others &= ~(1u << AILMENT_LOSS);

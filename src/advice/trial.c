@@ -332,7 +332,8 @@ static bool breaks_requirement(const struct adviser *adviser, const struct trial
                                const bool *concerned)
 {
 	VEC_EACH(p, &t->problems) {
-		const bool is_doubt = !p->fault || p->fault->ailment == AILMENT_RESTART;
+		const bool is_doubt = !p->fault || p->fault->ailment == AILMENT_RESTART ||
+		                      p->fault->ailment == AILMENT_SPLIT;
 		const enum severity least = is_doubt ? SEVERITY_ERROR : SEVERITY_WARNING;
 
 		if (p->severity >= least && is_concerned(concerned, p) &&

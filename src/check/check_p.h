@@ -260,8 +260,10 @@ void set_result_of_limits(const struct check *c, const struct survive_requiremen
 void suspect_limit(const struct check *c, bool is_rpo, const char *reason);
 /* Marks `survive`, `rpo` and `rto` of the current service as uncertain where they are still met. */
 void suspect_survival(const struct check *c, const char *reason);
-/* Returns whether a failure in `survive` must lose no data, by its `may_lose` and `rpo`. */
-bool failure_must_keep_all(const struct check *c, const struct survive_requirement *failure);
+/* Returns whether the loss in a failure of `survive` has a limit, which can be 0. */
+bool failure_limits_loss(const struct service *sv, const struct survive_requirement *failure);
+/* Returns whether the file writes out that limit as 0, in `rpo` or `may_lose`. */
+bool failure_rules_out_loss(const struct service *sv, const struct survive_requirement *failure);
 /* Marks a failure in `survive` and the `rpo` as uncertain, because writes can be lost after all. */
 void suspect_data(const struct check *c, const struct survive_requirement *failure,
                   const char *reason);

@@ -128,12 +128,15 @@ void suspect_limit(const struct check *c, bool is_rpo, const char *reason)
 		set_result_of_limits(c, failure, REQUIREMENT_UNCERTAIN, reason);
 }
 
-bool failure_must_keep_all(const struct check *c, const struct survive_requirement *failure)
+bool failure_limits_loss(const struct service *sv, const struct survive_requirement *failure)
 {
-	const bool has_rpo = failure->rpo.set;
+	return (failure->targets[TARGET_DATA] || failure->rpo.set) && sv->may_lose != DURATION_NONE;
+}
 
-	return (failure->targets[TARGET_DATA] || has_rpo) && !c->sv->may_lose &&
-	       !(has_rpo && failure->rpo.limit);
+bool failure_rules_out_loss(const struct service *sv, const struct survive_requirement *failure)
+{
+	return failure_limits_loss(sv, failure) &&
+	       ((failure->rpo.set && !failure->rpo.limit) || (sv->may_lose_pos.line && !sv->may_lose));
 }
 
 void suspect_data(const struct check *c, const struct survive_requirement *failure,

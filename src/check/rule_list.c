@@ -227,9 +227,10 @@ const struct rule rules[] = {
      "With 'ack: insync', a write is stored on every in-sync replica. The data survives the "
      "failure while all replicas are in sync, but not when only the minimum number required for a "
      "write is in sync. The same goes for a primary that commits alone after a timeout. An "
-     "arbiter doesn't help, because it has no data. It is a warning if a setting removes the risk "
-     "while all requirements still hold, and the file says 'rpo: 0' or the vendor recommends that "
-     "setting. A 'may_lose' or 'rpo' above 0 keeps it a note.",
+     "arbiter doesn't help, because it has no data. With 'rpo: 0', it is a warning if the product "
+     "has a setting against it, even one that takes another replica. Otherwise, it is one if the "
+     "vendor recommends that setting and all requirements hold with it, unless the service has "
+     "'may_lose: all'.",
      "ack: insync\n"
      "write: 2   # of three: two failures are safe only while all three are in sync",
      "Require more in-sync replicas for writes, as with Kafka's 'min.insync.replicas: 2', or "
@@ -341,7 +342,7 @@ const struct rule rules[] = {
      "services:\n"
      "  db: {survive: [az], replicas: [b1, b2, b3]}",
      "Write their real location in 'topology', or import again with '--topology FILE'."},
-	{"FL423", SEVERITY_NOTE, "a setting that doesn't change results",
+	{"FL423", SEVERITY_NOTE, "a setting that isn't modeled",
      "The service's system has no such setting, or faultline doesn't model it and assumes its "
      "usual value. This is also reported for a delayed member without 'lag', and for 'rtt' on a "
      "shared domain, which has no round-trip time. See docs/reference/product-settings.md.",
@@ -486,8 +487,8 @@ const struct rule rules[] = {
 	{"FL449", SEVERITY_NOTE, "a setting that can lose acknowledged writes",
      "The setting does its harm in a partition, in a power loss of all members, or while replicas "
      "lag. 'survive' tries none of these. Unclean elections, an ignored split brain, automatic "
-     "failover without fencing and turning fsync off are warnings if the data has to survive, and "
-     "no 'may_lose' or 'rpo' allows a loss.",
+     "failover without fencing and turning fsync off are warnings if the data has to survive. "
+     "Nothing limits their loss, so only 'may_lose: all' accepts them, and a time doesn't.",
      "db: {system: galera, pc.ignore_sb: true, replicas: [n1, n2, n3]}",
      "Use the product's safe value. 'whatif' shows the harm, for example with 'isolate'."},
 	{"FL450", SEVERITY_NOTE, "a baseline entry that matches no finding",

@@ -113,6 +113,10 @@ offers:
       cure: recommended
       how: ceph osd pool set POOL min_size 2
       cost: I/O stops with a single copy
+    - set: {size: 3, min_size: 2}
+      against: [lag]
+      how: ceph osd pool set POOL size 3, wait until the pool is clean, and then ceph osd pool set POOL min_size 2
+      cost: disk space for three copies, and I/O stops with a single copy
     - set: {size: 4}
       against: [outage, loss]
       how: ceph osd pool set POOL size 4

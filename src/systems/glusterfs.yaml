@@ -66,6 +66,6 @@ offers:
       how: gluster volume add-brick VOLUME replica 3 BRICKS
       cost: disk space for three copies
     - set: {cluster.quorum-type: auto}
-      against: [loss, lag]
+      against: [loss, lag, split]
       how: gluster volume set VOLUME cluster.quorum-type auto
       cost: I/O stops without a quorum

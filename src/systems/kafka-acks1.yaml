@@ -72,7 +72,7 @@ offers:
   replace: run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   changes:
     - set: {acks: all, min.insync.replicas: 2}
-      against: [loss, lag]
+      against: [loss, lag, split]
       how: set acks=all in the producers; reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
       cost: writes wait for the followers, and stop without one
     - set: {acks: all}

@@ -26,7 +26,7 @@ static uint32_t read_settings(struct product_reader *r, const struct yaml_node *
 static ailment_set read_ailments(struct product_reader *r, const struct yaml_node *node)
 {
 	static const char *const names[] = {"loss",    "outage",  "pause", "lag",
-	                                    "overlap", "restart", NULL};
+	                                    "overlap", "restart", "split", NULL};
 	ailment_set all = 0;
 
 	if (is_of_kind(r, node, YAML_LIST, "a list, such as [loss, outage]"))

@@ -10,11 +10,20 @@
             nat      no 'survive'  down if one AZ fails
             uploads  no 'survive'  no outage or loss if one AZ fails
 
-          met:          2 services; the longest pause is 2 min
-          other risks:  cache can have a split brain if one AZ is cut off
-          risk:         db can lose writes in a failure while replicas lag
-          assumes:      for db, clients reconnect after a failover
-                        for events, producers wait for all in-sync replicas, with acks=all
+          met:      2 services; the longest pause is 2 min
+          risk:     db can lose writes in a failure while replicas lag
+          assumes:  for db, clients reconnect after a failover
+                    for events, producers wait for all in-sync replicas, with acks=all
+
+        aws-startup.yaml:25:3: warning[FL449] 'cache' fails over without fencing, and can lose writes
+           = why: if one AZ is cut off, both sides accept writes, and one side's are lost
+                  nothing limits that loss, and the data of cache has to survive
+           = fix: add a replica of cache in us-east-1c
+           = and: set 'min-replicas-to-write: 1' for cache
+           = cost: writes stop without a replica; replication stays asynchronous
+           = after this fix: 'cache' loses up to 1 s of writes if us-east-1a fails
+           = or: to accept the risk, set 'may_lose: all' for cache
+           = if: the data of cache doesn't matter
 
         aws-startup.yaml:10:15: warning[FL430] can't tell whether 'alb' survives 'az'
            = why: cache needs a majority of sentinels, which the file lacks
@@ -34,7 +43,7 @@
 
           more:  for the steps, in a safe order: faultline suggest aws-startup.yaml
 
-        failed: 2 of 6 requirements are missed (worker and cache); 2 are in doubt, 1 warning
+        failed: 2 of 6 requirements are missed (worker and cache); 2 are in doubt, 2 warnings
     - run: can aws-startup.yaml drain us-east-1a
       exit: 1
       stdout: |
@@ -143,21 +152,26 @@
     - run: suggest aws-startup.yaml
       exit: 0
       stdout: |
-        partly fixable: 1 edit fixes nat; cache needs your decision.
+        partly fixable: 3 edits help, but cache needs your decision.
 
-          1  nat  add an instance of nat in us-east-1c
-                  why: 'worker' stops if us-east-1a fails
+          1  nat    add an instance of nat in us-east-1c
+                    why: 'worker' stops if us-east-1a fails
+          2  cache  add a replica of cache in us-east-1c
+                    how: start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
+                    see: the Redis documentation, "High availability with Redis Sentinel"
+          3  cache  set 'min-replicas-to-write: 1' for cache
+                    how: on each server: CONFIG SET min-replicas-to-write 1; CONFIG REWRITE
+                    why: 'cache' fails over without fencing, and can lose writes
+                    cost: writes stop without a replica; replication stays asynchronous
 
         Left to do:
 
-          2  cache  to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
+          4  cache  to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
                     how: on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE
                     see: the Redis documentation, "High availability with Redis Sentinel"
                     why: 'cache' loses up to 1 s of writes if us-east-1a fails
                     cost: more disk writes
                     cost: the hook faultline-no-worse refuses a lower requirement
-          3  alb    unknown: cache needs a majority of sentinels, which the file lacks
-                    fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
 
           more:  --write saves the plan in your file, without what is left to do
 
@@ -291,6 +305,10 @@
           met:   1 service; the longest pause is 45 s
           risk:  san can lose writes in a failure while replicas lag
 
+        bank.yaml:17:15: warning[FL408] 'core-db' can lose writes if fra fails while replicas lag
+           = why: it keeps accepting writes when too few replicas are in sync
+           = fix: add replicas of core-db, and require more of them in sync with 'required_synchronized_secondaries_to_commit'
+
         bank.yaml:26:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
            = why: the replica there can acknowledge a write before the others have it
            = fix: to accept the risk, set 'may_lose: 1s' for active-directory
@@ -315,7 +333,7 @@
 
           more:  for the steps, in a safe order: faultline suggest bank.yaml
 
-        failed: 5 of 7 requirements are missed (core-db, active-directory, payments-queue and online-banking)
+        failed: 5 of 7 requirements are missed (core-db, active-directory, payments-queue and online-banking); 1 is in doubt, 1 warning
     - run: can bank.yaml drain muc
       exit: 1
       stdout: |
@@ -426,13 +444,16 @@
           1  core-db           add a replica of core-db on a new machine in rack muc-r2
                                see: the SQL Server documentation
                                why: 'core-db' stops if fra fails
+                               after this fix: 'core-db' can lose writes if fra fails while replicas lag
           2  payments-queue    get one more datacenter for payments-queue, to move 1 replica
                                why: 'payments-queue' stops if fra fails
                                why: 'payments-queue' may lose writes if fra fails
                                or: to accept the risk, set 'survive: [rack]' for payments-queue
                                even then: 'online-banking' stops if fra fails
                                even then: 'online-banking' stays down if fra fails
-          3  active-directory  to accept the risk, set 'may_lose: 1s' for active-directory
+          3  core-db           add replicas of core-db, and require more of them in sync with 'required_synchronized_secondaries_to_commit'
+                               why: 'core-db' can lose writes if fra fails while replicas lag
+          4  active-directory  to accept the risk, set 'may_lose: 1s' for active-directory
                                why: 'active-directory' may lose up to 1 s of writes if fra fails
                                cost: the hook faultline-no-worse refuses a lower requirement
 
@@ -1081,9 +1102,13 @@
 
         university.yaml:22:3: warning[FL449] 'home' fails over without fencing, and can lose writes
            = why: if one node is cut off, both sides accept writes, and one side's are lost
-                  the data of home has to survive, with no loss allowed
-           = fix: fence the old primary before each failover, and write 'fencing: quorum'
-           = or: to accept the risk, allow a loss, as with 'may_lose: 1m'
+                  nothing limits that loss, and the data of home has to survive
+           = fix: add a replica of home on a new machine in rack3
+           = note: by their names, the hosts there have other jobs; to use one, list it in 'may_use'
+           = and: set 'quorum: majority' for home
+           = cost: I/O stops without a majority
+           = or: to accept the risk, set 'may_lose: all' for home
+           = if: the data of home doesn't matter
 
         university.yaml:21:15: error[FL202] 'ldap' may lose up to 1 s of writes if basement fails
            = why: the replica there can acknowledge a write before the others have it

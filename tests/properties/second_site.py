@@ -119,7 +119,7 @@ class NamesDefaults:
             if result[0]:
                 advice.require("error[FL" in result.out, "check fails without a finding", [service, result.out])
                 continue
-            if "[FL430]" in result.out:  # no pass rests on the default yet
+            if "[FL430]" in result.out or "warning[FL449]" in result.out:  # no pass rests on the default yet
                 continue
             write(program, {"s": service | {key: "100h"}})
             decides = any(found["code"] == "FL301" for found in answer(program, "check")["files"][0]["diagnostics"])

@@ -26,6 +26,7 @@ services:
     replicas: [v2, p2]          # and this list; the first replica leads
     survive: {writes: [region]}
     rpo: 5s
+    may_lose: all               # in a network split, which exercise 4 is about
     rto: 2m
 
 exercise:

@@ -1,23 +1,21 @@
 /* harmful_settings - reports settings that lose writes in events outside `survive`, FL449 */
 #include "analysis/survive/split_brains.h"
 #include "base/messages.h"
-#include "base/table.h"
-#include "base/text.h"
 #include "check/check_p.h"
 #include "model/assumed_setting.h"
 #include "model/unknowns.h"
 #include "output/words/phrases.h"
 
-#define MUST_KEEP_ALL "the data of {name %u} has to survive, with no loss allowed"
-#define ACCEPT_A_LOSS "to accept the risk, allow a loss, as with 'may_lose: 1m'"
+#define HAS_NO_LIMIT "nothing limits that loss, and the data of {name %u} has to survive"
+#define ACCEPT_ANY_LOSS "to accept a loss of any size, set 'may_lose: all'"
 
-/* Doubts each failure in which the service must keep all data. Returns whether it has one. */
+/* Doubts each failure that limits the loss of the service. Returns whether it has one. */
 static bool doubt_data_of_service(const struct check *c, const char *reason)
 {
 	bool has_any = false;
 
 	ARRAY_EACH(failure, c->sv->survive, c->sv->nsurvive) {
-		if (!failure_must_keep_all(c, failure))
+		if (!failure_limits_loss(c->sv, failure))
 			continue;
 		suspect_data(c, failure, reason);
 		has_any = true;
@@ -56,10 +54,10 @@ static void report_harmful_setting(const struct check *c, const struct harmful_s
 
 	sb_addf(&w.message, "with '%s: %s', %s", setting->key, setting->value, setting->harm);
 	if (w.is_doubt) {
-		sb_add_phrase(&w.why, c->m, MUST_KEEP_ALL, c->sv->name);
+		sb_add_phrase(&w.why, c->m, HAS_NO_LIMIT, c->sv->name);
 		sb_add_phrase(&w.hint, c->m, "set '{text %s}: %s'", setting->key,
 		              setting_value_fits("true", setting->value, NULL) ? "false" : "on");
-		sb_add(&w.alternative, ACCEPT_A_LOSS);
+		sb_add(&w.alternative, ACCEPT_ANY_LOSS);
 	} else {
 		sb_add(&w.hint, "use the product's default, unless you accept that");
 	}
@@ -89,17 +87,13 @@ static void hint_fencing(const struct check *c, struct strbuf *hint)
 		              v->setting->names[0], v->setting->other);
 		return;
 	}
+	if (!c->sv->sem.has_leader) {
+		sb_add(hint, "let only a majority accept writes, and write 'fencing: quorum'");
+		return;
+	}
 	sb_add(hint, "fence the old primary before each failover, and write 'fencing: quorum'");
 	if (!can_spare_one && semantics_have_manager(&c->sv->sem))
 		sb_add(hint, "; list the witness that decides as '{at: DOMAIN, role: witness}'");
-}
-
-/* Lists the services with an error about their data, by the hash of their names. */
-static void list_losing_services(const struct check *c, struct table *ret)
-{
-	DIAG_EACH(d, c->diags)
-		if (text_is_any_of(d->code, "FL202", "FL301"))
-			table_find_or_add(ret, hash_text(0, d->service), 0);
 }
 
 /* Like level_of_split_brain(). Once that search has given up, any automatic failover counts. */
@@ -115,29 +109,33 @@ static uint8_t level_that_splits(const struct check *c, struct split_search *spl
 	return fails_over && c->sv->sem.min_fragments ? model_lowest_level(c->m) : 0;
 }
 
-/* Where no requirement rules out a loss, the line `other risks` has the split brain. */
+/* Where no requirement limits the loss, the line `other risks` has the split brain. */
 static void report_unfenced_failover(const struct check *c, struct split_search *splits)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.is_doubt = true};
 	const struct semantics *sem = &c->sv->sem;
 
-	if (sem->fencing != FENCING_NONE || !sem->has_leader || has_dangerous_setting(c->sv))
+	if (sem->fencing != FENCING_NONE || has_dangerous_setting(c->sv))
 		return;
 	const uint8_t level = level_that_splits(c, splits);
 
 	if (!level || !doubt_data(c, "a split brain can lose writes"))
 		return;
-	sb_add_phrase(&w.message, c->m, "'{name %u}' fails over without fencing, and can lose writes",
+	sb_add_phrase(&w.message, c->m,
+	              sem->has_leader ? "'{name %u}' fails over without fencing, and can lose writes" :
+	                                "'{name %u}' runs without a quorum, and can lose writes",
 	              c->sv->name);
 	sb_add_phrase(&w.why, c->m,
 	              "if one {kind %u} is cut off, both sides accept writes, and one side's are lost",
 	              level);
-	sb_add_phrase(&w.further_why, c->m, MUST_KEEP_ALL, c->sv->name);
+	sb_add_phrase(&w.further_why, c->m, HAS_NO_LIMIT, c->sv->name);
 	ARRAY_EACH(failure, c->sv->survive, c->sv->nsurvive)
-		if (!w.requirement && failure_must_keep_all(c, failure))
+		if (!w.requirement && failure_limits_loss(c->sv, failure))
 			w.requirement = failure->text;
 	hint_fencing(c, &w.hint);
-	sb_add(&w.alternative, ACCEPT_A_LOSS);
+	sb_add(&w.alternative, ACCEPT_ANY_LOSS);
+	if (service_has_offer_against(c->sv, AILMENT_SPLIT))
+		set_fault(c, &w, AILMENT_SPLIT, NULL);
 	identify(c, &w, ID_UNFENCED_FAILOVER, c->sv->name);
 	report_text(c, "FL449", c->sv->pos, NULL, &w);
 }
@@ -145,10 +143,8 @@ static void report_unfenced_failover(const struct check *c, struct split_search 
 void evaluate_harmful_settings(const struct check *c)
 {
 	CLEANUP(split_search_release) struct split_search splits = {.a = c->a};
-	CLEANUP(table_release) struct table losing = {0};
 	struct check of = *c;
 
-	list_losing_services(c, &losing);
 	for (uint32_t v = 0; v < model_count_own_services(c->m); v++) {
 		const struct service *sv = &c->m->services[v];
 
@@ -157,7 +153,6 @@ void evaluate_harmful_settings(const struct check *c)
 		select_service(&of, v);
 		ARRAY_EACH(setting, sv->harmful_settings, sv->nharmful_settings)
 			report_harmful_setting(&of, setting);
-		if (table_first(&losing, hash_text(0, str_text(c->m->strings, sv->name))) == TABLE_END)
-			report_unfenced_failover(&of, &splits);
+		report_unfenced_failover(&of, &splits);
 	}
 }

@@ -29,14 +29,30 @@ static bool calls_for(const struct check *c, const struct lag_risk *risk,
                       const struct offered_change *change)
 {
 	const struct survive_requirement *failure = failure_of_risk(c, risk);
-	struct check of = *c;
+	const struct service *sv = &c->m->services[risk->service];
 
-	select_service(&of, risk->service);
 	if (risk->cure || !change->then || !(change->against & 1u << AILMENT_LAG) ||
-	    !failure_must_keep_all(&of, failure))
+	    !failure_limits_loss(sv, failure))
 		return false;
 	return change->cure == CURE_RECOMMENDED ||
-	       (change->cure == CURE_OPTIONAL && (failure->rpo.set || of.sv->may_lose_pos.line));
+	       (change->cure == CURE_OPTIONAL && failure_rules_out_loss(sv, failure));
+}
+
+/* Returns the product's setting against lag, unless the service has all of them already. */
+static const struct offered_change *find_unused_cure(const struct service *sv)
+{
+	ARRAY_EACH(change, offers_of(sv)->changes, offers_of(sv)->nchanges)
+		if (change->against & 1u << AILMENT_LAG && change->cure != CURE_PARTIAL &&
+		    (change->nsettings || change->then))
+			return change;
+	return NULL;
+}
+
+/* Returns whether a risk is a warning even if its cure takes more than a setting. */
+static bool is_ruled_out(const struct check *c, const struct lag_risk *risk)
+{
+	return failure_rules_out_loss(&c->m->services[risk->service], failure_of_risk(c, risk)) &&
+	       find_unused_cure(&c->m->services[risk->source]);
 }
 
 /* ---- one trial ---- */
@@ -204,6 +220,19 @@ static void try_changes_at(struct cure_search *s, uint32_t index)
 
 /* ---- warnings ---- */
 
+/* Names the setting that only works with more replicas than the service has. */
+static void add_untried_cure(struct strbuf *sb, const struct model *m, const struct lag_risk *risk)
+{
+	const struct offered_change *change = find_unused_cure(&m->services[risk->source]);
+
+	sb_add_phrase(sb, m, "add replicas of {service %u}, and require more of them in sync",
+	              risk->source);
+	if (change->nsettings == 1)
+		sb_add_phrase(
+			sb, m, " with '{text %s}'",
+			change->settings->replaces ? change->settings->replaces : change->settings->key);
+}
+
 /* Adds "set 'min_size: 2' for rbd". A shared page has no settings. */
 static void add_cure(struct strbuf *sb, const struct model *m, const struct lag_risk *risk)
 {
@@ -217,7 +246,8 @@ static void add_cure(struct strbuf *sb, const struct model *m, const struct lag_
 
 static void warn_of_risk(const struct check *c, const struct lag_risk *risk)
 {
-	const char *hint = TEXT(&c->diags->arena, add_cure, c->m, risk);
+	const char *hint = risk->cure ? TEXT(&c->diags->arena, add_cure, c->m, risk) :
+	                                TEXT(&c->diags->arena, add_untried_cure, c->m, risk);
 	struct check of = *c;
 
 	select_service(&of, risk->service);
@@ -243,7 +273,7 @@ void evaluate_lag_cures(const struct check *c)
 	for (uint32_t index = 0; index < most; index++)
 		try_changes_at(&s, index);
 	VEC_EACH(risk, c->lag_risks)
-		if (risk->cure)
+		if (risk->cure || is_ruled_out(c, risk))
 			warn_of_risk(c, risk);
 	if (s.has_stated)
 		variant_results_release(&s.stated);

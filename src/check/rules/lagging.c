@@ -138,17 +138,6 @@ static bool loses_data_with_lag(const struct check *c, uint32_t shard)
 	return !survival_with_lag(c, shard)->holds[TARGET_DATA];
 }
 
-/* If no setting prevents the loss, or only the provider has one, it is how the system works. */
-static bool has_setting_against_lag(const struct service *sv)
-{
-	const struct offers *offers = offers_of(sv);
-
-	ARRAY_EACH(change, offers->changes, offers->nchanges)
-		if (change->against & 1u << AILMENT_LAG)
-			return true;
-	return false;
-}
-
 /* Data that is lost even with all replicas in sync is reported as FL202. */
 static bool is_safe_only_in_sync(const struct check *c, uint32_t class)
 {
@@ -178,8 +167,8 @@ static void describe_lag(const struct check *c, uint32_t shard, struct finding_t
 		              shard);
 	sb_add(&ret->why, "it keeps accepting writes when too few replicas are in sync");
 	sb_add(&ret->assumption, "can lose writes in a failure while replicas lag");
-	/* advice would be tried with a copy on each machine */
-	if (has_setting_against_lag(c->sv) && !has_fewer_usual_copies(c->m, c->service))
+	/* without a setting, it is how the system works. Advice would have a copy on each machine */
+	if (service_has_offer_against(c->sv, AILMENT_LAG) && !has_fewer_usual_copies(c->m, c->service))
 		set_fault(c, ret, AILMENT_LAG, requirement);
 	share_note(ret, ret->rounds.len);
 	identify(c, ret, ID_SAFE_ONLY_IN_SYNC, shard, requirement->text);
@@ -244,12 +233,16 @@ static bool keeps_data(struct analysis *a, uint32_t service,
 	return true;
 }
 
-/* Returns whether a service has the failure in its own `survive`, and so its own finding. */
-static bool states_failure(const struct service *sv, const struct survive_requirement *requirement)
+/* Returns whether the storage has the failure in its own `survive`, and is as strict about it. */
+static bool storage_is_as_strict(const struct check *c,
+                                 const struct survive_requirement *requirement, uint32_t storage)
 {
+	const struct service *sv = &c->stated->services[storage];
+
 	ARRAY_EACH(own, sv->survive, sv->nsurvive)
 		if (own->targets[TARGET_DATA] && !strcmp(own->text, requirement->text))
-			return true;
+			return failure_limits_loss(sv, own) >= failure_limits_loss(c->sv, requirement) &&
+			       failure_rules_out_loss(sv, own) >= failure_rules_out_loss(c->sv, requirement);
 	return false;
 }
 
@@ -260,7 +253,7 @@ static void evaluate_lag_of_storage(const struct check *c,
 	const size_t first = c->diags->all.len;
 
 	if (!semantics_drop_lagging(&c->m->services[storage].sem) ||
-	    states_failure(&c->stated->services[storage], requirement) ||
+	    storage_is_as_strict(c, requirement, storage) ||
 	    keeps_data(lagging_analysis(c), storage, requirement) ||
 	    !keeps_data(c->a, storage, requirement))
 		return;

@@ -3,7 +3,7 @@
 - name: default-copies-are-a-doubt
   why: A topic or a stream has one copy unless somebody asks for more, whatever min.insync.replicas is.
   shell: |
-    for system in 'kafka, min.insync.replicas: 2' 'kafka-acks1, may_lose: 1m' redpanda nats-jetstream; do
+    for system in 'kafka, min.insync.replicas: 2' 'kafka-acks1, may_lose: all' redpanda nats-jetstream; do
       design "log: {system: $system, replicas: [a1, b1, c1], survive: [az]}" >p.yaml
       run 1 check p.yaml
       says 'warning.FL430'
@@ -100,7 +100,9 @@
       says 'warning.FL449'
       safe=$(sed -n "s/.*= fix: set '\(.*\)'/\1/p" "$out")
       with 1 "$setting" ', survive: {writes: [az]}, rpo: 0'
-      for allowed in '' ', survive: {writes: [az]}' ', survive: [az], may_lose: 1m' ', survive: [az], rpo: 1m'; do
+      with 1 "$setting" ', survive: [az], may_lose: 1m'
+      with 1 "$setting" ', survive: [az], rpo: 1m'
+      for allowed in '' ', survive: {writes: [az]}' ', survive: [az], may_lose: all'; do
         with 0 "$setting" "$allowed"
         says 'note.FL449'
       done
@@ -147,8 +149,42 @@
     in_sync 's: {system: rds-multi-az, replicas: [a, b], survive: [az], rpo: 0}' # it has none
     in_sync 's: {system: galera, replicas: [a1, b1, {at: c1, role: arbiter}], survive: [az], rpo: 0}'
     in_sync 's: {system: drbd, quorum: majority, replicas: [a1, b1, {at: c1, role: arbiter}], survive: [az], rpo: 0}'
-    in_sync 's: {system: kafka, replication_factor: 3, replicas: [a1, b1, c1], survive: [az], may_lose: 1ms}'
-    in_sync 's: {system: kafka, replication_factor: 3, replicas: [a1, b1, c1], survive: [az], rpo: 1ms}'
+    in_sync 's: {system: hdfs, replicas: [a1, b1, c1], survive: [az], rpo: 1ms}'
+
+- name: a-time-does-not-accept-lag
+  why: Nothing limits how far a follower falls behind once it has left the in-sync set.
+  shell: |
+    for limit in 'may_lose: 1m' 'rpo: 1m'; do
+      design "s: {system: kafka, replication_factor: 3, replicas: [a1, b1, c1], survive: [az], $limit}" >p.yaml
+      run 1 check p.yaml
+      says 'warning.FL408'
+    done
+    change p.yaml 's/rpo: 1m/may_lose: all/'
+    run 0 check p.yaml
+
+- name: rpo-0-fails-two-members-like-three
+  why: A pair has the same risk as three members, and the setting against it takes a third one.
+  shell: |
+    pair() { # KEYS SETTING
+      design "s: {$1, replicas: [a1, b1], survive: [az], rpo: 0}" 'k: {system: etcd, replicas: [a2, b2, c2]}' 'q: {system: kraft, replicas: [a2, b2, c2]}' >p.yaml
+      run 1 check p.yaml --select FL408
+      says 'warning.FL408'
+      says 'add a replica of s'
+      says "$2"
+    }
+    pair 'system: patroni, synchronous_mode: true, needs: [k]' 'synchronous_mode_strict: true'
+    pair 'system: kafka, replication_factor: 2, needs: [q]' 'min.insync.replicas: 2'
+    pair 'system: ceph, size: 2, min_size: 1' 'min_size: 2'
+    pair 'system: sqlserver-ag, rto: 1h' 'required_synchronized_secondaries_to_commit: 1'
+
+- name: rpo-0-reaches-a-storage-with-a-weaker-requirement
+  why: The storage's own finding is only a note, so it can't stand for that of its user.
+  shell: |
+    design 'disk: {system: ceph, size: 2, min_size: 1, replicas: [a1, b1], survive: [az]}' \
+      'vm: {system: vm-cluster, replicas: [a2, b2, c2], needs: [disk], survive: [az], rpo: 0}' >p.yaml
+    run 1 check p.yaml --select FL408
+    says "warning.FL408. 'vm'"
+    says "add replicas of disk, .* with 'min_size'"
 
 - name: cure-must-keep-the-requirements-of-dependents
   why: Only the topic that the app needs in two failures can't afford two replicas in sync.
@@ -167,6 +203,10 @@
   shell: |
     design 's: {system: kafka, min_insync: 2, shards: {t-0: [a1, b1, c1], t-1: [a2, b2, c2]}, rpo: 0,' \
       '  survive: {writes: [az], data: [2 node]}}' >p.yaml
+    run 1 check p.yaml --after 'kill a1' --select FL408
+    says "warning.FL408. 't-1'"
+    lacks "fix: set '"
+    change p.yaml 's/ rpo: 0,//'
     run 0 check p.yaml --after 'kill a1' --select FL408 --format gcc
     says "note: 't-1'"
 

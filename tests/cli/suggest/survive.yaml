@@ -46,11 +46,11 @@
   yaml: |
     faultline: 1
     levels: [zone, host]
-    topology: {a: [k1, etcd1, etcd2, r1], b: [k2, etcd3, r2], c: [k3, bastion]}
+    topology: {a: [k1, etcd1, etcd2, r1], b: [k2, etcd3, r2], c: [k3, r3, bastion]}
     services:
       log: {system: kafka, min.insync.replicas: 2, replicas: [k1, k2, k3]}
       kv: {system: etcd, replicas: [etcd1, etcd2, etcd3]}
-      cache: {system: redis, replicas: [r1, r2]}
+      cache: {system: redis, replicas: [r1, r2, r3]}
   steps:
     - shell: cp case.yaml before.yaml
     - run: suggest FILE --survive zone --write
