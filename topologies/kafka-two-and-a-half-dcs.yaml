@@ -34,6 +34,7 @@ services:
 
   orders:
     system: kafka-observers
+    min.insync.replicas: 3
     needs: {controllers: freeze}
     anti_affinity: {dc: 3, rack: 1}
     survive: [dc, rack]

@@ -3,9 +3,8 @@ source: "Confluent Platform 8 documentation, Multi-Region Clusters, observerProm
 kubernetes:
   needs: copies
 like: kafka
-params:
-  min_insync: 3         # with two synchronous replicas in each of two datacenters: at least one in each
 notes:
+  - min.insync.replicas is 1 by default, as in Kafka. With two synchronous replicas in each of two datacenters, set it to 3, so that each write is in both.
   - Give observers the role `standby`. They replicate asynchronously. If fewer than min_insync replicas are in sync, an observer replaces a failed replica.
   - The half datacenter has a controller and no data. Without it, losing one site can lose the majority of controllers, and no leader can be elected.
   - Only observers that have caught up are promoted. Nothing is lost while one synchronous replica is up. When none is left, a person must force an unclean election, which loses the writes that the observers lack.
